@@ -115,8 +115,8 @@ presence_of(CvgDb *db, const char *name)
 }
 
 /*
- * Return the rows of this node and all other active members, and their number in *n.  Fills in what
- * the database says about this node in *self.  SPI must be connected.
+ * Return the rows of this node and all other active members, reachable or not, and their number in
+ * *n.  Fills in what the database says about this node in *self.  SPI must be connected.
  */
 static CvgHostRow *
 read_rows(CvgDb *db, const char *conninfo, int *n, CvgHostSelf *self)
@@ -126,8 +126,10 @@ read_rows(CvgDb *db, const char *conninfo, int *n, CvgHostSelf *self)
 	*n = (int) cvg_sql("SELECT n.node_name, n.is_local, h.ticket, h.won, h.rank::int8,"
 					   " CASE WHEN h.conninfo = $1 THEN h.place::int8 END,"
 					   " CASE WHEN n.is_local THEN converge.ready() END"
-					   " FROM converge.nodes n LEFT JOIN converge.shard_hosts h USING (node_name)"
-					   " WHERE n.is_local OR n.state = 'active' AND NOT n.witness"
+					   " FROM converge_internal.stat_get_nodes() n"
+					   " LEFT JOIN converge_internal.roster_now r USING (node_name)"
+					   " LEFT JOIN converge.shard_hosts h USING (node_name) WHERE n.is_local"
+					   " OR (r.state <> 'active' OR r.witness) IS NOT TRUE"
 					   " ORDER BY n.node_name COLLATE \"C\"", "s", conninfo);
 	rows = palloc0_array(CvgHostRow, *n);
 	for (int i = 0; i < *n; i++)
@@ -204,6 +206,15 @@ take_step(CvgDb *db, const char *conninfo, int64 *ticket)
 	return step.verdict;
 }
 
+bool
+cvg_shard_node_is_active(CvgDb *db)
+{
+	CvgNodeState state = cvg_own_state();
+
+	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) &&
+		!cvg_standing(db)->leaving && cvg_join_state(db) == CVG_JOIN_NONE;
+}
+
 void
 cvg_shard_host_tend(CvgDb *db, const char *conninfo)
 {
@@ -215,8 +226,7 @@ cvg_shard_host_tend(CvgDb *db, const char *conninfo)
 	if (conninfo != NULL)
 	{
 		cvg_sql_begin();
-		if (cvg_own_state() != CVG_NODE_ACTIVE || cvg_standing(db)->leaving ||
-			cvg_join_state(db) != CVG_JOIN_NONE)
+		if (!cvg_shard_node_is_active(db))
 			verdict = CVG_HOST_ELSEWHERE;
 		else if (cvg_all_run(db, CVG_RELEASE(0, 7, 0), NULL))
 			verdict = take_step(db, conninfo, &ticket);

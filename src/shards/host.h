@@ -14,6 +14,9 @@
 
 extern CvgDbArea cvg_shard_host_area;
 
+/* Does this node take writes, and is neither joining nor leaving?  Needs a transaction. */
+extern bool cvg_shard_node_is_active(CvgDb *db);
+
 /*
  * Take this node's next step in the choice of a host.  "conninfo" is that of its shard, or NULL if
  * it is in none.  For the manager, outside a transaction.

@@ -173,7 +173,9 @@ CREATE FUNCTION converge_internal.unproven_check(schema text, "table" text, type
     OUT removal text, OUT restoration text)
     LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp
     AS $$
-    WITH violated AS (SELECT to_regclass(format('%I.%I', schema, "table")) AS relid)
+    WITH violated AS (SELECT
+        to_regclass(quote_ident(schema) || '.' || quote_ident(NULLIF("table", ''))) AS relid,
+        to_regtype(quote_ident(schema) || '.' || quote_ident(NULLIF(type, ''))) AS domain)
     SELECT format('ALTER %s DROP CONSTRAINT %I', o.owner, k.conname),
         format(E'ALTER %1$s ADD CONSTRAINT %2$I %3$s' || CASE WHEN o.comment IS NULL THEN ''
                 ELSE E'\x3b COMMENT ON CONSTRAINT %2$I ON %4$s IS %5$L' END, o.owner, k.conname,
@@ -184,7 +186,7 @@ CREATE FUNCTION converge_internal.unproven_check(schema text, "table" text, type
             o (owner, comment)
     WHERE k.conname = name AND k.contype = 'c' AND NOT k.convalidated AND k.coninhcount = 0
         AND (k.conrelid = v.relid OR k.conrelid IN (SELECT pg_partition_ancestors(v.relid))
-            OR k.contypid = to_regtype(format('%I.%I', schema, type)))
+            OR k.contypid = v.domain)
         -- other nodes that kept the check would quarantine the rows
         AND (current_setting('converge.replicate_ddl')::bool OR NOT EXISTS (
             SELECT FROM converge.nodes n WHERE NOT n.is_local AND n.state <> 'left'))

@@ -246,6 +246,17 @@ follow_row_security(Oid table, Oid server, Oid user)
 				 CVG_HINT_DIRECT()));
 }
 
+/* Raise an error unless the current user may use the schema of a table. */
+static void
+check_schema_usage(Oid table)
+{
+	Oid			schema = get_rel_namespace(table);
+
+	if (!DatumGetBool(OidFunctionCall2(F_HAS_SCHEMA_PRIVILEGE_OID_TEXT, ObjectIdGetDatum(schema),
+									   CStringGetTextDatum("USAGE"))))
+		aclcheck_error(ACLCHECK_NO_PRIV, OBJECT_SCHEMA, get_namespace_name(schema));
+}
+
 /* Prepare a shard for a user's access to a router's table, or raise an error. */
 static void
 prepare_access(const CvgRouter *router, Oid server, Oid user)
@@ -263,6 +274,8 @@ prepare_access(const CvgRouter *router, Oid server, Oid user)
 					 errdetail("Each user mapping has a session of its own in the shard."),
 					 CVG_HINT_DIRECT()));
 	}
+	if (user == GetUserId())
+		check_schema_usage(router->table);
 	if (router->has_row_security)
 		follow_row_security(router->table, server, user);
 }

@@ -27,12 +27,11 @@
 #include "node/backend/scope.h"
 #include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
-#include "node/shmem/join_state.h"
 #include "partitioning/partdesc.h"
 #include "replication/capture/capture.h"
+#include "shards/host.h"
 #include "shards/map.h"
 #include "shards/router.h"
 #include "steps.h"
@@ -431,8 +430,7 @@ cvg_shards_are_tended(void)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
 	return db != NULL && db->ready && has_sql_objects() && !cvg_has_dump_settings() &&
-		cvg_own_state() == CVG_NODE_ACTIVE && cvg_join_state(db) == CVG_JOIN_NONE &&
-		cvg_shard_map_conninfo() != NULL;
+		cvg_shard_node_is_active(db) && cvg_shard_map_conninfo() != NULL;
 }
 
 /* May this database be a node of a shard?  The answer is quick. */

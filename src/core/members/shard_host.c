@@ -52,9 +52,13 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 		if (rows[i].won > winner->won)
 			winner = &rows[i];
 		highest = Max(highest, rows[i].ticket);
-		is_outranked |= i != self->index && rows[i].presence != CVG_HOST_ABSENT &&
-			rows[i].rank > self->rank && !(has_won(own) && self->lingers);
 	}
+
+	/* the rank beside a void ticket is from before its node was absent */
+	for (int i = 0; i < n; i++)
+		is_outranked |= i != self->index && rows[i].presence != CVG_HOST_ABSENT &&
+			rows[i].ticket >= winner->won && rows[i].rank > self->rank &&
+			!(has_won(own) && self->lingers);
 	yields = is_outranked || self->rank == 0;
 	step.row.rank = self->rank;
 	step.was_passed_over = own->ticket < winner->won;
