@@ -54,6 +54,16 @@ my @mutants = (
 	[ 'start-promises', 'a clock that is wrong at the start gets into horizons', 'src/core/base/wall_clock.c',
 		'(for_write && downtime)', 'downtime', 'wall_clock -s 1' ],
 
+	# --- the host of a shard
+	[ 'host-does-not-queue', 'a node waits only for tickets that have won',
+		'src/core/members/shard_host.c', '(rows[i].ticket < ticket ||',
+		'((rows[i].ticket < ticket && rows[i].ticket == rows[i].won) ||', 'test_shard_host' ],
+	[ 'host-survives-restart', 'a host keeps its ticket across a restart',
+		'src/core/members/shard_host.c', 'self->has_restarted ||', 'false ||', 'test_shard_host' ],
+	[ 'host-leaves-writers', 'a host resigns while routers still write',
+		'src/core/members/shard_host.c', 'step.resigns = has_won(own)', 'step.resigns = false',
+		'test_shard_host' ],
+
 	# --- the merge of row states
 	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate.c',
 		'cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A', 'cvg_row_dot_cmp(da, db) <= 0 ? CVG_SIDE_A', 'test_rowstate' ],

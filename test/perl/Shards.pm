@@ -9,7 +9,11 @@ use strict;
 use warnings;
 use Converge;
 use PostgreSQL::Test::Utils;
+use Release;
 use Test::More;
+
+# The folder of an earlier release with which new groups begin (Converge::built_release), or undef.
+our $release;
 
 sub new
 {
@@ -27,7 +31,8 @@ sub add_group
 	my $first = 4 * @{ $self->{names} } + 1;
 	my $range = sprintf "converge.id_share_range = '%d-%d'\n", $first, $first + 3;
 	push @{ $self->{names} }, $name;
-	return $self->{groups}{$name} = Converge->new_group(names => \@nodes, conf => $range);
+	my %installs = $release ? (installs => { map { $_ => Release::copy($release) } @nodes }) : ();
+	return $self->{groups}{$name} = Converge->new_group(names => \@nodes, conf => $range, %installs);
 }
 
 sub group { my ($self, $name) = @_; return $self->{groups}{$name} }

@@ -1,0 +1,69 @@
+# Shards of 0.6.0 are updated node by node.  Routers and moves work at each stage.
+use strict;
+use warnings;
+use Converge;
+use Release;
+use Shards;
+use Test::More;
+
+local $Shards::release = Converge::built_release('0.6.0');
+my $shards = Shards->new([ east => 'paris' ], [ west => qw(boston denver) ]);
+my ($paris, $boston, $denver) = $shards->nodes;
+$shards->migrate(<<'SQL');
+CREATE TABLE sale (id bigserial PRIMARY KEY, zone text, state text DEFAULT 'new');
+CREATE FUNCTION note_zone() RETURNS trigger LANGUAGE plpgsql
+	AS $$ BEGIN NEW.zone := current_setting('TimeZone'); RETURN NEW; END $$;
+CREATE TRIGGER note_zone BEFORE INSERT ON sale FOR EACH ROW EXECUTE FUNCTION note_zone();
+SQL
+$shards->declare(sale => 'id');
+$paris->sql('SELECT converge.rebalance_shards()');
+
+my ($rows, $moves) = (0, 0);
+
+sub works_ok
+{
+	my ($stage) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	for my $node ($paris, $denver)
+	{
+		$node->as_owner->sql(
+			'INSERT INTO router.sale (zone) SELECT NULL FROM generate_series(1, 9)');
+		$rows += 9;
+		my $target = $moves++ % 2 ? 'east' : 'west';
+		$node->sql("SELECT converge.move_buckets(ARRAY(SELECT generate_series(0, 99)), '$target')");
+	}
+	return is($paris->sql('SELECT count(*) FROM router.sale'), $rows, "shards work with $stage");
+}
+
+sub update_library
+{
+	my ($node) = @_;
+	$shards->wait_converged;
+	Release::update($node);
+	$node->server->stop;
+	$node->start;
+	return $node->wait_ready;
+}
+
+update_library($paris);
+works_ok('one new library');
+$paris->sql('ALTER EXTENSION pg_converge UPDATE');
+$paris->wait_for('SELECT count(*) FROM converge_internal.router_server_changes()', '0');
+works_ok('one updated shard');
+is($paris->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code ~ 'shard|bucket|router'}),
+	0, 'check() has no complaint about an older shard');
+update_library($boston);
+$boston->sql('ALTER EXTENSION pg_converge UPDATE');
+works_ok('a shard of two releases');
+update_library($denver);
+$denver->sql('ALTER EXTENSION pg_converge UPDATE');
+$denver->wait_for('SELECT NOT converge.is_shard_host()');
+$denver->wait_for('SELECT count(*) FROM converge_internal.outdated_routers()', '0');
+works_ok('all nodes updated');
+is( $denver->as_owner->sql(
+		q{SET TimeZone = 'Asia/Tokyo'; WITH s AS (INSERT INTO router.sale (zone)
+		SELECT NULL FROM generate_series(1, 20) RETURNING zone) SELECT DISTINCT zone FROM s}),
+	'Asia/Tokyo',
+	'routers of 0.6.0 have been completed by themselves');
+
+done_testing();
