@@ -56,6 +56,7 @@ int			cvg_deadlock_patience_ms = CVG_CONTENTION_PATIENCE_MS;
 int			cvg_max_retry_interval_ms = 30000;
 int			cvg_pull_size_kb = 1024;
 int			cvg_apply_batch_rows = 1000;
+int			cvg_apply_helpers = 8;
 int			cvg_apply_rate_limit = 0;
 int			cvg_log_segment_size_mb = 64;
 int			cvg_max_hint_age_s = 7 * 86400;
@@ -404,6 +405,9 @@ static const struct
 	const char *more;
 }			integers[] =
 {
+	{"converge.apply_helpers", &cvg_apply_helpers, -CVG_MAX_HELPERS, CVG_MAX_HELPERS, 0,
+		"Sets the number of workers that may apply the backlog of one peer in parallel.",
+		"0 turns parallel apply off. A negative number uses so many even without a backlog, for tests."},
 	{"converge.apply_batch_rows", &cvg_apply_batch_rows, 1, 1000000, 0,
 		"Sets the number of rows after which a batch of remote transactions is committed."},
 	{"converge.apply_rate_limit", &cvg_apply_rate_limit, 0, INT_MAX, 0,

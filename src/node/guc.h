@@ -32,6 +32,8 @@ extern int	cvg_deadlock_patience_ms;
 extern int	cvg_max_retry_interval_ms;
 extern int	cvg_pull_size_kb;
 extern int	cvg_apply_batch_rows;
+#define CVG_MAX_HELPERS 16
+extern int	cvg_apply_helpers;
 extern int	cvg_apply_rate_limit;
 extern int	cvg_log_segment_size_mb;
 extern int	cvg_max_hint_age_s;

@@ -14,7 +14,7 @@ OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
-	$(B)/polls
+	$(B)/polls $(B)/batches
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -52,6 +52,7 @@ run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
 run_polls = $(B)/polls -n 2000
+run_batches = $(B)/batches -n 5000
 run_turns = $(B)/turns -n 100
 run_migrations = $(B)/migrations -n 3000 && $(B)/migrations -n 1 -s 4913
 run_contention = $(B)/contention -n 200
@@ -68,7 +69,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 	{ cat $(B)-san/log.*; false; }
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
-	census bulk_copy mended group_id id_shares id_values majority turns migrations polls
+	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

@@ -216,3 +216,19 @@ CVG_FUNCTION(stat_get_hints)
 {
 	return put_hints(fcinfo, true);
 }
+
+/* converge.stat_apply(): for each peer, how busy applying its changes keeps this node. */
+CVG_FUNCTION(stat_apply)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+
+	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot peer = cvg_peer_get_at(db, i);
+
+		if (peer.in_use)
+			cvg_put_row(fcinfo, cvg_col_text(peer.name), cvg_col_if(peer.pid != 0, Float8GetDatum(peer.busy)),
+						cvg_col_int8(peer.helped));
+	}
+	return (Datum) 0;
+}

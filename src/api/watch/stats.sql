@@ -61,6 +61,12 @@ CREATE FUNCTION converge.stat_get_members(
 COMMENT ON FUNCTION converge.stat_get_members() IS
     'subset of the columns of stat_get_hints()';
 
+CREATE FUNCTION converge.stat_apply(OUT name text, OUT busy float8, OUT parallel_entries int8)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 10 AS 'MODULE_PATHNAME', 'stat_apply';
+COMMENT ON FUNCTION converge.stat_apply() IS
+    'for each peer, the share of time spent on applying, and the transactions applied in parallel';
+
 CREATE FUNCTION converge.stat_get_hints(
     OUT node_name text, OUT replica_id text, OUT forgotten bool,
     OUT reported_at timestamptz, OUT last_pull timestamptz,

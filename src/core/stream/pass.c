@@ -300,6 +300,16 @@ cvg_pass_done(CvgPass *p, int64 now)
 	}
 }
 
+void
+cvg_pass_helped(CvgPass *p, int n, int64 now)
+{
+	Assert(p->step == CVG_PASS_BEGIN && p->retries == 0 && p->at + n <= p->nunits);
+	for (int i = 0; i < n; i++)
+		p->units[p->at++].state = CVG_UNIT_DONE;
+	p->applied += n;
+	continue_pass(p, now);
+}
+
 bool
 cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 {

@@ -198,6 +198,12 @@ extern CvgBlockKind cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgCloc
 extern void cvg_pass_done(CvgPass *p, int64 now);
 
 /*
+ * Report, instead of CVG_PASS_BEGIN, that helpers have committed the n entries from units[at] on
+ * (batches.h).  They may only be asked while no entry is being retried.
+ */
+extern void cvg_pass_helped(CvgPass *p, int n, int64 now);
+
+/*
  * Report that the open transaction has failed, and prepare its retry.  Returns false if there is to
  * be none, and the exchange ends with the error.  "random" is any 32 random bits, for the pause.
  */

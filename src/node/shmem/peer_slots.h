@@ -72,6 +72,8 @@ typedef struct CvgPeerSlot
 	int64		rows;
 	int64		bytes;			/* as they were sent over the network */
 	int64		unpacked_bytes; /* before compression */
+	int64		helped;			/* entries that helpers have applied */
+	double		busy;			/* the share of the last seconds that went into applying */
 	int64		transactions;	/* local commits that applied the entries */
 	int64		conflicts;
 	int64		fetches;		/* rows that had to be fetched from the peer */

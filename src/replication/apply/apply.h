@@ -129,6 +129,18 @@ extern CvgApplyCounts cvg_apply_counts(void);
 /* Progress, commit, publish in shared memory.  Returns what was done. */
 extern CvgApplyCounts cvg_apply_commit(void);
 
+/*
+ * A helper's transaction (apply_ahead.c) begins with the first of these instead of cvg_apply_begin().
+ * "stable" is what the entries before "first" have brought.  After its entries it calls the second,
+ * and the third when its predecessors have committed.
+ */
+extern void cvg_apply_begin_ahead(const CvgEntryHeader *first, CvgSlice stable);
+extern void cvg_apply_prepare_commit(void);
+extern CvgApplyCounts cvg_apply_commit_ahead(void);
+
+/* In a helper's transaction, raise an ERROR if something is unusual. */
+extern void cvg_refuse_ahead(bool is_unusual, const char *what);
+
 /* Run a command that was left to the background, after cvg_apply_begin() and with a snapshot. */
 struct CvgCommand;
 extern void cvg_apply_pending(const struct CvgCommand *command);

@@ -104,7 +104,12 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	/* an error in mapping the table is due to this change */
 	ap->at_change = true;
 	if (*map == NULL)
+	{
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
+		cvg_refuse_ahead(ap->ahead && (OidIsValid((*map)->gone) || (*map)->translation != NULL ||
+									   cvg_quarantine_any((*map)->store)),
+						 "a table has changed, or has quarantined rows");
+	}
 	ap->at_change = singly;
 	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
 		notice_repeated_insert(ap, *map);

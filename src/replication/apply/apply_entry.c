@@ -286,7 +286,7 @@ begin_entry(CvgApply *ap)
 
 	look_up_descriptors(ap);
 	adopt = cvg_entry_has_new_strategies(ap);
-	if (adopt && ap->counts.entries > 0)
+	if (adopt && (ap->counts.entries > 0 || ap->ahead))
 		return CVG_BUSY;
 	cvg_progress_enter(ap);
 	if (adopt)

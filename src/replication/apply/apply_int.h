@@ -71,6 +71,7 @@ typedef struct CvgApply
 	bool		pending_set;	/* pending_seq is ahead in shared memory */
 	CvgMap	   *maps;
 	struct CvgTraces *traces;	/* private to apply_losses.c */
+	bool		ahead;			/* earlier entries may not have committed: apply_ahead.c */
 	bool		bulk_off;		/* an insert met a row: no more batches */
 	bool		incomplete;		/* parts of the current entry are still to come */
 	bool		committing;		/* all entries are complete */
@@ -177,6 +178,9 @@ extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable, CvgStamp lat
 
 /* The rows that were taken over include an origin's entries up to "reached"; its log begins after floor. */
 extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached, int64 floor);
+
+/* Go on as if an origin were applied up to this seq, without its lock. */
+extern void cvg_progress_presume(CvgApply *ap, CvgSlice replica_id, int64 seq);
 
 /* With converge.mark_origins, give the transaction the replication origin of this replica's node. */
 extern void cvg_progress_mark(CvgApply *ap, CvgSlice replica_id);

@@ -368,6 +368,16 @@ cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reac
 }
 
 void
+cvg_progress_presume(CvgApply *ap, CvgSlice replica_id, int64 seq)
+{
+	CvgOriginSlot slot = cvg_origin_get_by_name(ap->db, replica_id);
+
+	Assert(ap->norigins == 0);
+	cvg_refuse_ahead(slot.id == 0 || slot.uncommitted != 0, "the origin is new");
+	ap->origins[ap->norigins++] = (CvgApplyOrigin) {slot.id, replica_id, {seq, slot.stamp, slot.horizon}};
+}
+
+void
 cvg_progress_write(CvgApply *ap)
 {
 	if (ap->norigins == 0)

@@ -69,6 +69,16 @@ cvg_apply_is_awaited(void)
 	return LockHasWaiters(&tag, ExclusiveLock, false);
 }
 
+/* In a helper's transaction, raise an ERROR if something is unusual (apply_ahead.c). */
+void
+cvg_refuse_ahead(bool is_unusual, const char *what)
+{
+	if (unlikely(is_unusual && apply.ahead))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("cannot apply ahead of earlier transactions because %s", what)));
+}
+
 /*
  * Raise a serialization failure if it is better to commit the earlier entries of this transaction
  * before waiting.  Called when an entry is about to wait for a row of a local transaction.

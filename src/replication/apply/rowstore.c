@@ -33,6 +33,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
+#include "replication/apply/apply.h"
 #include "replication/apply/rowstore.h"
 #include "replication/capture/capture.h"
 #include "storage/lmgr.h"
@@ -87,6 +88,7 @@ filter_triggers(CvgTarget *target)
 		if (TRIGGER_FOR_BEFORE(trigger->tgtype))
 			target->fires_before |= trigger->tgtype;
 	}
+	cvg_refuse_ahead(any, "a trigger would fire");
 	if (!any)
 		target->rri->ri_TrigDesc = NULL;
 }

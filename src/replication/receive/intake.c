@@ -40,6 +40,7 @@
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/lookahead.h"
+#include "replication/receive/helpers.h"
 #include "replication/receive/intake.h"
 #include "replication/receive/lock_wait.h"
 #include "storage/condition_variable.h"
@@ -79,6 +80,7 @@ cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer, const char *p
 	it->pass->rules.progress = cvg_intake_progress;
 	it->pass->rules.arg = db;
 	it->pass->rules.broken_retry = BROKEN_RETRY_MS * INT64CONST(1000);
+	it->timed_at = cvg_boot_clock();
 	read_settings(it);
 	it->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge response",
 									 ALLOCSET_DEFAULT_SIZES);
@@ -439,6 +441,7 @@ end_transaction(CvgIntake *it, const CvgApplyCounts *counts)
 	if (it->pass->nentries > 0)
 		count_commit(it, counts);
 	limit_rate(counts->rows);
+	cvg_helpers_note_serial(counts->rows);
 	cvg_pass_done(it->pass, GetCurrentTimestamp());
 }
 
@@ -587,6 +590,29 @@ run_transaction(CvgIntake *it)
 	LWLockRelease(&it->db->lock);
 }
 
+/* Let helpers apply the next entries, if all is going well.  Returns false if they have applied none. */
+static bool
+use_helpers(CvgIntake *it)
+{
+	CvgPass    *p = it->pass;
+	CvgApplyCounts counts;
+
+	if (p->retries > 0 || p->max_entries > 0 || p->at == p->nunits - 1 ||
+		cvg_stuck_get(it->db, it->peer, &it->stuck) || cvg_postpones_changes(it->db))
+		return false;
+	counts = cvg_helpers_apply(it->db, it->peer_name, (const char *) p->rules.peer.data, &p->units[p->at], p->nunits - p->at);
+	if (counts.entries == 0)
+		return false;
+	list_free(it->applied);
+	it->applied = NIL;
+	for (int i = 0; i < counts.entries; i++)
+		it->applied = lappend_int(it->applied, p->at + i);
+	count_commit(it, &counts);
+	it->helped += counts.entries;
+	cvg_pass_helped(p, (int) counts.entries, GetCurrentTimestamp());
+	return true;
+}
+
 /* ----------------------------------------------------------------
  *		All of a response
  * ----------------------------------------------------------------
@@ -629,7 +655,8 @@ run_pass(CvgIntake *it)
 		switch (p->step)
 		{
 			case CVG_PASS_BEGIN:
-				run_transaction(it);
+				if (!use_helpers(it))
+					run_transaction(it);
 				break;
 			case CVG_PASS_PAUSE:
 				cvg_worker_rest(p->wait_ms * 1000, CVG_WAIT_RECEIVER_BACKOFF);
@@ -647,22 +674,35 @@ run_pass(CvgIntake *it)
 	}
 }
 
+/* Show in the slot how much of our time goes into applying, as we have done since "began". */
+static void
+count_time(CvgIntake *it, int64 began)
+{
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(it->db)->slots[it->peer];
+	int64		now = cvg_boot_clock();
+	double		elapsed = (double) Max(now - it->timed_at, 1);
+	double		keep = exp(-elapsed / USECS_PER_SEC / RATE_WINDOW_S);
+
+	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
+	slot->busy = slot->busy * keep + (double) (now - began) / elapsed * (1.0 - keep);
+	slot->helped += it->helped;
+	count_bytes(it);			/* what came and was not counted with a commit */
+	LWLockRelease(&it->db->lock);
+	it->helped = 0;
+	it->timed_at = now;
+}
+
 void
 cvg_intake_apply(CvgIntake *it)
 {
 	const CvgPass *p = it->pass;
+	int64		began = cvg_boot_clock();
 
 	cvg_wall_clock_heard(it->db, it->sent_at);
 	run_pass(it);
 	if (p->nunits > 0 && p->units[p->nunits - 1].state == CVG_UNIT_DONE)
 		drop_parts(it, &p->units[p->nunits - 1]);
-
-	/* count what came and was not counted with a commit */
-	if (it->bytes == 0)
-		return;
-	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	count_bytes(it);
-	LWLockRelease(&it->db->lock);
+	count_time(it, began);
 }
 
 /* ----------------------------------------------------------------

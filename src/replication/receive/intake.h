@@ -37,6 +37,8 @@ typedef struct CvgIntake
 	TimestampTz clock_warned_at;
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */
 	int64		began_at;		/* the open transaction, by cvg_boot_clock() */
+	int64		timed_at;		/* the end of the last answer, by the same clock */
+	int64		helped;			/* entries that helpers have applied of this answer */
 	CvgContention contention;	/* of the entry that was last tried alone */
 	CvgDeadlockSeries	losses;
 	CvgStuckEntry stuck;		/* as of the start of the transaction; seq is 0 if there is none */

@@ -21,6 +21,16 @@ SELECT 'fail' AS level,
 FROM converge.stat_peers p
 WHERE p.state = 'streaming' AND p.last_error IS NOT NULL;
 
+-- code: apply_bound
+SELECT 'warn' AS level,
+    format('peer %s', p.name) AS subject,
+    'this node is behind because it applies changes more slowly than they arrive' AS finding,
+    'See "Keeping up" in docs/start/sizing.md.' AS hint,
+    NULL AS command
+FROM converge.stat_peers p JOIN converge.stat_apply() a ON a.name = p.name
+WHERE a.busy > 0.8 AND p.lag_seconds > 10 AND p.last_error IS NULL
+    AND COALESCE(cardinality(p.blocked_by), 0) = 0;
+
 -- code: link_paused
 SELECT 'warn' AS level,
     format('peer %s', p.name) AS subject,
