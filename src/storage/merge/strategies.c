@@ -182,19 +182,18 @@ still_fits(CvgRel *rel, int column)
 static bool
 gives_way(CvgRel *rel, int at, const char *column)
 {
+	const CvgColumn *col = &rel->desc->columns[at];
 	Oid			relid = rel->relid;
 	List	   *tree;
 
-	if (!cvg_is_applying() &&
-		!cvg_slice_eq(rel->desc->columns[at].set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
+	if (!cvg_is_applying() && !cvg_slice_eq(col->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
 		return false;
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
-	cvg_strategies_delete(relid, column);
-	invalidate(tree);
 
-	/* the values that rows keep of a single column are not those of a larger unit */
-	if (cvg_strategy_fits_unit(cvg_rel_by_oid(relid), at, CVG_STRATEGY_FUNCTION))
-		fold_tree(tree, true);
+	/* writes ignore the values that rows keep if the table has no strategy at all */
+	write_row(relid, column, cvg_slice_cstring("lww"), cvg_slice_copy(col->set_by), col->set_at);
+	invalidate(tree);
+	fold_tree(tree, true);
 	return true;
 }
 
@@ -327,7 +326,7 @@ fold_row(void *arg)
 		Datum		value;
 		Datum		was;
 
-		if (!cvg_strategy_folds(&fold, i))
+		if (!cvg_strategy_folds(&fold, i) || cvg_strategy_keeps_former(&fold, i))
 			continue;
 		rows->column = i;
 		value = cvg_strategy_fold(&fold, i, &isnull);

@@ -399,6 +399,15 @@ cvg_strategy_folds(CvgFold *fold, int column)
 	return view->npairs > 1 || view->counted;
 }
 
+bool
+cvg_strategy_keeps_former(CvgFold *fold, int column)
+{
+	const CvgCellView *view = fold_cell(fold, column);
+
+	return view->npairs > 0 &&
+		!cvg_unit_value_is_current(fold->rel, fold->rel->columns[column].unit, view->values[0]);
+}
+
 void
 cvg_strategy_read_kept(CvgFold *fold, int column)
 {

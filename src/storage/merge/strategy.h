@@ -101,6 +101,9 @@ typedef struct CvgFold
 /* Is what a column shows computed from the state? */
 extern bool cvg_strategy_folds(CvgFold *fold, int column);
 
+/* Are the values that its cell keeps from before the column was grouped with others? */
+extern bool cvg_strategy_keeps_former(CvgFold *fold, int column);
+
 /*
  * What a column shows whose unit has several values or counts.  invalid_value.h
  * decides whether the column can hold that.  This may call users' functions, so

@@ -87,6 +87,24 @@ get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 	return cvg_nearest_int(col->codec.base, cvg_sent_integer(value.bytes));
 }
 
+bool
+cvg_unit_value_is_current(const CvgRel *rel, int unit, CvgSlice bytes)
+{
+	CvgReader	r = cvg_reader(bytes);
+	uint32		id;
+
+	if (bytes.len == 0 || !is_several(rel, unit))
+		return true;
+	id = cvg_get_u32(&r);
+	(void) cvg_get_value(&r);
+	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
+	{
+		if (rel->columns[rel->members[m]].id == id)
+			return cvg_reader_ok(&r);
+	}
+	return false;
+}
+
 Datum
 cvg_unit_column(CvgRel *rel, int column, CvgSlice bytes, bool *isnull)
 {

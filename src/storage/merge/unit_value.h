@@ -64,4 +64,7 @@ extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnu
 /* Return a sum as a Datum of an integer type, clamped to that type's range. */
 extern Datum cvg_nearest_int(Oid type, int128 sum);
 
+/* Could this be a value of the unit as it is now, and not from before its columns were grouped? */
+extern bool cvg_unit_value_is_current(const CvgRel *rel, int unit, CvgSlice bytes);
+
 #endif							/* CVG_MERGE_UNIT_VALUE_H */
