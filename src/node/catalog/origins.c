@@ -282,21 +282,26 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
  *
  * left_at is where this process last wrote a row.  The row is mostly still there, which spares a
  * small transaction the index and the row's older versions.  cvg_has_block() guards against a table
- * that has shrunk or got another file.  A page that is nearly full is left to the index scan, which
- * prunes it.
+ * that has shrunk or got another file.  An old snapshot can keep any number of older versions, which
+ * an index scan would all visit, so we also prune the page ourselves.
  */
 static HeapTuple
 lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlot *slot)
 {
 	ScanKeyData key;
+	bool		is_pruned = false;
 	bool		isnull;
 
 	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
-	if (ItemPointerIsValid(&left_at) && cvg_has_block(rel, ItemPointerGetBlockNumber(&left_at)) &&
-		table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
-		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin &&
-		PageGetHeapFreeSpace(BufferGetPage(((BufferHeapTupleTableSlot *) slot)->buffer)) >=
-			BLCKSZ / 10)
+	if (ItemPointerIsValid(&left_at) && cvg_has_block(rel, ItemPointerGetBlockNumber(&left_at)))
+	{
+		Buffer		buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&left_at));
+
+		is_pruned = cvg_prune_page(rel, buffer, BLCKSZ / 10);
+		ReleaseBuffer(buffer);
+	}
+	if (is_pruned && table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
+		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin)
 		return cvg_meta_lock_found(rel, left_at, GetActiveSnapshot(), slot);
 	ExecClearTuple(slot);
 	ScanKeyInit(&key, PROGRESS_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
