@@ -14,11 +14,13 @@
 #include "node/compat.h"
 
 #include "core/stream/batches.h"
+#include "node/catalog/meta.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_int.h"
 #include "storage/log/batch.h"
+#include "storage/log/identity.h"
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"

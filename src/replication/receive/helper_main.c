@@ -13,6 +13,7 @@
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/wait_event.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"

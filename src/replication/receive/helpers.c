@@ -16,6 +16,7 @@
 
 #include "miscadmin.h"
 #include "node/backend/wait_event.h"
+#include "node/backend/worker_xact.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/peer_slots.h"

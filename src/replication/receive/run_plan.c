@@ -18,6 +18,7 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "replication/receive/helpers.h"
+#include "storage/log/identity.h"
 #include "utils/timestamp.h"
 
 /* With several batches for each helper, little time is lost at the end of a run. */

@@ -170,6 +170,7 @@ tcp_keepalives_count = 2
 tcp_user_timeout = 4000
 converge.check_caches = on
 converge.heartbeat_interval = '400ms'
+converge.apply_helpers = -2
 converge.max_retry_interval = '1s'
 converge.connect_timeout = '2s'
 converge.log_segment_size = '4MB'
