@@ -129,8 +129,8 @@ plan(void)
 			int			after;
 
 			keys[i][k] = below(nkeys);
-			after = cvg_key_writers_add(&writers, (keys[i][k] + 1) * UINT64CONST(0x9E3779B97F4A7C15),
-										batch);
+			after = cvg_key_writers_add(&writers,
+										(keys[i][k] + 1) * UINT64CONST(0x9E3779B97F4A7C15), batch);
 			entries[i].after = Max(entries[i].after, after);
 		}
 	}

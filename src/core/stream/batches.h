@@ -47,8 +47,8 @@ typedef struct CvgKeyWriters
 extern CvgKeyWriters cvg_key_writers_new(int64 changes);
 
 /*
- * Note that a batch writes the key with this hash.  Returns the earlier batch that wrote it last, or
- * -1 if there is none, or if this batch has written it before.  Batches come in order.
+ * Note that a batch writes the key with this hash.  Returns the earlier batch that wrote it last,
+ * or -1 if there is none, or if this batch has written it before.  Batches come in order.
  */
 extern int	cvg_key_writers_add(CvgKeyWriters *writers, uint64 hash, int batch);
 
@@ -60,7 +60,9 @@ typedef struct CvgRunEntry
 	int64		rows;
 } CvgRunEntry;
 
-/* Do so few entries wait for other batches that helpers would be clearly faster than one process? */
+/*
+ * Do so few entries wait for other batches that helpers would be clearly faster than one process?
+ */
 extern bool cvg_run_pays(const CvgRunEntry *entries, int n);
 
 /* ---- applying ---- */
@@ -90,7 +92,9 @@ extern CvgRunAnswer cvg_run_may_apply(const CvgRun *run, const CvgRunEntry *entr
 /* May a batch lock its origin, in order to commit? */
 extern CvgRunAnswer cvg_run_may_commit(const CvgRun *run, int batch);
 
-/* With that lock: may a batch that follows the entry prev_seq commit, given the origin's progress? */
+/*
+ * With that lock: may a batch that follows the entry prev_seq commit, given the origin's progress?
+ */
 extern bool cvg_run_follows(int64 prev_seq, int64 progress);
 
 /* Note that a batch has ended; "whole" if all its entries have committed. */

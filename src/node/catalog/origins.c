@@ -282,8 +282,8 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
  *
  * left_at is where this process last wrote a row.  The row is mostly still there, which spares a
  * small transaction the index and the row's older versions.  cvg_has_block() guards against a table
- * that has shrunk or got another file.  An old snapshot can keep any number of older versions, which
- * an index scan would all visit, so we also prune the page ourselves.
+ * that has shrunk or got another file.  An old snapshot can keep any number of older versions,
+ * which an index scan would all visit, so we also prune the page ourselves.
  */
 static HeapTuple
 lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlot *slot)

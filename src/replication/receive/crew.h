@@ -3,8 +3,8 @@
  * crew.h
  *	  The shared memory of a receiver and its helpers.
  *
- * core/stream/batches.h explains runs, batches and helpers.  The receiver writes the entries of a run
- * while no other run is going on, and helpers only read them.
+ * core/stream/batches.h explains runs, batches and helpers.  The receiver writes the entries of a
+ * run while no other run is going on, and helpers only read them.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,8 +3,9 @@
  * run_plan.c
  *	  Cutting the next entries of an answer into batches for helpers.
  *
- * core/stream/batches.h has the rules.  A run ends before the first entry that is of another origin,
- * has to wait, is large, or has DDL.  All that its entries depend on is here before it begins.
+ * core/stream/batches.h has the rules.  A run ends before the first entry that is of another
+ * origin, has to wait, is large, or has DDL.  All that its entries depend on is here before it
+ * begins.
  *
  *-------------------------------------------------------------------------
  */
