@@ -25,6 +25,8 @@ INSERT INTO item VALUES (1, 1, 1, 1, '{red}', '{}');
 INSERT INTO orders VALUES (1), (2);
 INSERT INTO line VALUES (1, 1, 'tea'), (2, 1, 'cup'), (3, 2, 'pot');
 INSERT INTO serial VALUES (1, 2);
+CREATE TABLE typed (id int PRIMARY KEY, n converge.pncounter CHECK (n::int8 >= 0));
+INSERT INTO typed VALUES (1, 10);
 SQL
 $p->sql(q{SELECT converge.set_strategy(t::regclass, c::name, s) FROM (VALUES
 	('product', 'stock', 'counter'), ('product', 's', 'counter'), ('page', 'hits', 'counter'),
@@ -75,6 +77,11 @@ $g->migrate('ALTER TABLE product DROP CONSTRAINT enough; ALTER TABLE product ALT
 is($_->sql("$stocks UNION ALL SELECT max(s)::text FROM product"), "2 5 -3\n33000",
 	'without the bounds, the sums show on ' . $_->name)
   for $p, $q;
+
+# A value of a CRDT type is its sum, and cannot show a bound.
+apart(map { "UPDATE typed SET n = n - $_" } 7, 6);
+is(after(Choices::commands($p, 'typed', 'restore'), 'SELECT n::int8 FROM typed'), '3',
+	'a row whose pncounter has passed a bound can be brought back');
 
 # --- one finding for a column, whatever its name --------------------------------------------------
 my $sale = 'UPDATE item SET stock = stock - 1, quantity = quantity - 1, zq = zq - 1';

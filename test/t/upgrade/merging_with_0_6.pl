@@ -57,6 +57,7 @@ $new->wait_for(q{SELECT converge.all_run('0.7.0')});
 $new->sql(q{UPDATE t SET n = NULL, f = 0.3 WHERE id = 1;
 	SELECT converge.set_strategy('t', 'a', 'set')});
 $g->converged_ok('after the upgrade', 't');
-is($old->sql('SELECT n, f FROM t WHERE id = 1'), '|0.3', 'counters follow the new rules afterwards');
+is($old->sql('SELECT n, f FROM t WHERE id = 1'), '|0.3',
+	'counters follow the new rules afterwards');
 
 done_testing();
