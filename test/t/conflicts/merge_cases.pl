@@ -133,6 +133,11 @@ apart(visit('/x', 1, 'One'), visit('/x', 2, 'Two'));
 Choices::take($p, 'page', 'unite');
 like(findings('page'), qr/removed by converge\.unite/, 'a value that is not merged is reported');
 
+# A node that has only the later write cannot tell that the earlier one has added the same element.
+apart(q{UPDATE page SET tags = '{z}' || tags WHERE path = '/x'});
+is($p->sql(q{SELECT tags FROM page WHERE path = '/x'}), '{z,t,t1,t2}',
+	'a set keeps the order of a write to which the other adds nothing');
+
 # The second node goes on counting in the duplicate while the first one unites it.
 $g->pause;
 $p->sql(visit('/y', 1, ''));
