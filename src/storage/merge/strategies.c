@@ -35,6 +35,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
 #include "node/shmem/stamps.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
@@ -534,6 +535,9 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 
 	if (i >= 0 && rel->columns[i].strategy != NULL && still_fits(rel, i))
 	{
+		if (rel->columns[i].strategy->kind == CVG_STRATEGY_SET &&
+			cvg_member_is_known_to_predate(cvg_db(), CVG_RELEASE_SETS))
+			cvg_require_release(cvg_db(), CVG_RELEASE_SETS, "strategy \"set\" cannot be used");
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
 			ereport(NOTICE,
 					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"", row->column,
