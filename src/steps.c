@@ -149,6 +149,14 @@ static const CvgUtilityStep utility_steps[] = {
 	NULL
 };
 
+/* Those of them that BEGIN, COMMIT and the commands for savepoints concern, in the same order. */
+static const CvgUtilityStep transaction_steps[] = {
+	cvg_group_utility,
+	cvg_shard_session_utility,
+	cvg_statement_utility,
+	NULL
+};
+
 /* After parse analysis.  These steps may replace the query, so they run before examine_query[]. */
 static const CvgAnalysisStep replace_query[] = {
 	cvg_repack_analyzed,				/* leaves our tables out of pg_repack's list */
@@ -287,7 +295,8 @@ cvg_steps_install(bool preloaded)
 
 	/* caches follow transactions even where nothing is replicated */
 	cvg_transaction_init(&transaction);
-	cvg_utility_init(preloaded ? utility_steps : types_only_steps);
+	cvg_utility_init(preloaded ? utility_steps : types_only_steps,
+					 preloaded ? transaction_steps : types_only_steps);
 	if (!preloaded)
 		return;
 	cvg_executor_init(&executor);

@@ -15,6 +15,7 @@
 #include "node/backend/utility.h"
 
 static const CvgUtilityStep *first_step = NULL;
+static const CvgUtilityStep *first_transaction_step = NULL;
 static ProcessUtility_hook_type next_hook = NULL;
 
 /* The start of the client's statement that has loaded the library; 0 if it was preloaded. */
@@ -62,14 +63,17 @@ process_utility(PlannedStmt *statement, const char *text, bool read_only_tree,
 	CvgUtility	u = {statement, text, read_only_tree, context, params,
 					 environment, dest, completion, first_step};
 
+	if (IsA(statement->utilityStmt, TransactionStmt))
+		u.next = first_transaction_step;
 	cvg_utility_go_on(&u);
 }
 
 void
-cvg_utility_init(const CvgUtilityStep *steps)
+cvg_utility_init(const CvgUtilityStep *steps, const CvgUtilityStep *transaction_steps)
 {
 	Assert(first_step == NULL);
 	first_step = steps;
+	first_transaction_step = transaction_steps;
 	loaded_in = GetCurrentStatementStartTimestamp();
 	next_hook = ProcessUtility_hook;
 	ProcessUtility_hook = process_utility;

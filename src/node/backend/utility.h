@@ -49,7 +49,10 @@ extern bool cvg_utility_is_last(void);
  */
 extern const Node *cvg_utility_unseen(void);
 
-/* Install the hook, with a list of steps that ends with NULL.  Call once, from _PG_init(). */
-extern void cvg_utility_init(const CvgUtilityStep *steps);
+/*
+ * Install the hook, with lists of steps that end with NULL.  The second is for BEGIN, COMMIT and
+ * the like, which come too often for all steps.  Call once, from _PG_init().
+ */
+extern void cvg_utility_init(const CvgUtilityStep *steps, const CvgUtilityStep *transaction_steps);
 
 #endif							/* CVG_BACKEND_UTILITY_H */
