@@ -60,7 +60,6 @@
  */
 #define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)
 
-#define ANSWER_MS		10000	/* for an answer that needs no scan */
 #define SCAN_MS			3600000 /* for the peer to read its table */
 #define AGAIN_MS		600000	/* for the peer to log rows again */
 #define TWO_PLACES_MS	3000	/* how long a key may be both live and quarantined */
@@ -136,7 +135,8 @@ encode_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, i
 static void
 send_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
-	cvg_conn_send(c->conn, "converge.digests", encode_request(c, what, places, keys, n), ANSWER_MS);
+	cvg_conn_send(c->conn, "converge.digests", encode_request(c, what, places, keys, n),
+				  CVG_ANSWER_MS);
 }
 
 /* Raise an error if a message of the peer could not be decoded. */
@@ -730,13 +730,13 @@ compare_connected(CvgConn *conn, void *arg)
 	CompareState *c = arg;
 
 	c->conn = conn;
-	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
+	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", CVG_ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs an older release that does not support comparing tables",
 						c->out->peer),
 				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
-	cvg_conn_prepare(c->conn, "converge.digests", ANSWER_MS);
+	cvg_conn_prepare(c->conn, "converge.digests", CVG_ANSWER_MS);
 	if (c->out->keys == NULL)
 		find_suspects(c);
 	for (int i = 0; i < c->out->nkeys; i++)

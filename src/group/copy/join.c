@@ -21,19 +21,6 @@
  * possible once a first copy has begun to fill the tables.  The copy is then retried like a link
  * that is stuck, and the node keeps refusing writes.
  *
- * Terms:
- * - manager: the background worker of a database that starts the receivers.
- * - receiver: the background worker that pulls changes from one peer.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - first copy: a join into empty tables, whose rows can be loaded in bulk.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - origin: a replica id as the author of entries.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - sequence offset: node k of n generates the ids k, k + n, k + 2n, ... (CvgOwnNumbers).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -19,18 +19,7 @@
  * The node has no progress from the peer before step 5, so nobody relies on its rows.
  *
  * Terms:
- * - receiver: the background worker that pulls changes from one peer.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - basis: the description of the first snapshot of a join.
  * - settled: a row version that is older than all transactions that ran at the basis.
- * - first copy: a join into empty tables, whose rows can be loaded in bulk.
- * - tail of the log: the change log entries that some member still lacks.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - origin: a replica id as the author of entries.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - command: a replicated DDL statement, which travels as a row of converge.commands.
- * - manager: the background worker of a database that starts the receivers.
  *
  *-------------------------------------------------------------------------
  */

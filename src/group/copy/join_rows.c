@@ -15,21 +15,7 @@
  * rows always also records that the join may go on to catching up.
  *
  * Terms:
- * - basis: the description of the first snapshot of a join.
- * - first copy: a join into empty tables, whose rows can be loaded in bulk.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
- * - leaf: a table or partition that stores rows.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - command: a replicated DDL statement, which travels as a row of converge.commands.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - receiver: the background worker that pulls changes from one peer.
- * - origin: a replica id as the author of entries.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
- * - tail of the log: the change log entries that some member still lacks.
  *
  *-------------------------------------------------------------------------
  */

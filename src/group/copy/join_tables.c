@@ -10,14 +10,8 @@
  * The *history* of a table records its earlier names and columns (schema/history/history.c).
  *
  * Terms:
- * - receiver: the background worker that pulls changes from one peer.
- * - registration: the record that a table is replicated, with its key and options.
  * - granularity, on_delete: the options of a table that decide conflicts: column by column or for
  *   whole rows, and between a delete and an update.
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
- * - shelf: a table for rows that are not in their own: converge.tombstones or converge.quarantine.
  *
  *-------------------------------------------------------------------------
  */

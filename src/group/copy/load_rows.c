@@ -14,13 +14,7 @@
  * the spool.
  *
  * Terms:
- * - first copy: a join into empty tables, whose rows can be loaded in bulk.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - row state: the metadata that records which writes a row contains.
  * - first state: the row state that a table assumes for its rows without a stored one.
- * - unit: columns of a row that win or lose a conflict together; usually one column.
- * - dot: the replica id and timestamp that identify one write to a row.
  *
  *-------------------------------------------------------------------------
  */

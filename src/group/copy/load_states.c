@@ -22,10 +22,6 @@
  * This is safe in a crash: spooled states commit with their rows, and are deleted by the
  * transaction that packs them.
  *
- * Terms:
- * - first copy: a join into empty tables, whose rows can be loaded in bulk.
- * - spool: the table converge.resync_spool, in which data waits during a join.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

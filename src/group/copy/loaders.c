@@ -20,14 +20,7 @@
  * and 'M' is a mark.
  *
  * Terms:
- * - receiver: the background worker that pulls changes from one peer.
  * - mark: a message with the position in a table from which a copy can be resumed.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - basis: the description of the first snapshot of a join.
- * - manager: the background worker of a database that starts the receivers.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */

@@ -10,13 +10,7 @@
  * An 'E' message contains entries.  A large entry continues in 'P' messages, one for each *part*.
  *
  * Terms:
- * - tail of the log: the change log entries that some member still lacks.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - origin: a replica id as the author of entries.
- * - progress: for each origin, the last change log entry that a node has applied.
  * - floor: for each origin, the seq after which the log has all entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
  *
  *-------------------------------------------------------------------------
  */

@@ -14,23 +14,6 @@
  * The *position* of a row is the timestamp of its latest write that the peer lacks.  A *checkpoint*
  * tells the peer up to which position it has all rows, so that it can resume from there.
  *
- * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - watermark: a seq up to which each local entry has committed, or never will.
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - tail of the log: the change log entries that some member still lacks.
- * - receiver: the background worker that pulls changes from one peer.
- * - origin: a replica id as the author of entries.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
- * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -14,16 +14,8 @@
  * after an error or a crash.  A spool is dropped when the gap has closed by other means.
  *
  * Terms:
- * - receiver: the background worker that pulls changes from one peer.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - origin: a replica id as the author of entries.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - gap: the change log entries that this node lacks, and that a resync replaces.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - progress: for each origin, the last change log entry that a node has applied.
  * - floor: for each origin, the seq after which the log has all entries.
- * - heartbeat: converge.heartbeat_interval, after which an idle peer sends a sign of life.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,14 +28,13 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "storage/log/identity.h"
 #include "utils/memutils.h"
-
-#define ANSWER_MS		10000
 
 /* After this many errors in a row, the cause is in the log and not on the way here. */
 #define DAMAGE_FAULTS	3
@@ -72,11 +63,11 @@ prepare_calls(CvgResync *rs)
 {
 	if (rs->prepared || rs->all_rows)
 		return;
-	rs->prepared = cvg_conn_try_prepare(rs->conn, "converge.log_bounds", ANSWER_MS);
+	rs->prepared = cvg_conn_try_prepare(rs->conn, "converge.log_bounds", CVG_ANSWER_MS);
 	if (rs->prepared)
-		cvg_conn_prepare(rs->conn, "converge.missing_rows", ANSWER_MS);
+		cvg_conn_prepare(rs->conn, "converge.missing_rows", CVG_ANSWER_MS);
 	else
-		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", ANSWER_MS);
+		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", CVG_ANSWER_MS);
 }
 
 /*
@@ -93,7 +84,7 @@ ask_bounds(CvgResync *rs, CvgSlice theirs)
 	if (rs->prepared)
 	{
 		CvgSlice	answer = cvg_conn_call(rs->conn, "converge.log_bounds",
-										   cvg_slice(request, sizeof(request)), ANSWER_MS);
+										   cvg_slice(request, sizeof(request)), CVG_ANSWER_MS);
 
 		cvg_check_message(cvg_log_bounds_decode(answer, &bounds), rs->peer, "bounds of its log");
 	}

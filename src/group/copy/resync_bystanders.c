@@ -13,11 +13,7 @@
  * once, rolls back, and starts again with the list.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - descriptor: the definition of a table, which messages refer to by its hash.
  * - number of a table: tells apart the tables that have had the same name.
- * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,12 +13,6 @@
  * The *birth* of a row is the timestamp of its insert.  The *form* of a key is a hash of its types.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - descriptor: the definition of a table, which messages refer to by its hash.
  * - tally: the sums of one table's buckets (CvgTally).
  * - live row: one that is in its table, and is neither deleted nor quarantined outside of it.
  *

@@ -18,14 +18,7 @@
  * keep the label after a rollback.  So such labels are committed ahead, and the merge is repeated.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
  * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - key: the columns by which all nodes identify a row, and under which its tombstone is kept.
- * - note: a message about tables or migrations, which travels as a row of converge.notes.
  *
  *-------------------------------------------------------------------------
  */

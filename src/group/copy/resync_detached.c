@@ -18,14 +18,7 @@
  * partitioned table at once.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - row state: the metadata that records which writes a row contains.
- * - descriptor: the definition of a table, which messages refer to by its hash.
  * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
- * - shelf: a table for rows that are not in their own: converge.tombstones or converge.quarantine.
- * - registration: the record that makes a table count as replicated.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,12 +8,6 @@
  * deletes the row of the CREATE from converge.commands here too.  From that, resync_merge.c
  * concludes that the object is a *leftover*, and has this file drop it.
  *
- * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - command: a replicated DDL statement, which travels as a row of converge.commands.
- * - migration: a transaction that sends commands.  Its *record* is a row of converge.notes with one
- *   *step* for each command, which says what objects (CvgThing) the command touches.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

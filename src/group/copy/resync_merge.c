@@ -19,21 +19,7 @@
  * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
- * - command: a replicated DDL statement, which travels as a row of converge.commands.
- * - origin: a replica id as the author of entries.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
- * - receiver: the background worker that pulls changes from one peer.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
- * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
- * - note: a message about tables or migrations, which travels as a row of converge.notes.
  *
  *-------------------------------------------------------------------------
  */

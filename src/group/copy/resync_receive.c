@@ -13,18 +13,7 @@
  * dropped as they arrive, and there are no checkpoints.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - tail of the log: the change log entries that some member still lacks.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - receiver: the background worker that pulls changes from one peer.
  * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - command: a replicated DDL statement, which travels as a row of converge.commands.
  * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
  *
  *-------------------------------------------------------------------------
@@ -52,7 +41,7 @@
 #include "utils/memutils.h"
 
 /* The peer sends nothing while it sorts the rows.  A dead link is noticed by its keepalives. */
-#define ANSWER_MS		(15 * 60 * 1000)
+#define SCAN_MS		(15 * 60 * 1000)
 
 /* The state of one request for rows and of its answer. */
 typedef struct Transfer
@@ -334,8 +323,8 @@ ask_for_rest(Transfer *t, CvgSlice request)
 	cvg_put_bytes(&buf, rs->sent_ahead.data, rs->sent_ahead.len);
 	if (!t->had_tail)
 		cvg_put_varint(&buf, CVG_COPY_LOG_ID);
-	cvg_conn_prepare(rs->conn, "converge.copy_rest", ANSWER_MS);
-	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), ANSWER_MS);
+	cvg_conn_prepare(rs->conn, "converge.copy_rest", SCAN_MS);
+	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), SCAN_MS);
 }
 
 /* Send the request for the rows that we lack, with the function that the peer's release has. */
@@ -354,14 +343,14 @@ send_request(Transfer *t)
 
 		/* that function came with the same release; a join copies no local tables */
 		req.extended = rs->sent_ahead.len > 0 ||
-			cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)", ANSWER_MS);
+			cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)", SCAN_MS);
 		req.detached = req.extended && rs->sent_ahead.len == 0;
 		cvg_whole_put_request(&t->whole, &req);
 		cvg_resync_request_encode(&req, &buf);
 		if (rs->sent_ahead.len > 0)
 			ask_for_rest(t, cvg_buf_slice(&buf));
 		else
-			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
+			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), SCAN_MS);
 		return;
 	}
 	if (!rs->all_rows)
@@ -370,7 +359,7 @@ send_request(Transfer *t)
 				 errmsg("peer \"%s\" runs a release that is too old for a resync", rs->peer),
 				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	cvg_join_request_encode(&(CvgJoinRequest) {0}, &buf);
-	cvg_conn_send(rs->conn, "converge.snapshot", cvg_buf_slice(&buf), ANSWER_MS);
+	cvg_conn_send(rs->conn, "converge.snapshot", cvg_buf_slice(&buf), SCAN_MS);
 }
 
 void
@@ -396,7 +385,7 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	{
 		MemoryContextSwitchTo(mcxt);
 		MemoryContextReset(mcxt);
-		if (!cvg_conn_recv(rs->conn, ANSWER_MS, &message))
+		if (!cvg_conn_recv(rs->conn, SCAN_MS, &message))
 			cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
 		if (cvg_is_frame(message))
 			cvg_check_message(cvg_decompress(&decompressor, message, &message), rs->peer,
@@ -406,7 +395,7 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	cvg_decompressor_free(&decompressor);
 
 	/* a join goes on to use the connection, so its call has to end */
-	if (rs->sent_ahead.len > 0 && cvg_conn_recv(rs->conn, ANSWER_MS, &message))
+	if (rs->sent_ahead.len > 0 && cvg_conn_recv(rs->conn, SCAN_MS, &message))
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "end of its rows");
 	rs->row.stage = CVG_RESYNC_MERGING;
 	take_checkpoint(&t, PG_INT64_MAX);

@@ -18,14 +18,7 @@
  * then runs on the rows as they are.
  *
  * Terms:
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - spool: the table converge.resync_spool, in which received messages wait to be merged.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - row state: the metadata that records which writes a row contains.
  * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
- * - shelf: a table for rows that are not in their own: converge.tombstones or converge.quarantine.
  * - position: the timestamp of the latest write to a row that we lack.  The peer sends rows in that
  *   order.
  *

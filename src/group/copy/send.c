@@ -7,11 +7,8 @@
  * bytea, and returns its answer as a set of messages.
  *
  * Terms:
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
- * - basis: the description of the first snapshot of a join.
  * - settled: a row version that is older than all transactions that ran at the basis.
  * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - entry: one transaction in the change log.
  *
  *-------------------------------------------------------------------------
  */

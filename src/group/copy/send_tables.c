@@ -11,11 +11,8 @@
  * the answer.
  *
  * Terms:
- * - basis: the description of the first snapshot of a join.
  * - settled: a row version that is older than all transactions that ran at the basis.
  * - mark: a message with the position in a table from which a copy can be resumed.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */

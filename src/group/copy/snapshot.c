@@ -16,22 +16,8 @@
  * rows from it.
  *
  * Terms:
- * - basis: the description of the first snapshot of a join.
- * - origin: a replica id as the author of entries.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - watermark: a seq up to which each local entry has committed, or never will.
  * - floor: for each origin, the seq after which the log has all entries.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - tail of the log: the change log entries that some member still lacks.
- * - descriptor: the definition of a table, which messages refer to by its hash.
- * - receiver: the background worker that pulls changes from one peer.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
- * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
- * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
  * - history: a node's list of the names and columns that a table has had.
- * - clock: a timestamp, or a seq, for each origin.
  *
  *-------------------------------------------------------------------------
  */

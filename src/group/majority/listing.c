@@ -9,11 +9,8 @@
  * and when the answers are enough.
  *
  * Terms:
- * - voter: one of the nodes whose majority grants leases and globally unique values.
- * - lease: a named lock with a time limit, which at most one node holds.
  * - electorate: a numbered set of voters.  Number 0 means that none is known, and all members are
  *   asked.
- * - turn: changes with each phase of a CvgAsk, so that late answers are ignored.
  *
  *-------------------------------------------------------------------------
  */

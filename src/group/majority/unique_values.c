@@ -18,14 +18,7 @@
  * Terms:
  * - guarded index: a unique index that is enforced across all nodes.
  * - place: the hash of a guarded index and one of its values.
- * - bid: a transaction's request for a place, which the voters record.
  * - rival: another transaction's bid for the same place.
- * - voter: one of the nodes whose majority grants leases and records bids.
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - origin: a replica id as the author of entries.
- * - report: what a member says about itself, such as its progress; nodes relay reports.
  * - bidder: a transaction that bids.  Its slot in shared memory lets other processes answer for it.
  *
  *-------------------------------------------------------------------------

@@ -10,19 +10,10 @@
  * guarding an index.  The manager also has old bids deleted here.
  *
  * Terms:
- * - voter: one of the nodes whose majority grants leases and records bids.
  * - asker: the background worker that sends requests to the voters (vote_worker.c).
- * - lease: a named lock with a time limit, which at most one node holds.
  * - guarded index: a unique index that is enforced across all nodes.
  * - place: the hash of a guarded index and one of its values.
- * - bid: a transaction's request for a place, which the voters record.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
  * - rival: another transaction's bid for the same place.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - origin: a replica id as the author of entries.
- * - witness: a node that votes, but has no copy of the data.
- * - manager: the background worker that does the housekeeping for this database.
- * - report: what a member says about itself, such as which entries it has applied.
  *
  *-------------------------------------------------------------------------
  */

@@ -12,8 +12,6 @@
  * The asker releases such leases.
  *
  * Terms:
- * - voter: one of the nodes whose majority grants leases and globally unique values.
- * - lease: a named lock with a time limit, which at most one node holds.
  * - asker: the background worker that sends requests to the voters (vote_worker.c).
  * - question: what a session wants from the voters; it may take several rounds of requests.
  * - tenure: the number under which this node holds a lease, and until when (CvgTenure).

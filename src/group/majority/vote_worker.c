@@ -17,17 +17,12 @@
  * question's timeout.  Otherwise the first question over a slow network link would always fail.
  *
  * Terms:
- * - voter: one of the nodes whose majority grants leases and records bids.
- * - lease: a named lock with a time limit, which at most one node holds.
  * - question: what a session wants from the voters; it may take several rounds of requests.
  * - place: the hash of a guarded index and one of its values.
- * - bid: a transaction's request for a place, which the voters record.
  * - rival: another transaction's bid for the same place.
  * - guarded index: a unique index that is enforced across all nodes.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
  * - bidder: a transaction that bids, with its slot in shared memory (unique_values.c).
  * - electorate: a numbered set of voters.  Until one is known, all members are asked.
- * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */

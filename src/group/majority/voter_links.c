@@ -12,7 +12,6 @@
  * So a voter with a slow network link or a slow disk is slow, but not lost.
  *
  * Terms:
- * - voter: one of the nodes whose majority grants leases and globally unique values.
  * - question: what is wanted from the voters, with the state of the protocol (CvgAsk).  Its
  *   *targets* are the nodes that it asks.
  *

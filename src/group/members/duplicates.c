@@ -13,11 +13,7 @@
  * their boot ids (replication/serve/serve.c).
  *
  * Terms:
- * - replica id: the name that marks a node's writes.  It is the node's name, with a suffix once the
- *   node has been restored, promoted or copied.
  * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
- * - link: the connection of our receiver, the worker that pulls a peer's changes.
- * - manager: the background worker of a database that starts the receivers.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,11 +15,6 @@
  * shared memory: the next receiver gets on with the changes, and asks again when that is due.
  *
  * Terms:
- * - heartbeat: converge.heartbeat_interval, after which an idle peer sends a sign of life.
- * - entry: one transaction in the change log.
- * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
- *   somebody acknowledges it.
  * - group id: the setting that keeps nodes of different groups apart (own_group.c).
  *
  *-------------------------------------------------------------------------
@@ -40,6 +35,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/peer/inbound.h"
 #include "node/shmem/activity.h"
 #include "node/shmem/member_slots.h"
@@ -50,8 +46,6 @@
 #include "types/types.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
-
-#define ANSWER_MS	10000
 
 /* A peer is asked once in so many heartbeats, or on demand, but no sooner than this gap. */
 #define IDLE_HEARTBEATS 60
@@ -109,11 +103,11 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	/* a peer without converge.versions() is recorded with this entry, as running 0.1.0 */
 	old.stamp = cvg_stamp_now(db);
 	asked->has_versions = asked->has_versions ||
-		cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
+		cvg_conn_try_prepare(conn, "converge.versions", CVG_ANSWER_MS);
 	if (asked->has_versions)
 	{
 		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", known_versions(db),
-										   ANSWER_MS);
+										   CVG_ANSWER_MS);
 
 		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
 						  "list of versions");
@@ -148,11 +142,11 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		return;
 	asked->relay_at = now;
 	asked->has_relay = asked->has_relay ||
-		cvg_conn_try_prepare(conn, "converge.wants_relay", ANSWER_MS);
+		cvg_conn_try_prepare(conn, "converge.wants_relay", CVG_ANSWER_MS);
 	if (!asked->has_relay)
 		return;
 	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)),
-								 ANSWER_MS));
+								 CVG_ANSWER_MS));
 	cvg_get_version(&r, CVG_RELAY_VERSION);
 	wanted = cvg_get_u8(&r) != 0;
 	cvg_check_message(cvg_reader_finish(&r, NULL), peer_name, "answer");
@@ -204,7 +198,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 
 	cvg_facts_request_encode(&request);
 	asked_at = GetCurrentTimestamp();
-	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), ANSWER_MS);
+	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), CVG_ANSWER_MS);
 	heard_at = GetCurrentTimestamp();
 	cvg_check_message(cvg_facts_decode(answer, &facts, NULL), peer_name, "answer");
 	there = cvg_facts_clock(&facts, asked_at, heard_at);
@@ -246,7 +240,7 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 
 	set_time(db, &peer->facts_at, now);
 	asked->has_roster = asked->has_roster ||
-		cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+		cvg_conn_try_prepare(conn, "converge.membership", CVG_ANSWER_MS);
 
 	/* a number that stays the same while both servers are idle; 0 if unknown */
 	activity = asked->has_roster ? cvg_roster_exchange(conn, db) : 0;
@@ -260,7 +254,8 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 	}
 	asked->activity = activity;
 	asked->skipped_at = 0;
-	asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+	asked->has_facts = asked->has_facts ||
+		cvg_conn_try_prepare(conn, "converge.facts", CVG_ANSWER_MS);
 	if (asked->has_facts)
 		ask_facts(conn, db, pstrdup(peer->name));
 	set_time(db, &peer->facts_heard, now);

@@ -17,15 +17,6 @@
  * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of
  * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
  *
- * Terms:
- * - incarnation: a node's time under one replica id; a restore or failover starts the next.
- * - origin: a replica id as the author of entries.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - replica id: the name that marks a node's writes.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - manager: the background worker that does the housekeeping for this database.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -31,19 +31,7 @@
  * No node may write to the table meanwhile, so a joining node must not begin to accept writes.
  *
  * Terms:
- * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - location: the part of a connection string that names the server and the database.
- * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
- * - forgotten: said of a member that was removed from the group.
- * - witness: a node that votes, but has no copy of the data.
- * - receiver: the background worker that pulls changes from one peer.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - voter: one of the nodes whose majority grants leases and globally unique values.
- * - quarantined change: a replicated change that has failed with an error and was set aside, so
- *   that replication could go on.
- * - facts: the JSON in which a node describes its tables, settings and peers (facts.c).
- * - obituary: the record that a member was removed.
  * - expected member: a configured peer that has never answered.
  *
  *-------------------------------------------------------------------------
@@ -74,6 +62,7 @@
 #include "node/catalog/try_catch.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/inbound.h"
 #include "node/shmem/activity.h"
@@ -87,7 +76,6 @@
 #include "utils/json.h"
 
 #define FUNCTION	"converge.membership"
-#define ANSWER_MS	60000
 
 /* How long we wait to hear that another member has admitted a node. */
 #define NEWS_MS		3000
@@ -158,12 +146,13 @@ cvg_membership_call(CvgConn *conn, const char *peer, const char *request)
 				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
 						peer, encoding, GetDatabaseEncodingName()),
 				 errhint("Create the new database with the encoding of the group.")));
-	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
+	if (!cvg_conn_try_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", peer),
 				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
-	return checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
+	return checked_text(
+		cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 }
 
 /* The arguments and results of make_call(). */
@@ -245,7 +234,8 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 	MemoryContextSwitchTo(mcxt);
 	if (request == NULL)
 		return 0;
-	answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
+	answer =
+		checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 	cvg_sql_begin();
 	take_roster(db, answer);
 	if ((theirs = cvg_json_get(answer, "activity")) != NULL)

@@ -14,10 +14,6 @@
  * names.  A node that is heard of again gets a slot back, where the usual rules judge it.
  *
  * Terms:
- * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - stable clock: the timestamps up to which a node may have removed tombstones.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - entry: one transaction in the change log.
  * - clocks of a report: for each replica id, how far the member has got with its entries.
  * - generation: the timestamp of a report, which orders the reports about one member.
  * - sum: a checksum of the obituaries that a node knows, which is part of its report.

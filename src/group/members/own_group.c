@@ -16,10 +16,6 @@
  * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
  * They do not wait for that lock; the next facts bring another chance.
  *
- * Terms:
- * - receiver: the background worker that pulls changes from one peer.
- * - witness: a node that votes, but has no copy of the data.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -12,18 +12,10 @@
  * must answer quickly, because sessions are waiting to write.
  *
  * Terms:
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - kick: a numbered request that members send a new report at once (cvg_kick()).
- * - replica id: the name that marks a node's writes.  An *incarnation* is a node's time under one.
- * - origin: a replica id as the author of entries.
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
  * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
  * - partial report: one from which a relaying node has left out origins that it does not know.
  * - forgotten member: one that was removed.  It is *settled* once all other members know that, and
  *   this node has all that they have from it.
- * - manager: the background worker of a database that starts the receivers.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +31,7 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 
-#define ANSWER_MS	3000
+#define CONSENT_MS	3000
 
 /*
  * Might a replica id be newer than the one that we know of its node?  That is so if we have never
@@ -158,7 +150,7 @@ cvg_members_let_take_back(const CvgFormerQuestion *question)
 		if (strcmp(peers[i].name, cvg_node_name) == 0)
 			continue;
 		answer = cvg_ask_peer(peers[i].name, peers[i].conninfo, "pg_converge manager",
-							  "converge.hello", greeting, ANSWER_MS, &error);
+							  "converge.hello", greeting, CONSENT_MS, &error);
 		all = cvg_hello_decode(answer, &hello, NULL) == CVG_OK &&
 			cvg_slice_eq(hello.node_name, cvg_slice_cstring(peers[i].name)) &&
 			cvg_former_is_done_at(&question->former, question->latest, hello.progress,

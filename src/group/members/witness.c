@@ -14,16 +14,6 @@
  * Its use is to give a group with two sites a third vote, for the majorities that grant leases and
  * globally unique values.
  *
- * Terms:
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - origin: a replica id as the author of entries.
- * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - receiver: the background worker that pulls changes from one peer.
- * - horizon: a timestamp up to which all writes of a node are in committed entries.
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - clock: a timestamp, or a seq, for each origin.
- * - heartbeat: converge.heartbeat_interval, the time between two signs of life.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -34,12 +24,11 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "utils/memutils.h"
-
-#define ANSWER_MS	10000
 
 /*
  * Register the replica id of a peer as an origin, in its own transaction, unless it is one.
@@ -68,7 +57,7 @@ cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scra
 	MemoryContextSwitchTo(scratch);
 
 	/* any query would do; it only shows that the peer answers */
-	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", ANSWER_MS);
+	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", CVG_ANSWER_MS);
 	MemoryContextSwitchTo(mcxt);
 	MemoryContextReset(scratch);
 	cvg_peer_note_witness_contact(db, slot);

@@ -8,10 +8,6 @@
  * which forward the request.  With links a - b - c - d, node a has the contact d with via = b and
  * route = [c, d].  setup.h describes the exported functions.
  *
- * Terms:
- * - gossip: the request in which two nodes exchange what they know of the members.  Its answer
- *   lists, as "links", the peers to which the answering node has a working connection.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

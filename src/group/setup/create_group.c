@@ -19,12 +19,8 @@
  * last transaction lets other nodes join.
  *
  * Terms:
- * - manager: the background worker of a database that starts the receivers.
- * - row state: the metadata that records which writes a row contains.
  * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - identity: the node's name and the replica id that marks its writes.
- * - resync: catching up by merging a peer's rows, when no log has the missing transactions.
  * - unlogged rows: here, existing rows that are left out of the change log.  This is not about WAL.
  *
  *-------------------------------------------------------------------------

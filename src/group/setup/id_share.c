@@ -8,10 +8,6 @@
  * moves this node into that range.  core/members/id_shares.h has the rules.
  *
  * Terms:
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
- * - contact: another node that this node can send membership requests to (CvgContact).
- * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - gossip: the membership request in which two nodes exchange their rosters.
  * - holder: what is known of one node's share (CvgShareHolder).
  *
  *-------------------------------------------------------------------------

@@ -23,13 +23,6 @@
  * Terms:
  * - description: the member's row of converge_internal.group_description, as JSON.
  * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
- * - contact: another node that this node can send membership requests to (CvgContact).
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
- * - witness: a node that votes, but has no copy of the data.
- * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
- * - receiver: the background worker that pulls changes from one peer.
- * - gossip: the membership request in which two nodes exchange what they know of the members.
- * - voter: one of the nodes whose majority grants leases and globally unique values.
  * - unlisted: the state of a database that is manually configured, or no node at all.
  *
  *-------------------------------------------------------------------------

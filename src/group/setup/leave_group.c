@@ -15,18 +15,6 @@
  * have the only copy.  So for a last wait the node is *closed*: its receivers are stopped, and what
  * it has no longer grows.  It still hears how far the members are, from their requests.
  *
- * Terms:
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
- * - origin: a replica id as the author of entries.
- * - receiver: the background worker that pulls changes from one peer.
- * - contact: another node that this node can send membership requests to (CvgContact).
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
- * - manager: the background worker of a database that starts the receivers.
- * - gossip: the periodic exchange of what nodes know about the members.
- * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
- *   somebody acknowledges it.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -8,16 +8,6 @@
  * member has quarantined changes, and if all other nodes still get each other's changes without it
  * (core/members/topology.h).
  *
- * Terms:
- * - contact: another node that this node can send membership requests to (CvgContact).
- * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - voter: one of the nodes whose majority grants leases and globally unique values.
- * - witness: a node that votes, but has no copy of the data.
- * - quarantined change: a replicated change that has failed with an error and was set aside, so
- *   that replication could go on.
- * - link: a node's connection to a peer, over which it gets changes, including those of third
- *   nodes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

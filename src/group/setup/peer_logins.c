@@ -12,9 +12,6 @@
  * name of the node.  All connections are opened at once, because a firewall makes each of them wait
  * for its timeout.
  *
- * Terms:
- * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

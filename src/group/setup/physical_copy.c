@@ -19,17 +19,8 @@
  * the call ends when the name is changed, and is repeated with the setting on.
  *
  * Terms:
- * - manager: the background worker of a database that starts the receivers.
- * - origin: a replica id as the author of entries.
- * - progress: for each origin, the last change log entry that a node has applied.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
- * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
  * - identity: a node's name and replica id.
- * - entry: one transaction in the change log; its seq is its number in the log of its origin.
  * - partial report: one from which a relaying node has left out origins that it does not know.
- * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  *
  *-------------------------------------------------------------------------
  */

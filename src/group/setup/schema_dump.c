@@ -20,7 +20,6 @@
  * - peers' role: the role as which other nodes log in to a member.
  * - replicated command: a DDL statement that all nodes run, which travels as a row of
  *   converge.commands.
- * - migration: a transaction that changes the schema.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,9 +51,6 @@
 /* The pause before it is started again grows to this, and after so many tries the user is told. */
 #define MAX_PAUSE_MS	5000
 #define SILENT_TRIES	5
-
-/* How long the member may take to answer a query. */
-#define ANSWER_MS		60000
 
 /* The commands that drop the objects in $1, except those that go with another object. */
 static const char drop_commands_query[] =
@@ -195,8 +191,10 @@ try_dump_in_snapshot(CvgConn *conn, void *arg)
 {
 	CvgSchemaDump *dump = arg;
 	char	   *request = cvg_membership_request("commands", dump->own_name, NULL);
-	char	   *snapshot = cvg_conn_query(conn, "BEGIN ISOLATION LEVEL REPEATABLE READ;"
-										  " SELECT pg_catalog.pg_export_snapshot()", ANSWER_MS);
+	char	   *snapshot = cvg_conn_query(conn,
+										  "BEGIN ISOLATION LEVEL REPEATABLE READ;"
+										  " SELECT pg_catalog.pg_export_snapshot()",
+										  CVG_SLOW_ANSWER_MS);
 
 	dump->commands = cvg_membership_call(conn, dump->peer, request);
 	dump->script = try_dump(dump->peer, dump->conninfo, snapshot);

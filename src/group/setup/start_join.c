@@ -8,11 +8,6 @@
  * *fencing* waits for writers and receivers to end, *copying* gets the rows, and *catching up*
  * applies what the other members have written meanwhile.
  *
- * Terms:
- * - manager: the background worker of a database that starts the receivers.
- * - receiver: the background worker that pulls changes from one peer.
- * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -11,7 +11,6 @@
  * Terms:
  * - inbound address: "inbound user=...", for a node that accepts no connections, and connects to
  *   its peers instead, as that role.
- * - link: this node's connection for replicating from a peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,8 +26,6 @@
 #include "node/peer/conninfo.h"
 #include "node/shmem/peer_slots.h"
 #include "utils/builtins.h"
-
-#define ANSWER_MS	10000
 
 /*
  * A query that identifies a database and its node.  Any role may run it, on any release.  All names
@@ -53,7 +50,7 @@ void
 cvg_ask_destination(CvgConn *conn, void *arg)
 {
 	CvgDestination *found = arg;
-	char	   *there = cvg_conn_query(conn, destination_query, ANSWER_MS);
+	char	   *there = cvg_conn_query(conn, destination_query, CVG_ANSWER_MS);
 
 	found->is_self = cvg_trusted_sql("SELECT WHERE $1::json ->> 'database'"
 									 " = $2::json ->> 'database'",

@@ -20,13 +20,6 @@
  * quarantined in the transaction that creates the index, so after such an error the command is run
  * without CONCURRENTLY.
  *
- * Terms:
- * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
- * - manager: the background worker that does the housekeeping for this database.
- * - receiver: the background worker that fetches and applies the changes of one peer.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

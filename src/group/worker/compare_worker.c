@@ -15,12 +15,6 @@
  * nineteen times as long as it and the peer have worked, and it yields to DDL that waits for the
  * table.
  *
- * Terms:
- * - row clock: the vector clock of a row: for each node, the timestamp of its latest write to the
- *   row.  If one version's clock includes all writes of the other, that version is the correct one.
- * - witness: a node that votes, but has no copy of the data.
- * - join: the initial copy of a peer's rows to this node.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

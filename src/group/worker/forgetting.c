@@ -20,18 +20,8 @@
  * node writes no note unless there is something new to consent to.
  *
  * Terms:
- * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
- * - note: a message about tables or migrations, sent as a row of the replicated table
- *   converge.notes.
- * - stamp: a timestamp from the node's logical clock, which never goes back.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
- *   be removed.
- * - manager: the background worker that does the housekeeping for this database.
- * - record: the note that ends a migration.  It lists the migration's *steps*, one for each
- *   command.
  * - void step: a step of which nothing is left, such as the creation of a table that was dropped.
  * - history: a node's list of the names and columns that a table has had.
- * - origin: a node, under one replica id, as the author of writes.
  * - converge.max_hint_age: how long a node keeps transactions for a member that is away.
  * - number of a table: tells apart the tables that have had the same name.
  * - pending command: one that waits to be run in the background.

@@ -13,10 +13,6 @@
  * never conflict or pile up.  Wherever a row arrives, the trigger function notice_arrived() repeats
  * its notifications.
  *
- * Terms:
- * - manager: the background worker that does the housekeeping for this database.
- * - receiver: the background worker that fetches and applies the changes of one peer.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -16,14 +16,7 @@
  * its rules hold: do not leave the block by return, break or goto.
  *
  * Terms:
- * - row state: the timestamps of the writes that a row contains, by which two versions of the row
- *   are merged.
- * - hold: an item in shared memory that makes statements on a table wait for a migration, a
- *   transaction of replicated DDL on any node.
- * - join: the initial copy of another node's rows to a new node.
- * - capture: recording a write in the change log, from which other nodes receive it.
  * - mvreg, gset: two of our CRDT types, the multi-value register and the grow-only set.
- * - key: the unique index that identifies the rows of a replicated table between nodes.
  *
  *-------------------------------------------------------------------------
  */

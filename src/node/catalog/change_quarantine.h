@@ -28,21 +28,6 @@
  *
  * All functions need a transaction unless they say otherwise, and work for any role.
  *
- * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - row state: the timestamps of the writes that a row contains, by which two versions of the row
- *   are merged.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
- * - resync: catching up by merging a peer's rows, when its log no longer has the missing entries.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - seq: the number of an entry in the log of its origin.
- * - receiver: the background worker that fetches entries from one peer and applies them.
- * - manager: the background worker that supervises one database.
- * - descriptor: the encoded definition of a table, to which changes refer by its hash.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_CHANGE_QUARANTINE_H

@@ -10,16 +10,8 @@
  * transaction, and allocate in the current memory context.
  *
  * Terms:
- * - basis: the description of the first snapshot that the peer has used for the copy.
  * - settled: said of a row version whose transaction is older than all that were running at the
  *   basis.  Only these are copied table by table; a resync brings the rest at the end.
- * - spool: the table in which received rows wait until they are merged (resyncs.h).
- * - join: the initial copy of a peer's rows to a new node.
- * - resync: catching up by merging those rows of a peer that have writes which this node lacks.
- * - row state: the timestamps of the writes that a row contains, by which two versions of the row
- *   are merged.
- * - descriptor: the hash of the definition of a table.
- * - leaf: a table or partition of the peer that may have rows.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,7 +13,6 @@
  * "rootid" is the OID of a replicated table, never of a partition.
  *
  * Terms:
- * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
  * - number: tells apart tables, or columns of one table, that have had the same name.  The first is
  *   1.  A stored 0 means that the record is from before numbers were used, and a negative number of
  *   a table was computed for such a record later.
@@ -22,10 +21,6 @@
  *   name says that it was dropped then.
  * - record of a name (CvgPastName): a name that a table has had, since when, and since when the
  *   table is gone, or 0.
- * - unit: the id by which the metadata of a row refers to a column, or to columns that win or lose
- *   a conflict together.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
  *
  *-------------------------------------------------------------------------
  */

@@ -16,10 +16,6 @@
  * OID of a replicated table, not of a partition.
  *
  * Terms:
- * - member: another node of the group, whether or not this node connects to it.
- * - manager: the background worker that supervises one database.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
  * - horizon of a replica id: a timestamp up to which this node has all its writes.
  *
  *-------------------------------------------------------------------------

@@ -9,16 +9,10 @@
  * storage/log/changelog.h explains how they are written and read.
  *
  * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
  * - part: a section of a large entry, in a row of its own.  Parts are numbered from 1.
  * - spill: the number under which our own large transaction stores its parts, as seq = -spill,
  *   because they are written before its seq is known.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
  * - body: the encoded changes of an entry or a part.
- * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
  *
  *-------------------------------------------------------------------------
  */

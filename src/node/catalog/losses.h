@@ -19,13 +19,6 @@
  * so that converge.undo_unite() can undo it.
  *
  * Terms:
- * - vector clock: for each replica id (the name under which a node writes), the timestamp of its
- *   latest write that is covered.
- * - row state: the timestamps of the writes that a row contains, by which two versions of the row
- *   are merged.
- * - peer: a node that this node connects to, listed in converge.peers.
- * - strategy: the rule by which concurrent writes to a column are merged; without one the later
- *   write wins.
  * - orphan: a row whose parent, by a foreign key, another node has deleted concurrently.
  *
  *-------------------------------------------------------------------------

@@ -11,20 +11,6 @@
  * All functions that access a table need a transaction.  Those that say "Needs SPI" must be called
  * as the superuser, with SPI connected.
  *
- * Terms:
- * - entry: one transaction in the change log.
- * - seq: the number of an entry in the log of its origin.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
- * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
- *   above it, so reported horizons stay true.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - tombstone: what a node remembers of a deleted row, so that an older write that arrives late
- *   does not bring the row back.
- * - peer: a node that this node connects to, listed in converge.peers.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_NODE_H

@@ -13,9 +13,6 @@
  * before ALTER EXTENSION UPDATE has created the table.  Lists of notes contain CvgNoteRow pointers.
  *
  * Terms:
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - vector clock: a timestamp for each replica id, in encoded form.
  * - number (a fact): tells apart tables that have had the same name.
  * - round (a fact of 'recreated'): counts how often a dropped table was replaced with a new one of
  *   its name.

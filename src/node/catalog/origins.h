@@ -12,14 +12,7 @@
  * with SPI connected.
  *
  * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
  * - floor: the seq up to which an origin's entries are no longer in our log.
- * - progress: for each origin, the seq of the last entry that is applied here.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,9 +11,6 @@
  * All functions need a transaction, and allocate in the current memory context.  The table is
  * missing before ALTER EXTENSION UPDATE; cvg_pending_all() then treats it as empty.
  *
- * Terms:
- * - stable clock: for each node, a timestamp up to which all nodes have its writes.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_PENDING_COMMANDS_H

@@ -11,17 +11,6 @@
  * Only the worker that receives from a peer writes that peer's rows (group/copy).  All functions
  * that access a table need a transaction.
  *
- * Terms:
- * - peer: a node that this node connects to, listed in converge.peers.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - vector clock: for each replica id (the name under which a node writes), the timestamp of its
- *   latest write that is covered.
- * - row state: the timestamps of the writes that a row contains, by which two versions of the row
- *   are merged.
- * - census: comparing hashes of keys with the peer.  It finds rows that a restored node still has,
- *   although the others have deleted them and kept no trace of that.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_RESYNCS_H

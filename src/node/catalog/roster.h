@@ -9,11 +9,6 @@
  * and allocate their results in the current memory context.
  *
  * Terms:
- * - member: another node of the group, whether or not this node connects to it.
- * - witness: a member that votes, but has no data.
- * - sequence offset (id_share in SQL): the "number", out of a "total", that keeps the ids which a
- *   node generates apart from those of other nodes.
- * - peer: a node that this node connects to, listed in converge.peers.
  * - manually configured: said of a node that was set up by settings alone, not by
  *   converge.create_group() or join_group(), which store converge.accept_peers.
  *

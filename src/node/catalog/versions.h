@@ -11,12 +11,6 @@
  * This file also has three helpers for the SQL functions that peers call.
  *
  * Terms:
- * - member: another node of the group, whether or not this node connects to it.
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - manager: the background worker that supervises one database.
- * - witness: a member that votes, but has no data.
- * - forgotten: said of a member that was removed with converge.forget_peer().
  * - final id: the converge.group_id of a group, once it is no longer a mere proposal.  A group from
  *   before 0.5.0 agrees on one while it runs.
  *

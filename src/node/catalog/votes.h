@@ -13,10 +13,7 @@
  * All functions that access a table need a transaction.
  *
  * Terms:
- * - lease: a lock with a time limit that one node of the group holds.
  * - vote: a voter's stored state for one decision, such as who holds a lease; opaque bytes here.
- * - replica id: the name under which a node writes.  With a timestamp, it identifies the
- *   transaction of a bid.
  *
  *-------------------------------------------------------------------------
  */

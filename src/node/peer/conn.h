@@ -16,6 +16,10 @@
 #include "core/base/base.h"
 #include "node/backend/wait_event.h"
 
+/* How long a peer may take to answer; and if it has to read tables or ask others for that. */
+#define CVG_ANSWER_MS		10000
+#define CVG_SLOW_ANSWER_MS	60000
+
 typedef struct CvgConn CvgConn;
 
 /*

@@ -8,7 +8,6 @@
  * cvg_connector_wait() returns.  Only conn.c and conn_duplex.c do that; all other code uses conn.h.
  *
  * Terms:
- * - peer: another node that this node connects to.
  * - route (route.h): the address of a peer that worked last, shared by all processes.  If it has
  *   "hung" since, it is tried last instead of first.
  * - pooled: the connection goes through a pooler such as PgBouncer, so settings and prepared

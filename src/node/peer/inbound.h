@@ -7,10 +7,7 @@
  * All functions take CvgDb.lock and raise no error, unless they say otherwise.
  *
  * Terms:
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches changes from one peer and applies them.
  * - to dial: to open a connection on which the other node then calls us.
- * - sender: the worker that dials, and answers those calls.
  * - relay: the backend of such a connection, on the node that is dialed.  It passes packets between
  *   the socket and two queues in a DSM segment.
  * - spare: a dialed connection that is still idle.  Its relay "offers" the segment, and the first

@@ -6,18 +6,6 @@
  * A join is the initial copy of a peer's rows to a new node.  group/copy/join.c takes it through
  * its states.  The state is covered by CvgDb.lock.
  *
- * Terms:
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches entries from one peer and applies them.
- * - entry: one transaction in the change log.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - kick: a numbered request to all linked members for a fresh report of their progress.
- * - member: another node of the group, whether or not this node connects to it.
- * - seq: the number of an entry among those of its replica id.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_JOIN_STATE_H

@@ -16,21 +16,6 @@
  * check that an entry is being watched.  While a member is disconnected nothing is counted; the
  * whole delay is counted when the member reconnects.
  *
- * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - progress: for each origin, the seq of the last entry that a node has applied.
- * - member: another node of the group, whether or not this node connects to it.
- * - report: what a member says about itself, such as its progress.  Nodes relay each other's
- *   reports.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - witness: a member that votes, but has no data.  cvg_member_counts() is false for witnesses, and
- *   for members that were removed.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_LATENCY_STATS_H

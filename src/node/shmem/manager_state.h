@@ -8,12 +8,6 @@
  * commit, and the manager sets a second counter to that value once it has acted.  A session can
  * thus wait until its change has taken effect.
  *
- * Terms:
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches changes from one peer (a node that we connect to)
- *   and applies them.
- * - member: another node of the group, whether or not this node connects to it.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_MANAGER_STATE_H

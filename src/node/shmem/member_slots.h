@@ -7,23 +7,8 @@
  * slots and fills them.
  *
  * Terms:
- * - member: another node of the group, whether or not this node connects to it.
- * - report: what a member says about itself, such as its progress.  Nodes relay each other's
- *   reports.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - progress: for each origin, the seq of the last entry that a node has applied.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - witness: a member that votes, but has no data.
- * - forgotten: said of a member that was removed with converge.forget_peer().  An obituary is what
- *   is kept of such a member.
  * - question, echo: a node can ask whether the members have received a certain report of its own.
  *   They answer by echoing that report's generation in their reports (core/members/heard.h).
- * - entry: one transaction in the change log.
- * - peer: a node that this node connects to, listed in converge.peers.
- * - voter: a node that takes part in majority decisions.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,12 +11,8 @@
  * Each backend has a slot, which is covered by the CvgDb.lock of its database.
  *
  * Terms:
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  *   Conflicting claims are granted in the order of their tickets.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - ticket: the number that gives a claim its place in the queue.
  *
  *-------------------------------------------------------------------------
  */

@@ -20,21 +20,6 @@
  * after it is flushed.
  *
  * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
- * - progress: for each origin, the seq of the last entry that a node has applied.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
- * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
- *   above it, so reported horizons stay true.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - tombstone: what a node remembers of a deleted row, so that an older write that arrives late
- *   does not bring the row back.
- * - report: what a member says about itself, such as which entries it has applied.  Nodes relay
- *   each other's reports.
  * - member with data: another node of the group, unless it was removed or only votes.
  *
  *-------------------------------------------------------------------------

@@ -9,15 +9,6 @@
  * the same index.
  *
  * Terms:
- * - entry: one transaction in the change log.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
- * - tombstone: what a node remembers of a deleted row, so that an older write that arrives late
- *   does not bring the row back.
  * - dependency: another origin's entry that must be applied before a given entry.
  * - moved entry: one that this node has reissued under its new replica id after a restore, because
  *   no peer was known to have it.

@@ -14,9 +14,6 @@
  * committed, CvgEndedCommits includes it when it is read after the scan.
  *
  * Terms:
- * - incarnation: a node's time under one replica id, the name under which it writes.  A restore or
- *   a promotion begins the next one.  Each has its own series of seqs.
- * - segment: one of the tables over which the change log rotates.
  * - dependencies, stable clock: two vector clocks that entries carry: which entries of other nodes
  *   must be applied first, and up to when the records of deleted rows can be removed.  An entry
  *   carries only what has changed since the versions (origin_slots.h) that committed entries have

@@ -8,13 +8,6 @@
  * of its log with its own log, and takes a new replica id if it finds a loss.
  * storage/log/identity.c acts on this state, which is in shared memory and covered by CvgDb.lock.
  *
- * Terms:
- * - entry: one transaction in the change log.
- * - seq: the number of an entry in the log of its origin.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one, and so begins a new incarnation.
- * - manager: the background worker that supervises one database, and starts its receivers.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_OWN_PAST_H

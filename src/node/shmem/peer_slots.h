@@ -6,18 +6,6 @@
  * There is one slot for each row of converge.peers.  A slot outlives the peer's receiver, which
  * exits at most errors and is restarted by the manager.  The slots are covered by CvgDb.lock.
  *
- * Terms:
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches entries from one peer and applies them.
- * - entry: one transaction in the change log.
- * - witness: a member that votes, but has no data.
- * - facts: a peer's description of its tables and settings, which we compare with ours.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - resync: catching up by merging a peer's rows, when no change log has the missing entries.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_PEER_SLOTS_H

@@ -8,20 +8,10 @@
  * CvgDb.lock, except for the atomic counters.  core/members/heard.h evaluates the answers.
  *
  * Terms:
- * - member: another node of the group, whether or not this node connects to it.
- * - entry: one transaction in the change log.
- * - report: what a member says about itself, such as which entries it has applied.  Nodes relay
- *   each other's reports.
  * - to pull: to request entries from a node.  A request carries a report.  The node keeps it
  *   waiting while it has nothing to send.
- * - kick: makes this node answer all waiting requests at once, so that the members which pull from
- *   it send their next requests, with new reports.  Kicks are numbered.
  * - question, echo: members that do not pull from here are asked by a question, a timestamp in our
  *   reports.  They answer by repeating ("echoing") the number of our last report in theirs.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
- *   above it.
  *
  *-------------------------------------------------------------------------
  */

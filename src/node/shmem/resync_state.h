@@ -7,13 +7,6 @@
  * every error.  It is covered by CvgDb.lock, and group/copy/resync.c uses it to decide when a
  * resync is needed.  What must survive a crash is in node/catalog/resyncs.h.
  *
- * Terms:
- * - entry: one transaction in the change log.
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - receiver: the background worker that fetches entries from one peer and applies them.
- * - resync: catching up by merging a peer's rows, when its log no longer has the missing entries.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_RESYNC_STATE_H

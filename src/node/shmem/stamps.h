@@ -10,18 +10,6 @@
  *
  * Only cvg_wall_clock_check() takes CvgDb.lock; the other functions may be called under any lock.
  *
- * Terms:
- * - manager: the background worker that supervises one database, and starts its receivers.
- * - report: what a member says about itself, such as its progress.  Nodes relay each other's
- *   reports.
- * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
- * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
- *   above it, so reported horizons stay true.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - origin: a replica id as the author of writes.
- * - member: another node of the group, whether or not this node connects to it.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_STAMPS_H

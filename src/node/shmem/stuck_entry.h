@@ -13,19 +13,10 @@
  * unless they say otherwise.
  *
  * Terms:
- * - entry: one transaction in the change log.  A change is what it does to one row.
- * - origin: a replica id as the author of entries.  Each node gives it a small local number.
- * - seq: the number of an entry in the log of its origin.
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - receiver: the background worker that fetches entries from one peer and applies them.
  * - to quarantine a change: to set it aside in a table, so that the rest of the entry can be
  *   applied.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
  * - merged value: the combination of concurrent values of a column, such as the union of two sets.
  *   It can exceed a limit that each of them kept.
- * - manager: the background worker that supervises one database, and restarts its receivers.
  *
  *-------------------------------------------------------------------------
  */

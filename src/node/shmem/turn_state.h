@@ -8,26 +8,9 @@
  * tables.  All of it is covered by CvgDb.lock, which the functions take unless they say otherwise.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  *   Conflicting claims are granted in the order of their tickets.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - turn (CvgTurn): the part of a node's report that lists its migrators and their claims.
- * - member: another node of the group, whether or not this node connects to it.
- * - report: what a member says about itself, such as its progress.  Nodes relay each other's
- *   reports.
- * - entry: one transaction in the change log.
- * - manager: the background worker that supervises one database, and starts its receivers.
  * - whole turn: a turn under the rule of release 0.5.0, which has one lock for all objects.
- * - ticket: the number that gives a claim its place in the queue.  A turn has the ticket 0 if its
- *   node has no running migrator.
- * - replica id: the name under which a node writes.  A node that is restored from a backup, or
- *   promoted, takes a new one.
- * - origin: a replica id as the author of entries, which it numbers by their seq.
- * - peer: a node that this node connects to, listed in converge.peers.  The link is that
- *   connection.
- * - receiver: the background worker that fetches entries from one peer and applies them.
- * - resync: catching up by merging a peer's rows, when no change log has the missing entries.
  * - member with data: one that was not removed, and is not a witness, which only votes.
  * - converge.key_holds: stored holds, which stop the writers of a table while another node changes
  *   the key that identifies its rows.

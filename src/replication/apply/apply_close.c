@@ -8,11 +8,7 @@
  * next phase of a resync, in which a node catches up by merging a peer's rows.
  *
  * Terms:
- * - entry: the remote transaction that is being applied.  Its *origin* names the node that wrote
- *   it.
  * - map: how the columns of a table on that node correspond to ours.  It refers to the open table.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
  *
  *-------------------------------------------------------------------------
  */

@@ -9,17 +9,7 @@
  * table or leaf partition of that row.
  *
  * Terms:
- * - entry: the remote transaction that is being applied.  Its *origin* is the replica id, or name,
- *   of the node that wrote it.
- * - row state: the metadata that says which writes a row contains.  A write is identified by a
- *   *dot*: a replica id and a timestamp.
  * - input: a version of the row that goes into the merge.  The last input is the change itself.
- * - tombstone: what is kept of a deleted row, so that a late write does not bring it back.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
- *   somebody acknowledges it.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,16 +13,10 @@
  * code then fails to find a name, our error context callback explains why.
  *
  * Terms:
- * - apply: writing the changes of other nodes to our tables.  CvgApply is its state.
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
- * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
  * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
  *   partition in it that takes a row (CvgTarget).
  * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
- * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
  * - joining: we apply rows that are copied from a peer's snapshot, and not entries.
- * - receiver: the background worker that fetches and applies the changes of one peer.
  *
  *-------------------------------------------------------------------------
  */

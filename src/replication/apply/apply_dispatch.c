@@ -6,16 +6,10 @@
  * apply_entry.c and apply_subxact.c call this for each change.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
- * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
  * - batch: consecutive inserts that are written together (apply_bulk.c).
  * - twin_entry: the change belongs to a DDL transaction that this node has also run by itself, as
  *   when the same migration was deployed to two disconnected nodes.
- * - loss: a value that a user has probably lost.  It stays on record in converge.losses until
- *   somebody acknowledges it.
  * - joining: we apply rows of a peer's snapshot, for a new node or a resync, and not entries.
  * - owner: changes are applied as the table's owner, with AFTER triggers queued until
  *   cvg_owner_leave().

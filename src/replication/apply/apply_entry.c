@@ -16,25 +16,12 @@
  * READ COMMITTED whatever the database's default is.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - seal: the checksum in the last four bytes of an entry or a part.
- * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
- *   records of deleted rows, can be removed.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - progress: for each origin, the last entry that is applied here.
  * - admit: to accept an entry because it is the next of its origin, and all that it depends on is
  *   here.
  * - foresee: to read an entry's notes about DDL before any of its changes is applied, since they
  *   decide how its commands are run.  *Commands* (DDL statements) and *notes* travel as rows of
  *   converge.commands and converge.notes.
- * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
- *   restored, promoted or copied.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.  A quarantined *change* has failed with an error, and is stored for a retry.
  *
  *-------------------------------------------------------------------------
  */

@@ -25,17 +25,6 @@
  * descriptor.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - row state: the metadata that says which writes a row contains.
- * - dot: a replica id (the writing node's name) and a timestamp, which identify one write.  A row's
- *   *birth* is the dot of its insert.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - tombstone: the state and last values of a deleted row.
- * - join, resync: copying a peer's rows, to a new node or to one that is too far behind for the
- *   logs.
  * - RowWork: one change while it is merged into its row.  w->state is the merged row state, and
  *   w->at says where the row was found and what the change does.
  *

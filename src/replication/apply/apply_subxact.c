@@ -22,17 +22,7 @@
  * which is slow, but only as long as the table has quarantined changes.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
- *   records of deleted rows, can be removed.  A retry uses the clock of the first attempt.
- * - manager: the background worker that does the housekeeping for this database.
- * - origin: the replica id, or name, of the node that wrote an entry.
- * - horizon: the timestamp up to which we have all writes of an origin.  The one that we report
- *   stays below a quarantined change, so that no node removes a tombstone that the change needs.
  * - joining: we apply rows of a peer's snapshot, for a new node (a *join*) or a resync.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
  *
  *-------------------------------------------------------------------------
  */

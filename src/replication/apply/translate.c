@@ -25,15 +25,9 @@
  * their readers.
  *
  * Terms:
- * - row state: the metadata that says which writes a row contains.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - image: all values of a row, encoded in a portable form.
  * - history (*past* in names): a record for each name and type that each column has had, and since
  *   when.  A name that is used again for another column gets the next *number*.
  * - form: the name of a type, together with its members if it is a composite type or an enum.
- * - CRDT: a data type that merges concurrent values (CVG_COL_MERGED).
- * - invalid value: one that a column cannot have here.  While cvg_invalid_allowed is set, its row
- *   is kept outside the table, instead of raising an error.
  *
  *-------------------------------------------------------------------------
  */

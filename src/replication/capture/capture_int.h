@@ -10,22 +10,6 @@
  * Where a function takes oldslot and newslot, oldslot is NULL for an insert.  A CvgReplaced
  * collects new values for some columns of the row, which the caller has to store.
  *
- * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
- *   insert.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - image: all values of a row, encoded in a portable form.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CAPTURE_CAPTURE_INT_H

@@ -30,9 +30,6 @@
  * column for states.
  *
  * Terms:
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
  * - guards: the table's indexes that are kept unique across nodes.  A write has to reserve its
  *   values in them beforehand.
  *

@@ -22,16 +22,7 @@
  * capture_int.h has more on the exported functions.
  *
  * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - image: all values of a row, encoded in a portable form.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
  * - entomb, bury: to store the tombstone of a row; to do that and log its delete.
- * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
  *
  *-------------------------------------------------------------------------
  */

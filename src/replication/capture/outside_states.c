@@ -27,18 +27,6 @@
  *
  * capture_int.h has more on the exported functions.
  *
- * Terms:
- * - capture: recording a local write in the change log, from which other nodes get it.
- * - row state: the metadata that says which writes a row contains.
- * - image: all values of a row, encoded in a portable form.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
- * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

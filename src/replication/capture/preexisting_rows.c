@@ -19,11 +19,6 @@
  * are logged as new.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - restamp: to store another state or other values in an existing row (CvgRestamp).
  *
  *-------------------------------------------------------------------------

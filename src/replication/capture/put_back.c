@@ -21,14 +21,6 @@
  * capture_int.h has more on the exported functions.
  *
  * Terms:
- * - capture: adding a local write to the transaction's *entry*, its record in the change log.
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - image: all values of a row, encoded in a portable form.
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   (the writing node's name) and timestamp of their insert.
- * - CRDT column: a column whose type merges concurrent values.
  * - final: said of a truncated row that cannot be put back, because the transaction has sent DDL
  *   since, which other nodes must run without the row.
  *

@@ -18,10 +18,6 @@
  *
  * Our row triggers call cvg_restored_stamp() before a write, and cvg_restored_written() after it.
  *
- * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -15,16 +15,6 @@
  * capture_int.h has more on cvg_take_tombstones() and cvg_write_row_anew().
  *
  * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   (the writing node's name) and timestamp of their insert.
- * - image: all values of a row, encoded in a portable form.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
  * - restamp: to store another state or other values in an existing row (CvgRestamp).
  *
  *-------------------------------------------------------------------------

@@ -16,18 +16,6 @@
  * look*.  A concurrent delete may write one after that, so capture.c takes a *second look* once the
  * key is in the index.
  *
- * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   (the writing node's name) and timestamp of their insert.
- * - image: all values of a row, encoded in a portable form.
- * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
- * - apply: writing the changes of other nodes to our tables.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -11,15 +11,6 @@
  * Rows that were written since then have lost theirs (restored_tables.c).
  *
  * Terms:
- * - capture: recording a local write in the change log, from which other nodes get it.
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
  * - restamp: to store another state or other values in an existing row (CvgRestamp).
  * - delete_wins: a table's policy by which a delete beats concurrent updates.
  *

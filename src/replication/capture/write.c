@@ -9,23 +9,7 @@
  * record in the change log, from which other nodes get it (storage/log/xactlog.h).
  *
  * Terms:
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - dot: a replica id (the writing node's name) and a timestamp, which identify one write.  A row's
- *   *birth* is the dot of its insert.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - image: all values of a row, encoded in a portable form.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
- * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
- *   one.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".  What
- *   it needs for that is kept in *cells* of the row state.
- * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
- * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
  * - delete_wins: a table's policy by which a delete beats concurrent updates.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
  * - cvg_all_run(): do all nodes run at least this release?  Until then we write nothing that older
  *   ones cannot read.
  *

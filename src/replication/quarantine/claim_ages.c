@@ -10,8 +10,6 @@
  * Terms:
  * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
  *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - row state: the metadata that says which writes a row contains.
- * - unit: columns that win or lose a conflict together; usually a single column.
  * - target: the table or leaf partition of a row, as it is open for applying other nodes' changes.
  * - rival: a unique index or exclusion constraint of the target, other than its key.
  *

@@ -14,21 +14,13 @@
  * rows.c explains the locking.
  *
  * Terms:
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
  * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
  *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - shelf: converge.tombstones or converge.quarantine.  Their rows are found by a hash of the key.
- * - tombstone (*grave* in names): the state and last values of a deleted row.
  * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
  *   partition in it that takes a row (CvgTarget).
  * - constraint: here a unique index or exclusion constraint other than the key, one of
  *   target->rivals.
  * - a quarantined row *wants* the values that it would have in the constraints.
- * - apply: writing the changes of other nodes to our tables.  A target has the scratch slots
- *   "fresh" and "other".
- * - row state: the metadata that says which writes a row contains.  cvg_rel_present_state() adapts
- *   a stored one to the present columns.
  * - reason: a row of converge.reasons, which says that a quarantined row wants a value.  That table
  *   is missing until ALTER EXTENSION UPDATE.
  * - by_column: claims are compared for each constraint separately, since the constraints depend on

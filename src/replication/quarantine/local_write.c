@@ -18,14 +18,8 @@
  * value that is written.
  *
  * Terms:
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
  * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
  *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
- *   row, or *outside* the table, in converge.states.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - image: all values of a row, encoded in a portable form.
  * - reason: a row of converge.reasons, which says that a quarantined row wants the value with some
  *   hash.
  *

@@ -15,15 +15,6 @@
  * the periodic pass includes them too, unless the server has been idle since the last one.
  *
  * Terms:
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - manager: the background worker that does the housekeeping for this database.
- * - apply: writing the changes of other nodes to our tables.
- * - tombstone: what is kept of a deleted row.
- * - shelf: converge.tombstones or converge.quarantine.  Their rows are ordered by table and by a
- *   hash of the key.
- * - unreadable key: a key from another node that is no valid value here.  The hashes of such keys
- *   are between CVG_ODD_KEYHASH and CVG_ODD_KEYHASH_END.
  * - reason: a row of converge.reasons, which says that a quarantined row wants a unique value.
  *   That table is missing until ALTER EXTENSION UPDATE.
  *

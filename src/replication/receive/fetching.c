@@ -44,7 +44,6 @@
  * Timeouts for a call on the receiver's connection, and for the question whether a table is
  * replicated.
  */
-#define ANSWER_MS	10000
 #define LIFE_MS		3000
 
 /* How many changes are searched for rows to fetch ahead. */
@@ -77,15 +76,15 @@ static Batch batch;
 static bool
 peer_has_holds(CvgConn *conn)
 {
-	return cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", ANSWER_MS);
+	return cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", CVG_ANSWER_MS);
 }
 
 void
 cvg_fetching_begin(CvgConn *conn)
 {
-	cvg_conn_prepare(conn, "converge.fetch", ANSWER_MS);
+	cvg_conn_prepare(conn, "converge.fetch", CVG_ANSWER_MS);
 	if (peer_has_holds(conn))
-		cvg_conn_prepare(conn, "converge.holds", ANSWER_MS);
+		cvg_conn_prepare(conn, "converge.holds", CVG_ANSWER_MS);
 }
 
 /* Return the argument for converge.fetch(), palloc'ed. */
@@ -102,7 +101,7 @@ encode_request(const CvgFetchRequest *req)
 static CvgSlice
 fetch_single(CvgConn *conn, const CvgFetchRequest *req)
 {
-	return cvg_conn_call(conn, "converge.fetch", encode_request(req), ANSWER_MS);
+	return cvg_conn_call(conn, "converge.fetch", encode_request(req), CVG_ANSWER_MS);
 }
 
 /* Return a hash of the schema and table that a request names. */
@@ -190,10 +189,11 @@ exchange_batch(CvgConn *conn, const char *peer)
 
 	Assert(CurrentMemoryContext == batch.mcxt && batch.nrows > 0);
 	for (int i = 0; i < batch.nrows; i++)
-		first_call = cvg_conn_queue(conn, "converge.fetch", batch.rows[i].request, ANSWER_MS) - i;
+		first_call = cvg_conn_queue(conn, "converge.fetch", batch.rows[i].request, CVG_ANSWER_MS) -
+			i;
 	for (int i = 0; i < batch.nrows; i++)
 	{
-		if (!cvg_conn_next(conn, ANSWER_MS, &answer, &call) || call != first_call + i)
+		if (!cvg_conn_next(conn, CVG_ANSWER_MS, &answer, &call) || call != first_call + i)
 			cvg_report_bad_answer(peer, NULL);
 		bytes += answer.len;
 		if (i == 0)
@@ -203,7 +203,7 @@ exchange_batch(CvgConn *conn, const char *peer)
 		else
 			pfree(unconstify(uint8 *, answer.data));
 	}
-	if (cvg_conn_next(conn, ANSWER_MS, &answer, &call))
+	if (cvg_conn_next(conn, CVG_ANSWER_MS, &answer, &call))
 		cvg_report_bad_answer(peer, NULL);
 	round->extra = batch.nrows - 1;
 	round->extra_us = cvg_boot_clock() - start - round->first_us;
@@ -284,7 +284,7 @@ learn_peer_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
 	cvg_put_u8(&buf, CVG_ASK_PAST);
 	cvg_put_slice(&buf, req->schema);
 	cvg_put_slice(&buf, req->table);
-	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), ANSWER_MS));
+	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), CVG_ANSWER_MS));
 
 	/* skip the type of the answer, and the history of the table */
 	(void) cvg_get_u8(&r);

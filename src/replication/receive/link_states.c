@@ -10,8 +10,6 @@
  *
  * Terms:
  * - peer slot: the state of one link in shared memory.
- * - member: any node of the group, whether or not we have a link to it.
- * - replica id: the name that marks the writes of a node, and by which a receiver asks for them.
  *
  *-------------------------------------------------------------------------
  */

@@ -19,9 +19,7 @@
  * for a row has no such protection, and can be the victim like any other transaction.
  *
  * Terms:
- * - receiver: the background worker that fetches and applies the changes of one peer.
  * - priority: the right to win deadlocks, which a remote transaction gets after it has lost some.
- * - migration: a transaction that runs replicated DDL.
  * - postpone: to store a change whose row is locked for a later retry, and go on.  That breaks a
  *   deadlock in which the holder of the row waits for a migration.
  * - peer slot: a receiver's state in shared memory.

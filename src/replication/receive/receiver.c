@@ -56,9 +56,6 @@
 #define RETRY_BASE_MS		200
 #define JOIN_WAIT_MS		20		/* a join ends when all have answered, and not all of them may ask us */
 
-/* Beyond the long poll, a peer that is alive says something within this. */
-#define ANSWER_MS			10000
-
 /* An answer may be longer than what was asked for by one entry. */
 #define RESPONSE_SLACK_KB	(16 * 1024)
 
@@ -374,10 +371,10 @@ say_hello(Receiver *r)
 	TimestampTz heard_at;
 	CvgClockOf	clock;
 
-	cvg_conn_prepare(r->conn, "converge.hello", ANSWER_MS);
+	cvg_conn_prepare(r->conn, "converge.hello", CVG_ANSWER_MS);
 	ours = greeting(r);
 	asked_at = GetCurrentTimestamp();
-	answer = cvg_conn_call(r->conn, "converge.hello", ours, ANSWER_MS);
+	answer = cvg_conn_call(r->conn, "converge.hello", ours, CVG_ANSWER_MS);
 	heard_at = GetCurrentTimestamp();
 	cvg_conn_greet(r->conn, greeting, r);
 	if (cvg_hello_decode(answer, &hello, &err) != CVG_OK)
@@ -423,10 +420,10 @@ connect_to_peer(Receiver *r)
 	say_hello(r);
 	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 	r->stream = (CvgStream) {r->conn, r->name};
-	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", ANSWER_MS);
-	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", ANSWER_MS);
+	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
+	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);
 	if (!r->follows)
-		cvg_conn_prepare(r->conn, "converge.pull", ANSWER_MS);
+		cvg_conn_prepare(r->conn, "converge.pull", CVG_ANSWER_MS);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 
@@ -497,7 +494,7 @@ send_to_stream(Receiver *r, CvgRequest *req)
 	req->restart = r->loop.restart;
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
 		req->held[i] = r->intake.parts.slots[i].head.held;
-	cvg_stream_request(&r->stream, req, &r->request, ANSWER_MS);
+	cvg_stream_request(&r->stream, req, &r->request, CVG_ANSWER_MS);
 }
 
 static void
@@ -510,7 +507,7 @@ send_to_older(Receiver *r, CvgRequest *req)
 	req->parts = cvg_intake_parts(&r->intake);
 	(r->follows ? cvg_follow_encode : cvg_request_encode) (req, &buf);
 	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
-				  cvg_buf_slice(&buf), ANSWER_MS);
+				  cvg_buf_slice(&buf), CVG_ANSWER_MS);
 }
 
 static void
@@ -564,7 +561,7 @@ check_peer(Receiver *r)
 static bool
 next_message(Receiver *r, CvgArrival *arrival)
 {
-	int			timeout_ms = cvg_heartbeat_interval_ms + ANSWER_MS;
+	int			timeout_ms = cvg_heartbeat_interval_ms + CVG_ANSWER_MS;
 
 	if (r->loop.streams)
 		return cvg_stream_next(&r->stream, timeout_ms, arrival);
@@ -613,7 +610,7 @@ receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 static void
 end_older_answer(Receiver *r)
 {
-	int64		timeout_us = (cvg_heartbeat_interval_ms + ANSWER_MS) * INT64CONST(1000);
+	int64		timeout_us = (cvg_heartbeat_interval_ms + CVG_ANSWER_MS) * INT64CONST(1000);
 	CvgArrival	extra;
 
 	if (!r->head.goes_on && next_message(r, &extra))

@@ -36,19 +36,13 @@
  * delay for the first entry after a pause, for a backlog, or while a commit waits for other nodes.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
- * - watermark: the seq up to which each of our own entries has committed or never will.
  * - floor: the seq up to which an origin's entries have been removed from our log.
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - kick: a local request to answer all peers at once, so that they reply with new reports.
  * - hole: one of our seqs that has no entry, because its transaction has aborted.
  * - replica id: the name that marks the writes of a node.  Each origin has a *slot* in shared
  *   memory.
  * - progress: for each origin, the last entry that a node has applied.  A peer's *position* also
  *   counts what it has only received.
- * - report: a member's status, such as its progress.  Nodes pass on each other's reports.
- * - descriptor: the definition of a table, which entries name by its hash.
  *
  *-------------------------------------------------------------------------
  */

@@ -16,14 +16,6 @@
  *
  * None of them checks privileges on the table: the functions themselves are granted to peers.
  *
- * Terms:
- * - row state: the metadata that says which writes a row contains.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
- *   records of deleted rows, can be removed.
- * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
- *   table.
- * - descriptor: a table's definition, which the peer needs to decode a row.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

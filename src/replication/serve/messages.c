@@ -8,12 +8,7 @@
  * (core/log/wire.h).  answer.c, stream.c and the copying of a database use this file.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - seal: the checksum in the last four bytes of an entry or a part.
- * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
- * - origin: the replica id, or name, of the node that wrote an entry.  The *seq* numbers the
- *   entries of an origin.
  *
  *-------------------------------------------------------------------------
  */

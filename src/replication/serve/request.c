@@ -12,15 +12,7 @@
  * entry on this connection.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
  * - floor: the seq up to which an origin's entries have been removed from our log.
- * - report: a member's status, such as which entries it has applied.  Nodes pass on each other's
- *   reports.
- * - kick: a local request to answer all peers at once, so that they reply with new reports.
- * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
- *   restored, promoted or copied.
- * - progress: for each origin, the last entry that the peer has applied.
  * - cvg_serving: what this backend remembers about its peer, mostly from the handshake,
  *   converge.hello().
  *

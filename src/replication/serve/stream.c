@@ -16,14 +16,10 @@
  * also send the parts of transactions that are still running.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - receiver: the background worker that fetches and applies the changes of one peer.
  * - flight: the answers that were sent and are not acknowledged yet.  A *mark* records the end of
  *   one.
  * - held: how much of its parts a slot has, as far as we know.
- * - kick: a local request to answer all peers at once, so that they reply with their status.
  * - open spill: the parts that a running transaction has written so far.
  *
  *-------------------------------------------------------------------------

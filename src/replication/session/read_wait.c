@@ -21,18 +21,8 @@
  * once if that leads back to us.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
- * - report: a member's status, such as which entries it has applied.  Nodes pass on each other's
- *   reports.
- * - receiver: the background worker that fetches and applies the changes of one peer.
  * - staleness: the age of our copy of a member's data.
  * - member: another node of the group.  One that stores no data (a witness) does not *count*.
- * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
- *   restored, promoted or copied.
- * - apply: writing the changes of other nodes to our tables.
- * - progress: for each origin, the last entry that a node has applied.
- * - kick: the number of a poll; 0 if there is none.
  *
  *-------------------------------------------------------------------------
  */

@@ -22,9 +22,6 @@
  * when a statement uses it, and again before the commit.
  *
  * Terms:
- * - entry: one transaction in the change log.  A *change* is its write to one row.
- * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
- * - replica id: the name that marks the writes of a node.
  * - progress: for each origin, the last entry that is applied here.  It is *published* in shared
  *   memory after the commit, and is "pending" there from just before.
  * - in-flight slot: where a backend shows the xid and seq of its writing transaction.

@@ -19,11 +19,6 @@
  * They carry no SQL: a node only makes an existing index the key, or adds our metadata column
  * _converge, which identifies rows without a key, and does so as the table's owner.
  *
- * Terms:
- * - quarantined row: a received row that violates a constraint here, and is kept outside its table.
- * - quarantined change: a received change that could not be applied, and was set aside.
- * - member: a node of the group; a peer is a node that this node connects to directly.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -17,12 +17,6 @@
  *   and in quarantine, and log those rows again (storage/table/relog.h), so that paris gets them
  *   back.  Usually there is nothing to read.
  *
- * Terms:
- * - quarantine: converge.quarantine, where rows wait that violate a constraint on this node.
- * - row state: the metadata that records which write has set each column of a row.
- * - replica id: the name that marks the writes of a node; a restored node gets a new one.
- * - root: the top of a partition tree; it is the table that is registered as replicated.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -443,7 +443,6 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 
 #define BATCH_ROWS	1000		/* the most rows, and bytes, in one request */
 #define BATCH_BYTES (8 * 1024 * 1024)
-#define ANSWER_MS	60000
 
 /* The state of cvg_adopt_rows(). */
 typedef struct RowAdoption
@@ -553,11 +552,11 @@ adopt_batch(RowAdoption *a)
 	for (int k = 0; k < a->n; k++)
 		req.keys[k] = a->keys[k].bytes;
 	cvg_sums_request_encode(&req, &buf);
-	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), ANSWER_MS);
+	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), CVG_SLOW_ANSWER_MS);
 
 	/* the messages before and after the rows (core/copy/sums.h) matter only for comparing */
-	(void) cvg_conn_recv(a->conn, ANSWER_MS, &message);
-	while (cvg_conn_recv(a->conn, ANSWER_MS, &message))
+	(void) cvg_conn_recv(a->conn, CVG_SLOW_ANSWER_MS, &message);
+	while (cvg_conn_recv(a->conn, CVG_SLOW_ANSWER_MS, &message))
 	{
 		CvgSlice	descriptor = {NULL, 0};
 		CvgReader	r = cvg_reader(message);
@@ -624,7 +623,7 @@ adopt_tree(CvgConn *conn, void *arg)
 	RowAdoption *a = arg;
 
 	a->conn = conn;
-	cvg_conn_prepare(conn, "converge.digests", ANSWER_MS);
+	cvg_conn_prepare(conn, "converge.digests", CVG_SLOW_ANSWER_MS);
 	cvg_foreach_leaf(leaf, a->tree, NoLock)
 	{
 		int			nest;

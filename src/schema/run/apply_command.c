@@ -23,17 +23,6 @@
  * applied a command or note, and takes no further entry), "twinned" (the last command was a twin),
  * and "twin_entry" (the entry contains a twin, so its rows may have been written here too).
  *
- * Terms:
- * - command: a DDL statement that is replicated, as a row of the table converge.commands.
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - entry: one transaction in a node's change log.
- * - twin: a step that this node has already run itself, with the same text and definitions.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - descriptor: the definition of a table, as replicated changes refer to it.
- * - facts: the fields of a note, as JSON.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

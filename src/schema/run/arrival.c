@@ -16,13 +16,6 @@
  * NULL.
  *
  * Terms:
- * - command: a DDL statement that is replicated, as a row of the table converge.commands.
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - twin: a step that this node has already run itself, with the same text and definitions.
- * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
  * - deferred work: what a command has asked to be done after the rest of its transaction.
  *
  *-------------------------------------------------------------------------

@@ -20,13 +20,8 @@
  * one meanwhile runs it itself.
  *
  * Terms:
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - twin: a step that this node has already run itself, with the same text and definitions.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - manager: the background worker that does the housekeeping for this database.
  * - step: one command of a migration, which is a transaction that sends DDL to the other nodes.
- * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
  *
  *-------------------------------------------------------------------------
  */

@@ -27,9 +27,6 @@
  * NULL.
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
  * - common object: one that is known to exist on all nodes (converge.common_objects).
  *
  *-------------------------------------------------------------------------

@@ -8,18 +8,6 @@
  * arrives (run_step.c), and the other side when the write arrives (replication/apply).  Nulls are
  * not saved.
  *
- * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - row state: the metadata that records which write has set each column of a row.
- * - dot: the replica id and timestamp that identify one write.
- * - hold: an item in shared memory that makes statements on a table wait for a migration.
- * - replica id: the name that marks the writes of a node; a restored node gets a new one.
- * - unit: columns of a row that win or lose a conflict together, and so share one dot.
- * - descriptor: the definition of a table, as replicated changes refer to it.
- * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
- * - CRDT column: one whose type merges concurrent values, so that no single write wins.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

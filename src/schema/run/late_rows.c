@@ -17,14 +17,7 @@
  * transaction has deleted, which we can only discard from an empty table.
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - quarantine: converge.quarantine, where rows wait that violate a constraint on this node.
- * - row state: the metadata that records which write has set each column of a row.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - seen: the record's vector clock; for each node, up to when the issuer had its writes.
- * - shelf: one of our tables for rows that are not in their own table; here, the quarantine.
- * - image: all values of a row, in the form in which the quarantine stores them.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,14 +15,7 @@
  * together or not at all.  A single command about anything else is only recorded as failed.
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
- * - twin: a step that this node has already run itself, with the same text and definitions.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - index: converge.record_keys, which lists the stored records by what they touch.
  *
  *-------------------------------------------------------------------------

@@ -14,10 +14,6 @@
  * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
  * NULL.
  *
- * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

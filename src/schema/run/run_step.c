@@ -18,14 +18,9 @@
  * the rows that were in transit for either object, and the winner's rows are sent again.
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - fate: what the ruling says about one touch, such as to skip it (CvgTouchFate).
  * - oust: to drop the loser of two things that concurrent steps have given one name.
- * - ruling: the decision on a received step, which says how to adapt it to its rivals.
- * - record: the note that ends a migration, and lists what each of its steps affects.
  * - history: a table's former names and column definitions (schema/history/history.c).
  * - element: the index of the subcommand that causes a touch; or else CVG_WHOLE_COMMAND, or
  *   CVG_BY_DEPENDENCY for what is dropped along with another thing.

@@ -15,12 +15,9 @@
  *
  * Terms:
  * - history: a table's former names and column definitions (schema/history/history.c).
- * - entry: one transaction in a node's change log.
  * - table number: counts the tables that have had a name, to tell a table from a dropped one.
- * - key: the unique index by which replication identifies a table's rows on all nodes.
  * - birth index: our index on the identity that each row gets at its insert; it stands in for the
  *   key of a table without one.
- * - report: what a node regularly tells the others about itself.
  *
  *-------------------------------------------------------------------------
  */

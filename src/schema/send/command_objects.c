@@ -16,7 +16,6 @@
  * it is common too, except that roles and extensions never are.
  *
  * Terms:
- * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
  * - doubt: an object that is not known to be on all nodes, as a CvgSought.  That says whether any
  *   peer has it (found), and names one that lacks it (missing_on) or cannot tell (unknown_on).
  *

@@ -17,9 +17,6 @@
  * DDL is sent even if converge.replicate_ddl is off.
  *
  * Terms:
- * - command: a DDL statement that is replicated, as a row of the table converge.commands.
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - entry: one transaction in a node's change log.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
  * - foreign command: one that was received from another node.
  * - barred command: one that the other nodes could only run as a superuser, which is not allowed.

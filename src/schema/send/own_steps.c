@@ -17,10 +17,6 @@
  * nodes have to learn that what they have read is outdated (schema/turns/stale_reads.c).
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - absent: the nodes that the migration has gone on without.
  * - seen, base: for each node, up to when we had its writes, and its records.
  *

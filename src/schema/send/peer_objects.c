@@ -23,7 +23,6 @@
  * refusal is never remembered.
  *
  * Terms:
- * - member: a node of the group; a peer is a node that this node connects to directly.
  * - slice: a string of bytes, preceded by its length.
  *
  *-------------------------------------------------------------------------
@@ -54,7 +53,7 @@
 #include "utils/timestamp.h"
 
 #define REQUEST_VERSION		1
-#define ANSWER_MS			5000
+#define ADVICE_MS			5000
 #define REMEMBER_MS			30000
 #define SERVER_NEED			"need of the server"
 
@@ -302,7 +301,7 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	if (!cvg_peer_is_silent(cvg_db(), peer->name))
 		bytes = cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge DDL",
 									"converge.has_objects", request,
-									Max(ANSWER_MS, cvg_network_timeout_ms()), ANSWER_MS, &error);
+									Max(ADVICE_MS, cvg_network_timeout_ms()), ADVICE_MS, &error);
 	cvg_rethrow_if_canceled(error);
 	reader = cvg_reader(bytes);
 	strlcpy(answer->name, peer->name, sizeof(answer->name));

@@ -13,10 +13,6 @@
  *
  * Terms:
  * - common object: one that is known to exist on all nodes (converge.common_objects).
- * - replica id: the name that marks the writes of a node; with a timestamp, it makes a command's
- *   id.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - touch: one effect of a command on an object, by which concurrent commands are compared.
  *
  *-------------------------------------------------------------------------
  */

@@ -26,9 +26,6 @@
  * - target: an existing object that a statement names as the one to change.
  * - effects: the objects that a running command has created, altered and dropped.
  * - consent: converge.accept_superuser_ddl, which lets replicated commands run as a superuser.
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
- * - key: the unique index by which replication identifies a table's rows on all nodes.
  * - private object: one that replicated DDL never covers, such as a temporary table or a role.
  * - doubt: an object that is not known to be on all nodes, with the peers' answers (CvgSought).
  *

@@ -18,10 +18,6 @@
  * COLUMN IF EXISTS that has found no column.
  *
  * Terms:
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - record: the note that ends a migration, and lists what each of its steps affects.
- * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - element: the index of the subcommand, or of the object in a DROP, that causes a touch; or
  *   CVG_WHOLE_COMMAND, or CVG_BY_DEPENDENCY for an implicit drop.  Both are negative.
  *

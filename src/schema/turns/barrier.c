@@ -20,15 +20,6 @@
  * A barrier is best raised before the table is locked, since the other nodes' last writes must be
  * applied here.  It lasts until the transaction ends, and serves all commands of the transaction.
  *
- * Terms:
- * - member: a node of the group; a peer is a node that this node connects to directly.
- * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - hold: an item in shared memory that makes statements on a table wait for a migration.
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
- * - report: what a member regularly tells the others about itself; it shows that it is alive.
- * - link: our connection to a peer; it is "greeted" if the peer answered the last handshake.
- * - quarantined: said of a received row or change that could not be applied, and is kept aside.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -8,9 +8,7 @@
  * back to its own relations in order to hold them (hold_requests.c).
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  *
  *-------------------------------------------------------------------------
  */

@@ -16,17 +16,10 @@
  * free.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - manager: the background worker that does the housekeeping for this database.
- * - receiver: the background worker that applies the changes which one peer sends.
  * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - ticket: the number that orders conflicting claims; the lower ticket goes first.
  * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
- * - quarantined change: a received change that could not be applied, and was set aside.
  *
  *-------------------------------------------------------------------------
  */

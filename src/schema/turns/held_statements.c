@@ -25,12 +25,6 @@
  * A write that has had no chance to wait, such as one by C code, fails when it is captured for the
  * change log.  That check is what a hold relies on.
  *
- * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - key barrier: a durable stop of a table's writers on all nodes, while its key changes.  The key
- *   is the unique index by which replication identifies the table's rows.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -24,14 +24,8 @@
  * (for an attempt), DRAINING (the attempt waits for lockers) or HELD.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - ticket: the number that orders conflicting claims; the lower ticket goes first.
- * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
- * - entry: one transaction in a node's change log; its seq is its number there.
- * - manager: the background worker that does the housekeeping for this database.
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
  * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
  *

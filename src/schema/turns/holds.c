@@ -12,16 +12,10 @@
  * applied.  Statements then go on, and their rows are treated like those of a disconnected node.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - manager: the background worker that does the housekeeping for this database.
- * - member: a node of the group; a peer is a node that this node connects to directly.
  * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - entry: one transaction in a node's change log; its seq is its number there.
  * - postponed change: a received change that was set aside because a waiting session has locked its
  *   row (deadlocks.c).
  * - key hold: a stop of a table's writers that is stored in converge.key_holds, while the index

@@ -8,10 +8,7 @@
  * manager's state as pg_locks does.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - receiver: the background worker that applies the changes which one peer sends.
  *
  *-------------------------------------------------------------------------
  */

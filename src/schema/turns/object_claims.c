@@ -11,11 +11,8 @@
  * every kind.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - step: one command of a migration.
- * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
  * - target: an existing object that a statement names as the one to change.
  *
  *-------------------------------------------------------------------------

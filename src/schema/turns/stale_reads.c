@@ -26,7 +26,6 @@
  * its commit, so a read that seems later has seen the arrival.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  * - claim kind: USES conflicts only with EXCLUSIVE, CHANGES also with itself, EXCLUSIVE with all.
  * - digest: a hash of a command's text, which is the same on all nodes.

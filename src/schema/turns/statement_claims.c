@@ -19,13 +19,9 @@
  * table for its second try, and treat it as a migration from its LOCK TABLE on.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - turn: a node's list of migrators and claims; cvg_has_turn() says that we are a migration.
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - touch: one effect of a command on an object, such as using or dropping it.
  *
  *-------------------------------------------------------------------------
  */

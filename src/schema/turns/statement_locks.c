@@ -11,10 +11,6 @@
  * A lock "guards rows" if the command reads the rows or changes what they mean.  The other nodes'
  * writers then have to stay stopped until the command has been applied there.
  *
- * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

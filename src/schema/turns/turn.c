@@ -15,20 +15,12 @@
  * granted, which is verified before the commit.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - ticket: the number that orders conflicting claims; the lower ticket goes first.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - member: a node of the group; a peer is a node that this node connects to directly.
  * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - entry: one transaction in a node's change log; its seq is its number there.
  * - name: the hash of an object's name in a claim.  CVG_ALL_TABLES stands for all replicated
  *   tables.
- * - key barrier: a durable stop of a table's writers on all nodes, while the unique index that
- *   identifies its rows for replication (its key) is exchanged.
  *
  *-------------------------------------------------------------------------
  */

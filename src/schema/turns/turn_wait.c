@@ -22,19 +22,8 @@
  * more.
  *
  * Terms:
- * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - ticket: the number that orders conflicting claims; the lower ticket goes first.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - entry: one transaction in a node's change log; its seq is its number there.  Of a member,
- *   "applied" is its last seq that we have applied, and "has" our last seq that it has applied.
- * - member: a node of the group; a peer is a node that this node connects to directly.
- * - manager: the background worker that does the housekeeping for this database.
- * - report: what a member regularly tells the others about itself; a later one has a higher
- *   "generation".
- * - link: our connection to a peer; it is "greeted" if the peer answered the last handshake.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,6 +33,7 @@
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/migration_waiters.h"
@@ -61,7 +51,6 @@
  * How long we wait for a member's answer, for a backlog of entries to be applied, and for a backlog
  * that contains a migration.
  */
-#define ANSWER_MS		10000
 #define BACKLOG_MS		60000
 #define MIGRATION_MS	600000
 
@@ -216,12 +205,12 @@ time_for_arrival(const Wait *w, const NodeWait *a, const CvgNodeTurn *member)
 {
 	/* we get the reports of a member that pulls from us, but perhaps no link brings its entries */
 	if (cvg_peer_find(w->db, member->name) < 0 && member->applied == 0)
-		return ANSWER_MS;
+		return CVG_ANSWER_MS;
 	if (a->what == CVG_TURN_MIGRATION)
 		return MIGRATION_MS;
 	if (has_stalled(w, a))
 		return 0;
-	return w->await->guards_rows ? BACKLOG_MS : ANSWER_MS;
+	return w->await->guards_rows ? BACKLOG_MS : CVG_ANSWER_MS;
 }
 
 /* Return how many milliseconds to wait for a member to apply our entries. */
@@ -231,7 +220,7 @@ time_for_backlog(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, co
 	if (has_stalled(w, a))
 		return 0;
 	if (!w->await->guards_rows)
-		return ANSWER_MS;
+		return CVG_ANSWER_MS;
 	return member->has < cvg_turn_last_migration(own) ? MIGRATION_MS : BACKLOG_MS;
 }
 
@@ -246,7 +235,7 @@ why_absent(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, const Cv
 	switch (a->what)
 	{
 		case CVG_TURN_ANSWER:
-			if (cvg_has_passed(a->since, GetCurrentTimestamp(), ANSWER_MS))
+			if (cvg_has_passed(a->since, GetCurrentTimestamp(), CVG_ANSWER_MS))
 				return "does not answer";
 			break;
 		case CVG_TURN_BACKLOG:
@@ -342,7 +331,7 @@ look_at_node(Wait *w, const CvgNodeTurn *self, const CvgNodeTurn *node)
 	strlcpy(a->name, node->name, CVG_NAME_LEN);
 	if (what != CVG_TURN_CLEAR && node != self)
 		consider_passing_over(w, a, node, &self->turn);
-	else if (what == CVG_TURN_BACKLOG && a->lag_ms >= ANSWER_MS)
+	else if (what == CVG_TURN_BACKLOG && a->lag_ms >= CVG_ANSWER_MS)
 		a->what = CVG_TURN_CLEAR;	/* our manager is busy; the command's own lock will do */
 }
 

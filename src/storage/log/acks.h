@@ -7,15 +7,6 @@
  * The backends that serve peers supply the facts, and identity.c says when this node's replica id
  * changes, as it does after a restore or a promotion.
  *
- * Terms:
- * - entry: one committed transaction in the change log.
- * - seq: the number of a transaction in the change log of the node that wrote it.
- * - origin: a replica id as the author of transactions; within a node it has a small number.
- * - member: another node of the group.  Its *report* says how far it has applied each log.
- * - CvgDb: the shared memory of one database.
- * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
- * - peer: a member that is connected to this node directly, and requests entries from it.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_LOG_ACKS_H

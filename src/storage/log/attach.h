@@ -7,10 +7,7 @@
  * replicates begins by calling cvg_db() to get that slot.
  *
  * Terms:
- * - manager: our background worker that does the housekeeping of one database.
  * - identity: the node's name and the replica id under which it currently writes.
- * - member: another node of the group.
- * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
  * - launcher: our one background worker for the whole server, which starts the managers.
  * - current: said of a slot whose identity is loaded, and is not left from a dropped extension.
  *

@@ -8,16 +8,9 @@
  * CvgBatchReader, whether or not it is a batch.
  *
  * Terms:
- * - entry: one committed transaction in the change log.
- * - seq: the number of a transaction in the change log of the node that wrote it.
- * - origin: a replica id as the author of transactions; within a node it has a small number.
- * - stamp: the timestamp of a write or a commit, from a clock that never goes back.
  * - batch: several entries of one origin that share a row of the log.
  * - part: a section of a large ("spilled") entry, stored in a row of its own.
  * - sealed: ending in a checksum.
- * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
- * - apply: the code that writes the changes of other nodes to the tables here.
- * - segment: one of the eight sections of the log, which are filled in turn.
  *
  *-------------------------------------------------------------------------
  */

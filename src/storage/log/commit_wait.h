@@ -10,17 +10,8 @@
  * Terms:
  * - level: a consistency level such as "one", "quorum" or "all" (core/members/quorum.h).
  *   "adaptive" means "quorum" while that works, and "one" otherwise.
- * - voter: this node, or a member that counts for a level: one that was not removed, and is no
- *   *witness*, a node without data.
  * - put: a write to a key-value store (api/replicate/store.c).  Its level counts only the *owners*
  *   of its key, a few nodes chosen by consistent hashing, so that reads know whom to ask.
- * - entry: one committed transaction in the change log.
- * - seq: the number of a transaction in the change log of the node that wrote it.
- * - origin: a replica id as the author of transactions; within a node it has a small number.
- * - member: another node of the group.  Its *report* says how far it has applied each log.
- * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
- * - sender: a backend that sends our entries to another node.
- * - CvgDb: the shared memory of one database.
  *
  *-------------------------------------------------------------------------
  */

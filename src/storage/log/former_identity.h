@@ -9,15 +9,8 @@
  * core/log/incarnation.h has the rules.
  *
  * Terms:
- * - incarnation: the period in which a node uses one replica id.
- * - origin: a replica id as the author of transactions; within a node it has a small number.
- * - entry: one committed transaction in the change log.
- * - seq: the number of a transaction in the change log of the node that wrote it.
- * - member: another node of the group.  Its *report* says how far it has applied each log.
  * - certain: said of an entry that a peer is known to have had.  It stays with the former id.
  *   Later entries *move* to the new id, because peers may have other transactions under their seqs.
- * - horizon: a timestamp such that all of an origin's writes up to it are in its entries so far.
- * - segment: one of the eight sections of the log, which are filled in turn.
  * - batch: several entries that share a row of the log, whose column "spill" is then negative.
  * - spilled: said of a large entry.  Its *parts* are rows of their own, whose "seq" is the entry's
  *   positive "spill", negated.

@@ -13,12 +13,7 @@
  * a loop.  Otherwise it is dropped, or the client could be told that a committed write has failed.
  *
  * Terms:
- * - member: another node of the group.  Its *report* says how far it has applied each log.
- * - seq: the number of a transaction in the change log of the node that wrote it.
- * - origin: a replica id as the author of transactions; within a node it has a small number.
  * - lag: roughly, the age of the oldest of our transactions that a member has not applied.
- * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
- * - progress: for each origin, the last seq that a member has applied.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,15 +13,8 @@
  * depended on them would differ from node to node.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - dot: a replica id and a timestamp, which identify one write to a row.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  * - replicated by row: said of a table whose columns form one unit; by default each is its own.
  * - CvgCellView: the concurrent values that a row state keeps for a unit, each with its dot.
- * - CRDT: one of our data types, such as a counter, whose concurrent values merge by themselves.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */

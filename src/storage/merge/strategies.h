@@ -8,11 +8,6 @@
  * event triggers that follow DDL, and apply, which learns of other nodes' strategies from their
  * descriptors.
  *
- * Terms:
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - root: the top of a partition tree, or a plain table itself.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MERGE_STRATEGIES_H

@@ -7,15 +7,6 @@
  * row's state.  strategy.c and merge_function.c convert them with these functions.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - image: all values of a row, in bytes that every node can read.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - cell: the values of one unit in a row state, each with the write that it came from.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - CvgRel: a backend's cached data on a replicated table.  The columns of unit u are its members[]
- *   from first_member[u] up to first_member[u + 1].
  * - kind: whether an encoded value is null, text, or in the binary send format.
  *
  *-------------------------------------------------------------------------

@@ -15,13 +15,6 @@
  * calls converge.unite(), which merges a duplicate with the visible row, or converge.discard() as
  * the owner.
  *
- * Terms:
- * - image: all values of a row, in bytes that every node can read.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

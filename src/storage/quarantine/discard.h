@@ -6,12 +6,6 @@
  * This serves converge.discard(), and the functions in api/mend that restore rows or merge
  * duplicates.
  *
- * Terms:
- * - quarantined row: a row from any node that violates a constraint here, and is kept in
- *   converge.quarantine instead of its table.
- * - row state: the metadata that records which writes a row contains.
- * - manager: our background worker that does the housekeeping of one database.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_QUARANTINE_DISCARD_H

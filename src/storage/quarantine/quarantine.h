@@ -25,8 +25,6 @@
  * replication/capture/capture_int.h declare them.
  *
  * Terms:
- * - manager: our background worker that does the housekeeping of one database.
- * - apply: the code that writes the changes of other nodes to the tables here.
  * - wanted value: the value that a quarantined row would have in a unique index or an exclusion
  *   constraint.
  * - reason: a row of converge.reasons, which says that a quarantined row wants a value.

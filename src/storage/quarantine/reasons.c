@@ -22,7 +22,6 @@
  * Terms:
  * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
  *   instead of its table.  It *wants* the values that it would have in the table's indexes.
- * - manager: our background worker that does the housekeeping of one database.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,15 +7,7 @@
  * converge.restore() calls cvg_deleted_row() to find a row that is to be inserted again.
  *
  * Terms:
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - manager: our background worker that does the housekeeping of one database.
- * - image: all values of a row, in bytes that every node can read.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  * - parent, orphan: a deleted row, and a row whose foreign key still refers to it.
- * - loss: a record of a value or row that a conflict has taken from a user (node/catalog/losses.h).
- * - row state: the metadata that records which writes a row contains.
- * - apply: the code that writes the changes of other nodes to the tables here.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  * - CvgRowTexts: some or all values of a row, as texts.
  *
  *-------------------------------------------------------------------------

@@ -7,13 +7,6 @@
  * not received yet.  A resync (group/copy), which sends a node the rows that it has missed,
  * therefore reads such tables too.
  *
- * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - clock: for each node, the timestamp up to which its writes are covered.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - default state (CvgRel.first_state): where states are in converge.states rather than in a
- *   column, the state of the rows that have none of their own.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_DETACHED_H

@@ -9,15 +9,8 @@
  * computes the moves when it caches a table.  relrow.h declares the functions.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - image: all values of a row, in bytes that every node can read.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - root: the top of a partition tree, or a plain table itself.
- * - unit: columns that win or lose a conflict together; usually one.  Row states name a unit by an
- *   id that is derived from the column's name.
  * - move: the rule that what row states say of one unit id now applies to another.
  * - history: a CvgPastColumn for each name and type that a column has had, with its start time.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,10 +13,6 @@
  * the index, and an index whose definition has changed is refused.
  *
  * Terms:
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - strategy: the rule that merges concurrent writes to a column; with "lww" the latest one wins.
- * - CRDT: one of our data types, such as a counter, whose concurrent values merge by themselves.
  * - pinning: changing a setting in a GUC nest level, which cvg_codec_leave() ends.
  *
  *-------------------------------------------------------------------------

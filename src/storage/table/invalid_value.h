@@ -18,10 +18,7 @@
  * value as it arrived.
  *
  * Terms:
- * - apply: the code that writes the changes of other nodes to the tables here.
  * - merge function: a user's function that combines concurrent values of a column or row.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */

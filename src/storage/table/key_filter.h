@@ -11,8 +11,6 @@
  *
  * Terms:
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - manager: our background worker that does the housekeeping of one database.
- * - CvgDb: the shared memory of one database.
  * - single state: the replication metadata of one row, as a row of converge.states.
  * - slot: the CvgDb's place in shared memory, which another database can take over.
  *

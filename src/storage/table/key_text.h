@@ -11,12 +11,7 @@
  *	  slice name | slice type | value
  *
  * Terms:
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  * - slice: some bytes, preceded by their length.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

@@ -9,22 +9,6 @@
  *
  * Keys in bytes are encoded as in a change.  In a table without a key, they are the row's birth.
  *
- * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - quarantined row: a row from any node that violates a constraint here, and is kept in
- *   converge.quarantine instead of its table.
- * - image: all values of a row, in bytes that every node can read.
- * - birth: the replica id and timestamp of the insert that created a row.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - unreadable key: a key from another node that is no valid value of its type here.
- * - leaf: a plain table, or a partition that stores rows.
- * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - cvg_rel_codec_enter(): fixes settings such as DateStyle, so that values have the same text on
- *   all nodes; cvg_codec_leave() restores them.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_LOOKUP_H

@@ -8,20 +8,10 @@
  * it names.  A pointer to a CvgRel stays valid until the end of the transaction even then.
  *
  * Terms:
- * - root: the top of a partition tree, or a plain table itself.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - unit: columns that win or lose a conflict together; usually a single column.
- * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
- * - row state: the metadata that records which writes a row contains.
- * - birth: the replica id and timestamp of the insert that created a row.
- * - registration: the record that converge.replicate() has made for a root.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - CRDT: one of our data types, such as a counter, whose concurrent values merge by themselves.
  * - granularity: whether each column is a unit, or all columns of a row form one.
  * - history: the names that a table and its columns have had, kept across ALTER TABLE.
  * - move: the rule that what row states say of a renamed or dropped column's unit id now applies to
  *   another unit, or to none.
- * - member (of the group): another node.  The members of a unit are its columns.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,18 +8,6 @@
  * bytes, and are indexed by a hash of it.
  *
  * Terms:
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - birth: the replica id and timestamp of the insert that created a row.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - quarantined row: a row from any node that violates a constraint here, and is kept in
- *   converge.quarantine instead of its table.
- * - row state: the metadata that records which writes a row contains.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - unreadable key: a key from another node that is no valid value of its type here, such as a
- *   number that is too large.  It is stored in a form of its own (relkey.c).
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
  * - rel->desc: the definition of the table; CVG_DESC_KEYLESS marks one without a key.
  *
  *-------------------------------------------------------------------------

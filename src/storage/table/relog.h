@@ -17,19 +17,6 @@
  * - A node that has already removed a tombstone skips it when it is logged again.  Older releases
  *   do not, so tombstones are logged only once all nodes run release 0.2.0 (CVG_RELEASE_AGAIN).
  *
- * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - quarantined row: a row from any node that violates a constraint here, and is kept in
- *   converge.quarantine instead of its table.
- * - image: all values of a row, in bytes that every node can read.
- * - horizon: the timestamp up to which this node has told others that all its writes are logged.
- *   Nodes remove tombstones only when all horizons have passed them.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_RELOG_H

@@ -8,19 +8,8 @@
  * header also declares truncate.c and earlier_columns.c.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - image: all values of a row, in bytes that every node can read.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - unit: columns that win or lose a conflict together; usually one.  Row states name a unit by an
- *   id that is derived from the column's name.
  * - move: the rule that what row states say of one unit id now applies to another.  CvgRel.moves
  *   has them all; rows in the table need only the first "nlive".
- * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
- *   instead of its table.
- * - CRDT: one of our data types, such as a counter, whose concurrent values merge by themselves.
- * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
  * - entry: the stored state of one key, where states are outside the table.
  *
  *-------------------------------------------------------------------------

@@ -10,13 +10,6 @@
  *
  * Terms:
  * - clock of a row: for each node, the timestamp of its last write to the row.
- * - birth: the replica id and timestamp of the insert that created a row.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - row state: the metadata that records which writes a row contains.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - cvg_rel_codec_enter(): fixes settings such as DateStyle, so that values have the same text on
- *   all nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,16 +8,6 @@
  * nothing to show.
  *
  * Terms:
- * - image: all values of a row, in bytes that every node can read.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - unreadable key: a key from another node that is no valid value of its type here.
- * - invalid value: a value from another node that its column cannot have here (invalid_value.h).
- * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
- *   instead of its table.
- * - codec: converts a column's values to and from the bytes that are sent between nodes.
- * - cvg_rel_codec_enter(): fixes settings such as DateStyle, so that values have the same text on
- *   all nodes; cvg_codec_leave() restores them.
  * - CvgRowTexts: some or all values of a row, as texts.
  *
  *-------------------------------------------------------------------------

@@ -9,19 +9,7 @@
  * function can drive it.  Call it inside cvg_codec_enter().
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - quarantined row: a row from any node that violates a constraint here, and is kept in
- *   converge.quarantine instead of its table.
- * - image: all values of a row, in bytes that every node can read.
- * - descriptor: the definition of a table, as changes and images refer to it by its hash.
- * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
- * - root: the top of a partition tree, or a plain table itself.
- * - default state: where row states are kept outside the table, that of the rows without their own.
  * - detached partition: a former partition, which may have rows that another node still lacks.
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,9 +8,7 @@
  *
  * Terms:
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - packer: the background task that moves row states into the lowest layer of packs.
- * - apply: the code that writes the changes of other nodes to the tables here.
  *
  *-------------------------------------------------------------------------
  */

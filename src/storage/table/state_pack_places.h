@@ -6,9 +6,7 @@
  * Only state_pack_search.c uses this.  The functions are described in state_pack_places.c.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
  * - packer: the background task that moves row states into the lowest layer of packs.
  * - place: the last hash and the TID of a pack in the lowest layer, which has most of the states.

@@ -7,16 +7,12 @@
  * cvg_state_packs_exist().  The functions are described in state_pack_search.c.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
  * - packer: the background task that moves row states into the lowest layer of packs.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  * - cursor: an index scan of the packs of one table.  A CvgPackHead describes the pack that it has
  *   found; its "writer" is valid while another transaction is inserting that pack.
  * - CvgStoredState: a state that was found.  An empty one marks a deleted row.
- * - converge.check_caches: a setting for tests, which compares cached answers with the tables.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,12 +8,9 @@
  * of the manager, moves them into packs once they have not been written for a while.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
  * - single state: a row state that has a row of converge.states to itself.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- * - manager: our background worker that does the housekeeping of one database.
  *
  *-------------------------------------------------------------------------
  */

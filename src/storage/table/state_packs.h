@@ -8,9 +8,7 @@
  * Functions without a comment here are described in state_packs.c.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
  * - single state: a row state that has a row of converge.states to itself.
  * - packer: the background task that moves row states into the lowest layer of packs.

@@ -7,18 +7,14 @@
  * is for states.c, state_packer.c and the manager; the rest of the code uses states.h.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
  * - entry, or single: a row of converge.states.
  * - default entry: the entry with the empty key.  It has the state of all rows without another.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
- * - manager: our background worker that does the housekeeping of one database.
  * - mark: an entry with an empty state.  With "deleted" it hides the packed state of a deleted row;
  *   otherwise its row is live, but has no state.
  * - watch: a shared counter, read by cvg_state_changes(), that grows when an entry of the relation
  *   is added to the index.
  * - hint: the TID at which an entry was last seen; it may be wrong.
- * - converge.check_caches: a setting for tests, which compares cached answers with the tables.
  *
  *-------------------------------------------------------------------------
  */

@@ -10,17 +10,10 @@
  *
  * Terms:
  * - entry: the stored state of one key.
- * - default state: the state of a relation's rows that have no entry, which are those that existed
- *   when the table was first replicated.
- * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
- * - manager: our background worker that does the housekeeping of one database.
  * - single: a state that has a row of converge.states to itself.
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
  * - filter: a bitmap in shared memory that says which keys have no row in converge.states.
- * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
- *   nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

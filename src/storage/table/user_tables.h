@@ -8,11 +8,7 @@
  * their arguments.
  *
  * Terms:
- * - key: the unique index by which all nodes identify the rows of a table.
- * - birth: the replica id and timestamp of a row's insert.  It identifies rows in a table without a
- *   key.
  * - state column: the column _converge, which holds each row's replication metadata.
- * - unit: columns that win or lose a conflict together; usually a single column.
  *
  *-------------------------------------------------------------------------
  */

@@ -9,9 +9,6 @@
  * what was added and taken since.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - image: all values of a row, in bytes that every node can read.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
  *
  *-------------------------------------------------------------------------

@@ -23,12 +23,8 @@
  * - tombstone, or grave: the record of a deleted row, kept for concurrent writes.  It is a *single*
  *   row of converge.tombstones, or one of many in a *pack* (packs.h).
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - unreadable key: a key from another node that is no valid value of its type here.  Its hash is
- *   between CVG_ODD_KEYHASH and CVG_ODD_KEYHASH_END.
  * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
  *   stays the same until one does.  CvgShelfKey.calm is taken before each search.
- * - manager: our background worker that does the housekeeping of one database.
- * - converge.check_caches: a setting for tests, which compares cached answers with the tables.
  *
  *-------------------------------------------------------------------------
  */

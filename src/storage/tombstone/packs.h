@@ -41,8 +41,6 @@
  * Crash.  Packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - image: all values of a row, in bytes that every node can read.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
  * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
  *   stays the same until one does (deleters.c).

@@ -13,13 +13,7 @@
  * up a waiting or packed one is *taking* it.
  *
  * Terms:
- * - row state: the metadata that records which writes a row contains.
- * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
- * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
- *   instead of its table.
- * - image: all values of a row, in bytes that every node can read.
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - apply: the code that writes the changes of other nodes to the tables here.
  * - CvgShelfKey: the table and hash of a wanted key, with a callback that compares stored keys.
  *
  *-------------------------------------------------------------------------

@@ -19,9 +19,6 @@
  *
  * Terms:
  * - snapshot: the messages in which the peer sends all its rows, as of one moment.
- * - replica id: the name that marks the writes of a node; a restored node gets a new one.
- * - frame: a compressed message.
- * - link: our connection to the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,6 +28,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/temp_file.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
@@ -40,9 +38,6 @@
 
 #define FUNCTION	"converge.transfer"
 #define FILE_NAME	"join"
-
-/* The peer ends a call after a few seconds if it has nothing to send. */
-#define ANSWER_MS	60000
 
 struct CvgDownload
 {
@@ -65,7 +60,7 @@ cvg_download_create(CvgDb *db, CvgConn *conn, const char *peer, const char *repl
 {
 	CvgDownload *d;
 
-	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
+	if (!cvg_conn_try_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS))
 		return NULL;
 	d = palloc_object(CvgDownload);
 	*d = (CvgDownload) {db, conn, peer, replica_id, cvg_temp_file_path(FILE_NAME)};
@@ -148,10 +143,10 @@ receive_more(CvgDownload *d)
 			return false;
 		request = cvg_new_buf();
 		cvg_transfer_request_encode(&d->req, &request);
-		cvg_conn_send(d->conn, FUNCTION, cvg_buf_slice(&request), ANSWER_MS);
+		cvg_conn_send(d->conn, FUNCTION, cvg_buf_slice(&request), CVG_SLOW_ANSWER_MS);
 		cvg_buf_free(&request);
 	}
-	d->calling = cvg_conn_recv(d->conn, ANSWER_MS, &row);
+	d->calling = cvg_conn_recv(d->conn, CVG_SLOW_ANSWER_MS, &row);
 	if (d->calling)
 	{
 		take_row(d, row);

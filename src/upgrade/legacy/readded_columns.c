@@ -37,20 +37,9 @@
  * Terms:
  * - lives: how many columns of a table have had a name; equal where the same migrations have run.
  * - fill: the value that ADD COLUMN gave to a row that already existed (CvgFill).
- * - note: a message about a table or a migration, replicated as a row of converge.notes.
  * - history: a table's former names and column definitions (schema/history/history.c).
- * - row state: the metadata that records which write has set each column of a row.
- * - member: a node of the group; a peer is a node that this node connects to directly.
- * - replica id: the name that marks the writes of a node; as their author it is called the origin.
- * - entry: one transaction in a node's change log; its seq is its number there.
- * - dot: the replica id and timestamp that identify one write.  A row state has one for each
- *   "unit", which is usually one column.
  * - CRDT type, strategy: two ways to merge a column's concurrent values, so that none wins.  A row
  *   state keeps values for a strategy in "cells".
- * - horizon: a timestamp up to which all writes of a node are in its log; members report, for each
- *   node, the horizon up to which they have applied it.
- * - shelf: our table of tombstones (deleted rows), or that of quarantined rows, which violate a
- *   constraint here.  A row's values there are its "image".
  *
  *-------------------------------------------------------------------------
  */
