@@ -958,7 +958,7 @@ main(int argc, char **argv)
 		if (fork() == 0)
 		{
 			printf("seed %d: ", first + i);
-			run_seed((uint64) (first + i));
+			run_seed((uint64) first + i);
 			counts[0] = taken;
 			counts[1] = refused;
 			counts[2] = changed;

@@ -226,8 +226,8 @@ sum_of(const Schema *s, bool conversions)
 	for (int i = 0; i < TABLES * COLUMNS + TABLES + INDEXES; i++)
 	{
 		const ColumnIndex *x = i < INDEXES ? &s->indexes[i] : NULL;
-		const Table *t = &s->tables[x != NULL ? x->table : (i - INDEXES) % TABLES];
-		int			place = x != NULL ? x->column : (i - INDEXES) / TABLES;
+		const Table *t = &s->tables[i < INDEXES ? x->table : (i - INDEXES) % TABLES];
+		int			place = i < INDEXES ? x->column : (i - INDEXES) / TABLES;
 		const Column *c = place < COLUMNS ? &t->columns[place] : &(Column) {"-"};
 		uint64		hash = 0;
 

@@ -127,7 +127,7 @@ static void
 check_parsing(void)
 {
 	static const char *const good[] = {"9-16", " 9 - 16\n", "9..16", "9 TO 16",
-									   "09\xe2\x80\x93" "16"};
+									   "09\342\200\22316"};
 	static const char *const bad[] = {"16-9", "0-8", "9-", "-9", "9,16", "9 16", "9-16-20", "x",
 									  "1-4096", "1-99999999999999999999", "9.5"};
 	CvgShareRange range;

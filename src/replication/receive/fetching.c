@@ -40,10 +40,7 @@
 #include "storage/table/relinfo.h"
 #include "upgrade/legacy/readded_columns.h"
 
-/*
- * Timeouts for a call on the receiver's connection, and for the question whether a table is
- * replicated.
- */
+/* The timeout for the question whether a table is replicated. */
 #define LIFE_MS		3000
 
 /* How many changes are searched for rows to fetch ahead. */

@@ -47,10 +47,7 @@
 #include "storage/log/commit_wait.h"
 #include "utils/lsyscache.h"
 
-/*
- * How long we wait for a member's answer, for a backlog of entries to be applied, and for a backlog
- * that contains a migration.
- */
+/* How long we wait for a backlog of entries to be applied, and for one with a migration. */
 #define BACKLOG_MS		60000
 #define MIGRATION_MS	600000
 
