@@ -44,7 +44,6 @@ INSERT INTO customer VALUES (1, 0);
 -- queues.md
 CREATE FUNCTION send_digest() RETURNS int RETURN 1;
 CREATE FUNCTION do_task(text) RETURNS int RETURN 1;
-CREATE TABLE report (id int PRIMARY KEY, body text, fence bigint);
 
 -- regions.md
 CREATE TABLE product (id int PRIMARY KEY, name text);
