@@ -172,7 +172,8 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	write->cells = rec.cells;
 	write->ncells = rec.ncells;
 	state = write_state(w, write, old);
-	cvg_strategy_show_counts(w->rel, state, shown, replaced);
+	if (w->rel->has_strategies)
+		cvg_strategy_show_counts(w->rel, state, shown, replaced);
 	if (replaced->n > nreplaced && cvg_strategy_amend(w->rel, state, oldslot, newslot, &rec))
 	{
 		replaced->n = nreplaced;
@@ -199,7 +200,7 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlo
 	 */
 	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
 		cvg_rowstate_ever_deleted(old) && cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
-	if (w->rel->has_strategies)
+	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
 		return write_state_with_strategies(w, &write, old, image, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
 }
@@ -245,7 +246,7 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
 	/* a rewrite (rewrite_row.c) also writes units whose values stay the same */
 	if (cvg_rewriting.mode != CVG_REWRITE_NONE)
 		write.nunits = cvg_strategy_add_kept(w->rel, old, units, write.nunits);
-	if (w->rel->has_strategies)
+	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
 		return write_state_with_strategies(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot,
 										   shown, replaced);
 	return write_state(w, &write, old);

@@ -190,9 +190,7 @@ gives_way(CvgRel *rel, int at, const char *column)
 	if (!cvg_is_applying() && !cvg_slice_eq(col->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
 		return false;
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
-
-	/* writes ignore the values that rows keep if the table has no strategy at all */
-	write_row(relid, column, cvg_slice_cstring("lww"), cvg_slice_copy(col->set_by), col->set_at);
+	cvg_strategies_delete(relid, column);
 	invalidate(tree);
 	fold_tree(tree, true);
 	return true;

@@ -53,8 +53,7 @@ $g->pause;
 $_->sql(sprintf q{UPDATE added SET clock = '{%s:5}', n = 1}, $_->name) for $g->nodes;
 $g->resume;
 $g->converged_ok('a constraint on several columns, and a new type', qw(added made));
-my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')
-	AND strategy <> 'lww'};
+my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
 is($_->sql($strategies), 0, 'take the strategy away on node ' . $_->name) for $g->nodes;
 
 # --- a column that does not merge, as those of earlier releases ----------------------------------
