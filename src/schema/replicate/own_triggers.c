@@ -346,7 +346,9 @@ cvg_warn_of_replica_trigger(Oid relid, const AlterTableCmd *cmd)
 		return;
 	rel = table_open(relid, AccessShareLock);
 	trigger = cvg_find_trigger(rel->trigdesc, cmd->name);
-	if (trigger != NULL && TRIGGER_FOR_ROW(trigger->tgtype) &&
+
+	/* for a deferred trigger the command is refused (table_check.c) */
+	if (trigger != NULL && TRIGGER_FOR_ROW(trigger->tgtype) && !trigger->tginitdeferred &&
 		!cvg_is_own_schema(get_func_namespace(trigger->tgfoid)))
 		ereport(WARNING,
 				(errmsg("trigger \"%s\" now fires for rows that other nodes write to table \"%s\"",
