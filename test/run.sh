@@ -3,8 +3,8 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 linters hand fuzz package torture assertions servers mutants
-#   named only: build, containers, and laws, the laws of every CRDT type and
+#                                 hand fuzz package torture assertions servers mutants
+#   named only: linters (make lint), build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
 # Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
@@ -35,7 +35,7 @@ case $TIER in
 		export ROWS BIG_VALUE_MB
 		;;
 	long)
-		levels=${*:-lint linters unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
+		levels=${*:-unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;

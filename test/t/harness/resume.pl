@@ -107,7 +107,7 @@ is(join(' ', run($recorded, SEED => 3) =~ m{t/(\w+)}g), 'other', 'a run that is 
 # These say where things are, or are set by tests for the programs that they start.
 my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
   qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE JAVA_OPTS LD_PRELOAD NODE_PATH PATH PGAPPNAME
-  PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE TESTDIR TESTLOGDIR);
+  PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE PYTHONPATH TESTDIR TESTLOGDIR);
 my %read;
 find(sub { $read{$_} = 1 for /\.(p[lm]|[ch])$/ ? slurp($_) =~ /(?:\$ENV\{|getenv\(")([A-Z_]+)/g : () }, "$source/test");
 is(join(' ', grep { !$known{$_} && !/^CVG_/ } sort keys %read), '', 'all variables that tests read are in CVG_TEST_OPTIONS of test/passed.sh');
