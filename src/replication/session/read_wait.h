@@ -77,8 +77,9 @@ extern bool cvg_apply_waits_for_us(CvgDb *db);
 /* --- refreshed_views.c --- */
 
 /*
- * Wait up to limit_ms until no refresh is queued for these materialized views, which the statement
- * has locked, or with NIL for any.  Returns a view that has not been refreshed, or InvalidOid.
+ * Wait up to limit_ms until no refresh is queued for these materialized views, or with NIL for any.
+ * Our own lock in the worker's way ends the wait.  Returns a view that is still queued, or
+ * InvalidOid.
  */
 extern Oid	cvg_refreshes_await(List *views, int64 limit_ms);
 

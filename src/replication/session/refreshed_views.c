@@ -10,15 +10,16 @@
  */
 #include "node/compat.h"
 
-#include "access/relation.h"
 #include "catalog/pg_class.h"
 #include "core/base/backoff.h"
+#include "miscadmin.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "replication/session/read_wait.h"
 #include "storage/lmgr.h"
 #include "utils/lsyscache.h"
+#include "utils/memutils.h"
 #include "utils/timestamp.h"
 
 #define LOOK_AGAIN_MS	20
@@ -43,23 +44,30 @@ find_pending(List *among)
 static bool
 is_blocked_by_us(Oid view)
 {
-	Relation	rel = relation_open(view, NoLock);
-	bool		blocked = LockHasWaitersRelation(rel, AccessShareLock);
+	LOCKTAG		tag;
 
-	relation_close(rel, NoLock);
-	return blocked;
+	SET_LOCKTAG_RELATION(tag, MyDatabaseId, view);
+	return cvg_lock_is_mine(&tag, AccessShareLock) && LockHasWaiters(&tag, AccessShareLock, false);
 }
 
 Oid
 cvg_refreshes_await(List *views, int64 limit_ms)
 {
 	TimestampTz began = GetCurrentTimestamp();
+	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge refreshes",
+												  ALLOCSET_SMALL_SIZES);
+	MemoryContext caller = MemoryContextSwitchTo(scratch);
 	Oid			view;
 
 	while (OidIsValid(view = find_pending(views)) &&
 		   !cvg_has_passed(began, GetCurrentTimestamp(), limit_ms) &&
 		   (views == NIL || !is_blocked_by_us(view)))
+	{
 		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_STATEMENT);
+		MemoryContextReset(scratch);
+	}
+	MemoryContextSwitchTo(caller);
+	MemoryContextDelete(scratch);
 	return view;
 }
 

@@ -45,12 +45,14 @@
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "postmaster/bgworker.h"
+#include "replication/session/read_wait.h"
 #include "schema/turns/claim_names.h"
 #include "schema/turns/held_statements.h"
 #include "schema/turns/statement_locks.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/proc.h"
 #include "storage/table/user_tables.h"
 #include "tcop/pquery.h"
 #include "utils/builtins.h"
@@ -527,6 +529,48 @@ find_analysis(Analysis *analysis)
 	return analysis->fits;
 }
 
+/* Release the locks that the query's analysis has taken.  Returns false if we cannot repeat it. */
+static bool
+release_analysis(Analysis *analysis)
+{
+	int			i = 0;
+
+	if (!find_analysis(analysis))
+		return false;
+	foreach_ptr(RangeTblEntry, entry, analysis->entries)
+	{
+		for (int64 n = analysis->nlocks[i++]; n > 0; n--)
+			UnlockRelationOid(entry->relid, entry->rellockmode);
+	}
+	return true;
+}
+
+/*
+ * Let CREATE TABLE AS wait for the materialized views that it reads, if another node's REFRESH of
+ * them is queued here.  Other commands wait later (schema/run/background.c), but by then this one
+ * has locked the view.  A transaction that has written may have locks that the worker needs, and
+ * does not wait.
+ */
+static void
+await_refreshes(ParseState *pstate, Query *query)
+{
+	Analysis	analysis = {pstate, query};
+	List	   *relids = NIL;
+
+	if (IsBackgroundWorker || TransactionIdIsValid(GetTopTransactionIdIfAny()))
+		return;
+	foreach_ptr(RangeTblEntry, entry, cvg_query_relations((Node *) query))
+	{
+		if (entry->relkind == RELKIND_MATVIEW)
+			relids = lappend_oid(relids, entry->relid);
+	}
+	if (relids == NIL || !OidIsValid(cvg_refreshes_await(relids, 0)) ||
+		!release_analysis(&analysis))
+		return;
+	(void) cvg_refreshes_await(relids, LockTimeout > 0 ? LockTimeout : PG_INT32_MAX);
+	*query = *analyze_again(&analysis);
+}
+
 /*
  * Is this the query of a foreign key's trigger, and has the trigger got past a hold?  The trigger
  * locks the other table before it prepares its one query, in the same mode, and keeps it open
@@ -550,23 +594,20 @@ cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 	BlockingHold blocking;
 	bool		has_waited = true;
 
-	if (!cvg_obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE) ||
-		pstate->p_sourcetext == NULL)
+	if (pstate->p_sourcetext == NULL)
+		return;
+	if (query->utilityStmt != NULL && IsA(query->utilityStmt, CreateTableAsStmt))
+		await_refreshes(pstate, query);
+	if (!cvg_obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE))
 		return;
 	while (has_waited &&
 		   find_blocking_hold(locks = cvg_query_locks((Node *) query), false, &blocking))
 	{
 		Analysis	analysis = {pstate, query};
 		const RangeTblEntry *checked;
-		int			i = 0;
 
-		if (!find_analysis(&analysis))
+		if (!release_analysis(&analysis))
 			return;
-		foreach_ptr(RangeTblEntry, entry, analysis.entries)
-		{
-			for (int64 n = analysis.nlocks[i++]; n > 0; n--)
-				UnlockRelationOid(entry->relid, entry->rellockmode);
-		}
 		checked = is_foreign_key_check(&analysis, &blocking) ? linitial(analysis.entries) : NULL;
 		if (checked != NULL)
 			UnlockRelationOid(checked->relid, checked->rellockmode);

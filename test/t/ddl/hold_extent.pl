@@ -97,12 +97,19 @@ $app->query_safe('COMMIT');
 $g->converged_ok('after the holds', qw(customer purchase wish event));
 
 # --- slow work ------------------------------------------------------------------------------------
+$g->migrate('CREATE MATERIALIZED VIEW queued AS SELECT 7 AS n WITH NO DATA');
 $app->query_safe('SELECT pg_advisory_lock(1)');
-$one->sql('REFRESH MATERIALIZED VIEW report');
+$one->sql("REFRESH MATERIALIZED VIEW $_") for qw(report queued);
 $one->sql('INSERT INTO customer VALUES (9)');
 ok($two->wait_for('SELECT count(*) FROM customer WHERE id = 9', '1'),
 	'rows arrive while a view is refreshed');
+my $copier = session($two);
+tell_session($copier, 'CREATE TABLE copied AS TABLE queued');
+$two->server->poll_query_until($two->dbname,
+	q{SELECT count(*) = 1 FROM pg_stat_activity WHERE query LIKE 'CREATE TABLE copied%'});
 $app->query_safe('SELECT pg_advisory_unlock(1)');
+is(($copier->query('SELECT n FROM copied'))[0], '7', 'CREATE TABLE AS waits for a refresh that is queued');
+$copier->quit;
 $two->wait_for('SELECT count(*) FROM converge.pending_commands', '0');
 is($two->sql('SELECT count(error) FROM converge.command_results'), '0', 'the refresh ends later');
 
