@@ -380,7 +380,7 @@ update_routers(bool must_succeed)
 		Change	   *change = palloc_object(Change);
 
 		*change = (Change) {(Oid) cvg_sql_int64(i, 2), cvg_sql_text(i, 3)};
-		if (cvg_sql_bool(i, 1))
+		if (routers == NIL || cvg_sql_bool(i, 1))
 			routers = lappend(routers, NIL);
 		llast(routers) = lappend(llast(routers), change);
 	}
