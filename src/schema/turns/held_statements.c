@@ -557,7 +557,7 @@ await_refreshes(ParseState *pstate, Query *query)
 	Analysis	analysis = {pstate, query};
 	List	   *relids = NIL;
 
-	if (IsBackgroundWorker || TransactionIdIsValid(GetTopTransactionIdIfAny()))
+	if (MyBgworkerEntry != NULL || TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		return;
 	foreach_ptr(RangeTblEntry, entry, cvg_query_relations((Node *) query))
 	{
