@@ -52,12 +52,18 @@ is_forced(void)
 	return cvg_apply_helpers < 0;
 }
 
-/* Return how many helpers we want. */
+/*
+ * Return how many helpers we want.  That is two for each core, since a helper that waits for its
+ * turn to commit would otherwise leave a core idle.  A single core gains nothing.
+ */
 static int
 wanted(void)
 {
-	return is_forced() ? -cvg_apply_helpers :
-		(int) Min(cvg_apply_helpers, sysconf(_SC_NPROCESSORS_ONLN));
+	long		cores = sysconf(_SC_NPROCESSORS_ONLN);
+
+	if (is_forced())
+		return -cvg_apply_helpers;
+	return cores < 2 ? 0 : (int) Min(cvg_apply_helpers, 2 * cores);
 }
 
 /* Return how many more workers may start without taking the last slots. */
