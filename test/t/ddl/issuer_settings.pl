@@ -30,13 +30,16 @@ sub finish
 
 sub on_peer { return $b->sql("SELECT value FROM seen WHERE name = '$_[0]'") }
 
+# what the worker that refreshes views has of itself
+$a->sql('REFRESH MATERIALIZED VIEW seen');
+finish();
 $g->node('a')->sql("ALTER ROLE $Converge::owner SET default_text_search_config = 'german';
 	ALTER ROLE $Converge::owner SET log_min_duration_statement = '77s'");
 my %before = map { $_ => on_peer($_) }
   qw(statement_timeout synchronous_commit application_name log_min_duration_statement
   converge.consistency_timeout);
 $a->sql("SET work_mem = '7MB'; SET app.token = '$secret'; SET statement_timeout = '77s';
-	SET synchronous_commit = local; SET application_name = job;
+	SET synchronous_commit = remote_write; SET application_name = job;
 	SET converge.consistency_timeout = '77s'; REFRESH MATERIALIZED VIEW seen");
 is(finish(), '', 'the peer runs a command with changed settings');
 is(on_peer('work_mem'), '7MB', "a setting of the session reaches the peer");

@@ -44,6 +44,9 @@ $two->try($g->join_call('two', 'one', 'ddl => true'));
 $g->count_in('two');
 is($two->sql('SELECT state FROM converge.nodes WHERE is_local'), 'active', 'a node joins');
 
+# otherwise each look at the nodes would write a row, and they would never be equal
+$_->sql('ALTER EVENT TRIGGER note_visit DISABLE') for $version >= 17 ? ($one, $two) : ();
+
 # --- COPY, whoever runs it ------------------------------------------------------------------------
 $one->sql('SET ROLE shop; GRANT INSERT (id) ON plain TO replicator');
 my $where = "(n) FROM STDIN WHERE twice > 0;\n1\n\\.";
@@ -80,6 +83,7 @@ if ($version >= 18)
 
 if ($version >= 17)
 {
+	$two->sql('ALTER EVENT TRIGGER note_visit ENABLE');
 	$two->try('SELECT converge.leave_group()');
 	like(($two->try('SELECT 1'))[2], qr/WARNING: .*login trigger was rolled back/,
 		'a login trigger keeps nobody out of a node that takes no writes');
