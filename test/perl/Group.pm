@@ -110,6 +110,11 @@ sub works_ok
 sub count_in  { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
 sub count_out { my ($self, $name) = @_; $self->{names} = [ grep { $_ ne $name } $self->names ]; return }
 
+# In a group, each node has a link to every other.
+sub others { my ($self, $node) = @_; return grep { $_ ne $node->name } $self->names }
+sub pause  { my ($self) = @_; $_->pause($self->others($_)) for $self->nodes; return }
+sub resume { my ($self) = @_; $_->resume($self->others($_)) for $self->nodes; return }
+
 # Keep everybody out of a database, our own processes too, and let them back in.
 sub take_down
 {

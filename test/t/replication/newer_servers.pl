@@ -68,13 +68,11 @@ if ($version >= 18)
 {
 	is($two->sql(q{UPDATE part SET code = 'b' WHERE n = 1 RETURNING code}),
 		'b', 'a column that may still have nulls is no key');
-	$one->pause('two');
-	$two->pause('one');
+	$g->pause;
 	$one->sql(q{UPDATE person SET mail = NULL; DELETE FROM room WHERE open = '[20,30)'});
 	$two->sql(q{UPDATE person SET phone = NULL;
 		INSERT INTO booking VALUES (1, '[1,2)', '[5,15)'), (2, '[1,2)', '[15,25)')});
-	$one->resume('two');
-	$two->resume('one');
+	$g->resume;
 	$g->converged_ok('after concurrent writes', qw(part person room booking));
 	is($one->sql('SELECT count(*) FROM person'), 0, 'no null is merged into a virtual column');
 	is($one->sql(q{SELECT key ->> 'id' FROM converge.orphans('booking')}),
