@@ -110,6 +110,10 @@ bench-growth:
 bench-counts:
 	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" bash bench/counts.sh
 
+.PHONY: bench-keeping-up
+bench-keeping-up:
+	@bash bench/keeping_up.sh
+
 .PHONY: bench-shards
 bench-shards:
 	@bash bench/shards.sh

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# bench/keeping_up.sh: how many busy cores of a writer its peer keeps up with; a table in Markdown.
+# make bench-keeping-up
+#
+# Each load makes a backlog while the link is paused.  The CPU time that the writer has spent is
+# then divided by the time that the peer needs, first without helpers and then with them.
+set -euo pipefail
+. "$(dirname "$0")/../tools/lib.sh"
+. "$CVG_ROOT/bench/lib.sh"
+
+cvg_begin_built
+
+bench_group 1 2
+cd "$CVG_WORK"
+for n in 1 2; do
+	for setting in "shared_buffers = '512MB'" "max_wal_size = '8GB'" "autovacuum = off" "fsync = off" "max_worker_processes = 20"; do
+		say "$setting" | as_user tee -a "n$n/postgresql.conf" >/dev/null
+	done
+	as_user "$CVG_BIN/pg_ctl" -s -w -D "n$n" -m fast stop
+	cvg_start "$CVG_WORK/n$n"
+done
+
+pgbench() { as_user "$CVG_BIN/pgbench" -h "$CVG_WORK" -p 1 -U app "$@" postgres >/dev/null; }
+await_peer() { [ "$(q 1 postgres "SELECT converge.wait_for_sync('5min')")" = t ] || die "the peer does not catch up"; }
+
+# The CPU time of the writing server and its processes so far, in clock ticks.
+writer_ticks()
+{
+	local postmaster
+
+	postmaster=$(head -1 n1/postmaster.pid)
+	for pid in "$postmaster" $(pgrep -P "$postmaster"); do cat "/proc/$pid/stat" 2>/dev/null || true; done |
+		awk '{ t += $14 + $15 + $16 + $17 } END { print t }'
+}
+
+# cores HELPERS PGBENCH-ARGUMENT...: the writer's CPU time for each second of the peer
+cores()
+{
+	local before spent began
+
+	q 2 postgres "ALTER SYSTEM SET converge.apply_helpers = $1"
+	q 2 postgres "SELECT pg_reload_conf()" >/dev/null
+	q 1 postgres "TRUNCATE doc"
+	await_peer
+	q 2 postgres "SELECT converge.peer_pause('n1')" >/dev/null
+	before=$(writer_ticks)
+	pgbench -n -c 4 -M prepared "${@:2}"
+	sleep 0.5	# the time of a process counts again once the postmaster has reaped it
+	spent=$(($(writer_ticks) - before))
+	began=$(date +%s.%N)
+	q 2 postgres "SELECT converge.peer_resume('n1')" >/dev/null
+	await_peer
+	awk "BEGIN { printf \"%.1f\", $spent / $(getconf CLK_TCK) / ($(date +%s.%N) - $began) }"
+}
+
+# Of three numbers, the median and the range.
+spread() { sort -n | xargs | awk '{ printf "%s (%s to %s)", $2, $1, $3 }'; }
+
+# line WHAT PGBENCH-ARGUMENT...: the two settings take turns, since the machine may drift
+line()
+{
+	local turns
+
+	turns=$(for _ in 1 2 3; do echo "$(cores 0 "${@:2}") $(cores DEFAULT "${@:2}")"; done)
+	echo "| $1 | $(cut -d' ' -f1 <<<"$turns" | spread) | $(cut -d' ' -f2 <<<"$turns" | spread) |"
+}
+
+pgbench -iq -I dtGvp -s 10 2>/dev/null
+q 1 postgres "SET ROLE app;
+	CREATE TABLE doc (id bigserial PRIMARY KEY, slug uuid UNIQUE DEFAULT gen_random_uuid(), at timestamptz DEFAULT now(), body text);
+	CREATE INDEX ON doc (at);
+	CREATE INDEX ON doc USING gin (to_tsvector('english', body))"
+say "INSERT INTO doc (body) SELECT string_agg('word' || (random() * 20000)::int, ' ') FROM generate_series(1, 80)" |
+	as_user tee documents.sql >/dev/null
+say "INSERT INTO doc (body) SELECT 'x' FROM generate_series(1, 20)" | as_user tee batches.sql >/dev/null
+await_peer
+
+bench_await_quiet
+echo "| busy cores of a writer that a peer with $(nproc) cores keeps up with | one worker | with helpers |"
+echo "| --- | ---: | ---: |"
+line "TPC-B" -b tpcb-like -t 3000
+line "inserts of 20 rows" -f batches.sql -t 2000
+line "documents with a full-text index" -f documents.sql -t 3000
