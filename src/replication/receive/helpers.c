@@ -59,10 +59,12 @@ is_forced(void)
 static int
 wanted(void)
 {
-	long		cores = sysconf(_SC_NPROCESSORS_ONLN);
+	static long cores = 0;
 
 	if (is_forced())
 		return -cvg_apply_helpers;
+	if (cores == 0)
+		cores = sysconf(_SC_NPROCESSORS_ONLN);	/* reads a file */
 	return cores < 2 ? 0 : (int) Min(cvg_apply_helpers, 2 * cores);
 }
 
