@@ -233,7 +233,7 @@ open_table_of(Relation router)
 	return OidIsValid(relid) ? try_relation_open(relid, AccessShareLock) : NULL;
 }
 
-/* Add what a trigger of its table means to the facts about a router. */
+/* Examine one trigger of a sharded table, and note in "facts" what its router must know of it. */
 static void
 note_trigger(CvgRouter *facts, const Trigger *trigger)
 {

@@ -21,7 +21,7 @@
 /* Stamps count microseconds, and have had this many digits since 2003. */
 #define STAMP_DIGITS	15
 
-/* Report a plain value that has history in it.  "plain" is the name of the plain type. */
+/* Refuse a value that contains pieces of a CRDT's state.  "plain" names the type it came as. */
 static bool
 refuse(const CvgCrdtOps *ops, const char *plain, Node *escontext)
 {

@@ -91,7 +91,7 @@ extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
  */
 extern void cvg_history_complete_column(Oid rootid, const CvgPastColumn *column);
 
-/* Store another "derived" in a column's record, which is identified by attnum and since. */
+/* Overwrite a column's recorded default with column->derived; attnum and since name the record. */
 extern void cvg_history_replace_default(Oid rootid, const CvgPastColumn *column);
 
 /*
