@@ -149,7 +149,9 @@ register_provider(const Node *stmt)
 CVG_FUNCTION(label_start)
 {
 	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
-		elog(ERROR, "not fired by the event trigger manager");
+		ereport(ERROR,
+				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
+				 errmsg("function converge_internal.label_start() can only be called as an event trigger")));
 	register_provider(((EventTriggerData *) fcinfo->context)->parsetree);
 	PG_RETURN_NULL();
 }

@@ -78,4 +78,7 @@ $bare->safe_psql('postgres', $plain);
 is($bare->safe_psql('postgres', 'SELECT * FROM model.post_tag'), "1|1\n1|1",
 	'the copy has the rows of a table without a key');
 
+$a->fails_ok('SELECT converge_internal.label_start()',
+	'39P03', qr/only be called as an event trigger/, 'the trigger for labels cannot be called');
+
 done_testing();
