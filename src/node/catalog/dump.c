@@ -151,7 +151,8 @@ CVG_FUNCTION(label_start)
 	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge_internal.label_start() can only be called as an event trigger")));
+				 errmsg("function converge_internal.label_start() can only be called as an event "
+						"trigger")));
 	register_provider(((EventTriggerData *) fcinfo->context)->parsetree);
 	PG_RETURN_NULL();
 }
