@@ -54,7 +54,7 @@ all install installcheck clean:
 	@echo "The server's development files are missing: run tools/setup.sh, or set PG_CONFIG." >&2; exit 1
 endif
 
-$(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/watch/*/*.sql) make/sql_parts.mk $(EXTENSION).control
+$(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/*/*/*.sql) make/sql_parts.mk $(EXTENSION).control
 	awk -v templates=$(SQL_TEMPLATES) -f $(SQL_TEMPLATES)/expand.awk $(SQL_PARTS) > $@ || { rm -f $@; exit 1; }
 
 $(UPDATE_SQL): src/upgrade/scripts/update.awk src/upgrade/scripts/$(EXTVERSION).sql \

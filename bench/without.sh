@@ -83,4 +83,4 @@ without()
 printf '| UPDATE at level `one` | tps | with / without | before and after the change of builds |\n| --- | --- | --- | --- |\n'
 without "hooks of levels" '/^	cvg_levels_/d' src/steps.c
 without "statistics of delays" '/if (!cvg_figures_is_watching(db))/d; /cvg_figures_watch(db, /d; /count_delays(it, now);/d; /cvg_figures_reported(db, /d' \
-	src/storage/log/xactlog.c src/replication/receive/intake.c src/group/members/reports.c
+	src/storage/log/xactlog.c src/replication/receive/intake.c src/replication/reports/reports.c

@@ -12,11 +12,8 @@
  */
 #include "node/compat.h"
 
-#include "group/members/duplicates.h"
 #include "init.h"
 #include "node/catalog/change_quarantine.h"
-#include "node/catalog/db_settings.h"
-#include "node/catalog/user_settings.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
 #include "node/shmem.h"
@@ -35,6 +32,9 @@
 #include "node/shmem/stamps.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/shmem/turn_state.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/user_settings.h"
+#include "replication/reports/duplicates.h"
 #include "schema/ids/ids.h"
 #include "schema/replicate/replicate.h"
 #include "shards/worker.h"
@@ -43,9 +43,9 @@
 #include "storage/log/open_spills.h"
 #include "storage/log/ownlog.h"
 #include "storage/log/throttle.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/table/crdt_column.h"
-#include "storage/table/key_filter.h"
+#include "storage/state/key_filter.h"
 #include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/transfer.h"
 

@@ -7,7 +7,7 @@ set -euo pipefail
 
 # Prints the SQL of the views.  Keep it on one line: tools/package_files.sh replaces that line with
 # its output, which gives pg_converge_assess, a script that needs no other file.
-rules() { cd "$(dirname "$0")/.." && awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql; }
+rules() { cd "$(dirname "$0")/.." && awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/advise/application.sql src/api/advise/rules.sql; }
 
 [ $# = 1 ] || { echo "usage: $0 \"host=... dbname=...\"" >&2; exit 2; }
 ask() { PGOPTIONS='-c default_transaction_read_only=on -c jit=off -c search_path=pg_catalog -c statement_timeout=10min' psql -XqAt -v ON_ERROR_STOP=1 -d "$1" -f -; }

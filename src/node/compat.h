@@ -300,7 +300,7 @@ cvg_prune_page(Relation rel, Buffer buffer, Size room)
 
 /*
  * Move an index scan to the page of the row it found, and prune that page if it has less than the given
- * room (storage/table/rowhints.h).  19: the scan keeps its page elsewhere, and nothing is done.
+ * room (storage/state/rowhints.h).  19: the scan keeps its page elsewhere, and nothing is done.
  */
 static inline void
 cvg_index_prune(IndexScanDesc scan, Size room)

@@ -86,7 +86,7 @@ CvgTopology cvg_topology;
 uint32		cvg_topology_version = 0;
 
 static char *peers_text = NULL;
-static char *id_share_range_text = NULL;	/* read by catalog/share_range.c */
+static char *id_share_range_text = NULL;	/* read by sql/share_range.c */
 static char *guarantees_text = NULL;
 static char *topology_text = NULL;
 

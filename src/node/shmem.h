@@ -144,7 +144,7 @@ typedef enum CvgQuestionState
 	CVG_QUESTION_GIVEN_UP		/* by the session; the asker frees it */
 } CvgQuestionState;
 
-/* A question that a session hands to the process that talks to the voters: group/majority/vote_request.h. */
+/* A question that a session hands to the process that talks to the voters: replication/session/vote_request.h. */
 typedef struct CvgQuestion
 {
 	CvgQuestionState state;
@@ -160,7 +160,7 @@ typedef struct CvgQuestion
 	int			session;		/* index into cvg_bidders */
 	CvgBid		rival;			/* the bid that the question is about */
 	int			index_len;
-	uint8		index[CVG_GUARD_LEN];	/* to be guarded: group/majority/unique_values.h */
+	uint8		index[CVG_GUARD_LEN];	/* to be guarded: replication/session/unique_values.h */
 	/* the answer */
 	int			result;			/* CvgAskResult; 0: there was no majority */
 	CvgLease	lease;
@@ -172,7 +172,7 @@ typedef struct CvgQuestion
 
 #define CVG_MAX_RIVALS		32
 
-/* Of a session: the places that its transaction takes, under CvgMajority.lock; group/majority/unique_values.h. */
+/* Of a session: the places that its transaction takes, under CvgMajority.lock; replication/session/unique_values.h. */
 typedef struct CvgBidderSlot
 {
 	Oid			dboid;
@@ -182,7 +182,7 @@ typedef struct CvgBidderSlot
 	bool		more;			/* there was no room for all */
 } CvgBidderSlot;
 
-/* What a node has of a lease: group/majority/vote_request.c. */
+/* What a node has of a lease: replication/session/vote_request.c. */
 typedef struct CvgOwnLease
 {
 	Oid			dboid;			/* InvalidOid: free */
@@ -213,7 +213,7 @@ typedef struct CvgMajority
 	CvgOwnLease leases[CVG_MAX_LEASES];
 } CvgMajority;
 
-/* What has happened to the row states of some tables, of any database: storage/table/state_watch.h. */
+/* What has happened to the row states of some tables, of any database: storage/state/state_watch.h. */
 #define CVG_STATE_WATCHES	256
 
 typedef struct CvgStateWatch
@@ -239,7 +239,7 @@ typedef struct CvgShared
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;
 
-/* Hints for as many rows as fit into shared_buffers, shared by all databases: storage/table/rowhints.c. */
+/* Hints for as many rows as fit into shared_buffers, shared by all databases: storage/state/rowhints.c. */
 #define CVG_ROW_HINTS		(Min((uint32) NBuffers, 512 * 1024) * 8)
 
 extern CvgShared *cvg_shared;	/* NULL when not preloaded */

@@ -24,7 +24,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "shards/guard.h"
 #include "shards/keys.h"

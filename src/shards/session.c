@@ -22,7 +22,7 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "shards/host.h"
 #include "shards/router.h"
 #include "steps.h"

@@ -409,7 +409,7 @@ my @unqualified;
 for my $path (files(qr/\.sql$/, 'src'))
 {
 	# these are parts of views in files that pin the search_path
-	next if $path =~ m{^src/api/watch/(findings|advice)/};
+	next if $path =~ m{^src/api/(check/findings|advise/rules)/};
 	my $sql = slurp($path);
 	my $pinned = $sql =~ /^SET LOCAL search_path = pg_catalog, pg_temp;$/m;
 	$sql =~ s/--[^\n]*|\/\*.*?\*\///gs;

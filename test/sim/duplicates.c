@@ -1,5 +1,5 @@
 /*
- * duplicates.c: two servers under one node name (group/members/duplicates.c).
+ * duplicates.c: two servers under one node name (replication/reports/duplicates.c).
  *
  * In one run of three, a copy of node "a" knocks at its peers until the run ends.  It brings no
  * entries or reports.  It must stay out while the original answers, and must not lock the original

@@ -1,6 +1,6 @@
 /*
  * reads.c: statements that ask other nodes, and sessions that move:
- * replication/session/read_wait.c, group/members/reports.c.
+ * replication/session/read_wait.c, replication/reports/reports.c.
  *
  * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from
  * another node.  It must see all that this one saw, and all that had reached a quorum when it asked
@@ -63,7 +63,7 @@ reads_reset(void)
 	memset(&reads, 0, sizeof(reads));
 }
 
-/* ---- questions and answers: group/members/reports.c ---- */
+/* ---- questions and answers: replication/reports/reports.c ---- */
 
 /* Runs a release without them. */
 bool

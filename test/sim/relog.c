@@ -1,5 +1,5 @@
 /*
- * relog.c: a node says a row again, for others that may have lost it: storage/table/relog.c.
+ * relog.c: a node says a row again, for others that may have lost it: storage/rows/relog.c.
  */
 #include "sim.h"
 

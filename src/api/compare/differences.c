@@ -47,10 +47,10 @@
 #include "portability/instr_time.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/lookup.h"
-#include "storage/table/rowhash.h"
-#include "storage/table/typeform.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/rowhash.h"
 #include "storage/tombstone/tombstone.h"
+#include "storage/value/typeform.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 

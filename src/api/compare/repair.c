@@ -6,7 +6,7 @@
  *
  * differences.c finds the rows, and core/copy/difference.h decides what is done about each.  If the
  * rows' clocks prove that a write was lost, the node that has the write puts the row into its
- * change log again, for all nodes (storage/table/relog.h).  Otherwise one version is chosen, and is
+ * change log again, for all nodes (storage/rows/relog.h).  Otherwise one version is chosen, and is
  * written as a new change (replication/capture/rewrite_row.c) or deleted.  That happens only on
  * this node, because a peer grants us no more than reading.
  *
@@ -36,17 +36,17 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/conflictlog.h"
-#include "node/catalog/own_statements.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/try_catch.h"
 #include "node/guc.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
 #include "storage/log/attach.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
+#include "storage/rows/rowhash.h"
+#include "storage/rows/rowjson.h"
 #include "storage/table/key_names.h"
-#include "storage/table/lookup.h"
-#include "storage/table/relog.h"
-#include "storage/table/rowhash.h"
-#include "storage/table/rowjson.h"
 #include "utils/acl.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -543,7 +543,7 @@ CVG_FUNCTION(row_on_nodes)
  * ----------------------------------------------------------------
  */
 
-/* The 128-bit sum of the hashes of a table's rows (storage/table/rowhash.h), and their number. */
+/* The 128-bit sum of the hashes of a table's rows (storage/rows/rowhash.h), and their number. */
 typedef struct Digest
 {
 	uint64		low;

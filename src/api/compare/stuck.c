@@ -27,8 +27,8 @@
 #include "node/shmem/stuck_entry.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
-#include "storage/table/key_text.h"
 #include "storage/table/user_tables.h"
+#include "storage/value/key_text.h"
 #include "utils/builtins.h"
 
 #define POLL_MS				200

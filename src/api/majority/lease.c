@@ -5,10 +5,10 @@
  *
  * A *lease* is a named lock with a time limit, which one node of the group holds.  A majority of
  * the *voters*, a chosen set of nodes, grants it.  Each function here fills in a CvgQuestion and
- * passes it to cvg_question() (group/majority/vote_request.h), which waits for the result.  The
- * leases that this node holds are also in shared memory, where they can be checked without a round
- * trip.  Such a CvgTenure has the lease's number, and its end by cvg_boot_clock(), a clock that
- * cannot be set.  An *electorate* is a set of voters.
+ * passes it to cvg_question() (replication/session/vote_request.h), which waits for the result.
+ * The leases that this node holds are also in shared memory, where they can be checked without a
+ * round trip.  Such a CvgTenure has the lease's number, and its end by cvg_boot_clock(), a clock
+ * that cannot be set.  An *electorate* is a set of voters.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,11 +17,11 @@
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "group/majority/listing.h"
-#include "group/majority/vote_request.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/sql/sql.h"
+#include "replication/session/vote_request.h"
 #include "storage/log/attach.h"
 #include "utils/array.h"
 #include "utils/builtins.h"

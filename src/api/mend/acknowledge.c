@@ -12,7 +12,7 @@
 
 #include "funcapi.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 

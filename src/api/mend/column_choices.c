@@ -22,7 +22,7 @@
 
 #include "api/mend/choices.h"
 #include "api/mend/row_sql.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

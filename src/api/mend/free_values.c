@@ -25,9 +25,9 @@
 #include "api/mend/free_values.h"
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "parser/parse_coerce.h"
-#include "storage/table/column_roles.h"
+#include "storage/loss/column_roles.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

@@ -12,7 +12,7 @@
 
 #include "node/compat.h"
 
-#include "storage/table/row_texts.h"
+#include "storage/rows/row_texts.h"
 
 /* What the searches for all rows of one table share, so that no two rows get the same value. */
 typedef struct CvgValueSearch

@@ -22,8 +22,8 @@
 #include "api/mend/loose_references.h"
 #include "api/mend/named_keys.h"
 #include "api/mend/row_sql.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

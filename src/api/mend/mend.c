@@ -24,9 +24,9 @@
 #include "api/mend/row_sql.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
-#include "storage/table/foreign_keys.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
+#include "storage/loss/foreign_keys.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

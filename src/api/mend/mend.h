@@ -14,7 +14,7 @@
 
 #include "node/compat.h"
 
-#include "storage/table/row_texts.h"
+#include "storage/rows/row_texts.h"
 #include "utils/jsonb.h"
 
 /* The kinds of change, as the result column "action" names them. */

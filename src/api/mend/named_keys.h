@@ -13,7 +13,7 @@
 
 #include "node/compat.h"
 
-#include "storage/table/foreign_keys.h"
+#include "storage/loss/foreign_keys.h"
 #include "utils/array.h"
 
 /*

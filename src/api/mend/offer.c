@@ -12,8 +12,8 @@
 #include "node/compat.h"
 
 #include "api/mend/offer.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "utils/rel.h"
 
 /* The arguments of run_call(). */

@@ -34,10 +34,10 @@
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/log/attach.h"
+#include "storage/loss/deleted_parents.h"
 #include "storage/quarantine/discard.h"
-#include "storage/table/deleted_parents.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

@@ -7,7 +7,7 @@
  * order's lines meet no conflict, so the order is back without them.  They may have gone by ON
  * DELETE CASCADE, or by statements of their own before that of the order, as an ORM runs them.  So
  * we look for tombstones that refer to the row, and that the same node has made at about that time.
- * Those that have expired are among the losses (storage/table/deleted_parents.c).
+ * Those that have expired are among the losses (storage/loss/deleted_parents.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -16,9 +16,9 @@
 #include "api/mend/choices.h"
 #include "api/mend/row_sql.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/sql.h"
-#include "storage/table/deleted_parents.h"
-#include "storage/table/foreign_keys.h"
+#include "node/sql/sql.h"
+#include "storage/loss/deleted_parents.h"
+#include "storage/loss/foreign_keys.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

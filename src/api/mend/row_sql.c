@@ -14,7 +14,7 @@
 
 #include "access/genam.h"
 #include "api/mend/row_sql.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"

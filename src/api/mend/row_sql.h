@@ -20,7 +20,7 @@
 
 #include "executor/spi.h"
 #include "nodes/bitmapset.h"
-#include "storage/table/row_texts.h"
+#include "storage/rows/row_texts.h"
 
 /*
  * Run one of our own queries as a superuser, with relid as $1 and the text "argument" as $2.

@@ -32,7 +32,7 @@
 #include "api/mend/named_keys.h"
 #include "api/mend/row_sql.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/quarantine/discard.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"

@@ -4,17 +4,17 @@
  *	  duplicate_nodes(): servers that are refused because another one has their node name.
  *
  * A node name belongs to one running server.  A second server can appear under it if a copy of the
- * node is started, or the old primary after a failover.  group/members/duplicates.c detects and
- * refuses such a server, and this file lists it.
+ * node is started, or the old primary after a failover.  replication/reports/duplicates.c detects
+ * and refuses such a server, and this file lists it.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "catalog/pg_authid.h"
-#include "group/members/duplicates.h"
 #include "miscadmin.h"
 #include "node/backend/result_rows.h"
+#include "replication/reports/duplicates.h"
 #include "utils/acl.h"
 
 /*

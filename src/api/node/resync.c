@@ -14,10 +14,10 @@
 
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/release_snapshot.h"
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/release_snapshot.h"
 #include "storage/condition_variable.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"

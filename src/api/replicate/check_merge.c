@@ -18,7 +18,7 @@
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "nodes/parsenodes.h"
 #include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"

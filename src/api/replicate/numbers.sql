@@ -2,7 +2,7 @@
 --
 -- Each node has a sequence offset (id_share in SQL): with offset 3 of 16, its sequences generate
 -- 3, 19, 35, and so on.  tools/assess.sh also runs the views of this file, so the limits in the
--- head of watch/rules.sql apply to them.
+-- head of advise/rules.sql apply to them.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

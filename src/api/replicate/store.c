@@ -42,7 +42,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/commit_wait.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/typeform.h"
+#include "storage/value/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"

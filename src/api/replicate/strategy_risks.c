@@ -12,8 +12,8 @@
 
 #include "api/replicate/strategy_risks.h"
 #include "catalog/pg_proc.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
+#include "node/sql/sql.h"
 #include "schema/send/command_objects.h"
 #include "storage/log/attach.h"
 #include "storage/merge/bounds.h"

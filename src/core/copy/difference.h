@@ -81,7 +81,7 @@ typedef enum CvgKeep
 } CvgKeep;
 
 /* The actions that repair a row in which we differ from a peer, as bits. */
-#define CVG_REPAIR_RELOG_HERE		1	/* log our version again (storage/table/relog.h) */
+#define CVG_REPAIR_RELOG_HERE		1	/* log our version again (storage/rows/relog.h) */
 #define CVG_REPAIR_RELOG_THERE		2	/* ask the peer to log its version again */
 #define CVG_REPAIR_WRITE		4	/* make a new write of our row, which wins over the peer's */
 #define CVG_REPAIR_DELETE		8	/* delete our row */

@@ -5,7 +5,7 @@
  *
  * A *guarded* index is kept unique across all nodes, with the help of the *voters*, the nodes that
  * take part in majority decisions.  A value of such an index is a *place*, and a transaction's
- * request for it is a *bid*.  The server's side is in group/majority/unique_values.c.
+ * request for it is a *bid*.  The server's side is in replication/session/unique_values.c.
  *
  * Voters decide nothing about places: they record each bid and return the other bids for that
  * place, the *rivals*.  A transaction proceeds once a majority has recorded its bid and each rival

@@ -4,7 +4,7 @@
  *	  Tracking whether a member has answered a poll, and how stale our copy of its data is.
  *
  * Reads with a consistency level or a staleness limit use this (replication/session/read_wait.c),
- * and group/members/reports.c feeds it.  Terms:
+ * and replication/reports/reports.c feeds it.  Terms:
  *
  * - A *report* is what a member says about its own progress (CvgReport).  Nodes pass on each
  *   other's reports.  A node's reports are ordered by their timestamps.

@@ -4,7 +4,7 @@
  *	  What a node concludes from the members' reports: who may talk to it, when a forgotten
  *	  member stops counting, what is stable, and how far the log may be cut.
  *
- * A member is a node, known by its name, with its latest report.  group/members/reports.c decides who is a member.
+ * A member is a node, known by its name, with its latest report.  replication/reports/reports.c decides who is a member.
  *
  * The stable clock S has the stamps at or below which no concurrent write can still arrive at any member, so
  * tombstones that it covers may be forgotten.  It is the per-origin minimum of the horizons that all members

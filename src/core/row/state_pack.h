@@ -5,7 +5,7 @@
  *
  * A *row state* is the metadata that records which writes a row contains.  States that are kept
  * outside of their table, by the key of their row, are stored in *packs*, each of which is one row
- * of converge.state_packs (storage/table/state_packs.c).  A pack has rows in the order of the
+ * of converge.state_packs (storage/state/state_packs.c).  A pack has rows in the order of the
  * hashes of their keys, in a few bytes each, and a single row can be read without decoding the
  * others.
  *

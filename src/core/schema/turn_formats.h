@@ -6,7 +6,7 @@
  * A *report* is what a node tells the others about itself.  The turn is part of the report's
  * horizon, a vector clock, under ids that begin with "~~".  Its other ids are replica ids, which
  * mark the writes of nodes, and echoes (heard.h); none of them begins so.  That way, nodes that
- * know nothing of turns can read the report too.  group/members/reports.c and
+ * know nothing of turns can read the report too.  replication/reports/reports.c and
  * node/shmem/turn_state.c call these functions.
  *
  * A "whole" turn has the format of release 0.5.0, with one clock entry for each number.  The letter

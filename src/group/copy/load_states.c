@@ -32,11 +32,11 @@
 #include "group/copy/load_states.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/resyncs.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/lmgr.h"
+#include "storage/state/state_packs.h"
+#include "storage/state/states.h"
 #include "storage/table/relrow.h"
-#include "storage/table/state_packs.h"
-#include "storage/table/states.h"
 #include "utils/lsyscache.h"
 #include "utils/tuplesort.h"
 
@@ -292,7 +292,7 @@ cvg_loaded_states_pack(Oid relid)
 	if (!cvg_spool_has_states(relid))
 		return false;
 
-	/* this keeps out all other writers of its packs, including storage/table/state_packer.c */
+	/* this keeps out all other writers of its packs, including storage/state/state_packer.c */
 	LockRelationOid(relid, ShareLock);
 	cvg_lift_temp_file_limit(&nest);
 	packs = cvg_pack_cursor_open(relid, NULL, RowExclusiveLock);

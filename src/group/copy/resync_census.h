@@ -21,7 +21,7 @@
 #include "node/compat.h"
 
 #include "node/shmem.h"
-#include "storage/table/rowscan.h"
+#include "storage/rows/rowscan.h"
 
 typedef struct CvgCensus CvgCensus;
 

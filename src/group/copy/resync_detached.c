@@ -32,7 +32,7 @@
 #include "replication/apply/apply.h"
 #include "storage/lmgr.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/table/detached.h"
+#include "storage/state/detached.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"

@@ -34,7 +34,7 @@
 #include "node/peer/conn.h"
 #include "node/shmem/node_clocks.h"
 #include "storage/bufmgr.h"
-#include "storage/table/detached.h"
+#include "storage/state/detached.h"
 #include "storage/table/relrow.h"
 #include "storage/table/repack_log.h"
 #include "storage/table/user_tables.h"

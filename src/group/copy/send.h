@@ -12,7 +12,7 @@
 
 #include "core/copy/bulk_copy.h"
 #include "node/shmem.h"
-#include "storage/table/rowscan.h"
+#include "storage/rows/rowscan.h"
 
 /*
  * Raise an error unless the caller is a peer that may call this function now.  Returns our CvgDb.

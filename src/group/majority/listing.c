@@ -18,10 +18,10 @@
 
 #include "group/majority/listing.h"
 #include "group/majority/vote.h"
-#include "group/majority/vote_request.h"
 #include "group/majority/voter_links.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/sql/sql.h"
+#include "replication/session/vote_request.h"
 
 /* Pass a voter's answer to the CvgAsk that the call belongs to. */
 static void

@@ -21,10 +21,10 @@
 
 #include "access/xact.h"
 #include "group/majority/voter_links.h"
-#include "node/catalog/try_catch.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/try_catch.h"
 
 #define FUNCTION		"converge.vote"
 

@@ -25,14 +25,14 @@
 #include "core/members/group_id.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
-#include "node/catalog/db_settings.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/internal_schema.h"
+#include "node/sql/sql.h"
 #include "utils/timestamp.h"
 
 char *

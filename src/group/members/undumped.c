@@ -19,10 +19,10 @@
 #include "node/compat.h"
 
 #include "group/members/undumped.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/internal_schema.h"
+#include "node/sql/try_catch.h"
 #include "storage/lmgr.h"
 #include "storage/table/relrow.h"
 #include "utils/builtins.h"

@@ -18,16 +18,16 @@
  */
 #include "node/compat.h"
 
-#include "group/members/reports.h"
 #include "group/members/witness.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/origins.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
+#include "replication/reports/reports.h"
 #include "utils/memutils.h"
 
 /*

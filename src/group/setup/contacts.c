@@ -13,10 +13,10 @@
 #include "node/compat.h"
 
 #include "group/members/membership_calls.h"
-#include "group/members/peer_list.h"
 #include "group/setup/setup.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/sql.h"
 
 List *
 cvg_contacts_add(List *contacts, const char *name, const char *conninfo)

@@ -6,7 +6,7 @@
  * join_group() loads a member's schema with this file (schema_dump.c).  The statements run one by
  * one, so that an error quotes its statement and not the whole script.  Unlike psql we cannot go on
  * after an error, so we skip those that are known not to fit this server.  Code in a definition
- * runs as the object's owner (storage/table/owner_calls.c).
+ * runs as the object's owner (storage/rights/owner_calls.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -16,11 +16,11 @@
 #include "commands/defrem.h"
 #include "commands/tablespace.h"
 #include "group/setup/dump_script.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/own_statements.h"
-#include "node/catalog/sql.h"
-#include "storage/table/owner_calls.h"
+#include "node/sql/internal_schema.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
+#include "storage/rights/owner_calls.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 

@@ -17,7 +17,7 @@
 #include "access/twophase.h"
 #include "group/setup/setup.h"
 #include "miscadmin.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/try_catch.h"
 #include "storage/lmgr.h"
 #include "storage/proc.h"
 #include "utils/guc.h"

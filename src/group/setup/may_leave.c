@@ -18,8 +18,8 @@
 #include "group/setup/setup.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/shmem/member_slots.h"
+#include "node/sql/sql.h"
 #include "utils/memutils.h"
 
 /* A link may be about to work, as after a restart or add_peer(). */

@@ -18,15 +18,15 @@
 #include "node/compat.h"
 
 #include "group/members/membership_calls.h"
-#include "group/members/peer_list.h"
 #include "group/setup/setup.h"
-#include "node/catalog/db_settings.h"
 #include "node/catalog/members.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/host_list.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/sql.h"
 #include "parser/scansup.h"
 #include "utils/builtins.h"
 

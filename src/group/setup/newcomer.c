@@ -10,14 +10,14 @@
 #include "node/compat.h"
 
 #include "group/members/membership_calls.h"
-#include "group/members/peer_list.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/sql.h"
 
 void
 cvg_newcomer_ask_description(CvgNewcomer *j)

@@ -11,7 +11,7 @@
 #include "node/compat.h"
 
 #include "group/setup/setup.h"
-#include "node/catalog/share_range.h"
+#include "node/sql/share_range.h"
 
 /* The state of a call of join_group(). */
 typedef struct CvgNewcomer

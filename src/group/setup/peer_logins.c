@@ -17,13 +17,13 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "group/members/peer_list.h"
 #include "group/setup/peer_logins.h"
 #include "group/setup/setup.h"
-#include "node/catalog/try_catch.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/try_catch.h"
 
 #define POLL_MS		1000
 

@@ -15,8 +15,8 @@
  * evidence that another server has the name.
  *
  * Until the call, a copy tries to connect under the original's name, and is refused while the
- * original lives (group/members/duplicates.c).  With converge.exchange off it tries nothing; then
- * the call ends when the name is changed, and is repeated with the setting on.
+ * original lives (replication/reports/duplicates.c).  With converge.exchange off it tries nothing;
+ * then the call ends when the name is changed, and is repeated with the setting on.
  *
  * Terms:
  * - identity: a node's name and replica id.
@@ -27,19 +27,19 @@
 #include "node/compat.h"
 
 #include "group/members/membership_calls.h"
-#include "group/members/peer_list.h"
 #include "group/setup/setup.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/builtins.h"

@@ -4,7 +4,7 @@
  *	  Giving a joining database the owner, privileges and settings of the member's.
  *
  * join_group() calls this file with "group", the member's converge_internal.group_description as
- * JSON.  api/watch/properties.sql computes the differences.  We copy what belongs to the database
+ * JSON.  api/check/properties.sql computes the differences.  We copy what belongs to the database
  * and any session could set.  We only name secrets, settings that need a superuser, and what
  * belongs to the server, whose other databases it would affect.  What was set here beforehand
  * stays, unless the member has another value for it.
@@ -16,9 +16,9 @@
 #include "commands/dbcommands.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
-#include "node/catalog/db_settings.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 

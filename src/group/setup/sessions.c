@@ -4,7 +4,7 @@
  *	  What forming a group means for ordinary sessions: our steps in the hooks (src/steps.c).
  *
  * - They pick up, without reconnecting, the settings of the database that create_group() and its
- *   like have stored (node/catalog/db_settings.c).
+ *   like have stored (node/sql/db_settings.c).
  * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
  *   writes.  We refuse them here.
  * - The role as which peers log in may lock any table in ACCESS SHARE mode.  That is all that
@@ -25,11 +25,11 @@
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "group/setup/setup.h"
-#include "node/catalog/db_settings.h"
 #include "node/catalog/dumped_schema.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/internal_schema.h"
 #include "replication/capture/capture.h"
 #include "steps.h"
 #include "storage/lmgr.h"

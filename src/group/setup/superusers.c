@@ -14,7 +14,7 @@
 
 #include "commands/dbcommands.h"
 #include "group/setup/setup.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/run/rights.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"

@@ -17,14 +17,14 @@
 #include "node/compat.h"
 
 #include "group/members/membership_calls.h"
-#include "group/members/peer_list.h"
 #include "group/setup/setup.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "utils/builtins.h"
 
 /*

@@ -18,9 +18,9 @@
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
+#include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 

@@ -22,7 +22,7 @@
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "utils/array.h"
 #include "utils/timestamp.h"
 

@@ -17,7 +17,7 @@
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"

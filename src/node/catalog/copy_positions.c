@@ -17,7 +17,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resyncs.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 
 #define SELECT_TABLES \
 	"SELECT id, schema_name, table_name, descriptor, first_state, bytes, file, next_row," \

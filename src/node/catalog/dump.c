@@ -11,7 +11,7 @@
  * The change logs of other nodes, which a restored node goes on to apply, may hold transactions
  * that are older than the dump, and that use columns and names which the dump no longer has.  A
  * table's label records its former columns and names (schema/history/history.c), and a type's label
- * its former members (storage/table/typeform.c).
+ * its former members (storage/value/typeform.c).
  *
  * The labels cannot be restored without the extension, so they are dropped with it.
  *

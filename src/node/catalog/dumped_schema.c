@@ -28,8 +28,8 @@
 
 #include "node/catalog/commands.h"
 #include "node/catalog/dumped_schema.h"
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 
 void
 cvg_schema_note_load(const char *group, const char *drop_commands)

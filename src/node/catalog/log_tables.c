@@ -16,7 +16,7 @@
 #include "access/table.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/log_tables.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "utils/rel.h"
 
 Relation

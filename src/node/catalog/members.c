@@ -18,7 +18,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"

@@ -9,9 +9,9 @@
  * - peer_state: which peers (nodes that we connect to) are paused.
  * - peer_facts: the "facts" of each peer, a JSON description of its tables and settings.
  *
- * While the server runs, most of this is in shared memory (group/members/reports.h).  Unless noted
- * otherwise, call these functions as the superuser with SPI connected, as inside cvg_sql_begin();
- * their results live until SPI_finish().
+ * While the server runs, most of this is in shared memory (replication/reports/reports.h).  Unless
+ * noted otherwise, call these functions as the superuser with SPI connected, as inside
+ * cvg_sql_begin(); their results live until SPI_finish().
  *
  *-------------------------------------------------------------------------
  */
@@ -49,7 +49,7 @@ extern void cvg_member_row_write(const CvgMemberRow *member);
 
 /*
  * A member's former replica id, for which our change log is still kept
- * (group/members/former_incarnations.c).
+ * (replication/reports/former_incarnations.c).
  */
 typedef struct CvgFormerRow
 {

@@ -19,9 +19,9 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 

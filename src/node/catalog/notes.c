@@ -17,9 +17,9 @@
 #include "core/base/vclock.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
-#include "node/catalog/own_statements.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 

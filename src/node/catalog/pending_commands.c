@@ -16,10 +16,10 @@
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/own_statements.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 

@@ -18,7 +18,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/record_keys.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 

@@ -28,7 +28,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
 #include "storage/lmgr.h"
 #include "utils/array.h"

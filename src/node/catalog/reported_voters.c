@@ -17,9 +17,9 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/votes.h"
 #include "node/shmem/stamps.h"
+#include "node/sql/sql.h"
 
 /*
  * The query for the reports in $1 that are newer than ours and differ from them.  $2 is the name of

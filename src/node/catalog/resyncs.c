@@ -16,7 +16,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resyncs.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/lmgr.h"
 
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};

@@ -13,16 +13,16 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/db_settings.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/sql.h"
 #include "utils/inval.h"
 
 /* The first columns of converge.roster. */

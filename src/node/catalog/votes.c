@@ -16,8 +16,8 @@
 
 #include "catalog/pg_collation.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/votes.h"
+#include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"

@@ -54,7 +54,7 @@ typedef struct CvgGuardRow
 {
 	char	   *table;			/* the qualified name, as cvg_table_name() returns it */
 	char	   *index;
-	char	   *definition;		/* in the form of storage/table/guarded.h */
+	char	   *definition;		/* in the form of storage/quarantine/guarded.h */
 } CvgGuardRow;
 
 /* Is any index guarded? */

@@ -26,7 +26,7 @@
 #include "node/compat.h"
 
 #include "libpq-fe.h"
-#include "node/peer/route.h"
+#include "node/shmem/route.h"
 
 typedef struct CvgConnector CvgConnector;
 

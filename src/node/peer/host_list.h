@@ -6,7 +6,7 @@
  * The setting lists the hosts that this node may connect to when it learns of a new node.  An item
  * is a host name, an address, a domain such as .example.com, a network such as 10.1.0.0/16, a
  * socket directory, "caller" (the host that the calling session is connected from) or "all".
- * group/members/peer_list.c matches hosts against the items.
+ * node/peer/peer_list.c matches hosts against the items.
  *
  * Results are in the current memory context.
  *

@@ -13,10 +13,10 @@
 
 #include "access/xact.h"
 #include "core/members/group_id.h"
-#include "node/catalog/db_settings.h"
 #include "node/guc.h"
 #include "node/peer/same_group.h"
 #include "node/shmem/member_slots.h"
+#include "node/sql/db_settings.h"
 #include "utils/inval.h"
 
 bool

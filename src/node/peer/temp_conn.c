@@ -11,8 +11,8 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/try_catch.h"
 #include "node/peer/conn.h"
+#include "node/sql/try_catch.h"
 
 void
 cvg_conn_use(const char *name, const char *conninfo, const char *application_name,

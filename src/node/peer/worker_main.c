@@ -81,7 +81,7 @@ cvg_worker_launch_with(const char *function, const char *kind, const char *subje
 /*
  * Settings that postgresql.conf, ALTER DATABASE or ALTER ROLE could use to change the meaning of
  * our statements and of users' constraints, or how long we may wait.  Settings that affect the text form
- * of values are pinned by node/catalog/sql.c.
+ * of values are pinned by node/sql/sql.c.
  */
 static const struct
 {

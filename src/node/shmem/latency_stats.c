@@ -109,7 +109,7 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 {
 	CvgGap		gap = cvg_figures_gap(db, member, NULL);
 
-	/* note when each direction last advanced; api/monitor/sync_status.c finds stalls by that */
+	/* note when each direction last advanced; api/check/sync_status.c finds stalls by that */
 	if (gap.there == 0 || gap.sum_there > member->taken)
 		member->took_at = now;
 	if (gap.there == 0)

@@ -3,8 +3,8 @@
  * member_slots.h
  *	  The latest report of each member of the group, and this node's own status, in shared memory.
  *
- * All of it is covered by CvgDb.lock, unless noted otherwise.  group/members/reports.c creates the
- * slots and fills them.
+ * All of it is covered by CvgDb.lock, unless noted otherwise.  replication/reports/reports.c
+ * creates the slots and fills them.
  *
  * Terms:
  * - question, echo: a node can ask whether the members have received a certain report of its own.
@@ -104,7 +104,7 @@ typedef struct CvgStanding
 
 /*
  * A former replica id of a member, under which the member may yet come back; see
- * group/members/former_incarnations.c.
+ * replication/reports/former_incarnations.c.
  */
 typedef struct CvgFormerSlot
 {
@@ -114,7 +114,7 @@ typedef struct CvgFormerSlot
 	int64		progress[CVG_MAX_ORIGINS];	/* its last progress, indexed like the origin slots */
 } CvgFormerSlot;
 
-/* A removed member whose slot was needed for another node; see group/members/obituaries.c. */
+/* A removed member whose slot was needed for another node; see replication/reports/obituaries.c. */
 typedef struct CvgObituary
 {
 	char		node_name[CVG_NAME_LEN];

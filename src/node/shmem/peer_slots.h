@@ -13,9 +13,9 @@
 
 #include "node/compat.h"
 
-#include "node/peer/route.h"
 #include "node/shmem.h"
 #include "node/shmem/resync_state.h"
+#include "node/shmem/route.h"
 
 /* The state of a link. */
 typedef enum CvgPeerState
@@ -45,7 +45,7 @@ typedef struct CvgPeerSlot
 	TimestampTz retry_at;		/* when to start the next receiver, unless "back" is set */
 	bool		back;			/* the peer has connected to us since our last attempt */
 	char		replica_id[CVG_NAME_LEN];	/* as the peer has stated it; "" if unknown */
-	CvgRoute	route;			/* how the peer is reached; see node/peer/route.h */
+	CvgRoute	route;			/* how the peer is reached; see node/shmem/route.h */
 	TimestampTz connected_at;
 	TimestampTz last_contact;	/* last complete response */
 	TimestampTz worked_at;		/* when the receiver last received parts of an entry, or applied

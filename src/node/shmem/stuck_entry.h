@@ -47,7 +47,7 @@ typedef struct CvgErrorSite
 	bool		movable;		/* quarantining changes would get past the error */
 	bool		merging;		/* the error was raised while values were merged */
 	int			key_len;
-	uint8		key[1024];		/* the row's key; see storage/table/key_text.h */
+	uint8		key[1024];		/* the row's key; see storage/value/key_text.h */
 } CvgErrorSite;
 
 /* An entry that could not be applied, and the error of the last attempt. */

@@ -21,7 +21,7 @@
 #include "replication/apply/apply_int.h"
 #include "storage/log/batch.h"
 #include "storage/log/identity.h"
-#include "storage/table/states.h"
+#include "storage/state/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 

@@ -16,7 +16,7 @@
 #include "node/compat.h"
 
 #include "replication/apply/apply_values.h"
-#include "storage/table/rowjson.h"
+#include "storage/rows/rowjson.h"
 
 /*
  * Record a conflict with the key, the local row and the remote values, and record what it has lost

@@ -9,7 +9,7 @@
  * cannot be fired there and is an error, because at commit it would run as superuser.
  *
  * If the table has such code, it gets the owner's settings, such as search_path
- * (node/catalog/user_settings.c), for as long as changes to that table follow each other.  If the
+ * (node/sql/user_settings.c), for as long as changes to that table follow each other.  If the
  * code then fails to find a name, our error context callback explains why.
  *
  * Terms:
@@ -25,11 +25,11 @@
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/receiver_settings.h"
+#include "node/sql/receiver_settings.h"
 #include "replication/apply/apply_int.h"
 #include "schema/run/run_command.h"
 #include "storage/merge/unit_value.h"
-#include "storage/table/key_text.h"
+#include "storage/value/key_text.h"
 #include "utils/builtins.h"
 
 /* Errors show this many bytes of a key value. */

@@ -7,7 +7,7 @@
  * the values only tell the time of their writes.  For the others we record a loss
  * (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
  * states say exactly which writes were concurrent.  Types, constraints and values decide the rest
- * (storage/table/column_roles.h), and names never do.  Equal values are no loss unless they are
+ * (storage/loss/column_roles.h), and names never do.  Equal values are no loss unless they are
  * quantities: two nodes that each take one from 10 both write 9.
  *
  * apply_conflict.c calls cvg_losses_of_conflict() for each conflict.  Some losses show only in two
@@ -35,11 +35,11 @@
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
+#include "storage/loss/column_roles.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/lost_writes.h"
-#include "storage/table/column_roles.h"
-#include "storage/table/rowjson.h"
-#include "storage/table/row_texts.h"
+#include "storage/rows/row_texts.h"
+#include "storage/rows/rowjson.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
 #include "utils/jsonb.h"

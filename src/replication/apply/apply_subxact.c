@@ -33,8 +33,8 @@
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
 #include "storage/merge/strategies.h"
-#include "storage/table/key_text.h"
 #include "storage/table/relcache.h"
+#include "storage/value/key_text.h"
 #include "utils/snapmgr.h"
 
 /* While changes are postponed, the lock_timeout for each of them. */

@@ -13,8 +13,8 @@
 
 #include "node/catalog/conflictlog.h"
 #include "replication/apply/apply_int.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/merge/strategy.h"
-#include "storage/table/crdt_column.h"
 
 /* Where the current value of a unit comes from: one of these, or the number of an input. */
 #define FROM_LOCAL		(-1)

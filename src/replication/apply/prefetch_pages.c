@@ -26,10 +26,10 @@
 #include "node/catalog/replicated.h"
 #include "replication/apply/prefetch_open.h"
 #include "replication/apply/prefetch_pages.h"
-#include "storage/table/rowhints.h"
-#include "storage/table/state_pack_search.h"
-#include "storage/table/state_packs.h"
-#include "storage/table/state_singles.h"
+#include "storage/state/rowhints.h"
+#include "storage/state/state_pack_search.h"
+#include "storage/state/state_packs.h"
+#include "storage/state/state_singles.h"
 #include "utils/datum.h"
 #include "utils/snapmgr.h"
 
@@ -453,7 +453,7 @@ decode_row(const Source *source, CvgPrefetchRel *table, const CvgChange *change)
 
 /*
  * Request the pages where shared memory says that a row or its state was last seen, since apply
- * looks there first (storage/table/rowhints.h).
+ * looks there first (storage/state/rowhints.h).
  */
 static void
 request_hinted(CvgPrefetchRel *table, CvgHinted what, Oid relid, int64 keyhash)

@@ -17,8 +17,8 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/sql.h"
 #include "node/shmem/manager_state.h"
+#include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
 #include "utils/snapmgr.h"
 

@@ -37,8 +37,8 @@
 #include "replication/apply/rowstore.h"
 #include "replication/capture/capture.h"
 #include "storage/lmgr.h"
+#include "storage/state/rowhints.h"
 #include "storage/table/relcache.h"
-#include "storage/table/rowhints.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 

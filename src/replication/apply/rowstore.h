@@ -20,10 +20,10 @@
 
 #include "core/row/arrival.h"
 #include "nodes/execnodes.h"
+#include "storage/state/states.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/relkey.h"
-#include "storage/table/states.h"
 #include "utils/reltrigger.h"
 #include "utils/snapshot.h"
 
@@ -71,7 +71,7 @@ typedef struct CvgTarget
 	const char *no_partition;	/* of nowhere: says which key no partition takes */
 	TupleTableSlot *other;		/* scratch: a row in the way */
 
-	/* where row states are outside the table (storage/table/states.h) */
+	/* where row states are outside the table (storage/state/states.h) */
 	CvgSlice	state;			/* of fresh */
 	CvgStateEntry entry;		/* of found, if looked_up */
 	bool		looked_up;
@@ -93,7 +93,7 @@ typedef struct CvgTarget
 	MemoryContext scan_mcxt;	/* that of the store, until there were many searches */
 	int			searches;
 	ItemPointerData place;		/* of its entry in the index */
-	Size		row_length;		/* of the last row that was found, or a page's: see storage/table/rowhints.h */
+	Size		row_length;		/* of the last row that was found, or a page's: see storage/state/rowhints.h */
 	int			nkeys;
 	ScanKeyData *keys;
 	ExprState **checks;
@@ -102,7 +102,7 @@ typedef struct CvgTarget
 
 struct CvgStore
 {
-	bool		runs_code;		/* see storage/table/user_code.h */
+	bool		runs_code;		/* see storage/rights/user_code.h */
 	Oid			relid;			/* of the root */
 	Relation	rel;
 	CvgRel	   *info;			/* of the root */
@@ -195,7 +195,7 @@ extern void cvg_row_announce(CvgTarget *target, TupleTableSlot *slot);
 extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
 							bool (*refuse) (void *arg), void *arg);
 
-/* Give a column that nobody sent a value for its default, or its first value (schema/history/first_value.h). */
+/* Give a column that nobody sent a value for its default, or its first value (storage/history/first_value.h). */
 extern void cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state);
 
 /* --- rowcheck.c: constraints other than the key --- */

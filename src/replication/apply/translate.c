@@ -10,10 +10,10 @@
  * - A column that was renamed since is followed.
  * - The values of a column that was dropped since are skipped.
  * - Values of a type that the column had before are converted as ALTER TABLE has converted the rows
- *   here (schema/history/alter_type_using.h).
- * - Members of composite types and enums are found by their names (storage/table/typeform.h).
+ *   here (storage/history/alter_type_using.h).
+ * - Members of composite types and enums are found by their names (storage/value/typeform.h).
  * - For a column that was added since, an insert gets a *fill*: the value that the rows here got,
- *   or would have got (schema/history/first_value.c).  So does an update that writes the column's
+ *   or would have got (storage/history/first_value.c).  So does an update that writes the column's
  *   unit.
  * - What the row state says about a column's former unit is moved to its present unit.
  *
@@ -39,9 +39,9 @@
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
 #include "replication/apply/translate.h"
-#include "schema/history/alter_type_using.h"
+#include "storage/history/alter_type_using.h"
 #include "storage/merge/unit_value.h"
-#include "storage/table/typeform.h"
+#include "storage/value/typeform.h"
 #include "utils/lsyscache.h"
 
 /*

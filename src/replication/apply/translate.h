@@ -17,7 +17,7 @@
 #include "node/compat.h"
 
 #include "replication/apply/rowstore.h"
-#include "schema/history/first_value.h"
+#include "storage/history/first_value.h"
 
 /* How to convert changes from one other definition of a table. */
 typedef struct CvgTranslation

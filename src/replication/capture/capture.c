@@ -31,7 +31,7 @@
 #include "schema/ids/ids.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/lsyscache.h"

@@ -12,7 +12,7 @@
 
 #include "commands/trigger.h"
 #include "node/shmem.h"
-#include "storage/table/detached.h"
+#include "storage/state/detached.h"
 #include "storage/table/relinfo.h"
 
 /*

@@ -21,9 +21,9 @@
 #include "lib/ilist.h"
 #include "node/shmem.h"
 #include "storage/log/xactlog.h"
+#include "storage/rows/restamp.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
-#include "storage/table/restamp.h"
 #include "storage/tombstone/tombstone.h"
 
 /* A table that this transaction writes to. */

@@ -34,7 +34,7 @@
 #include "parser/parsetree.h"
 #include "steps.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"

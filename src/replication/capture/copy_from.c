@@ -15,7 +15,7 @@
  * triggers: anything that could notice that rows are inserted in batches, options that are not
  * known here, and read-only transactions.  So is every COPY if converge.fast_capture is off, or
  * another library has a utility hook that is to be called after ours.  The server checks the
- * statement in any case (storage/table/copy_checks.c).
+ * statement in any case (storage/rights/copy_checks.c).
  *
  * Each batch has a command id of its own, since a row whose key turns out to have been deleted
  * before is written once more, to continue from the deleted row's state (capture.c).  No user code
@@ -46,9 +46,9 @@
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/copy_checks.h"
+#include "storage/rights/copy_checks.h"
+#include "storage/state/states.h"
 #include "storage/table/relcache.h"
-#include "storage/table/states.h"
 #include "utils/backend_progress.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"

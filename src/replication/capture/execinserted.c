@@ -42,7 +42,7 @@
 #include "node/backend/scope.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
-#include "storage/table/guarded.h"
+#include "storage/quarantine/guarded.h"
 
 /* The state of a stand-in for one plan node.  It lives as long as the query. */
 typedef struct WatchedInsert

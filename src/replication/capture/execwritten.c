@@ -30,7 +30,7 @@
 #include "executor/executor.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
-#include "storage/table/guarded.h"
+#include "storage/quarantine/guarded.h"
 #include "storage/table/relcache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"

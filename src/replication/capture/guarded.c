@@ -5,7 +5,7 @@
  *
  * A *guarded* index is a unique index that is kept unique across all nodes.  Before a transaction
  * may use a value in one, it has to *ask* a majority of the nodes for it
- * (group/majority/unique_values.c).  A *place* is the hash that stands for such a value, and a
+ * (replication/session/unique_values.c).  A *place* is the hash that stands for such a value, and a
  * *bid* the request for it.  stamp.c calls this file before a row is written, and capture.c
  * afterwards, before the row is *captured* for the change log.
  *
@@ -36,14 +36,14 @@
 #include "access/xact.h"
 #include "core/row/claims.h"
 #include "executor/executor.h"
-#include "group/majority/unique_values.h"
-#include "node/catalog/own_statements.h"
-#include "node/catalog/sql.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
 #include "replication/capture/capture_int.h"
+#include "replication/session/unique_values.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/quarantine/guarded.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/table/guarded.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"

@@ -32,9 +32,9 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "replication/capture/capture_int.h"
-#include "storage/table/crdt_column.h"
-#include "storage/table/lookup.h"
-#include "storage/table/restamp.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/restamp.h"
 #include "utils/snapmgr.h"
 
 /* Return the heap tuple header of a stored row. */

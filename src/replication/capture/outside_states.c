@@ -3,7 +3,7 @@
  * outside_states.c
  *	  Capturing writes to tables whose row states are outside the table.
  *
- * The states of such a table are in converge.states (storage/table/states.h), where a row has an
+ * The states of such a table are in converge.states (storage/state/states.h), where a row has an
  * *entry*.  There is no state to put into the row before it is written, so all is done afterwards,
  * called from capture.c: we then have the row locked, and with it its entry.  Only CRDT columns get
  * their values beforehand.  An insert looks for a tombstone once its key is in the index, as
@@ -34,8 +34,8 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "replication/capture/capture_int.h"
-#include "storage/table/crdt_column.h"
-#include "storage/table/lookup.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/rows/lookup.h"
 #include "utils/snapmgr.h"
 
 /* Has this transaction created this version of a row? */

@@ -31,9 +31,9 @@
 #include "replication/capture/capture_int.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
-#include "storage/table/restamp.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 

@@ -26,12 +26,12 @@
 #include "replication/capture/capture_int.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/merge/strategy.h"
-#include "storage/table/crdt_column.h"
-#include "storage/table/lookup.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
-#include "storage/table/restamp.h"
 #include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
@@ -139,7 +139,7 @@ cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 	int			nest = cvg_rel_codec_enter(root);
 	bool		written;
 
-	/* get a timestamp before locking the row, as storage/table/relog.h requires */
+	/* get a timestamp before locking the row, as storage/rows/relog.h requires */
 	(void) cvg_xactlog_stamp(cvg_db());
 	written = cvg_row_lock(root, key, write_locked_row, &over);
 	cvg_codec_leave(nest);

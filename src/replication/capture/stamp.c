@@ -29,7 +29,7 @@
 #include "replication/capture/truncated_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/partcache.h"

@@ -27,7 +27,7 @@
 #include "replication/capture/truncated_rows.h"
 #include "steps.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/waiting_rows.h"
+#include "storage/state/waiting_rows.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 

@@ -27,10 +27,10 @@
 #include "schema/run/run_command.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/rows/restamp.h"
+#include "storage/state/states.h"
 #include "storage/table/relcache.h"
-#include "storage/table/restamp.h"
-#include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/rel.h"
 

@@ -30,9 +30,9 @@
 
 #include "access/xact.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/try_catch.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/turn_state.h"
+#include "node/sql/try_catch.h"
 #include "replication/receive/lock_wait.h"
 #include "storage/lmgr.h"
 #include "utils/timeout.h"

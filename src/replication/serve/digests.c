@@ -32,10 +32,10 @@
 #include "replication/serve/serve.h"
 #include "replication/serve/smart_stop.h"
 #include "storage/log/attach.h"
-#include "storage/table/lookup.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
+#include "storage/rows/rowhash.h"
 #include "storage/table/relcache.h"
-#include "storage/table/relog.h"
-#include "storage/table/rowhash.h"
 #include "storage/tombstone/tombstone.h"
 #include "types/types.h"
 #include "utils/memutils.h"
@@ -277,7 +277,7 @@ CVG_FUNCTION(digests)
 /*
  * converge.fetch(): return the current state and values of one row, or its tombstone.
  *
- * A tombstone that our stable clock covers counts as absent (storage/table/lookup.h).  The answer
+ * A tombstone that our stable clock covers counts as absent (storage/rows/lookup.h).  The answer
  * includes that clock, because the peer's may be behind.  The row may be newer than the change that
  * the peer is applying, which is harmless, since the two are merged.
  */

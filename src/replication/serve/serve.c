@@ -6,7 +6,7 @@
  * Each connection starts with hello(), and its backend remembers whom it serves.  For as long as it lives, its pid
  * and the peer's boot id are in the member's slot.  That is how a second node with the same replica id is noticed:
  * it has another boot id.  So has a peer that was restarted, and so the older connection counts only if it was
- * used in the last few seconds.  A second server with the same name and another id is refused by group/members/duplicates.c.
+ * used in the last few seconds.  A second server with the same name and another id is refused by replication/reports/duplicates.c.
  *
  * If a peer has entries of ours that we lack, this database was restored from an older state.  We refuse the peer
  * and have the manager start a new incarnation; the peer sees the same and refuses us.  Until then nobody is
@@ -19,7 +19,6 @@
 
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
-#include "group/members/duplicates.h"
 #include "group/members/membership_calls.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
@@ -30,6 +29,7 @@
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
+#include "replication/reports/duplicates.h"
 #include "replication/serve/serve.h"
 #include "replication/serve/smart_stop.h"
 #include "storage/ipc.h"

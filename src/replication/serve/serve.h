@@ -13,8 +13,8 @@
 #include "core/base/compress.h"
 #include "core/log/wire.h"
 #include "core/stream/flight.h"
-#include "group/members/reports.h"
 #include "node/shmem.h"
+#include "replication/reports/reports.h"
 #include "storage/table/relinfo.h"
 #include "utils/snapshot.h"
 

@@ -9,7 +9,7 @@
  *
  * The statement runs in a portal, as a client's does, and not through SPI.  So rows are handed on
  * one by one, and a function that waits can release the statement's snapshot
- * (node/catalog/release_snapshot.c).
+ * (node/sql/release_snapshot.c).
  *
  *-------------------------------------------------------------------------
  */

@@ -45,7 +45,7 @@
 #include "commands/extension.h"
 #include "node/backend/scope.h"
 #include "node/catalog/key_holds.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"

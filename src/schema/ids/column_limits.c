@@ -27,7 +27,7 @@
 #include "common/int.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/relcache_watch.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "nodes/nodeFuncs.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/leaps.h"

@@ -33,7 +33,7 @@
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/table/copy_checks.h"
+#include "storage/rights/copy_checks.h"
 #include "storage/table/user_tables.h"
 
 /* What the defaults that a COPY will evaluate do with shared sequences. */

@@ -18,8 +18,8 @@
 
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/share_range.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/share_range.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/marks.h"
 #include "schema/ids/range.h"

@@ -28,8 +28,8 @@
 #include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "schema/ids/range.h"
-#include "storage/table/codec.h"
 #include "storage/table/user_tables.h"
+#include "storage/value/codec.h"
 #include "utils/inval.h"
 
 /* A column that holds values of a sequence. */

@@ -29,9 +29,9 @@
 
 #include "executor/spi.h"
 #include "node/backend/scope.h"
-#include "node/catalog/sql.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
+#include "node/sql/sql.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/gaps.h"
 #include "schema/ids/leaps.h"

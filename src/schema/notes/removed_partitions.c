@@ -14,7 +14,7 @@
  *   ones.  That timestamp is paris's entry in the "stable clock": all members are known to have
  *   applied its writes up to there.
  * - When the note arrives, the other nodes look for paris's later writes in all unlisted partitions
- *   and in quarantine, and log those rows again (storage/table/relog.h), so that paris gets them
+ *   and in quarantine, and log those rows again (storage/rows/relog.h), so that paris gets them
  *   back.  Usually there is nothing to read.
  *
  *-------------------------------------------------------------------------
@@ -34,9 +34,9 @@
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
-#include "storage/table/relog.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"

@@ -6,7 +6,7 @@
  * A node that has skipped changes to a table cannot get them from the change logs again.  Instead
  * it sends a "note", a message in the form of a replicated row (note_kinds.h).  Each node that
  * applies the note writes all its rows of the table to its change log again, with their unchanged
- * row states, the metadata that says which writes a row contains (storage/table/relog.h).  Merging
+ * row states, the metadata that says which writes a row contains (storage/rows/relog.h).  Merging
  * these rows makes the nodes equal.
  *
  *-------------------------------------------------------------------------
@@ -22,7 +22,7 @@
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/table/relog.h"
+#include "storage/rows/relog.h"
 #include "utils/lsyscache.h"
 
 bool

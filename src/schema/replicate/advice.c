@@ -23,8 +23,8 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/internal_schema.h"
-#include "node/catalog/sql.h"
+#include "node/sql/internal_schema.h"
+#include "node/sql/sql.h"
 #include "nodes/value.h"
 #include "parser/parse_func.h"
 #include "schema/replicate/replicate.h"
@@ -46,7 +46,7 @@ as_sentence(const char *finding)
 }
 
 /*
- * This has to pass whatever the rules of api/watch/advice/unsafe_columns.sql find by definitions.
+ * This has to pass whatever the rules of api/advise/rules/unsafe_columns.sql find by definitions.
  */
 bool
 cvg_may_need_advice(Oid relid)

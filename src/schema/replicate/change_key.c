@@ -19,7 +19,7 @@
  * There are two steps: a table gives up its key, and a table without a key takes one.  A change
  * from one key to another does both, so a migration can run any commands in between, and even
  * commit.  Meanwhile the table is replicated like any other without a key: its states are in the
- * column, and its rows are identified by their births (storage/table/row_births.c).
+ * column, and its rows are identified by their births (storage/rows/row_births.c).
  *
  * All nodes take each step at the same point of their change logs, behind a "key barrier" that
  * stops their writers (schema/turns/barrier.c).  Rows keep their states.  Tombstones are dropped,
@@ -42,9 +42,9 @@
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
-#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/sql.h"
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/key_notes.h"
@@ -53,10 +53,10 @@
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/table/relog.h"
+#include "storage/rows/relog.h"
+#include "storage/rows/row_births.h"
+#include "storage/state/states.h"
 #include "storage/table/relrow.h"
-#include "storage/table/row_births.h"
-#include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "tcop/utility.h"
 #include "utils/builtins.h"

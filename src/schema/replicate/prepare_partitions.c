@@ -28,8 +28,8 @@
 #include "commands/trigger.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
-#include "storage/table/crdt_column.h"
-#include "storage/table/states.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/state/states.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 

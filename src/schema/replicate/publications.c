@@ -24,7 +24,7 @@
 #include "node/compat.h"
 
 #include "catalog/pg_publication.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"

@@ -21,7 +21,7 @@
 #include "commands/trigger.h"
 #include "node/backend/errors.h"
 #include "replication/capture/capture.h"
-#include "storage/table/crdt_column.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/table/guarantees.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"

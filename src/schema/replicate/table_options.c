@@ -49,7 +49,7 @@
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/merge/strategy.h"
-#include "storage/table/guarded.h"
+#include "storage/quarantine/guarded.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"

@@ -21,7 +21,7 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "common/keywords.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "parser/scanner.h"
 #include "schema/run/run_command.h"
 #include "schema/run/session_settings.h"

@@ -10,7 +10,7 @@
 
 #include "node/compat.h"
 
-#include "node/catalog/try_catch.h"
+#include "node/sql/try_catch.h"
 #include "schema/notes/record.h"
 
 /*

@@ -41,8 +41,8 @@
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
 #include "storage/log/attach.h"
-#include "storage/table/typeform.h"
 #include "storage/table/user_tables.h"
+#include "storage/value/typeform.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 

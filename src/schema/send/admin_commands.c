@@ -27,7 +27,7 @@
 #include "catalog/pg_language.h"
 #include "catalog/pg_user_mapping.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/run/rights.h"
 #include "schema/send/admin_commands.h"
 #include "schema/send/command_objects.h"

@@ -45,7 +45,7 @@
 #include "commands/tablespace.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
-#include "node/catalog/internal_schema.h"
+#include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/object_names.h"
 #include "schema/run/rights.h"

@@ -18,7 +18,7 @@
 
 #include "access/table.h"
 #include "common/keywords.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_expr.h"
 #include "parser/parse_utilcmd.h"

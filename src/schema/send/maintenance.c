@@ -28,7 +28,7 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_as.h"

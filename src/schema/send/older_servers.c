@@ -16,8 +16,8 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "parser/parser.h"
 #include "parser/scanner.h"
 #include "schema/send/older_servers.h"

@@ -13,7 +13,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/try_catch.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/own_steps.h"

@@ -13,7 +13,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "schema/send/command_objects.h"
 
 /*

@@ -15,8 +15,8 @@
 #include "node/compat.h"
 
 #include "catalog/partition.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
+#include "node/sql/internal_schema.h"
 #include "schema/turns/claim_names.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"

@@ -22,8 +22,8 @@
 
 #include "catalog/partition.h"
 #include "catalog/pg_inherits.h"
-#include "node/catalog/try_catch.h"
 #include "node/shmem/turn_state.h"
+#include "node/sql/try_catch.h"
 #include "partitioning/partbounds.h"
 #include "replication/capture/capture_int.h"
 #include "schema/turns/held_statements.h"

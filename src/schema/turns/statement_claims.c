@@ -348,7 +348,7 @@ cvg_statement_claims_utility(CvgUtility *u)
  * ----------------------------------------------------------------
  */
 
-/* Is it one of our own statements (node/catalog/sql.h)? */
+/* Is it one of our own statements (node/sql/sql.h)? */
 static inline bool
 is_internal(void)
 {

@@ -19,7 +19,7 @@
 #include "storage/merge/unit_value.h"
 #include "storage/table/guarantees.h"
 #include "storage/table/relcache.h"
-#include "storage/table/typeform.h"
+#include "storage/value/typeform.h"
 #include "utils/builtins.h"
 #include "utils/float.h"
 #include "utils/fmgroids.h"

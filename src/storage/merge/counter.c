@@ -34,7 +34,7 @@
 #include "storage/merge/bounds.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/unit_value.h"
-#include "storage/table/typeform.h"
+#include "storage/value/typeform.h"
 #include "utils/datum.h"
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"

@@ -12,10 +12,10 @@
 
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
+#include "storage/loss/column_roles.h"
 #include "storage/merge/lost_writes.h"
 #include "storage/merge/paths.h"
 #include "storage/merge/strategy.h"
-#include "storage/table/column_roles.h"
 
 /* Is there such a write, which a version of the row has not seen? */
 static bool

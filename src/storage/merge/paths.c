@@ -26,7 +26,7 @@
 #include "storage/merge/json_paths.h"
 #include "storage/merge/paths.h"
 #include "storage/table/relrow.h"
-#include "storage/table/typeform.h"
+#include "storage/value/typeform.h"
 #include "utils/array.h"
 #include "utils/lsyscache.h"
 #include "utils/typcache.h"

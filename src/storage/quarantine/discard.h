@@ -13,7 +13,7 @@
 
 #include "node/compat.h"
 
-#include "storage/table/row_texts.h"
+#include "storage/rows/row_texts.h"
 #include "storage/tombstone/tombstone.h"
 
 /* A row that was found in converge.quarantine. */

@@ -29,7 +29,7 @@
 
 #include "access/xact.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/fmgroids.h"

@@ -6,7 +6,7 @@
  * A row that loses a conflict over such a value is *quarantined*: it is kept outside its table, and
  * so is in none of the table's indexes.  To decide whether it can become visible,
  * replication/quarantine needs the values that it *wants*, and has to compare them without the
- * index.  Globally unique indexes (storage/table/guarded.c) use the same hashes.  quarantine.h
+ * index.  Globally unique indexes (storage/quarantine/guarded.c) use the same hashes.  quarantine.h
  * declares the functions.
  *
  *-------------------------------------------------------------------------

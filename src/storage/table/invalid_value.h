@@ -28,7 +28,7 @@
 #include "node/compat.h"
 
 #include "core/log/entry.h"
-#include "node/catalog/try_catch.h"
+#include "node/sql/try_catch.h"
 #include "storage/table/relinfo.h"
 
 /* An element of the list of a row's invalid values. */

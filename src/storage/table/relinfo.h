@@ -10,8 +10,8 @@
 
 #include "node/compat.h"
 
-#include "storage/table/codec.h"
-#include "storage/table/user_code.h"
+#include "storage/rights/user_code.h"
+#include "storage/value/codec.h"
 
 typedef enum CvgStrategyKind
 {

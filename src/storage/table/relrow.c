@@ -10,9 +10,9 @@
 #include "node/compat.h"
 
 #include "node/backend/varlena.h"
-#include "node/catalog/own_statements.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/sql.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relrow.h"
 #include "utils/lsyscache.h"

@@ -25,7 +25,7 @@
 
 struct CvgInvalid;
 struct CvgPastColumn;
-#include "storage/table/states.h"
+#include "storage/state/states.h"
 
 /*
  * Return the state of a row with the present unit ids, or an empty slice if it has none.  If states

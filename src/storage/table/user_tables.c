@@ -14,7 +14,7 @@
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"

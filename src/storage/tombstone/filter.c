@@ -4,7 +4,7 @@
  *	  Knowing which keys have no tombstone, without searching for one.
  *
  * Every insert has to know whether its key was deleted, and so has a tombstone.  Most were not, and
- * a *filter*, a bitmap of hashes in shared memory (storage/table/key_filter.c), spares those the
+ * a *filter*, a bitmap of hashes in shared memory (storage/state/key_filter.c), spares those the
  * search of the index.  tombstone.c asks here before it searches.
  *
  * Order.  Whoever writes a tombstone adds it to the filter when the row is in, and before it looks
@@ -34,7 +34,7 @@
 #include "node/backend/cache_check.h"
 #include "steps.h"
 #include "storage/log/attach.h"
-#include "storage/table/key_filter.h"
+#include "storage/state/key_filter.h"
 #include "storage/tombstone/storage.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"

@@ -57,7 +57,7 @@
 #include "node/compat.h"
 
 #include "access/htup.h"
-#include "storage/table/waiting_rows.h"
+#include "storage/state/waiting_rows.h"
 #include "utils/relcache.h"
 #include "utils/snapshot.h"
 

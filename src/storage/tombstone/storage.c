@@ -25,7 +25,7 @@
  *
  * The tombstone of a live row is not looked for by others before the transaction that deletes
  * the row has ended, for they wait for the row.  So it waits in memory
- * (storage/table/waiting_rows.c), and is written before the commit, or when this process is to
+ * (storage/state/waiting_rows.c), and is written before the commit, or when this process is to
  * change all tombstones of a table.  Many are written as packs (packs.c).  A search looks there
  * first and prefers a single tombstone, so it cannot miss one that replaces a packed one meanwhile.
  *
@@ -51,7 +51,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/sql.h"
+#include "node/sql/sql.h"
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/tombstone/storage.h"

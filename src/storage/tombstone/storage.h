@@ -8,7 +8,7 @@
  * that of its root.  Code that has the decoded key of a row calls tombstone.h instead.
  *
  * A tombstone is in one of three places.  It *waits* in the memory of the deleting transaction
- * (storage/table/waiting_rows.h), or is a *single* row of converge.tombstones, or is in a *pack*, a
+ * (storage/state/waiting_rows.h), or is a *single* row of converge.tombstones, or is in a *pack*, a
  * row of converge.tombstone_packs with up to 64 tombstones of a large transaction (packs.h).  Using
  * up a waiting or packed one is *taking* it.
  *

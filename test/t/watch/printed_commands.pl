@@ -187,10 +187,10 @@ is($p->sql("SELECT level, command IS NULL FROM converge.diagnostics WHERE code =
 	'a local schema is no warning, and a table that would be refused gets no command');
 
 # --- the manual has every code ---------------------------------------------------------------------------
-my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/watch/findings/*.sql";
+my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/check/findings/*.sql";
 my @codes = List::Util::uniq($source =~ /^-- code: (\w+)$/mg,
-	slurp_file("$ENV{TESTDIR}/src/api/monitor/sync_status.c") =~ /"(\w+)", "(?:ok|warn|fail)", "(?:converged|syncing|stalled|partitioned)"/g,
-	slurp_file("$ENV{TESTDIR}/src/api/watch/check.c") =~ /cvg_col_text\("(\w+)"\), cvg_col_text\("(?:ok|warn|fail)"\)/g);
+	slurp_file("$ENV{TESTDIR}/src/api/check/sync_status.c") =~ /"(\w+)", "(?:ok|warn|fail)", "(?:converged|syncing|stalled|partitioned)"/g,
+	slurp_file("$ENV{TESTDIR}/src/api/check/check.c") =~ /cvg_col_text\("(\w+)"\), cvg_col_text\("(?:ok|warn|fail)"\)/g);
 my @explained = map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/reference/findings.md") =~ /^\| (`[^|]*`) \| (?:ok|warn|fail)/mg;
 is_deeply([ sort @explained ], [ sort @codes ],
 	'docs/reference/findings.md explains each code');

@@ -1,0 +1,121 @@
+-- converge.advise() and the functions that its advice refers to, and converge.help, the list of the
+-- functions and views that most users need.  rules.sql has the views behind the advice.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge.orphans("table" regclass, OUT foreign_key name, OUT key jsonb,
+    OUT parent regclass, OUT parent_key jsonb, OUT finding text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'orphans';
+COMMENT ON FUNCTION converge.orphans(regclass) IS
+    'rows whose parent was deleted concurrently on another node, or is quarantined';
+
+CREATE FUNCTION converge.only_at() RETURNS trigger
+    LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'only_at';
+COMMENT ON FUNCTION converge.only_at() IS
+    'BEFORE INSERT OR UPDATE trigger that allows writes only on the named node';
+
+-- As in check(), the hint follows the command as a comment, so that a suggestion can be pasted.
+CREATE FUNCTION converge.advise("table" regclass)
+    RETURNS TABLE (column_name text, finding text, suggestion text)
+    LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
+    FROM (
+        SELECT severity, column_name, full_finding, hint, command
+        FROM converge_internal.current_advice WHERE relid = $1
+        UNION ALL
+        SELECT 3, NULL, format('%s: %s', k.object, k.finding), 'This command shows a replacement.',
+            format('SELECT * FROM converge.table_risks(%L);', $1)
+        FROM converge.table_risks($1) k
+        WHERE NOT EXISTS (SELECT FROM converge.tables t
+            WHERE t."table" = $1 AND t.state = 'outside')
+    ) a LEFT JOIN pg_attribute c ON c.attrelid = $1 AND c.attname::text = a.column_name
+    ORDER BY a.severity, c.attnum NULLS FIRST, a.full_finding
+    $$;
+COMMENT ON FUNCTION converge.advise(regclass) IS
+    'list the risks of writing to a table on several nodes, by column, with suggestions';
+
+CREATE FUNCTION converge_internal.check_choice(parameter text, value text, choices text[])
+    RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'check_choice';
+COMMENT ON FUNCTION converge_internal.check_choice(text, text, text[]) IS
+    'internal: raise an error unless the value of a parameter is one of the choices';
+
+CREATE FUNCTION converge.advice_details(code text)
+    RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
+    LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT converge_internal.check_choice('code', $1, ARRAY[
+@codes src/api/advise/rules/*.sql
+    ]);
+    SELECT a.relid, a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
+    FROM converge_internal.current_advice a WHERE a.code = lower($1) ORDER BY a.place
+    $$;
+COMMENT ON FUNCTION converge.advice_details(text) IS
+    'list all tables that a row of converge.advise() refers to, each with its command';
+
+CREATE FUNCTION converge.advise()
+    RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT a."table", a.column_name, a.finding, concat_ws(' -- ',
+        CASE WHEN a.places <= 11 AND NOT a.has_more_choices OR a.is_complete
+            THEN array_to_string(a.commands, ' ')
+            ELSE format('SELECT * FROM converge.advice_details(%L);', a.code) END, a.hint)
+    FROM converge_internal.grouped_advice a
+    ORDER BY a.severity, a.places DESC, a.finding
+    $$;
+COMMENT ON FUNCTION converge.advise() IS
+    'list the risks in all tables that are or could be replicated, most serious first';
+
+-- The descriptions are shorter than the objects' comments, so that a row fits 100 columns.
+CREATE VIEW converge.help AS
+    WITH listed (number, topic, name, what) AS (VALUES
+        (1, 'set up', 'advise', 'what can go wrong when several nodes write'),
+        (2, 'set up', 'create_group', 'make this database the first node of a group'),
+        (3, 'set up', 'join_group', 'add this empty database to a group'),
+        (4, 'set up', 'set_owner', 'give the application''s objects to an ordinary role'),
+        (5, 'set up', 'make_local', 'stop replicating a table, on all nodes'),
+        (6, 'look', 'check_text', 'is everything in sync, and what needs fixing?'),
+        (7, 'look', 'check', 'the same findings as rows, for monitoring'),
+        (8, 'look', 'report', 'the state of the group as a web page'),
+        (9, 'look', 'ready', 'should clients be sent to this node?'),
+        (10, 'look', 'wait_for_sync', 'wait until the nodes have each other''s changes'),
+        (11, 'look', 'nodes', 'the members, and how far behind each is'),
+        (12, 'look', 'stat_peers', 'the links to other nodes, and their errors'),
+        (13, 'look', 'stuck_entries', 'transactions that cannot be applied, and why'),
+        (14, 'look', 'tables', 'the replicated tables'),
+        (15, 'nodes', 'leave_group', 'take this node out of its group'),
+        (16, 'nodes', 'add_peer', 'connect to a member, or change its address'),
+        (17, 'nodes', 'forget_peer', 'remove a node that is lost for good'),
+        (18, 'conflicts', 'set_strategy', 'choose how concurrent writes to a column merge'),
+        (19, 'conflicts', 'set_table_options', 'choose how updates and deletes of a row merge'),
+        (20, 'conflicts', 'losses', 'values and rows that conflicts have overwritten'),
+        (21, 'conflicts', 'choices', 'the possible repairs of a table''s conflicts'),
+        (22, 'conflicts', 'acknowledge', 'mark losses as reviewed, which ends their warning'),
+        (23, 'repair', 'quarantined_rows', 'replicated rows that violate a constraint here'),
+        (24, 'repair', 'unite', 'merge a quarantined row with its duplicate'),
+        (25, 'repair', 'preview_unite', 'the rows that unite() would change'),
+        (26, 'repair', 'restore', 'bring back a lost, deleted or quarantined row'),
+        (27, 'repair', 'preview_restore', 'the rows that restore() would change'),
+        (28, 'repair', 'discard', 'delete a quarantined row on all nodes'),
+        (29, 'repair', 'orphans', 'rows whose parent was deleted on another node'),
+        (30, 'repair', 'repair', 'make a table equal to a peer''s'),
+        (31, 'migrations', 'commands', 'the replicated DDL'),
+        (32, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for')),
+    objects AS (
+        SELECT p.proname AS name, format('%s()', p.proname) AS call,
+            min(obj_description(p.oid, 'pg_proc')) AS what
+        FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace GROUP BY p.proname
+        UNION ALL
+        SELECT c.relname, c.relname::text, obj_description(c.oid, 'pg_class')
+        FROM pg_class c WHERE c.relnamespace = 'converge'::regnamespace
+    )
+    SELECT l.topic, o.call AS name, COALESCE(l.what, o.what) AS what
+    FROM listed l JOIN objects o ON o.name::text = l.name
+    ORDER BY l.number;
+COMMENT ON VIEW converge.help IS 'the functions and views that most groups need, by topic';
+GRANT SELECT ON converge.help TO PUBLIC;

@@ -1,0 +1,539 @@
+/*-------------------------------------------------------------------------
+ *
+ * deleted_parents.c
+ *	  Keeping the values of deleted rows that other rows still refer to.
+ *
+ * One node can delete a row while another inserts a row that refers to it.  The two writes concern
+ * different rows, so apply sees no conflict.  The parent's values are then only in its tombstone,
+ * from which converge.restore() can take them.
+ *
+ * A tombstone is removed when no concurrent write can arrive any more, so at that moment all such
+ * orphans are here.  The manager looks for them then, and records their parents as losses.  That
+ * takes only one query for each foreign key and batch of tombstones, whereas the foreign key checks
+ * of the deletes took one for each row.  A large table without an index on the foreign key is not
+ * searched, since that would keep the manager from its other tasks.
+ *
+ * The children of a row that has come back after a delete are kept in the same way, for
+ * api/mend/revived_choices.c.  After a long network partition their tombstones expire at once.
+ *
+ * deleted_parents.h defines the terms that are used here.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "node/backend/scope.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/losses.h"
+#include "node/sql/own_statements.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
+#include "storage/loss/deleted_parents.h"
+#include "storage/loss/foreign_keys.h"
+#include "storage/rows/rowjson.h"
+#include "storage/table/user_tables.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+
+#define LOCK_TIMEOUT	"200ms"
+
+/* Is there a partition of table $1 that is large, and has no index that begins with column $2? */
+static const char unindexed_query[] =
+"SELECT FROM pg_class t WHERE t.relkind = 'r'"
+"   AND t.oid IN (SELECT $1 UNION SELECT relid FROM pg_partition_tree($1))"
+"   AND NOT EXISTS (SELECT FROM pg_index i JOIN pg_attribute a"
+"       ON a.attrelid = i.indrelid AND a.attnum = i.indkey[0]"
+"     WHERE i.indrelid = t.oid AND i.indisvalid AND i.indpred IS NULL AND a.attname = $2)"
+"   AND pg_relation_size(t.oid) > 16 * 1024 * 1024";
+
+/* A table's possible children of revived rows are not recorded beyond this number. */
+#define MAX_CHILDREN	10000
+
+/* The expiring tombstones of one table. */
+typedef struct ExpiringTable
+{
+	Oid			relid;
+	List	   *foreign_keys;	/* those that refer to it */
+	List	   *tombstones;		/* of CvgShelved, with only key and image */
+	List	   *revived;		/* CvgRecordedDeletes of its ancestors */
+	int			room;			/* for more children */
+	List	   *children;		/* of CvgShelved, with key, state and image */
+} ExpiringTable;
+
+/* The search for the orphans of one foreign key. */
+typedef struct OrphanSearch
+{
+	const ExpiringTable *table;
+	const CvgForeignKey *key;
+} OrphanSearch;
+
+/* ----------------------------------------------------------------
+ *		The values in a tombstone
+ * ----------------------------------------------------------------
+ */
+
+/* Return the descriptor under which an image was written, or NULL if the image is empty. */
+static const CvgDescriptor *
+descriptor_of(CvgSlice image)
+{
+	CvgReader	reader = cvg_reader(image);
+
+	return image.len > sizeof(uint64) ? cvg_descriptor_lookup(cvg_get_u64(&reader)) : NULL;
+}
+
+/* Return the row that a tombstone holds, or NULL if it has no values. */
+static CvgRowTexts *
+row_of(Relation relation, const CvgShelved *tombstone)
+{
+	const CvgDescriptor *descriptor = descriptor_of(tombstone->image);
+	CvgRel	   *rel = cvg_rel(relation);
+	CvgAsOwner	outer;
+	CvgRowTexts *row;
+
+	if (descriptor == NULL)
+		return NULL;
+	outer = cvg_as_owner_begin(rel->owner);
+	row = cvg_image_texts(relation, rel, tombstone->image, descriptor);
+	cvg_as_owner_end(&outer);
+	return row;
+}
+
+/*
+ * Return an array with one column's value in each tombstone, and nulls where a tombstone lacks it.
+ * Only that column is decoded, since there may be millions of them.  Call this as the owner.
+ */
+static Datum
+column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
+{
+	Oid			type = getBaseType(get_atttype(rel->relid, attnum));
+	CvgSlice	name = cvg_slice_cstring(get_attname(rel->relid, attnum, false));
+	int			column = cvg_descriptor_column(rel->desc, name);
+	ArrayBuildState *array = initArrayResult(type, CurrentMemoryContext, false);
+	CvgImage   *image = palloc_object(CvgImage);
+
+	foreach_ptr(CvgShelved, tombstone, tombstones)
+	{
+		const CvgDescriptor *descriptor = descriptor_of(tombstone->image);
+		int			stored = descriptor != NULL ? cvg_descriptor_column(descriptor, name) : -1;
+		Datum		value = (Datum) 0;
+		bool		isnull = true;
+
+		if (column < 0 || stored < 0 || cvg_image_decode(tombstone->image, image, NULL) != CVG_OK)
+			image->ncolumns = 0;
+		for (int i = 0; i < image->ncolumns; i++)
+		{
+			if (image->cols[i] == stored)
+				value = cvg_codec_get(&rel->columns[column].codec, image->values[i], &isnull);
+		}
+		accumArrayResult(array, value, isnull, type, CurrentMemoryContext);
+	}
+	return makeArrayResult(array, CurrentMemoryContext);
+}
+
+/* ----------------------------------------------------------------
+ *		Tombstones that expire
+ * ----------------------------------------------------------------
+ */
+
+/* May the row with this state have been deleted together with a revived row? */
+static bool
+may_be_child(const ExpiringTable *table, CvgSlice state)
+{
+	foreach_ptr(CvgRecordedDelete, undone,
+				list_length(table->children) < table->room ? table->revived : NIL)
+	{
+		if (cvg_deleted_together(undone->dot, cvg_rowstate_last_dot(state)))
+			return true;
+	}
+	return false;
+}
+
+/* Add a tombstone to the lists of its table. */
+static void
+add_tombstone(ExpiringTable *table, CvgShelved *tombstone, bool is_child)
+{
+	if (table->foreign_keys != NIL)
+		table->tombstones = lappend(table->tombstones, tombstone);
+	if (is_child)
+		table->children = lappend(table->children, tombstone);
+}
+
+/* Return the ExpiringTable for a table, and create it if there is none yet. */
+static ExpiringTable *
+expiring_table(CvgExpiringTombstones *expiring, Oid relid)
+{
+	ExpiringTable *table = expiring->tables != NIL ? llast(expiring->tables) : NULL;
+
+	/* tombstones come in the order of their tables */
+	if (table != NULL && table->relid == relid)
+		return table;
+	table = palloc_object(ExpiringTable);
+	*table = (ExpiringTable) {relid, cvg_losses_exist() ? cvg_foreign_keys_to(relid) : NIL};
+	table->revived = cvg_revived_rows(relid, true);
+	if (table->revived != NIL)
+		table->room = MAX_CHILDREN - list_length(cvg_expired_children(relid));
+	expiring->tables = lappend(expiring->tables, table);
+	return table;
+}
+
+/* Accept any key.  This is the "matches" callback for a tombstone whose TID is known. */
+static bool
+is_any_key(CvgSlice key, void *arg)
+{
+	return true;
+}
+
+void
+cvg_expiring_add_single(CvgExpiringTombstones *expiring, const CvgTombstone *tombstone)
+{
+	ExpiringTable *table = expiring_table(expiring, tombstone->relid);
+	CvgShelfKey key = {tombstone->relid, tombstone->keyhash, is_any_key};
+	ItemPointerData tid = tombstone->tid;
+	bool		is_child = may_be_child(table, tombstone->state);
+	CvgShelved *copy;
+
+	if (table->foreign_keys == NIL && !is_child)
+		return;
+	copy = palloc_object(CvgShelved);
+	if (cvg_tombstone_at(&tid, &key, copy))
+		add_tombstone(table, copy, is_child);
+}
+
+void
+cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tombstone)
+{
+	ExpiringTable *table = expiring_table(expiring, tombstone->relid);
+	bool		is_child = may_be_child(table, cvg_keyed_state(tombstone));
+	CvgShelved *copy;
+
+	if (table->foreign_keys == NIL && !is_child)
+		return;
+	copy = palloc_object(CvgShelved);
+	*copy = (CvgShelved) {.key = cvg_slice_copy(cvg_keyed_key(tombstone)),
+						  .image = cvg_slice_copy(cvg_keyed_image(tombstone))};
+	if (is_child)
+		copy->state = cvg_slice_copy(cvg_keyed_state(tombstone));
+	add_tombstone(table, copy, is_child);
+}
+
+/* Can the referring table of a foreign key be searched quickly, because it is small or indexed? */
+static bool
+is_searchable(const CvgForeignKey *key)
+{
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		if (cvg_trusted_sql(unindexed_query, "os", key->declared_on,
+							get_attname(key->child, pair->referring, false)) == 0)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Find the tombstones in a list that rows still refer to by a foreign key.  Their positions in the
+ * list, counted from 1, are left in SPI_tuptable.  Users' casts between the two column types may
+ * run, so each table is read as its owner.
+ */
+static void
+find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
+{
+	Relation	child = relation_open(key->declared_on, AccessShareLock);
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	Oid			types[INDEX_MAX_KEYS];
+	Datum		arrays[INDEX_MAX_KEYS];
+	const char *columns = "";
+	const char *aliases = "";
+	const char *match = "true";
+	int			n = 0;
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		types[n] = get_array_type(getBaseType(get_atttype(rel->relid, pair->referred)));
+		arrays[n++] = column_array(rel, pair->referred, tombstones);
+		columns = psprintf("%s%sunnest($%d)", columns, n > 1 ? ", " : "", n);
+		aliases = psprintf("%sv%d, ", aliases, n);
+		match = psprintf("%s AND p.v%d %s c.%s", match, n, pair->equals,
+						 quote_identifier(get_attname(key->child, pair->referring, false)));
+	}
+	cvg_as_owner_end(&outer);
+
+	outer = cvg_as_owner_of_all_rows(child->rd_rel->relowner);
+	cvg_pin_setting(&outer.nest, false, "jit", "off");
+	if (cvg_spi_execute(psprintf("SELECT p.place FROM ROWS FROM (%s) WITH ORDINALITY p (%splace)"
+								 " WHERE EXISTS (SELECT FROM %s c WHERE %s)", columns, aliases,
+								 cvg_own_rows(key->declared_on), match),
+						n, types, arrays, NULL, false, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not look for rows that refer to deleted rows");
+	cvg_as_owner_end(&outer);
+	relation_close(child, NoLock);
+}
+
+/*
+ * Return the loss of a deleted row, whose field "lost" is 0 if the values are not known.  It is
+ * acknowledged from the start, so that nobody has to act on it, because converge.check() reports
+ * the orphans or the revived row instead.
+ */
+static CvgLoss
+loss_of(Relation relation, const CvgShelved *tombstone)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	CvgLoss		loss = {.relid = rel->rootid, .kind = CVG_LOSS_DELETED, .acknowledged = true};
+
+	loss.key = cvg_key_json(relation, rel, tombstone->key);
+	loss.lost = cvg_image_json(relation, rel, tombstone->image, descriptor_of(tombstone->image));
+	if (loss.lost != (Datum) 0)
+		loss.texts = cvg_texts_to_array(row_of(relation, tombstone));
+	return loss;
+}
+
+/* Record a deleted parent as a loss, unless it is on record already. */
+static void
+record_parent(Relation relation, const CvgShelved *tombstone)
+{
+	CvgLoss		loss = loss_of(relation, tombstone);
+
+	if (loss.lost != (Datum) 0 && !cvg_loss_is_recorded(&loss))
+		(void) cvg_loss_record(&loss);
+}
+
+/* Record the possible children of revived rows, with their deletes.  "arg" is an OrphanSearch. */
+static void
+keep_children(void *arg)
+{
+	const ExpiringTable *table = ((const OrphanSearch *) arg)->table;
+	Relation	relation = relation_open(table->relid, AccessShareLock);
+
+	foreach_ptr(CvgShelved, tombstone, cvg_rel(relation) != NULL ? table->children : NIL)
+	{
+		CvgLoss		loss = loss_of(relation, tombstone);
+
+		loss.lost_write = cvg_rowstate_last_dot(tombstone->state);
+		if (loss.lost != (Datum) 0)
+			(void) cvg_loss_record(&loss);
+	}
+	relation_close(relation, NoLock);
+}
+
+/* Record the deleted parents of one foreign key as losses.  "arg" is an OrphanSearch. */
+static void
+keep_parents_of_key(void *arg)
+{
+	const OrphanSearch *search = arg;
+	Relation	relation = relation_open(search->table->relid, AccessShareLock);
+	CvgRel	   *rel = cvg_rel(relation);
+
+	SPI_connect();
+	if (rel != NULL && is_searchable(search->key))
+	{
+		List	   *parents = NIL;
+
+		find_referenced(rel, search->key, search->table->tombstones);
+		for (uint64 i = 0; i < SPI_processed; i++)
+			parents = lappend(parents,
+							  list_nth(search->table->tombstones, (int) cvg_sql_int64(i, 1) - 1));
+		foreach_ptr(CvgShelved, tombstone, parents)
+			record_parent(relation, tombstone);
+	}
+	SPI_finish();
+	relation_close(relation, NoLock);
+}
+
+/*
+ * Run a search in a subtransaction.  A lock timeout or an interrupt is rethrown, so that the
+ * tombstones stay.  Other errors are only logged.
+ */
+static void
+try_to_keep(CvgAttemptFn keep, OrphanSearch search)
+{
+	ErrorData  *error = cvg_attempt(keep, &search);
+
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+		ReThrowError(error);
+	if (error != NULL)
+		ereport(LOG,
+				(errcode(error->sqlerrcode),
+				 errmsg("could not look for rows that refer to deleted rows: %s", error->message)));
+}
+
+/* Record the deleted children and parents of one table. */
+static void
+keep_parents_of_table(const ExpiringTable *table)
+{
+	if (table->children != NIL)
+		try_to_keep(keep_children, (OrphanSearch) {table});
+	foreach_ptr(CvgForeignKey, key, table->tombstones != NIL ? table->foreign_keys : NIL)
+		try_to_keep(keep_parents_of_key, (OrphanSearch) {table, key});
+}
+
+void
+cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring)
+{
+	int			nest = 0;
+
+	Assert(IsTransactionState());
+
+	/*
+	 * the manager must wait for no migration (a transaction with DDL), since migrations wait for
+	 * the reports that it sends.  So limit waits for locks, and ignore holds, by which a migration
+	 * on any node makes statements on its tables wait.
+	 */
+	cvg_pin_setting(&nest, expiring->tables == NIL, "lock_timeout", LOCK_TIMEOUT);
+	CVG_SUSPEND(CVG_HOLDS);
+	{
+		foreach_ptr(ExpiringTable, table, expiring->tables)
+			keep_parents_of_table(table);
+	}
+	CVG_END_SCOPE();
+	cvg_codec_leave(nest);
+}
+
+/* ----------------------------------------------------------------
+ *		Finding a deleted row
+ * ----------------------------------------------------------------
+ */
+
+/* Return the row whose tombstone has the key of "wanted", or NULL. */
+static CvgRowTexts *
+find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgBuf		bytes = cvg_new_buf();
+	CvgShelved	tombstone;
+	CvgKey		key;
+	bool		found;
+
+	cvg_pin_formats(&outer.nest);
+	for (int i = 0; i < rel->desc->nkeys; i++)
+	{
+		CvgRelColumn *column = &rel->columns[rel->desc->keycols[i]];
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(relation), column->attnum - 1);
+		Oid			input;
+		Oid			parameter;
+
+		getTypeInputInfo(getBaseType(att->atttypid), &input, &parameter);
+		key.values[i] = OidInputFunctionCall(input, wanted->values[column->attnum], parameter, -1);
+		cvg_codec_put(&column->codec, key.values[i], false, &bytes);
+	}
+	key.bytes = cvg_buf_slice(&bytes);
+	found = cvg_shelf_find(CVG_TOMBSTONES, rel, &key, snapshot, &tombstone);
+	cvg_as_owner_end(&outer);
+	return found ? row_of(relation, &tombstone) : NULL;
+}
+
+/*
+ * Scan the table's tombstones for rows that agree with "wanted" in these columns.  Returns the one
+ * that was deleted last, or NULL.
+ */
+static CvgRowTexts *
+find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *columns,
+			 Snapshot snapshot)
+{
+	MemoryContext per_row = AllocSetContextCreate(CurrentMemoryContext, "pg_converge deleted row",
+												  ALLOCSET_DEFAULT_SIZES);
+	CvgRowTexts *found = NULL;
+	CvgStamp	deleted_at = 0;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_TOMBSTONES, wanted->relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		MemoryContext outer = MemoryContextSwitchTo(per_row);
+		CvgShelved	tombstone;
+		CvgRowTexts *row;
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &tombstone);
+		row = row_of(relation, &tombstone);
+		for (int i = -1; row != NULL && (i = bms_next_member(columns, i)) >= 0;)
+			row = cvg_texts_agree(row, wanted, i) ? row : NULL;
+		MemoryContextSwitchTo(outer);
+		if (row != NULL && cvg_rowstate_last_dot(tombstone.state).stamp >= deleted_at)
+		{
+			deleted_at = cvg_rowstate_last_dot(tombstone.state).stamp;
+			found = row_of(relation, &tombstone);
+		}
+		MemoryContextReset(per_row);
+	}
+	cvg_shelf_end(&scan);
+	MemoryContextDelete(per_row);
+	return found;
+}
+
+void
+cvg_each_deleted_row(Relation relation, const CvgDeletedSearch *search)
+{
+	MemoryContext per_row = AllocSetContextCreate(CurrentMemoryContext, "pg_converge deleted row",
+												  ALLOCSET_DEFAULT_SIZES);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_TOMBSTONES, RelationGetRelid(relation), PG_INT64_MIN, PG_INT64_MAX,
+					snapshot);
+	for (int64 n = 0; n < search->limit && cvg_shelf_next(&scan); n++)
+	{
+		MemoryContext outer = MemoryContextSwitchTo(per_row);
+		CvgShelved	tombstone;
+		CvgRowTexts *row = NULL;
+		CvgDot		deleted;
+		bool		is_wanted;
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &tombstone);
+		deleted = cvg_rowstate_last_dot(tombstone.state);
+		is_wanted = search->matches(search->arg, deleted, NULL) &&
+			(row = row_of(relation, &tombstone)) != NULL &&
+			search->matches(search->arg, deleted, row);
+		MemoryContextSwitchTo(outer);
+		if (is_wanted)
+			search->take(search->arg, deleted, row_of(relation, &tombstone));
+		MemoryContextReset(per_row);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	MemoryContextDelete(per_row);
+}
+
+/* Does a foreign key refer to exactly these columns of a table? */
+static bool
+are_referenced(Oid relid, const Bitmapset *columns)
+{
+	foreach_ptr(CvgForeignKey, key, cvg_foreign_keys_to(relid))
+	{
+		Bitmapset  *referred = NULL;
+
+		foreach_ptr(CvgKeyPair, pair, key->pairs)
+			referred = bms_add_member(referred, pair->referred);
+		if (bms_equal(referred, columns))
+			return true;
+	}
+	return false;
+}
+
+CvgRowTexts *
+cvg_deleted_row(Relation relation, const CvgRowTexts *wanted)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	Bitmapset  *given = NULL;
+	Bitmapset  *key = NULL;
+	CvgRowTexts *row = NULL;
+	Snapshot	snapshot;
+
+	Assert(rel != NULL && rel->rootid == wanted->relid);
+	for (int i = 1; i <= wanted->natts; i++)
+		given = wanted->values[i] != NULL ? bms_add_member(given, i) : given;
+	for (int i = 0; i < rel->desc->nkeys; i++)
+		key = bms_add_member(key, rel->columns[rel->desc->keycols[i]].attnum);
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	if (key != NULL && bms_equal(given, key))
+		row = find_by_key(relation, wanted, snapshot);
+	else if (are_referenced(wanted->relid, given))
+		row = find_by_scan(relation, wanted, given, snapshot);
+	UnregisterSnapshot(snapshot);
+	return row;
+}

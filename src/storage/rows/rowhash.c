@@ -1,0 +1,184 @@
+/*-------------------------------------------------------------------------
+ *
+ * rowhash.c
+ *	  Hashing the rows of a table so that all nodes get the same result.
+ *
+ * rowhash.h says what is hashed, and defines the terms.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "core/base/backoff.h"
+#include "executor/tuptable.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
+#include "storage/lmgr.h"
+#include "storage/rows/rowhash.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/relkey.h"
+#include "storage/table/relrow.h"
+#include "storage/value/typeform.h"
+#include "utils/timestamp.h"
+
+/* How often a scan checks whether somebody is waiting for the table. */
+#define LOOK_MS		1000
+#define LOOK_ROWS	1024
+
+/* The state of one call of cvg_rows_hash(). */
+typedef struct HashScan
+{
+	Relation	root;
+	Snapshot	snapshot;
+	bool		gives_way;		/* fail if a command waits for the table? */
+	TimestampTz looked_at;		/* when we last checked for that */
+	uint64		rows;			/* number of rows hashed, if gives_way */
+	CvgRowHashFn fn;
+	void	   *arg;
+	int		   *order;			/* indexes of the columns to hash, sorted by name */
+	int			ncolumns;
+} HashScan;
+
+/*
+ * Return the indexes of a descriptor's columns sorted by name, without the generated columns, and
+ * set *n to their number.
+ */
+static int *
+columns_by_name(const CvgDescriptor *desc, int *n)
+{
+	int		   *order = palloc(sizeof(int) * Max(desc->ncolumns, 1));
+	int			j;
+
+	*n = 0;
+	for (int i = 0; i < desc->ncolumns; i++)
+	{
+		if (desc->columns[i].flags & CVG_COL_GENERATED)
+			continue;
+		for (j = *n; j > 0 && cvg_slice_cmp(desc->columns[order[j - 1]].name,
+											desc->columns[i].name) > 0; j--)
+			order[j] = order[j - 1];
+		order[j] = i;
+		(*n)++;
+	}
+	return order;
+}
+
+/*
+ * Sort the attributes of a composite value by name, since nodes may have them in different orders.
+ * The value is the last in the buffer, from offset "start"; "form" describes its type (typeform.h).
+ */
+static void
+order_value(CvgBuf *out, size_t start, CvgSlice form)
+{
+	CvgReader	r = cvg_reader_since(out, start);
+	CvgValue	value = cvg_get_value(&r);
+	CvgValue	ordered = cvg_form_order_value(form, value);
+
+	if (ordered.bytes.data == value.bytes.data)
+		return;
+	out->len = start;
+	cvg_put_value(out, ordered.kind, ordered.bytes.data, ordered.bytes.len);
+}
+
+/*
+ * Check now and then whether a command is waiting for the table, and raise an ERROR if so.  Only
+ * commands that need AccessExclusiveLock have to wait for a reader.
+ */
+static void
+give_way(HashScan *h)
+{
+	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 ||
+		!cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
+		return;
+	h->looked_at = GetCurrentTimestamp();
+	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l "
+						"WHERE l.locktype OPERATOR(pg_catalog.=) 'relation' AND NOT l.granted "
+						"AND l.mode OPERATOR(pg_catalog.=) 'AccessExclusiveLock' "
+						"AND l.relation OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid "
+						"FROM pg_catalog.pg_partition_tree($1)) "
+						"AND l.database OPERATOR(pg_catalog.=) (SELECT d.oid "
+						"FROM pg_catalog.pg_database d "
+						"WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database())",
+						"o", RelationGetRelid(h->root)) > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+				 errmsg("canceling comparison of table \"%s\" because another command is waiting "
+						"for a lock on it",
+						RelationGetRelationName(h->root)),
+				 errhint("Compare the table again after that command has finished.")));
+}
+
+/* Hash one row, and pass the result to the HashScan's callback.  Never stops the scan. */
+static bool
+hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	HashScan    *h = arg;
+	CvgSlice	state = cvg_rel_state_as_of(rel, slot, h->snapshot);
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		clock = cvg_new_buf();
+	CvgBuf		row = cvg_new_buf();
+
+	if (rel->desc->flags & CVG_DESC_KEYLESS)
+		cvg_rowstate_birth_bytes(state, &key);
+	else
+		cvg_rel_put_key(rel, slot, &key);
+	cvg_rowstate_clock(state, &clock);
+	cvg_put_slice(&row, cvg_buf_slice(&key));
+	cvg_put_slice(&row, cvg_buf_slice(&clock));
+	for (int i = 0; i < h->ncolumns; i++)
+	{
+		CvgRelColumn *col = &rel->columns[h->order[i]];
+		bool		isnull;
+		Datum		value = slot_getattr(slot, col->attnum, &isnull);
+		size_t		start = row.len;
+
+		cvg_codec_put(&col->codec, value, isnull, &row);
+		if (col->codec.text)
+			order_value(&row, start, rel->desc->columns[h->order[i]].type_name);
+	}
+	h->fn(cvg_buf_slice(&key), XXH3_128bits(row.data, row.len), h->arg);
+	give_way(h);
+	return true;
+}
+
+void
+cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn, void *arg)
+{
+	HashScan		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
+	List	   *relids = cvg_table_tree(RelationGetRelid(root), AccessShareLock);
+	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
+	int			nest = cvg_rel_codec_enter(cvg_rel(root));
+
+	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
+	h.order = columns_by_name(cvg_rel(root)->desc, &h.ncolumns);
+	foreach_oid(relid, relids)
+	{
+		Relation	rel = table_open(relid, NoLock);
+
+		if (rel->rd_rel->relkind == RELKIND_RELATION)
+			(void) cvg_rel_scan(cvg_rel(rel), rel, snapshot, hash_row, &h);
+		table_close(rel, NoLock);
+	}
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+}
+
+uint64
+cvg_columns_hash(Relation root)
+{
+	const CvgDescriptor *desc = cvg_rel(root)->desc;
+	int			n;
+	int		   *order = columns_by_name(desc, &n);
+	CvgBuf		buf = cvg_new_buf();
+
+	for (int i = 0; i < n; i++)
+	{
+		const CvgColumn *column = &desc->columns[order[i]];
+
+		cvg_put_slice(&buf, column->name);
+		cvg_put_slice(&buf, cvg_form_order(column->type_name));
+	}
+	return XXH3_64bits(buf.data, buf.len);
+}

@@ -1,0 +1,362 @@
+/*-------------------------------------------------------------------------
+ *
+ * rowscan.c
+ *	  Scanning all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
+ *
+ * The scan is a state machine: row.place goes from live rows to tombstones, to quarantined rows, to
+ * CVG_ROW_ABSENT.  Tombstones and quarantined rows are each in one table for the whole database,
+ * called a *shelf*, which is read once for all tables.  rowscan.h defines the terms that are used
+ * here.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/heapam.h"
+#include "access/table.h"
+#include "access/tableam.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/replicated.h"
+#include "storage/lmgr.h"
+#include "storage/rows/rowscan.h"
+#include "storage/state/detached.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relkey.h"
+#include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+
+struct CvgRowScan
+{
+	MemoryContext mcxt;			/* lasts as long as the scan */
+	MemoryContext row_mcxt;		/* reset before each row */
+	Snapshot	snapshot;
+	CvgTableFn	begin_table;
+	void	   *arg;
+	int			ntables;
+	Oid		   *tables;			/* ascending */
+	int			next_table;		/* index in tables[] */
+	List	   *detached;		/* OIDs of detached partitions that are read too */
+	List	   *leaves;			/* OIDs of the current table's partitions that are still to be
+								 * read */
+
+	/* row.place says which of these is being read; CVG_ROW_ABSENT after the end */
+	Relation	rel;
+	TableScanDesc heap;
+	TupleTableSlot *slot;
+	bool		all_first;		/* do all rows of "rel" have its default state
+								 * (CvgRel.first_state)? */
+	CvgShelfScan shelf;			/* its scan is NULL until it has begun */
+	CvgShelved	shelved;		/* the current row of the shelf */
+
+	CvgScannedRow row;
+};
+
+/* Lock a table and its partitions for reading, and return their OIDs; NIL if it was dropped. */
+static List *
+lock_table(Oid relid)
+{
+	LockRelationOid(relid, AccessShareLock);
+	return get_rel_name(relid) != NULL ? cvg_table_tree(relid, AccessShareLock) : NIL;
+}
+
+void
+cvg_row_scan_lock(List *tables)
+{
+	List	   *relids = NIL;
+
+	foreach_oid(relid, tables)
+		relids = list_concat(relids, cvg_table_tree(relid, NoLock));
+	cvg_lock_together(relids, AccessShareLock);
+	list_free(relids);
+
+	/* for the partitions that were added meanwhile */
+	foreach_oid(relid, tables)
+		list_free(lock_table(relid));
+}
+
+CvgRowScan *
+cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table, void *arg)
+{
+	CvgRowScan *scan = palloc(sizeof(CvgRowScan));
+
+	*scan = (CvgRowScan) {.mcxt = CurrentMemoryContext,.snapshot = snapshot,
+	.begin_table = begin_table,.arg = arg,.row.place = CVG_ROW_LIVE};
+	scan->row_mcxt = AllocSetContextCreate(scan->mcxt, "pg_converge scanned row",
+										   ALLOCSET_DEFAULT_SIZES);
+	scan->tables = palloc(sizeof(Oid) * list_length(tables));
+	foreach_oid(relid, tables)
+		scan->tables[scan->ntables++] = relid;
+	qsort(scan->tables, scan->ntables, sizeof(Oid), oid_cmp);
+	return scan;
+}
+
+void
+cvg_row_scan_add_detached(CvgRowScan *scan, List *tables)
+{
+	Assert(scan->next_table == 0 && scan->rel == NULL);
+	scan->detached = tables;
+	scan->leaves = list_copy(tables);
+}
+
+/* Advance to the next table, and list its partitions unless it is no longer replicated. */
+static void
+next_table(CvgRowScan *scan)
+{
+	Oid			relid = scan->tables[scan->next_table++];
+	List	   *leaves = lock_table(relid);
+	CvgRel	   *root = leaves != NIL ? cvg_rel_by_oid(relid) : NULL;
+
+	if (root == NULL)
+		return;
+	scan->leaves = leaves;
+	MemoryContextSwitchTo(scan->row_mcxt);
+	if (scan->begin_table != NULL)
+		scan->begin_table(root, scan->arg);
+	MemoryContextSwitchTo(scan->mcxt);
+}
+
+/* Open a relation for reading, without starting its scan. */
+static void
+open_rows(CvgRowScan *scan, Oid relid)
+{
+	scan->rel = table_open(relid, NoLock);
+	scan->slot = table_slot_create(scan->rel, NULL);
+	scan->row.info = cvg_rel_or_detached(scan->rel);
+	scan->row.detached = cvg_rel(scan->rel) == NULL;
+	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
+}
+
+CvgRowScan *
+cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block)
+{
+	CvgRowScan *scan = cvg_row_scan_begin(NIL, snapshot, NULL, NULL);
+	BlockNumber nblocks;
+
+	open_rows(scan, relid);
+	scan->heap = table_beginscan_strat(scan->rel, snapshot, 0, NULL, true, false);
+	nblocks = ((HeapScanDesc) scan->heap)->rs_nblocks;
+	heap_setscanlimits(scan->heap, block < nblocks ? block : 0, nblocks - Min(block, nblocks));
+	return scan;
+}
+
+/* Open the next relation that can have rows, and begin its scan.  Returns false after the last. */
+static bool
+open_relation(CvgRowScan *scan)
+{
+	Assert(CurrentMemoryContext == scan->mcxt && scan->rel == NULL);
+	for (;;)
+	{
+		Oid			relid;
+
+		while (scan->leaves == NIL && scan->next_table < scan->ntables)
+			next_table(scan);
+		if (scan->leaves == NIL)
+			return false;
+		relid = linitial_oid(scan->leaves);
+		scan->leaves = list_delete_first(scan->leaves);
+		if (get_rel_relkind(relid) == RELKIND_RELATION &&
+			(cvg_rel_by_oid(relid) != NULL || list_member_oid(scan->detached, relid)))
+		{
+			open_rows(scan, relid);
+			scan->heap = cvg_table_beginscan(scan->rel, scan->snapshot);
+			return true;
+		}
+	}
+}
+
+/*
+ * Take one step through the live rows, and return true if that has found a row with a state.  After
+ * the last table, moves the scan on to the tombstones.  May switch to the row's memory context.
+ */
+static bool
+read_live(CvgRowScan *scan)
+{
+	CvgScannedRow *row = &scan->row;
+
+	Assert(row->place == CVG_ROW_LIVE);
+	if (scan->rel == NULL && !open_relation(scan))
+	{
+		row->place = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
+		row->detached = false;
+		return false;
+	}
+	if (!table_scan_getnextslot(scan->heap, ForwardScanDirection, scan->slot))
+	{
+		table_endscan(scan->heap);
+		ExecDropSingleTupleTableSlot(scan->slot);
+		table_close(scan->rel, NoLock);
+		scan->rel = NULL;
+		return false;
+	}
+	MemoryContextSwitchTo(scan->row_mcxt);
+
+	/* cvg_rel_move_units() adapts a state to columns that were renamed or dropped since */
+	if (scan->all_first)
+		row->state = cvg_rel_move_units(row->info, row->info->first_state, row->info->moves,
+										row->info->nlive);
+	else
+		row->state = cvg_rel_state_as_of(row->info, scan->slot, scan->snapshot);
+	row->descriptor = row->info->desc->hash;
+	return row->state.len > 0;
+}
+
+/*
+ * Take one step through the current shelf, and return true if that has found a row of one of the
+ * scan's tables.  At the end of the shelf, advances row.place.  May switch to the row's memory
+ * context.
+ */
+static bool
+read_shelved(CvgRowScan *scan)
+{
+	CvgScannedRow *row = &scan->row;
+	bool		dead = row->place == CVG_ROW_TOMBSTONE;
+	CvgReader	image;
+	int64		keyhash;
+	Oid			relid;
+
+	Assert(dead || row->place == CVG_ROW_QUARANTINED);
+	if (scan->shelf.scan == NULL)
+		cvg_shelf_begin_all(&scan->shelf, dead ? CVG_TOMBSTONES : CVG_QUARANTINE, scan->snapshot);
+	if (!cvg_shelf_next(&scan->shelf))
+	{
+		cvg_shelf_end(&scan->shelf);
+		row->place = dead ? CVG_ROW_QUARANTINED : CVG_ROW_ABSENT;
+		return false;
+	}
+	MemoryContextSwitchTo(scan->row_mcxt);
+	relid = cvg_shelf_place(&scan->shelf, &keyhash);
+	if (bsearch(&relid, scan->tables, scan->ntables, sizeof(Oid), oid_cmp) == NULL ||
+		get_rel_name(relid) == NULL || (row->info = cvg_rel_by_oid(relid)) == NULL)
+		return false;
+	cvg_shelf_row(&scan->shelf, &scan->shelved);
+	row->state = scan->shelved.state;
+
+	/* a tombstone without an image says only that the row was deleted */
+	image = cvg_reader(scan->shelved.image);
+	row->descriptor = image.len > sizeof(uint64) ? cvg_get_u64(&image) : row->info->desc->hash;
+	return true;
+}
+
+CvgScannedRow *
+cvg_row_scan_next(CvgRowScan *scan)
+{
+	MemoryContext old = CurrentMemoryContext;
+	bool		found = false;
+
+	while (!found && scan->row.place != CVG_ROW_ABSENT)
+	{
+		CHECK_FOR_INTERRUPTS();
+		MemoryContextSwitchTo(scan->mcxt);
+		MemoryContextReset(scan->row_mcxt);
+		found = scan->row.place == CVG_ROW_LIVE ? read_live(scan) : read_shelved(scan);
+	}
+	MemoryContextSwitchTo(old);
+	return found ? &scan->row : NULL;
+}
+
+HeapTuple
+cvg_row_scan_tuple(CvgRowScan *scan)
+{
+	if (scan->row.place != CVG_ROW_LIVE || scan->rel->rd_tableam != GetHeapamTableAmRoutine())
+		return NULL;
+	return ExecFetchSlotHeapTuple(scan->slot, false, NULL);
+}
+
+const CvgDescriptor *
+cvg_row_scan_descriptor(CvgRowScan *scan)
+{
+	const CvgDescriptor *present = scan->row.info->desc;
+	const CvgDescriptor *earlier;
+
+	if (scan->row.descriptor == present->hash)
+		return present;
+	earlier = cvg_descriptor_lookup(scan->row.descriptor);
+	return earlier != NULL ? earlier : present;
+}
+
+/*
+ * Return the key of a tombstone or quarantined row as its image has it, or else the key that the
+ * row is stored under.  The two can be equal but spelled differently (1.0, 1.00), and the key of an
+ * insert must agree with its columns.
+ */
+static CvgSlice
+key_of_image(const CvgShelved *row, const CvgDescriptor *desc)
+{
+	CvgImage   *image = palloc(sizeof(CvgImage));
+	CvgBuf		key = cvg_new_buf();
+
+	if (row->image.len == 0 || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
+		image->hash != desc->hash)
+		return row->key;
+	for (int k = 0; k < desc->nkeys; k++)
+	{
+		int			i = 0;
+
+		while (i < image->ncolumns && image->cols[i] != desc->keycols[k])
+			i++;
+		if (i == image->ncolumns)
+			return row->key;
+		cvg_put_value(&key, image->values[i].kind, image->values[i].bytes.data,
+					  image->values[i].bytes.len);
+	}
+	return cvg_buf_slice(&key);
+}
+
+CvgSlice
+cvg_row_scan_key(CvgRowScan *scan)
+{
+	MemoryContext old = MemoryContextSwitchTo(scan->row_mcxt);
+	CvgSlice	key;
+
+	if (scan->row.info->desc->flags & CVG_DESC_KEYLESS)
+		key = cvg_slice(NULL, 0);
+	else if (scan->row.place != CVG_ROW_LIVE)
+		key = key_of_image(&scan->shelved, cvg_row_scan_descriptor(scan));
+	else
+	{
+		CvgBuf		buf = cvg_new_buf();
+
+		cvg_rel_put_key(scan->row.info, scan->slot, &buf);
+		key = cvg_buf_slice(&buf);
+	}
+	MemoryContextSwitchTo(old);
+	return key;
+}
+
+void
+cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out)
+{
+	CvgSlice	image = scan->shelved.image;
+	size_t		start = cvg_change_start(out, CVG_OP_INSERT, 0, scan->row.state);
+
+	if (scan->row.place == CVG_ROW_LIVE)
+	{
+		MemoryContext old = MemoryContextSwitchTo(scan->row_mcxt);
+		CvgBuf		buf = cvg_new_buf();
+
+		cvg_rel_put_image(scan->row.info, scan->slot, NULL, &buf);
+		image = cvg_buf_slice(&buf);
+		MemoryContextSwitchTo(old);
+	}
+	cvg_change_whole_row(out, cvg_row_scan_key(scan), image);
+	cvg_change_finish(out, start);
+}
+
+void
+cvg_row_scan_put_delete(CvgRowScan *scan, CvgSlice state, CvgStamp back, CvgBuf *out)
+{
+	size_t		start = cvg_change_start(out, CVG_OP_DELETE, 0, state);
+	CvgSlice	key = cvg_row_scan_key(scan);
+
+	cvg_put_bytes(out, key.data, key.len);
+
+	/* only tables with CRDT columns, whose types merge concurrent values, have this field */
+	if (cvg_row_scan_descriptor(scan)->merges)
+		cvg_put_varint(out, (uint64) back);
+	cvg_change_columns(out, 0);
+	cvg_change_finish(out, start);
+}

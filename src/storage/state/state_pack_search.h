@@ -1,0 +1,31 @@
+/*-------------------------------------------------------------------------
+ *
+ * state_pack_search.h
+ *	  Finding the row state of a key in the packs of its table.
+ *
+ * states.c calls this when a key has no row in converge.states.  The searches may be called only if
+ * cvg_state_packs_exist().  The functions are described in state_pack_search.c.
+ *
+ * Terms:
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - packer: the background task that moves row states into the lowest layer of packs.
+ * - cursor: an index scan of the packs of one table.  A CvgPackHead describes the pack that it has
+ *   found; its "writer" is valid while another transaction is inserting that pack.
+ * - CvgStoredState: a state that was found.  An empty one marks a deleted row.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_STATE_STATE_PACK_SEARCH_H
+#define CVG_STATE_STATE_PACK_SEARCH_H
+
+#include "node/compat.h"
+
+#include "storage/state/state_search.h"
+
+extern bool cvg_packed_state_find(const CvgStateKey *key, Snapshot snapshot, bool others,
+								  CvgStoredState *out);
+extern uint32 cvg_state_packs_layers(CvgRel *rel, int64 keyhash);
+extern void cvg_state_packs_forget(bool aborted);
+
+#endif							/* CVG_STATE_STATE_PACK_SEARCH_H */

@@ -1,0 +1,115 @@
+/*-------------------------------------------------------------------------
+ *
+ * state_singles.h
+ *	  Access to converge.states, which stores row states one to a row.
+ *
+ * A table without a state column keeps the states of its recently written rows here.  This header
+ * is for states.c, state_packer.c and the manager; the rest of the code uses states.h.
+ *
+ * Terms:
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - entry, or single: a row of converge.states.
+ * - default entry: the entry with the empty key.  It has the state of all rows without another.
+ * - mark: an entry with an empty state.  With "deleted" it hides the packed state of a deleted row;
+ *   otherwise its row is live, but has no state.
+ * - watch: a shared counter, read by cvg_state_changes(), that grows when an entry of the relation
+ *   is added to the index.
+ * - hint: the TID at which an entry was last seen; it may be wrong.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_STATE_STATE_SINGLES_H
+#define CVG_STATE_STATE_SINGLES_H
+
+#include "node/compat.h"
+
+#include "core/row/state_pack.h"
+#include "node/shmem.h"
+#include "storage/state/state_search.h"
+
+/* The hash of the default entry, which makes it the first of its relation. */
+#define CVG_DEFAULT_KEYHASH		PG_INT64_MIN
+
+/* Does converge.states exist?  It may not before ALTER EXTENSION UPDATE. */
+extern bool cvg_singles_exist(void);
+
+/* Return the OID of converge.states. */
+extern Oid	cvg_singles_table(void);
+
+/* Return the OID of its index, which is on (relid, keyhash). */
+extern Oid	cvg_singles_index(void);
+
+/*
+ * Find the entry of a key, fill in *out, and return whether there is one.  A NULL snapshot finds
+ * the latest entry.  If the table is read, a lockmode other than AccessShareLock is kept on it.
+ */
+extern bool cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode,
+							CvgStoredState *out);
+
+/*
+ * Update the entry that was found as *at, or insert one if at->tid is invalid, and set *at to the
+ * new entry.  Returns false if somebody else has changed the old one.  With "deleted", the entry
+ * only hides a state that a pack still has.
+ */
+extern bool cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state,
+						   bool deleted);
+
+/*
+ * Insert an entry without searching first, and describe it in *at.  Returns false if the key may
+ * have had an entry already; the caller must then delete the new one.
+ */
+extern bool cvg_single_add(const CvgStateKey *key, CvgSlice state, CvgStoredState *at);
+
+/* Delete the entry that was found.  False if somebody else has changed it. */
+extern bool cvg_single_delete(const CvgStoredState *at);
+
+/* Insert n entries for keys that have none.  An empty state marks a deleted row. */
+extern void cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n);
+
+/* ---- all of a relation ---- */
+
+/* An entry in a scan.  Its bytes are valid until the next one is read. */
+typedef struct CvgSingle
+{
+	ItemPointerData tid;
+	TransactionId xmin;
+	int64		keyhash;
+	CvgSlice	key;
+	CvgSlice	state;
+	bool		deleted;
+} CvgSingle;
+
+/* Receives one entry.  Returns false to stop the scan. */
+typedef bool (*CvgSingleFn) (const CvgSingle *single, void *arg);
+
+/*
+ * Call fn for a relation's entries, except the default, in order from hash "from" on.  A NULL
+ * snapshot means the latest one.  Returns false if fn stopped the scan.
+ */
+extern bool cvg_singles_each(Oid relid, int64 from, Snapshot snapshot, CvgSingleFn fn, void *arg);
+
+/* Recompute the hash of each of a relation's entries, and update those that were wrong. */
+extern void cvg_singles_hash_again(CvgRel *rel);
+
+/* Delete all entries of a relation, including the default. */
+extern void cvg_singles_delete_all(Oid relid);
+
+/* Return the next larger OID of a relation that has entries, or InvalidOid. */
+extern Oid	cvg_singles_next_relid(Oid after);
+
+/* Does the table, or one of its partitions, have an entry that marks a live row without a state? */
+extern bool cvg_singles_any_new(Oid relid);
+
+/* Revoke SELECT on converge.states from PUBLIC, since entries contain keys.  Needs SPI. */
+extern void cvg_singles_hide(void);
+
+/* Delete up to "max" entries of one relation that is gone or has no default entry.  Needs SPI. */
+extern void cvg_singles_drop_leftovers(int max);
+
+/* Build the filter of keys without an entry (state_filter.c) when that is due.  For the manager. */
+extern void cvg_singles_tend_filter(CvgDb *db);
+
+/* Forget which keys were found to have no entry; called at the end of each transaction. */
+extern void cvg_singles_forget(void);
+
+#endif							/* CVG_STATE_STATE_SINGLES_H */

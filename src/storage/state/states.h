@@ -1,0 +1,161 @@
+/*-------------------------------------------------------------------------
+ *
+ * states.h
+ *	  Row states that are kept outside their table.
+ *
+ * Every replicated row has a *row state*, the metadata that records which writes it contains.  A
+ * table either has the column _converge for that, or keeps its states in tables of ours, by key.
+ * This is the interface to the latter, for the code that captures local writes and applies those of
+ * other nodes.  states.c explains where such states are stored.
+ *
+ * Terms:
+ * - entry: the stored state of one key.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - single: a state that has a row of converge.states to itself.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - filter: a bitmap in shared memory that says which keys have no row in converge.states.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_STATE_STATES_H
+#define CVG_STATE_STATES_H
+
+#include "node/compat.h"
+
+#include "storage/state/state_search.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/relkey.h"
+#include "utils/snapshot.h"
+
+/* The result of a search for a row's state, which is needed to write the next state. */
+typedef struct CvgStateEntry
+{
+	bool		exists;			/* does the row have an entry? */
+	CvgSlice	state;			/* the entry's state, or else the default, which may be empty */
+	bool		ours;			/* has this transaction written the entry? */
+
+	/* private */
+	CvgStoredState stored;		/* where it was found */
+	uint64		generation;		/* tells whether "stored" may be outdated */
+} CvgStateEntry;
+
+/* ---- tables ---- */
+
+/*
+ * Are a relation's states kept outside of it?  If so, *first, if given, is set to its default
+ * state.
+ */
+extern bool cvg_states_outside(Oid relid, CvgSlice *first);
+
+/*
+ * Start keeping a relation's states outside, with no entries and the default state "first".  The
+ * caller keeps writers out, and invalidates the relation's cache entries.
+ */
+extern void cvg_states_begin(Oid relid, CvgSlice first);
+
+/*
+ * Stop keeping a relation's states outside.  The manager deletes most of its entries later.  For a
+ * replicated table, the caller keeps writers out, and invalidates the relation's cache entries.
+ */
+extern void cvg_states_end(Oid relid);
+
+/* Delete all entries of a relation that has been emptied, and make its default state empty. */
+extern void cvg_states_clear(Oid relid);
+
+/* Receives one row state, as a value of type converge.row_state. */
+typedef void (*CvgStateFn) (Datum state, void *arg);
+
+/* Call fn for the default and each stored state of a relation, which may include outdated ones. */
+extern void cvg_states_each(Oid relid, CvgStateFn fn, void *arg);
+
+/*
+ * Recompute the key hashes of entries that came with a dump: they are from another database, where
+ * enum labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is set,
+ * nothing is done if the first entry's hash is right.
+ */
+extern void cvg_states_hash_again(CvgRel *rel, bool all);
+
+/*
+ * Is a row of the table or its partitions marked as having no state?  That happens when a table
+ * that was restored from a dump is written before it is replicated again.
+ */
+extern bool cvg_states_any_new(Oid relid);
+
+/* May the snapshot see an entry for some row of this relation? */
+extern bool cvg_states_any(Oid relid, Snapshot snapshot);
+
+/*
+ * Can states be kept outside?  In a database of release 0.1.0, not before ALTER EXTENSION UPDATE.
+ */
+extern bool cvg_states_exist(void);
+
+/* Is the relation converge.states or converge.state_packs? */
+extern bool cvg_is_states_table(Oid relid);
+
+/* May PUBLIC read converge.states or converge.state_packs, and so the keys of all tables? */
+extern bool cvg_states_public(void);
+
+/* Call this after a statement has stored rows in a table that has the name below. */
+#define CVG_STATES_TABLE_NAME	"states"
+extern void cvg_states_written_by_sql(Oid relid);
+
+/* Revoke SELECT on both tables from PUBLIC.  Call this as the superuser, with SPI connected. */
+extern void cvg_states_hide(void);
+
+/*
+ * Delete about "max" entries of tables that no longer keep their states outside.  For the manager,
+ * inside cvg_sql_begin().
+ */
+extern void cvg_states_drop_leftovers(int max);
+
+/* ---- rows ---- */
+
+/*
+ * Fill in *entry for a key, with a copy of its state as stored.  A NULL snapshot finds the latest
+ * state, including this transaction's changes.
+ */
+extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
+
+/*
+ * Check an entry that was found before its row was locked, now that the caller has the lock.  That
+ * is needed because a state can change without a new version of its row.  If it has changed, this
+ * call or the following write raises a serialization failure.
+ */
+extern void cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
+
+/*
+ * Store the new state of a row.  This transaction must have inserted, updated or locked the row,
+ * and found *entry since.  *entry is updated, and can be used for another write.
+ */
+extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state);
+
+/* Remove the entry of a row that was deleted.  The requirements are those of cvg_state_write(). */
+extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
+
+/*
+ * Store the state of a row that this transaction has just inserted, without searching for its entry
+ * first.  Returns false, with nothing changed, if the key may have an entry.  Call this only while
+ * cvg_states_few() is true; the searches of a large transaction cost little anyway.
+ */
+extern bool cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state);
+
+/* Has this transaction written so few states that they are still stored at once, not buffered? */
+extern bool cvg_states_few(void);
+
+/*
+ * Store the states of rows that this transaction has just inserted into one relation.  A row that
+ * has the relation's default gets no entry.  The relation's indexes are not used.
+ */
+extern void cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states,
+								  int n);
+
+/* Make this transaction buffer even its first states in memory, so that they can be packed. */
+extern void cvg_states_expect_many(void);
+
+/*
+ * Store the buffered states at the end of a statement that began with this command, unless an outer
+ * statement is still adding to them.
+ */
+extern void cvg_states_statement_ends(CommandId command);
+
+#endif							/* CVG_STATE_STATES_H */
