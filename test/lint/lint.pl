@@ -88,25 +88,47 @@ my %text = map { $_ => slurp($_) } @c;
 
 # --- layers -------------------------------------------------------------
 # The folders below src/, from the bottom up.  A file may use its own folder and those before it.
-my @folders = qw(core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
-  node types storage replication schema group api shards);
+my @folders = qw(
+  core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
+  node/backend node/shmem node/sql node/catalog node/peer
+  types
+  storage/log storage/rights storage/value storage/table storage/state storage/tombstone
+  storage/rows storage/history storage/loss storage/merge storage/quarantine
+  replication/reports replication/serve replication/session replication/capture replication/apply
+  replication/quarantine replication/receive
+  schema/notes schema/history schema/run schema/replicate schema/send schema/ids schema/ddl
+  schema/turns
+  group/members group/copy group/majority group/setup group/worker
+  api/check api/compare api/group api/majority api/mend api/node api/replicate api/stats
+  shards);
 
-# The place of a file in that order.  "upgrade" stands beside the others: like init.c and steps.c it may use
-# all of them, and it is open to those that deal with other nodes.
-my %place = map { $folders[$_] => $_ } 0 .. $#folders;
+# The rank of each folder in that order.  A top folder has that of its first subfolder.
+my %rank;
+for my $i (0 .. $#folders)
+{
+	$rank{$_} //= $i for $folders[$i], $folders[$i] =~ s{/.*}{}r;
+}
 
 sub folder
 {
 	my ($file) = @_;
-	return $file =~ m{^src/(core/\w+|\w+)/} ? $1 : $file;
+	return $file =~ m{^src/(.+)/} ? $1 : $file;
 }
 
+sub top_folder
+{
+	my ($file) = @_;
+	return $file =~ m{^src/(\w+)/} ? $1 : $file;
+}
+
+# "upgrade" stands beside the others: like init.c and steps.c it may use all of them, and it is open
+# to those that deal with other nodes.  Files directly in a top folder may use all of its subfolders.
 sub is_upward
 {
 	my ($from, $to) = map { folder($_) } @_;
-	return 0 if $from eq 'upgrade' || $from =~ m{^src/(init|steps)\.[ch]$};
+	return 0 if $from =~ m{^(upgrade|src/)} || $to =~ m{^$from/};
 	return $from =~ /^core/ if $to =~ m{^src/(init|steps)\.h$};
-	return ($place{$from} // 0) < ($place{ $to eq 'upgrade' ? 'replication' : $to } // 0);
+	return ($rank{$from} // 0) < ($rank{ $to =~ /^upgrade/ ? 'replication' : $to } // 0);
 }
 
 my @core_server = (
@@ -143,24 +165,46 @@ for my $file (@c)
 	$calls{$file}{ $defined_in{$_} }{$_} = 1 for grep { $defined_in{$_} } $code{$file} =~ /\b(cvg_\w+)/g;
 }
 
-# Calls that run upwards are listed.  They also excuse an include from the subfolder that they lead to.
-my $upward_list = 'test/lint/upward_calls.txt';
+# What runs against the order: between top folders only the functions of one header, and within a
+# top folder only the pairs of files in a list.
+my $interface = 'src/replication/schema_calls.h';
+my $upward_list = 'test/lint/upward_uses.txt';
+my $listed_item = qr/^(?|extern [^(]*\b(\w+)\(|(\w+\/\S+ \S+)$)/m;
+my %listed = map { $_ => 1 } map { slurp($_) =~ /$listed_item/g } $interface, $upward_list;
+my %upward;
 
-sub listed_calls
+# Note that a file includes another, or calls these functions of it.
+sub note_use
 {
-	my ($list) = @_;
-	return map { my ($file, @functions) = split; map { "src/$file $_" } @functions } grep { !/^(#|$)/ } split /\n/, $list;
+	my ($from, $to, @functions) = @_;
+	return if !is_upward($from, $to);
+	if (top_folder($from) eq top_folder($to))
+	{
+		$upward{ "$from $to" =~ s{src/|\.[ch]\b}{}gr } = 1;
+	}
+	elsif (@functions && top_folder($from) eq 'replication')
+	{
+		$upward{$_} = 1 for @functions;
+	}
+	else
+	{
+		$upward{"$from uses $to"} = 1;
+	}
+	return;
 }
 
-my (%upward, %excused);
-my %listed = map { $_ => 1 } listed_calls(slurp($upward_list));
+# Return the commits in which one of those two lists was shorter than it is now.
+sub was_shorter
+{
+	my ($list) = @_;
+	my $now = () = slurp($list) =~ /$listed_item/g;
+	my @commits = split ' ', -e '.git' ? `git log --format=%h --diff-filter=AM -- $list` : '';
+	return grep { (() = `git show $_:$list` =~ /$listed_item/g) < $now } @commits;
+}
+
 for my $file (@c)
 {
-	for my $to (grep { is_upward($file, $_) } keys %{ $calls{$file} })
-	{
-		$upward{"$file $_"} = $to for keys %{ $calls{$file}{$to} };
-		$excused{ $file =~ s/\.[ch]$//r }{ $to =~ s{/[^/]+$}{}r } = 1;
-	}
+	note_use($file, $_, keys %{ $calls{$file}{$_} }) for keys %{ $calls{$file} };
 }
 
 my (@direction, @core_backend, @libpq, @version, @unshimmed, %needs);
@@ -168,14 +212,13 @@ for my $file (@c)
 {
 	my $layer = folder($file);
 	push @direction, "$file is in none of the folders"
-	  if !defined $place{$layer} && $layer ne 'upgrade' && $file !~ m{^src/(init|steps)\.[ch]$};
+	  if !defined $rank{$layer} && $layer !~ /^upgrade/ && $file !~ m{^src/(init|steps)\.[ch]$};
 	while ($text{$file} =~ /^\s*#\s*include\s+(["<])([^">]+)[">]/mg)
 	{
 		my ($quote, $name) = ($1, $2);
 		if ($quote eq '"' && -e "src/$name")
 		{
-			push @direction, "$file includes $name"
-			  if is_upward($file, "src/$name") && !$excused{ $file =~ s/\.[ch]$//r }{ "src/$name" =~ s{/[^/]+$}{}r };
+			note_use($file, "src/$name");
 			push @direction, "$file includes $name instead of storage/tombstone/tombstone.h"
 			  if $name =~ m{^storage/tombstone/(?!tombstone\.h)} && $file !~ m{^src/storage/tombstone/};
 			$needs{ $unit{$file} }{ $unit{"src/$name"} } = 1;
@@ -223,13 +266,11 @@ sub circles
 	return @found;
 }
 
-check('includes follow the order of the folders', @direction);
-check("calls follow the order of the folders, but for those in $upward_list",
-	map { "$_ ($upward{$_})" } grep { !$listed{$_} } sort keys %upward);
-check("$upward_list has no call that is gone", grep { !$upward{$_} } sort keys %listed);
-check("$upward_list only gets shorter",
-	grep { listed_calls(scalar `git show $_:$upward_list`) < keys %listed }
-	  split ' ', -e '.git' ? `git log --format=%h --diff-filter=AM -- $upward_list` : '');
+check('each file is in a known folder, and includes no private header', @direction);
+check("includes and calls follow the order of the folders, but for $interface and $upward_list",
+	grep { !$listed{$_} } sort keys %upward);
+check('no exception to that order is listed needlessly', grep { !$upward{$_} } sort keys %listed);
+check("$_ only gets shorter", was_shorter($_)) for $interface, $upward_list;
 check('no files need one another in a circle', circles(%needs));
 
 # Calls also tell apart the files behind one header.  A map has values of any type, maps included.

@@ -20,6 +20,7 @@
 #include "node/backend/result_rows.h"
 #include "node/sql/sql.h"
 #include "nodes/parsenodes.h"
+#include "schema/replicate/table_check.h"
 #include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"

@@ -27,7 +27,6 @@
 #include "funcapi.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
-#include "node/backend/replica_role.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
@@ -38,6 +37,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/read_repairs.h"
 #include "replication/session/read_wait.h"
+#include "schema/ddl/ddl.h"
 #include "schema/replicate/replicate.h"
 #include "storage/log/attach.h"
 #include "storage/log/commit_wait.h"
@@ -115,13 +115,6 @@ prepare_and_keep(const char *query, int nargs, Oid *types)
 	return plan;
 }
 
-/* Return the name under which converge.placement lists a table. */
-static char *
-placement_name(Oid relid)
-{
-	return cvg_table_name(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
-}
-
 /*
  * Return the cache entry of a store, which is created or brought up to date if needed.  ERROR if
  * the table is not a store.  SPI must be connected.
@@ -168,7 +161,7 @@ get_store(Oid relid)
 		store->type = types[2];
 		store->name = MemoryContextStrdup(TopMemoryContext, name);
 	}
-	store->copies = cvg_placement_copies(placement_name(relid));
+	store->copies = cvg_placement_copies(cvg_placement_name(relid));
 
 	/* before ALTER EXTENSION UPDATE no trigger reports a change of the copies, so always check */
 	store->checked = OidIsValid(cvg_guards_oid()) ? now : 0;
@@ -430,35 +423,6 @@ CVG_FUNCTION(set_copies)
 	cvg_check_owner(relid);
 	copies = get_copies(fcinfo);
 	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot set the number of copies");
-	cvg_placement_set(placement_name(relid), copies);
+	cvg_placement_set(cvg_placement_name(relid), copies);
 	PG_RETURN_VOID();
-}
-
-/*
- * Update converge.placement after a table or schema was renamed.  A row under a former name of a
- * table gets the current name, unless another table has that former name now.  Only the node that
- * issued the command does this, since the table is replicated.
- */
-void
-cvg_stores_follow(void)
-{
-	/* not in another node's command, nor if session_replication_role keeps our writes local */
-	if (cvg_is_applying() || cvg_acts_as_replica() ||
-		!cvg_placement_any())
-		return;
-	foreach_oid(relid, cvg_registered_tables())
-	{
-		char	   *name = placement_name(relid);
-		CvgPastName *past;
-		int			n = cvg_history_names(relid, &past);
-
-		for (int i = 0; i < n; i++)
-		{
-			char	   *schema = cvg_slice_string(past[i].schema);
-			char	   *table = cvg_slice_string(past[i].table);
-
-			if (!OidIsValid(cvg_relation_named(schema, table)))
-				cvg_placement_rename(cvg_table_name(schema, table), name);
-		}
-	}
 }

@@ -18,6 +18,7 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/own_statements.h"
+#include "schema/replicate/table_check.h"
 #include "storage/log/identity.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/merge/merge_function.h"

@@ -285,14 +285,6 @@ cvg_join_tend(CvgDb *db)
 }
 
 bool
-cvg_join_blocks_peer(const CvgDb *db, const char *peer)
-{
-	Assert(LWLockHeldByMe(unconstify(LWLock *, &db->lock)));
-	return cvg_join_state(db) == CVG_JOIN_FENCING ||
-		(cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) != 0);
-}
-
-bool
 cvg_join_is_due(CvgDb *db, const char *peer)
 {
 	bool		due;

@@ -19,9 +19,6 @@
  */
 extern bool cvg_join_tend(CvgDb *db);
 
-/* Does a join forbid the receiver for this peer to run?  The caller holds CvgDb.lock. */
-extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
-
 /* Should the receiver for this peer copy the peer's rows now?  Takes CvgDb.lock. */
 extern bool cvg_join_is_due(CvgDb *db, const char *peer);
 

@@ -39,6 +39,7 @@
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
 #include "replication/apply/rowstore.h"
+#include "replication/schema_calls.h"
 #include "schema/ids/ids.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"

@@ -25,6 +25,7 @@
 #include "core/base/backoff.h"
 #include "core/members/facts.h"
 #include "core/stream/relay.h"
+#include "group/members/facts.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "node/backend/worker_xact.h"

@@ -68,6 +68,7 @@
 #include "node/sql/share_range.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "replication/reports/admission.h"
 #include "replication/reports/obituaries.h"
 #include "replication/reports/reports.h"
 #include "storage/log/attach.h"
@@ -76,9 +77,6 @@
 #include "utils/json.h"
 
 #define FUNCTION	"converge.membership"
-
-/* How long we wait to hear that another member has admitted a node. */
-#define NEWS_MS		3000
 
 /* ----------------------------------------------------------------
  *		Asking
@@ -369,55 +367,6 @@ cvg_own_view(CvgDb *db)
 							cvg_reported_voters_read(db));
 }
 
-/* What this node knows of a node name. */
-typedef enum Acquaintance
-{
-	STRANGER,
-	MEMBER,
-	FORGOTTEN
-} Acquaintance;
-
-/* Return whether a name is that of a member, of a removed member, or unknown.  Takes CvgDb.lock. */
-static Acquaintance
-acquaintance(CvgDb *db, const char *name)
-{
-	const CvgMemberSlot *member;
-	Acquaintance known = STRANGER;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	member = cvg_member_slot(db, cvg_slice_cstring(name));
-	if (member != NULL && !member->expected)
-		known = cvg_member_votes(member) ? MEMBER : FORGOTTEN;
-	else if (cvg_obituary_find(db, cvg_slice_cstring(name)) != NULL)
-		known = FORGOTTEN;
-	LWLockRelease(&db->lock);
-	return known;
-}
-
-void
-cvg_check_admitted(CvgDb *db, const char *name)
-{
-	TimestampTz deadline;
-
-	if (acquaintance(db, name) != STRANGER || cvg_peer_list_admits(name))
-		return;
-	cvg_await_members(db);
-	(void) cvg_kick(db);
-	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), NEWS_MS);
-	while (acquaintance(db, name) == STRANGER)
-	{
-		if (cvg_has_come(deadline, GetCurrentTimestamp(), NEWS_MS))
-			ereport(ERROR,
-					(errcode(ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION),
-					 errmsg("node \"%s\" has not admitted node \"%s\"", db->node_name, name),
-					 errdetail("It is not in converge.peers there, no member has told of it, and "
-							   "converge.accept_peers does not cover its address."),
-					 errhint("To admit it, call converge.add_peer() with its address on node "
-							 "\"%s\".", db->node_name)));
-		(void) cvg_wait_latch(50, CVG_WAIT_PULL);
-	}
-}
-
 /* Raise the error that a name is that of a member, or of a removed member.  detail may be NULL. */
 pg_noreturn static void
 report_name_taken(const char *name, bool forgotten, const char *detail)
@@ -490,7 +439,7 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 		cvg_inbound_check_role(db, name, role);
 		return;
 	}
-	if (acquaintance(db, name) == MEMBER)
+	if (cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER)
 		report_name_taken(name, false, cause);
 	ereport(ERROR,
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
@@ -515,10 +464,11 @@ admit(CvgDb *db, const char *name, const char *request)
 	char	   *listed = cvg_peer_list_find(name);
 	char	   *location = cvg_json_get(request, "location");
 	char	   *conninfo = listed;
-	Acquaintance known = acquaintance(db, name);
+	CvgAcquaintance known = cvg_acquaintance(db, name);
 
-	if (known == FORGOTTEN || (known == MEMBER && listed == NULL && !is_true(request, "joining")))
-		report_name_taken(name, known == FORGOTTEN, NULL);
+	if (known == CVG_NAME_FORGOTTEN ||
+		(known == CVG_NAME_OF_MEMBER && listed == NULL && !is_true(request, "joining")))
+		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
 	if (enforced_range().first != 0 && !is_true(request, "knows_ranges") &&
 		!is_true(request, "witness"))
 		ereport(ERROR,
@@ -662,8 +612,8 @@ hold_join(CvgDb *db, const char *name, const char *request)
 {
 	CvgStamp	stamp = pg_strtoint64(required(request, "stamp"));
 
-	if (cvg_own_state_lock() != CVG_NODE_JOINING || acquaintance(db, name) != MEMBER ||
-		stamp > cvg_latest_stamp())
+	if (cvg_own_state_lock() != CVG_NODE_JOINING ||
+		cvg_acquaintance(db, name) != CVG_NAME_OF_MEMBER || stamp > cvg_latest_stamp())
 		return "{}";
 	cvg_key_hold_add(CVG_HOLD_ON_JOIN, name, stamp);
 	return psprintf("{\"held\": \"%s\"}", db->node_name);
@@ -717,7 +667,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 		forget_member(db, name, request);
 	else if (strcmp(action, "gossip") != 0)
 		report_invalid_request("action");
-	else if (acquaintance(db, name) == MEMBER)
+	else if (cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER)
 	{
 		learn_location(db, name, cvg_json_get(request, "location"));
 		take_roster(db, request);

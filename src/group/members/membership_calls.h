@@ -57,13 +57,6 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
  */
 extern char *cvg_own_view(CvgDb *db);
 
-/*
- * Raise an error unless this node serves a caller of that name: a member, or one that it may admit.
- * The caller states its own name.  So this keeps strange nodes out of the group, but does not hide
- * rows from somebody who can log in with the database role of the peers.
- */
-extern void cvg_check_admitted(CvgDb *db, const char *name);
-
 /* Return the request "gossip", with our roster, voters and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 

@@ -125,6 +125,13 @@ cvg_is_applying(void)
 	return cvg_is_suspended(CVG_CAPTURE);
 }
 
+/* Is this process running a DDL command of another node? */
+static inline bool
+cvg_command_is_foreign(void)
+{
+	return cvg_is_applying() && cvg_is_suspended(CVG_DDL_SENDING);
+}
+
 /* Open a scope.  CVG_SCOPE() can also resume what an outer scope or the transaction suspends. */
 #define CVG_SUSPEND(what)	CVG_SCOPE(what, 0)
 #define CVG_SCOPE(suspend, resume) \

@@ -15,9 +15,9 @@
 #include "access/skey.h"
 #include "core/base/base.h"
 #include "executor/tuptable.h"
+#include "node/sql/internal_schema.h"
 #include "utils/snapshot.h"
 
-#define CVG_SCHEMA			"converge"
 #define CVG_STATE_COLUMN	"_converge" /* of replicated tables: the row's state */
 #define CVG_LOG_SEGMENTS	8
 

@@ -99,3 +99,11 @@ cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes)
 	cvg_db_join(db)->bytes = bytes;
 	LWLockRelease(&db->lock);
 }
+
+bool
+cvg_join_blocks_peer(const CvgDb *db, const char *peer)
+{
+	Assert(LWLockHeldByMe(unconstify(LWLock *, &db->lock)));
+	return cvg_join_state(db) == CVG_JOIN_FENCING ||
+		(cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) != 0);
+}

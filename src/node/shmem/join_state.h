@@ -112,4 +112,7 @@ extern void cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64
  */
 extern void cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes);
 
+/* Does a join forbid the receiver for this peer to run?  The caller holds CvgDb.lock. */
+extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
+
 #endif							/* CVG_SHMEM_JOIN_STATE_H */

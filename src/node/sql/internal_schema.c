@@ -14,7 +14,6 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_namespace.h"
 #include "commands/extension.h"
-#include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
 #include "parser/scanner.h"

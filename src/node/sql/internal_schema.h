@@ -19,6 +19,7 @@
 
 #include "node/compat.h"
 
+#define CVG_SCHEMA			"converge"
 #define CVG_INTERNAL_SCHEMA	"converge_internal"
 
 /* Is this the schema converge, or the extension's own converge_internal? */

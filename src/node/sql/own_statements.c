@@ -38,7 +38,6 @@
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/own_statements.h"
 #include "nodes/nodeFuncs.h"

@@ -27,7 +27,6 @@
 #include "node/catalog/meta.h"
 #include "node/sql/receiver_settings.h"
 #include "replication/apply/apply_int.h"
-#include "schema/run/run_command.h"
 #include "storage/merge/unit_value.h"
 #include "storage/value/key_text.h"
 #include "utils/builtins.h"
@@ -103,10 +102,10 @@ cvg_apply_error_context(void *arg)
 	int			code = geterrcode();
 
 	/* a command that has failed may have been meant to create what is missing */
-	if (cvg_command_failure() != NULL &&
+	if (ap->command_error != NULL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN ||
 		 code == ERRCODE_INVALID_OBJECT_DEFINITION))
-		errdetail("An earlier replicated command failed on this node: %s", cvg_command_failure());
+		errdetail("An earlier replicated command failed on this node: %s", ap->command_error);
 	if (context_triggers && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
 		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) "
 				"cannot run with the privileges of the table owner. "

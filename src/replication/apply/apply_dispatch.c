@@ -22,7 +22,8 @@
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/translate.h"
-#include "schema/run/dropped_values.h"
+#include "replication/schema_calls.h"
+#include "storage/loss/late_values.h"
 #include "utils/lsyscache.h"
 
 /*

@@ -42,7 +42,7 @@
 #include "replication/apply/apply_int.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
-#include "schema/ids/ids.h"
+#include "replication/schema_calls.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "storage/log/xactlog.h"
@@ -80,7 +80,6 @@ cvg_apply_begin(void)
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
 	cvg_lookahead_clear();
-	cvg_ids_entry_stamp = 0;
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 }
 
@@ -348,7 +347,7 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 		protocol_error("peer did not send all parts of an entry");
 	cvg_worker_next_statement();
 	ap->header = *header;
-	cvg_ids_entry_stamp = header->stamp;
+	ap->entry_stamp = header->stamp;
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
 	verdict = cvg_progress_admit(ap, missing);

@@ -75,6 +75,8 @@ typedef struct CvgApply
 	bool		bulk_off;		/* an insert met a row: no more batches */
 	bool		incomplete;		/* parts of the current entry are still to come */
 	bool		committing;		/* all entries are complete */
+	CvgStamp	entry_stamp;	/* of the latest entry; 0 for rows that are copied */
+	const char *command_error;	/* of the latest command that has failed, or NULL */
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
 	bool		resyncing;		/* ... and merge them into ours */
@@ -243,20 +245,6 @@ extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 /* Do the entry's descriptors have newer strategies than ours?  To adopt them, close all tables. */
 extern bool cvg_entry_has_new_strategies(CvgApply *ap);
 extern void cvg_entry_adopt_strategies(CvgApply *ap);
-
-/* --- apply_command.c --- */
-
-/* Apply a new command or note and obey it, before anything that comes after it. */
-extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change);
-
-/* Look through changes for notes.  Returns the number of bytes in complete changes. */
-extern size_t cvg_foresee_changes(CvgApply *ap, CvgSlice bytes);
-
-/* That has been done for all of the current entry. */
-extern void cvg_entry_foreseen(CvgApply *ap);
-
-/* Before the commit: do what the entry's commands have put off until its end. */
-extern void cvg_apply_finish_commands(CvgApply *ap);
 
 /* --- apply_bulk.c --- */
 extern void cvg_bulk_begin(void);

@@ -26,7 +26,7 @@
 #include "catalog/pg_trigger.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/rowstore.h"
-#include "schema/ids/ids.h"
+#include "replication/schema_calls.h"
 #include "storage/history/first_value.h"
 #include "storage/lmgr.h"
 #include "storage/table/relrow.h"

@@ -28,7 +28,7 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
-#include "schema/ids/ids.h"
+#include "replication/schema_calls.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"

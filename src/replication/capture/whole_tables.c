@@ -24,7 +24,6 @@
 #include "node/backend/scope.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
-#include "schema/run/run_command.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"

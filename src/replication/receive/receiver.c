@@ -3,7 +3,8 @@
  * receiver.c
  *	  The process that gets a peer's entries and applies them.
  *
- * core/stream/receive.h decides what to do next; this file does it and reports the outcome.
+ * core/stream/receive.h decides what to do next; this file does it and reports the outcome.  The process begins in
+ * group/worker/receiver_main.c.
  *
  * Durability.  Commits here are asynchronous.  Before every report, including the progress in a request, we flush
  * all the commits that it covers (cvg_member_own_report).  So a crash loses only commits that nobody was told of,
@@ -25,11 +26,6 @@
 #include "core/members/peers.h"
 #include "core/stream/links.h"
 #include "core/stream/receive.h"
-#include "group/copy/join.h"
-#include "group/copy/join_copy.h"
-#include "group/copy/resync.h"
-#include "group/members/own_group.h"
-#include "group/members/witness.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/worker_xact.h"
 #include "node/guc.h"
@@ -45,6 +41,7 @@
 #include "replication/receive/fetching.h"
 #include "replication/receive/intake.h"
 #include "replication/receive/link_states.h"
+#include "replication/receive/receiver.h"
 #include "replication/receive/stream.h"
 #include "replication/reports/reports.h"
 #include "storage/ipc.h"
@@ -75,38 +72,7 @@ typedef struct Head
 	CvgSentRequest request;		/* that it answers */
 } Head;
 
-typedef struct Receiver
-{
-	CvgDb	   *db;
-	Oid			dboid;
-	int			index;			/* of our slot */
-	CvgPeerSlot *slot;
-	char		name[CVG_NAME_LEN];
-	char	   *conninfo;
-	char	   *application_name;
-	char		replica_id[CVG_NAME_LEN];	/* the peer's */
-	CvgSlice	past;			/* what it brings along, as it greeted */
-	CvgConn    *conn;
-	CvgAsked	asked_about;
-	bool		asking;			/* that waits behind what the stream has in flight */
-	CvgConn    *fetch;			/* second connection, once it is needed */
-	bool		witness;		/* this node was one when we began */
-	bool		failed;			/* the last exchange ended with an error */
-	CvgReceive	loop;			/* what is next */
-	bool		follows;		/* the peer has converge.follow() */
-	CvgIntake	intake;
-	CvgPassedOn passed;
-	MemoryContext request_mcxt; /* one request */
-	CvgSentRequest request;		/* the last one */
-	CvgStream	stream;			/* if loop.streams */
-	CvgLack		lack;			/* what the peer should send and does not */
-	List	   *heads;			/* of the answers at hand, in the intake's memory, */
-	CvgHead		head;			/* and the last of them */
-	CvgSlice	greeted_with;	/* the peer's progress in its greeting */
-	CvgResync	resync;
-} Receiver;
-
-static Receiver receiver;		/* for the exit callback too */
+static CvgReceiver receiver;		/* for the exit callback too */
 
 static char ended_by[CVG_ERROR_LEN];	/* see see_fatal() */
 static emit_log_hook_type next_log_hook = NULL;
@@ -118,15 +84,15 @@ static emit_log_hook_type next_log_hook = NULL;
 
 /* Is the slot still this peer's, and the manager running?  The caller holds CvgDb.lock. */
 static bool
-slot_wants(Receiver *r)
+slot_wants(CvgReceiver *r)
 {
 	return r->db->dboid == r->dboid && r->db->ready &&
 		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused && !cvg_standing(r->db)->closed &&
 		strcmp(r->slot->name, r->name) == 0;
 }
 
-static bool
-is_wanted(Receiver *r)
+bool
+cvg_receiver_is_wanted(CvgReceiver *r)
 {
 	bool		wanted;
 
@@ -138,7 +104,7 @@ is_wanted(Receiver *r)
 
 /* A failure that has not been noted yet; the caller has CvgDb.lock. */
 static void
-enter_failure(Receiver *r, const char *text, bool invalid)
+enter_failure(CvgReceiver *r, const char *text, bool invalid)
 {
 	TimestampTz now = GetCurrentTimestamp();
 
@@ -157,7 +123,7 @@ enter_failure(Receiver *r, const char *text, bool invalid)
 static void
 receiver_exit(int code, Datum arg)
 {
-	Receiver   *r = &receiver;
+	CvgReceiver *r = &receiver;
 
 	if (r->db->dboid != r->dboid)
 		return;
@@ -177,7 +143,7 @@ receiver_exit(int code, Datum arg)
 }
 
 static bool
-take_slot(Receiver *r)
+take_slot(CvgReceiver *r)
 {
 	bool		taken = false;
 
@@ -199,7 +165,7 @@ take_slot(Receiver *r)
 
 /* Show that the peer has answered, and how far it is, before applying, which may take long or fail. */
 static void
-note_head(Receiver *r)
+note_head(CvgReceiver *r)
 {
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	r->slot->state = CVG_PEER_STREAMING;
@@ -208,12 +174,8 @@ note_head(Receiver *r)
 	LWLockRelease(&r->db->lock);
 }
 
-/*
- * Note an error in the slot, and say whether it should be logged too: what
- * repeats itself, as when a peer is down for days, is logged now and then.
- */
-static bool
-note_failure(Receiver *r, ErrorData *edata)
+bool
+cvg_receiver_note_failure(CvgReceiver *r, ErrorData *edata)
 {
 	char		text[CVG_ERROR_LEN];
 	bool		news;
@@ -246,7 +208,7 @@ see_fatal(ErrorData *edata)
 static bool
 is_brought(CvgSlice origin, void *arg)
 {
-	Receiver   *r = arg;
+	CvgReceiver *r = arg;
 	CvgLinks	links = cvg_link_states(r->db, r->index);
 
 	return cvg_links_bring(&links, origin);
@@ -257,7 +219,7 @@ is_brought(CvgSlice origin, void *arg)
  * So after failures we wait longer, by at most converge.max_retry_interval.
  */
 static int
-patience(Receiver *r)
+patience(CvgReceiver *r)
 {
 	int64		timeout_ms = cvg_connect_timeout_s * INT64CONST(1000);
 	int			failures = cvg_peer_get_at(r->db, r->index).failures;
@@ -270,7 +232,7 @@ patience(Receiver *r)
  * manager ends us and goes on under another replica id.
  */
 static void
-check_claim(Receiver *r, CvgSlice progress)
+check_claim(CvgReceiver *r, CvgSlice progress)
 {
 	int64		claimed;
 
@@ -286,7 +248,7 @@ check_claim(Receiver *r, CvgSlice progress)
 
 /* ERROR if the replica id is ours, or that of a peer that is connected. */
 static void
-check_duplicate(Receiver *r, const CvgHello *hello)
+check_duplicate(CvgReceiver *r, const CvgHello *hello)
 {
 	char		other[CVG_NAME_LEN] = "";
 
@@ -319,7 +281,7 @@ check_duplicate(Receiver *r, const CvgHello *hello)
  * stored, so characters must be the same bytes here and there.
  */
 static void
-check_encoding(Receiver *r)
+check_encoding(CvgReceiver *r)
 {
 	const char *theirs = cvg_conn_encoding(r->conn);
 
@@ -332,7 +294,7 @@ check_encoding(Receiver *r)
 }
 
 static void
-check_hello(Receiver *r, const CvgHello *hello)
+check_hello(CvgReceiver *r, const CvgHello *hello)
 {
 	int64		skew_us = hello->now - GetCurrentTimestamp();
 
@@ -357,11 +319,11 @@ check_hello(Receiver *r, const CvgHello *hello)
 static CvgSlice
 greeting(void *arg)
 {
-	return cvg_member_own_greeting(((Receiver *) arg)->db);
+	return cvg_member_own_greeting(((CvgReceiver *) arg)->db);
 }
 
 static void
-say_hello(Receiver *r)
+say_hello(CvgReceiver *r)
 {
 	CvgHello	hello = {0};
 	CvgError	err;
@@ -411,14 +373,13 @@ say_hello(Receiver *r)
 	LWLockRelease(&r->db->lock);
 }
 
-static void
-connect_to_peer(Receiver *r)
+void
+cvg_receiver_connect(CvgReceiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r);
-	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 	r->stream = (CvgStream) {r->conn, r->name};
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
 	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);
@@ -440,7 +401,7 @@ connect_to_peer(Receiver *r)
 static CvgSlice
 fetch_row(const CvgFetchRequest *req, void *arg)
 {
-	Receiver   *r = arg;
+	CvgReceiver *r = arg;
 	CvgSlice	answer;
 
 	r->intake.fetching = true;
@@ -458,7 +419,7 @@ fetch_row(const CvgFetchRequest *req, void *arg)
 static CvgStamp
 given_up(CvgSlice schema, CvgSlice table, void *arg)
 {
-	const Receiver *r = arg;
+	const CvgReceiver *r = arg;
 
 	return cvg_unreplicated_since(r->db, r->name, schema, table);
 }
@@ -469,7 +430,7 @@ given_up(CvgSlice schema, CvgSlice table, void *arg)
  */
 
 static void
-list_exceptions(Receiver *r, CvgRequest *req)
+list_exceptions(CvgReceiver *r, CvgRequest *req)
 {
 	CvgLinks	links = cvg_link_states(r->db, r->index);
 
@@ -480,7 +441,7 @@ list_exceptions(Receiver *r, CvgRequest *req)
 
 /* Stamp of the peer's own entry at this progress, if it is the latest here. */
 static CvgStamp
-anchor_stamp(Receiver *r, CvgSlice progress)
+anchor_stamp(CvgReceiver *r, CvgSlice progress)
 {
 	CvgSlice	id = cvg_slice_cstring(r->replica_id);
 	CvgOriginSlot slot = cvg_origin_get_by_name(r->db, id);
@@ -489,7 +450,7 @@ anchor_stamp(Receiver *r, CvgSlice progress)
 }
 
 static void
-send_to_stream(Receiver *r, CvgRequest *req)
+send_to_stream(CvgReceiver *r, CvgRequest *req)
 {
 	req->restart = r->loop.restart;
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
@@ -498,7 +459,7 @@ send_to_stream(Receiver *r, CvgRequest *req)
 }
 
 static void
-send_to_older(Receiver *r, CvgRequest *req)
+send_to_older(CvgReceiver *r, CvgRequest *req)
 {
 	CvgBuf		buf = cvg_new_buf();
 
@@ -511,7 +472,7 @@ send_to_older(Receiver *r, CvgRequest *req)
 }
 
 static void
-send_request(Receiver *r)
+send_request(CvgReceiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 	CvgRequest	req = {0};
@@ -541,7 +502,7 @@ send_request(Receiver *r)
 
 /* It may have got another replica id, or been forgotten, since it greeted. */
 static void
-check_peer(Receiver *r)
+check_peer(CvgReceiver *r)
 {
 	foreach_ptr(Head, h, r->heads)
 	{
@@ -559,7 +520,7 @@ check_peer(Receiver *r)
 
 /* Wait for the next message; false at the end of an older peer's response. */
 static bool
-next_message(Receiver *r, CvgArrival *arrival)
+next_message(CvgReceiver *r, CvgArrival *arrival)
 {
 	int			timeout_ms = cvg_heartbeat_interval_ms + CVG_ANSWER_MS;
 
@@ -574,7 +535,7 @@ next_message(Receiver *r, CvgArrival *arrival)
 
 /* Read an answer from its first message, if there is any, to its head.  *bytes grows by its size. */
 static void
-receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
+receive_answer(CvgReceiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 {
 	Head	   *h = palloc(sizeof(Head));
 
@@ -608,7 +569,7 @@ receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 
 /* An older peer's answer has come. */
 static void
-end_older_answer(Receiver *r)
+end_older_answer(CvgReceiver *r)
 {
 	int64		timeout_us = (cvg_heartbeat_interval_ms + CVG_ANSWER_MS) * INT64CONST(1000);
 	CvgArrival	extra;
@@ -625,7 +586,7 @@ end_older_answer(Receiver *r)
 
 /* Read an answer, and of a stream also those that have piled up behind it. */
 static void
-receive_response(Receiver *r)
+receive_response(CvgReceiver *r)
 {
 	CvgArrival	arrival;
 	int64		bytes = 0;
@@ -650,7 +611,7 @@ receive_response(Receiver *r)
 
 /* Say once, in the log, what does not come, and why that matters. */
 static void
-warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
+warn_of_lack(CvgReceiver *r, const CvgLack *lack, const char *text)
 {
 	char	   *age = psprintf("%d s", (int) (LACK_HEARTBEATS * cvg_heartbeat_interval_ms / 1000));
 	bool		has = lack->there > lack->here;
@@ -669,7 +630,7 @@ warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
  * its log, or what an entry of its depends on may be lost.
  */
 static void
-check_lack(Receiver *r)
+check_lack(CvgReceiver *r)
 {
 	CvgLinks	links = cvg_link_states(r->db, r->index);
 	CvgLack    *lack = &r->lack;
@@ -695,7 +656,7 @@ check_lack(Receiver *r)
 
 /* The response is applied: learn what its head says. */
 static void
-take_head(Receiver *r)
+take_head(CvgReceiver *r)
 {
 	MemoryContextSwitchTo(r->intake.mcxt);
 	foreach_ptr(Head, h, r->heads)
@@ -718,47 +679,24 @@ take_head(Receiver *r)
 static void
 note_input(void *arg)
 {
-	Receiver   *r = arg;
+	CvgReceiver *r = arg;
 
 	if ((r->loop.step == CVG_RECEIVE_HEAR || r->asking) && r->slot->failures == 0)
 		cvg_intake_note_work(&r->intake, true);
 }
 
-static void
-greet(Receiver *r)
+void
+cvg_receiver_prepare(CvgReceiver *r)
 {
-	connect_to_peer(r);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
 	r->loop.pass.rules.is_brought = is_brought;
 	r->loop.pass.rules.receiver = r;
 	cvg_conn_watch_input(r->conn, note_input, r);
 	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
-	r->resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};
 }
 
-/*
- * Between an answer and the next request is the moment for settings, for a resync, and to stop.
- * After a resync the manager starts a new process, since all that this one waits for is outdated.
- */
-static bool
-may_go_on(Receiver *r)
-{
-	(void) cvg_worker_reload();
-	if (!is_wanted(r) || cvg_standing(r->db)->witness != r->witness)
-		return false;
-	r->asking = true;
-	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &r->asked_about))
-		cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
-	r->asking = false;
-	if (r->witness)
-		return true;
-	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
-							&r->lack, &r->loop.pass.blocks);
-}
-
-/* Carry out what the loop says, until nobody wants this link any more. */
-static void
-exchange(Receiver *r)
+bool
+cvg_receiver_exchange(CvgReceiver *r)
 {
 	for (;;)
 	{
@@ -766,11 +704,8 @@ exchange(Receiver *r)
 		switch (r->loop.step)
 		{
 			case CVG_RECEIVE_GREET:
-				greet(r);
-				break;
+				break;			/* cvg_receiver_connect() has done that */
 			case CVG_RECEIVE_ASK:
-				if (!r->loop.ahead && !may_go_on(r))
-					return;
 				send_request(r);
 				break;
 			case CVG_RECEIVE_HEAR:
@@ -778,8 +713,8 @@ exchange(Receiver *r)
 				continue;
 			case CVG_RECEIVE_CHECK:
 				/* what arrives after peer_pause() is not applied, however late the manager is */
-				if (!is_wanted(r))
-					return;
+				if (!cvg_receiver_is_wanted(r))
+					return false;
 				check_peer(r);
 				break;
 			case CVG_RECEIVE_APPLY:
@@ -797,63 +732,20 @@ exchange(Receiver *r)
 				break;
 		}
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
+		if (r->loop.step == CVG_RECEIVE_ASK && !r->loop.ahead)
+			return true;
 	}
 }
 
 /* ----------------------------------------------------------------
- *		Main
+ *		Starting
  * ----------------------------------------------------------------
  */
 
-static void
-run(Receiver *r)
+CvgReceiver *
+cvg_receiver_start(Datum arg)
 {
-	bool		invalid;
-
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	r->witness = cvg_standing(r->db)->witness;
-	r->failed = r->slot->failures > 0;
-	invalid = r->failed && r->slot->invalid;
-	LWLockRelease(&r->db->lock);
-	cvg_receive_init(&r->loop, r->failed);
-	if (cvg_join_is_due(r->db, r->name))
-	{
-		greet(r);
-		cvg_join_copy(&r->resync, invalid);
-		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
-	}
-	if (r->witness)
-	{
-		for (connect_to_peer(r); may_go_on(r); cvg_worker_idle())
-			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
-		return;
-	}
-	exchange(r);
-}
-
-/* Note the error and end; the manager starts another. */
-static void
-end_with_error(Receiver *r)
-{
-	ErrorData  *edata;
-
-	HOLD_INTERRUPTS();
-	MemoryContextSwitchTo(TopMemoryContext);
-	edata = CopyErrorData();
-	if (note_failure(r, edata))
-		EmitErrorReport();
-	cvg_join_failed(r->db, edata->sqlerrcode, r->slot->last_error);
-	cvg_resync_failed(&r->resync, edata);
-	FlushErrorState();
-	cvg_worker_abort();
-	RESUME_INTERRUPTS();
-	proc_exit(0);
-}
-
-void
-cvg_receiver_main(Datum arg)
-{
-	Receiver   *r = &receiver;
+	CvgReceiver *r = &receiver;
 	CvgReceiverArg ra;
 
 	r->dboid = DatumGetObjectId(arg);
@@ -873,14 +765,11 @@ cvg_receiver_main(Datum arg)
 											ALLOCSET_DEFAULT_SIZES);
 	next_log_hook = emit_log_hook;
 	emit_log_hook = see_fatal;
-	PG_TRY();
-	{
-		run(r);
-	}
-	PG_CATCH();
-	{
-		end_with_error(r);
-	}
-	PG_END_TRY();
-	proc_exit(0);
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	r->witness = cvg_standing(r->db)->witness;
+	r->failed = r->slot->failures > 0;
+	r->invalid = r->failed && r->slot->invalid;
+	LWLockRelease(&r->db->lock);
+	cvg_receive_init(&r->loop, r->failed);
+	return r;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * reports.h
- *	  What we know of the other nodes: their reports, their former replica ids, and facts about them.
+ *	  What we know of the other nodes: their reports and their former replica ids.
  *
  *-------------------------------------------------------------------------
  */
@@ -131,27 +131,5 @@ extern bool cvg_incarnation_has_ended(CvgDb *db, const char *replica_id, uint64 
 
 /* A CvgAskMembersFn: does nobody need a former replica id of this node? */
 extern bool cvg_members_let_take_back(const CvgFormerQuestion *question);
-
-/* ---- facts.c ---- */
-
-/* What a receiver has asked over one connection; zero at its start. */
-typedef struct CvgAsked
-{
-	bool		has_versions;	/* the peer has the function, and it is prepared */
-	bool		has_facts;
-	bool		has_roster;
-	TimestampTz versions_at;
-	bool		has_relay;
-	TimestampTz relay_at;
-	TimestampTz looked_at;		/* whether any question is due */
-	uint64		activity;		/* cvg_roster_exchange() before the last request for facts */
-	TimestampTz skipped_at;		/* when such a request was last left out as needless */
-} CvgAsked;
-
-/* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset.  Takes CvgDb.lock. */
-extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
-
-/* Should that be done even while the peer has a backlog to send?  Takes no lock. */
-extern bool cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked);
 
 #endif							/* CVG_GROUP_REPORTS_H */

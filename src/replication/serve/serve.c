@@ -19,7 +19,6 @@
 
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
-#include "group/members/membership_calls.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
@@ -29,6 +28,7 @@
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
+#include "replication/reports/admission.h"
 #include "replication/reports/duplicates.h"
 #include "replication/serve/serve.h"
 #include "replication/serve/smart_stop.h"

@@ -29,6 +29,7 @@
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "parser/parsetree.h"
+#include "schema/replicate/table_check.h"
 #include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"

@@ -42,6 +42,7 @@
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/send/send_command.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"

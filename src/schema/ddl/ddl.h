@@ -37,4 +37,12 @@ extern void cvg_schema_table_made(Oid relid, bool dumped);
 extern bool cvg_schema_wants_table(Oid relid);
 extern bool cvg_command_is_for_all_nodes(void);
 
+/* store_names.c */
+
+/* After tables or schemas were renamed, rename the key-value stores in converge.placement too. */
+extern void cvg_stores_follow(void);
+
+/* Return the name under which converge.placement lists a table. */
+extern char *cvg_placement_name(Oid relid);
+
 #endif							/* CVG_API_DDL_DDL_H */

@@ -26,6 +26,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/ddl/ddl.h"
+#include "schema/replicate/table_check.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
 #include "steps.h"

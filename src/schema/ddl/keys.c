@@ -48,6 +48,7 @@
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"

@@ -23,6 +23,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/history.h"
+#include "replication/schema_calls.h"
 #include "schema/history/former_key.h"
 #include "schema/notes/notes.h"
 #include "storage/table/relcache.h"

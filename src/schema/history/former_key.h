@@ -13,12 +13,6 @@
 #include "storage/table/relinfo.h"
 
 /*
- * Does the descriptor of an incoming change use a key or options that this replicated table has
- * since given up?  Such a change must be skipped.  Locks the table.
- */
-extern bool cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs);
-
-/*
  * If set, this is called before a locked table loses its tombstones, its records of deleted rows,
  * because its key or its options change.  A resync, which catches up by merging a peer's rows, sets
  * it while it runs commands (group/copy/resync_commands.c).

@@ -64,21 +64,6 @@ extern void cvg_ids_advise(List *tables);
 extern void cvg_ids_joined(const char *positions);
 
 /*
- * Move sequences past the ids in a row that a local statement has written.  root is the replicated
- * table that rel belongs to, and "old" is the row before an UPDATE, or NULL.
- */
-extern void cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
-
-/*
- * Move sequences past the ids in another node's row that is about to be applied, or act on the row
- * if it is in converge.sequence_marks.  The arguments are as for cvg_ids_row_written().
- */
-extern void cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
-
-/* The timestamp of the remote transaction that is being applied; 0 for rows that are copied. */
-extern CvgStamp cvg_ids_entry_stamp;
-
-/*
  * Record the positions of sequences that were used while marks could not be written.  The manager
  * calls this in each round of its loop, outside a transaction.  It does something once after the
  * manager has started, and again whenever the last node of an older release has been updated.

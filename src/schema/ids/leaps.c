@@ -40,6 +40,7 @@
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
 #include "node/sql/sql.h"
+#include "replication/apply/apply_int.h"
 #include "schema/ids/gaps.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/leaps.h"
@@ -50,8 +51,6 @@
 
 /* How far the timestamps of another node may be ahead of our clock, as after its restart. */
 #define STAMP_SLACK_US	(10 * USECS_PER_SEC)
-
-CvgStamp	cvg_ids_entry_stamp = 0;
 
 /* ----------------------------------------------------------------
  *		Leaps
@@ -233,7 +232,7 @@ is_replayed(int64 slack_us)
 	CvgDb	   *db = cvg_is_applying() ? cvg_db() : NULL;
 
 	return db != NULL && strcmp(db->replica_id, db->node_name) != 0 &&
-		cvg_ids_entry_stamp < cvg_incarnation_began() + slack_us;
+		cvg_apply_state()->entry_stamp < cvg_incarnation_began() + slack_us;
 }
 
 bool

@@ -23,6 +23,7 @@
 #include "node/compat.h"
 
 #include "node/backend/relcache_watch.h"
+#include "replication/schema_calls.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/leaps.h"

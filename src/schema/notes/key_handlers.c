@@ -34,6 +34,7 @@
 #include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/run/background.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"

@@ -24,6 +24,7 @@
 #include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "storage/log/attach.h"
 
 /* ----------------------------------------------------------------

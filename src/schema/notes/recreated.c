@@ -40,6 +40,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
 #include "schema/notes/replicated_again.h"

@@ -45,14 +45,4 @@ extern void cvg_note_if_recreated(Oid relid);
  */
 extern const char *cvg_recreated_arrived(const CvgNote *note);
 
-/*
- * Return the former OID of the dropped table to which an incoming change was written, so that the
- * change is skipped.  Return InvalidOid if the change is not for such a table.
- *
- * desc is the change's descriptor, and relid the replicated table that has its name here, or
- * InvalidOid.  origin and stamp are the replica id and timestamp of the change's transaction.
- */
-extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin,
-									CvgStamp stamp);
-
 #endif							/* CVG_SCHEMA_NOTES_RECREATED_H */

@@ -26,6 +26,7 @@
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
+#include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"

@@ -17,6 +17,7 @@
 #include "node/backend/replica_role.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
+#include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/run/run_command.h"

@@ -24,14 +24,6 @@
 extern bool cvg_note_replicated_again(Oid relid);
 
 /*
- * Ask all other nodes to send their rows of a table again, because we have skipped changes that
- * identify their rows by a former key of the table.  This node asks only once for each writer (a
- * replica id, which marks a node's writes) and descriptor (the hash of the table's definition in
- * those changes).
- */
-extern void cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor);
-
-/*
  * Lock a table against writers, and have all its rows logged again once the rest of the current
  * remote transaction has been applied.
  */

@@ -50,6 +50,7 @@
 #include "schema/notes/key_notes.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/quarantine/quarantine.h"

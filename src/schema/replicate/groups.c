@@ -27,6 +27,7 @@
 #include "nodes/bitmapset.h"
 #include "optimizer/optimizer.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "utils/array.h"
 #include "utils/fmgroids.h"
 #include "utils/partcache.h"

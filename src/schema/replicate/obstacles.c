@@ -24,6 +24,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 

@@ -335,7 +335,4 @@ extern void cvg_advise_tables(List *tables);
 /* Warn of each subscription whose writes to these tables (OIDs; NIL for all) are not replicated. */
 extern void cvg_warn_of_subscriptions(List *tables);
 
-/* After tables or schemas were renamed, rename the key-value stores in converge.placement too. */
-extern void cvg_stores_follow(void);
-
 #endif							/* CVG_API_REPLICATE_REPLICATE_H */

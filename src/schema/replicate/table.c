@@ -30,6 +30,7 @@
 #include "schema/replicate/clock_columns.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"

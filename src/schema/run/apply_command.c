@@ -32,6 +32,7 @@
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
+#include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/arrival.h"

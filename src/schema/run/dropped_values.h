@@ -23,13 +23,6 @@
 extern void cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper);
 
 /*
- * Save the values of a received change whose columns have been dropped here.  to[] maps the columns
- * of desc to ours, and is negative for the dropped ones; it is NULL if the whole table is gone.
- */
-extern void cvg_keep_late_values(Oid relid, const CvgDescriptor *desc, const CvgChange *change,
-								 const int *to, CvgSlice origin);
-
-/*
  * Lock a table and its partitions exclusively, and return their OIDs.  The lock timeout is short,
  * so that users do not queue behind us for long.
  */

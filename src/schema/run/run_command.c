@@ -34,6 +34,7 @@
 #include "node/sql/try_catch.h"
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
+#include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
@@ -417,23 +418,21 @@ typedef struct DeferredWork
 	Oid			relid;
 } DeferredWork;
 
-/* The DeferredWork of this transaction, and its last failure; both in TopTransactionContext. */
+/* The DeferredWork of this transaction, in TopTransactionContext. */
 static List *deferred = NIL;
-static const char *failure = NULL;
 
-/* Clear the deferred work and the last failure when the transaction's memory is reset. */
+/* Clear the deferred work when the transaction's memory is reset. */
 static void
 forget_transaction_state(void *arg)
 {
 	deferred = NIL;
-	failure = NULL;
 }
 
 /* Return TopTransactionContext, after making sure that its reset clears our pointers into it. */
 static MemoryContext
 transaction_memory(void)
 {
-	if (deferred == NIL && failure == NULL)
+	if (deferred == NIL)
 	{
 		MemoryContextCallback *callback = MemoryContextAllocZero(TopTransactionContext,
 																 sizeof(MemoryContextCallback));
@@ -442,13 +441,6 @@ transaction_memory(void)
 		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 	}
 	return TopTransactionContext;
-}
-
-bool
-cvg_command_is_foreign(void)
-{
-	/* we are applying another node's transaction, and are inside execute_command() */
-	return cvg_is_applying() && cvg_is_suspended(CVG_DDL_SENDING);
 }
 
 CvgNewTable
@@ -503,12 +495,6 @@ cvg_command_run_deferred(void)
 	return tables;
 }
 
-const char *
-cvg_command_failure(void)
-{
-	return failure;
-}
-
 bool
 cvg_command_may_retry(const ErrorData *error)
 {
@@ -539,7 +525,7 @@ cvg_command_record(const CvgCommand *command, const char *error)
 	cvg_command_set_result(command->id, error);
 	if (error == NULL)
 		return;
-	failure = MemoryContextStrdup(transaction_memory(), error);
+	cvg_apply_state()->command_error = MemoryContextStrdup(TopTransactionContext, error);
 	ereport(LOG,
 			(errmsg("could not apply replicated command \"%s\": %s", command->id, error),
 			 errhint("To run it manually, use SELECT converge.run_ddl(%s).",

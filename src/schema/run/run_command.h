@@ -122,9 +122,6 @@ extern void cvg_command_record(const CvgCommand *command, const char *error);
 /* Is the error transient, such as a lock conflict or a full disk? */
 extern bool cvg_command_may_retry(const ErrorData *error);
 
-/* Is another node's command running? */
-extern bool cvg_command_is_foreign(void);
-
 /* Return what the issuer of the running received command did with the table that it creates. */
 extern CvgNewTable cvg_command_new_table(void);
 
@@ -142,8 +139,5 @@ extern void cvg_command_discard_deferred(int count);
 
 /* Do the deferred work, and return the OIDs of its tables. */
 extern List *cvg_command_run_deferred(void);
-
-/* Return the error of the last command that failed in this transaction, or NULL. */
-extern const char *cvg_command_failure(void);
 
 #endif							/* CVG_SCHEMA_RUN_RUN_COMMAND_H */

@@ -25,6 +25,7 @@
 
 #include "access/relation.h"
 #include "core/members/facts.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/members.h"
 #include "node/catalog/origins.h"
@@ -38,6 +39,7 @@
 #include "schema/history/history.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"

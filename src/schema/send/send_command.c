@@ -39,6 +39,7 @@
 #include "catalog/pg_namespace.h"
 #include "commands/defrem.h"
 #include "commands/extension.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/versions.h"
 #include "schema/notes/recreated.h"

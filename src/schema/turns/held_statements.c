@@ -45,6 +45,7 @@
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "postmaster/bgworker.h"
+#include "replication/schema_calls.h"
 #include "replication/session/read_wait.h"
 #include "schema/turns/claim_names.h"
 #include "schema/turns/held_statements.h"

@@ -10,13 +10,6 @@
 
 #include "node/compat.h"
 
-/*
- * Check a write to a replicated table before it is captured for the change log.  ERROR if a
- * migration or a change of key holds the table.  Returns whether later writes have to be checked
- * too.
- */
-extern bool cvg_holds_check(Oid rootid);
-
 /* Are there holds that this process has to respect?  "writes" includes those of key barriers. */
 extern bool cvg_obeys_holds(bool writes);
 

@@ -3,13 +3,6 @@
  * user_tables.h
  *	  Helpers for running commands on users' tables, and for checking such tables.
  *
- * The first half is implemented in user_tables.c.  The second is in schema/replicate/table_check.c,
- * and has the checks that converge.replicate() and other SQL functions apply to a table and to
- * their arguments.
- *
- * Terms:
- * - state column: the column _converge, which holds each row's replication metadata.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_USER_TABLES_H
@@ -73,7 +66,7 @@ extern void cvg_lock_together(List *relids, LOCKMODE mode);
 /* Invalidate the relcache entries, and so our cached data, of a table and its partitions. */
 extern void cvg_invalidate_tree(Oid relid);
 
-/* ---- table_check.c: each check raises an ERROR that says what to do ---- */
+/* ---- arguments.c: each check raises an ERROR that says what to do ---- */
 
 /* Raise an ERROR unless the current user owns the table. */
 extern void cvg_check_owner(Oid relid);
@@ -114,56 +107,5 @@ extern int	cvg_parse_choice(const char *parameter, const char *value, const char
  * Return the relation whose row type this is, or raise an ERROR with the hint, which may be NULL.
  */
 extern Oid	cvg_table_of_row(Oid type, const char *hint);
-
-/* Raise an ERROR unless converge.replicate() may be called for this table. */
-extern void cvg_check_root(Relation rel);
-
-/* Raise an ERROR unless a relation may be a replicated table, or a partition of one. */
-extern void cvg_check_member(Relation rel);
-
-/*
- * Return the attribute number of the state column, or 0 if there is none.  Raises an ERROR if that
- * column has the wrong type, or there is no room to add it.
- */
-extern AttrNumber cvg_check_state_column(Relation rel);
-
-/*
- * Return the index that is to be the key: the named one, or else the primary key, or InvalidOid.
- * Raises an ERROR if that index is unfit.
- */
-extern Oid	cvg_choose_key(Relation rel, const char *index_name);
-
-/*
- * Return the best unique index to use instead of a primary key, or InvalidOid.  Unless "columns" is
- * NULL, the index must be on exactly these, as cvg_key_names() lists them.
- */
-extern Oid	cvg_unique_key(Relation rel, const char *columns);
-
-/* Return the quoted names of an index's key columns, separated by commas. */
-extern char *cvg_key_names(Oid index);
-
-/* Return cvg_key_names() for the key of a replicated table, or an empty string if it has none. */
-extern const char *cvg_present_key(Oid relid);
-
-/* Can this index be the key of its table? */
-extern bool cvg_is_fit_key(Relation rel, Oid index);
-
-/* Return the primary key if it is fit to be the key, or else the result of cvg_unique_key(). */
-extern Oid	cvg_best_key(Relation rel);
-
-/* Do two key indexes identify rows by columns of the same names?  False for an index on births. */
-extern bool cvg_is_same_key(Oid a, Oid b);
-
-/* ERROR unless an index is still fit to be the key of a table. */
-extern void cvg_check_key_index(Relation rel, Oid index);
-
-/* Return the attribute numbers of an index's key columns; the set is empty for InvalidOid. */
-extern Bitmapset *cvg_index_columns(Oid index);
-
-/*
- * Does this column, which is not dropped, belong to a unit?  Key columns (the set "key"), generated
- * columns, CRDTs and the state column do not.
- */
-extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 
 #endif							/* CVG_USER_TABLES_H */

@@ -1,0 +1,116 @@
+/*-------------------------------------------------------------------------
+ *
+ * receiver_main.c
+ *	  The life of a receiver, and what it does for the group between two requests.
+ *
+ * A receiver has the one lasting connection to its peer.  So besides getting entries
+ * (replication/receive), it copies rows for a join or a resync, and asks the peer about the
+ * members.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/copy/join.h"
+#include "group/copy/join_copy.h"
+#include "group/copy/resync.h"
+#include "group/members/facts.h"
+#include "group/members/own_group.h"
+#include "group/members/witness.h"
+#include "node/backend/worker_xact.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/join_state.h"
+#include "replication/receive/receiver.h"
+#include "storage/ipc.h"
+#include "utils/memutils.h"
+
+static CvgResync resync;
+static CvgAsked asked;
+
+/* Connect to the peer, and adopt its group id if we have none. */
+static void
+connect_to_member(CvgReceiver *r)
+{
+	cvg_receiver_connect(r);
+	cvg_group_id_learn(cvg_conn_group_id(r->conn));
+}
+
+/*
+ * Read new settings, ask the questions that are due, and resync if need be.  Returns false if this
+ * process is to end.  It does so after a resync, since all that it waits for is then outdated.
+ */
+static bool
+between_requests(CvgReceiver *r)
+{
+	(void) cvg_worker_reload();
+	if (!cvg_receiver_is_wanted(r) || cvg_standing(r->db)->witness != r->witness)
+		return false;
+	r->asking = true;
+	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &asked))
+		cvg_ask_about_peer(r->conn, r->db, r->slot, &asked, r->request_mcxt);
+	r->asking = false;
+	if (r->witness)
+		return true;
+	return !cvg_resync_tend(&resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
+							&r->lack, &r->loop.pass.blocks);
+}
+
+/* Copy the peer's rows if this node is joining through it, and then follow the peer. */
+static void
+run(CvgReceiver *r)
+{
+	bool		joins = cvg_join_is_due(r->db, r->name);
+
+	connect_to_member(r);
+	if (joins || !r->witness)
+	{
+		cvg_receiver_prepare(r);
+		resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};
+	}
+	if (joins)
+		cvg_join_copy(&resync, r->invalid);
+	if (r->witness)
+	{
+		for (; between_requests(r); cvg_worker_idle())
+			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
+		return;
+	}
+	while (cvg_receiver_exchange(r) && between_requests(r))
+		continue;
+}
+
+/* Record the error that is being handled, and exit.  The manager starts another receiver. */
+static void
+end_with_error(CvgReceiver *r)
+{
+	ErrorData  *edata;
+
+	HOLD_INTERRUPTS();
+	MemoryContextSwitchTo(TopMemoryContext);
+	edata = CopyErrorData();
+	if (cvg_receiver_note_failure(r, edata))
+		EmitErrorReport();
+	cvg_join_failed(r->db, edata->sqlerrcode, r->slot->last_error);
+	cvg_resync_failed(&resync, edata);
+	FlushErrorState();
+	cvg_worker_abort();
+	RESUME_INTERRUPTS();
+	proc_exit(0);
+}
+
+void
+cvg_receiver_main(Datum arg)
+{
+	CvgReceiver *r = cvg_receiver_start(arg);
+
+	PG_TRY();
+	{
+		run(r);
+	}
+	PG_CATCH();
+	{
+		end_with_error(r);
+	}
+	PG_END_TRY();
+	proc_exit(0);
+}

@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * admission.h
+ *	  Whether a node that greets us belongs to the group.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_REPORTS_ADMISSION_H
+#define CVG_REPORTS_ADMISSION_H
+
+#include "node/compat.h"
+
+#include "node/shmem.h"
+
+/* What this node knows of a node name. */
+typedef enum CvgAcquaintance
+{
+	CVG_NAME_UNKNOWN,
+	CVG_NAME_OF_MEMBER,
+	CVG_NAME_FORGOTTEN
+} CvgAcquaintance;
+
+/* Return whether a name is that of a member, of a removed member, or unknown.  Takes CvgDb.lock. */
+extern CvgAcquaintance cvg_acquaintance(CvgDb *db, const char *name);
+
+/*
+ * Raise an error unless this node serves a caller of that name: a member, or one that it may admit.
+ * The caller states its own name.  So this keeps strange nodes out of the group, but does not hide
+ * rows from somebody who can log in with the database role of the peers.
+ */
+extern void cvg_check_admitted(CvgDb *db, const char *name);
+
+#endif							/* CVG_REPORTS_ADMISSION_H */
