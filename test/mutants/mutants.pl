@@ -3,7 +3,6 @@
 #
 #   mutants.pl list [NAME...]     name, kind of test and test; the quickest kinds first
 #   mutants.pl check              what is out of date: texts, tests, the page
-#   mutants.pl pin NAME TEST      enter another test below
 #   mutants.pl page               write RESULTS.md
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
 #   mutants.pl revert NAME TREE   and take it back
@@ -17,7 +16,7 @@ use FindBin;
 # name, what is wrong then, file, text, replacement, and the one test that notices it:
 #
 #   test_links               a program of test/unit; best, since it does not depend on a seed
-#   sim -s 12 -c 1           one history of a program of test/sim
+#   sim -s 12 -c 1           a program of test/sim, and the first of a range of seeds (run.sh)
 #   apply_locks.spec         an isolation test
 #   ddl/keys [SETUP=hand]    a TAP file, and its environment
 #   none                     a test is missing, and every run says so
@@ -828,11 +827,6 @@ my %commands = (
 			print "$_->[0] $kind $_->[-1]\n" for grep { kind($_) eq $kind } @chosen;
 		}
 	},
-	pin => sub {
-		my ($m, $test) = (named($_[0]), $_[1]);
-		kind([ $m->[0], $test ]);
-		spew($0, slurp($0) =~ s/\[ '\Q$m->[0]\E',.*?'\K\Q$m->[-1]\E(?='\s*\])/$test/sr);
-	},
 	apply => sub {
 		my ($m, $tree) = (named($_[0]), $_[1]);
 		spew("$tree/$m->[2].orig", slurp("$tree/$m->[2]"));
@@ -846,5 +840,5 @@ my %commands = (
 		unlink "$path.orig";
 	});
 my $command = $commands{ shift // '' }
-  or die "usage: mutants.pl list [NAME...] | check | pin NAME TEST | page | apply NAME TREE | revert NAME TREE\n";
+  or die "usage: mutants.pl list [NAME...] | check | page | apply NAME TREE | revert NAME TREE\n";
 $command->(@ARGV);

@@ -3,7 +3,6 @@
 # and run the one test that has to notice it.  That test must pass without the mistake.
 #
 #   KINDS="unit sim"  picks mutants by their test: unit, sim, model, isolation, tap
-#   SEARCH=n          where a seed no longer notices, tries the next n, and enters the one that does
 #
 # The copy and what is compiled of it are kept in build/mutants, the outputs in tmp_check_mutants.
 set -euo pipefail
@@ -16,8 +15,9 @@ mutants=$(tool list "$@")
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 tree=$CVG_ROOT/build/mutants
 logs=$CVG_ROOT/tmp_check_mutants
-# Optimizing pays only for many histories.
-optimize=-O$((${SEARCH:-0} > 0 ? 2 : 0))
+# A simulator's mutant has a range of this many seeds, from the one that mutants.pl names.
+seeds=10000
+optimize=-O0
 
 # failure STATUS: a test that has run out of time has noticed nothing
 failure()
@@ -73,7 +73,7 @@ simulate()
 	local brief=()
 
 	[ "$1" != sim ] || brief=(-q 2)
-	timeout $((600 + ${SEARCH:-0})) "$tree/test/sim/build$optimize/$1" -n 1 "${brief[@]}" "${@:2}"
+	timeout 3600 "$tree/test/sim/build$optimize/$1" -n 1 "${brief[@]}" "${@:2}"
 }
 
 # The line of an output that says what went wrong first.
@@ -109,21 +109,25 @@ mutated()
 # judge NAME KIND TEST: says what came of it, and returns whether the mutant was noticed
 judge()
 {
-	local name=$1 kind=$2 test=$3 out=$logs/$1.out rc=0 more='' seed
+	local name=$1 kind=$2 test=$3 out=$logs/$1.out rc=0 seed
 
-	[[ -z ${SEARCH:-} || $test != *' -s '* ]] || more="-n $((SEARCH + 1))"
 	# shellcheck disable=SC2086
-	mutated "$name" "$kind" $test $more >"$out" 2>&1 || rc=$?
+	mutated "$name" "$kind" $test >"$out" 2>&1 || rc=$?
+
+	# Optimizing pays only if the first seed does not notice.
+	if [[ $rc = 0 && $test = *' -s '* ]]; then
+		# shellcheck disable=SC2086
+		optimize=-O2 mutated "$name" "$kind" $test -n $seeds >"$out" 2>&1 || rc=$?
+		if seed=$(grep -a -m 1 -oP '^seed \K\d+' "$out"); then
+			test=$(sed -E "s/ -s [0-9]+/ -s $seed/" <<<"$test")
+		fi
+	fi
 	[ $rc != 0 ] || { say "not noticed by $test"; return 1; }
 	[ $rc = 1 ] || { say "cannot be tried: $(reason "$out")"; return 1; }
-	if [ -n "$more" ] && seed=$(grep -a -m 1 -oP '^seed \K\d+' "$out"); then
-		test=$(sed -E "s/ -s [0-9]+/ -s $seed/" <<<"$test")
-	fi
 	if ! passes "$kind" "$test" >"$logs/$name.without.out" 2>&1; then
 		say "$test fails without it, too: $(reason "$logs/$name.without.out")"
 		return 1
 	fi
-	[ "$test" = "$3" ] || { tool pin "$name" "$test" && tool page; }
 	say "$test: $(reason "$out")"
 }
 
