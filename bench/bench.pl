@@ -16,7 +16,7 @@ use Digest::MD5 qw(md5_hex);
 use Getopt::Long;
 use List::Util qw(max sum);
 use Pair;
-use Relay;
+use Proxy;
 use Servers;
 use Table;
 use Time::HiRes qw(time);
@@ -514,14 +514,17 @@ if (wanted('compare'))
 	make_table('cmp', 'id int PRIMARY KEY, n int, t text', "SELECT i, i, 'row' FROM generate_series(1, $rows) i");
 	q1($_, 'ALTER DATABASE postgres SET converge.tombstone_retention = 3600') for qw(a b);
 
-	# through a relay that counts: seconds, what was found, bytes, round trips
-	$port{relay} = 9;
-	my $relay = Relay->new($work, $port{relay}, "$work/.s.PGSQL.$port{b}", 'converge.digests');
+	# through a proxy that counts: seconds, what was found, bytes, round trips
+	$port{proxy} = 9;
+	my $proxy = Proxy->new("$work/.s.PGSQL.$port{proxy}", "$work/.s.PGSQL.$port{b}");
+	$proxy->command('meter', 'converge.digests');
 	my $timed = sub {
 		my ($sql) = @_;
 		my $start = time;
-		my $result = q1('a', "SET converge.peers = 'b=${\ conninfo('relay') } user=replicator'; $sql");
-		return (time - $start, $result, $relay->counted);
+		my $result = q1('a', "SET converge.peers = 'b=${\ conninfo('proxy') } user=replicator'; $sql");
+		my ($took, @counts) = (time - $start);
+		Time::HiRes::sleep(0.01) until @counts = $proxy->command('metered');
+		return ($took, $result, @counts);
 	};
 	my $show = sub {
 		my ($title, @runs) = @_;
@@ -539,7 +542,6 @@ if (wanted('compare'))
 	$show->("$runs[0][1] of $k k rows differ: found", @runs);
 	q1('b', 'SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM cmp WHERE id % 8 = 0');
 	my @repair = $timed->("SELECT converge.repair('cmp', 'b')");
-	$relay->end;
 	$ours->synced;
 	$table->medians("$repair[1] of $k k rows differ: found and repaired, s", '%.2f', { pg_converge => [ $repair[0] ] });
 }

@@ -2,17 +2,17 @@
 # The measurements of "make bench-far"; started by far.sh, which has made the servers.
 #
 # Each system has a pair of servers, of which "here" is written to, and lines between them
-# (Line.pm).  Where the line is the limit the systems run at the same time, each on lines of its
+# (Proxy.pm).  Where the line is the limit the systems run at the same time, each on lines of its
 # own; where CPU counts they take turns.
 use strict;
 use warnings;
 use FindBin;
 use lib $FindBin::Bin, "$FindBin::Bin/../test/torture/lib";
 use Getopt::Long;
-use Line;
 use List::Util qw(max sum uniq);
 use Pair;
 use POSIX ();
+use Proxy;
 use Results;
 use Servers;
 use SlowDisk;
@@ -41,15 +41,16 @@ sub start_servers
 		for my $to (grep { $_ ne $from } @servers)
 		{
 			$port{"$from>$to"} = 100 + keys %line;
-			$line{"$from>$to"} = Line->new("$work/.s.PGSQL.$port{\"$from>$to\"}", "$work/.s.PGSQL.$port{$to}");
+			$line{"$from>$to"} = Proxy->new("$work/.s.PGSQL.$port{\"$from>$to\"}", "$work/.s.PGSQL.$port{$to}");
+			$line{"$from>$to"}->command('shape', 0);
 		}
 	}
 	return;
 }
 
 sub lines_of { my ($pair) = @_; return @line{ $pair->here . '>' . $pair->there, $pair->there . '>' . $pair->here } }
-sub carried { return sum map { $_->bytes } @_ }
-sub shape { my @shape = @_; $_->shape(@shape) for map { lines_of($_) } @pairs; return }
+sub carried { return sum map { $_->command('carried') } @_ }
+sub shape { my @shape = @_; $_->command('shape', @shape) for map { lines_of($_) } @pairs; return }
 
 sub make_table
 {
@@ -248,7 +249,7 @@ sub despite_breaks
 	for (1 .. 3)
 	{
 		last if $done = seconds_until($pair->there, $condition, 12);
-		$_->break for lines_of($pair);
+		$_->command('reset') for lines_of($pair);
 	}
 	return seconds($done && time - $start, 36), megabytes(carried(lines_of($pair)) - $before);
 }
@@ -335,7 +336,7 @@ sub mesh_bytes
 	ctl('m4', '-m', 'fast', 'stop');
 	commit_each('m1', 500, 'INSERT INTO t ' . random_rows('20 * k', '20 * k + 19'));
 	seconds_until($_, has_row('t', 9999), 30) for qw(m2 m3);
-	$_->shape(80) for @lines;
+	$_->command('shape', 80) for @lines;
 	my $before = carried(@lines);
 	ctl('m4', 'start');
 	my $done = seconds_until('m4', has_row('t', 9999), 30);

@@ -104,7 +104,7 @@ bench_perl()
 	[ "$page" = "$folder/$2" ] || [ "${BUILD:-ship}${BUSY:-}" = ship ] ||
 		die "--results takes neither BUSY nor another build than the one that ships"
 	saved=$folder/${2%.md}${BUSY:+-busy}-$(cat "$("$PG_CONFIG" --pkglibdir)/pg_converge.so" \
-		"$CVG_SRC"/bench/*.{pl,pm,sh,sql,c} | cksum | cut -d' ' -f1).rows
+		"$CVG_SRC"/bench/*.{pl,pm,sh,sql,c} "$CVG_SRC/test/perl/proxy.pl" | cksum | cut -d' ' -f1).rows
 	mkdir -p "$folder"
 	touch "$saved"
 	install -m 644 "$saved" "$CVG_WORK/saved.rows"

@@ -18,6 +18,14 @@
 #                             bits of the next 64 bytes, once
 #   pending NAME              "ok 1" as long as a truncate or garble has not hit
 #   count NAME                "ok N": bytes of the server forwarded so far
+#   shape NAME MS [KB]        make it a long and thin line: a round trip takes so
+#                             long, and each direction carries so many kB a
+#                             second for all connections together (0: no limit)
+#   carried NAME              "ok N": bytes delivered so far, in both directions
+#   meter NAME STATEMENT      count what a connection sends and receives once it
+#                             has bound the prepared statement of this name
+#   metered NAME              "ok BYTES ROUND-TRIPS" of the connection that has
+#                             ended last, or "ok" if none has since the last call
 #   quit
 #
 # "The server" is the target; its answers are the direction that faults hit.
@@ -26,6 +34,7 @@ use warnings;
 use IO::Handle;
 use IO::Select;
 use IO::Socket::UNIX;
+use List::Util qw(max min);
 use Socket qw(SOCK_STREAM);
 use Time::HiRes qw(time);
 
@@ -37,6 +46,14 @@ my %link;       # name => { listen, target, mode, delay, truncate, garble, count
 my %side;       # fileno => { sock, peer => fileno, link, server => bool, out, due => [[time, bytes]], eof }
 my $commands = '';
 
+# The bytes that a connection can have under way in one direction, like TCP's window.  A shaped link
+# has that of a well-tuned host: a smaller one would hold back only systems that do not compress.
+my $WINDOW = 4 << 20;
+my $SHAPED_WINDOW = 64 << 20;
+
+# A thin line takes bytes for this many seconds ahead, in pieces that last as long.
+my $PIECE_S = 0.02;
+
 sub drop_pair
 {
 	my ($fd) = @_;
@@ -45,6 +62,7 @@ sub drop_pair
 	{
 		my $s = delete $side{$f} or next;
 		close $s->{sock};
+		$link{ $s->{link} }{metered} = " @{ $s->{meter} }{qw(bytes trips)}" if $s->{meter};
 	}
 }
 
@@ -70,6 +88,7 @@ sub command
 	if ($cmd eq 'link')
 	{
 		$link{$name} = { path => $arg[0], target => $arg[1], mode => 'forward', delay => 0, count => 0 };
+		$link{$name}{busy_until} = [ 0, 0 ];    # to the server, and from it
 		my $error = listen_on($link{$name});
 		return $error ? "error $error" : 'ok';
 	}
@@ -100,6 +119,10 @@ sub command
 	elsif ($cmd eq 'garble') { $l->{garble} = $arg[0] }
 	elsif ($cmd eq 'pending') { return 'ok ' . (defined $l->{truncate} || defined $l->{garble} ? 1 : 0) }
 	elsif ($cmd eq 'count') { return "ok $l->{count}" }
+	elsif ($cmd eq 'shape') { @$l{qw(one_way rate)} = ($arg[0] / 2000, 1000 * ($arg[1] // 0)) }
+	elsif ($cmd eq 'carried') { return 'ok ' . ($l->{carried} // 0) }
+	elsif ($cmd eq 'meter') { $l->{bind} = qr/B....\x00\Q$arg[0]\E\x00/s }
+	elsif ($cmd eq 'metered') { return 'ok' . (delete $l->{metered} // '') }
 	else { return "error unknown command $cmd" }
 	return 'ok';
 }
@@ -115,6 +138,7 @@ sub accept_on
 	my ($c, $s) = (fileno $client, fileno $server);
 	$side{$c} = { sock => $client, peer => $s, link => $name, server => 0, due => [], size => 0 };
 	$side{$s} = { sock => $server, peer => $c, link => $name, server => 1, due => [], size => 0 };
+	$side{$c}{meter} = $side{$s}{meter} = { bytes => 0, trips => 0 } if $l->{bind};
 }
 
 # Bytes from the server on their way: what the faults make of them.  Returns
@@ -148,21 +172,43 @@ sub fault
 	return ($bytes, $drop);
 }
 
+# Count bytes that a side has sent, but not those with which a connection begins and ends.
+sub meter
+{
+	my ($l, $s, $bytes) = @_;
+	my $meter = $s->{meter};
+	$meter->{on} ||= !$s->{server} && $bytes =~ $l->{bind};
+	return if !$meter->{on} || $bytes eq "X\0\0\0\4";
+	$meter->{trips}++ if !$s->{server};
+	$meter->{bytes} += length $bytes;
+}
+
+# Put so many bytes of a side on the line.  Returns when they arrive.
+sub transmit
+{
+	my ($l, $s, $n) = @_;
+	my $busy = \$l->{busy_until}[ $s->{server} ];
+	$$busy = max($$busy, time) + ($l->{rate} ? $n / $l->{rate} : 0);
+	return $$busy + ($l->{one_way} // 0) + ($s->{server} ? $l->{delay} : 0);
+}
+
 sub read_from
 {
 	my ($fd) = @_;
 	my $s    = $side{$fd} or return;
 	my $l    = $link{ $s->{link} };
-	my $n    = sysread $s->{sock}, my $bytes, 262144;
+	my $n    = sysread $s->{sock}, my $bytes, $l->{rate} ? max($l->{rate} * $PIECE_S, 512) : 262144;
 	return if !defined $n && ($!{EAGAIN} || $!{EWOULDBLOCK} || $!{EINTR});
 	my $to = $side{ $s->{peer} };
 	if (!$n)
 	{
 		# let what is on its way arrive first
 		$s->{eof} = $to->{closing} = 1;
+		push @{ $to->{due} }, [ transmit($l, $s, 0), '' ] if $l->{one_way};
 		drop_pair($fd) if !@{ $to->{due} };
 		return;
 	}
+	meter($l, $s, $bytes) if $s->{meter};
 	my $drop;
 	($bytes, $drop) = fault($l, $bytes) if $s->{server};
 	if ($s->{server} && $l->{trickle})
@@ -170,7 +216,7 @@ sub read_from
 		my $due = @{ $to->{due} } ? $to->{due}[-1][0] : time;
 		push @{ $to->{due} }, map { [ $due += $l->{trickle}, $_ ] } split //, $bytes;
 	}
-	else { push @{ $to->{due} }, [ $s->{server} ? time + $l->{delay} : 0, $bytes ] }
+	else { push @{ $to->{due} }, [ transmit($l, $s, length $bytes), $bytes ] }
 	$to->{size} += length $bytes;
 	$to->{closing} = $s->{eof} = 1 if $drop;
 }
@@ -189,6 +235,7 @@ sub write_to
 			return;
 		}
 		$s->{size} -= $n;
+		$link{ $s->{link} }{carried} += $n;
 		if ($n < length $first->[1])
 		{
 			substr($first->[1], 0, $n) = '';
@@ -202,20 +249,23 @@ sub write_to
 while (1)
 {
 	my ($read, $write) = (IO::Select->new(\*STDIN), IO::Select->new);
-	my $timeout;
+	my @waits;
 	$read->add($_->{listen}) for grep { $_->{listen} } values %link;
 	for my $fd (keys %side)
 	{
 		my $s = $side{$fd};
-		my $hang = $link{ $s->{link} }{mode} eq 'hang';
-		my $to   = $side{ $s->{peer} };
-		$read->add($s->{sock}) if !$hang && !$s->{eof} && $to->{size} < 4 * 1024 * 1024;
-		next if $hang || !@{ $s->{due} };
+		my $l = $link{ $s->{link} };
+		next if $l->{mode} eq 'hang';
+		my $window = defined $l->{one_way} ? $SHAPED_WINDOW : $WINDOW;
+		my $busy = $l->{busy_until}[ $s->{server} ] - $PIECE_S - time;
+		if ($busy > 0) { push @waits, $busy }
+		elsif (!$s->{eof} && $side{ $s->{peer} }{size} < $window) { $read->add($s->{sock}) }
+		next if !@{ $s->{due} };
 		my $wait = $s->{due}[0][0] - time;
 		if ($wait <= 0) { $write->add($s->{sock}) }
-		else { $timeout = $wait if !defined $timeout || $wait < $timeout }
+		else { push @waits, $wait }
 	}
-	my ($r, $w) = IO::Select->select($read, $write, undef, $timeout);
+	my ($r, $w) = IO::Select->select($read, $write, undef, min(@waits));
 	my %listener = map { fileno($link{$_}{listen}) => $_ } grep { $link{$_}{listen} } keys %link;
 	for my $h (@{ $r || [] })
 	{
