@@ -1,4 +1,4 @@
-# Wrong wall clocks: the server of a node sees one that tests set (clock.c).
+# Wrong wall clocks: the server of a node sees one that tests set (test/torture/shim.c).
 package Clock;
 
 use strict;
@@ -6,6 +6,8 @@ use warnings;
 use Carp;
 use File::Basename;
 use PostgreSQL::Test::Utils;
+use lib dirname(__FILE__) . '/../torture/lib';
+use Torture::Shim;
 
 my $library;
 my %file;
@@ -13,9 +15,9 @@ my %file;
 sub _library
 {
 	return $library if $library;
-	$library = PostgreSQL::Test::Utils::tempdir() . '/clock.so';
-	system('cc', '-O2', '-Wall', '-shared', '-fPIC', '-o', $library, dirname(__FILE__) . '/clock.c') == 0
-	  or croak 'clock.c does not compile';
+	$library = PostgreSQL::Test::Utils::tempdir() . '/shim.so';
+	system('cc', '-O2', '-Wall', '-shared', '-fPIC', '-o', $library, dirname(__FILE__) . '/../torture/shim.c') == 0
+	  or croak 'shim.c does not compile';
 	return $library;
 }
 
@@ -24,9 +26,7 @@ sub set
 {
 	my ($node, $seconds) = @_;
 	my $file = $file{ $node->name } or croak $node->name . ' has the clock of this machine';
-	open my $out, '+<', $file or croak "$file: $!";
-	syswrite $out, pack 'q', $seconds;
-	close $out;
+	Torture::Shim::set($file, offset => $seconds * 1_000_000_000);
 	return;
 }
 
@@ -35,11 +35,10 @@ sub restart
 {
 	my ($node, $seconds) = @_;
 	$file{ $node->name } //= PostgreSQL::Test::Utils::tempdir() . '/clock';
-	PostgreSQL::Test::Utils::append_to_file($file{ $node->name }, pack 'q', 0) if !-e $file{ $node->name };
 	$node->server->stop;
 	set($node, $seconds);
 	local $ENV{LD_PRELOAD} = _library();
-	local $ENV{CLOCK} = $file{ $node->name };
+	local $ENV{CVG_SHIM} = $file{ $node->name };
 	$node->server->start;
 	$node->wait_ready;
 	return;

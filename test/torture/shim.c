@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * shim.c
- *	  Preloaded into a server under torture: a wall clock that is wrong, and
- *	  a disk that refuses to flush.
+ *	  Preloaded into a server by torture and by test/perl/Clock.pm: a wall
+ *	  clock that is wrong, and a disk that refuses to flush.
  *
  * CVG_SHIM names a file that all processes of one server map; the harness
  * writes it and the change is there at once, in every process.  It holds
@@ -44,12 +44,14 @@ map_control(void)
 	int			fd = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
 	void	   *p;
 
-	if (fd < 0)
+	if (path == NULL)
 		return;
 	p = mmap(NULL, 4096, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	close(fd);
-	if (p != MAP_FAILED)
-		control = p;
+	/* with the true clock, a test would pass without testing anything */
+	if (p == MAP_FAILED)
+		abort();
+	control = p;
 }
 
 static int64_t

@@ -16,10 +16,10 @@ package Torture::Lab;
 
 use strict;
 use warnings;
-use Fcntl qw(O_RDWR O_CREAT);
 use IPC::Open2;
 use POSIX ();
 use Time::HiRes qw(time sleep clock_gettime CLOCK_MONOTONIC);
+use Torture::Shim;
 use Torture::Wire;
 
 use constant DISK_MB => 700;	# unless disk_mb is given
@@ -408,17 +408,7 @@ sub _pairs
 sub _write_shim
 {
 	my ($self, $node) = @_;
-	my $c = $node->{clock};
-	sysopen my $f, $node->{shim}, O_RDWR | O_CREAT or die "$node->{shim}: $!\n";
-	my $version = $node->{version} // 0;
-	my $put = sub { sysseek $f, $_[0], 0; syswrite $f, $_[1] };
-	$put->(32, pack 'q<', $version + 1);
-	$put->(0, pack 'q<4', $node->{failing} ? 1 : 0, $c->{base}, $c->{offset}, $c->{rate});
-	$put->(32, pack 'q<', $version += 2);
-	$put->(4088, pack 'q<', 0) if -s $f < 4096;
-	close $f;
-	$node->{version} = $version;
-	chmod 0666, $node->{shim};
+	Torture::Shim::set($node->{shim}, %{ $node->{clock} }, fail => $node->{failing} ? 1 : 0);
 }
 
 # How far a node's clock is off now, ns.
