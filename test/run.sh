@@ -253,9 +253,9 @@ run_hand()
 	as_one_test isolation run_isolation || rc=1
 	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies.pl quarantine/quarantine.pl crdt_columns
 		replication/shapes big_transactions replication/crash compare/compare.pl log/resync.pl
-		resync_restored two_nodes replication/checks large_and_wide prefetch
-		keys_used_again ddl/ddl ddl/columns_again.pl tables_again ddl/migrations partitions_missing types_change identity/dumps
-		applications/feeds manual/moving _upgrade after_large_deletes} run_tap || rc=1
+		resync_restored two_nodes replication/table_checks untouched_large_values prefetch
+		keys_used_again ddl/ddl ddl/readded_columns.pl reused_table_names ddl/migrations partitions_missing altered_types identity/dumps
+		applications/change_feeds manual/moving _upgrade after_large_deletes} run_tap || rc=1
 	return $rc
 }
 

@@ -97,7 +97,7 @@ esac
 # Tests that use nothing but what all versions have, and start no server from
 # another's files.
 tests='two_nodes topologies conflicts/conflicts paused_war value_types shapes replication/down
-	quarantine/quarantine ddl/ddl crdt_columns explained_keys row_function types/sets strategies maps
+	quarantine/quarantine ddl/ddl crdt_columns lookup_by_key row_function types/sets strategies maps
 	random_merge random_types document forget_quarantined group/join.pl leases pg_upgrade'
 # Those that two nodes show best: with each version on one of them.
 pairs='value_types crdt_columns strategies'

@@ -109,7 +109,7 @@ my @mutants = (
 
 	# --- keys and values
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/replication/apply/rowstore.c',
-		'has_key(target))', '(has_key(target) || true))', 'replication/row_places SETUP=hand' ],
+		'has_key(target))', '(has_key(target) || true))', 'replication/cached_row_locations SETUP=hand' ],
 	[ 'update-as-scanned', 'a plain UPDATE is captured with the values that it found', 'src/replication/capture/execwritten.c',
 		'watched->updated->ri_newTupleSlot', 'watched->updated->ri_oldTupleSlot', 'replication/plain_updates SETUP=hand' ],
 	[ 'get-without-answers', 'a get takes what this node has, whatever its level', 'src/api/replicate/store.c',
@@ -232,7 +232,7 @@ my @mutants = (
 	[ 'watermark-ignores-inflight', 'entries are served past those that are still being committed', 'src/core/log/horizon.h',
 		'return h->first_seq != 0 && h->first_seq <= taken ? h->first_seq - 1 : taken;', 'return taken;', 'test_causality' ],
 	[ 'ack-before-flush', 'what is not on disk is acknowledged', 'src/replication/reports/reports.c',
-		"if (!XLogRecPtrIsInvalid(lsn))\n\t\tXLogFlush(lsn);", '(void) lsn;', 'replication/told SETUP=hand' ],
+		"if (!XLogRecPtrIsInvalid(lsn))\n\t\tXLogFlush(lsn);", '(void) lsn;', 'replication/nothing_sent_too_early SETUP=hand' ],
 	[ 'log-cut-early', 'a segment of the log is emptied before all have it', 'src/core/log/progress.c',
 		'return acknowledged || old || too_large;', 'return true;', 'test_members' ],
 	[ 'log-turns-at-once', 'a busy log keeps what has come in for less than the notes of what is confirmed are behind', 'src/core/log/progress.h',
@@ -247,11 +247,11 @@ my @mutants = (
 
 	# --- identity
 	[ 'seq-reused', 'after a restart the last seq is given out again', 'src/storage/log/identity.c',
-		'l->last_seq = Max(l->last_seq, own->floor);', 'l->last_seq = Max(l->last_seq - 1, own->floor);', 'replication/told SETUP=hand' ],
+		'l->last_seq = Max(l->last_seq, own->floor);', 'l->last_seq = Max(l->last_seq - 1, own->floor);', 'replication/nothing_sent_too_early SETUP=hand' ],
 	[ 'incarnation-kept', 'a restored backup goes on with its old replica id', 'src/storage/log/identity.c',
 		'if (node->where.file_id != here.file_id)', 'if (false)', 'identity/identity SETUP=hand' ],
 	[ 'old-incarnation-unserved', 'entries of an earlier incarnation have no predecessor', 'src/replication/serve/answer.c',
-		'range->own || row->prev_seq == 0)', 'range->own)', 'identity/former_entries' ],
+		'range->own || row->prev_seq == 0)', 'range->own)', 'identity/entries_of_former_id' ],
 
 	[ 'past-all-certain', 'a new incarnation leaves all of its log to the old one, though entries may be missing in it', 'src/core/log/incarnation.h',
 		'return Max(floor, confirmed);', 'return PG_INT64_MAX;', 'test_incarnation' ],

@@ -142,7 +142,7 @@ for (1 .. 100)
 	Pace::rest($pause);
 }
 like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer it takes can be run, too');
-# as watch/figures.pl finds it
+# as watch/latency_percentiles.pl finds it
 my $wrong_clock = '{"level": "fail", "subject": "peer london", "finding": "clock is 5.0 s ahead of the local clock", "what_to_do": ""}';
 my ($now, $later) = @{ Browser::run($page, <<'JS', { facts => [ $facts, $facts =~ s/"check": \[/"check": [$wrong_clock, /r ] }) };
 answer(question.facts.map(text => {
