@@ -11,9 +11,9 @@ sub new
 	my ($class, $name, $here, $there) = @_;
 	return bless { name => $name, here => $here, there => $there }, $class;
 }
-sub here  { return $_[0]{here} }
+sub here { return $_[0]{here} }
 sub there { return $_[0]{there} }
-sub name  { return $_[0]{name} }
+sub name { return $_[0]{name} }
 
 # Change the schema of both nodes.
 sub migrate { my ($self, $sql) = @_; q1($_, $sql) for $self->here, $self->there; return }
@@ -34,12 +34,17 @@ sub set_up_nodes
 	my ($first, @others) = @nodes;
 	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
 	prepare_node($_) for @nodes;
-	q1($first, "SELECT converge.create_group('$first', '${\ address($others[0], $first) }', ddl => true)");
+	q1($first,
+		"SELECT converge.create_group('$first', '${\ address($others[0], $first) }', ddl => true)");
 	join_node($_, $first) for @others;
 	for my $node (@nodes)
 	{
-		q1($node, "SELECT converge.add_peer('$_', '${\ address($node, $_) }')") for grep { $port{"$node>$_"} } @nodes;
-		until_is($node, "SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", scalar @others);
+		q1($node, "SELECT converge.add_peer('$_', '${\ address($node, $_) }')")
+		  for grep { $port{"$node>$_"} } @nodes;
+		until_is(
+			$node,
+			"SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'",
+			scalar @others);
 	}
 	return;
 }
@@ -55,7 +60,11 @@ sub join_node
 {
 	my ($node, $member) = @_;
 	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
-	return q1($node, "SELECT converge.join_group('$node', '${\ address($member, $node) }', '${\ address($node, $member) }', ddl => true)");
+	return q1(
+		$node,
+		"SELECT converge.join_group('$node', '${\ address($member, $node) }',
+		'${\ address($node, $member) }', ddl => true)"
+	);
 }
 
 sub migrate
@@ -72,8 +81,10 @@ sub replicate { return }
 sub keep_only
 {
 	my ($self, $table) = @_;
-	my $others = q1($self->here, "SELECT string_agg(c.oid::regclass::text, ', ') FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
-		WHERE c.relowner = 'app'::regrole AND c.oid <> '$table'::regclass");
+	my $others = q1(
+		$self->here,
+		"SELECT string_agg(c.oid::regclass::text, ', ') FROM converge.replicated r JOIN pg_class c
+		ON c.oid = r.relid WHERE c.relowner = 'app'::regrole AND c.oid <> '$table'::regclass");
 	$self->migrate("DROP TABLE $others") if $others;
 	q1($_, 'VACUUM converge.states') for $self->here, $self->there;
 	return;
@@ -83,12 +94,23 @@ sub keep_only
 sub synced
 {
 	my ($self) = @_;
-	until_is($_, "SELECT bool_and(state = 'streaming') FROM converge.stat_peers", 't') for $self->here, $self->there;
+	until_is($_, "SELECT bool_and(state = 'streaming') FROM converge.stat_peers", 't')
+	  for $self->here, $self->there;
 	q1($self->here, "SELECT converge.wait_for_sync('600s')");
 	return;
 }
-sub pause  { my ($self) = @_; return q1($self->there, "SELECT converge.peer_pause('${\ $self->here }')") }
-sub resume { my ($self) = @_; return q1($self->there, "SELECT converge.peer_resume('${\ $self->here }')") }
+
+sub pause
+{
+	my ($self) = @_;
+	return q1($self->there, "SELECT converge.peer_pause('${\ $self->here }')");
+}
+
+sub resume
+{
+	my ($self) = @_;
+	return q1($self->there, "SELECT converge.peer_resume('${\ $self->here }')");
+}
 
 # One way only, which is the cheaper case: what is written in one place is applied in the other.
 package Pair::Pglogical;
@@ -100,10 +122,15 @@ sub set_up
 {
 	my ($self) = @_;
 	q1($_, 'CREATE EXTENSION pglogical') for $self->here, $self->there;
-	q1($_, "SELECT pglogical.create_node(node_name := '$_', dsn := '${\ conninfo($_) }')") for $self->here, $self->there;
-	q1($self->there, "SELECT pglogical.create_subscription(subscription_name := 's', provider_dsn := '${\ route($self->there, $self->here) }', "
-		  . 'synchronize_structure := false, synchronize_data := false, forward_origins := $${}$$)');
-	until_is($self->there, "SELECT status FROM pglogical.show_subscription_status()", 'replicating');
+	q1($_, "SELECT pglogical.create_node(node_name := '$_', dsn := '${\ conninfo($_) }')")
+	  for $self->here, $self->there;
+	q1($self->there,
+			"SELECT pglogical.create_subscription(subscription_name := 's', "
+		  . "provider_dsn := '${\ route($self->there, $self->here) }', "
+		  . 'synchronize_structure := false, synchronize_data := false, forward_origins := $${}$$)'
+	);
+	until_is($self->there, "SELECT status FROM pglogical.show_subscription_status()",
+		'replicating');
 	return;
 }
 
@@ -112,14 +139,34 @@ sub replicate
 	my ($self, @tables) = @_;
 	for my $table (@tables)
 	{
-		my $set = q1($self->here, "SELECT EXISTS (SELECT FROM pg_index WHERE indrelid = '$table'::regclass AND indisprimary)") eq 't' ? 'default' : 'default_insert_only';
+		my $set = q1(
+			$self->here,
+			"SELECT EXISTS (SELECT FROM pg_index
+			WHERE indrelid = '$table'::regclass AND indisprimary)"
+		) eq 't' ? 'default' : 'default_insert_only';
 		q1($self->here, "SELECT pglogical.replication_set_add_table('$set', '$table')");
 	}
 	return;
 }
-sub synced { my ($self) = @_; q1($self->here, 'SELECT pglogical.wait_slot_confirm_lsn(NULL, NULL)'); return }
-sub pause  { my ($self) = @_; return q1($self->there, "SELECT pglogical.alter_subscription_disable('s', true)") }
-sub resume { my ($self) = @_; return q1($self->there, "SELECT pglogical.alter_subscription_enable('s', true)") }
+
+sub synced
+{
+	my ($self) = @_;
+	q1($self->here, 'SELECT pglogical.wait_slot_confirm_lsn(NULL, NULL)');
+	return;
+}
+
+sub pause
+{
+	my ($self) = @_;
+	return q1($self->there, "SELECT pglogical.alter_subscription_disable('s', true)");
+}
+
+sub resume
+{
+	my ($self) = @_;
+	return q1($self->there, "SELECT pglogical.alter_subscription_enable('s', true)");
+}
 
 # The server's own logical replication, one way too.
 package Pair::Subscription;
@@ -132,7 +179,8 @@ sub set_up
 	my ($self) = @_;
 	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
 	q1($self->here, 'CREATE PUBLICATION p');
-	q1($self->there, "CREATE SUBSCRIPTION s CONNECTION '${\ route($self->there, $self->here) }' PUBLICATION p "
+	q1($self->there,
+		"CREATE SUBSCRIPTION s CONNECTION '${\ route($self->there, $self->here) }' PUBLICATION p "
 		  . 'WITH (binary = true, synchronous_commit = local)');
 	return;
 }

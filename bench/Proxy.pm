@@ -1,5 +1,5 @@
-# Starts test/perl/proxy.pl for one link, and sends it commands.  Each link has a process of its own,
-# so that measurements that run at the same time do not wait for one another.
+# Starts test/perl/proxy.pl for one link, and sends it commands.  Each link has a process of its
+# own, so that measurements that run at the same time do not wait for one another.
 package Proxy;
 
 use strict;

@@ -1,6 +1,8 @@
-# The rows of a page of results.  Each is printed, saved and put on the page as soon as it is measured.
+# The rows of a page of results.  Each is printed, saved and put on the page as soon as it is
+# measured.
 #
-#   my $results = Results->new(options => "$seconds s", page => sub { Results::markdown(\@head, $_[0]->rows) });
+#   my $results = Results->new(options => "$seconds s",
+#       page => sub { Results::markdown(\@head, $_[0]->rows) });
 #   if ($results->begin('update')) { ...; $results->add_row('UPDATE, tps', \@tps) }
 #   $results->finish;
 #
@@ -39,7 +41,8 @@ sub new
 	return $self;
 }
 
-# Apply an event: a part begins, gets samples for a row, or is done.  Its first round discards all earlier ones.
+# Apply an event: a part begins, gets samples for a row, or is done.  Its first round discards all
+# earlier ones.
 sub take
 {
 	my ($self, $event) = @_;
@@ -60,7 +63,8 @@ sub take
 sub record
 {
 	my ($self, %event) = @_;
-	my $event = { %event, part => $self->{current}, round => $self->{round}, options => $self->{options} };
+	my $event =
+	  { %event, part => $self->{current}, round => $self->{round}, options => $self->{options} };
 	print { $self->{journal} } "\n", encode_json($event) or die "could not save a row: $!\n";
 	$self->take($event);
 	return $self->write_page;
@@ -74,7 +78,8 @@ sub rounds
 	return @$rounds{ sort { $a <=> $b } keys %$rounds };
 }
 
-# End the current part, and begin another.  Returns false if that is saved, and need not be measured.
+# End the current part, and begin another.  Returns false if that is saved, and need not be
+# measured.
 sub begin
 {
 	my ($self, $name) = @_;
@@ -88,7 +93,12 @@ sub begin
 	}
 	my $busy = sprintf '%.2f', Machine::await_quiet();
 	@$self{qw(current next_row)} = ($name, 0);
-	$self->record(began => { busy => $busy, load => Machine::load_average(), date => POSIX::strftime('%Y-%m-%d', gmtime) });
+	$self->record(
+		began => {
+			busy => $busy,
+			load => Machine::load_average(),
+			date => POSIX::strftime('%Y-%m-%d', gmtime)
+		});
 	return 1;
 }
 
@@ -116,7 +126,9 @@ sub add_row { my ($self, @cells) = @_; return $self->add_samples($self->{next_ro
 sub add_samples
 {
 	my ($self, $index, @cells) = @_;
-	@cells = map { [ map { "$_" } grep { defined && length } ref $_ ? @$_ : $_ ] } @cells;
+	@cells = map {
+		[ map { "$_" } grep { defined && length } ref $_ ? @$_ : $_ ]
+	} @cells;
 	$self->record(index => $index, cells => \@cells);
 	print_row([ map { spread(@$_) } @cells ]);
 	return;
@@ -140,7 +152,8 @@ sub rows
 		for my $index (0 .. max(-1, map { $#{ $_->{rows} } } @rounds))
 		{
 			my ($first) = grep { defined } map { $_->{rows}[$index] } @rounds;
-			push @rows, [ $first->[0][0], map { spread($self->samples($name, $index, $_)) } 1 .. $#$first ];
+			push @rows,
+			  [ $first->[0][0], map { spread($self->samples($name, $index, $_)) } 1 .. $#$first ];
 		}
 	}
 	return @rows;
@@ -152,7 +165,8 @@ sub spread
 	my @samples = @_;
 	return join '; ', uniq @samples if uniq(@samples) < 2 || !all { /^-?\d+(\.\d+)?$/ } @samples;
 	my $digits = max map { /\.(\d+)/ ? length $1 : 0 } @samples;
-	return sprintf '%.*f (%s to %s)', $digits, median(@samples), map { sprintf '%.*f', $digits, $_ } min(@samples), max(@samples);
+	return sprintf '%.*f (%s to %s)', $digits, median(@samples),
+	  map { sprintf '%.*f', $digits, $_ } min(@samples), max(@samples);
 }
 
 sub print_row { my ($row) = @_; print join(' | ', @$row), "\n"; return }
@@ -166,21 +180,27 @@ sub markdown
 	return $text;
 }
 
-# Returns a table in Markdown of when, where and under which load these parts, or else all, were measured.
-# It has no last line end.
+# Returns a table in Markdown of when, where and under which load these parts, or else all, were
+# measured.  It has no last line end.
 sub circumstances
 {
 	my ($self, @names) = @_;
 	@names = @{ $self->{order} } if !@names;
 	my @rounds = map { $self->rounds($_) } @names;
-	my @unfinished = grep { any { !$_->{done} } $self->rounds($_) } @names;
+	my @unfinished = grep {
+		any { !$_->{done} }
+		  $self->rounds($_)
+	} @names;
 	$self->{description} //= [ Machine::description($self->{beside}) ];
 	return join "\n", '| | |', '| --- | --- |',
 	  '| date | ' . join(', ', uniq sort map { $_->{date} } @rounds) . ' |',
 	  @{ $self->{description} },
-	  '| cores busy with other work, before each part | ' . spread(map { $_->{busy} } @rounds) . ' |',
-	  "| load average then, the benchmark's own work included | " . spread(map { $_->{load} } @rounds) . ' |',
-	  '| runs of each part | ' . spread(map { scalar(my @of_part = $self->rounds($_)) } @names) . ' |',
+	  '| cores busy with other work, before each part | '
+	  . spread(map { $_->{busy} } @rounds) . ' |',
+	  "| load average then, the benchmark's own work included | "
+	  . spread(map { $_->{load} } @rounds) . ' |',
+	  '| runs of each part | '
+	  . spread(map { scalar(my @of_part = $self->rounds($_)) } @names) . ' |',
 	  @unfinished ? '| cut short | ' . join(', ', @unfinished) . ' |' : ();
 }
 
@@ -190,7 +210,8 @@ sub write_page
 	my ($self) = @_;
 	return if !@{ $self->{order} };
 	my ($file, $text) = ($self->{page_file}, $self->{page}->($self));
-	seek $file, 0, 0 and print $file $text and truncate $file, length $text or die "could not write the page: $!\n";
+	seek $file, 0, 0 and print $file $text and truncate $file, length $text
+	  or die "could not write the page: $!\n";
 	return;
 }
 

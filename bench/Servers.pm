@@ -9,16 +9,41 @@ use Exporter 'import';
 use POSIX ();
 use Time::HiRes qw(time);
 
-our @EXPORT = qw($bin $work %port %database q1 as_app ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
-  steady_tps conninfo route syscalls bytes_sent);
+our @EXPORT =
+  qw($bin $work %port %database q1 as_app ctl until_is median script note cpu lsn pgbench
+  start_pgbench finish_pgbench steady_tps conninfo route syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
-our %port = (plain => 1, a => 2, b => 3, p => 4, q => 5, s => 6, t => 7, m1 => 11, m2 => 12, m3 => 13, m4 => 14);
+our %port = (
+	plain => 1,
+	a => 2,
+	b => 3,
+	p => 4,
+	q => 5,
+	s => 6,
+	t => 7,
+	m1 => 11,
+	m2 => 12,
+	m3 => 13,
+	m4 => 14);
 our %database;    # where it is not "postgres"
 
 sub note { print "# @_\n"; return }
-sub median { my @s = sort { $a <=> $b } @_; return @s % 2 ? $s[ $#s / 2 ] : ($s[ @s / 2 - 1 ] + $s[ @s / 2 ]) / 2 }
-sub conninfo { my ($server) = @_; return "host=$work port=$port{$server} dbname=" . ($database{$server} // 'postgres') . ' user=postgres' }
+
+sub median
+{
+	my @s = sort { $a <=> $b } @_;
+	return @s % 2 ? $s[ $#s / 2 ] : ($s[ @s / 2 - 1 ] + $s[ @s / 2 ]) / 2;
+}
+
+sub conninfo
+{
+	my ($server) = @_;
+	return
+		"host=$work port=$port{$server} dbname="
+	  . ($database{$server} // 'postgres')
+	  . ' user=postgres';
+}
 
 # How one server connects to another: through a line, if a port is named "from>to".
 sub route { my ($from, $to) = @_; return conninfo($port{"$from>$to"} ? "$from>$to" : $to) }
@@ -26,7 +51,9 @@ sub route { my ($from, $to) = @_; return conninfo($port{"$from>$to"} ? "$from>$t
 sub q1
 {
 	my ($server, $sql) = @_;
-	open my $p, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($server), '-c', $sql or die;
+	open my $p, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($server), '-c',
+	  $sql
+	  or die;
 	local $/ = undef;
 	my $out = <$p> // '';
 	close $p or die "failed on $server: $sql\n";
@@ -45,7 +72,8 @@ sub as_app
 sub ctl
 {
 	my ($server, @args) = @_;
-	system("$bin/pg_ctl", '-s', '-w', '-D', "$work/$server", '-l', "$work/$server.log", @args) == 0 or die "pg_ctl $server @args";
+	system("$bin/pg_ctl", '-s', '-w', '-D', "$work/$server", '-l', "$work/$server.log", @args) == 0
+	  or die "pg_ctl $server @args";
 	return;
 }
 
@@ -107,7 +135,8 @@ sub cpu_so_far
 	{
 		my @p = processes($server);
 		($sum, $before, $now) = (0, $now, join ' ', map { $_->[0] } @p);
-		$sum += $_->[12] + $_->[13] + ($_->[0] == postmaster($server) ? $_->[14] + $_->[15] : 0) for @p;
+		$sum += $_->[12] + $_->[13] + ($_->[0] == postmaster($server) ? $_->[14] + $_->[15] : 0)
+		  for @p;
 	}
 	return $sum / POSIX::sysconf(POSIX::_SC_CLK_TCK());
 }
@@ -118,7 +147,8 @@ sub cpu
 	my $all = 0;
 	for my $server (@_)
 	{
-		until_is($server, "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pgbench'", 0);
+		until_is($server,
+			"SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pgbench'", 0);
 		$all += cpu_so_far($server);
 	}
 	return $all;
@@ -131,7 +161,8 @@ sub pgbench_command
 {
 	my ($server, @args) = @_;
 	unshift @args, '-M', 'prepared' unless grep { $_ eq '-M' } @args;
-	return "$bin/pgbench", '-n', '-h', $work, '-p', $port{$server}, '-U', 'postgres', @args, $database{$server} // 'postgres';
+	return "$bin/pgbench", '-n', '-h', $work, '-p', $port{$server}, '-U', 'postgres', @args,
+	  $database{$server} // 'postgres';
 }
 
 # pgbench: (tps, transactions)
@@ -154,8 +185,8 @@ sub finish_pgbench
 	return ($tps, $n);
 }
 
-# Transactions a second once the sessions have connected and warmed their caches, and before the first ones end: between
-# half and nine tenths of all commits.
+# Transactions a second once the sessions have connected and warmed their caches, and before the
+# first ones end: between half and nine tenths of all commits.
 sub steady_tps
 {
 	my ($server, $sessions, $each, @args) = @_;
@@ -191,16 +222,23 @@ sub traced
 sub syscalls
 {
 	my ($work_fn, @servers) = @_;
-	my ($total) = (traced($work_fn, [qw(-f -c)], map { $_->[0] } map { processes($_) } @servers) // '') =~ /^\s*100\.00\s+\S+\s+(?:\d+\s+)?(\d+)\s.*total$/m;
+	my ($total) =
+	  (traced($work_fn, [qw(-f -c)], map { $_->[0] } map { processes($_) } @servers) // '') =~
+	  /^\s*100\.00\s+\S+\s+(?:\d+\s+)?(\d+)\s.*total$/m;
 	return $total;
 }
 
-# What the processes send that some servers have now, and so not those of clients that are still to come.
+# What the processes send that some servers have now, and so not those of clients that are still to
+# come.
 sub bytes_sent
 {
 	my ($work_fn, @servers) = @_;
 	my $bytes;
-	$bytes += $_ for (traced($work_fn, [qw(-e trace=sendto -s 0)], map { $_->[0] } map { processes($_) } @servers) // '') =~ / = (\d+)$/mg;
+	$bytes += $_
+	  for (
+		traced(
+			$work_fn, [qw(-e trace=sendto -s 0)], map { $_->[0] } map { processes($_) } @servers
+		) // '') =~ / = (\d+)$/mg;
 	return $bytes;
 }
 

@@ -14,15 +14,21 @@ use Servers;
 my $seconds = $ENV{SECONDS_EACH} || 5;
 
 # What grows, and to which sizes; ONLY="nodes rows=10000000" picks some.
-my %sizes = (nodes => [ 2, 4, 8, 16 ], tables => [ 1, 100, 1000 ], columns => [ 10, 100, 1000 ], rows => [ 100_000, 1_000_000, 10_000_000 ]);
+my %sizes = (
+	nodes => [ 2, 4, 8, 16 ],
+	tables => [ 1, 100, 1000 ],
+	columns => [ 10, 100, 1000 ],
+	rows => [ 100_000, 1_000_000, 10_000_000 ]);
 if (my @only = split ' ', $ENV{ONLY} // '')
 {
 	my %all = %sizes;
 	%sizes = ();
 	for (@only)
 	{
-		my ($what, $size) = /^(\w+)(?:=(\d+))?$/ or die "ONLY may have names and sizes: nodes rows=100000\n";
-		push @{ $sizes{$what} }, $size // @{ $all{$what} // die "ONLY may name nodes, tables, columns and rows, not $what\n" };
+		my ($what, $size) = /^(\w+)(?:=(\d+))?$/
+		  or die "ONLY may have names and sizes: nodes rows=100000\n";
+		push @{ $sizes{$what} }, $size
+		  // @{ $all{$what} // die "ONLY may name nodes, tables, columns and rows, not $what\n" };
 	}
 }
 sub sizes { my ($what) = @_; return @{ $sizes{$what} // [] } }
@@ -35,9 +41,10 @@ sub page
 	return <<"PAGE";
 # Results of `make bench-growth`
 
-Written by `make bench-growth BENCH=--results`; do not edit. CPU time of a single-row UPDATE, with all that follows from it on the other nodes,
-beside the same on one server without the extension. A group as in the README; two nodes, where nothing else is said, and 2 clients.
-A figure is the median of runs of $seconds s, with the lowest and the highest in parentheses.
+Written by `make bench-growth BENCH=--results`; do not edit. CPU time of a single-row UPDATE, with
+all that follows from it on the other nodes, beside the same on one server without the extension. A
+group as in the README; two nodes, where nothing else is said, and 2 clients. A figure is the median
+of runs of $seconds s, with the lowest and the highest in parentheses.
 
 ${\ Results::markdown(\@head, $results->rows) }
 ${\ $results->circumstances }
@@ -83,7 +90,11 @@ sub cost
 sub line
 {
 	my ($what, $size, $plain, $ours) = @_;
-	return $results->add_row($what, $size, (map { sprintf '%.0f', $_ } $plain, $ours), sprintf '%.2f', $ours / $plain);
+	return $results->add_row(
+		$what, $size,
+		(map { sprintf '%.0f', $_ } $plain, $ours),
+		sprintf '%.2f',
+		$ours / $plain);
 }
 
 # The same in two nodes and in a database without us.
@@ -118,30 +129,54 @@ for my $n (sizes('nodes'))
 	my @names = make_mesh($n, 'CREATE TABLE t (id int PRIMARY KEY, v int)');
 	q1($names[0], $rows);
 	synced($names[0]);
-	line('nodes, each a peer of all others; plain writes as often as there are nodes', $n, $plain * $n, cost('a', $names[0], '-f', $update));
+	line(
+		'nodes, each a peer of all others; plain writes as often as there are nodes',
+		$n,
+		$plain * $n,
+		cost('a', $names[0], '-f', $update));
 	drop_mesh(@names);
 }
 
 # Statements name the table, so they are not prepared, here and there.
 for my $n (sizes('tables'))
 {
-	my $text = "\\set i random(1, $n)\n\\set k random(1, 100)\nUPDATE t:i SET v = v + 1 WHERE id = :k;\n";
-	my $each = sub { my ($sql) = @_; return "DO \$\$ BEGIN FOR i IN 1 .. $n LOOP EXECUTE format(\$q\$$sql\$q\$, i); END LOOP; END \$\$" };
-	compare('tables', $n, $each->('CREATE TABLE t%1$s (id int PRIMARY KEY, v int)'),
+	my $text =
+	  "\\set i random(1, $n)\n\\set k random(1, 100)\nUPDATE t:i SET v = v + 1 WHERE id = :k;\n";
+	my $each = sub {
+		my ($sql) = @_;
+		return "DO \$\$ BEGIN FOR i IN 1 .. $n LOOP EXECUTE format(\$q\$$sql\$q\$, i); "
+		  . "END LOOP; END \$\$";
+	};
+	compare(
+		'tables',
+		$n,
+		$each->('CREATE TABLE t%1$s (id int PRIMARY KEY, v int)'),
 		$each->('INSERT INTO t%1$s SELECT g, 0 FROM generate_series(1, 100) g'),
-		'-M', 'simple', '-f', script("tables$n", $text));
+		'-M',
+		'simple',
+		'-f',
+		script("tables$n", $text));
 }
 
 for my $n (sizes('columns'))
 {
 	my $columns = join ', ', map { "c$_ int" } 2 .. $n;
-	compare('columns, of which one is written', $n, "CREATE TABLE t (id int PRIMARY KEY, v int, $columns)",
-		'INSERT INTO t (id, v) SELECT i, 0 FROM generate_series(1, 10000) i', '-f', $update);
+	compare(
+		'columns, of which one is written',
+		$n,
+		"CREATE TABLE t (id int PRIMARY KEY, v int, $columns)",
+		'INSERT INTO t (id, v) SELECT i, 0 FROM generate_series(1, 10000) i',
+		'-f', $update);
 }
 
 for my $n (sizes('rows'))
 {
-	compare('rows', $n, 'CREATE TABLE t (id int PRIMARY KEY, v int)', "INSERT INTO t SELECT i, 0 FROM generate_series(1, $n) i",
-		'-f', script("rows$n", "\\set i random(1, $n)\nUPDATE t SET v = v + 1 WHERE id = :i;\n"));
+	compare(
+		'rows',
+		$n,
+		'CREATE TABLE t (id int PRIMARY KEY, v int)',
+		"INSERT INTO t SELECT i, 0 FROM generate_series(1, $n) i",
+		'-f',
+		script("rows$n", "\\set i random(1, $n)\nUPDATE t SET v = v + 1 WHERE id = :i;\n"));
 }
 $results->finish;

@@ -23,11 +23,12 @@ die "--rows takes numbers, as in 1000000,10000000\n" if grep { !/^\d+$/ } @sizes
 $| = 1;
 
 my @servers = qw(a b s t);
-my $samples = 12;    # of the sizes, during the updates
-my $rate    = 500;   # transactions a second on each node
-my $mb      = 1e6;
-my $step    = max(1, int($minutes * 60 / $samples));    # seconds between two samples
-my $segment = max(1, min(64, int(64 * $minutes / 60)));    # MB; the log fills in the same part of any run
+my $samples = 12;                                    # of the sizes, during the updates
+my $rate = 500;                                      # transactions a second on each node
+my $mb = 1e6;
+my $step = max(1, int($minutes * 60 / $samples));    # seconds between two samples
+# MB; the log fills in the same part of any run
+my $segment = max(1, min(64, int(64 * $minutes / 60)));
 my $results = Results->new(options => '', page => \&page);
 
 sub fresh_databases
@@ -47,19 +48,27 @@ sub fresh_databases
 sub size_of
 {
 	my ($server, $pattern) = @_;
-	return q1($server, "SELECT coalesce(sum(pg_total_relation_size(oid)), 0) FROM pg_class
-		WHERE relnamespace = 'converge'::regnamespace AND relkind = 'r' AND relname ~ '$pattern'");
+	return q1(
+		$server, "SELECT coalesce(sum(pg_total_relation_size(oid)), 0) FROM pg_class
+			WHERE relnamespace = 'converge'::regnamespace AND relkind = 'r'
+			AND relname ~ '$pattern'");
 }
 
 # --- what a copy takes -------------------------------------------------------------
 
-sub disk { my ($server) = @_; return 1024 * (`du -sk $work/$server/base 2>/dev/null` =~ /^(\d+)/)[0] }
+sub disk
+{
+	my ($server) = @_;
+	return 1024 * (`du -sk $work/$server/base 2>/dev/null` =~ /^(\d+)/)[0];
+}
 
 sub memory
 {
 	my ($server) = @_;
-	return 1024 * max(0, grep { /^\d+$/ }
-		map { Machine::first_match("/proc/$_->[0]/status", qr/^RssAnon:\s*(\d+)/m) } Servers::processes($server));
+	return 1024 * max(0,
+		grep { /^\d+$/ }
+		  map { Machine::first_match("/proc/$_->[0]/status", qr/^RssAnon:\s*(\d+)/m) }
+		  Servers::processes($server));
 }
 
 # Watch a server in another process.  Returns the function that ends that, and returns the most
@@ -82,7 +91,8 @@ sub watch_peaks
 		POSIX::_exit(0);
 	}
 	readline $pipe;
-	return sub { kill 'TERM', $pid; my @peaks = split ' ', readline $pipe; close $pipe; return @peaks };
+	return
+	  sub { kill 'TERM', $pid; my @peaks = split ' ', readline $pipe; close $pipe; return @peaks };
 }
 
 sub client_cpu { my @times = times; return $times[2] + $times[3] }
@@ -109,8 +119,15 @@ sub restore
 {
 	my ($from, $to, @options) = @_;
 	my $before = client_cpu();
-	system('bash', '-o', 'pipefail', '-c', qq{"$bin/pg_dump" -t 'orders*' @options -d "\$0" | "$bin/psql" -Xq -v ON_ERROR_STOP=1 -d "\$1" >/dev/null},
-		conninfo($from), conninfo($to)) == 0 or die "the restore into $to has failed\n";
+	system(
+		'bash',
+		'-o',
+		'pipefail',
+		'-c',
+		qq{"$bin/pg_dump" -t 'orders*' @options -d "\$0" | "$bin/psql" -Xq -v }
+		  . qq{ON_ERROR_STOP=1 -d "\$1" >/dev/null},
+		conninfo($from),
+		conninfo($to)) == 0 or die "the restore into $to has failed\n";
 	return client_cpu() - $before;
 }
 
@@ -119,8 +136,11 @@ sub subscribe
 	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
 	restore('s', 't', '--schema-only');
 	q1('s', 'CREATE PUBLICATION p FOR TABLE orders');
-	q1('t', "CREATE SUBSCRIPTION s CONNECTION '${\ conninfo('s') }' PUBLICATION p WITH (binary = true)");
-	sleep 0.2 until q1('t', "SELECT bool_and(srsubstate IN ('s', 'r')) FROM pg_subscription_rel") eq 't';
+	q1('t',
+		"CREATE SUBSCRIPTION s CONNECTION '${\ conninfo('s') }' PUBLICATION p WITH (binary = true)"
+	);
+	sleep 0.2
+	  until q1('t', "SELECT bool_and(srsubstate IN ('s', 'r')) FROM pg_subscription_rel") eq 't';
 	return 0;
 }
 
@@ -150,7 +170,9 @@ sub create_group
 		POSIX::_exit(0);
 	}
 	readline $pipe;
-	q1('a', "SELECT converge.create_group('a', '${\ Pair::Converge::address('b', 'a') }', ddl => true)");
+	q1('a',
+		"SELECT converge.create_group('a', '${\ Pair::Converge::address('b', 'a') }', ddl => true)"
+	);
 	kill 'TERM', $pid;
 	my $longest = readline $pipe // die "the writer has failed\n";
 	close $pipe;
@@ -165,7 +187,8 @@ sub copies
 CREATE TABLE orders (id bigserial, token uuid NOT NULL DEFAULT gen_random_uuid(), customer int,
 	placed timestamptz DEFAULT now(), total numeric, note text);
 INSERT INTO orders (customer, total, note)
-	SELECT i::int8 * 7919 % 1000003, i % 9000 / 100.0, md5(i::text) FROM generate_series(1, $rows) i;
+	SELECT i::int8 * 7919 % 1000003, i % 9000 / 100.0, md5(i::text)
+	FROM generate_series(1, $rows) i;
 ALTER TABLE orders ADD PRIMARY KEY (id), ADD UNIQUE (token);
 CREATE INDEX ON orders (customer);
 CREATE INDEX ON orders (placed);
@@ -187,12 +210,23 @@ SQL
 
 	my $line = sub {
 		my ($figure, $format, $key, $ratio) = @_;
-		return [ "  $figure", (map { sprintf $format, $_->{$key} } @took),
-			$ratio ? sprintf('%.2f', $took[2]{$key} / $took[0]{$key}) : '' ];
+		return [
+			"  $figure",
+			(map { sprintf $format, $_->{$key} } @took),
+			$ratio ? sprintf('%.2f', $took[2]{$key} / $took[0]{$key}) : ''
+		];
 	};
-	my $ours = sub { my ($figure, $value) = @_; return [ "  $figure", '', '', sprintf('%.2f', $value), '' ] };
+	my $ours = sub {
+		my ($figure, $value) = @_;
+		return [ "  $figure", '', '', sprintf('%.2f', $value), '' ];
+	};
 	return (
-		[ sprintf('%s rows, %.0f MB with four indexes', $rows =~ s/(?<=\d)(?=(\d{3})+$)/,/gr, $size), ('') x 4 ],
+		[
+			sprintf(
+				'%s rows, %.0f MB with four indexes',
+				$rows =~ s/(?<=\d)(?=(\d{3})+$)/,/gr, $size),
+			('') x 4
+		],
 		$ours->('create_group(): longest wait of a writer, s', $wait),
 		$ours->('create_group(): WAL, MB', $wal),
 		$line->('copy: time, s', '%.1f', 'seconds', 1),
@@ -206,8 +240,12 @@ SQL
 
 # --- do our tables level off? ------------------------------------------------------
 
-my @kinds = ([ 'row states', '^state' ], [ 'tombstones', '^tombstone' ], [ 'change log', '^(log|own)_' ],
-	[ 'conflicts', '^conflict' ], [ 'all of converge', '.' ]);
+my @kinds = (
+	[ 'row states', '^state' ],
+	[ 'tombstones', '^tombstone' ],
+	[ 'change log', '^(log|own)_' ],
+	[ 'conflicts', '^conflict' ],
+	[ 'all of converge', '.' ]);
 
 # Tombstones are kept for a day, so here they are kept for the time between two samples.
 sub updates
@@ -220,8 +258,9 @@ sub updates
 		q1($server, "ALTER SYSTEM SET converge.log_segment_size = '${segment}MB'");
 		q1($server, 'SELECT pg_reload_conf()');
 	}
-	as_app('a', 'CREATE TABLE accounts (id int PRIMARY KEY, balance int, note text);
-		CREATE TABLE jobs (id bigserial PRIMARY KEY, note text)');
+	as_app(
+		'a', 'CREATE TABLE accounts (id int PRIMARY KEY, balance int, note text);
+			CREATE TABLE jobs (id bigserial PRIMARY KEY, note text)');
 	as_app('a', 'INSERT INTO accounts SELECT i, 0, md5(i::text) FROM generate_series(1, 100000) i');
 	Pair::Converge->new('pg_converge', 'a', 'b')->synced;
 	my $script = script('churn', <<'SQL');
@@ -233,11 +272,16 @@ SQL
 	my $rounds = 0;
 	for my $sample (1 .. $samples)
 	{
-		my @loads = map { start_pgbench($_, '-f', $script, '-R', $rate, '-T', $step, '-c', 2) } 'a', 'b';
+		my @loads = map { start_pgbench($_, '-f', $script, '-R', $rate, '-T', $step, '-c', 2) } 'a',
+		  'b';
 		$rounds += (finish_pgbench($_))[1] for @loads;
-		my $theirs = q1('a', "SELECT pg_total_relation_size('accounts') + pg_total_relation_size('jobs')");
-		$results->add_row(sprintf('%.3g', $sample * $step / 60), $rounds,
-			map { sprintf '%.1f', $_ / $mb } $theirs, map { size_of('a', $_->[1]) } @kinds);
+		my $theirs =
+		  q1('a', "SELECT pg_total_relation_size('accounts') + pg_total_relation_size('jobs')");
+		$results->add_row(
+			sprintf('%.3g', $sample * $step / 60),
+			$rounds,
+			map { sprintf '%.1f', $_ / $mb } $theirs,
+			map { size_of('a', $_->[1]) } @kinds);
 	}
 	return;
 }
@@ -254,7 +298,8 @@ if (open my $old, '<', "$FindBin::Bin/RESULTS-large.md")
 	close $old;
 }
 
-my @heads = ([ 'figure', 'pg_dump and psql', 'subscription', 'pg_converge', 'of pg_dump and psql' ],
+my @heads = (
+	[ 'figure', 'pg_dump and psql', 'subscription', 'pg_converge', 'of pg_dump and psql' ],
 	[ 'minutes', 'rounds', 'the two tables, MB', map { "$_->[0], MB" } @kinds ]);
 my $updates = "updates for $minutes minutes";
 
@@ -264,24 +309,29 @@ sub set_section
 	my ($number, $options, $text, @parts) = @_;
 	my @rows = map { $results->rows($_) } @parts or return;
 	$section{ $titles[$number] } = join "\n", $text, Results::markdown($heads[$number], @rows),
-	  "Measured with `make bench-large BENCH=\"$options --results\"`:\n", $results->circumstances(grep { $results->rows($_) } @parts);
+	  "Measured with `make bench-large BENCH=\"$options --results\"`:\n",
+	  $results->circumstances(grep { $results->rows($_) } @parts);
 	return;
 }
 
 sub page
 {
 	set_section(0, "--rows $sizes --minutes 0", <<"PAGE", map { "$_ rows" } @sizes);
-`create_group()` runs beside one writer. The copy is `join_group()`, the output of `pg_dump` piped into `psql`, or the first copy of a
-subscription with `binary = true` into a table that has its indexes. WAL, disk and memory are those of the new server. All servers
-have shared_buffers = 256MB, fsync = off and default autovacuum, and share the same cores. A figure is the median of the runs, with the
-lowest and the highest in parentheses if they differ.
+`create_group()` runs beside one writer. The copy is `join_group()`, the output of `pg_dump` piped
+into `psql`, or the first copy of a subscription with `binary = true` into a table that has its
+indexes. WAL, disk and memory are those of the new server. All servers have shared_buffers = 256MB,
+fsync = off and default autovacuum, and share the same cores. A figure is the median of the runs,
+with the lowest and the highest in parentheses if they differ.
 PAGE
 	set_section(1, "--rows 0 --minutes $minutes", <<"PAGE", $updates);
-Each of two nodes does $rate rounds a second: it updates one of 100,000 rows, inserts a row with a new key, and deletes it.
-Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day, and `converge.log_segment_size` is $segment MB
-(the default is 64). Sizes are those of the first node, in one run.
+Each of two nodes does $rate rounds a second: it updates one of 100,000 rows, inserts a row with a
+new key, and deletes it. Autovacuum has its defaults. `converge.tombstone_retention` is $step s
+instead of a day, and `converge.log_segment_size` is $segment MB (the default is 64). Sizes are
+those of the first node, in one run.
 PAGE
-	return join '', "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=--results`; do not edit.\n",
+	return join '',
+	  "# Results of `make bench-large`\n\n"
+	  . "Written by `make bench-large BENCH=--results`; do not edit.\n",
 	  map { "\n## $_\n\n" . $section{$_} =~ s/\n*\z/\n/r } grep { $section{$_} } @titles;
 }
 

@@ -8,7 +8,10 @@ use lib $FindBin::Bin;
 use Results;
 use Servers;
 
-my @head = ('job', 'type', 'elements', 'bytes', 'stored', 'delta of an update', 'updates/s', 'reads/s', 'merges/s');
+my @head = (
+	'job', 'type', 'elements', 'bytes',
+	'stored', 'delta of an update', 'updates/s', 'reads/s',
+	'merges/s');
 my @jobs = split /\n/, q1('plain', 'SELECT job FROM bench_case GROUP BY job ORDER BY min(no)');
 my $results = Results->new(options => '', page => \&page);
 
@@ -18,10 +21,12 @@ sub page
 	return <<"PAGE";
 # Results of `make bench-types`
 
-Written by `make bench-types BENCH=--results`; do not edit. Each type that merges stands beside plain types that do the same job without merging.
+Written by `make bench-types BENCH=--results`; do not edit. Each type that merges stands beside
+plain types that do the same job without merging.
 
-"bytes" is the value in memory, "stored" as it is in its table; "delta" is what travels for one update. Rates are of expressions
-over a stored value, reading it included: the median of three tries of a tenth of a second, with the lowest and the highest in parentheses.
+"bytes" is the value in memory, "stored" as it is in its table; "delta" is what travels for one
+update. Rates are of expressions over a stored value, reading it included: the median of three tries
+of a tenth of a second, with the lowest and the highest in parentheses.
 
 ${\ Results::markdown(\@head, $results->rows(@jobs)) }
 $trace${\ $results->circumstances }
@@ -32,10 +37,20 @@ Results::print_row(\@head);
 for my $job (@jobs)
 {
 	next if !$results->begin($job);
-	for my $case (split /\n/, q1('plain', "SELECT no FROM bench_case WHERE job = '$job' ORDER BY no"))
+	for
+	  my $case (split /\n/, q1('plain', "SELECT no FROM bench_case WHERE job = '$job' ORDER BY no"))
 	{
-		my @cells = split /\|/, q1('plain', "SELECT c.job, c.type, c.elements, r.* FROM bench_case c, bench_run(c) r WHERE c.no = $case"), -1;
-		$results->add_row(@cells[ 0 .. 5 ], map { [ map { sprintf '%.0f', sprintf '%.3g', $_ } /[\d.]+/g ] } @cells[ 6 .. 8 ]);
+		my @cells = split /\|/, q1(
+			'plain',
+			"SELECT c.job, c.type, c.elements, r.* FROM bench_case c, bench_run(c) r
+			WHERE c.no = $case"
+		  ),
+		  -1;
+		$results->add_row(
+			@cells[ 0 .. 5 ],
+			map {
+				[ map { sprintf '%.0f', sprintf '%.3g', $_ } /[\d.]+/g ]
+			} @cells[ 6 .. 8 ]);
 	}
 }
 if (q1('plain', "SELECT to_regclass('bench_raw') IS NOT NULL") eq 't' && $results->begin('trace'))
