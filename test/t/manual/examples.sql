@@ -37,9 +37,6 @@ CREATE TABLE report (region text, day date, PRIMARY KEY (region, day));
 CREATE TABLE address (id int PRIMARY KEY, mail text UNIQUE);
 CREATE TABLE member (id int PRIMARY KEY, address int REFERENCES address);
 CREATE TABLE log (id int PRIMARY KEY, address int);
-CREATE TABLE customer (id int PRIMARY KEY, orders int);
-CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customer);
-INSERT INTO customer VALUES (1, 0);
 
 -- queues.md
 CREATE FUNCTION send_digest() RETURNS int RETURN 1;
@@ -55,16 +52,12 @@ CREATE TABLE cart (id serial PRIMARY KEY, item text);
 CREATE TABLE t (id int PRIMARY KEY);
 
 -- strategies.md
-CREATE TABLE product (id int PRIMARY KEY, tags text[]);
 CREATE TABLE stock (id int PRIMARY KEY, quantity int);
 CREATE TABLE doc (id int PRIMARY KEY, j jsonb);
 SELECT converge.set_strategy('doc', 'j', 'jsonb_merge');
 INSERT INTO doc VALUES (0, '{"size": 1, "color": "red"}');
 CREATE SCHEMA app;
 SELECT converge.replicate_schema('app', future => true);
-CREATE FUNCTION app.newest_price(int, int) RETURNS int IMMUTABLE RETURN ($1 + $2) / 2;
-CREATE TABLE offer (price int PRIMARY KEY);
-INSERT INTO offer VALUES (0), (4);
 CREATE TABLE app.booking (id int PRIMARY KEY, state text, guests int);
 CREATE TABLE customer (id int PRIMARY KEY, address text);
 INSERT INTO customer VALUES (7);
