@@ -36,7 +36,7 @@ sub test
 {
 	my (%app) = @_;
 	subtest 'migrations are run on each node' => sub { on_each_node(%app) };
-	subtest 'migrations travel' => sub { on_one_node(%app) };
+	subtest 'migrations of one node reach the other' => sub { on_one_node(%app) };
 	subtest 'migrations are started on two nodes at once' => sub { at_once(%app) };
 	subtest 'a node joins between them' => sub { joins_between(%app) } if $app{joins};
 	done_testing();
@@ -57,13 +57,13 @@ sub on_each_node
 	my $g = new_group(names => [qw(a b)], ddl => 0);
 	my ($a, $b) = $g->nodes;
 
-	run_ok("the first migration on " . $_->name, \%app, $_, @{ $app{first} }) for $a, $b;
+	run_ok('the first migration runs on ' . $_->name, \%app, $_, @{ $app{first} }) for $a, $b;
 	my @work = map { start(\%app, $_, $first) } $a, $b;
 	hears_of_other($a, 'item');
 	for my $i (0, 1)
 	{
 		my $node = ($a, $b)[$i];
-		run_ok('all migrations on ' . $node->name . ', while both write', \%app, $node, @{ $app{migrate} });
+		run_ok('all migrations run on ' . $node->name . ', while both write', \%app, $node, @{ $app{migrate} });
 		push @work, start(\%app, $node, $second);
 		hears_of_other($a, 'item');
 	}
@@ -80,17 +80,17 @@ sub on_one_node
 	my $g = new_group(names => [qw(c d)]);
 	my ($c, $d) = $g->nodes;
 
-	run_ok('the first migration on one node', \%app, $c, @{ $app{first} });
+	run_ok('the first migration runs on one node', \%app, $c, @{ $app{first} });
 	$c->wait_synced;
 	my @work = map { start(\%app, $_, $first) } $c, $d;
 	hears_of_other($_, 'item') for $c, $d;
-	run_ok('all migrations on one node, while both write', \%app, $c, @{ $app{once} });
+	run_ok('all migrations run on one node, while both write', \%app, $c, @{ $app{once} });
 	$c->wait_synced;
 	push @work, map { start(\%app, $_, $second) } $c, $d;
 	hears_of_other($_, 'customer') for $c, $d;
 	same_ok($g, \%app, @work);
 	is($d->sql(replicated(\%app)), scalar @{ $app{noted} }, 'the other node knows what is migrated');
-	run_ok('and finds nothing to do', \%app, $d, @{ $app{once} });
+	run_ok('the tool finds nothing to migrate on the other node', \%app, $d, @{ $app{once} });
 	$g->converged_ok('what migrations insert is there once', @{ $app{filled} }) if $app{filled};
 	is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command failed on ' . $_->name)
 	  for $c, $d;
@@ -133,7 +133,7 @@ sub at_once
 		my $drops = $nodes[0]->sql(q{SELECT format('DROP TABLE %I CASCADE;', tablename) FROM pg_tables WHERE schemaname = 'public'
 			UNION ALL SELECT DISTINCT format('DROP TYPE %s;', enumtypid::regtype) FROM pg_enum});
 		$g->migrate("BEGIN; $drops COMMIT") if $drops;
-		run_ok("round $round: the first migration", \%app, $nodes[0], @{ $app{first} }) or return;
+		run_ok("round $round: the first migration runs", \%app, $nodes[0], @{ $app{first} }) or return;
 		$g->wait_converged;
 		my @work = map { start(\%app, $_, $app{migrations}[0]) } @nodes;
 		hears_of_other($_, 'item') for @nodes;
@@ -159,24 +159,24 @@ sub joins_between
 	my $g = new_group(names => [qw(e f)], ddl => 0);
 	my ($e, $f) = $g->nodes;
 
-	run_ok('the first migration on ' . $_->name, \%app, $_, @{ $app{first} }) for $e, $f;
+	run_ok('the first migration runs on ' . $_->name, \%app, $_, @{ $app{first} }) for $e, $f;
 	my @work = map { start(\%app, $_, $first) } $e, $f;
 	hears_of_other($_, 'item') for $e, $f;
-	run_ok('all migrations on one of them', \%app, $e, @{ $app{migrate} });
+	run_ok('all migrations run on one of two nodes', \%app, $e, @{ $app{migrate} });
 	push @work, start(\%app, $e, $second);
 	$e->sql('CREATE DATABASE db_h');
 	my $h = $g->{nodes}{h} = Converge::Node->new('h', $e->server, 'db_h');
 	push @{ $g->{names} }, 'h';
 	$h->sql('CREATE EXTENSION pg_converge');
-	$h->runs_ok(sprintf("SELECT converge.join_group('h', '%s', '%s')", map { $g->conninfo('h', $_) } qw(h e)), 'a third one joins');
+	$h->runs_ok(sprintf("SELECT converge.join_group('h', '%s', '%s')", map { $g->conninfo('h', $_) } qw(h e)), 'a third node joins between the migrations');
 	push @work, start(\%app, $h, $second);
 	hears_of_other($h, 'item');
-	run_ok('all migrations on the other one', \%app, $f, @{ $app{migrate} });
+	run_ok('all migrations run on the second node', \%app, $f, @{ $app{migrate} });
 	push @work, start(\%app, $f, $second);
 	$f->wait_for('SELECT count(*) > 0 FROM customer, converge.own_numbers WHERE id % 16 = number');
 	hears_of_other($_, 'customer') for $e, $f, $h;
 	same_ok($g, \%app, @work);
-	run_ok('the third one has nothing to migrate', \%app, $h, @{ $app{migrate} });
+	run_ok('the third node has nothing to migrate', \%app, $h, @{ $app{migrate} });
 	return;
 }
 
@@ -238,11 +238,11 @@ sub same_ok
 		like($run->{out}, qr/^[1-9]\d*\n$/, 'the application has written') || diag $run->{err};
 		$inserted += $run->{out};
 	}
-	$g->converged_ok('all tables are equal', 'item', 'customer');
+	$g->converged_ok('after the application has run', 'item', 'customer');
 	for my $node ($g->nodes)
 	{
 		is($node->sql('SELECT count(*) FROM item'), $inserted, 'no id was given out twice, says ' . $node->name);
-		is($node->sql('SELECT * FROM converge.quarantine'), '', 'and no row is quarantined');
+		is($node->sql('SELECT * FROM converge.quarantine'), '', 'no row of the application is quarantined');
 	}
 	return;
 }

@@ -574,7 +574,7 @@ sub converged_ok
 			  . first_difference($want, $have);
 		}
 	}
-	return ok($ok, $what);
+	return ok($ok, "the nodes converge: $what");
 }
 
 sub first_difference

@@ -16,17 +16,17 @@ CREATE TABLE keyless (v text);
 SQL
 $g->replicate(qw(item sale keyless));
 $g->all(q{SELECT converge.replicate('outside', state => 'outside'), converge.move_state('item', 'column')});
-$g->converged_ok('tables', qw(item sale keyless outside));
+$g->converged_ok('after the tables are created', qw(item sale keyless outside));
 
 # --- a publication -----------------------------------------------------------------------------
 my (undef, $n, $said) = $a->try(q{SELECT converge.publish('Feed')});
 is($n, 3, 'tables are published');
-like($said, qr/NOTICE:  some tables were not published: public.keyless/, 'but for one that could not be updated then');
+like($said, qr/NOTICE:  some tables were not published: public.keyless/, 'a table that could then not be updated is not published');
 is($a->sql(q{SELECT string_agg(tablename || ':' || attnames::text, ' ' ORDER BY tablename) FROM pg_publication_tables WHERE pubname = 'Feed'}),
-	'item:{id,Name} outside:{id,v} sale:{year,id}', 'without what is our own');
+	'item:{id,Name} outside:{id,v} sale:{year,id}', 'the publication omits our own columns and tables');
 $a->sql('ALTER TABLE item ADD price int');
 $_->sql('ALTER TABLE item ADD price int') for $b, $c;
-is($a->sql(q{SELECT converge.publish('Feed'); SELECT attnames FROM pg_publication_tables WHERE tablename = 'item'}), "3\n{id,Name,price}", 'again, with a new column');
+is($a->sql(q{SELECT converge.publish('Feed'); SELECT attnames FROM pg_publication_tables WHERE tablename = 'item'}), "3\n{id,Name,price}", 'publishing again adds a new column');
 
 # --- whose changes they are ------------------------------------------------------------------------
 $a->set('converge.mark_origins', 'on');
@@ -44,12 +44,12 @@ for my $node ($a, $b, $c)
 	my $name = $node->name;
 	$node->sql("INSERT INTO item (id, \"Name\") VALUES (" . ord($name) . ", '$name'); INSERT INTO sale VALUES (1, " . ord($name) . ')');
 }
-$g->converged_ok('each has written', qw(item sale));
+$g->converged_ok('after each node has written', qw(item sale));
 my $loop = 'INSERT INTO outside SELECT i, $$%s$$ FROM generate_series(%d, %d) i';
 $b->sql(sprintf $loop, 'b', 1, 50);
 $b->sql(sprintf 'INSERT INTO outside VALUES (%d, $$b$$)', $_) for 51 .. 70;
 $c->sql(sprintf 'INSERT INTO outside VALUES (%d, $$c$$)', $_) for 151 .. 170;
-$g->converged_ok('and more', 'outside');
+$g->converged_ok('after further writes', 'outside');
 
 my $messages = q{SELECT pg_logical_slot_get_binary_changes('native', NULL, NULL, 'proto_version', '1', 'publication_names', '"Feed"')};
 my %seen;
@@ -69,10 +69,10 @@ SKIP:
 	is($a->sql(sprintf "SELECT string_agg(concat(o, '=', n), ' ' ORDER BY o) FROM (SELECT coalesce(roname, 'a') o, count(*) n FROM ($changes) d
 			LEFT JOIN pg_replication_origin ON roident = (data->>'origin')::int WHERE data->>'action' = 'I' GROUP BY 1) s",
 			q{'filter-tables', 'converge.*', 'include-transaction', 'false'}), 'a=2 b=72 c=22', 'wal2json has the number of the origin');
-	is($a->sql(sprintf "SELECT count(*) FROM ($changes) d WHERE data->>'action' = 'I' AND data->>'schema' = 'converge'", q{'filter-tables', 'converge.*'}), '0', 'and leaves our tables out');
+	is($a->sql(sprintf "SELECT count(*) FROM ($changes) d WHERE data->>'action' = 'I' AND data->>'schema' = 'converge'", q{'filter-tables', 'converge.*'}), '0', 'wal2json leaves our tables out');
 }
 is($a->sql('SELECT string_agg(roname, \' \' ORDER BY roname) FROM pg_replication_origin'), 'b c', 'origins are called as the nodes');
-is($b->sql('SELECT count(*) FROM pg_replication_origin'), '0', 'there are none where nobody wants them');
+is($b->sql('SELECT count(*) FROM pg_replication_origin'), '0', 'no origins are made where nobody wants them');
 
 # --- NOTIFY ----------------------------------------------------------------------------------------
 $g->all('CREATE TABLE rights (who text PRIMARY KEY, may_write bool)');
@@ -124,10 +124,10 @@ for my $name (qw(a b c))
 	$told{"$1 $2"}++ while $text =~ /notification "(\w+)"(?: with payload "(\w+)")?/g;
 	is(join(', ', map { "$_: $told{$_}" } sort keys %told),
 		'Other first: 1, Other second: 1, ' . ($name eq 'a' ? 'not_named : 1, ' : '') . 'rights_changed bob: 1', "$name is told once");
-	like($text, qr/may write: false\n?$/, 'and finds the rows');
+	like($text, qr/may write: false\n?$/, 'a notified listener finds the rows');
 }
 $b->sql("NOTIFY rights_changed, 'last'");
 like(heard($_, 1), qr/"rights_changed" with payload "last"/, "$_ hears what b says, and nothing more of what was") for qw(a b c);
 $_->quit for values %listener;
-$g->converged_ok('nothing goes round', 'rights');
+$g->converged_ok('no notification goes round in a circle', 'rights');
 done_testing();

@@ -27,12 +27,12 @@ for my $tool (
 	['clusterdb'], [qw(pg_amcheck --heapallindexed --schema converge --schema public)])
 {
 	my $ended = IPC::Run::run([ @$tool, '-h', $a->server->host, '-p', $a->server->port, $a->dbname ], '<', \undef, '>&', \my $said);
-	ok($ended && $said !~ /WARNING|ERROR/i, "@$tool") or diag $said;
+	ok($ended && $said !~ /WARNING|ERROR/i, "@$tool ends without a warning") or diag $said;
 }
 $_->[0]->stop_load($_->[1]) for @loads;
 is(join('', map { $_->[1]{err} } @loads), '', 'the application has had no error');
 $a->sql('DELETE FROM keyless WHERE v = 1; DELETE FROM item WHERE id > 300');
-$g->converged_ok('the nodes are equal', 'item', 'keyless');
+$g->converged_ok('after the maintenance tools have run', 'item', 'keyless');
 is($a->sql($commands), $sent, 'nothing was sent as a command');
 unlike(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/replica identity/, 'the publication has not got in the way of our writes');
 

@@ -170,7 +170,7 @@ sub test_gitea
 		is_deeply([ @{ must($site->(GET => $repo)) }{qw(stars_count open_issues_count)} ], [ 2, 7 ], 'stars and issues are counted');
 		is(join(' ', sort map { "$_->{login}:$_->{email}" =~ s/@.*//r } @{ must($site->(GET => '/admin/users')) }), 'ann:ann bob:bob cy-2:cynthia cy:cyrus',
 			'two people who chose one name both have their account');
-		is(join(' ', map { $_->{name} } @{ must($site->(GET => '/users/cy-2/repos')) }), 'notes', 'and what belongs to it');
+		is(join(' ', map { $_->{name} } @{ must($site->(GET => '/users/cy-2/repos')) }), 'notes', 'the renamed account keeps its repository');
 	}
 	return stop_programs();
 }
@@ -230,10 +230,10 @@ sub test_jupyterhub
 	for my $i (0, 1)
 	{
 		my $hub = $hubs[$i];
-		is(join(' ', map { $who->($hub, $_) } @tokens), 'cy cy', 'both tokens work');
+		is(join(' ', map { $who->($hub, $_) } @tokens), 'cy cy', 'both tokens of the united user work');
 		is(join(' ', sort @{ must($hub->(GET => '/groups/lab'))->{users} }), 'cy guest0 guest1', 'the group has all members');
 		is(join(' ', sort map { $_->{note} } @{ must($hub->(GET => '/users/cy/tokens'))->{api_tokens} }), 'laptop0 laptop1', 'the user has all tokens');
-		ok(ref $hub->(POST => "/users/new$i"), 'users can be added');
+		ok(ref $hub->(POST => "/users/new$i"), 'users can be added after the mend');
 	}
 	return stop_programs();
 }
@@ -278,11 +278,11 @@ sub test_bacula
 	is($_->sql($restorable), '200|200|100', 'all files can be restored on ' . $_->name) for $here, $there;
 	back_up($there, 'later', $has_names);
 	$g->wait_converged;
-	is($here->sql($restorable), '300|300|100', 'and so can those of the next job');
+	is($here->sql($restorable), '300|300|100', 'the files of the next job can be restored');
 	return;
 }
 
-subtest Bacula => \&test_bacula;
-subtest Gitea => \&test_gitea;
-subtest JupyterHub => \&test_jupyterhub;
+subtest 'Bacula works after a partition' => \&test_bacula;
+subtest 'Gitea works after a partition' => \&test_gitea;
+subtest 'JupyterHub works after a partition' => \&test_jupyterhub;
 done_testing();

@@ -48,7 +48,7 @@ $g->cut('paris');
 add_jobs('apart', 5);
 ok(all_done($london, 'apart', 10), 'apart: the side with a majority goes on');
 $g->heal('paris');
-ok(all_done($london, 'apart', 15), 'and the rest is done when all are linked again');
+ok(all_done($london, 'apart', 15), 'the remaining jobs are done when all nodes are linked again');
 
 add_jobs('killed', 5);
 $tokyo->kill9;
@@ -57,7 +57,7 @@ $tokyo->start;
 $tokyo->wait_ready;
 
 # A job that was running when its node died is for people, as with one server: was it done?
-ok($london->wait_for("SELECT count(*) FILTER (WHERE state = 'finished') >= 14 FROM minion_jobs WHERE args->>0 LIKE 'killed %'"), 'and one job at most was interrupted');
+ok($london->wait_for("SELECT count(*) FILTER (WHERE state = 'finished') >= 14 FROM minion_jobs WHERE args->>0 LIKE 'killed %'"), 'killed: one job at most was interrupted');
 my $restart = $tokyo->sql('SELECT pg_postmaster_start_time()');
 if (my $task = $london->sql("SELECT args->>0 FROM minion_jobs j JOIN minion_workers w ON w.id = j.worker
 	WHERE state = 'active' AND w.pid = $workers[2]{KIDS}[0]{PID} AND j.started < '$restart'"))
@@ -65,13 +65,13 @@ if (my $task = $london->sql("SELECT args->>0 FROM minion_jobs j JOIN minion_work
 	my $ran = $tokyo->sql("SELECT count(*) FROM ran WHERE task = '$task'");
 	$london->sql("UPDATE minion_jobs SET state = '" . ($ran ? 'finished' : 'inactive') . "' WHERE args->>0 = '$task'");
 }
-ok(all_done($_, 'killed', 15), 'and all is done when it is back, says ' . $_->name) for $g->nodes;
+ok(all_done($_, 'killed', 15), 'all jobs are done when the killed node is back, says ' . $_->name) for $g->nodes;
 
 PostgreSQL::Test::Utils::append_to_file($stop, '');
 $_->finish for @workers;
 my %times;
 $times{$_}++ for map { split /\n/, $_->sql('SELECT task FROM ran') } $g->nodes;
 is(join(', ', grep { $times{$_} > 1 } sort keys %times), '', 'no job has run twice');
-is(scalar keys %times, 60, 'and each has run');
+is(scalar keys %times, 60, 'each job has run');
 
 done_testing();

@@ -69,9 +69,9 @@ my $sent = $a->sql($commands);
 my ($ours, $users) = map { $a->sql(sprintf $files, $_) } qw(converge public);
 my $run = start_repack('--jobs', 2);
 repack_ok($run, 'the whole database is repacked');
-is(join(' ', $run->{said} =~ /repacking table "(.*)"/g), 'public.item public.sale_0', 'that is, the tables of users that have a key');
-isnt($a->sql(sprintf $files, 'public'), $users, 'they have new files');
-is($a->sql(sprintf $files, 'converge'), $ours, 'and ours do not');
+is(join(' ', $run->{said} =~ /repacking table "(.*)"/g), 'public.item public.sale_0', 'pg_repack takes the tables of users that have a key');
+isnt($a->sql(sprintf $files, 'public'), $users, 'repacked tables have new files');
+is($a->sql(sprintf $files, 'converge'), $ours, 'our own tables keep their files');
 repack_ok(start_repack('--only-indexes', '-t', 'item'), 'indexes alone are repacked');
 
 $run = start_repack('-t', 'converge.progress');
@@ -142,6 +142,6 @@ while_repacking(
 	});
 is($c->sql(q{SELECT count(*) FROM pg_trigger WHERE tgname = 'repack_trigger'}), 0, 'a node that has joined meanwhile lacks the trigger');
 $c->sql(q{INSERT INTO item (id) VALUES (400)});
-ok($a->wait_for('SELECT count(*) FROM item WHERE id = 400', '1'), 'and can write');
+ok($a->wait_for('SELECT count(*) FROM item WHERE id = 400', '1'), 'a node that has joined during pg_repack can write');
 
 done_testing();

@@ -58,7 +58,7 @@ for my $node ($a, $b)
 	my %times;
 	my @repeated = grep { $times{$_}++ }
 	  map { /\[(\d+)\] .*AUDIT: SESSION,\d+,\d+,(.*converge\.wants_relay\(.*)/ ? "$1: $2" : () } split /\n/, slurp_file($node->server->logfile);
-	is_deeply(\@repeated, [], "$name: and at most a session's first call of wants_relay()");
+	is_deeply(\@repeated, [], "$name: at most a session's first call of wants_relay() is audited");
 
 	@lines = audited($node, sub { $node->as_owner->sql("INSERT INTO t VALUES (3); COPY t (id) FROM STDIN;\n4\n\\.\nDELETE FROM t") });
 	is(join(' ', map { /SESSION,\d+,\d+,WRITE,(\w+)/ } @lines), 'INSERT COPY DELETE', "$name: a user's writes are audited");
@@ -74,11 +74,11 @@ for my $node ($a, $b)
 					CREATE TRIGGER $table AFTER INSERT ON $table FOR EACH ROW EXECUTE FUNCTION $table()");
 				$node->wait_for("SELECT count(*) FROM pg_trigger WHERE tgname = '$table'", '1');
 			}));
-	ok((grep { /DDL,CREATE TABLE,.*$table/ } @lines), "$name: so is the command of a peer");
+	ok((grep { /DDL,CREATE TABLE,.*$table/ } @lines), "$name: the command of a peer is audited");
 
 	$node->sql("ALTER TABLE $table ENABLE ALWAYS TRIGGER $table");
 	@lines = not_ours(audited($node, sub { $other->sql("INSERT INTO $table VALUES (1)"); $g->wait_converged($table) }));
-	ok((grep { /READ,SELECT,.*FROM pg_catalog.pg_roles/ } @lines), "$name: and a trigger that fires for a peer's row");
+	ok((grep { /READ,SELECT,.*FROM pg_catalog.pg_roles/ } @lines), "$name: a trigger that fires for a peer's row is audited");
 
 	# the peers' role, under the name of a receiver
 	my $peer = $node->connstr . q{ user=replicator application_name='pg_converge receiver x'};

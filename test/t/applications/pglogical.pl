@@ -35,17 +35,17 @@ for ($shop, $a)
 $shop->sql("SELECT pglogical.replication_set_add_table('default', 'item', false, '{id,stock}')");
 $g->replicate('item', 'other');
 $a->sql("SELECT pglogical.create_subscription('moving', '" . $shop->conninfo . "')");
-ok($a->wait_for('SELECT count(*) FROM item', '20'), 'rows come in');
-is($a->sql($findings), 'table item: rows written by subscription "moving" are not replicated', 'and stay there, as check() says');
+ok($a->wait_for('SELECT count(*) FROM item', '20'), 'rows of pglogical arrive on the subscribing node');
+is($a->sql($findings), 'table item: rows written by subscription "moving" are not replicated', 'check() says that rows of pglogical stay on one node');
 $a->sql("SELECT pglogical.drop_subscription('moving'); SELECT converge.capture_subscriptions('item'); TRUNCATE item");
 $a->sql("SELECT pglogical.create_subscription('moving', '" . $shop->conninfo . "')");
-is($a->sql($findings), '', 'unless the table captures them');
-ok($b->wait_for('SELECT count(*) FROM item', '20'), 'they come to all nodes');
+is($a->sql($findings), '', 'check() is quiet once the table captures the rows');
+ok($b->wait_for('SELECT count(*) FROM item', '20'), 'captured rows of pglogical reach all nodes');
 my $seen = $shop->sql('SELECT sum(stock) FROM item');
-ok($b->wait_for("SELECT sum(stock) > $seen FROM item"), 'and so does what is written meanwhile');
+ok($b->wait_for("SELECT sum(stock) > $seen FROM item"), 'rows that are written during the move reach all nodes');
 $shop->stop_load($load);
 my $last = $shop->sql($rows);
-ok($_->wait_for($rows, $last), $_->name . ' has all') for $a, $b;
+ok($_->wait_for($rows, $last), $_->name . ' has all rows of the old server') for $a, $b;
 
 # --- with a way back ----------------------------------------------------------------------------------
 $a->sql("SELECT pglogical.drop_subscription('moving')");
@@ -55,8 +55,8 @@ ok($shop->wait_for('SELECT status FROM pglogical.show_subscription_status()', 'r
 $load = $b->start_counting;
 $b->stop_load($load);
 $last = $b->sql($rows);
-ok($shop->wait_for($rows, $last), 'it has what is written on any node, and could go on');
-$g->converged_ok('the nodes agree', 'item');
+ok($shop->wait_for($rows, $last), 'the old server has what is written on any node, and could go on');
+$g->converged_ok('with the old server following', 'item');
 $shop->sql("SELECT pglogical.drop_subscription('back')");
 $load = $shop->start_counting;
 $shop->stop_load($load);
@@ -65,10 +65,10 @@ $shop->stop_load($load);
 $a->sql("SELECT converge.capture_subscriptions('item', false)");
 $a->sql("SELECT pglogical.create_subscription('silent', '" . $shop->conninfo . "', synchronize_data := false)");
 my $silent = 'subscription silent: rows written by subscription "silent" are not replicated';
-is($a->sql($findings), $silent, 'check() says so as long as no table captures');
-is($a->sql("CREATE ROLE somebody; SET ROLE somebody; $findings"), $silent, 'to everybody');
+is($a->sql($findings), $silent, 'check() names a subscription with unknown tables as long as no table captures');
+is($a->sql("CREATE ROLE somebody; SET ROLE somebody; $findings"), $silent, 'any role sees the finding about that subscription');
 $a->sql("SELECT converge.capture_subscriptions('item')");
-is($a->sql($findings), '', 'and not afterwards');
+is($a->sql($findings), '', 'the finding ends when a table captures');
 $a->sql("SELECT pglogical.drop_subscription('silent')");
 
 done_testing();

@@ -58,10 +58,10 @@ for my $track (qw(top all))
 		is($node->sql(q{SELECT count(*) FROM pg_stat_statements WHERE query ~ '^(INSERT INTO|UPDATE|DELETE FROM) mine'}), 3,
 			"$what: the application's statements are counted");
 		is($node->sql(q{SELECT query FROM pg_stat_statements WHERE query ~ 'mine' AND query ~* 'converge|EXISTS|^LOCK'}), '',
-			"$what: ours about its tables are not");
+			"$what: our statements about the application's tables are not counted");
 
 		# a peer that connects sets up its session, always with the same statements
-		is($node->sql("$others AND query !~ '^(SET |BEGIN|COMMIT)|to_regprocedure|to_regnamespace'"), '', "$what: nor are our others");
+		is($node->sql("$others AND query !~ '^(SET |BEGIN|COMMIT)|to_regprocedure|to_regnamespace'"), '', "$what: our other statements are not counted");
 		my @explained = slurp_file($node->server->logfile, $from{ $node->name }) =~ /\] (?!statement_statistics)[^\n]*plan:\n\s*Query Text: (.*)/g;
 		is_deeply([ grep { /converge\./ && !/to_regprocedure|to_regnamespace|mine/ } @explained ], [], "$what: auto_explain leaves out workers and peers");
 	}

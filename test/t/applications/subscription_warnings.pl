@@ -30,11 +30,11 @@ is(warned(), $expected, 'who makes a subscription is told of replicated tables, 
 $a->wait_for('SELECT cents FROM price', '300');
 $shop->safe_psql('shop', q{INSERT INTO price VALUES ('milk', 120)});
 $a->wait_for('SELECT count(*) FROM price', '2');
-is($b->sql('SELECT count(*) FROM price'), '0', 'rows do stay on the node');
-is($a->sql(q{SELECT converge.repair('price', 'b')}), '2', 'until they are sent');
-$g->converged_ok('then both have them', 'price');
+is($b->sql('SELECT count(*) FROM price'), '0', 'rows of a subscription stay on its node');
+is($a->sql(q{SELECT converge.repair('price', 'b')}), '2', 'repair() sends the rows of the subscription');
+$g->converged_ok('after repair()', 'price');
 $a->sql('ALTER SUBSCRIPTION "of ""shop""" REFRESH PUBLICATION');
-is(warned(), "$expected\n$expected", 'so is who changes it');
+is(warned(), "$expected\n$expected", 'ALTER SUBSCRIPTION warns of replicated tables');
 $a->sql('DROP SUBSCRIPTION "of ""shop"""');
 
 done_testing();

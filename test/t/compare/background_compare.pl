@@ -23,22 +23,22 @@ sub damage
 
 # --- one row on all nodes ------------------------------------------------------------
 my $row = q{SELECT node, "exists", "row", clock IS NOT NULL FROM converge.row_on_nodes};
-is($a->sql("$row('t', '{\"id\": 5}')"), qq(a|t|{"v": "v5", "id": 5}|t\nb|t|{"v": "v5", "id": 5}|t), 'a row as both have it');
-is($a->sql("$row('t', '5')"), $a->sql("$row('t', '{\"id\": 5}')"), 'the value of the only key column will do');
-is($a->sql("$row('two', '{\"x\": 1, \"y\": \"a\"}')"), qq(a|t|{"v": 1, "x": 1, "y": "a"}|t\nb|t|{"v": 1, "x": 1, "y": "a"}|t), 'a key of two columns');
-is($a->sql("$row('t', '-1')"), "a|f||f\nb|f||f", 'no row');
+is($a->sql("$row('t', '{\"id\": 5}')"), qq(a|t|{"v": "v5", "id": 5}|t\nb|t|{"v": "v5", "id": 5}|t), 'row_on_nodes() shows a row as both nodes have it');
+is($a->sql("$row('t', '5')"), $a->sql("$row('t', '{\"id\": 5}')"), 'row_on_nodes() takes the bare value of the only key column');
+is($a->sql("$row('two', '{\"x\": 1, \"y\": \"a\"}')"), qq(a|t|{"v": 1, "x": 1, "y": "a"}|t\nb|t|{"v": 1, "x": 1, "y": "a"}|t), 'row_on_nodes() takes a key of two columns');
+is($a->sql("$row('t', '-1')"), "a|f||f\nb|f||f", 'row_on_nodes() shows that no node has a row');
 damage($b, 'DELETE FROM t WHERE id = 5');
-is($a->sql("$row('t', '5')"), qq(a|t|{"v": "v5", "id": 5}|t\nb|f||f), 'one that b has lost');
-ok($b->wait_for('SELECT v FROM t WHERE id = 5', 'v5'), 'is there again');
+is($a->sql("$row('t', '5')"), qq(a|t|{"v": "v5", "id": 5}|t\nb|f||f), 'row_on_nodes() shows a row that b has lost');
+ok($b->wait_for('SELECT v FROM t WHERE id = 5', 'v5'), 'the row that b had lost is there again');
 damage($a, 'DELETE FROM t WHERE id = 6');
-is($a->sql("$row('t', '6')"), qq(a|f||f\nb|t|{"v": "v6", "id": 6}|t), 'one that is lost here');
-ok($a->wait_for('SELECT v FROM t WHERE id = 6', 'v6'), 'comes from b');
-$a->fails_ok("$row('two', '{\"x\": 1}')", '22023', qr/key has no value for column "y"/, 'half a key is none');
-$a->fails_ok("$row('keyless', '1')", '55000', qr/table "keyless" because the table has no key/, 'nor has such a table one');
+is($a->sql("$row('t', '6')"), qq(a|f||f\nb|t|{"v": "v6", "id": 6}|t), 'row_on_nodes() shows a row that this node has lost');
+ok($a->wait_for('SELECT v FROM t WHERE id = 6', 'v6'), 'the row that a had lost comes back from b');
+$a->fails_ok("$row('two', '{\"x\": 1}')", '22023', qr/key has no value for column "y"/, 'row_on_nodes() refuses half a key');
+$a->fails_ok("$row('keyless', '1')", '55000', qr/table "keyless" because the table has no key/, 'row_on_nodes() refuses a table without a key');
 $a->sql('CREATE TABLE plain (id int PRIMARY KEY)');
-$a->fails_ok("$row('plain', '1')", '55000', qr/not replicated/, 'a table of one node');
+$a->fails_ok("$row('plain', '1')", '55000', qr/not replicated/, 'row_on_nodes() refuses a table that is not replicated');
 $a->fails_ok(q{SELECT converge_internal.compare_rows('t', NULL, NULL, false)}, '22004', qr/parameter "peer" must not be null/, 'the function of the worker needs a peer');
-$a->fails_ok(q{SELECT converge_internal.compare_rows('t', 'b', '{NULL}', false)}, '22004', qr/null array element/, 'and takes no null for a key');
+$a->fails_ok(q{SELECT converge_internal.compare_rows('t', 'b', '{NULL}', false)}, '22004', qr/null array element/, 'the function of the worker takes no null for a key');
 
 # --- compared by itself ----------------------------------------------------------------
 is($a->sql('SELECT count(*) FROM converge.comparisons WHERE peer IS NOT NULL'), '0', 'a new table is not due');
@@ -48,22 +48,22 @@ $a->set('converge.auto_repair', 'off');
 $a->set('converge.compare_interval', '1s');
 ok($a->wait_for(q{SELECT string_agg(format('%s %s %s', "table", kind, n), ', ' ORDER BY "table"::text, kind)
 	FROM (SELECT "table", kind, count(*) n FROM converge.differences GROUP BY 1, 2) x}, 'keyless lost_there 1, t content 1, t lost_here 1, t lost_there 20'), 'what differs is found');
-is($a->sql(q{SELECT key FROM converge.differences WHERE kind = 'content'}), '{"id": 7}', 'and can be read');
-is($a->sql(q{SELECT differences, repaired, last_error FROM converge.stat_compare WHERE "table" = 't'::regclass}), '22|0|', 'and counted');
-is($b->sql('SELECT count(*) FROM t WHERE id % 100 = 0'), '0', 'nothing is changed');
-like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/WARNING:.*table "public.t" differs from peer "b" in 22 rows/, 'the log says so');
+is($a->sql(q{SELECT key FROM converge.differences WHERE kind = 'content'}), '{"id": 7}', 'differences shows the key of a row that differs');
+is($a->sql(q{SELECT differences, repaired, last_error FROM converge.stat_compare WHERE "table" = 't'::regclass}), '22|0|', 'stat_compare counts the differences');
+is($b->sql('SELECT count(*) FROM t WHERE id % 100 = 0'), '0', 'a comparison without repair changes nothing');
+like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/WARNING:.*table "public.t" differs from peer "b" in 22 rows/, 'the log warns that the table differs');
 $a->set('converge.auto_repair', 'on');
 ok($b->wait_for('SELECT count(*) FROM t WHERE id % 100 = 0', '20'), 'what was lost comes back');
-ok($b->wait_for('SELECT count(*) FROM keyless', '2'), 'also without a key');
-ok($a->wait_for(q{SELECT string_agg(concat_ws(' ', "table", kind), ', ') FROM converge.differences}, qr/^t content, t lost_here$|^t lost_here, t content$/), 'the rest waits');
-ok($a->wait_for(q{SELECT repaired FROM converge.stat_compare WHERE "table" = 't'::regclass}, '20'), 'each is counted once');
+ok($b->wait_for('SELECT count(*) FROM keyless', '2'), 'a lost row of a table without a key comes back');
+ok($a->wait_for(q{SELECT string_agg(concat_ws(' ', "table", kind), ', ') FROM converge.differences}, qr/^t content, t lost_here$|^t lost_here, t content$/), 'differences that no clock decides stay listed');
+ok($a->wait_for(q{SELECT repaired FROM converge.stat_compare WHERE "table" = 't'::regclass}, '20'), 'each repaired row is counted once');
 
 # --- the rest, by hand --------------------------------------------------------------------
 $a->set('converge.compare_interval', '0');
 is($b->sql("SELECT converge.repair('t', 'a')"), '1', 'the row that was inserted past the extension gets a clock');
-is($a->sql("SELECT converge.repair('t', 'b', 'here')"), '1', 'a decision');
-$g->converged_ok('both are equal', @tables);
-is($a->sql('SELECT count(*) FROM converge.differences'), '0', 'nothing is left');
+is($a->sql("SELECT converge.repair('t', 'b', 'here')"), '1', 'repair() with "here" decides a difference');
+$g->converged_ok('after all repairs', @tables);
+is($a->sql('SELECT count(*) FROM converge.differences'), '0', 'no difference is left after all repairs');
 
 # --- a comparison gives way to a command -------------------------------------------------------
 $g->all('CREATE TABLE slow (id int PRIMARY KEY, v text); ALTER TABLE slow ALTER v SET STORAGE EXTERNAL');

@@ -34,13 +34,13 @@ sub differences
 is(differences($a, 'b', @tables), "\n\n\n", 'equal tables do not differ');
 
 # --- what is refused -------------------------------------------------------------------------
-$a->fails_ok("SELECT * FROM converge.compare('t', 'nobody')", '42704', qr/peer "nobody" is not in converge.peers/, 'there must be such a peer');
-$a->fails_ok("SELECT * FROM converge.compare('other', 'b')", '55000', qr/"other" is not replicated/, 'and such a table');
-$a->fails_ok("SELECT * FROM converge.compare('parted_eu', 'b')", '55000', qr/"parted_eu" is not replicated/, 'a partition is a part of one');
+$a->fails_ok("SELECT * FROM converge.compare('t', 'nobody')", '42704', qr/peer "nobody" is not in converge.peers/, 'compare() refuses an unknown peer');
+$a->fails_ok("SELECT * FROM converge.compare('other', 'b')", '55000', qr/"other" is not replicated/, 'compare() refuses a table that is not replicated');
+$a->fails_ok("SELECT * FROM converge.compare('parted_eu', 'b')", '55000', qr/"parted_eu" is not replicated/, 'compare() refuses a single partition');
 $a->fails_ok("BEGIN; UPDATE t SET v = v WHERE id = 1; SELECT * FROM converge.compare('t', 'b')", '25001',
 	qr/in a transaction that has modified/, 'own changes cannot be compared yet');
 $a->sql('CREATE ROLE somebody');
-$a->fails_ok("SET ROLE somebody; SELECT * FROM converge.compare('t', 'b')", '42501', qr/must be owner of table t|permission denied/, 'it is for the owner');
+$a->fails_ok("SET ROLE somebody; SELECT * FROM converge.compare('t', 'b')", '42501', qr/must be owner of table t|permission denied/, 'compare() is only for the owner');
 
 # --- damage, while all write ---------------------------------------------------------------------
 $b->sql(<<'SQL');
@@ -67,7 +67,7 @@ t|{"id": 9999}|lost_here||smuggled
 parted|{"id": 7, "region": "us"}|lost_there||
 keyless||lost_there|y|
 TXT
-is(differences($b, 'a', 't'), <<'TXT' =~ s/\n\z//r, 'the other node sees it the other way round');
+is(differences($b, 'a', 't'), <<'TXT' =~ s/\n\z//r, 'the other node sees the differences the other way round');
 t|{"id": 10}|content|changed|v10
 t|{"id": 20}|lost_here||v20
 t|{"id": 9999}|lost_there|smuggled|
@@ -89,41 +89,41 @@ $b->put_back('t', 'copy', 8000);
 is($a->sql("SELECT kind FROM converge.compare('t', 'b') WHERE key = '{\"id\": 8000}'"), 'lost_there', 'a lost delete is found');
 is(join('|', map { $a->sql("SELECT converge.repair('$_', 'b')") } qw(t parted keyless)), '2|1|1', 'what clocks prove is repaired at once');
 $b->wait_for("SELECT (SELECT string_agg(id::text, ',') FROM t WHERE id IN (20, 8000)), (SELECT count(*) FROM parted), (SELECT count(*) FROM keyless)", '20|100|3');
-is(differences($a, 'b', 't'), qq(t|{"id": 10}|content|v10|changed\nt|{"id": 9999}|lost_here||smuggled), 'the rest is for people, or for the other node');
-is($b->sql("SELECT converge.repair('t', 'a')"), 1, 'which sends what has no clock yet');
-is($a->sql("SELECT converge.repair('t', 'b', 'HERE')"), 1, 'and one version stays');
+is(differences($a, 'b', 't'), qq(t|{"id": 10}|content|v10|changed\nt|{"id": 9999}|lost_here||smuggled), 'repair() leaves the rest to people, or to the other node');
+is($b->sql("SELECT converge.repair('t', 'a')"), 1, 'repair() on the other node sends what has no clock yet');
+is($a->sql("SELECT converge.repair('t', 'b', 'HERE')"), 1, 'repair() with HERE keeps one version');
 $b->wait_for('SELECT v FROM t WHERE id = 10', 'v10');
 # its counter was never written by a node, and is shown in another way
 $a->sql('DELETE FROM t WHERE id = 9999');
-$g->converged_ok('all are equal', @tables);
-is(differences($a, 'b', @tables), "\n\n\n", 'and nothing differs');
+$g->converged_ok('after the repairs', @tables);
+is(differences($a, 'b', @tables), "\n\n\n", 'nothing differs after the repairs');
 
 # Long after a delete nobody knows of it.
 $_->sql('ALTER SYSTEM SET converge.tombstone_retention = 0; SELECT pg_reload_conf()') for $g->nodes;
 $b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id IN (40, 41)');
 $a->wait_for("SELECT string_agg(kind, ',') FROM converge.compare('t', 'b')", 'gone,gone');
-is($a->sql("SELECT converge.repair('t', 'b')"), 0, 'then no clock decides');
-is($b->sql("SELECT converge.repair('t', 'a', 'here')"), 0, 'nor can a row be deleted elsewhere');
-is($a->sql("SELECT converge.repair('t', 'b', 'there')"), 2, 'but here');
+is($a->sql("SELECT converge.repair('t', 'b')"), 0, 'repair() does nothing where no clock decides');
+is($b->sql("SELECT converge.repair('t', 'a', 'here')"), 0, 'repair() cannot delete a row on another node');
+is($a->sql("SELECT converge.repair('t', 'b', 'there')"), 2, 'repair() with "there" deletes rows on this node');
 $g->converged_ok('both rows are deleted', @tables);
-is($a->sql('SELECT count(*) FROM t WHERE id IN (40, 41)'), 0, 'at a, too');
+is($a->sql('SELECT count(*) FROM t WHERE id IN (40, 41)'), 0, 'the rows that repair() has deleted are gone on a');
 
 # --- quarantined rows are no difference, and can be read ------------------------------------------------
 $a->pause('b', 'c'); $b->pause('a', 'c');
 $a->sql("INSERT INTO u VALUES (1, 'same')");
 $b->sql("INSERT INTO u VALUES (2, 'same')");
 $a->resume('b', 'c'); $b->resume('a', 'c');
-$g->converged_ok('one of them is quarantined', 'u');
+$g->converged_ok('one of two rival rows is quarantined', 'u');
 is(differences($a, 'b', 'u'), '', 'a quarantined row does not differ');
 is($a->sql('SELECT "table", key, "row", reason FROM converge.quarantined_rows'),
-	'u|{"id": 2}|{"id": 2, "name": "same"}|unique', 'and can be read');
+	'u|{"id": 2}|{"id": 2, "name": "same"}|unique', 'quarantined_rows shows the quarantined row');
 
 # --- NaN has many bit patterns, and a dump keeps none of them ---------------------------------------------
 $g->all("CREATE TABLE floats (id int PRIMARY KEY, r real, d float8); SELECT converge.replicate('floats')");
 $a->sql("INSERT INTO floats VALUES (1, -'NaN'::real, -'NaN'::float8)");
 $g->converged_ok('NaN with a sign', 'floats');
 $b->sql('SET converge.always_capture = off; SET session_replication_role = replica; UPDATE floats SET r = r::text::real, d = d::text::float8');
-is(differences($a, 'b', 'floats'), '', 'is the same as the one that is read from its text');
+is(differences($a, 'b', 'floats'), '', 'NaN with a sign equals the NaN that is read from its text');
 
 # --- an older peer, and another definition --------------------------------------------------------------
 $b->sql('ALTER TABLE u ADD COLUMN more int');

@@ -58,10 +58,10 @@ $g->all('DELETE FROM shop.ran');
 # --- seen, and not undone by anybody ------------------------------------------------------------
 is($a->sql("SELECT count(*), min(kind), max(kind) FROM converge.compare('$_->[0]', 'b')"), "$_->[1]|lost_there|lost_there", "rows that were put back into $_->[0] are seen")
   for [ 'shop.stock', 12 ], [ 'shop.visit', 5 ], [ 'shop.strict', 4 ], [ 'shop.loose', 3 ];
-is($b->sql("SELECT count(*), min(kind) FROM converge.compare('shop.stock', 'a')"), '12|lost_here', 'from the other side, too');
-is($b->sql("SELECT converge.repair('shop.stock', 'a')"), '0', 'they are told from where they are');
-is($c->sql("SELECT converge.repair('shop.stock', 'b')"), '0', 'others do not differ');
-is($a->sql('SELECT count(*) FROM shop.stock'), '12', 'the rows are there still');
+is($b->sql("SELECT count(*), min(kind) FROM converge.compare('shop.stock', 'a')"), '12|lost_here', 'rows that were put back are seen from the other node');
+is($b->sql("SELECT converge.repair('shop.stock', 'a')"), '0', 'rows that were put back are sent by the node that has them');
+is($c->sql("SELECT converge.repair('shop.stock', 'b')"), '0', 'nodes without the restored rows do not differ');
+is($a->sql('SELECT count(*) FROM shop.stock'), '12', 'the restored rows are still there');
 
 # --- told to the others by the comparison that runs by itself ---------------------------------------
 $a->set('converge.compare_interval', '1s');
@@ -75,29 +75,29 @@ is($b->plain_content($_), $before{$_}, "$_ is as it was") for grep { $_ ne 'shop
 is($c->sql('SELECT string_agg(id || v || n::int8, $$ $$ ORDER BY id) FROM shop.strict'), '1v11 2v22 3v33 4v44', 'shop.strict is as it was');
 like($_->sql("SELECT string_agg(DISTINCT what || ' ' || who, ', ') FROM shop.ran"), qr/^(domain clerk)?$/, 'code of the owner ran with his rights, and no trigger, at ' . $_->name) for $g->nodes;
 $b->sql("UPDATE shop.strict SET n = n + 5, v = 'more' WHERE id = 2; DELETE FROM shop.stock WHERE place = 0");
-$g->converged_ok('and can be written to', @tables);
+$g->converged_ok('restored rows can be written to', @tables);
 
 # --- who asks for one side gets that side -------------------------------------------------------------
 $a->sql("DELETE FROM shop.stock WHERE place = 1; DELETE FROM shop.strict WHERE id > 2");
-$g->converged_ok('some are deleted again', @tables);
+$g->converged_ok('some rows are deleted again', @tables);
 past($a, 'DELETE FROM shop.ran; INSERT INTO shop.stock SELECT * FROM public.stock WHERE place = 1; INSERT INTO shop.strict SELECT * FROM public.strict WHERE id > 2');
 is($a->sql("SELECT converge.repair('shop.stock', 'b', keep => 'there'), converge.repair('shop.strict', 'c', keep => 'here')"), '4|2',
 	'the other side has none of the first, and this side two of the second');
-$g->converged_ok('both sides', @tables);
-is($c->sql('SELECT (SELECT count(*) FROM shop.stock), (SELECT count(*) FROM shop.strict)'), '4|4', 'are as they were asked for');
+$g->converged_ok('after repairs in favour of each side', @tables);
+is($c->sql('SELECT (SELECT count(*) FROM shop.stock), (SELECT count(*) FROM shop.strict)'), '4|4', 'each repair has kept the side that was asked for');
 is($a->sql("SELECT string_agg(DISTINCT what || ' ' || who, ', ') FROM shop.ran WHERE what = 'DELETE'"), 'DELETE clerk', 'a trigger runs with the rights of its owner');
 
 # b has lost an update, and a row that a has; a keeps what it has
 past($b, "UPDATE shop.visit SET at = '1999-12-31' WHERE id = md5('1')::uuid; DELETE FROM shop.visit WHERE id = md5('2')::uuid");
 is($b->sql("SELECT converge.repair('shop.visit', 'a', keep => 'here')"), '1', 'what is not here has to be deleted there');
-is($a->sql("SELECT at FROM shop.visit WHERE id = md5('2')::uuid"), '2024-03-02', 'and is there');
-is($a->sql("SELECT converge.repair('shop.visit', 'b', keep => 'there')"), '1', 'where it is asked for');
-$g->converged_ok('b has had its way', @tables);
-is($c->sql("SELECT string_agg(at::text, ' ' ORDER BY at) FROM shop.visit"), '1999-12-31 2024-03-03 2024-03-04 2024-03-05', 'everywhere');
+is($a->sql("SELECT at FROM shop.visit WHERE id = md5('2')::uuid"), '2024-03-02', 'a row that only the peer has stays there');
+is($a->sql("SELECT converge.repair('shop.visit', 'b', keep => 'there')"), '1', 'a row is deleted on the node where that is asked for');
+$g->converged_ok('after a repair in favour of b', @tables);
+is($c->sql("SELECT string_agg(at::text, ' ' ORDER BY at) FROM shop.visit"), '1999-12-31 2024-03-03 2024-03-04 2024-03-05', 'the repair in favour of b reaches the third node');
 
 # --- a delete that was lost ---------------------------------------------------------------------------
 $b->sql("DELETE FROM shop.strict WHERE id = 1");
-$g->converged_ok('one more is deleted', @tables);
+$g->converged_ok('one more row is deleted', @tables);
 past($a, "DELETE FROM converge.tombstones WHERE relid = 'shop.strict'::regclass; INSERT INTO shop.strict SELECT * FROM public.strict WHERE id = 1");
 $a->set('converge.compare_interval', '1s');
 $a->wait_for('SELECT count(*) FROM shop.strict WHERE id = 1', '0');
@@ -110,8 +110,8 @@ $g->converged_ok('rows of a megabyte', 'doc');
 past($b, "UPDATE doc SET v = v || 'x'");
 my $peak = q{(regexp_match(pg_read_file('/proc/self/status'), 'VmHWM:\s+(\d+)'))[1]::int / 1024};
 my ($was, $n, $is) = split /\n/, $a->sql("SELECT max(length(v)) * 0 + $peak FROM doc WHERE v > 'a'; SELECT count(*) FROM converge.compare('doc', 'b'); SELECT $peak");
-is($n, 40, 'all of them differ');
-cmp_ok($is - $was, '<', 60, 'and few are in memory at a time') || diag("$was MB, then $is MB");
+is($n, 40, 'all large rows are found to differ');
+cmp_ok($is - $was, '<', 60, 'few large rows are in memory at a time') || diag("$was MB, then $is MB");
 
 # --- long after -------------------------------------------------------------------------------------------
 $_->set('converge.tombstone_retention', '0') for $g->nodes;
@@ -119,38 +119,38 @@ $b->sql("DELETE FROM shop.stock");
 $_->wait_for('SELECT count(*) FROM converge.tombstones', '0') for $g->nodes;
 past($a, "INSERT INTO shop.stock (sku, place, n) SELECT sku, place, n FROM public.stock WHERE place = 2");
 $a->wait_for(q{SELECT string_agg(DISTINCT kind, ',') || count(*) FROM converge.differences WHERE "table" = 'shop.stock'::regclass}, 'lost_there4');
-is($_->sql('SELECT count(*) FROM shop.stock'), $_ == $a ? 4 : 0, 'nobody knows, and nothing is done at ' . $_->name) for $g->nodes;
-is($a->sql("SELECT converge.repair('shop.stock', 'c')"), '4', 'until somebody has them sent');
-$g->converged_ok('then they are everywhere', @tables);
+is($_->sql('SELECT count(*) FROM shop.stock'), $_ == $a ? 4 : 0, 'rows whose delete is forgotten are left alone at ' . $_->name) for $g->nodes;
+is($a->sql("SELECT converge.repair('shop.stock', 'c')"), '4', 'rows whose delete is forgotten are sent on request');
+$g->converged_ok('rows that were sent on request are everywhere', @tables);
 
 # --- a table from a dump, in place of the one that is replicated ---------------------------------------------
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/doc';
 $a->sql("DELETE FROM doc WHERE id > 8; UPDATE doc SET v = 'short'");
 $g->converged_ok('short rows', 'doc');
-command_ok([ 'pg_dump', '-Fc', '-t', 'doc', '-f', $dump, '-d', $a->connstr ], 'a dump');
+command_ok([ 'pg_dump', '-Fc', '-t', 'doc', '-f', $dump, '-d', $a->connstr ], 'pg_dump dumps the table');
 $a->sql('DELETE FROM doc WHERE id < 4');
 $g->converged_ok('a wrong DELETE', 'doc');
 # it complains of parts that the extension has made or keeps
 PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
 is($a->sql('SELECT count(*) FROM doc'), '8', 'the table is restored');
 $a->fails_ok("SELECT converge.replicate('doc')", '55000', qr/restored table "doc" has different rows than on peer "b".*TRUNCATE.*--data-only/s,
-	'the group has gone on without it');
+	'the group has gone on without the restored table');
 for my $place (qw(column outside))
 {
 	my $table = "guest_$place";
 	my $replicate = "SELECT converge.replicate('$table', on_delete => 'delete_wins', state => '$place')";
 	$g->all("CREATE TABLE $table (id int PRIMARY KEY); $replicate");
 	$a->sql("INSERT INTO $table VALUES (1), (2)");
-	command_ok([ 'pg_dump', '-Fc', '-t', $table, '-f', $dump, '-d', $a->connstr ], "a dump with states in $place");
+	command_ok([ 'pg_dump', '-Fc', '-t', $table, '-f', $dump, '-d', $a->connstr ], "pg_dump dumps a table with states in $place");
 	$a->sql("DELETE FROM $table WHERE id = 1; INSERT INTO $table VALUES (3)");
 	$g->converged_ok('a wrong DELETE', $table);
 	PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
 	$a->fails_ok($replicate, '55000', qr/restored table.*on another node, TRUNCATE/s, 'the hint says what to do');
 	$a->sql("SELECT converge.unreplicate('$table'); TRUNCATE $table; $replicate");
 	$b->sql("TRUNCATE $table");
-	command_ok([ 'pg_restore', '--data-only', '-d', $b->connstr, $dump ], 'which can be done');
-	$g->converged_ok('and leaves the nodes equal', $table);
-	is($a->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"), '1 2', 'with the rows of the dump');
+	command_ok([ 'pg_restore', '--data-only', '-d', $b->connstr, $dump ], 'the hinted pg_restore --data-only works');
+	$g->converged_ok('after pg_restore --data-only', $table);
+	is($a->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"), '1 2', 'the peer has the rows of the dump');
 }
 
 # --- or with the rows that all have --------------------------------------------------------------------------
@@ -162,6 +162,6 @@ $g->converged_ok('a table with its states outside', 'place');
 $c->sql("DROP TABLE place; $place; INSERT INTO place VALUES (2, 'south'), (1, 'north')");
 $c->sql("SELECT converge.replicate('place', state => 'outside')");
 $g->converged_ok('what is restored as it was has the history that the others know', 'place');
-is($c->sql("SELECT count(*) FROM converge.compare('place', 'a')"), '0', 'and nothing was lost');
+is($c->sql("SELECT count(*) FROM converge.compare('place', 'a')"), '0', 'nothing differs after restoring unchanged rows');
 
 done_testing();

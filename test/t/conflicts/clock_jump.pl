@@ -33,22 +33,22 @@ sub idle_a_while
 
 # --- while the server runs ------------------------------------------------------------------------
 Clock::restart($a, 0);
-written_ok('two nodes with right clocks');
+written_ok('a row written with right clocks has the present time');
 Clock::set($a, $year);
 ok($a->server->wait_for_log(qr/system clock has jumped ahead by 3153\d{4} s/), 'the jump is logged');
 written_ok('a row written a year ahead arrives');
 idle_a_while();
 Clock::set($a, 0);
-written_ok('and so does one written afterwards');
-is($a->sql("SET converge.write_consistency = 'all'; DELETE FROM t WHERE id = 1 RETURNING id"), '1', 'commits are confirmed');
+written_ok('a row written after the jump back arrives');
+is($a->sql("SET converge.write_consistency = 'all'; DELETE FROM t WHERE id = 1 RETURNING id"), '1', 'commits are confirmed after the jump');
 Clock::restart($a, 0);
-written_ok('after a restart too');
+written_ok('stamps have the present time after a restart');
 
 # --- when it starts -------------------------------------------------------------------------------
 Clock::restart($a, $year);
-written_ok('a row written after a start in the next year');
+written_ok('a row written after a start in the next year has the present time');
 Clock::restart($a, 0);
-written_ok('and one after the correction');
+written_ok('a row written after the correction has the present time');
 Clock::restart($a, 7200);
 idle_a_while();
 Clock::set($a, 0);
@@ -61,7 +61,7 @@ $b->start;
 Clock::restart($b, 2 * $year);
 ok($_->wait_for("SELECT abs(stamp_ceiling / 1e6 - extract(epoch FROM now() - '2000-01-01')) < 86400 FROM converge.node"),
 	'after two years of downtime the peer confirms the clock of ' . $_->name) for $a, $b;
-written_ok('and writes have the new time');
+written_ok('writes have the new time after a confirmed leap');
 
 # --- the way back for stamps that are further ahead than 24 days ----------------------------------
 $b->pause('a');

@@ -42,13 +42,13 @@ SELECT s."table", s.key, s.sqlstate, s.command FROM converge.stuck_entries s, co
 WHERE x.pid = p.pid AND x.backend_xid IS NULL AND NOT EXISTS (SELECT FROM pg_locks WHERE pid = x.pid AND relation = 't'::regclass)
 SQL
 	my $attempts = $b->sql('SELECT attempts FROM converge.stuck_entries');
-	is($b->sql('SELECT id FROM t WHERE id = 1995 FOR UPDATE NOWAIT'), '1995', 'its other rows are free');
+	is($b->sql('SELECT id FROM t WHERE id = 1995 FOR UPDATE NOWAIT'), '1995', 'the other rows of a waiting entry are free');
 	is(scalar(grep { $b->sql(blocks($pid)) eq 't' } 1 .. 20), 20, 'blocked_by names the session every time');
 	$b->fails_ok("SELECT converge.quarantine_stuck('a')", '55000', qr/waiting for a lock/, 'a wait is no reason for quarantine');
-	is($b->sql('SELECT attempts FROM converge.stuck_entries'), $attempts, 'it is not tried in vain meanwhile');
+	is($b->sql('SELECT attempts FROM converge.stuck_entries'), $attempts, 'a waiting entry is not tried in vain');
 	$idle->query_safe('COMMIT');
-	ok($b->wait_for($applied), 'it is applied when the session ends');
-	is($b->sql('SELECT count(*) FROM converge.stuck_entries'), '0', 'and no longer shown');
+	ok($b->wait_for($applied), 'the entry is applied when the session ends');
+	is($b->sql('SELECT count(*) FROM converge.stuck_entries'), '0', 'an applied entry leaves stuck_entries');
 }
 $idle->quit;
 
@@ -84,8 +84,8 @@ sub outlast
 }
 
 cmp_ok(outlast(10, 2000), '>=', 1, 'a large entry gives way, and then wins');
-cmp_ok(outlast(1000, 2000), '>=', 1, 'so does a spilled one');
-cmp_ok(outlast(10, 2), '>=', 1, 'and a small one');
-$g->converged_ok('nothing is lost', 't');
+cmp_ok(outlast(1000, 2000), '>=', 1, 'a spilled entry gives way, and then wins');
+cmp_ok(outlast(10, 2), '>=', 1, 'a small entry gives way, and then wins');
+$g->converged_ok('after the deadlocks', 't');
 
 done_testing();

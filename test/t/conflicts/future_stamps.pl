@@ -26,7 +26,7 @@ for (
 	my $ahead = latest_of_a($a->sql("SELECT converge.orset('{now}'::text[])")) + 60_000_000;
 
 	cmp_ok(latest_of_a($a->sql($query->($ahead))), '>', $ahead, "$what is a minute ahead: the update is later");
-	$a->fails_ok($query->($ahead + 86_400_000_000), '55000', qr/value that has a timestamp in the future/, 'a day ahead is refused');
+	$a->fails_ok($query->($ahead + 86_400_000_000), '55000', qr/value that has a timestamp in the future/, 'a value that is a day ahead is refused');
 }
 
 done_testing();

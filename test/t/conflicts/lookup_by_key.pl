@@ -34,8 +34,8 @@ for my $node ($g->nodes)
 	$node->sql("UPDATE $_ SET v = '${\ $node->name }'") for @names;
 }
 $g->resume;
-$g->converged_ok('a conflict in each', @comparable);
-is($_->sql('SELECT v FROM odd'), 'b', 'also where the row is no jsonb') for $g->nodes;
+$g->converged_ok('after a conflict in each table', @comparable);
+is($_->sql('SELECT v FROM odd'), 'b', 'a conflict is logged even if its row is no jsonb') for $g->nodes;
 
 sub explained
 {
@@ -45,16 +45,16 @@ sub explained
 for my $name (@names)
 {
 	my (undef, undef, @keys) = @{ $tables{$name} };
-	like(explained($name, $_), qr/^row: created by a.*: a write from b \(update_origin_differs\)/s, "$name by $_") for @keys;
+	like(explained($name, $_), qr/^row: created by a.*: a write from b \(update_origin_differs\)/s, "a conflict of $name is found by $_") for @keys;
 }
-like(explained('part_1', '{"k": 1}'), qr/a write from b/, 'also when a partition is named');
+like(explained('part_1', '{"k": 1}'), qr/a write from b/, 'a conflict is found when a partition is named');
 like(explained('amount', '{"k": 1, "fixed": 8}'), qr/^row does not exist on this node/, 'other fields have to match the row');
 unlike(explained('padded', '{"k": "abcd"}'), qr/a write from b|^row:/, 'another key finds nothing');
 is($a->sql(q{SELECT local_row ->> 'j', local_row ->> 'n', local_row -> 'fixed' FROM converge.conflict_log WHERE table_name = 'odd'}),
 	'"\u0000"|1e999999|7', 'what jsonb cannot hold is logged as text');
 
 $a->sql('DELETE FROM moment; DELETE FROM padded');
-like(explained($_, $tables{$_}[2]), qr/row does not exist.*a write from b/s, "the conflicts of a row that is deleted from $_") for qw(moment padded);
+like(explained($_, $tables{$_}[2]), qr/row does not exist.*a write from b/s, "the conflicts of a row that is deleted from $_ are found") for qw(moment padded);
 
 $g->all('CREATE TABLE span (k interval PRIMARY KEY)');
 $g->replicate('span');
@@ -63,7 +63,7 @@ $b->sql("INSERT INTO span VALUES ('24:00:00')");
 $a->sql("INSERT INTO span VALUES ('1 day')");
 $g->resume;
 $g->converged_ok('equal keys of two spellings', 'span');
-like(explained('span', '{"k": "24:00:00"}'), qr/a write from b \(insert_exists\)/, 'the one that lost finds its conflict');
+like(explained('span', '{"k": "24:00:00"}'), qr/a write from b \(insert_exists\)/, 'the spelling that lost finds its conflict');
 
 # --- by index -------------------------------------------------------------------------------------------
 $a->sql(q{INSERT INTO converge.conflict_log (relid, schema_name, table_name, conflict_type, decision, key, origin)

@@ -105,11 +105,11 @@ like(findings('orders'), qr/brought back after a delete \(perhaps without the ro
 	'the finding for a revived row names the table of its children');
 is(join(' ', sort map { /restore\('public\.(\w+)', '\{"id": (\d)/g }
 		  Choices::commands($_, 'orders', 'restore')), '1 1 2 line line serial',
-	'its deleted descendants are offered on ' . $_->name)
+	'the deleted descendants of a revived row are offered on ' . $_->name)
   for $p, $q;
 is(after(Choices::commands($p, 'orders', 'restore'),
 		'SELECT what, (SELECT count(*) FROM serial WHERE line = l.id) FROM line l ORDER BY id'),
-	"tea|0\ncup|1", 'the command brings them back, and no others');
+	"tea|0\ncup|1", 'the command brings the descendants back, and no other rows');
 is(join('', Choices::commands($p, 'orders', 'restore')), '', 'restored rows are not offered again');
 
 # --- the values of duplicates ---------------------------------------------------------------------

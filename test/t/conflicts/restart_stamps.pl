@@ -34,14 +34,14 @@ my $bound = $other->sql(q{SELECT clock_timestamp() + interval '2.2s'});
 append_to_file($file, "\1\0\0\0" . 'torn' x 200);
 $one->start;
 $one->sql("INSERT INTO t VALUES ('postmaster', 'earlier')");
-is($one->sql("SELECT clock > '$ceiling' FROM converge.node_info()"), 't', 'without them, stamps resume above all that was promised');
-ok($other->wait_for("SELECT clock_timestamp() > '$bound'"), 'which is over 2.2 seconds after the crash');
+is($one->sql("SELECT clock > '$ceiling' FROM converge.node_info()"), 't', 'without saved stamps, stamps resume above all that was promised');
+ok($other->wait_for("SELECT clock_timestamp() > '$bound'"), 'stamps stop being ahead 2.2 seconds after the crash');
 $other->sql("INSERT INTO t VALUES ('postmaster', 'later')");
 
 $one->resume('b');
 $other->resume('a');
-$g->converged_ok('the nodes agree', 't');
-is($one->sql('SELECT id, v FROM t ORDER BY id'), "fast|later\nimmediate|later\npostmaster|later\nprocess|later", 'on the later writes');
+$g->converged_ok('after the restarts', 't');
+is($one->sql('SELECT id, v FROM t ORDER BY id'), "fast|later\nimmediate|later\npostmaster|later\nprocess|later", 'the later write wins after each kind of restart');
 
 my $stamp = $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK; SELECT clock FROM converge.node_info()});
 

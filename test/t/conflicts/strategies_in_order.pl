@@ -58,7 +58,7 @@ SQL
 	}
 	is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'), '', "$way: no command has failed");
 }
-is($b->sql(resync_of('a', 'state')), 'done', 'the second time it was a resync');
+is($b->sql(resync_of('a', 'state')), 'done', 'b has caught up by a resync the second time');
 
 # One node sets a strategy while the other changes the column.  The strategy stays where it fits.
 my @concurrent = (
@@ -80,7 +80,7 @@ for my $i (0 .. $#concurrent)
 {
 	my ($what, undef, undef, $left) = @{ $concurrent[$i] };
 	my $query = qq{SELECT strategy FROM converge.strategies WHERE "table" = 'c$i'::regclass};
-	is_deeply([ map { $_->sql($query) } $a, $b ], [ ($left) x 2 ], "a strategy beside $what");
+	is_deeply([ map { $_->sql($query) } $a, $b ], [ ($left) x 2 ], "both nodes have the same strategy beside $what");
 }
 is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'), '', 'no command has failed');
 

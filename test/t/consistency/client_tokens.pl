@@ -71,17 +71,17 @@ my $name = 'converge.session_token';
 my ($there, $said) = connect_to($a);
 is($said->{$name}, '', 'a new session has seen nothing');
 ($said) = execute($there, "INSERT INTO notes VALUES (2, 'without')");
-is($said->{$name}, undef, 'without guarantees nothing is said');
+is($said->{$name}, undef, 'without guarantees no token is reported');
 execute($there, "SET converge.session_guarantees = 'causal'");
 ($said) = execute($there, "INSERT INTO notes VALUES (3, 'with')");
 like($said->{$name}, qr/^1;\{a:\d+\};/, 'the token comes with the end of the transaction');
 my $first = $said->{$name};
 ($said) = execute($there, 'SELECT 1');
-is($said->{$name}, undef, 'and not again while there is nothing new');
+is($said->{$name}, undef, 'no token is reported while there is nothing new');
 my ($here) = connect_to($b);
 execute($here, $_) for "SET converge.session_guarantees = 'causal'", "SET $name = '$first'";
 my (undef, @rows) = execute($here, 'SELECT text FROM notes ORDER BY id');
-is("@rows", 'first without with', 'on another node it brings along what was written');
+is("@rows", 'first without with', 'on another node the token brings along what was written');
 execute($there, $_) for 'BEGIN', q{INSERT INTO notes VALUES (4, 'in a block')};
 ($said) = execute($there, 'COMMIT');
 my ($before, $after) = map { /^1;\{a:(\d+)/ } $first, $said->{$name} // '';
@@ -120,11 +120,11 @@ sub application_ok
 	my $saved = answer(ask($port, 'POST /save', '', 'text=%3Cb%3E' . $what));
 	my ($cookie) = $saved =~ /^Set-Cookie: (token=[^;]+)/m;
 	ok($saved =~ /^HTTP\S+ 303/ && $cookie, "$what: saved, and there is a token") or diag "$saved$out";
-	unlike(answer(ask($port, 'GET /read?token=no', $cookie)), qr/$what/, "$what: without it the other node shows what it has");
+	unlike(answer(ask($port, 'GET /read?token=no', $cookie)), qr/$what/, "$what: without the token the other node shows what it has");
 	my $page = ask($port, 'GET /read', $cookie);
-	ok($b->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: with it, it waits");
+	ok($b->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: with the token the other node waits");
 	let_go();
-	like(answer($page), qr/<li>&lt;b&gt;$what</, "$what: and shows what was saved") or diag $out;
+	like(answer($page), qr/<li>&lt;b&gt;$what</, "$what: the other node then shows what was saved") or diag $out;
 	$run->signal('TERM');
 	$run->finish;
 	return;
@@ -154,7 +154,7 @@ sub driver_ok
 	ok($b->happens(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: the other node waits") or diag $out;
 	let_go();
 	$run->finish;
-	like($out, qr/^by \Q$what\E$/m, "$what: and shows what was saved");
+	like($out, qr/^by \Q$what\E$/m, "$what: the other node then shows what was saved");
 	return;
 }
 
@@ -173,6 +173,6 @@ SKIP:
 	driver_ok('Node.js', '', 'node', "$examples/token.js");
 }
 $holder->quit;
-$g->converged_ok('and all have all', 'notes');
+$g->converged_ok('after all clients have written', 'notes');
 
 done_testing();

@@ -11,7 +11,7 @@ $g->all('CREATE TABLE t (id int PRIMARY KEY, n int)');
 $g->replicate('t');
 $a->sql('INSERT INTO t VALUES (1, 0), (2, 0)');
 $g->wait_converged;
-$a->fails_ok('SET converge.max_lag = -1', '22023', qr/outside the valid range/, 'the setting is not negative');
+$a->fails_ok('SET converge.max_lag = -1', '22023', qr/outside the valid range/, 'max_lag cannot be negative');
 
 # A procedure that commits until it is canceled.
 my $writer = $a->server->background_psql($a->dbname, on_error_stop => 0);
@@ -56,20 +56,20 @@ sub never_pauses
 my $blocker = $b->server->background_psql($b->dbname);
 $blocker->query_safe('BEGIN; LOCK TABLE t');
 start_writer(0);
-ok(never_pauses(), 'without the setting nothing pauses');
+ok(never_pauses(), 'without max_lag no commit pauses');
 stop_writer();
 start_writer('1h');
-ok(never_pauses(), 'nor while the lag is within it');
+ok(never_pauses(), 'no commit pauses while the lag is within max_lag');
 stop_writer();
 
 start_writer('10ms');
-ok($a->wait_for($pauses, 't'), 'beyond it commits pause');
-ok(writes(3), 'but they go on');
+ok($a->wait_for($pauses, 't'), 'commits pause beyond max_lag');
+ok(writes(3), 'commits that pause still make progress');
 ok( $a->wait_for(
 		"SELECT ($pauses) AND NOT EXISTS (SELECT FROM pg_locks WHERE pid = $pid AND locktype <> 'virtualxid')", 't'),
 	'a session that pauses holds no locks');
 ok(stop_writer(), 'one cancel request stops the procedure');
-like($writer->{stderr}, qr/canceling statement due to user request/, 'with the usual error');
+like($writer->{stderr}, qr/canceling statement due to user request/, 'the canceled procedure gets the usual error');
 $writer->{stderr} = '';
 is($a->sql("SET converge.max_lag = '10ms'; UPDATE t SET n = 1 WHERE id = 2 RETURNING n"),
 	'1', 'a statement that pauses succeeds');
@@ -84,7 +84,7 @@ for (1 .. 50)
 	$writer->query('RESET application_name');
 	last if $writer->{stderr} =~ /already committed/;
 }
-like($writer->{stderr}, qr/\A(?!.*ERROR).*WARNING: +canceling the pause/s, 'also if its pause is canceled');
+like($writer->{stderr}, qr/\A(?!.*ERROR).*WARNING: +canceling the pause/s, 'a statement whose pause is canceled succeeds with a warning');
 $writer->{stderr} = '';
 
 my $is_served = "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name = 'b'";
@@ -95,12 +95,12 @@ $a->wait_for($is_served, '0');
 ok(never_pauses(), 'a peer that has paused its link slows nobody');
 $blocker->quit;
 $b->server->stop;
-ok(never_pauses(), 'nor does one that is down');
+ok(never_pauses(), 'a peer that is down slows nobody');
 stop_writer();
 $writer->quit;
 
 $b->server->start;
 $b->wait_ready;
 $b->resume('a');
-$g->converged_ok('it catches up afterwards', 't');
+$g->converged_ok('the peer catches up after its downtime', 't');
 done_testing();

@@ -27,7 +27,7 @@ is($a->sql("$patient $ask_all"), '2', 'a linked node and a distant one answer');
 $c->server->stop;
 $a->fails_ok("$impatient $ask_all", '40001', qr/"c" has not answered/, 'an earlier report of the distant node is no answer');
 $b->server->stop;
-$a->fails_ok("$impatient $ask_all", '40001', qr/"b" has not answered/, 'nor is one of the linked node');
+$a->fails_ok("$impatient $ask_all", '40001', qr/"b" has not answered/, 'an earlier report of the linked node is no answer');
 $holder->quit;
 
 done_testing();

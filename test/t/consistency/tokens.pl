@@ -67,7 +67,7 @@ my $read = "$patient SET converge.session_token = '$token'; SELECT count(*) FROM
 is($_->sql($read), 1, 'after a switchover, a token works on node ' . $_->name) for $g->nodes;
 $middle->server->restart;
 $middle->wait_ready;
-is($middle->sql($read), 1, 'and after a restart of the peer');
+is($middle->sql($read), 1, 'a token from before a switchover works after a restart of the peer');
 
 # --- what cannot come -------------------------------------------------------------------------------
 for my $lost ('1;{b:1000000};{}', '1;{};{stranger:1}')
@@ -77,7 +77,7 @@ for my $lost ('1;{b:1000000};{}', '1;{};{stranger:1}')
 }
 $far->fails_ok("$patient BEGIN ISOLATION LEVEL REPEATABLE READ;"
 	  . " SELECT set_config('converge.session_token', '1;{stranger:1};{}', true); TABLE t",
-	'55000', qr/no node has/, 'also in a transaction that has its snapshot');
+	'55000', qr/no node has/, 'a lost token is refused in a transaction that has its snapshot');
 
 # --- retrying a write that has missed its level, as the manual says ----------------------------------
 my $quorum = "SET converge.write_consistency = 'quorum';";
@@ -91,7 +91,7 @@ for my $attempt (qw(first second))
 	ok($reached eq 'f' && $warning =~ /WARNING/, "the $attempt attempt says that it has no quorum");
 }
 $middle->resume('c');
-is($far->sql("$quorum SET converge.consistency_timeout = '100s'; $insert"), 't', 'the third has');
-is($middle->sql('SELECT v FROM t WHERE id = 2'), 2, 'and the row is on a second node');
+is($far->sql("$quorum SET converge.consistency_timeout = '100s'; $insert"), 't', 'the third attempt reaches its quorum');
+is($middle->sql('SELECT v FROM t WHERE id = 2'), 2, 'the retried row is on a second node');
 
 done_testing();

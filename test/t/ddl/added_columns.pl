@@ -57,7 +57,7 @@ for my $k (sort keys %kind)
 {
 	# the later update of row 9 overwrites the new column only where rows move as a whole
 	my $want = join(' ', map { "$_:$kind{$k}[1]" } 1 .. 4, 6 .. 8) . ($k eq 'whole_rows' ? ' 9:' : ' 9:5');
-	is($_->sql("SELECT string_agg(concat(id, ':', a), ' ' ORDER BY id) FROM t_$k"), $want, "$k on " . $_->name) for $g->nodes;
+	is($_->sql("SELECT string_agg(concat(id, ':', a), ' ' ORDER BY id) FROM t_$k"), $want, "$k has the expected rows on " . $_->name) for $g->nodes;
 }
 
 done_testing();

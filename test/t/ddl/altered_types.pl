@@ -22,7 +22,7 @@ $b->sql("UPDATE e SET m = 'ok', v = 'b' WHERE id = 1; INSERT INTO e VALUES (11, 
 $b->sql(q{UPDATE c SET a.city = '(",")' WHERE id = 1; INSERT INTO c VALUES (11, '(s,)'), (12, NULL)});
 ok($a->wait_for('SELECT count(*) FROM c WHERE id = 12', '1'), 'the node that was migrated first takes what the other writes');
 is($a->sql("SELECT count(*) FROM e WHERE m = 'fine'"), '4', 'a renamed label is followed');
-is($a->sql('SELECT v FROM k WHERE m = $$fine$$'), 'b', 'in a key, too');
+is($a->sql('SELECT v FROM k WHERE m = $$fine$$'), 'b', 'a renamed label is followed in a key');
 $b->sql($migration);
 $a->sql(q{UPDATE c SET a.zip = '1' WHERE id = 2; UPDATE e SET m = 'sad' WHERE id = 2});
 $g->converged_ok('after the migration', @tables);
@@ -57,23 +57,23 @@ $b->sql($migration);
 for my $table (sort keys %names)
 {
 	my $left = ($table eq 'named' ? '' : '1 meanwhile, ') . '4 second, 5 first, 6 again';
-	ok($_->wait_for("SELECT string_agg(id || ' ' || v, ', ' ORDER BY id) FROM (TABLE $table ORDER BY id LIMIT 9) t", $left), "they take effect with its migration, in $table on " . $_->name) for $a, $b;
-	is($a->sql("SELECT count(*) FROM converge.compare('$table', 'b')"), '0', 'and leave no difference');
+	ok($_->wait_for("SELECT string_agg(id || ' ' || v, ', ' ORDER BY id) FROM (TABLE $table ORDER BY id LIMIT 9) t", $left), "the deletes take effect with the migration, in $table on " . $_->name) for $a, $b;
+	is($a->sql("SELECT count(*) FROM converge.compare('$table', 'b')"), '0', 'deletes under a new label leave no difference');
 }
 $g->all('ALTER SYSTEM RESET converge.tombstone_retention; SELECT pg_reload_conf()');
 
 # --- the nodes have the attributes of a type in different orders ------------------------------------
 $g->all('CREATE TYPE place AS (street text); CREATE TABLE p (id int PRIMARY KEY, v place, vs place[])');
 $g->replicate('p');
-ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all can be told, says ' . $_->name) for $a, $b;
+ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all members are known to be new enough, says ' . $_->name) for $a, $b;
 $a->sql('ALTER TYPE place ADD ATTRIBUTE city text; ALTER TYPE place ADD ATTRIBUTE zip text');
 $b->sql('ALTER TYPE place ADD ATTRIBUTE zip text; ALTER TYPE place ADD ATTRIBUTE city text');
 $a->sql(q{INSERT INTO p VALUES (1, ROW('s', 'c, "x"', 'z'), ARRAY[ROW('s', NULL, 'z')::place, NULL]), (2, NULL, NULL)});
 $b->wait_synced;
 is($b->sql('SELECT (v).city, (v).zip, (vs[1]).zip FROM p WHERE id = 1'), 'c, "x"|z|z', 'each value is in its attribute');
-is($a->sql(q{SELECT count(*) FROM converge.compare('p', 'b')}), '0', 'which is no difference');
+is($a->sql(q{SELECT count(*) FROM converge.compare('p', 'b')}), '0', 'another order of attributes is no difference');
 $b->sql('SET converge.always_capture = off; SET session_replication_role = replica; UPDATE p SET v.zip = 4 WHERE id = 1');
-is($a->sql(q{SELECT kind, key FROM converge.compare('p', 'b')}), 'content|{"id": 1}', 'another value is one');
+is($a->sql(q{SELECT kind, key FROM converge.compare('p', 'b')}), 'content|{"id": 1}', 'another value of an attribute is a difference');
 
 # --- several casts in a row are not the same as one ------------------------------------------------
 $g->all('CREATE TABLE cast_on (id int PRIMARY KEY, twice bool, through numeric, back numeric)');
@@ -84,7 +84,7 @@ $g->all('ALTER TABLE cast_on ALTER twice TYPE int USING twice::int, ALTER throug
 	ALTER TABLE cast_on ALTER twice TYPE text');
 $g->resume;
 $g->converged_ok('a row that was written before several casts', 'cast_on');
-is($a->sql('SELECT twice, through, back FROM cast_on'), '0|3|3', 'has gone through each of them');
+is($a->sql('SELECT twice, through, back FROM cast_on'), '0|3|3', 'a late row has gone through each of several casts');
 
 # --- a column that merges is renamed between the end of a row and its next beginning ------------------
 $g->all(q{CREATE TABLE reborn (id int PRIMARY KEY, d converge.document DEFAULT '', n converge.pncounter DEFAULT 0, j jsonb)});
@@ -100,8 +100,8 @@ $a->write_after($b);
 $a->sql(q{INSERT INTO reborn (id, d2, n2) VALUES (2, 'new', 1)});
 $g->resume;
 $g->converged_ok('rows are inserted again, with and without knowing of the delete', 'reborn');
-is($a->sql('SELECT id, d2::text, n2::bigint FROM reborn ORDER BY id'), "1|new|1\n2|new|1", 'and have nothing of the deleted ones');
-is($a->sql('SELECT j2 FROM reborn WHERE id = 1'), '{"new": 1}', 'nor has a document that merges by its paths');
+is($a->sql('SELECT id, d2::text, n2::bigint FROM reborn ORDER BY id'), "1|new|1\n2|new|1", 'reinserted rows have nothing of the deleted ones');
+is($a->sql('SELECT j2 FROM reborn WHERE id = 1'), '{"new": 1}', 'a reinserted document that merges by its paths has nothing of the deleted one');
 
 # --- a table is given up while a change waits for its lock ------------------------------------------
 {
@@ -111,7 +111,7 @@ is($a->sql('SELECT j2 FROM reborn WHERE id = 1'), '{"new": 1}', 'nor has a docum
 	ok($b->wait_for(q{SELECT count(*) FROM pg_locks WHERE relation = 'reborn'::regclass AND NOT granted}, 1), 'a change waits for unreplicate()');
 	$session->query_safe('COMMIT');
 	$session->quit;
-	$g->converged_ok('and is passed over', 'cast_on');
+	$g->converged_ok('a change of a table that was given up is passed over', 'cast_on');
 }
 
 # --- for a while there is a member that has not said what it runs -------------------------------------
@@ -120,9 +120,9 @@ ok($a->wait_unanswered('later'), 'there is a new member');
 my $session = $a->server->background_psql('postgres');
 $session->query_safe(q{SELECT converge.digest('e')});
 $g->set_peers('a', 'b');
-ok($a->wait_for(q{SELECT count(*) FROM converge.stat_peers}, 1), 'it leaves');
+ok($a->wait_for(q{SELECT count(*) FROM converge.stat_peers}, 1), 'the silent member leaves');
 ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all are new again, says ' . $_->name) for $a, $b;
-is($session->query(q{SELECT count(*) FROM converge.compare('e', 'b')}), '0', 'and a session of that time describes types as the others do');
+is($session->query(q{SELECT count(*) FROM converge.compare('e', 'b')}), '0', 'a session from the time of the silent member describes types as the others do');
 $session->quit;
 
 done_testing();

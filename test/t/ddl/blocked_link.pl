@@ -33,7 +33,7 @@ $holding->fails_ok(q{SET lock_timeout = '8s'; INSERT INTO orders VALUES (1)}, '5
 	'the table stays held while its migration is being applied');
 $blocker->query_safe('COMMIT');
 $g->resume;
-$holding->runs_ok(q{INSERT INTO orders VALUES (1); UPDATE orders SET note = 'migrated'}, 'and is free afterwards');
+$holding->runs_ok(q{INSERT INTO orders VALUES (1); UPDATE orders SET note = 'migrated'}, 'the table is free after its migration');
 $g->wait_converged;
 
 # --- a lock on b blocks an entry of a that comes before the migration ---------------------------------
@@ -45,6 +45,6 @@ $holding->runs_ok("SET lock_timeout = '${Converge::timeout}s'; INSERT INTO order
 	'writers do not wait for a migration that cannot be applied');
 $blocker->query_safe('COMMIT');
 $_->quit for $migration, $blocker;
-$g->converged_ok('the nodes are equal', 'orders', 'log');
+$g->converged_ok('after the blocked link is free', 'orders', 'log');
 
 done_testing();

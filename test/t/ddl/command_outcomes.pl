@@ -24,8 +24,8 @@ sub arrives_ok
 	my ($rc, undef, $said) = $a->try("$app $sql");
 	is($rc, 0, "$what: succeeds") or diag $said;
 	$a->wait_synced;
-	is($b->sql($query), $want, "$what: the other node");
-	is($b->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', "$what: nothing failed there");
+	is($b->sql($query), $want, "$what: the other node has the expected result");
+	is($b->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', "$what: nothing has failed on the other node");
 	return $said;
 }
 
@@ -83,8 +83,8 @@ my $count = $b->sql('SELECT count(*) FROM converge.commands');
 my @unsent = ('SELECT count(*) FROM converge.commands', $count);
 is(arrives_ok('temporary objects', q{CREATE TEMP TABLE t (id int); CREATE INDEX i ON t (id); COMMENT ON INDEX i IS 'x'; GRANT ALL ON t TO PUBLIC;
 	CREATE TYPE pg_temp.e AS ENUM ('a'); ALTER TYPE pg_temp.e ADD VALUE 'b'; ALTER TYPE pg_temp.e RENAME TO f;
-	SET client_min_messages = warning; CREATE VIEW v AS TABLE t; RESET client_min_messages; DROP VIEW v}, @unsent), '', 'need no notice');
-like(arrives_ok($_, $_, @unsent), $local, 'which is said')
+	SET client_min_messages = warning; CREATE VIEW v AS TABLE t; RESET client_min_messages; DROP VIEW v}, @unsent), '', 'temporary objects need no notice');
+like(arrives_ok($_, $_, @unsent), $local, 'a notice says that the command stays local')
   for 'CREATE TABLE acme.cache AS SELECT 1 AS i', 'CREATE INDEX ON acme.cache (i)', 'CREATE VIEW cached AS TABLE acme.cache',
   'ALTER TABLE acme.cache ADD j int', 'DROP TABLE acme.cache CASCADE', 'RESET ROLE; CREATE ROLE reader', 'GRANT SELECT ON bill TO reader';
 
@@ -95,11 +95,11 @@ refused_ok($_, "$app $_", qr/Node "b" does not have extension citext/)
   q{ALTER TABLE bill ALTER percent SET DEFAULT citext_hash('a')}, q{SELECT converge.execute_ddl('ALTER TABLE bill ADD mail citext')};
 $b->sql('CREATE EXTENSION citext');
 arrives_ok('once the peer has the extension', q{CREATE TABLE mail (id citext PRIMARY KEY); INSERT INTO mail VALUES ('A')}, q{SELECT id FROM mail WHERE id = 'a'}, 'A');
-refused_ok('a column of a temporary type', "$app CREATE TEMP TABLE t (); CREATE TABLE odd (id int PRIMARY KEY, v t)", qr/table t, which is temporary/);
-refused_ok('a new table of a superuser', "$on CREATE TABLE top (id int PRIMARY KEY)", qr/only with converge.accept_superuser_ddl/);
-refused_ok('a local command that drops a column', "$on DROP TYPE temper CASCADE", qr/changes a replicated table/);
-refused_ok('a command that is not captured', "$on SET converge.always_capture = off; SET session_replication_role = replica; ALTER TABLE bill ADD x int", qr/session_replication_role/);
-refused_ok('a role that the peer lacks', "GRANT CREATE ON SCHEMA public TO reader; $on SET ROLE reader; CREATE TABLE theirs (id int)", qr/Role "reader" does not exist on node "b"/);
+refused_ok('a column of a temporary type is refused', "$app CREATE TEMP TABLE t (); CREATE TABLE odd (id int PRIMARY KEY, v t)", qr/table t, which is temporary/);
+refused_ok('a new table of a superuser is refused', "$on CREATE TABLE top (id int PRIMARY KEY)", qr/only with converge.accept_superuser_ddl/);
+refused_ok('a local command that drops a column is refused', "$on DROP TYPE temper CASCADE", qr/changes a replicated table/);
+refused_ok('a command that is not captured is refused', "$on SET converge.always_capture = off; SET session_replication_role = replica; ALTER TABLE bill ADD x int", qr/session_replication_role/);
+refused_ok('a role that the peer lacks is refused', "GRANT CREATE ON SCHEMA public TO reader; $on SET ROLE reader; CREATE TABLE theirs (id int)", qr/Role "reader" does not exist on node "b"/);
 
 # --- the triggers of pg_converge are not the user's ---------------------------------------------
 arrives_ok('DISABLE TRIGGER USER', q{CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
@@ -108,7 +108,7 @@ arrives_ok('DISABLE TRIGGER USER', q{CREATE FUNCTION skip() RETURNS trigger LANG
 
 # --- a peer that accepts nothing ----------------------------------------------------------------
 $b->set('converge.accept_ddl', 'off');
-refused_ok('a peer that runs no commands', "$app ALTER TABLE news ADD note text", qr/On node "b", converge.accept_ddl is "off"/);
+refused_ok('a command is refused if a peer runs no commands', "$app ALTER TABLE news ADD note text", qr/On node "b", converge.accept_ddl is "off"/);
 my (undef, $id, $said) = $a->try(q{SELECT converge.execute_ddl('ALTER TABLE news ADD note text')});
 like($said, qr/WARNING:.*converge.accept_ddl is "off". Replication to them stops.*run_ddl\('$id'\)/s, 'execute_ddl() leaves the command to be approved there');
 $a->wait_synced;

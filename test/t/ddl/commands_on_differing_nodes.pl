@@ -48,9 +48,9 @@ $first->sql('CREATE TABLE cart (id serial PRIMARY KEY, n int); CREATE TABLE old_
 on_both_is(q{SELECT pg_get_serial_sequence('cart', 'id'), string_agg(conname, ' ' ORDER BY conname) FROM pg_constraint
 	WHERE contype <> 'n' AND (conrelid IN ('cart'::regclass, 'old_cart'::regclass) OR contypid = 'size'::regtype)},
 	'public.cart_id_seq1|cart_n_check1 cart_n_check1 cart_pkey1 size_check1', "the other node takes the names of the command's node");
-on_both_is(q{SELECT typname <> '_cart' FROM pg_type WHERE typelem = 'cart'::regtype}, 't', 'also that of an array type');
+on_both_is(q{SELECT typname <> '_cart' FROM pg_type WHERE typelem = 'cart'::regtype}, 't', 'both nodes give an array type the same name');
 $_->sql('INSERT INTO cart (n) VALUES (1)') for $first, $second;
-on_both_is('SELECT count(DISTINCT id) FROM cart', '2', 'and its sequence has a sequence offset');
+on_both_is('SELECT count(DISTINCT id) FROM cart', '2', 'the sequence of the new table has a sequence offset');
 
 $other_admin->sql("$here CREATE INDEX ON cart (n) WHERE n = 0");
 $first->sql('CREATE INDEX ON cart (n)');
@@ -58,12 +58,12 @@ catch_up();
 is($second->sql(indexes_of('cart')), 'cart_n_idx, cart_n_idx1 (n = 0)', 'an index that only the other node has gives way');
 $first->sql('DROP INDEX cart_n_idx');
 $other_admin->sql("$here DROP INDEX cart_n_idx1");
-on_both_is(indexes_of('cart'), '', 'so a later command means the same index');
+on_both_is(indexes_of('cart'), '', 'a later command means the same index on both nodes');
 
 like(said($second, 'CREATE UNIQUE INDEX CONCURRENTLY one ON cart (n)'), qr/could not create unique index/, 'an index fails on one node');
 $first->sql('UPDATE cart SET n = id; CREATE UNIQUE INDEX CONCURRENTLY one ON cart (n)');
-on_both_is(indexes_of('cart'), 'one', 'and is built from the other');
-like(said($second, 'DROP INDEX one_invalid'), qr/this node only/, 'the invalid one has another name');
+on_both_is(indexes_of('cart'), 'one', 'an index that has failed on one node is built from the other');
+like(said($second, 'DROP INDEX one_invalid'), qr/this node only/, 'the invalid index has another name');
 
 $g->pause;
 $first->sql('CREATE INDEX ON cart (id) WHERE n = 1');
@@ -71,7 +71,7 @@ $second->sql('CREATE INDEX ON cart (id) WHERE n = 2');
 $g->resume;
 catch_up();
 like($first->sql(indexes_of('cart')), qr/^cart_id_idx \(n = .\), cart_id_idx1 /, 'nodes that are apart choose one name for two indexes');
-is($second->sql(indexes_of('cart')), $first->sql(indexes_of('cart')), 'and agree on which keeps it');
+is($second->sql(indexes_of('cart')), $first->sql(indexes_of('cart')), 'the nodes agree on which index keeps the name');
 
 # --- an index that becomes valid ----------------------------------------------------------------
 $g->all('CREATE TABLE part (id int PRIMARY KEY, n int); INSERT INTO part VALUES (1, 0), (2, 0)');
@@ -89,12 +89,12 @@ $first->sql('ALTER TABLE bin ADD note text');
 catch_up();
 is($second->sql($all_indexes), '1', "an invalid index outlasts another node's command that does not rebuild it");
 $first->sql('ALTER TABLE bin ALTER n TYPE bigint');
-on_both_is($all_indexes, '0', 'but does not fail one that would: it is dropped');
+on_both_is($all_indexes, '0', 'an invalid index is dropped, and does not fail a command that would rebuild it');
 said($second, 'CREATE UNIQUE INDEX CONCURRENTLY fitting ON bin (n)');
 $second->sql('UPDATE bin SET n = id');
 catch_up();
 $first->sql('ALTER TABLE bin ADD level level');
-on_both_is($all_indexes, '0', 'nor does it become valid on one node');
+on_both_is($all_indexes, '0', 'an invalid index does not become valid on one node only');
 
 # --- SET LOGGED ---------------------------------------------------------------------------------
 $g->all('CREATE UNLOGGED TABLE town (id serial PRIMARY KEY, name text); CREATE UNLOGGED TABLE heap (n int)');
@@ -103,11 +103,11 @@ $second->sql(q{INSERT INTO town VALUES (-1, 'own'); INSERT INTO heap VALUES (2)}
 like(said($first, 'ALTER TABLE town SET LOGGED'), qr/table "town" is now replicated/, 'SET LOGGED replicates a table');
 catch_up();
 $_->sql(q{INSERT INTO town (name) VALUES ('new')}) for $second, $first;
-on_both_is('SELECT count(*) FROM town', '3003', 'with the rows of both nodes, and no id is given out twice');
+on_both_is('SELECT count(*) FROM town', '3003', 'SET LOGGED keeps the rows of both nodes, and no id is given out twice');
 like(said($first, 'ALTER TABLE heap SET LOGGED'), qr/WARNING:  table "heap" is not replicated: it has no key and is not empty on node "b"/,
-	'unless the other node would refuse its rows');
+	'SET LOGGED does not replicate a table whose rows the other node would refuse');
 like(said($admin, 'CREATE UNLOGGED TABLE mine (id int PRIMARY KEY); ALTER TABLE mine SET LOGGED'),
-	qr/WARNING:  table "mine" is not replicated/, 'or lacks the table');
+	qr/WARNING:  table "mine" is not replicated/, 'SET LOGGED warns if the other node lacks the table');
 
 # --- labels within other values -----------------------------------------------------------------
 $g->all(q{CREATE TYPE duty AS ENUM ('read', 'wri"te', 'own'); CREATE DOMAIN duties duty[]; CREATE TYPE span AS RANGE (subtype = duty);
@@ -134,18 +134,18 @@ like(said($first, 'ALTER TABLE reading ADD day date'), qr/WARNING:  an INSERT in
 $g->resume;
 catch_up();
 $_->sql(q{INSERT INTO monthly VALUES (3, '2001-01-01'); INSERT INTO yearly VALUES (4, '2001-01-01')}) for $first, $second;
-on_both_is(q{SELECT string_agg(id::text, ' ' ORDER BY id) FROM reading}, '2 3 3 4 4 10', 'the others take values by position, and keep their states');
+on_both_is(q{SELECT string_agg(id::text, ' ' ORDER BY id) FROM reading}, '2 3 3 4 4 10', 'other children take values by position, and keep their states');
 
 # --- roles that differ --------------------------------------------------------------------------
 $g->all("CREATE ROLE intern; CREATE ROLE heir; GRANT heir TO $owner; CREATE ROLE boss");
 $admin->sql("CREATE ROLE guest; GRANT boss TO $owner; GRANT CREATE ON SCHEMA public TO heir, boss; GRANT SELECT ON cart TO intern");
 my $may_read = q{SELECT has_table_privilege('intern', 'cart', 'SELECT')};
 on_both_is($may_read, 't', "a superuser's GRANT reaches the other node");
-is($other_admin->sql(q{SELECT role FROM converge.commands WHERE command ~ 'TO intern'}), $owner, "as a command of the table's owner");
+is($other_admin->sql(q{SELECT role FROM converge.commands WHERE command ~ 'TO intern'}), $owner, "a superuser's GRANT is sent as a command of the table's owner");
 
 $admin->fails_ok($_, '55000', qr/Node "b" does not have role guest/, "refused: $_")
   for 'GRANT SELECT ON cart TO guest', "ALTER DEFAULT PRIVILEGES FOR ROLE $owner GRANT SELECT ON TABLES TO guest";
-$first->fails_ok('REVOKE SELECT ON cart FROM guest, intern', '55000', qr/does not have role guest/, 'so is a command for roles of both kinds');
+$first->fails_ok('REVOKE SELECT ON cart FROM guest, intern', '55000', qr/does not have role guest/, 'a command for both shared and local roles is refused');
 like(said($first, $_), qr/NOTICE:  command was run on this node only/, "an owner's command for a local role stays local: $_")
   for 'GRANT SELECT ON cart TO guest', 'ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO guest';
 $admin->fails_ok('DROP OWNED BY intern', '55000', qr/would change table cart on this node only/, 'DROP OWNED is refused for a role of all nodes');
@@ -160,7 +160,7 @@ $g->all('SET converge.replicate_ddl = off; CREATE VIEW secret AS SELECT 1');
 $admin->fails_ok($_, '55000', qr/A superuser owns view secret/, "a superuser's object needs consent: $_")
   for 'GRANT SELECT ON secret TO intern', 'REVOKE ALL ON ALL TABLES IN SCHEMA public FROM intern';
 $_->runs_ok('CREATE VIEW by_hand AS SELECT 1; GRANT SELECT ON by_hand TO intern; ALTER VIEW by_hand OWNER TO heir',
-	'unless the session has created it on ' . $_->name)
+	'an object needs no consent if the session has created it on ' . $_->name)
   for $g->nodes;
 
 on_both_is('SELECT count(error) FROM converge.command_results', '0', 'no command has failed on the other node');

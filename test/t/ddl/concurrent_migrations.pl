@@ -27,8 +27,8 @@ sub rows_ok
 {
 	my ($what, $table, $want) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	$g->converged_ok("$what: the nodes are equal", $table);
-	is($c->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $table"), $want, "$what: the rows");
+	$g->converged_ok($what, $table);
+	is($c->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $table"), $want, "$what: the table has the expected rows");
 	return is(join('', $g->all('SELECT string_agg(error, $$; $$) FROM converge.command_results')),
 		'', "$what: no command has failed");
 }
@@ -55,7 +55,7 @@ migrate($a, "$make; INSERT INTO token VALUES (1, 'old')");
 $g->wait_converged;
 race_ok('DROP and CREATE', "DROP TABLE token; $make; INSERT INTO token VALUES (3, 'new')",
 	q{INSERT INTO token VALUES (2, 'old'); UPDATE token SET v = 'older'}, '3new');
-race_ok('with other columns',
+race_ok('DROP and CREATE with other columns',
 	q{BEGIN; DROP TABLE token; CREATE TABLE token (v text, id text PRIMARY KEY, w int);
 	INSERT INTO token VALUES ('new', '4'); COMMIT}, q{INSERT INTO token VALUES (5, 'old')}, '4new');
 
@@ -72,11 +72,11 @@ migrate($_, "BEGIN; DROP TABLE token; $make; INSERT INTO token VALUES (11, 'own'
 $g->resume;
 $g->wait_converged;
 $c->sql(q{INSERT INTO token VALUES (12, 'on')});
-rows_ok('two nodes replace it at once', 'token', '11own 12on');
+rows_ok('two nodes replace a table at once', 'token', '11own 12on');
 
 $g->all("SET ROLE app; DROP TABLE token; $make");
 $b->sql(q{INSERT INTO token VALUES (13, 'on')});
-rows_ok('and then each node by hand', 'token', '13on');
+rows_ok('each node replaces a table by hand', 'token', '13on');
 
 # --- the peer still has a table of that name without a key ----------------------------------------
 migrate($a, q{CREATE TABLE tag (id int, v text); INSERT INTO tag VALUES (1, 'old')});
@@ -90,7 +90,7 @@ migrate($a, q{BEGIN; CREATE TABLE whole (id int PRIMARY KEY, v text); SELECT con
 	SELECT converge.replicate('whole', granularity => 'row'); INSERT INTO whole VALUES (1, 'row'); COMMIT});
 rows_ok('unreplicate() in the transaction that creates a table', 'whole', '1row');
 like(migrate($a, q{SELECT converge.unreplicate('whole')}), qr/stops on this node only/,
-	'a later one stays local, and says so');
+	'a later unreplicate() stays local, and says so');
 like(migrate($a, q{BEGIN; CREATE TABLE late (id int, v text); SELECT converge.unreplicate('late'); COMMIT;
 	BEGIN; SELECT converge.replicate('late'); ALTER TABLE late ADD PRIMARY KEY (id); COMMIT}),
 	qr/not the key.*not replicated before this transaction/s, 'no waiting for a barrier that cannot be');
@@ -98,7 +98,7 @@ like(migrate($a, q{BEGIN; CREATE TABLE late (id int, v text); SELECT converge.un
 # --- a command that looks like a note -------------------------------------------------------------
 migrate($a, q{DO $$ BEGIN EXECUTE '-- key changed: see below' || chr(10) || 'ALTER TABLE tag ADD w int'; END $$;
 	INSERT INTO tag (id, v, w) VALUES (3, 'wide', 1)});
-rows_ok('a leading comment', 'tag', '2new 3wide');
+rows_ok('a command with a leading comment', 'tag', '2new 3wide');
 
 # --- asking the other nodes -----------------------------------------------------------------------
 my $offset = -s $b->server->logfile;
@@ -110,10 +110,10 @@ ok($connections > 0 && $connections < 12, 'a migration does not connect for each
 
 $g->all('CREATE EXTENSION citext; CREATE TYPE mood AS ENUM ($$fine$$)');
 like(migrate($a, 'ALTER TABLE tag ADD name citext'), qr/could not verify that node "c" has extension citext/,
-	'a node that is not a peer');
+	'a migration says that it cannot ask a node that is not a peer');
 $g->wait_converged;
 $b->server->stop;
 like(migrate($a, 'ALTER TABLE tag ADD m mood'), qr/could not verify that node "b" has type mood/,
-	'a peer that is down');
+	'a migration says that it cannot ask a peer that is down');
 
 done_testing();

@@ -55,10 +55,10 @@ sub all_ok
 my $old = old_transaction('UPDATE orders SET note = note WHERE id = 2');
 $a->as_owner->sql('CREATE UNIQUE INDEX CONCURRENTLY by_code ON orders (code)');
 goes_on_ok('CREATE INDEX');
-like($b->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'ddl_pending'}), qr/by_code.* has not finished/, 'check() shows it');
+like($b->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'ddl_pending'}), qr/by_code.* has not finished/, 'check() shows an unfinished CREATE INDEX');
 $a->as_owner->sql('CREATE TABLE other (id int PRIMARY KEY)');
-ok($b->wait_for(q{SELECT to_regclass('other')}, 'other'), 'a command about something else overtakes it');
-$b->as_owner->fails_ok($_, '55P03', qr/has not finished on this node/, "a local command cannot: $_")
+ok($b->wait_for(q{SELECT to_regclass('other')}, 'other'), 'a command about something else overtakes CREATE INDEX');
+$b->as_owner->fails_ok($_, '55P03', qr/has not finished on this node/, "a local command cannot overtake CREATE INDEX: $_")
   for q{SET lock_timeout = '10ms'; DROP INDEX IF EXISTS by_code}, 'BEGIN; INSERT INTO other VALUES (1); ALTER TABLE orders ADD x int';
 $b->as_owner->runs_ok('BEGIN; DROP TABLE IF EXISTS mine CASCADE; CREATE TEMP TABLE mine AS TABLE orders; DROP TABLE mine CASCADE; COMMIT',
 	'temporary tables do not wait');
@@ -70,7 +70,7 @@ goes_on_ok('a migration that needs the index');
 $old->query_safe('COMMIT');
 $migrator->query_safe('SELECT 1');
 $migrator->quit;
-all_ok($indexes, 'one_code', 'it gets it');
+all_ok($indexes, 'one_code', 'a migration gets the index that it needs');
 
 $old->query_safe('BEGIN; UPDATE orders SET note = note WHERE id = 2');
 $a->as_owner->sql('CREATE INDEX CONCURRENTLY brief ON orders (note)');
@@ -115,7 +115,7 @@ $old = old_transaction('UPDATE orders SET note = note WHERE id = 2');
 $a->as_owner->sql('CREATE INDEX CONCURRENTLY ON orders (note)');
 ok($b->wait_for($indexes, 'one_code, orders_note_idx INVALID'), 'an index is invalid during its build');
 crash_b($old);
-all_ok($indexes, 'one_code, orders_note_idx', 'a crash leaves none behind');
+all_ok($indexes, 'one_code, orders_note_idx', 'a crash leaves no invalid index behind');
 
 $old = old_transaction('UPDATE orders SET note = note WHERE id = 2');
 $a->as_owner->sql('CREATE INDEX CONCURRENTLY canceled ON orders (note)');
@@ -123,9 +123,9 @@ await_waiting();
 $b->sql("SELECT pg_cancel_backend(pid) $runner");
 $old->query_safe('COMMIT');
 $b->wait_for('SELECT error FROM converge.command_results WHERE error IS NOT NULL', qr/canceling statement/);
-is($b->sql($indexes), 'one_code, orders_note_idx', 'nor does a failure');
+is($b->sql($indexes), 'one_code, orders_note_idx', 'a failed build leaves no invalid index behind');
 $b->sql($b->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'ddl_failed'}));
-all_ok($indexes, 'canceled, one_code, orders_note_idx', 'which the command of check() mends');
+all_ok($indexes, 'canceled, one_code, orders_note_idx', 'the command of check() builds the failed index');
 
 # --- VALIDATE CONSTRAINT ------------------------------------------------------------------------
 $g->migrate('ALTER TABLE orders ADD CONSTRAINT gated CHECK (gate(id)) NOT VALID');
@@ -133,11 +133,11 @@ $old->query_safe('SELECT pg_advisory_lock(7)');
 $a->as_owner->sql('ALTER TABLE orders VALIDATE CONSTRAINT gated');
 $a->sql(q{INSERT INTO orders VALUES (999, 'a', 999)});
 ok($b->wait_for('SELECT count(*) FROM orders WHERE id = 999', '1'), 'replication goes on beside VALIDATE CONSTRAINT');
-is($b->sql(q{SELECT convalidated FROM pg_constraint WHERE conname = 'gated'}), 'f', 'which has not finished');
+is($b->sql(q{SELECT convalidated FROM pg_constraint WHERE conname = 'gated'}), 'f', 'VALIDATE CONSTRAINT is still unfinished on the peer');
 $old->query_safe('SELECT pg_advisory_unlock(7)');
 $a->as_owner->sql('BEGIN; ALTER TABLE orders ADD CONSTRAINT has_note CHECK (note IS NOT NULL) NOT VALID;
 	ALTER TABLE orders VALIDATE CONSTRAINT has_note; ALTER TABLE orders ALTER note SET NOT NULL; COMMIT');
-all_ok(q{SELECT count(*) FROM pg_constraint WHERE conname IN ('gated', 'has_note') AND convalidated}, '2', 'it also works within a migration');
+all_ok(q{SELECT count(*) FROM pg_constraint WHERE conname IN ('gated', 'has_note') AND convalidated}, '2', 'VALIDATE CONSTRAINT works within a migration');
 
 # --- DETACH PARTITION ---------------------------------------------------------------------------
 my $partitions = q{SELECT string_agg(inhrelid::regclass::text, ' ' ORDER BY inhrelid) FROM pg_inherits WHERE inhparent = 'event'::regclass};
@@ -145,7 +145,7 @@ $old->query_safe('BEGIN; SELECT count(*) FROM event');
 $a->as_owner->sql('ALTER TABLE event DETACH PARTITION event_0 CONCURRENTLY');
 goes_on_ok('DETACH PARTITION');
 crash_b($old);
-all_ok($partitions, 'event_1 event_2', 'it is finished after a crash');
+all_ok($partitions, 'event_1 event_2', 'DETACH PARTITION is finished after a crash');
 
 # b is busy with an index, so it writes to the partition long after a has detached it
 $old = old_transaction('UPDATE orders SET note = note WHERE id = 2');

@@ -18,14 +18,14 @@ $g->converged_ok('before the migration', 't', 'p');
 
 # --- a is migrated first, b goes on writing ----------------------------------------
 $a->sql("ALTER TABLE $_ $columns") for qw(t p);
-is($a->sql('SELECT count(DISTINCT token) || $$ $$ || count(DISTINCT ordered) || $$ $$ || count(*) FROM t'), '20 20 20', 'each row has its own');
-is($a->sql(q{SELECT count(*) FROM t WHERE day = (created AT TIME ZONE 'UTC')::date AND dice BETWEEN 1 AND 6 AND created <= now()}), '20', 'as the default says');
+is($a->sql('SELECT count(DISTINCT token) || $$ $$ || count(DISTINCT ordered) || $$ $$ || count(*) FROM t'), '20 20 20', 'each row has its own derived value');
+is($a->sql(q{SELECT count(*) FROM t WHERE day = (created AT TIME ZONE 'UTC')::date AND dice BETWEEN 1 AND 6 AND created <= now()}), '20', 'derived values are what the default says');
 is($a->sql(q{SELECT substr(token::text, 15, 1) || substr(ordered::text, 15, 1) FROM t LIMIT 1}), '47', 'uuids have the version that was asked for');
 $b->sql("INSERT INTO $_ VALUES (30, 'later'); UPDATE $_ SET v = 'changed' WHERE id = 3") for qw(t p);
 ok($a->wait_for('SELECT count(*) FROM p WHERE id = 30', '1'), 'a row comes from the node without the columns');
 $a->sql("UPDATE $_ SET created = '2000-01-01', token = NULL WHERE id = 4; ALTER TABLE $_ ALTER created DROP DEFAULT") for qw(t p);
 $b->sql("INSERT INTO $_ VALUES (31, 'after DROP DEFAULT')") for qw(t p);
-ok($a->wait_for('SELECT count(*) FROM p WHERE id = 31 AND created IS NOT NULL', '1'), 'and another when the default is gone again');
+ok($a->wait_for('SELECT count(*) FROM p WHERE id = 31 AND created IS NOT NULL', '1'), 'a row arrives after the default is dropped');
 
 # --- and b last ------------------------------------------------------------------------
 $b->sql("ALTER TABLE $_ $columns; ALTER TABLE $_ ALTER created DROP DEFAULT") for qw(t p);
@@ -46,7 +46,7 @@ is($a->sql('SELECT id, created, token FROM t ORDER BY id'), $before, 'IF NOT EXI
 for my $type ('serial', 'int GENERATED ALWAYS AS IDENTITY')
 {
 	$a->fails_ok("ALTER TABLE t ADD n $type", '0A000', qr/default of column "n" would give existing rows different values/,
-		"$type would number the rows otherwise on each node");
+		"$type is refused, since each node would number the rows differently");
 }
 
 # --- what depends on the node, the session or the transaction -----------------------------------
@@ -56,7 +56,7 @@ $a->fails_ok("ALTER TABLE t ADD n text DEFAULT $_", '0A000', qr/default of colum
 my $stable = q{ADD year text DEFAULT to_char(now(), 'YYYY'), ADD hour timestamptz DEFAULT date_trunc('hour', now()) + interval '1 day', ADD said text DEFAULT concat('at ', now())};
 $_->sql("ALTER TABLE t $stable") for $g->nodes;
 $g->converged_ok('functions of the server that convert a time', 't');
-is($b->sql('SELECT id, year, hour, said FROM t ORDER BY id'), $a->sql('SELECT id, year, hour, said FROM t ORDER BY id'), 'give equal values');
+is($b->sql('SELECT id, year, hour, said FROM t ORDER BY id'), $a->sql('SELECT id, year, hour, said FROM t ORDER BY id'), 'functions that convert a time give equal values');
 
 # --- the column is renamed or converted before a row comes from the node without it ---------------
 my %then = (
@@ -78,13 +78,13 @@ $b->sql($migration);
 for my $t (@changed)
 {
 	my $value = $t eq 'renamed_count' ? "SELECT converge.pncounter_send(c) FROM $t" : "SELECT c FROM $t";
-	is($a->sql($value), $b->sql($value), "and get what their own node gives them: $t");
+	is($a->sql($value), $b->sql($value), "late rows get what their own node gives them: $t");
 }
 
 $g->all('CREATE TABLE empty (id int PRIMARY KEY)');
 $g->replicate('empty');
 $g->all('ALTER TABLE empty ADD n serial');
 $a->sql('INSERT INTO empty VALUES (1)');
-$g->converged_ok('a table without rows may have it', 'empty');
+$g->converged_ok('a table without rows may have any default', 'empty');
 
 done_testing();

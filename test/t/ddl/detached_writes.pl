@@ -26,11 +26,11 @@ for my $case ([qw(column delete_wins)], [qw(outside delete_wins)], [qw(column up
 	# a applies that and sends its rows again, which tells b what its states had
 	$b->wait_synced;
 	$a->wait_synced;
-	is($_->sql("SELECT string_agg(v, ' ' ORDER BY id) FROM $s.t"), 'updated second inserted updated inserted', "$s: the rows on " . $_->name)
+	is($_->sql("SELECT string_agg(v, ' ' ORDER BY id) FROM $s.t"), 'updated second inserted updated inserted', "$s: the writes to the detached partition have won on " . $_->name)
 	  for $g->nodes;
-	$g->converged_ok("$s: and their states", "$s.t");
+	$g->converged_ok("$s: after the partition is attached", "$s.t");
 	$b->sql("DELETE FROM $s.t");
-	ok($a->wait_for("SELECT count(*) FROM $s.t", '0'), "$s: they can be deleted");
+	ok($a->wait_for("SELECT count(*) FROM $s.t", '0'), "$s: rows of the attached partition can be deleted");
 }
 
 done_testing();

@@ -15,14 +15,14 @@ sub said { my ($sql) = @_; return ($a->as_owner->try($sql))[2] }
 $g->migrate(q{BEGIN; CREATE EXTENSION IF NOT EXISTS citext; CREATE TABLE account (email citext PRIMARY KEY); INSERT INTO account VALUES ('Ann'); COMMIT});
 is($b->sql(q{SELECT email FROM account WHERE email = 'ann'}), 'Ann', 'a trusted extension arrives before its table');
 $g->migrate('CREATE SCHEMA "my tools"; CREATE EXTENSION "uuid-ossp" WITH SCHEMA "my tools" VERSION \'1.1\' CASCADE');
-is($b->sql(q{SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'uuid-ossp'}), '"my tools"', 'with its options');
+is($b->sql(q{SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'uuid-ossp'}), '"my tools"', 'an extension arrives with its options');
 $g->migrate('DROP EXTENSION "uuid-ossp"');
 $b->sql('CREATE EXTENSION hstore');
 $g->migrate('CREATE EXTENSION hstore');
-is($b->sql($extensions), 'citext hstore', 'it can be dropped, and may be there already');
+is($b->sql($extensions), 'citext hstore', 'an extension can be dropped, and may be there already');
 like(said('DROP EXTENSION hstore'), qr/this node only.*On node "b", another role owns/s, 'a DROP that would fail stays local');
 $b->sql("REVOKE CREATE ON DATABASE postgres FROM $owner");
-like(said('CREATE EXTENSION ltree'), qr/this node only.*cannot install extension "ltree" on node "b"/s, 'so does such a CREATE');
+like(said('CREATE EXTENSION ltree'), qr/this node only.*cannot install extension "ltree" on node "b"/s, 'a CREATE EXTENSION that would fail stays local');
 $b->sql("GRANT CREATE ON DATABASE postgres TO $owner");
 
 # --- event triggers -----------------------------------------------------------------------------
@@ -46,8 +46,8 @@ ALTER EVENT TRIGGER reload ENABLE ALWAYS;
 SQL
 $g->migrate('DELETE FROM ddl_log; CREATE TABLE item (id int PRIMARY KEY); CREATE VIEW items AS TABLE item; INSERT INTO item VALUES (1)');
 $g->converged_ok('a trigger that logs commands stops nothing', 'item', 'ddl_log');
-is($b->sql(q{SELECT string_agg(tag, ', ' ORDER BY tag) FROM ddl_log}), 'CREATE TABLE, CREATE VIEW', 'it has logged each once, and none of ours');
-is($_->sql('TABLE local.reloads'), 'CREATE VIEW', 'one that is enabled ALWAYS fires on ' . $_->name) for $g->nodes;
+is($b->sql(q{SELECT string_agg(tag, ', ' ORDER BY tag) FROM ddl_log}), 'CREATE TABLE, CREATE VIEW', 'the event trigger has logged each command once, and none of ours');
+is($_->sql('TABLE local.reloads'), 'CREATE VIEW', 'an event trigger that is enabled ALWAYS fires on ' . $_->name) for $g->nodes;
 
 # triggers fire in the order of their names: before ours, and after
 for my $name (qw(aardvark zebra))
@@ -62,16 +62,16 @@ for my $name (qw(aardvark zebra))
 my $indexes = q{SELECT count(*) FROM pg_indexes WHERE tablename = 'account'};
 $_->sql(q{CREATE EVENT TRIGGER add_index ON ddl_command_end WHEN TAG IN ('CREATE SEQUENCE') EXECUTE FUNCTION add_index()}) for $g->nodes;
 $g->migrate(q{SELECT converge.execute_ddl('CREATE SEQUENCE explicit')});
-is($_->sql($indexes), '2', 'also from execute_ddl(), on ' . $_->name) for $g->nodes;
+is($_->sql($indexes), '2', 'what an event trigger does for execute_ddl() arrives on ' . $_->name) for $g->nodes;
 $_->sql('ALTER EVENT TRIGGER add_index ENABLE ALWAYS') for $g->nodes;
 $g->migrate('CREATE SEQUENCE each_node');
-is($_->sql($indexes), '3', 'the commands of one that fires everywhere are not sent: ' . $_->name) for $g->nodes;
+is($_->sql($indexes), '3', 'the commands of a trigger that fires everywhere are not sent: ' . $_->name) for $g->nodes;
 
 $g->migrate('CREATE TABLE price (id int PRIMARY KEY, cents int); INSERT INTO price VALUES (1, 1)');
 $g->migrate('ALTER TABLE price ALTER cents TYPE int USING cents * 100');
 $_->as_owner->runs_ok('ALTER TABLE price DISABLE TRIGGER USER; ALTER TABLE price ENABLE TRIGGER USER; UPDATE price SET cents = cents + 1',
 	'a command that stays on its node can follow a conversion: ' . $_->name) for $g->nodes;
-$g->converged_ok('and the nodes stay equal', 'price');
+$g->converged_ok('after the commands of event triggers', 'price');
 
 $g->migrate('CREATE MATERIALIZED VIEW counted AS SELECT count(*) FROM item');
 my $c = Converge::Node->new('c', Converge::new_server('c'), 'postgres');

@@ -49,9 +49,9 @@ $b->wait_for('SELECT count(*) FROM converge.command_results WHERE error IS NOT N
 set_hint_age($_, '1s') for $a, $b;
 ok($b->wait_for('SELECT count(*) FROM converge.commands', 13), 'the runs before a failed command are forgotten');
 $b->sql('DROP VIEW in_the_way; SELECT converge.run_ddl(id) FROM converge.command_results WHERE error IS NOT NULL');
-ok($_->wait_for($left, '3|3|1|0|3|0|3'), 'once it has run, only what still matters is left on ' . $_->name) for $a, $b;
+ok($_->wait_for($left, '3|3|1|0|3|0|3'), 'once the failed command has run, only what still matters is left on ' . $_->name) for $a, $b;
 is($a->sql('SELECT string_agg(left(command, 17), \', \' ORDER BY issued_at) FROM converge.commands'),
-	'CREATE TABLE kept, COMMENT ON TABLE , COMMENT ON TABLE ', 'the table that exists, and its first and last comment');
+	'CREATE TABLE kept, COMMENT ON TABLE , COMMENT ON TABLE ', 'the commands of the existing table are kept, with its first and last comment');
 ok($a->wait_for('SELECT count(*) < 20 FROM converge.seen_commands'), 'the list of commands that were seen is short too');
 
 # --- a node that is away keeps everything; one that is restored catches up without the commands ---
@@ -68,8 +68,8 @@ $b = $g->{nodes}{b} = Converge::Node->new('b', $server, 'postgres');
 $b->wait_ready;
 $g->set_peers('a', 'b');
 $g->converged_ok('a node from an older backup drops the table whose commands are forgotten', qw(stage stage_old));
-is($b->sql(resync_of('a', 'state')), 'done', 'in a resync, though the log is not cut');
-is($b->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), 0, 'and no command fails');
+is($b->sql(resync_of('a', 'state')), 'done', 'the restored node resyncs, though the log is not cut');
+is($b->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), 0, 'no command fails on the restored node');
 
 # --- numbers go on beyond 16 bits ---
 $a->sql(<<'SQL');
@@ -79,6 +79,6 @@ SQL
 $owner->sql('CREATE TABLE often (id int PRIMARY KEY); INSERT INTO often VALUES (1); DROP TABLE often;' x 3
 	  . 'CREATE TABLE often (id int PRIMARY KEY); INSERT INTO often VALUES (2)');
 $g->converged_ok('a name is used more than 30,000 times', 'often');
-is($b->sql("SELECT number FROM converge.table_history WHERE relid = 'often'::regclass"), 32770, 'and no number twice');
+is($b->sql("SELECT number FROM converge.table_history WHERE relid = 'often'::regclass"), 32770, 'no number of a table is used twice');
 
 done_testing();

@@ -50,9 +50,9 @@ sub waits_ok
 	tell_session($app, $statement);
 	$two->wait_for('SELECT sum(waiting_sessions) FROM converge.migration_locks', '1');
 	is($two->sql("SELECT count(*) FROM pg_locks WHERE pid = $pid AND relation = '$table'::regclass"),
-		'0', "it waits without a lock on the held table: $statement");
+		'0', "a statement waits without a lock on the held table: $statement");
 	$migration->query_safe('COMMIT');
-	is(last_state($app), '00000', "it succeeds after the migration: $statement");
+	is(last_state($app), '00000', "a held statement succeeds after the migration: $statement");
 	return;
 }
 
@@ -77,7 +77,7 @@ for my $node ($one, $two)
 	  for "INSERT INTO event VALUES (ascii('$name'), 2, 1)", 'SELECT FROM event_2',
 	  'UPDATE event SET v = 2 WHERE year = 2', 'SELECT FROM ONLY reading',
 	  'PREPARE p (int) AS SELECT FROM event WHERE year = $1; EXECUTE p (2)';
-	$node->fails_ok("$impatient $_", '55P03', qr/lock timeout/, "on $name, the partition is: $_")
+	$node->fails_ok("$impatient $_", '55P03', qr/lock timeout/, "on $name, the migrated partition is held: $_")
 	  for 'INSERT INTO event VALUES (5, 2, 1), (5, 1, 1)', 'SELECT FROM event', 'TABLE event_1a',
 	  'WITH i AS (INSERT INTO event VALUES (5, 1, 1)) SELECT', 'SELECT FROM reading',
 	  'UPDATE event SET year = 1 WHERE year = 2', 'TRUNCATE event';
@@ -120,7 +120,7 @@ my $began = $one->sql('SELECT now()');
 $migration->query('ALTER TABLE wish ADD f int; COMMIT');
 is(last_state($migration), '00000', 'a migration goes on without a node that a locked row has stalled');
 is($one->sql("SELECT now() < timestamptz '$began' + '55 s'"), 't',
-	'it does not wait for that node as for one that is catching up');
+	'a migration does not wait for a stalled node as for one that is catching up');
 $app->query_safe('COMMIT');
 $g->converged_ok('after the stall', qw(customer wish setting));
 

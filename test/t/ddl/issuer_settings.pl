@@ -43,9 +43,9 @@ $a->sql("SET work_mem = '7MB'; SET app.token = '$secret'; SET statement_timeout 
 	SET converge.consistency_timeout = '77s'; REFRESH MATERIALIZED VIEW seen");
 is(finish(), '', 'the peer runs a command with changed settings');
 is(on_peer('work_mem'), '7MB', "a setting of the session reaches the peer");
-is(on_peer('default_text_search_config'), 'pg_catalog.german', 'a setting of the role reaches it');
+is(on_peer('default_text_search_config'), 'pg_catalog.german', 'a setting of the role reaches the peer');
 is(on_peer('app.token'), $secret, 'a custom setting reaches the query of a materialized view');
-is(on_peer($_), $before{$_}, "$_ stays behind") for sort keys %before;
+is(on_peer($_), $before{$_}, "$_ does not reach the peer") for sort keys %before;
 $a->sql('REFRESH MATERIALIZED VIEW seen');
 finish();
 is(on_peer('app.token'), '', 'the next command does not have the settings of the last');
@@ -70,6 +70,6 @@ my $shown = join '', map { ($peer->try("TABLE $_"))[1] } @readable, 'converge.co
 like($shown, qr/REFRESH MATERIALIZED VIEW seen/, 'the views show the command');
 unlike($shown . $peer->sql('SELECT * FROM converge.check()'), qr/$secret/,
 	'no view shows a custom setting');
-unlike(slurp_file($peer->server->logfile), qr/$secret/, 'the log of the peer does not show it');
+unlike(slurp_file($peer->server->logfile), qr/$secret/, 'the log of the peer shows no custom setting');
 
 done_testing();

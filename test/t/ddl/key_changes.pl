@@ -22,11 +22,11 @@ sub key_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$g->wait_converged;
 	$_->wait_for('SELECT count(*) FROM converge.pending_commands', '0') for $g->nodes;
-	$g->converged_ok("$what: the nodes are equal", $table);
+	$g->converged_ok($what, $table);
 	my @have = $g->all(qq{SELECT concat_ws(' ', coalesce(key::text, 'none'), state,
 		(SELECT attname FROM pg_attribute WHERE attrelid = "table" AND attname = '_converge'))
 		FROM converge.tables WHERE "table" = '$table'::regclass});
-	return is_deeply(\@have, [ ($want) x 3 ], "$what: the key");
+	return is_deeply(\@have, [ ($want) x 3 ], "$what: all nodes have the expected key");
 }
 
 # --- a key that comes after the table, as in a dump ------------------------------------------------
@@ -38,13 +38,13 @@ $g->pause;
 $_->sql("INSERT INTO pref VALUES ('theme', '" . $_->name . "') ON CONFLICT (name) DO UPDATE SET value = excluded.value") for $a, $b;
 $g->resume;
 $g->converged_ok('two upserts', 'pref');
-is($c->sql(q{SELECT value, (SELECT count(*) FROM converge.quarantine) FROM pref WHERE name = 'theme'}), 'b|0', 'are merged');
+is($c->sql(q{SELECT value, (SELECT count(*) FROM converge.quarantine) FROM pref WHERE name = 'theme'}), 'b|0', 'two upserts are merged under the new key');
 
 migrate('BEGIN; CREATE TABLE users (id int NOT NULL, mail text NOT NULL); INSERT INTO users VALUES (1, $$x$$);
 	CREATE UNIQUE INDEX users_mail ON users (mail); COMMIT');
 key_ok('users', 'users_mail outside', 'a unique index');
 migrate('ALTER TABLE users ADD PRIMARY KEY (id)');
-key_ok('users', 'users_pkey outside', 'a primary key after it');
+key_ok('users', 'users_pkey outside', 'a primary key after a unique index');
 
 migrate('CREATE TABLE tag (name text); CREATE UNIQUE INDEX tag_name ON tag (name); INSERT INTO tag VALUES ($$x$$), ($$y$$)');
 key_ok('tag', 'none column _converge', 'a unique index that allows nulls');
@@ -72,8 +72,8 @@ migrate('CREATE TABLE visit_2 (LIKE visit); INSERT INTO visit_2 VALUES (3, 2);
 key_ok('visit', 'visit_pkey outside', 'partitions that were prepared with LIKE');
 migrate('ALTER TABLE visit DROP CONSTRAINT visit_pkey, ADD PRIMARY KEY (year, id)');
 $b->sql('DELETE FROM visit WHERE id = 1');
-key_ok('visit', 'visit_pkey outside', 'its key columns in another order');
-is($c->sql('SELECT array_agg(id ORDER BY id) FROM visit'), '{2,3,4}', 'with all rows');
+key_ok('visit', 'visit_pkey outside', 'a partition with its key columns in another order');
+is($c->sql('SELECT array_agg(id ORDER BY id) FROM visit'), '{2,3,4}', 'a partitioned table keeps all rows under its new key');
 
 migrate('CREATE TABLE seen (id int NOT NULL); CREATE VIEW seen_all AS SELECT * FROM seen; ALTER TABLE seen ADD PRIMARY KEY (id)');
 key_ok('seen', 'seen_pkey column _converge', 'a view has the column');
@@ -90,7 +90,7 @@ $c->sql(q{UPDATE typed SET v = 'late' WHERE id = 1; DELETE FROM typed WHERE id =
 migrate('ALTER TABLE typed ALTER id TYPE text');
 $g->resume;
 key_ok('typed', 'typed_pkey outside', 'a key of another type');
-is($a->sql(q{SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM typed}), '1late 3', 'needs no barrier');
+is($a->sql(q{SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM typed}), '1late 3', 'a change of the type of a key needs no barrier');
 
 # --- another key for a table with rows, while writes of another node are on their way ---------------
 # CREATE TABLE by hand and replicate(), so that the rows share one birth
@@ -139,7 +139,7 @@ migrate('ALTER TABLE for_good ADD id bigint GENERATED ALWAYS AS IDENTITY (START 
 key_ok('for_good', 'for_good_pkey outside', 'an identity key for a table without one');
 $_->sql(q{INSERT INTO for_good (site, name) VALUES ('t', 'more')}) for $g->nodes;
 $g->converged_ok('all nodes go on numbering', 'for_good');
-is($b->sql('SELECT count(*), min(id) FROM for_good'), '152|1000', 'without taking a number twice');
+is($b->sql('SELECT count(*), min(id) FROM for_good'), '152|1000', 'no number of the identity key is taken twice');
 is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command has failed on ' . $_->name)
   for $b, $c;
 
@@ -151,19 +151,19 @@ $a->sql('BEGIN; ALTER TABLE pref DROP CONSTRAINT pref_key; ROLLBACK');
 is($a->sql($logged), $before, 'a new index on the same columns is no new key');
 ok($c->wait_for(q{DO $$ BEGIN UPDATE pref SET value = 'z'; EXCEPTION WHEN serialization_failure THEN END $$;
 	SELECT min(value) FROM pref}, 'z'), 'a hold ends if the migration is rolled back');
-$g->converged_ok('and neither is a change that is rolled back', 'pref');
+$g->converged_ok('a change of the key is rolled back', 'pref');
 
 $a->sql(q{SELECT converge.change_key('users', 'users_mail')});
 key_ok('users', 'users_mail outside', 'a key by name');
 $c->fails_ok('DROP INDEX users_mail', '55006', qr/requires the index that identifies its rows/, 'a key that was chosen by name stays');
 $g->all(q{CREATE TABLE loose (id int); SET client_min_messages = warning; SELECT converge.replicate('loose')});
 $a->fails_ok(q{SELECT converge.change_key('loose')}, '55000', qr/has no index that can be used as its key/, 'change_key() needs an index');
-$a->fails_ok(q{CREATE ROLE other; SET ROLE other; SELECT converge.change_key('users')}, '42501', qr/must be owner/, 'and the owner');
+$a->fails_ok(q{CREATE ROLE other; SET ROLE other; SELECT converge.change_key('users')}, '42501', qr/must be owner/, 'change_key() is only for the owner');
 
 $b->sql(q{ALTER TABLE pref ADD CHECK (value <> 'bad')});
 $a->sql(q{INSERT INTO pref VALUES ('q', 'bad')});
 $b->wait_for('SELECT count(*) FROM converge.quarantine', '1');
-$b->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_pkey', '55000', qr/while it has quarantined rows/, 'quarantined rows are in the way');
-$a->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_key, ADD PRIMARY KEY (value)', '55000', qr/Node "b" has quarantined rows/, 'on any node');
+$b->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_pkey', '55000', qr/while it has quarantined rows/, 'quarantined rows prevent a change of the key');
+$a->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_key, ADD PRIMARY KEY (value)', '55000', qr/Node "b" has quarantined rows/, 'quarantined rows on another node prevent a change of the key');
 
 done_testing();

@@ -19,9 +19,9 @@ for my $index ('named_key', $birth)
 {
 	$b->fails_ok("DROP INDEX CONCURRENTLY $index", '55006', qr/is replicated/, "$index cannot be dropped concurrently");
 	is($b->sql("SELECT indisvalid AND indisready AND indislive FROM pg_index WHERE indexrelid = '$index'::regclass"), 't',
-		'and is as it was');
+		'the index is intact after the refused DROP');
 }
-$b->fails_ok('INSERT INTO named VALUES (1, 5)', '23505', qr/named_key/, 'it keeps duplicates out');
+$b->fails_ok('INSERT INTO named VALUES (1, 5)', '23505', qr/named_key/, 'the index still keeps duplicates out');
 $b->sql('DROP INDEX CONCURRENTLY other');
 $a->sql('UPDATE named SET v = 2; UPDATE keyless SET v = 2');
 $g->converged_ok('the stream goes on', 'named', 'keyless');
@@ -44,14 +44,14 @@ $a->sql("INSERT INTO member VALUES (1, 20, 'again'); INSERT INTO number VALUES (
 	INSERT INTO phone VALUES (1, 'office', 'again'), (1, 'home', 'again')");
 $b->sql("INSERT INTO member VALUES (1, 19, 'again'); INSERT INTO number VALUES (-6, 'again');
 	INSERT INTO phone VALUES (2, 'office', 'again')");
-$g->converged_ok('they can be inserted again', 'member', 'number', 'phone');
-is($_->sql($graves), $before - 8, $_->name . ': over what was left of them') for $a, $b;
+$g->converged_ok('deleted keys are inserted again', 'member', 'number', 'phone');
+is($_->sql($graves), $before - 8, $_->name . ': the inserts have replaced the tombstones') for $a, $b;
 $a->sql('DELETE FROM member; DELETE FROM number; DELETE FROM phone');
 $b->sql("INSERT INTO number VALUES (3000000000, 'large')");
-$g->converged_ok('and deleted again', 'member', 'number', 'phone');
+$g->converged_ok('the reinserted rows are deleted', 'member', 'number', 'phone');
 $g->all("DELETE FROM number; ALTER TABLE number ALTER id TYPE smallint");
 $a->sql("INSERT INTO number VALUES (5, 'small')");
-$g->converged_ok('also when the type becomes smaller', 'number');
+$g->converged_ok('the type of the key becomes smaller', 'number');
 
 # --- a unique index instead of a primary key ------------------------------------------------------------
 $g->all('CREATE TABLE setting (value text, "Name" text NOT NULL, scope int NOT NULL, note text UNIQUE, UNIQUE (scope, "Name"));
@@ -59,15 +59,15 @@ $g->all('CREATE TABLE setting (value text, "Name" text NOT NULL, scope int NOT N
 	CREATE TABLE late (v int NOT NULL, w int); CREATE UNIQUE INDEX part ON late (v) WHERE w > 0');
 $_->sql('SELECT converge.replicate(c) FROM unnest($${setting,two,late}$$::regclass[]) c') for $b, $a;
 is($_->sql(q{SELECT string_agg(concat("table", ' ', key), ', ' ORDER BY "table"::text) FROM converge.tables WHERE "table"::text IN ('setting', 'two', 'late')}),
-	'late , setting "setting_scope_Name_key", two two_code_key', $_->name . ' takes one that no row can be without') for $a, $b;
-like(($a->try(q{SELECT converge.replicate('setting')}))[2], qr/NOTICE:.*already replicated, skipping/, 'again it is the same');
+	'late , setting "setting_scope_Name_key", two two_code_key', $_->name . ' takes a unique index that no row can be without') for $a, $b;
+like(($a->try(q{SELECT converge.replicate('setting')}))[2], qr/NOTICE:.*already replicated, skipping/, 'the same index is taken a second time');
 $a->pause('b');
 $b->pause('a');
 $_->sql(q{INSERT INTO setting VALUES ('same', 'a', 1), ('} . $_->name . q{', 'colour', 1) ON CONFLICT (scope, "Name") DO UPDATE SET value = excluded.value}) for $a, $b;
 $a->resume('b');
 $b->resume('a');
 $g->converged_ok('both write a setting', 'setting');
-is($a->sql(q{SELECT string_agg(value, ',' ORDER BY "Name") || (SELECT count(*) FROM converge.quarantine) FROM setting}), 'same,b0', 'the later one stays, and nothing is quarantined');
+is($a->sql(q{SELECT string_agg(value, ',' ORDER BY "Name") || (SELECT count(*) FROM converge.quarantine) FROM setting}), 'same,b0', 'the later setting stays, and nothing is quarantined');
 
 $a->sql('INSERT INTO late VALUES (1, 1)');
 $g->converged_ok('a table without a key', 'late');
@@ -75,7 +75,7 @@ $b->sql("SELECT converge.unreplicate('late'); CREATE UNIQUE INDEX late_v ON late
 $b->fails_ok("SELECT converge.replicate('late')", '55000', qr/table "late" has no key and is not empty/, 'equal rows without a key would be there twice');
 like(($b->try("TRUNCATE late; SELECT converge.replicate('late')"))[2],
 	qr/NOTICE:  table "late" is replicated without a key.*Node "a" already replicates it without a key.*key => 'late_v'/s, 'what a peer replicates without a key stays so, and it is said how to give it one');
-$g->converged_ok('and goes on', 'late');
+$g->converged_ok('a table that stays without a key', 'late');
 
 # --- text is sorted in another way than before -------------------------------------------------------------
 $g->all("CREATE COLLATION shop (provider = icu, locale = 'en'); CREATE TABLE city (name text COLLATE shop PRIMARY KEY, n int);
@@ -94,9 +94,9 @@ for my $table ('city', 'visit')
 {
 	$a->sql("UPDATE $table SET n = 1");
 	ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/could not find rows of table "$table\w*" through index/), "changes of $table wait where its rows are not found");
-	is($b->sql("SELECT count(*) FROM $table"), 500, 'and no row comes in twice');
+	is($b->sql("SELECT count(*) FROM $table"), 500, 'no row comes in twice under a changed collation');
 	$b->sql("REINDEX TABLE $table");
-	$g->converged_ok('after REINDEX they go on', $table);
+	$g->converged_ok('changes go on after REINDEX', $table);
 }
 
 # --- an index on the whole row is none on births ----------------------------------------------------------
@@ -106,14 +106,14 @@ CREATE FUNCTION weight(whole) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN R
 CREATE INDEX ON whole (weight(whole));
 SQL
 $g->replicate('whole');
-is($a->sql("SELECT key_index::regclass FROM converge.replicated WHERE relid = 'whole'::regclass"), 'whole_id_key', 'a table with one gets its unique index for a key');
+is($a->sql("SELECT key_index::regclass FROM converge.replicated WHERE relid = 'whole'::regclass"), 'whole_id_key', 'a table with an index on the whole row gets its unique index for a key');
 
 # --- more tables than the server has room for locks -----------------------------------------------------
 $a->sql('CREATE SCHEMA many');
 $a->sql("DO \$\$ BEGIN FOR i IN 1..400 LOOP EXECUTE format('CREATE TABLE many.t%s (id int PRIMARY KEY)', i); COMMIT; END LOOP; END \$\$");
 $a->fails_ok("SELECT converge.replicate_schema('many')", '54000', qr/separate transaction, or set max_locks_per_transaction to \d+/,
-	'replicate_schema() says before it begins that they are too many');
+	'replicate_schema() says before it begins that the tables are too many');
 $a->sql("SELECT format('SELECT converge.replicate(%L)', c.oid::regclass) FROM pg_class c WHERE relnamespace = 'many'::regnamespace AND relkind = 'r' \\gexec");
-is($a->sql("SELECT count(*) FROM converge.tables WHERE \"table\"::text LIKE 'many.%'"), 400, 'what it advises works');
+is($a->sql("SELECT count(*) FROM converge.tables WHERE \"table\"::text LIKE 'many.%'"), 400, 'the advice for too many tables works');
 
 done_testing();

@@ -26,16 +26,16 @@ my ($first, $second) = map { session($_) } $one, $three;
 $first->query_safe($migration);
 tell_session($second, 'BEGIN; SELECT FROM schema_migrations; ALTER TABLE item ADD cents bigint');
 ok($g->node('c')->wait_for($waiting, '1'), 'the second migration waits');
-$two->fails_ok("SET lock_timeout = '200ms'; UPDATE item SET price = 9", '55P03', qr/migration/, 'and so do writers of its table');
-$two->runs_ok('INSERT INTO other VALUES (1)', 'but not those of others');
-$two->fails_ok("SET lock_timeout = '200ms'; SELECT sum(price) FROM item", '55P03', qr/migration/, 'its readers do, as on one server');
+$two->fails_ok("SET lock_timeout = '200ms'; UPDATE item SET price = 9", '55P03', qr/migration/, 'writers of a table wait for its migration');
+$two->runs_ok('INSERT INTO other VALUES (1)', 'writers of other tables do not wait');
+$two->fails_ok("SET lock_timeout = '200ms'; SELECT sum(price) FROM item", '55P03', qr/migration/, 'readers of a table wait for its migration, as on one server');
 $first->query_safe('COMMIT');
-is(last_state($second), '40001', 'it fails when the first has arrived');
+is(last_state($second), '40001', 'the second migration fails when the first has arrived');
 $second->query('ROLLBACK');
-is($three->sql('SELECT version FROM schema_migrations'), '1', 'and would find nothing to do');
+is($three->sql('SELECT version FROM schema_migrations'), '1', 'a retry of the second migration would find nothing to do');
 $two->sql('UPDATE item SET price = price + 1 WHERE id = 1');
-$g->converged_ok('the nodes are equal', 'item');
-is($three->sql('SELECT sum(price) FROM item'), '301', 'and migrated once');
+$g->converged_ok('after two migrations at once', 'item');
+is($three->sql('SELECT sum(price) FROM item'), '301', 'the rows are migrated only once');
 
 # --- a tool that reads its versions in a transaction of their own -------------------------------------
 $second->query('SELECT FROM schema_migrations');
@@ -43,7 +43,7 @@ $one->sql('BEGIN; CREATE TABLE tax (rate int); INSERT INTO schema_migrations VAL
 $second->query('CREATE TABLE IF NOT EXISTS later (n int)');
 like($second->{stderr} . last_state($second), qr/40001/, 'a step that was decided on too early fails');
 $second->query('CREATE TABLE IF NOT EXISTS later (n int)');
-is($three->sql(q{SELECT to_regclass('later')}), 'later', 'once');
+is($three->sql(q{SELECT to_regclass('later')}), 'later', 'a step that was too early succeeds when it is repeated');
 
 # --- a tool that records a committed step, while that of another node tries the lock table ------------
 $g->migrate('CREATE TABLE databasechangelog (id int PRIMARY KEY); CREATE TABLE databasechangeloglock (locked bool PRIMARY KEY)');
@@ -64,12 +64,12 @@ ok($g->node('a')->wait_for($waiting, '1'), 'a migration waits for a writer on an
 $writer->query_safe('COMMIT');
 $writer->quit;
 $first->query_safe('SELECT');
-$g->converged_ok('both have arrived', 'item');
-is($two->sql('SELECT string_agg(slug, $$ $$ ORDER BY id) FROM item'), '1 2 3', 'and its row is migrated too');
+$g->converged_ok('after a migration has waited for a writer', 'item');
+is($two->sql('SELECT string_agg(slug, $$ $$ ORDER BY id) FROM item'), '1 2 3', 'the row of the awaited writer is migrated too');
 
 # --- the migrating node is lost -----------------------------------------------------------------------
 $first->query_safe('BEGIN; ALTER TABLE item DROP slug');
-$two->fails_ok("SET lock_timeout = '100ms'; DELETE FROM item", '55P03', qr/migration/, 'the table is held');
+$two->fails_ok("SET lock_timeout = '100ms'; DELETE FROM item", '55P03', qr/migration/, 'an open migration holds its table on another node');
 $one->server->stop('immediate');
 $first->{run}->kill_kill;
 $_->runs_ok("SET lock_timeout = '20s'; UPDATE item SET price = 7 WHERE id = 3", 'the hold ends on ' . $_->name) for $two, $three;
@@ -78,9 +78,9 @@ $_->runs_ok("SET lock_timeout = '20s'; UPDATE item SET price = 7 WHERE id = 3", 
 my ($rc, undef, $said) = $two->try('ALTER TABLE item ADD CHECK (price > 0)');
 like("$rc $said", qr/^0 .*WARNING:  migration goes on without node "a"/s, 'a migration goes on without a node that is down');
 ($rc) = $two->try('SET converge.ddl_consistency = quorum; ALTER TABLE item ADD x int');
-is($rc, 0, 'also if it asks for a majority');
+is($rc, 0, 'a migration that asks for a majority goes on while one node is down');
 ($rc, undef, $said) = $two->try("SET converge.ddl_consistency = 'ALL'; ALTER TABLE item ADD y int");
-like($said, qr/cannot migrate without all nodes.*"a"/s, 'but not if it asks for all');
+like($said, qr/cannot migrate without all nodes.*"a"/s, 'a migration that asks for all nodes fails while one is down');
 $one->start;
 $g->converged_ok('the node catches up', 'item');
 is(join('', $g->all('SELECT string_agg(error, $$; $$) FROM converge.command_results')), '', 'no command has failed');

@@ -65,7 +65,7 @@ $a->resume('b');
 ok($a->wait_for('SELECT count(*) FROM t_add WHERE id = 12', '1'), 'the node that was migrated first takes what the other writes');
 $b->sql(text_for($_, "INSERT INTO T (id) VALUES (13); UPDATE T SET v = 'later' WHERE id = 6; DELETE FROM T WHERE id = 7")) for @kinds;
 $b->sql("INSERT INTO t_add (id) VALUES (14)");
-ok($a->wait_for('SELECT count(*) FROM t_add WHERE id = 14', '1'), 'and goes on taking it');
+ok($a->wait_for('SELECT count(*) FROM t_add WHERE id = 14', '1'), 'the migrated node goes on taking rows of the old definition');
 is($a->sql("SELECT string_agg(table_name::text || ' ' || passed, ', ' ORDER BY table_name) FROM converge.table_history WHERE passed > 0"),
 	't_drop_table 7, t_unreplicate 7', 'changes of tables that are gone are counted');
 is($a->sql('SELECT string_agg(DISTINCT reason, \',\') FROM converge.quarantine'), 'check', 'a row without a value that is needed now is quarantined');
@@ -85,7 +85,7 @@ for my $k (grep { !$kind{$_}{gone} } @kinds)
 	ok($g->wait_converged($name), "equal after: $kind{$k}{ddl}");
 	# states may name a column as it was when the row was written
 	my $rows = "SELECT (to_jsonb(t) - '_converge')::text FROM $name t ORDER BY id";
-	is($_->sql($rows), $a->sql($rows), '... with the same values') for $b, $c;
+	is($_->sql($rows), $a->sql($rows), 'the nodes have the same values after the migration') for $b, $c;
 }
 is($a->sql('SELECT z FROM t_rename WHERE id IN (4, 6) ORDER BY id'), "old\na", 'a renamed column has what was written under its former name');
 is($b->sql('SELECT count(*) FROM t_add_default_dropped WHERE c = 5'), '9', 'a column that was added has what its rows got');

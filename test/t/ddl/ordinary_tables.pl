@@ -19,14 +19,14 @@ $b->sql('CREATE SCHEMA s; CREATE TABLE s.good (id int PRIMARY KEY); CREATE TABLE
 my $replicate = q{SET converge.default_state = 'outside'; SELECT converge.replicate_schema('s', '{seat,typed}', true)};
 my (undef, undef, $said) = $a->try($replicate);
 $b->sql($replicate);
-like($said, qr/NOTICE: +transactions that write to replicated tables cannot be prepared/, 'and warns of two-phase commit');
+like($said, qr/NOTICE: +transactions that write to replicated tables cannot be prepared/, 'replicate_schema() warns of two-phase commit');
 my ($command) = $said =~ /"bare" has no key.*Give it a key: (.*?)\.$/ms;
 $a->sql('INSERT INTO s.bare VALUES (1), (1)');
 $g->wait_converged('s.bare');
 $_->sql($command) for $g->nodes;
 $g->converged_ok('the command for a table without a key', 's.bare');
 is($b->sql(q{SELECT state, (SELECT count(*) FROM s.bare) FROM converge.tables WHERE "table" = 's.bare'::regclass}), 'outside|2',
-	'makes the column go');
+	'the command for a table without a key removes the state column');
 
 # --- published tables ----------------------------------------------------------------------------------
 $a->sql('CREATE ROLE app');
@@ -40,7 +40,7 @@ is(published('t'), '{id,y,z}', 'the owner of a published table drops a column an
 $g->all('SET ROLE app; ALTER TABLE t DROP id, ADD k int PRIMARY KEY');
 is(published('t'), '{y,z,k}', 'a new primary key is published');
 $a->sql('INSERT INTO t (k, y) VALUES (1, 1); UPDATE t SET y = 2');
-$g->converged_ok('so the table can be updated', 't');
+$g->converged_ok('a published table with a new key is updated', 't');
 $a->sql('CREATE PUBLICATION own FOR TABLE t (k, z)');
 $a->fails_ok('ALTER TABLE t DROP z', '2BP01', qr/publication own/, 'a list that the user has made is left alone');
 $_->sql('ALTER TABLE s.good DROP CONSTRAINT good_pkey') for $g->nodes;
@@ -52,7 +52,7 @@ $a->sql(q{INSERT INTO paths VALUES ('{ab,cd}', 0), ('{{a},{"b  "}}', 0)});
 $g->wait_converged('paths');
 $g->all('ALTER TABLE paths ALTER path TYPE varchar(5)[]');
 $b->sql('UPDATE paths SET v = 1');
-$g->converged_ok('its elements become shorter', 'paths');
-$a->fails_ok('ALTER TABLE paths ALTER path TYPE varchar(2)[]', '55006', qr/cannot convert key column/, 'but not so that spaces are cut off');
+$g->converged_ok('the elements of an array key become shorter', 'paths');
+$a->fails_ok('ALTER TABLE paths ALTER path TYPE varchar(2)[]', '55006', qr/cannot convert key column/, 'a change of an array key that would cut off spaces is refused');
 
 done_testing();

@@ -24,7 +24,7 @@ $g->all('CREATE TABLE p (day date, id int, v text, n int, PRIMARY KEY (day, id))
 $g->replicate('p', 'k');
 $a->sql("INSERT INTO p SELECT date '2026-01-05' + 31 * m, i, 'old', i FROM generate_series(1, 4) i, generate_series(0, 2) m");
 $a->sql("INSERT INTO k SELECT '2026-01-05', i FROM generate_series(1, 4) i");
-$g->converged_ok('partitions', 'p', 'k');
+$g->converged_ok('with the first partitions', 'p', 'k');
 
 # --- not created yet ------------------------------------------------------------------
 $b->sql("CREATE TABLE ${_}4 PARTITION OF $_ " . month(4)) for qw(p k);
@@ -34,10 +34,10 @@ is($a->sql("SELECT v FROM p WHERE day = '2026-01-06'"), 'new', 'the rest of the 
 $b->sql("UPDATE p SET v = 'changed' WHERE day = '2026-04-05' AND id = 1; DELETE FROM p WHERE day = '2026-04-05' AND id = 2");
 $b->sql("INSERT INTO k SELECT '2026-04-06', i FROM generate_series(1, 4) i");
 $b->sql("UPDATE k SET v = 'changed' WHERE day = '2026-04-06' AND v = '1'; DELETE FROM k WHERE day = '2026-04-06' AND v = '2'");
-quarantined_ok("p|partition|(day) = (2026-04-05)|3\nk|partition|(day) = (2026-04-06)|3", 'updates and deletes reach them there, and rows without a key');
+quarantined_ok("p|partition|(day) = (2026-04-05)|3\nk|partition|(day) = (2026-04-06)|3", 'updates and deletes reach quarantined rows, also those without a key');
 $a->sql("CREATE TABLE ${_}4 PARTITION OF $_ " . month(4)) for qw(p k);
-quarantined_ok('', 'they come back when there is a partition for them');
-$g->converged_ok('as they are on the other node', 'p', 'k');
+quarantined_ok('', 'quarantined rows come back when there is a partition for them');
+$g->converged_ok('after the missing partition is created', 'p', 'k');
 
 $a->sql('CREATE TABLE k_rest PARTITION OF k DEFAULT');
 $b->sql("CREATE TABLE k_rest PARTITION OF k DEFAULT; INSERT INTO k VALUES ('2030-01-05', 'moves')");
@@ -45,16 +45,16 @@ $a->sql("CREATE TABLE k_2031 PARTITION OF k FOR VALUES FROM ('2031-01-01') TO ('
 $b->sql("UPDATE k SET day = '2031-01-05' WHERE v = 'moves'");
 ok($a->wait_for("SELECT tableoid::regclass FROM k WHERE day = '2031-01-05'", 'k_2031'), 'a row without a key moves where only one node has a partition for it');
 $b->sql("DELETE FROM k WHERE v = 'moves'");
-$g->converged_ok('and is found there', 'k');
+$g->converged_ok('a moved row without a key is found', 'k');
 $g->all('DROP TABLE k_rest');
 
 # --- a transaction that comes in parts --------------------------------------------------
 $b->sql('CREATE TABLE p5 PARTITION OF p ' . month(5));
 $b->sql("INSERT INTO p SELECT '2026-05-05', i, repeat('long ', 150), i FROM generate_series(1, 2000) i");
-quarantined_ok('p|partition|(day) = (2026-05-05)|2000', 'all rows of a large transaction');
+quarantined_ok('p|partition|(day) = (2026-05-05)|2000', 'all rows of a large transaction are quarantined');
 $a->sql('CREATE TABLE p5 PARTITION OF p ' . month(5));
-$g->converged_ok('and they come back', 'p');
-quarantined_ok('', 'all of them');
+$g->converged_ok('the rows of the large transaction come back', 'p');
+quarantined_ok('', 'no row of the large transaction stays quarantined');
 
 # --- detached, and attached again --------------------------------------------------------
 $a->sql('ALTER TABLE p DETACH PARTITION p2; ALTER TABLE k DETACH PARTITION k1');
@@ -62,9 +62,9 @@ $b->sql("INSERT INTO p VALUES ('2026-02-05', 5, 'new', 5); UPDATE p SET v = 'cha
 $b->sql("UPDATE k SET v = 'changed' WHERE day = '2026-01-05' AND v = '1'; DELETE FROM k WHERE day = '2026-01-05' AND v = '2'");
 quarantined_ok("k|partition|(day) = (2026-01-05)|1\np|partition|(day) = (2026-02-05)|2", 'a row of a detached partition is quarantined with all its values');
 $a->sql('ALTER TABLE p ATTACH PARTITION p2 ' . month(2) . '; ALTER TABLE k ATTACH PARTITION k1 ' . month(1));
-quarantined_ok('', 'it goes into the one that the partition has when it is attached again');
-ok($a->wait_for(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM p WHERE day = '2026-02-05'}, '1changed 3old 4old 5new'), 'and a row that was deleted meanwhile is gone');
-$g->converged_ok('and all is equal', 'p', 'k');
+quarantined_ok('', 'a quarantined row is merged when its partition is attached again');
+ok($a->wait_for(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM p WHERE day = '2026-02-05'}, '1changed 3old 4old 5new'), 'a row that was deleted while its partition was detached is gone');
+$g->converged_ok('after the partition is attached again', 'p', 'k');
 
 # --- the same with a default partition, which takes what comes meanwhile ------------------------
 for my $place (qw(column outside))
@@ -81,8 +81,8 @@ for my $place (qw(column outside))
 	$a->write_after($b);
 	$a->sql("UPDATE ${table}_york SET n = 30 WHERE id = 3; UPDATE ${table}_york SET n = 40 WHERE id = 4");
 	$a->sql("ALTER TABLE $table ATTACH PARTITION ${table}_york FOR VALUES IN ('york')");
-	$g->converged_ok('it can be attached again', $table);
-	quarantined_ok('', 'nothing is left over');
+	$g->converged_ok('a partition is attached again beside a default one', $table);
+	quarantined_ok('', 'nothing stays quarantined beside a default partition');
 	is($_->sql("SELECT string_agg(concat_ws(':', id, v, n), ' ' ORDER BY id) FROM $table"), '1:changed:1 3:old:30 4:old:40 5:old:5 6:new:6',
 		'of each row the later write stays, on ' . $_->name) for $a, $b;
 }
@@ -100,11 +100,11 @@ for my $place (qw(column outside))
 	$b->sql("$create; INSERT INTO $table SELECT y, i, 'old' FROM generate_series(2026, 2027) y, generate_series(1, 4) i");
 	$g->converged_ok("rows are in the partitions of a default partition, states in $place", $table);
 	$a->sql($create);
-	is($a->sql("SELECT count(*) FROM ${table}_new"), 4, 'they move into the new partition');
-	$g->converged_ok('with their states', $table);
+	is($a->sql("SELECT count(*) FROM ${table}_new"), 4, 'rows of a nested default partition move into the new partition');
+	$g->converged_ok('moved rows keep their states', $table);
 	$a->sql("INSERT INTO $table VALUES (2025, 1); DROP TABLE ${table}_new; INSERT INTO $table VALUES (2027, 0);
 		$create; INSERT INTO $table VALUES (2025, 2); ALTER TABLE $table DETACH PARTITION ${table}_new; INSERT INTO $table VALUES (2027, 2)");
-	is($a->sql("SELECT id FROM ${table}_low WHERE year = 2027"), 2, 'when a partition goes, they take its rows at once');
+	is($a->sql("SELECT id FROM ${table}_low WHERE year = 2027"), 2, 'when a partition goes, the nested default partitions take its rows at once');
 	$a->sql("ALTER TABLE $table ATTACH PARTITION ${table}_new FOR VALUES IN (2027)");
 	$_->wait_synced for $a, $b;
 }
@@ -119,7 +119,7 @@ for my $place (qw(column outside))
 	$writer->query_safe('COMMIT');
 	$writer->quit;
 	$waiting->finish;
-	is($output . $a->sql('SELECT count(*) FROM trip_column WHERE tableoid::regclass::text = $$trip_late$$'), 1, 'and gets its row');
+	is($output . $a->sql('SELECT count(*) FROM trip_column WHERE tableoid::regclass::text = $$trip_late$$'), 1, 'a new partition gets the row of the writer that it has waited for');
 }
 
 # --- the command fails after rows were taken out of the default partition -------------------------
@@ -150,11 +150,11 @@ $a->sql('CREATE TABLE region_west (LIKE region_other INCLUDING ALL EXCLUDING IDE
 $a->sql("ALTER TABLE region ATTACH PARTITION region_west FOR VALUES IN ('w')");
 is($a->sql("SELECT string_agg(concat(tableoid::regclass, ' ', code), ', ' ORDER BY code COLLATE \"C\") FROM region"),
 	'region_south S, region_other e, region_north n, region_south s, region_west w', 'the partition can be made there, too, or attached, and has its rows');
-is($a->sql('SELECT count(*) FROM shop'), 5, 'as have those who refer to them');
-$a->fails_ok("CREATE TABLE region_twice PARTITION OF region FOR VALUES IN ('s', 'e')", '42P17', qr/would overlap/, 'a partition that cannot be is refused');
-is($a->sql("SELECT count(*) FROM region WHERE code = 'e'"), 1, 'and takes no row along');
+is($a->sql('SELECT count(*) FROM shop'), 5, 'rows that refer to the moved rows are kept');
+$a->fails_ok("CREATE TABLE region_twice PARTITION OF region FOR VALUES IN ('s', 'e')", '42P17', qr/would overlap/, 'an invalid partition is refused');
+is($a->sql("SELECT count(*) FROM region WHERE code = 'e'"), 1, 'a refused partition takes no row along');
 $a->sql('CREATE RULE keep AS ON INSERT TO region DO INSTEAD NOTHING; ALTER TABLE region ENABLE ALWAYS RULE keep');
-$a->fails_ok("CREATE TABLE region_east PARTITION OF region FOR VALUES IN ('e')", '55000', qr/cannot move rows of the default partition because table "region" has a rule/, 'as is one whose rows a rule would lose');
+$a->fails_ok("CREATE TABLE region_east PARTITION OF region FOR VALUES IN ('e')", '55000', qr/cannot move rows of the default partition because table "region" has a rule/, 'a partition whose rows a rule would lose is refused');
 $a->sql('DROP RULE keep ON region');
 $b->sql("UPDATE region SET note = 'b' WHERE code = 's'; DELETE FROM region WHERE code = 'S'");
 $a->sql("UPDATE region SET note = 'a' WHERE code = 'w'");
@@ -169,12 +169,12 @@ unlike(($a->try("ALTER TABLE region ATTACH PARTITION region_north FOR VALUES IN 
 ok($_->wait_for("SELECT string_agg(note, ' ' ORDER BY note) FROM region WHERE code = 'n'", 'a b detached'), 'what was inserted and updated in it is on ' . $_->name) for $a, $b;
 $a->sql('ALTER TABLE region DETACH PARTITION region_north; DELETE FROM region_north WHERE id = 100');
 like(($a->try("ALTER TABLE region ATTACH PARTITION region_north FOR VALUES IN ('n')"))[2],
-	qr/WARNING:  rows were deleted from table "region_north" while it was detached.*converge.repair\('public.region', peer\)/s, 'of rows that were deleted it is said');
-cmp_ok($a->sql("SELECT converge.repair('region', 'b')"), '>=', 1, 'they come back');
-ok($a->wait_for('SELECT count(*) FROM region WHERE id = 100', 1), 'as it says');
+	qr/WARNING:  rows were deleted from table "region_north" while it was detached.*converge.repair\('public.region', peer\)/s, 'ATTACH tells of rows that were deleted in the detached partition');
+cmp_ok($a->sql("SELECT converge.repair('region', 'b')"), '>=', 1, 'repair() finds the rows that were deleted while detached');
+ok($a->wait_for('SELECT count(*) FROM region WHERE id = 100', 1), 'repair() brings back a row that was deleted while detached');
 $a->sql('DELETE FROM region WHERE id = 100');
-$g->converged_ok('to be deleted everywhere', 'region');
-is($a->sql("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'region_north'::regclass AND tgname ~ 'detached|deleted'"), 0, 'and nothing watches it any more');
+$g->converged_ok('the repaired rows are deleted everywhere', 'region');
+is($a->sql("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'region_north'::regclass AND tgname ~ 'detached|deleted'"), 0, 'no trigger watches a partition once it is attached again');
 
 # --- the same with the states of rows outside, beside a column that is gone ----------------------------
 $g->all("CREATE TABLE reading (id int, place text, unused int, value int, PRIMARY KEY (place, id)) PARTITION BY LIST (place); CREATE TABLE reading_x PARTITION OF reading FOR VALUES IN ('x'); CREATE TABLE reading_y PARTITION OF reading DEFAULT;
@@ -184,21 +184,21 @@ $g->all('ALTER TABLE reading DROP unused');
 $b->sql("INSERT INTO reading SELECT i, 'x', i FROM generate_series(1, 4) i");
 $g->converged_ok('a table with its states outside', 'reading');
 $a->sql("ALTER TABLE reading DETACH PARTITION reading_x; UPDATE reading_x SET value = value + 10 WHERE id < 2; INSERT INTO reading_x (id, place, value) VALUES (5, 'x', 5); UPDATE reading_x SET id = 6 WHERE id = 4");
-unlike(($a->try("ALTER TABLE reading ATTACH PARTITION reading_x FOR VALUES IN ('x')"))[2], qr/WARNING/, 'its partition is attached again');
-ok($_->wait_for("SELECT string_agg(id || '=' || value, ' ' ORDER BY id) FROM reading WHERE id <> 4", '0=10 1=11 2=2 3=3 5=5 6=4'), 'what was written to it is on ' . $_->name) for $a, $b;
-$g->converged_ok('and both know of the same writes to it', 'reading');
+unlike(($a->try("ALTER TABLE reading ATTACH PARTITION reading_x FOR VALUES IN ('x')"))[2], qr/WARNING/, 'a partition with states outside is attached again without a warning');
+ok($_->wait_for("SELECT string_agg(id || '=' || value, ' ' ORDER BY id) FROM reading WHERE id <> 4", '0=10 1=11 2=2 3=3 5=5 6=4'), 'what was written to the detached partition is on ' . $_->name) for $a, $b;
+$g->converged_ok('after writes to a detached partition with states outside', 'reading');
 $a->sql('DELETE FROM reading WHERE id < 5');
-$g->converged_ok('so that a row that was written there can be deleted', 'reading');
-is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM reading"), '5 6', 'everywhere');
+$g->converged_ok('a row that was written while detached is deleted', 'reading');
+is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM reading"), '5 6', 'the delete of a row that was written while detached reaches the peer');
 
 # --- rows that were there before replicate() have no entry of their own, and move all the same ---------
 $g->all('CREATE TABLE early (y int, id int, PRIMARY KEY (y, id)) PARTITION BY LIST (y); CREATE TABLE early_rest PARTITION OF early DEFAULT');
 $a->sql('INSERT INTO early VALUES (1, 1), (1, 2), (2, 1)');
 $g->all("SELECT converge.replicate('early', state => 'outside')");
-$g->converged_ok('rows from before', 'early');
+$g->converged_ok('with rows from before replicate()', 'early');
 $a->sql('CREATE TABLE early_1 PARTITION OF early FOR VALUES IN (1); DELETE FROM early WHERE (y, id) = (1, 1)');
-$g->converged_ok('have their states in the new partition', 'early');
-is($b->sql('SELECT count(*) FROM early'), 2, 'so that a delete is for all nodes');
+$g->converged_ok('rows from before replicate() have their states in the new partition', 'early');
+is($b->sql('SELECT count(*) FROM early'), 2, 'the delete of a moved row reaches all nodes');
 
 # --- changes that nobody has seen are warned of ---------------------------------------------------------
 $g->all('CREATE TABLE deep (y int, id int, v text, PRIMARY KEY (y, id)) PARTITION BY LIST (y); CREATE TABLE deep_1 PARTITION OF deep FOR VALUES IN (1);
@@ -211,10 +211,10 @@ my $copy = 'CREATE TABLE deep_new (LIKE deep_1 INCLUDING ALL); INSERT INTO deep_
 like(($a->try("$copy; UPDATE deep_new SET v = 'fixed'; $swap"))[2], qr/WARNING:  rows of table "deep_new" .* unchanged copies.*keep => 'here'/s, 'a changed copy takes the place of a partition');
 $a->sql("SELECT converge.repair('deep', 'b', keep => 'here')");
 ok($b->wait_for('SELECT v FROM deep_1', 'fixed'), 'what the hint says helps');
-unlike(($a->try("$copy; UPDATE deep_new SET v = 'again', _converge = NULL; $swap"))[2], qr/WARNING|ERROR/, 'a copy without states');
-ok($b->wait_for('SELECT v FROM deep_1', 'again'), 'is a new write');
+unlike(($a->try("$copy; UPDATE deep_new SET v = 'again', _converge = NULL; $swap"))[2], qr/WARNING|ERROR/, 'a copy without states is attached without a warning');
+ok($b->wait_for('SELECT v FROM deep_1', 'again'), 'a copy without states counts as a new write');
 $a->sql('ALTER TABLE deep DETACH PARTITION deep_2; DELETE FROM deep_2 WHERE id = 1');
-like(($a->try('ALTER TABLE deep ATTACH PARTITION deep_2 FOR VALUES IN (2)'))[2], qr/WARNING:  rows were deleted from table "deep_2"/, 'a delete through a detached table with partitions');
+like(($a->try('ALTER TABLE deep ATTACH PARTITION deep_2 FOR VALUES IN (2)'))[2], qr/WARNING:  rows were deleted from table "deep_2"/, 'a delete through a detached table with partitions is warned of');
 $g->all('DROP TABLE deep');
 
 # --- dropped on one node after the other ----------------------------------------------------
@@ -227,7 +227,7 @@ $g->converged_ok('the tables are equal when it is dropped everywhere', 'p');
 quarantined_ok('p|partition|(day) = (2026-01-05)|2', 'what is quarantined stays: nobody knows that the partition will not come');
 $a->sql("DELETE FROM converge.quarantine WHERE relid = 'p'::regclass AND reason = 'partition'");
 $b->sql("INSERT INTO p VALUES ('2026-04-07', 1, 'new', 1)");
-$g->converged_ok('until it is deleted', 'p');
-quarantined_ok('', 'for good');
+$g->converged_ok('the quarantined rows are deleted', 'p');
+quarantined_ok('', 'deleted rows leave the quarantine for good');
 
 done_testing();

@@ -59,8 +59,8 @@ for my $state (qw(column outside))
 	$b->sql("INSERT INTO $table.t VALUES (1, 'b'); DELETE FROM $table.t");
 	$b->wait_synced;
 	is($a->sql("ALTER TABLE $table.t DETACH PARTITION $table.part; INSERT INTO $table.part VALUES (1, 'a');
-		BEGIN; ALTER TABLE $table.t ATTACH PARTITION $table.part $low; SELECT v FROM $table.t; COMMIT"), 'a', "$state: it is visible at once");
-	ok($_->wait_for("SELECT v FROM $table.t", 'a'), "$state: and stays on " . $_->name) for $g->nodes;
+		BEGIN; ALTER TABLE $table.t ATTACH PARTITION $table.part $low; SELECT v FROM $table.t; COMMIT"), 'a', "$state: a row that is written to a detached partition is visible at once");
+	ok($_->wait_for("SELECT v FROM $table.t", 'a'), "$state: the row of the detached partition stays on " . $_->name) for $g->nodes;
 }
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', 'no command has failed on ' . $_->name) for $g->nodes;
 

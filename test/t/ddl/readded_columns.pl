@@ -16,7 +16,7 @@ $g->all('CREATE TABLE u0 PARTITION OF u FOR VALUES WITH (MODULUS 2, REMAINDER 0)
 $g->replicate(@tables);
 $a->sql("INSERT INTO $_ SELECT i, 'first', 1 FROM generate_series(1, 6) i") for @tables;
 $g->converged_ok('before the migration', @tables);
-ok($_->wait_for("SELECT converge.all_run('" . ($release // '0.3.0') . "')"), 'all can be told, says ' . $_->name) for $a, $b;
+ok($_->wait_for("SELECT converge.all_run('" . ($release // '0.3.0') . "')"), 'all members are known to be new enough, says ' . $_->name) for $a, $b;
 
 my $migration = q{ALTER TABLE t DROP c; ALTER TABLE t ADD c text DEFAULT 'new'; ALTER TABLE u DROP c, ADD c text};
 $a->sql($migration);
@@ -32,7 +32,7 @@ $g->converged_ok('after the migration', @tables);
 for my $n ($a, $b)
 {
 	is($n->sql("SELECT string_agg(id || coalesce(c, '-'), ' ' ORDER BY id) FROM t"), '1new 2a 3b 4new 5new 6new 7new 8a', 'the new column has only what was written to it, on ' . $n->name);
-	is($n->sql("SELECT string_agg(id || coalesce(c, '-'), ' ' ORDER BY id) FROM u"), '1- 2a 3b 4- 5- 6- 7- 8a', '... in one statement and partitions, too');
+	is($n->sql("SELECT string_agg(id || coalesce(c, '-'), ' ' ORDER BY id) FROM u"), '1- 2a 3b 4- 5- 6- 7- 8a', 'a column that is readded in one statement, or in partitions, has no old values');
 }
 
 # --- a column that takes the name of a renamed one is not an old one again -------------------
@@ -58,11 +58,11 @@ if ($release)
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/t';
 $b->sql('UPDATE t SET v = id, w = 100');
 $g->converged_ok('two columns have had the name', 't');
-command_ok([ 'pg_dump', '-Fc', '-t', 't', '-f', $dump, '-d', $b->connstr ], 'a dump');
+command_ok([ 'pg_dump', '-Fc', '-t', 't', '-f', $dump, '-d', $b->connstr ], 'pg_dump dumps the table');
 PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $b->connstr, $dump ]);
 $b->sql("SELECT converge.replicate('t'); UPDATE t SET v = v + 10 WHERE id < 3");
 $g->converged_ok('the table is restored', 't');
-is($a->sql('SELECT count(*), min(v), max(v), min(w) FROM t'), '8|3|12|100', 'and its columns are still two');
+is($a->sql('SELECT count(*), min(v), max(v), min(w) FROM t'), '8|3|12|100', 'a restored table still tells the old column from the new');
 
 # --- a node learns a table's history from its peers even while it does not know what all of them run ---
 $b->set('converge.peers', 'a=' . $g->conninfo('b', 'a') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());

@@ -14,7 +14,7 @@ sub rows_ok
 	my ($what, $want) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$g->converged_ok($what, 'token');
-	return is($b->sql(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM token}), $want, "$what: the rows");
+	return is($b->sql(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM token}), $want, "$what: the table has the expected rows");
 }
 
 $g->all($make);
@@ -35,7 +35,7 @@ $a->sql("$again; INSERT INTO token VALUES (4, 'new')");
 $b->write_after($a);
 $b->sql($again);
 $g->resume;
-rows_ok('late rows of the new table are not', '4new');
+rows_ok('late rows of the new table are applied', '4new');
 
 $a->sql("$again; INSERT INTO token VALUES (5, 'new')");
 $a->wait_synced;
@@ -51,6 +51,6 @@ rows_ok('a table that is created again on one node goes on', '6on');
 $a->sql(q{UPDATE converge.table_history SET number = 0 WHERE table_name = 'commands';
 	SET client_min_messages = error; CREATE PUBLICATION feed FOR ALL TABLES});
 $a->server->restart;
-ok($a->wait_for('SELECT count(*) FROM converge.table_history WHERE number = 0', '0'), 'a publication of all tables does not hinder that');
+ok($a->wait_for('SELECT count(*) FROM converge.table_history WHERE number = 0', '0'), 'a publication of all tables does not hinder creating a table again');
 
 done_testing();

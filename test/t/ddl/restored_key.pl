@@ -15,16 +15,16 @@ $a->sql(q{INSERT INTO t VALUES (1, 'x'), (2, 'y')});
 $g->wait_converged('t');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/t';
-command_ok([ 'pg_dump', '-Fc', '-t', 't', '-f', $dump, '-d', $b->connstr ], 'a dump');
+command_ok([ 'pg_dump', '-Fc', '-t', 't', '-f', $dump, '-d', $b->connstr ], 'pg_dump dumps the table');
 
 sub usable_ok
 {
 	my ($what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$b->sql("UPDATE t SET v = '$what' WHERE id = 1");
-	$g->converged_ok("$what: the nodes are equal", 't');
+	$g->converged_ok($what, 't');
 	return is($a->sql('SELECT count(*), min(v), min(key::text) FROM t, converge.tables WHERE "table" = t.tableoid'),
-		"2|$what|t_pkey", "$what: rows and key");
+		"2|$what|t_pkey", "$what: the table has its rows and its key");
 }
 
 run_log([ 'pg_restore', '--clean', '-d', $b->connstr, $dump ]);

@@ -59,7 +59,7 @@ INSERT INTO acme.hit VALUES (1);
 SQL
 in_sync($a, $b, $c);
 is($b->sql('SELECT count(*) FROM acme.post, acme.post_tag, acme.hit'), '1',
-	'its tables are replicated, with and without a key');
+	'the tables of a loaded schema are replicated, with and without a key');
 is($b->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'acme.post'::regclass}),
 	'counter', 'a column has the strategy of its model');
 is(dump_of($b, qw(-s -x -O -n acme)), dump_of($a, qw(-s -x -O -n acme)),

@@ -18,9 +18,9 @@ $a->wait_for(q{SELECT state FROM converge.nodes WHERE node_name = 'frozen'}, 'un
 # One attempt to connect would outlast the statement's time limit.
 my ($rc, undef, $said) = $a->try("SET converge.connect_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s';
 	SET ROLE $Converge::owner; BEGIN; ALTER TABLE orders ADD note text; CREATE TABLE log (line text); COMMIT");
-is($rc, 0, 'a migration commits') or diag $said;
-like($said, qr/migration goes on without node "frozen"/, 'and says whom it has passed over');
-ok($b->wait_for('SELECT count(note) FROM orders, log', '0'), 'the healthy node gets it');
+is($rc, 0, 'a migration commits while a peer is silent') or diag $said;
+like($said, qr/migration goes on without node "frozen"/, 'the migration says which node it has passed over');
+ok($b->wait_for('SELECT count(note) FROM orders, log', '0'), 'the healthy node gets the migration');
 
 # A change of a key needs all nodes.  It would wait for their answers as long as converge.consistency_timeout says.
 $a->as_owner->fails_ok("SET converge.consistency_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s'; $_",
@@ -28,6 +28,6 @@ $a->as_owner->fails_ok("SET converge.consistency_timeout = '1h'; SET statement_t
   for 'ALTER TABLE orders DROP CONSTRAINT orders_pkey, ADD PRIMARY KEY (code)', q{SELECT converge.set_table_options('orders', granularity => 'row')};
 
 Pace::thaw($_) for splice @processes;
-ok($frozen->wait_for('SELECT count(note) FROM orders, log', '0'), 'so does the other one when it is back');
+ok($frozen->wait_for('SELECT count(note) FROM orders, log', '0'), 'the silent node gets the migration when it is back');
 
 done_testing();

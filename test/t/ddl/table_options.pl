@@ -36,7 +36,7 @@ apart('DELETE FROM t WHERE id = 1; UPDATE t SET x = 1 WHERE id = 2', 'UPDATE t S
 set_options(q{on_delete => 'update_wins'});
 is(options('t'), join(' ', ('column|update_wins') x 3), 'one call changes an option on all nodes');
 apart('UPDATE t SET x = 1 WHERE id = 3', 'DELETE FROM t WHERE id = 3');
-is($a->sql('SELECT array_agg(id ORDER BY id) FROM t WHERE id < 4'), '{1,3}', 'it decides later conflicts, and no earlier one');
+is($a->sql('SELECT array_agg(id ORDER BY id) FROM t WHERE id < 4'), '{1,3}', 'a new on_delete decides later conflicts, and no earlier one');
 
 set_options(q{on_delete => 'Delete_Wins'});
 $b->sql('UPDATE t SET y = 1 WHERE id IN (1, 3); INSERT INTO t VALUES (2, 2, 2)');
@@ -50,8 +50,8 @@ apart('UPDATE t SET x = 5 WHERE id = 5', 'UPDATE t SET y = 5 WHERE id = 5');
 is($a->sql('SELECT x, y FROM t WHERE id = 5'), '0|5', 'by row, the later write wins');
 set_options(q{granularity => 'column'});
 apart('UPDATE t SET x = 6 WHERE id = 5', 'UPDATE t SET y = 6 WHERE id = 5');
-is($a->sql('SELECT x, y FROM t WHERE id = 5'), '6|6', 'and by column again, both do');
-is($a->sql(q{SELECT count(*) FROM converge.compare('t', 'b')}), '0', 'the states are equal too');
+is($a->sql('SELECT x, y FROM t WHERE id = 5'), '6|6', 'by column again, both writes stay');
+is($a->sql(q{SELECT count(*) FROM converge.compare('t', 'b')}), '0', 'the states are equal after changes of the granularity');
 
 # --- while the others write ---------------------------------------------------------------------
 my $writer = <<'SQL';
@@ -81,10 +81,10 @@ $a->sql('INSERT INTO t VALUES (100)');
 $_->query_safe('SELECT 1') for @writers;
 $_->quit for @writers;
 $g->converged_ok('options change while the other nodes write', 'busy');
-is(options('busy'), join(' ', ('column|delete_wins') x 3), 'on all of them');
+is(options('busy'), join(' ', ('column|delete_wins') x 3), 'options that change under load are on all nodes');
 
 # --- refusals -----------------------------------------------------------------------------------
-like(($a->try(q{SELECT converge.set_table_options('t', 'column')}))[2], qr/already has these options/, 'no change is skipped');
+like(($a->try(q{SELECT converge.set_table_options('t', 'column')}))[2], qr/already has these options/, 'a call that changes no option says so');
 $a->fails_ok(q{SELECT converge.set_table_options('t', 'cell')}, '22023', qr/granularity/, 'an unknown value is refused');
 $a->fails_ok("SET ROLE replicator; SELECT converge.$_", '42501', qr/must be owner/, "only the owner may call $_") for q{set_table_options('t', 'row')}, q{make_local('t')};
 $a->sql(q{SELECT converge.set_strategy('t', 'x', 'counter'); UPDATE t SET x = x + 1});
@@ -94,17 +94,17 @@ $a->fails_ok(q{SELECT converge.set_table_options('t', 'row')}, '55000', qr/Colum
 $g->wait_converged('t');
 $g->pause;
 $a->fails_ok(q{SET converge.consistency_timeout = '1s'; SELECT converge.set_table_options('t', on_delete => 'lww')},
-	'55000', qr/Node "[bc]" (is not reachable|did not answer)/, 'options need all nodes');
+	'55000', qr/Node "[bc]" (is not reachable|did not answer)/, 'changing options needs all nodes');
 $a->as_owner->sql(q{BEGIN; CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh VALUES (1); SELECT converge.set_table_options('fresh', 'row'); INSERT INTO fresh VALUES (2); COMMIT});
 $b->sql('INSERT INTO cache VALUES (2)');
 $a->as_owner->sql(q{SELECT converge.make_local('cache'); INSERT INTO cache VALUES (3)});
 $g->resume;
-$g->converged_ok('but a new table does not', 'fresh');
-is(options('fresh'), join(' ', ('row|lww') x 3), 'and has them everywhere');
+$g->converged_ok('a new table gets options while a node is away', 'fresh');
+is(options('fresh'), join(' ', ('row|lww') x 3), 'a new table has its options on all nodes');
 is(options('cache'), '  ', 'a table becomes local on all nodes, also on those that were away');
 $g->migrate('ALTER TABLE cache ADD v int');
 $_->sql(q{SELECT converge.replicate_schema('public')}) for $g->nodes;
-is(join(' ', map { $_->sql('SELECT array_agg(id ORDER BY id), count(v) FROM cache') } $a, $b), '{1,3}|0 {1,2}|0', 'each keeps its rows, and follows migrations');
-is($b->sql(q{SELECT string_agg(code, ' ') FROM converge.diagnostics WHERE code ~ '^table'}), '', 'check() has no objection');
+is(join(' ', map { $_->sql('SELECT array_agg(id ORDER BY id), count(v) FROM cache') } $a, $b), '{1,3}|0 {1,2}|0', 'each node keeps the rows of a local table, and follows migrations');
+is($b->sql(q{SELECT string_agg(code, ' ') FROM converge.diagnostics WHERE code ~ '^table'}), '', 'check() does not object to a local table');
 
 done_testing();

@@ -27,10 +27,10 @@ $_->wait_synced for $a, $b;
 sub lines { return [ sort grep { !/restrict |converge\.commands/ } split /\n/, dump_of($a, @_) ] }
 is_deeply(lines('-U', 'shop', $_), lines($_), "the owner's dump with $_ is that of a superuser") for qw(--create --inserts);
 dump_of($a, qw(-U shop --jobs=2 --format=directory), "--file=$dir/parallel");
-ok(-e "$dir/parallel/toc.dat", 'a parallel one works');
+ok(-e "$dir/parallel/toc.dat", 'a parallel dump by the owner works');
 my %seen = map { $_ => 1 } split /\n/, run_client($a, qw(psql -X -U clerk -d a -c), 'COPY converge.states (relid) TO STDOUT');
 is(join(' ', grep { !/^converge/ } keys %seen), 'orders', 'a role sees the keys only of tables that it can read in full');
-$a->fails_ok('SET ROLE clerk; TABLE converge.states', '42501', qr/permission denied/, 'and not the table itself');
+$a->fails_ok('SET ROLE clerk; TABLE converge.states', '42501', qr/permission denied/, 'an ordinary role cannot read converge.states');
 dump_of($a, qw(-U shop --format=custom), "--file=$dir/app.dump");
 
 # --- limits, logs and tools -----------------------------------------------------------------------
@@ -57,10 +57,10 @@ for my $create (1, 0)
 	$g->server->safe_psql('postgres', 'CREATE DATABASE a OWNER shop') if !$create;
 	run_client($a, 'pg_restore', $create ? qw(--create -d postgres) : qw(--no-acl -d a), "$dir/app.dump");
 	is($a->sql($rows), $before, "a dump is restored $how");
-	is($a->sql(q{SELECT has_table_privilege('clerk', 'converge.states', 'SELECT')}), 'f', 'its keys are not public');
+	is($a->sql(q{SELECT has_table_privilege('clerk', 'converge.states', 'SELECT')}), 'f', 'the keys in a restored dump are not public');
 	is(($a->try(q{SET ROLE shop; CREATE TABLE later (id serial PRIMARY KEY); ALTER TABLE orders ADD note text;
 		INSERT INTO orders (n) VALUES (3); TRUNCATE photo; DELETE FROM salary; UPDATE visits SET page = 'start';
-		SELECT setval('later_id_seq', 5); DROP TABLE salary}))[2], '', 'it is an ordinary database');
+		SELECT setval('later_id_seq', 5); DROP TABLE salary}))[2], '', 'a restored dump is an ordinary database');
 
 	$g->create('a', 'ddl => true');
 	$b = $g->database('b', 'OWNER shop');
@@ -70,8 +70,8 @@ for my $create (1, 0)
 	shop($_, 'UPDATE orders SET n = n + 10; INSERT INTO orders (n) VALUES (0), (0)') for $a, $b;
 	$a->resume('b');
 	$b->resume('a');
-	$g->converged_ok('and the first node of a new group', qw(orders visits later));
-	is($b->sql('SELECT count(*), sum(n) FROM orders'), '9|109', 'with its strategies, and with new ids');
+	$g->converged_ok('a restored dump is the first node of a new group', qw(orders visits later));
+	is($b->sql('SELECT count(*), sum(n) FROM orders'), '9|109', 'the new group has the old strategies, and new ids');
 }
 
 # --- a standby ------------------------------------------------------------------------------------

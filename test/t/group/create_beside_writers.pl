@@ -18,11 +18,11 @@ for my $name (sort keys %transactions)
 	my ($app, $admin) = map { $g->server->background_psql($name, on_error_stop => 0) } 1, 2;
 	$app->query_safe("SET ROLE shop; BEGIN; $first");
 	$admin->query_until(qr/started/, "\\echo started\n" . $g->create_call($name, 'ddl => true') . ";\n");
-	ok($node->wait_for('SELECT count(*) > 0 FROM pg_locks WHERE NOT granted'), "$name: the call waits");
+	ok($node->wait_for('SELECT count(*) > 0 FROM pg_locks WHERE NOT granted'), "$name: create_group() waits for a writer");
 	$app->query("$second; COMMIT");
-	is($app->{stderr}, '', 'the transaction commits');
+	is($app->{stderr}, '', 'the writer commits beside create_group()');
 	$admin->query('SELECT 1');
-	like($admin->{stderr}, qr/3 replicated tables/, 'and the group is created');
+	like($admin->{stderr}, qr/3 replicated tables/, 'the group is created after the writer');
 	$_->quit for $app, $admin;
 }
 

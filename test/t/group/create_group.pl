@@ -32,15 +32,15 @@ $paris->sql('CREATE TABLE bad1 (id int PRIMARY KEY DEFERRABLE); CREATE TABLE bad
 my ($rc, $out, $err) = $paris->try("SELECT converge.create_group('a b', 'host=x user=nobody', schemas => '{Public,none}',
 	exclude => '{typo}', id_shares => 0)");
 like($err, qr/cannot create a group because of 7 problems/, 'one error has all obstacles');
-like($err, $_, "it names $_") for qr/"a b" is invalid/, qr/CREATE ROLE nobody/, qr/Schema "none"/, qr/Excluded table "typo"/,
+like($err, $_, "the error names $_") for qr/"a b" is invalid/, qr/CREATE ROLE nobody/, qr/Schema "none"/, qr/Excluded table "typo"/,
   qr/id_shares/, qr/public\.bad1/, qr/public\.bad2/;
 $paris->fails_ok("SELECT converge.create_group('a', 'host=x password=sesame')", '55000',
 	qr/\A(?!.*sesame).*contains a password/s, 'a password is refused, and not repeated');
 $paris->fails_ok('SELECT converge.create_group(NULL, NULL)', '55000', qr/address is empty/, 'nulls are obstacles');
-is($paris->sql($settings), '0', 'nothing was set');
+is($paris->sql($settings), '0', 'a refused create_group() sets nothing');
 $paris->sql('DROP TABLE bad1, bad2');
-$paris->fails_ok('BEGIN; ' . $g->create_call('paris'), '25001', qr/transaction block/, 'not in a transaction block');
-$paris->fails_ok('SET ROLE shop; ' . $g->create_call('paris'), '42501', qr/permission denied/, 'nor for the owner');
+$paris->fails_ok('BEGIN; ' . $g->create_call('paris'), '25001', qr/transaction block/, 'create_group() is refused in a transaction block');
+$paris->fails_ok('SET ROLE shop; ' . $g->create_call('paris'), '42501', qr/permission denied/, 'create_group() is refused for the owner of the database');
 
 # --- a call that is canceled half way ------------------------------------------------------------
 my $app = $g->server->background_psql('paris');
@@ -64,42 +64,42 @@ is($app->query_safe("INSERT INTO person (name) VALUES ('Ann') RETURNING id % 16"
 	'a session from before writes at once, with ids of the first share');
 $paris->fails_ok($g->create_call('paris'), '55000', qr/database is or was node "paris"/, 'a node creates no second group');
 $paris->fails_ok('SET ROLE replicator; SELECT * FROM person', '42501', qr/permission denied/, 'the peers can read no table');
-$paris->fails_ok('SET ROLE replicator; BEGIN; LOCK person IN SHARE MODE', '42501', qr/permission denied/, 'nor keep writers out');
+$paris->fails_ok('SET ROLE replicator; BEGIN; LOCK person IN SHARE MODE', '42501', qr/permission denied/, 'the peers cannot keep writers out');
 $paris->fails_ok("SET ROLE reader; BEGIN; LOCK sale IN ACCESS SHARE MODE", '42501', qr/permission denied/, 'other roles lock nothing more');
 
 # --- the second node -------------------------------------------------------------------------------
 my $london = $g->database('london');
 $err = $g->join('london', 'paris', 'ddl => true');
 like($err, qr/copying the schema.*sequence offset 2 of 16.*copied \d+ rows.*refreshed.*has joined the group/s, 'a node joins, and says what it does');
-unlike($err, qr/WARNING/, 'without a warning');
+unlike($err, qr/WARNING/, 'a join gives no warning');
 is($london->sql('SELECT (SELECT n FROM people), (SELECT n FROM outer_count), motto()'), '51|51|a; b',
-	'it has the schema, and its materialized views are refreshed in order');
+	'the new node has the schema, and its materialized views are refreshed in order');
 is($london->sql("SELECT current_setting('converge.notify_channels'), current_setting('converge.default_state')"),
-	'prices|outside', 'and the settings');
+	'prices|outside', 'the new node has the settings of the group');
 is($london->sql("SET ROLE shop; INSERT INTO person (name) VALUES ('Bob') RETURNING id % 16, id > 100"), '2|t',
-	'its ids are its own, and above those of deleted rows');
-is($london->sql("SELECT n % 16, n > 1000 FROM nextval('invoice') n"), '2|t', 'also from a sequence of no column');
+	'the ids of the new node are its own, and above those of deleted rows');
+is($london->sql("SELECT n % 16, n > 1000 FROM nextval('invoice') n"), '2|t', 'the new node has its own values of a sequence of no column');
 $london->sql("SET ROLE shop; CREATE TABLE coupon (id serial PRIMARY KEY); INSERT INTO coupon DEFAULT VALUES");
 $g->converged_ok('rows and new tables reach the first node', 'person', 'sale', 'coupon');
 $app->query_safe('ALTER TABLE coupon ADD note text');
 is($app->query_safe("SELECT count(*) FROM converge.stat_peers WHERE name = 'london'"), '1', 'the first node has learned the address');
 $app->quit;
 ok($london->wait_for("SELECT count(note) FROM coupon", '0'), 'the session from before replicates its DDL');
-like(($london->try($g->join_call('london', 'paris')))[2], qr/already joined, skipping/, 'the call can be repeated');
+like(($london->try($g->join_call('london', 'paris')))[2], qr/already joined, skipping/, 'join_group() can be repeated');
 
 # --- the third joins through the second --------------------------------------------------------------
 my $tokyo = $g->database('tokyo');
 like($g->join('tokyo', 'london'), qr/WARNING:  node "london" replicates DDL, but this node does not accept it/, 'consent to DDL is not inherited');
-is($tokyo->sql('SHOW converge.accept_ddl'), 'off', 'so it runs none');
+is($tokyo->sql('SHOW converge.accept_ddl'), 'off', 'a node that has not consented accepts no DDL');
 for my $node ($g->nodes)
 {
 	ok($node->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '2'), $node->name . ' is linked to both others');
 	ok($node->wait_for("SET ROLE reader; SELECT string_agg(concat_ws(' ', node_name, state, version, lag, id_share, voter), ',') FROM converge.nodes",
 			'london active 0.7.0 00:00:00 2 f,paris active 0.7.0 00:00:00 1 f,tokyo active 0.7.0 00:00:00 3 f'),
-		'converge.nodes on ' . $node->name);
+		'converge.nodes lists all nodes on ' . $node->name);
 	$node->sql("INSERT INTO person (name) VALUES ('x')");
 }
-$g->converged_ok('three nodes converge', 'person');
-is($paris->sql("SELECT count(*) FROM person WHERE name = 'x'"), '3', 'and no two people became one');
+$g->converged_ok('with a third node', 'person');
+is($paris->sql("SELECT count(*) FROM person WHERE name = 'x'"), '3', 'rows that three nodes insert stay three');
 
 done_testing();

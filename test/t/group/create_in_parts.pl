@@ -34,13 +34,13 @@ is($paris->sql("SELECT count(*) FROM pg_locks WHERE mode LIKE 'Share%Exclusive%'
 	0, 'while the call waits for a transaction, it keeps no writer waiting');
 $paris->sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query LIKE 'SELECT converge.create_group%' AND state = 'active'");
 $admin->query('SELECT 1');
-like($admin->{stderr}, qr/100 at a time.*call it again/s, 'it has said what to do after a failure');
+like($admin->{stderr}, qr/100 at a time.*call it again/s, 'create_group() has said what to do after a failure');
 $admin->quit;
 $blocker->query_safe('COMMIT');
 $blocker->quit;
 is($paris->sql("SELECT count(*) FROM pg_trigger WHERE tgname = '!converge_capture' AND tgrelid::regclass::text LIKE 'event%'"),
 	100, 'some partitions have their triggers');
-$paris->runs_ok('INSERT INTO event VALUES (1), (10), (1051)', 'and all can be written to');
+$paris->runs_ok('INSERT INTO event VALUES (1), (10), (1051)', 'all partitions can be written to after a canceled call');
 like($paris->sql('SELECT finding FROM converge.check()'), qr/create_group\(\) has not finished/, 'check() says what is missing');
 
 # --- the next call ---
@@ -49,7 +49,7 @@ is($paris->sql('SELECT count(*) FROM converge.tables'), 101, 'the next call goes
 $app->query_safe('INSERT INTO t1 DEFAULT VALUES; INSERT INTO t105 DEFAULT VALUES; INSERT INTO event VALUES (20); DELETE FROM event WHERE id = 10');
 $_->quit for $app, $blocker;
 $admin->quit;
-ok($paris->wait_for('SELECT count(*) FROM converge.tables', 106), 'and ends, while a session from before writes to tables of all parts');
+ok($paris->wait_for('SELECT count(*) FROM converge.tables', 106), 'the next call ends, while a session from before writes to tables of all parts');
 is($paris->sql('SELECT count(*) FROM converge_internal.unshared_sequences'), 0, 'all sequences are shared');
 is($paris->sql(<<'SQL'), '324|214|0', 'the triggers of the partitions are clones, as CREATE TRIGGER would have made them');
 SELECT count(*), count(*) FILTER (WHERE tgparentid <> 0), count(*) FILTER (WHERE tgisinternal)
@@ -61,6 +61,6 @@ my $london = $g->database('london');
 $g->join('london', 'paris', 'ddl => true');
 $paris->sql('INSERT INTO event VALUES (2), (1052); DELETE FROM event WHERE id = 1; TRUNCATE event_2');
 $g->converged_ok('a node that joins gets all that was written meanwhile, and since', qw(event t1 t105));
-is($london->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM event"), '2 1050 1051 1052', 'no more and no less');
+is($london->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM event"), '2 1050 1051 1052', 'the joined node has exactly the rows that were written');
 
 done_testing();

@@ -28,14 +28,14 @@ $paris->sql('SELECT pg_stat_reset()');
 my $lsn = $paris->sql('SELECT pg_current_wal_insert_lsn()');
 my $notices = $g->create('paris');
 cmp_ok($paris->sql("SELECT pg_current_wal_insert_lsn() - '$lsn'"), '<', 500_000, 'create_group() writes little WAL');
-is($paris->sql('SELECT count(*) FROM converge.log'), 0, 'and logs nothing');
+is($paris->sql('SELECT count(*) FROM converge.log'), 0, 'create_group() logs no rows');
 $paris->wait_for("SELECT seq_tup_read > 0 FROM pg_stat_user_tables WHERE relname = 'keyless'");
-cmp_ok($paris->sql(<<'SQL'), '<', 10, 'it does not read the tables that have keys');
+cmp_ok($paris->sql(<<'SQL'), '<', 10, 'create_group() does not read the tables that have keys');
 SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_user_tables WHERE relname IN ('orders', 'line', 'event_all')
 SQL
 like($notices, qr/\A\S* ?NOTICE: +table public.keyless \(\d+ (?:bytes|kB)\) will be rewritten because it has no key/,
-	'the first that it says is which table it will rewrite, and how large that is');
-unlike($notices, qr/empty_keyless .* will be rewritten/, 'but not of an empty one');
+	'create_group() first says which table it will rewrite, and how large that is');
+unlike($notices, qr/empty_keyless .* will be rewritten/, 'no rewrite of an empty table is announced');
 
 # The gap in the log has to survive a crash, though no entry follows it.
 $g->server->stop('immediate');
@@ -57,13 +57,13 @@ sub add_by_hand
 
 my $rome = add_by_hand('rome', 'paris');
 $g->converged_ok('a node that is added by hand gets the rows', @tables);
-is($rome->sql('SELECT count(*) FROM orders'), 20000, 'all of them');
+is($rome->sql('SELECT count(*) FROM orders'), 20000, 'a node that is added by hand has all rows');
 
 $paris->sql("UPDATE orders SET note = 'changed' WHERE id = 1; DELETE FROM orders WHERE id = 2");
 $paris->runs_ok("INSERT INTO orders DEFAULT VALUES; INSERT INTO line (shop) VALUES (1)", 'sequences go on after the rows');
 $g->database('london');
 $g->join('london', 'paris');
 add_by_hand('oslo', 'london');
-$g->converged_ok('so does one that joins, and one that is added by hand to that', @tables);
+$g->converged_ok('a node joins, and another is added to it by hand', @tables);
 
 done_testing();

@@ -32,13 +32,13 @@ sub comes_and_goes
 	my $hint = "FROM converge.hints WHERE node_name = '$name'";
 	ok($a->wait_for("SELECT replica_id $hint", $id), "a has heard of $what");
 	$node->server->stop;
-	ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name IN ('$name', 'pg_converge receiver $name')", '0'), '... which leaves');
+	ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name IN ('$name', 'pg_converge receiver $name')", '0'), 'the unsaved member disconnects');
 	$session->query("SELECT converge.forget_peer('$name'); COMMIT");
 	my $warning = qr/\S+ WARNING:  discarding any transactions.*\nDETAIL: .*\n?/;
-	is($session->{stderr} =~ s/$warning//r, '', '... and can be forgotten at once');
+	is($session->{stderr} =~ s/$warning//r, '', 'an unsaved member can be forgotten at once');
 	$session->quit;
-	ok($a->wait_for("SELECT forgotten $hint", 't', 30), '... which takes effect');
-	is($a->sql("SELECT replica_id, forgotten FROM converge.members WHERE node_name = '$name'"), "$id|t", '... and is saved');
+	ok($a->wait_for("SELECT forgotten $hint", 't', 30), 'forgetting an unsaved member takes effect');
+	is($a->sql("SELECT replica_id, forgotten FROM converge.members WHERE node_name = '$name'"), "$id|t", 'the forgotten member is saved');
 	return;
 }
 

@@ -44,14 +44,14 @@ lose('paris');
 $paris = install('paris', 'seed');
 my $refusal = "SELECT count(*) FROM converge.findings WHERE finding ~ 'belongs to a different group'";
 ok($london->wait_for($refusal, '1'), 'a first node that is set up again is refused');
-$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'also for a comparison');
+$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'a comparison with another group is refused');
 $paris->try(sprintf "SELECT converge.add_peer('london', '%s')", $g->address('london'));
-ok($paris->wait_for($refusal, '1'), 'and refuses its former peer');
+ok($paris->wait_for($refusal, '1'), 'a node of a new group refuses its former peer');
 $paris->sql("SELECT converge.remove_peer('london')");
 
 ok($london->wait_for('SELECT node_name FROM converge.members', 'paris'), 'the member is on record');
 remove_ids('london');
-$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'a group that has no id yet refuses it, too');
+$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'a group that has no id yet refuses a node of another group');
 is($london->sql('SELECT name FROM account'), 'first customer', 'no row was overwritten');
 
 lose('paris');
@@ -68,6 +68,6 @@ for (1 .. 20)
 }
 like("@ids", qr/^([0-9a-f]{32}) \1$/, 'a group without an id agrees on one');
 remove_ids('paris');
-ok($paris->wait_for($id, $ids[0]), 'which a node from an older backup gets, too');
+ok($paris->wait_for($id, $ids[0]), 'a node from an older backup gets the id of the group');
 
 done_testing();

@@ -20,11 +20,11 @@ for my $held (qw(second second converge.quarantine))
 	$reader->query_safe("BEGIN; SELECT count(*) FROM $held");
 	$b->sql("SELECT converge.join('a', wait => false)");
 	ok($b->wait_for("SELECT count(*), bool_or(granted) $waiting", '1|f'), "while a join waits for $held, it has no other table");
-	is($reader->query_safe('SELECT count(*) FROM first'), 0, 'so the reader can go on');
+	is($reader->query_safe('SELECT count(*) FROM first'), 0, 'a reader goes on while a join waits');
 	$reader->query_safe('SELECT count(*) FROM converge.check(); COMMIT');
-	ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'and then the join');
+	ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the join ends after the reader');
 }
 $reader->quit;
-unlike(slurp_file($b->server->logfile), qr/deadlock detected/, 'without a deadlock');
+unlike(slurp_file($b->server->logfile), qr/deadlock detected/, 'join and reader do not deadlock');
 
 done_testing();

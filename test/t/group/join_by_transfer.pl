@@ -43,9 +43,9 @@ sub ends_ok
 	my ($what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), $what);
-	ok($g->wait_converged('t'), 'with all rows');
+	ok($g->wait_converged('t'), 'the joined node has all rows');
 	ok($a->wait_for("SELECT ($files), ($workers)", '0|0') && $b->wait_for($files, 0),
-		'and leaves nothing behind');
+		'the join leaves no file or worker behind');
 }
 
 # --- it resumes --------------------------------------------------------------------------------
@@ -59,13 +59,13 @@ $a->sql("DELETE FROM t WHERE id IN (1, 8000); UPDATE t SET filler = 'later' WHER
 $a->freeze($worker);
 my $bytes = $b->sql('SELECT bytes FROM converge.stat_join');
 $g->fault('heal', 'b', 'a');
-ok($b->wait_for("SELECT bytes > $bytes FROM converge.stat_join"), 'more arrives');
+ok($b->wait_for("SELECT bytes > $bytes FROM converge.stat_join"), 'more bytes arrive after the break');
 is($b->sql("SET lock_timeout = '1ms'; SELECT count(*) FROM t"), 8000,
 	'no table is locked while the rest is awaited');
 $g->fault('truncate', 'b', 'a', 2_000_000);
 $a->thaw($worker);
-ends_ok('it ends after another break');
-is($g->fault('pending', 'b', 'a'), 0, 'which has happened');
+ends_ok('the join ends after another break');
+is($g->fault('pending', 'b', 'a'), 0, 'the second break has happened');
 is($b->sql('SELECT rows FROM converge.stat_join'), 8000 + $b->sql('SELECT count(*) + (SELECT count(*) FROM converge.notes) FROM converge.commands'),
 	'the rows were those of the first snapshot');
 cmp_ok($g->fault('count', 'b', 'a') - $before, '<', 1.25 * $noise, 'little was sent twice');
@@ -77,14 +77,14 @@ my $offset = -s $b->server->logfile;
 $g->fault('heal', 'b', 'a');
 ends_ok('a join ends after a restart of the peer');
 like(slurp_file($b->server->logfile, $offset), qr/no longer has the snapshot.*starts over/s,
-	'and says that it has started over');
+	'the join says that it has started over');
 
 break_off();
 $a->sql('BEGIN; LOCK TABLE t; COMMIT');
 like(slurp_file($a->server->logfile), qr/discarding the snapshot.*a command is waiting/s,
 	'the snapshot of a node that stays away makes way for a command');
 $g->fault('heal', 'b', 'a');
-ends_ok('that join ends too');
+ends_ok('a join whose snapshot was given up ends');
 
 # --- without a worker --------------------------------------------------------------------------
 # one each for the launcher, the manager, the receiver and the server's own launcher
@@ -92,18 +92,18 @@ $a->server->append_conf('postgresql.conf', 'max_worker_processes = 4');
 $a->server->restart;
 ok($a->wait_for('SELECT state FROM converge.stat_peers', 'streaming'), 'the peer has no free worker');
 $b->sql("SELECT converge.join('a', false)");
-ends_ok('a join works all the same');
+ends_ok('a join works without a free worker');
 like(slurp_file($b->server->logfile), qr/no free background worker, so this join cannot be resumed/,
-	'and says what is different');
+	'the log tells of a transfer without a worker');
 
 # --- requests that no node makes ---------------------------------------------------------------
 my $request = q{'\x010000000000000001000001'};
 $a->fails_ok(q{SELECT converge.transfer('\x01')}, '08P01', qr/invalid request for a transfer/,
-	'a request that is cut short');
+	'transfer() refuses a request that is cut short');
 $a->fails_ok("SELECT converge.transfer($request)", '08P01', qr/cannot be called before converge.hello/,
-	'one without a greeting');
+	'transfer() refuses a request without a greeting');
 $a->fails_ok(
 	"CREATE ROLE nobody; GRANT USAGE ON SCHEMA converge TO nobody; SET ROLE nobody;
-	SELECT converge.transfer($request)", '42501', qr/permission denied/, 'one of another role');
+	SELECT converge.transfer($request)", '42501', qr/permission denied/, 'transfer() refuses another role');
 $holder->quit;
 done_testing();

@@ -44,10 +44,10 @@ my $said = $g->join('b', 'a', 'ddl => true');
 unlike($said, qr/sesame/, 'the password of a user mapping is not sent');
 my ($command) = $said =~ /Run (ALTER USER MAPPING .*;)/;
 my $mapping = q{SELECT finding FROM converge.diagnostics WHERE code = 'user_mapping_differs'};
-ok($b->happens($mapping, 'user mapping has the options () on this node, but has the options (password, user) on peer "a"'), 'check() names the options');
+ok($b->happens($mapping, 'user mapping has the options () on this node, but has the options (password, user) on peer "a"'), 'check() names the missing options of a user mapping');
 $command =~ s/\.\.\./$_/ for qw(reader sesame);
 $b->sql("SET client_min_messages = warning; $command");
-is($b->sql($mapping), '', 'until they are there');
+is($b->sql($mapping), '', 'check() is quiet once the user mapping has its options');
 same_dumps_ok($a, $b, 'with the printed command, the dumps are equal');
 
 # --- old rows are visible, but not those that the member has in quarantine ------------------------
@@ -57,7 +57,7 @@ ok($a->wait_for('SELECT count(*) FROM converge.quarantine', '1'), 'NOT VALID hol
 $a->sql(q{SELECT lo_from_bytea(4711, 'picture')});
 my $c = $g->database('c', 'OWNER shop');
 $said = $g->join('c', 'a', 'ddl => true');
-is($c->sql('SELECT id FROM span; SELECT count(*) FROM converge.quarantine'), "1\n1", 'a join tells them apart');
+is($c->sql('SELECT id FROM span; SELECT count(*) FROM converge.quarantine'), "1\n1", 'a join tells old invalid rows from quarantined ones');
 
 my ($options) = $said =~ /large objects.*run pg_dump (.*?) on that node/s;
 $c->try(Dumps::dump_of($a, split ' ', $options =~ s/'//gr));

@@ -32,8 +32,8 @@ is($second->sql("SELECT count(*) $locks"), '0', 'a receiver that has failed leav
 $holder->quit;
 $second->sql("SELECT converge.peer_resume('first')");
 $caller->query('SELECT 1');
-like($caller->{stderr}, qr/has joined the group/, 'the join goes on');
+like($caller->{stderr}, qr/has joined the group/, 'the join goes on after a failed worker');
 $caller->quit;
-is($second->sql('TABLE t'), '1', 'and brings the rows');
+is($second->sql('TABLE t'), '1', 'the join brings the rows after a failed worker');
 
 done_testing();

@@ -18,9 +18,9 @@ sub start_join { my ($name, $pattern) = @_; return $g->start_call($name, $g->joi
 sub joined_ok
 {
 	my ($name, $finish) = @_;
-	like($finish->(), qr/has joined the group/, "then $name joins");
+	like($finish->(), qr/has joined the group/, "$name joins after the migration");
 	$g->count_in($name);
-	return $g->converged_ok('with all rows', 'a', 'b');
+	return $g->converged_ok('after a join that has given way', 'a', 'b');
 }
 
 # --- while the schema is dumped ------------------------------------------------------------------
@@ -30,7 +30,7 @@ my $joining = start_join('second', qr/waiting for a transaction on node "first"/
 $first->wait_for("SELECT count(*) $waiter", '1');
 $migration->query_safe('ALTER TABLE a ADD note text; COMMIT');
 joined_ok('second', $joining);
-is($second->sql('SELECT id, note IS NULL FROM a'), '1|t', 'and with the migration');
+is($second->sql('SELECT id, note IS NULL FROM a'), '1|t', 'the joined node has the migration');
 
 # pg_dump itself does not limit its wait for a view.  The member does, for either kind of role.
 my %role = (as_peer => 'replicator', as_superuser => $first->sql('SELECT current_user'));
@@ -46,8 +46,8 @@ for my $name (sort keys %role)
 	Converge::wait_until('the dump waits for the view', sub { $pid = $first->sql($dump) });
 	ok($first->wait_for("SELECT NOT EXISTS (SELECT FROM pg_locks WHERE pid = $pid)"), "the dump of $name gives up on a view");
 	$migration->query_safe('LOCK a; COMMIT');
-	like($finish->(), qr/has joined the group/, 'and the node joins after the migration');
-	is($node->sql('TABLE v'), '1', 'with the view');
+	like($finish->(), qr/has joined the group/, 'the node joins after the migration of a view');
+	is($node->sql('TABLE v'), '1', 'the joined node has the view');
 	$g->count_in($name);
 }
 

@@ -60,26 +60,26 @@ my $finish = held_join('b', 'ddl => true');
 my $b = $g->node('b');
 $b->fails_ok("SET ROLE shop; $_", '55000', qr/before it has joined/, "no write is accepted yet: $_")
   for "INSERT INTO t (v) VALUES ('early')", 'COPY t (v) FROM STDIN', 'WITH d AS (DELETE FROM t) SELECT';
-is($b->sql('SELECT converge.ready()'), 'f', 'the node is not ready');
-is($b->sql("SELECT level FROM converge.diagnostics WHERE code = 'join_unfinished'"), 'fail', 'and check() says why');
+is($b->sql('SELECT converge.ready()'), 'f', 'a joining node is not ready');
+is($b->sql("SELECT level FROM converge.diagnostics WHERE code = 'join_unfinished'"), 'fail', 'check() says that the join is unfinished');
 $a->sql("SET ROLE shop; $_") for 'ALTER TABLE t ADD n int', 'CREATE TABLE u (id serial PRIMARY KEY)',
   "INSERT INTO t (v, n) VALUES ('during', 1)", 'INSERT INTO u DEFAULT VALUES';
 like($finish->(), qr/copying the schema.*copying the schema.*has joined the group/s, 'the schema is loaded again');
 $g->converged_ok('the node has all rows', 't', 'u');
-definitions_ok('b', 'and the new columns and tables');
+definitions_ok('b', 'the joined node has the new columns and tables');
 
 # --- a migration that the copy does not notice -------------------------------------------------------
 $finish = held_join('c', 'ddl => true');
 $a->sql('SET ROLE shop; CREATE INDEX t_n ON t (n)');
 unlike($finish->(), qr/WARNING|ERROR/, 'a node joins while an index is created');
-definitions_ok('c', 'and has the index');
+definitions_ok('c', 'the joined node has the new index');
 
 $finish = held_join('d');
 $a->sql('SET ROLE shop; CREATE INDEX t_v ON t (v)');
-like($finish->(), qr/WARNING:  could not execute a command that was issued during the join/, 'without consent to DDL it warns');
+like($finish->(), qr/WARNING:  could not execute a command that was issued during the join/, 'a join without consent to DDL warns of a missed command');
 my $d = $g->node('d');
 $d->sql($d->sql("SELECT command FROM converge.diagnostics WHERE code = 'ddl_failed'"));
-definitions_ok('d', 'and check() has the command');
+definitions_ok('d', 'check() has the missed command');
 $d->sql('SELECT converge.leave_group()');
 $g->count_out('d');
 
@@ -93,8 +93,8 @@ $a->sql('SET ROLE shop; ALTER TABLE t RENAME n TO amount');
 $g->join('e', 'b', 'ddl => true');
 definitions_ok('e', 'the call is repeated through another member, after a migration');
 $_->sql("INSERT INTO t (v, amount) VALUES ('x', 2)") for $g->nodes;
-$g->converged_ok('all converge', 't');
-is($a->sql("SELECT count(*) FROM t WHERE v = 'x'"), '4', 'with different ids');
+$g->converged_ok('after the repeated joins', 't');
+is($a->sql("SELECT count(*) FROM t WHERE v = 'x'"), '4', 'the joined nodes generate different ids');
 $e->sql('SELECT converge.leave_group()');
 $g->count_out('e');
 
@@ -108,9 +108,9 @@ $g->take_down('b');
 like($g->join('f', 'a', 'ddl => true'), qr/could not reach node "b".*has joined/s, 'a node joins while a member is down');
 $f->sql("INSERT INTO t (v) VALUES ('f')");
 $g->bring_up('b');
-ok($b->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'f'", 'streaming'), 'which connects to it when it returns');
-$g->converged_ok('and has its rows', 't');
-is($b->sql('SELECT count(*), count(DISTINCT id_share) FROM converge.nodes'), '4|4', 'each has its own sequence offset');
+ok($b->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'f'", 'streaming'), 'a member that returns connects to the new node');
+$g->converged_ok('after the absent member has returned', 't');
+is($b->sql('SELECT count(*), count(DISTINCT id_share) FROM converge.nodes'), '4|4', 'each node has its own sequence offset');
 
 # --- a node loses its database, and joins under its old name -----------------------------------------------
 $server->safe_psql('postgres', 'DROP DATABASE f WITH (FORCE)');
@@ -119,7 +119,7 @@ $f = $g->database('f');
 $g->join('f', 'a', 'ddl => true');
 $f->sql("INSERT INTO t (v) VALUES ('f')");
 $g->converged_ok('a node that has lost its database joins again', 't');
-is($a->sql("SELECT count(*) FROM t WHERE v = 'f'"), '2', 'and repeats no id');
+is($a->sql("SELECT count(*) FROM t WHERE v = 'f'"), '2', 'a rejoined node repeats no id');
 
 # --- a node is lost with transactions that nobody has ---------------------------------------------------------
 my @others = map { $g->node($_) } qw(a b c);
@@ -128,14 +128,14 @@ $f->sql("INSERT INTO t (v) VALUES ('lost')") for 1, 2;
 ok($a->wait_for('SELECT lacking_here FROM converge.sync_verdict()', '2'), 'a node is ahead of all others');
 $g->take_down('f');
 $g->count_out('f');
-ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver f'", '0'), 'and goes down');
+ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver f'", '0'), 'the node that is ahead goes down');
 like(($a->try("SELECT converge.forget_peer('f')"))[2], qr/WARNING:  discarding 2 transactions of node "f"/, 'forget_peer() says what is lost');
 
 # --- a dump of the schema, and replicate_schema() in place of join() ---------------------------------------------
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
 $server->command_ok([ 'pg_dump', '--schema-only', '-f', $dump, 'a' ], 'the schema is dumped');
 my $h = $g->database('h', 'OWNER shop');
-$server->command_ok([ 'psql', '-Xq', '-f', $dump, 'h' ], 'and restored');
+$server->command_ok([ 'psql', '-Xq', '-f', $dump, 'h' ], 'the dump of the schema is restored');
 $h->set('converge.accept_ddl', 'all');
 $h->set('converge.node_name', 'h');
 $h->wait_ready;
@@ -145,6 +145,6 @@ $a->sql("SELECT converge.add_peer('h', '" . $g->address('h') . "')");
 ok($h->wait_for('SELECT last_error FROM converge.stat_peers', qr/cannot run replicated DDL before this node has joined/),
 	'old migrations are not run again');
 $h->sql("SELECT converge.join('a')");
-definitions_ok('h', 'join() skips them');
+definitions_ok('h', 'join() skips old migrations');
 
 done_testing();

@@ -26,14 +26,14 @@ my $meanwhile = sub {
 		return $said !~ /to catch up/;
 	});
 	like($said, qr/due to lock timeout.*key or options was waiting for node "second"/s, 'the change of the key gives up');
-	is($first->sql("$limits UPDATE item SET token = 'b' RETURNING id"), '1', 'and no longer holds the writers');
+	is($first->sql("$limits UPDATE item SET token = 'b' RETURNING id"), '1', 'a change of a key that has given up holds no writer');
 	$holder->query_safe('COMMIT');
 };
-like($g->join_stopped_at('converge.copying', $meanwhile, 'second', 'first', 'ddl => true'), qr/has joined the group/, 'the join ends');
+like($g->join_stopped_at('converge.copying', $meanwhile, 'second', 'first', 'ddl => true'), qr/has joined the group/, 'the join ends after the node has hung');
 
-$g->converged_ok('the nodes are equal', 'item');
+$g->converged_ok('after a join that has hung', 'item');
 $first->sql($change);
 ok($second->wait_for(q{SELECT pg_get_indexdef(key, 1, true) FROM converge.tables WHERE "table" = 'item'::regclass}, 'token'),
-	'now the key can change');
+	'the key can change after the join');
 
 done_testing();

@@ -28,7 +28,7 @@ is($command, "SELECT converge.add_peer('branch', 'inbound user=courier');", 'the
 $office->sql($command);
 $branch->fails_ok(join_call('inbound user=replicator', 'replicator'), '42501',
 	qr/allows only role "courier"/, 'another role does not get the name');
-is($branch->sql("SELECT to_regclass('t')"), '', 'and nothing has changed');
+is($branch->sql("SELECT to_regclass('t')"), '', 'refused joins leave the branch empty');
 
 $branch->sql($join);
 $g->count_in('branch');
@@ -36,7 +36,7 @@ is($branch->sql("SET converge.write_consistency = 'all'; INSERT INTO t (v) VALUE
 	'2', 'the branch has a sequence offset');
 $office->sql("INSERT INTO t (v) VALUES ('o')");
 $g->converged_ok('changes travel both ways', 't');
-is($office->sql('SELECT count(*) FROM t'), '3', 'all rows are there');
+is($office->sql('SELECT count(*) FROM t'), '3', 'the office has the rows of both nodes');
 ok($_->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0'),
 	'check() on ' . $_->name . ' finds no failure')
   for $office, $branch;
@@ -47,6 +47,6 @@ $second->fails_ok($join, '42710', qr/already in use/, 'a second database does no
 $branch->sql("INSERT INTO t (v) VALUES ('last')");
 $branch->sql('SELECT converge.leave_group()');
 is($office->sql("SELECT count(*) FROM t WHERE v = 'last'"), '1', 'the branch leaves without losing a write');
-ok($office->wait_for('SELECT node_name FROM converge.nodes', 'office'), 'and is forgotten');
+ok($office->wait_for('SELECT node_name FROM converge.nodes', 'office'), 'the office forgets the branch that has left');
 
 done_testing();

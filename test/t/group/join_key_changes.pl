@@ -65,14 +65,14 @@ my $meanwhile = sub {
 	$second->resume('first');
 };
 like($g->join_stopped_at('converge.copying', $meanwhile, 'second', 'first', 'ddl => true'),
-	qr/\A(?!.*WARNING).*has joined the group/s, 'it joins without a warning');
+	qr/\A(?!.*WARNING).*has joined the group/s, 'the node joins without a warning while keys change');
 
 my @tables = map { tables($_) } 'dumped', 'newer';
 my $keys = q{SELECT "table"::text, pg_get_indexdef(key) FROM converge.tables ORDER BY 1};
-is($second->sql($keys), $first->sql($keys), 'and has the same keys');
+is($second->sql($keys), $first->sql($keys), 'the joined node has the same keys');
 $first->sql("INSERT INTO $_ SELECT (jsonb_populate_record(NULL::$_, '{\"id\": 2, \"token\": \"b\"}')).*") for @tables;
 $second->sql("UPDATE $_ SET n = 1 WHERE token = 'a'") for @tables;
 $g->converged_ok('both nodes write', @tables);
-is($first->sql(join ' UNION ', map { "SELECT count(*), sum(n) FROM $_" } @tables), '2|1', 'and get the rows of the other');
+is($first->sql(join ' UNION ', map { "SELECT count(*), sum(n) FROM $_" } @tables), '2|1', 'each node gets the rows of the other');
 
 done_testing();

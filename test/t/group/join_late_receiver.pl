@@ -32,8 +32,8 @@ await("SELECT WHERE NOT EXISTS ($starting) AND (EXISTS (SELECT FROM converge.sta
 $locker->query_safe('COMMIT');
 $_->quit for $session, $locker;
 
-ok($b->wait_for('SELECT count(*) FROM t', 1), 'the row arrives');
-ok($b->wait_for('INSERT INTO t VALUES (2) RETURNING id', 2), 'the join ends');
-$g->converged_ok('after that', 't');
+ok($b->wait_for('SELECT count(*) FROM t', 1), 'a row arrives before the join');
+ok($b->wait_for('INSERT INTO t VALUES (2) RETURNING id', 2), 'the join ends despite a late receiver');
+$g->converged_ok('after a join with a late receiver', 't');
 
 done_testing();

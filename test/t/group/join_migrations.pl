@@ -25,10 +25,10 @@ my $during = join_beside('during', 'converge.seen_commands',
 	'CREATE TABLE note (id serial PRIMARY KEY); INSERT INTO note DEFAULT VALUES; ' . partition(1));
 $during->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
 $g->converged_ok('a table and a partition that are newer than the copied rows', 'note', 'part');
-is($during->sql('SELECT count(*) FROM note, part_1'), '2', 'have their rows');
+is($during->sql('SELECT count(*) FROM note, part_1'), '2', 'a table and a partition that are newer than the copy have their rows');
 
 my $early = join_beside('early', 'converge.joining', partition(2));
-ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is newer than the schema only');
+ok($early->wait_for('SELECT id FROM part_2', '2'), 'a partition that is newer than the schema only has its rows');
 
 # The member's schema is never the same before and after a dump.
 $first->sql('SET ROLE shop; CREATE TABLE job_ends (id int PRIMARY KEY)');
@@ -60,10 +60,10 @@ SQL
 my $busy = join_beside('busy', 'converge.joining',
 	q{ALTER TABLE item RENAME spare TO former; ALTER TABLE item ADD spare text; UPDATE item SET spare = 'new';}
 	  . q{ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TYPE mood ADD VALUE 'ok'});
-is($busy->sql('TABLE item'), '1|old|new', 'beside a job that runs DDL all the time, it follows a column name that is used again');
+is($busy->sql('TABLE item'), '1|old|new', 'beside a job that runs DDL all the time, a join follows a column name that is used again');
 my $formers = q{SELECT label FROM pg_seclabels WHERE objtype = 'type' AND objname = 'mood'};
-is($busy->sql($formers), $first->sql($formers) || 'a label', 'and knows the former labels of an enum');
-is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'and leaves no temporary file');
+is($busy->sql($formers), $first->sql($formers) || 'a label', 'the joined node knows the former labels of an enum');
+is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'the join leaves no temporary file');
 
 # The call that lists the commands must not end the transaction whose snapshot pg_dump uses.
 my @pooled;
@@ -74,7 +74,7 @@ SKIP:
 	push @pooled, $g->database('pooled', 'OWNER shop');
 	my $call = sprintf "SELECT converge.join_group('pooled', '%s', '%s', ddl => true)", $g->address('pooled'),
 	  "$through dbname=pool user=replicator";
-	like($g->start_call('pooled', $call)->(), qr/has joined the group/, 'so does a node that reaches the member through a pooler');
+	like($g->start_call('pooled', $call)->(), qr/has joined the group/, 'a node joins beside migrations through a pooler');
 	$g->count_in('pooled');
 	$pooled[0]->sql(sprintf "SELECT converge.add_peer('first', '%s')", $g->address('first'));
 	$pooler->signal('TERM');
@@ -85,15 +85,15 @@ unlike($job->(), qr/ERROR/, 'the job has not failed');
 my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
 $g->converged_ok('the new node has the rows of its tables', 'staging', split /\n/, $first->sql($days));
 my $objects = qq{$days; TABLE latest; SELECT "table"::text, on_delete FROM converge.tables ORDER BY 1};
-is($busy->sql($objects), $first->sql($objects), 'and the same objects, replicated in the same way');
+is($busy->sql($objects), $first->sql($objects), 'the new node has the same objects, replicated in the same way');
 
 $_->pause('early') for $first, $during, $busy, @pooled;
 $early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
 my $finish = $g->start_call('early', 'SELECT converge.leave_group()');
 ok($early->wait_for('SELECT state FROM converge.nodes WHERE is_local', 'leaving'), 'a node waits to leave');
 $first->sql('SET ROLE shop; CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)');
-ok($early->wait_for('SELECT id FROM late', '1'), 'and gets a new table meanwhile');
+ok($early->wait_for('SELECT id FROM late', '1'), 'a node that waits to leave gets a new table');
 $_->resume('early') for $first, $during, $busy, @pooled;
-like($finish->(), qr/has left its group/, 'then it leaves');
+like($finish->(), qr/has left its group/, 'the node leaves after the migration');
 
 done_testing();

@@ -39,7 +39,7 @@ $gate->query_safe('SELECT pg_advisory_lock(1)');
 my $call = IPC::Run::start([ 'psql', '-XAtq', '-d', $new->connstr, '-c', $join ], '>&', \my $output);
 $new->wait_for("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted", '1');
 ok($new->sql("SELECT count(*) FROM converge.resync_spool WHERE stamp = 'uuids'::regclass::oid::int8"), 'states of random keys wait in the spool');
-is($new->sql("SELECT count(*) FROM converge.resync_spool WHERE stamp = 'serial'::regclass::oid::int8"), 0, 'those of ascending keys do not');
+is($new->sql("SELECT count(*) FROM converge.resync_spool WHERE stamp = 'serial'::regclass::oid::int8"), 0, 'states of ascending keys do not wait in the spool');
 $server->restart;
 $call->finish;
 $gate->{run}->kill_kill;
@@ -53,11 +53,11 @@ for my $table (sort(keys %keys), 'long_keys')
 for my $table (sort keys %keys)
 {
 	is($new->sql("SELECT sum(states), max(layer), sum(pg_column_size(p)) / $rows <= 32 FROM converge.state_packs p WHERE relid = '$table'::regclass"),
-		"$rows|0|t", "$table: all are packed, in one layer");
+		"$rows|0|t", "$table: all states are packed, in one layer");
 }
 cmp_ok($new->sql("SELECT sum(pg_total_relation_size(oid)) / (4 * $rows) FROM pg_class
 	WHERE relnamespace = 'converge'::regnamespace AND relname IN ('states', 'state_packs', 'resync_spool')"),
-	'<=', 24, 'and little space is left over');
+	'<=', 24, 'packed states take at most 24 bytes a row');
 $new->runs_ok("UPDATE $_ SET pad = 'new' WHERE n % 500 = 1", "rows of $_ can be written") for sort keys %keys;
 
 done_testing();

@@ -122,10 +122,10 @@ $holder->quit;
 $caller->query('SELECT 1');
 like($caller->{stderr}, qr/\A(?!.*WARNING).*has joined the group/s, 'the node joins');
 $caller->quit;
-finishes_ok($node, 'with all rows and their states');
+finishes_ok($node, 'the joined node has all rows and their states');
 my $entries = "SELECT count(*) + (SELECT coalesce(sum(states), 0) FROM converge.state_packs WHERE relid = 'big'::regclass)
 	FROM converge.states WHERE relid = 'big'::regclass";
-is($node->sql($entries), $first->sql($entries), 'and no entry for a row that has none on the member');
+is($node->sql($entries), $first->sql($entries), 'a row without a stored state on the member gets none');
 is($node->sql("SELECT count(DISTINCT tablename) FROM pg_stats WHERE schemaname = 'public' AND tablename ~ '^[a-z]+\$'"), 5, 'all tables are analyzed');
 is($node->sql("SET enable_seqscan = off; SELECT id FROM big WHERE shout(code) = upper(md5('7'))"), 7, 'an index finds a row that violates a later constraint');
 like(slurp_file($server{new}->logfile), qr/seen 10/, 'a trigger for replicated changes has fired');
@@ -158,8 +158,8 @@ $node->kill9;
 $node->start;
 await_gate($node);
 $node->fails_ok("INSERT INTO keyless VALUES (0)", '55000', qr/join/, 'after a crash the node still takes no writes');
-finishes_ok($node, 'a join ends after all that');
-is($node->sql($loaded), $version, 'without loading again what it had');
+finishes_ok($node, 'a join ends after restarts, writes and migrations');
+is($node->sql($loaded), $version, 'a resumed join does not load again what it had');
 cmp_ok($node->sql('SELECT rows_received FROM converge.resyncs'), '<', 400, 'only the changed rows come at the end');
 like(slurp_file($server{new}->logfile), qr/could not load table "public.other" in bulk: table was altered/, 'a table that has lost a column goes the slow way');
 leave($node);
@@ -179,9 +179,9 @@ $node->sql("UPDATE converge.resyncs SET peer_replica_id = 'first~0000'");
 $server{old}->start;
 $first->wait_ready;
 $app->sql('ALTER TABLE other ADD more int; DELETE FROM big WHERE id = 400');
-finishes_ok($node, 'a copy starts over');
-isnt($node->sql($loaded), $version, 'with all its tables');
-like(slurp_file($server{new}->logfile), qr/again from the start.*new replica id/s, 'and says why');
+finishes_ok($node, 'a copy starts over when the member has a new replica id');
+isnt($node->sql($loaded), $version, 'a copy that starts over loads all tables again');
+like(slurp_file($server{new}->logfile), qr/again from the start.*new replica id/s, 'the log says why the copy starts over');
 
 # --- many partitions -------------------------------------------------------------------------------
 $server{new}->append_conf('postgresql.conf', "max_locks_per_transaction = 10\nmax_connections = 20");
@@ -193,6 +193,6 @@ my ($setting) = ($node->try(join_call($node)))[2] =~ /Set (max_locks_per_transac
 ok($setting, 'the setting that many partitions need is named beforehand');
 $server{new}->append_conf('postgresql.conf', $setting =~ s/ to / = /r);
 $server{new}->restart;
-$node->runs_ok(join_call($node), 'and its value is enough');
+$node->runs_ok(join_call($node), 'the advised setting is enough for many partitions');
 
 done_testing();

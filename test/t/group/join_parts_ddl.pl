@@ -47,9 +47,9 @@ my $first = first_node('third');
 my @migration = ('ALTER TABLE item ADD note text', 'CREATE TABLE late (id int PRIMARY KEY)');
 like(join_beside('fourth', $first, undef, @migration, "UPDATE item SET note = 'new'; INSERT INTO late VALUES (1)"),
 	qr/could not finish copying.*keeps what it has/s, 'without replicated DDL the join waits for the migration');
-$g->node('fourth')->runs_ok("SET ROLE shop; $_", "which can be run on the new node: $_") for @migration;
-$g->node('fourth')->runs_ok($g->join_call('fourth', 'third'), 'then it joins');
-$g->converged_ok('with all rows', 'big', 'item', 'late');
+$g->node('fourth')->runs_ok("SET ROLE shop; $_", "the migration can be run on the new node: $_") for @migration;
+$g->node('fourth')->runs_ok($g->join_call('fourth', 'third'), 'the node joins after its migration');
+$g->converged_ok('after a join across migrations by hand', 'big', 'item', 'late');
 
 # --- commands that travel --------------------------------------------------------------------------
 $g->count_out($_) for $g->names;
@@ -65,7 +65,7 @@ like(
 		'ALTER TABLE item ALTER price TYPE int8 USING price * 100'),
 	qr/has joined the group/, 'a node joins across a new key and converted values');
 $g->node('second')->sql("UPDATE item SET price = price + 1 WHERE code = 'c1'");
-$g->converged_ok('and has the same rows', 'big', 'item');
-is($g->node('second')->sql('SELECT converge_internal.definitions()'), $first->sql('SELECT converge_internal.definitions()'), 'and definitions');
+$g->converged_ok('after a join across a new key', 'big', 'item');
+is($g->node('second')->sql('SELECT converge_internal.definitions()'), $first->sql('SELECT converge_internal.definitions()'), 'a node that has joined across a new key has the same definitions');
 
 done_testing();

@@ -33,7 +33,7 @@ for my $case (['dumped'], [ loaded => 'the user loads the schema' ])
 	{
 		my $dump = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
 		$a->server->command_ok([ 'pg_dump', '--schema-only', '-f', $dump, 'shop' ], 'the user dumps the schema');
-		$b->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, 'shop' ], 'and loads it');
+		$b->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, 'shop' ], 'the user loads the schema');
 	}
 	$b->server->safe_psql('shop', 'CREATE EXTENSION IF NOT EXISTS pg_converge');
 	my ($holder, $caller) = map { $b->server->background_psql('shop', on_error_stop => 0) } 1, 2;
@@ -63,7 +63,7 @@ for my $case (['dumped'], [ loaded => 'the user loads the schema' ])
 	$caller->quit;
 	$a->resume('c');
 	$_->wait_for("SELECT count(*) FROM pg_tables WHERE schemaname = '$name'", '1') for $a, $b;
-	like(($b->try($join))[2], qr/has joined the group/, 'it succeeds when the member has the migration back') if $users_schema;
+	like(($b->try($join))[2], qr/has joined the group/, 'the join succeeds when the member has the migration back') if $users_schema;
 	$b->as_owner->sql("INSERT INTO $name.u VALUES (2)");
 	$g->converged_ok('the migration reaches both, and its table is replicated', 't', "$name.u");
 	is($b->sql("SELECT count(*) FROM converge.diagnostics WHERE code = 'ddl_failed'"), '0', 'no command has failed');

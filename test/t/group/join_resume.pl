@@ -26,9 +26,9 @@ SQL
 $g->fault('truncate', 'b', 'a', 3_000_000);
 $b->sql("SELECT converge.join('a', false)");
 ok($b->wait_for("SELECT rows > 5000, last_error ~ 'serialization' FROM converge.stat_join", 't|t'), 'a join comes some way');
-is($g->fault('pending', 'b', 'a'), 0, 'although its connection has broken');
-is($b->sql("SET lock_timeout = '1ms'; SELECT count(*) FROM t"), 8001, 'meanwhile the old rows can be read');
-cmp_ok($b->sql('SELECT sum(length(message)) FROM converge.resync_spool'), '<', 14_000_000 * 0.8, 'and nothing has arrived twice');
+is($g->fault('pending', 'b', 'a'), 0, 'the connection of the join has broken');
+is($b->sql("SET lock_timeout = '1ms'; SELECT count(*) FROM t"), 8001, 'the old rows can be read during a join');
+cmp_ok($b->sql('SELECT sum(length(message)) FROM converge.resync_spool'), '<', 14_000_000 * 0.8, 'nothing has arrived twice after the break');
 
 my $spooled = 'SELECT xmin FROM converge.resync_spool ORDER BY number LIMIT 1';
 my $first = $b->sql($spooled);
@@ -39,17 +39,17 @@ $b->server->restart;
 $b->wait_for("SELECT last_error ~ 'serialization' FROM converge.stat_join");
 is($b->sql($spooled), $first, 'what has arrived survives a restart of both servers');
 $b->sql('DROP FUNCTION shut CASCADE');
-ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the join ends');
-is($b->sql('SELECT count(*), min(id), bool_or(id = 7) FROM t'), '8008|2|t', 'with the rows of the peer in place of its own');
-$g->converged_ok('and the same states', 't');
+ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the join ends after the restarts');
+is($b->sql('SELECT count(*), min(id), bool_or(id = 7) FROM t'), '8008|2|t', 'the node has the rows of the peer in place of its own');
+$g->converged_ok('after the resumed join', 't');
 is($b->sql('SELECT (SELECT count(*) FROM converge.resync_spool), (SELECT count(*) FROM converge.copy_positions)'),
-	'0|0', 'nothing is left behind');
+	'0|0', 'the join leaves no spool or position behind');
 
 # --- a join that fails leaves the node as it was -----------------------------------------------
 $a->sql('ALTER TABLE t ADD extra int');
 $b->fails_ok("SELECT converge.join('a')", '55000', qr/column "extra".*No rows were changed/s,
 	'a table that cannot take the rows is noticed before they are sent');
-$b->runs_ok('INSERT INTO t (id) VALUES (9000)', 'and the node takes writes again');
+$b->runs_ok('INSERT INTO t (id) VALUES (9000)', 'the node takes writes after a failed join');
 
 # --- requests that no node makes ---------------------------------------------------------------
 for my $function (qw(copy_start copy_tables copy_rest))
@@ -57,6 +57,6 @@ for my $function (qw(copy_start copy_tables copy_rest))
 	$a->fails_ok("SELECT converge.$function('\\x01')", '08P01', qr/cannot be called before converge.hello/,
 		"$function() needs a greeting");
 	$a->fails_ok("SET ROLE application; SELECT converge.$function('\\x01')", '42501', qr/permission denied/,
-		'and the role of a peer');
+		"$function() needs the role of a peer");
 }
 done_testing();

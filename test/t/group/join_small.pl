@@ -42,7 +42,7 @@ sub joins_without_tail_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$b->sql("SELECT converge.join('a')");
 	ok($b->content('t') eq $a->content('t'), $what);
-	return is(progress_of_a($b, 'floor'), progress_of_a($b, 'seq'), 'and the log of the node begins after its rows');
+	return is(progress_of_a($b, 'floor'), progress_of_a($b, 'seq'), 'the log of the joined node begins after its rows');
 }
 
 # --- a new database --------------------------------------------------------------------------------
@@ -55,7 +55,7 @@ $caller->query_until(qr/started/, sprintf "\\echo started\nSELECT converge.join_
 	$b->conninfo, $a->conninfo);
 $b->wait_for("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted", 1);
 is($b->sql('SELECT state, tables FROM converge.stat_join'), 'copying|2', 'each table has a position');
-is($b->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'pg_converge loader'"), 0, 'no worker is started');
+is($b->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'pg_converge loader'"), 0, 'no loader is started for a small database');
 my $copier = $b->sql("SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND NOT granted");
 $holder->quit;
 $caller->query('SELECT 1');
@@ -72,27 +72,27 @@ ok($c->wait_for('SELECT max(id), min(id) FROM t', '101|1'), 'the member dies, an
 $a->start;
 $a->wait_ready;
 $c->resume('a');
-$g->converged_ok('all agree', 'gated', 't');
+$g->converged_ok('after the join of a new database', 'gated', 't');
 
 # --- a join does without entries that are a hindrance ----------------------------------------------
 $b->sql(sprintf "SELECT converge.add_peer('a', '%s')", $g->conninfo('b', 'a'));
 write_apart(102, 3000);
 $b->wait_for('SELECT max(id) FROM t', 102);
 $g->fault('truncate', 'b', 'a', 2_000_000);
-joins_without_tail_ok('a join ends although its link has broken in these entries');
-is($g->fault('pending', 'b', 'a'), 0, 'which has happened');
+joins_without_tail_ok('a join ends although its link has broken in the entries that come along');
+is($g->fault('pending', 'b', 'a'), 0, 'the link has broken as planned');
 
 write_apart(103, 6000);
 my $offset = -s $a->server->logfile;
-joins_without_tail_ok('a join ends if there are too many');
-like(log_since($a, $offset), qr/joins without the entries.*more than 8 MB/s, 'which the peer logs');
+joins_without_tail_ok('a join ends if too many entries would come along');
+like(log_since($a, $offset), qr/joins without the entries.*more than 8 MB/s, 'the peer logs that the entries are too many');
 
 $c->resume('a', 'b');
 $g->converged_ok('the third node catches up', 't');
 write_apart(104, 0);
 $b->wait_for('SELECT max(id) FROM t', 104);
 $a->sql("UPDATE converge.log SET body = body || '\\x00' WHERE seq = ${\ progress_of_a($b, 'seq')}");
-joins_without_tail_ok('a join ends if one of them is damaged');
-like(log_since($a, $offset), qr/joins without the entries.*could not be read/s, 'which the peer logs too');
+joins_without_tail_ok('a join ends if an entry that would come along is damaged');
+like(log_since($a, $offset), qr/joins without the entries.*could not be read/s, 'the peer logs that an entry is damaged');
 
 done_testing();

@@ -66,9 +66,9 @@ is($b->sql('SELECT state FROM converge.stat_join'), 'catching up', 'a resync beg
 # The join does not wait for a member that is out of touch.
 $a->pause('b');
 $b->wait_for('SELECT state FROM converge.stat_join', 'done');
-is($b->sql(resync_of('a', 'state')), 'merging', 'the end of the join leaves it alone');
+is($b->sql(resync_of('a', 'state')), 'merging', 'the end of the join leaves the resync alone');
 let_pass(3);
-has_all_rows('and it brings all rows');
+has_all_rows('the resync brings all rows');
 $a->resume('b');
 $caller->quit;
 

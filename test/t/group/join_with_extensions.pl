@@ -60,18 +60,18 @@ $g->create('a', 'ddl => true');
 $a->sql(q{SET client_min_messages = error; CREATE ROLE courier; SELECT converge.grant_peer('courier')});
 
 my $said = $g->join('b', 'a', 'ddl => true');
-like($said, qr/table cron\.job,.*\n.*would run on both nodes/, 'jobs are named');
-like($said, qr/table public\.vault,.*\n.*may be secret/, 'and secrets');
-like($said, qr/did not copy subscription "feed"/, 'and subscriptions');
-like($said, qr/tablespace "fast" does not exist/, 'and tablespaces');
+like($said, qr/table cron\.job,.*\n.*would run on both nodes/, 'the join names the jobs that it has not copied');
+like($said, qr/table public\.vault,.*\n.*may be secret/, 'the join names a table that may have secrets');
+like($said, qr/did not copy subscription "feed"/, 'the join names a subscription that it has not copied');
+like($said, qr/tablespace "fast" does not exist/, 'the join names a missing tablespace');
 unlike($a->sql(q{SET SESSION AUTHORIZATION replicator;
 	SELECT encode(converge.membership('{"action": "undumped", "name": "b"}'), 'escape')}),
-	qr/sesame/, 'peers see none of their contents');
+	qr/sesame/, 'peers see no contents of what is not copied');
 is($b->sql('SELECT count(*) FROM cron.job'), '0', 'no job runs twice');
 my ($table) = $said =~ /pg_dump --data-only --table='(cron.*?)'/;
 $b->sql(dump_of($a, '--data-only', "--table=$table"));
 my $named = qr/^(?:vault|feed):|default_tablespace|Name: place; Type: TABLE;|TO courier;/;
-same_dumps_ok($a, $b, 'all else is equal', $named);
+same_dumps_ok($a, $b, 'the dumps are equal but for what the join has named', $named);
 
 $b->sql(<<'SQL');
 SET converge.replicate_ddl = off;
@@ -84,7 +84,7 @@ my $differing = q{SELECT string_agg(level || ' ' || subject, ', ' ORDER BY subje
 ok($b->happens($differing, 'ok table public.vault'), 'check() counts the rows of a secret table');
 my $rename = q{UPDATE spatial_ref_sys SET auth_name = 'theirs' WHERE srid = 900001};
 $a->sql($rename);
-ok($b->happens("SET ROLE shop; $differing", 'warn table public.spatial_ref_sys, ok table public.vault'), 'and compares those of others');
+ok($b->happens("SET ROLE shop; $differing", 'warn table public.spatial_ref_sys, ok table public.vault'), 'check() compares the rows of other tables of extensions');
 $b->sql($rename);
 
 # --- the extensions go on working, on either node -------------------------------------------------
@@ -103,8 +103,8 @@ $before = $a->sql($partitions);
 $_->sql('UPDATE partman.part_config SET premake = 10; ALTER DATABASE ' . $_->name . ' SET converge.accept_superuser_ddl = on') for $a, $b;
 $a->sql('SET client_min_messages = error; SELECT partman.run_maintenance()');
 $_->wait_synced for $a, $b;
-cmp_ok($b->sql($partitions), '>=', $before + 2, 'also for a superuser, if the nodes consent');
-same_dumps_ok($a, $b, 'and the dumps stay equal', qr/$named|^part_config:/);
+cmp_ok($b->sql($partitions), '>=', $before + 2, 'pg_partman works for a superuser, if the nodes consent');
+same_dumps_ok($a, $b, 'the dumps stay equal after pg_partman has run', qr/$named|^part_config:/);
 is($b->sql(q{SET client_min_messages = error; SET converge.replicate_ddl = off; SELECT topology.CreateTopology('rails') > 1}),
 	't', 'the sequence of an extension goes on after its rows');
 

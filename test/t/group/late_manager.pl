@@ -14,15 +14,15 @@ ok($a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 
 $a->sql("BEGIN; LOCK converge.peer_state; PREPARE TRANSACTION 'hold'");
 $a->server->restart;
 $a->wait_ready;
-is($a->sql('SELECT converge.ready()'), 'f', 'it is not ready for clients');
-$a->fails_ok(q{SELECT converge.wait_for_sync('100 ms')}, '57014', qr/Still waiting for the pg_converge manager/, 'nor in sync');
+is($a->sql('SELECT converge.ready()'), 'f', 'a node without its manager is not ready for clients');
+$a->fails_ok(q{SELECT converge.wait_for_sync('100 ms')}, '57014', qr/Still waiting for the pg_converge manager/, 'a node without its manager is not in sync');
 is($a->sql(q{SELECT converge.all_run('0.3.0')}), 't', 'what members run is as it was saved');
-is($a->sql(q{BEGIN; UPDATE converge.member_versions SET release = 2000; SELECT converge.all_run('0.3.0'); ROLLBACK}), 'f', '... also if that is an older release');
-is($a->sql('INSERT INTO t VALUES (1) RETURNING id'), 1, 'it takes writes');
+is($a->sql(q{BEGIN; UPDATE converge.member_versions SET release = 2000; SELECT converge.all_run('0.3.0'); ROLLBACK}), 'f', 'a saved older release of a member is known without the manager');
+is($a->sql('INSERT INTO t VALUES (1) RETURNING id'), 1, 'a node without its manager takes writes');
 $a->sql("COMMIT PREPARED 'hold'");
-is($a->wait_synced, 't', 'and sends them when the manager goes on');
-ok($a->wait_for('SELECT converge.ready()'), 'then it is ready');
-$g->converged_ok('and the nodes are equal', 't');
+is($a->wait_synced, 't', 'the writes are sent when the manager goes on');
+ok($a->wait_for('SELECT converge.ready()'), 'the node is ready when the manager goes on');
+$g->converged_ok('after the manager has gone on', 't');
 
 # --- nor does it go by the peers that it had a moment ago ---------------------------------------
 my $c = Converge->new_group(names => ['c'], by_hand => 1, topology => 'none')->node('c');
@@ -35,7 +35,7 @@ $c->set('converge.peers', 'a=' . $a->conninfo . ' dbname=mistyped');
 ok($c->wait_for('SELECT last_error FROM converge.stat_peers', qr/mistyped/), 'a peer is not reached');
 $a->sql('INSERT INTO t VALUES (-1)');
 is($c->sql("ALTER DATABASE postgres SET converge.peers = '$peers'; SELECT converge.wait_for_sync(); SELECT count(*) FROM t"), "t\n2",
-	'and is waited for once its address is corrected');
+	'a peer is waited for once its address is corrected');
 
 # A commit that waits for all nodes counts them again when one is forgotten.
 $c->server->stop;
@@ -44,7 +44,7 @@ my $commit = IPC::Run::start([ 'psql', '-Xq', '-d', $a->connstr, '-c', q{SET con
 ok($b->wait_for('SELECT count(*) FROM t', 3), 'a commit waits for a node that is gone');
 $b->server->stop;
 ok($a->wait_for("SELECT converge.forget_peer('$_')", qr/^/), "$_ is forgotten") for qw(b c);
-ok($a->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE query = 'INSERT INTO t VALUES (2)'}, 0), 'and returns when no other is left');
+ok($a->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE query = 'INSERT INTO t VALUES (2)'}, 0), 'a waiting commit returns when no other node is left');
 $commit->kill_kill;
 
 done_testing();

@@ -14,17 +14,17 @@ $g->join($_, 'lost') for qw(leaver slow);
 # --- a witness that has missed a change of the voters
 $g->join($_, 'lost', 'witness => true') for qw(witness gate);
 $g->take_down('witness');
-ok($lost->wait_for("SELECT converge.set_voters('{slow}')", ''), 'the other voters choose one');
+ok($lost->wait_for("SELECT converge.set_voters('{slow}')", ''), 'the other voters choose a single voter');
 $g->bring_up('witness');
 ok($witness->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '4'), 'the witness is linked to all');
-$witness->fails_ok("SELECT converge.forget_peer('leaver')", '55006', qr/is connected/, 'it does not take a former voter for one');
-$witness->runs_ok('SELECT converge.leave_group()', 'it leaves');
-is($witness->sql('SELECT witness FROM converge.nodes WHERE is_local'), 't', 'and does not become a node that wants rows');
-ok($_->wait_for('SELECT count(*) FROM converge.nodes', '4'), $_->name . ' forgets it') for $lost, $leaver, $slow;
+$witness->fails_ok("SELECT converge.forget_peer('leaver')", '55006', qr/is connected/, 'the witness does not take a former voter for one');
+$witness->runs_ok('SELECT converge.leave_group()', 'the witness leaves');
+is($witness->sql('SELECT witness FROM converge.nodes WHERE is_local'), 't', 'a witness that has left does not become a node that wants rows');
+ok($_->wait_for('SELECT count(*) FROM converge.nodes', '4'), $_->name . ' forgets the witness') for $lost, $leaver, $slow;
 
 # --- the node that leaves gets a row when the others had everything, and then has the only copy
 $leaver->sql('INSERT INTO early VALUES (0)');
-$g->converged_ok('all know its origin', 'early');
+$g->converged_ok('all nodes know the origin of the last row', 'early');
 my %lock = map { $_ => $g->server->background_psql('slow') } qw(early late);
 $lock{$_}->query_safe("BEGIN; LOCK $_ IN SHARE MODE") for keys %lock;
 $leaver->sql('INSERT INTO early VALUES (1)');
@@ -38,7 +38,7 @@ $lock{gate} = $g->server->background_psql('gate');
 $lock{gate}->query_safe('BEGIN; LOCK converge.roster');
 $lock{early}->quit;
 ok($gate->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND application_name = 'pg_converge membership'}, '1'),
-	'which gets all that there was');
+	'the slow node gets all that there was');
 $lost->sql('INSERT INTO late VALUES (1)');
 $leaver->wait_for('TABLE late', '1');
 $g->take_down('lost');
@@ -48,11 +48,11 @@ $says->(qr/to catch up|has left/);
 like($call->{stderr}, qr/to catch up: "slow"/, 'the node stays for the row that has come since');
 
 my $links = "SELECT state FROM converge.stat_peers WHERE name = 'slow'";
-ok($leaver->wait_for($links, 'paused'), 'and takes no more rows meanwhile');
-ok($leaver->wait_for($links, 'streaming'), 'but only for a while');
+ok($leaver->wait_for($links, 'paused'), 'a leaving node pauses its links');
+ok($leaver->wait_for($links, 'streaming'), 'a leaving node resumes its links after a while');
 
 $lock{late}->quit;
-ok($says->(qr/has left its group/), 'and then leaves');
+ok($says->(qr/has left its group/), 'the node leaves once its last row is handed on');
 is($slow->sql('TABLE late'), '1', 'the row has outlived both nodes');
 $call->quit;
 

@@ -23,7 +23,7 @@ is($change_key, "SELECT converge.change_key('public.link');", 'check() names a k
 $london = $g->database('london', 'OWNER shop');
 $g->join('london', 'paris', 'ddl => true');
 $london->sql('UPDATE link SET b = 2');
-$g->converged_ok('a node joins all the same', 'link');
+$g->converged_ok('a node joins while a key is pending', 'link');
 
 # --- a join that stands still ---
 my $tokyo = $g->database('tokyo', 'OWNER shop');
@@ -37,18 +37,18 @@ ok($tokyo->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE locktype = 'advisor
 	'a node is copying rows');
 my $migration = $server->background_psql('paris');
 $migration->query_safe("SET client_min_messages = warning; BEGIN; $change_key");
-is($london->sql(finding('key_changing', 'level, subject')), 'warn|table link', 'a change of a key does not wait for it');
+is($london->sql(finding('key_changing', 'level, subject')), 'warn|table link', 'a change of a key does not wait for a joining node');
 $holder->quit;
 ok($tokyo->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the node catches up');
-is($tokyo->sql('SELECT state FROM converge.nodes WHERE is_local'), 'joining', 'but takes no writes yet');
+is($tokyo->sql('SELECT state FROM converge.nodes WHERE is_local'), 'joining', 'the node is still joining after it has caught up');
 $migration->query_safe('COMMIT');
 $caller->query('SELECT 1');
-like($caller->{stderr}, qr/has joined the group/, 'its join ends with the migration');
+like($caller->{stderr}, qr/has joined the group/, 'the join ends with the migration');
 $caller->quit;
 $g->count_in('tokyo');
 $tokyo->sql('UPDATE link SET b = 3');
-$g->converged_ok('it writes under the new key', 'link');
-is($_->sql('SELECT count(*) FROM converge.tables WHERE keyless'), '0', $_->name . ' has that key') for $g->nodes;
+$g->converged_ok('the new node writes under the new key', 'link');
+is($_->sql('SELECT count(*) FROM converge.tables WHERE keyless'), '0', $_->name . ' has the new key') for $g->nodes;
 $tokyo->try('SELECT converge.leave_group()');
 $g->count_out('tokyo');
 $paris->set('converge.accept_peers', '');
@@ -66,7 +66,7 @@ ok($london->wait_for(finding('key_changing', 'level, subject'), 'fail|table item
 $g->bring_up('paris');
 $london->resume('paris');
 $paris->resume('london');
-ok($london->wait_for(finding('key_changing', 'count(*)'), '0'), 'until that node is back');
+ok($london->wait_for(finding('key_changing', 'count(*)'), '0'), 'the hold ends when the dead node is back');
 
 # --- quarantined changes are not applied ---
 $london->sql(<<'SQL');
@@ -79,11 +79,11 @@ SQL
 $paris->sql('INSERT INTO item VALUES (1, 10), (2, 20)');
 ok($london->wait_for('SELECT count(*) FROM converge.stuck_entries', '1'), 'an entry is stuck');
 $london->try("SELECT converge.quarantine_stuck('paris')");
-$paris->fails_ok(rekey('code'), '55000', qr/Node "london" has quarantined/, 'its changes keep the key from changing');
-$london->fails_ok(rekey('code'), '55000', qr/This node has changes set aside/, 'on either node');
-$paris->fails_ok('SELECT converge.leave_group()', '55000', qr/"london" has changes set aside/, 'and their writer from leaving');
+$paris->fails_ok(rekey('code'), '55000', qr/Node "london" has quarantined/, 'quarantined changes keep the key from changing');
+$london->fails_ok(rekey('code'), '55000', qr/This node has changes set aside/, 'quarantined changes keep their own node from changing the key');
+$paris->fails_ok('SELECT converge.leave_group()', '55000', qr/"london" has changes set aside/, 'quarantined changes keep their writer from leaving');
 $london->sql('SET converge.replicate_ddl = off; DROP TRIGGER broken ON item; SELECT converge.retry_quarantined()');
-like(($paris->try(rekey('code') . '; RESET ROLE; SELECT converge.leave_group()'))[2], qr/is now the key.*has left/s, 'both work after a retry');
-is($london->sql('SELECT count(*) FROM item'), '2', 'and no row is lost');
+like(($paris->try(rekey('code') . '; RESET ROLE; SELECT converge.leave_group()'))[2], qr/is now the key.*has left/s, 'changing the key and leaving work after a retry');
+is($london->sql('SELECT count(*) FROM item'), '2', 'no quarantined row is lost');
 
 done_testing();

@@ -25,11 +25,11 @@ my $alarms = q{SELECT string_agg(code, ',' ORDER BY code) FROM converge.diagnost
 $g->take_down('ship');
 ok($hub->wait_for($alarms, 'node_away'), 'a ship that is away is no alarm');
 is( $hub->sql(q{SELECT node_name, due_at - last_seen FROM converge.nodes_away()}),
-	'ship|14 days', 'nodes_away() says when it is due');
+	'ship|14 days', 'nodes_away() says when the ship is due');
 is($hub->sql('SELECT state, silent FROM converge.sync_verdict()'),
 	'partitioned|{ship}', 'the group is not called converged');
 is($hub->sql("SET converge.max_absence = '14d, ship=1s'; $alarms"),
-	"link_failed,node_unreachable", 'one that is overdue is');
+	"link_failed,node_unreachable", 'a ship that is overdue is an alarm');
 
 # --- keys -----------------------------------------------------------------------------------------
 my $columns = q{SELECT string_agg(attname, ' ' ORDER BY attnum) FROM pg_attribute
@@ -38,7 +38,7 @@ $hub->try("SET ROLE shop; $_")
   for 'CREATE TABLE stock (id int NOT NULL, n int)', 'INSERT INTO stock VALUES (1, 1)',
   'ALTER TABLE stock ADD PRIMARY KEY (id)', 'ALTER TABLE old ADD PRIMARY KEY (id)';
 is($hub->sql(sprintf $columns, 'stock'), 'id n', 'a table that the ship has never had gets its key');
-is($hub->sql(sprintf $columns, 'old'), 'id _converge', 'one that it may have written does not');
+is($hub->sql(sprintf $columns, 'old'), 'id _converge', 'a table that the ship may have written gets no new key');
 
 # --- leaving --------------------------------------------------------------------------------------
 $sold->sql('SET ROLE shop; INSERT INTO t DEFAULT VALUES');
@@ -52,10 +52,10 @@ ok($hub->wait_for('SELECT converge.ready()', 't'), 'the hub is ready while it is
 $g->bring_up('ship');
 ok($ship->wait_for('SELECT count(*) FROM t', '1'), 'the ship gets the rows of the node that left');
 ok($ship->wait_for(sprintf($columns, 'stock') =~ s/'stock'::regclass/to_regclass('stock')/r, 'id n'),
-	'and the table with its key');
+	'the ship gets the new table with its key');
 $_->sql('SET ROLE shop; INSERT INTO stock VALUES (2, 2) ON CONFLICT (id) DO UPDATE SET n = 3')
   for $g->nodes;
-$g->converged_ok('both can write the same row', 't', 'stock');
+$g->converged_ok('hub and ship write the same row', 't', 'stock');
 is($_->sql('SELECT count(*) FROM converge.quarantined_rows'), 0, 'nothing is quarantined')
   for $g->nodes;
 

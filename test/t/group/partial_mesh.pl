@@ -20,7 +20,7 @@ $branch->try(sprintf "SELECT converge.join_group('branch', 'inbound user=courier
 	$office->conninfo);
 $g->count_in('branch');
 is($branch->sql($share), '4', 'a branch gets its sequence offset from members that it cannot call');
-is($branch->sql('SELECT name FROM converge.stat_peers'), 'office', 'and has no link that cannot work');
+is($branch->sql('SELECT name FROM converge.stat_peers'), 'office', 'a branch has no link that cannot work');
 ok($branch->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0'), 'check() finds no failure');
 
 for my $case ([ '[]', 'gossip', 'route' ], [ '["nobody"]', 'gossip', 'route' ], [ '["second"]', 'describe', 'request' ])
@@ -40,19 +40,19 @@ is($later->sql($share), '5', 'a newcomer asks the branch through its office');
 
 $office->fails_ok($leave, '55006', qr/connects other nodes.*"branch"/s, 'the office of a branch cannot leave');
 $branch->try(sprintf "SELECT converge.add_peer('second', '%s user=courier')", $second->conninfo);
-$office->fails_ok($leave, '55006', qr/connects other nodes/, 'nor when another link is listed, but does not work');
+$office->fails_ok($leave, '55006', qr/connects other nodes/, 'the office cannot leave when another link is listed, but does not work');
 $g->take_down('branch');
-$office->fails_ok($leave, '55006', qr/connects other nodes/, 'nor while the branch is down');
+$office->fails_ok($leave, '55006', qr/connects other nodes/, 'the office cannot leave while the branch is down');
 $g->bring_up('branch');
 
 $second->sql($admit);
 ok($second->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'branch'", 'streaming'), 'the branch gets a second office');
 $third->set('converge.accept_peers', '');
-like(($office->try($leave))[2], qr/has left its group/, 'then the first one can leave');
+like(($office->try($leave))[2], qr/has left its group/, 'the first office can leave once there is a second');
 $g->count_out('office');
-unlike($third->sql('SHOW converge.peers'), qr/office=/, 'also from a list that is kept by hand');
+unlike($third->sql('SHOW converge.peers'), qr/office=/, 'the office is removed from a list that is kept by hand');
 $_->sql('SET ROLE shop; INSERT INTO t DEFAULT VALUES') for $g->nodes;
-$g->converged_ok('the others go on', 't');
-is($branch->sql('SELECT count(*) FROM t'), '4', 'with all rows');
+$g->converged_ok('after the office has left', 't');
+is($branch->sql('SELECT count(*) FROM t'), '4', 'the branch has all rows after the office has left');
 
 done_testing();

@@ -62,11 +62,11 @@ is($london->sql(join_call($london, $paris) . ";\nSELECT count(*), sum(n), count(
 	"\n99|99|0|london", 'a base backup joins, and has what was written since when the call returns');
 is($london->sql('SELECT (SELECT count(*) FROM converge.stat_join) + (SELECT count(*) FROM converge.stat_resync)'), 0, 'no rows were copied');
 count_in($london);
-is(insert($london) % 16, 2, 'it has a sequence offset of its own');
+is(insert($london) % 16, 2, 'a joined base backup has a sequence offset of its own');
 like(($london->try(join_call($london, $paris)))[2], qr/has already joined/, 'the call can be repeated');
 
 $paris->fails_ok(join_call($paris, $london, 'rome'), '55000', qr/is or was node "paris"/, 'the original is no copy');
-$london->fails_ok(join_call($london, $paris, 'rome'), '55000', qr/is or was node "london"/, 'nor is the new node any more');
+$london->fails_ok(join_call($london, $paris, 'rome'), '55000', qr/is or was node "london"/, 'a joined node is no copy any more');
 
 # --- a standby that is promoted, beside writes, and joins through another node ----------------------
 my $tokyo = copy_of($paris, 'tokyo', has_streaming => 1);
@@ -86,8 +86,8 @@ is($session->query_safe("INSERT INTO t (node) VALUES ('tokyo') RETURNING id % 16
 $session->quit;
 $g->converged_ok('three nodes', 't');
 is($paris->sql($identity), 'paris', 'the original has kept its replica id');
-is(insert($paris), $id + 16, 'its ids go on without a jump');
-is($paris->sql("SELECT nextval('ticket')"), $ticket + 16, 'also those of a sequence that was idle');
+is(insert($paris), $id + 16, 'the ids of the original go on without a jump');
+is($paris->sql("SELECT nextval('ticket')"), $ticket + 16, 'an idle sequence of the original goes on without a jump');
 is($london->sql('SELECT count(*) FROM converge.former_members'), 0, 'no copy was ever taken for the original');
 $_->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", 0) for $g->nodes;
 retire($tokyo);
@@ -103,18 +103,18 @@ $oslo->server->append_conf('postgresql.conf', "converge.exchange = off\n");
 $oslo->start;
 $oslo->fails_ok(join_call($oslo, $london), '55000', qr/cannot finish joining while converge.exchange is off/,
 	'with converge.exchange off a copy only gets its name');
-$oslo->fails_ok("INSERT INTO t (node) VALUES ('oslo')", '55000', qr/before it has joined/, 'and takes no writes');
+$oslo->fails_ok("INSERT INTO t (node) VALUES ('oslo')", '55000', qr/before it has joined/, 'a copy that has not joined takes no writes');
 $oslo->server->append_conf('postgresql.conf', "converge.exchange = on\n");
 $oslo->server->stop('immediate');
 $oslo->start;
-$oslo->runs_ok(join_call($oslo, $london) =~ s/\)$/, id_share => 9)/r, 'with it on, and after a crash, it joins');
-is($oslo->plain_content('t'), $london->plain_content('t'), 'and has caught up by a resync');
+$oslo->runs_ok(join_call($oslo, $london) =~ s/\)$/, id_share => 9)/r, 'a copy joins with converge.exchange on, and after a crash');
+is($oslo->plain_content('t'), $london->plain_content('t'), 'the old copy has caught up by a resync');
 count_in($oslo);
 insert($oslo);
 $paris->start;
 $paris->wait_ready;
 $g->converged_ok('the original is back', 't');
-is($paris->sql($identity), 'paris', 'as itself');
+is($paris->sql($identity), 'paris', 'the original returns with its own identity');
 retire($oslo);
 
 # --- a snapshot of the whole disk, by which the copy does not notice that it is one ------------------
@@ -128,10 +128,10 @@ $rome->wait_ready;
 my $london_is = $london->sql($identity);
 is($rome->sql($identity), $london_is, "a snapshot has the original's replica id");
 insert($london);
-$rome->runs_ok(join_call($rome, $paris), 'it joins all the same');
+$rome->runs_ok(join_call($rome, $paris), 'a disk snapshot joins');
 count_in($rome);
 insert($_) for $g->nodes;
 $g->converged_ok('all nodes write', 't');
-is($london->sql($identity), $london_is, 'and the original is undisturbed');
+is($london->sql($identity), $london_is, 'the original of the snapshot keeps its identity');
 
 done_testing();

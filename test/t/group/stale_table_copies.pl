@@ -19,10 +19,10 @@ $a->sql("UPDATE t SET v = 'newer' WHERE id = 1; DELETE FROM t WHERE id = 2; DELE
 
 my $refused = qr/table "\w+.*" has different rows than on peer "a"/;
 $b->fails_ok("SELECT converge.replicate('t')", '55000', $refused, 'an old copy is refused');
-$b->fails_ok("SELECT converge.replicate('gone')", '55000', $refused, 'also where the peer has deleted all');
-$b->fails_ok(q{SELECT converge.replicate('"Mixed ""x"""')}, '55000', $refused, 'whatever the name');
-$b->fails_ok("SELECT * FROM converge.replicate_schema('public')", '55000', $refused, 'and with a whole schema');
-is($b->sql('SELECT count(*) FROM converge.tables'), '0', 'of which none is replicated then');
+$b->fails_ok("SELECT converge.replicate('gone')", '55000', $refused, 'an old copy is refused where the peer has deleted all rows');
+$b->fails_ok(q{SELECT converge.replicate('"Mixed ""x"""')}, '55000', $refused, 'an old copy with a quoted name is refused');
+$b->fails_ok("SELECT * FROM converge.replicate_schema('public')", '55000', $refused, 'replicate_schema() refuses an old copy');
+is($b->sql('SELECT count(*) FROM converge.tables'), '0', 'a refused replicate_schema() replicates no table');
 $b->sql("SELECT converge.replicate('nobodys')");
 
 # --- the way out ---------------------------------------------------------------
@@ -36,7 +36,7 @@ $g->all('CREATE TABLE parts (k int, day date, n int DEFAULT 1, PRIMARY KEY (k, d
 	. "CREATE TABLE parts_old PARTITION OF parts FOR VALUES FROM (MINVALUE) TO ('2025-01-01'); CREATE TABLE parts_new PARTITION OF parts DEFAULT");
 $g->replicate('parts');
 $a->sql("INSERT INTO parts SELECT i, date '2024-12-01' + 10 * i FROM generate_series(1, 9) i; INSERT INTO t SELECT i, 'v' FROM generate_series(11, 19) i; DELETE FROM t WHERE id = 19");
-$g->converged_ok('before', 't', 'parts');
+$g->converged_ok('before an option is changed', 't', 'parts');
 $g->all("SELECT converge.unreplicate(c) FROM unnest('{t,parts}'::regclass[]) c");
 $a->sql("SELECT converge.replicate(c, on_delete => 'update_wins') FROM unnest('{t,parts}'::regclass[]) c");
 $a->wait_synced;
@@ -62,7 +62,7 @@ for my $options (map { my $state = $_; map { "state => '$state', on_delete => '$
 	$a->sql("UPDATE $table SET v = 'new' WHERE id IN (1, 2000); DELETE FROM $table WHERE id = 3; INSERT INTO $table VALUES (0, 'inserted')");
 	$writer->query_safe('COMMIT');
 	$writer->quit;
-	ok($waiting->finish, 'and then replicates the table') or diag $output;
+	ok($waiting->finish, 'replicate() succeeds after its wait') or diag $output;
 	$g->converged_ok("equal on both, $options", $table);
 	is($b->sql("SELECT count(*), string_agg(id::text, ' ' ORDER BY id) FILTER (WHERE v <> 'old') FROM $table"), '2000|0 1 2000', 'nothing of what the peer wrote is lost');
 }
@@ -77,7 +77,7 @@ for my $place (qw(column outside))
 	$a->sql("$replicate; SELECT converge.set_strategy('$table', 'n', 'counter'); INSERT INTO $table VALUES (1, 5)");
 	$b->sql("INSERT INTO $table VALUES (1, 5); $replicate");
 	$g->converged_ok("a copy of a table with a counter, states in $place", $table);
-	is($b->sql("SELECT n FROM $table"), 5, 'is not added to it');
+	is($b->sql("SELECT n FROM $table"), 5, 'a copy of a counter is not added to the counter');
 }
 
 # --- a copy that is written to while replicate() waits for its lock --------------------------------
@@ -93,8 +93,8 @@ for my $place (qw(column outside))
 	$writer->query_safe('COMMIT');
 	$writer->quit;
 	$waiting->finish;
-	like($output, qr/40001: table "written" was modified while its rows were being compared/, 'and fails');
-	is($b->sql('SELECT count(*) FROM written'), '2', 'rather than lose what it has written');
+	like($output, qr/40001: table "written" was modified while its rows were being compared/, 'replicate() fails if the copy was written to meanwhile');
+	is($b->sql('SELECT count(*) FROM written'), '2', 'the write that replicate() has waited for is kept');
 	$b->sql("TRUNCATE written; $replicate");
 }
 
@@ -102,10 +102,10 @@ for my $place (qw(column outside))
 $b->sql("SELECT converge.unreplicate('t')");
 $a->sql("INSERT INTO t VALUES (21, 'meanwhile'); UPDATE t SET v = 'meanwhile' WHERE id = 14; DELETE FROM t WHERE id = 15");
 $a->wait_synced;
-$b->fails_ok("SELECT converge.replicate('t', on_delete => 'update_wins')", '55000', $refused, 'its rows are old now');
+$b->fails_ok("SELECT converge.replicate('t', on_delete => 'update_wins')", '55000', $refused, 'a table that was not replicated for a while is refused');
 $b->sql("TRUNCATE t; SELECT converge.replicate('t', on_delete => 'update_wins')");
-$g->converged_ok('emptied, it gets what it has missed', 't');
-is($b->sql("SELECT string_agg(id::text, ',' ORDER BY id) FROM t WHERE v = 'meanwhile'"), '14,21', 'all of it');
+$g->converged_ok('an emptied table gets what it has missed', 't');
+is($b->sql("SELECT string_agg(id::text, ',' ORDER BY id) FROM t WHERE v = 'meanwhile'"), '14,21', 'the emptied table has all rows that it had missed');
 
 # --- replicated by mistake ----------------------------------------------------------------------
 $g->all('CREATE TABLE "Local" (note text PRIMARY KEY); CREATE TABLE real (id int PRIMARY KEY)');
@@ -115,12 +115,12 @@ $g->replicate('real');
 $a->sql('INSERT INTO real VALUES (1)');
 ok($b->wait_for("SELECT last_error ~ 'Local.* is not replicated on this node' FROM converge.stat_peers", 't'), 'the other node waits for the table');
 $a->sql(q{SELECT converge.unreplicate('"Local"'); DROP TABLE only_a});
-ok($b->wait_for('SELECT count(*) FROM real', '1'), 'and goes on when it is taken back, or dropped');
-is($b->sql('SELECT * FROM "Local"'), 'b', 'whose table is as it was');
+ok($b->wait_for('SELECT count(*) FROM real', '1'), 'the other node goes on when replicate() is taken back, or the table dropped');
+is($b->sql('SELECT * FROM "Local"'), 'b', 'the table of the other node is as it was');
 $a->sql(q{SELECT converge.replicate('"Local"')});
 $b->sql(q{TRUNCATE "Local"; SELECT converge.replicate('"Local"')});
-$g->converged_ok('replicated on purpose later, it is equal on both', '"Local"');
-is($b->sql('SELECT note FROM "Local"'), 'a', 'with the rows that were there first');
+$g->converged_ok('the table is replicated on purpose later', '"Local"');
+is($b->sql('SELECT note FROM "Local"'), 'a', 'the table has the rows that were there first');
 
 # --- a peer that cannot be asked ---------------------------------------------------
 # its table has a history: the name has belonged to another one
@@ -135,13 +135,13 @@ $a->sql('GRANT EXECUTE ON FUNCTION converge.holds(bytea) TO PUBLIC');
 
 $a->server->stop;
 $b->fails_ok("SELECT converge.replicate('$_')", '55000', qr/could not ask peer "a" about .*It already replicates table "$_".*forget_peer/s,
-	"nor is one that is down, if it has the table: $_") for qw(reused coded);
-like(($b->try("SELECT converge.replicate('new')"))[2], qr/NOTICE:  could not ask peer "a" about earlier names/, 'otherwise it is named');
+	"a peer that is down is not passed over if it has the table: $_") for qw(reused coded);
+like(($b->try("SELECT converge.replicate('new')"))[2], qr/NOTICE:  could not ask peer "a" about earlier names/, 'a notice names a peer that could not be asked');
 $b->sql('CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)');
-like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  could not ask peer "a" whether it already has these rows/, 'one that is down does not stand in the way');
+like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  could not ask peer "a" whether it already has these rows/, 'a peer that is down does not stand in the way');
 $a->start;
 $b->sql("SELECT converge.replicate('reused'), converge.replicate('coded')");
-is($b->sql(q{SELECT key FROM converge.tables WHERE "table" = 'coded'::regclass}), 'coded_b_key', 'when it is back, the table gets its key');
+is($b->sql(q{SELECT key FROM converge.tables WHERE "table" = 'coded'::regclass}), 'coded_b_key', 'the table gets its key when the peer is back');
 $a->server->stop;
 
 $b->server->stop;
@@ -160,6 +160,6 @@ $x->sql("UPDATE $_ SET v = 'new' WHERE id = 1; DELETE FROM $_ WHERE id = 2") for
 $z->sql($replicate);
 $y->resume('x');
 $chain->converged_ok('a copy that equals what the peer has is replicated', @tables);
-is($z->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $_"), '1new 3old', "and overwrites nothing, $_") for @tables;
+is($z->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $_"), '1new 3old', "an equal copy overwrites nothing, $_") for @tables;
 
 done_testing();

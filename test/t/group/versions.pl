@@ -11,23 +11,23 @@ my ($a, $b, $c) = $g->nodes;
 $c->sql('DROP EXTENSION pg_converge CASCADE');
 $c->sql(q{CREATE EXTENSION pg_converge VERSION '0.1.0'});
 $c->wait_ready;
-is($a->sql(q{SELECT converge.all_run('0.2.0')}), 't', 'a node alone is all of them');
+is($a->sql(q{SELECT converge.all_run('0.2.0')}), 't', 'all_run() of a single node asks only that node');
 $g->set_peers('a', 'b');
 $g->set_peers('b', 'a', 'c');
 $g->set_peers('c', 'b');
 
 ok($a->wait_for('SELECT string_agg(node_name, $$ $$ ORDER BY node_name) FROM converge.hints', 'b c'), 'all have heard of one another');
-ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'and run some version');
-is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one has objects of an older version');
+ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'all nodes run at least version 0.0.0');
+is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one node has objects of an older version');
 $a->fails_ok(q{SET converge.accept_superuser_ddl = on; SELECT converge.execute_ddl('CREATE TABLE t ()')}, '55000',
-	qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0.*Node "c" runs an older release/s, 'so nothing may be sent that it cannot read');
+	qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0.*Node "c" runs an older release/s, 'nothing may be sent that the older node cannot read');
 $c->sql('ALTER EXTENSION pg_converge UPDATE');
-ok($_->wait_for(q{SELECT converge.all_run('0.2.0')}), 'after its update all run this one, says ' . $_->name) for $g->nodes;
-is($a->sql(q{SELECT converge.all_run('99.0.0')}), 'f', 'and nobody runs a later one');
+ok($_->wait_for(q{SELECT converge.all_run('0.2.0')}), 'after the update all run this version, says ' . $_->name) for $g->nodes;
+is($a->sql(q{SELECT converge.all_run('99.0.0')}), 'f', 'all_run() is false for a later version');
 
 $c->set('converge.accept_ddl', 'all');
 $a->sql(q{CREATE ROLE app; GRANT CREATE ON SCHEMA public TO app; SET converge.replicate_ddl = on; SET ROLE app; CREATE TABLE t (id int)});
-ok($c->wait_for('SELECT count(*) FROM converge.command_results', '1'), 'which reaches it now');
+ok($c->wait_for('SELECT count(*) FROM converge.command_results', '1'), 'a command reaches the updated node');
 
 $a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 2000', '2');
 $b->server->stop;
@@ -46,15 +46,15 @@ SKIP:
 	$p->wait_for("SELECT count(*) FROM converge.stat_peers WHERE name = 'later' AND state = 'failed'", '1');
 	is($p->sql("SELECT converge.all_run('0.5.0')"), 't', 'a peer that is not up yet counts as up to date');
 	$p->sql("INSERT INTO t VALUES (1, 'first', 'second'); UPDATE t SET v = 'third'");
-	$group->converged_ok('so a column has the same unit on all nodes', 't');
-	is($q->sql('TABLE t'), '1|first|third', 'and its value');
+	$group->converged_ok('a column is added beside a peer that is not up yet', 't');
+	is($q->sql('TABLE t'), '1|first|third', 'the newcomer has the value of the new column');
 }
 
 # --- input --------------------------------------------------------------------
 $a->fails_ok(q{SELECT converge.all_run('new')}, '22023', qr/invalid version: "new"/, 'a version is three numbers');
-$a->fails_ok(q{SET ROLE app; SELECT converge.versions('\x0100')}, '42501', qr/permission denied/, 'only peers may tell');
-$a->fails_ok(q{SELECT converge.versions('\x0200')}, '0A000', qr/invalid list of versions/, 'a later form is refused');
-$a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of versions/, 'and a damaged one');
+$a->fails_ok(q{SET ROLE app; SELECT converge.versions('\x0100')}, '42501', qr/permission denied/, 'only peers may call versions()');
+$a->fails_ok(q{SELECT converge.versions('\x0200')}, '0A000', qr/invalid list of versions/, 'a later form of the list of versions is refused');
+$a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of versions/, 'a damaged list of versions is refused');
 
 # --- the functions of the last release, between the restart and the update --------------------------
 my $before = Converge->new_group(names => [qw(x y)], by_hand => 1, version => '0.2.0');

@@ -33,19 +33,19 @@ sub interrupt
 my $voters = "SELECT string_agg(v, ' ' ORDER BY v) FROM converge.voters() v";
 
 my $early = interrupt('early', 'converge.roster');
-is($early->sql('SELECT node_name, witness FROM converge.nodes'), 'early|t', 'before the member has admitted it');
+is($early->sql('SELECT node_name, witness FROM converge.nodes'), 'early|t', 'the member has not admitted the interrupted witness');
 like($g->join('early', 'a', 'witness => true'), qr/has joined the group as a witness/, 'the next call goes on');
-ok($a->wait_for($voters, 'a b early'), 'and it votes');
+ok($a->wait_for($voters, 'a b early'), 'the witness votes after the second call');
 
 my $late = interrupt('late', 'converge.votes');
-is($late->sql('SELECT count(*) FROM converge.nodes'), '4', 'when it knows all members');
+is($late->sql('SELECT count(*) FROM converge.nodes'), '4', 'a witness that is interrupted late knows all members');
 $g->join('late', 'a', 'witness => true');
-ok($a->wait_for($voters, 'a b early late'), 'it votes after the next call, too');
+ok($a->wait_for($voters, 'a b early late'), 'a witness that was interrupted late votes after the next call');
 like(($late->try($g->join_call('late', 'a', 'witness => true')))[2], qr/already joined, skipping/, 'one more call does nothing');
 
 $g->database('other');
 $g->create('other');
 $late->fails_ok($g->join_call('late', 'other', 'witness => true'), '55000', qr/belongs to a different group/,
-	'and another group is refused');
+	'a witness cannot join another group');
 
 done_testing();

@@ -42,10 +42,10 @@ put('scripts/slow', "fits\nlate\n");
 
 my ($passes, $said) = years("$dir/scripts/dead");
 ok(!$passes, 'a kept script with a step that never fits fails');
-like($said, qr/^not ok - dead: 2 of 3 steps.*^ +# steps: "never" was passed over: not at work$/ms, 'and names the step');
-unlike($said, qr/^# passed: /m, 'a resumed run would not leave it out');
+like($said, qr/^not ok - dead: 2 of 3 steps.*^ +# steps: "never" was passed over: not at work$/ms, 'the failure names the step that never fits');
+unlike($said, qr/^# passed: /m, 'a resumed run would not leave the failed script out');
 like((years("$dir/scripts/slow"))[1], qr/^ok - slow: 2 of 2 steps.*^# passed: years /ms, 'a step that fits later is carried out');
 like((years("$dir/found-script"))[1], qr/^ok - found-script: 2 of 3 steps/, 'another script may have steps that do not fit');
-like((years(7))[1], qr/^ok - seed-7: 1 of 2 steps.*^# passed: years 7$/ms, 'and so may a seed');
+like((years(7))[1], qr/^ok - seed-7: 1 of 2 steps.*^# passed: years 7$/ms, 'a seed may have steps that do not fit');
 
 done_testing();

@@ -44,23 +44,23 @@ system('git', 'init', '-q', "$tree") == 0 or die 'git init has failed';
 my $level = q{as_one_test unit echo '7 passed, 0 failed'};
 my ($ran, $left_out) = ("7 passed, 0 failed\n", "# 7 passed in an earlier run: unit\n");
 is(run($level), $ran, 'a level runs');
-is(run($level), $left_out, 'and is left out the next time');
-is(run("{ $level; echo '2 passed, 1 failed'; } >build/out; count_cases build/out"), "9 1 0 7\n", 'its cases count, as earlier ones');
-is(run($level, CVG_RESUME => ''), $ran, 'other targets than test-long always run it');
-is(run($level, $_ => 2), $ran, "it runs with another $_") for qw(BUILD LAG SEED SETUP);
-is(run($level, JOBS => 1), $left_out, 'but not for an option that changes nothing');
+is(run($level), $left_out, 'a level that has passed is left out the next time');
+is(run("{ $level; echo '2 passed, 1 failed'; } >build/out; count_cases build/out"), "9 1 0 7\n", 'the cases of a level that is left out count as earlier ones');
+is(run($level, CVG_RESUME => ''), $ran, 'other targets than test-long always run a level');
+is(run($level, $_ => 2), $ran, "a level runs again with another $_") for qw(BUILD LAG SEED SETUP);
+is(run($level, JOBS => 1), $left_out, 'a level does not run again for an option that changes nothing');
 
 for my $change ([ 'code', 'an edited file' ], [ 'new', 'a new file' ], [ 'build/bin/postgres', 'another server' ])
 {
 	my ($path, $what) = @$change;
 	my $before = -e "$tree/$path" && slurp("$tree/$path");
 	put($path, 'changed');
-	is(run($level), $ran, "it runs with $what");
+	is(run($level), $ran, "a level runs again with $what");
 	$before ? put($path, $before) : unlink "$tree/$path";
 }
 is(run($level), $left_out, 'the pass counts again when all is as it was');
 
-is(run('as_one_test unit false', ANEW => 1) . run($level), $ran, 'ANEW runs it, and its failure is not hidden by the older pass');
+is(run('as_one_test unit false', ANEW => 1) . run($level), $ran, 'ANEW runs a level, and its failure is not hidden by the older pass');
 for my $case (
 	[ 'a failure', q{echo '1 passed, 1 failed'} ],
 	[ 'an exit code', q{echo '1 passed, 0 failed'; exit 1} ],
@@ -92,7 +92,7 @@ my $recorded = "for file in $files; do passed_earlier \$file || true; done";
 
 my $said = run("perl test/tap.pl -j 2 $files | record_passes");
 like($said, qr/^3 passed, 3 failed$/m, 'a crash fails a file whose own checks pass, and a kill does not');
-like($said, qr/^not ok - good_trap_a\.log: TRAP: /m, 'the log is named');
+like($said, qr/^not ok - good_trap_a\.log: TRAP: /m, 'the log with the crash is named');
 is(join('', sort $said =~ /^# (?:skipped|does not apply).*\n/mg), <<'SAID', 'skips are named with their reasons');
 # does not apply: t/other.pl: not on this server
 # skipped in part: t/in_part.pl: there is no pooler

@@ -56,7 +56,7 @@ sub verdict_is
 		$waits->judge(at => 100 + $round / 4, samples => \%samples, nodes => [ values %node ], disturbed_at => $case{disturbed_at} // 0,
 			tasks => $case{tasks});
 	}
-	is(join(' ', grep { $waits->findings($_) } qw(waits attempts jobs migrations)), $check, $name);
+	is(join(' ', grep { $waits->findings($_) } qw(waits attempts jobs migrations)), $check, ($check ? 'convicted: ' : 'excused: ') . $name);
 	return new_group();
 }
 
@@ -65,36 +65,36 @@ new_group();
 # --- writes -------------------------------------------------------------------------------
 
 verdict_is('waits', 'a write is held without a migration', tasks => [ write_to('item') ], n2 => [$HELD], rounds => 2);
-verdict_is('waits', 'or for one of another table', tasks => [ write_to('item'), migration('add_index') ], n2 => [$HELD]);
-verdict_is('waits', 'or by the lock of a worker', tasks => [ write_to('item') ], n2 => [ behind_worker('relation', wants => 'item'), worker('') ]);
-verdict_is('', 'it may wait for a migration of its table', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD]);
-verdict_is('', 'until that is applied', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD]);
-verdict_is('', 'and a moment longer', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD], version => 1, rounds => 5);
-verdict_is('waits', 'but not for ever', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD], version => 1);
-verdict_is('waits', 'nor for one that has given up', tasks => [ write_to('item'), migration('add_column', @COMMITTED, status => 'error') ], n2 => [$HELD]);
+verdict_is('waits', 'a write is held for a migration of another table', tasks => [ write_to('item'), migration('add_index') ], n2 => [$HELD]);
+verdict_is('waits', 'a write is held by the lock of a worker', tasks => [ write_to('item') ], n2 => [ behind_worker('relation', wants => 'item'), worker('') ]);
+verdict_is('', 'a write waits for a migration of its table', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD]);
+verdict_is('', 'a write waits until a migration is applied', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD]);
+verdict_is('', 'a write waits a moment longer than a migration', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD], version => 1, rounds => 5);
+verdict_is('waits', 'a write waits long after a migration', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ], n2 => [$HELD], version => 1);
+verdict_is('waits', 'a write waits for a migration that has given up', tasks => [ write_to('item'), migration('add_column', @COMMITTED, status => 'error') ], n2 => [$HELD]);
 
 $node{n1}{frozen} = 1;
-verdict_is('', 'it takes a while to notice a silent node', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], disturbed_at => 100);
+verdict_is('', 'a write waits until a silent node is noticed', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], disturbed_at => 100);
 $node{n1}{frozen} = 1;
-verdict_is('waits', 'then writers go on', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], disturbed_at => 100, rounds => 60);
+verdict_is('waits', 'a write waits long after a node has fallen silent', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], disturbed_at => 100, rounds => 60);
 
 verdict_is('', 'a write waits for a row that is being applied', tasks => [ write_to('tally') ], n2 => [ behind_worker('transactionid'), worker('') ]);
-verdict_is('waits', 'but not for a worker that sleeps', tasks => [ write_to('tally') ],
+verdict_is('waits', 'a write waits for a worker that sleeps', tasks => [ write_to('tally') ],
 	n2 => [ behind_worker('transactionid'), worker('Extension/ConvergeReceiverMain') ]);
 
 # --- a migration that only waits ----------------------------------------------------------
 
 verdict_is('attempts', 'writers stand still beside a reader', tasks => [ write_to('item'), migration('add_column', @COMMITTED) ],
 	n2 => [ $HELD, reader('item') ]);
-verdict_is('attempts', 'or for a reader on a third node', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], n3 => [ reader('item') ]);
+verdict_is('attempts', 'writers stand still for a reader on a third node', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD], n3 => [ reader('item') ]);
 my $write = write_to('item');
-verdict_is('', 'short attempts let them commit', tasks => [ $write, migration('add_column') ], n2 => [$HELD], n3 => [ reader('item') ],
+verdict_is('', 'short attempts let writers commit', tasks => [ $write, migration('add_column') ], n2 => [$HELD], n3 => [ reader('item') ],
 	each => sub { $write->{sent}++ if $_[0] % 4 == 0 });
 verdict_is('', 'a reader is not in the way of an index', tasks => [ write_to('orders'), migration('add_index') ], n2 => [$HELD], n3 => [ reader('orders') ]);
-verdict_is('', 'a table that it has locked before stays locked', tasks => [ write_to('line'), migration('two_tables') ], n2 => [$HELD],
+verdict_is('', 'a table that a waiting migration has locked before stays locked', tasks => [ write_to('line'), migration('two_tables') ], n2 => [$HELD],
 	n3 => [ reader('orders') ]);
 $node{n3}{cut} = 'all';
-verdict_is('', 'it goes on without the reader of a node that is cut off', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD],
+verdict_is('', 'a migration goes on without the reader of a node that is cut off', tasks => [ write_to('item'), migration('add_column') ], n2 => [$HELD],
 	n3 => [ reader('item') ]);
 
 # --- commands -----------------------------------------------------------------------------
@@ -102,13 +102,13 @@ verdict_is('', 'it goes on without the reader of a node that is cut off', tasks 
 my ($JOB, $TOOL) = map { process(1, $_, 'Extension/Extension') } qw(job migration);
 my $VACUUM = process(4, '', 'Timeout/VacuumDelay', type => 'autovacuum worker', holds => { item => ['ShareUpdateExclusiveLock'] });
 verdict_is('jobs', 'a job waits beside an unrelated transaction', tasks => [ task('job', 'n2', []) ], n2 => [$JOB], n1 => [ reader('job002') ]);
-verdict_is('', 'it may wait for a dump of its table', tasks => [ task('job', 'n2', []) ], n2 => [$JOB], n1 => [ reader('job001_7') ]);
-verdict_is('', 'or for a migration of one that it reads', tasks => [ task('job', 'n2', ['item']), migration('add_column') ], n2 => [$JOB],
+verdict_is('', 'a job waits for a dump of its table', tasks => [ task('job', 'n2', []) ], n2 => [$JOB], n1 => [ reader('job001_7') ]);
+verdict_is('', 'a job waits for a migration of a table that it reads', tasks => [ task('job', 'n2', ['item']), migration('add_column') ], n2 => [$JOB],
 	n1 => [ reader('item') ]);
 verdict_is('', 'a migration waits for a reader', tasks => [ migration('add_column') ], n1 => [$TOOL], n2 => [ reader('item') ]);
-verdict_is('migrations', 'not beyond its lock_timeout', tasks => [ migration('add_column', lock_timeout => '1s') ], n1 => [$TOOL], n2 => [ reader('item') ]);
-verdict_is('migrations', 'not for one of another table', tasks => [ migration('add_column') ], n1 => [$TOOL], n2 => [ reader('orders') ]);
-verdict_is('migrations', 'and not for autovacuum', tasks => [ migration('add_column') ], n1 => [$TOOL], n2 => [$VACUUM]);
+verdict_is('migrations', 'a migration waits beyond its lock_timeout', tasks => [ migration('add_column', lock_timeout => '1s') ], n1 => [$TOOL], n2 => [ reader('item') ]);
+verdict_is('migrations', 'a migration waits for a reader of another table', tasks => [ migration('add_column') ], n1 => [$TOOL], n2 => [ reader('orders') ]);
+verdict_is('migrations', 'a migration waits for autovacuum', tasks => [ migration('add_column') ], n1 => [$TOOL], n2 => [$VACUUM]);
 
 # --- errors -------------------------------------------------------------------------------
 
@@ -125,23 +125,23 @@ my $leaves = '55000 cannot write on node "n2" because it is leaving its group';
 for (
 	[ 1, '40001, even beside a migration', failed($order, '40001'), migration('two_tables') ],
 	[ 0, 'a deadlock with a migration that locks in another order', failed($order, '40P01'), migration('two_tables') ],
-	[ 1, 'one with a migration of one table', failed($order, '40P01'), migration('add_index') ],
-	[ 1, 'one after the migration', failed($order, '40P01'), migration('two_tables', @COMMITTED, over => { n2 => 90 }) ],
+	[ 1, 'a deadlock with a migration of one table', failed($order, '40P01'), migration('add_index') ],
+	[ 1, 'a deadlock after the migration', failed($order, '40P01'), migration('two_tables', @COMMITTED, over => { n2 => 90 }) ],
 	[ 0, 'a prepared statement whose table has got a column', $stale, migration('add_column', @COMMITTED, over => { n2 => 90 }) ],
-	[ 1, 'one that was prepared afterwards', $stale, migration('add_column', @COMMITTED, over => { n2 => 40 }) ],
+	[ 1, 'a stale plan that was prepared after the migration', $stale, migration('add_column', @COMMITTED, over => { n2 => 40 }) ],
 	[ 0, 'the refusal of a node that leaves', failed($order, $leaves, leaving => 1) ],
-	[ 1, 'that of one that stays', failed($order, $leaves) ],
+	[ 1, 'the refusal of a node that stays', failed($order, $leaves) ],
 	[ 0, 'a connection that ends with its server', failed($order, '57P01', status => 'lost', stopped => 1) ],
-	[ 1, 'one that is ended on a running server', failed($order, '57P01', status => 'lost') ],
+	[ 1, 'a connection that is ended on a running server', failed($order, '57P01', status => 'lost') ],
 	[ 1, '40001 in a job', failed(task('job', 'n2', []), '40001') ],
 	[ 1, '40001 in the only migration', failed(migration('add_column'), '40001') ],
-	[ 0, '40001 in the second of two', failed(migration('add_column'), '40001'), migration('add_column', @COMMITTED, node => $node{n2}) ],
+	[ 0, '40001 in the second of two migrations', failed(migration('add_column'), '40001'), migration('add_column', @COMMITTED, node => $node{n2}) ],
 	[ 0, 'a lock timeout', failed(migration('add_column', lock_timeout => '1s'), '55P03') ],
-	[ 1, 'a statement timeout long after it', failed(migration('add_column', lock_timeout => '1s'), '57014', ended => 113) ],
+	[ 1, 'a statement timeout long after the lock timeout', failed(migration('add_column', lock_timeout => '1s'), '57014', ended => 113) ],
 	[ 1, 'a lock timeout that nobody has set', failed(migration('add_column'), '55P03') ])
 {
 	my ($wrong, $name, @tasks) = @$_;
-	is(scalar Years::Errors::unexpected(@tasks), $wrong, ($wrong ? 'wrong: ' : 'right: ') . $name);
+	is(scalar Years::Errors::unexpected(@tasks), $wrong, ($wrong ? 'convicted: ' : 'excused: ') . $name);
 }
 
 done_testing();

@@ -53,8 +53,8 @@ isnt($a->sql($replica_id), $before, 'a copy gets a new replica id though all tab
 $a->sql("INSERT INTO t VALUES (6002, 'after the copy', '')");
 $g->set_peers('b', 'a');
 $b->resume('a');
-$g->converged_ok('and all is where it was', 't');
-is($b->sql('SELECT count(*) FROM t'), '5022', 'nothing is missing');
+$g->converged_ok('after a copy has got a new replica id', 't');
+is($b->sql('SELECT count(*) FROM t'), '5022', 'no row of the large transaction is missing');
 
 # A user's table without one takes changes of others all the same.
 $b->sql("DELETE FROM keyless WHERE v = 'x'");
@@ -82,14 +82,14 @@ copy_over($backup, $data);
 is((stat "$data/global/pg_control")[1], $inode, 'a backup is copied over the files that are there');
 $a->start;
 $a->wait_ready;
-is($a->sql($replica_id), $before, 'nothing tells the node');
+is($a->sql($replica_id), $before, 'a node does not notice a backup over its files by itself');
 $a->sql("UPDATE t SET w = 'new life' WHERE id <= 5");
 $a->sql("INSERT INTO t VALUES ($_, 'new life', '')") for 7002 .. 7004;
 $b->start;
-ok($a->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()"), 'until the peer proves it');
-$g->converged_ok('then all are equal', 't');
+ok($a->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()"), 'the peer proves to the node that it was restored');
+$g->converged_ok('after a backup was copied over the files', 't');
 is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM t WHERE id > 7000"), '7001 7002 7003 7004', 'what was lost is back, and what was written since');
-is($b->sql("SELECT DISTINCT v || ', ' || w FROM t WHERE id <= 5"), 'after the backup, new life', 'in the same rows, too');
+is($b->sql("SELECT DISTINCT v || ', ' || w FROM t WHERE id <= 5"), 'after the backup, new life', 'lost and later writes to the same rows are merged');
 
 # --- a test copy, while the original is down -----------------------------------------------
 # It comes with all settings of the databases.  One of the server keeps it out.
@@ -109,19 +109,19 @@ my $copy = Converge::Node->new('a', $server, 'postgres');
 $copy->wait_ready;
 $copy->sql("INSERT INTO t VALUES (8001, 'a test', ''); DELETE FROM t WHERE id = 20");
 ok($copy->wait_for("SELECT state FROM converge.stat_peers", 'paused'), 'a copy with converge.exchange = off does not connect');
-is($copy->sql("SELECT converge.wait_for_sync('1s')"), 'f', 'and has nobody to wait for');
-$copy->fails_ok("ALTER DATABASE postgres SET converge.exchange = on", '55P02', qr/cannot be changed now/, 'no setting of a database overrules that');
+is($copy->sql("SELECT converge.wait_for_sync('1s')"), 'f', 'a copy that does not exchange has nobody to wait for');
+$copy->fails_ok("ALTER DATABASE postgres SET converge.exchange = on", '55P02', qr/cannot be changed now/, 'no setting of a database overrules converge.exchange = off');
 my $peers = 'a=' . $g->conninfo('b', 'a');
 $b->set('converge.peers', 'a=host=' . $server->host . ' port=' . $server->port . ' dbname=postgres');
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/replication is disabled.*converge.exchange is off/s), 'nor does it serve who asks it');
+ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/replication is disabled.*converge.exchange is off/s), 'a copy that does not exchange serves no peer');
 $b->set('converge.peers', $peers);
-is($b->sql('SELECT replica_id FROM converge.hints'), $before, 'nobody has heard of it');
+is($b->sql('SELECT replica_id FROM converge.hints'), $before, 'no peer has heard of the test copy');
 
 # Without that, it takes the place of the original; what b keeps for that stays, more than the log would hold.
 $copy->sql('DELETE FROM t WHERE id = 8001');
 $server->append_conf('postgresql.conf', "converge.exchange = on\n");
 $server->reload;
-ok($b->wait_for("SELECT replica_id <> '$before' FROM converge.hints"), 'switched on, it joins');
+ok($b->wait_for("SELECT replica_id <> '$before' FROM converge.hints"), 'the copy connects once converge.exchange is on');
 is($b->sql('SELECT replica_id FROM converge.former_members WHERE node_name = \'a\' ORDER BY since DESC LIMIT 1'), $before, 'the original is remembered')
   if $b->wait_for("SELECT count(*) > 0 FROM converge.former_members WHERE replica_id = '$before'");
 my $n = 0;
@@ -135,12 +135,12 @@ for my $segment (1 .. 9)
 	# in the next one, or that is not empty yet
 	$b->wait_for("SELECT log_segment <> $current OR EXISTS (SELECT FROM converge.own_$next UNION ALL SELECT FROM converge.log_$next) FROM converge.node");
 }
-ok($copy->wait_for('SELECT count(*) FROM t WHERE id > 10000', $n), 'the copy has it all');
+ok($copy->wait_for('SELECT count(*) FROM t WHERE id > 10000', $n), 'the copy has all rows');
 $server->stop;
 $a->start;
 $a->wait_ready;
 $g->converged_ok('the original is back and gets all that was written meanwhile', 't');
-is($a->sql('SELECT count(*) FROM t WHERE id > 10000'), $n, 'nothing is missing');
+is($a->sql('SELECT count(*) FROM t WHERE id > 10000'), $n, 'the original lacks no row');
 
 # --- a wrong DELETE is undone with the rows that a copy has -----------------------------------
 $a->sql('DELETE FROM t WHERE id <= 20');
@@ -148,6 +148,6 @@ $g->converged_ok('a wrong DELETE', 't');
 append_to_file("$backup.rows", "$rows\n");
 $a->sql("COPY t (id, v, w) FROM '$backup.rows'");
 $g->converged_ok('rows of a copy that was started without the extension', 't');
-is($_->sql($first_rows), $rows, 'are back as they were on ' . $_->name) for $a, $b;
+is($_->sql($first_rows), $rows, 'deleted rows are back as they were on ' . $_->name) for $a, $b;
 
 done_testing();

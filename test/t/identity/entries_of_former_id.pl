@@ -22,6 +22,6 @@ ok($one->wait_for(q{SELECT replica_id <> 'a' FROM converge.node_info()}), 'a nod
 $g->set_peers('c', 'a');
 $three->resume('a');
 ok($three->happens('SELECT count(*) FROM t', '3'), 'the third node gets the entries of the former id');
-is($three->sql('SELECT count(*) FROM converge.stat_resync'), '0', 'from the log');
+is($three->sql('SELECT count(*) FROM converge.stat_resync'), '0', 'the entries of the former id come without a resync');
 
 done_testing();

@@ -39,12 +39,12 @@ for my $round (1 .. $rounds)
 	$standby->promote;
 	$g->{nodes}{a} = $a = Converge::Node->new('a', $standby, 'postgres');
 	$a->wait_ready;
-	ok($a->wait_for("SELECT n FROM t WHERE id = $round", '1'), 'and the promoted standby gets it from there');
+	ok($a->wait_for("SELECT n FROM t WHERE id = $round", '1'), 'the promoted standby gets the last write from the other node');
 
 	my ($conf, $kept) = ($primary->data_dir . '/postgresql.conf', $primary->basedir . '/postgresql.conf');
 	copy($conf, $kept) or die;
 	$a->sql('CHECKPOINT');		# pg_rewind of 15 learns of the new timeline by that
-	command_ok([ 'pg_rewind', '--no-sync', '--target-pgdata', $primary->data_dir, '--source-server', $standby->connstr('postgres') ], 'pg_rewind');
+	command_ok([ 'pg_rewind', '--no-sync', '--target-pgdata', $primary->data_dir, '--source-server', $standby->connstr('postgres') ], 'pg_rewind rewinds the old primary');
 	move($kept, $conf) or die;
 	$primary->enable_streaming($standby);
 	$primary->start;
@@ -54,8 +54,8 @@ $b->stop_load($load);
 my $written = $b->sql('SELECT n FROM t WHERE id = 0');
 cmp_ok($written, '>', 0, 'the other node wrote all the time');
 $g->converged_ok('nothing is lost or doubled', 't');
-is($a->sql('SELECT count(*), sum(n) FROM t WHERE id > 0'), "$rounds|$rounds", 'and the node has all of its own');
-is($a->sql('SELECT n FROM t WHERE id = 0'), $written, 'and of the other one');
+is($a->sql('SELECT count(*), sum(n) FROM t WHERE id > 0'), "$rounds|$rounds", 'the node has all its own writes after the failovers');
+is($a->sql('SELECT n FROM t WHERE id = 0'), $written, 'the node has all writes of its peer after the failovers');
 ok($a->wait_for("SELECT string_agg(finding, '; ') FROM converge.check() WHERE level = 'fail'", ''), 'check() is content');
 
 done_testing();

@@ -35,13 +35,13 @@ $a->sql("INSERT INTO late $rows");
 $a->sql("UPDATE $_ SET v = 'a2' WHERE id::text::int % 2 = 0") for qw(e o c p emptied named unnamed untouched);
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
-command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'a dump');
+command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'pg_dump dumps the node');
 my $server = Converge::new_server('copy');
 $server->start;
 Converge::create_roles($server);
 $server->safe_psql('postgres', "CREATE TYPE other AS ENUM ('so', 'labels', 'have', 'other', 'numbers')");
 my ($rc, $out, $err) = $server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 0);
-unlike($err, qr/ERROR/, 'is loaded');
+unlike($err, qr/ERROR/, 'the dump loads without an error');
 my $copy = Converge::Node->new('copy', $server, 'postgres');
 
 # Before its own trigger hears of a row, another one has deleted it, and written it again.
@@ -95,11 +95,11 @@ for my $table (sort keys %written)
 for my $table (sort keys %kept)
 {
 	my $sql = sprintf $states, $table, $kept{$table};
-	is($copy->sql($sql), $a->sql($sql), "$table: all others have the states of the dump");
+	is($copy->sql($sql), $a->sql($sql), "$table: unchanged rows have the states of the dump");
 }
-is($copy->sql("SELECT count(*) FROM converge.states WHERE state IS NULL AND key <> ''"), '0', 'no row is without');
-is($copy->sql("SELECT count(*) FROM converge.states WHERE relid = 'e'::regclass AND key <> ''"), '6', 'and none is left of a row that was deleted');
+is($copy->sql("SELECT count(*) FROM converge.states WHERE state IS NULL AND key <> ''"), '0', 'no restored row is without a state');
+is($copy->sql("SELECT count(*) FROM converge.states WHERE relid = 'e'::regclass AND key <> ''"), '6', 'no state is left of a row that was deleted');
 $copy->sql("UPDATE o SET v = 'on'; DELETE FROM o WHERE id = '9'; INSERT INTO o VALUES ('3', 'on'), ('9', 'on')");
-is($copy->sql(sprintf $since, 'o'), '1 11 12 2 3 5 6 7 8 9 moved new', 'and it goes on');
+is($copy->sql(sprintf $since, 'o'), '1 11 12 2 3 5 6 7 8 9 moved new', 'later writes to the restored table count as new');
 
 done_testing();

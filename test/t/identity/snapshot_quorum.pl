@@ -44,19 +44,19 @@ is($a->sql($replica_id), 'a', 'the node is set back and does not know it');
 
 my $writer = $a->server->background_psql('postgres');
 $writer->query_until(qr/sent/, "SET converge.write_consistency = 'quorum';\n\\echo sent\nINSERT INTO t VALUES (10);\n");
-ok($a->wait_for('SELECT count(*) FROM t WHERE id = 10', '1'), 'it commits another entry under the same number');
+ok($a->wait_for('SELECT count(*) FROM t WHERE id = 10', '1'), 'the node commits another entry under a lost number');
 
 # a hears from b, and b cannot ask a
 $g->fault('heal', 'a', 'b');
-ok($a->wait_for('SELECT count(*) FROM t WHERE id = 2', '1') && $a->counted('entries'), 'it hears how far the others are');
+ok($a->wait_for('SELECT count(*) FROM t WHERE id = 2', '1') && $a->counted('entries'), 'the node hears how far the others are');
 my $waiting = "SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'INSERT%(10)%' AND state = 'active'";
 is($a->sql($waiting), '1', 'the commit still waits');
 
 $g->heal('a', 'b');
-is($writer->query_safe('SELECT reached FROM converge.last_write()'), 't', 'it reaches its quorum under the new replica id');
-is($b->sql('SELECT count(*) FROM t WHERE id = 10'), '1', 'when a second node really has it');
-isnt($a->sql($replica_id), 'a', 'which the node has taken');
-$g->converged_ok('all nodes are equal', 't');
+is($writer->query_safe('SELECT reached FROM converge.last_write()'), 't', 'the commit reaches its quorum under the new replica id');
+is($b->sql('SELECT count(*) FROM t WHERE id = 10'), '1', 'a second node really has the confirmed commit');
+isnt($a->sql($replica_id), 'a', 'the node has taken a new replica id');
+$g->converged_ok('after a node was set back', 't');
 $writer->quit;
 
 # --- only a node without a link to this one has the lost entries ------------------------------------
@@ -72,6 +72,6 @@ restore_snapshot($_, 'second') for $b, $a;
 ok($a->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()"), 'a relayed report tells the node of its loss');
 $g->heal('b', 'c');
 $g->converged_ok('the entry comes back', 't');
-is($a->sql('SELECT count(*) FROM t WHERE id = 20'), '1', 'to its origin');
+is($a->sql('SELECT count(*) FROM t WHERE id = 20'), '1', 'the lost entry is back on its origin');
 
 done_testing();

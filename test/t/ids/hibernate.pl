@@ -30,12 +30,12 @@ for my $optimizer (qw(pooled pooled-lo))
 	$g->pause;
 	save_pets($_, $optimizer, 170) for $g->nodes;
 	$g->resume;
-	$g->converged_ok("$optimizer: the nodes are equal", 'pet');
+	$g->converged_ok($optimizer, 'pet');
 	$paris->sql('INSERT INTO pet SELECT (SELECT max(id) FROM pet) + generate_series(1, 2000)');
 	$paris->wait_synced;
 	save_pets($london, $optimizer, 60);
 	is($london->sql('SELECT count(*) FROM pet'), '2400', 'no pet is lost, also after an import');
-	is($london->sql("SELECT increment FROM information_schema.sequences WHERE sequence_name = 'pet_seq'"), '50', 'the step stays');
+	is($london->sql("SELECT increment FROM information_schema.sequences WHERE sequence_name = 'pet_seq'"), '50', 'the sequence keeps its increment of 50');
 	$london->wait_synced;
 }
 

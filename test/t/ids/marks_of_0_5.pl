@@ -83,14 +83,14 @@ is(work(5000), '', 'a failover to the new library skips what a mark of 0.5.0 cov
 
 # --- the other node still runs 0.5.0 ---
 $london->sql('ALTER EXTENSION pg_converge UPDATE');
-$london->fails_ok(q{SELECT converge.set_id_share_range('1-8')}, '55000', qr/until all nodes run pg_converge 0.6.0/, 'no range beside 0.5.0');
+$london->fails_ok(q{SELECT converge.set_id_share_range('1-8')}, '55000', qr/until all nodes run pg_converge 0.6.0/, 'a range of offsets is refused beside 0.5.0');
 sync();
 $server->backup('mixed');
 work(9000);
 sync();
 $paris->server->stop;
 fail_over('mixed');
-is(work(9000), '', 'so does one in a group of both releases, without a peer');
+is(work(9000), '', 'a failover in a group of both releases repeats no id, without a peer');
 $paris->start;
 sync();
 
@@ -103,12 +103,12 @@ sync();
 $server->backup('updated');
 work(500);
 fail_over('updated');
-is(work(500), '', 'a failover after the update');
-cmp_ok($london->sql(q{SELECT nextval('invoice')}) - $before, '<', 40000, 'skips only the least margin of a quiet sequence');
+is(work(500), '', 'a failover after the update repeats no id');
+cmp_ok($london->sql(q{SELECT nextval('invoice')}) - $before, '<', 40000, 'a failover skips only the least margin of a quiet sequence');
 sync();
 fail_over('of_0_5');
 sync();
-is(work(500), '', 'a backup of 0.5.0 in an updated group');
+is(work(500), '', 'a backup of 0.5.0 in an updated group repeats no id');
 sync();
 is($paris->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'reused'}), '', 'check() has no complaint');
 

@@ -33,7 +33,7 @@ $g->join('london', 'paris');
 $london->sql("SELECT setval('invoice', 90000000), setval('pooled', 8001); SELECT nextval('invoice')");
 
 new_library($paris);
-is($paris->sql("SELECT setval('orders_id_seq', 100); INSERT INTO orders DEFAULT VALUES RETURNING id"), "100\n113", 'setval() with the old SQL objects');
+is($paris->sql("SELECT setval('orders_id_seq', 100); INSERT INTO orders DEFAULT VALUES RETURNING id"), "100\n113", 'setval() works with the old SQL objects');
 my $session = $paris->server->background_psql('paris');
 $session->query_safe("PREPARE p AS SELECT nextval('pooled'::text); EXECUTE p");
 $paris->sql('ALTER EXTENSION pg_converge UPDATE');

@@ -71,40 +71,40 @@ my $unheard = draw('burst', 30000);
 fail_over('standby');
 cmp_ok(draw('busy'), '>', $lost, 'a busy sequence skips what its standby has missed');
 is(notice($london, "$fill INSERT INTO referring SELECT max(id) FROM t_referred"), '', 'a leap fits the narrowest column');
-like(notice($london, "SELECT setval('idle', 100)"), qr/not moved back.*Node "paris" may know/s, 'no way back while a peer is unheard');
+like(notice($london, "SELECT setval('idle', 100)"), qr/not moved back.*Node "paris" may know/s, 'a sequence cannot go back while a peer is unheard');
 $g->bring_up('paris');
 sync();
 cmp_ok(draw('burst'), '>', $unheard, 'a burst that a peer has heard of raises the margin');
 
 # --- going back ---
-like(notice($london, "SELECT setval('burst', 100)"), qr/not moved back/, 'no way back over what a former life has drawn');
+like(notice($london, "SELECT setval('burst', 100)"), qr/not moved back/, 'a sequence cannot go back over what a former life has drawn');
 my $after_leap = app($london, 'INSERT INTO orders DEFAULT VALUES RETURNING id');
-like(notice($london, 'ALTER SEQUENCE orders_id_seq RESTART WITH 1600'), qr/not moved back.*rows with later ids/s, 'nor before a row');
+like(notice($london, 'ALTER SEQUENCE orders_id_seq RESTART WITH 1600'), qr/not moved back.*rows with later ids/s, 'a sequence cannot go back before a row');
 app($london, "DELETE FROM orders WHERE id = $after_leap");
 like(notice($london, "SELECT setval('orders_id_seq', max(id)) FROM orders"),
-	qr/not moved back.*ALTER SEQUENCE public.orders_id_seq RESTART WITH \d+/s, 'the routine call stays, and names the way');
+	qr/not moved back.*ALTER SEQUENCE public.orders_id_seq RESTART WITH \d+/s, 'a routine setval() does not go back, and says how to');
 app($london, 'BEGIN; ALTER SEQUENCE orders_id_seq RESTART WITH 1600; ROLLBACK');
 is(draw('orders_id_seq'), $after_leap + 16, 'a rollback undoes going back');
-is(notice($london, "SELECT setval('orders_id_seq', 1600)"), '', 'setval() by the owner');
-cmp_ok(draw('orders_id_seq'), '<', 2500, 'goes back');
+is(notice($london, "SELECT setval('orders_id_seq', 1600)"), '', 'setval() by the owner gives no notice');
+cmp_ok(draw('orders_id_seq'), '<', 2500, 'setval() by the owner goes back');
 app($london, "COPY orders (item) FROM STDIN;\n" . "tea\n" x 2500 . "\\.\n");
 is(app($london, "SELECT string_agg((id - $after_leap)::text, ' ' ORDER BY id) FROM orders WHERE id BETWEEN $after_leap - 16 AND $after_leap + 32"),
-	'-16 32', 'and passes the values that were drawn after the leap');
+	'-16 32', 'a sequence that has gone back skips the values that were drawn after the leap');
 
 app($paris, "SELECT nextval('typo'), setval('typo', 90000000), nextval('typo')");
 sync();
-like(notice($paris, "SET ROLE clerk; SELECT setval('typo', 900)"), qr/not moved back.*only for the owner/s, 'nobody else goes back');
+like(notice($paris, "SET ROLE clerk; SELECT setval('typo', 900)"), qr/not moved back.*only for the owner/s, 'only the owner can move a sequence back');
 $london->wait_for(q{SELECT now() > since + interval '11s' FROM converge.node});
 app($paris, "SELECT setval('typo', 900)");
 sync();
 is(app($paris, "SELECT nextval('typo')"), 913, 'a mistaken setval() is taken back');
-is($paris->sql("SELECT max(last) FROM converge.sequence_marks WHERE sequence ~ 'typo' AND kind = 'floor'"), 901, 'with its floor');
+is($paris->sql("SELECT max(last) FROM converge.sequence_marks WHERE sequence ~ 'typo' AND kind = 'floor'"), 901, 'the floor of a mistaken setval() is taken back');
 app($london, "SELECT setval('idle', 100)");
 app($paris, "SELECT setval('idle', 90000000)");
 sync();
 app($paris, 'ALTER SEQUENCE idle RESTART WITH 900');
 sync();
-is(draw('idle'), 914, 'on all nodes');
+is(draw('idle'), 914, 'a mistaken setval() is taken back on all nodes');
 
 # --- a hundred invoices a day, and ten failovers ---
 my %seen;
@@ -114,7 +114,7 @@ for (1 .. 10)
 	fail_over();
 }
 is(scalar(keys %seen), 1000, 'no invoice number is repeated');
-cmp_ok(my $last = draw('invoice'), '<', 500000, 'they still have six digits');
+cmp_ok(my $last = draw('invoice'), '<', 500000, 'invoice numbers still have six digits');
 note "the number after ten failovers is $last";
 cmp_ok(draw('idle'), '<', 500000, 'leaps do not count as use');
 sync();

@@ -64,7 +64,7 @@ work($london, 100);
 sync();
 $g->take_down('paris');
 fail_over('old');
-is(work($london, 100), '', 'a promoted standby that reaches no peer');
+is(work($london, 100), '', 'a promoted standby that reaches no peer repeats no id');
 $g->bring_up('paris');
 
 work($london, 25000);
@@ -76,12 +76,12 @@ work($london, 100);
 fail_over('old');
 $g->bring_up('paris');
 sync();
-is(work($london, 100), '', 'a backup that is behind by more than the margin, a migration and an import, and whose last writes are lost');
+is(work($london, 100), '', 'a backup repeats no id, though it lacks more than the margin, a migration, an import and lost writes');
 
 work($london, 25000);
 sync();
 new_disk();
-is(work($london, 100), '', 'a node that joins again');
+is(work($london, 100), '', 'a node that joins again repeats no id');
 
 $london->sql('SELECT converge.leave_group()');
 $g->count_out('london');
@@ -89,10 +89,10 @@ $server->safe_psql('postgres', 'CREATE DATABASE rome OWNER shop');
 my $rome = $g->{nodes}{rome} = Converge::Node->new('rome', $server, 'rome');
 $rome->sql('CREATE EXTENSION pg_converge');
 $g->join('rome', 'paris', 'ddl => true, id_share => 2');
-is(work($rome, 100), '', 'a node with the share of one that has left');
+is(work($rome, 100), '', 'a node with the share of one that has left repeats no id');
 $server->stop('immediate');
 $server->start;
-is(work($rome, 100), '', 'a crash');
+is(work($rome, 100), '', 'a node repeats no id after a crash');
 sync();
 my $findings = "SELECT level, subject, finding FROM converge.diagnostics WHERE code ~ 'reused' ORDER BY code";
 is($paris->sql($findings), '', 'check() has no complaint');
@@ -115,8 +115,8 @@ sync();
 for my $node ($g->nodes)
 {
 	like($node->sql($findings), qr/^fail\|table orders\|1 row was overwritten .*\{"id": $id\}$/m, $node->name . ' names the row');
-	like($node->sql($findings), qr/^fail\|sequence invoice\|.* from about $number to \d+$/m, 'and the invoice number');
-	like($node->sql($findings), qr/^fail\|table imported\|1 row was overwritten/m, 'and the imported row');
+	like($node->sql($findings), qr/^fail\|sequence invoice\|.* from about $number to \d+$/m, 'check() names the reused invoice number');
+	like($node->sql($findings), qr/^fail\|table imported\|1 row was overwritten/m, 'check() names the imported row whose id was reused');
 }
 
 done_testing();

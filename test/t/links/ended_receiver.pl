@@ -6,7 +6,7 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], topology => { a => ['b'], b => [] }, proxied => 1, conf => "converge.connect_timeout = 100\n");
 my ($a, $b) = $g->nodes;
-ok($a->wait_for('SELECT state FROM converge.stat_peers', 'streaming'), 'a link');
+ok($a->wait_for('SELECT state FROM converge.stat_peers', 'streaming'), 'the link is streaming at first');
 $g->hang('a', 'b');
 
 sub end_receiver

@@ -33,9 +33,9 @@ sub take_away
 }
 take_away($_, 'stream') for $a, $b;
 ok($b->wait_for(asked($b, 'follow'), 't'), 'peers follow b');
-is($b->sql(asked($b, 'pull')), 'f', 'and need nothing else');
+is($b->sql(asked($b, 'pull')), 'f', 'peers that follow do not call pull()');
 $b->sql("INSERT INTO t SELECT i, repeat('x', 1000) FROM generate_series(1, 3000) i");
-$g->converged_ok('a large transaction arrives that way', 't');
+$g->converged_ok('a large transaction arrives by follow()', 't');
 
 # --- no end of entries ---------------------------------------------------------------
 # There is never a moment without something new.
@@ -49,19 +49,19 @@ for my $round (1 .. 3)
 		"what was committed by now is acknowledged, while more comes ($round)");
 }
 is($a->sql("SELECT converge.wait_for_sync('100s')"), 't', 'who waits for all that is committed gets an answer');
-ok($a->stop_load($load), 'no more');
-$g->converged_ok('and everything is everywhere', 't');
+ok($a->stop_load($load), 'the load stops');
+$g->converged_ok('after the load', 't');
 
 # --- a node that does not have it --------------------------------------------------------
 take_away($b, 'follow');
-ok($b->wait_for(asked($b, 'pull'), 't'), 'b is asked for each answer');
+ok($b->wait_for(asked($b, 'pull'), 't'), 'without follow(), b is asked for each answer');
 $b->sql("INSERT INTO t VALUES (-1, 'of b')");
 $a->sql("INSERT INTO t VALUES (-2, 'of a')");
-$g->converged_ok('both ways work', 't');
+$g->converged_ok('with follow() and pull() side by side', 't');
 
 # --- rights ------------------------------------------------------------------------------------
 $a->sql('CREATE ROLE stranger; GRANT USAGE ON SCHEMA converge TO stranger');
-$a->fails_ok("SET ROLE stranger; SELECT converge.follow('\\x01')", '42501', qr/permission denied for function follow/, 'it is for peers');
-$a->fails_ok("SELECT converge.follow('\\x02')", '08P01', qr/invalid request/, 'and knows its version');
+$a->fails_ok("SET ROLE stranger; SELECT converge.follow('\\x01')", '42501', qr/permission denied for function follow/, 'follow() is only for peers');
+$a->fails_ok("SELECT converge.follow('\\x02')", '08P01', qr/invalid request/, 'follow() refuses an unknown version');
 
 done_testing();

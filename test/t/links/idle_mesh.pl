@@ -33,7 +33,7 @@ for my $id (1 .. 10)
 	$e->wait_for('SELECT max(id) FROM t', $id);
 }
 my @after = sleeps();
-cmp_ok(($after[0] - $before[0]) / (10 + $after[1] - $before[1]), '<', 10, 'it wakes a few times for a change or a heartbeat');
+cmp_ok(($after[0] - $before[0]) / (10 + $after[1] - $before[1]), '<', 10, 'an idle sender wakes only a few times for a change or a heartbeat');
 $e->resume('b');
 $g->converged_ok('all have the changes', 't');
 

@@ -32,7 +32,7 @@ for my $pair ([ $office, $branch, 3 ], [ $branch, $office, 4 ])
 		'a commit at level all on ' . $here->name . ' is on the other node');
 	$here->sql("UPDATE t SET v = 'new' WHERE id = $id");
 	is($there->sql("SET converge.read_consistency = 'all'; SELECT v FROM t WHERE id = $id"), 'new',
-		'and a read at level all there sees the next');
+		'a read at level all on the other node sees the next commit');
 }
 my $findings = "SELECT string_agg(c::text, E'\n') FROM converge.check() c WHERE c::text ~ 'office|branch'";
 ok($_->wait_for($findings, ''), 'check() on ' . $_->name . ' has no finding about nodes') for $g->nodes;
@@ -44,18 +44,18 @@ ok( $office->wait_for(
 # --- what else the office asks -----------------------------------------------------------------
 $office->sql('SET session_replication_role = replica; DELETE FROM t WHERE id IN (1, 2)');
 $branch->sql('UPDATE t SET n = n + 1 WHERE id = 2');
-ok($office->wait_for('SELECT v FROM t WHERE id = 2', 'branch'), 'it fetches a row that it has lost');
-is($office->sql("SELECT count(*) FROM converge.compare('t', 'branch')"), 1, 'it compares');
+ok($office->wait_for('SELECT v FROM t WHERE id = 2', 'branch'), 'the office fetches a row that it has lost');
+is($office->sql("SELECT count(*) FROM converge.compare('t', 'branch')"), 1, 'the office compares a table with the branch');
 $branch->sql("SELECT converge.repair('t', 'office', keep => 'here')");
-$g->converged_ok('and gets the row that the branch repairs', 't');
+$g->converged_ok('the office gets the row that the branch repairs', 't');
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $office->sql("SELECT converge.set_voters('{office,branch}')");
 is($office->sql("SELECT converge.lease('job', '1 min')"), 't', 'the branch votes');
-is($branch->sql("SELECT converge.lease('job', '1 min')"), 'f', 'and knows the result');
+is($branch->sql("SELECT converge.lease('job', '1 min')"), 'f', 'the branch knows of the lease that it has voted for');
 $g->all('CREATE TABLE u (id int PRIMARY KEY)');
 $branch->sql("SELECT converge.replicate('u'); INSERT INTO u VALUES (1)");
 $office->fails_ok("BEGIN; INSERT INTO u VALUES (2); SELECT converge.replicate('u')",
-	'55000', qr/has different rows than on peer "branch"/, 'replicate() asks it');
+	'55000', qr/has different rows than on peer "branch"/, 'replicate() asks the branch for its rows');
 $office->sql("SELECT converge.replicate('u')");
 
 # --- much data, and a line that breaks ---------------------------------------------------------
@@ -80,11 +80,11 @@ $branch->sql("UPDATE t SET v = 'gap' WHERE id = 4; DELETE FROM t WHERE id = 101"
 cut_log($office, $branch);
 $g->fault('heal', 'branch', 'office');
 ok($g->wait_converged('t', 'u'), 'both heal what no log has any more');
-ok($office->wait_for(resync_of('branch', 'state'), 'done'), 'the office by a resync');
-ok($branch->wait_for(resync_of('office', 'state'), 'done'), 'and so the branch');
+ok($office->wait_for(resync_of('branch', 'state'), 'done'), 'the office has healed its gap by a resync');
+ok($branch->wait_for(resync_of('office', 'state'), 'done'), 'the branch has healed its gap by a resync');
 
 # --- joining, and stopping ---------------------------------------------------------------------
 is($office->sql("SELECT converge.join('branch')"), 't', 'the office can join the branch');
-ok($g->wait_converged('t', 'u'), 'with all rows');
+ok($g->wait_converged('t', 'u'), 'the office has all rows after joining the branch');
 ok($office->server->stop('smart'), 'a smart shutdown does not wait for inbound connections');
 done_testing();

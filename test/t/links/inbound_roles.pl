@@ -22,7 +22,7 @@ $branch->sql('INSERT INTO t VALUES (1)');
 for my $entry ('inbound', 'inbound user=', 'inbound host=x user=courier', 'inbound courier')
 {
 	$office->fails_ok("ALTER DATABASE db_office SET converge.peers = 'branch=$entry'",
-		'22023', qr/Write branch=inbound user=ROLE/, "\"$entry\" is refused");
+		'22023', qr/Write branch=inbound user=ROLE/, "\"$entry\" is refused as an inbound peer");
 }
 
 # Do something, and wait until the server's log says this.
@@ -44,38 +44,38 @@ $branch->sql("SELECT converge.grant_peer('other')");
 logs_ok(sub { dial_as('other') },
 	qr/peer "office": permission denied to connect as inbound peer "branch".*only role "courier"/s,
 	'the office accepts only the role that it has named');
-is($office->sql('SELECT count(*) FROM t'), 0, 'nothing has arrived so far');
+is($office->sql('SELECT count(*) FROM t'), 0, 'no row arrives before both nodes agree');
 $branch->sql("SELECT converge.grant_peer('courier')");
 dial_as('courier');
-$g->converged_ok('it does when both agree', 't');
+$g->converged_ok('once both nodes agree', 't');
 
 $branch->sql("SELECT converge.revoke_peer('courier')");
-ok($office->wait_for("SELECT state FROM converge.stat_peers", 'failed'), 'revoke_peer() on the branch ends it');
+ok($office->wait_for("SELECT state FROM converge.stat_peers", 'failed'), 'revoke_peer() on the branch ends the link');
 $branch->sql("SELECT converge.grant_peer('courier'); INSERT INTO t VALUES (2)");
-$g->converged_ok('until the role is a peer again', 't');
+$g->converged_ok('after the role is a peer on the branch again', 't');
 
 my $relays = "SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'CALL converge.relay%'";
 $office->sql("SELECT converge.revoke_peer('courier')");
-ok($office->wait_for($relays, 0), 'so does revoke_peer() at the office');
+ok($office->wait_for($relays, 0), 'revoke_peer() at the office ends the link');
 $office->sql("SELECT converge.grant_peer('courier')");
 $branch->sql('INSERT INTO t VALUES (3)');
-$g->converged_ok('likewise', 't');
+$g->converged_ok('after the role is a peer at the office again', 't');
 
 logs_ok(sub { $office->set('converge.peers', '') },
 	qr/peer "office": node "branch" is not an inbound peer of node "office"/,
 	'the branch hears that it is not wanted any more');
-ok($office->wait_for($relays, 0), 'and its connections are gone');
+ok($office->wait_for($relays, 0), 'the connections of an unwanted branch are gone');
 $office->set('converge.peers', 'branch=inbound user=courier');
 $branch->sql('INSERT INTO t VALUES (4)');
-$g->converged_ok('and that it is wanted again', 't');
+$g->converged_ok('after the branch is wanted again', 't');
 
 # --- calls that no node makes ------------------------------------------------------------------
 my $call = q{CALL converge.relay('\x0106'::bytea || 'branch'::bytea)};
 $office->fails_ok("SET ROLE nobody; $call", '42501', qr/permission denied for function relay/,
 	'a role that is no peer cannot offer a connection');
 $office->fails_ok("SET ROLE courier; BEGIN; $call", '25001', qr/outside a transaction/,
-	'nor can anybody in a transaction');
-$office->fails_ok("CALL converge.relay($_)", '08P01', qr/invalid request for a relay/, "the request $_")
+	'relay() is refused in a transaction');
+$office->fails_ok("CALL converge.relay($_)", '08P01', qr/invalid request for a relay/, "relay() refuses the request $_")
   for 'NULL', q{'\x0109'};
 
 is($office->server->psql('postgres', 'DROP DATABASE db_branch'), 0, 'the senders make way for DROP DATABASE');

@@ -28,6 +28,6 @@ FROM pg_stat_all_tables WHERE relid IN
 	(SELECT reltoastrelid FROM pg_class WHERE relnamespace = 'converge'::regnamespace AND relname ~ '^log_')
 SQL
 $a->wait_for("SELECT sum(n_tup_ins) > 1000 AND sum(idx_tup_fetch) >= sum(n_tup_ins) $of_log", 't');
-cmp_ok($a->sql("SELECT sum(idx_tup_fetch) / sum(n_tup_ins) $of_log"), '<', 2, 'each of its chunks in the log is read once');
+cmp_ok($a->sql("SELECT sum(idx_tup_fetch) / sum(n_tup_ins) $of_log"), '<', 2, 'each chunk of a large value is read from the log once');
 
 done_testing();

@@ -12,7 +12,7 @@ my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY)');
 $g->replicate('t');
-$g->converged_ok('both are there', 't');
+$g->converged_ok('at the start', 't');
 $a->set('converge.max_retry_interval', '1h');
 $a->wait_ready;
 
@@ -51,7 +51,7 @@ is(fail_often(), 16, 'each greeting makes a try to reach the peer, however long 
 my $errors = errors();
 $g->fault($_, 'a', 'b') for qw(heal hang);
 greet();
-ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'connecting'), 'a try that gets no answer');
+ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'connecting'), 'a try to reach the peer gets no answer');
 greet();
 $g->fault('cut', 'a', 'b');
 ok(failed_again($errors + 2), 'a greeting counts during a try, too');
@@ -65,7 +65,7 @@ fail_often();
 $b->sql('INSERT INTO t VALUES (2)');
 $g->fault('heal', 'a', 'b');
 is($a->sql("SELECT converge.join('b')"), 't', 'who joins the peer does not wait for the end of a pause');
-is($a->sql('SELECT count(*) FROM t'), '2', 'and has its rows');
+is($a->sql('SELECT count(*) FROM t'), '2', 'the node has the rows of the peer that it has joined');
 
 # peer_pause() holds from its commit on, though it is the manager that stops receivers.
 $a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'streaming');

@@ -59,7 +59,7 @@ peer_b("host=$dir port=1 dbname=db_b");
 $a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'connecting');
 end_workers('asker');
 is($a->sql("SELECT converge.lease('job', '1 min')"), 't', 'the other voters grant a lease');
-is($a->sql('SELECT name FROM converge.leases()'), 'job', 'and list it');
+is($a->sql('SELECT name FROM converge.leases()'), 'job', 'leases() works while a voter hangs');
 
 # --- the first of two hosts hangs ------------------------------------------------------------------
 $g->cut('a', 'c');
@@ -67,12 +67,12 @@ peer_b("host=$dir,$host port=1,$port dbname=db_b target_session_attrs=read-write
 arrives_ok('the receiver goes on to the second host, after the connect_timeout of the string');
 my $before = attempts();
 end_workers('asker');
-is($a->sql("SELECT converge.lease('other', '1 min')"), 't', 'so does the asker');
-is($a->sql('SELECT count(*) FROM converge.leases()'), '2', 'and leases()');
-is($a->sql("SELECT count(*) FROM converge.compare('t', 'b')"), '0', 'and compare()');
+is($a->sql("SELECT converge.lease('other', '1 min')"), 't', 'lease() goes on to the second host');
+is($a->sql('SELECT count(*) FROM converge.leases()'), '2', 'leases() uses the second host');
+is($a->sql("SELECT count(*) FROM converge.compare('t', 'b')"), '0', 'compare() uses the second host');
 end_workers('receiver');
-arrives_ok('and the next receiver');
-is(attempts(), $before, 'none of them has tried the first host again');
+arrives_ok('the next receiver uses the second host');
+is(attempts(), $before, 'no process has tried the first host again');
 
 # --- other ways to write the list ------------------------------------------------------------------
 $a->set('converge.connect_timeout', '1s');
@@ -83,7 +83,7 @@ for my $conninfo ("postgresql://$encoded/db_b",
 	peer_b("host=/nowhere dbname=db_b");
 	$a->wait_for($error, qr{/nowhere});
 	peer_b($conninfo);
-	arrives_ok('hosts as in ' . ($conninfo =~ /^host/ ? 'a list with quoted options' : 'a URI'));
+	arrives_ok('rows arrive with hosts as in ' . ($conninfo =~ /^host/ ? 'a list with quoted options' : 'a URI'));
 }
 is($b->sql(q{SELECT count(*) > 0 FROM pg_stat_activity WHERE application_name = 'it''s ' || chr(92) || ' us'}), 't',
 	'quotes and backslashes arrive as they were meant');
@@ -91,7 +91,7 @@ peer_b("host=/nowhere,$dir port=2,1 dbname=db_b");
 ok($a->wait_for($error, qr{could not connect to peer "b".*/nowhere.*No response was received within \d+ ms from "\Q$dir\E", port 1}s),
 	'if no host works, the error names each');
 peer_b("host=$dir,$host port=1,2,3 dbname=db_b");
-ok($a->wait_for($error, qr/could not match 3 port numbers to 2 hosts/), 'lists that do not match');
+ok($a->wait_for($error, qr/could not match 3 port numbers to 2 hosts/), 'lists of hosts and ports that do not match are reported');
 
 # --- a standby is listed first, without target_session_attrs ---------------------------------------
 $a->server->stop;

@@ -44,7 +44,7 @@ $b->set('converge.compression', 'off');
 $b->pause('a');
 $b->resume('a');
 ($bytes, $plain) = costs(sub { $a->sql($small) });
-ok($plain > 0 && $bytes == $plain, 'unless the receiver does not want that');
+ok($plain > 0 && $bytes == $plain, 'nothing is compressed if the receiver does not want that');
 $b->set('converge.compression', 'on');
 $b->pause('a');
 
@@ -64,9 +64,9 @@ my $breaks = 0;
 	$g->fault('truncate', 'b', 'a', 1_000_000_000);
 });
 is($b->sql('SELECT count(*) FROM t WHERE id > 0'), '3000', 'three megabytes get through');
-cmp_ok($breaks, '>', 0, 'though the line breaks');
-cmp_ok($bytes, '<', 3_500_000, 'and little travels twice');
-ok($b->wait_for("SELECT count(*) $files", '0'), 'nothing of it stays on the disk');
+cmp_ok($breaks, '>', 0, 'the line has broken during the transfer');
+cmp_ok($bytes, '<', 3_500_000, 'little travels twice over a line that breaks');
+ok($b->wait_for("SELECT count(*) $files", '0'), 'nothing of an applied transaction stays on the disk');
 
 # --- before the commit ---------------------------------------------------------------------------
 my $batch = $a->server->background_psql($a->dbname);
@@ -75,23 +75,23 @@ $batch->query_safe('BEGIN; ' . noise(1, 2500, 'second') . '; SAVEPOINT s; ' . no
 ok($b->wait_for(sprintf $stored, 4_000_000), 'a running transaction travels');
 $b->sql("SET lock_timeout = '1s'; UPDATE t SET v = 'local' WHERE id = 1");
 $a->sql("INSERT INTO t VALUES (0, 'beside it')");
-ok($b->wait_for('SELECT count(*) FROM t WHERE id = 0', '1'), 'it locks no row there, and holds up nobody');
+ok($b->wait_for('SELECT count(*) FROM t WHERE id = 0', '1'), 'a running transaction locks no row on the peer, and holds up nobody');
 $batch->query_safe('ROLLBACK TO s; ' . noise(6001, 9000, 'instead'));
-ok($b->wait_for("SELECT count(*) $files AND size > 4000000", '2'), 'and travels again when a part of it is replaced');
+ok($b->wait_for("SELECT count(*) $files AND size > 4000000", '2'), 'a running transaction travels again when a part of it is replaced');
 ($bytes) = costs(sub { $batch->query_safe('COMMIT') });
 cmp_ok($bytes, '<', 2_750_000, 'less than half is left to send at the commit');
 is($b->sql('SELECT count(*) FILTER (WHERE id BETWEEN 3001 AND 5000), count(*) FILTER (WHERE id > 6000) FROM t'),
 	'0|3000', 'what was rolled back is not applied');
 
 $batch->query_safe('BEGIN; ' . noise(10001, 17000, 'never'));
-ok($b->wait_for(sprintf $stored, 6_000_000), 'another one travels');
+ok($b->wait_for(sprintf $stored, 6_000_000), 'a second running transaction travels');
 $batch->query_safe('ROLLBACK; ' . noise(10001, 12000, 'after all'));
 $batch->quit;
-$g->converged_ok('it rolls back, and is not taken for the next one', 't');
+$g->converged_ok('a transaction rolls back, and is not taken for the next one', 't');
 
 # --- rights, and requests that are none ---------------------------------------------------------
 $a->sql('CREATE ROLE stranger; GRANT USAGE ON SCHEMA converge TO stranger');
-$a->fails_ok("SET ROLE stranger; SELECT converge.stream('\\x01')", '42501', qr/permission denied for function stream/, 'it is for peers');
-$a->fails_ok("SELECT converge.stream('\\x0180')", '08P01', qr/invalid request/, 'and knows its flags');
+$a->fails_ok("SET ROLE stranger; SELECT converge.stream('\\x01')", '42501', qr/permission denied for function stream/, 'stream() is only for peers');
+$a->fails_ok("SELECT converge.stream('\\x0180')", '08P01', qr/invalid request/, 'stream() refuses unknown flags');
 
 done_testing();

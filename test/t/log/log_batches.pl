@@ -24,19 +24,19 @@ $g->pause;
 write_many(1);
 $b->resume('a');
 ok($b->wait_for('SELECT count(*) FROM t', 500), 'b has applied a backlog');
-cmp_ok($b->sql("SELECT count(*) $of_a"), '<', 100, 'which takes few rows of its log');
-cmp_ok($b->sql("SELECT sum(greatest(-spill, 1)) $of_a"), '>=', 500, 'that hold all entries');
+cmp_ok($b->sql("SELECT count(*) $of_a"), '<', 100, 'a backlog takes few rows of the log');
+cmp_ok($b->sql("SELECT sum(greatest(-spill, 1)) $of_a"), '>=', 500, 'the shared rows hold all entries');
 
 # In small answers, so that most requests begin in the middle of a batch.
 $a->server->stop;
 $b->server->restart;
 $c->set('converge.pull_size', '16kB');
 $c->resume('b');
-ok($c->wait_for('SELECT count(*) FROM t', 500), 'c gets them from b while a is down');
+ok($c->wait_for('SELECT count(*) FROM t', 500), 'c gets batched entries from b while a is down');
 $a->start;
 $a->wait_ready;
 $g->resume;
-$g->converged_ok('all are equal', 't');
+$g->converged_ok('after batches were handed on', 't');
 
 # --- entries one by one: the row of progress is found wherever it has gone, and its table stays small ------
 my $id = 5000;
@@ -60,19 +60,19 @@ for my $moves ('DO $$ BEGIN FOR i IN 1 .. 500 LOOP UPDATE converge.progress SET 
 }
 is($b->sql($errors), $before, 'no transaction fails when the row has moved');
 $a->sql('DELETE FROM t WHERE id >= 5000');
-$g->converged_ok('and all have arrived', 't');
+$g->converged_ok('after the row of progress has moved', 't');
 
 # --- damage ---------------------------------------------------------------------------------------------
 $g->pause;
 write_many(1001);
 $b->resume('a');
-ok($b->wait_for('SELECT count(*) FROM t', 1000), 'another backlog');
+ok($b->wait_for('SELECT count(*) FROM t', 1000), 'b has applied another backlog');
 my $last = "seq = (SELECT max(seq) $of_a AND spill < 0) AND spill < 0";
 $b->sql("UPDATE converge.log SET body = body || '\\x00'::bytea WHERE $last");
 $c->resume('b');
 ok($c->wait_for("SELECT last_error LIKE '%row of the change log is damaged%' FROM converge.stat_peers WHERE name = 'b'", 't'), 'a damaged batch is not sent');
 $b->sql("UPDATE converge.log SET body = substr(body, 1, length(body) - 1) WHERE $last");
 $g->resume;
-$g->converged_ok('nothing is lost once it is mended', 't');
+$g->converged_ok('after the damaged batch is mended', 't');
 
 done_testing();

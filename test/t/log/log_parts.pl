@@ -61,7 +61,7 @@ for my $first (1000, 3000)
 	ok($copy->wait_for("$write SELECT stamp_ceiling > $ceiling + 6000000 FROM converge.node"), 'the manager has looked at a full segment');
 }
 is($copy->sql($current), ($next + 7) % 8, 'the log has stopped before the parts');
-is($copy->sql('SELECT count(*) FROM converge.log WHERE seq < 0'), $parts, 'which are kept for c');
+is($copy->sql('SELECT count(*) FROM converge.log WHERE seq < 0'), $parts, 'the parts of a large entry are kept for c');
 $copy->server->stop;
 
 done_testing();

@@ -77,18 +77,18 @@ cut_log($a, $b);
 
 # --- the setting, and the function --------------------------------------------------------------
 $a->fails_ok("SELECT converge.resync('b')", '55000', qr/could not resync with peer "b".*paused.*peer_resume/s,
-	'resync() with a paused peer');
-$a->fails_ok("SELECT converge.resync('nobody')", '42704', qr/nobody/, 'with an unknown one');
+	'resync() refuses a paused peer');
+$a->fails_ok("SELECT converge.resync('nobody')", '42704', qr/nobody/, 'resync() refuses an unknown peer');
 $a->fails_ok("BEGIN; INSERT INTO keyless VALUES ('x'); SELECT converge.resync('b')", '25001', qr/cannot wait for a resync/,
-	'in a transaction that holds rows');
+	'resync() is refused in a transaction that holds rows');
 $a->sql('CREATE ROLE someone');
 $a->fails_ok("SET ROLE someone; SELECT converge.$_", '42501', qr/permission denied/, "not everybody may call $_")
   for "resync('b')", "missing_rows('')", "log_bounds('')";
-$a->fails_ok("SELECT converge.missing_rows('')", '08P01', qr/cannot be called before converge\.hello/, 'nor a peer that has not greeted');
+$a->fails_ok("SELECT converge.missing_rows('')", '08P01', qr/cannot be called before converge\.hello/, 'a peer that has not greeted cannot resync');
 $a->resume('b');
 ok($a->wait_for("SELECT errors > 3 AND last_error ~ 'removed from the log.*converge.resync' FROM converge.stat_peers"),
 	'with the setting off the link fails, and says what to call');
-is($a->sql('SELECT count(*) FROM converge.stat_resync'), 0, 'and nothing starts');
+is($a->sql('SELECT count(*) FROM converge.stat_resync'), 0, 'no resync starts with the setting off');
 is($a->sql("SELECT converge.resync('b')"), 't', 'resync() waits for its end');
 is($a->sql(resync_of('b', 'state, reason, rows_total, rows_received, rows_merged, bytes_received < 5000, active, last_error')),
 	'done|requested|12|12|12|t|f|', 'only the rows that differ have come');
@@ -100,7 +100,7 @@ is($a->sql("SELECT string_agg(format('%s %s %s', key ->> 'id', conflict_type, or
 # --- by itself ------------------------------------------------------------------------------------
 $b->resume('a');
 $g->converged_ok('the other node merges by itself', @tables, { nodes => [qw(a b)] });
-is($b->sql(resync_of('a', 'state, reason, rows_received < 400')), 'done|gap in the log|t', 'and says so');
+is($b->sql(resync_of('a', 'state, reason, rows_received < 400')), 'done|gap in the log|t', 'stat_resync shows the resync for the gap');
 $c->sql("UPDATE t SET n = n + 100, hits = hits + 100 WHERE id = 3");
 $b->resume('c');
 $c->resume('b');
@@ -109,10 +109,10 @@ is($c->sql("SELECT string_agg(concat_ws(':', id, left(v, 5), w), ' ' ORDER BY id
 	'-3:of b -2:of a -1:of b 1:of a:of b 2:of b 7:again', 'each column has its latest write, and deletes hold');
 is($c->sql('SELECT n, hits::int8 FROM t WHERE id = 3'), '113|113', 'counters count once');
 is($c->sql('SELECT count(*) FROM t WHERE id > 9'), 19991 - 300, 'packed tombstones count');
-is($c->sql("SELECT count(*), count(*) FILTER (WHERE v IN ('twice', 'changed')) FROM keyless"), '11|3', 'rows without a key');
+is($c->sql("SELECT count(*), count(*) FILTER (WHERE v IN ('twice', 'changed')) FROM keyless"), '11|3', 'a resync merges rows without a key');
 is($_->sql("SELECT string_agg(key ->> 'id', ' ' ORDER BY key ->> 'id') FROM converge.quarantined_rows"), '11 13',
-	'quarantined and discarded rows on ' . $_->name) for $g->nodes;
-is($c->sql("SELECT strategy FROM converge.column_strategies WHERE attname = 'best'"), 'max', 'a strategy that was set without a row');
+	'quarantined and discarded rows are as expected on ' . $_->name) for $g->nodes;
+is($c->sql("SELECT strategy FROM converge.column_strategies WHERE attname = 'best'"), 'max', 'a resync brings a strategy that was set without a row');
 ok($_->wait_for('SELECT count(*) FROM converge.resync_spool', 0), 'the spool is empty on ' . $_->name) for $g->nodes;
 
 # --- afterwards -----------------------------------------------------------------------------------
@@ -121,10 +121,10 @@ my $ended = "SELECT string_agg(ended_at::text, ' ' ORDER BY peer) FROM converge.
 my @before = map { $_->sql($ended) } $g->nodes;
 $_->sql('UPDATE t SET n = n + 1, hits = hits + 1 WHERE id = 3') for $g->nodes;
 $g->converged_ok('the log serves again', @tables);
-is_deeply([ map { $_->sql($ended) } $g->nodes ], \@before, 'without another resync');
+is_deeply([ map { $_->sql($ended) } $g->nodes ], \@before, 'later changes need no further resync');
 $a->sql('ALTER SYSTEM SET converge.tombstone_retention = 0');
 $a->server->reload;
-ok($a->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 't'::regclass", 0), 'and tombstones are forgotten');
+ok($a->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 't'::regclass", 0), 'tombstones are forgotten after the resync');
 
 # Both at the same moment, while both write.
 $g->pause;
@@ -137,7 +137,7 @@ $g->resume;
 ok($_->wait_for("SELECT n FROM t WHERE id = 9999", 2), $_->name . ' catches up under load') for $g->nodes;
 $_->[1]{harness}->signal('TERM') for @loads;
 $_->[0]->stop_load($_->[1]) for @loads;
-$g->converged_ok('and all are equal', 't');
-is($c->sql('SELECT sum(n) - sum(hits::int8) FROM t WHERE id BETWEEN 5000 AND 9999'), 10000, 'with every write counted once');
+$g->converged_ok('after a resync under load', 't');
+is($c->sql('SELECT sum(n) - sum(hits::int8) FROM t WHERE id BETWEEN 5000 AND 9999'), 10000, 'a resync under load counts every write once');
 
 done_testing();

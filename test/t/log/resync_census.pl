@@ -23,11 +23,11 @@ $third->sql('INSERT INTO t VALUES (3)');
 $g->converged_ok('a row that the backup lacks', 't');
 $third->pause('a', 'b');
 $peer->sql('DELETE FROM t WHERE id > 1');
-ok($node->wait_for('SELECT count(*) FROM t', 1), 'is deleted');
+ok($node->wait_for('SELECT count(*) FROM t', 1), 'the row that the backup lacks is deleted');
 cut_log($peer);
 $third->resume('a');
-$g->converged_ok('of which its node learns by a resync', 't');
-ok($peer->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'and forgotten');
+$g->converged_ok('the writer of the row learns of the delete by a resync', 't');
+ok($peer->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'the tombstone of the row is forgotten');
 $node->server->stop;
 
 my $server = PostgreSQL::Test::Cluster->new('restored');
@@ -45,11 +45,11 @@ ok($peer->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE query ~ 'mis
 my $receiver = $node->freeze($node->worker_pids('receiver'));
 $holder->quit;
 $node->resume('c');
-ok($node->wait_for('SELECT count(*) FROM t', 3), 'when the other link brings that row');
+ok($node->wait_for('SELECT count(*) FROM t', 3), 'the other link brings the long deleted row');
 $node->pause('c');
 $node->thaw($receiver);
 ok($node->wait_for(resync_of('a', 'state'), 'done'), 'the resync ends');
-is($node->sql('SELECT id FROM t'), 1, 'without either deleted row');
-ok($server->log_contains('has to compare keys again'), 'after a second census');
+is($node->sql('SELECT id FROM t'), 1, 'neither deleted row is left after the resync');
+ok($server->log_contains('has to compare keys again'), 'the resync has compared keys a second time');
 
 done_testing();

@@ -24,7 +24,7 @@ $g->converged_ok('three nodes', qw(t dropped));
 sub leave_b { $b->pause('a', 'c'); return }
 sub let_b_back
 {
-	$g->converged_ok('two go on', { nodes => [qw(a c)] });
+	$g->converged_ok('two nodes go on with migrations', { nodes => [qw(a c)] });
 	cut_log($a, $c);
 	$b->resume('a', 'c');
 	return;
@@ -51,7 +51,7 @@ SQL
 let_b_back();
 $g->converged_ok('a node catches up over migrations', qw(t created));
 is($b->sql("SELECT string_agg(concat_ws(':', id, v, m, filled), ' ' ORDER BY id) FROM t WHERE id < 4"),
-	'1:written under its old name:fine:10 3:row 3:great:30', 'with the rows that they have written');
+	'1:written under its old name:fine:10 3:row 3:great:30', 'a resync brings the rows that migrations have written');
 ok($b->wait_for("SELECT attnotnull FROM pg_attribute WHERE attrelid = 't'::regclass AND attname = 'filled'"),
 	'a command that needs the rows runs after them');
 ok($b->wait_for("SELECT count(*) FILTER (WHERE command !~ '^-- '), count(error), to_regclass('dropped')
@@ -66,23 +66,23 @@ $c->sql("INSERT INTO by_hand (id, v, extra) VALUES (1, 'short', 1), (2, 'longer 
 let_b_back();
 ok($b->wait_for("SELECT bool_or(state = 'merging' AND last_error ~ 'column \"extra\"') FROM converge.stat_resync"),
 	'a resync waits for a column, and names it');
-$b->fails_ok("SELECT converge.resync('a')", '55000', qr/could not resync.*column "extra"/s, 'so does resync()');
+$b->fails_ok("SELECT converge.resync('a')", '55000', qr/could not resync.*column "extra"/s, 'resync() names the missing column');
 $b->sql('ALTER TABLE by_hand ADD COLUMN extra int');
 ok($b->wait_for('SELECT id, extra, (SELECT count(*) FROM converge.quarantine) FROM by_hand', '1|1|1'),
-	'it goes on by itself, and quarantines a value that does not fit');
+	'the resync goes on by itself, and quarantines a value that does not fit');
 ok($b->wait_for("SELECT count(*) FROM converge.resync_spool", 0), 'the spool of the other link is dropped');
 
 # --- a table that the peer has given up -----------------------------------------------------------------
 leave_b();
 $a->sql("SELECT converge.unreplicate('created')");
 $c->sql("INSERT INTO created VALUES (2, 'skipped by a')");
-$g->converged_ok('two go on', { nodes => [qw(a c)] });
+$g->converged_ok('two nodes go on after a table is given up', { nodes => [qw(a c)] });
 cut_log($a, $c);
 $b->resume('a');
 ok($b->wait_for(resync_of('a', 'last_error'), qr/table public\.created is replicated on this node, but no longer on peer "a"/),
 	'progress is not taken over from a peer that has skipped changes');
 $b->resume('c');
-ok($b->wait_for('SELECT v FROM created WHERE id = 2', 'skipped by a'), 'but from one that has them');
-$g->converged_ok('and all are in sync', 't');
+ok($b->wait_for('SELECT v FROM created WHERE id = 2', 'skipped by a'), 'progress is taken over from a peer that has the skipped changes');
+$g->converged_ok('after the skipped changes have arrived', 't');
 
 done_testing();

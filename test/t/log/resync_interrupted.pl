@@ -32,13 +32,13 @@ $b->resume('a');
 ok($b->wait_for(resync_of('a', 'active AND rows_received > 0')), 'a transfer begins');
 $a->sql("SET lock_timeout = '10s'; BEGIN; LOCK TABLE t; UPDATE t SET n = n + 1 WHERE id = -3; COMMIT");
 ok($a->wait_for("SELECT backend_xmin IS NULL FROM pg_stat_activity WHERE query LIKE '%missing_rows(%' AND pid <> pg_backend_pid()"),
-	'for which the peer holds neither locks nor a snapshot');
+	'the peer holds neither locks nor a snapshot for a transfer');
 $g->fault('cut', 'b', 'a');
 $holder->quit;
-ok($b->wait_for(resync_of('a', 'state, active, rows_total, rows_received < 10000'), 'receiving|f|10002|t'), 'the view says how far it has come');
-is($b->sql("SELECT count(*), sum(n), ($progress) FROM t"), "3|0|$before", 'readers see nothing of it, and progress has not moved');
+ok($b->wait_for(resync_of('a', 'state, active, rows_total, rows_received < 10000'), 'receiving|f|10002|t'), 'the view says how far the transfer has come');
+is($b->sql("SELECT count(*), sum(n), ($progress) FROM t"), "3|0|$before", 'readers see nothing of an unfinished resync, and progress has not moved');
 $b->fails_ok("$causal SET converge.consistency_timeout = '100ms'; SET converge.session_token = '$token'; SELECT count(*) FROM t",
-	'40001', qr/not applied within/, 'a session token waits');
+	'40001', qr/not applied within/, 'a session token waits for the resync');
 
 # Rows that have arrived are changed and deleted at the peer, and written here.
 $a->sql("UPDATE t SET v = 'changed meanwhile' WHERE id = 1; DELETE FROM t WHERE id = 2");
@@ -56,17 +56,17 @@ $holder->query_safe('BEGIN; UPDATE t SET n = n + 100 WHERE id = -2');
 $g->fault('heal', 'b', 'a');
 ok($b->wait_for(resync_of('a', "state, last_error ~ 'lock'"), 'merging|t'), 'the merge waits for a locked row');
 cmp_ok($b->sql(resync_of('a', 'rows_received')), '<', 10100, 'the transfer has gone on where it had stopped');
-is($b->sql("SELECT count(*), ($progress) FROM t"), "3|$before", 'still nothing of it is visible');
+is($b->sql("SELECT count(*), ($progress) FROM t"), "3|$before", 'nothing of a waiting merge is visible');
 is($b->sql("SET lock_timeout = '60s'; UPDATE t SET n = n + 1000 WHERE id = -1 RETURNING n"), 1010,
-	'a row that it has merged already can be written');
+	'a row that a waiting resync has merged already can be written');
 
 my $bytes = $b->sql(resync_of('a', 'bytes_received'));
 $b->server->safe_psql('postgres', 'CHECKPOINT');
 $b->kill9;
 eval { $holder->quit };
 $b->start;
-$g->converged_ok('after a crash during the merge it is made again', 't');
-is($b->sql(resync_of('a', 'state, bytes_received')), "done|$bytes", 'from the spool');
+$g->converged_ok('after a crash during the merge', 't');
+is($b->sql(resync_of('a', 'state, bytes_received')), "done|$bytes", 'the merge is repeated from the spool');
 is($b->sql("SELECT string_agg(n::text, ' ' ORDER BY id DESC) FROM t WHERE id < 0"), '1011 1 1', 'every write has counted once');
 is($b->sql("SELECT string_agg(v, ' ') FROM t WHERE id IN (1, 2)"), 'changed meanwhile', 'later changes to rows in the spool hold');
 is($b->sql("$causal SET converge.session_token = '$token'; SELECT v FROM t WHERE id = 10000"), 'with token', 'the token is honored');
@@ -82,7 +82,7 @@ sub damaged_ok
 	$a->sql('UPDATE t SET n = n + 1 WHERE id = -3');
 	$b->resume('a');
 	$g->converged_ok($what, 't');
-	ok($b->wait_for(resync_of('a', "state, reason, started_at > '$since'"), 'done|damaged log|t'), 'by a resync');
+	ok($b->wait_for(resync_of('a', "state, reason, started_at > '$since'"), 'done|damaged log|t'), "$what: a resync has healed the damage");
 	return;
 }
 

@@ -194,8 +194,8 @@ sub same_as_log_ok
 
 		# who resyncs with the other node also gets the late writes that are in its detached tables
 		my %model = $round eq 'both' ? (detach => $away, detach_concurrently => $away) : ();
-		is(rows($node, "${round}_$_"), rows($model{$_} // $node, "log_$_"), "$where: rows of $_") for sort keys %CASES;
-		is(Converge::first_difference(definitions($node, $round), definitions($node, 'log')), '', "$where: definitions");
+		is(rows($node, "${round}_$_"), rows($model{$_} // $node, "log_$_"), "$where: the rows of $_ are as through the log") for sort keys %CASES;
+		is(Converge::first_difference(definitions($node, $round), definitions($node, 'log')), '', "$where: the definitions are as through the log");
 	}
 	return;
 }
@@ -203,13 +203,13 @@ sub same_as_log_ok
 if (%CASES)
 {
 	apart('log');
-	is(last_resync($away), '', 'that was the log');
+	is(last_resync($away), '', 'the round through the log has needed no resync');
 	is(Converge::first_difference(definitions($away, 'log'), definitions($first, 'log')), '', 'both have the same definitions');
 	apart('resync', $first);
-	isnt(last_resync($away), '', 'that was a resync');
+	isnt(last_resync($away), '', 'the round with a gap has used a resync');
 	same_as_log_ok('resync');
 	apart('both', $first, $away);
-	isnt(last_resync($first), '', 'and that was one in each direction');
+	isnt(last_resync($first), '', 'gaps on both sides have caused a resync in each direction');
 	same_as_log_ok('both');
 }
 
@@ -232,8 +232,8 @@ if (%KEY_CHANGES)
 	$away = $g->{nodes}{away} = Converge::Node->new('away', $server, 'postgres');
 	$first->sql(sprintf "SELECT converge.add_peer('away', '%s user=replicator')", $away->conninfo);
 	settle();
-	is(rows($away, "restored_$_"), $logged{$_}, "restored: rows of $_") for sort keys %KEY_CHANGES;
-	is(Converge::first_difference(definitions($away, 'restored'), $definitions), '', 'restored: definitions');
+	is(rows($away, "restored_$_"), $logged{$_}, "restored: the rows of $_ are as through the log") for sort keys %KEY_CHANGES;
+	is(Converge::first_difference(definitions($away, 'restored'), $definitions), '', 'restored: the definitions are as through the log');
 	is(failures($away), '', 'restored: no command has failed');
 	$g->converged_ok('restored: rows have the same states on both nodes', map { "restored_$_.t" } sort keys %KEY_CHANGES);
 }

@@ -56,7 +56,7 @@ $holder->query_safe('BEGIN; SELECT FROM bulk WHERE id = 0 FOR UPDATE');
 $g->fault('heal', 'b', 'a');
 ok($b->wait_for(resync_of('a', "state, last_error ~ 'lock'"), 'merging|t'), 'the merge waits for a row');
 is($b->sql('SELECT sum(amount), pg_typeof(min(amount)), (SELECT count(*) FROM converge.commands WHERE command ~ $$USING$$) FROM price'),
-	'12|integer|0', 'nothing of its migrations is visible meanwhile');
+	'12|integer|0', 'no migration of a waiting merge is visible');
 $b->sql('CHECKPOINT');
 $b->kill9;
 eval { $holder->quit };
@@ -72,7 +72,7 @@ cut_log($a);
 $b->resume('a');
 $g->converged_ok('a small migration beside many rows', qw(price bulk));
 is($b->sql("SELECT max(b.cmin::text::int) < min(a.cmin::text::int) FROM bulk b, pg_attribute a WHERE attrelid = 'price'::regclass AND attname = 'note'"),
-	't', 'it locks its table only when the rows of other tables are merged');
+	't', 'a migration locks its table only when the rows of other tables are merged');
 
 # --- tables that are copied whole -----------------------------------------------------------------------
 $_->[0]->pause($_->[1]) for [ $a, 'b' ], [ $b, 'a' ];
@@ -94,6 +94,6 @@ is($b->sql("SELECT count(*), min(v) FILTER (WHERE id = 9000), count(*) FILTER (W
 is($b->sql(resync_of('a', 'rows_received < 12000')), 't', 'other tables are not copied');
 is($b->sql('TABLE given_up'), 1, 'a table that the peer cannot send keeps its rows');
 $a->resume('b');
-$g->converged_ok('all are in sync', 'code');
+$g->converged_ok('after tables were copied whole', 'code');
 
 done_testing();

@@ -35,7 +35,7 @@ $a->sql("DELETE FROM t WHERE id IN (-1, 1, 2, 3); DELETE FROM keyless WHERE v = 
 	DELETE FROM parted WHERE id = 11");
 $b->sql("INSERT INTO t VALUES (-3, 'lost with the disk')");
 $g->converged_ok('rows are deleted', @tables);
-ok($a->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'and forgotten');
+ok($a->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'the tombstones of the deleted rows are forgotten');
 $a->sql("INSERT INTO t VALUES (2, 'another row', 1); UPDATE t SET v = 'changed' WHERE id = 4; DROP TABLE parted_old");
 $b->server->stop;
 cut_log($a);
@@ -53,7 +53,7 @@ is($b->sql("SELECT string_agg(concat_ws(':', id, v, hits::int8), ', ' ORDER BY i
 	'-4:after the restore:0, -3:lost with the disk:0, -2:of b:0, 2:another row:1, 4:changed:5',
 	'deleted rows are gone, a key that was used again has only its new row, and no write is lost');
 is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM parted"), '1 12', 'a partition that only the peer has dropped is left alone');
-is($b->sql(resync_of('a', 'state, bytes_received < 20000')), 'done|t', 'without the table crossing the link');
+is($b->sql(resync_of('a', 'state, bytes_received < 20000')), 'done|t', 'the resync does not send the whole table');
 ok($b->wait_for("SELECT count(*) FROM converge.tombstones", 0), 'no tombstone stays');
 
 done_testing();

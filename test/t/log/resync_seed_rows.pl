@@ -34,15 +34,15 @@ SQL
 $owners[0]->sql("BEGIN; ALTER TABLE colour RENAME TO color; INSERT INTO color (label) VALUES ('only here'); COMMIT");
 cut_log($g->nodes);
 $g->resume;
-$g->converged_ok('the nodes are equal', qw(tax unit visit color));
+$g->converged_ok('after the same migration on both', qw(tax unit visit color));
 
 my $doubled = q{SELECT string_agg("table" || ' ' || (remote_row ->> 'label'), ', ' ORDER BY "table") FROM converge.conflicts WHERE conflict_type = 'inserted_twice'};
 for my $node ($g->nodes)
 {
 	is($node->sql('SELECT state FROM converge.stat_resync'), 'done', $node->name . ' has resynced');
-	is($node->sql($doubled), 'color seed, tax seed, tax seed, unit seed', 'and has noted the rows of the other run');
+	is($node->sql($doubled), 'color seed, tax seed, tax seed, unit seed', 'the node has noted the rows of the other run');
 	is($node->sql(q{SELECT string_agg(subject, ', ') FROM converge.diagnostics WHERE code = 'migration_rows_twice'}),
-		'table color, table tax, table unit', 'check() reports them');
+		'table color, table tax, table unit', 'check() reports the rows that both runs have inserted');
 }
 
 done_testing();

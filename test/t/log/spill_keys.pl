@@ -18,6 +18,6 @@ $sessions[$_]->query_safe('COMMIT') for 1, 0;
 $_->quit for @sessions;
 is($a->sql('SELECT spill > lag(stamp) OVER (ORDER BY seq) AND spill < stamp FROM converge.log WHERE spill > 0 ORDER BY seq DESC LIMIT 1'),
 	't', 'the key is a stamp that was drawn at the commit');
-$g->converged_ok('both arrive', 't');
+$g->converged_ok('after two large transactions', 't');
 
 done_testing();

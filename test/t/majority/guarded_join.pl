@@ -25,10 +25,10 @@ $g->set_peers('london', 'paris', 'rome');
 $rome->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '2');
 $rome->sql("SELECT converge.join('paris')");
 ok($rome->wait_for("SELECT state FROM converge.stat_join", 'done'), 'rome has joined');
-$rome->fails_ok("INSERT INTO users (name) VALUES ('u1000')", '23505', qr/users_name_key/, 'it takes nothing that somebody has');
+$rome->fails_ok("INSERT INTO users (name) VALUES ('u1000')", '23505', qr/users_name_key/, 'a joined node takes no guarded value that another has');
 $rome->sql("INSERT INTO users (name) VALUES ('rome')");
-$london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/in use on node "rome"/, 'and what it takes nobody else gets');
-$g->converged_ok('all nodes have the same', 'users', 'converge.guards');
+$london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/in use on node "rome"/, 'no other node gets a value that the joined node has taken');
+$g->converged_ok('after a join with guarded values', 'users', 'converge.guards');
 
 # The process that asks the voters lives as long as there are questions, so it must not grow with them.
 sub asker_uses

@@ -55,14 +55,14 @@ $g->cut('paris');
 add_jobs($_, 'apart ' . $_->name, 10) for $g->nodes;
 ok(all_done($london, 'apart'), 'apart: the side with a majority goes on');
 $g->heal('paris');
-ok(all_done($london, 'apart paris'), 'and the rest is done when all are linked again');
+ok(all_done($london, 'apart paris'), 'the remaining jobs are done when all nodes are linked again');
 
 add_jobs($_, 'killed ' . $_->name, 10) for $g->nodes;
 $tokyo->kill9;
 ok($london->wait_for("SELECT count(*) FILTER (WHERE NOT done) < 10 FROM job WHERE task LIKE 'killed %'"), 'killed: the others go on');
 $tokyo->start;
 $tokyo->wait_ready;
-ok(all_done($_, 'killed'), 'and all is done when it is back, says ' . $_->name) for $g->nodes;
+ok(all_done($_, 'killed'), 'all jobs are done when the killed node is back, says ' . $_->name) for $g->nodes;
 
 PostgreSQL::Test::Utils::append_to_file("$work.stop", '');
 $_->finish for @workers;
@@ -71,7 +71,7 @@ my @ran = map { split /\n/, $_->sql('SELECT task FROM ran') } $g->nodes;
 my %times;
 $times{$_}++ for @ran;
 is(join(', ', grep { $times{$_} > 1 } sort keys %times), '', 'no job has run twice');
-is(scalar keys %times, 105, 'and each has run');
+is(scalar keys %times, 105, 'each job has run');
 note join ', ', map { $_->name . ': ' . $_->sql('SELECT count(*) FROM ran') } $g->nodes;
 
 done_testing();

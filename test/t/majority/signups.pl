@@ -39,20 +39,20 @@ sub goes_on
 
 my $n = 0;
 my @clients = map { start_client($_, $n++) } ($g->nodes) x 4;
-goes_on($paris, 'linked');
+goes_on($paris, 'sign-ups go on while all nodes are linked');
 $g->cut('paris');
 goes_on($london, 'the side with a majority goes on');
 $g->heal('paris');
-goes_on($paris, 'and the other one when it is linked again');
+goes_on($paris, 'the minority goes on when it is linked again');
 $tokyo->kill9;
-goes_on($london, 'so do two nodes when the third is dead');
+goes_on($london, 'two nodes go on when the third is dead');
 $tokyo->start;
 $tokyo->wait_ready;
-goes_on($tokyo, 'and that one when it is back');
+goes_on($tokyo, 'the killed node goes on when it is back');
 PostgreSQL::Test::Utils::append_to_file("$work.stop", '');
 $_->finish for @clients;
 
-$g->converged_ok('all nodes have the same', 'users');
+$g->converged_ok('after all sign-ups', 'users');
 my %there = map { $_ => 1 } split /\n/, $london->sql('SELECT id FROM users');
 my @confirmed = map { split /\n/, PostgreSQL::Test::Utils::slurp_file("$work.$_.out") } 0 .. $n - 1;
 is(join(' ', grep { !$there{$_} } @confirmed), '', 'each confirmed sign-up is there');

@@ -23,8 +23,8 @@ sub end_asker
 
 # --- a round trip takes more than a second ---------------------------------------------------------
 delay(1100);
-is($a->sql("SELECT converge.lease('far', '1 min')"), 't', 'a lease');
-is($a->sql('INSERT INTO t VALUES (1, 1) RETURNING u'), '1', 'a guarded value');
+is($a->sql("SELECT converge.lease('far', '1 min')"), 't', 'slow voters grant a lease');
+is($a->sql('INSERT INTO t VALUES (1, 1) RETURNING u'), '1', 'slow voters grant a guarded value');
 
 # Connecting takes three round trips, and the lease two more.
 end_asker();
@@ -45,7 +45,7 @@ sub lose_answer
 	$a->sql("SELECT pg_terminate_backend($pid, 100000)");
 	$session->{run}->kill_kill;
 	end_asker();
-	is($b->sql("SELECT converge.lease('$name', '1 hour')"), 'f', "$name: the voters count it as taken");
+	is($b->sql("SELECT converge.lease('$name', '1 hour')"), 'f', "$name: the voters count the lease as taken");
 }
 
 sub heal
@@ -56,20 +56,20 @@ sub heal
 
 lose_answer('new');
 heal();
-ok($b->wait_for("SELECT converge.lease('new', '1 hour')"), 'the node releases it when it is back, unasked');
+ok($b->wait_for("SELECT converge.lease('new', '1 hour')"), 'a node releases a lease whose answer was lost when it is back, unasked');
 
-is($a->sql("SELECT converge.lease('renewed', '5 s')"), 't', 'a short lease');
+is($a->sql("SELECT converge.lease('renewed', '5 s')"), 't', 'a short lease is granted');
 lose_answer('renewed');
 heal();
-ok($b->wait_for("SELECT converge.lease('renewed', '1 hour')"), 'is released after a renewal has failed');
-$a->fails_ok("SELECT converge.fence('renewed')", '55000', qr/does not hold lease/, 'but not before its own time is over');
+ok($b->wait_for("SELECT converge.lease('renewed', '1 hour')"), 'a lease is released after its renewal has failed');
+$a->fails_ok("SELECT converge.fence('renewed')", '55000', qr/does not hold lease/, 'a lease is not released before its own time is over');
 
-is($a->sql("SELECT converge.lease('ended', '1 hour')"), 't', 'a long lease');
+is($a->sql("SELECT converge.lease('ended', '1 hour')"), 't', 'a long lease is granted');
 $g->cut('a');
 $a->fails_ok("SET converge.consistency_timeout = '100ms'; SELECT converge.end_lease('ended')", '40001', qr/could not reach a quorum/,
-	'is ended while the voters cannot be told');
+	'a lease is ended while the voters cannot be told');
 heal();
-ok($b->wait_for("SELECT converge.lease('ended', '1 hour')"), 'they are told later');
+ok($b->wait_for("SELECT converge.lease('ended', '1 hour')"), 'the voters are told of the ended lease later');
 is($b->sql("SELECT converge.lease('first', '1 hour')") . $a->sql("SELECT converge.fence('first') > 0"), 'ft',
 	'a lease that the node holds is left alone');
 

@@ -52,7 +52,7 @@ my $answer = Browser::run($page, slurp_file(dirname(__FILE__) . '/decide.js'), {
 		{ nodes => 4, topology => 'ring', regions => 2, hop => 100, rtt => 2, apply => 1, interval => 10, updates => 1000, clashes => 10 } ] });
 
 is_deeply($answer->{loaded}, [], 'the page loads nothing');
-cmp_ok($answer->{wider}, '<=', 0, 'it fits a phone');
+cmp_ok($answer->{wider}, '<=', 0, 'the page fits a phone');
 is_deeply($answer->{scores}, [ [ 70, 20 ], [ 33, 78 ] ], 'both sides are scored');
 is($answer->{link}{regions}, '2', 'a link has what was chosen');
 my @called = (
@@ -64,7 +64,7 @@ is($answer->{times}[-1]{total}, 'About 139 ms', 'interval, regions and conflicts
 
 is_deeply([ map { $_->[0] } @{ $answer->{known} } ],
 	[ '', ('This is not what the query gives.') x 2, 'table <b>x</b><script>alert(1)</script>' ], 'what a node answers is text');
-is_deeply([ @{ $answer->{known}[3] }[ 1 .. 3 ] ], [ '3 columns in 2 tables have one; in all others the later write wins.', 0, 5 ], 'it is shown where it belongs');
+is_deeply([ @{ $answer->{known}[3] }[ 1 .. 3 ] ], [ '3 columns in 2 tables have one; in all others the later write wins.', 0, 5 ], 'the answer of a node is shown where it belongs');
 
 # --- the same on two nodes ---------------------------------------------------------------
 my $g = Converge->new_group(names => [qw(paris london)], exclude => 'all', one_server => 1);
@@ -121,10 +121,10 @@ $g->all("CREATE TABLE booking (id int PRIMARY KEY, state text); SELECT converge.
 my ($function, $strategy) = split /^(?=-- and then on one)/m, $answer->{merges}[-1]{sql};
 $g->all($function);
 $paris->sql($strategy);
-is($paris->sql("SELECT strategy FROM converge.strategies WHERE column_name = 'state'"), 'function:public.merge_state', 'a function of its example merges');
+is($paris->sql("SELECT strategy FROM converge.strategies WHERE column_name = 'state'"), 'function:public.merge_state', 'the example function of the page merges');
 my @statements = ((values %{ $answer->{levels} }), @{ $answer->{queries} });
 my ($rc, $out, $err) = $paris->try(join "\n", map { "$_\n;RESET ALL;" } @statements);
-is($rc, 0, 'every statement that it shows can be run') or diag $err;
+is($rc, 0, 'every statement that the page shows can be run') or diag $err;
 
 # --- what a node says is filled in ----------------------------------------------------------
 $g->all('CREATE TABLE seats (id int PRIMARY KEY, free int DEFAULT 0 CHECK (free >= 0), looks int)');
@@ -141,7 +141,7 @@ for (1 .. 100)
 	last if $facts !~ /"subject": "peer /;
 	Pace::rest($pause);
 }
-like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer it takes can be run, too');
+like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer the page takes can be run');
 # as watch/latency_percentiles.pl finds it
 my $wrong_clock = '{"level": "fail", "subject": "peer london", "finding": "clock is 5.0 s ahead of the local clock", "what_to_do": ""}';
 my ($now, $later) = @{ Browser::run($page, <<'JS', { facts => [ $facts, $facts =~ s/"check": \[/"check": [$wrong_clock, /r ] }) };
@@ -159,7 +159,7 @@ my @expected_of_node = (
 	qr/^Here two nodes can both take the last one of seats\.free\.$/, qr/^Here all links are well\.$/, qr/^Here 1 column has a function of its own\.$/,
 	qr/Measured on your node: 95 % of its changes are everywhere within[\d.]+ m?s$/);
 like($now->[$_], $expected_of_node[$_], "what a node knows is filled in: line $_") for 0 .. $#expected_of_node;
-is(join(' ', @$later[ 4, 12 ]), 'peer london: clock is 5.0 s ahead of the local clock. Here a peer needs somebody now: see above.', 'a wrong clock, too');
+is(join(' ', @$later[ 4, 12 ]), 'peer london: clock is 5.0 s ahead of the local clock. Here a peer needs somebody now: see above.', 'a wrong clock is filled in');
 
 # in one region, and without conflicts, the page and the function compute the same
 my @expected = split /\n/, $paris->sql("SET IntervalStyle = 'sql_standard'; SELECT extract(epoch FROM e) * 1000 FROM (VALUES "

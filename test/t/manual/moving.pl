@@ -31,10 +31,10 @@ $a->sql("SELECT converge.capture_subscriptions('item')");
 $a->sql("CREATE SUBSCRIPTION moving CONNECTION '" . $shop->conninfo . "' PUBLICATION out");
 ok($b->wait_for('SELECT count(*) FROM item', '20'), 'rows that were there come to all nodes');
 my $seen = $shop->sql('SELECT sum(stock) FROM item');
-ok($b->wait_for("SELECT sum(stock) > $seen FROM item"), 'and what is written meanwhile');
+ok($b->wait_for("SELECT sum(stock) > $seen FROM item"), 'rows that are written during the move reach all nodes');
 $shop->stop_load($load);
 my $last = $shop->sql($rows);
-ok($_->wait_for($rows, $last), $_->name . ' has all') for $a, $b;
+ok($_->wait_for($rows, $last), $_->name . ' has all rows of the old server') for $a, $b;
 
 # --- with a way back --------------------------------------------------------------------------------
 $a->sql('DROP SUBSCRIPTION moving');
@@ -44,8 +44,8 @@ ok($shop->wait_for("SELECT count(*) FROM pg_subscription_rel WHERE srsubstate = 
 $load = $b->start_counting;
 $b->stop_load($load);
 $last = $b->sql($rows);
-ok($shop->wait_for($rows, $last), 'it has what is written on any node, and could go on');
-$g->converged_ok('the nodes agree', 'item');
+ok($shop->wait_for($rows, $last), 'the old server has what is written on any node, and could go on');
+$g->converged_ok('with the old server following', 'item');
 $shop->sql('DROP SUBSCRIPTION back');
 
 # --- a server without the library, for good ------------------------------------------------------------
@@ -88,11 +88,11 @@ SKIP:
 	ok($_->wait_for($all, '1=managed 2=managed 3=a 4=b'), $_->name . ' has the rows of all') for $shop, $a, $b;
 	$shop->sql("UPDATE visit SET v = 'changed' WHERE id = 4; DELETE FROM visit WHERE id = 1");
 	$b->sql("UPDATE visit SET v = 'by b' WHERE id = 2");
-	ok($_->wait_for($all, '2=by b 3=a 4=changed'), $_->name . ' has their changes') for $shop, $a, $b;
+	ok($_->wait_for($all, '2=by b 3=a 4=changed'), $_->name . ' has the changes of all') for $shop, $a, $b;
 	my $position = 'SELECT last_seq FROM converge.node_info()';
 	my $quiet = $a->sql($position);
 	$a->wait_synced;
-	is($a->sql($position), $quiet, 'and nothing goes round');
-	$g->converged_ok('the nodes agree', 'visit');
+	is($a->sql($position), $quiet, 'no change goes round in a circle');
+	$g->converged_ok('beside a server without the library', 'visit');
 }
 done_testing();

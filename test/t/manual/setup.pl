@@ -19,7 +19,7 @@ $paris->sql('DROP OWNED BY "Auditor"');
 like($servers->type('london', 'postgres', block('Adding a node')), qr/^london\|t\|active.*\nparis\|f\|active/m,
 	'a node joins');
 $london->sql("SET ROLE shop; INSERT INTO cart (item) VALUES ('tea')");
-ok($paris->wait_for("SELECT string_agg(item, ' ' ORDER BY item) FROM cart", 'milk tea'), 'its row reaches the first');
+ok($paris->wait_for("SELECT string_agg(item, ' ' ORDER BY item) FROM cart", 'milk tea'), 'a row of the new node reaches the first');
 
 # --- TLS ---------------------------------------------------------------------------------------
 ok($_->wait_for('SELECT DISTINCT usename, ssl FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE client_addr IS NOT NULL', 'replicator|t'),
@@ -62,6 +62,6 @@ $oslo->server->stop('immediate');
 ok($paris->wait_for("SELECT state FROM converge.nodes WHERE witness", 'unreachable'), 'a lost node is shown');
 $servers->type('paris', 'shop', block('A node that is lost for good'));
 ok($paris->wait_for('SELECT node_name, (SELECT count(*) FROM converge.stat_peers) FROM converge.nodes', 'paris|0'),
-	'and is forgotten, with its address');
+	'a lost node is forgotten, with its address');
 
 done_testing();

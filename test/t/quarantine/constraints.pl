@@ -44,13 +44,13 @@ for my $table (grep { $_ ne 'small' } @tables)
 	$g->converged_ok("$table: the same value on two nodes", $table);
 	for my $node ($g->nodes)
 	{
-		is($node->sql("SELECT string_agg(no || who, ' ' ORDER BY no) FROM $table"), '1ann 20ann 40bob', "$table: the first stays on " . $node->name);
-		is(quarantined($node, $table), "unique $constraint{$table}", "$table: the other is quarantined on " . $node->name);
+		is($node->sql("SELECT string_agg(no || who, ' ' ORDER BY no) FROM $table"), '1ann 20ann 40bob', "$table: the first row stays on " . $node->name);
+		is(quarantined($node, $table), "unique $constraint{$table}", "$table: the later row is quarantined on " . $node->name);
 	}
 }
 ok($b->wait_for('SELECT string_agg(no::text, \' \') FROM small', '20'), 'a CHECK that one node has: the row that passes it comes');
-is(quarantined($b, 'small'), 'check is_small', 'the other is quarantined there');
-is(quarantined($a, 'small'), '', 'and only there');
+is(quarantined($b, 'small'), 'check is_small', 'a row that fails the CHECK of one node is quarantined there');
+is(quarantined($a, 'small'), '', 'nothing is quarantined on the node without the CHECK');
 
 # a quarantined row takes changes, and comes back
 $a->sql("DELETE FROM $_ WHERE no = 1") for grep { $_ ne 'small' } @tables;
@@ -87,17 +87,17 @@ for my $table (@halves)
 	$g->converged_ok("$table: what one node has of a row does not go with what the other has", $table);
 	for my $node ($g->nodes)
 	{
-		is($node->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"), '1 3 4 5', "$table: all others are there on " . $node->name);
+		is($node->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"), '1 3 4 5', "$table: all other rows are there on " . $node->name);
 		like(quarantined($node, $table), $says{$table}, "$table: the row is quarantined on " . $node->name);
 	}
 }
 $g->all('DROP INDEX entry_x_y_idx, expr_expr_idx');
 $b->sql('INSERT INTO seat VALUES (99)');
-ok($_->wait_for('SELECT (SELECT count(*) FROM entry), (SELECT count(*) FROM expr)', '5|5'), 'they come back once they can be written, on ' . $_->name) for $g->nodes;
-is($_->sql('SELECT length(x) + length(y) FROM entry WHERE id = 2'), '3840', 'with both halves') for $g->nodes;
+ok($_->wait_for('SELECT (SELECT count(*) FROM entry), (SELECT count(*) FROM expr)', '5|5'), 'rows come back once they can be written, on ' . $_->name) for $g->nodes;
+is($_->sql('SELECT length(x) + length(y) FROM entry WHERE id = 2'), '3840', 'a row comes back with the writes of both nodes') for $g->nodes;
 $a->sql('DELETE FROM page WHERE id = 1; INSERT INTO page (id, c1) VALUES (2, $$new$$)');
-$g->converged_ok('an insert takes the place of one', 'page');
-is($b->sql('SELECT c1 FROM page WHERE id = 2')=~ s/ +$//r, 'new', 'on the other node, too');
+$g->converged_ok('an insert takes the place of a quarantined row', 'page');
+is($b->sql('SELECT c1 FROM page WHERE id = 2')=~ s/ +$//r, 'new', 'the insert replaces the quarantined row on the other node');
 
 # --- PostgreSQL 18: a CHECK that is not enforced, a key that is about periods ------------------
 if ($a->sql('SHOW server_version_num') >= 180000)
@@ -107,7 +107,7 @@ if ($a->sql('SHOW server_version_num') >= 180000)
 	$g->replicate('loose', 'price');
 	$a->sql('INSERT INTO loose VALUES (1, 1), (2, -1); UPDATE loose SET v = -5 WHERE id = 1');
 	$g->converged_ok('a CHECK that is not enforced', 'loose');
-	is($b->sql('SELECT v FROM loose ORDER BY id'), "-5\n-1", 'sets nothing quarantined');
+	is($b->sql('SELECT v FROM loose ORDER BY id'), "-5\n-1", 'a CHECK that is not enforced quarantines nothing');
 	$g->cut('a', 'b');
 	$a->sql("INSERT INTO price VALUES ('[5,6)', '[2026-01-01,2026-03-01)', 1)");
 	$b->sql("INSERT INTO price VALUES ('[5,6)', '[2026-02-01,2026-04-01)', 2), ('[5,6)', '[2026-05-01,2026-06-01)', 3)");
@@ -116,7 +116,7 @@ if ($a->sql('SHOW server_version_num') >= 180000)
 	is($_->sql('SELECT amount FROM price ORDER BY 1'), "1\n3", 'where two overlap the first stays on ' . $_->name) for $g->nodes;
 	$b->sql("UPDATE price SET valid = '[2026-01-01,2026-02-01)' WHERE amount = 1; INSERT INTO price VALUES ('[5,6)', '[2026-04-01,2026-04-15)', 4)");
 	$g->converged_ok('a period is split', 'price');
-	is($_->sql('SELECT amount FROM price ORDER BY 1'), "1\n2\n3\n4", 'and makes room on ' . $_->name) for $g->nodes;
+	is($_->sql('SELECT amount FROM price ORDER BY 1'), "1\n2\n3\n4", 'a split period makes room on ' . $_->name) for $g->nodes;
 }
 
 # --- domains and functions that refuse what comes of a merge ------------------------------
@@ -142,18 +142,18 @@ for my $table (qw(stocked reachable validated))
 	ok($_->wait_for("SELECT reason FROM converge.quarantine WHERE relid = '$table'::regclass", 'value'), "$table: the merged row is quarantined on " . $_->name) for $a, $b;
 }
 $a->sql(q{INSERT INTO stocked VALUES (2, converge.pncounter(10)); INSERT INTO reachable VALUES (2, '{"mail": 1, "phone": 2}')});
-ok($b->wait_for('SELECT count(*) FROM stocked, reachable', '1'), 'another row');
+ok($b->wait_for('SELECT count(*) FROM stocked, reachable', '1'), 'another row with a domain arrives');
 $g->cut('a', 'b');
 $b->sql("UPDATE stocked SET v = v - 6; UPDATE reachable SET v = v - 'mail'");
 $a->write_after($b);
 $a->sql("UPDATE stocked SET v = v - 6; DELETE FROM stocked; UPDATE reachable SET v = v - 'phone'");
 $g->heal('a', 'b');
-$g->converged_ok('is deleted or quarantined with such a value', 'stocked', 'reachable');
+$g->converged_ok('a row is deleted or quarantined with a value that its domain refuses', 'stocked', 'reachable');
 $a->sql(q{INSERT INTO stocked VALUES (2, converge.pncounter(5)); INSERT INTO reachable VALUES (2, '{"mail": 3}')});
-ok($_->wait_for('SELECT converge.value(s.v), r.v FROM stocked s, reachable r', '5|{"mail": 3}'), 'and can be inserted again, on ' . $_->name) for $a, $b;
+ok($_->wait_for('SELECT converge.value(s.v), r.v FROM stocked s, reachable r', '5|{"mail": 3}'), 'a row with a refused value can be inserted again, on ' . $_->name) for $a, $b;
 $a->sql('DELETE FROM stocked; DELETE FROM reachable');
 $g->all('ALTER DOMAIN stock DROP CONSTRAINT stock_check; ALTER DOMAIN contact DROP CONSTRAINT contact_check; ALTER TABLE validated DROP CONSTRAINT validated_v_check');
-ok($_->wait_for('SELECT converge.value(s.v), r.v, d.v FROM stocked s, reachable r, validated d', '-2|{}|-2'), 'and comes back whole on ' . $_->name) for $a, $b;
+ok($_->wait_for('SELECT converge.value(s.v), r.v, d.v FROM stocked s, reachable r, validated d', '-2|{}|-2'), 'a row with a refused value comes back whole on ' . $_->name) for $a, $b;
 
 unlike(PostgreSQL::Test::Utils::slurp_file($_->server->logfile), qr/terminated by signal/, 'no process has crashed on ' . $_->name) for $g->nodes;
 

@@ -21,14 +21,14 @@ $c->sql("INSERT INTO t VALUES (3, 0, 3, 'three')");
 my $reasons = "SELECT string_agg(reason, ' ' ORDER BY reason) FROM converge.quarantine";
 ok($b->wait_for($reasons, 'unique unique'), 'two rows wait for the value of a third');
 $a->sql("UPDATE t SET v = 'too long'");
-ok($b->wait_for($reasons, 'unique value'), 'the earlier of them gets a value that does not fit');
+ok($b->wait_for($reasons, 'unique value'), 'the earlier waiting row gets a value that does not fit');
 $b->sql('DELETE FROM t');
-ok($b->wait_for('SELECT id FROM t', '3'), 'so the later one is next');
+ok($b->wait_for('SELECT id FROM t', '3'), 'the later row comes in before one that does not fit');
 
 $b->sql('ALTER TABLE t ALTER v TYPE text');
-ok($b->wait_for('SELECT id FROM t', '2'), 'until it fits');
+ok($b->wait_for('SELECT id FROM t', '2'), 'the earlier row comes in once it fits');
 $a->resume($_) for qw(b c);
 $c->resume($_) for qw(a b);
-$g->converged_ok('the nodes agree', 't');
+$g->converged_ok('at the end', 't');
 
 done_testing();

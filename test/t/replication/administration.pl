@@ -52,14 +52,14 @@ for my $table (sort keys %reindexed)
 	is($err, '', "$table: REINDEX CONCURRENTLY ends");
 	my ($rows, $entries) = counts($a, $table, $reindexed{$table});
 	cmp_ok($rows, '>', 0, "$table: has rows");
-	is($entries, $rows, "$table: all of them are in the new index");
+	is($entries, $rows, "$table: all rows are in the new index");
 	$n++;
 }
 $old->quit;
 is($a->sql("SELECT count(*) FROM converge.tables WHERE \"table\" = 'later'::regclass"), 1, 'a table replicated meanwhile is known');
 $b->sql("SELECT converge.replicate('later')");
 $a->sql('INSERT INTO later VALUES (1)');
-$g->converged_ok('and replicated', 't', 'keyless', 'later');
+$g->converged_ok('with a table that was replicated during REINDEX', 't', 'keyless', 'later');
 
 # --- indexes of other people ----------------------------------------------------------------------------
 $a->sql("CREATE INDEX mine_1 ON converge.tombstones (length(key)) WHERE relid > 0; CREATE INDEX mine_2 ON converge.own_0 (stamp);
@@ -68,12 +68,12 @@ $a->sql('DELETE FROM t WHERE id BETWEEN 200 AND 220');
 $b->sql('DELETE FROM t WHERE id BETWEEN 221 AND 240');
 $g->converged_ok('indexes on expressions, partial ones and other kinds do no harm', 't');
 my @counts = counts($a, 'converge.tombstones', 'length(key) > 0 AND relid > 0');
-is($counts[0], $counts[1], 'and have all rows');
+is($counts[0], $counts[1], 'indexes of users on our tables have all rows');
 @counts = counts($a, 'converge.own_0', 'stamp > 0');
-is($counts[0], $counts[1], 'those of the own log too');
+is($counts[0], $counts[1], 'indexes of users on the own log have all rows');
 $a->sql('DROP INDEX converge.mine_1, converge.mine_2, converge.mine_3, converge.mine_4');
-$a->fails_ok('DROP INDEX converge.tombstones_key_idx', '2BP01', qr/pg_converge requires it/, 'ours cannot be dropped');
-$a->fails_ok('DROP INDEX CONCURRENTLY converge.log_3_idx', '2BP01', qr/pg_converge requires it/, 'nor concurrently');
+$a->fails_ok('DROP INDEX converge.tombstones_key_idx', '2BP01', qr/pg_converge requires it/, 'our indexes cannot be dropped');
+$a->fails_ok('DROP INDEX CONCURRENTLY converge.log_3_idx', '2BP01', qr/pg_converge requires it/, 'our indexes cannot be dropped concurrently');
 
 # --- VACUUM FULL of the own log, while another scan is in the middle of it -----------------------------------
 sub disorder
@@ -92,18 +92,18 @@ $a->sql("DO \$\$ BEGIN FOR i IN 1..3000 LOOP INSERT INTO t VALUES (10000 + i, re
 is(disorder(), 0, 'the own log is in order');
 cut_scan();
 $a->sql('VACUUM FULL converge.own_0');
-is(disorder(), 0, 'and is after VACUUM FULL');
+is(disorder(), 0, 'the own log is in order after VACUUM FULL');
 cut_scan();
 $a->sql('ALTER TABLE converge.own_0 SET UNLOGGED');
 $a->sql('ALTER TABLE converge.own_0 SET LOGGED');
-is(disorder(), 0, 'and after an ALTER TABLE that copies it');
+is(disorder(), 0, 'the own log is in order after an ALTER TABLE that copies it');
 is($a->sql('SHOW synchronize_seqscans'), 'on', 'the setting is as it was');
 $a->sql('CREATE INDEX mine ON converge.own_0 (stamp DESC)');
-$a->fails_ok('CLUSTER converge.own_0 USING mine', '0A000', qr/cannot cluster table "own_0"/, 'it is not sorted by something else');
-$a->fails_ok('ALTER TABLE converge.own_0 CLUSTER ON mine', '0A000', qr/cannot cluster table "own_0"/, 'nor later');
+$a->fails_ok('CLUSTER converge.own_0 USING mine', '0A000', qr/cannot cluster table "own_0"/, 'the own log cannot be clustered by another index');
+$a->fails_ok('ALTER TABLE converge.own_0 CLUSTER ON mine', '0A000', qr/cannot cluster table "own_0"/, 'CLUSTER ON is refused for the own log');
 $a->sql('DROP INDEX converge.mine');
 $b->sql("SELECT converge.peer_resume('a')");
-$g->converged_ok('the peer gets all of it', 't');
+$g->converged_ok('after the own log was rewritten', 't');
 my $last = $a->sql('SELECT last_seq FROM converge.node_info()');
 $a->server->restart;
 $a->wait_ready;
@@ -143,10 +143,10 @@ is($old_node->sql('SELECT last_seq FROM converge.node_info()'), $seq, 'the last 
 $old_node->sql('ALTER EXTENSION pg_converge UPDATE');
 is(join('|', counts($old_node, 'converge.tombstones', 'relid > 0')), '60|60', 'the update makes the index whole');
 is($old_node->sql('SELECT count(*), max(seq), count(*) FILTER (WHERE part = 0) FROM converge.log_0'), "$entries|$seq|$entries",
-	'and moves the entries to where they have an index');
+	'the update moves the entries to where they have an index');
 $server->restart;
 $old_node->wait_ready;
-is($old_node->sql('SELECT last_seq FROM converge.node_info()'), $seq, 'where they are found');
+is($old_node->sql('SELECT last_seq FROM converge.node_info()'), $seq, 'the moved entries are found');
 $server->safe_psql('postgres', 'DROP DATABASE old');
 
 # --- a library older than the tables: columns that it does not know ----------------------------------------------
@@ -166,7 +166,7 @@ $a->server->stop('immediate');
 $a->start;
 $a->wait_ready;
 $a->sql('UPDATE wide SET v = 1');
-$g->converged_ok('after a crash too', 't', 'wide');
+$g->converged_ok('after a crash with unknown columns', 't', 'wide');
 is($a->sql('SELECT count(*) FROM converge.tombstones WHERE next1 = 4702111234474983745'),
 	$a->sql('SELECT count(*) FROM converge.tombstones'), 'the unknown columns have their defaults');
 unlike(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/terminated by signal|PANIC/, 'no process has crashed');

@@ -21,7 +21,7 @@ $b->wait_for("SELECT n_tup_upd >= 300 FROM pg_stat_user_tables WHERE relname = '
 my ($updates, $scans) = counted();
 $a->sql('UPDATE t SET v = 2');
 $b->wait_for("SELECT n_tup_upd >= $updates + 300 FROM pg_stat_user_tables WHERE relname = 't'", 't');
-cmp_ok((counted())[1] - $scans, '<', 100, 'they are mostly found without the index');
+cmp_ok((counted())[1] - $scans, '<', 100, 'rows are mostly found without the index');
 
 sub places { return $b->sql("SELECT string_agg(ctid::text, ' ' ORDER BY id) FROM t WHERE id <= 300") }
 
@@ -33,7 +33,7 @@ sub moved_ok
 	$g->converged_ok("$what: rows as they were", 't');
 	my $before = places();
 	$b->sql($_) for @sql;
-	isnt(places(), $before, "$what: they are somewhere else on b");
+	isnt(places(), $before, "$what: the rows are somewhere else on b");
 	$a->sql('UPDATE t SET v = v + 1');
 	$g->converged_ok($what, 't');
 	is($b->sql('SELECT min(v) = max(v) FROM t'), 't', "$what: each row was written once");
@@ -43,24 +43,24 @@ moved_ok('the table has another file', 'DELETE FROM t WHERE id % 3 = 0', 'VACUUM
 moved_ok('the rows are in another order', 'CREATE INDEX ON t ((-id))', 'CLUSTER t USING t_expr_idx', 'DROP INDEX t_expr_idx');
 
 # One row has the place of another, which comes back.
-$g->converged_ok('before', 't');
+$g->converged_ok('before locations are reused', 't');
 my $place = $b->sql('SELECT ctid FROM t WHERE id = 1');
 $a->sql('DELETE FROM t');
-$g->converged_ok('all are deleted', 't');
+$g->converged_ok('all rows are deleted', 't');
 $b->sql('VACUUM t');
 $b->sql("INSERT INTO t SELECT i, 7, repeat('f', 100) FROM generate_series(1001, 1300) i");
-$g->converged_ok('others are inserted', 't');
-is($b->sql("SELECT count(*) FROM t WHERE ctid = '$place'"), '1', 'and one of them has the place of a former row');
+$g->converged_ok('other rows are inserted', 't');
+is($b->sql("SELECT count(*) FROM t WHERE ctid = '$place'"), '1', 'a new row has the place of a former row');
 $a->sql("INSERT INTO t SELECT i, 8, repeat('g', 100) FROM generate_series(1, 300) i");
 $a->sql('UPDATE t SET v = 9 WHERE id <= 300');
-$g->converged_ok('those come back', 't');
-is($b->sql('SELECT v, count(*) FROM t GROUP BY v ORDER BY v'), "7|300\n9|300", 'and nothing else is written');
+$g->converged_ok('the deleted rows come back', 't');
+is($b->sql('SELECT v, count(*) FROM t GROUP BY v ORDER BY v'), "7|300\n9|300", 'no row is written in place of another');
 
 # The place is gone: the table has been cut off there.
 $a->sql('DELETE FROM t WHERE id > 10');
-$g->converged_ok('most are deleted', 't');
+$g->converged_ok('most rows are deleted', 't');
 $b->sql('VACUUM (TRUNCATE) t');
 $a->sql("INSERT INTO t SELECT i, 1, repeat('h', 100) FROM generate_series(1001, 1300) i");
 $g->converged_ok('rows are inserted where there is no page', 't');
-is($b->sql('SELECT count(*) FROM t'), '310', 'all are there');
+is($b->sql('SELECT count(*) FROM t'), '310', 'all rows are there after the table was cut short');
 done_testing();

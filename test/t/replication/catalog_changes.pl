@@ -37,7 +37,7 @@ sub written_ok
 }
 
 my $row = "'ok', '{ok,bad}', 's', 1, '(1,2)'";
-written_ok('before', $row);
+written_ok('before any change', $row);
 $g->all('ALTER SCHEMA shop RENAME TO "the Shop"');
 $table = '"the Shop".t';
 written_ok('a schema was renamed', $row);
@@ -67,7 +67,7 @@ SQL
 $_->sql(qq{SELECT converge.replicate('"the Shop".t')}) for $a, $b;
 $id = 0;
 written_ok('the extension was made again', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
-is($_->sql('SELECT count(*) > 0 FROM converge.descriptors'), 't', 'the new one describes the table on ' . $_->name) for $a, $b;
+is($_->sql('SELECT count(*) > 0 FROM converge.descriptors'), 't', 'the new extension describes the table on ' . $_->name) for $a, $b;
 
 # on one node only: it goes on as somebody new, and gets what it had given
 $a->sql(q{DROP EXTENSION pg_converge CASCADE; TRUNCATE "the Shop".t; CREATE EXTENSION pg_converge; SELECT converge.grant_peer('replicator')});
@@ -86,7 +86,7 @@ ok($a->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.former
 $a->sql(q{INSERT INTO converge.column_strategies SELECT 'heard'::regclass, 'n', 'counter', replica_id, 1, 2 FROM converge.node_info(); ANALYZE heard});
 $holder->query_safe('COMMIT');
 $reader->query_safe('UPDATE heard SET n = n + 1 WHERE id = 2');
-like($a->sql('SELECT converge.describe(converge.state(heard)) FROM heard WHERE id = 2'), qr/counts/, 'its next statement knows what has changed');
+like($a->sql('SELECT converge.describe(converge.state(heard)) FROM heard WHERE id = 2'), qr/counts/, 'the next statement of the session knows what has changed');
 $_->quit for $holder, $reader;
 
 $_->quit for values %session;

@@ -47,9 +47,9 @@ ok($b->wait_for("SELECT clock_timestamp() - xact_start > '1s' FROM pg_stat_activ
 	'a transaction of the receiver outlives all timeouts');
 is_deeply([ map { $_->worker_pids('receiver') } $g->nodes ], \@receivers, 'no timeout has hit a connection');
 $b->sql("SELECT pg_cancel_backend($receivers[1])");
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/canceling statement due to user request/), 'it can be canceled');
+ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/canceling statement due to user request/), 'a transaction of the receiver can be canceled');
 $lock->query_safe('SELECT pg_advisory_unlock(1)');
-$g->converged_ok('the next attempt is not, and is committed', 't');
+$g->converged_ok('the attempt after the cancel commits', 't');
 
 # --- VACUUM ------------------------------------------------------------------------------
 ok($a->wait_for("SELECT bool_or(backend_xmin IS NULL) FROM pg_stat_activity
@@ -73,8 +73,8 @@ $a->sql("INSERT INTO t VALUES (2, 'meanwhile')");
 $lock->query_safe('COMMIT');
 $lock->quit;
 $_->[2]->finish for @waiting;
-is(${ $waiting[0][3] }, "t\n", 'it returns when the peer has all');
-is(${ $waiting[1][3] }, "t|1\n", 'and one that reads a table sees it as it was');
+is(${ $waiting[0][3] }, "t\n", 'a waiting call returns when the peer has all');
+is(${ $waiting[1][3] }, "t|1\n", 'a waiting query that reads a table sees it as it was');
 
 # --- a smart shutdown, while one client is still at work -----------------------------------
 my $last = $a->server->background_psql('postgres');
@@ -92,7 +92,7 @@ ok(wait_stopped($a), 'the server does not wait for its peers');
 }
 $a->wait_ready;
 $b->sql("INSERT INTO t VALUES (4, 'welcome')");
-$g->converged_ok('they come back when it is up again', 't');
+$g->converged_ok('after the smart shutdown and a start', 't');
 
 # connections are refused with "the database system is shutting down"
 sub wait_refused

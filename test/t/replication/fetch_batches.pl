@@ -41,10 +41,10 @@ is($sizes[0], 1, 'the first row comes alone');
 is(sum(@sizes), 300, 'no row comes twice, and none of a table that lacks nothing');
 
 @sizes = batches('t', 'UPDATE t SET n = 2; UPDATE t SET n = 3');
-cmp_ok(scalar @sizes, '<=', 10, 'so does one transaction');
+cmp_ok(scalar @sizes, '<=', 10, 'one large transaction needs a few round trips');
 
 @sizes = batches('keyless', one_by_one('UPDATE keyless SET n = 1 WHERE id = i'));
-cmp_ok(scalar @sizes, '<=', 10, 'and a table without a key');
+cmp_ok(scalar @sizes, '<=', 10, 'a table without a key needs a few round trips');
 
 # The last batch is still in memory, and has this row as it was.
 $b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM keyless WHERE id = 300');

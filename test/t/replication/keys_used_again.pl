@@ -16,20 +16,20 @@ my @cases = (
 		INSERT INTO T VALUES (1), (1) ON CONFLICT DO NOTHING; DELETE FROM T WHERE id BETWEEN 2 AND 1024;
 		WITH d AS (DELETE FROM T WHERE id = 1 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d}, 'again', 1023 ],
 	[ 'one statement deletes and inserts', q{WITH d AS (DELETE FROM T WHERE id <= 3 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d}, 'again', 0 ],
-	[ '... rows that were written before', q{UPDATE T SET v = 'x' WHERE id <= 3;
+	[ 'one statement deletes and inserts rows that were written before', q{UPDATE T SET v = 'x' WHERE id <= 3;
 		WITH d AS (DELETE FROM T WHERE id <= 3 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d}, 'again', 0 ],
-	[ '... by moving keys', q{UPDATE T SET v = 'again' WHERE id <= 3; UPDATE T SET id = id - 1 WHERE id <= 3}, 'again', 1 ],
-	[ '... while a function inserts another row', q{UPDATE T SET v = 'again' WHERE id <= 3;
+	[ 'one statement deletes and inserts by moving keys', q{UPDATE T SET v = 'again' WHERE id <= 3; UPDATE T SET id = id - 1 WHERE id <= 3}, 'again', 1 ],
+	[ 'one statement deletes and inserts while a function inserts another row', q{UPDATE T SET v = 'again' WHERE id <= 3;
 		WITH d AS (DELETE FROM T WHERE id <= 3 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d RETURNING put_T(-id)}, 'again', 0 ],
 	[ 'a function inserts what its statement has deleted', 'WITH d AS (DELETE FROM T WHERE id = 1 RETURNING id) SELECT put_T(id) FROM d', 'again', 0 ],
-	[ '... many rows', 'WITH d AS (DELETE FROM T WHERE id <= 300 RETURNING id) SELECT count(put_T(id)) FROM d', 'again', 0 ],
-	[ '... in RETURNING', 'DELETE FROM T WHERE id = 1 RETURNING put_T(id)', 'again', 0 ],
-	[ '... after a change of the key', 'UPDATE T SET id = -1 WHERE id = 1 RETURNING put_T(1)', 'again', 0 ],
-	[ '... and updates it', q{CREATE FUNCTION mark_T(i int) RETURNS int LANGUAGE sql AS $$ UPDATE T SET v = 'marked' WHERE id = i RETURNING id $$;
+	[ 'a function inserts many rows that its statement has deleted', 'WITH d AS (DELETE FROM T WHERE id <= 300 RETURNING id) SELECT count(put_T(id)) FROM d', 'again', 0 ],
+	[ 'a function inserts a deleted key in RETURNING', 'DELETE FROM T WHERE id = 1 RETURNING put_T(id)', 'again', 0 ],
+	[ 'a function inserts a key that its statement has changed', 'UPDATE T SET id = -1 WHERE id = 1 RETURNING put_T(1)', 'again', 0 ],
+	[ 'a function inserts a deleted key and updates it', q{CREATE FUNCTION mark_T(i int) RETURNS int LANGUAGE sql AS $$ UPDATE T SET v = 'marked' WHERE id = i RETURNING id $$;
 		DELETE FROM T WHERE id = 1 RETURNING mark_T(put_T(id))}, 'marked', 0 ],
-	[ '... and deletes it again', q{CREATE FUNCTION drop_T(i int) RETURNS int LANGUAGE sql AS $$ DELETE FROM T WHERE id = i RETURNING id $$;
+	[ 'a function inserts a deleted key and deletes it again', q{CREATE FUNCTION drop_T(i int) RETURNS int LANGUAGE sql AS $$ DELETE FROM T WHERE id = i RETURNING id $$;
 		DELETE FROM T WHERE id = 1 RETURNING drop_T(put_T(id))}, '', 1 ],
-	[ '... in the condition of a plain DELETE', q{DELETE FROM T WHERE CASE WHEN id = 2 THEN put_T(1) = 1 ELSE id = 1 END}, 'again', 1 ],
+	[ 'a function inserts a deleted key in the condition of a plain DELETE', q{DELETE FROM T WHERE CASE WHEN id = 2 THEN put_T(1) = 1 ELSE id = 1 END}, 'again', 1 ],
 	[ 'a trigger inserts a later row of its DELETE', q{CREATE FUNCTION back_T() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM put_T(2); RETURN NULL; END $$;
 		CREATE TRIGGER back AFTER DELETE ON T FOR EACH ROW WHEN (OLD.id = 1) EXECUTE FUNCTION back_T(); DELETE FROM T WHERE id <= 2}, '', 1 ]);
 
@@ -56,7 +56,7 @@ for my $kind (
 		$a->sql("BEGIN; $sql; COMMIT");
 		$a->wait_synced;
 		$what .= " ($name)";
-		is($_->sql("SELECT v FROM $table WHERE id = 1") . ' ' . $_->tombstones($table), "$value $graves", "$what: on " . $_->name) for $a, $b;
+		is($_->sql("SELECT v FROM $table WHERE id = 1") . ' ' . $_->tombstones($table), "$value $graves", "$what: the rows are as expected on " . $_->name) for $a, $b;
 		is($b->sql("SELECT count(*) FROM $table WHERE c::int8 <> 5"), 0, "$what: nothing is counted twice") if $columns;
 		$a->sql("INSERT INTO $table VALUES (1) ON CONFLICT DO NOTHING");
 		$a->wait_synced;
@@ -73,7 +73,7 @@ $a->sql("INSERT INTO p VALUES (1, 'old')");
 $a->sql('DELETE FROM p');
 $a->sql("CREATE TABLE p1 (LIKE p); INSERT INTO p1 (id, v) VALUES (1, 'new')");
 is($a->sql('ALTER TABLE p ATTACH PARTITION p1 FOR VALUES IN (1); SELECT v FROM p'), 'new', 'an attached row comes after the delete');
-$g->converged_ok('on all nodes', 'p');
-is($_->tombstones('p'), 0, 'and the tombstone is gone on ' . $_->name) for $a, $b;
+$g->converged_ok('after a partition has brought a deleted key', 'p');
+is($_->tombstones('p'), 0, 'the tombstone of the attached row is gone on ' . $_->name) for $a, $b;
 
 done_testing();

@@ -44,8 +44,8 @@ sub same_ok
 {
 	my ($what, $sql, $look, $expected) = @_;
 	my $plain = outcome('plain', $sql, $look);
-	like($plain, $expected, "$what: an ordinary table");
-	is(outcome($_, $sql, $look), $plain, "$what: the same with row states in: $_") for grep { $_ ne 'plain' } @ways;
+	like($plain, $expected, "$what: an ordinary table gives the expected result");
+	is(outcome($_, $sql, $look), $plain, "$what: the result is the same with row states in: $_") for grep { $_ ne 'plain' } @ways;
 	return;
 }
 $g->all("CREATE SCHEMA $_; CREATE TABLE $_.outcome (state text)") for @ways;
@@ -58,9 +58,9 @@ $a->sql(in_schema($_, q{INSERT INTO person VALUES (1, NULL, 'eve'), (3, NULL, 'a
 my $people = 'SELECT id, deputy, name FROM person ORDER BY id; SELECT id, owner FROM room ORDER BY id';
 my $replace = 'WITH old AS (DELETE FROM person WHERE id IN (%s) RETURNING *) INSERT INTO person (id, deputy, name) SELECT id, %s, name || 1 FROM old';
 same_ok('one of a pair is replaced', sprintf($replace, 3, 'deputy'), $people, qr/^23503 .*\n3\|7\|ann/s);
-same_ok('both are', sprintf($replace, '3, 7', 'deputy'), $people, qr/^\w{5}/);
+same_ok('both of a pair are replaced', sprintf($replace, '3, 7', 'deputy'), $people, qr/^\w{5}/);
 same_ok('a row comes again with a parent that is not there', sprintf($replace, 4, 99), $people, qr/^23503 /);
-same_ok('with another one', sprintf($replace, 4, 8), $people, qr/^00000\n.*4\|8\|dan1/s);
+same_ok('a row comes again with another parent', sprintf($replace, 4, 8), $people, qr/^00000\n.*4\|8\|dan1/s);
 same_ok('a row is replaced by one that refers to itself, and goes with those that refer to it', sprintf($replace, 8, 'id'), $people, qr/^00000\n/);
 same_ok('a parent is replaced, and its children go', sprintf($replace, 1, 'NULL::int'), $people, qr/^00000\n1\|\|eve1/);
 
@@ -72,14 +72,14 @@ make(q{CREATE TABLE m (day date, k int, PRIMARY KEY (day, k)) PARTITION BY RANGE
 	CREATE TABLE m_02_rest PARTITION OF m_02 DEFAULT}, 'm');
 my $days = 'SELECT tableoid::regclass, day, k FROM m ORDER BY day, k';
 same_ok('a row for another month', q{INSERT INTO m_01 VALUES ('2025-02-03', 1)}, $days, qr/^23514 /);
-same_ok('several, of which one does not fit', q{INSERT INTO m_01 VALUES ('2025-01-03', 1), ('2025-03-03', 1)}, $days, qr/^23514 /);
+same_ok('several rows, of which one does not fit', q{INSERT INTO m_01 VALUES ('2025-01-03', 1), ('2025-03-03', 1)}, $days, qr/^23514 /);
 same_ok('a partition of a partition', q{INSERT INTO m_02_1 VALUES ('2025-02-03', 2)}, $days, qr/^23514 /);
 same_ok('a partition for the rest', q{INSERT INTO m_02_rest VALUES ('2025-02-03', 1)}, $days, qr/^23514 /);
-same_ok('one that is partitioned itself', q{INSERT INTO m_02 VALUES ('2025-01-03', 1)}, $days, qr/^23514 /);
+same_ok('a default partition that is partitioned itself', q{INSERT INTO m_02 VALUES ('2025-01-03', 1)}, $days, qr/^23514 /);
 same_ok('no partition at all', q{INSERT INTO m VALUES ('2026-01-03', 1)}, $days, qr/^23514 /);
 same_ok('rows that fit', q{INSERT INTO m_02_1 VALUES ('2025-02-03', 1); INSERT INTO m_02_rest VALUES ('2025-02-03', 5); INSERT INTO m_01 VALUES ('2025-01-03', 1)}, $days, qr/^00000\n.*m_02_rest/s);
 same_ok('an update out of the partition', q{UPDATE m_01 SET day = '2025-02-04'}, $days, qr/^23514 /);
-same_ok('the same by ON CONFLICT', q{INSERT INTO m_01 VALUES ('2025-01-03', 1) ON CONFLICT (day, k) DO UPDATE SET day = '2025-02-04'}, $days, qr/^\w{5} /);
+same_ok('an ON CONFLICT update out of the partition', q{INSERT INTO m_01 VALUES ('2025-01-03', 1) ON CONFLICT (day, k) DO UPDATE SET day = '2025-02-04'}, $days, qr/^\w{5} /);
 
-$g->converged_ok('both nodes have it', map { ("$_.person", "$_.room", "$_.m") } sort keys %state);
+$g->converged_ok('after all statements', map { ("$_.person", "$_.room", "$_.m") } sort keys %state);
 done_testing();

@@ -78,7 +78,7 @@ if ($version >= 18)
 	is($one->sql(q{SELECT key ->> 'id' FROM converge.orphans('booking')}),
 		2, 'a period that its parents no longer cover is an orphan');
 	is($one->sql(q{SELECT count(*) FROM converge.orphans('history')}),
-		0, 'a key that is not enforced has none');
+		0, 'a foreign key that is not enforced has no orphans');
 }
 
 if ($version >= 17)
@@ -87,7 +87,7 @@ if ($version >= 17)
 	$two->try('SELECT converge.leave_group()');
 	like(($two->try('SELECT 1'))[2], qr/WARNING: .*login trigger was rolled back/,
 		'a login trigger keeps nobody out of a node that takes no writes');
-	$g->server->connect_fails('dbname=two user=shop', 'unless it means to',
+	$g->server->connect_fails('dbname=two user=shop', 'a login trigger can still refuse a login on purpose',
 		expected_stderr => qr/closed for the night/);
 }
 

@@ -41,22 +41,22 @@ sub settled
 $a->sql(q{COPY t FROM STDIN;} . "\n" . join('', map { "$_\t0\t0\n" } 1 .. 10_000) . "\\.\n");
 $b->sql('INSERT INTO u SELECT md5(i::text)::uuid, i, 0, 0 FROM generate_series(1, 5000) i');
 $g->converged_ok('rows are loaded here and on the peer', qw(t u));
-is($a->sql(join ';', singles('t'), packed('t'), singles('u'), packed('u')), "0\n10000\n0\n5000", 'their states are all in packs');
+is($a->sql(join ';', singles('t'), packed('t'), singles('u'), packed('u')), "0\n10000\n0\n5000", 'the states of loaded rows are all in packs');
 my $bytes = 'SELECT sum(pg_column_size(p)) / sum(states) FROM converge.state_packs p WHERE ';
-cmp_ok($a->sql($bytes . of('t')), '<=', 8, 'with a few bytes for a number');
-cmp_ok($a->sql($bytes . of('u')), '<=', 30, 'and some more for a uuid');
+cmp_ok($a->sql($bytes . of('t')), '<=', 8, 'a packed state takes a few bytes with a number as key');
+cmp_ok($a->sql($bytes . of('u')), '<=', 30, 'a packed state takes at most 30 bytes with a uuid as key');
 unlike($a->sql("BEGIN; EXPLAIN ANALYZE $_; ROLLBACK"), qr/Trigger/, "no trigger fires for $_") for 'UPDATE t SET v = 1', 'DELETE FROM t';
 
 $a->sql('UPDATE t SET v = 1 WHERE id <= 6000; DELETE FROM t WHERE id BETWEEN 5001 AND 7000; UPDATE u SET v = 1');
 $g->converged_ok('updates and deletes', qw(t u));
 $b->sql('UPDATE t SET w = 1 WHERE id <= 9000; DELETE FROM u WHERE i > 4000; ' . fill(6001, 8000));
-$g->converged_ok('and those of the peer', qw(t u));
-cmp_ok($a->sql(layers('t')), '>=', 4, 'lie in layers');
+$g->converged_ok('updates and deletes of the peer', qw(t u));
+cmp_ok($a->sql(layers('t')), '>=', 4, 'later packs lie in layers');
 $a->sql('UPDATE t SET v = v + 1 WHERE id <= 500') for 1 .. 8;
-is($a->sql(layers('t')), 8, 'of which there are only so many');
-cmp_ok($a->sql(singles('t')), '>=', 500, 'then states are stored one by one');
+is($a->sql(layers('t')), 8, 'the number of layers is limited');
+cmp_ok($a->sql(singles('t')), '>=', 500, 'states are stored one by one when the layers are used up');
 $a->sql('UPDATE t SET v = 2 WHERE id = 9000; DELETE FROM t WHERE id IN (1, 9001, 9002); INSERT INTO t VALUES (9002, 3, 3); UPDATE t SET id = 20000 WHERE id = 9003');
-$g->converged_ok('as are those of single rows', 't');
+$g->converged_ok('after writes to single rows', 't');
 
 # An insert stores its state without a search, and has to notice if the key has one.
 $a->sql('INSERT INTO t VALUES (9950, 0, 0) ON CONFLICT (id) DO UPDATE SET v = 3');
@@ -67,7 +67,7 @@ for my $id (9950, 9960)
 	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = $id; RESET session_replication_role; INSERT INTO t VALUES ($id, 4, 4)");
 	is($a->sql(singles('t') . " AND keyhash = $id"), 1, "row $id, which went unnoticed and is inserted again, has one entry");
 }
-$g->converged_ok('and goes on from its state, single or packed', 't');
+$g->converged_ok('a reinserted row goes on from its state, single or packed', 't');
 
 # --- savepoints, and what a transaction sees of its own -------------------------------------------------
 $a->sql('BEGIN; ' . fill(11001, 11500) . '; SAVEPOINT s; UPDATE t SET v = 9 WHERE id > 9500; DELETE FROM t WHERE id > 11200; SAVEPOINT inside; TRUNCATE t; '
@@ -90,7 +90,7 @@ $g->converged_ok('a trigger reads, changes and deletes states that are still in 
 $a->sql('SET maintenance_work_mem = 1024; SET hash_mem_multiplier = 1; BEGIN; SAVEPOINT s;
 	INSERT INTO u SELECT md5(i::text)::uuid, i, 0, 0 FROM generate_series(10001, 40000) i; COMMIT');
 cmp_ok($a->sql(singles('u')), '<', 1000, 'more than fits in memory is packed in parts');
-$g->converged_ok('which overlap', 'u');
+$g->converged_ok('with packs that overlap', 'u');
 
 # --- the packer -----------------------------------------------------------------------------------------
 my $standby = PostgreSQL::Test::Cluster->new('standby');
@@ -111,10 +111,10 @@ settled('t');
 is($old->query_safe(states('t', 'WHERE id NOT BETWEEN 101 AND 700')), $was, 'the packer merges all layers, and an old snapshot does not notice');
 $writer->query_safe('COMMIT');
 $old->query_safe('UPDATE t SET w = 6 WHERE id BETWEEN 101 AND 600; UPDATE t SET w = 6 WHERE id = 700');
-is($old->query_safe(states('t', 'WHERE id NOT BETWEEN 101 AND 700')), $was, 'nor after it has written');
+is($old->query_safe(states('t', 'WHERE id NOT BETWEEN 101 AND 700')), $was, 'an old snapshot does not notice the packer after it has written');
 my $own = $old->query_safe(states('t', 'WHERE id BETWEEN 101 AND 700'));
 $old->query_safe('COMMIT');
-is($own, $a->sql(states('t', 'WHERE id BETWEEN 101 AND 700')), 'and it sees its own states');
+is($own, $a->sql(states('t', 'WHERE id BETWEEN 101 AND 700')), 'an old snapshot sees its own states');
 settled(@tables);
 $g->converged_ok('an open transaction has held up nothing', @tables);
 ok($a->wait_for('SELECT abs((' . packed('u') . ') - count(*)) <= (' . singles('u') . ') FROM u', 't'),
@@ -129,7 +129,7 @@ $g->all('CREATE TABLE slow_ints (id bigserial PRIMARY KEY); CREATE TABLE slow_uu
 $a->sql('DO $$ BEGIN FOR i IN 1 .. 2000 LOOP INSERT INTO slow_ints DEFAULT VALUES; INSERT INTO slow_uuids DEFAULT VALUES; COMMIT; END LOOP; END $$');
 settled(qw(slow_ints slow_uuids));
 cmp_ok($a->sql($bytes . of('slow_ints')), '<=', 12, 'rows that were inserted one by one are packed later');
-cmp_ok($a->sql($bytes . of('slow_uuids')), '<=', 30, 'with uuids too');
+cmp_ok($a->sql($bytes . of('slow_uuids')), '<=', 30, 'rows with uuids that were inserted one by one are packed later');
 
 # --- a state is packed between the moment when apply reads it and its write -------------------------------
 $g->all('CREATE TABLE moved (id int PRIMARY KEY, v int, w int)');
@@ -147,7 +147,7 @@ for my $change ('UPDATE moved SET w = 1', 'DELETE FROM moved')
 	$writer->query_safe('COMMIT');
 	$g->converged_ok("$change waits for a row whose state is packed meanwhile", 'moved');
 }
-ok($a->wait_for('SELECT (' . packed('moved') . ') + (' . singles('moved') . ')', '0'), 'and in the end nothing is left of it');
+ok($a->wait_for('SELECT (' . packed('moved') . ') + (' . singles('moved') . ')', '0'), 'nothing is left of the packed state in the end');
 $_->quit for $old, $writer;
 
 # --- writers of neighbouring rows, apply and the packer at once; then a crash ------------------------------
@@ -179,7 +179,7 @@ SQL
 my @loads = (start_writers($a, 0, qw(-c 3 -t 150 -R 60)), start_writers($b, 3, qw(-t 150 -R 20)));
 is($a->finish_load($loads[0]), 450, 'no writer fails for the rows of another') or diag $loads[0]{err};
 $b->finish_load($loads[1]);
-$g->converged_ok('and all states are right', qw(t u));
+$g->converged_ok('after writers, apply and the packer at once', qw(t u));
 my $load = start_writers($a, 0, qw(-c 3 -T 600 -R 100));
 my $seq = $a->sql('SELECT last_seq + 150 FROM converge.node_info()');
 $a->wait_for("SELECT last_seq > $seq FROM converge.node_info()");
@@ -188,34 +188,34 @@ $a->finish_load($load);
 $a->start;
 $a->wait_ready;
 settled(qw(t u));
-$g->converged_ok('also after a crash', qw(t u));
+$g->converged_ok('after a crash of the packer', qw(t u));
 
 # --- dumps ------------------------------------------------------------------------------------------------
 packer(-1);
 $a->sql('UPDATE e SET v = 1 WHERE id <= 100; DELETE FROM e WHERE id > 150; UPDATE e SET v = 2 WHERE id = 1; DELETE FROM e WHERE id = 2');
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 command_ok([ 'pg_dump', '-f', $dump, '-d', $a->as_owner->connstr ], 'the owner can dump packs');
-$a->as_owner->fails_ok('TABLE converge.state_packs', '42501', qr/permission denied/, 'and cannot read them otherwise');
+$a->as_owner->fails_ok('TABLE converge.state_packs', '42501', qr/permission denied/, 'the owner cannot read packs directly');
 my $server = Converge::new_server('copy');
 $server->start;
 Converge::create_roles($server);
 my (undef, undef, $err) = $server->psql('postgres', undef, extra_params => [ '-c', "CREATE TYPE other AS ENUM ('shifts', 'oids')", '-f', $dump ], on_error_stop => 0);
 unlike($err, qr/ERROR/, 'the dump can be loaded');
 my $copy = Converge::Node->new('copy', $server, 'postgres');
-$copy->as_owner->fails_ok('TABLE converge.state_packs', '42501', qr/permission denied/, 'where they are as private');
+$copy->as_owner->fails_ok('TABLE converge.state_packs', '42501', qr/permission denied/, 'restored packs are private');
 $copy->sql('UPDATE t SET v = -1 WHERE id = 9500');
 $copy->set('converge.node_name', 'copy');
 $copy->wait_ready;
 $copy->sql("SELECT converge.replicate('$_')") for @tables;
-is($copy->sql(states($_)), $a->sql(states($_)), "the states of $_ came with it") for qw(u e n);
-is($copy->sql(states('t', 'WHERE id <> 9500')), $a->sql(states('t', 'WHERE id <> 9500')), 'and those of t');
-is($copy->sql('SELECT converge.writer(converge.state(t)) FROM t WHERE id = 9500'), 'copy', 'but for a row that was written since');
+is($copy->sql(states($_)), $a->sql(states($_)), "the states of $_ came with the dump") for qw(u e n);
+is($copy->sql(states('t', 'WHERE id <> 9500')), $a->sql(states('t', 'WHERE id <> 9500')), 'the states of t came with the dump');
+is($copy->sql('SELECT converge.writer(converge.state(t)) FROM t WHERE id = 9500'), 'copy', 'a row that was written since the dump has a new state');
 is($copy->sql('SELECT (' . packed('e') . '), (' . packed('u') . ') > 0'), '0|t', 'only packs with other hashes were taken apart');
 
 # --- maintenance, damage, and the end of packs ---------------------------------------------------------------
 $a->sql('VACUUM FULL converge.state_packs');
 $a->sql('REINDEX TABLE CONCURRENTLY converge.state_packs');
-$a->fails_ok('BEGIN; UPDATE converge.state_packs SET body = substr(body, 1, 20); UPDATE t SET v = 0', 'XX001', qr/state_packs" is damaged/, 'a pack that is cut short');
+$a->fails_ok('BEGIN; UPDATE converge.state_packs SET body = substr(body, 1, 20); UPDATE t SET v = 0', 'XX001', qr/state_packs" is damaged/, 'a pack that is cut short causes an error');
 $g->all('ALTER TABLE t ALTER id TYPE bigint');
 $a->sql('UPDATE t SET v = 7 WHERE id < 3000; DELETE FROM t WHERE id < 1000');
 packer(0);
@@ -225,8 +225,8 @@ $g->converged_ok('a wider key hides the states of the narrow one', 't');
 $a->sql("SELECT converge.move_state('t', 'column')");
 $b->sql("SELECT converge.move_state('t', 'outside')");
 $g->converged_ok('states change places', 't');
-is($a->sql(packed('t')), 0, 'out of packs');
-cmp_ok($b->sql(singles('t')), '<', 32, 'and into them');
+is($a->sql(packed('t')), 0, 'moving states to the column leaves no pack');
+cmp_ok($b->sql(singles('t')), '<', 32, 'moving states outside packs them');
 $g->all('DROP TABLE u, e, n, moved, slow_ints, slow_uuids');
 ok($a->wait_for('SELECT count(*) FROM converge.state_packs', '0'), 'the packs of dropped tables go');
 

@@ -16,7 +16,7 @@ for my $t (sort keys %ways)
 {
 	my $way = $ways{$t};
 	is($a->sql("BEGIN; EXPLAIN ANALYZE INSERT INTO $t VALUES (1)$way; ROLLBACK") =~ /Trigger/ ? 'fired' : 'not fired',
-		$t eq 'fired' ? 'fired' : 'not fired', "$t: the trigger");
+		$t eq 'fired' ? 'fired' : 'not fired', "$t: the trigger fires only where it is expected to");
 	$a->sql("CREATE TABLE local.seen_$t (n bigint);
 		CREATE FUNCTION count_$t() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO local.seen_$t SELECT count(*) FROM added; RETURN NULL; END';
 		CREATE TRIGGER counts AFTER INSERT ON $t REFERENCING NEW TABLE AS added EXECUTE FUNCTION count_$t();
@@ -50,6 +50,6 @@ $a->sql('INSERT INTO events (n, x, _converge) SELECT n, x, _converge FROM events
 is($a->sql('SELECT count(*), count(DISTINCT converge.birth(_converge)) FROM events'), '86|86', 'each row has an identity of its own');
 $g->wait_converged('events');
 $b->sql('DELETE FROM events WHERE n = 1');
-$g->converged_ok('by which the peer knows it', 'events');
+$g->converged_ok('the peer knows rows without a key by their identity', 'events');
 
 done_testing();

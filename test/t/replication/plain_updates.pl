@@ -24,7 +24,7 @@ for my $way ('', ' RETURNING id')
 		[ 'each row takes the key that the one before has left', 'id = id - 1' ],
 		[ 'values that are stored out of line change places', 'x = y, y = x' ],
 		[ 'a function updates the row that was written before', "n = n + before_$t(id) WHERE id BETWEEN 3 AND 6" ],
-		[ 'or deletes it', "n = n + gone_$t(id) WHERE id BETWEEN 10 AND 12" ])
+		[ 'a function deletes the row that was written before', "n = n + gone_$t(id) WHERE id BETWEEN 10 AND 12" ])
 	{
 		my ($what, $change) = @$_;
 		$a->sql("CLUSTER $t USING ${t}_pkey; UPDATE $t SET $change$way");

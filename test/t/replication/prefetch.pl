@@ -98,6 +98,6 @@ prefetched_ok('beside a table whose key is of another type',
 
 $b->server->append_conf('postgresql.conf', 'maintenance_io_concurrency = 0');
 my $reads = apply_cold('plain', scattered(2000, $update));
-is($reads->{announced}, 0, 'maintenance_io_concurrency = 0 turns it off');
-cmp_ok($reads->{waited}, '>', 400, 'and then each read is waited for');
+is($reads->{announced}, 0, 'maintenance_io_concurrency = 0 turns prefetching off');
+cmp_ok($reads->{waited}, '>', 400, 'without prefetching each read is waited for');
 done_testing();

@@ -32,7 +32,7 @@ sub arrives_ok
 	my ($node, $sql, $query, $result, $what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	my ($rc, undef, $err) = $node->try($sql);
-	return ok($rc == 0 && $err !~ /WARNING/ && ($node == $first ? $second : $first)->happens($query, $result, 20), $what) || diag $err;
+	return ok($rc == 0 && $err !~ /WARNING/ && ($node == $first ? $second : $first)->happens($query, $result, 20), "reaches the peer without a warning: $what") || diag $err;
 }
 
 sub command_of
@@ -69,10 +69,10 @@ arrives_ok($first, "ALTER TABLE purchase DISABLE TRIGGER ALL; INSERT INTO purcha
 	ALTER TABLE event DISABLE TRIGGER ALL; INSERT INTO event VALUES (5); ALTER TABLE event ENABLE TRIGGER USER",
 	'SELECT p.id, e.id FROM purchase p, event e', '2|5', 'DISABLE TRIGGER ALL leaves our triggers on');
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/note.dump';
-command_ok([ 'pg_dump', '-Fc', '--data-only', '-t', 'note', '-f', $dump, '-d', $first->connstr ], 'a dump');
-arrives_ok($first, 'DELETE FROM note', 'TABLE note', '', 'its rows are deleted');
-command_ok([ 'pg_restore', '--data-only', '--disable-triggers', '-d', $first->connstr, $dump ], 'pg_restore --disable-triggers');
-ok($second->wait_for('SELECT v FROM note', 'x'), 'brings them back on all nodes');
+command_ok([ 'pg_dump', '-Fc', '--data-only', '-t', 'note', '-f', $dump, '-d', $first->connstr ], 'pg_dump dumps the rows');
+arrives_ok($first, 'DELETE FROM note', 'TABLE note', '', 'a DELETE of the dumped rows');
+command_ok([ 'pg_restore', '--data-only', '--disable-triggers', '-d', $first->connstr, $dump ], 'pg_restore --disable-triggers succeeds');
+ok($second->wait_for('SELECT v FROM note', 'x'), 'pg_restore --disable-triggers brings the rows back on all nodes');
 is($_->sql($forms) . $_->sql($codes), 'A', 'ENABLE TRIGGER has changed nothing, and nothing is reported on ' . $_->name) for $first, $second;
 
 # --- with the setting off -------------------------------------------------------------------------
@@ -81,19 +81,19 @@ $first->sql("$local $replica BEGIN; SET client_min_messages = error; DELETE FROM
 is($first->sql($codes), '', 'a write that is rolled back leaves no finding');
 like(($first->try("$local $replica UPDATE customer SET name = 'Anne' WHERE id = 1; DELETE FROM customer WHERE id = 2"))[2],
 	qr/WARNING:  changes to table "customer" are not replicated.*converge\.always_capture/s, 'a local write is warned of');
-is($first->sql($codes), 'writes_stayed_local table customer', 'and leaves a finding');
-is(scalar(split /\n/, $first->sql(command_of($first, 'writes_stayed_local'))), 2, 'whose command shows the rows');
+is($first->sql($codes), 'writes_stayed_local table customer', 'a local write leaves a finding');
+is(scalar(split /\n/, $first->sql(command_of($first, 'writes_stayed_local'))), 2, 'the command of the finding shows the rows');
 my $repair = "SELECT converge.repair('customer', 'second', 'here')";
 like(($first->try($repair))[2], qr/1 row must be repaired on peer/, 'repair() cannot delete on the peer');
-isnt($first->sql($codes), '', 'so the finding stays');
+isnt($first->sql($codes), '', 'the finding stays while the peer has a deleted row');
 arrives_ok($second, "SELECT converge.repair('customer', 'first', 'there')", "SELECT converge.wait_for_sync('20s')", 't', 'the peer does its part');
 $first->sql($repair);
-is($second->sql($customers) . $first->sql($codes), '1 Anne 0', 'then the nodes are equal, and the finding ends');
+is($second->sql($customers) . $first->sql($codes), '1 Anne 0', 'the finding ends when the nodes are equal');
 
 $first->try("$local ALTER TABLE event DISABLE TRIGGER ALL; INSERT INTO event VALUES (6); ALTER TABLE event ENABLE TRIGGER ALL;
 	$replica TRUNCATE customer CASCADE");
 is($first->sql($codes), join(', ', map { "writes_stayed_local table $_" } qw(customer event purchase)),
-	'disabled triggers leave one too, and so does CASCADE');
+	'disabled triggers leave a finding, and so does CASCADE');
 is($first->sql($forms), 'A', 'the triggers are back in their form');
 $first->set('converge.compare_interval', '1s');
 ok($first->happens($codes, '', 40), 'the automatic comparison takes over');
@@ -104,15 +104,15 @@ my $replay = "SELECT pg_replication_origin_session_setup('old'); $replica SET cl
 $first->sql("SELECT pg_replication_origin_create('old'); $replay INSERT INTO later VALUES (2)");
 $first->sql("SELECT pg_replication_origin_create('older'), converge.capture_subscriptions('later'); ALTER TABLE later ENABLE TRIGGER ALL");
 arrives_ok($first, ($replay =~ s/'old'/'older'/r) . 'INSERT INTO later VALUES (3)', 'SELECT id FROM later ORDER BY 1', "1\n3",
-	'is captured only after capture_subscriptions()');
+	'replayed changes are captured only after capture_subscriptions()');
 
 # --- a table of an earlier release ----------------------------------------------------------------
 $second->sql(q{SET converge.replicate_ddl = off; CREATE OR REPLACE TRIGGER "~~converge_stamp"
 	BEFORE INSERT OR UPDATE OR DELETE ON purchase FOR EACH ROW EXECUTE FUNCTION converge.stamp();
 	ALTER TABLE purchase ENABLE TRIGGER "!converge_capture", ENABLE TRIGGER "~~converge_truncate"});
-is($second->sql($codes), 'triggers_outdated setting converge.always_capture', 'is reported');
+is($second->sql($codes), 'triggers_outdated setting converge.always_capture', 'the triggers of an earlier release are reported');
 arrives_ok($second, command_of($second, 'triggers_outdated') . "$replica INSERT INTO purchase VALUES (9, 9)",
-	'SELECT id FROM purchase', '9', 'and follows the setting after the command');
-is($second->sql($forms) . $second->sql($codes), 'A', 'which ends the finding');
+	'SELECT id FROM purchase', '9', 'a table of an earlier release follows the setting after the command');
+is($second->sql($forms) . $second->sql($codes), 'A', 'the command ends the finding about outdated triggers');
 
 done_testing();

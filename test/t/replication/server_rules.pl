@@ -35,13 +35,13 @@ is($b->sql('SELECT count(DISTINCT statement) FROM arrival'), 10, 'each transacti
 # --- statistics and activity ----------------------------------------------------------------------
 ok($b->wait_for(q{SELECT n_tup_ins FROM pg_stat_user_tables WHERE relname = 'payment'}, '10'), 'the last rows before a lull are counted');
 my $workers = q{FROM pg_stat_activity WHERE backend_type IN ('pg_converge launcher', 'pg_converge manager', 'pg_converge receiver')};
-ok($b->wait_for("SELECT count(*) $workers AND state = 'idle' AND xact_start IS NULL AND backend_xmin IS NULL", '3'), 'idle workers say so');
+ok($b->wait_for("SELECT count(*) $workers AND state = 'idle' AND xact_start IS NULL AND backend_xmin IS NULL", '3'), 'idle workers are shown as idle');
 
 my $blocker = $b->server->background_psql($b->dbname);
 $blocker->query_safe('BEGIN; LOCK TABLE arrival');
 my $before = $a->sql('INSERT INTO payment VALUES (11) RETURNING paid_at');
 ok($b->wait_for("SELECT count(*) $workers AND state = 'active' AND wait_event_type = 'Lock' AND xact_start >= '$before' AND query_start >= '$before'", '1'),
-	'one that waits is active, and not since longer than is true');
+	'a worker that waits is active, and not since longer than is true');
 $blocker->quit;
 $g->wait_converged('payment');
 
@@ -65,7 +65,7 @@ is_deeply([ failures(@views) ], [], 'all views can be read in a parallel query')
 my @calls = split /\n/, $a->sql("SELECT format('SELECT %s.%I()', pronamespace::regnamespace, proname) FROM pg_proc
 	WHERE pronamespace = $ours AND prokind = 'f' AND proparallel <> 'u' AND pronargs = pronargdefaults");
 cmp_ok(scalar @calls, '>', 20, 'there are functions');
-is_deeply([ failures(@calls) ], [], 'and so can all functions without arguments that claim it');
+is_deeply([ failures(@calls) ], [], 'all parallel safe functions without arguments run in a parallel query');
 
 my $token = $a->sql(q{SET converge.session_guarantees = 'causal'; INSERT INTO payment VALUES (13); SHOW converge.session_token});
 is_deeply(
@@ -77,7 +77,7 @@ is_deeply(
 			q{'{"a": 1}'::jsonb::converge.ormap}, q{'1'::jsonb::converge.mvreg}, "'text'::text::converge.document")
 	],
 	[],
-	'and those with arguments, including the updates of types that merge');
+	'parallel safe functions with arguments run in a parallel query, including updates of types that merge');
 
 # The server does not check what a function in SQL calls.
 is($a->sql(<<"SQL"), '', 'no function claims more than those that it calls');

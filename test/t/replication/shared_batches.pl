@@ -23,16 +23,16 @@ sub backlog
 
 backlog(1, 100, '');
 $g->converged_ok('small inserts arrive', 't');
-cmp_ok($b->sql('SELECT count(DISTINCT (xmin::text, cmin::text)) FROM t'), '<', 30, 'and are written in a few commands');
+cmp_ok($b->sql('SELECT count(DISTINCT (xmin::text, cmin::text)) FROM t'), '<', 30, 'small inserts are written in a few commands');
 
 backlog(101, 200, "IF i % 7 = 0 THEN UPDATE t SET v = 'changed' WHERE id = i - 1; "
 	  . 'ELSIF i % 11 = 0 THEN DELETE FROM t WHERE id = i; ELSIF i % 13 = 0 THEN INSERT INTO other VALUES (i); END IF;');
 $g->converged_ok('other changes in between find the rows of the batch', 't', 'other');
-is($b->counted('fetches') + $b->counted('conflicts'), 0, 'without a fetch or a conflict');
+is($b->counted('fetches') + $b->counted('conflicts'), 0, 'changes between batches need no fetch and cause no conflict');
 
 backlog(201, 250, '', "INSERT INTO t VALUES (220, 220, 'b'), (-1, 230, 'b')");
 $g->converged_ok('a batch meets rows with one of its keys and one of its unique values', 't');
-is($b->sql("SELECT count(*) FROM converge.conflict_log WHERE conflict_type = 'insert_exists'") > 0, 1, 'which is recorded');
+is($b->sql("SELECT count(*) FROM converge.conflict_log WHERE conflict_type = 'insert_exists'") > 0, 1, 'the conflict of a batch is recorded');
 
 $b->sql(<<'SQL');
 CREATE TABLE veto (id int);
@@ -49,6 +49,6 @@ $a->sql('DO $$ BEGIN FOR i IN 1001 .. 1050 LOOP INSERT INTO other VALUES (i); CO
 $g->resume;
 ok($b->wait_for("SELECT seq - $seq FROM converge.stuck_entries", '20'), 'an error names the entry of the row');
 $b->sql('DELETE FROM veto');
-$g->converged_ok('and all rows arrive once its cause is gone', 'other');
+$g->converged_ok('after the cause of the error is gone', 'other');
 
 done_testing();

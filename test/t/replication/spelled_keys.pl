@@ -10,7 +10,7 @@ my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id numeric PRIMARY KEY, u int UNIQUE, v text)');
 $g->replicate('t');
 $a->sql('INSERT INTO t VALUES (1.0, 1), (2.0, 2)');
-$g->converged_ok('before', 't');
+$g->converged_ok('at the start', 't');
 
 # c stays away, so that no delete is forgotten
 $g->pause;
@@ -30,7 +30,7 @@ for my $pair ([ $a, 'b' ], [ $b, 'a' ])
 	$node->wait_for('SELECT state FROM converge.stat_join', 'done');
 }
 $g->resume;
-$g->converged_ok('and all are equal', 't');
+$g->converged_ok('after joins with keys of two spellings', 't');
 
 # --- the index of the key has been replaced, and the manager has not noted that yet -----------------------
 $g->all('CREATE TABLE keyless (v int)');
@@ -43,6 +43,6 @@ $b->sql('CREATE TRIGGER not_yet BEFORE UPDATE ON converge.replicated FOR EACH RO
 $b->sql("REINDEX TABLE CONCURRENTLY $_") for qw(t keyless);
 $a->sql("SELECT converge.join('b')");
 is($b->sql('SELECT count(*) FROM converge.replicated WHERE key_index NOT IN (SELECT indexrelid FROM pg_index)'), 2, 'the peer has two indexes on record that are gone');
-is($a->sql('SELECT (SELECT count(*) FROM t), (SELECT count(*) FROM keyless)'), $rows, 'their tables come along all the same');
+is($a->sql('SELECT (SELECT count(*) FROM t), (SELECT count(*) FROM keyless)'), $rows, 'tables whose recorded index is gone are copied');
 
 done_testing();

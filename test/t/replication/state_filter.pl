@@ -106,7 +106,7 @@ $session->query_safe(scattered(291));
 $a->sql('VACUUM FULL converge.state_packs');
 $session->query_safe(scattered(292) . '; BEGIN; SAVEPOINT s; TRUNCATE t; ROLLBACK TO s; ' . scattered(293) . '; COMMIT');
 $session->quit;
-$g->converged_ok('other packs are where it has seen its own', qw(t other));
+$g->converged_ok('other packs are where a session has seen its own', qw(t other));
 
 # --- rows that a statement stores, as in a restore with disabled triggers ----------------------------
 restart();
@@ -119,7 +119,7 @@ $a->sql("BEGIN; $untriggered; COPY converge.states FROM '$saved/200'; PREPARE TR
 restart();
 $a->sql("COMMIT PREPARED 'state'; UPDATE t SET w = 4 WHERE id = 200");
 is($a->sql("SELECT count(*) $singles AND keyhash IN (101, 150, 200)"), 3, 'loaded states are found, also those of a prepared transaction');
-$g->converged_ok('after that', 't');
+$g->converged_ok('after states were loaded', 't');
 
 # --- a standby, and its promotion --------------------------------------------------------------------
 my $standby = PostgreSQL::Test::Cluster->new('standby');
@@ -136,6 +136,6 @@ my $promoted = Converge::Node->new('a', $standby, 'postgres');
 $promoted->wait_ready;
 await_filter($promoted);
 $promoted->sql('UPDATE t SET v = 5 WHERE id = 500');
-is($promoted->sql("SELECT count(*) $singles AND keyhash = 500"), 1, 'and so does its filter after a promotion');
+is($promoted->sql("SELECT count(*) $singles AND keyhash = 500"), 1, 'the filter finds a replayed state after a promotion');
 
 done_testing();

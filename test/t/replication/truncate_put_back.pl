@@ -87,7 +87,7 @@ for my $place (qw(outside column))
 		COPY $t FROM '$file'; RELEASE s", 'rolling back');
 	$a->sql("BEGIN; TRUNCATE $t; SAVEPOINT s; COPY $t FROM '$file'; ROLLBACK TO s; COMMIT");
 	$g->converged_ok('rows whose return is rolled back', $t);
-	is($b->sql("SELECT count(*) FROM $t"), 0, "$t: they are deleted");
+	is($b->sql("SELECT count(*) FROM $t"), 0, "$t: rows whose return is rolled back are deleted");
 
 	# --- partitions, CASCADE, RESTART IDENTITY ---
 	$t = "parent_$place";
@@ -98,7 +98,7 @@ for my $place (qw(outside column))
 	concurrently("UPDATE $t SET v = 'b'; DELETE FROM child_$place WHERE id = 1",
 		"TRUNCATE $t RESTART IDENTITY CASCADE; INSERT INTO $t VALUES (3, 'x'), (2, 'x'), (1, 'x'); INSERT INTO child_$place VALUES (1), (3)",
 		'several tables', $t, "child_$place");
-	is(rows($t, 'id, v') . ' / ' . rows("child_$place", 'id'), '1:b 2:b 3:b / 3', "$t: all of them are put back");
+	is(rows($t, 'id, v') . ' / ' . rows("child_$place", 'id'), '1:b 2:b 3:b / 3', "$t: the rows of all tables are put back");
 }
 is($_->sql('SELECT count(*) FROM converge.conflicts WHERE "table" !~ $$merging$$') . $_->sql('SELECT count(*) FROM converge.losses'),
 	'00', 'no conflict and no loss is reported') for $g->nodes;
@@ -149,7 +149,7 @@ for my $case ([ outside => 'PRIMARY KEY' ], [ column => 'PRIMARY KEY' ], [ colum
 	$g->all("CREATE TRIGGER meddle AFTER INSERT ON $t FOR EACH ROW WHEN (NEW.id = 1) EXECUTE FUNCTION meddle()");
 	$a->sql('BEGIN; ' . reload($t, 'id, n') . '; COMMIT');
 	$g->converged_ok("$t", $t);
-	is(rows($t, 'id, n::int8'), '1:1 2:2 5:7 6:1', "$t: as on one server");
+	is(rows($t, 'id, n::int8'), '1:1 2:2 5:7 6:1', "$t: the rows are as on one server");
 	is($a->tombstones($t), $key ? 2 : 3, "$t: each deleted row has one tombstone");
 }
 
@@ -160,7 +160,7 @@ not_written_ok('keyless', "COPY keyless TO '$file'; TRUNCATE keyless; SAVEPOINT 
 	INSERT INTO keyless VALUES ('twin'); TRUNCATE keyless; COPY keyless FROM '$file'", 'matching by values');
 concurrently("UPDATE keyless SET v = 'b' WHERE v = 'x'; DELETE FROM keyless WHERE v = 'y'",
 	"TRUNCATE keyless; INSERT INTO keyless VALUES ('twin'), ('twin'), ('x'), ('y'), ('z'), ('z')", 'rows without a key', 'keyless');
-is(rows('keyless', 'v'), 'b twin twin z z', 'each is put back once');
+is(rows('keyless', 'v'), 'b twin twin z z', 'each row without a key is put back once');
 
 # --- more than fits into memory ---
 for my $case ([ outside => 'PRIMARY KEY' ], [ column => '' ])
@@ -176,7 +176,7 @@ for my $case ([ outside => 'PRIMARY KEY' ], [ column => '' ])
 		'half of a large table', $t);
 	is($a->sql("SELECT count(*), count(*) FILTER (WHERE v = 'b') FROM $t"), '30000|50', "$t: the updates win");
 	is($_->tombstones($t), 25000, "$t: only the other half has tombstones") for $g->nodes;
-	not_written_ok($t, "$little; " . reload($t, 'id, v'), 'all of it');
+	not_written_ok($t, "$little; " . reload($t, 'id, v'), 'reloading a whole large table');
 }
 
 # --- a guarded value is not given up, and so is not asked for ---
@@ -188,6 +188,6 @@ $g->converged_ok('a guarded index', 'guarded');
 $b->server->stop;
 my $impatient = "SET LOCAL converge.consistency_timeout = '1s'";
 not_written_ok('guarded', "$impatient; " . reload('guarded', 'id, name'), 'a reload without a majority');
-isnt(($a->try("BEGIN; $impatient; TRUNCATE guarded; INSERT INTO guarded VALUES (2, 'ann'); COMMIT"))[0], 0, 'which another row needs');
+isnt(($a->try("BEGIN; $impatient; TRUNCATE guarded; INSERT INTO guarded VALUES (2, 'ann'); COMMIT"))[0], 0, 'a new guarded value needs a majority');
 
 done_testing();

@@ -20,14 +20,14 @@ $g->replicate(qw(audit t u m));
 
 # --- a trigger writes to a table that the same statement empties ---------------------------
 my $notes = q{SELECT string_agg(what, ' ' ORDER BY what) FROM audit};
-$a->fails_ok('TRUNCATE audit, t', '55006', qr/cannot write to replicated table "audit" while it is being truncated/, 'after its rows were captured');
+$a->fails_ok('TRUNCATE audit, t', '55006', qr/cannot write to replicated table "audit" while it is being truncated/, 'a trigger cannot write to a table whose TRUNCATE is captured already');
 $a->sql(q{DO $$ BEGIN BEGIN TRUNCATE audit, t; EXCEPTION WHEN object_in_use THEN END; INSERT INTO audit (what) VALUES ('refused'); END $$});
-is($a->sql($notes), 'refused', 'the table takes rows again after that error');
+is($a->sql($notes), 'refused', 'the table takes rows again after the refused TRUNCATE');
 $a->sql('TRUNCATE t, audit');
-$g->converged_ok('in the order that the hint advises', 'audit');
+$g->converged_ok('with triggers in the order that the hint advises', 'audit');
 $a->sql("BEGIN; TRUNCATE audit, u; TRUNCATE audit, u; TRUNCATE t; SAVEPOINT s; TRUNCATE audit; ROLLBACK TO s; INSERT INTO audit (what) VALUES ('later'); COMMIT");
-$g->converged_ok('written when the table is empty', 'audit');
-is($b->sql($notes), 'AFTER BEFORE later', 'those rows stay');
+$g->converged_ok('a trigger writes when the table is empty', 'audit');
+is($b->sql($notes), 'AFTER BEFORE later', 'rows that triggers write to the emptied table stay');
 $a->sql(q{CREATE OR REPLACE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN DELETE FROM audit; RETURN NULL; END'; TRUNCATE audit, t});
 $g->converged_ok('a trigger may delete what goes anyway', 'audit');
 

@@ -54,14 +54,14 @@ for my $node ($g->nodes)
 $a->sql('UPDATE large SET n = n + 1') for 1 .. 3;
 for my $node ($g->nodes)
 {
-	ok(counted($node, "SELECT pg_stat_get_tuples_updated('large'::regclass) >= 15"), 'updates on ' . $node->name);
+	ok(counted($node, "SELECT pg_stat_get_tuples_updated('large'::regclass) >= 15"), 'the updates are counted on ' . $node->name);
 	is($node->sql("SELECT pg_stat_get_blocks_fetched($toast)"), $before{ $node->name },
-		'read none of the large values on ' . $node->name);
+		'updates read none of the large values on ' . $node->name);
 }
-is($b->sql('SELECT DISTINCT n FROM large'), 3, 'and they took effect');
+is($b->sql('SELECT DISTINCT n FROM large'), 3, 'updates beside large values take effect');
 $a->sql("UPDATE large SET plain = plain || '' WHERE id = 1; UPDATE large SET plain = 'small', n = 7 WHERE id = 2");
 $g->converged_ok('a large value written anew, and one replaced', 'large');
-is($b->sql('SELECT n, length(plain) FROM large WHERE id IN (1, 2) ORDER BY id'), "3|32000\n7|5", 'as written');
+is($b->sql('SELECT n, length(plain) FROM large WHERE id IN (1, 2) ORDER BY id'), "3|32000\n7|5", 'large values arrive as they were written');
 
 # --- many columns ------------------------------------------------------------------
 my $n = 300;
@@ -79,6 +79,6 @@ $b->sql('UPDATE wide SET c3 = 9');
 $g->heal('a', 'b');
 $g->converged_ok('all columns written on both nodes', 'wide');
 is($b->sql('SELECT count(*) FROM wide WHERE c1 = 7 AND c2 = 5 AND c3 = 9 AND ' . join(' AND ',
-	map { ($_ % 3 == 1 ? "c$_ = 7" : $_ % 3 == 2 ? "c$_ = 5" : "c$_ = 2") } 4 .. $n)), 20, 'each by its strategy');
+	map { ($_ % 3 == 1 ? "c$_ = 7" : $_ % 3 == 2 ? "c$_ = 5" : "c$_ = 2") } 4 .. $n)), 20, 'each of many columns is merged by its strategy');
 
 done_testing();

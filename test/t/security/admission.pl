@@ -30,19 +30,19 @@ my $members = "SELECT string_agg(node_name, ' ' ORDER BY node_name) FROM converg
 for my $accepted ('', '.example.com, 10.0.0.0/8')
 {
 	$paris->set('converge.accept_peers', $accepted);
-	$lisbon->fails_ok("SELECT converge.join('paris')", '28000', qr/$refusal.*add_peer/s, "cannot join with accept_peers = '$accepted'");
+	$lisbon->fails_ok("SELECT converge.join('paris')", '28000', qr/$refusal.*add_peer/s, "a stranger cannot join with accept_peers = '$accepted'");
 }
-ok($lisbon->wait_for('SELECT last_error FROM converge.stat_peers', $refusal), 'its link is refused');
-is($lisbon->sql('SELECT count(*) FROM pay'), '0', 'it gets no rows');
-is($paris->sql($members), 'paris', 'it is no member');
-is($paris->sql('SELECT count(*) FROM converge.roster'), '1', 'and has no sequence offset');
+ok($lisbon->wait_for('SELECT last_error FROM converge.stat_peers', $refusal), 'the link of a stranger is refused');
+is($lisbon->sql('SELECT count(*) FROM pay'), '0', 'a stranger gets no rows');
+is($paris->sql($members), 'paris', 'a stranger is no member');
+is($paris->sql('SELECT count(*) FROM converge.roster'), '1', 'a stranger has no sequence offset');
 
 $paris->sql(sprintf "SELECT converge.add_peer('lisbon', '%s')", $g->address('lisbon'));
 $lisbon->sql("SELECT converge.grant_peer('replicator')");
 $lisbon->wait_for('SELECT last_error FROM converge.stat_peers', qr/is not replicated on this node/);
 $lisbon->sql("SELECT converge.join('paris')");
-is($lisbon->sql('SELECT count(*) FROM pay'), '1', 'add_peer() admits it, and it reads past forced row security');
-is($lisbon->sql('SELECT count(*) FROM notes'), '0', 'but no local table');
+is($lisbon->sql('SELECT count(*) FROM pay'), '1', 'add_peer() admits a node, which reads past forced row security');
+is($lisbon->sql('SELECT count(*) FROM notes'), '0', 'an admitted node gets no local table');
 
 # --- one member admits a node for all ------------------------------------------------------------
 $paris->set('converge.accept_peers', 'caller');
@@ -54,7 +54,7 @@ $rome->sql($g->join_call('rome', 'paris') =~ s/dbname=rome/dbname=rome sslmode=d
 like($paris->sql('SHOW converge.peers'), qr/rome=(?!.*sslmode).*dbname=rome/, 'a newcomer does not choose how others log in to it');
 ok($rome->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'london'", 'streaming'),
 	'a node that admits nobody serves those that another member has admitted');
-is($london->sql("SELECT count(*) FROM converge.stat_peers WHERE name = 'rome'"), '0', 'without connecting to them');
+is($london->sql("SELECT count(*) FROM converge.stat_peers WHERE name = 'rome'"), '0', 'a node does not connect to those that another member has admitted');
 
 # --- functions ---------------------------------------------------------------------------------
 my $ours = "FROM pg_proc p WHERE pronamespace = ANY ('{converge,converge_internal}'::regnamespace[])";

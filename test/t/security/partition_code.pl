@@ -32,7 +32,7 @@ sub only_owner_ok
 	my $log = join '', map { PostgreSQL::Test::Utils::slurp_file($_->server->logfile, shift @offsets) } $g->nodes;
 	my %users = map { $_ => 1 } $log =~ /LOG: +key computed by (\w+)/g;
 	my $ran = delete $users{clerk};
-	is(join(' ', keys %users), '', "$what: nobody but the owner");
+	is(join(' ', keys %users), '', "$what: nobody but the owner computes the partition key");
 	return $ran;
 }
 
@@ -46,7 +46,7 @@ only_owner_ok($_, $a, "SELECT * FROM converge.$_") for "set_strategy('shop.visit
 only_owner_ok('ALTER TYPE', undef, "ALTER TYPE shop.size RENAME VALUE 'small' TO 'little'");
 only_owner_ok('ALTER SCHEMA', undef, 'ALTER SCHEMA shop RENAME TO store; ALTER SCHEMA store RENAME TO shop');
 only_owner_ok('join()', $b, "SELECT converge.join('a')");
-$g->converged_ok('after all that', 'shop.visit');
+$g->converged_ok('after all calls', 'shop.visit');
 only_owner_ok('unreplicate()', undef, "SET ROLE clerk; SELECT converge.unreplicate('shop.visit')");
 $g->all('TRUNCATE shop.visit');
 only_owner_ok('replicate() with own sequences', undef, "SET ROLE clerk; SELECT converge.replicate('shop.visit')");

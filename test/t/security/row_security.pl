@@ -30,26 +30,26 @@ for my $state (qw(column outside))
 
 	my $conflicts = qq{SELECT count(*) > 0 FROM converge.conflicts WHERE "table" = '$t'};
 	is($a->sql(tenant(1, $conflicts)), 'f', 'converge.conflicts shows a tenant nothing');
-	is($a->sql("SET ROLE admin; $conflicts"), 't', 'but a role that bypasses the policy');
-	unlike($a->sql(tenant(1, qq{SELECT * FROM converge.explain_conflict('$t', '{"id": 2}')})), qr/secret|met/, 'explain_conflict()');
-	is($a->sql(tenant(1, qq{SELECT converge.row_status('$t', '{"id": 4}'), converge.row_status('$t', '{"id": 2}')})), '|', 'row_status()');
+	is($a->sql("SET ROLE admin; $conflicts"), 't', 'converge.conflicts shows rows to a role that bypasses the policy');
+	unlike($a->sql(tenant(1, qq{SELECT * FROM converge.explain_conflict('$t', '{"id": 2}')})), qr/secret|met/, 'explain_conflict() shows a tenant nothing of another');
+	is($a->sql(tenant(1, qq{SELECT converge.row_status('$t', '{"id": 4}'), converge.row_status('$t', '{"id": 2}')})), '|', 'row_status() shows a tenant nothing of another');
 	my $made_up = qq{SELECT converge.state(jsonb_populate_record(NULL::$t, '{"id": 2}')) IS NULL};
-	is($a->sql(tenant(1, $made_up)), 't', 'state() of a row that is made up');
-	is($a->sql(tenant(2, "SELECT count(converge.state(t)) FROM $t t")), '2', 'state() of its own rows');
-	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/row-level security hides rows/, $_)
+	is($a->sql(tenant(1, $made_up)), 't', 'state() of a made-up row shows a tenant nothing');
+	is($a->sql(tenant(2, "SELECT count(converge.state(t)) FROM $t t")), '2', 'state() works for the own rows of a tenant');
+	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/row-level security hides rows/, "row security refuses a tenant $_")
 	  for "compare('$t', 'b')", "repair('$t', 'b')", "row_on_nodes('$t', '2')", "digest('$t')", "orphans('$t')",
 	  "discard('$t', '{}')", "unite('$t', '{}')";
 	my $quarantined = 'SELECT count(*) > 0 FROM converge.quarantined_rows';
 	is(join(' ', map { $a->sql($_) } tenant(1, $quarantined), $quarantined), 'f t', 'converge.quarantined_rows shows a tenant nothing');
-	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/permission denied/, $_)
+	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/permission denied/, "a tenant has no privilege for $_")
 	  for qw(quarantine tombstones conflict_log log), $state eq 'outside' ? 'states' : ();
 
 	# what an administrator does reaches all rows
-	is($a->sql("SET ROLE admin; SELECT converge.discard('$t', '{\"id\": 4}')"), '1', 'discard() with BYPASSRLS');
+	is($a->sql("SET ROLE admin; SELECT converge.discard('$t', '{\"id\": 4}')"), '1', 'discard() works with BYPASSRLS');
 	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO $t (id, tenant) VALUES (9, 2)");
 	$a->sql("SELECT converge.repair('$t', 'b', keep => 'there')");
 	$g->converged_ok('repair() deletes a row whatever the policy says', $t);
-	is($a->sql("SELECT count(*) FROM $t WHERE id = 9"), '0', 'it is gone');
+	is($a->sql("SELECT count(*) FROM $t WHERE id = 9"), '0', 'the row that repair() has deleted is gone');
 }
 
 # --- a trigger that fires for applied changes is not bound by forced policies --------------------------

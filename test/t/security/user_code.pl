@@ -61,10 +61,10 @@ is(shop($b, 'TABLE daily'), '20260302|1', 'a materialized view is filled as by i
 shop($b, q{INSERT INTO contact (phone) SELECT '2-2-' || i FROM generate_series(1, 50) i;
 	BEGIN; INSERT INTO call_log VALUES ('2-2-2', 1); INSERT INTO visit VALUES (2, '2026-03-02 09:30');
 	INSERT INTO sale VALUES (2, now()); UPDATE booking SET who = '222'; UPDATE area SET phone = '2'; COMMIT});
-same_rows('so does replication');
+same_rows('replication applies rows whose constraints use short names and local time');
 is($a->sql(q{SELECT count(*) FROM converge.compare('booking', 'b')}), '0', 'keys are encoded alike');
 is($a->sql(q{SELECT count(*) FROM converge.states WHERE relid = 'booking'::regclass AND key <> ''}),
-	'1', 'and have one state');
+	'1', 'a key has one state in all time zones');
 
 shop($a, q{SELECT converge.set_strategy('contact', 'note', 'function:public.both_of')});
 $b->wait_synced;
@@ -77,9 +77,9 @@ shop($b, q{UPDATE contact SET note = 'b2' WHERE id = 1; INSERT INTO contact (pho
 $a->resume('b');
 $b->resume('a');
 same_rows('conflicts are resolved');
-is(shop($b, 'SELECT note FROM contact WHERE id = 1'), '12', 'by a merge function with a short name');
-like($a->sql(q{SELECT key FROM converge.conflicts WHERE key ? 'slot'}), qr/T01:00:00\+00/, 'and logged in UTC');
-is($a->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'function_not_in_path'}), '0', 'no finding');
+is(shop($b, 'SELECT note FROM contact WHERE id = 1'), '12', 'a merge function with a short name is found');
+like($a->sql(q{SELECT key FROM converge.conflicts WHERE key ? 'slot'}), qr/T01:00:00\+00/, 'conflicts are logged in UTC');
+is($a->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'function_not_in_path'}), '0', 'check() misses no function in the path');
 shop($a, q{DELETE FROM contact WHERE dial = '81777'});
 ok($a->wait_for('SELECT count(*) FROM converge.quarantine', '0'), 'a quarantined row comes back');
 
@@ -97,17 +97,17 @@ my $path = q{SELECT converge.owner_search_path('contact')};
 is($b->sql($path), 'pg_catalog, public, pg_temp', 'the path has the schemas of the owner');
 my $here = 'SET converge.replicate_ddl = off';
 $b->sql("$here; GRANT CREATE ON SCHEMA public TO guest");
-is($b->sql($path), 'pg_catalog, pg_temp', 'but none that another role can write');
+is($b->sql($path), 'pg_catalog, pg_temp', 'the path has no schema that another role can write');
 shop($a, q{INSERT INTO call_log VALUES ('5-5-5', 1)});
 ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/digits.*schema "public", because role "guest" can create/s),
-	'the error says so');
+	'the error says why a schema is not in the path');
 $b->sql("$here; " . $b->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'function_not_in_path'}));
-same_rows('and the commands of check() help');
+same_rows('the commands of check() get the rows applied');
 
 # --- built-in functions that a definition would call ----------------------------------------------
 shop($a, q{CREATE DOMAIN tenant AS text CHECK (VALUE <> current_setting('role'));
 	CREATE TABLE flat (id int PRIMARY KEY, tenants tenant[] DEFAULT '{x}')});
 $g->database('c', 'OWNER shop')->fails_ok($g->join_call('c', 'a', 'ddl => true'),
-	'42501', qr/would call function current_setting\(text\) as a superuser/, 'are refused if rights matter to them');
+	'42501', qr/would call function current_setting\(text\) as a superuser/, 'built-in functions are refused if rights matter to them');
 
 done_testing();

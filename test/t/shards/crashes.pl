@@ -87,7 +87,7 @@ for my $case (
 	wait_idle();
 	is($paris->sql("SELECT converge.shard_of($key)"), $side->{$winner},
 		"$what: the buckets are in $side->{$winner}");
-	whole_ok('and no row is lost or doubled');
+	whole_ok("$what: no row is lost or doubled");
 }
 
 # --- nodes that are down from the start --------------------------------------------------------------
@@ -97,13 +97,13 @@ $paris->fails_ok("SELECT converge.move_buckets($half, 'east')", '08006', qr/all 
 	'a move needs all nodes of the source');
 my $other = $paris->sql('SELECT min(id) FROM account');
 like(($paris->try("SELECT converge.move_buckets(ARRAY[converge.bucket_of($other)], 'west')"))[2], qr/the move is not finished/,
-	'but only one of the target');
-is($paris->sql("SELECT converge.shard_of($other), count(*) FROM account WHERE id = $other"), 'west|1', 'the source keeps its copies meanwhile');
-is($paris->sql('SELECT converge.finish_move()'), 'f', 'as long as the node is down');
+	'a move needs only one node of the target');
+is($paris->sql("SELECT converge.shard_of($other), count(*) FROM account WHERE id = $other"), 'west|1', 'the source keeps its copies while the move is unfinished');
+is($paris->sql('SELECT converge.finish_move()'), 'f', 'a move stays unfinished as long as a node is down');
 $denver->start;
 $denver->wait_ready;
 wait_idle();
-is($paris->sql('SELECT converge.finish_move()'), 't', 'and no longer');
+is($paris->sql('SELECT converge.finish_move()'), 't', 'finish_move() ends the move when the node is back');
 whole_ok('the ledger is whole');
 
 # --- the only node of the target that has the rows is lost for good ------------------------------------
@@ -116,6 +116,6 @@ $london->start;
 $london->wait_ready;
 $london->sql("SELECT converge.forget_peer('paris')");
 like(($boston->try('SELECT converge.finish_move()'))[2], qr/has lost the moved rows, so shard "west" keeps them/, 'the source takes the buckets back');
-is($boston->sql('SELECT count(*), sum(balance) FROM router.account'), "300|$total", 'with all rows');
+is($boston->sql('SELECT count(*), sum(balance) FROM router.account'), "300|$total", 'the buckets that were taken back have all rows');
 
 done_testing();

@@ -80,8 +80,8 @@ for my $way ([ $east, 'west' ], [ $west, 'east' ], [ $east, 'west' ])
 	my $expected;
 	change_values($source);
 	like(during_move(($source->nodes)[0], $target, sub { $expected = change_values($source) }), qr/^1$/m, "a bucket moves to $target");
-	is($_->sql($values), $expected, 'with its values, on ' . $_->name) for $shards->group($target)->nodes;
-	is($_->sql('SELECT count(*) FROM merged'), 0, 'and has left ' . $_->name) for $source->nodes;
+	is($_->sql($values), $expected, 'a moved row keeps its values, on ' . $_->name) for $shards->group($target)->nodes;
+	is($_->sql('SELECT count(*) FROM merged'), 0, 'the moved rows have left ' . $_->name) for $source->nodes;
 }
 $boston->runs_ok('UPDATE merged SET bcounter = bcounter - bcounter::int8', 'the target has the rights of a bounded counter');
 
@@ -90,11 +90,11 @@ my $total = 'SELECT count(*), sum(balance) FROM router.account';
 my $before = $paris->sql($total);
 my $output = during_move($boston, 'east', sub {
 		is($paris->sql('SELECT count(*) FROM account WHERE id = 1'), 1, 'both groups have the rows during a move');
-		is($london->sql($total), $before, 'but the router shows them once');
+		is($london->sql($total), $before, 'the router shows moving rows once');
 		$paris->fails_ok('DELETE FROM account WHERE id = 1', '40001', qr/belongs to shard "west"/, 'the copies cannot be written');
-		$london->fails_ok('TRUNCATE merged', '55006', qr/being moved/, 'nor truncated');
+		$london->fails_ok('TRUNCATE merged', '55006', qr/being moved/, 'a table cannot be truncated during a move');
 		is($paris->sql("SELECT level FROM converge_internal.current_findings WHERE code = 'move_unfinished'"), 'ok', 'check() shows the move');
-		$paris->fails_ok("SET converge.consistency_timeout = 1; " . move(2, 'west'), '55006', qr/another session/, 'there is one at a time');
+		$paris->fails_ok("SET converge.consistency_timeout = 1; " . move(2, 'west'), '55006', qr/another session/, 'there is one move at a time');
 		$denver->sql('INSERT INTO entry (account_id, amount) VALUES (1, 0)');
 	});
 like($output, qr/and 2 during the pause/, 'only the last changes are copied during the pause');
@@ -110,7 +110,7 @@ $stop->quit;
 $paris->wait_for("SELECT step FROM converge_internal.current_shard_map()", 'paused');
 Shards::wait_stopped($paris);
 $paris->fails_ok('UPDATE account SET balance = 0 WHERE id = 1', '40001', qr/is being moved/, 'the pause refuses new writers');
-$paris->runs_ok('UPDATE router.account SET balance = balance WHERE id = 2', 'but not those of other buckets');
+$paris->runs_ok('UPDATE router.account SET balance = balance WHERE id = 2', 'the pause does not refuse writers of other buckets');
 $writer->query_safe('INSERT INTO entry (account_id, amount) VALUES (1, 2000)');
 $resumes->quit;
 $paris->wait_for("SELECT step FROM converge_internal.current_shard_map()", 'copying');
@@ -118,7 +118,7 @@ $paris->runs_ok('INSERT INTO entry (account_id, amount) VALUES (1, 4000)', 'a lo
 $writer->query_safe('COMMIT');
 $mover->();
 $writer->quit;
-is($denver->sql('SELECT sum(amount) FROM entry WHERE amount >= 1000'), 7000, 'and the move goes on after it, with its rows');
+is($denver->sql('SELECT sum(amount) FROM entry WHERE amount >= 1000'), 7000, 'the move goes on after the long transaction, with its rows');
 
 # A commit of another node has not arrived when the last changes are to be read.  The move waits
 # in the target, where it announces the pause after all nodes of the source have confirmed it.
@@ -149,7 +149,7 @@ for my $sql ('SELECT * FROM router.account WHERE id = 2', 'DELETE FROM router.ac
 	$old->{stderr} = '';
 }
 is($old->query_safe('SELECT id FROM router.account WHERE id = 4; COMMIT; SELECT id FROM router.account WHERE id = 2'), "4\n2",
-	'but not for other keys, or in the next transaction');
+	'an old map does not fail other keys, or the next transaction');
 $old->quit;
 
 # --- what ends a move --------------------------------------------------------------------------------
@@ -159,7 +159,7 @@ sub refused_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$paris->fails_ok(move(4, 'west'), $sqlstate, $message, $what);
 	return is($boston->sql('SELECT step, converge.shard_of(4), (SELECT count(*) FROM account WHERE id = 4) FROM converge_internal.current_shard_map()'),
-		'idle|east|0', 'and nothing is left of the move');
+		'idle|east|0', "$what: nothing is left of the move");
 }
 
 $east->pause;
@@ -185,7 +185,7 @@ refused_ok('42P16', qr/public.account differs/, 'tables must be alike');
 $west->migrate('ALTER TABLE account ADD extra int');
 like(during_move($boston, 'east', sub { $denver->as_owner->sql("CREATE TABLE event_2 PARTITION OF event FOR VALUES FROM ('2040-01-01') TO (MAXVALUE)") }),
 	qr/55006: a sharded table was altered/, 'a new partition ends a move');
-is($paris->sql('SELECT converge.shard_of(1), (SELECT count(*) FROM event)'), 'west|0', 'and the move is undone');
+is($paris->sql('SELECT converge.shard_of(1), (SELECT count(*) FROM event)'), 'west|0', 'a move that a new partition has ended is undone');
 
 # --- a ledger under load -----------------------------------------------------------------------------
 # Each client pays 1 into a random account through the router.  pgbench retries after 40001, and stops at any other error.
@@ -201,8 +201,8 @@ my $paid = 0;
 $paid += $_->[0]->finish_load($_->[1]) for @loads;
 is($paid, 1200, 'no payment has failed') or diag map { $_->[1]{err} } @loads;
 $shards->wait_converged(qw(account entry));
-is($denver->sql($ledger), join('|', map { $_ + $paid } @start), 'each is booked once');
-is($shards->strays(qw(entry account_id)), 0, 'in the right shard');
+is($denver->sql($ledger), join('|', map { $_ + $paid } @start), 'each payment is booked once');
+is($shards->strays(qw(entry account_id)), 0, 'each payment is in the right shard');
 
 # --- a third group -----------------------------------------------------------------------------------
 $paris->sql('SELECT converge.rebalance_shards()');
@@ -226,11 +226,11 @@ SQL
 $paris->fails_ok($add, '42P01', qr/does not exist/, 'a new group needs all sharded tables');
 $paris->sql("SELECT converge.unshard_table('event'), converge.unshard_table('merged'); $add");
 $oslo->sql("GRANT SET ON PARAMETER session_replication_role TO $Converge::owner");
-$paris->fails_ok("SELECT converge.move_buckets('{0}', 'north')", '55000', qr/does not know shard "north"/, 'routers must know it');
+$paris->fails_ok("SELECT converge.move_buckets('{0}', 'north')", '55000', qr/does not know shard "north"/, 'routers must know the target of a move');
 $shards->declare;
 my $moved = $london->sql('SELECT converge.rebalance_shards()');
-ok($moved > 60 && $moved < 110, "it takes about a third of the buckets: $moved");
-is(scalar(grep { !$owned{$_} } split /\n/, $paris->sql($owners)), 0, 'and no other bucket moves');
+ok($moved > 60 && $moved < 110, "a third shard takes about a third of the buckets: $moved");
+is(scalar(grep { !$owned{$_} } split /\n/, $paris->sql($owners)), 0, 'no bucket moves between the old shards');
 is($oslo->sql($ledger), join('|', map { $_ + $paid } @start), 'the ledger is whole, although columns have another order there');
 $paris->sql("SELECT converge.remove_shard('north')");
 is($oslo->sql('SELECT count(*) FROM entry') . ' ' . $boston->sql($ledger), '0 ' . join('|', map { $_ + $paid } @start), 'a shard can be removed');

@@ -94,13 +94,13 @@ refuses_ok($paris, 'a copy refuses writes');
 
 # --- a node that joins later ---
 $g->join('lyon', 'paris', 'ddl => true');
-refuses_ok($lyon, 'so does that of a new node, which has no subscription');
-is($lyon->sql($findings), 'rows_orphaned subscription_missing', 'check() says so');
-ok($paris->wait_for($findings, 'peer_subscription_failed'), 'also on its peer');
+refuses_ok($lyon, 'the copy on a new node refuses writes without a subscription');
+is($lyon->sql($findings), 'rows_orphaned subscription_missing', 'check() reports the missing subscription');
+ok($paris->wait_for($findings, 'peer_subscription_failed'), 'the peer reports the missing subscription');
 is($lyon->sql('SELECT converge.ready()'), 'f', 'a node without its shared rows is not ready');
 type($subscribe, $lyon, $common_eu);
 ok($lyon->wait_for('SELECT converge.ready()'), 'a node is ready when it has its shared rows');
-ok($lyon->wait_for($findings, 'none'), 'until it has subscribed');
+ok($lyon->wait_for($findings, 'none'), 'the findings end when the node has subscribed');
 
 # --- an order that arrives before its product ---
 $lyon->sql('ALTER SUBSCRIPTION shared DISABLE');
@@ -111,7 +111,7 @@ app($paris, 'INSERT INTO orders (product_id) VALUES (3)');
 $paris->wait_synced;
 is($lyon->sql("SELECT count(*) FROM orders; $findings"), "2\nrows_orphaned subscription_disabled", 'an early order is applied, and is an orphan');
 $lyon->sql($lyon->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'subscription_disabled'}));
-ok($lyon->wait_for($findings, 'none'), 'until its product arrives');
+ok($lyon->wait_for($findings, 'none'), 'an early order is no orphan once its product arrives');
 
 # --- migrations ---
 app($common_us, q{ALTER TABLE product ADD price int; UPDATE product SET price = 5});
@@ -124,13 +124,13 @@ app($common_eu, 'CREATE TABLE rate (id int PRIMARY KEY); INSERT INTO rate VALUES
 $common_eu->sql(q{SELECT converge.publish('shared', '{product,rate}')});
 app($paris, 'CREATE TABLE rate (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE rate_1 PARTITION OF rate FOR VALUES IN (1)');
 $paris->fails_ok(q{SELECT converge.make_subscribed_copy('rate_1')}, '42809', qr/is a partition/, 'a partition alone is no copy');
-$paris->fails_ok(q{SET ROLE replicator; SELECT converge.make_subscribed_copy('rate')}, '42501', qr/must be owner/, 'it takes the owner');
+$paris->fails_ok(q{SET ROLE replicator; SELECT converge.make_subscribed_copy('rate')}, '42501', qr/must be owner/, 'make_subscribed_copy() is only for the owner');
 $paris->sql(q{SELECT converge.make_subscribed_copy('rate')});
 app($paris, 'CREATE TABLE rate_2 PARTITION OF rate FOR VALUES IN (2)');
 $paris->wait_synced;
 $lyon->fails_ok('TRUNCATE rate_1', '55000', qr/subscribed copy/, 'partitions refuse writes on all nodes');
-$lyon->fails_ok('INSERT INTO rate_2 VALUES (2)', '55000', qr/subscribed copy/, 'later ones too');
-like($lyon->sql($findings), qr/^copy_writable .*subscription_missing/, 'check() asks for their statement trigger, and for a subscription');
+$lyon->fails_ok('INSERT INTO rate_2 VALUES (2)', '55000', qr/subscribed copy/, 'later partitions of a copy refuse writes');
+like($lyon->sql($findings), qr/^copy_writable .*subscription_missing/, 'check() asks for the statement trigger of partitions, and for a subscription');
 $lyon->sql($lyon->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'copy_writable'}));
 $_->sql('ALTER SUBSCRIPTION shared REFRESH PUBLICATION') for $paris, $lyon;
 ok($paris->wait_for("TABLE rate; $findings", "1\nnone"), 'a new shared table arrives');
@@ -189,7 +189,7 @@ for my $region (sort keys %server)
 {
 	my $data = $server{$region}->data_dir;
 	is(markers_in("$data/$_"), "common $region", "$_ in $region has the rows of that region, and the shared ones") for qw(base pg_wal);
-	is(markers_in($data, $server{$region}->logfile), "common $region", "no file in $region has those of the other region");
+	is(markers_in($data, $server{$region}->logfile), "common $region", "no file in $region has rows of the other region");
 }
 
 done_testing();

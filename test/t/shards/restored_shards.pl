@@ -92,7 +92,7 @@ restore($paris);
 $paris->wait_for('SELECT step FROM converge_internal.current_shard_map()', 'disputed');
 $paris->fails_ok($_, '55000', qr/disagree on the owner/, "a restored source refuses: $_")
   for 'INSERT INTO purchase (customer) VALUES (1)', $count, 'SELECT converge.lock_shard_key(1)';
-$paris->runs_ok('INSERT INTO purchase (customer) VALUES (2)', 'its other buckets go on');
+$paris->runs_ok('INSERT INTO purchase (customer) VALUES (2)', 'the other buckets of a restored source go on');
 is($boston->sql($count), 51, 'the target goes on with the moved bucket');
 is($_->sql($found), 'fail buckets_disputed', $_->name . ' reports the dispute') for $paris, $boston;
 $boston->fails_ok($_, '55000', qr/disagrees with the others/, "a dispute stops: $_")
@@ -107,9 +107,9 @@ is($_->sql("$count; $found"), "51\n", $_->name . ' has the rows of the target') 
 # --- the target is restored ---
 restore($boston);
 is($paris->sql($found), 'fail buckets_disputed', 'check() reports a restored target');
-$paris->fails_ok($count, '40001', qr/belongs to shard/, 'the router does not show it as empty');
+$paris->fails_ok($count, '40001', qr/belongs to shard/, 'the router does not show a lost bucket as empty');
 $paris->fails_ok('SELECT converge.finish_move()',
-	'55000', qr/disagrees with the others/, 'finish_move() does not make it look empty');
+	'55000', qr/disagrees with the others/, 'finish_move() does not make a lost bucket look empty');
 like(($paris->try('SELECT converge.reconcile_shards()'))[2],
 	qr/rows of buckets \{\d+\} may be missing/, 'reconciling warns of the lost rows');
 is($paris->sql("INSERT INTO router.purchase (customer) VALUES (1); $count; $found"),

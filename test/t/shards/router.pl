@@ -48,28 +48,28 @@ while (my ($place, $sql) = splice @parts, 0, 2)
 is($london->sql("SELECT string_agg(concat_ws(' ', name, is_local, cardinality(buckets) BETWEEN 100 AND 156), ', ') FROM converge.shards"),
 	'east t t, west f t', 'each shard has about half of the buckets');
 is($paris->sql('SELECT count(*) FROM purchase') + $boston->sql('SELECT count(*) FROM purchase'), 200, 'each row is in one group');
-is($shards->strays(qw(customer id)) + $shards->strays(qw(purchase customer_id)), 0, 'which owns it');
+is($shards->strays(qw(customer id)) + $shards->strays(qw(purchase customer_id)), 0, 'each row is in the shard that owns it');
 is($shards->findings, '', 'check() finds nothing');
 
 like($boston->as_owner->sql($through_router), qr/\A\d+\n200\z/, 'statements go through the router');
-is($london->as_owner->sql('SELECT count(*), min(name) FROM router.customer WHERE name ~ \'^Ann\''), '2|Ann', 'also on another node');
+is($london->as_owner->sql('SELECT count(*), min(name) FROM router.customer WHERE name ~ \'^Ann\''), '2|Ann', 'the router works on another node');
 $paris->sql($move);
 like($boston->as_owner->sql($directly), qr/^west\|host=.*^\d+\|1\|1$/ms, 'a key is found on its shard');
-$app->fails_ok($directly, '40001', qr/belongs to shard "west"/, 'and not on the other');
+$app->fails_ok($directly, '40001', qr/belongs to shard "west"/, 'a key is refused on the wrong shard');
 
 my ($east, $west) = map { $app->sql("SELECT min(id) FROM router.customer WHERE id > 1 AND converge.shard_of(id) = '$_'") } qw(east west);
 is(scalar(() = $app->sql("EXPLAIN SELECT * FROM router.customer WHERE id = $west") =~ /Foreign Scan/g), 1, 'a key leads to one shard');
 is($app->sql("SET plan_cache_mode = force_generic_plan; PREPARE q (int) AS SELECT name FROM router.customer WHERE id = \$1;
-	EXECUTE q($east); EXECUTE q($west)"), "c$east\nc$west", 'also in a generic plan');
-is($app->sql("SET enable_partition_pruning = off; SELECT name FROM router.customer WHERE id = $west"), "c$west", 'and without pruning');
+	EXECUTE q($east); EXECUTE q($west)"), "c$east\nc$west", 'a generic plan finds the shard of a key');
+is($app->sql("SET enable_partition_pruning = off; SELECT name FROM router.customer WHERE id = $west"), "c$west", 'a key is found without partition pruning');
 is($app->sql('SET enable_partitionwise_join = on; SET enable_partitionwise_aggregate = on;
 	SELECT sum(total) FROM router.purchase p JOIN router.customer c ON c.id = p.customer_id'), 20100, 'a join finds all rows');
 
 # --- no row lands in the wrong shard -----------------------------------------------------------------
 my $insert = "INSERT INTO purchase (customer_id) VALUES ($west)";
 $app->fails_ok($insert, '40001', qr/bucket \d+ belongs to shard "west"/, 'a shard refuses the row of another');
-$london->fails_ok("SET session_replication_role = replica; $insert", '40001', qr/belongs to shard/, 'also from a subscription');
-$app->fails_ok("COPY purchase (customer_id) FROM stdin;\n$west\n\\.\n", '40001', qr/belongs to shard/, 'and from COPY');
+$london->fails_ok("SET session_replication_role = replica; $insert", '40001', qr/belongs to shard/, 'a shard refuses the row of another from a subscription');
+$app->fails_ok("COPY purchase (customer_id) FROM stdin;\n$west\n\\.\n", '40001', qr/belongs to shard/, 'a shard refuses the row of another from COPY');
 $app->fails_ok("UPDATE $_ SET customer_id = $west WHERE customer_id = $east", '0A000', qr/cannot change the shard key/, "$_ keeps its keys")
   for qw(purchase router.purchase);
 $app->runs_ok("UPDATE router.purchase SET customer_id = customer_id + 0 * random(), total = 0 WHERE customer_id = $east", 'a key may be assigned to itself');
@@ -89,14 +89,14 @@ my %writes = (
 	'a partition' => 'DELETE FROM router."purchase@west"');
 $app->fails_ok("SET converge.write_consistency = 'quorum'; $writes{$_}", '0A000', qr/converge.write_consistency/, "a write level is refused for $_")
   for sort keys %writes;
-$app->fails_ok("PREPARE q AS $read; EXECUTE q; SET converge.read_consistency = 'all'; EXECUTE q", '0A000', qr/read_consistency/, 'and for a cached plan');
+$app->fails_ok("PREPARE q AS $read; EXECUTE q; SET converge.read_consistency = 'all'; EXECUTE q", '0A000', qr/read_consistency/, 'a read level is refused for a cached plan');
 $app->runs_ok("SET converge.write_consistency = 'all'; $read", 'a read needs no write level');
 like(($app->try("BEGIN; $write; SET LOCAL converge.write_consistency = 'all'; COMMIT"))[2], qr/WARNING.*did not wait/, 'a level that comes too late is reported');
 
 # --- a transaction that would block itself -----------------------------------------------------------
 my ($direct, $routed) = map { "UPDATE $_ SET name = name WHERE id = $east" } qw(customer router.customer);
 $app->fails_ok("BEGIN; $direct; $routed", '0A000', qr/both directly and through the router/, 'a direct write excludes the router');
-$app->fails_ok("BEGIN; $routed; $direct", '0A000', qr/both directly and through the router/, 'and the other way round');
+$app->fails_ok("BEGIN; $routed; $direct", '0A000', qr/both directly and through the router/, 'a write through the router excludes a direct one');
 
 # --- keys, columns and privileges --------------------------------------------------------------------
 is($paris->sql(q{SET DateStyle = German; SET TimeZone = 'Asia/Tokyo';
@@ -127,13 +127,13 @@ for my $i (0 .. $#types)
 is($paris->sql(q{SELECT has_table_privilege('reader', '"router_Odd"."T%0"', 'SELECT'), has_table_privilege('reader', 'router.customer', 'SELECT')}),
 	't|f', 'a router has the privileges of its table');
 $paris->sql("SELECT converge.move_buckets(buckets, 'east') FROM converge.shards WHERE name = 'west'; SELECT converge.rebalance_shards()");
-is($app->sql('SELECT ' . join ' + ', map { qq{(SELECT count(*) FROM "router_Odd"."T%$_")} } 0 .. $#types), 100, 'all of them can be moved');
+is($app->sql('SELECT ' . join ' + ', map { qq{(SELECT count(*) FROM "router_Odd"."T%$_")} } 0 .. $#types), 100, 'tables with all types of keys can be moved');
 
 # --- what cannot be declared -------------------------------------------------------------------------
 my $address = $boston->conninfo;
 $paris->fails_ok(@$_) for (
 	[ "SELECT converge.shard_table('nullable', 'k')", '55000', qr/can be null/, 'a key must not be null' ],
-	[ "SELECT converge.shard_table('nullable', 'f')", '55000', qr/cannot be a shard key/, 'nor have any type' ],
+	[ "SELECT converge.shard_table('nullable', 'f')", '55000', qr/cannot be a shard key/, 'a key of an unsuitable type is refused' ],
 	[ "SELECT converge.shard_table('purchase', 'id')", '55000', qr/is sharded by/, 'a table has one shard key' ],
 	[ "SELECT converge.add_shard('north', '$address')", '55000', qr/belongs to another shard/, 'a group is one shard' ],
 	[ "SELECT converge.add_shard('west', '$address user=replicator')", '22023', qr/must name role/, 'all shards have one role' ],
@@ -145,13 +145,13 @@ $app->sql('INSERT INTO nullable SELECT g, g, g FROM generate_series(1, 20) g');
 $paris->fails_ok("SELECT converge.shard_table('nullable', 'id')", '23514', qr/rows that belong to another shard/, 'rows must be in their shards');
 my $refusal = ($paris->try("SELECT converge.add_shard('west', '$address password=$password')"))[2];
 like($refusal, qr/must not contain a password/, 'a password is refused');
-unlike($refusal . join('', map { slurp_file($_->server->logfile) } $shards->nodes), qr/$password/, 'and is in no message or log');
+unlike($refusal . join('', map { slurp_file($_->server->logfile) } $shards->nodes), qr/$password/, 'a refused password is in no message or log');
 
 # --- migrations --------------------------------------------------------------------------------------
 $shards->migrate('ALTER TABLE customer ADD city text DEFAULT \'Rome\'; DROP TABLE "Odd"."T%0"');
 $shards->migrate('DROP TABLE nullable');
 is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), '', 'no router is outdated');
-is($app->sql("INSERT INTO router.customer (name) VALUES ('Bob') RETURNING city"), 'Rome', 'the router follows');
+is($app->sql("INSERT INTO router.customer (name) VALUES ('Bob') RETURNING city"), 'Rome', 'the router follows a new column');
 $paris->sql("SELECT converge.unshard_table('purchase')");
 $shards->migrate('ALTER TABLE purchase ALTER customer_id TYPE int');
 $paris->sql("SELECT converge.shard_table('purchase', 'customer_id')");
@@ -170,11 +170,11 @@ my ($own, $member) = map { $_->conninfo . ' user=replicator' } $denver, $boston;
 like(($denver->try("SELECT converge.join_group('denver', '$own', '$member', ddl => true)"))[2],
 	qr/ALTER USER MAPPING FOR $owner SERVER converge_east OPTIONS \(ADD "?user"? '...', ADD password '...'\)/, 'a new node is told of the passwords');
 is($denver->sql("SELECT string_agg(code, ' ' ORDER BY code) FROM converge_internal.current_findings WHERE code ~ '^(router|shard)'"),
-	'router_password_missing router_password_missing shard_hosts_incomplete', 'also by check()');
+	'router_password_missing router_password_missing shard_hosts_incomplete', 'check() reports the missing passwords');
 $denver->sql($_ =~ s/'\.\.\.'/'$password'/r) for $denver->sql('SELECT what_to_do FROM converge.findings') =~ /filled in, run (.*)/g;
-is($denver->as_owner->sql('SELECT count(*) FROM router.purchase'), 200, 'and then has a router');
-$denver->as_owner->fails_ok("INSERT INTO purchase (customer_id) VALUES ($east)", '40001', qr/belongs to shard "east"/, 'and the guard');
-$paris->fails_ok("SELECT converge.move_buckets(ARRAY[converge.bucket_of($west)], 'east')", '08006', qr/not among its hosts: "denver"/, 'a move needs its address');
+is($denver->as_owner->sql('SELECT count(*) FROM router.purchase'), 200, 'the new node has a router once it has the passwords');
+$denver->as_owner->fails_ok("INSERT INTO purchase (customer_id) VALUES ($east)", '40001', qr/belongs to shard "east"/, 'the new node refuses rows of another shard');
+$paris->fails_ok("SELECT converge.move_buckets(ARRAY[converge.bucket_of($west)], 'east')", '08006', qr/not among its hosts: "denver"/, 'a move needs the address of the new node');
 $denver->sql("GRANT SET ON PARAMETER session_replication_role TO $owner; SELECT converge.add_shard('west', '" . Shards::conninfo($boston, $denver) . "')");
 $paris->sql('SELECT converge.create_router()');
 my $session = $paris->server->background_psql('postgres');

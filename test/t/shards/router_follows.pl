@@ -114,7 +114,7 @@ is($_->sql(q{SELECT count(*) FROM stock}), 20, 'rows move past old checks, to ' 
   for $paris, $london;
 is($london->sql(q{SELECT string_agg(concat(conname, obj_description(oid)), ' ' ORDER BY conname)
 		FROM pg_constraint WHERE NOT convalidated}),
-	'positivekept size_check', 'those checks are still there after the move');
+	'positivekept size_check', 'the old checks are still there after the move');
 is($shards->findings, '', 'check() finds nothing in the end');
 
 done_testing();

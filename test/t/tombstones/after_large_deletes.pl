@@ -18,7 +18,7 @@ my ($back, $gone) = ('i % 10 <> 0', 'i % 10 = 0');
 $a->sql(join '; ', map { (fill($_, 'true'), "DELETE FROM $_") } qw(t words));
 $a->sql(join '; ', map { fill($_, $back) } qw(t words));
 $g->converged_ok('most keys have come back', qw(t words));
-is($_->tombstones, 4000, 'the others have tombstones on ' . $_->name) for $a, $b;
+is($_->tombstones, 4000, 'keys that have not come back have tombstones on ' . $_->name) for $a, $b;
 
 $g->all('CREATE TABLE untouched (id text PRIMARY KEY)');
 $g->replicate('untouched');
@@ -31,7 +31,7 @@ my ($consecutive, $fresh) = split /\n/, $a->sql('BEGIN; ' . fill('untouched', 't
 	DO 'BEGIN WHILE clock_timestamp() < statement_timestamp() + interval ''10 ms'' LOOP END LOOP; END'; INSERT INTO untouched VALUES ('at ' || clock_timestamp());
 	SELECT timestamptz '2000-01-01 UTC' + $born * interval '1 us' >= substr(id, 4)::timestamptz FROM untouched WHERE id LIKE 'at %'; ROLLBACK");
 cmp_ok($consecutive, '>', 15000, 'most stamps follow one another');
-is($fresh, 't', 'after a pause they tell the time again');
+is($fresh, 't', 'stamps tell the time again after a pause');
 
 # --- surveys ------------------------------------------------------------------------------------------
 for my $table (qw(t words))
@@ -43,7 +43,7 @@ for my $table (qw(t words))
 my ($start, $end) = split /\n/, $a->sql("BEGIN; $searches; " . fill('t', "$back AND i > 15000") . "; $searches; ROLLBACK");
 cmp_ok($end - $start, '<', 400, 'the tombstones below all keys of a load need not be read');
 is($a->sql('BEGIN; ' . fill('t', "$back AND i > 15000") . '; ' . fill('t', 'i = 10') . '; '
-	  . "SELECT converge.describe(converge.state(t)) ~ ' d [{]' FROM t WHERE id = 10; ROLLBACK"), 't', 'and are found all the same');
+	  . "SELECT converge.describe(converge.state(t)) ~ ' d [{]' FROM t WHERE id = 10; ROLLBACK"), 't', 'tombstones below the keys of a load are still found');
 
 my $session = $a->server->background_psql('postgres');
 
@@ -59,7 +59,7 @@ for my $queue (@queues)
 	push @counts, $to - $from;
 	$session->query_safe('ROLLBACK');
 }
-cmp_ok(min(@counts), '<', 2000, 'also while rows of another table are being deleted');
+cmp_ok(min(@counts), '<', 2000, 'tombstones are found while rows of another table are being deleted');
 
 my $survey = fill('t', $back);
 for my $case ([ 'another session', $a, 501 ], [ 'a peer', $b, 502 ], [ 'the same transaction', undef, 503 ])
@@ -71,15 +71,15 @@ for my $case ([ 'another session', $a, 501 ], [ 'a peer', $b, 502 ], [ 'the same
 	$b->wait_synced;
 	$session->query_safe("INSERT INTO t VALUES ($key, 'again'); COMMIT");
 	is($a->tombstones('t'), 2000, "a tombstone is found that $who has written after the survey");
-	$g->converged_ok('and the row knows of it', 't');
+	$g->converged_ok('a row is inserted over a tombstone that is newer than the survey', 't');
 }
 $session->quit;
 
 $a->sql('BEGIN; SAVEPOINT s; ' . fill('t', $gone) . "; $survey; ROLLBACK TO s; " . fill('t', $gone) . '; COMMIT');
-is($a->tombstones('t'), 0, 'so are those that a rollback has brought back');
+is($a->tombstones('t'), 0, 'tombstones that a rollback has brought back are found');
 $a->sql(fill('words', $back) . '; ' . fill('words', $gone));
-is($a->tombstones('words'), 0, 'and all that the survey has read, single or packed');
-$g->converged_ok('after that', qw(t words));
+is($a->tombstones('words'), 0, 'all tombstones that the survey has read are found, single or packed');
+$g->converged_ok('after the surveys', qw(t words));
 
 # --- keys that come to their packs at random -------------------------------------------------------------
 $a->sql('DELETE FROM words');
@@ -93,8 +93,8 @@ $session->query_safe('BEGIN; ' . fill('words', 'i > 10000'));
 $session->query_safe('SAVEPOINT s; ' . fill('words', 'i BETWEEN 2 AND 5000') . '; ROLLBACK TO s; ' . fill('words', 'i > 5000'));
 $a->sql("INSERT INTO words VALUES (4000); DELETE FROM words WHERE id = '4000'");
 $session->query_safe(fill('words', 'true') . '; COMMIT');
-is($a->tombstones('words'), 0, 'all are found all the same');
-$g->converged_ok('and the rows know of them', 'words');
+is($a->tombstones('words'), 0, 'all tombstones are found by keys in random order');
+$g->converged_ok('after inserts in random order', 'words');
 
 # What a savepoint has written is gone, though copies of its packs were kept.
 my $negative = 'INSERT INTO t SELECT -i FROM generate_series(1, 20000) i';
@@ -113,7 +113,7 @@ $a->sql('INSERT INTO t VALUES (-4999)');
 $session->query_safe('DELETE FROM t WHERE id = -4999; INSERT INTO t VALUES (-4999); COMMIT');
 $session->quit;
 is($a->tombstones('t'), 19998, "the insert takes the session's own tombstone, and not the old one");
-$g->converged_ok('and the row knows of that delete', 't');
+$g->converged_ok("after an insert over the session's own tombstone", 't');
 
 # --- a peer inserts over tombstones in batches ----------------------------------------------------------
 $g->all('CREATE TABLE loaded (id int PRIMARY KEY, v text)');
@@ -134,11 +134,11 @@ sub scans_after
 }
 my $scans = scans_after(n_tup_del => 20000);
 $a->sql(fill('loaded', 'true'));
-cmp_ok(scans_after(n_tup_ins => 40000) - $scans, '<', 1000, 'it has not searched for each row');
-is($b->tombstones('loaded'), 0, 'their tombstones are gone');
+cmp_ok(scans_after(n_tup_ins => 40000) - $scans, '<', 1000, 'the peer has not searched for each row');
+is($b->tombstones('loaded'), 0, 'the tombstones of the inserted rows are gone on the peer');
 
 $a->sql('DELETE FROM loaded');
-$g->converged_ok('deleted again', 'loaded');
+$g->converged_ok('the loaded rows are deleted again', 'loaded');
 $g->pause;
 $a->sql(fill('loaded', 'true'));
 $b->write_after($a);
@@ -150,7 +150,7 @@ is($b->sql('SELECT count(*) FROM loaded') . ' ' . $b->tombstones('loaded'), '150
 
 # A batch that fails has taken its tombstones all the same.
 $a->sql('DELETE FROM loaded');
-$g->converged_ok('deleted once more', 'loaded');
+$g->converged_ok('the loaded rows are deleted a third time', 'loaded');
 $g->pause;
 $b->sql("INSERT INTO loaded VALUES (700, 'there')");
 $a->write_after($b);

@@ -18,11 +18,11 @@ $g->converged_ok('two rows', 't');
 $b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
 $c->pause('a', 'b');
 $a->sql('DELETE FROM t');
-ok($b->wait_for('SELECT count(*) FROM t', '0'), 'are deleted, also on a node that has lost one of them');
+ok($b->wait_for('SELECT count(*) FROM t', '0'), 'two rows are deleted, also on a node that has lost one of them');
 $c->sql("UPDATE t SET x = 'new'");
 ok($b->wait_for('SELECT x, y, top, n, doc, count(*) FROM t GROUP BY 1, 2, 3, 4, 5', 'new|old|7|2|{"a": 1, "b": 2}|2'),
-	'a concurrent update brings both back there');
+	'a concurrent update brings both rows back on that node');
 $c->resume('a', 'b');
-$g->converged_ok('and everywhere', 't');
+$g->converged_ok('after the rows have come back', 't');
 
 done_testing();

@@ -36,14 +36,14 @@ sure_ok($_, $others, 'no look where nothing was deleted, on ' . $_->name) for $a
 $a->sql("INSERT INTO t SELECT i, 'first' FROM generate_series(1, 1000) i; INSERT INTO w SELECT 'd' || i, i FROM generate_series(1, 100) i");
 $a->sql('DELETE FROM t; DELETE FROM w');
 $g->converged_ok('rows were deleted', 't', 'w');
-is(tombstones($_), 1100, 'all have tombstones on ' . $_->name) for $a, $b;
+is(tombstones($_), 1100, 'all deleted rows have tombstones on ' . $_->name) for $a, $b;
 # two keys may share a bit, depending on the OIDs of their tables
 cmp_ok(looks($a, $others), '<=', 3, 'the neighbours of deleted keys are not looked for');
 
 # --- a tombstone is found by whoever inserts, wherever the row was deleted -------------------
 $b->sql("INSERT INTO t SELECT i, 'second' FROM generate_series(1, 500) i; INSERT INTO w SELECT 'd' || i, i FROM generate_series(1, 100) i");
 is(tombstones($b), 500, 'rows are written over tombstones that came from a peer');
-$g->converged_ok('and know of them', 't', 'w');
+$g->converged_ok('after inserts over tombstones of a peer', 't', 'w');
 
 # --- made anew while somebody deletes --------------------------------------------------------
 my $session = $a->server->background_psql('postgres');
@@ -57,7 +57,7 @@ $session->query_safe('COMMIT');
 $session->quit;
 $a->sql("INSERT INTO t SELECT i, 'third' FROM generate_series(1, 10) i");
 is($a->sql('SELECT count(*) FROM converge.tombstones WHERE keyhash <= 500'), 0, 'what was deleted meanwhile is known');
-$g->converged_ok('after that', 't', 'w');
+$g->converged_ok('after the filter was made anew', 't', 'w');
 
 # --- a load that waits for a delete ------------------------------------------------------------
 # Its rows have been stamped without the tombstone; one has a parent to be looked for in the end.
@@ -70,13 +70,13 @@ $session = $a->server->background_psql('postgres');
 $session->query_safe('BEGIN; INSERT INTO t SELECT i FROM generate_series(30001, 30200) i; DELETE FROM child WHERE id IN (4, 5)');
 $a->sql('DELETE FROM child WHERE id = 3');
 my $load = IPC::Run::start([ 'psql', '-X', '-q', '-d', $a->connstr, '-v', 'ON_ERROR_STOP=1', '-c', "COPY child FROM '$file'" ], '<', \undef);
-ok($a->wait_for("SELECT wait_event_type = 'Lock' FROM pg_stat_activity WHERE query LIKE 'COPY child%'"), 'the load waits');
+ok($a->wait_for("SELECT wait_event_type = 'Lock' FROM pg_stat_activity WHERE query LIKE 'COPY child%'"), 'a load waits for a delete');
 $session->query_safe('COMMIT');
 $session->quit;
-ok($load->finish, 'and goes on');
-is($a->sql('SELECT count(*), min(v) FROM child WHERE id > 2'), '2998|new', 'all rows are in');
-is($a->sql("SELECT count(*) FROM converge.tombstones WHERE relid = 'child'::regclass"), 0, 'over the tombstones');
-$g->converged_ok('after that load', 'parent', 'child');
+ok($load->finish, 'the load goes on after the delete');
+is($a->sql('SELECT count(*), min(v) FROM child WHERE id > 2'), '2998|new', 'all rows of the load are in');
+is($a->sql("SELECT count(*) FROM converge.tombstones WHERE relid = 'child'::regclass"), 0, 'the load has taken the tombstones');
+$g->converged_ok('after a load that has waited', 'parent', 'child');
 
 # --- after a crash ------------------------------------------------------------------------------
 $a->kill9;

@@ -19,10 +19,10 @@ $gate->query_safe('SELECT pg_advisory_lock(900)');
 $inserter->query_until(qr/sent/, "\\echo sent\nINSERT INTO t SELECT i, pg_advisory_xact_lock(i) FROM generate_series(899, 900) i;\n");
 $a->wait_for("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted", '1');
 $admin->query_until(qr/sent/, "\\echo sent\nVACUUM FULL converge.tombstones;\n");
-ok($a->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.tombstones'::regclass AND NOT granted", '1'), 'VACUUM FULL waits');
+ok($a->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.tombstones'::regclass AND NOT granted", '1'), 'VACUUM FULL waits for an INSERT that has found a tombstone');
 $gate->query_safe('SELECT pg_advisory_unlock(900)');
 is($inserter->query_safe('SELECT count(*) FROM t WHERE id > 890'), '2', 'the INSERT succeeds');
-is($admin->query_safe('SELECT min(keyhash), max(keyhash), count(*) FROM converge.tombstones'), '891|898|8', 'and has taken its own tombstones only');
+is($admin->query_safe('SELECT min(keyhash), max(keyhash), count(*) FROM converge.tombstones'), '891|898|8', 'the INSERT has taken its own tombstones only');
 $_->quit for $gate, $inserter, $admin;
 
 done_testing();

@@ -35,7 +35,7 @@ for my $node ($one, $two)
 	$node->sql("UPDATE $_ SET clock = converge.increment(clock, '$name')") for @tables;
 }
 $g->resume;
-$g->converged_ok('the nodes agree', @tables);
+$g->converged_ok('after concurrent writes to clocks', @tables);
 is($one->sql("SELECT clock FROM $_"), '{a:1,b:1}', "the clock of table $_ is merged") for @merging;
 is($one->sql('SELECT clock FROM chosen'), '{b:1}', 'a strategy that was chosen takes precedence');
 
@@ -54,7 +54,7 @@ $_->sql(sprintf q{UPDATE added SET clock = '{%s:5}', n = 1}, $_->name) for $g->n
 $g->resume;
 $g->converged_ok('a constraint on several columns, and a new type', qw(added made));
 my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
-is($_->sql($strategies), 0, 'take the strategy away on node ' . $_->name) for $g->nodes;
+is($_->sql($strategies), 0, 'a constraint or a new type takes the implicit strategy away on node ' . $_->name) for $g->nodes;
 
 # --- a column that does not merge, as those of earlier releases ----------------------------------
 my $advice = q{FROM converge.advise() WHERE finding LIKE 'vector clock is not merged%'};
@@ -67,6 +67,6 @@ is($one->sql(qq{SELECT "table" $advice}), 'tied', 'advise() names a clock withou
 $one->sql($one->sql("SELECT suggestion $advice"));
 $two->wait_for("SELECT count(*) $advice", '0');
 is( $two->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'tied'::regclass}),
-	'function:converge.merge', 'its suggestion makes the clock merge on all nodes');
+	'function:converge.merge', 'the suggestion of advise() makes the clock merge on all nodes');
 
 done_testing();

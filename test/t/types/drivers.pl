@@ -31,7 +31,7 @@ sub round_trip_ok
 	ok(Application::finish($run), "$what runs") or diag $run->{err};
 	my @lines = split /\n/, $run->{out};
 	is(join("\n", grep { !/^ok / } @lines), '', "$what reads the same from both tables");
-	return is(scalar @lines, $rounds * @columns + 1, 'in every column');
+	return is(scalar @lines, $rounds * @columns + 1, "$what has read every column");
 }
 
 SKIP:
@@ -57,9 +57,9 @@ SKIP:
 	round_trip_ok('JDBC in binary', 3, @java, "$url&prepareThreshold=-1", 21);
 }
 
-$g->converged_ok('the other node has it all', 'ours', 'plain');
+$g->converged_ok('after all drivers have written', 'ours', 'plain');
 is($b->sql('SELECT id FROM ours o JOIN plain p USING (id) WHERE '
 		  . join(' OR ', map { "o.${_}::$plain{$_} IS DISTINCT FROM p.$_" } @columns)),
-	'', 'and reads the same from both tables');
+	'', 'the other node reads the same from both tables');
 
 done_testing();

@@ -64,20 +64,20 @@ $g->converged_ok('columns added with a literal as default', 'added');
 is($_->sql('SELECT ' . each_type('count(DISTINCT converge.%1$s_out(v_%1$s)::text)') . ' FROM added'),
 	join('|', map { /^(maxreg|minreg|gset|twopset)$/ ? 1 : 3 } map { $_->[0] } @types),
 	'no two rows have their values in common, on ' . $_->name) for $g->nodes;
-builds_on('added', 1, 'updated after that', $a, $b);
+builds_on('added', 1, 'updates of columns that were added with a default', $a, $b);
 $a->sql($path . 'UPDATE added a SET v_pncounter = b.v_pncounter, v_document = b.v_document FROM added b WHERE a.id = 2 AND b.id = 1');
-$g->converged_ok('copied between such rows', 'added');
-is($b->sql('SELECT v_pncounter::bigint, v_document::text FROM added WHERE id = 2'), '4|ello!', 'as between others');
+$g->converged_ok('values are copied between old rows', 'added');
+is($b->sql('SELECT v_pncounter::bigint, v_document::text FROM added WHERE id = 2'), '4|ello!', 'values that are copied between old rows merge as any others');
 
 # defaults that are computed, and an empty one, which the server does not write into the rows
 $g->all($path . 'ALTER TABLE added ADD seats bcounter DEFAULT bcounter(10) + 100, ADD n pncounter DEFAULT pncounter() + 7, ADD c cart NOT NULL DEFAULT cart()');
 $g->converged_ok('columns added with other defaults', 'added');
-is($b->sql($path . 'SELECT seats::bigint, bound(seats), n::bigint, c::jsonb FROM added WHERE id = 1'), '110|10|7|{}', 'they are there');
+is($b->sql($path . 'SELECT seats::bigint, bound(seats), n::bigint, c::jsonb FROM added WHERE id = 1'), '110|10|7|{}', 'old rows have the other defaults');
 
 # what a bounded counter begins with is sold once
 $a->sql($path . 'UPDATE added SET seats = seats - 100 WHERE id = 1');
 $g->converged_ok('all is sold', 'added');
-$b->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 1', '23514', qr/holds rights to only 0/, 'and not a second time on another node');
+$b->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 1', '23514', qr/holds rights to only 0/, 'what is sold cannot be sold again on another node');
 $a->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 3', '23514', qr/holds rights to only 0/, 'the node that inserted a row has the rights');
 
 # --- a plain column becomes one that merges ------------------------------------------------
@@ -87,7 +87,7 @@ $a->sql('INSERT INTO made (id, ' . each_type('v_%1$s') . ') VALUES (1, ' . each_
 $g->converged_ok('plain columns', 'made');
 $g->all($path . 'ALTER TABLE made ' . each_type('ALTER v_%1$s TYPE %1$s USING v_%1$s::%1$s'));
 $g->converged_ok('columns of other types', 'made');
-builds_on('made', 1, 'updated after that', $a, $b);
+builds_on('made', 1, 'updates of columns that were plain', $a, $b);
 
 # --- one node has the columns already ---------------------------------------------------------
 $g->all('CREATE TABLE late (id int PRIMARY KEY)');
@@ -97,7 +97,7 @@ $b->sql('INSERT INTO late VALUES (1)');
 $b->sql('INSERT INTO late SELECT generate_series(101, 200)');
 ok($a->wait_for('SELECT count(*) = 101 FROM late'), 'rows come from a node without the columns');
 $b->sql($path . 'ALTER TABLE late ' . each_type(q{ADD v_%1$s %1$s NOT NULL DEFAULT '%3$s'}));
-$g->converged_ok('which adds them later', 'late');
-builds_on('late', 1, 'updated after that', $b, $a);
+$g->converged_ok('the second node adds the columns later', 'late');
+builds_on('late', 1, 'updates of columns that one node has added later', $b, $a);
 
 done_testing();

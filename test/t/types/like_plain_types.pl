@@ -83,7 +83,7 @@ sub check_input
 		DELETE FROM judge.$table WHERE expected = 'refused' OR s ~* 'now';
 		COMMIT});
 	is($wrong, '', "$table: literals are read alike, and so is what they are printed as (seed $seed)");
-	cmp_ok($a->sql("SELECT count(*) FROM judge.$table"), '>', $steps / 5, "$table: many are valid");
+	cmp_ok($a->sql("SELECT count(*) FROM judge.$table"), '>', $steps / 5, "$table: many of the random literals are valid");
 
 	my $copies = join '', map {
 		my ($format, $value) = @$_;
@@ -91,7 +91,7 @@ sub check_input
 		SELECT '$format: ' || s FROM judge.$table LEFT JOIN $table USING (id) WHERE '= ' || (c::$plain)::text IS DISTINCT FROM expected;
 		ROLLBACK AND CHAIN;}
 	} [ text => 's' ], [ csv => 's' ], [ binary => "s::$plain" ];
-	return is($a->sql("BEGIN; $copies ROLLBACK"), '', "$table: so is COPY in text, CSV and binary");
+	return is($a->sql("BEGIN; $copies ROLLBACK"), '', "$table: COPY is read alike in text, CSV and binary");
 }
 
 # --- assignments --------------------------------------------------------------------------------
@@ -159,7 +159,7 @@ sub check_assignments
 		$seen{$verdict}++;
 		$told = 0;
 	}
-	return ok(!@wrong && $seen{set}, "$table: none is dropped in silence (seed $seed)") || diag join "\n", @wrong;
+	return ok(!@wrong && $seen{set}, "$table: no assignment is dropped in silence (seed $seed)") || diag join "\n", @wrong;
 }
 
 for my $t (@types)
@@ -199,7 +199,7 @@ for my $t (grep { $_->{plain} =~ /^(int8|numeric)$/ } @types)
 	my $parallel = 'SET parallel_setup_cost = 0; SET parallel_tuple_cost = 0; SET min_parallel_table_scan_size = 0;';
 	my $totals = 'SELECT sum(v), avg(v)' . ($plain eq 'int8' ? ', min(v), max(v)' : '') . ' FROM judge.';
 	like($a->sql("$parallel EXPLAIN ${totals}ours_$type"), qr/Partial Aggregate/, "$type is summed in parallel");
-	is($a->sql("$parallel ${totals}ours_$type"), $a->sql("${totals}plain_$type"), 'to the same totals');
+	is($a->sql("$parallel ${totals}ours_$type"), $a->sql("${totals}plain_$type"), "$type has the totals of its plain type in parallel");
 }
 is($a->sql(q{SELECT p - g, (p + g) / 2, p / g, g - 5, top - low, coalesce(NULL::converge.pncounter, '0')::int
 	FROM (SELECT 7::converge.pncounter p, 2::converge.gcounter g, 2.5::converge.maxreg top, 1::converge.minreg low) x}),
@@ -222,7 +222,7 @@ for my $t (@types)
 }
 is($a->sql(q{CREATE DOMAIN judge.hits AS converge.pncounter; SELECT converge.plain_json(x) FROM
 	(SELECT 5::judge.hits "a""b", '{{1},{NULL}}'::converge.gcounter[] grid, ARRAY[ROW(converge.lwwreg(), 'x'::text)] rows, NULL::int n) x}),
-	'{"a\\"b":5,"grid":[[1],[null]],"rows":[{"f1":null,"f2":"x"}],"n":null}', 'also within domains, arrays and rows');
+	'{"a\\"b":5,"grid":[[1],[null]],"rows":[{"f1":null,"f2":"x"}],"n":null}', 'plain_json() works within domains, arrays and rows');
 
 # --- states that are assigned -------------------------------------------------------------------
 $g->all(q{CREATE TABLE own (id int PRIMARY KEY, n converge.pncounter, l converge.lwwreg, m converge.mvreg, s converge.twopset,
@@ -247,37 +247,37 @@ for my $case (
 }
 like(($a->try(q{DELETE FROM own WHERE id = 3; INSERT INTO own (id, s) VALUES (3, '{b,c}')}))[2],
 	qr/WARNING:  column "s" was merged.*\n.*keeps the content of a deleted row/, 'a row that cannot start over says so');
-is($a->sql('SELECT s::text[] FROM own WHERE id = 3'), '{c}', 'and gets as near as it can');
+is($a->sql('SELECT s::text[] FROM own WHERE id = 3'), '{c}', 'a row that cannot start over gets as near as it can');
 $a->fails_ok('UPDATE own SET l = converge.lwwreg()', '23514', qr/column "l" cannot be set/, 'an lwwreg is not emptied');
 $a->fails_ok('UPDATE own SET top = 5', '42804', qr/holds a timestamp with time zone, not a numeric/, 'a register of times takes no number');
 is($a->sql(q{SELECT top > '2026-02-28', top < '20260302', top <= '1 March 2026', top < 'Infinity' FROM own WHERE id = 1}),
-	't|t|t|t', 'but is compared with any spelling of a time');
+	't|t|t|t', 'a register of times is compared with any spelling of a time');
 $a->runs_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01T00:00:00Z'}, 'an index may depend on a text form');
-$a->fails_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01'}, '42P17', qr/IMMUTABLE/, 'but not on the time zone');
+$a->fails_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01'}, '42P17', qr/IMMUTABLE/, 'an index may not depend on the time zone');
 
 $a->sql(q{CREATE TABLE judge.times (s text, top converge.maxreg GENERATED ALWAYS AS (s::converge.maxreg) STORED)});
 $a->runs_ok(q{INSERT INTO judge.times VALUES ('1e3'), ('2026-03-01 10:00+01'), ('2026-03-01T10:00:00.5Z'), ('infinity')},
 	'a text column is cast to a maxreg if it means the same in all sessions');
-$a->fails_ok($_, '22P02', qr/cannot read time .* from a text column/, "and not otherwise: $_")
+$a->fails_ok($_, '22P02', qr/cannot read time .* from a text column/, "a cast that depends on the session is refused: $_")
   for (map { "INSERT INTO judge.times VALUES ('$_')" } '2026-03-01 10:00', '01/03/2026 10:00+01', '2026-03-01 10:00 IST', 'today'),
   q{SELECT top > day FROM own, unnest('{2026-03-01}'::text[]) u(day)},
   q{SELECT s::converge.maxreg[] FROM (VALUES (ARRAY['now']), (NULL)) v(s)};
 
 # --- literals that meant something else before 0.6.0 ----------------------------------------------
 is($a->sql(q{SET converge.legacy_literals = on; SELECT '[]'::converge.mvreg::jsonb IS NULL, '{NULL}'::converge.gset::text[]}),
-	't|{"NULL"}', 'a setting brings back their old meaning');
+	't|{"NULL"}', 'a setting brings back the old meaning of literals');
 $a->as_owner->sql(q{CREATE TABLE defaults (id int PRIMARY KEY, a converge.mvreg DEFAULT '[]');
 	SET search_path = ''; ALTER TABLE public.defaults ADD b converge.mvreg DEFAULT '[]';
 	SET converge.legacy_literals = on; ALTER TABLE public.defaults ADD c converge.mvreg DEFAULT '[]'});
 $g->wait_converged;
 is($_->sql('BEGIN; INSERT INTO defaults VALUES (1) RETURNING a::jsonb, b::jsonb, c::jsonb; ROLLBACK'), '[]|[]|',
-	'in a command they mean what they meant for its issuer, on node ' . $_->name)
+	'literals in a command mean what they meant for its issuer, on node ' . $_->name)
   for $a, $b;
 
 $a->sql(q{CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter); INSERT INTO judge.late VALUES (1, 5)});
 $b->sql(q{CREATE SCHEMA judge; CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter)});
 $g->replicate('judge.late');
 is($a->sql('UPDATE judge.late SET n = 0 RETURNING n::int'), '0', 'a value from before its table was replicated is set, too');
-$g->converged_ok('both nodes agree', 'own', 'judge.late');
+$g->converged_ok('at the end', 'own', 'judge.late');
 
 done_testing();

@@ -25,8 +25,8 @@ for ([ 1, 'DELETE FROM t' ], [ 2, q{UPDATE t SET s = s - repeat('a', 34000000) +
 	is($_->sql('SELECT "table", key, sqlstate FROM converge.quarantined_changes'), "public.t|(id)=($id)|54000",
 		'the change is quarantined on ' . $_->name) for $a, $b;
 	$a->sql("SET search_path = public, converge; $remedy");
-	is($a->wait_synced, 't', $remedy);
-	is($_->sql('SELECT converge.retry_quarantined()'), '0', 'ends that on ' . $_->name) for $a, $b;
+	is($a->wait_synced, 't', "the nodes get in sync after $remedy");
+	is($_->sql('SELECT converge.retry_quarantined()'), '0', "$remedy ends the quarantine on " . $_->name) for $a, $b;
 	is($_->sql('SELECT count(*) FROM t'), $id - 1, 'the row is as it should be on ' . $_->name) for $a, $b;
 }
 my $sum = 'SELECT md5(converge.orset_send(s)) FROM t';

@@ -113,7 +113,7 @@ $a->sql($path . "INSERT INTO t_$_->{type} VALUES (100, '$_->{first}'), (101, '$_
 $g->converged_ok('values to be read', @tables);
 my %read = map { $_->{type} => [ split /\n/, $b->sql("SELECT v FROM t_$_->{type} WHERE id >= 100 ORDER BY id") =~ s/'/''/gr ] } @types;
 $a->sql($path . "UPDATE t_$_->{type} SET v = " . sprintf($_->{change}, 'v') . ' WHERE id >= 100') for @types;
-$g->converged_ok('changed elsewhere', @tables);
+$g->converged_ok('the values are changed elsewhere', @tables);
 for my $t (@types)
 {
 	my ($type, $first, $plain) = @$t{qw(type first plain)};
@@ -122,7 +122,7 @@ for my $t (@types)
 	$b->sql($path . "UPDATE t_$type SET v = " . sprintf($t->{other}, "'$read'::$type") . " WHERE id = 100;"
 		. "UPDATE t_$type SET v = '$same' WHERE id = 101");
 }
-$g->converged_ok('written back, changed or not', @tables);
+$g->converged_ok('the values are written back, changed or not', @tables);
 for my $t (@types)
 {
 	my ($type, $first, $plain) = @$t{qw(type first plain)};
@@ -138,12 +138,12 @@ my $stock = 't_bcounter';
 $a->sql("INSERT INTO $stock VALUES (200, 5), (201, 5)");
 $g->converged_ok('a row with rights on one node', $stock);
 $b->sql("DELETE FROM $stock WHERE id >= 200; INSERT INTO $stock VALUES (200, 3), (201, NULL)");
-$g->converged_ok('deleted and inserted on the other', $stock);
-is($a->sql("SELECT string_agg(v::bigint::text, ' ' ORDER BY id) FROM $stock WHERE id >= 200"), '3 0', 'begins anew');
+$g->converged_ok('the row is deleted and inserted on the other node', $stock);
+is($a->sql("SELECT string_agg(v::bigint::text, ' ' ORDER BY id) FROM $stock WHERE id >= 200"), '3 0', 'a reinserted bounded counter begins anew');
 $a->fails_ok($path . "UPDATE $stock SET v = v - 4 WHERE id = 200", '23514', qr/holds rights to only 3/, 'what is gone is not sold');
 $a->sql($path . "UPDATE $stock SET v = v - 3 WHERE id = 200");
-$g->converged_ok('but the rest', $stock);
-is($b->sql("SELECT v::bigint FROM $stock WHERE id = 200"), '0', 'down to the bound');
+$g->converged_ok('the remaining stock is sold', $stock);
+is($b->sql("SELECT v::bigint FROM $stock WHERE id = 200"), '0', 'the counter is sold down to its bound');
 
 # --- plain forms that begin like a damaged text form -------------------------------------------
 is($a->sql("SELECT '{b,a,b}'::converge.${_}::text[]"), '{a,b}', "$_: an array may repeat an element") for qw(gset twopset orset rwset);
@@ -153,8 +153,8 @@ is($a->sql("SELECT '$_->[1]'::converge.$_->[0]::jsonb"), $_->[1], "$_->[0]: a nu
 
 # --- an element that no value has room for is refused, and not left out -------------------------
 my $huge = q{repeat('b', 64 * 1024 * 1024 + 1)};
-$a->fails_ok("$path SELECT '{}'::$_ + $huge", '54000', qr/large/, "$_: adding it") for qw(gset orset);
-$a->fails_ok("SELECT ('{a n\@1, ' || $huge || ' n\@2}')::converge.orset", '54000', qr/./, 'orset: in the text form');
+$a->fails_ok("$path SELECT '{}'::$_ + $huge", '54000', qr/large/, "$_: adding an element that is too large is refused") for qw(gset orset);
+$a->fails_ok("SELECT ('{a n\@1, ' || $huge || ' n\@2}')::converge.orset", '54000', qr/./, 'orset: an element that is too large is refused in the text form');
 
 # --- time and memory grow no faster than the job ------------------------------------------------
 my $peak = q{SELECT substring(pg_read_file('/proc/self/status') FROM 'VmHWM:\s+(\d+)')::int - substring(pg_read_file('/proc/self/status') FROM 'RssShmem:\s+(\d+)')::int};

@@ -208,11 +208,11 @@ while (grep { $_->pumpable } values %client)
 }
 for my $x (@names) { $g->heal($x) }
 $_->finish for values %client;
-$g->converged_ok('all nodes in the end', 'cart');
+$g->converged_ok('at the end', 'cart');
 my @history = read_history();
 my ($missed, $n) = check(@history);
 is(scalar(grep { / (done|got) / } @history[ $before .. $#history ]), 4 * @pairs, 'two clients have got and put at each pair of levels');
 cmp_ok($n, '>', 0, 'confirmed values are found');
-is_deeply([ faults(@$missed) ], [], 'and none is missed where the two levels have a node in common');
+is_deeply([ faults(@$missed) ], [], 'no confirmed value is missed where the two levels have a node in common');
 note scalar(@$missed), ' were missed where they need not have one';
 done_testing();

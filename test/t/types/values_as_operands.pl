@@ -56,10 +56,10 @@ $a->sql('CREATE TABLE s (id int PRIMARY KEY, tags converge.orset, m converge.orm
 $a->sql(q{INSERT INTO s VALUES (1, '{x,y}', '{"a": 1, "b": {"c": 2}}', '{x,y}', '{"a": 1}')});
 $a->sql(q{UPDATE s SET tags = tags + 'new' - 'x' + ARRAY['z'], m = m - 'a'});
 is($a->sql(q{SELECT tags::text[], m::jsonb, m -> 'b' FROM s}), '{new,y,z}|{"b": {"c": 2}}|{"c": 2}', 'elements and keys come and go');
-is($a->sql(q{SELECT tags ? 'new', tags @> '{y}', tags @> ARRAY['x'], tags <@ tags, labels && tags, m ? 'b', m ->> 'a' IS NULL FROM s}), 't|t|f|t|t|t|t', 'and are asked for');
-like($a->sql(q{SET enable_seqscan = off; EXPLAIN SELECT FROM s WHERE m ? 'b'}), qr/Bitmap Index Scan on keys/, 'by an index');
+is($a->sql(q{SELECT tags ? 'new', tags @> '{y}', tags @> ARRAY['x'], tags <@ tags, labels && tags, m ? 'b', m ->> 'a' IS NULL FROM s}), 't|t|f|t|t|t|t', 'elements and keys can be asked for');
+like($a->sql(q{SET enable_seqscan = off; EXPLAIN SELECT FROM s WHERE m ? 'b'}), qr/Bitmap Index Scan on keys/, 'an index serves the question for a key');
 is($a->sql(q{SELECT labels <@ '{x,y}', '{x}' <@ labels, labels @> '{x}', '{x}' && labels, j ? 'a', j @> '{"a": 1}', '{"a": 1}' @> j, j -> 'a', j - 'a', j #- '{a}' FROM s}),
 	't|t|t|t|t|t|t|1|{}|{}', 'plain arrays and jsonb need no casts');
-is($a->sql(q{SELECT '{"a": 1}' ? 'a', '{"a": 1}' - 'a'::text, '{"a": 1}' #- '{a}'}), 't|{}|{}', 'nor do literals');
+is($a->sql(q{SELECT '{"a": 1}' ? 'a', '{"a": 1}' - 'a'::text, '{"a": 1}' #- '{a}'}), 't|{}|{}', 'literals need no casts');
 
 done_testing();

@@ -23,6 +23,6 @@ $a->sql('INSERT INTO t (id) VALUES (5)');
 $g->converged_ok('a column that was added', 't');
 is($_->sql('SELECT DISTINCT m::text FROM t'), '0 {}', 'an empty counter has one form on ' . $_->name) for $a, $b;
 $b->sql('UPDATE t SET n = n + 1, m = m + 1');
-is($a->wait_for('SELECT sum(n::bigint), sum(m::bigint) FROM t', '16|5'), 1, 'and all goes on from there');
+is($a->wait_for('SELECT sum(n::bigint), sum(m::bigint) FROM t', '16|5'), 1, 'later updates of all those rows add up');
 
 done_testing();

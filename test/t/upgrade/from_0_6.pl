@@ -107,10 +107,10 @@ sub merged_ok
 	{
 		is($node->sql($path . "SELECT gc::bigint, pn::bigint, bc::bigint, hi::numeric, lo::numeric, lww::jsonb, is_conflicted(mv),
 				ew::boolean, dw::boolean, gs::text[], tp::text[], o::text[], rw::text[], m::jsonb, c::jsonb, d::text, plain FROM merging WHERE id = $id"),
-			'4|13|7|9|3|"B"|t|t|f|{a,b,x}|{b,y}|{x,y}|{y}|{"n": {"a": 1, "b": 5}}|{"ink": 1, "pen": 3}|B Hello A!|b', "$what: types on " . $node->name);
+			'4|13|7|9|3|"B"|t|t|f|{a,b,x}|{b,y}|{x,y}|{y}|{"n": {"a": 1, "b": 5}}|{"ink": 1, "pen": 3}|B Hello A!|b', "$what: types have merged on " . $node->name);
 		is($node->sql("SELECT n, hi, lo, u, j, f, (SELECT string_agg((sibling).sib, ',' ORDER BY (sibling).sib)
 				FROM converge.siblings(NULL::strategies, '{\"id\": $id}')) FROM strategies WHERE id = $id"),
-			'13|9|3|{a,b,c}|{"a": 1, "b": 2, "c": 3}|xxx|by a,by b', "$what: strategies on " . $node->name);
+			'13|9|3|{a,b,c}|{"a": 1, "b": 2, "c": 3}|xxx|by a,by b', "$what: strategies have merged on " . $node->name);
 	}
 	return;
 }
@@ -186,9 +186,9 @@ sub visit_ok
 	$c->sql('CREATE EXTENSION pg_converge');
 	$c->runs_ok(sprintf("SELECT converge.join_group('$name', '%s user=replicator', '%s user=replicator', ddl => true)", $c->conninfo, $member->conninfo),
 		$what);
-	is($c->content(@migrated), $member->content(@migrated), 'it has the tables of all migrations');
-	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), 3 + $visitors++, 'and a sequence offset of its own');
-	$c->runs_ok('SELECT converge.leave_group()', 'it leaves');
+	is($c->content(@migrated), $member->content(@migrated), 'the joined node has the tables of all migrations');
+	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), 3 + $visitors++, 'the joined node has a sequence offset of its own');
+	$c->runs_ok('SELECT converge.leave_group()', 'the joined node leaves');
 	$c->server->stop;
 	return;
 }
@@ -214,11 +214,11 @@ for my $node ($g->nodes)
 	wait_written();
 	is($node->sql(q{SELECT version, extversion FROM converge.node_info(), pg_extension WHERE extname = 'pg_converge'}), "$version|$release",
 		"$name writes with the new library and the old objects");
-	$node->fails_ok(q{SELECT converge.forget_peer('nobody')}, '42704', qr/node "nobody" is not a known member/, 'forget_peer() works with them');
+	$node->fails_ok(q{SELECT converge.forget_peer('nobody')}, '42704', qr/node "nobody" is not a known member/, 'forget_peer() works with the old objects');
 	migrate_both();
 	is($node->sql("SELECT converge.all_run('$version')"), 'f', 'the library alone is not the release') if !$by_hand;
 	$node->sql(($by_hand ? '' : 'SET converge.replicate_ddl = on; ') . 'ALTER EXTENSION pg_converge UPDATE');
-	is($node->sql(q{SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'}), $version, 'and then the new ones');
+	is($node->sql(q{SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'}), $version, 'the node has the new objects after the update');
 	wait_written();
 	together();
 	ok($_->wait_for("SELECT count(*) FROM late WHERE id BETWEEN $id * 100000 AND $id * 100000 + 99999 OR id = $id", '20001'),
@@ -235,7 +235,7 @@ for my $node ($g->nodes)
 			ok($_->wait_for("SET search_path = converge, converge_internal; SELECT FROM converge.check() LIMIT 1; $differing", qr/^differing: 0$/m), 'the definitions are equal, says ' . $_->name)
 			  for $release ge '0.5.0' ? $g->nodes : ();
 			visit_ok('c', $b, "a new node joins through one of $release");
-			visit_ok('old', $a, "one of $release joins through an updated one", install_path => Release::copy($built));
+			visit_ok('old', $a, "a node of $release joins through an updated one", install_path => Release::copy($built));
 		}
 	}
 
@@ -255,12 +255,12 @@ append_to_file($stop, "stop\n");
 $_->finish for values %writer;
 
 # --- all of it is there ----------------------------------------------------------------------------
-$g->converged_ok('all is equal', @tables);
+$g->converged_ok('after the update', @tables);
 merged_ok($_, "row $_") for 1 .. 3;
 ok($_->wait_for("SELECT converge.all_run('$version')"), $_->name . ' knows that all are updated') for $g->nodes;
 if (!$by_hand)
 {
-	$g->converged_ok('so are the tables of all migrations', 'ticket', @migrated);
+	$g->converged_ok('the tables of all migrations', 'ticket', @migrated);
 	for my $node ($g->nodes)
 	{
 		is($node->sql('SELECT count(*) FROM ticket'), 10 * $stages + $visitors, 'no id was given out twice, says ' . $node->name);
@@ -287,6 +287,6 @@ for my $node ($g->nodes)
 }
 $a->sql('DELETE FROM names WHERE id = 1');
 $g->converged_ok('the row in the way of a quarantined one goes', 'names');
-ok($_->wait_for('SELECT id, name FROM names', '2|same'), 'and that one is back on ' . $_->name) for $g->nodes;
+ok($_->wait_for('SELECT id, name FROM names', '2|same'), 'the quarantined row is back on ' . $_->name) for $g->nodes;
 
 done_testing();

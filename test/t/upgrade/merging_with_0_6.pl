@@ -45,7 +45,7 @@ $new->fails_ok(q{SELECT converge.set_strategy('t', 'a', 'set')}, '55000', qr/"ol
 $new->fails_ok(q{SET converge.replicate_ddl = off; CREATE SCHEMA later;
 	CREATE TABLE later.t (id int PRIMARY KEY, a text[]);
 	SELECT converge.set_strategy('later.t', 'a', 'set'); SELECT converge.replicate('later.t')},
-	'55000', qr/strategy "set" cannot be used.*"old"/s, 'a table with that strategy waits too');
+	'55000', qr/strategy "set" cannot be used.*"old"/s, 'a table with the strategy set waits for the old node');
 $new->sql('UPDATE t SET n = NULL, f = 1e20 WHERE id = 1; UPDATE t SET f = 0.3 WHERE id = 1;
 	INSERT INTO t (id) VALUES (3)');
 apart('UPDATE t SET n = n - 7 WHERE id = 2');

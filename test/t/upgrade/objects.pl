@@ -139,7 +139,7 @@ $server->safe_psql('before_schema', q{CREATE EXTENSION pg_converge VERSION '0.5.
 like(($server->psql('before_schema', "SELECT converge.publish('p')"))[2], qr/there is no table to publish/,
 	'before the update, the library finds its view, and ignores one in a user\'s schema of that name');
 like(($server->psql('before_schema', 'ALTER EXTENSION pg_converge UPDATE'))[2], qr/schema "converge_internal" already exists/,
-	'the update does not adopt that schema');
+	"the update does not adopt a user's schema converge_internal");
 $server->safe_psql('before_schema', $_) for 'DROP SCHEMA converge_internal CASCADE',
 	'REVOKE SELECT ON converge.readable_states FROM PUBLIC', 'ALTER EXTENSION pg_converge UPDATE';
 is($server->safe_psql('before_schema', "SELECT has_table_privilege('guest', 'converge_internal.readable_states', 'SELECT')"), 'f',

@@ -42,7 +42,7 @@ $a->sql("INSERT INTO outside VALUES (1, 'ann\@example.org')");
 $b->sql("INSERT INTO outside VALUES (2, 'ann\@example.org')");
 $g->resume;
 $g->converged_ok('one of two rows is quarantined', @tables);
-is($_->sql('SELECT count(*) FROM converge.quarantine'), '1', 'on ' . $_->name) for $a, $b;
+is($_->sql('SELECT count(*) FROM converge.quarantine'), '1', 'one row is quarantined on ' . $_->name) for $a, $b;
 
 sub unsent
 {
@@ -67,7 +67,7 @@ sub upgrade
 	chdir PostgreSQL::Test::Utils::tempdir();
 	my @command = ("$to/pg_upgrade", '--no-sync', '-b', $from, '-B', $to, '-d', $old->data_dir, '-D', $new->data_dir,
 		'-s', $new->host, '-p', $old->port, '-P', $old->port, @options);
-	command_ok(\@command, "pg_upgrade of $name @options");
+	command_ok(\@command, "pg_upgrade of $name @options succeeds");
 	die "see pg_upgrade_output.d\n" unless Test::More->builder->is_passing;
 	$new->start;
 	$g->{nodes}{$name} = Converge::Node->new($name, $new, $node->dbname);
@@ -104,7 +104,7 @@ my ($writes) = $b->sql('SELECT n FROM t WHERE id = 20');
 cmp_ok($writes, '>', 0, 'the other node wrote meanwhile');
 $g->resume;
 $g->converged_ok('what nobody else had arrives, and what was written meanwhile', @tables);
-is($b->sql("SELECT v, (SELECT sum(n) FROM t WHERE id <= 10), (SELECT n FROM t WHERE id = 20) FROM t WHERE id = 100"), "unsent|9|$writes", 'once');
+is($b->sql("SELECT v, (SELECT sum(n) FROM t WHERE id <= 10), (SELECT n FROM t WHERE id = 20) FROM t WHERE id = 100"), "unsent|9|$writes", 'each write around the upgrade counts once');
 
 # --- the other one by links, without the library ------------------------------------------------
 unsent($b, 101);

@@ -34,13 +34,13 @@ $g->resume;
 ok($a->wait_for("SELECT errors > 3 AND last_error ~ 'removed from the log' FROM converge.stat_peers"),
 	'with the old objects the link fails as before');
 $a->sql('ALTER EXTENSION pg_converge UPDATE');
-ok($a->wait_for(resync_of('b', 'state, reason, rows_merged'), 'done|gap in the log|3'), 'with the new ones it resyncs with the old peer');
+ok($a->wait_for(resync_of('b', 'state, reason, rows_merged'), 'done|gap in the log|3'), 'with the new objects the node resyncs with the old peer');
 $b->sql('INSERT INTO t VALUES (-1)');
 my $rows = "SELECT string_agg(id || ':' || n::int8, ' ' ORDER BY id) FROM t WHERE id < 5";
-ok($a->wait_for($rows, '-1:0 0:0 1:11 4:0'), 'and goes on with its log');
+ok($a->wait_for($rows, '-1:0 0:0 1:11 4:0'), 'the node goes on with the log of the old peer');
 
 install_library($b);
 $b->sql('ALTER EXTENSION pg_converge UPDATE');
-$g->converged_ok('the other one follows when it is updated', 't');
+$g->converged_ok('the second node follows when it is updated', 't');
 
 done_testing();

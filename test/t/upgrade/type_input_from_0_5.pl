@@ -32,9 +32,9 @@ $_->wait_synced for $old, $new;
 
 my $read = 'SELECT id, m::jsonb, s::text[], top::numeric, ms[1]::jsonb, ss[1]::text[] FROM public.t ORDER BY id';
 my $rows = qq[1||{"NULL"}|7||{"NULL"}\n2||{"NULL"}|7||{"NULL"}\n3|[]|{"NULL","New York"}|1000|[]|];
-is($_->sql($read), $rows, 'they travel both ways, also in arrays: on the ' . $_->name . ' node') for $old, $new;
-is($new->sql(q{SELECT count(*) FROM converge.compare('t', 'old')}), '0', 'and the nodes find no difference');
-is($old->sql('SELECT m, s FROM t WHERE id = 1'), '[]|{NULL}', 'the old node prints them as plain values');
+is($_->sql($read), $rows, 'ambiguous states travel both ways, also in arrays: on the ' . $_->name . ' node') for $old, $new;
+is($new->sql(q{SELECT count(*) FROM converge.compare('t', 'old')}), '0', 'compare() finds no difference between the releases');
+is($old->sql('SELECT m, s FROM t WHERE id = 1'), '[]|{NULL}', 'the old node prints ambiguous states as plain values');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $new, $old ])
@@ -45,7 +45,7 @@ for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $ne
 	$to->sql($_) for 'DROP DATABASE IF EXISTS loaded WITH (FORCE)', 'CREATE DATABASE loaded TEMPLATE template0';
 	$to->server->safe_psql('loaded', "CREATE EXTENSION pg_converge;\n" . slurp_file($dump) =~ s/^(CREATE|ALTER) .*TRIGGER .*//mgr);
 	is($to->server->safe_psql('loaded', $read), $rows, "$what has the same values");
-	is($to->server->safe_psql('loaded', 'SELECT top FROM texts'), '2026-03-01T00:00:00Z', 'and may cast a text to a maxreg in an index or generated column');
+	is($to->server->safe_psql('loaded', 'SELECT top FROM texts'), '2026-03-01T00:00:00Z', "$what may cast a text to a maxreg in an index or generated column");
 }
 
 # --- a schema that is copied from the old node --------------------------------------------------
@@ -59,9 +59,9 @@ is($_->sql('BEGIN; INSERT INTO d VALUES (0) RETURNING m::jsonb, n::jsonb, s::tex
 $new->sql('CREATE DATABASE db_third');
 my $third = $g->{nodes}{third} = Converge::Node->new('third', $new->server, 'db_third');
 $third->sql('CREATE EXTENSION pg_converge');
-$third->runs_ok(sprintf("SELECT converge.join_group('third', '%s', '%s')", map { $g->conninfo('third', $_) } qw(third old)), 'a node joins');
-is($third->sql($read), $rows, 'and has the same values');
-is($third->sql('INSERT INTO d VALUES (1) RETURNING m::jsonb IS NULL'), 't', 'and the same default');
+$third->runs_ok(sprintf("SELECT converge.join_group('third', '%s', '%s')", map { $g->conninfo('third', $_) } qw(third old)), 'a node joins through the old one');
+is($third->sql($read), $rows, 'the joined node has the same values');
+is($third->sql('INSERT INTO d VALUES (1) RETURNING m::jsonb IS NULL'), 't', 'the joined node has the same default');
 
 # --- operators and functions --------------------------------------------------------------------
 # The types of the result and of the parameter, for each expression that is valid.
@@ -90,14 +90,14 @@ for my $path ('public', 'public, converge')
 	my @before = split /\n/, $old->sql("SET search_path = $path; $resolve");
 	my %after = map { $_ => 1 } split /\n/, $new->sql("SET search_path = $path; $resolve");
 	cmp_ok(scalar(@before), '>', 200, 'many expressions were valid');
-	is(join("\n", grep { !$after{$_} } @before), '', "and have the same types now, with search_path $path");
+	is(join("\n", grep { !$after{$_} } @before), '', "expressions have the same types as in 0.5.0, with search_path $path");
 }
 my $json = q{SELECT to_json(n), to_jsonb(x), json_object_agg(top, 1) OVER ()
 	FROM (SELECT '5 {a 5@7}'::converge.pncounter n, '{"a\"b"}'::converge.gset s, '5'::converge.maxreg top) x};
 is($new->sql($json), $old->sql($json), 'to_json() gives what it gave');
 my $keys = join '', map { "SELECT json_build_object(v, 1), jsonb_object_agg(v, 1) OVER () FROM converge.$_() v;" }
   qw(gcounter pncounter bcounter maxreg minreg lwwreg ewflag dwflag gset twopset orset rwset ormap cart document);
-is($new->sql($keys), $old->sql($keys), 'and the types are keys of JSON objects as they were');
+is($new->sql($keys), $old->sql($keys), 'the types are keys of JSON objects as they were');
 
 my $overloaded = q{CREATE FUNCTION pg_temp.f(numeric) RETURNS text RETURN 'number'; CREATE FUNCTION pg_temp.f(bigint) RETURNS text RETURN 'integer';
 	CREATE FUNCTION pg_temp.f(anyelement) RETURNS text LANGUAGE sql AS $$SELECT 'other'$$;

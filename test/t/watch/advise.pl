@@ -72,7 +72,7 @@ my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
 	WHEN suggestion ~ 'Strategy (set|jsonb_merge) merges' THEN 'remark' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
 	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'type converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
-is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
+is(scalar(grep { !$said{$_} } keys %said), 0, 'advise() says nothing of the table as a whole');
 is(join(' ', grep { /^(?!SELECT \w+ FROM public\.thing LIMIT 10; --)[A-Z]{2,} / } values %{ advice('thing') }), '', 'a guess is no command, but a choice');
 
 # Followed, it does no harm: what both set is what both have set.
@@ -81,11 +81,11 @@ for my $node ($a, $b) { $node->sql($_) for @merge }
 $g->replicate('thing');
 $a->sql($_) for commands('thing', qr/set_strategy/);
 $a->sql('INSERT INTO thing (id, hits) VALUES (1, 0)');
-$g->converged_ok('what was advised', 'thing');
+$g->converged_ok('after the advised strategies are set', 'thing');
 $g->pause;
 $_->sql(q{UPDATE thing SET status = 1, flags = 4, max_sessions = 3, hits = hits + 1, tags = array_append(tags, current_database()::text)}) for $a, $b;
 $g->resume;
-$g->converged_ok('is followed', 'thing');
+$g->converged_ok('after writes under the advised strategies', 'thing');
 is($b->sql('SELECT status, flags, max_sessions, hits, tags FROM thing'), '1|4|3|2|{db_a,db_b}', 'states are states, and counts are counts');
 
 # --- ids, and what does not travel --------------------------------------------------------------------------------
@@ -99,23 +99,23 @@ ALTER TABLE desk.receipt ALTER no SET DEFAULT desk.next_receipt();
 SQL
 my %warned = map { $_ => ($a->try("SELECT converge.replicate('desk.$_')"))[2] } qw(letter receipt numbers);
 like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not safe .*holds the next id/s, 'replicate() warns of ids from a table');
-like($warned{letter}, qr/column "scan" .*large objects.*TYPE bytea/s, 'and of large objects');
-like($warned{receipt}, qr/column "no" .*Value is computed from max/s, 'and of the largest number and one');
+like($warned{letter}, qr/column "scan" .*large objects.*TYPE bytea/s, 'replicate() warns of large objects');
+like($warned{receipt}, qr/column "no" .*Value is computed from max/s, 'replicate() warns of ids that are the largest number plus one');
 like($a->sql("SELECT column_name, finding FROM converge.advise('desk.letter')"), qr/^id\|key has no default, and may come from a table of next ids: desk\.numbers/m,
-	'a key that may come from that table');
+	'a key that may come from a table of ids is named');
 $a->sql("SELECT converge.unreplicate('desk.' || t) FROM unnest('{letter,numbers}'::text[]) t");
 $a->sql(q{INSERT INTO desk.letter VALUES (1, lo_from_bytea(0, 'seen'))});
 my ($recipe) = commands('desk.letter', qr/TYPE bytea/);
 $_->sql($recipe) for $a, $b;
 $g->replicate('desk.letter');
-ok($b->wait_for(q{SELECT convert_from(scan, 'UTF8') FROM desk.letter}, 'seen'), 'as it says, the document travels');
+ok($b->wait_for(q{SELECT convert_from(scan, 'UTF8') FROM desk.letter}, 'seen'), 'the document travels once the advice is followed');
 
 $g->all('CREATE TABLE desk.paper (id uuid PRIMARY KEY); CREATE TABLE desk.memo (PRIMARY KEY (id)) INHERITS (desk.paper)');
 $g->replicate('desk.paper');
 my $children = q{SELECT "table", finding FROM converge.advice_details('inheritance')};
 like($a->sql($children), qr/^desk\.paper\|table has inheritance children.*: desk\.memo$/, 'a child that stays local is named');
 $g->replicate('desk.memo');
-is($a->sql($children), '', 'until it is replicated');
+is($a->sql($children), '', 'a child is not named once it is replicated');
 
 # New rows, for a program that cannot go by the last id: as the manual has it.
 $g->all(<<'SQL');
@@ -129,7 +129,7 @@ SQL
 $g->replicate('messages');
 $a->sql(q{INSERT INTO messages (body) SELECT 'a' FROM generate_series(1, 5)});
 $b->sql(q{INSERT INTO messages (body) VALUES ('b')});
-$g->converged_ok('messages', 'messages');
+$g->converged_ok('with a table of messages', 'messages');
 is($a->sql(q{WITH new AS (DELETE FROM new_messages RETURNING id) SELECT string_agg(body, '' ORDER BY id) FROM new JOIN messages USING (id)}), 'abaaaa', 'a trigger tells what is new, for the rows of all nodes');
 
 # Triggers: what listeners need, what each node would add, what never fires for others.
@@ -142,11 +142,11 @@ CREATE TRIGGER once AFTER DELETE ON thing EXECUTE FUNCTION keep();
 ALTER TABLE thing ENABLE ALWAYS TRIGGER keep, ENABLE ALWAYS TRIGGER once;
 SQL
 my @telling = commands('messages', qr/TRIGGER/);
-is("@telling", 'ALTER TABLE public.messages ENABLE ALWAYS TRIGGER tell;', 'one that tells listeners is to fire everywhere');
-is(join(', ', commands('thing', qr/TRIGGER/)), 'ALTER TABLE public.thing ENABLE TRIGGER keep;', 'and one that writes is not');
-like($a->sql("SELECT finding FROM converge.advise('thing')"), qr/statement-level trigger never fires for replicated changes: once/, 'one for each statement does not');
+is("@telling", 'ALTER TABLE public.messages ENABLE ALWAYS TRIGGER tell;', 'a trigger that tells listeners is advised to fire everywhere');
+is(join(', ', commands('thing', qr/TRIGGER/)), 'ALTER TABLE public.thing ENABLE TRIGGER keep;', 'a trigger that writes is not advised to fire everywhere');
+like($a->sql("SELECT finding FROM converge.advise('thing')"), qr/statement-level trigger never fires for replicated changes: once/, 'a statement trigger is said not to fire for other nodes');
 $a->sql($_) for @telling;
-is(join(', ', commands('messages', qr/TRIGGER/)), '', 'and is left alone then');
+is(join(', ', commands('messages', qr/TRIGGER/)), '', 'a trigger gets no more advice once that is followed');
 
 # A queue.
 $a->sql('CREATE TABLE todo (id uuid PRIMARY KEY, what text)');
@@ -154,7 +154,7 @@ $a->sql('SELECT what FROM todo ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED');
 like($a->sql("SELECT finding FROM converge.advise('todo')"), qr/^table looks like a job queue/, 'jobs are taken by locks, and those are of one node');
 is($a->sql("SELECT count(*) FROM converge.advise() WHERE finding LIKE '%advisory%'"), '0', 'no advisory locks are taken');
 $a->sql('SELECT pg_try_advisory_lock(42)');
-like($a->sql("SELECT suggestion FROM converge.advise() WHERE finding LIKE '%advisory%'"), qr/converge\.lease/, 'those are of one node, too');
+like($a->sql("SELECT suggestion FROM converge.advise() WHERE finding LIKE '%advisory%'"), qr/converge\.lease/, 'advisory locks are said to be of one node');
 
 # A row that is replaced under a new id.
 $a->sql('CREATE TABLE page (id serial PRIMARY KEY, slug text, live bool); CREATE INDEX ON page (slug, live)');
@@ -165,12 +165,12 @@ $a->sql('DROP TABLE page');
 $g->all('CREATE TABLE page (id serial PRIMARY KEY, slug text, writer text); CREATE UNIQUE INDEX ON page (slug)');
 $g->replicate('page');
 $a->sql(q{INSERT INTO page (slug) VALUES ('tea')});
-$g->converged_ok('a page', 'page');
+$g->converged_ok('with a page', 'page');
 $g->pause;
 $_->sql(q{BEGIN; DELETE FROM page WHERE slug = 'tea'; INSERT INTO page (slug, writer) VALUES ('tea', current_database()); COMMIT}) for $a, $b;
 $g->resume;
-$g->converged_ok('published twice', 'page');
-is($_->sql('SELECT count(*) FROM page'), '1', 'with the index it is there once') for $a, $b;
+$g->converged_ok('the page is published twice', 'page');
+is($_->sql('SELECT count(*) FROM page'), '1', 'with the advised index the page is there once') for $a, $b;
 
 # --- a table with everything --------------------------------------------------------------------------------------
 $g->all(<<'SQL');
@@ -187,33 +187,33 @@ CREATE TABLE "Order lines" (
 CREATE TABLE keyless (v varchar);
 SQL
 my $table = '"Order lines"';
-is(join("\n", sort keys %{ advice($table) }), <<'LINES' =~ s/\n$//r, 'what is to be said of a table');
+is(join("\n", sort keys %{ advice($table) }), <<'LINES' =~ s/\n$//r, 'advise() lists all that is to be said of a table');
 customer_id: one node can delete
 during: two nodes can write
 email: two nodes can write
 id: sequence generates t
 LINES
-is(join(', ', keys %{ advice('keyless') }), ': table has no key, so', 'of one without a key');
+is(join(', ', keys %{ advice('keyless') }), ': table has no key, so', 'advise() tells of a table without a key');
 $a->sql('ALTER TABLE keyless ADD PRIMARY KEY (v)');
-is(join(', ', keys %{ advice('keyless') }), '', 'nothing once it has one');
+is(join(', ', keys %{ advice('keyless') }), '', 'advise() is quiet once the table has a key');
 $a->sql('DROP TABLE keyless');
 my @all = split /\n/, $a->sql('SELECT "table", column_name, finding FROM converge.advise()');
-like($all[0], qr/^desk\.|^receipt|computed from max|next id/, 'all tables together: the worst first');
-like($all[-1], qr/one node can delete a parent row/, 'and what matters least at the end');
+like($all[0], qr/^desk\.|^receipt|computed from max|next id/, 'advise() lists the worst first');
+like($all[-1], qr/one node can delete a parent row/, 'advise() lists what matters least at the end');
 
 $g->replicate('customer', $table);
 my @deciding = map { /(CREATE TRIGGER .*?;)/ ? $1 : () } values %{ advice($table) };
-is(scalar @deciding, 2, 'triggers that let one node decide');
+is(scalar @deciding, 2, 'advise() offers triggers that let one node decide');
 for my $node ($a, $b) { $node->sql($_) for @deciding }
 is(join(', ', keys %{ advice($table) }), 'customer_id: one node can delete', 'what was followed is gone');
 $a->sql(qq{INSERT INTO $table (stock, email, during) VALUES (5, 'a', '[1,3)')});
 $b->wait_for(qq{SELECT count(*) FROM $table}, 1);
-$b->fails_ok(qq{INSERT INTO $table (email) VALUES ('b')}, '25006', qr/write is only allowed on node "a"/, 'the other node does not');
-$b->fails_ok(qq{UPDATE $table SET during = '[5,6)'}, '25006', qr/only allowed on node "a"/, 'nor change what is excluded');
+$b->fails_ok(qq{INSERT INTO $table (email) VALUES ('b')}, '25006', qr/write is only allowed on node "a"/, 'the other node may not write what one node decides');
+$b->fails_ok(qq{UPDATE $table SET during = '[5,6)'}, '25006', qr/only allowed on node "a"/, 'the other node may not change what is excluded');
 $b->sql(qq{UPDATE $table SET email = email, during = NULL, room = 1});
 $b->fails_ok("CREATE TABLE other (id int); CREATE TRIGGER t AFTER INSERT ON other FOR EACH ROW EXECUTE FUNCTION converge.only_at('a'); INSERT INTO other VALUES (1)",
-	'39P01', qr/must be called as a BEFORE ROW trigger/, 'it is a trigger before each row');
-$g->converged_ok('and the table works', $table);
+	'39P01', qr/must be called as a BEFORE ROW trigger/, 'the trigger function must be called before each row');
+$g->converged_ok('with the advised triggers', $table);
 
 # --- conflicts tell, too ----------------------------------------------------------------------------------------
 sub apart
@@ -226,21 +226,21 @@ sub apart
 }
 apart(a => "UPDATE $table SET name = 'a', weight = 1, views = 1", b => "UPDATE $table SET name = 'b', weight = 2, views = 2");
 is($a->sql("SELECT column_name, substring(suggestion, 'the strategy .(\\w+)') FROM converge.advise('$table') WHERE finding ~ ': 1 conflict so far\$' ORDER BY 1"),
-	"name|siblings\nviews|\nweight|", 'columns that two nodes have written');
+	"name|siblings\nviews|\nweight|", 'advise() names columns that two nodes have written');
 $a->sql($_) for commands($table, qr/'siblings'|'counter'/);
-is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name IN ('name', 'weight')"), '0', 'and now keep both values');
+is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name IN ('name', 'weight')"), '0', 'columns that keep both values get no more advice');
 
 # --- orphans --------------------------------------------------------------------------------------------------------
 my $orphans = qq{SELECT foreign_key, parent, parent_key, finding FROM converge.orphans('$table')};
 $a->sql('INSERT INTO customer VALUES (1), (2)');
-$g->converged_ok('customers', 'customer');
-is($a->sql($orphans), '', 'none');
+$g->converged_ok('with customers', 'customer');
+is($a->sql($orphans), '', 'there are no orphans at first');
 apart(a => 'DELETE FROM customer WHERE id = 1', b => "INSERT INTO $table (customer_id) VALUES (1)");
-is($_->sql($orphans), 'Order lines_customer_id_fkey|customer|{"id": 1}|missing', 'a row whose parent was deleted') for $a, $b;
+is($_->sql($orphans), 'Order lines_customer_id_fkey|customer|{"id": 1}|missing', 'orphans() finds a row whose parent was deleted') for $a, $b;
 $a->sql('CREATE ROLE somebody');
-$a->fails_ok("SET ROLE somebody; $orphans", '42501', qr/must be owner/, 'for the owner of the table');
+$a->fails_ok("SET ROLE somebody; $orphans", '42501', qr/must be owner/, 'orphans() is for the owner of the table');
 $a->sql("DELETE FROM $table WHERE customer_id = 1");
-$g->converged_ok('deleted', $table);
+$g->converged_ok('the orphan is deleted', $table);
 
 # As the manual says: the insert comes with an update of the parent, and that wins.
 $_->sql("SELECT converge.unreplicate('customer')") for $a, $b;
@@ -251,8 +251,8 @@ apart(
 	a => 'DELETE FROM customer WHERE id = 2',
 	b => "BEGIN; INSERT INTO $table (customer_id) VALUES (2); UPDATE customer SET orders = orders + 1 WHERE id = 2; COMMIT");
 is($_->sql('SELECT id, orders FROM customer'), '2|1', 'the parent stays') for $a, $b;
-is($a->sql($orphans), '', 'and no row is without one');
-is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name = 'customer_id'"), '0', 'which was the last advice');
+is($a->sql($orphans), '', 'no row is an orphan under the advised option');
+is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name = 'customer_id'"), '0', 'no advice is left for the foreign key');
 
 # a cast that the owner of a table has made is run when anybody looks for such rows
 $a->sql('CREATE ROLE keeper');
@@ -269,7 +269,7 @@ SQL
 $g->replicate('shelf', 'book');
 $a->sql("INSERT INTO shelf VALUES (1); INSERT INTO book VALUES (1, '1'); SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM shelf");
 my $tables = 'SELECT * FROM converge_internal.tables_with_orphans()';
-is($a->sql("SET ROLE somebody; $tables"), 'book|book_shelf_fkey|shelf', 'it runs as the owner');
+is($a->sql("SET ROLE somebody; $tables"), 'book|book_shelf_fkey|shelf', 'the search for orphans runs as the owner');
 $a->sql('ALTER TABLE shelf OWNER TO somebody');
 is($a->sql($tables), '', 'who may not read the parents is not asked');
 
@@ -289,9 +289,9 @@ is($a->sql($pays), '', 'a local table has no row states to move');
 $a->sql(q{SELECT converge.replicate(t, state => 'outside') FROM unnest(ARRAY['"Hot one"', 'calm']::regclass[]) t});
 is($a->sql($pays), '"Hot one"', 'the table that is updated all the time is named');
 like($a->sql(q{SELECT finding, suggestion FROM converge.advise('"Hot one"') WHERE finding ~ 'faster'}),
-	qr/100000 updates.*move_state.*SELECT \*/, 'with the evidence, and what the application would notice');
+	qr/100000 updates.*move_state.*SELECT \*/, 'the advice has the evidence, and what the application would notice');
 $a->sql($a->sql("SELECT command FROM converge_internal.current_advice WHERE code = 'state_column_pays'"));
-is($a->sql($pays), '', 'and no longer once the advice is followed');
+is($a->sql($pays), '', 'the table is no longer named once the advice is followed');
 
 # --- a server without the extension ------------------------------------------------------------------------------------
 $a->server->safe_psql('postgres', 'CREATE DATABASE plain');
@@ -300,16 +300,16 @@ $a->server->safe_psql('plain', 'CREATE TABLE host (id bigserial PRIMARY KEY, nam
 my $conninfo = $a->server->connstr('plain');
 my $page = qx{"@{[ dirname(__FILE__) ]}/../../../tools/assess.sh" "$conninfo" 2>&1};
 like($page, qr/^Database plain, 3 tables.*^\d\. database: a superuser owns tables[^\n]*: public\.host, public\.job, public\.map\..*^\d\. public\.map \(image\): .*large objects.*public\.job: table looks like a job queue/ms,
-	'is assessed by the same rules, the worst first');
-unlike($page, qr/\bstate\b|ERROR|sequence/, 'and nothing is said of what is right, or of what create_group() solves');
-is($a->server->safe_psql('plain', 'SELECT count(*) FROM pg_namespace WHERE nspname = $$converge$$'), '0', 'nothing is changed there');
+	'a plain server is assessed by the same rules, the worst first');
+unlike($page, qr/\bstate\b|ERROR|sequence/, 'the assessment says nothing of what is right, or of what create_group() solves');
+is($a->server->safe_psql('plain', 'SELECT count(*) FROM pg_namespace WHERE nspname = $$converge$$'), '0', 'the assessment changes nothing');
 
 # --- help -------------------------------------------------------------------------------------------------------------
 my $help = $a->sql('SELECT topic, name FROM converge.help');
-like($help, qr/^look\|check\(\)$/m, 'what is for people is listed');
-unlike($help, qr/^[^|]*\|(pull|hello|facts|gcounter_in|merge|stamp|capture)\(/m, 'and nothing else');
+like($help, qr/^look\|check\(\)$/m, 'help lists what is for people');
+unlike($help, qr/^[^|]*\|(pull|hello|facts|gcounter_in|merge|stamp|capture)\(/m, 'help lists no internal function');
 is(scalar(split /\n/, $help), 32, 'each name in the list means one object');
-cmp_ok($a->sql('SELECT max(length(topic)) + max(length(name)) + max(length(what)) + 8 FROM converge.help'), '<=', 100, 'it fits a terminal');
-is($a->sql("SELECT count(*) FROM converge.help WHERE coalesce(what, '') = ''"), '0', 'each has its line');
+cmp_ok($a->sql('SELECT max(length(topic)) + max(length(name)) + max(length(what)) + 8 FROM converge.help'), '<=', 100, 'help fits a terminal');
+is($a->sql("SELECT count(*) FROM converge.help WHERE coalesce(what, '') = ''"), '0', 'each object in help has its line');
 
 done_testing();

@@ -43,23 +43,23 @@ $paris->sql("UPDATE customer SET city = 'Lyon' WHERE id = 1001; DELETE FROM cust
 $london->sql("UPDATE customer SET city = 'York' WHERE id = 1001; INSERT INTO orders (customer) VALUES (1002); INSERT INTO customer (email) VALUES ('eve')");
 ok($paris->wait_for($rows, 'fail node_unreachable, warn link_paused, warn durability_off'), 'an unreachable node comes first');
 my @lines = on_screen('SELECT converge.check_text()');
-like($lines[2], qr/^ FAIL  sync: node "london" is unreachable \[node_unreachable\]$/, 'also in the text');
+like($lines[2], qr/^ FAIL  sync: node "london" is unreachable \[node_unreachable\]$/, 'an unreachable node comes first in check_text()');
 $london->resume('paris');
-$paris->runs_ok(command_of('link_paused', @lines), 'whose command is pasted');
+$paris->runs_ok(command_of('link_paused', @lines), 'the command for a paused link runs when it is pasted');
 $g->wait_converged;
 
 my ($worst) = $paris->sql('SELECT level, subject, finding FROM converge.check() LIMIT 1');
 like($worst, qr/^warn\|table /, 'afterwards the headline is about the tables');
 my $remedy = $paris->sql(q{SELECT what_to_do FROM converge.diagnostics WHERE code = 'data_lost'});
 like($remedy, qr/write it again with UPDATE/, 'an overwritten value comes with its remedy');
-unlike($remedy, qr/restore|undo_unite/, 'and not with functions that only bring back rows');
-like($paris->sql('SELECT converge.report()'), qr{<h1 class="warn">table public\.\w+: }, 'and so is that of the report');
+unlike($remedy, qr/restore|undo_unite/, 'an overwritten value comes without functions that only bring back rows');
+like($paris->sql('SELECT converge.report()'), qr{<h1 class="warn">table public\.\w+: }, 'the headline of the report is about the tables');
 ok($paris->wait_for($rows, qr/warn durability_off, ok in_sync$/), 'the row "sync" is still there');
 is(too_wide(40, on_screen('SELECT converge.check_text(40)')), '', 'the text fits a narrow terminal');
 @lines = on_screen('SELECT converge.check_text()');
-is(too_wide(100, @lines), '', 'and by default 100 columns');
+is(too_wide(100, @lines), '', 'the text fits 100 columns by default');
 my $words = join ' ', split ' ', "@lines";
-is(join("\n", grep { index($words, $_) < 0 } split /\n/, $paris->sql('SELECT finding FROM converge.check()')), '', 'and has every finding');
+is(join("\n", grep { index($words, $_) < 0 } split /\n/, $paris->sql('SELECT finding FROM converge.check()')), '', 'the text has every finding');
 note encode_utf8($_) for @lines;
 my ($choice) = join("\n", @lines) =~ /^( {11}SELECT converge\.unite\([^;]*;)$/m;
 $paris->sql($choice);
@@ -68,7 +68,7 @@ $paris->fails_ok('SELECT converge.check_text(39)', '22023', qr/at least 40/, 'th
 
 $paris->sql('SET converge.always_capture = off; ALTER TABLE orders DISABLE TRIGGER ALL');
 like($paris->sql('SELECT level, finding FROM converge.check() LIMIT 1'), qr/^fail\|replication triggers are disabled/, 'a failure comes first');
-unlike($paris->sql('SELECT finding FROM converge.check()'), qr/in sync/, 'and then no row says "in sync"');
+unlike($paris->sql('SELECT finding FROM converge.check()'), qr/in sync/, 'no row says "in sync" beside a failure');
 $paris->sql('ALTER TABLE orders ENABLE TRIGGER ALL');
 
 # --- commands with long values, quotes, backslashes, tabs, newlines and wide characters ---
@@ -82,14 +82,14 @@ for my $width (40, 41, 100)
 	@lines = on_screen("SELECT converge.check_text($width)");
 	is(too_wide($width, @lines), '', "a long value fits $width columns");
 	$paris->sql(command_of('database_differs', @lines));
-	is($paris->sql($comment), $london->sql($comment), 'and is the same when it is pasted');
+	is($paris->sql($comment), $london->sql($comment), 'a wrapped value is the same when it is pasted');
 }
 
 my $table = q{U&"Two\000Alines; ""a"" \\\\"};
 $g->migrate("CREATE TABLE $table (id int PRIMARY KEY)");
 $paris->sql("SET converge.always_capture = off; ALTER TABLE $table DISABLE TRIGGER ALL");
 $paris->sql(command_of('triggers_disabled', on_screen('SELECT converge.check_text(60)')));
-is($paris->sql('SELECT bool_and(capturing) FROM converge.tables'), 't', 'so is a name with a newline');
+is($paris->sql('SELECT bool_and(capturing) FROM converge.tables'), 't', 'a name with a newline is the same when it is pasted');
 
 # --- a command within a hint ---
 $paris->sql('CREATE INDEX by_email ON customer (email)');

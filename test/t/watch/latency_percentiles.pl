@@ -26,7 +26,7 @@ sub figures
 # --- nothing was measured yet -----------------------------------------------------------
 $b->sql('SELECT converge.stat_reset()');
 is($b->sql('SELECT * FROM converge.stat_convergence ORDER BY 1'), "a|0|||||\neverywhere|0|||||", 'what was not measured is not zero');
-is($b->sql("SELECT converge.staleness_probability('1 s') IS NULL"), 't', 'and unknown');
+is($b->sql("SELECT converge.staleness_probability('1 s') IS NULL"), 't', 'the probability of staleness is unknown before any measurement');
 is($b->sql("SELECT entries, errors, stats_reset > now() - interval '1 h' FROM converge.stat_peers"), '0|0|t', 'counters begin anew');
 
 # --- networks of 0, 10 and 500 ms, and clocks that are an hour apart ---------------------------
@@ -69,19 +69,19 @@ for my $wrong (0, -3600)
 	{
 		my ($there, $here, $ahead) = @$link;
 		$here->sql('SELECT FROM converge.check()');
-		ok($here->wait_for("SELECT abs(clock_ahead - ($ahead)) < 60 FROM converge.stat_peers WHERE name = '" . $there->name . q{'}), "$clock: that is known");
+		ok($here->wait_for("SELECT abs(clock_ahead - ($ahead)) < 60 FROM converge.stat_peers WHERE name = '" . $there->name . q{'}), "$clock: clock_ahead shows the difference");
 		my $finding = $here->sql('SELECT finding FROM converge.check() WHERE subject = \'peer ' . $there->name . "' AND finding ~ 'clock'");
-		like($finding, $ahead ? qr/^clock is 3\d\d\d\.\d s ${\ ($ahead < 0 ? 'behind' : 'ahead of')} the local clock$/ : qr/^$/, 'and told, if it is wrong');
+		like($finding, $ahead ? qr/^clock is 3\d\d\d\.\d s ${\ ($ahead < 0 ? 'behind' : 'ahead of')} the local clock$/ : qr/^$/, "$clock: check() tells only of a wrong clock");
 		ok($here->wait_for("SELECT lag_seconds < 60 FROM converge.stat_peers WHERE name = '" . $there->name . q{'}), 'the lag is by one clock');
 		for my $delay (0, 10, 500)
 		{
 			$g->fault('delay', @$_, $delay) for [qw(a b)], [qw(b a)];
 			my ($n, $longest, @ms) = measure($there, $here, $ahead);
 			is($n, 3, "$clock, answers of " . $there->name . " take $delay ms: each transaction is counted once");
-			cmp_ok(min(@ms), '>=', $delay, "and not less: @ms");
-			cmp_ok(max(@ms), '<=', $longest, "nor more than $longest");
-			ok($ms[1] <= $ms[2] && $ms[2] <= $ms[3] && $ms[3] <= $ms[4], 'in order');
-			ok($there->wait_for("SELECT mean_ms >= $delay FROM converge.stat_convergence WHERE origin = 'everywhere'"), 'it takes as long until they are everywhere');
+			cmp_ok(min(@ms), '>=', $delay, "no figure is less than the delay: @ms");
+			cmp_ok(max(@ms), '<=', $longest, "no figure is more than $longest");
+			ok($ms[1] <= $ms[2] && $ms[2] <= $ms[3] && $ms[3] <= $ms[4], 'the percentiles are in order');
+			ok($there->wait_for("SELECT mean_ms >= $delay FROM converge.stat_convergence WHERE origin = 'everywhere'"), 'the time until changes are everywhere includes the delay');
 		}
 	}
 }
@@ -94,9 +94,9 @@ $a->sql('SELECT converge.stat_reset()');
 $a->sql('UPDATE t SET v = 0 WHERE id = 1');
 $a->sql('UPDATE t SET v = 0 WHERE id = 2');
 ok($a->wait_for('SELECT lacks_entries FROM converge.stat_peers', '2'), 'what a peer lacks is shown');
-is((figures($a, 'everywhere'))[0], 0, 'and it is not everywhere');
+is((figures($a, 'everywhere'))[0], 0, 'a change that a peer lacks is not counted as everywhere');
 $b->resume('a');
-ok($a->wait_for("SELECT entries > 0 FROM converge.stat_convergence WHERE origin = 'everywhere'"), 'until it has come');
+ok($a->wait_for("SELECT entries > 0 FROM converge.stat_convergence WHERE origin = 'everywhere'"), 'a change is counted as everywhere once it has arrived');
 ok($a->wait_for('SELECT lacks_entries FROM converge.stat_peers', '0'), 'nothing is lacking');
 
 # --- a clock that is set back while nothing is heard ---------------------------------------
@@ -118,17 +118,17 @@ Clock::set($a, -7000);
 ok($a->wait_for('SELECT state, silent FROM converge.sync_verdict()', 'partitioned|{b}'), 'who is silent is not taken for one who was heard of lately');
 $_->{psql}->finish for values %run;
 like($run{compare}{err}, qr/\d (row was|rows were) not compared because changes are in transit/, 'a comparison ends');
-is($run{compare}{out}, '', 'and finds no difference');
+is($run{compare}{out}, '', 'a comparison takes rows on their way for no difference');
 like($run{commit}{err}, qr/did not reach consistency level "all"/, 'a commit that waits for all nodes does not wait for the clock');
 $g->resume;
-$g->converged_ok('in touch again', 't');
+$g->converged_ok('after the nodes are in touch again', 't');
 
 # --- conflicts -------------------------------------------------------------------------------
 $g->pause;
 $_->sql("UPDATE t SET v = v + 1 WHERE id IN (1, 2)") for $a, $b;
 $g->resume;
 $g->converged_ok('concurrent updates', 't');
-is($a->sql("SELECT table_name, sum(count), sum(keys), bool_and(last_at > now() - interval '1 h') FROM converge.stat_conflicts GROUP BY 1"), 't|2|2|t', 'are counted');
+is($a->sql("SELECT table_name, sum(count), sum(keys), bool_and(last_at > now() - interval '1 h') FROM converge.stat_conflicts GROUP BY 1"), 't|2|2|t', 'conflicts are counted by table');
 
 # --- what to expect ---------------------------------------------------------------------------
 open my $page, '<', "$FindBin::Bin/../../../docs/development/scale.md" or die;
@@ -144,8 +144,8 @@ while (my $line = <$page>)
 	push @off, 'a line' if $nodes == 1024;
 }
 is("@off", 'a line', 'rounds are those that were measured, of random peers within three');
-is($a->sql('SELECT converge.estimate_convergence(3), converge.estimate_convergence(1)'), '00:00:00.002|00:00:00', 'defaults');
-$a->fails_ok("SELECT converge.estimate_convergence(3, 'tree')", '22023', qr/unrecognized topology "tree"/, 'another topology');
-$a->fails_ok('SELECT converge.estimate_convergence(0)', '22023', qr/number of nodes must be at least 1/, 'no node');
+is($a->sql('SELECT converge.estimate_convergence(3), converge.estimate_convergence(1)'), '00:00:00.002|00:00:00', 'estimate_convergence() has defaults');
+$a->fails_ok("SELECT converge.estimate_convergence(3, 'tree')", '22023', qr/unrecognized topology "tree"/, 'estimate_convergence() refuses an unknown topology');
+$a->fails_ok('SELECT converge.estimate_convergence(0)', '22023', qr/number of nodes must be at least 1/, 'estimate_convergence() refuses zero nodes');
 
 done_testing();

@@ -55,7 +55,7 @@ sub follow_ok
 		$p->sql(found($p, 'command', '_lost|rows_quarantined') . ';');
 		$g->wait_converged;
 	}
-	ok($_->happens(q{SELECT string_agg(code, ' ') FROM converge.diagnostics WHERE code ~ '_lost|rows_'}, ''), "$what: quiet on " . $_->name) for $p, $q;
+	ok($_->happens(q{SELECT string_agg(code, ' ') FROM converge.diagnostics WHERE code ~ '_lost|rows_'}, ''), "$what: check() is quiet on " . $_->name) for $p, $q;
 	return;
 }
 
@@ -78,7 +78,7 @@ apart(q{UPDATE person SET name = 'Anna', birthday = '1980-01-01' WHERE id = 1; U
 		DELETE FROM person WHERE id = 3},
 	q{UPDATE person SET name = 'Anne', birthday = '1980-01-02' WHERE id = 1; DELETE FROM person WHERE id = 2;
 		UPDATE person SET "lastSeen" = now() WHERE id IN (1, 3)});
-is($_->sql(q{SELECT kind, key, column_name, COALESCE(lost -> 'name', lost), lost_by FROM converge.losses ORDER BY 1, 3}), <<'END' =~ s/\n$//r, 'losses on ' . $_->name) for $p, $q;
+is($_->sql(q{SELECT kind, key, column_name, COALESCE(lost -> 'name', lost), lost_by FROM converge.losses ORDER BY 1, 3}), <<'END' =~ s/\n$//r, 'the losses are listed on ' . $_->name) for $p, $q;
 deleted|{"id": 2}||"Bob"|a
 overwritten|{"id": 1}|birthday|"1980-01-01"|a
 overwritten|{"id": 1}|name|"Anna"|a
@@ -87,8 +87,8 @@ END
 is(found($p, 'level, subject, finding', 'data_lost'), 'warn|table person|conflicts have probably lost data: 1 row deleted while being written, '
 	  . '1 row with an overwritten value (birthday, name), 1 row brought back after a delete', 'check() names the table');
 my $stranger = 'SET SESSION AUTHORIZATION replicator;';
-is($g->node('a')->sql("$stranger SELECT count(*) FROM converge.losses UNION ALL SELECT count(*) FROM converge.acknowledge()"), "0\n0", 'other roles see none');
-$g->node('a')->fails_ok("$stranger SELECT converge.acknowledge('person')", '42501', qr/must be owner/, 'and acknowledge none');
+is($g->node('a')->sql("$stranger SELECT count(*) FROM converge.losses UNION ALL SELECT count(*) FROM converge.acknowledge()"), "0\n0", 'other roles see no losses');
+$g->node('a')->fails_ok("$stranger SELECT converge.acknowledge('person')", '42501', qr/must be owner/, 'other roles cannot acknowledge losses');
 
 $g->node('a')->set('converge.conflict_retention', 0);
 $p->wait_for('SELECT count(*) FROM converge.conflicts', '0');
@@ -99,14 +99,14 @@ my ($command) = Choices::commands($p, 'person', 'acknowledge');
 apart(map { "UPDATE person SET city = '$_' WHERE id = 1" } qw(Rome Bern));
 like($p->sql($command), qr/^person\|overwritten\|\{"id": 1\}\|name\|"Anna"\|"Anne"\|a$/m, 'the command shows what it acknowledges');
 my $later = 'person|overwritten|city|"Rome"|"Bern"';
-is($p->sql($open), $later, 'and not what has happened since it was printed');
-ok($q->happens("SELECT count(*) FROM converge.diagnostics WHERE finding ~ '1 row with an overwritten value .city.\$'", '1'), 'the peer follows');
-is($q->sql($open), $later, 'as far');
+is($p->sql($open), $later, 'the command does not acknowledge what has happened since it was printed');
+ok($q->happens("SELECT count(*) FROM converge.diagnostics WHERE finding ~ '1 row with an overwritten value .city.\$'", '1'), 'the peer follows an acknowledgement');
+is($q->sql($open), $later, 'the peer keeps the later loss open');
 ok($p->happens('SELECT count(*) FROM converge.losses', '1'), 'what is acknowledged expires');
 $g->node('a')->set('converge.conflict_retention', '30d');
 is($q->sql('SELECT count(*) FROM converge.acknowledge()'), '1', 'one call acknowledges all tables');
 is($q->sql(q{SELECT converge.restore('person', '{"id": 2}')}), '{"id": 2}', 'a deleted row can be brought back');
-is($q->sql('SELECT name FROM person WHERE id = 2'), 'Bob', 'with the write that was lost');
+is($q->sql('SELECT name FROM person WHERE id = 2'), 'Bob', 'a restored row has the write that was lost');
 
 $p->sql(q{SELECT converge.set_strategy('person', 'city', 'lww')});
 apart(map { "UPDATE person SET city = '$_' WHERE id = 1" } qw(Riga Lima));
@@ -117,9 +117,9 @@ follow_ok('values');
 apart(map { "BEGIN; DELETE FROM phone; INSERT INTO phone VALUES (1, 100), (1, $_); DELETE FROM address;
 	INSERT INTO address (person, street) VALUES (1, 'Mill Lane'); COMMIT" } 101, 102);
 is($_->sql(q{SELECT "table", kind FROM converge.losses WHERE NOT acknowledged ORDER BY id}), "phone|doubled\naddress|doubled",
-	'doubled items, without a key or with a generated one, on ' . $_->name) for $p, $q;
+	'doubled items, without a key or with a generated one, are reported on ' . $_->name) for $p, $q;
 follow_ok('lists');
-is($p->sql('SELECT count(*) FROM phone'), '4', 'no command deletes one');
+is($p->sql('SELECT count(*) FROM phone'), '4', 'no command deletes a doubled item');
 
 # --- numbers -----------------------------------------------------------------------------------------------
 my $like = 'UPDATE post SET likes = likes + 1, stage = stage + 1 WHERE id = 1;';
@@ -133,7 +133,7 @@ END
 for my $node ($p, $q)
 {
 	ok($node->happens("SELECT count(*) FROM converge.diagnostics WHERE code = 'number_lost'", '3'), 'numbers are reported on ' . $node->name);
-	is(join("\n", map { Choices::commands($node, 'post', @$_) } [qw(counter likes)], [qw(max stage)], [qw(counter stock)]), $mend, 'with their choices');
+	is(join("\n", map { Choices::commands($node, 'post', @$_) } [qw(counter likes)], [qw(max stage)], [qw(counter stock)]), $mend, 'lost numbers come with their choices');
 }
 is(join(' ', map { $_->{choice} } Choices::offered($p, 'post')),
 	'counter max lww ' x 2 . 'counter increment max lww counter max lww acknowledge',
@@ -148,7 +148,7 @@ $g->pause;
 $_->sql($mend) for $p, $q, $p;
 $g->resume;
 $g->wait_converged;
-is($q->sql('SELECT likes, stage, price FROM post ORDER BY id'), "14|3|5\n12|0|7", 'they can be run on both nodes, and again; a price is left alone');
+is($q->sql('SELECT likes, stage, price FROM post ORDER BY id'), "14|3|5\n12|0|7", 'the choices can be run on both nodes, and again; a price is left alone');
 Choices::take($p, 'post', 'acknowledge');
 follow_ok('numbers');
 
@@ -167,10 +167,10 @@ for my $round ([ 3, 1, 4 ], [ 1, 1, 8 ], [ 2, 3, 15 ])
 	}
 	Choices::take($p, 'ticket', 'restore');
 	follow_ok("$here and $there tickets");
-	is($q->sql('SELECT count(*), max(code), (SELECT array_agg(n ORDER BY id) FROM project) FROM ticket'), "$all|$all|{$all,7}", 'all are there, and counted');
+	is($q->sql('SELECT count(*), max(code), (SELECT array_agg(n ORDER BY id) FROM project) FROM ticket'), "$all|$all|{$all,7}", 'all tickets are there, and counted');
 	for my $node ($p, $q)
 	{
-		$node->runs_ok($ticket, 'and the next one can be opened');
+		$node->runs_ok($ticket, 'the next ticket can be opened');
 		$g->wait_converged;
 	}
 }
@@ -180,11 +180,11 @@ is($q->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'project':
 apart('SET client_min_messages = error; ALTER TABLE person DROP city; DROP TABLE tag',
 	q{UPDATE person SET city = 'Graz' WHERE id = 1; INSERT INTO tag VALUES (2, 'blue')});
 is(found($_, 'subject, finding', 'data_lost'), "table person|conflicts have probably lost data: 1 row with a value for a dropped column\n"
-	  . 'table public.tag|conflicts have probably lost data: 1 row written while the table was dropped', 'what a migration drops, on ' . $_->name) for $p, $q;
+	  . 'table public.tag|conflicts have probably lost data: 1 row written while the table was dropped', 'what a migration drops is a loss on ' . $_->name) for $p, $q;
 for my $node ($g->nodes)
 {
-	like($node->sql(found($node, 'command', 'data_lost')), qr/table_dropped.*blue/, 'is shown by the command on ' . $node->name);
-	is(found($node, 'subject', 'data_lost'), '', 'and acknowledged');
+	like($node->sql(found($node, 'command', 'data_lost')), qr/table_dropped.*blue/, 'the command shows what a migration has dropped on ' . $node->name);
+	is(found($node, 'subject', 'data_lost'), '', 'the command acknowledges what a migration has dropped');
 }
 
 # --- the limit ---------------------------------------------------------------------------------------------
@@ -205,10 +205,10 @@ $staying->resume('b');
 my $leave = 'SELECT converge.leave_group()';
 my $warning = qr/WARNING:  node "b" has recorded losses that nobody has acknowledged.*Look at converge\.losses/s;
 like(($leaving->try($leave))[2], $warning, 'a node that leaves warns of its losses');
-is($staying->sql($open), '', 'of which one that got the merged row knows nothing');
-like(($leaving->try($leave))[2], $warning, 'so does a call that is repeated');
-like($leaving->sql($open), qr/"token": "b"/, 'they can still be read');
+is($staying->sql($open), '', 'a node that got the merged row knows nothing of the loss');
+like(($leaving->try($leave))[2], $warning, 'a repeated leave_group() warns of the losses');
+like($leaving->sql($open), qr/"token": "b"/, 'losses can be read after leaving');
 $leaving->sql('SELECT FROM converge.acknowledge()');
-unlike(($leaving->try($leave))[2], qr/WARNING/, 'and acknowledged');
+unlike(($leaving->try($leave))[2], qr/WARNING/, 'leave_group() does not warn of acknowledged losses');
 
 done_testing();

@@ -191,7 +191,7 @@ sub judge_printed
 		my $after = rows_of($node, \@tables);
 		my $records = $node->sql('SELECT lost FROM converge.losses UNION ALL SELECT local_row FROM converge.conflicts UNION ALL SELECT remote_row FROM converge.conflicts');
 		is(missing(\@committed, ($json->encode($after) . $records) =~ /"([\w-]+)"/g), '', 'each committed value is there or on record');
-		is(missing([ value_texts($before, @families) ], value_texts($after, @families)), '', 'no command has changed or removed one');
+		is(missing([ value_texts($before, @families) ], value_texts($after, @families)), '', 'no command has changed or removed a committed value');
 		is(missing(\@whole, whole_references($after, @families)), '', 'no reference is broken');
 		is(scalar(grep { /imported/ } row_texts($after)), scalar @families, 'no imported row is doubled');
 		is($node->sql('SELECT count(*) FROM converge.strategies'), '0', 'no strategy is set');
@@ -228,7 +228,7 @@ subtest 'a group with sequence offsets' => sub {
 	plan skip_all => 'does not apply: the nodes have no sequence offsets' if $g->{by_hand};
 	my @families = map { new_family($_) } 1 .. $FAMILIES;
 	write_apart($g, @families);
-	unlike(judge_printed($g, @families), qr/converge\.(unite|restore|discard|set_strategy)|UPDATE|DELETE/, 'nothing is proven');
+	unlike(judge_printed($g, @families), qr/converge\.(unite|restore|discard|set_strategy)|UPDATE|DELETE/, 'no mend is printed alone where nothing is proven');
 	my ($loose, @others) = @families[ 1, 0, 2 .. $#families ];
 	judge_unite($g, $_) for @others;
 
@@ -249,7 +249,7 @@ subtest 'nodes whose sequences generate the same ids' => sub {
 	write_apart($g, @families);
 	like(judge_printed($g, @families), qr/converge\.restore\('public\.$families[0]{parent}'/, 'a collision is proven');
 	my @whole = whole_references(rows_of($g->node('d'), [ tables_of(@families) ]), $families[0]);
-	is(missing([qw(f1s0-own-child f1s1-own-child)], @whole), '', 'and both rows have their own children');
+	is(missing([qw(f1s0-own-child f1s1-own-child)], @whole), '', 'both collided rows have their own children');
 };
 
 done_testing();

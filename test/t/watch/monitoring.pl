@@ -84,7 +84,7 @@ my $well = sub {
 	  && ($value->('converge_link_lag_seconds') // 60) < 30;
 };
 push @history, [ scrape_until('all is well', $well), [] ];
-ok(defined value($history[0][0], $_), "$_ is there")
+ok(defined value($history[0][0], $_), "the exporter has $_")
   for qw(converge_node_log_bytes converge_link_rows_total converge_member_kept_bytes converge_delay_seconds_bucket converge_delay_seconds_sum);
 
 # --- each fault, and its end -------------------------------------------------------------
@@ -145,7 +145,7 @@ push @history, [ scrape_until('check() has findings', sub { $_[0]->($overlap) &&
 	[qw(ConvergeCheckFails ConvergeCheckWarns)] ];
 $london->sql('SELECT converge.own_sequences(2, 16)');
 $london->set('converge.notify_channels', '');
-scrape_until('they are gone', sub { $well->(@_) && !$_[0]->($overlap) });
+scrape_until('the findings are gone', sub { $well->(@_) && !$_[0]->($overlap) });
 
 $paris->set('converge.auto_repair', 'off');
 $paris->set('converge.compare_interval', '1s');
@@ -196,7 +196,7 @@ my $dashboard = decode_json($json);
 my @shown = map { $_->{expr} } map { @{ $_->{targets} } } @{ $dashboard->{panels} };
 cmp_ok(scalar @shown, '>', 10, 'the dashboard has panels');
 my %variable = (__rate_interval => {}, map { $_->{name} => $_ } @{ $dashboard->{templating}{list} });
-is_deeply([ grep { !$variable{$_} } $json =~ /\$\{?(\w+)/g ], ['__all'], 'every variable in it is defined');
+is_deeply([ grep { !$variable{$_} } $json =~ /\$\{?(\w+)/g ], ['__all'], 'every variable of the dashboard is defined');
 is_deeply([ grep { $_->{datasource}{uid} ne "\${$variable{datasource}{name}}" } @{ $dashboard->{panels} }, $variable{node} ], [], 'all comes from the Prometheus that is chosen');
 my ($metric, $label) = $variable{node}{query}{query} =~ /^label_values\((\w+), (\w+)\)$/;
 ok((grep { /^$metric\{.*\b$label="paris"/ } keys %{ $history[0][0] }), 'nodes can be chosen');

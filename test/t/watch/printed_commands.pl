@@ -75,7 +75,7 @@ sub assess { my ($page) = run_command([ "$ENV{TESTDIR}/tools/assess.sh", $plain-
 my $page = assess();
 my @limits = (qr/seat.*primary key is deferrable/, qr/"Log".*has no key/, qr/two-phase commit/);
 like($page, $_, "assess.sh says $_") for @limits;
-cmp_ok(paste($plain, 'assess.sh', map { s/^ +//r } split /\n/, $page), '>=', 5, 'it prints commands');
+cmp_ok(paste($plain, 'assess.sh', map { s/^ +//r } split /\n/, $page), '>=', 5, 'assess.sh prints commands');
 unlike(assess(), qr/deferrable|has no key|\(plan\)|AS IDENTITY|notifies/, 'what was followed is gone');
 
 # --- advise(), before and after create_group() -------------------------------------------------------
@@ -86,7 +86,7 @@ like($advice, $_, "advise() says $_") for @limits, qr/unique value.*invoice \(co
 unlike($advice, qr/no key.*link/, 'a unique index on NOT NULL columns is a key');
 is($a->sql("SELECT count(*) - count(DISTINCT split_part(finding, ';', 1)) FROM converge.advise()"), '0', 'each thing is said once');
 my ($more) = lines($a, "SELECT suggestion FROM converge.advise() WHERE finding ~ 'parent.* and 2 more'");
-is(scalar lines($a, $more), 13, 'and a long list is one call away');
+is(scalar lines($a, $more), 13, 'a long list is one call away');
 paste($a, 'advise() first', lines($a, 'SELECT suggestion FROM converge.advise()'));
 
 my $z = $g->database('z', 'OWNER shop');
@@ -94,7 +94,7 @@ $z->sql($schema);
 $g->create('z');
 $g->count_out('z');
 cmp_ok(paste($z, 'advise() on a node', lines($z, "SELECT suggestion FROM converge.advise() WHERE finding !~ 'no key'")),
-	'>=', 10, 'it prints commands');
+	'>=', 10, 'advise() prints commands');
 paste($z, 'advise() in detail', lines($z, "SELECT suggestion FROM converge.advice_details('unique_constraint')"));
 unlike($z->sql('SELECT finding FROM converge.advise()'), qr/unique value|exclude each|maximum|appended|next id,/, 'what was followed is gone');
 $z->sql(q{CREATE TABLE "It's".login (id int PRIMARY KEY, name text UNIQUE); SELECT converge.unreplicate('"It''s".login')});
@@ -124,13 +124,13 @@ sub followed_ok
 {
 	my ($what, $found) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	ok($p->wait_for($codes, $found), "$what: found");
+	ok($p->wait_for($codes, $found), "$what: check() finds it");
 	for my $node ($p, $q)
 	{
 		paste($node, $what, lines($node, 'SELECT what_to_do FROM converge.check()'));
 		$node->wait_synced if $found =~ /data_lost/;
 	}
-	ok($_->wait_for($codes, 'ok in_sync'), "$what: gone on " . $_->name) for $p, $q;
+	ok($_->wait_for($codes, 'ok in_sync'), "$what: the finding is gone on " . $_->name) for $p, $q;
 	$g->works_ok($what, 'SET converge.replicate_ddl = on; SET ROLE shop', 'visit', 'INSERT INTO visit (id) VALUES (gen_random_uuid())');
 }
 
@@ -149,15 +149,15 @@ followed_ok('collisions', qr/^warn data_lost, fail ids_collided, warn ids_not_di
 is($q->sql('SELECT name FROM person ORDER BY 1'), "Ann\nBob", 'the row that was overwritten is back');
 
 $q->sql('SELECT converge.own_sequences(3, 16)');
-like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses sequence offset 1/, 'a share that is taken');
-like($p->sql($codes), qr/fail id_shares_overlap/, 'check() sees it at once');
+like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses sequence offset 1/, 'a share that is taken is pointed out');
+like($p->sql($codes), qr/fail id_shares_overlap/, 'check() sees equal shares at once');
 followed_ok('equal shares', qr/fail id_shares_overlap/);
 
 $_->sql(q{CREATE TABLE "Coupon" (id int PRIMARY KEY); CREATE TABLE schema_migrations (version text PRIMARY KEY)}) for $p, $q;
 $p->sql('INSERT INTO "Coupon" VALUES (1)');
 like($p->sql('SELECT finding FROM converge.check()'), qr/^1 table is not replicated: public\."Coupon"$/m, 'a table that stays local is named');
 followed_ok('a local table', 'ok in_sync, warn table_local');
-$g->converged_ok('its rows arrive', '"Coupon"');
+$g->converged_ok('the rows of the once local table arrive', '"Coupon"');
 
 $_->sql("CREATE TABLE twice (id int PRIMARY KEY, name text); INSERT INTO twice VALUES (1, '" . $_->name . "')") for $p, $q;
 like($p->sql("SELECT what_to_do FROM converge.diagnostics WHERE code = 'table_local'"), qr/^Some of these tables may have rows on several nodes/,
@@ -167,7 +167,7 @@ $_->sql('DROP TABLE twice') for $p, $q;
 $_->sql('CREATE TABLE late (id int PRIMARY KEY)') for $p, $q;
 $q->sql("SELECT converge.replicate('late', on_delete => 'update_wins'); SELECT converge.replicate_schema('public', future => true)");
 followed_ok('tables of a peer', 'warn future_tables_local, ok in_sync, fail table_missing_here');
-is($p->sql(q{SELECT on_delete FROM converge.tables WHERE "table" = 'late'::regclass}), 'update_wins', 'with the options of the peer');
+is($p->sql(q{SELECT on_delete FROM converge.tables WHERE "table" = 'late'::regclass}), 'update_wins', 'a table of a peer is replicated with the options of the peer');
 
 $q->set('converge.topology', 'p=East, q=west');
 $q->set('converge.notify_channels', 'prices, "Big News"');
@@ -176,7 +176,7 @@ $p->set('converge.ready', 'off');
 $p->sql('SET converge.always_capture = off; ALTER TABLE person DISABLE TRIGGER ALL');
 $p->sql("ALTER ROLE shop IN DATABASE p SET $_") for 'session_replication_role = replica', 'converge.always_capture = off';
 $p->pause('q');
-ok($p->wait_for($codes, qr/link_paused/), 'a paused link');
+ok($p->wait_for($codes, qr/link_paused/), 'check() finds a paused link');
 paste($p, 'a paused link', lines($p, "SELECT command FROM converge.diagnostics WHERE code = 'link_paused'"));
 followed_ok('settings', qr/ready_off, fail replica_role_default(, warn setting_differs){3}, fail triggers_disabled/);
 $p->set('converge.topology', 'q = WEST,p=east');

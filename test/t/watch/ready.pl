@@ -77,19 +77,19 @@ CFG
 	$proxy = IPC::Run::start([ $haproxy, '-db', '-f', "$dir/cfg" ], '<', \undef, '>', "$PostgreSQL::Test::Utils::log_path/haproxy.log", '2>&1');
 	ok(leads_to('a b'), 'HAProxy gives clients both nodes');
 	$a->set('converge.ready', 'off');
-	is($a->sql($ready), 'f', 'a DBA says: not this one');
-	like($a->sql('SELECT * FROM converge.check()'), qr/warn\|setting converge.ready\|.*RESET converge.ready/, 'check() reminds him');
-	ok(leads_to('b'), 'and clients get the other one');
+	is($a->sql($ready), 'f', 'converge.ready = off makes a node not ready');
+	like($a->sql('SELECT * FROM converge.check()'), qr/warn\|setting converge.ready\|.*RESET converge.ready/, 'check() reminds of converge.ready = off');
+	ok(leads_to('b'), 'HAProxy leads past a node that is not ready');
 	$a->sql('ALTER DATABASE postgres RESET converge.ready');
-	ok(leads_to('a b'), 'until he takes that back');
+	ok(leads_to('a b'), 'HAProxy takes the node again when the setting is reset');
 
 	# one that takes nothing more: what is lacking makes it too old
 	$a->pause('b');
 	$b->sql("INSERT INTO t VALUES (2, 'x')");
 	ok($a->wait_for("SELECT converge.ready('1 s')", 'f'), 'a node that lags behind is not ready');
-	is($a->sql('SELECT converge.ready(NULL)'), 't', 'unless nobody minds');
+	is($a->sql('SELECT converge.ready(NULL)'), 't', 'ready(NULL) ignores the lag');
 	$a->resume('b');
-	ok($a->wait_for("SELECT converge.ready('5 s')"), 'it catches up');
+	ok($a->wait_for("SELECT converge.ready('5 s')"), 'a node is ready when it has caught up');
 
 	$g->cut('a', 'b');
 	ok($_->wait_for($ready, 'f'), $_->name . ' is alone') for $a, $b;
@@ -108,7 +108,7 @@ CFG
 		ok(leads_to($other), 'HAProxy leads to the other node');
 		is(through("$at dbname=shop"), $node, 'pgbouncer goes on where it was');
 		run_command([ 'psql', '-XqAt', '-d', "$at dbname=pgbouncer user=pgbouncer", '-c', 'RECONNECT shop' ]);
-		ok(leads_to($other, "$at dbname=shop"), 'until RECONNECT');
+		ok(leads_to($other, "$at dbname=shop"), 'pgbouncer follows after RECONNECT');
 		$g->node($node)->sql('ALTER DATABASE postgres RESET converge.ready');
 		$pooler->signal('TERM');
 		$pooler->finish;
@@ -125,7 +125,7 @@ my ($token) = run_command([ @psql, "SET converge.session_guarantees = 'causal'; 
 $b->pause('a');
 $a->sql("UPDATE t SET v = 'late' WHERE id = 3");
 $a->sql('ALTER DATABASE postgres SET default_transaction_read_only = on');
-is((run_command([ @psql, 'SHOW converge.node_name' ]))[0], 'b', 'and the next one when that is read-only for clients');
+is((run_command([ @psql, 'SHOW converge.node_name' ]))[0], 'b', 'libpq takes the next node when the first is read-only for clients');
 $b->resume('a');
 is((run_command([ @psql, "SET converge.session_guarantees = 'causal'; SET converge.session_token = '$token'; SELECT count(*) FROM t WHERE id = 3" ]))[0], '1',
 	'a session that brings its token sees there what it wrote');

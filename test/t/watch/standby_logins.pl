@@ -37,14 +37,14 @@ my $standby = Converge::Node->new('a', $server, 'postgres');
 my $codes = q{SELECT string_agg(concat_ws(' ', level, code, subject), ', ') FROM converge.diagnostics};
 my $headline = 'SELECT finding FROM converge.check() LIMIT 1';
 
-is($standby->sql($codes), 'fail standby_login_failed peer b, ok standby sync', 'a standby without the password file');
-like($standby->sql($headline), qr/after a promotion.*Password file ".*pgpass" cannot be read/s, 'is told which file it lacks');
-unlike($standby->sql("SET ROLE visitor; $headline"), qr/pgpass/, 'but not every role is');
+is($standby->sql($codes), 'fail standby_login_failed peer b, ok standby sync', 'check() fails on a standby without the password file');
+like($standby->sql($headline), qr/after a promotion.*Password file ".*pgpass" cannot be read/s, 'check() says which password file the standby lacks');
+unlike($standby->sql("SET ROLE visitor; $headline"), qr/pgpass/, 'an ordinary role is not told the password file');
 give_password($server, 'wrong');
-like($standby->sql($headline), qr/password authentication failed/, 'a wrong password');
+like($standby->sql($headline), qr/password authentication failed/, 'check() reports a wrong password');
 give_password($server, 'sesame');
-like($standby->sql('SELECT converge.check_text()'), qr/^OK +sync: this server is a standby of node "a", and can log in to its peers \[standby\]$/m, 'the right one');
-is($strict->sql('SELECT count(*) FROM converge.duplicate_nodes()'), '0', 'the peer has not taken it for a second node of that name');
+like($standby->sql('SELECT converge.check_text()'), qr/^OK +sync: this server is a standby of node "a", and can log in to its peers \[standby\]$/m, 'check() is content with the right password');
+is($strict->sql('SELECT count(*) FROM converge.duplicate_nodes()'), '0', 'the peer has not taken the standby for a second node of that name');
 
 $other->server->stop;
 is($standby->sql($codes), 'fail standby_login_failed peer c, ok standby sync', 'each peer is tried');

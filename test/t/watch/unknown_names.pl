@@ -18,12 +18,12 @@ my @with_key = map { "SELECT converge.$_" } q{row_status('stock', KEY)}, q{disca
   q{explain_conflict('stock', KEY)}, q{siblings(NULL::stock, KEY)}, q{reset('stock', 'n', KEY)}, q{row_on_nodes('stock', KEY)};
 for my $call (@with_key)
 {
-	$paris->fails_ok($call =~ s/KEY/'{"ID": 7}'/r, '42703', qr/column "ID" of relation "stock" does not exist.*meant "id"/s, "$call with ID for id");
-	$paris->fails_ok($call =~ s/KEY/'{"id": 7, "shop": 1}'/r, '42703', qr/column "shop"/, 'with one name too many');
-	$paris->runs_ok($call =~ s/KEY/'{"id": 8}'/r, 'but a value need not match');
+	$paris->fails_ok($call =~ s/KEY/'{"ID": 7}'/r, '42703', qr/column "ID" of relation "stock" does not exist.*meant "id"/s, "$call refuses ID for id");
+	$paris->fails_ok($call =~ s/KEY/'{"id": 7, "shop": 1}'/r, '42703', qr/column "shop"/, "$call refuses one name too many");
+	$paris->runs_ok($call =~ s/KEY/'{"id": 8}'/r, "$call takes a value that matches nothing");
 }
-$paris->fails_ok(q{SELECT converge.discard('stock', '{"label": "x"}')}, '42P10', qr/"label" is not part of the key/, 'a column outside the key');
-$paris->fails_ok(q{SELECT converge.discard('stock', '7')}, '22023', qr/must be a JSON object/, 'a key without names');
+$paris->fails_ok(q{SELECT converge.discard('stock', '{"label": "x"}')}, '42P10', qr/"label" is not part of the key/, 'a column outside the key is refused');
+$paris->fails_ok(q{SELECT converge.discard('stock', '7')}, '22023', qr/must be a JSON object/, 'a key without names is refused');
 
 # --- all other names ---
 my @refused = (
@@ -39,7 +39,7 @@ for my $call (@refused)
 {
 	like(($paris->try("SELECT converge.$call"))[2], qr/ERROR: .*Nix/s, "$call is refused");
 }
-like(($paris->try("SET converge.$_ = 'Nix'"))[2], qr/ERROR: .*Nix/s, "so is such a $_")
+like(($paris->try("SET converge.$_ = 'Nix'"))[2], qr/ERROR: .*Nix/s, "an unknown name in $_ is refused")
   for qw(write_consistency read_consistency ddl_consistency session_guarantees staleness_action default_state new_schemas accept_ddl);
 
 # --- what may come later ---
@@ -57,10 +57,10 @@ warns_ok($paris, q{SELECT converge.settle_migration('london:1')}, qr/replicated 
 
 my $findings = q{SELECT subject, finding FROM converge.diagnostics WHERE code = 'node_name_unknown'};
 is(($paris->try("ALTER DATABASE db_paris SET converge.topology = 'paris=eu:r1, london=eu'"))[2], '', 'a topology of members is taken quietly');
-is($paris->sql($findings), '', 'and is no finding');
+is($paris->sql($findings), '', 'a topology of members is no finding');
 warns_ok($paris, "$_ converge.topology = 'Paris=eu:r1, london=eu'", qr/node "Paris" is not a known member/)
   for 'SET', 'ALTER SYSTEM SET', 'ALTER DATABASE db_paris SET';
-is($paris->sql($findings), 'setting converge.topology|the setting names node "Paris", which is not a member of the group', 'check() goes on saying so');
+is($paris->sql($findings), 'setting converge.topology|the setting names node "Paris", which is not a member of the group', 'check() reports an unknown node in the topology');
 is(($paris->try("ALTER DATABASE postgres SET converge.topology = 'tokyo=asia'"))[2], '', 'the nodes of another database are not judged');
 $paris->sql('ALTER SYSTEM RESET converge.topology; ALTER DATABASE db_paris RESET converge.topology');
 
@@ -68,6 +68,6 @@ my $trigger = q{CREATE OR REPLACE TRIGGER decide BEFORE INSERT ON stock FOR EACH
 warns_ok($paris->as_owner, sprintf($trigger, 'londres'), qr/node "londres" is not a known member/);
 is($paris->sql($findings), 'table stock|trigger "decide" names node "londres", which is not a member of the group', 'check() names the trigger');
 $g->migrate(sprintf $trigger, 'london');
-is($paris->sql($findings), '', 'until it is corrected');
+is($paris->sql($findings), '', 'the finding ends when the trigger is corrected');
 
 done_testing();

@@ -52,7 +52,7 @@ for my $role (@owners)
 	is($two->sql("SET ROLE $role; SELECT key, error FROM converge.stuck_entries"), "(id)=(${role}_secret)|not ${role}_secret",
 		"$role sees why an entry for its table is stuck");
 	my ($other) = grep { $_ ne $role } @owners;
-	unlike($two->sql("SET ROLE $other; TABLE converge.stuck_entries"), qr/secret/, "$other does not");
+	unlike($two->sql("SET ROLE $other; TABLE converge.stuck_entries"), qr/secret/, "$other does not see why the entry of another is stuck");
 	$two->sql("SELECT converge.quarantine_stuck('a')");
 }
 $two->wait_for('SELECT count(*) FROM converge.stuck_entries', '0');
@@ -71,7 +71,7 @@ sub read_all
 	my ($role) = @_;
 	my ($rc, $out, $err) = $two->try("SET ROLE $role; " . join('', map { "SELECT 'relation $_'; TABLE converge.$_;\n" } @relations)
 		  . "SELECT 'relation report'; SELECT converge.report()");
-	is($err, '', "$role can read them all");
+	is($err, '', "$role can read all views");
 	my (undef, %seen) = split /^relation (\w+)$/m, $out;
 	return \%seen;
 }
@@ -89,8 +89,8 @@ for my $role (@owners)
 for my $statistics (qw(stat_compare stat_conflicts))
 {
 	like($seen{ann}{$statistics}, qr/ann_names/, "an owner sees its tables in $statistics");
-	unlike($seen{ann}{$statistics}, qr/bob_/, 'and no others');
-	like($seen{monitor}{$statistics}, qr/ann_names.*bob_names|bob_names.*ann_names/s, 'pg_monitor sees all');
+	unlike($seen{ann}{$statistics}, qr/bob_/, "an owner sees no tables of others in $statistics");
+	like($seen{monitor}{$statistics}, qr/ann_names.*bob_names|bob_names.*ann_names/s, "pg_monitor sees all tables in $statistics");
 }
 is(showing($seen{monitor}, qr/secret/), 'diagnostics findings report', 'pg_monitor sees no rows or commands, but for errors in findings');
 like($seen{visitor}{findings}, qr/1 replicated change is set aside/, 'findings count what a role does not see');

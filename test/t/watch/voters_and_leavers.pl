@@ -21,20 +21,20 @@ sub voters_ok
 
 $_->wait_for('SELECT count(*) = 3 AND converge.all_run(min(version)) FROM converge.nodes') for $g->nodes;
 $one->sql("SELECT converge.set_voters('{a,b,c}')");
-voters_ok('a b c', 'all vote');
+voters_ok('a b c', 'all nodes are voters');
 $g->take_down('c');
 $one->sql("SELECT converge.set_voters('{a}')");
 $g->bring_up('c');
 voters_ok('a', 'a voter was down when it was voted out');
 $one->sql("SELECT converge.set_voters('{b}')");
-voters_ok('b', 'the voters change without a node that is none');
+voters_ok('b', 'the voters change without a node that is no voter');
 $_->sql('DELETE FROM converge.votes') for $g->nodes;
 voters_ok('', 'the votes are emptied');
 
 $three->sql('SELECT converge.leave_group()');
-is($three->sql('SELECT code, level, subject FROM converge.diagnostics LIMIT 1'), 'node_left|fail|sync', 'the headline of a node that has left');
-is($three->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'node_left' OR finding ~ 'in sync'}), '1', 'is said once, and not contradicted');
-is($three->sql('SELECT status FROM converge.sync_status()'), 'partitioned', 'applications are told too');
-like($three->sql('SELECT converge.report()'), qr/<h1 class="fail">node &#34;c&#34; has left/, 'and so is the reader of the report');
+is($three->sql('SELECT code, level, subject FROM converge.diagnostics LIMIT 1'), 'node_left|fail|sync', 'the headline says that the node has left');
+is($three->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'node_left' OR finding ~ 'in sync'}), '1', 'check() says once that the node has left, and does not contradict it');
+is($three->sql('SELECT status FROM converge.sync_status()'), 'partitioned', 'sync_status() of a node that has left is partitioned');
+like($three->sql('SELECT converge.report()'), qr/<h1 class="fail">node &#34;c&#34; has left/, 'the report says that the node has left');
 
 done_testing();
