@@ -307,13 +307,26 @@ sub on_plain
 		my ($is, $should) = ($came->[$i], $right[$i]);
 		next if $sql[$i] eq 'SELECT 1/0';
 		$self->count('answer ' . ($should->[0] || 'ok'));
-		# which of two violations is found first depends on the order of rows
-		next if $is->[0] eq $should->[0] && ($is->[0] || $is->[1] == $should->[1] && ($is->[3] // '') eq ($should->[3] // '') || $sql[$i] !~ /^(INSERT|UPDATE|DELETE|MERGE|COPY|WITH)/) || "$is->[0] $should->[0]" =~ /^23... 23/;
+		next if is_same_answer($sql[$i], $is, $should);
 		return $self->{ended} = 1 if $self->{quarantined} || is_more($is, $should);
 		wrong('answer ' . ($is->[0] eq $should->[0] ? 'rows' : "'$is->[0]' for '$should->[0]'"),
 			"$name: $sql[$i]\nplain server: $should->[1] rows $should->[0] " . ($should->[3] // $should->[2]) . "\n$name: $is->[1] rows $is->[0] " . ($is->[3] // $is->[2]));
 	}
 	return;
+}
+
+# Whether a node has answered a statement as the plain server has.
+sub is_same_answer
+{
+	my ($sql, $is, $should) = @_;
+	my ($state, $rows, undef, $returned) = @$is;
+	my ($plain_state, $plain_rows, undef, $plain_returned) = @$should;
+
+	# which of two violations is found first depends on the order of rows
+	return 1 if $state =~ /^23/ && $plain_state =~ /^23/;
+	return 0 if $state ne $plain_state;
+	return 1 if $state || $sql !~ /^(INSERT|UPDATE|DELETE|MERGE|COPY|WITH)/;
+	return $rows == $plain_rows && ($returned // '') eq ($plain_returned // '');
 }
 
 # Generated ids and times differ from server to server, so these tables are compared by what refers to them.

@@ -26,6 +26,35 @@ sub cross
 	return any { $places[$_] < $places[ $_ - 1 ] } 1 .. $#places;
 }
 
+# Whether another node has run the same migration, or an earlier one was run twice and may arrive
+# only now.
+sub has_rival
+{
+	my ($task, @migrations) = @_;
+	my %commits;
+	for my $other (grep { $_->{version} && $_->{began} < $task->{ended} } @migrations)
+	{
+		return 1 if $other->{node} != $task->{node} && $other->{version} == $task->{version};
+		return 1 if $other->{status} eq 'ok' && $commits{ $other->{version} }++;
+	}
+	return 0;
+}
+
+sub can_deadlock
+{
+	my ($task, $migration) = @_;
+	return has_met($task, $task->{began}, $migration) && cross($task, $migration);
+}
+
+# Whether a migration may have changed the columns of a task's "SELECT *" since it was prepared.
+sub outdates_plan
+{
+	my ($task, $migration) = @_;
+	return 0 if !has_met($task, $task->{connected}, $migration);
+	return 0 if !Years::Waits::is_committed($migration);
+	return $migration->{excludes_readers}{ $task->{selects_all_of} };
+}
+
 # The manual lets a node refuse a migration, as for a key while a node is down.  The step then says so.
 sub suits_migration
 {
@@ -35,11 +64,7 @@ sub suits_migration
 	return $task->{ended} < $task->{began} + $Years::Waits::NOTICE_SECONDS if $state eq '57014' && $task->{lock_timeout};
 	return @{ $task->{uses} } > 1 if $state eq '40P01';
 	return 1 if $state ne '40001';
-
-	# another node has run the same one, or an earlier one that was run twice arrives only now
-	my %commits;
-	return any { $_->{node} != $task->{node} && $_->{version} == $task->{version} || $_->{status} eq 'ok' && $commits{ $_->{version} }++ }
-	  grep { $_->{version} && $_->{began} < $task->{ended} } @migrations;
+	return has_rival($task, @migrations);
 }
 
 sub is_expected
@@ -49,10 +74,9 @@ sub is_expected
 	return $task->{stopped} if $task->{status} eq 'lost';
 	return $task->{leaving} if $task->{message} =~ /\b(is leaving|has left)\b/;
 	return suits_migration($task, @migrations) if $task->{role} eq 'migration';
-	return any { has_met($task, $task->{began}, $_) && cross($task, $_) } @migrations if $task->{sqlstate} eq '40P01';
+	return any { can_deadlock($task, $_) } @migrations if $task->{sqlstate} eq '40P01';
 	return 0 if $task->{message} ne 'cached plan must not change result type' || !$task->{selects_all_of};
-	return any { has_met($task, $task->{connected}, $_) && $_->{status} eq 'ok' && $_->{version} && $_->{excludes_readers}{ $task->{selects_all_of} } }
-	  @migrations;
+	return any { outdates_plan($task, $_) } @migrations;
 }
 
 # Returns those of all tasks that have ended in a way in which they should not.

@@ -66,10 +66,19 @@ sub calls
 sub writes
 {
 	my ($self) = @_;
-	my %done = map { ("$_->{node}{name} $_->{effect}" => 1) } grep { $_->{began} > $self->{began} && $_->{status} eq 'ok' } $self->{application}->ledger;
-	my @missing = grep { !$done{"@$_"} } map { ([ $_->{name}, 'order' ], [ $_->{name}, 'stock' ]) } grep { !$_->{owes} } $self->{site}->writable;
+	my (%done, @missing);
+	for my $entry ($self->{application}->ledger)
+	{
+		next if $entry->{began} <= $self->{began} || $entry->{status} ne 'ok';
+		$done{ $entry->{node}{name} }{ $entry->{effect} } = 1;
+	}
+	for my $node (grep { !$_->{owes} } $self->{site}->writable)
+	{
+		my @effects = grep { !$done{ $node->{name} }{$_} } qw(order stock);
+		push @missing, map { "$node->{name} commits no $_" } @effects;
+	}
 	$self->{site}->let_time_pass if @missing;
-	return map { "$_->[0] commits no $_->[1]" } @missing;
+	return @missing;
 }
 
 sub check
@@ -184,12 +193,22 @@ sub ledger
 	my %surplus;
 	$surplus{$_}++ for $site->column($node, $ROWS);
 	$surplus{$_}-- for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2', map { "migration $_" } 1 .. $self->{version};
-	my %late = map { $_->[0] => 1 } grep { $self->{late}{"item $_->[0]"} || $self->{late}{"price $_->[1]"} }
-	  map { $surplus{$_} < 0 && /^item (\S+) (\d+)$/ ? [ $1, $2 ] : () } keys %surplus;
+	my %late;
+	for my $row (grep { $surplus{$_} < 0 } keys %surplus)
+	{
+		my ($item, $price) = $row =~ /^item (\S+) (\d+)$/ or next;
+		$late{$item} = 1 if $self->{late}{"item $item"} || $self->{late}{"price $price"};
+	}
 	delete @surplus{ grep { /^item (\S+)/ && $late{$1} } keys %surplus };
-	return (map { "lost: $_->{kind} $_->{token}" } grep { $_->{status} eq 'ok' && !$_->{at_risk} && !exists $about{ $_->{token} } } @entries),
-	  (map { "refused, but committed: $_->{token}" } grep { $_->{status} eq 'error' } @there),
-	  map { ($surplus{$_} < 0 ? 'missing: ' : 'not written: ') . $_ } grep { $surplus{$_} } sort keys %surplus;
+
+	my @promised = grep { $_->{status} eq 'ok' && !$_->{at_risk} } @entries;
+	my @lost = grep { !exists $about{ $_->{token} } } @promised;
+	my @refused = grep { $_->{status} eq 'error' } @there;
+	my @differing = grep { $surplus{$_} } sort keys %surplus;
+	my @faults = map { "lost: $_->{kind} $_->{token}" } @lost;
+	push @faults, map { "refused, but committed: $_->{token}" } @refused;
+	push @faults, map { ($surplus{$_} < 0 ? 'missing: ' : 'not written: ') . $_ } @differing;
+	return @faults;
 }
 
 # Whoever has booked a seat has it, or some node reports the loss.

@@ -48,6 +48,14 @@ sub is_obstacle { my ($process) = @_; return $process->{client} =~ /^obstacle / 
 sub is_waiting { my ($process) = @_; return $process->{wait_type} =~ /^(Lock|Extension)$/ }
 sub is_asleep { my ($process) = @_; return $process->{wait_type} =~ /^(Activity|Client|Extension|Timeout)$/ }
 
+# Whether a process is an autovacuum worker that cuts off the end of a table.
+sub is_shortening
+{
+	my ($process) = @_;
+	return 0 if !is_autovacuum($process);
+	return any { /^AccessExclusive/ } map { @$_ } values %{ $process->{holds} };
+}
+
 # The processes at the ends of the chains of locks in which one waits; the process itself if it waits for no lock.
 sub roots
 {
@@ -102,10 +110,16 @@ sub in_the_way
 	my ($self, $migration, $table, $node) = @_;
 	my $arrives = $self->is_unapplied($migration, $node->{name});
 	my $asks = !is_committed($migration) && is_in_touch($migration->{node});
-	return grep {
-		is_obstacle($_) && ($arrives || ($_->{began} // $self->{at}) < $migration->{began})
-		  && any { $migration->{excludes_readers}{$table} || !/^(AccessShare|RowShare)Lock$/ } @{ $_->{holds}{$table} // [] }
-	} map { $self->processes($_) } grep { $_ == $node || $asks && is_in_touch($_) } @{ $self->{nodes} };
+	my @nodes = grep { $_ == $node || $asks && is_in_touch($_) } @{ $self->{nodes} };
+	my @obstacles;
+	for my $process (grep { is_obstacle($_) } map { $self->processes($_) } @nodes)
+	{
+		next if !$arrives && ($process->{began} // $self->{at}) >= $migration->{began};
+		my @locks = @{ $process->{holds}{$table} // [] };
+		@locks = grep { !/^(AccessShare|RowShare)Lock$/ } @locks if !$migration->{excludes_readers}{$table};
+		push @obstacles, $process if @locks;
+	}
+	return @obstacles;
 }
 
 # The tables that a migration may have locked: those before the first one that it cannot have.
@@ -136,13 +150,17 @@ sub suspect_write
 	return if $node->{owes} eq 'leave';
 
 	# the changes of a silent node can still be applied, if they come through others
-	return if any { !$asleep || $_->{node} == $node || !is_silent($_->{node}) && !is_silent($node) } @holding;
+	for my $origin (map { $_->{node} } @holding)
+	{
+		my $hears = $origin == $node || !is_silent($origin) && !is_silent($node);
+		return if $hears || !$asleep;
+	}
 	return 'waits', $ROUNDS{attempt}, $self->is_calm, "for migration $holding[0]{kind} of $holding[0]{node}{name}, which it cannot hear" if @holding;
 	return 'attempts', $ROUNDS{attempt}, $self->is_calm, "and nothing commits, while migration $migrations[0]{kind} only waits for the table"
 	  if @migrations;
 
 	# as on one server, a write waits for a row while its writer is at work, and while VACUUM shortens the table
-	return if @roots && all { is_autovacuum($_) && any { /^AccessExclusive/ } map { @$_ } values %{ $_->{holds} } } @roots;
+	return if @roots && all { is_shortening($_) } @roots;
 	return 'waits', $ROUNDS{attempt}, $asleep, 'for a row whose writer does nothing' if $process->{wait} =~ /^(transactionid|tuple)$/;
 
 	# PostgreSQL 15 and 16 have one name for all waits of extensions, also for that of a node that has just started
@@ -163,8 +181,12 @@ sub is_unsettled
 {
 	my ($self) = @_;
 	return 1 if any { !$_->{gone} && ($_->{owes} || $_->{paused}) } @{ $self->{nodes} };
-	return any { my $name = $_; any { $self->is_unapplied($_, $name) } @{ $self->{migrations} } }
-	  grep { $self->{samples}{$_} } map { $_->{name} } grep { !is_silent($_) } @{ $self->{nodes} };
+	for my $node (@{ $self->{nodes} })
+	{
+		next if is_silent($node) || !$self->{samples}{ $node->{name} };
+		return 1 if any { $self->is_unapplied($_, $node->{name}) } @{ $self->{migrations} };
+	}
+	return 0;
 }
 
 sub suspect_command
@@ -176,8 +198,11 @@ sub suspect_command
 	return if !@obstacles;
 	return @suspect, 'in spite of its lock_timeout' if $task->{lock_timeout};
 	return if $self->is_unsettled;
-	return if any { $_ != $task && (shares($task, @{ $_->{uses} }) || $_->{version} && $task->{version}) }
-	  grep { !$_->{ended} } @{ $self->{migrations} };
+	for my $other (grep { $_ != $task && !$_->{ended} } @{ $self->{migrations} })
+	{
+		return if shares($task, @{ $other->{uses} });
+		return if $other->{version} && $task->{version};
+	}
 	return if meets_obstacle($task, grep { !is_autovacuum($_) } @obstacles);
 	return @suspect, 'for autovacuum, which does not give way' if meets_obstacle($task, @obstacles);
 	return if all { is_autovacuum($_) } @obstacles;
@@ -208,8 +233,10 @@ sub judge
 	my ($before, @tasks) = ($self->{suspects}, @{ delete $round{tasks} });
 	%$self = (%$self, %round, suspects => {}, migrations => [ grep { $_->{role} eq 'migration' } @tasks ]);
 	$self->count_down($_) for grep { $_->{ended} } @{ $self->{migrations} };
-	for my $task (grep { $_->{awaited} && $_->{awaited} <= $self->{at} && $_->{role} ne 'read' && $self->{samples}{ $_->{node}{name} } } @tasks)
+	for my $task (@tasks)
 	{
+		next if !$task->{awaited} || $task->{awaited} > $self->{at};
+		next if $task->{role} eq 'read' || !$self->{samples}{ $task->{node}{name} };
 		my $query = "$task->{id} $task->{sent}";
 		$self->{suspects}{$query} = $_ for $self->examine($task, $before->{$query}) // ();
 	}
