@@ -26,5 +26,6 @@ for my $word (@words)
 	@found or die "no TAP file has \"$word\" in its path\n";
 	$chosen{$_} = 1 for @found;
 }
-@files = grep { @words ? $chosen{$_} : $tier eq 'long' || ($tier_of{$_} // 'short') eq 'short' } @files;
+@files =
+  grep { @words ? $chosen{$_} : $tier eq 'long' || ($tier_of{$_} // 'short') eq 'short' } @files;
 print "$_\n" for sort { ($position{$a} // 0) <=> ($position{$b} // 0) || $a cmp $b } @files;

@@ -122,11 +122,16 @@ sub cut_at
 {
 	my ($text, $room) = @_;
 	my $clause = qr/FROM|WHERE|(?:LEFT |CROSS )?JOIN|(?:ORDER|GROUP) BY|UNION|SET|VALUES|RETURNING/;
-	for my $after (qr/(?<!LEFT)(?<!CROSS) (?=(?:$clause) )|\.  ?(?=[A-Z])/, qr/ (?=(?:AND|OR|ON) )/,
+	for my $after (
+		qr/(?<!LEFT)(?<!CROSS) (?=(?:$clause) )|\.  ?(?=[A-Z])/,
+		qr/ (?=(?:AND|OR|ON) )/,
 		qr/[,;:] /, qr/ /)
 	{
 		my $best = 0;
-		while ($text =~ /$after/g) { $best = pos $text if pos $text <= $room && pos $text < length $text }
+		while ($text =~ /$after/g)
+		{
+			$best = pos $text if pos $text <= $room && pos $text < length $text;
+		}
 		return $best if $best >= $room * 0.4;
 	}
 	return 0;
@@ -141,13 +146,15 @@ sub wrap_literals
 	{
 		next if !too_wide($lines[$i]) || $lines[$i] =~ /^\s*(?:#|\/?\*)|\\$/;
 		my ($before, $text, $close, $rest) =
-		  $lines[$i] =~ /^(\s*|[^"']*\()"((?:[^"\\]|\\.)*)"(\)*[,;]?)(.*)$/ or next;
+		  $lines[$i] =~ /^(\s*|[^"']*\()"((?:[^"\\]|\\.)*)"(\)*[,;]?)(.*)$/
+		  or next;
 		my $column = width($before);
 		next if $column > 56 || !too_wide("$before\"$text\"$close");
 		my $cut = cut_at($text, $LIMIT - $column - 2) or next;
 		my $tail = substr $text, $cut;
 		$lines[$i] = $before . '"' . substr($text, 0, $cut) . '"';
-		next if "$close$rest" eq '' && $tail !~ /\\n$/ && $lines[ $i + 1 ] =~ s/^(\s*")(?!  )/$1$tail/;
+		next
+		  if "$close$rest" eq '' && $tail !~ /\\n$/ && $lines[ $i + 1 ] =~ s/^(\s*")(?!  )/$1$tail/;
 		splice @lines, $i + 1, 0, indentation($column) . "\"$tail\"$close$rest";
 	}
 	return @lines;
@@ -166,14 +173,16 @@ sub wrap_statements
 	my @gaps;
 	for my $i (0 .. $#lines)
 	{
-		if ($lines[$i] =~ /^(\s*(?:\w+ )*\w+)(\t[\t ]*| {2,})(?=\**[A-Za-z_(])/ && $lines[$i] !~ /^#/)
+		if (   $lines[$i] =~ /^(\s*(?:\w+ )*\w+)(\t[\t ]*| {2,})(?=\**[A-Za-z_(])/
+			&& $lines[$i] !~ /^#/)
 		{
 			my ($type, $gap) = ($1, $2);
 			my $filler = '$' x (width("$type$gap") - width($type) - 1);
 			push @gaps, $gap if $filler;
 			substr $lines[$i], length $type, length $gap, "$filler " if $filler;
 		}
-		$lines[$i] .= '//' if $lines[$i] =~ /,$/ && ($lines[ $i + 1 ] // '') =~ /^\s*\(?err[a-z_]+\(/;
+		$lines[$i] .= '//'
+		  if $lines[$i] =~ /,$/ && ($lines[ $i + 1 ] // '') =~ /^\s*\(?err[a-z_]+\(/;
 	}
 	my $text = join "\n", @lines, '';
 	my $copy = File::Temp->new(SUFFIX => '.c');
@@ -214,7 +223,8 @@ for my $file (@files)
 
 	# Nothing but white space, comments and the cuts in literals may differ.
 	my ($before, $after) =
-	  map { s{($LITERAL|'(?:[^'\\]|\\.)*')|/\*.*?\*/|\\\n|\s+}{$1 // ''}gser =~ s/(?<!\\)""//gr } $old, $new;
+	  map { s{($LITERAL|'(?:[^'\\]|\\.)*')|/\*.*?\*/|\\\n|\s+}{$1 // ''}gser =~ s/(?<!\\)""//gr }
+	  $old, $new;
 	die "$file: formatting would change the code\n" if $before ne $after;
 	open my $out, '>', $file or die "$file: $!\n";
 	print $out $new;

@@ -24,11 +24,13 @@ use Test::More;
 # A copy of the project of Node.js, with its packages; or nothing, and why.
 sub knex_project
 {
-	return (undef, 'there is no Node.js with npm') if system 'node --version >/dev/null 2>&1 && npm --version >/dev/null 2>&1';
+	return (undef, 'there is no Node.js with npm')
+	  if system 'node --version >/dev/null 2>&1 && npm --version >/dev/null 2>&1';
 	my $dir = PostgreSQL::Test::Utils::tempdir();
 	system('cp', '-r', dirname(__FILE__) . '/../apps/knex/.', $dir) == 0 or die;
 	return (undef, 'npm does not get Knex and pg, see npm.log')
-	  if system "cd '$dir' && npm ci --no-audit --no-fund --cache '$dir/cache' >'$PostgreSQL::Test::Utils::log_path/npm.log' 2>&1";
+	  if system "cd '$dir' && npm ci --no-audit --no-fund --cache '$dir/cache' "
+	  . ">'$PostgreSQL::Test::Utils::log_path/npm.log' 2>&1";
 	return $dir;
 }
 
@@ -38,7 +40,8 @@ sub test
 	subtest 'migrations are run on each node' => sub { on_each_node(%app) };
 	subtest 'migrations of one node reach the other' => sub { on_one_node(%app) };
 	subtest 'migrations are started on two nodes at once' => sub { at_once(%app) };
-	subtest 'a node joins between them' => sub { joins_between(%app) } if $app{joins};
+	subtest 'a node joins between them' => sub { joins_between(%app) }
+	  if $app{joins};
 	done_testing();
 	return;
 }
@@ -63,13 +66,15 @@ sub on_each_node
 	for my $i (0, 1)
 	{
 		my $node = ($a, $b)[$i];
-		run_ok('all migrations run on ' . $node->name . ', while both write', \%app, $node, @{ $app{migrate} });
+		run_ok('all migrations run on ' . $node->name . ', while both write',
+			\%app, $node, @{ $app{migrate} });
 		push @work, start(\%app, $node, $second);
 		hears_of_other($a, 'item');
 	}
 	hears_of_other($_, 'customer') for $a, $b;
 	same_ok($g, \%app, @work);
-	is($_->sql(replicated(\%app)), '0', 'what is migrated is known to ' . $_->name . ' alone') for $a, $b;
+	is($_->sql(replicated(\%app)), '0', 'what is migrated is known to ' . $_->name . ' alone')
+	  for $a, $b;
 	return;
 }
 
@@ -89,10 +94,12 @@ sub on_one_node
 	push @work, map { start(\%app, $_, $second) } $c, $d;
 	hears_of_other($_, 'customer') for $c, $d;
 	same_ok($g, \%app, @work);
-	is($d->sql(replicated(\%app)), scalar @{ $app{noted} }, 'the other node knows what is migrated');
+	is($d->sql(replicated(\%app)), scalar @{ $app{noted} },
+		'the other node knows what is migrated');
 	run_ok('the tool finds nothing to migrate on the other node', \%app, $d, @{ $app{once} });
 	$g->converged_ok('what migrations insert is there once', @{ $app{filled} }) if $app{filled};
-	is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command failed on ' . $_->name)
+	is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'),
+		'0', 'no command failed on ' . $_->name)
 	  for $c, $d;
 	return;
 }
@@ -101,9 +108,12 @@ sub on_one_node
 sub outcome
 {
 	my ($app, $node) = @_;
-	IPC::Run::run([ qw(pg_dump -s -n public --no-security-labels), $node->connstr ], '>', \my $schema) or die "pg_dump has failed\n";
+	IPC::Run::run([ qw(pg_dump -s -n public --no-security-labels), $node->connstr ],
+		'>', \my $schema)
+	  or die "pg_dump has failed\n";
 	return join "\n", (grep { /\S/ && !/^(--|\\)|INCREMENT BY|START WITH/ } split /\n/, $schema),
-	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") } @{ $app->{noted} }, @{ $app->{filled} // [] };
+	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") } @{ $app->{noted} },
+	  @{ $app->{filled} // [] };
 }
 
 # Runs the tool on all these nodes at the same moment, and again where it fails.
@@ -114,7 +124,9 @@ sub run_everywhere
 	{
 		my @runs = map { [ $_, start($app, $_, @{ $app->{once} }) ] } @nodes;
 		my @failed = grep { !finish($_->[1]) } @runs;
-		note 'started again after: ', ($_->[1]{err} =~ /^(.*(?:ERROR|Error|error).*)/m)[0] // $_->[1]{err} for @failed;
+		note 'started again after: ',
+		  ($_->[1]{err} =~ /^(.*(?:ERROR|Error|error).*)/m)[0] // $_->[1]{err}
+		  for @failed;
 		@nodes = map { $_->[0] } @failed or return 1;
 	}
 	return 0;
@@ -130,22 +142,34 @@ sub at_once
 	$g->fault('delay', @$_, 150) for [qw(x y)], [qw(y x)];
 	for my $round (0 .. $ENV{ROUNDS} // (($ENV{TIER} // '') eq 'long' ? 10 : 1))
 	{
-		my $drops = $nodes[0]->sql(q{SELECT format('DROP TABLE %I CASCADE;', tablename) FROM pg_tables WHERE schemaname = 'public'
-			UNION ALL SELECT DISTINCT format('DROP TYPE %s;', enumtypid::regtype) FROM pg_enum});
+		my $drops = $nodes[0]->sql(
+			q{SELECT format('DROP TABLE %I CASCADE;', tablename)
+			FROM pg_tables WHERE schemaname = 'public' UNION ALL
+			SELECT DISTINCT format('DROP TYPE %s;', enumtypid::regtype) FROM pg_enum});
 		$g->migrate("BEGIN; $drops COMMIT") if $drops;
-		run_ok("round $round: the first migration runs", \%app, $nodes[0], @{ $app{first} }) or return;
+		run_ok("round $round: the first migration runs", \%app, $nodes[0], @{ $app{first} })
+		  or return;
 		$g->wait_converged;
 		my @work = map { start(\%app, $_, $app{migrations}[0]) } @nodes;
 		hears_of_other($_, 'item') for @nodes;
-		ok(run_everywhere(\%app, $round > 0 ? @nodes : $nodes[0]), "round $round: the tool succeeds");
+		ok(run_everywhere(\%app, $round > 0 ? @nodes : $nodes[0]),
+			"round $round: the tool succeeds");
 		finish($_) for @work;
-		$g->converged_ok("round $round: the rows are equal", 'item', @{ $app{noted} }, @{ $app{filled} // [] });
+		$g->converged_ok(
+			"round $round: the rows are equal",
+			'item',
+			@{ $app{noted} },
+			@{ $app{filled} // [] });
 		$single //= outcome(\%app, $nodes[0]);
+
 		for my $node (@nodes)
 		{
 			is(outcome(\%app, $node), $single, "round $round: a single run on " . $node->name);
-			is($node->sql('SELECT count(*), (SELECT count(error) FROM converge.command_results) FROM item'),
-				($work[0]{out} + $work[1]{out}) . '|0', "round $round: all items, and no failure");
+			is( $node->sql(
+					'SELECT count(*), (SELECT count(error) FROM converge.command_results) FROM item'
+				),
+				($work[0]{out} + $work[1]{out}) . '|0',
+				"round $round: all items, and no failure");
 		}
 	}
 	return;
@@ -168,7 +192,10 @@ sub joins_between
 	my $h = $g->{nodes}{h} = Converge::Node->new('h', $e->server, 'db_h');
 	push @{ $g->{names} }, 'h';
 	$h->sql('CREATE EXTENSION pg_converge');
-	$h->runs_ok(sprintf("SELECT converge.join_group('h', '%s', '%s')", map { $g->conninfo('h', $_) } qw(h e)), 'a third node joins between the migrations');
+	$h->runs_ok(
+		sprintf("SELECT converge.join_group('h', '%s', '%s')",
+			map { $g->conninfo('h', $_) } qw(h e)),
+		'a third node joins between the migrations');
 	push @work, start(\%app, $h, $second);
 	hears_of_other($h, 'item');
 	run_ok('all migrations run on the second node', \%app, $f, @{ $app{migrate} });
@@ -190,10 +217,10 @@ sub start
 	my $run = { in => '', out => '', err => '' };
 	local %ENV = (
 		%ENV,
-		PGHOST     => $node->server->host,
-		PGPORT     => $node->server->port,
+		PGHOST => $node->server->host,
+		PGPORT => $node->server->port,
 		PGDATABASE => $node->dbname,
-		PGUSER     => $Converge::owner);
+		PGUSER => $Converge::owner);
 	$run->{harness} = IPC::Run::start(
 		\@command,
 		'<', \$run->{in}, '>', \$run->{out}, '2>', \$run->{err},
@@ -241,8 +268,10 @@ sub same_ok
 	$g->converged_ok('after the application has run', 'item', 'customer');
 	for my $node ($g->nodes)
 	{
-		is($node->sql('SELECT count(*) FROM item'), $inserted, 'no id was given out twice, says ' . $node->name);
-		is($node->sql('SELECT * FROM converge.quarantine'), '', 'no row of the application is quarantined');
+		is($node->sql('SELECT count(*) FROM item'),
+			$inserted, 'no id was given out twice, says ' . $node->name);
+		is($node->sql('SELECT * FROM converge.quarantine'),
+			'', 'no row of the application is quarantined');
 	}
 	return;
 }
@@ -250,7 +279,9 @@ sub same_ok
 sub replicated
 {
 	my ($app) = @_;
-	return 'SELECT count(*) FROM converge.replicated WHERE relid IN (' . join(', ', map { "'$_'::regclass" } @{ $app->{noted} }) . ')';
+	return
+	  'SELECT count(*) FROM converge.replicated WHERE relid IN ('
+	  . join(', ', map { "'$_'::regclass" } @{ $app->{noted} }) . ')';
 }
 
 1;

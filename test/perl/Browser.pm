@@ -44,9 +44,17 @@ HTML
 	my ($out, $err) = ('', '');
 	# Pages of ours only: a sandbox inside a container's is not to be had everywhere.
 	IPC::Run::run(
-		[   program(), qw(--headless --no-sandbox --disable-gpu --virtual-time-budget=5000 --dump-dom),
-			"--user-data-dir=$dir/profile", "file://$dir/page.html" ],
-		'>', \$out, '2>', \$err, IPC::Run::timeout($ENV{PG_TEST_TIMEOUT_DEFAULT} || 180));
+		[
+			program(),
+			qw(--headless --no-sandbox --disable-gpu --virtual-time-budget=5000 --dump-dom),
+			"--user-data-dir=$dir/profile",
+			"file://$dir/page.html"
+		],
+		'>',
+		\$out,
+		'2>',
+		\$err,
+		IPC::Run::timeout($ENV{PG_TEST_TIMEOUT_DEFAULT} || 180));
 	$out =~ m{<pre id="answer">([^<]*)</pre>} or die "the page does not answer:\n$err";
 	return bytes($json->decode($1 =~ s/%([0-9A-F]{2})/chr hex $1/ger));
 }

@@ -16,7 +16,10 @@ sub offered
 {
 	my ($node, $table) = @_;
 	my $name = $table =~ s/'/''/gr;
-	return @{ decode_json($node->sql("SELECT coalesce(jsonb_agg(c), '[]') FROM converge.choices('$name') c")) };
+	return @{
+		decode_json(
+			$node->sql("SELECT coalesce(jsonb_agg(c), '[]') FROM converge.choices('$name') c"))
+	};
 }
 
 # The commands of the choices with this name: for all subjects, or for one.
@@ -24,14 +27,16 @@ sub commands
 {
 	my ($node, $table, $choice, $subject) = @_;
 	return map { $_->{command} }
-	  grep { $_->{choice} eq $choice && (!defined $subject || $_->{subject} eq $subject) } offered($node, $table);
+	  grep { $_->{choice} eq $choice && (!defined $subject || $_->{subject} eq $subject) }
+	  offered($node, $table);
 }
 
 # Run those commands, of which there must be some.  Returns what they print.
 sub take
 {
 	my ($node, $table, $choice, $subject) = @_;
-	my @commands = commands($node, $table, $choice, $subject) or croak "\"$choice\" is not offered for table $table";
+	my @commands = commands($node, $table, $choice, $subject)
+	  or croak "\"$choice\" is not offered for table $table";
 	return $node->sql("@commands");
 }
 

@@ -16,7 +16,8 @@ sub _library
 {
 	return $library if $library;
 	$library = PostgreSQL::Test::Utils::tempdir() . '/shim.so';
-	system('cc', '-O2', '-Wall', '-shared', '-fPIC', '-o', $library, dirname(__FILE__) . '/../torture/shim.c') == 0
+	system('cc', '-O2', '-Wall', '-shared', '-fPIC', '-o', $library,
+		dirname(__FILE__) . '/../torture/shim.c') == 0
 	  or croak 'shim.c does not compile';
 	return $library;
 }

@@ -19,7 +19,9 @@ sub program
 	}
 	my $dir = PostgreSQL::Test::Utils::tempdir();
 	my $log = "$PostgreSQL::Test::Utils::log_path/$name.install.log";
-	return if system "micromamba create -q -y -r '$dir/root' -p '$dir/env' -c conda-forge @packages >'$log' 2>&1";
+	return
+	  if system
+	  "micromamba create -q -y -r '$dir/root' -p '$dir/env' -c conda-forge @packages >'$log' 2>&1";
 	return -x "$dir/env/bin/$name" ? "$dir/env/bin/$name" : undef;
 }
 

@@ -30,7 +30,7 @@ sub steps_of
 			push @steps, { prompt => $1, command => $2, output => '' };
 		}
 		elsif ($step) { $step->{output} .= "$line\n" }
-		else          { die "a block begins without a prompt: $line\n" }
+		else { die "a block begins without a prompt: $line\n" }
 	}
 	return @steps;
 }

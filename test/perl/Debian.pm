@@ -3,8 +3,8 @@
 #   my $promtool = Debian::program('promtool', 'prometheus');
 #   my $schema = Debian::file('usr/share/bacula-director/make_postgresql_tables', 'bacula-director-pgsql');
 #
-# The path of a program that is there, or of a file from the package, which is unpacked for this test
-# only; nothing if it is not to be had.
+# The path of a program that is there, or of a file from the package, which is unpacked for this
+# test only; nothing if it is not to be had.
 package Debian;
 
 use strict;
@@ -20,7 +20,10 @@ sub file
 	my $log = "$PostgreSQL::Test::Utils::log_path/$package.log";
 	if (!-d "$dir/usr")
 	{
-		return if system "cd '$dir' && apt-get download $package >'$log' 2>&1 && dpkg-deb -x $package*.deb . >>'$log' 2>&1";
+		return
+		  if system
+		  "cd '$dir' && apt-get download $package >'$log' 2>&1 && dpkg-deb -x $package*.deb . "
+		  . ">>'$log' 2>&1";
 	}
 	return -e "$dir/$path" ? "$dir/$path" : undef;
 }

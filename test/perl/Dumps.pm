@@ -15,16 +15,28 @@ sub run_client
 	my ($node, $program, @arguments) = @_;
 	my $server = $node->server;
 	my ($out, $err);
-	IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ],
-		'>', \$out, '2>', \$err)
-	  or die "$program @arguments failed: $err\n";
+	IPC::Run::run(
+		[
+			$server->installed_command($program), '-h',
+			$server->host, '-p',
+			$server->port, @arguments
+		],
+		'>',
+		\$out,
+		'2>',
+		\$err) or die "$program @arguments failed: $err\n";
 	return $out;
 }
 
-sub dump_of { my ($node, @options) = @_; return run_client($node, 'pg_dump', @options, $node->dbname) }
+sub dump_of
+{
+	my ($node, @options) = @_;
+	return run_client($node, 'pg_dump', @options, $node->dbname);
+}
 
-# The lines of a full dump, each after the name of its object.  Left out is what belongs to one node:
-# the database's name, our own settings and tables, and the values of sequences that have sequence offsets.
+# The lines of a full dump, each after the name of its object.  Left out is what belongs to one
+# node: the database's name, our own settings and tables, and the values of sequences that have
+# sequence offsets.
 sub _lines
 {
 	my ($node) = @_;
@@ -50,7 +62,8 @@ sub same_dumps_ok
 	$count{$_}++ for _lines($first);
 	$count{$_}-- for _lines($second);
 	my @differing = grep { $count{$_} && !($except && /$except/) } sort keys %count;
-	return is(join('', map { ($count{$_} > 0 ? $first : $second)->name . " has $_\n" } @differing), '', $what);
+	return is(join('', map { ($count{$_} > 0 ? $first : $second)->name . " has $_\n" } @differing),
+		'', $what);
 }
 
 1;

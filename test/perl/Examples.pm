@@ -11,7 +11,8 @@ use strict;
 use warnings;
 
 my $prompt = qr/(\w*)=[#>] +/;
-my $verb = qr/(?:SELECT|INSERT|UPDATE|DELETE|MERGE|WITH|TABLE|CREATE|ALTER|DROP|TRUNCATE|GRANT|REVOKE|SET|RESET|SHOW|BEGIN|CALL|DO|COPY)\b/i;
+my $verb =
+  qr/(?:SELECT|INSERT|UPDATE|DELETE|MERGE|WITH|TABLE|CREATE|ALTER|DROP|TRUNCATE|GRANT|REVOKE|SET|RESET|SHOW|BEGIN|CALL|DO|COPY)\b/i;
 
 # Hashes of line, text, mark and reason.
 sub of_page
@@ -23,7 +24,8 @@ sub of_page
 		my ($language, $before) = ($3, substr $page, 0, $-[4]);
 		my %example = (mark => $1 // '', reason => $2, text => $4, line => $before =~ tr/\n//);
 		push @examples, \%example
-		  if lc $language eq 'sql' || $language eq '' && $example{text} =~ /\A\s*(--.*\n\s*)*($verb|$prompt)/;
+		  if lc $language eq 'sql'
+		  || $language eq '' && $example{text} =~ /\A\s*(--.*\n\s*)*($verb|$prompt)/;
 	}
 	return @examples;
 }
@@ -37,7 +39,10 @@ sub statements
 	while ($text !~ /\G\s*\z/gc)
 	{
 		next if $text =~ /\G\n/gc;
-		next if @statements && $statements[-1]{sql} =~ /^SELECT/ && $text =~ /\G(?:-+\+| (?! *$verb)).*/gc;
+		next
+		  if @statements
+		  && $statements[-1]{sql} =~ /^SELECT/
+		  && $text =~ /\G(?:-+\+| (?! *$verb)).*/gc;
 		if ($text =~ /\G *-- (.*)/gc)
 		{
 			$heading = $1;
@@ -46,9 +51,12 @@ sub statements
 		{
 			$statements[-1]{error} = $1;
 		}
-		elsif ($text =~ /\G *$prompt?(?<sql>(?>'[^']*'|"[^"]*"|(\$\w*\$)(?s:.*?)\g-1|--.*|[^;\\])*+(?:;|\\.*|\z)) *(?:-- (?<comment>.*))?/gc)
+		elsif ($text =~
+			/\G *$prompt?(?<sql>(?>'[^']*'|"[^"]*"|(\$\w*\$)(?s:.*?)\g-1|--.*|[^;\\])*+(?:;|\\.*|\z)) *(?:-- (?<comment>.*))?/gc
+		  )
 		{
-			push @statements, { sql => $+{sql}, place => $1 ? "in $1" : ($+{comment} // '') . " $heading" };
+			push @statements,
+			  { sql => $+{sql}, place => $1 ? "in $1" : ($+{comment} // '') . " $heading" };
 		}
 	}
 	return @statements;

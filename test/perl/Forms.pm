@@ -1,7 +1,7 @@
 # The forms of commands in test/forms/, and what dumps say about them.
 #
-# A file has blocks of SQL.  Each begins with "-- form: NAME", or in fixtures.sql "-- fixture: NAME",
-# and may go on with these lines:
+# A file has blocks of SQL.  Each begins with "-- form: NAME", or in fixtures.sql "-- fixture:
+# NAME", and may go on with these lines:
 #
 #   -- given: item mood    the fixtures that it works on
 #   -- since: 16           the first version of PostgreSQL that has it
@@ -12,8 +12,9 @@
 #
 # What follows "-- elsewhere:" is run on the other node, once that has caught up.
 #
-# Each run of a form has a schema of its own, which is the search path and is called @this.  A second
-# schema, @other, and a role, @role, are there if it names them.  The owner is a member of that role.
+# Each run of a form has a schema of its own, which is the search path and is called @this.  A
+# second schema, @other, and a role, @role, are there if it names them.  The owner is a member of
+# that role.
 package Forms;
 
 use strict;
@@ -43,19 +44,26 @@ sub _blocks
 	return @blocks;
 }
 
-sub subjects { return grep { $_ ne 'fixtures' } map { basename($_, '.sql') } glob "$folder/*.sql" }
+sub subjects
+{
+	return grep { $_ ne 'fixtures' } map { basename($_, '.sql') } glob "$folder/*.sql";
+}
 
 # The forms of a subject, each with the SQL of its fixtures.
 sub of_subject
 {
 	my ($subject) = @_;
 	my %fixture = map { $_->{name} => $_->{sql} } _blocks('fixtures.sql');
-	my @forms = map { $_->{as} eq 'both' ? ($_, { %$_, name => "$_->{name}, by a superuser", as => 'superuser' }) : $_ }
-	  _blocks("$subject.sql");
+	my @forms = map {
+		$_->{as} eq 'both'
+		  ? ($_, { %$_, name => "$_->{name}, by a superuser", as => 'superuser' })
+		  : $_
+	} _blocks("$subject.sql");
 	for my $form (@forms)
 	{
 		$form->{name} = "$subject: $form->{name}";
-		$form->{fixtures} = join '', map { $fixture{$_} // die "no fixture $_\n" } split ' ', $form->{given};
+		$form->{fixtures} = join '', map { $fixture{$_} // die "no fixture $_\n" } split ' ',
+		  $form->{given};
 	}
 	return @forms;
 }
@@ -109,7 +117,8 @@ sub rows_written
 	for my $oid (grep { $after->{$_} } keys %$before)
 	{
 		my %kept = map { $_ => 1 } split ' ', $after->{$oid}{versions};
-		$written{ $before->{$oid}{name} } = grep { !$kept{$_} } split ' ', $before->{$oid}{versions};
+		$written{ $before->{$oid}{name} } = grep { !$kept{$_} } split ' ',
+		  $before->{$oid}{versions};
 	}
 	return %written;
 }
@@ -117,7 +126,8 @@ sub rows_written
 # A temporary function that returns the tables of a run whose writers would have to wait now.  The
 # writers of a partition need its parent too.
 our $waiting_tables = <<'SQL';
-CREATE FUNCTION pg_temp.waiting(run text) RETURNS SETOF name LANGUAGE plpgsql SET lock_timeout = 1 AS $$
+CREATE FUNCTION pg_temp.waiting(run text) RETURNS SETOF name
+	LANGUAGE plpgsql SET lock_timeout = 1 AS $$
 DECLARE t oid; waits oid[] = '{}';
 BEGIN
 	FOR t IN SELECT oid FROM pg_class WHERE relkind IN ('r', 'p')
@@ -157,14 +167,16 @@ sub _lines
 	return () if $heading =~ /converge|_birth_idx|Type: SEQUENCE SET/;
 	@lines = grep { !/^(?:--|\\unrestrict|$)|^SET default_/ } @lines;
 	return _rows(@lines) if $heading =~ /^Data for/;
-	return map { s/,$//r =~ s/^(    INCREMENT BY -?)16$/${1}1/r } grep { !/_converge\b|FOR pg_converge/ } @lines;
+	return map { s/,$//r =~ s/^(    INCREMENT BY -?)16$/${1}1/r }
+	  grep { !/_converge\b|FOR pg_converge/ } @lines;
 }
 
 # All that a database has, as text by the name of a run.
 sub contents
 {
 	my ($node) = @_;
-	my (undef, @entries) = split /^-- (?=(?:Data for )?Name: )/m, dump_of($node, '--exclude-schema=converge');
+	my (undef, @entries) = split /^-- (?=(?:Data for )?Name: )/m,
+	  dump_of($node, '--exclude-schema=converge');
 	my %entries;
 	for my $entry (@entries)
 	{
@@ -181,7 +193,10 @@ SQL
 	{
 		push @{ $entries{$1} }, $row if $row =~ /^($run_name)/;
 	}
-	return { map { $_ => join("\n", sort @{ $entries{$_} }) =~ s/$run_name/this/gr } keys %entries };
+	return {
+		map { $_ => join("\n", sort @{ $entries{$_} }) =~ s/$run_name/this/gr }
+		  keys %entries
+	};
 }
 
 1;

@@ -14,8 +14,10 @@ sub cut_log
 	my %servers = map { $_->server->name => $_->server } @nodes;
 	$_->sql(<<'SQL') for @nodes;
 BEGIN;
-UPDATE converge.progress p SET floor = greatest(floor, seq, (SELECT max(l.seq) FROM converge.log l WHERE l.origin = p.origin));
-SELECT format('TRUNCATE %s', string_agg(inhrelid::regclass::text, ', ')) FROM pg_inherits WHERE inhparent = 'converge.log'::regclass \gexec
+UPDATE converge.progress p SET floor = greatest(floor, seq,
+	(SELECT max(l.seq) FROM converge.log l WHERE l.origin = p.origin));
+SELECT format('TRUNCATE %s', string_agg(inhrelid::regclass::text, ', ')) FROM pg_inherits
+	WHERE inhparent = 'converge.log'::regclass \gexec
 COMMIT;
 SQL
 	for my $server (values %servers)

@@ -18,8 +18,8 @@ use parent -norequire, 'Converge';
 sub new
 {
 	my ($class, %opt) = @_;
-	my $server = Converge::new_server('server', conf => "max_worker_processes = 60\nmax_connections = 120\n"
-		  . ($opt{conf} // ''));
+	my $server = Converge::new_server('server',
+		conf => "max_worker_processes = 60\nmax_connections = 120\n" . ($opt{conf} // ''));
 	$server->start;
 	$server->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; ' . ($opt{roles} // ''));
 	return bless { server => $server, names => [], nodes => {} }, $class;
@@ -54,8 +54,17 @@ sub join_call
 }
 
 # These return the notices of the call.
-sub create { my ($self, $name, @more) = @_; return $self->_add($name, $self->create_call($name, @more)) }
-sub join   { my ($self, $name, @more) = @_; return $self->_add($name, $self->join_call($name, @more)) }
+sub create
+{
+	my ($self, $name, @more) = @_;
+	return $self->_add($name, $self->create_call($name, @more));
+}
+
+sub join
+{
+	my ($self, $name, @more) = @_;
+	return $self->_add($name, $self->join_call($name, @more));
+}
 
 sub _add
 {
@@ -73,8 +82,11 @@ sub start_call
 	my ($self, $name, $call, $pattern) = @_;
 	my $caller = $self->{server}->background_psql($name, on_error_stop => 0);
 	$caller->query_until(qr/started/, "\\echo started\n$call;\n");
-	Converge::wait_until("$name says $pattern", sub { $caller->{run}->pump_nb; $caller->{stderr} =~ $pattern }) if $pattern;
-	return sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
+	Converge::wait_until("$name says $pattern",
+		sub { $caller->{run}->pump_nb; $caller->{stderr} =~ $pattern })
+	  if $pattern;
+	return
+	  sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
 }
 
 # Like join(), but stop the join at its first write to a table, and call a function meanwhile.
@@ -85,7 +97,9 @@ sub join_stopped_at
 	my $holder = $self->{server}->background_psql($name);
 	$holder->query_safe("BEGIN; LOCK $table IN SHARE MODE");
 	my $finish = $self->start_call($name, $self->join_call($name, @more));
-	$self->node($name)->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted")
+	$self->node($name)
+	  ->wait_for(
+		"SELECT count(*) > 0 FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted")
 	  or die "the join of $name does not write to $table\n";
 	$meanwhile->($holder);
 	$holder->quit;
@@ -107,12 +121,22 @@ sub works_ok
 }
 
 # Which nodes converged_ok() compares.
-sub count_in  { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
-sub count_out { my ($self, $name) = @_; $self->{names} = [ grep { $_ ne $name } $self->names ]; return }
+sub count_in { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
+
+sub count_out
+{
+	my ($self, $name) = @_;
+	$self->{names} = [ grep { $_ ne $name } $self->names ];
+	return;
+}
 
 # In a group, each node has a link to every other.
-sub others { my ($self, $node) = @_; return grep { $_ ne $node->name } $self->names }
-sub pause  { my ($self) = @_; $_->pause($self->others($_)) for $self->nodes; return }
+sub others
+{
+	my ($self, $node) = @_;
+	return grep { $_ ne $node->name } $self->names;
+}
+sub pause { my ($self) = @_; $_->pause($self->others($_)) for $self->nodes; return }
 sub resume { my ($self) = @_; $_->resume($self->others($_)) for $self->nodes; return }
 
 # Keep everybody out of a database, our own processes too, and let them back in.

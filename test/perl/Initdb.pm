@@ -30,9 +30,16 @@ sub create_extension
 
 	# IPC::Run remembers where it has found a name, but the installation may be another one now
 	chomp(my $bin = `pg_config --bindir`);
-	IPC::Run::run([ "$bin/postgres", qw(--single -F -c exit_on_error=on -c shared_preload_libraries=pg_converge -D), $data, 'postgres' ],
-		'<', \"CREATE EXTENSION pg_converge\n", '>&', \my $said)
-	  and return;
+	IPC::Run::run(
+		[
+			"$bin/postgres",
+			qw(--single -F -c exit_on_error=on -c shared_preload_libraries=pg_converge -D),
+			$data, 'postgres'
+		],
+		'<',
+		\"CREATE EXTENSION pg_converge\n",
+		'>&',
+		\my $said) and return;
 	die "CREATE EXTENSION has failed: $said\n";
 }
 
@@ -42,7 +49,8 @@ sub copy_or_run
 	my ($extension, @command) = @_;
 	return $run->(@command) if $command[0] ne 'initdb';
 	my (undef, $data_option, $data, @options) = @command;
-	my $template = "$PostgreSQL::Test::Utils::tmp_check/initdb." . md5_hex("$ENV{PATH} @options", $extension ? installed_scripts() : ());
+	my $template = "$PostgreSQL::Test::Utils::tmp_check/initdb."
+	  . md5_hex("$ENV{PATH} @options", $extension ? installed_scripts() : ());
 	open my $lock, '>', "$template.lock" or die "$template.lock: $!";
 	flock $lock, LOCK_EX or die "$template.lock: $!";
 	if (!-d $template)

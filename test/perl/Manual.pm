@@ -1,4 +1,5 @@
-# Servers that are prepared as docs/start/setup.md says: TLS, passwords, and roles that are no superusers.
+# Servers that are prepared as docs/start/setup.md says: TLS, passwords, and roles that are no
+# superusers.
 package Manual;
 
 use strict;
@@ -10,7 +11,8 @@ use PostgreSQL::Test::Utils;
 sub blocks
 {
 	my ($page, $heading) = @_;
-	my ($text) = slurp_file("$ENV{TESTDIR}/$page") =~ /^## \Q$heading\E$(.*?)(?=^## |\z)/ms or die "$page has no \"$heading\"";
+	my ($text) = slurp_file("$ENV{TESTDIR}/$page") =~ /^## \Q$heading\E$(.*?)(?=^## |\z)/ms
+	  or die "$page has no \"$heading\"";
 	return $text =~ /^```\w*\n(.*?)^```/gms;
 }
 

@@ -29,7 +29,11 @@ sub message { my ($type, $body) = @_; return $type . pack('N', 4 + length $body)
 sub receive
 {
 	my ($door, $test) = @_;
-	my $hello = message('R', pack 'N', 0) . message('S', "server_version\0" . "15.0\0") . message('S', "client_encoding\0UTF8\0") . message('Z', 'I');
+	my $hello =
+		message('R', pack 'N', 0)
+	  . message('S', "server_version\0" . "15.0\0")
+	  . message('S', "client_encoding\0UTF8\0")
+	  . message('Z', 'I');
 	my $open = IO::Select->new($door, $test);
 	while (1)
 	{
@@ -74,7 +78,10 @@ sub open_lounge
 # --- psql -------------------------------------------------------------------------------------
 
 # What psql takes from the environment.
-sub surroundings { return join "\0", map { "$_=$ENV{$_}" } grep { /^PG/ } sort keys %ENV }
+sub surroundings
+{
+	return join "\0", map { "$_=$ENV{$_}" } grep { /^PG/ } sort keys %ENV;
+}
 
 sub start
 {
@@ -120,7 +127,11 @@ sub hear
 	return $marked == 2;
 }
 
-sub mark { my ($text) = @_; return join '', map { "\\$_ $text" } qw(echo warn) }
+sub mark
+{
+	my ($text) = @_;
+	return join '', map { "\\$_ $text" } qw(echo warn);
+}
 
 # Exit code, output and errors of a script without commands of psql itself.  With $stay the session
 # is kept for the next such call, until leave().
@@ -135,10 +146,12 @@ sub run
 	my $depart = $stay ? '' : qq{\\connect "$lounge"\n};
 	$stays_at = $stay ? $connstr : undef;
 	local $SIG{PIPE} = 'IGNORE';
-	print $in mark($begin), "\\set ON_ERROR_STOP 1\n$arrive\\set ON_ERROR_STOP $stop_at_error\n$sql\n",
+	print $in mark($begin),
+	  "\\set ON_ERROR_STOP 1\n$arrive\\set ON_ERROR_STOP $stop_at_error\n$sql\n",
 	  "\\set ON_ERROR_STOP 1\n$depart", mark($end);
 	$in->flush;
 	my $rc = hear(\%said, $end) ? 0 : stop();
+
 	for (values %said)
 	{
 		s/\A.*?\Q$begin\E//s;

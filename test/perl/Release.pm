@@ -30,7 +30,8 @@ sub update
 	my $path = $node->server->install_path;
 	for my $kind ([ 'pkglibdir', '' ], [ 'sharedir', '/extension' ])
 	{
-		my ($new, $old) = map { `$_/pg_config --$kind->[0]` =~ s/\n/$kind->[1]/r } $ENV{CVG_BIN}, "$path/bin";
+		my ($new, $old) = map { `$_/pg_config --$kind->[0]` =~ s/\n/$kind->[1]/r } $ENV{CVG_BIN},
+		  "$path/bin";
 		system_or_bail('install', '-t', $old, glob "$new/pg_converge*");
 	}
 	system_or_bail('ln', '-sfn', dirname($ENV{CVG_BIN}), $path);

@@ -18,7 +18,8 @@ our $release;
 sub new
 {
 	my ($class, @groups) = @_;
-	plan skip_all => 'does not apply: shards need groups with sequence offsets' if Converge::by_hand();
+	plan skip_all => 'does not apply: shards need groups with sequence offsets'
+	  if Converge::by_hand();
 	my $self = bless { names => [], groups => {} }, $class;
 	$self->add_group(@$_) for @groups;
 	return $self;
@@ -32,12 +33,18 @@ sub add_group
 	my $range = sprintf "converge.id_share_range = '%d-%d'\n", $first, $first + 3;
 	push @{ $self->{names} }, $name;
 	my %installs = $release ? (installs => { map { $_ => Release::copy($release) } @nodes }) : ();
-	return $self->{groups}{$name} = Converge->new_group(names => \@nodes, conf => $range, %installs);
+	return $self->{groups}{$name} =
+	  Converge->new_group(names => \@nodes, conf => $range, %installs);
 }
 
 sub group { my ($self, $name) = @_; return $self->{groups}{$name} }
 sub groups { my ($self) = @_; return @{ $self->{groups} }{ @{ $self->{names} } } }
-sub nodes { my ($self) = @_; return map { $_->nodes } $self->groups }
+
+sub nodes
+{
+	my ($self) = @_;
+	return map { $_->nodes } $self->groups;
+}
 
 sub migrate
 {
@@ -67,12 +74,15 @@ sub declare
 {
 	my ($self, %keys) = @_;
 	my ($first) = $self->nodes;
-	$_->sql("CREATE EXTENSION IF NOT EXISTS dblink; CREATE EXTENSION IF NOT EXISTS postgres_fdw;
+	$_->sql(
+		"CREATE EXTENSION IF NOT EXISTS dblink; CREATE EXTENSION IF NOT EXISTS postgres_fdw;
 		GRANT SET ON PARAMETER session_replication_role TO $Converge::owner") for $self->nodes;
-	$first->sql("SELECT converge.add_shard('$_', '" . conninfo($self->group($_)->nodes) . "')") for @{ $self->{names} };
+	$first->sql("SELECT converge.add_shard('$_', '" . conninfo($self->group($_)->nodes) . "')")
+	  for @{ $self->{names} };
 	$first->sql("SELECT converge.shard_table('$_', '$keys{$_}')") for sort keys %keys;
 	my $mappings = join '', map {
-		"CREATE USER MAPPING IF NOT EXISTS FOR PUBLIC SERVER converge_$_ OPTIONS (user '$Converge::owner', password_required 'false');"
+			"CREATE USER MAPPING IF NOT EXISTS FOR PUBLIC SERVER converge_$_ OPTIONS "
+		  . "(user '$Converge::owner', password_required 'false');"
 	} @{ $self->{names} };
 	$_->sql("SELECT converge.create_router(); $mappings") for $self->nodes;
 	return;
@@ -83,8 +93,10 @@ sub strays
 {
 	my ($self, $table, $key) = @_;
 	my $strays = 0;
-	$strays += $_->sql("SELECT count(*) FROM $table WHERE converge.shard_of($key) <> (SELECT name FROM converge.shards WHERE is_local)")
-	  for $self->nodes;
+	$strays += $_->sql(
+		"SELECT count(*) FROM $table
+		WHERE converge.shard_of($key) <> (SELECT name FROM converge.shards WHERE is_local)"
+	) for $self->nodes;
 	return $strays;
 }
 
@@ -94,7 +106,10 @@ sub findings
 	my ($self) = @_;
 	$self->wait_converged;
 	return join ' ', grep { $_ ne '' } map {
-		$_->sql("SELECT string_agg(code, ' ') FROM converge_internal.current_findings WHERE level <> 'ok' AND code <> 'durability_off'")
+		$_->sql(
+			"SELECT string_agg(code, ' ') FROM converge_internal.current_findings
+			WHERE level <> 'ok' AND code <> 'durability_off'"
+		)
 	} $self->nodes;
 }
 
@@ -107,7 +122,8 @@ sub stop_at
 SET converge.replicate_ddl = off;
 CREATE FUNCTION public.stop_at() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS
 	'BEGIN PERFORM pg_advisory_xact_lock_shared(hashtext((NEW.map).step)); RETURN NEW; END';
-CREATE TRIGGER stop_at BEFORE INSERT ON converge_shards.maps FOR EACH ROW EXECUTE FUNCTION public.stop_at();
+CREATE TRIGGER stop_at BEFORE INSERT ON converge_shards.maps FOR EACH ROW
+	EXECUTE FUNCTION public.stop_at();
 SQL
 	my $session = $node->server->background_psql($node->dbname, on_error_stop => 0);
 	$session->query_safe("SELECT pg_advisory_lock(hashtext('$step'))");
@@ -117,16 +133,28 @@ SQL
 sub wait_stopped
 {
 	my ($node) = @_;
-	return $node->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge shards' AND wait_event = 'advisory'", '1');
+	return $node->wait_for(
+		"SELECT count(*) FROM pg_stat_activity
+		WHERE application_name = 'pg_converge shards' AND wait_event = 'advisory'",
+		'1');
 }
 
-# Runs statements in the background.  The function that is returned waits, and returns all their output.
+# Runs statements in the background.  The function that is returned waits, and returns all their
+# output.
 sub start
 {
 	my ($node, $sql) = @_;
 	my $output = '';
-	my $psql = IPC::Run::start([ $node->server->installed_command('psql'), '-XAtq', '-v', 'VERBOSITY=verbose', '-d', $node->connstr, '-c', $sql ],
-		'<', \undef, '>', \$output, '2>&1');
+	my $psql = IPC::Run::start(
+		[
+			$node->server->installed_command('psql'),
+			'-XAtq', '-v', 'VERBOSITY=verbose', '-d', $node->connstr, '-c', $sql
+		],
+		'<',
+		\undef,
+		'>',
+		\$output,
+		'2>&1');
 	return sub { $psql->finish; note $output; return $output };
 }
 

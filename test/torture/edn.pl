@@ -1,6 +1,7 @@
 #!/usr/bin/perl
-# Histories as other checkers read them: edn.pl FILE... prints what clients did with registers, and with
-# rows at level quorum, as Jepsen's operations in EDN, one a line.  docs/development/torture.md says what to do with them.
+# Histories as other checkers read them: edn.pl FILE... prints what clients did with registers, and
+# with rows at level quorum, as Jepsen's operations in EDN, one a line.  docs/development/torture.md
+# says what to do with them.
 use strict;
 use warnings;
 use FindBin;
@@ -14,14 +15,22 @@ my $h = Torture::History->load(@ARGV);
 my @operations;
 
 # The value that a register has before anybody writes to it.
-sub value { my ($v) = @_; return $v =~ /^(init|0)$/ ? 'nil' : $v =~ /^\d+$/ ? $v : '"' . $v =~ s/(["\\])/\\$1/gr . '"' }
+sub value
+{
+	my ($v) = @_;
+	return $v =~ /^(init|0)$/ ? 'nil' : $v =~ /^\d+$/ ? $v : '"' . $v =~ s/(["\\])/\\$1/gr . '"';
+}
 
 sub add
 {
 	my ($begun, $ended, $session, $outcome, $f, $table, $rows) = @_;
 	my @keys = sort { $a <=> $b } keys %$rows;
 	my $done = join ' ', map { "[:$f :$table$_ " . value($rows->{$_}) . ']' } @keys;
-	push @operations, [ $begun, $ended, $session, $outcome, $f eq 'r' ? join(' ', map { "[:r :$table$_ nil]" } @keys) : $done, $done ];
+	push @operations,
+	  [
+		$begun, $ended, $session, $outcome,
+		$f eq 'r' ? join(' ', map { "[:r :$table$_ nil]" } @keys) : $done, $done
+	  ];
 }
 
 my %outcome = (ok => 'ok', failed => 'fail', unknown => 'info');
@@ -30,8 +39,11 @@ for my $session (values %{ $h->{sessions} })
 	for my $e (@{ $session->{events} })
 	{
 		my $txn = $e->{kind} eq 'W' ? $h->{txns}{ $e->{txn} } : undef;
-		add($e->{time}, $e->{time}, $session->{id}, 'ok', 'r', 'reg', $e->{regs}) if $e->{kind} eq 'R';
-		add($e->{time}, $txn->{time} // $e->{time}, $session->{id}, $outcome{ $txn->{said} }, 'w', 'reg', $e->{regs}) if $txn;
+		add($e->{time}, $e->{time}, $session->{id}, 'ok', 'r', 'reg', $e->{regs})
+		  if $e->{kind} eq 'R';
+		add($e->{time}, $txn->{time} // $e->{time},
+			$session->{id}, $outcome{ $txn->{said} },
+			'w', 'reg', $e->{regs}) if $txn;
 	}
 }
 add(@$_{qw(began time session)}, 'ok', 'w', 'told', $_->{rows}) for @{ $h->{told} };
@@ -46,7 +58,8 @@ for my $o (sort { $a->[0] <=> $b->[0] || $a->[1] <=> $b->[1] } @operations)
 	my ($begun, $ended, $session, $outcome, $before, $after) = @$o;
 	my $process = $process{$session} //= $processes++ || 0;
 	delete $process{$session} if $outcome eq 'info';
-	push @lines, [ $begun, 0, scalar @lines, 'invoke', $process, $before ], [ $ended, $begun == $ended ? 0 : -1, scalar @lines + 1, $outcome, $process, $after ];
+	push @lines, [ $begun, 0, scalar @lines, 'invoke', $process, $before ],
+	  [ $ended, $begun == $ended ? 0 : -1, scalar @lines + 1, $outcome, $process, $after ];
 }
 my $index = 0;
 my $since;
@@ -54,5 +67,6 @@ for my $line (sort { $a->[0] <=> $b->[0] || $a->[1] <=> $b->[1] || $a->[2] <=> $
 {
 	my ($time, undef, undef, $type, $process, $value) = @$line;
 	$since //= $time;
-	printf "{:index %d, :time %.0f, :type :%s, :process %d, :f :txn, :value [%s]}\n", $index++, ($time - $since) * 1e9, $type, $process, $value;
+	printf "{:index %d, :time %.0f, :type :%s, :process %d, :f :txn, :value [%s]}\n", $index++,
+	  ($time - $since) * 1e9, $type, $process, $value;
 }

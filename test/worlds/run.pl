@@ -18,14 +18,24 @@ use Worlds::Judge;
 use Worlds::Servers;
 use Worlds::Smaller;
 
-my %opt = (seed => 1, worlds => 1e9, seconds => 1e9, ways => 'in turn,side by side,rivals', reduce => 120, known => '', out => '');
-GetOptions(\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s', 'seeds=s', 'patience=i', 'reduce=i', 'out=s') or die;
+my %opt = (
+	seed => 1,
+	worlds => 1e9,
+	seconds => 1e9,
+	ways => 'in turn,side by side,rivals',
+	reduce => 120,
+	known => '',
+	out => '');
+GetOptions(
+	\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s',
+	'seeds=s', 'patience=i', 'reduce=i', 'out=s') or die;
 -d $opt{out} or mkdir $opt{out} or die "$opt{out}: $!\n" if $opt{out};
 my @ways = split /\s*,\s*/, $opt{ways};
 my $judge = Worlds::Judge->new(Worlds::Servers->new($opt{patience}));
 my $until = time + $opt{seconds};
 my ($n, %kinds) = (0);
 my @seeds = split /,/, $opt{seeds} // '';
+
 while ($n < (@seeds || $opt{worlds}) && time < $until)
 {
 	my $seed = $seeds[$n] // $opt{seed} + $n;
@@ -39,7 +49,9 @@ while ($n < (@seeds || $opt{worlds}) && time < $until)
 	my $seconds = @seeds || $kinds{ $failure->{kind} } <= 2 ? $opt{reduce} : 0;
 	my ($small, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $seconds);
 	my $script = Worlds::Smaller::script($small, $rest);
-	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world), " statements are left\n$script" if $seconds;
+	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world),
+	  " statements are left\n$script"
+	  if $seconds;
 	next if !$opt{out};
 	unlink "$opt{out}/world-$seed.pl";
 	PostgreSQL::Test::Utils::append_to_file("$opt{out}/world-$seed.pl", $script);

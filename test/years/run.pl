@@ -7,8 +7,9 @@
 #	--reduce N      seconds for making a failure smaller (600)
 #	--patience N    seconds to wait for the nodes in the end (120)
 #	HISTORY...      each a seed, or a script with one step a line
-# A history that fails leaves its script and its servers' logs in DIR/found.  One that passes is named
-# at once, for test/passed.sh.  A kept script, which is one of scripts/, must carry out all its steps.
+# A history that fails leaves its script and its servers' logs in DIR/found.  One that passes is
+# named at once, for test/passed.sh.  A kept script, which is one of scripts/, must carry out all
+# its steps.
 use strict;
 use warnings;
 use FindBin;
@@ -32,17 +33,22 @@ my $servers = "$opt{work}/years";
 my ($passed, $failed, %done) = (0, 0);
 $| = 1;
 
-# Runs a history.  With $kept, a step that does not fit is tried until it does, so that a slow machine
-# decides nothing, and it is wrong if it never does.
-# Returns { wrong => what the judge says, told => the steps with their outcomes, done => those carried out, commits }.
+# Runs a history.  With $kept, a step that does not fit is tried until it does, so that a slow
+# machine decides nothing, and it is wrong if it never does.
+# Returns { wrong => what the judge says, told => the steps with their outcomes, done => those
+# carried out, commits }.
 sub live
 {
 	my ($kept, $seed, @steps) = @_;
 	srand $seed;
 	remove_tree($servers);
 	make_path($servers, "$opt{work}/templates");
-	my $site = Years::Site->new(work => $servers, templates => "$opt{work}/templates", bin => $opt{bin},
-		proxy => "$FindBin::Bin/../perl/proxy.pl", application => Years::Application->new);
+	my $site = Years::Site->new(
+		work => $servers,
+		templates => "$opt{work}/templates",
+		bin => $opt{bin},
+		proxy => "$FindBin::Bin/../perl/proxy.pl",
+		application => Years::Application->new);
 	my $operator = Years::Operator->new($site, $opt{patience});
 	my (@told, @done, @passed_over, @wrong);
 
@@ -54,7 +60,8 @@ sub live
 		{
 			push @told, sprintf '%-36s # %s', $step, strftime('%T', localtime);
 			my $why = $operator->step($step);
-			$site->wait_for($opt{patience}, sub { !($why = $operator->step($step)) }) if $why && $kept;
+			$site->wait_for($opt{patience}, sub { !($why = $operator->step($step)) })
+			  if $why && $kept;
 			$told[-1] .= " $why" if $why;
 			$why ? push @passed_over, "\"$step\" was passed over: $why" : push @done, $step;
 		}
@@ -63,15 +70,25 @@ sub live
 		1;
 	} or @wrong = [ 'unfinished', split /\n/, $@ ];
 	push @wrong, [ 'steps', @passed_over ] if $kept && @passed_over;
-	eval { $site->stop($_, 'immediate'); 1 } or push @wrong, [ 'unfinished', split /\n/, $@ ] for $site->nodes;
+	eval { $site->stop($_, 'immediate'); 1 }
+	  or push @wrong, [ 'unfinished', split /\n/, $@ ]
+	  for $site->nodes;
 	$site->finish;
-	return { wrong => \@wrong, told => \@told, done => \@done, commits => scalar grep { $_->{status} eq 'ok' } $site->{application}->ledger };
+	return {
+		wrong => \@wrong,
+		told => \@told,
+		done => \@done,
+		commits => scalar grep { $_->{status} eq 'ok' } $site->{application}->ledger
+	};
 }
 
 sub script
 {
 	my ($history) = @_;
-	my @findings = map { my ($check, @lines) = @$_; map { "# $check: " . substr s/\s+/ /gr, 0, 600 } head 10, @lines } @{ $history->{wrong} };
+	my @findings = map {
+		my ($check, @lines) = @$_;
+		map { "# $check: " . substr s/\s+/ /gr, 0, 600 } head 10, @lines
+	} @{ $history->{wrong} };
 	return join '', map { "$_\n" } @findings, @{ $history->{told} };
 }
 
@@ -114,7 +131,8 @@ sub test
 	my @checks = map { $_->[0] } @{ $history->{wrong} };
 	$done{ (split)[0] }++ for @{ $history->{done} };
 	@checks ? $failed++ : $passed++;
-	printf "%s - %s: %d of %d steps, %d commits, %d s%s\n", @checks ? 'not ok' : 'ok', $name, scalar @{ $history->{done} },
+	printf "%s - %s: %d of %d steps, %d commits, %d s%s\n", @checks ? 'not ok' : 'ok', $name,
+	  scalar @{ $history->{done} },
 	  scalar @steps, $history->{commits}, time - $began, @checks ? "; wrong: @checks" : '';
 	print script(reduce($name, keep($name, $history), $seed, @steps)) =~ s/^/    /gmr if @checks;
 	return !@checks;
@@ -126,12 +144,16 @@ sub test_script
 	open my $file, '<', $path or die "$path: $!\n";
 	my @steps = grep { length } map { join ' ', split ' ', s/#.*//r } <$file>;
 	close $file;
-	return test(basename($path), dirname(abs_path($path)) eq "$FindBin::RealBin/scripts", $opt{seed}, @steps);
+	return test(basename($path), dirname(abs_path($path)) eq "$FindBin::RealBin/scripts",
+		$opt{seed}, @steps);
 }
 
 for my $history (@ARGV)
 {
-	my $good = $history =~ /^\d+$/ ? test("seed-$history", 0, $history, Years::Plan::steps($history, $opt{steps})) : test_script($history);
+	my $good =
+	  $history =~ /^\d+$/
+	  ? test("seed-$history", 0, $history, Years::Plan::steps($history, $opt{steps}))
+	  : test_script($history);
 	print "# passed: years $history\n" if $good;
 }
 print '# steps carried out: ', join(', ', map { "$_ $done{$_}" } sort keys %done), "\n";

@@ -10,10 +10,10 @@ plan skip_all => 'there is no ActiveRecord (ruby-activerecord, ruby-pg)'
   if system "ruby -e 'require \"active_record\"; require \"pg\"' >/dev/null 2>&1";
 
 Application::test(
-	dir        => abs_path(dirname(__FILE__) . '/../../apps/activerecord'),
-	first      => [ 'ruby', 'migrate.rb', '1' ],
-	migrate    => [ 'ruby', 'migrate.rb' ],
-	once       => [ 'ruby', 'migrate.rb' ],
-	work       => [ 'ruby', 'work.rb' ],
+	dir => abs_path(dirname(__FILE__) . '/../../apps/activerecord'),
+	first => [ 'ruby', 'migrate.rb', '1' ],
+	migrate => [ 'ruby', 'migrate.rb' ],
+	once => [ 'ruby', 'migrate.rb' ],
+	work => [ 'ruby', 'work.rb' ],
 	migrations => [ '1', '2' ],
-	noted      => [ 'schema_migrations', 'ar_internal_metadata' ]);
+	noted => [ 'schema_migrations', 'ar_internal_metadata' ]);

@@ -7,17 +7,19 @@ use Cwd qw(abs_path);
 use File::Basename;
 use Test::More;
 
-my ($python) = grep { system("$_ -c 'import alembic.config, psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
+my ($python) =
+  grep { system("$_ -c 'import alembic.config, psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3',
+  'python3';
 plan skip_all => 'there is no Alembic (python3-alembic, python3-psycopg2)' unless $python;
 $ENV{PYTHONDONTWRITEBYTECODE} = 1;
 
 my @alembic = ($python, '-m', 'alembic.config');
 Application::test(
-	dir        => abs_path(dirname(__FILE__) . '/../../apps/alembic'),
-	first      => [ @alembic, 'upgrade', '1_items' ],
-	migrate    => [ @alembic, 'upgrade', 'head' ],
-	once       => [ @alembic, 'upgrade', 'head' ],
-	work       => [ $python, 'work.py' ],
+	dir => abs_path(dirname(__FILE__) . '/../../apps/alembic'),
+	first => [ @alembic, 'upgrade', '1_items' ],
+	migrate => [ @alembic, 'upgrade', 'head' ],
+	once => [ @alembic, 'upgrade', 'head' ],
+	work => [ $python, 'work.py' ],
 	migrations => [ '1_items', '2_customers' ],
-	noted      => ['alembic_version'],
-	joins      => 1);
+	noted => ['alembic_version'],
+	joins => 1);

@@ -7,16 +7,17 @@ use Cwd qw(abs_path);
 use File::Basename;
 use Test::More;
 
-my ($python) = grep { system("$_ -c 'import django, psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
+my ($python) =
+  grep { system("$_ -c 'import django, psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
 plan skip_all => 'there is no Django (python3-django, python3-psycopg2)' unless $python;
 $ENV{PYTHONDONTWRITEBYTECODE} = 1;
 
 Application::test(
-	dir        => abs_path(dirname(__FILE__) . '/../../apps/django'),
-	first      => [ $python, 'manage.py', 'migrate', 'shop', '0001_initial' ],
-	migrate    => [ $python, 'manage.py', 'migrate', 'shop' ],
-	once       => [ $python, 'manage.py', 'migrate' ],
-	work       => [ $python, 'work.py' ],
+	dir => abs_path(dirname(__FILE__) . '/../../apps/django'),
+	first => [ $python, 'manage.py', 'migrate', 'shop', '0001_initial' ],
+	migrate => [ $python, 'manage.py', 'migrate', 'shop' ],
+	once => [ $python, 'manage.py', 'migrate' ],
+	work => [ $python, 'work.py' ],
 	migrations => [ '0001_initial', '0002_customers' ],
-	noted      => ['django_migrations'],
-	filled     => [ 'django_content_type', 'auth_permission' ]);
+	noted => ['django_migrations'],
+	filled => [ 'django_content_type', 'auth_permission' ]);

@@ -7,8 +7,8 @@ use Converge;
 use IPC::Run ();
 use Test::More;
 
-my ($python) = grep { system("$_ -c 'import django, psycopg2' 2>/dev/null") == 0 }
-  '/usr/bin/python3', 'python3';
+my ($python) =
+  grep { system("$_ -c 'import django, psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
 plan skip_all => 'there is no Django (python3-django, python3-psycopg2)' unless $python;
 
 # Run manage.py as the owner, and return what it prints.  It must succeed.
@@ -18,9 +18,10 @@ sub manage
 	local @ENV{qw(PGHOST PGPORT PGUSER PGDATABASE)} =
 	  ($server->host, $server->port, $Converge::owner, $database);
 	my $printed;
-	ok(IPC::Run::run([ $python, '-B', "$ENV{TESTDIR}/examples/inventory/manage.py", @arguments ],
-			'>&', \$printed), "manage.py @arguments runs in $database")
-	  or diag $printed;
+	ok( IPC::Run::run(
+			[ $python, '-B', "$ENV{TESTDIR}/examples/inventory/manage.py", @arguments ],
+			'>&', \$printed),
+		"manage.py @arguments runs in $database") or diag $printed;
 	return $printed;
 }
 
@@ -29,7 +30,9 @@ $laptop->init;
 $laptop->start;
 $laptop->safe_psql('template1',
 	"CREATE EXTENSION pg_converge; CREATE ROLE $Converge::owner LOGIN CREATEDB");
-like(manage($laptop, 'postgres', 'test', 'shop'), qr/^Ran 6 tests.*^OK$/ms,
+like(
+	manage($laptop, 'postgres', 'test', 'shop'),
+	qr/^Ran 6 tests.*^OK$/ms,
 	'the tests of the example pass on a server that does not preload the library');
 manage($laptop, 'postgres', qw(makemigrations --check --dry-run));
 $laptop->stop;
@@ -53,7 +56,8 @@ is(on($_, qw(story show)), <<'END', 'all edits are merged in ' . $_->name) for $
   order of Bea: 4 x cup, 7 x teapot
   order of Cid: 4 x cup, 6 x teapot
 END
-is($paris->sql('SELECT "table", kind, column_name, lost FROM converge.losses
+is( $paris->sql(
+		'SELECT "table", kind, column_name, lost FROM converge.losses
 		WHERE NOT acknowledged ORDER BY 2'),
 	"shop_product|out_of_range|stock|-3\nshop_order|revived||",
 	'the oversold product and the revived order are reported, and nothing else');

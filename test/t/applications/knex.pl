@@ -9,10 +9,10 @@ plan skip_all => $why_not if !$dir;
 
 my $knex = "$dir/node_modules/.bin/knex";
 Application::test(
-	dir        => $dir,
-	first      => [ $knex, 'migrate:up', '1_items.js' ],
-	migrate    => [ $knex, 'migrate:latest' ],
-	once       => [ $knex, 'migrate:latest' ],
-	work       => [ 'node', 'work.js' ],
+	dir => $dir,
+	first => [ $knex, 'migrate:up', '1_items.js' ],
+	migrate => [ $knex, 'migrate:latest' ],
+	once => [ $knex, 'migrate:latest' ],
+	work => [ 'node', 'work.js' ],
 	migrations => [ '1_items.js', '2_customers.js' ],
-	noted      => [ 'knex_migrations', 'knex_migrations_lock' ]);
+	noted => [ 'knex_migrations', 'knex_migrations_lock' ]);

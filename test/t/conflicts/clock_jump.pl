@@ -1,4 +1,5 @@
-# A clock that is ahead for a moment leaves no trace in the stamps; one that is corrected is followed.
+# A clock that is ahead for a moment leaves no trace in the stamps; one that is corrected is
+# followed.
 use strict;
 use warnings;
 use Clock;
@@ -19,7 +20,12 @@ sub written_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$id++;
 	$a->sql("INSERT INTO t VALUES ($id, 1)");
-	return ok($b->wait_for("SELECT abs(extract(epoch FROM converge.changed_at(converge.state(t)) - now())) < 900 FROM t WHERE id = $id"), $what);
+	return ok(
+		$b->wait_for(
+			"SELECT abs(extract(epoch FROM converge.changed_at(converge.state(t)) - now())) < 900
+			FROM t WHERE id = $id"
+		),
+		$what);
 }
 
 # Until a has reported to b, and its manager has made the ceiling of its stamps durable, once more.
@@ -27,7 +33,10 @@ sub written_ok
 sub idle_a_while
 {
 	my $ceiling = $a->sql('SELECT stamp_ceiling FROM converge.node');
-	$a->wait_for("SELECT converge.wait_for_sync('1ms') IS NOT NULL AND stamp_ceiling > $ceiling FROM converge.node");
+	$a->wait_for(
+		"SELECT converge.wait_for_sync('1ms') IS NOT NULL AND stamp_ceiling > $ceiling
+		FROM converge.node"
+	);
 	return $b->counted('entries');
 }
 
@@ -35,12 +44,14 @@ sub idle_a_while
 Clock::restart($a, 0);
 written_ok('a row written with right clocks has the present time');
 Clock::set($a, $year);
-ok($a->server->wait_for_log(qr/system clock has jumped ahead by 3153\d{4} s/), 'the jump is logged');
+ok($a->server->wait_for_log(qr/system clock has jumped ahead by 3153\d{4} s/),
+	'the jump is logged');
 written_ok('a row written a year ahead arrives');
 idle_a_while();
 Clock::set($a, 0);
 written_ok('a row written after the jump back arrives');
-is($a->sql("SET converge.write_consistency = 'all'; DELETE FROM t WHERE id = 1 RETURNING id"), '1', 'commits are confirmed after the jump');
+is($a->sql("SET converge.write_consistency = 'all'; DELETE FROM t WHERE id = 1 RETURNING id"),
+	'1', 'commits are confirmed after the jump');
 Clock::restart($a, 0);
 written_ok('stamps have the present time after a restart');
 
@@ -59,7 +70,10 @@ $b->server->stop;
 Clock::restart($a, 2 * $year);
 $b->start;
 Clock::restart($b, 2 * $year);
-ok($_->wait_for("SELECT abs(stamp_ceiling / 1e6 - extract(epoch FROM now() - '2000-01-01')) < 86400 FROM converge.node"),
+ok( $_->wait_for(
+		"SELECT abs(stamp_ceiling / 1e6 - extract(epoch FROM now() - '2000-01-01')) < 86400
+		FROM converge.node"
+	),
 	'after two years of downtime the peer confirms the clock of ' . $_->name) for $a, $b;
 written_ok('writes have the new time after a confirmed leap');
 
@@ -68,7 +82,8 @@ $b->pause('a');
 Clock::set($b, 0);
 $a->sql('INSERT INTO t VALUES (100, 1)');
 $b->resume('a');
-ok($b->wait_for('SELECT error FROM converge.stuck_entries', qr/s in the future/), 'an entry from the future is shown');
+ok($b->wait_for('SELECT error FROM converge.stuck_entries', qr/s in the future/),
+	'an entry from the future is shown');
 $b->sql("ALTER SYSTEM SET converge.max_clock_skew = '731d'");
 $b->server->reload;
 $g->converged_ok('max_clock_skew can be raised by years', 't');

@@ -57,7 +57,9 @@ for my $c (@COLUMNS)
 {
 	$c->{name} = shift @names;
 	$c->{type} =~ s/@/$c->{name}/g;
-	$c->{sort} = $c->{type} =~ /\[\]/ ? 'array' : $c->{type} =~ /^(text|jsonb|timestamptz)/ ? $1
+	$c->{sort} =
+		$c->{type} =~ /\[\]/ ? 'array'
+	  : $c->{type} =~ /^(text|jsonb|timestamptz)/ ? $1
 	  : 'number';
 }
 my $SCHEMA = <<"SQL";
@@ -80,9 +82,10 @@ my $plain = Converge::Node->new('plain', $g->node('a')->server, 'postgres');
 $g->migrate($SCHEMA);
 $g->replicate('t') if $g->{by_hand};
 $plain->sql($SCHEMA);
-my (undef, undef, $warnings) = $nodes[0]->try(join '',
+my (undef, undef, $warnings) = $nodes[0]->try(
+	join '',
 	map { "SELECT converge.set_strategy('t', '$_->{name}', '$_->{strategy}');" }
-	grep { $_->{strategy} } @COLUMNS);
+	  grep { $_->{strategy} } @COLUMNS);
 is($warnings, '', 'set_strategy() does not warn of constraints that merges keep');
 $g->wait_converged;
 
@@ -95,14 +98,16 @@ sub any_value
 {
 	my ($c) = @_;
 	my %values = (
-		number => [ 0, 1, 7, 12, 18, -3, '0.1', '0.3', '2.50', '9.999',
-			$c->{type} =~ /^(float8|numeric$)/ ? ('1e20', "'-0'") : () ],
+		number => [
+			0, 1, 7, 12, 18, -3, '0.1', '0.3', '2.50', '9.999',
+			$c->{type} =~ /^(float8|numeric$)/ ? ('1e20', "'-0'") : ()
+		],
 		text => [qw('' 'x' 'y')],
-		timestamptz => [q('2020-01-01'), q('infinity')],
-		array => [ map { "'$_'" } split ' ',
-			'{} {1} {3,1,2} {2,1,3} {1,1,2} {2,NULL} [0:1]={5,4}' ],
-		jsonb => [ map { "'$_'" } split ' ',
-			'{} null 7 [1] {"a":1} {"a":{"b":2},"c":null} {"a":{}}' ]);
+		timestamptz => [ q('2020-01-01'), q('infinity') ],
+		array =>
+		  [ map { "'$_'" } split ' ', '{} {1} {3,1,2} {2,1,3} {1,1,2} {2,NULL} [0:1]={5,4}' ],
+		jsonb =>
+		  [ map { "'$_'" } split ' ', '{} null 7 [1] {"a":1} {"a":{"b":2},"c":null} {"a":{}}' ]);
 	return rand() < 0.2 ? 'NULL' : pick(@{ $values{ $c->{sort} } });
 }
 
@@ -115,7 +120,8 @@ sub any_expression
 		number => [ "$n + 1", "$n - 5", "coalesce($n, 0) + 0.7" ],
 		array => [ "$n || '{9}'", "array_remove($n, '1')" ],
 		jsonb => [ qq($n || '{"d": 4}'), "$n - 'a'" ]);
-	return $changes{ $c->{sort} } && rand() < 0.5 ? pick(@{ $changes{ $c->{sort} } })
+	return $changes{ $c->{sort} } && rand() < 0.5
+	  ? pick(@{ $changes{ $c->{sort} } })
 	  : any_value($c);
 }
 
@@ -141,9 +147,11 @@ sub one_after_the_other_ok
 	my $rows = "SELECT ($COLUMN_LIST) FROM t WHERE id IN (@{[ join ',', @ids ]}) ORDER BY id";
 	for my $node (shuffle @nodes)
 	{
-		my $script = join '', map { 'SELECT outcome($q$' . any_statement(@ids) . "\$q\$); $rows;" }
-		  1 .. 100;
-		is_deeply([ split /\n/, $node->sql($script) ], [ split /\n/, $plain->sql($script) ],
+		my $script = join '',
+		  map { 'SELECT outcome($q$' . any_statement(@ids) . "\$q\$); $rows;" } 1 .. 100;
+		is_deeply(
+			[ split /\n/, $node->sql($script) ],
+			[ split /\n/, $plain->sql($script) ],
 			"$what: each statement has the result that it has in a plain table");
 		$g->wait_converged;
 		is($_->sql($rows), $plain->sql($rows), "$what: all nodes have the plain table's rows")
@@ -157,7 +165,11 @@ sub one_after_the_other_ok
 # ------------------------------------------------------------------------------------------------
 
 my $token = 100;
-my %FIRST = (number => 10, text => q('t'), timestamptz => 'now()', array => q('{3,2,1}'),
+my %FIRST = (
+	number => 10,
+	text => q('t'),
+	timestamptz => 'now()',
+	array => q('{3,2,1}'),
 	jsonb => q('{"a": 0, "b": 0, "in": {"x": 0}}'));
 
 # A write of one node to a column that has its first value: its expression, and what it means.
@@ -177,7 +189,8 @@ sub new_write
 	if ($sort eq 'array')
 	{
 		my $gone = pick(1 .. 3);
-		return pick({ sql => "$n || '{$token}'", adds => $token },
+		return pick(
+			{ sql => "$n || '{$token}'", adds => $token },
 			{ sql => "array_remove($n, '$gone')", removes => $gone },
 			{ sql => "'{$token}' || array_remove($n, '$gone')", adds => $token, removes => $gone },
 			{ sql => "'{1,3,2}'" });
@@ -250,7 +263,8 @@ my %LAWS = (
 	},
 	siblings => sub {
 		my ($c, undef, undef, @writes) = @_;
-		my $kept = $nodes[0]->sql("SELECT (sibling).$c->{name}
+		my $kept = $nodes[0]->sql(
+			"SELECT (sibling).$c->{name}
 			FROM converge.siblings(NULL::t, '{\"id\": $writes[0]{id}}')");
 		return map { "$_ is gone" } grep { defined && $kept !~ /$_/ } map { $_->{adds} } @writes;
 	},
@@ -274,8 +288,9 @@ my %LAWS = (
 		return 'it is reported' if @$losses && uniq(@paths) == @writes;
 		return map { "$_->{sql} is gone" } grep {
 			my $w = $_;
-			$w->{path} && !any { at_path($_, $w->{path}) eq text($w->{to}) }
-			  $result, map { $_->{lost} } @$losses
+			$w->{path} && !any { at_path($_, $w->{path}) eq text($w->{to}) } $result,
+			  map { $_->{lost} }
+			  @$losses
 		} @writes;
 	});
 
@@ -299,7 +314,8 @@ sub insert_rows
 {
 	my @ids = @_;
 	my $values = join ', ', map { $FIRST{ $_->{sort} } } @COLUMNS;
-	pick(@nodes)->sql("INSERT INTO t ($COLUMN_LIST) SELECT i, $values
+	pick(@nodes)->sql(
+		"INSERT INTO t ($COLUMN_LIST) SELECT i, $values
 		FROM generate_series($ids[0], $ids[-1]) i");
 	return $g->wait_converged;
 }
@@ -314,8 +330,8 @@ sub write_some
 		push @writes, map { +{ %{ new_write($_) }, id => $id, column => $_->{name} } }
 		  grep { rand() < $share } @COLUMNS;
 	}
-	$node->sql(join '', map { "UPDATE t SET $_->{column} = $_->{sql} WHERE id = $_->{id};" }
-		  shuffle @writes);
+	$node->sql(join '',
+		map { "UPDATE t SET $_->{column} = $_->{sql} WHERE id = $_->{id};" } shuffle @writes);
 	my $rows = rows_of($node);
 	$_->{value} = $rows->{ $_->{id} }{ $_->{column} } for @writes;
 	return @writes;
@@ -343,6 +359,7 @@ sub all_at_once_ok
 	my ($rows, $losses) = (rows_of($nodes[0]), all_losses());
 	is(join(' ', grep { !$rows->{$_} } @ids), '', "$what: no row is taken away");
 	my (@wrong, %held);
+
 	for my $id (@ids)
 	{
 		for my $c (@COLUMNS)
@@ -350,7 +367,8 @@ sub all_at_once_ok
 			my ($cell, $result) = ("$id $c->{name}", $rows->{$id}{ $c->{name} });
 			my @writes = @{ $writes{$cell} // [] };
 			$held{$id} ||= any { $_->{kind} eq 'out_of_range' } @{ $losses->{$cell} // [] };
-			push @wrong, map { "row $id, " . text([ $c, $result, \@writes ]) . ": $_" }
+			push @wrong,
+			  map { "row $id, " . text([ $c, $result, \@writes ]) . ": $_" }
 			  judge_cell($c, $result, $losses->{$cell} // [], @writes);
 		}
 	}
@@ -368,8 +386,8 @@ sub write_and_delete_ok
 	  grep { $COLUMNS[$_]{sort} ne 'timestamptz' } 0 .. $#COLUMNS;
 	insert_rows(@ids);
 	$g->pause;
-	$writer->sql(join '', map { "UPDATE t SET $_->{c}{name} = $_->{sql} WHERE id = $_->{id};" }
-		  @writes);
+	$writer->sql(join '',
+		map { "UPDATE t SET $_->{c}{name} = $_->{sql} WHERE id = $_->{id};" } @writes);
 	my $written = rows_of($writer);
 	$deleter->write_after($writer);
 	$deleter->sql("DELETE FROM t WHERE id BETWEEN $ids[0] AND $ids[-1]");
@@ -377,7 +395,8 @@ sub write_and_delete_ok
 	$g->wait_converged;
 	Choices::take($deleter, 't', 'restore');
 	my $rows = rows_of($deleter);
-	is_deeply([ map { $rows->{ $_->{id} } && $rows->{ $_->{id} }{ $_->{c}{name} } } @writes ],
+	is_deeply(
+		[ map { $rows->{ $_->{id} } && $rows->{ $_->{id} }{ $_->{c}{name} } } @writes ],
 		[ map { $written->{ $_->{id} }{ $_->{c}{name} } } @writes ],
 		"$what: each write that a delete has taken can be restored");
 	return $g->wait_converged;
@@ -391,8 +410,10 @@ for my $round (1 .. $ROUNDS)
 	@merged = @merged[ 0 .. min 3, $#merged ];
 	if (@merged)
 	{
-		$plain->sql($nodes[0]->sql("SELECT format('INSERT INTO t SELECT (%L::t).*;', ($COLUMN_LIST))
-			FROM t WHERE id IN (@{[ join ',', @merged ]})"));
+		$plain->sql(
+			$nodes[0]->sql(
+				"SELECT format('INSERT INTO t SELECT (%L::t).*;', ($COLUMN_LIST))
+				FROM t WHERE id IN (@{[ join ',', @merged ]})"));
 		one_after_the_other_ok("round $round, after a merge", @merged);
 	}
 	write_and_delete_ok("round $round", $first + 200 .. $first + 200 + $#COLUMNS);
@@ -410,15 +431,18 @@ my @RISKS = (
 	[ 'int[] CHECK (cardinality(v) < 3)', 'union', q('{1}'), 'v || 2', 'v || 3' ],
 	[ q(jsonb CHECK (v <> '{}')), 'jsonb_merge', q('{"a": 1, "b": 1}'), "v - 'a'", "v - 'b'" ],
 	[ 'short', 'function:public.longer', q(''), q('ab'), q('cd') ]);
-$g->migrate(join '', 'CREATE DOMAIN short AS text CHECK (length(VALUE) < 4);
-	CREATE FUNCTION longer(short, short) RETURNS short IMMUTABLE LANGUAGE sql RETURN $1 || $2;',
+$g->migrate(
+	join '', 'CREATE DOMAIN short AS text CHECK (length(VALUE) < 4);
+		CREATE FUNCTION longer(short, short) RETURNS short IMMUTABLE LANGUAGE sql RETURN $1 || $2;',
 	map { "CREATE TABLE r$_ (id int PRIMARY KEY, v $RISKS[$_][0]);" } 0 .. $#RISKS);
 $g->replicate(map { "r$_" } 0 .. $#RISKS) if $g->{by_hand};
 for my $i (0 .. $#RISKS)
 {
 	my ($type, $strategy, $first) = @{ $RISKS[$i] };
-	like(($nodes[0]->try("SELECT converge.set_strategy('r$i', 'v', '$strategy');
-		INSERT INTO r$i VALUES (1, $first)"))[2],
+	like(
+		(   $nodes[0]->try(
+				"SELECT converge.set_strategy('r$i', 'v', '$strategy');
+				INSERT INTO r$i VALUES (1, $first)"))[2],
 		qr/WARNING:  merged values can violate constraints of table "r$i": "\w+_check"\n/,
 		"set_strategy() warns of $strategy for $type");
 }
@@ -431,11 +455,12 @@ for my $side (0, 1)
 my @before = map { $nodes[0]->sql("SELECT v FROM r$_") } 0 .. $#RISKS;
 $g->resume;
 $g->wait_converged;
-is($nodes[1]->sql('SELECT count(*) FROM converge.quarantined_rows'), scalar @RISKS,
+is( $nodes[1]->sql('SELECT count(*) FROM converge.quarantined_rows'),
+	scalar @RISKS,
 	'rows without a valid merge are quarantined');
 Choices::take($nodes[0], "r$_", 'restore') for 0 .. $#RISKS;
 $g->wait_converged;
-is_deeply([ map { $nodes[2]->sql("SELECT v FROM r$_") } 0 .. $#RISKS ], \@before,
-	'the offered command brings each of them back on all nodes');
+is_deeply([ map { $nodes[2]->sql("SELECT v FROM r$_") } 0 .. $#RISKS ],
+	\@before, 'the offered command brings each of them back on all nodes');
 
 done_testing();

@@ -11,21 +11,51 @@ my ($a, $b) = $g->nodes;
 
 # What the origin does to a table #, whose column n is a counter and m a max; its strategies then.
 my @cases = (
-	[ 'a new table', q{CREATE TABLE new_# (id int PRIMARY KEY, n int); SELECT converge.set_strategy('new_#', 'n', 'min')},
-		'm max, n counter, n min' ],
-	[ 'a new column', q{ALTER TABLE # ADD o int; SELECT converge.set_strategy('#', 'o', 'min')}, 'm max, n counter, o min' ],
-	[ 'a type that the new strategy needs',
-		q{ALTER TABLE # ALTER v TYPE jsonb USING v::jsonb; SELECT converge.set_strategy('#', 'v', 'jsonb_merge')},
-		'm max, n counter, v jsonb_merge' ],
-	[ 'a type that the old strategy forbids', q{SELECT converge.set_strategy('#', 'n', 'lww'); ALTER TABLE # ALTER n TYPE text},
-		'm max, n lww' ],
-	[ 'a column made anew', q{ALTER TABLE # DROP n; ALTER TABLE # ADD n int[]; SELECT converge.set_strategy('#', 'n', 'union')},
-		'm max, n union' ],
-	[ 'a column made anew without one', q{SELECT converge.set_strategy('#', 'n', 'min'); ALTER TABLE # DROP n; ALTER TABLE # ADD n int},
-		'm max' ],
-	[ 'a name that passes on', q{ALTER TABLE # RENAME n TO o; ALTER TABLE # RENAME m TO n}, 'n max, o counter' ],
-	[ 'a table made anew',
-		q{DROP TABLE #; CREATE TABLE # (id int PRIMARY KEY, n int); SELECT converge.set_strategy('#', 'n', 'min')}, 'n min' ]);
+	[
+		'a new table',
+		q{CREATE TABLE new_# (id int PRIMARY KEY, n int); }
+		  . q{SELECT converge.set_strategy('new_#', 'n', 'min')},
+		'm max, n counter, n min'
+	],
+	[
+		'a new column',
+		q{ALTER TABLE # ADD o int; SELECT converge.set_strategy('#', 'o', 'min')},
+		'm max, n counter, o min'
+	],
+	[
+		'a type that the new strategy needs',
+		q{ALTER TABLE # ALTER v TYPE jsonb USING v::jsonb; }
+		  . q{SELECT converge.set_strategy('#', 'v', 'jsonb_merge')},
+		'm max, n counter, v jsonb_merge'
+	],
+	[
+		'a type that the old strategy forbids',
+		q{SELECT converge.set_strategy('#', 'n', 'lww'); ALTER TABLE # ALTER n TYPE text},
+		'm max, n lww'
+	],
+	[
+		'a column made anew',
+		q{ALTER TABLE # DROP n; ALTER TABLE # ADD n int[]; }
+		  . q{SELECT converge.set_strategy('#', 'n', 'union')},
+		'm max, n union'
+	],
+	[
+		'a column made anew without one',
+		q{SELECT converge.set_strategy('#', 'n', 'min'); ALTER TABLE # DROP n; }
+		  . q{ALTER TABLE # ADD n int},
+		'm max'
+	],
+	[
+		'a name that passes on',
+		q{ALTER TABLE # RENAME n TO o; ALTER TABLE # RENAME m TO n},
+		'n max, o counter'
+	],
+	[
+		'a table made anew',
+		q{DROP TABLE #; CREATE TABLE # (id int PRIMARY KEY, n int); }
+		  . q{SELECT converge.set_strategy('#', 'n', 'min')},
+		'n min'
+	]);
 
 my $tables = 0;
 for my $way ('the log', 'a resync')
@@ -47,16 +77,20 @@ SQL
 	cut_log($a) if $way eq 'a resync';
 	my $clock = $a->sql('SELECT progress FROM converge.node_info()');
 	$g->resume;
-	ok($b->happens("SELECT progress OPERATOR(converge.>=) '$clock' FROM converge.node_info()"), "b catches up by $way")
+	ok($b->happens("SELECT progress OPERATOR(converge.>=) '$clock' FROM converge.node_info()"),
+		"b catches up by $way")
 	  or diag $b->sql('SELECT last_error FROM converge.stat_peers');
+
 	for my $case (@expected)
 	{
 		my ($what, $table, undef, $strategies) = @$case;
-		my $query = qq{SELECT string_agg(column_name || ' ' || strategy, ', ' ORDER BY column_name, strategy)
+		my $query =
+		  qq{SELECT string_agg(column_name || ' ' || strategy, ', ' ORDER BY column_name, strategy)
 			FROM converge.strategies WHERE "table"::text IN ('$table', 'new_$table')};
 		is_deeply([ map { $_->sql($query) } $a, $b ], [ ($strategies) x 2 ], "$way: $what");
 	}
-	is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'), '', "$way: no command has failed");
+	is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'),
+		'', "$way: no command has failed");
 }
 is($b->sql(resync_of('a', 'state')), 'done', 'b has caught up by a resync the second time');
 
@@ -67,7 +101,10 @@ my @concurrent = (
 	[ 'values that are computed anew', 'max', 'ALTER n TYPE int USING n + 1', 'max' ],
 	[ 'a check with another column', 'max', 'ADD CHECK (n <= m)', '' ],
 	[ 'a column made anew', 'max', 'DROP n, ADD n int', '' ]);
-$g->all(join '', map { "CREATE TABLE c$_ (id int PRIMARY KEY, n int, m int); INSERT INTO c$_ VALUES (1, 1, 5);" } 0 .. $#concurrent);
+$g->all(
+	join '',
+	map { "CREATE TABLE c$_ (id int PRIMARY KEY, n int, m int); INSERT INTO c$_ VALUES (1, 1, 5);" }
+	  0 .. $#concurrent);
 $g->pause;
 for my $i (0 .. $#concurrent)
 {
@@ -80,8 +117,12 @@ for my $i (0 .. $#concurrent)
 {
 	my ($what, undef, undef, $left) = @{ $concurrent[$i] };
 	my $query = qq{SELECT strategy FROM converge.strategies WHERE "table" = 'c$i'::regclass};
-	is_deeply([ map { $_->sql($query) } $a, $b ], [ ($left) x 2 ], "both nodes have the same strategy beside $what");
+	is_deeply(
+		[ map { $_->sql($query) } $a, $b ],
+		[ ($left) x 2 ],
+		"both nodes have the same strategy beside $what");
 }
-is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'), '', 'no command has failed');
+is($b->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'),
+	'', 'no command has failed');
 
 done_testing();

@@ -26,7 +26,7 @@ $holder->set_query_timer_restart;
 sub hold { $holder->query_safe('BEGIN; LOCK TABLE notes IN SHARE MODE'); return }
 sub let_go { $holder->query_safe('COMMIT'); return }
 
-# --- a client that speaks the extended protocol, as drivers with prepared statements do --------------
+# --- a client that speaks the extended protocol, as drivers with prepared statements do -----------
 sub message { my ($type, $body) = @_; return $type . pack('N', 4 + length $body) . $body }
 
 # Until ReadyForQuery: what was said of settings, and the first column of each row.
@@ -51,8 +51,11 @@ sub hear
 sub connect_to
 {
 	my ($node) = @_;
-	my $socket = IO::Socket::UNIX->new(Peer => $node->server->host . '/.s.PGSQL.' . $node->server->port) or die $!;
-	my $start = pack('N', 196608) . join("\0", user => $node->sql('SELECT current_user'), database => 'postgres', '', '');
+	my $socket =
+	  IO::Socket::UNIX->new(Peer => $node->server->host . '/.s.PGSQL.' . $node->server->port)
+	  or die $!;
+	my $start = pack('N', 196608)
+	  . join("\0", user => $node->sql('SELECT current_user'), database => 'postgres', '', '');
 	print $socket pack('N', 4 + length $start), $start;
 	$socket->flush;
 	return ($socket, (hear($socket))[0]);
@@ -61,7 +64,8 @@ sub connect_to
 sub execute
 {
 	my ($socket, $sql) = @_;
-	print $socket message('P', "\0$sql\0" . pack('n', 0)), message('B', "\0\0" . pack('nnn', 0, 0, 0)),
+	print $socket message('P', "\0$sql\0" . pack('n', 0)),
+	  message('B', "\0\0" . pack('nnn', 0, 0, 0)),
 	  message('E', "\0" . pack('N', 0)), message('S', '');
 	$socket->flush;
 	return hear($socket);
@@ -90,10 +94,12 @@ execute($there, 'BEGIN');
 eval { execute($there, 'SELECT 1 / (id - id) FROM notes') };
 (undef) = eval { hear($there) };
 ($said) = execute($there, 'ROLLBACK');
-ok(!defined $said->{$name} || $said->{$name} =~ /^1;/, 'a transaction that fails takes nothing back');
+ok( !defined $said->{$name} || $said->{$name} =~ /^1;/,
+	'a transaction that fails takes nothing back');
 
-# --- the example application --------------------------------------------------------------------------
-my ($python) = grep { system("$_ -c 'import psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
+# --- the example application ----------------------------------------------------------------------
+my ($python) = grep { system("$_ -c 'import psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3',
+  'python3';
 my $examples = abs_path(dirname(__FILE__) . '/../../../examples');
 my $app = "$examples/two_pages.py";
 
@@ -101,7 +107,10 @@ sub ask
 {
 	my ($port, $line, $cookie, $body) = @_;
 	my $socket = IO::Socket::INET->new(PeerAddr => '127.0.0.1', PeerPort => $port) or die $!;
-	print $socket "$line HTTP/1.0\r\nCookie: $cookie\r\nContent-Length: " . length($body // '') . "\r\n\r\n" . ($body // '');
+	print $socket "$line HTTP/1.0\r\nCookie: $cookie\r\nContent-Length: "
+	  . length($body // '')
+	  . "\r\n\r\n"
+	  . ($body // '');
 	$socket->flush;
 	return $socket;
 }
@@ -113,18 +122,26 @@ sub application_ok
 {
 	my ($what, $save, $read) = @_;
 	my ($out, $timer) = ('', IPC::Run::timer($Converge::timeout));
-	my $run = IPC::Run::start([ $python, $app, $save, $read, 0 ], '<', \undef, '>', \$out, '2>&1', $timer);
+	my $run =
+	  IPC::Run::start([ $python, $app, $save, $read, 0 ], '<', \undef, '>', \$out, '2>&1', $timer);
 	$run->pump until $out =~ /:(\d+)\/\n/;
 	my ($port) = $out =~ /:(\d+)\/\n/;
 	hold();
 	my $saved = answer(ask($port, 'POST /save', '', 'text=%3Cb%3E' . $what));
 	my ($cookie) = $saved =~ /^Set-Cookie: (token=[^;]+)/m;
-	ok($saved =~ /^HTTP\S+ 303/ && $cookie, "$what: saved, and there is a token") or diag "$saved$out";
-	unlike(answer(ask($port, 'GET /read?token=no', $cookie)), qr/$what/, "$what: without the token the other node shows what it has");
+	ok($saved =~ /^HTTP\S+ 303/ && $cookie, "$what: saved, and there is a token")
+	  or diag "$saved$out";
+	unlike(answer(ask($port, 'GET /read?token=no', $cookie)),
+		qr/$what/, "$what: without the token the other node shows what it has");
 	my $page = ask($port, 'GET /read', $cookie);
-	ok($b->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: with the token the other node waits");
+	ok( $b->wait_for(
+			q{SELECT count(*) FROM pg_stat_activity
+			WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'},
+			'1'),
+		"$what: with the token the other node waits");
 	let_go();
-	like(answer($page), qr/<li>&lt;b&gt;$what</, "$what: the other node then shows what was saved") or diag $out;
+	like(answer($page), qr/<li>&lt;b&gt;$what</, "$what: the other node then shows what was saved")
+	  or diag $out;
 	$run->signal('TERM');
 	$run->finish;
 	return;
@@ -141,17 +158,23 @@ SKIP:
 	$pooler->finish;
 }
 
-# --- JDBC and Node.js --------------------------------------------------------------------------------
+# --- JDBC and Node.js -----------------------------------------------------------------------------
 # Saved on a; read on b, which cannot take it yet.
 sub driver_ok
 {
 	my ($what, $scheme, @command) = @_;
 	my ($out, $timer) = ('', IPC::Run::timer($Converge::timeout));
 	my $user = $a->sql('SELECT current_user');
-	my @url = map { "${scheme}postgresql://127.0.0.1:" . $_->server->port . "/postgres?user=$user" } $a, $b;
+	my @url =
+	  map { "${scheme}postgresql://127.0.0.1:" . $_->server->port . "/postgres?user=$user" } $a, $b;
 	hold();
-	my $run = IPC::Run::start([ @command, @url, "by $what" ], '<', \undef, '>', \$out, '2>&1', $timer);
-	ok($b->happens(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: the other node waits") or diag $out;
+	my $run =
+	  IPC::Run::start([ @command, @url, "by $what" ], '<', \undef, '>', \$out, '2>&1', $timer);
+	ok( $b->happens(
+			q{SELECT count(*) FROM pg_stat_activity
+			WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'},
+			'1'),
+		"$what: the other node waits") or diag $out;
 	let_go();
 	$run->finish;
 	like($out, qr/^by \Q$what\E$/m, "$what: the other node then shows what was saved");
@@ -161,7 +184,8 @@ sub driver_ok
 SKIP:
 {
 	my $driver = '/usr/share/java/postgresql.jar';
-	skip 'no Java with a JDBC driver here (packages default-jdk-headless, libpostgresql-jdbc-java)', 2
+	skip 'no Java with a JDBC driver here (packages default-jdk-headless, libpostgresql-jdbc-java)',
+	  2
 	  if !-e $driver || system 'javac -version >/dev/null 2>&1';
 	driver_ok('JDBC', 'jdbc:', 'java', '-cp', $driver, "$examples/Token.java");
 }

@@ -11,7 +11,11 @@ $g->all('CREATE TABLE t (id int PRIMARY KEY, n int)');
 $g->replicate('t');
 $a->sql('INSERT INTO t VALUES (1, 0), (2, 0)');
 $g->wait_converged;
-$a->fails_ok('SET converge.max_lag = -1', '22023', qr/outside the valid range/, 'max_lag cannot be negative');
+$a->fails_ok(
+	'SET converge.max_lag = -1',
+	'22023',
+	qr/outside the valid range/,
+	'max_lag cannot be negative');
 
 # A procedure that commits until it is canceled.
 my $writer = $a->server->background_psql($a->dbname, on_error_stop => 0);
@@ -23,7 +27,8 @@ sub start_writer
 	$writer->query_until(qr/started/, <<"SQL");
 SET converge.max_lag = '$max_lag';
 \\echo started
-DO \$\$ BEGIN LOOP UPDATE t SET n = n + 1 WHERE id = 1; COMMIT; PERFORM count(*) FROM generate_series(1, 5000); END LOOP; END \$\$;
+DO \$\$ BEGIN LOOP UPDATE t SET n = n + 1 WHERE id = 1; COMMIT;
+	PERFORM count(*) FROM generate_series(1, 5000); END LOOP; END \$\$;
 SQL
 	return writes(1);
 }
@@ -42,7 +47,8 @@ sub writes
 	return $a->wait_for("SELECT n >= $n + $count FROM t WHERE id = 1", 't');
 }
 
-my $pauses = "SELECT wait_event IN ('Extension', 'ConvergeMaxLag') FROM pg_stat_activity WHERE pid = $pid";
+my $pauses =
+  "SELECT wait_event IN ('Extension', 'ConvergeMaxLag') FROM pg_stat_activity WHERE pid = $pid";
 
 # Let a second pass, then look many times.  A writer that is slowed spends nearly all its time so.
 sub never_pauses
@@ -66,10 +72,15 @@ start_writer('10ms');
 ok($a->wait_for($pauses, 't'), 'commits pause beyond max_lag');
 ok(writes(3), 'commits that pause still make progress');
 ok( $a->wait_for(
-		"SELECT ($pauses) AND NOT EXISTS (SELECT FROM pg_locks WHERE pid = $pid AND locktype <> 'virtualxid')", 't'),
+		"SELECT ($pauses) AND NOT EXISTS (SELECT FROM pg_locks
+		WHERE pid = $pid AND locktype <> 'virtualxid')",
+		't'),
 	'a session that pauses holds no locks');
 ok(stop_writer(), 'one cancel request stops the procedure');
-like($writer->{stderr}, qr/canceling statement due to user request/, 'the canceled procedure gets the usual error');
+like(
+	$writer->{stderr},
+	qr/canceling statement due to user request/,
+	'the canceled procedure gets the usual error');
 $writer->{stderr} = '';
 is($a->sql("SET converge.max_lag = '10ms'; UPDATE t SET n = 1 WHERE id = 2 RETURNING n"),
 	'1', 'a statement that pauses succeeds');
@@ -84,10 +95,14 @@ for (1 .. 50)
 	$writer->query('RESET application_name');
 	last if $writer->{stderr} =~ /already committed/;
 }
-like($writer->{stderr}, qr/\A(?!.*ERROR).*WARNING: +canceling the pause/s, 'a statement whose pause is canceled succeeds with a warning');
+like(
+	$writer->{stderr},
+	qr/\A(?!.*ERROR).*WARNING: +canceling the pause/s,
+	'a statement whose pause is canceled succeeds with a warning');
 $writer->{stderr} = '';
 
-my $is_served = "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name = 'b'";
+my $is_served = "SELECT count(*) FROM pg_stat_activity
+	WHERE backend_type = 'client backend' AND application_name = 'b'";
 start_writer('10ms');
 ok($a->wait_for($pauses, 't'), 'commits pause again');
 $b->pause('a');

@@ -13,11 +13,16 @@ my @known = $source =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
 my %decision = $source =~ /^\t\{"([A-Z ]+)", (\w+)\}/mg;
 my %passes = map { $_ => 1 } $source =~ /^#define (\w+)\s+PASS,/mg;
 
-sub decision { my ($tag) = @_; return $decision{$tag} // $decision{ $tag =~ s/^(?:ALTER|CREATE|DROP) //r } }
+sub decision
+{
+	my ($tag) = @_;
+	return $decision{$tag} // $decision{ $tag =~ s/^(?:ALTER|CREATE|DROP) //r };
+}
 
 cmp_ok(scalar @tags, '>', 180, 'the server has a list of commands');
-is(join(', ', grep { !decision($_) } @tags, 'LOGIN'), '', 'each command tag, or its kind of object, is in our table');
+is(join(', ', grep { !decision($_) } @tags, 'LOGIN'),
+	'', 'each command tag, or its kind of object, is in our table');
 is(join(', ', sort @known), join(', ', @known), 'our table of command tags is sorted');
-is(join(', ', grep { $passes{ decision($_) // '' } && !/^(LOGIN|REINDEX)$/ } @ddl), '',
-	'what event triggers take for DDL is sent, or stays local with a notice');
+is(join(', ', grep { $passes{ decision($_) // '' } && !/^(LOGIN|REINDEX)$/ } @ddl),
+	'', 'what event triggers take for DDL is sent, or stays local with a notice');
 done_testing();

@@ -9,28 +9,39 @@ my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_
 my ($a, $b) = $g->nodes;
 my $all = 'FOR VALUES FROM (0) TO (100)';
 
-for my $case ([qw(column delete_wins)], [qw(outside delete_wins)], [qw(column update_wins)], [qw(outside lww)])
+for my $case (
+	[qw(column delete_wins)], [qw(outside delete_wins)],
+	[qw(column update_wins)], [qw(outside lww)])
 {
 	my ($state, $policy) = @$case;
 	my $s = "${state}_$policy";
-	$g->all("CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text) PARTITION BY RANGE (id);
+	$g->all(
+		"CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text) PARTITION BY RANGE (id);
 		CREATE TABLE $s.part PARTITION OF $s.t $all;
 		SELECT converge.replicate('$s.t', on_delete => '$policy', state => '$state')");
 	$a->sql("INSERT INTO $s.t SELECT i, 'first' FROM generate_series(1, 4) i");
-	$a->sql("BEGIN; DELETE FROM $s.t WHERE id < 4; INSERT INTO $s.t SELECT i, 'second' FROM generate_series(1, 3) i; COMMIT");
+	$a->sql(
+		"BEGIN; DELETE FROM $s.t WHERE id < 4;
+		INSERT INTO $s.t SELECT i, 'second' FROM generate_series(1, 3) i; COMMIT"
+	);
 	$a->wait_synced;
-	$b->sql("ALTER TABLE $s.t DETACH PARTITION $s.part; UPDATE $s.part SET v = 'updated' WHERE id IN (1, 4);
-		DELETE FROM $s.part WHERE id = 3; INSERT INTO $s.part VALUES (3, 'inserted'), (5, 'inserted');
+	$b->sql(
+		"ALTER TABLE $s.t DETACH PARTITION $s.part;
+		UPDATE $s.part SET v = 'updated' WHERE id IN (1, 4);
+		DELETE FROM $s.part WHERE id = 3;
+		INSERT INTO $s.part VALUES (3, 'inserted'), (5, 'inserted');
 		ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
 
 	# a applies that and sends its rows again, which tells b what its states had
 	$b->wait_synced;
 	$a->wait_synced;
-	is($_->sql("SELECT string_agg(v, ' ' ORDER BY id) FROM $s.t"), 'updated second inserted updated inserted', "$s: the writes to the detached partition have won on " . $_->name)
-	  for $g->nodes;
+	is( $_->sql("SELECT string_agg(v, ' ' ORDER BY id) FROM $s.t"),
+		'updated second inserted updated inserted',
+		"$s: the writes to the detached partition have won on " . $_->name) for $g->nodes;
 	$g->converged_ok("$s: after the partition is attached", "$s.t");
 	$b->sql("DELETE FROM $s.t");
-	ok($a->wait_for("SELECT count(*) FROM $s.t", '0'), "$s: rows of the attached partition can be deleted");
+	ok( $a->wait_for("SELECT count(*) FROM $s.t", '0'),
+		"$s: rows of the attached partition can be deleted");
 }
 
 done_testing();

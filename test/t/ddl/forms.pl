@@ -16,7 +16,8 @@ use Test::More;
 my $owner = $Converge::owner;
 my $roles = <<"SQL";
 CREATE ROLE $owner LOGIN; CREATE ROLE reader; CREATE ROLE writer;
-SET allow_in_place_tablespaces = on; CREATE TABLESPACE roomy LOCATION ''; GRANT ALL ON TABLESPACE roomy TO $owner
+SET allow_in_place_tablespaces = on; CREATE TABLESPACE roomy LOCATION '';
+GRANT ALL ON TABLESPACE roomy TO $owner
 SQL
 my $common = 'CREATE ACCESS METHOD heap2 TYPE TABLE HANDLER heap_tableam_handler';
 
@@ -24,9 +25,12 @@ my $g = Group->new(roles => $roles);
 my $plain_server = Converge::new_server('plain', conf => "shared_preload_libraries = ''\n");
 $plain_server->start;
 $plain_server->safe_psql('postgres', $roles);
-my $version = $plain_server->safe_psql('postgres', q{SELECT current_setting('server_version_num')::int / 10000});
-my $trouble = q{SELECT command, error FROM converge.commands JOIN converge.command_results USING (id) WHERE error IS NOT NULL
-	UNION ALL SELECT relid::regclass::text, detail FROM converge.quarantine};
+my $version = $plain_server->safe_psql('postgres',
+	q{SELECT current_setting('server_version_num')::int / 10000});
+my $trouble =
+  q{SELECT command, error FROM converge.commands JOIN converge.command_results USING (id)
+	WHERE error IS NOT NULL UNION ALL SELECT relid::regclass::text, detail
+	FROM converge.quarantine};
 my %exception = Forms::exceptions();
 my %costs = Forms::costs();
 my $settings = q{SET timezone = 'Asia/Kathmandu'; SET datestyle = 'SQL, DMY'; SET app.tenant = 7;
@@ -41,19 +45,29 @@ sub text_of
 	return $sql =~ s/\@this/$run->{name}/gr =~ s/\@(other|role)/$run->{name}_$1/gr;
 }
 
-sub uses { my ($run, $what) = @_; return grep { defined && /\@$what/ } @{ $run->{form} }{qw(fixtures sql elsewhere)} }
+sub uses
+{
+	my ($run, $what) = @_;
+	return grep { defined && /\@$what/ } @{ $run->{form} }{qw(fixtures sql elsewhere)};
+}
 
 sub prepare
 {
 	my ($node, @runs) = @_;
 	my @with_role = grep { uses($_, 'role') } @runs;
-	$node->sql(join '', map { text_of($_, "CREATE ROLE \@role; GRANT \@role TO $owner;") } @with_role) if @with_role;
+	$node->sql(join '',
+		map { text_of($_, "CREATE ROLE \@role; GRANT \@role TO $owner;") } @with_role)
+	  if @with_role;
 	for my $run (@runs)
 	{
 		my $schemas = 'CREATE SCHEMA @this;' . (uses($run, 'other') ? 'CREATE SCHEMA @other;' : '');
-		$run->{preparation} = text_of($run, "BEGIN; $schemas SET search_path = \@this; $run->{form}{fixtures} COMMIT;");
+		$run->{preparation} =
+		  text_of($run, "BEGIN; $schemas SET search_path = \@this; $run->{form}{fixtures} COMMIT;");
 	}
-	$node->sql(join "\n", "SET ROLE $owner; SET client_min_messages = error;", map { $_->{preparation} } @runs) if @runs;
+	$node->sql(
+		join "\n",
+		"SET ROLE $owner; SET client_min_messages = error;",
+		map { $_->{preparation} } @runs) if @runs;
 	return;
 }
 
@@ -75,8 +89,10 @@ sub issue
 		$script .= text_of($run, "\\warn run \@this\n" . session_for($run) . $run->{form}{$part});
 	}
 	my (undef, undef, $messages) = $node->try($script, on_error_stop => 0);
-	my (undef, %said) = split /^run ($Forms::run_name)$/m, $messages =~ s/^psql:<stdin>:\d+: //mgr, -1;
-	$_->{said} .= ($said{ $_->{name} } // "ERROR:  it was not run\n") =~ s/$Forms::run_name/this/gr for @runs;
+	my (undef, %said) = split /^run ($Forms::run_name)$/m, $messages =~ s/^psql:<stdin>:\d+: //mgr,
+	  -1;
+	$_->{said} .= ($said{ $_->{name} } // "ERROR:  it was not run\n") =~ s/$Forms::run_name/this/gr
+	  for @runs;
 	return;
 }
 
@@ -119,7 +135,8 @@ sub open_runs
 	  grep { $_->{given} && !$_->{errors} && $_->{sql} !~ /^BEGIN|CONCURRENTLY|VACUUM|\\/m } @forms;
 }
 
-# Runs each form on the first node, notes in this field whose writers wait on any node, and rolls back.
+# Runs each form on the first node, notes in this field whose writers wait on any node, and rolls
+# back.
 my %waited;
 
 sub note_waiting
@@ -132,7 +149,8 @@ sub note_waiting
 	{
 		$_->set_query_timer_restart for $migration, @writers;
 		$migration->query(text_of($run, session_for($run) . "BEGIN;\n$run->{form}{sql}\nSELECT"));
-		my @waiting = map { split /\n/, $_->query_safe("SELECT pg_temp.waiting('$run->{name}')") } @writers;
+		my @waiting =
+		  map { split /\n/, $_->query_safe("SELECT pg_temp.waiting('$run->{name}')") } @writers;
 		$run->{form}{$field} = { map { $_ => 1 } @waiting };
 		$waited{$field} += @waiting;
 		$migration->query('ROLLBACK');
@@ -147,13 +165,15 @@ sub cost_faults
 	my ($model, @runs) = @_;
 	my $form = $model->{form};
 	my %more = (
-		writes => [ uniq map {
-			my $written = $_->{writes};
-			grep { $written->{$_} > ($model->{writes}{$_} // 0) } keys %$written;
-		} @runs ],
+		writes => [
+			uniq map {
+				my $written = $_->{writes};
+				grep { $written->{$_} > ($model->{writes}{$_} // 0) } keys %$written;
+			} @runs
+		],
 		waits => [ grep { !$form->{waits_when_plain}{$_} } keys %{ $form->{waits} } ]);
 	return map {
-		    $costs{ $form->{name} }{$_} ? (@{ $more{$_} } ? () : "it is listed with $_, but has none")
+		$costs{ $form->{name} }{$_} ? (@{ $more{$_} } ? () : "it is listed with $_, but has none")
 		  : @{ $more{$_} } ? "it has $_ that a plain server has not: @{ $more{$_} }"
 		  : ()
 	} qw(writes waits);
@@ -164,7 +184,8 @@ sub cost_faults
 sub complaints
 {
 	my ($run) = @_;
-	return join "\n", $run->{said} =~ /^((?:ERROR|WARNING):.*|NOTICE:.*(?:this node only|not replicated).*)/mg;
+	return join "\n",
+	  $run->{said} =~ /^((?:ERROR|WARNING):.*|NOTICE:.*(?:this node only|not replicated).*)/mg;
 }
 
 # A plain server has run the form at another time.
@@ -181,20 +202,25 @@ sub faults
 {
 	my ($run, $model, $contents) = @_;
 	my ($first, $joined) = map { $contents->{$_}{ $run->{name} } // '' } qw(a b);
-	my ($here, $plain) = (timeless($run->{node} eq 'a' ? $first : $joined), timeless($contents->{plain}{ $model->{name} }));
+	my ($here, $plain) = (
+		timeless($run->{node} eq 'a' ? $first : $joined),
+		timeless($contents->{plain}{ $model->{name} }));
 	if (my $varies = $run->{form}{varies})
 	{
 		$_ = join "\n", sort split /\n/, s/$varies/NAME/gr for $here, $plain;
 	}
 	my $exception = $exception{ $run->{form}{name} } // { outcome => 'sent' };
 	my @faults;
-	push @faults, difference('the nodes differ', $first, $joined) if $exception->{outcome} ne 'local';
-	push @faults, difference('a plain server has other objects or rows', $here, $plain) if $exception->{outcome} ne 'refused';
+	push @faults, difference('the nodes differ', $first, $joined)
+	  if $exception->{outcome} ne 'local';
+	push @faults, difference('a plain server has other objects or rows', $here, $plain)
+	  if $exception->{outcome} ne 'refused';
 	if ($exception->{outcome} eq 'sent')
 	{
 		push @faults, "it says:$run->{said}" if complaints($run) ne complaints($model);
 	}
-	elsif (index($run->{said}, $exception->{message}) < 0 || ($run->{said} =~ /^ERROR/m xor $exception->{outcome} eq 'refused'))
+	elsif (index($run->{said}, $exception->{message}) < 0
+		|| ($run->{said} =~ /^ERROR/m xor $exception->{outcome} eq 'refused'))
 	{
 		push @faults, "it is listed as $exception->{outcome}, but says:$run->{said}";
 	}
@@ -207,8 +233,10 @@ sub judge
 	my $form = $model->{form};
 	my @runs = grep { $_->{form} == $form } @$runs;
 	my @faults = (map({ faults($_, $model, $contents) } @runs), cost_faults($model, @runs));
-	unshift @faults, "a plain server says:$model->{said}" if (() = $model->{said} =~ /^ERROR/mg) != $form->{errors};
-	unshift @faults, 'the dump of the plain server lacks it' if !$contents->{plain}{ $model->{name} };
+	unshift @faults, "a plain server says:$model->{said}"
+	  if (() = $model->{said} =~ /^ERROR/mg) != $form->{errors};
+	unshift @faults, 'the dump of the plain server lacks it'
+	  if !$contents->{plain}{ $model->{name} };
 	return ok(!@faults, $form->{name}) || diag join "\n", @faults;
 }
 
@@ -222,7 +250,9 @@ sub runs_of
 	my @runs;
 	for my $age (grep { !$form->{only} || $_ eq $form->{only} } qw(old new))
 	{
-		push @runs, map { { form => $form, age => $age, node => $_, name => "f$form->{number}_${age}_$_" } } qw(a b);
+		push @runs,
+		  map { { form => $form, age => $age, node => $_, name => "f$form->{number}_${age}_$_" } }
+		  qw(a b);
 	}
 	return @runs;
 }
@@ -253,17 +283,21 @@ sub run_in_group
 	my @open = open_runs('w', uniq map { $_->{form} } @runs);
 	prepare($node{a}, @open, grep { $_->{age} eq 'new' } @runs);
 	catch_up(@nodes);
-	note_written(\@nodes, \@runs, sub {
-		for my $turn ([qw(sql a a)], [qw(sql b b)], [qw(elsewhere b a)], [qw(elsewhere a b)])
-		{
-			my ($part, $on, $of) = @$turn;
-			issue($node{$on}, $part, grep { $_->{node} eq $of } @runs);
-			catch_up(@nodes);
-		}
-	});
+	note_written(
+		\@nodes,
+		\@runs,
+		sub {
+			for my $turn ([qw(sql a a)], [qw(sql b b)], [qw(elsewhere b a)], [qw(elsewhere a b)])
+			{
+				my ($part, $on, $of) = @$turn;
+				issue($node{$on}, $part, grep { $_->{node} eq $of } @runs);
+				catch_up(@nodes);
+			}
+		});
 	note_waiting('waits', \@nodes, @open);
 	catch_up(@nodes);
-	is(join('', map { $_->sql($trouble) } @nodes), '', "$subject: no command has failed on the other node, and no row is hidden");
+	is(join('', map { $_->sql($trouble) } @nodes),
+		'', "$subject: no command has failed on the other node, and no row is hidden");
 	my %contents = map { $_ => Forms::contents($node{$_}) } keys %node;
 	$g->server->safe_psql('postgres', "DROP DATABASE ${subject}_$_ WITH (FORCE)") for qw(a b);
 	return %contents;
@@ -274,7 +308,8 @@ for my $subject (Forms::subjects())
 {
 	my @forms = Forms::of_subject($subject);
 	delete @unused{ map { $_->{name} } @forms };
-	@forms = grep { $_->{since} <= $version && $_->{name} =~ ($ENV{FORMS} || qr/./) } @forms or next;
+	@forms = grep { $_->{since} <= $version && $_->{name} =~ ($ENV{FORMS} || qr/./) } @forms
+	  or next;
 	$_->{number} = ++$number for @forms;
 	my @models = map { { form => $_, name => "f$_->{number}_plain" } } @forms;
 	my @runs = map { runs_of($_) } @forms;

@@ -13,8 +13,10 @@ my $patient = "SET lock_timeout = '${Converge::timeout}s';";
 sub session
 {
 	my ($node) = @_;
-	return $node->server->background_psql($node->dbname,
-		extra_params => [qw(-U application)], on_error_stop => 0);
+	return $node->server->background_psql(
+		$node->dbname,
+		extra_params => [qw(-U application)],
+		on_error_stop => 0);
 }
 
 # Sends statements without waiting for them.
@@ -42,15 +44,18 @@ my ($migration, $app) = map { session($_) } $one, $two;
 $migration->query_safe('SET client_min_messages = warning');
 my ($pid) = $app->query('SELECT pg_backend_pid()');
 
-# A statement on b waits for an open migration of a, without a lock on this table, and then succeeds.
+# A statement on b waits for an open migration of a, without a lock on this table, and then
+# succeeds.
 sub waits_ok
 {
 	my ($table, $command, $statement) = @_;
 	$migration->query_safe("BEGIN; $command");
 	tell_session($app, $statement);
 	$two->wait_for('SELECT sum(waiting_sessions) FROM converge.migration_locks', '1');
-	is($two->sql("SELECT count(*) FROM pg_locks WHERE pid = $pid AND relation = '$table'::regclass"),
-		'0', "a statement waits without a lock on the held table: $statement");
+	is( $two->sql(
+			"SELECT count(*) FROM pg_locks WHERE pid = $pid AND relation = '$table'::regclass"),
+		'0',
+		"a statement waits without a lock on the held table: $statement");
 	$migration->query_safe('COMMIT');
 	is(last_state($app), '00000', "a held statement succeeds after the migration: $statement");
 	return;
@@ -60,9 +65,14 @@ sub waits_ok
 waits_ok('customer', 'ALTER TABLE customer ADD a int', 'INSERT INTO purchase VALUES (2, 1)');
 waits_ok('customer', 'ALTER TABLE customer ADD b int', 'INSERT INTO purchase VALUES (3, 1)');
 waits_ok('customer', 'ALTER TABLE customer ADD c int', 'INSERT INTO wish VALUES (1, 1)');
-waits_ok('purchase', 'ALTER TABLE purchase ADD d float8 DEFAULT random()',
+waits_ok(
+	'purchase',
+	'ALTER TABLE purchase ADD d float8 DEFAULT random()',
 	'DELETE FROM customer WHERE id = 2');
-waits_ok('customer', 'ALTER TABLE customer ADD e int', 'SELECT FROM (VALUES (0)) v (n) WHERE customers() < n');
+waits_ok(
+	'customer',
+	'ALTER TABLE customer ADD e int',
+	'SELECT FROM (VALUES (0)) v (n) WHERE customers() < n');
 
 # --- one partition --------------------------------------------------------------------------------
 # A receiver checks the indexes of all partitions before its first row of a table.
@@ -77,7 +87,11 @@ for my $node ($one, $two)
 	  for "INSERT INTO event VALUES (ascii('$name'), 2, 1)", 'SELECT FROM event_2',
 	  'UPDATE event SET v = 2 WHERE year = 2', 'SELECT FROM ONLY reading',
 	  'PREPARE p (int) AS SELECT FROM event WHERE year = $1; EXECUTE p (2)';
-	$node->fails_ok("$impatient $_", '55P03', qr/lock timeout/, "on $name, the migrated partition is held: $_")
+	$node->fails_ok(
+		"$impatient $_",
+		'55P03',
+		qr/lock timeout/,
+		"on $name, the migrated partition is held: $_")
 	  for 'INSERT INTO event VALUES (5, 2, 1), (5, 1, 1)', 'SELECT FROM event', 'TABLE event_1a',
 	  'WITH i AS (INSERT INTO event VALUES (5, 1, 1)) SELECT', 'SELECT FROM reading',
 	  'UPDATE event SET year = 1 WHERE year = 2', 'TRUNCATE event';
@@ -91,7 +105,8 @@ waits_ok('event_1', 'DROP TABLE event_1a', 'SELECT FROM event WHERE year = 1');
 waits_ok('event', 'DROP TABLE event_1', 'INSERT INTO event VALUES (7, 2, 1)');
 $g->migrate('CREATE TABLE event_1 PARTITION OF event FOR VALUES IN (1)');
 $app->query_safe('BEGIN; SELECT FROM event WHERE year = 1');
-$one->runs_ok("$patient CREATE INDEX ON event_2 (v); ALTER TABLE event_2 ADD CHECK (v > 0)",
+$one->runs_ok(
+	"$patient CREATE INDEX ON event_2 (v); ALTER TABLE event_2 ADD CHECK (v > 0)",
 	'a reader of one partition does not stop a migration of another');
 $app->query_safe('COMMIT');
 $g->converged_ok('after the holds', qw(customer purchase wish event));
@@ -108,7 +123,8 @@ tell_session($copier, 'CREATE TABLE copied AS TABLE queued');
 $two->server->poll_query_until($two->dbname,
 	q{SELECT count(*) = 1 FROM pg_stat_activity WHERE query LIKE 'CREATE TABLE copied%'});
 $app->query_safe('SELECT pg_advisory_unlock(1)');
-is(($copier->query('SELECT n FROM copied'))[0], '7', 'CREATE TABLE AS waits for a refresh that is queued');
+is(($copier->query('SELECT n FROM copied'))[0],
+	'7', 'CREATE TABLE AS waits for a refresh that is queued');
 $copier->quit;
 $two->wait_for('SELECT count(*) FROM converge.pending_commands', '0');
 is($two->sql('SELECT count(error) FROM converge.command_results'), '0', 'the refresh ends later');
@@ -118,15 +134,19 @@ $migration->query_safe('BEGIN; ALTER TABLE customer ADD f int');
 $one->sql('UPDATE setting SET v = 2');
 my $began = $one->sql('SELECT now()');
 $migration->query('ALTER TABLE wish ADD f int; COMMIT');
-is(last_state($migration), '00000', 'a migration goes on without a node that a locked row has stalled');
-is($one->sql("SELECT now() < timestamptz '$began' + '55 s'"), 't',
-	'a migration does not wait for a stalled node as for one that is catching up');
+is(last_state($migration), '00000',
+	'a migration goes on without a node that a locked row has stalled');
+is($one->sql("SELECT now() < timestamptz '$began' + '55 s'"),
+	't', 'a migration does not wait for a stalled node as for one that is catching up');
 $app->query_safe('COMMIT');
 $g->converged_ok('after the stall', qw(customer wish setting));
 
-$g->migrate(q{CREATE FUNCTION pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+$g->migrate(
+	q{CREATE FUNCTION pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
 	CREATE TRIGGER pass AFTER INSERT ON wish FOR EACH ROW EXECUTE FUNCTION pass()});
-like(($two->try("ALTER TABLE wish ENABLE $_ TRIGGER pass"))[2], qr/WARNING: .*"pass" now fires/,
+like(
+	($two->try("ALTER TABLE wish ENABLE $_ TRIGGER pass"))[2],
+	qr/WARNING: .*"pass" now fires/,
 	"ENABLE $_ TRIGGER warns of what can stop a link") for qw(ALWAYS REPLICA);
 $_->quit for $app, $migration;
 

@@ -33,17 +33,20 @@ sub on_peer { return $b->sql("SELECT value FROM seen WHERE name = '$_[0]'") }
 # what the worker that refreshes views has of itself
 $a->sql('REFRESH MATERIALIZED VIEW seen');
 finish();
-$g->node('a')->sql("ALTER ROLE $Converge::owner SET default_text_search_config = 'german';
+$g->node('a')->sql(
+	"ALTER ROLE $Converge::owner SET default_text_search_config = 'german';
 	ALTER ROLE $Converge::owner SET log_min_duration_statement = '77s'");
 my %before = map { $_ => on_peer($_) }
   qw(statement_timeout synchronous_commit application_name log_min_duration_statement
   converge.consistency_timeout);
-$a->sql("SET work_mem = '7MB'; SET app.token = '$secret'; SET statement_timeout = '77s';
+$a->sql(
+	"SET work_mem = '7MB'; SET app.token = '$secret'; SET statement_timeout = '77s';
 	SET synchronous_commit = remote_write; SET application_name = job;
 	SET converge.consistency_timeout = '77s'; REFRESH MATERIALIZED VIEW seen");
 is(finish(), '', 'the peer runs a command with changed settings');
 is(on_peer('work_mem'), '7MB', "a setting of the session reaches the peer");
-is(on_peer('default_text_search_config'), 'pg_catalog.german', 'a setting of the role reaches the peer');
+is(on_peer('default_text_search_config'),
+	'pg_catalog.german', 'a setting of the role reaches the peer');
 is(on_peer('app.token'), $secret, 'a custom setting reaches the query of a materialized view');
 is(on_peer($_), $before{$_}, "$_ does not reach the peer") for sort keys %before;
 $a->sql('REFRESH MATERIALIZED VIEW seen');
@@ -63,13 +66,15 @@ is($peer->sql(q{SELECT count(*) FROM converge.notes WHERE facts::text ~ 'not-nee
 $peer->sql('SET converge.replicate_ddl = off; ALTER MATERIALIZED VIEW seen RENAME TO gone');
 $a->sql("SET app.token = '$secret'; REFRESH MATERIALIZED VIEW seen");
 like(finish(), qr/"seen" does not exist/, 'a command with a secret fails on the peer');
-my @readable = split /\n/, $peer->sql(q{SELECT oid::regclass FROM pg_class
+my @readable = split /\n/, $peer->sql(
+	q{SELECT oid::regclass FROM pg_class
 	WHERE relnamespace = 'converge'::regnamespace
-		AND (relkind = 'v' OR relkind = 'r' AND has_table_privilege('public', oid, 'SELECT'))});
+	AND (relkind = 'v' OR relkind = 'r' AND has_table_privilege('public', oid, 'SELECT'))});
 my $shown = join '', map { ($peer->try("TABLE $_"))[1] } @readable, 'converge.commands';
 like($shown, qr/REFRESH MATERIALIZED VIEW seen/, 'the views show the command');
-unlike($shown . $peer->sql('SELECT * FROM converge.check()'), qr/$secret/,
-	'no view shows a custom setting');
-unlike(slurp_file($peer->server->logfile), qr/$secret/, 'the log of the peer shows no custom setting');
+unlike($shown . $peer->sql('SELECT * FROM converge.check()'),
+	qr/$secret/, 'no view shows a custom setting');
+unlike(slurp_file($peer->server->logfile),
+	qr/$secret/, 'the log of the peer shows no custom setting');
 
 done_testing();

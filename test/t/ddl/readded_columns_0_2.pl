@@ -1,4 +1,5 @@
-# ddl/readded_columns.pl with the SQL objects of 0.2.0, which cannot number their columns (src/upgrade/legacy/readded_columns.c).
+# ddl/readded_columns.pl with the SQL objects of 0.2.0, which cannot number their columns
+# (src/upgrade/legacy/readded_columns.c).
 use strict;
 use warnings;
 use Converge;

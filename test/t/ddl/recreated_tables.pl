@@ -14,7 +14,8 @@ sub rows_ok
 	my ($what, $want) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$g->converged_ok($what, 'token');
-	return is($b->sql(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM token}), $want, "$what: the table has the expected rows");
+	return is($b->sql(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM token}),
+		$want, "$what: the table has the expected rows");
 }
 
 $g->all($make);
@@ -48,9 +49,11 @@ $a->sql(q{DELETE FROM token; INSERT INTO token VALUES (6, 'on')});
 rows_ok('a table that is created again on one node goes on', '6on');
 
 # The manager numbers the tables after each start.
-$a->sql(q{UPDATE converge.table_history SET number = 0 WHERE table_name = 'commands';
+$a->sql(
+	q{UPDATE converge.table_history SET number = 0 WHERE table_name = 'commands';
 	SET client_min_messages = error; CREATE PUBLICATION feed FOR ALL TABLES});
 $a->server->restart;
-ok($a->wait_for('SELECT count(*) FROM converge.table_history WHERE number = 0', '0'), 'a publication of all tables does not hinder creating a table again');
+ok( $a->wait_for('SELECT count(*) FROM converge.table_history WHERE number = 0', '0'),
+	'a publication of all tables does not hinder creating a table again');
 
 done_testing();

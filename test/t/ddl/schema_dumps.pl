@@ -45,7 +45,8 @@ in_sync($a, $b, $c);
 
 my $model = dump_of($a, qw(-s -x -O -n model));
 like($model, qr/ON TABLE model.post IS 'history/, 'the dump has the history of a table');
-is(dump_of($b, qw(-s -x -O -n model)), $model, 'a node that has run the commands has the same dump');
+is(dump_of($b, qw(-s -x -O -n model)), $model,
+	'a node that has run the commands has the same dump');
 is(dump_of($c, qw(-s -x -O -n model)), $model, 'a node that has joined later has the same dump');
 
 # --- a new tenant from the model ------------------------------------------------------------------
@@ -58,11 +59,12 @@ INSERT INTO acme.post_tag VALUES (1, 2);
 INSERT INTO acme.hit VALUES (1);
 SQL
 in_sync($a, $b, $c);
-is($b->sql('SELECT count(*) FROM acme.post, acme.post_tag, acme.hit'), '1',
-	'the tables of a loaded schema are replicated, with and without a key');
+is($b->sql('SELECT count(*) FROM acme.post, acme.post_tag, acme.hit'),
+	'1', 'the tables of a loaded schema are replicated, with and without a key');
 is($b->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'acme.post'::regclass}),
 	'counter', 'a column has the strategy of its model');
-is(dump_of($b, qw(-s -x -O -n acme)), dump_of($a, qw(-s -x -O -n acme)),
+is( dump_of($b, qw(-s -x -O -n acme)),
+	dump_of($a, qw(-s -x -O -n acme)),
 	'the new schema has the same dump on all nodes');
 
 # --- a copy on a server without the extension -----------------------------------------------------
@@ -75,10 +77,13 @@ $scratch->sql('DROP EXTENSION pg_converge CASCADE; DROP SCHEMA converge');
 my $plain = dump_of($scratch, qw(-x -O));
 unlike($plain, qr/converge/, 'the second dump has nothing of the extension');
 $bare->safe_psql('postgres', $plain);
-is($bare->safe_psql('postgres', 'SELECT * FROM model.post_tag'), "1|1\n1|1",
-	'the copy has the rows of a table without a key');
+is($bare->safe_psql('postgres', 'SELECT * FROM model.post_tag'),
+	"1|1\n1|1", 'the copy has the rows of a table without a key');
 
-$a->fails_ok('SELECT converge_internal.label_start()',
-	'39P03', qr/only be called as an event trigger/, 'the trigger for labels cannot be called');
+$a->fails_ok(
+	'SELECT converge_internal.label_start()',
+	'39P03',
+	qr/only be called as an event trigger/,
+	'the trigger for labels cannot be called');
 
 done_testing();

@@ -1,4 +1,5 @@
-# A node on another server gets the settings and privileges of the database, or is told their commands.
+# A node on another server gets the settings and privileges of the database, or is told their
+# commands.
 use strict;
 use warnings;
 use Group;
@@ -36,11 +37,15 @@ ALTER DATABASE shop SET app.jwt_secret = 'sesame';
 SQL
 $g->create('shop', 'ddl => true');
 
-my $server = Converge::new_server('london', conf => "timezone = 'Europe/London'\ndatestyle = 'iso, dmy'\n");
+my $server =
+  Converge::new_server('london', conf => "timezone = 'Europe/London'\ndatestyle = 'iso, dmy'\n");
 $server->start;
-$server->safe_psql('postgres', "CREATE ROLE replicator LOGIN; $roles; CREATE DATABASE shop $locale 'C'");
+$server->safe_psql('postgres',
+	"CREATE ROLE replicator LOGIN; $roles; CREATE DATABASE shop $locale 'C'");
 my $london = Converge::Node->new('london', $server, 'shop');
-my $join = sprintf "CREATE EXTENSION pg_converge; SELECT converge.join_group('london', '%s user=replicator', '%s', ddl => true)",
+my $join =
+  sprintf "CREATE EXTENSION pg_converge; "
+  . "SELECT converge.join_group('london', '%s user=replicator', '%s', ddl => true)",
   $london->conninfo, $g->address('shop');
 
 my ($create) = ($london->try($join))[2] =~ /ERROR.*different locale.*(CREATE DATABASE .*?;)/s;
@@ -48,8 +53,12 @@ like($create, qr/LC_CTYPE 'C.UTF-8'/, 'another locale is refused, with the comma
 $server->safe_psql('postgres', "DROP DATABASE shop WITH (FORCE); $create");
 my $said = ($london->try($join))[2];
 like($said, qr/has joined the group/, 'the node joins after the printed command');
-is($server->safe_psql('shop', "SELECT count(*), current_setting('timezone') FROM sale", extra_params => [ '-U', 'shop' ]),
-	'0|Asia/Tokyo', 'the application finds its tables and its time zone');
+is( $server->safe_psql(
+		'shop',
+		"SELECT count(*), current_setting('timezone') FROM sale",
+		extra_params => [ '-U', 'shop' ]),
+	'0|Asia/Tokyo',
+	'the application finds its tables and its time zone');
 is(join("\n", $said =~ /^((?:ALTER|GRANT) .*)/mg) . "\n", <<'END', 'what is not copied is named');
 GRANT "Mi grator" TO web;
 GRANT CONNECT ON DATABASE shop TO analyst; -- after creating the role
@@ -60,11 +69,17 @@ ALTER DATABASE shop SET lo_compat_privileges = 'on';
 END
 
 my $findings = "FROM converge.diagnostics WHERE code = 'database_differs'";
-is($london->sql("SET ROLE web; SELECT count(*), count(command) $findings"), '6|4', 'check() names the properties that were not copied');
-unlike($_->sql("SELECT * $findings; TABLE converge.peer_facts"), qr/sesame/, $_->name . ' shows no secret') for $paris, $london;
+is($london->sql("SET ROLE web; SELECT count(*), count(command) $findings"),
+	'6|4', 'check() names the properties that were not copied');
+unlike($_->sql("SELECT * $findings; TABLE converge.peer_facts"),
+	qr/sesame/, $_->name . ' shows no secret')
+  for $paris, $london;
 $london->sql('CREATE ROLE analyst');
-$london->sql($london->sql("SELECT command $findings") . "ALTER DATABASE shop SET app.jwt_secret = 'sesame'");
-is($_->sql("SELECT finding $findings"), '', 'after the commands of check(), nothing differs on ' . $_->name) for $paris, $london;
+$london->sql(
+	$london->sql("SELECT command $findings") . "ALTER DATABASE shop SET app.jwt_secret = 'sesame'");
+is($_->sql("SELECT finding $findings"),
+	'', 'after the commands of check(), nothing differs on ' . $_->name)
+  for $paris, $london;
 
 sub dumped
 {
@@ -76,13 +91,20 @@ like(dumped($paris), qr/SET SESSION AUTHORIZATION "Mi grator"/, 'a dump has the 
 is(dumped($london), dumped($paris), 'both nodes dump the same properties');
 
 $london->sql("GRANT CONNECT ON DATABASE shop TO PUBLIC; ALTER DATABASE shop SET work_mem = '9MB'");
-is($london->sql("SELECT command $findings AND level = 'warn'"), 'REVOKE CONNECT ON DATABASE shop FROM PUBLIC;', 'check() notices a later difference in privileges');
-is($paris->sql("SELECT level, command $findings ORDER BY 1"), "ok|ALTER DATABASE shop SET work_mem = '9MB';\nwarn|",
+is( $london->sql("SELECT command $findings AND level = 'warn'"),
+	'REVOKE CONNECT ON DATABASE shop FROM PUBLIC;',
+	'check() notices a later difference in privileges');
+is( $paris->sql("SELECT level, command $findings ORDER BY 1"),
+	"ok|ALTER DATABASE shop SET work_mem = '9MB';\nwarn|",
 	'tuning may differ, and no command undoes a REVOKE');
 
 my $other = $g->database('other', "$locale 'C'");
 $other->sql('CREATE SCHEMA "Sales, EU"; CREATE TABLE "Sales, EU".sale (id int PRIMARY KEY)');
-like($g->join('other', 'shop', 'ddl => true'), qr/WARNING.*different locale/, 'with a schema that is loaded by hand, a locale is a warning');
-ok($other->wait_for("SELECT count(*) $findings AND subject ~ '^locale'", '2'), 'check() reports a different locale');
+like(
+	$g->join('other', 'shop', 'ddl => true'),
+	qr/WARNING.*different locale/,
+	'with a schema that is loaded by hand, a locale is a warning');
+ok($other->wait_for("SELECT count(*) $findings AND subject ~ '^locale'", '2'),
+	'check() reports a different locale');
 
 done_testing();

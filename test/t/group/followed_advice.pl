@@ -24,18 +24,22 @@ sub works_ok
 {
 	my ($node, $what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	$g->works_ok($what, 'SET ROLE shop', 'customer',
-		'INSERT INTO customer (email) VALUES (gen_random_uuid())');
+	$g->works_ok($what, 'SET ROLE shop',
+		'customer', 'INSERT INTO customer (email) VALUES (gen_random_uuid())');
 	$node->sql('SELECT converge.leave_group()');
 	return $g->count_out($node->name);
 }
 
 # --- ddl => true was forgotten --------------------------------------------------------------------
 my $london = $g->database('london', 'OWNER shop');
-like($g->join('london', 'paris'), qr/HINT:  Call converge.join_group\(\) again, with ddl => true/,
+like(
+	$g->join('london', 'paris'),
+	qr/HINT:  Call converge.join_group\(\) again, with ddl => true/,
 	'a join without ddl => true says what to do');
-like(($london->try($g->join_call('london', 'paris', 'ddl => true')))[2],
-	qr/now replicates DDL/, 'the second call turns DDL on');
+like(
+	($london->try($g->join_call('london', 'paris', 'ddl => true')))[2],
+	qr/now replicates DDL/,
+	'the second call turns DDL on');
 paste($london, 'SELECT suggestion FROM converge.advise()');
 works_ok($london, 'after the hint of join_group(), and the commands of advise()');
 
@@ -56,8 +60,10 @@ for my $case ([ oslo => "ALTER TABLE customer $columns" ], [ rome => 'DROP TABLE
 	my ($name, $remedy) = @$case;
 	my $node = $g->database($name, 'OWNER shop');
 	$node->sql(sprintf "SET ROLE shop; $table", '');
-	like(($node->try($g->join_call($name, 'paris', 'ddl => true')))[2],
-		qr/Add the column/, "the join of $name fails on an outdated table");
+	like(
+		($node->try($g->join_call($name, 'paris', 'ddl => true')))[2],
+		qr/Add the column/,
+		"the join of $name fails on an outdated table");
 	is($node->sql("SELECT '{a}'::converge.orset @> '{a}'"), 't', "$name reads while it is joining");
 	$node->sql("SET ROLE shop; $remedy");
 	$g->join($name, 'paris', 'ddl => true');

@@ -4,14 +4,18 @@ use warnings;
 use Group;
 use Test::More;
 
-my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '1s'\n");
+my $g =
+  Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '1s'\n");
 my $id = 'SHOW converge.group_id';
 
 sub install
 {
 	my ($name, $row) = @_;
 	my $node = $g->database($name, 'OWNER shop');
-	$node->sql("SET ROLE shop; CREATE TABLE account (id serial PRIMARY KEY, name text); INSERT INTO account (name) VALUES ('$row')");
+	$node->sql(
+		"SET ROLE shop; CREATE TABLE account (id serial PRIMARY KEY, name text);
+		INSERT INTO account (name) VALUES ('$row')"
+	);
 	$g->create($name, 'ddl => true');
 	return $node;
 }
@@ -37,21 +41,35 @@ my $paris = install('paris', 'first customer');
 my $london = $g->database('london', 'OWNER shop');
 $london->set('converge.group_id', 'a' x 32);
 $g->join('london', 'paris', 'ddl => true');
-is($london->sql($id), $paris->sql($id), 'a newcomer takes the id of the group, whatever a dump has brought');
-$london->fails_ok("SET converge.group_id = 'shop'", '22023', qr/32 lower-case hexadecimal digits/, 'an id has one form');
+is($london->sql($id), $paris->sql($id),
+	'a newcomer takes the id of the group, whatever a dump has brought');
+$london->fails_ok(
+	"SET converge.group_id = 'shop'",
+	'22023',
+	qr/32 lower-case hexadecimal digits/,
+	'an id has one form');
 
 lose('paris');
 $paris = install('paris', 'seed');
-my $refusal = "SELECT count(*) FROM converge.findings WHERE finding ~ 'belongs to a different group'";
+my $refusal =
+  "SELECT count(*) FROM converge.findings WHERE finding ~ 'belongs to a different group'";
 ok($london->wait_for($refusal, '1'), 'a first node that is set up again is refused');
-$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'a comparison with another group is refused');
+$london->fails_ok(
+	"SELECT converge.compare('account', 'paris')",
+	'55000',
+	qr/different group/,
+	'a comparison with another group is refused');
 $paris->try(sprintf "SELECT converge.add_peer('london', '%s')", $g->address('london'));
 ok($paris->wait_for($refusal, '1'), 'a node of a new group refuses its former peer');
 $paris->sql("SELECT converge.remove_peer('london')");
 
 ok($london->wait_for('SELECT node_name FROM converge.members', 'paris'), 'the member is on record');
 remove_ids('london');
-$london->fails_ok("SELECT converge.compare('account', 'paris')", '55000', qr/different group/, 'a group that has no id yet refuses a node of another group');
+$london->fails_ok(
+	"SELECT converge.compare('account', 'paris')",
+	'55000',
+	qr/different group/,
+	'a group that has no id yet refuses a node of another group');
 is($london->sql('SELECT name FROM account'), 'first customer', 'no row was overwritten');
 
 lose('paris');

@@ -5,7 +5,8 @@ use Dumps qw(same_dumps_ok);
 use Group;
 use Test::More;
 
-my $g = Group->new(conf => "wal_level = logical\n",
+my $g = Group->new(
+	conf => "wal_level = logical\n",
 	roles => 'CREATE ROLE shop; CREATE ROLE lead; CREATE ROLE analyst');
 my ($a, $b) = map { $g->database($_, 'OWNER shop') } qw(a b);
 $a->sql(<<'SQL');
@@ -37,14 +38,22 @@ SQL
 $g->create('a', 'ddl => true');
 
 $b->sql('CREATE EXTENSION citext');
-$b->fails_ok($g->join_call('b', 'a', 'ddl => true'), '55000', qr/"citext" is in schema "public" here.*DROP EXTENSION/s,
+$b->fails_ok(
+	$g->join_call('b', 'a', 'ddl => true'),
+	'55000',
+	qr/"citext" is in schema "public" here.*DROP EXTENSION/s,
 	'an extension in another schema is named');
-$b->sql('DROP EXTENSION citext; CREATE SCHEMA extensions; CREATE EXTENSION citext SCHEMA extensions');
+$b->sql(
+	'DROP EXTENSION citext; CREATE SCHEMA extensions; CREATE EXTENSION citext SCHEMA extensions');
 my $said = $g->join('b', 'a', 'ddl => true');
 unlike($said, qr/sesame/, 'the password of a user mapping is not sent');
 my ($command) = $said =~ /Run (ALTER USER MAPPING .*;)/;
 my $mapping = q{SELECT finding FROM converge.diagnostics WHERE code = 'user_mapping_differs'};
-ok($b->happens($mapping, 'user mapping has the options () on this node, but has the options (password, user) on peer "a"'), 'check() names the missing options of a user mapping');
+ok( $b->happens(
+		$mapping,
+		'user mapping has the options () on this node, '
+		  . 'but has the options (password, user) on peer "a"'),
+	'check() names the missing options of a user mapping');
 $command =~ s/\.\.\./$_/ for qw(reader sesame);
 $b->sql("SET client_min_messages = warning; $command");
 is($b->sql($mapping), '', 'check() is quiet once the user mapping has its options');
@@ -57,10 +66,12 @@ ok($a->wait_for('SELECT count(*) FROM converge.quarantine', '1'), 'NOT VALID hol
 $a->sql(q{SELECT lo_from_bytea(4711, 'picture')});
 my $c = $g->database('c', 'OWNER shop');
 $said = $g->join('c', 'a', 'ddl => true');
-is($c->sql('SELECT id FROM span; SELECT count(*) FROM converge.quarantine'), "1\n1", 'a join tells old invalid rows from quarantined ones');
+is($c->sql('SELECT id FROM span; SELECT count(*) FROM converge.quarantine'),
+	"1\n1", 'a join tells old invalid rows from quarantined ones');
 
 my ($options) = $said =~ /large objects.*run pg_dump (.*?) on that node/s;
 $c->try(Dumps::dump_of($a, split ' ', $options =~ s/'//gr));
-is($c->sql(q{SELECT encode(lo_get(4711), 'escape')}), 'picture', 'large objects are named, with their command');
+is($c->sql(q{SELECT encode(lo_get(4711), 'escape')}),
+	'picture', 'large objects are named, with their command');
 
 done_testing();

@@ -16,7 +16,10 @@ my $second = $g->database('second');
 my ($gate, $caller) = map { $g->server->background_psql('second', on_error_stop => 0) } 1, 2;
 $gate->query_safe('BEGIN; LOCK converge.seen_commands IN SHARE MODE');
 $caller->query_until(qr/started/, "\\echo started\n" . $g->join_call('second', 'first') . ";\n");
-$second->wait_for(q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.seen_commands'::regclass AND NOT granted});
+$second->wait_for(
+	q{SELECT count(*) > 0 FROM pg_locks
+	WHERE relation = 'converge.seen_commands'::regclass AND NOT granted}
+);
 my $holder = $g->server->background_psql('first');
 $holder->query_safe('BEGIN; LOCK t');
 $gate->quit;
@@ -26,7 +29,9 @@ my $locks = q{FROM pg_locks WHERE relation = 't'::regclass AND mode = 'ShareUpda
 $second->wait_for("SELECT count(*) > 0 $locks");
 $second->wait_for(q{SELECT last_error ~ 'lock timeout' FROM converge.stat_join});
 $second->sql("SELECT converge.peer_pause('first')");
-$second->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE datname = 'second' AND backend_type ~ 'receiver'}, '0');
+$second->wait_for(
+	q{SELECT count(*) FROM pg_stat_activity WHERE datname = 'second' AND backend_type ~ 'receiver'},
+	'0');
 is($second->sql("SELECT count(*) $locks"), '0', 'a receiver that has failed leaves no lock behind');
 
 $holder->quit;

@@ -25,6 +25,7 @@ $g->join('b', 'a');
 my $rebuilt = q{SELECT relfilenode <> oid FROM pg_class WHERE relname = };
 is($b->sql("$rebuilt 't_pkey'"), 'f', 'the rows of the table have come one by one');
 is($b->sql("$rebuilt 'other'"), 't', "the index of an extension's method is built again");
-is($b->sql('SET enable_seqscan = off; SELECT id FROM t WHERE v = 7'), '7', 'the rebuilt index finds rows');
+is($b->sql('SET enable_seqscan = off; SELECT id FROM t WHERE v = 7'),
+	'7', 'the rebuilt index finds rows');
 
 done_testing();

@@ -5,7 +5,8 @@ use warnings;
 use Group;
 use Test::More;
 
-my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '1s'\n");
+my $g =
+  Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '1s'\n");
 my $first = $g->database('first', 'OWNER shop');
 $g->create('first', 'ddl => true');
 sub migrate { $first->sql("SET ROLE shop; $_") for @_; return }
@@ -17,11 +18,18 @@ my %change = (
 	dropped => [ 'DROP id', 'ADD PRIMARY KEY (token)' ],
 	converted => ['ALTER id TYPE bigint']);
 
-sub tables { my ($prefix) = @_; return map { "${prefix}_$_" } sort keys %change }
+sub tables
+{
+	my ($prefix) = @_;
+	return map { "${prefix}_$_" } sort keys %change;
+}
 
 sub create_tables
 {
-	migrate("CREATE TABLE $_ (id int PRIMARY KEY, token text NOT NULL, n int); INSERT INTO $_ VALUES (1, 'a', 0)") for tables(@_);
+	migrate(
+		"CREATE TABLE $_ (id int PRIMARY KEY, token text NOT NULL, n int);
+		INSERT INTO $_ VALUES (1, 'a', 0)"
+	) for tables(@_);
 	return;
 }
 
@@ -54,25 +62,34 @@ SQL
 my $second = $g->database('second', 'OWNER shop');
 my $meanwhile = sub {
 	my ($holder) = @_;
-	$second->sql(q{SELECT converge.peer_pause('first');
-		SELECT pg_terminate_backend(pid) FROM pg_locks WHERE relation = 'converge.copying'::regclass AND NOT granted});
+	$second->sql(
+		q{SELECT converge.peer_pause('first');
+		SELECT pg_terminate_backend(pid) FROM pg_locks
+			WHERE relation = 'converge.copying'::regclass AND NOT granted}
+	);
 	$holder->query_safe('COMMIT');
 	migrate('INSERT INTO job_ends VALUES (1)');
 	unlike($job->(), qr/ERROR/, 'the job has not failed');
-	is($second->sql('SELECT version FROM converge.dumped_schema'), '', 'the node knows that the schema keeps changing');
+	is($second->sql('SELECT version FROM converge.dumped_schema'),
+		'', 'the node knows that the schema keeps changing');
 	create_tables('newer');
 	change_keys($_) for 'dumped', 'newer';
 	$second->resume('first');
 };
-like($g->join_stopped_at('converge.copying', $meanwhile, 'second', 'first', 'ddl => true'),
-	qr/\A(?!.*WARNING).*has joined the group/s, 'the node joins without a warning while keys change');
+like(
+	$g->join_stopped_at('converge.copying', $meanwhile, 'second', 'first', 'ddl => true'),
+	qr/\A(?!.*WARNING).*has joined the group/s,
+	'the node joins without a warning while keys change');
 
 my @tables = map { tables($_) } 'dumped', 'newer';
 my $keys = q{SELECT "table"::text, pg_get_indexdef(key) FROM converge.tables ORDER BY 1};
 is($second->sql($keys), $first->sql($keys), 'the joined node has the same keys');
-$first->sql("INSERT INTO $_ SELECT (jsonb_populate_record(NULL::$_, '{\"id\": 2, \"token\": \"b\"}')).*") for @tables;
+$first->sql(
+	"INSERT INTO $_ SELECT (jsonb_populate_record(NULL::$_, '{\"id\": 2, \"token\": \"b\"}')).*")
+  for @tables;
 $second->sql("UPDATE $_ SET n = 1 WHERE token = 'a'") for @tables;
 $g->converged_ok('both nodes write', @tables);
-is($first->sql(join ' UNION ', map { "SELECT count(*), sum(n) FROM $_" } @tables), '2|1', 'each node gets the rows of the other');
+is($first->sql(join ' UNION ', map { "SELECT count(*), sum(n) FROM $_" } @tables),
+	'2|1', 'each node gets the rows of the other');
 
 done_testing();

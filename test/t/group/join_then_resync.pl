@@ -31,7 +31,13 @@ $b->sql('SET client_min_messages = error; CREATE PUBLICATION everything FOR ALL 
 my ($holder, $caller) = map { $server->background_psql('postgres', on_error_stop => 0) } 1, 2;
 $holder->query_safe('SELECT pg_advisory_lock(i) FROM generate_series(1, 4) i');
 
-sub held_at { my ($id) = @_; return $b->wait_for("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = $id AND NOT granted", 1) }
+sub held_at
+{
+	my ($id) = @_;
+	return $b->wait_for(
+		"SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = $id AND NOT granted",
+		1);
+}
 sub let_pass { my ($id) = @_; return $holder->query_safe("SELECT pg_advisory_unlock($id)") }
 
 # Rows that are in no log, and fill several messages.
@@ -51,8 +57,12 @@ sub has_all_rows
 	return ok($b->content(qw(tolled big)) eq $a->content(qw(tolled big)), $what);
 }
 
-$caller->query_until(qr/started/, sprintf "\\echo started\nSELECT converge.join_group('b', '%s user=replicator', '%s user=replicator', ddl => true);\n",
-	$b->conninfo, $a->conninfo);
+$caller->query_until(
+	qr/started/,
+	sprintf "\\echo started\nSELECT converge.join_group('b', '%s user=replicator', "
+	  . "'%s user=replicator', ddl => true);\n",
+	$b->conninfo,
+	$a->conninfo);
 held_at(1);
 $app->sql('INSERT INTO tolled VALUES (2)');
 let_pass(1);
@@ -61,7 +71,8 @@ write_in_gap(3);
 $a->wait_for('SELECT state FROM converge.stat_peers', 'streaming');
 let_pass(2);
 held_at(3);
-is($b->sql('SELECT state FROM converge.stat_join'), 'catching up', 'a resync begins before the join has ended');
+is($b->sql('SELECT state FROM converge.stat_join'),
+	'catching up', 'a resync begins before the join has ended');
 
 # The join does not wait for a member that is out of touch.
 $a->pause('b');
@@ -77,7 +88,10 @@ $b->pause('a');
 write_in_gap(4);
 $b->resume('a');
 held_at(4);
-$b->sql("BEGIN; DELETE FROM converge.resync_spool; UPDATE converge.resyncs SET state = 'canceled'; COMMIT");
+$b->sql(
+	"BEGIN; DELETE FROM converge.resync_spool;
+	UPDATE converge.resyncs SET state = 'canceled'; COMMIT"
+);
 let_pass(4);
 has_all_rows('a resync that is canceled under its receiver starts over');
 $holder->quit;

@@ -1,4 +1,5 @@
-# Leaving takes time: a witness has missed a change of the voters, or a row arrives in the last moment.
+# Leaving takes time: a witness has missed a change of the voters, or a row arrives in the last
+# moment.
 use strict;
 use warnings;
 use Group;
@@ -6,7 +7,8 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $g = Group->new(conf => "converge.max_retry_interval = '1s'\n");
-my ($lost, $leaver, $slow, $witness, $gate) = map { $g->database($_) } qw(lost leaver slow witness gate);
+my ($lost, $leaver, $slow, $witness, $gate) =
+  map { $g->database($_) } qw(lost leaver slow witness gate);
 $lost->sql(join ';', map { "CREATE TABLE $_ (id int PRIMARY KEY)" } qw(early late));
 $g->create('lost');
 $g->join($_, 'lost') for qw(leaver slow);
@@ -14,13 +16,21 @@ $g->join($_, 'lost') for qw(leaver slow);
 # --- a witness that has missed a change of the voters
 $g->join($_, 'lost', 'witness => true') for qw(witness gate);
 $g->take_down('witness');
-ok($lost->wait_for("SELECT converge.set_voters('{slow}')", ''), 'the other voters choose a single voter');
+ok($lost->wait_for("SELECT converge.set_voters('{slow}')", ''),
+	'the other voters choose a single voter');
 $g->bring_up('witness');
-ok($witness->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '4'), 'the witness is linked to all');
-$witness->fails_ok("SELECT converge.forget_peer('leaver')", '55006', qr/is connected/, 'the witness does not take a former voter for one');
+ok($witness->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '4'),
+	'the witness is linked to all');
+$witness->fails_ok(
+	"SELECT converge.forget_peer('leaver')",
+	'55006',
+	qr/is connected/,
+	'the witness does not take a former voter for one');
 $witness->runs_ok('SELECT converge.leave_group()', 'the witness leaves');
-is($witness->sql('SELECT witness FROM converge.nodes WHERE is_local'), 't', 'a witness that has left does not become a node that wants rows');
-ok($_->wait_for('SELECT count(*) FROM converge.nodes', '4'), $_->name . ' forgets the witness') for $lost, $leaver, $slow;
+is($witness->sql('SELECT witness FROM converge.nodes WHERE is_local'),
+	't', 'a witness that has left does not become a node that wants rows');
+ok($_->wait_for('SELECT count(*) FROM converge.nodes', '4'), $_->name . ' forgets the witness')
+  for $lost, $leaver, $slow;
 
 # --- the node that leaves gets a row when the others had everything, and then has the only copy
 $leaver->sql('INSERT INTO early VALUES (0)');
@@ -37,7 +47,10 @@ ok($says->(qr/to catch up: "slow"/), 'a node that leaves waits for a slow one');
 $lock{gate} = $g->server->background_psql('gate');
 $lock{gate}->query_safe('BEGIN; LOCK converge.roster');
 $lock{early}->quit;
-ok($gate->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND application_name = 'pg_converge membership'}, '1'),
+ok( $gate->wait_for(
+		q{SELECT count(*) FROM pg_stat_activity
+		WHERE wait_event_type = 'Lock' AND application_name = 'pg_converge membership'},
+		'1'),
 	'the slow node gets all that there was');
 $lost->sql('INSERT INTO late VALUES (1)');
 $leaver->wait_for('TABLE late', '1');

@@ -19,9 +19,11 @@ sub interrupt
 	my ($holder, $caller) = map { $server->background_psql($_, on_error_stop => 0) } 'a', $name;
 	my $waiting = "FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted";
 	$holder->query_safe("BEGIN; LOCK $table IN SHARE MODE");
-	$caller->query_until(qr/started/, "\\echo started\n" . $g->join_call($name, 'a', 'witness => true') . ";\n");
+	$caller->query_until(qr/started/,
+		"\\echo started\n" . $g->join_call($name, 'a', 'witness => true') . ";\n");
 	$a->wait_for("SELECT count(*) > 0 $waiting", 't');
-	$node->sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity
+	$node->sql(
+		"SELECT pg_cancel_backend(pid) FROM pg_stat_activity
 		WHERE query LIKE 'SELECT converge.join_group%' AND state = 'active'");
 	$caller->query('SELECT 1');
 	like($caller->{stderr}, qr/canceling statement/, "the join of $name is interrupted");
@@ -33,19 +35,31 @@ sub interrupt
 my $voters = "SELECT string_agg(v, ' ' ORDER BY v) FROM converge.voters() v";
 
 my $early = interrupt('early', 'converge.roster');
-is($early->sql('SELECT node_name, witness FROM converge.nodes'), 'early|t', 'the member has not admitted the interrupted witness');
-like($g->join('early', 'a', 'witness => true'), qr/has joined the group as a witness/, 'the next call goes on');
+is($early->sql('SELECT node_name, witness FROM converge.nodes'),
+	'early|t', 'the member has not admitted the interrupted witness');
+like(
+	$g->join('early', 'a', 'witness => true'),
+	qr/has joined the group as a witness/,
+	'the next call goes on');
 ok($a->wait_for($voters, 'a b early'), 'the witness votes after the second call');
 
 my $late = interrupt('late', 'converge.votes');
-is($late->sql('SELECT count(*) FROM converge.nodes'), '4', 'a witness that is interrupted late knows all members');
+is($late->sql('SELECT count(*) FROM converge.nodes'),
+	'4', 'a witness that is interrupted late knows all members');
 $g->join('late', 'a', 'witness => true');
-ok($a->wait_for($voters, 'a b early late'), 'a witness that was interrupted late votes after the next call');
-like(($late->try($g->join_call('late', 'a', 'witness => true')))[2], qr/already joined, skipping/, 'one more call does nothing');
+ok($a->wait_for($voters, 'a b early late'),
+	'a witness that was interrupted late votes after the next call');
+like(
+	($late->try($g->join_call('late', 'a', 'witness => true')))[2],
+	qr/already joined, skipping/,
+	'one more call does nothing');
 
 $g->database('other');
 $g->create('other');
-$late->fails_ok($g->join_call('late', 'other', 'witness => true'), '55000', qr/belongs to a different group/,
+$late->fails_ok(
+	$g->join_call('late', 'other', 'witness => true'),
+	'55000',
+	qr/belongs to a different group/,
 	'a witness cannot join another group');
 
 done_testing();

@@ -1,5 +1,5 @@
-# test/passed.sh and test/tap.pl on a small tree of their own: what is left out when a run is resumed,
-# and what is never taken for a pass.
+# test/passed.sh and test/tap.pl on a small tree of their own: what is left out when a run is
+# resumed, and what is never taken for a pass.
 use strict;
 use warnings;
 use File::Find;
@@ -11,7 +11,12 @@ use Test::More;
 my $source = $ENV{TESTDIR};
 my $tree = File::Temp->newdir;
 
-sub slurp { my ($path) = @_; return do { local (@ARGV, $/) = $path; <> } // '' }
+sub slurp
+{
+	my ($path) = @_;
+	return do { local (@ARGV, $/) = $path; <> }
+	  // '';
+}
 
 sub put
 {
@@ -28,8 +33,21 @@ sub put
 sub run
 {
 	my ($commands, %env) = @_;
-	local %ENV = (PATH => $ENV{PATH}, CVG_RESUME => 1, CVG_WORK => "$tree/build", TESTLOGDIR => "$tree/build/log", %env);
-	IPC::Run::run([ 'bash', '-c', "cd '$tree'; . tools/lib.sh; . test/passed.sh; resume_begin build/bin/pg_config; $commands" ], '>&', \my $said);
+	local %ENV = (
+		PATH => $ENV{PATH},
+		CVG_RESUME => 1,
+		CVG_WORK => "$tree/build",
+		TESTLOGDIR => "$tree/build/log",
+		%env);
+	IPC::Run::run(
+		[
+			'bash',
+			'-c',
+			"cd '$tree'; . tools/lib.sh; . test/passed.sh; "
+			  . "resume_begin build/bin/pg_config; $commands"
+		],
+		'>&',
+		\my $said);
 	return $said // '';
 }
 
@@ -45,12 +63,17 @@ my $level = q{as_one_test unit echo '7 passed, 0 failed'};
 my ($ran, $left_out) = ("7 passed, 0 failed\n", "# 7 passed in an earlier run: unit\n");
 is(run($level), $ran, 'a level runs');
 is(run($level), $left_out, 'a level that has passed is left out the next time');
-is(run("{ $level; echo '2 passed, 1 failed'; } >build/out; count_cases build/out"), "9 1 0 7\n", 'the cases of a level that is left out count as earlier ones');
+is(run("{ $level; echo '2 passed, 1 failed'; } >build/out; count_cases build/out"),
+	"9 1 0 7\n", 'the cases of a level that is left out count as earlier ones');
 is(run($level, CVG_RESUME => ''), $ran, 'other targets than test-long always run a level');
 is(run($level, $_ => 2), $ran, "a level runs again with another $_") for qw(BUILD LAG SEED SETUP);
-is(run($level, JOBS => 1), $left_out, 'a level does not run again for an option that changes nothing');
+is(run($level, JOBS => 1),
+	$left_out, 'a level does not run again for an option that changes nothing');
 
-for my $change ([ 'code', 'an edited file' ], [ 'new', 'a new file' ], [ 'build/bin/postgres', 'another server' ])
+for my $change (
+	[ 'code', 'an edited file' ],
+	[ 'new', 'a new file' ],
+	[ 'build/bin/postgres', 'another server' ])
 {
 	my ($path, $what) = @$change;
 	my $before = -e "$tree/$path" && slurp("$tree/$path");
@@ -60,7 +83,8 @@ for my $change ([ 'code', 'an edited file' ], [ 'new', 'a new file' ], [ 'build/
 }
 is(run($level), $left_out, 'the pass counts again when all is as it was');
 
-is(run('as_one_test unit false', ANEW => 1) . run($level), $ran, 'ANEW runs a level, and its failure is not hidden by the older pass');
+is(run('as_one_test unit false', ANEW => 1) . run($level),
+	$ran, 'ANEW runs a level, and its failure is not hidden by the older pass');
 for my $case (
 	[ 'a failure', q{echo '1 passed, 1 failed'} ],
 	[ 'an exit code', q{echo '1 passed, 0 failed'; exit 1} ],
@@ -75,42 +99,55 @@ for my $case (
 
 # --- TAP files ----------------------------------------------------------------------------
 my %tap = (
-	good       => '1..1\nok 1',
-	bad        => '1..1\nnot ok 1',
-	skips      => '1..0 # SKIP there is no such program',
-	in_part    => '1..2\nok 1\nok 2 # skip there is no pooler',
-	other      => '1..2\nok 1\nok 2 # skip does not apply: not on this server',
-	good_trap  => '1..1\nok 1',
-	segfault   => '1..1\nok 1');
+	good => '1..1\nok 1',
+	bad => '1..1\nnot ok 1',
+	skips => '1..0 # SKIP there is no such program',
+	in_part => '1..2\nok 1\nok 2 # skip there is no pooler',
+	other => '1..2\nok 1\nok 2 # skip does not apply: not on this server',
+	good_trap => '1..1\nok 1',
+	segfault => '1..1\nok 1');
 put("t/$_.pl", qq{print "$tap{$_}\\n";\n}) for keys %tap;
 put('t/kills.pl', "kill 'KILL', getppid;\n");
 put('build/log/good_a.log', "LOG:  server process (PID 7) was terminated by signal 9: Killed\n");
 put('build/log/good_trap_a.log', qq{TRAP: failed Assert("false"), File: "a.c", Line: 1, PID: 7\n});
-put('build/log/segfault_a.log', qq{LOG:  background worker "w" (PID 7) was terminated by signal 11: Segmentation fault\n});
+put('build/log/segfault_a.log',
+	qq{LOG:  background worker "w" (PID 7) was terminated by signal 11: Segmentation fault\n});
 my $files = join ' ', map { "t/$_.pl" } sort keys %tap;
 my $recorded = "for file in $files; do passed_earlier \$file || true; done";
 
 my $said = run("perl test/tap.pl -j 2 $files | record_passes");
-like($said, qr/^3 passed, 3 failed$/m, 'a crash fails a file whose own checks pass, and a kill does not');
+like(
+	$said,
+	qr/^3 passed, 3 failed$/m,
+	'a crash fails a file whose own checks pass, and a kill does not');
 like($said, qr/^not ok - good_trap_a\.log: TRAP: /m, 'the log with the crash is named');
-is(join('', sort $said =~ /^# (?:skipped|does not apply).*\n/mg), <<'SAID', 'skips are named with their reasons');
+is(join('', sort $said =~ /^# (?:skipped|does not apply).*\n/mg),
+	<<'SAID', 'skips are named with their reasons');
 # does not apply: t/other.pl: not on this server
 # skipped in part: t/in_part.pl: there is no pooler
 # skipped: t/skips.pl: there is no such program
 SAID
-is(join(' ', run($recorded) =~ m{t/(\w+)}g), 'good other', 'only files that have passed without a skip are recorded');
+is(join(' ', run($recorded) =~ m{t/(\w+)}g),
+	'good other', 'only files that have passed without a skip are recorded');
 
 run('perl test/tap.pl t/other.pl t/kills.pl t/good.pl | record_passes', SEED => 3);
-is(join(' ', run($recorded, SEED => 3) =~ m{t/(\w+)}g), 'other', 'a run that is killed keeps what it had passed');
+is(join(' ', run($recorded, SEED => 3) =~ m{t/(\w+)}g),
+	'other', 'a run that is killed keeps what it had passed');
 
 # --- lists that must be complete ----------------------------------------------------------
 # These say where things are, or are set by tests for the programs that they start.
 my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
-  qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE JAVA_OPTS LD_PRELOAD NODE_PATH PATH PGAPPNAME
-  PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE PYTHONPATH TESTDIR TESTLOGDIR);
+  qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE JAVA_OPTS LD_PRELOAD NODE_PATH PATH
+  PGAPPNAME PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE
+  PYTHONPATH TESTDIR TESTLOGDIR);
 my %read;
-find(sub { $read{$_} = 1 for /\.(p[lm]|[ch])$/ ? slurp($_) =~ /(?:\$ENV\{|getenv\(")([A-Z_]+)/g : () }, "$source/test");
-is(join(' ', grep { !$known{$_} && !/^CVG_/ } sort keys %read), '', 'all variables that tests read are in CVG_TEST_OPTIONS of test/passed.sh');
+find(
+	sub {
+		$read{$_} = 1 for /\.(p[lm]|[ch])$/ ? slurp($_) =~ /(?:\$ENV\{|getenv\(")([A-Z_]+)/g : ();
+	},
+	"$source/test");
+is(join(' ', grep { !$known{$_} && !/^CVG_/ } sort keys %read),
+	'', 'all variables that tests read are in CVG_TEST_OPTIONS of test/passed.sh');
 
 my ($levels) = slurp("$source/test/run.sh") =~ /^\tlong\)\n\s*levels=\$\{\*:-(.*)\}/m;
 my ($nightly) = slurp("$source/.github/workflows/test.yml") =~ /level: \[(.*)\]/;

@@ -17,11 +17,14 @@ $one->sql("INSERT INTO t VALUES ($_)") for 2, 3;
 $one->wait_for('SELECT confirmed_seq >= (SELECT max(seq) FROM converge.log) FROM converge.node');
 $_->server->stop for $one, $two;
 $g->{nodes}{a} = $one = $one->on_copy('a_moved', 'a');
-ok($one->wait_for(q{SELECT replica_id <> 'a' FROM converge.node_info()}), 'a node that has moved takes a new replica id');
+ok($one->wait_for(q{SELECT replica_id <> 'a' FROM converge.node_info()}),
+	'a node that has moved takes a new replica id');
 
 $g->set_peers('c', 'a');
 $three->resume('a');
-ok($three->happens('SELECT count(*) FROM t', '3'), 'the third node gets the entries of the former id');
-is($three->sql('SELECT count(*) FROM converge.stat_resync'), '0', 'the entries of the former id come without a resync');
+ok( $three->happens('SELECT count(*) FROM t', '3'),
+	'the third node gets the entries of the former id');
+is($three->sql('SELECT count(*) FROM converge.stat_resync'),
+	'0', 'the entries of the former id come without a resync');
 
 done_testing();

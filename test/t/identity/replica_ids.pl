@@ -15,8 +15,12 @@ $g->replicate('t');
 sub know
 {
 	my ($node, $from, $n) = @_;
-	$node->sql("INSERT INTO converge.origins SELECT $from + i, 'b~' || $from + i, 0 FROM generate_series(1, $n) i;
-		INSERT INTO converge.progress (origin, seq, stamp, horizon, floor, own_seq) SELECT $from + i, 5, 1, 1, 5, 0 FROM generate_series(1, $n) i");
+	$node->sql(
+		"INSERT INTO converge.origins SELECT $from + i, 'b~' || $from + i, 0
+			FROM generate_series(1, $n) i;
+		INSERT INTO converge.progress (origin, seq, stamp, horizon, floor, own_seq)
+			SELECT $from + i, 5, 1, 1, 5, 0 FROM generate_series(1, $n) i"
+	);
 }
 
 sub rename_node
@@ -31,7 +35,8 @@ $_->server->restart for $a, $b;
 $_->wait_ready for $a, $b;
 
 # The entry after the stable clock has grown names all that it has grown for.
-ok($_->wait_for(q{SELECT stable::text LIKE '%b~1766%' FROM converge.node}), 'the stable clock covers the past replica ids on ' . $_->name) for $a, $b;
+ok( $_->wait_for(q{SELECT stable::text LIKE '%b~1766%' FROM converge.node}),
+	'the stable clock covers the past replica ids on ' . $_->name) for $a, $b;
 for my $i (1 .. 3)
 {
 	$b->sql("INSERT INTO t VALUES ($i * 2)");
@@ -39,18 +44,34 @@ for my $i (1 .. 3)
 	$a->sql("INSERT INTO t VALUES ($i * 2 + 1)");
 	$g->converged_ok('a writes', 't');
 }
-cmp_ok($a->sql('SELECT octet_length(body) FROM converge.log WHERE origin = (SELECT origin FROM converge.node) ORDER BY seq DESC LIMIT 1'),
-	'<', 200, 'an entry does not name all past replica ids');
+cmp_ok(
+	$a->sql(
+		'SELECT octet_length(body) FROM converge.log
+		WHERE origin = (SELECT origin FROM converge.node) ORDER BY seq DESC LIMIT 1'
+	),
+	'<',
+	200,
+	'an entry does not name all past replica ids');
 $b->server->stop;
 
-unlike(slurp_file($a->server->logfile), qr/available replica ids are in use/, 'nothing is said of many replica ids');
+unlike(
+	slurp_file($a->server->logfile),
+	qr/available replica ids are in use/,
+	'nothing is said of many replica ids');
 rename_node('c');
 $a->wait_ready;
-like(slurp_file($a->server->logfile), qr/WARNING:  769 of the 1024 available replica ids are in use/, 'one more replica id causes a warning');
+like(
+	slurp_file($a->server->logfile),
+	qr/WARNING:  769 of the 1024 available replica ids are in use/,
+	'one more replica id causes a warning');
 
 know($a, 2000, 255);
 rename_node('e');
-$a->fails_ok('INSERT INTO t VALUES (1)', '54000', qr/too many replica ids.*The limit is 1024.*rebuild the group/s, 'a writer is told when no replica id is left');
+$a->fails_ok(
+	'INSERT INTO t VALUES (1)',
+	'54000',
+	qr/too many replica ids.*The limit is 1024.*rebuild the group/s,
+	'a writer is told when no replica id is left');
 rename_node('c');
 $a->wait_ready;
 $a->sql('INSERT INTO t VALUES (1)');

@@ -26,13 +26,15 @@ sub restore_snapshot
 {
 	my ($node, $name) = @_;
 	my $data = $node->server->data_dir;
-	PostgreSQL::Test::Utils::system_or_bail('find', $data, '-type', 'f', '!', '-name', 'pg_control', '-delete');
-	PostgreSQL::Test::Utils::system_or_bail('cp', '-R', $node->server->backup_dir . "/$name/.", $data);
+	PostgreSQL::Test::Utils::system_or_bail('find', $data, '-type', 'f', '!', '-name',
+		'pg_control', '-delete');
+	PostgreSQL::Test::Utils::system_or_bail('cp', '-R', $node->server->backup_dir . "/$name/.",
+		$data);
 	$node->start;
 	$node->wait_ready;
 }
 
-# --- as many entries are written as were lost ------------------------------------------------------
+# --- as many entries are written as were lost -----------------------------------------------------
 take_snapshot($a, 'first');
 $a->sql('INSERT INTO t VALUES (1)');
 $g->converged_ok('an entry after the snapshot', 't');
@@ -43,23 +45,29 @@ restore_snapshot($a, 'first');
 is($a->sql($replica_id), 'a', 'the node is set back and does not know it');
 
 my $writer = $a->server->background_psql('postgres');
-$writer->query_until(qr/sent/, "SET converge.write_consistency = 'quorum';\n\\echo sent\nINSERT INTO t VALUES (10);\n");
-ok($a->wait_for('SELECT count(*) FROM t WHERE id = 10', '1'), 'the node commits another entry under a lost number');
+$writer->query_until(qr/sent/,
+	"SET converge.write_consistency = 'quorum';\n\\echo sent\nINSERT INTO t VALUES (10);\n");
+ok( $a->wait_for('SELECT count(*) FROM t WHERE id = 10', '1'),
+	'the node commits another entry under a lost number');
 
 # a hears from b, and b cannot ask a
 $g->fault('heal', 'a', 'b');
-ok($a->wait_for('SELECT count(*) FROM t WHERE id = 2', '1') && $a->counted('entries'), 'the node hears how far the others are');
-my $waiting = "SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'INSERT%(10)%' AND state = 'active'";
+ok($a->wait_for('SELECT count(*) FROM t WHERE id = 2', '1') && $a->counted('entries'),
+	'the node hears how far the others are');
+my $waiting =
+  "SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'INSERT%(10)%' AND state = 'active'";
 is($a->sql($waiting), '1', 'the commit still waits');
 
 $g->heal('a', 'b');
-is($writer->query_safe('SELECT reached FROM converge.last_write()'), 't', 'the commit reaches its quorum under the new replica id');
-is($b->sql('SELECT count(*) FROM t WHERE id = 10'), '1', 'a second node really has the confirmed commit');
+is($writer->query_safe('SELECT reached FROM converge.last_write()'),
+	't', 'the commit reaches its quorum under the new replica id');
+is($b->sql('SELECT count(*) FROM t WHERE id = 10'),
+	'1', 'a second node really has the confirmed commit');
 isnt($a->sql($replica_id), 'a', 'the node has taken a new replica id');
 $g->converged_ok('after a node was set back', 't');
 $writer->quit;
 
-# --- only a node without a link to this one has the lost entries ------------------------------------
+# --- only a node without a link to this one has the lost entries ----------------------------------
 take_snapshot($_, 'second') for $a, $b;
 my $before = $a->sql($replica_id);
 $a->sql('INSERT INTO t VALUES (20)');
@@ -69,7 +77,8 @@ $_->server->stop for $a, $b;
 # b hears of c's progress, and cannot take anything from it
 $g->fault('cut', 'b', 'c');
 restore_snapshot($_, 'second') for $b, $a;
-ok($a->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()"), 'a relayed report tells the node of its loss');
+ok($a->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()"),
+	'a relayed report tells the node of its loss');
 $g->heal('b', 'c');
 $g->converged_ok('the entry comes back', 't');
 is($a->sql('SELECT count(*) FROM t WHERE id = 20'), '1', 'the lost entry is back on its origin');

@@ -12,7 +12,10 @@ my $built = Converge::built_release('0.5.0');
 my $g = bless { names => [], nodes => {} }, 'Group';
 for my $name (qw(paris london rome))
 {
-	$g->{server} = Converge::new_server($name, cluster => { install_path => Release::copy($built) }, init => { allows_streaming => 1 });
+	$g->{server} = Converge::new_server(
+		$name,
+		cluster => { install_path => Release::copy($built) },
+		init => { allows_streaming => 1 });
 	$g->server->start;
 	$g->server->safe_psql('postgres', 'CREATE ROLE replicator LOGIN');
 	$g->database($name);
@@ -55,19 +58,23 @@ sub work
 	my $values = $london->sql(
 		"INSERT INTO orders SELECT FROM generate_series(1, 20) RETURNING 'orders', id;
 		INSERT INTO narrow DEFAULT VALUES RETURNING 'narrow', id;
-		SELECT 'ticket', nextval('ticket') FROM generate_series(1, $n); SELECT 'pooled', nextval('pooled') FROM generate_series(1, $n / 50)");
+		SELECT 'ticket', nextval('ticket') FROM generate_series(1, $n);
+		SELECT 'pooled', nextval('pooled') FROM generate_series(1, $n / 50)"
+	);
 	my %repeated = map { s/\|.*//r => 1 } grep { $drawn{$_}++ } split /\n/, $values;
 	return join ' ', sort keys %repeated;
 }
 
-$paris->sql(q{CREATE TABLE orders (id serial PRIMARY KEY); CREATE TABLE narrow (id smallserial PRIMARY KEY);
+$paris->sql(
+	q{CREATE TABLE orders (id serial PRIMARY KEY); CREATE TABLE narrow (id smallserial PRIMARY KEY);
 	CREATE SEQUENCE ticket; CREATE SEQUENCE pooled INCREMENT 50; CREATE SEQUENCE invoice});
 $g->create('paris');
 $g->join('london', 'paris');
 work(100);
 $london->sql(q{SELECT nextval('invoice')});
 sync();
-my $kinds = q{SELECT string_agg(DISTINCT kind, ' ') FROM converge.sequence_marks WHERE share = 2 AND sequence ~ 'invoice'};
+my $kinds = q{SELECT string_agg(DISTINCT kind, ' ') FROM converge.sequence_marks
+	WHERE share = 2 AND sequence ~ 'invoice'};
 is($paris->sql($kinds), 'drawn', '0.5.0 has written its marks');
 $server->backup('of_0_5');
 
@@ -83,7 +90,11 @@ is(work(5000), '', 'a failover to the new library skips what a mark of 0.5.0 cov
 
 # --- the other node still runs 0.5.0 ---
 $london->sql('ALTER EXTENSION pg_converge UPDATE');
-$london->fails_ok(q{SELECT converge.set_id_share_range('1-8')}, '55000', qr/until all nodes run pg_converge 0.6.0/, 'a range of offsets is refused beside 0.5.0');
+$london->fails_ok(
+	q{SELECT converge.set_id_share_range('1-8')},
+	'55000',
+	qr/until all nodes run pg_converge 0.6.0/,
+	'a range of offsets is refused beside 0.5.0');
 sync();
 $server->backup('mixed');
 work(9000);
@@ -104,19 +115,24 @@ $server->backup('updated');
 work(500);
 fail_over('updated');
 is(work(500), '', 'a failover after the update repeats no id');
-cmp_ok($london->sql(q{SELECT nextval('invoice')}) - $before, '<', 40000, 'a failover skips only the least margin of a quiet sequence');
+cmp_ok($london->sql(q{SELECT nextval('invoice')}) - $before,
+	'<', 40000, 'a failover skips only the least margin of a quiet sequence');
 sync();
 fail_over('of_0_5');
 sync();
 is(work(500), '', 'a backup of 0.5.0 in an updated group repeats no id');
 sync();
-is($paris->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'reused'}), '', 'check() has no complaint');
+is($paris->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'reused'}),
+	'', 'check() has no complaint');
 
 # --- a range of sequence offsets ---
 $london->sql('ALTER EXTENSION pg_converge UPDATE');
 $_->wait_for(q{SELECT converge.all_run('0.6.0')}) for $g->nodes;
 $_->sql(q{SELECT converge.set_id_share_range('9-16')}) for $g->nodes;
-$rome->fails_ok($g->join_call('rome', 'paris'), '0A000', qr/needs pg_converge 0.6.0 or later.*limited to sequence offsets 9-16/s,
+$rome->fails_ok(
+	$g->join_call('rome', 'paris'),
+	'0A000',
+	qr/needs pg_converge 0.6.0 or later.*limited to sequence offsets 9-16/s,
 	'a node of 0.5.0 cannot join a group with a range');
 
 done_testing();

@@ -17,13 +17,17 @@ $g->converged_ok('three nodes', 't');
 sub asked
 {
 	my ($node, $function) = @_;
-	return "SELECT count(*) > 0 FROM pg_stat_activity WHERE query LIKE '%converge.$function(%' AND pid <> pg_backend_pid()";
+	return "SELECT count(*) > 0 FROM pg_stat_activity "
+	  . "WHERE query LIKE '%converge.$function(%' AND pid <> pg_backend_pid()";
 }
 
 sub take_away
 {
 	my ($node, $function) = @_;
-	$node->sql("ALTER EXTENSION pg_converge DROP FUNCTION converge.$function(bytea); DROP FUNCTION converge.$function(bytea)");
+	$node->sql(
+		"ALTER EXTENSION pg_converge DROP FUNCTION converge.$function(bytea);
+		DROP FUNCTION converge.$function(bytea)"
+	);
 	for my $other (grep { $_ != $node } $g->nodes)
 	{
 		$other->pause($node->name);
@@ -45,10 +49,14 @@ my $load = $a->start_load('-T', 100000, '-f', $script);
 for my $round (1 .. 3)
 {
 	my $last = $a->sql('SELECT last_seq FROM converge.node_info()');
-	ok($a->wait_for("SELECT bool_and(last_seq - kept_entries > $last) FROM converge.hints, converge.node_info()", 't'),
+	ok( $a->wait_for(
+			"SELECT bool_and(last_seq - kept_entries > $last)
+			FROM converge.hints, converge.node_info()",
+			't'),
 		"what was committed by now is acknowledged, while more comes ($round)");
 }
-is($a->sql("SELECT converge.wait_for_sync('100s')"), 't', 'who waits for all that is committed gets an answer');
+is($a->sql("SELECT converge.wait_for_sync('100s')"),
+	't', 'who waits for all that is committed gets an answer');
 ok($a->stop_load($load), 'the load stops');
 $g->converged_ok('after the load', 't');
 
@@ -61,7 +69,15 @@ $g->converged_ok('with follow() and pull() side by side', 't');
 
 # --- rights ------------------------------------------------------------------------------------
 $a->sql('CREATE ROLE stranger; GRANT USAGE ON SCHEMA converge TO stranger');
-$a->fails_ok("SET ROLE stranger; SELECT converge.follow('\\x01')", '42501', qr/permission denied for function follow/, 'follow() is only for peers');
-$a->fails_ok("SELECT converge.follow('\\x02')", '08P01', qr/invalid request/, 'follow() refuses an unknown version');
+$a->fails_ok(
+	"SET ROLE stranger; SELECT converge.follow('\\x01')",
+	'42501',
+	qr/permission denied for function follow/,
+	'follow() is only for peers');
+$a->fails_ok(
+	"SELECT converge.follow('\\x02')",
+	'08P01',
+	qr/invalid request/,
+	'follow() refuses an unknown version');
 
 done_testing();

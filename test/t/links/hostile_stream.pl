@@ -47,7 +47,8 @@ $h->refused('a frame without its history', $invalid, [ '7a' . substr(packed($ent
 $h->refused('a frame in a frame', qr/invalid message/, [ packed(packed($entries)), $head ]);
 
 $h->serve([ map { packed($_) } @before, $entries, $head ]);
-ok($a->wait_for('SELECT v FROM t WHERE id = 1000', 'of b'), 'valid frames of the false peer are applied');
+ok( $a->wait_for('SELECT v FROM t WHERE id = 1000', 'of b'),
+	'valid frames of the false peer are applied');
 $h->mend;
 
 done_testing();

@@ -19,7 +19,8 @@ ok($a->wait_for("SELECT count(*) $senders", '19'), 'each of the other links has 
 # The mean of how often they have slept, and the heartbeats so far.
 sub sleeps
 {
-	return split /\|/, $a->sql(qq{
+	return split /\|/, $a->sql(
+		qq{
 		SELECT avg(substring(pg_read_file('/proc/' || pid || '/status')
 							 FROM '\\nvoluntary_ctxt_switches:\\s+(\\d+)')::int8),
 			   extract(epoch FROM now()) / extract(epoch FROM current_setting('converge.heartbeat_interval')::interval)
@@ -33,7 +34,8 @@ for my $id (1 .. 10)
 	$e->wait_for('SELECT max(id) FROM t', $id);
 }
 my @after = sleeps();
-cmp_ok(($after[0] - $before[0]) / (10 + $after[1] - $before[1]), '<', 10, 'an idle sender wakes only a few times for a change or a heartbeat');
+cmp_ok(($after[0] - $before[0]) / (10 + $after[1] - $before[1]),
+	'<', 10, 'an idle sender wakes only a few times for a change or a heartbeat');
 $e->resume('b');
 $g->converged_ok('all have the changes', 't');
 

@@ -17,7 +17,8 @@ sub end_senders
 }
 
 end_senders();
-$a->sql("INSERT INTO big SELECT 1, string_agg(md5(i::text), '') FROM generate_series(1, 8 * 32768) i");
+$a->sql(
+	"INSERT INTO big SELECT 1, string_agg(md5(i::text), '') FROM generate_series(1, 8 * 32768) i");
 $g->resume;
 my $sum = 'SELECT length(v), md5(v) FROM big';
 ok($b->wait_for($sum, $a->sql($sum)), 'a value of 8 MiB arrives');
@@ -25,9 +26,11 @@ end_senders();
 
 my $of_log = <<'SQL';
 FROM pg_stat_all_tables WHERE relid IN
-	(SELECT reltoastrelid FROM pg_class WHERE relnamespace = 'converge'::regnamespace AND relname ~ '^log_')
+	(SELECT reltoastrelid FROM pg_class
+	WHERE relnamespace = 'converge'::regnamespace AND relname ~ '^log_')
 SQL
 $a->wait_for("SELECT sum(n_tup_ins) > 1000 AND sum(idx_tup_fetch) >= sum(n_tup_ins) $of_log", 't');
-cmp_ok($a->sql("SELECT sum(idx_tup_fetch) / sum(n_tup_ins) $of_log"), '<', 2, 'each chunk of a large value is read from the log once');
+cmp_ok($a->sql("SELECT sum(idx_tup_fetch) / sum(n_tup_ins) $of_log"),
+	'<', 2, 'each chunk of a large value is read from the log once');
 
 done_testing();

@@ -28,7 +28,9 @@ sub errors { return $a->sql("SELECT errors FROM converge.stat_peers WHERE name =
 sub failed_again
 {
 	my ($errors) = @_;
-	return $a->wait_for("SELECT errors >= $errors FROM converge.stat_peers WHERE name = 'b' AND state = 'failed'", 't');
+	return $a->wait_for(
+		"SELECT errors >= $errors FROM converge.stat_peers WHERE name = 'b' AND state = 'failed'",
+		't');
 }
 
 # Until the pause is one of half an hour at least: the first one is 200 ms, and each twice as long.
@@ -45,13 +47,15 @@ sub fail_often
 	}
 	return $tried;
 }
-is(fail_often(), 16, 'each greeting makes a try to reach the peer, however long the pause would be');
+is(fail_often(), 16,
+	'each greeting makes a try to reach the peer, however long the pause would be');
 
 # It greets while a try is under way that is in vain.
 my $errors = errors();
 $g->fault($_, 'a', 'b') for qw(heal hang);
 greet();
-ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'connecting'), 'a try to reach the peer gets no answer');
+ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'connecting'),
+	'a try to reach the peer gets no answer');
 greet();
 $g->fault('cut', 'a', 'b');
 ok(failed_again($errors + 2), 'a greeting counts during a try, too');
@@ -64,7 +68,8 @@ ok($a->wait_for('SELECT count(*) FROM t', '1'), 'the peer is back, and its rows 
 fail_often();
 $b->sql('INSERT INTO t VALUES (2)');
 $g->fault('heal', 'a', 'b');
-is($a->sql("SELECT converge.join('b')"), 't', 'who joins the peer does not wait for the end of a pause');
+is($a->sql("SELECT converge.join('b')"),
+	't', 'who joins the peer does not wait for the end of a pause');
 is($a->sql('SELECT count(*) FROM t'), '2', 'the node has the rows of the peer that it has joined');
 
 # peer_pause() holds from its commit on, though it is the manager that stops receivers.

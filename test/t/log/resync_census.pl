@@ -27,7 +27,8 @@ ok($node->wait_for('SELECT count(*) FROM t', 1), 'the row that the backup lacks 
 cut_log($peer);
 $third->resume('a');
 $g->converged_ok('the writer of the row learns of the delete by a resync', 't');
-ok($peer->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'the tombstone of the row is forgotten');
+ok($peer->wait_for('SELECT count(*) FROM converge.tombstones', 0),
+	'the tombstone of the row is forgotten');
 $node->server->stop;
 
 my $server = PostgreSQL::Test::Cluster->new('restored');
@@ -39,7 +40,10 @@ $node->wait_ready;
 my $holder = $peer->server->background_psql('postgres');
 $holder->query_safe('BEGIN; LOCK t');
 $node->resume('a');
-ok($peer->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE query ~ 'missing_rows' AND wait_event_type = 'Lock'"),
+ok( $peer->wait_for(
+		"SELECT count(*) > 0 FROM pg_stat_activity
+		WHERE query ~ 'missing_rows' AND wait_event_type = 'Lock'"
+	),
 	'the restored node has counted its rows');
 # The peer waits only two seconds for the lock, so from here on the receiver is held up instead.
 my $receiver = $node->freeze($node->worker_pids('receiver'));
@@ -50,6 +54,7 @@ $node->pause('c');
 $node->thaw($receiver);
 ok($node->wait_for(resync_of('a', 'state'), 'done'), 'the resync ends');
 is($node->sql('SELECT id FROM t'), 1, 'neither deleted row is left after the resync');
-ok($server->log_contains('has to compare keys again'), 'the resync has compared keys a second time');
+ok($server->log_contains('has to compare keys again'),
+	'the resync has compared keys a second time');
 
 done_testing();

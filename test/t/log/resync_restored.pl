@@ -20,7 +20,9 @@ SELECT converge.replicate(t) FROM unnest('{t,keyless,parted}'::regclass[]) t;
 SET converge.default_state = 'outside';
 SELECT converge.replicate('outside');
 SQL
-$a->sql("INSERT INTO t SELECT i, 'first', 5 FROM generate_series(1, 20000) i; INSERT INTO keyless VALUES ('stays'), ('goes');
+$a->sql(
+	"INSERT INTO t SELECT i, 'first', 5 FROM generate_series(1, 20000) i;
+	INSERT INTO keyless VALUES ('stays'), ('goes');
 	INSERT INTO outside VALUES (1), (2); INSERT INTO parted VALUES (1), (11), (12)");
 $b->sql("INSERT INTO t VALUES (-1, 'of b'), (-2, 'of b')");
 $g->converged_ok('two nodes', @tables);
@@ -31,12 +33,18 @@ $b->start;
 $b->wait_ready;
 $b->resume('a');
 
-$a->sql("DELETE FROM t WHERE id IN (-1, 1, 2, 3); DELETE FROM keyless WHERE v = 'goes'; DELETE FROM outside WHERE id = 1;
+$a->sql(
+	"DELETE FROM t WHERE id IN (-1, 1, 2, 3); DELETE FROM keyless WHERE v = 'goes';
+	DELETE FROM outside WHERE id = 1;
 	DELETE FROM parted WHERE id = 11");
 $b->sql("INSERT INTO t VALUES (-3, 'lost with the disk')");
 $g->converged_ok('rows are deleted', @tables);
-ok($a->wait_for('SELECT count(*) FROM converge.tombstones', 0), 'the tombstones of the deleted rows are forgotten');
-$a->sql("INSERT INTO t VALUES (2, 'another row', 1); UPDATE t SET v = 'changed' WHERE id = 4; DROP TABLE parted_old");
+ok( $a->wait_for('SELECT count(*) FROM converge.tombstones', 0),
+	'the tombstones of the deleted rows are forgotten');
+$a->sql(
+	"INSERT INTO t VALUES (2, 'another row', 1); UPDATE t SET v = 'changed' WHERE id = 4;
+	DROP TABLE parted_old"
+);
 $b->server->stop;
 cut_log($a);
 
@@ -49,11 +57,15 @@ $g->set_peers('a', 'b');
 $b->sql("INSERT INTO t VALUES (-4, 'after the restore')");
 $b->resume('a');
 $g->converged_ok('the restored node catches up by itself', qw(t keyless outside));
-is($b->sql("SELECT string_agg(concat_ws(':', id, v, hits::int8), ', ' ORDER BY id) FROM t WHERE id < 5"),
+is( $b->sql(
+		"SELECT string_agg(concat_ws(':', id, v, hits::int8), ', ' ORDER BY id) FROM t WHERE id < 5"
+	),
 	'-4:after the restore:0, -3:lost with the disk:0, -2:of b:0, 2:another row:1, 4:changed:5',
 	'deleted rows are gone, a key that was used again has only its new row, and no write is lost');
-is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM parted"), '1 12', 'a partition that only the peer has dropped is left alone');
-is($b->sql(resync_of('a', 'state, bytes_received < 20000')), 'done|t', 'the resync does not send the whole table');
+is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM parted"),
+	'1 12', 'a partition that only the peer has dropped is left alone');
+is($b->sql(resync_of('a', 'state, bytes_received < 20000')),
+	'done|t', 'the resync does not send the whole table');
 ok($b->wait_for("SELECT count(*) FROM converge.tombstones", 0), 'no tombstone stays');
 
 done_testing();

@@ -8,12 +8,14 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
 my @owners = map { $_->as_owner } $g->nodes;
-$g->migrate(join ';', map { "CREATE TABLE $_ (id serial PRIMARY KEY, label text)" } qw(tax unit visit));
+$g->migrate(join ';',
+	map { "CREATE TABLE $_ (id serial PRIMARY KEY, label text)" } qw(tax unit visit));
 
 $g->pause;
 for my $owner (@owners)
 {
-	my $migration = $owner->server->background_psql($owner->dbname, extra_params => [qw(-U application)]);
+	my $migration =
+	  $owner->server->background_psql($owner->dbname, extra_params => [qw(-U application)]);
 	$owner->sql("INSERT INTO tax (label) VALUES ('before')");
 	$migration->query(<<'SQL');
 BEGIN;
@@ -29,20 +31,33 @@ INSERT INTO colour (label) VALUES ('seed');
 COMMIT;
 SQL
 	$migration->quit;
-	$owner->sql("DELETE FROM tax WHERE label = 'deleted'; UPDATE tax SET rate = 7; INSERT INTO tax (label) VALUES ('after')");
+	$owner->sql(
+		"DELETE FROM tax WHERE label = 'deleted'; UPDATE tax SET rate = 7;
+		INSERT INTO tax (label) VALUES ('after')"
+	);
 }
-$owners[0]->sql("BEGIN; ALTER TABLE colour RENAME TO color; INSERT INTO color (label) VALUES ('only here'); COMMIT");
+$owners[0]->sql(
+	"BEGIN; ALTER TABLE colour RENAME TO color;
+	INSERT INTO color (label) VALUES ('only here'); COMMIT"
+);
 cut_log($g->nodes);
 $g->resume;
 $g->converged_ok('after the same migration on both', qw(tax unit visit color));
 
-my $doubled = q{SELECT string_agg("table" || ' ' || (remote_row ->> 'label'), ', ' ORDER BY "table") FROM converge.conflicts WHERE conflict_type = 'inserted_twice'};
+my $doubled = q{SELECT string_agg("table" || ' ' || (remote_row ->> 'label'), ', ' ORDER BY "table")
+	FROM converge.conflicts WHERE conflict_type = 'inserted_twice'};
 for my $node ($g->nodes)
 {
 	is($node->sql('SELECT state FROM converge.stat_resync'), 'done', $node->name . ' has resynced');
-	is($node->sql($doubled), 'color seed, tax seed, tax seed, unit seed', 'the node has noted the rows of the other run');
-	is($node->sql(q{SELECT string_agg(subject, ', ') FROM converge.diagnostics WHERE code = 'migration_rows_twice'}),
-		'table color, table tax, table unit', 'check() reports the rows that both runs have inserted');
+	is( $node->sql($doubled),
+		'color seed, tax seed, tax seed, unit seed',
+		'the node has noted the rows of the other run');
+	is( $node->sql(
+			q{SELECT string_agg(subject, ', ') FROM converge.diagnostics
+			WHERE code = 'migration_rows_twice'}
+		),
+		'table color, table tax, table unit',
+		'check() reports the rows that both runs have inserted');
 }
 
 done_testing();

@@ -16,8 +16,12 @@ my @sessions = map { $a->server->background_psql($a->dbname) } 0, 1;
 $sessions[$_]->query_safe("BEGIN; INSERT INTO t VALUES ($_, repeat('$_', 1100000))") for 0, 1;
 $sessions[$_]->query_safe('COMMIT') for 1, 0;
 $_->quit for @sessions;
-is($a->sql('SELECT spill > lag(stamp) OVER (ORDER BY seq) AND spill < stamp FROM converge.log WHERE spill > 0 ORDER BY seq DESC LIMIT 1'),
-	't', 'the key is a stamp that was drawn at the commit');
+is( $a->sql(
+		'SELECT spill > lag(stamp) OVER (ORDER BY seq) AND spill < stamp FROM converge.log
+		WHERE spill > 0 ORDER BY seq DESC LIMIT 1'
+	),
+	't',
+	'the key is a stamp that was drawn at the commit');
 $g->converged_ok('after two large transactions', 't');
 
 done_testing();

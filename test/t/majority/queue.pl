@@ -1,18 +1,23 @@
-# The queue of docs/applications/queues.md, with workers on three nodes that are linked, apart, and killed: no job
-# runs twice, and each runs in the end.
+# The queue of docs/applications/queues.md, with workers on three nodes that are linked, apart, and
+# killed: no job runs twice, and each runs in the end.
 use strict;
 use warnings;
 use Converge;
 use File::Basename;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(ran my_job)], proxied => 1);
+my $g =
+  Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(ran my_job)], proxied => 1);
 my ($paris, $london, $tokyo) = $g->nodes;
 
 # As the manual has it.
-my $page = PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../../docs/applications/queues.md');
+my $page =
+  PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../../docs/applications/queues.md');
 my ($queue) = $page =~ /^## A queue\n.*?^```sql\n(.*?)^```/ms or die;
-$g->all('CREATE TABLE ran (task text); CREATE FUNCTION do_task(text) RETURNS void LANGUAGE sql AS $$ INSERT INTO ran VALUES ($1) $$');
+$g->all(
+	'CREATE TABLE ran (task text);
+	CREATE FUNCTION do_task(text) RETURNS void LANGUAGE sql AS $$ INSERT INTO ran VALUES ($1) $$'
+);
 $g->all($queue);
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $g->converged_ok('there is a queue', 'job');
@@ -30,13 +35,19 @@ SELECT run_job(nullif(:'id', '')::uuid) WHERE :'id' <> '' \\g /dev/null
 SELECT converge.end_lease('jobs $_') WHERE :'id' = '' \\g /dev/null
 \\endif
 SQL
-PostgreSQL::Test::Utils::append_to_file($work, "SET converge.read_consistency = 'quorum'; SET converge.write_consistency = 'quorum'; SET converge.consistency_timeout = '2s';\n" . $round x 5);
+PostgreSQL::Test::Utils::append_to_file($work,
+		"SET converge.read_consistency = 'quorum'; SET converge.write_consistency = 'quorum'; "
+	  . "SET converge.consistency_timeout = '2s';\n"
+	  . $round x 5);
 
 sub start_worker
 {
 	my ($node) = @_;
-	my $command = sprintf 'while [ ! -e %s.stop ]; do psql -XAtq -d "%s" -f %s || read -t 0.2 <> <(:); done', $work, $node->connstr, $work;
-	return IPC::Run::start([ 'bash', '-c', $command ], '<', \undef, '>', \my $out, '2>', "$work." . $node->name);
+	my $command =
+	  sprintf 'while [ ! -e %s.stop ]; do psql -XAtq -d "%s" -f %s || read -t 0.2 <> <(:); done',
+	  $work, $node->connstr, $work;
+	return IPC::Run::start([ 'bash', '-c', $command ],
+		'<', \undef, '>', \my $out, '2>', "$work." . $node->name);
 }
 
 sub add_jobs
@@ -45,7 +56,11 @@ sub add_jobs
 	return $node->sql("INSERT INTO job (task) SELECT '$what ' || i FROM generate_series(1, $n) i");
 }
 
-sub all_done { my ($node, $what) = @_; return $node->wait_for("SELECT bool_and(done) FROM job WHERE task LIKE '$what %'") }
+sub all_done
+{
+	my ($node, $what) = @_;
+	return $node->wait_for("SELECT bool_and(done) FROM job WHERE task LIKE '$what %'");
+}
 
 my @workers = map { start_worker($_) } $g->nodes, $g->nodes;
 add_jobs($_, 'linked ' . $_->name, 15) for $g->nodes;
@@ -59,10 +74,13 @@ ok(all_done($london, 'apart paris'), 'the remaining jobs are done when all nodes
 
 add_jobs($_, 'killed ' . $_->name, 10) for $g->nodes;
 $tokyo->kill9;
-ok($london->wait_for("SELECT count(*) FILTER (WHERE NOT done) < 10 FROM job WHERE task LIKE 'killed %'"), 'killed: the others go on');
+ok( $london->wait_for(
+		"SELECT count(*) FILTER (WHERE NOT done) < 10 FROM job WHERE task LIKE 'killed %'"),
+	'killed: the others go on');
 $tokyo->start;
 $tokyo->wait_ready;
-ok(all_done($_, 'killed'), 'all jobs are done when the killed node is back, says ' . $_->name) for $g->nodes;
+ok(all_done($_, 'killed'), 'all jobs are done when the killed node is back, says ' . $_->name)
+  for $g->nodes;
 
 PostgreSQL::Test::Utils::append_to_file("$work.stop", '');
 $_->finish for @workers;

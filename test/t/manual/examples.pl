@@ -18,16 +18,18 @@ my ($paris, $london, $tokyo) = $g->nodes;
 my $owner = $Converge::owner;
 my (undef, %given) = split /^-- (\S+\.md)\n/m, slurp_file(dirname(__FILE__) . '/examples.sql');
 
-# --- what examples take for granted, besides tables ------------------------------------------------
+# --- what examples take for granted, besides tables -----------------------------------------------
 # A server outside of the group: the old database, a region, the branch.
-my $outsider = Converge::Node->new('outsider', Converge::new_server('outsider', conf => $conf), 'shop');
+my $outsider =
+  Converge::Node->new('outsider', Converge::new_server('outsider', conf => $conf), 'shop');
 $outsider->start;
 Converge::create_roles($outsider->server);
 
 sub new_outsider
 {
 	my ($sql) = @_;
-	$outsider->server->safe_psql('postgres', "DROP DATABASE IF EXISTS shop (FORCE); CREATE DATABASE shop OWNER $owner");
+	$outsider->server->safe_psql('postgres',
+		"DROP DATABASE IF EXISTS shop (FORCE); CREATE DATABASE shop OWNER $owner");
 	return $outsider->sql($sql);
 }
 
@@ -52,26 +54,41 @@ my %before = (
 		$paris->sql('SET converge.replicate_ddl = off; CREATE INDEX taken ON cart (id)');
 		$london->as_owner->sql('CREATE INDEX taken ON cart (item)');
 		$g->wait_converged;
-		$printed = $paris->sql('SET converge.replicate_ddl = off; DROP INDEX taken; SELECT id FROM converge.command_results WHERE error IS NOT NULL');
+		$printed = $paris->sql(
+			'SET converge.replicate_ddl = off; DROP INDEX taken;
+			SELECT id FROM converge.command_results WHERE error IS NOT NULL'
+		);
 	},
 	"converge.preview_unite('address'" => sub {
 		$paris->as_owner->sql('DELETE FROM address');
 		$g->wait_converged;
 		apart(map { "INSERT INTO address VALUES ($_, 'ann')" } 1, 2);
 	},
-	"converge.restore('ticket'" => sub { apart(map { "INSERT INTO ticket VALUES ($_, 5)" } 1, 2) },
-	"converge.restore('model'" => sub { apart(map { "INSERT INTO model VALUES ('m', 1, '$_')" } qw(approved trial)) },
-	'SELECT (sibling).address' => sub { apart(map { "UPDATE customer SET address = '$_ Street'" } qw(Main High)) },
+	"converge.restore('ticket'" => sub {
+		apart(map { "INSERT INTO ticket VALUES ($_, 5)" } 1, 2);
+	},
+	"converge.restore('model'" => sub {
+		apart(map { "INSERT INTO model VALUES ('m', 1, '$_')" } qw(approved trial));
+	},
+	'SELECT (sibling).address' => sub {
+		apart(map { "UPDATE customer SET address = '$_ Street'" } qw(Main High));
+	},
 	'INSERT INTO doc VALUES (1, \'{"a"' => sub { $g->pause; $apart = 1 },
 	'SELECT j FROM doc WHERE' => sub { $g->resume; $apart = 0 },
-	'SELECT take_job(' => sub { $paris->as_owner->sql("INSERT INTO job (part, task) VALUES (2, 'mail')") },
+	'SELECT take_job(' =>
+	  sub { $paris->as_owner->sql("INSERT INTO job (part, task) VALUES (2, 'mail')") },
 	'CREATE PUBLICATION everything' => sub {
 		new_outsider("SET ROLE $owner; CREATE TABLE item (id int PRIMARY KEY, stock int)");
 		$home = $outsider;
 	},
-	'CREATE SUBSCRIPTION back' => sub { $afterwards = sub { $outsider->sql('DROP SUBSCRIPTION back') } },
+	'CREATE SUBSCRIPTION back' => sub {
+		$afterwards = sub { $outsider->sql('DROP SUBSCRIPTION back') }
+	},
 	'CREATE EXTENSION postgres_fdw' => sub {
-		new_outsider('CREATE TABLE customer (id int, name text); CREATE TABLE orders (customer_id int, product_id int)');
+		new_outsider(
+			'CREATE TABLE customer (id int, name text);
+			CREATE TABLE orders (customer_id int, product_id int)'
+		);
 	},
 	"add_peer('branch'" => sub {
 		new_outsider('CREATE EXTENSION pg_converge');
@@ -81,7 +98,8 @@ my %before = (
 		$paris->as_owner->sql(q{SELECT nextval('invoice_no'); SELECT setval('invoice_no', 100000)});
 		$g->wait_converged;
 	},
-	'ALTER likes TYPE' => sub { $g->all('CREATE TABLE page (id int PRIMARY KEY, likes converge.pncounter)') });
+	'ALTER likes TYPE' =>
+	  sub { $g->all('CREATE TABLE page (id int PRIMARY KEY, likes converge.pncounter)') });
 
 # The example that removes the extension is for a node that has left.
 sub take_tokyo_out
@@ -92,23 +110,29 @@ sub take_tokyo_out
 	return $tokyo;
 }
 
-# Only addresses and names of databases and roles are replaced, and values that a reader copies from an earlier answer.
+# Only addresses and names of databases and roles are replaced, and values that a reader copies from
+# an earlier answer.
 sub fill_in
 {
 	my ($sql) = @_;
 	my ($host, $port) = ($paris->server->host, $paris->server->port);
-	my %server = (old => $outsider->server, office => $paris->server, map { $_->name => $_->server } $g->nodes);
+	my %server = (
+		old => $outsider->server,
+		office => $paris->server,
+		map { $_->name => $_->server } $g->nodes);
 	my $names = join '|', keys %server;
 	$sql =~ s/host=($names)(\.example(\.com)?)? /"host=$host port=" . $server{$1}->port . ' '/ge;
-	$sql =~ s{host '/var/run/postgresql', dbname 'common'}{host '$host', port '$port', dbname 'shop'};
+	$sql =~
+	  s{host '/var/run/postgresql', dbname 'common'}{host '$host', port '$port', dbname 'shop'};
 	$sql =~ s/DATABASE app /DATABASE shop /;
 	$sql =~ s/ROLE shop;/ROLE $owner;/;
 	$sql =~ s/(run_ddl\(|run_job\(|session_token = )'.*?'/$1'$printed'/;
-	die "this address is of none of our servers: $sql\n" if $sql =~ m{\b(host|hostaddr|service)(\s*=|\s+')(?!\Q$host\E[ '])|postgres(ql)?://};
+	die "this address is of none of our servers: $sql\n"
+	  if $sql =~ m{\b(host|hostaddr|service)(\s*=|\s+')(?!\Q$host\E[ '])|postgres(ql)?://};
 	return $sql;
 }
 
-# --- typing ----------------------------------------------------------------------------------------
+# --- typing ---------------------------------------------------------------------------------------
 sub nodes_for
 {
 	my ($place) = @_;
@@ -124,7 +148,8 @@ my %session;
 sub session_of
 {
 	my ($node, $page) = @_;
-	return $session{ $node->name } //= do {
+	return $session{ $node->name } //= do
+	{
 		my $session = $node->server->background_psql('shop', on_error_stop => 0);
 		$session->query_safe("SET SESSION AUTHORIZATION $owner");
 		$session->query_safe('SET search_path = public, converge') if $page eq 'types.md';
@@ -140,8 +165,11 @@ sub type
 	my ($session, $sql) = @_;
 	my $outcome = "\n\\echo '\\noutcome' :SQLSTATE :LAST_ERROR_MESSAGE\n";
 	my $said = $session->query($sql . $outcome);
-	$said = $session->query("RESET SESSION AUTHORIZATION;\n$sql${outcome}SET SESSION AUTHORIZATION $owner") if $said =~ /^outcome 42501/m;
-	my ($rows, $sqlstate, $message) = $said =~ /\A(.*?)\n*^outcome (\w+) ?([^\n]*)/ms or die "psql says: $said\n";
+	$said = $session->query(
+		"RESET SESSION AUTHORIZATION;\n$sql${outcome}SET SESSION AUTHORIZATION $owner")
+	  if $said =~ /^outcome 42501/m;
+	my ($rows, $sqlstate, $message) = $said =~ /\A(.*?)\n*^outcome (\w+) ?([^\n]*)/ms
+	  or die "psql says: $said\n";
 	$printed = $rows if $rows ne '';
 	return $sqlstate eq '00000' ? '' : $message;
 }
@@ -151,7 +179,10 @@ sub run_example
 {
 	my ($page, $text) = @_;
 	my ($previous, @problems);
-	$home = $text =~ /^DROP EXTENSION pg_converge/m ? take_tokyo_out() : $text =~ /\('t', 'paris'\)/ ? $london : $paris;
+	$home =
+		$text =~ /^DROP EXTENSION pg_converge/m ? take_tokyo_out()
+	  : $text =~ /\('t', 'paris'\)/ ? $london
+	  : $paris;
 	for my $statement (Examples::statements($text))
 	{
 		my ($sql, $place, $shown) = @$statement{qw(sql place error)};
@@ -161,24 +192,29 @@ sub run_example
 			$g->wait_converged if !$apart && $previous && $node != $previous;
 			$previous = $node;
 			my $error = type(session_of($node, $page), fill_in($sql));
-			push @problems, $node->name . ": $sql\n  " . ($error || 'succeeds') if $error ne ($shown // '');
+			push @problems, $node->name . ": $sql\n  " . ($error || 'succeeds')
+			  if $error ne ($shown // '');
 		}
 	}
 	$afterwards->() if $afterwards;
 	undef $afterwards;
 	$g->wait_converged;
-	return @problems, grep { $_ ne '' } $g->all('SELECT id, error FROM converge.command_results WHERE error IS NOT NULL');
+	return @problems,
+	  grep { $_ ne '' }
+	  $g->all('SELECT id, error FROM converge.command_results WHERE error IS NOT NULL');
 }
 
-# --- each page begins with the same group ------------------------------------------------------------
+# --- each page begins with the same group ---------------------------------------------------------
 sub clean_up
 {
 	my ($text) = @_;
 	$_->quit for values %session;
 	%session = ();
-	for my $setting (grep { !/replicate_ddl|node_name|peers/ } $text =~ /ALTER DATABASE \w+ SET (converge\.\w+)/g)
+	for my $setting (grep { !/replicate_ddl|node_name|peers/ }
+		$text =~ /ALTER DATABASE \w+ SET (converge\.\w+)/g)
 	{
-		$g->all("ALTER DATABASE shop SET $setting TO " . ($setting =~ /accept_ddl/ ? "'all'" : 'DEFAULT'));
+		$g->all("ALTER DATABASE shop SET $setting TO "
+			  . ($setting =~ /accept_ddl/ ? "'all'" : 'DEFAULT'));
 	}
 	# receivers take their settings when they start
 	if ($text =~ /accept_ddl/)
@@ -186,7 +222,10 @@ sub clean_up
 		$g->pause;
 		$g->resume;
 	}
-	my $tables = $paris->sql("SELECT string_agg(format('%I.%I', schemaname, tablename), ', ') FROM pg_tables WHERE tableowner = '$owner'");
+	my $tables = $paris->sql(
+		"SELECT string_agg(format('%I.%I', schemaname, tablename), ', ') FROM pg_tables
+		WHERE tableowner = '$owner'"
+	);
 	$g->migrate("DROP TABLE $tables CASCADE") if $tables ne '';
 	return;
 }

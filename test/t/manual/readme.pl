@@ -47,6 +47,7 @@ $london->sql($in_london);
 $paris->resume('london');
 $london->resume('paris');
 my $all_is_well = qr/^OK +sync: [^\n]*$/;
+
 for my $node ($paris, $london)
 {
 	ok($node->wait_for($sum, '3'), 'the counter adds up in ' . $node->name);
@@ -60,9 +61,9 @@ my $applied = 'SELECT n_tup_ins, n_tup_del FROM pg_stat_user_tables WHERE relnam
 $paris->sql('INSERT INTO page SELECT i, 0 FROM generate_series(2, 500) i');
 $london->wait_for($applied, '500|0');
 my $received = $london->counted('rows');
-$servers->type('paris',  'shop', $on_each);
+$servers->type('paris', 'shop', $on_each);
 $servers->type('london', 'shop', $on_each =~ s/paris/london/gr =~ s/\(1, 16\)/(2, 16)/r);
-$servers->type('paris',  'shop', $on_one);
+$servers->type('paris', 'shop', $on_one);
 ok($london->wait_for('SHOW converge.group_id', $paris->sql('SHOW converge.group_id')),
 	'the other node adopts the group id');
 is($london->sql('SELECT * FROM page WHERE id = 1'), '1|3', 'the column _converge is gone');
@@ -80,7 +81,8 @@ $paris->sql('SET ROLE shop; CREATE TABLE visit (id serial PRIMARY KEY)');
 for my $name (sort keys %node)
 {
 	$node{$name}->wait_for("SELECT to_regclass('visit') IS NOT NULL");
-	$node{$name}->sql("SET ROLE shop; ALTER TABLE page ADD in_$name int;
+	$node{$name}->sql(
+		"SET ROLE shop; ALTER TABLE page ADD in_$name int;
 		INSERT INTO visit DEFAULT VALUES; UPDATE page SET hits = hits + 1 WHERE id = 1");
 }
 my $result = 'SELECT (SELECT count(*) FROM visit), hits, in_london, in_oslo, in_paris FROM page

@@ -20,10 +20,11 @@ my %terminal;
 sub type
 {
 	my ($node, $command) = @_;
-	my $self = $terminal{ $node->name } //= do {
+	my $self = $terminal{ $node->name } //= do
+	{
 		my $new = { in => '', out => '', timer => IPC::Run::timeout($Converge::timeout) };
-		$new->{process} = IPC::Run::start(
-			[ qw(psql -Xq -P footer=off -v VERBOSITY=terse -d), $node->connstr ],
+		$new->{process} =
+		  IPC::Run::start([ qw(psql -Xq -P footer=off -v VERBOSITY=terse -d), $node->connstr ],
 			\$new->{in}, \$new->{out}, '2>&1', $new->{timer});
 		$new;
 	};

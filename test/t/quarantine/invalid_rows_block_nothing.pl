@@ -21,7 +21,8 @@ $c->sql("INSERT INTO t VALUES (3, 0, 3, 'three')");
 my $reasons = "SELECT string_agg(reason, ' ' ORDER BY reason) FROM converge.quarantine";
 ok($b->wait_for($reasons, 'unique unique'), 'two rows wait for the value of a third');
 $a->sql("UPDATE t SET v = 'too long'");
-ok($b->wait_for($reasons, 'unique value'), 'the earlier waiting row gets a value that does not fit');
+ok($b->wait_for($reasons, 'unique value'),
+	'the earlier waiting row gets a value that does not fit');
 $b->sql('DELETE FROM t');
 ok($b->wait_for('SELECT id FROM t', '3'), 'the later row comes in before one that does not fit');
 

@@ -14,16 +14,24 @@ $g->replicate('t');
 $a->sql("INSERT INTO t SELECT i, 0, repeat('f', 100) FROM generate_series(1, 300) i");
 
 # What is counted of the changes and of the index is reported together.
-sub counted { return split /\|/, $b->sql("SELECT n_tup_upd, idx_scan FROM pg_stat_user_tables WHERE relname = 't'") }
+sub counted
+{
+	return split /\|/,
+	  $b->sql("SELECT n_tup_upd, idx_scan FROM pg_stat_user_tables WHERE relname = 't'");
+}
 $a->sql('UPDATE t SET v = 1');
 $g->converged_ok('rows in order', 't');
 $b->wait_for("SELECT n_tup_upd >= 300 FROM pg_stat_user_tables WHERE relname = 't'", 't');
 my ($updates, $scans) = counted();
 $a->sql('UPDATE t SET v = 2');
-$b->wait_for("SELECT n_tup_upd >= $updates + 300 FROM pg_stat_user_tables WHERE relname = 't'", 't');
+$b->wait_for("SELECT n_tup_upd >= $updates + 300 FROM pg_stat_user_tables WHERE relname = 't'",
+	't');
 cmp_ok((counted())[1] - $scans, '<', 100, 'rows are mostly found without the index');
 
-sub places { return $b->sql("SELECT string_agg(ctid::text, ' ' ORDER BY id) FROM t WHERE id <= 300") }
+sub places
+{
+	return $b->sql("SELECT string_agg(ctid::text, ' ' ORDER BY id) FROM t WHERE id <= 300");
+}
 
 sub moved_ok
 {
@@ -40,7 +48,11 @@ sub moved_ok
 	return;
 }
 moved_ok('the table has another file', 'DELETE FROM t WHERE id % 3 = 0', 'VACUUM FULL t');
-moved_ok('the rows are in another order', 'CREATE INDEX ON t ((-id))', 'CLUSTER t USING t_expr_idx', 'DROP INDEX t_expr_idx');
+moved_ok(
+	'the rows are in another order',
+	'CREATE INDEX ON t ((-id))',
+	'CLUSTER t USING t_expr_idx',
+	'DROP INDEX t_expr_idx');
 
 # One row has the place of another, which comes back.
 $g->converged_ok('before locations are reused', 't');
@@ -50,11 +62,13 @@ $g->converged_ok('all rows are deleted', 't');
 $b->sql('VACUUM t');
 $b->sql("INSERT INTO t SELECT i, 7, repeat('f', 100) FROM generate_series(1001, 1300) i");
 $g->converged_ok('other rows are inserted', 't');
-is($b->sql("SELECT count(*) FROM t WHERE ctid = '$place'"), '1', 'a new row has the place of a former row');
+is($b->sql("SELECT count(*) FROM t WHERE ctid = '$place'"),
+	'1', 'a new row has the place of a former row');
 $a->sql("INSERT INTO t SELECT i, 8, repeat('g', 100) FROM generate_series(1, 300) i");
 $a->sql('UPDATE t SET v = 9 WHERE id <= 300');
 $g->converged_ok('the deleted rows come back', 't');
-is($b->sql('SELECT v, count(*) FROM t GROUP BY v ORDER BY v'), "7|300\n9|300", 'no row is written in place of another');
+is($b->sql('SELECT v, count(*) FROM t GROUP BY v ORDER BY v'),
+	"7|300\n9|300", 'no row is written in place of another');
 
 # The place is gone: the table has been cut off there.
 $a->sql('DELETE FROM t WHERE id > 10');

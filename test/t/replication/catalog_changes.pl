@@ -30,7 +30,8 @@ sub written_ok
 	for my $name (qw(a b))
 	{
 		$id++;
-		$session{$name}->query_safe("INSERT INTO $table VALUES ($id, $values); UPDATE $table SET m = m WHERE id = $id");
+		$session{$name}->query_safe(
+			"INSERT INTO $table VALUES ($id, $values); UPDATE $table SET m = m WHERE id = $id");
 	}
 	$g->converged_ok($what, $table);
 	is($b->sql("SELECT count(*) FROM $table"), $id, "$what: all rows are there");
@@ -67,10 +68,15 @@ SQL
 $_->sql(qq{SELECT converge.replicate('"the Shop".t')}) for $a, $b;
 $id = 0;
 written_ok('the extension was made again', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
-is($_->sql('SELECT count(*) > 0 FROM converge.descriptors'), 't', 'the new extension describes the table on ' . $_->name) for $a, $b;
+is($_->sql('SELECT count(*) > 0 FROM converge.descriptors'),
+	't', 'the new extension describes the table on ' . $_->name)
+  for $a, $b;
 
 # on one node only: it goes on as somebody new, and gets what it had given
-$a->sql(q{DROP EXTENSION pg_converge CASCADE; TRUNCATE "the Shop".t; CREATE EXTENSION pg_converge; SELECT converge.grant_peer('replicator')});
+$a->sql(
+	q{DROP EXTENSION pg_converge CASCADE; TRUNCATE "the Shop".t; CREATE EXTENSION pg_converge;
+	SELECT converge.grant_peer('replicator')}
+);
 $a->sql(qq{SELECT converge.replicate('"the Shop".t')});
 written_ok('the extension was made again on one node', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
 
@@ -82,11 +88,19 @@ $a->sql('INSERT INTO heard SELECT i, 0 FROM generate_series(1, 1000) i');
 my ($holder, $reader) = map { $a->server->background_psql('postgres') } 1 .. 2;
 $holder->query_safe('BEGIN; LOCK TABLE converge.former_columns IN ACCESS EXCLUSIVE MODE');
 $reader->query_until(qr/reads/, "\\echo reads\nUPDATE heard SET n = n + 1 WHERE id = 1;\n");
-ok($a->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.former_columns'::regclass AND NOT granted", '1'), 'a session reads what a table is');
-$a->sql(q{INSERT INTO converge.column_strategies SELECT 'heard'::regclass, 'n', 'counter', replica_id, 1, 2 FROM converge.node_info(); ANALYZE heard});
+ok( $a->wait_for(
+		"SELECT count(*) FROM pg_locks
+		WHERE relation = 'converge.former_columns'::regclass AND NOT granted",
+		'1'),
+	'a session reads what a table is');
+$a->sql(
+	q{INSERT INTO converge.column_strategies SELECT 'heard'::regclass, 'n', 'counter', replica_id,
+		1, 2 FROM converge.node_info(); ANALYZE heard}
+);
 $holder->query_safe('COMMIT');
 $reader->query_safe('UPDATE heard SET n = n + 1 WHERE id = 2');
-like($a->sql('SELECT converge.describe(converge.state(heard)) FROM heard WHERE id = 2'), qr/counts/, 'the next statement of the session knows what has changed');
+like($a->sql('SELECT converge.describe(converge.state(heard)) FROM heard WHERE id = 2'),
+	qr/counts/, 'the next statement of the session knows what has changed');
 $_->quit for $holder, $reader;
 
 $_->quit for values %session;

@@ -25,15 +25,18 @@ $g->wait_converged;
 sub looks
 {
 	my ($n) = @_;
-	my $scans = "SELECT seq_scan FROM pg_stat_all_tables WHERE relid = 'converge.member_versions'::regclass";
+	my $scans =
+	  "SELECT seq_scan FROM pg_stat_all_tables WHERE relid = 'converge.member_versions'::regclass";
 	my $before = $a->sql($scans);
 	$a->wait_for("SELECT ($scans) >= $before + $n") or die 'the manager does not look';
 	return;
 }
 
-my $reads = q{SELECT string_agg(relname || ' ' || seq_tup_read + coalesce(idx_scan, 0), ', ' ORDER BY relname)
-	FROM pg_stat_all_tables WHERE schemaname = 'converge' AND relname IN ('states', 'state_packs',
-		'tombstones', 'tombstone_packs', 'replicated', 'comparisons', 'loss_log', 'table_history', 'acknowledgments')};
+my $reads =
+  q{SELECT string_agg(relname || ' ' || seq_tup_read + coalesce(idx_scan, 0), ', ' ORDER BY relname)
+	FROM pg_stat_all_tables WHERE schemaname = 'converge'
+	AND relname IN ('states', 'state_packs', 'tombstones', 'tombstone_packs', 'replicated',
+	'comparisons', 'loss_log', 'table_history', 'acknowledgments')};
 my $next_xid = 'SELECT pg_snapshot_xmax(pg_current_snapshot())';
 
 looks(4);
@@ -47,10 +50,16 @@ my $since = $b->sql('SELECT now() FROM pg_current_xact_id()');
 ok($a->wait_for("SELECT heard_at > '$since' FROM converge.peer_facts"),
 	'the status of the peer is stored again after it has committed, even if nothing is replicated');
 my $stamp = $a->sql('BEGIN; UPDATE t SET v = 1; SELECT clock FROM converge.node_info(); ROLLBACK');
-ok($a->wait_for("SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' >= '$stamp' FROM converge.node"),
+ok( $a->wait_for(
+		"SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' >= '$stamp'
+		FROM converge.node"
+	),
 	'the ceiling passes the stamps of a transaction that has left no entry');
 $a->sql('UPDATE t SET v = 2');
-ok($a->wait_for('SELECT confirmed_seq = last_seq FROM (SELECT confirmed_seq FROM converge.node) n, converge.node_info()'),
+ok( $a->wait_for(
+		'SELECT confirmed_seq = last_seq
+		FROM (SELECT confirmed_seq FROM converge.node) n, converge.node_info()'
+	),
 	'what the peer confirms is stored');
 
 my $relid = $a->sql("SELECT 'dropped'::regclass::oid");

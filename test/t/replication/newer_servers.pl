@@ -57,8 +57,11 @@ is( ($one->try("COPY cached $where"))[0],
 for my $fast (qw(on off))
 {
 	my $with = "SET converge.fast_capture = $fast;";
-	$one->fails_ok("$with SET ROLE replicator; COPY plain FROM STDIN;\n1\t1\n\\.",
-		'42501', qr/permission denied for table plain/, "privileges count with fast_capture $fast");
+	$one->fails_ok(
+		"$with SET ROLE replicator; COPY plain FROM STDIN;\n1\t1\n\\.",
+		'42501',
+		qr/permission denied for table plain/,
+		"privileges count with fast_capture $fast");
 	$one->sql("$with DELETE FROM plain; COPY plain FROM STDIN;\n1\t1\n2\t2\n\\.\n"
 		  . "INSERT INTO plain VALUES (3, 3); UPDATE plain SET n = length('$fast');");
 	$g->converged_ok("rows are captured with fast_capture $fast", 'plain');
@@ -70,7 +73,8 @@ if ($version >= 18)
 		'b', 'a column that may still have nulls is no key');
 	$g->pause;
 	$one->sql(q{UPDATE person SET mail = NULL; DELETE FROM room WHERE open = '[20,30)'});
-	$two->sql(q{UPDATE person SET phone = NULL;
+	$two->sql(
+		q{UPDATE person SET phone = NULL;
 		INSERT INTO booking VALUES (1, '[1,2)', '[5,15)'), (2, '[1,2)', '[15,25)')});
 	$g->resume;
 	$g->converged_ok('after concurrent writes', qw(part person room booking));
@@ -85,9 +89,13 @@ if ($version >= 17)
 {
 	$two->sql('ALTER EVENT TRIGGER note_visit ENABLE');
 	$two->try('SELECT converge.leave_group()');
-	like(($two->try('SELECT 1'))[2], qr/WARNING: .*login trigger was rolled back/,
+	like(
+		($two->try('SELECT 1'))[2],
+		qr/WARNING: .*login trigger was rolled back/,
 		'a login trigger keeps nobody out of a node that takes no writes');
-	$g->server->connect_fails('dbname=two user=shop', 'a login trigger can still refuse a login on purpose',
+	$g->server->connect_fails(
+		'dbname=two user=shop',
+		'a login trigger can still refuse a login on purpose',
 		expected_stderr => qr/closed for the night/);
 }
 

@@ -23,11 +23,13 @@ $g->all(<<"SQL");
 CREATE TYPE mood AS ENUM ('low', 'high');
 CREATE DOMAIN positive AS numeric CHECK (VALUE > 0);
 CREATE TABLE plain (id int PRIMARY KEY, n int, pad text) $sparse;
-CREATE TABLE indexed (id uuid PRIMARY KEY $sparse, n int, name text, price positive, mood mood) $sparse;
+CREATE TABLE indexed (id uuid PRIMARY KEY $sparse, n int, name text, price positive,
+	mood mood) $sparse;
 CREATE INDEX ON indexed (name DESC) $sparse;
 CREATE INDEX ON indexed (mood, price, n) $sparse;
 CREATE INDEX ON indexed ((n + 1));
-CREATE TABLE parts (region int2, id int8, n int, pad text, PRIMARY KEY (id, region)) PARTITION BY LIST (region);
+CREATE TABLE parts (region int2, id int8, n int, pad text, PRIMARY KEY (id, region))
+	PARTITION BY LIST (region);
 CREATE TABLE east PARTITION OF parts FOR VALUES IN (1) PARTITION BY HASH (id);
 CREATE TABLE east0 PARTITION OF east FOR VALUES WITH (MODULUS 2, REMAINDER 0) $sparse;
 CREATE TABLE east1 PARTITION OF east FOR VALUES WITH (MODULUS 2, REMAINDER 1) $sparse;
@@ -38,7 +40,8 @@ CREATE TABLE odd (id interval PRIMARY KEY, n int, pad text) $sparse;
 SELECT converge.replicate('plain'), converge.replicate('parts'), converge.replicate('odd');
 SELECT converge.replicate('indexed', state => 'outside');
 SQL
-my $new_row = "md5(i::text)::uuid, 0, repeat(md5('n' || i), 3), 1 + i * 7919 % 10007 / 100.0, 'low'";
+my $new_row =
+  "md5(i::text)::uuid, 0, repeat(md5('n' || i), 3), 1 + i * 7919 % 10007 / 100.0, 'low'";
 $a->sql(<<"SQL");
 INSERT INTO plain SELECT i, 0, repeat('p', 400) FROM generate_series(1, 2000) i;
 INSERT INTO parts SELECT i % 2, i, 0, repeat('p', 400) FROM generate_series(1, 2000) i;
@@ -88,11 +91,15 @@ my $update = 'UPDATE plain SET n = n + 1 WHERE id = i';
 prefetched_ok('small transactions', 'plain', scattered(2000, $update));
 prefetched_ok('a transaction that is sent in parts',
 	'plain', scattered(2000, "UPDATE plain SET pad = repeat(md5(i::text), 60) WHERE id = i", ''));
-prefetched_ok('partitions of all kinds', 'parts', scattered(2000, 'UPDATE parts SET n = 1 WHERE id = i'));
+prefetched_ok('partitions of all kinds',
+	'parts', scattered(2000, 'UPDATE parts SET n = 1 WHERE id = i'));
 prefetched_ok('updates of indexed columns, with uuid keys and states outside',
-	'indexed', scattered(12000, "UPDATE indexed SET n = 1, mood = 'low' WHERE id = md5(i::text)::uuid"));
-prefetched_ok('inserts', 'indexed', scattered(12000, "i := -i; INSERT INTO indexed SELECT ${\ ($new_row =~ s/\+ i/- i/r) }"));
-prefetched_ok('deletes', 'indexed', scattered(12000, 'DELETE FROM indexed WHERE id = md5(i::text)::uuid'));
+	'indexed',
+	scattered(12000, "UPDATE indexed SET n = 1, mood = 'low' WHERE id = md5(i::text)::uuid"));
+prefetched_ok('inserts', 'indexed',
+	scattered(12000, "i := -i; INSERT INTO indexed SELECT ${\ ($new_row =~ s/\+ i/- i/r) }"));
+prefetched_ok('deletes', 'indexed',
+	scattered(12000, 'DELETE FROM indexed WHERE id = md5(i::text)::uuid'));
 prefetched_ok('beside a table whose key is of another type',
 	'odd', scattered(2000, "$update; UPDATE odd SET n = n + 1 WHERE id = i % 20 * interval '1 s'"));
 

@@ -15,7 +15,8 @@ CREATE FUNCTION sign() RETURNS trigger LANGUAGE plpgsql
 CREATE TRIGGER sign BEFORE UPDATE ON account FOR EACH ROW EXECUTE FUNCTION sign();
 SQL
 $shards->declare(account => 'id');
-$paris->sql(q{INSERT INTO account VALUES (1, 0);
+$paris->sql(
+	q{INSERT INTO account VALUES (1, 0);
 	SELECT converge.move_buckets(ARRAY[converge.bucket_of(1)], 'west')});
 
 my $pay = 'UPDATE router.account SET balance = balance + 1 WHERE id = 1 RETURNING node';
@@ -89,8 +90,9 @@ $boston->set('converge.ready', 'on');
 # --- under load ---
 my $script = PostgreSQL::Test::Utils::tempdir() . '/pay.sql';
 PostgreSQL::Test::Utils::append_to_file($script, "$pay;\n");
-my @loads = map { [ $_, $_->start_load(qw(-c 2 -R 25 -t 100 --max-tries 1000 -f), $script) ] }
-  $paris, $denver;
+my @loads =
+  map { [ $_, $_->start_load(qw(-c 2 -R 25 -t 100 --max-tries 1000 -f), $script) ] } $paris,
+  $denver;
 for my $ready (qw(on off on off on))
 {
 	$boston->set('converge.ready', $ready);

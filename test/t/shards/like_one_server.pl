@@ -63,7 +63,8 @@ $shards->declare(map { $_ => 'tenant' } @tables);
 # "web" logs in to the shards as itself, and "api" as the owner.
 for my $shard (qw(east west))
 {
-	$_->sql("CREATE USER MAPPING FOR web SERVER converge_$shard
+	$_->sql(
+		"CREATE USER MAPPING FOR web SERVER converge_$shard
 		OPTIONS (user 'web', password_required 'false')") for @nodes;
 }
 $_->sql('INSERT INTO account SELECT generate_series(1, 8)') for $plain, $nodes[0];
@@ -123,8 +124,12 @@ SELECT count(*) FROM @note JOIN @item USING (tenant) WHERE item.id < I;
 SQL
 
 my @settings = (
-	q{TimeZone = 'Asia/Tokyo'}, q{DateStyle = 'German'}, q{IntervalStyle = 'iso_8601'},
-	'enable_partitionwise_join = on', 'enable_hashjoin = off', 'enable_material = off');
+	q{TimeZone = 'Asia/Tokyo'},
+	q{DateStyle = 'German'},
+	q{IntervalStyle = 'iso_8601'},
+	'enable_partitionwise_join = on',
+	'enable_hashjoin = off',
+	'enable_material = off');
 
 # All that may be refused, with SQLSTATE 0A000.
 my @refusals = (

@@ -57,13 +57,16 @@ is($paris->sql($found), '', 'the command of check() moves the sequence');
 for my $case (
 	[ strategies => map { "SELECT converge.set_strategy('purchase', 'n', '$_')" } qw(counter lww) ],
 	[ policies => map { "ALTER TABLE purchase $_ ROW LEVEL SECURITY" } qw(ENABLE DISABLE) ],
-	[ constraints => map { "ALTER TABLE purchase $_" } 'ADD CONSTRAINT c CHECK (n > 0)',
-		'DROP CONSTRAINT c' ])
+	[
+		constraints => map { "ALTER TABLE purchase $_" } 'ADD CONSTRAINT c CHECK (n > 0)',
+		'DROP CONSTRAINT c'
+	])
 {
 	my ($kind, $change, $undo) = @$case;
 	$paris->as_owner->sql($change);
-	is($boston->as_owner->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'shard'}),
-		qq{shard "east" differs from this one in: $kind}, "check() sees other $kind");
+	is( $boston->as_owner->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'shard'}),
+		qq{shard "east" differs from this one in: $kind},
+		"check() sees other $kind");
 	$paris->fails_ok(move(1, 'west'), '42P16', qr/in its $kind/, "other $kind stop a move");
 	$paris->as_owner->sql($undo);
 }
@@ -78,8 +81,9 @@ $shards->declare;
 back_up($_) for $paris, $boston;
 $boston->server->stop;
 is($paris->sql($found), 'fail shard_unreachable', 'check() reports a shard that is down');
-is($paris->as_owner->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'shard'}),
-	'no node of the shard answers', 'an ordinary role does not see the error of a connection');
+is( $paris->as_owner->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'shard'}),
+	'no node of the shard answers',
+	'an ordinary role does not see the error of a connection');
 is($paris->sql(q{SELECT count(*) FROM converge.findings WHERE subject ~ 'shard'}),
 	0, 'the view "findings" contacts no shard');
 $boston->start;
@@ -92,14 +96,19 @@ restore($paris);
 $paris->wait_for('SELECT step FROM converge_internal.current_shard_map()', 'disputed');
 $paris->fails_ok($_, '55000', qr/disagree on the owner/, "a restored source refuses: $_")
   for 'INSERT INTO purchase (customer) VALUES (1)', $count, 'SELECT converge.lock_shard_key(1)';
-$paris->runs_ok('INSERT INTO purchase (customer) VALUES (2)', 'the other buckets of a restored source go on');
+$paris->runs_ok('INSERT INTO purchase (customer) VALUES (2)',
+	'the other buckets of a restored source go on');
 is($boston->sql($count), 51, 'the target goes on with the moved bucket');
 is($_->sql($found), 'fail buckets_disputed', $_->name . ' reports the dispute') for $paris, $boston;
 $boston->fails_ok($_, '55000', qr/disagrees with the others/, "a dispute stops: $_")
   for 'SELECT converge.finish_move()', move(2, 'west');
-$boston->fails_ok('SELECT converge.reconcile_shards()',
-	'55000', qr/more than one shard has rows/, 'reconciling hides no rows');
-$paris->sql('DELETE FROM purchase WHERE converge.bucket_of(customer) IN
+$boston->fails_ok(
+	'SELECT converge.reconcile_shards()',
+	'55000',
+	qr/more than one shard has rows/,
+	'reconciling hides no rows');
+$paris->sql(
+	'DELETE FROM purchase WHERE converge.bucket_of(customer) IN
 	(SELECT unnest(moving_buckets) FROM converge.shards)');
 is($paris->sql('SELECT converge.reconcile_shards()'), 1, 'a bucket goes where its rows are');
 is($_->sql("$count; $found"), "51\n", $_->name . ' has the rows of the target') for $paris, $boston;
@@ -107,11 +116,19 @@ is($_->sql("$count; $found"), "51\n", $_->name . ' has the rows of the target') 
 # --- the target is restored ---
 restore($boston);
 is($paris->sql($found), 'fail buckets_disputed', 'check() reports a restored target');
-$paris->fails_ok($count, '40001', qr/belongs to shard/, 'the router does not show a lost bucket as empty');
-$paris->fails_ok('SELECT converge.finish_move()',
-	'55000', qr/disagrees with the others/, 'finish_move() does not make a lost bucket look empty');
-like(($paris->try('SELECT converge.reconcile_shards()'))[2],
-	qr/rows of buckets \{\d+\} may be missing/, 'reconciling warns of the lost rows');
+$paris->fails_ok(
+	$count, '40001',
+	qr/belongs to shard/,
+	'the router does not show a lost bucket as empty');
+$paris->fails_ok(
+	'SELECT converge.finish_move()',
+	'55000',
+	qr/disagrees with the others/,
+	'finish_move() does not make a lost bucket look empty');
+like(
+	($paris->try('SELECT converge.reconcile_shards()'))[2],
+	qr/rows of buckets \{\d+\} may be missing/,
+	'reconciling warns of the lost rows');
 is($paris->sql("INSERT INTO router.purchase (customer) VALUES (1); $count; $found"),
 	"1\n", 'the rows can be inserted again');
 

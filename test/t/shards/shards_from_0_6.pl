@@ -62,7 +62,7 @@ $denver->wait_for('SELECT count(*) FROM converge_internal.outdated_routers()', '
 works_ok('all nodes updated');
 is( $denver->as_owner->sql(
 		q{SET TimeZone = 'Asia/Tokyo'; WITH s AS (INSERT INTO router.sale (zone)
-		SELECT NULL FROM generate_series(1, 20) RETURNING zone) SELECT DISTINCT zone FROM s}),
+			SELECT NULL FROM generate_series(1, 20) RETURNING zone) SELECT DISTINCT zone FROM s}),
 	'Asia/Tokyo',
 	'routers of 0.6.0 have been completed by themselves');
 

@@ -23,11 +23,12 @@ my $dir = PostgreSQL::Test::Utils::tempdir();
 append_to_file("$dir/recipe.py", (Manual::blocks($page, "Connecting to a tenant's shard"))[1]);
 local $ENV{PYTHONPATH} = $dir;
 local $ENV{PYTHONDONTWRITEBYTECODE} = 1;
-my @addresses = map { "$_->[0]=" . Shards::conninfo($_->[1]) . " user=$Converge::owner" }
-  [ east => $paris ], [ west => $boston ];
+my @addresses =
+  map { "$_->[0]=" . Shards::conninfo($_->[1]) . " user=$Converge::owner" } [ east => $paris ],
+  [ west => $boston ];
 my $output = '';
-my $django = IPC::Run::start(
-	[ $python, "$ENV{TESTDIR}/test/apps/tenants/work.py", "$dir/stop", @addresses ],
+my $django =
+  IPC::Run::start([ $python, "$ENV{TESTDIR}/test/apps/tenants/work.py", "$dir/stop", @addresses ],
 	'<', \undef, '>', \$output, '2>&1');
 
 # Waits until the application has booked some more purchases, or has ended.
@@ -71,13 +72,19 @@ is($paris->sql(q{SELECT converge.shard_of('007') = converge.shard_of(7)}),
 	't', 'a number with leading zeros is found without its type');
 $shards->migrate('CREATE TABLE label (id text PRIMARY KEY)');
 $paris->sql(q{SELECT converge.shard_table('label', 'id')});
-$paris->fails_ok("SELECT converge.lock_shard_key('$ids[0]')",
-	'42P08', qr/Pass the table/, 'a key that could be a uuid or a text is refused');
+$paris->fails_ok(
+	"SELECT converge.lock_shard_key('$ids[0]')",
+	'42P08',
+	qr/Pass the table/,
+	'a key that could be a uuid or a text is refused');
 is(homes(q{converge.shard_of('device', '%s')}), $homes, 'a table gives its type to a key');
 is($paris->sql(q{SELECT converge.bucket_of('label', '007') = converge.bucket_of('007')}),
 	't', 'a key of a table with text keys stays a text');
-$paris->fails_ok(q{SELECT converge.shard_of('pg_class', 1)},
-	'55000', qr/has no shard key/, 'a table that is not sharded gives no type');
+$paris->fails_ok(
+	q{SELECT converge.shard_of('pg_class', 1)},
+	'55000',
+	qr/has no shard key/,
+	'a table that is not sharded gives no type');
 
 # --- a snapshot that is older than a move ---
 my $key = $boston->sql('SELECT min(id) FROM customer');

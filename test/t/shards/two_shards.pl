@@ -22,7 +22,10 @@ is( $paris->as_owner->sql(
 		SELECT string_agg(name, ' ' ORDER BY id) FROM router.customer}),
 	'Anna Bob',
 	'the router follows a move');
-$paris->fails_ok('SELECT converge.lock_shard_key(1)',
-	'40001', qr/belongs to shard "west"/, 'a direct connection notices a move');
+$paris->fails_ok(
+	'SELECT converge.lock_shard_key(1)',
+	'40001',
+	qr/belongs to shard "west"/,
+	'a direct connection notices a move');
 
 done_testing();

@@ -18,7 +18,7 @@ CREATE TABLE retyped (id int PRIMARY KEY, clock text);
 CREATE TABLE chosen (id int PRIMARY KEY, clock converge.vclock);
 SQL
 my @merging = qw(made copied of_domain added retyped);
-my @tables  = (@merging, 'chosen');
+my @tables = (@merging, 'chosen');
 $g->replicate(@tables) if Converge::by_hand();
 $g->all(<<'SQL');
 ALTER TABLE added ADD clock converge.vclock;
@@ -53,8 +53,11 @@ $g->pause;
 $_->sql(sprintf q{UPDATE added SET clock = '{%s:5}', n = 1}, $_->name) for $g->nodes;
 $g->resume;
 $g->converged_ok('a constraint on several columns, and a new type', qw(added made));
-my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
-is($_->sql($strategies), 0, 'a constraint or a new type takes the implicit strategy away on node ' . $_->name) for $g->nodes;
+my $strategies =
+  q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
+is($_->sql($strategies),
+	0, 'a constraint or a new type takes the implicit strategy away on node ' . $_->name)
+  for $g->nodes;
 
 # --- a column that does not merge, as those of earlier releases ----------------------------------
 my $advice = q{FROM converge.advise() WHERE finding LIKE 'vector clock is not merged%'};
@@ -66,7 +69,7 @@ $g->all('ALTER TABLE tied DROP CONSTRAINT c');
 is($one->sql(qq{SELECT "table" $advice}), 'tied', 'advise() names a clock without a strategy');
 $one->sql($one->sql("SELECT suggestion $advice"));
 $two->wait_for("SELECT count(*) $advice", '0');
-is( $two->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'tied'::regclass}),
+is($two->sql(q{SELECT strategy FROM converge.strategies WHERE "table" = 'tied'::regclass}),
 	'function:converge.merge', 'the suggestion of advise() makes the clock merge on all nodes');
 
 done_testing();

@@ -20,11 +20,17 @@ Converge::seed();
 my @names = qw(a b c d);
 my %place = (a => 'eu', b => 'eu', c => 'asia', d => 'asia');
 my @levels = qw(any one two three quorum local_quorum each_quorum all);
-my $g = Converge->new_group(names => \@names, proxied => 1, one_server => 1, conf => "converge.read_repair_chance = 0\n");
+my $g = Converge->new_group(
+	names => \@names,
+	proxied => 1,
+	one_server => 1,
+	conf => "converge.read_repair_chance = 0\n");
 $_->set('converge.topology', join ', ', map { "$_=$place{$_}" } @names) for $g->nodes;
-$g->all('CREATE TABLE cart (key text PRIMARY KEY, value converge.mvreg);
-	CREATE FUNCTION look(key text, level text, OUT seen text, OUT found text) LANGUAGE sql AS $$
-		SELECT coalesce(s, converge.mvreg())::text, coalesce((SELECT string_agg(v.value #>> \'{}\', \' \') FROM converge.values(s) v), \'\')
+$g->all(
+	'CREATE TABLE cart (key text PRIMARY KEY, value converge.mvreg);
+	CREATE FUNCTION look(key text, level text, OUT seen text, OUT found text)
+		LANGUAGE sql AS $$ SELECT coalesce(s, converge.mvreg())::text,
+		coalesce((SELECT string_agg(v.value #>> \'{}\', \' \') FROM converge.values(s) v), \'\')
 		FROM converge.store_get(\'cart\', key, level) s $$');
 $g->replicate('cart');
 my $a = $g->node('a');
@@ -40,13 +46,23 @@ sub enough
 {
 	my ($level, $key, $node, @have) = @_;
 	my %have = map { $_ => 1 } @have;
-	my $most = sub { 2 * grep({ $have{$_} } @_) > @_ };
+	my $most = sub {
+		2 * grep({ $have{$_} } @_) > @_;
+	};
 	my $n = grep { $have{$_} } @{ $owners{$key} };
 	my @near = grep { $place{$_} eq $place{$node} } @{ $owners{$key} };
 	my %enough = (
-		any => 1, one => $n >= 1, two => $n >= 2, three => $n >= 3, all => $n == 3, quorum => $n >= 2,
+		any => 1,
+		one => $n >= 1,
+		two => $n >= 2,
+		three => $n >= 3,
+		all => $n == 3,
+		quorum => $n >= 2,
 		local_quorum => $most->(@near ? @near : @{ $owners{$key} }),
-		each_quorum => all { my $place = $_; $most->(grep { $place{$_} eq $place } @{ $owners{$key} }) } uniq map { $place{$_} } @{ $owners{$key} });
+		each_quorum => all {
+			my $place = $_;
+			$most->(grep { $place{$_} eq $place } @{ $owners{$key} })
+		} uniq map { $place{$_} } @{ $owners{$key} });
 	return $enough{$level};
 }
 
@@ -55,11 +71,28 @@ my @cuts;
 for my $bits (1 .. 2**@names - 2)
 {
 	my @side = grep { $bits >> ord($_) - ord('a') & 1 } @names;
-	my @other = grep { my $name = $_; !grep { $_ eq $name } @side } @names;
-	for my $writer (@side) { push @cuts, { side => \@side, other => \@other, writer => $writer, reader => $_ } for @other }
+	my @other = grep {
+		my $name = $_;
+		!grep { $_ eq $name } @side
+	} @names;
+	for my $writer (@side)
+	{
+		push @cuts, { side => \@side, other => \@other, writer => $writer, reader => $_ }
+		  for @other;
+	}
 }
-sub puts { my ($cut, $key) = @_; return grep { enough($_, $key, $cut->{writer}, @{ $cut->{side} }) } @levels }
-sub gets { my ($cut, $key) = @_; return grep { enough($_, $key, $cut->{reader}, @{ $cut->{other} }) } @levels }
+
+sub puts
+{
+	my ($cut, $key) = @_;
+	return grep { enough($_, $key, $cut->{writer}, @{ $cut->{side} }) } @levels;
+}
+
+sub gets
+{
+	my ($cut, $key) = @_;
+	return grep { enough($_, $key, $cut->{reader}, @{ $cut->{other} }) } @levels;
+}
 
 # May a get miss a confirmed put?  Then one of the cuts lets both succeed.
 my %may_miss;
@@ -67,7 +100,10 @@ for my $key (@keys)
 {
 	for my $cut (@cuts)
 	{
-		for my $put (puts($cut, $key)) { $may_miss{"$key $cut->{writer} $put $cut->{reader} $_"} = 1 for gets($cut, $key) }
+		for my $put (puts($cut, $key))
+		{
+			$may_miss{"$key $cut->{writer} $put $cut->{reader} $_"} = 1 for gets($cut, $key);
+		}
 	}
 }
 
@@ -79,10 +115,13 @@ sub pairs
 	return @sorted;
 }
 my %n = (any => 0, one => 1, two => 2, three => 3, quorum => 2, all => 3);
-my @less = sort map { my $put = $_; map { $n{$put} + $n{$_} <= 3 ? "$put $_" : () } keys %n } keys %n;
+my @less = sort map {
+	my $put = $_;
+	map { $n{$put} + $n{$_} <= 3 ? "$put $_" : () } keys %n
+} keys %n;
 is_deeply([ grep { !/_/ } pairs($_) ], \@less, "$_: a get may miss a put if R + W <= N") for @keys;
 
-# --- the checker -------------------------------------------------------------------------------------
+# --- the checker ----------------------------------------------------------------------------------
 # Returns [ put, get ] for each get that missed a confirmed put, and how many it had to find.
 sub check
 {
@@ -94,12 +133,14 @@ sub check
 		my ($node, $n, $what, @rest) = split ' ';
 		if ($what eq 'get')
 		{
-			$running{"$node$n"} = { node => $node, key => $rest[0], level => $rest[1], confirmed => scalar @confirmed };
+			$running{"$node$n"} =
+			  { node => $node, key => $rest[0], level => $rest[1], confirmed => scalar @confirmed };
 		}
 		elsif ($what eq 'put')
 		{
 			my ($key, $level, undef, @replaced) = @rest;
-			$running{"$node$n"} = { node => $node, key => $key, level => $level, value => "$node$n" };
+			$running{"$node$n"} =
+			  { node => $node, key => $key, level => $level, value => "$node$n" };
 			$covers{"$node$n"} = { "$node$n" => 1, map { %{ $covers{$_} } } @replaced };
 		}
 		elsif ($what eq 'done')
@@ -123,10 +164,16 @@ sub check
 # Which of the missed ones must not be missed?
 sub faults
 {
-	return map { my ($put, $get) = @$_; "$put->{value} ($put->{key}, $put->{level}) by $get->{node} at $get->{level}" }
-	  grep { my ($put, $get) = @$_; !$may_miss{"$put->{key} $put->{node} $put->{level} $get->{node} $get->{level}"} } @_;
+	return map {
+		my ($put, $get) = @$_;
+		"$put->{value} ($put->{key}, $put->{level}) by $get->{node} at $get->{level}"
+	  }
+	  grep {
+		my ($put, $get) = @$_;
+		!$may_miss{"$put->{key} $put->{node} $put->{level} $get->{node} $get->{level}"}
+	  } @_;
 }
-# --- clients ---------------------------------------------------------------------------------------------
+# --- clients --------------------------------------------------------------------------------------
 my $history = "$PostgreSQL::Test::Utils::tmp_check/history";
 my %number;
 
@@ -134,15 +181,19 @@ sub get_script
 {
 	my ($node, $key, $level) = @_;
 	my $n = ++$number{$node};
-	return "\\echo $node $n get $key $level\nSELECT * FROM look('$key', '$level') \\gset\n\\echo $node $n got :SQLSTATE :found\n";
+	return "\\echo $node $n get $key $level\nSELECT * FROM look('$key', '$level') \\gset\n"
+	  . "\\echo $node $n got :SQLSTATE :found\n";
 }
 
 sub put_script
 {
 	my ($node, $key, $level) = @_;
 	my $n = ++$number{$node};
-	return "\\echo $node $n put $key $level : :found\nSELECT FROM converge.store_put('cart', '$key', '\"$node$n\"', :'seen', '$level');\n"
-	  . "\\set state :SQLSTATE\nSELECT reached FROM converge.last_write() \\gset\n\\echo $node $n done :state :reached\n";
+	return
+		"\\echo $node $n put $key $level : :found\n"
+	  . "SELECT FROM converge.store_put('cart', '$key', '\"$node$n\"', :'seen', '$level');\n"
+	  . "\\set state :SQLSTATE\nSELECT reached FROM converge.last_write() \\gset\n"
+	  . "\\echo $node $n done :state :reached\n";
 }
 
 my $clients = 0;
@@ -151,19 +202,32 @@ sub start_client
 {
 	my ($node, $timeout, @script) = @_;
 	my $file = "$PostgreSQL::Test::Utils::tmp_check/client" . ++$clients;
-	append_to_file($file, join '', "SET converge.consistency_timeout = '$timeout';\nSELECT converge.mvreg() AS seen, '' AS found \\gset\n", @script);
-	return IPC::Run::start([ 'psql', '-XAtq', '-d', $g->node($node)->connstr, '-f', $file ], '>>', $history, '2>', "$file.err");
+	append_to_file(
+		$file,
+		join '',
+		"SET converge.consistency_timeout = '$timeout';\n"
+		  . "SELECT converge.mvreg() AS seen, '' AS found \\gset\n",
+		@script);
+	return IPC::Run::start([ 'psql', '-XAtq', '-d', $g->node($node)->connstr, '-f', $file ],
+		'>>', $history, '2>', "$file.err");
 }
 
 sub read_history { return split /\n/, slurp_file($history) }
 
-# --- what may be missed is, if links are cut where it hurts; all other gets wait until they are healed ---------
+# --- what may be missed is, if links are cut where it hurts; all other gets wait until they are healed
 my $key = $keys[0];
 my %left = map { $_ => 1 } pairs($key);
 my $cuts = 0;
 while (%left)
 {
-	my $hurts = sub { my ($cut) = @_; my @gets = gets($cut, $key); return grep { $left{$_} } map { my $put = $_; map { "$put $_" } @gets } puts($cut, $key) };
+	my $hurts = sub {
+		my ($cut) = @_;
+		my @gets = gets($cut, $key);
+		return grep { $left{$_} } map {
+			my $put = $_;
+			map { "$put $_" } @gets
+		} puts($cut, $key);
+	};
 	my $most = max map { scalar $hurts->($_) } @cuts;
 	my $cut = first { $hurts->($_) == $most } @cuts;
 	my ($writer, $reader) = @$cut{qw(writer reader)};
@@ -171,11 +235,16 @@ while (%left)
 	my @later = grep { !$at_once{$_} } @levels;
 	for my $name (@{ $cut->{side} }) { $g->cut($name, $_) for @{ $cut->{other} } }
 	start_client($writer, '100s', map { put_script($writer, $key, $_) } puts($cut, $key))->finish;
-	is(join(', ', grep { / done (?!00000 t$)/ } read_history()), '', "$writer: the owners on its side confirm its puts");
+	is(join(', ', grep { / done (?!00000 t$)/ } read_history()),
+		'', "$writer: the owners on its side confirm its puts");
 	start_client($reader, '100s', map { get_script($reader, $key, $_) } sort keys %at_once)->finish;
 	my @waiting = map { start_client($reader, '100s', get_script($reader, $key, $_)) } @later;
-	ok( $g->node($reader)->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%look(%' AND wait_event_type = 'Extension'", scalar @waiting),
-		"@{ $cut->{side} } | @{ $cut->{other} }: $writer puts, $reader gets at @{[ sort keys %at_once ]}, and waits at @later");
+	ok( $g->node($reader)->wait_for(
+			"SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()
+			AND query LIKE '%look(%' AND wait_event_type = 'Extension'",
+			scalar @waiting),
+		"@{ $cut->{side} } | @{ $cut->{other} }: $writer puts, "
+		  . "$reader gets at @{[ sort keys %at_once ]}, and waits at @later");
 	for my $name (@{ $cut->{side} }) { $g->heal($name, $_) for @{ $cut->{other} } }
 	$_->finish for @waiting;
 	my ($missed) = check(read_history());
@@ -184,9 +253,12 @@ while (%left)
 }
 is_deeply([ sort keys %left ], [], "what pairs of levels let a get miss is missed with $cuts cuts");
 
-# --- everybody at once, at all pairs ---------------------------------------------------------------------
+# --- everybody at once, at all pairs --------------------------------------------------------------
 my $before = read_history();
-my @pairs = shuffle map { my $put = $_; map { [ $put, $_ ] } @levels } @levels;
+my @pairs = shuffle map {
+	my $put = $_;
+	map { [ $put, $_ ] } @levels
+} @levels;
 my %client;
 for my $i (0 .. $#names)
 {
@@ -211,8 +283,10 @@ $_->finish for values %client;
 $g->converged_ok('at the end', 'cart');
 my @history = read_history();
 my ($missed, $n) = check(@history);
-is(scalar(grep { / (done|got) / } @history[ $before .. $#history ]), 4 * @pairs, 'two clients have got and put at each pair of levels');
+is(scalar(grep { / (done|got) / } @history[ $before .. $#history ]),
+	4 * @pairs, 'two clients have got and put at each pair of levels');
 cmp_ok($n, '>', 0, 'confirmed values are found');
-is_deeply([ faults(@$missed) ], [], 'no confirmed value is missed where the two levels have a node in common');
+is_deeply([ faults(@$missed) ],
+	[], 'no confirmed value is missed where the two levels have a node in common');
 note scalar(@$missed), ' were missed where they need not have one';
 done_testing();

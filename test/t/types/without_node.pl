@@ -6,8 +6,8 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $server = Converge::new_server('laptop',
-	conf => "shared_preload_libraries = ''\nwal_level = replica\n");
+my $server =
+  Converge::new_server('laptop', conf => "shared_preload_libraries = ''\nwal_level = replica\n");
 $server->start;
 my $path = 'SET search_path = public, converge; ';
 
@@ -30,7 +30,7 @@ my $defaults = 'SELECT defaclobjtype, defaclacl FROM pg_default_acl ORDER BY 1';
 my $before = $one->sql($defaults);
 $one->sql('CREATE EXTENSION pg_converge');
 is($one->sql($defaults), $before, 'CREATE EXTENSION leaves the default privileges as they were');
-is( $one->sql(<<'SQL'), 't|t|f|f', 'the objects of the extension have their own privileges');
+is($one->sql(<<'SQL'), 't|t|f|f', 'the objects of the extension have their own privileges');
 SELECT has_function_privilege(r, 'converge.cart()', 'EXECUTE'),
 	has_type_privilege(r, 'converge.cart', 'USAGE'),
 	has_function_privilege(r, 'converge.leave_group()', 'EXECUTE'),
@@ -39,36 +39,37 @@ FROM (VALUES ('100% guest')) g (r)
 SQL
 
 # --- types ----------------------------------------------------------------------------------------
-is( $one->sql(
-		$path . <<'SQL'), '3|10|{"pen": 3}', 'updates and merges need no node');
+is($one->sql($path . <<'SQL'), '3|10|{"pen": 3}', 'updates and merges need no node');
 SELECT merge(pncounter() + 1, pncounter() + 2)::bigint, merge('5'::pncounter, '5')::bigint,
 	merge(add(cart(), 'pen'), add(cart(), 'pen', 2))::jsonb
 SQL
-is( $one->sql(<<'SQL'), 't|t|t|t|t|t|{a:1,b:1}', 'clocks have their operators with any path');
+is($one->sql(<<'SQL'), 't|t|t|t|t|t|{a:1,b:1}', 'clocks have their operators with any path');
 SELECT c < '{a:2}', c <= c, c > '{}', c = c, c <> '{}', c # '{b:1}', c || '{b:1}'
 FROM CAST('{a:1}' AS converge.vclock) c
 SQL
 $one->fails_ok(
 	$path . "SELECT '1 {x 1\@9000000000000000}'::pncounter + 1",
-	'55000', qr/timestamp in the future/,
+	'55000',
+	qr/timestamp in the future/,
 	'a value from the future does not drag the local clock along');
 
 for my $case (
-	[ 'text',   'document', 'Hello',                   'Re: ' ],
-	[ 'text[]', 'rwset',    '{a}',                     '{b}' ],
-	[ 'text[]', 'orset',    '{a}',                     '{b}' ],
-	[ 'jsonb',  'cart',     '{"pen": 1, "ink": 1}',    '{"pen": 5}' ],
-	[ 'jsonb',  'ormap',    '{"a": {"x": 1}, "b": 1}', '{"a": {"y": 2}}' ],
-	[ 'jsonb',  'lwwreg',   '{"a": 1}',                '{"b": 2}' ],
-	[ 'jsonb',  'mvreg',    '[1]',                     '[2]' ])
+	[ 'text', 'document', 'Hello', 'Re: ' ],
+	[ 'text[]', 'rwset', '{a}', '{b}' ],
+	[ 'text[]', 'orset', '{a}', '{b}' ],
+	[ 'jsonb', 'cart', '{"pen": 1, "ink": 1}', '{"pen": 5}' ],
+	[ 'jsonb', 'ormap', '{"a": {"x": 1}, "b": 1}', '{"a": {"y": 2}}' ],
+	[ 'jsonb', 'lwwreg', '{"a": 1}', '{"b": 2}' ],
+	[ 'jsonb', 'mvreg', '[1]', '[2]' ])
 {
 	my ($plain, $type, $own, $other) = @$case;
-	my $query = "SELECT ('$other' || v)::$type\::$plain, (v || '$other' || '$other')::$type\::$plain";
+	my $query =
+	  "SELECT ('$other' || v)::$type\::$plain, (v || '$other' || '$other')::$type\::$plain";
 	is( $one->sql("$path $query FROM (SELECT merge($type(), '$own') OFFSET 0) s (v)"),
 		$one->sql("$path $query FROM CAST('$own' AS $plain) v"),
 		"beside a plain value, || of a $type is that of $plain");
 }
-is( $one->sql($path . <<'SQL'), '{"pen": 3}', 'between two columns, || merges');
+is($one->sql($path . <<'SQL'), '{"pen": 3}', 'between two columns, || merges');
 CREATE TEMP TABLE carts (a cart, b cart);
 INSERT INTO carts VALUES ('{"pen": 1}', '{"pen": 2}');
 SELECT (a || b)::jsonb FROM carts
@@ -89,9 +90,9 @@ my $recorded = "note|function:public.longer\nsold|counter";
 $one->sql($migration);
 is($one->sql($strategies), $recorded, 'strategies are recorded, in any letter case');
 for my $mistake (
-	[ "'id', 'max'",              '42809', qr/cannot have a strategy/ ],
-	[ "'likes', 'max'",           '42809', qr/merged by its type/ ],
-	[ "'note', 'counter'",        '42804', qr/cannot be used for column/ ],
+	[ "'id', 'max'", '42809', qr/cannot have a strategy/ ],
+	[ "'likes', 'max'", '42809', qr/merged by its type/ ],
+	[ "'note', 'counter'", '42804', qr/cannot be used for column/ ],
 	[ "'note', 'function:other'", '42883', qr/does not exist/ ])
 {
 	my ($arguments, $code, $message) = @$mistake;
@@ -107,14 +108,18 @@ SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'item'::regcl
 UNION ALL SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'item_tags_check'
 UNION ALL SELECT pg_get_viewdef('liked')
 SQL
-is($other->sql($definitions), $one->sql($definitions),
+is( $other->sql($definitions),
+	$one->sql($definitions),
 	'literals in definitions are the same in all databases');
 
 $one->sql(q{INSERT INTO item (id, seats, tags, sold, note) VALUES (1, 10, '{new}', 7, 'a')});
 $server->restart;
 $one->runs_ok('UPDATE item SET seats = seats - 2', 'a bounded counter goes down after a restart');
-$one->fails_ok('UPDATE item SET seats = seats - 9',
-	'23514', qr/holds rights to only 8/, 'a bounded counter keeps its bound without a node');
+$one->fails_ok(
+	'UPDATE item SET seats = seats - 9',
+	'23514',
+	qr/holds rights to only 8/,
+	'a bounded counter keeps its bound without a node');
 
 # --- two copies become nodes ----------------------------------------------------------------------
 my $two = database('two', 'TEMPLATE one');
@@ -145,10 +150,9 @@ $one->sql(q{UPDATE item SET sold = sold + 1, note = 'longest'});
 $two->sql(q{UPDATE item SET sold = sold + 2, note = 'later'});
 $one->resume('two');
 $two->resume('one');
-ok($_->wait_for('SELECT sold, note FROM item', '10|longest'),
-	'the recorded strategies are in effect on ' . $_->name)
-  for $one, $two;
-is( $two->sql(<<'SQL'), 'two', 'a default gets its writer when it is stored');
+ok( $_->wait_for('SELECT sold, note FROM item', '10|longest'),
+	'the recorded strategies are in effect on ' . $_->name) for $one, $two;
+is($two->sql(<<'SQL'), 'two', 'a default gets its writer when it is stored');
 INSERT INTO item (id) VALUES (2);
 SELECT replica FROM item, converge.contributions(likes) WHERE id = 2
 SQL
@@ -157,7 +161,7 @@ SQL
 $server->stop;
 $server->set_standby_mode;
 $server->start;
-is( $one->sql(<<'SQL'), '1', 'a standby compares with literals, and computes');
+is($one->sql(<<'SQL'), '1', 'a standby compares with literals, and computes');
 SELECT id FROM item WHERE tags @> '{new}' AND likes = '85' AND likes - 1 > 0
 SQL
 
@@ -172,7 +176,7 @@ my $staging = database('staging');
 command_ok([ 'pg_restore', '--exit-on-error', '-j', '3', '-d', $staging->connstr, $dump ],
 	'the dump of a node loads in parallel');
 is($staging->sql($strategies), $recorded, 'the restored database has the strategies');
-is( $staging->sql(<<'SQL'), '86|b', 'the restored database takes writes and migrations');
+is($staging->sql(<<'SQL'), '86|b', 'the restored database takes writes and migrations');
 ALTER TABLE item ADD more text DEFAULT 'b';
 SELECT FROM converge.set_strategy('item', 'more', 'max');
 INSERT INTO item (id) VALUES (3);

@@ -8,7 +8,10 @@ use Test::More;
 
 my @installs = split ' ', $ENV{CVG_INSTALLS} // '';
 my $first = shift @installs;
-my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, $first ? (installs => { a => $first, b => $first }) : ());
+my $g = Converge->new_group(
+	names => [qw(a b)],
+	local_ddl => 1,
+	$first ? (installs => { a => $first, b => $first }) : ());
 my ($a, $b) = $g->nodes;
 
 # --- tables of all kinds, none of which is as it was made -------------------------------------
@@ -33,7 +36,10 @@ INSERT INTO keyless VALUES ('k'), ('k');
 SQL
 my @tables = qw(t merging part keyless outside);
 $g->converged_ok('a group', @tables);
-$g->all("ALTER TABLE t DROP gone; ALTER TABLE t ADD later int DEFAULT 7; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TABLE part RENAME TO parts");
+$g->all(
+	"ALTER TABLE t DROP gone; ALTER TABLE t ADD later int DEFAULT 7;
+	ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TABLE part RENAME TO parts"
+);
 $tables[2] = 'parts';
 
 # a row that waits in quarantine, deletes that are remembered, and more that nobody else has yet
@@ -42,14 +48,19 @@ $a->sql("INSERT INTO outside VALUES (1, 'ann\@example.org')");
 $b->sql("INSERT INTO outside VALUES (2, 'ann\@example.org')");
 $g->resume;
 $g->converged_ok('one of two rows is quarantined', @tables);
-is($_->sql('SELECT count(*) FROM converge.quarantine'), '1', 'one row is quarantined on ' . $_->name) for $a, $b;
+is($_->sql('SELECT count(*) FROM converge.quarantine'),
+	'1', 'one row is quarantined on ' . $_->name)
+  for $a, $b;
 
 sub unsent
 {
 	my ($node, $id) = @_;
 	$g->pause;
-	$node->sql("INSERT INTO t VALUES ($id, 1, 'unsent'); UPDATE t SET n = n + 1 WHERE id <= 10; DELETE FROM t WHERE id = $id - 90; "
-		  . "UPDATE merging SET likes = likes OPERATOR(converge.+) 1; INSERT INTO parts VALUES ($id, 'fine'); DELETE FROM keyless");
+	$node->sql(
+			"INSERT INTO t VALUES ($id, 1, 'unsent'); UPDATE t SET n = n + 1 WHERE id <= 10; "
+		  . "DELETE FROM t WHERE id = $id - 90; "
+		  . "UPDATE merging SET likes = likes OPERATOR(converge.+) 1; "
+		  . "INSERT INTO parts VALUES ($id, 'fine'); DELETE FROM keyless");
 	return;
 }
 
@@ -58,15 +69,20 @@ sub upgrade
 {
 	my ($node, $install, @options) = @_;
 	my ($old, $name) = ($node->server, $node->name);
-	my $new = PostgreSQL::Test::Cluster->new($old->name . '_new', port => $old->port, $install ? (install_path => $install) : ());
-	my $unchecked = $new->pg_version >= 18 && $node->sql('SHOW data_checksums') eq 'off';    # they are on by default since 18
+	my $new = PostgreSQL::Test::Cluster->new(
+		$old->name . '_new',
+		port => $old->port,
+		$install ? (install_path => $install) : ());
+	# they are on by default since 18
+	my $unchecked = $new->pg_version >= 18 && $node->sql('SHOW data_checksums') eq 'off';
 	$new->init(extra => [ '-E', 'UTF8', '--no-locale', $unchecked ? '--no-data-checksums' : () ]);
 	$new->append_conf('postgresql.conf', Converge::settings());
 	$old->stop;
 	my ($from, $to) = map { $_->config_data('--bindir') } $old, $new;
 	chdir PostgreSQL::Test::Utils::tempdir();
-	my @command = ("$to/pg_upgrade", '--no-sync', '-b', $from, '-B', $to, '-d', $old->data_dir, '-D', $new->data_dir,
-		'-s', $new->host, '-p', $old->port, '-P', $old->port, @options);
+	my @command = (
+		"$to/pg_upgrade", '--no-sync', '-b', $from, '-B', $to, '-d', $old->data_dir, '-D',
+		$new->data_dir, '-s', $new->host, '-p', $old->port, '-P', $old->port, @options);
 	command_ok(\@command, "pg_upgrade of $name @options succeeds");
 	die "see pg_upgrade_output.d\n" unless Test::More->builder->is_passing;
 	$new->start;
@@ -75,8 +91,8 @@ sub upgrade
 	return $g->{nodes}{$name};
 }
 
-# Since 15.20 and 17.12 a server notes something of each column that older minor releases do not know, and
-# pg_upgrade into one of these fails for every database.
+# Since 15.20 and 17.12 a server notes something of each column that older minor releases do not
+# know, and pg_upgrade into one of these fails for every database.
 sub is_older
 {
 	my ($install, $node) = @_;
@@ -91,11 +107,13 @@ sub is_older
 	return $answer eq 'f';
 }
 
-# --- one node by copy, with the library in the new server; the other one writes on -------------------
+# --- one node by copy, with the library in the new server; the other one writes on ----------------
 unsent($a, 100);
 my $before = $a->content(@tables);
 my $script = PostgreSQL::Test::Utils::tempdir() . '/write.sql';
-append_to_file($script, "UPDATE t SET n = n + 1, v = 'busy' WHERE id = 20; UPDATE merging SET likes = likes OPERATOR(converge.+) 1 WHERE id = 1;\n");
+append_to_file($script,
+		"UPDATE t SET n = n + 1, v = 'busy' WHERE id = 20; "
+	  . "UPDATE merging SET likes = likes OPERATOR(converge.+) 1 WHERE id = 1;\n");
 my $load = $b->start_load('-c', 1, '-R', 20, '-T', 600, '-f', $script);
 $a = upgrade($a, $installs[0]);
 is($a->content(@tables), $before, 'all rows are there, with their states');
@@ -104,7 +122,12 @@ my ($writes) = $b->sql('SELECT n FROM t WHERE id = 20');
 cmp_ok($writes, '>', 0, 'the other node wrote meanwhile');
 $g->resume;
 $g->converged_ok('what nobody else had arrives, and what was written meanwhile', @tables);
-is($b->sql("SELECT v, (SELECT sum(n) FROM t WHERE id <= 10), (SELECT n FROM t WHERE id = 20) FROM t WHERE id = 100"), "unsent|9|$writes", 'each write around the upgrade counts once');
+is( $b->sql(
+		"SELECT v, (SELECT sum(n) FROM t WHERE id <= 10), (SELECT n FROM t WHERE id = 20)
+		FROM t WHERE id = 100"
+	),
+	"unsent|9|$writes",
+	'each write around the upgrade counts once');
 
 # --- the other one by links, without the library ------------------------------------------------
 unsent($b, 101);
@@ -113,7 +136,9 @@ $b = upgrade($b, $installs[0], '--link', '-O', '-c shared_preload_libraries=');
 is($b->content(@tables), $before, 'all rows are there, with their states');
 $g->resume;
 $g->converged_ok('two nodes that were upgraded', @tables);
-is($a->sql("SELECT count(*), sum(n) FROM t WHERE v = 'unsent'"), '2|2', 'nothing is lost or doubled');
+is($a->sql("SELECT count(*), sum(n) FROM t WHERE v = 'unsent'"),
+	'2|2', 'nothing is lost or doubled');
+
 for my $next (@installs[ 1 .. $#installs ])
 {
 	if (is_older($next, $a))
@@ -131,11 +156,17 @@ for my $next (@installs[ 1 .. $#installs ])
 	$g->converged_ok("two nodes of $next", @tables);
 }
 $a->sql("DELETE FROM outside WHERE id = 1");
-ok($b->wait_for('SELECT id FROM outside', '2'), 'a quarantined row comes back when its place is free');
-is($_->sql('SELECT string_agg(column_name || strategy, \' \' ORDER BY 1) FROM converge.strategies'), 'ncounter', 'strategies stay on ' . $_->name) for $a, $b;
+ok( $b->wait_for('SELECT id FROM outside', '2'),
+	'a quarantined row comes back when its place is free');
+is( $_->sql(
+		'SELECT string_agg(column_name || strategy, \' \' ORDER BY 1) FROM converge.strategies'),
+	'ncounter',
+	'strategies stay on ' . $_->name) for $a, $b;
 $a->sql('ALTER TABLE t ADD more int; UPDATE t SET n = n + 1');
 $b->sql('ALTER TABLE t ADD more int');
 $g->converged_ok('definitions can change', @tables);
-is($_->sql("SELECT string_agg(finding, '; ') FROM converge.check() WHERE level = 'fail'"), '', 'check() is content on ' . $_->name) for $a, $b;
+is($_->sql("SELECT string_agg(finding, '; ') FROM converge.check() WHERE level = 'fail'"),
+	'', 'check() is content on ' . $_->name)
+  for $a, $b;
 
 done_testing();

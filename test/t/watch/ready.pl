@@ -16,7 +16,11 @@ $g->converged_ok('two nodes', 't');
 my $ready = 'SELECT converge.ready()';
 
 ok($_->wait_for($ready), $_->name . ' is ready') for $a, $b;
-$a->fails_ok("SELECT converge.ready('-1 s')", '22023', qr/"max_lag" must not be negative/, 'a lag is not negative');
+$a->fails_ok(
+	"SELECT converge.ready('-1 s')",
+	'22023',
+	qr/"max_lag" must not be negative/,
+	'a lag is not negative');
 
 # --- HAProxy ------------------------------------------------------------------------------------
 my $dir = PostgreSQL::Test::Utils::tempdir_short();
@@ -53,8 +57,12 @@ sub leads_to
 SKIP:
 {
 	skip 'there is no haproxy', 15 unless $haproxy;
-	my $servers = join "\n", map { sprintf '    server %s unix@%s check', $_->name, socket_of($_) } $a, $b;
-	my $backups = join "\n", map { sprintf '    server %s_alone unix@%s track there/%s backup', $_->name, socket_of($_), $_->name } $a, $b;
+	my $servers = join "\n",
+	  map { sprintf '    server %s unix@%s check', $_->name, socket_of($_) } $a, $b;
+	my $backups = join "\n", map {
+		sprintf '    server %s_alone unix@%s track there/%s backup', $_->name, socket_of($_),
+		  $_->name
+	} $a, $b;
 	append_to_file("$dir/cfg", <<"CFG");
 defaults
     mode tcp
@@ -74,11 +82,15 @@ backend there
     option pgsql-check user $user
 $servers
 CFG
-	$proxy = IPC::Run::start([ $haproxy, '-db', '-f', "$dir/cfg" ], '<', \undef, '>', "$PostgreSQL::Test::Utils::log_path/haproxy.log", '2>&1');
+	$proxy = IPC::Run::start([ $haproxy, '-db', '-f', "$dir/cfg" ],
+		'<', \undef, '>', "$PostgreSQL::Test::Utils::log_path/haproxy.log", '2>&1');
 	ok(leads_to('a b'), 'HAProxy gives clients both nodes');
 	$a->set('converge.ready', 'off');
 	is($a->sql($ready), 'f', 'converge.ready = off makes a node not ready');
-	like($a->sql('SELECT * FROM converge.check()'), qr/warn\|setting converge.ready\|.*RESET converge.ready/, 'check() reminds of converge.ready = off');
+	like(
+		$a->sql('SELECT * FROM converge.check()'),
+		qr/warn\|setting converge.ready\|.*RESET converge.ready/,
+		'check() reminds of converge.ready = off');
 	ok(leads_to('b'), 'HAProxy leads past a node that is not ready');
 	$a->sql('ALTER DATABASE postgres RESET converge.ready');
 	ok(leads_to('a b'), 'HAProxy takes the node again when the setting is reset');
@@ -101,13 +113,18 @@ CFG
 	if (grep { -x "$_/pgbouncer" } split(/:/, $ENV{PATH}), '/usr/sbin')
 	{
 		local $ENV{PATH} = "$ENV{PATH}:/usr/sbin";
-		my ($pooler, $at) = $g->start_pooler("shop = host=$dir port=6000 dbname=postgres user=$user");
+		my ($pooler, $at) =
+		  $g->start_pooler("shop = host=$dir port=6000 dbname=postgres user=$user");
 		my $node = through("$at dbname=shop");
 		my ($other) = grep { $_ ne $node } qw(a b);
 		$g->node($node)->set('converge.ready', 'off');
 		ok(leads_to($other), 'HAProxy leads to the other node');
 		is(through("$at dbname=shop"), $node, 'pgbouncer goes on where it was');
-		run_command([ 'psql', '-XqAt', '-d', "$at dbname=pgbouncer user=pgbouncer", '-c', 'RECONNECT shop' ]);
+		run_command(
+			[
+				'psql', '-XqAt', '-d', "$at dbname=pgbouncer user=pgbouncer", '-c',
+				'RECONNECT shop'
+			]);
 		ok(leads_to($other, "$at dbname=shop"), 'pgbouncer follows after RECONNECT');
 		$g->node($node)->sql('ALTER DATABASE postgres RESET converge.ready');
 		$pooler->signal('TERM');
@@ -117,19 +134,35 @@ CFG
 	$proxy->finish;
 }
 
-# --- libpq ------------------------------------------------------------------------------------------
-my $hosts = sprintf 'host=%s,%s port=%d,%d dbname=postgres target_session_attrs=read-write', map({ $_->server->host } $a, $b), map { $_->server->port } $a, $b;
+# --- libpq ----------------------------------------------------------------------------------------
+my $hosts = sprintf 'host=%s,%s port=%d,%d dbname=postgres target_session_attrs=read-write',
+  map({ $_->server->host } $a, $b), map { $_->server->port } $a, $b;
 my @psql = ('psql', '-XqAt', '-d', $hosts, '-c');
 is((run_command([ @psql, 'SHOW converge.node_name' ]))[0], 'a', 'libpq takes the first node');
-my ($token) = run_command([ @psql, "SET converge.session_guarantees = 'causal'; INSERT INTO t VALUES (3, 'mine'); SHOW converge.session_token" ]);
+my ($token) = run_command(
+	[
+		@psql,
+		"SET converge.session_guarantees = 'causal'; INSERT INTO t VALUES (3, 'mine'); "
+		  . "SHOW converge.session_token"
+	]);
 $b->pause('a');
 $a->sql("UPDATE t SET v = 'late' WHERE id = 3");
 $a->sql('ALTER DATABASE postgres SET default_transaction_read_only = on');
-is((run_command([ @psql, 'SHOW converge.node_name' ]))[0], 'b', 'libpq takes the next node when the first is read-only for clients');
+is((run_command([ @psql, 'SHOW converge.node_name' ]))[0],
+	'b', 'libpq takes the next node when the first is read-only for clients');
 $b->resume('a');
-is((run_command([ @psql, "SET converge.session_guarantees = 'causal'; SET converge.session_token = '$token'; SELECT count(*) FROM t WHERE id = 3" ]))[0], '1',
+is( (   run_command(
+			[
+				@psql,
+				"SET converge.session_guarantees = 'causal'; "
+				  . "SET converge.session_token = '$token'; SELECT count(*) FROM t WHERE id = 3"
+			]))[0],
+	'1',
 	'a session that brings its token sees there what it wrote');
 $b->sql("INSERT INTO t VALUES (4, 'x')");
-$a->sql('SET default_transaction_read_only = off; ALTER DATABASE postgres RESET default_transaction_read_only');
+$a->sql(
+	'SET default_transaction_read_only = off;
+	ALTER DATABASE postgres RESET default_transaction_read_only'
+);
 $g->converged_ok('changes of others are applied meanwhile', 't');
 done_testing();

@@ -14,7 +14,8 @@ $strict->sql("ALTER ROLE replicator PASSWORD 'sesame'");
 my $hba = $strict->server->data_dir . '/pg_hba.conf';
 my $rules = slurp_file($hba);
 unlink $hba;
-append_to_file($hba, "local all replicator scram-sha-256\nhost all replicator 127.0.0.1/32 scram-sha-256\n$rules");
+append_to_file($hba,
+	"local all replicator scram-sha-256\nhost all replicator 127.0.0.1/32 scram-sha-256\n$rules");
 
 sub give_password
 {
@@ -34,28 +35,45 @@ my $server = PostgreSQL::Test::Cluster->new('standby');
 $server->init_from_backup($primary->server, 'base', has_streaming => 1);
 $server->start;
 my $standby = Converge::Node->new('a', $server, 'postgres');
-my $codes = q{SELECT string_agg(concat_ws(' ', level, code, subject), ', ') FROM converge.diagnostics};
+my $codes =
+  q{SELECT string_agg(concat_ws(' ', level, code, subject), ', ') FROM converge.diagnostics};
 my $headline = 'SELECT finding FROM converge.check() LIMIT 1';
 
-is($standby->sql($codes), 'fail standby_login_failed peer b, ok standby sync', 'check() fails on a standby without the password file');
-like($standby->sql($headline), qr/after a promotion.*Password file ".*pgpass" cannot be read/s, 'check() says which password file the standby lacks');
-unlike($standby->sql("SET ROLE visitor; $headline"), qr/pgpass/, 'an ordinary role is not told the password file');
+is( $standby->sql($codes),
+	'fail standby_login_failed peer b, ok standby sync',
+	'check() fails on a standby without the password file');
+like(
+	$standby->sql($headline),
+	qr/after a promotion.*Password file ".*pgpass" cannot be read/s,
+	'check() says which password file the standby lacks');
+unlike($standby->sql("SET ROLE visitor; $headline"),
+	qr/pgpass/, 'an ordinary role is not told the password file');
 give_password($server, 'wrong');
-like($standby->sql($headline), qr/password authentication failed/, 'check() reports a wrong password');
+like(
+	$standby->sql($headline),
+	qr/password authentication failed/,
+	'check() reports a wrong password');
 give_password($server, 'sesame');
-like($standby->sql('SELECT converge.check_text()'), qr/^OK +sync: this server is a standby of node "a", and can log in to its peers \[standby\]$/m, 'check() is content with the right password');
-is($strict->sql('SELECT count(*) FROM converge.duplicate_nodes()'), '0', 'the peer has not taken the standby for a second node of that name');
+like(
+	$standby->sql('SELECT converge.check_text()'),
+	qr/^OK +sync: this server is a standby of node "a", and can log in to its peers \[standby\]$/m,
+	'check() is content with the right password');
+is($strict->sql('SELECT count(*) FROM converge.duplicate_nodes()'),
+	'0', 'the peer has not taken the standby for a second node of that name');
 
 $other->server->stop;
-is($standby->sql($codes), 'fail standby_login_failed peer c, ok standby sync', 'each peer is tried');
+is($standby->sql($codes), 'fail standby_login_failed peer c, ok standby sync',
+	'each peer is tried');
 $standby->sql('ALTER SYSTEM SET converge.exchange = off');
 $server->reload;
-ok($standby->wait_for($codes, 'fail exchange_off setting converge.exchange, ok standby sync'), 'a test copy contacts nobody');
+ok($standby->wait_for($codes, 'fail exchange_off setting converge.exchange, ok standby sync'),
+	'a test copy contacts nobody');
 $standby->sql('ALTER SYSTEM RESET converge.exchange');
 $server->reload;
 
 $primary->server->stop;
 $server->promote;
-ok($standby->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'streaming'), 'after the promotion the login works, as was said');
+ok($standby->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'streaming'),
+	'after the promotion the login works, as was said');
 
 done_testing();

@@ -13,7 +13,14 @@ use Test::More;
 use Worlds::Servers;
 
 # Large values are shown by their beginnings.
-sub wrong { my ($kind, $text) = @_; die { kind => $kind, text => ($text // '') =~ s/((\d+ large )\2)\2+/$1... /gir =~ s/(\w{40})\w+/$1.../gr } }
+sub wrong
+{
+	my ($kind, $text) = @_;
+	die {
+		kind => $kind,
+		text => ($text // '') =~ s/((\d+ large )\2)\2+/$1... /gir =~ s/(\w{40})\w+/$1.../gr
+	};
+}
 
 sub new
 {
@@ -63,10 +70,14 @@ sub define
 	my ($self, $item) = @_;
 	my $servers = $self->{servers};
 	my $number = 0;
-	for my $name ($item->{a} || $item->{one} ? 'a' : $servers->nodes, $item->{all} || $item->{one} ? 'plain' : ())
+	for my $name (
+		$item->{a} || $item->{one} ? 'a' : $servers->nodes,
+		$item->{all} || $item->{one} ? 'plain' : ())
 	{
-		my $sql = $item->{all} // $item->{nodes} // $item->{a} // $item->{one} // sprintf $item->{each}, ++$number;
-		my ($came) = $servers->run_as($item->{as} // ($item->{all} && $self->{world}{role}), $name, $sql);
+		my $sql = $item->{all} // $item->{nodes} // $item->{a} // $item->{one}
+		  // sprintf $item->{each}, ++$number;
+		my ($came) =
+		  $servers->run_as($item->{as} // ($item->{all} && $self->{world}{role}), $name, $sql);
 		wrong("definition $came->[0]", "$name: $sql\n$came->[2]") if $came->[0];
 	}
 	return;
@@ -107,6 +118,7 @@ sub round
 	$servers->resume($_) for $servers->nodes;
 	$self->disturb($_) for grep { $_->{late} } @items;
 	$self->sync;
+
 	if ($rivals)
 	{
 		$self->check_rivals;
@@ -127,7 +139,9 @@ sub disturb
 	my ($self, $item) = @_;
 	my ($name, $what) = ($self->node($item), $item->{care});
 	$self->count($what);
-	return $what =~ /^(hear|cut)$/ ? $self->{servers}->$what($name) : $self->{servers}->restart($name, $what);
+	return $what =~ /^(hear|cut)$/
+	  ? $self->{servers}->$what($name)
+	  : $self->{servers}->restart($name, $what);
 }
 
 # Returns { node => what came of its statements }.
@@ -205,13 +219,17 @@ sub one_in_turn
 	return;
 }
 
-# One node after the other, or the first one for all.  What fails on the first is left out on the others.
+# One node after the other, or the first one for all.  What fails on the first is left out on the
+# others.
 sub migrate
 {
 	my ($self, $item) = @_;
 	my ($servers, $first) = ($self->{servers}, $self->present($item->{first}));
-	# a session that repeats another node's command without having looked since is taken for its twin
-	$servers->run($first, 'SET converge.replicate_ddl = on; SELECT FROM pg_catalog.pg_class LIMIT 0') if $item->{travels};
+	# a session that repeats another node's command without having looked since is taken for its
+	# twin
+	$servers->run($first,
+		'SET converge.replicate_ddl = on; SELECT FROM pg_catalog.pg_class LIMIT 0')
+	  if $item->{travels};
 	my @sql = $self->statements($item, $first);
 	my @came = $self->run_there($first, $item);
 	$servers->run($first, 'SET converge.replicate_ddl = off') if $item->{travels};
@@ -219,6 +237,7 @@ sub migrate
 	$self->count($item->{travels} ? 'migration that travels' : 'migration');
 	return if $item->{travels};
 	my (%done, $at);
+
 	for my $part (transactions(@sql))
 	{
 		my $failed = grep { $came[ $at++ ][0] } @$part;
@@ -226,7 +245,8 @@ sub migrate
 	}
 	for my $other ($servers->others($first))
 	{
-		$self->sync if !$item->{others};    # otherwise there are rows that may wait for the migration
+		# otherwise there are rows that may wait for the migration
+		$self->sync if !$item->{others};
 		for my $sql (grep { $done{$_} } $self->statements($item, $other))
 		{
 			my ($there) = $self->run_there($other, $item, $sql);
@@ -237,7 +257,11 @@ sub migrate
 }
 
 # A node that would have joined may be left out; then a stands in for it.
-sub present { my ($self, $name) = @_; return (grep { $_ eq $name } $self->{servers}->nodes) ? $name : 'a' }
+sub present
+{
+	my ($self, $name) = @_;
+	return (grep { $_ eq $name } $self->{servers}->nodes) ? $name : 'a';
+}
 sub node { my ($self, $item) = @_; return $item->{on} && $self->present($item->{on}) }
 
 # Statements that change no row, and must not fail.
@@ -265,20 +289,39 @@ sub join_group
 
 # What nodes may refuse although a plain server does not, and where the manual says so.
 my @REFUSALS = (
-	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* cannot be used for type/ ],
-	[ 'another key for a table with quarantined rows (migrations.md)', '55000', qr/cannot change the key.*quarantined rows/s ],
-	[ 'other rows than the peer has (replication.md)', '55000', qr/has different rows than on peer/ ],
-	[ 'another type for a key whose states are outside (row_states.md)', '0A000', qr/cannot convert key column/ ]);
+	[
+		'a strategy that does not fit the new type (strategies.md)',
+		'42804',
+		qr/has strategy .* cannot be used for type/
+	],
+	[
+		'another key for a table with quarantined rows (migrations.md)',
+		'55000',
+		qr/cannot change the key.*quarantined rows/s
+	],
+	[
+		'other rows than the peer has (replication.md)',
+		'55000',
+		qr/has different rows than on peer/
+	],
+	[
+		'another type for a key whose states are outside (row_states.md)',
+		'0A000', qr/cannot convert key column/
+	]);
 
 # Returns the name of the refusal, if the error is one.
 sub refusal
 {
 	my ($self, $name, $sql, $came) = @_;
 	my ($found) = map { $_->[0] } grep { $came->[0] eq $_->[1] && $came->[2] =~ $_->[2] } @REFUSALS;
-	# the server may stumble over one of the misplaced values before the extension sees the statement
+	# the server may stumble over one of the misplaced values before the extension sees the
+	# statement
 	if ($came->[0] =~ /^(22|42|0A)/ && $sql =~ /^INSERT INTO (\w+)  VALUES/)
 	{
-		my ($grown) = $self->{servers}->column($name, q{SELECT bool_or(b.attnum > a.attnum) FROM pg_attribute a JOIN pg_attribute b USING (attrelid)
+		my ($grown) = $self->{servers}->column(
+			$name,
+			q{SELECT bool_or(b.attnum > a.attnum)
+			FROM pg_attribute a JOIN pg_attribute b USING (attrelid)
 			WHERE attrelid = to_regclass(?) AND a.attname = '_converge' AND NOT b.attisdropped}, "$1");
 		$found = 'values by position in a table that has grown (row_states.md)' if $grown;
 	}
@@ -291,7 +334,8 @@ sub refusal
 sub is_more
 {
 	my ($is, $should) = @_;
-	return !$is->[0] && $should->[2] =~ /partition constraint for default partition/ || $should->[2] =~ /INSERT has more expressions than target columns/;
+	return !$is->[0] && $should->[2] =~ /partition constraint for default partition/
+	  || $should->[2] =~ /INSERT has more expressions than target columns/;
 }
 
 # The plain server does the same, and has to give the same answers.
@@ -309,8 +353,12 @@ sub on_plain
 		$self->count('answer ' . ($should->[0] || 'ok'));
 		next if is_same_answer($sql[$i], $is, $should);
 		return $self->{ended} = 1 if $self->{quarantined} || is_more($is, $should);
-		wrong('answer ' . ($is->[0] eq $should->[0] ? 'rows' : "'$is->[0]' for '$should->[0]'"),
-			"$name: $sql[$i]\nplain server: $should->[1] rows $should->[0] " . ($should->[3] // $should->[2]) . "\n$name: $is->[1] rows $is->[0] " . ($is->[3] // $is->[2]));
+		wrong(
+			'answer ' . ($is->[0] eq $should->[0] ? 'rows' : "'$is->[0]' for '$should->[0]'"),
+			"$name: $sql[$i]\nplain server: $should->[1] rows $should->[0] "
+			  . ($should->[3] // $should->[2])
+			  . "\n$name: $is->[1] rows $is->[0] "
+			  . ($is->[3] // $is->[2]));
 	}
 	return;
 }
@@ -329,16 +377,20 @@ sub is_same_answer
 	return $rows == $plain_rows && ($returned // '') eq ($plain_returned // '');
 }
 
-# Generated ids and times differ from server to server, so these tables are compared by what refers to them.
+# Generated ids and times differ from server to server, so these tables are compared by what refers
+# to them.
 my %BY_TAG = (
 	doc => q{SELECT concat_ws(' ', to_jsonb(tag), made IS NOT NULL) FROM doc},
-	part_of => q{SELECT concat_ws(' ', to_jsonb(p.tag), 'in', to_jsonb(doc.tag), p.made = doc.made) FROM part_of p LEFT JOIN doc ON p.doc = doc.id});
+	part_of =>
+	  q{SELECT concat_ws(' ', to_jsonb(p.tag), 'in', to_jsonb(doc.tag), p.made = doc.made) }
+	  . q{FROM part_of p LEFT JOIN doc ON p.doc = doc.id});
 
 sub tables
 {
 	my ($self) = @_;
-	return $self->{servers}->column('plain', q{SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace
-		AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1});
+	return $self->{servers}->column(
+		'plain', q{SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace
+			AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1});
 }
 
 sub rows
@@ -352,12 +404,20 @@ sub rows
 sub row_form
 {
 	my ($self, $table) = @_;
-	my ($merging) = $self->{servers}->column('plain', q{SELECT string_agg(format('%L, t.%I::%s', attname, attname, format_type(typbasetype, -1)), ', ')
-		FROM pg_attribute a JOIN pg_type y ON y.oid = a.atttypid WHERE attrelid = ?::regclass AND typnamespace = 'converge'::regnamespace}, $table);
+	my ($merging) = $self->{servers}->column(
+		'plain',
+		q{SELECT string_agg(format('%L, t.%I::%s', attname, attname, format_type(typbasetype, -1)),
+		', ') FROM pg_attribute a JOIN pg_type y ON y.oid = a.atttypid
+		WHERE attrelid = ?::regclass AND typnamespace = 'converge'::regnamespace},
+		$table);
 	return q{(to_jsonb(t) - '_converge'} . ($merging ? " || jsonb_build_object($merging))" : ')');
 }
 
-sub row_query { my ($self, $table) = @_; return $BY_TAG{$table} // 'SELECT ' . $self->row_form($table) . "::text FROM $table t" }
+sub row_query
+{
+	my ($self, $table) = @_;
+	return $BY_TAG{$table} // 'SELECT ' . $self->row_form($table) . "::text FROM $table t";
+}
 
 sub compare_rows
 {
@@ -371,7 +431,8 @@ sub compare_rows
 			my @is = $self->rows($name, $query);
 			next if "@is" eq "@right";
 			# rows that have waited for a migration come back in the background
-			$self->{servers}->until($name, 'SELECT count(*) FROM converge.quarantine', 0) if !$self->{quarantined} && !@names;
+			$self->{servers}->until($name, 'SELECT count(*) FROM converge.quarantine', 0)
+			  if !$self->{quarantined} && !@names;
 			@is = $self->rows($name, $query);
 			next if "@is" eq "@right";
 			my ($missing, $more) = (difference(\@right, \@is), difference(\@is, \@right));
@@ -402,11 +463,13 @@ sub must
 	return;
 }
 
-# A wrong statement, and then a table from yesterday's dump, as docs/operations/backup.md describes it.
+# A wrong statement, and then a table from yesterday's dump, as docs/operations/backup.md describes
+# it.
 sub restore
 {
 	my ($self, $item) = @_;
-	my ($servers, $table, $node, $options) = ($self->{servers}, $item->{table}, $self->node($item), $item->{restore});
+	my ($servers, $table, $node, $options) =
+	  ($self->{servers}, $item->{table}, $self->node($item), $item->{restore});
 	return if $self->{quarantined};    # a row that comes back meanwhile is not in the dump
 	$self->count('restore');
 	my ($clean, %restore, %errors) = scalar $options =~ /--clean/;
@@ -416,21 +479,31 @@ sub restore
 		$servers->run($name, $item->{write});
 		$self->must($name, "TRUNCATE $table") if !$clean;
 		$self->sync if $name ne 'plain';
-		$self->must($name, "SELECT converge.unreplicate('$table')") if $name ne 'plain' && $clean && $options =~ /--single/;
+		$self->must($name, "SELECT converge.unreplicate('$table')")
+		  if $name ne 'plain' && $clean && $options =~ /--single/;
 		$errors{$name} = $restore{$name}->($options);
 	}
 	# with --clean it cannot drop the triggers of a replicated table, and goes on to drop the table
-	wrong('pg_restore', "$options: $errors{$node}") if $errors{$node} && !$errors{plain} && (!$clean || $options =~ /--single/);
-	$self->must($node, map { "SELECT converge.repair('$table', '$_', 'here')" } $servers->others($node)) if $options =~ /--disable-triggers/;
+	wrong('pg_restore', "$options: $errors{$node}")
+	  if $errors{$node} && !$errors{plain} && (!$clean || $options =~ /--single/);
+	$self->must($node,
+		map { "SELECT converge.repair('$table', '$_', 'here')" } $servers->others($node))
+	  if $options =~ /--disable-triggers/;
 	return if !$clean;
 	my $came = $servers->run($node, $item->{replicate});
 	return if !$came->[0];
-	wrong("restoring $came->[0]", "$item->{replicate}: $came->[2]") if !$self->refusal($node, $item->{replicate}, $came);
-	$self->must($node, $came->[2] =~ /unreplicate/ ? "SELECT converge.unreplicate('$table')" : (), "TRUNCATE $table", $item->{replicate});
+	wrong("restoring $came->[0]", "$item->{replicate}: $came->[2]")
+	  if !$self->refusal($node, $item->{replicate}, $came);
+	$self->must(
+		$node,
+		$came->[2] =~ /unreplicate/ ? "SELECT converge.unreplicate('$table')" : (),
+		"TRUNCATE $table",
+		$item->{replicate});
 	$self->sync;
 	my ($other) = $servers->others($node);
 	$self->must($_, "TRUNCATE $table") for 'plain', $other;
-	($errors{plain}, $errors{$other}) = ($restore{plain}->('--data-only'), $restore{$node}->('--data-only', node => $other));
+	($errors{plain}, $errors{$other}) =
+	  ($restore{plain}->('--data-only'), $restore{$node}->('--data-only', node => $other));
 	wrong('pg_restore', "--data-only: $errors{$other}") if $errors{$other} && !$errors{plain};
 	return;
 }
@@ -462,16 +535,26 @@ sub refill
 	$plain->do('SET session_replication_role = replica');
 	for my $table ($self->tables)
 	{
-		my $columns = join ', ', $servers->column('plain', q{SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = ?::regclass AND attnum > 0
-			AND NOT attisdropped AND attgenerated = '' ORDER BY attnum}, $table);
-		my ($rows) = $servers->column('a', "SELECT coalesce(jsonb_agg(" . $self->row_form($table) . "), '[]')::text FROM $table t");
+		my $columns = join ', ', $servers->column(
+			'plain',
+			q{SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = ?::regclass
+			AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum}, $table);
+		my ($rows) = $servers->column('a',
+				"SELECT coalesce(jsonb_agg("
+			  . $self->row_form($table)
+			  . "), '[]')::text FROM $table t");
 		$plain->do(qq{DELETE FROM "$table"});
-		$plain->do(qq{INSERT INTO "$table" ($columns) OVERRIDING SYSTEM VALUE SELECT $columns FROM jsonb_populate_recordset(NULL::"$table", ?)}, undef, $rows)
-		  or die 'plain: ' . $plain->errstr . "\n";
+		$plain->do(
+			qq{INSERT INTO "$table" ($columns) OVERRIDING SYSTEM VALUE SELECT $columns }
+			  . qq{FROM jsonb_populate_recordset(NULL::"$table", ?)},
+			undef, $rows) or die 'plain: ' . $plain->errstr . "\n";
 	}
 	$plain->do('RESET session_replication_role');
 	$self->{refilled}++;    # beyond all ids that the nodes have given out
-	$servers->column('plain', 'SELECT setval(seqrelid, ?::int * sign(seqincrement)::int) FROM pg_sequence', 1_000_000 * $self->{refilled});
+	$servers->column(
+		'plain',
+		'SELECT setval(seqrelid, ?::int * sign(seqincrement)::int) FROM pg_sequence',
+		1_000_000 * $self->{refilled});
 	return;
 }
 
@@ -482,9 +565,14 @@ sub check_links
 	my ($self) = @_;
 	for my $name ($self->{servers}->nodes)
 	{
-		my @bad = $self->{servers}->column($name, q{SELECT concat_ws(' ', name, state, last_error) FROM converge.stat_peers WHERE state <> 'streaming'});
+		my @bad = $self->{servers}->column($name,
+				q{SELECT concat_ws(' ', name, state, last_error) FROM converge.stat_peers }
+			  . q{WHERE state <> 'streaming'});
 		wrong('link', "$name: @bad") if @bad;
-		$self->{servers}->until($name, q{SELECT level FROM converge.check() WHERE subject = 'sync'}, 'ok') or wrong('check()', join "\n", "$name:", $self->{servers}->column($name, 'SELECT c::text FROM converge.check() c'));
+		$self->{servers}
+		  ->until($name, q{SELECT level FROM converge.check() WHERE subject = 'sync'}, 'ok')
+		  or wrong('check()', join "\n", "$name:",
+			$self->{servers}->column($name, 'SELECT c::text FROM converge.check() c'));
 	}
 	return;
 }
@@ -497,7 +585,8 @@ sub check_comparison
 	{
 		for my $other ($servers->others('a'))
 		{
-			my @found = $servers->column('a', "SELECT c::text FROM converge.compare('$table', '$other') c");
+			my @found =
+			  $servers->column('a', "SELECT c::text FROM converge.compare('$table', '$other') c");
 			wrong("compare() of $table", "@found") if @found;
 			my ($repaired) = $servers->column('a', "SELECT converge.repair('$table', '$other')");
 			wrong("repair() of $table", $repaired) if $repaired;

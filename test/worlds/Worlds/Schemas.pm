@@ -11,50 +11,103 @@ use Worlds::Kinds;
 my %RECIPES = (
 	copy => sub {
 		my ($n, $t) = @_;
-		return [ pick("CREATE TABLE $n AS TABLE $t", "SELECT * INTO $n FROM $t", "CREATE TABLE $n AS TABLE $t WITH NO DATA") ],
-		  "DELETE FROM $n", pick([ "DROP TABLE $n" ], []);
+		return [
+			pick(
+				"CREATE TABLE $n AS TABLE $t",
+				"SELECT * INTO $n FROM $t",
+				"CREATE TABLE $n AS TABLE $t WITH NO DATA")
+		  ],
+		  "DELETE FROM $n", pick(["DROP TABLE $n"], []);
 	},
 	temporary => sub {
 		my ($n) = @_;
-		return [ "CREATE TEMP TABLE ${n}_model (id int PRIMARY KEY, v int DEFAULT 4)", "CREATE TABLE $n (LIKE ${n}_model INCLUDING ALL)",
-			"INSERT INTO $n (id) VALUES (1)", "DROP TABLE ${n}_model, $n", "CREATE TABLE $n (id int PRIMARY KEY, w text)" ],
+		return [
+			"CREATE TEMP TABLE ${n}_model (id int PRIMARY KEY, v int DEFAULT 4)",
+			"CREATE TABLE $n (LIKE ${n}_model INCLUDING ALL)",
+			"INSERT INTO $n (id) VALUES (1)",
+			"DROP TABLE ${n}_model, $n",
+			"CREATE TABLE $n (id int PRIMARY KEY, w text)"
+		  ],
 		  "INSERT INTO $n (id, w) VALUES (2, 'again')";
 	},
 	function => sub {
 		my ($n) = @_;
-		return [ 'SET check_function_bodies = off', "CREATE FUNCTION $n() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM public.$n'",
-			'RESET check_function_bodies', "CREATE TABLE $n (id int PRIMARY KEY, seen bigint DEFAULT $n())" ],
+		return [
+			'SET check_function_bodies = off',
+			"CREATE FUNCTION $n() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM public.$n'",
+			'RESET check_function_bodies',
+			"CREATE TABLE $n (id int PRIMARY KEY, seen bigint DEFAULT $n())"
+		  ],
 		  map { "INSERT INTO $n (id) VALUES ($_)" } 1, 2;
 	},
 	refresh => sub {
 		my ($n, $t) = @_;
-		return [ "CREATE MATERIALIZED VIEW ${n}_view AS SELECT count(*) FROM $t WITH NO DATA", "REFRESH MATERIALIZED VIEW ${n}_view" ],
-		  [ "CREATE TABLE $n AS TABLE ${n}_view" ];
+		return [
+			"CREATE MATERIALIZED VIEW ${n}_view AS SELECT count(*) FROM $t WITH NO DATA",
+			"REFRESH MATERIALIZED VIEW ${n}_view"
+		  ],
+		  ["CREATE TABLE $n AS TABLE ${n}_view"];
 	},
 	tenant => sub {
 		my ($n) = @_;
-		return [ "CREATE SCHEMA $n", "SELECT converge.replicate_schema('$n', future => true)", "CREATE TABLE $n.person (id int PRIMARY KEY)" ],
-		  "INSERT INTO $n.person VALUES (1)", [ "CREATE TABLE $n AS SELECT id FROM $n.person" ];
+		return [
+			"CREATE SCHEMA $n",
+			"SELECT converge.replicate_schema('$n', future => true)",
+			"CREATE TABLE $n.person (id int PRIMARY KEY)"
+		  ],
+		  "INSERT INTO $n.person VALUES (1)", ["CREATE TABLE $n AS SELECT id FROM $n.person"];
 	},
 	keys => sub {
 		my ($n) = @_;
-		my $write = sub { "UPDATE $n SET v = v + 10 WHERE id = " . pick(1 .. 3), "DELETE FROM $n WHERE id = " . pick(1 .. 9) };
-		my @change = @{ pick([ "ALTER TABLE $n DROP CONSTRAINT ${n}_key, ADD PRIMARY KEY (v)" ], [ "ALTER TABLE $n DROP CONSTRAINT ${n}_key" ],
-			[ 'BEGIN', "ALTER TABLE $n DROP CONSTRAINT ${n}_key", "UPDATE $n SET id = -id", "ALTER TABLE $n ADD PRIMARY KEY (v, id)", pick('COMMIT', 'ROLLBACK') ]) };
-		return [ "CREATE TABLE $n (id int NOT NULL, v int NOT NULL)" ], "INSERT INTO $n SELECT i, i FROM generate_series(1, 9) i",
-		  [ "ALTER TABLE ONLY $n ADD CONSTRAINT ${n}_key " . pick('PRIMARY KEY', 'UNIQUE') . ' (id)' ], $write->(), \@change,
-		  $change[-1] eq 'ROLLBACK' ? () : $write->();    # the other nodes refuse writes for a moment after that
+		my $write = sub {
+			"UPDATE $n SET v = v + 10 WHERE id = " . pick(1 .. 3),
+			  "DELETE FROM $n WHERE id = " . pick(1 .. 9);
+		};
+		my @change = @{
+			pick(
+				["ALTER TABLE $n DROP CONSTRAINT ${n}_key, ADD PRIMARY KEY (v)"],
+				["ALTER TABLE $n DROP CONSTRAINT ${n}_key"],
+				[
+					'BEGIN',
+					"ALTER TABLE $n DROP CONSTRAINT ${n}_key",
+					"UPDATE $n SET id = -id",
+					"ALTER TABLE $n ADD PRIMARY KEY (v, id)",
+					pick('COMMIT', 'ROLLBACK')
+				])
+		};
+		return ["CREATE TABLE $n (id int NOT NULL, v int NOT NULL)"],
+		  "INSERT INTO $n SELECT i, i FROM generate_series(1, 9) i",
+		  [     "ALTER TABLE ONLY $n ADD CONSTRAINT ${n}_key "
+			  . pick('PRIMARY KEY', 'UNIQUE')
+			  . ' (id)' ], $write->(), \@change,
+		  # the other nodes refuse writes for a moment after that
+		  $change[-1] eq 'ROLLBACK' ? () : $write->();
 	},
 	inheritance => sub {
 		my ($n) = @_;
-		return [ "CREATE TABLE $n (id int PRIMARY KEY, v int)", "CREATE TABLE ${n}_child (w int" . pick('', ', PRIMARY KEY (id)') . ") INHERITS ($n)" ],
-		  map({ "INSERT INTO $_ (id, v) VALUES (1, 1), (2, 2)" } $n, "${n}_child"), "UPDATE $n SET v = 5 WHERE id = 1",
-		  [ pick("ALTER TABLE $n ADD x int DEFAULT 3", "ALTER TABLE $n RENAME v TO y", "ALTER TABLE ${n}_child NO INHERIT $n") ], "DELETE FROM $n WHERE id = 2";
+		return [
+			"CREATE TABLE $n (id int PRIMARY KEY, v int)",
+			"CREATE TABLE ${n}_child (w int" . pick('', ', PRIMARY KEY (id)') . ") INHERITS ($n)"
+		  ],
+		  map({ "INSERT INTO $_ (id, v) VALUES (1, 1), (2, 2)" } $n, "${n}_child"),
+		  "UPDATE $n SET v = 5 WHERE id = 1",
+		  [
+			pick(
+				"ALTER TABLE $n ADD x int DEFAULT 3",
+				"ALTER TABLE $n RENAME v TO y",
+				"ALTER TABLE ${n}_child NO INHERIT $n")
+		  ],
+		  "DELETE FROM $n WHERE id = 2";
 	},
 	partition => sub {
 		my ($n) = @_;
-		return [ "CREATE TABLE $n (id int, part int, PRIMARY KEY (id, part)) PARTITION BY LIST (part)", "CREATE TABLE ${n}_1 (LIKE $n" . pick('', ' INCLUDING ALL') . ')' ],
-		  "INSERT INTO ${n}_1 VALUES (1, 1)", [ "ALTER TABLE $n ATTACH PARTITION ${n}_1 FOR VALUES IN (1)" ], "INSERT INTO $n VALUES (2, 1)";
+		return [
+			"CREATE TABLE $n (id int, part int, PRIMARY KEY (id, part)) PARTITION BY LIST (part)",
+			"CREATE TABLE ${n}_1 (LIKE $n" . pick('', ' INCLUDING ALL') . ')'
+		  ],
+		  "INSERT INTO ${n}_1 VALUES (1, 1)",
+		  ["ALTER TABLE $n ATTACH PARTITION ${n}_1 FOR VALUES IN (1)"],
+		  "INSERT INTO $n VALUES (2, 1)";
 	});
 
 # One of the application's tables loses its key, is written to, and gets the key back.
@@ -63,9 +116,19 @@ sub rekeying
 	my ($self, $t) = @_;
 	return if $t->{keyless} || $t->{by_index} || $self->is_related($t);
 	my $name = ($t->{name} =~ s/n+$//r) . '_pkey';
-	my $migrate = sub { $self->item(first => pick(@{ $self->{nodes} }), migrate => ["ALTER TABLE $t->{name} $_[0]"], $self->travels) };
-	my $write = sub { map { $self->item(on => pick(@{ $self->{nodes} }), do => [$_]) } $self->update($t), $self->delete($t) };
-	return $migrate->("DROP CONSTRAINT $name"), $write->(), $migrate->("ADD CONSTRAINT $name PRIMARY KEY (" . join(', ', reverse @{ $t->{key} }) . ')'), $write->();
+	my $migrate = sub {
+		$self->item(
+			first => pick(@{ $self->{nodes} }),
+			migrate => ["ALTER TABLE $t->{name} $_[0]"],
+			$self->travels);
+	};
+	my $write = sub {
+		map { $self->item(on => pick(@{ $self->{nodes} }), do => [$_]) } $self->update($t),
+		  $self->delete($t);
+	};
+	return $migrate->("DROP CONSTRAINT $name"), $write->(),
+	  $migrate->("ADD CONSTRAINT $name PRIMARY KEY (" . join(', ', reverse @{ $t->{key} }) . ')'),
+	  $write->();
 }
 
 # The definitions that these migrations need, and their round.
@@ -75,14 +138,23 @@ sub new_schemas
 	my @items = $self->rekeying(pick(@{ $self->{tables} }));
 	for my $name (map { "x$_" } 1 .. 3)
 	{
-		for my $step ($RECIPES{ pick(sort keys %RECIPES) }->($name, pick(@{ $self->{tables} })->{name}))
+		for my $step (
+			$RECIPES{ pick(sort keys %RECIPES) }->($name, pick(@{ $self->{tables} })->{name}))
 		{
 			my $node = pick(@{ $self->{nodes} });
-			push @items, $self->item(as => 'app', ref $step ? (first => $node, migrate => $step, travels => 1) : (on => $node, do => [$step]));
+			push @items,
+			  $self->item(
+				as => 'app',
+				ref $step
+				? (first => $node, migrate => $step, travels => 1)
+				: (on => $node, do => [$step]));
 		}
 	}
-	my $allow = q{GRANT SELECT ON ALL TABLES IN SCHEMA public TO app; DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO app', current_database()); END $$};
-	return $self->item(all => $allow, as => ''), $self->item(nodes => q{SELECT converge.replicate_schema('public', future => true)}),
+	my $allow =
+		q{GRANT SELECT ON ALL TABLES IN SCHEMA public TO app; DO $$ BEGIN }
+	  . q{EXECUTE format('GRANT CREATE ON DATABASE %I TO app', current_database()); END $$};
+	return $self->item(all => $allow, as => ''),
+	  $self->item(nodes => q{SELECT converge.replicate_schema('public', future => true)}),
 	  $self->item(way => 'in turn', items => \@items);
 }
 

@@ -29,7 +29,12 @@ sub new
 }
 
 sub nodes { return @{ $_[0]{nodes} } }
-sub others { my ($self, $name) = @_; return grep { $_ ne $name } $self->nodes }
+
+sub others
+{
+	my ($self, $name) = @_;
+	return grep { $_ ne $name } $self->nodes;
+}
 
 # Starts those that do not run yet.
 sub start
@@ -37,19 +42,41 @@ sub start
 	my ($self, @names) = @_;
 	for my $name (grep { !$self->{server}{$_} } @names)
 	{
-		my $conf = $name eq 'plain' ? "shared_preload_libraries = ''\n"
-		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n";
-		$self->{server}{$name} = Converge::new_server($name, conf => $conf . fast_capture($name) . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
+		my $conf =
+		  $name eq 'plain'
+		  ? "shared_preload_libraries = ''\n"
+		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\n"
+		  . "converge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n";
+		$self->{server}{$name} = Converge::new_server($name,
+				conf => $conf
+			  . fast_capture($name)
+			  . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\n"
+			  . "full_page_writes = off\nshared_buffers = '32MB'\n");
 		$self->{server}{$name}->start;
-		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');
-		# the plain server has plain forms of the types that merge, and of the functions that give out ids
-		my $ours = $name ne 'plain' ? 'CREATE EXTENSION pg_converge'
-		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC', 'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
-		  q{CREATE FUNCTION converge.next_id() RETURNS bigint RETURN nextval('converge.ids')}, 'CREATE FUNCTION converge.uuid7() RETURNS uuid RETURN gen_random_uuid()',
+		$self->{server}{$name}->safe_psql(
+			'postgres',
+			'CREATE ROLE replicator LOGIN; CREATE ROLE app; CREATE ROLE guest;
+			CREATE DATABASE template_world'
+		);
+		# the plain server has plain forms of the types that merge, and of the functions that give
+		# out ids
+		my $ours =
+		  $name ne 'plain'
+		  ? 'CREATE EXTENSION pg_converge'
+		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC',
+		  'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
+		  q{CREATE FUNCTION converge.next_id() RETURNS bigint RETURN nextval('converge.ids')},
+		  'CREATE FUNCTION converge.uuid7() RETURNS uuid RETURN gen_random_uuid()',
 		  'CREATE FUNCTION converge.replicate_schema(name, future boolean) RETURNS int RETURN 0',
 		  map { 'CREATE DOMAIN ' . $$_[0] =~ s/ .*//r . " AS $$_[4]" } grep { $$_[4] } values %KIND;
-		my @rights = map { my $what = $_; map { "ALTER DEFAULT PRIVILEGES $_ IN SCHEMA public GRANT ALL ON $what TO guest" } '', 'FOR ROLE app' } qw(TABLES SEQUENCES);
-		$self->{server}{$name}->safe_psql('template_world', join '; ', 'GRANT ALL ON SCHEMA public TO app', $ours, @rights);
+		my @rights = map {
+			my $what = $_;
+			map { "ALTER DEFAULT PRIVILEGES $_ IN SCHEMA public GRANT ALL ON $what TO guest" } '',
+			  'FOR ROLE app'
+		} qw(TABLES SEQUENCES);
+		$self->{server}{$name}
+		  ->safe_psql('template_world', join '; ', 'GRANT ALL ON SCHEMA public TO app',
+			$ours, @rights);
 		$self->{admin}{$name} = $self->open_session($name, 'postgres');
 	}
 	return;
@@ -58,8 +85,16 @@ sub start
 sub open_session
 {
 	my ($self, $name, $dbname) = @_;
-	return DBI->connect('dbi:Pg:' . $self->{server}{$name}->connstr($dbname) =~ s/ /;/gr =~ s/'//gr, undef, undef,
-		{ RaiseError => 0, PrintError => 0, PrintWarn => 0, AutoCommit => 1, pg_server_prepare => 0 }) // die "$name: " . DBI->errstr;
+	return DBI->connect(
+		'dbi:Pg:' . $self->{server}{$name}->connstr($dbname) =~ s/ /;/gr =~ s/'//gr,
+		undef, undef,
+		{
+			RaiseError => 0,
+			PrintError => 0,
+			PrintWarn => 0,
+			AutoCommit => 1,
+			pg_server_prepare => 0
+		}) // die "$name: " . DBI->errstr;
 }
 
 # Runs a command on all servers at once, and returns their errors.
@@ -80,20 +115,26 @@ sub begin
 	$self->{nodes} = [@nodes];
 	$self->{dbname} = $dbname;
 	$self->start(@nodes, 'plain');
-	my @failed = $self->at_once("CREATE DATABASE $dbname TEMPLATE template_world" . ($group ? ' OWNER app' : ''));
+	my @failed = $self->at_once(
+		"CREATE DATABASE $dbname TEMPLATE template_world" . ($group ? ' OWNER app' : ''));
 	die "@failed\n" if @failed;
 	$group ? $self->create_group(@nodes) : $self->connect_nodes;
 	return $self->await_links;
 }
 
-sub conninfo { my ($self, $name) = @_; return Converge::Node->new($name, $self->{server}{$name}, $self->{dbname})->conninfo }
+sub conninfo
+{
+	my ($self, $name) = @_;
+	return Converge::Node->new($name, $self->{server}{$name}, $self->{dbname})->conninfo;
+}
 sub address { my ($self, $name) = @_; return $self->conninfo($name) . ' user=replicator' }
 
 sub create_group
 {
 	my ($self, $name) = @_;
 	$self->reconnect($_) for $name, 'plain';
-	$self->column($name, "SELECT converge.create_group('$name', '${\ $self->address($name) }', ddl => true)");
+	$self->column($name,
+		"SELECT converge.create_group('$name', '${\ $self->address($name) }', ddl => true)");
 	return $self->reconnect($name);
 }
 
@@ -103,7 +144,10 @@ sub join_group
 	push @{ $self->{nodes} }, $name;
 	$self->reconnect($name);
 	$self->run($name, 'CREATE EXTENSION pg_converge');
-	my $came = $self->run($name, sprintf "SELECT converge.join_group('$name', '%s', '%s', ddl => true)", map { $self->address($_) } $name, $member);
+	my $came = $self->run(
+		$name,
+		sprintf "SELECT converge.join_group('$name', '%s', '%s', ddl => true)",
+		map { $self->address($_) } $name, $member);
 	$self->reconnect($name);
 	return $came;
 }
@@ -117,7 +161,8 @@ sub connect_nodes
 		my $admin = $self->{admin}{$name};
 		my @peers = map { "$_=" . $self->conninfo($_) } $self->others($name);
 		$admin->do("ALTER DATABASE $self->{dbname} SET converge.node_name = '$name'");
-		$admin->do("ALTER DATABASE $self->{dbname} SET converge.peers = '" . join(', ', @peers) . q('));
+		$admin->do(
+			"ALTER DATABASE $self->{dbname} SET converge.peers = '" . join(', ', @peers) . q('));
 	}
 	$self->reconnect($_) for $self->nodes, 'plain';
 	return;
@@ -128,7 +173,10 @@ sub await_links
 	my ($self) = @_;
 	for my $name ($self->nodes)
 	{
-		$self->until($name, "SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", $self->nodes - 1) or die "$name does not come up\n";
+		$self->until(
+			$name,
+			"SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'",
+			$self->nodes - 1) or die "$name does not come up\n";
 	}
 	return;
 }
@@ -138,11 +186,14 @@ sub add
 {
 	my ($self, $name, $from) = @_;
 	$self->start($name);
-	$self->{admin}{$name}->do("CREATE DATABASE $self->{dbname}") or die $self->{admin}{$name}->errstr . "\n";
+	$self->{admin}{$name}->do("CREATE DATABASE $self->{dbname}")
+	  or die $self->{admin}{$name}->errstr . "\n";
 	return $self->join_group($name, $from) if $self->{group};
 	my ($dump, $psql) = map { $self->{server}{$from}->installed_command($_) } qw(pg_dump psql);
-	my ($there, $here) = map { '-h ' . $_->host . ' -p ' . $_->port . " $self->{dbname}" } @{ $self->{server} }{ $from, $name };
-	system("$dump --schema-only $there | $psql -XqAt -v ON_ERROR_STOP=1 $here >/dev/null") and die "definitions of $from cannot be loaded\n";
+	my ($there, $here) = map { '-h ' . $_->host . ' -p ' . $_->port . " $self->{dbname}" }
+	  @{ $self->{server} }{ $from, $name };
+	system("$dump --schema-only $there | $psql -XqAt -v ON_ERROR_STOP=1 $here >/dev/null")
+	  and die "definitions of $from cannot be loaded\n";
 	push @{ $self->{nodes} }, $name;
 	$self->connect_nodes;
 	my $came = $self->run($name, "SELECT converge.join('$from')");
@@ -165,7 +216,9 @@ sub restart
 	my $server = $self->{server}{$name};
 	if ($how eq 'kill')
 	{
-		Converge::Node->new($name, $server, 'postgres')->kill9_process("backend_type LIKE 'pg_converge%'") or die "$name does not recover\n";
+		Converge::Node->new($name, $server, 'postgres')
+		  ->kill9_process("backend_type LIKE 'pg_converge%'")
+		  or die "$name does not recover\n";
 	}
 	else
 	{
@@ -174,7 +227,8 @@ sub restart
 	}
 	$self->{admin}{$name} = $self->open_session($name, 'postgres');
 	$self->reconnect($name);
-	$self->until($name, 'SELECT replica_id IS NOT NULL FROM converge.node_info()', 1) or die "$name does not come up\n";
+	$self->until($name, 'SELECT replica_id IS NOT NULL FROM converge.node_info()', 1)
+	  or die "$name does not come up\n";
 	return;
 }
 
@@ -182,7 +236,10 @@ sub restart
 sub cut
 {
 	my ($self, $name) = @_;
-	$self->column($name, q{SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
+	$self->column(
+		$name,
+		q{SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+		WHERE datname = current_database() AND pid <> pg_backend_pid()
 		AND (backend_type = 'client backend' OR backend_type LIKE 'pg_converge%')});
 	return;
 }
@@ -212,7 +269,17 @@ sub run
 	{
 		my $returned = $db->selectall_arrayref($sql);
 		return [ $db->state || 'lost', 0, $db->errstr ] if $db->err;
-		return [ '', scalar @$returned, '', join ' ', sort map { join ',', map { $_ // '' } @$_ } @$returned ];
+		return [
+			'',
+			scalar @$returned,
+			'',
+			join ' ',
+			sort map {
+				join ',',
+				  map { $_ // '' }
+				  @$_
+			} @$returned
+		];
 	}
 	my $rows = $db->do($sql);
 	return defined $rows ? [ '', $rows + 0, '' ] : [ $db->state || 'lost', 0, $db->errstr ];
@@ -227,7 +294,11 @@ sub run_all
 	for my $sql (@sql)
 	{
 		push @came, $self->run($name, $sql);
-		$self->{observer}->() if $self->{observer} && $sql[0] eq 'BEGIN' && !$came[-1][0] && $sql =~ /INSERT|UPDATE|COPY/;
+		$self->{observer}->()
+		  if $self->{observer}
+		  && $sql[0] eq 'BEGIN'
+		  && !$came[-1][0]
+		  && $sql =~ /INSERT|UPDATE|COPY/;
 	}
 	$self->{db}{$name}->do('ROLLBACK') if $self->{db}{$name}->ping > 1;
 	return @came;
@@ -247,7 +318,8 @@ sub run_as
 sub column
 {
 	my ($self, $name, $sql, @args) = @_;
-	my $found = $self->{db}{$name}->selectcol_arrayref($sql, undef, @args) // die "$name: " . $self->{db}{$name}->errstr . "\n$sql\n";
+	my $found = $self->{db}{$name}->selectcol_arrayref($sql, undef, @args)
+	  // die "$name: " . $self->{db}{$name}->errstr . "\n$sql\n";
 	return @$found;
 }
 
@@ -269,7 +341,8 @@ sub pause
 {
 	my ($self, $name) = @_;
 	$self->column($name, 'SELECT converge.peer_pause(?)::text', $_) for $self->others($name);
-	$self->until($name, q{SELECT count(*) FROM converge.stat_peers WHERE state <> 'paused'}, 0) or die "$name does not pause\n";
+	$self->until($name, q{SELECT count(*) FROM converge.stat_peers WHERE state <> 'paused'}, 0)
+	  or die "$name does not pause\n";
 	return;
 }
 
@@ -284,9 +357,18 @@ sub resume
 sub hear
 {
 	my ($self, $name) = @_;
-	my %has = map { my $other = $_; $other => ($self->column($other, 'SELECT progress::text FROM converge.node_info()'))[0] =~ /\b($other:\d+)/ } $self->others($name);
+	my %has = map {
+		my $other = $_;
+		$other => ($self->column($other, 'SELECT progress::text FROM converge.node_info()'))[0] =~
+		  /\b($other:\d+)/
+	} $self->others($name);
 	$self->resume($name);
-	$self->until($name, 'SELECT ' . join(' AND ', 'true', map { "progress::text ~ '$_'" } values %has) . ' FROM converge.node_info()', 1) or die "$name hears nothing\n";
+	$self->until(
+		$name,
+		'SELECT '
+		  . join(' AND ', 'true', map { "progress::text ~ '$_'" } values %has)
+		  . ' FROM converge.node_info()',
+		1) or die "$name hears nothing\n";
 	return $self->pause($name);
 }
 
@@ -301,10 +383,17 @@ sub sync
 		my ($ok, $pause);
 
 		# false: no peer can be reached, as for a moment after a restart
-		Pace::rest($pause) while defined($ok = $db->selectrow_array("SELECT converge.wait_for_sync('$self->{patience}s')")) && !$ok && time < $deadline;
+		Pace::rest($pause)
+		  while
+		  defined($ok = $db->selectrow_array("SELECT converge.wait_for_sync('$self->{patience}s')"))
+		  && !$ok
+		  && time < $deadline;
 		next if $ok;
 		my $why = $db->errstr // '';
-		return "not in sync: $name: $why; " . join '; ', map { "$_: " . join ' ', $self->column($_, "SELECT concat_ws(' ', state, last_error) FROM converge.stat_peers") } $self->nodes;
+		return "not in sync: $name: $why; " . join '; ', map {
+			"$_: " . join ' ',
+			  $self->column($_, "SELECT concat_ws(' ', state, last_error) FROM converge.stat_peers")
+		} $self->nodes;
 	}
 	return '';
 }
@@ -315,7 +404,15 @@ sub client
 	my ($self, $name, $program, @arguments) = @_;
 	my ($server, $said) = ($self->{server}{$name}, '');
 	local $ENV{PGOPTIONS} = '-c converge.replicate_ddl=off';
-	return IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ], '>&', \$said) ? '' : $said || 'failed';
+	return IPC::Run::run(
+		[
+			$server->installed_command($program), '-h',
+			$server->host, '-p',
+			$server->port, @arguments
+		],
+		'>&',
+		\$said) ? '' : $said
+	  || 'failed';
 }
 
 # Returns a function that restores the dump with some options, by default into the same database.
@@ -324,11 +421,15 @@ sub take_dump
 	my ($self, $name, $options) = @_;
 	my $file = ($self->{dumps} //= PostgreSQL::Test::Utils::tempdir()) . "/$name";
 	File::Path::remove_tree($file);
-	my $error = $self->client($name, 'pg_dump', split(' ', $options), '--no-sync', '-f', $file, $self->{dbname});
+	my $error = $self->client($name, 'pg_dump', split(' ', $options),
+		'--no-sync', '-f', $file, $self->{dbname});
 	die "pg_dump on $name: $error\n" if $error;
 	return sub {
 		my ($how, %to) = @_;
-		return $self->client($to{node} // $name, 'pg_restore', split(' ', $how), '-d', $to{dbname} // $self->{dbname}, $file);
+		return $self->client(
+			$to{node} // $name,
+			'pg_restore', split(' ', $how),
+			'-d', $to{dbname} // $self->{dbname}, $file);
 	};
 }
 
@@ -336,7 +437,8 @@ sub take_dump
 sub make_staging
 {
 	my ($self, $name) = @_;
-	$self->{admin}{$name}->do($_) for 'DROP DATABASE IF EXISTS staging WITH (FORCE)', 'CREATE DATABASE staging';
+	$self->{admin}{$name}->do($_)
+	  for 'DROP DATABASE IF EXISTS staging WITH (FORCE)', 'CREATE DATABASE staging';
 	return;
 }
 

@@ -23,14 +23,18 @@ sub value
 	return $self->address_value if $c->{kind} eq 'address';
 	my $n = $self->number($t->{unique}{ $c->{name} } || $key ? $side : undef);
 	# a value that another side's row may still have
-	$n += $self->{own_values} if defined $side && $t->{unique}{ $c->{name} } && $c->{name} ne 'parent';
+	$n += $self->{own_values}
+	  if defined $side && $t->{unique}{ $c->{name} } && $c->{name} ne 'parent';
 	return $KIND{ $c->{kind} }[1]->($n);
 }
 
 sub address_value
 {
 	my ($self) = @_;
-	return "jsonb_populate_record(NULL::address, '{" . join(', ', map { qq("$_": "$_ ) . int(rand 9) . '"' } 'street', @{ $self->{address} }) . "}')";
+	return
+		"jsonb_populate_record(NULL::address, '{"
+	  . join(', ', map { qq("$_": "$_ ) . int(rand 9) . '"' } 'street', @{ $self->{address} })
+	  . "}')";
 }
 
 # A key: { column => value }.
@@ -38,7 +42,10 @@ sub new_key
 {
 	my ($self, $t, $side) = @_;
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
-	return { map { $_->{name} => $KIND{ $_->{kind} }[1]->($self->number($side)) } grep { $is_key{ $_->{name} } } @{ $t->{columns} } };
+	return {
+		map { $_->{name} => $KIND{ $_->{kind} }[1]->($self->number($side)) }
+		grep { $is_key{ $_->{name} } } @{ $t->{columns} }
+	};
 }
 
 sub filter
@@ -65,13 +72,23 @@ sub insert
 	}
 	my $row = sub {
 		my $its = $key // $self->new_key($t, $side);
-		return '(' . listed(sub { $its->{ $_->{name} } // ($by_place && chance(0.4) ? 'DEFAULT' : $self->value($t, $_, $side)) }, ', ', @columns) . ')';
+		return '(' . listed(
+			sub {
+				$its->{ $_->{name} }
+				  // ($by_place && chance(0.4) ? 'DEFAULT' : $self->value($t, $_, $side));
+			},
+			', ',
+			@columns) . ')';
 	};
 	my @rows = map { $row->() } 1 .. ($key ? 1 : pick(1, 1, 1, 2, 3));
 	my $conflict = $t->{keyless} ? '' : pick('', '', ' ON CONFLICT DO NOTHING');
-	$conflict = '' if $t->{deferred};    # the server may refuse it, depending on the order of indexes
+	# the server may refuse it, depending on the order of indexes
+	$conflict = '' if $t->{deferred};
 	my @set = grep { !$is_key{ $_->{name} } && !$t->{unique}{ $_->{name} } } @columns;
-	$conflict = ' ON CONFLICT (' . join(', ', @{ $t->{key} }) . ") DO UPDATE SET $set[0]{name} = excluded.$set[0]{name}"
+	$conflict =
+		' ON CONFLICT ('
+	  . join(', ', @{ $t->{key} })
+	  . ") DO UPDATE SET $set[0]{name} = excluded.$set[0]{name}"
 	  if @rows == 1 && @set && !$t->{keyless} && chance(0.2);
 	return "INSERT INTO $t->{name} $list VALUES " . join(', ', @rows) . $conflict;
 }
@@ -80,13 +97,21 @@ sub copy
 {
 	my ($self, $t, $side) = @_;
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
-	my @columns = grep { $is_key{ $_->{name} } || $_->{kind} =~ /^(int|bigint|text|textc|varchar|numeric|float|bool|uuid|ints|mood|amount)$/ } @{ $t->{columns} };
+	my @columns = grep {
+			 $is_key{ $_->{name} }
+		  || $_->{kind} =~
+		  /^(int|bigint|text|textc|varchar|numeric|float|bool|uuid|ints|mood|amount)$/
+	} @{ $t->{columns} };
 	my @lines = map {
 		my $key = $self->new_key($t, $side);
 		listed { copied($key->{ $_->{name} } // $self->value($t, $_, $side, 1)) } "\t", @columns
 	} 1 .. pick(1, 3);
 	return $self->insert($t, $side) if grep { /\(|\+|'/ } @lines;
-	return "COPY $t->{name} (" . listed(sub { $_->{name} }, ', ', @columns) . ") FROM STDIN\n" . join "\n", @lines, '';
+	return
+		"COPY $t->{name} ("
+	  . listed(sub { $_->{name} }, ', ', @columns)
+	  . ") FROM STDIN\n"
+	  . join "\n", @lines, '';
 }
 
 sub copied
@@ -102,14 +127,22 @@ sub merge
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
 	my ($c) = grep { !$is_key{ $_->{name} } } @{ $t->{columns} } or return $self->insert($t, $side);
 	my ($key, $value) = ($self->new_key($t, $side), $self->value($t, $c, $side));
-	my $matched = pick("UPDATE SET $c->{name} = $value", "UPDATE SET $c->{name} = $value", 'DELETE', 'DO NOTHING');
-	return "MERGE INTO $t->{name} t USING (SELECT 1) s ON " . join(' AND ', map { "t.$_ = $key->{$_}" } @{ $t->{key} })
-	  . " WHEN MATCHED THEN $matched WHEN NOT MATCHED THEN INSERT (" . join(', ', @{ $t->{key} }, $c->{name}) . ') VALUES ('
+	my $matched = pick(
+		"UPDATE SET $c->{name} = $value",
+		"UPDATE SET $c->{name} = $value",
+		'DELETE',
+		'DO NOTHING');
+	return
+		"MERGE INTO $t->{name} t USING (SELECT 1) s ON "
+	  . join(' AND ', map { "t.$_ = $key->{$_}" } @{ $t->{key} })
+	  . " WHEN MATCHED THEN $matched WHEN NOT MATCHED THEN INSERT ("
+	  . join(', ', @{ $t->{key} }, $c->{name})
+	  . ') VALUES ('
 	  . join(', ', map({ $key->{$_} } @{ $t->{key} }), $value) . ')';
 }
 
-# New values for a unique column.  Each shift goes further than all before it together, so that no row gets the old value
-# of another one: whether that fails would depend on the order of the rows.
+# New values for a unique column.  Each shift goes further than all before it together, so that no
+# row gets the old value of another one: whether that fails would depend on the order of the rows.
 sub shifted
 {
 	my ($self, $c) = @_;
@@ -129,23 +162,39 @@ sub update
 	for my $c (map { pick(@columns) } 1 .. pick(1, 1, 2))
 	{
 		my @expressions = @{ $KIND{ $c->{kind} }[2] };
-		@expressions = $all && $c->{kind} =~ /^(int|text)$/ ? $self->shifted($c) : () if $t->{unique}{ $c->{name} };
+		@expressions = $all && $c->{kind} =~ /^(int|text)$/ ? $self->shifted($c) : ()
+		  if $t->{unique}{ $c->{name} };
 		next if $all && $t->{unique}{ $c->{name} } && !@expressions;
-		$set{ $c->{name} } = @expressions && ($all || chance(0.3)) ? sprintf(pick(@expressions), $c->{name}) : $self->value($t, $c, $side);
+		$set{ $c->{name} } =
+		  @expressions && ($all || chance(0.3))
+		  ? sprintf(pick(@expressions), $c->{name})
+		  : $self->value($t, $c, $side);
 	}
 	return $self->update($t, $side) if !%set;
-	return "UPDATE $t->{name} SET " . listed(sub { "$_->{name} = $set{ $_->{name} }" }, ', ', grep { exists $set{ $_->{name} } } @columns) . ($all ? '' : ' WHERE ' . $self->filter($t, $side));
+	return "UPDATE $t->{name} SET "
+	  . listed(sub { "$_->{name} = $set{ $_->{name} }" },
+		', ', grep { exists $set{ $_->{name} } } @columns)
+	  . ($all ? '' : ' WHERE ' . $self->filter($t, $side));
 }
 
 # One unique column gets new values in all rows.
 sub shift_unique
 {
 	my ($self, $t) = @_;
-	my $c = pick(grep { $t->{unique}{ $_->{name} } && $_->{kind} =~ /^(int|text)$/ && $_->{name} ne 'parent' } @{ $t->{columns} }) // return;
+	my $c = pick(
+		grep {
+				 $t->{unique}{ $_->{name} }
+			  && $_->{kind} =~ /^(int|text)$/
+			  && $_->{name} ne 'parent'
+		} @{ $t->{columns} }) // return;
 	return "UPDATE $t->{name} SET $c->{name} = " . sprintf $self->shifted($c), $c->{name};
 }
 
-sub delete { my ($self, $t, $side) = @_; return "DELETE FROM $t->{name} WHERE " . $self->filter($t, $side) }
+sub delete
+{
+	my ($self, $t, $side) = @_;
+	return "DELETE FROM $t->{name} WHERE " . $self->filter($t, $side);
+}
 
 sub move_key
 {
@@ -163,7 +212,12 @@ sub insert_many
 	my $key = $self->new_key($t, $side);
 	my $from = 300 + 60 * int(rand 2) + ($side // 0);
 	$key->{ $t->{key}[0] } = "generate_series($from, $from + 300, 3)";
-	return "INSERT INTO $t->{name} (" . join(', ', @{ $t->{key} }) . ') SELECT ' . join(', ', @$key{ @{ $t->{key} } }) . ($t->{deferred} ? '' : ' ON CONFLICT DO NOTHING');
+	return
+		"INSERT INTO $t->{name} ("
+	  . join(', ', @{ $t->{key} })
+	  . ') SELECT '
+	  . join(', ', @$key{ @{ $t->{key} } })
+	  . ($t->{deferred} ? '' : ' ON CONFLICT DO NOTHING');
 }
 
 # All rows go, and often others are loaded in their place.
@@ -171,14 +225,34 @@ sub reload
 {
 	my ($self, $t) = @_;
 	my $name = $t->{name};
-	my $empty = sub { pick("DELETE FROM $name", ("TRUNCATE $name CASCADE") x 3, $t->{partitioned} ? "TRUNCATE ${name}_" . pick(0, 2) : ()) };
-	my $load = sub { chance(0.5) ? $self->copy($t) : chance(0.2) ? $self->insert_many($t) : $self->insert($t) };
+	my $empty = sub {
+		pick(
+			"DELETE FROM $name",
+			("TRUNCATE $name CASCADE") x 3,
+			$t->{partitioned} ? "TRUNCATE ${name}_" . pick(0, 2) : ());
+	};
+	my $load = sub {
+		chance(0.5) ? $self->copy($t) : chance(0.2) ? $self->insert_many($t) : $self->insert($t);
+	};
 	my $columns = listed { $_->{name} } ', ', @{ $t->{columns} };
-	my @steps = @{ pick(
-		[$empty], [ $empty, $load ], [ $empty, $load ], [ $load, $self->update($t), $empty, $load ], [ $empty, $load, $empty, $load ],
-		[ $load, 'SAVEPOINT e', $empty, $load, pick('ROLLBACK TO e', 'RELEASE e'), $self->update($t) ],
-		[ $empty, 'SAVEPOINT e', $load, $empty, 'ROLLBACK TO e', $load ],
-		[ "CREATE TEMP TABLE kept ON COMMIT DROP AS SELECT $columns FROM $name", $empty, "INSERT INTO $name ($columns) SELECT * FROM kept" ]) };
+	my @steps = @{
+		pick(
+			[$empty],
+			[ $empty, $load ],
+			[ $empty, $load ],
+			[ $load, $self->update($t), $empty, $load ],
+			[ $empty, $load, $empty, $load ],
+			[
+				$load, 'SAVEPOINT e', $empty, $load, pick('ROLLBACK TO e', 'RELEASE e'),
+				$self->update($t)
+			],
+			[ $empty, 'SAVEPOINT e', $load, $empty, 'ROLLBACK TO e', $load ],
+			[
+				"CREATE TEMP TABLE kept ON COMMIT DROP AS SELECT $columns FROM $name",
+				$empty,
+				"INSERT INTO $name ($columns) SELECT * FROM kept"
+			])
+	};
 	return map { ref $_ ? $_->() : $_ } @steps;
 }
 
@@ -191,8 +265,10 @@ my @FORMS = (
 	'UPDATE T SET (C) = ROW(V) WHERE F',
 	'UPDATE ONLY T SET C = o.C FROM T o WHERE F AND J',
 	'PREPARE p AS UPDATE T SET C = V WHERE F; EXECUTE p; EXECUTE p; DEALLOCATE p',
-	'BEGIN; DECLARE c CURSOR FOR SELECT FROM T WHERE F FOR UPDATE; FETCH c; UPDATE T SET C = V WHERE CURRENT OF c; COMMIT',
-	'BEGIN; DECLARE c CURSOR FOR SELECT FROM T WHERE F FOR UPDATE; FETCH c; DELETE FROM T WHERE CURRENT OF c; COMMIT');
+	'BEGIN; DECLARE c CURSOR FOR SELECT FROM T WHERE F FOR UPDATE; FETCH c; '
+	  . 'UPDATE T SET C = V WHERE CURRENT OF c; COMMIT',
+	'BEGIN; DECLARE c CURSOR FOR SELECT FROM T WHERE F FOR UPDATE; FETCH c; '
+	  . 'DELETE FROM T WHERE CURRENT OF c; COMMIT');
 
 sub other_form
 {
@@ -200,9 +276,16 @@ sub other_form
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
 	my $c = pick(grep { !$is_key{ $_->{name} } } @{ $t->{columns} }) // return;
 	my $to = $self->new_key($t, $side);
-	my %part = (T => $t->{name}, C => $c->{name}, J => join(' AND ', map { "$t->{name}.$_ = o.$_" } @{ $t->{key} }), F => $self->filter($t, $side) =~ s/(^| AND )/$1$t->{name}./gr, V => $self->value($t, $c, $side, 1),
-		L => listed(sub { $_->{name} }, ', ', @{ $t->{columns} }), M => listed(sub { $to->{ $_->{name} } // $_->{name} }, ', ', @{ $t->{columns} }));
-	return map { s/\b([TCJFVLM])\b/$part{$1}/gr } split /; /, pick($t->{deferred} ? @FORMS[ 1 .. $#FORMS ] : @FORMS);
+	my %part = (
+		T => $t->{name},
+		C => $c->{name},
+		J => join(' AND ', map { "$t->{name}.$_ = o.$_" } @{ $t->{key} }),
+		F => $self->filter($t, $side) =~ s/(^| AND )/$1$t->{name}./gr,
+		V => $self->value($t, $c, $side, 1),
+		L => listed(sub { $_->{name} }, ', ', @{ $t->{columns} }),
+		M => listed(sub { $to->{ $_->{name} } // $_->{name} }, ', ', @{ $t->{columns} }));
+	return map { s/\b([TCJFVLM])\b/$part{$1}/gr } split /; /,
+	  pick($t->{deferred} ? @FORMS[ 1 .. $#FORMS ] : @FORMS);
 }
 
 # The row goes, and another one takes its place.
@@ -210,7 +293,8 @@ sub replace
 {
 	my ($self, $t, $side) = @_;
 	my $key = $self->new_key($t, $side);
-	return ("DELETE FROM $t->{name} WHERE " . $self->filter($t, $side, $key), $self->insert($t, $side, $key));
+	return ("DELETE FROM $t->{name} WHERE " . $self->filter($t, $side, $key),
+		$self->insert($t, $side, $key));
 }
 
 # Rows with ids of the database's own: only tags say which is which.
@@ -218,17 +302,24 @@ sub write_numbered
 {
 	my ($self, $side) = @_;
 	my $tag = 'd' . ++$self->{tags};
-	return "DELETE FROM doc WHERE tag = 'd" . int(rand $self->{tags}) . q{'} if !defined $side && chance(0.15);
-	return 'TRUNCATE doc, part_of' . pick('', ' RESTART IDENTITY') if !defined $side && chance(0.05);
-	return pick("INSERT INTO doc (tag) VALUES ('$tag')",
-		"WITH d AS (INSERT INTO doc (tag) VALUES ('$tag') RETURNING id, made) INSERT INTO part_of (doc, tag, made) SELECT id, 'of $tag', made FROM d");
+	return "DELETE FROM doc WHERE tag = 'd" . int(rand $self->{tags}) . q{'}
+	  if !defined $side && chance(0.15);
+	return 'TRUNCATE doc, part_of' . pick('', ' RESTART IDENTITY')
+	  if !defined $side && chance(0.05);
+	return pick(
+		"INSERT INTO doc (tag) VALUES ('$tag')",
+		"WITH d AS (INSERT INTO doc (tag) VALUES ('$tag') RETURNING id, "
+		  . "made) INSERT INTO part_of (doc, tag, made) SELECT id, 'of $tag', made FROM d");
 }
 
 sub write_wide
 {
 	my ($self, $side) = @_;
 	my $from = $side ? 201 : 1;
-	return 'UPDATE wide SET ' . join(', ', map { "a$_ = 'twenty-two characters.'" } $from .. $from + 199) . ' WHERE id = 1';
+	return
+		'UPDATE wide SET '
+	  . join(', ', map { "a$_ = 'twenty-two characters.'" } $from .. $from + 199)
+	  . ' WHERE id = 1';
 }
 
 # --- what is around a statement ---------------------------------------------------------------
@@ -238,10 +329,15 @@ sub dress
 {
 	my ($self, $t, $sql) = @_;
 	return $sql if $sql !~ /^(INSERT INTO \w+ \(|UPDATE|DELETE)/ || chance(0.6);
-	return $sql =~ s/^(INSERT INTO|UPDATE|DELETE FROM) \w+/$1 see_$t->{name}/r if $t->{view} && chance(0.6);
+	return $sql =~ s/^(INSERT INTO|UPDATE|DELETE FROM) \w+/$1 see_$t->{name}/r
+	  if $t->{view} && chance(0.6);
 	return "SELECT perform(\$do\$$sql\$do\$)" if chance(0.2);
-	return "DO \$do\$ BEGIN $sql; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END \$do\$" if chance(0.3);
-	return "$sql RETURNING " . listed { "to_jsonb($_->{name})" } ', ', grep { !merges($_) } @{ $t->{columns} } if chance(0.6);
+	return
+	  "DO \$do\$ BEGIN $sql; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END \$do\$"
+	  if chance(0.3);
+	return "$sql RETURNING " . listed { "to_jsonb($_->{name})" } ', ',
+	  grep { !merges($_) } @{ $t->{columns} }
+	  if chance(0.6);
 	return "WITH w AS ($sql RETURNING $t->{key}[0]) SELECT count(*) FROM w";
 }
 
@@ -266,7 +362,12 @@ sub statements
 }
 
 # Settings of the writing session must not change what the others get.
-my @SETTINGS = ("DateStyle = 'SQL, DMY'", "IntervalStyle = 'sql_standard'", 'extra_float_digits = -3', "bytea_output = 'escape'", 'enable_seqscan = off');
+my @SETTINGS = (
+	"DateStyle = 'SQL, DMY'",
+	"IntervalStyle = 'sql_standard'",
+	'extra_float_digits = -3',
+	"bytea_output = 'escape'",
+	'enable_seqscan = off');
 
 sub transaction
 {
@@ -274,13 +375,22 @@ sub transaction
 	my @do = map { $self->statements($side, $t) } 1 .. pick(1, 1, 1, 2, 3);
 	if (grep { /^(SAVEPOINT|CREATE TEMP)/ } @do or @do > 1 && chance(0.7))
 	{
-		@do = map { chance(0.25) && !/^(SAVEPOINT|ROLLBACK|RELEASE)/ ? ('SAVEPOINT s', $_, pick('ROLLBACK TO s', 'RELEASE s')) : $_ } grep { !/^(BEGIN|COMMIT)$/ } @do;
+		@do = map {
+			chance(0.25)
+			  && !/^(SAVEPOINT|ROLLBACK|RELEASE)/
+			  ? ('SAVEPOINT s', $_, pick('ROLLBACK TO s', 'RELEASE s'))
+			  : $_
+		} grep { !/^(BEGIN|COMMIT)$/ } @do;
 		unshift @do, 'SET CONSTRAINTS ALL DEFERRED' if chance(0.2);
 		unshift @do, 'SET LOCAL ' . pick(@SETTINGS) if chance(0.15);
-		unshift @do, 'SET TRANSACTION ISOLATION LEVEL ' . pick('REPEATABLE READ', 'SERIALIZABLE') if chance(0.15);
+		unshift @do, 'SET TRANSACTION ISOLATION LEVEL ' . pick('REPEATABLE READ', 'SERIALIZABLE')
+		  if chance(0.15);
 		@do = ('BEGIN', @do, chance(0.85) ? 'COMMIT' : 'ROLLBACK');
 	}
-	return $self->item(on => $node, do => \@do, $self->{guest} && chance(0.5) ? (as => 'guest') : ());
+	return $self->item(
+		on => $node,
+		do => \@do,
+		$self->{guest} && chance(0.5) ? (as => 'guest') : ());
 }
 
 1;

@@ -1,8 +1,8 @@
 # A shop that writes on all nodes, as an ordinary role, and keeps a ledger of what it was told.
 #
-# It has two sessions on each node, one for items and one for all else, so that one goes on while the
-# other waits.  Each transaction has a token, which it writes to the table "mark" and to its rows.
-# So the marks say in the end which of the doubtful ones have committed.
+# It has two sessions on each node, one for items and one for all else, so that one goes on while
+# the other waits.  Each transaction has a token, which it writes to the table "mark" and to its
+# rows.  So the marks say in the end which of the doubtful ones have committed.
 #
 # An entry of the ledger is a task of Clients.pm, with its number and token, and at_risk if the only
 # disk that had it was lost.
@@ -24,8 +24,10 @@ CREATE TABLE person (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, email text
 CREATE SEQUENCE invoice_number START 1000;
 CREATE SEQUENCE line_ids INCREMENT $BLOCK START $BLOCK;
 CREATE TABLE orders (id serial PRIMARY KEY, token text NOT NULL, invoice bigint) $SLOW_VACUUM;
-CREATE TABLE line (id bigint PRIMARY KEY, token text NOT NULL, order_id int REFERENCES orders ON DELETE CASCADE);
-CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int, spare text) $SLOW_VACUUM;
+CREATE TABLE line (id bigint PRIMARY KEY, token text NOT NULL,
+	order_id int REFERENCES orders ON DELETE CASCADE);
+CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int,
+	spare text) $SLOW_VACUUM;
 CREATE TABLE audit (token text NOT NULL);
 CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy bigint);
 CREATE TABLE shelf (id int PRIMARY KEY, stock int CHECK (stock >= 0), tags text[]);
@@ -38,92 +40,175 @@ CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 INSERT INTO month VALUES (0);
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL
-our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter'); INSERT INTO tally VALUES (1, 0, 0);
-	SELECT converge.set_strategy('shelf', 'stock', 'counter'), converge.set_strategy('shelf', 'tags', 'set');
+our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter');
+	INSERT INTO tally VALUES (1, 0, 0);
+	SELECT converge.set_strategy('shelf', 'stock', 'counter'),
+	converge.set_strategy('shelf', 'tags', 'set');
 	INSERT INTO shelf VALUES (1, 3, '{}')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
-# rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price is
-# the number of its transaction.  And the bookings of a seat that are reported as lost.
-our $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
-	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'
-	UNION SELECT concat('price ', lost) FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
-		AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
+# rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price
+# is the number of its transaction.  And the bookings of a seat that are reported as lost.
+our $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows
+	WHERE "table"::text = 'item' UNION SELECT concat('price ',
+	coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts
+	WHERE conflict_type = 'column_dropped' UNION SELECT concat('price ', lost)
+	FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
+	AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
 	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
 
 # Only the node that has stocked an item changes its price, so the last change counts.
-my $OWN_ITEM = q{SELECT token FROM item WHERE split_part(token, '.', 1) = split_part(@, '.', 1) ORDER BY md5(token || @) LIMIT 1};
-my $REPRICE = qq{WITH changed AS (UPDATE item SET price = # WHERE token = ($OWN_ITEM) RETURNING token) INSERT INTO mark VALUES (@, (TABLE changed))};
-my $STOCK = q{INSERT INTO mark VALUES (@); INSERT INTO item (token, price) VALUES (@, #) RETURNING 'item', id};
+my $OWN_ITEM =
+	q{SELECT token FROM item WHERE split_part(token, '.', 1) = split_part(@, '.', 1) }
+  . q{ORDER BY md5(token || @) LIMIT 1};
+my $REPRICE =
+	qq{WITH changed AS (UPDATE item SET price = # WHERE token = ($OWN_ITEM) }
+  . qq{RETURNING token) INSERT INTO mark VALUES (@, (TABLE changed))};
+my $STOCK =
+	q{INSERT INTO mark VALUES (@); }
+  . q{INSERT INTO item (token, price) VALUES (@, #) RETURNING 'item', id};
 
-# In these statements, @ is the token and # the number of the transaction.  The last one that returns
-# rows in the last part returns pairs of a sequence and an id.  The ledger knows each by its effect.
+# In these statements, @ is the token and # the number of the transaction.  The last one that
+# returns rows in the last part returns pairs of a sequence and an id.  The ledger knows each by its
+# effect.
 my %TRANSACTIONS = (
 	# as with Hibernate, a value of line_ids stands for the block that ends with it
-	order => { uses => [qw(audit event tally orders line)], parts => [
-		qq{INSERT INTO mark VALUES (@); INSERT INTO audit VALUES (@); INSERT INTO event SELECT max(number), @ FROM month;
-		UPDATE tally SET by_type = by_type + 1, by_strategy = by_strategy + 1;
-		INSERT INTO orders (token, invoice) VALUES (@, nextval('invoice_number'));
-		INSERT INTO line VALUES (nextval('line_ids'), @, currval('orders_id_seq'));
-		VALUES ('orders', currval('orders_id_seq')), ('invoice', currval('invoice_number'))
-		UNION ALL SELECT 'line', currval('line_ids') - i FROM generate_series(0, $BLOCK - 1) i} ] },
-	cancel => { uses => [qw(orders line)], parts => [
-		q{WITH gone AS (DELETE FROM orders WHERE id = (SELECT id FROM orders ORDER BY md5(token || @) LIMIT 1) RETURNING token)
-		INSERT INTO mark VALUES (@, (TABLE gone))} ] },
+	order => {
+		uses => [qw(audit event tally orders line)],
+		parts => [
+			qq{INSERT INTO mark VALUES (@); INSERT INTO audit VALUES (@);
+			INSERT INTO event SELECT max(number), @ FROM month;
+			UPDATE tally SET by_type = by_type + 1, by_strategy = by_strategy + 1;
+			INSERT INTO orders (token, invoice) VALUES (@, nextval('invoice_number'));
+			INSERT INTO line VALUES (nextval('line_ids'), @, currval('orders_id_seq'));
+			VALUES ('orders', currval('orders_id_seq')), ('invoice', currval('invoice_number'))
+				UNION ALL SELECT 'line', currval('line_ids') - i
+				FROM generate_series(0, $BLOCK - 1) i}
+		]
+	},
+	cancel => {
+		uses => [qw(orders line)],
+		parts => [
+			q{WITH gone AS (DELETE FROM orders WHERE id = (SELECT id FROM orders ORDER BY md5(token
+			|| @) LIMIT 1) RETURNING token) INSERT INTO mark VALUES (@, (TABLE gone))}
+		]
+	},
 
 	# nodes that are apart take the same address
-	sign_up => { uses => ['person'], parts => [ q{INSERT INTO mark VALUES (@, # / 40);
-		INSERT INTO person (email) VALUES (# / 40) ON CONFLICT (email) DO NOTHING RETURNING 'person', id} ] },
+	sign_up => {
+		uses => ['person'],
+		parts => [
+			q{INSERT INTO mark VALUES (@, # / 40);
+			INSERT INTO person (email) VALUES (# / 40) ON CONFLICT (email) DO NOTHING
+				RETURNING 'person', id}
+		]
+	},
 
 	# and book the same seat
-	book => { uses => ['seat'], parts => [
-		q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 40, @) ON CONFLICT DO NOTHING RETURNING name)
-		INSERT INTO mark VALUES (@, (TABLE taken))} ] },
+	book => {
+		uses => ['seat'],
+		parts => [
+			q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 40, @) ON CONFLICT DO NOTHING
+			RETURNING name) INSERT INTO mark VALUES (@, (TABLE taken))}
+		]
+	},
 
 	# and take the last items from a shelf, whose tags they change
-	pick => { uses => ['shelf'], parts => [ q{INSERT INTO mark VALUES (@);
-		UPDATE shelf SET stock = CASE WHEN stock >= 2 THEN stock - 2 ELSE stock + 3 END, tags = @::text || tags[:3]} ] },
+	pick => {
+		uses => ['shelf'],
+		parts => [
+			q{INSERT INTO mark VALUES (@);
+			UPDATE shelf SET stock = CASE WHEN stock >= 2 THEN
+				stock - 2 ELSE stock + 3 END, tags = @::text || tags[:3]}
+		]
+	},
 	stock => { uses => ['item'], parts => [$STOCK] },
 	reprice => { uses => ['item'], parts => [$REPRICE] },
-	import => { uses => ['item'], parts => [ q{INSERT INTO mark VALUES (@);
-		INSERT INTO item (id, token, price) SELECT (SELECT coalesce(max(id), 0) FROM item) + i, @ || '.' || i, # FROM generate_series(1, 40) i;
-		SELECT setval('item_id_seq', max(id)) FROM item; SELECT 'item', id FROM item WHERE starts_with(token, @ || '.')} ] },
+	import => {
+		uses => ['item'],
+		parts => [
+			q{INSERT INTO mark VALUES (@);
+			INSERT INTO item (id, token, price) SELECT (SELECT coalesce(max(id), 0) FROM item) + i,
+				@ || '.' || i, # FROM generate_series(1, 40) i;
+			SELECT setval('item_id_seq', max(id)) FROM item;
+			SELECT 'item', id FROM item WHERE starts_with(token, @ || '.')}
+		]
+	},
 
 	# these are idle in the middle, as those of an ORM are
-	read_and_stock => { effect => 'stock', uses => ['item'], parts => [ 'BEGIN; SELECT count(*) FROM item', "$STOCK; COMMIT" ] },
-	stock_and_read => { effect => 'stock', uses => ['item'], parts => [ "BEGIN; $STOCK", q{SELECT 'item', id FROM item WHERE token = @; COMMIT} ] },
-	read_and_reprice => { effect => 'reprice', uses => ['item'], selects_all_of => 'item',
-		prepares => [ 'PREPARE look AS SELECT * FROM item LIMIT 1', 'PREPARE reprice (text, int) AS ' . $REPRICE =~ s/@/\$1/gr =~ s/#/\$2/gr ],
-		parts => [ 'BEGIN; EXECUTE look', 'EXECUTE reprice (@, #); COMMIT' ] });
+	read_and_stock => {
+		effect => 'stock',
+		uses => ['item'],
+		parts => [ 'BEGIN; SELECT count(*) FROM item', "$STOCK; COMMIT" ]
+	},
+	stock_and_read => {
+		effect => 'stock',
+		uses => ['item'],
+		parts => [ "BEGIN; $STOCK", q{SELECT 'item', id FROM item WHERE token = @; COMMIT} ]
+	},
+	read_and_reprice => {
+		effect => 'reprice',
+		uses => ['item'],
+		selects_all_of => 'item',
+		prepares => [
+			'PREPARE look AS SELECT * FROM item LIMIT 1',
+			'PREPARE reprice (text, int) AS ' . $REPRICE =~ s/@/\$1/gr =~ s/#/\$2/gr
+		],
+		parts => [ 'BEGIN; EXECUTE look', 'EXECUTE reprice (@, #); COMMIT' ]
+	});
 
-# Scripts do the same past foreign keys and triggers.  So the lines of an order are not deleted for them.
+# Scripts do the same past foreign keys and triggers.  So the lines of an order are not deleted for
+# them.
 my $AS_REPLICA = 'SET LOCAL session_replication_role = replica';
 for my $kind (qw(order stock reprice))
 {
 	my $usual = $TRANSACTIONS{$kind};
-	$TRANSACTIONS{"${kind}_as_replica"} = { %$usual, effect => $kind, parts => ["$AS_REPLICA; $usual->{parts}[0]"] };
+	$TRANSACTIONS{"${kind}_as_replica"} =
+	  { %$usual, effect => $kind, parts => ["$AS_REPLICA; $usual->{parts}[0]"] };
 }
-$TRANSACTIONS{cancel_as_replica} = { %{ $TRANSACTIONS{cancel} }, effect => 'cancel', parts => [
-	qq{$AS_REPLICA; $TRANSACTIONS{cancel}{parts}[0];
-	DELETE FROM line WHERE token = (SELECT about FROM mark WHERE token = \@)} ] };
+$TRANSACTIONS{cancel_as_replica} = {
+	%{ $TRANSACTIONS{cancel} },
+	effect => 'cancel',
+	parts => [
+		qq{$AS_REPLICA; $TRANSACTIONS{cancel}{parts}[0];
+		DELETE FROM line WHERE token = (SELECT about FROM mark WHERE token = \@)}
+	]
+};
 
 # What each session chooses from.
 my %SESSIONS = (
 	shop => [qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick)],
-	warehouse => [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);
+	warehouse =>
+	  [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);
 
 sub new { my ($class) = @_; return bless { ledger => [] }, $class }
-sub ledger { my ($self) = @_; return grep { $_->{began} } @{ $self->{ledger} } }
+
+sub ledger
+{
+	my ($self) = @_;
+	return grep { $_->{began} } @{ $self->{ledger} };
+}
 
 # The pairs of a sequence and an id that a transaction has told its user.
-sub ids { my ($entry) = @_; return $entry->{status} eq 'ok' ? @{ $entry->{results}[-1] // [] } : () }
+sub ids
+{
+	my ($entry) = @_;
+	return $entry->{status} eq 'ok' ? @{ $entry->{results}[-1] // [] } : ();
+}
 
 # Returns a new transaction, which is in the ledger once it has begun.
 sub task
 {
 	my ($self, $node, $kind) = @_;
 	my $number = 1 + @{ $self->{ledger} };
-	my $entry = { effect => $kind, %{ $TRANSACTIONS{$kind} }, role => 'write', kind => $kind, number => $number, token => "$node->{name}.$number" };
+	my $entry = {
+		effect => $kind,
+		%{ $TRANSACTIONS{$kind} },
+		role => 'write',
+		kind => $kind,
+		number => $number,
+		token => "$node->{name}.$number"
+	};
 	$entry->{parts} = [ map { s/@/'$entry->{token}'/gr =~ s/#/$number/gr } @{ $entry->{parts} } ];
 	push @{ $self->{ledger} }, $entry;
 	return $entry;

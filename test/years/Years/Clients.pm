@@ -24,22 +24,44 @@ use Time::HiRes qw(time);
 
 sub new { my ($class) = @_; return bless { sessions => {}, tasks => [] }, $class }
 sub tasks { my ($self) = @_; return @{ $self->{tasks} } }
-sub running { my ($self) = @_; return grep { defined } map { $_->{task} } values %{ $self->{sessions} } }
-sub is_busy { my ($self, $node, $client) = @_; return ($self->{sessions}{"$node->{name} $client"} // {})->{task} }
 
-# Begins a task in the session of that name, and returns it.  Returns nothing if the node takes no connection.
+sub running
+{
+	my ($self) = @_;
+	return grep { defined } map { $_->{task} } values %{ $self->{sessions} };
+}
+
+sub is_busy
+{
+	my ($self, $node, $client) = @_;
+	return ($self->{sessions}{"$node->{name} $client"} // {})->{task};
+}
+
+# Begins a task in the session of that name, and returns it.  Returns nothing if the node takes no
+# connection.
 sub begin
 {
 	my ($self, $site, $node, $client, $task) = @_;
 	my $session = $self->{sessions}{"$node->{name} $client"} //= {};
 	if (!$session->{wire})
 	{
-		my $wire = $site->connect($node, user => 'app', application_name => $client, settings => $task->{settings}) or return;
+		my $wire = $site->connect(
+			$node,
+			user => 'app',
+			application_name => $client,
+			settings => $task->{settings}) or return;
 		%$session = (wire => $wire, connected => time, stops => $node->{stops});
 	}
 	push @{ $self->{tasks} }, $session->{task} = $task;
-	%$task = (%$task, id => scalar $self->tasks, node => $node, client => $client, began => time,
-		connected => $session->{connected}, sent => 0, status => 'lost');
+	%$task = (
+		%$task,
+		id => scalar $self->tasks,
+		node => $node,
+		client => $client,
+		began => time,
+		connected => $session->{connected},
+		sent => 0,
+		status => 'lost');
 	send_part($session);
 	return $task;
 }
@@ -49,13 +71,18 @@ sub send_part
 	my ($session) = @_;
 	my $task = $session->{task};
 	my $prepare = $task->{prepares}[ $task->{sent} ];
-	$session->{wire}->start(($prepare && !$session->{prepared}{$prepare}++ ? "$prepare; " : '') . $task->{parts}[ $task->{sent}++ ]);
+	$session->{wire}->start(($prepare && !$session->{prepared}{$prepare}++ ? "$prepare; " : '')
+		. $task->{parts}[ $task->{sent}++ ]);
 	$task->{awaited} = time;
 	return;
 }
 
 # Whether a task is idle, and has only the part left that it holds back.
-sub is_lingering { my ($task) = @_; return $task->{lingers} && !$task->{awaited} && $task->{sent} == $#{ $task->{parts} } }
+sub is_lingering
+{
+	my ($task) = @_;
+	return $task->{lingers} && !$task->{awaited} && $task->{sent} == $#{ $task->{parts} };
+}
 
 # As in a pool, a session is closed after an error.  So is one that was made for its task.
 sub collect
@@ -66,10 +93,14 @@ sub collect
 	delete $task->{awaited};
 	return if $answer->{status} eq 'ok' && $task->{sent} < @{ $task->{parts} };
 	my $node = $task->{node};
-	%$task = (%$task, %$answer{qw(status sqlstate message results)}, ended => time,
-		stopped => $node->{stops} != $session->{stops}, leaving => $node->{gone} || $node->{owes} eq 'leave');
+	%$task = (
+		%$task, %$answer{qw(status sqlstate message results)},
+		ended => time,
+		stopped => $node->{stops} != $session->{stops},
+		leaving => $node->{gone} || $node->{owes} eq 'leave');
 	delete $session->{task};
-	delete($session->{wire})->close if $answer->{status} ne 'ok' || $task->{settings} || exists $task->{lingers};
+	delete($session->{wire})->close
+	  if $answer->{status} ne 'ok' || $task->{settings} || exists $task->{lingers};
 	return;
 }
 
@@ -78,7 +109,7 @@ sub advance
 	my ($self) = @_;
 	for my $session (grep { $_->{task} } values %{ $self->{sessions} })
 	{
-		if    ($session->{task}{awaited})       { collect($session) }
+		if ($session->{task}{awaited}) { collect($session) }
 		elsif (!is_lingering($session->{task})) { send_part($session) }
 	}
 	return;

@@ -10,11 +10,13 @@ use warnings;
 use List::Util qw(any);
 use Years::Waits;
 
-# Whether a migration was running on the node of a task at some time between $since and the task's end.
+# Whether a migration was running on the node of a task at some time between $since and the task's
+# end.
 sub has_met
 {
 	my ($task, $since, $migration) = @_;
-	return $migration->{began} < $task->{ended} && ($migration->{over}{ $task->{node}{name} } // $task->{ended}) > $since;
+	return $migration->{began} < $task->{ended}
+	  && ($migration->{over}{ $task->{node}{name} } // $task->{ended}) > $since;
 }
 
 # Whether two tasks come to some two tables in opposite orders.
@@ -55,13 +57,15 @@ sub outdates_plan
 	return $migration->{excludes_readers}{ $task->{selects_all_of} };
 }
 
-# The manual lets a node refuse a migration, as for a key while a node is down.  The step then says so.
+# The manual lets a node refuse a migration, as for a key while a node is down.  The step then says
+# so.
 sub suits_migration
 {
 	my ($task, @migrations) = @_;
 	my $state = $task->{sqlstate};
 	return $task->{lock_timeout} if $state eq '55P03';
-	return $task->{ended} < $task->{began} + $Years::Waits::NOTICE_SECONDS if $state eq '57014' && $task->{lock_timeout};
+	return $task->{ended} < $task->{began} + $Years::Waits::NOTICE_SECONDS
+	  if $state eq '57014' && $task->{lock_timeout};
 	return @{ $task->{uses} } > 1 if $state eq '40P01';
 	return 1 if $state ne '40001';
 	return has_rival($task, @migrations);
@@ -75,7 +79,8 @@ sub is_expected
 	return $task->{leaving} if $task->{message} =~ /\b(is leaving|has left)\b/;
 	return suits_migration($task, @migrations) if $task->{role} eq 'migration';
 	return any { can_deadlock($task, $_) } @migrations if $task->{sqlstate} eq '40P01';
-	return 0 if $task->{message} ne 'cached plan must not change result type' || !$task->{selects_all_of};
+	return 0
+	  if $task->{message} ne 'cached plan must not change result type' || !$task->{selects_all_of};
 	return any { outdates_plan($task, $_) } @migrations;
 }
 

@@ -1,8 +1,8 @@
 # Jobs that run commands all the time, each on objects of its own.  On one server none of them would
 # fail, or wait for another.
 #
-# A job whose run does not succeed cannot know what its node still has, as after a restore.  It leaves
-# its objects behind, and goes on under another name.
+# A job whose run does not succeed cannot know what its node still has, as after a restore.  It
+# leaves its objects behind, and goes on under another name.
 package Years::Jobs;
 
 use strict;
@@ -15,23 +15,47 @@ my $REST_SECONDS = 1.5;
 my %KINDS = (
 	staging => {
 		uses => ['orders'],
-		parts => [ 'CREATE TABLE @_# (id int PRIMARY KEY, token text)',
-			'INSERT INTO @_# SELECT id, token FROM orders ORDER BY id DESC LIMIT 5', 'DROP TABLE @_#' ] },
+		parts => [
+			'CREATE TABLE @_# (id int PRIMARY KEY, token text)',
+			'INSERT INTO @_# SELECT id, token FROM orders ORDER BY id DESC LIMIT 5',
+			'DROP TABLE @_#'
+		]
+	},
 	report => {
 		uses => [qw(item orders)],
-		parts => [ 'BEGIN; SELECT count(*) FROM item', 'DROP TABLE IF EXISTS @', 'CREATE TABLE @ (node text PRIMARY KEY, n int)',
-			q{INSERT INTO @ SELECT split_part(token, '.', 1), count(*) FROM orders GROUP BY 1}, 'COMMIT' ] },
+		parts => [
+			'BEGIN; SELECT count(*) FROM item',
+			'DROP TABLE IF EXISTS @',
+			'CREATE TABLE @ (node text PRIMARY KEY, n int)',
+			q{INSERT INTO @ SELECT split_part(token, '.', 1), count(*) FROM orders GROUP BY 1},
+			'COMMIT'
+		]
+	},
 	partition => {
 		uses => [],
-		parts => [ 'CREATE TABLE IF NOT EXISTS @ (day int PRIMARY KEY) PARTITION BY LIST (day)',
-			'CREATE TABLE @_# PARTITION OF @ FOR VALUES IN (#)', 'INSERT INTO @ VALUES (#)', 'DROP TABLE IF EXISTS @_%' ] },
+		parts => [
+			'CREATE TABLE IF NOT EXISTS @ (day int PRIMARY KEY) PARTITION BY LIST (day)',
+			'CREATE TABLE @_# PARTITION OF @ FOR VALUES IN (#)',
+			'INSERT INTO @ VALUES (#)',
+			'DROP TABLE IF EXISTS @_%'
+		]
+	},
 	view => {
 		uses => ['person'],
-		parts => [ 'BEGIN; SELECT count(*) FROM person', 'CREATE OR REPLACE VIEW @ AS SELECT # AS run, count(*) FROM person', 'COMMIT' ] },
+		parts => [
+			'BEGIN; SELECT count(*) FROM person',
+			'CREATE OR REPLACE VIEW @ AS SELECT # AS run, count(*) FROM person', 'COMMIT'
+		]
+	},
 	tenant => {
 		uses => [],
-		parts => [ 'CREATE SCHEMA @_#', 'CREATE TABLE @_#.note (id serial PRIMARY KEY)', 'INSERT INTO @_#.note DEFAULT VALUES',
-			'DROP SCHEMA @_# CASCADE' ] });
+		parts => [
+			'CREATE SCHEMA @_#',
+			'CREATE TABLE @_#.note (id serial PRIMARY KEY)',
+			'INSERT INTO @_#.note DEFAULT VALUES',
+			'DROP SCHEMA @_# CASCADE'
+		]
+	});
 
 sub kinds { my @kinds = sort keys %KINDS; return @kinds }
 sub new { my ($class) = @_; return bless { jobs => [], names => 0 }, $class }
@@ -43,14 +67,21 @@ sub task
 	my ($kind, $name, $run) = @_;
 	my $job = $KINDS{$kind} // die "there is no job \"$kind\"\n";
 	my %text = ('@' => $name, '#' => $run + 2, '%' => $run);
-	return { role => 'job', kind => $kind, owns => $name, uses => $job->{uses}, parts => [ map { s/([@#%])/$text{$1}/gr } @{ $job->{parts} } ] };
+	return {
+		role => 'job',
+		kind => $kind,
+		owns => $name,
+		uses => $job->{uses},
+		parts => [ map { s/([@#%])/$text{$1}/gr } @{ $job->{parts} } ]
+	};
 }
 
 sub add
 {
 	my ($self, $kind, $node) = @_;
 	my $name = $self->new_name;
-	push @{ $self->{jobs} }, { kind => $kind, node => $node, client => $name, name => $name, runs => 0 };
+	push @{ $self->{jobs} },
+	  { kind => $kind, node => $node, client => $name, name => $name, runs => 0 };
 	return;
 }
 
@@ -64,7 +95,8 @@ sub work
 		my $previous = $job->{task};
 		next if $previous && (!$previous->{ended} || time < $previous->{ended} + $REST_SECONDS);
 		$job->{name} = $self->new_name if $previous && $previous->{status} ne 'ok';
-		$job->{task} = $site->{clients}->begin($site, @$job{qw(node client)}, task(@$job{qw(kind name)}, $job->{runs}++));
+		$job->{task} = $site->{clients}
+		  ->begin($site, @$job{qw(node client)}, task(@$job{qw(kind name)}, $job->{runs}++));
 	}
 	return;
 }

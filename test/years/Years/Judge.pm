@@ -10,23 +10,32 @@ use Years::Application;
 use Years::Errors;
 
 # The manual leaves these findings to a person.  This is what the shop's operator makes of each: he
-# resumes a link, unites two persons with one address, brings back an item whose id another import has
-# taken, and acknowledges all other losses.
+# resumes a link, unites two persons with one address, brings back an item whose id another import
+# has taken, and acknowledges all other losses.
 my $DECISION = <<'SQL';
 CASE WHEN code = 'link_paused' THEN command
-	WHEN code = 'data_lost' AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
-	WHEN code = 'number_lost' THEN format('SELECT FROM converge.acknowledge(%L);', substring(subject, '^table (.*)'))
+	WHEN code = 'data_lost'
+	AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
+	WHEN code = 'number_lost' THEN
+	format('SELECT FROM converge.acknowledge(%L);', substring(subject, '^table (.*)'))
 	WHEN code IN ('rows_quarantined', 'data_lost') THEN (
-		SELECT coalesce(string_agg(c.command, ' ') FILTER (WHERE c.choice <> 'acknowledge'), min(c.command))
+		SELECT coalesce(string_agg(c.command, ' ') FILTER (WHERE c.choice <> 'acknowledge'),
+		min(c.command))
 		FROM converge.choices(substring(d.subject, '^table (.*)')::regclass) c
-		WHERE c.code = d.code AND (c.choice IN ('unite', 'acknowledge') OR c.choice = 'restore' AND c.command ~ '"id": null'))
+		WHERE c.code = d.code AND (c.choice IN ('unite', 'acknowledge') OR c.choice = 'restore'
+		AND c.command ~ '"id": null'))
 END
 SQL
 
 sub new
 {
 	my ($class, $site, $patience) = @_;
-	return bless { site => $site, application => $site->{application}, patience => $patience, late => {} }, $class;
+	return bless {
+		site => $site,
+		application => $site->{application},
+		patience => $patience,
+		late => {}
+	}, $class;
 }
 
 # Returns pairs of a check's name and its lines, for those that fail.
@@ -40,19 +49,26 @@ sub verdict
 	$self->{began} = time;
 	push @wrong, $self->eventually('writes');
 	$site->{open} = 0;
-	$site->wait_for(60, sub { $site->is_idle }) or push @wrong, [ 'writes', 'a transaction does not end' ];
+	$site->wait_for(60, sub { $site->is_idle })
+	  or push @wrong, [ 'writes', 'a transaction does not end' ];
 	push @wrong, $self->eventually($_) for qw(check rows schemas options);
-	push @wrong, map { [ $_, $self->$_ ] } qw(ledger losses ids refusals waits attempts jobs migrations crashes);
+	push @wrong,
+	  map { [ $_, $self->$_ ] }
+	  qw(ledger losses ids refusals waits attempts jobs migrations crashes);
 	return grep { @$_ > 1 } @wrong;
 }
 
-# Once a check has run out of patience, the others have had their time too.  A check can fail to read
-# a table that a job has dropped on another node.
+# Once a check has run out of patience, the others have had their time too.  A check can fail to
+# read a table that a job has dropped on another node.
 sub eventually
 {
 	my ($self, $check) = @_;
 	my @lines;
-	my $holds = sub { (@lines = (eval { $self->$check }, split /\n/, $@)) or return 1; $self->{site}->pause(0.25) for 1, 2; return 0 };
+	my $holds = sub {
+		(@lines = (eval { $self->$check }, split /\n/, $@)) or return 1;
+		$self->{site}->pause(0.25) for 1, 2;
+		return 0;
+	};
 	$self->{site}->wait_for($self->{patience}, $holds) or $self->{patience} = 5;
 	return [ $check, @lines ];
 }
@@ -60,7 +76,8 @@ sub eventually
 sub calls
 {
 	my ($self) = @_;
-	return map { "$_->{name} cannot $_->{owes}: " . ($_->{refusal} // 'the call does not return') } grep { $_->{owes} } $self->{site}->present;
+	return map { "$_->{name} cannot $_->{owes}: " . ($_->{refusal} // 'the call does not return') }
+	  grep { $_->{owes} } $self->{site}->present;
 }
 
 sub writes
@@ -88,12 +105,16 @@ sub check
 	my @lines;
 	for my $node ($site->members)
 	{
-		$self->{late}{$_} = 1 for $node->{kind} eq 'witness' ? () : $site->column($node, $Years::Application::LATE);
-		my $found = $site->sql($node, "SELECT d::text, code, level, $DECISION FROM converge.diagnostics d");
+		$self->{late}{$_} = 1
+		  for $node->{kind} eq 'witness' ? () : $site->column($node, $Years::Application::LATE);
+		my $found =
+		  $site->sql($node, "SELECT d::text, code, level, $DECISION FROM converge.diagnostics d");
 		for (@{ $found->{results}[0] })
 		{
 			my ($text, $code, $level, $command) = @$_;
-			my ($lost) = grep { $_->{lost} && $code eq 'node_unreachable' && $text =~ /\b$_->{name}\b/ } $site->nodes;
+			my ($lost) =
+			  grep { $_->{lost} && $code eq 'node_unreachable' && $text =~ /\b$_->{name}\b/ }
+			  $site->nodes;
 			$command = "SELECT converge.forget_peer('$lost->{name}')" if $lost;
 			push @lines, "$node->{name}: $text" if $level eq 'fail' || $command;
 			$site->value($node, $command) if $command;
@@ -112,7 +133,8 @@ sub differences
 	for my $node (@nodes)
 	{
 		my %seen;
-		push @{ $on{ $_ . ($seen{$_}++ ? " ($seen{$_} times)" : '') } }, $node->{name} for $lines_of->($node);
+		push @{ $on{ $_ . ($seen{$_}++ ? " ($seen{$_} times)" : '') } }, $node->{name}
+		  for $lines_of->($node);
 	}
 	return map { "only on @{ $on{$_} }: $_" } grep { @{ $on{$_} } != @nodes } sort keys %on;
 }
@@ -120,15 +142,22 @@ sub differences
 sub tables
 {
 	my ($self, $node) = @_;
-	return $self->{site}->column($node, q{SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'});
+	return $self->{site}->column($node,
+			q{SELECT relname FROM pg_class }
+		  . q{WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'});
 }
 
 sub rows
 {
 	my ($self) = @_;
-	return $self->differences(sub {
-		$self->{site}->column($_[0], join ' UNION ALL ', map { "SELECT '$_ ' || (to_jsonb(t) - '_converge')::text FROM $_ t" } $self->tables($_[0]));
-	});
+	return $self->differences(
+		sub {
+			$self->{site}->column(
+				$_[0],
+				join ' UNION ALL ',
+				map { "SELECT '$_ ' || (to_jsonb(t) - '_converge')::text FROM $_ t" }
+				  $self->tables($_[0]));
+		});
 }
 
 # The statements of pg_dump, without what is each node's own: the roles of its peers, and the labels
@@ -137,21 +166,32 @@ sub definitions
 {
 	my ($self, $node) = @_;
 	my $site = $self->{site};
-	open my $dump, '-|', "$site->{bin}/pg_dump", qw(-s -N converge -U postgres -h), "$site->{work}/s", '-p', $node->{port}, 'torture' or die "pg_dump: $!\n";
+	open my $dump, '-|', "$site->{bin}/pg_dump", qw(-s -N converge -U postgres -h),
+	  "$site->{work}/s", '-p', $node->{port}, 'torture'
+	  or die "pg_dump: $!\n";
 	my $text = join '', grep { !/^(--|\\)/ } <$dump>;
 	close $dump or die "pg_dump of $node->{name} has failed\n";
-	return grep { !/^GRANT .* converge\.|^SECURITY LABEL FOR pg_converge .* IS 'history / } map { join ' ', split } split /;\n/, $text;
+	return grep { !/^GRANT .* converge\.|^SECURITY LABEL FOR pg_converge .* IS 'history / }
+	  map { join ' ', split } split /;\n/, $text;
 }
 
-sub schemas { my ($self) = @_; return $self->differences(sub { $self->definitions(@_) }) }
+sub schemas
+{
+	my ($self) = @_;
+	return $self->differences(sub { $self->definitions(@_) });
+}
 
 sub options
 {
 	my ($self) = @_;
-	return $self->differences(sub {
-		$self->{site}->column($_[0], q{SELECT (to_jsonb(t) - '{since,rows_set_aside}'::text[])::text FROM converge.tables t
-			UNION ALL SELECT concat_ws(' ', "table", column_name, strategy) FROM converge.strategies});
-	});
+	return $self->differences(
+		sub {
+			$self->{site}->column(
+				$_[0],
+				q{SELECT (to_jsonb(t) - '{since,rows_set_aside}'::text[])::text
+				FROM converge.tables t UNION ALL
+				SELECT concat_ws(' ', "table", column_name, strategy) FROM converge.strategies});
+		});
 }
 
 # The rows that these transactions have to leave, given what each was about.
@@ -165,22 +205,29 @@ sub expected_rows
 	for my $entry (@entries)
 	{
 		my $token = $entry->{token};
-		my %priced = (stock => [$token], reprice => [ $about->{$token} || () ], import => [ map { "$token.$_" } 1 .. 40 ]);
+		my %priced = (
+			stock => [$token],
+			reprice => [ $about->{$token} || () ],
+			import => [ map { "$token.$_" } 1 .. 40 ]);
 		$price{$_} = $entry->{number} for @{ $priced{ $entry->{effect} } // [] };
 	}
-	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) } @orders),
-	  (map { "item $_ $price{$_}" } keys %price), (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
+	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) }
+		  @orders),
+	  (map { "item $_ $price{$_}" } keys %price),
+	  (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
 	  join ' ', 'tally', (scalar @orders) x 2;
 }
 
 my $ROWS = <<'SQL';
 SELECT 'audit ' || token FROM audit UNION ALL SELECT 'event ' || token FROM event
 UNION ALL SELECT 'orders ' || token FROM orders UNION ALL SELECT 'person ' || email FROM person
-UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l LEFT JOIN orders o ON o.id = order_id
+UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l
+	LEFT JOIN orders o ON o.id = order_id
 UNION ALL SELECT concat_ws(' ', 'item', token, to_jsonb(i) ->> 'price') FROM item i
 UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tally
 UNION ALL SELECT 'migration ' || version FROM schema_migrations
-UNION ALL SELECT concat_ws(' ', 'rate', id, value - (SELECT count(*) FROM schema_migrations WHERE name = 'convert')) FROM rate
+UNION ALL SELECT concat_ws(' ', 'rate', id,
+	value - (SELECT count(*) FROM schema_migrations WHERE name = 'convert')) FROM rate
 SQL
 
 sub ledger
@@ -188,12 +235,16 @@ sub ledger
 	my ($self) = @_;
 	my ($site, @entries) = ($self->{site}, $self->{application}->ledger);
 	my ($node) = $site->with_tables;
-	my %about = map { @$_ } @{ $site->sql($node, q{SELECT token, coalesce(about, '') FROM mark})->{results}[0] };
+	my %about = map { @$_ }
+	  @{ $site->sql($node, q{SELECT token, coalesce(about, '') FROM mark})->{results}[0] };
 	my @there = grep { exists $about{ $_->{token} } } @entries;
 	my %surplus;
 	$surplus{$_}++ for $site->column($node, $ROWS);
-	$surplus{$_}-- for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2', map { "migration $_" } 1 .. $self->{version};
+	$surplus{$_}--
+	  for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2',
+	  map { "migration $_" } 1 .. $self->{version};
 	my %late;
+
 	for my $row (grep { $surplus{$_} < 0 } keys %surplus)
 	{
 		my ($item, $price) = $row =~ /^item (\S+) (\d+)$/ or next;
@@ -217,9 +268,12 @@ sub losses
 	my ($self) = @_;
 	my $site = $self->{site};
 	my ($node) = $site->with_tables;
-	my %booking = map { $_->{token} => 1 } grep { $_->{kind} eq 'book' } $self->{application}->ledger;
-	return map { "booking $_ is gone without a report" } grep { $booking{$_} && !$self->{late}{"seat $_"} }
-	  $site->column($node, 'SELECT token FROM mark WHERE about IS NOT NULL EXCEPT SELECT token FROM seat');
+	my %booking =
+	  map { $_->{token} => 1 } grep { $_->{kind} eq 'book' } $self->{application}->ledger;
+	return map { "booking $_ is gone without a report" }
+	  grep { $booking{$_} && !$self->{late}{"seat $_"} }
+	  $site->column($node,
+		'SELECT token FROM mark WHERE about IS NOT NULL EXCEPT SELECT token FROM seat');
 }
 
 # Also the ids of transactions that were lost with a disk count: somebody has that invoice.
@@ -229,9 +283,12 @@ sub ids
 	my (%first, %example);
 	for my $entry ($self->{application}->ledger)
 	{
-		my @again = grep { ($first{"@$_"} //= $entry->{token}) ne $entry->{token} } Years::Application::ids($entry);
-		$example{ $_->[0] } //= "@$_ for $first{qq{@$_}} and $entry->{token}" for $entry->{kind} eq 'import' ? () : @again;
-		$example{ $entry->{message} } //= "$entry->{token}: $entry->{message}" if ($entry->{sqlstate} // '') eq '23505';
+		my @again = grep { ($first{"@$_"} //= $entry->{token}) ne $entry->{token} }
+		  Years::Application::ids($entry);
+		$example{ $_->[0] } //= "@$_ for $first{qq{@$_}} and $entry->{token}"
+		  for $entry->{kind} eq 'import' ? () : @again;
+		$example{ $entry->{message} } //= "$entry->{token}: $entry->{message}"
+		  if ($entry->{sqlstate} // '') eq '23505';
 	}
 	return @example{ sort keys %example };
 }
@@ -246,16 +303,27 @@ sub errors
 }
 
 # A duplicate key is a matter of ids().
-sub refusals { my ($self) = @_; return grep { !/^23505/ } $self->errors(qw(write read)) }
+sub refusals
+{
+	my ($self) = @_;
+	return grep { !/^23505/ } $self->errors(qw(write read));
+}
 sub waits { my ($self) = @_; return $self->{site}{waits}->findings('waits') }
 sub attempts { my ($self) = @_; return $self->{site}{waits}->findings('attempts') }
 sub jobs { my ($self) = @_; return $self->errors('job'), $self->{site}{waits}->findings('jobs') }
-sub migrations { my ($self) = @_; return $self->errors('migration'), $self->{site}{waits}->findings('migrations') }
+
+sub migrations
+{
+	my ($self) = @_;
+	return $self->errors('migration'), $self->{site}{waits}->findings('migrations');
+}
 
 sub crashes
 {
 	my ($self) = @_;
-	return map { $self->{site}->tail($_->{log}, 1e9) =~ /^(.*(?:TRAP: |PANIC: |terminated by signal).*)/mg } $self->{site}->nodes;
+	return map {
+		$self->{site}->tail($_->{log}, 1e9) =~ /^(.*(?:TRAP: |PANIC: |terminated by signal).*)/mg
+	} $self->{site}->nodes;
 }
 
 1;

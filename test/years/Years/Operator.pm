@@ -54,24 +54,35 @@ sub step
 	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
 	my $held = delete $self->{held};
 	@$site{qw(steps step_began)} = ($site->{steps} + 1, time);
-	my $why = $action ne 'finish' && (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
+	my $why = $action ne 'finish'
+	  && (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
 	$site->control("heal $held") if $held;
 	$site->let_time_pass if !$self->{overlaps};
 	return $why;
 }
 
-sub at_work { my (@nodes) = @_; return all { $_->{up} && !$_->{frozen} && !$_->{owes} } @nodes }
+sub at_work
+{
+	my (@nodes) = @_;
+	return all { $_->{up} && !$_->{frozen} && !$_->{owes} } @nodes;
+}
 sub can_admit { my ($node) = @_; return at_work($node) && $node->{kind} eq 'full' }
 
 # --- outages --------------------------------------------------------------------------
 
-# Note the transactions, the last migration and the reports that a node has, and see that they are on its disk.
+# Note the transactions, the last migration and the reports that a node has, and see that they are
+# on its disk.
 sub take_stock
 {
 	my ($self, $node) = @_;
 	return if !$node->{up} || $node->{frozen} || !any { $_ == $node } $self->{site}->with_tables;
-	my ($marks, $version) = @{ $self->{site}->sql($node, q{SELECT token FROM mark;
-		SELECT coalesce(max(version), 0) FROM schema_migrations; SELECT pg_logical_emit_message(true, 'flush', '')})->{results} };
+	my ($marks, $version) = @{
+		$self->{site}->sql(
+			$node, q{SELECT token FROM mark;
+				SELECT coalesce(max(version), 0) FROM schema_migrations;
+				SELECT pg_logical_emit_message(true, 'flush', '')}
+		)->{results}
+	};
 	@$node{qw(marks version)} = ([ map { @$_ } @$marks ], $version->[0][0]);
 	$node->{reports} = [ $self->{site}->column($node, $Years::Application::LATE) ];
 	$self->{version} = max($self->{version}, $node->{version});
@@ -117,7 +128,7 @@ sub do_cut
 	my @ends = ($node->{number}, $other ? $other->{number} : 0);
 	$self->{site}->link_quality(@$_, loss => 1000) for [@ends], [ reverse @ends ];
 	if ($other) { $_->{cut} //= 'some' for $node, $other }
-	else        { $node->{cut} = 'all' }
+	else { $node->{cut} = 'all' }
 	$self->{troubled} = 1;
 	return $self->{site}->disturb;
 }
@@ -146,7 +157,8 @@ sub do_mend
 			$site->value($node, 'SELECT name FROM converge.stat_peers')
 			  && !$self->try($node, 'SELECT converge.peer_resume(name) FROM converge.stat_peers');
 		};
-		$site->wait_for($self->{patience}, sub { !$node->{up} || $resumed->() }) or die "$node->{name} cannot resume its links\n";
+		$site->wait_for($self->{patience}, sub { !$node->{up} || $resumed->() })
+		  or die "$node->{name} cannot resume its links\n";
 	}
 	delete @$_{qw(cut paused)} for $site->nodes;
 	$site->disturb if $self->{troubled};
@@ -172,10 +184,12 @@ sub try
 {
 	my ($self, $node, $sql) = @_;
 	my $site = $self->{site};
-	my $session = $site->connect($node, settings => { statement_timeout => $self->seconds . 's' }) // die "$node->{name} does not answer\n";
+	my $session = $site->connect($node, settings => { statement_timeout => $self->seconds . 's' })
+	  // die "$node->{name} does not answer\n";
 	my $answer;
 	$session->start($sql);
-	$site->wait_for(2 * $self->{patience}, sub { $answer = $session->poll }) or die "no answer to: $sql\n";
+	$site->wait_for(2 * $self->{patience}, sub { $answer = $session->poll })
+	  or die "no answer to: $sql\n";
 	return $answer->{status} eq 'ok' ? '' : "$answer->{sqlstate} $answer->{message}";
 }
 
@@ -185,7 +199,8 @@ sub await_call
 	my $site = $self->{site};
 	$site->pursue($node);
 	return $node->{owes} eq 'join' ? $self->hold_copy($node) : () if $self->{overlaps};
-	$site->wait_for($self->seconds, sub { !$node->{owes} || $node->{owes} ne 'sync' && $node->{refusal} });
+	$site->wait_for($self->seconds,
+		sub { !$node->{owes} || $node->{owes} ne 'sync' && $node->{refusal} });
 	return;
 }
 
@@ -196,11 +211,15 @@ sub hold_copy
 	my ($site, $link) = ($self->{site}, "$node->{name}>$node->{member}{name}");
 	my $until = sub {
 		my ($where, $sql) = @_;
-		return $site->wait_for($self->seconds, sub { !$node->{call} || $site->value($where, $sql) }) && $node->{call};
+		return $site->wait_for($self->seconds, sub { !$node->{call} || $site->value($where, $sql) })
+		  && $node->{call};
 	};
 	return if !$until->($node, q{SELECT to_regclass('mark')});
 	$site->control("delay $link 100");
-	$site->control("hang $link") if $until->($node->{member}, q{SELECT pid FROM pg_stat_activity WHERE query ~ '^SELECT converge.(beside|copy_)'});
+	$site->control("hang $link")
+	  if $until->(
+		$node->{member},
+		q{SELECT pid FROM pg_stat_activity WHERE query ~ '^SELECT converge.(beside|copy_)'});
 	$self->{held} = $link;
 	return;
 }
@@ -210,10 +229,13 @@ sub hold_copy
 sub is_needed
 {
 	my ($self, $node) = @_;
-	return any { ($_->{office} // $_->{owes} eq 'join' && $_->{member} || 0) == $node } $self->{site}->present;
+	return
+	  any { ($_->{office} // $_->{owes} eq 'join' && $_->{member} || 0) == $node }
+	  $self->{site}->present;
 }
 
-# Stop a node and destroy its data.  Transactions and reports that no other node has may be lost with it.
+# Stop a node and destroy its data.  Transactions and reports that no other node has may be lost
+# with it.
 sub destroy
 {
 	my ($self, $node) = @_;
@@ -221,7 +243,8 @@ sub destroy
 	my @others = grep { $_ != $node } $site->with_tables;
 	$site->thaw($node);
 	$self->take_stock($_) for $node, @others;
-	return 'it has the only copy of a migration' if !any { $_->{version} == $self->{version} } @others;
+	return 'it has the only copy of a migration'
+	  if !any { $_->{version} == $self->{version} } @others;
 	$site->stop($node, 'immediate');
 	$site->{clients}->advance;
 	$self->take_stock($_) for @others;
@@ -236,7 +259,8 @@ sub do_backup
 	my ($self, $node, $folder) = @_;
 	return 'not at work' if !at_work($node);
 	remove_tree(my $target = "$node->{dir}/" . ($folder // 'backup'));
-	$self->{site}->base_backup($node, $target, '--no-manifest') or die "no backup of $node->{name}\n";
+	$self->{site}->base_backup($node, $target, '--no-manifest')
+	  or die "no backup of $node->{name}\n";
 	return;
 }
 
@@ -271,7 +295,8 @@ sub do_lose_disk
 {
 	my ($self, $node, $member) = @_;
 	return 'not at work' if $node->{owes} || !can_admit($member);
-	return 'it is at one end of a join or an inbound link' if $node->{office} || $self->is_needed($node);
+	return 'it is at one end of a join or an inbound link'
+	  if $node->{office} || $self->is_needed($node);
 	if (my $why = $self->destroy($node)) { return $why }
 	remove_tree("$node->{dir}/backup");
 	@$node{qw(owes member)} = ('join', $member);
@@ -285,7 +310,8 @@ sub do_join
 {
 	my ($self, $name, $member, $kind) = @_;
 	return 'not at work' if !can_admit($member);
-	return $self->await_call($self->new_node($name, kind => $kind // 'full', owes => 'join', member => $member));
+	return $self->await_call(
+		$self->new_node($name, kind => $kind // 'full', owes => 'join', member => $member));
 }
 
 # A base backup of one node, which lacks the last writes, joins through that node or another one.
@@ -297,7 +323,12 @@ sub do_clone
 	if (my $why = $self->do_backup($original, 'clone')) { return $why }
 	$site->let_time_pass;
 	my $node = $site->add_node(substr $name, 1);
-	%$node = (%$node, kind => 'full', owes => 'join', member => $member, %$original{qw(paused was_paused)});
+	%$node = (
+		%$node,
+		kind => 'full',
+		owes => 'join',
+		member => $member,
+		%$original{qw(paused was_paused)});
 	$site->run_root('mv', "$original->{dir}/clone", $node->{data});
 	$site->first_start($node);
 	return $self->await_call($node);
@@ -316,10 +347,16 @@ sub do_inbound
 	my ($self, $name, $office) = @_;
 	my $site = $self->{site};
 	return 'not at work' if !can_admit($office);
-	my $node = $self->new_node($name, kind => 'inbound', owes => 'join', member => $office, office => $office);
+	my $node = $self->new_node(
+		$name,
+		kind => 'inbound',
+		owes => 'join',
+		member => $office,
+		office => $office);
 	$site->link_quality(0, $node->{number}, loss => 1000);
 	$site->sql($_, 'CREATE ROLE courier LOGIN') for $node, $office;
-	$site->sql($office, "SELECT converge.$_") for "grant_peer('courier')", "add_peer('$name', 'inbound user=courier')";
+	$site->sql($office, "SELECT converge.$_")
+	  for "grant_peer('courier')", "add_peer('$name', 'inbound user=courier')";
 	$self->do_backup($office) if -d "$office->{dir}/backup";    # an older one lacks the role
 	return $self->await_call($node);
 }
@@ -332,9 +369,11 @@ sub relieve
 	my @staying = grep { $_ != $node && $_->{owes} ne 'leave' && !$_->{office} } $site->members;
 	return 'not at work' if $node->{owes} || !at_work($on);
 	return 'it is needed' if $self->is_needed($node) || 2 > grep { $_->{kind} eq 'full' } @staying;
-	return 'the voters are being chosen' if any { $_->{kind} eq 'witness' && $_->{owes} } $site->present;
+	return 'the voters are being chosen'
+	  if any { $_->{kind} eq 'witness' && $_->{owes} } $site->present;
 	return if !any { $_->{kind} eq 'witness' } $site->nodes;
-	return $self->try($on, "SELECT converge.set_voters('{" . join(',', map { $_->{name} } @staying) . "}')");
+	return $self->try($on,
+		"SELECT converge.set_voters('{" . join(',', map { $_->{name} } @staying) . "}')");
 }
 
 sub do_leave
@@ -367,32 +406,53 @@ sub run_tool
 {
 	my ($self, $name, $lock_timeout, $seconds, @nodes) = @_;
 	my $site = $self->{site};
-	my @tasks = map { +{ %{ Years::Migrations::task($name, $self->{version} + 1, $lock_timeout) }, settings => { statement_timeout => "${seconds}s" } } } @nodes;
-	$site->{clients}->begin($site, $nodes[$_], 'migration', $tasks[$_]) or die "$nodes[$_]{name} does not answer\n" for 0 .. $#nodes;
-	$site->wait_for(2 * $self->{patience}, sub { all { $_->{ended} } @tasks }) or die "migration $name does not end\n";
+	my @tasks = map {
+		+{
+			%{ Years::Migrations::task($name, $self->{version} + 1, $lock_timeout) },
+			settings => { statement_timeout => "${seconds}s" }
+		}
+	} @nodes;
+	$site->{clients}->begin($site, $nodes[$_], 'migration', $tasks[$_])
+	  or die "$nodes[$_]{name} does not answer\n"
+	  for 0 .. $#nodes;
+	$site->wait_for(
+		2 * $self->{patience},
+		sub {
+			all { $_->{ended} } @tasks;
+		}) or die "migration $name does not end\n";
 	return @tasks;
 }
 
-# On one node, or on two at once, and with a lock_timeout if the last word is one.  Migrations come in
-# order: a node must have had the earlier ones.  One that loses a deadlock or gives up is tried again.
+# On one node, or on two at once, and with a lock_timeout if the last word is one.  Migrations come
+# in order: a node must have had the earlier ones.  One that loses a deadlock or gives up is tried
+# again.
 sub do_migrate
 {
 	my ($self, $name, @nodes) = @_;
 	my $site = $self->{site};
 	my $lock_timeout = ref $nodes[-1] ? undef : pop @nodes;
 	return 'not at work' if !at_work(@nodes);
-	$site->wait_for($self->seconds, sub { all { $self->take_stock($_); $_->{version} == $self->{version} } @nodes })
-	  or return 'it lacks a migration';
-	my $seconds = $self->seconds + ($site->{obstacles}->count ? $Years::Obstacles::SECONDS : 0)
-	  + ((any { $_->{frozen} } $site->present) ? $Years::Waits::NOTICE_SECONDS : 0);
+	$site->wait_for(
+		$self->seconds,
+		sub {
+			all { $self->take_stock($_); $_->{version} == $self->{version} } @nodes;
+		}) or return 'it lacks a migration';
+	my $seconds =
+	  $self->seconds +
+	  ($site->{obstacles}->count ? $Years::Obstacles::SECONDS : 0) +
+	  ((any { $_->{frozen} } $site->present) ? $Years::Waits::NOTICE_SECONDS : 0);
 	my @tasks;
-	$site->wait_for($seconds, sub {
-		$site->let_time_pass if @tasks;
-		@tasks = $self->run_tool($name, $lock_timeout, $seconds, @nodes);
-		return (any { $_->{status} eq 'ok' } @tasks) || !any { $_->{sqlstate} =~ /^(55P03|40P01)$/ } @tasks;
-	});
+	$site->wait_for(
+		$seconds,
+		sub {
+			$site->let_time_pass if @tasks;
+			@tasks = $self->run_tool($name, $lock_timeout, $seconds, @nodes);
+			return (any { $_->{status} eq 'ok' } @tasks)
+			  || !any { $_->{sqlstate} =~ /^(55P03|40P01)$/ } @tasks;
+		});
 	$self->take_stock($_) for @nodes;
-	return (any { $_->{status} eq 'ok' } @tasks) ? '' : join '; ', map { "$_->{sqlstate} $_->{message}" } @tasks;
+	return (any { $_->{status} eq 'ok' } @tasks) ? '' : join '; ',
+	  map { "$_->{sqlstate} $_->{message}" } @tasks;
 }
 
 # A tool without transactions creates a table, fills it, and then adds its key.
@@ -401,9 +461,11 @@ sub do_late_key
 	my ($self, $node) = @_;
 	my ($site, $table) = ($self->{site}, "late_key$self->{site}{steps}");
 	return 'not at work' if !can_admit($node);
-	$site->sql($node, $_, user => 'app') for "CREATE TABLE $table (id int NOT NULL, clock converge.vclock)",
+	$site->sql($node, $_, user => 'app')
+	  for "CREATE TABLE $table (id int NOT NULL, clock converge.vclock)",
 	  "INSERT INTO $table VALUES (1, '{a:1}')", "ALTER TABLE $table ADD PRIMARY KEY (id)";
-	$site->value($node, qq{SELECT key FROM converge.tables WHERE "table" = '$table'::regclass}) or die "$table has got no key\n";
+	$site->value($node, qq{SELECT key FROM converge.tables WHERE "table" = '$table'::regclass})
+	  or die "$table has got no key\n";
 	return;
 }
 
@@ -438,10 +500,17 @@ sub do_vacuum
 	my ($self, $node, $table) = @_;
 	my $site = $self->{site};
 	return 'not at work' if !has_tables($node);
-	my $why = $self->try($node, "BEGIN; INSERT INTO $table (id, token) SELECT -i, rpad(i::text, 1800) FROM generate_series(1, 240) i; ROLLBACK");
+	my $why = $self->try($node,
+			"BEGIN; INSERT INTO $table (id, token) SELECT -i, rpad(i::text, 1800) "
+		  . "FROM generate_series(1, 240) i; ROLLBACK");
 	return $why if $why;
 	$site->sql($node, $_) for 'ALTER SYSTEM SET autovacuum = on', 'SELECT pg_reload_conf()';
-	return if $site->wait_for($self->seconds + 5, sub { $site->value($node, "SELECT pid FROM pg_stat_progress_vacuum WHERE relid = '$table'::regclass") });
+	return if $site->wait_for(
+		$self->seconds + 5,
+		sub {
+			$site->value($node,
+				"SELECT pid FROM pg_stat_progress_vacuum WHERE relid = '$table'::regclass");
+		});
 	return 'autovacuum does not come';
 }
 
@@ -450,7 +519,10 @@ sub do_grow
 {
 	my ($self, $node) = @_;
 	return 'not at work' if !can_admit($node);
-	$self->{site}->sql($node, q{INSERT INTO ballast SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i ON CONFLICT DO NOTHING},
+	$self->{site}->sql(
+		$node,
+		q{INSERT INTO ballast SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i }
+		  . q{ON CONFLICT DO NOTHING},
 		user => 'app');
 	return;
 }

@@ -11,14 +11,28 @@ use Years::Jobs;
 use Years::Migrations;
 
 # A step that runs one of these migrations.  A third of them have a lock_timeout.
-sub one_of { my ($nodes, @names) = @_; return join ' ', 'migrate', pick(@names), $nodes, chance(1 / 3) ? pick(qw(500ms 1s)) : () }
-sub migration { my ($nodes, @classes) = @_; return one_of($nodes, Years::Migrations::names(@classes)) }
+sub one_of
+{
+	my ($nodes, @names) = @_;
+	return join ' ', 'migrate', pick(@names), $nodes, chance(1 / 3) ? pick(qw(500ms 1s)) : ();
+}
+
+sub migration
+{
+	my ($nodes, @classes) = @_;
+	return one_of($nodes, Years::Migrations::names(@classes));
+}
 
 sub migration_of
 {
 	my ($node, @tables) = @_;
 	my %wanted = map { $_ => 1 } @tables;
-	return one_of($node, grep { any { $wanted{$_} } Years::Migrations::locks($_) } Years::Migrations::names(qw(plain key busy)));
+	return one_of(
+		$node,
+		grep {
+			any { $wanted{$_} }
+			  Years::Migrations::locks($_)
+		} Years::Migrations::names(qw(plain key busy)));
 }
 
 # A weight, and a function that returns steps.  It is given the plan, any node, and two different
@@ -31,10 +45,21 @@ my @EPISODES = (
 	[ 1, sub { "freeze $_[1]" } ],
 	[ 7, sub { 'mend' } ],
 	[ 1, sub { 'age' } ],
-	[ 2, sub { pick("down $_[2] fast", "cut $_[2]"), migration($_[3], qw(plain quiet)), 'age', 'mend' } ],
+	[
+		2,
+		sub {
+			pick("down $_[2] fast", "cut $_[2]"), migration($_[3], qw(plain quiet)), 'age', 'mend';
+		}
+	],
 	[ 1, sub { "freeze $_[2]", migration($_[3], qw(plain busy)), 'mend' } ],
 	[ 1, sub { "idle $_[2] alter", pick("freeze $_[2]", "cut $_[2]", "crash $_[2]"), 'mend' } ],
-	[ 2, sub { pick("dump $_[2]", "read $_[2]", map { "idle $_[2] $_" } qw(read write report view alter)) } ],
+	[
+		2,
+		sub {
+			pick("dump $_[2]", "read $_[2]",
+				map { "idle $_[2] $_" } qw(read write report view alter));
+		}
+	],
 	[ 5, \&obstructed ],
 	[ 1, sub { "backup $_[2]" } ],
 	[ 2, sub { "restore $_[2]" } ],
@@ -52,10 +77,13 @@ my @EPISODES = (
 sub obstructed
 {
 	my (undef, undef, $node, $other) = @_;
-	my ($step, @tables) = @{ pick(
-		(map { [ "$_ $node", qw(item orders event tally audit) ] } qw(dump read)),
-		(map { [ "idle $node $_", 'item' ] } qw(read write)),
-		[ "vacuum $node item", 'item' ], [ "vacuum $node orders", 'orders' ]) };
+	my ($step, @tables) = @{
+		pick(
+			(map { [ "$_ $node", qw(item orders event tally audit) ] } qw(dump read)),
+			(map { [ "idle $node $_", 'item' ] } qw(read write)),
+			[ "vacuum $node item", 'item' ],
+			[ "vacuum $node orders", 'orders' ])
+	};
 	return $step, migration_of(pick($node, ($other) x 3), @tables);
 }
 
@@ -64,7 +92,8 @@ sub overlapped
 {
 	my ($step, $node, $member) = @_;
 	return $step if chance(0.5);
-	return "grow $member", "$step &", pick("crash $node", "crash $member", (migration($member, 'plain')) x 3);
+	return "grow $member", "$step &",
+	  pick("crash $node", "crash $member", (migration($member, 'plain')) x 3);
 }
 
 sub newcomer
@@ -76,7 +105,9 @@ sub newcomer
 	push @{ $self->{nodes} }, $name;
 	$self->{had}{$kind} = $name;
 	return "clone $name " . pick($member, $other) . " $member" if $kind eq 'clone';
-	return $kind eq 'join' ? overlapped("join $name $member", $name, $member) : "$kind $name $member";
+	return $kind eq 'join'
+	  ? overlapped("join $name $member", $name, $member)
+	  : "$kind $name $member";
 }
 
 sub departure
@@ -85,10 +116,18 @@ sub departure
 	return if $self->with_tables < 3;
 	@{ $self->{nodes} } = grep { $_ ne $name } @{ $self->{nodes} };
 	my ($other) = grep { $_ ne $name } @others;
-	return @{ pick(["leave $name"], [ "leave $name &", 'crash ' . pick($name, $other) ], ["forget $name $other"]) };
+	return @{
+		pick(
+			["leave $name"], [ "leave $name &", 'crash ' . pick($name, $other) ],
+			["forget $name $other"])
+	};
 }
 
-sub with_tables { my ($self) = @_; return grep { $_ ne ($self->{had}{witness} // '') } @{ $self->{nodes} } }
+sub with_tables
+{
+	my ($self) = @_;
+	return grep { $_ ne ($self->{had}{witness} // '') } @{ $self->{nodes} };
+}
 
 sub steps
 {
@@ -100,14 +139,18 @@ sub steps
 	while (@steps < $length)
 	{
 		my @running = grep { "@outages" !~ /(down|freeze) $_\b/ } shuffle $self->with_tables;
-		for my $step (@running < 2 ? 'mend' : pick(@episodes)->($self, pick(@{ $self->{nodes} }), @running[ 0, 1 ]))
+		for my $step (
+			@running < 2
+			? 'mend'
+			: pick(@episodes)->($self, pick(@{ $self->{nodes} }), @running[ 0, 1 ]))
 		{
 			push @outages, $step if $step =~ /^(down|cut|pause|freeze)/;
 			push @steps, $step if $step ne 'mend' || splice @outages;
 		}
 	}
 
-	# the first nodes have a backup from their first day, and in two histories of three they have jobs
+	# the first nodes have a backup from their first day, and in two histories of three they have
+	# jobs
 	my @kinds = shuffle Years::Jobs::kinds();
 	my @jobs = map { "job ${\ shift @kinds } $_" } head pick(0, 2, 3), shuffle qw(n1 n2 n3);
 	return (map { "backup $_" } grep { "@steps" =~ /restore $_\b/ } qw(n1 n2 n3)), @jobs, @steps;

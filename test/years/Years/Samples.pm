@@ -1,6 +1,6 @@
-# Asks all nodes, four times a second, who waits for whom.  It reads only what PostgreSQL itself shows,
-# and the migration tool's table.  The next round begins when all nodes have answered, so rounds are
-# rarer on a busy machine.
+# Asks all nodes, four times a second, who waits for whom.  It reads only what PostgreSQL itself
+# shows, and the migration tool's table.  The next round begins when all nodes have answered, so
+# rounds are rarer on a busy machine.
 #
 # A node's sample has its "version", and its "processes" by pid.  Each of those has:
 #	client, type         application_name and backend_type
@@ -26,10 +26,13 @@ SELECT pid, application_name, coalesce(backend_type, ''), extract(epoch FROM xac
 	CASE WHEN wait_event_type = 'Lock' THEN array_to_string(pg_blocking_pids(pid), ' ') ELSE '' END
 FROM pg_stat_activity WHERE datname = current_database();
 PREPARE locks AS
-SELECT pid, coalesce(inhparent, relation)::regclass, mode, granted FROM pg_locks LEFT JOIN pg_inherits ON inhrelid = relation
-WHERE locktype = 'relation' AND pid <> pg_backend_pid() AND database = (SELECT oid FROM pg_database WHERE datname = current_database());
+SELECT pid, coalesce(inhparent, relation)::regclass, mode, granted FROM pg_locks
+	LEFT JOIN pg_inherits ON inhrelid = relation
+WHERE locktype = 'relation' AND pid <> pg_backend_pid() AND database =
+	(SELECT oid FROM pg_database WHERE datname = current_database());
 SQL
-my $SAMPLE = 'EXECUTE processes; EXECUTE locks; SELECT coalesce(max(version), 0) FROM schema_migrations';
+my $SAMPLE =
+  'EXECUTE processes; EXECUTE locks; SELECT coalesce(max(version), 0) FROM schema_migrations';
 
 sub new { my ($class) = @_; return bless { sessions => {}, asked => [], asked_at => 0 }, $class }
 
@@ -61,8 +64,12 @@ sub ask
 	{
 		my $session = \$self->{sessions}{ $node->{name} };
 		my $prepare = $$session ? '' : $PREPARE;
-		$$session //= $site->connect($node, application_name => 'samples', settings => { lock_timeout => '1s' }) // next;
-		push @{ $self->{asked} }, { node => $node, session => $$session->start($prepare . $SAMPLE) };
+		$$session //= $site->connect(
+			$node,
+			application_name => 'samples',
+			settings => { lock_timeout => '1s' }) // next;
+		push @{ $self->{asked} },
+		  { node => $node, session => $$session->start($prepare . $SAMPLE) };
 	}
 	return;
 }
@@ -83,8 +90,11 @@ sub poll
 	for my $asked (splice @{ $self->{asked} })
 	{
 		my ($name, $answer) = ($asked->{node}{name}, $asked->{answer});
-		if ($answer && $answer->{status} eq 'ok') { $samples{$name} = parse(@{ $answer->{results} }) }
-		else                                      { delete $self->{sessions}{$name} }
+		if ($answer && $answer->{status} eq 'ok')
+		{
+			$samples{$name} = parse(@{ $answer->{results} });
+		}
+		else { delete $self->{sessions}{$name} }
 	}
 	return $self->{asked_at}, \%samples;
 }

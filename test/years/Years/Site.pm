@@ -42,14 +42,40 @@ CONF
 sub new
 {
 	my ($class, %opt) = @_;
-	return $class->SUPER::new(%opt, nodes => 0, shim => '', conf => $CONF, steps => 0, step_began => time, disturbed_at => 0,
+	return $class->SUPER::new(
+		%opt,
+		nodes => 0,
+		shim => '',
+		conf => $CONF,
+		steps => 0,
+		step_began => time,
+		disturbed_at => 0,
 		map { lc($_) => "Years::$_"->new } qw(Clients Jobs Obstacles Samples Waits));
 }
 
-sub present { my ($self) = @_; return grep { !$_->{gone} } $self->nodes }
-sub members { my ($self) = @_; return grep { $_->{owes} ne 'join' } $self->present }
-sub with_tables { my ($self) = @_; return grep { $_->{kind} ne 'witness' } $self->members }
-sub writable { my ($self) = @_; return grep { $_->{up} && !$_->{frozen} && $_->{owes} ne 'sync' } $self->with_tables }
+sub present
+{
+	my ($self) = @_;
+	return grep { !$_->{gone} } $self->nodes;
+}
+
+sub members
+{
+	my ($self) = @_;
+	return grep { $_->{owes} ne 'join' } $self->present;
+}
+
+sub with_tables
+{
+	my ($self) = @_;
+	return grep { $_->{kind} ne 'witness' } $self->members;
+}
+
+sub writable
+{
+	my ($self) = @_;
+	return grep { $_->{up} && !$_->{frozen} && $_->{owes} ne 'sync' } $self->with_tables;
+}
 sub is_idle { my ($self) = @_; return !$self->{clients}->running && !$self->{obstacles}->count }
 
 # An outage begins or ends, which the nodes have yet to notice.
@@ -61,8 +87,8 @@ sub connect
 	return $node->{frozen} ? undef : $self->SUPER::connect($node, %opt);
 }
 
-# Returns the answer to statements on a connection of their own, or undef if there is none in so many
-# seconds.  They may have to wait for an open transaction, so those go on meanwhile.
+# Returns the answer to statements on a connection of their own, or undef if there is none in so
+# many seconds.  They may have to wait for an open transaction, so those go on meanwhile.
 sub answer
 {
 	my ($self, $node, $sql, $seconds, %opt) = @_;
@@ -83,7 +109,9 @@ sub sql
 {
 	my ($self, $node, $sql, %opt) = @_;
 	my $answer = $self->answer($node, $sql, 60, %opt) // die "$node->{name}: no answer\n$sql\n";
-	return $answer->{status} eq 'ok' ? $answer : die "$node->{name}: $answer->{sqlstate} $answer->{message}\n$sql\n";
+	return $answer->{status} eq 'ok'
+	  ? $answer
+	  : die "$node->{name}: $answer->{sqlstate} $answer->{message}\n$sql\n";
 }
 
 sub value
@@ -132,7 +160,8 @@ sub stop
 	$node->{stops}++;
 	$self->thaw($node);
 	$self->disturb;
-	$self->SUPER::stop($node, $mode) or die "$node->{name} does not stop\n" . $self->tail($node->{log});
+	$self->SUPER::stop($node, $mode)
+	  or die "$node->{name} does not stop\n" . $self->tail($node->{log});
 	return;
 }
 
@@ -178,8 +207,11 @@ sub owed_call
 	my ($self, $node) = @_;
 	return q{SELECT converge.wait_for_sync('5s')} if $node->{owes} eq 'sync';
 	return 'SELECT converge.leave_group()' if $node->{owes} eq 'leave';
-	return $self->join_call($node, $node->{member}, $node->{kind} eq 'witness' ? 'witness => true' : undef) if !$node->{office};
-	return "SELECT converge.join_group('$node->{name}', 'inbound user=courier', '${\ $self->conninfo($node->{office}, 'courier') }', ddl => true)";
+	return $self->join_call($node, $node->{member},
+		$node->{kind} eq 'witness' ? 'witness => true' : undef)
+	  if !$node->{office};
+	return "SELECT converge.join_group('$node->{name}', 'inbound user=courier', "
+	  . "'${\ $self->conninfo($node->{office}, 'courier') }', ddl => true)";
 }
 
 # Make the call that a node owes, or see what has come of it.
@@ -190,15 +222,18 @@ sub pursue
 	if (!$node->{call})
 	{
 		return if !$node->{up} || time < ($node->{next_try} // 0);
-		$node->{call} = ($self->connect($node) // return)->start($node->{advised} // $self->owed_call($node));
+		$node->{call} =
+		  ($self->connect($node) // return)->start($node->{advised} // $self->owed_call($node));
 	}
 	my $answer = $node->{call}->poll or return;
 	delete $node->{call};
 	return if delete $node->{advised};
-	($node->{advised}) = ($answer->{advice} // '') =~ /(SELECT converge\.set_voters\(.*\));/ if $node->{drafted};
+	($node->{advised}) = ($answer->{advice} // '') =~ /(SELECT converge\.set_voters\(.*\));/
+	  if $node->{drafted};
 	if ($answer->{status} ne 'ok' || ($answer->{results}[0][0][0] // '') eq 'f')
 	{
-		@$node{qw(refusal next_try)} = (join(' ', $answer->{message} || 'false', $answer->{advice} // ()), time + 1);
+		@$node{qw(refusal next_try)} =
+		  (join(' ', $answer->{message} || 'false', $answer->{advice} // ()), time + 1);
 		return;
 	}
 	$node->{gone} = $node->{owes} eq 'leave';
@@ -217,18 +252,24 @@ sub carry_on
 	$self->{clients}->advance;
 	if (my ($at, $samples) = $self->{samples}->poll($self))
 	{
-		$self->{waits}->judge(at => $at, samples => $samples, nodes => [ $self->nodes ], disturbed_at => $self->{disturbed_at},
+		$self->{waits}->judge(
+			at => $at,
+			samples => $samples,
+			nodes => [ $self->nodes ],
+			disturbed_at => $self->{disturbed_at},
 			tasks => [ $self->{clients}->tasks ]);
 	}
 	return $self->{obstacles}->tend($self);
 }
 
-# Lets life go on until those who wait now for a node that is away have got on without it, or are convicted.
+# Lets life go on until those who wait now for a node that is away have got on without it, or are
+# convicted.
 sub await_judgment
 {
 	my ($self) = @_;
 	my $waits = $self->{waits};
-	$self->wait_for(3, sub { $waits->last_round > $self->{disturbed_at} }) if $self->{obstacles}->count;
+	$self->wait_for(3, sub { $waits->last_round > $self->{disturbed_at} })
+	  if $self->{obstacles}->count;
 	my $now = time;
 	return $self->wait_for(30, sub { !$waits->has_suspects($now) });
 }
