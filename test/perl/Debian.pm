@@ -1,7 +1,8 @@
 # Programs and files of Debian packages that would start a service if they were installed.
 #
 #   my $promtool = Debian::program('promtool', 'prometheus');
-#   my $schema = Debian::file('usr/share/bacula-director/make_postgresql_tables', 'bacula-director-pgsql');
+#   my $schema = Debian::file('usr/share/bacula-director/make_postgresql_tables',
+#       'bacula-director-pgsql');
 #
 # The path of a program that is there, or of a file from the package, which is unpacked for this
 # test only; nothing if it is not to be had.

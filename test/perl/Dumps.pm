@@ -47,7 +47,8 @@ sub _lines
 		s/(DATABASE |connect |Name: )\Q$database\E\b/$1/;
 		$object = $1 if /^-- (?:Data for )?Name: (.*?);/;
 		next if /^(?:--|\\(?:un)?restrict .*)?$/ || /^ALTER DATABASE +SET "?converge\./;
-		s/^(SELECT pg_catalog\.setval\('.*'|    START WITH|SECURITY LABEL FOR pg_converge .* IS 'history).*/$1/;
+		my $history = qr/SECURITY LABEL FOR pg_converge .* IS 'history/;
+		s/^(SELECT pg_catalog\.setval\('.*'|    START WITH|$history).*/$1/;
 		push @lines, "$object: $_";
 	}
 	return @lines;

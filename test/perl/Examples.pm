@@ -11,8 +11,11 @@ use strict;
 use warnings;
 
 my $prompt = qr/(\w*)=[#>] +/;
-my $verb =
-  qr/(?:SELECT|INSERT|UPDATE|DELETE|MERGE|WITH|TABLE|CREATE|ALTER|DROP|TRUNCATE|GRANT|REVOKE|SET|RESET|SHOW|BEGIN|CALL|DO|COPY)\b/i;
+my $verb = qr/(?:SELECT|INSERT|UPDATE|DELETE|MERGE|WITH|TABLE|CREATE|ALTER|DROP|TRUNCATE
+	|GRANT|REVOKE|SET|RESET|SHOW|BEGIN|CALL|DO|COPY)\b/ix;
+
+# A quoted text, a comment, or a character that does not end a statement.
+my $piece = qr/(?>'[^']*'|"[^"]*"|(\$\w*\$)(?s:.*?)\g-1|--.*|[^;\\])/;
 
 # Hashes of line, text, mark and reason.
 sub of_page
@@ -51,9 +54,7 @@ sub statements
 		{
 			$statements[-1]{error} = $1;
 		}
-		elsif ($text =~
-			/\G *$prompt?(?<sql>(?>'[^']*'|"[^"]*"|(\$\w*\$)(?s:.*?)\g-1|--.*|[^;\\])*+(?:;|\\.*|\z)) *(?:-- (?<comment>.*))?/gc
-		  )
+		elsif ($text =~ /\G *$prompt?(?<sql>$piece*+(?:;|\\.*|\z)) *(?:-- (?<comment>.*))?/gc)
 		{
 			push @statements,
 			  { sql => $+{sql}, place => $1 ? "in $1" : ($+{comment} // '') . " $heading" };

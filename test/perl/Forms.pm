@@ -5,7 +5,8 @@
 #
 #   -- given: item mood    the fixtures that it works on
 #   -- since: 16           the first version of PostgreSQL that has it
-#   -- as: superuser       who runs it, if not the owner of the database; "both" makes two forms of it
+#   -- as: superuser       who runs it, if not the owner of the database;
+#                          "both" makes two forms of it
 #   -- only: new           its fixtures cannot be older than the group
 #   -- varies: REGEXP      names that a restored server chooses otherwise; only the nodes must agree
 #   -- errors: 1           so many of its statements fail on a plain server, too

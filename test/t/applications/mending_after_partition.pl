@@ -270,9 +270,11 @@ c.JupyterHub.bind_url = 'http://127.0.0.1:$port'
 c.JupyterHub.hub_bind_url = 'http://127.0.0.1:$port'
 c.JupyterHub.authenticator_class = 'null'
 c.JupyterHub.cookie_secret_file = '$dir/secret'
-c.JupyterHub.db_url = 'postgresql://$Converge::owner\@/@{[ $node->dbname ]}?host=@{[ $node->server->host ]}&port=@{[ $node->server->port ]}'
+c.JupyterHub.db_url = 'postgresql://$Converge::owner\@/@{[ $node->dbname ]}' \\
+    '?host=@{[ $node->server->host ]}&port=@{[ $node->server->port ]}'
 c.JupyterHub.services = [{'name': 'office', 'api_token': '$token'}]
-c.JupyterHub.load_roles = [{'name': 'office', 'services': ['office'], 'scopes': ['admin:users', 'admin:groups', 'tokens']}]
+c.JupyterHub.load_roles = [{'name': 'office', 'services': ['office'],
+    'scopes': ['admin:users', 'admin:groups', 'tokens']}]
 PYTHON
 	return serve(
 		'hub_' . $node->name,
@@ -350,7 +352,8 @@ INSERT INTO client (name, uname) SELECT 'host-fd', 'Linux' WHERE NOT EXISTS (SEL
 INSERT INTO job (job, name, type, level, jobstatus, clientid)
 	SELECT '$job', 'nightly', 'B', 'F', 'T', clientid FROM client;
 INSERT INTO path (path) SELECT path FROM $files EXCEPT SELECT path FROM path;
-@{[ $has_names ? "INSERT INTO filename (name) SELECT name FROM $files EXCEPT SELECT name FROM filename;" : '' ]}
+@{[ $has_names ? "INSERT INTO filename (name) SELECT name FROM $files
+	EXCEPT SELECT name FROM filename;" : '' ]}
 INSERT INTO file (fileindex, jobid, pathid, $column, lstat, md5)
 	SELECT i + 1, currval('job_jobid_seq'), p.pathid, $value, 'A', md5(f.path || f.name)
 	FROM $files JOIN path p USING (path) $join;

@@ -27,9 +27,10 @@ my $subscription =
   sprintf q{CREATE SUBSCRIPTION s CONNECTION 'host=%s port=%s dbname=shop' PUBLICATION p},
   $shop->host, $shop->port;
 my $said = ($a->try($subscription))[2];
+my $subscribed_rows = qr/WARNING:  rows that subscription "s" writes to table/;
 like(
 	$said,
-	qr/WARNING:  rows that subscription "s" writes to table "(public\.)?$_" are not replicated.*capture_subscriptions/s,
+	qr/$subscribed_rows "(public\.)?$_" are not replicated.*capture_subscriptions/s,
 	"CREATE SUBSCRIPTION tells of $_") for 'item', '"Sale"';
 ok($a->wait_for('SELECT count(*) FROM item', '1'), 'rows of a subscription arrive on its node');
 $a->wait_synced;

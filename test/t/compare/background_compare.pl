@@ -151,7 +151,8 @@ sub when_waiting
 	my ($session, $relation, $for, $sql) = @_;
 	return $session->query_until(
 		qr/begins/, "\\echo begins\n" . qq{DO \$\$ BEGIN
-		WHILE NOT EXISTS (SELECT FROM pg_locks WHERE relation = '$relation'::regclass AND waitstart < clock_timestamp() - interval '$for')
+		WHILE NOT EXISTS (SELECT FROM pg_locks WHERE relation = '$relation'::regclass
+		AND waitstart < clock_timestamp() - interval '$for')
 		LOOP END LOOP; END \$\$; $sql;\n});
 }
 when_waiting($altering, "${toast}_index", '0', 'BEGIN; LOCK TABLE slow; COMMIT');

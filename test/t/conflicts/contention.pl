@@ -43,13 +43,15 @@ for ([ 'small', 10, 1990 ], [ 'large', 10, 1 ], [ 'spilled', 1000, 1 ])
 	my ($size, $bytes, $first) = @$_;
 	$idle->query_safe('BEGIN; SELECT FROM t WHERE id = 1999 FOR UPDATE');
 	my $applied = backfill($bytes, $first, 2000);
-	ok( $b->wait_for(
-			<<"SQL", "public.t|(id)=(1999)|55P03|SELECT pg_terminate_backend($pid)"), "$size entry: row and session are named, and it holds nothing");
+	my $stuck_without_locks = <<"SQL";
 SELECT s."table", s.key, s.sqlstate, s.command
 	FROM converge.stuck_entries s, converge.stat_peers p, pg_stat_activity x
 WHERE x.pid = p.pid AND x.backend_xid IS NULL AND NOT EXISTS
 	(SELECT FROM pg_locks WHERE pid = x.pid AND relation = 't'::regclass)
 SQL
+	ok( $b->wait_for(
+			$stuck_without_locks, "public.t|(id)=(1999)|55P03|SELECT pg_terminate_backend($pid)"),
+		"$size entry: row and session are named, and it holds nothing");
 	my $attempts = $b->sql('SELECT attempts FROM converge.stuck_entries');
 	is($b->sql('SELECT id FROM t WHERE id = 1995 FOR UPDATE NOWAIT'),
 		'1995', 'the other rows of a waiting entry are free');

@@ -23,13 +23,15 @@ CREATE TABLE local (v int);
 CREATE FUNCTION volatile_v() RETURNS int
 	LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT v FROM t WHERE id = 1); END';
 CREATE FUNCTION stable_v() RETURNS int STABLE LANGUAGE plpgsql AS
-	'BEGIN RETURN (SELECT v FROM t WHERE id = 1); EXCEPTION WHEN division_by_zero THEN RETURN -1; END';
+	'BEGIN RETURN (SELECT v FROM t WHERE id = 1);
+	EXCEPTION WHEN division_by_zero THEN RETURN -1; END';
 CREATE FUNCTION sql_v() RETURNS SETOF int
 	LANGUAGE sql AS 'SELECT 1 WHERE false; SELECT v FROM t WHERE id = 1';
 CREATE FUNCTION simple_v() RETURNS int STABLE
 	LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT v FROM t WHERE id = 1); END';
 CREATE PROCEDURE shows() LANGUAGE plpgsql AS
-	'DECLARE x int; BEGIN COMMIT; x := simple_v(); PERFORM set_config(''my.v'', x::text, false); END';
+	'DECLARE x int; BEGIN COMMIT; x := simple_v();
+	PERFORM set_config(''my.v'', x::text, false); END';
 CREATE TABLE ruled (v int);
 CREATE RULE more AS ON INSERT TO ruled DO ALSO INSERT INTO local SELECT v FROM t WHERE id = 1;
 SQL
@@ -70,11 +72,12 @@ sub sees_ok
 # --- read levels ------------------------------------------------------------------------------
 hold();
 is($b->sql('SELECT v FROM t WHERE id = 1'), $value - 1, 'level one does not wait');
+my $not_reached = qr/level "all" was not reached within 200 ms/;
 $b->fails_ok(
 	"SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '200ms';
 	SELECT v FROM t",
 	'40001',
-	qr/level "all" was not reached within 200 ms.*"a" has changes that are not visible on this node/s,
+	qr/$not_reached.*"a" has changes that are not visible on this node/s,
 	'a read that times out names the nodes that it has waited for');
 is( $b->sql(
 		"SET converge.read_consistency = 'all'; SELECT 1; SELECT count(*) FROM converge.staleness()"

@@ -74,9 +74,10 @@ is("$rc$err", '0', 'a quorum of the own datacenter does not need another one');
 	  . "SET converge.consistency_timeout = '50ms'; INSERT INTO t VALUES (102, 'x');\n"
 	  . "SELECT reached, missing FROM converge.last_write()");
 is($rc, 0, 'each_quorum: the commit is no error');
+my $confirmations = qr/Confirmed by: "a"(, "b")?; not confirmed by: ("b", )?"c"/;
 like(
 	$err,
-	qr/WARNING:  01C01: .*"each_quorum" within 50 ms.*DETAIL:  Confirmed by: "a"(, "b")?; not confirmed by: ("b", )?"c"/s,
+	qr/WARNING:  01C01: .*"each_quorum" within 50 ms.*DETAIL:  $confirmations/s,
 	'each_quorum: a warning says which nodes have the commit');
 like($out, qr/^f\|\{(b,)?c\}$/, 'last_write() says that the level was missed');
 $a->fails_ok(
@@ -128,9 +129,10 @@ $c->pause('a', 'b');
 	'SELECT level, failing, slow, back FROM converge.adaptive_level()');
 is($out, 'one|1|0|0', 'adaptive is one while there is no quorum');
 like($err, qr/01C01/, 'adaptive warns after it has waited in vain');
+my $fallen_back = qr/"adaptive" has fallen back to "one" until the other nodes recover/;
 like(
 	PostgreSQL::Test::Utils::slurp_file($a->server->logfile),
-	qr/"adaptive" has fallen back to "one" until the other nodes recover.*\n.*At least 10% of the waits/,
+	qr/$fallen_back.*\n.*At least 10% of the waits/,
 	'the fallback of adaptive is logged');
 
 # A session that waits in COMMIT with a row of this id; returns it and its process id.

@@ -109,8 +109,8 @@ arrives_ok(
 	'replicate()',
 	q{CREATE SCHEMA single; CREATE TABLE single.t (id int PRIMARY KEY);
 	INSERT INTO single.t VALUES (1);
-	SELECT converge.replicate('single.t', on_delete => 'delete_wins')}, 'SELECT id FROM single.t', '1'
-);
+	SELECT converge.replicate('single.t',
+		on_delete => 'delete_wins')}, 'SELECT id FROM single.t', '1');
 $a->sql(q{SELECT converge.replicate_schema('single', future => true)});
 arrives_ok(
 	'a schema that only the issuer replicates',

@@ -89,7 +89,8 @@ $g->all(
 $a->sql(q{SET ROLE app; SELECT converge.execute_ddl('SELECT converge.replicate(''old.keyless'')')});
 ok( $b->wait_for(
 		q{SELECT last_error ~
-		'is not replicated on this node: An earlier replicated command failed on this node: table "keyless" has no key and is not empty'
+		'is not replicated on this node: An earlier replicated command failed on this node: '
+		'table "keyless" has no key and is not empty'
 		FROM converge.stat_peers}
 	),
 	'an error says why rows cannot go in');

@@ -172,7 +172,8 @@ $g->all(
 $g->pause;
 $first->sql(q{ALTER TYPE duty RENAME VALUE 'wri"te' TO 'edit, "(all)"'});
 my $row = q{ARRAY[['read', L], [NULL, L]]::duty[], ARRAY[L]::duties,
-	ARRAY[('wri"te', L, ARRAY[L]::duties, '{(1,1),(0,0);(2,2),(0,0)}', span('read', L)), (NULL, NULL, '{}', NULL, 'empty')]::post[],
+	ARRAY[('wri"te', L, ARRAY[L]::duties, '{(1,1),(0,0);(2,2),(0,0)}', span('read', L)),
+	(NULL, NULL, '{}', NULL, 'empty')]::post[],
 	span_multirange(span(NULL, 'read'), span(L, 'own'))};
 $second->sql('INSERT INTO member VALUES (1, ' . $row =~ s/\bL\b/'wri"te'/gr . ')');
 $g->resume;

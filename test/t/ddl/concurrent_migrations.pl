@@ -129,7 +129,8 @@ like(
 # --- a command that looks like a note -------------------------------------------------------------
 migrate(
 	$a,
-	q{DO $$ BEGIN EXECUTE '-- key changed: see below' || chr(10) || 'ALTER TABLE tag ADD w int'; END $$;
+	q{DO $$ BEGIN EXECUTE '-- key changed: see below' || chr(10)
+	|| 'ALTER TABLE tag ADD w int'; END $$;
 	INSERT INTO tag (id, v, w) VALUES (3, 'wide', 1)});
 rows_ok('a command with a leading comment', 'tag', '2new 3wide');
 

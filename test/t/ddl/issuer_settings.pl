@@ -17,7 +17,8 @@ CREATE FUNCTION hungry(int) RETURNS int LANGUAGE plpgsql IMMUTABLE STRICT AS $$B
 	IF current_setting('maintenance_work_mem') <> '77MB' THEN RAISE 'too little memory'; END IF;
 	RETURN $1; END$$;
 CREATE MATERIALIZED VIEW seen AS SELECT name, current_setting(name, true) AS value
-	FROM unnest('{work_mem,default_text_search_config,app.token,statement_timeout,synchronous_commit,
+	FROM unnest('{work_mem,default_text_search_config,app.token,
+	statement_timeout,synchronous_commit,
 		application_name,log_min_duration_statement,converge.consistency_timeout}'::text[]) name;
 SQL
 

@@ -123,9 +123,10 @@ $b->fails_ok(
 	'55000',
 	qr/table "late" has no key and is not empty/,
 	'equal rows without a key would be there twice');
+my $as_on_peer = qr/Node "a" already replicates it without a key/;
 like(
 	($b->try("TRUNCATE late; SELECT converge.replicate('late')"))[2],
-	qr/NOTICE:  table "late" is replicated without a key.*Node "a" already replicates it without a key.*key => 'late_v'/s,
+	qr/NOTICE:  table "late" is replicated without a key.*$as_on_peer.*key => 'late_v'/s,
 	'what a peer replicates without a key stays so, and it is said how to give it one');
 $g->converged_ok('a table that stays without a key', 'late');
 

@@ -302,9 +302,10 @@ ok( $_->wait_for(
 	'what was inserted and updated in it is on ' . $_->name) for $a, $b;
 $a->sql(
 	'ALTER TABLE region DETACH PARTITION region_north; DELETE FROM region_north WHERE id = 100');
+my $were_deleted = qr/rows were deleted from table "region_north" while it was detached/;
 like(
 	($a->try("ALTER TABLE region ATTACH PARTITION region_north FOR VALUES IN ('n')"))[2],
-	qr/WARNING:  rows were deleted from table "region_north" while it was detached.*converge.repair\('public.region', peer\)/s,
+	qr/WARNING:  $were_deleted.*converge.repair\('public.region', peer\)/s,
 	'ATTACH tells of rows that were deleted in the detached partition');
 cmp_ok($a->sql("SELECT converge.repair('region', 'b')"),
 	'>=', 1, 'repair() finds the rows that were deleted while detached');

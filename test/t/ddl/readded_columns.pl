@@ -92,7 +92,7 @@ $g->converged_ok('the table is restored', 't');
 is($a->sql('SELECT count(*), min(v), max(v), min(w) FROM t'),
 	'8|3|12|100', 'a restored table still tells the old column from the new');
 
-# --- a node learns a table's history from its peers even while it does not know what all of them run
+# --- a node learns a table's history from its peers before it knows what all of them run
 $b->set('converge.peers',
 	'a=' . $g->conninfo('b', 'a') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
 ok($b->wait_unanswered('absent'), 'a peer has never answered');

@@ -156,13 +156,9 @@ sub queries_for
 			"SET debug_print_rewritten = on; SET debug_pretty_print = off;
 			SET client_min_messages = log; SELECT converge.replicate_schema('many$n')"
 		))[2];
-	is( scalar(
-			() =
-			  $said =~
-			  /WARNING:  column id of table many$n\.t\d+ uses a sequence that can generate the same values/g
-		),
-		$n,
-		"each of $n tables has its notice");
+	my $may_collide = qr/uses a sequence that can generate the same values/;
+	is(scalar(() = $said =~ /WARNING:  column id of table many$n\.t\d+ $may_collide/g),
+		$n, "each of $n tables has its notice");
 	is(scalar(() = $said =~ /WARNING:  column "picture" of table "t\d+" is not safe/g),
 		$n, 'each of many tables has its warning');
 	return scalar grep { /:relid\s+\d{4}\s/ } split /^.*LOG:  rewritten parse tree/m, $said;

@@ -28,8 +28,10 @@ like(
 	'setting accept_peers warns of an invalid item');
 my $said = said(
 	$paris,
-	qq{create_group(' paris ', '$nowhere', ddl => true, accept_peers => '{127.0.0.0/8,::1,"caller"}',
-	schemas => ARRAY[' PUBLIC', '"Billing"'], exclude => ARRAY['"Cache"', 'public."Cache"', 'log ', '"Billing".Draft'])}
+	qq{create_group(' paris ', '$nowhere', ddl => true,
+	accept_peers => '{127.0.0.0/8,::1,"caller"}',
+	schemas => ARRAY[' PUBLIC', '"Billing"'],
+	exclude => ARRAY['"Cache"', 'public."Cache"', 'log ', '"Billing".Draft'])}
 );
 like($said, qr/node "paris" and 1 replicated table/, 'names may be quoted, padded and repeated');
 like(

@@ -120,10 +120,8 @@ $paris->fails_ok(
 # --- the second node ------------------------------------------------------------------------------
 my $london = $g->database('london');
 $err = $g->join('london', 'paris', 'ddl => true');
-like(
-	$err,
-	qr/copying the schema.*sequence offset 2 of 16.*copied \d+ rows.*refreshed.*has joined the group/s,
-	'a node joins, and says what it does');
+my $steps = qr/copying the schema.*sequence offset 2 of 16.*copied \d+ rows.*refreshed/s;
+like($err, qr/$steps.*has joined the group/s, 'a node joins, and says what it does');
 unlike($err, qr/WARNING/, 'a join gives no warning');
 is($london->sql('SELECT (SELECT n FROM people), (SELECT n FROM outer_count), motto()'),
 	'51|51|a; b', 'the new node has the schema, and its materialized views are refreshed in order');

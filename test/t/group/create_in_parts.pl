@@ -79,11 +79,13 @@ ok($paris->wait_for('SELECT count(*) FROM converge.tables', 106),
 	'the next call ends, while a session from before writes to tables of all parts');
 is($paris->sql('SELECT count(*) FROM converge_internal.unshared_sequences'),
 	0, 'all sequences are shared');
-is( $paris->sql(
-		<<'SQL'), '324|214|0', 'the triggers of the partitions are clones, as CREATE TRIGGER would have made them');
+my $count_triggers = <<'SQL';
 SELECT count(*), count(*) FILTER (WHERE tgparentid <> 0), count(*) FILTER (WHERE tgisinternal)
 FROM pg_trigger WHERE tgrelid::regclass::text LIKE 'event%'
 SQL
+is($paris->sql($count_triggers),
+	'324|214|0',
+	'the triggers of the partitions are clones, as CREATE TRIGGER would have made them');
 
 $g->count_in('paris');
 my $london = $g->database('london');

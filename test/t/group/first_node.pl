@@ -36,9 +36,10 @@ cmp_ok($paris->sql(<<'SQL'), '<', 10, 'create_group() does not read the tables t
 SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_user_tables
 	WHERE relname IN ('orders', 'line', 'event_all')
 SQL
+my $rewritten = qr/will be rewritten because it has no key/;
 like(
 	$notices,
-	qr/\A\S* ?NOTICE: +table public.keyless \(\d+ (?:bytes|kB)\) will be rewritten because it has no key/,
+	qr/\A\S* ?NOTICE: +table public.keyless \(\d+ (?:bytes|kB)\) $rewritten/,
 	'create_group() first says which table it will rewrite, and how large that is');
 unlike(
 	$notices,

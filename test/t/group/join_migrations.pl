@@ -63,7 +63,8 @@ DO $$ DECLARE n int = 100; BEGIN
 			INSERT INTO staging (n) VALUES (n);
 		END IF;
 		IF n % 4 = 0 THEN
-			EXECUTE format('CREATE TABLE day_%1$s (id int PRIMARY KEY); INSERT INTO day_%1$s VALUES (%1$s)', n);
+			EXECUTE format('CREATE TABLE day_%1$s (id int PRIMARY KEY);
+			INSERT INTO day_%1$s VALUES (%1$s)', n);
 			EXECUTE format('DROP TABLE IF EXISTS day_%s, cache_%1$s', n - 40);
 			PERFORM converge.set_table_options(format('day_%s', n)::regclass,
 				on_delete => 'delete_wins');

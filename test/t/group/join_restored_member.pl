@@ -69,9 +69,10 @@ for my $case (['dumped'], [ loaded => 'the user loads the schema' ])
 	$caller->query('SELECT 1');
 	if ($users_schema)
 	{
+		my $lacks_command = qr/lacks command "[^"]+", which the schema of this node includes/s;
 		like(
 			$caller->{stderr},
-			qr/ERROR:  could not copy data.*peer "a" lacks command "[^"]+", which the schema of this node includes/s,
+			qr/ERROR:  could not copy data.*peer "a" $lacks_command/s,
 			'a schema that the user has loaded is not replaced');
 	}
 	else

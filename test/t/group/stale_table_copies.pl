@@ -73,7 +73,7 @@ is($_->sql('SELECT (SELECT count(*) FROM t WHERE id IN (12, 13)), (SELECT count(
 	'0|6', 'a row that is deleted then is gone on ' . $_->name)
   for $a, $b;
 
-# --- what the peer writes while replicate() waits for its lock is later than the copy, whatever its clock says
+# --- what the peer writes while replicate() waits is later than the copy, whatever its clock says
 Clock::restart($a, -4);
 for my $options (
 	map {

@@ -22,10 +22,11 @@ ok( $a->wait_for(
 	'all have heard of one another');
 ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'all nodes run at least version 0.0.0');
 is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one node has objects of an older version');
+my $too_early = qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0/;
 $a->fails_ok(
 	q{SET converge.accept_superuser_ddl = on; SELECT converge.execute_ddl('CREATE TABLE t ()')},
 	'55000',
-	qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0.*Node "c" runs an older release/s,
+	qr/$too_early.*Node "c" runs an older release/s,
 	'nothing may be sent that the older node cannot read');
 $c->sql('ALTER EXTENSION pg_converge UPDATE');
 ok( $_->wait_for(q{SELECT converge.all_run('0.2.0')}),
@@ -97,9 +98,10 @@ $before->all(
 	'CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more;
 	CREATE TABLE more.u (id serial PRIMARY KEY)'
 );
+my $may_collide = qr/uses a sequence that can generate the same values/;
 like(
 	($x->try(q{SELECT converge.replicate('t')}))[2],
-	qr/^[^\n]*WARNING:  column id of table public.t uses a sequence that can generate the same values/,
+	qr/^[^\n]*WARNING:  column id of table public.t $may_collide/,
 	'replicate() gives its advice');
 $y->sql(q{SELECT converge.replicate('t')});
 $x->sql('SELECT converge.own_sequences(1, 2)');

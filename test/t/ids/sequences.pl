@@ -88,8 +88,10 @@ migrate(
 	GRANT INSERT ON bill TO guest});
 app($london, <<'SQL');
 INSERT INTO pet VALUES (DEFAULT, DEFAULT, 'values'), (DEFAULT, DEFAULT, 'values');
-INSERT INTO pet (id, how) VALUES (by_text(), 'text'), (by_body(), 'body'), ((TABLE by_view), 'view'), (nextval('pet' || '_seq'), 'name');
-INSERT INTO pet (id, how) VALUES (by_default(), 'default'), (by_default(), 'default'), (by_inlined(), 'inlined'), (by_inlined(), 'inlined');
+INSERT INTO pet (id, how) VALUES (by_text(), 'text'), (by_body(), 'body'),
+	((TABLE by_view), 'view'), (nextval('pet' || '_seq'), 'name');
+INSERT INTO pet (id, how) VALUES (by_default(), 'default'), (by_default(), 'default'),
+	(by_inlined(), 'inlined'), (by_inlined(), 'inlined');
 DO $$DECLARE n int := nextval('pet_seq'); BEGIN INSERT INTO pet (id, how) VALUES (n, 'do'); END$$;
 CALL add_pet(nextval('pet_seq'));
 PREPARE p (int) AS INSERT INTO pet (id, how) VALUES ($1, 'execute'); EXECUTE p(nextval('pet_seq'));

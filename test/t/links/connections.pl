@@ -327,10 +327,11 @@ is($three->sql('SELECT count(*) FROM converge.tables'),
 $a->sql('CREATE DATABASE four');
 my $four = Converge::Node->new('four', $server, 'four');
 $four->set('converge.node_name', 'four');
+my $too_early = qr/cannot be used in the transaction that creates the extension/;
 $four->fails_ok(
 	"BEGIN; $create; CREATE TABLE t (id int PRIMARY KEY); SELECT converge.replicate('t'); COMMIT",
 	'55000',
-	qr/cannot be used in the transaction that creates the extension.*Commit after CREATE EXTENSION/s,
+	qr/$too_early.*Commit after CREATE EXTENSION/s,
 	'using the extension in the transaction that creates it asks for a commit at once');
 
 done_testing();

@@ -23,7 +23,8 @@ sub sleeps
 		qq{
 		SELECT avg(substring(pg_read_file('/proc/' || pid || '/status')
 							 FROM '\\nvoluntary_ctxt_switches:\\s+(\\d+)')::int8),
-			   extract(epoch FROM now()) / extract(epoch FROM current_setting('converge.heartbeat_interval')::interval)
+			   extract(epoch FROM now())
+			/ extract(epoch FROM current_setting('converge.heartbeat_interval')::interval)
 		$senders});
 }
 

@@ -104,10 +104,9 @@ is( $b->sql(
 	't',
 	'quotes and backslashes arrive as they were meant');
 peer_b("host=/nowhere,$dir port=2,1 dbname=db_b");
+my $no_response = qr/No response was received within \d+ ms/;
 ok( $a->wait_for(
-		$error,
-		qr{could not connect to peer "b".*/nowhere.*No response was received within \d+ ms from "\Q$dir\E", port 1}s
-	),
+		$error, qr{could not connect to peer "b".*/nowhere.*$no_response from "\Q$dir\E", port 1}s),
 	'if no host works, the error names each');
 peer_b("host=$dir,$host port=1,2,3 dbname=db_b");
 ok( $a->wait_for($error, qr/could not match 3 port numbers to 2 hosts/),

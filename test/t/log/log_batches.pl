@@ -44,7 +44,7 @@ $a->wait_ready;
 $g->resume;
 $g->converged_ok('after batches were handed on', 't');
 
-# --- entries one by one: the row of progress is found wherever it has gone, and its table stays small
+# --- entries one by one: the row of progress is found wherever it is, and its table stays small
 my $id = 5000;
 
 sub one_by_one

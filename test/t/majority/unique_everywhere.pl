@@ -207,9 +207,10 @@ begin($one, "INSERT INTO users (name) VALUES ('hal')");
 waits($paris);
 begin($two, "INSERT INTO users (name) VALUES ('eve')");
 my $errors = end($one) . end($two);
+my $not_reserved = qr/could not reserve a unique value due to a concurrent transaction/;
 like(
 	$errors,
-	qr/^(?!.*ERROR.*ERROR).*could not reserve a unique value due to a concurrent transaction.*waiting for each other/s,
+	qr/^(?!.*ERROR.*ERROR).*$not_reserved.*waiting for each other/s,
 	'of two that wait for each other one gives up');
 begin($_, 'ROLLBACK') for $one, $two;
 end($_) for $one, $two;

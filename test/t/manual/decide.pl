@@ -272,7 +272,8 @@ my ($now, $later) = @{
 answer(question.facts.map(text => {
 	at('facts').value = text;
 	at('facts').dispatchEvent(new Event('input', { bubbles: true }));
-	return [...READY.map((_, i) => `known${i}`), ...PITFALLS.map((_, i) => `met${i}`), 'parts'].map(id => at(id).textContent);
+	return [...READY.map((_, i) => `known${i}`), ...PITFALLS.map((_, i) => `met${i}`), 'parts']
+		.map(id => at(id).textContent);
 }));
 JS
 my @expected_of_node = (

@@ -237,7 +237,8 @@ is( after(
 	'a column that is named after the table follows unite()');
 
 my $ticket = q{INSERT INTO "Ticket's" (number, title, doc, raw, ratio, bytes, list, hits, stars)
-	VALUES (5, E'Door\\\\ is ''stuck''', 'null', '{"b": 1,  "a": 2}', 0.1::float8 + 0.2, '\x00ff', '[0:1]={1,NULL}', 3, 2); INSERT INTO reply (ticket) VALUES (lastval())};
+	VALUES (5, E'Door\\\\ is ''stuck''', 'null', '{"b": 1,  "a": 2}', 0.1::float8 + 0.2, '\x00ff',
+	'[0:1]={1,NULL}', 3, 2); INSERT INTO reply (ticket) VALUES (lastval())};
 apart($ticket);
 like(
 	offered(q{"Ticket's"}, 'restore'),

@@ -71,7 +71,8 @@ $a->sql(
 		$_,
 		q{INSERT INTO person VALUES (1, NULL, 'eve'), (3, NULL, 'ann'), (4, 1, 'dan'),
 			(7, 3, 'bob'), (8, NULL, 'kim'), (9, 8, 'lee');
-		UPDATE person SET deputy = 7 WHERE id = 3; INSERT INTO room VALUES (1, 1), (2, 3)})) for @ways;
+		UPDATE person SET deputy = 7 WHERE id = 3;
+		INSERT INTO room VALUES (1, 1), (2, 3)})) for @ways;
 my $people =
   'SELECT id, deputy, name FROM person ORDER BY id; SELECT id, owner FROM room ORDER BY id';
 my $replace =

@@ -196,7 +196,8 @@ for my $place (qw(outside column))
 $g->all(<<'SQL');
 CREATE FUNCTION meddle() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-	EXECUTE format('UPDATE %1$I SET n = n + 1 WHERE id IN (2, 3); DELETE FROM %1$I WHERE id IN (3, 4, 5);
+	EXECUTE format('UPDATE %1$I SET n = n + 1 WHERE id IN (2, 3);
+		DELETE FROM %1$I WHERE id IN (3, 4, 5);
 		INSERT INTO %1$I (id, n) VALUES (5, ''7'')', TG_TABLE_NAME);
 	RETURN NULL;
 END $$

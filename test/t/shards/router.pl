@@ -335,9 +335,10 @@ Converge::create_roles($denver->server);
 demand_password($denver);
 $denver->sql('CREATE ROLE reader; CREATE EXTENSION pg_converge');
 my ($own, $member) = map { $_->conninfo . ' user=replicator' } $denver, $boston;
+my $login_options = qr/OPTIONS \(ADD "?user"? '...', ADD password '...'\)/;
 like(
 	($denver->try("SELECT converge.join_group('denver', '$own', '$member', ddl => true)"))[2],
-	qr/ALTER USER MAPPING FOR $owner SERVER converge_east OPTIONS \(ADD "?user"? '...', ADD password '...'\)/,
+	qr/ALTER USER MAPPING FOR $owner SERVER converge_east $login_options/,
 	'a new node is told of the passwords');
 is( $denver->sql(
 		"SELECT string_agg(code, ' ' ORDER BY code) FROM converge_internal.current_findings

@@ -44,7 +44,8 @@ my ($consecutive, $fresh) = split /\n/, $a->sql(
 	'BEGIN; ' . fill('untouched', 'true') . ";
 		SELECT count(*) FROM (SELECT $born - lag($born) OVER (ORDER BY id::int) AS step
 		FROM untouched) s WHERE step = 1;
-		DO 'BEGIN WHILE clock_timestamp() < statement_timestamp() + interval ''10 ms'' LOOP END LOOP; END';
+		DO 'BEGIN WHILE clock_timestamp() < statement_timestamp() + interval ''10 ms''
+		LOOP END LOOP; END';
 		INSERT INTO untouched VALUES ('at ' || clock_timestamp());
 		SELECT timestamptz '2000-01-01 UTC' + $born * interval '1 us' >= substr(id, 4)::timestamptz
 		FROM untouched WHERE id LIKE 'at %'; ROLLBACK"

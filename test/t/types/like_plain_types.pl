@@ -166,9 +166,11 @@ sub check_assignments
 			FOR i IN 0 .. $steps LOOP
 				-- some types soon have nowhere left to go
 				IF i % 7 = 0 THEN
-					INSERT INTO $table VALUES (-1 - i, ${type}()) RETURNING id, '{}' INTO target, gone;
+					INSERT INTO $table VALUES (-1 - i, ${type}())
+						RETURNING id, '{}' INTO target, gone;
 				END IF;
-				s := CASE WHEN random() > 0.1 THEN spellings[1 + floor(random() * cardinality(spellings))] END;
+				s := CASE WHEN random() > 0.1
+					THEN spellings[1 + floor(random() * cardinality(spellings))] END;
 				way := format(ways[1 + i % cardinality(ways)], s, i, target);
 				v := s::$plain;
 				old := c::$plain FROM $table WHERE id = target;
@@ -176,12 +178,15 @@ sub check_assignments
 					EXECUTE way USING s;
 					new := c::$plain FROM $table WHERE id = target;
 					$lost
-					verdict := CASE WHEN v IS NULL AND new IS NOT DISTINCT FROM ${type}()::$plain THEN 'set'
-						WHEN new = @{[ $t->{reads} // 'v' ]} AND v IS NOT NULL THEN 'set' WHEN $keeps THEN 'kept' ELSE 'lost' END;
+					verdict := CASE
+						WHEN v IS NULL AND new IS NOT DISTINCT FROM ${type}()::$plain THEN 'set'
+						WHEN new = @{[ $t->{reads} // 'v' ]} AND v IS NOT NULL THEN 'set'
+						WHEN $keeps THEN 'kept' ELSE 'lost' END;
 				EXCEPTION WHEN check_violation OR numeric_value_out_of_range THEN
 					verdict := CASE WHEN $refuses THEN 'refused' ELSE 'wrongly refused' END;
 				WHEN datatype_mismatch THEN		-- the spelling of a first infinity decides the kind
-					verdict := CASE WHEN old::text ~* '^-?infinity' THEN 'refused' ELSE 'wrongly refused' END;
+					verdict := CASE WHEN old::text ~* '^-?infinity'
+						THEN 'refused' ELSE 'wrongly refused' END;
 				END;
 				RAISE INFO 'step %: % -- %', verdict, to_json(way), to_json(old);
 			END LOOP;
@@ -255,7 +260,8 @@ for my $t (grep { $_->{plain} =~ /^(int8|numeric)$/ } @types)
 	my $compare = qq{SELECT format('%s of row %s: %s, not %s', e, n, ours, plain)
 		FROM unnest(ARRAY[@{[ join ',', map { literal($_) } @expressions ]}]) e,
 		generate_series(1, CASE WHEN e ~ 'OVER' THEN 1 ELSE @{[ scalar @values ]} END) n,
-		format('SELECT array_agg((x, pg_typeof(x)) ORDER BY id) FROM (SELECT id, %s x FROM judge.TABLE WHERE %s) s',
+		format('SELECT array_agg((x, pg_typeof(x)) ORDER BY id)
+			FROM (SELECT id, %s x FROM judge.TABLE WHERE %s) s',
 		e, CASE WHEN e ~ 'OVER' THEN 'true' ELSE 'id = ' || n END) query,
 		judge.outcome(replace(query, 'TABLE', 'ours_$type')) ours,
 		judge.outcome(replace(query, 'TABLE', 'plain_$type')) plain WHERE ours <> plain};

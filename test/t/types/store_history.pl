@@ -214,7 +214,7 @@ sub start_client
 
 sub read_history { return split /\n/, slurp_file($history) }
 
-# --- what may be missed is, if links are cut where it hurts; all other gets wait until they are healed
+# --- what may be missed is, if links are cut where it hurts; other gets wait until they heal
 my $key = $keys[0];
 my %left = map { $_ => 1 } pairs($key);
 my $cuts = 0;

@@ -174,9 +174,10 @@ ORDER BY 1, 2
 SQL
 my %kept = map { $_->name => $_->sql($kept) } $g->nodes;
 my $content = $a->content(@quiet);
+my $traces = qr/^conflicts of gone.*^quarantine of names.*^strategy of strategies\.u/ms;
 like(
 	$kept{$_},
-	qr/^conflicts of gone.*^quarantine of names.*^strategy of strategies\.u.*^tombstones of gone\|3$/ms,
+	qr/$traces.*^tombstones of gone\|3$/ms,
 	"$_ has conflicts, a quarantined row, tombstones") for $g->names;
 
 # --- load on both, and one after the other is updated -----------------------------------------

@@ -105,7 +105,8 @@ WITH ours AS (SELECT 'converge.' || t t FROM
 	unnest('{gcounter,pncounter,bcounter,maxreg,lwwreg,ewflag,gset,orset,ormap,document}'::text[])
 	t),
 other AS (SELECT 'NULL::' || t o
-	FROM unnest('{int2,int4,int8,numeric,float8,text,varchar,varchar[],date,json,converge.pncounter}'::text[]) t
+	FROM unnest('{int2,int4,int8,numeric,float8,text,varchar,varchar[],date,json,
+	converge.pncounter}'::text[]) t
 	UNION ALL SELECT '$1' UNION ALL SELECT 'NULL::float4'),
 expression AS (
 	SELECT unnest(ARRAY[format('NULL::%s %s %s', t, op, o), format('%s %s NULL::%s', o, op, t)]) e

@@ -165,7 +165,8 @@ $g->all(<<'SQL');
 CREATE TABLE messages (id serial PRIMARY KEY, body text);
 CREATE TABLE new_messages (id int PRIMARY KEY);
 CREATE FUNCTION note_message() RETURNS trigger LANGUAGE plpgsql AS
-	'BEGIN INSERT INTO public.new_messages VALUES (NEW.id) ON CONFLICT DO NOTHING; RETURN NULL; END';
+	'BEGIN INSERT INTO public.new_messages VALUES (NEW.id) ON CONFLICT DO NOTHING;
+	RETURN NULL; END';
 CREATE TRIGGER note_message AFTER INSERT ON messages FOR EACH ROW EXECUTE FUNCTION note_message();
 ALTER TABLE messages ENABLE ALWAYS TRIGGER note_message;
 SQL
@@ -432,9 +433,12 @@ $a->server->safe_psql(
 );
 my $conninfo = $a->server->connstr('plain');
 my $page = qx{"@{[ dirname(__FILE__) ]}/../../../tools/assess.sh" "$conninfo" 2>&1};
+my $of_superuser = qr/a superuser owns tables[^\n]*: public\.host, public\.job, public\.map\./ms;
+my $of_map = qr/public\.map \(image\): .*large objects/ms;
+my $of_job = qr/public\.job: table looks like a job queue/;
 like(
 	$page,
-	qr/^Database plain, 3 tables.*^\d\. database: a superuser owns tables[^\n]*: public\.host, public\.job, public\.map\..*^\d\. public\.map \(image\): .*large objects.*public\.job: table looks like a job queue/ms,
+	qr/^Database plain, 3 tables.*^\d\. database: $of_superuser.*^\d\. $of_map.*$of_job/ms,
 	'a plain server is assessed by the same rules, the worst first');
 unlike($page, qr/\bstate\b|ERROR|sequence/,
 	'the assessment says nothing of what is right, or of what create_group() solves');

@@ -236,11 +236,11 @@ ok( $_->wait_for(
 $a->sql("UPDATE t SET v = 'y'");
 well_ok('the quarantined row is back');
 apart(a => 'DELETE FROM t WHERE id = 1', b => 'INSERT INTO child VALUES (1, 1)');
+my $no_parent = qr/their parent is not in table t/;
 found_ok(
 	$a,
 	'a row without a parent',
-	qr/^warn table child: rows violate foreign key "child_t_id_fkey": their parent is not in table t$/m
-);
+	qr/^warn table child: rows violate foreign key "child_t_id_fkey": $no_parent$/m);
 $a->sql("DELETE FROM child WHERE id IN (SELECT (key->>'id')::int FROM converge.orphans('child'))");
 well_ok('no orphan is left');
 $a->sql("SET session_replication_role = replica; UPDATE t SET v = 'past the extension'");
@@ -262,11 +262,11 @@ $a->sql(
 	q{SET converge.accept_superuser_ddl = on;
 	SELECT converge.execute_ddl('CREATE INDEX made ON t (v)')}
 );
+my $not_run = qr/could not run replicated command "CREATE INDEX made ON t \(v\)"/;
 found_ok(
 	$b,
 	'a command of another node that was not run',
-	qr/^fail command: could not run replicated command "CREATE INDEX made ON t \(v\)": .*accept_ddl is off$/m
-);
+	qr/^fail command: $not_run: .*accept_ddl is off$/m);
 $b->sql('CREATE INDEX made ON t (v)');
 $b->sql(
 	$b->sql(
@@ -311,11 +311,11 @@ well_ok('the limit of the log is higher');
 # --- versions -------------------------------------------------------------------------------------
 my ($version) = $a->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
 $b->sql("UPDATE pg_extension SET extversion = '0.1.9' WHERE extname = 'pg_converge'");
+my $still_old = qr/this database still has version 0\.1\.9/;
 found_ok(
 	$b,
 	'SQL objects of another version',
-	qr/^warn extension pg_converge: version \Q$version\E is installed, but this database still has version 0\.1\.9$/m
-);
+	qr/^warn extension pg_converge: version \Q$version\E is installed, but $still_old$/m);
 found_ok(
 	$a,
 	'a node of another version',
@@ -330,11 +330,11 @@ is( $a->sql(
 		  . "SELECT status, behind, lacking_elsewhere FROM converge.sync_status()"),
 	'syncing|{b}|1',
 	'a new change is at first taken to be on its way');
+my $not_applied = qr/1 transaction is not applied on other nodes/;
 found_ok(
 	$a,
 	'a node that takes nothing',
-	qr/^fail sync: replication with node "b" is stalled: 1 transaction is not applied on other nodes$/m
-);
+	qr/^fail sync: replication with node "b" is stalled: $not_applied$/m);
 is($a->sql('SELECT state, behind, lacking_elsewhere FROM converge.sync_verdict()'),
 	'stalled|{b}|1', 'sync_verdict() says stalled');
 $a->pause('b');
@@ -410,17 +410,16 @@ my ($migration, $reader) =
 my ($pid) = $reader->query('SELECT pg_backend_pid()');
 $reader->query_safe('BEGIN; SELECT FROM orders');
 $migration->query_until(qr/started/, "\\echo started\nBEGIN; ALTER TABLE orders ADD note text;\n");
+my $paris_migration = qr/migration in process \d+ of node "paris"/;
 found_ok(
 	$paris,
 	'a migration that waits for a reader',
-	qr/^warn table orders: migration in process \d+ of node "paris" has been waiting for process $pid of node "london"/m
-);
+	qr/^warn table orders: $paris_migration has been waiting for process $pid of node "london"/m);
 $reader->query_safe('COMMIT');
 found_ok(
 	$london,
 	'a migration that holds a table',
-	qr/^warn table orders: writers have been stopped for \d+ s by a migration in process \d+ of node "paris"/m
-);
+	qr/^warn table orders: writers have been stopped for \d+ s by a $paris_migration/m);
 $migration->query('COMMIT');
 $_->quit for $migration, $reader;
 ok($_->wait_for(q{SELECT count(*) FROM converge.diagnostics WHERE code ~ '^migration'}, '0'),

@@ -197,12 +197,11 @@ is( $a->sql(
 # --- what to expect ---------------------------------------------------------------------------
 open my $page, '<', "$FindBin::Bin/../../../docs/development/scale.md" or die;
 my @off;
+my $cells = qr/ (\d+) \([^)]*\) \|/ x 6;
 while (my $line = <$page>)
 {
 	last if $line =~ /^## Bytes/;
-	my ($nodes, @rounds) =
-	  $line =~
-	  /^\| (\d+) \|(?: (\d+) \([^)]*\) \|)(?: (\d+) \([^)]*\) \|)(?: (\d+) \([^)]*\) \|)(?: (\d+) \([^)]*\) \|)(?: (\d+) \([^)]*\) \|)(?: (\d+) \([^)]*\) \|)$/
+	my ($nodes, @rounds) = $line =~ /^\| (\d+) \|$cells$/
 	  or next;
 	my @topologies = ('mesh', 'ring', 'star', 'random 1', 'random 2', 'random 3');
 	my @expected = split /\|/,

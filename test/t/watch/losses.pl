@@ -179,9 +179,13 @@ my $like = 'UPDATE post SET likes = likes + 1, stage = stage + 1 WHERE id = 1;';
 apart(
 	$like x 3 . 'UPDATE post SET likes = likes + 1, price = 9, stock = stock - 1 WHERE id = 2',
 	$like . 'UPDATE post SET likes = likes + 1, price = 7, stock = stock - 1 WHERE id = 2');
-my $mend = <<'END' =~ s/\n$//r;
-UPDATE public.post SET likes = 14 WHERE id = '1' AND likes = 11; UPDATE public.post SET likes = 12 WHERE id = '2' AND likes = 11; SELECT converge.set_strategy('public.post', 'likes', 'counter');
-UPDATE public.post SET stage = 3 WHERE id = '1' AND stage < 3; SELECT converge.set_strategy('public.post', 'stage', 'max');
+# an indented line continues the one before
+my $mend = <<'END' =~ s/\n\t/ /gr =~ s/\n$//r;
+UPDATE public.post SET likes = 14 WHERE id = '1' AND likes = 11;
+	UPDATE public.post SET likes = 12 WHERE id = '2' AND likes = 11;
+	SELECT converge.set_strategy('public.post', 'likes', 'counter');
+UPDATE public.post SET stage = 3 WHERE id = '1' AND stage < 3;
+	SELECT converge.set_strategy('public.post', 'stage', 'max');
 SELECT converge.set_strategy('public.post', 'stock', 'counter');
 END
 for my $node ($p, $q)
@@ -295,8 +299,8 @@ $leaving->wait_for($open, qr/^session\|replaced\|[^\n]*\z/);
 cut_log($leaving);
 $staying->resume('b');
 my $leave = 'SELECT converge.leave_group()';
-my $warning =
-  qr/WARNING:  node "b" has recorded losses that nobody has acknowledged.*Look at converge\.losses/s;
+my $unacknowledged = qr/has recorded losses that nobody has acknowledged/;
+my $warning = qr/WARNING:  node "b" $unacknowledged.*Look at converge\.losses/s;
 like(($leaving->try($leave))[2], $warning, 'a node that leaves warns of its losses');
 is($staying->sql($open), '', 'a node that got the merged row knows nothing of the loss');
 like(($leaving->try($leave))[2], $warning, 'a repeated leave_group() warns of the losses');

@@ -205,10 +205,8 @@ $q->sql(q{INSERT INTO person (name) VALUES ('Bob'); INSERT INTO "Account's" VALU
 $p->resume('q');
 $q->resume('p');
 my $quarantined = "SELECT what_to_do FROM converge.diagnostics WHERE code = 'rows_quarantined'";
-ok( $p->wait_for(
-		"SET ROLE shop; $quarantined",
-		qr/^SELECT key, .* -- .*\sSELECT converge\.unite\('public\."Account''s"', '\{"id": 102\}'\);/s
-	),
+my $exact_unite = qr/converge\.unite\('public\."Account''s"', '\{"id": 102\}'\)/;
+ok($p->wait_for("SET ROLE shop; $quarantined", qr/^SELECT key, .* -- .*\sSELECT $exact_unite;/s),
 	'the owner is offered the exact unite()');
 unlike($p->sql("SET ROLE replicator; $quarantined"), qr/102/, 'others see no key');
 Choices::take($p, q{"Account's"}, 'unite');

@@ -115,16 +115,19 @@ laptop.style = 'width: 1280px; height: 720px';
 laptop.srcdoc = question.reports[2];
 document.body.append(laptop);
 window.onload = () => {
-	const boxes = what => [...laptop.contentDocument.querySelectorAll(what)].map(e => e.getBoundingClientRect());
+	const boxes = what =>
+		[...laptop.contentDocument.querySelectorAll(what)].map(e => e.getBoundingClientRect());
 	const pages = phones.map(phone => phone.contentDocument);
 	answer({
 		title, text,
 		glance: Math.max(...boxes('h1, .glance svg, details').map(box => box.bottom)),
 		line: Math.max(...boxes('details').map(box => box.height)),
 		wider: Math.max(...pages.map(page => page.documentElement.scrollWidth)) - 360,
-		outside: pages.flatMap(page => [...page.querySelectorAll('section > svg > *')]).filter(part => {
+		outside: pages.flatMap(page =>
+			[...page.querySelectorAll('section > svg > *')]).filter(part => {
 			const { x, y, width, height } = part.getBBox(), all = part.parentNode.viewBox.baseVal;
-			return part.tagName !== 'svg' && (x + width > all.width + 1 || y + height > all.height + 1);
+			return part.tagName !== 'svg' &&
+				(x + width > all.width + 1 || y + height > all.height + 1);
 		}).map(part => part.outerHTML),
 	});
 };

@@ -4,13 +4,16 @@
 # A world is a list of items.  Each has a number, by which it can be left out when a failure
 # is made smaller:
 #	{ all => SQL }				a definition, on the nodes and the plain server; as => a role
-#	{ nodes => SQL }			on the nodes only; { each => SQL } likewise, with the node's number for %d
+#	{ nodes => SQL }			on the nodes only; { each => SQL } likewise,
+#								with the node's number for %d
 #	{ a => SQL }				on node a only; { one => SQL } on node a and the plain server
 #	{ way => 'in turn' | 'side by side' | 'rivals', items => [...] }	a round, which consists of:
 #		{ on => 'a', do => [ SQL... ] }		a transaction, or separate statements; as => a role
-#		{ first => 'a', migrate => [ SQL... ] }	run on all, but the others run others => [ SQL... ] if given;
+#		{ first => 'a', migrate => [ SQL... ] }	run on all,
+#							but the others run others => [ SQL... ] if given;
 #							with travels, pg_converge sends the commands to them
-#		{ on => 'a', tend => [ SQL... ] }	changes no row; runs on one node, or on all if there is no "on"
+#		{ on => 'a', tend => [ SQL... ] }	changes no row; runs on one node,
+#							or on all if there is no "on"
 #		{ on => 'a', care => WHAT, ... }	an administrator's action or a fault: see Judge.pm
 #
 # In a group, made as in the README, the definitions run on node a, and the others join before the
@@ -47,10 +50,9 @@ sub new
 	$self->{role} = $ordinary || $self->{group} ? 'app' : '';
 	$self->{forced} = $ordinary && $seed % 2;
 	$self->{guest} = chance(0.15);
-	$self->all(
-		"CREATE FUNCTION longer(mine $_, theirs $_) RETURNS $_ IMMUTABLE
-		LANGUAGE sql AS 'SELECT greatest(mine, theirs)'"
-	) for qw(int text);
+	$self->all("CREATE FUNCTION longer(mine $_, theirs $_) RETURNS $_ IMMUTABLE "
+		  . "LANGUAGE sql AS 'SELECT greatest(mine, theirs)'")
+	  for qw(int text);
 	$self->all("CREATE FUNCTION perform(statement text) RETURNS void SECURITY DEFINER "
 		  . "LANGUAGE plpgsql AS 'BEGIN EXECUTE statement; END'");
 	$self->all("CREATE COLLATION nocase (provider = icu, locale = 'und-u-ks-level2', "
@@ -58,14 +60,11 @@ sub new
 	$self->all("CREATE TYPE mood AS ENUM ('sad', 'ok', 'glad')");
 	$self->all('CREATE DOMAIN amount AS bigint');
 	$self->all("CREATE DOMAIN code AS varchar(8) CHECK (VALUE <> 'D3')");
-	$self->all(
-		q{DO $$ BEGIN EXECUTE (SELECT 'CREATE TYPE grade AS ENUM (' || string_agg(quote_literal('g'
-			|| i), ', ') || ')' FROM generate_series(199, 0, -1) i); END $$}
-	);
-	$self->all(
-		q{CREATE FUNCTION noise(n int) RETURNS text IMMUTABLE LANGUAGE sql RETURN
-		(SELECT string_agg(md5(n || '-' || i), '') FROM generate_series(1, 150) i)}
-	);
+	$self->all(q{DO $$ BEGIN EXECUTE (SELECT 'CREATE TYPE grade AS ENUM (' }
+		  . q{|| string_agg(quote_literal('g' || i), ', ') || ')' }
+		  . q{FROM generate_series(199, 0, -1) i); END $$});
+	$self->all(q{CREATE FUNCTION noise(n int) RETURNS text IMMUTABLE LANGUAGE sql RETURN }
+		  . q{(SELECT string_agg(md5(n || '-' || i), '') FROM generate_series(1, 150) i)});
 	$self->all('CREATE TYPE address AS (street text)');
 	$self->make_table("t$_") for 1 .. pick(1, 1, 2, 3);
 	$self->make_numbered if chance(0.3);

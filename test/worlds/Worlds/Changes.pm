@@ -334,7 +334,8 @@ sub restoring
 				[qw(--clean --if-exists --single-transaction)],
 				[qw(--clean --if-exists --exit-on-error --single-transaction)]))
 	};
-	# --clean may end with loading the dump on another node, which has the attributes of address in another order
+	# --clean may end with loading the dump on another node, which has the attributes of
+	# address in another order
 	@restore = '--data-only' if $restore[0] eq '--clean' && @{ $self->{address} };
 	push @dump, pick('--column-inserts', '--column-inserts --rows-per-insert=3') if chance(0.25);
 	return $self->item(

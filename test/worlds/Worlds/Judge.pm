@@ -322,7 +322,8 @@ sub refusal
 			$name,
 			q{SELECT bool_or(b.attnum > a.attnum)
 			FROM pg_attribute a JOIN pg_attribute b USING (attrelid)
-			WHERE attrelid = to_regclass(?) AND a.attname = '_converge' AND NOT b.attisdropped}, "$1");
+			WHERE attrelid = to_regclass(?) AND a.attname = '_converge'
+			AND NOT b.attisdropped}, "$1");
 		$found = 'values by position in a table that has grown (row_states.md)' if $grown;
 	}
 	$self->count("refused: $found") if $found;

@@ -28,7 +28,8 @@ sub queries
 		q{SELECT string_agg('t.' || attname || CASE typtype
 		WHEN 'e' THEN '::text' ELSE '' END, ', ' ORDER BY attname) FROM pg_constraint
 		JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
-		JOIN pg_type y ON y.oid = atttypid WHERE conrelid = ?::regclass AND conname ~ '_pkey$'}, $table);
+		JOIN pg_type y ON y.oid = atttypid
+		WHERE conrelid = ?::regclass AND conname ~ '_pkey$'}, $table);
 	return {
 		cells =>
 		  "SELECT DISTINCT '$table ' || key || ' ' || value FROM $table t, jsonb_each($row - '{"
@@ -190,7 +191,8 @@ sub check_constraints
 	my $columns = join ', ', $servers->column(
 		$name,
 		q{SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = ?::regclass AND attnum > 0
-		AND NOT attisdropped AND attgenerated = '' AND attname <> '_converge' ORDER BY attnum}, $table);
+		AND NOT attisdropped AND attgenerated = '' AND attname <> '_converge'
+		ORDER BY attnum}, $table);
 	my @came = $servers->run_all(
 		$name,
 		'BEGIN',

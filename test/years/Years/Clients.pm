@@ -5,8 +5,10 @@
 #	role      write, read, job or migration
 #	kind      its name in messages
 #	parts     its queries, each of which is sent a moment after the answer to the one before
-#	uses      the application's tables that it reads or writes, in the order in which it comes to them
-#	prepares  statements that it executes, by the index of the part before which a session prepares them once
+#	uses      the application's tables that it reads or writes,
+#	          in the order in which it comes to them
+#	prepares  statements that it executes, by the index of the part before which a session
+#	          prepares them once
 #	lingers   the last part is not sent while this is set
 #	settings  those of its session, if that is new
 #
@@ -14,7 +16,8 @@
 #	id, node, client (the session's application_name), and the times began, connected and ended
 #	sent      how many parts have been sent
 #	awaited   the time at which the last of them was, until its answer has come
-#	status, sqlstate, message, results     as in Torture::Wire; the status is "lost" until it has ended
+#	status, sqlstate, message, results
+#	          as in Torture::Wire; the status is "lost" until it has ended
 #	stopped, leaving     whether its server had been stopped, or its node was leaving, when it ended
 package Years::Clients;
 

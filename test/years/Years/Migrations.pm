@@ -35,8 +35,9 @@ my %CLASSES = (
 		  . 'ADD CONSTRAINT item_pkey PRIMARY KEY (token)',
 		key_by_both => 'ALTER TABLE item DROP CONSTRAINT item_pkey, '
 		  . 'ADD CONSTRAINT item_pkey PRIMARY KEY (id, token)',
-		other_options => q{SELECT converge.set_table_options('item', (ARRAY['row',
-			'column'])[# % 2 + 1], (ARRAY['lww', 'delete_wins', 'update_wins'])[# % 3 + 1])},
+		other_options =>
+		  q{SELECT converge.set_table_options('item', (ARRAY['row', 'column'])[# % 2 + 1],
+			(ARRAY['lww', 'delete_wins', 'update_wins'])[# % 3 + 1])},
 		first_key => 'CREATE UNIQUE INDEX IF NOT EXISTS audit_token ON audit (token)'
 	},
 
