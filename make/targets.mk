@@ -19,10 +19,15 @@ t:
 dev:
 	@bash test/run.sh build
 
-# Wraps the lines of C files that are wider than 100 columns; FILES="..." picks.
+# Wraps the wide lines of C files, and runs perltidy on Perl files; FILES="..." picks.
 .PHONY: format
+format: perl_files = $(filter %.pl %.pm,$(FILES))
+format: c_files = $(filter-out %.pl %.pm,$(FILES))
 format:
-	@perl tools/format.pl $(FILES)
+	@rc=0; \
+	if [ -z "$(FILES)" ] || [ -n "$(c_files)" ]; then perl tools/format.pl $(c_files) || rc=1; fi; \
+	if [ -z "$(FILES)" ] || [ -n "$(perl_files)" ]; then perl tools/format_perl.pl $(perl_files) || rc=1; fi; \
+	exit $$rc
 
 lint:
 	@bash test/run.sh lint linters

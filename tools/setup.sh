@@ -129,6 +129,7 @@ optional_packages()
 		command -v npm >/dev/null || echo npm
 		command -v clang-tidy >/dev/null || echo clang-tidy
 		command -v perlcritic >/dev/null || echo libperl-critic-perl
+		command -v perltidy >/dev/null || echo perltidy
 		command -v mypy >/dev/null || echo mypy
 		command -v shellcheck >/dev/null || echo shellcheck
 	fi

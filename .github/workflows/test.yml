@@ -58,6 +58,10 @@ jobs:
           persist-credentials: false
       - run: .github/install.sh 15
       - run: .github/micromamba.sh
+      - name: Install the version of perltidy that tools/format_perl.pl asks for
+        run: |
+          sudo apt-get -q -y install cpanminus
+          sudo cpanm --notest Perl::Tidy@20220613
       - run: make lint
 
   # A job may take six hours, so each level has its own.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, mypy, actionlint, eslint and tsc.  What
-# they look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0
-# (released.txt) are left alone.  Last line: "N passed, N failed".
+# test/lint/linters.sh: clang-tidy, perlcritic, perltidy, shellcheck, mypy, actionlint, eslint and
+# tsc.  What they look for is said here, for eslint in js/, and for perltidy in tools/perltidyrc.
+# Files of release 0.1.0 (released.txt) are left alone.  Last line: "N passed, N failed".
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tools/lib.sh
@@ -80,6 +80,9 @@ fi
 check perlcritic "$(newer '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose '%f:%l: %m (%p)\n' \
 	--include ProhibitUnusedVariables --include ProhibitUnreachableCode \
 	--include ProhibitConditionalDeclarations --exclude ProhibitSleepViaSelect
+# With another version of perltidy, only the width of lines is checked.
+lack=$(perl tools/format_perl.pl --usable 2>&1) || say "# skipped: $lack"
+check tools/format_perl.pl "$(newer '\.p[lm]$')" tools/format_perl.pl --check
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning
 
 # The example is a package, so mypy gets its folder.  Debian has no type stubs for Django.
