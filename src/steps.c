@@ -7,15 +7,8 @@
  * Each runs a list of *steps* from this file.  To add a step, declare it in steps.h and put it into
  * its list; no other file registers a callback or sets a hook.
  *
- * The comments use these terms; docs/internals.md has the whole glossary.
- * - entry, seq: a transaction's changes in our change log, and its number there
- * - origin: a replica id as the author of entries
- * - row state, tombstone: the record of a row's writes, and that of a deleted row
- * - pack: many row states or tombstones that are stored in one row
- * - migration, record: a transaction with replicated DDL, and the row that describes it
- * - claim, hold: a migration's lock on a name, and its lock on a table on all nodes
- * - bid: a request to the voters for a value of a globally unique (*guarded*) index
- * - router: a partitioned table that sends statements to the shards
+ * A step of the executor or of a commit runs only if one of its concerns is armed
+ * (node/backend/arming.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -28,33 +21,54 @@
  * comes as late as it can, since peers get no later entry until this one has committed.
  */
 static const CvgFinishStep before_commit[] = {
-	cvg_router_before_commit,			/* warns if a write level came too late */
-	cvg_router_tables_before_commit,	/* makes the routers follow a migration */
-	cvg_shard_session_before_commit,	/* tells a router that connects if we are the host */
-	cvg_truncated_before_commit,		/* drops deletes of reinserted truncated rows */
-	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
-	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
-	cvg_repack_before_commit,			/* tells pg_repack of rows that we have rewritten */
-	cvg_maintenance_before_commit,		/* sends an index that has become valid */
-	cvg_turn_before_commit,				/* waits for a migration's unconfirmed claims */
-	cvg_migration_before_commit,		/* writes the record of a migration, a replicated row */
-	cvg_marks_before_commit,			/* records how far sequences have advanced */
-	cvg_arrivals_before_commit,			/* announces that a peer's migration is arriving */
-	cvg_shelves_before_commit,			/* writes the tombstones of all the rows above */
-	cvg_states_before_commit,			/* writes their row states */
-	cvg_state_watch_before_commit,		/* announces that new packs of states are arriving */
-	cvg_xactlog_before_commit,			/* takes a seq, and writes the entry to the log */
-	cvg_token_before_commit,			/* reports the session token to the client */
-	NULL
+	/* warns if a write level came too late */
+	{cvg_router_before_commit, CVG_ON_SHARDS},
+	/* makes the routers follow a migration */
+	{cvg_router_tables_before_commit, CVG_ON_SHARDS},
+	/* tells a router that connects if we are the host */
+	{cvg_shard_session_before_commit, CVG_ON_SHARDS},
+	/* drops deletes of reinserted truncated rows */
+	{cvg_truncated_before_commit, CVG_ON_ROWS},
+	/* records the index that is built CONCURRENTLY */
+	{cvg_runner_before_commit, CVG_ON_DDL},
+	/* refuses to lose rows of a default partition */
+	{cvg_partitions_before_commit, CVG_ON_DDL},
+	/* tells pg_repack of rows that we have rewritten */
+	{cvg_repack_before_commit, CVG_ON_DDL},
+	/* sends an index that has become valid */
+	{cvg_maintenance_before_commit, CVG_ON_DDL},
+	/* waits for a migration's unconfirmed claims */
+	{cvg_turn_before_commit, CVG_ON_DDL},
+	/* writes the record of a migration, a replicated row */
+	{cvg_migration_before_commit, CVG_ON_DDL},
+	/* records how far sequences have advanced */
+	{cvg_marks_before_commit, CVG_ON_MARKS},
+	/* announces that a peer's migration is arriving */
+	{cvg_arrivals_before_commit, CVG_ON_DDL},
+	/* writes the tombstones of all the rows above */
+	{cvg_shelves_before_commit, CVG_ON_ROWS},
+	/* writes their row states */
+	{cvg_states_before_commit, CVG_ON_ROWS},
+	/* announces that new packs of states are arriving */
+	{cvg_state_watch_before_commit, CVG_ON_ROWS},
+	/* takes a seq, and writes the entry to the log */
+	{cvg_xactlog_before_commit, CVG_ON_ROWS},
+	/* reports the session token to the client */
+	{cvg_token_before_commit, CVG_ON_LEVELS},
+	{NULL}
 };
 
 /* Before PREPARE TRANSACTION, which is only allowed for transactions that write no entry. */
 static const CvgFinishStep before_prepare[] = {
-	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
-	cvg_states_before_commit,			/* writes the row states that wait in memory */
-	cvg_truncated_before_prepare,		/* forgets truncated rows */
-	cvg_xactlog_before_prepare,			/* refuses a transaction with replicated changes */
-	NULL
+	/* refuses to lose rows of a default partition */
+	{cvg_partitions_before_commit, CVG_ON_DDL},
+	/* writes the row states that wait in memory */
+	{cvg_states_before_commit, CVG_ON_ROWS},
+	/* forgets truncated rows */
+	{cvg_truncated_before_prepare, CVG_ON_ROWS},
+	/* refuses a transaction with replicated changes */
+	{cvg_xactlog_before_prepare, CVG_ON_ROWS},
+	{NULL}
 };
 
 /*
@@ -62,46 +76,59 @@ static const CvgFinishStep before_prepare[] = {
  * order matters: no process may learn of an entry before what the entry has written can be found.
  */
 static const CvgEndStep at_end[] = {
-	cvg_origins_at_end,					/* keeps or drops new origins */
-	cvg_progress_at_end,				/* publishes which entries were applied */
-	cvg_arrivals_at_end,				/* publishes the migrations among them */
-	cvg_state_watch_at_end,				/* publishes new packs of states */
-	cvg_deleters_at_end,				/* publishes that there may be new tombstones */
-	cvg_xactlog_at_end,					/* publishes the own entry, and wakes senders */
-	cvg_turn_at_end,					/* ends the claims, naming that entry's seq */
-	cvg_bids_at_end,					/* ends the bids; rival bids then need that entry */
-	cvg_peer_orders_at_end,				/* pauses and resumes peers */
-	cvg_wake_workers_at_end,			/* wakes launcher and manager */
-	cvg_smart_stop_at_end,				/* notes whether the session still serves a peer */
+	/* keeps or drops new origins */
+	{cvg_origins_at_end, CVG_ON_ROWS},
+	/* publishes which entries were applied */
+	{cvg_progress_at_end, CVG_ON_ROWS},
+	/* publishes the migrations among them */
+	{cvg_arrivals_at_end, CVG_ON_DDL},
+	/* publishes new packs of states */
+	{cvg_state_watch_at_end, CVG_ON_ROWS},
+	/* publishes that there may be new tombstones */
+	{cvg_deleters_at_end, CVG_ON_ROWS},
+	/* publishes the own entry, and wakes senders */
+	{cvg_xactlog_at_end, CVG_ON_ROWS},
+	/* ends the claims, naming that entry's seq */
+	{cvg_turn_at_end, CVG_ON_DDL},
+	/* ends the bids; rival bids then need that entry */
+	{cvg_bids_at_end, CVG_ON_ROWS},
+	/* pauses and resumes peers */
+	{cvg_peer_orders_at_end, CVG_ON_PEERS},
+	/* wakes launcher and manager */
+	{cvg_wake_workers_at_end, CVG_ON_PEERS},
+	/* notes whether the session still serves a peer */
+	{cvg_smart_stop_at_end, CVG_ON_PEERS},
 
 	/* the others only reset the state of this process, in any order */
-	cvg_descriptors_at_end,
-	cvg_guarded_at_end,
-	cvg_held_statements_at_end,
-	cvg_levels_at_end,
-	cvg_marks_at_end,
-	cvg_migration_at_end,
-	cvg_partitions_at_end,
-	cvg_relcache_at_end,
-	cvg_repack_at_end,
-	cvg_router_at_end,
-	cvg_router_scans_at_end,
-	cvg_router_tables_at_end,
-	cvg_runner_at_end,
-	cvg_scope_at_end,
-	cvg_shard_guard_at_end,
-	cvg_shard_session_at_end,
-	cvg_statement_claims_at_end,
-	cvg_states_at_end,
-	cvg_token_at_end,
-	NULL
+	{cvg_descriptors_at_end, CVG_ON_ROWS},
+	{cvg_guarded_at_end, CVG_ON_ROWS},
+	{cvg_held_statements_at_end, CVG_ON_DDL},
+	{cvg_levels_at_end, CVG_ON_LEVELS},
+	{cvg_marks_at_end, CVG_ON_MARKS},
+	{cvg_migration_at_end, CVG_ON_DDL},
+	{cvg_partitions_at_end, CVG_ON_DDL},
+	{cvg_relcache_at_end, CVG_ON_ROWS},
+	{cvg_repack_at_end, CVG_ON_DDL},
+	{cvg_router_at_end, CVG_ON_SHARDS},
+	{cvg_router_scans_at_end, CVG_ON_SHARDS},
+	{cvg_router_tables_at_end, CVG_ON_SHARDS},
+	{cvg_runner_at_end, CVG_ON_DDL},
+	{cvg_scope_at_end, CVG_ON_ROWS},
+	{cvg_shard_guard_at_end, CVG_ON_SHARDS},
+	{cvg_shard_session_at_end, CVG_ON_SHARDS},
+	{cvg_statement_claims_at_end, CVG_ON_DDL},
+	{cvg_states_at_end, CVG_ON_ROWS},
+	{cvg_token_at_end, CVG_ON_LEVELS},
+	{NULL}
 };
 
 /* After the locks are released, and before the commit is reported to the client. */
 static const CvgReleaseStep after_locks[] = {
-	cvg_throttle_after_locks,			/* pauses for converge.max_lag */
-	cvg_levels_after_locks,				/* waits for converge.write_consistency */
-	NULL
+	/* pauses for converge.max_lag */
+	{cvg_throttle_after_locks, CVG_ON_ROWS},
+	/* waits for converge.write_consistency */
+	{cvg_levels_after_locks, CVG_ON_ROWS},
+	{NULL}
 };
 
 /* At the start and the end of a subtransaction.  These do not depend on each other. */
@@ -198,35 +225,51 @@ static const CvgRelationStep plan_relation[] = {
  * first, and its end last.
  */
 static const CvgExecutorStep executor_start[] = {
-	cvg_group_executor_start,			/* picks up settings, first so that all see them */
-	cvg_statement_claims_executor_start,	/* claims the table of a migration tool */
-	cvg_router_executor_start,			/* checks the use of routers and sharded tables */
-	cvg_shard_session_executor_start,	/* keeps this node the host while a router writes */
-	cvg_held_partitions_executor_start,	/* keeps rows from being routed to held partitions */
-	cvg_stamp_executor_start,			/* makes the plan set row states and capture rows */
-	cvg_levels_executor_start,			/* waits for the read consistency level */
-	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
-	NULL
+	/* picks up settings, first so that all see them */
+	{cvg_group_executor_start, CVG_ON_WRITE | CVG_ON_SETTINGS},
+	/* claims the table of a migration tool */
+	{cvg_statement_claims_executor_start, CVG_ALWAYS},
+	/* checks the use of routers and sharded tables */
+	{cvg_router_executor_start, CVG_ALWAYS},
+	/* keeps this node the host while a router writes */
+	{cvg_shard_session_executor_start, CVG_ON_SHARDS},
+	/* keeps rows from being routed to held partitions */
+	{cvg_held_partitions_executor_start, CVG_ON_WRITE},
+	/* makes the plan set row states and capture rows */
+	{cvg_stamp_executor_start, CVG_ON_WRITE},
+	/* waits for the read consistency level */
+	{cvg_levels_executor_start, CVG_ON_LEVELS},
+	/* keeps bookkeeping out of the audit log */
+	{cvg_own_statements_executor_start, CVG_ON_OWN_SQL | CVG_ON_NO_TABLE},
+	{NULL}
 };
 
 static const CvgExecutorStep executor_run[] = {
-	cvg_shard_session_executor_run,		/* uses the formats of a router's client */
-	cvg_guarded_executor_run,			/* says who has a value that is globally unique */
-	cvg_levels_executor_run,			/* keeps nested statements from waiting again */
-	NULL
+	/* uses the formats of a router's client */
+	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
+	/* says who has a value that is globally unique */
+	{cvg_guarded_executor_run, CVG_ON_WRITE},
+	/* keeps nested statements from waiting again */
+	{cvg_levels_executor_run, CVG_ALWAYS},
+	{NULL}
 };
 
 static const CvgExecutorStep executor_finish[] = {
-	cvg_shard_session_executor_run,		/* uses the formats of a router's client */
-	cvg_stamp_executor_finish,			/* afterwards, ends the statement for row states */
-	cvg_levels_executor_run,			/* keeps triggers' statements from waiting again */
-	cvg_own_statements_executor_finish,	/* hides our bookkeeping from auto_explain */
-	NULL
+	/* uses the formats of a router's client */
+	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
+	/* afterwards, ends the statement for row states */
+	{cvg_stamp_executor_finish, CVG_ON_WRITE},
+	/* keeps triggers' statements from waiting again */
+	{cvg_levels_executor_run, CVG_ON_LEVELS | CVG_ON_WRITE},
+	/* hides our bookkeeping from auto_explain */
+	{cvg_own_statements_executor_finish, CVG_ON_OWN_SQL | CVG_ON_NO_TABLE},
+	{NULL}
 };
 
 static const CvgExecutorStep executor_end[] = {
-	cvg_ids_executor_end,				/* follows up a setval() that was not rerouted */
-	NULL
+	/* follows up a setval() that was not rerouted */
+	{cvg_ids_executor_end, CVG_ON_SETVAL},
+	{NULL}
 };
 
 /* When an object is created, altered, dropped or used. */
@@ -237,6 +280,12 @@ static const object_access_hook_type object_access[] = {
 	cvg_partitions_object_access,		/* notices what a peer's command drops */
 	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
 	cvg_schema_dump_object_access,			/* records what a member's schema dump creates */
+	NULL
+};
+
+/* Instead of those, when an expression is about to call a function. */
+static const object_access_hook_type function_access[] = {
+	cvg_ids_object_access,				/* notices setval() */
 	cvg_held_statements_object_access,	/* waits for holds before an SQL-standard body */
 	cvg_owner_object_access,			/* refuses functions that such a dump may not call */
 	NULL
@@ -290,7 +339,7 @@ cvg_steps_install(bool preloaded)
 	};
 	static const CvgHookSteps hooks = {
 		replace_query, examine_query, before_planner, plan_relation, object_access,
-		watches_function, function_call, shmem_request, shmem_startup, planning
+		watches_function, function_call, shmem_request, shmem_startup, planning, function_access
 	};
 
 	/* caches follow transactions even where nothing is replicated */

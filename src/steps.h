@@ -24,67 +24,67 @@
 extern void cvg_steps_install(bool preloaded);
 
 /*
- * Marks the steps that every statement or transaction runs.  Most find nothing to do, so their cost
+ * Marks the steps that every statement runs.  Most find nothing to do, so their cost
  * is that of fetching their code; the compiler puts such functions next to each other.
  */
 #define CVG_HOT pg_attribute_hot
 
 /* before a commit or PREPARE TRANSACTION */
-extern CVG_HOT void cvg_router_before_commit(void);
-extern CVG_HOT void cvg_router_tables_before_commit(void);
-extern CVG_HOT void cvg_shard_session_before_commit(void);
-extern CVG_HOT void cvg_runner_before_commit(void);
-extern CVG_HOT void cvg_partitions_before_commit(void);
-extern CVG_HOT void cvg_repack_before_commit(void);
-extern CVG_HOT void cvg_maintenance_before_commit(void);
-extern CVG_HOT void cvg_turn_before_commit(void);
-extern CVG_HOT void cvg_migration_before_commit(void);
-extern CVG_HOT void cvg_marks_before_commit(void);
-extern CVG_HOT void cvg_arrivals_before_commit(void);
-extern CVG_HOT void cvg_shelves_before_commit(void);
-extern CVG_HOT void cvg_states_before_commit(void);
-extern CVG_HOT void cvg_state_watch_before_commit(void);
-extern CVG_HOT void cvg_truncated_before_commit(void);
-extern CVG_HOT void cvg_xactlog_before_commit(void);
-extern CVG_HOT void cvg_token_before_commit(void);
+extern void cvg_router_before_commit(void);
+extern void cvg_router_tables_before_commit(void);
+extern void cvg_shard_session_before_commit(void);
+extern void cvg_runner_before_commit(void);
+extern void cvg_partitions_before_commit(void);
+extern void cvg_repack_before_commit(void);
+extern void cvg_maintenance_before_commit(void);
+extern void cvg_turn_before_commit(void);
+extern void cvg_migration_before_commit(void);
+extern void cvg_marks_before_commit(void);
+extern void cvg_arrivals_before_commit(void);
+extern void cvg_shelves_before_commit(void);
+extern void cvg_states_before_commit(void);
+extern void cvg_state_watch_before_commit(void);
+extern void cvg_truncated_before_commit(void);
+extern void cvg_xactlog_before_commit(void);
+extern void cvg_token_before_commit(void);
 extern void cvg_truncated_before_prepare(void);
 extern void cvg_xactlog_before_prepare(void);
 
 /* at the end of a transaction */
-extern CVG_HOT void cvg_origins_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_progress_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_arrivals_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_state_watch_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_deleters_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_xactlog_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_turn_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_bids_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_peer_orders_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_wake_workers_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_smart_stop_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_descriptors_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_guarded_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_held_statements_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_levels_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_marks_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_migration_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_partitions_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_relcache_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_repack_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_router_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_router_scans_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_router_tables_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_shard_session_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_runner_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_scope_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_shard_guard_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_statement_claims_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_states_at_end(CvgXactEnd end);
-extern CVG_HOT void cvg_token_at_end(CvgXactEnd end);
+extern void cvg_origins_at_end(CvgXactEnd end);
+extern void cvg_progress_at_end(CvgXactEnd end);
+extern void cvg_arrivals_at_end(CvgXactEnd end);
+extern void cvg_state_watch_at_end(CvgXactEnd end);
+extern void cvg_deleters_at_end(CvgXactEnd end);
+extern void cvg_xactlog_at_end(CvgXactEnd end);
+extern void cvg_turn_at_end(CvgXactEnd end);
+extern void cvg_bids_at_end(CvgXactEnd end);
+extern void cvg_peer_orders_at_end(CvgXactEnd end);
+extern void cvg_wake_workers_at_end(CvgXactEnd end);
+extern void cvg_smart_stop_at_end(CvgXactEnd end);
+extern void cvg_descriptors_at_end(CvgXactEnd end);
+extern void cvg_guarded_at_end(CvgXactEnd end);
+extern void cvg_held_statements_at_end(CvgXactEnd end);
+extern void cvg_levels_at_end(CvgXactEnd end);
+extern void cvg_marks_at_end(CvgXactEnd end);
+extern void cvg_migration_at_end(CvgXactEnd end);
+extern void cvg_partitions_at_end(CvgXactEnd end);
+extern void cvg_relcache_at_end(CvgXactEnd end);
+extern void cvg_repack_at_end(CvgXactEnd end);
+extern void cvg_router_at_end(CvgXactEnd end);
+extern void cvg_router_scans_at_end(CvgXactEnd end);
+extern void cvg_router_tables_at_end(CvgXactEnd end);
+extern void cvg_shard_session_at_end(CvgXactEnd end);
+extern void cvg_runner_at_end(CvgXactEnd end);
+extern void cvg_scope_at_end(CvgXactEnd end);
+extern void cvg_shard_guard_at_end(CvgXactEnd end);
+extern void cvg_statement_claims_at_end(CvgXactEnd end);
+extern void cvg_states_at_end(CvgXactEnd end);
+extern void cvg_token_at_end(CvgXactEnd end);
 
 /* after its locks are released */
-extern CVG_HOT void cvg_throttle_after_locks(bool committed);
-extern CVG_HOT void cvg_levels_after_locks(bool committed);
+extern void cvg_throttle_after_locks(bool committed);
+extern void cvg_levels_after_locks(bool committed);
 
 /* at the start and the end of a subtransaction */
 extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
@@ -149,24 +149,24 @@ extern CVG_HOT Query *cvg_copied_values_planner(Query *parse);
 extern CVG_HOT void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 
 /* around the phases of the executor */
-extern CVG_HOT void cvg_group_executor_start(CvgExecution *e);
+extern void cvg_group_executor_start(CvgExecution *e);
 extern CVG_HOT void cvg_statement_claims_executor_start(CvgExecution *e);
 extern CVG_HOT void cvg_router_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_shard_session_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_shard_session_executor_run(CvgExecution *e);
-extern CVG_HOT void cvg_held_partitions_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_stamp_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_levels_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_own_statements_executor_start(CvgExecution *e);
-extern CVG_HOT void cvg_guarded_executor_run(CvgExecution *e);
+extern void cvg_shard_session_executor_start(CvgExecution *e);
+extern void cvg_shard_session_executor_run(CvgExecution *e);
+extern void cvg_held_partitions_executor_start(CvgExecution *e);
+extern void cvg_stamp_executor_start(CvgExecution *e);
+extern void cvg_levels_executor_start(CvgExecution *e);
+extern void cvg_own_statements_executor_start(CvgExecution *e);
+extern void cvg_guarded_executor_run(CvgExecution *e);
 extern CVG_HOT void cvg_levels_executor_run(CvgExecution *e);
-extern CVG_HOT void cvg_stamp_executor_finish(CvgExecution *e);
-extern CVG_HOT void cvg_own_statements_executor_finish(CvgExecution *e);
-extern CVG_HOT void cvg_ids_executor_end(CvgExecution *e);
+extern void cvg_stamp_executor_finish(CvgExecution *e);
+extern void cvg_own_statements_executor_finish(CvgExecution *e);
+extern void cvg_ids_executor_end(CvgExecution *e);
 
 /* when an object is created, altered, dropped or used */
-extern void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
-								  void *arg);
+extern CVG_HOT void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objid,
+										  int subid, void *arg);
 extern void cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									  void *arg);
 extern void cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
@@ -177,10 +177,10 @@ extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid o
 									 void *arg);
 extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid,
 										  int subid, void *arg);
-extern void cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid objid,
-											  int subid, void *arg);
-extern void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
-									void *arg);
+extern CVG_HOT void cvg_held_statements_object_access(ObjectAccessType access, Oid classid,
+													  Oid objid, int subid, void *arg);
+extern CVG_HOT void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid,
+											int subid, void *arg);
 
 /* when a function is looked up */
 extern bool cvg_owner_watches_function(Oid function);

@@ -173,6 +173,7 @@ cvg_all_options(int *n)
 #define cvg_index_insert_cleanup(rel, info) index_insert_cleanup(rel, info)
 #define cvg_lock_is_mine(tag, mode)			LockHeldByMe(tag, mode, false)
 #define CVG_LOCKER_LXID(instance)			((instance)->vxid.localTransactionId)
+#define CVG_MY_LXID()						(MyProc->vxid.lxid)
 #else
 #include "storage/backendid.h"
 #define CVG_MY_SLOT()						(MyBackendId - 1)
@@ -182,6 +183,7 @@ cvg_all_options(int *n)
 #define cvg_index_insert_cleanup(rel, info) ((void) (rel), (void) (info))
 #define cvg_lock_is_mine(tag, mode)			LockHeldByMe(tag, mode)
 #define CVG_LOCKER_LXID(instance)			((instance)->lxid)
+#define CVG_MY_LXID()						(MyProc->lxid)
 #endif
 
 /*

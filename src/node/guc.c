@@ -23,6 +23,7 @@
 #include "core/members/id_shares.h"
 #include "core/schema/id_values.h"
 #include "core/stream/contention.h"
+#include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
 #include "node/backend/replica_role.h"
 #include "node/guc.h"
@@ -363,6 +364,22 @@ assign_guarantees(const char *newval, void *extra)
 	int			len;
 
 	cvg_guarantees = read_guarantees(newval, &unknown, &len);
+	if (cvg_guarantees != 0)
+		cvg_arm_lastingly(CVG_ON_LEVELS);
+}
+
+static void
+assign_read_level(int newval, void *extra)
+{
+	if (newval > CVG_LEVEL_ONE)
+		cvg_arm_lastingly(CVG_ON_LEVELS);
+}
+
+static void
+assign_max_staleness(int newval, void *extra)
+{
+	if (newval >= 0)
+		cvg_arm_lastingly(CVG_ON_LEVELS);
 }
 
 static bool
@@ -594,7 +611,7 @@ cvg_guc_init(void)
 							"any other node.",
 							"-1 means no limit.",
 							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
-							GUC_UNIT_MS, NULL, NULL, NULL);
+							GUC_UNIT_MS, NULL, assign_max_staleness, NULL);
 	DefineCustomStringVariable("converge.group_id",
 							   "Identifies the group that this node belongs to.",
 							   "This is set automatically. Nodes of different groups do not connect.",
@@ -629,7 +646,7 @@ cvg_guc_init(void)
 							 "Sets the number of nodes whose committed changes a statement must see.",
 							 NULL,
 							 &cvg_read_level, CVG_LEVEL_ONE, read_levels, PGC_USERSET, 0,
-							 NULL, NULL, NULL);
+							 NULL, assign_read_level, NULL);
 	DefineCustomRealVariable("converge.read_repair_chance",
 							 "Sets the fraction of rows read by store_get() that are compared with another node.",
 							 "Use a value between 0.0 (never) and 1.0 (always). The comparison "

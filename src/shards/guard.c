@@ -64,6 +64,7 @@ cvg_shard_guard_has_locks(void)
 void
 cvg_shard_guard_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(has_locks || has_read_moving);
 	has_locks = has_read_moving = false;
 }
 
@@ -82,6 +83,7 @@ lock_bucket(int bucket, bool deletes)
 	Assert(bucket >= 0 && bucket < CVG_BUCKETS);
 	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, 0, bucket, BUCKET_LOCK_CLASS);
 	has_locks = true;
+	cvg_arm(CVG_ON_SHARDS);
 	if (LockAcquire(&tag, ShareLock, false, false) != LOCKACQUIRE_OK)
 		return;
 	cvg_shard_map_read(InvalidSnapshot, &map);
@@ -270,6 +272,7 @@ CVG_FUNCTION(record_shard_change)
 	if (!has_read_moving)
 		cvg_shard_map_read(InvalidSnapshot, &moving_map);
 	has_read_moving = true;
+	cvg_arm(CVG_ON_SHARDS);
 	record_change(event->tg_relation, event->tg_trigslot);
 	if (TRIGGER_FIRED_BY_UPDATE(event->tg_event))
 		record_change(event->tg_relation, event->tg_newslot);

@@ -68,6 +68,7 @@ static bool has_remote_locks = false;
 void
 cvg_router_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(has_routed || has_remote_locks);
 	has_routed = has_remote_locks = false;
 }
 
@@ -100,6 +101,7 @@ begin_routing(int bucket)
 	memcpy(routed_owner, map.owner, CVG_BUCKETS);
 	own_shard = map.this_shard;
 	has_routed = true;
+	cvg_arm(CVG_ON_SHARDS);
 	if (have_moved)
 		ResetPlanCache();
 	return have_moved;
@@ -338,6 +340,7 @@ check_levels(bool writes)
 void
 cvg_router_before_commit(void)
 {
+	CVG_ASSERT_ARMED(has_remote_locks);
 	/* postgres_fdw has committed by now, so an error would mislead */
 	if (has_remote_locks && cvg_write_level > CVG_LEVEL_ONE)
 		ereport(WARNING,
@@ -456,6 +459,7 @@ check_router(Oid relid, bool locks_rows, bool scans_partitions)
 				 errhint("Retry the transaction, or connect directly to the shard. If this lasts, "
 						 "see converge.check().")));
 	has_remote_locks |= locks_rows;
+	cvg_arm(CVG_ON_SHARDS);
 }
 
 /* Raise an error if a statement may not use a table, which is not a router, now. */

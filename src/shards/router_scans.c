@@ -123,6 +123,7 @@ connection_of(Oid server, Oid user)
 	}
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	connections = lappend(connections, palloc_object(Connection));
+	cvg_arm(CVG_ON_SHARDS);
 	MemoryContextSwitchTo(old);
 	*(Connection *) llast(connections) = (Connection) {server, mapping};
 	return llast(connections);
@@ -594,5 +595,6 @@ cvg_router_scans_subxact(SubXactEvent event, SubTransactionId subid, SubTransact
 void
 cvg_router_scans_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(connections != NIL);
 	connections = NIL;
 }

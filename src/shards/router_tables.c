@@ -503,7 +503,10 @@ cvg_router_tables_utility(CvgUtility *u)
 			cvg_routers_try_update();
 	}
 	if (!is_updating && !may_have_migrated && IsTransactionState() && is_in_shard())
+	{
+		cvg_arm(CVG_ON_SHARDS);
 		may_have_migrated = may_migrate(stmt);
+	}
 	cvg_utility_go_on(u);
 }
 
@@ -511,6 +514,7 @@ cvg_router_tables_utility(CvgUtility *u)
 void
 cvg_router_tables_before_commit(void)
 {
+	CVG_ASSERT_ARMED(may_have_migrated);
 	if (may_have_migrated)
 		cvg_routers_try_update();
 }
@@ -519,5 +523,6 @@ cvg_router_tables_before_commit(void)
 void
 cvg_router_tables_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(may_have_migrated);
 	may_have_migrated = false;
 }

@@ -131,7 +131,10 @@ CVG_FUNCTION(adopt_settings)
 		for (int f = 0; f < lengthof(formats); f++)
 		{
 			if (strcmp(name, formats[f]) == 0)
+			{
+				cvg_arm(CVG_ON_SHARDS);
 				client_formats[f] = MemoryContextStrdup(TopTransactionContext, value);
+			}
 		}
 	}
 	PG_RETURN_BOOL(true);
@@ -192,10 +195,12 @@ note_side_effects(const PlannedStmt *plan)
 void
 cvg_shard_session_before_commit(void)
 {
+	CVG_ASSERT_ARMED(!IsNormalProcessingMode() && MyProcPort != NULL);
 	if (IsNormalProcessingMode() || cvg_shared == NULL || MyProcPort == NULL ||
 		GetConfigOption(ROUTER_SETTING, true, false) == NULL || RecoveryInProgress())
 		return;
 	is_router_session = true;
+	cvg_arm_lastingly(CVG_ON_SHARDS);
 	is_read_only = DefaultXactReadOnly;
 	SetConfigOption("default_transaction_read_only", cvg_shard_host_await() ? "off" : "on",
 					PGC_USERSET, PGC_S_OVERRIDE);
@@ -231,6 +236,7 @@ cvg_shard_session_executor_start(CvgExecution *e)
 {
 	const PlannedStmt *plan = e->query->plannedstmt;
 
+	CVG_ASSERT_ARMED(is_router_session);
 	if (is_router_session && executor_depth > 0)
 		note_side_effects(plan);
 	else if (is_router_session && (plan->commandType != CMD_SELECT || plan->rowMarks != NIL))
@@ -244,6 +250,7 @@ cvg_shard_session_executor_run(CvgExecution *e)
 {
 	int			nestlevel;
 
+	CVG_ASSERT_ARMED(is_router_session);
 	if (!is_router_session || executor_depth > 0)
 	{
 		cvg_executor_go_on(e);
@@ -268,6 +275,7 @@ cvg_shard_session_executor_run(CvgExecution *e)
 void
 cvg_shard_session_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(is_router_session);
 	memset(client_formats, 0, sizeof(client_formats));
 	side_effects = NIL;
 }

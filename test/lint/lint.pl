@@ -309,6 +309,10 @@ check('our own statements are run by cvg_sql() or cvg_spi_execute()',
 	grep { $code{$_} =~ /\bSPI_exec(ute(_with_args|_extended)?)?\(/ && !m{/(own_statements|run_command|check_merge)\.c$} } @c);
 check('each step of src/steps.h is in a list of src/steps.c',
 	grep { $code{'src/steps.c'} !~ /\b$_\b/ } $text{'src/steps.h'} =~ /^extern [^(]*\b(\w+)\(/mg);
+my $all_code = join '', values %code;
+check('each step that may be skipped asserts that it then has no work',
+	grep { $all_code !~ /^$_\((?:(?!^\}).)*CVG_ASSERT_ARMED/ms }
+	  $code{'src/steps.c'} =~ /\{(\w+), CVG_ON_/g);
 check('src/core knows nothing of the backend', @core_backend);
 check('only src/node/peer/conn*.c include libpq', @libpq);
 check('only src/node/compat.h and src/init.c know server versions', @version);

@@ -243,7 +243,11 @@ my @mutants = (
 		"xl.tail.len = mark->tail;\n\t\txl.nchanges = mark->nchanges;",
 		"xl.tail.len = 0;\n\t\txl.nchanges = 0;", 'replication/shapes SETUP=hand' ],
 	[ 'prepare-accepted', 'two-phase commit of replicated rows is accepted', 'src/storage/log/xactlog.c',
-		"before_prepare(void)\n{\n\tif (cvg_xactlog_pending())", "before_prepare(void)\n{\n\tif (false)", 'replication/shapes SETUP=hand' ],
+		'if (cvg_xactlog_pending()) ereport(', 'if (false) ereport(', 'replication/shapes SETUP=hand' ],
+
+	[ 'step-unarmed', 'a commit skips the step that pauses a peer', 'src/api/node/node.c',
+		'.paused = paused; wake_manager = true; cvg_arm(CVG_ON_PEERS);', '.paused = paused; wake_manager = true;',
+		'replication/parallel_apply' ],
 
 	# --- identity
 	[ 'seq-reused', 'after a restart the last seq is given out again', 'src/storage/log/identity.c',

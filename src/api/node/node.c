@@ -69,6 +69,7 @@ cvg_peer_orders_at_end(CvgXactEnd end)
 {
 	CvgDb	   *db;
 
+	CVG_ASSERT_ARMED(wake_manager);
 	if (end == CVG_PREPARED)
 		return;
 	if (end == CVG_COMMITTED && wake_manager && (db = cvg_db_find(MyDatabaseId)) != NULL)
@@ -103,6 +104,7 @@ set_paused(const char *name, bool paused)
 	strlcpy(pending[npending].name, name, CVG_NAME_LEN);
 	pending[npending++].paused = paused;
 	wake_manager = true;
+	cvg_arm(CVG_ON_PEERS);
 }
 
 CVG_FUNCTION(peer_pause)
@@ -226,6 +228,7 @@ CVG_FUNCTION(forget_peer)
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
 	warn_of_loss(db, name);
 	wake_manager = true;
+	cvg_arm(CVG_ON_PEERS);
 	PG_RETURN_VOID();
 }
 

@@ -66,9 +66,10 @@ cvg_group_executor_start(CvgExecution *e)
 {
 	const PlannedStmt *plan = e->query->plannedstmt;
 
+	CVG_ASSERT_ARMED(cvg_plan_writes(plan));
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
-	if ((plan->commandType != CMD_SELECT || plan->hasModifyingCTE) &&
+	if (cvg_plan_writes(plan) &&
 		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
 	{
 		foreach_node(RangeTblEntry, rte, plan->rtable)

@@ -173,6 +173,7 @@ cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int su
 void
 cvg_runner_before_commit(void)
 {
+	CVG_ASSERT_ARMED(is_first_transaction);
 	if (!is_first_transaction || !OidIsValid(created))
 		return;
 	job.new_index = created;
@@ -187,6 +188,7 @@ cvg_runner_before_commit(void)
 void
 cvg_runner_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(is_first_transaction);
 	if (is_first_transaction && end == CVG_COMMITTED)
 		SetUserIdAndSecContext(GetUserId(), 0);
 	is_first_transaction = false;
@@ -303,6 +305,7 @@ run_as(Oid role, Statement *s)
 {
 	Assert(IsTransactionState());
 	is_first_transaction = true;
+	cvg_arm(CVG_ON_DDL);
 
 	/* what the command writes stays out of the change log, since every node runs it */
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);

@@ -16,9 +16,16 @@
 #include "node/compat.h"
 
 #include "executor/executor.h"
+#include "node/backend/arming.h"
 
 typedef struct CvgExecution CvgExecution;
-typedef void (*CvgExecutorStep) (CvgExecution *e);
+
+/* A step, with the set of CvgConcern for which it runs. */
+typedef struct CvgExecutorStep
+{
+	void		(*run) (CvgExecution *e);
+	int			concerns;
+} CvgExecutorStep;
 
 /* The arguments of one call of an executor hook, and how far that call is through the steps. */
 struct CvgExecution
@@ -28,7 +35,7 @@ struct CvgExecution
 
 	/* private to executor.c */
 	const CvgExecutorStep *next;	/* the next step to run */
-	CvgExecutorStep call_server;	/* runs after the last step */
+	void		(*call_server) (CvgExecution *e);	/* runs after the last step */
 	ScanDirection direction;	/* this and the next two: for ExecutorRun() only */
 	uint64		count;
 	bool		execute_once;
@@ -43,14 +50,15 @@ typedef struct CvgExecutorSteps
 	const CvgExecutorStep *end;
 } CvgExecutorSteps;
 
-/* Run the later steps, then the hooks of other extensions, and then the executor. */
-static inline void
-cvg_executor_go_on(CvgExecution *e)
+/* Does a plan write to a table by itself, rather than in the functions that it calls? */
+static inline bool
+cvg_plan_writes(const PlannedStmt *plan)
 {
-	CvgExecutorStep step = *e->next != NULL ? *e->next++ : e->call_server;
-
-	step(e);
+	return plan->commandType != CMD_SELECT || plan->hasModifyingCTE;
 }
+
+/* Run the later steps, then the hooks of other extensions, and then the executor. */
+extern void cvg_executor_go_on(CvgExecution *e);
 
 /* Install the hooks.  Call once, from _PG_init(). */
 extern void cvg_executor_init(const CvgExecutorSteps *steps);

@@ -77,12 +77,15 @@ plan_relation(PlannerInfo *root, CVG_RELATION_INFO_PARAMS)
 }
 
 /* Run the steps of object_access_hook. */
-static void
+static pg_attribute_hot void
 object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
+	const object_access_hook_type *step = access == OAT_FUNCTION_EXECUTE ?
+		steps->function_access : steps->object_access;
+
 	if (next_object_access != NULL)
 		next_object_access(access, classid, objid, subid, arg);
-	for (const object_access_hook_type *step = steps->object_access; *step != NULL; step++)
+	for (; *step != NULL; step++)
 		(*step) (access, classid, objid, subid, arg);
 }
 

@@ -65,6 +65,9 @@ typedef struct CvgHookSteps
 
 	/* Before the steps of "planner"; these only look. */
 	const CvgPlanningStep *planning;
+
+	/* Instead of object_access, for OAT_FUNCTION_EXECUTE. */
+	const object_access_hook_type *function_access;
 } CvgHookSteps;
 
 /* Install the hooks.  Call once, from _PG_init(). */

@@ -50,6 +50,7 @@ cvg_suspend_in_transaction(CvgSuspendable what, bool suspend)
 {
 	Assert(IsTransactionState());
 	in_transaction = suspend ? in_transaction | what : in_transaction & ~what;
+	cvg_arm(CVG_ON_ROWS);
 	recompute();
 }
 
@@ -57,6 +58,7 @@ cvg_suspend_in_transaction(CvgSuspendable what, bool suspend)
 void
 cvg_scope_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(in_transaction != 0);
 	in_transaction = 0;
 	recompute();
 }

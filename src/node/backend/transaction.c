@@ -14,24 +14,44 @@
 
 static const CvgXactSteps *steps = NULL;
 
-/* Run a list of steps that come before a commit or a PREPARE TRANSACTION. */
-static void
+/* The concerns of the transaction that has ended last. */
+static int	ended_with = 0;
+
+/* Run a list of steps before a commit or a PREPARE TRANSACTION.  One may arm later ones. */
+static pg_attribute_hot void
 run_finish_steps(const CvgFinishStep *step)
 {
-	for (; *step != NULL; step++)
-		(*step) ();
+	if (!cvg_step_runs(CVG_ALL_CONCERNS, cvg_armed))
+		return;
+	for (; step->run != NULL; step++)
+	{
+		if (cvg_step_runs(step->concerns, cvg_armed))
+			step->run();
+	}
+	cvg_steps_done();
 }
 
-/* Run the steps for the end of a transaction. */
-static void
+/* Run the steps for the end of a transaction.  What they arm also counts for the next one. */
+static pg_attribute_hot void
 run_end_steps(CvgXactEnd end)
 {
-	for (const CvgEndStep *step = steps->at_end; *step != NULL; step++)
-		(*step) (end);
+	ended_with = end == CVG_COMMITTED ? cvg_armed : CVG_ALL_CONCERNS;
+
+	/* a prepared transaction leaves some of its work to the session's next commit */
+	if (end != CVG_PREPARED)
+		cvg_armed = cvg_armed_lastingly;
+	if (!cvg_step_runs(CVG_ALL_CONCERNS, ended_with))
+		return;
+	for (const CvgEndStep *step = steps->at_end; step->run != NULL; step++)
+	{
+		if (cvg_step_runs(step->concerns, ended_with | cvg_armed))
+			step->run(end);
+	}
+	cvg_steps_done();
 }
 
 /* Run the steps that belong to a transaction event. */
-static void
+static pg_attribute_hot void
 xact_callback(XactEvent event, void *arg)
 {
 	switch (event)
@@ -70,13 +90,18 @@ subxact_callback(SubXactEvent event, SubTransactionId subid, SubTransactionId pa
  * Run the after_locks steps when a top-level transaction has released its locks.  This is a
  * resource release callback, because transaction callbacks run while the locks are still held.
  */
-static void
+static pg_attribute_hot void
 release_callback(ResourceReleasePhase phase, bool is_commit, bool is_top_level, void *arg)
 {
-	if (phase != RESOURCE_RELEASE_AFTER_LOCKS || !is_top_level)
+	if (phase != RESOURCE_RELEASE_AFTER_LOCKS || !is_top_level ||
+		!cvg_step_runs(CVG_ALL_CONCERNS, ended_with))
 		return;
-	for (const CvgReleaseStep *step = steps->after_locks; *step != NULL; step++)
-		(*step) (is_commit);
+	for (const CvgReleaseStep *step = steps->after_locks; step->run != NULL; step++)
+	{
+		if (cvg_step_runs(step->concerns, ended_with))
+			step->run(is_commit);
+	}
+	cvg_steps_done();
 }
 
 void

@@ -5,9 +5,8 @@
  *
  * pg_converge registers one transaction callback, one subtransaction callback and one resource
  * release callback.  They run lists of our functions, called steps; src/steps.c has the list of
- * each phase, in order.  Steps run in every process and for every transaction, so each begins by
- * checking whether it has anything to do.  The steps before and at the end of a transaction do not
- * run in a parallel worker, which writes nothing.
+ * each phase, in order.  arming.h says which of them run.  The steps before and at the end of a
+ * transaction do not run in a parallel worker, which writes nothing.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,6 +16,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/arming.h"
 
 /* How a transaction has ended. */
 typedef enum CvgXactEnd
@@ -26,9 +26,25 @@ typedef enum CvgXactEnd
 	CVG_PREPARED				/* it has left this session, and may yet commit or abort */
 } CvgXactEnd;
 
-typedef void (*CvgFinishStep) (void);
-typedef void (*CvgEndStep) (CvgXactEnd end);
-typedef void (*CvgReleaseStep) (bool committed);
+/* Each of these steps has the set of CvgConcern for which it runs. */
+typedef struct CvgFinishStep
+{
+	void		(*run) (void);
+	int			concerns;
+} CvgFinishStep;
+
+typedef struct CvgEndStep
+{
+	void		(*run) (CvgXactEnd end);
+	int			concerns;
+} CvgEndStep;
+
+typedef struct CvgReleaseStep
+{
+	void		(*run) (bool committed);
+	int			concerns;
+} CvgReleaseStep;
+
 typedef void (*CvgSubxactStep) (SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 

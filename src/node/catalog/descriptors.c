@@ -87,6 +87,7 @@ sweep_cache(void)
 void
 cvg_descriptors_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(stored_in_xact);
 	if (end != CVG_COMMITTED && stored_in_xact)
 		generation++;
 	stored_in_xact = false;
@@ -168,6 +169,7 @@ find_descriptor(uint64 hash)
 						(unsigned long long) hash)));
 	MemoryContextSwitchTo(old);
 	entry = hash_search(descriptors, &hash, HASH_ENTER, NULL);
+	cvg_arm(CVG_ON_ROWS);
 	*entry = (DescriptorEntry) {hash, desc, bytes, generation,
 	GetCurrentTransactionStartTimestamp(), mcxt};
 	MemoryContextSetParent(mcxt, descriptors_context);
@@ -219,6 +221,7 @@ cvg_descriptor_store(CvgSlice bytes)
 				 errmsg("invalid table description: %s", cvg_status_message(err.status)),
 				 errdetail("The error is at byte %zu.", err.offset)));
 	stored_in_xact = true;
+	cvg_arm(CVG_ON_ROWS);
 	cvg_rows_add(CVG_T_DESCRIPTORS, CVG_ROW(Int64GetDatum((int64) hash), cvg_varlena_copy(bytes)));
 
 	/* cache it now, so that it is still known after a rollback */

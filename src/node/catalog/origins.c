@@ -74,6 +74,7 @@ cvg_origins_at_end(CvgXactEnd end)
 {
 	CvgDb	   *db = new_origins_db;
 
+	CVG_ASSERT_ARMED(db != NULL);
 	if (db == NULL || end == CVG_PREPARED)
 		return;
 	new_origins_db = NULL;
@@ -180,6 +181,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 			cvg_db_members(db)->formers[i].progress[cvg_db_origins(db)->n] = 0;
 		cvg_db_origins(db)->n++;
 		new_origins_db = db;
+		cvg_arm(CVG_ON_ROWS);
 	}
 	n = cvg_db_origins(db)->n;
 	/* while the node is not ready, the id that found no slot is its own */

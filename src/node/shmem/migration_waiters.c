@@ -63,6 +63,7 @@ cvg_waiter_publish(CvgDb *db, CvgWaiter waiter)
 	/* count the waiters of each database, so that cvg_waiters() need not scan if there are none */
 	cvg_db_turn(db)->nwaiters += begins;
 	waiting_in = db;
+	cvg_arm(CVG_ON_DDL);
 	LWLockRelease(&db->lock);
 	if (begins)
 		cvg_wake_manager(db);
@@ -72,6 +73,7 @@ cvg_waiter_publish(CvgDb *db, CvgWaiter waiter)
 void
 cvg_waiter_end(void)
 {
+	CVG_ASSERT_ARMED(waiting_in != NULL);
 	if (waiting_in == NULL)
 		return;
 	LWLockAcquire(&waiting_in->lock, LW_EXCLUSIVE);

@@ -23,6 +23,7 @@
 #include "catalog/pg_db_role_setting.h"
 #include "catalog/pg_type.h"
 #include "commands/dbcommands.h"
+#include "node/backend/arming.h"
 #include "node/backend/relcache_watch.h"
 #include "node/guc.h"
 #include "node/sql/db_settings.h"
@@ -43,7 +44,10 @@ static bool announced = false;
 static void
 notice_announcement(Datum arg, Oid relid)
 {
-	announced |= relid == DbRoleSettingRelationId || !OidIsValid(relid);
+	if (relid != DbRoleSettingRelationId && OidIsValid(relid))
+		return;
+	announced = true;
+	cvg_arm_lastingly(CVG_ON_SETTINGS);
 }
 
 void
@@ -169,10 +173,12 @@ cvg_db_settings_follow(void)
 	bool		managed;
 	bool		renamed = false;
 
+	CVG_ASSERT_ARMED(announced);
 	if (likely(!announced) || !OidIsValid(MyDatabaseId) || !IsTransactionState() ||
 		IsInParallelMode())
 		return;
 	announced = false;
+	cvg_disarm(CVG_ON_SETTINGS);
 	managed = cvg_db_setting("converge.accept_peers") != NULL;
 	foreach_node(DefElem, setting, stored_settings())
 	{

@@ -83,6 +83,7 @@ cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const ch
 	volatile int result = 0;
 
 	running = &statement;
+	cvg_arm(CVG_ON_OWN_SQL);
 	PG_TRY();
 	{
 		result = SPI_execute_with_args(statement.text, nargs, types, values, nulls, read_only,
@@ -105,6 +106,7 @@ cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
 	volatile SPIPlanPtr plan = NULL;
 
 	running = &statement;
+	cvg_arm(CVG_ON_OWN_SQL);
 	PG_TRY();
 	{
 		plan = SPI_prepare_cursor(statement.text, nargs, types, options);
@@ -169,6 +171,7 @@ cvg_spi_execute_indexed(const char *text, int nargs, Oid *types, Datum *values, 
 		(void) set_config_option(not_wanted[i], "off", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_SAVE,
 								 true, 0, false);
 	running = &statement;
+	cvg_arm(CVG_ON_OWN_SQL);
 	PG_TRY();
 	{
 		result = SPI_execute_plan(plan, values, nulls, read_only, 0);
@@ -210,7 +213,7 @@ static bool
 is_bookkeeping(const QueryDesc *query)
 {
 	const PlannedStmt *plan = query->plannedstmt;
-	bool		writes = plan->commandType != CMD_SELECT || plan->hasModifyingCTE;
+	bool		writes = cvg_plan_writes(plan);
 
 	if (is_own(query->sourceText) ? writes && !cvg_is_worker() : writes || !is_within_bookkeeping())
 		return false;
@@ -271,6 +274,8 @@ peer_function(const PlannedStmt *stmt)
 	FuncExpr   *call;
 	Node	   *argument;
 
+	if (stmt->relationOids != NIL)
+		return InvalidOid;
 	if (!IsA(source, Result) || source->lefttree != NULL || source->qual != NIL ||
 		((const Result *) source)->resconstantqual != NULL || stmt->subplans != NIL ||
 		list_length(top->targetlist) != 1)
@@ -357,6 +362,7 @@ cvg_own_statements_executor_start(CvgExecution *e)
 	bool		bookkeeping = is_bookkeeping(e->query);
 	int			nest = bookkeeping || is_repeated_poll(e->query->plannedstmt) ? suspend_audit() : 0;
 
+	CVG_ASSERT_ARMED(running != NULL || OidIsValid(peer_function(e->query->plannedstmt)));
 	if (is_own(e->query->sourceText))
 		running->is_bookkeeping = bookkeeping;
 	cvg_executor_go_on(e);		/* the later hooks, and the executor */
@@ -370,6 +376,7 @@ cvg_own_statements_executor_start(CvgExecution *e)
 void
 cvg_own_statements_executor_finish(CvgExecution *e)
 {
+	CVG_ASSERT_ARMED(running != NULL || OidIsValid(peer_function(e->query->plannedstmt)));
 	cvg_executor_go_on(e);
 	if (cvg_query_timer(e->query) != NULL &&
 		(is_bookkeeping(e->query) || OidIsValid(peer_function(e->query->plannedstmt))))

@@ -138,6 +138,7 @@ cvg_progress_at_end(CvgXactEnd end)
 {
 	CvgApply   *ap = publishing;
 
+	CVG_ASSERT_ARMED(ap != NULL);
 	if (ap == NULL)
 		return;
 	publishing = NULL;
@@ -163,6 +164,7 @@ cvg_progress_begin(CvgApply *ap)
 	ap->stable.clock = cvg_stable_clock(ap->db);
 	MemoryContextSwitchTo(old);
 	publishing = ap;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 /* ----------------------------------------------------------------

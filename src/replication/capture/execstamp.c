@@ -171,6 +171,7 @@ cvg_stamp_executor_start(CvgExecution *e)
 	QueryDesc  *queryDesc = e->query;
 	PlannedStmt *stmt = queryDesc->plannedstmt;
 
+	CVG_ASSERT_ARMED(cvg_plan_writes(stmt));
 	cvg_executor_go_on(e);
 	if ((stmt->commandType == CMD_SELECT && !stmt->hasModifyingCTE) ||
 		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) != 0)
@@ -186,6 +187,7 @@ cvg_stamp_executor_finish(CvgExecution *e)
 {
 	QueryDesc  *queryDesc = e->query;
 
+	CVG_ASSERT_ARMED(cvg_plan_writes(queryDesc->plannedstmt));
 	cvg_executor_go_on(e);
 	if (queryDesc->operation == CMD_SELECT && !queryDesc->plannedstmt->hasModifyingCTE)
 		return;

@@ -128,6 +128,7 @@ cvg_guarded_executor_run(CvgExecution *e)
 	const Plan *plan = e->query->plannedstmt->planTree;
 	bool		outer = on_conflict;
 
+	CVG_ASSERT_ARMED(e->query->operation != CMD_SELECT);
 	/* cvg_guards_none: no index in the database is guarded */
 	if (likely(cvg_guards_none) || e->query->operation == CMD_SELECT)
 	{
@@ -204,6 +205,7 @@ note_place(uint64 place)
 	if (nnoted == CVG_MAX_BIDS)
 		ask_for_noted();
 	noted[nnoted++] = place;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 /*
@@ -302,6 +304,7 @@ value_is_in_use(Relation relation, const CvgGuards *guards, const CvgGuarded *gu
 	if (on_conflict || news_in == now)
 		return true;
 	news_in = now;
+	cvg_arm(CVG_ON_ROWS);
 	(void) cvg_places_await_news(cvg_db());
 	return index_has(relation, guards, guarded, slot);
 }
@@ -417,6 +420,7 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 	if (nnoted > 0 && asked_in != now)
 	{
 		asked_in = now;
+		cvg_arm(CVG_ON_ROWS);
 		ask_for_noted();
 
 		/* another node's row with the value may have arrived while we waited for the answer */
@@ -463,6 +467,7 @@ cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *ne
 void
 cvg_guarded_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(held != NULL || nnoted > 0 || Min(asked_in, news_in) != InvalidCommandId);
 	held = NULL;
 	nnoted = 0;
 	asked_in = news_in = InvalidCommandId;

@@ -126,6 +126,7 @@ begin_tracking(void)
 	own.claims = new_array();
 	own.last_found = -1;
 	cvg_rows_truncated = true;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 /* Return the row with this number. */
@@ -389,6 +390,7 @@ next_cancelled(void *arg)
 void
 cvg_truncated_before_prepare(void)
 {
+	CVG_ASSERT_ARMED(cvg_rows_truncated);
 	if (!cvg_rows_truncated)
 		return;
 	cvg_scratch_free(own.rows);
@@ -407,6 +409,7 @@ cvg_truncated_before_commit(void)
 {
 	int64		number = 0;
 
+	CVG_ASSERT_ARMED(cvg_rows_truncated);
 	if (likely(!cvg_rows_truncated))
 		return;
 	if (own.any_put_back)

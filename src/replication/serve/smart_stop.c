@@ -51,6 +51,7 @@ unmark(int code, Datum arg)
 void
 cvg_smart_stop_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(marked || called);
 	if (marked && !called)
 		unmark(0, (Datum) 0);
 	called = false;
@@ -64,6 +65,7 @@ cvg_smart_stop_mark(void)
 	if (!registered)
 		before_shmem_exit(unmark, (Datum) 0);
 	registered = called = marked = true;
+	cvg_arm_lastingly(CVG_ON_PEERS);
 	cvg_my_inflight()->peer_pid = MyProcPid;
 }
 

@@ -407,7 +407,7 @@ before_statement(QueryDesc *query)
 		return;
 
 	/* a user's function may write */
-	writes = functions || stmt->commandType != CMD_SELECT || stmt->hasModifyingCTE;
+	writes = functions || cvg_plan_writes(stmt);
 	fixed = IsolationUsesXactSnapshot() || snapshot_is_shared(query);
 	await_settings(db, true, writes, fixed ? query->snapshot : InvalidSnapshot);
 	if (cvg_read_level > CVG_LEVEL_ONE || cvg_vclock_count(cvg_session_needs(true, false)) > 0)
@@ -429,6 +429,7 @@ before_statement(QueryDesc *query)
 void
 cvg_levels_executor_start(CvgExecution *e)
 {
+	CVG_ASSERT_ARMED(may_wait());
 	if (unlikely(may_wait()) && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 		before_statement(e->query);
 	cvg_executor_go_on(e);
@@ -441,7 +442,8 @@ cvg_levels_executor_start(CvgExecution *e)
 static bool
 enter_waited_statement(const QueryDesc *query)
 {
-	if (likely(!may_wait()) || waited_stmt_level > 0 || !has_waited(query->snapshot))
+	if (likely(!may_wait()) || waited_stmt_level > 0 ||
+		!has_waited(query->snapshot))
 		return false;
 	waited_stmt_level = GetCurrentTransactionNestLevel();
 	return true;
@@ -456,6 +458,7 @@ cvg_levels_executor_run(CvgExecution *e)
 {
 	bool		entered = enter_waited_statement(e->query);
 
+	CVG_ASSERT_ARMED(may_wait());
 	cvg_executor_go_on(e);
 	if (entered)
 		waited_stmt_level = 0;
@@ -553,6 +556,7 @@ cvg_statement_utility(CvgUtility *u)
 void
 cvg_levels_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(begun.waited || waited_stmt_level > 0);
 	begun.waited = false;
 	waited_stmt_level = 0;
 }

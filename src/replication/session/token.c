@@ -301,6 +301,7 @@ report_to_client(void)
 void
 cvg_token_before_commit(void)
 {
+	CVG_ASSERT_ARMED(using || cvg_guarantees != 0);
 	if (using)
 		report_to_client();
 	else if (cvg_guarantees != 0 && MyBackendType == B_BACKEND &&
@@ -312,6 +313,7 @@ cvg_token_before_commit(void)
 void
 cvg_token_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(using);
 	moved |= using;
 	using = false;
 }

@@ -360,6 +360,7 @@ start_bidding(CvgDb *db, CvgBidderSlot *slot, const uint64 *places, int n)
 	slot->bidder.nahead = slot->bidder.nrivals = 0;
 	LWLockRelease(&cvg_shared->majority.lock);
 	bids = true;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 void
@@ -392,6 +393,7 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 void
 cvg_bids_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(bids);
 	if (!bids)
 		return;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);

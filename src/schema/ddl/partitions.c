@@ -321,6 +321,7 @@ static NewPartition *pending_partition = NULL;
 void
 cvg_partitions_before_commit(void)
 {
+	CVG_ASSERT_ARMED(pending_partition != NULL);
 	if (pending_partition != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -331,6 +332,7 @@ cvg_partitions_before_commit(void)
 void
 cvg_partitions_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(pending_partition != NULL);
 	pending_partition = NULL;
 }
 
@@ -505,6 +507,7 @@ CVG_FUNCTION(partition_start)
 		m.subxact = GetCurrentSubTransactionId();
 		pending_partition = MemoryContextAlloc(TopTransactionContext, sizeof(NewPartition));
 		*pending_partition = m;
+		cvg_arm(CVG_ON_DDL);
 	}
 	PG_RETURN_NULL();
 }

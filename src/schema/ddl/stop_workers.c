@@ -199,6 +199,7 @@ needs_wakeup(Node *stmt, Oid *dboid)
 void
 cvg_wake_workers_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(wake_pending);
 	if (wake_pending && end == CVG_COMMITTED)
 	{
 		CvgDb	   *db = cvg_db_find(wake_database);
@@ -229,6 +230,7 @@ cvg_stop_workers_utility(CvgUtility *u)
 	if (can_check && needs_wakeup(u->statement->utilityStmt, &dboid))
 	{
 		wake_pending = true;
+		cvg_arm(CVG_ON_PEERS);
 		wake_database = dboid;
 	}
 	if (OidIsValid(empty) && cvg_db_find(empty) != NULL &&

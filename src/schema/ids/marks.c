@@ -225,6 +225,7 @@ pending_for(Oid relid)
 	MemoryContext caller;
 	PendingMark *p;
 
+	cvg_arm(CVG_ON_MARKS);
 	has_requests = true;
 	for (int i = npending - 1; i >= 0; i--)
 	{
@@ -326,12 +327,14 @@ void
 cvg_mark_joined(void)
 {
 	has_requests = joined = true;
+	cvg_arm(CVG_ON_MARKS);
 }
 
 void
 cvg_mark_range(void)
 {
 	has_requests = range_changed = true;
+	cvg_arm(CVG_ON_MARKS);
 }
 
 /* ----------------------------------------------------------------
@@ -693,6 +696,7 @@ write_pending(void)
 void
 cvg_marks_before_commit(void)
 {
+	CVG_ASSERT_ARMED(npending > 0 || has_requests);
 	if (likely(npending == 0 && !has_requests))
 		return;
 	if (has_requests || cvg_xactlog_pending())
@@ -709,6 +713,7 @@ cvg_marks_before_commit(void)
 void
 cvg_marks_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(npending > 0 || has_requests);
 	if (likely(npending == 0 && !has_requests))
 		return;
 	if (end == CVG_COMMITTED && has_requests)
@@ -716,6 +721,8 @@ cvg_marks_at_end(CvgXactEnd end)
 	for (PendingMark *p = pending; p < pending + npending; p++)
 		*p = (PendingMark) {p->relid, p->first, p->last, p->ids, p->floor, p->skipped};
 	has_requests = joined = range_changed = false;
+	if (npending > 0)
+		cvg_arm(CVG_ON_MARKS);
 }
 
 /* ----------------------------------------------------------------

@@ -32,8 +32,10 @@ static bool setval_may_have_run = false;
 void
 cvg_unrouted_note_call(Oid function)
 {
-	setval_may_have_run |= function == F_SETVAL_REGCLASS_INT8 ||
-		function == F_SETVAL_REGCLASS_INT8_BOOL;
+	if (function != F_SETVAL_REGCLASS_INT8 && function != F_SETVAL_REGCLASS_INT8_BOOL)
+		return;
+	setval_may_have_run = true;
+	cvg_arm_lastingly(CVG_ON_SETVAL);
 }
 
 void
@@ -60,6 +62,7 @@ cvg_ids_executor_end(CvgExecution *e)
 {
 	const PlannedStmt *stmt = e->query->plannedstmt;
 
+	CVG_ASSERT_ARMED(setval_may_have_run);
 	/* a statement within the arguments of setval() may have cleared the flag, so set it again */
 	if (stmt->commandType == CMD_SELECT && stmt->planTree != NULL)
 	{

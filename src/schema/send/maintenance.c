@@ -235,6 +235,7 @@ send_change(Oid index, Change change)
 void
 cvg_maintenance_before_commit(void)
 {
+	CVG_ASSERT_ARMED(watched != NIL);
 	if (watched == NIL || !TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		return;
 	CommandCounterIncrement();
@@ -355,10 +356,7 @@ cvg_maintenance_utility(CvgUtility *u)
 		return;
 	}
 
-	/* BEGIN and COMMIT come too often for the questions that follow */
-	if (u->context != PROCESS_UTILITY_SUBCOMMAND &&
-		!IsA(u->statement->utilityStmt, TransactionStmt) && cvg_sends_commands() &&
-		!cvg_acts_as_replica())
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_sends_commands() && !cvg_acts_as_replica())
 		indexes = indexes_to_watch(u->statement->utilityStmt);
 	if (indexes == NIL)
 	{
@@ -366,6 +364,7 @@ cvg_maintenance_utility(CvgUtility *u)
 		return;
 	}
 	watched = indexes;
+	cvg_arm_lastingly(CVG_ON_DDL);
 	PG_TRY();
 	{
 		cvg_utility_go_on(u);
@@ -374,6 +373,8 @@ cvg_maintenance_utility(CvgUtility *u)
 	PG_FINALLY();
 	{
 		watched = outer;
+		if (watched == NIL)
+			cvg_disarm(CVG_ON_DDL);
 	}
 	PG_END_TRY();
 }

@@ -90,6 +90,7 @@ cvg_step_sent(const char *id, const char *text)
 	own->details.settings = cvg_changed_settings(false);
 	own->subxact = GetCurrentSubTransactionId();
 	steps = lappend(steps, own);
+	cvg_arm(CVG_ON_DDL);
 	MemoryContextSwitchTo(old);
 }
 
@@ -189,6 +190,7 @@ write_record(void)
 void
 cvg_migration_before_commit(void)
 {
+	CVG_ASSERT_ARMED(steps != NIL || cvg_has_turn());
 	if ((steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
 		cvg_relation_named(CVG_SCHEMA, "notes") != InvalidOid &&
 		cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
@@ -199,6 +201,7 @@ cvg_migration_before_commit(void)
 void
 cvg_migration_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(steps != NIL);
 	steps = NIL;
 }
 

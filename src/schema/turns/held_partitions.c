@@ -194,6 +194,7 @@ watch_routing(PlanState *node)
 void
 cvg_held_partitions_executor_start(CvgExecution *e)
 {
+	CVG_ASSERT_ARMED(cvg_plan_writes(e->query->plannedstmt));
 	cvg_executor_go_on(e);
 	if (likely(!cvg_obeys_holds(false)) || (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) != 0)
 		return;

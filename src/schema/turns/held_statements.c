@@ -185,6 +185,7 @@ admit(Oid relid)
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
 	admitted = lappend_oid(admitted, relid);
+	cvg_arm(CVG_ON_DDL);
 	MemoryContextSwitchTo(old);
 }
 
@@ -333,6 +334,7 @@ cvg_holds_check(Oid rootid)
 void
 cvg_held_statements_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(admitted != NIL);
 	if (admitted == NIL)
 		return;
 	admitted = NIL;

@@ -47,6 +47,7 @@
 #include "schema/turns/stale_reads.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/proc.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -71,7 +72,8 @@ typedef struct TableRead
 static HTAB *reads = NULL;
 static TimestampTz last_read_at = 0;
 
-/* When the transaction's first query began; 0: there was none. */
+/* The latest transaction that has run a query, and when its first query began. */
+static LocalTransactionId queried_in = InvalidLocalTransactionId;
 static TimestampTz queried_at = 0;
 
 /* The keys of the migrations that this transaction applies; in TopTransactionContext. */
@@ -93,8 +95,9 @@ cvg_stale_note_statement(const PlannedStmt *stmt)
 	TimestampTz at = IsolationUsesXactSnapshot() ? GetCurrentTransactionStartTimestamp() :
 		GetCurrentStatementStartTimestamp();
 
-	if (queried_at == 0)
+	if (queried_in != CVG_MY_LXID())
 		queried_at = at;
+	queried_in = CVG_MY_LXID();
 	if (stmt->commandType != CMD_SELECT || stmt->relationOids == NIL)
 		return;
 	last_read_at = at;
@@ -234,7 +237,8 @@ cvg_stale_check(CvgDecided decided, uint64 command, List *claims)
 {
 	CvgTurnState *state = copy_arrivals(cvg_db());
 	TimestampTz statement = GetCurrentStatementStartTimestamp();
-	TimestampTz since = queried_at != 0 || decided == CVG_DECIDED_BEFORE ? queried_at : statement;
+	TimestampTz first = queried_in == CVG_MY_LXID() ? queried_at : 0;
+	TimestampTz since = first != 0 || decided == CVG_DECIDED_BEFORE ? first : statement;
 	const char *why = find_outdated_read(state, since, command, claims);
 
 	pfree(state);
@@ -277,6 +281,7 @@ note_key(uint64 key)
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
 	*CVG_PUSH(arrivals, narrivals, max_arrivals) = key;
+	cvg_arm(CVG_ON_DDL);
 	MemoryContextSwitchTo(old);
 }
 
@@ -325,6 +330,7 @@ cvg_arrivals_before_commit(void)
 {
 	CvgDb	   *db;
 
+	CVG_ASSERT_ARMED(narrivals > 0);
 	if (narrivals == 0)
 		return;
 	db = cvg_db_find(MyDatabaseId);
@@ -360,13 +366,13 @@ publish_arrivals(bool committed)
 	LWLockRelease(&db->lock);
 }
 
-/* Publish what this transaction has applied of migrations, and forget what it has read. */
+/* Publish what this transaction has applied of migrations. */
 void
 cvg_arrivals_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(arrivals != NULL);
 	if (narrivals > 0)
 		publish_arrivals(end == CVG_COMMITTED);
-	queried_at = 0;
 	arrivals = NULL;
 	narrivals = max_arrivals = 0;
 }

@@ -68,6 +68,7 @@ static bool is_own_transaction = false;
 void
 cvg_statement_claims_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(locked_early != NIL || caught_up != NIL);
 	locked_early = caught_up = NIL;
 }
 
@@ -77,6 +78,7 @@ remember_table(List **tables, Oid relid)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
+	cvg_arm(CVG_ON_DDL);
 	*tables = list_append_unique_oid(*tables, relid);
 	MemoryContextSwitchTo(old);
 }

@@ -119,6 +119,7 @@ try_add_migrator(CvgDb *db)
 	{
 		mine.migrator->pid = MyProcPid;
 		mine.db = db;
+		cvg_arm(CVG_ON_DDL);
 	}
 	LWLockRelease(&db->lock);
 }
@@ -162,6 +163,7 @@ cvg_turn_begin(void)
 		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS,
 							"cannot enforce converge.ddl_consistency");
 	mine.is_migration = ensure_migrator();
+	cvg_arm(CVG_ON_DDL);
 	return mine.is_migration;
 }
 
@@ -201,6 +203,7 @@ cvg_turn_at_end(CvgXactEnd end)
 {
 	CvgDb	   *db = mine.db;
 
+	CVG_ASSERT_ARMED(db != NULL);
 	cvg_waiter_end();
 	if (db == NULL)
 		return;
@@ -545,6 +548,7 @@ cvg_turn_before_commit(void)
 {
 	bool		any = false;
 
+	CVG_ASSERT_ARMED(mine.db != NULL);
 	if (mine.db == NULL)
 		return;
 	foreach_ptr(OwnClaim, own, mine.claims)

@@ -24,6 +24,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "node/backend/arming.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/log_tables.h"
 #include "node/catalog/versions.h"
@@ -100,6 +101,7 @@ cvg_log_flush(void)
 {
 	MemoryContext old;
 
+	CVG_ASSERT_ARMED(waiting.n > 0);
 	if (waiting.n == 0)
 		return false;
 	old = MemoryContextSwitchTo(waiting.mcxt);
@@ -140,6 +142,7 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 	entry = &waiting.entries[waiting.n];
 	*entry = (CvgLogRow) {seq, prev_seq, stamp, seq, body};
 	waiting.origins[waiting.n++] = origin;
+	cvg_arm(CVG_ON_ROWS);
 	waiting.bytes += body.len;
 	if (body.len > WAITING_BYTES)
 		(void) cvg_log_flush();	/* it is alone, and not worth a copy */

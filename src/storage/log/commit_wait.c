@@ -222,6 +222,7 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 {
 	CvgLevel	level = cvg_level_now(db, asked, true);
 
+	cvg_arm(CVG_ON_ROWS);
 	(void) cvg_wait_event(CVG_WAIT_COMMIT); /* can fail, so do it before the commit */
 	put.adaptive |= asked == CVG_LEVEL_ADAPTIVE;
 	if (put.n < MAX_PUTS)
@@ -514,6 +515,7 @@ cvg_levels_after_locks(bool committed)
 {
 	CvgDb	   *db = due;
 
+	CVG_ASSERT_ARMED(db != NULL || put.n > 0);
 	if (likely(db == NULL && put.n == 0))
 		return;
 	due = NULL;

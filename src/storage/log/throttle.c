@@ -169,6 +169,7 @@ cvg_throttle_after_locks(bool committed)
 	CvgDb	   *db = committing;
 	int64		max_lag = cvg_max_lag_ms * INT64CONST(1000);
 
+	CVG_ASSERT_ARMED(db != NULL);
 	if (likely(db == NULL))
 		return;
 	committing = NULL;
@@ -187,6 +188,7 @@ cvg_throttle_commit(CvgDb *db)
 	/* registering a wait event can fail, so do it before the commit */
 	(void) cvg_wait_event(CVG_WAIT_LAG);
 	committing = db;
+	cvg_arm(CVG_ON_ROWS);
 	in_procedure = ActivePortal != NULL;
 }
 

@@ -175,6 +175,7 @@ start_xactlog(CvgDb *db)
 	pg_atomic_write_u64(&slot->first_stamp, cvg_last_stamp(db) + 1);
 	pg_memory_barrier();
 	xl.db = db;
+	cvg_arm(CVG_ON_ROWS);
 	xl.origin = db->origin;
 	xl.first_stamp = (CvgStamp) pg_atomic_read_u64(&slot->first_stamp);
 
@@ -748,6 +749,7 @@ end_xactlog(bool commit)
 void
 cvg_xactlog_before_commit(void)
 {
+	CVG_ASSERT_ARMED(cvg_xactlog_pending() || xl.file != 0);
 	cvg_log_flush();
 	/* DROP EXTENSION in this very transaction: nobody will ask */
 	if (cvg_xactlog_pending() && cvg_extension_exists())
@@ -758,6 +760,7 @@ cvg_xactlog_before_commit(void)
 void
 cvg_xactlog_before_prepare(void)
 {
+	CVG_ASSERT_ARMED(xl.db != NULL);
 	if (cvg_xactlog_pending())
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -769,6 +772,7 @@ cvg_xactlog_before_prepare(void)
 void
 cvg_xactlog_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(xl.db != NULL);
 	if (xl.db != NULL)
 		end_xactlog(end == CVG_COMMITTED);
 }

@@ -26,6 +26,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
 #include "storage/state/state_pack_places.h"
 #include "storage/state/state_pack_search.h"
@@ -104,6 +105,7 @@ clear_view(View *view)
 void
 cvg_state_packs_forget(bool aborted)
 {
+	CVG_ASSERT_ARMED(kept_bytes > 0);
 	for (int i = 0; kept_bytes > 0 && i < 2 * VIEWS; i++)
 		clear_view(&views[i / VIEWS][i % VIEWS]);
 	view_epoch++;
@@ -119,6 +121,7 @@ moment_of(Oid relid, Snapshot snapshot, bool others)
 {
 	Moment		m = {cvg_shared != NULL ? view_epoch + cvg_state_packs_own_changes() : 0};
 
+	cvg_arm(CVG_ON_ROWS);		/* for the next view_epoch */
 	if (snapshot == NULL)
 	{
 		m.changes = cvg_state_changes(cvg_state_watch_of(relid), CVG_PACKED_STATES);

@@ -33,6 +33,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
@@ -168,6 +169,7 @@ end_scan(IndexScanDesc scan)
 void
 cvg_singles_forget(void)
 {
+	CVG_ASSERT_ARMED(any_survey || last_search.holds);
 	if (any_survey)
 		memset(surveys, 0, sizeof(surveys));
 	any_survey = last_search.holds = false;
@@ -362,6 +364,7 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	index_endscan(scan);
 	index_close(index, AccessShareLock);
 	*survey = search;
+	cvg_arm(CVG_ON_ROWS);
 	return found;
 }
 

@@ -128,6 +128,7 @@ cvg_packer_begins(Oid relid)
 		return;
 	packing_xid = GetTopTransactionId();
 	packing = &cvg_shared->state_watches[cvg_state_watch_of(relid)];
+	cvg_arm(CVG_ON_ROWS);
 	enter_phase(PHASE_WRITING);
 }
 
@@ -135,6 +136,7 @@ cvg_packer_begins(Oid relid)
 void
 cvg_state_watch_before_commit(void)
 {
+	CVG_ASSERT_ARMED(packing != NULL);
 	if (packing != NULL)
 		enter_phase(PHASE_COMMITTING);
 }
@@ -143,6 +145,7 @@ cvg_state_watch_before_commit(void)
 void
 cvg_state_watch_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(packing != NULL);
 	if (packing != NULL)
 		enter_phase(PHASE_ENDED);
 	packing = NULL;

@@ -222,6 +222,7 @@ void
 cvg_states_expect_many(void)
 {
 	own.writes += FEW_WRITES;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 void
@@ -235,6 +236,7 @@ cvg_states_statement_ends(CommandId command)
 void
 cvg_states_before_commit(void)
 {
+	CVG_ASSERT_ARMED(own.writes > 0);
 	own.committing = true;
 	if (cvg_waiting_any(&waiting) && cvg_extension_exists())
 		write_waiting();
@@ -244,6 +246,7 @@ cvg_states_before_commit(void)
 void
 cvg_states_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(own.writes > 0);
 	memset(&own, 0, sizeof(own));
 	cvg_singles_forget();
 	cvg_state_packs_forget(end != CVG_COMMITTED);
@@ -392,6 +395,7 @@ static bool
 store_state(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
 {
 	own.writes++;
+	cvg_arm(CVG_ON_ROWS);
 	if (ItemPointerIsValid(&at->tid))
 		return cvg_single_put(key, at, state, deleted);
 	if (at->ours)
@@ -434,6 +438,7 @@ cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state)
 
 	Assert(cvg_states_few() && !cvg_waiting_any(&waiting));
 	own.writes++;
+	cvg_arm(CVG_ON_ROWS);
 
 	/* in the order of find_stored() */
 	if (cvg_single_add(&wanted, state, &added) &&

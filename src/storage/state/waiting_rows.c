@@ -18,6 +18,7 @@
 #include "access/xact.h"
 #include "common/hashfn.h"
 #include "miscadmin.h"
+#include "node/backend/arming.h"
 #include "storage/state/waiting_rows.h"
 #include "utils/memutils.h"
 
@@ -210,6 +211,7 @@ cvg_waiting_add(CvgWaiting *p, Oid relid, int64 keyhash, CvgSlice key, CvgSlice 
 	if (p->n > 1 && IS_AFTER(row - 1, row))
 		p->unordered = true;
 	p->nlive++;
+	cvg_arm(CVG_ON_ROWS);
 	return true;
 }
 

@@ -140,7 +140,10 @@ drop_entry(RelEntry *entry)
 			(void) hash_search(sources, &use->source->key, HASH_REMOVE, NULL);
 	}
 	if (entry->rel != NULL)
+	{
+		cvg_arm(CVG_ON_ROWS);
 		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
+	}
 	last_entry = NULL;
 	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
@@ -239,6 +242,7 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 void
 cvg_relcache_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(stale_contexts != NULL && !MemoryContextIsEmpty(stale_contexts));
 	if (stale_contexts != NULL)
 		MemoryContextDeleteChildren(stale_contexts);
 }
@@ -561,6 +565,7 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	CvgRel	   *rel = NULL;
 	RelEntry   *entry;
 
+	cvg_arm(CVG_ON_ROWS);
 	Assert(IsTransactionState());
 	if (OidIsValid(rootid))
 	{

@@ -111,6 +111,7 @@ cvg_repack_log_later(Relation rel, ItemPointer tid)
 	version = palloc_object(RowVersion);
 	*version = (RowVersion) {RelationGetRelid(rel), *tid};
 	unlogged = lappend(unlogged, version);
+	cvg_arm(CVG_ON_DDL);
 	MemoryContextSwitchTo(caller);
 }
 
@@ -141,6 +142,7 @@ log_if_current(RowVersion *version)
 void
 cvg_repack_before_commit(void)
 {
+	CVG_ASSERT_ARMED(unlogged != NIL);
 	foreach_ptr(RowVersion, version, unlogged)
 		log_if_current(version);
 }
@@ -149,5 +151,6 @@ cvg_repack_before_commit(void)
 void
 cvg_repack_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(unlogged != NIL);
 	unlogged = NIL;
 }

@@ -83,6 +83,7 @@ cvg_deleters_join(CvgDb *db, Oid relid)
 	pg_atomic_fetch_add_u64(&counters(db)[i], 1);
 	own.db = db;
 	own.joined |= UINT64CONST(1) << i;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 /*
@@ -116,6 +117,7 @@ cvg_deleters_note_look(CvgDb *db, Oid relid)
 		return;
 	own.seen[i] = read_counter(db, i);
 	own.looked |= UINT64CONST(1) << i;
+	cvg_arm(CVG_ON_ROWS);
 }
 
 /*
@@ -135,6 +137,7 @@ cvg_deleters_since_look(CvgDb *db, Oid relid)
 void
 cvg_deleters_at_end(CvgXactEnd end)
 {
+	CVG_ASSERT_ARMED(own.joined != 0 || own.looked != 0);
 	for (int i = 0; own.joined != 0; i++, own.joined >>= 1)
 	{
 		if (own.joined & 1)

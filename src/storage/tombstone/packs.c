@@ -17,6 +17,7 @@
 #include "access/tableam.h"
 #include "common/pg_prng.h"
 #include "miscadmin.h"
+#include "node/backend/arming.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/shmem.h"
@@ -532,6 +533,7 @@ take_in_hand(const Pack *pack, uint64 calm)
 	{
 		*known = (KnownPack) {*name, list_length(own.numbered)};
 		own.numbered = lappend(own.numbered, known);
+		cvg_arm(CVG_ON_ROWS);
 	}
 
 	/* cvg_waiting_memory() is the limit for such caches, derived from maintenance_work_mem */
@@ -718,6 +720,7 @@ insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body
 void
 cvg_packs_commit(void)
 {
+	CVG_ASSERT_ARMED(own.wrote || own.numbered != NIL);
 	if (own.wrote)
 	{
 		pg_atomic_fetch_add_u64(&cvg_shared->packers, 1);
@@ -805,6 +808,7 @@ cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
 	{
 		insert_row(&name, 0, i, rows[0]->keyhash, cvg_buf_slice(&body));
 		own.wrote = true;
+		cvg_arm(CVG_ON_ROWS);
 		own.gaps[name.layer].relid = InvalidOid;
 	}
 	cvg_buf_free(&body);

@@ -255,6 +255,7 @@ cvg_tombstones_write(void)
 void
 cvg_shelves_before_commit(void)
 {
+	CVG_ASSERT_ARMED(cvg_waiting_any(&waiting));
 	if (cvg_waiting_any(&waiting) && cvg_extension_exists())
 		cvg_tombstones_write();
 	cvg_packs_commit();
