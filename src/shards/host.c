@@ -228,7 +228,7 @@ cvg_shard_host_tend(CvgDb *db, const char *conninfo)
 		cvg_sql_begin();
 		if (!cvg_shard_node_is_active(db))
 			verdict = CVG_HOST_ELSEWHERE;
-		else if (cvg_all_run(db, CVG_RELEASE(0, 7, 0), NULL))
+		else if (cvg_all_have(db, CVG_CAP_SHARD_HOSTS, NULL))
 			verdict = take_step(db, conninfo, &ticket);
 		else					/* older members cannot take part, so any node will do */
 			verdict = cvg_ready ? CVG_HOST_HERE : CVG_HOST_ELSEWHERE;

@@ -27,7 +27,7 @@ CREATE FUNCTION converge_internal.note_shard_place(conninfo text, place int4) RE
 DECLARE
     node text := current_setting('converge.node_name');
 BEGIN
-    IF place BETWEEN 1 AND 255 AND converge.all_run('0.7.0')
+    IF place BETWEEN 1 AND 255 AND converge_internal.all_have('shard_hosts')
         AND EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = 'converge_shards'
             AND pg_has_role(SESSION_USER, n.nspowner, 'USAGE'))
         AND EXISTS (SELECT FROM converge.shards s

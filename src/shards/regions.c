@@ -85,7 +85,7 @@ CVG_FUNCTION(make_subscribed_copy)
 				 errhint("Name the partitioned table instead.")));
 	relation_close(rel, AccessShareLock);
 	if (enable)
-		cvg_require_release(cvg_db(), CVG_RELEASE(0, 6, 0), "cannot make a subscribed copy");
+		cvg_require_of_all(cvg_db(), CVG_CAP_SUBSCRIBED_COPIES, "cannot make a subscribed copy");
 
 	outer = cvg_as_owner_begin(owner);
 	SPI_connect();

@@ -25,6 +25,7 @@
 #include "foreign/foreign.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/scope.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
@@ -104,13 +105,6 @@ cvg_router_of(Oid relid, char relkind)
 	else if (relkind != RELKIND_PARTITIONED_TABLE)
 		return InvalidOid;
 	return cvg_is_router(relid) ? relid : InvalidOid;
-}
-
-/* Does the database have the SQL objects that this file needs? */
-static bool
-has_sql_objects(void)
-{
-	return cvg_internal_view_exists("router_session");
 }
 
 /* Return the shared state of this database, or NULL if it has none. */
@@ -198,7 +192,8 @@ is_outdated(Relation router, Relation table)
 	uint64		hash = add_definition(add_definition(0, router), table);
 	bool		result;
 
-	if (!has_sql_objects() || (routers != NULL && routers->matches[hash % NUM_MATCHES] == hash))
+	if (!cvg_installed(CVG_CAP_ROUTER_SESSIONS) ||
+		(routers != NULL && routers->matches[hash % NUM_MATCHES] == hash))
 		return false;
 	PushActiveSnapshot(GetLatestSnapshot());
 	result = cvg_trusted_sql("SELECT FROM converge_internal.routers r,"
@@ -429,8 +424,9 @@ cvg_shards_are_tended(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	return db != NULL && db->ready && has_sql_objects() && !cvg_has_dump_settings() &&
-		cvg_shard_node_is_active(db) && cvg_shard_map_conninfo() != NULL;
+	return db != NULL && db->ready && cvg_installed(CVG_CAP_ROUTER_SESSIONS) &&
+		!cvg_has_dump_settings() && cvg_shard_node_is_active(db) &&
+		cvg_shard_map_conninfo() != NULL;
 }
 
 /* May this database be a node of a shard?  The answer is quick. */

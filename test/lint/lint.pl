@@ -323,7 +323,7 @@ check('what differs between server versions is called by its name in src/node/co
 # the text of a statement.  The others call its functions.
 my (%table, %known_to, @shared);
 $table{$_} = 1 for map { slurp($_) =~ /^CREATE TABLE converge\.(\w+)/mg } files(qr/\.sql$/, 'src');
-for my $file (grep { !m{^src/node/catalog/meta\.} } @c)
+for my $file (grep { !m{^src/node/catalog/(meta|capability_list)\.} } @c)
 {
 	my $code = $text{$file} =~ s{/\*.*?\*/}{}gsr;
 	my @names = map { lc } $code =~ /\bCVG_T_(\w+)/g;
@@ -483,6 +483,19 @@ check('META.json has the version of the control file',
 	($meta // '') eq $extversion ? () : 'META.json: ' . ($meta // 'none') . ", control file: $extversion");
 check('CHANGELOG.md starts with the version of the control file',
 	($changelog // '') eq $extversion ? () : 'CHANGELOG.md: ' . ($changelog // 'none') . ", control file: $extversion");
+
+# All other code asks for a capability by its name.  converge.all_run() gets its release from a user,
+# and tools.c looks for a view whose name it computes.
+my $knows_releases = qr{^src/(upgrade/|node/catalog/(capabilit\w+|versions|meta)\.|core/log/wire\.)};
+my $release_test = qr/\bCVG_RELEASE\w*|\bcvg_all_run|\bcvg_release_parse|\brelease ([<>]=?|[=!]=) (?!0\b)/;
+my $object_probe = qr/\bcvg_table_exists|\bcvg_internal_view_exists|OidIsValid\(cvg_relation_named\(CVG_SCHEMA/;
+my @askers = grep { !/$knows_releases/ } @c;
+my @sql_askers = grep { !/$knows_releases/ } files(qr/\.sql$/, 'src');
+check('release numbers are tested only by way of src/node/catalog/capability_list.h',
+	(grep { $code{$_} =~ $release_test && $_ ne 'src/api/node/node.c' } @askers),
+	(grep { slurp($_) =~ /\ball_run\('|\b(release|extversion) [<>]=? ['1-9]/ } @askers, @sql_askers));
+check('objects of newer releases are looked for only by cvg_installed()',
+	grep { $code{$_} =~ $object_probe && !m{/(internal_schema|ddl/tools)\.c$} } @askers);
 
 # Users have these scripts, so the commit that adds one is the last to touch it.
 check('the scripts in sql/released/ do not change',

@@ -211,9 +211,3 @@ CVG_FUNCTION(is_application_table)
 	UnlockRelationOid(relid, AccessShareLock);
 	PG_RETURN_BOOL(result);
 }
-
-/* Return null.  The SQL objects of 0.4.0 name this function, until ALTER EXTENSION UPDATE. */
-CVG_FUNCTION(unite_commands)
-{
-	PG_RETURN_NULL();
-}

@@ -39,6 +39,7 @@
 #include "lib/qunique.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -53,12 +54,6 @@
 #include "storage/value/typeform.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
-
-/*
- * The first release that also returns the tombstone of a row that was inserted again with our
- * triggers disabled.
- */
-#define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)
 
 #define SCAN_MS			3600000 /* for the peer to read its table */
 #define AGAIN_MS		600000	/* for the peer to log rows again */
@@ -94,7 +89,7 @@ typedef struct CompareState
 	CvgConn    *conn;
 	instr_time	started;		/* when the lookups began; a wall clock could be set back */
 	HashedKeys	suspects;		/* rows that may differ and are not decided; hashes are 0 */
-	bool		vague;			/* the peer is, or may be, older than RELEASE_BESIDE */
+	bool		vague;			/* the peer may lack CVG_CAP_HIDDEN_TOMBSTONES */
 } CompareState;
 
 /* A batch of rows, as one of the two nodes has them. */
@@ -757,7 +752,8 @@ cvg_compare(void *comparison)
 	cvg_joining_refuse_compare(c.db);
 	out->rel = cvg_open_to_compare(out->relid);
 	out->info = cvg_rel(out->rel);
-	c.vague = !cvg_member_get(c.db, out->peer, &member) || member.release < RELEASE_BESIDE;
+	c.vague = !cvg_member_get(c.db, out->peer, &member) ||
+		!cvg_release_has(member.release, CVG_CAP_HIDDEN_TOMBSTONES);
 	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()",
 				 compare_connected, &c);
 	table_close(out->rel, NoLock);

@@ -172,7 +172,7 @@ CREATE VIEW converge_internal.group_description AS
             WHERE is_local) AS state,
         pg_get_userbyid(d.datdba) AS owner,
         current_setting('converge.replicate_ddl')::bool AS ddl,
-        converge.all_run('0.4.0') AS knows_witnesses,
+        converge_internal.all_have('witnesses') AS knows_witnesses,
         (SELECT jsonb_object_agg(name, value) FROM converge_internal.group_settings()) AS settings,
         c.commands,
         md5(c.commands::text || converge_internal.definitions()::text

@@ -20,6 +20,7 @@
 #include "group/majority/vote.h"
 #include "group/setup/setup.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -162,7 +163,7 @@ read_members(CvgDb *db, NodeRow *rows)
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 		strlcpy(row->name, m->node_name, CVG_NAME_LEN);
 		row->reachable = cvg_reported_lately(m->received_at);
-		row->release = m->release_at != 0 ? Max(m->release, CVG_RELEASE(0, 1, 0)) : -1;
+		row->release = m->release_at != 0 ? Max(m->release, CVG_FIRST_RELEASE) : -1;
 
 		/*
 		 * The lag is unknown if either node is a witness, and 0 if we have applied the member's
@@ -239,15 +240,11 @@ CVG_FUNCTION(stat_get_nodes)
 				lag_column(cvg_standing(db)->witness ? -1 : 0), cvg_col_bool(voter));
 	n = cvg_own_state() != CVG_NODE_LEFT ? read_members(db, rows) : 0;
 	for (const NodeRow *row = rows; row < rows + n; row++)
-	{
-		char	   *version = psprintf("%d.%d.%d", row->release / 1000000,
-									   row->release / 1000 % 1000, row->release % 1000);
-
 		cvg_put_row(fcinfo, cvg_col_text(row->name), cvg_col_bool(false),
 					cvg_col_text(row->reachable ? NULL : "unreachable"),
-					cvg_col_text(row->release >= 0 ? version : NULL), lag_column(row->lag_us),
+					cvg_col_text(row->release >= 0 ? cvg_release_name(row->release) : NULL),
+					lag_column(row->lag_us),
 					cvg_col_if(voter, BoolGetDatum(cvg_is_voter(row->name))));
-	}
 	return (Datum) 0;
 }
 

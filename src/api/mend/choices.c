@@ -150,21 +150,3 @@ CVG_FUNCTION(printed_choices)
 	append_choices(&lines, choices, relid);
 	return cvg_return_row(fcinfo, cvg_col_text(proven.data), cvg_col_text(lines.data));
 }
-
-/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
-CVG_FUNCTION(quarantine_commands)
-{
-	PG_RETURN_NULL();
-}
-
-/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
-CVG_FUNCTION(restore_commands)
-{
-	PG_RETURN_NULL();
-}
-
-/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
-CVG_FUNCTION(number_commands)
-{
-	PG_RETURN_NULL();
-}

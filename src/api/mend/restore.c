@@ -33,6 +33,7 @@
 #include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/sql/sql.h"
 #include "storage/log/attach.h"
@@ -82,7 +83,7 @@ find_lost(Oid relid, Jsonb *key)
 	AbsentRow	found = {0};
 	bool		isnull;
 
-	if (cvg_losses_exist() &&
+	if (cvg_installed(CVG_CAP_LOSSES) &&
 		cvg_sql(lost_row_query, "os", relid, cvg_json_text(JsonbPGetDatum(key))) > 0)
 	{
 		MemoryContextSwitchTo(caller.mcxt);

@@ -245,6 +245,14 @@ CVG_FUNCTION(all_run)
 	PG_RETURN_BOOL(cvg_all_run(cvg_db(), release, NULL));
 }
 
+/* Do all members have the capability of this name?  For our own SQL. */
+CVG_FUNCTION(all_have)
+{
+	CvgCapability capability = cvg_capability_named(text_to_cstring(PG_GETARG_TEXT_PP(0)));
+
+	PG_RETURN_BOOL(cvg_all_have(cvg_db(), capability, NULL));
+}
+
 /* ----------------------------------------------------------------
  *		Who may connect as a peer
  * ----------------------------------------------------------------

@@ -422,7 +422,7 @@ CVG_FUNCTION(set_copies)
 	(void) check_store(relid);
 	cvg_check_owner(relid);
 	copies = get_copies(fcinfo);
-	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot set the number of copies");
+	cvg_require_of_all(cvg_db(), CVG_CAP_COMMANDS, "cannot set the number of copies");
 	cvg_placement_set(cvg_placement_name(relid), copies);
 	PG_RETURN_VOID();
 }

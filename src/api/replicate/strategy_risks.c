@@ -50,7 +50,7 @@ cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function)
 	const CvgSought *doubt;
 
 	if (kind == CVG_STRATEGY_SET)
-		cvg_require_release(cvg_db(), CVG_RELEASE_SETS, "strategy \"set\" cannot be used");
+		cvg_require_of_all(cvg_db(), CVG_CAP_SET_STRATEGY, "strategy \"set\" cannot be used");
 	doubts = OidIsValid(function) ? cvg_objects_in_doubt(list_make1(&address), true) : NIL;
 	if (doubts == NIL)
 		return;

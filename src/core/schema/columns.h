@@ -31,9 +31,6 @@
 
 #include "core/log/entry.h"
 
-/* The first release that reads numbers, and names of types that say what a type is made of. */
-#define CVG_RELEASE_NUMBERS		CVG_RELEASE(0, 3, 0)
-
 /* A record in the history of a table: what one column has been since some time. */
 typedef struct CvgPastColumn
 {
@@ -82,9 +79,6 @@ extern uint32 cvg_past_unit(const CvgPastColumn *past, int npast, int attnum, Cv
  */
 extern void cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 						  const CvgPastColumn **then);
-
-/* The first release in which the key of a replicated table can change. */
-#define CVG_RELEASE_KEYS		CVG_RELEASE(0, 4, 0)
 
 /*
  * Did our table have the key of this definition at some time before its key last changed?  Only the

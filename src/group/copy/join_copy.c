@@ -30,6 +30,7 @@
 #include "group/copy/join_steps.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
@@ -262,7 +263,7 @@ copy_rows(CvgResync *rs, bool invalid)
 	bool		updated;
 
 	begin_step(rs);
-	updated = cvg_copying_exists();
+	updated = cvg_installed(CVG_CAP_BULK_COPY);
 	commit_step(rs);
 	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",
 													CVG_JOIN_ANSWER_MS)))

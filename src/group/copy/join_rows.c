@@ -31,6 +31,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/temp_file.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/dumped_schema.h"
@@ -270,7 +271,7 @@ static void
 check_schema(CvgJoinReader *t)
 {
 	/* older SQL objects, which lack converge.roster, have no record of the dump either */
-	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
+	const char *id = cvg_installed(CVG_CAP_ROSTER) ? cvg_schema_surplus_command() : NULL;
 
 	if (id == NULL)
 		return;
@@ -586,7 +587,7 @@ schema_is_moving(CvgResync *rs)
 	bool		is_moving;
 
 	cvg_sql_begin();
-	is_moving = cvg_roster_exists() && cvg_schema_is_moving();
+	is_moving = cvg_installed(CVG_CAP_ROSTER) && cvg_schema_is_moving();
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
 	return is_moving;

@@ -32,6 +32,7 @@
 #include "group/copy/load_states.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/resyncs.h"
@@ -201,7 +202,8 @@ cvg_finish_filled_tables(void)
 {
 	List	   *loaded = NIL;
 
-	foreach_ptr(CvgCopiedTable, table, cvg_copying_exists() ? cvg_copied_tables(false) : NIL)
+	foreach_ptr(CvgCopiedTable, table,
+				cvg_installed(CVG_CAP_BULK_COPY) ? cvg_copied_tables(false) : NIL)
 	{
 		if (!table->spooled)
 			loaded = lappend_oid(loaded, table->relid);

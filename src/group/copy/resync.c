@@ -26,6 +26,7 @@
 #include "group/copy/resync.h"
 #include "node/backend/errors.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/member_slots.h"
@@ -220,7 +221,7 @@ load_spool(CvgResync *rs)
 
 	rs->has_spool = false;
 	cvg_sql_begin();
-	exists = cvg_resyncs_exist();
+	exists = cvg_installed(CVG_CAP_RESYNCS);
 	foreach_ptr(char, peer, exists ? cvg_resyncs_unfinished() : NIL)
 	{
 		CvgResyncRow other;

@@ -344,7 +344,7 @@ forget_bids(CvgDb *db)
 
 	Assert(mark.at != 0);
 	cvg_sql_begin();
-	n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
+	n = cvg_installed(CVG_CAP_BIDS) ? cvg_bids_oldest(&oldest) : 0;
 	if (n > 0)
 	{
 		cvg_votes_lock();

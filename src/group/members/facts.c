@@ -135,7 +135,7 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		return;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
-	due = member != NULL && member->release >= CVG_RELEASE_INBOUND &&
+	due = member != NULL && cvg_release_has(member->release, CVG_CAP_INBOUND_PEERS) &&
 		(member->server_pid == 0 ||
 		 cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
 	LWLockRelease(&db->lock);

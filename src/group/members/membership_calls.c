@@ -226,7 +226,7 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_sql_begin();
-	if (cvg_roster_exists())
+	if (cvg_installed(CVG_CAP_ROSTER))
 		request = MemoryContextStrdup(mcxt, cvg_gossip_request(db));
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
@@ -653,7 +653,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return describe_group(db);
 	if (strcmp(action, "commands") == 0)
 		return cvg_commands_not_pending();
-	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())
+	if (strcmp(action, "undumped") == 0 && cvg_installed(CVG_CAP_UNDUMPED))
 		return cvg_undumped_describe();
 	if (strcmp(action, "reserve") == 0)
 		return reserve(db, name, request);

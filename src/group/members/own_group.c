@@ -132,7 +132,7 @@ cvg_group_id_agree(const char *facts)
 	theirs = cvg_json_get(facts, "group_id");
 	if (theirs != NULL)
 		update_id(theirs, cvg_own_state() == CVG_NODE_ACTIVE &&
-				  cvg_internal_view_exists("group_ids"));
+				  cvg_installed(CVG_CAP_GROUP_ID));
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 }

@@ -29,12 +29,6 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
-bool
-cvg_undumped_exists(void)
-{
-	return cvg_internal_view_exists("extension_tables");
-}
-
 /* Return a column of an SPI result as text.  Later statements may have replaced SPI_tuptable. */
 static char *
 text_at(const SPITupleTable *result, uint64 row, int column)

@@ -10,9 +10,6 @@
 
 #include "node/compat.h"
 
-/* Does the database have the views that these functions need?  It has from 0.5.0 on. */
-extern bool cvg_undumped_exists(void);
-
 /* Return a member's answer to the membership request "undumped", as JSON. */
 extern char *cvg_undumped_describe(void);
 

@@ -411,7 +411,7 @@ CVG_FUNCTION(set_id_share_range)
 							cvg_share_range_to_text(range), own.total),
 					 errhint("Call converge.own_sequences() on every node first, with a total of "
 							 "at least %d.", range.last)));
-		cvg_require_release(db, CVG_RELEASE_SHARE_RANGES, "cannot set a range of sequence offsets");
+		cvg_require_of_all(db, CVG_CAP_SHARE_RANGES, "cannot set a range of sequence offsets");
 		number = share_in_range(db, own, range);
 	}
 	cvg_share_range_store(range);

@@ -36,6 +36,7 @@
 #include "group/setup/setup.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -296,7 +297,7 @@ cvg_copy_undumped(const char *peer, const char *conninfo)
 	ErrorData  *error;
 	char	   *answer;
 
-	if (!cvg_undumped_exists())
+	if (!cvg_installed(CVG_CAP_UNDUMPED))
 		return;
 	answer = cvg_membership_ask(peer, conninfo,
 								cvg_membership_request("undumped", cvg_node_name, NULL), &error);

@@ -25,6 +25,7 @@
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "group/setup/setup.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
@@ -220,6 +221,6 @@ cvg_group_utility(CvgUtility *u)
 		lock_for_peer(u);
 	else
 		cvg_utility_go_on(u);
-	if (restoring && cvg_roster_exists())
+	if (restoring && cvg_installed(CVG_CAP_ROSTER))
 		cvg_schema_note_restore();
 }

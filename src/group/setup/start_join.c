@@ -19,6 +19,7 @@
 #include "group/setup/start_join.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -247,8 +248,9 @@ CVG_FUNCTION(join)
 	conninfo = cvg_peer_conninfo(peer, false);
 
 	/* a dump brings the sequences of the peer, with its sequence offset */
-	if (cvg_exchange && peer_answers(peer, conninfo, PG_GETARG_BOOL(1)) && cvg_roster_exists() &&
-		cvg_own_numbers().number == 0 && !TransactionIdIsValid(GetTopTransactionIdIfAny()))
+	if (cvg_exchange && peer_answers(peer, conninfo, PG_GETARG_BOOL(1)) &&
+		cvg_installed(CVG_CAP_ROSTER) && cvg_own_numbers().number == 0 &&
+		!TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		cvg_group_run(fcinfo, CVG_TASK_ID_SHARE);
 	cvg_join_request(db, peer);
 	if (PG_GETARG_BOOL(1))

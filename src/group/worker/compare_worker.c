@@ -80,8 +80,8 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
 
 		/* an older release does not ignore a resent delete that it has already forgotten */
-		if (!peer->in_use || peer->state != CVG_PEER_STREAMING ||
-			member == NULL || member->witness || member->release < CVG_RELEASE_AGAIN)
+		if (!peer->in_use || peer->state != CVG_PEER_STREAMING || member == NULL ||
+			member->witness || !cvg_release_has(member->release, CVG_CAP_RESENT_TOMBSTONES))
 			continue;
 
 		/* reservoir sampling: each candidate has the same chance */

@@ -416,7 +416,7 @@ takes_part(CvgDb *db)
 
 	/* an unlisted node is a member that was configured manually */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) && !cvg_standing(db)->leaving &&
-		cvg_join_state(db) == CVG_JOIN_NONE && cvg_all_run(db, CVG_RELEASE_FORGETTING, NULL) &&
+		cvg_join_state(db) == CVG_JOIN_NONE && cvg_all_have(db, CVG_CAP_FORGETTING, NULL) &&
 		!cvg_change_quarantine_any(db);
 }
 
@@ -464,7 +464,7 @@ cvg_forgetting_tend(CvgDb *db)
 	cvg_sql_begin();
 
 	/* try again at the next call if a migration has the lock, or records remain to be indexed */
-	more = cvg_record_keys_exist() &&
+	more = cvg_installed(CVG_CAP_RECORD_KEYS) &&
 		(!cvg_lock(CVG_LOCK_MIGRATIONS, 0, false) || cvg_record_index_advance() ||
 		 (takes_part(db) && run_round(db, &done)));
 	cvg_sql_end();

@@ -205,7 +205,7 @@ cvg_listener_run(CvgDb *db)
 	if (heard != NIL && cvg_join_state(db) == CVG_JOIN_NONE)
 	{
 		cvg_sql_begin();
-		if (cvg_all_run(db, CVG_RELEASE_NOTICES, NULL))
+		if (cvg_all_have(db, CVG_CAP_NOTICES, NULL))
 		{
 			foreach_ptr(Channel, channel, heard)
 				send_notices(db->node_name, channel);

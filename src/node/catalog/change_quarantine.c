@@ -13,6 +13,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
@@ -37,19 +38,6 @@ cvg_retry_requests(CvgDb *db)
 {
 	Assert(LWLockHeldByMe(&db->lock));
 	return cvg_db_area(&area, db);
-}
-
-/* Return the OID of converge.change_quarantine, or InvalidOid if it does not exist. */
-static Oid
-table_oid(void)
-{
-	return cvg_relation_named(CVG_SCHEMA, "change_quarantine");
-}
-
-bool
-cvg_change_quarantine_exists(void)
-{
-	return OidIsValid(table_oid());
 }
 
 bool
@@ -77,7 +65,7 @@ bool
 cvg_change_quarantine_concerns(Oid rootid)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = !cvg_change_quarantine_exists() ? 0 :
+	uint64		n = !cvg_installed(CVG_CAP_CHANGE_QUARANTINE) ? 0 :
 		cvg_sql("SELECT DISTINCT descriptor FROM converge.change_quarantine", "");
 	bool		found = false;
 
@@ -189,7 +177,7 @@ cvg_change_quarantine_remove(int64 id)
 void
 cvg_change_quarantine_clear(void)
 {
-	if (cvg_change_quarantine_exists())
+	if (cvg_installed(CVG_CAP_CHANGE_QUARANTINE))
 		(void) cvg_trusted_sql("DELETE FROM converge.change_quarantine", "");
 }
 
@@ -201,7 +189,7 @@ cvg_change_quarantine_read_limits(CvgOriginSlot *slots, int nslots)
 
 	for (int i = 0; i < nslots; i++)
 		slots[i].horizon_limit = 0;
-	if (!cvg_change_quarantine_exists())
+	if (!cvg_installed(CVG_CAP_CHANGE_QUARANTINE))
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT origin, min(horizon) FROM converge.change_quarantine GROUP BY origin", "");
@@ -226,7 +214,7 @@ void
 cvg_change_quarantine_lift_limits(CvgDb *db)
 {
 	CvgOriginSlot *slots = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
-	Oid			relid = table_oid();
+	Oid			relid = cvg_relation_named(CVG_SCHEMA, "change_quarantine");
 	int			nslots;
 
 	if (OidIsValid(relid) && !ConditionalLockRelationOid(relid, ShareLock))

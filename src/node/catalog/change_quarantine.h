@@ -76,9 +76,6 @@ typedef struct CvgRetryRequests
 /* Request the shared memory.  Called from _PG_init(). */
 extern void cvg_change_quarantine_init(void);
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_change_quarantine_exists(void);
-
 /*
  * Might any changes be quarantined?  Reads only the limits in shared memory, and needs no
  * transaction.

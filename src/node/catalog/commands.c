@@ -16,6 +16,7 @@
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
@@ -138,8 +139,7 @@ cvg_command_stamp(const char *id)
 bool
 cvg_command_was_seen(const char *id)
 {
-	/* that table is missing before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "seen_until")))
+	if (!cvg_installed(CVG_CAP_FORGETTING))
 		return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
 	return cvg_trusted_indexed_sql("SELECT FROM converge.seen_commands WHERE id = $1"
 								   " UNION ALL SELECT FROM converge.seen_until"
@@ -294,15 +294,9 @@ cvg_command_results_trim(CvgStamp until)
  */
 
 bool
-cvg_common_objects_known(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "common_objects"));
-}
-
-bool
 cvg_common_object_exists(Oid classid, Oid objid)
 {
-	return cvg_common_objects_known() &&
+	return cvg_installed(CVG_CAP_COMMON_OBJECTS) &&
 		cvg_trusted_indexed_sql("SELECT FROM converge.common_objects "
 								"WHERE objid = $2 AND classid = $1",
 								"oo", classid, objid) > 0;
@@ -318,7 +312,7 @@ objects_sql(const char *query, List *objects, bool flag)
 	List	   *classes = NIL;
 	List	   *oids = NIL;
 
-	if (objects == NIL || !cvg_common_objects_known())
+	if (objects == NIL || !cvg_installed(CVG_CAP_COMMON_OBJECTS))
 		return;
 	foreach_ptr(ObjectAddress, object, objects)
 	{

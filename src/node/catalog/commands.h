@@ -126,12 +126,9 @@ extern bool cvg_command_was_written;
 extern bool cvg_commands_are_all_from(const char *node, TimestampTz since);
 
 /*
- * Does converge.common_objects exist?  Before ALTER EXTENSION UPDATE it does not; the functions
- * below then treat it as empty, and change nothing.  schema/send/command_objects.c uses them.
+ * Is this object known to exist on all nodes?  Without CVG_CAP_COMMON_OBJECTS none is, and the
+ * functions below change nothing.
  */
-extern bool cvg_common_objects_known(void);
-
-/* Is this object known to exist on all nodes? */
 extern bool cvg_common_object_exists(Oid classid, Oid objid);
 
 /*

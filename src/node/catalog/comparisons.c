@@ -19,6 +19,7 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -44,19 +45,13 @@ enum
 	LOCAL_WRITES_AS_REPLICA
 };
 
-bool
-cvg_local_writes_exist(void)
-{
-	return cvg_table_exists(CVG_T_LOCAL_WRITES);
-}
-
 void
 cvg_local_write_record(Oid relid, bool as_replica)
 {
 	bool		found = false;
 	Relation	rel;
 
-	if (!cvg_local_writes_exist())
+	if (!cvg_installed(CVG_CAP_LOCAL_WRITES))
 		return;
 	cvg_foreach_row(rows, CVG_T_LOCAL_WRITES, InvalidOid, RowExclusiveLock)
 		found |= DatumGetObjectId(cvg_rows_get(&rows, LOCAL_WRITES_RELID)) == relid &&
@@ -81,7 +76,7 @@ cvg_local_write_record(Oid relid, bool as_replica)
 static void
 forget_local_writes(Oid relid)
 {
-	if (cvg_local_writes_exist())
+	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_trusted_sql("DELETE FROM converge.local_writes "
 						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
 }
@@ -91,11 +86,11 @@ cvg_comparison_is_due(int interval_s)
 {
 	List	   *tables = cvg_registered_tables();
 
-	if (!cvg_table_exists(CVG_T_COMPARISONS))
+	if (!cvg_installed(CVG_CAP_COMPARISONS))
 		return false;
 	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", tables);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
-	if (cvg_local_writes_exist())
+	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
 			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
@@ -105,7 +100,7 @@ cvg_comparison_is_due(int interval_s)
 TimestampTz
 cvg_oldest_comparison(void)
 {
-	if (!cvg_table_exists(CVG_T_COMPARISONS))
+	if (!cvg_installed(CVG_CAP_COMPARISONS))
 		return 0;
 	cvg_sql("SELECT coalesce(pg_catalog.min(compared_at), pg_catalog.now()) "
 			"FROM converge.comparisons", "");
@@ -208,7 +203,7 @@ cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
 void
 cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n)
 {
-	if (!cvg_table_exists(CVG_T_COMPARISONS))
+	if (!cvg_installed(CVG_CAP_COMPARISONS))
 		return;
 	cvg_trusted_sql("DELETE FROM converge.found_differences "
 					"WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",

@@ -81,9 +81,6 @@ extern void cvg_comparison_of_row(Oid relid, const char *peer, const char *key, 
  */
 extern void cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n);
 
-/* Is there a table converge.local_writes?  It comes with the SQL objects of 0.6.0. */
-extern bool cvg_local_writes_exist(void);
-
 /*
  * Record a write to a replicated table that will not be sent to other nodes, because of
  * session_replication_role (as_replica) or of disabled triggers.  The record lasts until the table

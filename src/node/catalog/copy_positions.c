@@ -13,6 +13,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/copy_positions.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -32,16 +33,10 @@
 static const char *const stage_names[] = {"rows", "indexes", "done"};
 
 bool
-cvg_copying_exists(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "copy_positions"));
-}
-
-bool
 cvg_copying_read(CvgCopyingRow *copying)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	bool		found = cvg_copying_exists() &&
+	bool		found = cvg_installed(CVG_CAP_BULK_COPY) &&
 		cvg_sql("SELECT basis, first, placed FROM converge.copying", "") > 0;
 
 	MemoryContextSwitchTo(caller.mcxt);

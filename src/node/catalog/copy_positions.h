@@ -54,9 +54,6 @@ typedef struct CvgCopiedTable
 	int64		work_done;
 } CvgCopiedTable;
 
-/* Do the tables exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_copying_exists(void);
-
 /* Read the row of converge.copying.  Returns false if no copy in parts is under way. */
 extern bool cvg_copying_read(CvgCopyingRow *copying);
 

@@ -66,12 +66,6 @@ enum
 	COLUMN_NUMBER				/* since 0.3.0 */
 };
 
-bool
-cvg_history_has_columns(void)
-{
-	return cvg_table_exists(CVG_T_COLUMN_HISTORY);
-}
-
 CvgPastColumn *
 cvg_history_columns(Oid rootid, int *n)
 {
@@ -154,8 +148,8 @@ cvg_history_uses_numbers(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	/* cvg_all_run(): do all nodes of the group run that release, or a later one? */
-	return db != NULL && cvg_history_has_columns() && cvg_all_run(db, CVG_RELEASE_NUMBERS, NULL);
+	return db != NULL && cvg_installed(CVG_CAP_COLUMN_HISTORY) &&
+		cvg_all_have(db, CVG_CAP_NUMBERS, NULL);
 }
 
 bool
@@ -165,7 +159,7 @@ cvg_history_has_numbers(Oid rootid)
 	CvgPastColumn *columns;
 	int			n;
 
-	if (!cvg_history_has_columns())
+	if (!cvg_installed(CVG_CAP_COLUMN_HISTORY))
 		return false;
 	for (n = cvg_history_names(rootid, &names); n > 0; n--)
 	{
@@ -363,7 +357,7 @@ enum
 static char *
 gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 {
-	if (!cvg_table_exists(CVG_T_GONE_TABLES))
+	if (!cvg_installed(CVG_CAP_GONE_TABLES))
 		return NULL;
 	return cvg_trusted_text(query, "ssl", cvg_slice_string(schema), cvg_slice_string(table), stamp);
 }
@@ -371,7 +365,7 @@ gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 bool
 cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
-	return cvg_table_exists(CVG_T_GONE_TABLES) &&
+	return cvg_installed(CVG_CAP_GONE_TABLES) &&
 		cvg_trusted_indexed_sql("SELECT FROM converge.gone_tables WHERE " GONE_NAME, "ss",
 								cvg_slice_string(schema), cvg_slice_string(table)) > 0;
 }
@@ -454,7 +448,7 @@ read_name_records(CvgSlice schema, CvgSlice table, NameRecords which, CvgPastNam
 	int			n = 0;
 
 	*names = NULL;
-	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
+	if (!cvg_installed(CVG_CAP_TABLE_HISTORY))
 		return 0;
 	ScanKeyInit(&keys[0], TABLE_SCHEMA_NAME, BTEqualStrategyNumber, F_NAMEEQ,
 				cvg_name_datum(schema));
@@ -560,7 +554,7 @@ cvg_history_count_tables(void)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (get_attnum(cvg_table_oid(CVG_T_TABLE_HISTORY), "number") == InvalidAttrNumber)
+	if (!cvg_installed(CVG_CAP_NUMBERS))
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT relid::int8, schema_name::text, table_name::text, counted "
@@ -624,7 +618,7 @@ cvg_history_end(Oid rootid)
 {
 	CvgStamp	stamp;
 
-	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
+	if (!cvg_installed(CVG_CAP_TABLE_HISTORY))
 		return;
 	stamp = cvg_history_now();
 	changes_recorded++;

@@ -39,9 +39,6 @@
  */
 extern uint64 cvg_history_changes(void);
 
-/* Does converge.column_history exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_history_has_columns(void);
-
 /* Return all records of a table's columns, and set *n to their number.  NULL if there are none. */
 extern CvgPastColumn *cvg_history_columns(Oid rootid, int *n);
 

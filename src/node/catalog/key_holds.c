@@ -115,7 +115,7 @@ cvg_key_holds_refresh(CvgDb *db)
 	bool		any = false;
 
 	if (cvg_db_turn_unlocked(db)->no_key_holds ||
-		(cvg_table_exists(CVG_T_KEY_HOLDS) &&
+		(cvg_installed(CVG_CAP_KEY_CHANGES) &&
 		 !ConditionalLockRelationOid(cvg_table_oid(CVG_T_KEY_HOLDS), ShareLock)))
 		return;
 	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, InvalidOid, AccessShareLock)
@@ -141,7 +141,7 @@ cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp)
 void
 cvg_key_holds_forget(Oid rootid)
 {
-	if (cvg_table_exists(CVG_T_KEY_HOLDS))
+	if (cvg_installed(CVG_CAP_KEY_CHANGES))
 		cvg_rows_delete_all(CVG_T_KEY_HOLDS, rootid);
 }
 

@@ -17,6 +17,7 @@
 #include "commands/sequence.h"
 #include "core/row/rowstate.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -42,12 +43,6 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_COLUMN_DROPPED] = "column_dropped",
 	[CVG_LOSS_TABLE_DROPPED] = "table_dropped"
 };
-
-bool
-cvg_losses_exist(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "loss_log"));
-}
 
 /* Return a text Datum for CVG_ROW(), or 0, which becomes NULL, for a null pointer. */
 static Datum
@@ -90,7 +85,7 @@ cvg_loss_record(const CvgLoss *loss)
 	int64		id;
 
 	Assert((size_t) loss->kind < lengthof(kind_names));
-	if (!cvg_losses_exist())
+	if (!cvg_installed(CVG_CAP_LOSSES))
 		return 0;
 
 	/* avoid SPI: with hot rows, every other change can be a loss */
@@ -144,7 +139,7 @@ recorded_deletes(const char *where, Oid relid)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_losses_exist())
+	if (!cvg_installed(CVG_CAP_LOSSES))
 		return NIL;
 	caller = cvg_trusted_begin();
 	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts,"
@@ -201,22 +196,15 @@ cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
 	return found != NIL ? ((CvgRecordedDelete *) linitial(found))->texts : (Datum) 0;
 }
 
-/* Return the OID of converge.united_changes, which is invalid before ALTER EXTENSION UPDATE. */
-static Oid
-united_changes_table(void)
-{
-	return cvg_relation_named(CVG_SCHEMA, "united_changes");
-}
-
 void
 cvg_united_changes_store(int64 loss_id, List *changes)
 {
 	int32		place = 0;
 	Relation	rel;
 
-	if (!OidIsValid(united_changes_table()))
+	if (!cvg_installed(CVG_CAP_UNITED_CHANGES))
 		return;
-	rel = table_open(united_changes_table(), RowExclusiveLock);
+	rel = table_open(cvg_relation_named(CVG_SCHEMA, "united_changes"), RowExclusiveLock);
 	foreach_ptr(CvgUnitedChange, change, changes)
 	{
 		place++;
@@ -269,7 +257,7 @@ cvg_united_changes_delete(int64 loss_id)
 bool
 cvg_losses_are_open(void)
 {
-	return cvg_losses_exist() &&
+	return cvg_installed(CVG_CAP_LOSSES) &&
 		cvg_trusted_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1", "") > 0;
 }
 
@@ -306,7 +294,7 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 void
 cvg_losses_follow_peer(const char *facts)
 {
-	if (cvg_losses_exist())
+	if (cvg_installed(CVG_CAP_LOSSES))
 		(void) cvg_sql("UPDATE converge.loss_log SET acknowledged = true WHERE id IN ("
 					   "  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
 					   "      a (name text, subject text, clock converge.vclock)"
@@ -327,13 +315,13 @@ delete_losses(const char *ids)
 		"DELETE FROM converge.united_changes WHERE loss_id = ANY (ARRAY(TABLE gone))";
 
 	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN (%s) RETURNING id) %s",
-					ids, OidIsValid(united_changes_table()) ? changes : "SELECT");
+					ids, cvg_installed(CVG_CAP_UNITED_CHANGES) ? changes : "SELECT");
 }
 
 void
 cvg_losses_trim(TimestampTz oldest, int limit)
 {
-	if (!cvg_losses_exist())
+	if (!cvg_installed(CVG_CAP_LOSSES))
 		return;
 	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE at < $1 AND (acknowledged"
 								 " OR dropped_table IS NULL"

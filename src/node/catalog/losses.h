@@ -74,9 +74,6 @@ typedef struct CvgLoss
 	Datum		numbered_key;	/* jsonb: the key of one of those rows */
 } CvgLoss;
 
-/* Does converge.loss_log exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_losses_exist(void);
-
 /* Insert the record of a loss, and return its id.  Returns 0 if the table does not exist. */
 extern int64 cvg_loss_record(const CvgLoss *loss);
 

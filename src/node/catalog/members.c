@@ -16,6 +16,7 @@
 #include "core/base/buf.h"
 #include "core/base/vclock.h"
 #include "node/backend/relcache_watch.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
@@ -60,7 +61,7 @@ cvg_former_rows(uint64 *n)
 {
 	CvgFormerRow *rows;
 
-	*n = cvg_table_exists(CVG_T_FORMER_MEMBERS) ?
+	*n = cvg_installed(CVG_CAP_FORMER_MEMBERS) ?
 		cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "") :
 		0;
 	rows = palloc(sizeof(CvgFormerRow) * (*n + 1));
@@ -73,7 +74,7 @@ cvg_former_rows(uint64 *n)
 void
 cvg_former_rows_write(const CvgFormerRow *rows, int n)
 {
-	if (!cvg_table_exists(CVG_T_FORMER_MEMBERS))
+	if (!cvg_installed(CVG_CAP_FORMER_MEMBERS))
 		return;
 	cvg_sql("DELETE FROM converge.former_members", "");
 	for (int i = 0; i < n; i++)
@@ -134,23 +135,13 @@ forget_definitions(Datum arg, int cacheid, uint32 hash)
 	changes++;
 }
 
-/*
- * Does converge.peer_facts have the columns that track definitions?  Not before ALTER EXTENSION
- * UPDATE.
- */
-static bool
-knows_definitions(void)
-{
-	return get_attnum(cvg_table_oid(CVG_T_PEER_FACTS), "settled") != InvalidAttrNumber;
-}
-
 const char *
 cvg_own_definitions(void)
 {
 	static bool registered = false;
 	uint64		now = changes;
 
-	if (!knows_definitions())
+	if (!cvg_installed(CVG_CAP_DEFINITION_FACTS))
 		return "null";
 	if (!registered)
 	{
@@ -178,14 +169,14 @@ cvg_own_definitions(void)
 void
 cvg_peer_facts_write(const char *node_name, const char *about)
 {
-	if (!cvg_table_exists(CVG_T_PEER_FACTS))
+	if (!cvg_installed(CVG_CAP_PEER_FACTS))
 		return;
 
 	/*
 	 * "settled" hashes the table definitions of both nodes; settled_since is when either last
 	 * changed
 	 */
-	if (knows_definitions())
+	if (cvg_installed(CVG_CAP_DEFINITION_FACTS))
 		(void)
 			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "
 					"settled_since) VALUES ($1, pg_catalog.clock_timestamp(), "
@@ -208,7 +199,7 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 bool
 cvg_peer_facts_have_table(const char *node_name, Oid relid)
 {
-	return cvg_table_exists(CVG_T_PEER_FACTS) &&
+	return cvg_installed(CVG_CAP_PEER_FACTS) &&
 		cvg_trusted_sql("SELECT FROM converge.peer_facts f, pg_class c, pg_namespace n"
 						" WHERE f.node_name = $1 AND c.oid = $2 AND n.oid = c.relnamespace"
 						"   AND f.about -> 'tables' ? format('%I.%I', n.nspname, c.relname)"

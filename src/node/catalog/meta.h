@@ -71,7 +71,7 @@ typedef enum CvgTable
 /* Is the extension installed in this database (as the transaction sees it)? */
 extern bool cvg_extension_exists(void);
 
-/* Does the table exist?  Those of a later version are missing until ALTER EXTENSION UPDATE. */
+/* Does the table exist?  Other files ask cvg_installed() (capabilities.h). */
 extern bool cvg_table_exists(CvgTable table);
 
 /* The OID of a table, and of the index to search it by (lock the table first).  ERROR if the extension is gone. */

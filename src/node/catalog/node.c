@@ -17,6 +17,7 @@
 #include "core/base/vclock.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
@@ -152,12 +153,6 @@ enum
 	NUMBERS_TOTAL
 };
 
-bool
-cvg_own_numbers_exist(void)
-{
-	return cvg_table_exists(CVG_T_OWN_NUMBERS);
-}
-
 CvgOwnNumbers
 cvg_own_numbers(void)
 {
@@ -168,7 +163,7 @@ cvg_own_numbers(void)
 	if (numbers_version == version)
 		return numbers;
 	memset(&numbers, 0, sizeof(numbers));
-	if (!cvg_extension_exists() || !cvg_own_numbers_exist())
+	if (!cvg_extension_exists() || !cvg_installed(CVG_CAP_OWN_NUMBERS))
 		return numbers;
 	cvg_rows_read(&rows, CVG_T_OWN_NUMBERS, NULL);
 	while (cvg_rows_next(&rows))
@@ -210,7 +205,7 @@ cvg_own_numbers_write(CvgOwnNumbers own)
 bool
 cvg_joining_read(CvgJoiningRow *joining)
 {
-	if (!cvg_table_exists(CVG_T_JOINING) ||
+	if (!cvg_installed(CVG_CAP_JOINING) ||
 		cvg_sql("SELECT peer, state OPERATOR(pg_catalog.=) 'catching up', last_seq, replica_id "
 				"FROM converge.joining WHERE ended_at IS NULL", "") == 0)
 		return false;

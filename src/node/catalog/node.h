@@ -84,9 +84,6 @@ typedef struct CvgOwnNumbers
 	int32		total;			/* how many offsets there are */
 } CvgOwnNumbers;
 
-/* Does converge.own_numbers exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_own_numbers_exist(void);
-
 /* Return the sequence offset that is stored for the current node name, or zeroes.  It is cached. */
 extern CvgOwnNumbers cvg_own_numbers(void);
 

@@ -15,6 +15,7 @@
 #include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "core/base/vclock.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
@@ -38,13 +39,6 @@
 	"kind <> 'migration' AND facts ->> 'table' = " other " ->> 'table'" \
 	" AND facts ->> 'schema' = " other " ->> 'schema'"
 
-/* Does converge.notes exist?  Not before ALTER EXTENSION UPDATE. */
-static bool
-table_exists(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "notes"));
-}
-
 void
 cvg_note_row_add(const char *id, const char *kind, const char *facts)
 {
@@ -65,7 +59,7 @@ read_rows(bool keep, const char *source, const char *first, const char *second)
 	List	   *rows = NIL;
 	CvgTrusted	caller;
 
-	if (!table_exists())
+	if (!cvg_installed(CVG_CAP_MIGRATIONS))
 		return NIL;
 	caller = cvg_trusted_begin_indexed();
 	CommandCounterIncrement();
@@ -242,7 +236,8 @@ cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
 const char *
 cvg_note_ids_query(void)
 {
-	return table_exists() ? "SELECT id FROM converge.notes" : "SELECT NULL WHERE false";
+	return cvg_installed(CVG_CAP_MIGRATIONS) ? "SELECT id FROM converge.notes" :
+											   "SELECT NULL WHERE false";
 }
 
 /* ----------------------------------------------------------------

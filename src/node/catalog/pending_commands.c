@@ -15,6 +15,7 @@
 
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
@@ -23,12 +24,6 @@
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 
-bool
-cvg_pending_exists(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "pending_commands"));
-}
-
 List *
 cvg_pending_all(void)
 {
@@ -36,7 +31,7 @@ cvg_pending_all(void)
 	CvgPendingCommand *last = NULL;
 	CvgTrusted	caller;
 
-	if (!cvg_pending_exists())
+	if (!cvg_installed(CVG_CAP_PENDING_COMMANDS))
 		return NIL;
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();

@@ -34,9 +34,6 @@ typedef struct CvgPendingCommand
 	bool		is_uncommitted; /* this transaction has queued it */
 } CvgPendingCommand;
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_pending_exists(void);
-
 /*
  * Return all pending commands (CvgPendingCommand *), in the order of the queue.  Sees the latest
  * committed rows, whatever the isolation level.

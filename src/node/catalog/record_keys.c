@@ -30,12 +30,6 @@ enum
 	KEYS_STAMP
 };
 
-bool
-cvg_record_keys_exist(void)
-{
-	return cvg_table_exists(CVG_T_RECORD_KEYS);
-}
-
 void
 cvg_record_key_add(uint64 key, CvgSlice origin, CvgStamp stamp)
 {

@@ -25,9 +25,6 @@
 /* Every record that has been indexed is listed under this key, too. */
 #define CVG_EVERY_RECORD	0
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_record_keys_exist(void);
-
 /* List a record under a key. */
 extern void cvg_record_key_add(uint64 key, CvgSlice origin, CvgStamp stamp);
 

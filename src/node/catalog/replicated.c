@@ -26,6 +26,7 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
@@ -538,8 +539,7 @@ cvg_uncaptured_note(Oid root)
 {
 	Relation	notes;
 
-	/* not there before ALTER EXTENSION UPDATE */
-	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_or_delete_uncaptured(root, false))
+	if (!cvg_installed(CVG_CAP_UNCAPTURED) || find_or_delete_uncaptured(root, false))
 		return;
 
 	/*
@@ -570,7 +570,7 @@ cvg_schema_note(Oid schema)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
+	if (!cvg_installed(CVG_CAP_REPLICATED_SCHEMAS))
 		return note;
 	caller = cvg_trusted_begin();
 	n = cvg_indexed_sql("SELECT e FROM converge.replicated_schemas s"
@@ -592,7 +592,7 @@ List *
 cvg_schemas_noted(void)
 {
 	List	   *names = NIL;
-	uint64		n = !cvg_table_exists(CVG_T_REPLICATED_SCHEMAS) ?
+	uint64		n = !cvg_installed(CVG_CAP_REPLICATED_SCHEMAS) ?
 		0 :
 		cvg_sql("SELECT nspname FROM converge.replicated_schemas JOIN pg_namespace ON oid = schema",
 				"");
@@ -619,7 +619,7 @@ cvg_schema_note_write(Oid schema, List *exclude)
 void
 cvg_schema_note_delete(Oid schema)
 {
-	if (cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
+	if (cvg_installed(CVG_CAP_REPLICATED_SCHEMAS))
 		(void) cvg_trusted_sql("DELETE FROM converge.replicated_schemas WHERE schema = $1", "o",
 							   schema);
 }

@@ -13,6 +13,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/reported_voters.h"
@@ -31,13 +32,6 @@
 	"   LEFT JOIN converge.reported_voters r USING (node_name)" \
 	" WHERE n IS NOT NULL AND node_name <> $2 AND n.stamp > coalesce(r.stamp, 0)" \
 	"   AND n.stamp <= $3 AND (n.recency, n.voters) IS DISTINCT FROM (r.recency, r.voters)"
-
-/* Does converge.reported_voters exist?  Not before ALTER EXTENSION UPDATE. */
-static bool
-table_exists(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "reported_voters"));
-}
 
 int64
 cvg_own_voters(CvgElectorate *voters)
@@ -60,7 +54,7 @@ cvg_own_voters(CvgElectorate *voters)
 char *
 cvg_reported_voters_read(CvgDb *db)
 {
-	if (!table_exists())
+	if (!cvg_installed(CVG_CAP_REPORTED_VOTERS))
 		return NULL;
 	/* our own report is not stored; own_voters() is cvg_own_voters() in SQL */
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT * FROM converge.reported_voters"
@@ -72,7 +66,7 @@ void
 cvg_reported_voters_merge(CvgDb *db, const char *reports)
 {
 	/* usually nothing is new, and then no lock is needed */
-	if (reports == NULL || !table_exists() ||
+	if (reports == NULL || !cvg_installed(CVG_CAP_REPORTED_VOTERS) ||
 		cvg_trusted_sql(NEWS, "ssl", reports, db->node_name, cvg_latest_stamp()) == 0)
 		return;
 	/* the roster's lock also serializes the writers of this table */

@@ -22,12 +22,6 @@
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};
 static const char *const reason_names[] = {"gap in the log", "damaged log", "join", "requested"};
 
-bool
-cvg_resyncs_exist(void)
-{
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "resync_spool"));
-}
-
 const char *
 cvg_resync_reason_name(CvgResyncReason reason)
 {

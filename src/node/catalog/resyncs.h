@@ -62,9 +62,6 @@ typedef struct CvgResyncRow
 	TimestampTz started_at;
 } CvgResyncRow;
 
-/* Do the tables exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_resyncs_exist(void);
-
 /* Read a peer's row, with its strings and bytes in mcxt.  Returns false if there is none. */
 extern bool cvg_resync_read(const char *peer, MemoryContext mcxt, CvgResyncRow *row);
 

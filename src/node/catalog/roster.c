@@ -13,6 +13,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -52,12 +53,6 @@ cvg_roster_lock(void)
 {
 	/* a heavyweight lock of our own; object 0 is for converge.members */
 	(void) cvg_lock(CVG_LOCK_MEMBERS, 1, true);
-}
-
-bool
-cvg_roster_exists(void)
-{
-	return cvg_extension_exists() && cvg_table_exists(CVG_T_ROSTER);
 }
 
 /* Does a column of the current row of a scan have this text? */
@@ -106,7 +101,7 @@ cvg_own_state(void)
 		return state;
 	if (!cvg_extension_exists())
 		return CVG_NODE_UNLISTED;
-	state = cvg_table_exists(CVG_T_ROSTER) ? read_own_state() : CVG_NODE_UNLISTED;
+	state = cvg_installed(CVG_CAP_ROSTER) ? read_own_state() : CVG_NODE_UNLISTED;
 	state_version = version;
 	return state;
 }
@@ -218,7 +213,7 @@ cvg_writes_reach_group(CvgDb *db)
 void
 cvg_check_runs_command(const char *id)
 {
-	if (cvg_roster_exists() &&
+	if (cvg_installed(CVG_CAP_ROSTER) &&
 		cvg_trusted_sql("SELECT FROM converge_internal.held_commands WHERE id = $1", "s", id) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -306,7 +301,7 @@ cvg_roster_witnesses(void)
 	List	   *names = NIL;
 	CvgRows		rows;
 
-	if (!cvg_roster_exists())
+	if (!cvg_installed(CVG_CAP_ROSTER))
 		return NIL;
 	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
 	while (cvg_rows_next(&rows))

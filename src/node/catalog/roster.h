@@ -21,9 +21,6 @@
 
 #include "node/shmem.h"
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_roster_exists(void);
-
 /*
  * Serialize the writers of the roster until the transaction ends, so that no sequence offset is
  * reserved twice.

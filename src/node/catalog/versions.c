@@ -18,14 +18,6 @@
  * run it too.  Otherwise each join, and each peer that is not up yet, would take the whole group
  * back to the formats and rules of 0.1.0.
  *
- * In a member's slot in shared memory, release_at is when it has stated its release, or 0.
- * cvg_member_votes() is true of any member that is not forgotten, and cvg_member_counts() also
- * leaves out witnesses.  "expected" marks a configured peer that has never answered.
- *
- * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
- * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
- * become the superuser.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -113,7 +105,7 @@ cvg_members_known_soon(CvgDb *db)
 static int
 presumed_release(bool has_id)
 {
-	return has_id ? CVG_RELEASE_GROUP_ID : 0;
+	return has_id ? cvg_release_with(CVG_CAP_GROUP_ID) : 0;
 }
 
 /* Does the group have a final id, according to the stored settings of the database? */
@@ -151,8 +143,12 @@ cvg_versions_settled(CvgDb *db)
 	return settled;
 }
 
-bool
-cvg_members_run(CvgDb *db, int release, char *laggard)
+/*
+ * Does every member, apart from this node, run at least this release?  False while the members are
+ * unknown.  "laggard" is set as by cvg_all_have().
+ */
+static bool
+others_run(CvgDb *db, int release, char *laggard)
 {
 	bool		found = false;
 
@@ -177,8 +173,22 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 }
 
 bool
-cvg_member_is_known_to_predate(CvgDb *db, int release)
+cvg_others_have(CvgDb *db, CvgCapability capability)
 {
+	return others_run(db, cvg_release_with(capability), NULL);
+}
+
+bool
+cvg_is_only_member(CvgDb *db)
+{
+	/* no member runs such a release */
+	return others_run(db, PG_INT32_MAX, NULL);
+}
+
+bool
+cvg_member_is_known_to_lack(CvgDb *db, CvgCapability capability)
+{
+	int			release = cvg_release_with(capability);
 	bool		found = false;
 
 	(void) cvg_members_known_soon(db);
@@ -191,7 +201,7 @@ cvg_member_is_known_to_predate(CvgDb *db, int release)
 
 /*
  * Does every member run at least this release, according to the tables that the last manager has
- * saved?  This is for when no manager runs.  "laggard" is set as by cvg_all_run().
+ * saved?  This is for when no manager runs.  "laggard" is set as by cvg_all_have().
  */
 static bool
 saved_members_run(int release, char *laggard)
@@ -226,14 +236,21 @@ cvg_all_run(CvgDb *db, int release, char *laggard)
 			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
 		return false;
 	}
-	if (!cvg_members_known_soon(db) && db->ready && cvg_table_exists(CVG_T_MEMBER_VERSIONS))
+	if (!cvg_members_known_soon(db) && db->ready && cvg_installed(CVG_CAP_MEMBER_VERSIONS))
 		return saved_members_run(release, laggard);
-	return cvg_members_run(db, release, laggard);
+	return others_run(db, release, laggard);
 }
 
 bool
-cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
+cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard)
 {
+	return cvg_all_run(db, cvg_release_with(capability), laggard);
+}
+
+bool
+cvg_known_nodes_have(CvgDb *db, CvgCapability capability, char *laggard)
+{
+	int			release = cvg_release_with(capability);
 	bool		all = cvg_all_run(db, release, laggard);
 
 	Assert(laggard != NULL);
@@ -252,15 +269,16 @@ cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
 }
 
 void
-cvg_require_release(CvgDb *db, int release, const char *what)
+cvg_require_of_all(CvgDb *db, CvgCapability capability, const char *what)
 {
+	int			release = cvg_release_with(capability);
 	char		laggard[CVG_NAME_LEN];
 
 	if (!cvg_all_run(db, release, laggard))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("%s until all nodes run pg_converge %d.%d.%d or later", what,
-						release / 1000000, release / 1000 % 1000, release % 1000),
+				 errmsg("%s until all nodes run pg_converge %s or later", what,
+						cvg_release_name(release)),
 				 errdetail("Node \"%s\" runs an older release or has not been in contact.",
 						   laggard),
 				 errhint("Run ALTER EXTENSION pg_converge UPDATE on that node, "
@@ -333,7 +351,7 @@ cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 void
 cvg_versions_load(CvgDb *db)
 {
-	uint64		n = !cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? 0 :
+	uint64		n = !cvg_installed(CVG_CAP_MEMBER_VERSIONS) ? 0 :
 		cvg_sql("SELECT node_name, release::int8, heard_at FROM converge.member_versions", "");
 
 	for (uint64 i = 0; i < n; i++)
@@ -350,7 +368,7 @@ void
 cvg_versions_save(CvgDb *db)
 {
 	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
-	int			n = cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? copy_known(db, runs) : 0;
+	int			n = cvg_installed(CVG_CAP_MEMBER_VERSIONS) ? copy_known(db, runs) : 0;
 
 	for (int i = 1; i < n; i++)
 		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "

@@ -18,3 +18,8 @@ CREATE FUNCTION converge.all_run(version text) RETURNS boolean
 COMMENT ON FUNCTION converge.all_run(text) IS
     'whether all members run at least this version of pg_converge; an unknown version counts as '
     'older';
+
+CREATE FUNCTION converge_internal.all_have(capability text) RETURNS boolean
+    LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_have';
+COMMENT ON FUNCTION converge_internal.all_have(text) IS
+    'internal: whether all members run a release that has this capability';

@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "catalog/pg_collation.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/votes.h"
 #include "node/sql/sql.h"
@@ -38,7 +39,7 @@ get_vote(void *arg, const char *name)
 {
 	ScanKeyData key;
 
-	if (!cvg_table_exists(CVG_T_VOTES))
+	if (!cvg_installed(CVG_CAP_VOTES))
 		return cvg_slice(NULL, 0);	/* before ALTER EXTENSION UPDATE */
 	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid,
 						   DEFAULT_COLLATION_OID, F_TEXTEQ, CStringGetTextDatum(name));
@@ -176,12 +177,6 @@ cvg_votes(void)
 						  put_bids, get_bids};
 }
 
-bool
-cvg_bids_exist(void)
-{
-	return cvg_table_exists(CVG_T_BIDS);
-}
-
 void
 cvg_bids_drop(const char *replica_id, CvgStamp upto)
 {
@@ -276,5 +271,5 @@ cvg_guard_remove(const CvgGuardRow *row)
 Oid
 cvg_guards_oid(void)
 {
-	return cvg_table_exists(CVG_T_GUARDS) ? cvg_table_oid(CVG_T_GUARDS) : InvalidOid;
+	return cvg_installed(CVG_CAP_GUARDS) ? cvg_table_oid(CVG_T_GUARDS) : InvalidOid;
 }

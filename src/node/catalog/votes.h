@@ -37,9 +37,6 @@ extern CvgVoteStore cvg_votes(void);
  */
 extern void cvg_votes_lock(void);
 
-/* Does converge.bids exist?  Not before ALTER EXTENSION UPDATE. */
-extern bool cvg_bids_exist(void);
-
 /* Delete the bids of a replica id up to a timestamp.  Needs SPI. */
 extern void cvg_bids_drop(const char *replica_id, CvgStamp upto);
 

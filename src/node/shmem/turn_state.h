@@ -26,9 +26,6 @@
 #include "node/shmem/member_slots.h"
 #include "storage/lockdefs.h"
 
-/* The first release in which migrators have claims. */
-#define CVG_RELEASE_MIGRATORS		CVG_RELEASE(0, 6, 0)
-
 /*
  * A node that migrates reports twice a second.  After this long without a report it counts as
  * unreachable, and its claims lapse.

@@ -32,6 +32,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
@@ -781,7 +782,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	bool		alive_here = w->at.place != CVG_ROW_TOMBSTONE;
 	bool		alive_there;
 
-	if (w->as_it_is || w->unreadable != NULL || !cvg_losses_exist() ||
+	if (w->as_it_is || w->unreadable != NULL || !cvg_installed(CVG_CAP_LOSSES) ||
 		strcmp(get_namespace_name(RelationGetNamespace(j.relation)), CVG_SCHEMA) == 0)
 		return;
 

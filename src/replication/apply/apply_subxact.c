@@ -29,6 +29,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
@@ -102,7 +103,7 @@ cvg_change_may_be_quarantined(CvgApply *ap)
 		return false;
 
 	/* if the mode asks for it, we only need our table, which ALTER EXTENSION UPDATE creates */
-	return ordered ? cvg_change_quarantine_exists() : table_has_quarantined(ap, desc);
+	return ordered ? cvg_installed(CVG_CAP_CHANGE_QUARANTINE) : table_has_quarantined(ap, desc);
 }
 
 /* Apply ap->change and close its table, within the subtransaction.  "arg" is a ChangeAttempt. */

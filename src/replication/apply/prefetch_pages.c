@@ -22,6 +22,7 @@
 #include "node/compat.h"
 
 #include "access/htup_details.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "replication/apply/prefetch_open.h"
@@ -494,7 +495,8 @@ static void
 search_state(CvgRel *rel, int64 keyhash)
 {
 	Datum		relid = ObjectIdGetDatum(rel->relid);
-	uint32		layers = cvg_state_packs_exist() ? cvg_state_packs_layers(rel, keyhash) : 0;
+	uint32		layers = cvg_installed(CVG_CAP_STATE_PACKS) ? cvg_state_packs_layers(rel, keyhash) :
+															  0;
 	CvgPrefetchRel *singles = search_own_table(cvg_singles_table(), cvg_singles_index(),
 											   (Datum[]) {relid, Int64GetDatum(keyhash)}, 2, false);
 

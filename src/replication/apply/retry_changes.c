@@ -17,6 +17,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/shmem/manager_state.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
@@ -66,8 +67,7 @@ retry_some(void)
 							 GUC_ACTION_LOCAL, true, 0, false);
 	mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge retry", ALLOCSET_DEFAULT_SIZES);
 
-	/* our table is missing until ALTER EXTENSION UPDATE */
-	more = cvg_change_quarantine_exists();
+	more = cvg_installed(CVG_CAP_CHANGE_QUARANTINE);
 	while (more && cvg_boot_clock() < enough)
 	{
 		CvgQuarantinedChange change;

@@ -10,8 +10,6 @@
  *
  * Terms:
  * - delete_wins: a table's policy by which a delete beats concurrent updates.
- * - cvg_all_run(): do all nodes run at least this release?  Until then we write nothing that older
- *   ones cannot read.
  *
  *-------------------------------------------------------------------------
  */
@@ -199,7 +197,7 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlo
 	 * delete are then kept out of the new row, too.
 	 */
 	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
-		cvg_rowstate_ever_deleted(old) && cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
+		cvg_rowstate_ever_deleted(old) && cvg_all_have(w->db, CVG_CAP_REINSERTED_ROWS, NULL);
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
 		return write_state_with_strategies(w, &write, old, image, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
@@ -550,7 +548,7 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	 * without knowing of the delete
 	 */
 	write.marked = (rel->has_strategies || rel->desc->merges) &&
-		cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
+		cvg_all_have(w->db, CVG_CAP_DELETE_LISTS, NULL);
 	absorb_tombstones(w, key, &old, &slot);
 	if (write.marked && rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);

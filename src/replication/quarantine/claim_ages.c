@@ -76,7 +76,7 @@ cvg_claims_differ_in_age(CvgDb *db, const CvgTarget *target)
 		/* both arrays are in the order of the columns, so equal sets are equal bytes */
 		if (claimed_units(target, i, units) != nall ||
 			memcmp(all, units, nall * sizeof(uint32)) != 0)
-			return cvg_all_run(db, CVG_RELEASE_CLAIMS, NULL);
+			return cvg_all_have(db, CVG_CAP_UNIQUE_AGES, NULL);
 	}
 	return false;
 }

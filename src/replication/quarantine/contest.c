@@ -34,6 +34,7 @@
 #include "node/compat.h"
 
 #include "lib/qunique.h"
+#include "node/catalog/capabilities.h"
 #include "nodes/nodeFuncs.h"
 #include "replication/quarantine/rows_int.h"
 #include "storage/quarantine/quarantine.h"
@@ -265,7 +266,7 @@ add_neighbours(CvgVisible *v, int at)
 	if (!v->rows[at].visible)
 	{
 		/* record before searching, so that we see a concurrent writer or it sees us */
-		if (cvg_reasons_exist())
+		if (cvg_installed(CVG_CAP_REASONS))
 			note_wants(c, row->key);
 		for (int i = 0; i < c->target->nrivals; i++)
 		{

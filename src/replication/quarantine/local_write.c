@@ -198,8 +198,8 @@ cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 	TakenValue		taken;			/* large: not cleared for each row */
 
 	/* this needs converge.reasons, and a release on all nodes that knows about going ahead */
-	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) || !cvg_reasons_exist() ||
-		!cvg_all_run(w->db, CVG_RELEASE_CLAIMS, NULL))
+	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) ||
+		!cvg_installed(CVG_CAP_REASONS) || !cvg_all_have(w->db, CVG_CAP_UNIQUE_AGES, NULL))
 		return;
 	taken.rel = rel;
 	taken.image = palloc(sizeof(CvgImage));

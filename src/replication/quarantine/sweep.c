@@ -106,7 +106,7 @@ next_table(Oid after)
 		result = cvg_shelf_next_table(sweep.shelf, result);
 	while (sweep.shelf == CVG_TOMBSTONES && OidIsValid(result) &&
 		   !cvg_shelf_has(CVG_TOMBSTONES, result, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL));
-	if (sweep.shelf == CVG_QUARANTINE && cvg_reasons_exist())
+	if (sweep.shelf == CVG_QUARANTINE && cvg_installed(CVG_CAP_REASONS))
 		other = cvg_reasons_next_table(after);
 	cvg_worker_commit();
 	return !OidIsValid(result) || (OidIsValid(other) && other < result) ? other : result;
@@ -141,7 +141,7 @@ sweep_table(Oid relid)
 			CvgStore   *store = cvg_store_open(relid);
 
 			more = cvg_quarantine_note_rows(store, sweep.shelf, SWEEP_ROWS, &sweep.keyhash);
-			if (!more && cvg_reasons_exist())
+			if (!more && cvg_installed(CVG_CAP_REASONS))
 			{
 				cvg_shelf_lock_quarantined(store->relid);
 				cvg_reasons_purge(relid);
@@ -173,8 +173,8 @@ begin_sweep(void)
 {
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
-	bool		by_column = cvg_all_run(cvg_db(), CVG_RELEASE_CLAIMS, NULL);
-	bool		bounded = !cvg_member_is_known_to_predate(cvg_db(), CVG_RELEASE_COUNTERS);
+	bool		by_column = cvg_all_have(cvg_db(), CVG_CAP_UNIQUE_AGES, NULL);
+	bool		bounded = !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_COUNTER_BOUNDS);
 	uint64		activity = cvg_activity_version();
 	bool		periodic = cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 	bool		both = !sweep.defined || sweep.failed || (periodic && activity != sweep.activity);

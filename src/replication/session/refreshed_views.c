@@ -14,6 +14,7 @@
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "replication/session/read_wait.h"
@@ -31,7 +32,8 @@
 static Oid
 find_pending(List *among)
 {
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_exists() ? cvg_pending_all() : NIL)
+	foreach_ptr(CvgPendingCommand, pending,
+				cvg_installed(CVG_CAP_PENDING_COMMANDS) ? cvg_pending_all() : NIL)
 	{
 		if (!pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW &&
 			(among == NIL || list_member_oid(among, pending->relid)))

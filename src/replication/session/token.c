@@ -43,9 +43,6 @@
 #include "storage/log/commit_wait.h"
 #include "storage/procarray.h"
 
-/* The first release that reads the third clock of a token. */
-#define CVG_RELEASE_TOKEN_DDL	CVG_RELEASE(0, 7, 0)
-
 uint64		cvg_tokens_set = 0;
 
 static char *token_text = NULL;	/* the setting's variable, as the client set it */
@@ -56,7 +53,7 @@ static CvgBuf ddl;				/* those of their entries that ran DDL, which a node may l
 static bool using = false;		/* this transaction uses the token */
 static bool changing = false;	/* we are changing the setting ourselves */
 static bool moved = false;		/* the clocks may lack what was read or written here */
-static bool all_read_ddl = false;	/* all nodes run CVG_RELEASE_TOKEN_DDL */
+static bool all_read_ddl = false;	/* all nodes have CVG_CAP_TOKEN_DDL */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 
 /*
@@ -329,7 +326,7 @@ cvg_token_use(void)
 		return;
 	db = cvg_db_find(MyDatabaseId);
 	all_read_ddl = db != NULL && db->ready &&
-		cvg_known_nodes_run(db, CVG_RELEASE_TOKEN_DDL, laggard);
+		cvg_known_nodes_have(db, CVG_CAP_TOKEN_DDL, laggard);
 	report_to_client();
 	using = moved = true;
 }

@@ -426,7 +426,7 @@ static bool
 is_new_everywhere(void)
 {
 	return cvg_command_is_foreign() ||
-		(cvg_command_is_sent() && cvg_all_run(cvg_db(), CVG_RELEASE(0, 7, 0), NULL));
+		(cvg_command_is_sent() && cvg_all_have(cvg_db(), CVG_CAP_DUMPED_TABLES, NULL));
 }
 
 /* Is a dump bringing back a table that was replicated, on this node alone? */

@@ -529,7 +529,7 @@ cvg_history_note(Relation root)
 {
 	CvgPastName name = {0};
 	CvgPastColumn *past;
-	CvgRel	   *rel = cvg_history_has_columns() ? cvg_rel(root) : NULL;
+	CvgRel	   *rel = cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_rel(root) : NULL;
 	int			npast;
 	bool		renamed;
 

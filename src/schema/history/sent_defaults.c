@@ -198,7 +198,7 @@ cvg_defaults_compute(Node *stmt)
 			if (cvg_registration_find(relid, NULL) && gets_column(relid, stmt, def->colname))
 				tables = lappend_oid(tables, relid);
 		}
-		if (tables == NIL || !cvg_all_run(cvg_db(), CVG_RELEASE_SENT_DEFAULTS, NULL))
+		if (tables == NIL || !cvg_all_have(cvg_db(), CVG_CAP_SENT_DEFAULTS, NULL))
 			continue;
 
 		/* if this fails, so will the command, and the server has the better message */

@@ -12,9 +12,6 @@
 
 #include "schema/notes/record.h"
 
-/* The first release that reads CvgSentDefault. */
-#define CVG_RELEASE_SENT_DEFAULTS	CVG_RELEASE(0, 7, 0)
-
 /*
  * Compute the defaults (CvgSentDefault *) to send with a statement that is about to run in this
  * session.  Returns NIL unless it adds columns to replicated tables whose defaults need that.

@@ -173,10 +173,10 @@ has_older_nodes(void)
 	for (int i = 0; i < n; i++)
 	{
 		if (cvg_member_counts(&members[i]) && members[i].release > 0 &&
-			members[i].release < CVG_RELEASE_MARKS)
+			!cvg_release_has(members[i].release, CVG_CAP_SEQUENCE_MARKS))
 			return true;
 	}
-	return !cvg_sharing_is_recorded();
+	return !cvg_installed(CVG_CAP_SHARED_SEQUENCES);
 }
 
 /* Are we running in create_group(), on the first node of a new group? */
@@ -244,7 +244,7 @@ choose_step(const Adoption *a, const FoundSequence *found, const FormData_pg_seq
 				 errmsg("other nodes can generate the same ids from sequence %s",
 						cvg_qualified_name(found->relid)),
 				 errdetail("Ids in blocks require pg_converge 0.5.0 or later on all nodes.")));
-	return found->certain ? 1 : cvg_sharing_is_recorded() ? increment : 0;
+	return found->certain ? 1 : cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? increment : 0;
 }
 
 /*
@@ -286,7 +286,8 @@ share_sequence(const Adoption *a, const FoundSequence *found, CvgSharing was)
 		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY %d",
 								cvg_qualified_name(found->relid),
 								down ? -a->own.total : a->own.total), "");
-	if (cvg_sharing_is_recorded() && (now.step != was.step || now.anchor != was.anchor))
+	if (cvg_installed(CVG_CAP_SHARED_SEQUENCES) &&
+		(now.step != was.step || now.anchor != was.anchor))
 	{
 		/* keep out another adoption; ALTER EXTENSION UPDATE has the table to itself */
 		if (!a->updating)
@@ -555,7 +556,7 @@ adopt(Adoption *a)
 static bool
 may_need_adoption(List *tables)
 {
-	return !cvg_sharing_is_recorded() ||
+	return !cvg_installed(CVG_CAP_SHARED_SEQUENCES) ||
 		cvg_trusted_sql("SELECT FROM converge_internal.unshared_sequences UNION ALL"
 						" SELECT FROM pg_class c WHERE c.oid = ANY ($1)"
 						"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1",
@@ -580,7 +581,7 @@ cvg_ids_follow_table(Oid relid)
 		return;
 
 	/* the first replicated table of a schema brings the sequences of no column with it */
-	if (cvg_sharing_is_recorded())
+	if (cvg_installed(CVG_CAP_SHARED_SEQUENCES))
 	{
 		CvgSchemaContents schema = cvg_schema_around(relid);
 
@@ -616,7 +617,7 @@ cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent)
 	}
 
 	/* only the code of triggers and functions can tell who uses the others */
-	a.by_definition = cvg_sharing_is_recorded() &&
+	a.by_definition = cvg_installed(CVG_CAP_SHARED_SEQUENCES) &&
 		(users != NIL || (is_new && is_shared_for_its_schema(sequence)));
 	if (a.by_definition)
 	{
@@ -624,7 +625,7 @@ cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent)
 		if (users == NIL || a.tables != NIL || cvg_sharing_read(sequence).step != 0)
 			adopt(&a);
 	}
-	else if (!cvg_sharing_is_recorded() ||
+	else if (!cvg_installed(CVG_CAP_SHARED_SEQUENCES) ||
 			 cvg_trusted_indexed_sql("SELECT FROM converge_internal.unshared_sequences"
 									 " WHERE sequence = $1", "o", sequence) > 0)
 	{
@@ -741,7 +742,7 @@ CVG_FUNCTION(list_sequences)
 void
 cvg_ids_advise(List *tables)
 {
-	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ?
+	List	   *sequences = cvg_installed(CVG_CAP_OWN_NUMBERS) && cvg_own_numbers().number == 0 ?
 		find_sequences(&(Adoption) {tables}) : NIL;
 	List	   *columns = NIL;
 	List	   *warned = NIL;
@@ -775,7 +776,7 @@ cvg_ids_advise(List *tables)
 static void
 warn_if_taken(int number)
 {
-	char	   *holder = cvg_shared == NULL || !cvg_roster_exists() ? NULL :
+	char	   *holder = cvg_shared == NULL || !cvg_installed(CVG_CAP_ROSTER) ? NULL :
 		cvg_trusted_text("SELECT node_name FROM converge.nodes "
 						 "WHERE id_share = $1 AND NOT is_local",
 						 "i", number);

@@ -32,6 +32,7 @@
 #include "commands/defrem.h"
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/node.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
@@ -245,7 +246,7 @@ is_listed(Oid relid)
 	return get_rel_relkind(relid) == RELKIND_SEQUENCE &&
 		get_rel_persistence(relid) != RELPERSISTENCE_TEMP &&
 		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true) &&
-		cvg_sharing_is_recorded() && cvg_sharing_read(relid).step != 0;
+		cvg_installed(CVG_CAP_SHARED_SEQUENCES) && cvg_sharing_read(relid).step != 0;
 }
 
 /*
@@ -276,7 +277,7 @@ cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int su
 		}
 	}
 	else if (access == OAT_POST_ALTER && classid == NamespaceRelationId &&
-			 cvg_sharing_is_recorded())
+			 cvg_installed(CVG_CAP_SHARED_SEQUENCES))
 	{
 		foreach_oid(relid, cvg_sharing_list())
 		{

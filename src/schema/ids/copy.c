@@ -21,6 +21,7 @@
 #include "access/xact.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
+#include "node/catalog/capabilities.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
@@ -195,7 +196,7 @@ cvg_ids_copy_utility(CvgUtility *u)
 	Relation	rel = NULL;
 
 	if (IsA(copy, CopyStmt) && copy->is_from && !XactReadOnly && !IsInParallelMode() &&
-		cvg_sharing_is_recorded())
+		cvg_installed(CVG_CAP_SHARED_SEQUENCES))
 		rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
 	if (rel != NULL)
 	{

@@ -22,6 +22,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "schema/ids/gaps.h"
 
@@ -59,7 +60,7 @@ insert_stretch(const CvgSequence *seq, CvgIdStretch stretch)
 static bool
 keeps_gaps(const CvgSequence *seq)
 {
-	return !seq->cycles && !seq->unlogged && cvg_table_exists(CVG_T_SEQUENCE_GAPS);
+	return !seq->cycles && !seq->unlogged && cvg_installed(CVG_CAP_SEQUENCE_GAPS);
 }
 
 CvgIdStretches

@@ -379,7 +379,7 @@ run_kind(CvgDb *db)
 {
 	char		laggard[CVG_NAME_LEN];
 
-	return cvg_known_nodes_run(db, CVG_RELEASE_RESERVED, laggard) ? CVG_MARK_RESERVED :
+	return cvg_known_nodes_have(db, CVG_CAP_RESERVED_MARKS, laggard) ? CVG_MARK_RESERVED :
 		CVG_MARK_DRAWN;
 }
 
@@ -624,7 +624,7 @@ may_write(CvgDb *db)
 	/* an "unlisted" node is one that was configured by hand */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) &&
 		cvg_join_state(db) == CVG_JOIN_NONE && !cvg_standing(db)->leaving &&
-		cvg_known_nodes_run(db, CVG_RELEASE_MARKS, laggard);
+		cvg_known_nodes_have(db, CVG_CAP_SEQUENCE_MARKS, laggard);
 }
 
 /* Change a setting until the end of the transaction, like SET LOCAL. */
@@ -646,7 +646,7 @@ write_pending(void)
 
 	/* not for another node's changes, nor if session_replication_role keeps our writes local */
 	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() ||
-		!cvg_sharing_is_recorded() || cvg_own_numbers().number == 0)
+		!cvg_installed(CVG_CAP_SHARED_SEQUENCES) || cvg_own_numbers().number == 0)
 		return;
 	db = cvg_db();
 	if (!may_write(db))
@@ -767,40 +767,46 @@ catch_up(CvgSequence *seq, const char *kind)
 	return true;
 }
 
+/* The forms in which a group can mark its runs, oldest first. */
+typedef enum MarkForm
+{
+	FORM_NONE,
+	FORM_DRAWN,
+	FORM_RESERVED
+} MarkForm;
+
 /*
- * Call catch_up() for all shared sequences.  "done" is the release in whose form the marks are
- * known to be complete, or 0.  Returns its new value, which is unchanged if a sequence was locked.
+ * Call catch_up() for all shared sequences.  "done" is the form in which the marks are known to be
+ * complete.  Returns its new value, which is unchanged if a sequence was locked.
  */
-static int
-catch_up_all(CvgDb *db, int done)
+static MarkForm
+catch_up_all(CvgDb *db, MarkForm done)
 {
 	const char *kind = run_kind(db);
-	int			release = strcmp(kind, CVG_MARK_DRAWN) == 0 ? CVG_RELEASE_MARKS :
-		CVG_RELEASE_RESERVED;
-	bool		complete = cvg_sharing_is_recorded();
+	MarkForm	form = strcmp(kind, CVG_MARK_DRAWN) == 0 ? FORM_DRAWN : FORM_RESERVED;
+	bool		complete = cvg_installed(CVG_CAP_SHARED_SEQUENCES);
 
-	if (complete && release > done && may_write(db))
+	if (complete && form > done && may_write(db))
 	{
 		foreach_ptr(CvgSequence, seq, cvg_sequences())
 			complete &= catch_up(seq, kind);
 	}
-	return complete ? release : done;
+	return complete ? form : done;
 }
 
 void
 cvg_ids_tend(CvgDb *db)
 {
-	static int	done = 0;
+	static MarkForm done = FORM_NONE;
 	static TimestampTz tried_at = 0;
-	int			release = !has_other_members(db) || !cvg_members_run(db, CVG_RELEASE_MARKS, NULL) ?
-		0 :
-		cvg_members_run(db, CVG_RELEASE_RESERVED, NULL) ? CVG_RELEASE_RESERVED :
-														  CVG_RELEASE_MARKS;
+	MarkForm	form = FORM_NONE;
 
 	Assert(!IsTransactionOrTransactionBlock());
 
-	done = Min(done, release);
-	if (done < release && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
+	if (has_other_members(db) && cvg_others_have(db, CVG_CAP_SEQUENCE_MARKS))
+		form = cvg_others_have(db, CVG_CAP_RESERVED_MARKS) ? FORM_RESERVED : FORM_DRAWN;
+	done = Min(done, form);
+	if (done < form && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
 	{
 		tried_at = GetCurrentTimestamp();
 		cvg_sql_begin();

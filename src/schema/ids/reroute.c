@@ -5,7 +5,7 @@
  *
  * Each node must generate only the values of its own sequence offset (2 of 16 has 2, 18, 34, ...),
  * so that ids never collide.  Our functions in nextval.c ensure that.  They exist only once ALTER
- * EXTENSION UPDATE has made cvg_sharing_is_recorded() true.  The server has no hook for sequences,
+ * EXTENSION UPDATE has created converge.shared_sequences.  The server has no hook for sequences,
  * so the calls are replaced, or "rerouted", when a query is planned (src/steps.c).  Defaults, views
  * and dumps stay as the user wrote them.  calls.h describes the functions that other files call.
  *
@@ -21,6 +21,7 @@
 #include "access/table.h"
 #include "catalog/pg_language.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
@@ -67,7 +68,7 @@ replacement(Oid function)
 
 	for (Route *route = routes; route < routes + lengthof(routes); route++)
 	{
-		if (route->original != function || !cvg_sharing_is_recorded())
+		if (route->original != function || !cvg_installed(CVG_CAP_SHARED_SEQUENCES))
 			continue;
 		if (route->version != cvg_meta_version || !OidIsValid(route->ours))
 			route->ours =
@@ -172,7 +173,8 @@ cvg_reroute(Node *node)
 	bool		has_identity = false;
 
 	(void) reroute_walker(node, &has_identity);
-	return has_identity && cvg_sharing_is_recorded() ? identity_mutator(node, NULL) : node;
+	return has_identity && cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? identity_mutator(node, NULL) :
+																	 node;
 }
 
 /* Return the query with its calls of sequence functions rerouted.  A step of the planner hook. */
@@ -327,7 +329,7 @@ cvg_ids_watches_function(Oid function)
 		Form_pg_proc form = (Form_pg_proc) GETSTRUCT(tuple);
 
 		result = form->prolang == SQLlanguageId && form->provolatile == PROVOLATILE_VOLATILE &&
-			cvg_sharing_is_recorded() && may_use_sequences(tuple);
+			cvg_installed(CVG_CAP_SHARED_SEQUENCES) && may_use_sequences(tuple);
 		ReleaseSysCache(tuple);
 	}
 	return result;

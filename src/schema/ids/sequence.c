@@ -30,6 +30,7 @@
 #include "access/xloginsert.h"
 #include "commands/sequence.h"
 #include "node/backend/relcache_watch.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
@@ -62,12 +63,6 @@ static HTAB *sequences = NULL;
  *		converge.shared_sequences
  * ----------------------------------------------------------------
  */
-
-bool
-cvg_sharing_is_recorded(void)
-{
-	return cvg_extension_exists() && cvg_table_exists(CVG_T_SHARED_SEQUENCES);
-}
 
 CvgSharing
 cvg_sharing_read(Oid relid)
@@ -189,7 +184,7 @@ load_sequence(CvgSequence *seq)
 		!cvg_sequence_definition(seq->relid, &form) ||
 		get_rel_persistence(seq->relid) == RELPERSISTENCE_TEMP)
 		return false;
-	step = cvg_sharing_is_recorded() ? cvg_sharing_read(seq->relid).step : 1;
+	step = cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? cvg_sharing_read(seq->relid).step : 1;
 	if (step == 0)
 		return false;
 	own = cvg_own_numbers();
@@ -204,7 +199,8 @@ load_sequence(CvgSequence *seq)
 	seq->end = down ? form.seqmin : form.seqmax;
 	seq->reached = seq->covered = seq->stale_before = seq->drawn_ahead = CVG_ID_NO_BOUND;
 	seq->margin_xid = InvalidTransactionId;
-	if (own.number == 0 || (!cvg_sharing_is_recorded() && seq->increment != own.total))
+	if (own.number == 0 ||
+		(!cvg_installed(CVG_CAP_SHARED_SEQUENCES) && seq->increment != own.total))
 		return false;
 	if (!cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
 						   cvg_upward(down, down ? form.seqmin : form.seqmax), seq->start,

@@ -110,9 +110,6 @@ typedef struct CvgSharing
 	bool		undivided;		/* it was used before it was shared; other nodes must be told */
 } CvgSharing;
 
-/* Does converge.shared_sequences exist?  It is missing before ALTER EXTENSION UPDATE. */
-extern bool cvg_sharing_is_recorded(void);
-
 /* Return the row of a sequence, with step 0 if there is none. */
 extern CvgSharing cvg_sharing_read(Oid relid);
 

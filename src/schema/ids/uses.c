@@ -21,6 +21,7 @@
 #include "catalog/pg_depend.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
@@ -80,7 +81,7 @@ cvg_uses_in_database(List *tables, Oid only, List *shared, int offsets)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 
-	(void) cvg_sql(cvg_internal_view_exists("loose_sequences") ? database_query :
+	(void) cvg_sql(cvg_installed(CVG_CAP_LOOSE_SEQUENCES) ? database_query :
 				   database_query_0_2, "OoOi", tables, only, shared, offsets);
 	return add_result(NIL, &caller);
 }

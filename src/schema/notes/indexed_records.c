@@ -21,6 +21,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/record_keys.h"
 #include "schema/notes/indexed_records.h"
 #include "utils/hsearch.h"
@@ -120,7 +121,7 @@ index_next_batches(CvgSlice latest)
 bool
 cvg_record_index_advance(void)
 {
-	return cvg_record_keys_exist() && index_next_batches(cvg_latest_record_stamps());
+	return cvg_installed(CVG_CAP_RECORD_KEYS) && index_next_batches(cvg_latest_record_stamps());
 }
 
 /* ----------------------------------------------------------------
@@ -216,7 +217,7 @@ cvg_record_index(void)
 {
 	StoredIndex *stored;
 
-	if (!cvg_record_keys_exist())
+	if (!cvg_installed(CVG_CAP_RECORD_KEYS))
 		return NULL;
 	stored = palloc_object(StoredIndex);
 	stored->index = (CvgRecordIndex) {cvg_latest_record_stamps(), find_records};

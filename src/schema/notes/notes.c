@@ -213,7 +213,7 @@ write_row(const CvgNote *note)
 	/* the note that ends a migration comes with its JSON ready, and has no older form */
 	if (note->kind == CVG_NOTE_MIGRATION)
 		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
-	else if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
+	else if (cvg_all_have(cvg_db(), CVG_CAP_MIGRATIONS, NULL))
 		cvg_note_row_add(note->id, formats[note->kind].name, encode_fields(note));
 	else
 		cvg_text_note_write(note);

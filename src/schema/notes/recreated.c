@@ -61,9 +61,6 @@
  */
 #define MAX_RECREATIONS		10000
 
-/* The first release that knows these notes. */
-#define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
-
 /* A cache entry: what this node's own note says about one of its tables. */
 typedef struct Recreation
 {
@@ -101,7 +98,7 @@ cvg_retire_table_numbers(Oid relid)
 	CvgPastName *names;
 	int			n;
 
-	if (!cvg_history_uses_numbers() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+	if (!cvg_history_uses_numbers() || !cvg_all_have(cvg_db(), CVG_CAP_RECREATED_TABLES, NULL))
 		return;
 	n = cvg_history_names(relid, &names);
 	for (int i = 0; i < n; i++)
@@ -112,9 +109,9 @@ cvg_retire_table_numbers(Oid relid)
 
 		note.number = abs(names[i].number);
 
-		/* see LAST_SHORT_NUMBER; CVG_RELEASE_FORGETTING is 0.6.0 */
+		/* see LAST_SHORT_NUMBER */
 		if (Max(retired, note.number) >= LAST_SHORT_NUMBER &&
-			cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL) && retired <= PG_INT16_MAX)
+			cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL) && retired <= PG_INT16_MAX)
 			note.number = Max(note.number, PG_INT16_MAX + 1);
 		cvg_note_write(&note);
 	}
@@ -146,7 +143,7 @@ cvg_repeat_retirement(Oid relid)
 	 */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) ||
-		!cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL))
+		!cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL))
 		return;
 	notes = cvg_highest_notes_like(&note);
 
@@ -194,7 +191,7 @@ cvg_note_if_recreated(Oid relid)
 	/* another node's command needs no note, because its DROP has retired the number */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		!cvg_history_predecessor(relid, &dropped) ||
-		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		!cvg_all_have(cvg_db(), CVG_CAP_RECREATED_TABLES, NULL))
 		return;
 	note.recreated.round = choose_round(relid, &dropped);
 	note.recreated.relid = relid;
@@ -243,7 +240,8 @@ find_recreation(Oid relid)
 		return entry;
 	pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	pattern.recreated.relid = relid;
-	foreach_ptr(CvgNote, note, cvg_history_has_columns() ? cvg_notes_like(&pattern) : NIL)
+	foreach_ptr(CvgNote, note,
+				cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_notes_like(&pattern) : NIL)
 	{
 		if (!is_from(note, cvg_node_name))
 			continue;

@@ -45,9 +45,6 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-/* The first release that knows the note. */
-#define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
-
 /* Return how a note lists a partition: a hash of its qualified name, followed by a comma. */
 static char *
 partition_hash_text(Oid relid)
@@ -89,7 +86,7 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	StringInfoData kept;
 	CvgNote		note;
 
-	if (!OidIsValid(root) || !cvg_all_run(cvg_db(), CVG_RELEASE_REMOVED, NULL))
+	if (!OidIsValid(root) || !cvg_all_have(cvg_db(), CVG_CAP_REMOVED_PARTITIONS, NULL))
 		return;
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))

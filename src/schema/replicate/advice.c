@@ -23,10 +23,10 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/capabilities.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "nodes/value.h"
-#include "parser/parse_func.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/value_code.h"
 #include "storage/table/user_tables.h"
@@ -72,8 +72,7 @@ cvg_advise_rows(List *tables)
 {
 	CvgTrusted	caller;
 
-	/* not there before ALTER EXTENSION UPDATE */
-	if (!cvg_internal_view_exists("row_advice"))
+	if (!cvg_installed(CVG_CAP_ROW_ADVICE))
 		return;
 	caller = cvg_trusted_begin();
 	definitions_only = true;
@@ -101,13 +100,10 @@ cvg_advise_rows(List *tables)
 void
 cvg_advise_tables(List *tables)
 {
-	Oid			argtype = REGCLASSOID;
-	List	   *name = list_make2(makeString(CVG_SCHEMA), makeString("table_risks"));
 	List	   *with_column = NIL;
 	uint64		n;
 
-	/* not there before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(LookupFuncName(name, 1, &argtype, true)))
+	if (!cvg_installed(CVG_CAP_TABLE_RISKS))
 		return;
 	foreach_oid(relid, tables)
 	{
@@ -174,8 +170,7 @@ cvg_warn_of_subscriptions(List *tables)
 	CvgTrusted	caller;
 	uint64		n;
 
-	/* not there before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "subscribed_tables")))
+	if (!cvg_installed(CVG_CAP_SUBSCRIBED_TABLES))
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT \"table\", subscription FROM converge.subscribed_tables "

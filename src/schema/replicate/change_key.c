@@ -242,7 +242,7 @@ cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 {
 	/* "missed" changes are those that the others made before the table was replicated here */
 	if (!is_preparing_join() && !cvg_table_is_private(relid) &&
-		cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) && !cvg_key_changes_were_missed(relid))
+		cvg_all_have(cvg_db(), CVG_CAP_KEY_CHANGES, NULL) && !cvg_key_changes_were_missed(relid))
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
 }
 
@@ -284,7 +284,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 		cvg_switch_key(relid, index, named);
 		return NULL;
 	}
-	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
+	if (!cvg_all_have(cvg_db(), CVG_CAP_KEY_CHANGES, laggard))
 		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
 
 	/* no other node has to change anything, so no barrier is needed */

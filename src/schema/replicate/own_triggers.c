@@ -33,6 +33,7 @@
 #include "commands/tablecmds.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
@@ -52,8 +53,7 @@
 char
 cvg_default_firing(void)
 {
-	/* that table exists once the SQL objects are those of 0.6.0 */
-	return cvg_local_writes_exist() ? TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN;
+	return cvg_installed(CVG_CAP_LOCAL_WRITES) ? TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN;
 }
 
 /* Returns the parse tree of a CREATE TRIGGER command. */

@@ -343,7 +343,7 @@ reserve_stamps(CvgCopies *c)
 	passed = GetCurrentTimestamp() + n;
 	while ((ms = TimestampDifferenceMilliseconds(GetCurrentTimestamp(), passed)) > 0)
 		cvg_conns_wait(NULL, 0, ms, CVG_WAIT_CONNECT);
-	return cvg_all_run(cvg_db(), CVG_RELEASE(0, 3, 0), NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
+	return cvg_all_have(cvg_db(), CVG_CAP_RESERVED_STAMPS, NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
 }
 
 /* Raise the error that a table has other rows than on a peer which already replicates it. */

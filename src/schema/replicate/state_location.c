@@ -33,6 +33,7 @@
 #include "catalog/pg_class.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/own_statements.h"
@@ -108,7 +109,7 @@ revoke_select(void *arg)
 static void
 hide_keys(void)
 {
-	if (!cvg_states_exist())
+	if (!cvg_installed(CVG_CAP_STATES))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("installed extension version does not support storing row states outside "

@@ -264,7 +264,7 @@ stop_all_writers(Oid relid)
 
 	if (!cvg_table_is_private(relid))
 	{
-		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS, "cannot change options");
+		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS, "cannot change options");
 		cvg_raise_key_barrier(relid, false, false);
 	}
 	LockRelationOid(relid, AccessExclusiveLock);
@@ -391,7 +391,7 @@ CVG_FUNCTION(make_local)
 	cvg_check_registered(relid, NULL);
 	if (!cvg_table_is_private(relid))
 	{
-		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS, "cannot make a table local");
+		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS, "cannot make a table local");
 		note = numbered_note(CVG_NOTE_MADE_LOCAL, relid);
 		cvg_note_write(&note);
 	}

@@ -30,6 +30,7 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
@@ -413,8 +414,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 	Assert(IsTransactionState());
 	Assert(run != NULL);
 
-	/* the queue's table is missing before ALTER EXTENSION UPDATE */
-	if (cvg_accept_ddl == CVG_ACCEPT_OFF || !cvg_pending_exists())
+	if (cvg_accept_ddl == CVG_ACCEPT_OFF || !cvg_installed(CVG_CAP_PENDING_COMMANDS))
 		return false;
 	run_now = run;
 	error = cvg_attempt(read_command, &a);

@@ -374,7 +374,7 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 	/* a table from a dump has our birth index if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
-	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
+	if (peers->keyless == NULL && cvg_known_nodes_have(cvg_db(), CVG_CAP_CHOSEN_KEYS, laggard))
 		return index;
 	ereport(
 		NOTICE,

@@ -44,6 +44,7 @@
 #include "commands/extension.h"
 #include "commands/tablespace.h"
 #include "node/backend/scope.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
@@ -675,7 +676,7 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 		 */
 		if (cvg_object_is_temporary(&entry->address))
 			doubts = lappend(doubts, entry);
-		else if (cvg_common_objects_known())
+		else if (cvg_installed(CVG_CAP_COMMON_OBJECTS))
 			sought = lappend(sought, entry);
 	}
 	cvg_peers_seek(sought);

@@ -160,13 +160,13 @@ typedef struct Decision
 	const char *tag;
 	Handling	handling;
 	const char *why_local;		/* for KEEP_LOCAL */
-	int			minor;			/* for SEND: all nodes must run release 0.minor.0 */
+	CvgCapability needs;		/* for SEND: what all nodes must have, if anything */
 } Decision;
 
 /* Abbreviations for the fields of a Decision after its tag. */
 #define SENT			SEND, NULL
-#define SENT_SINCE_0_3	SEND, NULL, 3
-#define SENT_SINCE_0_5	SEND, NULL, 5
+#define SENT_GENERAL	SEND, NULL, CVG_CAP_GENERAL_DDL
+#define SENT_EXTENSION	SEND, NULL, CVG_CAP_EXTENSION_DDL
 #define PACKAGES		KEEP_LOCAL, "Extensions must be altered on each node."
 #define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
 #define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
@@ -185,24 +185,24 @@ typedef struct Decision
  * looked up again without its ALTER, CREATE or DROP.
  */
 static const Decision decisions[] = {
-	{"ACCESS METHOD", SENT_SINCE_0_5},
-	{"AGGREGATE", SENT_SINCE_0_3},
+	{"ACCESS METHOD", SENT_EXTENSION},
+	{"AGGREGATE", SENT_GENERAL},
 	{"ALTER EXTENSION", PACKAGES},
 	{"ANALYZE", MAINTENANCE},
 	{"BEGIN", SESSION},
 	{"CALL", CONTAINER},
-	{"CAST", SENT_SINCE_0_3},
+	{"CAST", SENT_GENERAL},
 	{"CHECKPOINT", MAINTENANCE},
 	{"CLOSE", SESSION},
 	{"CLOSE CURSOR", SESSION},
 	{"CLOSE CURSOR ALL", SESSION},
 	{"CLUSTER", MAINTENANCE},
-	{"COLLATION", SENT_SINCE_0_3},
-	{"COMMENT", SENT_SINCE_0_3},
+	{"COLLATION", SENT_GENERAL},
+	{"COMMENT", SENT_GENERAL},
 	{"COMMIT", SESSION},
 	{"COMMIT PREPARED", TWO_PHASE},
-	{"CONSTRAINT", SENT_SINCE_0_3},
-	{"CONVERSION", SENT_SINCE_0_3},
+	{"CONSTRAINT", SENT_GENERAL},
+	{"CONVERSION", SENT_GENERAL},
 	{"COPY", ROWS},
 	{"COPY FROM", ROWS},
 	{"CREATE DOMAIN", SENT},
@@ -210,7 +210,7 @@ static const Decision decisions[] = {
 	{"DEALLOCATE", SESSION},
 	{"DEALLOCATE ALL", SESSION},
 	{"DECLARE CURSOR", CONTAINER},
-	{"DEFAULT PRIVILEGES", SENT_SINCE_0_3},
+	{"DEFAULT PRIVILEGES", SENT_GENERAL},
 	{"DELETE", ROWS},
 	{"DISCARD", SESSION},
 	{"DISCARD ALL", SESSION},
@@ -218,53 +218,53 @@ static const Decision decisions[] = {
 	{"DISCARD SEQUENCES", SESSION},
 	{"DISCARD TEMP", SESSION},
 	{"DO", CONTAINER},
-	{"DOMAIN", SENT_SINCE_0_3},
+	{"DOMAIN", SENT_GENERAL},
 	{"EVENT TRIGGER", EVENTS},
 	{"EXECUTE", CONTAINER},
 	{"EXPLAIN", CONTAINER},
-	{"EXTENSION", SENT_SINCE_0_5},
+	{"EXTENSION", SENT_EXTENSION},
 	{"FETCH", CONTAINER},
 	{"FOREIGN DATA WRAPPER", LINKS},
 	{"FOREIGN TABLE", LINKS},
-	{"FUNCTION", SENT_SINCE_0_3},
-	{"GRANT", SENT_SINCE_0_3},
+	{"FUNCTION", SENT_GENERAL},
+	{"GRANT", SENT_GENERAL},
 	{"GRANT ROLE", ROLES},
 	{"IMPORT FOREIGN SCHEMA", LINKS},
 	{"INDEX", SENT},
 	{"INSERT", ROWS},
-	{"LANGUAGE", SENT_SINCE_0_5},
+	{"LANGUAGE", SENT_EXTENSION},
 	{"LARGE OBJECT", LARGE_OBJECTS},
 	{"LISTEN", SESSION},
 	{"LOAD", SESSION},
 	{"LOCK TABLE", SESSION},
 	{"LOGIN", SESSION},
-	{"MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"MATERIALIZED VIEW", SENT_GENERAL},
 	{"MERGE", ROWS},
 	{"MOVE", CONTAINER},
 	{"NOTIFY", SESSION},
-	{"OPERATOR", SENT_SINCE_0_3},
-	{"OPERATOR CLASS", SENT_SINCE_0_5},
-	{"OPERATOR FAMILY", SENT_SINCE_0_5},
-	{"OWNED", SENT_SINCE_0_3},
-	{"POLICY", SENT_SINCE_0_3},
+	{"OPERATOR", SENT_GENERAL},
+	{"OPERATOR CLASS", SENT_EXTENSION},
+	{"OPERATOR FAMILY", SENT_EXTENSION},
+	{"OWNED", SENT_GENERAL},
+	{"POLICY", SENT_GENERAL},
 	{"PREPARE", SESSION},
 	{"PREPARE TRANSACTION", TWO_PHASE},
-	{"PROCEDURE", SENT_SINCE_0_3},
+	{"PROCEDURE", SENT_GENERAL},
 	{"PUBLICATION", LINKS},
-	{"REASSIGN OWNED", SENT_SINCE_0_3},
-	{"REFRESH MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"REASSIGN OWNED", SENT_GENERAL},
+	{"REFRESH MATERIALIZED VIEW", SENT_GENERAL},
 	{"REINDEX", MAINTENANCE},
 	{"RELEASE", SESSION},
 	{"RESET", SESSION},
-	{"REVOKE", SENT_SINCE_0_3},
+	{"REVOKE", SENT_GENERAL},
 	{"REVOKE ROLE", ROLES},
 	{"ROLE", ROLES},
 	{"ROLLBACK", SESSION},
 	{"ROLLBACK PREPARED", TWO_PHASE},
-	{"ROUTINE", SENT_SINCE_0_3},
-	{"RULE", SENT_SINCE_0_3},
+	{"ROUTINE", SENT_GENERAL},
+	{"RULE", SENT_GENERAL},
 	{"SAVEPOINT", SESSION},
-	{"SCHEMA", SENT_SINCE_0_3},
+	{"SCHEMA", SENT_GENERAL},
 	{"SECURITY LABEL", LABELS},
 	{"SELECT", CONTAINER},
 	{"SELECT FOR KEY SHARE", CONTAINER},
@@ -278,25 +278,25 @@ static const Decision decisions[] = {
 	{"SET CONSTRAINTS", SESSION},
 	{"SHOW", SESSION},
 	{"START TRANSACTION", SESSION},
-	{"STATISTICS", SENT_SINCE_0_3},
+	{"STATISTICS", SENT_GENERAL},
 	{"SUBSCRIPTION", LINKS},
 	{"SYSTEM", SERVER},
 	{"TABLE", SENT},
 	{"TABLE AS", SENT},
 	{"TABLESPACE", SERVER},
-	{"TEXT SEARCH CONFIGURATION", SENT_SINCE_0_3},
-	{"TEXT SEARCH DICTIONARY", SENT_SINCE_0_3},
-	{"TEXT SEARCH PARSER", SENT_SINCE_0_5},
-	{"TEXT SEARCH TEMPLATE", SENT_SINCE_0_5},
-	{"TRANSFORM", SENT_SINCE_0_5},
-	{"TRIGGER", SENT_SINCE_0_3},
+	{"TEXT SEARCH CONFIGURATION", SENT_GENERAL},
+	{"TEXT SEARCH DICTIONARY", SENT_GENERAL},
+	{"TEXT SEARCH PARSER", SENT_EXTENSION},
+	{"TEXT SEARCH TEMPLATE", SENT_EXTENSION},
+	{"TRANSFORM", SENT_EXTENSION},
+	{"TRIGGER", SENT_GENERAL},
 	{"TRUNCATE TABLE", ROWS},
 	{"TYPE", SENT},
 	{"UNLISTEN", SESSION},
 	{"UPDATE", ROWS},
 	{"USER MAPPING", LINKS},
 	{"VACUUM", MAINTENANCE},
-	{"VIEW", SENT_SINCE_0_3},
+	{"VIEW", SENT_GENERAL},
 };
 
 /* bsearch() comparator: compare a command tag with that of a Decision. */
@@ -390,7 +390,7 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 		more |= strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0;
 	if (!more)
 		return NULL;
-	if (!cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
+	if (!cvg_all_have(cvg_db(), CVG_CAP_SEQUENCE_MARKS, NULL))
 		return "Such changes of a sequence are replicated only if all nodes run pg_converge 0.5.0 "
 			   "or later.";
 	return superuser() ? NULL : cvg_peers_objection(false, &hint);
@@ -472,9 +472,9 @@ why_local(const Decision *decision, Node *stmt)
 		return why;
 	if (cvg_acts_as_replica())
 		return REPLICA_ROLE;
-	if (decision->minor > 0 && !cvg_all_run(cvg_db(), CVG_RELEASE(0, decision->minor, 0), NULL))
+	if (decision->needs != CVG_CAP_NONE && !cvg_all_have(cvg_db(), decision->needs, NULL))
 		return psprintf("Commands of this kind are replicated only if all nodes run pg_converge "
-						"0.%d.0 or later.", decision->minor);
+						"%s or later.", cvg_release_name(cvg_release_with(decision->needs)));
 	return NULL;
 }
 

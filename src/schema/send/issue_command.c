@@ -150,7 +150,7 @@ run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 {
 	char		laggard[CVG_NAME_LEN];
 	bool		has_older_node = c->why_local == NULL && cvg_has_other_nodes() &&
-		!cvg_known_nodes_run(cvg_db(), CVG_RELEASE_PLAIN_LITERALS, laggard);
+		!cvg_known_nodes_have(cvg_db(), CVG_CAP_PLAIN_LITERALS, laggard);
 
 	CVG_SUSPEND(has_older_node ? CVG_PLAIN_LITERALS : 0);
 	{

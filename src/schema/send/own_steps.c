@@ -176,9 +176,9 @@ write_record(void)
 	index = cvg_record_index();
 	migration->base = index != NULL ? index->latest : cvg_latest_record_stamps();
 
-	/* identities are computed in the newer way once all members run 0.6.0 */
-	migration->supersedes = cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL);
-	migration->tracks_names = cvg_all_run(cvg_db(), CVG_RELEASE(0, 7, 0), NULL);
+	/* all members must compute identities in the same way */
+	migration->supersedes = cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL);
+	migration->tracks_names = cvg_all_have(cvg_db(), CVG_CAP_TRACKED_NAMES, NULL);
 	known = index != NULL ? cvg_known_by_index(index) :
 		cvg_records_known(cvg_records_related(&record));
 	for (int i = 0; i < migration->nsteps; i++)
@@ -192,8 +192,8 @@ cvg_migration_before_commit(void)
 {
 	CVG_ASSERT_ARMED(steps != NIL || cvg_has_turn());
 	if ((steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
-		cvg_relation_named(CVG_SCHEMA, "notes") != InvalidOid &&
-		cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
+		cvg_installed(CVG_CAP_MIGRATIONS) &&
+		cvg_all_have(cvg_db(), CVG_CAP_MIGRATIONS, NULL))
 		write_record();
 }
 

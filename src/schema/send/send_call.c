@@ -74,7 +74,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
 	/* an older node would stop at the row: it does not have the table */
-	cvg_require_release(db, CVG_RELEASE_COMMANDS, "cannot replicate commands");
+	cvg_require_of_all(db, CVG_CAP_COMMANDS, "cannot replicate commands");
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
 

@@ -277,7 +277,7 @@ cvg_outgoing_begin(CvgOutgoing *c)
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
 	{
 		/* CONCURRENTLY commits as it goes, so this is the last chance to refuse the command */
-		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
+		cvg_require_of_all(cvg_db(), CVG_CAP_COMMANDS, "cannot replicate commands");
 		c->objection = find_objection(c);
 	}
 }

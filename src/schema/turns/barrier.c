@@ -27,6 +27,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
@@ -340,7 +341,7 @@ is_sure_to_fail(CvgDb *db, Oid relid)
 
 	while ((name = find_missing(db, &trial, true)) != NULL)
 	{
-		if (!cvg_roster_exists() || !is_joining(name))
+		if (!cvg_installed(CVG_CAP_ROSTER) || !is_joining(name))
 			return true;
 		trial.excused = lappend(trial.excused, makeString(pstrdup(name)));
 	}

@@ -132,7 +132,7 @@ serve_migrators(const CvgHoldScene *scene, CvgTurn *own)
 static bool
 update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 {
-	bool		is_whole = cvg_member_is_known_to_predate(scene->db, CVG_RELEASE_MIGRATORS);
+	bool		is_whole = cvg_member_is_known_to_lack(scene->db, CVG_CAP_CLAIMS);
 	int64		everywhere = PG_INT64_MAX;
 	size_t		size = copy->nanswers * sizeof(CvgHoldAnswer);
 	CvgTurn    *own;

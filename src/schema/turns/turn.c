@@ -100,7 +100,7 @@ note_seen(void)
 static void
 try_add_migrator(CvgDb *db)
 {
-	bool		is_whole = cvg_member_is_known_to_predate(db, CVG_RELEASE_MIGRATORS);
+	bool		is_whole = cvg_member_is_known_to_lack(db, CVG_CAP_CLAIMS);
 	CvgStamp	now = cvg_stamp_draw(db);
 	uint32		node = cvg_claim_name(NULL, db->node_name);
 	CvgTurn    *own;
@@ -137,7 +137,7 @@ ensure_migrator(void)
 	if (mine.db != NULL)
 		return true;
 	db = cvg_db();
-	if (!cvg_all_run(db, CVG_RELEASE_MIGRATIONS, NULL))
+	if (!cvg_all_have(db, CVG_CAP_MIGRATIONS, NULL))
 		return false;
 	for (try_add_migrator(db); mine.db == NULL; try_add_migrator(db))
 	{
@@ -160,7 +160,7 @@ cvg_turn_begin(void)
 
 	/* converge.ddl_consistency asks for more nodes than this one, which takes turns to enforce */
 	if (cvg_ddl_level != CVG_LEVEL_ONE)
-		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS,
+		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS,
 							"cannot enforce converge.ddl_consistency");
 	mine.is_migration = ensure_migrator();
 	cvg_arm(CVG_ON_DDL);

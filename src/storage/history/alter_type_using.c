@@ -279,8 +279,7 @@ examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 		return;					/* the server will report that */
 	casts = count_casts(converted);
 
-	/* no member runs such a release, so this asks whether there are any other members */
-	if (!cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
+	if (!cvg_is_only_member(cvg_db()))
 	{
 		if (uses_other_columns(expr, attnum))
 			refuse_using(rel, cmd->name,

@@ -132,7 +132,7 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 											 ALLOCSET_DEFAULT_SIZES);
 		waiting.forget.func = forget_waiting;
 		MemoryContextRegisterResetCallback(TopTransactionContext, &waiting.forget);
-		waiting.batches = cvg_all_run(db, CVG_RELEASE(0, 3, 0), NULL);
+		waiting.batches = cvg_all_have(db, CVG_CAP_LOG_BATCHES, NULL);
 	}
 	if (waiting.n == 0)
 	{

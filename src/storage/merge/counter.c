@@ -291,7 +291,7 @@ cvg_counter_fold(CvgRel *rel, int column, const CvgCellView *view, NullableDatum
 	bound = passed_bound(rel, column, amount);
 
 	/* an older node quarantines the row, so all do until it is upgraded */
-	if (bound != NULL && !cvg_member_is_known_to_predate(cvg_db(), CVG_RELEASE_COUNTERS))
+	if (bound != NULL && !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_COUNTER_BOUNDS))
 		amount = bound->value;
 	if (amount_type(type) == INT8OID)
 		amount = cvg_nearest_int(type, DatumGetInt64(amount));
@@ -394,7 +394,7 @@ cvg_counter_record(const CvgCounterWrite *write, CvgCellWrite *cells, bool *sets
 	*sets_base = false;
 	if (new.isnull && write->oldslot == NULL && !counted)
 		return 0;				/* the row needs no cell yet */
-	if (new.isnull && cvg_all_run(cvg_db(), CVG_RELEASE_COUNTERS, NULL))
+	if (new.isnull && cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
 	{
 		/* only a cell with a contribution stores its base */
 		if (!counted)
@@ -424,7 +424,7 @@ cvg_counter_base(CvgRel *rel, int unit, TupleTableSlot *slot)
 
 	if (rel->first_member[unit + 1] == first + 1 &&
 		slot_attisnull(slot, rel->columns[rel->members[first]].attnum) &&
-		cvg_all_run(cvg_db(), CVG_RELEASE_COUNTERS, NULL))
+		cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
 		return null_base();
 	return cvg_unit_value(rel, unit, slot);
 }
@@ -445,7 +445,7 @@ cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after, CvgCel
 	sum = amount_bytes(type,
 					   sum_of(type, after, latest_base(write->rel, write->column, after)).amount);
 	if (cvg_slice_eq(sum, amount_bytes(type, new.value)) ||
-		!cvg_all_run(cvg_db(), CVG_RELEASE_COUNTERS, NULL))
+		!cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
 		return false;
 	cvg_put_bytes(&noted, cell->amount.data, cell->amount.len);
 	cvg_put_slice(&noted, sum);

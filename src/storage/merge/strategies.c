@@ -534,8 +534,8 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 	if (i >= 0 && rel->columns[i].strategy != NULL && still_fits(rel, i))
 	{
 		if (rel->columns[i].strategy->kind == CVG_STRATEGY_SET &&
-			cvg_member_is_known_to_predate(cvg_db(), CVG_RELEASE_SETS))
-			cvg_require_release(cvg_db(), CVG_RELEASE_SETS, "strategy \"set\" cannot be used");
+			cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_SET_STRATEGY))
+			cvg_require_of_all(cvg_db(), CVG_CAP_SET_STRATEGY, "strategy \"set\" cannot be used");
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
 			ereport(NOTICE,
 					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"", row->column,
@@ -598,7 +598,7 @@ static bool
 was_like(CvgRel *rel, int column, const CvgColumn *theirs)
 {
 	int			n = 0;
-	CvgPastColumn *past = cvg_history_has_columns() ? cvg_history_columns(rel->rootid, &n) : NULL;
+	CvgPastColumn *past = cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_history_columns(rel->rootid, &n) : NULL;
 
 	for (int i = 0; i < n; i++)
 	{

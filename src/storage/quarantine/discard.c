@@ -137,8 +137,7 @@ cvg_quarantined_rows_lock(Relation relation, Datum key)
 
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 
-	/* all nodes must run release 0.3.0 or later */
-	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
+	cvg_require_of_all(cvg_db(), CVG_CAP_UNIQUE_AGES, "cannot discard rows");
 	cvg_shelf_lock_quarantined(rel->rootid);
 	return cvg_quarantined_rows(relation, key, INT_MAX);
 }

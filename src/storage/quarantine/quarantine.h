@@ -81,11 +81,6 @@ extern void cvg_quarantine_sweep(void);
  * ----------------------------------------------------------------
  */
 
-/*
- * The first release in which the row that wrote a unique value first keeps it (core/row/claims.h).
- */
-#define CVG_RELEASE_CLAIMS		CVG_RELEASE(0, 3, 0)
-
 /* Is this a unique index or an exclusion constraint that writes must respect? */
 static inline bool
 cvg_index_excludes(const IndexInfo *info)
@@ -121,9 +116,6 @@ extern bool cvg_wanted_conflict(Relation index, const IndexInfo *info, const Dat
  *		reasons.c
  * ----------------------------------------------------------------
  */
-
-/* Does converge.reasons exist?  It may not before ALTER EXTENSION UPDATE. */
-extern bool cvg_reasons_exist(void);
 
 /*
  * Record that the row whose key has the hash "quarantined" wants the value with the hash "keyhash".

@@ -28,6 +28,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 #include "storage/quarantine/quarantine.h"
@@ -57,13 +58,6 @@ begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE
 					Int64GetDatum(*keyhash));
 	InitDirtySnapshot(*dirty);
 	cvg_rows_scan(rows, CVG_T_REASONS, dirty, keyhash != NULL ? 2 : 1, keys, lockmode);
-}
-
-/* Does converge.reasons exist yet? */
-bool
-cvg_reasons_exist(void)
-{
-	return cvg_table_exists(CVG_T_REASONS);
 }
 
 /* Call fn with the key hash of each quarantined row that may want the value with this hash. */
@@ -178,7 +172,7 @@ cvg_quarantine_rule_discard(Oid relid, const char *after)
 void
 cvg_quarantine_rules_forget(Oid relid)
 {
-	if (cvg_table_exists(CVG_T_QUARANTINE_RULES))
+	if (cvg_installed(CVG_CAP_QUARANTINE_RULES))
 		(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o",
 							   relid);
 }

@@ -70,7 +70,7 @@ log_shelved_row(CvgRel *root, CvgSlice key)
 
 	/* found == 2 means a tombstone */
 	if (row.state.len == 0 || row.descriptor.len == 0 ||
-		(row.found == 2 && !cvg_all_run(cvg_db(), CVG_RELEASE_AGAIN, NULL)))
+		(row.found == 2 && !cvg_all_have(cvg_db(), CVG_CAP_RESENT_TOMBSTONES, NULL)))
 		return false;
 	reader = cvg_reader(row.image);
 	log_row(root, cvg_get_u64(&reader), row.descriptor, row.state, key, row.image);

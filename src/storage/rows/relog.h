@@ -15,7 +15,7 @@
  *   Otherwise the row could be deleted meanwhile, all nodes could remove its tombstone, and the row
  *   would come back.
  * - A node that has already removed a tombstone skips it when it is logged again.  Older releases
- *   do not, so tombstones are logged only once all nodes run release 0.2.0 (CVG_RELEASE_AGAIN).
+ *   do not, so tombstones are logged only once all nodes have CVG_CAP_RESENT_TOMBSTONES.
  *
  *-------------------------------------------------------------------------
  */

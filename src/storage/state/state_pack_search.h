@@ -4,7 +4,7 @@
  *	  Finding the row state of a key in the packs of its table.
  *
  * states.c calls this when a key has no row in converge.states.  The searches may be called only if
- * cvg_state_packs_exist().  The functions are described in state_pack_search.c.
+ * cvg_installed(CVG_CAP_STATE_PACKS).  The functions are described in state_pack_search.c.
  *
  * Terms:
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.

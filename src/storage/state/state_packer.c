@@ -35,6 +35,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
@@ -415,7 +416,7 @@ begin_sweep(Sweep *sweep, int64 now)
 	Assert(!sweep->running);
 	cvg_worker_begin();
 	oldest = GetTransactionSnapshot()->xmin;
-	possible = cvg_state_packs_exist();
+	possible = cvg_installed(CVG_CAP_STATE_PACKS);
 	cvg_worker_commit();
 	sweep->cold = sweep->store == CVG_SINGLE_STATES ? sweep->next_xid : InvalidTransactionId;
 	sweep->next_xid = ReadNextTransactionId();
@@ -458,7 +459,8 @@ continue_sweep(Sweep *sweep)
 {
 	Assert(sweep->running);
 	cvg_sql_begin();
-	sweep->running = cvg_state_packs_exist() && (!sweep->finished || next_relation(sweep));
+	sweep->running = cvg_installed(CVG_CAP_STATE_PACKS) &&
+		(!sweep->finished || next_relation(sweep));
 	if (sweep->running)
 	{
 		WatchStatus    *w = &sweep->watched[cvg_state_watch_of(sweep->relid)];

@@ -73,12 +73,6 @@ struct CvgPackCursor
 /* How often this process has inserted or deleted packs. */
 static uint64 own_changes = 0;
 
-bool
-cvg_state_packs_exist(void)
-{
-	return cvg_table_exists(CVG_T_STATE_PACKS);
-}
-
 Oid
 cvg_state_packs_table(void)
 {

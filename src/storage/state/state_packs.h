@@ -4,7 +4,7 @@
  *	  Access to converge.state_packs, which stores row states many to a row.
  *
  * This header is for the other files about row states; the rest of the code uses states.h.  Before
- * ALTER EXTENSION UPDATE has created the table, only cvg_state_packs_exist() may be called.
+ * ALTER EXTENSION UPDATE has created the table, nothing here may be called.
  * Functions without a comment here are described in state_packs.c.
  *
  * Terms:
@@ -29,9 +29,6 @@
 
 /* A key and state that are longer than this stay in converge.states. */
 #define CVG_MAX_PACKED_BYTES	(CVG_STATE_PACK_BYTES / 4)
-
-/* Does converge.state_packs exist? */
-extern bool cvg_state_packs_exist(void);
 
 /* Return the OID of converge.state_packs. */
 extern Oid	cvg_state_packs_table(void);

@@ -36,6 +36,7 @@
 #include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 #include "storage/state/key_filter.h"
@@ -93,12 +94,6 @@ typedef struct Survey
 static Survey surveys[SURVEYS];
 static bool any_survey = false;
 static Survey last_search;		/* the hash of the last index search, if it found nothing */
-
-bool
-cvg_singles_exist(void)
-{
-	return cvg_table_exists(CVG_T_STATES);
-}
 
 Oid
 cvg_singles_table(void)
@@ -589,7 +584,7 @@ add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
 static Relation
 open_for_filter(int table)
 {
-	return cvg_singles_exist() ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
+	return cvg_installed(CVG_CAP_STATES) ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
 }
 
 /* Add the entries in a block to the filter, including uncommitted ones, and return their number. */
@@ -698,7 +693,7 @@ cvg_singles_hide(void)
 bool
 cvg_singles_any_new(Oid relid)
 {
-	bool		has_column = get_attnum(cvg_singles_table(), "deleted") != InvalidAttrNumber;
+	bool		has_column = cvg_installed(CVG_CAP_DELETED_STATES);
 
 	return cvg_trusted_sql(psprintf("SELECT FROM converge.states s "
 									"WHERE s.key OPERATOR(pg_catalog.<>) '' AND s.state IS NULL %s"

@@ -30,9 +30,6 @@
 /* The hash of the default entry, which makes it the first of its relation. */
 #define CVG_DEFAULT_KEYHASH		PG_INT64_MIN
 
-/* Does converge.states exist?  It may not before ALTER EXTENSION UPDATE. */
-extern bool cvg_singles_exist(void);
-
 /* Return the OID of converge.states. */
 extern Oid	cvg_singles_table(void);
 

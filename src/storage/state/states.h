@@ -84,11 +84,6 @@ extern bool cvg_states_any_new(Oid relid);
 /* May the snapshot see an entry for some row of this relation? */
 extern bool cvg_states_any(Oid relid, Snapshot snapshot);
 
-/*
- * Can states be kept outside?  In a database of release 0.1.0, not before ALTER EXTENSION UPDATE.
- */
-extern bool cvg_states_exist(void);
-
 /* Is the relation converge.states or converge.state_packs? */
 extern bool cvg_is_states_table(Oid relid);
 

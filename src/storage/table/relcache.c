@@ -126,7 +126,7 @@ members_read_numbers(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	return db != NULL && cvg_members_run(db, CVG_RELEASE_NUMBERS, NULL);
+	return db != NULL && cvg_others_have(db, CVG_CAP_NUMBERS);
 }
 
 /* Remove an entry from the cache.  Its CvgRel is freed only at the end of the transaction. */

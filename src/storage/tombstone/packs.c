@@ -19,6 +19,7 @@
 #include "miscadmin.h"
 #include "node/backend/arming.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/shmem.h"
 #include "storage/lmgr.h"
@@ -324,7 +325,7 @@ next_row(CvgPackScan *s)
 Relation
 cvg_packs_open(void)
 {
-	return cvg_table_exists(CVG_T_TOMBSTONE_PACKS) ?
+	return cvg_installed(CVG_CAP_TOMBSTONE_PACKS) ?
 		table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock) :
 		NULL;
 }
@@ -728,7 +729,7 @@ cvg_packs_commit(void)
 	}
 	foreach_ptr(KnownPack, pack, own.numbered)
 	{
-		if (pack->taken != 0 && cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+		if (pack->taken != 0 && cvg_installed(CVG_CAP_TOMBSTONE_PACKS))
 			insert_row(&pack->name, pack->taken, 0, 0, cvg_slice(NULL, 0));
 	}
 }
@@ -857,7 +858,7 @@ cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped)
 	CvgPackScan *s;
 	bool		more = true;
 
-	if (!cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+	if (!cvg_installed(CVG_CAP_TOMBSTONE_PACKS))
 		at.relid = InvalidOid;	/* it may have gone since the last call */
 	else if (!OidIsValid(at.relid))
 		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0,

@@ -425,7 +425,7 @@ cvg_readded_added(Oid relid, const char *column)
 	refill_images(relid, column);
 	/* members of 0.1.0 would stop at the note; with them, old values come back */
 	if (!cvg_acts_as_replica() &&
-		cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
+		cvg_all_have(cvg_db(), CVG_CAP_COMMANDS, NULL))
 		note_members(relid, column, announce(relid, column, lives, true));
 }
 

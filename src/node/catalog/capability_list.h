@@ -1,0 +1,196 @@
+/*-------------------------------------------------------------------------
+ *
+ * capability_list.h
+ *	  What each release has added that code must ask for before it relies on it.
+ *
+ * A line has the name of a capability, the major and minor number of the release that brought it,
+ * and the SQL object which proves that a database has it.  A line without a comment stands for
+ * just that object.
+ *
+ *   TABLE                a table whose OID is cached (meta.h); cheap enough for every row
+ *   EXTENSION_AND_TABLE  such a table, for callers that also run where the extension is absent
+ *   COLUMN               a column of such a table
+ *   RELATION, FUNCTION   another object of schema converge
+ *   INTERNAL_VIEW        a view that may still be in that schema (node/sql/internal_schema.h)
+ *   NO_OBJECT            a format or a rule, which can only be asked of members
+ *
+ * test/t/upgrade/capabilities.pl compares this list with the scripts in sql/released/.  Like the
+ * server's cmdtaglist.h, the file has no include guard: its reader defines CVG_CAPABILITY.
+ *
+ *-------------------------------------------------------------------------
+ */
+
+/* ----------------------------------------------------------------
+ *		Release 0.2.0
+ * ----------------------------------------------------------------
+ */
+
+/* replicated DDL */
+CVG_CAPABILITY(CVG_CAP_COMMANDS, 0, 2, RELATION("commands"))
+
+/* ignoring a resent tombstone that is already forgotten */
+CVG_CAPABILITY(CVG_CAP_RESENT_TOMBSTONES, 0, 2, NO_OBJECT)
+
+/* the flag "anew" in a row state (core/row/rowstate.h) */
+CVG_CAPABILITY(CVG_CAP_REINSERTED_ROWS, 0, 2, NO_OBJECT)
+
+CVG_CAPABILITY(CVG_CAP_COLUMN_HISTORY, 0, 2, TABLE(CVG_T_COLUMN_HISTORY))
+CVG_CAPABILITY(CVG_CAP_COMPARISONS, 0, 2, TABLE(CVG_T_COMPARISONS))
+CVG_CAPABILITY(CVG_CAP_FORMER_MEMBERS, 0, 2, TABLE(CVG_T_FORMER_MEMBERS))
+CVG_CAPABILITY(CVG_CAP_GONE_TABLES, 0, 2, TABLE(CVG_T_GONE_TABLES))
+CVG_CAPABILITY(CVG_CAP_JOINING, 0, 2, TABLE(CVG_T_JOINING))
+CVG_CAPABILITY(CVG_CAP_MEMBER_VERSIONS, 0, 2, TABLE(CVG_T_MEMBER_VERSIONS))
+CVG_CAPABILITY(CVG_CAP_OWN_NUMBERS, 0, 2, TABLE(CVG_T_OWN_NUMBERS))
+CVG_CAPABILITY(CVG_CAP_PEER_FACTS, 0, 2, TABLE(CVG_T_PEER_FACTS))
+CVG_CAPABILITY(CVG_CAP_REASONS, 0, 2, TABLE(CVG_T_REASONS))
+CVG_CAPABILITY(CVG_CAP_REPLICATED_SCHEMAS, 0, 2, TABLE(CVG_T_REPLICATED_SCHEMAS))
+CVG_CAPABILITY(CVG_CAP_STATES, 0, 2, TABLE(CVG_T_STATES))
+CVG_CAPABILITY(CVG_CAP_TABLE_HISTORY, 0, 2, TABLE(CVG_T_TABLE_HISTORY))
+CVG_CAPABILITY(CVG_CAP_TABLE_RISKS, 0, 2, FUNCTION("table_risks"))
+CVG_CAPABILITY(CVG_CAP_UNCAPTURED, 0, 2, TABLE(CVG_T_UNCAPTURED))
+
+/* ----------------------------------------------------------------
+ *		Release 0.3.0
+ * ----------------------------------------------------------------
+ */
+
+/* numbers of tables and columns, and what types are made of (core/schema/columns.h) */
+CVG_CAPABILITY(CVG_CAP_NUMBERS, 0, 3, COLUMN(CVG_T_TABLE_HISTORY, "number"))
+
+/* notes as rows of converge.commands (upgrade/legacy/text_notes.c) */
+CVG_CAPABILITY(CVG_CAP_TEXT_NOTES, 0, 3, NO_OBJECT)
+
+/* choosing a unique index as the key of a table without a primary key */
+CVG_CAPABILITY(CVG_CAP_CHOSEN_KEYS, 0, 3, NO_OBJECT)
+
+/* replicated DDL about views, functions, privileges and the like */
+CVG_CAPABILITY(CVG_CAP_GENERAL_DDL, 0, 3, NO_OBJECT)
+
+/* the row that wrote a unique value first keeps it (core/row/claims.h) */
+CVG_CAPABILITY(CVG_CAP_UNIQUE_AGES, 0, 3, NO_OBJECT)
+
+/* the flag "ends" in a row state, with its list of deletes */
+CVG_CAPABILITY(CVG_CAP_DELETE_LISTS, 0, 3, NO_OBJECT)
+
+/* returning the tombstone of a row that was inserted again with our triggers disabled */
+CVG_CAPABILITY(CVG_CAP_HIDDEN_TOMBSTONES, 0, 3, NO_OBJECT)
+
+/* stamps that are set aside for the existing rows of a table (stale_copies.c) */
+CVG_CAPABILITY(CVG_CAP_RESERVED_STAMPS, 0, 3, NO_OBJECT)
+
+/* several entries in one row of the log (storage/log/batch.c) */
+CVG_CAPABILITY(CVG_CAP_LOG_BATCHES, 0, 3, NO_OBJECT)
+
+/* since when a peer's definitions are unchanged */
+CVG_CAPABILITY(CVG_CAP_DEFINITION_FACTS, 0, 3, COLUMN(CVG_T_PEER_FACTS, "settled"))
+
+CVG_CAPABILITY(CVG_CAP_BIDS, 0, 3, TABLE(CVG_T_BIDS))
+CVG_CAPABILITY(CVG_CAP_GUARDS, 0, 3, TABLE(CVG_T_GUARDS))
+CVG_CAPABILITY(CVG_CAP_LOOSE_SEQUENCES, 0, 3, INTERNAL_VIEW("loose_sequences"))
+CVG_CAPABILITY(CVG_CAP_NOTICES, 0, 3, RELATION("notices"))
+CVG_CAPABILITY(CVG_CAP_QUARANTINE_RULES, 0, 3, TABLE(CVG_T_QUARANTINE_RULES))
+CVG_CAPABILITY(CVG_CAP_ROW_ADVICE, 0, 3, INTERNAL_VIEW("row_advice"))
+CVG_CAPABILITY(CVG_CAP_SUBSCRIBED_TABLES, 0, 3, RELATION("subscribed_tables"))
+CVG_CAPABILITY(CVG_CAP_TOMBSTONE_PACKS, 0, 3, TABLE(CVG_T_TOMBSTONE_PACKS))
+CVG_CAPABILITY(CVG_CAP_VOTES, 0, 3, TABLE(CVG_T_VOTES))
+
+/* ----------------------------------------------------------------
+ *		Release 0.4.0
+ * ----------------------------------------------------------------
+ */
+
+/* peers that connect to us (node/peer/inbound.c) */
+CVG_CAPABILITY(CVG_CAP_INBOUND_PEERS, 0, 4, NO_OBJECT)
+
+/* members that vote, and have no data */
+CVG_CAPABILITY(CVG_CAP_WITNESSES, 0, 4, NO_OBJECT)
+
+/* changing the key of a replicated table */
+CVG_CAPABILITY(CVG_CAP_KEY_CHANGES, 0, 4, TABLE(CVG_T_KEY_HOLDS))
+
+/* the notes of schema/notes/recreated.c */
+CVG_CAPABILITY(CVG_CAP_RECREATED_TABLES, 0, 4, NO_OBJECT)
+
+/* the note of schema/notes/removed_partitions.c */
+CVG_CAPABILITY(CVG_CAP_REMOVED_PARTITIONS, 0, 4, NO_OBJECT)
+
+CVG_CAPABILITY(CVG_CAP_CHANGE_QUARANTINE, 0, 4, RELATION("change_quarantine"))
+CVG_CAPABILITY(CVG_CAP_COMMON_OBJECTS, 0, 4, RELATION("common_objects"))
+CVG_CAPABILITY(CVG_CAP_RESYNCS, 0, 4, RELATION("resync_spool"))
+CVG_CAPABILITY(CVG_CAP_ROSTER, 0, 4, EXTENSION_AND_TABLE(CVG_T_ROSTER))
+
+/* ----------------------------------------------------------------
+ *		Release 0.5.0
+ * ----------------------------------------------------------------
+ */
+
+/* notes in a table of their own, and migrations that take turns */
+CVG_CAPABILITY(CVG_CAP_MIGRATIONS, 0, 5, RELATION("notes"))
+
+/* replicated DDL about extensions, languages, operator classes and the like */
+CVG_CAPABILITY(CVG_CAP_EXTENSION_DDL, 0, 5, NO_OBJECT)
+
+/* marks of sequences, and ids in blocks */
+CVG_CAPABILITY(CVG_CAP_SEQUENCE_MARKS, 0, 5, TABLE(CVG_T_SEQUENCE_MARKS))
+
+CVG_CAPABILITY(CVG_CAP_BULK_COPY, 0, 5, RELATION("copy_positions"))
+CVG_CAPABILITY(CVG_CAP_DELETED_STATES, 0, 5, COLUMN(CVG_T_STATES, "deleted"))
+CVG_CAPABILITY(CVG_CAP_GROUP_ID, 0, 5, INTERNAL_VIEW("group_ids"))
+CVG_CAPABILITY(CVG_CAP_LOSSES, 0, 5, RELATION("loss_log"))
+CVG_CAPABILITY(CVG_CAP_PENDING_COMMANDS, 0, 5, RELATION("pending_commands"))
+CVG_CAPABILITY(CVG_CAP_SHARED_SEQUENCES, 0, 5, EXTENSION_AND_TABLE(CVG_T_SHARED_SEQUENCES))
+CVG_CAPABILITY(CVG_CAP_STATE_PACKS, 0, 5, TABLE(CVG_T_STATE_PACKS))
+CVG_CAPABILITY(CVG_CAP_UNDUMPED, 0, 5, INTERNAL_VIEW("extension_tables"))
+
+/* ----------------------------------------------------------------
+ *		Release 0.6.0
+ * ----------------------------------------------------------------
+ */
+
+/* migrations that wait for each other only if their claims conflict */
+CVG_CAPABILITY(CVG_CAP_CLAIMS, 0, 6, NO_OBJECT)
+
+/* deleting old commands, and table numbers of more than 16 bits */
+CVG_CAPABILITY(CVG_CAP_FORGETTING, 0, 6, RELATION("seen_until"))
+
+/* marks that reserve values, and count them by the day */
+CVG_CAPABILITY(CVG_CAP_RESERVED_MARKS, 0, 6, NO_OBJECT)
+
+/* converge.id_share_range */
+CVG_CAPABILITY(CVG_CAP_SHARE_RANGES, 0, 6, NO_OBJECT)
+
+/* reading [] for an mvreg as a JSON array (types/crdt_io.c) */
+CVG_CAPABILITY(CVG_CAP_PLAIN_LITERALS, 0, 6, NO_OBJECT)
+
+CVG_CAPABILITY(CVG_CAP_LOCAL_WRITES, 0, 6, TABLE(CVG_T_LOCAL_WRITES))
+CVG_CAPABILITY(CVG_CAP_RECORD_KEYS, 0, 6, TABLE(CVG_T_RECORD_KEYS))
+CVG_CAPABILITY(CVG_CAP_REPORTED_VOTERS, 0, 6, RELATION("reported_voters"))
+CVG_CAPABILITY(CVG_CAP_SEQUENCE_GAPS, 0, 6, TABLE(CVG_T_SEQUENCE_GAPS))
+CVG_CAPABILITY(CVG_CAP_SUBSCRIBED_COPIES, 0, 6, FUNCTION("refuse_copy_write"))
+CVG_CAPABILITY(CVG_CAP_UNITED_CHANGES, 0, 6, RELATION("united_changes"))
+
+/* ----------------------------------------------------------------
+ *		Release 0.7.0
+ * ----------------------------------------------------------------
+ */
+
+/* counters that keep NULL and show their bounds (storage/merge/counter.c) */
+CVG_CAPABILITY(CVG_CAP_COUNTER_BOUNDS, 0, 7, NO_OBJECT)
+
+/* the strategy "set" */
+CVG_CAPABILITY(CVG_CAP_SET_STRATEGY, 0, 7, NO_OBJECT)
+
+/* the third clock of a session token (core/members/token.h) */
+CVG_CAPABILITY(CVG_CAP_TOKEN_DDL, 0, 7, NO_OBJECT)
+
+/* values of defaults that travel with a command (schema/history/sent_defaults.c) */
+CVG_CAPABILITY(CVG_CAP_SENT_DEFAULTS, 0, 7, NO_OBJECT)
+
+/* what had a name before, in the identity of a rename */
+CVG_CAPABILITY(CVG_CAP_TRACKED_NAMES, 0, 7, NO_OBJECT)
+
+/* replicating a table whose CREATE TABLE comes from a dump */
+CVG_CAPABILITY(CVG_CAP_DUMPED_TABLES, 0, 7, NO_OBJECT)
+
+CVG_CAPABILITY(CVG_CAP_ROUTER_SESSIONS, 0, 7, INTERNAL_VIEW("router_session"))
+CVG_CAPABILITY(CVG_CAP_SHARD_HOSTS, 0, 7, RELATION("shard_hosts"))
