@@ -527,101 +527,23 @@ assign_max_clock_skew(double value, void *extra)
 	cvg_max_clock_skew_ms = (int64) value;
 }
 
-void
-cvg_guc_init(void)
+/* Define the settings that say who this node is, and who the others are. */
+static void
+define_node_settings(void)
 {
-	static const struct config_enum_entry accept[] = {
-		{"off", CVG_ACCEPT_OFF, false},
-		{"tables", CVG_ACCEPT_TABLES, false},
-		{"all", CVG_ACCEPT_ALL, false},
-		{NULL, 0, false}
-	};
-	static const struct config_enum_entry schemas[] = {
-		{"warn", 0, false},
-		{"local", 1, false},
-		{"replicated", 2, false},
-		{NULL, 0, false}
-	};
-	static const struct config_enum_entry places[] = {
-		{"column", CVG_STATES_IN_COLUMN, false},
-		{"outside", CVG_STATES_OUTSIDE, false},
-		{NULL, 0, false}
-	};
-	static const struct config_enum_entry actions[] = {
-		{"wait", CVG_STALENESS_WAIT, false},
-		{"error", CVG_STALENESS_ERROR, false},
-		{"warn", CVG_STALENESS_WARN, false},
-		{NULL, 0, false}
-	};
-
-	for (int i = 0; i < lengthof(integers); i++)
-		DefineCustomIntVariable(integers[i].name, integers[i].what, integers[i].more, integers[i].var, *integers[i].var,
-								integers[i].min, integers[i].max, PGC_SUSET, integers[i].unit, NULL, NULL, NULL);
-	for (int i = 0; i < lengthof(booleans); i++)
-		DefineCustomBoolVariable(booleans[i].name, booleans[i].what, booleans[i].more, booleans[i].var, *booleans[i].var,
-								 booleans[i].context, 0, NULL, NULL, NULL);
 	DefineCustomRealVariable("converge.max_clock_skew",
 							 "Sets how far in the future the timestamp of a change can be before its apply is delayed.",
 							 NULL, &max_clock_skew, max_clock_skew, 1, MAX_CLOCK_SKEW_MS, PGC_SUSET, GUC_UNIT_MS,
 							 NULL, assign_max_clock_skew, NULL);
-	DefineCustomEnumVariable("converge.accept_ddl",
-							 "Sets which replicated DDL commands this node runs.",
-							 "\"tables\" runs ALTER TABLE, CREATE INDEX, and DROP INDEX on replicated tables as their owner. \"all\" runs any command as the role that issued it. A superuser's commands also need converge.accept_superuser_ddl.",
-							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
-	DefineCustomEnumVariable("converge.new_schemas",
-							 "Sets whether the tables of new schemas are replicated.",
-							 "With \"warn\" they stay local, and each gets a warning.",
-							 &new_schemas, 0, schemas, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.accept_peers",
 							   "Sets the hosts that other nodes can add to converge.peers of this node.",
 							   "This is a list of host names, domains such as \".example.com\", "
 							   "networks, \"caller\", and \"all\". An empty string allows none.",
 							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, check_accept_peers, NULL, NULL);
-	DefineCustomIntVariable("converge.consistency_timeout",
-							"Sets the maximum time that a commit or a statement waits for "
-							"other nodes.",
-							"On timeout, a commit reports a warning and a statement fails.",
-							&cvg_consistency_timeout_ms, 1000, 1, 3600000, PGC_USERSET,
-							GUC_UNIT_MS, NULL, NULL, NULL);
-	DefineCustomEnumVariable("converge.ddl_consistency",
-							 "Sets the number of nodes that must take part in a migration.",
-							 "With \"one\", a migration goes on without the nodes that do not answer.",
-							 &cvg_ddl_level, CVG_LEVEL_ONE, ddl_levels, PGC_USERSET, 0,
-							 NULL, NULL, NULL);
-	DefineCustomEnumVariable("converge.default_state",
-							 "Sets where converge.replicate() stores row states by default.",
-							 "\"column\" adds a column to the table. \"outside\" uses converge.states and adds no column.",
-							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
-	DefineCustomIntVariable("converge.id_margin",
-							"Sets how many ids of each sequence a restored, promoted, or replaced node skips.",
-							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",
-							&cvg_id_margin, cvg_id_margin, 100, INT_MAX, PGC_SUSET, 0, NULL, NULL, NULL);
-	DefineCustomBoolVariable("converge.legacy_literals",
-							 "Reads literals of the CRDT types as releases before 0.6.0 do.",
-							 "[] is then an mvreg without a value, and an unquoted NULL in a gset "
-							 "is that word.",
-							 &cvg_legacy_literals, false, PGC_USERSET, 0, NULL, NULL, NULL);
-	DefineCustomIntVariable("converge.max_lag",
-							"Sets the replication lag of a reachable node above which commits are delayed.",
-							"0 disables lag control.",
-							&cvg_max_lag_ms, 0, 0, INT_MAX, PGC_USERSET,
-							GUC_UNIT_MS, NULL, NULL, NULL);
-	DefineCustomIntVariable("converge.max_staleness",
-							"Sets the maximum replication lag that a statement accepts from "
-							"any other node.",
-							"-1 means no limit.",
-							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
-							GUC_UNIT_MS, NULL, assign_max_staleness, NULL);
 	DefineCustomStringVariable("converge.group_id",
 							   "Identifies the group that this node belongs to.",
 							   "This is set automatically. Nodes of different groups do not connect.",
 							   &cvg_group_id, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, check_group_id, NULL, NULL);
-	DefineCustomStringVariable("converge.id_share_range",
-							   "Sets the sequence offsets that the nodes of this group may use.",
-							   "Groups with separate ranges generate different ids. An empty "
-							   "string allows all offsets.",
-							   &id_share_range_text, "", PGC_SUSET, 0, check_id_share_range,
-							   NULL, NULL);
 	DefineCustomStringVariable("converge.node_database",
 							   "Identifies the database that owns the node name.",
 							   "This is set automatically. It keeps a copy made with pg_dump "
@@ -642,6 +564,98 @@ cvg_guc_init(void)
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
 							   &peers_text, "", PGC_SUSET,
 							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
+	DefineCustomStringVariable("converge.topology",
+							   "Sets the locations of the nodes, as a list of node=datacenter "
+							   "or node=datacenter:rack.",
+							   "Use the same list on all nodes. Nodes that are not listed share one datacenter.",
+							   &topology_text, "", PGC_SUSET, GUC_LIST_INPUT,
+							   check_topology, assign_topology, NULL);
+}
+
+/* Define the settings about DDL, new tables, literals and sequences. */
+static void
+define_schema_settings(void)
+{
+	static const struct config_enum_entry accept[] = {
+		{"off", CVG_ACCEPT_OFF, false},
+		{"tables", CVG_ACCEPT_TABLES, false},
+		{"all", CVG_ACCEPT_ALL, false},
+		{NULL, 0, false}
+	};
+	static const struct config_enum_entry schemas[] = {
+		{"warn", 0, false},
+		{"local", 1, false},
+		{"replicated", 2, false},
+		{NULL, 0, false}
+	};
+	static const struct config_enum_entry places[] = {
+		{"column", CVG_STATES_IN_COLUMN, false},
+		{"outside", CVG_STATES_OUTSIDE, false},
+		{NULL, 0, false}
+	};
+
+	DefineCustomEnumVariable("converge.accept_ddl",
+							 "Sets which replicated DDL commands this node runs.",
+							 "\"tables\" runs ALTER TABLE, CREATE INDEX, and DROP INDEX on replicated tables as their owner. \"all\" runs any command as the role that issued it. A superuser's commands also need converge.accept_superuser_ddl.",
+							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomEnumVariable("converge.new_schemas",
+							 "Sets whether the tables of new schemas are replicated.",
+							 "With \"warn\" they stay local, and each gets a warning.",
+							 &new_schemas, 0, schemas, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomEnumVariable("converge.ddl_consistency",
+							 "Sets the number of nodes that must take part in a migration.",
+							 "With \"one\", a migration goes on without the nodes that do not answer.",
+							 &cvg_ddl_level, CVG_LEVEL_ONE, ddl_levels, PGC_USERSET, 0,
+							 NULL, NULL, NULL);
+	DefineCustomEnumVariable("converge.default_state",
+							 "Sets where converge.replicate() stores row states by default.",
+							 "\"column\" adds a column to the table. \"outside\" uses converge.states and adds no column.",
+							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
+	DefineCustomIntVariable("converge.id_margin",
+							"Sets how many ids of each sequence a restored, promoted, or replaced node skips.",
+							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",
+							&cvg_id_margin, cvg_id_margin, 100, INT_MAX, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomBoolVariable("converge.legacy_literals",
+							 "Reads literals of the CRDT types as releases before 0.6.0 do.",
+							 "[] is then an mvreg without a value, and an unquoted NULL in a gset "
+							 "is that word.",
+							 &cvg_legacy_literals, false, PGC_USERSET, 0, NULL, NULL, NULL);
+	DefineCustomStringVariable("converge.id_share_range",
+							   "Sets the sequence offsets that the nodes of this group may use.",
+							   "Groups with separate ranges generate different ids. An empty "
+							   "string allows all offsets.",
+							   &id_share_range_text, "", PGC_SUSET, 0, check_id_share_range,
+							   NULL, NULL);
+}
+
+/* Define the settings that say what reads and commits wait for. */
+static void
+define_consistency_settings(void)
+{
+	static const struct config_enum_entry actions[] = {
+		{"wait", CVG_STALENESS_WAIT, false},
+		{"error", CVG_STALENESS_ERROR, false},
+		{"warn", CVG_STALENESS_WARN, false},
+		{NULL, 0, false}
+	};
+
+	DefineCustomIntVariable("converge.consistency_timeout",
+							"Sets the maximum time that a commit or a statement waits for "
+							"other nodes.",
+							"On timeout, a commit reports a warning and a statement fails.",
+							&cvg_consistency_timeout_ms, 1000, 1, 3600000, PGC_USERSET,
+							GUC_UNIT_MS, NULL, NULL, NULL);
+	DefineCustomIntVariable("converge.max_lag",
+							"Sets the replication lag of a reachable node above which commits are delayed.",
+							"0 disables lag control.",
+							&cvg_max_lag_ms, 0, 0, INT_MAX, PGC_USERSET,
+							GUC_UNIT_MS, NULL, NULL, NULL);
+	DefineCustomIntVariable("converge.max_staleness",
+							"Sets the maximum replication lag that a statement accepts from "
+							"any other node.",
+							"-1 means no limit.",
+							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
+							GUC_UNIT_MS, NULL, assign_max_staleness, NULL);
 	DefineCustomEnumVariable("converge.read_consistency",
 							 "Sets the number of nodes whose committed changes a statement must see.",
 							 NULL,
@@ -662,12 +676,6 @@ cvg_guc_init(void)
 							 NULL,
 							 &cvg_staleness_action, CVG_STALENESS_WAIT, actions, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
-	DefineCustomStringVariable("converge.topology",
-							   "Sets the locations of the nodes, as a list of node=datacenter "
-							   "or node=datacenter:rack.",
-							   "Use the same list on all nodes. Nodes that are not listed share one datacenter.",
-							   &topology_text, "", PGC_SUSET, GUC_LIST_INPUT,
-							   check_topology, assign_topology, NULL);
 	DefineCustomEnumVariable("converge.write_consistency",
 							 "Sets the number of nodes that must confirm a transaction before "
 							 "its commit returns.",
@@ -675,5 +683,19 @@ cvg_guc_init(void)
 							 "\"any\" and \"one\" wait only for this node.",
 							 &cvg_write_level, CVG_LEVEL_ONE, write_levels, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
+}
+
+void
+cvg_guc_init(void)
+{
+	for (int i = 0; i < lengthof(integers); i++)
+		DefineCustomIntVariable(integers[i].name, integers[i].what, integers[i].more, integers[i].var, *integers[i].var,
+								integers[i].min, integers[i].max, PGC_SUSET, integers[i].unit, NULL, NULL, NULL);
+	for (int i = 0; i < lengthof(booleans); i++)
+		DefineCustomBoolVariable(booleans[i].name, booleans[i].what, booleans[i].more, booleans[i].var, *booleans[i].var,
+								 booleans[i].context, 0, NULL, NULL, NULL);
+	define_node_settings();
+	define_schema_settings();
+	define_consistency_settings();
 	MarkGUCPrefixReserved("converge");
 }

@@ -166,13 +166,16 @@ cvg_db_find(Oid dboid)
 	return result;
 }
 
-const CvgDb *
+CvgDb *
 cvg_db_peek(void)
 {
-	static const CvgDb *last_found = NULL;
+	static CvgDb *last_found = NULL;
 
-	if (cvg_shared != NULL && (last_found == NULL || last_found->dboid != MyDatabaseId))
+	if (unlikely(last_found == NULL || last_found->dboid != MyDatabaseId) && cvg_shared != NULL)
+	{
 		last_found = slot_of(MyDatabaseId);
+		pg_read_barrier();		/* pairs with the barrier before a slot gets its dboid */
+	}
 	return last_found;
 }
 
@@ -218,6 +221,7 @@ cvg_db_acquire(Oid dboid)
 	if (result == NULL && (result = slot_of(InvalidOid)) != NULL)
 	{
 		reset_db(result);
+		pg_write_barrier();		/* for cvg_db_peek() */
 		result->dboid = dboid;
 	}
 	LWLockRelease(&cvg_shared->lock);

@@ -278,10 +278,10 @@ extern void cvg_require_preload(void);
 extern CvgDb *cvg_db_find(Oid dboid);
 
 /*
- * Like cvg_db_find(MyDatabaseId), but without a lock, for checks that every statement makes.  The
- * slot may be released at any time, so use it only to decide whether a closer look is needed.
+ * Like cvg_db_find(MyDatabaseId), but without a lock, for what every statement or row needs.  The
+ * caller must be prepared for the slot to be released at any time.
  */
-extern const CvgDb *cvg_db_peek(void);
+extern CvgDb *cvg_db_peek(void);
 
 /* Find or make the slot (not ready).  ERROR when all are taken. */
 extern CvgDb *cvg_db_acquire(Oid dboid);

@@ -22,21 +22,7 @@
 List *
 cvg_catalog_rows(const char *query, Oid relid, const char *argument)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(query, "os", relid, argument);
-	List	   *rows = NIL;
-
-	MemoryContextSwitchTo(caller.mcxt);
-	for (uint64 i = 0; i < n; i++)
-	{
-		CvgTextRow *row = palloc(sizeof(CvgTextRow) * SPI_tuptable->tupdesc->natts);
-
-		for (int k = 0; k < SPI_tuptable->tupdesc->natts; k++)
-			row[k] = cvg_sql_text(i, k + 1);
-		rows = lappend(rows, row);
-	}
-	cvg_trusted_end(&caller);
-	return rows;
+	return cvg_trusted_rows(query, "os", relid, argument);
 }
 
 char *

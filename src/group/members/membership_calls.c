@@ -92,21 +92,7 @@ cvg_json_get(const char *object, const char *key)
 List *
 cvg_json_rows(const char *query, const char *json)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(query, "s", json);
-	List	   *rows = NIL;
-
-	MemoryContextSwitchTo(caller.mcxt);
-	for (uint64 i = 0; i < n; i++)
-	{
-		char	  **row = palloc(sizeof(char *) * SPI_tuptable->tupdesc->natts);
-
-		for (int k = 0; k < SPI_tuptable->tupdesc->natts; k++)
-			row[k] = cvg_sql_text(i, k + 1);
-		rows = lappend(rows, row);
-	}
-	cvg_trusted_end(&caller);
-	return rows;
+	return cvg_trusted_rows(query, "s", json);
 }
 
 char *

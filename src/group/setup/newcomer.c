@@ -181,25 +181,31 @@ check_requirements(CvgNewcomer *j)
 		cvg_obstacle(&j->node, "Extension \"%s\" is not installed on this server.", row[0]);
 }
 
-/*
- * Has this database, which has the requested name and state, already joined the member's group?  A
- * witness has its state from the start and becomes a voter last, so j->resumed is set if it has not
- * finished.
- */
-static bool
-has_joined(CvgNewcomer *j)
+/* How far an earlier call has got with a database that has the requested name and state. */
+typedef enum EarlierJoin
 {
-	bool		knows_member;
+	JOINED_ELSEWHERE,			/* the database belongs to another group than the member's */
+	JOINED_PARTLY,
+	JOINED_FULLY
+} EarlierJoin;
 
-	cvg_newcomer_ask_description(j);
-	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
-								   "s", j->member) > 0;
-	if (j->witness && knows_member)
-		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes"
-									 " WHERE is_local AND voter", "") == 0;
-	else if (j->witness)
-		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
-	return knows_member && !j->resumed;
+/*
+ * Find out how far this database has joined the member's group.  Only a witness can have joined
+ * partly, because it has its state from the start, and becomes a voter last.
+ */
+static EarlierJoin
+earlier_join(const CvgNewcomer *j)
+{
+	if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1", "s", j->member) > 0)
+	{
+		if (j->witness &&
+			cvg_trusted_sql("SELECT FROM converge.nodes WHERE is_local AND voter", "") == 0)
+			return JOINED_PARTLY;
+		return JOINED_FULLY;
+	}
+	if (j->witness && cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0)
+		return JOINED_PARTLY;
+	return JOINED_ELSEWHERE;
 }
 
 bool
@@ -217,9 +223,16 @@ cvg_newcomer_check(CvgNewcomer *j)
 		problem = "leads to this database. Give the node's own address first, then a member's.";
 	if (problem != NULL)
 		cvg_obstacle(&j->node, "The member's address %s", problem);
-	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) &&
-		problem == NULL && has_joined(j))
-		return false;
+	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) && problem == NULL)
+	{
+		EarlierJoin earlier;
+
+		cvg_newcomer_ask_description(j);
+		earlier = earlier_join(j);
+		if (earlier == JOINED_FULLY)
+			return false;
+		j->resumed = earlier == JOINED_PARTLY;
+	}
 	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
 		cvg_obstacle(&j->node,
 					 "This database has already started to join as node \"%s\". Use that name, or "

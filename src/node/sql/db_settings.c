@@ -56,9 +56,8 @@ cvg_db_settings_init(void)
 	cvg_watch_relcache(notice_announcement);
 }
 
-/* Return the converge.* settings that are stored for this database, as a list of DefElem. */
-static List *
-stored_settings(void)
+List *
+cvg_stored_settings(Oid database, Oid role, const char *prefix)
 {
 	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
 	List	   *settings = NIL;
@@ -71,9 +70,9 @@ stored_settings(void)
 	int			nitems = 0;
 
 	ScanKeyInit(&keys[0], Anum_pg_db_role_setting_setdatabase, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(MyDatabaseId));
+				ObjectIdGetDatum(database));
 	ScanKeyInit(&keys[1], Anum_pg_db_role_setting_setrole, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(InvalidOid));
+				ObjectIdGetDatum(role));
 	scan = systable_beginscan(rel, DbRoleSettingDatidRolidIndexId, true, NULL, 2, keys);
 	tuple = systable_getnext(scan);
 	if (HeapTupleIsValid(tuple))
@@ -87,7 +86,7 @@ stored_settings(void)
 		char	   *name = TextDatumGetCString(items[i]);
 		char	   *value = strchr(name, '=');
 
-		if (value == NULL || pg_strncasecmp(name, "converge.", 9) != 0)
+		if (value == NULL || pg_strncasecmp(name, prefix, strlen(prefix)) != 0)
 			continue;
 		*value++ = '\0';
 		settings = lappend(settings, makeDefElem(name, (Node *) makeString(value), -1));
@@ -100,7 +99,7 @@ stored_settings(void)
 char *
 cvg_db_setting(const char *name)
 {
-	foreach_node(DefElem, setting, stored_settings())
+	foreach_node(DefElem, setting, cvg_stored_settings(MyDatabaseId, InvalidOid, "converge."))
 	{
 		if (pg_strcasecmp(setting->defname, name) == 0)
 			return strVal(setting->arg);
@@ -180,7 +179,7 @@ cvg_db_settings_follow(void)
 	announced = false;
 	cvg_disarm(CVG_ON_SETTINGS);
 	managed = cvg_db_setting("converge.accept_peers") != NULL;
-	foreach_node(DefElem, setting, stored_settings())
+	foreach_node(DefElem, setting, cvg_stored_settings(MyDatabaseId, InvalidOid, "converge."))
 	{
 		/* join_group() renames a copied node, and the session's caches are about the original */
 		if (pg_strcasecmp(setting->defname, "converge.node_name") == 0)

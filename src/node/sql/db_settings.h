@@ -20,6 +20,12 @@
 /* Start listening for announcements.  Called from _PG_init(). */
 extern void cvg_db_settings_init(void);
 
+/*
+ * Return the settings of one row of pg_db_role_setting whose names begin with a prefix, as a list
+ * of DefElem.  InvalidOid stands for all databases or all roles.
+ */
+extern List *cvg_stored_settings(Oid database, Oid role, const char *prefix);
+
 /* Return the palloc'ed value that ALTER DATABASE has stored for one of our settings, or NULL. */
 extern char *cvg_db_setting(const char *name);
 

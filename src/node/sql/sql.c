@@ -318,6 +318,30 @@ cvg_trusted_text(const char *query, const char *types,...)
 	return text;
 }
 
+List *
+cvg_trusted_rows(const char *query, const char *types,...)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	List	   *rows = NIL;
+	va_list		ap;
+	uint64		n;
+
+	va_start(ap, types);
+	n = run(query, false, types, &ap);
+	va_end(ap);
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		char	  **row = palloc(sizeof(char *) * SPI_tuptable->tupdesc->natts);
+
+		for (int k = 0; k < SPI_tuptable->tupdesc->natts; k++)
+			row[k] = cvg_sql_text(i, k + 1);
+		rows = lappend(rows, row);
+	}
+	cvg_trusted_end(&caller);
+	return rows;
+}
+
 static Datum
 get_column(uint64 row, int column, bool *isnull)
 {

@@ -83,6 +83,9 @@ extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
 extern uint64 cvg_trusted_indexed_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);
 
+/* Run one query that way, and return its rows.  Each is an array of strings, NULL for a null. */
+extern List *cvg_trusted_rows(const char *query, const char *types,...);
+
 /* A value of the latest result.  Rows count from 0, columns from 1; SQL NULL gives 0 or NULL. */
 extern int64 cvg_sql_int64(uint64 row, int column);
 extern bool cvg_sql_bool(uint64 row, int column);

@@ -20,20 +20,15 @@
 #include "node/compat.h"
 
 #include "access/htup_details.h"
-#include "access/table.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_database.h"
-#include "catalog/pg_db_role_setting.h"
 #include "catalog/pg_namespace.h"
-#include "catalog/pg_type.h"
+#include "node/sql/db_settings.h"
 #include "node/sql/receiver_settings.h"
 #include "node/sql/sql.h"
 #include "node/sql/user_settings.h"
 #include "nodes/makefuncs.h"
-#include "storage/lmgr.h"
-#include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
@@ -134,60 +129,29 @@ is_custom(const char *name)
 }
 
 /*
- * Apply a stored "name=value" to a list of settings, and return the list.  A setting that is not in
- * the list is added if it is custom, and otherwise ignored.  The string is modified.
+ * Apply a stored setting to a list of settings, and return the list.  A setting that is not in the
+ * list is added if it is custom, and otherwise ignored.
  */
 static List *
-override_setting(List *settings, char *name)
+override_setting(List *settings, DefElem *stored)
 {
-	char	   *value = strchr(name, '=');
-
-	if (value == NULL)
-		return settings;
-	*value++ = '\0';
 	foreach_node(DefElem, setting, settings)
 	{
-		if (pg_strcasecmp(setting->defname, name) == 0)
+		if (pg_strcasecmp(setting->defname, stored->defname) == 0)
 		{
-			setting->arg = (Node *) makeString(value);
+			setting->arg = stored->arg;
 			return settings;
 		}
 	}
-	return is_custom(name) ? lappend(settings, makeDefElem(name, (Node *) makeString(value), -1)) :
-		settings;
+	return is_custom(stored->defname) ? lappend(settings, stored) : settings;
 }
 
-/*
- * Apply one row of pg_db_role_setting, which is open as "rel", to a list of settings, and return
- * the list.  InvalidOid stands for all databases or all roles.
- */
+/* Apply one row of pg_db_role_setting to a list of settings, and return the list. */
 static List *
-override_with_stored(List *settings, Relation rel, Oid database, Oid role)
+override_with_stored(List *settings, Oid database, Oid role)
 {
-	ScanKeyData keys[2];
-	SysScanDesc scan;
-	HeapTuple	tuple;
-	Datum		array = (Datum) 0;
-	bool		isnull = true;
-	Datum	   *items;
-	int			nitems = 0;
-
-	Assert(CheckRelationLockedByMe(rel, AccessShareLock, false));
-	ScanKeyInit(&keys[0], Anum_pg_db_role_setting_setdatabase, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(database));
-	ScanKeyInit(&keys[1], Anum_pg_db_role_setting_setrole, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(role));
-	scan = systable_beginscan(rel, DbRoleSettingDatidRolidIndexId, true, NULL, 2, keys);
-	tuple = systable_getnext(scan);
-	if (HeapTupleIsValid(tuple))
-		array = heap_getattr(tuple, Anum_pg_db_role_setting_setconfig, RelationGetDescr(rel),
-							 &isnull);
-	if (!isnull)
-		deconstruct_array(DatumGetArrayTypeP(array), TEXTOID, -1, false, TYPALIGN_INT,
-						  &items, NULL, &nitems);
-	for (int i = 0; i < nitems; i++)
-		settings = override_setting(settings, TextDatumGetCString(items[i]));
-	systable_endscan(scan);
+	foreach_node(DefElem, stored, cvg_stored_settings(database, role, ""))
+		settings = override_setting(settings, stored);
 	return settings;
 }
 
@@ -195,15 +159,13 @@ override_with_stored(List *settings, Relation rel, Oid database, Oid role)
 static List *
 session_settings(Oid role)
 {
-	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
 	List	   *settings = server_settings();
 
 	/* from the weakest source to the strongest */
-	settings = override_with_stored(settings, rel, InvalidOid, InvalidOid);
-	settings = override_with_stored(settings, rel, MyDatabaseId, InvalidOid);
-	settings = override_with_stored(settings, rel, InvalidOid, role);
-	settings = override_with_stored(settings, rel, MyDatabaseId, role);
-	table_close(rel, AccessShareLock);
+	settings = override_with_stored(settings, InvalidOid, InvalidOid);
+	settings = override_with_stored(settings, MyDatabaseId, InvalidOid);
+	settings = override_with_stored(settings, InvalidOid, role);
+	settings = override_with_stored(settings, MyDatabaseId, role);
 	return settings;
 }
 

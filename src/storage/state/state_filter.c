@@ -31,16 +31,12 @@
 #include "storage/state/key_filter.h"
 #include "storage/state/state_filter.h"
 
-/* Return the slot of this database in shared memory, or NULL if it has none. */
+/* Return the slot of this database, or NULL.  It is looked up after all earlier stores. */
 static inline CvgDb *
 my_slot(void)
 {
-	static CvgDb *db = NULL;
-
 	pg_memory_barrier();
-	if (unlikely(db == NULL || db->dboid != MyDatabaseId))
-		db = cvg_db_find(MyDatabaseId);
-	return db;
+	return cvg_db_peek();
 }
 
 /* Add the key of a row that has just been stored in converge.states. */
