@@ -20,16 +20,6 @@
  * We print those states as "[] seen {}" and with quotes, which all releases read.  Only values that
  * travel between nodes keep the legacy form, because nodes compare them byte by byte.
  *
- * Terms:
- *
- * - A CvgCrdtOps describes one CRDT type, and its "bottom" is the value without updates.  The
- *   second byte of a value is its type.
- * - The registers lwwreg and mvreg hold JSON *payloads*, each with the *dot* of its write: a node's
- *   replica id and a timestamp.
- * - A gset is a set that only grows, an ormap a map of CRDTs, a cart a map of quantities, and a
- *   document a text that several people edit.  An *extremum* is a maxreg or minreg.
- * - *Core* is src/core, the code that needs no server.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -7,14 +7,6 @@
  * text[] for a set.  crdt_io.c comes here when an input is not a *state*, that is, a CRDT value
  * with its history.
  *
- * Terms:
- *
- * - A value that is *flagged as plain* has a made-up history.  Only its content counts when it is
- *   compared or assigned.
- * - A CvgCrdtOps describes one CRDT type.  Its "bottom" is the value without updates, and "counter"
- *   and "set" are NULL unless it is one.
- * - A maxreg or minreg keeps the largest or smallest number or time that it has seen.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TYPES_PLAIN_INPUT_H

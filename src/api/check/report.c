@@ -11,13 +11,8 @@
  * All query results go through put_row(), which escapes them.  The SQL function sets its own
  * search_path, so the queries need not qualify the server's functions.
  *
- * - A *link* is our connection to a peer.  Each member also sends *reports* about itself, which
- *   other nodes pass on.  A *forgotten* member has been removed from the group.
- * - A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
- *   author of transactions it is an *origin*, which numbers them by *seq*.  A node's *progress* is
- *   the last seq that it has applied of each origin.
- * - The *change log* keeps each transaction, an *entry*, until all members have it.  The view
- *   converge.hints shows what is kept for each of them.
+ * - The change log keeps each entry until all members have it.  The view converge.hints shows what
+ *   is kept for each of them.
  * - A key-value *store* is a replicated table that is used through store_put() and store_get().
  *   All nodes keep all its rows, but only the *owners* of a key must confirm a write or are asked
  *   in a read.  They are the nodes that follow the key on a *hash ring*, on which each node has

@@ -19,13 +19,9 @@
  * with patience also waits for facts from after the peers have applied those commits, so that the
  * facts include any table that came with them.
  *
- * - A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
- *   author of transactions it is an *origin*, which numbers them by *seq*.
- * - A *witness* is a member that stores no data; cvg_member_counts() is true of the other current
- *   members.  cvg_standing() describes this node.
- * - A *receiver* is the background worker that applies a peer's changes.  It is *streaming* while
- *   its *link*, its connection to the peer, is up.  In the other direction, a member's server_pid
- *   is the backend that sends it our changes.
+ * - cvg_standing() describes this node.
+ * - A receiver is *streaming* while its *link*, its connection to the peer, is up.  In the other
+ *   direction, a member's server_pid is the backend that sends it our changes.
  * - A *heartbeat* is the message of a peer that has no changes to send.
  *
  *-------------------------------------------------------------------------

@@ -19,12 +19,6 @@
  * quarantine until a background worker next looks at the quarantined rows, and merges the two.  So
  * in a table with quarantined rows, a difference counts only if it lasts for TWO_PLACES_MS.
  *
- * - A *row state* is the replication metadata of a row.  It includes the row's *clock*: for each
- *   writing node, the timestamp of its latest write to the row.
- * - A *tombstone* is what a node keeps of a deleted row.  The *stable clock* is the clock up to
- *   which tombstones can be forgotten.
- * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
- *   constraint on this node.
  * - A CvgFetchAnswer is one node's version of a row: its state, its *image* (all values, in
  *   portable bytes), and the *descriptor* (the table's definition) by which to read that.
  * - A row is *beside* its tombstone if somebody has put it back with our triggers disabled.  Such a

@@ -12,10 +12,7 @@
  *
  * The automatic comparison of the background worker uses the same code, through compare_rows().
  *
- * - A *row state* is the replication metadata of a row.  It includes the row's *clock*: for each
- *   writing node, the timestamp of its latest write to the row.
- * - A *tombstone* is what a node keeps of a deleted row.  In a CvgFetchAnswer, one node's version
- *   of a row, "found" is 1 for a row and 2 for a tombstone.
+ * - In a CvgFetchAnswer, one node's version of a row, "found" is 1 for a row and 2 for a tombstone.
  * - CVG_KEEP_PROVEN repairs only what is proven: by clocks, or by a tombstone "beside" a row that
  *   somebody has put back with our triggers disabled.  CVG_KEEP_KNOWN also keeps a row without a
  *   state if the other node has nothing.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.

@@ -3,12 +3,9 @@
  * stuck.c
  *	  converge.stuck_entries, converge.quarantine_stuck() and converge.retry_quarantined().
  *
- * An *entry* is one transaction in the change log.  It is identified by its *origin*, the name (or
- * *replica id*) under which its node wrote it, and its *seq*, its number there.  It is *stuck* if
- * the receiver, the background worker that applies a peer's entries, keeps failing on it.
- * quarantine_stuck() has the receiver apply the entry without its failing row changes, which are
- * set aside in converge.change_quarantine.  The manager, the database's housekeeping worker,
- * retries those changes.
+ * An entry is *stuck* if the receiver keeps failing on it.  quarantine_stuck() has the receiver
+ * apply the entry without its failing row changes, which are set aside in
+ * converge.change_quarantine.  The manager retries those changes.
  *
  * Only these workers can do the work, so both functions leave a request in shared memory and wait
  * for the result.  Neither is undone by a rollback.

@@ -4,13 +4,9 @@
  *	  add_peer(), remove_peer(), and the part of the view converge.nodes that is in shared memory.
  *
  * A *peer* is a node that is listed in the setting converge.peers, so that this node connects to
- * it.  A *member* is any node of the group.  A *voter* is a member that votes on leases and
- * globally unique values, and a *witness* is a member without data.  group.sql declares these
- * functions.
+ * it.  group.sql declares these functions.
  *
  * Each member regularly sends a *report* about itself, which is kept in its slot in shared memory.
- * A *forgotten* member has been removed from the group.  converge.roster is the replicated list of
- * the nodes and their states.
  *
  *-------------------------------------------------------------------------
  */

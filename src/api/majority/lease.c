@@ -8,7 +8,7 @@
  * passes it to cvg_question() (replication/session/vote_request.h), which waits for the result.
  * The leases that this node holds are also in shared memory, where they can be checked without a
  * round trip.  Such a CvgTenure has the lease's number, and its end by cvg_boot_clock(), a clock
- * that cannot be set.  An *electorate* is a set of voters.
+ * that cannot be set.
  *
  *-------------------------------------------------------------------------
  */

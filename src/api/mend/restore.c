@@ -17,14 +17,7 @@
  * say which of the two rows it means.  We update the referring rows that the losing node wrote
  * between its write of the row and the conflict.
  *
- * Other terms:
- * - A *mend* is one call of this function, with the list of its changes.
- * - converge.check() reports a loss until somebody *acknowledges* it.
- * - A row's *state* is its replication metadata.  It has a *dot*, the writer (*replica id*) and
- *   timestamp of a write, for the row's insert (its *birth*) and for each *unit*: columns that win
- *   or lose together, usually one.
- * - A CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
- *   *known*.
+ * A *mend* is one call of this function, with the list of its changes.
  *
  *-------------------------------------------------------------------------
  */

@@ -16,8 +16,6 @@
  * Two inserts of one key are proven to be different things only if the sequences of both nodes have
  * generated that key.  Otherwise both nodes may have been told to write the same row.
  *
- * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
- *   constraint on this node.
  * - A *loss* is the record of a value or row that a conflict has probably taken from a user.
  *   converge.check() reports it until somebody *acknowledges* it.  A *lost* row is one that a
  *   conflict has replaced or deleted.

@@ -15,8 +15,6 @@
  *
  * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
  *
- * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
- *   constraint on this node.
  * - A *mend* is one call of this function, with the list of its changes.  Its *named keys* are the
  *   references that the caller has listed in the parameter "columns".
  * - A *blocker* of a row is a visible row with the same value in a unique index.  It *supersedes*

@@ -16,12 +16,7 @@
  * - A *link* is our connection to a peer, over which we *pull* its changes.  A member's server_pid
  *   is the backend that serves its pulls here.  A *heartbeat* is the answer when there are no
  *   changes.
- * - A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
- *   author of transactions it is an *origin*, which numbers them by *seq*.  A node's *progress* is
- *   the last seq that it has applied of each origin.
- * - A *witness* is a member that stores no data.
- * - The *manager* is our main worker in this database.  An *order* tells it that a commit has
- *   changed our settings or peers.
+ * - An *order* tells the manager that a commit has changed our settings or peers.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,11 +8,8 @@
  * and seen.  The *staleness* of a member's data is an upper bound of the time by which this node
  * lags behind it.  consistency.sql declares the functions.
  *
- * A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
- * author of transactions it is an *origin*, which numbers them by *seq*.  A node's *progress* is
- * the last seq that it has applied of each origin.  A token's *vector clocks* have a seq for each
- * replica id.  cvg_member_counts() is true of the current members that store data.  The level
- * "adaptive" switches between "quorum" and "one".
+ * A token's *vector clocks* have a seq for each replica id.  cvg_member_counts() is true of the
+ * current members that store data.  The level "adaptive" switches between "quorum" and "one".
  *
  *-------------------------------------------------------------------------
  */

@@ -3,11 +3,10 @@
  * latency.c
  *	  SQL functions for how long changes take to reach other nodes: measurements and estimates.
  *
- * The measurements are histograms in shared memory (node/shmem/latency_stats.h).  Each *origin*,
- * the name (or *replica id*) under which a node has written transactions, has one for the time from
- * its commit to the commit here.  The histogram "everywhere" is for the time from a commit here
- * until all nodes have confirmed it.  CvgFigures holds them all.  figures.sql declares the
- * functions.
+ * The measurements are histograms in shared memory (node/shmem/latency_stats.h).  Each origin has
+ * one for the time from its commit to the commit here.  The histogram "everywhere" is for the time
+ * from a commit here until all nodes have confirmed it.  CvgFigures holds them all.  figures.sql
+ * declares the functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,12 +3,9 @@
  * migration_locks.c
  *	  converge.migration_locks: what the migrations of all nodes hold, and what they wait for.
  *
- * A *migrator* is a transaction that runs replicated DDL.  It takes a *claim*, a lock that counts
- * across nodes, on the name of each object that it changes; the name is a 32-bit hash.  A claim
- * with a lock mode is also a *hold*: it makes statements on that table wait, on all nodes.  Each
- * node describes its migrators and claims in its *turn*, which is part of the *reports* that it
- * regularly sends about itself (core/schema/turns.h).  A claim's *ticket* is its place in the
- * queue.  This file lists the turns that are in shared memory.
+ * Each node describes its migrators and claims in its *turn*, which is part of the *reports* that
+ * it regularly sends about itself (core/schema/turns.h).  This file lists the turns that are in
+ * shared memory.
  *
  *-------------------------------------------------------------------------
  */

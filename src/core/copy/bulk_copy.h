@@ -3,18 +3,7 @@
  * bulk_copy.h
  *	  Copying a database table by table for a join, from as many snapshots as it takes.
  *
- * This file has the rules and messages; the files of group/copy do the work on both nodes.  Terms:
- *
- * - A *resync* merges those rows of a peer that have writes which this node lacks (resync.h).
- * - *Progress* is a vector clock with the last applied transaction (seq) of each replica id.
- * - A node's *stable clock* covers the writes that all members have.  It removes the tombstones
- *   that this clock covers.
- * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
- *   new one.
- * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
- *   with the timestamp of each replica id's latest write.
- * - A *tombstone* is what a node remembers of a deleted row, so that a late write does not bring
- *   the row back.
+ * This file has the rules and messages; the files of group/copy do the work on both nodes.
  *
  * A join, by which a new node gets the rows of a group, is a resync from an empty clock.  That
  * would sort the whole database, so most rows are *sent ahead*, in the order of their pages, and

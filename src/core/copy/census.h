@@ -19,16 +19,6 @@
  *
  * group/copy/resync_census.h has the scans and the messages.
  *
- * Terms:
- *
- * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
- *   new one.
- * - An *origin* is a replica id as the author of transactions, and a *seq* is the number of a
- *   transaction in its origin's log.
- * - *Progress* has the last applied seq of each origin.
- * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
- *   with the timestamp of each replica id's latest write.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_COPY_CENSUS_H

@@ -3,7 +3,7 @@
  * difference.c
  *	  Deciding whether two nodes differ in a row while writes go on, and how to repair the row.
  *
- * difference.h defines the terms and rules, and describes the exported functions.
+ * difference.h has the rules, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -4,16 +4,8 @@
  *	  Deciding whether two nodes differ in a row while writes go on, and how to repair the row.
  *
  * The functions that compare and repair tables (api/compare) call this for each suspicious row.
- * Terms:
- *
- * - A row's *state* contains a vector clock of the writes that the row includes.
- * - A node's *horizon* is a vector clock up to which it has applied every write.
- * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
- *   removed, and their deletes are then *forgotten*.
- * - A *tombstone* is what a node remembers of a deleted row, so that a late write does not bring
- *   the row back.
- * - To *relog* a row is to write it to the change log again with its present state, which is no new
- *   write.
+ * To *relog* a row is to write it to the change log again with its present state, which is no new
+ * write.
  *
  * Each node reports its horizon, and then what it has of the row.  If one node lacks a write that
  * its horizon does not cover, the write is still on its way.  If the horizon covers it, the write

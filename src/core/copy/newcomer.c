@@ -3,7 +3,7 @@
  * newcomer.c
  *	  What a joining node is sent, and when it may begin to write.
  *
- * newcomer.h defines the terms and describes the exported functions.
+ * newcomer.h describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

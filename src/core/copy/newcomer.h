@@ -4,17 +4,7 @@
  *	  What a joining node is sent, and when it may begin to write.
  *
  * The source node uses this in group/copy/snapshot.c, and the joining node, the *newcomer*, in
- * group/copy/join.c.  Terms:
- *
- * - An *entry* is a transaction in the change log, numbered by its *seq*.  *Progress* has the last
- *   applied seq of each origin.
- * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
- *   removed, and their deletes are then *forgotten*.
- * - A *kick* makes the members that have a link with us send a new report (heard.h).
- * - An *origin* is a replica id, which marks the writes of a node, as the author of entries.
- * - A *report* is what a member says about itself, such as its progress.
- * - A *tombstone* is what a node remembers of a deleted row.  Its *row state* records which writes
- *   it contains; whether that counts as alive depends on the table's policy for deletes.
+ * group/copy/join.c.
  *
  * The source reads rows, tombstones, progress, the stable clock and the log one after the other,
  * while others write, delete and forget.  So all of them come from one snapshot.  That includes the

@@ -3,7 +3,7 @@
  * resync.c
  *	  Catching up without a log: when a node merges a peer's rows, and which rows are sent.
  *
- * resync.h explains the protocol, defines the terms, and describes the exported functions.
+ * resync.h explains the protocol and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -4,22 +4,7 @@
  *	  Catching up without a log: when a node merges a peer's rows, and which rows are sent.
  *
  * This file has the rules and messages; group/copy/resync*.c and missing_rows.c do the work.
- * Terms:
- *
- * - An *entry* is a transaction in the change log, identified by its *origin* (a replica id) and
- *   its *seq*.  *Progress* has the last applied seq of each origin.
- * - A *horizon* has a timestamp for each origin, up to which a node has all its writes.
- * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
- *   removed, and their deletes are then *forgotten*.
- * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
- *   new one.
- * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
- *   with the timestamp of each replica id's latest write.
- * - A *tombstone* is what a node remembers of a deleted row.  A *quarantined* row violates a
- *   constraint, and waits outside of its table.
- * - A *link* is the connection to a peer.  An idle peer sends a *heartbeat* at a fixed interval.
- * - A CvgJoinStart describes a snapshot of the peer, by its progress, horizon and stable clock.
- * - A *dependency* of an entry is an entry of another origin that must be applied before it.
+ * A CvgJoinStart describes a snapshot of the peer, by its progress, horizon and stable clock.
  *
  * If no log has the entries that a node lacks, their effects are still in the rows of a peer.  Row
  * states can be merged, so in a *resync* the node applies the peer's rows, tombstones and

@@ -26,13 +26,8 @@
  *					 slice descriptor)*, the descriptor empty if it is that of the row before; and
  *					 last clock stable
  *
- * Terms:
- *
- * - A *key* is the bytes that identify a row in its table on all nodes, and an *image* is all its
- *   values.
- * - A row's *state* records which writes it contains.  A *descriptor* is the definition of a table.
- * - The clocks *horizon* and *stable* let the asker tell a lost write from one that is on its way
- *   (difference.h).
+ * The clocks *horizon* and *stable* let the asker tell a lost write from one that is on its way
+ * (difference.h).
  *
  *-------------------------------------------------------------------------
  */

@@ -24,12 +24,8 @@
  *	  document_open.c		edits and reads
  *	  document_save.c		back to bytes
  *
- * Terms:
- *
- * - A *dot* is a replica id (the mark of a node's writes) and a timestamp, which identify one
- *   write.
- * - A *span* (CvgDocSpan) is a run of the base's characters that are consecutive in the text and in
- *   their write, and are all deleted or all not.
+ * A *span* (CvgDocSpan) is a run of the base's characters that are consecutive in the text and in
+ * their write, and are all deleted or all not.
  *
  *-------------------------------------------------------------------------
  */

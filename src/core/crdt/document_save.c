@@ -6,17 +6,9 @@
  * The edits since the document was opened are made into a document of their own, the *delta*, which
  * is merged with the base.  cvg_doc_save(), which document_open.h describes, appends the result.
  *
- * Terms:
- *
- * - A *document* is a text CRDT.  The *base* is the document as it was opened, and an *insertion*
- *   is text that was added since.
- * - A *version* is the text after some edits, as a tree of *pieces*: ranges of the base or of an
- *   insertion, which may be marked as deleted (*dead*).
- * - A *write* is what one update has inserted, identified by a replica (a node) and a timestamp.
- *   It has *hunks*, runs of characters that each have a place in the text, and a list of deleted
- *   ranges.  A session that is typing may extend its last hunk ("goes_on").
- * - A *span* is a run of the base's characters that are consecutive in the text and in their write.
- *   A character's *number* counts all before it in the base, deleted or not.
+ * document_open.h explains bases, pieces and spans.  A session that is typing may extend the last
+ * hunk of its write ("goes_on").  A character's *number* counts all before it in the base, deleted
+ * or not.
  *
  *-------------------------------------------------------------------------
  */

@@ -42,14 +42,8 @@
  *
  * Shapiro et al. 2011, 3.1.3; resets after Almeida and Baquero 2019.
  *
- * Terms:
- *
- * - A *replica* is a node, under the id that marks its writes.  A *dot* is that id and a stamp, and
- *   identifies one update; a CvgDotSupply generates new dots.
- * - The *body* of a value follows its header, whose second byte is the type.  A *delta* is a value
- *   with only what is new, and "bottom" is the value without updates.
- * - A CvgCount is one update, a CvgPart one replica's part, and a CvgRecent an iterator over the
- *   recent updates of a part.
+ * A CvgCount is one update, a CvgPart one replica's part, and a CvgRecent an iterator over the
+ * recent updates of a part.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,9 +11,9 @@
  * was written, its *payload*.  An lwwreg has one item at most.  The other three types, called
  * "dotted" here, have a set of *dead* dots, of writes that were replaced, and a list of live items.
  *
- * A *replica id* marks the writes of a node.  The *body* of a value follows its header, whose
- * second byte is the type.  A *delta* has only what is new in a value, and "bottom" is the value
- * without writes.  cvg_causal_items() skips the dead dots of a body, to reach its items.
+ * The *body* of a value follows its header, whose second byte is the type.  A *delta* has only what
+ * is new in a value, and "bottom" is the value without writes.  cvg_causal_items() skips the dead
+ * dots of a body, to reach its items.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,16 +3,15 @@
  * ceiling.h
  *	  When a node moves the ceiling of its stamps.
  *
- * The ceiling is a stamp on disk above which no horizon is reported (horizon.h).  A *stamp* is the
- * timestamp of a write.  A node's *horizon* promises its peers that all its writes up to that stamp
- * are in its log, and the ceiling keeps that true after a crash.  Moving it takes a commit.  No
- * promise depends on when that happens, but whoever waits for the horizon does: the removal of the
- * tombstones of deleted rows, transactions that want the same globally unique value, and writers
- * that are held while a table's key changes.  All of them wait for a stamp that this node has
- * drawn.  So the ceiling is kept ahead of the wall clock while stamps are drawn or seen, and an
- * idle node only brings it up to date at long intervals.  The last own entry that a peer has
- * confirmed is stored with the ceiling (incarnation.h), so a new confirmation counts as activity
- * too.
+ * The ceiling is a stamp on disk above which no horizon is reported (horizon.h).  A node's
+ * *horizon* promises its peers that all its writes up to that stamp are in its log, and the ceiling
+ * keeps that true after a crash.  Moving it takes a commit.  No promise depends on when that
+ * happens, but whoever waits for the horizon does: the removal of the tombstones of deleted rows,
+ * transactions that want the same globally unique value, and writers that are held while a table's
+ * key changes.  All of them wait for a stamp that this node has drawn.  So the ceiling is kept
+ * ahead of the wall clock while stamps are drawn or seen, and an idle node only brings it up to
+ * date at long intervals.  The last own entry that a peer has confirmed is stored with the ceiling
+ * (incarnation.h), so a new confirmation counts as activity too.
  *
  * A node numbers its *reports*, which tell the others how far it is, with stamps, and peers ignore
  * a report whose number is not higher than the last.  So the numbers must stay below the stamps

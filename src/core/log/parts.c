@@ -3,8 +3,8 @@
  * parts.c
  *	  Sending the parts of a large entry ahead of it, so that a transfer can be resumed.
  *
- * parts.h explains the protocol and its terms.  The functions here only keep the descriptions of
- * slots and encode messages; the callers read and store the bytes.
+ * parts.h explains the protocol.  The functions here only keep the descriptions of slots and encode
+ * messages; the callers read and store the bytes.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,16 +3,15 @@
  * parts.h
  *	  Sending the parts of a large entry ahead of it, so that a transfer can be resumed.
  *
- * An *entry* is one transaction in the change log.  A large entry is stored in *parts*, which are
- * numbered from 1.  Each part ends with a *seal*, a checksum that covers all parts up to its own
- * (entry.h).
+ * A large entry is stored in *parts*, which are numbered from 1.  Each part ends with a *seal*, a
+ * checksum that covers all parts up to its own (entry.h).
  *
- * The receiver, the worker that applies a peer's entries, has a few *slots* on disk
- * (node/peer/part_store.c).  The sender (replication/serve/stream.c) fills one slot with the parts
- * of an entry, in *pieces* of bounded size, and then sends the entry.  Parts that are written
- * before their transaction commits can travel the same way, since a slot belongs to no entry: it is
- * recognized by its content.  When a stream starts, the receiver says what each slot ends with, and
- * the sender continues from there if its own parts begin with the same bytes.
+ * The receiver has a few *slots* on disk (node/peer/part_store.c).  The sender
+ * (replication/serve/stream.c) fills one slot with the parts of an entry, in *pieces* of bounded
+ * size, and then sends the entry.  Parts that are written before their transaction commits can
+ * travel the same way, since a slot belongs to no entry: it is recognized by its content.  When a
+ * stream starts, the receiver says what each slot ends with, and the sender continues from there if
+ * its own parts begin with the same bytes.
  *
  * For example, the connection breaks when a slot has parts 1 and 2, and 5000 bytes of part 3.
  * After reconnecting, the receiver reports the seal of part 2 and a checksum of those 5000 bytes.

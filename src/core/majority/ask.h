@@ -18,20 +18,12 @@
  *
  * Times are microseconds since boot.
  *
- * Terms:
- *
- * - The *voters* are the nodes whose majority decides.  Sets of voters (CvgElectorate) are
- *   numbered, and each chooses its successor, which is then *opened*: it is handed the old set's
- *   state.  Set 0 is all members, and must be unanimous.
- * - A voter is known by its *replica id*, which a node changes when it is restored or promoted.
- * - A *register* is one value that Paxos decides: a lease, or the next set of voters.  A *ballot*
- *   identifies an attempt to change it.  A value's *age* is how long ago a voter accepted it.
- * - A *lease* is a named lock that one node holds for a limited time.
- * - To *guard* an index is to keep it unique across all nodes.  A *bid* is a transaction's request
- *   for a value of such an index, and a *rival* is another one's bid for that value.  Voters only
- *   record bids and return their rivals.
- * - A voter *forgets* bids that have ended, and returns a vector clock of the transactions that the
- *   bidder must have applied in their place.
+ * Each electorate chooses its successor, which is then *opened*: it is handed the old one's state.
+ * Electorate 0 is all members, and must be unanimous.  A *register* is one value that Paxos
+ * decides: a lease, or the next electorate.  A *ballot* identifies an attempt to change it, and a
+ * value's *age* is how long ago a voter accepted it.  Bids are only recorded.  A voter forgets
+ * those that have ended, and returns instead a vector clock of the transactions that the bidder
+ * must have applied.
  *
  *-------------------------------------------------------------------------
  */

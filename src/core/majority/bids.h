@@ -26,9 +26,6 @@
  * A voter forgets the bids that it has seen itself.  Later bidders must then have applied every
  * transaction that the voter had (vote.h).
  *
- * A *replica id* marks the writes of a node, and is retired when the node is restored or promoted.
- * A *seq* is the number of a transaction in that replica's log.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_MAJORITY_BIDS_H

@@ -10,9 +10,8 @@
  * Sets of voters are numbered, and each has one successor, chosen by a majority of its voters.  Set
  * 0 consists of all members, and must be unanimous in choosing the first real set.
  *
- * A voter is identified by its *replica id*, the name that marks the writes of a node.  A node
- * restored from a backup has lost its promises, so it returns with a new id and must be chosen
- * again.
+ * A voter is identified by its replica id.  A node restored from a backup has lost its promises, so
+ * it returns with a new id and must be chosen again.
  *
  * Each lease is a separate Paxos *register*, with successive decisions and no log.  An asker gets a
  * majority's promise for its *ballot*, along with the last accepted value, and then has a majority
@@ -28,15 +27,9 @@
  * state, recovers from a majority of the others, since one of those has also made every promise
  * that mattered.
  *
- * Terms:
- *
- * - A *lease* is a named lock that one node holds for a limited time, which is counted by the *age*
- *   of the accepted value.
- * - To *guard* an index is to keep it unique across all nodes.  A value of such an index is a
- *   *place*, a transaction's request for it a *bid*, and another one's bid for it a *rival*.
- *   Voters decide nothing about bids: they record them, and return the rivals.
- * - A bid is *seen* on a node once its transaction has ended and the result is applied there.  A
- *   voter may then *forget* it (cvg_vote_forget()).
+ * Voters decide nothing about bids: they record them, and return the rivals.  A bid is *seen* on a
+ * node once its transaction has ended and the result is applied there.  A voter may then forget it
+ * (cvg_vote_forget()).
  *
  *-------------------------------------------------------------------------
  */

@@ -4,20 +4,11 @@
  *	  Tracking whether a member has answered a poll, and how stale our copy of its data is.
  *
  * Reads with a consistency level or a staleness limit use this (replication/session/read_wait.c),
- * and replication/reports/reports.c feeds it.  Terms:
+ * and replication/reports/reports.c feeds it.
  *
- * - A *report* is what a member says about its own progress (CvgReport).  Nodes pass on each
- *   other's reports.  A node's reports are ordered by their timestamps.
- * - The *horizon* clock of a report has a timestamp for each replica id, up to which the reporting
- *   node has all writes of that replica.
- * - A *poll*, or question, asks all members for a report that is newer than the poll itself.
- * - A *kick* increments a counter on this node, and makes it answer its peers' pending requests at
- *   once.
- * - A *replica id* marks the writes of a node, and is called an *origin* as the author of
- *   transactions.  A *seq* is the number of a transaction in its origin's log, and *progress* has
- *   the last applied seq of each origin.
- * - A member *pulls* from us if it has a *link* to us, a connection over which it requests
- *   transactions.
+ * A *poll*, or question, asks all members for a report that is newer than the poll itself.  A
+ * member *pulls* from us if it has a *link* to us, a connection over which it requests
+ * transactions.
  *
  * A member that has a link with us answers a kick with its next message.  The others answer by
  * *echoes*: a node's reports contain, for each node that wants echoes, the timestamp of the last

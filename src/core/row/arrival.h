@@ -4,22 +4,12 @@
  *	  Where a row goes when a change is applied to it, or when its key is inserted here.
  *
  * This file decides, and tables of callbacks do the reading and writing.  The server's are in
- * replication/apply/apply_row.c and replication/capture/capture.c.  Terms:
+ * replication/apply/apply_row.c and replication/capture/capture.c.
  *
- * - A row's *state* (rowstate.h) has a vector clock of the writes that the row includes.  A *dot*,
- *   a replica id and a timestamp, identifies one write.  A *unit* is a column, or columns that win
- *   or lose together.
- * - A *quarantined* row violates a constraint here, and waits in converge.quarantine.  The
- *   quarantine and the tombstones are the two *shelves*.
- * - The *stable clock* covers the writes that all members have.  A tombstone that it covers is
- *   *forgotten*, even if it is still stored.
- * - A *tombstone* is what a node remembers of a deleted row.  A table's *policy* (CvgOnDelete) says
- *   whether a delete or a concurrent write wins, and so whether a state counts as alive.
- * - A *change* is one row's write in a peer's transaction, and its *origin* is the replica id (the
- *   mark of a node's writes) in whose log that is.  It may have only some columns.  If neither side
- *   has the others, the whole row is *fetched* from the peer.
- * - A row is *logged again* for nodes that have lost it: as an insert with its present state, even
- *   if it is a tombstone.
+ * A change may have only some columns.  If neither side has the others, the whole row is *fetched*
+ * from the peer.  A row is *logged again* for nodes that have lost it: as an insert with its
+ * present state, even if it is a tombstone.  A tombstone that the stable clock covers counts as
+ * absent, even if it is still stored.
  *
  * A row is in one of four places: live in its table, among the tombstones, in quarantine, or
  * absent.  A change is applied by merging its state into the row's, wherever that is.  The merge

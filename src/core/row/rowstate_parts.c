@@ -3,7 +3,7 @@
  * rowstate_parts.c
  *	  A decoded row state: its memory, and finding and changing its entries.
  *
- * rowstate_parts.h defines the terms and describes the exported functions.
+ * rowstate_parts.h describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -12,15 +12,9 @@
  * a row with many writers or many separately written units allocates.  Replica ids point into the
  * bytes that were parsed.
  *
- * More terms:
- *
- * - A *row state* is the metadata that records which writes a row contains, and a *replica id*
- *   marks the writes of one node.
- * - A *merge strategy* is a rule for merging a column, such as a counter.  The cell has what it
- *   needs for that: concurrent values, totals, or the times of JSON paths.
- * - A delete may *end* a row: a concurrent insert of the key then begins another row, which
- *   inherits nothing that the delete saw.
- * - A deleted row may be inserted *anew*: all writes that have not seen that insert are then lost.
+ * A delete may *end* a row: a concurrent insert of the key then begins another row, which inherits
+ * nothing that the delete saw.  A deleted row may be inserted *anew*: all writes that have not seen
+ * that insert are then lost.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,20 +11,8 @@
  * state after the write.  In the format, a dot is stored as its distance below the replica's entry
  * of vc.
  *
- * Terms:
- *
- * - A *row state* is the metadata that records which writes a row contains.
- * - A *dot* is a replica id (the mark of a node's writes) and a timestamp, which identify one
- *   write.
- * - The *birth* is the dot of the row's insert.  A *unit*, usually a column, has a dot of its own
- *   if it was written since.
- * - Of the replica's writes, the clock *vc* has the latest.  A row that was ever deleted has four
- *   more clocks: *w* has the latest insert or update, *d* the latest delete, *o* the latest write
- *   that a delete has observed, and *e* the latest delete that an insert has observed.
- * - *Cells* and *ends* are optional parts of a state, for columns that merge and for deletes that
- *   cancel their values.  States with them are left to the general code.
- * - ROW_HEAD is the first byte of a state without flags.  ROW_FLAG_DELETED says that the row was
- *   ever deleted.  ROW_FLAG_ANEW, which concerns merges, is only carried over.
+ * rowstate.h explains the clocks vc, w, d, o and e.  States with cells or ends are left to the
+ * general code.  ROW_FLAG_ANEW, which concerns merges, is only carried over.
  *
  *-------------------------------------------------------------------------
  */

@@ -4,24 +4,11 @@
  *	  Local writes to row states, and converting a state to a later definition of its table.
  *
  * rowstate.h describes the exported functions, and explains row states.  Each function here decodes
- * a state into CvgRowParts, changes that, and encodes it again.  Terms:
+ * a state into CvgRowParts, changes that, and encodes it again.
  *
- * - A *dot* is the replica id and timestamp of a write, and the *birth* is the dot of the row's
- *   insert.  A *unit* is a column, or columns that win or lose together.
- * - A unit with a merge strategy has a *cell* (rowcell.h).  It holds concurrent values (*pairs*),
- *   or each replica's total of a counter (*shares*), or the times at which the paths of a JSON
- *   document were written (*marks*).  A share's *floor* is the amount that a reset has taken back.
- * - A write is *over* if it belongs to an earlier row of the same key (cvg_row_is_over()).
- * - A *row state* is the metadata that records which writes a row contains; a deleted row's is kept
- *   in its *tombstone*.  A *merge strategy* is a rule for merging a column, such as a counter.
- * - For each replica, the clock *vc* has its latest write, *w* its latest insert or update, *d* its
- *   latest delete, *o* its latest write that a delete has observed, and *e* its latest delete that
- *   an insert has observed.
- * - In a share, "start" and "last" are the timestamps of the first and last contribution, and "fc"
- *   is the timestamp up to which the floor reaches.
- * - A document's cell has "whole", the dot of its latest write as a whole, and "by_path" if its
- *   insert was recorded by paths.  *Derived* marks are not stored: they follow from the document,
- *   and have the unit's dot.
+ * rowstate.h explains the clocks vc, w, d, o and e, rowcell.h the contents of cells, and leaves.h
+ * those of a document's cell.  A write is *over* if it belongs to an earlier row of the same key
+ * (cvg_row_is_over()).
  *
  * In the functions below, "parts" is the state that is being changed, "seen" is the state before
  * the write, and "old" is the bytes of that.

@@ -3,11 +3,10 @@
  * state_pack.h
  *	  A compact format for the keys and row states of many rows.
  *
- * A *row state* is the metadata that records which writes a row contains.  States that are kept
- * outside of their table, by the key of their row, are stored in *packs*, each of which is one row
- * of converge.state_packs (storage/state/state_packs.c).  A pack has rows in the order of the
- * hashes of their keys, in a few bytes each, and a single row can be read without decoding the
- * others.
+ * Row states that are kept outside of their table, by the key of their row, are stored in *packs*,
+ * each of which is one row of converge.state_packs (storage/state/state_packs.c).  A pack has rows
+ * in the order of the hashes of their keys, in a few bytes each, and a single row can be read
+ * without decoding the others.
  *
  * Keys and states are mere bytes here, and come out as they went in.
  *

@@ -15,14 +15,8 @@
  *
  * In all functions, "past" has the npast records of one table, in any order.
  *
- * Terms:
- *
- * - A *change* is one row's write, as another node sends it.  Its descriptor ("theirs") lists the
- *   table's columns, with their types and numbers.
- * - A *unit* is the id under which a column appears in *row states*, the metadata that records
- *   which write each value comes from.  It is a hash of the name and number.  The columns of a
- *   *column group* win or lose together, and share one.
- * - The *key* is the columns by which all nodes identify a row, usually the primary key.
+ * The id of a column's unit is a hash of its name and number.  The columns of a column group share
+ * one.
  *
  *-------------------------------------------------------------------------
  */

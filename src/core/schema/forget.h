@@ -29,21 +29,6 @@
  *
  * test/sim/migrations.c checks that schemas still end equal, also those of restored nodes.
  *
- * Terms:
- *
- * - A *migration* is a transaction with DDL commands, its *steps*.  Its *record* says what each
- *   step does, and which migrations its node had, or had *seen*.  Its *origin* is the replica id of
- *   that node.
- * - A *thing* is a schema object, or a part of one such as a column.  A *touch* is what a step does
- *   to it, such as using, renaming or dropping it.  Its "element" is the number of the subcommand,
- *   or negative: CVG_BY_DEPENDENCY if the thing was dropped along with another.  Its part_id is 0
- *   for a whole object.
- * - *Twins* are steps that two nodes have run with the same text (*digest*) on the same
- *   definitions.  They have the same *identity*.
- * - A *series* is the steps with the same text, or those that name, define or set the same thing.
- *   A step that has seen an earlier one of its series *supersedes* it.
- * - The *index* finds an origin's records by a *key*: a hash of a text, a name or an object.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_SCHEMA_FORGET_H

@@ -3,16 +3,14 @@
  * id_values.h
  *	  The arithmetic that decides which values of a sequence a node may generate.
  *
- * The files of schema/ids apply these rules to the server's sequences.  Terms:
+ * The files of schema/ids apply these rules to the server's sequences.
  *
- * - A node's *share* of a sequence is the values that belong to its sequence offset.  The values go
- *   to the offsets in turn: with 16 offsets, the first has 1, 17, 33, and the second 2, 18, 34.  A
- *   *group* of nodes may be limited to a range of offsets.
- * - If the sequence's increment, its *step*, is more than 1, each value stands for a *block* of
- *   ids, before or after the value as the application likes.
- * - An *incarnation* is a node's time under one replica id, the name that marks its writes.  A
- *   restored backup or a promoted standby begins a new one, with the same share.
- * - A *bound* is the lowest value that may still be generated.  It need not be in the node's share.
+ * A node's *share* of a sequence is the values that belong to its sequence offset.  The values go
+ * to the offsets in turn: with 16 offsets, the first has 1, 17, 33, and the second 2, 18, 34.  A
+ * *group* of nodes may be limited to a range of offsets.  If the sequence's increment, its *step*,
+ * is more than 1, each value stands for a *block* of ids, before or after the value as the
+ * application likes.  A *bound* is the lowest value that may still be generated.  It need not be in
+ * the node's share.
  *
  * Shares keep the ids of different nodes apart.  These rules keep a node from repeating the ids of
  * its earlier incarnations, and ids that no sequence has generated:

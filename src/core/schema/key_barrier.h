@@ -8,9 +8,6 @@
  * cannot be translated to another key.  Hence no write under the old key may be concurrent with the
  * change.
  *
- * Below, an *entry* is a transaction in the change log.  A node's *horizon* is a timestamp up to
- * which all its transactions have ended; other nodes learn it along with those entries.
- *
  * 1. The migrating transaction generates a timestamp, which holds its node's horizon back until it
  *    ends.  A separate transaction logs a request with that timestamp.
  * 2. Each member waits for its writers of the table, stores a *hold* on the table, which makes
@@ -33,9 +30,6 @@
  * All else travels in the change log, so members need no direct link, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
  * model of this, and schema/turns/barrier.c the server's side.
- *
- * A *quarantined* row violates a constraint on its node, and waits outside of its table, under the
- * old key.
  *
  *-------------------------------------------------------------------------
  */

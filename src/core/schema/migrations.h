@@ -38,8 +38,8 @@
  * Both nodes decide by the records alone, so they decide alike.  test/sim/migrations.c checks that
  * their schemas end equal.
  *
- * A migration's *origin* is the replica id, the mark of a node's writes, under which it was run.
- * Two steps are *concurrent* if neither node had the other's step when it ran its own.
+ * A migration's *origin* is the replica id under which it was run.  Two steps are *concurrent* if
+ * neither node had the other's step when it ran its own.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,22 +11,7 @@
  * (migrations.h), under the keys of cvg_step_keys(), and under each object that it drops.  Under
  * one key, records are ordered by origin and stamp.
  *
- * Terms:
- *
- * - A *migration* is a transaction with DDL commands, its *steps*.  Its *record* says what each
- *   step does, and which migrations its node had, or had *seen*.  Its *origin* is the replica id of
- *   that node.  Its "base" is a vector clock of the migrations seen.
- * - A *thing* is a schema object, or a part of one such as a column.  A *touch* is what a step does
- *   to it, such as using, renaming or dropping it.  CVG_BY_DEPENDENCY marks a thing that was
- *   dropped along with another.
- * - *Twins* are steps that two nodes have run with the same text (*digest*) on the same
- *   definitions.  They have the same *identity*.
- * - A *series* is the steps with the same text, or those that name, define or set the same thing.
- *   A step that has seen an earlier one of its series *supersedes* it.
- * - The *keys* of a step (cvg_step_keys()) are its digest, and the names and ids of its objects.
- * - A step's *rivals* are the steps that are concurrent with it, and a *ruling* is a node's
- *   decision on how to run it despite them.  A CvgKnown is the set of steps that are in memory for
- *   that.
+ * The *keys* of a step (cvg_step_keys()) are its digest, and the names and ids of its objects.
  *
  *-------------------------------------------------------------------------
  */

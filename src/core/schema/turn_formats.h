@@ -3,11 +3,10 @@
  * turn_formats.h
  *	  Encoding a CvgTurn, a node's locks for migrations (turns.h), in its reports.
  *
- * A *report* is what a node tells the others about itself.  The turn is part of the report's
- * horizon, a vector clock, under ids that begin with "~~".  Its other ids are replica ids, which
- * mark the writes of nodes, and echoes (heard.h); none of them begins so.  That way, nodes that
- * know nothing of turns can read the report too.  replication/reports/reports.c and
- * node/shmem/turn_state.c call these functions.
+ * The turn is part of the report's horizon, a vector clock, under ids that begin with "~~".  Its
+ * other ids are replica ids, which mark the writes of nodes, and echoes (heard.h); none of them
+ * begins so.  That way, nodes that know nothing of turns can read the report too.
+ * replication/reports/reports.c and node/shmem/turn_state.c call these functions.
  *
  * A "whole" turn has the format of release 0.5.0, with one clock entry for each number.  The letter
  * after "~~" is H for "heard", T for "ticket", R for is_running, M for the last migration, and A
@@ -16,17 +15,6 @@
  *
  * Any other turn is a string of varints, which is cut into *pieces*.  Each piece is an id that
  * consists of "~~x", its number in three digits, and its bytes in base64url.
- *
- * Terms:
- *
- * - A *migrator* is a transaction that runs DDL, and a *claim* is its lock on the name of an
- *   object.  Claims are granted in the order of their *tickets*.
- * - A *hold* is what makes statements on a table wait on each node for a migrator.  The migrator
- *   *asks* for holds, and each node *answers* with how far it is.  A *brief* hold only makes way
- *   for a lock, and may end early.
- * - A node's *turn* lists its migrators, their claims, and its answers.  "heard" is the highest
- *   ticket that it knows of, and 0 while nobody migrates.
- * - In release 0.5.0 one node at a time has the turn, for all objects: hence *whole*.
  *
  *-------------------------------------------------------------------------
  */

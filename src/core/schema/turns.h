@@ -10,8 +10,8 @@
  *
  * A node's *turn* (CvgTurn) lists its migrators, their claims, and its answers about holds.  It
  * travels in the reports that nodes pass on about each other.  So it reaches all members, linked or
- * not, and does not queue behind *entries*, the transactions in the change log.  Nothing is stored:
- * a node that stops responding has no claims.
+ * not, and does not queue behind entries.  Nothing is stored: a node that stops responding has no
+ * claims.
  *
  * Conflicting claims are ordered as in Lamport's bakery algorithm:
  *
@@ -43,8 +43,7 @@
  *
  * test/sim/turns.c has a model of this; schema/turns/turn.c and holds.c are the server's side.
  *
- * A *seq* is the number of an entry in its node's log.  A *report* is what a member says about
- * itself.  A *locker* is a transaction that has a table locked.
+ * A *locker* is a transaction that has a table locked.
  *
  *-------------------------------------------------------------------------
  */

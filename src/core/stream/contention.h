@@ -3,8 +3,7 @@
  * contention.h
  *	  Deciding who gives way when apply and local transactions want the same rows.
  *
- * The *receiver* is the worker that applies a peer's *entries*, each of which is one remote
- * transaction.  It calls these functions from replication/receive/intake.c and lock_wait.c.
+ * The receiver calls these functions from replication/receive/intake.c and lock_wait.c.
  *
  * Local transactions go first: the receiver is the victim of a deadlock, and waits only briefly for
  * a lock while it holds row locks.  But an entry has committed at its origin and has to be applied
@@ -22,13 +21,9 @@
  *
  * Unless a name ends in "_ms", times are microseconds of a monotonic clock.
  *
- * Terms:
- *
- * - An entry is identified by its *origin*, the replica id of the node that wrote it, and its
- *   *seq*, its number there.  A CvgUnit is an entry as it was received.
- * - An entry is *large* if it has many rows, or is so big that it is sent in parts (nparts).
- * - A CvgPass is the state of applying some entries.  Its "large" says that the open transaction is
- *   for an entry in parts, and it has a lock timeout of its own, which we may raise.
+ * An entry is *large* if it has many rows, or is so big that it is sent in parts (nparts).  A
+ * CvgPass is the state of applying some entries.  Its "large" says that the open transaction is for
+ * an entry in parts, and it has a lock timeout of its own, which we may raise.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,9 +13,6 @@
  * (remote transactions) that had been received when the row was fetched, since a peer sends only
  * what it has applied.
  *
- * An entry is identified by its *origin*, the replica id of the node that wrote it, and its *seq*,
- * its number there.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_STREAM_FETCH_AHEAD_H

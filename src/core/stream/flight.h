@@ -3,8 +3,7 @@
  * flight.h
  *	  Flow control of a stream: how much may be sent, and when to ask for an acknowledgement.
  *
- * In a stream, the sender (replication/serve/stream.c) sends *answers* with *entries*, the
- * transactions in its change log.  The receiver, the worker that applies them on another node
+ * In a stream, the sender (replication/serve/stream.c) sends *answers* with entries.  The receiver
  * (replication/receive/stream.c), sends *requests*.  The sender does not stop for requests.  They
  * travel at the same time as its answers, and each says how many answers have arrived, and how many
  * bytes may be in flight: the *window*.
@@ -20,13 +19,7 @@
  *
  * Bytes are counted before compression.  Times are microseconds of a monotonic clock.
  *
- * Terms:
- *
- * - A very large entry is sent in *parts*.
- * - An answer may end with *reports*, in which members say how far they are; so even an empty one
- *   is of use.
- * - A *kick* increments a counter on the sender, when somebody there needs fresh word from its
- *   peers.
+ * An answer may end with reports, so even an empty one is of use.
  *
  *-------------------------------------------------------------------------
  */

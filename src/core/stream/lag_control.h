@@ -4,9 +4,7 @@
  *	  Throttling commits while other nodes are too far behind (converge.max_lag).
  *
  * storage/log/throttle.c samples our commits and each member's progress, computes the lag with
- * these functions, and makes sessions pause after a commit.  A *member* is another node of the
- * group.  Our transactions are numbered by their *seq*, and a member's *progress* is the last seq
- * that it has applied.
+ * these functions, and makes sessions pause after a commit.
  *
  * A member's *lag* is the age of the oldest of our transactions that it has not applied.  That
  * alone is a poor signal, since it reflects what was written a whole lag ago: writers would

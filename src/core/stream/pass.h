@@ -5,23 +5,13 @@
  *
  * It decides what is tried when and in which transaction, what waits, and what is retried.  It has
  * no tables, locks or clocks: "step" says what to do next, and the *driver* does that and reports
- * the result.  The drivers are replication/receive/intake.c and the simulator.  Terms:
+ * the result.  The drivers are replication/receive/intake.c and the simulator.
  *
- * - An *entry* is one remote transaction, identified by its *origin* (a replica id) and its seq.
- * - An *answer* is what the peer has sent for a request.  It consists of *units*: table
- *   descriptors, and entries of several origins, each origin's in order.
- * - A *pass* goes once through the units that are not applied yet.
- * - An *exchange* is all requests and answers of one connection (receive.h).
- * - A *receiver* is the worker that applies one peer's entries, over a connection that is called a
- *   *link*.  In a *stream*, the peer sends answers without waiting for requests.
- * - A *replica id* marks the writes of a node, and a *seq* is the number of an entry in its
- *   origin's log.  *Progress* is an origin's last seq that is applied here.
- * - A *descriptor* is the definition of a table, as entries refer to it.
- * - A *dependency* of an entry is an entry of another origin that must be applied before it.
- * - The *verdict* on an entry is CVG_ADMIT (apply it), CVG_COVERED (it is applied already),
- *   CVG_BUSY (see below), or a reason to wait: a dependency (CVG_WAIT_DEPS), a *gap* before it, a
- *   timestamp too far ahead, or a *fork*, two histories of its origin.
- * - To *quarantine* a row is to keep it outside of its table.
+ * An *answer* is what the peer has sent for a request.  It consists of *units*: table descriptors,
+ * and entries of several origins, each origin's in order.  A *pass* goes once through the units
+ * that are not applied yet.  The *verdict* on an entry is CVG_ADMIT (apply it), CVG_COVERED (it is
+ * applied already), CVG_BUSY (see below), or a reason to wait: a dependency (CVG_WAIT_DEPS), a
+ * *gap* before it, a timestamp too far ahead, or a *fork*, two histories of its origin.
  *
  *	 begin -> try .. try -> commit -> begin ..		a pass: once through what is left
  *	   ^         |            |

@@ -3,7 +3,7 @@
  * receive.c
  *	  The state machine of a receiver: greet a peer, request entries, apply them, and repeat.
  *
- * receive.h shows the steps, defines the terms, and describes the exported functions.
+ * receive.h shows the steps and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,11 +3,11 @@
  * receive.h
  *	  The state machine of a receiver: greet a peer, request entries, apply them, and repeat.
  *
- * The *receiver* is the worker that pulls *entries* (remote transactions) from one peer.  It sends
- * *requests*, and the peer sends *answers*; all of those on one connection are an *exchange*.
- * "step" says what to do next, and the driver does that and reports the result.  The drivers are
- * replication/receive/receiver.c and the simulator.  pass.h is the part that applies one answer.
- * It *drops* entries that cannot be applied yet, and these must be requested again.
+ * The receiver pulls entries from one peer.  It sends *requests*, and the peer sends *answers*; all
+ * of those on one connection are an *exchange*.  "step" says what to do next, and the driver does
+ * that and reports the result.  The drivers are replication/receive/receiver.c and the simulator.
+ * pass.h is the part that applies one answer.  It *drops* entries that cannot be applied yet, and
+ * these must be requested again.
  *
  *	 greet -> ask -> hear -> check -> (ask ahead) -> apply -> take -> pause -+
  *			   ^	  ^														 |
@@ -44,18 +44,6 @@
  *
  * Errors.  A failure that the pass does not retry ends the exchange.  The next one starts afresh,
  * with one entry per transaction, after a pause that grows with consecutive failures.
- *
- * Terms:
- *
- * - To *greet* is to exchange identities with the peer, at the start of a connection.
- * - *Progress* has, for each node that writes, its last entry that is applied here.  A *report* is
- *   what a member says about itself, such as its progress.
- * - The *heartbeat* is the interval at which a peer answers even if it has nothing new.
- * - A *pass* applies the *units* of one answer: its entries, and the table definitions that they
- *   refer to.  A very large entry comes in *parts*.  The *head* (CvgHead) is the message that ends
- *   an answer.
- * - A *link* is the connection to one peer.  Peers relay entries, so several links may bring the
- *   same one.
  *
  *-------------------------------------------------------------------------
  */

@@ -18,9 +18,6 @@
  *
  * The node has no progress from the peer before step 5, so nobody relies on its rows.
  *
- * Terms:
- * - settled: a row version that is older than all transactions that ran at the basis.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

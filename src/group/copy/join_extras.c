@@ -3,8 +3,8 @@
  * join_extras.c
  *	  What a joining node needs from its peer besides replicated rows.
  *
- * The joining node's receiver, the worker that pulls the peer's changes, calls converge.beside() on
- * the peer, and this file has both sides.  The answer contains two things:
+ * The joining node's receiver calls converge.beside() on the peer, and this file has both sides.
+ * The answer contains two things:
  * - The schemas whose future tables are replicated.  Without them the node would not replicate the
  *   next such table, and would stop at its first row.
  * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's

@@ -14,9 +14,6 @@
  * until all of the peer's are in the spool, and then replaces them.  The transaction that replaces
  * rows always also records that the join may go on to catching up.
  *
- * Terms:
- * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

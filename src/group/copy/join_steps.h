@@ -6,10 +6,6 @@
  * A function that takes a CvgResync is called outside a transaction, in the memory context
  * rs->mcxt, and switches back to that context.
  *
- * The *receiver* is the background worker that pulls changes from one peer.  A *first copy* is a
- * join into empty tables.  A row version is *settled* if it is older than all transactions that ran
- * at the first snapshot.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_COPY_JOIN_STEPS_H

@@ -9,10 +9,6 @@
  *
  * The *history* of a table records its earlier names and columns (schema/history/history.c).
  *
- * Terms:
- * - granularity, on_delete: the options of a table that decide conflicts: column by column or for
- *   whole rows, and between a delete and an update.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

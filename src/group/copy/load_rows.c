@@ -13,9 +13,6 @@
  * that fire for replicated changes, and a row that does not fit.  The caller sends those through
  * the spool.
  *
- * Terms:
- * - first state: the row state that a table assumes for its rows without a stored one.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -19,9 +19,6 @@
  * The peer's messages begin with a letter: 'D' has a descriptor, 'H' begins a table, 'R' has rows,
  * and 'M' is a mark.
  *
- * Terms:
- * - mark: a message with the position in a table from which a copy can be resumed.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

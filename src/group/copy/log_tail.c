@@ -9,9 +9,6 @@
  *
  * An 'E' message contains entries.  A large entry continues in 'P' messages, one for each *part*.
  *
- * Terms:
- * - floor: for each origin, the seq after which the log has all entries.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -13,9 +13,7 @@
  * Each step leaves the spool and converge.resyncs in a state from which the next receiver goes on,
  * after an error or a crash.  A spool is dropped when the gap has closed by other means.
  *
- * Terms:
- * - gap: the change log entries that this node lacks, and that a resync replaces.
- * - floor: for each origin, the seq after which the log has all entries.
+ * The *gap* is the entries that this node lacks, and that a resync replaces.
  *
  *-------------------------------------------------------------------------
  */

@@ -12,9 +12,6 @@
  * another way which rows it accepts.  Only running the commands shows that, so the merge runs them
  * once, rolls back, and starts again with the list.
  *
- * Terms:
- * - number of a table: tells apart the tables that have had the same name.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

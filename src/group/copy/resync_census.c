@@ -10,11 +10,9 @@
  *    differ (missing_rows.c).
  * 3. The restored node deletes its rows in those buckets that are not listed (resync_merge.c).
  *
- * The *birth* of a row is the timestamp of its insert.  The *form* of a key is a hash of its types.
+ * The *form* of a key is a hash of its types.
  *
- * Terms:
- * - tally: the sums of one table's buckets (CvgTally).
- * - live row: one that is in its table, and is neither deleted nor quarantined outside of it.
+ * A *tally* has the sums of one table's buckets.
  *
  *-------------------------------------------------------------------------
  */

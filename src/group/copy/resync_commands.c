@@ -17,9 +17,6 @@
  * The server lets no transaction use a label that it has added to an enum, because an index could
  * keep the label after a rollback.  So such labels are committed ahead, and the merge is repeated.
  *
- * Terms:
- * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -17,9 +17,6 @@
  * never get them if our log is gone too.  So those rows are put into the quarantine of the
  * partitioned table at once.
  *
- * Terms:
- * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -18,9 +18,6 @@
  * In converge.stuck_entries the merge appears as the last entry that it stands for.  So
  * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
  *
- * Terms:
- * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -12,10 +12,6 @@
  * A peer of an older release can only send all its rows, as for a join.  Those that we have are
  * dropped as they arrive, and there are no checkpoints.
  *
- * Terms:
- * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -17,10 +17,8 @@
  * table.  A peer that is older, or does not replicate the table, promises nothing, and the command
  * then runs on the rows as they are.
  *
- * Terms:
- * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- * - position: the timestamp of the latest write to a row that we lack.  The peer sends rows in that
- *   order.
+ * The *position* of a row is the timestamp of its latest write that we lack.  The peer sends rows
+ * in that order.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,10 +6,6 @@
  * Those functions are in snapshot.c, send_tables.c and missing_rows.c.  Each takes a request as
  * bytea, and returns its answer as a set of messages.
  *
- * Terms:
- * - settled: a row version that is older than all transactions that ran at the basis.
- * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -10,9 +10,7 @@
  * Each message begins with a letter: 'H' begins a table, 'R' has rows, 'M' is a mark, and 'Z' ends
  * the answer.
  *
- * Terms:
- * - settled: a row version that is older than all transactions that ran at the basis.
- * - mark: a message with the position in a table from which a copy can be resumed.
+ * A *mark* has the position in a table from which a copy can go on.
  *
  *-------------------------------------------------------------------------
  */

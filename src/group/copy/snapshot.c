@@ -15,10 +15,6 @@
  * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
  * rows from it.
  *
- * Terms:
- * - floor: for each origin, the seq after which the log has all entries.
- * - history: a node's list of the names and columns that a table has had.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -8,10 +8,6 @@
  * itself, without the background worker.  core/majority/ask.h decides whom to ask (the *targets*),
  * and when the answers are enough.
  *
- * Terms:
- * - electorate: a numbered set of voters.  Number 0 means that none is known, and all members are
- *   asked.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -9,12 +9,6 @@
  * any member, and are answered here: to drop a lease, to say whether a bid has ended, and to begin
  * guarding an index.  The manager also has old bids deleted here.
  *
- * Terms:
- * - asker: the background worker that sends requests to the voters (vote_worker.c).
- * - guarded index: a unique index that is enforced across all nodes.
- * - place: the hash of a guarded index and one of its values.
- * - rival: another transaction's bid for the same place.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

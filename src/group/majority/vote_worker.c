@@ -16,14 +16,6 @@
  * The time that it takes to connect to a voter that is known to be up does not count against a
  * question's timeout.  Otherwise the first question over a slow network link would always fail.
  *
- * Terms:
- * - question: what a session wants from the voters; it may take several rounds of requests.
- * - place: the hash of a guarded index and one of its values.
- * - rival: another transaction's bid for the same place.
- * - guarded index: a unique index that is enforced across all nodes.
- * - bidder: a transaction that bids, with its slot in shared memory (unique_values.c).
- * - electorate: a numbered set of voters.  Until one is known, all members are asked.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -4,16 +4,14 @@
  *	  Connections to the nodes that are asked for votes.
  *
  * vote_worker.c and listing.c call converge.vote() on other nodes through this file.  A *link* here
- * is such a connection, which is separate from that of our *receiver*, the worker that pulls the
- * node's changes.  A link carries one call at a time.  It stays open, because connecting takes far
- * longer than asking.  We do not try a node that our receiver knows to be unreachable.
+ * is such a connection, which is separate from that of our receiver.  A link carries one call at a
+ * time.  It stays open, because connecting takes far longer than asking.  We do not try a node that
+ * our receiver knows to be unreachable.
  *
  * How long an answer may take follows from how long the last one took, or was waited for in vain.
  * So a voter with a slow network link or a slow disk is slow, but not lost.
  *
- * Terms:
- * - question: what is wanted from the voters, with the state of the protocol (CvgAsk).  Its
- *   *targets* are the nodes that it asks.
+ * The *targets* of a question (CvgAsk) are the nodes that it asks.
  *
  *-------------------------------------------------------------------------
  */

@@ -14,9 +14,6 @@
  * An error ends the link like any other.  So the time of a request for facts is first noted in
  * shared memory: the next receiver gets on with the changes, and asks again when that is due.
  *
- * Terms:
- * - group id: the setting that keeps nodes of different groups apart (own_group.c).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

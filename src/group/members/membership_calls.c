@@ -30,9 +30,7 @@
  * "Changing a key" means giving a replicated table other columns by which its rows are identified.
  * No node may write to the table meanwhile, so a joining node must not begin to accept writes.
  *
- * Terms:
- * - location: the part of a connection string that names the server and the database.
- * - expected member: a configured peer that has never answered.
+ * A *location* is the part of a connection string that names the server and the database.
  *
  *-------------------------------------------------------------------------
  */

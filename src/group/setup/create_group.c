@@ -18,10 +18,7 @@
  * part has committed, a failure leaves it in place, and the next call goes on from there.  Only the
  * last transaction lets other nodes join.
  *
- * Terms:
- * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
- * - identity: the node's name and the replica id that marks its writes.
- * - unlogged rows: here, existing rows that are left out of the change log.  This is not about WAL.
+ * "Unlogged" rows are existing rows that are left out of the change log; this is not about WAL.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,9 +7,6 @@
  * request "reserve".  converge.set_id_share_range() limits a group to a range of the numbers, and
  * moves this node into that range.  core/members/id_shares.h has the rules.
  *
- * Terms:
- * - holder: what is known of one node's share (CvgShareHolder).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -20,10 +20,7 @@
  * Each step notices if it was done before, so the call can be repeated after any failure.  A copy
  * of a member's files has the schema and the rows already: see physical_copy.c.
  *
- * Terms:
- * - description: the member's row of converge_internal.group_description, as JSON.
- * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
- * - unlisted: the state of a database that is manually configured, or no node at all.
+ * The *description* is the member's row of converge_internal.group_description, as JSON.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,12 +7,6 @@
  * *obstacle*, and all obstacles are reported in one error.  setup.h describes the exported
  * functions.
  *
- * Terms:
- * - converge.accept_peers: the hosts that other nodes may have added to our list of peers.
- * - converge.exchange: the setting that lets this node replicate with its peers at all.
- * - inbound address: "inbound user=...", for a node that accepts no connections, and connects to
- *   its peers instead.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

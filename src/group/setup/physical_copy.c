@@ -18,10 +18,6 @@
  * original lives (replication/reports/duplicates.c).  With converge.exchange off it tries nothing;
  * then the call ends when the name is changed, and is repeated with the setting on.
  *
- * Terms:
- * - identity: a node's name and replica id.
- * - partial report: one from which a relaying node has left out origins that it does not know.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

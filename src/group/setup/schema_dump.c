@@ -16,10 +16,7 @@
  * Then we export a snapshot there, list the replicated commands that it includes, and have pg_dump
  * use it.  The joining node later runs the commands that are not in that list.
  *
- * Terms:
- * - peers' role: the role as which other nodes log in to a member.
- * - replicated command: a DDL statement that all nodes run, which travels as a row of
- *   converge.commands.
+ * The *peers' role* is the one as which other nodes log in to a member.
  *
  *-------------------------------------------------------------------------
  */

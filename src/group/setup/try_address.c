@@ -8,10 +8,6 @@
  * may still be right: its node is not up yet, or only other hosts can use it.  So that is a
  * warning, unless the address would replace one that works.
  *
- * Terms:
- * - inbound address: "inbound user=...", for a node that accepts no connections, and connects to
- *   its peers instead, as that role.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -10,10 +10,9 @@
  * rows that converge.store_get(), the lookup of our key-value stores, has read, which sessions put
  * into a queue in shared memory.
  *
- * The manager, the background worker that does the housekeeping for this database, starts this
- * worker when there is work, and the worker exits when none is left.  After each table it sleeps
- * nineteen times as long as it and the peer have worked, and it yields to DDL that waits for the
- * table.
+ * The manager starts this worker when there is work, and the worker exits when none is left.  After
+ * each table it sleeps nineteen times as long as it and the peer have worked, and it yields to DDL
+ * that waits for the table.
  *
  *-------------------------------------------------------------------------
  */

@@ -19,13 +19,6 @@
  * So nothing is forgotten while a member is disconnected, joins, or runs an earlier release.  A
  * node writes no note unless there is something new to consent to.
  *
- * Terms:
- * - void step: a step of which nothing is left, such as the creation of a table that was dropped.
- * - history: a node's list of the names and columns that a table has had.
- * - converge.max_hint_age: how long a node keeps transactions for a member that is away.
- * - number of a table: tells apart the tables that have had the same name.
- * - pending command: one that waits to be run in the background.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

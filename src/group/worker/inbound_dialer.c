@@ -6,12 +6,11 @@
  * A node behind NAT is an *inbound peer* of the nodes that it connects to (node/peer/inbound.c).
  * When a process there wants to call this node, it takes a *spare* connection that this node has
  * opened beforehand.  Each such connection is served by a background worker, a *sender*
- * (replication/serve/sender.c).  This file starts and stops the senders, and runs in the *manager*,
- * the worker that does the housekeeping for this database.
+ * (replication/serve/sender.c).  This file starts and stops the senders, and runs in the manager.
  *
  * When the spare sender is taken, we start the next.  If it ends without having been taken, we
- * pause, longer with each failure in a row.  The pause ends early when our receiver, the worker
- * that fetches the peer's changes, reaches the peer again.
+ * pause, longer with each failure in a row.  The pause ends early when our receiver reaches the
+ * peer again.
  *
  * Senders are stopped when the manager exits, and when their peer is removed from converge.peers or
  * gets another connection string.

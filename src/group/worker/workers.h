@@ -3,11 +3,10 @@
  * workers.h
  *	  The tasks of the manager, apart from starting receivers.
  *
- * The *manager* (manager.c) is the background worker that looks after one database.  In each
- * iteration of its loop it calls the functions here, directly or through the *janitor*, its table
- * of periodic tasks (janitor.c).  A function whose name ends in "_tend" checks whether there is
- * work, and does it or starts a worker for it.  Those functions must be called outside a
- * transaction.
+ * In each iteration of its loop, the manager (manager.c) calls the functions here, directly or
+ * through the *janitor*, its table of periodic tasks (janitor.c).  A function whose name ends in
+ * "_tend" checks whether there is work, and does it or starts a worker for it.  Those functions
+ * must be called outside a transaction.
  *
  *-------------------------------------------------------------------------
  */

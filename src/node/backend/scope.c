@@ -4,8 +4,8 @@
  *	  Temporarily suspending a part of what pg_converge's triggers and hooks do.
  *
  * The state is local to the process, and has two parts: what the open scopes have suspended or
- * resumed, and what the transaction has suspended.  See scope.h for the terms and for what each
- * exported function does.
+ * resumed, and what the transaction has suspended.  See scope.h for what each exported function
+ * does.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,9 +15,6 @@
  * Scopes nest, may span transactions, and are unwound by an error.  They are built on PG_TRY, so
  * its rules hold: do not leave the block by return, break or goto.
  *
- * Terms:
- * - mvreg, gset: two of our CRDT types, the multi-value register and the grow-only set.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_BACKEND_SCOPE_H

@@ -3,7 +3,7 @@
  * change_quarantine.c
  *	  converge.change_quarantine: changes from peers that have failed here, and wait for a retry.
  *
- * See change_quarantine.h for the terms and for what each exported function does.
+ * See change_quarantine.h for what each exported function does.
  *
  * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
  * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and

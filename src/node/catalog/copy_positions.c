@@ -3,7 +3,7 @@
  * copy_positions.c
  *	  The durable progress of a join: converge.copying and converge.copy_positions.
  *
- * See copy_positions.h for the terms and for what each exported function does.
+ * See copy_positions.h for what each exported function does.
  *
  * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
  * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and

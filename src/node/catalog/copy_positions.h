@@ -9,9 +9,7 @@
  * empty unless such a copy is under way.  The code in group/copy calls these functions; all need a
  * transaction, and allocate in the current memory context.
  *
- * Terms:
- * - settled: said of a row version whose transaction is older than all that were running at the
- *   basis.  Only these are copied table by table; a resync brings the rest at the end.
+ * Only settled row versions are copied table by table; a resync brings the rest at the end.
  *
  *-------------------------------------------------------------------------
  */

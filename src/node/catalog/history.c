@@ -5,7 +5,7 @@
  *
  * This file owns converge.column_history (former names and types of columns), former_columns (see
  * upgrade/legacy/readded_columns.c), table_history (former names of tables) and gone_tables.  See
- * history.h for the terms and for what each exported function does.
+ * history.h for what each exported function does.
  *
  * table_history refers to tables by OID, which means nothing in another database.  A node that is
  * restored from a dump reads gone_tables instead, which has only names, since its peers' logs may

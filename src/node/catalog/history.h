@@ -12,15 +12,10 @@
  * All functions that access tables need a transaction, and allocate in the current memory context.
  * "rootid" is the OID of a replicated table, never of a partition.
  *
- * Terms:
- * - number: tells apart tables, or columns of one table, that have had the same name.  The first is
- *   1.  A stored 0 means that the record is from before numbers were used, and a negative number of
- *   a table was computed for such a record later.
- * - gone: said of a table that was dropped, or is no longer replicated.  Changes to it are skipped.
- * - record of a column (CvgPastColumn): its name, type and number since some timestamp.  An empty
- *   name says that it was dropped then.
- * - record of a name (CvgPastName): a name that a table has had, since when, and since when the
- *   table is gone, or 0.
+ * Numbers begin at 1.  A stored 0 means that the record is from before numbers were used, and a
+ * negative number of a table was computed for such a record later.  An empty name in the record of
+ * a column says that it was dropped then.  A table is *gone* if it was dropped, or is no longer
+ * replicated; changes to it are skipped.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,9 +15,6 @@
  * All functions need a transaction, and allocate in the current memory context.  "rootid" is the
  * OID of a replicated table, not of a partition.
  *
- * Terms:
- * - horizon of a replica id: a timestamp up to which this node has all its writes.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_KEY_HOLDS_H

@@ -3,7 +3,7 @@
  * log_tables.c
  *	  Opening the tables of the change log, and forming their rows.
  *
- * See log_tables.h for the terms and for what each exported function does.
+ * See log_tables.h for what each exported function does.
  *
  * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
  * letter for the type of each parameter.

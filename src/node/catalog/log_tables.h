@@ -8,11 +8,8 @@
  * entries of other origins and all parts.  converge.log shows them together.
  * storage/log/changelog.h explains how they are written and read.
  *
- * Terms:
- * - part: a section of a large entry, in a row of its own.  Parts are numbered from 1.
- * - spill: the number under which our own large transaction stores its parts, as seq = -spill,
- *   because they are written before its seq is known.
- * - body: the encoded changes of an entry or a part.
+ * Our own large transaction writes its parts before its seq is known.  It stores them under a
+ * number, its *spill*, as seq = -spill.  Parts are numbered from 1.
  *
  *-------------------------------------------------------------------------
  */

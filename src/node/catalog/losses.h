@@ -18,9 +18,6 @@
  * converge.unite() merges duplicate rows.  What it has changed is kept in converge.united_changes,
  * so that converge.undo_unite() can undo it.
  *
- * Terms:
- * - orphan: a row whose parent, by a foreign key, another node has deleted concurrently.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_LOSSES_H

@@ -3,7 +3,7 @@
  * node.c
  *	  The tables that describe this node: converge.node, own_numbers and joining.
  *
- * See node.h for the terms and for what each exported function does.
+ * See node.h for what each exported function does.
  *
  * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
  * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and

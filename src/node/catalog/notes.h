@@ -12,14 +12,7 @@
  * context.  Readers see the latest committed rows, whatever the isolation level, and see no rows
  * before ALTER EXTENSION UPDATE has created the table.  Lists of notes contain CvgNoteRow pointers.
  *
- * Terms:
- * - number (a fact): tells apart tables that have had the same name.
- * - round (a fact of 'recreated'): counts how often a dropped table was replaced with a new one of
- *   its name.
- * - kinds: 'dropped' says that all nodes drop a table, 'recreated' that a node has replaced one,
- *   and 'partition_removed' that a node has run another's command that removes a partition.
- *   'options' sets the options of a table, and the 'key_' kinds coordinate a change of the index
- *   that identifies its rows.
+ * schema/notes/note_kinds.h lists the kinds and their facts.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,9 +11,6 @@
  * All functions need a transaction.  Those that say "Needs SPI" must be called as the superuser,
  * with SPI connected.
  *
- * Terms:
- * - floor: the seq up to which an origin's entries are no longer in our log.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_ORIGINS_H

@@ -4,10 +4,9 @@
  *	  converge.record_keys: an index for finding the records of migrations.
  *
  * A "record" is the row of converge.notes that describes one migration, a transaction of replicated
- * DDL.  It is identified by its origin (the replica id, or name in writes, of the node that wrote
- * it) and its timestamp.  This table lists each record under several keys, which are hashes of what
- * its commands do; core/schema/record_index.h defines them.  The id of a record in converge.notes
- * is "ORIGIN:TIMESTAMP".
+ * DDL.  It is identified by its origin and its timestamp.  This table lists each record under
+ * several keys, which are hashes of what its commands do; core/schema/record_index.h defines them.
+ * The id of a record in converge.notes is "ORIGIN:TIMESTAMP".
  *
  * Each node fills the table from its own copy of converge.notes.  A row may outlive its record for
  * a while.  All functions need a transaction, and scans see the latest committed rows whatever the

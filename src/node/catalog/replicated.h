@@ -14,10 +14,8 @@
  * - placement: how many nodes own each key of a "store", a table that is used as a key-value store.
  *   All nodes keep all rows nevertheless.
  *
- * The "key index" of a table identifies its rows between nodes; usually it is the primary key.  A
- * table without a key identifies its rows by their "birth": which node has inserted them, and when.
- * That is part of the "row state", the metadata in our column _converge.  Its key index is the
- * "birth index", on the expression converge.birth(_converge).
+ * The "key index" of a table identifies its rows between nodes; usually it is the primary key.
+ * That of a keyless table is the "birth index", on the expression converge.birth(_converge).
  *
  * All functions need a transaction.  Those that say "Needs SPI" must be called as the superuser,
  * with SPI connected, and their results live until SPI_finish().

@@ -3,7 +3,7 @@
  * roster.c
  *	  converge.roster: the state and sequence offset of each node, and whether it is a witness.
  *
- * See roster.h for the terms and for what each exported function does.
+ * See roster.h for what each exported function does.
  *
  * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
  * argument has a letter for the type of each parameter.  cvg_trusted_text() returns the first

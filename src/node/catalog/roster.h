@@ -8,9 +8,8 @@
  * row with the later timestamp wins.  All functions need a transaction unless they say otherwise,
  * and allocate their results in the current memory context.
  *
- * Terms:
- * - manually configured: said of a node that was set up by settings alone, not by
- *   converge.create_group() or join_group(), which store converge.accept_peers.
+ * A node is *manually configured* if it was set up by settings alone, and not by
+ * converge.create_group() or join_group(), which store converge.accept_peers.
  *
  *-------------------------------------------------------------------------
  */

@@ -10,9 +10,7 @@
  *
  * This file also has three helpers for the SQL functions that peers call.
  *
- * Terms:
- * - final id: the converge.group_id of a group, once it is no longer a mere proposal.  A group from
- *   before 0.5.0 agrees on one while it runs.
+ * The id of a group is *final* once it is no longer a mere proposal (core/members/group_id.h).
  *
  *-------------------------------------------------------------------------
  */

@@ -12,8 +12,8 @@
  *
  * All functions that access a table need a transaction.
  *
- * Terms:
- * - vote: a voter's stored state for one decision, such as who holds a lease; opaque bytes here.
+ * A *vote* is a voter's stored state for one decision, such as who holds a lease; it is opaque
+ * here.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,16 +7,11 @@
  * up the session.  The caller alternates between cvg_connector_poll() and waiting for what
  * cvg_connector_wait() returns.  Only conn.c and conn_duplex.c do that; all other code uses conn.h.
  *
- * Terms:
- * - route (route.h): the address of a peer that worked last, shared by all processes.  If it has
- *   "hung" since, it is tried last instead of first.
- * - pooled: the connection goes through a pooler such as PgBouncer, so settings and prepared
- *   statements do not last from one transaction to the next.
- * - group id: the setting converge.group_id, which keeps nodes of different groups from replicating
- *   with each other.
- * - stranger: a peer that has the name of a node of our group, but does not list this node in
- *   converge.peers, as when it was set up anew.  A node that has no final group id yet cannot tell
- *   by the ids, and has to ask.
+ * The address of a peer that worked last (route.h) is tried first, or last if it has hung since.  A
+ * connection is *pooled* if it goes through a pooler such as PgBouncer, so that settings and
+ * prepared statements do not outlast a transaction.  A *stranger* has the name of a node of our
+ * group, but does not list this node in converge.peers, as when it was set up anew.  A node without
+ * a final group id cannot tell that by the ids, and has to ask.
  *
  *-------------------------------------------------------------------------
  */

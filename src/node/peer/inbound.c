@@ -14,7 +14,7 @@
  *
  * A process of the head office that would connect to the branch takes the spare connection instead,
  * and the branch dials the next one.  So each process has a session of its own, as with any peer,
- * and no caller of node/peer/conn.h knows the difference.  See inbound.h for the terms.
+ * and no caller of node/peer/conn.h knows the difference.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,12 +6,10 @@
  * inbound.c explains how such a peer is reached.  The argument "peer" is a name in converge.peers.
  * All functions take CvgDb.lock and raise no error, unless they say otherwise.
  *
- * Terms:
- * - to dial: to open a connection on which the other node then calls us.
- * - relay: the backend of such a connection, on the node that is dialed.  It passes packets between
- *   the socket and two queues in a DSM segment.
- * - spare: a dialed connection that is still idle.  Its relay "offers" the segment, and the first
- *   process that needs to call the peer takes the offer.
+ * An inbound peer *dials*: it opens a connection on which the other node then calls it.  The
+ * backend of that connection, the *relay*, passes packets between the socket and two queues in a
+ * DSM segment.  While the connection is idle it is a *spare*: its relay offers the segment, and the
+ * first process that needs to call the peer takes it.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,10 +3,9 @@
  * part_store.h
  *	  Temporary files for the parts of large transactions that are received and not yet applied.
  *
- * A large transaction (an "entry" of the change log) is split into parts, which a peer (another
- * node) sends in pieces, ahead of the entry itself (core/log/parts.h).  A piece is some consecutive
- * bytes of a part, and parts are numbered from 1.  The entry's "body" says how many parts it has,
- * and has the checksum of the last.  The receiver, the worker that applies that peer's changes,
+ * A large entry is split into parts, which a peer sends in pieces, ahead of the entry itself
+ * (core/log/parts.h).  A piece is some consecutive bytes of a part, and parts are numbered from 1.
+ * The entry's "body" says how many parts it has, and has the checksum of the last.  The receiver
  * collects the parts of each entry in one of a few slots (replication/receive/intake.c).
  *
  * Each slot is a temporary file that outlives the receiver, so a transfer resumes after an error.

@@ -3,7 +3,7 @@
  * join_state.c
  *	  The state of this node's join, in shared memory.
  *
- * See join_state.h for the terms and for what each exported function does.
+ * See join_state.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

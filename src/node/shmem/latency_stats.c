@@ -3,7 +3,7 @@
  * latency_stats.c
  *	  Statistics of replication lag, and whether members respond and make progress.
  *
- * See latency_stats.h for the terms and for what each exported function does.
+ * See latency_stats.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

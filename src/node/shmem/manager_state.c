@@ -3,7 +3,7 @@
  * manager_state.c
  *	  The state of a database's manager process, in shared memory.
  *
- * See manager_state.h for the terms and for what each exported function does.
+ * See manager_state.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * member_slots.c
  *	  The latest report of each member of the group, and this node's own status, in shared memory.
  *
- * See member_slots.h for the terms and for what each exported function does.
+ * See member_slots.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,10 +6,6 @@
  * All of it is covered by CvgDb.lock, unless noted otherwise.  replication/reports/reports.c
  * creates the slots and fills them.
  *
- * Terms:
- * - question, echo: a node can ask whether the members have received a certain report of its own.
- *   They answer by echoing that report's generation in their reports (core/members/heard.h).
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_MEMBER_SLOTS_H

@@ -3,7 +3,7 @@
  * migration_waiters.c
  *	  The sessions that wait for a migration, in shared memory.
  *
- * See migration_waiters.h for the terms and for what each exported function does.
+ * See migration_waiters.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

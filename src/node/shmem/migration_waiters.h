@@ -10,10 +10,6 @@
  *
  * Each backend has a slot, which is covered by the CvgDb.lock of its database.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- *   Conflicting claims are granted in the order of their tickets.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_MIGRATION_WAITERS_H

@@ -3,7 +3,7 @@
  * node_clocks.c
  *	  Building this node's vector clocks from shared memory, for reports and entries.
  *
- * See node_clocks.h for the terms and for what each exported function does.
+ * See node_clocks.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -19,9 +19,6 @@
  * The slot is cleared only after the commit is visible, and other nodes learn of an entry only
  * after it is flushed.
  *
- * Terms:
- * - member with data: another node of the group, unless it was removed or only votes.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_NODE_CLOCKS_H

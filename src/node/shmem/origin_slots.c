@@ -4,7 +4,7 @@
  *	  For each replica id that this node knows: how far its entries are applied, and its stable
  *	  clock.
  *
- * See origin_slots.h for the terms and for what each exported function does.
+ * See origin_slots.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,10 +8,7 @@
  * CvgDb.lock.  Slots are only appended, so the index of a slot stays valid, and other arrays use
  * the same index.
  *
- * Terms:
- * - dependency: another origin's entry that must be applied before a given entry.
- * - moved entry: one that this node has reissued under its new replica id after a restore, because
- *   no peer was known to have it.
+ * An entry is *moved* if this node has reissued it under its new replica id after a restore.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * own_commits.c
  *	  The seqs of this node's own transactions, and the log segment that takes new entries.
  *
- * See own_commits.h for the terms and for what each exported function does.
+ * See own_commits.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,11 +13,8 @@
  * before a scan began, and the scan does not find it, then its transaction has ended.  If that has
  * committed, CvgEndedCommits includes it when it is read after the scan.
  *
- * Terms:
- * - dependencies, stable clock: two vector clocks that entries carry: which entries of other nodes
- *   must be applied first, and up to when the records of deleted rows can be removed.  An entry
- *   carries only what has changed since the versions (origin_slots.h) that committed entries have
- *   carried.
+ * Of its dependencies and the stable clock, an entry carries only what has changed since the
+ * versions (origin_slots.h) that committed entries have carried.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * peer_slots.c
  *	  The state and statistics of the link to each peer, in shared memory.
  *
- * See peer_slots.h for the terms and for what each exported function does.
+ * See peer_slots.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * report_requests.c
  *	  How sessions get fresh reports from the other nodes.
  *
- * See report_requests.h for the terms and for what each exported function does.
+ * See report_requests.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,11 +7,8 @@
  * read with a consistency level, asks for new ones.  The state is in shared memory, and covered by
  * CvgDb.lock, except for the atomic counters.  core/members/heard.h evaluates the answers.
  *
- * Terms:
- * - to pull: to request entries from a node.  A request carries a report.  The node keeps it
- *   waiting while it has nothing to send.
- * - question, echo: members that do not pull from here are asked by a question, a timestamp in our
- *   reports.  They answer by repeating ("echoing") the number of our last report in theirs.
+ * A member that pulls from here sends a report with each request.  The others are asked by a
+ * timestamp in our reports, and answer with an echo (core/members/heard.h).
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * stamps.c
  *	  The node's hybrid logical clock, which generates the timestamps of writes and reports.
  *
- * See stamps.h for the terms and for what each exported function does.
+ * See stamps.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * stuck_entry.c
  *	  The entry that a link is stuck on, because applying it fails.
  *
- * See stuck_entry.h for the terms and for what each exported function does.
+ * See stuck_entry.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -12,12 +12,6 @@
  * The argument "peer" is the index of a peer slot.  All functions take CvgDb.lock themselves,
  * unless they say otherwise.
  *
- * Terms:
- * - to quarantine a change: to set it aside in a table, so that the rest of the entry can be
- *   applied.
- * - merged value: the combination of concurrent values of a column, such as the union of two sets.
- *   It can exceed a limit that each of them kept.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_STUCK_ENTRY_H

@@ -3,7 +3,7 @@
  * turn_state.c
  *	  The shared memory through which migrations of all nodes lock objects and tables.
  *
- * See turn_state.h for the terms and for what each exported function does.
+ * See turn_state.h for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,14 +7,6 @@
  * stores the turn of this node, the latest turn of each member, and the holds on this node's
  * tables.  All of it is covered by CvgDb.lock, which the functions take unless they say otherwise.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- *   Conflicting claims are granted in the order of their tickets.
- * - whole turn: a turn under the rule of release 0.5.0, which has one lock for all objects.
- * - member with data: one that was not removed, and is not a witness, which only votes.
- * - converge.key_holds: stored holds, which stop the writers of a table while another node changes
- *   the key that identifies its rows.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHMEM_TURN_STATE_H

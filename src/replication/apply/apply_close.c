@@ -7,9 +7,6 @@
  * anything that needs the tables for itself: a DDL command, a change in a subtransaction, or the
  * next phase of a resync, in which a node catches up by merging a peer's rows.
  *
- * Terms:
- * - map: how the columns of a table on that node correspond to ours.  It refers to the open table.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

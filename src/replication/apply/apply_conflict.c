@@ -8,8 +8,7 @@
  * RowWork (apply_values.h) is one change while it is merged into its row, and its *target* is the
  * table or leaf partition of that row.
  *
- * Terms:
- * - input: a version of the row that goes into the merge.  The last input is the change itself.
+ * An *input* is a version of the row that goes into the merge.  The last is the change itself.
  *
  *-------------------------------------------------------------------------
  */

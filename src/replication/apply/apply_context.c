@@ -12,12 +12,6 @@
  * (node/sql/user_settings.c), for as long as changes to that table follow each other.  If the
  * code then fails to find a name, our error context callback explains why.
  *
- * Terms:
- * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
- *   partition in it that takes a row (CvgTarget).
- * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
- * - joining: we apply rows that are copied from a peer's snapshot, and not entries.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -5,14 +5,7 @@
  *
  * apply_entry.c and apply_subxact.c call this for each change.
  *
- * Terms:
- * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
- * - batch: consecutive inserts that are written together (apply_bulk.c).
- * - twin_entry: the change belongs to a DDL transaction that this node has also run by itself, as
- *   when the same migration was deployed to two disconnected nodes.
- * - joining: we apply rows of a peer's snapshot, for a new node or a resync, and not entries.
- * - owner: changes are applied as the table's owner, with AFTER triggers queued until
- *   cvg_owner_leave().
+ * Changes are applied as the table's owner, with AFTER triggers queued until cvg_owner_leave().
  *
  *-------------------------------------------------------------------------
  */

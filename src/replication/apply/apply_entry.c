@@ -3,9 +3,9 @@
  * apply_entry.c
  *	  Applying other nodes' entries: the local transaction, and each entry in it.
  *
- * This file implements most of apply.h, which shows the order of the calls.  The receiver, the
- * worker that fetches a peer's changes (replication/receive/intake.c), calls it for entries.  Joins
- * and resyncs (group/copy) call it for the rows of a peer's snapshot.
+ * This file implements most of apply.h, which shows the order of the calls.  The receiver
+ * (replication/receive/intake.c), calls it for entries.  Joins and resyncs (group/copy) call it for
+ * the rows of a peer's snapshot.
  *
  * Atomicity.  All changes of an entry, its row in our log and the progress of its origin are in one
  * local transaction, which holds one or more entries.  An error leaves nothing behind.  After a
@@ -15,13 +15,9 @@
  * Concurrency.  See apply_progress.c for origins, and apply_row.c for rows.  The transaction is
  * READ COMMITTED whatever the database's default is.
  *
- * Terms:
- * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - admit: to accept an entry because it is the next of its origin, and all that it depends on is
- *   here.
- * - foresee: to read an entry's notes about DDL before any of its changes is applied, since they
- *   decide how its commands are run.  *Commands* (DDL statements) and *notes* travel as rows of
- *   converge.commands and converge.notes.
+ * An entry is *admitted* if it is the next of its origin, and all that it depends on is here.  To
+ * *foresee* is to read its notes before any of its changes is applied, since they decide how its
+ * commands are run.
  *
  *-------------------------------------------------------------------------
  */

@@ -24,10 +24,6 @@
  * local version of a row, and "there" the one that arrives.  Columns are numbered as in the table's
  * descriptor.
  *
- * Terms:
- * - RowWork: one change while it is merged into its row.  w->state is the merged row state, and
- *   w->at says where the row was found and what the change does.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

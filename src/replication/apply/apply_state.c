@@ -5,8 +5,7 @@
  *	  transactions.
  *
  * A process applies one local transaction at a time, which contains one or more *entries* (remote
- * transactions).  Its state is one CvgApply (apply_int.h).  Usually the process is a *receiver*,
- * the worker that fetches the changes of one peer.
+ * transactions).  Its state is one CvgApply (apply_int.h).
  *
  *-------------------------------------------------------------------------
  */

@@ -21,9 +21,6 @@
  * What a subtransaction opens belongs to it.  So the table is opened and closed for each change,
  * which is slow, but only as long as the table has quarantined changes.
  *
- * Terms:
- * - joining: we apply rows of a peer's snapshot, for a new node (a *join*) or a resync.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,10 +3,8 @@
  * lookahead.h
  *	  Reading the changes that have been received and are to be applied next.
  *
- * An *entry* is a remote transaction, and a *change* its write to one row.  A peer's answer is a
- * list of *units* (CvgUnit), each an entry or a *descriptor*, the definition of a table that
- * changes refer to.  A large entry comes in *parts*.  To *apply* an entry is to write its changes
- * to our tables.
+ * A peer's answer is a list of *units* (CvgUnit), each an entry or a *descriptor*, the definition
+ * of a table that changes refer to.  A large entry comes in *parts*.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,10 +6,8 @@
  * prefetch_pages.c uses these functions to find the pages that a *batch* of coming changes will
  * need.  All calls for one batch must be made in the same memory context.
  *
- * A *change* is another node's write to one row.  A row's *key* identifies it on all nodes, and is
- * normally the primary key.  A CvgRel is what we cache about a replicated table; its *descriptor*
- * lists the columns in the form that changes refer to, and a *codec* converts the values of one
- * column.
+ * A CvgRel is what we cache about a replicated table; its *descriptor* lists the columns in the
+ * form that changes refer to, and a *codec* converts the values of one column.
  *
  *-------------------------------------------------------------------------
  */

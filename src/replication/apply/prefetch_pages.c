@@ -5,11 +5,11 @@
  *
  * A change is another node's write to one row.  To apply it we need a chain of pages, each of which
  * names the next: the levels of the key index, the heap page, and then the levels of every index
- * that gets a new entry.  If the row's *state*, the metadata that says which writes it contains, is
- * kept outside the table, that has chains of its own.  A *search* follows its chain as far as the
- * pages are in shared buffers, requests the first page that is not, and joins a queue.  It
- * continues when all other searches have had their turn.  So a batch waits once for each link of
- * the longest chain, and not once for each page.  The last page of a chain is only requested.
+ * that gets a new entry.  If the row's state is kept outside the table, that has chains of its own.
+ * A *search* follows its chain as far as the pages are in shared buffers, requests the first page
+ * that is not, and joins a queue.  It continues when all other searches have had their turn.  So a
+ * batch waits once for each link of the longest chain, and not once for each page.  The last page
+ * of a chain is only requested.
  *
  * Concurrency.  Only one page is locked at a time, and its links may be outdated when they are
  * followed.  A page that was split or deleted meanwhile ends the search, or leads to a page that

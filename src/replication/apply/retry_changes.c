@@ -4,8 +4,7 @@
  *	  Retrying quarantined changes.
  *
  * A *quarantined change* is another node's write to one row that has failed here, and was stored in
- * converge.change_quarantine (apply_subxact.c).  The *manager*, the worker that does the
- * housekeeping for this database, retries them.
+ * converge.change_quarantine (apply_subxact.c).  The manager retries them.
  *
  * A *pass* takes all changes in the order in which they arrived, in short transactions, since the
  * manager has other work.  Passes follow each other with a growing pause, or at once when

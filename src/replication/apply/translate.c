@@ -24,11 +24,6 @@
  * transactions wait too, for all tables: whoever wrote them may have seen this one, and so may
  * their readers.
  *
- * Terms:
- * - history (*past* in names): a record for each name and type that each column has had, and since
- *   when.  A name that is used again for another column gets the next *number*.
- * - form: the name of a type, together with its members if it is a composite type or an enum.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

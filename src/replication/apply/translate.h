@@ -5,9 +5,7 @@
  *
  * "Theirs" and "there" refer to the definition (*descriptor*) that a change was written with,
  * "ours" and "here" to the table's present one.  Columns are numbered as in the two descriptors.  A
- * *row state* is the metadata that says which writes a row contains, for each *unit* of columns
- * that win or lose a conflict together.  A *fill* is the value that existing rows got for an added
- * column.
+ * *fill* is the value that existing rows got for an added column.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,12 +3,12 @@
  * copy_from.c
  *	  COPY FROM into a replicated table, in batches.
  *
- * Our BEFORE ROW trigger *stamps* each row: it gives the row its *row state*, the metadata that
- * says which writes it contains.  Our AFTER ROW trigger *captures* the row for the change log.
- * With a BEFORE ROW trigger the server copies row by row, and it queues every row for the AFTER ROW
- * trigger, to fetch it again at the end.  That is twice the cost of the load itself.  So for most
- * tables our utility hook runs COPY FROM here.  The server's functions read the input, check and
- * insert, and between them we stamp and capture the rows as the triggers would.
+ * Our BEFORE ROW trigger *stamps* each row: it gives the row its row state.  Our AFTER ROW trigger
+ * *captures* the row for the change log.  With a BEFORE ROW trigger the server copies row by row,
+ * and it queues every row for the AFTER ROW trigger, to fetch it again at the end.  That is twice
+ * the cost of the load itself.  So for most tables our utility hook runs COPY FROM here.  The
+ * server's functions read the input, check and insert, and between them we stamp and capture the
+ * rows as the triggers would.
  *
  * We do this for an ordinary table whose only triggers for inserts are ours and the server's own
  * checks (foreign keys, deferrable constraints).  All else is left to the server, with the

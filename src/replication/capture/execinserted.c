@@ -4,12 +4,11 @@
  *	  Capturing the rows of a plain INSERT without triggers.
  *
  * Our AFTER ROW trigger *captures* each row for the change log, and our BEFORE ROW trigger *stamps*
- * it with its *state*, the metadata that says which writes the row contains.  For an AFTER ROW
- * trigger the server queues an event, fetches the row again, and looks up the trigger's function;
- * around a BEFORE ROW trigger it forms the row twice.  Where ours are the only row triggers,
- * execstamp.c calls cvg_watch_insert() to avoid that.  We then *stand in* for a node of the plan:
- * the executor calls our function, which calls the node's own (standins.c).  execwritten.c does so
- * for UPDATE and DELETE.
+ * it with its state.  For an AFTER ROW trigger the server queues an event, fetches the row again,
+ * and looks up the trigger's function; around a BEFORE ROW trigger it forms the row twice.  Where
+ * ours are the only row triggers, execstamp.c calls cvg_watch_insert() to avoid that.  We then
+ * *stand in* for a node of the plan: the executor calls our function, which calls the node's own
+ * (standins.c).  execwritten.c does so for UPDATE and DELETE.
  *
  * - Without RETURNING, we stand in for the node that yields the rows.  When it is asked for the
  *   next row and the statement's row count has gone up, the previous row has been inserted, and we
@@ -28,10 +27,6 @@
  * They also remain for tables that have other row triggers (those of foreign keys included),
  * indexes that are kept unique across nodes, CRDT columns, merge strategies, or both a key and the
  * column for states.
- *
- * Terms:
- * - guards: the table's indexes that are kept unique across nodes.  A write has to reserve its
- *   values in them beforehand.
  *
  *-------------------------------------------------------------------------
  */

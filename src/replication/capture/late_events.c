@@ -21,8 +21,7 @@
  *
  * capture_int.h has more on the exported functions.
  *
- * Terms:
- * - entomb, bury: to store the tombstone of a row; to do that and log its delete.
+ * To *entomb* a row is to store its tombstone; to *bury* it is to log its delete as well.
  *
  *-------------------------------------------------------------------------
  */

@@ -18,9 +18,6 @@
  * follow in the log.  The rows that are *left over*, without a state, exist only on this node, and
  * are logged as new.
  *
- * Terms:
- * - restamp: to store another state or other values in an existing row (CvgRestamp).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

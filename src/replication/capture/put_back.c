@@ -20,9 +20,8 @@
  *
  * capture_int.h has more on the exported functions.
  *
- * Terms:
- * - final: said of a truncated row that cannot be put back, because the transaction has sent DDL
- *   since, which other nodes must run without the row.
+ * A truncated row is *final*, and cannot be put back, once the transaction has sent DDL, which
+ * other nodes must run without the row.
  *
  *-------------------------------------------------------------------------
  */

@@ -14,9 +14,6 @@
  *
  * capture_int.h has more on cvg_take_tombstones() and cvg_write_row_anew().
  *
- * Terms:
- * - restamp: to store another state or other values in an existing row (CvgRestamp).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -4,7 +4,7 @@
  *	  Remembering the rows that this transaction has truncated, in case it inserts them again.
  *
  * A truncated row that is inserted again unchanged is *put back* (put_back.c): it gets its former
- * *state*, the metadata that says which writes it contains, and its delete is not replicated.
+ * state, and its delete is not replicated.
  *
  *-------------------------------------------------------------------------
  */

@@ -10,10 +10,6 @@
  * The rows may have states already, from a dump or from the time before a partition was detached.
  * Rows that were written since then have lost theirs (restored_tables.c).
  *
- * Terms:
- * - restamp: to store another state or other values in an existing row (CvgRestamp).
- * - delete_wins: a table's policy by which a delete beats concurrent updates.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

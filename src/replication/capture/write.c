@@ -8,9 +8,6 @@
  * capture_int.h has more on the exported ones.  To *log* a change is to add it to the transaction's
  * record in the change log, from which other nodes get it (storage/log/xactlog.h).
  *
- * Terms:
- * - delete_wins: a table's policy by which a delete beats concurrent updates.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

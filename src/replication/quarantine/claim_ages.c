@@ -7,12 +7,6 @@
  * visible, and the others are quarantined outside the table (core/row/claims.h).  contest.c and
  * rows.c get the ages from here.
  *
- * Terms:
- * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
- *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - target: the table or leaf partition of a row, as it is open for applying other nodes' changes.
- * - rival: a unique index or exclusion constraint of the target, other than its key.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

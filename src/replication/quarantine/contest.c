@@ -13,21 +13,9 @@
  * values that they want.  apply_row.c moves the rows in and out of the quarantine.  The head of
  * rows.c explains the locking.
  *
- * Terms:
- * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
- *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
- *   partition in it that takes a row (CvgTarget).
- * - constraint: here a unique index or exclusion constraint other than the key, one of
- *   target->rivals.
- * - a quarantined row *wants* the values that it would have in the constraints.
- * - reason: a row of converge.reasons, which says that a quarantined row wants a value.  That table
- *   is missing until ALTER EXTENSION UPDATE.
- * - by_column: claims are compared for each constraint separately, since the constraints depend on
- *   different columns.  Otherwise a row has one claim for all.
- * - unreadable key: a key from another node that is no valid value here, such as an enum label that
- *   does not exist yet.  To *settle* a key is to move its row if the key has become readable or
- *   unreadable since it was stored.
+ * A constraint here is one of target->rivals: a unique index or exclusion constraint other than the
+ * key.  With "by_column", they depend on different columns, so a row has a rank in each.  To settle
+ * a key is to move its row if the key has become readable or unreadable since it was stored.
  *
  *-------------------------------------------------------------------------
  */

@@ -17,12 +17,6 @@
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
  *
- * Terms:
- * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
- *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
- * - reason: a row of converge.reasons, which says that a quarantined row wants the value with some
- *   hash.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,9 +3,8 @@
  * rows_int.h
  *	  Functions of rows.c and claim_ages.c that contest.c uses.
  *
- * A *quarantined* row violates a constraint here, and is kept outside its table.  It *wants* the
- * values that it would have in unique indexes and exclusion constraints.  A *target* is the table
- * or leaf partition of a row (replication/apply/rowstore.h).
+ * A quarantined row *wants* the values that it would have in unique indexes and exclusion
+ * constraints.  A *target* is the table or leaf partition of a row (replication/apply/rowstore.h).
  *
  *-------------------------------------------------------------------------
  */

@@ -14,10 +14,6 @@
  * before this node has.  A transaction that began before the DDL may add such a tombstone later, so
  * the periodic pass includes them too, unless the server has been idle since the last one.
  *
- * Terms:
- * - reason: a row of converge.reasons, which says that a quarantined row wants a unique value.
- *   That table is missing until ALTER EXTENSION UPDATE.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

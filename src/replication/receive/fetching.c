@@ -4,8 +4,7 @@
  *	  The questions that apply asks peers: for a whole row, and whether a table is still replicated
  *	  anywhere.
  *
- * This runs in the *receiver*, the worker that applies a peer's changes (receiver.c).  To *apply* a
- * change is to write it to our table.  A change may contain only some columns of a row.  If the
+ * This runs in the receiver (receiver.c).  A change may contain only some columns of a row.  If the
  * version that it builds on is missing here, apply fetches the whole row, over a second connection.
  *
  * The peer returns its current row, which may be newer than the entries (transactions) that we have

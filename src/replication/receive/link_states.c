@@ -3,13 +3,9 @@
  * link_states.c
  *	  A snapshot of the state of our links to all peers.
  *
- * A *link* is the replication connection of one *receiver*, the worker that fetches the changes of
- * one peer.  Peers also relay the changes of other nodes.  So that these do not arrive twice, each
- * receiver (receiver.c) looks at the other links, and core/stream/links.h decides whose changes it
- * asks for.
- *
- * Terms:
- * - peer slot: the state of one link in shared memory.
+ * A *link* is the replication connection of one receiver.  Peers also relay the changes of other
+ * nodes.  So that these do not arrive twice, each receiver (receiver.c) looks at the other links,
+ * and core/stream/links.h decides whose changes it asks for.
  *
  *-------------------------------------------------------------------------
  */

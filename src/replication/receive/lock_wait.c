@@ -18,11 +18,9 @@
  * priority, and asks nobody, so that the migration is not made the victim.  A migration that waits
  * for a row has no such protection, and can be the victim like any other transaction.
  *
- * Terms:
- * - priority: the right to win deadlocks, which a remote transaction gets after it has lost some.
- * - postpone: to store a change whose row is locked for a later retry, and go on.  That breaks a
- *   deadlock in which the holder of the row waits for a migration.
- * - peer slot: a receiver's state in shared memory.
+ * A remote transaction that has lost some deadlocks gets *priority*, the right to win them.  A
+ * change whose row is locked can be *postponed*: it is stored for a later retry.  That breaks a
+ * deadlock in which the holder of the row waits for a migration.
  *
  *-------------------------------------------------------------------------
  */

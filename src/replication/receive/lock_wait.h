@@ -3,9 +3,8 @@
  * lock_wait.h
  *	  How a receiver waits for the locks of local transactions.
  *
- * A *receiver* is the worker that applies the changes of one peer.  core/stream/contention.h has
- * the rules for who gives way; these functions carry them out with the server's lock manager.
- * intake.c and group/copy/resync_merge.c call them around each transaction.
+ * core/stream/contention.h has the rules for who gives way; these functions carry them out with the
+ * server's lock manager.  intake.c and group/copy/resync_merge.c call them around each transaction.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,11 +3,11 @@
  * stream.h
  *	  The receiver's end of converge.stream(): sending requests, and reading messages.
  *
- * The *receiver* (receiver.c) is the worker that fetches a peer's changes.  It sends each *request*
- * as a call of converge.stream() in libpq's pipeline mode.  The peer returns *answers* until the
- * next call arrives.  An answer consists of messages, one per row, and ends with a *head*, a
- * message with the peer's status.  Each request acknowledges the answers so far, and says how many
- * bytes may be in flight, the *window* (core/stream/flight.h).
+ * The receiver (receiver.c) sends each *request* as a call of converge.stream() in libpq's pipeline
+ * mode.  The peer returns *answers* until the next call arrives.  An answer consists of messages,
+ * one per row, and ends with a *head*, a message with the peer's status.  Each request acknowledges
+ * the answers so far, and says how many bytes may be in flight, the *window*
+ * (core/stream/flight.h).
  *
  *-------------------------------------------------------------------------
  */

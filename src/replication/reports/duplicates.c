@@ -12,9 +12,6 @@
  * Two servers with the same replica id, such as clones of a virtual machine, are told apart by
  * their boot ids (replication/serve/serve.c).
  *
- * Terms:
- * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -13,11 +13,7 @@
  * stable clock back until it is settled.  So when the slots run out, obituaries move to a list of
  * names.  A node that is heard of again gets a slot back, where the usual rules judge it.
  *
- * Terms:
- * - clocks of a report: for each replica id, how far the member has got with its entries.
- * - generation: the timestamp of a report, which orders the reports about one member.
- * - sum: a checksum of the obituaries that a node knows, which is part of its report.
- * - echoes: for each other member, the latest report of it that a member has received.
+ * A node's report has a checksum of the obituaries that it knows, their *sum*.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,11 +11,8 @@
  * releases.  A member that cannot be asked may need the id.  So all must be in converge.peers, and
  * must answer quickly, because sessions are waiting to write.
  *
- * Terms:
- * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
- * - partial report: one from which a relaying node has left out origins that it does not know.
- * - forgotten member: one that was removed.  It is *settled* once all other members know that, and
- *   this node has all that they have from it.
+ * A forgotten member is *settled* once all other members know that it was removed, and this node
+ * has all that they have from it.
  *
  *-------------------------------------------------------------------------
  */

@@ -35,14 +35,8 @@
  * answers are a few milliseconds apart, and committing sessions need not wake us.  There is no
  * delay for the first entry after a pause, for a backlog, or while a commit waits for other nodes.
  *
- * Terms:
- * - floor: the seq up to which an origin's entries have been removed from our log.
- * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - hole: one of our seqs that has no entry, because its transaction has aborted.
- * - replica id: the name that marks the writes of a node.  Each origin has a *slot* in shared
- *   memory.
- * - progress: for each origin, the last entry that a node has applied.  A peer's *position* also
- *   counts what it has only received.
+ * A *hole* is one of our seqs that has no entry, because its transaction has aborted.  Unlike its
+ * progress, a peer's *position* also counts what it has only received.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,9 +7,6 @@
  * (serve.h), and return them one by one.  The first byte of a message is its type
  * (core/log/wire.h).  answer.c, stream.c and the copying of a database use this file.
  *
- * Terms:
- * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

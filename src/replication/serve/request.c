@@ -11,11 +11,6 @@
  * with the request's *anchor*, the timestamp that the peer has for it, unless we have just sent the
  * entry on this connection.
  *
- * Terms:
- * - floor: the seq up to which an origin's entries have been removed from our log.
- * - cvg_serving: what this backend remembers about its peer, mostly from the handshake,
- *   converge.hello().
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

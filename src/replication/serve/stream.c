@@ -15,12 +15,8 @@
  * it keeps them until the entry comes (core/log/parts.h).  When there is nothing else to do, we
  * also send the parts of transactions that are still running.
  *
- * Terms:
- * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
- * - flight: the answers that were sent and are not acknowledged yet.  A *mark* records the end of
- *   one.
- * - held: how much of its parts a slot has, as far as we know.
- * - open spill: the parts that a running transaction has written so far.
+ * The *flight* is the answers that are not acknowledged yet.  An *open spill* is the parts that a
+ * running transaction has written so far.
  *
  *-------------------------------------------------------------------------
  */

@@ -20,10 +20,6 @@
  * does not know that we wait for apply.  So we follow whom the receivers wait for, and give up at
  * once if that leads back to us.
  *
- * Terms:
- * - staleness: the age of our copy of a member's data.
- * - member: another node of the group.  One that stores no data (a witness) does not *count*.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,10 +3,8 @@
  * read_wait.h
  *	  Waiting until this node has the changes that a statement must see.
  *
- * This header also declares the functions of statement.c and token.c.  An *entry* is one
- * transaction in the change log, and its *seq* is its number among those of the replica id that
- * wrote it.  A *clock of seqs* has a seq for each replica id, and stands for all entries up to
- * those.
+ * This header also declares the functions of statement.c and token.c.  A *clock of seqs* has a seq
+ * for each replica id, and stands for all entries up to those.
  *
  *-------------------------------------------------------------------------
  */

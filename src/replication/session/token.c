@@ -21,10 +21,8 @@
  * The server reports a setting to the client only after it was set.  So we set it to its own value
  * when a statement uses it, and again before the commit.
  *
- * Terms:
- * - progress: for each origin, the last entry that is applied here.  It is *published* in shared
- *   memory after the commit, and is "pending" there from just before.
- * - in-flight slot: where a backend shows the xid and seq of its writing transaction.
+ * Progress is *published* in shared memory after the commit, and is "pending" there from just
+ * before.
  *
  *-------------------------------------------------------------------------
  */

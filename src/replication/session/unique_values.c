@@ -15,11 +15,7 @@
  * is asked: it lets the older one go *ahead*, and waits for it.  Once it has seen all its rivals, a
  * transaction *holds* its places, and yields no more.
  *
- * Terms:
- * - guarded index: a unique index that is enforced across all nodes.
- * - place: the hash of a guarded index and one of its values.
- * - rival: another transaction's bid for the same place.
- * - bidder: a transaction that bids.  Its slot in shared memory lets other processes answer for it.
+ * A transaction that bids has a slot in shared memory, so that other processes can answer for it.
  *
  *-------------------------------------------------------------------------
  */

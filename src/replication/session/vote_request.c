@@ -11,12 +11,8 @@
  * A lease is *in doubt* if voters may count it as this node's, although the node does not hold it.
  * The asker releases such leases.
  *
- * Terms:
- * - asker: the background worker that sends requests to the voters (vote_worker.c).
- * - question: what a session wants from the voters; it may take several rounds of requests.
- * - tenure: the number under which this node holds a lease, and until when (CvgTenure).
- * - repair: updating the set of voters to their current replica ids.  A replica id marks the writes
- *   of a node, and changes when the node is restored or promoted.
+ * A *tenure* is the number under which this node holds a lease, and until when.  A *repair* updates
+ * the set of voters to their current replica ids.
  *
  *-------------------------------------------------------------------------
  */

@@ -12,8 +12,7 @@
  * to the other nodes right after the command.
  *
  * A command is "issued" if it runs on this node under converge.replicate_ddl or by execute_ddl(),
- * and "sent" once it is certain that the other nodes will run it too.  A table's "key" is the
- * unique index by which replication identifies its rows.
+ * and "sent" once it is certain that the other nodes will run it too.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,19 +3,10 @@
  * keys.c
  *	  Commands that add, drop or replace the key of a replicated table.
  *
- * This is a step of the utility hook (src/steps.c).  Its terms:
+ * This is a step of the utility hook (src/steps.c).
  *
- * - The "key" is the unique index by which replication identifies a table's rows.  An index is
- *   "fit" to be the key if it is unique, valid, neither partial nor deferrable, and on NOT NULL
- *   columns.
- * - A "row state" is the replication metadata of a row.  It is stored in the column _converge, or
- *   "outside" the table, where it is found by the key.  A table without a key needs the column, and
- *   has a "birth index" on it in place of a key.
- * - A "key barrier" stops all nodes from writing to the table, so that they can change its key at
- *   the same point (core/schema/key_barrier.h).
- * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
- * - A table's "registration" is the record that it is replicated, with its key and options.
- * - The "best" index is the primary key if that is fit, or else another unique index that is.
+ * An index is *fit* to be the key if it is unique, valid, neither partial nor deferrable, and on
+ * NOT NULL columns.  The *best* is the primary key if that is fit, or else another index that is.
  *
  * Before a command that removes the key, the table gives its key up, because its row states can be
  * read only while the key exists.  After a command, the table takes a key

@@ -8,11 +8,7 @@
  * in a new partition.  It is called by the event triggers in ddl.c, and has two event triggers of
  * its own, partition_start() and partition_end().
  *
- * - A "row state" is the replication metadata of a row, which says which writes the row contains.
- *   It is stored in the column _converge, or "outside" the table, in converge.states.
  * - To "capture" a write is to give the row a new state, and log it for the other nodes.
- * - A "quarantined" row is kept in converge.quarantine because it does not fit into its table.
- * - A table's "key" is the unique index by which replication identifies its rows.
  * - The "registered root" of a relation is the replicated table that it is, or is a partition of.
  *   cvg_rel() returns our cache entry for such a relation, and NULL for any other.
  *

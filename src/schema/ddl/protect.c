@@ -6,9 +6,8 @@
  * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This step
  * of the utility hook handles the commands that cannot be rolled back, or fire no event trigger.
  *
- * A replicated table's "key" is the index by which replication identifies its rows.  DROP INDEX
- * CONCURRENTLY commits an index as dead before any trigger fires, so we refuse it up front for such
- * a key.  We also refuse any DROP INDEX on our own tables.
+ * DROP INDEX CONCURRENTLY commits an index as dead before any trigger fires, so we refuse it up
+ * front for the key of a replicated table.  We also refuse any DROP INDEX on our own tables.
  *
  * The tables that hold this node's change log are in commit order (storage/log/ownlog.c) and must
  * stay so.  VACUUM FULL and a rewriting ALTER TABLE copy a table with a scan that may start in the

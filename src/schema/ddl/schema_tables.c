@@ -17,7 +17,6 @@
  * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
  *   cvg_sends_commands() says whether this session replicates its DDL at all.  CVG_DDL_SENDING is
  *   suspended inside a replicated command, whose nested commands run on every node anyway.
- * - A "row state" is the replication metadata of a row, which may be in its column _converge.
  * - A "local" table is one whose rows are not replicated.
  *
  *-------------------------------------------------------------------------

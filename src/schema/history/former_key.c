@@ -3,9 +3,8 @@
  * former_key.c
  *	  Recognizing changes that identify their rows by a key which the table no longer has.
  *
- * A table's "key" is the unique index by which replication identifies its rows.  Each incoming
- * change comes with a "descriptor": the definition that its table had on the writing node.  The
- * apply code (replication/apply/apply_map.c) asks this file about each new descriptor.
+ * Each incoming change comes with a "descriptor": the definition that its table had on the writing
+ * node.  The apply code (replication/apply/apply_map.c) asks this file about each new descriptor.
  *
  * Among the members, the key barrier (core/schema/key_barrier.h) stops all writers while a key is
  * replaced, so that no change under the old key follows a change of the key.  But such changes can

@@ -13,10 +13,7 @@
  *   2.  It is the same on all nodes (core/schema/tables.h, columns.h).  Numbers are used only once
  *   all members can read them (cvg_history_uses_numbers()).  When all nodes drop a table, its
  *   number is "retired" (schema/notes/recreated.c).
- * - A "unit" is a set of columns that win or lose a conflict together, usually one column.  Its id
- *   is derived from the column's name and number.
- * - A "note" is a message between nodes, sent as a replicated row.  (In cvg_history_note() the word
- *   is a verb.)
+ * - The id of a unit is derived from the column's name and number.
  * - A "CRDT" column has one of our types whose values merge, such as a counter.
  * - A "story" (CvgTableStory) is what one peer has told us of a table's history.
  *

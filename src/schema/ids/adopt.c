@@ -21,9 +21,7 @@
  * - A "leap" skips values that may have been generated without our knowledge (leaps.c).
  * - seq->share describes this node's values: "step" is the declared increment, "stride" the
  *   distance between two of them, and "low" and "high" the limits of the sequence.
- * - A "replica id" marks a node's writes.  It is the node's name until a restore or failover.
- * - The "roster" is the replicated list of the group's nodes.  A node is "unlisted" if it is not in
- *   it.
+ * - A node is "unlisted" if it is not in the roster.
  * - Several groups keep their ids distinct by each having a "range" of offsets.
  *
  * A node with an offset shares the sequences behind columns of replicated tables, and the sequences

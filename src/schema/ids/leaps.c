@@ -6,9 +6,8 @@
  * From a shared sequence, each node generates only the values of its own sequence offset ("share"
  * in names; 2 of 16 has 2, 18, 34, ...).  A node that is restored from a backup, or replaced by its
  * standby, has lost the latest positions of its sequences, and would repeat values.  It gets a new
- * "replica id" then, the name that marks its writes, and so begins a new "incarnation".
- * core/schema/id_values.h says when and how far its sequences must skip.  This file finds what that
- * depends on, and moves them.
+ * replica id then, and so begins a new "incarnation".  core/schema/id_values.h says when and how
+ * far its sequences must skip.  This file finds what that depends on, and moves them.
  *
  * - A "leap" skips one to two "margins" after the last value that is known to have been used.  The
  *   margin grows with the sequence's busiest recent day, and with how long the earlier incarnation

@@ -3,7 +3,7 @@
  * leaps.h
  *	  Moving sequences past values that may be in use, and back again.
  *
- * Values and bounds count up, as in core/schema/id_values.h.  leaps.c defines the other terms.
+ * Values and bounds count up, as in core/schema/id_values.h.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,8 +7,8 @@
  * 2 of 16: 2, 18, 34 and so on.  A "mark" is a row of this replicated table, by which a node tells
  * the others how far it has got in such a sequence.  marks.c decides which marks a transaction
  * writes, and explains their kinds.  A node that was restored from a backup learns from its marks
- * which values it must skip.  It has a new "replica id" then, the name that marks its writes;
- * cvg_is_incarnation() tells whether a replica id belongs to a node.
+ * which values it must skip.  It has a new replica id then; cvg_is_incarnation() tells whether a
+ * replica id belongs to a node.
  *
  * Marks are written just before the application's transaction commits, and must not disturb it.  So
  * they are read and deleted without SQL: the transaction's snapshot does not matter, and a mark

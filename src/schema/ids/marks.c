@@ -5,10 +5,10 @@
  *
  * From a shared sequence, each node generates only the values of its own sequence offset ("share"
  * in names; 2 of 16 has 2, 18, 34, ...).  A node that is restored from a backup, or replaced by its
- * standby, gets a new "replica id", the name that marks its writes, and begins a new "incarnation".
- * It must skip the values that it had generated before (leaps.c), and learns of them from its
- * "marks": rows of the replicated table converge.sequence_marks (mark_table.c).  Values of a
- * descending sequence are negated here, so that all count up.
+ * standby, gets a new replica id, and begins a new "incarnation".  It must skip the values that it
+ * had generated before (leaps.c), and learns of them from its "marks": rows of the replicated table
+ * converge.sequence_marks (mark_table.c).  Values of a descending sequence are negated here, so
+ * that all count up.
  *
  * - A "run" is a mark of the kind "reserved".  It covers consecutive values that one incarnation
  *   has generated, and some more, so that most transactions need no mark.  It replaces the previous

@@ -3,7 +3,7 @@
  * marks.h
  *	  Telling the other nodes how far the sequences of this node have got.
  *
- * Values and bounds count up, as in core/schema/id_values.h.  marks.c defines the other terms.
+ * Values and bounds count up, as in core/schema/id_values.h.
  *
  *-------------------------------------------------------------------------
  */

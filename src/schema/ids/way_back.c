@@ -17,11 +17,7 @@
  * with the largest id of a table as a matter of routine; that is not taken for such a request.
  *
  * - A "bound" is the lowest value that may still be generated.
- * - A "replica id" marks the writes of one incarnation.  As the author of transactions it is an
- *   "origin", which numbers them by "seq".  A node's "progress" is the last seq that it has applied
- *   of each origin.
- * - A "report" is what a member says about itself, such as its progress.  Its "generation" is its
- *   timestamp.
+ * - A report's "generation" is its timestamp.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,12 +3,11 @@
  * indexed_records.c
  *	  This node's index of the records of migrations; see core/schema/record_index.h.
  *
- * A "migration" is a transaction with replicated DDL commands.  Its "record" is a row of
- * converge.notes that says which objects the commands touch (record.c).  A record is identified by
- * its "origin", the replica id (roughly, the name) of the node that ran the migration, and by a
- * timestamp.  The index, in converge.record_keys, lists each record under "keys": hashes of what
- * its commands touch.  It is used to compare a new migration with earlier ones
- * (schema/send/own_steps.c, schema/run/rulings.c), and to delete old records
+ * A migration's record is a row of converge.notes that says which objects the commands touch
+ * (record.c).  A record is identified by its "origin", the replica id (roughly, the name) of the
+ * node that ran the migration, and by a timestamp.  The index, in converge.record_keys, lists each
+ * record under "keys": hashes of what its commands touch.  It is used to compare a new migration
+ * with earlier ones (schema/send/own_steps.c, schema/run/rulings.c), and to delete old records
  * (group/worker/forgetting.c).
  *
  * Records are stored in many ways: by a commit here, from the change log, by copying a peer's rows

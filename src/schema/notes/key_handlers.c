@@ -3,13 +3,12 @@
  * key_handlers.c
  *	  Acting on other nodes' notes about the key of a table (key_notes.h).
  *
- * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  The
- * receiver, the worker that applies a peer's changes, calls these handlers, through
- * note_handlers.c, in the transaction that applies the note.
+ * The receiver calls these handlers, through note_handlers.c, in the transaction that applies the
+ * note.
  *
- * The "key" is the unique index by which replication identifies a table's rows.  Changes name their
- * rows by it, so all nodes change it at the same point of their change logs, behind a "key barrier"
- * (core/schema/key_barrier.h).  If london changes a key, paris sees these notes:
+ * Changes name their rows by the key, so all nodes change it at the same point of their change
+ * logs, behind a "key barrier" (core/schema/key_barrier.h).  If london changes a key, paris sees
+ * these notes:
  *
  * - request: paris stores a "hold", which makes its writers of the table wait, and sends an answer.
  * - release: paris removes the hold.  This note is in london's changing transaction.

@@ -3,11 +3,9 @@
  * key_notes.c
  *	  The notes with which nodes change the key of a table together.
  *
- * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  The "key"
- * is the unique index by which replication identifies a table's rows, so all nodes must use the
- * same one.  To change it, a node raises a "key barrier" (core/schema/key_barrier.h has the
- * protocol): it sends a request to stop writing, waits for all members' answers, and then sends a
- * release and the change in one transaction.
+ * All nodes must identify the rows of a table by the same key.  To change it, a node raises a "key
+ * barrier" (core/schema/key_barrier.h has the protocol): it sends a request to stop writing, waits
+ * for all members' answers, and then sends a release and the change in one transaction.
  *
  * This file has the side of that node, for schema/turns/barrier.c and
  * schema/replicate/change_key.c.  key_handlers.c has the side of the other nodes.

@@ -3,9 +3,8 @@
  * note_handlers.c
  *	  The table of functions that act on other nodes' notes.
  *
- * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  When such a
- * row has been applied, schema/run/apply_command.c calls the handler for its kind, in the same
- * transaction.
+ * When the row of a note (note_kinds.h) has been applied, schema/run/apply_command.c calls the
+ * handler for its kind, in the same transaction.
  *
  *-------------------------------------------------------------------------
  */

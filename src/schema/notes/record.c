@@ -5,18 +5,12 @@
  *
  * This file converts between CvgRecord and the JSON in converge.notes, and searches the stored
  * records.  schema/send/own_steps.c writes a record before a migration commits; schema/run reads it
- * on the other nodes.  core/schema/migrations.h explains the terms:
- *
- * - A "migration" is a transaction with replicated DDL commands, and a "step" is one such command.
- * - A "touch" is one effect of a step: it uses, creates, changes, renames or drops an object or a
- *   part of one, such as a column.
- * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
+ * on the other nodes.  core/schema/migrations.h has the rules.
  *
  * The JSON object has the members "steps", each with its "touches", "names", "settings" and
  * "defaults"; "base" and "seen", two vector clocks that say which migrations and which writes its
  * node had; "absent", "inserted" and "supersedes".  These are the fields of CvgRecord and
- * CvgMigration.  A vector clock maps each replica id, the name that marks a node's writes, to a
- * timestamp.
+ * CvgMigration.
  *
  * It also has "keys", an array of strings by which the index on converge.notes finds the record.  A
  * key is the id of one of its commands, or "c" and a hash for something that it changes, or "u" and

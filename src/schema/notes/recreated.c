@@ -6,11 +6,8 @@
  * A change that was written to the dropped table must not be applied to the new table.  The
  * functions here are called when a table is dropped or replicated, and by the apply code.
  *
- * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
- * - A "descriptor" is the definition of a table that each change comes with.
  * - A table's "number", in its descriptor, counts the tables of its name (core/schema/tables.h).
  * - The "history" is this node's list of the names and numbers that its tables have had.
- * - A "replica id" marks a node's writes: its name, with "~" and a suffix after a restore.
  *
  * A replicated DROP "retires" the table's number with a note.  The next table of that name gets a
  * higher number, so changes that were concurrent with the DROP are skipped on every node.  Notes

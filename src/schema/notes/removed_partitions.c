@@ -8,11 +8,10 @@
  * partition, in the default partition, or in quarantine.  To make the nodes equal, such a "late"
  * write counts as later than the command everywhere:
  *
- * - When paris has run the command, it sends a "note", a message in the form of a replicated row
- *   (note_kinds.h).  The note follows all of its writes to the old partition.  It says up to which
- *   timestamp london had seen those writes, and lists the partitions that cannot have taken later
- *   ones.  That timestamp is paris's entry in the "stable clock": all members are known to have
- *   applied its writes up to there.
+ * - When paris has run the command, it sends a note (note_kinds.h).  The note follows all of its
+ *   writes to the old partition.  It says up to which timestamp london had seen those writes, and
+ *   lists the partitions that cannot have taken later ones.  That timestamp is paris's entry in the
+ *   "stable clock": all members are known to have applied its writes up to there.
  * - When the note arrives, the other nodes look for paris's later writes in all unlisted partitions
  *   and in quarantine, and log those rows again (storage/rows/relog.h), so that paris gets them
  *   back.  Usually there is nothing to read.

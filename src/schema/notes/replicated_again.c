@@ -4,10 +4,9 @@
  *	  Asking all nodes to send the rows of a table again.
  *
  * A node that has skipped changes to a table cannot get them from the change logs again.  Instead
- * it sends a "note", a message in the form of a replicated row (note_kinds.h).  Each node that
- * applies the note writes all its rows of the table to its change log again, with their unchanged
- * row states, the metadata that says which writes a row contains (storage/rows/relog.h).  Merging
- * these rows makes the nodes equal.
+ * it sends a note (note_kinds.h).  Each node that applies the note writes all its rows of the table
+ * to its change log again, with their unchanged row states (storage/rows/relog.h).  Merging these
+ * rows makes the nodes equal.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,18 +3,8 @@
  * change_key.c
  *	  Changing the key of a replicated table, and converge.change_key().
  *
- * The "key" is the unique index by which replication identifies a table's rows.  This file is
- * called by that SQL function, for DDL that adds or drops such an index (schema/ddl/keys.c), and
- * for the key changes of other nodes (schema/notes/key_handlers.c).  Other terms:
- *
- * - A "row state" is the replication metadata of a row.  It is stored in the column _converge, or
- *   "outside" the table, where it is found by the key.
- * - A row's "birth" is the author and timestamp of its insert, which is part of its state.
- * - A "tombstone" is the row state of a deleted row, which is kept to decide about concurrent
- *   writes.
- * - A "quarantined" row is kept outside its table because it violates a constraint here.
- *   Tombstones and quarantined rows are stored in two tables of ours, the "shelves".
- * - A "column group" is a set of columns that win or lose a conflict together.
+ * This file is called by that SQL function, for DDL that adds or drops such an index
+ * (schema/ddl/keys.c), and for the key changes of other nodes (schema/notes/key_handlers.c).
  *
  * There are two steps: a table gives up its key, and a table without a key takes one.  A change
  * from one key to another does both, so a migration can run any commands in between, and even

@@ -8,9 +8,8 @@
  * the same findings as rows.  The checks are those of replicate() itself (table_check.c), with
  * their errors caught.
  *
- * A table's "key" is the unique index by which replication identifies its rows.  "Row states" are
- * the replication metadata of rows.  They are stored "outside" the table, by key, or in its column
- * _converge, which is the only choice for a table without a key.
+ * Row states are stored "outside" the table, by key, or in its column _converge, which is the only
+ * choice for a table without a key.
  *
  *-------------------------------------------------------------------------
  */

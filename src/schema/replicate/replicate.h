@@ -3,15 +3,10 @@
  * replicate.h
  *	  What the files around converge.replicate() offer to one another, and to the event triggers.
  *
- * Functions without a comment here are described at their definitions.  The terms:
+ * Functions without a comment here are described at their definitions.
  *
- * - A "tree" is a list of the OIDs of a table and of its partitions, with the table first.
- * - The "key" is the unique index by which replication identifies a table's rows.
- * - A "row state", or "state", is the replication metadata of a row: which writes it contains.  It
- *   is stored in the "state column", _converge, or "outside" the table, in converge.states.
- * - A row's "birth" is the replica id and timestamp of its insert, which is part of its state.  It
- *   identifies the rows of a table without a key, through the "birth index".
- * - A row's "first state" is the state that it gets if it exists when its table is replicated.
+ * A "tree" is a list of the OIDs of a table and of its partitions, with the table first.  A row's
+ * "first state" is the state that it gets if it exists when its table is replicated.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,9 +6,9 @@
  * The rows that a table has when converge.replicate() is called are logged as new inserts.  If they
  * are an old copy of a table that other nodes replicate already, they would overwrite newer rows
  * there.  So replicate() first compares a digest of the rows with each peer's.  If they differ, the
- * table is refused.  If they are equal, the rows are either logged, or "adopted": they get the "row
- * states", the replication metadata, that they have on that peer.  core/copy/copies.h has the
- * rules, and calls back into this file.  replicate.h describes the exported functions.
+ * table is refused.  If they are equal, the rows are either logged, or "adopted": they get the row
+ * states that they have on that peer.  core/copy/copies.h has the rules, and calls back into this
+ * file.  replicate.h describes the exported functions.
  *
  * This file also has the peer's side, converge.holds(), which answers this and the other questions
  * about tables in core/log/wire.h.
@@ -21,10 +21,7 @@
  * - Our "clock" gives writes their timestamps ("stamps"), of which the later wins a conflict.  Rows
  *   that are logged get stamps that were reserved before the peers were asked, so that whatever a
  *   peer writes after its answer wins over them.
- * - A "tombstone" is what a node keeps of a deleted row: its state, and an "image" of its values.
- * - A "descriptor" is the definition of a table, as it is sent with rows.
  * - A table's "number" counts the tables that have had its name.
- * - A "report" is what a member regularly says about itself.
  * - A "merge strategy" is a rule for combining concurrent writes to a column, such as a sum.
  * - To "restamp" a row is to store a new state or new values for it, without firing triggers or
  *   logging a change.

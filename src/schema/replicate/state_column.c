@@ -3,10 +3,9 @@
  * state_column.c
  *	  Adding and dropping the column _converge.
  *
- * A "row state" is the replication metadata of a row.  A replicated table stores its states in the
- * column _converge, the "state column", or else "outside", in converge.states (state_location.c).
- * This file has the DDL for that column, for replicate() and unreplicate(), for changes of a
- * table's key, and for moving the states.
+ * A replicated table stores its row states in the column _converge, the "state column", or else
+ * "outside", in converge.states (state_location.c).  This file has the DDL for that column, for
+ * replicate() and unreplicate(), for changes of a table's key, and for moving the states.
  *
  * The server gives a table's columns to all tables that inherit from it, but each of them is
  * replicated as a table of its own, or not at all.  So a child can have the column without using
@@ -16,9 +15,7 @@
  * The functions that change a table run DDL as the current user, who must own the table and its
  * children.  Their caller holds AccessExclusiveLock on the table.
  *
- * A table's "key" is the unique index by which replication identifies its rows.  States outside are
- * found by it, so a table without a key needs the column.  To "restamp" a row is to store a new
- * state or new values for it, without firing triggers or logging a change.
+ * States outside are found by the key, so a table without a key needs the column.
  *
  *-------------------------------------------------------------------------
  */

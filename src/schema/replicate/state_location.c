@@ -3,12 +3,11 @@
  * state_location.c
  *	  Where a table keeps the states of its rows, in a column or outside; move_state() and state().
  *
- * A "row state" is the replication metadata of a row: the authors ("replica ids") and timestamps of
- * the writes that it contains.  A table stores its states in the column _converge, or "outside", in
- * converge.states, where they are found by the row's key.  Each node decides this for itself:
- * states travel with changes, wherever they are kept.  A row that exists when its table is
- * replicated gets a "first state", as if this node inserted it then.  This file does that for
- * converge.replicate(); replicate.h describes the exported functions.
+ * A table stores its row states in the column _converge, or "outside", in converge.states, where
+ * they are found by the row's key.  Each node decides this for itself: states travel with changes,
+ * wherever they are kept.  A row that exists when its table is replicated gets a "first state", as
+ * if this node inserted it then.  This file does that for converge.replicate(); replicate.h
+ * describes the exported functions.
  *
  * A table that already has states comes from a dump of a replicated table.  These states name
  * writes of the dumped node and are kept, so that its rows and ours are recognized as the same;

@@ -10,8 +10,8 @@
  *
  * The options decide how concurrent writes merge, so no write may be concurrent with their change.
  * They change behind a key barrier (core/schema/key_barrier.h), which stops the writers of all
- * nodes at a point where all have the same rows.  What the old options have left in the "row
- * states", the replication metadata of rows, is then put right:
+ * nodes at a point where all have the same rows.  What the old options have left in the row states
+ * is then put right:
  *
  * - Tombstones, the states of deleted rows, are dropped.  No concurrent write is left to arrive,
  *   and under another on_delete some of them would count as alive.
@@ -25,10 +25,7 @@
  *
  * A table that becomes local needs no barrier: each node keeps what it has, and skips late changes.
  *
- * Other terms: a "quarantined" row is kept outside its table because it violates a constraint here.
- * Tombstones and quarantined rows are stored in two tables of ours, the "shelves".  A "merge
- * strategy" is a rule for combining concurrent writes to a column; "lww", the default, lets the
- * later one win.  A table is "private" if this transaction has created it for this node alone.
+ * A table is "private" if this transaction has created it for this node alone.
  *
  *-------------------------------------------------------------------------
  */

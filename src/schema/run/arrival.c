@@ -15,8 +15,7 @@
  * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
  * NULL.
  *
- * Terms:
- * - deferred work: what a command has asked to be done after the rest of its transaction.
+ * *Deferred work* is what a command has asked to be done after the rest of its transaction.
  *
  *-------------------------------------------------------------------------
  */

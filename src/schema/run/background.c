@@ -19,10 +19,6 @@
  * A pending command has no result and does not count as seen, so a node that is copied from this
  * one meanwhile runs it itself.
  *
- * Terms:
- * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - step: one command of a migration, which is a transaction that sends DDL to the other nodes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

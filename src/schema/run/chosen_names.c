@@ -26,9 +26,6 @@
  * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
  * NULL.
  *
- * Terms:
- * - common object: one that is known to exist on all nodes (converge.common_objects).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -16,9 +16,6 @@
  * issuing node had seen may be outdated here.  And an index build also reads the rows that its own
  * transaction has deleted, which we can only discard from an empty table.
  *
- * Terms:
- * - seen: the record's vector clock; for each node, up to when the issuer had its writes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

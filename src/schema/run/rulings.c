@@ -14,10 +14,6 @@
  * at the migration until then.  It also stops if the migration has several commands, which run
  * together or not at all.  A single command about anything else is only recorded as failed.
  *
- * Terms:
- * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - index: converge.record_keys, which lists the stored records by what they touch.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -17,13 +17,8 @@
  * the next number on the other node too, where the loser is never created.  Both nodes then skip
  * the rows that were in transit for either object, and the winner's rows are sent again.
  *
- * Terms:
- * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - fate: what the ruling says about one touch, such as to skip it (CvgTouchFate).
- * - oust: to drop the loser of two things that concurrent steps have given one name.
- * - history: a table's former names and column definitions (schema/history/history.c).
- * - element: the index of the subcommand that causes a touch; or else CVG_WHOLE_COMMAND, or
- *   CVG_BY_DEPENDENCY for what is dropped along with another thing.
+ * The *fate* of a touch is what the ruling says about it, such as to skip it.  To *oust* is to drop
+ * the loser of two things that concurrent steps have given one name.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,12 +13,6 @@
  * Despite its name, converge.holds() has nothing to do with the holds of migrations: it says what a
  * node has of some tables.  converge.facts() returns a description of the node as JSON.
  *
- * Terms:
- * - history: a table's former names and column definitions (schema/history/history.c).
- * - table number: counts the tables that have had a name, to tell a table from a dropped one.
- * - birth index: our index on the identity that each row gets at its insert; it stands in for the
- *   key of a table without one.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -15,9 +15,8 @@
  * role, or what was created with converge.replicate_ddl off.  Once all peers have such an object,
  * it is common too, except that roles and extensions never are.
  *
- * Terms:
- * - doubt: an object that is not known to be on all nodes, as a CvgSought.  That says whether any
- *   peer has it (found), and names one that lacks it (missing_on) or cannot tell (unknown_on).
+ * A *doubt* is an object that is not known to be on all nodes.  Its CvgSought says whether any peer
+ * has it, and names one that lacks it or cannot tell.
  *
  *-------------------------------------------------------------------------
  */

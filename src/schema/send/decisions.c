@@ -16,11 +16,7 @@
  * the commands with which each node maintains its own tables.  While CVG_DDL_OPT_IN is suspended,
  * DDL is sent even if converge.replicate_ddl is off.
  *
- * Terms:
- * - rival: a concurrent step: one that this node has run and the issuing node did not have.
- * - foreign command: one that was received from another node.
- * - barred command: one that the other nodes could only run as a superuser, which is not allowed.
- * - admin command: a superuser's GRANT or the like, which is sent in an ordinary role's name.
+ * A command is *barred* if the other nodes could only run it as a superuser, which is not allowed.
  *
  *-------------------------------------------------------------------------
  */

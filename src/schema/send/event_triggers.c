@@ -19,14 +19,6 @@
  * no writes, such as one that is joining.  There, that refusal is only a warning.  The trigger
  * still runs, since it may be meant to turn logins away.
  *
- * Terms:
- * - issued command: one that a user of this node runs, and that may be sent to the others.
- * - scope: a stretch of code in which some of our behaviors are suspended, or resumed.
- *   cvg_scope_begin() takes these two sets, in this order.
- * - CVG_DDL_TRACKING: our reacting to DDL; suspended for our own maintenance of tables.
- * - CVG_DDL_SENDING: the sending of DDL; suspended inside a replicated command.
- * - CVG_DDL_OPT_IN: the need for converge.replicate_ddl; if suspended, DDL is always sent.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -16,10 +16,6 @@
  * rows gets a record, too.  A migration tool may store its version that way, and the tools on other
  * nodes have to learn that what they have read is outdated (schema/turns/stale_reads.c).
  *
- * Terms:
- * - absent: the nodes that the migration has gone on without.
- * - seen, base: for each node, up to when we had its writes, and its records.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -22,9 +22,6 @@
  * which objects all peers have, so that a long migration does not connect for each command.  A
  * refusal is never remembered.
  *
- * Terms:
- * - slice: a string of bytes, preceded by its length.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -11,9 +11,6 @@
  * commands.  For a table that was created on each node separately, the user calls replicate() on
  * each node, which compares the rows that the table has there.
  *
- * Terms:
- * - common object: one that is known to exist on all nodes (converge.common_objects).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -22,12 +22,10 @@
  * its new table is replicated, or before a user's event trigger fires.  A command that
  * runs CONCURRENTLY has several transactions; it is decided in the last one and cannot be refused.
  *
- * Terms:
- * - target: an existing object that a statement names as the one to change.
- * - effects: the objects that a running command has created, altered and dropped.
- * - consent: converge.accept_superuser_ddl, which lets replicated commands run as a superuser.
- * - private object: one that replicated DDL never covers, such as a temporary table or a role.
- * - doubt: an object that is not known to be on all nodes, with the peers' answers (CvgSought).
+ * The *targets* of a statement are the existing objects that it names as those to change, and its
+ * *effects* those that it has created, altered and dropped.  An object is *private* if replicated
+ * DDL never covers it, like a temporary table or a role.  *Consent* is
+ * converge.accept_superuser_ddl.
  *
  *-------------------------------------------------------------------------
  */

@@ -17,9 +17,8 @@
  * it, makes it or drops it.  Its "detail" is the property or the new name; CVG_NOTHING marks a DROP
  * COLUMN IF EXISTS that has found no column.
  *
- * Terms:
- * - element: the index of the subcommand, or of the object in a DROP, that causes a touch; or
- *   CVG_WHOLE_COMMAND, or CVG_BY_DEPENDENCY for an implicit drop.  Both are negative.
+ * The *element* of a touch is the index of the subcommand, or of the object in a DROP, that causes
+ * it; or CVG_WHOLE_COMMAND, or CVG_BY_DEPENDENCY for an implicit drop.  Both are negative.
  *
  *-------------------------------------------------------------------------
  */

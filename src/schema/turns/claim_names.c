@@ -7,9 +7,6 @@
  * migrating transaction computes these names (turn.c, object_claims.c), and every node maps them
  * back to its own relations in order to hold them (hold_requests.c).
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

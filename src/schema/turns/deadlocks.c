@@ -15,11 +15,8 @@
  * such rows, by storing them as quarantined changes, and the manager applies them once the rows are
  * free.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
+ * A *waiter* is a session that waits for a hold on the table "relid", or without one for its
+ * claims.
  *
  *-------------------------------------------------------------------------
  */

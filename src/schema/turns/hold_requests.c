@@ -23,12 +23,6 @@
  * be applied here, or there is no room for holds), BUSY (a long transaction is in the way), READY
  * (for an attempt), DRAINING (the attempt waits for lockers) or HELD.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -11,16 +11,6 @@
  * It also ends when its migrator's node stops reporting, or when the changes of that node cannot be
  * applied.  Statements then go on, and their rows are treated like those of a disconnected node.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - postponed change: a received change that was set aside because a waiting session has locked its
- *   row (deadlocks.c).
- * - key hold: a stop of a table's writers that is stored in converge.key_holds, while the index
- *   that identifies its rows is exchanged.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -7,9 +7,6 @@
  * already, the "lockers".  hold_requests.c polls for them with this file, which reads the lock
  * manager's state as pg_locks does.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -10,11 +10,6 @@
  * A claim of kind USES conflicts only with EXCLUSIVE, CHANGES also with itself, and EXCLUSIVE with
  * every kind.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - step: one command of a migration.
- * - target: an existing object that a statement names as the one to change.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -25,13 +25,8 @@
  * those of this server.  A read counts from the start of its statement and an arrival from after
  * its commit, so a read that seems later has seen the arrival.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - claim kind: USES conflicts only with EXCLUSIVE, CHANGES also with itself, EXCLUSIVE with all.
- * - digest: a hash of a command's text, which is the same on all nodes.
- * - step, touch: one command of a migration; one effect that it has on an object.
- * - tool's table: the table in which a known migration tool, such as Flyway, records its versions.
- * - CvgTurnState: the shared memory about migrations, of which we use the lists of arrivals.
+ * A *tool's table* is the one in which a known migration tool, such as Flyway, records its
+ * versions.
  *
  *-------------------------------------------------------------------------
  */

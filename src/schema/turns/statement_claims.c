@@ -18,11 +18,6 @@
  * those last writes.  The transaction then fails.  We take the next transaction that locks the
  * table for its second try, and treat it as a migration from its LOCK TABLE on.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

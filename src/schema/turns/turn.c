@@ -14,14 +14,6 @@
  * those that need a new hold wait for their claims.  The others "presume" that theirs will be
  * granted, which is verified before the commit.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - brief hold: a hold that only clears the way for the command's lock, and may end early.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - answer: what a node says in its turn about the holds that a migrator has asked for.
- * - name: the hash of an object's name in a claim.  CVG_ALL_TABLES stands for all replicated
- *   tables.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -21,10 +21,6 @@
  * gives up with BUSY.  HOPELESS means that it cannot put holds, and CLEAR that we need nothing
  * more.
  *
- * Terms:
- * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
- * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

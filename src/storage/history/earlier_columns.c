@@ -8,10 +8,6 @@
  * followed through the recorded history of the table's columns (CvgPastColumn).  relcache.c
  * computes the moves when it caches a table.  relrow.h declares the functions.
  *
- * Terms:
- * - move: the rule that what row states say of one unit id now applies to another.
- * - history: a CvgPastColumn for each name and type that a column has had, with its start time.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

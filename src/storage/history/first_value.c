@@ -8,10 +8,6 @@
  * would differ between nodes.  The apply code calls this file for rows from a node without the
  * column.
  *
- * - A "dot" is a "replica id", which names the writing node, and a timestamp, which together
- *   identify a write.
- * - A "row state" records the writes that a row contains.  Its "birth" is the dot of the row's
- *   insert, which is the same on all nodes.
  * - A "CRDT" is a type whose values merge, such as a counter or a set, and contain dots.  Its
  *   "plain reading" is the value without them, such as 5.  A flag in a value says whether it was
  *   "made" from a plain reading (cvg_crdt_is_made()).

@@ -8,8 +8,7 @@
  * together with its commit timestamp (core/members/quorum.h).
  *
  * When the node gets a new replica id, its latest entries move to the new id.  A session that waits
- * for one of them still knows it by the old id, so we remember the last few such changes.  acks.h
- * defines the terms that are used here.
+ * for one of them still knows it by the old id, so we remember the last few such changes.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,7 +5,7 @@
  *
  * The first process that needs the slot loads the node's identity from our tables.  If there is no
  * valid identity, the process waits until the manager has created one.  Only the manager loads the
- * list of other nodes.  attach.h defines the terms that are used here.
+ * list of other nodes.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,10 +6,7 @@
  * Each database that is a node has a slot in shared memory, a CvgDb.  Nearly all code that
  * replicates begins by calling cvg_db() to get that slot.
  *
- * Terms:
- * - identity: the node's name and the replica id under which it currently writes.
- * - launcher: our one background worker for the whole server, which starts the managers.
- * - current: said of a slot whose identity is loaded, and is not left from a dropped extension.
+ * A slot is *current* if its identity is loaded, and is not left from a dropped extension.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,7 +15,7 @@
  *	  u8 version | (varint seq | varint (seq - prev_seq) | varint stamp | slice sealed body)*
  *
  * where seq and stamp are differences from the previous entry, modulo 2^64.  Batches are written
- * only once all nodes run release 0.3.0 or later.  batch.h defines the terms that are used here.
+ * only once all nodes run release 0.3.0 or later.
  *
  *-------------------------------------------------------------------------
  */

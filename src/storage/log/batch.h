@@ -7,11 +7,6 @@
  * nodes.  Apply adds them with cvg_log_add().  Scans of the log (changelog.c) read each row with a
  * CvgBatchReader, whether or not it is a batch.
  *
- * Terms:
- * - batch: several entries of one origin that share a row of the log.
- * - part: a section of a large ("spilled") entry, stored in a row of its own.
- * - sealed: ending in a checksum.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_LOG_BATCH_H

@@ -19,8 +19,6 @@
  * then sets the latches of the sessions whose entries are acknowledged (cvg_reach_wake()).  Each of
  * these sessions checks for itself whether it has enough acknowledgements.
  *
- * commit_wait.h defines the terms that are used here.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -7,11 +7,9 @@
  * replicated changes.  The functions that count nodes also serve reads and DDL that wait for other
  * nodes.  key_owners.c implements the first two functions.
  *
- * Terms:
- * - level: a consistency level such as "one", "quorum" or "all" (core/members/quorum.h).
- *   "adaptive" means "quorum" while that works, and "one" otherwise.
- * - put: a write to a key-value store (api/replicate/store.c).  Its level counts only the *owners*
- *   of its key, a few nodes chosen by consistent hashing, so that reads know whom to ask.
+ * The level of a *put*, a write to a key-value store (api/replicate/store.c), counts only the
+ * *owners* of its key.  They are a few nodes chosen by consistent hashing, so that reads know whom
+ * to ask.
  *
  *-------------------------------------------------------------------------
  */

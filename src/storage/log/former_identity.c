@@ -12,8 +12,6 @@
  * the same id.  Each starts its search at a random place, and the members that know the first
  * refuse the second.
  *
- * former_identity.h defines the terms that are used here.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

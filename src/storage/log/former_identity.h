@@ -8,12 +8,8 @@
  * whether an old id can be reused and to transfer the end of the change log.
  * core/log/incarnation.h has the rules.
  *
- * Terms:
- * - certain: said of an entry that a peer is known to have had.  It stays with the former id.
- *   Later entries *move* to the new id, because peers may have other transactions under their seqs.
- * - batch: several entries that share a row of the log, whose column "spill" is then negative.
- * - spilled: said of a large entry.  Its *parts* are rows of their own, whose "seq" is the entry's
- *   positive "spill", negated.
+ * An entry is *certain* if a peer is known to have had it, and stays with the former id.  Later
+ * entries *move* to the new id, because peers may have other transactions under their seqs.
  *
  *-------------------------------------------------------------------------
  */

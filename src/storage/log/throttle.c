@@ -12,8 +12,7 @@
  * cancel request ends the pause.  Inside a procedure it stays pending, to stop one that commits in
  * a loop.  Otherwise it is dropped, or the client could be told that a committed write has failed.
  *
- * Terms:
- * - lag: roughly, the age of the oldest of our transactions that a member has not applied.
+ * The *lag* is, roughly, the age of the oldest of our transactions that a member has not applied.
  *
  *-------------------------------------------------------------------------
  */

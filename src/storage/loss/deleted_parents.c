@@ -16,8 +16,6 @@
  * The children of a row that has come back after a delete are kept in the same way, for
  * api/mend/revived_choices.c.  After a long network partition their tombstones expire at once.
  *
- * deleted_parents.h defines the terms that are used here.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -6,10 +6,6 @@
  * The manager (group/worker/janitor.c) passes tombstones through here before it removes them.
  * converge.restore() calls cvg_deleted_row() to find a row that is to be inserted again.
  *
- * Terms:
- * - parent, orphan: a deleted row, and a row whose foreign key still refers to it.
- * - CvgRowTexts: some or all values of a row, as texts.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_LOSS_DELETED_PARENTS_H

@@ -7,7 +7,7 @@
  * row type of the root table, whichever partition the row is in.  Everything in them comes from the
  * row's state and key, so the result is the same on every node.  Generated columns, CRDT columns
  * and the state column are passed as NULL, and ignored in the result.  The function must return the
- * key that it was given.  merge_function.h defines the terms that are used here.
+ * key that it was given.
  *
  *-------------------------------------------------------------------------
  */

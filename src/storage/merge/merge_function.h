@@ -12,10 +12,6 @@
  * state does not say what the other columns were when a value was written, and a result that
  * depended on them would differ from node to node.
  *
- * Terms:
- * - replicated by row: said of a table whose columns form one unit; by default each is its own.
- * - CvgCellView: the concurrent values that a row state keeps for a unit, each with its dot.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MERGE_MERGE_FUNCTION_H

@@ -5,8 +5,7 @@
  *
  * A cell holds a column's value in the same form as a change does: a varint of kind and length,
  * then the bytes.  For a unit of several columns it holds a u32 id and a value for each column, by
- * ascending id.  The id is the hash of the column's name.  unit_value.h defines the terms that are
- * used here.
+ * ascending id.  The id is the hash of the column's name.
  *
  *-------------------------------------------------------------------------
  */

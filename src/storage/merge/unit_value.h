@@ -6,9 +6,6 @@
  * To merge concurrent writes to a column with a strategy, a node keeps the written values in the
  * row's state.  strategy.c and merge_function.c convert them with these functions.
  *
- * Terms:
- * - kind: whether an encoded value is null, text, or in the binary send format.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MERGE_UNIT_VALUE_H

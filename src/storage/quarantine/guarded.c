@@ -4,7 +4,7 @@
  *	  Finding and checking the unique indexes that are enforced across all nodes.
  *
  * A relation's guarded indexes are cached in its CvgRel, and looked up again after a relcache
- * invalidation of converge.guards.  guarded.h defines the terms that are used here.
+ * invalidation of converge.guards.
  *
  *-------------------------------------------------------------------------
  */

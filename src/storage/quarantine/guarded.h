@@ -12,9 +12,6 @@
  * index.  All nodes must compute the same hash.  So converge.guards also records the definition of
  * the index, and an index whose definition has changed is refused.
  *
- * Terms:
- * - pinning: changing a setting in a GUC nest level, which cvg_codec_leave() ends.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_QUARANTINE_GUARDED_H

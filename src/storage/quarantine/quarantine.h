@@ -24,11 +24,6 @@
  * of apply and of capture, and work on their state, so replication/apply/apply_int.h and
  * replication/capture/capture_int.h declare them.
  *
- * Terms:
- * - wanted value: the value that a quarantined row would have in a unique index or an exclusion
- *   constraint.
- * - reason: a row of converge.reasons, which says that a quarantined row wants a value.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_QUARANTINE_H

@@ -19,10 +19,6 @@
  * converge.quarantine_rules says for which tables the manager merges or discards quarantined rows
  * by itself (discard.c).  quarantine.h declares and describes the functions.
  *
- * Terms:
- * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
- *   instead of its table.  It *wants* the values that it would have in the table's indexes.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

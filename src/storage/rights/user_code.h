@@ -10,12 +10,8 @@
  * "Users' code" is whatever may depend on settings: a function that is not built in, or not
  * immutable.
  *
- * Terms:
- * - pinning: changing a setting in a GUC nest level, which cvg_codec_leave() ends.
- * - the user's search path: the schemas that code of a table's owner expects, in place of our safe
- *   path.
- * - replicated change: a write of another node that a worker applies here.  It fires only triggers
- *   that are enabled ALWAYS or REPLICA.
+ * The *user's search path* has the schemas that code of a table's owner expects, unlike our safe
+ * path.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,8 +3,7 @@
  * lookup.c
  *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
- * Partitions are searched one after the other, each through its key index.  lookup.h defines the
- * terms that are used here.
+ * Partitions are searched one after the other, each through its key index.
  *
  *-------------------------------------------------------------------------
  */

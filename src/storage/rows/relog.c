@@ -3,7 +3,7 @@
  * relog.c
  *	  Logging existing rows again, for nodes that have lost them.
  *
- * relog.h explains why this is safe, and defines the terms.
+ * relog.h explains why this is safe.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,11 +15,6 @@
  *
  * The caller holds AccessExclusiveLock on the table and its partitions, and the key is still there.
  *
- * Terms:
- * - state column: the column _converge, for the row state.  Only a table with a key can keep its
- *   states outside instead, in tables of ours.
- * - restamping: storing a new state in a row, without changing its values (restamp.h).
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,7 +3,7 @@
  * rowhash.c
  *	  Hashing the rows of a table so that all nodes get the same result.
  *
- * rowhash.h says what is hashed, and defines the terms.
+ * rowhash.h says what is hashed.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,9 +8,6 @@
  * columns sorted by name.  So neither encodings, nor the order of columns, nor partitioning matter.
  * Generated columns are left out.
  *
- * Terms:
- * - clock of a row: for each node, the timestamp of its last write to the row.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_ROWS_ROWHASH_H

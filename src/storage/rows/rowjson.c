@@ -4,8 +4,7 @@
  *	  Converting rows and keys to jsonb, for people to read.
  *
  * We call jsonb_build_object() directly.  Its arguments are collected in a list called "members",
- * of Const nodes in which names and values alternate.  rowjson.h defines the terms that are used
- * here.
+ * of Const nodes in which names and values alternate.
  *
  * cvg_invalid_attempt() calls a function in a subtransaction.  It returns NULL on success, returns
  * an error that a value can have caused, and rethrows any other.

@@ -7,9 +7,6 @@
  * object with a member for each column.  The functions that return a Datum return 0 if there is
  * nothing to show.
  *
- * Terms:
- * - CvgRowTexts: some or all values of a row, as texts.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_ROWS_ROWJSON_H

@@ -5,8 +5,7 @@
  *
  * The scan is a state machine: row.place goes from live rows to tombstones, to quarantined rows, to
  * CVG_ROW_ABSENT.  Tombstones and quarantined rows are each in one table for the whole database,
- * called a *shelf*, which is read once for all tables.  rowscan.h defines the terms that are used
- * here.
+ * called a *shelf*, which is read once for all tables.
  *
  *-------------------------------------------------------------------------
  */

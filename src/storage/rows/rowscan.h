@@ -8,9 +8,6 @@
  * then their quarantined rows.  It can be suspended between any two rows, so a set-returning
  * function can drive it.  Call it inside cvg_codec_enter().
  *
- * Terms:
- * - detached partition: a former partition, which may have rows that another node still lacks.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_ROWS_ROWSCAN_H

@@ -3,8 +3,7 @@
  * detached.c
  *	  Finding detached partitions of replicated tables, whose rows still have their row states.
  *
- * Such a table is recognized by its trigger CVG_TRIGGER_DELETED.  detached.h defines the terms that
- * are used here.
+ * Such a table is recognized by its trigger CVG_TRIGGER_DELETED.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,8 +3,6 @@
  * key_filter.c
  *	  Filters in shared memory that say which keys one of our tables cannot have.
  *
- * key_filter.h defines the terms that are used here.
- *
  * A filter has a bit for each key, chosen by its hash, and one for each replicated table.  A bit
  * that is not set spares a search of the index.  A bit that is set proves nothing, so a filter that
  * is full costs time, and never gives a wrong answer.  A filter covers only the latest rows: an

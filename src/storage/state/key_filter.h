@@ -9,11 +9,6 @@
  * tombstone/filter.c and state_filter.c each use one filter.  The functions are described in
  * key_filter.c.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - single state: the replication metadata of one row, as a row of converge.states.
- * - slot: the CvgDb's place in shared memory, which another database can take over.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_KEY_FILTER_H

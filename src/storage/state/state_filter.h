@@ -6,10 +6,6 @@
  * converge.states has the row states (the replication metadata) of recently written rows.
  * state_singles.c and states.c call these functions, which state_filter.c describes.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - packer: the background task that moves row states into the lowest layer of packs.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_STATE_FILTER_H

@@ -5,11 +5,8 @@
  *
  * Only state_pack_search.c uses this.  The functions are described in state_pack_places.c.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- * - packer: the background task that moves row states into the lowest layer of packs.
- * - place: the last hash and the TID of a pack in the lowest layer, which has most of the states.
+ * A *place* is the last hash and the TID of a pack in the lowest layer, which has most of the
+ * states.
  *
  *-------------------------------------------------------------------------
  */

@@ -6,7 +6,7 @@
  * A search goes through the layers from the highest down, and in each reads the one pack whose
  * range includes the key's hash (state_packs.c).  A search for the latest state uses a dirty
  * snapshot, because an MVCC snapshot would make serializable transactions fail over unrelated keys.
- * It never waits.  state_pack_search.h defines the terms that are used here.
+ * It never waits.
  *
  * Most of this file avoids reading the table:
  *

@@ -6,14 +6,6 @@
  * states.c calls this when a key has no row in converge.states.  The searches may be called only if
  * cvg_installed(CVG_CAP_STATE_PACKS).  The functions are described in state_pack_search.c.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- * - packer: the background task that moves row states into the lowest layer of packs.
- * - cursor: an index scan of the packs of one table.  A CvgPackHead describes the pack that it has
- *   found; its "writer" is valid while another transaction is inserting that pack.
- * - CvgStoredState: a state that was found.  An empty one marks a deleted row.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_STATE_PACK_SEARCH_H

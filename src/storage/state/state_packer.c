@@ -7,7 +7,7 @@
  * higher layers, within seconds, and the single states that are older than
  * converge.pack_states_after.  Each has its own *sweep*, a pass over all relations.  A sweep
  * consists of *steps*: short transactions for a range of one relation's hashes.  A step looks only
- * at bytes, so no user's code runs.  state_packer.h defines the other terms.
+ * at bytes, so no user's code runs.
  *
  * Concurrency.  A step changes where states are stored, and not what a search finds.
  *	- For each hash it takes all that its snapshot sees in the higher layers, or nothing.  What it

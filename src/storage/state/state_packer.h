@@ -7,11 +7,6 @@
  * mostly store single states, which are quick to update but take much space.  The *packer*, a task
  * of the manager, moves them into packs once they have not been written for a while.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - single state: a row state that has a row of converge.states to itself.
- * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_STATE_PACKER_H

@@ -6,7 +6,7 @@
  * A pack (core/row/state_pack.h) has the states of a relation's keys in some range of hashes.  A
  * pack is never updated, so transactions that write different rows cannot block each other on it.
  * They store a new state where searches look first: in converge.states, or in a pack of a higher
- * layer.  state_packs.h defines the terms that are used here.
+ * layer.
  *
  * Layers.  The ranges of the packs in one layer do not overlap, so a hash can only be in the first
  * pack of each layer that ends at or after it.  The highest layer that has a key has its newest

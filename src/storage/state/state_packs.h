@@ -7,13 +7,6 @@
  * ALTER EXTENSION UPDATE has created the table, nothing here may be called.
  * Functions without a comment here are described in state_packs.c.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- * - single state: a row state that has a row of converge.states to itself.
- * - packer: the background task that moves row states into the lowest layer of packs.
- * - place: the last hash and the TID of a pack in the lowest layer, which backends cache.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_STATE_PACKS_H

@@ -3,9 +3,9 @@
  * state_search.h
  *	  The argument and the result of a search for a row's state.
  *
- * A *row state* is the metadata that records which writes a row contains.  If a table has no column
- * for it, the state is in a row of converge.states (state_singles.c), in a *pack* of many states
- * (state_packs.c), or still in memory (states.c).  The searches in all three share these types.
+ * If a table has no column for row states, a state is in a row of converge.states
+ * (state_singles.c), in a *pack* of many states (state_packs.c), or still in memory (states.c).
+ * The searches in all three share these types.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,7 +5,7 @@
  *
  * An entry is found through an index on its relation and hash, and then by comparing keys.  Updates
  * of an entry are HOT where the page has room, since no indexed column changes.  Its TID is usually
- * remembered (rowhints.c).  state_singles.h defines the terms that are used here.
+ * remembered (rowhints.c).
  *
  * Most keys have no entry.  For searches of the latest rows, a filter in shared memory knows that
  * (state_filter.c).

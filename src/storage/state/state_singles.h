@@ -6,15 +6,10 @@
  * A table without a state column keeps the states of its recently written rows here.  This header
  * is for states.c, state_packer.c and the manager; the rest of the code uses states.h.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - entry, or single: a row of converge.states.
- * - default entry: the entry with the empty key.  It has the state of all rows without another.
- * - mark: an entry with an empty state.  With "deleted" it hides the packed state of a deleted row;
- *   otherwise its row is live, but has no state.
- * - watch: a shared counter, read by cvg_state_changes(), that grows when an entry of the relation
- *   is added to the index.
- * - hint: the TID at which an entry was last seen; it may be wrong.
+ * The single with the empty key is the *default*: it has the state of all rows without another.  A
+ * single with an empty state hides the packed state of a row if it is flagged "deleted"; otherwise
+ * its row is live, but has no state.  cvg_state_changes() grows when a single of the relation is
+ * added to the index.
  *
  *-------------------------------------------------------------------------
  */

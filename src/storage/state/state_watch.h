@@ -3,8 +3,8 @@
  * state_watch.h
  *	  Detecting changes to the stored row states of a table, so that searches can be cached.
  *
- * Row states, the replication metadata of rows, are stored singly in converge.states, or in *packs*
- * in converge.state_packs.  Processes cache what they have found in both tables.
+ * Row states are stored singly in converge.states, or in *packs* in converge.state_packs.
+ * Processes cache what they have found in both tables.
  *
  * A *watch* in shared memory has a counter for each of the two tables, and is shared by several
  * replicated tables.  A writer increments the counter after it has put a row into the index, and so

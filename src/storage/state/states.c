@@ -4,8 +4,8 @@
  *	  Row states that are kept outside their table.
  *
  * A table need not have the column _converge.  Then the state of each row is found by relation and
- * key; partitions have their own.  states.h defines the terms that are used here.  A search takes
- * the state from the first of these places that has the key:
+ * key; partitions have their own.  A search takes the state from the first of these places that has
+ * the key:
  *
  *	 1. memory, while a large statement runs (waiting_rows.c);
  *	 2. converge.states, where a row that is written often stays (state_singles.c);

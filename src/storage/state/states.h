@@ -3,17 +3,10 @@
  * states.h
  *	  Row states that are kept outside their table.
  *
- * Every replicated row has a *row state*, the metadata that records which writes it contains.  A
- * table either has the column _converge for that, or keeps its states in tables of ours, by key.
- * This is the interface to the latter, for the code that captures local writes and applies those of
- * other nodes.  states.c explains where such states are stored.
- *
- * Terms:
- * - entry: the stored state of one key.
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - single: a state that has a row of converge.states to itself.
- * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
- * - filter: a bitmap in shared memory that says which keys have no row in converge.states.
+ * Every replicated row has a row state.  A table either has the column _converge for that, or keeps
+ * its states in tables of ours, by key.  This is the interface to the latter, for the code that
+ * captures local writes and applies those of other nodes.  states.c explains where such states are
+ * stored.
  *
  *-------------------------------------------------------------------------
  */

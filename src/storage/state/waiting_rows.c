@@ -6,7 +6,7 @@
  * The lock on a written row keeps other transactions from its key until ours ends, so nobody else
  * needs its tombstone or state before the commit.  Most tombstones that a reload leaves (TRUNCATE
  * and COPY in one transaction) are taken again by then.  The rest are written in order, many to a
- * row.  waiting_rows.h defines the terms that are used here.
+ * row.
  *
  * Rows are kept in an array in the order of their arrival, and are only flagged when taken.  A hash
  * table over them is built lazily, when somebody searches.

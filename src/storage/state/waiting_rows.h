@@ -8,9 +8,6 @@
  * table.  A row that is removed from the buffer is *taken*.  Rolling back to a savepoint undoes
  * what was added and taken since.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_STATE_WAITING_ROWS_H

@@ -17,9 +17,6 @@
  * The tuple slot has NULL in place of an invalid value.  The quarantined copy of the row has the
  * value as it arrived.
  *
- * Terms:
- * - merge function: a user's function that combines concurrent values of a column or row.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_INVALID_VALUE_H

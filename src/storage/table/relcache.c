@@ -14,8 +14,6 @@
  * Every session hears of every change, and may have thousands of entries.  So a second hash table
  * leads from each *source* (a relation, schema or type) to the entries that were built from it.
  *
- * relcache.h defines the other terms that are used here.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

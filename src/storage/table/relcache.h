@@ -7,11 +7,9 @@
  * needs no catalog lookup.  A cache entry lives until the table changes, or a schema or type that
  * it names.  A pointer to a CvgRel stays valid until the end of the transaction even then.
  *
- * Terms:
- * - granularity: whether each column is a unit, or all columns of a row form one.
- * - history: the names that a table and its columns have had, kept across ALTER TABLE.
- * - move: the rule that what row states say of a renamed or dropped column's unit id now applies to
- *   another unit, or to none.
+ * A *move* is the rule that what row states say of a renamed or dropped column's unit id now
+ * applies to another unit, or to none.  Rows in the table need only the first "nlive" of
+ * CvgRel.moves.
  *
  *-------------------------------------------------------------------------
  */

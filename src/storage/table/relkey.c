@@ -13,8 +13,7 @@
  * NULL, which no other key contains, followed by the text of its values.  That text does not depend
  * on the type.  So code that has a valid key can check whether something arrived for that key while
  * it was unreadable, without knowing when that changed.  The hashes of unreadable keys are in a
- * small range, so that one index scan finds them all.  relkey.h defines the terms that are used
- * here.
+ * small range, so that one index scan finds them all.
  *
  *-------------------------------------------------------------------------
  */

@@ -7,9 +7,6 @@
  * row states are stored in tables of ours that serve all replicated tables.  They have the key as
  * bytes, and are indexed by a hash of it.
  *
- * Terms:
- * - rel->desc: the definition of the table; CVG_DESC_KEYLESS marks one without a key.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_RELKEY_H

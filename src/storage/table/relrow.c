@@ -3,7 +3,7 @@
  * relrow.c
  *	  Reading the states and values of rows in replicated tables, and scanning whole tables.
  *
- * relrow.h describes the functions, and defines the terms.
+ * relrow.h describes the functions.
  *
  *-------------------------------------------------------------------------
  */

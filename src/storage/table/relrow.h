@@ -7,11 +7,6 @@
  * table (states.h), and adapt states that were written before a column was renamed or dropped.  The
  * header also declares truncate.c and earlier_columns.c.
  *
- * Terms:
- * - move: the rule that what row states say of one unit id now applies to another.  CvgRel.moves
- *   has them all; rows in the table need only the first "nlive".
- * - entry: the stored state of one key, where states are outside the table.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_RELROW_H

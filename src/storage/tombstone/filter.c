@@ -19,12 +19,7 @@
  * other transaction deletes (deleters.c) and no subtransaction is rolled back, which may bring
  * tombstones back.  Whoever rewrites a table's tombstones has a lock that keeps its writers out.
  *
- * Terms:
- * - tombstone, or grave: the record of a deleted row, kept for concurrent writes.  It is a *single*
- *   row of converge.tombstones, or one of many in a *pack* (packs.h).
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
- *   stays the same until one does.  CvgShelfKey.calm is taken before each search.
+ * deleters.c explains the number "calm", which is taken before each search.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  * packs.c
  *	  Access to converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * packs.h explains the design and its terms.  The body of a pack is:
+ * packs.h explains the design.  The body of a pack is:
  *
  *	  u8 version | (varint hash - the one before | varint key length | varint state length |
  *	  varint image length | key | state | image)*

@@ -40,14 +40,8 @@
  *
  * Crash.  Packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
- *   stays the same until one does (deleters.c).
- * - CvgKeyedRow: a tombstone in memory, with its table, hash, key, row state and image.
- * - CvgShared.packers: a counter in shared memory.  Its low 32 bits are the transactions that are
- *   committing packs, and its high 32 bits those that have ended.
- * - sweep: the background pass that drops packs whose tombstones are no longer needed.
+ * The low 32 bits of CvgShared.packers count the transactions that are committing packs, and its
+ * high 32 bits those that have ended.  deleters.c explains the number "calm".
  *
  *-------------------------------------------------------------------------
  */

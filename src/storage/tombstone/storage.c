@@ -3,9 +3,9 @@
  * storage.c
  *	  Storing and finding deleted and quarantined rows, which are not in their own table.
  *
- * storage.h defines the terms, and describes the exported functions.  A shelf has no unique index,
- * and writers of a key never update its row, but delete it and insert another.  What keeps one row
- * per key is the order in which writers of a key act:
+ * storage.h describes the exported functions.  A shelf has no unique index, and writers of a key
+ * never update its row, but delete it and insert another.  What keeps one row per key is the order
+ * in which writers of a key act:
  *
  *	  a local insert puts its row into the key index, then looks for a
  *	  tombstone;

@@ -12,10 +12,6 @@
  * row of converge.tombstone_packs with up to 64 tombstones of a large transaction (packs.h).  Using
  * up a waiting or packed one is *taking* it.
  *
- * Terms:
- * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
- * - CvgShelfKey: the table and hash of a wanted key, with a callback that compares stored keys.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TOMBSTONE_STORAGE_H

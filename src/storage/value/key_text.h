@@ -10,9 +10,6 @@
  *
  *	  slice name | slice type | value
  *
- * Terms:
- * - slice: some bytes, preceded by their length.
- *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_VALUE_KEY_TEXT_H

@@ -17,10 +17,8 @@
  * A number tells apart the members that have had the same name; 1 is left out.  For example, if
  * attribute b is dropped and another b is added, the form changes from "t(a,b)" to "t(a,b=2)".
  *
- * Terms:
- * - bare name: a form without what follows the name; cvg_type_bare() returns it.
- * - base form: for a domain the part after "=", otherwise the whole form; see cvg_type_base().
- * - CvgValue: a value as it is sent between nodes: null, text, or in the binary send format.
+ * The *bare name* is a form without what follows the name.  The *base form* of a domain is the part
+ * after "=", and that of another type its whole form.
  *
  *-------------------------------------------------------------------------
  */

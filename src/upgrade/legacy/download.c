@@ -17,9 +17,6 @@
  * both nodes, this start of our server, and the last transaction in our change log; a file with
  * another identity is not used.  The "notes" are bytes that the caller wants back when it resumes.
  *
- * Terms:
- * - snapshot: the messages in which the peer sends all its rows, as of one moment.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

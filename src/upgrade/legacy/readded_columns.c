@@ -34,12 +34,8 @@
  * them.  It leaves alone values that were written since, and those of CRDT columns and columns with
  * a strategy, which do not say who wrote what.
  *
- * Terms:
- * - lives: how many columns of a table have had a name; equal where the same migrations have run.
- * - fill: the value that ADD COLUMN gave to a row that already existed (CvgFill).
- * - history: a table's former names and column definitions (schema/history/history.c).
- * - CRDT type, strategy: two ways to merge a column's concurrent values, so that none wins.  A row
- *   state keeps values for a strategy in "cells".
+ * The *lives* of a name are how many columns of a table have had it.  They are equal where the same
+ * migrations have run.
  *
  *-------------------------------------------------------------------------
  */

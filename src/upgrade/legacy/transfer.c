@@ -15,9 +15,8 @@
  * It exits when the node begins to read the change log, asks for another transfer, or stops asking.
  *
  * cvg_serving describes the node that this process serves, as that node has introduced itself in
- * the handshake, converge.hello().  Its "replica id" is the name that marks its writes.  last_seq
- * is the number of the last transaction in its change log, which we must have before we take the
- * snapshot.
+ * the handshake, converge.hello().  last_seq is the number of the last transaction in its change
+ * log, which we must have before we take the snapshot.
  *
  *-------------------------------------------------------------------------
  */
