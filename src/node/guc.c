@@ -588,7 +588,7 @@ define_schema_settings(void)
 		{"replicated", 2, false},
 		{NULL, 0, false}
 	};
-	static const struct config_enum_entry places[] = {
+	static const struct config_enum_entry locations[] = {
 		{"column", CVG_STATES_IN_COLUMN, false},
 		{"outside", CVG_STATES_OUTSIDE, false},
 		{NULL, 0, false}
@@ -610,7 +610,7 @@ define_schema_settings(void)
 	DefineCustomEnumVariable("converge.default_state",
 							 "Sets where converge.replicate() stores row states by default.",
 							 "\"column\" adds a column to the table. \"outside\" uses converge.states and adds no column.",
-							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
+							 &cvg_default_state, CVG_STATES_IN_COLUMN, locations, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.id_margin",
 							"Sets how many ids of each sequence a restored, promoted, or replaced node skips.",
 							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",

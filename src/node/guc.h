@@ -50,7 +50,7 @@ extern int	cvg_repair_rate;
 extern double cvg_read_repair_chance;
 extern int	cvg_accept_ddl;		/* CvgAcceptDdl */
 extern bool cvg_replicate_ddl;
-extern int	cvg_default_state;	/* CvgStatePlace */
+extern int	cvg_default_state;	/* CvgStateLocation */
 
 /* Which commands of other nodes are run here. */
 typedef enum CvgAcceptDdl
@@ -61,11 +61,11 @@ typedef enum CvgAcceptDdl
 } CvgAcceptDdl;
 
 /* Where a table has the states of its rows. */
-typedef enum CvgStatePlace
+typedef enum CvgStateLocation
 {
 	CVG_STATES_IN_COLUMN,
 	CVG_STATES_OUTSIDE
-} CvgStatePlace;
+} CvgStateLocation;
 
 /* How much consistency a session wants. */
 typedef enum CvgStalenessAction

@@ -40,17 +40,17 @@
 #include "utils/lsyscache.h"
 #include "utils/rls.h"
 
-/* An entry of a list that lasts as long as the memory context of its statement. */
-typedef struct Entry
+/* An item of a list that lasts as long as the memory context of its statement. */
+typedef struct ListItem
 {
 	dlist_node	link;
 	MemoryContextCallback unlink;
-} Entry;
+} ListItem;
 
 /* A statement's writes to one router. */
 typedef struct Writer
 {
-	Entry		entry;
+	ListItem	item;
 	CvgRouter	router;
 	Oid			user;
 	int64		sent;			/* statements that were sent to shards for it */
@@ -61,7 +61,7 @@ typedef struct ShardScan
 {
 	FdwRoutine	routine;		/* ours; first, so that the node's pointer leads here */
 	const FdwRoutine *original;
-	Entry		entry;
+	ListItem	item;
 	ForeignScanState *node;
 	Oid			server;
 	Oid			user;
@@ -93,20 +93,20 @@ static dlist_head scans = DLIST_STATIC_INIT(scans);
 static dlist_head writers = DLIST_STATIC_INIT(writers); /* the latest first */
 static List *connections = NIL; /* in TopTransactionContext */
 
-/* Remove an entry from its list. */
+/* Remove an item from its list. */
 static void
-unlink_entry(void *entry)
+unlink_item(void *item)
 {
-	dlist_delete(&((Entry *) entry)->link);
+	dlist_delete(&((ListItem *) item)->link);
 }
 
-/* Put an entry at the head of a list, until the memory context is reset. */
+/* Put an item at the head of a list, until the memory context is reset. */
 static void
-link_entry(dlist_head *list, Entry *entry, MemoryContext mcxt)
+link_item(dlist_head *list, ListItem *item, MemoryContext mcxt)
 {
-	dlist_push_head(list, &entry->link);
-	entry->unlink = (MemoryContextCallback) {unlink_entry, entry};
-	MemoryContextRegisterResetCallback(mcxt, &entry->unlink);
+	dlist_push_head(list, &item->link);
+	item->unlink = (MemoryContextCallback) {unlink_item, item};
+	MemoryContextRegisterResetCallback(mcxt, &item->unlink);
 }
 
 /* Return the state of the connection that a user has to a shard. */
@@ -394,7 +394,7 @@ cvg_router_add_writer(Oid relid, Oid user, MemoryContext mcxt)
 
 	writer->router = cvg_router_get(relid);
 	writer->user = OidIsValid(user) ? user : GetUserId();
-	link_entry(&writers, &writer->entry, mcxt);
+	link_item(&writers, &writer->item, mcxt);
 }
 
 /* Return the innermost statement that writes to a router, or NULL. */
@@ -405,7 +405,7 @@ find_writer(Oid relid)
 
 	dlist_foreach(iter, &writers)
 	{
-		Writer	   *writer = dlist_container(Writer, entry.link, iter.cur);
+		Writer	   *writer = dlist_container(Writer, item.link, iter.cur);
 
 		if (writer->router.relid == relid)
 			return writer;
@@ -438,7 +438,7 @@ prepare_write(Relation partition)
 		(void) send_settings(server, writer->user);
 	dlist_foreach(iter, &scans)
 	{
-		ShardScan  *scan = dlist_container(ShardScan, entry.link, iter.cur);
+		ShardScan  *scan = dlist_container(ShardScan, item.link, iter.cur);
 		bool		is_same = false;
 
 		foreach_ptr(CvgRouter, router, scan->routers)
@@ -537,7 +537,7 @@ watch_scan(ForeignScanState *node)
 	scan->routine.ForeignAsyncRequest = request_row;
 	scan->routine.IterateDirectModify = modify_directly;
 	node->fdwroutine = &scan->routine;
-	link_entry(&scans, &scan->entry, CurrentMemoryContext);
+	link_item(&scans, &scan->item, CurrentMemoryContext);
 
 	/* in parallel mode, we could not send settings later */
 	foreach_ptr(CvgRouter, router,

@@ -224,8 +224,8 @@ print_unambiguously(CvgSlice value, CvgBuf *out)
  * Should "state", which was parsed from "text", be flagged as plain?  It is then compared and
  * assigned by its content, and not by its history.
  *
- * The text form of a flagged value ends in a space; without that mark, a dumped CHECK (n <> '5')
- * would change its meaning.  A maxreg or minreg has no history and needs no mark.  Nor does {} for
+ * The text form of a flagged value ends in a space; without that space, a dumped CHECK (n <> '5')
+ * would change its meaning.  A maxreg or minreg has no history and needs no space.  Nor does {} for
  * a map or cart, so that assigning it empties a column.
  */
 static bool
@@ -285,7 +285,7 @@ cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 	return result;
 }
 
-/* Return the text form of a value, with the mark that is_marked_plain() looks for. */
+/* Return the text form of a value, with the space that is_marked_plain() looks for. */
 static char *
 text_form(CvgSlice value)
 {

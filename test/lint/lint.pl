@@ -418,6 +418,8 @@ for my $file (@c)
 	push @leaning, "$file: $1" while $text{$file} =~ m{/\*[\s*]*(The same\b.*)}g;
 }
 check('no comment begins with "The same"', @leaning);
+check('no file has a list of terms, which belong in the glossary of docs/internals.md',
+	grep { $text{$_} =~ /\bterms:$/mi } @c);
 
 # --- messages -----------------------------------------------------------
 # What can be checked of the server's Error Message Style Guide.  A text that begins or ends with an

@@ -22,9 +22,9 @@ static const char *const ids[] = {"a", "b", "dumped", "new"};
 
 typedef struct Row
 {
-	CvgRowPlace where;
+	CvgRowLocation where;
 	CvgSlice	state;
-	int			place;			/* in the heap, if it is live */
+	int			location;		/* in the heap, if it is live */
 	uint32		xmin;
 } Row;
 
@@ -82,11 +82,11 @@ clock_of(const int64 *values)
 /* ---- the peer ---- */
 
 static Row *
-row_at(int place)
+row_at(int location)
 {
 	for (Row *row = w.peer.rows; row < w.peer.rows + NKEYS; row++)
 	{
-		if (row->where == CVG_ROW_LIVE && row->place == place)
+		if (row->where == CVG_ROW_LIVE && row->location == location)
 			return row;
 	}
 	return NULL;
@@ -95,11 +95,11 @@ row_at(int place)
 static void
 move_row(Row *row)
 {
-	int			place;
+	int			location;
 
-	while (row_at(place = below(NPLACES)) != NULL)
+	while (row_at(location = below(NPLACES)) != NULL)
 		;
-	row->place = place;
+	row->location = location;
 }
 
 /* The server skips the ids that have a meaning of their own. */

@@ -46,7 +46,7 @@ list_voters(Node *node, const Entry *e, bool on_disk, CvgVoter *voters)
 		const Member *m = &shm->members[i];
 		Node	   *member = &w.nodes[i];
 		bool		has = cvg_has_acknowledged(e->seq, m->progress[e->id], shm->verified_seq,
-											   shm->claimed_seq);
+											   shm->lost_seq);
 
 		if (!member_counts(node, i))
 			continue;

@@ -334,7 +334,7 @@ join_step(void *arg)
 	Node	   *from = j->from;
 	int64		delay;
 
-	if (w.quiet || from->epoch != j->epoch || !from->shm.ready || from->shm.claimed_seq != 0)
+	if (w.quiet || from->epoch != j->epoch || !from->shm.ready || from->shm.lost_seq != 0)
 		return;
 	if (course_step(j->course, &delay) == COURSE_WAITS)
 		at(delay, join_step, j);

@@ -227,7 +227,7 @@ send_requests(Node *n, int which)
 
 		if (!cvg_ask_wants(ask, i))
 			continue;
-		if (cvg_ask_claims_lease(ask))
+		if (cvg_ask_requests_lease(ask))
 			n->in_doubt[which] = true;
 		cvg_buf_init(&buf);
 		cvg_ask_request(ask, i, &buf);

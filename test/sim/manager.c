@@ -129,7 +129,7 @@ publish_load(Node *node)
 		last_stamp = own->rows[own->n - 1].entry->stamp;
 	}
 	shm->last_committed_seq = shm->boot_seq = shm->last_seq;
-	shm->claimed_seq = shm->verified_seq = 0;
+	shm->lost_seq = shm->verified_seq = 0;
 	shm->confirmed_seq = confirmed_on_disk(db);
 	shm->boot_id = rnd() | 1;
 	memcpy(shm->seq, db->seq, sizeof(shm->seq));
@@ -212,7 +212,7 @@ certain_seq(Node *node, bool past_lost)
 
 	if (past_lost ? MUTANT(M_BOOT_CUT) : MUTANT(M_GAP))
 		confirmed = MAX_LOG;
-	return cvg_past_certain(db->floor[db->self], confirmed, shm->boot_seq, shm->claimed_seq);
+	return cvg_past_certain(db->floor[db->self], confirmed, shm->boot_seq, shm->lost_seq);
 }
 
 /* An entry of the former self as one of the new; kept: the last that stays. */
@@ -280,7 +280,7 @@ static void
 renew(Manager *m)
 {
 	Node	   *node = m->proc.node;
-	bool		past_lost = node->shm.claimed_seq > 0;
+	bool		past_lost = node->shm.lost_seq > 0;
 	Record	   *r;
 
 	node->shm.renewing = true;
@@ -647,7 +647,7 @@ manager_step(Proc *p)
 			rotate_log(m);
 			break;
 		case PC_CLAIMS:
-			if (node->shm.claimed_seq > 0)
+			if (node->shm.lost_seq > 0)
 				go(m, PC_RENEW, 1);
 			else
 				go(m, PC_CEILING, w.cfg.turn / 2 + around(w.cfg.turn / 2));

@@ -179,8 +179,8 @@ is_claimed(Node *node, CvgSlice progress)
 
 	if (MUTANT(M_LOSE_CLAIM))
 		return false;
-	node->shm.claimed_seq = cvg_past_claim(has, node->shm.last_seq, node->shm.claimed_seq);
-	if (node->shm.claimed_seq == 0)
+	node->shm.lost_seq = cvg_past_claim(has, node->shm.last_seq, node->shm.lost_seq);
+	if (node->shm.lost_seq == 0)
 		return false;
 	COUNT(claims);
 	return true;

@@ -58,7 +58,7 @@ begin_poll(void)
 static void
 take_report(void)
 {
-	static const CvgMarks no_marks;
+	static const CvgStampSamples no_marks;
 	CvgReply	reply = {
 		.heard = Max(in_transit.horizon, in_transit.echo),
 		.last = asker.last,

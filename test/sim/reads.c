@@ -100,7 +100,7 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 	if (!wants || !cvg_stamp_lasts(generation, node->shm.ceiling, wall_clock(node)))
 		return;
 	echoes[node->index] = Max(node->shm.asked, CVG_ASKS_NOTHING);
-	cvg_marks_add(&node->shm.marks, generation, w.now, 100 * MS);
+	cvg_samples_add(&node->shm.marks, generation, w.now, 100 * MS);
 }
 
 CvgSlice

@@ -44,7 +44,7 @@ typedef struct Stream
 	CvgWindow	window;
 	bool		broken;			/* a request was lost */
 	int			hello;			/* number of the greeting among the calls */
-	CvgFlightMark sent[2 * CVG_MAX_IN_FLIGHT];	/* kick and time of each request */
+	CvgFlightTotals sent[2 * CVG_MAX_IN_FLIGHT];	/* kick and time of each request */
 } Stream;
 
 struct Receiver
@@ -463,7 +463,7 @@ encode_for_stream(Receiver *r, CvgRequest *req, CvgBuf *out)
 	memcpy(req->held, r->held, sizeof(r->held));
 	cvg_window_request(&st->window, st->taken, 40 * w.cfg.max_units, w.now, req);
 	st->taken = 0;
-	st->sent[(r->conn->nasked + 1) % lengthof(st->sent)] = (CvgFlightMark) {.kick = r->kick,
+	st->sent[(r->conn->nasked + 1) % lengthof(st->sent)] = (CvgFlightTotals) {.kick = r->kick,
 																		   .at = r->sent_at};
 	cvg_stream_encode(req, out);
 }
@@ -1202,7 +1202,7 @@ take_head(Receiver *r)
 	for (int k = 0; k < (st != NULL ? st->npiled : 1); k++)
 	{
 		const CvgHead *head = st != NULL ? &st->pile[k]->head : &r->head;
-		CvgFlightMark request = {.kick = r->heard_kick,.at = r->heard_sent_at};
+		CvgFlightTotals request = {.kick = r->heard_kick,.at = r->heard_sent_at};
 
 		if (st != NULL)
 			request = st->sent[st->pile[k]->n % lengthof(st->sent)];

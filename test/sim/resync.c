@@ -96,7 +96,7 @@ cut_somewhere(void *arg)
 static bool
 is_up(const Node *node)
 {
-	return node->running && node->shm.ready && node->shm.claimed_seq == 0;
+	return node->running && node->shm.ready && node->shm.lost_seq == 0;
 }
 
 static bool

@@ -216,16 +216,16 @@ state_apart(RowWork *rw)
 }
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
+find(CvgArrival *a, CvgRowLocation location, CvgFoundRow *out)
 {
 	RowWork    *rw = work_of(a);
 	Txn		   *t = rw->txn;
-	Row		   *found = &rw->found[place];
+	Row		   *found = &rw->found[location];
 
-	if (place == CVG_ROW_QUARANTINED && (!RIVAL(rw->key) || !any_quarantined(t)))
+	if (location == CVG_ROW_QUARANTINED && (!RIVAL(rw->key) || !any_quarantined(t)))
 		return false;
 	give_way();
-	switch (place)
+	switch (location)
 	{
 		case CVG_ROW_LIVE:
 			rw->deleters = t->node->shm.deleters;
@@ -249,13 +249,13 @@ find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
+take(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row)
 {
 	static const Row none;
 	RowWork    *rw = work_of(a);
 	Txn		   *t = rw->txn;
 
-	if (place == CVG_ROW_QUARANTINED)
+	if (location == CVG_ROW_QUARANTINED)
 	{
 		const Quarantined *quarantined = txn_quarantined(t, rw->key);
 
@@ -279,10 +279,10 @@ take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
 }
 
 static void
-add(CvgArrival *a, CvgRowPlace place)
+add(CvgArrival *a, CvgRowLocation location)
 {
-	add_image(work_of(a), &work_of(a)->found[place]);
-	if (place == CVG_ROW_QUARANTINED)
+	add_image(work_of(a), &work_of(a)->found[location]);
+	if (location == CVG_ROW_QUARANTINED)
 		COUNT(settled);
 }
 
@@ -349,7 +349,7 @@ value_of(void *arg, CvgSide side, int unit, CvgSlice *out)
 	RowWork    *rw = arg;
 	int			z = NCOLS - 1;
 	int			source = side == CVG_SIDE_B ? rw->merging : rw->source[z];
-	const Row  *local = &rw->found[rw->at.place];
+	const Row  *local = &rw->found[rw->at.location];
 	int			value;
 
 	if (source == FROM_NOWHERE || (source >= 0 && !(rw->inputs[source].carries & (1 << z))))
@@ -474,18 +474,18 @@ static void
 merge(CvgArrival *a)
 {
 	RowWork    *rw = work_of(a);
-	const Row  *local = &rw->found[a->place];
+	const Row  *local = &rw->found[a->location];
 	CvgSlice	state = a->found.state;
 	bool		incomplete;
 	int			source[NCOLS];
 	int			i;
 
 	for (i = 0; i < NCOLS; i++)
-		source[i] = rw->at.place == CVG_ROW_ABSENT || (local->known & (1 << i)) ? FROM_LOCAL : FROM_NOWHERE;
+		source[i] = rw->at.location == CVG_ROW_ABSENT || (local->known & (1 << i)) ? FROM_LOCAL : FROM_NOWHERE;
 	memset(&rw->merged, 0, sizeof(Row));
 	rw->merged.present = true;
-	rw->merged.n_known = rw->at.place != CVG_ROW_TOMBSTONE || local->n_known;
-	rw->merged.n = rw->at.place != CVG_ROW_ABSENT ? local->n : cvg_slice(NULL, 0);
+	rw->merged.n_known = rw->at.location != CVG_ROW_TOMBSTONE || local->n_known;
+	rw->merged.n = rw->at.location != CVG_ROW_ABSENT ? local->n : cvg_slice(NULL, 0);
 	for (i = 0; i < rw->ninputs; i++)
 	{
 		CvgSlice	before = state;
@@ -507,7 +507,7 @@ merge(CvgArrival *a)
 			incomplete = true;
 			continue;
 		}
-		if (source[i] == FROM_LOCAL && rw->at.place == CVG_ROW_ABSENT)
+		if (source[i] == FROM_LOCAL && rw->at.location == CVG_ROW_ABSENT)
 			continue;
 		rw->merged.known |= 1 << i;
 		if (source[i] == FROM_STATE)
@@ -515,7 +515,7 @@ merge(CvgArrival *a)
 		else
 			rw->merged.values[i] = source[i] == FROM_LOCAL ? local->values[i] : rw->inputs[source[i]].values[i];
 	}
-	if (CELLS(rw->key) && MUTANT(M_LARGER) && a->place == CVG_ROW_LIVE)
+	if (CELLS(rw->key) && MUTANT(M_LARGER) && a->location == CVG_ROW_LIVE)
 		rw->merged.values[NCOLS - 1] = Max(rw->merged.values[NCOLS - 1], local->values[NCOLS - 1]);
 	a->alive = cvg_rowstate_alive(state, a->policy);
 	a->lacks = incomplete && cvg_needs_values(a, w.cfg.counter[rw->key] && !rw->merged.n_known);
@@ -532,7 +532,7 @@ merge(CvgArrival *a)
 static void
 keep(CvgArrival *a)
 {
-	work_of(a)->merged = work_of(a)->found[a->place];
+	work_of(a)->merged = work_of(a)->found[a->location];
 }
 
 /* May the merged row be visible? */
@@ -569,7 +569,7 @@ insert(CvgArrival *a)
 	if (is_refused(rw, NULL))
 		return CVG_WRITE_VIOLATES;
 	txn_set_live(rw->txn, rw->key, &rw->merged);
-	if (a->place == CVG_ROW_TOMBSTONE)
+	if (a->location == CVG_ROW_TOMBSTONE)
 		COUNT(rows_resurrected);
 	return CVG_WRITE_OK;
 }
@@ -637,7 +637,7 @@ static void
 bury(CvgArrival *a)
 {
 	put_tombstone(work_of(a), &work_of(a)->merged);
-	if (a->place == CVG_ROW_LIVE)
+	if (a->location == CVG_ROW_LIVE)
 		txn_may_pack(work_of(a)->txn, work_of(a)->key);
 }
 
@@ -650,12 +650,12 @@ quarantine(CvgArrival *a)
 
 	if (txn_quarantined(t, rw->key)->row.present)
 		fail(rw->key, "%s: row %d is quarantined twice", t->node->name, rw->key);
-	if (a->place != CVG_ROW_QUARANTINED)
+	if (a->location != CVG_ROW_QUARANTINED)
 	{
 		writes = txn_table_seen(t, rw->key);
 		memset(&rw->past, 0, sizeof(Bits));
 	}
-	if (a->place == CVG_ROW_ABSENT)
+	if (a->location == CVG_ROW_ABSENT)
 	{
 		rw->past = writes;
 		bits_remove(&rw->past, &rw->taken);
@@ -722,7 +722,7 @@ applied(CvgArrival *a, bool refused)
 {
 	if (work_of(a)->beside.present)
 		fail(work_of(a)->key, "%s: a row has two tombstones", work_of(a)->txn->node->name);
-	if (a->lacks && !refused && !a->alive && a->place != CVG_ROW_LIVE)
+	if (a->lacks && !refused && !a->alive && a->location != CVG_ROW_LIVE)
 		COUNT(gave_up);
 }
 

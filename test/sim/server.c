@@ -189,7 +189,7 @@ free_server(Server *s)
 static bool
 is_serving(const Node *node)
 {
-	return node->shm.ready && node->shm.claimed_seq == 0;
+	return node->shm.ready && node->shm.lost_seq == 0;
 }
 
 static void
@@ -293,7 +293,7 @@ answer_hello(Server *s)
 /* ---- pull ---- */
 
 /* Returns what the request is known to be younger than. */
-static CvgFlightMark
+static CvgFlightTotals
 take_stream_request(Server *s)
 {
 	Stream	   *st = s->stream;
@@ -313,7 +313,7 @@ take_stream_request(Server *s)
 static void
 take_request(Server *s)
 {
-	CvgFlightMark heard = {0};
+	CvgFlightTotals heard = {0};
 	Node	   *node = s->proc.node;
 	int64		progress = cvg_vclock_get(s->req.progress, w.ids[node->mem.self].slice);
 	const char *why;
@@ -336,13 +336,13 @@ take_request(Server *s)
 	{
 		COUNT(history_differs);
 		if (!MUTANT(M_LOSE_FORK) && !MUTANT(M_LOSE_CLAIM))
-			node->shm.claimed_seq = cvg_past_claim(progress, progress - 1, node->shm.claimed_seq);
+			node->shm.lost_seq = cvg_past_claim(progress, progress - 1, node->shm.lost_seq);
 		return refuse(s, "the peer's history differs");
 	}
 	if (s->stream != NULL)
 		heard = take_stream_request(s);
 	else if (s->n == s->conn->nanswered + 1)	/* one that comes twice was made before */
-		heard = (CvgFlightMark) {.kick = s->conn->kick,.at = s->conn->head_at};
+		heard = (CvgFlightTotals) {.kick = s->conn->kick,.at = s->conn->head_at};
 	for (i = 0; i < s->req.nreports; i++)
 		absorb_report(node, &s->req.reports[i], i == 0 ? heard.kick : 0, i == 0 ? heard.at : 0);
 	node->shm.members[s->conn->from].pulled_at = w.now;
@@ -665,7 +665,7 @@ end_stream_answer(Server *s, bool ask)
 	if (s->out.len > 0 && in_flight >= s->req.window)
 		fail(-1, "%s sends more than the window has room for", s->proc.node->name);
 	st->sizes[st->flight.answers % lengthof(st->sizes)] = (int64) s->out.len;
-	return cvg_flight_answered(&st->flight, (CvgFlightMark) {(int64) s->out.len, 0, s->kick, s->head_at}, ask,
+	return cvg_flight_answered(&st->flight, (CvgFlightTotals) {(int64) s->out.len, 0, s->kick, s->head_at}, ask,
 							   cvg_answer_gap_us(w.cfg.nnodes - 1));
 }
 

@@ -333,7 +333,7 @@ typedef struct Shm
 	bool		drawn;			/* a stamp, since the manager last looked at the ceiling */
 	uint64		boot_id;
 	int64		boot_seq;
-	int64		claimed_seq;
+	int64		lost_seq;
 	int64		confirmed_seq;
 	int64		verified_seq;	/* see cvg_has_acknowledged() */
 	CvgStamp	hlc;
@@ -366,7 +366,7 @@ typedef struct Shm
 	CvgStamp	asked;
 	CvgStamp	first_number;	/* where the numbers of reports have resumed */
 	CvgStamp	last_number;	/* of a report or a question */
-	CvgMarks	marks;
+	CvgStampSamples marks;
 	Spill	   *spills[OPEN_SPILLS];
 	uint64		spill_serial;
 } Shm;

@@ -15,7 +15,7 @@ static struct
 	CvgSlice	added;
 	CvgSlice	merged;
 	bool		violates;		/* the merged row may not be visible */
-	CvgRowPlace rival_place;	/* another transaction puts a row there, just before we write */
+	CvgRowLocation rival_place;	/* another transaction puts a row there, just before we write */
 	CvgSlice	rival;
 	bool		noted;			/* a quarantined row of the key is looked for before the commit */
 	uint64		woken_at;		/* the version when those that want its values were looked for */
@@ -44,9 +44,9 @@ both(CvgSlice a, CvgSlice b)
 }
 
 static void
-put(CvgRowPlace place, CvgSlice state)
+put(CvgRowLocation location, CvgSlice state)
 {
-	key.rows[place] = (CvgFoundRow) {state, ++key.version};
+	key.rows[location] = (CvgFoundRow) {state, ++key.version};
 }
 
 static void
@@ -60,25 +60,25 @@ let_rival_write(CvgArrival *a)
 /* ---- CvgArrivalOps ---- */
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
+find(CvgArrival *a, CvgRowLocation location, CvgFoundRow *out)
 {
-	*out = key.rows[place];
+	*out = key.rows[location];
 	return out->version != 0;
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
+take(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row)
 {
-	if (key.rows[place].version != row->version)
+	if (key.rows[location].version != row->version)
 		return false;
 	key.taken = row->state;
-	key.rows[place] = place == CVG_ROW_TOMBSTONE ? key.other_tombstone : (CvgFoundRow) {none};
+	key.rows[location] = location == CVG_ROW_TOMBSTONE ? key.other_tombstone : (CvgFoundRow) {none};
 	key.other_tombstone.version = 0;
 	return true;
 }
 
 static void
-add(CvgArrival *a, CvgRowPlace place)
+add(CvgArrival *a, CvgRowLocation location)
 {
 	key.added = both(key.added, key.taken);
 }
@@ -179,7 +179,7 @@ static const CvgArrivalOps ops = {
 /* ---- cases ---- */
 
 static CvgArrival
-arrival(CvgSlice change, CvgRowPlace rival_place, CvgSlice rival)
+arrival(CvgSlice change, CvgRowLocation rival_place, CvgSlice rival)
 {
 	memset(&key, 0, sizeof(key));
 	key.rival_place = rival_place;
@@ -189,13 +189,13 @@ arrival(CvgSlice change, CvgRowPlace rival_place, CvgSlice rival)
 
 /* Is this all that there is of the key? */
 static bool
-is_only(CvgRowPlace place, CvgSlice state)
+is_only(CvgRowLocation location, CvgSlice state)
 {
 	int			n = key.other_tombstone.version != 0;
 
 	for (int i = 0; i < lengthof(key.rows); i++)
 		n += key.rows[i].version != 0;
-	return n == 1 && cvg_slice_eq(key.rows[place].state, state);
+	return n == 1 && cvg_slice_eq(key.rows[location].state, state);
 }
 
 /* The key is inserted and deleted here while a row of it arrives, or leaves the quarantine. */

@@ -204,23 +204,23 @@ test_sums(void)
 static void
 test_requests(void)
 {
-	int			places[] = {0, 7, CVG_SUM_LEAVES - 1};
+	int			numbers[] = {0, 7, CVG_SUM_LEAVES - 1};
 	CvgSlice	keys[] = {{(const uint8 *) "k", 1}, {(const uint8 *) "key", 3}};
 	CvgSumsRequest req =
-		{CVG_SUMS_ROWS, cvg_slice_cstring("public"), cvg_slice_cstring("t"), 3, places, NULL};
+		{CVG_SUMS_ROWS, cvg_slice_cstring("public"), cvg_slice_cstring("t"), 3, numbers, NULL};
 	CvgSumsRequest back;
 	CvgBuf	   *buf = keep();
 
 	cvg_sums_request_encode(&req, buf);
 	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) == CVG_OK && back.n == 3 &&
-		  memcmp(back.places, places, sizeof(places)) == 0);
-	pfree(back.places);
-	places[1] = CVG_SUM_LEAVES;
+		  memcmp(back.numbers, numbers, sizeof(numbers)) == 0);
+	pfree(back.numbers);
+	numbers[1] = CVG_SUM_LEAVES;
 	cvg_buf_reset(buf);
 	cvg_sums_request_encode(&req, buf);
 	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) != CVG_OK,
 		  "there is no such leaf");
-	pfree(back.places);
+	pfree(back.numbers);
 	req.what = CVG_SUMS_KEYS;
 	req.keys = keys;
 	req.n = 2;

@@ -5,25 +5,25 @@
 #include "unit.h"
 #include "core/members/heard.h"
 
-static CvgMarks marks;
+static CvgStampSamples samples;
 
 static void
-test_marks(void)
+test_samples(void)
 {
 	int			i;
 
-	memset(&marks, 0, sizeof(marks));
-	CHECK(cvg_marks_time(&marks, 1000) == 0);
-	/* stamps of a clock that is far ahead: a mark has our own time */
-	for (i = 1; i <= CVG_MARKS + 10; i++)
-		cvg_marks_add(&marks, 1000000 + i * 10, i * 100, 100);
-	CHECK(cvg_marks_time(&marks, 1000000 + 50 * 10) == 50 * 100);
-	CHECK(cvg_marks_time(&marks, 1000000 + 50 * 10 + 9) == 50 * 100);
-	CHECK(cvg_marks_time(&marks, 1000000 + 10 * 10) == 0);	/* too long ago */
-	CHECK(cvg_marks_time(&marks, PG_INT64_MAX) == (CVG_MARKS + 10) * 100);
+	memset(&samples, 0, sizeof(samples));
+	CHECK(cvg_samples_time(&samples, 1000) == 0);
+	/* stamps of a clock that is far ahead: a sample has our own time */
+	for (i = 1; i <= CVG_STAMP_SAMPLES + 10; i++)
+		cvg_samples_add(&samples, 1000000 + i * 10, i * 100, 100);
+	CHECK(cvg_samples_time(&samples, 1000000 + 50 * 10) == 50 * 100);
+	CHECK(cvg_samples_time(&samples, 1000000 + 50 * 10 + 9) == 50 * 100);
+	CHECK(cvg_samples_time(&samples, 1000000 + 10 * 10) == 0);	/* too long ago */
+	CHECK(cvg_samples_time(&samples, PG_INT64_MAX) == (CVG_STAMP_SAMPLES + 10) * 100);
 	/* too soon after the latest one */
-	cvg_marks_add(&marks, 3000000, (CVG_MARKS + 10) * 100 + 99, 100);
-	CHECK(cvg_marks_time(&marks, PG_INT64_MAX) == (CVG_MARKS + 10) * 100);
+	cvg_samples_add(&samples, 3000000, (CVG_STAMP_SAMPLES + 10) * 100 + 99, 100);
+	CHECK(cvg_samples_time(&samples, PG_INT64_MAX) == (CVG_STAMP_SAMPLES + 10) * 100);
 }
 
 static CvgReport
@@ -73,12 +73,12 @@ test_outdated_echo(void)
 	CvgFreshness	heard = {0};
 	CvgReport	report = report_with(7, 0);
 
-	memset(&marks, 0, sizeof(marks));
-	cvg_marks_add(&marks, 50, 500, 100);
-	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 50}, &marks, 7);
-	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 90}, &marks, 7);
+	memset(&samples, 0, sizeof(samples));
+	cvg_samples_add(&samples, 50, 500, 100);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 50}, &samples, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 90}, &samples, 7);
 	CHECK(!cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == -1);
-	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 90,.last = 90}, &samples, 7);
 	CHECK(cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == 500);
 }
 
@@ -92,17 +92,17 @@ test_horizon_above_ceiling(void)
 	CvgPoll		poll = {.kick = 1,.stamp = 50,.drawn = 90};
 	CvgReply	reply = {.heard = 80,.last = 90,.echo = 49};
 
-	memset(&marks, 0, sizeof(marks));
-	cvg_marks_add(&marks, 49, 500, 100);
-	cvg_marks_add(&marks, 50, 900, 100);
-	(void) cvg_heard_update(&by_echo, &report, reply, &marks, 7);
+	memset(&samples, 0, sizeof(samples));
+	cvg_samples_add(&samples, 49, 500, 100);
+	cvg_samples_add(&samples, 50, 900, 100);
+	(void) cvg_heard_update(&by_echo, &report, reply, &samples, 7);
 	CHECK(!cvg_poll_answered(poll, &by_echo), "an old horizon is no answer");
 	CHECK(cvg_heard_age(&by_echo, 7, 1000) == 500, "and does not make data look fresh");
 	by_horizon = by_echo;
-	(void) cvg_heard_update(&by_horizon, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
+	(void) cvg_heard_update(&by_horizon, &report, (CvgReply) {.heard = 90,.last = 90}, &samples, 7);
 	CHECK(cvg_poll_answered(poll, &by_horizon));
 	reply.echo = 50;
-	CHECK(cvg_heard_update(&by_echo, &report, reply, &marks, 7), "an echo wakes who waits");
+	CHECK(cvg_heard_update(&by_echo, &report, reply, &samples, 7), "an echo wakes who waits");
 	CHECK(cvg_poll_answered(poll, &by_echo) && cvg_heard_age(&by_echo, 7, 1000) == 100);
 }
 
@@ -156,7 +156,7 @@ int
 main(void)
 {
 	unit_start(1);
-	test_marks();
+	test_samples();
 	test_age();
 	test_outdated_echo();
 	test_horizon_above_ceiling();

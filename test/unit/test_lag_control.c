@@ -64,8 +64,8 @@ simulate(Load load)
 			acked = (int64) applied;
 		if (now % CVG_LAG_TICK_US == 0)
 		{
-			cvg_commit_times_add(&times, (CvgLagMark) {seq, now}, acked);
-			cvg_apply_pace_add(&pace, (CvgLagMark) {acked, now}, load.max_lag);
+			cvg_commit_times_add(&times, (CvgLagSample) {seq, now}, acked);
+			cvg_apply_pace_add(&pace, (CvgLagSample) {acked, now}, load.max_lag);
 			lag = cvg_lag_of_member(&times, &pace, CVG_LAG_CONNECTED, now, load.max_lag);
 		}
 		if (counts)
@@ -121,11 +121,11 @@ test_pause(void)
 
 /* One commit, and the lag of a member that has so much. */
 static int64
-lag_after(CvgCommitTimes *times, CvgApplyPace *pace, CvgLagMark commit, int64 has,
+lag_after(CvgCommitTimes *times, CvgApplyPace *pace, CvgLagSample commit, int64 has,
 		  CvgLagRoute route)
 {
 	cvg_commit_times_add(times, commit, 0);
-	cvg_apply_pace_add(pace, (CvgLagMark) {has, commit.at}, SECOND);
+	cvg_apply_pace_add(pace, (CvgLagSample) {has, commit.at}, SECOND);
 	return cvg_lag_of_member(times, pace, route, commit.at, SECOND);
 }
 
@@ -136,13 +136,13 @@ test_who_counts(void)
 	CvgApplyPace pace = {0};
 	int64		now = SECOND;
 
-	CHECK(lag_after(&times, &pace, (CvgLagMark) {1, now}, 0, CVG_LAG_CONNECTED) == 0);
+	CHECK(lag_after(&times, &pace, (CvgLagSample) {1, now}, 0, CVG_LAG_CONNECTED) == 0);
 	now += 3600 * SECOND;		/* the first commit after an idle hour */
-	CHECK(lag_after(&times, &pace, (CvgLagMark) {2, now}, 1, CVG_LAG_CONNECTED) == 0);
+	CHECK(lag_after(&times, &pace, (CvgLagSample) {2, now}, 1, CVG_LAG_CONNECTED) == 0);
 	now += SECOND;
-	CHECK(lag_after(&times, &pace, (CvgLagMark) {3, now}, 1, CVG_LAG_CONNECTED) == SECOND);
+	CHECK(lag_after(&times, &pace, (CvgLagSample) {3, now}, 1, CVG_LAG_CONNECTED) == SECOND);
 	now += 3 * SECOND;
-	CHECK(lag_after(&times, &pace, (CvgLagMark) {4, now}, 1, CVG_LAG_CONNECTED) == 4 * SECOND);
+	CHECK(lag_after(&times, &pace, (CvgLagSample) {4, now}, 1, CVG_LAG_CONNECTED) == 4 * SECOND);
 	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_INDIRECT, now, SECOND) == 4 * SECOND);
 	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_UNREACHABLE, now, SECOND) == 0);
 
@@ -161,11 +161,11 @@ test_long_history(void)
 	int64		last = 30000;
 
 	for (int64 seq = 1; seq <= last; seq++)
-		cvg_commit_times_add(&times, (CvgLagMark) {seq, seq * CVG_LAG_TICK_US}, 0);
+		cvg_commit_times_add(&times, (CvgLagSample) {seq, seq * CVG_LAG_TICK_US}, 0);
 	for (int64 lacks = 1; lacks < last; lacks *= 3)
 	{
 		int64		now = last * CVG_LAG_TICK_US;
-		CvgLagMark	has = {last - lacks - 1, now};
+		CvgLagSample has = {last - lacks - 1, now};
 		CvgApplyPace pace = {has, has, has};
 		int64		lag = cvg_lag_of_member(&times, &pace, CVG_LAG_CONNECTED, now, SECOND);
 

@@ -190,23 +190,23 @@ test_topology(void)
 	int			eu;
 
 	CHECK(parse("paris=eu:r1, london=eu:r2, tokyo=asia:r1", &at) == CVG_OK &&
-		  topology.nplaces == 3);
-	CHECK(strcmp(topology.places[1].rack, "r2") == 0 &&
-		  strcmp(topology.places[2].datacenter, "asia") == 0);
+		  topology.nlocations == 3);
+	CHECK(strcmp(topology.locations[1].rack, "r2") == 0 &&
+		  strcmp(topology.locations[2].datacenter, "asia") == 0);
 	eu = cvg_topology_datacenter(&topology, "paris");
 	CHECK(eu != 0 && eu == cvg_topology_datacenter(&topology, "london"));
 	CHECK(eu != cvg_topology_datacenter(&topology, "tokyo") &&
 		  cvg_topology_datacenter(&topology, "tokyo") != 0);
 	CHECK(cvg_topology_datacenter(&topology, "oslo") == 0, "not named");
 
-	CHECK(parse(" \"paris\" = 'eu' ,\n london=EU:r2,", &at) == CVG_OK && topology.nplaces == 2);
+	CHECK(parse(" \"paris\" = 'eu' ,\n london=EU:r2,", &at) == CVG_OK && topology.nlocations == 2);
 	CHECK(cvg_topology_datacenter(&topology, "Paris") ==
 			  cvg_topology_datacenter(&topology, "LONDON"),
 		  "cases");
 	CHECK(parse("A=x, a=y", &at) == CVG_OK &&
 			  cvg_topology_datacenter(&topology, "a") != cvg_topology_datacenter(&topology, "A"),
 		  "two nodes");
-	CHECK(parse("", &at) == CVG_OK && topology.nplaces == 0);
+	CHECK(parse("", &at) == CVG_OK && topology.nlocations == 0);
 
 	CHECK(parse("paris", &at) == CVG_E_SYNTAX && at == 5);
 	CHECK(parse("paris=", &at) == CVG_E_SYNTAX && at == 6);

@@ -252,9 +252,9 @@ test_flight(void)
 	int			n;
 
 	CHECK(cvg_flight_request(&f, &req, 1) && f.deadline == 1000001);
-	CHECK(cvg_flight_answered(&f, (CvgFlightMark) {60, 0, 7, 10}, false, 3000));
+	CHECK(cvg_flight_answered(&f, (CvgFlightTotals) {60, 0, 7, 10}, false, 3000));
 	CHECK(cvg_flight_has_room(&f) && !cvg_flight_is_idle(&f) && f.deadline < 10000);
-	CHECK(!cvg_flight_answered(&f, (CvgFlightMark) {60, 0, 8, 20}, true, 3000));
+	CHECK(!cvg_flight_answered(&f, (CvgFlightTotals) {60, 0, 8, 20}, true, 3000));
 	CHECK(!cvg_flight_has_room(&f) && f.deadline == PG_INT64_MAX);
 	req.heard = 3;
 	CHECK(!cvg_flight_request(&f, &req, 30), "it counts an answer that was not sent");
@@ -262,7 +262,7 @@ test_flight(void)
 	CHECK(cvg_flight_request(&f, &req, 30) && cvg_flight_has_room(&f));
 	CHECK(cvg_flight_heard(&f)->kick == 7, "a request is no answer to what it has not heard");
 	for (n = 1; cvg_flight_may_answer(&f); n++)
-		(void) cvg_flight_answered(&f, (CvgFlightMark) {0, 0, 9, 40}, true, 3000);
+		(void) cvg_flight_answered(&f, (CvgFlightTotals) {0, 0, 9, 40}, true, 3000);
 	CHECK(n == CVG_MAX_IN_FLIGHT && cvg_flight_heard(&f)->kick == 7);
 }
 

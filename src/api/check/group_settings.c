@@ -152,20 +152,20 @@ static char *
 canonical_topology(const char *name, char *value)
 {
 	CvgTopology *topology = palloc_object(CvgTopology);
-	List	   *places = NIL;
+	List	   *locations = NIL;
 
 	if (cvg_topology_parse(value, topology, NULL) != CVG_OK)
 		return value;
-	for (int i = 0; i < topology->nplaces; i++)
+	for (int i = 0; i < topology->nlocations; i++)
 	{
-		CvgPlace   *place = &topology->places[i];
+		CvgNodeLocation *location = &topology->locations[i];
 
-		places = lappend(places, psprintf("%s=%s%s%s", place->node,
-										  lower_case(name, place->datacenter),
-										  place->rack[0] != '\0' ? ":" : "",
-										  lower_case(name, place->rack)));
+		locations = lappend(locations, psprintf("%s=%s%s%s", location->node,
+										  lower_case(name, location->datacenter),
+										  location->rack[0] != '\0' ? ":" : "",
+										  lower_case(name, location->rack)));
 	}
-	return sorted_list(places);
+	return sorted_list(locations);
 }
 
 /* Return converge.max_absence sorted, in lower case, and with the largest units. */

@@ -47,19 +47,21 @@ sql_length(const char *start)
 	return 0;
 }
 
-/* Return a hint from what_to_do without the "-- " marks that make each of its lines a comment. */
+/*
+ * Return a hint from what_to_do without the "-- " prefixes that make each of its lines a comment.
+ */
 static char *
 uncommented(const char *text)
 {
-	static const char mark[] = "-- ";
+	static const char prefix[] = "-- ";
 	StringInfoData hint;
 
 	initStringInfo(&hint);
 	for (const char *p = text; *p != '\0'; p++)
 	{
 		appendStringInfoChar(&hint, *p);
-		if ((p == text || *p == '\n' || *p == '\r') && strncmp(p + 1, mark, strlen(mark)) == 0)
-			p += strlen(mark);
+		if ((p == text || *p == '\n' || *p == '\r') && strncmp(p + 1, prefix, strlen(prefix)) == 0)
+			p += strlen(prefix);
 	}
 	return hint.data;
 }

@@ -11,12 +11,10 @@
  * All query results go through put_row(), which escapes them.  The SQL function sets its own
  * search_path, so the queries need not qualify the server's functions.
  *
- * - The change log keeps each entry until all members have it.  The view converge.hints shows what
- *   is kept for each of them.
- * - A key-value *store* is a replicated table that is used through store_put() and store_get().
- *   All nodes keep all its rows, but only the *owners* of a key must confirm a write or are asked
- *   in a read.  They are the nodes that follow the key on a *hash ring*, on which each node has
- *   many points, so that a new member changes the owners of only its part of the keys.
+ * A key-value *store* is a replicated table that is used through store_put() and store_get().  All
+ * nodes keep all its rows, but only the *owners* of a key must confirm a write or are asked in a
+ * read.  They are the nodes that follow the key on a *hash ring*, on which each node has many
+ * points, so that a new member changes the owners of only its part of the keys.
  *
  *-------------------------------------------------------------------------
  */

@@ -19,10 +19,8 @@
  * with patience also waits for facts from after the peers have applied those commits, so that the
  * facts include any table that came with them.
  *
- * - cvg_standing() describes this node.
- * - A receiver is *streaming* while its *link*, its connection to the peer, is up.  In the other
- *   direction, a member's server_pid is the backend that sends it our changes.
- * - A *heartbeat* is the message of a peer that has no changes to send.
+ * A receiver is *streaming* while its link is up.  In the other direction, a member's server_pid is
+ * the backend that sends it our changes.
  *
  *-------------------------------------------------------------------------
  */

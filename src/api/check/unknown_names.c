@@ -36,8 +36,8 @@ nodes_in_setting(VariableSetStmt *stmt)
 	topology = palloc_object(CvgTopology);
 	if (cvg_topology_parse(ExtractSetVariableArgs(stmt), topology, NULL) != CVG_OK)
 		return NIL;
-	for (int i = 0; i < topology->nplaces; i++)
-		names = lappend(names, topology->places[i].node);
+	for (int i = 0; i < topology->nlocations; i++)
+		names = lappend(names, topology->locations[i].node);
 	return names;
 }
 

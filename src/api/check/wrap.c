@@ -268,14 +268,14 @@ scan_tokens(const char *sql)
 	{
 		Token	   *token = palloc0_object(Token);
 		core_YYSTYPE value;
-		YYLTYPE		place;
+		YYLTYPE		location;
 		const char *start;
 		char	   *word;
 
 		/* the scanner ends each token with a NUL, in its own copy of the text */
-		more = core_yylex(&value, &place, scanner) != 0;
-		start = sql + (more ? place : strlen(sql));
-		word = pstrdup(more ? extra.scanbuf + place : "");
+		more = core_yylex(&value, &location, scanner) != 0;
+		start = sql + (more ? location : strlen(sql));
+		word = pstrdup(more ? extra.scanbuf + location : "");
 		token->string = is_string_constant(word) ? value.str : NULL;
 		token->text = token->string != NULL ? spell_string(token->string) :
 			word[0] == '"' ? spell_identifier(word) : word;

@@ -17,12 +17,11 @@
  *
  * If the key of a quarantined row is used again, the key exists both in the table and in the
  * quarantine until a background worker next looks at the quarantined rows, and merges the two.  So
- * in a table with quarantined rows, a difference counts only if it lasts for TWO_PLACES_MS.
+ * in a table with quarantined rows, a difference counts only if it lasts for
+ * LIVE_AND_QUARANTINED_MS.
  *
- * - A CvgFetchAnswer is one node's version of a row: its state, its *image* (all values, in
- *   portable bytes), and the *descriptor* (the table's definition) by which to read that.
- * - A row is *beside* its tombstone if somebody has put it back with our triggers disabled.  Such a
- *   row, like one without a state, was written *by hand*.
+ * A row is *beside* its tombstone if somebody has put it back with our triggers disabled.  Such a
+ * row, like one without a state, was written *by hand*.
  *
  *-------------------------------------------------------------------------
  */
@@ -51,7 +50,7 @@
 
 #define SCAN_MS			3600000 /* for the peer to read its table */
 #define AGAIN_MS		600000	/* for the peer to log rows again */
-#define TWO_PLACES_MS	3000	/* how long a key may be both live and quarantined */
+#define LIVE_AND_QUARANTINED_MS	3000	/* how long a key may be both live and quarantined */
 #define PAUSE_MS		200		/* between two lookups of the undecided rows */
 
 #define KEYS_AT_ONCE	1000	/* at most; fewer if their rows exceed BYTES_AT_ONCE */
@@ -103,14 +102,14 @@ typedef struct Side
  */
 
 /*
- * Return an encoded request about the table.  It names n groups or leaves in "places", or n rows in
- * "keys".
+ * Return an encoded request about the table.  It names n groups or leaves in "numbers", or n rows
+ * in "keys".
  */
 static CvgSlice
-encode_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
+encode_request(CompareState *c, CvgSumsWhat what, int *numbers, CvgSlice *keys, int n)
 {
 	Relation	rel = c->out->rel;
-	CvgSumsRequest req = {.what = what,.n = n,.places = places,.keys = keys};
+	CvgSumsRequest req = {.what = what,.n = n,.numbers = numbers,.keys = keys};
 	CvgBuf		buf = cvg_new_buf();
 
 	req.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(rel)));
@@ -122,9 +121,9 @@ encode_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, i
 
 /* Send a request to converge.digests() on the peer, without waiting for the answer. */
 static void
-send_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
+send_request(CompareState *c, CvgSumsWhat what, int *numbers, CvgSlice *keys, int n)
 {
-	cvg_conn_send(c->conn, "converge.digests", encode_request(c, what, places, keys, n),
+	cvg_conn_send(c->conn, "converge.digests", encode_request(c, what, numbers, keys, n),
 				  CVG_ANSWER_MS);
 }
 
@@ -557,7 +556,7 @@ decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, i
 		row.difference = row.difference == CVG_LOST_FIRST ? CVG_LOST_SECOND : CVG_LOST_FIRST;
 	if (row.difference == CVG_ROWS_IN_FLIGHT ||
 		(row.difference != CVG_ROWS_EQUAL && (here->unsettled || there->unsettled) &&
-		 !lookups_have_lasted(c, TWO_PLACES_MS)))
+		 !lookups_have_lasted(c, LIVE_AND_QUARANTINED_MS)))
 		return false;
 
 	/* equal clocks do not rule out a change that was made with our triggers disabled */

@@ -12,12 +12,14 @@
  *
  * The automatic comparison of the background worker uses the same code, through compare_rows().
  *
- * - In a CvgFetchAnswer, one node's version of a row, "found" is 1 for a row and 2 for a tombstone.
- * - CVG_KEEP_PROVEN repairs only what is proven: by clocks, or by a tombstone "beside" a row that
- *   somebody has put back with our triggers disabled.  CVG_KEEP_KNOWN also keeps a row without a
- *   state if the other node has nothing.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.
- * - To *relog* a row is to log it again with the state that it has.  cvg_write_anew() instead makes
- *   a new write, which wins over the peer's version.
+ * In a CvgFetchAnswer, one node's version of a row, "found" is 1 for a row and 2 for a tombstone.
+ *
+ * CVG_KEEP_PROVEN repairs only what is proven: by clocks, or by a tombstone "beside" a row that
+ * somebody has put back with our triggers disabled.  CVG_KEEP_KNOWN also keeps a row without a
+ * state if the other node has nothing.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.
+ *
+ * To *relog* a row is to log it again with the state that it has.  cvg_write_anew() instead makes a
+ * new write, which wins over the peer's version.
  *
  *-------------------------------------------------------------------------
  */
@@ -125,10 +127,10 @@ typedef struct RowLocation
 static void
 save_location(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 {
-	RowLocation *place = arg;
+	RowLocation *location = arg;
 
-	place->leaf = RelationGetRelid(leaf);
-	place->tid = slot->tts_tid;
+	location->leaf = RelationGetRelid(leaf);
+	location->tid = slot->tts_tid;
 }
 
 /*
@@ -141,11 +143,11 @@ remove_row(CvgRel *info, const RowRepair *row)
 {
 	bool		is_owner = GetUserId() == info->owner;
 	CvgAsOwner	outer;
-	RowLocation	place;
+	RowLocation	location;
 
 	if (row->by_hand && !cvg_write_anew(info, row->key, row->over))
 		return false;
-	if (!cvg_row_lock(info, row->key, save_location, &place))
+	if (!cvg_row_lock(info, row->key, save_location, &location))
 		return false;
 	if (!is_owner)
 	{
@@ -153,8 +155,8 @@ remove_row(CvgRel *info, const RowRepair *row)
 		cvg_pin_user_settings(&outer.nest, get_rel_namespace(info->rootid));
 	}
 	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
-					cvg_qualified_name(place.leaf), ItemPointerGetBlockNumber(&place.tid),
-					ItemPointerGetOffsetNumber(&place.tid));
+					cvg_qualified_name(location.leaf), ItemPointerGetBlockNumber(&location.tid),
+					ItemPointerGetOffsetNumber(&location.tid));
 	if (!is_owner)
 		cvg_as_owner_end(&outer);
 	return true;

@@ -3,10 +3,7 @@
  * nodes.c
  *	  add_peer(), remove_peer(), and the part of the view converge.nodes that is in shared memory.
  *
- * A *peer* is a node that is listed in the setting converge.peers, so that this node connects to
- * it.  group.sql declares these functions.
- *
- * Each member regularly sends a *report* about itself, which is kept in its slot in shared memory.
+ * group.sql declares these functions.
  *
  *-------------------------------------------------------------------------
  */

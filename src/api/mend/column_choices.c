@@ -13,8 +13,7 @@
  * has no more effect than running them once: a maximum is only ever raised, and a count is only
  * changed if it still has the value that we saw.
  *
- * A conflict is *unacknowledged* until the user marks it as reviewed.  cvg_catalog_rows() runs a
- * query as a superuser, and returns each row as an array of strings.
+ * A conflict is *unacknowledged* until the user marks it as reviewed.
  *
  *-------------------------------------------------------------------------
  */

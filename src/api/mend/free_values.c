@@ -12,9 +12,7 @@
  * such as the last invoice number of a customer.  That row has to be raised past the suggested
  * number, or the application would generate the number again and fail.
  *
- * A *lost* row is one that a conflict has replaced or deleted.  A CvgRowTexts is a row as the text
- * of each value, by attribute number; not all values need be *known*.  cvg_catalog_rows() runs a
- * query as a superuser, and returns each row as an array of strings.
+ * A *lost* row is one that a conflict has replaced or deleted.
  *
  *-------------------------------------------------------------------------
  */

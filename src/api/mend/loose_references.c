@@ -11,8 +11,7 @@
  * refer to that row, or have the same number by chance.  We cannot tell which, so the result is
  * only shown to the user, and the columns whose names suggest a reference are listed separately.
  *
- * cvg_catalog_rows() runs a query as a superuser, and returns each row as an array of strings.  The
- * views judged_tables and judged_columns describe the tables that are or could be replicated.
+ * The views judged_tables and judged_columns describe the tables that are or could be replicated.
  *
  *-------------------------------------------------------------------------
  */

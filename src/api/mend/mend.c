@@ -9,9 +9,7 @@
  * differ from the real call, and it fails with the same errors.
  *
  * unite() merges a duplicate into the row that it conflicts with, restore() inserts a row again
- * that a conflict has removed, and undo_unite() reverses unite().  A CvgRowTexts is a row as the
- * text of each value, by attribute number; not all values need be *known*.  CVG_STATE_COLUMN is our
- * column with a row's replication metadata.
+ * that a conflict has removed, and undo_unite() reverses unite().
  *
  *-------------------------------------------------------------------------
  */

@@ -20,12 +20,6 @@
  * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
  * changing by a trigger.
  *
- * - A *loss* is the record of a value or row that a conflict has probably taken from a user.
- *   converge.check() reports it until somebody *acknowledges* it.
- * - A CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
- *   *known*.
- * - A *local* table is one that is not replicated.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -16,11 +16,8 @@
  * Two inserts of one key are proven to be different things only if the sequences of both nodes have
  * generated that key.  Otherwise both nodes may have been told to write the same row.
  *
- * - A *loss* is the record of a value or row that a conflict has probably taken from a user.
- *   converge.check() reports it until somebody *acknowledges* it.  A *lost* row is one that a
- *   conflict has replaced or deleted.
- * - An *orphan* is a row whose foreign key refers to a parent that does not exist.
- * - A *finding* is one kind of problem that check() reports.
+ * A *lost* row is one that a conflict has replaced or deleted.  An *orphan* is a row whose foreign
+ * key refers to a parent that does not exist.
  *
  *-------------------------------------------------------------------------
  */

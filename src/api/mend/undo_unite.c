@@ -15,12 +15,9 @@
  *
  * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
  *
- * - A *mend* is one call of this function, with the list of its changes.  Its *named keys* are the
- *   references that the caller has listed in the parameter "columns".
- * - A *blocker* of a row is a visible row with the same value in a unique index.  It *supersedes*
- *   the row if it has the row's own key.
- * - A CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
- *   *known*.
+ * The *named keys* are the references that the caller has listed in the parameter "columns".  A
+ * *blocker* of a row is a visible row with the same value in a unique index.  It *supersedes* the
+ * row if it has the row's own key.
  *
  *-------------------------------------------------------------------------
  */

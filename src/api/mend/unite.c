@@ -12,8 +12,7 @@
  *
  * A *mend* is one call of unite(), with the list of its changes; those of one statement have the
  * same *step* number.  The *blockers* of a row are the visible rows with the same value in a unique
- * index.  A CvgRowTexts is a row as the text of each value, by attribute number; not all values
- * need be *known*.
+ * index.
  *
  *-------------------------------------------------------------------------
  */

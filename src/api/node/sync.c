@@ -13,10 +13,7 @@
  * answers, within two heartbeats.  We are done when each node has sent a report after the kick that
  * covers our commits, and we have applied the transactions that the report announces.
  *
- * - A *link* is our connection to a peer, over which we *pull* its changes.  A member's server_pid
- *   is the backend that serves its pulls here.  A *heartbeat* is the answer when there are no
- *   changes.
- * - An *order* tells the manager that a commit has changed our settings or peers.
+ * An *order* tells the manager that a commit has changed our settings or peers.
  *
  *-------------------------------------------------------------------------
  */

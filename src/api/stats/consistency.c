@@ -8,8 +8,8 @@
  * and seen.  The *staleness* of a member's data is an upper bound of the time by which this node
  * lags behind it.  consistency.sql declares the functions.
  *
- * A token's *vector clocks* have a seq for each replica id.  cvg_member_counts() is true of the
- * current members that store data.  The level "adaptive" switches between "quorum" and "one".
+ * A token's *vector clocks* have a seq for each replica id.  The level "adaptive" switches between
+ * "quorum" and "one".
  *
  *-------------------------------------------------------------------------
  */

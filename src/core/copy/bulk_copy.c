@@ -175,21 +175,21 @@ cvg_get_leaf(CvgReader *r)
 }
 
 void
-cvg_put_mark(CvgBuf *out, const CvgCopyMark *mark)
+cvg_put_resume_point(CvgBuf *out, const CvgResumePoint *point)
 {
-	cvg_put_position(out, &mark->position);
-	cvg_put_u8(out, mark->outcome);
-	cvg_put_varint(out, (uint64) mark->share);
+	cvg_put_position(out, &point->position);
+	cvg_put_u8(out, point->outcome);
+	cvg_put_varint(out, (uint64) point->share);
 }
 
-CvgCopyMark
-cvg_get_mark(CvgReader *r)
+CvgResumePoint
+cvg_get_resume_point(CvgReader *r)
 {
-	CvgCopyMark mark;
+	CvgResumePoint point;
 
-	mark.position = cvg_get_position(r);
-	mark.outcome = cvg_get_u8(r);
-	cvg_reader_fail_if(r, mark.outcome > CVG_COPY_REFUSED, CVG_E_MALFORMED);
-	mark.share = (int) cvg_get_varint_max(r, CVG_COPY_WHOLE);
-	return mark;
+	point.position = cvg_get_position(r);
+	point.outcome = cvg_get_u8(r);
+	cvg_reader_fail_if(r, point.outcome > CVG_COPY_REFUSED, CVG_E_MALFORMED);
+	point.share = (int) cvg_get_varint_max(r, CVG_COPY_WHOLE);
+	return point;
 }

@@ -43,7 +43,7 @@ typedef struct CvgCopyPosition
 {
 	uint64		id;				/* identifies the table or partition at the peer */
 	uint64		file;			/* identifies its file there; a rewrite changes that */
-	int64		row;			/* the settled rows before this place in the file have arrived */
+	int64		row;			/* the settled rows before this position in the file have arrived */
 } CvgCopyPosition;
 
 /* ---- the node that sends ---- */
@@ -54,7 +54,7 @@ typedef struct CvgCopyPosition
  */
 extern bool cvg_copy_is_settled(const CvgCopyBasis *basis, uint32 xmin, uint64 next_xid);
 
-/* Return the place at which to continue a table that is now in "file"; 0 if it was rewritten. */
+/* Return the position at which to continue a table that is now in "file"; 0 if it was rewritten. */
 extern int64 cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file);
 
 /*
@@ -97,8 +97,8 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  *
  * converge.copy_tables().  Request: u8 compress | CvgCopyBasis | CvgCopyPosition*.  The answer has
  * 'D', 'R' and 'Z' as above, and:
- *	 'H' head	 CvgCopyPosition | u64 descriptor: rows from that place on follow
- *	 'M' mark	 CvgCopyMark
+ *	 'H' head	 CvgCopyPosition | u64 descriptor: rows from that position on follow
+ *	 'M' resume	 CvgResumePoint
  *
  * converge.copy_rest().  Request: slice with that of converge.missing_rows() | CvgCopyBasis |
  * varint id of each table that is complete.  The answer is that of converge.missing_rows().  The id
@@ -113,7 +113,7 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
 #define CVG_MESSAGE_LEAF		'L'
 #define CVG_MESSAGE_BASIS		'B'
 #define CVG_MESSAGE_TABLE_HEAD	'H'
-#define CVG_MESSAGE_MARK		'M'
+#define CVG_MESSAGE_RESUME		'M'
 #define CVG_MESSAGE_FLOOR		'F'
 
 /* A table or partition that stores rows, as the peer announces it. */
@@ -138,12 +138,12 @@ typedef enum CvgCopyOutcome
 #define CVG_COPY_WHOLE		1000000
 
 /* The message that says how far a table has been sent. */
-typedef struct CvgCopyMark
+typedef struct CvgResumePoint
 {
 	CvgCopyPosition position;
 	CvgCopyOutcome outcome;
 	int			share;			/* the part that has been read, out of CVG_COPY_WHOLE */
-} CvgCopyMark;
+} CvgResumePoint;
 
 /* Append a basis to a message. */
 extern void cvg_put_basis(CvgBuf *out, const CvgCopyBasis *basis);
@@ -163,10 +163,10 @@ extern void cvg_put_leaf(CvgBuf *out, const CvgCopyLeaf *leaf);
 /* Read a CvgCopyLeaf.  Errors go into the reader, and the slices point into its bytes. */
 extern CvgCopyLeaf cvg_get_leaf(CvgReader *r);
 
-/* Append a mark to a message. */
-extern void cvg_put_mark(CvgBuf *out, const CvgCopyMark *mark);
+/* Append a resume point to a message. */
+extern void cvg_put_resume_point(CvgBuf *out, const CvgResumePoint *point);
 
-/* Read a mark.  Errors go into the reader. */
-extern CvgCopyMark cvg_get_mark(CvgReader *r);
+/* Read a resume point.  Errors go into the reader. */
+extern CvgResumePoint cvg_get_resume_point(CvgReader *r);
 
 #endif							/* CVG_CORE_COPY_BULK_COPY_H */

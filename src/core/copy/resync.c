@@ -149,7 +149,7 @@ cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out)
 	int			n = 0;
 
 	/*
-	 * If the peer has all our entries, it has all our writes.  Claim that for every origin, since
+	 * If the peer has all our entries, it has all our writes.  State that for every origin, since
 	 * an entry that was moved to a later replica id keeps the writes of the former id.
 	 */
 	cvg_vclock_foreach(entry, start->progress)

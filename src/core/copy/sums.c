@@ -63,22 +63,22 @@ cvg_sums_request_encode(const CvgSumsRequest *req, CvgBuf *out)
 		if (req->what == CVG_SUMS_KEYS)
 			cvg_put_slice(out, req->keys[i]);
 		else
-			cvg_put_varint(out, (uint64) req->places[i]);
+			cvg_put_varint(out, (uint64) req->numbers[i]);
 	}
 }
 
 /*
- * Read the numbers of groups or leaves into req->places.  They must be ascending and below "max".
+ * Read the numbers of groups or leaves into req->numbers.  They must be ascending and below "max".
  */
 static void
-get_places(CvgReader *r, CvgSumsRequest *req, int max)
+get_numbers(CvgReader *r, CvgSumsRequest *req, int max)
 {
 	req->n = (int) cvg_get_varint_max(r, (uint64) max);
-	req->places = req->n > 0 ? palloc(sizeof(int) * req->n) : NULL;
+	req->numbers = req->n > 0 ? palloc(sizeof(int) * req->n) : NULL;
 	for (int i = 0; i < req->n; i++)
 	{
-		req->places[i] = (int) cvg_get_varint_max(r, (uint64) max - 1);
-		cvg_reader_fail_if(r, i > 0 && req->places[i] <= req->places[i - 1], CVG_E_NOT_CANONICAL);
+		req->numbers[i] = (int) cvg_get_varint_max(r, (uint64) max - 1);
+		cvg_reader_fail_if(r, i > 0 && req->numbers[i] <= req->numbers[i - 1], CVG_E_NOT_CANONICAL);
 	}
 }
 
@@ -110,9 +110,9 @@ cvg_sums_request_decode(CvgSlice bytes, CvgSumsRequest *req, CvgError *err)
 	if (req->what == CVG_SUMS_KEYS)
 		get_keys(&r, req);
 	else if (req->what == CVG_SUMS_LEAVES || req->what == CVG_SUMS_ROWS)
-		get_places(&r, req, req->what == CVG_SUMS_LEAVES ? CVG_SUM_GROUPS : CVG_SUM_LEAVES);
+		get_numbers(&r, req, req->what == CVG_SUMS_LEAVES ? CVG_SUM_GROUPS : CVG_SUM_LEAVES);
 	else if (req->what == CVG_SUMS_TOTAL)
-		get_places(&r, req, 0);
+		get_numbers(&r, req, 0);
 	else
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	return cvg_reader_finish(&r, err);

@@ -74,8 +74,8 @@ typedef struct CvgSumsRequest
 	CvgSumsWhat what;
 	CvgSlice	schema;
 	CvgSlice	table;
-	int			n;				/* length of "places" or "keys" */
-	int		   *places;			/* numbers of groups or leaves, ascending */
+	int			n;				/* length of "numbers" or "keys" */
+	int		   *numbers;		/* numbers of groups or leaves, ascending */
 	CvgSlice   *keys;			/* with CVG_SUMS_KEYS */
 } CvgSumsRequest;
 

@@ -289,7 +289,7 @@ end_lease(CvgAsk *ask, int64 now)
 	if (holder[0] == '\0' || (ask->only_mine && strcmp(holder, ask->me.replica_id) != 0))
 	{
 		/*
-		 * A voter outside this majority may have accepted our claim, and the next asker would
+		 * A voter outside this majority may have accepted our request, and the next asker would
 		 * complete it.  So have the present value accepted again, under our later ballot.
 		 */
 		if (ask->only_mine)
@@ -687,7 +687,7 @@ cvg_ask_begin(CvgAsk *ask, int64 now)
 }
 
 bool
-cvg_ask_claims_lease(const CvgAsk *ask)
+cvg_ask_requests_lease(const CvgAsk *ask)
 {
 	return ask->phase == CVG_ASK_AGREE && ask->then == CVG_ASK_TAKEN;
 }

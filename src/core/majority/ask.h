@@ -167,6 +167,6 @@ extern void cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, i
  * Do the current requests propose this node as the holder of a lease?  Once one is sent, the node
  * must either take the lease or release it by CVG_ASK_END with only_mine.
  */
-extern bool cvg_ask_claims_lease(const CvgAsk *ask);
+extern bool cvg_ask_requests_lease(const CvgAsk *ask);
 
 #endif							/* CVG_CORE_MAJORITY_ASK_H */

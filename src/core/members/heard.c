@@ -3,7 +3,7 @@
  * heard.c
  *	  Tracking whether a member has answered a poll, and how stale our copy of its data is.
  *
- * heard.h explains polls, kicks, echoes and marks, and describes the exported functions.
+ * heard.h explains polls, kicks, echoes and samples, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -86,29 +86,29 @@ cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStam
 }
 
 void
-cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap)
+cvg_samples_add(CvgStampSamples *samples, CvgStamp stamp, int64 at, int64 gap)
 {
-	int			last = (marks->next + CVG_MARKS - 1) % CVG_MARKS;
+	int			last = (samples->next + CVG_STAMP_SAMPLES - 1) % CVG_STAMP_SAMPLES;
 
-	if (marks->marks[last].at != 0 && at - marks->marks[last].at < gap)
+	if (samples->samples[last].at != 0 && at - samples->samples[last].at < gap)
 		return;
-	marks->marks[marks->next].stamp = stamp;
-	marks->marks[marks->next].at = at;
-	marks->next = (marks->next + 1) % CVG_MARKS;
+	samples->samples[samples->next].stamp = stamp;
+	samples->samples[samples->next].at = at;
+	samples->next = (samples->next + 1) % CVG_STAMP_SAMPLES;
 }
 
 int64
-cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
+cvg_samples_time(const CvgStampSamples *samples, CvgStamp heard)
 {
 	CvgStamp	latest = 0;
 	int64		at = 0;
 
-	for (int i = 0; i < CVG_MARKS; i++)
+	for (int i = 0; i < CVG_STAMP_SAMPLES; i++)
 	{
-		if (marks->marks[i].stamp <= heard && marks->marks[i].stamp > latest)
+		if (samples->samples[i].stamp <= heard && samples->samples[i].stamp > latest)
 		{
-			latest = marks->marks[i].stamp;
-			at = marks->marks[i].at;
+			latest = samples->samples[i].stamp;
+			at = samples->samples[i].at;
 		}
 	}
 	return at;
@@ -142,7 +142,7 @@ note_answer(CvgFreshness *heard, const CvgReport *report, int64 sent_at, int64 h
 
 bool
 cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
-				 const CvgMarks *marks, int64 here)
+				 const CvgStampSamples *samples, int64 here)
 {
 	bool		news = reply.kick > heard->kick || reply.heard > heard->ours ||
 		reply.echo > heard->echoed;
@@ -155,15 +155,15 @@ cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
 	if (reply.echo > Max(heard->echoed, heard->outdated))
 	{
 		heard->echoed = reply.echo;
-		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.echo));
+		reply.sent_at = Max(reply.sent_at, cvg_samples_time(samples, reply.echo));
 	}
 	if (reply.heard > Max(heard->ours, heard->outdated))
 	{
 		heard->ours = reply.heard;
 
-		/* a horizon above the ceiling would match later marks, so an echo is preferred */
+		/* a horizon above the ceiling would match later samples, so an echo is preferred */
 		if (reply.echo == 0)
-			reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));
+			reply.sent_at = Max(reply.sent_at, cvg_samples_time(samples, reply.heard));
 	}
 	if (reply.sent_at != 0)
 		note_answer(heard, report, reply.sent_at, here);

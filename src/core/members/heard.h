@@ -26,7 +26,7 @@
  * with timestamps only up to the *ceiling* that is stored on disk (core/log/ceiling.h), while the
  * horizons in our transactions can be above it.
  *
- * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Marks*
+ * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Samples*
  * record when a timestamp was generated.  All times are by a monotonic clock.
  *
  * Echoes outlive a crash of the node that they are for, and must not be taken for answers to its
@@ -129,33 +129,33 @@ extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now
 
 /* ---- our own reports ---- */
 
-#define CVG_MARKS	128
+#define CVG_STAMP_SAMPLES	128
 
 /*
- * A ring buffer of marks, each of which says that one of our timestamps was generated no earlier
+ * A ring buffer of samples, each of which says that one of our timestamps was generated no earlier
  * than "at".
  */
-typedef struct CvgMarks
+typedef struct CvgStampSamples
 {
-	int			next;			/* the mark to overwrite next */
+	int			next;			/* the sample to overwrite next */
 	struct
 	{
 		CvgStamp	stamp;
 		int64		at;
-	}			marks[CVG_MARKS];
-} CvgMarks;
+	}			samples[CVG_STAMP_SAMPLES];
+} CvgStampSamples;
 
 /*
- * Record that a timestamp was generated at the time "at" or later.  Does nothing if the last mark
+ * Record that a timestamp was generated at the time "at" or later.  Does nothing if the last sample
  * is less than "gap" old.
  */
-extern void cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap);
+extern void cvg_samples_add(CvgStampSamples *samples, CvgStamp stamp, int64 at, int64 gap);
 
 /*
  * Return a time that precedes any report which echoes our timestamp "heard".  Returns 0 if the
- * timestamp is older than all marks.
+ * timestamp is older than all samples.
  */
-extern int64 cvg_marks_time(const CvgMarks *marks, CvgStamp heard);
+extern int64 cvg_samples_time(const CvgStampSamples *samples, CvgStamp heard);
 
 /* ---- staleness ---- */
 
@@ -175,7 +175,7 @@ typedef struct CvgReply
  * wake.
  */
 extern bool cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
-						   const CvgMarks *marks, int64 here);
+						   const CvgStampSamples *samples, int64 here);
 
 /*
  * Return the staleness of our copy of a member's writes: we have all that it had committed so many

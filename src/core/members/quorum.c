@@ -101,9 +101,9 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 }
 
 bool
-cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 claimed)
+cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 lost_seq)
 {
-	return claimed == 0 && seq <= verified && seq <= reported;
+	return lost_seq == 0 && seq <= verified && seq <= reported;
 }
 
 bool
@@ -215,17 +215,17 @@ scan_name(CvgScanner *s, char *name)
  * Return the location of a node, or NULL.  With any_case, fall back on a name that differs only in
  * case.
  */
-static const CvgPlace *
-find_place(const CvgTopology *topology, const char *node, bool any_case)
+static const CvgNodeLocation *
+find_location(const CvgTopology *topology, const char *node, bool any_case)
 {
-	const CvgPlace *alike = NULL;
+	const CvgNodeLocation *alike = NULL;
 
-	for (int i = 0; i < topology->nplaces; i++)
+	for (int i = 0; i < topology->nlocations; i++)
 	{
-		if (strcmp(topology->places[i].node, node) == 0)
-			return &topology->places[i];
-		if (any_case && pg_strcasecmp(topology->places[i].node, node) == 0)
-			alike = &topology->places[i];
+		if (strcmp(topology->locations[i].node, node) == 0)
+			return &topology->locations[i];
+		if (any_case && pg_strcasecmp(topology->locations[i].node, node) == 0)
+			alike = &topology->locations[i];
 	}
 	return alike;
 }
@@ -236,26 +236,26 @@ cvg_topology_parse(const char *text, CvgTopology *topology, CvgError *err)
 	CvgScanner	s;
 
 	cvg_scan_init(&s, cvg_slice_cstring(text));
-	topology->nplaces = 0;
+	topology->nlocations = 0;
 	while (cvg_scan_ok(&s) && *(s.p += strspn(s.p, SPACES)) != '\0')
 	{
 		const char *start = s.p;
-		CvgPlace	place = {0};
+		CvgNodeLocation location = {0};
 
-		scan_name(&s, place.node);
+		scan_name(&s, location.node);
 		if (cvg_scan_expect(&s, '='))
-			scan_name(&s, place.datacenter);
+			scan_name(&s, location.datacenter);
 		if (cvg_scan_char(&s, ':'))
-			scan_name(&s, place.rack);
+			scan_name(&s, location.rack);
 		/* a comma at the end is not worth an error */
 		if (!cvg_scan_at_end(&s))
 			(void) cvg_scan_expect(&s, ',');
-		if (find_place(topology, place.node, false) != NULL)
+		if (find_location(topology, location.node, false) != NULL)
 			(void) cvg_scan_fail(&s, CVG_E_DUPLICATE, start);
-		else if (topology->nplaces == CVG_MAX_PLACES)
+		else if (topology->nlocations == CVG_MAX_LOCATIONS)
 			(void) cvg_scan_fail(&s, CVG_E_LIMIT, start);
 		else if (cvg_scan_ok(&s))
-			topology->places[topology->nplaces++] = place;
+			topology->locations[topology->nlocations++] = location;
 	}
 	return cvg_scan_ok(&s) ? CVG_OK : cvg_fail(err, s.status, s.offset);
 }
@@ -263,14 +263,14 @@ cvg_topology_parse(const char *text, CvgTopology *topology, CvgError *err)
 int
 cvg_topology_datacenter(const CvgTopology *topology, const char *node)
 {
-	const CvgPlace *place = find_place(topology, node, true);
+	const CvgNodeLocation *location = find_location(topology, node, true);
 	int			i;
 
-	if (place == NULL)
+	if (location == NULL)
 		return 0;
 
 	/* a datacenter is numbered by the first node that is listed in it */
-	for (i = 0; pg_strcasecmp(topology->places[i].datacenter, place->datacenter) != 0; i++)
+	for (i = 0; pg_strcasecmp(topology->locations[i].datacenter, location->datacenter) != 0; i++)
 		;
 	return i + 1;
 }

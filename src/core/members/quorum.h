@@ -60,13 +60,13 @@ extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoter
  * for transactions that this node has lost, and whose seqs it has used again.  So some peer must
  * have acknowledged this transaction, or a later one, with the commit timestamp that it has here:
  * "verified" is the highest such seq.  And no member counts once such a loss is known, which is
- * when "claimed" is not 0: that is the first seq under which a peer has a transaction of ours that
+ * when "lost_seq" is not 0: that is the first seq under which a peer has a transaction of ours that
  * we lack.
  *
  * A member with lost transactions can still be counted beside one that has the new ones, until it
  * requests transactions from this node.
  */
-extern bool cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 claimed);
+extern bool cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 lost_seq);
 
 /* Can a group of nvoters nodes ever reach the level? */
 extern bool cvg_level_possible(CvgLevel level, int nvoters);
@@ -118,21 +118,21 @@ extern CvgAdaptiveChange cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed,
 
 /* ---- where nodes are ---- */
 
-#define CVG_MAX_PLACES	128
+#define CVG_MAX_LOCATIONS	128
 
 /* The location of one node. */
-typedef struct CvgPlace
+typedef struct CvgNodeLocation
 {
 	char		node[CVG_MAX_REPLICA_ID + 1];
 	char		datacenter[CVG_MAX_REPLICA_ID + 1];
 	char		rack[CVG_MAX_REPLICA_ID + 1];	/* "" if not given */
-} CvgPlace;
+} CvgNodeLocation;
 
 /* The locations of all nodes that the administrator has listed. */
 typedef struct CvgTopology
 {
-	int			nplaces;
-	CvgPlace	places[CVG_MAX_PLACES];
+	int			nlocations;
+	CvgNodeLocation locations[CVG_MAX_LOCATIONS];
 } CvgTopology;
 
 /*

@@ -3,7 +3,7 @@
  * arrival.c
  *	  Where a row goes when a change is applied to it, or when its key is inserted here.
  *
- * arrival.h defines the places of a row and the callbacks, and describes the exported functions.
+ * arrival.h defines the locations of a row and the callbacks, and describes the exported functions.
  * Begin reading at try_change().
  *
  *-------------------------------------------------------------------------
@@ -18,9 +18,9 @@ cvg_row_locate(CvgArrival *a)
 {
 	CvgFoundRow	quarantined;
 
-	a->place = CVG_ROW_ABSENT;
+	a->location = CVG_ROW_ABSENT;
 	if (a->ops->find(a, CVG_ROW_LIVE, &a->found))
-		a->place = CVG_ROW_LIVE;
+		a->location = CVG_ROW_LIVE;
 	else if (a->ops->find(a, CVG_ROW_TOMBSTONE, &a->found))
 	{
 		/*
@@ -32,11 +32,11 @@ cvg_row_locate(CvgArrival *a)
 			!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined))
 			(void) a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found);
 		else
-			a->place = CVG_ROW_TOMBSTONE;
+			a->location = CVG_ROW_TOMBSTONE;
 	}
 	else if (a->ops->find(a, CVG_ROW_QUARANTINED, &a->found))
-		a->place = CVG_ROW_QUARANTINED;
-	if (a->place == CVG_ROW_ABSENT)
+		a->location = CVG_ROW_QUARANTINED;
+	if (a->location == CVG_ROW_ABSENT)
 		a->found = (CvgFoundRow) {{NULL, 0}};
 }
 
@@ -50,7 +50,7 @@ take_quarantined(CvgArrival *a)
 {
 	CvgFoundRow	quarantined;
 
-	if ((a->place != CVG_ROW_LIVE && a->place != CVG_ROW_TOMBSTONE) || a->quarantined_taken ||
+	if ((a->location != CVG_ROW_LIVE && a->location != CVG_ROW_TOMBSTONE) || a->quarantined_taken ||
 		!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined) ||
 		!a->ops->take(a, CVG_ROW_QUARANTINED, &quarantined))
 		return;
@@ -70,15 +70,15 @@ take_quarantined(CvgArrival *a)
 static bool
 lock_and_recheck(CvgArrival *a)
 {
-	CvgRowPlace place = a->place;
+	CvgRowLocation location = a->location;
 	uint64		version = a->found.version;
 	const void *table = a->table;
 	CvgFoundRow	quarantined;
 
 	a->ops->lock_quarantine(a);
 	cvg_row_locate(a);
-	return a->place != place || a->table != table || a->found.version != version ||
-		(place != CVG_ROW_ABSENT && a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined));
+	return a->location != location || a->table != table || a->found.version != version ||
+		(location != CVG_ROW_ABSENT && a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined));
 }
 
 /* Store the merged row in quarantine, because it violates a constraint. */
@@ -97,7 +97,7 @@ quarantine(CvgArrival *a)
 static bool
 live_to_live(CvgArrival *a)
 {
-	Assert(a->place == CVG_ROW_LIVE && a->alive);
+	Assert(a->location == CVG_ROW_LIVE && a->alive);
 	switch (a->ops->update(a))
 	{
 		case CVG_WRITE_RETRY:
@@ -128,7 +128,7 @@ live_to_dead(CvgArrival *a)
 	CvgWrite	result;
 	CvgFoundRow	old;
 
-	Assert(a->place == CVG_ROW_LIVE && !a->alive);
+	Assert(a->location == CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
 	result = a->ops->remove(a);
 	if (result != CVG_WRITE_OK)
@@ -165,10 +165,10 @@ take_tombstones(CvgArrival *a)
 static bool
 take_found(CvgArrival *a)
 {
-	Assert(a->place == CVG_ROW_TOMBSTONE || a->place == CVG_ROW_QUARANTINED);
-	if (a->place == CVG_ROW_QUARANTINED)
+	Assert(a->location == CVG_ROW_TOMBSTONE || a->location == CVG_ROW_QUARANTINED);
+	if (a->location == CVG_ROW_QUARANTINED)
 		a->ops->wake_contest(a);
-	return a->ops->take(a, a->place, &a->found);
+	return a->ops->take(a, a->location, &a->found);
 }
 
 /*
@@ -180,9 +180,9 @@ store_tombstone(CvgArrival *a)
 {
 	CvgFoundRow	live;
 
-	Assert(a->place != CVG_ROW_LIVE && !a->alive);
+	Assert(a->location != CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
-	if (a->place != CVG_ROW_ABSENT && !take_found(a))
+	if (a->location != CVG_ROW_ABSENT && !take_found(a))
 		return false;
 	a->ops->bury(a);
 
@@ -209,12 +209,12 @@ insert_merged(CvgArrival *a)
 {
 	CvgWrite	result = a->ops->insert(a);
 
-	Assert(a->place == CVG_ROW_ABSENT || a->place == CVG_ROW_TOMBSTONE);
+	Assert(a->location == CVG_ROW_ABSENT || a->location == CVG_ROW_TOMBSTONE);
 	if (result == CVG_WRITE_RETRY || (result == CVG_WRITE_VIOLATES && lock_and_recheck(a)))
 		return false;
 	if (result == CVG_WRITE_SKIPPED)
 		return true;
-	if (a->place == CVG_ROW_TOMBSTONE)
+	if (a->location == CVG_ROW_TOMBSTONE)
 		(void) a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found);
 	if (result == CVG_WRITE_VIOLATES)
 	{
@@ -242,11 +242,11 @@ insert_merged(CvgArrival *a)
 static bool
 move_row(CvgArrival *a)
 {
-	if (a->place == CVG_ROW_LIVE)
+	if (a->location == CVG_ROW_LIVE)
 		return a->alive ? live_to_live(a) : live_to_dead(a);
 	if (!a->alive)
 		return store_tombstone(a);
-	if (a->place != CVG_ROW_QUARANTINED)
+	if (a->location != CVG_ROW_QUARANTINED)
 		return insert_merged(a);
 
 	/* a quarantined row stays so until it is decided which rows get the unique values */
@@ -304,7 +304,7 @@ discard(CvgArrival *a)
 	CvgOrder	order = cvg_rowstate_compare(a->found.state, a->change);
 
 	Assert(a->is_delete);
-	if (a->place != CVG_ROW_QUARANTINED || (order != CVG_EQUAL && order != CVG_BEFORE))
+	if (a->location != CVG_ROW_QUARANTINED || (order != CVG_EQUAL && order != CVG_BEFORE))
 		return true;
 	a->ops->note_delete(a);
 	if (!take_found(a))
@@ -341,13 +341,13 @@ try_change(CvgArrival *a)
 		 * Local writes would build on those without naming them as dependencies, so search again
 		 * first.
 		 */
-		if ((a->place != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS)
+		if ((a->location != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS)
 			return false;
 		a->fetched = true;
 		if (a->ops->fetch(a))
 			return false;
 	}
-	if (!a->lacks || !a->alive || a->place == CVG_ROW_LIVE)
+	if (!a->lacks || !a->alive || a->location == CVG_ROW_LIVE)
 		return move_row(a);
 
 	/* the peer lacks the values too, so it has deleted the row, and that delete is still to come */
@@ -372,10 +372,10 @@ cvg_change_apply(CvgArrival *a)
 }
 
 void
-cvg_shelved_merge(CvgArrival *a, CvgRowPlace place)
+cvg_shelved_merge(CvgArrival *a, CvgRowLocation location)
 {
 	a->quarantined_taken = true;
-	a->ops->add(a, place);
+	a->ops->add(a, location);
 	do
 	{
 		cvg_row_locate(a);
@@ -384,13 +384,13 @@ cvg_shelved_merge(CvgArrival *a, CvgRowPlace place)
 }
 
 bool
-cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *shelved)
+cvg_shelved_settle(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *shelved)
 {
 	cvg_row_locate(a);
-	if (a->place != CVG_ROW_LIVE && a->place != CVG_ROW_TOMBSTONE)
+	if (a->location != CVG_ROW_LIVE && a->location != CVG_ROW_TOMBSTONE)
 		return false;
-	if (a->ops->take(a, place, shelved))
-		cvg_shelved_merge(a, place);
+	if (a->ops->take(a, location, shelved))
+		cvg_shelved_merge(a, location);
 	return true;
 }
 
@@ -406,7 +406,7 @@ cvg_row_displace(CvgArrival *a, uint64 version)
 		return false;
 	if (!a->ops->find(a, CVG_ROW_LIVE, &a->found) || a->found.version != version)
 		return false;
-	a->place = CVG_ROW_LIVE;
+	a->location = CVG_ROW_LIVE;
 	a->ops->keep(a);
 	result = a->ops->remove(a);
 	if (result != CVG_WRITE_OK)
@@ -426,7 +426,7 @@ cvg_row_release(CvgArrival *a)
 		return false;
 	if (a->ops->find(a, CVG_ROW_LIVE, &other))
 		return true;			/* the next change merges them */
-	a->place = CVG_ROW_QUARANTINED;
+	a->location = CVG_ROW_QUARANTINED;
 	a->ops->keep(a);
 	result = a->ops->insert(a);
 	if (result != CVG_WRITE_OK)

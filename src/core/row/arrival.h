@@ -11,7 +11,7 @@
  * present state, even if it is a tombstone.  A tombstone that the stable clock covers counts as
  * absent, even if it is still stored.
  *
- * A row is in one of four places: live in its table, among the tombstones, in quarantine, or
+ * A row is in one of four locations: live in its table, among the tombstones, in quarantine, or
  * absent.  A change is applied by merging its state into the row's, wherever that is.  The merge
  * says whose value of each unit is current, and the merged state says whether the row is alive.
  * Then the row is put where it belongs.  A change that has arrived before, by whatever way, finds
@@ -32,10 +32,10 @@
 #include "core/row/rowstate.h"
 
 /* Where a row is on a node. */
-typedef enum CvgRowPlace
+typedef enum CvgRowLocation
 {
 	CVG_ROW_ABSENT, CVG_ROW_LIVE, CVG_ROW_TOMBSTONE, CVG_ROW_QUARANTINED
-} CvgRowPlace;
+} CvgRowLocation;
 
 /* What to do with the value of a CRDT column when another value or a delta arrives. */
 typedef enum CvgFolding
@@ -103,16 +103,16 @@ typedef struct CvgArrival CvgArrival;
 typedef struct CvgArrivalOps
 {
 	/*
-	 * Find the key's row in a place, waiting for whoever writes it; false if it is not there.  A
+	 * Find the key's row in a location, waiting for whoever writes it; false if it is not there.  A
 	 * search for the live row sets a->table.
 	 */
-	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFoundRow *out);
+	bool		(*find) (CvgArrival *a, CvgRowLocation location, CvgFoundRow *out);
 
 	/* Remove a tombstone or quarantined row; false if it has changed since it was found. */
-	bool		(*take) (CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row);
+	bool		(*take) (CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row);
 
-	/* Add the row that was last found in this place to the inputs of the merge. */
-	void		(*add) (CvgArrival *a, CvgRowPlace place);
+	/* Add the row that was last found in this location to the inputs of the merge. */
+	void		(*add) (CvgArrival *a, CvgRowLocation location);
 
 	/* Keep others from quarantining the table's rows until the transaction ends. */
 	void		(*lock_quarantine) (CvgArrival *a);
@@ -189,7 +189,7 @@ struct CvgArrival
 	bool		apart;			/* the states of live rows are outside of the table */
 
 	/* the row here */
-	CvgRowPlace place;
+	CvgRowLocation location;
 	CvgFoundRow	found;			/* unless it is absent */
 	const void *table;			/* where it is or would be; a partition may be attached meanwhile */
 	int			looks;			/* searches that were repeated because values were missing */
@@ -230,17 +230,17 @@ extern bool cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete pol
  * Merge two rows of one key into one, as for two inserts of the key.  Returns false if "shelved"
  * turns out to be the only one.
  *
- * A key gets into two places when a local transaction inserts it, and perhaps deletes it again.
- * "shelved" was found in "place", and serves as the change.  It is a quarantined row to be merged
- * into the live row or tombstone, or a tombstone to be merged into the live row.
+ * A key gets into two locations when a local transaction inserts it, and perhaps deletes it again.
+ * "shelved" was found in "location", and serves as the change.  It is a quarantined row to be
+ * merged into the live row or tombstone, or a tombstone to be merged into the live row.
  */
-extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *shelved);
+extern bool cvg_shelved_settle(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *shelved);
 
 /*
- * Merge a row that the caller has taken from the shelf "place" into whatever else exists under its
- * key, and put the result where it belongs.
+ * Merge a row that the caller has taken from the shelf "location" into whatever else exists under
+ * its key, and put the result where it belongs.
  */
-extern void cvg_shelved_merge(CvgArrival *a, CvgRowPlace place);
+extern void cvg_shelved_merge(CvgArrival *a, CvgRowLocation location);
 
 /*
  * Move a live row into quarantine.  Returns false if it no longer has this version, or something
@@ -255,7 +255,8 @@ extern bool cvg_row_displace(CvgArrival *a, uint64 version);
 extern bool cvg_row_release(CvgArrival *a);
 
 /*
- * Find the key's row, and set a->place and a->found.  A forgotten tombstone is removed on the way.
+ * Find the key's row, and set a->location and a->found.  A forgotten tombstone is removed on the
+ * way.
  */
 extern void cvg_row_locate(CvgArrival *a);
 

@@ -59,16 +59,16 @@ typedef struct Search
 static ObjectInfo *
 object_info(Search *s, uint64 id)
 {
-	ObjectInfo **place = &s->objects[id % NBUCKETS];
+	ObjectInfo **link = &s->objects[id % NBUCKETS];
 
-	while (*place != NULL && (*place)->id != id)
-		place = &(*place)->next;
-	if (*place == NULL)
+	while (*link != NULL && (*link)->id != id)
+		link = &(*link)->next;
+	if (*link == NULL)
 	{
-		*place = palloc0(sizeof(ObjectInfo));
-		(*place)->id = id;
+		*link = palloc0(sizeof(ObjectInfo));
+		(*link)->id = id;
 	}
-	return *place;
+	return *link;
 }
 
 /* Is the step old enough to be forgotten? */

@@ -32,18 +32,18 @@
 static const char base64url[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /* The entries of a vector clock that is being built. */
-typedef struct Entries
+typedef struct ClockBuilder
 {
 	int			n;
 	int			size;
 	CvgClockEntry *items;
-} Entries;
+} ClockBuilder;
 
 /*
  * Append an entry.  The id is not copied.  An entry with the value 0 will be left out of the clock.
  */
 static void
-add_entry(Entries *entries, const char *id, int64 value)
+add_entry(ClockBuilder *entries, const char *id, int64 value)
 {
 	*CVG_PUSH(entries->items, entries->n, entries->size) =
 		(CvgClockEntry) {cvg_slice_cstring(id), value};
@@ -53,7 +53,7 @@ add_entry(Entries *entries, const char *id, int64 value)
  * Return the entries as a palloc'ed clock; an empty slice if there are none, or they are invalid.
  */
 static CvgSlice
-make_clock(Entries *entries)
+make_clock(ClockBuilder *entries)
 {
 	CvgBuf		out;
 
@@ -90,7 +90,7 @@ clear_turn(CvgTurn *turn)
  * name only the tables of lasting holds that stop writers.
  */
 static void
-put_whole_tables(const CvgTurn *turn, Entries *entries)
+put_whole_tables(const CvgTurn *turn, ClockBuilder *entries)
 {
 	int			first = entries->n;
 	bool		all = false;
@@ -113,7 +113,7 @@ put_whole_tables(const CvgTurn *turn, Entries *entries)
 
 /* Add the entries of a whole turn, in the format of 0.5.0. */
 static void
-put_whole(const CvgTurn *turn, Entries *entries)
+put_whole(const CvgTurn *turn, ClockBuilder *entries)
 {
 	CvgStamp	asked = 0;
 
@@ -345,7 +345,7 @@ read_piece(CvgSlice id, CvgBuf *out)
 CvgSlice
 cvg_turn_encode(const CvgTurn *turn)
 {
-	Entries		entries = {0};
+	ClockBuilder entries = {0};
 	CvgBuf		bytes;
 
 	if (turn->heard != 0 && turn->is_whole)
@@ -377,7 +377,7 @@ cvg_horizon_with(CvgSlice horizon, CvgSlice more)
 CvgSlice
 cvg_turn_extract(CvgSlice horizon)
 {
-	Entries		entries = {0};
+	ClockBuilder entries = {0};
 
 	cvg_vclock_foreach(entry, horizon)
 	{

@@ -30,8 +30,8 @@
 /* Bytes that have come quickly count at most this many times toward the window. */
 #define MAX_GROWTH			12
 
-/* The mark of the answer with this number. */
-#define MARK(f, answer)		((f)->marks[(answer) % lengthof((f)->marks)])
+/* The totals of the answer with this number. */
+#define TOTALS(f, answer)		((f)->totals[(answer) % lengthof((f)->totals)])
 
 bool
 cvg_flight_request(CvgFlight *f, const CvgRequest *req, int64 now)
@@ -47,10 +47,10 @@ cvg_flight_request(CvgFlight *f, const CvgRequest *req, int64 now)
 	return true;
 }
 
-const CvgFlightMark *
+const CvgFlightTotals *
 cvg_flight_heard(const CvgFlight *f)
 {
-	return &MARK(f, f->heard);
+	return &TOTALS(f, f->heard);
 }
 
 /* Return the bytes of the answers that have been sent, but not acknowledged. */
@@ -58,7 +58,7 @@ static int64
 bytes_in_flight(const CvgFlight *f)
 {
 	Assert(f->heard <= f->answers && f->answers - f->heard <= CVG_MAX_IN_FLIGHT);
-	return MARK(f, f->answers).bytes - MARK(f, f->heard).bytes;
+	return TOTALS(f, f->answers).bytes - TOTALS(f, f->heard).bytes;
 }
 
 bool
@@ -81,7 +81,7 @@ cvg_flight_is_idle(const CvgFlight *f)
 }
 
 bool
-cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap)
+cvg_flight_answered(CvgFlight *f, CvgFlightTotals answer, bool ask, int64 gap)
 {
 	/* cvg_follow() lets a series go on for a limited time, and sets its start and next deadline */
 	bool		goes_on = answer.bytes > 0 && !ask &&
@@ -95,10 +95,10 @@ cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap)
 		f->since = 0;
 		f->deadline = PG_INT64_MAX;
 	}
-	answer.bytes += MARK(f, f->answers).bytes;
-	answer.part_bytes += MARK(f, f->answers).part_bytes;
+	answer.bytes += TOTALS(f, f->answers).bytes;
+	answer.part_bytes += TOTALS(f, f->answers).part_bytes;
 	f->answers++;
-	MARK(f, f->answers) = answer;
+	TOTALS(f, f->answers) = answer;
 	return goes_on;
 }
 

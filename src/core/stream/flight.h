@@ -4,7 +4,7 @@
  *	  Flow control of a stream: how much may be sent, and when to ask for an acknowledgement.
  *
  * In a stream, the sender (replication/serve/stream.c) sends *answers* with entries.  The receiver
- * (replication/receive/stream.c), sends *requests*.  The sender does not stop for requests.  They
+ * (replication/receive/stream.c) sends *requests*.  The sender does not stop for requests.  They
  * travel at the same time as its answers, and each says how many answers have arrived, and how many
  * bytes may be in flight: the *window*.
  *
@@ -34,14 +34,14 @@
 /* ---- the sender ---- */
 
 /* The sender's position at the end of an answer. */
-typedef struct CvgFlightMark
+typedef struct CvgFlightTotals
 {
 	int64		bytes;			/* all bytes sent so far */
 	int64		part_bytes;		/* of those, the bytes of parts of large entries */
 	uint64		kick;			/* the kick counter (members/heard.h) at the answer */
 	int64		at;				/* its time.  A request that acknowledges the answer is newer than
 								 * both */
-} CvgFlightMark;
+} CvgFlightTotals;
 
 /* The sender's state.  It is all zeroes at the start of a connection. */
 typedef struct CvgFlight
@@ -53,7 +53,7 @@ typedef struct CvgFlight
 	int64		sent_at;		/* time of the last answer that was not empty */
 	int64		deadline;		/* when the next answer is due; PG_INT64_MAX if we wait for a
 								 * request */
-	CvgFlightMark marks[CVG_MAX_IN_FLIGHT + 1];	/* ring buffer, by number of answer */
+	CvgFlightTotals totals[CVG_MAX_IN_FLIGHT + 1];	/* ring buffer, by number of answer */
 } CvgFlight;
 
 /*
@@ -62,8 +62,8 @@ typedef struct CvgFlight
  */
 extern bool cvg_flight_request(CvgFlight *f, const CvgRequest *req, int64 now);
 
-/* Return the mark of the last answer that the receiver has acknowledged. */
-extern const CvgFlightMark *cvg_flight_heard(const CvgFlight *f);
+/* Return the totals of the last answer that the receiver has acknowledged. */
+extern const CvgFlightTotals *cvg_flight_heard(const CvgFlight *f);
 
 /* May another answer be sent, if only an empty one? */
 extern bool cvg_flight_may_answer(const CvgFlight *f);
@@ -81,7 +81,7 @@ extern bool cvg_flight_is_idle(const CvgFlight *f);
  * "answer" has the bytes of this answer alone, not the totals.  "ask" says that a request is wanted
  * at once, and "gap" is the interval between answers (pace.h).
  */
-extern bool cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap);
+extern bool cvg_flight_answered(CvgFlight *f, CvgFlightTotals answer, bool ask, int64 gap);
 
 /* ---- the receiver ---- */
 

@@ -26,12 +26,12 @@
 
 /* Remove "count" samples, beginning at the index "first". */
 static void
-remove_marks(CvgCommitTimes *times, int first, int count)
+remove_samples(CvgCommitTimes *times, int first, int count)
 {
 	Assert(first >= 0 && count >= 0 && first + count <= times->n);
 	times->n -= count;
-	memmove(&times->marks[first], &times->marks[first + count],
-			(times->n - first) * sizeof(CvgLagMark));
+	memmove(&times->samples[first], &times->samples[first + count],
+			(times->n - first) * sizeof(CvgLagSample));
 }
 
 /*
@@ -39,7 +39,7 @@ remove_marks(CvgCommitTimes *times, int first, int count)
  * from the samples.  The first and the last sample are never chosen.
  */
 static int
-least_useful_mark(const CvgCommitTimes *times, int64 now)
+least_useful_sample(const CvgCommitTimes *times, int64 now)
 {
 	int			best = 1;
 	double		least = 0;
@@ -47,8 +47,8 @@ least_useful_mark(const CvgCommitTimes *times, int64 now)
 	Assert(times->n >= 3);
 	for (int i = 1; i < times->n - 1; i++)
 	{
-		double		error = (double) (times->marks[i + 1].at - times->marks[i - 1].at) /
-			(double) (now - times->marks[i - 1].at + 1);
+		double		error = (double) (times->samples[i + 1].at - times->samples[i - 1].at) /
+			(double) (now - times->samples[i - 1].at + 1);
 
 		if (i == 1 || error < least)
 		{
@@ -60,20 +60,20 @@ least_useful_mark(const CvgCommitTimes *times, int64 now)
 }
 
 void
-cvg_commit_times_add(CvgCommitTimes *times, CvgLagMark latest, int64 everywhere)
+cvg_commit_times_add(CvgCommitTimes *times, CvgLagSample latest, int64 everywhere)
 {
 	int			done = 0;
 
-	while (done < times->n && times->marks[done].seq <= everywhere)
+	while (done < times->n && times->samples[done].seq <= everywhere)
 		done++;
-	remove_marks(times, 0, done);
-	if (times->n == CVG_LAG_MARKS)
-		remove_marks(times, least_useful_mark(times, latest.at), 1);
-	times->marks[times->n++] = latest;
+	remove_samples(times, 0, done);
+	if (times->n == CVG_LAG_SAMPLES)
+		remove_samples(times, least_useful_sample(times, latest.at), 1);
+	times->samples[times->n++] = latest;
 }
 
 void
-cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag)
+cvg_apply_pace_add(CvgApplyPace *pace, CvgLagSample progress, int64 max_lag)
 {
 	/* the first time, or the member has been restored or replaced */
 	if (pace->latest.at == 0 || progress.seq < pace->latest.seq)
@@ -100,10 +100,10 @@ cvg_lag_of_member(const CvgCommitTimes *times, CvgApplyPace *pace, CvgLagRoute r
 	double		needs;
 
 	/* the first sample beyond the member's progress gives an age that is never too high */
-	while (lacked < times->n && times->marks[lacked].seq <= has)
+	while (lacked < times->n && times->samples[lacked].seq <= has)
 		lacked++;
 	if (lacked < times->n && route != CVG_LAG_UNREACHABLE && now - pace->latest.at <= stall)
-		age = now - times->marks[lacked].at;
+		age = now - times->samples[lacked].at;
 
 	/* hysteresis: a member that is behind stays so until its lag is half the setting */
 	pace->behind = age > (pace->behind ? max_lag / 2 : max_lag);
@@ -119,7 +119,7 @@ cvg_lag_of_member(const CvgCommitTimes *times, CvgApplyPace *pace, CvgLagRoute r
 	age += max_lag / 4;
 
 	/* the time to apply the backlog: its size, divided by the member's rate */
-	needs = (double) (times->marks[times->n - 1].seq - has) * (double) (now - pace->older.at) /
+	needs = (double) (times->samples[times->n - 1].seq - has) * (double) (now - pace->older.at) /
 		(double) (has - pace->older.seq);
 	return needs < (double) age ? (int64) needs : age;
 }

@@ -29,28 +29,28 @@
 /* The interval at which the caller takes its measurements while there are commits. */
 #define CVG_LAG_TICK_US			10000
 
-#define CVG_LAG_MARKS			256
+#define CVG_LAG_SAMPLES			256
 
 /* A sample: at this time, our transactions up to seq were committed, or applied by a member. */
-typedef struct CvgLagMark
+typedef struct CvgLagSample
 {
 	int64		seq;
 	int64		at;
-} CvgLagMark;
+} CvgLagSample;
 
 /* When our transactions were committed, as samples from the oldest to the newest. */
 typedef struct CvgCommitTimes
 {
 	int			n;
-	CvgLagMark	marks[CVG_LAG_MARKS];
+	CvgLagSample samples[CVG_LAG_SAMPLES];
 } CvgCommitTimes;
 
 /* Samples of one member's progress, from which its rate of applying is computed. */
 typedef struct CvgApplyPace
 {
-	CvgLagMark	latest;			/* its progress, and when that last changed */
-	CvgLagMark	newer;			/* a sample that will replace "older" */
-	CvgLagMark	older;			/* the rate is measured from this sample until now */
+	CvgLagSample latest;		/* its progress, and when that last changed */
+	CvgLagSample newer;			/* a sample that will replace "older" */
+	CvgLagSample older;			/* the rate is measured from this sample until now */
 	bool		behind;			/* its lag has exceeded the setting, and not halved since */
 } CvgApplyPace;
 
@@ -66,10 +66,10 @@ typedef enum CvgLagRoute
  * Add a sample of our latest commit.  Samples up to the seq "everywhere", which all members have
  * applied, are removed.  If there is still no room, the least useful one goes too.
  */
-extern void cvg_commit_times_add(CvgCommitTimes *times, CvgLagMark latest, int64 everywhere);
+extern void cvg_commit_times_add(CvgCommitTimes *times, CvgLagSample latest, int64 everywhere);
 
 /* Add a sample of a member's progress. */
-extern void cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag);
+extern void cvg_apply_pace_add(CvgApplyPace *pace, CvgLagSample progress, int64 max_lag);
 
 /*
  * Return the lag of a member, for cvg_lag_pause(), and update pace->behind.  Returns 0 if

@@ -329,8 +329,8 @@ cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 
-	/* if a peer has entries that we have lost (claimed_seq), we try again under a new replica id */
-	if (cvg_join_state(db) == CVG_JOIN_COPYING && cvg_db_past(db)->claimed_seq == 0)
+	/* if a peer has entries that we have lost (lost_seq), we try again under a new replica id */
+	if (cvg_join_state(db) == CVG_JOIN_COPYING && cvg_db_past(db)->lost_seq == 0)
 	{
 		if (cvg_db_join(db)->keeps_rows)
 			cvg_db_join(db)->faults++;

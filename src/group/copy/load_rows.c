@@ -6,7 +6,7 @@
  * loaders.c calls this file during a join; join_steps.h describes the exported functions.  The rows
  * of a first copy are all from one snapshot of the peer, so they cannot conflict, and nothing is
  * looked up.  No index entries are made.  The indexes are marked invalid with the first rows, so
- * that no query uses them; that mark also says, after a crash, which are still to be built.  Nobody
+ * that no query uses them; that flag also says, after a crash, which are still to be built.  Nobody
  * else writes, since the node is joining.
  *
  * Whatever is unusual is left to replication/apply: a table with other columns, or with triggers

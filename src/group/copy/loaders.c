@@ -4,20 +4,20 @@
  *	  Loading the tables of a joining node, by the receiver and the workers that help it.
  *
  * join_copy.c calls cvg_load_tables() in the receiver, which may start workers.  Each of these
- * *loaders* has its own connection to the peer.  A loader claims a *batch*: the largest table that
- * no other loader has, or several small ones.  It asks for their rows (send_tables.c), and builds
- * their indexes.  The rows up to a mark are committed together with the table's position, and each
- * index is committed by itself.
+ * *loaders* has its own connection to the peer.  A loader reserves a *batch*: the largest table
+ * that no other loader has, or several small ones.  It asks for their rows (send_tables.c), and
+ * builds their indexes.  The rows up to a resume point are committed together with the table's
+ * position, and each index is committed by itself.
  *
- * A claim is an advisory session lock, so it ends with its process.  Workers do not depend on the
- * receiver, which exits whenever its connection breaks: an index that takes an hour is still
+ * A reservation is an advisory session lock, so it ends with its process.  Workers do not depend on
+ * the receiver, which exits whenever its connection breaks: an index that takes an hour is still
  * finished.  If a worker fails, the receiver takes over its tables.
  *
  * A table that cannot be loaded in bulk is *spooled*.  Only the receiver writes rows to the spool;
  * the row states that wait there belong to load_states.c.
  *
  * The peer's messages begin with a letter: 'D' has a descriptor, 'H' begins a table, 'R' has rows,
- * and 'M' is a mark.
+ * and 'M' is a resume point.
  *
  *-------------------------------------------------------------------------
  */
@@ -65,11 +65,11 @@
  * What an advisory lock stands for: a table, or the number of a worker.  It is the tag's last
  * field.
  */
-typedef enum ClaimKind
+typedef enum LockKind
 {
-	CLAIM_TABLE = 1001,
-	CLAIM_WORKER
-} ClaimKind;
+	LOCK_OF_TABLE = 1001,
+	LOCK_OF_WORKER
+} LockKind;
 
 /* A descriptor that the peer has sent in the current answer. */
 typedef struct PeerDescriptor
@@ -91,13 +91,13 @@ typedef struct Loader
 	MemoryContext message_mcxt;
 	CvgDecompressor decompressor;
 
-	List	   *batch;			/* CvgCopiedTable *: the claimed tables */
+	List	   *batch;			/* CvgCopiedTable *: the reserved tables */
 	List	   *descriptors;	/* PeerDescriptor * */
 	CvgCopiedTable *table;		/* being loaded or indexed; or NULL */
 	const PeerDescriptor *described;	/* the peer's descriptor of that table */
 	bool		differs;		/* our table does not match that descriptor */
 
-	/* since the last mark */
+	/* since the last resume point */
 	bool		in_transaction;
 	CvgLoad    *load;
 	int64		rows;
@@ -105,13 +105,13 @@ typedef struct Loader
 } Loader;
 
 /* ----------------------------------------------------------------
- *		Claims
+ *		Reservations
  * ----------------------------------------------------------------
  */
 
 /* Return the advisory lock tag for a table id or a worker number. */
 static LOCKTAG
-claim_tag(ClaimKind kind, uint64 number)
+lock_tag(LockKind kind, uint64 number)
 {
 	LOCKTAG		tag;
 
@@ -121,18 +121,18 @@ claim_tag(ClaimKind kind, uint64 number)
 
 /* Try to take the session lock for a table or a worker number.  Returns false if it is taken. */
 static bool
-try_claim(ClaimKind kind, uint64 number)
+try_lock(LockKind kind, uint64 number)
 {
-	LOCKTAG		tag = claim_tag(kind, number);
+	LOCKTAG		tag = lock_tag(kind, number);
 
 	return LockAcquire(&tag, ExclusiveLock, true, true) != LOCKACQUIRE_NOT_AVAIL;
 }
 
-/* Release a lock of try_claim(). */
+/* Release a lock of try_lock(). */
 static void
-release_claim(ClaimKind kind, uint64 number)
+release_lock(LockKind kind, uint64 number)
 {
-	LOCKTAG		tag = claim_tag(kind, number);
+	LOCKTAG		tag = lock_tag(kind, number);
 
 	(void) LockRelease(&tag, ExclusiveLock, true);
 }
@@ -145,22 +145,22 @@ has_work_for(const Loader *l, const CvgCopiedTable *table)
 }
 
 /*
- * Add a table to the batch, and return its size.  Returns 0 if another process has claimed the
+ * Add a table to the batch, and return its size.  Returns 0 if another process has reserved the
  * table, or if this loader has nothing to do for it.
  */
 static int64
-claim_table(Loader *l, uint64 id)
+reserve_table(Loader *l, uint64 id)
 {
 	CvgCopiedTable *table;
 
-	if (!try_claim(CLAIM_TABLE, id))
+	if (!try_lock(LOCK_OF_TABLE, id))
 		return 0;
 	cvg_sql_begin();
 	MemoryContextSwitchTo(l->batch_mcxt);
 	table = cvg_copied_table_read(id);
 	if (!has_work_for(l, table))
 	{
-		release_claim(CLAIM_TABLE, id);
+		release_lock(LOCK_OF_TABLE, id);
 		table = NULL;
 	}
 	else
@@ -183,7 +183,7 @@ release_batch(Loader *l)
 		if (OidIsValid(table->relid))
 			UnlockRelationIdForSession(&(LockRelId) {table->relid, MyDatabaseId},
 									   ShareUpdateExclusiveLock);
-		release_claim(CLAIM_TABLE, table->leaf.id);
+		release_lock(LOCK_OF_TABLE, table->leaf.id);
 	}
 	l->batch = l->descriptors = NIL;
 	MemoryContextReset(l->batch_mcxt);
@@ -358,22 +358,24 @@ take_rows(Loader *l, CvgSlice message, CvgReader *r)
 	l->bytes += message.len;
 }
 
-/* Handle an 'M' message: commit the rows since the last mark, with the position after them. */
+/*
+ * Handle an 'M' message: commit the rows since the last resume point, with the position after them.
+ */
 static void
-take_mark(Loader *l, CvgReader *r)
+take_resume_point(Loader *l, CvgReader *r)
 {
-	CvgCopyMark mark = cvg_get_mark(r);
-	CvgCopiedTable *table = table_of(l, mark.position.id);
+	CvgResumePoint point = cvg_get_resume_point(r);
+	CvgCopiedTable *table = table_of(l, point.position.id);
 
 	check_form(l, r,
-			   table != NULL && l->table == (mark.outcome == CVG_COPY_REFUSED ? NULL : table));
+			   table != NULL && l->table == (point.outcome == CVG_COPY_REFUSED ? NULL : table));
 	need_transaction(l);
 	if (l->load != NULL)
 		cvg_load_end(l->load);
-	table->position = mark.position;
-	table->work_done = (int64) ((double) table->leaf.bytes * mark.share / CVG_COPY_WHOLE);
-	table->complete = mark.outcome == CVG_COPY_COMPLETE;
-	if (mark.outcome != CVG_COPY_GOES_ON)
+	table->position = point.position;
+	table->work_done = (int64) ((double) table->leaf.bytes * point.share / CVG_COPY_WHOLE);
+	table->complete = point.outcome == CVG_COPY_COMPLETE;
+	if (point.outcome != CVG_COPY_GOES_ON)
 	{
 		table->stage = CVG_TABLE_INDEXES;
 		l->table = NULL;
@@ -417,8 +419,8 @@ receive_batch(Loader *l)
 
 		if (letter == CVG_MESSAGE_ROWS)
 			take_rows(l, message, &r);
-		else if (letter == CVG_MESSAGE_MARK)
-			take_mark(l, &r);
+		else if (letter == CVG_MESSAGE_RESUME)
+			take_resume_point(l, &r);
 		else if (letter == CVG_MESSAGE_DESCRIPTOR)
 			take_descriptor(l, message);
 		else if (letter == CVG_MESSAGE_TABLE_HEAD)
@@ -508,8 +510,8 @@ give_up_table(Loader *l, const ErrorData *error)
 }
 
 /*
- * Finish the claimed tables and release them.  If a row or definition does not fit here, switch its
- * table to the spool; all errors are raised.  mcxt must outlive a transaction.
+ * Finish the reserved tables and release them.  If a row or definition does not fit here, switch
+ * its table to the spool; all errors are raised.  mcxt must outlive a transaction.
  */
 static void
 run_batch(Loader *l, MemoryContext mcxt)
@@ -549,7 +551,7 @@ unfinished_tables(int64 *bytes)
 	return tables;
 }
 
-/* Finish each table that no other loader has claimed.  Returns false if all were done before. */
+/* Finish each table that no other loader has reserved.  Returns false if all were done before. */
 static bool
 load_round(Loader *l)
 {
@@ -566,7 +568,7 @@ load_round(Loader *l)
 	foreach_ptr(CvgCopiedTable, table, tables)
 	{
 		if (has_work_for(l, table))
-			bytes += claim_table(l, table->leaf.id);
+			bytes += reserve_table(l, table->leaf.id);
 		if (list_length(l->batch) < BATCH_TABLES &&
 			bytes <= Min(BATCH_BYTES, Max(BATCH_MIN_BYTES, total / BATCH_SHARE)))
 			continue;
@@ -642,7 +644,7 @@ cvg_loader_main(Datum arg)
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(true);
 	db = cvg_db_find(MyDatabaseId);
-	if (db == NULL || !try_claim(CLAIM_WORKER, which.slot))
+	if (db == NULL || !try_lock(LOCK_OF_WORKER, which.slot))
 		proc_exit(0);
 	cvg_sql_begin();
 	MemoryContextSwitchTo(TopMemoryContext);
@@ -688,9 +690,9 @@ cvg_loaders_await(void)
 {
 	for (int i = 0; i < MAX_WORKERS; i++)
 	{
-		while (!try_claim(CLAIM_WORKER, i))
+		while (!try_lock(LOCK_OF_WORKER, i))
 			(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_TRANSFER);
-		release_claim(CLAIM_WORKER, i);
+		release_lock(LOCK_OF_WORKER, i);
 	}
 }
 

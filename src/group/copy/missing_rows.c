@@ -325,7 +325,7 @@ begin_sort(Answer *a)
 static bool
 was_sent_ahead(Answer *a, const CvgScannedRow *row)
 {
-	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
+	return row->location == CVG_ROW_LIVE && a->ncomplete > 0 &&
 		!list_member_oid(a->whole, row->info->rootid) &&
 		bsearch(&row->info->relid, a->complete, a->ncomplete, sizeof(Oid), oid_cmp) != NULL &&
 		cvg_copy_was_sent_ahead(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
@@ -339,7 +339,7 @@ was_sent_ahead(Answer *a, const CvgScannedRow *row)
 static int
 letter_of(const Answer *a, const CvgScannedRow *row)
 {
-	if (!a->req.extended || row->place != CVG_ROW_LIVE)
+	if (!a->req.extended || row->location != CVG_ROW_LIVE)
 		return CVG_MESSAGE_ROWS;
 	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
 }
@@ -352,7 +352,7 @@ static void
 sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 {
 	CvgOnDelete policy = row->info->desc->on_delete;
-	bool		dead = row->place == CVG_ROW_TOMBSTONE;
+	bool		dead = row->location == CVG_ROW_TOMBSTONE;
 
 	/* discarding a quarantined row is no write, so no clock says whether the peer knows of it */
 	bool		discarded = dead && cvg_rowstate_alive(row->state, policy);

@@ -115,7 +115,7 @@ counted_in(CvgCensus *census, const CvgScannedRow *row)
 {
 	CensusTable *table = hash_search(census->tables, &row->info->rootid, HASH_FIND, NULL);
 
-	if (table == NULL || row->place == CVG_ROW_TOMBSTONE ||
+	if (table == NULL || row->location == CVG_ROW_TOMBSTONE ||
 		!cvg_tally_counts(row->state, census->replica_id,
 						  census->requesting ? PG_INT64_MAX : table->tally.born_until))
 		return NULL;
@@ -316,7 +316,7 @@ cvg_census_count(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row)
 
 	if (table == NULL)
 		return;
-	if (row->place != CVG_ROW_LIVE && !has_key_form(table, scan))
+	if (row->location != CVG_ROW_LIVE && !has_key_form(table, scan))
 		table->doubtful = true;
 	hash = hash_row(census, table, scan, row);
 	if (!census->listing)
@@ -453,7 +453,7 @@ is_deleted(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row, CvgSli
 	return table != NULL && has_key_form(table, scan) &&
 		cvg_tally_removes(&table->tally, &census->theirs, hash_row(census, table, scan, row),
 						  row->state, stable) &&
-		(row->place != CVG_ROW_LIVE || list_member_oid(table->partitions, row->info->relid));
+		(row->location != CVG_ROW_LIVE || list_member_oid(table->partitions, row->info->relid));
 }
 
 /* Append a change that deletes the current row of a scan. */

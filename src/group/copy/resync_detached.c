@@ -62,11 +62,11 @@ keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 	/* that has removed a state that is kept outside the table; a detached row still needs it */
 	if (rel->state_attnum == 0)
 	{
-		CvgStateEntry entry;
+		CvgStateLookup lookup;
 
 		CommandCounterIncrement();
-		cvg_state_find(rel, &key, NULL, &entry);
-		cvg_state_write(rel, &key, &entry, state);
+		cvg_state_find(rel, &key, NULL, &lookup);
+		cvg_state_write(rel, &key, &lookup, state);
 	}
 	return true;
 }

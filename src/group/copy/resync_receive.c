@@ -119,7 +119,7 @@ take_start(Transfer *t, CvgSlice message)
 {
 	CvgResync  *rs = t->rs;
 	MemoryContext old = MemoryContextSwitchTo(rs->mcxt);
-	int64		claimed;
+	int64		lost_seq;
 
 	t->row->start = cvg_slice_copy(message);
 	MemoryContextSwitchTo(old);
@@ -127,7 +127,7 @@ take_start(Transfer *t, CvgSlice message)
 					  "start of its rows");
 
 	/* does the peer have entries of ours that we have lost, as after a restore? */
-	if (cvg_note_claim(rs->db, t->start.progress, &claimed))
+	if (cvg_note_claim(rs->db, t->start.progress, &lost_seq))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("resync with peer \"%s\" is waiting for this node to switch to a new "

@@ -178,15 +178,15 @@ typedef struct Removal
 void
 cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgKey		key;
 
 	Assert(ActiveSnapshotSet());
 	if (rel->state_attnum == 0)
 	{
 		cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-		cvg_state_find(rel, &key, NULL, &entry);
-		cvg_state_delete(rel, &key, &entry);
+		cvg_state_find(rel, &key, NULL, &lookup);
+		cvg_state_delete(rel, &key, &lookup);
 	}
 	simple_table_tuple_delete(relation, &slot->tts_tid, GetActiveSnapshot());
 	cvg_repack_log(relation, slot, NULL);

@@ -5,12 +5,13 @@
  *
  * The loaders of a joining node call this function (loaders.c).  core/copy/bulk_copy.h has the
  * rules and the messages.  Only the tables of the request are locked, and nothing is kept from one
- * call to the next, so the peer can go on after any mark, whatever has happened here meanwhile.
+ * call to the next, so the peer can go on after any resume point, whatever has happened here
+ * meanwhile.
  *
- * Each message begins with a letter: 'H' begins a table, 'R' has rows, 'M' is a mark, and 'Z' ends
- * the answer.
+ * Each message begins with a letter: 'H' begins a table, 'R' has rows, 'M' is a resume point, and
+ * 'Z' ends the answer.
  *
- * A *mark* has the position in a table from which a copy can go on.
+ * A *resume point* has the position in a table from which a copy can go on.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +35,12 @@
 /* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)
 
-/* A mark follows so many bytes, or so many rows that were read.  A broken link loses that much. */
-#define MARK_BYTES		(512 * 1024)
-#define MARK_ROWS		100000
+/*
+ * A resume point follows so many bytes, or so many rows that were read.  A broken link loses that
+ * much.
+ */
+#define RESUME_BYTES	(512 * 1024)
+#define RESUME_ROWS		100000
 
 /*
  * A position in a table is a TID as one number: the offset in these low bits, the block above them.
@@ -61,20 +65,23 @@ typedef struct Sender
 	CvgCopyPosition position;
 	BlockNumber nblocks;
 	uint64		descriptor;
-	int64		bytes;			/* queued since the last mark */
-	int			rows;			/* read since the last mark */
+	int64		bytes;			/* queued since the last resume point */
+	int			rows;			/* read since the last resume point */
 } Sender;
 
-/* Queue a mark with the position in the current table, and the share of its pages that was read. */
+/*
+ * Queue a resume point with the position in the current table, and the share of its pages that was
+ * read.
+ */
 static void
-queue_mark(Sender *s, CvgCopyOutcome outcome)
+queue_resume_point(Sender *s, CvgCopyOutcome outcome)
 {
-	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_MARK);
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_RESUME);
 	int64		block = Min(s->position.row >> OFFSET_BITS, s->nblocks);
 	int			share = outcome != CVG_COPY_GOES_ON ? CVG_COPY_WHOLE :
 		(int) (block * CVG_COPY_WHOLE / Max(s->nblocks, 1));
 
-	cvg_put_mark(&buf, &(CvgCopyMark) {s->position, outcome, share});
+	cvg_put_resume_point(&buf, &(CvgResumePoint) {s->position, outcome, share});
 	cvg_message_put(&s->ready, &buf);
 	s->bytes = s->rows = 0;
 }
@@ -98,7 +105,7 @@ open_table(Oid relid)
 /*
  * Queue the descriptor and the 'H' message of a requested table, and begin to scan it at the
  * requested position, or at the start if it has been rewritten.  A table that cannot be sent gets
- * only a mark that refuses it.
+ * only a resume point that refuses it.
  */
 static void
 begin_table(Sender *s, const CvgCopyPosition *wanted)
@@ -112,7 +119,7 @@ begin_table(Sender *s, const CvgCopyPosition *wanted)
 	s->position = *wanted;
 	if (rel == NULL)
 	{
-		queue_mark(s, CVG_COPY_REFUSED);
+		queue_resume_point(s, CVG_COPY_REFUSED);
 		return;
 	}
 	s->position.file = (uint64) rel->rd_rel->reltablespace << 32 | rel->rd_rel->relfilenode;
@@ -133,7 +140,10 @@ begin_table(Sender *s, const CvgCopyPosition *wanted)
 	relation_close(rel, NoLock);
 }
 
-/* Queue a message with the next settled rows of the current table, and a mark if one is due. */
+/*
+ * Queue a message with the next settled rows of the current table, and a resume point if one is
+ * due.
+ */
 static void
 queue_rows(Sender *s)
 {
@@ -143,25 +153,25 @@ queue_rows(Sender *s)
 
 	cvg_put_u64(&buf, s->descriptor);
 	empty = buf.len;
-	while (buf.len < MESSAGE_BYTES && s->rows < MARK_ROWS &&
+	while (buf.len < MESSAGE_BYTES && s->rows < RESUME_ROWS &&
 		   (more = cvg_row_scan_next(s->scan) != NULL))
 	{
 		ItemPointer tid = &cvg_row_scan_tuple(s->scan)->t_self;
-		int64		place = (int64) ItemPointerGetBlockNumber(tid) << OFFSET_BITS |
+		int64		row_number = (int64) ItemPointerGetBlockNumber(tid) << OFFSET_BITS |
 			ItemPointerGetOffsetNumber(tid);
 
 		s->rows++;
-		if (place < s->position.row)
+		if (row_number < s->position.row)
 			continue;
-		s->position.row = place + 1;
+		s->position.row = row_number + 1;
 		if (cvg_send_is_settled(s->scan, &s->basis, s->next_xid))
 			cvg_row_scan_put_insert(s->scan, &buf);
 	}
 	s->bytes += buf.len;
 	if (buf.len > empty)
 		cvg_message_put(&s->ready, &buf);
-	if (!more || s->bytes >= MARK_BYTES || s->rows >= MARK_ROWS)
-		queue_mark(s, more ? CVG_COPY_GOES_ON : CVG_COPY_COMPLETE);
+	if (!more || s->bytes >= RESUME_BYTES || s->rows >= RESUME_ROWS)
+		queue_resume_point(s, more ? CVG_COPY_GOES_ON : CVG_COPY_COMPLETE);
 	if (!more)
 		s->scan = NULL;
 }
@@ -236,7 +246,7 @@ queue_next(Sender *s)
 
 	Assert(s->snapshot != NULL);
 
-	/* the peer commits at a mark, which must not wait here while we read on */
+	/* the peer commits at a resume point, which must not wait here while we read on */
 	if (s->rows == 0)
 		cvg_requester->flush();
 	if (s->scan != NULL)

@@ -330,14 +330,14 @@ queue_rows(Copy *copy)
 	while (buf.len < MESSAGE_BYTES && (row = cvg_row_scan_next(copy->rows)) != NULL)
 	{
 		/* skip a tombstone that the stable clock covers, or that of a discarded quarantined row */
-		if (row->place == CVG_ROW_TOMBSTONE &&
+		if (row->location == CVG_ROW_TOMBSTONE &&
 			!cvg_newcomer_needs(&copy->start, row->state, row->info->desc->on_delete))
 			continue;
-		if (row->descriptor != descriptor || live != (row->place == CVG_ROW_LIVE))
+		if (row->descriptor != descriptor || live != (row->location == CVG_ROW_LIVE))
 		{
 			end_rows(copy, &buf);
 			descriptor = row->descriptor;
-			live = row->place == CVG_ROW_LIVE;
+			live = row->location == CVG_ROW_LIVE;
 			cvg_message_put_described(&copy->ready, row->info, descriptor);
 			if (live)
 			{

@@ -281,52 +281,54 @@ CVG_FUNCTION(vote)
  * ----------------------------------------------------------------
  */
 
-/* The mark: what this node had applied at one time.  The bids that it covers are forgotten next. */
+/*
+ * The cutoff: what this node had applied at one time.  The bids that it covers are forgotten next.
+ */
 static struct
 {
 	TimestampTz at;				/* 0: none */
 	CvgSlice	stamps;			/* writes up to these stamps were applied */
 	CvgSlice	entries;		/* they are in entries up to these */
 	MemoryContext mcxt;			/* holds both */
-}			mark;
+}			cutoff;
 
-/* Set the mark to what this node has applied now.  A witness goes by the members' reports. */
+/* Set the cutoff to what this node has applied now.  A witness goes by the members' reports. */
 static void
-set_mark(CvgDb *db)
+set_cutoff(CvgDb *db)
 {
 	MemoryContext old;
 
-	if (mark.mcxt == NULL)
-		mark.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids",
+	if (cutoff.mcxt == NULL)
+		cutoff.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids",
 										  ALLOCSET_SMALL_SIZES);
-	mark.at = 0;
-	MemoryContextReset(mark.mcxt);
-	old = MemoryContextSwitchTo(mark.mcxt);
-	mark.stamps = cvg_visible_clock(db);
-	mark.entries = cvg_progress_clock(db);
+	cutoff.at = 0;
+	MemoryContextReset(cutoff.mcxt);
+	old = MemoryContextSwitchTo(cutoff.mcxt);
+	cutoff.stamps = cvg_visible_clock(db);
+	cutoff.entries = cvg_progress_clock(db);
 	if (cvg_standing(db)->witness)
-		cvg_witness_clocks(db, &mark.stamps, &mark.entries);
-	mark.at = GetCurrentTimestamp();
+		cvg_witness_clocks(db, &cutoff.stamps, &cutoff.entries);
+	cutoff.at = GetCurrentTimestamp();
 	MemoryContextSwitchTo(old);
 }
 
-/* Have all members applied the entries up to the mark?  Takes CvgDb.lock. */
+/* Have all members applied the entries up to the cutoff?  Takes CvgDb.lock. */
 static bool
-all_reached_mark(CvgDb *db)
+all_reached_cutoff(CvgDb *db)
 {
 	bool		all = true;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
 		all = !cvg_member_counts(&cvg_db_members(db)->slots[i]) ||
-			cvg_clock_is_there(db, &cvg_db_members(db)->slots[i], mark.entries);
+			cvg_clock_is_there(db, &cvg_db_members(db)->slots[i], cutoff.entries);
 	LWLockRelease(&db->lock);
 	return all;
 }
 
 /*
- * Delete the bids that the mark covers.  First commit the record that later bidders need the mark's
- * entries in their place.
+ * Delete the bids that the cutoff covers.  First commit the record that later bidders need the
+ * cutoff's entries in their place.
  */
 static void
 forget_bids(CvgDb *db)
@@ -336,21 +338,21 @@ forget_bids(CvgDb *db)
 	CvgBid	   *oldest;
 	int			n;
 
-	Assert(mark.at != 0);
+	Assert(cutoff.at != 0);
 	cvg_sql_begin();
 	n = cvg_installed(CVG_CAP_BIDS) ? cvg_bids_oldest(&oldest) : 0;
 	if (n > 0)
 	{
 		cvg_votes_lock();
 		self = voter_self(db);
-		cvg_vote_forget(&self, &store, mark.entries);
+		cvg_vote_forget(&self, &store, cutoff.entries);
 		cvg_sql_end();
 		cvg_sql_begin();
 		n = cvg_bids_oldest(&oldest);
 	}
 	for (int i = 0; i < n; i++)
 		cvg_bids_drop(oldest[i].replica_id,
-					  cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
+					  cvg_vclock_get(cutoff.stamps, cvg_slice_cstring(oldest[i].replica_id)));
 	cvg_sql_end();
 }
 
@@ -358,11 +360,11 @@ void
 cvg_bids_tend(CvgDb *db)
 {
 	Assert(!IsTransactionOrTransactionBlock());
-	if (mark.at != 0 && !all_reached_mark(db) &&
-		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(),
+	if (cutoff.at != 0 && !all_reached_cutoff(db) &&
+		!TimestampDifferenceExceeds(cutoff.at, GetCurrentTimestamp(),
 									Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
 		return;
-	if (mark.at != 0)
+	if (cutoff.at != 0)
 		forget_bids(db);
-	set_mark(db);
+	set_cutoff(db);
 }

@@ -11,7 +11,7 @@
  * A session that timed out or disconnected may have won a lease without knowing it.  So a lease is
  * "in doubt" from when we propose ourselves as its holder until this node has taken it.  Whenever
  * a lease is in doubt, this node does not hold it, and nobody asks for it, a job without a question
- * releases it, for as long as that takes.  The mark is in shared memory, and outlives this process.
+ * releases it, for as long as that takes.  The flag is in shared memory, and outlives this process.
  *
  * The time that it takes to connect to a voter that is known to be up does not count against a
  * question's timeout.  Otherwise the first question over a slow network link would always fail.
@@ -564,7 +564,7 @@ ask_target(CvgDb *db, Job *job, int target, bool ourselves)
 	CvgVoterCall call = {job, target, job->ask->turn};
 	CvgBuf		request;
 
-	if (cvg_ask_claims_lease(job->ask))
+	if (cvg_ask_requests_lease(job->ask))
 		cvg_own_lease_doubt(job->ask->name + 1, true);
 	if (!ourselves)
 		return cvg_voter_links_ask(links, job->ask, target, job);

@@ -22,17 +22,17 @@ List *
 cvg_contacts_add(List *contacts, const char *name, const char *conninfo)
 {
 	CvgContact *added = palloc0_object(CvgContact);
-	int			place = 0;
+	int			position = 0;
 
 	foreach_ptr(CvgContact, contact, contacts)
 	{
 		if (strcmp(contact->name, name) == 0)
 			return contacts;
-		place += strcmp(contact->name, name) < 0;
+		position += strcmp(contact->name, name) < 0;
 	}
 	added->name = pstrdup(name);
 	added->conninfo = pstrdup(conninfo);
-	return list_insert_nth(contacts, place, added);
+	return list_insert_nth(contacts, position, added);
 }
 
 List *

@@ -146,19 +146,19 @@ static List *
 grant_schemas_early(List *statements)
 {
 	List	   *result = NIL;
-	int			place = 0;
+	int			position = 0;
 
 	foreach_ptr(Statement, statement, statements)
 	{
 		Node	   *tree = statement->tree;
 
 		if (IsA(tree, GrantStmt) && ((GrantStmt *) tree)->objtype == OBJECT_SCHEMA)
-			result = list_insert_nth(result, place++, statement);
+			result = list_insert_nth(result, position++, statement);
 		else
 			result = lappend(result, statement);
 		if (IsA(tree, CreateSchemaStmt) || IsA(tree, CreateExtensionStmt) ||
 			(IsA(tree, AlterOwnerStmt) && ((AlterOwnerStmt *) tree)->objectType == OBJECT_SCHEMA))
-			place = list_length(result);
+			position = list_length(result);
 	}
 	return result;
 }

@@ -7,11 +7,11 @@
  * now and then.  In its rounds, each node does this:
  *
  * - It finds the stamp up to which all members have had every command for converge.max_hint_age.
- *   It remembers that stamp as the *mark*, together with the writes that it has applied by now.
+ *   It remembers that stamp as the *cutoff*, together with the writes that it has applied by now.
  * - At a later round, once all members have those writes too, it removes its local data about
- *   tables that were dropped up to the mark.  Then it *consents* to forgetting up to the mark, or
- *   up to the first command that has failed or is pending here.  To do so it replaces its note of
- *   the kind "forgetting".
+ *   tables that were dropped up to the cutoff.  Then it *consents* to forgetting up to the cutoff,
+ *   or up to the first command that has failed or is pending here.  To do so it replaces its note
+ *   of the kind "forgetting".
  * - The member whose name sorts first deletes the void steps up to the lowest consent, and the
  *   outdated notes about tables.  Its own note says how far it has got.
  * - All members remove what they have recorded locally about the deleted rows.
@@ -58,10 +58,10 @@
 static struct
 {
 	CvgStamp	until;			/* migrations up to this stamp are old enough; 0: there is no
-								 * mark */
+								 * cutoff */
 	CvgSlice	applied;		/* vector clock of the writes that we had then; in
 								 * TopMemoryContext */
-}			mark;
+}			cutoff;
 
 /* A summary of the members' notes of the kind "forgetting". */
 typedef struct Consents
@@ -176,18 +176,18 @@ oldest_unfinished(void)
 	return oldest;
 }
 
-/* Replace the mark with one for the present moment. */
+/* Replace the cutoff with one for the present moment. */
 static void
-set_mark(CvgDb *db)
+set_cutoff(CvgDb *db)
 {
 	CvgStamp	until = old_until(db);
 	CvgSlice	applied = cvg_visible_clock(db);
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
-	if (mark.applied.data != NULL)
-		pfree(unconstify(uint8 *, mark.applied.data));
-	mark.applied = cvg_slice_copy(applied);
-	mark.until = until;
+	if (cutoff.applied.data != NULL)
+		pfree(unconstify(uint8 *, cutoff.applied.data));
+	cutoff.applied = cvg_slice_copy(applied);
+	cutoff.until = until;
 	MemoryContextSwitchTo(old);
 }
 
@@ -267,18 +267,18 @@ forget_tables(CvgStamp until)
 }
 
 /*
- * Remove our local data about dropped tables, and raise our consent in c->own towards the mark, by
- * one batch of records at most.  Returns false, with the consent unchanged, if it would cover no
+ * Remove our local data about dropped tables, and raise our consent in c->own towards the cutoff,
+ * by one batch of records at most.  Returns false, with the consent unchanged, if it would cover no
  * further note.  Sets *more if the batch was full.
  */
 static bool
 raise_consent(CvgDb *db, Consents *c, bool *more)
 {
-	CvgStamp	until = Min(mark.until, oldest_unfinished() - 1);
+	CvgStamp	until = Min(cutoff.until, oldest_unfinished() - 1);
 	CvgStamp	before = c->own.forgetting.until;
 	List	   *batch = cvg_records_of_rows(cvg_record_rows_between(before, until, BATCH));
 
-	Assert(mark.until != 0);
+	Assert(cutoff.until != 0);
 	*more = list_length(batch) >= BATCH;
 	if (*more)
 		until = ((CvgMigration *) llast(batch))->stamp;
@@ -420,14 +420,14 @@ takes_part(CvgDb *db)
 static bool
 run_round(CvgDb *db, CvgStamp *done)
 {
-	bool		is_ripe = mark.until != 0 && cvg_clock_is_everywhere(db, mark.applied);
+	bool		is_ripe = cutoff.until != 0 && cvg_clock_is_everywhere(db, cutoff.applied);
 	Consents	c = read_consents(db);
 	bool		more = false;
 	bool		has_news = is_ripe && raise_consent(db, &c, &more);
 
 	Assert(IsTransactionState());
-	if ((is_ripe && !more) || mark.until == 0)
-		set_mark(db);
+	if ((is_ripe && !more) || cutoff.until == 0)
+		set_cutoff(db);
 	if (c.is_first && c.done < c.lowest)
 	{
 		delete_batch(&c);

@@ -501,7 +501,7 @@ check_claims(Manager *m)
 	bool		past_lost;
 
 	LWLockAcquire(&m->db->lock, LW_SHARED);
-	past_lost = cvg_db_past(m->db)->claimed_seq > 0;
+	past_lost = cvg_db_past(m->db)->lost_seq > 0;
 	LWLockRelease(&m->db->lock);
 	if (!past_lost)
 		return;

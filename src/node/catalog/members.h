@@ -4,8 +4,7 @@
  *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
  * - members: the nodes of the group that we have heard of.
- * - former_members: their former replica ids, under which they may yet come back.  A replica id is
- *   the name under which a node writes; it takes a new one when it is restored or promoted.
+ * - former_members: their former replica ids, under which they may yet come back.
  * - peer_state: which peers (nodes that we connect to) are paused.
  * - peer_facts: the "facts" of each peer, a JSON description of its tables and settings.
  *

@@ -25,14 +25,14 @@
  * The server and database in which the row of converge.node was written.  A difference from the
  * present ones reveals a restore or a copy.
  */
-typedef struct CvgNodePlace
+typedef struct CvgNodeHome
 {
 	int64		system_identifier;
 	int32		timeline;
 	Oid			database_oid;
 	int64		file_id;		/* the inode of pg_control, which changes when the files are
 								 * copied */
-} CvgNodePlace;
+} CvgNodeHome;
 
 /* The row of converge.node. */
 typedef struct CvgNodeRow
@@ -40,7 +40,7 @@ typedef struct CvgNodeRow
 	char		replica_id[CVG_NAME_LEN];
 	char		node_name[CVG_NAME_LEN];
 	int32		origin;			/* the number of replica_id in converge.origins */
-	CvgNodePlace where;
+	CvgNodeHome	where;
 	CvgStamp	stamp_ceiling;
 	int32		log_segment;	/* the segment of the change log that takes new entries */
 	CvgSlice	stable;			/* the stable clock, palloc'ed */

@@ -21,7 +21,7 @@
 typedef struct CvgOwnPast
 {
 	int64		boot_seq;		/* our last seq when this server started */
-	int64		claimed_seq;	/* smallest own seq for which a peer has an entry that we lack; 0 if
+	int64		lost_seq;		/* smallest own seq for which a peer has an entry that we lack; 0 if
 								 * no loss is known */
 	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
 	bool		renewing;		/* the manager is switching to a new replica id */

@@ -29,7 +29,8 @@ typedef struct CvgAsking
 	int64		loud_until;		/* by cvg_boot_clock(): until then our reports ask for echoes, even
 								 * if all members pull from here */
 	CvgStamp	last_number;	/* the latest result of cvg_report_number() */
-	CvgMarks	marks;			/* when our recent reports were made, to tell the age of an echo */
+	CvgStampSamples samples;			/* when our recent reports were made, to tell the age of an
+										 * echo */
 } CvgAsking;
 
 extern CvgDbArea cvg_asking_area;

@@ -80,35 +80,36 @@ cvg_turn_to_report(CvgDb *db)
  * have none.
  */
 static void
-store_turn(CvgTurnState *state, CvgTurnPlace *place, CvgSlice clock)
+store_turn(CvgTurnState *state, CvgTurnExtent *extent, CvgSlice clock)
 {
-	int			end = place->offset + place->len;
+	int			end = extent->offset + extent->len;
 
 	/* close the gap that the old turn leaves */
-	memmove(state->turns + place->offset, state->turns + end, state->turns_len - end);
-	state->turns_len -= place->len;
-	for (CvgTurnPlace *other = state->places; other < state->places + CVG_MAX_MEMBERS; other++)
-		other->offset -= other != place && other->offset >= end ? place->len : 0;
+	memmove(state->turns + extent->offset, state->turns + end, state->turns_len - end);
+	state->turns_len -= extent->len;
+	for (CvgTurnExtent *other = state->extents; other < state->extents + CVG_MAX_MEMBERS; other++)
+		other->offset -= other != extent && other->offset >= end ? extent->len : 0;
 
 	/* append the new turn */
-	place->offset = state->turns_len;
-	place->len = clock.len <= CVG_TURNS_SIZE - state->turns_len ? (int) clock.len : 0;
-	if (place->len > 0)
-		memcpy(state->turns + place->offset, clock.data, place->len);
-	state->turns_len += place->len;
+	extent->offset = state->turns_len;
+	extent->len = clock.len <= CVG_TURNS_SIZE - state->turns_len ? (int) clock.len : 0;
+	if (extent->len > 0)
+		memcpy(state->turns + extent->offset, clock.data, extent->len);
+	state->turns_len += extent->len;
 }
 
 bool
 cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const CvgTurn *turn)
 {
 	CvgTurnState *state = cvg_db_turn(db);
-	CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
-	bool		changed = !cvg_slice_eq(clock, cvg_slice(state->turns + place->offset, place->len));
+	CvgTurnExtent *extent = &state->extents[cvg_member_index(db, member)];
+	bool		changed = !cvg_slice_eq(clock,
+										cvg_slice(state->turns + extent->offset, extent->len));
 
 	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
-	place->generation = member->generation;
+	extent->generation = member->generation;
 	if (changed)
-		store_turn(state, place, clock);
+		store_turn(state, extent, clock);
 	if (turn == NULL)
 		return changed;
 	if (turn->ticket != 0)
@@ -123,11 +124,11 @@ CvgSlice
 cvg_turn_of_member(const CvgDb *db, const CvgMemberSlot *member)
 {
 	const CvgTurnState *state = cvg_db_turn(db);
-	const CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
+	const CvgTurnExtent *extent = &state->extents[cvg_member_index(db, member)];
 
 	/* if the generations differ, the slot may have gone to another member since */
-	return cvg_slice(state->turns + place->offset,
-					 place->generation == member->generation ? place->len : 0);
+	return cvg_slice(state->turns + extent->offset,
+					 extent->generation == member->generation ? extent->len : 0);
 }
 
 /*

@@ -97,12 +97,12 @@ typedef struct CvgArrivalTime
 } CvgArrivalTime;
 
 /* Where a member's turn is stored in CvgTurnState.turns. */
-typedef struct CvgTurnPlace
+typedef struct CvgTurnExtent
 {
 	int			offset;
 	int			len;
 	int64		generation;		/* of the report that the turn came with */
-} CvgTurnPlace;
+} CvgTurnExtent;
 
 /* The state of one database. */
 typedef struct CvgTurnState
@@ -131,7 +131,7 @@ typedef struct CvgTurnState
 	CvgArrivalTime	arrived[CVG_MAX_ARRIVED];	/* changed objects, and commands that were run */
 
 	/* the members' turns, still encoded (core/schema/turn_formats.h), and packed without gaps */
-	CvgTurnPlace places[CVG_MAX_MEMBERS];
+	CvgTurnExtent extents[CVG_MAX_MEMBERS];
 	int			turns_len;
 	uint8		turns[CVG_TURNS_SIZE];
 } CvgTurnState;

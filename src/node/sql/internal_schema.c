@@ -89,7 +89,7 @@ cvg_locate_internal_names(const char *sql)
 	core_yy_extra_type extra;
 	core_yyscan_t scanner;
 	core_YYSTYPE value;
-	YYLTYPE		place;
+	YYLTYPE		location;
 	StringInfoData result;
 	int			copied = 0;
 
@@ -101,17 +101,17 @@ cvg_locate_internal_names(const char *sql)
 	initStringInfo(&result);
 	scanner = scanner_init(sql, &extra, &ScanKeywords, ScanKeywordTokens);
 	extra.escape_string_warning = false;
-	while (core_yylex(&value, &place, scanner) != 0)
+	while (core_yylex(&value, &location, scanner) != 0)
 	{
 		const char *name;
 
-		if (strncmp(sql + place, prefix, strlen(prefix)) != 0)
+		if (strncmp(sql + location, prefix, strlen(prefix)) != 0)
 			continue;
-		name = sql + place + strlen(prefix);
+		name = sql + location + strlen(prefix);
 		name = pnstrdup(name, strspn(name, "abcdefghijklmnopqrstuvwxyz_"));
-		appendBinaryStringInfo(&result, sql + copied, place - copied);
+		appendBinaryStringInfo(&result, sql + copied, location - copied);
 		appendStringInfoString(&result, schema_of(name));
-		copied = place + strlen(CVG_INTERNAL_SCHEMA);
+		copied = location + strlen(CVG_INTERNAL_SCHEMA);
 	}
 	scanner_finish(scanner);
 	appendStringInfoString(&result, sql + copied);

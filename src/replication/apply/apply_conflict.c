@@ -58,7 +58,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	 * (as_it_is), or comes with a resync, has no entry, so we take the writer from its state: the
 	 * last writer of its unique columns in the first case, and of any column in the second.
 	 */
-	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica :
+	conflict.origin = w->as_it_is ? cvg_rank_in(w->target, -1, w->state).dot.replica :
 		w->ap->resyncing ? cvg_rowstate_last_dot(w->change->state).replica : w->ap->header.origin;
 	if (!w->as_it_is)
 		conflict.remote_state = w->change->state;
@@ -67,7 +67,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	conflict.key = cvg_conflict_row(w->target->rel, slot, in_key);
 
 	/* the local version is in the table, or else in a tombstone or the quarantine */
-	if (w->at.place == CVG_ROW_LIVE)
+	if (w->at.location == CVG_ROW_LIVE)
 	{
 		for (int i = 0; i < rel->desc->ncolumns; i++)
 			in_local[rel->columns[i].attnum - 1] = true;

@@ -4,7 +4,7 @@
  *	  Applying other nodes' entries: the local transaction, and each entry in it.
  *
  * This file implements most of apply.h, which shows the order of the calls.  The receiver
- * (replication/receive/intake.c), calls it for entries.  Joins and resyncs (group/copy) call it for
+ * (replication/receive/intake.c) calls it for entries.  Joins and resyncs (group/copy) call it for
  * the rows of a peer's snapshot.
  *
  * Atomicity.  All changes of an entry, its row in our log and the progress of its origin are in one

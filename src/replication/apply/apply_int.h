@@ -260,7 +260,7 @@ extern void cvg_bulk_end_changes(CvgApply *ap);
 /* Flush the batch before its tables are closed. */
 extern void cvg_bulk_close(CvgApply *ap);
 
-/* --- replication/quarantine/rows.c, claim_ages.c and contest.c --- */
+/* --- replication/quarantine/rows.c, ranks.c and contest.c --- */
 extern bool cvg_quarantine_any(CvgStore *store);
 
 /* Quarantine target->fresh; the caller has removed it from the table. */
@@ -292,7 +292,7 @@ extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
 extern bool cvg_quarantine_note_rows(CvgStore *store, CvgShelf shelf, int max, int64 *last);
 
 /* How old is a row's claim in one constraint of the target?  With rival -1: in all, which is the row's rank. */
-extern CvgRank cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state);
+extern CvgRank cvg_rank_in(const CvgTarget *target, int rival, CvgSlice state);
 
 /* Before the commit: decide which of the noted rows are visible. */
 extern void cvg_quarantine_recheck(CvgApply *ap);

@@ -185,7 +185,7 @@ slot_of(RowWork *w, bool here, bool there, bool **include)
 	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
 
 	*include = palloc0(sizeof(bool) * desc->natts);
-	if (here && w->at.place == CVG_ROW_LIVE)
+	if (here && w->at.location == CVG_ROW_LIVE)
 	{
 		slot_getallattrs(w->target->found);
 		memcpy(slot->tts_values, w->target->found->tts_values, sizeof(Datum) * desc->natts);
@@ -421,7 +421,7 @@ match_deleted_rows(RowWork *w, CvgTraces *t)
 			continue;
 		if (deleted->id != 0)
 			cvg_loss_retract(deleted->id);
-		else if (w->at.place == CVG_ROW_ABSENT)
+		else if (w->at.location == CVG_ROW_ABSENT)
 			(void) cvg_loss_record(&deleted->loss);
 		deleted->loss.relid = InvalidOid;
 		return;
@@ -775,7 +775,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 		{.relid = conflict->relid, .key = conflict->key, .local_state = conflict->local_state,
 		 .remote_state = conflict->remote_state}
 	};
-	bool		alive_here = w->at.place != CVG_ROW_TOMBSTONE;
+	bool		alive_here = w->at.location != CVG_ROW_TOMBSTONE;
 	bool		alive_there;
 
 	if (w->as_it_is || w->unreadable != NULL || !cvg_installed(CVG_CAP_LOSSES) ||
@@ -785,7 +785,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	/* the row was quarantined because another row is in its way, and not for a CHECK */
 	if (conflict->decision == CVG_CD_SET_ASIDE && !w->violation.check)
 		trace_taken_numbers(&j);
-	if (w->at.place == CVG_ROW_ABSENT || (j.here.state.len > 0 && w->order != CVG_CONCURRENT))
+	if (w->at.location == CVG_ROW_ABSENT || (j.here.state.len > 0 && w->order != CVG_CONCURRENT))
 		return;
 
 	/* a tombstone whose state is alive belongs to a row that a user has discarded */

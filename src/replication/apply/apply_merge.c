@@ -29,9 +29,9 @@ read_local_image(RowWork *w)
 	const CvgShelved *row;
 
 	w->local = (RowInput) {0};
-	if (w->at.place != CVG_ROW_TOMBSTONE && w->at.place != CVG_ROW_QUARANTINED)
+	if (w->at.location != CVG_ROW_TOMBSTONE && w->at.location != CVG_ROW_QUARANTINED)
 		return;
-	row = &w->shelved[w->at.place];
+	row = &w->shelved[w->at.location];
 	w->local = cvg_values_of_image(w->ap, w->map->store, row->state, row->image, false);
 	for (int i = 0; i < w->rel->nunits; i++)
 	{
@@ -99,7 +99,7 @@ static void
 begin_merged(RowWork *w)
 {
 	/* a live row without a state was never sent, so the arriving values replace its own */
-	bool		unknown = w->at.place == CVG_ROW_LIVE && w->at.found.state.len == 0;
+	bool		unknown = w->at.location == CVG_ROW_LIVE && w->at.found.state.len == 0;
 	int			n = w->rel->desc->ncolumns;
 
 	w->merged = NULL;
@@ -109,8 +109,8 @@ begin_merged(RowWork *w)
 	w->merged = palloc0(n * sizeof(RowMerged));
 	for (int i = 0; i < n; i++)
 	{
-		w->merged[i].known = w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_ABSENT;
-		w->merged[i].in_row = w->at.place == CVG_ROW_LIVE && !unknown && w->rel->columns[i].crdt != NULL;
+		w->merged[i].known = w->at.location == CVG_ROW_LIVE || w->at.location == CVG_ROW_ABSENT;
+		w->merged[i].in_row = w->at.location == CVG_ROW_LIVE && !unknown && w->rel->columns[i].crdt != NULL;
 		w->merged[i].changed = unknown;
 	}
 	if (w->local.map != NULL)
@@ -315,7 +315,7 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 		*out = w->kept[unit];
 		return true;
 	}
-	if (source == FROM_LOCAL && w->at.place == CVG_ROW_LIVE)
+	if (source == FROM_LOCAL && w->at.location == CVG_ROW_LIVE)
 	{
 		*out = cvg_unit_value(w->target->info, unit, w->target->found);
 		return true;
@@ -404,7 +404,7 @@ note_sources(RowWork *w, int number, CvgSlice before, const CvgRowMerge *merge)
 
 		/* nobody will send what their table lacks, and a new row has nothing of a deleted one: take the default */
 		if (in->whole && !in->map->has_unit[i] &&
-			(w->source[i] == FROM_NOWHERE || (w->sides[i] == CVG_SIDE_B && w->at.place == CVG_ROW_TOMBSTONE)))
+			(w->source[i] == FROM_NOWHERE || (w->sides[i] == CVG_SIDE_B && w->at.location == CVG_ROW_TOMBSTONE)))
 			w->source[i] = number;
 	}
 }
@@ -418,7 +418,7 @@ merged_key(RowWork *w)
 	Datum	   *keys = palloc(sizeof(Datum) * Max(desc->nkeys, 1));
 
 	memcpy(keys, w->key.values, sizeof(Datum) * desc->nkeys);
-	if (w->key_from == FROM_LOCAL && w->at.place == CVG_ROW_LIVE)
+	if (w->key_from == FROM_LOCAL && w->at.location == CVG_ROW_LIVE)
 		cvg_rel_key_values(w->target->info, w->target->found, keys);
 	for (int i = 0; i < in->ncolumns; i++)
 	{

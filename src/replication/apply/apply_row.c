@@ -38,33 +38,33 @@ work_of(CvgArrival *a)
 }
 
 static CvgShelf
-shelf_of(CvgRowPlace place)
+shelf_of(CvgRowLocation location)
 {
-	return place == CVG_ROW_TOMBSTONE ? CVG_TOMBSTONES : CVG_QUARANTINE;
+	return location == CVG_ROW_TOMBSTONE ? CVG_TOMBSTONES : CVG_QUARANTINE;
 }
 
 /* Look for a tombstone or quarantined row, and put it into w->shelved. */
 static bool
-find_shelved(RowWork *w, CvgRowPlace place, const CvgKey *key)
+find_shelved(RowWork *w, CvgRowLocation location, const CvgKey *key)
 {
-	return cvg_shelf_find(shelf_of(place), w->rel, key, NULL, &w->shelved[place]);
+	return cvg_shelf_find(shelf_of(location), w->rel, key, NULL, &w->shelved[location]);
 }
 
 static bool
-take_shelved(RowWork *w, CvgRowPlace place)
+take_shelved(RowWork *w, CvgRowLocation location)
 {
-	if (!cvg_shelf_delete(shelf_of(place), &w->shelved[place].tid))
+	if (!cvg_shelf_delete(shelf_of(location), &w->shelved[location].tid))
 		return false;
 	CommandCounterIncrement();
 	return true;
 }
 
 static void
-add(CvgArrival *a, CvgRowPlace place)
+add(CvgArrival *a, CvgRowLocation location)
 {
 	RowWork    *w = work_of(a);
 
-	cvg_values_add_image(w, w->shelved[place].state, w->shelved[place].image, false);
+	cvg_values_add_image(w, w->shelved[location].state, w->shelved[location].image, false);
 }
 
 /* Changes that arrived while this node could not read the key go into the row, too. */
@@ -79,12 +79,12 @@ take_unreadable(RowWork *w)
 	w->unreadable_taken = true;
 	key.bytes = cvg_rel_unreadable_key(store->info, w->change->key);
 	cvg_shelf_lock_quarantined(store->relid);
-	for (CvgRowPlace place = CVG_ROW_TOMBSTONE; place <= CVG_ROW_QUARANTINED; place++)
+	for (CvgRowLocation location = CVG_ROW_TOMBSTONE; location <= CVG_ROW_QUARANTINED; location++)
 	{
-		if (!find_shelved(w, place, &key) || !take_shelved(w, place) ||
-			(place == CVG_ROW_TOMBSTONE && cvg_rowstate_covered(w->shelved[place].state, w->at.stable)))
+		if (!find_shelved(w, location, &key) || !take_shelved(w, location) ||
+			(location == CVG_ROW_TOMBSTONE && cvg_rowstate_covered(w->shelved[location].state, w->at.stable)))
 			continue;
-		add(&w->at, place);
+		add(&w->at, location);
 		w->at.dug_up = true;
 	}
 }
@@ -115,34 +115,34 @@ find_live(RowWork *w)
 }
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
+find(CvgArrival *a, CvgRowLocation location, CvgFoundRow *out)
 {
 	RowWork    *w = work_of(a);
 
-	if (place == CVG_ROW_LIVE)
+	if (location == CVG_ROW_LIVE)
 	{
 		if (!find_live(w))
 			return false;
 		*out = (CvgFoundRow) {cvg_row_state(w->target), cvg_row_version(&w->target->found->tts_tid)};
 		return true;
 	}
-	if (place == CVG_ROW_QUARANTINED && !cvg_quarantine_any(w->map->store))
+	if (location == CVG_ROW_QUARANTINED && !cvg_quarantine_any(w->map->store))
 		return false;
-	if (place == CVG_ROW_QUARANTINED)
+	if (location == CVG_ROW_QUARANTINED)
 		cvg_shelf_lock_quarantined(w->map->store->relid);
-	if (!find_shelved(w, place, &w->key))
+	if (!find_shelved(w, location, &w->key))
 		return false;
-	*out = (CvgFoundRow) {w->shelved[place].state, cvg_row_version(&w->shelved[place].tid)};
+	*out = (CvgFoundRow) {w->shelved[location].state, cvg_row_version(&w->shelved[location].tid)};
 	return true;
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
+take(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row)
 {
 	RowWork    *w = work_of(a);
 
-	Assert(cvg_row_version(&w->shelved[place].tid) == row->version);
-	return take_shelved(w, place);
+	Assert(cvg_row_version(&w->shelved[location].tid) == row->version);
+	return take_shelved(w, location);
 }
 
 static void
@@ -296,18 +296,18 @@ conflict_type(RowWork *w)
 	bool		concurrent = w->order == CVG_CONCURRENT;
 	CvgOp		op = remote_op(w);
 
-	if (op == CVG_OP_INSERT && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
+	if (op == CVG_OP_INSERT && (w->at.location == CVG_ROW_LIVE || w->at.location == CVG_ROW_QUARANTINED))
 		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
-	if (op == CVG_OP_INSERT && w->at.place == CVG_ROW_ABSENT && w->at.alive && w->ap->twin_entry &&
+	if (op == CVG_OP_INSERT && w->at.location == CVG_ROW_ABSENT && w->at.alive && w->ap->twin_entry &&
 		!cvg_slice_eq(w->map->theirs->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return CVG_CT_INSERTED_TWICE;
 	if (op == CVG_OP_INSERT)
 		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
-	if (w->at.place == CVG_ROW_ABSENT)
+	if (w->at.location == CVG_ROW_ABSENT)
 		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_MISSING;
 	if (!concurrent)
 		return CVG_CT_NONE;
-	if (w->at.place == CVG_ROW_TOMBSTONE)
+	if (w->at.location == CVG_ROW_TOMBSTONE)
 		return op == CVG_OP_DELETE ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_DELETED;
 	return op == CVG_OP_DELETE ? CVG_CT_DELETE_ORIGIN_DIFFERS : CVG_CT_UPDATE_ORIGIN_DIFFERS;
 }
@@ -324,7 +324,7 @@ conflict_decision(RowWork *w)
 		return w->at.alive ? CVG_CD_KEEP_LOCAL : CVG_CD_APPLY_REMOTE;
 	if (!w->at.alive)
 		return CVG_CD_KEEP_LOCAL;
-	if (w->at.place == CVG_ROW_ABSENT || w->at.place == CVG_ROW_TOMBSTONE)
+	if (w->at.location == CVG_ROW_ABSENT || w->at.location == CVG_ROW_TOMBSTONE)
 		return CVG_CD_APPLY_REMOTE;
 	for (int i = 0; i < w->rel->nunits; i++)
 	{
@@ -380,7 +380,7 @@ keep(CvgArrival *a)
 
 	w->as_it_is = true;
 	w->state = a->found.state;
-	if (a->place != CVG_ROW_LIVE)
+	if (a->location != CVG_ROW_LIVE)
 		return;
 	ExecCopySlot(w->target->fresh, w->target->found);
 	w->target->invalid = NULL;
@@ -396,7 +396,7 @@ insert(CvgArrival *a)
 
 	if (!w->as_it_is)
 		cvg_values_fill_absent(w);
-	else if (!cvg_row_from_image(w->ap, w->map->store, w->key.bytes, w->state, w->shelved[a->place].image, &w->target))
+	else if (!cvg_row_from_image(w->ap, w->map->store, w->key.bytes, w->state, w->shelved[a->location].image, &w->target))
 		return CVG_WRITE_RETRY;
 	w->routed = w->target;
 	return cvg_row_insert(w->target, &w->violation);
@@ -420,10 +420,10 @@ static void
 bury(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
-	CvgSlice	image = w->as_it_is ? w->shelved[a->place].image : cvg_values_dead_image(w);
+	CvgSlice	image = w->as_it_is ? w->shelved[a->location].image : cvg_values_dead_image(w);
 
 	/* without the lock of a live row, others must see the tombstone at once */
-	if (a->place == CVG_ROW_LIVE)
+	if (a->location == CVG_ROW_LIVE)
 		cvg_tombstone_insert(w->rel, &w->key, w->state, image, (int64) w->ap->body.nchanges);
 	else
 		cvg_shelf_insert(CVG_TOMBSTONES, w->rel, &w->key, w->state, image, NULL, NULL);
@@ -435,7 +435,7 @@ quarantine(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 
-	if (a->place == CVG_ROW_QUARANTINED)
+	if (a->location == CVG_ROW_QUARANTINED)
 	{
 		cvg_values_fill_absent(w);
 		if (cvg_row_complete(w->target, true, &w->violation))
@@ -611,7 +611,7 @@ change_key(CvgApply *ap, CvgStore *store, CvgShelved *row, CvgSlice key)
 		return;
 	cvg_row_locate(&w->at);
 	w->shelved[CVG_ROW_QUARANTINED] = *row;
-	if (w->at.place != CVG_ROW_ABSENT)
+	if (w->at.location != CVG_ROW_ABSENT)
 		cvg_shelved_merge(&w->at, CVG_ROW_QUARANTINED);
 	else
 	{
@@ -655,7 +655,7 @@ cvg_row_settle_grave(CvgApply *ap, CvgStore *store, CvgShelved *grave)
 	w->unreadable_taken = true;
 	cvg_row_locate(&w->at);
 	w->shelved[CVG_ROW_TOMBSTONE] = *grave;
-	if (w->at.place != CVG_ROW_ABSENT && take_shelved(w, CVG_ROW_TOMBSTONE))
+	if (w->at.location != CVG_ROW_ABSENT && take_shelved(w, CVG_ROW_TOMBSTONE))
 		cvg_shelved_merge(&w->at, CVG_ROW_TOMBSTONE);
 	pfree(w);
 }

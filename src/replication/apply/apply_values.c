@@ -420,7 +420,7 @@ CvgSlice
 cvg_values_dead_image(RowWork *w)
 {
 	/* our own images refer to our descriptor: it must be in the table */
-	if (w->at.place == CVG_ROW_LIVE)
+	if (w->at.location == CVG_ROW_LIVE)
 	{
 		cvg_descriptor_store(w->target->info->desc_bytes);
 		if (!w->any_remote)
@@ -428,10 +428,10 @@ cvg_values_dead_image(RowWork *w)
 		(void) cvg_values_fill_live(w);
 		return make_image(w, w->target->fresh, NULL);
 	}
-	if (w->at.place == CVG_ROW_ABSENT && !w->any_remote)
+	if (w->at.location == CVG_ROW_ABSENT && !w->any_remote)
 		return cvg_slice(NULL, 0);
 	if (!w->any_remote && !w->incomplete)
-		return w->shelved[w->at.place].image;
+		return w->shelved[w->at.location].image;
 	cvg_descriptor_store(w->rel->desc_bytes);
 	return make_image(w, NULL, collect(w, false));
 }

@@ -459,11 +459,11 @@ decode_row(const Source *source, CvgPrefetchRel *table, const CvgChange *change)
 static void
 request_hinted(CvgPrefetchRel *table, CvgHinted what, Oid relid, int64 keyhash)
 {
-	ItemPointerData places[CVG_MAX_HINTS];
-	int			n = cvg_hints_find(what, relid, keyhash, places);
+	ItemPointerData tids[CVG_MAX_HINTS];
+	int			n = cvg_hints_find(what, relid, keyhash, tids);
 
 	for (int i = 0; i < n; i++)
-		(void) request_page(table, ItemPointerGetBlockNumber(&places[i]));
+		(void) request_page(table, ItemPointerGetBlockNumber(&tids[i]));
 }
 
 /*

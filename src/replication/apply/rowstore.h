@@ -73,7 +73,7 @@ typedef struct CvgTarget
 
 	/* where row states are outside the table (storage/state/states.h) */
 	CvgSlice	state;			/* of fresh */
-	CvgStateEntry entry;		/* of found, if looked_up */
+	CvgStateLookup lookup;		/* of found, if looked_up */
 	bool		looked_up;
 
 	/* constraints other than the key: see rowcheck.c */

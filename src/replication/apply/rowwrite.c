@@ -49,7 +49,7 @@ look_up_state(CvgTarget *target, CvgKey *key)
 {
 	cvg_key_of_row(target->info, target->found, cvg_slice(NULL, 0), key);
 	if (!target->looked_up)
-		cvg_rel_find_entry(target->info, key, NULL, &target->entry);
+		cvg_rel_find_state(target->info, key, NULL, &target->lookup);
 	target->looked_up = true;
 }
 
@@ -61,7 +61,7 @@ cvg_row_state(CvgTarget *target)
 	if (target->info->state_attnum != 0)
 		return cvg_rel_state(target->info, target->found);
 	look_up_state(target, &key);
-	return target->entry.state;
+	return target->lookup.state;
 }
 
 void
@@ -82,11 +82,11 @@ write_state(CvgTarget *target, bool deleted)
 		return;
 	look_up_state(target, &key);
 	if (found_early)
-		cvg_state_confirm(target->info, &key, &target->entry);
+		cvg_state_confirm(target->info, &key, &target->lookup);
 	if (deleted)
-		cvg_state_delete(target->info, &key, &target->entry);
+		cvg_state_delete(target->info, &key, &target->lookup);
 	else
-		cvg_state_write(target->info, &key, &target->entry, target->state);
+		cvg_state_write(target->info, &key, &target->lookup, target->state);
 	target->looked_up = false;
 }
 

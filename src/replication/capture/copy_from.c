@@ -69,7 +69,7 @@ typedef struct Load
 	CopyFromState input;
 	EState	   *estate;			/* its per-tuple memory is reset for each batch */
 	ResultRelInfo *rri;
-	BulkInsertState place;
+	BulkInsertState bistate;
 	MemoryContext row_mcxt;		/* reset after each row is captured */
 	int			n;				/* rows in the current batch */
 	int			nslots;			/* slots created so far */
@@ -238,7 +238,7 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	keep_checks(load->rri->ri_TrigDesc);
 	load->estate->es_opened_result_relations = list_make1(load->rri);
 	ExecOpenIndices(load->rri, false);
-	load->place = GetBulkInsertState();
+	load->bistate = GetBulkInsertState();
 	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row",
 										   ALLOCSET_DEFAULT_SIZES);
 	AfterTriggerBeginQuery();
@@ -328,7 +328,8 @@ write_rows(Load *load)
 
 	/* errors from here on are not about the line that was read last */
 	load->input->line_buf_valid = false;
-	table_multi_insert(load->rel, load->slots, load->n, GetCurrentCommandId(true), 0, load->place);
+	table_multi_insert(load->rel, load->slots, load->n, GetCurrentCommandId(true), 0,
+					   load->bistate);
 	for (int i = 0; i < load->n; i++)
 	{
 		load->input->cur_lineno = load->lines[i];
@@ -372,7 +373,7 @@ load_all(Load *load)
 static void
 end_load(Load *load)
 {
-	FreeBulkInsertState(load->place);
+	FreeBulkInsertState(load->bistate);
 	AfterTriggerEndQuery(load->estate);
 	for (int i = 0; i < load->nslots; i++)
 		ExecDropSingleTupleTableSlot(load->slots[i]);

@@ -3,11 +3,11 @@
  * outside_states.c
  *	  Capturing writes to tables whose row states are outside the table.
  *
- * The states of such a table are in converge.states (storage/state/states.h), where a row has an
- * *entry*.  There is no state to put into the row before it is written, so all is done afterwards,
- * called from capture.c: we then have the row locked, and with it its entry.  Only CRDT columns get
- * their values beforehand.  An insert looks for a tombstone once its key is in the index, as
- * tombstone.c requires: by then a concurrent delete of that key has committed.
+ * The states of such a table are in converge.states (storage/state/states.h).  There is no state to
+ * put into the row before it is written, so all is done afterwards, called from capture.c: we then
+ * have the row locked, and with it its stored state.  Only CRDT columns get their values
+ * beforehand.  An insert looks for a tombstone once its key is in the index, as tombstone.c
+ * requires: by then a concurrent delete of that key has committed.
  *
  * Order of events.  AFTER ROW triggers fire when all rows of a statement are written, and a user's
  * trigger may write to a row before ours has fired for it.  So the *events* of a row do not reach
@@ -21,9 +21,9 @@
  * - If the key of a deleted row exists again, the new row stays.  If it has CRDT columns, it is
  *   logged as deleted and inserted once more (late_events.c).
  *
- * Rows without an entry.  Such a row has the table's default state, from when the table was first
- * replicated.  But if this transaction has written it, its insert was not captured yet or never
- * will be, and we treat it as new.
+ * Rows without a stored state.  Such a row has the table's default state, from when the table was
+ * first replicated.  But if this transaction has written it, its insert was not captured yet or
+ * never will be, and we treat it as new.
  *
  * capture_int.h has more on the exported functions.
  *
@@ -109,9 +109,9 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 }
 
 /*
- * Store and return the first state of a new row, without searching for an entry.  This is the fast
- * path for a key that has never been used.  Returns an empty slice, with nothing stored, if the key
- * may have an entry or the fast path does not apply.
+ * Store and return the first state of a new row, without searching for a stored state.  This is the
+ * fast path for a key that has never been used.  Returns an empty slice, with nothing stored, if
+ * the key may have a stored state or the fast path does not apply.
  */
 static CvgSlice
 try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
@@ -131,13 +131,13 @@ try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
  * again.
  *
  * The state builds on whatever is known of the key: a tombstone, which is removed; a quarantined
- * row, which stays, and is merged with this row in the background; or an entry whose row was
+ * row, which stays, and is merged with this row in the background; or a stored state whose row was
  * deleted without our noticing.
  */
 static CvgSlice
 capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgShelved	other;
 	CvgSlice	old = {NULL, 0};
 	CvgSlice	image = {NULL, 0};
@@ -164,13 +164,13 @@ capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 		state = try_first_state(w, &key, *slot);
 	if (state.len == 0)
 	{
-		cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-		if (entry.exists)
-			old = cvg_join_states(w->rel, entry.state, old);
+		cvg_rel_find_state(w->rel, &key, NULL, &lookup);
+		if (lookup.exists)
+			old = cvg_join_states(w->rel, lookup.state, old);
 		cvg_replaced_init(&replaced, w->rel);
 		state = cvg_write_insert(w, old, image, *slot, &replaced);
 		replace_values(w, &replaced, slot);
-		cvg_state_write(w->rel, &key, &entry, state);
+		cvg_state_write(w->rel, &key, &lookup, state);
 	}
 	cvg_log_inserted(w, *slot, state);
 	return state;
@@ -178,16 +178,16 @@ capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 
 /*
  * Must an updated row be captured as inserted, because no insert of it was captured?  That is so if
- * it has no state at all.  It is also so if it has no entry, and either this transaction has
+ * it has no state at all.  It is also so if it has no stored state, and either this transaction has
  * written its old version or its key has a tombstone.
  */
 static bool
-is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const CvgStateEntry *entry)
+is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const CvgStateLookup *lookup)
 {
 	CvgShelved	grave;
 
-	return entry->state.len == 0 ||
-		(!entry->exists &&
+	return lookup->state.len == 0 ||
+		(!lookup->exists &&
 		 (is_written_here(oldslot) || cvg_find_tombstone(w, key, &grave)));
 }
 
@@ -198,9 +198,9 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
  */
 static TupleTableSlot *
 capture_late_delete(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key,
-					CvgStateEntry *entry)
+					CvgStateLookup *lookup)
 {
-	CvgSlice	state = entry->exists ? entry->state : cvg_slice(NULL, 0);
+	CvgSlice	state = lookup->exists ? lookup->state : cvg_slice(NULL, 0);
 	TupleTableSlot *successor;
 
 	if (!w->rel->desc->merges || !cvg_is_replaced_here(slot))
@@ -210,7 +210,7 @@ capture_late_delete(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key,
 										  ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
 	if (successor == NULL)
 		return NULL;
-	cvg_state_delete(w->rel, key, entry);
+	cvg_state_delete(w->rel, key, lookup);
 	return cvg_bury_both(w, slot, successor, key, state);
 }
 
@@ -221,22 +221,22 @@ capture_late_delete(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key,
 TupleTableSlot *
 cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgShelved	grave;
 	CvgKey		key;
 
 	Assert(w->rel->state_attnum == 0);
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
+	cvg_rel_find_state(w->rel, &key, NULL, &lookup);
 
 	/* has a later write to this key been captured already? */
-	if ((!entry.exists && cvg_find_tombstone(w, &key, &grave)) ||
-		(entry.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
-		return capture_late_delete(w, slot, &key, &entry);
-	if (entry.state.len == 0)
+	if ((!lookup.exists && cvg_find_tombstone(w, &key, &grave)) ||
+		(lookup.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
+		return capture_late_delete(w, slot, &key, &lookup);
+	if (lookup.state.len == 0)
 		return NULL;
-	cvg_state_delete(w->rel, &key, &entry);
-	(void) cvg_bury(w, slot, entry.state);
+	cvg_state_delete(w->rel, &key, &lookup);
+	(void) cvg_bury(w, slot, lookup.state);
 	return NULL;
 }
 
@@ -248,7 +248,7 @@ CvgSlice
 cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 					TupleTableSlot **last)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgReplaced replaced;
 	CvgKey		key;
 	CvgSlice	old;
@@ -258,16 +258,16 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 	if (oldslot == NULL)
 		return capture_new_row(w, last);
 	cvg_key_of_row(w->rel, *last, cvg_slice(NULL, 0), &key);
-	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if (!entry.exists)
+	cvg_rel_find_state(w->rel, &key, NULL, &lookup);
+	if (!lookup.exists)
 		normalize_crdt_values(w, last);
-	if (is_new(w, oldslot, &key, &entry))
+	if (is_new(w, oldslot, &key, &lookup))
 		return capture_new_row(w, last);
-	old = entry.state;
+	old = lookup.state;
 	cvg_replaced_init(&replaced, w->rel);
 	state = cvg_write_update(w, old, oldslot, newslot, *last, &replaced);
 	replace_values(w, &replaced, last);
-	cvg_state_write(w->rel, &key, &entry, state);
+	cvg_state_write(w->rel, &key, &lookup, state);
 	cvg_log_updated(w, old, oldslot, *last, state, state);
 	return state;
 }

@@ -108,7 +108,7 @@ find_keyless_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
 	CvgTruncatedRow row;
 
 	Assert(is_keyless(w->rel));
-	while (cvg_truncated_claim(hash, &row))
+	while (cvg_truncated_reserve(hash, &row))
 	{
 		if (!row.is_final && find_match(w, slot, row.state, match))
 			return true;
@@ -190,10 +190,10 @@ cvg_put_back(const CvgWriter *w, TupleTableSlot *slot)
 	}
 	if (found && rel->state_attnum == 0)
 	{
-		CvgStateEntry entry;
+		CvgStateLookup lookup;
 
-		cvg_state_find(rel, &match.key, NULL, &entry);
-		cvg_state_write(rel, &match.key, &entry, match.row.state);
+		cvg_state_find(rel, &match.key, NULL, &lookup);
+		cvg_state_write(rel, &match.key, &lookup, match.row.state);
 	}
 	cvg_codec_leave(nestlevel);
 	return found;

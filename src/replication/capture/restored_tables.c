@@ -8,13 +8,13 @@
  * converge.replicate() or ATTACH PARTITION later gives it a new one.  All other rows keep theirs.
  *
  * A state in the row's column is set to NULL before the row is written.  Where states are outside
- * the table, the row gets an empty *entry* in converge.states, since without one it would have the
- * table's default state.  The entry of a deleted row is removed.  This is done after the write,
- * when we have the row locked, and depends only on whether the key exists by then.  So the order in
- * which triggers fire for several writes to a row does not matter.
+ * the table, the row gets an empty state in converge.states, since without one it would
+ * have the table's default state.  The stored state of a deleted row is removed.  This is done
+ * after the write, when we have the row locked, and depends only on whether the key exists by then.
+ * So the order in which triggers fire for several writes to a row does not matter.
  *
- * Entries are found by the primary key, unless the arguments of our trigger name the columns of
- * another key.  If that key does not exist, all rows of the table lose their states.
+ * Stored states are found by the primary key, unless the arguments of our trigger name the columns
+ * of another key.  If that key does not exist, all rows of the table lose their states.
  *
  * Our row triggers call cvg_restored_stamp() before a write, and cvg_restored_written() after it.
  *
@@ -89,21 +89,21 @@ cvg_restored_stamp(Relation relation, HeapTuple tuple)
 }
 
 /*
- * Remove the outside state for the key of a written row: delete its entry if no row has the key any
- * more, and otherwise make the entry empty.
+ * Remove the outside state for the key of a written row: delete its stored state if no row has the
+ * key any more, and otherwise make the stored state empty.
  */
 static void
 remove_state(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgKey		key;
 
 	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_state_find(rel, &key, NULL, &entry);
+	cvg_state_find(rel, &key, NULL, &lookup);
 	if (!cvg_row_is_there(relation, rel, &key, SnapshotSelf))
-		cvg_state_delete(rel, &key, &entry);
-	else if (!entry.exists || entry.state.len > 0)
-		cvg_state_write(rel, &key, &entry, cvg_slice(NULL, 0));
+		cvg_state_delete(rel, &key, &lookup);
+	else if (!lookup.exists || lookup.state.len > 0)
+		cvg_state_write(rel, &key, &lookup, cvg_slice(NULL, 0));
 }
 
 /* After a row is written, remove its state if that is outside the table. */

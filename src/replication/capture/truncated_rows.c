@@ -10,12 +10,12 @@
  * temporary files, so memory is bounded.
  *
  * Rows of keyless tables are also in a chained hash table of their values, which is built when it
- * is first needed.  An insert *claims* such a row, which takes it out of the hash table, so that
+ * is first needed.  An insert *reserves* such a row, which takes it out of the hash table, so that
  * equal rows are put back one by one.
  *
  * Nothing is done when a savepoint is rolled back.  The rows of a TRUNCATE that was undone stay
- * here, but no tombstone has their timestamps.  A claim or a put-back is recorded with the id of
- * its subtransaction, and counts as long as that is part of the current transaction.
+ * here, but no tombstone has their timestamps.  A reservation or a put-back is recorded with the id
+ * of its subtransaction, and counts as long as that is part of the current transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,7 +46,7 @@ typedef struct StoredRow
 	TransactionId put_back_by;	/* the subtransaction that put it back, if any */
 
 	/* only for a row without a key */
-	bool		unclaimed;		/* no insert has claimed it */
+	bool		available;		/* no insert has reserved it */
 	uint64		hash;			/* of its values */
 	int64		next;			/* next row of its bucket: 1 + its number, or 0 */
 } StoredRow;
@@ -59,12 +59,12 @@ typedef struct StoredRow
 
 StaticAssertDecl(sizeof(StoredRow) <= STORED_SIZE, "a truncated row fits its place");
 
-/* The number of a keyless row, and the subtransaction that has claimed it. */
-typedef struct Claim
+/* The number of a keyless row, and the subtransaction that has reserved it. */
+typedef struct Reservation
 {
 	int64		number;
 	TransactionId by;
-} Claim;
+} Reservation;
 
 /* The truncated rows of the current transaction. */
 static struct
@@ -85,9 +85,9 @@ static struct
 	CvgScratch *buckets;		/* of int64, like StoredRow.next */
 	int64		nbuckets;		/* 0: they have to be built */
 	int64		nlinked;		/* this many rows at the start are in their buckets, if they are
-								 * unclaimed */
-	CvgScratch *claims;			/* of Claim, oldest first */
-	int64		nclaims;
+								 * available */
+	CvgScratch *reservations;	/* of Reservation, oldest first */
+	int64		nreservations;
 }			own;
 
 bool		cvg_rows_truncated = false;
@@ -123,7 +123,7 @@ begin_tracking(void)
 	own.rows = new_array();
 	own.states = new_array();
 	own.buckets = new_array();
-	own.claims = new_array();
+	own.reservations = new_array();
 	own.last_found = -1;
 	cvg_rows_truncated = true;
 	cvg_arm(CVG_ON_ROWS);
@@ -172,7 +172,7 @@ cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const uint64 *hash
 	stored.change = cvg_xactlog_changes() - 1;
 	stored.state_at = own.state_bytes;
 	stored.state_len = state.len;
-	stored.unclaimed = hash != NULL;
+	stored.available = hash != NULL;
 	stored.hash = hash != NULL ? *hash : 0;
 	cvg_scratch_write(own.states, own.state_bytes, state.data, state.len);
 	write_row(own.nrows, &stored);
@@ -258,7 +258,7 @@ link_row(int64 number, StoredRow *stored, int64 nbuckets)
 
 /*
  * Bring the hash table up to date: add the rows that were truncated since the last call, and those
- * whose claims were rolled back.  The table is rebuilt if it is too small.
+ * whose reservations were rolled back.  The table is rebuilt if it is too small.
  */
 static void
 update_buckets(void)
@@ -281,47 +281,49 @@ update_buckets(void)
 		StoredRow		stored = read_row(own.nlinked);
 
 		CHECK_FOR_INTERRUPTS();
-		if (stored.unclaimed)
+		if (stored.available)
 			link_row(own.nlinked, &stored, nbuckets);
 	}
 
-	/* claims that were rolled back are the last ones */
-	for (; own.nclaims > 0; own.nclaims--)
+	/* reservations that were rolled back are the last ones */
+	for (; own.nreservations > 0; own.nreservations--)
 	{
-		Claim		claim;
+		Reservation	reservation;
 		StoredRow		stored;
 
 		CHECK_FOR_INTERRUPTS();
-		cvg_scratch_read(own.claims, (own.nclaims - 1) * sizeof(Claim), &claim, sizeof(Claim));
-		if (TransactionIdIsCurrentTransactionId(claim.by))
+		cvg_scratch_read(own.reservations, (own.nreservations - 1) * sizeof(Reservation),
+						 &reservation, sizeof(Reservation));
+		if (TransactionIdIsCurrentTransactionId(reservation.by))
 			break;
-		stored = read_row(claim.number);
-		if (stored.unclaimed)
-			continue;			/* the claim itself has failed */
-		stored.unclaimed = true;
-		link_row(claim.number, &stored, nbuckets);
+		stored = read_row(reservation.number);
+		if (stored.available)
+			continue;			/* the reservation itself has failed */
+		stored.available = true;
+		link_row(reservation.number, &stored, nbuckets);
 	}
 	own.nbuckets = nbuckets;
 }
 
 /*
- * Record a claim on a row, and take the row out of its bucket.  There it follows the row
+ * Record a reservation on a row, and take the row out of its bucket.  There it follows the row
  * "previous", or is first if that is -1.
  */
 static void
-claim_row(int64 number, StoredRow *stored, int64 previous)
+reserve_row(int64 number, StoredRow *stored, int64 previous)
 {
 	int64		nbuckets = own.nbuckets;
-	Claim		claim;
+	Reservation	reservation;
 
 	Assert(nbuckets > 0);
-	memset(&claim, 0, sizeof(claim));
-	claim.number = number;
-	claim.by = GetCurrentTransactionId();
-	cvg_scratch_write(own.claims, own.nclaims * sizeof(Claim), &claim, sizeof(Claim));
-	own.nclaims++;
+	memset(&reservation, 0, sizeof(reservation));
+	reservation.number = number;
+	reservation.by = GetCurrentTransactionId();
+	cvg_scratch_write(own.reservations, own.nreservations * sizeof(Reservation), &reservation,
+					  sizeof(Reservation));
+	own.nreservations++;
 	own.nbuckets = 0;			/* after an error the table is rebuilt */
-	stored->unclaimed = false;
+	stored->available = false;
 	write_row(number, stored);
 	if (previous < 0)
 		cvg_scratch_write(own.buckets, bucket_offset(stored->hash, nbuckets), &stored->next,
@@ -333,7 +335,7 @@ claim_row(int64 number, StoredRow *stored, int64 previous)
 }
 
 bool
-cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row)
+cvg_truncated_reserve(uint64 hash, CvgTruncatedRow *row)
 {
 	int64		previous = -1;
 	int64		link;
@@ -349,7 +351,7 @@ cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row)
 		CHECK_FOR_INTERRUPTS();
 		if (stored.hash == hash)
 		{
-			claim_row(link - 1, &stored, previous);
+			reserve_row(link - 1, &stored, previous);
 			*row = describe_row(link - 1, &stored);
 			return true;
 		}
@@ -396,7 +398,7 @@ cvg_truncated_before_prepare(void)
 	cvg_scratch_free(own.rows);
 	cvg_scratch_free(own.states);
 	cvg_scratch_free(own.buckets);
-	cvg_scratch_free(own.claims);
+	cvg_scratch_free(own.reservations);
 	MemoryContextDelete(own.mcxt);
 }
 

@@ -47,7 +47,7 @@ extern bool cvg_truncated_find(CvgStamp stamp, CvgTruncatedRow *row);
  * Find and reserve a row of a keyless table by the hash of its values.  Each row is returned only
  * once, unless the subtransaction that got it is rolled back.  Returns false if none is left.
  */
-extern bool cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row);
+extern bool cvg_truncated_reserve(uint64 hash, CvgTruncatedRow *row);
 
 /*
  * Mark a row as put back, so that its delete is left out of the transaction's changes at the

@@ -105,7 +105,7 @@ static CvgSlice
 begin_state(CvgRel *rel, TupleTableSlot *slot)
 {
 	CvgDb	   *db = cvg_db();
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgKey		key;
 	CvgBuf		state = cvg_new_buf();
 
@@ -114,8 +114,8 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 										cvg_xactlog_stamp(db), false, &state),
 					rel);
 	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_state_find(rel, &key, NULL, &entry);
-	cvg_state_write(rel, &key, &entry, cvg_buf_slice(&state));
+	cvg_state_find(rel, &key, NULL, &lookup);
+	cvg_state_write(rel, &key, &lookup, cvg_buf_slice(&state));
 	return cvg_buf_slice(&state);
 }
 

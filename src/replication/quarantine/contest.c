@@ -5,7 +5,7 @@
  *
  * While it applies changes, a transaction *notes* the key hashes of the quarantined rows that these
  * may affect, in store->recheck (rows.c).  Before the commit, cvg_quarantine_recheck() puts the
- * noted rows into a queue, oldest claim first.  Each row of the queue begins a *contest* with the
+ * noted rows into a queue, earliest rank first.  Each row of the queue begins a *contest* with the
  * rows that have or want the same values.
  *
  * core/row/claims.h drives this and decides.  This file has its callbacks (CvgVisibleOps).  They
@@ -41,7 +41,7 @@ typedef struct Contest
 	CvgVisible	visible;		/* must be first; each of its rows is a Claimant */
 	CvgApply   *ap;
 	CvgStore   *store;
-	MemoryContext mcxt;			/* holds the queue and its claims */
+	MemoryContext mcxt;			/* holds the queue and its items */
 	int			noted;			/* rows before this index in store->recheck are queued later */
 	HTAB	   *decided;		/* key hashes of quarantined rows that need no contest of their
 								 * own */
@@ -50,22 +50,22 @@ typedef struct Contest
 } Contest;
 
 /* The values that a row has or wants in one constraint. */
-typedef struct ClaimedValues
+typedef struct RankedValues
 {
 	bool		there;			/* false: the constraint does not apply to the row */
 	CvgClaim	claim;
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
-} ClaimedValues;
+} RankedValues;
 
 /* A copy of a row that takes part in a contest. */
-typedef struct Claimant
+typedef struct Candidate
 {
 	CvgSlice	key;
 	CvgSlice	state;
 	HeapTuple	tuple;
-	ClaimedValues    *claimed;	/* by constraint; NULL unless visible.by_column */
-} Claimant;
+	RankedValues *ranked;		/* by constraint; NULL unless visible.by_column */
+} Candidate;
 
 /* ----------------------------------------------------------------
  *		Gathering
@@ -129,25 +129,25 @@ static void
 add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const ItemPointerData *tid)
 {
 	CvgTarget  *target = c->target;
-	Claimant   *row = palloc(sizeof(Claimant));
-	CvgClaim	claim = {cvg_claimed_since(target, -1, state), key};
+	Candidate  *row = palloc(sizeof(Candidate));
+	CvgClaim	claim = {cvg_rank_in(target, -1, state), key};
 
 	Assert(target != NULL);
-	*row = (Claimant) {key, state, ExecCopySlotHeapTuple(slot)};
+	*row = (Candidate) {key, state, ExecCopySlotHeapTuple(slot)};
 	if (c->visible.by_column)
 	{
 		/* from the copy, so that values which point into the row stay valid */
 		ExecForceStoreHeapTuple(row->tuple, target->fresh, false);
-		row->claimed = palloc(sizeof(ClaimedValues) * target->nrivals);
+		row->ranked = palloc(sizeof(RankedValues) * target->nrivals);
 		for (int i = 0; i < target->nrivals; i++)
 		{
-			ClaimedValues    *claimed = &row->claimed[i];
+			RankedValues *ranked = &row->ranked[i];
 
-			claimed->there = cvg_wanted_values(target->rivals[i].info, target->fresh,
-											   target->estate, claimed->values, claimed->nulls);
-			if (claimed->there)
-				copy_expression_values(target->rivals[i].info, claimed->values, claimed->nulls);
-			claimed->claim = (CvgClaim) {cvg_claimed_since(target, i, state), key};
+			ranked->there = cvg_wanted_values(target->rivals[i].info, target->fresh,
+											   target->estate, ranked->values, ranked->nulls);
+			if (ranked->there)
+				copy_expression_values(target->rivals[i].info, ranked->values, ranked->nulls);
+			ranked->claim = (CvgClaim) {cvg_rank_in(target, i, state), key};
 		}
 	}
 	cvg_visible_add(&c->visible, &claim,
@@ -246,7 +246,7 @@ static bool
 add_neighbours(CvgVisible *v, int at)
 {
 	Contest    *c = (Contest *) v;
-	const Claimant *row = v->rows[at].row;
+	const Candidate *row = v->rows[at].row;
 	CvgHashes	wanting = {0};
 
 	Assert(at >= 0 && at < v->n);
@@ -278,15 +278,15 @@ add_neighbours(CvgVisible *v, int at)
 }
 
 /*
- * Return the claim of row "at" in one constraint, or NULL if the constraint does not apply to the
+ * Return the rank of row "at" in one constraint, or NULL if the constraint does not apply to the
  * row.
  */
 static const CvgClaim *
 claim_of(CvgVisible *v, int at, int constraint)
 {
-	const ClaimedValues *claimed = &((const Claimant *) v->rows[at].row)->claimed[constraint];
+	const RankedValues *ranked = &((const Candidate *) v->rows[at].row)->ranked[constraint];
 
-	return claimed->there ? &claimed->claim : NULL;
+	return ranked->there ? &ranked->claim : NULL;
 }
 
 /* Do the rows a and b of the contest conflict in this constraint? */
@@ -294,8 +294,8 @@ static bool
 want_same(CvgVisible *v, int constraint, int a, int b)
 {
 	const CvgRival *rival = &((Contest *) v)->target->rivals[constraint];
-	const ClaimedValues *x = &((const Claimant *) v->rows[a].row)->claimed[constraint];
-	const ClaimedValues *y = &((const Claimant *) v->rows[b].row)->claimed[constraint];
+	const RankedValues *x = &((const Candidate *) v->rows[a].row)->ranked[constraint];
+	const RankedValues *y = &((const Candidate *) v->rows[b].row)->ranked[constraint];
 
 	return cvg_wanted_conflict(rival->index, rival->info, x->values, x->nulls, y->values, y->nulls);
 }
@@ -307,7 +307,7 @@ is_writable(CvgVisible *v, int at)
 	CvgTarget  *target = ((Contest *) v)->target;
 	CvgViolation violation;
 
-	ExecForceStoreHeapTuple(((const Claimant *) v->rows[at].row)->tuple, target->fresh, false);
+	ExecForceStoreHeapTuple(((const Candidate *) v->rows[at].row)->tuple, target->fresh, false);
 	target->invalid = NULL;		/* this described the row that was loaded last */
 	return cvg_row_complete(target, true, &violation);
 }
@@ -328,7 +328,7 @@ queue_row(Contest *c, CvgShelved *quarantined)
 		 !cvg_row_from_image(c->ap, c->store, quarantined->key, quarantined->state,
 							 quarantined->image, &target)))
 		return true;
-	claim.rank = cvg_claimed_since(target, -1,
+	claim.rank = cvg_rank_in(target, -1,
 								   cvg_rel_present_state(c->store->info, quarantined->state));
 	old = MemoryContextSwitchTo(c->mcxt);
 	claim.rank.dot.replica = cvg_slice_copy(claim.rank.dot.replica);
@@ -441,7 +441,7 @@ begin_contest(CvgVisible *v, CvgSlice bytes)
 	if ((target = cvg_load_contender(c->ap, store, &row)) == NULL)
 		return false;
 	c->target = target;
-	v->by_column = cvg_claims_differ_in_age(c->ap->db, target);
+	v->by_column = cvg_ranks_differ(c->ap->db, target);
 	v->nconstraints = target->nrivals;
 	c->seen = (CvgHashes) {0};
 	cvg_hashes_add(keyhash, &c->seen);
@@ -454,7 +454,7 @@ static bool
 displace_row(CvgVisible *v, int at)
 {
 	Contest    *c = (Contest *) v;
-	const Claimant *row = v->rows[at].row;
+	const Candidate *row = v->rows[at].row;
 
 	return cvg_row_move(c->ap, c->store, row->key, row->state, &v->rows[at].version);
 }
@@ -464,7 +464,7 @@ static bool
 release_row(CvgVisible *v, int at)
 {
 	Contest    *c = (Contest *) v;
-	const Claimant *row = v->rows[at].row;
+	const Candidate *row = v->rows[at].row;
 
 	return cvg_row_move(c->ap, c->store, row->key, row->state, NULL);
 }

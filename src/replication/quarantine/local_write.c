@@ -3,7 +3,7 @@
  * local_write.c
  *	  Letting a local write keep a unique value that quarantined rows want.
  *
- * Of rows from different nodes that have the same unique value, the one with the oldest claim is
+ * Of rows from different nodes that have the same unique value, the one with the earliest rank is
  * visible.  The others are quarantined, and become visible when the value is free.  A local write
  * would lose against them, being younger.  But it could write the value only because the former
  * holder has given it up, perhaps in this very transaction, as when an application replaces a row
@@ -44,7 +44,7 @@ typedef struct TakenValue
 	bool		nulls[INDEX_MAX_KEYS];
 	uint32		units[CVG_MAX_UNITS];	/* the units that the index depends on */
 	int			nunits;
-	CvgRank		rank;			/* age of the written row's claim */
+	CvgRank		rank;			/* of the written row */
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
 } TakenValue;
 
@@ -141,7 +141,7 @@ has_to_overtake(TakenValue *taken, CvgSlice state, TupleTableSlot *slot)
 	taken->rank = cvg_claim_rank(state, taken->units, taken->nunits);
 	taken->ahead = 0;
 
-	/* a value that the row had before this transaction is no new claim */
+	/* a value that the row had before this transaction keeps its rank */
 	if (!cvg_xactlog_is_own(taken->rank.dot.stamp) ||
 		!cvg_wanted_values(taken->info, slot, taken->estate, taken->values, taken->nulls))
 		return false;
@@ -171,12 +171,12 @@ go_ahead(const CvgWriter *w, const TakenValue *taken, TupleTableSlot **slot, Cvg
 		cvg_write_again(w, *state, NULL, slot);
 	else
 	{
-		CvgStateEntry entry;
+		CvgStateLookup lookup;
 		CvgKey		key;
 
 		cvg_key_of_row(rel, *slot, old, &key);
-		cvg_rel_find_entry(rel, &key, NULL, &entry);
-		cvg_state_write(rel, &key, &entry, *state);
+		cvg_rel_find_state(rel, &key, NULL, &lookup);
+		cvg_state_write(rel, &key, &lookup, *state);
 	}
 	cvg_log_updated(w, old, *slot, *slot, *state, *state);
 }

@@ -91,8 +91,8 @@ claim_moved(CvgTarget *target, CvgSlice before, CvgSlice after)
 {
 	for (int i = 0; i < target->nrivals; i++)
 	{
-		CvgRank		old = cvg_claimed_since(target, i, before);
-		CvgRank		new = cvg_claimed_since(target, i, after);
+		CvgRank		old = cvg_rank_in(target, i, before);
+		CvgRank		new = cvg_rank_in(target, i, after);
 
 		if (cvg_rank_cmp(&old, &new) != 0 || cvg_rival_changed(target, &target->rivals[i]))
 			return true;
@@ -224,7 +224,7 @@ cvg_quarantine_note_rows(CvgStore *store, CvgShelf shelf, int max, int64 *last)
 	snapshot = cvg_begin_shelf_scan(&scan, store, shelf, *last + 1, shelf == CVG_TOMBSTONES ? CVG_ODD_KEYHASH_END : PG_INT64_MAX);
 	for (int n = 0; n < max && (more = cvg_shelf_next(&scan)); n++)
 	{
-		(void) cvg_shelf_place(&scan, last);
+		(void) cvg_shelf_relid_and_hash(&scan, last);
 		note_row(*last, store);
 	}
 	cvg_shelf_end(&scan);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * rows_int.h
- *	  Functions of rows.c and claim_ages.c that contest.c uses.
+ *	  Functions of rows.c and ranks.c that contest.c uses.
  *
  * A quarantined row *wants* the values that it would have in unique indexes and exclusion
  * constraints.  A *target* is the table or leaf partition of a row (replication/apply/rowstore.h).
@@ -48,6 +48,6 @@ extern Snapshot cvg_begin_shelf_scan(CvgShelfScan *scan, CvgStore *store, CvgShe
  * constraints depend on different columns, and all members run a release that compares them that
  * way.
  */
-extern bool cvg_claims_differ_in_age(CvgDb *db, const CvgTarget *target);
+extern bool cvg_ranks_differ(CvgDb *db, const CvgTarget *target);
 
 #endif							/* CVG_QUARANTINE_ROWS_INT_H */

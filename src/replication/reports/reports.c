@@ -123,7 +123,7 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 	if (!wants)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_marks_add(&cvg_db_asking(db)->marks, generation, at,
+	cvg_samples_add(&cvg_db_asking(db)->samples, generation, at,
 				  cvg_heartbeat_interval_ms * INT64CONST(1000) / MARKS_PER_HEARTBEAT);
 	LWLockRelease(&db->lock);
 }
@@ -306,7 +306,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		cvg_last_stamp(db), cvg_echo_for(report->horizon, cvg_slice_cstring(db->node_name))};
 
 		advance_horizon(db, report);
-		wake = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));
+		wake = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->samples, progress_of(db, report->replica_id));
 		own = cvg_own_slot(db);
 		has = own >= 0 ? slot->progress[own] : 0;
 	}

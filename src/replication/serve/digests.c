@@ -117,7 +117,7 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 
 	Assert(req->what == CVG_SUMS_ROWS);
 	for (int i = 0; i < req->n; i++)
-		wanted[req->places[i]] = true;
+		wanted[req->numbers[i]] = true;
 	answer->wanted = wanted;
 	cvg_rows_hash(rel, GetActiveSnapshot(), true, send_row, answer);
 	send_message(answer);
@@ -190,7 +190,7 @@ send_sums(Answer *answer, Relation rel, const CvgSumsRequest *req)
 		for (int i = 0; i < req->n; i++)
 		{
 			for (int k = 0; k < CVG_SUM_SPREAD; k++)
-				cvg_put_u64(&answer->buf, sums->leaves[req->places[i] * CVG_SUM_SPREAD + k]);
+				cvg_put_u64(&answer->buf, sums->leaves[req->numbers[i] * CVG_SUM_SPREAD + k]);
 		}
 	}
 	else

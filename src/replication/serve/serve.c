@@ -100,7 +100,7 @@ cvg_check_serving(CvgDb *db, bool await)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge is not currently running in this database"),
 				 errhint("Check the server log for messages from \"pg_converge manager\".")));
-	if (!db->ready || cvg_db_past_unlocked(db)->claimed_seq != 0)
+	if (!db->ready || cvg_db_past_unlocked(db)->lost_seq != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node is switching to a new replica id")));
@@ -202,7 +202,7 @@ cvg_note_fork(CvgDb *db, int32 origin, int64 seq)
 {
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready && db->origin == origin)
-		cvg_db_past(db)->claimed_seq = cvg_past_claim(seq, seq - 1, cvg_db_past(db)->claimed_seq);
+		cvg_db_past(db)->lost_seq = cvg_past_claim(seq, seq - 1, cvg_db_past(db)->lost_seq);
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
 }

@@ -38,7 +38,7 @@
 static bool marked = false;		/* is this session marked in shared memory? */
 static bool called = false;		/* has this transaction served a peer? */
 
-/* Remove this session's mark.  This also serves as an exit callback. */
+/* Remove this session's flag.  This also serves as an exit callback. */
 static void
 unmark(int code, Datum arg)
 {
@@ -47,7 +47,7 @@ unmark(int code, Datum arg)
 	marked = false;
 }
 
-/* At the end of a transaction, remove the session's mark if the transaction has served no peer. */
+/* At the end of a transaction, remove the session's flag if the transaction has served no peer. */
 void
 cvg_smart_stop_at_end(CvgXactEnd end)
 {

@@ -287,7 +287,7 @@ static void
 end_answer(StreamCall *c, bool full)
 {
 	CvgAnswer  *a = &c->answer;
-	CvgFlightMark mark = {a->messages.bytes, c->part_bytes,
+	CvgFlightTotals totals = {a->messages.bytes, c->part_bytes,
 	cvg_kicks(a->db), cvg_boot_clock()};
 	bool		ask;
 
@@ -296,7 +296,7 @@ end_answer(StreamCall *c, bool full)
 	/* a request is also needed if this node has changed its replica id since the last one */
 	ask = stream.more || a->db->origin != a->own_origin || cvg_answer_is_urgent(a, true);
 	cvg_answer_put_head(a, stream.more,
-						cvg_flight_answered(&stream.flight, mark, ask, cvg_serving.gap_us));
+						cvg_flight_answered(&stream.flight, totals, ask, cvg_serving.gap_us));
 	c->answering = c->blocked = false;
 	c->part_bytes = 0;
 }
@@ -399,7 +399,7 @@ begin_call(FunctionCallInfo fcinfo)
 {
 	StreamCall	   *c = palloc0(sizeof(StreamCall));
 	CvgAnswer  *a = &c->answer;
-	const CvgFlightMark *heard;
+	const CvgFlightTotals *heard;
 	int64		part_bytes;
 
 	cvg_check_peer("stream");

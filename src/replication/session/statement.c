@@ -56,7 +56,7 @@
 #include "utils/timestamp.h"
 
 /*
- * The mark of a renewed snapshot.  It is stored in speculativeToken, which the server uses only in
+ * The flag of a renewed snapshot.  It is stored in speculativeToken, which the server uses only in
  * dirty snapshots.
  */
 #define FRESH			0x43564731

@@ -11,9 +11,6 @@
  * The node that issues the command decides.  It calls converge.replicate(), and that call is sent
  * to the other nodes right after the command.
  *
- * A command is "issued" if it runs on this node under converge.replicate_ddl or by execute_ddl(),
- * and "sent" once it is certain that the other nodes will run it too.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

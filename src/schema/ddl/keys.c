@@ -484,7 +484,7 @@ needs_state_column(Node *stmt, Oid relid)
 
 /* Move the row states of a table and its partitions into the column _converge, or outside. */
 static void
-move_states(Oid relid, CvgStatePlace to)
+move_states(Oid relid, CvgStateLocation to)
 {
 	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
 

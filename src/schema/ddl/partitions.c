@@ -8,9 +8,8 @@
  * in a new partition.  It is called by the event triggers in ddl.c, and has two event triggers of
  * its own, partition_start() and partition_end().
  *
- * - To "capture" a write is to give the row a new state, and log it for the other nodes.
- * - The "registered root" of a relation is the replicated table that it is, or is a partition of.
- *   cvg_rel() returns our cache entry for such a relation, and NULL for any other.
+ * The "registered root" of a relation is the replicated table that it is, or is a partition of.
+ * cvg_rel() returns our cache entry for such a relation, and NULL for any other.
  *
  *-------------------------------------------------------------------------
  */
@@ -626,8 +625,8 @@ put_back(NewPartition *m)
 
 /*
  * Move the state of a row that was put back from its old leaf to its new leaf, for a table whose
- * states are outside.  These are found by leaf and key, and without an entry in converge.states the
- * row would have its new leaf's default state, which all rows without an entry share.  Always
+ * states are outside.  These are found by leaf and key, and without a state in converge.states the
+ * row would have its new leaf's default state, which all rows without one share.  Always
  * returns true, to keep the row.
  */
 static bool
@@ -635,14 +634,14 @@ move_state(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key
 {
 	Oid			leaf = leaf_with_key(m, key);
 	CvgRel	   *now = OidIsValid(leaf) ? cvg_rel_by_oid(leaf) : NULL;
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 
 	if (now == NULL)
 		return true;
-	cvg_state_find(now, key, NULL, &entry);
-	cvg_state_write(now, key, &entry, state);
-	cvg_state_find(rel, key, NULL, &entry);
-	cvg_state_delete(rel, key, &entry);
+	cvg_state_find(now, key, NULL, &lookup);
+	cvg_state_write(now, key, &lookup, state);
+	cvg_state_find(rel, key, NULL, &lookup);
+	cvg_state_delete(rel, key, &lookup);
 	return true;
 }
 

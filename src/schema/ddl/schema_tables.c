@@ -14,10 +14,8 @@
  * table and schema to this file.  A table that cannot be replicated is still created, with a
  * WARNING.  A new schema is added to the list if converge.new_schemas says so.
  *
- * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
- *   cvg_sends_commands() says whether this session replicates its DDL at all.  CVG_DDL_SENDING is
- *   suspended inside a replicated command, whose nested commands run on every node anyway.
- * - A "local" table is one whose rows are not replicated.
+ * CVG_DDL_SENDING is suspended inside a replicated command, whose nested commands run on every node
+ * anyway.
  *
  *-------------------------------------------------------------------------
  */

@@ -9,13 +9,11 @@
  * name meant back then.  It identifies a column by its attribute number, which a table never
  * reuses, and a table by its OID; both are local to this node.
  *
- * - The "number" of a table or column counts those that have had its name: the first is 1, the next
- *   2.  It is the same on all nodes (core/schema/tables.h, columns.h).  Numbers are used only once
- *   all members can read them (cvg_history_uses_numbers()).  When all nodes drop a table, its
- *   number is "retired" (schema/notes/recreated.c).
- * - The id of a unit is derived from the column's name and number.
- * - A "CRDT" column has one of our types whose values merge, such as a counter.
- * - A "story" (CvgTableStory) is what one peer has told us of a table's history.
+ * The "number" of a table or column counts those that have had its name: the first is 1, the next
+ * 2.  It is the same on all nodes (core/schema/tables.h, columns.h).  Numbers are used only once
+ * all members can read them (cvg_history_uses_numbers()).  When all nodes drop a table, its number
+ * is "retired" (schema/notes/recreated.c).  A "story" (CvgTableStory) is what one peer has told us
+ * of a table's history.
  *
  * Whoever changes a table's definition calls cvg_history_note() under that command's lock.  The
  * first record is written by replicate(), or by the update from a release without a history.
@@ -325,15 +323,15 @@ without_times(CvgSlice bytes)
 		h.names[i].since = i + 1;
 	for (CvgPastColumn *column = h.columns; column < h.columns + h.ncolumns; column++)
 	{
-		int			place = 0;
+		int			position = 0;
 
 		rank += column == h.columns || column->since != last;
 		last = column->since;
 		attnums = list_append_unique_int(attnums, column->attnum);
-		while (list_nth_int(attnums, place) != column->attnum)
-			place++;
+		while (list_nth_int(attnums, position) != column->attnum)
+			position++;
 		column->since = rank;
-		column->attnum = (int16) (place + 1);
+		column->attnum = (int16) (position + 1);
 	}
 	return encode_history(&h);
 }

@@ -8,21 +8,14 @@
  * a sequence is to make it shared, and to move it past all values that are known to be in use.
  * ids.h and adopt.h describe the exported functions; core/schema/id_values.h has the rules.
  *
- * - The "step" is the increment that the user has declared.  A step of 1 is replaced with the
- *   number of offsets.  With a larger step, each value stands for a "block" of ids, and the
- *   increment stays.  The "anchor" says where the blocks begin.
- * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
- *   negated, so that all count up.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
- *   above.
- * - "Marks" are replicated rows that say how far sequences have got on all nodes (marks.c).
- *   Other marks record a node's range of offsets, or that it has joined.
- * - To "follow" is to keep up with a change: to share the sequences of a new table, or to move a
- *   sequence forward to a bound or to the marks.
- * - A "leap" skips values that may have been generated without our knowledge (leaps.c).
- * - seq->share describes this node's values: "step" is the declared increment, "stride" the
- *   distance between two of them, and "low" and "high" the limits of the sequence.
- * - A node is "unlisted" if it is not in the roster.
- * - Several groups keep their ids distinct by each having a "range" of offsets.
+ * core/schema/id_values.h explains shares, bounds and margins, and why all values count up.
+ *
+ * The "step" is the increment that the user has declared.  A step of 1 is replaced with the number
+ * of offsets.  With a larger step, each value stands for a "block" of ids, and the increment stays.
+ * The "anchor" says where the blocks begin.
+ *
+ * To "follow" is to keep up with a change: to share the sequences of a new table, or to move a
+ * sequence forward to a bound or to the marks.
  *
  * A node with an offset shares the sequences behind columns of replicated tables, and the sequences
  * of no column unless their schema has only local tables.  We look for them after CREATE and ALTER

@@ -8,16 +8,13 @@
  * across DDL.  src/steps.c calls it from the utility hook and the object access hook.  See
  * core/schema/id_values.h for the rules.
  *
- * - Values "count up": those of a descending sequence are negated (cvg_upward()).
- * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
- *   that makes all nodes continue at a value.
- * - "Gaps" are the values that this node has skipped (gaps.c).
- * - If the node's values are as close together as the user has declared (stride == step), there is
- *   only one offset, and nothing has to be done.  "phase" is their remainder modulo the stride.
- * - After a restore or failover, sequences "leap" over values that may have been used (leaps.c).  A
- *   change is "replayed" if this node may have applied it before that event too.
- * - cvg_sequence_move() only moves forward, to a value of this node; with CVG_ID_NO_BOUND, to the
- *   nearest.  cvg_sequence_follow() does the same, but leaps if the change is replayed.
+ * core/schema/id_values.h explains shares, bounds and margins, and why all values count up.
+ *
+ * If the node's values are as close together as the user has declared (stride == step), there is
+ * only one offset, and nothing has to be done.  "phase" is their remainder modulo the stride.
+ *
+ * cvg_sequence_move() only moves forward, to a value of this node; with CVG_ID_NO_BOUND, to the
+ * nearest.  cvg_sequence_follow() does the same, but leaps if the change is replayed.
  *
  * Only a restart at the declared start repeats values, and even then the sequence continues after
  * the rows that exist.  RESTART WITH a later value moves the sequence forward, or back to values

@@ -9,21 +9,20 @@
  * replica id then, and so begins a new "incarnation".  core/schema/id_values.h says when and how
  * far its sequences must skip.  This file finds what that depends on, and moves them.
  *
- * - A "leap" skips one to two "margins" after the last value that is known to have been used.  The
- *   margin grows with the sequence's busiest recent day, and with how long the earlier incarnation
- *   was not heard of.  The narrowest column that takes the values limits the leap.
- * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
- *   negated, so that all count up.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
- *   above.
- * - "Marks" are replicated rows (marks.c).  A "run" is a mark of values that an incarnation has
- *   generated or reserved, a "day" counts its ids of one day, and a "floor" makes all nodes
- *   continue at a value.
- * - An "import" is an id that the application has chosen, in a row or with setval().
- * - A change is "replayed" if it is older than this incarnation, so that the earlier one may have
- *   applied it too, and then generated values after it.
- * - A "stretch" is a range of values that gaps.c records, as skipped by a leap (CVG_IDS_LEAPT) or
- *   on request (CVG_IDS_SET), or as used (CVG_IDS_DRAWN).  A sequence may go back only to skipped
- *   values.
+ * core/schema/id_values.h explains shares, bounds and margins, and why all values count up.
+ *
+ * A "leap" skips one to two "margins" after the last value that is known to have been used.  The
+ * margin grows with the sequence's busiest recent day, and with how long the earlier incarnation
+ * was not heard of.  The narrowest column that takes the values limits the leap.
+ *
+ * An "import" is an id that the application has chosen, in a row or with setval().
+ *
+ * A change is "replayed" if it is older than this incarnation, so that the earlier one may have
+ * applied it too, and then generated values after it.
+ *
+ * A "stretch" is a range of values that gaps.c records, as skipped by a leap (CVG_IDS_LEAPT) or on
+ * request (CVG_IDS_SET), or as used (CVG_IDS_DRAWN).  A sequence may go back only to skipped
+ * values.
  *
  * A new incarnation leaps when it begins, and again whenever a mark or a replayed import arrives
  * that shows a later value.

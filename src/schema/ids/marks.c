@@ -10,17 +10,14 @@
  * converge.sequence_marks (mark_table.c).  Values of a descending sequence are negated here, so
  * that all count up.
  *
- * - A "run" is a mark of the kind "reserved".  It covers consecutive values that one incarnation
- *   has generated, and some more, so that most transactions need no mark.  It replaces the previous
- *   mark of that run.  converge.check() reports runs that overlap.
- * - With it comes a mark of the kind "day", which counts by how many ids the runs of that
- *   incarnation have grown today.  The busiest day determines the "margin": how many ids are
- *   skipped.
- * - A "floor" makes all nodes continue at a value, as after setval().
- * - A "bound" is the lowest value that may still be generated.  CVG_ID_NO_BOUND is below all
- *   values, and CVG_ID_EXHAUSTED above.
- * - seq->share describes this node's values: "step" is the declared increment, "stride" the
- *   distance between two of them, and "low" and "high" the limits of the sequence.
+ * A "run" is a mark of the kind "reserved".  It covers consecutive values that one incarnation has
+ * generated, and some more, so that most transactions need no mark.  It replaces the previous mark
+ * of that run.  converge.check() reports runs that overlap.
+ *
+ * With it comes a mark of the kind "day", which counts by how many ids the runs of that incarnation
+ * have grown today.  The busiest day determines the "margin": how many ids are skipped.
+ *
+ * A "floor" makes all nodes continue at a value, as after setval().
  *
  * While a node runs 0.5.0, which ignores "reserved" and "day", runs are marked as "drawn" and days
  * are not counted.

@@ -8,14 +8,7 @@
  * instead of the server's.  For a sequence that is not shared, they call the server's.  See
  * core/schema/id_values.h for the rules.
  *
- * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
- *   negated, so that all count up.
- * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
- *   that makes all nodes continue at a value.
- * - After a restore or failover, sequences "leap" over values that may have been used (leaps.c).
- * - seq->share describes this node's values: "step" is the declared increment, "stride" the
- *   distance between two of them, and "low" and "high" the limits of the sequence.
- * - A "rewind" takes a sequence back to values that this node has skipped (way_back.c).
+ * core/schema/id_values.h explains shares, bounds and margins, and why all values count up.
  *
  * The server still generates each value, with its locks, cache and privileges.  A value that does
  * not belong to this node's offset is thrown away, and the sequence is moved on to one that does.

@@ -16,9 +16,6 @@
  * that incarnation, so the sequence's owner takes that risk by asking.  Frameworks call setval()
  * with the largest id of a table as a matter of routine; that is not taken for such a request.
  *
- * - A "bound" is the lowest value that may still be generated.
- * - A report's "generation" is its timestamp.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

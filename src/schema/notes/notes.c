@@ -121,15 +121,16 @@ field_of(CvgNoteKind kind, int i)
 static const char *
 field_json(const CvgNote *note, const NoteField *field)
 {
-	const void *place = (const char *) note + field->offset;
+	const void *address = (const char *) note + field->offset;
 	const char *string;
 	StringInfoData json;
 
 	if (field->type == INTEGER)
-		return *(const int64 *) place != 0 ? psprintf(INT64_FORMAT, *(const int64 *) place) : NULL;
+		return *(const int64 *) address != 0 ? psprintf(INT64_FORMAT, *(const int64 *) address) :
+											   NULL;
 	if (field->type == BOOLEAN)
-		return *(const bool *) place ? "true" : NULL;
-	string = *(const char *const *) place;
+		return *(const bool *) address ? "true" : NULL;
+	string = *(const char *const *) address;
 	if (string == NULL || string[0] == '\0')
 		return NULL;
 	initStringInfo(&json);
@@ -159,14 +160,14 @@ encode_fields(const CvgNote *note)
 static void
 decode_field(CvgNote *note, const NoteField *field, Jsonb *facts)
 {
-	void	   *place = (char *) note + field->offset;
+	void	   *address = (char *) note + field->offset;
 
 	if (field->type == INTEGER)
-		*(int64 *) place = cvg_facts_integer(&facts->root, field->name);
+		*(int64 *) address = cvg_facts_integer(&facts->root, field->name);
 	else if (field->type == BOOLEAN)
-		*(bool *) place = cvg_facts_boolean(&facts->root, field->name);
+		*(bool *) address = cvg_facts_boolean(&facts->root, field->name);
 	else
-		*(const char **) place = cvg_facts_string(&facts->root, field->name);
+		*(const char **) address = cvg_facts_string(&facts->root, field->name);
 }
 
 /* Fill in a note from a row of converge.notes.  Returns false if its kind is unknown. */

@@ -6,9 +6,6 @@
  * A change that was written to the dropped table must not be applied to the new table.  The
  * functions here are called when a table is dropped or replicated, and by the apply code.
  *
- * - A table's "number", in its descriptor, counts the tables of its name (core/schema/tables.h).
- * - The "history" is this node's list of the names and numbers that its tables have had.
- *
  * A replicated DROP "retires" the table's number with a note.  The next table of that name gets a
  * higher number, so changes that were concurrent with the DROP are skipped on every node.  Notes
  * are dumped and copied, so nodes that are added later arrive at the same numbers.

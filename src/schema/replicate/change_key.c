@@ -3,7 +3,7 @@
  * change_key.c
  *	  Changing the key of a replicated table, and converge.change_key().
  *
- * This file is called by that SQL function, for DDL that adds or drops such an index
+ * This file is called by that SQL function, for DDL that adds or drops a unique index
  * (schema/ddl/keys.c), and for the key changes of other nodes (schema/notes/key_handlers.c).
  *
  * There are two steps: a table gives up its key, and a table without a key takes one.  A change
@@ -98,7 +98,7 @@ give_up_key(Oid relid, List *tree)
 	Assert(linitial_oid(tree) == relid);
 
 	/* record where the states were, so that they return there with the next key */
-	if (cvg_place_of(relid) == CVG_STATES_OUTSIDE)
+	if (cvg_state_location_of(relid) == CVG_STATES_OUTSIDE)
 	{
 		cvg_add_state_column(relid, false);
 		cvg_mark_state_column(relid, false);

@@ -177,12 +177,12 @@ refuse_all(List *refused)
  * Raise an error if any of these tables cannot be replicated by the current user, or else report
  * their limits as NOTICEs.  key_name is the index that the user has named as the key, or NULL.
  *
- * "place" is where row states are meant to be stored: that a table without a key gets the column
+ * "location" is where row states are meant to be stored: that a table without a key gets the column
  * _converge is reported only if that is outside.  A limit of all tables is reported once per
  * session.
  */
 void
-cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place)
+cvg_report_obstacles(List *relids, const char *key_name, CvgStateLocation location)
 {
 	static bool reported_general_limits = false;
 	List	   *refused = NIL;
@@ -202,7 +202,7 @@ cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place)
 		refuse_all(refused);
 	foreach_ptr(CvgObstacle, obstacle, obstacles)
 	{
-		if (OidIsValid(obstacle->relid) ? place == CVG_STATES_OUTSIDE : !reported_general_limits)
+		if (OidIsValid(obstacle->relid) ? location == CVG_STATES_OUTSIDE : !reported_general_limits)
 			report_obstacle(NOTICE, obstacle);
 	}
 	reported_general_limits |= relids != NIL;

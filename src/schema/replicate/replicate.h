@@ -192,18 +192,18 @@ typedef struct CvgObstacle
 } CvgObstacle;
 
 extern List *cvg_find_obstacles(List *relids, const char *key_name);
-extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place);
+extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStateLocation location);
 
 /* ---- state_location.c ---- */
 
-/* Return the place for the name "column" or "outside"; ERROR for any other name. */
-extern CvgStatePlace cvg_parse_place(const char *name);
+/* Return the location for the name "column" or "outside"; ERROR for any other name. */
+extern CvgStateLocation cvg_parse_state_location(const char *name);
 
 /* Does a table have row states?  One that is not replicated may have them from a dump. */
 extern bool cvg_has_states(Oid relid);
 
 /* Return where a table has its row states.  The result is meaningless if it has none. */
-extern CvgStatePlace cvg_place_of(Oid relid);
+extern CvgStateLocation cvg_state_location_of(Oid relid);
 
 /*
  * Take timestamps now for the next n calls of cvg_put_first_state() in this transaction, so that
@@ -215,10 +215,10 @@ extern void cvg_reserve_first_stamps(int n);
 extern void cvg_put_first_state(CvgBuf *out);
 
 /*
- * Give every row of a table and its partitions a state, stored in the given place.  A table that
+ * Give every row of a table and its partitions a state, stored in the given location.  A table that
  * has states already keeps them where they are.
  */
-extern void cvg_give_states(Oid relid, List *tree, CvgStatePlace place);
+extern void cvg_give_states(Oid relid, List *tree, CvgStateLocation location);
 
 /*
  * Advance our clock past the states that the relations of a tree came with; ERROR if one is too far

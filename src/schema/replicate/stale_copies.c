@@ -18,13 +18,8 @@
  * CVG_ASK_ROWS_NOW then a byte that says whether one of the tables has a column with a merge
  * strategy.
  *
- * - Our "clock" gives writes their timestamps ("stamps"), of which the later wins a conflict.  Rows
- *   that are logged get stamps that were reserved before the peers were asked, so that whatever a
- *   peer writes after its answer wins over them.
- * - A table's "number" counts the tables that have had its name.
- * - A "merge strategy" is a rule for combining concurrent writes to a column, such as a sum.
- * - To "restamp" a row is to store a new state or new values for it, without firing triggers or
- *   logging a change.
+ * Rows that are logged get stamps that were reserved before the peers were asked, so that whatever
+ * a peer writes after its answer wins over them.
  *
  *-------------------------------------------------------------------------
  */
@@ -505,7 +500,7 @@ static void
 delete_row(RowAdoption *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgBuf		image = cvg_new_buf();
 
 	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
@@ -515,8 +510,8 @@ delete_row(RowAdoption *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice sta
 	/* a state that is not in the column _converge has to be deleted separately */
 	if (a->rel->state_attnum == 0)
 	{
-		cvg_state_find(a->rel, key, NULL, &entry);
-		cvg_state_delete(a->rel, key, &entry);
+		cvg_state_find(a->rel, key, NULL, &lookup);
+		cvg_state_delete(a->rel, key, &lookup);
 	}
 	if (state.len == 0)
 		return;

@@ -15,13 +15,6 @@
  * further in the future than converge.max_clock_skew are refused, since the owner of a table could
  * otherwise use up the clock of all nodes.
  *
- * - Our "clock" gives this node's writes their timestamps ("stamps"), and never goes back.
- * - A "tree" is a list of the OIDs of a table and of its partitions.
- * - A "foreign" command is a DDL command of another node that is being run here.
- * - A CvgRel is our cache entry for a table; its state_attnum is 0 if the states are outside.
- * - To "restamp" a row is to store a new state or new values for it, without firing triggers or
- *   logging a change.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -55,20 +48,20 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-CvgStatePlace
-cvg_parse_place(const char *name)
+CvgStateLocation
+cvg_parse_state_location(const char *name)
 {
-	static const char *const places[] = {
+	static const char *const locations[] = {
 		[CVG_STATES_IN_COLUMN] = "column",
 		[CVG_STATES_OUTSIDE] = "outside",
 		NULL
 	};
 
-	return cvg_parse_choice("state", name, places);
+	return cvg_parse_choice("state", name, locations);
 }
 
-CvgStatePlace
-cvg_place_of(Oid relid)
+CvgStateLocation
+cvg_state_location_of(Oid relid)
 {
 	return cvg_states_outside(relid, NULL) ? CVG_STATES_OUTSIDE : CVG_STATES_IN_COLUMN;
 }
@@ -377,7 +370,7 @@ cvg_accept_states(List *tree)
 }
 
 void
-cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
+cvg_give_states(Oid relid, List *tree, CvgStateLocation location)
 {
 	bool		had_states = cvg_has_states(relid);
 
@@ -386,11 +379,11 @@ cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
 	if (had_states)
 	{
 		cvg_accept_states(tree);
-		place = cvg_place_of(relid);
+		location = cvg_state_location_of(relid);
 	}
 	else if (cvg_has_state_column(relid))
 		cvg_clear_state_column(relid);	/* inherited: its values were copied from other rows */
-	if (place == CVG_STATES_OUTSIDE)
+	if (location == CVG_STATES_OUTSIDE)
 		cvg_keep_outside(tree, false);
 	else if (had_states || cvg_command_is_foreign())
 		cvg_add_state_column(relid, false);
@@ -414,13 +407,13 @@ static bool
 copy_out(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgStateEntry entry = {0};	/* there is none yet */
+	CvgStateLookup lookup = {0};	/* there is none yet */
 	CvgKey		key;
 
 	if (state.len == 0)
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
-	cvg_state_write(rel, &key, &entry, state);
+	cvg_state_write(rel, &key, &lookup, state);
 	return true;
 }
 
@@ -478,20 +471,20 @@ cvg_move_states_in(Oid relid, List *tree)
 
 /*
  * converge.move_state(): move a table's row states into the column or outside, on this node and
- * under AccessExclusiveLock.  Moving out gives each row an entry in converge.states, and DROP
+ * under AccessExclusiveLock.  Moving out gives each row a state in converge.states, and DROP
  * COLUMN rewrites nothing.  Moving in writes a new version of each row.
  */
 CVG_FUNCTION(move_state)
 {
 	Oid			relid = PG_GETARG_OID(0);
-	CvgStatePlace to = cvg_parse_place(text_to_cstring(PG_GETARG_TEXT_PP(1)));
+	CvgStateLocation to = cvg_parse_state_location(text_to_cstring(PG_GETARG_TEXT_PP(1)));
 	List	   *tree;
 	CvgRegistration reg;
 
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
 	tree = cvg_table_tree(relid, AccessExclusiveLock);
 	cvg_check_registered(relid, &reg);
-	if (cvg_place_of(relid) == to)
+	if (cvg_state_location_of(relid) == to)
 	{
 		ereport(NOTICE,
 				(errmsg("row states of table \"%s\" are already in the requested location, "
@@ -564,12 +557,12 @@ find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
 	Snapshot	snapshot = GetActiveSnapshot();
 	CvgRel	   *info = leaf->rd_rel->relkind == RELKIND_RELATION ? rel_with_states(leaf) : NULL;
 	bool		found = info != NULL && cvg_row_is_there(leaf, info, key, snapshot);
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 
 	if (found)
 	{
-		cvg_rel_find_entry(info, key, snapshot, &entry);
-		*state = entry.state;
+		cvg_rel_find_state(info, key, snapshot, &lookup);
+		*state = lookup.state;
 	}
 	table_close(leaf, NoLock);
 	return found;

@@ -147,7 +147,7 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 				 errmsg("table \"%s\" is already replicated with different options",
 						RelationGetRelationName(rel)),
 				 errhint("Use converge.set_table_options() or converge.change_key().")));
-	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
+	if (state != NULL && cvg_parse_state_location(state) != cvg_state_location_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
 				 errmsg("table \"%s\" is already replicated, with its row states in another place",
@@ -194,12 +194,12 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 
 /* Make a table replicated, after all checks. */
 static void
-enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
+enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStateLocation location, const CvgPasts *pasts)
 {
 	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
 	bool		had_states = cvg_has_states(relid);
 
-	cvg_give_states(relid, tree, place);
+	cvg_give_states(relid, tree, location);
 	if (!OidIsValid(reg->key_index))
 		reg->key_index = cvg_ensure_birth_index(relid);
 	register_table(relid, reg, had_states);
@@ -216,7 +216,7 @@ typedef struct Enrolment
 {
 	List	   *tree;
 	CvgRegistration *reg;
-	CvgStatePlace place;
+	CvgStateLocation location;
 	const CvgPasts *pasts;
 } Enrolment;
 
@@ -229,7 +229,7 @@ run_enrolment(void *arg)
 											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
 
-	enrol(linitial_oid(e->tree), e->tree, e->reg, e->place, e->pasts);
+	enrol(linitial_oid(e->tree), e->tree, e->reg, e->location, e->pasts);
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
 }
@@ -314,7 +314,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 {
 	CvgPeerKey	peers = {0};
 	LOCKMODE	lockmode;
-	CvgStatePlace place;
+	CvgStateLocation location;
 	Relation	rel;
 	CvgRegistration reg = {.granularity = granularity,.on_delete = on_delete};
 	CvgRegistration old;
@@ -326,9 +326,9 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 
 	if (key == NULL && !is_sent && !keyless)
 		peers = cvg_ask_key(relid);
-	place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
+	location = state != NULL ? cvg_parse_state_location(state) : cvg_default_state;
 	/* adding a column rewrites the table; otherwise only writers have to wait */
-	lockmode = (cvg_has_states(relid) ? cvg_place_of(relid) : place) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
+	lockmode = (cvg_has_states(relid) ? cvg_state_location_of(relid) : location) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
 	rel = cvg_open_own_table(relid, lockmode);
 	cvg_check_root(rel);
 	reg.key_index = keyless ? InvalidOid : cvg_choose_key(rel, key);
@@ -340,7 +340,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	}
 	if (!OidIsValid(reg.key_index) && !keyless)
 		reg.key_index = cvg_other_key(rel, &peers);
-	if (place == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))
+	if (location == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))
 	{
 		if (state != NULL)
 			cvg_refuse_outside(relid);
@@ -348,7 +348,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 			ereport(NOTICE,
 					(errmsg("table \"%s\" has no key, so its row states are stored in a column", RelationGetRelationName(rel)),
 					 errhint("The column is dropped when you add a primary key.")));
-		place = CVG_STATES_IN_COLUMN;
+		location = CVG_STATES_IN_COLUMN;
 		forced_column = true;
 	}
 	tree = cvg_table_tree(relid, lockmode);
@@ -363,12 +363,12 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		foreach_oid(member, tree)
 			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}
-	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, place, pasts});
+	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, location, pasts});
 	if (forced_column)
 		cvg_mark_state_column(relid, false);
 	if (key != NULL && !cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))	/* join() names every key */
 		cvg_mark_key_named(relid, true);
-	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
+	if (state != NULL && cvg_has_states(relid) && cvg_state_location_of(relid) != location)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" keeps its row states where they are", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
@@ -442,7 +442,7 @@ cvg_table_becomes_partition(Oid relid, Oid root)
 	CvgRegistration reg;
 	CvgRegistration root_reg;
 	List	   *tree;
-	bool		outside = cvg_place_of(root) == CVG_STATES_OUTSIDE;
+	bool		outside = cvg_state_location_of(root) == CVG_STATES_OUTSIDE;
 	bool		keeps_states;
 
 	if (!cvg_registration_find(relid, &reg) || relid == root)
@@ -454,8 +454,8 @@ cvg_table_becomes_partition(Oid relid, Oid root)
 		cvg_check_no_dependents(relid, reg.key_index, "attach");
 
 	/* states that are outside are found by the key, so with another key the rows count as new */
-	keeps_states = cvg_is_same_key(reg.key_index, root_reg.key_index) || (!outside && cvg_place_of(relid) == CVG_STATES_IN_COLUMN);
-	if (keeps_states && cvg_place_of(relid) != cvg_place_of(root))
+	keeps_states = cvg_is_same_key(reg.key_index, root_reg.key_index) || (!outside && cvg_state_location_of(relid) == CVG_STATES_IN_COLUMN);
+	if (keeps_states && cvg_state_location_of(relid) != cvg_state_location_of(root))
 		(outside ? cvg_move_states_out : cvg_move_states_in) (relid, tree);
 	take_down(relid, tree, &reg);
 	foreach_oid(member, keeps_states ? NIL : tree)

@@ -58,11 +58,11 @@ static const char *const new_table_settings[] = {
  * before 0.6.0 send neither.
  */
 #define TIME_SETTING	"now="
-#define TIME_PLACE		(lengthof(setting_names) + 1)
+#define TIME_INDEX		(lengthof(setting_names) + 1)
 #define LITERALS_NAME	"converge.legacy_literals"
-#define LITERALS_PLACE	(TIME_PLACE + 1)
+#define LITERALS_INDEX	(TIME_INDEX + 1)
 
-StaticAssertDecl(LITERALS_PLACE + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
+StaticAssertDecl(LITERALS_INDEX + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
 
 /*
  * Return the effective search path as a setting, without temporary schemas.  The setting itself
@@ -92,15 +92,15 @@ cvg_command_settings(char **settings, CvgNewTable new_table)
 		settings[i] = psprintf("%s=%s", setting_names[i],
 							   GetConfigOption(setting_names[i], false, false));
 	settings[lengthof(setting_names)] = pstrdup(new_table_settings[new_table]);
-	settings[TIME_PLACE] = pstrdup("");
-	settings[LITERALS_PLACE] = psprintf(LITERALS_NAME "=%s",
+	settings[TIME_INDEX] = pstrdup("");
+	settings[LITERALS_INDEX] = psprintf(LITERALS_NAME "=%s",
 										cvg_reads_legacy_literals() ? "on" : "off");
 }
 
 void
 cvg_command_set_time(CvgCommand *command, TimestampTz time)
 {
-	command->settings[TIME_PLACE] = psprintf(TIME_SETTING INT64_FORMAT, time);
+	command->settings[TIME_INDEX] = psprintf(TIME_SETTING INT64_FORMAT, time);
 }
 
 /* Is the character a letter or an underscore? */
@@ -143,7 +143,7 @@ cvg_names_the_time(const char *text)
 TimestampTz
 cvg_command_time(const CvgCommand *command, Node *stmt)
 {
-	const char *setting = command->settings[TIME_PLACE];
+	const char *setting = command->settings[TIME_INDEX];
 	TimestampTz time = DT_NOEND;
 
 	if (strncmp(setting, TIME_SETTING, strlen(TIME_SETTING)) == 0 &&
@@ -280,14 +280,14 @@ cvg_command_digest(const char *text)
 	core_yy_extra_type extra;
 	core_yyscan_t scanner = scanner_init(text, &extra, &ScanKeywords, ScanKeywordTokens);
 	core_YYSTYPE value;
-	YYLTYPE		place;
+	YYLTYPE		location;
 	bool		in_condition = false;	/* within IF [NOT] EXISTS, which is not hashed */
 
 	extra.escape_string_warning = false;
-	while (core_yylex(&value, &place, scanner) != 0)
+	while (core_yylex(&value, &location, scanner) != 0)
 	{
 		/* the scanner ends the current token with a NUL, in its own copy of the text */
-		const char *word = extra.scanbuf + place;
+		const char *word = extra.scanbuf + location;
 
 		/* fold the case of unquoted words, and drop needless quotes around identifiers */
 		if (strpbrk(word, "'\"$") == NULL)
@@ -325,7 +325,7 @@ int
 cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
-	bool		legacy = strcmp(command->settings[LITERALS_PLACE], LITERALS_NAME "=off") != 0;
+	bool		legacy = strcmp(command->settings[LITERALS_INDEX], LITERALS_NAME "=off") != 0;
 
 	cvg_settings_adopt(command->changed, GUC_ACTION_SAVE);
 

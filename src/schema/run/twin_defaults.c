@@ -48,7 +48,7 @@ typedef struct Merge
 	bool		is_unchanged;	/* its rows hold those values as they were given */
 
 	/* for the relation at hand */
-	int			place;			/* of the column in CvgRel.columns */
+	int			position;		/* of the column in CvgRel.columns */
 	CvgFill		losing;
 	CvgFill		winning;
 	CvgRestamp *restamp;
@@ -61,11 +61,11 @@ prepare_for(Merge *m, CvgRel *rel)
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 	CvgCodec   *codec;
 
-	m->place = cvg_descriptor_column(rel->desc, cvg_slice_cstring(m->column));
-	codec = &rel->columns[m->place].codec;
-	m->is_unchanged = m->is_unchanged && rel->columns[m->place].strategy == NULL &&
-		cvg_fill_prepare(&m->losing, rel, m->place, &m->loser, codec) &&
-		cvg_fill_prepare(&m->winning, rel, m->place, &m->winner, codec);
+	m->position = cvg_descriptor_column(rel->desc, cvg_slice_cstring(m->column));
+	codec = &rel->columns[m->position].codec;
+	m->is_unchanged = m->is_unchanged && rel->columns[m->position].strategy == NULL &&
+		cvg_fill_prepare(&m->losing, rel, m->position, &m->loser, codec) &&
+		cvg_fill_prepare(&m->winning, rel, m->position, &m->winner, codec);
 	cvg_as_owner_end(&outer);
 }
 
@@ -73,7 +73,7 @@ prepare_for(Merge *m, CvgRel *rel)
 static CvgDot
 last_write(const Merge *m, const CvgRel *rel, CvgSlice state)
 {
-	return cvg_rowstate_unit_dot(state, rel->desc->columns[m->place].unit);
+	return cvg_rowstate_unit_dot(state, rel->desc->columns[m->position].unit);
 }
 
 /* Did the twin's node have this write when it added the column? */
@@ -112,7 +112,7 @@ static bool
 merge_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	Merge	   *m = arg;
-	CvgRelColumn *column = &rel->columns[m->place];
+	CvgRelColumn *column = &rel->columns[m->position];
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgBuf		stored = cvg_new_buf();
 	CvgReplaced replaced;

@@ -80,15 +80,15 @@ tokens_of(TextEdits *e)
 	core_yy_extra_type extra;
 	core_yyscan_t scanner;
 	core_YYSTYPE value;
-	YYLTYPE		place;
+	YYLTYPE		location;
 
 	if (e->tokens != NIL)
 		return e->tokens;
 	scanner = scanner_init(e->text, &extra, &ScanKeywords, ScanKeywordTokens);
 	extra.escape_string_warning = false;
-	while (core_yylex(&value, &place, scanner) != 0)
+	while (core_yylex(&value, &location, scanner) != 0)
 		e->tokens = lappend(e->tokens,
-							new_span(place, place + strlen(extra.scanbuf + place), NULL));
+							new_span(location, location + strlen(extra.scanbuf + location), NULL));
 	scanner_finish(scanner);
 	return e->tokens;
 }

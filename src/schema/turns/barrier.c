@@ -524,7 +524,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		/* nobody is held for a barrier that is sure to fail */
-		int			mark = is_sure_to_fail(cvg_db(), relid) ?
+		int			nkept = is_sure_to_fail(cvg_db(), relid) ?
 			INT_MAX : cvg_turn_hold_for_barrier(relid);
 
 		await_other_barriers(relid);
@@ -532,7 +532,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 		if (barrier->complete)
 			await_other_barriers(relid);	/* a concurrent, earlier barrier goes first */
 		else
-			cvg_turn_take_back(mark);
+			cvg_turn_take_back(nkept);
 	}
 
 	/* write the note that ends the barrier; again if a rollback may have removed it */

@@ -100,18 +100,18 @@ cvg_follow_waits(pid_t pid, const CvgTurn *own, List *waiters, int64 preferred)
  * Returns true if that has changed.
  */
 static bool
-note_wait(CvgDb *db, CvgTurn *own, int place, const CvgWaitChain *chain)
+note_wait(CvgDb *db, CvgTurn *own, int position, const CvgWaitChain *chain)
 {
-	CvgMigrator *copy = &own->migrators[place];
+	CvgMigrator *copy = &own->migrators[position];
 	CvgMigrator *shared;
 	int64		behind = chain->waiter != NULL && chain->waiter->pid == copy->pid &&
 		!OidIsValid(chain->waiter->relid) ? chain->waiter->ticket : 0;
 
-	Assert(place >= 0 && place < CVG_MAX_MIGRATORS);
+	Assert(position >= 0 && position < CVG_MAX_MIGRATORS);
 	if (copy->waits_for == chain->migrator && copy->waits_behind == behind)
 		return false;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	shared = &cvg_db_turn(db)->own.migrators[place];
+	shared = &cvg_db_turn(db)->own.migrators[position];
 
 	/* the migrator may have ended since we copied the turn */
 	if (shared->id == copy->id)

@@ -83,14 +83,14 @@ typedef struct Request
 static List *requests = NIL;
 
 void
-cvg_remove_hold(CvgDb *db, int place)
+cvg_remove_hold(CvgDb *db, int position)
 {
 	CvgTurnState *state = cvg_db_turn_unlocked(db);
 
-	Assert(place >= 0 && place < state->nholds);
+	Assert(position >= 0 && position < state->nholds);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	state->nholds--;
-	state->holds[place] = state->holds[state->nholds];
+	state->holds[position] = state->holds[state->nholds];
 	LWLockRelease(&db->lock);
 	ConditionVariableBroadcast(&db->changed);
 }

@@ -32,6 +32,6 @@ extern CvgHoldAnswer cvg_serve_migrator(const CvgHoldScene *scene, const CvgNode
 extern void cvg_forget_idle_requests(void);
 
 /* Remove the hold at this index of the shared array.  The last hold moves into its place. */
-extern void cvg_remove_hold(CvgDb *db, int place);
+extern void cvg_remove_hold(CvgDb *db, int position);
 
 #endif							/* CVG_TURNS_HOLD_REQUESTS_H */

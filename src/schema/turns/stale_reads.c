@@ -205,7 +205,7 @@ copy_arrivals(CvgDb *db)
 	{
 		LWLockAcquire(&db->lock, LW_SHARED);
 		memcpy(&state->arriving, &cvg_db_turn(db)->arriving,
-			   offsetof(CvgTurnState, places) - offsetof(CvgTurnState, arriving));
+			   offsetof(CvgTurnState, extents) - offsetof(CvgTurnState, arriving));
 		LWLockRelease(&db->lock);
 		if (state->arriving == 0)
 			return state;
@@ -312,11 +312,11 @@ cvg_stale_note_written(Oid relid)
 static void
 list_arrival(CvgArrivalTime *list, int size, CvgArrivalTime arrival)
 {
-	CvgArrivalTime *place = list;
+	CvgArrivalTime *slot = list;
 
-	for (CvgArrivalTime *a = place; a < list + size && place->key != arrival.key; a++)
-		place = a->key == arrival.key || a->at < place->at ? a : place;
-	*place = arrival;
+	for (CvgArrivalTime *a = slot; a < list + size && slot->key != arrival.key; a++)
+		slot = a->key == arrival.key || a->at < slot->at ? a : slot;
+	*slot = arrival;
 }
 
 /* Before a commit: if it applies a migration, make copy_arrivals() wait until that is listed. */

@@ -553,16 +553,16 @@ cvg_turn_before_commit(void)
 int
 cvg_turn_hold_for_barrier(Oid relid)
 {
-	int			mark = list_length(mine.claims);
+	int			nkept = list_length(mine.claims);
 
 	if (ensure_migrator() && cvg_turn_claim_lock(relid, AccessExclusiveLock, false))
 		(void) cvg_turn_await(CVG_AWAIT_QUIETLY);
-	return mark;
+	return nkept;
 }
 
 void
-cvg_turn_take_back(int mark)
+cvg_turn_take_back(int nkept)
 {
-	if (mark < list_length(mine.claims))
-		withdraw_claims(mark);
+	if (nkept < list_length(mine.claims))
+		withdraw_claims(nkept);
 }

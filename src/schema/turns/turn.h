@@ -70,12 +70,12 @@ extern void cvg_turn_presume(void);
 
 /*
  * Hold a table on all nodes for a change of its key or options, whether or not this transaction is
- * a migration.  Returns a mark for cvg_turn_take_back().
+ * a migration.  Returns the number of earlier claims, for cvg_turn_take_back().
  */
 extern int	cvg_turn_hold_for_barrier(Oid relid);
 
-/* Withdraw the claims that were made since cvg_turn_hold_for_barrier() returned this mark. */
-extern void cvg_turn_take_back(int mark);
+/* Withdraw the claims that were made after the first nkept, by cvg_turn_hold_for_barrier(). */
+extern void cvg_turn_take_back(int nkept);
 
 /* Return the names (String) of the members that this transaction has gone on without. */
 extern List *cvg_turn_absent(void);

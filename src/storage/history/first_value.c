@@ -8,13 +8,6 @@
  * would differ between nodes.  The apply code calls this file for rows from a node without the
  * column.
  *
- * - A "CRDT" is a type whose values merge, such as a counter or a set, and contain dots.  Its
- *   "plain reading" is the value without them, such as 5.  A flag in a value says whether it was
- *   "made" from a plain reading (cvg_crdt_is_made()).
- * - A "bounded counter" is a CRDT that cannot pass a limit.  Its "rights" are the amounts that each
- *   node may still use up.
- * - The "history" of a table records the former names and types of its columns (history.c).
- *
  * There are two cases.
  *
  * CRDT columns.  A value that the server computes from a default or a USING clause carries dots of

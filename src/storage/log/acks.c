@@ -103,9 +103,9 @@ cvg_acks_member_has(CvgDb *db, const CvgMemberSlot *member, int32 origin, int64 
 
 	/*
 	 * progress[] is the last seq that the member has reported as applied.  Nobody counts if
-	 * claimed_seq is set: a peer has then shown an entry of ours that we have lost in a restore.
+	 * lost_seq is set: a peer has then shown an entry of ours that we have lost in a restore.
 	 */
 	return slot != NULL &&
 		cvg_has_acknowledged(seq, member->progress[cvg_origin_index(db, slot)], verified,
-							 cvg_db_past(db)->claimed_seq);
+							 cvg_db_past(db)->lost_seq);
 }

@@ -37,7 +37,7 @@
 static int64
 last_certain(const CvgPast *past)
 {
-	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->claimed_seq);
+	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->lost_seq);
 }
 
 /* Return an origin's replica id as a slice. */
@@ -183,7 +183,7 @@ move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 	 * applied it skips it; unless we have lost entries, and the seq means another one there
 	 */
 	if (cvg_sealed_body_move(&header, row->body, cvg_slice_cstring(past->later_id),
-							 past->claimed_seq == 0, kept, &body) != CVG_OK)
+							 past->lost_seq == 0, kept, &body) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
@@ -358,7 +358,7 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 	MemoryContextDelete(one);
 
 	/* record up to which seq entries have moved; if we have lost some, that is any seq */
-	cvg_origin_note_moved(past->origin, cvg_past_brought(last, past->claimed_seq != 0));
+	cvg_origin_note_moved(past->origin, cvg_past_brought(last, past->lost_seq != 0));
 }
 
 void
@@ -371,7 +371,7 @@ cvg_past_hand_over(const CvgPast *past, int segment)
 	Assert(IsTransactionState());
 	if (certain < last)
 		move_entries(past, certain, last, segment);
-	if (past->claimed_seq != 0 && past->confirmed_seq > past->boot_seq)
+	if (past->lost_seq != 0 && past->confirmed_seq > past->boot_seq)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("entries " INT64_FORMAT " to " INT64_FORMAT

@@ -30,7 +30,7 @@ typedef struct CvgPast
 	int64		floor;			/* its log has been truncated up to this seq */
 	int64		boot_seq;		/* its last entry when the server started */
 	int64		confirmed_seq;	/* a peer has this entry, and all before it */
-	int64		claimed_seq;	/* 0, or the seq of an entry that a peer has and we have lost */
+	int64		lost_seq;		/* 0, or the seq of an entry that a peer has and we have lost */
 	int32		later;			/* the origin of the new incarnation */
 	const char *later_id;		/* and its replica id */
 } CvgPast;

@@ -125,7 +125,7 @@ typedef struct Loaded
  */
 
 static void
-get_fingerprint(CvgNodePlace *where)
+get_fingerprint(CvgNodeHome *where)
 {
 	struct stat st;
 
@@ -143,7 +143,7 @@ get_fingerprint(CvgNodePlace *where)
 static const char *
 misfit(const CvgNodeRow *node)
 {
-	CvgNodePlace here;
+	CvgNodeHome	here;
 
 	get_fingerprint(&here);
 	if (node->where.system_identifier != here.system_identifier)
@@ -320,7 +320,7 @@ publish(CvgDb *db, const Loaded *l)
 		cvg_current_segment_set(db, l->node.log_segment);
 		cvg_commits_restart(db, l->last_seq);
 		cvg_ownlog_forget_segment(db);
-		cvg_db_past(db)->claimed_seq = 0;
+		cvg_db_past(db)->lost_seq = 0;
 		cvg_db_past(db)->confirmed_seq = l->confirmed_seq;
 		resume_stamps(db, l);
 		/* sessions that see "ready" must also see that they may not write */
@@ -452,7 +452,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 		past->origin = l->node.origin;
 		past->replica_id = l->node.replica_id;
 		past->floor = own != NULL ? own->floor : 0;
-		if (past->claimed_seq == 0)
+		if (past->lost_seq == 0)
 			past->confirmed_seq = l->confirmed_seq;
 	}
 
@@ -493,7 +493,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	if (have_node)
 		cvg_acks_note_renewal(db, past->origin,
 							  cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq,
-											   past->claimed_seq),
+											   past->lost_seq),
 							  past->later);
 }
 
@@ -506,7 +506,7 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	past.boot_seq = cvg_db_past(db)->boot_seq;
 	past.confirmed_seq = cvg_db_past(db)->confirmed_seq;
-	past.claimed_seq = db->ready ? cvg_db_past(db)->claimed_seq : 0;
+	past.lost_seq = db->ready ? cvg_db_past(db)->lost_seq : 0;
 	LWLockRelease(&db->lock);
 
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
@@ -574,10 +574,10 @@ cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready)
 	{
-		cvg_db_past(db)->claimed_seq = cvg_past_claim(cvg_vclock_get(progress, cvg_slice_cstring(db->replica_id)), last_seq, cvg_db_past(db)->claimed_seq);
-		result = cvg_db_past(db)->claimed_seq != 0;
+		cvg_db_past(db)->lost_seq = cvg_past_claim(cvg_vclock_get(progress, cvg_slice_cstring(db->replica_id)), last_seq, cvg_db_past(db)->lost_seq);
+		result = cvg_db_past(db)->lost_seq != 0;
 	}
-	*claimed = cvg_db_past(db)->claimed_seq;
+	*claimed = cvg_db_past(db)->lost_seq;
 	LWLockRelease(&db->lock);
 	if (result)
 		cvg_wake_manager(db);

@@ -47,14 +47,14 @@ add_node(int i, const char *name, int member)
 	known->members[i] = member;
 	strlcpy(known->names[i], name, CVG_NAME_LEN);
 	*node = (CvgRingNode) {.name = cvg_slice_cstring(known->names[i])};
-	for (int k = 0; k < cvg_topology.nplaces; k++)
+	for (int k = 0; k < cvg_topology.nlocations; k++)
 	{
-		const CvgPlace *place = &cvg_topology.places[k];
+		const CvgNodeLocation *location = &cvg_topology.locations[k];
 
-		if (strcmp(place->node, name) == 0)
+		if (strcmp(location->node, name) == 0)
 		{
-			node->datacenter = cvg_slice_cstring(place->datacenter);
-			node->rack = cvg_slice_cstring(place->rack);
+			node->datacenter = cvg_slice_cstring(location->datacenter);
+			node->rack = cvg_slice_cstring(location->rack);
 		}
 	}
 }

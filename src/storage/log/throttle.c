@@ -95,7 +95,7 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 	}
 
 	cvg_commit_times_add(&control->commits,
-						 (CvgLagMark) {cvg_committed_seq(db), now},
+						 (CvgLagSample) {cvg_committed_seq(db), now},
 						 everywhere);
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
@@ -104,7 +104,8 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 
 		if (!cvg_member_counts(member))
 			continue;
-		cvg_apply_pace_add(&control->paces[i], (CvgLagMark) {member->progress[own], now}, max_lag);
+		cvg_apply_pace_add(&control->paces[i], (CvgLagSample) {member->progress[own], now},
+						   max_lag);
 		its_lag = cvg_lag_of_member(&control->commits, &control->paces[i], route_of(member), now,
 									max_lag);
 		lag = Max(lag, its_lag);

@@ -15,7 +15,7 @@
  * In replication/quarantine:
  *
  * rows.c			apply quarantines a row, and notes those that may come back
- * contest.c		apply decides which of them are visible, by the ages in claim_ages.c
+ * contest.c		apply decides which of them are visible, with the help of ranks.c
  * local_write.c	a local write takes a value that a quarantined row wants
  * sweep.c			the manager looks at quarantined rows again
  *

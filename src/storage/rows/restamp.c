@@ -174,13 +174,13 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 
 	if (restamp->outside != NULL && state.len > 0)
 	{
-		CvgStateEntry entry;
+		CvgStateLookup lookup;
 		CvgKey		key;
 
 		cvg_key_of_row(restamp->outside, slot, cvg_slice(NULL, 0), &key);
-		cvg_state_find(restamp->outside, &key, NULL, &entry);
-		if (!cvg_slice_eq(entry.state, state))
-			cvg_state_write(restamp->outside, &key, &entry, state);
+		cvg_state_find(restamp->outside, &key, NULL, &lookup);
+		if (!cvg_slice_eq(lookup.state, state))
+			cvg_state_write(restamp->outside, &key, &lookup, state);
 	}
 	if (restamp->outside != NULL && !others)
 		return;

@@ -3,8 +3,8 @@
  * rowscan.c
  *	  Scanning all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
  *
- * The scan is a state machine: row.place goes from live rows to tombstones, to quarantined rows, to
- * CVG_ROW_ABSENT.  Tombstones and quarantined rows are each in one table for the whole database,
+ * The scan is a state machine: row.location goes from live rows to tombstones, to quarantined rows,
+ * to CVG_ROW_ABSENT.  Tombstones and quarantined rows are each in one table for the whole database,
  * called a *shelf*, which is read once for all tables.
  *
  *-------------------------------------------------------------------------
@@ -42,7 +42,7 @@ struct CvgRowScan
 	List	   *leaves;			/* OIDs of the current table's partitions that are still to be
 								 * read */
 
-	/* row.place says which of these is being read; CVG_ROW_ABSENT after the end */
+	/* row.location says which of these is being read; CVG_ROW_ABSENT after the end */
 	Relation	rel;
 	TableScanDesc heap;
 	TupleTableSlot *slot;
@@ -83,7 +83,7 @@ cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table, void
 	CvgRowScan *scan = palloc(sizeof(CvgRowScan));
 
 	*scan = (CvgRowScan) {.mcxt = CurrentMemoryContext,.snapshot = snapshot,
-	.begin_table = begin_table,.arg = arg,.row.place = CVG_ROW_LIVE};
+	.begin_table = begin_table,.arg = arg,.row.location = CVG_ROW_LIVE};
 	scan->row_mcxt = AllocSetContextCreate(scan->mcxt, "pg_converge scanned row",
 										   ALLOCSET_DEFAULT_SIZES);
 	scan->tables = palloc(sizeof(Oid) * list_length(tables));
@@ -176,10 +176,10 @@ read_live(CvgRowScan *scan)
 {
 	CvgScannedRow *row = &scan->row;
 
-	Assert(row->place == CVG_ROW_LIVE);
+	Assert(row->location == CVG_ROW_LIVE);
 	if (scan->rel == NULL && !open_relation(scan))
 	{
-		row->place = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
+		row->location = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
 		row->detached = false;
 		return false;
 	}
@@ -205,29 +205,29 @@ read_live(CvgRowScan *scan)
 
 /*
  * Take one step through the current shelf, and return true if that has found a row of one of the
- * scan's tables.  At the end of the shelf, advances row.place.  May switch to the row's memory
+ * scan's tables.  At the end of the shelf, advances row.location.  May switch to the row's memory
  * context.
  */
 static bool
 read_shelved(CvgRowScan *scan)
 {
 	CvgScannedRow *row = &scan->row;
-	bool		dead = row->place == CVG_ROW_TOMBSTONE;
+	bool		dead = row->location == CVG_ROW_TOMBSTONE;
 	CvgReader	image;
 	int64		keyhash;
 	Oid			relid;
 
-	Assert(dead || row->place == CVG_ROW_QUARANTINED);
+	Assert(dead || row->location == CVG_ROW_QUARANTINED);
 	if (scan->shelf.scan == NULL)
 		cvg_shelf_begin_all(&scan->shelf, dead ? CVG_TOMBSTONES : CVG_QUARANTINE, scan->snapshot);
 	if (!cvg_shelf_next(&scan->shelf))
 	{
 		cvg_shelf_end(&scan->shelf);
-		row->place = dead ? CVG_ROW_QUARANTINED : CVG_ROW_ABSENT;
+		row->location = dead ? CVG_ROW_QUARANTINED : CVG_ROW_ABSENT;
 		return false;
 	}
 	MemoryContextSwitchTo(scan->row_mcxt);
-	relid = cvg_shelf_place(&scan->shelf, &keyhash);
+	relid = cvg_shelf_relid_and_hash(&scan->shelf, &keyhash);
 	if (bsearch(&relid, scan->tables, scan->ntables, sizeof(Oid), oid_cmp) == NULL ||
 		get_rel_name(relid) == NULL || (row->info = cvg_rel_by_oid(relid)) == NULL)
 		return false;
@@ -246,12 +246,12 @@ cvg_row_scan_next(CvgRowScan *scan)
 	MemoryContext old = CurrentMemoryContext;
 	bool		found = false;
 
-	while (!found && scan->row.place != CVG_ROW_ABSENT)
+	while (!found && scan->row.location != CVG_ROW_ABSENT)
 	{
 		CHECK_FOR_INTERRUPTS();
 		MemoryContextSwitchTo(scan->mcxt);
 		MemoryContextReset(scan->row_mcxt);
-		found = scan->row.place == CVG_ROW_LIVE ? read_live(scan) : read_shelved(scan);
+		found = scan->row.location == CVG_ROW_LIVE ? read_live(scan) : read_shelved(scan);
 	}
 	MemoryContextSwitchTo(old);
 	return found ? &scan->row : NULL;
@@ -260,7 +260,7 @@ cvg_row_scan_next(CvgRowScan *scan)
 HeapTuple
 cvg_row_scan_tuple(CvgRowScan *scan)
 {
-	if (scan->row.place != CVG_ROW_LIVE || scan->rel->rd_tableam != GetHeapamTableAmRoutine())
+	if (scan->row.location != CVG_ROW_LIVE || scan->rel->rd_tableam != GetHeapamTableAmRoutine())
 		return NULL;
 	return ExecFetchSlotHeapTuple(scan->slot, false, NULL);
 }
@@ -313,7 +313,7 @@ cvg_row_scan_key(CvgRowScan *scan)
 
 	if (scan->row.info->desc->flags & CVG_DESC_KEYLESS)
 		key = cvg_slice(NULL, 0);
-	else if (scan->row.place != CVG_ROW_LIVE)
+	else if (scan->row.location != CVG_ROW_LIVE)
 		key = key_of_image(&scan->shelved, cvg_row_scan_descriptor(scan));
 	else
 	{
@@ -332,7 +332,7 @@ cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out)
 	CvgSlice	image = scan->shelved.image;
 	size_t		start = cvg_change_start(out, CVG_OP_INSERT, 0, scan->row.state);
 
-	if (scan->row.place == CVG_ROW_LIVE)
+	if (scan->row.location == CVG_ROW_LIVE)
 	{
 		MemoryContext old = MemoryContextSwitchTo(scan->row_mcxt);
 		CvgBuf		buf = cvg_new_buf();

@@ -24,7 +24,7 @@ typedef struct CvgRowScan CvgRowScan;
 /* The current row of a scan.  All of it is valid until the next row is read. */
 typedef struct CvgScannedRow
 {
-	CvgRowPlace place;			/* is it live, a tombstone, or quarantined? */
+	CvgRowLocation location;	/* is it live, a tombstone, or quarantined? */
 	bool		detached;		/* it is live, but in a detached partition (detached.h) */
 	CvgRel	   *info;			/* its partition if it is live, otherwise its table */
 	CvgSlice	state;

@@ -1,15 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * rowhints.c
- *	  Remembering where rows, and their entries in converge.states, were last seen.
+ *	  Remembering where rows, and their singles in converge.states, were last seen.
  *
  * Apply looks up the row of each change.  If a table has no column for its replication metadata,
- * each write also looks up the row's *entry*, which is its row of converge.states.  The index
+ * each write also looks up the row's single in converge.states.  The index
  * search costs more than everything else: it touches a dozen cold places in memory and, in a table
  * larger than memory, reads a page.
  *
  * Runs.  Rows are mostly inserted in key order, so neighbouring keys follow one another on a page,
- * as do their entries.  A key that is a number is its own hash, so one hint can serve a *run* of
+ * as do their singles.  A key that is a number is its own hash, so one hint can serve a *run* of
  * eight consecutive hashes.  The shared array cvg_row_hints is then enough for millions of rows.
  * Where the pattern breaks, as at the end of a page or when several sessions insert, a key also
  * gets a hint of its own.
@@ -70,18 +70,18 @@ typedef struct Shortcut
 static Shortcut shortcuts[256];
 
 /*
- * Return the shared word that holds the hint for a key or, without of_key, for its run.  *mark is
+ * Return the shared word that holds the hint for a key or, without of_key, for its run.  *tag is
  * set to the bits that tell its hint from those of other keys that share the word.
  */
 static pg_atomic_uint64 *
-word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
+word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *tag)
 {
 	uint64		n = of_key ? (uint64) keyhash : (uint64) keyhash >> RUN_SHIFT;
 	uint64		seed = ((uint64) relid << 32 | MyDatabaseId) +
 		(n >> 32) * UINT64CONST(0x9E3779B97F4A7C15);
 	uint64		hash = hash_bytes_uint32_extended((uint32) n, seed + 2 * what + of_key);
 
-	*mark = (uint32) (hash >> 32) >> (32 - HASH_BITS);
+	*tag = (uint32) (hash >> 32) >> (32 - HASH_BITS);
 	return &cvg_row_hints[(uint32) hash % CVG_ROW_HINTS];
 }
 
@@ -93,36 +93,36 @@ nth_of_run(int64 keyhash)
 }
 
 /*
- * Set *place to the TID that a hint predicts for a key, assuming that the keys of a run have
+ * Set *tid to the TID that a hint predicts for a key, assuming that the keys of a run have
  * consecutive line pointers.  Returns false if the hint is empty or about other keys.
  */
 static bool
-read_hint(uint64 hint, uint32 mark, int64 keyhash, ItemPointerData *place)
+read_hint(uint64 hint, uint32 tag, int64 keyhash, ItemPointerData *tid)
 {
 	uint32		low = (uint32) hint;
 	int			offset = low % (1 << OFFSET_BITS);
 
-	if (low >> (OFFSET_BITS + RUN_SHIFT) != mark || offset == InvalidOffsetNumber)
+	if (low >> (OFFSET_BITS + RUN_SHIFT) != tag || offset == InvalidOffsetNumber)
 		return false;
 	offset += nth_of_run(keyhash) - (int) (low >> OFFSET_BITS) % RUN_KEYS;
 	if (offset < FirstOffsetNumber || offset > MaxOffsetNumber)
 		return false;
-	ItemPointerSet(place, (BlockNumber) (hint >> 32), offset);
+	ItemPointerSet(tid, (BlockNumber) (hint >> 32), offset);
 	return true;
 }
 
 int
-cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places)
+cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *tids)
 {
 	int			n = 0;
 
 	for (int i = 0; cvg_row_hints != NULL && i < CVG_MAX_HINTS; i++)
 	{
-		uint32		mark;
+		uint32		tag;
 		/* the key's, then the run's */
-		pg_atomic_uint64 *word = word_of(i == 0, what, relid, keyhash, &mark);
+		pg_atomic_uint64 *word = word_of(i == 0, what, relid, keyhash, &tag);
 
-		if (read_hint(pg_atomic_read_u64(word), mark, keyhash, &places[n]))
+		if (read_hint(pg_atomic_read_u64(word), tag, keyhash, &tids[n]))
 			n++;
 	}
 	return n;
@@ -178,23 +178,23 @@ search_chain(Relation rel, Buffer buffer, ItemPointerData root, Snapshot snapsho
 }
 
 Buffer
-cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room, HeapTuple tuple)
+cvg_hint_follow(Relation rel, ItemPointerData tid, Snapshot snapshot, Size room, HeapTuple tuple)
 {
 	Buffer		buffer;
 	bool		found;
 
 	Assert(!IsMVCCSnapshot(snapshot));
 	if (rel->rd_tableam != GetHeapamTableAmRoutine() ||
-		!cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
+		!cvg_has_block(rel, ItemPointerGetBlockNumber(&tid)))
 		return InvalidBuffer;
-	buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&place));
+	buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&tid));
 
 	/* false on PostgreSQL 19 if the page needs pruning, which only an index scan can do there */
 	found = cvg_prune_page(rel, buffer, room);
 	if (found)
 	{
 		LockBuffer(buffer, BUFFER_LOCK_SHARE);
-		found = search_chain(rel, buffer, place, snapshot, tuple);
+		found = search_chain(rel, buffer, tid, snapshot, tuple);
 		LockBuffer(buffer, BUFFER_LOCK_UNLOCK);
 	}
 	if (found)
@@ -208,25 +208,25 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
  * moved, that key gets its own hint.
  */
 void
-cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place)
+cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *tid)
 {
 	bool		own = false;	/* the key needs a hint of its own */
 
 	for (int i = 0; cvg_row_hints != NULL && i < CVG_MAX_HINTS; i++)
 	{
 		bool		of_key = i > 0; /* the run comes first */
-		uint32		mark;
-		pg_atomic_uint64 *word = word_of(of_key, what, relid, keyhash, &mark);
+		uint32		tag;
+		pg_atomic_uint64 *word = word_of(of_key, what, relid, keyhash, &tag);
 		ItemPointerData said;
-		bool		any = read_hint(pg_atomic_read_u64(word), mark, keyhash, &said);
-		uint32		low = (mark << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS |
-			ItemPointerGetOffsetNumber(place);
+		bool		any = read_hint(pg_atomic_read_u64(word), tag, keyhash, &said);
+		uint32		low = (tag << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS |
+			ItemPointerGetOffsetNumber(tid);
 
-		if (any && ItemPointerEquals(&said, unconstify(ItemPointerData *, place)))
+		if (any && ItemPointerEquals(&said, unconstify(ItemPointerData *, tid)))
 			continue;
 		if (!of_key && any && nth_of_run(keyhash) != 0)
 			own = true;
 		else if (!of_key || any || own)
-			pg_atomic_write_u64(word, (uint64) ItemPointerGetBlockNumber(place) << 32 | low);
+			pg_atomic_write_u64(word, (uint64) ItemPointerGetBlockNumber(tid) << 32 | low);
 	}
 }

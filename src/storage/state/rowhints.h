@@ -34,18 +34,18 @@ typedef enum CvgHinted
  * Fill in places[] with up to CVG_MAX_HINTS TIDs that a key's index entry may point to, and return
  * their number.
  */
-extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places);
+extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *tids);
 
 /*
- * Set *tuple to the version that the snapshot sees in the HOT chain at "place", whatever its key,
+ * Set *tuple to the version that the snapshot sees in the HOT chain at "tid", whatever its key,
  * and return its pinned buffer.  Returns InvalidBuffer if there is none.  The page is pruned if it
  * has less free space than "room".  The caller has locked the table.
  */
-extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
+extern Buffer cvg_hint_follow(Relation rel, ItemPointerData tid, Snapshot snapshot, Size room,
 							  HeapTuple tuple);
 
 /* Remember the TID of a key's index entry, after the hints have not led to it. */
-extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place);
+extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *tid);
 
 /*
  * Make an index scan prune its next heap page only if that is full.  Call this between

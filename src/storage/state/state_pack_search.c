@@ -17,7 +17,7 @@
  *   of one relation make up a *view*.
  * - Where keys come at random, the view keeps all packs that it reads, as memory allows.
  * - A pack of the lowest layer is mostly found without the index, at the TID where the process has
- *   seen it before (state_pack_places.c).
+ *   seen it before (state_pack_hints.c).
  *
  * Layers and views are labelled with a Moment: the snapshot, or the values of shared counters that
  * change when somebody writes packs (state_watch.h).  They are dropped when the Moment differs.
@@ -28,7 +28,7 @@
 
 #include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
-#include "storage/state/state_pack_places.h"
+#include "storage/state/state_pack_hints.h"
 #include "storage/state/state_pack_search.h"
 #include "storage/state/state_packs.h"
 #include "storage/state/state_watch.h"
@@ -56,7 +56,7 @@ typedef struct CvgPackLayers
 {
 	Moment		moment;
 	CvgLayerEnds ends;			/* at that moment; the widths are those of the packs read last */
-	CvgPackPlaces *places;		/* NULL in the layers of a snapshot */
+	CvgPackHints *hints;		/* NULL in the layers of a snapshot */
 } CvgPackLayers;
 
 /* A range of hashes in one layer, which is either that of a pack, or known to have no pack. */
@@ -192,10 +192,10 @@ layers_of(PackSearch *s, CvgRel *rel)
 
 	if (rel->pack_layers == NULL)
 	{
-		CvgPackPlaces *places = cvg_pack_places_create(rel->relid, rel->mcxt);
+		CvgPackHints *hints = cvg_pack_hints_create(rel->relid, rel->mcxt);
 
 		rel->pack_layers = MemoryContextAllocZero(rel->mcxt, sizeof(CvgPackLayers));
-		rel->pack_layers->places = places;
+		rel->pack_layers->hints = hints;
 	}
 	if (now.epoch != 0)
 		now.epoch = layers_epoch;
@@ -235,13 +235,13 @@ show_pack(Window *w)
  * if no TID is known, or the pack is no longer there.
  */
 static bool
-move_by_place(PackSearch *s, View *view, const CvgPackPlaces *places, int64 keyhash)
+move_by_hint(PackSearch *s, View *view, const CvgPackHints *hints, int64 keyhash)
 {
 	Window	   *w = &view->windows[0];
 	ItemPointerData tid;
 	MemoryContext old;
 
-	if (!cvg_pack_places_find(places, keyhash, &tid))
+	if (!cvg_pack_hints_find(hints, keyhash, &tid))
 		return false;
 	s->has_read = true;
 	old = MemoryContextSwitchTo(view->mcxt);
@@ -296,7 +296,7 @@ static void
 move_window(PackSearch *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash)
 {
 	Window	   *w = &view->windows[layer];
-	CvgPackPlaces *places = layer == 0 ? layers->places : NULL;
+	CvgPackHints *hints = layer == 0 ? layers->hints : NULL;
 
 	Assert(layer >= 0 && layer < CVG_STATE_LAYERS);
 	w->known = false;
@@ -304,11 +304,11 @@ move_window(PackSearch *s, View *view, CvgPackLayers *layers, int layer, int64 k
 	if (w->body != NULL)
 		pfree(w->body);
 	w->body = NULL;
-	if (places != NULL && move_by_place(s, view, places, keyhash))
+	if (hints != NULL && move_by_hint(s, view, hints, keyhash))
 		return;
 	move_by_index(s, view, layer, &layers->ends.width[layer], keyhash);
-	if (places != NULL && w->body != NULL)
-		cvg_pack_places_missed(places, w->head.first, w->head.last, w->head.tid);
+	if (hints != NULL && w->body != NULL)
+		cvg_pack_hints_missed(hints, w->head.first, w->head.last, w->head.tid);
 }
 
 /* Is the hash in the range of a window? */

@@ -163,7 +163,7 @@ read_single(const CvgSingle *single, void *arg)
 		return false;
 	step->last_read = single->keyhash;
 
-	/* a pack can hold neither a long state, nor the mark of a live row without a state */
+	/* a pack can hold neither a long state, nor the marker of a live row without a state */
 	if (len > CVG_MAX_PACKED_BYTES || (single->state.len == 0 && !single->deleted))
 		return true;
 	if (!TransactionIdPrecedes(single->xmin, step->cold))
@@ -271,7 +271,7 @@ rewrite_base_pack(Step *step, const CvgPackHead *base, IncomingState *incoming, 
 	if (base->nrows > 0)
 		cvg_pack_cursor_delete(step->packs, base);
 
-	/* pruning drops the older states of each key, and marks of deleted rows that hide nothing */
+	/* pruning drops the older states of each key, and markers of deleted rows that hide nothing */
 	cvg_pack_cursor_insert(step->packs, 0, rows, cvg_pack_rows_prune(rows, count));
 	CommandCounterIncrement();
 }

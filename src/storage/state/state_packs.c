@@ -333,7 +333,7 @@ cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int 
 }
 
 /* ----------------------------------------------------------------
- *		Places in the lowest layer
+ *		Hints in the lowest layer
  * ----------------------------------------------------------------
  */
 
@@ -342,7 +342,7 @@ cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int 
  * return their number.  The table is not read, so some may be of packs that are gone.
  */
 int
-cvg_state_packs_read_places(Oid relid, CvgPackPlace *places, int most)
+cvg_state_packs_read_hints(Oid relid, CvgPackHint *hints, int most)
 {
 	CvgPackCursor *c = cvg_pack_cursor_open(relid, NULL, AccessShareLock);
 	IndexScanDesc scan = c->scan;
@@ -355,7 +355,7 @@ cvg_state_packs_read_places(Oid relid, CvgPackPlace *places, int most)
 	{
 		Datum		last = index_getattr(scan->xs_itup, PACK_LAST, scan->xs_itupdesc, &isnull);
 
-		places[n++] = (CvgPackPlace) {DatumGetInt64(last), scan->xs_heaptid};
+		hints[n++] = (CvgPackHint) {DatumGetInt64(last), scan->xs_heaptid};
 	}
 	cvg_pack_cursor_close(c);
 	return n;

@@ -114,16 +114,16 @@ extern void cvg_pack_cursor_delete(CvgPackCursor *c, const CvgPackHead *head);
  */
 extern void cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int n);
 
-/* ---- places in the lowest layer ---- */
+/* ---- hints in the lowest layer ---- */
 
 /* The index entry of a pack in the lowest layer. */
-typedef struct CvgPackPlace
+typedef struct CvgPackHint
 {
 	int64		last;			/* the pack's highest hash */
 	ItemPointerData tid;
-} CvgPackPlace;
+} CvgPackHint;
 
-extern int	cvg_state_packs_read_places(Oid relid, CvgPackPlace *places, int most);
+extern int	cvg_state_packs_read_hints(Oid relid, CvgPackHint *hints, int most);
 extern void *cvg_state_pack_read_at(Oid relid, ItemPointerData tid, int64 keyhash,
 									CvgPackHead *head, CvgStatePack *pack);
 

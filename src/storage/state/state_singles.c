@@ -3,18 +3,18 @@
  * state_singles.c
  *	  Access to converge.states, which stores row states one to a row.
  *
- * An entry is found through an index on its relation and hash, and then by comparing keys.  Updates
- * of an entry are HOT where the page has room, since no indexed column changes.  Its TID is usually
+ * A single is found through an index on its relation and hash, and then by comparing keys.  Updates
+ * of a single are HOT where the page has room, since no indexed column changes.  Its TID is usually
  * remembered (rowhints.c).
  *
- * Most keys have no entry.  For searches of the latest rows, a filter in shared memory knows that
+ * Most keys have no single.  For searches of the latest rows, a filter in shared memory knows that
  * (state_filter.c).
  *
  * Surveys.  The filter does not help a search with a snapshot, nor while it is full or being built.
  * Searching the index for each row of a large statement would then cost as much as the statement
  * itself.  So after some searches that found nothing (*misses*), a transaction copies a range of
  * hashes from the index into memory.  We call that copy a *survey*.  A hash that is not in it has
- * no entry.  The heap is not read, so entries that are dead or uncommitted count as well.
+ * no single.  The heap is not read, so singles that are dead or uncommitted count as well.
  *
  * A survey is valid until somebody adds to the index (state_watch.h), and always for the snapshot
  * that it was made for.  If it did not reach the end of the relation, or has saved less than it
@@ -108,7 +108,7 @@ cvg_singles_index(void)
 }
 
 /*
- * Return the bytes of an entry's column, which are empty for a null, and a copy if "copy" is set.
+ * Return the bytes of a single's column, which are empty for a null, and a copy if "copy" is set.
  */
 static CvgSlice
 get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
@@ -121,7 +121,7 @@ get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 	return copy ? cvg_datum_slice_copy(value) : cvg_datum_slice(value);
 }
 
-/* Does an entry mark a deleted row?  Before release 0.5.0 the table has no column for that. */
+/* Does a single mark a deleted row?  Before release 0.5.0 the table has no column for that. */
 static bool
 is_deleted(HeapTuple tuple, TupleDesc desc)
 {
@@ -131,7 +131,7 @@ is_deleted(HeapTuple tuple, TupleDesc desc)
 		DatumGetBool(heap_getattr(tuple, STATE_DELETED, desc, &isnull));
 }
 
-/* Start a scan of the index for a relation's entries from a hash on. */
+/* Start a scan of the index for a relation's singles from a hash on. */
 static IndexScanDesc
 scan_from(Relation states, Snapshot snapshot, Oid relid, int64 from, bool index_only)
 {
@@ -240,7 +240,7 @@ still_holds(const Survey *s, Snapshot snapshot)
 		!RecoveryInProgress();
 }
 
-/* Does a survey prove that a key has no entry?  If so, count that as a search saved. */
+/* Does a survey prove that a key has no single?  If so, count that as a search saved. */
 static bool
 is_known_absent(Survey *s, const CvgStateKey *key, Snapshot snapshot)
 {
@@ -274,33 +274,35 @@ is_known_absent(Survey *s, const CvgStateKey *key, Snapshot snapshot)
  * Fill in *entry and return true if a tuple, whose relation and hash are right, has the wanted key.
  */
 static bool
-take_entry(const CvgStateKey *wanted, HeapTuple tuple, TupleDesc desc, CvgStoredState *entry)
+take_single(const CvgStateKey *wanted, HeapTuple tuple, TupleDesc desc, CvgStoredState *single)
 {
 	if (!cvg_state_key_matches(get_bytes(tuple, STATE_KEY, desc, false),
 							   unconstify(CvgStateKey *, wanted)))
 		return false;
-	*entry = (CvgStoredState) {tuple->t_self, get_bytes(tuple, STATE_STATE, desc, true),
+	*single = (CvgStoredState) {tuple->t_self, get_bytes(tuple, STATE_STATE, desc, true),
 							   is_deleted(tuple, desc)};
-	entry->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
-	entry->command = entry->ours ? HeapTupleHeaderGetCmin(tuple->t_data) : InvalidCommandId;
+	single->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	single->command = single->ours ? HeapTupleHeaderGetCmin(tuple->t_data) : InvalidCommandId;
 	return true;
 }
 
-/* Look for the latest entry of a key at its remembered TIDs (rowhints.c).  False proves nothing. */
+/*
+ * Look for the latest single of a key at its remembered TIDs (rowhints.c).  False proves nothing.
+ */
 static bool
-find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *entry)
+find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *single)
 {
 	static Size length = BLCKSZ;	/* of the last one */
 	TupleDesc	desc = RelationGetDescr(states);
-	ItemPointerData places[CVG_MAX_HINTS];
-	int			n = cvg_hints_find(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, places);
+	ItemPointerData tids[CVG_MAX_HINTS];
+	int			n = cvg_hints_find(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, tids);
 	bool		found = false;
 
 	for (int i = 0; i < n && !found; i++)
 	{
 		HeapTupleData tuple;
 		bool		isnull;
-		Buffer		buffer = cvg_hint_follow(states, places[i], SnapshotSelf, 2 * MAXALIGN(length),
+		Buffer		buffer = cvg_hint_follow(states, tids[i], SnapshotSelf, 2 * MAXALIGN(length),
 											 &tuple);
 
 		if (!BufferIsValid(buffer))
@@ -309,20 +311,20 @@ find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *entry)
 		found = DatumGetObjectId(heap_getattr(&tuple, STATE_RELID, desc, &isnull)) ==
 				wanted->relid &&
 			DatumGetInt64(heap_getattr(&tuple, STATE_KEYHASH, desc, &isnull)) == wanted->keyhash &&
-			take_entry(wanted, &tuple, desc, entry);
+			take_single(wanted, &tuple, desc, single);
 		ReleaseBuffer(buffer);
 		if (found && i > 0)
-			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &places[i]);
+			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &tids[i]);
 	}
 	return found;
 }
 
 /*
- * Search the index for the entry of a key, and return whether there is one.  *survey is set to a
+ * Search the index for the single of a key, and return whether there is one.  *survey is set to a
  * survey of the key's hash, which is valid if the index has no item for that hash.
  */
 static bool
-find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, CvgStoredState *entry,
+find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, CvgStoredState *single,
 			  Survey *survey)
 {
 	static Size length = BLCKSZ;	/* of the last one */
@@ -343,17 +345,17 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	index_rescan(scan, keys, 2, NULL, 0);
 	while (!found && index_getnext_tid(scan, ForwardScanDirection) != NULL)
 	{
-		ItemPointerData place = scan->xs_heaptid;
+		ItemPointerData tid = scan->xs_heaptid;
 
 		search.holds = false;
 		cvg_prune_if_full(scan, length);
 		if (!index_fetch_heap(scan, slot))
 			continue;
 		length = cvg_fetched_length(slot);
-		found = take_entry(wanted, ExecFetchSlotHeapTuple(slot, false, NULL),
-						   RelationGetDescr(states), entry);
+		found = take_single(wanted, ExecFetchSlotHeapTuple(slot, false, NULL),
+						   RelationGetDescr(states), single);
 		if (found && snapshot == SnapshotSelf)
-			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &place);
+			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &tid);
 	}
 	ExecDropSingleTupleTableSlot(slot);
 	index_endscan(scan);
@@ -363,7 +365,9 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	return found;
 }
 
-/* Return the name of a filter or survey that says that a key has no entry, or NULL if none does. */
+/*
+ * Return the name of a filter or survey that says that a key has no single, or NULL if none does.
+ */
 static inline const char *
 excluded_by(const CvgStateKey *key, Snapshot snapshot)
 {
@@ -377,19 +381,19 @@ excluded_by(const CvgStateKey *key, Snapshot snapshot)
 }
 
 /*
- * For converge.check_caches: search for the entry of an excluded key.  One that another transaction
- * has written since the answer is no mistake, so the question is asked again.
+ * For converge.check_caches: search for the single of an excluded key.  One that another
+ * transaction has written since the answer is no mistake, so the question is asked again.
  */
 static void
 check_excluded(const CvgStateKey *key, Snapshot snapshot)
 {
 	uint64		version = cvg_state_filter_version();
 	Relation	states = table_open(cvg_singles_table(), AccessShareLock);
-	CvgStoredState entry;
+	CvgStoredState single;
 	Survey		unused;
 	const char *cache = NULL;
 
-	if (find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, &entry, &unused))
+	if (find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, &single, &unused))
 		cache = excluded_by(key, snapshot);
 	table_close(states, AccessShareLock);
 	if (cache != NULL && version == cvg_state_filter_version())
@@ -425,7 +429,7 @@ cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode, Cv
 
 /* Build a tuple for converge.states.  An empty state is stored as a null. */
 static HeapTuple
-form_entry(Relation states, Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, bool deleted)
+form_single(Relation states, Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, bool deleted)
 {
 	Datum		values[] = {Int64GetDatum(keyhash), ObjectIdGetDatum(relid), cvg_varlena_copy(key),
 							cvg_varlena_copy(state), BoolGetDatum(deleted)};
@@ -440,18 +444,18 @@ form_entry(Relation states, Oid relid, int64 keyhash, CvgSlice key, CvgSlice sta
 }
 
 /*
- * Start a new command if the current one has written this entry, since it could not change it
+ * Start a new command if the current one has written this single, since it could not change it
  * again.  We do that only when necessary, because a command for each row would use memory for combo
  * command ids.
  */
 static void
-prepare_change(const CvgStoredState *entry)
+prepare_change(const CvgStoredState *single)
 {
-	if (entry->ours && entry->command >= GetCurrentCommandId(false))
+	if (single->ours && single->command >= GetCurrentCommandId(false))
 		CommandCounterIncrement();
 }
 
-/* Tell the filter, the surveys and the hints of an entry that has just been put into the index. */
+/* Tell the filter, the surveys and the hints of a single that has just been put into the index. */
 static void
 note_indexed(const CvgStateKey *key, const ItemPointerData *tid)
 {
@@ -460,7 +464,7 @@ note_indexed(const CvgStateKey *key, const ItemPointerData *tid)
 	cvg_hint_note(CVG_HINTED_STATE, key->relid, key->keyhash, tid);
 }
 
-/* Return the description of an entry that the current command has just written. */
+/* Return the description of a single that the current command has just written. */
 static CvgStoredState
 just_stored(ItemPointerData tid, CvgSlice state, bool deleted)
 {
@@ -468,14 +472,14 @@ just_stored(ItemPointerData tid, CvgSlice state, bool deleted)
 }
 
 /*
- * Insert an entry, and describe it in *at.  With "probe", returns true if the insert into the index
- * has shown that the hash had no other entry.  Otherwise returns false.
+ * Insert a single, and describe it in *at.  With "probe", returns true if the insert into the index
+ * has shown that the hash had no other single.  Otherwise returns false.
  */
 static bool
-insert_entry(const CvgStateKey *key, CvgSlice state, bool deleted, bool probe, CvgStoredState *at)
+insert_single(const CvgStateKey *key, CvgSlice state, bool deleted, bool probe, CvgStoredState *at)
 {
 	Relation	states = table_open(cvg_singles_table(), RowExclusiveLock);
-	HeapTuple	tuple = form_entry(states, key->relid, key->keyhash, key->bytes, state, deleted);
+	HeapTuple	tuple = form_single(states, key->relid, key->keyhash, key->bytes, state, deleted);
 	bool		alone = false;
 
 	if (probe)
@@ -492,7 +496,7 @@ insert_entry(const CvgStateKey *key, CvgSlice state, bool deleted, bool probe, C
 bool
 cvg_single_add(const CvgStateKey *key, CvgSlice state, CvgStoredState *at)
 {
-	return insert_entry(key, state, false, true, at);
+	return insert_single(key, state, false, true, at);
 }
 
 bool
@@ -507,11 +511,11 @@ cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool 
 	Assert(!deleted || state.len == 0);
 	if (!ItemPointerIsValid(&tid))
 	{
-		(void) insert_entry(key, state, deleted, false, at);
+		(void) insert_single(key, state, deleted, false, at);
 		return true;
 	}
 	states = table_open(cvg_singles_table(), RowExclusiveLock);
-	tuple = form_entry(states, key->relid, key->keyhash, key->bytes, state, deleted);
+	tuple = form_single(states, key->relid, key->keyhash, key->bytes, state, deleted);
 	prepare_change(at);
 	done = cvg_meta_try_update(states, &tid, tuple, &indexed) == TM_Ok;
 	table_close(states, NoLock);
@@ -547,7 +551,7 @@ cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n)
 	{
 		count = Min(n, INSERTED_AT_ONCE);
 		for (int i = 0; i < count; i++)
-			tuples[i] = form_entry(states, relid, rows[i].keyhash, cvg_pack_row_key(&rows[i]),
+			tuples[i] = form_single(states, relid, rows[i].keyhash, cvg_pack_row_key(&rows[i]),
 								   cvg_pack_row_state(&rows[i]), rows[i].state_len == 0);
 		cvg_meta_insert_tuples(states, tuples, count);
 		for (int i = 0; i < count; i++)
@@ -567,7 +571,7 @@ cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n)
  */
 
 /*
- * Add the key of an entry to the filter, increment the int64 at "count", and let the scan continue.
+ * Add the key of a single to the filter, increment the int64 at "count", and let the scan continue.
  */
 static bool
 add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
@@ -587,7 +591,7 @@ open_for_filter(int table)
 	return cvg_installed(CVG_CAP_STATES) ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
 }
 
-/* Add the entries in a block to the filter, including uncommitted ones, and return their number. */
+/* Add the singles in a block to the filter, including uncommitted ones, and return their number. */
 static int64
 add_block_to_filter(CvgDb *db, Relation states, BlockNumber block, BufferAccessStrategy strategy)
 {

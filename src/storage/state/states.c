@@ -14,26 +14,27 @@
  *
  * A key that is in converge.states is always changed there, so it is never in memory as well, and
  * never newer in a pack.  Writers do not change packs.  So deleting a row whose state is packed
- * creates an entry that marks it as deleted, until the *packer*, a background task, drops both.
+ * stores a marker for it, until the packer drops
+ * both.
  *
- * The entry with the empty key marks the relation as keeping its states here.  It holds the default
- * state.
+ * The single with the empty key marks the relation as keeping its states here.  It holds the
+ * default state.
  *
- * Concurrency.  A transaction that writes an entry has written or locked the row, so entries need
- * no locks of their own.  Only the packer can take one away meanwhile; the writer then looks again.
- * A transaction that has only read a row may get the entry of a later version; it notices when it
- * writes.  Callers that need both as of one moment pass a snapshot.
+ * Concurrency.  A transaction that stores a state has written or locked the row, so states need no
+ * locks of their own.  Only the packer can take one away meanwhile; the writer then looks again.  A
+ * transaction that has only read a row may get the stored state of a later version; it notices when
+ * it writes.  Callers that need both as of one moment pass a snapshot.
  *
- * Leftovers.  Entries of a relation without the empty key belong to nobody, and the manager deletes
- * them gradually, so dropping a large table is quick.  Packs are left to the manager only if their
- * relation is gone, because a dump loads them before the empty key.
+ * Leftovers.  Stored states of a relation without the empty key belong to nobody, and the manager
+ * deletes them gradually, so dropping a large table is quick.  Packs are left to the manager only
+ * if their relation is gone, because a dump loads them before the empty key.
  *
  * Dumps.  pg_dump includes both tables, with relations by name.  Loaded rows pass a trigger, which
- * our own writes bypass.  It discards entries for a table that is replicated, whose rows have their
- * states, and for one that was left out.  Key hashes are recomputed when the table is written or
- * replicated, since only then is its key known.
+ * our own writes bypass.  It discards stored states for a table that is replicated, whose rows have
+ * their states, and for one that was left out.  Key hashes are recomputed when the table is written
+ * or replicated, since only then is its key known.
  *
- * Crash.  Entries are written by the transaction that writes the table.
+ * Crash.  Stored states are written by the transaction that writes the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -69,7 +70,7 @@
 /* States that are stored into one layer of packs, under one acquisition of the lock on packs. */
 #define PACKED_AT_ONCE	(16 * CVG_STATE_PACK_ROWS)
 
-/* When leftovers are deleted, one pack counts as this many entries. */
+/* When leftovers are deleted, one pack counts as this many stored states. */
 #define LEFT_PER_PACK	10
 
 /* The buffered states.  In place of an image, each has the id of the command that wrote it. */
@@ -300,7 +301,7 @@ find_latest(const CvgStateKey *key, LOCKMODE lockmode, CvgStoredState *out)
 
 /*
  * Find the state of a key as of an MVCC snapshot.  An old snapshot sees our own writes together
- * with entries that the packer had already moved before those writes.  The order of the three
+ * with stored states that the packer had already moved before those writes.  The order of the three
  * places does not hold between the two, so we look for our own writes first.
  */
 static bool
@@ -336,61 +337,61 @@ find_state(const CvgStateKey *key, Snapshot snapshot, CvgStoredState *out)
 }
 
 /*
- * Fill in *entry for a key.  A key without a state, or marked as deleted, gets the default state.
+ * Fill in *lookup for a key.  A key without a state, or marked as deleted, gets the default state.
  */
 static void
-fill_entry(const CvgStateKey *key, Snapshot snapshot, CvgStateEntry *entry)
+fill_lookup(const CvgStateKey *key, Snapshot snapshot, CvgStateLookup *lookup)
 {
-	entry->exists = find_state(key, snapshot, &entry->stored);
-	if (!entry->exists)
-		entry->stored = (CvgStoredState) {0};
-	entry->exists = entry->exists && !entry->stored.deleted;
-	entry->state = entry->exists ? entry->stored.state : key->rel->first_state;
-	entry->ours = entry->exists && entry->stored.ours;
-	entry->generation = generation;
+	lookup->exists = find_state(key, snapshot, &lookup->stored);
+	if (!lookup->exists)
+		lookup->stored = (CvgStoredState) {0};
+	lookup->exists = lookup->exists && !lookup->stored.deleted;
+	lookup->state = lookup->exists ? lookup->stored.state : key->rel->first_state;
+	lookup->ours = lookup->exists && lookup->stored.ours;
+	lookup->generation = generation;
 }
 
 void
-cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry)
+cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateLookup *lookup)
 {
 	CvgStateKey wanted = key_of(rel, key);
 
-	fill_entry(&wanted, snapshot, entry);
+	fill_lookup(&wanted, snapshot, lookup);
 }
 
 /*
- * Find where an entry is now, since it may have moved.  Raises a serialization failure if another
- * transaction has changed its state.
+ * Find where a stored state is now, since it may have moved.  Raises a serialization failure if
+ * another transaction has changed its state.
  */
 static void
-find_again(const CvgStateKey *key, CvgStateEntry *entry)
+find_again(const CvgStateKey *key, CvgStateLookup *lookup)
 {
-	CvgStateEntry now;
+	CvgStateLookup now;
 
-	fill_entry(key, NULL, &now);
-	if (!now.stored.ours && !cvg_slice_eq(now.stored.state, entry->stored.state))
+	fill_lookup(key, NULL, &now);
+	if (!now.stored.ours && !cvg_slice_eq(now.stored.state, lookup->stored.state))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("could not write a row of table \"%s\" due to a concurrent write of its "
 						"row state",
 						get_rel_name(key->relid))));
-	entry->stored = now.stored;
-	entry->generation = generation;
+	lookup->stored = now.stored;
+	lookup->generation = generation;
 }
 
 void
-cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry)
+cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup)
 {
 	CvgStateKey wanted = key_of(rel, key);
 
-	/* if the entry is in converge.states, updating it will detect a change */
-	if (!ItemPointerIsValid(&entry->stored.tid))
-		find_again(&wanted, entry);
+	/* if the stored state is in converge.states, updating it will detect a change */
+	if (!ItemPointerIsValid(&lookup->stored.tid))
+		find_again(&wanted, lookup);
 }
 
 /*
- * Store a key's new state, or with "deleted" the mark of a deleted row, in place of *at, and update
- * *at.  Returns false if the entry is no longer where it was found.
+ * Store a key's new state, or with "deleted" the marker of a deleted row, in place of *at, and
+ * update *at.  Returns false if the stored state is no longer where it was found.
  */
 static bool
 store_state(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
@@ -411,16 +412,16 @@ store_state(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool del
 }
 
 void
-cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state)
+cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup, CvgSlice state)
 {
 	CvgStateKey wanted = key_of(rel, key);
 
-	if (entry->generation != generation)
-		find_again(&wanted, entry);
-	while (!store_state(&wanted, &entry->stored, state, false))
-		find_again(&wanted, entry);
-	entry->exists = entry->ours = true;
-	entry->state = state;
+	if (lookup->generation != generation)
+		find_again(&wanted, lookup);
+	while (!store_state(&wanted, &lookup->stored, state, false))
+		find_again(&wanted, lookup);
+	lookup->exists = lookup->ours = true;
+	lookup->state = state;
 	write_waiting_if_sorted();
 }
 
@@ -451,11 +452,11 @@ cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state)
 }
 
 /*
- * Remove a key's entry or, if a pack has a state for the key, replace it by the mark of a deleted
- * row.  Returns false if the entry is no longer where it was found.
+ * Remove a key's stored state or, if a pack has a state for the key, replace it by the marker of a
+ * deleted row.  Returns false if the stored state is no longer where it was found.
  */
 static bool
-remove_entry(const CvgStateKey *key, CvgStoredState *at)
+remove_state(const CvgStateKey *key, CvgStoredState *at)
 {
 	CvgStoredState below = *at;
 
@@ -472,17 +473,17 @@ remove_entry(const CvgStateKey *key, CvgStoredState *at)
 }
 
 void
-cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry)
+cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup)
 {
 	CvgStateKey wanted = key_of(rel, key);
 
-	if (!entry->exists)
+	if (!lookup->exists)
 		return;
-	if (entry->generation != generation)
-		find_again(&wanted, entry);
-	while (!remove_entry(&wanted, &entry->stored))
-		find_again(&wanted, entry);
-	entry->exists = entry->ours = false;
+	if (lookup->generation != generation)
+		find_again(&wanted, lookup);
+	while (!remove_state(&wanted, &lookup->stored))
+		find_again(&wanted, lookup);
+	lookup->exists = lookup->ours = false;
 	write_waiting_if_sorted();
 }
 
@@ -518,7 +519,7 @@ cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *state
 		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
 		wanted = key_of(rel, &key);
 
-		/* the default state needs an entry only if it has to hide an earlier one */
+		/* the default state must be stored only if it has to hide an earlier one */
 		if (!cvg_slice_eq(states[i], rel->first_state) ||
 			(find_latest(&wanted, RowExclusiveLock, &stored) && !stored.deleted))
 			write_new_row(&wanted, states[i]);
@@ -533,7 +534,7 @@ cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *state
  */
 
 /*
- * Find the entry with a relation's default state.  Returns false if its states are not kept
+ * Find the single with a relation's default state.  Returns false if its states are not kept
  * outside.
  */
 static bool
@@ -547,11 +548,11 @@ find_default(Oid relid, CvgStoredState *out)
 bool
 cvg_states_outside(Oid relid, CvgSlice *first)
 {
-	CvgStoredState entry;
-	bool		found = find_default(relid, &entry);
+	CvgStoredState stored;
+	bool		found = find_default(relid, &stored);
 
 	if (found && first != NULL)
-		*first = entry.state;
+		*first = stored.state;
 	return found;
 }
 
@@ -571,7 +572,7 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	CvgStateKey key = {relid, CVG_DEFAULT_KEYHASH};
 	CvgStoredState at = {0};
 
-	/* entries may be left from an earlier time */
+	/* stored states may be left from an earlier time */
 	make_states_visible();
 	cvg_singles_delete_all(relid);
 	if (cvg_installed(CVG_CAP_STATE_PACKS))
@@ -584,13 +585,13 @@ cvg_states_begin(Oid relid, CvgSlice first)
 void
 cvg_states_end(Oid relid)
 {
-	CvgStoredState entry;
+	CvgStoredState stored;
 
-	if (!find_default(relid, &entry))
+	if (!find_default(relid, &stored))
 		return;
 
 	/* this may fail: concurrent writers of a restored table that is not replicated all get here */
-	(void) cvg_single_delete(&entry);
+	(void) cvg_single_delete(&stored);
 	make_states_visible();
 	if (get_rel_name(relid) != NULL)
 		CacheInvalidateRelcacheByRelid(relid);	/* has the manager delete the other states */
@@ -606,7 +607,7 @@ cvg_states_clear(Oid relid)
 		cvg_states_begin(relid, cvg_slice(NULL, 0));
 }
 
-/* A callback for entries, whether single or packed.  It returns false to stop the scan. */
+/* A callback for stored states, whether single or packed.  It returns false to stop the scan. */
 typedef struct Visitor
 {
 	bool		(*fn) (int64 keyhash, CvgSlice key, CvgSlice state, void *arg);
@@ -651,7 +652,7 @@ typedef struct StateCall
 	void	   *arg;
 } StateCall;
 
-/* Pass an entry's state to a StateCall, unless it is empty.  Never stops the scan. */
+/* Pass a stored state to a StateCall, unless it is empty.  Never stops the scan. */
 static bool
 call_with_state(int64 keyhash, CvgSlice key, CvgSlice state, void *call)
 {
@@ -673,7 +674,7 @@ cvg_states_each(Oid relid, CvgStateFn fn, void *arg)
 	(void) visit_packs(relid, NULL, (Visitor) {call_with_state, &call});
 }
 
-/* Stop a scan at its first entry. */
+/* Stop a scan at its first stored state. */
 static bool
 stop_at_first(int64 keyhash, CvgSlice key, CvgSlice state, void *arg)
 {
@@ -698,11 +699,12 @@ cvg_states_any_new(Oid relid)
 typedef struct HashCheck
 {
 	CvgRel	   *rel;
-	bool		all;			/* check all entries, or only the first whose key can be read? */
+	bool		all;			/* check all stored states, or only the first whose key can be
+								 * read? */
 	bool		wrong;			/* has a wrong hash been found? */
 } HashCheck;
 
-/* Check the hash of one entry for a HashCheck, and return whether to continue. */
+/* Check the hash of one stored state for a HashCheck, and return whether to continue. */
 static bool
 check_hash(int64 keyhash, CvgSlice key, CvgSlice state, void *arg)
 {
@@ -736,8 +738,8 @@ unpack(int64 keyhash, CvgSlice bytes, CvgSlice state, void *rel)
 }
 
 /*
- * Correct the hashes of all of a relation's entries.  Packs are sorted by hash, so if one has a
- * wrong hash, all are turned into rows of converge.states.  The packer will create new ones.
+ * Correct the hashes of all of a relation's stored states.  Packs are sorted by hash, so if one has
+ * a wrong hash, all are turned into rows of converge.states.  The packer will create new ones.
  */
 static void
 repair_hashes(CvgRel *rel)

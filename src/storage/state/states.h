@@ -21,16 +21,17 @@
 #include "utils/snapshot.h"
 
 /* The result of a search for a row's state, which is needed to write the next state. */
-typedef struct CvgStateEntry
+typedef struct CvgStateLookup
 {
-	bool		exists;			/* does the row have an entry? */
-	CvgSlice	state;			/* the entry's state, or else the default, which may be empty */
-	bool		ours;			/* has this transaction written the entry? */
+	bool		exists;			/* does the row have a stored state? */
+	CvgSlice	state;			/* the stored state, or else the default, which may be
+								 * empty */
+	bool		ours;			/* has this transaction written the stored state? */
 
 	/* private */
 	CvgStoredState stored;		/* where it was found */
 	uint64		generation;		/* tells whether "stored" may be outdated */
-} CvgStateEntry;
+} CvgStateLookup;
 
 /* ---- tables ---- */
 
@@ -41,18 +42,21 @@ typedef struct CvgStateEntry
 extern bool cvg_states_outside(Oid relid, CvgSlice *first);
 
 /*
- * Start keeping a relation's states outside, with no entries and the default state "first".  The
- * caller keeps writers out, and invalidates the relation's cache entries.
+ * Start keeping a relation's states outside, with no stored states and the default state "first".
+ * The caller keeps writers out, and invalidates the relation's cache entries.
  */
 extern void cvg_states_begin(Oid relid, CvgSlice first);
 
 /*
- * Stop keeping a relation's states outside.  The manager deletes most of its entries later.  For a
- * replicated table, the caller keeps writers out, and invalidates the relation's cache entries.
+ * Stop keeping a relation's states outside.  The manager deletes most of its stored states later.
+ * For a replicated table, the caller keeps writers out, and invalidates the relation's cache
+ * entries.
  */
 extern void cvg_states_end(Oid relid);
 
-/* Delete all entries of a relation that has been emptied, and make its default state empty. */
+/*
+ * Delete all stored states of a relation that has been emptied, and make its default state empty.
+ */
 extern void cvg_states_clear(Oid relid);
 
 /* Receives one row state, as a value of type converge.row_state. */
@@ -62,9 +66,9 @@ typedef void (*CvgStateFn) (Datum state, void *arg);
 extern void cvg_states_each(Oid relid, CvgStateFn fn, void *arg);
 
 /*
- * Recompute the key hashes of entries that came with a dump: they are from another database, where
- * enum labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is set,
- * nothing is done if the first entry's hash is right.
+ * Recompute the key hashes of stored states that came with a dump: they are from another database,
+ * where enum labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is
+ * set, nothing is done if the first stored state's hash is right.
  */
 extern void cvg_states_hash_again(CvgRel *rel, bool all);
 
@@ -74,7 +78,7 @@ extern void cvg_states_hash_again(CvgRel *rel, bool all);
  */
 extern bool cvg_states_any_new(Oid relid);
 
-/* May the snapshot see an entry for some row of this relation? */
+/* May the snapshot see a stored state for some row of this relation? */
 extern bool cvg_states_any(Oid relid, Snapshot snapshot);
 
 /* Is the relation converge.states or converge.state_packs? */
@@ -91,39 +95,44 @@ extern void cvg_states_written_by_sql(Oid relid);
 extern void cvg_states_hide(void);
 
 /*
- * Delete about "max" entries of tables that no longer keep their states outside.  For the manager,
- * inside cvg_sql_begin().
+ * Delete about "max" stored states of tables that no longer keep their states outside.  For the
+ * manager, inside cvg_sql_begin().
  */
 extern void cvg_states_drop_leftovers(int max);
 
 /* ---- rows ---- */
 
 /*
- * Fill in *entry for a key, with a copy of its state as stored.  A NULL snapshot finds the latest
+ * Fill in *lookup for a key, with a copy of its state as stored.  A NULL snapshot finds the latest
  * state, including this transaction's changes.
  */
-extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
+extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot,
+						   CvgStateLookup *lookup);
 
 /*
- * Check an entry that was found before its row was locked, now that the caller has the lock.  That
- * is needed because a state can change without a new version of its row.  If it has changed, this
- * call or the following write raises a serialization failure.
+ * Check a stored state that was found before its row was locked, now that the caller has the lock.
+ * That is needed because a state can change without a new version of its row.  If it has changed,
+ * this call or the following write raises a serialization failure.
  */
-extern void cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
+extern void cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup);
 
 /*
  * Store the new state of a row.  This transaction must have inserted, updated or locked the row,
- * and found *entry since.  *entry is updated, and can be used for another write.
+ * and found *lookup since.  *lookup is updated, and can be used for another write.
  */
-extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state);
-
-/* Remove the entry of a row that was deleted.  The requirements are those of cvg_state_write(). */
-extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
+extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup, CvgSlice state);
 
 /*
- * Store the state of a row that this transaction has just inserted, without searching for its entry
- * first.  Returns false, with nothing changed, if the key may have an entry.  Call this only while
- * cvg_states_few() is true; the searches of a large transaction cost little anyway.
+ * Remove the stored state of a row that was deleted.  The requirements are those of
+ * cvg_state_write().
+ */
+extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateLookup *lookup);
+
+/*
+ * Store the state of a row that this transaction has just inserted, without searching for its
+ * stored state first.  Returns false, with nothing changed, if the key may have a stored state.
+ * Call this only while cvg_states_few() is true; the searches of a large transaction cost little
+ * anyway.
  */
 extern bool cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state);
 
@@ -132,7 +141,7 @@ extern bool cvg_states_few(void);
 
 /*
  * Store the states of rows that this transaction has just inserted into one relation.  A row that
- * has the relation's default gets no entry.  The relation's indexes are not used.
+ * has the relation's default gets no stored state.  The relation's indexes are not used.
  */
 extern void cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states,
 								  int n);

@@ -23,12 +23,12 @@
 #include "utils/memutils.h"
 
 /* The numbers of added and taken rows when a subtransaction first changed the buffer. */
-typedef struct CvgWaitingMark
+typedef struct CvgWaitingSavepoint
 {
 	SubTransactionId subid;
 	int			n;
 	int			ntaken;
-} Mark;
+} Savepoint;
 
 /* The flag in CvgKeyedRow.next, and the sizes of the chunks that hold the bytes of rows. */
 #define TAKEN			((uint32) 1 << 31)
@@ -71,9 +71,9 @@ init_buffer(CvgWaiting *p)
 	p->forget.arg = p;
 	MemoryContextRegisterResetCallback(p->mcxt, &p->forget);
 	old = MemoryContextSwitchTo(p->mcxt);
-	p->max = p->max_marks = p->max_taken = 16;
+	p->max = p->max_savepoints = p->max_taken = 16;
 	p->rows = palloc(sizeof(CvgKeyedRow) * p->max);
-	p->marks = palloc(sizeof(Mark) * p->max_marks);
+	p->savepoints = palloc(sizeof(Savepoint) * p->max_savepoints);
 	p->taken = palloc(sizeof(int) * p->max_taken);
 	MemoryContextSwitchTo(old);
 }
@@ -85,9 +85,10 @@ init_buffer(CvgWaiting *p)
 static uint32 *
 bucket_of(const CvgWaiting *p, int64 keyhash)
 {
-	uint32		place = murmurhash32((uint32) ((keyhash >> 8) ^ (keyhash >> 40))) + (uint8) keyhash;
+	uint32		bucket = murmurhash32((uint32) ((keyhash >> 8) ^ (keyhash >> 40))) +
+		(uint8) keyhash;
 
-	return &p->buckets[place & (p->nbuckets - 1)];
+	return &p->buckets[bucket & (p->nbuckets - 1)];
 }
 
 /*
@@ -119,16 +120,16 @@ link_rows(CvgWaiting *p)
 
 /* Remember where this subtransaction began, when it does something for the first time. */
 static void
-mark_subxact(CvgWaiting *p)
+note_subxact(CvgWaiting *p)
 {
 	SubTransactionId subid = GetCurrentSubTransactionId();
 
 	if (subid == TopSubTransactionId ||
-		(p->nmarks > 0 && p->marks[p->nmarks - 1].subid >= subid))
+		(p->nsavepoints > 0 && p->savepoints[p->nsavepoints - 1].subid >= subid))
 		return;
-	if (p->nmarks == p->max_marks)
-		p->marks = grow(p->marks, &p->max_marks, sizeof(Mark));
-	p->marks[p->nmarks++] = (Mark) {subid, p->n, p->ntaken};
+	if (p->nsavepoints == p->max_savepoints)
+		p->savepoints = grow(p->savepoints, &p->max_savepoints, sizeof(Savepoint));
+	p->savepoints[p->nsavepoints++] = (Savepoint) {subid, p->n, p->ntaken};
 }
 
 double
@@ -172,7 +173,7 @@ typedef struct SortItem
 #define IS_AFTER(a, b) \
 	((a)->relid != (b)->relid ? (a)->relid > (b)->relid : (a)->keyhash > (b)->keyhash)
 
-#define ST_SORT sort_places
+#define ST_SORT sort_items
 #define ST_ELEMENT_TYPE SortItem
 #define ST_COMPARE(a, b) (IS_AFTER(a, b) - IS_AFTER(b, a))
 #define ST_CHECK_FOR_INTERRUPTS
@@ -200,7 +201,7 @@ cvg_waiting_add(CvgWaiting *p, Oid relid, int64 keyhash, CvgSlice key, CvgSlice 
 		return false;
 	if (p->n == p->max)
 		p->rows = grow(p->rows, &p->max, sizeof(CvgKeyedRow));
-	mark_subxact(p);
+	note_subxact(p);
 	bytes = get_room(p, key.len + state.len + image.len);
 	memcpy(bytes, key.data, key.len);
 	memcpy(bytes + key.len, state.data, state.len);
@@ -261,8 +262,8 @@ cvg_waiting_take(CvgWaiting *p, int i)
 {
 	if (cvg_waiting_get(p, i) == NULL)
 		return false;
-	mark_subxact(p);
-	if (p->nmarks > 0)
+	note_subxact(p);
+	if (p->nsavepoints > 0)
 	{
 		if (p->ntaken == p->max_taken)
 			p->taken = grow(p->taken, &p->max_taken, sizeof(int));
@@ -277,23 +278,23 @@ CvgKeyedRow **
 cvg_waiting_all(CvgWaiting *p, int *n)
 {
 	CvgKeyedRow **rows;
-	SortItem	   *places;
+	SortItem   *items;
 
 	*n = 0;
 	if (p->nlive == 0)
 		return NULL;
-	places = MemoryContextAllocHuge(p->mcxt, sizeof(SortItem) * p->nlive);
+	items = MemoryContextAllocHuge(p->mcxt, sizeof(SortItem) * p->nlive);
 	for (int i = 0; i < p->n; i++)
 	{
 		if (!is_taken(&p->rows[i]))
-			places[(*n)++] = (SortItem) {p->rows[i].keyhash, p->rows[i].relid, i};
+			items[(*n)++] = (SortItem) {p->rows[i].keyhash, p->rows[i].relid, i};
 	}
 	if (p->unordered)
-		sort_places(places, *n);
+		sort_items(items, *n);
 	rows = MemoryContextAllocHuge(p->mcxt, sizeof(CvgKeyedRow *) * *n);
 	for (int i = 0; i < *n; i++)
-		rows[i] = &p->rows[places[i].index];
-	pfree(places);
+		rows[i] = &p->rows[items[i].index];
+	pfree(items);
 	return rows;
 }
 
@@ -303,7 +304,7 @@ cvg_waiting_can_free(const CvgWaiting *p)
 	SubTransactionId subid = GetCurrentSubTransactionId();
 
 	return subid == TopSubTransactionId || p->n == 0 ||
-		(p->nmarks > 0 && p->marks[0].subid >= subid && p->marks[0].n == 0);
+		(p->nsavepoints > 0 && p->savepoints[0].subid >= subid && p->savepoints[0].n == 0);
 }
 
 void
@@ -327,15 +328,16 @@ cvg_waiting_written(CvgWaiting *p)
  */
 
 /*
- * Roll back to a mark: restore the rows that were taken since, and flag those added since as taken.
+ * Roll back to a savepoint: restore the rows that were taken since, and flag those added since as
+ * taken.
  */
 static void
-undo(CvgWaiting *p, const Mark *mark)
+undo(CvgWaiting *p, const Savepoint *savepoint)
 {
-	Assert(mark->n <= p->n && mark->ntaken <= p->ntaken);
-	for (; p->ntaken > mark->ntaken; p->nlive++)
+	Assert(savepoint->n <= p->n && savepoint->ntaken <= p->ntaken);
+	for (; p->ntaken > savepoint->ntaken; p->nlive++)
 		p->rows[p->taken[--p->ntaken]].next &= ~TAKEN;
-	for (int i = mark->n; i < p->n; i++)
+	for (int i = savepoint->n; i < p->n; i++)
 	{
 		p->nlive -= is_taken(&p->rows[i]) ? 0 : 1;
 		p->rows[i].next |= TAKEN;
@@ -346,17 +348,17 @@ void
 cvg_waiting_subxact(CvgWaiting *p, SubXactEvent event, SubTransactionId subid,
 					SubTransactionId parent)
 {
-	while (event == SUBXACT_EVENT_ABORT_SUB && p->nmarks > 0 &&
-		   p->marks[p->nmarks - 1].subid >= subid)
-		undo(p, &p->marks[--p->nmarks]);
-	if (event != SUBXACT_EVENT_COMMIT_SUB || p->nmarks == 0 ||
-		p->marks[p->nmarks - 1].subid < subid)
+	while (event == SUBXACT_EVENT_ABORT_SUB && p->nsavepoints > 0 &&
+		   p->savepoints[p->nsavepoints - 1].subid >= subid)
+		undo(p, &p->savepoints[--p->nsavepoints]);
+	if (event != SUBXACT_EVENT_COMMIT_SUB || p->nsavepoints == 0 ||
+		p->savepoints[p->nsavepoints - 1].subid < subid)
 		return;
 
-	/* the parent inherits the child's mark, unless it has its own or is the top transaction */
+	/* the parent inherits the child's savepoint, unless it has its own or is the top transaction */
 	if (parent != TopSubTransactionId &&
-		(p->nmarks == 1 || p->marks[p->nmarks - 2].subid < parent))
-		p->marks[p->nmarks - 1].subid = parent;
-	else if (--p->nmarks == 0)
+		(p->nsavepoints == 1 || p->savepoints[p->nsavepoints - 2].subid < parent))
+		p->savepoints[p->nsavepoints - 1].subid = parent;
+	else if (--p->nsavepoints == 0)
 		p->ntaken = 0;
 }

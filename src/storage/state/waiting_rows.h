@@ -75,10 +75,10 @@ typedef struct CvgWaiting
 	int			nlinked;		/* rows that are in the buckets: none until somebody searches */
 	uint32		nbuckets;		/* a power of two */
 	uint32	   *buckets;		/* hash table for searches: 1 + index of a row, or 0 */
-	int			nmarks;
-	int			max_marks;
-	struct CvgWaitingMark *marks;	/* where open subtransactions began */
-	int			ntaken;			/* rows taken since the first mark */
+	int			nsavepoints;
+	int			max_savepoints;
+	struct CvgWaitingSavepoint *savepoints;	/* where open subtransactions began */
+	int			ntaken;			/* rows taken since the first savepoint */
 	int			max_taken;
 	int		   *taken;			/* their indexes, for a rollback */
 	uint8	   *room;			/* free space for the bytes of rows */

@@ -41,16 +41,16 @@ cvg_rel_present_state(const CvgRel *rel, CvgSlice state)
 }
 
 void
-cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry)
+cvg_rel_find_state(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateLookup *lookup)
 {
-	cvg_state_find(rel, key, snapshot, entry);
-	entry->state = cvg_rel_move_units(rel, entry->state, rel->moves, rel->nlive);
+	cvg_state_find(rel, key, snapshot, lookup);
+	lookup->state = cvg_rel_move_units(rel, lookup->state, rel->moves, rel->nlive);
 }
 
 CvgSlice
 cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot)
 {
-	CvgStateEntry entry;
+	CvgStateLookup lookup;
 	CvgKey		key;
 	bool		isnull;
 	Datum		value;
@@ -58,8 +58,8 @@ cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot)
 	if (rel->state_attnum == 0)
 	{
 		cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-		cvg_rel_find_entry(rel, &key, snapshot, &entry);
-		return entry.state;
+		cvg_rel_find_state(rel, &key, snapshot, &lookup);
+		return lookup.state;
 	}
 	value = slot_getattr(slot, rel->state_attnum, &isnull);
 	if (isnull)

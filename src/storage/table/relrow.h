@@ -33,8 +33,8 @@ extern CvgSlice cvg_rel_state(CvgRel *rel, TupleTableSlot *slot);
 extern CvgSlice cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot);
 
 /* Find a state outside the table like cvg_state_find(), and convert it to the present unit ids. */
-extern void cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot,
-							   CvgStateEntry *entry);
+extern void cvg_rel_find_state(CvgRel *rel, const CvgKey *key, Snapshot snapshot,
+							   CvgStateLookup *lookup);
 
 /* Convert the state of a deleted or quarantined row to the present unit ids. */
 extern CvgSlice cvg_rel_present_state(const CvgRel *rel, CvgSlice state);

@@ -506,7 +506,7 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 
 /* Return the table of a shelf's tuple, and set *keyhash to the hash of its key. */
 static Oid
-get_place(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
+get_relid_and_hash(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
 {
 	bool		isnull;
 
@@ -585,10 +585,10 @@ cvg_shelf_end(CvgShelfScan *s)
 }
 
 Oid
-cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash)
+cvg_shelf_relid_and_hash(const CvgShelfScan *s, int64 *keyhash)
 {
 	if (!s->in_packs)
-		return get_place(s->tuple, RelationGetDescr(s->rel), keyhash);
+		return get_relid_and_hash(s->tuple, RelationGetDescr(s->rel), keyhash);
 	*keyhash = s->packed.row->keyhash;
 	return s->packed.row->relid;
 }
@@ -623,15 +623,15 @@ bool
 cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgKeyedRowFn fn, void *arg)
 {
 	CvgShelfScan s;
-	CvgKeyedRow	place;
+	CvgKeyedRow	hashed;
 	bool		complete;
 
 	cvg_shelf_begin(&s, CVG_TOMBSTONES, relid, first, PG_INT64_MAX, SnapshotSelf);
 	for (; most > 0 && HeapTupleIsValid(s.tuple = systable_getnext(s.scan)); most -= SINGLE_COSTS)
 	{
 		CHECK_FOR_INTERRUPTS();
-		place.relid = cvg_shelf_place(&s, &place.keyhash);
-		(void) fn(&place, arg);
+		hashed.relid = cvg_shelf_relid_and_hash(&s, &hashed.keyhash);
+		(void) fn(&hashed, arg);
 	}
 	complete = most > 0 && cvg_packs_survey(s.packs, most, fn, arg);
 	cvg_shelf_end(&s);
@@ -721,7 +721,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		TupleDesc	desc = RelationGetDescr(rows.rel);
 		CvgShelved	row;
 		CvgBuf		image;
-		CvgKeyedRow	place;
+		CvgKeyedRow	hashed;
 
 		MemoryContextReset(mcxt);
 		MemoryContextSwitchTo(mcxt);
@@ -732,9 +732,9 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		cvg_rows_set(&rows, SHELF_IMAGE, cvg_varlena_copy(cvg_buf_slice(&image)));
 
 		/* the row may have moved to a page that a running build of the filter will not read */
-		place.relid = get_place(rows.tuple, desc, &place.keyhash);
+		hashed.relid = get_relid_and_hash(rows.tuple, desc, &hashed.keyhash);
 		if (shelf == CVG_TOMBSTONES)
-			(void) tell_written(&place, NULL);
+			(void) tell_written(&hashed, NULL);
 	}
 	cvg_rows_end(&rows);
 	MemoryContextDelete(mcxt);
@@ -774,14 +774,14 @@ static bool
 read_buried(HeapTuple tuple, TupleDesc desc, void *arg)
 {
 	const BlockReader *reader = arg;
-	CvgKeyedRow	place;
+	CvgKeyedRow	hashed;
 
 	if (reader->packs)
 		cvg_pack_read(tuple, desc, reader->fn, reader->arg);
 	else
 	{
-		place.relid = get_place(tuple, desc, &place.keyhash);
-		(void) reader->fn(&place, reader->arg);
+		hashed.relid = get_relid_and_hash(tuple, desc, &hashed.keyhash);
+		(void) reader->fn(&hashed, reader->arg);
 	}
 	return true;
 }

@@ -130,7 +130,7 @@ extern bool cvg_shelf_next(CvgShelfScan *s);
 extern void cvg_shelf_end(CvgShelfScan *s);
 
 /* Return the table of the scan's current row, and set *keyhash to the hash of its key. */
-extern Oid	cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash);
+extern Oid	cvg_shelf_relid_and_hash(const CvgShelfScan *s, int64 *keyhash);
 
 /* Copy the scan's current row to *out, in the current memory context. */
 extern void cvg_shelf_row(CvgShelfScan *s, CvgShelved *out);

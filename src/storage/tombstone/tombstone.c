@@ -215,11 +215,11 @@ take_remembered(Oid relid, int64 keyhash, Remembered *out)
 
 	for (i = remembered.next; i < end && !found; i++)
 	{
-		Remembered *entry = &remembered.entries[i];
+		Remembered *lookup = &remembered.entries[i];
 
-		found = entry->relid == relid && entry->keyhash == keyhash;
+		found = lookup->relid == relid && lookup->keyhash == keyhash;
 		if (found)
-			*out = *entry;
+			*out = *lookup;
 	}
 	remembered.next = i;
 	if (!found || remembered.next == remembered.n)
@@ -232,14 +232,14 @@ cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgShelved 
 {
 	Sought		sought = {rel, key};
 	CvgShelfKey shelf_key = {rel->rootid, 0, is_sought, &sought};
-	Remembered	entry;
+	Remembered	lookup;
 
 	if (remembered.n == 0)
 		return false;
 	shelf_key.keyhash = cvg_key_hash(rel, key);
 	shelf_key.calm = cvg_deleters_calm(cvg_db(), rel->rootid);
-	return take_remembered(rel->rootid, shelf_key.keyhash, &entry) && cvg_tombstone_at(&entry.tid, &shelf_key, out) &&
-		entry.witness == witness_of(out, state);
+	return take_remembered(rel->rootid, shelf_key.keyhash, &lookup) && cvg_tombstone_at(&lookup.tid, &shelf_key, out) &&
+		lookup.witness == witness_of(out, state);
 }
 
 /* ----------------------------------------------------------------
@@ -312,10 +312,10 @@ cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 	cvg_quarantine_version_bump(cvg_db());
 	if (rel->state_attnum == 0)
 	{
-		CvgStateEntry entry;
+		CvgStateLookup lookup;
 
-		cvg_state_find(rel, key, NULL, &entry);
-		cvg_state_delete(rel, key, &entry);
+		cvg_state_find(rel, key, NULL, &lookup);
+		cvg_state_delete(rel, key, &lookup);
 	}
 }
 
