@@ -22,8 +22,8 @@ sub idle
 	my $commits = 'pg_current_xact_id() IS NOT NULL';    # idle nodes do not ask
 	my $since = $a->sql('SELECT now()');
 	$_->wait_for(
-		"SELECT count(*) > 0 FROM converge.peer_facts
-		WHERE heard_at > '$since'::timestamptz + '1 s' AND $commits"
+		"SELECT count(*) > 0
+		FROM converge.peer_facts WHERE heard_at > '$since'::timestamptz + '1 s' AND $commits"
 	) for $a, $b;
 	return;
 }
