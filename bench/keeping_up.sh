@@ -53,15 +53,15 @@ cores()
 	awk "BEGIN { printf \"%.1f\", $spent / $(getconf CLK_TCK) / ($(date +%s.%N) - $began) }"
 }
 
-# Of three numbers, the median and the range.
-spread() { sort -n | xargs | awk '{ printf "%s (%s to %s)", $2, $1, $3 }'; }
+# Of five numbers, the median and the range.
+spread() { sort -n | xargs | awk '{ printf "%s (%s to %s)", $3, $1, $5 }'; }
 
 # line WHAT PGBENCH-ARGUMENT...: the two settings take turns, since the machine may drift
 line()
 {
 	local turns
 
-	turns=$(for _ in 1 2 3; do echo "$(cores 0 "${@:2}") $(cores DEFAULT "${@:2}")"; done)
+	turns=$(for _ in 1 2 3 4 5; do echo "$(cores 0 "${@:2}") $(cores DEFAULT "${@:2}")"; done)
 	echo "| $1 | $(cut -d' ' -f1 <<<"$turns" | spread) | $(cut -d' ' -f2 <<<"$turns" | spread) |"
 }
 
@@ -73,11 +73,14 @@ q 1 postgres "SET ROLE app;
 say "INSERT INTO doc (body) SELECT string_agg('word' || (random() * 20000)::int, ' ') FROM generate_series(1, 80)" |
 	as_user tee documents.sql >/dev/null
 say "INSERT INTO doc (body) SELECT 'x' FROM generate_series(1, 20)" | as_user tee batches.sql >/dev/null
+printf '%s\n' '\set aid random(1, 1000000)' 'UPDATE pgbench_accounts SET abalance = abalance + 1 WHERE aid = :aid' |
+	as_user tee updates.sql >/dev/null
 await_peer
 
 bench_await_quiet
 echo "| busy cores of a writer that a peer with $(nproc) cores keeps up with | one worker | with helpers |"
 echo "| --- | ---: | ---: |"
 line "TPC-B" -b tpcb-like -t 3000
+line "updates of one random row" -f updates.sql -t 15000
 line "inserts of 20 rows" -f batches.sql -t 2000
 line "documents with a full-text index" -f documents.sql -t 3000

@@ -53,8 +53,8 @@ is_forced(void)
 }
 
 /*
- * Return how many helpers we want.  That is two for each core, since a helper that waits for its
- * turn to commit would otherwise leave a core idle.  A single core gains nothing.
+ * Return how many helpers we want.  That is one for each core, since more of them only wait for
+ * each other's locks on index pages.  A single core gains nothing.
  */
 static int
 wanted(void)
@@ -65,7 +65,7 @@ wanted(void)
 		return -cvg_apply_helpers;
 	if (cores == 0)
 		cores = sysconf(_SC_NPROCESSORS_ONLN);	/* reads a file */
-	return cores < 2 ? 0 : (int) Min(cvg_apply_helpers, 2 * cores);
+	return cores < 2 ? 0 : (int) Min(cvg_apply_helpers, cores);
 }
 
 /* Return how many more workers may start without taking the last slots. */
