@@ -643,9 +643,27 @@ await_others(CvgIntake *it)
 	ConditionVariableCancelSleep();
 }
 
+/* Show in the slot how much of our time goes into applying, as we have done since "began". */
+static void
+count_time(CvgIntake *it, int64 began)
+{
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(it->db)->slots[it->peer];
+	int64		now = cvg_boot_clock();
+	double		elapsed = (double) Max(now - it->timed_at, 1);
+	double		keep = exp(-elapsed / USECS_PER_SEC / RATE_WINDOW_S);
+
+	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
+	slot->busy = slot->busy * keep + (double) (now - Max(began, it->timed_at)) / elapsed * (1.0 - keep);
+	slot->helped += it->helped;
+	count_bytes(it);			/* what came and was not counted with a commit */
+	LWLockRelease(&it->db->lock);
+	it->helped = 0;
+	it->timed_at = now;
+}
+
 /* Do what is to be done until the next response is wanted. */
 static void
-run_pass(CvgIntake *it)
+run_pass(CvgIntake *it, int64 began)
 {
 	CvgPass    *p = it->pass;
 
@@ -657,6 +675,8 @@ run_pass(CvgIntake *it)
 			case CVG_PASS_BEGIN:
 				if (!use_helpers(it))
 					run_transaction(it);
+				if (p->step == CVG_PASS_BEGIN)
+					count_time(it, began);	/* one response may take minutes */
 				break;
 			case CVG_PASS_PAUSE:
 				cvg_worker_rest(p->wait_ms * 1000, CVG_WAIT_RECEIVER_BACKOFF);
@@ -674,24 +694,6 @@ run_pass(CvgIntake *it)
 	}
 }
 
-/* Show in the slot how much of our time goes into applying, as we have done since "began". */
-static void
-count_time(CvgIntake *it, int64 began)
-{
-	CvgPeerSlot *slot = &cvg_db_peers_unlocked(it->db)->slots[it->peer];
-	int64		now = cvg_boot_clock();
-	double		elapsed = (double) Max(now - it->timed_at, 1);
-	double		keep = exp(-elapsed / USECS_PER_SEC / RATE_WINDOW_S);
-
-	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	slot->busy = slot->busy * keep + (double) (now - began) / elapsed * (1.0 - keep);
-	slot->helped += it->helped;
-	count_bytes(it);			/* what came and was not counted with a commit */
-	LWLockRelease(&it->db->lock);
-	it->helped = 0;
-	it->timed_at = now;
-}
-
 void
 cvg_intake_apply(CvgIntake *it)
 {
@@ -699,7 +701,7 @@ cvg_intake_apply(CvgIntake *it)
 	int64		began = cvg_boot_clock();
 
 	cvg_wall_clock_heard(it->db, it->sent_at);
-	run_pass(it);
+	run_pass(it, began);
 	if (p->nunits > 0 && p->units[p->nunits - 1].state == CVG_UNIT_DONE)
 		drop_parts(it, &p->units[p->nunits - 1]);
 	count_time(it, began);

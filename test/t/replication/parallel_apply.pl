@@ -1,13 +1,16 @@
-# The same logs, applied by one process and by four helpers, leave equal rows, states, quarantine and
-# losses, also when helpers are killed.  Readers see a prefix of the log all the while.
+# The same logs, applied by one process and by four helpers, leave equal rows, states, quarantine
+# and losses, also when helpers are killed.  Readers see a prefix of the log all the while.
 use strict;
 use warnings;
 use Converge;
 use Test::More;
 
 srand Converge::seed();
-my $g = Converge->new_group(names => [qw(writer rival serial helped)], one_server => 1,
-	conf => "max_worker_processes = 60\nmax_connections = 120\nconverge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(
+	names => [qw(writer rival serial helped)],
+	one_server => 1,
+	conf =>
+	  "max_worker_processes = 60\nmax_connections = 120\nconverge.tombstone_retention = '1d'\n");
 my ($writer, $rival, $serial, $helped) = $g->nodes;
 $serial->set('converge.apply_helpers', 0);
 $helped->set('converge.apply_helpers', -4);
@@ -21,7 +24,8 @@ CREATE TABLE step (id int PRIMARY KEY);
 CREATE TABLE watched (id int PRIMARY KEY);
 SQL
 $g->replicate(@tables) if Converge::by_hand();
-$writer->sql(q{INSERT INTO parent SELECT i, 'p' || i, 0 FROM generate_series(1, 3000) i;
+$writer->sql(
+	q{INSERT INTO parent SELECT i, 'p' || i, 0 FROM generate_series(1, 3000) i;
 	INSERT INTO tally SELECT i, 0 FROM generate_series(1, 200) i});
 $g->wait_converged(@tables);
 
@@ -58,7 +62,8 @@ sub let_arrive
 	my ($from) = @_;
 	$_->resume($from->name) for $serial, $helped;
 	my $seq = $from->sql('SELECT last_seq FROM converge.node_info()');
-	my $query = sprintf q{SELECT progress OPERATOR(converge.>=) '{%s:%d}' FROM converge.node_info()},
+	my $query =
+	  sprintf q{SELECT progress OPERATOR(converge.>=) '{%s:%d}' FROM converge.node_info()},
 	  $from->name, $seq;
 	return map { [ $_, $query ] } $serial, $helped;
 }
@@ -80,24 +85,28 @@ sub equal_ok
 	return;
 }
 
-# --- helpers are killed, and a reader looks on ------------------------------------------------------
+# --- helpers are killed, and a reader looks on ----------------------------------------------------
 pile_up(3000);
 my @waits = let_arrive($writer);
 my ($gaps, $killed) = (0, 0);
-Converge::wait_until('the backlog is applied', sub {
-	$gaps += $helped->sql('SELECT coalesce(max(id), 0) - count(*) FROM step');
-	$killed += $helped->sql(q{SELECT count(pg_terminate_backend(pid)) FROM (SELECT pid
-		FROM pg_stat_activity WHERE backend_type = 'pg_converge helper'
-		AND datname = current_database() AND backend_xid IS NOT NULL LIMIT 1) h}) if $killed < 3;
-	return $helped->sql($waits[1][1]) eq 't';
-});
+Converge::wait_until(
+	'the backlog is applied',
+	sub {
+		$gaps += $helped->sql('SELECT coalesce(max(id), 0) - count(*) FROM step');
+		$killed += $helped->sql(
+			q{SELECT count(pg_terminate_backend(pid)) FROM (SELECT pid
+			FROM pg_stat_activity WHERE backend_type = 'pg_converge helper'
+			AND datname = current_database() AND backend_xid IS NOT NULL
+			LIMIT 1) h}) if $killed < 3;
+		return $helped->sql($waits[1][1]) eq 't';
+	});
 note "$killed helpers were killed at work";
 is($gaps, 0, 'no transaction is visible before an earlier one');
 equal_ok('without conflicts', @waits);
 cmp_ok($helped->sql($parallel), '>', 0, 'helpers have applied transactions');
 is($serial->sql($parallel), 0, 'but not where they are turned off');
 
-# --- what is unusual --------------------------------------------------------------------------------
+# --- what is unusual ------------------------------------------------------------------------------
 $_->sql(<<'SQL') for $serial, $helped;
 SET converge.replicate_ddl = off;
 CREATE UNLOGGED TABLE fired (who text);
@@ -107,13 +116,17 @@ CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$ B
 CREATE TRIGGER fire AFTER INSERT ON watched FOR EACH ROW EXECUTE FUNCTION fire();
 ALTER TABLE watched ENABLE REPLICA TRIGGER fire;
 SQL
-pile_up(1000, q{INSERT INTO watched VALUES (1); INSERT INTO parent VALUES (5001, 'twice', 0);
-	UPDATE parent SET n = -1 WHERE id <= 30;});
-$rival->sql(q{UPDATE parent SET n = -2 WHERE id % 20 = 0; INSERT INTO parent VALUES (5002, 'twice', 0)});
+pile_up(
+	1000, q{INSERT INTO watched VALUES (1); INSERT INTO parent VALUES (5001, 'twice', 0);
+		UPDATE parent SET n = -1 WHERE id <= 30;});
+$rival->sql(
+	q{UPDATE parent SET n = -2 WHERE id % 20 = 0; INSERT INTO parent VALUES (5002, 'twice', 0)});
 $_->[0]->wait_for($_->[1]) for let_arrive($rival);
 equal_ok('with conflicts', let_arrive($writer));
 cmp_ok($helped->sql("SELECT count(*) FROM converge.$_"), '>', 0, "there are $_")
   for qw(conflicts quarantined_rows);
-is($helped->sql('TABLE fired'), 'pg_converge receiver', "a user's trigger fires once, in the receiver");
+is( $helped->sql('TABLE fired'),
+	'pg_converge receiver',
+	"a user's trigger fires once, in the receiver");
 
 done_testing();
