@@ -109,7 +109,7 @@ is($paris->sql("SELECT count(*) FROM converge.advise('users') WHERE suggestion ~
 	'0', 'advise() is quiet about a guarded index');
 is( $paris->sql(
 		"SELECT count(*) FROM converge.advise('plain')
-		WHERE suggestion ~ 'plain_name_key.*unique_everywhere'"
+		WHERE suggestion ~ 'unique_everywhere.*plain_name_key'"
 	),
 	'1',
 	'advise() suggests a guard for another index');

@@ -280,7 +280,7 @@ my @expected_of_node = (
 	qr/^99 % of this node.* changes are everywhere within [\d.]+ m?s\.$/,
 	qr/^\d+ columns in \d+ tables have one; .* See the advice above\.$/,
 	qr/^The node has found .*Has an alert told you\?$/,
-	qr/^The node has found something in a table: see above\.$/,
+	qr/^The node has found something in 2 tables: see above\.$/,    # seats, and a lost JSON value
 	qr/^No clock is off/,
 	qr/^\d+ conflicts are on record\.$/,
 	qr/^What this node shows of its peers is [\d.]+ m?s old at most\.$/,
