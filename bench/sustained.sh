@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # bench/sustained.sh [--seconds N] [--scale N] [--load NAME] [--results]
 #
-# Ten minutes of writes with default settings, on a plain server, with pglogical and with
-# pg_converge, one after the other; sustained.pl says what is measured.  No pass or fail.
+# Reads and writes with default settings, on a plain server, with pglogical and with pg_converge,
+# in short turns; sustained.pl says what is measured.  No pass or fail.
 #
-# --seconds is the length of each run, 600 unless told.  --scale is pgbench's, 10 unless told.
-# --load is tpcb unless told, or update.  Each takes a little over half an hour, and gets a section
-# of the page.
+# --seconds is each system's time for a load, 150 unless told.  --scale is pgbench's, 10 unless told.
+# --load may be repeated: read, mix and tpcb unless told, or update or connect.  Each takes about
+# eight minutes, and gets a section of the page.
 # --results writes bench/RESULTS-sustained.md.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"

@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo demo-inventory bench bench-sustained bench-far bench-large bench-types bench-levels bench-without bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo demo-inventory bench bench-sustained bench-far bench-large bench-types bench-levels bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -88,7 +88,7 @@ demo-inventory:
 
 bench:
 	@PEER="$(PEER)" bash bench/run.sh $(BENCH)
-	@[ -n "$(BENCH)" ] || { bash bench/levels.sh && bash bench/without.sh; }
+	@[ -n "$(BENCH)" ] || bash bench/levels.sh
 
 bench-sustained:
 	@bash bench/sustained.sh $(BENCH)
@@ -104,9 +104,6 @@ bench-types:
 
 bench-levels:
 	@SECONDS_EACH="$(SECONDS)" bash bench/levels.sh
-
-bench-without:
-	@TURNS="$(TURNS)" bash bench/without.sh
 
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
