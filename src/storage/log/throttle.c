@@ -41,6 +41,7 @@ typedef struct LagControl
 	CvgCommitTimes commits;		/* when our transactions were committed */
 	CvgApplyPace paces[CVG_MAX_MEMBERS];	/* how fast each member applies; indexed like
 											 * CvgMemberTable */
+	TimestampTz connected_at[CVG_MAX_MEMBERS];	/* when each was last seen connected to us */
 } LagControl;
 
 static CvgDbArea area = {"pg_converge lag control", sizeof(LagControl)};
@@ -51,19 +52,21 @@ static int64 owed_us = 0;		/* pauses add up until they are worth a sleep */
 
 /*
  * Return how a member gets our transactions: over a connection to us, through other nodes, or not
- * at all.  The caller holds CvgDb.lock.
+ * at all.  Updates *connected_at.  The caller holds CvgDb.lock.
  */
 static CvgLagRoute
-route_of(const CvgMemberSlot *member)
+route_of(const CvgMemberSlot *member, TimestampTz *connected_at)
 {
-	/* server_pid is our backend that serves the member; pulled_at is its last direct request */
+	/* a member that waits for a lock is connected for long after its last request */
+	*connected_at = member->server_pid != 0 ? GetCurrentTimestamp() :
+		Max(*connected_at, member->pulled_at);
 	if (!cvg_reported_lately(member->received_at))
 		return CVG_LAG_UNREACHABLE;
 	if (member->server_pid != 0)
 		return CVG_LAG_CONNECTED;
 
 	/* a member that was connected to us until recently has lost that connection */
-	return cvg_reported_lately(member->pulled_at) ? CVG_LAG_UNREACHABLE : CVG_LAG_INDIRECT;
+	return cvg_reported_lately(*connected_at) ? CVG_LAG_UNREACHABLE : CVG_LAG_INDIRECT;
 }
 
 /*
@@ -106,8 +109,8 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 			continue;
 		cvg_apply_pace_add(&control->paces[i], (CvgLagSample) {member->progress[own], now},
 						   max_lag);
-		its_lag = cvg_lag_of_member(&control->commits, &control->paces[i], route_of(member), now,
-									max_lag);
+		its_lag = cvg_lag_of_member(&control->commits, &control->paces[i],
+									route_of(member, &control->connected_at[i]), now, max_lag);
 		lag = Max(lag, its_lag);
 	}
 	return lag;
