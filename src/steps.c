@@ -255,6 +255,8 @@ static const CvgExecutorStep executor_run[] = {
 };
 
 static const CvgExecutorStep executor_finish[] = {
+	/* refuses an outdated write to the table of a migration tool */
+	{cvg_statement_claims_executor_finish, CVG_ON_DDL},
 	/* uses the formats of a router's client */
 	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
 	/* afterwards, ends the statement for row states */

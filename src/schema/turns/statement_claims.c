@@ -43,6 +43,7 @@
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
@@ -430,9 +431,28 @@ cvg_statement_claims_executor_start(CvgExecution *e)
 											  get_rel_name(relid)), CVG_CLAIM_CHANGES))
 			{
 				await_claims(CVG_AWAIT_MIGRATIONS);
-				cvg_stale_check_table(relid);
+				if (stmt->commandType != CMD_UPDATE || cvg_xactlog_pending())
+					cvg_stale_check_table(relid);
 			}
 		}
 	}
+	cvg_executor_go_on(e);
+}
+
+/*
+ * Fail a statement that has written rows of a tool's table, if the session's read of that table is
+ * outdated.  An UPDATE before any other write is only checked here.  Tools try their lock with one,
+ * and expect it to find no row if the lock is taken, as on one server.  After an error they would
+ * release the other tool's lock.
+ */
+void
+cvg_statement_claims_executor_finish(CvgExecution *e)
+{
+	const PlannedStmt *stmt = e->query->plannedstmt;
+
+	CVG_ASSERT_ARMED(cvg_has_turn());
+	if (cvg_has_turn() && e->query->estate->es_processed > 0 && !is_internal() &&
+		writes_table_of_tool(stmt))
+		cvg_stale_check_table(rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid);
 	cvg_executor_go_on(e);
 }

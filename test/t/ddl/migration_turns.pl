@@ -75,6 +75,15 @@ like(
 	$second->{stderr},
 	qr/changed table "databasechangeloglock"/,
 	'only a write to the table that has changed fails');
+
+# --- a tool tries its lock just after that of another node has taken it ---------------------------
+$second->{stderr} = '';
+$second->query('SELECT FROM databasechangeloglock');
+$one->sql('UPDATE databasechangeloglock SET locked = true');
+is( $second->query('UPDATE databasechangeloglock SET locked = true WHERE NOT locked RETURNING 1')
+	  . $second->{stderr},
+	'',
+	'an attempt at a lock that is taken finds no row, and does not fail');
 $second->quit;
 
 # --- the migration has the rows that were written before it ---------------------------------------
