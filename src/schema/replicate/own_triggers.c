@@ -43,6 +43,7 @@
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/lmgr.h"
+#include "storage/table/repack_log.h"
 #include "tcop/utility.h"
 
 /* ----------------------------------------------------------------
@@ -347,8 +348,9 @@ cvg_warn_of_replica_trigger(Oid relid, const AlterTableCmd *cmd)
 	rel = table_open(relid, AccessShareLock);
 	trigger = cvg_find_trigger(rel->trigdesc, cmd->name);
 
-	/* for a deferred trigger the command is refused (table_check.c) */
+	/* for a deferred trigger the command is refused (table_check.c); repack.c checks pg_repack's */
 	if (trigger != NULL && TRIGGER_FOR_ROW(trigger->tgtype) && !trigger->tginitdeferred &&
+		strcmp(cmd->name, CVG_REPACK_TRIGGER) != 0 &&
 		!cvg_is_own_schema(get_func_namespace(trigger->tgfoid)))
 		ereport(WARNING,
 				(errmsg("trigger \"%s\" now fires for rows that other nodes write to table \"%s\"",
