@@ -105,6 +105,7 @@ sub findings
 {
 	my ($self) = @_;
 	$self->wait_converged;
+	$_->sql('SELECT FROM converge.check()') for $self->nodes;    # asks the peers for new facts
 	return join ' ', grep { $_ ne '' } map {
 		$_->sql(
 			"SELECT string_agg(code, ' ') FROM converge_internal.current_findings

@@ -25,12 +25,11 @@ sub rekey
 }
 
 # --- a primary key is added while a node has lost its database ---
+$paris->sql('SET ROLE shop; CREATE TABLE link (a int, b int); INSERT INTO link VALUES (1, 1)');
+$g->wait_converged('link');
 $server->safe_psql('postgres', 'DROP DATABASE london WITH (FORCE)');
 $g->count_out('london');
-$paris->try(
-	'SET ROLE shop; CREATE TABLE link (a int, b int); INSERT INTO link VALUES (1, 1);
-	ALTER TABLE link ADD PRIMARY KEY (a, b)'
-);
+$paris->try('SET ROLE shop; ALTER TABLE link ADD PRIMARY KEY (a, b)');
 my $change_key = $paris->sql(finding('key_pending', 'command'));
 is($change_key, "SELECT converge.change_key('public.link');",
 	'check() names a key that is pending');

@@ -76,8 +76,12 @@ is( $paris->sql(
 		"SELECT proname, pronargs, 'search_path=pg_catalog, pg_temp' = ANY (proconfig) $ours
 		AND prosecdef ORDER BY 1"
 	),
-	"scarce_sequences|0|t\ntables_filled_twice|0|t\nundumped_differences|0|t",
-	'three functions run with the rights of their owner');
+	join(
+		"\n",
+		map { "$_|t" }
+		  qw(note_shard_place|2 outdated_routers|0 scarce_sequences|0 shard_next_id|1
+		  survey_shards|0 tables_filled_twice|0 undumped_differences|0)),
+	'only the known functions run with the rights of their owner');
 my @calls = split /\n/, $paris->sql(<<"SQL");
 SELECT format('%s converge.%I(%L::bytea)', CASE prokind
 	WHEN 'p' THEN 'CALL' ELSE 'SELECT' END, proname, 'x')

@@ -53,8 +53,22 @@ is($pooled->query_safe("BEGIN; $pay"), 'denver', 'a session goes on at once with
 $boston->start;
 $boston->wait_ready;
 $west->wait_converged;
-my $rival = Shards::start($paris, $pay);
-$denver->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'transactionid'}, '1');
+
+# The rival is told to try again if the host just then tries to resign.
+my ($rival, $tries) = (undef, 0);
+my $log_start = -s $denver->server->logfile;
+Converge::wait_until(
+	'a rival waits for the row',
+	sub {
+		my $log = PostgreSQL::Test::Utils::slurp_file($denver->server->logfile, $log_start);
+		if ($tries == (() = $log =~ /is no longer the host/g))
+		{
+			$rival->() if $tries++;
+			$rival = Shards::start($paris, $pay);
+		}
+		return $denver->sql(
+			q{SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'transactionid'});
+	});
 is(state_of('COMMIT'), '00000', 'a ready host lets an open transaction finish');
 like($rival->(), qr/40001/, 'a rival has met its row lock, although the first node was back');
 $paid++;

@@ -50,8 +50,7 @@ my @refused = (
 		  qw(peer_pause peer_resume forget_peer remove_peer resync join quarantine_stuck
 		  grant_peer revoke_peer set_owner),
 		qw(replicate_schema run_ddl settle_migration unique_here advice_details fence all_run)),
-	(   map { "$_('stock', 'Nix')" }
-		  qw(compare repair change_key set_strategy set_table_options move_state reset)),
+	(map { "$_('stock', 'Nix')" } qw(compare repair change_key set_table_options move_state reset)),
 	q{repair('stock', 'london', 'Nix')},
 	q{set_strategy('stock', 'Nix', 'max')},
 	q{set_strategy('stock', 'n', 'function:"Nix"')},
@@ -68,6 +67,10 @@ for my $call (@refused)
 {
 	like(($paris->try("SELECT converge.$call"))[2], qr/ERROR: .*Nix/s, "$call is refused");
 }
+like(
+	($paris->try("SELECT converge.set_strategy('stock', 'Nix')"))[2],
+	qr/ERROR: .*"nix"/,
+	'an unknown strategy is refused by its name in lower case');
 like(
 	($paris->try("SET converge.$_ = 'Nix'"))[2],
 	qr/ERROR: .*Nix/s,
