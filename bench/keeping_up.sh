@@ -3,7 +3,7 @@
 # make bench-keeping-up
 #
 # Each load makes a backlog while the link is paused.  The CPU time that the writer has spent is
-# then divided by the time that the peer needs, first without helpers and then with them.
+# then divided by the time that the peer needs, without helpers and with them.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
@@ -33,8 +33,8 @@ writer_ticks()
 		awk '{ t += $14 + $15 + $16 + $17 } END { print t }'
 }
 
-# cores HELPERS PGBENCH-ARGUMENT...: the writer's CPU time for each second of the peer
-cores()
+# turn HELPERS PGBENCH-ARGUMENT...: prints HELPERS, the writer's CPU seconds and the peer's seconds
+turn()
 {
 	local before spent began
 
@@ -50,19 +50,25 @@ cores()
 	began=$(date +%s.%N)
 	q 2 postgres "SELECT converge.peer_resume('n1')" >/dev/null
 	await_peer
-	awk "BEGIN { printf \"%.1f\", $spent / $(getconf CLK_TCK) / ($(date +%s.%N) - $began) }"
+	awk "BEGIN { print \"$1\", $spent / $(getconf CLK_TCK), $(date +%s.%N) - $began }"
 }
 
-# Of five numbers, the median and the range.
-spread() { sort -n | xargs | awk '{ printf "%s (%s to %s)", $3, $1, $5 }'; }
+# cores HELPERS: the median and the range of the five turns with this setting.  The writer does the
+# same work in all ten, so its mean counts.
+cores()
+{
+	awk -v helpers="$1" '{ spent += $2 } $1 == helpers { took[NR] = $3 }
+		END { for (i in took) printf "%.1f\n", spent / NR / took[i] }' |
+		sort -n | xargs | awk '{ printf "%s (%s to %s)", $3, $1, $5 }'
+}
 
 # line WHAT PGBENCH-ARGUMENT...: the two settings take turns, since the machine may drift
 line()
 {
 	local turns
 
-	turns=$(for _ in 1 2 3 4 5; do echo "$(cores 0 "${@:2}") $(cores DEFAULT "${@:2}")"; done)
-	echo "| $1 | $(cut -d' ' -f1 <<<"$turns" | spread) | $(cut -d' ' -f2 <<<"$turns" | spread) |"
+	turns=$(for helpers in 0 DEFAULT DEFAULT 0 0 DEFAULT DEFAULT 0 0 DEFAULT; do turn $helpers "${@:2}"; done)
+	echo "| $1 | $(cores 0 <<<"$turns") | $(cores DEFAULT <<<"$turns") |"
 }
 
 pgbench -iq -I dtGvp -s 10 2>/dev/null
