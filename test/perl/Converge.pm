@@ -442,7 +442,7 @@ sub migrate
 	for my $node (@others)
 	{
 		$node->wait_for("SELECT progress OPERATOR(converge.>=) '$clock' FROM converge.node_info()");
-		$node->wait_for("SELECT count(*) FROM converge.pending_commands", '0') if $sql =~ /CONCURRENTLY|VALIDATE|FINALIZE/i;
+		$node->wait_for("SELECT count(*) FROM converge.pending_commands", '0') if $sql =~ /CONCURRENTLY|VALIDATE|FINALIZE|REFRESH/i;
 		my $errors = $node->sql("SELECT error FROM converge.command_results WHERE id = ANY ('$ids') AND error IS NOT NULL");
 		croak 'the migration has failed on ' . $node->name . ": $errors" if $errors ne '';
 	}

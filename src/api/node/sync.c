@@ -33,6 +33,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/sql/release_snapshot.h"
+#include "replication/session/read_wait.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "utils/timestamp.h"
@@ -166,7 +167,8 @@ report_unreachable(CvgDb *db)
 
 /*
  * converge.wait_for_sync(timeout): wait until this node and all connected members have each other's
- * commits.  Returns false if no member is connected.  ERROR after the timeout.
+ * commits, and our materialized views show them.  Returns false if no member is connected.  ERROR
+ * after the timeout.
  */
 CVG_FUNCTION(wait_for_sync)
 {
@@ -194,19 +196,24 @@ CVG_FUNCTION(wait_for_sync)
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
 
 		reachable = list_awaited_members(db, orders, own_seq, kick, &behind);
+		if (behind.len == 0)
+		{
+			cvg_snapshot_renew(fcinfo);
+			if (OidIsValid(cvg_refreshes_await(NIL, 0)))
+				appendStringInfoString(&behind, "this node to refresh a materialized view");
+		}
 		if (behind.len == 0 || left == 0)
 			break;
 		cvg_snapshot_give_back(fcinfo);
 		ConditionVariableTimedSleep(&db->changed, Min(left, 100), cvg_wait_event(CVG_WAIT_SYNC));
 	}
 	ConditionVariableCancelSleep();
-	cvg_snapshot_renew(fcinfo);
 	if (behind.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_QUERY_CANCELED),
 				 errmsg("timeout while waiting for peers"),
 				 errdetail("Still waiting for %s.", behind.data),
-				 errhint("See converge.stat_peers.")));
+				 errhint("See converge.stat_peers and converge.pending_commands.")));
 	report_unreachable(db);
 	PG_RETURN_BOOL(reachable);
 }

@@ -14,7 +14,6 @@
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "replication/session/read_wait.h"
@@ -32,8 +31,7 @@
 static Oid
 find_pending(List *among)
 {
-	foreach_ptr(CvgPendingCommand, pending,
-				cvg_installed(CVG_CAP_PENDING_COMMANDS) ? cvg_pending_all() : NIL)
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (!pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW &&
 			(among == NIL || list_member_oid(among, pending->relid)))

@@ -118,6 +118,11 @@ $one->sql("REFRESH MATERIALIZED VIEW $_") for qw(report queued);
 $one->sql('INSERT INTO customer VALUES (9)');
 ok($two->wait_for('SELECT count(*) FROM customer WHERE id = 9', '1'),
 	'rows arrive while a view is refreshed');
+$two->fails_ok(
+	q{SELECT converge.wait_for_sync('2s')},
+	'57014',
+	qr/to refresh a materialized view/,
+	'wait_for_sync() waits for the views of its node');
 my $copier = session($two);
 tell_session($copier, 'CREATE TABLE copied AS TABLE queued');
 $two->server->poll_query_until($two->dbname,
