@@ -293,7 +293,7 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt),
 								cvg_command_may_be_sent());
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
-		note_definitions_of(cvg_relations_built_on(RelationRelationId, relid));
+		note_definitions_of(cvg_relations_built_on(TypeRelationId, get_rel_type_id(relid)));
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
 		return;					/* our update script */
 	else if (OidIsValid(root))
@@ -446,8 +446,8 @@ CVG_FUNCTION(ddl_drop)
 	if (event_command(fcinfo, "ddl_drop") == NULL)
 		PG_RETURN_NULL();
 	SPI_connect();
-	n = cvg_indexed_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
-						"FROM pg_catalog.pg_event_trigger_dropped_objects() "
+	n = cvg_indexed_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2], "
+						"address_names[3] FROM pg_catalog.pg_event_trigger_dropped_objects() "
 						"WHERE NOT is_temporary", "");
 	for (uint64 i = 0; i < n; i++)
 	{
@@ -456,7 +456,9 @@ CVG_FUNCTION(ddl_drop)
 		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
 
 		relations |= classid == RelationRelationId && attnum == 0;
-		if (classid == RelationRelationId)
+		if (classid == RelationRelationId && get_rel_relkind(objid) == RELKIND_COMPOSITE_TYPE)
+			cvg_attribute_dropped(get_rel_type_id(objid), cvg_sql_text(i, 6));
+		else if (classid == RelationRelationId)
 			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
 		else if (classid == NamespaceRelationId)
 			cvg_schema_note_delete(objid);

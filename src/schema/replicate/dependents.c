@@ -15,9 +15,11 @@
 #include "access/table.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_depend.h"
+#include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
 #include "schema/replicate/dependents.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 
 void
 cvg_each_dependent(Oid classid, Oid objid, AttrNumber attnum,
@@ -74,13 +76,10 @@ add_relations_built_on(Oid classid, Oid objid, List **relids)
 	{
 		if (object->classId == TypeRelationId)
 			add_relations_built_on(TypeRelationId, object->objectId, relids);
-
-		/* the relations that depend on a relation are its indexes, partitions and the like */
-		if (object->classId != RelationRelationId || classid == RelationRelationId ||
-			list_member_oid(*relids, object->objectId))
+		if (object->classId != RelationRelationId || list_member_oid(*relids, object->objectId))
 			continue;
 		*relids = lappend_oid(*relids, object->objectId);
-		add_relations_built_on(RelationRelationId, object->objectId, relids);
+		add_relations_built_on(TypeRelationId, get_rel_type_id(object->objectId), relids);
 	}
 }
 
@@ -89,6 +88,7 @@ cvg_relations_built_on(Oid classid, Oid objid)
 {
 	List	   *relids = NIL;
 
+	Assert(classid == TypeRelationId || classid == NamespaceRelationId);
 	add_relations_built_on(classid, objid, &relids);
 	list_sort(relids, list_oid_cmp);
 	return relids;

@@ -24,7 +24,7 @@ extern List *cvg_dependents(Oid classid, Oid objid, AttrNumber attnum);
 
 /*
  * Return the OIDs of the relations that are in a schema, or have a column whose type is or contains
- * a type, a relation's row type, or a type of that schema.
+ * a type, or a type of that schema.
  */
 extern List *cvg_relations_built_on(Oid classid, Oid objid);
 

@@ -89,9 +89,25 @@ add_source(CvgRel *rel, int cacheid, Oid oid)
 }
 
 /*
- * Record the schemas and types that the descriptor and the codecs depend on.  Built-in types do not
- * change.  An array is named after its element, and a domain travels like its base type.
+ * Record that a CvgRel depends on a type.  Built-in types do not change.  An array is named after
+ * its element, a domain travels like its base type, and a composite is described by its attributes.
  */
+static void
+note_type(CvgRel *rel, Oid type)
+{
+	while (type >= FirstUnpinnedObjectId)
+	{
+		FormData_pg_type row = cvg_type_row(type);
+
+		add_source(rel, TYPEOID, type);
+		add_source(rel, NAMESPACEOID, row.typnamespace);
+		if (OidIsValid(row.typrelid))
+			rel->row_types = list_append_unique_oid(rel->row_types, row.typrelid);
+		type = row.typtype == TYPTYPE_DOMAIN ? row.typbasetype : row.typelem;
+	}
+}
+
+/* Record the schemas and types that the descriptor and the codecs depend on. */
 static void
 note_sources(CvgRel *rel, Relation root)
 {
@@ -99,19 +115,7 @@ note_sources(CvgRel *rel, Relation root)
 
 	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
 	for (int i = 0; i < tupdesc->natts; i++)
-	{
-		Oid			type = TupleDescAttr(tupdesc, i)->atttypid; /* 0 if the column is dropped */
-		Oid			involved[] = {type, get_element_type(type),
-								  OidIsValid(type) ? getBaseType(type) : InvalidOid};
-
-		for (int j = 0; j < lengthof(involved); j++)
-		{
-			if (involved[j] < FirstUnpinnedObjectId)
-				continue;
-			add_source(rel, TYPEOID, involved[j]);
-			add_source(rel, NAMESPACEOID, cvg_type_row(involved[j]).typnamespace);
-		}
-	}
+		note_type(rel, TupleDescAttr(tupdesc, i)->atttypid);	/* 0 if the column is dropped */
 }
 
 /*
@@ -174,6 +178,8 @@ watch_sources(RelEntry *entry)
 		if (entry->rel->rootid != entry->relid)
 			add_use(entry, entry->rel->rootid);
 		add_use(entry, entry->rel->key_index);
+		foreach_oid(relid, entry->rel->row_types)
+			add_use(entry, relid);
 		for (int i = 0; i < list_length(entry->rel->sources); i++)
 			add_use(entry, CATALOG_ROW(list_nth_int(entry->rel->sources, i)));
 	}

@@ -95,6 +95,7 @@ typedef struct CvgRel
 	struct CvgGuards *guards;	/* private to guarded.c */
 	uint64		guards_version;
 	List	   *sources;		/* private: syscache hashes of the schemas and types it names */
+	List	   *row_types;		/* private: the relations that define its composite types */
 	MemoryContext mcxt;			/* private */
 } CvgRel;
 

@@ -99,7 +99,6 @@ cvg_labels_note(Node *stmt)
 {
 	const AlterEnumStmt *label = (AlterEnumStmt *) stmt;
 	const RenameStmt *rename = (RenameStmt *) stmt;
-	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
 
 	if (IsA(stmt, AlterEnumStmt) && label->oldVal != NULL)
 		record_member_rename(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)),
@@ -107,16 +106,12 @@ cvg_labels_note(Node *stmt)
 	else if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_ATTRIBUTE)
 		record_member_rename(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)),
 					   rename->subname, rename->newname);
-	else if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TYPE)
-	{
-		foreach_node(AlterTableCmd, cmd, alter->cmds)
-		{
-			if (cmd->subtype == AT_DropColumn)
-				record_member_rename(get_rel_type_id(
-										 RangeVarGetRelid(alter->relation, NoLock, false)),
-									 cmd->name, "");
-		}
-	}
+}
+
+void
+cvg_attribute_dropped(Oid type, const char *name)
+{
+	record_member_rename(type, name, "");
 }
 
 bool

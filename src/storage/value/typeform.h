@@ -30,8 +30,11 @@
 #include "catalog/pg_type.h"
 #include "core/log/entry.h"
 
-/* If a statement that has just run renamed or dropped a member of a type, record the old name. */
+/* If a statement that has just run renamed a member of a type, record the old name. */
 extern void cvg_labels_note(Node *stmt);
+
+/* Record that a composite type has lost an attribute, by ALTER TYPE or by a DROP ... CASCADE. */
+extern void cvg_attribute_dropped(Oid type, const char *name);
 
 /* Does an enum have this label now, or a composite type this attribute? */
 extern bool cvg_type_has_member(Oid type, const char *name);

@@ -119,6 +119,28 @@ is( $a->sql(q{SELECT kind, key FROM converge.compare('p', 'b')}),
 	'content|{"id": 1}',
 	'another value of an attribute is a difference');
 
+# --- a session goes on writing after the attributes have changed ----------------------------------
+my @changes = (
+	[ 'TYPE %s AS (x int)', '(1)', 'ALTER TYPE %s ADD ATTRIBUTE y int' ],
+	[ 'TABLE %s (x int PRIMARY KEY)', '(1)', 'ALTER TABLE %s ADD y int' ],
+	[ 'TYPE %s AS (w doomed, x int, y int)', '(0,1,)', 'DROP DOMAIN doomed CASCADE' ]);
+$g->all('CREATE DOMAIN doomed AS int');
+for my $i (0 .. $#changes)
+{
+	my ($create, $old, $alter) = map { s/%s/pair$i/r } @{ $changes[$i] };
+	$g->all("CREATE $create; CREATE TABLE pairs$i (id int PRIMARY KEY, v pair$i, vs pair$i\[])");
+	$g->replicate("pairs$i");
+	$g->pause;
+	$a->sql(
+		"INSERT INTO pairs$i VALUES (1, '$old'); $alter;
+		INSERT INTO pairs$i VALUES (2, '(1,2)', ARRAY['(3,4)'::pair$i])");
+	$b->sql($alter);
+	$g->resume;
+	$a->wait_synced;
+	is($b->sql("SELECT (v).x, (v).y, vs[1] FROM pairs$i ORDER BY id"),
+		"1||\n1|2|(3,4)", "all attributes arrive after $alter");
+}
+
 # --- several casts in a row are not the same as one -----------------------------------------------
 $g->all('CREATE TABLE cast_on (id int PRIMARY KEY, twice bool, through numeric, back numeric)');
 $g->replicate('cast_on');
