@@ -246,7 +246,8 @@ only_bucket(const RelOptInfo *router)
 static Expr *
 make_condition(const char *name, List *args)
 {
-	Oid			function = LookupFuncName(cvg_name_list(name), -1, NULL, false);
+	Oid			any = InvalidOid;	/* not read, but the server asserts that it is there */
+	Oid			function = LookupFuncName(cvg_name_list(name), -1, &any, false);
 
 	return (Expr *) makeFuncExpr(function, BOOLOID, args, InvalidOid, InvalidOid,
 								 COERCE_EXPLICIT_CALL);

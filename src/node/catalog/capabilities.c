@@ -48,8 +48,9 @@ static bool
 has_function(CvgTable table, const char *object)
 {
 	List	   *name = list_make2(makeString(CVG_SCHEMA), makeString(pstrdup(object)));
+	Oid			any = InvalidOid;	/* not read, but the server asserts that it is there */
 
-	return OidIsValid(LookupFuncName(name, -1, NULL, true));
+	return OidIsValid(LookupFuncName(name, -1, &any, true));
 }
 
 /* Does this database have this internal view? */
