@@ -5,7 +5,7 @@ set -euo pipefail
 
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-cp -r --parents sql/*.sql expected test/specs test/expected test/*.conf "$copy"
+cp -r --parents sql/*.sql expected test/sql test/specs test/expected test/*.conf "$copy"
 chown -R postgres: "$copy"
 (cd "$copy" && setpriv --reuid=postgres --regid=postgres --clear-groups env HOME="$copy" sh "$@") ||
 	{
