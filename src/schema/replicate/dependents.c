@@ -67,7 +67,10 @@ cvg_dependents(Oid classid, Oid objid, AttrNumber attnum)
 	return objects;
 }
 
-/* Add to *relids what cvg_relations_built_on() returns.  A type cannot contain itself. */
+/*
+ * Add to *relids what cvg_relations_built_on() returns.  A composite type leads to its own relation
+ * and back, so each relation is followed only once.
+ */
 static void
 add_relations_built_on(Oid classid, Oid objid, List **relids)
 {

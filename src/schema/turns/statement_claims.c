@@ -391,6 +391,14 @@ cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
 		(void) cvg_turn_await(CVG_AWAIT_ROWS);
 }
 
+/* Return the first table that a statement writes. */
+static Oid
+written_table(const PlannedStmt *stmt)
+{
+	Assert(stmt->resultRelations != NIL);
+	return rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid;
+}
+
 /*
  * Does the statement write to a migration tool's table, and does that make it a migration?  This is
  * asked for every write, so a small cache remembers the tables that belong to no tool.
@@ -403,7 +411,7 @@ writes_table_of_tool(const PlannedStmt *stmt)
 
 	if (stmt->resultRelations == NIL)
 		return false;
-	relid = rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid;
+	relid = written_table(stmt);
 	if (likely(ordinary[relid % lengthof(ordinary)] == relid))
 		return false;
 	if (cvg_is_migration_table(relid))
@@ -424,7 +432,7 @@ cvg_statement_claims_executor_start(CvgExecution *e)
 		cvg_stale_note_statement(stmt);
 		if (unlikely(writes_table_of_tool(stmt)))
 		{
-			Oid			relid = rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid;
+			Oid			relid = written_table(stmt);
 
 			(void) begin_migration();
 			if (cvg_turn_claim(cvg_claim_name(get_namespace_name(get_rel_namespace(relid)),
@@ -453,6 +461,6 @@ cvg_statement_claims_executor_finish(CvgExecution *e)
 	CVG_ASSERT_ARMED(cvg_has_turn());
 	if (cvg_has_turn() && e->query->estate->es_processed > 0 && !is_internal() &&
 		writes_table_of_tool(stmt))
-		cvg_stale_check_table(rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid);
+		cvg_stale_check_table(written_table(stmt));
 	cvg_executor_go_on(e);
 }
