@@ -195,3 +195,8 @@ CVG_CAPABILITY(CVG_CAP_DUMPED_TABLES, 0, 7, NO_OBJECT)
 
 CVG_CAPABILITY(CVG_CAP_ROUTER_SESSIONS, 0, 7, INTERNAL_VIEW("router_session"))
 CVG_CAPABILITY(CVG_CAP_SHARD_HOSTS, 0, 7, RELATION("shard_hosts"))
+
+/* ----------------------------------------------------------------
+ *		Release 0.8.0
+ * ----------------------------------------------------------------
+ */
