@@ -61,6 +61,7 @@ extern PGDLLEXPORT void _PG_init(void);
 /* Shared state of modules that have nothing else to set up. */
 static CvgDbArea *const db_areas[] = {
 	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
+	&cvg_member_clocks_area,
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
 	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area,
 	&cvg_activity_area, &cvg_renumbering_area

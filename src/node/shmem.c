@@ -203,7 +203,8 @@ reset_db(CvgDb *db)
 	{
 		char	   *state = cvg_db_area(area, db);
 
-		memset(state + area->lasting, 0, area->size - area->lasting);
+		if (!area->common)
+			memset(state + area->lasting, 0, area->size - area->lasting);
 		if (area->reset != NULL)
 			area->reset(state);
 	}

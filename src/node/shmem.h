@@ -44,7 +44,7 @@
 
 #define CVG_MAX_DATABASES	16	/* databases of one server with the extension */
 #define CVG_MAX_ORIGINS		1024	/* replica ids known to one database */
-#define CVG_MAX_MEMBERS		64
+#define CVG_MAX_MEMBERS		255	/* other nodes of a group; one more number still fits a byte */
 #define CVG_MAX_FORMERS		16	/* former incarnations that the log keeps something for */
 #define CVG_ERROR_LEN		512
 #define CVG_NAME_LEN		(CVG_MAX_REPLICA_ID + 1)
@@ -257,6 +257,7 @@ typedef struct CvgDbArea
 	Size		size;
 	Size		lasting;
 	void		(*reset) (void *state);
+	bool		common;			/* all databases use all of it, so it is never zeroed again */
 	char	   *base;
 	struct CvgDbArea *next;
 } CvgDbArea;

@@ -135,20 +135,22 @@ with_echoes(CvgSlice horizon, const CvgStamp *echoes)
 static void
 tell(Node *node, const CvgStamp *now, int index)
 {
-	CvgStamp	asks[MAX_NODES];
-	uint64		served = 0;
-	CvgNews		news;
+	const CvgStamp *before = node->shm.members[index].echoes;
+	bool		all = cvg_heard_new_poll(before[index], now[index]);
+	bool		any = all;
 
 	for (int i = 0; i < MAX_NODES; i++)
 	{
-		asks[i] = node->shm.members[i].asks;
-		served |= (uint64) pulls(&node->shm.members[i]) << i;
+		Member	   *m = &node->shm.members[i];
+
+		if (i == index || !cvg_heard_new_answer(m->asks, before[i], now[i]))
+			continue;
+		m->told++;
+		all |= !pulls(m);
+		any = true;
 	}
-	news = cvg_heard_news(index, node->shm.members[index].echoes, now, asks, served, MAX_NODES);
-	node->shm.told += news.all;
-	for (int i = 0; i < MAX_NODES; i++)
-		node->shm.members[i].told += news.members >> i & 1;
-	if (news.all || news.members != 0)
+	node->shm.told += all;
+	if (any)
 		broadcast(node);
 }
 

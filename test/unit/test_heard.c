@@ -106,30 +106,18 @@ test_horizon_above_ceiling(void)
 	CHECK(cvg_poll_answered(poll, &by_echo) && cvg_heard_age(&by_echo, 7, 1000) == 100);
 }
 
-static bool
-tells(CvgNews news, bool all, uint64 members)
-{
-	return news.all == all && news.members == members;
-}
-
 static void
 test_news(void)
 {
-	CvgStamp	asks[3] = {CVG_ASKS_NOTHING, 50, 0};
-	CvgStamp	none[3] = {0};
-	CvgStamp	old[3] = {0, 49, 0};
-	CvgStamp	now[3] = {CVG_ASKS_NOTHING, 50, 0};
-	CvgStamp	question[3] = {60, 50, 0};
-
 	CHECK(cvg_needs_echoes(true, false), "a member that does not pull from us hears no kick");
 	CHECK(!cvg_needs_echoes(true, true) && !cvg_needs_echoes(false, false));
-	CHECK(tells(cvg_heard_news(0, none, old, asks, 7, 3), false, 0));
-	CHECK(tells(cvg_heard_news(0, old, now, asks, 7, 3), false, 2));	/* it answers member 1 */
-	/* which does not pull from us */
-	CHECK(tells(cvg_heard_news(0, old, now, asks, 5, 3), true, 2));
-	CHECK(tells(cvg_heard_news(0, now, now, asks, 7, 3), false, 0));
-	CHECK(tells(cvg_heard_news(0, now, question, asks, 7, 3), true, 0));	/* and asks itself */
-	CHECK(tells(cvg_heard_news(0, question, question, asks, 7, 3), false, 0));
+	CHECK(!cvg_heard_new_answer(50, 0, 49));
+	CHECK(cvg_heard_new_answer(50, 49, 50));
+	CHECK(!cvg_heard_new_answer(50, 50, 50), "an answer is passed on once");
+	CHECK(!cvg_heard_new_answer(CVG_ASKS_NOTHING, 0, 50));
+	CHECK(!cvg_heard_new_poll(0, CVG_ASKS_NOTHING));
+	CHECK(cvg_heard_new_poll(CVG_ASKS_NOTHING, 60));
+	CHECK(!cvg_heard_new_poll(60, 60), "a poll is passed on once");
 }
 
 static void

@@ -173,6 +173,7 @@ wait_for_change(CvgDb *db, TimestampTz deadline, int64 limit_ms)
 	int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), limit_ms);
 
 	Assert(!LWLockHeldByMe(&db->lock));
+	cvg_note_wait(db);
 	if (left > 0)
 		ConditionVariableTimedSleep(&db->changed, Min(left, 20), cvg_wait_event(CVG_WAIT_SYNC));
 	return left > 0;

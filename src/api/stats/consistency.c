@@ -167,7 +167,7 @@ CVG_FUNCTION(staleness)
 	CvgDb	   *db = cvg_db();
 
 	InitMaterializedSRF(fcinfo, 0);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < cvg_db_members_unlocked(db)->n; i++)
 	{
 		CvgMemberSlot *m = &cvg_db_members_unlocked(db)->slots[i];
 		char		name[CVG_NAME_LEN];
@@ -181,7 +181,7 @@ CVG_FUNCTION(staleness)
 		strlcpy(name, m->node_name, CVG_NAME_LEN);
 		age = cvg_member_staleness(db, m);
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
-		if (origin != NULL)
+		if (counts && origin != NULL)
 			lacking = Max(m->progress[cvg_origin_index(db, origin)] - origin->seq, 0);
 		LWLockRelease(&db->lock);
 		if (counts)

@@ -132,23 +132,25 @@ CVG_FUNCTION(stat_get_links)
 		TimestampTz reset_at;
 		int			own;
 		int64		lacks;
+		CvgStamp	horizon;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
 		peer = cvg_db_peers(db)->slots[i];
 		slot = peer.in_use ? cvg_member_slot(db, cvg_slice_cstring(peer.name)) : NULL;
 		*m = slot != NULL ? *slot : (CvgMemberSlot) {0};
-		own = cvg_own_slot(db);
+		own = slot != NULL ? cvg_own_slot(db) : -1;
+		lacks = own < 0 ? 0 : Max(own_seq - m->progress[own], 0);
+		horizon = own < 0 ? 0 : m->horizon[own];
 		reset_at = cvg_figures(db)->reset_at;
 		LWLockRelease(&db->lock);
 		if (!peer.in_use)
 			continue;
-		lacks = own < 0 ? 0 : Max(own_seq - m->progress[own], 0);
 		cvg_put_row(fcinfo,
 					cvg_col_text(peer.name),
 					cvg_col_if(m->clock_at != 0, Float8GetDatum((double) m->clock_ahead / USECS_PER_SEC)),
 					cvg_col_int8(peer.errors),
 					cvg_col_if(m->received_at != 0 && (lacks > 0 || cvg_reported_lately(m->received_at)), Int64GetDatum(lacks)),
-					cvg_col_time(own < 0 ? 0 : m->horizon[own]),
+					cvg_col_time(horizon),
 					cvg_col(TimestampTzGetDatum(reset_at)));
 	}
 	return (Datum) 0;
@@ -181,13 +183,14 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		peer = cvg_peer_slot(db, m->node_name);
 		answers = peer != NULL && peer->state == CVG_PEER_STREAMING && cvg_reported_lately(peer->last_contact);
 		own = cvg_member_counts(m) ? cvg_own_slot(db) : -1;
+		had = own < 0 ? own_seq : m->progress[own];
+		horizon = own < 0 ? 0 : m->horizon[own];
 		if (own >= 0)
 			ours = cvg_db_origins(db)->slots[own];
 		LWLockRelease(&db->lock);
 		if (!m->in_use)
 			continue;
-		had = own < 0 ? own_seq : Min(Max(m->progress[own], ours.floor), own_seq);
-		horizon = own < 0 ? 0 : m->horizon[own];
+		had = Min(Max(had, ours.floor), own_seq);
 		cvg_put_row(fcinfo,
 					cvg_col_text(m->node_name),
 					cvg_col(CStringGetTextDatum(m->replica_id)),

@@ -56,8 +56,6 @@
 /* two ids, two varints, two empty clocks with their length, hash, flags */
 #define MIN_REPORT_SIZE		(2 * MIN_ID_SIZE + 2 + 2 * 3 + 8 + 1)
 
-#define REPORT_KNOWN_FLAGS	(CVG_REPORT_FORGOTTEN | CVG_REPORT_PARTIAL)
-
 #define FOUND_ABSENT		0
 #define FOUND_TOMBSTONE		2
 
@@ -158,7 +156,7 @@ cvg_report_decode(CvgReader *r, CvgReport *report)
 	report->horizon = cvg_get_clock(r);
 	report->obituaries = cvg_get_u64(r);
 	report->flags = cvg_get_u8(r);
-	cvg_reader_fail_if(r, (report->flags & ~REPORT_KNOWN_FLAGS) != 0, CVG_E_VERSION);
+	cvg_reader_fail_if(r, (report->flags & ~CVG_REPORT_FLAGS) != 0, CVG_E_VERSION);
 	return r->status;
 }
 

@@ -27,7 +27,8 @@
  *	  holds (parts.h) | request as for pull -> answers as for follow, until the next call arrives
  * All calls of a connection are one stream (flight.h): each goes on where the last one ended, and
  * 'H' only asks for the next request.  A spilled entry comes after its parts, which are in 'Q'
- * messages.  Any message may be compressed (core/base/compress.h).
+ * messages.  Any message may be compressed (core/base/compress.h).  If the greetings show that both
+ * nodes can, requests and heads have the brief form instead (brief.h).
  *
  * Entries, their headers, parts and descriptors have seals, so damage is noticed.  Greetings, requests, heads and
  * fetched rows have none: their form is checked, and for the rest we rely on the connection.
@@ -78,6 +79,12 @@ typedef struct CvgReport
 	CvgSlice	horizon;		/* durable: vclock of stamps, own origin included */
 	uint64		obituaries;		/* sum of hashes of the obituaries it knows */
 	uint8		flags;
+
+	/* only in the brief form */
+	bool		same_clocks;	/* for the encoder: both are as in the member's last report */
+	bool		dated;			/* it was made no earlier than ... */
+	int64		made;			/* ... so many microseconds after the recipient sent what this
+								 * message follows: a request, or the head that is acknowledged */
 } CvgReport;
 
 /* The first byte of each row of an answer: what follows. */
@@ -103,6 +110,7 @@ cvg_is_head(CvgSlice message)
 
 #define CVG_REPORT_FORGOTTEN	0x01	/* member was removed; the report is its obituary */
 #define CVG_REPORT_PARTIAL		0x02	/* a node that passed it on left out origins unknown to it */
+#define CVG_REPORT_FLAGS		(CVG_REPORT_FORGOTTEN | CVG_REPORT_PARTIAL)
 
 typedef enum CvgWant
 {
@@ -133,6 +141,8 @@ typedef struct CvgRequest
 	int64		heard;			/* answers that have arrived on this connection */
 	int64		window;			/* bytes that may be in flight */
 	CvgHeldParts held[CVG_PART_SLOTS];	/* if it restarts */
+	int64		sent;			/* in the brief form: bytes of the requester's calls ... */
+	int64		received;		/* ... and of their results, since its last request */
 } CvgRequest;
 
 typedef struct CvgHead

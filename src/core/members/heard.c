@@ -67,22 +67,16 @@ cvg_needs_echoes(bool is_there, bool pulls)
 	return is_there && !pulls;
 }
 
-CvgNews
-cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
-			   uint64 pulls, int nmembers)
+bool
+cvg_heard_new_poll(CvgStamp before, CvgStamp now)
 {
-	CvgNews		news = {.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)};
+	return now > Max(before, CVG_ASKS_NOTHING);
+}
 
-	Assert(x >= 0 && x < nmembers && nmembers <= 64);
-
-	/* find the members whose latest poll x has newly answered */
-	for (int i = 0; i < nmembers; i++)
-	{
-		if (i != x && asks[i] > CVG_ASKS_NOTHING && before[i] < asks[i] && now[i] >= asks[i])
-			news.members |= UINT64CONST(1) << i;
-	}
-	news.all |= (news.members & ~pulls) != 0;
-	return news;
+bool
+cvg_heard_new_answer(CvgStamp asks, CvgStamp before, CvgStamp now)
+{
+	return asks > CVG_ASKS_NOTHING && before < asks && now >= asks;
 }
 
 void
@@ -165,6 +159,7 @@ cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
 		if (reply.echo == 0)
 			reply.sent_at = Max(reply.sent_at, cvg_samples_time(samples, reply.heard));
 	}
+	heard->made_at = Max(heard->made_at, reply.sent_at);
 	if (reply.sent_at != 0)
 		note_answer(heard, report, reply.sent_at, here);
 	return news;

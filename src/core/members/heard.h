@@ -26,6 +26,9 @@
  * with timestamps only up to the *ceiling* that is stored on disk (core/log/ceiling.h), while the
  * horizons in our transactions can be above it.
  *
+ * A node that passes a report on says when it was made (gossip.h).  Where none does, echoes also
+ * tell how stale a member's data is, and are wanted all the time.
+ *
  * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Samples*
  * record when a timestamp was generated.  All times are by a monotonic clock.
  *
@@ -54,6 +57,7 @@ typedef struct CvgFreshness
 	int64		answered_at;	/* when we sent a message that it has answered */
 	int64		answered_seq;	/* the seq of its last transaction in that answer */
 	int64		fresh_at;		/* we have all that it had committed at this time */
+	int64		made_at;		/* its latest report was made at this time or later */
 } CvgFreshness;
 
 /*
@@ -109,23 +113,17 @@ extern bool cvg_poll_counts(CvgPoll poll, const CvgMemberReport *member, const i
  */
 extern bool cvg_needs_echoes(bool is_there, bool pulls);
 
-/* The members to which a report must be passed on at once. */
-typedef struct CvgNews
-{
-	bool		all;			/* to every member */
-	uint64		members;		/* to these: a bit for each member index */
-} CvgNews;
+/*
+ * Does a member's new report have a new poll, which must be passed on to all at once?  "before" and
+ * "now" are the echoes under its own name, in its previous report and in the new one.
+ */
+extern bool cvg_heard_new_poll(CvgStamp before, CvgStamp now);
 
 /*
- * Return the members that must get a new report of member x at once.  A new poll goes to all.  An
- * answer goes to the node that has polled if that pulls from us, and otherwise to all.
- *
- * The arrays are indexed by member.  "before" and "now" have the echoes in the previous and the new
- * report of x.  "asks" has each member's latest poll, without that in the new report.  "pulls" has
- * a bit for each member that pulls from us.
+ * Does a member's new report answer the latest poll of another node, "asks", so that it must be
+ * passed on to that node at once?  "before" and "now" are its echoes for that node.
  */
-extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now,
-							  const CvgStamp *asks, uint64 pulls, int nmembers);
+extern bool cvg_heard_new_answer(CvgStamp asks, CvgStamp before, CvgStamp now);
 
 /* ---- our own reports ---- */
 
@@ -163,7 +161,7 @@ extern int64 cvg_samples_time(const CvgStampSamples *samples, CvgStamp heard);
 typedef struct CvgReply
 {
 	uint64		kick;			/* its message was made after this kick; 0 if it was passed on */
-	int64		sent_at;		/* it answers what we sent at this time; 0 if it was passed on */
+	int64		sent_at;		/* it was made at this time or later; 0 if that is unknown */
 	CvgStamp	heard;			/* the result of cvg_heard_up_to() */
 	CvgStamp	last;			/* our last timestamp */
 	CvgStamp	echo;			/* the result of cvg_echo_for() */

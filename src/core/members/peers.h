@@ -17,7 +17,7 @@
 
 #include "core/base/base.h"
 
-#define CVG_MAX_PEERS		32	/* entries in converge.peers of one database */
+#define CVG_MAX_PEERS		256	/* entries in converge.peers of one database */
 
 /* An incarnation's replica id is the name, '~' and four characters. */
 #define CVG_MAX_NODE_NAME	56

@@ -118,7 +118,7 @@ extern CvgAdaptiveChange cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed,
 
 /* ---- where nodes are ---- */
 
-#define CVG_MAX_LOCATIONS	128
+#define CVG_MAX_LOCATIONS	256
 
 /* The location of one node. */
 typedef struct CvgNodeLocation

@@ -241,7 +241,7 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 		cvg_conn_try_prepare(conn, "converge.membership", CVG_ANSWER_MS);
 
 	/* a number that stays the same while both servers are idle; 0 if unknown */
-	activity = asked->has_roster ? cvg_roster_exchange(conn, db) : 0;
+	activity = asked->has_roster ? cvg_roster_exchange(conn, db, &asked->rosters) : 0;
 	if (!wanted && activity != 0 && activity == asked->activity &&
 		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))
 	{

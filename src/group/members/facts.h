@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "group/members/membership_calls.h"
 #include "node/peer/conn.h"
 #include "node/shmem/peer_slots.h"
 
@@ -19,6 +20,7 @@ typedef struct CvgAsked
 	bool		has_versions;	/* the peer has the function, and it is prepared */
 	bool		has_facts;
 	bool		has_roster;
+	CvgRosters	rosters;
 	TimestampTz versions_at;
 	bool		has_relay;
 	TimestampTz relay_at;

@@ -18,7 +18,9 @@
  * reserve   Keep this sequence offset for me (core/members/id_shares.h).  It must be in the
  *           member's range of offsets, unless I am "moving" to a new range.
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
- *           asks for facts, so members that were down during a join catch up.
+ *           asks for facts, so members that were down during a join catch up.  Since 0.8.0, a
+ *           roster that has not changed is left out: the answer has a "digest", which the next
+ *           request repeats as "known".
  * forget    I am leaving, and you have all my transactions.
  * hold      I am changing a key: do not finish joining before that (core/schema/key_barrier.h).
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
@@ -75,6 +77,9 @@
 #include "utils/json.h"
 
 #define FUNCTION	"converge.membership"
+
+/* One in so many exchanges of rosters is whole, even if nothing has changed. */
+#define WHOLE_EVERY	60
 
 /* ----------------------------------------------------------------
  *		Asking
@@ -199,8 +204,37 @@ take_roster(CvgDb *db, const char *message)
 	cvg_members_mark_witnesses(db);
 }
 
+/* Return a hash of a request or answer of "gossip", apart from the timestamps in it. */
+static char *
+digest_of(const char *message)
+{
+	return cvg_trusted_text("SELECT hashtextextended(($1::jsonb - 'roster' - 'voters')::text ||"
+							" ARRAY(SELECT r - 'stamp' FROM jsonb_path_query($1::jsonb,"
+							" '$.* [*] ? (exists(@.stamp))') r ORDER BY 1)::text, 0)::text",
+							"s", message);
+}
+
+/* Return our next request to a peer, without what it has got before, and update *rosters. */
+static char *
+next_gossip(CvgDb *db, CvgRosters *rosters)
+{
+	char	   *request = cvg_gossip_request(db);
+	char	   *digest = digest_of(request);
+
+	/* what could not be stored when it came, such as a row from the future, gets another chance */
+	if (rosters->exchanges++ % WHOLE_EVERY == 0)
+		rosters->theirs[0] = '\0';
+	if (rosters->theirs[0] != '\0')
+		request = cvg_trusted_text("SELECT $1::jsonb - CASE WHEN $2 THEN '{roster,voters}' ELSE "
+								   "'{}' END::text[] || jsonb_build_object('known', $3)",
+								   "sbs", request, strcmp(digest, rosters->ours) == 0,
+								   rosters->theirs);
+	strlcpy(rosters->ours, digest, sizeof(rosters->ours));
+	return request;
+}
+
 uint64
-cvg_roster_exchange(CvgConn *conn, CvgDb *db)
+cvg_roster_exchange(CvgConn *conn, CvgDb *db, CvgRosters *rosters)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	char	   *request = NULL;
@@ -211,7 +245,7 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_sql_begin();
 	if (cvg_installed(CVG_CAP_ROSTER))
-		request = MemoryContextStrdup(mcxt, cvg_gossip_request(db));
+		request = MemoryContextStrdup(mcxt, next_gossip(db, rosters));
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 	if (request == NULL)
@@ -220,6 +254,8 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 		checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 	cvg_sql_begin();
 	take_roster(db, answer);
+	if ((theirs = cvg_json_get(answer, "digest")) != NULL)
+		strlcpy(rosters->theirs, theirs, sizeof(rosters->theirs));
 	if ((theirs = cvg_json_get(answer, "activity")) != NULL)
 		activity = hash_combine64(cvg_hash_string(theirs), cvg_activity_version());
 	cvg_sql_end();
@@ -615,6 +651,18 @@ describe_group(CvgDb *db)
 									   "converge_internal.group_description d", ""));
 }
 
+/* Return our view of the group as an answer, or only its digest if the caller knows it. */
+static char *
+news_for(CvgDb *db, const char *request)
+{
+	char	   *view = cvg_own_view(db);
+	char	   *digest = digest_of(view);
+	char	   *known = cvg_json_get(request, "known");
+
+	view = with_field(known != NULL && strcmp(known, digest) == 0 ? "{}" : view, "digest", digest);
+	return with_field(view, "activity", psprintf(UINT64_FORMAT, cvg_activity_version()));
+}
+
 /* Carry out a request to this node as a member, and return the answer. */
 static char *
 answer_as_member(const char *action, const char *name, const char *request)
@@ -656,8 +704,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 		learn_location(db, name, cvg_json_get(request, "location"));
 		take_roster(db, request);
 	}
-	return with_field(cvg_own_view(db), "activity",
-					  psprintf(UINT64_FORMAT, cvg_activity_version()));
+	return news_for(db, request);
 }
 
 /* converge.membership(): carry out one request, and return the answer. */

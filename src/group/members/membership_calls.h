@@ -60,11 +60,19 @@ extern char *cvg_own_view(CvgDb *db);
 /* Return the request "gossip", with our roster, voters and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 
+/* What a connection has carried of the rosters; zero at its start. */
+typedef struct CvgRosters
+{
+	int			exchanges;		/* how many there were */
+	char		ours[32];		/* digests of the last request and the last answer */
+	char		theirs[32];
+} CvgRosters;
+
 /*
  * Exchange rosters with a receiver's peer.  Call between two requests, outside a transaction.
  * Returns a number that stays the same while both servers are idle (node/shmem/activity.c), or 0 if
  * the peer runs a release before 0.6.0.
  */
-extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db);
+extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db, CvgRosters *rosters);
 
 #endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

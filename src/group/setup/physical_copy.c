@@ -200,6 +200,7 @@ cvg_copy_await_identity(void)
 static bool
 has_reported(CvgDb *db, const char *member, TimestampTz since, CvgMemberSlot *report)
 {
+	static CvgMemberClocks clocks;
 	const CvgMemberSlot *slot;
 	bool		reported;
 
@@ -207,7 +208,7 @@ has_reported(CvgDb *db, const char *member, TimestampTz since, CvgMemberSlot *re
 	slot = cvg_member_slot(db, cvg_slice_cstring(member));
 	reported = slot != NULL && slot->received_at >= since && !(slot->flags & CVG_REPORT_PARTIAL);
 	if (reported)
-		cvg_member_copy(report, slot, cvg_db_origins(db)->n);
+		cvg_member_copy(report, slot, &clocks, cvg_db_origins(db)->n);
 	LWLockRelease(&db->lock);
 	return reported;
 }

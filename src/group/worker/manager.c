@@ -289,6 +289,7 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 			continue;
 		slot = &cvg_db_peers(db)->slots[i];
 		*slot = (CvgPeerSlot) {.in_use = true};
+		cvg_db_peers(db)->n = Max(cvg_db_peers(db)->n, i + 1);
 		strlcpy(slot->name, spec->name, CVG_NAME_LEN);
 	}
 	changed = slot != NULL && (slot->conninfo_hash != hash || starting);
@@ -545,7 +546,7 @@ turn(Manager *m, bool reloaded)
 	holds_ms = cvg_holds_tend(m->db, cvg_command_runner_pid());
 	if (holds_ms != 0)
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(now, holds_ms));
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(m->db); i++)
 	{
 		reap_receiver(m, i, now);
 		tend_peer(m, i, now);

@@ -107,6 +107,12 @@ cvg_release_has(int release, CvgCapability capability)
 	return release >= cvg_release_with(capability);
 }
 
+bool
+cvg_version_has(CvgSlice version, CvgCapability capability)
+{
+	return cvg_release_has(cvg_release_parse(cvg_slice_string(version)), capability);
+}
+
 char *
 cvg_release_name(int release)
 {

@@ -40,6 +40,9 @@ extern int	cvg_release_with(CvgCapability capability);
 /* Does a release, such as the one that a member has stated, have a capability? */
 extern bool cvg_release_has(int release, CvgCapability capability);
 
+/* Likewise for a version such as "1.2.3", as in a peer's greeting. */
+extern bool cvg_version_has(CvgSlice version, CvgCapability capability);
+
 /* Return a release as text, such as "0.2.0". */
 extern char *cvg_release_name(int release);
 

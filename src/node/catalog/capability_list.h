@@ -200,3 +200,6 @@ CVG_CAPABILITY(CVG_CAP_SHARD_HOSTS, 0, 7, RELATION("shard_hosts"))
  *		Release 0.8.0
  * ----------------------------------------------------------------
  */
+
+/* the brief form of requests and heads (core/log/brief.h), by the release in a peer's greeting */
+CVG_CAPABILITY(CVG_CAP_BRIEF_MESSAGES, 0, 8, NO_OBJECT)

@@ -172,10 +172,11 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		 * ids.
 		 */
 		cvg_db_origins(db)->stable[cvg_db_origins(db)->n] = 0;
-		for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		for (int i = 0; i < cvg_db_members(db)->n; i++)
 		{
 			cvg_db_members(db)->slots[i].progress[cvg_db_origins(db)->n] = 0;
 			cvg_db_members(db)->slots[i].horizon[cvg_db_origins(db)->n] = 0;
+			cvg_db_members(db)->slots[i].digest = 0;
 		}
 		for (int i = 0; i < CVG_MAX_FORMERS; i++)
 			cvg_db_members(db)->formers[i].progress[cvg_db_origins(db)->n] = 0;

@@ -23,6 +23,7 @@
 #include "node/guc.h"
 #include "node/peer/channel.h"
 #include "node/peer/inbound.h"
+#include "node/peer/traffic.h"
 #include "storage/shm_mq.h"
 #include "utils/memutils.h"
 
@@ -316,6 +317,7 @@ cvg_channel_call(CvgChannel *c, const char *function, CvgSlice arg)
 {
 	CvgBuf		buf = cvg_new_buf();
 
+	cvg_traffic_call(c->name, true, function, arg.len);
 	cvg_put_slice(&buf, cvg_slice_cstring(function));
 	cvg_put_bytes(&buf, arg.data, arg.len);
 	send_message(c, CVG_PACKET_CALL, cvg_buf_slice(&buf));
@@ -329,6 +331,8 @@ take_row(CvgChannel *c)
 {
 	CvgSlice	row = cvg_slice_copy(cvg_buf_slice(&c->message));
 	MemoryContext old = MemoryContextSwitchTo(c->mcxt);
+
+	cvg_traffic_row(c->name, true, row.len);
 
 	/* do not keep the memory of a very long row */
 	cvg_buf_free(&c->message);

@@ -34,6 +34,7 @@
 #include "node/peer/conn.h"
 #include "node/peer/connect.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/traffic.h"
 #include "portability/instr_time.h"
 #include "storage/latch.h"
 #include "utils/memutils.h"
@@ -449,6 +450,7 @@ static char *
 run_sql(CvgConn *conn, const char *sql, int timeout_ms)
 {
 	leave_pipeline(conn, timeout_ms);
+	cvg_traffic_call(conn->name, false, sql, 0);
 	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
 	return read_answer(conn, timeout_ms);
 }
@@ -505,6 +507,7 @@ queue_call(CvgConn *conn, const char *function, CvgSlice arg)
 	const int	formats[1] = {1};
 	int			sent;
 
+	cvg_traffic_call(conn->name, false, function, arg.len);
 	if (conn->pooled)
 	{
 		char	   *query = psprintf("SELECT %s($1)", function);
@@ -564,6 +567,7 @@ take_value(CvgConn *conn, PGresult *res)
 	if (copy != NULL)
 		memcpy(copy, PQgetvalue(res, 0, 0), len);
 	PQclear(res);
+	cvg_traffic_row(conn->name, false, len);
 	if (!valid)
 		cvg_report_bad_answer(conn->name, NULL);
 	if (copy == NULL)

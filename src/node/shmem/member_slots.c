@@ -11,17 +11,106 @@
 
 #include "node/shmem/member_slots.h"
 
-/* Change the version of a member table that has just been zeroed, to invalidate caches. */
+/*
+ * The part of the server's CvgMemberClocks that is stored with one CvgDb; any database may use it.
+ */
+typedef struct ClockShelf
+{
+	pg_atomic_uint64 owners[CVG_MEMBER_CLOCKS / CVG_MAX_DATABASES]; /* addresses of member tables */
+	CvgMemberClocks clocks[CVG_MEMBER_CLOCKS / CVG_MAX_DATABASES];
+} ClockShelf;
+
+CvgDbArea	cvg_member_clocks_area = {
+	"pg_converge member clocks", sizeof(ClockShelf), offsetof(ClockShelf, clocks), NULL, true
+};
+
+/*
+ * Change the owner of one CvgMemberClocks from "from" to "to", and return it; NULL if none has that
+ * owner.  0 stands for nobody.  Needs no lock.
+ */
+static CvgMemberClocks *
+hand_over_clocks(uint64 from, uint64 to)
+{
+	for (CvgDb *db = cvg_shared->db; db < cvg_shared->db + CVG_MAX_DATABASES; db++)
+	{
+		ClockShelf *shelf = cvg_db_area(&cvg_member_clocks_area, db);
+
+		for (int i = 0; i < lengthof(shelf->owners); i++)
+		{
+			if (pg_atomic_read_u64(&shelf->owners[i]) == from &&
+				pg_atomic_compare_exchange_u64(&shelf->owners[i], &(uint64) {from}, to))
+				return &shelf->clocks[i];
+		}
+	}
+	return NULL;
+}
+
+/*
+ * Empty the slots of a member table, give back their clocks, and change its version to invalidate
+ * caches.  The slots keep their pointers, since a backend that is late may still follow them.
+ */
 static void
 reset_members(void *state)
 {
-	pg_atomic_fetch_add_u64(&((CvgMemberTable *) state)->version, 1);
+	CvgMemberTable *table = state;
+
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		memset(&table->slots[i], 0, offsetof(CvgMemberSlot, progress));
+	while (hand_over_clocks((uintptr_t) table, 0) != NULL)
+		continue;
+	pg_atomic_fetch_add_u64(&table->version, 1);
 }
 
-/* When a database takes or releases its CvgDb, all but the version is zeroed. */
+/* When a database takes or releases its CvgDb, all after the slots is zeroed. */
 CvgDbArea	cvg_members_area = {
 	"pg_converge members", sizeof(CvgMemberTable), offsetof(CvgMemberTable, standing), reset_members
 };
+
+/* Make a slot use these arrays, or none. */
+static void
+point_to(CvgMemberSlot *slot, CvgMemberClocks *clocks)
+{
+	slot->progress = clocks != NULL ? clocks->progress : NULL;
+	slot->horizon = clocks != NULL ? clocks->horizon : NULL;
+	slot->echoes = clocks != NULL ? clocks->echoes : NULL;
+	slot->remarks = clocks != NULL ? clocks->remarks : NULL;
+}
+
+CvgMemberSlot *
+cvg_member_slot_append(CvgDb *db)
+{
+	CvgMemberTable *table = cvg_db_members(db);
+	CvgMemberClocks *clocks = table->n < CVG_MAX_MEMBERS ?
+		hand_over_clocks(0, (uintptr_t) table) : NULL;
+
+	if (clocks == NULL)
+		return NULL;
+	point_to(&table->slots[table->n], clocks);
+	cvg_member_slot_clear(&table->slots[table->n]);
+	return &table->slots[table->n++];
+}
+
+void
+cvg_member_slot_clear(CvgMemberSlot *slot)
+{
+	StaticAssertStmt(offsetof(CvgMemberClocks, progress) == 0, "a slot points to its clocks");
+	memset(slot, 0, offsetof(CvgMemberSlot, progress));
+	memset((CvgMemberClocks *) slot->progress, 0, sizeof(CvgMemberClocks));
+}
+
+void
+cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, CvgMemberClocks *room, int norigins)
+{
+	Assert(norigins >= 0 && norigins <= CVG_MAX_ORIGINS);
+	*to = *from;
+	point_to(to, room);
+	if (room == NULL)
+		return;
+	memcpy(room->progress, from->progress, norigins * sizeof(int64));
+	memcpy(room->horizon, from->horizon, norigins * sizeof(CvgStamp));
+	memcpy(room->echoes, from->echoes, sizeof(room->echoes));
+	memcpy(room->remarks, from->remarks, sizeof(room->remarks));
+}
 
 CvgMemberSlot *
 cvg_member_slot(CvgDb *db, CvgSlice node_name)
@@ -43,7 +132,7 @@ cvg_member_get(CvgDb *db, const char *node_name, CvgMemberSlot *copy)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	slot = cvg_member_slot(db, cvg_slice_cstring(node_name));
 	if (slot != NULL)
-		cvg_member_copy(copy, slot, 0);
+		cvg_member_copy(copy, slot, NULL, 0);
 	LWLockRelease(&db->lock);
 	return slot != NULL;
 }
@@ -53,7 +142,7 @@ cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy)
 {
 	Assert(i >= 0 && i < CVG_MAX_MEMBERS);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	cvg_member_copy(copy, &cvg_db_members(db)->slots[i], 0);
+	cvg_member_copy(copy, &cvg_db_members(db)->slots[i], NULL, 0);
 	LWLockRelease(&db->lock);
 }
 
@@ -73,7 +162,7 @@ cvg_members_get(CvgDb *db, int *n)
 		for (int i = 0; fits && i < cvg_db_members(db)->n; i++)
 		{
 			if (cvg_db_members(db)->slots[i].in_use)
-				cvg_member_copy(&copies[(*n)++], &cvg_db_members(db)->slots[i], 0);
+				cvg_member_copy(&copies[(*n)++], &cvg_db_members(db)->slots[i], NULL, 0);
 		}
 		LWLockRelease(&db->lock);
 		if (fits)

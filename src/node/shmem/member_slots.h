@@ -17,6 +17,23 @@
 #include "node/shmem.h"
 
 /*
+ * The large arrays of a member's report.  Room for them in every slot would take 75 MB, so the
+ * nodes of a server share CVG_MEMBER_CLOCKS of these, and a slot gets one when it is first used.
+ */
+typedef struct CvgMemberClocks
+{
+	int64		progress[CVG_MAX_ORIGINS];
+	CvgStamp	horizon[CVG_MAX_ORIGINS];
+	CvgStamp	echoes[CVG_MAX_MEMBERS];
+	uint8		remarks[CVG_MAX_MEMBERS + 1];
+} CvgMemberClocks;
+
+/* Where a member's remark about this node is. */
+#define CVG_ABOUT_US		CVG_MAX_MEMBERS
+
+#define CVG_MEMBER_CLOCKS	1024
+
+/*
  * What is known of one member, mostly from its latest report (CvgReport in core/log/wire.h), which
  * other nodes may have relayed.
  */
@@ -40,8 +57,11 @@ typedef struct CvgMemberSlot
 	CvgFreshness	heard;			/* which of our questions the member has answered */
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0 if it wants no
 								 * echoes */
-	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* the reports of others that it has received, by slot;
-											 * its own slot has its question */
+	int64		status;			/* CVG_STATUS_* bits (core/members/gossip.h) */
+	uint64		digest;			/* changes with the clocks of its report; 0 if it has none */
+	bool		lacks_origins;	/* its progress names origins that are unknown here */
+	int64		direct_at;		/* when a report last came from itself, by cvg_boot_clock() */
+	int64		dated_at;		/* likewise, when one came with the time of its making */
 	uint64		told;			/* changes when there is a new answer to pass on to the member */
 	int			release;		/* the release that it runs (node/catalog/versions.h); 0 if old or
 								 * unknown */
@@ -56,20 +76,20 @@ typedef struct CvgMemberSlot
 	int64		given;			/* our own progress, summed over all origins, at its last report */
 	TimestampTz gave_at;		/* when "given" last grew, or we had all the member's entries */
 
-	/* the member's two vector clocks, indexed like the origin slots (origin_slots.h) */
-	int64		progress[CVG_MAX_ORIGINS];
-	CvgStamp	horizon[CVG_MAX_ORIGINS];
+	/* These point into a CvgMemberClocks, in each slot before CvgMemberTable.n. */
+	int64	   *progress;		/* its two vector clocks, indexed like the origin slots */
+	CvgStamp   *horizon;
+	CvgStamp   *echoes;			/* by member slot: the reports of others that it has received; its
+								 * own slot has its question */
+	uint8	   *remarks;		/* by member slot: its CVG_REMARK_* bits about the others */
 } CvgMemberSlot;
 
-/* Copy a member's slot, but only the first norigins elements of its progress and horizon. */
-static inline void
-cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, int norigins)
-{
-	Assert(norigins >= 0 && norigins <= CVG_MAX_ORIGINS);
-	memcpy(to, from, offsetof(CvgMemberSlot, progress));
-	memcpy(to->progress, from->progress, norigins * sizeof(int64));
-	memcpy(to->horizon, from->horizon, norigins * sizeof(CvgStamp));
-}
+/*
+ * Copy a member's slot.  Its arrays are copied to "room", the progress and horizon only for the
+ * first norigins origins.  If room is NULL, the copy has none.  The caller holds CvgDb.lock.
+ */
+extern void cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, CvgMemberClocks *room,
+							int norigins);
 
 /* May the member in this slot be a voter?  False for an unused slot and a forgotten member. */
 static inline bool
@@ -135,6 +155,7 @@ typedef struct CvgMemberTable
 {
 	pg_atomic_uint64 version;	/* see cvg_members_version(); never reset, since processes cache
 								 * what depends on it */
+	CvgMemberSlot slots[CVG_MAX_MEMBERS];
 	CvgStanding standing;
 	int			n;				/* slots from this one on were never used, so their memory need not
 								 * be touched */
@@ -144,12 +165,12 @@ typedef struct CvgMemberTable
 	 * as a set of cvg_origin_bit().
 	 */
 	uint64		wants[CVG_MAX_MEMBERS];
-	CvgMemberSlot slots[CVG_MAX_MEMBERS];
 	CvgFormerSlot formers[CVG_MAX_FORMERS];
 	CvgObituaries obituaries;
 } CvgMemberTable;
 
 extern CvgDbArea cvg_members_area;
+extern CvgDbArea cvg_member_clocks_area;
 
 /* Return the member table of a database.  The caller holds CvgDb.lock. */
 static inline CvgMemberTable *
@@ -201,6 +222,15 @@ cvg_members_version_bump(const CvgDb *db)
 {
 	pg_atomic_fetch_add_u64(&cvg_db_members_unlocked(db)->version, 1);
 }
+
+/*
+ * Begin to use slot CvgMemberTable.n, and return it; NULL if there is none, or no room for its
+ * clocks.  The caller holds CvgDb.lock exclusively.
+ */
+extern CvgMemberSlot *cvg_member_slot_append(CvgDb *db);
+
+/* Make a slot unused, with empty clocks.  The caller holds CvgDb.lock exclusively. */
+extern void cvg_member_slot_clear(CvgMemberSlot *slot);
 
 /* Return the slot of the member with this name, or NULL.  The caller holds CvgDb.lock. */
 extern CvgMemberSlot *cvg_member_slot(CvgDb *db, CvgSlice node_name);

@@ -12,6 +12,8 @@
 #include "core/base/vclock.h"
 #include "core/log/ceiling.h"
 #include "core/log/progress.h"
+#include "core/members/gossip.h"
+#include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -99,16 +101,18 @@ cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 /*
  * Return a horizon with "own" for this node, and the copied horizons for all other origins.  An
  * origin whose changes have failed here and wait for a retry stays at its horizon_limit.
- * Overwrites o->values.
+ * "nodes" is as for cvg_gossip_horizon().  Overwrites o->values.
  */
 static CvgSlice
-make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own)
+make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own, int nodes)
 {
 	for (int i = 0; i < o->n; i++)
 	{
 		const CvgOriginSlot *slot = &o->slots[i];
 
-		o->values[i] = slot->id == db->origin ? own : slot->horizon;
+		o->values[i] = slot->id == db->origin ? own :
+			cvg_gossip_horizon(slot->horizon, slot->stamp, nodes,
+							   cvg_heartbeat_interval_ms * INT64CONST(1000));
 		if (slot->horizon_limit != 0)
 			o->values[i] = Min(o->values[i], slot->horizon_limit);
 	}
@@ -117,6 +121,12 @@ make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own)
 
 CvgSlice
 cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
+{
+	return cvg_reported_horizon(db, 0, own_last_seq);
+}
+
+CvgSlice
+cvg_reported_horizon(CvgDb *db, int nodes, int64 *own_last_seq)
 {
 	CvgStamp	ceiling = cvg_stamp_ceiling(db);
 	CvgHorizon	own;
@@ -140,7 +150,7 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 	if (own_last_seq != NULL)
 		*own_last_seq = cvg_horizon_last_seq(&own, cvg_last_seq(db), cvg_committed_seq(db));
 	cvg_horizon_cap(&own, ceiling);
-	return make_horizon(db, &o, own.stamp);
+	return make_horizon(db, &o, own.stamp, nodes);
 }
 
 CvgSlice
@@ -151,7 +161,7 @@ cvg_visible_clock(CvgDb *db)
 
 	copy_origins(db, &o);
 	cvg_horizon_inflight(db, CVG_UNSEEN_WRITERS, &own);
-	return make_horizon(db, &o, own.stamp);
+	return make_horizon(db, &o, own.stamp, 0);
 }
 
 CvgSlice

@@ -57,6 +57,12 @@ extern CvgSlice cvg_progress_clock(CvgDb *db);
  */
 extern CvgSlice cvg_horizon_clock(CvgDb *db, int64 *own_last_seq);
 
+/*
+ * Likewise for our reports in a group of so many nodes, in which it may lag
+ * (core/members/gossip.h).
+ */
+extern CvgSlice cvg_reported_horizon(CvgDb *db, int nodes, int64 *own_last_seq);
+
 /* Return the stable clock.  Takes CvgDb.lock. */
 extern CvgSlice cvg_stable_clock(CvgDb *db);
 

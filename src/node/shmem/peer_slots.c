@@ -9,14 +9,19 @@
  */
 #include "node/compat.h"
 
+#include "core/base/backoff.h"
+#include "node/guc.h"
 #include "node/shmem/peer_slots.h"
+
+/* A link counts as dead after a heartbeat plus this long without a sign of life. */
+#define DEAD_MS		3000
 
 CvgDbArea	cvg_peers_area = {"pg_converge peers", sizeof(CvgPeerTable)};
 
 CvgPeerSlot *
 cvg_peer_slot(CvgDb *db, const char *name)
 {
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
 	{
 		if (cvg_db_peers(db)->slots[i].in_use && strcmp(cvg_db_peers(db)->slots[i].name, name) == 0)
 			return &cvg_db_peers(db)->slots[i];
@@ -58,6 +63,16 @@ cvg_peer_find(CvgDb *db, const char *name)
 	slot = cvg_peer_slot(db, name);
 	LWLockRelease(&db->lock);
 	return slot != NULL ? cvg_peer_index(db, slot) : -1;
+}
+
+bool
+cvg_link_works(const CvgPeerSlot *link, const CvgMemberSlot *member)
+{
+	int64		limit_ms = cvg_heartbeat_interval_ms + (int64) DEAD_MS;
+
+	return link->state == CVG_PEER_STREAMING && link->failures == 0 &&
+		(!cvg_has_passed(Max(link->heard_at, link->worked_at), GetCurrentTimestamp(), limit_ms) ||
+		 !cvg_has_passed(member->direct_at, cvg_boot_clock(), limit_ms));
 }
 
 void

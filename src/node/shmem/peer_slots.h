@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "node/shmem.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/resync_state.h"
 #include "node/shmem/route.h"
 
@@ -26,6 +27,15 @@ typedef enum CvgPeerState
 	CVG_PEER_PAUSED,
 	CVG_PEER_FAILED				/* stopped by an error; will be retried */
 } CvgPeerState;
+
+/* The bytes that were exchanged with a peer (node/peer/traffic.h).  They need no lock. */
+typedef struct CvgTraffic
+{
+	pg_atomic_uint64 sent;
+	pg_atomic_uint64 received;
+	pg_atomic_uint64 untold_sent;	/* those of our calls that the peer has not counted yet */
+	pg_atomic_uint64 untold_received;
+} CvgTraffic;
 
 /* The link to one peer.  The manager writes the configuration, and the receiver the rest. */
 typedef struct CvgPeerSlot
@@ -56,6 +66,7 @@ typedef struct CvgPeerSlot
 	bool		waits;			/* an entry that has arrived cannot be applied yet */
 
 	/* counters since the slot was created */
+	CvgTraffic	traffic;
 	int64		entries;
 	int64		rows;
 	int64		bytes;			/* as they were sent over the network */
@@ -78,6 +89,7 @@ typedef struct CvgPeerSlot
 
 typedef struct CvgPeerTable
 {
+	int			n;				/* slots from this one on were never used */
 	CvgPeerSlot slots[CVG_MAX_PEERS];
 } CvgPeerTable;
 
@@ -101,6 +113,13 @@ cvg_db_peers_unlocked(const CvgDb *db)
 	return cvg_db_area(&cvg_peers_area, db);
 }
 
+/* Return how many peer slots have ever been used.  Needs no lock. */
+static inline int
+cvg_peer_slots_used(const CvgDb *db)
+{
+	return cvg_db_peers_unlocked(db)->n;
+}
+
 /* Return the index of a peer slot.  Needs no lock. */
 static inline int
 cvg_peer_index(const CvgDb *db, const CvgPeerSlot *slot)
@@ -122,6 +141,12 @@ extern CvgPeerSlot cvg_peer_get_at(CvgDb *db, int i);
 
 /* Return the index of the slot of the peer with this name, or -1.  Takes CvgDb.lock. */
 extern int cvg_peer_find(CvgDb *db, const char *name);
+
+/*
+ * Does a link bring the changes of its peer, which has this member slot?  It also does while its
+ * receiver is busy with them.  The caller holds CvgDb.lock.
+ */
+extern bool cvg_link_works(const CvgPeerSlot *link, const CvgMemberSlot *member);
 
 /* Record how a peer is now reached, if the peer has a slot.  Takes CvgDb.lock. */
 extern void cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route);

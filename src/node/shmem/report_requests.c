@@ -19,6 +19,9 @@
  */
 #define LOUD_MS	1000
 
+/* How long a wait is announced after its end, so that a series of them is announced once. */
+#define WAIT_MS	5000
+
 /* The third field keeps the state from being zeroed when another database takes this CvgDb. */
 CvgDbArea	cvg_asking_area = {"pg_converge report requests", sizeof(CvgAsking), sizeof(CvgAsking)};
 
@@ -35,10 +38,27 @@ cvg_report_number(CvgDb *db)
 	return number;
 }
 
+bool
+cvg_waits_lately(const CvgDb *db)
+{
+	int64		at = (int64) pg_atomic_read_u64(&cvg_db_asking_unlocked(db)->waited_at);
+
+	return at != 0 && cvg_boot_clock() - at < WAIT_MS * INT64CONST(1000);
+}
+
+void
+cvg_note_wait(CvgDb *db)
+{
+	pg_atomic_write_u64(&cvg_db_asking_unlocked(db)->waited_at, (uint64) cvg_boot_clock());
+}
+
 uint64
 cvg_kick(CvgDb *db)
 {
-	uint64		kick = pg_atomic_add_fetch_u64(&cvg_db_asking_unlocked(db)->kick, 1);
+	uint64		kick;
+
+	cvg_note_wait(db);
+	kick = pg_atomic_add_fetch_u64(&cvg_db_asking_unlocked(db)->kick, 1);
 
 	/* wake the backends that serve members, whether they wait for entries or pause */
 	ConditionVariableBroadcast(&db->news);

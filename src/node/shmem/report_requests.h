@@ -25,6 +25,7 @@ typedef struct CvgAsking
 {
 	pg_atomic_uint64 kick;		/* number of the latest kick */
 	pg_atomic_uint64 told;		/* advanced when reports must be passed on to all members at once */
+	pg_atomic_uint64 waited_at; /* see cvg_note_wait(); by cvg_boot_clock() */
 	CvgStamp	latest;			/* the latest question of a session here */
 	int64		loud_until;		/* by cvg_boot_clock(): until then our reports ask for echoes, even
 								 * if all members pull from here */
@@ -70,6 +71,15 @@ cvg_kicks_bump(const CvgDb *db)
  * timestamps only up to the ceiling on disk, and count on by one from there.  Takes CvgDb.lock.
  */
 extern CvgStamp cvg_report_number(CvgDb *db);
+
+/*
+ * Note that a session waits for reports, so that other nodes pass them on quickly for the next few
+ * seconds (core/members/gossip.h).  A kick does so too.  Needs no lock, and never raises an error.
+ */
+extern void cvg_note_wait(CvgDb *db);
+
+/* Was cvg_note_wait() called in the last few seconds?  Needs no lock. */
+extern bool cvg_waits_lately(const CvgDb *db);
 
 /*
  * Kick: have the waiting requests of all members that pull from here answered at once.  Returns the

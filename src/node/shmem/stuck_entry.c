@@ -14,14 +14,17 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stuck_entry.h"
 
-/* The shared state for one peer slot. */
-typedef struct StuckLink
-{
-	CvgStuckEntry entry;		/* under CvgDb.lock */
-	volatile int64 priority_since;	/* see cvg_stuck_set_priority() */
-} StuckLink;
+/* So many links can be known to be stuck at once.  Any further one just keeps failing meanwhile. */
+#define MAX_STUCK	40
 
-static CvgDbArea area = {"pg_converge stuck entries", CVG_MAX_PEERS * sizeof(StuckLink)};
+/* The shared state of one database. */
+typedef struct StuckLinks
+{
+	CvgStuckEntry entries[MAX_STUCK];	/* under CvgDb.lock; at most one for each peer */
+	volatile int64 priority_since[CVG_MAX_PEERS];	/* by peer slot; see cvg_stuck_set_priority() */
+} StuckLinks;
+
+static CvgDbArea area = {"pg_converge stuck entries", sizeof(StuckLinks)};
 
 void
 cvg_stuck_init(void)
@@ -29,20 +32,38 @@ cvg_stuck_init(void)
 	cvg_db_area_add(&area);
 }
 
-/* Return the state for a peer slot.  Needs no lock. */
-static StuckLink *
-link_of(CvgDb *db, int peer)
+/* Return the state of a database.  Needs no lock. */
+static StuckLinks *
+state_of(CvgDb *db)
 {
-	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
-	return (StuckLink *) cvg_db_area(&area, db) + peer;
+	return cvg_db_area(&area, db);
 }
 
-/* Return the record of a peer slot.  The caller holds CvgDb.lock. */
+/* Return the record of the peer in a slot, or NULL.  The caller holds CvgDb.lock. */
 static CvgStuckEntry *
 entry_of(CvgDb *db, int peer)
 {
-	Assert(LWLockHeldByMe(&db->lock));
-	return &link_of(db, peer)->entry;
+	const CvgPeerSlot *slot = &cvg_db_peers(db)->slots[peer];
+
+	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
+	for (int i = 0; slot->in_use && i < MAX_STUCK; i++)
+	{
+		if (strcmp(state_of(db)->entries[i].peer, slot->name) == 0)
+			return &state_of(db)->entries[i];
+	}
+	return NULL;
+}
+
+/* Is a record unused, or is its peer gone or its entry applied?  The caller holds CvgDb.lock. */
+static bool
+is_obsolete(CvgDb *db, const CvgStuckEntry *entry)
+{
+	const CvgOriginSlot *origin;
+
+	if (entry->seq == 0 || cvg_peer_slot(db, entry->peer) == NULL)
+		return true;
+	origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(entry->origin));
+	return origin != NULL && origin->seq >= entry->seq;
 }
 
 /* Are two records about the same entry, received from the same peer? */
@@ -83,6 +104,13 @@ cvg_stuck_note(CvgDb *db, int peer, const CvgStuckEntry *entry)
 	next.since = GetCurrentTimestamp();
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	last = entry_of(db, peer);
+	for (int i = 0; last == NULL && i < MAX_STUCK; i++)
+		last = is_obsolete(db, &state_of(db)->entries[i]) ? &state_of(db)->entries[i] : NULL;
+	if (last == NULL)
+	{
+		LWLockRelease(&db->lock);
+		return;
+	}
 	again = is_same_entry(last, entry);
 	if (again)
 		next.since = last->since;
@@ -105,16 +133,7 @@ cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	entry = entry_of(db, peer);
-
-	/* the record is obsolete if the slot has gone to another peer, or the entry is applied */
-	stuck = entry->seq != 0 && cvg_db_peers(db)->slots[peer].in_use &&
-		strcmp(cvg_db_peers(db)->slots[peer].name, entry->peer) == 0;
-	if (stuck)
-	{
-		const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(entry->origin));
-
-		stuck = origin == NULL || origin->seq < entry->seq;
-	}
+	stuck = entry != NULL && !is_obsolete(db, entry);
 	if (stuck)
 		*out = *entry;
 	LWLockRelease(&db->lock);
@@ -138,7 +157,7 @@ cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	current = entry_of(db, peer);
-	if (is_same_entry(current, entry))
+	if (current != NULL && is_same_entry(current, entry))
 	{
 		current->mode = CVG_APPLY_QUARANTINE;
 		cvg_db_peers(db)->slots[peer].retry_at = 0;
@@ -150,16 +169,16 @@ cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
 void
 cvg_stuck_set_priority(CvgDb *db, int peer, int64 since)
 {
-	link_of(db, peer)->priority_since = since;
+	state_of(db)->priority_since[peer] = since;
 }
 
 int64
 cvg_stuck_priority_of(CvgDb *db, pid_t pid)
 {
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
 	{
 		if (cvg_db_peers_unlocked(db)->slots[i].pid == pid)
-			return link_of(db, i)->priority_since;
+			return state_of(db)->priority_since[i];
 	}
 	return 0;
 }

@@ -101,7 +101,7 @@ publish_commit(CvgApply *ap)
 		cvg_stable_version_bump(db);
 	}
 	cvg_db_origins(db)->apply_lsn = Max(cvg_db_origins(db)->apply_lsn, XactLastCommitEnd);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 		wanted |= cvg_db_members(db)->wants[i];
 	LWLockRelease(&db->lock);
 	cvg_progress_version_bump(db);

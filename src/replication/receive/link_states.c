@@ -23,14 +23,15 @@
 CvgLinks
 cvg_link_states(CvgDb *db, int asked)
 {
-	CvgLink    *items = palloc0(sizeof(CvgLink) * CVG_MAX_PEERS);
-	char		(*names)[CVG_NAME_LEN] = palloc(CVG_MAX_PEERS * CVG_NAME_LEN);
-	CvgLinks	links = {items, CVG_MAX_PEERS, asked, GetCurrentTimestamp(),
+	int			n = cvg_peer_slots_used(db);
+	CvgLink    *items = palloc0(sizeof(CvgLink) * n);
+	char		(*names)[CVG_NAME_LEN] = palloc(sizeof(*names) * n);
+	CvgLinks	links = {items, n, asked, GetCurrentTimestamp(),
 	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
 
-	Assert(asked >= 0 && asked < CVG_MAX_PEERS);
+	Assert(asked >= 0 && asked < n);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < n; i++)
 	{
 		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
 		const CvgMemberSlot *member = NULL;

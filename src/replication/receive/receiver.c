@@ -28,6 +28,7 @@
 #include "core/stream/receive.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"
@@ -258,7 +259,7 @@ check_duplicate(CvgReceiver *r, const CvgHello *hello)
 				 errmsg("peer \"%s\" has the same replica id as this node", r->name),
 				 errhint("Give each node its own converge.node_name.")));
 	LWLockAcquire(&r->db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(r->db); i++)
 	{
 		CvgPeerSlot *p = &cvg_db_peers(r->db)->slots[i];
 
@@ -350,6 +351,7 @@ say_hello(CvgReceiver *r)
 	check_hello(r, &hello);
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
+	r->knows_briefs = cvg_version_has(hello.version, CVG_CAP_BRIEF_MESSAGES);
 	cvg_member_keep_past(&r->past, hello.past);
 	cvg_member_keep_past(&r->greeted_with, hello.progress);
 	clock = cvg_facts_clock(&(CvgFacts) {.received = hello.now,.sent = hello.now}, asked_at, heard_at);
@@ -380,8 +382,8 @@ cvg_receiver_connect(CvgReceiver *r)
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r);
-	r->stream = (CvgStream) {r->conn, r->name};
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
+	r->stream = (CvgStream) {r->conn, r->name, r->loop.streams && r->knows_briefs};
 	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);
 	if (!r->follows)
 		cvg_conn_prepare(r->conn, "converge.pull", CVG_ANSWER_MS);
@@ -485,7 +487,8 @@ send_request(CvgReceiver *r)
 	req.wait_ms = cvg_request_wait_ms(&r->loop.pass.blocks, cvg_heartbeat_interval_ms);
 	if (cvg_join_state(r->db) != CVG_JOIN_NONE)
 		req.wait_ms = Min(req.wait_ms, JOIN_WAIT_MS);
-	req.reports = cvg_member_reports(r->db, r->name, &r->passed, &req.nreports);
+	req.reports = cvg_member_reports(r->db, &(CvgCarrier) {r->name, true, r->stream.brief, req.wait_ms,
+									 r->stream.heard_at}, &r->passed, &req.nreports);
 	req.replica_id = req.reports[0].replica_id;
 	req.progress = req.reports[0].progress;
 	req.anchor_stamp = anchor_stamp(r, req.progress);
@@ -560,8 +563,7 @@ receive_answer(CvgReceiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("peer \"%s\" sent an incomplete response", r->name)));
-	*bytes += arrival->message.len;
-	cvg_check_message(cvg_head_decode(arrival->message, &h->head, NULL), r->name, "answer");
+	cvg_stream_head(&r->stream, arrival->message, &h->head, bytes);
 	h->request = arrival->request;
 	r->heads = lappend(r->heads, h);
 	r->head = h->head;
@@ -660,11 +662,7 @@ take_head(CvgReceiver *r)
 {
 	MemoryContextSwitchTo(r->intake.mcxt);
 	foreach_ptr(Head, h, r->heads)
-	{
-		for (int i = 0; i < h->head.nreports; i++)
-			cvg_member_absorb(r->db, &h->head.reports[i], i == 0 ? h->request.kick : 0,
-							  i == 0 ? h->request.at : 0);
-	}
+		cvg_members_absorb(r->db, h->head.reports, h->head.nreports, h->request.kick, h->request.at);
 
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);

@@ -14,6 +14,7 @@
 #include "core/stream/receive.h"
 #include "replication/receive/intake.h"
 #include "replication/receive/stream.h"
+#include "replication/reports/passing_on.h"
 #include "replication/reports/reports.h"
 
 typedef struct CvgReceiver
@@ -26,6 +27,7 @@ typedef struct CvgReceiver
 	char	   *conninfo;
 	char	   *application_name;
 	char		replica_id[CVG_NAME_LEN];	/* the peer's */
+	bool		knows_briefs;	/* it knows the brief form, by its greeting */
 	CvgSlice	past;			/* what it brings along, as it greeted */
 	CvgConn    *conn;
 	bool		asking;			/* a question waits behind what the stream has in flight */

@@ -11,7 +11,9 @@
 
 #include "node/backend/varlena.h"
 #include "node/guc.h"
+#include "node/peer/traffic.h"
 #include "replication/receive/stream.h"
+#include "replication/reports/passing_on.h"
 
 void
 cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, int timeout_ms)
@@ -24,7 +26,14 @@ cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, in
 	/* adapt the window to how much we have consumed since the last request */
 	cvg_window_request(&s->window, s->taken, cvg_pull_size_kb * INT64CONST(1024), sent->at, req);
 	s->taken = 0;
-	cvg_stream_encode(req, &buf);
+	if (s->brief)
+	{
+		s->requests.alloc = s->heads.alloc = cvg_alloc_for_briefs;
+		cvg_traffic_tell(s->peer, req);
+		cvg_brief_request_encode(&s->requests, req, &buf);
+	}
+	else
+		cvg_stream_encode(req, &buf);
 	s->last_call = cvg_conn_queue_open(s->conn, "converge.stream", cvg_buf_slice(&buf), timeout_ms);
 	s->sent[s->last_call % lengthof(s->sent)] = *sent;
 	cvg_buf_free(&buf);
@@ -58,4 +67,15 @@ cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
 	s->taken += (int64) arrival->message.len;
 	s->heard += cvg_is_head(arrival->message);
 	return true;
+}
+
+void
+cvg_stream_head(CvgStream *s, CvgSlice message, CvgHead *head, int64 *bytes)
+{
+	size_t		size = 0;
+
+	cvg_check_message(s->brief ? cvg_brief_head_decode(&s->heads, message, head, &size) :
+					  cvg_head_decode(message, head, NULL), s->peer, "answer");
+	s->heard_at = cvg_boot_clock();
+	*bytes += (int64) (message.len + size);
 }

@@ -17,6 +17,7 @@
 #include "node/compat.h"
 
 #include "core/base/compress.h"
+#include "core/log/brief.h"
 #include "core/stream/flight.h"
 #include "node/peer/conn.h"
 
@@ -31,11 +32,15 @@ typedef struct CvgSentRequest
 	int64		at;				/* the time, by cvg_boot_clock() */
 } CvgSentRequest;
 
-/* The state of a stream.  To start one, set "conn" and "peer", and zero the rest. */
+/* The state of a stream.  To start one, set the first three fields, and zero the rest. */
 typedef struct CvgStream
 {
 	CvgConn    *conn;
 	const char *peer;			/* the peer's name, for error messages */
+	bool		brief;			/* do requests and heads have the brief form? */
+	CvgBriefs	requests;		/* then, what they have said so far */
+	CvgBriefs	heads;
+	int64		heard_at;		/* when the last head was read, by cvg_boot_clock(), or 0 */
 	CvgDecompressor decompressor;
 	CvgWindow	window;			/* how fast we consume answers */
 	int64		heard;			/* number of complete answers received */
@@ -66,5 +71,11 @@ typedef struct CvgArrival
  * arrived yet.  Otherwise it waits, and returns false only if all calls have ended.
  */
 extern bool cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival);
+
+/*
+ * Decode a head, which is palloc'ed in the current context, and add the bytes that it takes to
+ * *bytes.  Each head of a stream has to be decoded, in their order.
+ */
+extern void cvg_stream_head(CvgStream *s, CvgSlice message, CvgHead *head, int64 *bytes);
 
 #endif							/* CVG_RECEIVE_STREAM_H */

@@ -74,12 +74,12 @@ remove_obituary(CvgDb *db, CvgObituary *obituary)
 static CvgMemberSlot *
 unused_slot(CvgDb *db)
 {
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		if (!cvg_db_members(db)->slots[i].in_use)
 			return &cvg_db_members(db)->slots[i];
 	}
-	return NULL;
+	return cvg_member_slot_append(db);
 }
 
 /*
@@ -91,7 +91,7 @@ vacate_slot(CvgDb *db)
 {
 	CvgMemberSlot *slots = cvg_db_members(db)->slots;
 
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		const CvgPeerSlot *link = cvg_peer_slot(db, slots[i].node_name);
 
@@ -102,8 +102,6 @@ vacate_slot(CvgDb *db)
 		if (!add_obituary(db, cvg_slice_cstring(slots[i].node_name),
 						  cvg_slice_cstring(slots[i].replica_id), slots[i].generation))
 			return NULL;
-		for (int k = 0; k < CVG_MAX_MEMBERS; k++)
-			slots[k].echoes[i] = 0;
 		return &slots[i];
 	}
 	return NULL;
@@ -117,8 +115,16 @@ occupy_slot(CvgDb *db, CvgMemberSlot *slot, CvgSlice node_name)
 {
 	CvgObituary *obituary = cvg_obituary_find(db, node_name);
 
-	cvg_db_members(db)->n = Max(cvg_db_members(db)->n, cvg_member_index(db, slot) + 1);
-	memset(slot, 0, sizeof(CvgMemberSlot));
+	cvg_member_slot_clear(slot);
+
+	/* what the others have said is about the slot's last node, and lacks this one */
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
+	{
+		CvgMemberSlot *other = &cvg_db_members(db)->slots[i];
+
+		other->echoes[cvg_member_index(db, slot)] = other->remarks[cvg_member_index(db, slot)] = 0;
+		other->digest = 0;
+	}
 	slot->in_use = true;
 	slot->expected = obituary == NULL;
 	cvg_id_copy(slot->node_name, node_name);

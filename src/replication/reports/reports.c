@@ -59,121 +59,13 @@
 #include "node/shmem/turn_state.h"
 #include "node/sql/sql.h"
 #include "replication/reports/obituaries.h"
+#include "replication/reports/remarks.h"
 #include "replication/reports/reports.h"
 #include "storage/condition_variable.h"
 #include "storage/log/commit_wait.h"
 #include "storage/log/identity.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
-
-/* The least time between passing on the reports of others over one connection. */
-#define PASS_ON_MS		200
-
-/* At this rate, the marks that are kept reach further back than a report is on its way. */
-#define MARKS_PER_HEARTBEAT	4
-
-/* ----------------------------------------------------------------
- *		Echoes
- *
- * Echoes are the questions and answers between nodes that are not linked (core/members/heard.h).  A node
- * wants them while there is a member that does not pull from it; all others answer a kick.  So in a full
- * mesh none are sent.  They travel in the horizon clocks of reports.  No member is told the same news
- * twice, so passing them on comes to an end.
- * ----------------------------------------------------------------
- */
-
-/* The echoes of one report.  Names are copied, so that they outlive the lock. */
-typedef struct Echoes
-{
-	int			n;
-	CvgClockEntry entries[CVG_MAX_MEMBERS + 1];
-	char		ids[CVG_MAX_MEMBERS + 1][CVG_NAME_LEN];
-} Echoes;
-
-static void
-add_echo(Echoes *echoes, const char *node_name, CvgStamp value)
-{
-	if (value == 0)
-		return;
-	echoes->entries[echoes->n].id = cvg_echo_id(cvg_slice_cstring(node_name), echoes->ids[echoes->n]);
-	echoes->entries[echoes->n++].value = value;
-}
-
-/* The echoes of our next report, whose generation was drawn at "at" or later.  Call before its clocks are read. */
-static void
-own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
-{
-	bool		wants;
-
-	echoes->n = 0;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	wants = cvg_db_asking(db)->loud_until > at;
-	cvg_foreach_member(m, db)
-	{
-		if (!cvg_member_counts(m))
-			continue;
-		wants |= cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0);
-		if (m->asks != 0)
-			add_echo(echoes, m->node_name, m->generation);
-	}
-	wants = wants && cvg_stamp_lasts(generation, cvg_stamp_ceiling(db), GetCurrentTimestamp());
-	if (wants)
-		add_echo(echoes, db->node_name, Max(cvg_db_asking(db)->latest, CVG_ASKS_NOTHING));
-	LWLockRelease(&db->lock);
-	if (!wants)
-		return;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_samples_add(&cvg_db_asking(db)->samples, generation, at,
-				  cvg_heartbeat_interval_ms * INT64CONST(1000) / MARKS_PER_HEARTBEAT);
-	LWLockRelease(&db->lock);
-}
-
-/* The horizon clock with these echoes and this turn.  If they are too many, others do without. */
-static CvgSlice
-join_echoes(Echoes *echoes, CvgSlice turn, CvgSlice horizon)
-{
-	if (echoes->n > 0)
-		horizon = cvg_horizon_with(horizon, cvg_make_clock(echoes->entries, echoes->n));
-	return cvg_horizon_with(horizon, turn);
-}
-
-/* Take in the echoes of a member's new report, under db->lock.  True if somebody must be told at once. */
-static bool
-take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
-{
-	int			x = cvg_member_index(db, member);
-	CvgStamp	now[CVG_MAX_MEMBERS] = {0};	/* by the slots of their nodes */
-	CvgStamp	asks[CVG_MAX_MEMBERS];
-	uint64		pulls = 0;
-	CvgNews		news;
-
-	cvg_vclock_foreach(entry, report->horizon)
-	{
-		CvgMemberSlot *m = entry.id.data[0] != '~' ? NULL : cvg_member_slot(db, cvg_slice(entry.id.data + 1, entry.id.len - 1));
-
-		if (m != NULL)
-			now[cvg_member_index(db, m)] = entry.value;
-	}
-	for (int i = 0; i < cvg_db_members(db)->n; i++)
-	{
-		asks[i] = cvg_db_members(db)->slots[i].in_use ? cvg_db_members(db)->slots[i].asks : 0;
-		pulls |= (uint64) (cvg_db_members(db)->slots[i].server_pid != 0) << i;
-	}
-	news = cvg_heard_news(x, member->echoes, now, asks, pulls, cvg_db_members(db)->n);
-	memcpy(member->echoes, now, sizeof(now));
-	member->asks = now[x];
-	if (news.all)
-		pg_atomic_fetch_add_u64(&cvg_db_asking(db)->told, 1);
-	for (int i = 0; i < cvg_db_members(db)->n; i++)
-		cvg_db_members(db)->slots[i].told += news.members >> i & 1;
-	return news.all || news.members != 0;
-}
-
-uint64
-cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member)
-{
-	return pg_atomic_read_u64(&cvg_db_asking_unlocked(db)->told) + (member != NULL ? member->told : 0);
-}
 
 /* ----------------------------------------------------------------
  *		Taking in reports
@@ -186,6 +78,38 @@ is_forgotten(const CvgMemberSlot *slot)
 	return (slot->flags & CVG_REPORT_FORGOTTEN) != 0;
 }
 
+/* The entries of a clock, for looking up many of them. */
+typedef struct Entries
+{
+	int			n;
+	CvgClockEntry *items;		/* in the order of their ids */
+} Entries;
+
+static Entries
+list_entries(CvgSlice clock)
+{
+	Entries		list = {0, palloc_array(CvgClockEntry, cvg_vclock_count(clock) + 1)};
+
+	cvg_vclock_foreach(entry, clock)
+		list.items[list.n++] = entry;
+	return list;
+}
+
+static int
+compare_entries(const void *a, const void *b)
+{
+	return cvg_slice_cmp(((const CvgClockEntry *) a)->id, ((const CvgClockEntry *) b)->id);
+}
+
+static int64
+value_of(const Entries *list, const char *id)
+{
+	const CvgClockEntry *found = bsearch(&(CvgClockEntry) {cvg_slice_cstring(id)}, list->items,
+										 list->n, sizeof(CvgClockEntry), compare_entries);
+
+	return found != NULL ? found->value : 0;
+}
+
 /* A CvgKnownFn; under db->lock. */
 static bool
 is_known(CvgSlice origin, void *arg)
@@ -193,19 +117,63 @@ is_known(CvgSlice origin, void *arg)
 	return cvg_origin_slot_by_name((CvgDb *) arg, origin) != NULL;
 }
 
-/* A slot's clocks only have room for the origins that are known here. */
-static void
-copy_clocks(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report)
+/* What is prepared of a report before the lock is taken. */
+typedef struct Parsed
 {
+	uint64		hash;			/* of its name and clocks */
+	Entries		progress;
+	Entries		horizon;
+	CvgSlice	turn_clock;
+	CvgTurn    *turn;			/* NULL if it has none */
+} Parsed;
+
+static Parsed
+parse_report(const CvgReport *report)
+{
+	Parsed		p = {0, list_entries(report->progress), list_entries(report->horizon),
+	cvg_turn_extract(report->horizon)};
+	CvgSlice	hashed[] = {report->node_name, report->progress, report->horizon};
+
+	for (int i = 0; i < lengthof(hashed); i++)
+		p.hash = hash_bytes_extended(hashed[i].data, (int) hashed[i].len, p.hash);
+	if (p.turn_clock.len > 0)
+	{
+		p.turn = palloc_object(CvgTurn);
+		cvg_turn_decode(p.turn_clock, p.turn);
+	}
+	return p;
+}
+
+/*
+ * Store the clocks of a member's new report, unless they are the same as before.  Returns true if
+ * somebody must be told at once.  A slot only has room for the origins and members that are known
+ * here, so the digest depends on those.
+ */
+static bool
+store_clocks(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Parsed *p)
+{
+	uint64		digest = hash_combine64(hash_combine64(p->hash, cvg_db_origins(db)->n),
+										cvg_members_version(db)) | 1;
+	int			known = 0;
+	bool		tell;
+
+	if (digest == slot->digest)
+		return false;
+	slot->digest = digest;
+	tell = cvg_remarks_take(db, slot, report);
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		CvgSlice	id = cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id);
+		int64		seq = value_of(&p->progress, cvg_db_origins(db)->slots[i].replica_id);
 
-		slot->progress[i] = cvg_vclock_get(report->progress, id);
-		slot->horizon[i] = cvg_vclock_get(report->horizon, id);
+		if (seq > slot->progress[i])
+			tell |= cvg_remarks_note_progress(db, slot, i);
+		known += seq != 0;
+		slot->progress[i] = seq;
+		slot->horizon[i] = value_of(&p->horizon, cvg_db_origins(db)->slots[i].replica_id);
 	}
-	if (cvg_report_is_partial(report, is_known, db))
-		slot->flags |= CVG_REPORT_PARTIAL;
+	slot->lacks_origins = known < p->progress.n &&
+		cvg_report_is_partial(&(CvgReport) {.progress = report->progress}, is_known, db);
+	return tell;
 }
 
 /*
@@ -244,86 +212,107 @@ known_obituaries(const CvgDb *db)
 	return sum;
 }
 
-void
-cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 sent_at)
+/* Whom a report has news for. */
+typedef struct Wakeups
 {
-	CvgMemberSlot *slot;
-	bool		wake = false;
-	bool		tell = false;
-	bool		turned = false;
-	int64		has = 0;
-	int			own;
-	int64		claimed;
-	CvgSlice	turn_clock = cvg_turn_extract(report->horizon);
-	CvgTurn    *turn = turn_clock.len > 0 ? palloc_object(CvgTurn) : NULL;
+	bool		sessions;		/* that wait for an answer of the member */
+	bool		servers;		/* the backends that pass reports on */
+	bool		migrators;
+	int64		has;			/* commits that wait for our entries up to this one */
+} Wakeups;
 
-	if (turn != NULL)
-		cvg_turn_decode(turn_clock, turn);
+/* Replace a member's report with a newer one; under db->lock. */
+static void
+store_report(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Parsed *p, Wakeups *wake)
+{
+	bool		was_away = slot->returning || is_forgotten(slot);
+	bool		is_other = slot->generation == 0 || ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN) != 0 ||
+		!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id);
+
+	if (!is_forgotten(slot))
+		cvg_former_keep(db, slot, report->replica_id);
+	if (!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id))
+		slot->heard.answered_at = slot->heard.made_at = 0;	/* its entries have other numbers now */
+	cvg_id_copy(slot->replica_id, report->replica_id);
+	slot->generation = report->generation;
+	slot->last_seq = report->last_seq;
+	if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
+		cvg_members_version_bump(db);
+	slot->obituaries = report->obituaries;
+	slot->returning = was_away && cvg_member_is_returning(report, known_obituaries(db));
+	slot->received_at = GetCurrentTimestamp();
+	wake->servers = store_clocks(db, slot, report, p) || is_other;
+
+	/* all are to know at once who the members are */
+	if (is_other)
+		cvg_remarks_tell_all(db);
+
+	/* commits that wait count the members again */
+	if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
+		wake->has = PG_INT64_MAX;
+	slot->flags = report->flags | (slot->lacks_origins ? CVG_REPORT_PARTIAL : 0);
+	wake->migrators = cvg_turn_absorb(db, slot, p->turn_clock, p->turn);
+	cvg_figures_reported(db, slot, slot->received_at);
+}
+
+/* Note how recent a report of a member is, which need not be its latest; under db->lock. */
+static void
+note_freshness(CvgDb *db, CvgMemberSlot *slot, const CvgArrivedReport *arrived, Wakeups *wake)
+{
+	const CvgReport *report = arrived->report;
+	CvgSlice	name = cvg_slice_cstring(db->node_name);
+	CvgReply	reply = {arrived->kick, arrived->made_at,
+		cvg_heard_up_to(report->horizon, name, cvg_slice_cstring(db->replica_id)),
+	cvg_last_stamp(db), cvg_echo_for(report->horizon, name)};
+	int			own = cvg_own_slot(db);
+
+	if (arrived->direct)
+		slot->direct_at = cvg_boot_clock();
+	if (report->dated && arrived->made_at > slot->heard.made_at)
+		slot->dated_at = cvg_boot_clock();
+	advance_horizon(db, report);
+	wake->sessions = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->samples,
+									  progress_of(db, report->replica_id));
+	wake->has = own >= 0 ? slot->progress[own] : 0;
+}
+
+void
+cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
+{
+	const CvgReport *report = arrived->report;
+	Parsed		p = parse_report(report);
+	CvgMemberSlot *slot = NULL;
+	Wakeups		wake = {0};
+	int64		claimed;
 
 	/* a member that never talks to us directly may be the only one with entries that we have lost */
 	if ((report->flags & CVG_REPORT_FORGOTTEN) == 0)
 		(void) cvg_note_claim(db, report->progress, &claimed);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name) ||
-		cvg_obituaries_take(db, report))
-	{
-		LWLockRelease(&db->lock);
-		return;
-	}
-	slot = cvg_member_slot_make(db, report->node_name, false);
+	if (!cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name) &&
+		!cvg_obituaries_take(db, report))
+		slot = cvg_member_slot_make(db, report->node_name, false);
 	if (slot != NULL &&
 		cvg_report_supersedes(report, cvg_slice_cstring(slot->replica_id),
 							  slot->generation, slot->flags))
-	{
-		bool		was_away = slot->returning || is_forgotten(slot);
-
-		if (!is_forgotten(slot))
-			cvg_former_keep(db, slot, report->replica_id);
-		if (!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id))
-			slot->heard.answered_at = 0;	/* its entries have other numbers now */
-		cvg_id_copy(slot->replica_id, report->replica_id);
-		slot->generation = report->generation;
-		slot->last_seq = report->last_seq;
-		if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
-		{
-			cvg_members_version_bump(db);
-			has = PG_INT64_MAX; /* commits that wait count the members again */
-		}
-		slot->flags = report->flags;
-		slot->obituaries = report->obituaries;
-		slot->returning = was_away && cvg_member_is_returning(report, known_obituaries(db));
-		slot->received_at = GetCurrentTimestamp();
-		copy_clocks(db, slot, report);
-		tell = take_echoes(db, slot, report);
-		turned = cvg_turn_absorb(db, slot, turn_clock, turn);
-		cvg_figures_reported(db, slot, slot->received_at);
-	}
+		store_report(db, slot, report, &p, &wake);
 	if (slot != NULL && !is_forgotten(slot))
-	{
-		CvgReply	reply = {fresh_kick, sent_at,
-		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id)),
-		cvg_last_stamp(db), cvg_echo_for(report->horizon, cvg_slice_cstring(db->node_name))};
-
-		advance_horizon(db, report);
-		wake = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->samples, progress_of(db, report->replica_id));
-		own = cvg_own_slot(db);
-		has = own >= 0 ? slot->progress[own] : 0;
-	}
+		note_freshness(db, slot, arrived, &wake);
 	LWLockRelease(&db->lock);
-	if (turn != NULL)
-		pfree(turn);
-	cvg_reach_wake(db, has);
-	if (turned)
+	pfree(p.progress.items);
+	pfree(p.horizon.items);
+	if (p.turn != NULL)
+		pfree(p.turn);
+	cvg_reach_wake(db, wake.has);
+	if (wake.migrators)
 		cvg_turn_announce(db);
-	if (tell)
+	if (wake.servers)
 	{
 		ConditionVariableBroadcast(&db->news);
 		ConditionVariableBroadcast(&db->hurry);
 	}
-
-	/* wake the sessions that wait for an answer of this member */
-	if (wake)
+	if (wake.sessions)
 		ConditionVariableBroadcast(&db->changed);
 }
 
@@ -342,10 +331,8 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 
 	if (progress_of(db, origin) >= seq)
 		return false;
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(slot, db)
 	{
-		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
-
 		if (slot->in_use && is_forgotten(slot) && !cvg_slice_eq(cvg_slice_cstring(slot->node_name), newcomer->name) &&
 			cvg_is_incarnation(origin, cvg_slice_cstring(slot->node_name)))
 			return true;
@@ -386,8 +373,9 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("too many members"),
-				 errdetail("A node can have at most %d other members, and remember %d removed ones besides.",
-						   CVG_MAX_MEMBERS, CVG_MAX_OBITUARIES)));
+				 errdetail("A node can have at most %d other members, and remember %d removed ones besides. "
+						   "The nodes of one server can have %d members together.",
+						   CVG_MAX_MEMBERS, CVG_MAX_OBITUARIES, CVG_MEMBER_CLOCKS)));
 	if (admission != CVG_WELCOME)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -447,58 +435,55 @@ cvg_member_keep_past(CvgSlice *kept, CvgSlice past)
  * ----------------------------------------------------------------
  */
 
-/* See copy_members(). */
-typedef struct GroupCopy
-{
-	CvgOriginTable origins;
-	CvgPeerSlot peers[CVG_MAX_PEERS];
-	CvgMemberSlot members[CVG_MAX_MEMBERS];
-	CvgObituaries obituaries;
-	CvgSlice	turns[CVG_MAX_MEMBERS];
-	uint8		turn_bytes[CVG_TURNS_SIZE];
-} GroupCopy;
-
 /* May our receiver still apply what comes from the node?  Under db->lock. */
 static bool
-takes_from(const CvgPeerSlot *peers, const CvgMemberSlot *slot)
+takes_from(CvgDb *db, const CvgMemberSlot *slot)
 {
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
 	{
-		if (peers[i].admitted && strcmp(peers[i].name, slot->node_name) == 0)
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
+
+		if (peer->admitted && strcmp(peer->name, slot->node_name) == 0)
 			return true;
 	}
 	return false;
 }
 
 /*
- * Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable.
- *
  * Others keep the progress of the report with the highest number, and answers to their polls from
  * any report.  So reports are made one at a time: else one with a lower number could be read later,
  * and its answer would be taken together with older progress.
  */
-static void
-own_report(CvgDb *db, CvgReport *report)
+void
+cvg_member_own_report(CvgDb *db, CvgReport *report)
 {
 	int64		at = cvg_boot_clock();
-	Echoes		echoes;
+	CvgSlice	remarks;
 	CvgSlice	turn;
 	XLogRecPtr	lsn;
+	int			nodes = 1;
+	bool		exact = false;
 
 	memset(report, 0, sizeof(*report));
 	LWLockAcquire(&db->report_lock, LW_EXCLUSIVE);
 	report->generation = cvg_report_number(db);
-	own_echoes(db, report->generation, at, &echoes);
+	remarks = cvg_remarks_own(db, report->generation, at);
 	turn = cvg_turn_to_report(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	report->obituaries = cvg_db_members(db)->obituaries.sum;
-	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
+	cvg_foreach_member(m, db)
 	{
-		if (slot->in_use)
-			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(cvg_db_peers(db)->slots, slot));
+		if (m->in_use && is_forgotten(m))
+			report->obituaries += cvg_obituary(cvg_slice_cstring(m->replica_id), m->flags,
+											   takes_from(db, m));
+
+		/* a node of an old release may take our horizon for the answer to its poll */
+		exact |= cvg_member_counts(m) && m->status == 0 && m->received_at != 0;
+		nodes += cvg_member_counts(m);
 	}
 	LWLockRelease(&db->lock);
-	report->horizon = join_echoes(&echoes, turn, cvg_horizon_clock(db, &report->last_seq));
+	report->horizon = cvg_reported_horizon(db, exact ? 0 : nodes, &report->last_seq);
+	report->horizon = cvg_horizon_with(cvg_horizon_with(report->horizon, remarks), turn);
 	report->progress = cvg_progress_clock(db);
 	LWLockRelease(&db->report_lock);
 
@@ -538,135 +523,23 @@ cvg_member_own_greeting(CvgDb *db)
 {
 	CvgReport	self;
 
-	own_report(db, &self);
+	cvg_member_own_report(db, &self);
 	return cvg_member_greeting(&self, db->boot_id, cvg_past_clock(db));
 }
 
-/* A member's report, from a copy of its slot. */
-static void
-report_of(const GroupCopy *copy, const CvgMemberSlot *slot, CvgReport *report)
+CvgReport
+cvg_report_of_slot(const CvgMemberSlot *slot, const CvgOriginTable *origins)
 {
-	report->node_name = cvg_slice_cstring(pstrdup(slot->node_name));
-	report->replica_id = cvg_slice_cstring(pstrdup(slot->replica_id));
-	report->generation = slot->generation;
-	report->last_seq = slot->last_seq;
-	report->progress = cvg_clock_by_origin(&copy->origins, slot->progress);
-	report->horizon = cvg_clock_by_origin(&copy->origins, slot->horizon);
-	report->obituaries = slot->obituaries;
-	report->flags = slot->flags;
-}
-
-StaticAssertDecl(CVG_MAX_MEMBERS <= 64, "a set of members has one bit for each slot");
-
-/*
- * A private copy of these members and of the origins, so that nothing that may fail is done under the
- * lock. The rest of the struct is large, and is left unset.
- */
-static GroupCopy *
-copy_members(CvgDb *db, uint64 members)
-{
-	GroupCopy  *copy = palloc(sizeof(GroupCopy));
-	uint8	   *next_turn = copy->turn_bytes;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	memcpy(&copy->obituaries, &cvg_db_members(db)->obituaries,
-		   offsetof(CvgObituaries, items) + sizeof(CvgObituary) * cvg_db_members(db)->obituaries.n);
-	copy->origins.n = cvg_db_origins(db)->n;
-	memcpy(copy->origins.slots, cvg_db_origins(db)->slots, sizeof(CvgOriginSlot) * cvg_db_origins(db)->n);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		copy->peers[i].admitted = cvg_db_peers(db)->slots[i].admitted;
-		strlcpy(copy->peers[i].name, cvg_db_peers(db)->slots[i].name, CVG_NAME_LEN);
-	}
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		copy->members[i].in_use = cvg_db_members(db)->slots[i].in_use && (members >> i & 1) != 0;
-		if (copy->members[i].in_use)
-		{
-			CvgSlice	turn = cvg_turn_of_member(db, &cvg_db_members(db)->slots[i]);
-
-			cvg_member_copy(&copy->members[i], &cvg_db_members(db)->slots[i], cvg_db_origins(db)->n);
-			copy->turns[i] = cvg_slice(memcpy(next_turn, turn.data, turn.len), turn.len);
-			next_turn += turn.len;
-		}
-		else
-			strlcpy(copy->members[i].node_name, cvg_db_members(db)->slots[i].node_name, CVG_NAME_LEN);
-	}
-	LWLockRelease(&db->lock);
-	return copy;
-}
-
-/* Whose reports have not been passed on yet?  The recipient's own is left out. */
-static uint64
-find_news(CvgDb *db, const char *to, CvgPassedOn *passed, bool *obituaries)
-{
-	uint64		news = 0;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	*obituaries = passed->obituaries != cvg_db_members(db)->obituaries.version;
-	passed->obituaries = cvg_db_members(db)->obituaries.version;
-	if (*obituaries)
-		memset(passed->generation, 0, sizeof(passed->generation));
-	for (int i = 0; i < cvg_db_members(db)->n; i++)
-	{
-		const CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
-
-		/* one that never reported is passed on too: it is a member */
-		if (slot->in_use && !slot->expected && slot->generation >= passed->generation[i] &&
-			strcmp(slot->node_name, to) != 0)
-			news |= UINT64CONST(1) << i;
-	}
-	LWLockRelease(&db->lock);
-	return news;
-}
-
-CvgReport *
-cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports)
-{
-	CvgReport  *reports = palloc(sizeof(CvgReport) * (CVG_MAX_MEMBERS + 1));
-	TimestampTz now = GetCurrentTimestamp();
-	uint64		told;
-	Echoes		echoes;
-	uint64		news;
-	bool		obituaries;
-	GroupCopy  *copy;
-	int			n = 1;
-
-	/* read this before the reports that it is about */
-	LWLockAcquire(&db->lock, LW_SHARED);
-	told = cvg_echoes_told(db, cvg_member_slot(db, cvg_slice_cstring(to)));
-	LWLockRelease(&db->lock);
-	own_report(db, &reports[0]);
-	*nreports = n;
-	if (cvg_standing(db)->witness || (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told))
-		return reports;
-	passed->at = now;
-	passed->told = told;
-	news = find_news(db, to, passed, &obituaries);
-	if (news == 0 && !obituaries)
-		return reports;
-	copy = copy_members(db, news);
-	if (obituaries)
-		reports = repalloc(reports, sizeof(CvgReport) * CVG_MAX_REPORTS);
-	for (int i = 0; obituaries && i < copy->obituaries.n; i++)
-		reports[n++] = cvg_obituary_report(&copy->obituaries.items[i]);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		CvgMemberSlot *slot = &copy->members[i];
-
-		if (!slot->in_use)
-			continue;
-		report_of(copy, slot, &reports[n]);
-		echoes.n = 0;
-		for (int k = 0; k < CVG_MAX_MEMBERS; k++)
-			add_echo(&echoes, copy->members[k].node_name, slot->echoes[k]);
-		reports[n].horizon = join_echoes(&echoes, copy->turns[i], reports[n].horizon);
-		n++;
-		passed->generation[i] = slot->generation + 1;
-	}
-	pfree(copy);
-	*nreports = n;
-	return reports;
+	return (CvgReport) {
+		.node_name = cvg_slice_cstring(pstrdup(slot->node_name)),
+		.replica_id = cvg_slice_cstring(pstrdup(slot->replica_id)),
+		.generation = slot->generation,
+		.last_seq = slot->last_seq,
+		.progress = origins != NULL ? cvg_clock_by_origin(origins, slot->progress) : cvg_slice(NULL, 0),
+		.horizon = origins != NULL ? cvg_clock_by_origin(origins, slot->horizon) : cvg_slice(NULL, 0),
+		.obituaries = slot->obituaries,
+		.flags = slot->flags
+	};
 }
 
 /* ----------------------------------------------------------------
@@ -752,7 +625,7 @@ cvg_members_load(CvgDb *db)
 	{
 		if (!slot->in_use || !slot->expected || cvg_peer_slot(db, slot->node_name) != NULL)
 			continue;
-		memset(slot, 0, sizeof(CvgMemberSlot));
+		cvg_member_slot_clear(slot);
 		cvg_members_version_bump(db);
 	}
 	LWLockRelease(&db->lock);
@@ -829,23 +702,64 @@ cvg_member_expect(CvgDb *db, const char *node_name)
  * ----------------------------------------------------------------
  */
 
+/* The members at one moment, so that nothing that may fail is done under the lock. */
+typedef struct GroupCopy
+{
+	CvgOriginTable origins;
+	CvgObituaries obituaries;
+	int			n;
+	CvgMemberSlot members[CVG_MAX_MEMBERS];
+	bool		taking[CVG_MAX_MEMBERS];
+	CvgMemberClocks clocks[FLEXIBLE_ARRAY_MEMBER];
+} GroupCopy;
+
+/* Return a palloc'ed copy of the members, except witnesses that were not removed. */
+static GroupCopy *
+copy_members(CvgDb *db)
+{
+	GroupCopy  *copy;
+
+	/* start again if a slot is added before we have the lock */
+	for (;;)
+	{
+		int			room = cvg_db_members_unlocked(db)->n;
+
+		copy = palloc(offsetof(GroupCopy, clocks) + room * sizeof(CvgMemberClocks));
+		LWLockAcquire(&db->lock, LW_SHARED);
+		if (cvg_db_members(db)->n <= room)
+			break;
+		LWLockRelease(&db->lock);
+		pfree(copy);
+	}
+	memcpy(&copy->obituaries, &cvg_db_members(db)->obituaries,
+		   offsetof(CvgObituaries, items) + sizeof(CvgObituary) * cvg_db_members(db)->obituaries.n);
+	copy->origins.n = cvg_db_origins(db)->n;
+	memcpy(copy->origins.slots, cvg_db_origins(db)->slots, sizeof(CvgOriginSlot) * cvg_db_origins(db)->n);
+	copy->n = 0;
+	cvg_foreach_member(m, db)
+	{
+		if (!m->in_use || (m->witness && !is_forgotten(m)))
+			continue;
+		cvg_member_copy(&copy->members[copy->n], m, &copy->clocks[copy->n], copy->origins.n);
+		copy->taking[copy->n++] = takes_from(db, m);
+	}
+	LWLockRelease(&db->lock);
+	return copy;
+}
+
 CvgMember *
 cvg_members_known(CvgDb *db, int *nmembers)
 {
-	GroupCopy  *copy = copy_members(db, PG_UINT64_MAX);
-	CvgMember  *members = palloc0(sizeof(CvgMember) * (CVG_MAX_MEMBERS + copy->obituaries.n));
+	GroupCopy  *copy = copy_members(db);
+	CvgMember  *members = palloc0(sizeof(CvgMember) * (copy->n + copy->obituaries.n + 1));
 	int			n = 0;
 
 	for (int i = 0; i < copy->obituaries.n; i++)
 		members[n++].report = cvg_obituary_report(&copy->obituaries.items[i]);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < copy->n; i++)
 	{
-		CvgMemberSlot *slot = &copy->members[i];
-
-		if (!slot->in_use || (slot->witness && !is_forgotten(slot)))
-			continue;
-		report_of(copy, slot, &members[n].report);
-		members[n++].taking = takes_from(copy->peers, slot);
+		members[n].report = cvg_report_of_slot(&copy->members[i], &copy->origins);
+		members[n++].taking = copy->taking[i];
 	}
 	pfree(copy);
 	*nmembers = n;

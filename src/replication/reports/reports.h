@@ -22,12 +22,17 @@
 
 /* ---- reports.c ---- */
 
-/*
- * Take in a report, direct or passed on.  fresh_kick is a value of cvg_kicks() that the report is known to be
- * younger than, or 0.  sent_at is when we sent the message that it answers, or 0 if it was passed on.
- */
-extern void cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick,
-							  int64 sent_at);
+/* A report that has arrived. */
+typedef struct CvgArrivedReport
+{
+	const CvgReport *report;
+	bool		direct;			/* from its member, and not passed on */
+	uint64		kick;			/* a value of cvg_kicks() that it is younger than, or 0 */
+	int64		made_at;		/* it was made then or later, by cvg_boot_clock(); 0: unknown */
+} CvgArrivedReport;
+
+/* Take in a report. */
+extern void cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived);
 
 /*
  * Make a node that greets us a member; ERROR if it was removed.  progress and past come from its greeting.
@@ -49,23 +54,14 @@ extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
 extern CvgSlice cvg_member_own_greeting(CvgDb *db);
 extern CvgSlice cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past);
 
-/* A number that changes when this member must be told something at once; member may be NULL. */
-extern uint64 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member);
-
-/* Which reports of other members were passed on over one connection; zero at its start. */
-typedef struct CvgPassedOn
-{
-	TimestampTz at;
-	uint64		told;			/* cvg_echoes_told() as of then */
-	uint64		obituaries;		/* CvgObituaries.version as of then */
-	int64		generation[CVG_MAX_MEMBERS];	/* by member slot, plus 1 */
-} CvgPassedOn;
+/* Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable. */
+extern void cvg_member_own_report(CvgDb *db, CvgReport *report);
 
 /*
- * The reports to send to a node, palloc'ed.  Ours comes first.  From time to time it is followed by those
- * of other members that were not passed on yet.
+ * The report in a copy of a member's slot, palloc'ed, without its remarks and turn.  It has clocks
+ * only if a copy of the origins is given.
  */
-extern CvgReport *cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports);
+extern CvgReport cvg_report_of_slot(const CvgMemberSlot *slot, const CvgOriginTable *origins);
 
 /*
  * For the manager.  The first, in a transaction, loads converge.members, where forget_peer() leaves its

@@ -53,6 +53,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/sql/release_snapshot.h"
+#include "replication/reports/remarks.h"
 #include "replication/serve/answer.h"
 #include "replication/serve/request.h"
 #include "replication/serve/smart_stop.h"
@@ -378,6 +379,8 @@ void
 cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
 {
 	CvgHead		head = {GetCurrentTimestamp(), more, goes_on};
+	CvgCarrier	carrier = {cvg_serving.node_name, false, a->briefs != NULL, a->req.wait_ms,
+	a->arrived_at};
 	CvgBuf		buf = cvg_new_buf();
 
 	cvg_request_sent(&a->last_own);
@@ -390,10 +393,12 @@ cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
 		cvg_serving.kick = cvg_kicks(a->db);
 		cvg_serving.head_at = cvg_boot_clock();
 	}
-	head.reports = cvg_member_reports(a->db, cvg_serving.node_name, &cvg_serving.passed,
-									  &head.nreports);
+	head.reports = cvg_member_reports(a->db, &carrier, &cvg_serving.passed, &head.nreports);
 	head.progress = head.reports[0].progress;
-	cvg_head_encode(&head, &buf);
+	if (a->briefs != NULL)
+		cvg_brief_head_encode(a->briefs, &head, &buf);
+	else
+		cvg_head_encode(&head, &buf);
 	cvg_message_put(&a->messages, &buf);
 	a->messages.bytes = a->last_own.seq = a->nranges = 0;
 	a->more = false;
@@ -480,6 +485,7 @@ cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDecoder decode)
 
 	a->db = cvg_db();
 	a->call = call;
+	a->arrived_at = cvg_boot_clock();
 	a->messages.mcxt = CurrentMemoryContext;
 	cvg_smart_stop_mark();
 	cvg_check_serving(a->db, true);

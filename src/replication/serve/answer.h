@@ -25,6 +25,7 @@
 
 #include "node/compat.h"
 
+#include "core/log/brief.h"
 #include "funcapi.h"
 #include "replication/serve/serve.h"
 
@@ -37,6 +38,8 @@ typedef struct CvgAnswer
 	CvgDb	   *db;
 	CvgRequest	req;
 	FunctionCallInfo call;		/* the current call of the SQL function */
+	int64		arrived_at;		/* when the request arrived, by cvg_boot_clock() */
+	CvgBriefs  *briefs;			/* what our heads have said, if they have the brief form */
 	int32		own_origin;		/* our origin when the request arrived */
 	int			norigins;		/* how many origins were known then */
 	uint64		wants;			/* which of them the peer wants; bits as in CvgMemberTable.wants */

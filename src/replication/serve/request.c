@@ -18,6 +18,7 @@
 #include "core/log/incarnation.h"
 #include "core/log/progress.h"
 #include "core/stream/pace.h"
+#include "node/peer/traffic.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_past.h"
@@ -155,9 +156,8 @@ cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, 
 	/* for commits that wait for other nodes; this comes first, since the reports wake them */
 	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
 
-	/* the first report is the peer's own; it passes the others on */
-	for (int i = 0; i < req->nreports; i++)
-		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
+	cvg_members_absorb(db, req->reports, req->nreports, kick, head_at);
+	cvg_traffic_take(s->node_name, req);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (s->verified_origin == db->origin)
 		cvg_db_past(db)->confirmed_seq = Max(cvg_db_past(db)->confirmed_seq, s->verified_seq);
@@ -171,7 +171,7 @@ cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, 
 	}
 
 	/* the interval between answers depends on how many peers we serve */
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 		served += cvg_db_members(db)->wants[i] != 0;
 	LWLockRelease(&db->lock);
 	s->gap_us = cvg_answer_gap_us(served);

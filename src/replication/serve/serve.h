@@ -14,6 +14,7 @@
 #include "core/log/wire.h"
 #include "core/stream/flight.h"
 #include "node/shmem.h"
+#include "replication/reports/passing_on.h"
 #include "replication/reports/reports.h"
 #include "storage/table/relinfo.h"
 #include "utils/snapshot.h"

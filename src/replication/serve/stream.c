@@ -79,6 +79,10 @@ static struct
 
 static CvgCompressor compressor;
 
+/* What the requests and our heads have said so far, if they have the brief form. */
+static CvgBriefs requests = {cvg_alloc_for_briefs};
+static CvgBriefs heads = {cvg_alloc_for_briefs};
+
 /* The state of one call of converge.stream(). */
 typedef struct StreamCall
 {
@@ -390,6 +394,34 @@ go_on(StreamCall *c)
  * ----------------------------------------------------------------
  */
 
+/* Decode a request in either form: a CvgRequestDecoder.  The heads take the same form. */
+static CvgStatus
+decode_request(CvgSlice bytes, CvgRequest *req, CvgError *err)
+{
+	bool		was_streaming = cvg_serving.streaming;
+	bool		begins;
+	CvgStatus	status;
+
+	if (!cvg_request_is_brief(bytes))
+	{
+		cvg_briefs_reset(&requests);
+		return cvg_stream_decode(bytes, req, err);
+	}
+	if (!was_streaming)
+		cvg_briefs_reset(&requests);
+
+	/* if this fails, no later request may build on it */
+	cvg_serving.streaming = false;
+	status = cvg_brief_request_decode(&requests, bytes, req, &begins);
+	cvg_serving.streaming = was_streaming && status == CVG_OK;
+	if (begins)
+	{
+		cvg_briefs_reset(&heads);
+		memset(&cvg_serving.passed, 0, sizeof(cvg_serving.passed));
+	}
+	return status;
+}
+
 /*
  * Process the request of a new call, and return the call's state.  Call in the multi-call memory
  * context.
@@ -403,7 +435,8 @@ begin_call(FunctionCallInfo fcinfo)
 	int64		part_bytes;
 
 	cvg_check_peer("stream");
-	cvg_answer_begin(a, fcinfo, cvg_stream_decode);
+	cvg_answer_begin(a, fcinfo, decode_request);
+	a->briefs = requests.said != NULL ? &heads : NULL;
 	a->parts_are_sent = parts_are_sent;
 
 	/* the peer counts on nothing that an earlier stream, or a call that has failed, has sent */

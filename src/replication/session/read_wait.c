@@ -506,6 +506,8 @@ sleep_once(Wait *w, int64 left_ms, int64 limit_ms)
 	if (!w->clock && !w->wants.exact && w->poll.kick == 0 &&
 		limit_ms - left_ms >= Min(DOUBT_MS, limit_ms / 2) && cvg_members_are_read(w->db))
 		w->poll = cvg_ask(w->db);
+	if (w->poll.kick != 0)
+		cvg_note_wait(w->db);
 	ConditionVariableTimedSleep(&w->db->changed, Min(left_ms, LOOK_AGAIN_MS),
 								cvg_wait_event(CVG_WAIT_STATEMENT));
 }

@@ -30,6 +30,7 @@
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/report_requests.h"
 #include "port/pg_bitutils.h"
 #include "steps.h"
 #include "storage/condition_variable.h"
@@ -487,6 +488,11 @@ await_members(CvgDb *db)
 	slot->wait_latch = MyLatch;
 	pg_write_barrier();
 	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
+
+	/* nodes that pass on acknowledgements have to learn of the first wait in a while */
+	if (!cvg_waits_lately(db))
+		(void) cvg_kick(db);
+	cvg_note_wait(db);
 	if (pg_atomic_fetch_add_u32(waiting_of(db), 1) == 0)
 	{
 		ConditionVariableBroadcast(&db->hurry);

@@ -20,6 +20,10 @@ is($z->sql($ask_all), '1', 'who has never written hears of all others');
 $w->sql("INSERT INTO t VALUES (2, 'eva')");
 is($z->sql("SET converge.read_consistency = 'quorum'; SELECT count(*) FROM t"),
 	'2', 'a read sees what has just been written three links away');
+my (undef, undef, $warning) =
+  $w->try("SET converge.write_consistency = 'all'; UPDATE t SET login = 'eve' WHERE id = 2");
+is($warning . $z->sql('SELECT login FROM t WHERE id = 2'),
+	'eve', 'a commit is confirmed from three links away');
 
 # --- rows that are quarantined hold up horizons, and nobody's answers -----------------------------
 $g->pause;

@@ -1,0 +1,107 @@
+/*-------------------------------------------------------------------------
+ *
+ * gossip.h
+ *	  What a report says about its node's links and waits, and when reports are passed on.
+ *
+ * Every message begins with its sender's own report.  The reports of other members follow once in a
+ * heartbeat, and not to a node that hears from the member itself.  While somebody *waits* for
+ * reports, as for a consistency level or a migration, they follow more often, and what the waiter
+ * needs is passed on at once.  Only what has changed in a report travels (core/log/brief.h).
+ *
+ * A node that passes on a report also says when it was made.  So an idle group knows how stale each
+ * member's data is without echoes (heard.h), which change every report every second.
+ *
+ * *Remarks* are entries in the horizon clock of a report, under "~", a node's name, and "~".  The
+ * remark about another node describes the links with it, and the one about the reporter is its
+ * *status*.  Releases before 0.8.0 leave remarks out, so a status of 0 means that nothing is known.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CORE_MEMBERS_GOSSIP_H
+#define CVG_CORE_MEMBERS_GOSSIP_H
+
+#include "core/log/wire.h"
+
+/* Bits of the remark about another node. */
+#define CVG_REMARK_HEARS	0x01	/* the reporter gets reports from that node itself */
+#define CVG_REMARK_PULLS	0x02	/* and has a link that brings its changes */
+
+/* Bits of the status.  Nodes pass on bits that they do not know, so one can be added freely. */
+#define CVG_STATUS_KNOWN	0x01	/* always set */
+#define CVG_STATUS_WAITS	0x02	/* a session waits for reports that others have to pass on */
+
+/* Return the id of the remark about a node.  The buffer must have room for a replica id. */
+static inline CvgSlice
+cvg_remark_id(CvgSlice node_name, char *buffer)
+{
+	size_t		len = Min(node_name.len, CVG_MAX_REPLICA_ID - 2);
+
+	buffer[0] = buffer[len + 1] = '~';
+	memcpy(buffer + 1, node_name.data, len);
+	return cvg_slice(buffer, len + 2);
+}
+
+/* Return the name of the node that this id of a horizon clock is a remark about; else nothing. */
+static inline CvgSlice
+cvg_remark_node(CvgSlice id)
+{
+	return id.len > 2 && id.data[0] == '~' && id.data[1] != '~' && id.data[id.len - 1] == '~' ?
+		cvg_slice(id.data + 1, id.len - 2) : cvg_slice(NULL, 0);
+}
+
+/* The least time between two messages that pass on reports, unless those are urgent. */
+#define CVG_PASS_ON_US		INT64CONST(200000)
+
+/* The occasion on which reports might be passed on.  Times are in microseconds. */
+typedef struct CvgOccasion
+{
+	bool		urgent;			/* there is something that the recipient must be told at once */
+	bool		awaited;		/* this node or a member waits for reports */
+	bool		served;			/* this is a request to a node that gets our answers, too */
+	int64		since;			/* the time since reports were last passed on */
+	int64		heartbeat;
+} CvgOccasion;
+
+/* Is it time to pass on the reports that are new to the recipient? */
+static inline bool
+cvg_gossip_is_due(const CvgOccasion *o)
+{
+	if (o->urgent || o->awaited)
+		return o->urgent || o->since >= CVG_PASS_ON_US;
+
+	/* a heartbeat must not miss its turn by being a little early */
+	return !o->served && o->since >= Max(o->heartbeat / 4 * 3, CVG_PASS_ON_US);
+}
+
+/*
+ * Does the recipient need a member's report from us?  "remark" is what it has said about that
+ * member.  It may not have noticed yet that a link is dead, so what is urgent goes to it anyway.
+ */
+static inline bool
+cvg_gossip_is_needed(const CvgReport *report, int remark, bool urgent)
+{
+	return urgent || (remark & CVG_REMARK_HEARS) == 0 ||
+		(report->flags & CVG_REPORT_FORGOTTEN) != 0;
+}
+
+/* In a group of up to this many nodes, horizons are reported exactly. */
+#define CVG_EXACT_NODES		4
+
+/*
+ * Return the horizon to report for another origin, whose last entry here has the stamp "written".
+ *
+ * The horizon of a busy group's member moves all the time, also if it writes nothing, and would
+ * change in the reports of all others.  A lower horizon promises less, and only keeps tombstones a
+ * little longer.  So beyond the last entry it moves in steps of a heartbeat for each node.
+ */
+static inline CvgStamp
+cvg_gossip_horizon(CvgStamp horizon, CvgStamp written, int nodes, int64 heartbeat)
+{
+	int64		step = Min(nodes * heartbeat, 60 * INT64CONST(1000000));
+
+	if (nodes <= CVG_EXACT_NODES || horizon <= step)
+		return horizon;
+	return Min(horizon, Max(horizon - horizon % step, written));
+}
+
+#endif							/* CVG_CORE_MEMBERS_GOSSIP_H */
