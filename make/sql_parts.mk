@@ -20,6 +20,7 @@ SQL_PARTS += src/types/rwset.sql
 SQL_PARTS += src/types/ormap.sql
 SQL_PARTS += src/types/cart.sql
 SQL_PARTS += src/types/document.sql
+SQL_PARTS += src/types/domains.sql
 SQL_PARTS += src/types/plain_json.sql
 SQL_PARTS += src/node/catalog/tables.sql
 SQL_PARTS += src/schema/history/history.sql

@@ -9,7 +9,7 @@
  */
 #include "crdt.h"
 #include "recode.h"
-#include "core/base/diff.h"
+#include "core/base/text_diff.h"
 #include "core/crdt/document_open.h"
 
 /* Close a document after one edit, and append the value if that succeeded. */
@@ -354,21 +354,6 @@ changed_text(CvgSlice s)
 	return gen_take(&buf);
 }
 
-static uint32 *
-points(CvgSlice s, int *n)
-{
-	uint32	   *p = gen_alloc(sizeof(uint32) * s.len);
-	size_t		i;
-
-	*n = 0;
-	for (i = 0; i < s.len; i += char_len(s.data + i))
-	{
-		p[*n] = 0;
-		memcpy(&p[(*n)++], s.data + i, char_len(s.data + i));
-	}
-	return p;
-}
-
 static int64
 length_of(CvgSlice document)
 {
@@ -388,19 +373,16 @@ apply_edit(CvgSlice value, Op *op, ModelOp *m, int index, const Text *t, CvgBuf 
 	CvgSlice	old = visible_text(t);	/* first of all: t is gone soon */
 	CvgSlice	new = changed_text(old);
 	CvgDiff    *script;
-	int			na;
-	int			nb;
-	uint32	   *a = points(old, &na);
-	uint32	   *b = points(new, &nb);
-	int			n = cvg_diff(a, na, b, nb, &script);
-	int			shift = 0;
-	int			i;
+	int			n = cvg_diff_text(old, new, &script);
 
-	for (i = 0; i < n; i++)
+	for (const CvgDiff *d = script; d < script + n; d++)
 	{
-		model_insert(&op->seen, m, index, script[i].a + shift, char_slice(new, script[i].b, script[i].blen));
-		model_delete(&op->seen, m, index, script[i].a + shift + script[i].blen, script[i].alen);
-		shift += script[i].blen - script[i].alen;
+		CvgSlice	inserted = cvg_slice(new.data + d->b, d->blen);
+		int			position = (int) cvg_utf8_count(cvg_slice(new.data, d->b));
+
+		model_insert(&op->seen, m, index, position, inserted);
+		model_delete(&op->seen, m, index, position + (int) cvg_utf8_count(inserted),
+					 (int) cvg_utf8_count(cvg_slice(old.data + d->a, d->alen)));
 	}
 	pfree(script);
 	return cvg_document_edit(value, op->dot, new, out);
@@ -742,7 +724,7 @@ test_concurrent(void)
 	m = crdt_merge(del(d, 1, 3), del(d, 2, 3));
 	CHECK(reads(m, "A"), "deleted twice is deleted once: %s", crdt_text(m));
 	m = crdt_merge(edit(d, "b", 10, "AxxE"), edit(d, "c", 11, "AyyE"));
-	CHECK(reads(m, "AxxyyE"), "both replaced the same: %s", crdt_text(m));
+	CHECK(reads(m, "AxxEAyyE"), "a word is replaced whole: %s", crdt_text(m));
 	m = crdt_merge(edit(d, "b", 10, "A-BCDE"), edit(d, "c", 11, "ABCDE!"));
 	CHECK(reads(m, "A-BCDE!"), "%s", crdt_text(m));
 	/* an old state brings nothing back */
@@ -1172,7 +1154,7 @@ test_diff(int cases)
 		CHECK(check_script(a, na, b, nb) == na + nb - 2 * lcs(a, na, b, nb), "shortest");
 	}
 
-	/* too far apart: all between what is equal at both ends */
+	/* nothing in common: all between what is equal at both ends */
 	x = gen_alloc(sizeof(uint32) * 10000);
 	y = gen_alloc(sizeof(uint32) * 10000);
 	for (i = 0; i < 10000; i++)
@@ -1185,6 +1167,10 @@ test_diff(int cases)
 	for (i = 0; i < 10000; i++)
 		y[i] = i % 25 ? x[i] : 20000 + i;
 	CHECK(check_script(x, 10000, y, 10000) == 2 * 400);
+	/* beyond the search for the shortest script */
+	for (i = 0; i < 10000; i++)
+		y[i] = i % 3 ? x[i] : 20000 + i;
+	CHECK(check_script(x, 10000, y, 10000) == 2 * 3334);
 	gen_reset();
 }
 

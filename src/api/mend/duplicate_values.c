@@ -143,8 +143,11 @@ merge_by_strategy(RowMerge *m, int column)
 		return;
 	else if (kind == CVG_STRATEGY_SIBLINGS || kind == CVG_STRATEGY_ROW_FUNCTION)
 		m->is_lossy = true;
-	else if (kind == CVG_STRATEGY_JSONB_MERGE && m->kept->values[col->attnum] == NULL)
+	else if ((kind == CVG_STRATEGY_JSONB_MERGE || kind == CVG_STRATEGY_TEXT ||
+			  kind == CVG_STRATEGY_LIST) && m->kept->values[col->attnum] == NULL)
 		assign(m, col->attnum, cvg_value_constant(removed, col->attnum));
+	else if (kind == CVG_STRATEGY_TEXT || kind == CVG_STRATEGY_LIST)
+		m->is_lossy = true;		/* two rows have no edits in common */
 	else if (kind == CVG_STRATEGY_JSONB_MERGE)
 		merge_documents(m, col);
 	else

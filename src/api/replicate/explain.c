@@ -25,6 +25,7 @@
 #include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/merge/counter.h"
+#include "storage/merge/edited.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
 #include "storage/rows/rowjson.h"
@@ -294,8 +295,14 @@ explain_column(const FoundRow *row, int column)
 						view.by_path ? "first" : "last as a whole",
 						dot_text(cvg_rowstate_unit_dot(row->state, unit)),
 						view.nmarks > 0 ? psprintf(", with parts updated by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
+	if (cvg_edited_head(&view).nedits > 0)
+		return psprintf("%s merged edit by edit: as left by %s, with later edits, the latest by %s",
+						shown, dot_text(cvg_edited_head(&view).base),
+						dot_text(cvg_edited_head(&view).latest));
 	if (view.npairs < 2 && !view.counted)
-		return psprintf("%s written by %s, the latest write", shown, dot_text(cvg_rowstate_unit_dot(row->state, unit)));
+		return psprintf("%s written by %s, the latest write", shown,
+						dot_text(view.edits.len > 0 ? cvg_edited_head(&view).base :
+								 cvg_rowstate_unit_dot(row->state, unit)));
 
 	initStringInfo(&list);
 	if (view.counted)

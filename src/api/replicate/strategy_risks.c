@@ -17,6 +17,7 @@
 #include "schema/send/command_objects.h"
 #include "storage/log/attach.h"
 #include "storage/merge/bounds.h"
+#include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
 #include "utils/regproc.h"
@@ -49,8 +50,7 @@ cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function)
 	List	   *doubts;
 	const CvgSought *doubt;
 
-	if (kind == CVG_STRATEGY_SET)
-		cvg_require_of_all(cvg_db(), CVG_CAP_SET_STRATEGY, "strategy \"set\" cannot be used");
+	cvg_strategy_require(kind, true);
 	doubts = OidIsValid(function) ? cvg_objects_in_doubt(list_make1(&address), true) : NIL;
 	if (doubts == NIL)
 		return;
@@ -74,13 +74,14 @@ cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function)
 			 errhint("Make sure that the function exists on every node.")));
 }
 
-/* Warn that rows go on merging as a union, if a column's old strategy has kept values. */
+/* Warn if rows will go on with a way of merging that prevails over that of the new strategy. */
 static void
-warn_of_kept_values(CvgRel *rel, const char *column)
+warn_of_old_rows(CvgRel *rel, const char *column, const CvgStrategy *new)
 {
 	int			at = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
+	const CvgStrategy *old = at >= 0 ? rel->columns[at].strategy : NULL;
 
-	if (at >= 0 && cvg_strategy_keeps_values(rel->columns[at].strategy))
+	if (new->kind == CVG_STRATEGY_SET && cvg_strategy_keeps_values(old))
 		ereport(WARNING,
 				(errmsg("concurrent removals will not count in rows that were written under the "
 						"previous strategy of column \"%s\"", column),
@@ -88,6 +89,32 @@ warn_of_kept_values(CvgRel *rel, const char *column)
 						   "reported."),
 				 errhint("To change that, copy the values to a new column with the strategy "
 						 "\"set\".")));
+	else if (cvg_strategy_edits(new) ? cvg_strategy_keeps_values(old) :
+			 cvg_strategy_marks_paths(new) && cvg_strategy_edits(old))
+		ereport(WARNING,
+				(errmsg("concurrent writes will not be combined in rows that were written under "
+						"the previous strategy of column \"%s\"", column),
+				 errdetail("In these rows the later write wins, and the conflict is reported."),
+				 errhint("To change that, copy the values to a new column with the new "
+						 "strategy.")));
+}
+
+/* Warn if a column of text has a limited length. */
+static void
+warn_of_length(Oid relid, const char *column)
+{
+	Oid			type;
+	int32		typmod;
+	Oid			collation;
+
+	get_atttypetypmodcoll(relid, get_attnum(relid, column), &type, &typmod, &collation);
+	(void) getBaseTypeAndTypmod(type, &typmod);
+	if (typmod >= 0)
+		ereport(WARNING,
+				(errmsg("merged values can be too long for column \"%s\"", column),
+				 errdetail("If concurrent insertions exceed %d characters together, all nodes "
+						   "quarantine the row.", typmod - VARHDRSZ),
+				 errhint("Use the type text.")));
 }
 
 void
@@ -100,8 +127,10 @@ cvg_strategy_warn(Relation rel, const char *column, CvgStrategyKind kind)
 	if (kind == CVG_STRATEGY_LWW || kind == CVG_STRATEGY_SIBLINGS || kind == CVG_STRATEGY_MAX ||
 		kind == CVG_STRATEGY_MIN)
 		return;
-	if (kind == CVG_STRATEGY_SET)
-		warn_of_kept_values(cvg_rel(rel), column);
+	if (column != NULL)
+		warn_of_old_rows(cvg_rel(rel), column, &(CvgStrategy) {kind});
+	if (kind == CVG_STRATEGY_TEXT)
+		warn_of_length(relid, column);
 	names = cvg_trusted_text(constraints_query, "os", relid, column != NULL ? column : "");
 	if (column != NULL)
 	{

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * diff.c
- *	  Shortest edit script between two texts.
+ *	  An edit script between two sequences.
  *
  * reach[d][i] is the largest x such that (x, x - k), on diagonal
  * k = 2 * i - d, can be reached with d insertions and deletions; -1 if none.
@@ -10,6 +10,8 @@
  *-------------------------------------------------------------------------
  */
 #include "core/base/diff.h"
+
+#include <xxhash.h>
 
 /* Bytes that are compared at once. */
 #define BLOCK	256
@@ -125,31 +127,228 @@ backtrack(const Diff *diff, int d, CvgDiff *end)
 	return first;
 }
 
+void
+cvg_script_add(CvgScript *script, CvgDiff edit, int gap)
+{
+	CvgDiff    *last = script->n > 0 ? &script->edits[script->n - 1] : NULL;
+
+	if (edit.alen == 0 && edit.blen == 0)
+		return;
+	if (last == NULL || edit.a - (last->a + last->alen) > gap)
+		*CVG_PUSH(script->edits, script->n, script->max) = edit;
+	else
+		*last = (CvgDiff) {last->a, edit.a + edit.alen - last->a,
+						   last->b, edit.b + edit.blen - last->b};
+}
+
+/* Add the shortest script for a range of a and b, or return false if it is too long. */
+static bool
+add_shortest(CvgScript *script, const uint32 *a, const uint32 *b, CvgDiff range)
+{
+	Diff		diff = {a + range.a, b + range.b, range.alen, range.blen, NULL, CVG_DIFF_MAX_STEPS};
+	size_t		most = Min((size_t) range.alen + range.blen, CVG_DIFF_MAX_DISTANCE) + 1;
+	CvgDiff    *edits;
+	int			d;
+
+	if (abs(range.alen - range.blen) > CVG_DIFF_MAX_DISTANCE)
+		return false;
+	diff.reach = palloc(sizeof(int) * most * (most + 1) / 2);
+	edits = palloc(sizeof(CvgDiff) * most);
+	d = distance(&diff);
+	for (const CvgDiff *e = backtrack(&diff, d, edits + most); e < edits + most; e++)
+		cvg_script_add(script, (CvgDiff) {range.a + e->a, e->alen, range.b + e->b, e->blen}, 0);
+	pfree(edits);
+	pfree(diff.reach);
+	return d >= 0;
+}
+
+/* --- anchors --- */
+
+/* The lengths of the runs that serve as anchors, in the order in which they are tried. */
+static const int anchor_runs[] = {16, 4, 1};
+
+/* A run of items, and where it begins. */
+typedef struct Run
+{
+	uint32		hash;
+	int			at;
+} Run;
+
+/* qsort() comparator: order runs by their hash, and then by their position. */
+static int
+run_cmp(const void *pa, const void *pb)
+{
+	const Run  *a = pa;
+	const Run  *b = pb;
+
+	return a->hash != b->hash ? CVG_SIGN_OF(a->hash, b->hash) : CVG_SIGN_OF(a->at, b->at);
+}
+
+/* Return the n runs of "len" items that begin at items[0 .. n - 1], sorted. */
+static Run *
+sorted_runs(const uint32 *items, int n, int len)
+{
+	Run		   *runs = cvg_array_alloc(n, sizeof(Run));
+
+	for (int i = 0; i < n; i++)
+		runs[i] = (Run) {(uint32) XXH3_64bits(items + i, sizeof(uint32) * len), i};
+	qsort(runs, n, sizeof(Run), run_cmp);
+	return runs;
+}
+
+/*
+ * Pair the k-th occurrence of each run in a with its k-th in b.  Returns, for each position in a,
+ * that in b plus 1, or 0.
+ */
+static int *
+pair_runs(const uint32 *a, int na, const uint32 *b, int nb, int len)
+{
+	int		   *partners = cvg_array_alloc(na, sizeof(int));
+	Run		   *x;
+	Run		   *y;
+
+	if (na < len || nb < len)
+		return partners;
+	x = sorted_runs(a, na - len + 1, len);
+	y = sorted_runs(b, nb - len + 1, len);
+	for (int i = 0, j = 0; i <= na - len && j <= nb - len;)
+	{
+		int			c = CVG_SIGN_OF(x[i].hash, y[j].hash);
+
+		if (c == 0 && a[x[i].at] == b[y[j].at])
+			partners[x[i].at] = y[j].at + 1;
+		i += c <= 0;
+		j += c >= 0;
+	}
+	pfree(x);
+	pfree(y);
+	return partners;
+}
+
+/* Keep a longest ascending sequence of the n partners, and set the others to 0. */
+static void
+keep_ascending(int *partners, int n)
+{
+	int		   *ends = cvg_array_alloc(n, sizeof(int));	/* the least end of each length */
+	int		   *lengths = cvg_array_alloc(n, sizeof(int));
+	int			longest = 0;
+
+	for (int i = 0; i < n; i++)
+	{
+		int			low = 0;
+
+		if (partners[i] == 0)
+			continue;
+		for (int high = longest; low < high;)
+		{
+			int			middle = low + (high - low) / 2;
+
+			if (ends[middle] < partners[i])
+				low = middle + 1;
+			else
+				high = middle;
+		}
+		ends[low] = partners[i];
+		lengths[i] = low + 1;
+		longest = Max(longest, low + 1);
+	}
+	for (int i = n - 1; i >= 0; i--)
+	{
+		if (longest > 0 && lengths[i] == longest)
+			longest--;
+		else
+			partners[i] = 0;
+	}
+	pfree(ends);
+	pfree(lengths);
+}
+
+/* Return a range without the items that are equal at its ends. */
+static CvgDiff
+trimmed(const uint32 *a, const uint32 *b, CvgDiff r)
+{
+	while (r.alen > 0 && r.blen > 0 && a[r.a] == b[r.b])
+		r = (CvgDiff) {r.a + 1, r.alen - 1, r.b + 1, r.blen - 1};
+	while (r.alen > 0 && r.blen > 0 && a[r.a + r.alen - 1] == b[r.b + r.blen - 1])
+		r = (CvgDiff) {r.a, r.alen - 1, r.b, r.blen - 1};
+	return r;
+}
+
+/* Add the edits for a range of a and b.  "level" says which anchors are tried next. */
+static void
+add_edits(CvgScript *script, const uint32 *a, const uint32 *b, CvgDiff range, int level)
+{
+	CvgDiff		r = trimmed(a, b, range);
+	int			i = 0;
+	int			j = 0;
+	int		   *partners;
+
+	if (r.alen > 0 && r.blen > 0 && add_shortest(script, a, b, r))
+		return;
+	if (r.alen == 0 || r.blen == 0 || level == lengthof(anchor_runs))
+	{
+		cvg_script_add(script, r, 0);
+		return;
+	}
+	partners = pair_runs(a + r.a, r.alen, b + r.b, r.blen, anchor_runs[level]);
+	keep_ascending(partners, r.alen);
+	partners[r.alen] = r.blen + 1;	/* the end is an anchor too */
+	for (int k = 0; k <= r.alen; k++)
+	{
+		if (partners[k] == 0)
+			continue;
+		add_edits(script, a, b, (CvgDiff) {r.a + i, k - i, r.b + j, partners[k] - 1 - j},
+				  level + 1);
+		i = k + 1;
+		j = partners[k];
+	}
+	pfree(partners);
+}
+
 int
 cvg_diff(const uint32 *a, int na, const uint32 *b, int nb, CvgDiff **script)
 {
-	Diff		diff;
-	CvgDiff    *edits = palloc(sizeof(CvgDiff) * (CVG_DIFF_MAX_DISTANCE + 1));
-	CvgDiff    *end = edits + CVG_DIFF_MAX_DISTANCE + 1;
-	CvgDiff    *first = end;
-	int			head = 0;
+	CvgScript	out = {palloc(sizeof(CvgDiff)), 0, 1};
 
-	while (head < Min(na, nb) && a[head] == b[head])
-		head++;
-	for (; Min(na, nb) > head && a[na - 1] == b[nb - 1]; nb--)
-		na--;
-	diff = (Diff) {a + head, b + head, na - head, nb - head, NULL, CVG_DIFF_MAX_STEPS};
-	if (diff.na > 0 && diff.nb > 0 && abs(diff.na - diff.nb) <= CVG_DIFF_MAX_DISTANCE)
+	add_edits(&out, a, b, (CvgDiff) {0, na, 0, nb}, 0);
+	*script = out.edits;
+	return out.n;
+}
+
+/* --- items --- */
+
+/* Return item i of a, followed by b. */
+static inline CvgSlice
+item_of(const CvgItems *a, const CvgItems *b, int i)
+{
+	const CvgItems *items = i < a->n ? a : b;
+	const uint32 *start = &items->starts[i < a->n ? i : i - a->n];
+
+	return cvg_slice(items->data + start[0], start[1] - start[0]);
+}
+
+int
+cvg_diff_items(const CvgItems *a, const CvgItems *b, CvgDiff **script)
+{
+	int			n = a->n + b->n;
+	size_t		nslots = (size_t) n * 2 + 1;
+	uint32	   *slots = cvg_array_alloc(nslots, sizeof(uint32));
+	uint32	   *numbers = cvg_array_alloc(n, sizeof(uint32));
+
+	/* an item's number is the index of its first occurrence, plus 1 */
+	for (int i = 0; i < n; i++)
 	{
-		diff.reach = palloc(sizeof(int) * (CVG_DIFF_MAX_DISTANCE + 1) * (CVG_DIFF_MAX_DISTANCE + 2) / 2);
-		first = backtrack(&diff, distance(&diff), end);
-		pfree(diff.reach);
+		CvgSlice	item = item_of(a, b, i);
+		size_t		at = XXH3_64bits(item.data, item.len) % nslots;
+
+		while (slots[at] != 0 && !cvg_slice_eq(item_of(a, b, (int) slots[at] - 1), item))
+			at = (at + 1) % nslots;
+		if (slots[at] == 0)
+			slots[at] = i + 1;
+		numbers[i] = slots[at];
 	}
-	/* without a script, replace all that lies between the common ends */
-	if (first == end && (diff.na > 0 || diff.nb > 0))
-		*--first = (CvgDiff) {0, diff.na, 0, diff.nb};
-	for (int i = 0; i < end - first; i++)
-		edits[i] = (CvgDiff) {head + first[i].a, first[i].alen, head + first[i].b, first[i].blen};
-	*script = edits;
-	return end - first;
+	pfree(slots);
+	n = cvg_diff(numbers, a->n, numbers + a->n, b->n, script);
+	pfree(numbers);
+	return n;
 }

@@ -128,11 +128,7 @@ typedef struct CvgDocumentRun
 /* A new document with this text; draws a dot unless it is empty. */
 extern CvgStatus cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out);
 
-/*
- * Change the text to this one, by the fewest insertions and deletions if they
- * are not too many (diff.h), else by replacing everything between the common
- * prefix and suffix.
- */
+/* Change the text to this one, by the insertions and deletions that text_diff.h finds. */
 extern CvgStatus cvg_document_edit(CvgSlice document, CvgDot dot, CvgSlice text,
 								   CvgBuf *out);
 

@@ -12,7 +12,7 @@
  */
 #include "core/crdt/document_open.h"
 
-#include "core/base/diff.h"
+#include "core/base/text_diff.h"
 
 /* An edit adds no more than this many bytes to a saved value, apart from its text. */
 #define MOST_BYTES_OF_EDIT	64
@@ -427,113 +427,36 @@ cvg_doc_delete(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
 	return CVG_OK;
 }
 
-/*
- * Return the first n characters of a text as a palloc'ed array, for the diff.  Each number is just
- * the character's UTF-8 bytes.
- */
-static uint32 *
-code_points(CvgSlice text, int64 n)
+/* Return the number of characters in "len" bytes of a valid text, from "start" on. */
+static int64
+characters_in(CvgSlice text, int start, int len)
 {
-	uint32	   *points = cvg_array_alloc((size_t) n, sizeof(uint32));
-	const uint8 *p = text.data;
-
-	for (int64 i = 0; i < n; i++)
-	{
-		int			len = cvg_utf8_len(*p);
-
-		points[i] = *p++;
-		while (--len > 0)
-			points[i] = points[i] << 8 | *p++;
-	}
-	return points;
-}
-
-/* Cut the common prefix and suffix off two texts, and return the prefix's length in characters. */
-static int
-cut_equal_ends(CvgSlice *a, CvgSlice *b)
-{
-	size_t		start = cvg_common_start(a->data, b->data, Min(a->len, b->len));
-	size_t		end = cvg_common_end(a->data + a->len, b->data + b->len,
-									 Min(a->len, b->len) - start);
-	int			chars;
-
-	/* whole characters only */
-	while (start > 0 && ((start < a->len && (a->data[start] & 0xc0) == 0x80) ||
-						 (start < b->len && (b->data[start] & 0xc0) == 0x80)))
-		start--;
-	while (end > 0 && (a->data[a->len - end] & 0xc0) == 0x80)
-		end--;
-	chars = (int) cvg_utf8_count(cvg_slice(a->data, start));
-	*a = cvg_slice(a->data + start, a->len - end - start);
-	*b = cvg_slice(b->data + start, b->len - end - start);
-	return chars;
+	return len == 0 ? 0 : cvg_utf8_count(cvg_slice(text.data + start, len));
 }
 
 /*
- * Compute the edits that turn the text of a version into "text".  Sets *script to a palloc'ed array
- * of them, and returns its length.
- */
-static int
-find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **script)
-{
-	CvgBuf		plain = cvg_new_buf();
-	CvgSlice	was;
-	uint32	   *old;
-	uint32	   *new;
-	int			start;
-	int			nold;
-	int			nnew;
-	int			n;
-
-	cvg_doc_read_text(o, v, &plain);
-	was = cvg_buf_slice(&plain);
-	start = cut_equal_ends(&was, &text);
-	nold = (int) cvg_utf8_count(was);
-	nnew = (int) cvg_utf8_count(text);
-
-	/* if one side is empty, the diff does not look at the other's characters */
-	old = code_points(was, nnew > 0 ? nold : 0);
-	new = code_points(text, nold > 0 ? nnew : 0);
-	n = cvg_diff(old, nold, new, nnew, script);
-	for (int i = 0; i < n; i++)
-	{
-		(*script)[i].a += start;
-		(*script)[i].b += start;
-	}
-	pfree(old);
-	pfree(new);
-	cvg_buf_free(&plain);
-	return n;
-}
-
-/*
- * Apply the n edits of a script from find_difference() to *v.  "text" is the new text.
+ * Apply to *v, whose text is "was", the n edits of a script that leads to "text".
  *
  * Unchanged text separates the edits, so no hunk hangs on another one of this write, which would
  * break the rule that a parent has a smaller timestamp.
  */
 static void
-apply_difference(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, CvgSlice text,
+apply_difference(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, CvgSlice was, CvgSlice text,
 				 const CvgDiff *script, int n)
 {
-	const uint8 *p = text.data;
-	int			at = 0;			/* the index of the character at p */
-	int64		shift = 0;		/* how much longer the text has become so far */
+	int64		position = 0;
+	int			done = 0;		/* the bytes of "text" before that position */
 
-	for (int i = 0; i < n; i++)
+	for (const CvgDiff *d = script; d < script + n; d++)
 	{
-		const CvgDiff *d = &script[i];
+		int64		len = characters_in(text, d->b, d->blen);
 
-		if (d->blen > 0)
-		{
-			const uint8 *from = cvg_utf8_skip(p, d->b - at);
-
-			at = d->b + d->blen;
-			p = cvg_utf8_skip(from, d->blen);
-			insert_at(o, v, writer, d->a + shift, cvg_slice(from, p - from), d->blen);
-		}
-		delete_at(o, v, d->a + shift + d->blen, d->alen);
-		shift += d->blen - d->alen;
+		position += characters_in(text, done, d->b - done);
+		if (len > 0)
+			insert_at(o, v, writer, position, cvg_slice(text.data + d->b, d->blen), (uint32) len);
+		position += len;
+		done = d->b + d->blen;
+		delete_at(o, v, position, characters_in(was, d->a, d->alen));
 	}
 }
 
@@ -544,6 +467,7 @@ cvg_doc_edit(CvgOpenDoc *o, CvgDocVersion *v, CvgDot dot, CvgDocumentPens *pens,
 	Writer		writer = {dot, 0, pens};
 	CvgStatus	status = CVG_OK;
 	bool		inserts = false;
+	CvgBuf		was;
 	CvgDiff    *script;
 	int			n;
 
@@ -551,16 +475,19 @@ cvg_doc_edit(CvgOpenDoc *o, CvgDocVersion *v, CvgDot dot, CvgDocumentPens *pens,
 		return CVG_E_SYNTAX;
 	if (text.len > CVG_CRDT_MAX_BYTES)
 		return CVG_E_LIMIT;
-	n = find_difference(o, v, text, &script);
+	cvg_buf_init(&was);
+	cvg_doc_read_text(o, v, &was);
+	n = cvg_diff_text(cvg_buf_slice(&was), text, &script);
 	for (int i = 0; i < n; i++)
 		inserts |= script[i].blen > 0;
 	if (inserts)
 		status = check_writer(v, dot);
 	if (status == CVG_OK)
 	{
-		apply_difference(o, v, &writer, text, script, n);
+		apply_difference(o, v, &writer, cvg_buf_slice(&was), text, script, n);
 		finish_write(v, &writer);
 	}
 	pfree(script);
+	cvg_buf_free(&was);
 	return status;
 }

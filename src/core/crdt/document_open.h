@@ -189,7 +189,4 @@ extern const CvgDocPiece *cvg_pieces_pop(CvgOpenDoc *o, const CvgDocPiece *piece
 /* Return a tree with all its characters marked as deleted. */
 extern const CvgDocPiece *cvg_pieces_mark_deleted(CvgOpenDoc *o, const CvgDocPiece *pieces);
 
-/* Return the index in order->spans of the span that contains the character with this number. */
-extern int	cvg_doc_span_at(const CvgDocOrder *order, int64 number);
-
 #endif							/* CVG_CORE_CRDT_DOCUMENT_OPEN_H */

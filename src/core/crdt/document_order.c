@@ -305,6 +305,61 @@ cvg_doc_has_right_child(const CvgDocOrder *o, const CvgDocWrite *w, uint32 offse
 		bsearch(&right, o->children, o->nchildren, sizeof(right), place_cmp) != NULL;
 }
 
+/*
+ * Return the index of the last span that begins at or before the character "at".  That is a number
+ * if deleted_too is set, and otherwise a position.
+ */
+static inline int
+last_span(const CvgDocOrder *order, int64 at, bool deleted_too)
+{
+	int			low = 0;
+	int			high = order->nspans - 1;
+
+	while (low < high)
+	{
+		int			middle = low + (high - low + 1) / 2;
+		const CvgDocSpan *s = &order->spans[middle];
+
+		if ((deleted_too ? s->number : s->position) <= at)
+			low = middle;
+		else
+			high = middle - 1;
+	}
+	return low;
+}
+
+int
+cvg_doc_span_at(const CvgDocOrder *o, int64 number)
+{
+	return last_span(o, number, true);
+}
+
+int
+cvg_doc_span_with(const CvgDocOrder *o, int64 position)
+{
+	/* deleted spans may begin at the same position; the last one is the one with text */
+	return last_span(o, position, false);
+}
+
+CvgDocHunk
+cvg_doc_place_at(const CvgDocOrder *o, int64 position)
+{
+	const CvgDocSpan *s;
+	CvgDocPlace place = CVG_DOC_BEFORE;
+	uint32		offset;
+
+	if (o->nspans == 0)
+		return (CvgDocHunk) {.place = CVG_DOC_START};
+	s = &o->spans[position > 0 ? cvg_doc_span_with(o, position - 1) : 0];
+	offset = s->from + (uint32) (position > 0 ? position - 1 - s->position : 0);
+	if (position > 0 && !cvg_doc_has_right_child(o, &o->doc->writes[s->write], offset))
+		place = CVG_DOC_AFTER;
+	else if (position > 0 && ++offset == s->from + s->len)
+		offset = (++s)->from;
+	return (CvgDocHunk) {o->doc->writes[s->write].stamp, offset, o->doc->writes[s->write].replica,
+						 0, place};
+}
+
 void
 cvg_doc_plain(const CvgDoc *doc, CvgBuf *out)
 {

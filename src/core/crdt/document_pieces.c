@@ -41,35 +41,6 @@ allocate(CvgOpenDoc *o)
 
 /* --- the base ------------------------------------------------------------------ */
 
-/*
- * Return the index of the last span that begins at or before the character "at".  That is a number
- * if deleted_too is set, and otherwise a position.
- */
-static inline int
-last_span(const CvgDocOrder *order, int64 at, bool deleted_too)
-{
-	int			low = 0;
-	int			high = order->nspans - 1;
-
-	while (low < high)
-	{
-		int			middle = low + (high - low + 1) / 2;
-		const CvgDocSpan *s = &order->spans[middle];
-
-		if ((deleted_too ? s->number : s->position) <= at)
-			low = middle;
-		else
-			high = middle - 1;
-	}
-	return low;
-}
-
-int
-cvg_doc_span_at(const CvgDocOrder *order, int64 number)
-{
-	return last_span(order, number, true);
-}
-
 /* Return how many characters before the one with this number are not deleted in the base. */
 static int64
 live_before(const CvgDocOrder *order, int64 number)
@@ -86,8 +57,7 @@ live_before(const CvgDocOrder *order, int64 number)
 static int64
 number_of(const CvgDocOrder *order, int64 position)
 {
-	/* deleted spans may begin at the same position; the last one is the one with text */
-	const CvgDocSpan *s = &order->spans[last_span(order, position, false)];
+	const CvgDocSpan *s = &order->spans[cvg_doc_span_with(order, position)];
 
 	return s->number + (position - s->position);
 }

@@ -264,4 +264,13 @@ extern void cvg_doc_order_free(CvgDocOrder *o);
 extern bool cvg_doc_has_right_child(const CvgDocOrder *o, const CvgDocWrite *w,
 									uint32 offset);
 
+/* Return the index in o->spans of the span with the character at this position of the text. */
+extern int	cvg_doc_span_with(const CvgDocOrder *o, int64 position);
+
+/* Return the index in o->spans of the span that contains the character with this number. */
+extern int	cvg_doc_span_at(const CvgDocOrder *o, int64 number);
+
+/* Return a hunk, without a length, for text that is inserted at this position. */
+extern CvgDocHunk cvg_doc_place_at(const CvgDocOrder *o, int64 position);
+
 #endif							/* CVG_CORE_CRDT_DOCUMENT_STATE_H */

@@ -11,7 +11,8 @@
 #define FLAG_BY_PATH	0x02
 #define FLAG_WHOLE		0x04
 #define FLAG_MARKS		0x08
-#define FLAGS_KNOWN		0x0f
+#define FLAG_EDITS		0x10
+#define FLAGS_KNOWN		0x1f
 
 /* The smallest sizes, by which counts are checked before anything is allocated. */
 #define MIN_PAIR_BYTES	4
@@ -36,7 +37,8 @@ has_paths(const CvgCell *cell)
 static bool
 is_needed(const CvgCell *cell)
 {
-	return cell->multi || cell->npairs > 1 || cell->nshares > 0 || has_paths(cell);
+	return cell->multi || cell->npairs > 1 || cell->nshares > 0 || has_paths(cell) ||
+		cell->edits.len > 0;
 }
 
 void
@@ -160,6 +162,15 @@ cvg_cell_get(CvgReader *r, CvgCell *cell, int room)
 	cvg_reader_fail_if(r, (flags & ~FLAGS_KNOWN) != 0, CVG_E_VERSION);
 	cvg_reader_fail_if(r, (flags & FLAG_MULTI) && (flags & ~FLAG_MULTI), CVG_E_NOT_CANONICAL);
 	cvg_reader_fail_if(r, (flags & FLAG_WHOLE) && !(flags & FLAG_BY_PATH), CVG_E_NOT_CANONICAL);
+	if (flags & FLAG_EDITS)
+	{
+		/* only the beginning is checked here; a history that is damaged later on counts as missing */
+		cvg_reader_fail_if(r, flags != FLAG_EDITS, CVG_E_NOT_CANONICAL);
+		cell->edits = cvg_reader_rest(*r);
+		(void) cvg_edits_head(r);
+		r->pos = cvg_reader_ok(r) ? r->len : r->pos;
+		return;
+	}
 	cell->multi = (flags & FLAG_MULTI) != 0;
 	cell->by_path = (flags & FLAG_BY_PATH) != 0;
 	if (flags & FLAG_WHOLE)
@@ -209,6 +220,13 @@ void
 cvg_cell_put(const CvgCell *cell, CvgBuf *out)
 {
 	Assert(!has_paths(cell) || (!cell->multi && cell->nshares == 0));
+	if (cell->edits.len > 0)
+	{
+		Assert(!has_paths(cell) && !cell->multi && cell->nshares == 0);
+		cvg_put_u8(out, FLAG_EDITS);
+		cvg_put_bytes(out, cell->edits.data, cell->edits.len);
+		return;
+	}
 	cvg_put_u8(out, (cell->multi ? FLAG_MULTI : 0) | (cell->by_path ? FLAG_BY_PATH : 0) |
 			   (cell->whole.stamp != 0 ? FLAG_WHOLE : 0) | (cell->nmarks > 0 ? FLAG_MARKS : 0));
 	if (cell->whole.stamp != 0)
@@ -375,6 +393,8 @@ cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 bool
 cvg_row_covers_cell(const CvgRowParts *parts, const CvgCell *cell)
 {
+	if (cell->edits.len > 0)
+		return cvg_edits_covered(cell->edits, parts);
 	for (int i = 0; i < cell->npairs; i++)
 	{
 		if (!cvg_row_covers(parts, cell->pairs[i].dot))

@@ -9,6 +9,7 @@
  *	   seen them.  While there is only one, it is in the row, and just the flag is stored.
  *	 - it *counts*: the cell has the total of each replica's contributions.
  *	 - it is a document written *by path*: marks say when each path was written (leaves.h).
+ *	 - it is a text or list that is *edited*: the cell has its history (edits.h).
  * In the first two cases the column's strategy computes the row's value from the cell.  Merging depends only on
  * how the writes were recorded, so nodes need not change a strategy at the same time.
  *
@@ -28,7 +29,10 @@
  * dot of the birth, which was recorded by path, and "whole" is the latest whole write before or concurrent with
  * it, if any.  A unit that has ever been multi or counted has no paths: the stronger way of recording prevails.
  *
- * Bytes: u8 flags (1 multi, 2 by_path, 4 whole, 8 marks) |
+ * Edits.  Values and counts prevail over a history, and that over paths and plain writes.  Whoever
+ * has seen a history goes on with it, under any strategy.
+ *
+ * Bytes: u8 16 | history, or else u8 flags (1 multi, 2 by_path, 4 whole, 8 marks) |
  *	  without 2 and 8: varint npairs | pair*, by ascending dot: slice id |
  *		varint stamp | slice value |
  *		varint nshares | share*, by ascending id: slice id |
@@ -49,7 +53,7 @@
 #ifndef CVG_CORE_ROW_ROWCELL_H
 #define CVG_CORE_ROW_ROWCELL_H
 
-#include "core/row/rowstate_parts.h"
+#include "core/row/edits.h"
 
 /* The most marks that a document can have: more than all nodes of a group can make. */
 #define CVG_MAX_MARKS	(1 << 17)
@@ -84,6 +88,7 @@ typedef struct CvgCell
 	CvgDot		whole;			/* with by_path; may be the null dot */
 	int			nmarks;
 	CvgMark    *marks;			/* NULL, or palloc'ed */
+	CvgSlice	edits;			/* a history or brief, or empty; borrowed */
 } CvgCell;
 
 /* Reads the whole body; the arrays are palloc'ed even on failure. */

@@ -295,6 +295,46 @@ merge_paths(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, in
 	return merge_documents(a_in_b && !b_in_a ? NULL : sa, b_in_a ? NULL : sb, merge, at, cell);
 }
 
+/* Is a history only a brief, which says too little to describe a value by itself? */
+static bool
+is_brief(CvgSlice history)
+{
+	return history.len > 0 &&
+		cvg_edits_head(&(CvgReader) {history.data, history.len}).form != CVG_BRIEF_NONE;
+}
+
+/* Return the latest write in a history. */
+static CvgDot
+latest_edit(CvgSlice history)
+{
+	return cvg_edits_head(&(CvgReader) {history.data, history.len}).latest;
+}
+
+/* Merge a text or list of which at least one side has a history, and put that into "history". */
+static CvgSide
+merge_edits(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at,
+			CvgBuf *history)
+{
+	CvgEditsSide a = {sa->cell.edits, sa->dot, sa->clock};
+	CvgEditsSide b = {sb->cell.edits, sb->dot, sb->clock};
+	CvgSplice	splice;
+	CvgSide		side = cvg_edits_merge(&a, &b, &splice, history);
+	CvgSpliced	spliced = side == CVG_SIDE_VALUE && at >= 0 && merge->splice != NULL ?
+		merge->splice(merge->arg, at, &splice, &merge->values[at]) : CVG_SPLICE_LACKS;
+
+	if (splice.pieces != NULL)
+		pfree(splice.pieces);
+
+	/* a value was changed behind our back, so the later one wins; the next write begins anew */
+	if (spliced == CVG_SPLICE_MISFITS && !is_brief(b.history))
+		return cvg_dots_cmp(latest_edit(a.history), latest_edit(b.history)) >= 0 ?
+			CVG_SIDE_A : CVG_SIDE_B;
+	if (side == CVG_SIDE_A || side == CVG_SIDE_B || spliced == CVG_SPLICED)
+		return side;
+	note_missing(merge, at);
+	return CVG_SIDE_FOLD;
+}
+
 /* Does a cell have several values or counts?  They prevail over paths, if either side has them. */
 static bool
 has_values(const CvgCell *cell)
@@ -312,6 +352,7 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	CvgCellSide sb;
 	CvgCell		merged;
 	CvgCell    *cell = &merged;
+	CvgBuf		history = {0};
 	CvgSide		side;
 
 	open_side(a, unit, CVG_SIDE_A, &sa);
@@ -322,11 +363,22 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 		/* there is only one side */
 		cell = a->nreplicas == 0 ? &sb.cell : &sa.cell;
 		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
+		if (is_brief(cell->edits))
+		{
+			note_missing(merge, at);
+			side = CVG_SIDE_FOLD;
+		}
 	}
 	else if (has_values(&sa.cell) || has_values(&sb.cell))
 	{
 		cvg_cell_merge(&sa, &sb, cell);
 		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
+	}
+	else if (sa.cell.edits.len > 0 || sb.cell.edits.len > 0)
+	{
+		cvg_buf_init(&history);
+		side = merge_edits(&sa, &sb, merge, at, &history);
+		cell->edits = cvg_buf_slice(&history);
 	}
 	else
 	{
@@ -344,6 +396,8 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	cvg_row_close_cell(out, unit, cell);
 	cvg_cell_free(cell == &sa.cell ? &merged : &sa.cell);
 	cvg_cell_free(cell == &sb.cell ? &merged : &sb.cell);
+	if (history.data != NULL)
+		cvg_buf_free(&history);
 }
 
 /*

@@ -66,6 +66,9 @@ extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b, CvgBuf *out);
  *			row's value, to which counts are added; it is empty in an insert.
  *	 paths	The unit is a document, neither multi nor counted, and these marks were written
  *			(cvg_leaves_changed()).  An update does not move the unit's dot.
+ *	 edit	A write with the history of a text or list (edits.h).
+ *	 seen	If this clock is not empty, the history forgets what it covers.  Without "edit", the unit
+ *			is not written.
  * Units of an update that are not mentioned must have no values or counts.
  */
 typedef struct CvgCellWrite
@@ -78,6 +81,8 @@ typedef struct CvgCellWrite
 	CvgSlice	value;
 	const CvgMark *marks;		/* of paths */
 	int			nmarks;
+	const struct CvgEditWrite *edit;
+	CvgSlice	seen;
 } CvgCellWrite;
 
 /*
@@ -136,6 +141,16 @@ typedef struct CvgLeaves
 	CvgLeaf    *leaves;
 } CvgLeaves;
 
+/* The result of putting an edited value together. */
+typedef enum CvgSpliced
+{
+	CVG_SPLICED,
+	CVG_SPLICE_LACKS,			/* the value of a side is not available */
+	CVG_SPLICE_MISFITS			/* it is not the one that its history describes */
+} CvgSpliced;
+
+struct CvgSplice;
+
 /*
  * A merge that can read the two rows.  value() fetches a side's value of units[unit], and leaves() the sorted
  * leaves of a document.  Both return false if that side does not have it.
@@ -157,6 +172,7 @@ typedef struct CvgRowMerge
 	CvgDot		ended;			/* the latest delete that the row was born after, if a side did not know */
 	int			nundone;		/* see CvgLocalWrite */
 	CvgSlice   *undone;			/* palloc'ed */
+	CvgSpliced	(*splice) (void *arg, int unit, const struct CvgSplice *how, CvgSlice *out);
 } CvgRowMerge;
 
 extern CvgStatus cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out);
@@ -183,6 +199,7 @@ typedef struct CvgCellView
 	int			nmarks;			/* of paths of a document, with dots of their own */
 	CvgDot		latest_mark;	/* the largest of these */
 	bool		by_path;		/* the row's birth wrote it by its paths */
+	CvgSlice	edits;			/* its history or brief, or empty */
 } CvgCellView;
 
 /* Describe a unit's cell; false if it has none.  The arrays are left to the caller's memory context. */
@@ -193,6 +210,17 @@ extern CvgCellView *cvg_rowstate_cells(CvgSlice state, const uint32 *units, int 
 
 /* Describe the writes to a document, without its leaves.  The marks are palloc'ed. */
 extern CvgLeafSide cvg_rowstate_document(CvgSlice state, uint32 unit);
+
+/* Has the merge of an edited unit dropped a write of "mine", or found an overlap?  See edits.h. */
+extern bool cvg_rowstate_edits_clash(CvgSlice mine, CvgSlice other, CvgSlice merged, uint32 unit,
+									 CvgDot *dot);
+
+/*
+ * Append a state as an update sends it, with briefs in place of histories.  forms[] has the
+ * CvgBriefForm of each of the units.
+ */
+extern void cvg_rowstate_brief(CvgSlice state, const uint32 *units, const uint8 *forms, int nunits,
+							   CvgBuf *out);
 
 /* Has "state" seen all that "other" records about a unit, including counts and paths? */
 extern bool cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit);

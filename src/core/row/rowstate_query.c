@@ -192,7 +192,7 @@ cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int n
 		return -1;
 	cvg_row_open_cell(&parts, unit, &cell);
 	all = palloc(sizeof(CvgMark) * (cell.nmarks + nmarks + 1));
-	n = cell.multi || cell.nshares > 0 ? -1 :
+	n = cell.multi || cell.nshares > 0 || cell.edits.len > 0 ? -1 :
 		cvg_marks_write(cell.marks, cell.nmarks, marks, nmarks, CVG_NO_DOT, CVG_NO_DOT, CVG_NO_DOT, all);
 	pfree(all);
 	cvg_cell_free(&cell);
@@ -298,6 +298,7 @@ view_cell(const CvgRowParts *parts, uint32 unit, CvgCellView *view)
 	view->multi = cell.multi;
 	view->nmarks = cell.nmarks;
 	view->by_path = cell.by_path;
+	view->edits = cell.edits;
 	for (int i = 0; i < cell.nmarks; i++)
 		view->latest_mark = cvg_dot_later(view->latest_mark, cell.marks[i].dot);
 	view_pairs(parts, &cell, view);
@@ -348,6 +349,35 @@ cvg_rowstate_document(CvgSlice state, uint32 unit)
 	cvg_cell_free(&cell);
 	cvg_row_free(&parts);
 	return side;
+}
+
+/* Load a state into *parts, and return its history of a unit. */
+static CvgEditsSide
+edits_side(CvgSlice state, uint32 unit, CvgRowParts *parts)
+{
+	CvgCell		cell;
+	CvgEditsSide side;
+
+	(void) cvg_row_load(state, parts);
+	cvg_row_open_cell(parts, unit, &cell);
+	side = (CvgEditsSide) {cell.edits, cvg_row_unit_dot(parts, unit), parts};
+	for (int i = 0; i < cell.nmarks; i++)
+		side.dot = cvg_dot_later(side.dot, cell.marks[i].dot);
+	cvg_cell_free(&cell);
+	return side;
+}
+
+bool
+cvg_rowstate_edits_clash(CvgSlice mine, CvgSlice other, CvgSlice merged, uint32 unit, CvgDot *dot)
+{
+	CvgRowParts parts[3];
+	CvgEditsSide sides[3] = {edits_side(mine, unit, &parts[0]), edits_side(other, unit, &parts[1]),
+							 edits_side(merged, unit, &parts[2])};
+	bool		found = cvg_edits_clash(&sides[0], &sides[1], sides[2].history, dot);
+
+	for (int i = 0; i < (int) lengthof(parts); i++)
+		cvg_row_free(&parts[i]);
+	return found;
 }
 
 bool

@@ -92,6 +92,35 @@ reset_share_if_over(const CvgRowParts *seen, CvgCellShare *share)
 }
 
 /*
+ * Store a cell with its history after a write, and free it.  A write that knows nothing of edits
+ * begins a new history.  "dot" is the null dot for the birth.
+ */
+static void
+close_edited(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgCellWrite *write,
+			 CvgCell *cell)
+{
+	CvgBuf		rest = cvg_new_buf();
+	CvgBuf		written = cvg_new_buf();
+
+	if (write->seen.len > 0 && cell->edits.len > 0)
+	{
+		cvg_edits_forget(cell->edits, write->seen, &rest);
+		cell->edits = cvg_buf_slice(&rest);
+	}
+	if (write->edit != NULL || write->seen.len == 0)
+	{
+		cvg_edits_write(cell->edits, cvg_row_unit_dot(seen, write->unit),
+						dot.stamp != 0 ? dot : cvg_row_public_dot(parts, parts->birth),
+						write->edit != NULL ? write->edit : &(CvgEditWrite) {.whole = true},
+						&written);
+		cell->edits = cvg_buf_slice(&written);
+	}
+	cvg_row_close_cell(parts, write->unit, cell);
+	cvg_buf_free(&written);
+	cvg_buf_free(&rest);
+}
+
+/*
  * Record a new value in a unit's cell.  It replaces all other values, and takes back what was
  * counted.
  */
@@ -103,6 +132,12 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 
 	open_without_paths(parts, write->unit, &cell);
 	cell.multi |= write->multi;
+	if (!cell.multi && cell.nshares == 0 && (write->edit != NULL || cell.edits.len > 0))
+	{
+		close_edited(parts, seen, dot, write, &cell);
+		return;
+	}
+	cell.edits.len = 0;
 	for (CvgCellShare *share = cell.shares; share < cell.shares + cell.nshares; share++)
 	{
 		const CvgRowReplica *rep = cvg_row_replica(seen, share->id);
@@ -133,6 +168,7 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	bool		counted;
 
 	open_without_paths(parts, write->unit, &cell);
+	cell.edits.len = 0;
 	counted = cell.nshares > 0;
 	share = cell.shares;
 	while (share < cell.shares + cell.nshares && cvg_slice_cmp(share->id, dot.replica) < 0)
@@ -165,7 +201,7 @@ mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
 	CvgMark    *marks;
 
 	cvg_row_open_cell(seen, write->unit, &cell);
-	Assert(!cell.multi && cell.nshares == 0);
+	Assert(!cell.multi && cell.nshares == 0 && cell.edits.len == 0);
 	marks = palloc(sizeof(CvgMark) * (cell.nmarks + write->nmarks + 1));
 	cell.whole = cvg_row_whole_dot(seen, write->unit, &cell);
 	if (insert && seen->nended > 0)
@@ -386,6 +422,30 @@ cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *s
 }
 
 /* --- converting a state --- */
+
+void
+cvg_rowstate_brief(CvgSlice state, const uint32 *units, const uint8 *forms, int nunits, CvgBuf *out)
+{
+	CvgRowParts parts;
+
+	(void) cvg_row_load(state, &parts);
+	for (int i = 0; i < nunits; i++)
+	{
+		CvgCell		cell;
+		CvgBuf		brief;
+
+		if (forms[i] == CVG_BRIEF_NONE)
+			continue;
+		cvg_buf_init(&brief);
+		cvg_row_open_cell(&parts, units[i], &cell);
+		cvg_edits_brief(cell.edits, (CvgBriefForm) forms[i], &brief);
+		cell.edits = cvg_buf_slice(&brief);
+		cvg_row_close_cell(&parts, units[i], &cell);
+		cvg_buf_free(&brief);
+	}
+	cvg_row_encode(&parts, out);
+	cvg_row_free(&parts);
+}
 
 /* Does the state have a dot or cell that this move applies to? */
 static bool

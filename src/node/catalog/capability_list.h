@@ -203,3 +203,5 @@ CVG_CAPABILITY(CVG_CAP_SHARD_HOSTS, 0, 7, RELATION("shard_hosts"))
 
 /* the brief form of requests and heads (core/log/brief.h), by the release in a peer's greeting */
 CVG_CAPABILITY(CVG_CAP_BRIEF_MESSAGES, 0, 8, NO_OBJECT)
+/* the strategies "text" and "list" (core/row/edits.h) */
+CVG_CAPABILITY(CVG_CAP_EDITS, 0, 8, NO_OBJECT)

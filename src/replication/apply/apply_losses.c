@@ -595,26 +595,28 @@ judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
 	(void) cvg_loss_record(&loss);
 }
 
-/* Record what the merge of a column with a strategy other than "lww" has not kept of each side. */
+/*
+ * Record what the merge of a column with a strategy other than "lww" has not kept of each side.  If
+ * the change lacks the column, the local value can lose only to the base of a text or list.
+ */
 static void
-judge_merged_column(const ConflictContext *j, int column)
+judge_merged_column(const ConflictContext *j, int column, bool is_in_change)
 {
 	RowWork    *w = j->w;
-	int			unit = j->rel->columns[column].unit;
+	uint32		unit = j->rel->units[j->rel->columns[column].unit];
 	CvgColumnVersion sides[2];
 	CvgColumnVersion merged;
 
 	if (j->here.state.len == 0 || w->incomplete || cvg_invalid_of(w->invalid, column) != NULL ||
-		cvg_rowstate_knows_unit(j->there.state, j->here.state, j->rel->units[unit]) ||
-		cvg_rowstate_knows_unit(j->here.state, j->there.state, j->rel->units[unit]))
+		cvg_rowstate_knows_unit(j->there.state, j->here.state, unit) ||
+		(is_in_change && cvg_rowstate_knows_unit(j->here.state, j->there.state, unit)))
 		return;
 	sides[0] = version_of(j, column, true);
 	sides[1] = version_of(j, column, false);
-	merged = (CvgColumnVersion) {w->state, sides[w->source[unit] != FROM_LOCAL].value};
-	if (w->shown != NULL && w->shown[column].set)
-		merged.value = (NullableDatum) {w->shown[column].value, w->shown[column].isnull};
+	merged = (CvgColumnVersion) {w->state, sides[0].value};
+	(void) cvg_values_replacing(w, column, &merged.value);
 	judge_sum(j, column, &merged);
-	for (int i = 0; i < lengthof(sides); i++)
+	for (int i = 0; i < 1 + is_in_change; i++)
 	{
 		CvgLoss		loss = j->loss;
 		CvgWriteFate fate = cvg_write_fate(w->rel, column, &sides[i], &sides[1 - i], &merged,
@@ -642,13 +644,15 @@ judge_column(const ConflictContext *j, int column, bool inserted)
 	ColumnValue there = value_of(j, &j->there, column);
 	ColumnValue here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
 
+	if (here.json == (Datum) 0 && cvg_strategy_edits(strategy) && j->w->at.fetched)
+		judge_merged_column(j, column, false);
 	if (here.json == (Datum) 0)
 		return false;
 	trace_drawn_number(j, column, &here, &there);
 	if (strategy == NULL)
 		return judge_plain_column(j, column, &here, &there, inserted);
 	if (strategy->kind != CVG_STRATEGY_LWW)
-		judge_merged_column(j, column);
+		judge_merged_column(j, column, true);
 	return false;
 }
 

@@ -19,6 +19,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_values.h"
+#include "storage/merge/edited.h"
 #include "storage/merge/paths.h"
 #include "storage/merge/unit_value.h"
 
@@ -339,6 +340,36 @@ unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 	return true;
 }
 
+/* CvgRowMerge.splice */
+static CvgSpliced
+splice_unit(void *arg, int unit, const CvgSplice *how, CvgSlice *out)
+{
+	RowWork    *w = arg;
+	int			column = w->rel->members[w->rel->first_member[unit]];
+	CvgRelColumn *col = &w->rel->columns[column];
+	CvgBuf		encoded = cvg_new_buf();
+	NullableDatum sides[2];
+	Datum		value;
+
+	if (w->rel->first_member[unit + 1] > w->rel->first_member[unit] + 1 ||
+		(!cvg_is_text(col->codec.base) && !cvg_is_list(col->codec.base)))
+		return CVG_SPLICE_MISFITS;
+	for (CvgSide side = CVG_SIDE_A; side <= CVG_SIDE_B; side++)
+	{
+		CvgSlice	bytes;
+
+		if (!unit_value(w, side, unit, &bytes))
+			return CVG_SPLICE_LACKS;
+		sides[side].value = cvg_unit_column(w->rel, column, bytes, &sides[side].isnull);
+	}
+	if (!cvg_edited_splice(col, sides, how, &value))
+		return CVG_SPLICE_MISFITS;
+	cvg_codec_put(&col->codec, value, false, &encoded);
+	*out = cvg_buf_slice(&encoded);
+	w->paths_merged = true;
+	return CVG_SPLICED;
+}
+
 /* A document that was merged by its paths is kept like a value of the state. */
 static void
 keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
@@ -479,6 +510,7 @@ merge_input(RowWork *w, int number)
 		.leaves = unit_leaves,
 		.documents = documents,
 		.arg = w,
+		.splice = splice_unit,
 	};
 
 	memset(missing, false, w->rel->nunits);
@@ -511,6 +543,9 @@ cvg_values_merge(RowWork *w)
 	for (int i = 0; i < w->ninputs; i++)
 		merge_input(w, i);
 
+	/* a row that was fetched for a text or list includes the change, which may still conflict */
+	if (w->at.fetched && w->rel->has_edits && w->at.location == CVG_ROW_LIVE)
+		w->order = cvg_rowstate_compare(w->at.found.state, w->change->state);
 	w->at.alive = cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;
 	w->any_remote = w->key_from != FROM_LOCAL;

@@ -12,6 +12,7 @@
 #include "node/catalog/descriptors.h"
 #include "replication/apply/apply_values.h"
 #include "replication/apply/translate.h"
+#include "storage/merge/edited.h"
 #include "storage/table/relrow.h"
 
 void
@@ -452,7 +453,8 @@ cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool
 		bool		isnull;
 		Datum		value;
 
-		if (at < 0 || (rel->desc->columns[at].flags & CVG_COL_GENERATED))
+		if (at < 0 || (rel->desc->columns[at].flags & CVG_COL_GENERATED) ||
+			(!in->whole && cvg_edited_is_partial(rel, at, in->state)))
 			continue;
 		value = cvg_invalid_get(&invalid, rel, at, in->values[i], &isnull);
 		if (cvg_invalid_of(invalid, at) != NULL)
@@ -461,6 +463,29 @@ cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool
 		slot->tts_isnull[rel->columns[at].attnum - 1] = isnull;
 		include[rel->columns[at].attnum - 1] = true;
 	}
+}
+
+bool
+cvg_values_replacing(RowWork *w, int column, NullableDatum *out)
+{
+	int			source = w->source[w->rel->columns[column].unit];
+	CvgInvalid *invalid = NULL;
+
+	if (w->shown != NULL && w->shown[column].set)
+	{
+		*out = (NullableDatum) {w->shown[column].value, w->shown[column].isnull};
+		return true;
+	}
+	for (int i = 0; source >= 0 && i < w->inputs[source].ncolumns; i++)
+	{
+		const RowInput *in = &w->inputs[source];
+
+		if (in->map->local[in->cols[i]] != column)
+			continue;
+		out->value = cvg_invalid_get(&invalid, w->rel, column, in->values[i], &out->isnull);
+		return invalid == NULL;
+	}
+	return false;
 }
 
 void
@@ -473,7 +498,15 @@ cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include)
 	{
 		const CvgRelColumn *col = &rel->columns[i];
 		int			at = col->attnum - 1;
+		NullableDatum merged;
 
+		if (!w->as_it_is && cvg_edited_is_partial(rel, i, fold.state) &&
+			cvg_values_replacing(w, i, &merged))
+		{
+			slot->tts_values[at] = merged.value;
+			slot->tts_isnull[at] = merged.isnull;
+			include[at] = true;
+		}
 		if (include[at] || col->strategy == NULL || col->strategy->kind != CVG_STRATEGY_COUNTER ||
 			!cvg_strategy_folds(&fold, i) ||
 			(w->at.found.state.len > 0 &&

@@ -83,7 +83,7 @@ typedef struct RowWork
 	CvgSide		sides[CVG_MAX_UNITS];
 	CvgSlice	kept[CVG_MAX_UNITS];	/* values that are FROM_STATE */
 	int			merging;		/* the input that is being merged */
-	bool		paths_merged;	/* some unit is a document made of both sides' */
+	bool		paths_merged;	/* some unit is a document, text or list made of both sides' */
 	RowMerged  *merged;			/* by our columns; NULL if none merges by type */
 	bool		merged_unknown; /* the value of some such column is not known */
 	CvgColumnValue *shown;		/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
@@ -125,7 +125,13 @@ extern Datum cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *
 /* Put the valid values of an input into a slot, and mark them in "include". */
 extern void cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool *include);
 
-/* Put in the same way the counters to which the change has added.  They are only in its state. */
+/* Return a unit column's merged value, or false if it is the local one or is not known. */
+extern bool cvg_values_replacing(RowWork *w, int column, NullableDatum *out);
+
+/*
+ * Put in the same way the counters to which the change has added, which are only in its state.  Of
+ * a text or list that it has only in part, put the merged value.
+ */
 extern void cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include);
 
 extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);

@@ -20,14 +20,18 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/stamps.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
+#include "replication/reports/reports.h"
 #include "replication/schema_calls.h"
+#include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
+#include "storage/merge/edited.h"
 #include "storage/merge/strategy.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/rows/restamp.h"
@@ -37,6 +41,9 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+
+/* The history of a text or list waits for converge.tombstone_retention only if it is shorter. */
+#define RETAINED_EDITS	32
 
 /*
  * Check that a function was called as a trigger, and return its replicated table.  Returns NULL if
@@ -146,6 +153,23 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 }
 
 /*
+ * Return the clock up to which the history of a text or list may forget its edits.  A callback of
+ * CvgRecorder.
+ *
+ * That is the stable clock, so that the edits of a node that is restored from a backup still find
+ * their place.  But a long history slows each write, and does not wait for the retention.
+ */
+static CvgSlice
+seen_by_all(int nedits)
+{
+	CvgSlice	seen = cvg_stable_clock(cvg_db());
+
+	if (nedits >= RETAINED_EDITS && cvg_others_have(cvg_db(), CVG_CAP_EDITS))
+		(void) cvg_members_stable(cvg_db(), PG_INT64_MAX, &seen);
+	return seen;
+}
+
+/*
  * Return the state after a local write to a table whose columns have or had strategies.  Those
  * decide what the state records about the write, such as the increment of a counter.  Columns that
  * must then show another value than they have in "shown" are added to "replaced".
@@ -160,8 +184,8 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	CvgRecorded rec;
 	CvgSlice	state;
 
-	cvg_strategy_record(w->rel, old, image, cvg_writer_id(w), oldslot, newslot, write->units,
-						write->nunits, &rec);
+	cvg_strategy_record(w->rel, old, image, &(CvgRecorder) {cvg_writer_id(w), seen_by_all, shown},
+						oldslot, newslot, write->units, write->nunits, &rec);
 	write->units = rec.units;
 	write->nunits = rec.nunits;
 	write->cells = rec.cells;
@@ -381,11 +405,12 @@ change_has_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *olds
 
 /*
  * Append the columns of a change to "out".  take_unit is NULL for an insert, and otherwise says
- * which units were written.  An update has only the deltas of CRDT columns.
+ * which units were written.  An update has only the deltas of CRDT columns, and of a unit
+ * with a value in inserted[], which may be NULL, only that.
  */
 static void
 put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *out,
-			const bool *take_unit)
+			const bool *take_unit, const Datum *inserted)
 {
 	int			taken[MaxTupleAttributeNumber];
 	int			n = 0;
@@ -409,6 +434,8 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 			continue;
 		}
 		value = slot_getattr(slot, col->attnum, &isnull);
+		if (inserted != NULL && col->unit >= 0 && inserted[col->unit] != (Datum) 0)
+			value = inserted[col->unit];
 		cvg_codec_put(&col->codec, value, isnull, out);
 	}
 }
@@ -418,7 +445,7 @@ void
 cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	put_columns(w->rel, slot, NULL,
-				begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, NULL), NULL);
+				begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, NULL), NULL, NULL);
 	cvg_xactlog_end();
 }
 
@@ -431,10 +458,16 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 				CvgSlice written, CvgSlice state)
 {
 	bool		take[CVG_MAX_UNITS];
+	Datum	   *inserted = NULL;
 
 	(void) cvg_rowstate_written(written, cvg_writer_id(w), w->rel->units, w->rel->nunits, take);
+	if (w->rel->has_edits && written.data == state.data)
+	{
+		inserted = palloc0_array(Datum, w->rel->nunits);
+		state = cvg_edited_brief(w->rel, state, slot, take, inserted);
+	}
 	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL),
-				take);
+				take, inserted);
 	cvg_xactlog_end();
 }
 

@@ -38,11 +38,11 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/removed_partitions.h"
-#include "schema/replicate/clock_columns.h"
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
+#include "schema/replicate/type_strategies.h"
 #include "schema/send/send_command.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
@@ -405,7 +405,7 @@ CVG_FUNCTION(ddl_end)
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
 	foreach_ptr(CvgNewColumn, column, wanted)
-		cvg_merge_new_clocks(column->relid, column->name);
+		cvg_give_type_strategies(column->relid, column->name);
 	cvg_first_values_give(cvg_number_new_keys(wanted));
 	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_uses_numbers() ? NIL : wanted)
 	{

@@ -27,10 +27,10 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/replicated_again.h"
-#include "schema/replicate/clock_columns.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
+#include "schema/replicate/type_strategies.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
@@ -176,7 +176,7 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 	/* a table made with LIKE is new in spite of its states; a join gets the group's strategies */
 	if ((!had_states || rel->rd_createSubid != InvalidSubTransactionId) &&
 		!cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
-		cvg_merge_new_clocks(relid, NULL);
+		cvg_give_type_strategies(relid, NULL);
 
 	/*
 	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got

@@ -163,6 +163,10 @@ cvg_write_fate(CvgRel *rel, int column, const CvgColumnVersion *mine, const CvgC
 	if (cvg_rowstate_knows_unit(other->state, mine->state, unit))
 		return CVG_WRITE_KEPT;
 	(void) cvg_rowstate_cell(merged->state, unit, &view);
+	if (view.edits.len > 0)
+		return !is_same_value(col, mine->value, merged->value) &&
+			cvg_rowstate_edits_clash(mine->state, other->state, merged->state, unit, dot) ?
+			CVG_WRITE_OVERWRITTEN : CVG_WRITE_KEPT;
 	if (!view.multi && !view.counted && cvg_paths_column(rel, col->unit) == column &&
 		(view.there || cvg_strategy_marks_paths(col->strategy)))
 		return fate_of_paths(rel, column, mine, other, merged, dot);

@@ -230,7 +230,7 @@ cvg_paths_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_
 		return false;
 	out->marks = marks;
 	n = view->nmarks + out->nmarks;
-	if (n > MAX_MARKS || view->multi || view->counted)
+	if (n > MAX_MARKS || view->multi || view->counted || view->edits.len > 0)
 		n = cvg_rowstate_mark_count(old_state, out->unit, out->marks, out->nmarks);
 	out->paths = n >= 0 && n <= MAX_MARKS;
 	return out->paths;

@@ -92,7 +92,7 @@ cvg_strategy_unknown(const char *text)
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("unrecognized strategy \"%s\"", text),
-			 errhint("Available strategies: lww, counter, max, min, set, union, jsonb_merge, siblings, function:schema.name.")));
+			 errhint("Available strategies: lww, counter, max, min, set, list, union, jsonb_merge, text, siblings, function:schema.name.")));
 }
 
 CvgStrategy *
@@ -111,7 +111,8 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 						text, column, format_type_be(type)),
 				 errhint("Strategy counter requires smallint, integer, bigint, numeric, or "
 						 "double precision; set and union require an array; jsonb_merge "
-						 "requires jsonb.")));
+						 "requires jsonb; list requires an array or jsonb; text requires text "
+						 "or varchar.")));
 	if ((s->kind == CVG_STRATEGY_MAX || s->kind == CVG_STRATEGY_MIN) &&
 		!OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc))
 		ereport(ERROR,
@@ -119,6 +120,19 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 				 errmsg("strategy \"%s\" cannot be used for column \"%s\" because type %s has no ordering",
 						text, column, format_type_be(type))));
 	return s;
+}
+
+void
+cvg_strategy_require(CvgStrategyKind kind, bool of_silent_nodes)
+{
+	bool		edits = cvg_strategy_edits(&(CvgStrategy) {kind});
+	CvgCapability needed = edits ? CVG_CAP_EDITS : CVG_CAP_SET_STRATEGY;
+
+	if ((edits || kind == CVG_STRATEGY_SET) &&
+		(of_silent_nodes || cvg_member_is_known_to_lack(cvg_db(), needed)))
+		cvg_require_of_all(cvg_db(), needed,
+						   psprintf("strategy \"%s\" cannot be used",
+									!edits ? "set" : kind == CVG_STRATEGY_TEXT ? "text" : "list"));
 }
 
 /* Like cvg_strategy_parse(), but raises no errors, and looks for the function. */
@@ -178,16 +192,18 @@ still_fits(CvgRel *rel, int column)
 
 /*
  * A command of another node is not refused for a strategy.  That node had replaced it, or has not
- * heard of it and will not adopt it.  Nor is any command refused for a strategy that nobody chose.
+ * heard of it and will not adopt it.  Nor is a command refused for a strategy that came with the
+ * column's type, if "with_type" is set.
  */
 static bool
-gives_way(CvgRel *rel, int at, const char *column)
+gives_way(CvgRel *rel, int at, const char *column, bool with_type)
 {
 	const CvgColumn *col = &rel->desc->columns[at];
 	Oid			relid = rel->relid;
 	List	   *tree;
 
-	if (!cvg_is_applying() && !cvg_slice_eq(col->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
+	if (!cvg_is_applying() &&
+		!(with_type && cvg_slice_eq(col->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE))))
 		return false;
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	cvg_strategies_delete(relid, column);
@@ -209,7 +225,9 @@ cvg_strategies_check_units(Relation root)
 			cvg_strategy_fits_unit(rel, i, rel->columns[i].strategy->kind))
 			continue;
 		name = get_attname(rel->relid, rel->columns[i].attnum, false);
-		if (gives_way(rel, i, name))
+
+		/* a clock is of use without its strategy, but the other types are chosen for theirs */
+		if (gives_way(rel, i, name, rel->columns[i].strategy->kind == CVG_STRATEGY_FUNCTION))
 			continue;
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -276,7 +294,7 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 	if (at < 0 || rel->columns[at].unit < 0 || !rel->has_strategies)
 		return;
 	if (rel->columns[at].strategy != NULL &&
-		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(rel, at, column))
+		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(rel, at, column, true))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which cannot be used for type %s",
@@ -533,10 +551,11 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 
 	if (i >= 0 && rel->columns[i].strategy != NULL && still_fits(rel, i))
 	{
-		if (rel->columns[i].strategy->kind == CVG_STRATEGY_SET &&
-			cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_SET_STRATEGY))
-			cvg_require_of_all(cvg_db(), CVG_CAP_SET_STRATEGY, "strategy \"set\" cannot be used");
-		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
+		cvg_strategy_require(rel->columns[i].strategy->kind, false);
+
+		/* neither the default nor what the type brings is news */
+		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW &&
+			!cvg_slice_eq(row->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
 			ereport(NOTICE,
 					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"", row->column,
 							table, CVG_SLICE_ARGS(row->strategy))));

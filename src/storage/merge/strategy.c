@@ -16,7 +16,10 @@
 
 #include "catalog/pg_collation.h"
 #include "miscadmin.h"
+#include "node/catalog/versions.h"
+#include "storage/log/attach.h"
 #include "storage/merge/counter.h"
+#include "storage/merge/edited.h"
 #include "storage/merge/merge_function.h"
 #include "storage/merge/paths.h"
 #include "storage/merge/strategy.h"
@@ -113,7 +116,7 @@ cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 }
 
 void
-cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice self,
+cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRecorder *by,
 					TupleTableSlot *oldslot, TupleTableSlot *newslot,
 					const uint32 *units, int nunits, CvgRecorded *out)
 {
@@ -131,15 +134,21 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 		const CvgStrategy *s;
 		bool		whole = true;
 		int			column;
+		int			nedits = view->edits.len > 0 ? cvg_edited_head(view).nedits : 0;
 
+		cell->unit = rel->units[u];
 		if (oldslot != NULL && !contains(units, nunits, &at, rel->units[u]))
+		{
+			/* any update of the row lets a history forget */
+			if (nedits > 0)
+				out->cells[out->ncells++].seen = by->seen(nedits);
 			continue;
+		}
 		column = strategy_column(rel, u);
 		s = column < 0 ? NULL : rel->columns[column].strategy;
-		cell->unit = rel->units[u];
 		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
 		{
-			CvgCounterWrite write = {rel, column, view, self, oldslot, newslot};
+			CvgCounterWrite write = {rel, column, view, by->self, oldslot, newslot};
 
 			out->ncells += cvg_counter_record(&write, cell, &whole);
 		}
@@ -147,6 +156,17 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 				 cvg_paths_record(rel, column, view, old_state, image, oldslot, newslot, cell))
 		{
 			whole = false;
+			out->ncells++;
+		}
+		else if (cvg_strategy_edits(s) && !view->counted &&
+				 !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_EDITS))
+		{
+			/* a repair sends the whole value, since it may differ on other nodes */
+			cell->edit = cvg_edited_write(&rel->columns[column],
+										  cvg_rewriting.mode == CVG_REWRITE_ALL ? NULL : oldslot,
+										  by->shown);
+			if (nedits > 0)
+				cell->seen = by->seen(nedits);
 			out->ncells++;
 		}
 		else if (view->there || cvg_strategy_keeps_values(s))

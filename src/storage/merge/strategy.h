@@ -4,8 +4,9 @@
  *	  How concurrent writes to an ordinary column are merged.
  *
  * A strategy has two sides.  A local write is *recorded* in the row's state in
- * one of three ways: as a value that the next write replaces (lww), as a value
- * that is kept beside concurrent ones, or as a contribution to a count.  That
+ * one of five ways: as a value that the next write replaces (lww), as a value
+ * that is kept beside concurrent ones, as a contribution to a count, as the
+ * paths that it changes, or as an edit of a text or list.  That
  * is all that merging states needs to know (core/row/rowcell.h).  What the
  * column *shows* is then computed from the merged state: the fold.  So nodes
  * that disagree about a strategy for a while still agree about states, and show
@@ -43,8 +44,16 @@ typedef struct CvgRecorded
 	const CvgCellView *before;	/* by unit; NULL if the row had no cells */
 } CvgRecorded;
 
+/* Who writes.  seen() returns the clock up to which a history with so many edits may forget. */
+typedef struct CvgRecorder
+{
+	CvgSlice	self;
+	CvgSlice	(*seen) (int nedits);
+	TupleTableSlot *shown;		/* the row's current version, whose values the change will have */
+} CvgRecorder;
+
 extern void cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image,
-								CvgSlice self, TupleTableSlot *oldslot,
+								const CvgRecorder *by, TupleTableSlot *oldslot,
 								TupleTableSlot *newslot, const uint32 *units, int nunits, CvgRecorded *out);
 extern void cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot,
 									 struct CvgReplaced *replaced);

@@ -71,13 +71,21 @@ cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
 
 /*
  * Decode one column's value from a cell.  An integer may have been written when the column had
- * another integer type, and is then clamped to the present one.
+ * another integer type, and is then clamped to the present one.  A text may be too long for the
+ * column, which is for cvg_invalid_fit() to find.
  */
 static Datum
 get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 {
 	size_t		len = value.bytes.len;
 
+	if (col->codec.base == VARCHAROID)
+	{
+		CvgCodec	unlimited = col->codec;
+
+		unlimited.typmod = -1;
+		return cvg_codec_get_base(&unlimited, value, isnull);
+	}
 	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) ||
 		len == col->codec.typlen ||
 		(len != sizeof(int16) && len != sizeof(int32) && len != sizeof(int64)))

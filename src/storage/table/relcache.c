@@ -474,6 +474,7 @@ map_columns(CvgRel *rel, Relation relation)
 		if (rel->desc->columns[j].flags & CVG_COL_MERGED)
 			col->crdt = cvg_crdt_of_type(att->atttypid);
 		rel->has_strategies |= col->strategy != NULL;
+		rel->has_edits |= cvg_strategy_edits(col->strategy);
 		rel->has_text |= col->codec.text;
 	}
 
@@ -694,7 +695,9 @@ static const char *const strategy_names[] = {
 	[CVG_STRATEGY_FUNCTION] = "function:",
 	[CVG_STRATEGY_ROW_FUNCTION] = "row_function:",
 	[CVG_STRATEGY_SIBLINGS] = "siblings",
-	[CVG_STRATEGY_SET] = "set"
+	[CVG_STRATEGY_SET] = "set",
+	[CVG_STRATEGY_TEXT] = "text",
+	[CVG_STRATEGY_LIST] = "list"
 };
 
 /*
@@ -730,6 +733,19 @@ cvg_is_countable(Oid type)
 		type == NUMERICOID || type == FLOAT8OID;
 }
 
+bool
+cvg_is_text(Oid type)
+{
+	return type == TEXTOID || type == VARCHAROID;
+}
+
+bool
+cvg_is_list(Oid type)
+{
+	return type == JSONBOID || (type != INT2VECTOROID && type != OIDVECTOROID &&
+								OidIsValid(get_element_type(type)));
+}
+
 CvgStrategy *
 cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
 {
@@ -739,6 +755,8 @@ cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
 	(void) parse_strategy(memcpy(name, text.data, text.len), s);
 	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
 		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
+		(s->kind == CVG_STRATEGY_TEXT && !cvg_is_text(type)) ||
+		(s->kind == CVG_STRATEGY_LIST && !cvg_is_list(type)) ||
 		((s->kind == CVG_STRATEGY_UNION || s->kind == CVG_STRATEGY_SET) &&
 		 !OidIsValid(get_element_type(type))))
 		s->kind = CVG_STRATEGY_LWW;

@@ -51,6 +51,10 @@ extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 /* Does the text name a strategy, for any type? */
 extern bool cvg_strategy_is_name(const char *text);
 
+/* Can a column with this base type have the strategy "text", or "list"? */
+extern bool cvg_is_text(Oid type);
+extern bool cvg_is_list(Oid type);
+
 /*
  * Return the named strategy for a column of this type, allocated in mcxt.  The result is "lww" (the
  * last write wins) if the name is unknown or the strategy does not suit the type.

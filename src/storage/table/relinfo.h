@@ -24,7 +24,9 @@ typedef enum CvgStrategyKind
 	CVG_STRATEGY_FUNCTION,
 	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: storage/merge/merge_function.c */
 	CVG_STRATEGY_SIBLINGS,
-	CVG_STRATEGY_SET
+	CVG_STRATEGY_SET,
+	CVG_STRATEGY_TEXT,
+	CVG_STRATEGY_LIST
 } CvgStrategyKind;
 
 typedef struct CvgStrategy
@@ -40,11 +42,18 @@ cvg_strategy_marks_paths(const CvgStrategy *s)
 	return s != NULL && (s->kind == CVG_STRATEGY_JSONB_MERGE || s->kind == CVG_STRATEGY_SET);
 }
 
+/* Does a strategy record the edits that lead from one value to the next (core/row/edits.h)? */
+static inline bool
+cvg_strategy_edits(const CvgStrategy *s)
+{
+	return s != NULL && (s->kind == CVG_STRATEGY_TEXT || s->kind == CVG_STRATEGY_LIST);
+}
+
 static inline bool
 cvg_strategy_keeps_values(const CvgStrategy *s)
 {
 	return s != NULL && s->kind != CVG_STRATEGY_LWW && s->kind != CVG_STRATEGY_COUNTER &&
-		!cvg_strategy_marks_paths(s);
+		!cvg_strategy_marks_paths(s) && !cvg_strategy_edits(s);
 }
 
 typedef struct CvgRelColumn
@@ -80,6 +89,7 @@ typedef struct CvgRel
 	Oid			key_index;		/* of this relation; the birth index if it has no key */
 	struct CvgKeyColumn *keys;	/* private to relkey.c */
 	bool		has_strategies;
+	bool		has_edits;		/* one of them is "text" or "list" */
 	bool		has_text;		/* some column travels as text */
 	bool		partitioned;
 	int			nmoves;			/* from units of former definitions to the present ones */

@@ -48,7 +48,11 @@ my @COLUMNS = (
 	{ type => 'text', strategy => 'siblings', law => 'siblings' },
 	{ type => 'text[]', strategy => 'set', law => 'set' },
 	{ type => 'int[]', strategy => 'set', law => 'set' },
-	{ type => 'jsonb', strategy => 'jsonb_merge', law => 'keys' });
+	{ type => 'jsonb', strategy => 'jsonb_merge', law => 'keys' },
+	{ type => 'text', strategy => 'text', law => 'words', sort => 'prose' },
+	{ type => 'text[]', strategy => 'list', law => 'list' },
+	{ type => 'int[]', strategy => 'list', law => 'list' },
+	{ type => 'jsonb', strategy => 'list', law => 'list', sort => 'json_list' });
 
 # Some names mean nothing, and some mislead.
 my @names = shuffle qw(updated_at last_seen row_version stock likes next_id owner_id),
@@ -57,7 +61,7 @@ for my $c (@COLUMNS)
 {
 	$c->{name} = shift @names;
 	$c->{type} =~ s/@/$c->{name}/g;
-	$c->{sort} =
+	$c->{sort} //=
 		$c->{type} =~ /\[\]/ ? 'array'
 	  : $c->{type} =~ /^(text|jsonb|timestamptz)/ ? $1
 	  : 'number';
@@ -107,7 +111,10 @@ sub any_value
 		array =>
 		  [ map { "'$_'" } split ' ', '{} {1} {3,1,2} {2,1,3} {1,1,2} {2,NULL} [0:1]={5,4}' ],
 		jsonb =>
-		  [ map { "'$_'" } split ' ', '{} null 7 [1] {"a":1} {"a":{"b":2},"c":null} {"a":{}}' ]);
+		  [ map { "'$_'" } split ' ', '{} null 7 [1] {"a":1} {"a":{"b":2},"c":null} {"a":{}}' ],
+		prose => [ q(''), q('x'), q('x y x'), q(E'é\n\n1.5 '), q(repeat('long text ', 40)) ],
+		json_list =>
+		  [ map { "'$_'" } split ' ', '[] null {} [1] [1.0,1.00] [[],{"a":[2]},null] ["a,b",1]' ]);
 	return rand() < 0.2 ? 'NULL' : pick(@{ $values{ $c->{sort} } });
 }
 
@@ -119,7 +126,9 @@ sub any_expression
 	my %changes = (
 		number => [ "$n + 1", "$n - 5", "coalesce($n, 0) + 0.7" ],
 		array => [ "$n || '{9}'", "array_remove($n, '1')" ],
-		jsonb => [ qq($n || '{"d": 4}'), "$n - 'a'" ]);
+		jsonb => [ qq($n || '{"d": 4}'), "$n - 'a'" ],
+		prose => [ "$n || ' end'", "replace($n, 'x', 'ä')", "substr($n, 3)" ],
+		json_list => [ "$n || '[9]'", "$n - 0" ]);
 	return $changes{ $c->{sort} } && rand() < 0.5
 	  ? pick(@{ $changes{ $c->{sort} } })
 	  : any_value($c);
@@ -170,6 +179,8 @@ my %FIRST = (
 	text => q('t'),
 	timestamptz => 'now()',
 	array => q('{3,2,1}'),
+	prose => q('3 and 2 and 1' || repeat(' and so on', 40)),
+	json_list => q('[3,2,1]'),
 	jsonb => q('{"a": 0, "b": 0, "in": {"x": 0}}'));
 
 # A write of one node to a column that has its first value: its expression, and what it means.
@@ -186,6 +197,24 @@ sub new_write
 		my $by = pick(grep { 10 + $_ >= ($c->{low} // -99) } -10, -7, -6, -1, -1, 4, 5, 5);
 		return { sql => "$n + $by", by => $by };
 	}
+	if ($sort eq 'prose')
+	{
+		my $gone = pick(1 .. 3);
+		return pick(
+			{ sql => "$n || ' $token'", adds => $token },
+			{ sql => "regexp_replace($n, '\\m$gone\\M', '')", removes => $gone },
+			{
+				sql => "regexp_replace($n, '\\m$gone\\M', '$token')",
+				adds => $token,
+				removes => $gone
+			});
+	}
+	if ($sort eq 'json_list')
+	{
+		my $gone = pick(1 .. 3);
+		return pick({ sql => "$n || '[$token]'", adds => $token },
+			{ sql => "'[$token]' || ($n - (3 - $gone))", adds => $token, removes => $gone });
+	}
 	if ($sort eq 'array')
 	{
 		my $gone = pick(1 .. 3);
@@ -193,7 +222,7 @@ sub new_write
 			{ sql => "$n || '{$token}'", adds => $token },
 			{ sql => "array_remove($n, '$gone')", removes => $gone },
 			{ sql => "'{$token}' || array_remove($n, '$gone')", adds => $token, removes => $gone },
-			{ sql => "'{1,3,2}'" });
+			$c->{law} eq 'list' ? () : { sql => "'{1,3,2}'" });
 	}
 	my $path = pick('a', 'b', 'new', 'in,x', 'in,y');
 	return pick({ sql => "jsonb_set($n, '{$path}', '[$token]')", path => $path, to => [$token] },
@@ -218,6 +247,27 @@ sub unrecorded
 	my ($result, $losses, @writes) = @_;
 	return map { "$_->{sql} is gone" }
 	  grep { text($_->{value}) ne text($result) && !is_on_record($losses, $_->{value}) } @writes;
+}
+
+# What is wrong with the numbers of a merged text or list, which began as 3, 2 and 1.
+sub wrong_items
+{
+	my ($items, $losses, @writes) = @_;
+	my @edits = grep { !$_->{is_null} } @writes;
+	my %gone = map { $_->{removes} ? ($_->{removes} => 1) : () } @edits;
+	my $overlap = keys %gone < grep { $_->{removes} } @edits;
+	my %count;
+	$count{$_}++ for @{ $items // [] };
+	my $lost = text([ map { $_->{lost} } @$losses ]);
+	my @wrong = map { "$_->{sql} is gone" }
+	  grep { $_->{adds} && !$count{ $_->{adds} } && $lost !~ /\b$_->{adds}\b/ } @edits;
+	return @wrong, defined $items ? 'NULL is gone' : @edits && !@$losses ? 'an edit is gone' : ()
+	  if @edits < @writes;
+	push @wrong, 'the old items are wrong'
+	  if join('', grep { $_ < 4 } @$items) ne join '', grep { !$gone{$_} } 3, 2, 1;
+	push @wrong, 'an item is doubled' if any { $_ > 1 } values %count;
+	push @wrong, 'it is reported' if @$losses && !$overlap;
+	return @wrong;
 }
 
 # Each law gets the column, its merged value, its losses on all nodes, and two or more writes with
@@ -281,6 +331,11 @@ my %LAWS = (
 		my $wanted = join ' ', sort grep { $_ && !$gone{$_} } 1 .. 3, map { $_->{adds} } @writes;
 		return join(' ', sort @$result) ne $wanted ? "it should be $wanted" : (),
 		  @$losses ? 'it is reported' : ();
+	},
+	list => sub { my (undef, @rest) = @_; return wrong_items(@rest) },
+	words => sub {
+		my (undef, $result, @rest) = @_;
+		return wrong_items(defined $result ? [ $result =~ /\d+/g ] : undef, @rest);
 	},
 	keys => sub {
 		my (undef, $result, $losses, @writes) = @_;
@@ -430,6 +485,8 @@ my @RISKS = (
 	[ 'int[] CHECK (cardinality(v) < 3)', 'set', q('{1}'), 'v || 2', 'v || 3' ],
 	[ 'int[] CHECK (cardinality(v) < 3)', 'union', q('{1}'), 'v || 2', 'v || 3' ],
 	[ q(jsonb CHECK (v <> '{}')), 'jsonb_merge', q('{"a": 1, "b": 1}'), "v - 'a'", "v - 'b'" ],
+	[ 'int[] CHECK (cardinality(v) < 3)', 'list', q('{1}'), 'v || 2', 'v || 3' ],
+	[ 'text CHECK (length(v) < 4)', 'text', q('a'), q(v || ' b'), q(v || ' c') ],
 	[ 'short', 'function:public.longer', q(''), q('ab'), q('cd') ]);
 $g->migrate(
 	join '', 'CREATE DOMAIN short AS text CHECK (length(VALUE) < 4);

@@ -1,0 +1,21 @@
+/*-------------------------------------------------------------------------
+ *
+ * text_diff.h
+ *	  An edit script between two texts, as their writer would describe it.
+ *
+ * Texts are compared by lines, changed lines by words, and only very long words by characters.  So
+ * a corrected word or number is replaced whole, and two corrections of it cannot mix to a third.
+ * The exception is a word that has only gained or lost a beginning or an end, which is what
+ * appending to a text does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CORE_BASE_TEXT_DIFF_H
+#define CVG_CORE_BASE_TEXT_DIFF_H
+
+#include "core/base/diff.h"
+
+/* Like cvg_diff(), with positions in bytes.  No edit begins or ends within a UTF-8 character. */
+extern int	cvg_diff_text(CvgSlice a, CvgSlice b, CvgDiff **script);
+
+#endif							/* CVG_CORE_BASE_TEXT_DIFF_H */
