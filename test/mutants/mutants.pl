@@ -464,6 +464,20 @@ my @mutants = (
 	[ 'other-group-accepted', 'a node of another group is accepted', 'src/core/members/group_id.c',
 		'cvg_group_id_is_final(theirs) && order != 0', 'false', 'group_id -s 3' ],
 
+	# --- who founds a group
+	[ 'founds-without-answer', 'a group is founded while a listed node is silent',
+		'src/core/members/founding.c', 'if (silent != 0)', 'if (false)', 'founding -s 1027' ],
+	[ 'founds-beside-rival', 'two nodes found a group at the same time',
+		'src/core/members/founding.c', 'if (rivals != 0)', 'if (false)', 'founding -s 417' ],
+	[ 'founds-beside-joiner', 'a group is founded while a node joins another',
+		'src/core/members/founding.c', 'if (taken != 0)', 'if (false)', 'founding -s 65' ],
+	[ 'founds-unlisted', 'a node founds a group although the others do not list it',
+		'src/core/members/founding.c', 'unaware != 0 && !nodes[0].inbound', 'false', 'founding -s 9' ],
+	[ 'founds-without-tables', 'an empty node founds the group, and not the one with tables',
+		'src/core/members/founding.c', 'founder = i;', ';', 'founding -s 1' ],
+	[ 'founds-after-rebuild', 'answers count although a database was replaced between them',
+		'src/core/members/founding.c', ' && first[i].life == second[i].life', '', 'founding -s 97' ],
+
 	# --- resync
 	[ 'resync-never', 'a node waits for ever for a peer that is away to close a gap', 'src/core/copy/resync.c',
 		'return now - gap->since >= heartbeats * heartbeat;', 'return heartbeats == 0 && now - gap->since >= heartbeat;', 'test_resync' ],

@@ -14,7 +14,7 @@ OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
-	$(B)/polls $(B)/batches
+	$(B)/polls $(B)/batches $(B)/founding
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -58,6 +58,7 @@ run_migrations = $(B)/migrations -n 3000 && $(B)/migrations -n 1 -s 4913
 run_contention = $(B)/contention -n 200
 run_wall_clock = $(B)/wall_clock -n 500
 run_group_id = $(B)/group_id -n 2000
+run_founding = $(B)/founding -n 10000
 run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n $(call by_tier,25,100)
@@ -69,7 +70,8 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 	{ cat $(B)-san/log.*; false; }
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
-	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches
+	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
+	founding
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))
