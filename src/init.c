@@ -16,6 +16,7 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
+#include "node/peer/join_options.h"
 #include "node/shmem.h"
 #include "node/shmem/absence.h"
 #include "node/shmem/activity.h"
@@ -74,6 +75,7 @@ _PG_init(void)
 
 	cvg_token_init();
 	cvg_absence_define();
+	cvg_join_options_define();
 	cvg_guc_init();
 	cvg_user_settings_init();
 	cvg_steps_install(whole);

@@ -27,6 +27,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_router_tables_before_commit, CVG_ON_SHARDS},
 	/* tells a router that connects if we are the host */
 	{cvg_shard_session_before_commit, CVG_ON_SHARDS},
+	/* warns of a migration that writes rows on each node */
+	{cvg_local_migrations_before_commit, CVG_ON_DDL},
 	/* drops deletes of reinserted truncated rows */
 	{cvg_truncated_before_commit, CVG_ON_ROWS},
 	/* records the index that is built CONCURRENTLY */
@@ -104,6 +106,7 @@ static const CvgEndStep at_end[] = {
 	{cvg_guarded_at_end, CVG_ON_ROWS},
 	{cvg_held_statements_at_end, CVG_ON_DDL},
 	{cvg_levels_at_end, CVG_ON_LEVELS},
+	{cvg_local_migrations_at_end, CVG_ON_DDL},
 	{cvg_marks_at_end, CVG_ON_MARKS},
 	{cvg_migration_at_end, CVG_ON_DDL},
 	{cvg_partitions_at_end, CVG_ON_DDL},
@@ -159,6 +162,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_local_migrations_utility,		/* notes DDL that each node has to run */
 	cvg_fit_tables_utility,				/* replicates a table that becomes eligible */
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,					/* follows commands that move a sequence */
@@ -257,6 +261,8 @@ static const CvgExecutorStep executor_run[] = {
 static const CvgExecutorStep executor_finish[] = {
 	/* refuses an outdated write to the table of a migration tool */
 	{cvg_statement_claims_executor_finish, CVG_ON_DDL},
+	/* notes what a migration writes on each node */
+	{cvg_local_migrations_executor_finish, CVG_ON_WRITE},
 	/* uses the formats of a router's client */
 	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
 	/* afterwards, ends the statement for row states */
@@ -315,6 +321,7 @@ static const CvgShmemStep shmem_request[] = {
 	cvg_key_filters_request,
 	cvg_saved_stamps_request,
 	cvg_waiters_request,
+	cvg_auto_join_request,
 	NULL
 };
 
@@ -324,6 +331,7 @@ static const CvgShmemStep shmem_startup[] = {
 	cvg_key_filters_startup,
 	cvg_saved_stamps_startup,
 	cvg_waiters_startup,
+	cvg_auto_join_startup,
 	NULL
 };
 

@@ -39,6 +39,7 @@ extern void cvg_repack_before_commit(void);
 extern void cvg_maintenance_before_commit(void);
 extern void cvg_turn_before_commit(void);
 extern void cvg_migration_before_commit(void);
+extern void cvg_local_migrations_before_commit(void);
 extern void cvg_marks_before_commit(void);
 extern void cvg_arrivals_before_commit(void);
 extern void cvg_shelves_before_commit(void);
@@ -66,6 +67,7 @@ extern void cvg_descriptors_at_end(CvgXactEnd end);
 extern void cvg_guarded_at_end(CvgXactEnd end);
 extern void cvg_held_statements_at_end(CvgXactEnd end);
 extern void cvg_levels_at_end(CvgXactEnd end);
+extern void cvg_local_migrations_at_end(CvgXactEnd end);
 extern void cvg_marks_at_end(CvgXactEnd end);
 extern void cvg_migration_at_end(CvgXactEnd end);
 extern void cvg_partitions_at_end(CvgXactEnd end);
@@ -106,6 +108,7 @@ extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 
 /* around a utility statement */
 extern void cvg_group_utility(CvgUtility *u);
+extern void cvg_local_migrations_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_unknown_names_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
@@ -150,6 +153,7 @@ extern CVG_HOT void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel)
 
 /* around the phases of the executor */
 extern void cvg_group_executor_start(CvgExecution *e);
+extern void cvg_local_migrations_executor_finish(CvgExecution *e);
 extern CVG_HOT void cvg_statement_claims_executor_start(CvgExecution *e);
 extern CVG_HOT void cvg_router_executor_start(CvgExecution *e);
 extern void cvg_shard_session_executor_start(CvgExecution *e);
@@ -201,6 +205,8 @@ extern void cvg_key_filters_request(void);
 extern void cvg_key_filters_startup(void);
 extern void cvg_waiters_request(void);
 extern void cvg_waiters_startup(void);
+extern void cvg_auto_join_request(void);
+extern void cvg_auto_join_startup(void);
 extern void cvg_shmem_startup(void);
 extern void cvg_saved_stamps_startup(void);
 

@@ -80,6 +80,7 @@
 #define cvg_name_list(name)					stringToQualifiedNameList(name, NULL)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenumber(rel, (rel)->rd_rel->relpersistence)
+#define cvg_guc_malloc(size)				guc_malloc(LOG, size)
 #define CVG_COPY_DEFAULTS_BY_COLUMN			true	/* the index of CopyFromState.defexprs */
 #define CVG_FILE_LOCATOR(rel)				((rel)->rd_locator)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_locator.relNumber)
@@ -101,6 +102,7 @@
 #define cvg_name_list(name)					stringToQualifiedNameList(name)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenode(rel, (rel)->rd_rel->relpersistence)
+#define cvg_guc_malloc(size)				malloc(size)
 #define CVG_COPY_DEFAULTS_BY_COLUMN			false
 #define CVG_FILE_LOCATOR(rel)				((rel)->rd_node)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_node.relNode)

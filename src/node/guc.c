@@ -3,7 +3,7 @@
  * guc.c
  *	  Settings.
  *
- * All but converge.exchange can be set for the server or for one database (ALTER DATABASE ... SET), and
+ * All but converge.exchange and those of converge.auto_join can be set for the server or for one database (ALTER DATABASE ... SET), and
  * our processes notice a change within seconds (group/worker/manager.c).  converge.exchange is for the whole
  * server, because it must isolate a copy of the server's files, which has the databases' settings.
  *
@@ -39,6 +39,7 @@
 #define MAX_PULL_SIZE_KB	(64 * 1024)
 
 char	   *cvg_node_name = NULL;
+bool		cvg_auto_join = false;
 bool		cvg_exchange = true;
 bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
@@ -86,7 +87,9 @@ int			cvg_staleness_action = CVG_STALENESS_WAIT;
 CvgTopology cvg_topology;
 uint32		cvg_topology_version = 0;
 
+static char *name_text = NULL;
 static char *peers_text = NULL;
+static const char *peers_in_effect = "";
 static char *id_share_range_text = NULL;	/* read by sql/share_range.c */
 static char *guarantees_text = NULL;
 static char *topology_text = NULL;
@@ -96,13 +99,97 @@ static char *topology_text = NULL;
  * ----------------------------------------------------------------
  */
 
+/*
+ * With converge.auto_join, the server's name and peers only say what one database is to become
+ * (group/setup/auto_join.c), and are in effect in none.  But a database that has already run as a
+ * node under that name, and so has converge.node_database, remains that node.  SHOW gives what is
+ * in effect.  Assign hooks run before their variable is set, so they keep the values here.
+ */
+static struct
+{
+	const char *name;
+	const char *peers;
+	bool		name_is_of_server;
+	bool		peers_are_of_server;
+	bool		auto_join;
+	bool		was_node;
+}			assigned = {"", ""};
+
+/* Decide whether the name and the peers are in effect. */
+static void
+put_into_effect(void)
+{
+	bool		withheld = assigned.auto_join && !(assigned.name_is_of_server && assigned.was_node);
+
+	cvg_node_name = unconstify(char *, withheld && assigned.name_is_of_server ? "" : assigned.name);
+	peers_in_effect = withheld && assigned.peers_are_of_server ? "" : assigned.peers;
+}
+
+/* Tell the assign hook whether a value is one of the whole server.  False if memory is short. */
+static bool
+note_source(void **extra, GucSource source)
+{
+	*extra = cvg_guc_malloc(sizeof(bool));
+	if (*extra != NULL)
+		*(bool *) *extra = source <= PGC_S_ARGV;
+	return *extra != NULL;
+}
+
+/* The assign hook of converge.node_name. */
+static void
+assign_node_name(const char *newval, void *extra)
+{
+	assigned.name = newval;
+	assigned.name_is_of_server = *(bool *) extra;
+	put_into_effect();
+}
+
+/* The assign hook of converge.peers. */
+static void
+assign_peers(const char *newval, void *extra)
+{
+	assigned.peers = newval;
+	assigned.peers_are_of_server = *(bool *) extra;
+	put_into_effect();
+}
+
+/* The assign hook of converge.node_database. */
+static void
+assign_node_database(const char *newval, void *extra)
+{
+	assigned.was_node = newval[0] != '\0';
+	put_into_effect();
+}
+
+/* The assign hook of converge.auto_join. */
+static void
+assign_auto_join(bool newval, void *extra)
+{
+	assigned.auto_join = newval;
+	put_into_effect();
+}
+
+/* The show hook of converge.node_name. */
+static const char *
+show_node_name(void)
+{
+	return cvg_node_name;
+}
+
+/* The show hook of converge.peers. */
+static const char *
+show_peers(void)
+{
+	return peers_in_effect;
+}
+
 static bool
 check_node_name(char **newval, void **extra, GucSource source)
 {
 	const char *name = *newval;
 
 	if (name == NULL || name[0] == '\0' || cvg_node_name_problem(name) == NULL)
-		return true;
+		return note_source(extra, source);
 	GUC_check_errdetail("%s", cvg_node_name_problem(name));
 	return false;
 }
@@ -190,8 +277,7 @@ cvg_peers_now(CvgPeerSpec **peers)
 	CvgError	err;
 
 	*peers = NULL;
-	if (peers_text != NULL)
-		(void) cvg_peers_parse(peers_text, peers, &n, &err);
+	(void) cvg_peers_parse(peers_in_effect, peers, &n, &err);
 	return n;
 }
 
@@ -226,7 +312,7 @@ check_peers(char **newval, void **extra, GucSource source)
 	bool		ok = true;
 
 	if (*newval == NULL || (*newval)[0] == '\0')
-		return true;
+		return note_source(extra, source);
 
 	/* are spaces and quotes what they look like?  libpq would not say */
 	lookalike = cvg_find_lookalike(*newval, &err.offset);
@@ -253,7 +339,7 @@ check_peers(char **newval, void **extra, GucSource source)
 	for (int i = 0; i < npeers && ok; i++)
 		ok = check_peer(&peers[i]);
 	cvg_peers_free(peers, npeers);
-	return ok;
+	return ok && note_source(extra, source);
 }
 
 /* As in LISTEN: folded to lower case unless quoted. */
@@ -540,6 +626,11 @@ define_node_settings(void)
 							   "This is a list of host names, domains such as \".example.com\", "
 							   "networks, \"caller\", and \"all\". An empty string allows none.",
 							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, check_accept_peers, NULL, NULL);
+	DefineCustomBoolVariable("converge.auto_join",
+							 "Makes the database that this node's item in converge.peers names a "
+							 "member of a group.",
+							 "It joins the group of the listed nodes, or creates one if none has any.",
+							 &cvg_auto_join, false, PGC_SIGHUP, 0, NULL, assign_auto_join, NULL);
 	DefineCustomStringVariable("converge.group_id",
 							   "Identifies the group that this node belongs to.",
 							   "This is set automatically. Nodes of different groups do not connect.",
@@ -548,11 +639,13 @@ define_node_settings(void)
 							   "Identifies the database that owns the node name.",
 							   "This is set automatically. It keeps a copy made with pg_dump "
 							   "--create from replicating under the same name.",
-							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL, NULL, NULL);
+							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL,
+							   assign_node_database, NULL);
 	DefineCustomStringVariable("converge.node_name",
 							   "Sets the name of this database in its replication group.",
 							   "An empty string disables replication for this database.",
-							   &cvg_node_name, "", PGC_SUSET, 0, check_node_name, NULL, NULL);
+							   &name_text, "", PGC_SUSET, 0, check_node_name, assign_node_name,
+							   show_node_name);
 	DefineCustomStringVariable("converge.notify_channels",
 							   "Sets the channels whose notifications are delivered on all nodes.",
 							   "A notification is delivered after the changes of its "
@@ -563,7 +656,8 @@ define_node_settings(void)
 							   "name=conninfo.",
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
 							   &peers_text, "", PGC_SUSET,
-							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
+							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, assign_peers,
+							   show_peers);
 	DefineCustomStringVariable("converge.topology",
 							   "Sets the locations of the nodes, as a list of node=datacenter "
 							   "or node=datacenter:rack.",

@@ -14,7 +14,8 @@
 #include "core/members/quorum.h"
 #include "core/members/token.h"
 
-extern char *cvg_node_name;
+extern char *cvg_node_name;		/* as it is in effect; see converge.auto_join */
+extern bool cvg_auto_join;
 extern bool cvg_exchange;
 extern bool cvg_ready;
 extern bool cvg_mark_origins;

@@ -79,6 +79,8 @@ CREATE VIEW converge_internal.own_facts AS
             FROM converge_internal.rising_numbers n
                 JOIN converge_internal.replicated_names r USING (relid)),
         'filled', (SELECT COALESCE(jsonb_agg(t.name), '[]') FROM converge_internal.filled_tables t),
+        'migrations', (SELECT jsonb_object_agg(m.digest, m.reviewed)
+            FROM converge.local_migrations m),
         'undumped', (SELECT COALESCE(jsonb_agg(d), '[]') FROM converge_internal.undumped_digests d),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),

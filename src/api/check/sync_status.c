@@ -28,6 +28,8 @@
 
 #include "access/xlog.h"
 #include "api/check/sync_status.h"
+#include "group/members/old_name.h"
+#include "group/setup/auto_join.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
@@ -305,6 +307,19 @@ describe_verdict(const Verdict *v)
 	};
 }
 
+/* Return the finding for a database that converge.auto_join has not yet made a member. */
+static CvgSyncFinding
+describe_auto_join(const CvgJoinStatus *status)
+{
+	bool		joins = cvg_own_state() == CVG_NODE_JOINING;
+
+	return (CvgSyncFinding) {
+		joins ? "join_unfinished" : "group_awaited", "fail", joins ? "syncing" : "partitioned",
+		psprintf("%s%s%s", status->finding, status->cause[0] != '\0' ? ". " : "", status->cause),
+		status->hint
+	};
+}
+
 /*
  * Return whether this node is in sync with its group.  The counts go into *v, which the caller has
  * zeroed, and which stays zero if this database is not a running member of a group.
@@ -313,8 +328,11 @@ static CvgSyncFinding
 check_sync(int64 patience_us, Verdict *v)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgJoinStatus *awaited = RecoveryInProgress() ? NULL : cvg_auto_join_status();
 	CvgSyncFinding words;
 
+	if (awaited != NULL)
+		return describe_auto_join(awaited);
 	if (RecoveryInProgress() && cvg_has_own_name())
 		return (CvgSyncFinding) {
 			"standby", "ok", "stalled",
@@ -330,6 +348,8 @@ check_sync(int64 patience_us, Verdict *v)
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {
 			"not_running", "fail", "stalled", "pg_converge is not running in this database",
+			cvg_auto_join && cvg_shared != NULL && cvg_node_name[0] == '\0' ?
+			psprintf("converge.auto_join has no effect here. %s", cvg_wish_elsewhere()) :
 			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
 			"already, see the server log."
 		};
@@ -344,6 +364,15 @@ check_sync(int64 patience_us, Verdict *v)
 	words = describe_verdict(v);
 	if (v->silent.n > 0)
 		words.state = "partitioned";
+
+	if (cvg_lacks_own_past())
+		return (CvgSyncFinding) {
+			"own_past_awaited", "fail", words.state,
+			psprintf("node \"%s\" rejects writes until it has all that may have been written under "
+					 "its name; %s", cvg_node_name, words.finding),
+			"Start its peers, and replicate all of their tables here. If no database has ever had "
+			"this name, call converge.replicate_from() with any replicated table and this name."
+		};
 
 	/* reports count transactions, and do not show that rows are still to be copied */
 	if (strcmp(words.level, "ok") == 0 &&
@@ -478,7 +507,9 @@ CVG_FUNCTION(ready)
 
 	/* cvg_ready and cvg_exchange are the settings converge.ready and converge.exchange */
 	if (db == NULL || !db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange ||
-		!cvg_writes_reach_group(db))
+		!cvg_writes_reach_group(db) ||
+		(cvg_own_state() == CVG_NODE_UNLISTED &&
+		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
 		PG_RETURN_BOOL(false);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);

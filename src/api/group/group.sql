@@ -36,6 +36,13 @@ CREATE FUNCTION converge.join_group(name text, conninfo text, member_conninfo te
 COMMENT ON FUNCTION converge.join_group(text, text, text, boolean, boolean, int4, text) IS
     'make this empty database a node of a group, with the schema and rows of a member';
 
+CREATE FUNCTION converge.form_group(conninfo text DEFAULT NULL, ddl boolean DEFAULT true,
+    id_shares int4 DEFAULT 16, accept_peers text DEFAULT 'caller') RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'form_group';
+COMMENT ON FUNCTION converge.form_group(text, boolean, int4, text) IS
+    'make this manually configured node a member of a group with its peers; call it on each node';
+REVOKE ALL ON FUNCTION converge.form_group(text, boolean, int4, text) FROM PUBLIC;
+
 CREATE FUNCTION converge.leave_group() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'leave_group';
 COMMENT ON FUNCTION converge.leave_group() IS

@@ -80,12 +80,18 @@ CVG_FUNCTION(add_peer)
 	char	   *conninfo = PG_ARGISNULL(1) ? "" :
 											 cvg_trimmed(text_to_cstring(PG_GETARG_TEXT_PP(1)));
 	char	   *problem = cvg_address_problem(conninfo);
+	char	   *wished = cvg_wished_address(cvg_wish(), name);
 
 	if (problem != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid address for peer \"%s\"", name),
 				 errdetail("The connection string %s", problem)));
+	if (wished != NULL && strcmp(wished, conninfo) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("address of node \"%s\" is set in the server's configuration", name),
+				 errhint("Change it in converge.peers there, and reload.")));
 	if (strcmp(name, cvg_node_name) != 0)
 		cvg_try_peer_address(name, conninfo);
 	else

@@ -2,10 +2,18 @@
 
 CREATE FUNCTION converge.replicate("table" regclass, key name DEFAULT NULL,
     granularity text DEFAULT 'column', on_delete text DEFAULT 'lww', state text DEFAULT NULL) RETURNS void
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate';
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_checked';
 COMMENT ON FUNCTION converge.replicate(regclass, name, text, text, text) IS
     'replicate a table; "key" names the unique index that identifies rows (default: the primary '
     'key), "state" is column or outside (default: converge.default_state)';
+
+CREATE FUNCTION converge.replicate_from("table" regclass, node text, key name DEFAULT NULL,
+    granularity text DEFAULT 'column', on_delete text DEFAULT 'lww', state text DEFAULT NULL)
+    RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_from';
+COMMENT ON FUNCTION converge.replicate_from(regclass, text, name, text, text, text) IS
+    'replicate a table with the rows of one node: a peer''s in place of those here, or this '
+    'node''s although peers do not answer';
 
 CREATE FUNCTION converge.obstacles(tables regclass[], OUT "table" regclass, OUT refused boolean,
     OUT sqlstate text, OUT message text, OUT detail text, OUT hint text) RETURNS SETOF record
@@ -53,7 +61,7 @@ COMMENT ON TABLE converge.replicated_schemas IS
 
 CREATE FUNCTION converge.replicate_schema(schema name, exclude name[] DEFAULT NULL,
     future boolean DEFAULT NULL) RETURNS SETOF regclass
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_schema';
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_schema_checked';
 COMMENT ON FUNCTION converge.replicate_schema(name, name[], boolean) IS
     'replicate all permanent tables of a schema except those in "exclude"; "future" includes '
     'tables created later';

@@ -8,7 +8,8 @@
  * keys that they do not know.
  *
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
- *           fails unless the node that asks would be served.
+ *           fails unless the node that asks would be served.  With "candidate", also says whether
+ *           it has a group (candidacy.h).  Since 0.8.0.
  * describe  All that a newcomer needs to know: converge_internal.group_description.
  * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
  *           "describe" has "lists_commands".
@@ -42,6 +43,7 @@
 #include "access/xlog.h"
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
+#include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/members/undumped.h"
 #include "mb/pg_wchar.h"
@@ -477,17 +479,20 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
  * A member's name can be taken by the database that its entry in converge.peers leads to.  That is
  * a join that is tried again, or a node that has lost its disk.  A join that is tried again may
  * also be known here only by gossip, from the member that it has tried first.
+ *
+ * With converge.auto_join, an item in the server's list counts like one in ours.
  */
 static void
 admit(CvgDb *db, const char *name, const char *request)
 {
 	char	   *listed = cvg_peer_list_find(name);
 	char	   *location = cvg_json_get(request, "location");
-	char	   *conninfo = listed;
+	char	   *wished = cvg_wished_address(cvg_wish(), name);
+	char	   *conninfo = listed != NULL ? listed : wished;
 	CvgAcquaintance known = cvg_acquaintance(db, name);
 
 	if (known == CVG_NAME_FORGOTTEN ||
-		(known == CVG_NAME_OF_MEMBER && listed == NULL && !is_true(request, "joining")))
+		(known == CVG_NAME_OF_MEMBER && conninfo == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
 	if (enforced_range().first != 0 && !is_true(request, "knows_ranges") &&
 		!is_true(request, "witness"))
@@ -497,9 +502,9 @@ admit(CvgDb *db, const char *name, const char *request)
 				 errdetail("The group is limited to sequence offsets %s, "
 						   "which older releases ignore.",
 						   cvg_share_range_to_text(enforced_range()))));
-	if (listed == NULL && is_true(request, "inbound"))
+	if (conninfo == NULL && is_true(request, "inbound"))
 		report_inbound_unlisted(db, name);
-	if (listed == NULL)
+	if (conninfo == NULL)
 		conninfo = agreed_conninfo(db, name,
 								   location != NULL ? cvg_conninfo_location(location) : NULL);
 	check_leads_back(db, name, conninfo, request);
@@ -508,7 +513,7 @@ admit(CvgDb *db, const char *name, const char *request)
 
 	/* check again under the lock, since another node may be joining under the same name */
 	(void) cvg_db_settings_lock(true);
-	if (listed == NULL && cvg_peer_list_find(name) != NULL)
+	if (listed == NULL && wished == NULL && cvg_peer_list_find(name) != NULL)
 		report_name_taken(name, false, NULL);
 	if (listed == NULL)
 		cvg_peer_list_set(name, conninfo);
@@ -519,25 +524,27 @@ admit(CvgDb *db, const char *name, const char *request)
 /*
  * Add a member to converge.peers at the location that it has sent, if converge.accept_peers allows
  * that and the member has never been listed.  While this node is joining, only join_group() changes
- * the list.
+ * the list.  An address that the server lists for converge.auto_join is preferred.
  */
 static void
 learn_location(CvgDb *db, const char *name, const char *told)
 {
 	char	   *location = told != NULL ? cvg_conninfo_location(told) : NULL;
+	char	   *wished = cvg_wished_address(cvg_wish(), name);
 
-	if (location == NULL || cvg_own_state() == CVG_NODE_JOINING || cvg_roster_was_listed(name))
+	if ((location == NULL && wished == NULL) || cvg_own_state() == CVG_NODE_JOINING ||
+		cvg_roster_was_listed(name))
 		return;
 	if (cvg_peer_list_find(name) == NULL)
 	{
-		if (!cvg_peer_list_accepts(location, false) || !cvg_db_settings_lock(false) ||
-			list_length(cvg_peer_list()) >= CVG_MAX_PEERS)
+		if ((wished == NULL && !cvg_peer_list_accepts(location, false)) ||
+			!cvg_db_settings_lock(false) || list_length(cvg_peer_list()) >= CVG_MAX_PEERS)
 			return;
 		if (cvg_peer_list_find(name) == NULL)
-			cvg_peer_list_set(name, cvg_peer_list_conninfo(location));
+			cvg_peer_list_set(name, wished != NULL ? wished : cvg_peer_list_conninfo(location));
 		ereport(LOG,
 				(errmsg("pg_converge: node \"%s\" was added to converge.peers", name),
-				 errdetail("Its address is %s.", location)));
+				 wished == NULL ? errdetail("Its address is %s.", location) : 0));
 	}
 	cvg_roster_note_listed(name);
 }
@@ -707,6 +714,21 @@ answer_as_member(const char *action, const char *name, const char *request)
 	return news_for(db, request);
 }
 
+/* Carry out "identify", and return the answer. */
+static char *
+identify(const char *name, const char *request)
+{
+	char	   *answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
+	char	   *candidate = cvg_json_get(request, "candidate");
+
+	if (is_true(request, "as_member"))
+		cvg_check_admitted(cvg_db(), name);
+	if (candidate == NULL)
+		return answer;
+	cvg_candidate_hear(name, candidate);
+	return with_field(answer, "candidate", cvg_candidate_describe());
+}
+
 /* converge.membership(): carry out one request, and return the answer. */
 CVG_FUNCTION(membership)
 {
@@ -727,11 +749,7 @@ CVG_FUNCTION(membership)
 		(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
 								 GUC_ACTION_LOCAL, true, 0, false);
 	if (strcmp(action, "identify") == 0)
-	{
-		if (is_true(request, "as_member"))
-			cvg_check_admitted(cvg_db(), name);
-		answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
-	}
+		answer = identify(name, request);
 	else
 		answer = answer_as_member(action, name, request);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(answer)));

@@ -84,6 +84,20 @@
 	" FROM pg_class c JOIN (" SCHEMAS ") s ON s.oid = c.relnamespace" \
 	" WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition"
 
+/* The items of "exclude" that name none of those tables. */
+#define UNMATCHED_ITEMS \
+	"SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x" \
+	" EXCEPT SELECT unnest(excluded_by) FROM (" TABLES ") t"
+
+/*
+ * The schema and name of each table that "exclude" names.  An unmatched item is for a future one.
+ */
+#define EXCLUDED_NAMES \
+	"SELECT nspname, relname FROM (" TABLES ") t WHERE excluded_by IS NOT NULL" \
+	" UNION SELECT s.nspname, p[cardinality(p)] FROM (" UNMATCHED_ITEMS ") u (x)," \
+	"   LATERAL (SELECT CASE WHEN (" UNQUOTED ") IS NULL THEN ARRAY[x] ELSE parse_ident(x) END)" \
+	"     i (p), (" SCHEMAS ") s WHERE cardinality(p) = 1 OR p[1] = s.nspname"
+
 /* The relations that belong to extensions. */
 #define OF_EXTENSIONS \
 	"SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'"
@@ -187,7 +201,7 @@ check_lock_space(CvgNewNode *node, List *tables)
 
 /*
  * Add an obstacle for each item of "schemas" or "exclude" that names nothing, and warn of an item
- * that excludes several tables.
+ * that excludes several tables.  converge.auto_join may exclude tables that do not exist yet.
  */
 static void
 check_names(CvgNewNode *node, const char *args)
@@ -197,11 +211,14 @@ check_names(CvgNewNode *node, const char *args)
 							  " (SELECT FROM (" SCHEMAS ") s WHERE s.nspname = x)", args))
 		cvg_obstacle(node, "Schema \"%s\" does not exist or is a system schema.",
 					 row[0] != NULL ? row[0] : "");
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x"
-							  " EXCEPT SELECT unnest(excluded_by) FROM (" TABLES ") t", args))
-		cvg_obstacle(node, "Excluded table \"%s\" does not exist.",
-					 row[0] != NULL ? row[0] : "");
+	foreach_ptr(CvgTextColumn, row, cvg_json_rows(UNMATCHED_ITEMS, args))
+	{
+		if (row[0] != NULL && cvg_argument_is_true(args, "exclude_future"))
+			ereport(LOG, (errmsg("pg_converge: excluded table \"%s\" does not exist yet", row[0])));
+		else
+			cvg_obstacle(node, "Excluded table \"%s\" does not exist.",
+						 row[0] != NULL ? row[0] : "");
+	}
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT item, string_agg(DISTINCT t.oid::regclass::text, ', ')"
 							  " FROM (" TABLES ") t, unnest(excluded_by) item"
@@ -259,8 +276,9 @@ check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 {
 	/* unlisted: not in converge.roster, so manually configured or no node at all */
 	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_has_members())
-		cvg_obstacle(node, "This database is or was node \"%s\" of a group.",
-					 cvg_node_name);
+		cvg_obstacle(node, "This database is or was node \"%s\" of a group.%s", cvg_node_name,
+					 cvg_own_state() != CVG_NODE_UNLISTED ? "" :
+					 " If it was configured manually, call converge.form_group() instead.");
 	else if (cvg_node_name[0] != '\0' && strcmp(cvg_node_name, node->name) != 0)
 		cvg_obstacle(node,
 					 "This database already has the node name \"%s\". Use that name, or reset "
@@ -568,7 +586,7 @@ replicate_schemas(const char *args)
 {
 	List	   *rows = cvg_json_rows("SELECT nspname, coalesce(e.names, '{}') FROM (" SCHEMAS ") s"
 									 " LEFT JOIN (SELECT nspname, array_agg(relname) AS names"
-									 "   FROM (" TABLES ") t WHERE excluded_by IS NOT NULL"
+									 "   FROM (" EXCLUDED_NAMES ") t"
 									 "   GROUP BY 1) e USING (nspname) ORDER BY 1", args);
 	StringInfoData names;
 
@@ -604,10 +622,7 @@ take_name(void)
 	}
 }
 
-/*
- * Make the node one that others can join, and store the defaults of a group, such as keeping row
- * states outside their tables.  Returns the names of the schemas.
- */
+/* Make the node one that others can join.  Returns the names of the schemas. */
 static char *
 open_group(const char *args, bool all_schemas)
 {
@@ -616,12 +631,7 @@ open_group(const char *args, bool all_schemas)
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
 
 	/* last, because it locks the settings of all databases */
-	cvg_db_setting_store("converge.default_state", "outside");
-	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
-	if (cvg_find_option("converge.always_capture")->source == PGC_S_DEFAULT)
-		cvg_db_setting_store("converge.always_capture", "on");
-	cvg_new_node_configure(&founding.node);
-	cvg_own_state_write(founding.node.name, CVG_NODE_ACTIVE);
+	cvg_new_node_activate(&founding.node, all_schemas);
 	return schemas;
 }
 
@@ -692,6 +702,10 @@ cvg_create_group(const char *args)
 	if (!founding.in_parts)
 		cvg_lock_politely(cvg_want_locks(want_tables(NIL, tables), sequences,
 										 ShareRowExclusiveLock));
+	value = cvg_json_get(args, "id_share"); /* only converge.auto_join can ask for one */
+	if (value != NULL)
+		(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", atoi(value),
+							   id_shares);
 	replicate_tables(tables);
 	cvg_ids_found_group(id_shares, PART_SIZE, begin_sequences);
 	end_part();

@@ -301,6 +301,36 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	ereport(NOTICE, (errmsg("this node has sequence offset %d of %d", number, total)));
 }
 
+void
+cvg_take_or_begin_id_share(CvgDb *db, List *contacts, int total)
+{
+	List	   *reached = cvg_contacts_reach(db, contacts);
+	Survey		survey = read_answers(db, reached);
+	int			number = 1;
+
+	if (cvg_own_numbers().number != 0)
+		return;
+	if (reached == NIL)
+		report_no_answer(contacts);
+
+	/* numbers go by the order of the names, so that nodes can take theirs at the same time */
+	for (const CvgShareHolder *h = survey.holders; h < survey.holders + survey.n; h++)
+		number += h->precedes && !h->removed;
+	if (survey.total == 0 && survey.absent == NIL && number <= total &&
+		reserve_everywhere(db, reached, number, total))
+		(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", number, total);
+	else
+		cvg_take_id_share(db, contacts, 0);
+	if (cvg_own_numbers().number == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("could not determine a free sequence offset"),
+				 survey.absent != NIL ?
+				 errdetail("These nodes did not answer: %s.", absent_names(&survey)) : 0,
+				 errhint("All nodes must be up, and \"id_shares\" must be at least their "
+						 "number.")));
+}
+
 /* Reserve a sequence offset at the nodes in converge.peers.  The argument is not used. */
 static void
 take_share_from_peers(void *arg)

@@ -220,11 +220,15 @@ should_link(const CvgNewcomer *j, const char *name, const char *location)
 		 (strcmp(name, j->member) != 0 && cvg_contact_ask(&contact, cvg_gossip_request(j->db))));
 }
 
-/* Return the contacts to link to: the member, our own peers, and some of the member's peers. */
+/*
+ * Return the contacts to link to: the member, our own peers, and some of the member's peers.  For
+ * the last, an address that the server lists for converge.auto_join is preferred.
+ */
 static List *
 known_nodes(const CvgNewcomer *j)
 {
 	List	   *contacts = cvg_contacts_add(NIL, j->member, j->member_conninfo);
+	CvgWish    *wish = cvg_wish();
 
 	foreach_ptr(CvgContact, contact, cvg_contacts())
 		contacts = cvg_contacts_add(contacts, contact->name, contact->conninfo);
@@ -234,10 +238,14 @@ known_nodes(const CvgNewcomer *j)
 							  j->answer))
 	{
 		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
+		char	   *wished = cvg_wished_address(wish, row[0]);
 
-		if (strcmp(row[0], j->node.name) != 0 && cvg_node_name_problem(row[0]) == NULL &&
-			location != NULL && should_link(j, row[0], location) &&
-			list_length(contacts) < CVG_MAX_PEERS - 1)
+		if (strcmp(row[0], j->node.name) == 0 || list_length(contacts) >= CVG_MAX_PEERS - 1)
+			continue;
+		if (wished != NULL && location != NULL && cvg_conninfo_location(wished) != NULL)
+			contacts = cvg_contacts_add(contacts, row[0], wished);
+		else if (cvg_node_name_problem(row[0]) == NULL && location != NULL &&
+				 should_link(j, row[0], location))
 			contacts = cvg_contacts_add(contacts, row[0],
 										cvg_conninfo_combine(location, j->member_conninfo));
 	}

@@ -13,7 +13,7 @@
 
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
-#include "node/catalog/members.h"
+#include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
@@ -203,13 +203,13 @@ cvg_new_node_configure(const CvgNewNode *node)
 	cvg_db_settings_announce();
 }
 
-bool
-cvg_has_members(void)
+void
+cvg_new_node_activate(const CvgNewNode *node, bool all_schemas)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n;
-
-	(void) cvg_member_rows(&n);
-	cvg_trusted_end(&caller);
-	return n > 0;
+	cvg_db_setting_store("converge.default_state", "outside");
+	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
+	if (cvg_find_option("converge.always_capture")->source == PGC_S_DEFAULT)
+		cvg_db_setting_store("converge.always_capture", "on");
+	cvg_new_node_configure(node);
+	cvg_own_state_write(node->name, CVG_NODE_ACTIVE);
 }

@@ -6,7 +6,10 @@
  * - They pick up, without reconnecting, the settings of the database that create_group() and its
  *   like have stored (node/sql/db_settings.c).
  * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
- *   writes.  We refuse them here.
+ *   writes.  We refuse them here, and also those of a node that lacks its own past
+ *   (group/members/old_name.h).
+ * - An empty database that converge.auto_join has not yet made a member takes no tables.  Other
+ *   nodes rely on its answer that it has none, and the group's schema is to be loaded into it.
  * - The role as which peers log in may lock any table in ACCESS SHARE mode.  That is all that
  *   pg_dump needs for the schema, and it does not let the role read anything.  Views are locked
  *   along with the first table.
@@ -19,16 +22,23 @@
 #include "node/compat.h"
 
 #include "access/heapam.h"
+#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
+#include "catalog/namespace.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
+#include "commands/extension.h"
+#include "group/members/old_name.h"
+#include "group/setup/auto_join.h"
 #include "group/setup/setup.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/guc.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
 #include "replication/capture/capture.h"
@@ -46,19 +56,23 @@
 static void
 check_write(Oid relid)
 {
-	if (relid >= FirstNormalObjectId && get_rel_persistence(relid) != RELPERSISTENCE_TEMP &&
-		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true))
-		cvg_check_takes_writes(NULL);
+	if (relid < FirstNormalObjectId || get_rel_persistence(relid) == RELPERSISTENCE_TEMP ||
+		get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, true))
+		return;
+	cvg_check_takes_writes(NULL);
+	cvg_check_own_past(relid);
 }
 
 /*
- * Must this process not write, because the node is joining?  Background workers may, since ours
- * fill the tables.
+ * May this process be unable to write, because the node is joining or waits for its own past?
+ * Background workers can write, since ours fill the tables.
  */
 static bool
-refuses_all_writes(void)
+may_refuse_writes(void)
 {
-	return MyBackendType != B_BG_WORKER && cvg_own_state() == CVG_NODE_JOINING;
+	CvgNodeState state = MyBackendType != B_BG_WORKER ? cvg_own_state() : CVG_NODE_ACTIVE;
+
+	return state == CVG_NODE_JOINING || (state == CVG_NODE_UNLISTED && cvg_own_past_is_awaited());
 }
 
 /* Pick up new settings of the database, and refuse a write on a node that takes none. */
@@ -71,7 +85,7 @@ cvg_group_executor_start(CvgExecution *e)
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if (cvg_plan_writes(plan) &&
-		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
+		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && may_refuse_writes())
 	{
 		foreach_node(RangeTblEntry, rte, plan->rtable)
 		{
@@ -80,6 +94,72 @@ cvg_group_executor_start(CvgExecution *e)
 		}
 	}
 	cvg_executor_go_on(e);
+}
+
+/* Is a relation that is about to be created a temporary one? */
+static bool
+is_temporary(const RangeVar *name)
+{
+	return name->relpersistence == RELPERSISTENCE_TEMP ||
+		(name->schemaname != NULL && strcmp(name->schemaname, "pg_temp") == 0);
+}
+
+/* Does a statement create a table, or something else that a migration would begin with? */
+static bool
+creates_schema_object(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_CreateStmt:
+			return !is_temporary(((CreateStmt *) stmt)->relation);
+		case T_CreateTableAsStmt:
+			return !is_temporary(((CreateTableAsStmt *) stmt)->into->rel);
+		case T_CreateSeqStmt:
+			return !is_temporary(((CreateSeqStmt *) stmt)->sequence);
+		case T_ViewStmt:
+			return !is_temporary(((ViewStmt *) stmt)->view);
+		case T_CompositeTypeStmt:
+		case T_CreateDomainStmt:
+		case T_CreateEnumStmt:
+		case T_CreateFunctionStmt:
+		case T_CreateRangeStmt:
+			return true;
+		default:
+			return false;
+	}
+}
+
+/* Has this transaction created the extension?  Then no other node has had an answer from us. */
+static bool
+extension_is_new(void)
+{
+	HeapTuple	node = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(cvg_node_table()));
+
+	return HeapTupleIsValid(node) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data));
+}
+
+/*
+ * Raise an error if this database is to join a group by converge.auto_join, and has no schema of
+ * its own.
+ */
+static void
+check_takes_tables(const Node *stmt)
+{
+	CvgJoinStatus *status = cvg_extension_exists() && !extension_is_new() ?
+		cvg_auto_join_status() : NULL;
+
+	if (status == NULL ||
+		(cvg_has_user_tables() &&
+		 (cvg_own_state() != CVG_NODE_JOINING || cvg_schema_drop_script() == NULL)))
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot run %s before this database has joined its group",
+					GetCommandTagName(CreateCommandTag(unconstify(Node *, stmt)))),
+			 errdetail("It has converge.auto_join, whose state is: %s.", status->finding),
+			 errhint("Wait until converge.ready() is true, or see converge.check(). To create the "
+					 "group from a dump, load that before the server has its node name.")));
 }
 
 /* Is the current user a role of peers: one that may call converge.hello(), but is no superuser? */
@@ -199,8 +279,8 @@ restores_schema_alone(const CvgUtility *u)
 }
 
 /*
- * Pick up new settings, refuse COPY FROM on a joining node, let a peer's pg_dump lock tables, and
- * record the restore of a schema.
+ * Pick up new settings, refuse COPY FROM and new tables before a join has ended, let a peer's
+ * pg_dump lock tables, and record the restore of a schema.
  */
 void
 cvg_group_utility(CvgUtility *u)
@@ -212,8 +292,11 @@ cvg_group_utility(CvgUtility *u)
 
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
-	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && may_refuse_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
+	if (cvg_auto_join && MyBackendType != B_BG_WORKER && !creating_extension &&
+		creates_schema_object(stmt))
+		check_takes_tables(stmt);
 	for_peer = share_lock && is_peer_role();
 	if (for_peer || (share_lock && is_superuser_dump_for_join()))
 		lock_other_dumped_relations();

@@ -18,6 +18,7 @@
 
 #include "node/compat.h"
 
+#include "group/members/candidacy.h"
 #include "lib/stringinfo.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
@@ -34,6 +35,7 @@ typedef enum CvgGroupTask
 	CVG_TASK_CREATE,
 	CVG_TASK_JOIN,
 	CVG_TASK_LEAVE,
+	CVG_TASK_FORM,
 	CVG_TASK_ID_SHARE			/* for join() */
 } CvgGroupTask;
 
@@ -47,6 +49,12 @@ extern void cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task);
 
 /* The entry point of the worker.  The argument is the OID of the database. */
 extern PGDLLEXPORT void cvg_group_main(Datum arg);
+
+/*
+ * Keep other workers from running a task in this database until this process exits, or raise an
+ * error if one does.  Call outside a transaction.
+ */
+extern void cvg_exclude_other_tasks(void);
 
 /* ---- steps.c ---- */
 
@@ -69,6 +77,9 @@ extern void cvg_create_group(const char *args);
 
 /* Carry out converge.join_group(). */
 extern void cvg_join_group(const char *args);
+
+/* Carry out converge.form_group(). */
+extern void cvg_form_group(const char *args);
 
 /* Carry out converge.leave_group(). */
 extern void cvg_leave_group(const char *args);
@@ -115,11 +126,15 @@ extern void cvg_new_node_set(const char *name, const char *value);
  */
 extern void cvg_new_node_configure(const CvgNewNode *node);
 
+/*
+ * Store the defaults of a group, such as keeping row states outside their tables, and then do
+ * cvg_new_node_configure() and record the node as active.  This locks the settings of all
+ * databases.
+ */
+extern void cvg_new_node_activate(const CvgNewNode *node, bool all_schemas);
+
 /* Store the settings that ddl => true stands for. */
 extern void cvg_new_node_replicate_ddl(void);
-
-/* Does this database know other nodes? */
-extern bool cvg_has_members(void);
 
 /*
  * Return what is wrong with a connection string, as the end of a sentence such as "is empty.", or
@@ -235,6 +250,12 @@ extern List *cvg_check_may_leave(CvgDb *db, List *contacts);
  * has one or the group uses none.  wanted is a number that the user has chosen, or 0.
  */
 extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
+
+/*
+ * Do the same for a manually configured node, whose peers may have no offsets either.  Then it
+ * begins a set of "total" offsets.
+ */
+extern void cvg_take_or_begin_id_share(CvgDb *db, List *contacts, int total);
 
 /* ---- physical_copy.c ---- */
 

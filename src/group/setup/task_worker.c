@@ -25,9 +25,8 @@
 #include "storage/shm_mq.h"
 #include "utils/memutils.h"
 
-/* Take the advisory lock until this process exits.  Raises an error if another worker has it. */
-static void
-exclude_other_workers(void)
+void
+cvg_exclude_other_tasks(void)
 {
 	cvg_step_begin();
 	if (LockAcquire(&(LOCKTAG) {.locktag_field1 = MyDatabaseId,
@@ -49,11 +48,12 @@ run_task(const CvgTaskOrder *order)
 		[CVG_TASK_CREATE] = cvg_create_group,
 		[CVG_TASK_JOIN] = cvg_join_group,
 		[CVG_TASK_LEAVE] = cvg_leave_group,
+		[CVG_TASK_FORM] = cvg_form_group,
 		[CVG_TASK_ID_SHARE] = cvg_join_id_share
 	};
 
 	Assert(!IsTransactionOrTransactionBlock());
-	exclude_other_workers();
+	cvg_exclude_other_tasks();
 	tasks[order->task] (order->args);
 	pq_putemptymessage(CVG_TASK_DONE);
 }

@@ -40,6 +40,7 @@
 #include "core/log/incarnation.h"
 #include "core/log/progress.h"
 #include "group/majority/vote.h"
+#include "group/members/old_name.h"
 #include "group/worker/workers.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
@@ -606,6 +607,7 @@ static Task tasks[] = {
 	{"remove row states of former tables", drop_row_states, 5000},
 	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
 	{"release unused leases", cvg_own_leases_tend, 5000},
+	{"let this node write again", cvg_own_past_tend, 5000},
 	{NULL},						/* see cvg_janitor_add() */
 };
 

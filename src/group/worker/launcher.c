@@ -26,6 +26,7 @@
 #include "catalog/pg_database.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
+#include "group/worker/workers.h"
 #include "init.h"
 #include "node/backend/worker_xact.h"
 #include "node/peer/part_store.h"
@@ -69,6 +70,7 @@ typedef struct Launcher
 	TimestampTz complain_at;
 	TimestampTz wake_at;		/* when the next round is due */
 	int			starting;
+	const char *wished;			/* the database of converge.auto_join, or "" */
 	MemoryContext round;		/* reset after each round */
 } Launcher;
 
@@ -276,7 +278,11 @@ launcher_round(Launcher *l, bool reloaded)
 	HASH_SEQ_STATUS seq;
 	Watched    *w;
 	bool		probe;
+	Oid			wished = InvalidOid;
+	TimestampTz attempt_at;
 
+	if (reloaded || l->wished == NULL)
+		l->wished = cvg_auto_join_configure();
 	l->wake_at = TimestampTzPlusMilliseconds(now, ROUND_MS);
 	l->starting = 0;
 	list_databases(l);
@@ -289,11 +295,15 @@ launcher_round(Launcher *l, bool reloaded)
 			w->probe_due = true;
 			w->retry_at = 0;
 		}
+		if (w->seen && strcmp(w->name, l->wished) == 0)
+			wished = w->dboid;
 		if (w->seen)
 			tend_database(l, w, now);
 		else
 			forget_database(l, w);
 	}
+	attempt_at = cvg_auto_join_tend(wished, probe, now);
+	l->wake_at = Min(l->wake_at, attempt_at);
 }
 
 /* Sleep until there is something to do. */

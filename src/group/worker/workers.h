@@ -64,4 +64,17 @@ extern void cvg_dialer_tend(CvgDb *db, int peer);
 /* Tell all senders for the peer in this slot to stop, without waiting for them. */
 extern void cvg_dialer_stop(int peer);
 
+/*
+ * For the launcher, at its start and after a reload: publish what converge.auto_join asks for.
+ * Returns the name of the database that it concerns, or "".  The result changes at the next call.
+ */
+extern const char *cvg_auto_join_configure(void);
+
+/*
+ * For the launcher: start the worker of converge.auto_join in that database, if an attempt is due.
+ * dboid is InvalidOid if it does not exist.  "probe" says that the extension or the settings of a
+ * database may have changed.  Returns when to call again at the latest.
+ */
+extern TimestampTz cvg_auto_join_tend(Oid dboid, bool probe, TimestampTz now);
+
 #endif							/* CVG_WORKERS_H */

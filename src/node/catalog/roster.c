@@ -13,10 +13,12 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
+#include "node/shmem/auto_join_state.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -62,6 +64,9 @@ has_text(const CvgRows *rows, AttrNumber attnum, const char *text)
 	return cvg_slice_eq(cvg_rows_get_text(rows, attnum), cvg_slice_cstring(text));
 }
 
+/* Has the latest read_own_state() found the state "behind", which counts as unlisted? */
+static bool awaits_own_past = false;
+
 /* Read the state of this node from the table, bypassing the cache. */
 static CvgNodeState
 read_own_state(void)
@@ -69,12 +74,15 @@ read_own_state(void)
 	CvgNodeState state = CVG_NODE_UNLISTED;
 	CvgRows		rows;
 
+	awaits_own_past = false;
 	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
 	while (cvg_rows_next(&rows))
 	{
 		if (!has_text(&rows, ROSTER_NODE_NAME, cvg_node_name))
 			continue;
-		if (has_text(&rows, ROSTER_STATE, "left"))
+		if (has_text(&rows, ROSTER_STATE, "behind"))
+			awaits_own_past = true;
+		else if (has_text(&rows, ROSTER_STATE, "left"))
 			state = CVG_NODE_LEFT;
 		else if (has_text(&rows, ROSTER_STATE, "joining"))
 			state = CVG_NODE_JOINING;
@@ -131,6 +139,26 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 }
 
 bool
+cvg_own_past_is_awaited(void)
+{
+	return cvg_own_state() == CVG_NODE_UNLISTED && awaits_own_past && cvg_node_name[0] != '\0' &&
+		cvg_extension_exists();
+}
+
+void
+cvg_own_past_await(bool awaited)
+{
+	if (cvg_own_past_is_awaited() == awaited || cvg_own_state_lock() != CVG_NODE_UNLISTED)
+		return;
+	(void) cvg_trusted_sql(awaited ?
+						   "INSERT INTO converge.roster (node_name, state) VALUES ($1, 'behind')"
+						   " ON CONFLICT DO NOTHING" :
+						   "DELETE FROM converge.roster WHERE node_name = $1", "s", cvg_node_name);
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_ROSTER));
+	CommandCounterIncrement();
+}
+
+bool
 cvg_group_is_unfinished(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
@@ -164,6 +192,9 @@ cvg_check_takes_writes(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot write on node \"%s\" before it has joined its group",
 						cvg_node_name),
+				 cvg_wish() != NULL ?
+				 errhint("Wait until converge.ready() is true. converge.check() shows the "
+						 "progress.") :
 				 errhint("Wait for converge.join_group() to finish, "
 						 "or call it again if it has failed.")));
 	if (state == CVG_NODE_WITNESS)

@@ -51,6 +51,15 @@ extern CvgNodeState cvg_own_state_lock(void);
 /* Record the state of this node, which has or is about to get this name. */
 extern void cvg_own_state_write(const char *name, CvgNodeState state);
 
+/*
+ * Is this manually configured node to refuse writes until it has all that was written under its
+ * name (group/members/old_name.h)?  It is cached.
+ */
+extern bool cvg_own_past_is_awaited(void);
+
+/* Record that it is, or no longer is.  Does nothing on a node of a group. */
+extern void cvg_own_past_await(bool awaited);
+
 /* Is this node neither joining nor leaving, has not left, and is no witness? */
 extern bool cvg_takes_writes(CvgDb *db);
 

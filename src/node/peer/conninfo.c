@@ -41,7 +41,7 @@ cvg_conninfo_inbound_role(const char *conninfo, char *role)
 			continue;
 		if (strcmp(opt->keyword, "user") == 0 && strlen(opt->val) < NAMEDATALEN)
 			strlcpy(role, opt->val, NAMEDATALEN);
-		else
+		else if (strcmp(opt->keyword, "dbname") != 0)
 			others = true;
 	}
 	PQconninfoFree(options);
@@ -95,6 +95,17 @@ cvg_conninfo_user(const char *conninfo)
 	if (user != NULL || cvg_conninfo_option(conninfo, "service") != NULL)
 		return user;
 	return take_option(PQconndefaults(), "user");
+}
+
+char *
+cvg_conninfo_database(const char *conninfo)
+{
+	const char *inbound = after_inbound(conninfo);
+	char	   *database = cvg_conninfo_option(inbound != NULL ? inbound : conninfo, "dbname");
+
+	if (database != NULL || inbound != NULL || cvg_conninfo_option(conninfo, "service") != NULL)
+		return database;
+	return cvg_conninfo_option(conninfo, "user");
 }
 
 /* Append keyword=value to a connection string, with quotes if necessary. */

@@ -8,7 +8,7 @@
  * never comes from another node.
  *
  * An inbound peer, which connects to us and cannot be connected to, has "inbound user=ROLE" in
- * place of a connection string.
+ * place of a connection string.  For converge.auto_join, that may have a dbname too.
  *
  * All results are palloc'ed in the current memory context.
  *
@@ -48,6 +48,11 @@ extern char *cvg_conninfo_option(const char *conninfo, const char *keyword);
  * left to a connection service file.
  */
 extern char *cvg_conninfo_user(const char *conninfo);
+
+/*
+ * Return the database that a string names, which may be libpq's default; NULL if that is unknown.
+ */
+extern char *cvg_conninfo_database(const char *conninfo);
 
 /*
  * Return the location part of a string.  Returns NULL if the string is invalid, has no location, or

@@ -232,10 +232,13 @@ like(
 	qr/NOTICE:  could not ask peer "a" about earlier names/,
 	'a notice names a peer that could not be asked');
 $b->sql('CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)');
-like(
-	($b->try("SELECT converge.replicate('later')"))[2],
-	qr/NOTICE:  could not ask peer "a" whether it already has these rows/,
-	'a peer that is down does not stand in the way');
+$b->fails_ok(
+	"SELECT converge.replicate('later')",
+	'55000',
+	qr/could not ask peer "a" whether it already has rows/,
+	'a peer that is down may have rows');
+$b->runs_ok("SELECT converge.replicate_from('later', 'b')",
+	'it does not stand in the way of rows that are said to be the first');
 $a->start;
 $b->sql("SELECT converge.replicate('reused'), converge.replicate('coded')");
 is($b->sql(q{SELECT key FROM converge.tables WHERE "table" = 'coded'::regclass}),

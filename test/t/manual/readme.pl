@@ -1,8 +1,8 @@
-# The SQL of the README works as it is typed: on one server without preload, and between two.  Then
-# the two nodes are turned into a group, as docs/operations/manual_configuration.md says.
+# The SQL of the README works as it is typed: on one server without preload, and between two.
 use strict;
 use warnings;
 use Manual;
+use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $servers = Manual->new(qw(paris london));
@@ -27,72 +27,50 @@ $servers->type('paris', 'postgres', 'DROP DATABASE laptop');
 
 # --- two servers ----------------------------------------------------------------------------------
 my ($conf, $sql) = Manual::blocks('README.md', 'Two servers');
+my ($consent) = slurp_file("$ENV{TESTDIR}/README.md") =~ /If you migrate as `postgres`.*?`(.*?)`/;
+my ($extension, $ready, @lines) = split /^/m, $sql;
+my ($migration, $in_paris, $in_london, $result, $check) = splice @lines, -5;
+my $all_is_well = qr/^OK +sync: [^\n]*$/;
+
+# Types the example as the owner of the database, or else as the superuser.
+sub type_example
+{
+	my ($who, $owner) = @_;
+	my $role = $owner ? "SET ROLE $owner; " : '';
+	$_->sql($extension) for $paris, $london;
+	$_->wait_for($ready) for $paris, $london;
+	$paris->sql($role . $_) for @lines;
+	$london->wait_for('SELECT hits FROM page', '0');
+	$london->sql($role . $migration);
+	$paris->wait_for($result, '1|0|');
+	$paris->pause('london');
+	$london->pause('paris');
+	$paris->sql($role . $in_paris);
+	$london->sql($role . $in_london);
+	$paris->resume('london');
+	$london->resume('paris');
+
+	for my $node ($paris, $london)
+	{
+		ok($node->wait_for($result, $result =~ s/.*soon (.*) on both\n/$1/r =~ s/ //gr),
+			"$who gets the row that the README shows in " . $node->name);
+		ok($node->wait_for($check, $all_is_well), "$who gets no finding in " . $node->name);
+	}
+	return;
+}
+
 for my $name (sort keys %node)
 {
-	$servers->type($name, 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop');
+	$servers->type($name, 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
 	restart_with($node{$name},
 		"max_worker_processes = 8\n" . $servers->fill_in($conf =~ s/= 'paris' /= '$name' /r));
 }
-my @lines = split /^/m, $sql;
-my ($in_paris, $in_london, $sum, $check) = splice @lines, -4;
-for my $line (@lines)
-{
-	$_->sql($line) for $line =~ /on both/ ? ($paris, $london) : $paris;
-}
-$london->wait_for($sum, '0');
-$paris->pause('london');
-$london->pause('paris');
-$paris->sql($in_paris);
-$london->sql($in_london);
-$paris->resume('london');
-$london->resume('paris');
-my $all_is_well = qr/^OK +sync: [^\n]*$/;
+type_example('the owner', 'shop');
 
-for my $node ($paris, $london)
-{
-	ok($node->wait_for($sum, '3'), 'the counter adds up in ' . $node->name);
-	ok($node->wait_for($check, $all_is_well), 'check() finds nothing in ' . $node->name);
-}
-
-# --- the two become a group -----------------------------------------------------------------------
-my ($on_each, $on_one) =
-  Manual::blocks('docs/operations/manual_configuration.md', 'Turning the nodes into a group');
-my $applied = 'SELECT n_tup_ins, n_tup_del FROM pg_stat_user_tables WHERE relname = \'page\'';
-$paris->sql('INSERT INTO page SELECT i, 0 FROM generate_series(2, 500) i');
-$london->wait_for($applied, '500|0');
-my $received = $london->counted('rows');
-$servers->type('paris', 'shop', $on_each);
-$servers->type('london', 'shop', $on_each =~ s/paris/london/gr =~ s/\(1, 16\)/(2, 16)/r);
-$servers->type('paris', 'shop', $on_one);
-ok($london->wait_for('SHOW converge.group_id', $paris->sql('SHOW converge.group_id')),
-	'the other node adopts the group id');
-is($london->sql('SELECT * FROM page WHERE id = 1'), '1|3', 'the column _converge is gone');
-cmp_ok($london->counted('rows') - $received, '<', 100, 'the rows are not sent again');
-
-$servers->add('oslo');
-$servers->type('oslo', 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
-$servers->type('oslo', 'shop', <<'SQL');
-CREATE EXTENSION pg_converge;
-SELECT converge.join_group('oslo', 'host=oslo.example dbname=shop user=replicator',
-	'host=london.example dbname=shop user=replicator', ddl => true);
-SQL
-my $oslo = $node{oslo} = $servers->node('oslo');
-$paris->sql('SET ROLE shop; CREATE TABLE visit (id serial PRIMARY KEY)');
-for my $name (sort keys %node)
-{
-	$node{$name}->wait_for("SELECT to_regclass('visit') IS NOT NULL");
-	$node{$name}->sql(
-		"SET ROLE shop; ALTER TABLE page ADD in_$name int;
-		INSERT INTO visit DEFAULT VALUES; UPDATE page SET hits = hits + 1 WHERE id = 1");
-}
-my $result = 'SELECT (SELECT count(*) FROM visit), hits, in_london, in_oslo, in_paris FROM page
-	WHERE id = 1';
-for my $name (sort keys %node)
-{
-	ok($node{$name}->wait_for($result, '3|6|||'), "$name has the writes and migrations of all");
-	ok($node{$name}->wait_for($check, $all_is_well), "check() finds nothing in $name of the group");
-}
-$oslo->sql('SELECT converge.leave_group()');
-ok($paris->wait_for('SELECT count(*) FROM converge.nodes', '2'), 'a node leaves the group');
+# --- the line for those who migrate as a superuser ------------------------------------------------
+$servers->type($_, 'postgres', 'DROP DATABASE shop WITH (FORCE); CREATE DATABASE shop')
+  for sort keys %node;
+restart_with($_, $consent) for $paris, $london;
+type_example('a superuser');
 
 done_testing();

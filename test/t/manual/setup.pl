@@ -90,4 +90,20 @@ ok( $paris->wait_for(
 		'paris|0'),
 	'a lost node is forgotten, with its address');
 
+# --- the same by settings -------------------------------------------------------------------------
+my ($settings) = block('Three settings');
+$servers->type($_, 'postgres', 'DROP DATABASE shop WITH (FORCE); CREATE DATABASE shop OWNER shop')
+  for qw(paris london);
+$paris->sql(
+	"SET ROLE shop; CREATE TABLE cart (id serial PRIMARY KEY); INSERT INTO cart VALUES (7)");
+for my $node ($paris, $london)
+{
+	$node->server->append_conf('postgresql.conf',
+		$servers->fill_in($settings =~ s/'paris'/'${\ $node->name }'/r));
+	$node->server->reload;
+	$node->sql('CREATE EXTENSION pg_converge');
+}
+$london->wait_for('SELECT converge.ready()');
+is($london->sql('SELECT * FROM cart'), '7', 'three settings make a group, with passwords and TLS');
+
 done_testing();

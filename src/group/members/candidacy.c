@@ -1,0 +1,162 @@
+/*-------------------------------------------------------------------------
+ *
+ * candidacy.c
+ *	  What this database answers when a node with converge.auto_join asks whether it has a group.
+ *
+ * See candidacy.h for the format, and for what each exported function does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/members/candidacy.h"
+#include "node/catalog/members.h"
+#include "node/catalog/roster.h"
+#include "node/guc.h"
+#include "node/peer/conninfo.h"
+#include "node/peer/join_options.h"
+#include "node/sql/db_settings.h"
+#include "node/sql/sql.h"
+#include "storage/log/identity.h"
+#include "utils/inval.h"
+
+/* The states as they are sent. */
+static const char *const state_names[] = {
+	[CVG_CANDIDACY_SILENT] = "silent",
+	[CVG_CANDIDACY_APART] = "apart",
+	[CVG_CANDIDACY_FREE] = "free",
+	[CVG_CANDIDACY_FOUNDING] = "founding",
+	[CVG_CANDIDACY_JOINING] = "joining",
+	[CVG_CANDIDACY_MEMBER] = "member"
+};
+
+bool
+cvg_has_members(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+
+	(void) cvg_member_rows(&n);
+	cvg_trusted_end(&caller);
+	return n > 0;
+}
+
+CvgCandidacy
+cvg_own_candidacy(const CvgWish *wish)
+{
+	CvgNodeState state = cvg_own_state();
+
+	if (state == CVG_NODE_JOINING)
+		return CVG_CANDIDACY_JOINING;
+	if (state == CVG_NODE_ACTIVE || state == CVG_NODE_WITNESS)
+		return CVG_CANDIDACY_MEMBER;
+	if (state == CVG_NODE_LEFT)
+		return CVG_CANDIDACY_APART;
+
+	/* before 0.8.0, nodes were turned into a group by giving them its settings one by one */
+	if (cvg_has_own_name() && cvg_has_members())
+		return cvg_group_id[0] != '\0' && cvg_db_setting("converge.accept_peers") != NULL ?
+			CVG_CANDIDACY_MEMBER : CVG_CANDIDACY_APART;
+	return wish != NULL ? CVG_CANDIDACY_FREE : CVG_CANDIDACY_APART;
+}
+
+bool
+cvg_has_user_tables(void)
+{
+	return cvg_trusted_sql("SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+						   " WHERE c.relkind IN ('r', 'p') AND c.oid >= 16384"
+						   "   AND n.nspname !~ '^(pg_|converge$|information_schema$)'"
+						   "   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.objid = c.oid"
+						   "     AND d.classid = 'pg_class'::regclass AND d.deptype = 'e')"
+						   " LIMIT 1", "") > 0;
+}
+
+/* Return a JSON object with the name, state, has_tables and witness of a node, and one more key. */
+static char *
+node_object(const CvgCandidate *node, const char *key, const char *json)
+{
+	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'state', $2, 'has_tables', $3,"
+							" 'witness', $4, $5, $6::jsonb)", "ssbbss", node->name,
+							state_names[node->state], node->has_tables, node->witness, key, json);
+}
+
+/* Return the items of a wish, which may be NULL, as the JSON array "peers". */
+static char *
+peers_array(const CvgWish *wish)
+{
+	StringInfoData items;
+	char		role[NAMEDATALEN];
+
+	initStringInfo(&items);
+	for (int i = 0; wish != NULL && i < wish->npeers; i++)
+	{
+		const CvgPeerSpec *peer = &wish->peers[i];
+		CvgCandidate node = {peer->name};
+
+		appendStringInfoString(&items, i > 0 ? "," : "");
+		cvg_inbound_candidate_get(&node);
+		appendStringInfoString(&items, cvg_conninfo_inbound_role(peer->conninfo, role) ?
+							   node_object(&node, "inbound", "true") :
+							   cvg_trusted_text("SELECT jsonb_build_object('name', $1,"
+												" 'location', $2)", "ss", peer->name,
+												cvg_conninfo_location(peer->conninfo)));
+	}
+	return psprintf("[%s]", items.data);
+}
+
+char *
+cvg_candidate_describe(void)
+{
+	/* first, because the intent ends only after the commit that it has announced */
+	CvgCandidacy intent = cvg_intent();
+	CvgCandidate self = {0};
+	CvgWish    *wish;
+
+	AcceptInvalidationMessages();
+	cvg_db_settings_follow();
+	wish = cvg_wish();
+	self.state = cvg_own_candidacy(wish);
+	self.name = pstrdup(self.state == CVG_CANDIDACY_FREE ? wish->name : cvg_node_name);
+	self.witness = cvg_own_state() == CVG_NODE_WITNESS;
+	if (self.state == CVG_CANDIDACY_FREE)
+	{
+		self.state = intent;
+		self.witness = cvg_join_options().witness;
+		self.has_tables = cvg_has_user_tables();
+	}
+	return node_object(&self, "peers",
+					   peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));
+}
+
+void
+cvg_candidate_read(const char *json, CvgCandidate *node)
+{
+	char	  **row = linitial(cvg_trusted_rows("SELECT j ->> 'state', j -> 'has_tables' = 'true',"
+												" j -> 'witness' = 'true'"
+												" FROM (SELECT $1::jsonb) s (j)", "s", json));
+
+	node->state = CVG_CANDIDACY_SILENT;
+	for (int i = 0; i < lengthof(state_names) && row[0] != NULL; i++)
+	{
+		if (strcmp(row[0], state_names[i]) == 0)
+			node->state = i;
+	}
+	node->has_tables = row[1] != NULL && row[1][0] == 't';
+	node->witness = row[2] != NULL && row[2][0] == 't';
+}
+
+void
+cvg_candidate_hear(const char *name, const char *json)
+{
+	CvgWish    *wish = cvg_wish();
+	char	   *address = cvg_wished_address(wish, name);
+	CvgCandidate node = {name};
+	char		role[NAMEDATALEN];
+
+	if (address == NULL || !cvg_conninfo_inbound_role(address, role) ||
+		strcmp(role, GetUserNameFromId(GetUserId(), false)) != 0 ||
+		cvg_own_candidacy(wish) != CVG_CANDIDACY_FREE)
+		return;
+	cvg_candidate_read(json, &node);
+	cvg_inbound_candidate_note(&node);
+}

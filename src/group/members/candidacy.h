@@ -1,0 +1,44 @@
+/*-------------------------------------------------------------------------
+ *
+ * candidacy.h
+ *	  What this database answers when a node with converge.auto_join asks whether it has a group.
+ *
+ * core/members/founding.h has the rules and the terms.  The question is the request "identify" of
+ * converge.membership() with the key "candidate".  That key, in the request and in the answer, is a
+ * JSON object in which a node describes itself: "name", "state", "has_tables", "witness" and
+ * "peers".  The last is an array with the "name" of each node in its list, and either its
+ * "location", or "inbound" with what that node has reported.
+ *
+ * All functions need a transaction, and allocate in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_GROUP_CANDIDACY_H
+#define CVG_GROUP_CANDIDACY_H
+
+#include "node/compat.h"
+
+#include "node/shmem/auto_join_state.h"
+
+/* Does this database know other nodes? */
+extern bool cvg_has_members(void);
+
+/*
+ * Return the state of this database by what is committed, so without cvg_intent().  A manually
+ * configured node that has met others is apart, even with a wish.
+ */
+extern CvgCandidacy cvg_own_candidacy(const CvgWish *wish);
+
+/* Does this database have a table of an application? */
+extern bool cvg_has_user_tables(void);
+
+/* Return the JSON object that describes this database. */
+extern char *cvg_candidate_describe(void);
+
+/* Fill in the state, has_tables and witness of a node from such an object. */
+extern void cvg_candidate_read(const char *json, CvgCandidate *node);
+
+/* Record how the calling node describes itself, if the wish lists it as inbound with this role. */
+extern void cvg_candidate_hear(const char *name, const char *json);
+
+#endif							/* CVG_GROUP_CANDIDACY_H */

@@ -1,0 +1,301 @@
+/*-------------------------------------------------------------------------
+ *
+ * survey.c
+ *	  Asking the nodes that converge.auto_join concerns whether they have a group.
+ *
+ * core/members/founding.h decides what follows from the answers, and group/members/candidacy.h has
+ * their format.  This file also puts the decision into words.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "common/hashfn.h"
+#include "group/members/candidacy.h"
+#include "group/members/membership_calls.h"
+#include "group/setup/survey.h"
+#include "node/guc.h"
+#include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
+
+/* One call of another node. */
+typedef struct Question
+{
+	const char *name;
+	const char *address;
+	const char *request;
+	char	   *answer;
+	char	   *database;		/* cvg_database_identity() there */
+	bool		has_group_id;
+} Question;
+
+/* Return the index of the node with this name, which is added if it is new. */
+static int
+node_index(CvgSurvey *s, const char *name)
+{
+	for (int i = 0; i < s->n; i++)
+	{
+		if (strcmp(s->nodes[i].name, name) == 0)
+			return i;
+	}
+	if (s->n == CVG_MAX_CANDIDATES)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("the servers list more than %d nodes in converge.peers",
+						CVG_MAX_CANDIDATES)));
+	s->nodes[s->n].name = name;
+	return s->n++;
+}
+
+/* Enter the node with this name into the list of another, and return its index. */
+static int
+add_listed(CvgSurvey *s, int lister, const char *name)
+{
+	CvgCandidate *node = &s->nodes[lister];
+	int			i = node_index(s, name);
+
+	Assert(node->nlisted < CVG_MAX_PEERS);
+	node->listed[node->nlisted++] = i;
+	return i;
+}
+
+/*
+ * Take the list from the answer of node i.  A node that only others list is asked with our login
+ * for the first of them, if converge.accept_peers allows that.  A witness or inbound node founds
+ * nothing, so it asks only those that it lists itself.
+ */
+static void
+follow_list(CvgSurvey *s, int i, const char *answer)
+{
+	if (s->nodes[0].witness || s->nodes[0].inbound)
+	{
+		(void) add_listed(s, i, s->nodes[i].name);
+		(void) add_listed(s, i, s->nodes[0].name);
+		return;
+	}
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT p ->> 'name', p ->> 'location', p -> 'inbound', p"
+							  " FROM jsonb_array_elements($1::jsonb -> 'peers') p"
+							  " WHERE p ->> 'name' IS NOT NULL LIMIT " CppAsString2(CVG_MAX_PEERS),
+							  answer))
+	{
+		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
+		int			k;
+
+		if (cvg_node_name_problem(row[0]) != NULL)
+			cvg_report_bad_answer(s->nodes[i].name, NULL);
+		k = add_listed(s, i, row[0]);
+		if (k == 0 || s->addresses[k] != NULL || s->nodes[k].state != CVG_CANDIDACY_SILENT)
+			continue;
+		if (row[2] != NULL)
+		{
+			s->nodes[k].inbound = true;
+			cvg_candidate_read(row[3], &s->nodes[k]);
+		}
+		else if (!s->nodes[k].inbound && location != NULL && cvg_peer_list_accepts(location, true))
+			s->addresses[k] = cvg_conninfo_combine(location, s->addresses[i]);
+	}
+}
+
+/* Send the request of the Question "arg" over a connection. */
+static void
+put_question(CvgConn *conn, void *arg)
+{
+	Question   *q = arg;
+	char	   *answer = cvg_membership_call(conn, q->name, q->request);
+
+	q->has_group_id = cvg_conn_group_id(conn)[0] != '\0';
+	q->database = cvg_json_get(answer, "database");
+	q->answer = cvg_json_get(answer, "candidate");
+}
+
+/* Connect for the Question "arg", and put it. */
+static void
+connect_and_ask(void *arg)
+{
+	Question   *q = arg;
+
+	cvg_conn_use(q->name, q->address, "pg_converge auto_join", put_question, q);
+}
+
+/* Ask node i, and store its answer or why there is none. */
+static void
+ask_node(CvgSurvey *s, int i, const char *request)
+{
+	CvgCandidate *node = &s->nodes[i];
+	Question	q = {node->name, s->addresses[i], request};
+	ErrorData  *error = cvg_attempt(connect_and_ask, &q);
+	char	   *name = q.answer != NULL ? cvg_json_get(q.answer, "name") : NULL;
+
+	if (error != NULL && error->sqlerrcode == ERRCODE_INSUFFICIENT_PRIVILEGE)
+		s->problems[i] = "Its database does not have converge.auto_join, "
+			"or expects another role than that of this address.";
+	else if (error != NULL)
+		s->problems[i] = psprintf("The error was: %s%s%s", error->message,
+								  error->detail != NULL ? ": " : ".",
+								  error->detail != NULL ? error->detail : "");
+	else if (name != NULL && name[0] != '\0' && strcmp(name, node->name) != 0)
+		s->problems[i] = psprintf("Its address leads to node \"%s\".", name);
+	else if (q.answer == NULL)	/* a release before 0.8.0 */
+		node->state = q.has_group_id ? CVG_CANDIDACY_MEMBER : CVG_CANDIDACY_APART;
+	else
+		cvg_candidate_read(q.answer, node);
+	if (q.database != NULL)
+		node->life = hash_bytes_extended((unsigned char *) q.database, (int) strlen(q.database), 0);
+	if (node->state == CVG_CANDIDACY_APART)
+		s->problems[i] = "Its database does not have converge.auto_join, or has left its group.";
+	else if (node->state != CVG_CANDIDACY_SILENT && node->state != CVG_CANDIDACY_MEMBER)
+		follow_list(s, i, q.answer);
+}
+
+/* Begin a survey with this node, as it describes itself in "self", and the items of the wish. */
+static CvgSurvey *
+begin_survey(const CvgWish *wish, const char *self, const char *first)
+{
+	CvgSurvey  *s = palloc0_object(CvgSurvey);
+	char		role[NAMEDATALEN];
+
+	(void) node_index(s, wish->name);
+	if (first != NULL && cvg_wished_address(wish, first) != NULL)
+		(void) node_index(s, first);
+	for (const CvgPeerSpec *peer = wish->peers; peer < wish->peers + wish->npeers; peer++)
+	{
+		int			i = add_listed(s, 0, peer->name);
+
+		s->nodes[i].inbound = cvg_conninfo_inbound_role(peer->conninfo, role);
+		if (s->nodes[i].inbound)
+			cvg_inbound_candidate_get(&s->nodes[i]);
+		else
+			s->addresses[i] = peer->conninfo;
+	}
+	cvg_candidate_read(self, &s->nodes[0]);
+	return s;
+}
+
+CvgSurvey *
+cvg_survey(const CvgWish *wish, const char *first)
+{
+	char	   *self = cvg_candidate_describe();
+	char	   *request = cvg_membership_request("identify", wish->name,
+												 psprintf("{\"candidate\": %s}", self));
+	CvgSurvey  *s = begin_survey(wish, self, first);
+	CvgNodeSet	asked = CVG_NODE_BIT(0);
+
+	/* an answer may add nodes, or tell the address of one that was passed over */
+	for (int i = 1; i < s->n; i++)
+	{
+		if (s->addresses[i] == NULL || (asked & CVG_NODE_BIT(i)) != 0)
+			continue;
+		asked |= CVG_NODE_BIT(i);
+		ask_node(s, i, request);
+		if (cvg_founding_step(s->nodes, s->n).action == CVG_FOUNDING_JOIN)
+			break;
+		i = 0;
+	}
+	s->step = cvg_founding_step(s->nodes, s->n);
+	return s;
+}
+
+/* ----------------------------------------------------------------
+ *		In words
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_auto_join_report(const char *finding, const char *cause, const char *hint)
+{
+	if (cvg_join_status_set(finding, cause, hint))
+		ereport(LOG,
+				(errmsg("pg_converge: %s", finding),
+				 cause != NULL ? errdetail_internal("%s", cause) : 0,
+				 hint != NULL ? errhint("%s", hint) : 0));
+}
+
+/* Return the nodes of the decision in words: node "a", or nodes "a", "b" and "c". */
+static char *
+list_nodes(const CvgSurvey *s)
+{
+	CvgNodeSet	left = s->step.nodes;
+	StringInfoData text;
+
+	initStringInfo(&text);
+	appendStringInfoString(&text, (left & (left - 1)) == 0 ? "node " : "nodes ");
+	for (int i = 0; i < s->n; i++)
+	{
+		bool		is_first = left == s->step.nodes;
+
+		if ((left & CVG_NODE_BIT(i)) == 0)
+			continue;
+		left &= ~CVG_NODE_BIT(i);
+		appendStringInfo(&text, "%s\"%s\"", is_first ? "" : left == 0 ? " and " : ", ",
+						 s->nodes[i].name);
+	}
+	return text.data;
+}
+
+/* Return why the nodes of the decision have not answered, or NULL if all have. */
+static char *
+list_problems(const CvgSurvey *s)
+{
+	StringInfoData text;
+
+	initStringInfo(&text);
+	for (int i = 1; i < s->n; i++)
+	{
+		const char *problem = s->problems[i];
+
+		if (s->addresses[i] == NULL && s->nodes[i].state == CVG_CANDIDACY_SILENT)
+			problem = s->nodes[i].inbound ? "It is inbound, and has not connected." :
+				"Only other nodes list it, and this node may not use their address for it.";
+		if ((s->step.nodes & CVG_NODE_BIT(i)) != 0 && problem != NULL)
+			appendStringInfo(&text, "%sNode \"%s\": %s", text.len > 0 ? "\n" : "",
+							 s->nodes[i].name, problem);
+	}
+	return text.len > 0 ? text.data : NULL;
+}
+
+void
+cvg_survey_report(const CvgSurvey *s)
+{
+	/* the finding is "before", the nodes, and "after" */
+	static const struct
+	{
+		const char *before;
+		const char *after;
+		const char *hint;
+	}			words[] =
+	{
+		[CVG_FOUNDING_AWAIT_ANSWERS] = {"waiting for ", " to answer whether there is a group",
+			"Start each listed server with converge.auto_join = on, and run CREATE EXTENSION "
+			"pg_converge in its database. To go on without a node that has never been a member, "
+			"take it out of converge.peers on all servers, and reload."},
+		[CVG_FOUNDING_AWAIT_FOUNDER] = {"waiting for ", " to create the group",
+			"If this lasts, see converge.check() there."},
+		[CVG_FOUNDING_AWAIT_JOINS] = {"this witness is waiting for ", " to join first",
+			"If this lasts, see converge.check() there."},
+		[CVG_FOUNDING_NO_SOURCE] = {"waiting for a member to join through, other than ", "",
+			"No node can join through a witness, an inbound node, or one that is still joining. "
+			"Add another member to converge.peers, and reload. If the group has lost all others, "
+			"drop the databases of these nodes, and create them again."},
+		[CVG_FOUNDING_NOT_LISTED] = {"waiting for a group, since this node is not listed by ", "",
+			"If this node has the data, add it to converge.peers there, and reload. Otherwise see "
+			"converge.check() there."},
+		[CVG_FOUNDING_MANY_FILLED] = {"cannot create a group because ", " all have tables",
+			"Choose the node whose tables the group is to have. On the others, save what you need, "
+			"and then drop all tables, or replace the database with an empty one."},
+		[CVG_FOUNDING_NO_FOUNDER] = {"cannot create a group because only inbound ", " has tables",
+			"No node can copy from an inbound node. Move its tables to a node that accepts "
+			"connections, before you create the extension there."}
+	};
+	CvgFoundingAction action = s->step.action;
+
+	Assert(action != CVG_FOUNDING_JOIN && action != CVG_FOUNDING_FOUND);
+	if (s->step.nodes == 0)
+		cvg_auto_join_report("cannot create a group of only witnesses and inbound nodes", NULL,
+							 "Add another node to converge.peers, and reload.");
+	else
+		cvg_auto_join_report(psprintf("%s%s%s", words[action].before, list_nodes(s),
+									  words[action].after), list_problems(s), words[action].hint);
+}

@@ -1,0 +1,254 @@
+/*-------------------------------------------------------------------------
+ *
+ * auto_join_state.c
+ *	  What converge.auto_join asks for on this server, and how far that is, in shared memory.
+ *
+ * See auto_join_state.h for what each exported function does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "commands/dbcommands.h"
+#include "core/base/backoff.h"
+#include "mb/pg_wchar.h"
+#include "node/shmem/auto_join_state.h"
+#include "steps.h"
+#include "storage/ipc.h"
+#include "storage/shmem.h"
+
+#define TRANCHE		"pg_converge auto_join"
+
+/* For how long the report of an inbound node counts.  It reports every few seconds. */
+#define REPORT_MS	60000
+
+/* The latest report of an inbound node. */
+typedef struct InboundReport
+{
+	char		name[CVG_NAME_LEN];
+	CvgCandidacy state;
+	bool		has_tables;
+	bool		witness;
+	TimestampTz at;
+} InboundReport;
+
+/* All that is shared. */
+typedef struct AutoJoinState
+{
+	LWLock	   *lock;			/* covers the rest */
+	char		database[NAMEDATALEN];
+	char		name[CVG_NAME_LEN];
+	char		accept_peers[CVG_WISH_PEERS_LEN];
+	char		peers[CVG_WISH_PEERS_LEN];
+	char		elsewhere[CVG_WISH_TEXT_LEN];
+	CvgCandidacy intent;
+	CvgJoinOutcome outcome;
+	CvgJoinStatus status;
+	InboundReport inbound[CVG_MAX_PEERS];
+} AutoJoinState;
+
+static AutoJoinState *shared = NULL;
+
+/* Request the shared memory. */
+void
+cvg_auto_join_request(void)
+{
+	RequestAddinShmemSpace(sizeof(AutoJoinState));
+	RequestNamedLWLockTranche(TRANCHE, 1);
+}
+
+bool
+cvg_wish_attach(void)
+{
+	bool		found;
+
+	LWLockAcquire(AddinShmemInitLock, LW_EXCLUSIVE);
+	shared = ShmemInitStruct(TRANCHE, sizeof(AutoJoinState), &found);
+	if (!found)
+	{
+		memset(shared, 0, sizeof(AutoJoinState));
+		shared->lock = &GetNamedLWLockTranche(TRANCHE)->lock;
+		shared->intent = CVG_CANDIDACY_FREE;
+	}
+	LWLockRelease(AddinShmemInitLock);
+	return !found;
+}
+
+void
+cvg_wish_publish(const CvgWish *wish, const char *elsewhere)
+{
+	Assert(strlen(wish->peers_text) < CVG_WISH_PEERS_LEN);
+	Assert(strlen(wish->accept_peers) < CVG_WISH_PEERS_LEN);
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	strlcpy(shared->database, wish->database, sizeof(shared->database));
+	strlcpy(shared->name, wish->name, sizeof(shared->name));
+	strlcpy(shared->accept_peers, wish->accept_peers, sizeof(shared->accept_peers));
+	strlcpy(shared->peers, wish->peers_text, sizeof(shared->peers));
+	strlcpy(shared->elsewhere, elsewhere, sizeof(shared->elsewhere));
+	LWLockRelease(shared->lock);
+}
+
+char *
+cvg_wish_elsewhere(void)
+{
+	char	   *sentence;
+
+	LWLockAcquire(shared->lock, LW_SHARED);
+	sentence = pstrdup(shared->elsewhere);
+	LWLockRelease(shared->lock);
+	return sentence;
+}
+
+CvgWish *
+cvg_wish(void)
+{
+	CvgWish    *wish = NULL;
+	char	   *database;
+
+	/* without the lock, since most servers have no wish */
+	if (shared == NULL || shared->database[0] == '\0')
+		return NULL;
+	database = get_database_name(MyDatabaseId);
+	LWLockAcquire(shared->lock, LW_SHARED);
+	if (database != NULL && strcmp(database, shared->database) == 0)
+	{
+		wish = palloc_object(CvgWish);
+		*wish = (CvgWish) {database, pstrdup(shared->name), pstrdup(shared->accept_peers),
+		pstrdup(shared->peers)};
+	}
+	LWLockRelease(shared->lock);
+	if (wish != NULL)
+		(void) cvg_peers_parse(wish->peers_text, &wish->peers, &wish->npeers, NULL);
+	return wish;
+}
+
+char *
+cvg_wished_address(const CvgWish *wish, const char *name)
+{
+	for (int i = 0; wish != NULL && i < wish->npeers; i++)
+	{
+		if (strcmp(wish->peers[i].name, name) == 0)
+			return wish->peers[i].conninfo;
+	}
+	return NULL;
+}
+
+void
+cvg_intent_set(CvgCandidacy intent)
+{
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	shared->intent = intent;
+	LWLockRelease(shared->lock);
+}
+
+CvgCandidacy
+cvg_intent(void)
+{
+	CvgCandidacy intent;
+
+	LWLockAcquire(shared->lock, LW_SHARED);
+	intent = shared->intent;
+	LWLockRelease(shared->lock);
+	return intent;
+}
+
+CvgJoinOutcome
+cvg_join_outcome_swap(CvgJoinOutcome outcome)
+{
+	CvgJoinOutcome former;
+
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	former = shared->outcome;
+	shared->outcome = outcome;
+	LWLockRelease(shared->lock);
+	return former;
+}
+
+/* Copy as many whole characters of a text, which may be NULL, as fit into a zeroed field. */
+static void
+put_text(char *field, const char *text)
+{
+	if (text != NULL)
+		memcpy(field, text, pg_mbcliplen(text, (int) strlen(text), CVG_WISH_TEXT_LEN - 1));
+}
+
+bool
+cvg_join_status_set(const char *finding, const char *cause, const char *hint)
+{
+	CvgJoinStatus *status = palloc0_object(CvgJoinStatus);
+	bool		changes;
+
+	put_text(status->finding, finding);
+	put_text(status->cause, cause);
+	put_text(status->hint, hint);
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	changes = memcmp(&shared->status, status, sizeof(*status)) != 0;
+	shared->status = *status;
+	LWLockRelease(shared->lock);
+	pfree(status);
+	return changes;
+}
+
+CvgJoinStatus *
+cvg_join_status(void)
+{
+	CvgJoinStatus *status = palloc_object(CvgJoinStatus);
+
+	LWLockAcquire(shared->lock, LW_SHARED);
+	*status = shared->status;
+	LWLockRelease(shared->lock);
+	return status;
+}
+
+/* Return the report of an inbound node, or else the oldest one.  The caller holds the lock. */
+static InboundReport *
+find_report(const char *name)
+{
+	InboundReport *oldest = shared->inbound;
+
+	Assert(LWLockHeldByMe(shared->lock));
+	for (InboundReport *r = shared->inbound; r < shared->inbound + CVG_MAX_PEERS; r++)
+	{
+		if (strcmp(r->name, name) == 0)
+			return r;
+		if (r->at < oldest->at)
+			oldest = r;
+	}
+	return oldest;
+}
+
+void
+cvg_inbound_candidate_note(const CvgCandidate *node)
+{
+	InboundReport report = {"", node->state, node->has_tables, node->witness,
+	GetCurrentTimestamp()};
+
+	strlcpy(report.name, node->name, sizeof(report.name));
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	*find_report(node->name) = report;
+	LWLockRelease(shared->lock);
+}
+
+void
+cvg_inbound_candidate_get(CvgCandidate *node)
+{
+	InboundReport report;
+
+	LWLockAcquire(shared->lock, LW_SHARED);
+	report = *find_report(node->name);
+	LWLockRelease(shared->lock);
+	if (strcmp(report.name, node->name) != 0 ||
+		cvg_has_passed(report.at, GetCurrentTimestamp(), REPORT_MS))
+		return;
+	node->state = report.state;
+	node->has_tables = report.has_tables;
+	node->witness = report.witness;
+}
+
+void
+cvg_inbound_candidates_forget(void)
+{
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	memset(shared->inbound, 0, sizeof(shared->inbound));
+	LWLockRelease(shared->lock);
+}
