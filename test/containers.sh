@@ -71,7 +71,8 @@ until_shop()
 	done
 }
 
-ok "$(timeout 180 podman wait compose_group_1)" 0 'the service that has formed the group exits'
+until_shop 'SELECT converge.ready(), count(*) FROM converge.nodes' 't|3' 5001 5002 5003
+ok "$(podman exec compose_paris_1 pg_converge_node --ready && echo healthy)" healthy 'the health check passes'
 in_sync="SELECT level FROM converge.check() WHERE subject = 'sync'"
 until_shop "$in_sync" ok 5001 5002 5003
 shop 5001 'CREATE TABLE cart (id bigserial PRIMARY KEY, item text)'
@@ -79,7 +80,7 @@ until_shop "SELECT count(*) FROM cart" 0 5001 5002 5003
 for port in 5001 5002 5003; do
 	shop $port "INSERT INTO cart (item) VALUES ('from $port')"
 done
-rows="SELECT string_agg(item, ', ' ORDER BY id) FROM cart"
+rows="SELECT string_agg(item, ', ' ORDER BY item) FROM cart"
 until_shop "$rows" 'from 5001, from 5002, from 5003' 5001 5002 5003
 
 podman restart compose_paris_1 >/dev/null
