@@ -131,6 +131,8 @@ static const CvgReleaseStep after_locks[] = {
 	{cvg_throttle_after_locks, CVG_ON_ROWS},
 	/* waits for converge.write_consistency */
 	{cvg_levels_after_locks, CVG_ON_ROWS},
+	/* waits until the other shards know of new columns */
+	{cvg_router_tables_after_locks, CVG_ON_SHARDS},
 	{NULL}
 };
 
@@ -158,6 +160,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
 	cvg_shard_session_utility,			/* sets up the transactions of a router's session */
 	cvg_router_tables_utility,			/* notes that the routers may have to follow */
+	cvg_router_ddl_utility,				/* refuses what the routers could not follow */
 	cvg_held_statements_utility,			/* waits for migrations of other nodes */
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */

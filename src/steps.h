@@ -87,6 +87,7 @@ extern void cvg_token_at_end(CvgXactEnd end);
 /* after its locks are released */
 extern void cvg_throttle_after_locks(bool committed);
 extern void cvg_levels_after_locks(bool committed);
+extern void cvg_router_tables_after_locks(bool committed);
 
 /* at the start and the end of a subtransaction */
 extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
@@ -126,6 +127,7 @@ extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_uncaptured_utility(CvgUtility *u);
 extern void cvg_stop_workers_utility(CvgUtility *u);
 extern void cvg_router_utility(CvgUtility *u);
+extern void cvg_router_ddl_utility(CvgUtility *u);
 extern void cvg_router_tables_utility(CvgUtility *u);
 extern void cvg_shard_session_utility(CvgUtility *u);
 extern void cvg_statement_utility(CvgUtility *u);

@@ -20,6 +20,16 @@ CREATE FUNCTION converge.is_shard_host() RETURNS bool
 COMMENT ON FUNCTION converge.is_shard_host() IS
     'whether this is the node of its shard that all routers use';
 
+-- A superuser names this role in the first call of add_shard().
+CREATE FUNCTION converge_internal.manages_shards(role name) RETURNS bool
+    LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT EXISTS (SELECT FROM pg_namespace n
+        WHERE n.nspname = 'converge_shards' AND pg_has_role(role, n.nspowner, 'USAGE'))
+    $$;
+COMMENT ON FUNCTION converge_internal.manages_shards(name) IS
+    'internal: whether a role has the privileges of the owner of the shard map';
+
 -- A node cannot tell which of the host names is its own, so those who connect to it say so.
 CREATE FUNCTION converge_internal.note_shard_place(conninfo text, place int4) RETURNS void
     LANGUAGE plpgsql STRICT SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
@@ -28,8 +38,7 @@ DECLARE
     node text := current_setting('converge.node_name');
 BEGIN
     IF place BETWEEN 1 AND 255 AND converge_internal.all_have('shard_hosts')
-        AND EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = 'converge_shards'
-            AND pg_has_role(SESSION_USER, n.nspowner, 'USAGE'))
+        AND converge_internal.manages_shards(SESSION_USER)
         AND EXISTS (SELECT FROM converge.shards s
             WHERE s.is_local AND s.conninfo = note_shard_place.conninfo)
         AND NOT EXISTS (SELECT FROM converge.shard_hosts h WHERE h.node_name = node

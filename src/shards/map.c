@@ -90,6 +90,13 @@ cvg_shard_key_bucket(Datum key, Oid type)
 	return XXH3_64bits(bytes.data, bytes.len) % CVG_BUCKETS;
 }
 
+/* Does a table have a shard key? */
+bool
+cvg_is_sharded(Oid relid)
+{
+	return OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_SHARD_KEY, true));
+}
+
 /* Return the shard key column of a table. */
 Form_pg_attribute
 cvg_shard_key_column(Relation rel)

@@ -46,6 +46,7 @@ extern CvgSlice cvg_shard_key_bytes(Datum key, Oid type);
 extern int	cvg_shard_key_bucket(Datum key, Oid type);
 
 /* Return the shard key column of a table; ERROR if it has none. */
+extern bool cvg_is_sharded(Oid relid);
 extern Form_pg_attribute cvg_shard_key_column(Relation rel);
 
 /* Return the connection string of this node's shard, or NULL if it is in none. */

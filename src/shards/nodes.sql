@@ -73,6 +73,19 @@ CREATE FUNCTION converge_internal.shard_link(shard int4, version int8 DEFAULT 0)
 COMMENT ON FUNCTION converge_internal.shard_link(int4, int8) IS
     'internal: the first link to a node of a shard that has this version of the map, or null';
 
+-- In a shard of 0.6.0, any node takes routers.
+CREATE FUNCTION converge_internal.shard_host_link(shard int4) RETURNS text
+    LANGUAGE sql SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT link FROM unnest(converge_internal.shard_links(ARRAY[shard])) link
+    WHERE CASE WHEN converge_internal.shard_has_function(link, 'note_shard_place') THEN
+        (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
+        ELSE true END
+    LIMIT 1
+    $$;
+COMMENT ON FUNCTION converge_internal.shard_host_link(int4) IS
+    'internal: the link to the node of a shard that routers use, or null';
+
 CREATE FUNCTION converge_internal.shard_disconnect(links text[]
     DEFAULT converge_internal.shard_links()) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
@@ -189,12 +202,32 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_open(int4, text, text, int4) IS
     'internal: open a link to each node of a shard that answers, and return the other hosts';
 
+-- The owner of the map can edit it.  So unless a superuser has made the call, the map supplies only
+-- addresses and timeouts.  Files and the options of TLS are those that create_router() has adopted.
+CREATE FUNCTION converge_internal.unattended_conninfo(name text, conninfo text) RETURNS text
+    LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT string_agg(format('%s=''%s''', o.key,
+        regexp_replace(o.value, E'[''\\\\]', E'\\\\\\&', 'g')), ' ')
+    FROM (SELECT) one LEFT JOIN pg_foreign_server s ON s.srvname = 'converge_' || name,
+        LATERAL (SELECT * FROM jsonb_each_text(converge_internal.conninfo_options(conninfo)) m
+            WHERE m.key ~ '^(host|hostaddr|port|dbname|user|.*_timeout|keepalives.*)$'
+                OR m.key = 'sslmode' AND s.oid IS NULL
+            UNION ALL SELECT * FROM pg_options_to_table(s.srvoptions)
+            WHERE option_name ~ '^(ssl|gss|krb|require|channel_binding|passfile)') o
+    $$;
+COMMENT ON FUNCTION converge_internal.unattended_conninfo(text, text) IS
+    'internal: the connection string of a shard for check() and for the shard worker';
+
 CREATE FUNCTION converge_internal.shard_connect(shard int4, name text, conninfo text) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     failure record;
 BEGIN
+    IF (SELECT backend_type FROM pg_stat_get_activity(pg_backend_pid())) <> 'client backend' THEN
+        conninfo := converge_internal.unattended_conninfo(name, conninfo);
+    END IF;
     FOR failure IN SELECT * FROM converge_internal.shard_open(shard, name, conninfo, 5) LOOP
         RAISE WARNING 'could not connect to host "%" of shard "%"', failure.failed_host, name
             USING DETAIL = failure.reason, ERRCODE = 'sqlclient_unable_to_establish_sqlconnection';

@@ -387,13 +387,6 @@ check_partitions(Oid relid)
 	relation_close(router, NoLock);
 }
 
-/* Does a table have a shard key? */
-static bool
-is_sharded(Oid relid)
-{
-	return OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_SHARD_KEY, true));
-}
-
 /* Raise the error for a clause or command that a router cannot pass on to the shards. */
 pg_noreturn static void
 report_unsupported(const char *what, Oid router)
@@ -467,7 +460,7 @@ check_router(Oid relid, bool locks_rows, bool scans_partitions)
 static void
 check_table(Oid relid, bool locks_rows)
 {
-	if (locks_rows && has_remote_locks && is_sharded(relid))
+	if (locks_rows && has_remote_locks && cvg_is_sharded(relid))
 		report_both_ways();
 }
 

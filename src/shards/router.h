@@ -45,11 +45,21 @@ extern CvgRouter cvg_router_get(Oid relid);
 /* Is this an active node with the SQL objects for following migrations and watching shards? */
 extern bool cvg_shards_are_tended(void);
 
+/* Is this a node of a shard, and may this command change a sharded table or a router? */
+extern bool cvg_may_change_sharded_table(const Node *stmt);
+
 /* Update the routers if their locks are free, and otherwise leave that to the shard worker. */
 extern void cvg_routers_try_update(void);
 
 /* Was an update left to the shard worker since the last call? */
 extern bool cvg_routers_are_due(CvgDb *db);
+
+/*
+ * Return the number of the last migration that has changed columns; and release the migrations up
+ * to such a number, because a shard worker has run since.
+ */
+extern uint32 cvg_routers_asked(CvgDb *db);
+extern void cvg_routers_answer(CvgDb *db, uint32 asked);
 
 /* ---- router_scans.c ---- */
 

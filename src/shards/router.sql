@@ -82,6 +82,15 @@ CREATE VIEW converge_internal.router_columns AS
     WHERE a.attnum > 0 AND NOT a.attisdropped AND a.attname <> '_converge';
 COMMENT ON VIEW converge_internal.router_columns IS 'internal: columns as a router declares them';
 
+CREATE FUNCTION converge_internal.column_names(relation regclass) RETURNS name[]
+    LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT array_agg(a.attname ORDER BY a.attnum) FROM pg_attribute a
+    WHERE a.attrelid = relation AND a.attnum > 0 AND NOT a.attisdropped AND a.attname <> '_converge'
+    $$;
+COMMENT ON FUNCTION converge_internal.column_names(regclass) IS
+    'internal: the names of the columns of a table, in their order';
+
 CREATE VIEW converge_internal.router_servers AS
     SELECT s.name AS shard, 'converge_' || s.name AS server, f.oid, o.wanted, o.present
     FROM converge.shards s LEFT JOIN pg_foreign_server f ON f.srvname = 'converge_' || s.name,
@@ -92,8 +101,25 @@ CREATE VIEW converge_internal.router_servers AS
 COMMENT ON VIEW converge_internal.router_servers IS
     'internal: the foreign server of each shard, and the connection options that it needs and has';
 
+-- "attnum" is 0 for what depends on the router as a whole.
+CREATE VIEW converge_internal.router_users AS
+    SELECT d.refobjid::regclass AS router, d.refobjsubid AS attnum,
+        COALESCE(pg_describe_object(d.refclassid, w.ev_class, 0),
+            pg_describe_object(d.classid, d.objid, d.objsubid)) AS "user"
+    FROM pg_partitioned_table p JOIN pg_opclass o ON o.oid = p.partclass[0]
+        JOIN pg_depend d ON d.refclassid = 'pg_class'::regclass AND d.refobjid = p.partrelid
+        LEFT JOIN pg_rewrite w ON w.tableoid = d.classid AND w.oid = d.objid
+    WHERE o.opcnamespace = 'converge'::regnamespace AND o.opcname ~ '^shard_' AND d.deptype = 'n';
+COMMENT ON VIEW converge_internal.router_users IS
+    'internal: the views and other objects that keep a router or its columns from being dropped';
+
 -- A row without a table is a router whose table was renamed, dropped or unsharded.  A row without a
 -- router is a sharded table that lacks one.
+--
+-- A column is "withheld" while another shard lacks it (columns.sql), unless a view uses it.  Of a
+-- shard that was never heard, we assume that it has the columns of the router.  A shard that has an
+-- unknown column in its place may have yet to rename it: to leave that one out would make an INSERT
+-- without a list of columns fill the wrong ones.
 CREATE VIEW converge_internal.routers AS
     WITH wanted AS (
         SELECT s."table", s.shard_key, c.relname, c.relowner, c.relkind,
@@ -108,20 +134,59 @@ CREATE VIEW converge_internal.routers AS
             JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum = p.partattrs[0]
             JOIN pg_opclass o ON o.oid = p.partclass[0]
         WHERE o.opcnamespace = 'converge'::regnamespace AND o.opcname ~ '^shard_'
-            AND n.nspname ~ '^router(_|$)')
+            AND n.nspname ~ '^router(_|$)'),
+    withheld AS MATERIALIZED (
+        SELECT w."table", own.name
+        FROM wanted w LEFT JOIN present p USING (schema, relname),
+            converge_internal.column_names(w."table") names,
+            unnest(names) WITH ORDINALITY own (name, place),
+            converge.shards s LEFT JOIN converge.shard_columns h ON h.shard = s.name,
+            COALESCE(h.tables -> (pg_identify_object('pg_class'::regclass, w."table", 0)).identity,
+                to_jsonb(converge_internal.column_names(p.router))) theirs
+        WHERE NOT s.is_local AND NOT theirs ? own.name AND own.name <> w.shard_key
+            AND (theirs ->> own.place::int4 - 1 = ANY (names::text[])) IS NOT FALSE
+            AND NOT EXISTS (SELECT FROM converge_internal.router_users u JOIN pg_attribute a
+                    ON (a.attrelid, a.attnum) = (u.router, u.attnum)
+                WHERE u.router = p.router AND a.attname = own.name))
     SELECT *,
         ARRAY(SELECT c.definition FROM converge_internal.router_columns c WHERE c.relid = w."table"
-            ORDER BY c.attnum) AS table_columns,
+            AND (w."table", c.name) NOT IN (TABLE withheld) ORDER BY c.attnum) AS table_columns,
         ARRAY(SELECT c.definition FROM converge_internal.router_columns c WHERE c.relid = p.router
             ORDER BY c.attnum) AS router_columns,
         ARRAY(SELECT substr(s.srvname, length('converge_') + 1) FROM pg_inherits i
                 JOIN pg_foreign_table f ON f.ftrelid = i.inhrelid
                 JOIN pg_foreign_server s ON s.oid = f.ftserver
-            WHERE i.inhparent = p.router) COLLATE "default" AS shards
+            WHERE i.inhparent = p.router) COLLATE "default" AS shards,
+        ARRAY(SELECT h.name FROM withheld h WHERE h."table" = w."table") AS withheld
     FROM wanted w FULL JOIN present p USING (schema, relname);
 COMMENT ON VIEW converge_internal.routers IS
     'internal: each sharded table, and its router on this node';
 GRANT SELECT ON converge_internal.routers TO PUBLIC;
+
+-- Columns can only be added at the end, so a router keeps those that are already in their places.
+CREATE FUNCTION converge_internal.router_kept_columns(r converge_internal.routers) RETURNS name[]
+    LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT array_agg(k.name)
+    FROM (SELECT c.name, bool_and(c.definition = r.table_columns[c.place]) OVER (ORDER BY c.place)
+        FROM (SELECT c.name, c.definition, row_number() OVER (ORDER BY c.attnum) AS place
+            FROM converge_internal.router_columns c
+            WHERE c.relid = r.router AND c.definition = ANY (r.table_columns)) c) k (name, is_kept)
+    WHERE k.is_kept
+    HAVING r.router_key = r.shard_key AND bool_or(k.name = r.shard_key)
+    $$;
+COMMENT ON FUNCTION converge_internal.router_kept_columns(converge_internal.routers) IS
+    'internal: the columns that a router can keep, or null if it has to be made anew';
+
+CREATE VIEW converge_internal.router_drops AS
+    SELECT r.router, c.attnum
+    FROM converge_internal.routers r, converge_internal.router_kept_columns(r) kept,
+        LATERAL (SELECT 0 WHERE kept IS NULL UNION ALL
+            SELECT c.attnum FROM converge_internal.router_columns c
+            WHERE c.relid = r.router AND c.name <> ALL (kept)) c (attnum)
+    WHERE r.router IS NOT NULL;
+COMMENT ON VIEW converge_internal.router_drops IS
+    'internal: the columns that the next update of the routers drops; 0 for a whole router';
 
 -- A mapping without options counts as missing, because a join copies user mappings that way.
 CREATE VIEW converge_internal.missing_router_mappings AS
@@ -191,6 +256,19 @@ CREATE FUNCTION converge_internal.router_defaults(relation regclass, OUT name na
 COMMENT ON FUNCTION converge_internal.router_defaults(regclass) IS
     'internal: the defaults of a table, as a router declares them';
 
+-- An expression may be printed with other parentheses after it was parsed again.
+CREATE FUNCTION converge_internal.plain_default(relation regclass, name name, expression text)
+    RETURNS text
+    LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT regexp_replace(COALESCE(pg_get_expr(d.adbin, d.adrelid, true), expression),
+        'nextval[(]+(''(?:[^'']|'''')*'')(?:::text[)]?)?::regclass', E'nextval(\\1', 'g')
+    FROM pg_attribute a LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
+    WHERE a.attrelid = relation AND a.attname = name
+    $$;
+COMMENT ON FUNCTION converge_internal.plain_default(regclass, name, text) IS
+    'internal: a result of converge_internal.router_defaults() in a form that can be compared';
+
 CREATE FUNCTION converge_internal.router_grants(relation regclass, OUT privilege text,
     OUT grantee text) RETURNS SETOF record
     LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
@@ -214,6 +292,11 @@ CREATE FUNCTION converge_internal.router_commands(r converge_internal.routers) R
     AS $$
 DECLARE
     parent text := format('%I.%I', r.schema, r.relname);
+    -- the roles that may get privileges on a new partition by default
+    favored text := array_to_string('PUBLIC'::text || ARRAY(SELECT DISTINCT a.grantee::regrole::text
+        FROM pg_default_acl d, aclexplode(NULLIF(d.defaclacl, '{}')) a
+        WHERE d.defaclrole = quote_ident(CURRENT_USER)::regrole
+            AND a.grantee NOT IN (0, d.defaclrole)), ', ');
 BEGIN
     RETURN QUERY SELECT format('CREATE TRIGGER "!converge_route" BEFORE INSERT ON %s '
         'FOR EACH ROW EXECUTE FUNCTION converge.route_insert()', parent)
@@ -226,11 +309,12 @@ BEGIN
     RETURN QUERY SELECT format('CREATE FOREIGN TABLE %I.%I PARTITION OF %s '
             'FOR VALUES WITH (MODULUS 256, REMAINDER %s) SERVER %I '
             'OPTIONS (schema_name %L, table_name %L, updatable %L); '
-            'ALTER TABLE %1$I.%2$I OWNER TO %9$s', r.schema,
+            'REVOKE ALL ON %1$I.%2$I FROM %10$s; ALTER TABLE %1$I.%2$I OWNER TO %9$s', r.schema,
             CASE WHEN octet_length(r.relname) > 32 THEN md5(r.relname) ELSE r.relname END
                 || '@' || s.shard, parent,
             converge_internal.shard_number(converge_internal.current_shard_map(), s.shard),
-            s.server, n.nspname, r.relname, (r.relkind = 'r')::text, r.relowner::regrole)
+            s.server, n.nspname, r.relname, (r.relkind = 'r')::text, r.relowner::regrole,
+            favored)
     FROM converge_internal.router_servers s,
         pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
     WHERE s.oid IS NOT NULL AND c.oid = r."table"
@@ -249,19 +333,12 @@ CREATE FUNCTION converge_internal.router_changes(r converge_internal.routers, OU
 DECLARE
     parent text := format('%I.%I', r.schema, r.relname);
     owner regrole := r.relowner;
-    kept name[];
+    kept name[] := converge_internal.router_kept_columns(r);
+    schema oid := (SELECT n.oid FROM pg_namespace n WHERE n.nspname = r.schema);
+    may_create bool := has_schema_privilege(r.relowner, schema, 'CREATE');
     grants_all bool;
 BEGIN
-    -- columns can only be added at the end, so keep those that are already in their places
-    SELECT COALESCE(array_agg(k.name), '{}') INTO kept
-    FROM (SELECT c.name, bool_and(c.definition = r.table_columns[c.place]) OVER (ORDER BY c.place)
-        FROM (SELECT c.name, c.definition, row_number() OVER (ORDER BY c.attnum) AS place
-            FROM converge_internal.router_columns c
-            WHERE c.relid = r.router AND c.definition = ANY (r.table_columns)) c) k (name, is_kept)
-    WHERE k.is_kept;
-    IF r.router IS NOT NULL
-        AND (r.router_key = r.shard_key AND r.shard_key = ANY (kept)) IS NOT TRUE
-    THEN
+    IF r.router IS NOT NULL AND kept IS NULL THEN
         RETURN QUERY SELECT NULL::oid, format('DROP TABLE %s', parent), true;
         r.router := NULL;
     END IF;
@@ -270,35 +347,42 @@ BEGIN
     THEN
         RETURN;
     ELSIF r.router IS NULL THEN
+        -- a schema that somebody else has made is not opened to everybody
         RETURN QUERY SELECT NULL::oid, format('CREATE SCHEMA IF NOT EXISTS %1$I; '
-            'GRANT USAGE ON SCHEMA %1$I TO PUBLIC; GRANT CREATE ON SCHEMA %1$I TO %2$s', r.schema,
-            owner), false;
+            'GRANT USAGE ON SCHEMA %1$I TO PUBLIC', r.schema), false WHERE schema IS NULL;
+        RETURN QUERY SELECT NULL::oid,
+            format('GRANT USAGE, CREATE ON SCHEMA %I TO %s', r.schema, owner), false
+            WHERE may_create IS NOT TRUE;
         RETURN QUERY SELECT r.relowner,
                 format('CREATE TABLE %s (%s) PARTITION BY HASH (%I converge.%I)', parent,
                     array_to_string(r.table_columns, ', '), r.shard_key,
                     converge_internal.router_opclass(a.atttypid)), false
             FROM pg_attribute a WHERE a.attrelid = r."table" AND a.attname = r.shard_key;
         RETURN QUERY SELECT NULL::oid,
-            format('REVOKE CREATE ON SCHEMA %I FROM %s', r.schema, owner), false;
+            format('REVOKE CREATE ON SCHEMA %I FROM %s', r.schema, owner), false
+            WHERE may_create IS NOT TRUE;
     ELSE
         RETURN QUERY SELECT NULL::oid, format('ALTER TABLE %s OWNER TO %s', c.oid::regclass, owner),
                 true
             FROM pg_class c WHERE c.relowner <> r.relowner AND c.oid = ANY (r.router::oid
                 || ARRAY(SELECT i.inhrelid FROM pg_inherits i WHERE i.inhparent = r.router));
-        RETURN QUERY SELECT r.relowner, format('ALTER TABLE %s DROP %I', parent, c.name), true
+        RETURN QUERY SELECT r.relowner, format('ALTER TABLE %s DROP %I', parent, c.name),
+                c.name <> ALL (r.withheld)
             FROM converge_internal.router_columns c
             WHERE c.relid = r.router AND c.name <> ALL (kept);
         grants_all := FOUND;
         RETURN QUERY SELECT r.relowner, format('ALTER TABLE %s ADD %s', parent, c), false
             FROM unnest(r.table_columns[cardinality(kept) + 1:]) c;
     END IF;
-    -- an expression may be printed with other parentheses after it was parsed again
     RETURN QUERY SELECT r.relowner, format('ALTER TABLE %s ALTER %I %s', parent, w.name,
             COALESCE('SET DEFAULT ' || w.expression, 'DROP DEFAULT')), p.name IS NOT NULL
         FROM converge_internal.router_defaults(r."table") w
             LEFT JOIN converge_internal.router_defaults(r.router) p
                 ON p.name = w.name AND p.name = ANY (kept)
-        WHERE translate(w.expression, '()', '') IS DISTINCT FROM translate(p.expression, '()', '');
+        WHERE w.name <> ALL (r.withheld) AND w.expression IS DISTINCT FROM p.expression
+            AND (w.expression IS NULL OR p.expression IS NULL
+                OR converge_internal.plain_default(r."table", w.name, w.expression)
+                    <> converge_internal.plain_default(r.router, p.name, p.expression));
     -- a new router has got the default privileges of its owner
     RETURN QUERY SELECT NULL::oid, format('REVOKE ALL ON %s FROM %s CASCADE', parent, g.grantee),
             true
@@ -312,7 +396,14 @@ BEGIN
     RETURN QUERY SELECT NULL::oid, format('GRANT %s ON %s TO %s', g.privilege, parent, g.grantee),
             false
         FROM (SELECT * FROM converge_internal.router_grants(r."table") EXCEPT
-            SELECT * FROM converge_internal.router_grants(r.router) WHERE grants_all IS NOT TRUE) g;
+            SELECT * FROM converge_internal.router_grants(r.router) WHERE grants_all IS NOT TRUE) g
+        WHERE NOT EXISTS (SELECT FROM unnest(r.withheld) w
+            WHERE g.privilege = split_part(g.privilege, ' ', 1) || format(' (%I)', w));
+    RETURN QUERY SELECT DISTINCT NULL::oid,
+            format('REVOKE ALL ON %s FROM %s CASCADE', i.inhrelid::regclass, g.grantee), true
+        FROM pg_inherits i, LATERAL (SELECT * FROM converge_internal.router_grants(i.inhrelid)
+            EXCEPT SELECT * FROM converge_internal.router_grants(r."table")) g
+        WHERE i.inhparent = r.router;
     RETURN QUERY SELECT NULL::oid, c, false FROM converge_internal.router_commands(r) c;
 END $$;
 COMMENT ON FUNCTION converge_internal.router_changes(converge_internal.routers) IS
@@ -382,6 +473,7 @@ BEGIN
             HINT = 'Run CREATE EXTENSION postgres_fdw on this node.';
     END IF;
     PERFORM converge_internal.create_router_servers();
+    PERFORM converge_internal.assume_shard_columns();
     PERFORM converge_internal.update_routers();
     SELECT string_agg(m.command || ';', ' ' ORDER BY m.shard) INTO commands
     FROM converge_internal.missing_router_mappings m;

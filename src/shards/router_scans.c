@@ -145,7 +145,11 @@ typedef struct Call
 	bool		result;
 } Call;
 
-/* Make a call, as the condition of a scan of the shard's converge_internal.router_session. */
+/*
+ * Make a call, as the condition of a scan of the shard's converge_internal.router_session.  The
+ * argument may be a secret, and must not be in the text of a query.  postgres_fdw would write a
+ * constant there, but it sends the result of a subquery as a parameter.
+ */
 static void
 make_call(void *arg)
 {
@@ -155,9 +159,9 @@ make_call(void *arg)
 
 	SetUserIdAndSecContext(call->user, caller.security | SECURITY_LOCAL_USERID_CHANGE);
 	call->result = cvg_sql(psprintf("SELECT FROM router.%s"
-									" WHERE converge_internal.%s(anything, %s::%s)",
+									" WHERE converge_internal.%s(anything, (SELECT $1::%s))",
 									quote_identifier(psprintf("@%s", shard)), call->function,
-									quote_literal_cstr(call->argument), call->type), "") > 0;
+									call->type), "s", call->argument) > 0;
 	cvg_trusted_end(&caller);
 }
 

@@ -7,7 +7,8 @@
  * on the node of the migration and on those that apply it.  It waits only briefly for their locks:
  * a statement that holds one may itself be waiting for the table, in its session on the shard, and
  * no server could see that deadlock.  If the update fails, the migration commits all the same, the
- * shard worker tries again (worker.c), and until then the router refuses statements.
+ * shard worker tries again (worker.c), and until then the router refuses statements.  router_ddl.c
+ * refuses the commands for which the update would fail for good.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,11 +23,14 @@
 #include "commands/defrem.h"
 #include "commands/extension.h"
 #include "common/hashfn.h"
+#include "core/base/backoff.h"
 #include "foreign/foreign.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/scope.h"
+#include "node/backend/wait_event.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
+#include "node/shmem/manager_state.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -50,12 +54,17 @@
 #define LOCK_TIMEOUT		"200ms"
 #define TABLE_TIMEOUT_MS	10000
 
+/* How long a migration waits for the shard worker to tell the other shards of its columns. */
+#define SPREAD_TIMEOUT_MS	5000
+
 #define NUM_MATCHES			509
 
 /* The shared state of one database.  It needs no lock. */
 typedef struct Routers
 {
 	volatile bool are_due;		/* the shard worker should update the routers */
+	pg_atomic_uint32 asked;		/* numbers the migrations that have changed columns */
+	volatile uint32 spread;		/* a worker that began after this one has ended */
 
 	/*
 	 * Comparing a router with its table takes many queries, which every new session would repeat.
@@ -68,6 +77,9 @@ CvgDbArea	cvg_routers_area = {"pg_converge routers", sizeof(Routers)};
 
 /* Has this transaction run a command that may have changed a sharded table? */
 static bool may_have_migrated = false;
+
+/* Has it added, dropped or renamed a column of one?  This lasts until after the commit. */
+static bool has_changed_columns = false;
 
 /* Is update_routers() running? */
 static bool is_updating = false;
@@ -135,6 +147,18 @@ cvg_routers_are_due(CvgDb *db)
 		return false;
 	routers->are_due = false;
 	return true;
+}
+
+uint32
+cvg_routers_asked(CvgDb *db)
+{
+	return pg_atomic_read_u32(&((Routers *) cvg_db_area(&cvg_routers_area, db))->asked);
+}
+
+void
+cvg_routers_answer(CvgDb *db, uint32 asked)
+{
+	((Routers *) cvg_db_area(&cvg_routers_area, db))->spread = asked;
 }
 
 /* Return a hash that is extended by some bytes. */
@@ -418,6 +442,14 @@ CVG_FUNCTION(update_routers_now)
 	PG_RETURN_VOID();
 }
 
+/* converge_internal.update_routers_at_commit(): have the routers updated as after a migration. */
+CVG_FUNCTION(update_routers_at_commit)
+{
+	cvg_arm(CVG_ON_SHARDS);
+	may_have_migrated = true;
+	PG_RETURN_VOID();
+}
+
 /* A schema that is still being loaded, by a join or from a dump, is not yet tended. */
 bool
 cvg_shards_are_tended(void)
@@ -455,9 +487,9 @@ cvg_routers_try_update(void)
 		try_step(update_if_tended, NULL);
 }
 
-/* May a command change a sharded table?  Applications often alter and drop temporary ones. */
+/* Applications often alter and drop temporary tables, so those are told apart. */
 static bool
-may_migrate(Node *stmt)
+may_migrate(const Node *stmt)
 {
 	List	   *names = NIL;
 
@@ -481,6 +513,29 @@ may_migrate(Node *stmt)
 		 IsA(stmt, DropOwnedStmt));
 }
 
+bool
+cvg_may_change_sharded_table(const Node *stmt)
+{
+	return !is_updating && IsTransactionState() && is_in_shard() && may_migrate(stmt);
+}
+
+/* Does a command add, drop or rename a column of a sharded table? */
+static bool
+changes_columns(const Node *stmt)
+{
+	const RangeVar *name = NULL;
+
+	if (IsA(stmt, RenameStmt) && ((RenameStmt *) stmt)->renameType == OBJECT_COLUMN)
+		name = ((RenameStmt *) stmt)->relation;
+	foreach_node(AlterTableCmd, command,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (command->subtype == AT_AddColumn || command->subtype == AT_DropColumn)
+			name = ((AlterTableStmt *) stmt)->relation;
+	}
+	return name != NULL && cvg_is_sharded(RangeVarGetRelid(name, NoLock, true));
+}
+
 /*
  * Note a command that may change a sharded table.  Before a DROP of something that the routers may
  * still depend on, such as the former type of a column, update them.
@@ -498,10 +553,11 @@ cvg_router_tables_utility(CvgUtility *u)
 			type == OBJECT_COLLATION || type == OBJECT_SCHEMA || type == OBJECT_EXTENSION)
 			cvg_routers_try_update();
 	}
-	if (!is_updating && !may_have_migrated && IsTransactionState() && is_in_shard())
+	if (cvg_may_change_sharded_table(stmt))
 	{
 		cvg_arm(CVG_ON_SHARDS);
-		may_have_migrated = may_migrate(stmt);
+		may_have_migrated = true;
+		has_changed_columns |= changes_columns(stmt) && cvg_shards_are_tended();
 	}
 	cvg_utility_go_on(u);
 }
@@ -521,4 +577,29 @@ cvg_router_tables_at_end(CvgXactEnd end)
 {
 	CVG_ASSERT_ARMED(may_have_migrated);
 	may_have_migrated = false;
+}
+
+/* Have the shard worker tell all shards of changed columns.  A client waits for that. */
+void
+cvg_router_tables_after_locks(bool committed)
+{
+	CvgDb	   *db = has_changed_columns && committed ? cvg_db_find(MyDatabaseId) : NULL;
+	Routers    *routers;
+	TimestampTz start;
+	uint32		question;
+
+	CVG_ASSERT_ARMED(has_changed_columns);
+	has_changed_columns = false;
+	if (db == NULL)
+		return;
+	routers = cvg_db_area(&cvg_routers_area, db);
+	start = GetCurrentTimestamp();
+	question = pg_atomic_add_fetch_u32(&routers->asked, 1);
+	cvg_wake_manager(db);
+
+	/* the transaction has committed, so an interrupt only ends the wait */
+	while (MyBackendType == B_BACKEND && (int32) (routers->spread - question) < 0 &&
+		   !QueryCancelPending && !ProcDiePending &&
+		   !cvg_has_passed(start, GetCurrentTimestamp(), SPREAD_TIMEOUT_MS))
+		(void) cvg_wait_latch(10, CVG_WAIT_STATEMENT);
 }

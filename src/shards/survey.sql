@@ -159,7 +159,8 @@ BEGIN
     FOREACH shard IN ARRAY converge_internal.shard_numbers(map) LOOP
         BEGIN
             SELECT string_agg(f.reason, ' ') INTO problem
-            FROM converge_internal.shard_open(shard, map.names[shard], map.conninfos[shard], 2) f;
+            FROM converge_internal.shard_open(shard, map.names[shard],
+                converge_internal.unattended_conninfo(map.names[shard], map.conninfos[shard]), 2) f;
         EXCEPTION WHEN OTHERS THEN
             problem := SQLERRM;
             PERFORM converge_internal.shard_disconnect(converge_internal.shard_links(ARRAY[shard]));
@@ -198,10 +199,12 @@ BEGIN
             PERFORM converge.finish_move();
         END IF;
     END IF;
+    PERFORM converge_internal.spread_shard_columns(map);
     PERFORM converge_internal.shard_disconnect();
 END $$;
 COMMENT ON FUNCTION converge_internal.tend_shards() IS
-    'internal: finish an interrupted move, and stop the use of buckets that two shards claim';
+    'internal: finish an interrupted move, stop the use of buckets that two shards claim, and tell '
+    'the routers which columns the shards have';
 REVOKE ALL ON FUNCTION converge_internal.tend_shards() FROM PUBLIC;
 
 -- Returns what check() finds by asking the other shards; findings/shards.sql has the words.  A move
@@ -220,11 +223,8 @@ BEGIN
     WHERE converge_internal.shard_link(v.shard) IS NULL;
     RETURN QUERY SELECT 'no host', map.names[s], NULL, NULL, false
     FROM unnest(converge_internal.shard_numbers(map)) s
-    WHERE converge_internal.shard_link(s) IS NOT NULL AND NOT EXISTS (
-        SELECT FROM unnest(converge_internal.shard_links(ARRAY[s])) link
-        WHERE CASE WHEN converge_internal.shard_has_function(link, 'note_shard_place') THEN
-            (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
-            ELSE true END);
+    WHERE converge_internal.shard_link(s) IS NOT NULL
+        AND converge_internal.shard_host_link(s) IS NULL;
     RETURN QUERY SELECT 'disputed', map.names[d.shard], d.buckets::text, NULL, false
     FROM (SELECT * FROM converge_internal.shard_disputes(map)
         INTERSECT SELECT * FROM converge_internal.shard_disputes(map)) d;

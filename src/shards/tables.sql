@@ -18,10 +18,12 @@ CREATE FUNCTION converge_internal.await_bucket_writers(bucket int4) RETURNS void
 COMMENT ON FUNCTION converge_internal.await_bucket_writers(int4) IS
     'internal: wait for the transactions of this node that have written to a bucket';
 
+-- Not everybody can create a trigger with this function (router_ddl.c).
 CREATE VIEW converge.sharded_tables AS
     SELECT g.tgrelid::regclass AS "table", a.attname AS shard_key
     FROM pg_trigger g JOIN pg_attribute a ON a.attrelid = g.tgrelid AND a.attnum = g.tgattr[0]
-    WHERE g.tgname = '!converge_shard_key' AND g.tgparentid = 0;
+    WHERE g.tgname = '!converge_shard_key' AND g.tgparentid = 0
+        AND g.tgfoid = 'converge.guard_shard()'::regprocedure;
 COMMENT ON VIEW converge.sharded_tables IS 'sharded tables, with their shard keys';
 GRANT SELECT ON converge.sharded_tables TO PUBLIC;
 

@@ -6,7 +6,7 @@
  * The manager takes part in the choice of the shard's host (host.c).  What may have to wait for
  * other shards or for locks is left to a short-lived *shard worker*.  That updates routers which a
  * migration has had to leave outdated, and calls converge_internal.tend_shards() (survey.sql),
- * which compares the maps of all shards and finishes an interrupted move.
+ * which compares the maps and columns of all shards, and finishes an interrupted move.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,6 +37,7 @@
 #define HURRY_MS		2000
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
+static uint32 started_for = 0;	/* cvg_routers_asked() when it was started */
 
 /* ----------------------------------------------------------------
  *		The manager
@@ -70,14 +71,17 @@ tend_worker(CvgDb *db, bool is_moving)
 			return;
 		pfree(worker);
 		worker = NULL;
+		cvg_routers_answer(db, started_for);
 	}
-	if (!cvg_has_passed(ran_at, now, HURRY_MS) ||
-		!(cvg_has_passed(ran_at, now, INTERVAL_MS) ||
-		  cvg_has_passed(Max(ran_at, idle_at), now, move_ms) || cvg_routers_are_due(db)))
+	if (started_for == cvg_routers_asked(db) &&
+		(!cvg_has_passed(ran_at, now, HURRY_MS) ||
+		 !(cvg_has_passed(ran_at, now, INTERVAL_MS) ||
+		   cvg_has_passed(Max(ran_at, idle_at), now, move_ms) || cvg_routers_are_due(db))))
 		return;
 	if (ran_at == 0)
 		before_shmem_exit(stop_worker, (Datum) 0);
 	ran_at = now;
+	started_for = cvg_routers_asked(db);
 	(void) cvg_worker_launch("cvg_shard_worker_main", "shard worker", db->node_name, MyDatabaseId,
 							 NULL, &worker);
 }
@@ -94,7 +98,8 @@ tend_shard(CvgDb *db)
 	bool		is_moving = false;
 	bool		may_work = false;
 
-	if (!cvg_shard_host_is_asked(db) && !cvg_has_passed(looked_at, GetCurrentTimestamp(), LOOK_MS))
+	if (!cvg_shard_host_is_asked(db) && worker == NULL && started_for == cvg_routers_asked(db) &&
+		!cvg_has_passed(looked_at, GetCurrentTimestamp(), LOOK_MS))
 		return;
 	looked_at = GetCurrentTimestamp();
 	if (version != no_shard_version)

@@ -206,3 +206,17 @@ CVG_CAPABILITY(CVG_CAP_BRIEF_MESSAGES, 0, 8, NO_OBJECT)
 /* the strategies "text" and "list" (core/row/edits.h) */
 CVG_CAPABILITY(CVG_CAP_EDITS, 0, 8, NO_OBJECT)
 CVG_CAPABILITY(CVG_CAP_LOCAL_MIGRATIONS, 0, 8, RELATION("local_migrations"))
+/* routers that wait for the columns of other shards, and refuse what they cannot follow */
+CVG_CAPABILITY(CVG_CAP_SHARD_COLUMNS, 0, 8, RELATION("shard_columns"))
+
+/* refreshes that wait for the rows of their place in the log, and are told of in reports */
+CVG_CAPABILITY(CVG_CAP_VIEW_SOURCES, 0, 8, INTERNAL_VIEW("query_runners"))
+
+/* counts of duplicates that are added once (storage/merge/united_counts.h) */
+CVG_CAPABILITY(CVG_CAP_UNITED_COUNTS, 0, 8, NO_OBJECT)
+
+/* a constraint that is NOT VALID is no bound of a counter */
+CVG_CAPABILITY(CVG_CAP_VALIDATED_BOUNDS, 0, 8, NO_OBJECT)
+
+/* defaults of CRDT columns that are derived (storage/history/first_value.c) */
+CVG_CAPABILITY(CVG_CAP_DERIVED_CRDTS, 0, 8, NO_OBJECT)

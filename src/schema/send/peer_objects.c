@@ -95,7 +95,13 @@ static const struct
 	[CVG_CAN_ACT_AS_ROLE] = {"ability to act as role",
 		"SELECT pg_has_role($1, oid, 'MEMBER') FROM pg_roles WHERE rolname = $2"},
 	[CVG_CAN_FIND_EMPTY] = {"ability to find empty",
-		"SELECT pg_relation_size(to_regclass($2)) = 0"}
+		"SELECT pg_relation_size(to_regclass($2)) = 0"},
+	/* nor those before 0.8.0 of this; the name is that of a router, or of one of its columns */
+	[CVG_CAN_DROP_FROM_ROUTER] = {"ability to drop from router",
+		"SELECT NOT EXISTS (SELECT FROM pg_depend d JOIN pg_partitioned_table"
+		"   ON d.refclassid = 'pg_class'::regclass AND d.refobjid = partrelid"
+		" WHERE d.deptype = 'n' AND $2 IN (partrelid::regclass::text,"
+		"   (pg_identify_object(d.refclassid, d.refobjid, d.refobjsubid)).identity))"}
 };
 
 /* ----------------------------------------------------------------

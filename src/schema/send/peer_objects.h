@@ -20,7 +20,8 @@ typedef enum CvgAbility
 	CVG_CAN_CREATE_EXTENSION,
 	CVG_CAN_DROP_EXTENSION,
 	CVG_CAN_ACT_AS_ROLE,
-	CVG_CAN_FIND_EMPTY			/* the table has no rows there */
+	CVG_CAN_FIND_EMPTY,			/* the table has no rows there */
+	CVG_CAN_DROP_FROM_ROUTER	/* nothing depends on this router, or this column of one */
 } CvgAbility;
 
 /* An object of this node, and what the peers say about it.  Peers are given by name, or NULL. */

@@ -32,12 +32,27 @@ $shards->migrate(
 is($app->sql('INSERT INTO router.customer VALUES (2) RETURNING tier'),
 	'trial', 'the router lets go of a type, and follows a default');
 
-$shards->migrate('ALTER TABLE customer RENAME name TO title');
+my $rename = 'ALTER TABLE customer RENAME name TO title';
+for my $command ($rename, 'ALTER TABLE customer ALTER name TYPE varchar(9)', 'DROP TABLE customer')
+{
+	$app->fails_ok(
+		$command, '2BP01',
+		qr/cannot follow this command.*view public.names depends/s,
+		"a view on the router refuses $command");
+	$paris->as_owner->fails_ok(
+		$command, '2BP01',
+		qr/On node "london"/,
+		"a view on a peer's router refuses $command");
+}
+$london->server->stop;
+$_->as_owner->sql($rename) for $paris, $boston;
+$london->start;
+$london->wait_for(q{SELECT count(*) FROM pg_attribute WHERE attname = 'title'}, '1');
 $app->fails_ok(
 	'TABLE router.customer',
 	'40001',
 	qr/has not yet followed/,
-	'a router that a view keeps from following refuses statements');
+	'a router that could not be asked, and cannot follow, refuses statements');
 is($app->sql($outdated), 'fail', 'check() reports a router that cannot follow');
 $london->sql('SET converge.replicate_ddl = off; DROP VIEW names');
 is($app->sql('SELECT title FROM router.customer WHERE id = 1'),
