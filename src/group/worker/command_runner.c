@@ -34,6 +34,7 @@
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
+#include "node/shmem/refreshes.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
@@ -100,6 +101,8 @@ cvg_command_runner_tend(CvgDb *db)
 	static bool any = true;
 	static uint32 orders_seen = 0;
 	uint32		orders = cvg_orders_given(db);
+	uint32		refreshes = cvg_refreshes_before_look(db);
+	bool		is_refreshing = false;
 	List	   *pending;
 	pid_t		pid;
 
@@ -113,14 +116,18 @@ cvg_command_runner_tend(CvgDb *db)
 	 * Whoever adds a pending command also increments a counter in shared memory, that of the orders
 	 * to the manager.  So an idle node need not read the table.
 	 */
-	if (worker != NULL || (!any && orders == orders_seen))
+	if (worker != NULL || (!any && orders == orders_seen && !cvg_may_be_refreshing(db)))
 		return;
 	cvg_sql_begin();
 	pending = cvg_pending_all();
 	any = pending != NIL;
 	if (any)
 		start_worker(db, linitial(pending));
+	foreach_ptr(CvgPendingCommand, each, pending)
+		is_refreshing |= cvg_pending_is_refresh(each);
 	cvg_sql_end();
+	if (!is_refreshing)
+		cvg_refreshes_found_none(db, refreshes);
 	orders_seen = orders;
 }
 
@@ -271,7 +278,7 @@ adopt_settings(void)
 	Assert(IsTransactionState());
 	cvg_command_settings(settings, CVG_NEW_TABLE_UNSAID);
 	AtEOXact_GUC(false, nest);
-	cvg_settings_adopt(cvg_step_details(NULL, command.id).settings, GUC_ACTION_SET);
+	cvg_settings_adopt(cvg_step_details(NULL, command.id).settings, command.role, GUC_ACTION_SET);
 	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
 	{
 		char	   *value = strchr(settings[i], '=');

@@ -69,6 +69,8 @@ run(CvgReceiver *r)
 	}
 	if (joins)
 		cvg_join_copy(&resync, r->invalid);
+	if (cvg_worker_is_spent)
+		return;
 	if (r->witness)
 	{
 		for (; between_requests(r); cvg_worker_idle())

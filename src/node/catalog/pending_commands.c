@@ -22,6 +22,7 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
 List *
@@ -67,6 +68,12 @@ cvg_pending_all(void)
 	}
 	cvg_trusted_end(&caller);
 	return all;
+}
+
+bool
+cvg_pending_is_refresh(const CvgPendingCommand *pending)
+{
+	return !pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW;
 }
 
 void

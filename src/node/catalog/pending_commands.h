@@ -40,6 +40,9 @@ typedef struct CvgPendingCommand
  */
 extern List *cvg_pending_all(void);
 
+/* Does a pending command refresh a materialized view? */
+extern bool cvg_pending_is_refresh(const CvgPendingCommand *pending);
+
 /* Add a command at the end of the queue, unless it is queued already. */
 extern void cvg_pending_add(const CvgPendingCommand *pending);
 

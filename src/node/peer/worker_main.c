@@ -36,6 +36,8 @@
 #define DEADLOCK_CHECKS		4
 #define DEADLOCK_CHECK_MAX_MS	10
 
+bool		cvg_worker_is_spent = false;
+
 static TimeoutId lock_watch = MAX_TIMEOUTS;
 static int	lock_watch_ms = DEADLOCK_CHECK_MAX_MS;
 

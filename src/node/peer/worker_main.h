@@ -53,6 +53,12 @@ extern void cvg_worker_start(Oid dboid);
 /* Set the session settings that depend on whether the worker applies changes. */
 extern void cvg_worker_session(bool applies);
 
+/*
+ * Set when this process has settings that it cannot get rid of (schema/run/session_settings.c).  It
+ * may finish what it is applying, but must not begin anything else.
+ */
+extern bool cvg_worker_is_spent;
+
 /* Override a setting for this process. */
 extern void cvg_worker_set(const char *name, const char *value);
 

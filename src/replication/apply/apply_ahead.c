@@ -6,8 +6,9 @@
  * A helper (core/stream/batches.h) runs the same code as a receiver, but on rows that lack the
  * batches before its own.  That gives the same result as long as every change simply meets the row
  * that it was made for.  All else may depend on those batches, or is worth a message that only the
- * receiver can give: a conflict, a quarantined row, a fetch, DDL, a user's trigger.  So it is an
- * ERROR, and the receiver applies the entries again.
+ * receiver can give: a conflict, a quarantined row, a fetch, DDL, or any function of a user, which
+ * may read other rows even if it is declared immutable.  So it is an ERROR, and the receiver
+ * applies the entries again.
  *
  *-------------------------------------------------------------------------
  */

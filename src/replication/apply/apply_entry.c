@@ -29,9 +29,12 @@
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/refreshes.h"
 #include "node/shmem/renumbering.h"
 #include "node/shmem/stamps.h"
 #include "port/pg_bswap.h"
@@ -80,8 +83,33 @@ cvg_apply_begin(void)
 }
 
 /*
+ * Raise an ERROR, to be retried, if the current entry changes a table that a queued REFRESH has yet
+ * to read (schema/run/background.c).
+ */
+static void
+yield_to_refreshes(const CvgApply *ap)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		foreach_ptr(char, name, cvg_pending_is_refresh(pending) ? pending->names : NIL)
+		{
+			for (int i = 0; i < ap->body.ndescriptors; i++)
+			{
+				if (cvg_slice_eq(ap->descs[i]->table, cvg_slice_cstring(name)) &&
+					!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
+					ereport(ERROR,
+							(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+							 errmsg("changes of table \"%s\" wait until materialized view \"%s\" "
+									"is refreshed", name, (char *) linitial(pending->names)),
+							 errhint("See converge.pending_commands.")));
+			}
+		}
+	}
+}
+
+/*
  * Look up the descriptors that the current entry names, into ap->descs, and set ap->has_commands.
- * ERROR if the peer has not sent one of them.
+ * ERROR if the peer has not sent one of them, or if one of the tables must not change yet.
  */
 static void
 look_up_descriptors(CvgApply *ap)
@@ -101,6 +129,8 @@ look_up_descriptors(CvgApply *ap)
 						   (unsigned long long) hash);
 		ap->has_commands |= cvg_descriptor_is_commands(ap->descs[i]);
 	}
+	if (unlikely(cvg_may_be_refreshing(ap->db)))
+		yield_to_refreshes(ap);
 }
 
 /*

@@ -181,6 +181,21 @@ open_routing(CvgStore *store)
 											  &TTSOpsVirtual);
 }
 
+/* Does a table have a strategy with a function other than ours? */
+static bool
+merges_by_users_function(const CvgRel *info)
+{
+	for (int i = 0; info->has_strategies && i < info->desc->ncolumns; i++)
+	{
+		const CvgStrategy *s = info->columns[i].strategy;
+
+		if (s != NULL && s->function != NULL &&
+			strncmp(s->function, CVG_SCHEMA ".", strlen(CVG_SCHEMA ".")) != 0)
+			return true;
+	}
+	return false;
+}
+
 static CvgStore *
 make_store(Oid relid)
 {
@@ -196,6 +211,8 @@ make_store(Oid relid)
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("table with OID %u is no longer replicated", relid)));
 
+	cvg_refuse_ahead(cvg_table_may_read_rows(relid) || merges_by_users_function(info),
+					 "a user's function would run");
 	outer = cvg_as_owner_of(rel);
 	mcxt = AllocSetContextCreate(CurTransactionContext, "pg_converge open table",
 								 ALLOCSET_DEFAULT_SIZES);

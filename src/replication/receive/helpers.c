@@ -12,9 +12,8 @@
  */
 #include "node/compat.h"
 
-#include <unistd.h>
-
 #include "miscadmin.h"
+#include "node/backend/cores.h"
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
 #include "node/guc.h"
@@ -59,13 +58,9 @@ is_forced(void)
 static int
 wanted(void)
 {
-	static long cores = 0;
-
 	if (is_forced())
 		return -cvg_apply_helpers;
-	if (cores == 0)
-		cores = sysconf(_SC_NPROCESSORS_ONLN);	/* reads a file */
-	return cores < 2 ? 0 : (int) Min(cvg_apply_helpers, cores);
+	return cvg_usable_cores() < 2 ? 0 : Min(cvg_apply_helpers, cvg_usable_cores());
 }
 
 /* Return how many more workers may start without taking the last slots. */

@@ -44,6 +44,7 @@
 #include "replication/receive/intake.h"
 #include "replication/receive/lock_wait.h"
 #include "storage/condition_variable.h"
+#include "storage/ipc.h"
 #include "storage/log/identity.h"
 #include "storage/table/invalid_value.h"
 #include "utils/memutils.h"
@@ -441,6 +442,8 @@ end_transaction(CvgIntake *it, const CvgApplyCounts *counts)
 	if (it->pass->nentries > 0)
 		count_commit(it, counts);
 	limit_rate(counts->rows);
+	if (cvg_worker_is_spent)
+		proc_exit(0);			/* the manager starts another receiver */
 	cvg_helpers_note_serial(counts->rows);
 	cvg_pass_done(it->pass, GetCurrentTimestamp());
 }

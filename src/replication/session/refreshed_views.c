@@ -33,7 +33,7 @@ find_pending(List *among)
 {
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
-		if (!pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW &&
+		if (cvg_pending_is_refresh(pending) &&
 			(among == NIL || list_member_oid(among, pending->relid)))
 			return pending->relid;
 	}

@@ -177,6 +177,18 @@ handle_note(CvgApply *ap, const CvgNote *note)
 		cvg_command_mark_seen(note->id);
 }
 
+/* Does the current entry have other changes than commands and notes? */
+static bool
+entry_has_rows(const CvgApply *ap)
+{
+	for (int i = 0; i < ap->body.ndescriptors; i++)
+	{
+		if (!cvg_descriptor_is_commands(ap->descs[i]))
+			return true;
+	}
+	return false;
+}
+
 /* Run the command, or handle the note, that is stored under this id, unless it was seen before. */
 static void
 handle_command_or_note(CvgApply *ap, const char *id)
@@ -196,7 +208,8 @@ handle_command_or_note(CvgApply *ap, const char *id)
 	{
 		/* ERROR until we have joined, if the dump that our schema came from may include it */
 		cvg_check_runs_command(id);
-		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing) &&
+		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing,
+										   entry_has_rows(ap)) &&
 			!cvg_command_arrived(&command);
 	}
 }

@@ -10,6 +10,11 @@
  * converge.pending_commands.  A worker (group/worker/command_runner.c) runs these "pending"
  * commands in that order.
  *
+ * A view must get the rows of its command's place in the log, even after a crash.  So the names of
+ * a pending REFRESH include all that the view may read, and changes of those tables wait too
+ * (replication/apply/apply_entry.c).  A REFRESH is not queued if we cannot tell what it reads, or
+ * if its transaction has done anything else.
+ *
  * A later command may need the result of a pending one, or remove what it needs.  So the later
  * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
  * only objects that it names, and its text has none of the pending command's names.  We go by the
@@ -31,6 +36,7 @@
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
+#include "node/shmem/refreshes.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
 #include "schema/run/background.h"
@@ -193,7 +199,11 @@ affects_only_named_objects(Node *stmt)
 static bool
 may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 {
-	if (!affects_only_named_objects(stmt))
+	bool		fills_view = IsA(stmt, RefreshMatViewStmt) ||
+		(IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_MATVIEW);
+
+	/* a view may read another one without naming it */
+	if (!affects_only_named_objects(stmt) || (fills_view && cvg_pending_is_refresh(pending)))
 		return true;
 	foreach_ptr(char, name, pending->names)
 	{
@@ -346,6 +356,14 @@ tell_manager(void *db)
 	cvg_orders_give(db);
 }
 
+/* Call tell_manager() for a REFRESH. */
+static void
+tell_of_refresh(void *db)
+{
+	cvg_refreshes_queued(db);
+	tell_manager(db);
+}
+
 /* A received command, and what read_command() finds out about it. */
 typedef struct Arrival
 {
@@ -383,24 +401,35 @@ is_contested(const CvgCommand *command)
 }
 
 /*
- * Does a command belong to a migration that changes definitions?  Its later steps may change what a
- * materialized view shows, without naming the view.
+ * Prepare to queue a REFRESH, by adding what its view reads to the names of "pending".  Returns
+ * false if it has to run at once.  It must not queue behind an index, since rows would wait too.
  */
 static bool
-comes_with_definitions(const CvgCommand *command)
+prepare_refresh(CvgPendingCommand *pending)
 {
-	const CvgArrivedStep *arrived = cvg_ruling_on(command->id);
+	const CvgArrivedStep *arrived = cvg_ruling_on(pending->id);
 
-	for (int i = 0; arrived != NULL && i < arrived->record->migration.nsteps; i++)
+	if (arrived == NULL || arrived->record->migration.nsteps != 1 ||
+		!cvg_pending_is_refresh(pending) || !cvg_installed(CVG_CAP_VIEW_SOURCES))
+		return false;
+	foreach_ptr(CvgPendingCommand, earlier, cvg_pending_all())
 	{
-		if (arrived->record->migration.steps[i].ntouches > 0)
-			return true;
+		if (!cvg_pending_is_refresh(earlier))
+			return false;
 	}
-	return arrived == NULL;
+	foreach_ptr(char *, row,
+				cvg_trusted_rows("SELECT converge_internal.view_sources($1)", "o", pending->relid))
+	{
+		if (row[0] == NULL)
+			return false;
+		if (row[0][0] != '\0')
+			pending->names = lappend(pending->names, row[0]);
+	}
+	return true;
 }
 
 bool
-cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
+cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, bool has_rows)
 {
 	Arrival		a = {command,.pending = {command->id}};
 	MemoryContextCallback *callback;
@@ -421,7 +450,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
 		(resyncing && cvg_concurrent_detach(a.stmt) != NULL) ||
-		(IsA(a.stmt, RefreshMatViewStmt) && (resyncing || comes_with_definitions(command))))
+		(IsA(a.stmt, RefreshMatViewStmt) && (resyncing || has_rows || !prepare_refresh(&a.pending))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;
@@ -435,6 +464,11 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 
 	callback = MemoryContextAlloc(TopTransactionContext, sizeof(MemoryContextCallback));
 	*callback = (MemoryContextCallback) {.func = tell_manager,.arg = db};
+	if (IsA(a.stmt, RefreshMatViewStmt))
+	{
+		cvg_refreshes_queuing(db);
+		callback->func = tell_of_refresh;
+	}
 	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 	return true;
 }

@@ -28,12 +28,13 @@ typedef void (*CvgRunFn) (const CvgCommand *command);
 
 /*
  * Queue a received command if it belongs in the background, and return true.  Otherwise return
- * false, and the caller runs it.
+ * false, and the caller runs it.  has_rows says that its transaction has also written rows.
  *
  * Raises ERRCODE_LOCK_NOT_AVAILABLE, to be retried, if the command may depend on a pending one.  If
  * this transaction has queued that pending command itself, it is passed to "run" instead.
  */
-extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing);
+extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
+								bool has_rows);
 
 /*
  * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a

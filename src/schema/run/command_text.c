@@ -327,7 +327,7 @@ cvg_command_enter(const CvgCommand *command)
 	int			nest = NewGUCNestLevel();
 	bool		legacy = strcmp(command->settings[LITERALS_INDEX], LITERALS_NAME "=off") != 0;
 
-	cvg_settings_adopt(command->changed, GUC_ACTION_SAVE);
+	cvg_settings_adopt(command->changed, command->role, GUC_ACTION_SAVE);
 
 	/* each place has its own setting, whatever else a peer may put there */
 	for (int i = 0; i < lengthof(setting_names); i++)

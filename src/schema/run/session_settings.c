@@ -13,12 +13,20 @@
  * commands that can read them.  All are sent in the migration's record (schema/notes/record.c),
  * which no view shows, and never in converge.commands.
  *
+ * A value that the session only has as a default, from its role or its database, does not replace
+ * a default that the other node has.  Such a setting follows an item that has only its name.
+ *
+ * The server cannot forget a custom setting: where it was NULL, it is '' afterwards.  So a worker
+ * that adopts a new one keeps the value for the rest of that transaction, and then ends.
+ *
  * The exported functions are described in session_settings.h.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "node/peer/worker_main.h"
+#include "node/sql/db_settings.h"
 #include "nodes/value.h"
 #include "schema/run/session_settings.h"
 
@@ -64,10 +72,13 @@ cvg_changed_settings(bool custom)
 		const char *name = all[i]->name;
 
 		/* the search path is sent in another form (command_text.c) */
-		if (all[i]->source >= PGC_S_GLOBAL && (strchr(name, '.') != NULL) == custom &&
-			may_travel(all[i]) && strcmp(name, "search_path") != 0)
-			settings = lappend(settings, makeString(psprintf("%s=%s", name,
-															 GetConfigOption(name, false, false))));
+		if (all[i]->source < PGC_S_GLOBAL || (strchr(name, '.') != NULL) != custom ||
+			!may_travel(all[i]) || strcmp(name, "search_path") == 0)
+			continue;
+		if (all[i]->source < PGC_S_CLIENT)
+			settings = lappend(settings, makeString(pstrdup(name)));
+		settings = lappend(settings, makeString(psprintf("%s=%s", name,
+														 GetConfigOption(name, false, false))));
 	}
 	return settings;
 }
@@ -146,26 +157,67 @@ cvg_evaluates_expressions(Node *stmt)
 	}
 }
 
-void
-cvg_settings_adopt(List *settings, GucAction action)
+/*
+ * Return the default that this node has for a setting in a session of a role, or NULL.  The
+ * server's configuration counts only for a custom setting, since it has a value for all others.
+ */
+static const char *
+own_default(const char *name, Oid role)
 {
+	const Oid	scopes[][2] = {
+		{MyDatabaseId, role}, {InvalidOid, role}, {MyDatabaseId, InvalidOid},
+		{InvalidOid, InvalidOid}
+	};
+
+	for (int i = 0; i < lengthof(scopes); i++)
+	{
+		foreach_node(DefElem, stored, cvg_stored_settings(scopes[i][0], scopes[i][1], name))
+		{
+			if (pg_strcasecmp(stored->defname, name) == 0)
+				return strVal(stored->arg);
+		}
+	}
+	if (strchr(name, '.') != NULL && GetConfigOption(name, true, false) != NULL &&
+		cvg_find_option(name)->reset_source == PGC_S_FILE)
+		return pstrdup(GetConfigOptionResetString(name));
+	return NULL;
+}
+
+/*
+ * Change a setting.  No role is given, so that a library which defines the setting later checks it
+ * as if anybody had set it.  A complaint would show the value, so it goes to the lowest level.
+ */
+static void
+set_quietly(const char *name, const char *value, GucSource source, GucAction action)
+{
+	(void) set_config_option_ext(name, value, PGC_USERSET, source, InvalidOid, action, true, DEBUG5,
+								 false);
+}
+
+void
+cvg_settings_adopt(List *settings, const char *role, GucAction action)
+{
+	const char *previous = "";
+
 	foreach_node(String, setting, settings)
 	{
-		char	   *name = pstrdup(strVal(setting));
-		char	   *value = strchr(name, '=');
+		char	   *name = pnstrdup(strVal(setting), strcspn(strVal(setting), "="));
+		const char *value = strchr(strVal(setting), '=');
+		bool		is_default = strcmp(name, previous) == 0;
+		bool		is_new = GetConfigOption(name, true, false) == NULL;
+		const char *own;
 
-		if (value == NULL)
+		previous = strVal(setting);
+		if (value == NULL ||
+			(is_new ? strchr(name, '.') == NULL : !may_travel(cvg_find_option(name))))
 			continue;
-		*value++ = '\0';
-		if (GetConfigOption(name, true, false) != NULL ? !may_travel(cvg_find_option(name)) :
-			strchr(name, '.') == NULL)
-			continue;
-
-		/*
-		 * No role is given, so that a library which defines the setting later checks it as if
-		 * anybody had set it.  A complaint would show the value, so it goes to the lowest level.
-		 */
-		(void) set_config_option_ext(name, value, PGC_USERSET, PGC_S_SESSION, InvalidOid, action,
-									 true, DEBUG5, false);
+		own = is_default ? own_default(name, role != NULL ? get_role_oid(role, true) : 0) : NULL;
+		value = own != NULL ? own : value + 1;
+		if (is_new && IsBackgroundWorker)
+		{
+			set_quietly(name, value, PGC_S_CLIENT, GUC_ACTION_SET);
+			cvg_worker_is_spent = true;
+		}
+		set_quietly(name, value, PGC_S_SESSION, action);
 	}
 }

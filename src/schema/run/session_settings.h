@@ -3,7 +3,8 @@
  * session_settings.h
  *	  Carrying the settings that a command's session has changed to the other nodes.
  *
- * A list of settings consists of Strings of the form "name=value".
+ * A list of settings consists of Strings of the form "name=value".  If the value is a default, a
+ * String with only the name comes first, which 0.7.0 ignores.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,9 +23,9 @@ extern List *cvg_changed_settings(bool custom);
 extern bool cvg_evaluates_expressions(Node *stmt);
 
 /*
- * Adopt another node's settings, with GUC_ACTION_SAVE or GUC_ACTION_SET.  Skips those that may not
- * be sent, or that this server does not accept.
+ * Adopt the settings of a role's session on another node, with GUC_ACTION_SAVE or GUC_ACTION_SET.
+ * Skips those that may not be sent, or that this server does not accept.
  */
-extern void cvg_settings_adopt(List *settings, GucAction action);
+extern void cvg_settings_adopt(List *settings, const char *role, GucAction action);
 
 #endif							/* CVG_SCHEMA_RUN_SESSION_SETTINGS_H */

@@ -61,6 +61,14 @@ static const CatalogColumn domain_source = {
 	Anum_pg_constraint_conbin
 };
 
+/* What an object can run, from harmless to worst. */
+typedef enum Code
+{
+	CODE_NONE,
+	CODE_BUILT_IN,				/* it depends on settings or the time */
+	CODE_ANY					/* it may also read tables */
+} Code;
+
 /* The cached answer for a table and its partitions. */
 typedef struct TableEntry
 {
@@ -68,7 +76,7 @@ typedef struct TableEntry
 	uint64		version;		/* valid while this is tables_version */
 	Oid			parent;			/* the table whose answer includes this one, if any */
 	Oid			row_type;
-	bool		runs_code;		/* apart from the types of its columns */
+	Code		code;			/* apart from the types of its columns */
 } TableEntry;
 
 /* The cached answers for a type. */
@@ -76,7 +84,7 @@ typedef struct TypeEntry
 {
 	Oid			type;
 	uint64		version;		/* valid while this is types_version */
-	bool		runs_code;
+	Code		code;
 	bool		not_valid;		/* it is a domain with a NOT VALID constraint */
 } TypeEntry;
 
@@ -116,12 +124,38 @@ calls_user_function(Node *node, void *schema)
 		expression_tree_walker(node, calls_user_function, schema);
 }
 
-bool
-cvg_expression_runs_code(Node *expr)
+/* Is a function one that the server would not run in parallel?  For check_functions_in_node(). */
+static bool
+is_parallel_hazard(Oid function, void *arg)
+{
+	return function < FirstNormalObjectId && func_parallel(function) != PROPARALLEL_SAFE;
+}
+
+/* Does an expression call a built-in function such as query_to_xml()?  A tree walker. */
+static bool
+calls_parallel_hazard(Node *node, void *arg)
+{
+	return node != NULL && (check_functions_in_node(node, is_parallel_hazard, arg) ||
+							expression_tree_walker(node, calls_parallel_hazard, arg));
+}
+
+/* Return what evaluating an expression can run. */
+static Code
+code_of_expression(Node *expr)
 {
 	Oid			schema;
 
-	return calls_user_function(expr, &schema) || contain_mutable_functions(expr);
+	if (calls_user_function(expr, &schema))
+		return CODE_ANY;
+	if (!contain_mutable_functions(expr))
+		return CODE_NONE;
+	return calls_parallel_hazard(expr, NULL) ? CODE_ANY : CODE_BUILT_IN;
+}
+
+bool
+cvg_expression_runs_code(Node *expr)
+{
+	return code_of_expression(expr) != CODE_NONE;
 }
 
 /*
@@ -164,14 +198,19 @@ cvg_run_expression(ExprState *state, ExprContext *econtext, bool *isnull)
  * ----------------------------------------------------------------
  */
 
-/* A test of one catalog row, for any_row(). */
-typedef bool (*RowTest) (const CatalogColumn *source, HeapTuple tuple, TupleDesc desc);
+/* Return the worse of two kinds of code. */
+static Code
+worse(Code a, Code b)
+{
+	return Max(a, b);
+}
 
-/*
- * Does a catalog row have an expression or trigger that runs users' code for a replicated change?
- */
-static bool
-row_runs_code(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
+/* A test of one catalog row, for worst_row(). */
+typedef Code (*RowTest) (const CatalogColumn *source, HeapTuple tuple, TupleDesc desc);
+
+/* Return what the expression or trigger of a catalog row runs for a replicated change. */
+static Code
+code_of_row(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 {
 	bool		isnull;
 	Datum		tree = heap_getattr(tuple, source->expression, desc, &isnull);
@@ -183,9 +222,9 @@ row_runs_code(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 
 		if (trigger->tgenabled != TRIGGER_FIRES_ALWAYS &&
 			trigger->tgenabled != TRIGGER_FIRES_ON_REPLICA)
-			return false;
+			return CODE_NONE;
 		if (is_user_function(trigger->tgfoid, &schema))
-			return true;
+			return CODE_ANY;
 	}
 	else if (source->catalog == AttrDefaultRelationId)
 	{
@@ -194,32 +233,32 @@ row_runs_code(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 
 		/* replicated rows arrive with their defaults, so only generated columns count */
 		if (!HeapTupleIsValid(column) || !((Form_pg_attribute) GETSTRUCT(column))->attgenerated)
-			return false;
+			return CODE_NONE;
 	}
-	return !isnull && cvg_expression_runs_code(stringToNode(TextDatumGetCString(tree)));
+	return isnull ? CODE_NONE : code_of_expression(stringToNode(TextDatumGetCString(tree)));
 }
 
-/* Is this row of pg_constraint a NOT VALID constraint? */
-static bool
+/* Return CODE_ANY if this row of pg_constraint is a NOT VALID constraint. */
+static Code
 row_is_not_valid(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 {
-	return !((Form_pg_constraint) GETSTRUCT(tuple))->convalidated;
+	return ((Form_pg_constraint) GETSTRUCT(tuple))->convalidated ? CODE_NONE : CODE_ANY;
 }
 
-/* Does any of the catalog's rows for a table or domain pass the test? */
-static bool
-any_row(const CatalogColumn *source, Oid object, RowTest test)
+/* Return the worst result of a test for the catalog's rows of a table or domain. */
+static Code
+worst_row(const CatalogColumn *source, Oid object, RowTest test)
 {
 	Relation	rel = table_open(source->catalog, AccessShareLock);
-	bool		found = false;
+	Code		found = CODE_NONE;
 	ScanKeyData key;
 	SysScanDesc scan;
 	HeapTuple	tuple;
 
 	ScanKeyInit(&key, source->object, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(object));
 	scan = systable_beginscan(rel, source->index, true, NULL, 1, &key);
-	while (!found && HeapTupleIsValid(tuple = systable_getnext(scan)))
-		found = test(source, tuple, RelationGetDescr(rel));
+	while (found != CODE_ANY && HeapTupleIsValid(tuple = systable_getnext(scan)))
+		found = worse(found, test(source, tuple, RelationGetDescr(rel)));
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
 	return found;
@@ -309,12 +348,12 @@ look_at_type(Oid oid)
 	type = (Form_pg_type) GETSTRUCT(tuple);
 	if (type->typtype == TYPTYPE_DOMAIN)
 	{
-		result.runs_code = any_row(&domain_source, oid, row_runs_code);
-		result.not_valid = any_row(&domain_source, oid, row_is_not_valid) ||
+		result.code = worst_row(&domain_source, oid, code_of_row);
+		result.not_valid = worst_row(&domain_source, oid, row_is_not_valid) != CODE_NONE ||
 			look_at_type(type->typbasetype).not_valid;
 	}
 	foreach_oid(inner, inner_types(type))
-		result.runs_code |= look_at_type(inner).runs_code;
+		result.code = worse(result.code, look_at_type(inner).code);
 	*(TypeEntry *) hash_search(types, &oid, HASH_ENTER, NULL) = result;
 	return result;
 }
@@ -326,7 +365,7 @@ look_at_type(Oid oid)
 static TableEntry *
 look_at_table(Oid relid, Oid parent)
 {
-	bool		runs_code = false;
+	Code		code = CODE_NONE;
 	bool		found;
 	TableEntry *entry;
 
@@ -338,21 +377,21 @@ look_at_table(Oid relid, Oid parent)
 		return entry;
 
 	/* valid from now on, so that no invalidation is missed; an error leaves the safe answer */
-	*entry = (TableEntry) {relid, tables_version, entry->parent,.runs_code = true};
+	*entry = (TableEntry) {relid, tables_version, entry->parent,.code = CODE_ANY};
 	check_stack_depth();
 	entry->row_type = get_rel_type_id(relid);
-	for (int i = 0; i < lengthof(table_sources); i++)
-		runs_code = runs_code || any_row(&table_sources[i], relid, row_runs_code);
+	for (int i = 0; i < lengthof(table_sources) && code != CODE_ANY; i++)
+		code = worse(code, worst_row(&table_sources[i], relid, code_of_row));
 	foreach_oid(child, find_inheritance_children(relid, NoLock))
-		runs_code = runs_code || look_at_table(child, relid)->runs_code;
-	entry->runs_code = runs_code;
+		code = code == CODE_ANY ? code : worse(code, look_at_table(child, relid)->code);
+	entry->code = code;
 	return entry;
 }
 
 bool
 cvg_type_runs_code(Oid type)
 {
-	return look_at_type(type).runs_code;
+	return look_at_type(type).code != CODE_NONE;
 }
 
 bool
@@ -360,15 +399,28 @@ cvg_domain_may_be_violated(Oid type)
 {
 	TypeEntry	entry = look_at_type(type);
 
-	return entry.not_valid || entry.runs_code;
+	return entry.not_valid || entry.code != CODE_NONE;
+}
+
+/* Return what writing a row of a table can run. */
+static Code
+code_of_table(Oid relid)
+{
+	TableEntry	entry = *look_at_table(relid, InvalidOid);
+
+	return entry.code == CODE_ANY ? CODE_ANY : worse(entry.code, look_at_type(entry.row_type).code);
 }
 
 bool
 cvg_table_runs_code(Oid relid)
 {
-	const TableEntry *entry = look_at_table(relid, InvalidOid);
+	return code_of_table(relid) != CODE_NONE;
+}
 
-	return entry->runs_code || cvg_type_runs_code(entry->row_type);
+bool
+cvg_table_may_read_rows(Oid relid)
+{
+	return code_of_table(relid) == CODE_ANY;
 }
 
 void

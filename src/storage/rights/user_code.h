@@ -28,6 +28,9 @@
  */
 extern bool cvg_table_runs_code(Oid relid);
 
+/* Can that code read tables?  A user's function can, whatever it is declared to be. */
+extern bool cvg_table_may_read_rows(Oid relid);
+
 /*
  * Can reading a value of the type run users' code, through the constraints of a domain in it?  The
  * answer is cached.

@@ -64,6 +64,40 @@ my $peer = $g->node('b');
 is($peer->sql(q{SELECT count(*) FROM converge.notes WHERE facts::text ~ 'not-needed'}),
 	'0', 'a command that evaluates nothing takes no custom setting along');
 
+# --- a setting ends with its command --------------------------------------------------------------
+$g->migrate(<<'SQL');
+CREATE TABLE doc (id int PRIMARY KEY, title text);
+CREATE UNLOGGED TABLE audit (doc int, user_id int);
+CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO public.audit
+	VALUES (NEW.id, current_setting('app.user_id', true)::int); RETURN NULL; END $$;
+CREATE TRIGGER audit AFTER INSERT ON doc FOR EACH ROW EXECUTE FUNCTION audit();
+SQL
+$_->sql('ALTER TABLE doc ENABLE ALWAYS TRIGGER audit') for $a, $b;
+$g->pause;
+$a->sql($_)
+  for q{SET app.user_id = 7; CREATE INDEX ON doc (lower(title))}, 'INSERT INTO doc VALUES (1)',
+  q{SET app.user_id = 8; BEGIN; CREATE INDEX ON doc (upper(title)); INSERT INTO doc VALUES (2);
+	COMMIT}, 'INSERT INTO doc VALUES (3)',
+  q{CREATE MATERIALIZED VIEW nobody AS SELECT current_setting('app.user_id', true)::int};
+$g->resume;
+is(finish(), '', 'a later command finds no trace of a custom setting');
+is($b->sql('SELECT * FROM audit ORDER BY doc'),
+	"1|\n2|8\n3|", 'nor do the rows of later transactions');
+is($peer->sql('SELECT last_error FROM converge.stat_peers'), '', 'the link has had no error');
+
+# --- defaults -------------------------------------------------------------------------------------
+$_->sql(sprintf q{ALTER DATABASE %s SET app.region = '%s'; ALTER ROLE %s SET app.team = '%2$s'},
+	$_->dbname, $_->name, $Converge::owner)
+  for $g->nodes;
+$g->migrate(
+	q{CREATE MATERIALIZED VIEW here AS
+	SELECT current_setting('app.region') AS region, current_setting('app.team') AS team});
+is($b->sql('TABLE here'), 'b|b', "a default of the issuer does not replace the peer's own");
+$a->sql(q{SET app.region = 'chosen'; REFRESH MATERIALIZED VIEW here});
+finish();
+is($b->sql('TABLE here'), 'chosen|b', 'a value that the session has set does');
+
+# --- secrets --------------------------------------------------------------------------------------
 $peer->sql('SET converge.replicate_ddl = off; ALTER MATERIALIZED VIEW seen RENAME TO gone');
 $a->sql("SET app.token = '$secret'; REFRESH MATERIALIZED VIEW seen");
 like(finish(), qr/"seen" does not exist/, 'a command with a secret fails on the peer');

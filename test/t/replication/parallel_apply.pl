@@ -14,7 +14,8 @@ my $g = Converge->new_group(
 my ($writer, $rival, $serial, $helped) = $g->nodes;
 $serial->set('converge.apply_helpers', 0);
 $helped->set('converge.apply_helpers', -4);
-my @tables = qw(parent child tally keyless step watched);
+my @tables = qw(parent child tally keyless step watched),
+  qw(town searched by_column by_index by_check by_domain);
 $g->all(<<'SQL');
 CREATE TABLE parent (id int PRIMARY KEY, name text UNIQUE, n int);
 CREATE TABLE child (id serial PRIMARY KEY, parent int REFERENCES parent ON DELETE CASCADE);
@@ -22,6 +23,20 @@ CREATE TABLE tally (id int PRIMARY KEY, n converge.pncounter);
 CREATE TABLE keyless (id int, n int);
 CREATE TABLE step (id int PRIMARY KEY);
 CREATE TABLE watched (id int PRIMARY KEY);
+CREATE TABLE town (id int PRIMARY KEY, region text);
+CREATE FUNCTION region_of(int) RETURNS text IMMUTABLE LANGUAGE sql
+	AS 'SELECT region FROM public.town WHERE id = $1';
+CREATE DOMAIN town_id AS int CHECK (region_of(VALUE) IS NOT NULL);
+CREATE TABLE by_column (id int PRIMARY KEY, town int,
+	region text GENERATED ALWAYS AS (region_of(town)) STORED);
+CREATE TABLE by_index (id int PRIMARY KEY, town int);
+CREATE INDEX ON by_index (region_of(town));
+CREATE TABLE by_check (id int PRIMARY KEY, town int CHECK (region_of(town) IS NOT NULL));
+CREATE TABLE by_domain (id int PRIMARY KEY, town town_id);
+CREATE TABLE searched (id int PRIMARY KEY, body text, at timestamptz CHECK (at <= now()));
+CREATE INDEX ON searched USING gin (to_tsvector('english', body));
+ALTER TABLE parent ADD CHECK (n >= -2) NOT VALID;
+CREATE MATERIALIZED VIEW towns AS SELECT count(*) FROM town;
 SQL
 $g->replicate(@tables) if Converge::by_hand();
 $writer->sql(
@@ -105,6 +120,40 @@ is($gaps, 0, 'no transaction is visible before an earlier one');
 equal_ok('without conflicts', @waits);
 cmp_ok($helped->sql($parallel), '>', 0, 'helpers have applied transactions');
 is($serial->sql($parallel), 0, 'but not where they are turned off');
+
+# --- lookups that are declared immutable, and a view between writes -------------------------------
+my $towns = 0;
+
+# Has the writer commit 1,000 towns, each with a row of this table that looks up an earlier one.
+sub pile_up_lookups
+{
+	my ($table, $values) = @_;
+	$g->pause;
+	$writer->sql(
+		"DO \$\$ BEGIN FOR i IN $towns + 1 .. $towns + 1000 LOOP
+		INSERT INTO town VALUES (i, 'north'); INSERT INTO $table VALUES (i, $values); COMMIT;
+		END LOOP; END \$\$");
+	$towns += 1000;
+	return;
+}
+
+for my $table (qw(by_column by_index by_check by_domain))
+{
+	pile_up_lookups($table, 'greatest(i - 100, 1)');
+	$writer->as_owner->sql('REFRESH MATERIALIZED VIEW towns') if $table eq 'by_column';
+	equal_ok("lookups $table", let_arrive($writer));
+}
+is( $helped->sql(
+		q{SET enable_seqscan = off; SELECT (SELECT count(region) FROM by_column),
+		(SELECT count(*) FROM by_index WHERE region_of(town) = 'north')}),
+	'1000|1000',
+	"a user's function has found the rows of all earlier transactions");
+is($helped->sql('TABLE towns'), 1000, 'a view has the rows of its place in the log')
+  if !Converge::by_hand();
+my $before = $helped->sql($parallel);
+pile_up_lookups('searched', q{'word ' || i, now()});
+equal_ok('built-in functions', let_arrive($writer));
+cmp_ok($helped->sql($parallel), '>', $before, 'built-in functions run in helpers');
 
 # --- what is unusual ------------------------------------------------------------------------------
 $_->sql(<<'SQL') for $serial, $helped;
