@@ -221,6 +221,9 @@ CVG_FUNCTION(bcounter_rights)
 
 	for (int i = 0; i < n; i++)
 	{
+		/* the id under which a duplicate's count was added has handed its rights on */
+		if (rights[i].held == 0 && rights[i].replica.len > 0 && rights[i].replica.data[0] == '~')
+			continue;
 		if (!cvg_fits_int64(rights[i].held))
 			cvg_crdt_check_status(CVG_E_OVERFLOW, counter);
 		cvg_srf_put(rsi, (Datum[]) {cvg_varlena_copy(rights[i].replica), Int64GetDatum((int64) rights[i].held)});

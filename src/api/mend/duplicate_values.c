@@ -7,16 +7,24 @@
  * But they share no history, so an ordinary UPDATE of the kept row does it.  Where no strategy or
  * type says how to merge a column, the kept row keeps its value.
  *
+ * Several nodes may unite the same rows.  So a count is added in the name of the duplicate, and not
+ * of the node: as an item of a strategy (united_counts.h), or under a replica id of its own.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include <xxhash.h>
+
 #include "api/mend/duplicate_values.h"
 #include "core/crdt/crdt.h"
 #include "node/catalog/losses.h"
+#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
+#include "storage/log/attach.h"
 #include "storage/merge/json_paths.h"
 #include "storage/merge/strategy.h"
+#include "storage/merge/united_counts.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/user_tables.h"
 #include "storage/value/typeform.h"
@@ -35,6 +43,7 @@ typedef struct RowMerge
 	char	  **values;			/* the expressions of the UPDATE, by attribute number */
 	Bitmapset  *changed;
 	bool		is_lossy;		/* some value of the removed row is not in the result */
+	CvgUniting	uniting;		/* without a table if counts are added in the name of the node */
 } RowMerge;
 
 /* Have the UPDATE set a column to an expression. */
@@ -170,6 +179,35 @@ plain_text(const CvgRowTexts *row, AttrNumber attnum)
 }
 
 /*
+ * Return an expression that adds the count of the removed row to a column of a counter type.  The
+ * rights to it go to the node that holds most rights to the removed row, on which all nodes agree.
+ */
+static char *
+add_to_counter(const RowMerge *m, const CvgRelColumn *col)
+{
+	const char *name = cvg_column_name(m->kept->relid, col->attnum);
+	char	   *count = plain_text(m->duplicate->removed, col->attnum);
+	char	   *id = psprintf("~united.%016llx", (unsigned long long) m->uniting.duplicate);
+	char	   *part = psprintf("%s {%s sum %s@" INT64_FORMAT "}", count, id, count,
+								m->uniting.version);
+
+	if (!OidIsValid(m->uniting.rootid) ||
+		(m->uniting.continues && strstr(m->kept->values[col->attnum], id) == NULL) ||
+		(col->crdt->tag == CVG_CRDT_BCOUNTER && strtoi64(count, NULL, 10) <= 0))
+		return psprintf("c.%s OPERATOR(converge.+) %s", name,
+						count_to_add(m, col->attnum, "converge.value"));
+	if (col->crdt->tag == CVG_CRDT_BCOUNTER)
+	{
+		(void) cvg_sql(psprintf("SELECT * FROM converge.rights(%s) ORDER BY 2 DESC, 1",
+								cvg_value_constant(m->duplicate->removed, col->attnum)), "");
+		part = psprintf("%s {%s total +%s -0 >%s %s @" INT64_FORMAT "}", count, id, count,
+						cvg_sql_text(0, 1), count, m->uniting.version);
+	}
+	return psprintf("converge.merge(c.%s, %s::converge.%s)", name, quote_literal_cstr(part),
+					col->crdt->name);
+}
+
+/*
  * Merge a column by its CRDT type.  The removed row has a value in it.  If one node has written
  * both rows, merge() takes one write for the successor of the other.  So counts and elements are
  * added instead, and the merge of a type that has several parts is reported.
@@ -187,8 +225,7 @@ merge_by_type(RowMerge *m, const CvgRelColumn *col)
 	if (m->kept->values[col->attnum] == NULL)
 		assign(m, col->attnum, removed);
 	else if (tag >= CVG_CRDT_GCOUNTER && tag <= CVG_CRDT_BCOUNTER)
-		assign(m, col->attnum, psprintf("c.%s OPERATOR(converge.+) %s", name,
-										count_to_add(m, col->attnum, "converge.value")));
+		assign(m, col->attnum, add_to_counter(m, col));
 	else if (is_set)
 		assign(m, col->attnum, psprintf("c.%s OPERATOR(converge.+) converge.value(%s)", name,
 										removed));
@@ -258,12 +295,47 @@ merge_values(void *arg)
 	}
 	if (m->changed == NULL)
 		return;
-	cvg_mend_update(m->mend, list_make1(&((CvgUpdate) {relid, m->changed, m->values, found,
-													   "true"})));
+	cvg_uniting = m->uniting;
+	PG_TRY();
+	{
+		cvg_mend_update(m->mend, list_make1(&((CvgUpdate) {relid, m->changed, m->values, found,
+														   "true"})));
+	}
+	PG_FINALLY();
+	{
+		cvg_uniting.rootid = InvalidOid;
+	}
+	PG_END_TRY();
 	if (list_length(m->mend->changes) == nchanges)
 		m->is_lossy = true;		/* a trigger has prevented it */
 	else
 		((CvgMendChange *) llast(m->mend->changes))->old_row = m->plain;
+}
+
+/*
+ * Return the name under which the counts of a removed row are added.  A row that has referred to
+ * the quarantined one goes by that row's timestamps.  "key" is NULL if the table has none.
+ */
+static CvgUniting
+name_duplicate(const RowMerge *m, const Bitmapset *key)
+{
+	const CvgRowTexts *removed = m->duplicate->removed;
+	CvgUniting	uniting = {InvalidOid, (uint64) m->mend->born_at, m->mend->written_at,
+						   m->duplicate->earlier != NULL};
+
+	if (m->rel != NULL && m->mend->born_at != 0 &&
+		cvg_all_have(cvg_db(), CVG_CAP_UNITED_COUNTS, NULL))
+		uniting.rootid = m->rel->rootid;
+	key = key != NULL ? key : m->duplicate->index->columns;
+	for (int i = -1; (i = bms_next_member(key, i)) >= 0;)
+	{
+		char	   *text = i > 0 && removed->values[i] != NULL ?
+			psprintf("%s=%s", cvg_column_name(removed->relid, i), removed->values[i]) : "";
+
+		/* a sum, since the columns may be in another order on other nodes */
+		uniting.duplicate += XXH64(text, strlen(text), 0);
+	}
+	return uniting;
 }
 
 int64
@@ -274,8 +346,10 @@ cvg_merge_duplicate(CvgMend *mend, const CvgDuplicate *duplicate)
 	Relation	relation = table_open(removed->relid, RowExclusiveLock);
 	RowMerge	m = {mend, duplicate, relation, cvg_rel(relation),
 					 .values = palloc0(sizeof(char *) * (removed->natts + 1))};
-	const ErrorData *error = cvg_invalid_attempt(merge_values, &m);
+	const ErrorData *error;
 
+	m.uniting = name_duplicate(&m, key);
+	error = cvg_invalid_attempt(merge_values, &m);
 	if (error != NULL)
 		ereport(WARNING,
 				(errcode(error->sqlerrcode),

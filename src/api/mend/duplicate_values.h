@@ -21,6 +21,7 @@ typedef struct CvgDuplicate
 	const CvgUniqueIndex *index;	/* in which they conflict */
 	const CvgRowTexts *earlier; /* a version of "removed" that was merged before, or NULL */
 	TimestampTz born_at;		/* when "removed" was inserted, or 0 */
+	TimestampTz written_at;		/* likewise, when it was last written */
 } CvgDuplicate;
 
 /*

@@ -45,6 +45,8 @@ typedef struct CvgMend
 								 * which have no constraint (named_keys.h) */
 	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
 	int32		step;			/* the number of the current statement */
+	TimestampTz born_at;		/* of the quarantined row that is being united, if any ... */
+	TimestampTz written_at;		/* ... and its last write */
 } CvgMend;
 
 /*

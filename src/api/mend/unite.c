@@ -66,6 +66,7 @@ discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 	duplicate->index = ((CvgBlocker *) linitial(blockers))->index;
 	duplicate->earlier = merged_before(row->relid, quarantined);
 	duplicate->born_at = cvg_rowstate_born_at(quarantined->shelved.state);
+	duplicate->written_at = cvg_rowstate_last_dot(quarantined->shelved.state).stamp;
 	cvg_discard(quarantined);
 	return duplicate;
 }
@@ -120,10 +121,13 @@ static int64
 unite_row(CvgMend *mend, const CvgDuplicate *duplicate)
 {
 	int			first = list_length(mend->changes);
-	int64		references = cvg_redirect(mend,
-										  &(CvgRedirect) {duplicate->removed, duplicate->kept});
-	int64		loss_id = cvg_merge_duplicate(mend, duplicate);
+	int64		references;
+	int64		loss_id;
 
+	mend->born_at = duplicate->born_at;
+	mend->written_at = duplicate->written_at;
+	references = cvg_redirect(mend, &(CvgRedirect) {duplicate->removed, duplicate->kept});
+	loss_id = cvg_merge_duplicate(mend, duplicate);
 	mend->step++;
 	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_DISCARD, duplicate->removed,
 											   duplicate->kept, .loss_id = loss_id});

@@ -313,7 +313,8 @@ explain_column(const FoundRow *row, int column)
 				appendStringInfo(&list, "%s%s (%s)", list.len > 0 ? ", " : "", cvg_slice_string(view.replicas[i]),
 								 cvg_counter_share_text(col->codec.base, &view, i));
 		}
-		return psprintf("contributions from %s; the result is %s, %s", list.data, shown,
+		return psprintf("contributions from %s%s; the result is %s, %s", list.data,
+						cvg_counter_united_text(col->codec.base, &view), shown,
 						row->nulls[col->attnum - 1] ? "which overrides them" :
 						cvg_counter_excess(row->rel, column, &view) != (Datum) 0 ?
 						"the nearest to their sum that the column allows" : "the sum");

@@ -134,7 +134,7 @@ cvg_strategy_warn(Relation rel, const char *column, CvgStrategyKind kind)
 	names = cvg_trusted_text(constraints_query, "os", relid, column != NULL ? column : "");
 	if (column != NULL)
 	{
-		CvgBounds	bounds = cvg_column_bounds(relid, get_attnum(relid, column));
+		CvgBounds	bounds = cvg_column_bounds(relid, get_attnum(relid, column), false);
 
 		foreach_ptr(char, name, kind == CVG_STRATEGY_COUNTER ? bounds.others : bounds.all)
 			names = names != NULL ? psprintf("%s, \"%s\"", names, name) : psprintf("\"%s\"", name);

@@ -125,6 +125,15 @@ cvg_loss_is_recorded(const CvgLoss *loss)
 						   DatumGetCString(DirectFunctionCall1(jsonb_out, loss->lost))) > 0;
 }
 
+bool
+cvg_column_was_miscounted(Oid relid, const char *column)
+{
+	return cvg_installed(CVG_CAP_LOSSES) &&
+		cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE relid = $1"
+								" AND column_name = $2 AND kind = 'miscounted' AND lost <> '1'"
+								" LIMIT 1", "os", relid, column) > 0;
+}
+
 void
 cvg_loss_retract(int64 id)
 {

@@ -77,6 +77,9 @@ extern int64 cvg_loss_record(const CvgLoss *loss);
 /* Is there a record with the same relid, kind and "lost" as this loss? */
 extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
+/* Have two nodes ever changed a column to the same number, other than 1, as far as is recorded? */
+extern bool cvg_column_was_miscounted(Oid relid, const char *column);
+
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
 

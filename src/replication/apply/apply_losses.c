@@ -472,13 +472,15 @@ was_raised(const ConflictContext *j, const ColumnValue *here, const ColumnValue 
 /*
  * Is it a loss that both nodes have written this same value?  It is for a quantity, since two
  * changes may then count as one, unless both have run the same migration.  If both have inserted
- * the row, only a count of 1 is a loss.
+ * the row, only a 1 is a loss, and only in a column that was seen to count.
  */
 static bool
 same_value_is_loss(const ConflictContext *j, int column, const char *value, bool inserted)
 {
 	return value != NULL && is_quantity(j, column) && !j->w->ap->twin_entry &&
-		(!inserted || strcmp(value, "1") == 0);
+		(!inserted ||
+		 (strcmp(value, "1") == 0 &&
+		  cvg_column_was_miscounted(j->loss.relid, NameStr(attribute(j, column)->attname))));
 }
 
 /*

@@ -144,6 +144,22 @@ extern CvgSlice cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
  */
 extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
 
+/* --- assigned_counts.c --- */
+
+/*
+ * Before an update of a table with states outside, add to "replaced" the counters that will show
+ * another value than was assigned.
+ */
+extern void cvg_counts_foresee(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+							   CvgReplaced *replaced);
+
+/* Does a table have columns for which that may be so? */
+extern bool cvg_has_counters(const CvgRel *rel);
+
+/* Return the new row of an update with the values that were assigned to those counters. */
+extern TupleTableSlot *cvg_counts_as_assigned(const CvgWriter *w, TupleTableSlot *oldslot,
+											  TupleTableSlot *newslot);
+
 /* --- put_back.c --- */
 
 /*

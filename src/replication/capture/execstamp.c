@@ -106,7 +106,7 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 		!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_UPDATE) ||
 		(info = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
-	if (cvg_needs_no_stamp(rri->ri_RelationDesc, info))
+	if (cvg_needs_no_stamp(rri->ri_RelationDesc, info) && !cvg_has_counters(info))
 	{
 		rri->ri_TrigDesc->trig_update_before_row = false;
 		cvg_watch_scan(mtstate, rri);

@@ -128,7 +128,8 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 		return;
 	cvg_replaced_init(&replaced, w->rel);
 	state = oldslot == NULL ? cvg_write_insert(w, grave.state, grave.image, last, &replaced) :
-		cvg_write_update(w, grave.state, oldslot, newslot, last, &replaced);
+		cvg_write_update(w, grave.state, oldslot, cvg_counts_as_assigned(w, oldslot, newslot), last,
+						 &replaced);
 	last = cvg_with_values(w->relation, last, &replaced);
 	(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 	cvg_log_updated(w, grave.state, oldslot, last, state, cvg_entomb(w, last, state, &key));

@@ -5,9 +5,11 @@
  *
  * The states of such a table are in converge.states (storage/state/states.h).  There is no state to
  * put into the row before it is written, so all is done afterwards, called from capture.c: we then
- * have the row locked, and with it its stored state.  Only CRDT columns get their values
- * beforehand.  An insert looks for a tombstone once its key is in the index, as tombstone.c
- * requires: by then a concurrent delete of that key has committed.
+ * have the row locked, and with it its stored state.  Only CRDT columns and some counters
+ * (assigned_counts.c) get their values beforehand.
+ *
+ * An insert looks for a tombstone once its key is in the index, as tombstone.c requires: by then a
+ * concurrent delete of that key has committed.
  *
  * Order of events.  AFTER ROW triggers fire when all rows of a statement are written, and a user's
  * trigger may write to a row before ours has fired for it.  So the *events* of a row do not reach
@@ -265,6 +267,7 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 		return capture_new_row(w, last);
 	old = lookup.state;
 	cvg_replaced_init(&replaced, w->rel);
+	newslot = cvg_counts_as_assigned(w, oldslot, newslot);
 	state = cvg_write_update(w, old, oldslot, newslot, *last, &replaced);
 	replace_values(w, &replaced, last);
 	cvg_state_write(w->rel, &key, &lookup, state);
@@ -286,6 +289,8 @@ cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	CvgKey		key;
 
 	Assert(rel->state_attnum == 0);
+	if (oldslot != NULL && rel->has_strategies)
+		cvg_counts_foresee(w, oldslot, newslot, replaced);
 	if (!rel->desc->merges)
 		return;
 	if (oldslot != NULL)

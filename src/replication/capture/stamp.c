@@ -204,7 +204,7 @@ CVG_FUNCTION(stamp)
 	if (!is_put_back(relation, oldslot, newslot, &replaced))
 	{
 		cvg_guard_write(relation, oldslot, newslot);
-		if ((rel->state_attnum == 0 && !rel->desc->merges) ||
+		if ((rel->state_attnum == 0 && !rel->desc->merges && !(update && cvg_has_counters(rel))) ||
 			(!update && !fits_partition(rel, relation, newslot)))
 			return PointerGetDatum(tuple);
 		stamp_row(relation, rel, oldslot, newslot, &replaced);

@@ -32,6 +32,7 @@ typedef struct BoundSearch
 	AttrNumber	attnum;
 	Oid			type;			/* below its domains */
 	NullableDatum step;			/* the distance between its values, if that is constant */
+	bool		with_unvalidated;
 	CvgBounds	bounds;
 } BoundSearch;
 
@@ -169,7 +170,10 @@ read_checks(BoundSearch *search, Oid relid, Oid domain)
 			!bms_is_member(search->attnum - FirstLowInvalidHeapAttributeNumber, used))
 			continue;
 		search->bounds.all = lappend(search->bounds.all, pstrdup(NameStr(check->conname)));
-		if (!cvg_is_countable(search->type) || !read_condition(search, condition))
+		search->bounds.has_unvalidated |= !check->convalidated;
+		if (!cvg_is_countable(search->type) ||
+			(!check->convalidated && !search->with_unvalidated) ||
+			!read_condition(search, condition))
 			search->bounds.others = lappend(search->bounds.others, llast(search->bounds.all));
 	}
 	systable_endscan(scan);
@@ -199,9 +203,10 @@ read_precision(BoundSearch *search, int32 typmod)
 }
 
 CvgBounds
-cvg_column_bounds(Oid relid, AttrNumber attnum)
+cvg_column_bounds(Oid relid, AttrNumber attnum, bool with_unvalidated)
 {
-	BoundSearch search = {attnum, .bounds = {{.isnull = true}, {.isnull = true}}};
+	BoundSearch search = {attnum, .with_unvalidated = with_unvalidated,
+						  .bounds = {{.isnull = true}, {.isnull = true}}};
 	Oid			type;
 	int32		typmod;
 	Oid			collation;

@@ -5,7 +5,8 @@
  *
  * A *simple bound* compares the column with a constant, as in CHECK (stock >= 0).  It may be part
  * of an AND, follow "IS NULL OR", or belong to the column's domain.  Only the constraints of a
- * partition tree's root count, since a row is merged before its partition is known.
+ * partition tree's root count, since a row is merged before its partition is known.  One that is
+ * NOT VALID is no bound, since a single write from before it may have left any value.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,13 +23,15 @@ typedef struct CvgBounds
 	NullableDatum high;
 	List	   *all;			/* names of the column's CHECK constraints */
 	List	   *others;			/* those of them that ask for more than these bounds */
+	bool		has_unvalidated;	/* one of them is NOT VALID */
 } CvgBounds;
 
 /*
  * Read the bounds of a column from its CHECK constraints, its domains and the precision of a
- * numeric.  This reads only catalogs, and takes no lock on the table.
+ * numeric.  This reads only catalogs, and takes no lock on the table.  with_unvalidated gives the
+ * bounds that 0.7.0 uses.
  */
-extern CvgBounds cvg_column_bounds(Oid relid, AttrNumber attnum);
+extern CvgBounds cvg_column_bounds(Oid relid, AttrNumber attnum, bool with_unvalidated);
 
 /* Compare two values of the type in which the bounds of a column with this base type are. */
 extern int	cvg_bound_cmp(Oid type, Datum a, Datum b);

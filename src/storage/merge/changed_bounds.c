@@ -66,7 +66,7 @@ describe_bounds(Oid relid)
 
 		if (!OidIsValid(type) || !cvg_is_countable(type = getBaseType(type)))
 			continue;
-		bounds = cvg_column_bounds(relid, rows[i].attnum);
+		bounds = cvg_column_bounds(relid, rows[i].attnum, false);
 		text = psprintf("%s %u %s %s", text, type, bound_text(type, bounds.low),
 						bound_text(type, bounds.high));
 	}

@@ -21,6 +21,8 @@
  *   numeric.  The amount is then followed by a *note*: slice sum | slice value.  The note of the
  *   latest contribution applies as long as the sum is the same.
  *
+ * The counts of duplicates (united_counts.h) come last, after a note that may be empty.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -34,6 +36,7 @@
 #include "storage/merge/bounds.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/unit_value.h"
+#include "storage/merge/united_counts.h"
 #include "storage/value/typeform.h"
 #include "utils/datum.h"
 #include "utils/fmgrprotos.h"
@@ -85,7 +88,61 @@ amount_bytes(Oid type, Datum amount)
 	return cvg_buf_slice(&out);
 }
 
-/* Decode an amount, and ignore a note after it.  Empty bytes are zero. */
+/* The bytes of a replica's amount or floor, taken apart.  Any part may be empty. */
+typedef struct Share
+{
+	CvgSlice	total;
+	CvgSlice	noted_sum;
+	CvgSlice	noted_value;
+	CvgSlice	united;
+} Share;
+
+/* Take the bytes of an amount apart.  ERROR if they are damaged. */
+static Share
+split_share(Oid type, CvgSlice bytes)
+{
+	CvgReader	r = cvg_reader(bytes);
+	Share		share = {bytes};
+
+	if (bytes.len == 0)
+		return share;
+
+	/* a numeric has eight bytes that begin with the number of its two-byte digits */
+	if (amount_type(type) == INT8OID)
+		(void) cvg_get_signed(&r);
+	else if (cvg_get_bytes(&r, sizeof(int64)).len > 0 && type == NUMERICOID)
+		(void) cvg_get_bytes(&r, sizeof(int16) * (bytes.data[0] << 8 | bytes.data[1]));
+	share.total.len = r.pos;
+	if (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	{
+		share.noted_sum = cvg_get_slice(&r, r.len);
+		share.noted_value = cvg_get_slice(&r, r.len);
+		share.united = cvg_reader_rest(r);
+	}
+	if (!cvg_reader_ok(&r))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("counter amount in a row state is damaged")));
+	return share;
+}
+
+/* The reverse of split_share(). */
+static CvgSlice
+join_share(const Share *share)
+{
+	CvgBuf		out;
+
+	if (share->noted_sum.len == 0 && share->united.len == 0)
+		return share->total;
+	cvg_buf_init(&out);
+	cvg_put_bytes(&out, share->total.data, share->total.len);
+	cvg_put_slice(&out, share->noted_sum);
+	cvg_put_slice(&out, share->noted_value);
+	cvg_put_bytes(&out, share->united.data, share->united.len);
+	return cvg_buf_slice(&out);
+}
+
+/* Decode an amount, and ignore what follows it.  Empty bytes are zero. */
 static Datum
 bytes_amount(Oid type, CvgSlice bytes)
 {
@@ -95,15 +152,9 @@ bytes_amount(Oid type, CvgSlice bytes)
 		return to_amount(type, (Datum) 0, true);
 	if (amount_type(type) == INT8OID)
 	{
-		CvgReader	r = cvg_reader(bytes);
-		int64		n;
+		CvgReader	r = cvg_reader(split_share(type, bytes).total);
 
-		n = cvg_get_signed(&r);
-		if (cvg_reader_finish(&r, NULL) != CVG_OK)
-			ereport(ERROR,
-					(errcode(ERRCODE_DATA_CORRUPTED),
-					 errmsg("counter amount in a row state is damaged")));
-		return Int64GetDatum(n);
+		return Int64GetDatum(cvg_get_signed(&r));
 	}
 	initStringInfo(&buf);
 	appendBinaryStringInfo(&buf, (const char *) bytes.data, (int) bytes.len);
@@ -170,24 +221,61 @@ typedef struct Sum
 	Datum		amount;			/* the nearest value of the type of the amounts */
 } Sum;
 
+/* Return the counts of duplicates (CvgUnitedCount *) in the amounts or the floors of a cell. */
+static List *
+united_counts(Oid type, const CvgCellView *view, const CvgSlice *shares)
+{
+	List	   *counts = NIL;
+
+	for (int i = 0; i < view->nshares; i++)
+		counts = cvg_united_counts_add(counts, split_share(type, shares[i]).united);
+	return counts;
+}
+
+char *
+cvg_counter_united_text(Oid type, const CvgCellView *view)
+{
+	char	   *text = "";
+
+	foreach_ptr(CvgUnitedCount, count, united_counts(type, view, view->amounts))
+	{
+		if (cvg_united_count_of(united_counts(type, view, view->floors), count->duplicate) == NULL)
+			text = psprintf("%s, a united row (%s)", text,
+							OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput,
+												  bytes_amount(type, count->amount)));
+	}
+	return text;
+}
+
+/* Add an amount to a sum, less what a reset has taken back of it. */
+static void
+add_to_sum(Oid type, Sum *sum, CvgSlice amount_bytes, CvgSlice floor_bytes)
+{
+	Datum		amount = bytes_amount(type, amount_bytes);
+	Datum		floor = bytes_amount(type, floor_bytes);
+
+	if (amount_type(type) == INT8OID)
+		sum->exact += (int128) DatumGetInt64(amount) - DatumGetInt64(floor);
+	else if (amount_bytes.len > 0)
+		sum->amount = add_amounts(type, sum->amount, add_amounts(type, amount, floor, true), false);
+}
+
 /* Add all contributions to a base. */
 static Sum
 sum_of(Oid type, const CvgCellView *view, NullableDatum base)
 {
 	bool		is_integer = amount_type(type) == INT8OID;
 	Sum			sum = {0, to_amount(type, base.value, base.isnull)};
+	List	   *reset = united_counts(type, view, view->floors);
 
 	sum.exact = is_integer ? DatumGetInt64(sum.amount) : 0;
 	for (int i = 0; i < view->nshares; i++)
+		add_to_sum(type, &sum, view->amounts[i], view->floors[i]);
+	foreach_ptr(CvgUnitedCount, count, united_counts(type, view, view->amounts))
 	{
-		Datum		amount = bytes_amount(type, view->amounts[i]);
-		Datum		floor = bytes_amount(type, view->floors[i]);
+		const CvgUnitedCount *floor = cvg_united_count_of(reset, count->duplicate);
 
-		if (is_integer)
-			sum.exact += (int128) DatumGetInt64(amount) - DatumGetInt64(floor);
-		else if (view->amounts[i].len > 0)
-			sum.amount = add_amounts(type, sum.amount, add_amounts(type, amount, floor, true),
-									 false);
+		add_to_sum(type, &sum, count->amount, floor != NULL ? floor->amount : cvg_slice(NULL, 0));
 	}
 	if (is_integer)
 		sum.amount = cvg_nearest_int(INT8OID, sum.exact);
@@ -217,22 +305,38 @@ is_nulled(const CvgCellView *view, NullableDatum base)
 static Datum
 meant_value(Oid type, const CvgCellView *view, Datum sum)
 {
-	CvgReader	r;
+	Share		latest;
 
 	if (amount_type(type) == INT8OID || view->latest_share < 0)
 		return sum;
-	r = cvg_reader(view->amounts[view->latest_share]);
-
-	/* a numeric has eight bytes that begin with the number of its two-byte digits */
-	r.pos = sizeof(int64);
-	if (type == NUMERICOID && r.len >= r.pos)
-		r.pos += sizeof(int16) * (r.data[0] << 8 | r.data[1]);
-	if (r.pos >= r.len || !cvg_slice_eq(cvg_get_slice(&r, r.len), amount_bytes(type, sum)))
-		return sum;
-	return bytes_amount(type, cvg_get_slice(&r, r.len));
+	latest = split_share(type, view->amounts[view->latest_share]);
+	return latest.noted_sum.len > 0 && cvg_slice_eq(latest.noted_sum, amount_bytes(type, sum)) ?
+		bytes_amount(type, latest.noted_value) : sum;
 }
 
-/* Return the simple bounds of a column, which are read at their first use. */
+/* Read the simple bounds of a column into the memory of its table. */
+static CvgBounds
+read_bounds(CvgRel *rel, int column, bool with_unvalidated)
+{
+	const char *name = cvg_slice_string(rel->desc->columns[column].name);
+	CvgBounds	read = cvg_column_bounds(rel->rootid, get_attnum(rel->rootid, name),
+										 with_unvalidated);
+	MemoryContext outer = MemoryContextSwitchTo(rel->mcxt);
+	bool		is_numeric = rel->columns[column].codec.base == NUMERICOID;
+
+	read.all = read.others = NIL;
+	if (is_numeric && !read.low.isnull)
+		read.low.value = datumCopy(read.low.value, false, -1);
+	if (is_numeric && !read.high.isnull)
+		read.high.value = datumCopy(read.high.value, false, -1);
+	MemoryContextSwitchTo(outer);
+	return read;
+}
+
+/*
+ * Return the simple bounds of a column, which are read at their first use.  All nodes must show the
+ * same, so we use those of 0.7.0 while a member does.
+ */
 static const CvgBounds *
 bounds_of(CvgRel *rel, int column)
 {
@@ -240,19 +344,14 @@ bounds_of(CvgRel *rel, int column)
 
 	if (col->bounds == NULL)
 	{
-		const char *name = cvg_slice_string(rel->desc->columns[column].name);
-		CvgBounds	read = cvg_column_bounds(rel->rootid, get_attnum(rel->rootid, name));
-		MemoryContext outer = MemoryContextSwitchTo(rel->mcxt);
+		CvgBounds	both[2] = {read_bounds(rel, column, false)};
 
-		read.all = read.others = NIL;
-		if (col->codec.base == NUMERICOID && !read.low.isnull)
-			read.low.value = datumCopy(read.low.value, false, -1);
-		if (col->codec.base == NUMERICOID && !read.high.isnull)
-			read.high.value = datumCopy(read.high.value, false, -1);
-		col->bounds = memcpy(palloc_object(CvgBounds), &read, sizeof(read));
-		MemoryContextSwitchTo(outer);
+		if (both[0].has_unvalidated)
+			both[1] = read_bounds(rel, column, true);
+		col->bounds = memcpy(MemoryContextAlloc(rel->mcxt, sizeof(both)), both, sizeof(both));
 	}
-	return col->bounds;
+	return &col->bounds[col->bounds->has_unvalidated &&
+						cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_VALIDATED_BOUNDS)];
 }
 
 /* Return the simple bound that an amount is beyond, or NULL. */
@@ -275,6 +374,20 @@ cvg_counter_refuses(CvgRel *rel, int column, Datum value)
 	Oid			type = rel->columns[column].codec.base;
 
 	return passed_bound(rel, column, to_amount(type, value, false)) != NULL;
+}
+
+bool
+cvg_counter_is_at_limit(CvgRel *rel, int column, Datum value)
+{
+	const CvgBounds *bounds = bounds_of(rel, column);
+	Oid			type = rel->columns[column].codec.base;
+	Datum		amount = to_amount(type, value, false);
+
+	return (!bounds->low.isnull && cvg_bound_cmp(type, amount, bounds->low.value) == 0) ||
+		(!bounds->high.isnull && cvg_bound_cmp(type, amount, bounds->high.value) == 0) ||
+		(amount_type(type) == INT8OID && DatumGetInt64(amount) != 0 &&
+		 amount == to_amount(type, cvg_nearest_int(type, DatumGetInt64(amount) > 0 ?
+												   PG_INT64_MAX : PG_INT64_MIN), false));
 }
 
 NullableDatum
@@ -359,6 +472,23 @@ value_in(const CvgCounterWrite *write, TupleTableSlot *slot)
 	return v;
 }
 
+/* Return a replica's counts of duplicates, after converge.unite() has added an amount. */
+static CvgSlice
+add_united(const CvgCounterWrite *write, Oid type, CvgSlice items, Datum amount)
+{
+	CvgUnitedCount count = {cvg_uniting.duplicate, cvg_uniting.version};
+	const CvgUnitedCount *earlier =
+		cvg_united_count_of(united_counts(type, write->view, write->view->amounts),
+							count.duplicate);
+	CvgBuf		out = cvg_new_buf();
+
+	if (earlier != NULL && cvg_uniting.continues)
+		amount = add_amounts(type, bytes_amount(type, earlier->amount), amount, false);
+	count.amount = amount_bytes(type, amount);
+	cvg_united_counts_put(items, &count, &out);
+	return cvg_buf_slice(&out);
+}
+
 /* Return the contribution that leads from one value to another.  A null counts as 0. */
 static CvgCellWrite
 contribution(const CvgCounterWrite *write, NullableDatum from, NullableDatum to)
@@ -368,14 +498,21 @@ contribution(const CvgCounterWrite *write, NullableDatum from, NullableDatum to)
 	Oid			type = col->codec.base;
 	CvgCellWrite cell = {.unit = write->rel->units[col->unit], .count = true};
 	Datum		amount = to_amount(type, to.value, to.isnull);
+	CvgSlice	own = own_total(write->view, write->self);
+	Share		share = {.united = split_share(type, own).united};
 
 	check_amount(type, amount, name);
 	if (!from.isnull)
 		amount = add_amounts(type, amount, to_amount(type, from.value, false), true);
-	amount = add_amounts(type, bytes_amount(type, own_total(write->view, write->self)), amount,
-						 false);
+	if (cvg_uniting.rootid == write->rel->rootid && write->oldslot != NULL)
+	{
+		share.united = add_united(write, type, share.united, amount);
+		amount = to_amount(type, (Datum) 0, true);
+	}
+	amount = add_amounts(type, bytes_amount(type, own), amount, false);
 	check_amount(type, amount, name);
-	cell.amount = amount_bytes(type, amount);
+	share.total = amount_bytes(type, amount);
+	cell.amount = join_share(&share);
 	if (write->oldslot != NULL && !write->view->counted)
 		cell.value = cvg_unit_value(write->rel, col->unit, write->oldslot);
 	return cell;
@@ -434,11 +571,11 @@ cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after, CvgCel
 {
 	Oid			type = write->rel->columns[write->column].codec.base;
 	NullableDatum new = value_in(write, write->newslot);
-	CvgBuf		noted = cvg_new_buf();
+	Share		share = split_share(type, cell->amount);
 	CvgSlice	sum;
 
-	/* a column that has shown a bound goes on from the exact sum */
-	if (amount_type(type) == INT8OID || new.isnull ||
+	/* a column that has shown a bound goes on from the exact sum, and a duplicate counts once */
+	if (amount_type(type) == INT8OID || new.isnull || cvg_uniting.rootid == write->rel->rootid ||
 		(write->oldslot != NULL &&
 		 cvg_counter_excess(write->rel, write->column, write->view) != (Datum) 0))
 		return false;
@@ -447,9 +584,8 @@ cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after, CvgCel
 	if (cvg_slice_eq(sum, amount_bytes(type, new.value)) ||
 		!cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
 		return false;
-	cvg_put_bytes(&noted, cell->amount.data, cell->amount.len);
-	cvg_put_slice(&noted, sum);
-	cvg_put_slice(&noted, amount_bytes(type, new.value));
-	cell->amount = cvg_buf_slice(&noted);
+	share.noted_sum = sum;
+	share.noted_value = amount_bytes(type, new.value);
+	cell->amount = join_share(&share);
 	return true;
 }

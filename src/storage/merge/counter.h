@@ -50,7 +50,20 @@ extern Datum cvg_counter_excess(CvgRel *rel, int column, const CvgCellView *view
 /* Is a value of a countable column outside its simple bounds (bounds.h)? */
 extern bool cvg_counter_refuses(CvgRel *rel, int column, Datum value);
 
+/* Is it one of them, or the end of the type's range?  Then the sum may be beyond it. */
+extern bool cvg_counter_is_at_limit(CvgRel *rel, int column, Datum value);
+
+/* Does a column have this strategy? */
+static inline bool
+cvg_column_is_counter(const CvgRelColumn *col)
+{
+	return col->strategy != NULL && col->strategy->kind == CVG_STRATEGY_COUNTER;
+}
+
 /* Return what one replica has contributed to a count, as text. */
 extern char *cvg_counter_share_text(Oid type, const CvgCellView *view, int share);
+
+/* Return what duplicates have contributed, as text that continues a list; or an empty one. */
+extern char *cvg_counter_united_text(Oid type, const CvgCellView *view);
 
 #endif							/* CVG_MERGE_COUNTER_H */
