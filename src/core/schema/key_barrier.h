@@ -24,8 +24,8 @@
  * A member that has been silent since before the table was created is *excused* by the node that
  * created it, since a migration often adds a key in a later transaction than the table.  When that
  * member returns, the request follows the table closely in the log.  Should it write in between,
- * its rows are sent again under the new key (schema/history/former_key.c).  Only the creator
- * excuses, so two nodes never go on without each other.
+ * its rows and deletes are sent again under the new key (schema/history/former_key.c).  Only the
+ * creator excuses, so two nodes never go on without each other.
  *
  * All else travels in the change log, so members need no direct link, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a

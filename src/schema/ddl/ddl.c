@@ -283,12 +283,24 @@ names_state(Node *parsetree)
 	return false;
 }
 
+/* Must the former names of a relation's columns be kept with its row type (typeform.c)? */
+static bool
+keeps_names_in_type(Oid relid)
+{
+	return get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE ||
+		(OidIsValid(get_rel_type_id(relid)) && !cvg_registration_find(relid, NULL) &&
+		 cvg_relations_built_on(TypeRelationId, get_rel_type_id(relid)) != NIL);
+}
+
 /* Follow the current command in a relation that it has created or changed. */
 static void
 examine_relation(Oid relid, const EventTriggerData *event)
 {
 	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
+	const RenameStmt *rename = (const RenameStmt *) event->parsetree;
 
+	if (IsA(rename, RenameStmt) && rename->renameType == OBJECT_COLUMN && keeps_names_in_type(relid))
+		cvg_attribute_renamed(get_rel_type_id(relid), rename->subname, rename->newname);
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
 		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt),
 								cvg_command_may_be_sent());
@@ -456,9 +468,9 @@ CVG_FUNCTION(ddl_drop)
 		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
 
 		relations |= classid == RelationRelationId && attnum == 0;
-		if (classid == RelationRelationId && get_rel_relkind(objid) == RELKIND_COMPOSITE_TYPE)
-			cvg_attribute_dropped(get_rel_type_id(objid), cvg_sql_text(i, 6));
-		else if (classid == RelationRelationId)
+		if (classid == RelationRelationId && attnum != 0 && keeps_names_in_type(objid))
+			cvg_attribute_renamed(get_rel_type_id(objid), cvg_sql_text(i, 6), "");
+		if (classid == RelationRelationId)
 			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
 		else if (classid == NamespaceRelationId)
 			cvg_schema_note_delete(objid);

@@ -131,7 +131,7 @@ record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *
 		/* a known column gets its conversion, and a column that was just added its default */
 		if (last != NULL)
 			now.derived = derived;
-		else if (npast > 0 && rel->columns[i].crdt == NULL)
+		else if (npast > 0)
 			now.derived = cvg_derived_text(root, attnum);
 		if (now.derived == NULL)
 			now.fill = get_fill(root, &rel->columns[i], last == NULL && npast > 0);

@@ -42,9 +42,9 @@
 #include "parser/parse_type.h"
 #include "schema/history/sent_defaults.h"
 #include "storage/history/alter_type_using.h"
+#include "storage/history/first_value.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/merge/crdt_column.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 #include "utils/ruleutils.h"
@@ -137,6 +137,14 @@ compute_stable_parts(Node *expr)
 	return estimate_expression_value(root, expr);
 }
 
+/* Call compute_stable_parts(), but leave making a CRDT to each node.  A tree mutator. */
+static Node *
+compute_plain_parts(Node *node, void *arg)
+{
+	return node == NULL || cvg_builds_crdt(node) ?
+		expression_tree_mutator(node, compute_plain_parts, arg) : compute_stable_parts(node);
+}
+
 /* The argument and result of compute_default(). */
 typedef struct Computation
 {
@@ -163,10 +171,9 @@ compute_default(void *arg)
 		cookDefault(make_parsestate(NULL), copyObject(clause->raw_expr), base, typmod,
 					c->def->colname, '\0');
 
-	/* the values of our own types are made equal in another way (first_value.c) */
-	if (expr == NULL || cvg_crdt_of_type(base) != NULL || !contain_mutable_functions(expr))
+	if (!cvg_default_is_mutable(expr))
 		return;
-	computed = compute_stable_parts(expr);
+	computed = compute_plain_parts(expr, NULL);
 	if (equal(computed, expr))
 		return;
 	nest = cvg_codec_enter();

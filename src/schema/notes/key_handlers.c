@@ -32,6 +32,7 @@
 #include "schema/notes/key_handlers.h"
 #include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
+#include "schema/replicate/own_deletes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/background.h"
@@ -184,6 +185,8 @@ static void
 change_key(const CvgNote *note, Oid relid)
 {
 	const char *columns = note->key_change.columns;
+	const char *excused = note->key_change.excused;
+	List	   *deletes = NIL;
 	Relation	rel;
 	Oid			index;
 	CvgAsOwner	outer;
@@ -204,7 +207,11 @@ change_key(const CvgNote *note, Oid relid)
 						 columns)));
 	outer = cvg_as_owner_of(rel);
 	table_close(rel, NoLock);
+	if (excused != NULL && strstr(excused, psprintf(" %s ", cvg_db()->node_name)) != NULL)
+		deletes = cvg_own_deletes(relid);
 	cvg_switch_key(relid, index, note->key_change.named);
+	if (deletes != NIL)
+		cvg_own_deletes_restore(relid, deletes);
 	cvg_as_owner_end(&outer);
 }
 

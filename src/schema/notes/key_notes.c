@@ -61,12 +61,13 @@ cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete)
 }
 
 void
-cvg_key_note_change(Oid relid, const char *columns, bool named)
+cvg_key_note_change(Oid relid, const char *columns, bool named, const char *excused)
 {
 	CvgNote		note = numbered_note(CVG_NOTE_KEY_CHANGE, relid);
 
 	note.key_change.columns = columns;
 	note.key_change.named = named;
+	note.key_change.excused = excused;
 	cvg_note_write(&note);
 }
 

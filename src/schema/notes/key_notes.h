@@ -44,7 +44,7 @@ extern void cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete);
  * Make the other nodes change a table's key, as this transaction just has.  "named" says that the
  * user has chosen the index by name.
  */
-extern void cvg_key_note_change(Oid relid, const char *columns, bool named);
+extern void cvg_key_note_change(Oid relid, const char *columns, bool named, const char *excused);
 
 /*
  * Did the other nodes change the key before the table was replicated here, so that our table still

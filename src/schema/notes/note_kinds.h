@@ -85,6 +85,8 @@ typedef struct CvgNote
 		{
 			const char *columns;	/* of the new key; "" if there is none */
 			bool		named;	/* the user has chosen the index by name */
+			const char *excused;	/* names of the members that were not stopped, each between
+									 * spaces; NULL before 0.8.0 */
 		}			key_change;
 
 		/* send your rows of this table or partition again */

@@ -70,7 +70,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_RELEASE] = {"key_release", {
 		FIELD(key_release, barrier, INTEGER), FIELD(key_release, complete, BOOLEAN)}},
 	[CVG_NOTE_KEY_CHANGE] = {"key_change", {
-		FIELD(key_change, columns, STRING), FIELD(key_change, named, BOOLEAN)}},
+		FIELD(key_change, columns, STRING), FIELD(key_change, named, BOOLEAN),
+		FIELD(key_change, excused, STRING)}},
 	[CVG_NOTE_REPLICATED_AGAIN] = {"replicated_again", {
 		FIELD(replicated_again, root_schema, STRING), FIELD(replicated_again, root, STRING),
 		FIELD(replicated_again, skipped, STRING)}},

@@ -79,13 +79,24 @@ const char *
 cvg_replicated_again_arrived(const CvgNote *note)
 {
 	Oid			relid = replicated_by_name(note->schema, note->table);
+	const char *skipped = note->replicated_again.skipped;
+	const char *own = psprintf("%s ", cvg_db()->replica_id);
 
 	Assert(note->kind == CVG_NOTE_REPLICATED_AGAIN);
 
 	/* if we lack the partition, send the whole table */
 	if (!OidIsValid(relid))
 		relid = replicated_by_name(note->replicated_again.root_schema, note->replicated_again.root);
-	if (OidIsValid(relid))
-		cvg_send_rows_again(relid);
+	if (!OidIsValid(relid))
+		return NULL;
+	cvg_send_rows_again(relid);
+
+	/* an update that was skipped may have changed a key, which leaves us without the old row */
+	if (skipped != NULL && strncmp(skipped, own, strlen(own)) == 0)
+	{
+		CvgNote		reply = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
+
+		cvg_note_write(&reply);
+	}
 	return NULL;
 }

@@ -304,7 +304,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 	cvg_switch_key(relid, index, named);
 
 	/* make the other nodes do the same */
-	cvg_key_note_change(relid, columns, named);
+	cvg_key_note_change(relid, columns, named, cvg_key_excused(relid));
 	return NULL;
 }
 

@@ -171,6 +171,9 @@ extern void cvg_switch_key(Oid relid, Oid index, bool named);
 
 extern void cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient);
 extern const char *cvg_key_objection(Oid relid, const char *columns, bool needs_table);
+
+/* Return the names of the members that the table's barrier has excused, each between spaces. */
+extern const char *cvg_key_excused(Oid relid);
 extern bool cvg_table_is_new(Oid relid);
 
 /* ---- publications.c ---- */

@@ -591,3 +591,13 @@ cvg_key_objection(Oid relid, const char *columns, bool needs_table)
 	}
 	return NULL;
 }
+
+const char *
+cvg_key_excused(Oid relid)
+{
+	const char *names = " ";
+
+	foreach_node(String, name, find_barrier(relid)->excused)
+		names = psprintf("%s%s ", names, strVal(name));
+	return names;
+}

@@ -16,7 +16,8 @@
  * nodes.  These dots belong to the replica that inserted the row.  Their timestamps are a hash of
  * the row's birth and the column's name, below any timestamp that a clock returns.  Thus no two
  * rows or columns share a dot, every update has a larger dot, and the rights of a bounded counter
- * are with one node.  To every version of the extension, the results are ordinary values.
+ * are with one node.  To every version of the extension, the results are ordinary values.  The
+ * plain values of which a default makes its CRDT are treated like any other default.
  *
  * Defaults such as random() and gen_random_uuid().  Random values are a hash of the row's birth,
  * its key and the column's name, which all nodes know.  Such a "derived" default is stored as SQL
@@ -52,7 +53,9 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
 #include "node/sql/try_catch.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
@@ -61,6 +64,7 @@
 #include "rewrite/rewriteHandler.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
+#include "storage/log/attach.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
@@ -103,6 +107,42 @@ typedef struct CvgDerived
  * ----------------------------------------------------------------
  */
 
+bool
+cvg_builds_crdt(Node *node)
+{
+	Oid			function = IsA(node, FuncExpr) ? ((FuncExpr *) node)->funcid :
+		IsA(node, OpExpr) ? get_opcode(((OpExpr *) node)->opno) : InvalidOid;
+
+	if (OidIsValid(function) ? !cvg_is_own_schema(get_func_namespace(function)) :
+		!IsA(node, CoerceViaIO) && !IsA(node, CoerceToDomain) && !IsA(node, RelabelType))
+		return IsA(node, List);
+	return cvg_crdt_of_type(getBaseType(exprType(node))) != NULL;
+}
+
+/* Does a default have a part that is not immutable, apart from the dots of a CRDT?  A walker. */
+static bool
+has_mutable_part(Node *node, void *arg)
+{
+	return node != NULL && (cvg_builds_crdt(node) ?
+							expression_tree_walker(node, has_mutable_part, arg) :
+							contain_mutable_functions(node));
+}
+
+bool
+cvg_default_is_mutable(Node *expr)
+{
+	return has_mutable_part(expr, NULL);
+}
+
+/* Like cvg_differs_by_node(), but the dots of a CRDT do not count. */
+static bool
+default_differs_by_node(Node *node, void *arg)
+{
+	return node != NULL && (cvg_builds_crdt(node) ?
+							expression_tree_walker(node, default_differs_by_node, arg) :
+							cvg_differs_by_node(node, arg));
+}
+
 char *
 cvg_derived_text(Relation rel, AttrNumber attnum)
 {
@@ -113,7 +153,7 @@ cvg_derived_text(Relation rel, AttrNumber attnum)
 	if (TupleDescAttr(RelationGetDescr(rel), attnum - 1)->attgenerated != '\0')
 		return NULL;
 	expr = build_column_default(rel, attnum);
-	if (expr == NULL || !contain_mutable_functions(expr))
+	if (!cvg_default_is_mutable(expr))
 		return NULL;
 	if (IsA(expr, NextValueExpr))	/* of an identity column */
 		return psprintf("nextval(%s)",
@@ -237,6 +277,19 @@ cvg_derived_is_safe(const char *text)
 	return error == NULL && text != NULL;
 }
 
+/* Raise the error for a default whose values cannot be made equal. */
+pg_noreturn static void
+report_differing_default(CvgSlice column, const char *text)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+			 errmsg("default of column \"%.*s\" would give existing rows different values on each "
+					"node", CVG_SLICE_ARGS(column)),
+			 errdetail("The default expression is %s.", text),
+			 errhint("Add the column without a default on every node, "
+					 "fill it with an UPDATE on one node, and then set the default.")));
+}
+
 /*
  * Prepare the SQL text of a default for derived_value(), in the current memory context.  codec is
  * that of the column.  If the default would still produce different values on each node, raise an
@@ -258,17 +311,10 @@ derived_prepare(CvgDerived *derived, const char *text, const CvgCodec *codec, bo
 								 COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 	assign_expr_collations(NULL, expr);
 	expr = replace_unstable_calls(expr, derived);
-	if (expr == NULL || cvg_differs_by_node(expr, NULL))
+	if (expr == NULL || default_differs_by_node(expr, NULL))
 	{
 		if (!missing_ok)
-			ereport(ERROR,
-					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("default of column \"%.*s\" would give existing rows different values "
-							"on each node",
-							CVG_SLICE_ARGS(derived->name)),
-					 errdetail("The default expression is %s.", text),
-					 errhint("Add the column without a default on every node, "
-							 "fill it with an UPDATE on one node, and then set the default.")));
+			report_differing_default(derived->name, text);
 		cvg_codec_leave(nest);
 		return NULL;
 	}
@@ -424,12 +470,11 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
 	if (fill->derived != NULL)
 		value = derived_value(fill->derived, fill->rel, state, key, &isnull);
 	else if (column->crdt != NULL)
-	{
 		value = cvg_crdt_datum(fill->value.bytes, &isnull);
-		value = rebuild_crdt_value(column->crdt, fill->name, state, value, isnull);
-	}
 	else
 		return fill->value;
+	if (cvg_crdt_of_type(fill->codec->base) != NULL || fill->derived == NULL)
+		value = rebuild_crdt_value(column->crdt, fill->name, state, value, isnull);
 	cvg_buf_init(&buf);
 	cvg_codec_put(fill->codec, value, isnull, &buf);
 	reader = cvg_reader(cvg_buf_slice(&buf));
@@ -446,7 +491,7 @@ typedef struct ColumnRewrite
 {
 	CvgRestamp *restamp;		/* writes the new row versions, without logging them */
 	int			column;			/* index in CvgRel.columns */
-	CvgDerived *derived;		/* the derived default; NULL for a CRDT column */
+	CvgDerived *derived;		/* the derived default; may be NULL for a CRDT column */
 } ColumnRewrite;
 
 /*
@@ -471,6 +516,7 @@ rewrite_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	{
 		cvg_key_of_row(rel, slot, state, &key);
 		value = derived_value(rewrite->derived, rel, state, key.bytes, &isnull);
+		value = cvg_first_value(rel, rewrite->column, state, value, isnull);
 	}
 	else
 	{
@@ -566,6 +612,9 @@ give_values_in_relation(Oid relid, const char *column, const char *text)
 		bool		is_received = cvg_is_suspended(CVG_DDL_SENDING) &&
 			InSecurityRestrictedOperation();
 
+		if (rel->columns[rewrite.column].crdt != NULL && !is_received &&
+			cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_DERIVED_CRDTS))
+			report_differing_default(cvg_slice_cstring(column), text);
 		rewrite.derived = derived_prepare(derived_new(cvg_slice_cstring(column), is_received), text,
 										  &rel->columns[rewrite.column].codec, false);
 		ereport(NOTICE,
@@ -599,7 +648,7 @@ give_values_in_tree(Oid relid, const char *column, bool added)
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	char	   *text = NULL;
 
-	if (added && i >= 0 && rel->columns[i].crdt == NULL)
+	if (added && i >= 0)
 		text = cvg_derived_text(root, rel->columns[i].attnum);
 	table_close(root, NoLock);
 	if (i < 0)

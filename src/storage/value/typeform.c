@@ -21,6 +21,7 @@
 #include "core/schema/columns.h"
 #include "lib/stringinfo.h"
 #include "node/catalog/dump.h"
+#include "node/catalog/history.h"
 #include "nodes/makefuncs.h"
 #include "parser/parse_type.h"
 #include "storage/value/typeform.h"
@@ -39,6 +40,9 @@
  * (node/catalog/dump.c).  It lists, in order, each name that a member gave up and that member's
  * current name.  This lets us number the members that had a name, as we do columns
  * (core/schema/columns.h): first those that gave it up, then the one that has it.
+ *
+ * Dumps have no label for the row type of a table, so nodes might not agree on such numbers, and
+ * its columns all have the first.  If the table is replicated, its own history has their names.
  * ----------------------------------------------------------------
  */
 
@@ -109,9 +113,9 @@ cvg_labels_note(Node *stmt)
 }
 
 void
-cvg_attribute_dropped(Oid type, const char *name)
+cvg_attribute_renamed(Oid type, const char *name, const char *new_name)
 {
-	record_member_rename(type, name, "");
+	record_member_rename(type, name, new_name);
 }
 
 bool
@@ -122,6 +126,27 @@ cvg_type_has_member(Oid type, const char *name)
 	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
 }
 
+/* Return the current name of the last column that had this name; as member_named() does. */
+static const char *
+column_named(Oid type, const char *name)
+{
+	const char *present = NULL;
+	int			npast;
+	const CvgPastColumn *past;
+
+	if (cvg_type_has_member(type, name))
+		return name;
+	foreach_ptr(FormerName, former, read_formers(type))
+		present = strcmp(former->name, name) == 0 ? former->present : present;
+	past = cvg_history_columns(get_typ_typrelid(type), &npast);
+	for (int i = 0; i < npast; i++)
+	{
+		if (cvg_slice_eq(past[i].name, cvg_slice_cstring(name)))
+			present = cvg_slice_string(cvg_past_last(past, npast, past[i].attnum)->name);
+	}
+	return present;
+}
+
 /*
  * Return the current name of the n-th member that had this name.  The result is empty if that
  * member was dropped, and NULL if fewer members have had the name.
@@ -129,8 +154,11 @@ cvg_type_has_member(Oid type, const char *name)
 static const char *
 member_named(Oid type, const char *name, int n)
 {
+	Oid			relid = get_typ_typrelid(type);
 	List	   *seen = NIL;
 
+	if (OidIsValid(relid) && get_rel_relkind(relid) != RELKIND_COMPOSITE_TYPE)
+		return n == 1 ? column_named(type, name) : NULL;
 	foreach_ptr(FormerName, former, read_formers(type))
 	{
 		if (strcmp(former->name, name) != 0)

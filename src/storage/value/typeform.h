@@ -33,8 +33,8 @@
 /* If a statement that has just run renamed a member of a type, record the old name. */
 extern void cvg_labels_note(Node *stmt);
 
-/* Record that a composite type has lost an attribute, by ALTER TYPE or by a DROP ... CASCADE. */
-extern void cvg_attribute_dropped(Oid type, const char *name);
+/* Record that an attribute of a composite type was renamed, or dropped if new_name is empty. */
+extern void cvg_attribute_renamed(Oid type, const char *name, const char *new_name);
 
 /* Does an enum have this label now, or a composite type this attribute? */
 extern bool cvg_type_has_member(Oid type, const char *name);

@@ -1,0 +1,21 @@
+/*-------------------------------------------------------------------------
+ *
+ * own_deletes.h
+ *	  Keeping this node's deletes when another node has given a table a key without it.
+ *
+ * The table is locked, and "relid" is its root.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_REPLICATE_OWN_DELETES_H
+#define CVG_REPLICATE_OWN_DELETES_H
+
+#include "node/compat.h"
+
+/* Before the change of key: return copies of the tombstones that this node has written. */
+extern List *cvg_own_deletes(Oid relid);
+
+/* Afterwards: store them under the new key, except where a row has that key. */
+extern void cvg_own_deletes_restore(Oid relid, List *tombstones);
+
+#endif							/* CVG_REPLICATE_OWN_DELETES_H */
