@@ -11,6 +11,11 @@ test:
 test-long:
 	@TIER=long CVG_RESUME=1 bash test/run.sh $(LEVELS)
 
+# The last release's own tests, on today's library.
+.PHONY: test-released
+test-released:
+	@TIER=long BUILD="$(or $(BUILD),quick)" bash test/run.sh released
+
 # The TAP files that have one of these words in their path: make t T="join ddl/keys"
 .PHONY: t dev
 t:

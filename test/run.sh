@@ -3,7 +3,7 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 hand fuzz package torture assertions servers mutants
+#                                 hand released fuzz package torture assertions servers mutants
 #   named only: linters (make lint), build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
@@ -35,7 +35,7 @@ case $TIER in
 		export ROWS BIG_VALUE_MB
 		;;
 	long)
-		levels=${*:-unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
+		levels=${*:-unit sim fuzz regress isolation tap hand released worlds years package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -259,6 +259,37 @@ run_hand()
 	return $rc
 }
 
+# The last release's own regress and isolation tests, short TAP files and manual, on today's library.
+# They read the current version from the control file, and the released ones from sql/released/.
+run_released()
+(
+	release=$(sed -n 's/^LAST_RELEASE = //p' "$CVG_ROOT/Makefile")
+	today=$CVG_SRC CVG_SRC=$CVG_WORK/released out=$CVG_WORK/released.log tests=() rc=0
+	cvg_has_commit "${CVG_RELEASES[$release]}" || {
+		say "# skipped: this clone lacks release $release"
+		say "0 passed, 0 failed"
+		exit 0
+	}
+	as_user mkdir "$CVG_SRC"
+	git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "${CVG_RELEASES[$release]}" | as_user tar -x -C "$CVG_SRC"
+	as_user cp "$today/pg_converge.control" "$CVG_SRC/"
+	as_user cp "$today"/sql/released/* "$CVG_SRC/sql/released/"
+	cd "$CVG_SRC"
+	if [ -z "${TESTS:-}" ]; then
+		run_regress regresscheck log/postmaster.log >"$out" 2>&1 || [ -s regression.diffs ] || rc=1
+		run_isolation >>"$out" 2>&1 || [ -s output_iso/regression.diffs ] || rc=1
+		tests=(regress isolation)
+		TESTS="$(perl test/choose.pl short) manual/"
+	fi
+	CVG_RESUME='' run_tap >>"$out" 2>&1 || true
+	grep -a '^# skipped' "$out" || true
+	no_crash_in tmp_check/log/*.log || rc=1
+	# shellcheck disable=SC2046,SC2086
+	perl "$today/test/released/judge.pl" . "${tests[@]}" $(perl test/choose.pl short $TESTS) || rc=1
+	cp -a tmp_check regression.diffs output_iso "$today/" 2>/dev/null || true
+	exit $rc
+)
+
 # An application and its life on nodes and on a plain server.
 run_worlds()
 {
@@ -355,6 +386,7 @@ run_level()
 		lint | linters | unit | sim | fuzz | laws | isolation | worlds | torture) level "$1" as_one_test "$1" "run_$1" ;;
 		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
 		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
+		released) level released as_one_test released run_released ;;
 		tap | hand | years | assertions) level "$1" "run_$1" ;;
 		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ${MUTANTS:-} ;;
 		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;
@@ -368,7 +400,7 @@ in_turn='' beside='' build=''
 for l in $levels; do
 	case $TIER.$l in
 		*.build) build=1 ;;
-		*.regress | *.isolation | *.tap | *.hand | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
+		*.regress | *.isolation | *.tap | *.hand | *.released | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
 		short.lint | short.linters | short.unit | short.sim) beside+=" $l" ;;
 		*) in_turn+=" $l" ;;
 	esac

@@ -6,8 +6,8 @@ use strict;
 use warnings;
 use Worlds::Kinds;
 
-# Each returns steps that run on any node. A step is a list of commands, or one statement that
-# writes. They are given a new name, and a table of the application with a query of its key.
+# Each returns steps that run on any node. A step is a list of commands, one statement that
+# writes, or an item. They are given a new name, and a table of the application with a query of its key.
 my %RECIPES = (
 	copy => sub {
 		my ($n, $t) = @_;
@@ -47,6 +47,50 @@ my %RECIPES = (
 			"REFRESH MATERIALIZED VIEW ${n}_view"
 		  ],
 		  ["CREATE TABLE $n AS TABLE ${n}_view"];
+	},
+	closing => sub {
+		my ($n) = @_;
+		my ($refresh, $clear) = ("REFRESH MATERIALIZED VIEW ${n}_view", "DELETE FROM $n");
+		return [
+			"CREATE TABLE $n (id int PRIMARY KEY)",
+			"CREATE MATERIALIZED VIEW ${n}_view AS SELECT count(*) FROM $n"
+		  ],
+		  "INSERT INTO $n VALUES (1), (2)",
+		  pick([ $refresh, $clear ], [ 'BEGIN', $refresh, $clear, 'COMMIT' ]),
+		  ["CREATE TABLE ${n}_total AS TABLE ${n}_view"];
+	},
+	lookup => sub {
+		my ($n) = @_;
+		return [
+			"CREATE TABLE $n (id int PRIMARY KEY, region text)",
+			"CREATE FUNCTION $n(int) RETURNS text IMMUTABLE LANGUAGE sql "
+			  . "AS 'SELECT region FROM public.$n WHERE id = \$1'",
+			"CREATE TABLE ${n}_sale (id int PRIMARY KEY, "
+			  . pick("region text GENERATED ALWAYS AS ($n(id)) STORED",
+				"CHECK ($n(id) IS NOT NULL)")
+			  . ')'
+		  ],
+		  "INSERT INTO $n VALUES (1, 'north'), (2, 'south')",
+		  "INSERT INTO ${n}_sale (id) VALUES (1), (2)";
+	},
+	spared => sub {
+		my ($n) = @_;
+		return ["CREATE TABLE $n (id int PRIMARY KEY, v int CONSTRAINT cap CHECK (v < 99))"],
+		  "INSERT INTO $n VALUES (1, 10)", "UPDATE $n SET v = v - 60",
+		  [ "ALTER TABLE $n ADD CHECK (v >= 0) NOT VALID", "ALTER TABLE $n DROP CONSTRAINT cap" ],
+		  "UPDATE $n SET v = v + " . pick(1, 50);
+	},
+	audited => sub {
+		my ($n) = @_;
+		return [
+			"CREATE TABLE $n (id int PRIMARY KEY)",
+			"CREATE FUNCTION $n() RETURNS trigger LANGUAGE plpgsql AS \$\$ BEGIN "
+			  . "PERFORM current_setting('$n.user_id', true)::int; RETURN NULL; END \$\$",
+			"CREATE TRIGGER audit AFTER INSERT ON $n FOR EACH ROW EXECUTE FUNCTION $n()",
+		  ],
+		  { all => "ALTER TABLE $n ENABLE ALWAYS TRIGGER audit" },
+		  [ "SET $n.user_id = 7", "CREATE INDEX ON $n ((id + 1))" ],
+		  map { "INSERT INTO $n VALUES ($_)" } 1, 2;
 	},
 	tenant => sub {
 		my ($n) = @_;
@@ -145,8 +189,8 @@ sub new_schemas
 			push @items,
 			  $self->item(
 				as => 'app',
-				ref $step
-				? (first => $node, migrate => $step, travels => 1)
+				ref $step eq 'HASH' ? %$step
+				: ref $step ? (first => $node, migrate => $step, travels => 1)
 				: (on => $node, do => [$step]));
 		}
 	}
