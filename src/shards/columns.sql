@@ -12,7 +12,8 @@ CREATE TABLE converge.shard_columns (
     read_at timestamptz NOT NULL,   -- by the clock of the shard's host
     tables jsonb NOT NULL           -- for each sharded table, an array with its column names
 );
-COMMENT ON TABLE converge.shard_columns IS 'the columns that this node has heard each shard to have';
+COMMENT ON TABLE converge.shard_columns IS
+    'the columns that this node has heard each shard to have';
 
 -- The query runs on nodes of all releases.
 CREATE FUNCTION converge_internal.shard_columns_query() RETURNS text

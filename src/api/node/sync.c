@@ -22,6 +22,7 @@
 #include "access/xlog.h"
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
+#include "core/members/gossip.h"
 #include "lib/stringinfo.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
@@ -99,6 +100,8 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 		return "has not applied all changes of this node";
 	if ((origin != NULL ? origin->seq : 0) < m->last_seq || has_our_lost_entries(db, m))
 		return "has changes that this node has not applied";
+	if ((m->status & CVG_STATUS_REFRESHES) != 0)
+		return "has yet to refresh a materialized view";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
 
@@ -167,7 +170,7 @@ report_unreachable(CvgDb *db)
 
 /*
  * converge.wait_for_sync(timeout): wait until this node and all connected members have each other's
- * commits, and our materialized views show them.  Returns false if no member is connected.  ERROR
+ * commits, and all materialized views show them.  Returns false if no member is connected.  ERROR
  * after the timeout.
  */
 CVG_FUNCTION(wait_for_sync)

@@ -29,6 +29,7 @@
 /* Bits of the status.  Nodes pass on bits that they do not know, so one can be added freely. */
 #define CVG_STATUS_KNOWN	0x01	/* always set */
 #define CVG_STATUS_WAITS	0x02	/* a session waits for reports that others have to pass on */
+#define CVG_STATUS_REFRESHES 0x04	/* it may have applied a REFRESH that it has yet to run */
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -35,6 +35,7 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/refreshes.h"
+#include "node/shmem/report_requests.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
@@ -126,8 +127,11 @@ cvg_command_runner_tend(CvgDb *db)
 	foreach_ptr(CvgPendingCommand, each, pending)
 		is_refreshing |= cvg_pending_is_refresh(each);
 	cvg_sql_end();
-	if (!is_refreshing)
+	if (!is_refreshing && cvg_may_be_refreshing(db))
+	{
 		cvg_refreshes_found_none(db, refreshes);
+		(void) cvg_kick(db);	/* a peer may be waiting for our report */
+	}
 	orders_seen = orders;
 }
 

@@ -17,11 +17,13 @@
 
 #include "core/log/horizon.h"
 #include "core/members/gossip.h"
+#include "core/schema/turn_formats.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/refreshes.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/turn_state.h"
@@ -122,6 +124,18 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 		LWLockRelease(&db->lock);
 	}
 	return cvg_make_clock(e.items, e.n);
+}
+
+CvgSlice
+cvg_remarks_on_views(CvgDb *db, CvgSlice remarks)
+{
+	char		buffer[CVG_NAME_LEN];
+	CvgClockEntry status = {cvg_remark_id(cvg_slice_cstring(db->node_name), buffer)};
+
+	if (!cvg_may_be_refreshing(db))
+		return remarks;
+	status.value = cvg_vclock_get(remarks, status.id) | CVG_STATUS_REFRESHES;
+	return cvg_horizon_with(remarks, cvg_make_clock(&status, 1));
 }
 
 CvgSlice

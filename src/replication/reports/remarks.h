@@ -18,6 +18,9 @@
  */
 extern CvgSlice cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at);
 
+/* Return these with the status of our views.  Call after the report's progress was read. */
+extern CvgSlice cvg_remarks_on_views(CvgDb *db, CvgSlice remarks);
+
 /* The names of the members by slot, and ours at CVG_ABOUT_US. */
 typedef char CvgSlotNames[CVG_MAX_MEMBERS + 1][CVG_NAME_LEN];
 

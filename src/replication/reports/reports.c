@@ -483,8 +483,9 @@ cvg_member_own_report(CvgDb *db, CvgReport *report)
 	}
 	LWLockRelease(&db->lock);
 	report->horizon = cvg_reported_horizon(db, exact ? 0 : nodes, &report->last_seq);
-	report->horizon = cvg_horizon_with(cvg_horizon_with(report->horizon, remarks), turn);
 	report->progress = cvg_progress_clock(db);
+	remarks = cvg_remarks_on_views(db, remarks);
+	report->horizon = cvg_horizon_with(cvg_horizon_with(report->horizon, remarks), turn);
 	LWLockRelease(&db->report_lock);
 
 	/* the clocks were read before the positions, which cover them */

@@ -32,7 +32,7 @@
 #include "schema/notes/key_handlers.h"
 #include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
-#include "schema/replicate/own_deletes.h"
+#include "schema/notes/own_deletes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/background.h"

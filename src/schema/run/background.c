@@ -450,7 +450,8 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
 		(resyncing && cvg_concurrent_detach(a.stmt) != NULL) ||
-		(IsA(a.stmt, RefreshMatViewStmt) && (resyncing || has_rows || !prepare_refresh(&a.pending))))
+		(IsA(a.stmt, RefreshMatViewStmt) &&
+		 (resyncing || has_rows || !prepare_refresh(&a.pending))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;

@@ -11,7 +11,8 @@ CREATE FUNCTION converge_internal.objects_named_in(source text, OUT classid oid,
     WITH words (word) AS (
         SELECT unnest(ARRAY[m[1], lower(m[1] COLLATE "C")])::name
         FROM regexp_matches(source, '([[:alnum:]_$]+)', 'g') m
-        UNION SELECT replace(m[1], '""', '"') FROM regexp_matches(source, '"((?:[^"]|"")+)"', 'g') m)
+        UNION SELECT replace(m[1], '""', '"')
+            FROM regexp_matches(source, '"((?:[^"]|"")+)"', 'g') m)
     SELECT tableoid, oid FROM pg_class WHERE relname = ANY (ARRAY(TABLE words))
     UNION ALL SELECT tableoid, oid FROM pg_proc WHERE proname = ANY (ARRAY(TABLE words))
     UNION ALL SELECT tableoid, oid FROM pg_type WHERE typname = ANY (ARRAY(TABLE words))
@@ -41,7 +42,8 @@ CREATE FUNCTION converge_internal.view_sources(view regclass) RETURNS SETOF name
             SELECT d.refclassid, d.refobjid FROM pg_depend d
             WHERE (d.classid, d.objid, d.deptype) = (u.classid, u.objid, 'n')
                 AND u.classid <> 'pg_class'::regclass
-            UNION ALL SELECT w.tableoid, w.oid FROM pg_class c JOIN pg_rewrite w ON w.ev_class = c.oid
+            UNION ALL SELECT w.tableoid, w.oid FROM pg_class c
+                JOIN pg_rewrite w ON w.ev_class = c.oid
             WHERE (c.tableoid, c.oid, c.relkind) = (u.classid, u.objid, 'v')
             UNION ALL SELECT u.classid, unnest(ARRAY[inhrelid, inhparent]) FROM pg_inherits
             WHERE u.classid = 'pg_class'::regclass AND u.objid IN (inhrelid, inhparent)
@@ -51,7 +53,8 @@ CREATE FUNCTION converge_internal.view_sources(view regclass) RETURNS SETOF name
             WHERE u.classid = 'pg_type'::regclass AND contypid = u.objid
             UNION ALL SELECT o.* FROM pg_proc p, converge_internal.objects_named_in(p.prosrc) o
             WHERE (p.tableoid, p.oid) = (u.classid, u.objid) AND p.probin IS NULL
-                AND p.pronamespace::regnamespace::text !~ '^converge(_internal)?$') n (classid, objid)
+                AND p.pronamespace::regnamespace::text !~ '^converge(_internal)?$'
+            ) n (classid, objid)
         WHERE n.objid >= 16384)
     SELECT CASE WHEN concat(w.ev_action, p.prosrc, p.prosqlbody)
             !~* (TABLE converge_internal.query_runners)

@@ -75,7 +75,7 @@ extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPa
 /* Return the added column's value for the row with this state and key, in the current context. */
 extern CvgValue cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key);
 
-/* Is a node of an expression one of our ways to make a CRDT of its arguments, or a list of those? */
+/* Does a node of an expression only make a CRDT of its arguments, or list those? */
 extern bool cvg_builds_crdt(Node *node);
 
 /* May the value of a default vary, apart from the dots of a CRDT?  The default may be NULL. */

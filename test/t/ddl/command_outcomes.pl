@@ -26,7 +26,7 @@ sub arrives_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	my ($rc, undef, $said) = $a->try("$app $sql");
 	is($rc, 0, "$what: succeeds") or diag $said;
-	$_->wait_synced for $a, $b;
+	$a->wait_synced;
 	is($b->sql($query), $want, "$what: the other node has the expected result");
 	is($b->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
 		'', "$what: nothing has failed on the other node");

@@ -7,8 +7,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_REPLICATE_OWN_DELETES_H
-#define CVG_REPLICATE_OWN_DELETES_H
+#ifndef CVG_NOTES_OWN_DELETES_H
+#define CVG_NOTES_OWN_DELETES_H
 
 #include "node/compat.h"
 
@@ -18,4 +18,4 @@ extern List *cvg_own_deletes(Oid relid);
 /* Afterwards: store them under the new key, except where a row has that key. */
 extern void cvg_own_deletes_restore(Oid relid, List *tombstones);
 
-#endif							/* CVG_REPLICATE_OWN_DELETES_H */
+#endif							/* CVG_NOTES_OWN_DELETES_H */

@@ -14,7 +14,7 @@
 
 #include "core/row/rowstate.h"
 #include "node/catalog/descriptors.h"
-#include "schema/replicate/own_deletes.h"
+#include "schema/notes/own_deletes.h"
 #include "storage/log/attach.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
