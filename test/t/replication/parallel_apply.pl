@@ -14,8 +14,8 @@ my $g = Converge->new_group(
 my ($writer, $rival, $serial, $helped) = $g->nodes;
 $serial->set('converge.apply_helpers', 0);
 $helped->set('converge.apply_helpers', -4);
-my @tables = qw(parent child tally keyless step watched),
-  qw(town searched by_column by_index by_check by_domain);
+my @tables = qw(parent child tally keyless step watched
+  town searched by_column by_index by_check by_domain);
 $g->all(<<'SQL');
 CREATE TABLE parent (id int PRIMARY KEY, name text UNIQUE, n int);
 CREATE TABLE child (id serial PRIMARY KEY, parent int REFERENCES parent ON DELETE CASCADE);
@@ -124,18 +124,24 @@ is($serial->sql($parallel), 0, 'but not where they are turned off');
 # --- lookups that are declared immutable, and a view between writes -------------------------------
 my $towns = 0;
 
-# Has the writer commit 1,000 towns, each with a row of this table that looks up an earlier one.
+# Has the writer commit 4,000 towns, each with a row of this table that looks up an earlier one.
 sub pile_up_lookups
 {
 	my ($table, $values) = @_;
 	$g->pause;
 	$writer->sql(
-		"DO \$\$ BEGIN FOR i IN $towns + 1 .. $towns + 1000 LOOP
+		"DO \$\$ BEGIN FOR i IN $towns + 1 .. $towns + 4000 LOOP
 		INSERT INTO town VALUES (i, 'north'); INSERT INTO $table VALUES (i, $values); COMMIT;
 		END LOOP; END \$\$");
-	$towns += 1000;
+	$towns += 4000;
 	return;
 }
+
+# This comes first, since helpers rest for a while after they have met something unusual.
+my $before = $helped->sql($parallel);
+pile_up_lookups('searched', q{'word ' || i, now()});
+equal_ok('built-in functions', let_arrive($writer));
+cmp_ok($helped->sql($parallel), '>', $before, 'built-in functions run in helpers');
 
 for my $table (qw(by_column by_index by_check by_domain))
 {
@@ -146,14 +152,10 @@ for my $table (qw(by_column by_index by_check by_domain))
 is( $helped->sql(
 		q{SET enable_seqscan = off; SELECT (SELECT count(region) FROM by_column),
 		(SELECT count(*) FROM by_index WHERE region_of(town) = 'north')}),
-	'1000|1000',
+	'4000|4000',
 	"a user's function has found the rows of all earlier transactions");
-is($helped->sql('TABLE towns'), 1000, 'a view has the rows of its place in the log')
+is($helped->sql('TABLE towns'), 8000, 'a view has the rows of its place in the log')
   if !Converge::by_hand();
-my $before = $helped->sql($parallel);
-pile_up_lookups('searched', q{'word ' || i, now()});
-equal_ok('built-in functions', let_arrive($writer));
-cmp_ok($helped->sql($parallel), '>', $before, 'built-in functions run in helpers');
 
 # --- what is unusual ------------------------------------------------------------------------------
 $_->sql(<<'SQL') for $serial, $helped;
