@@ -232,10 +232,14 @@ check_peers(List *relids)
 	List	   *filled = NIL;
 	List	   *peers = NIL;
 
-	if (cvg_shared == NULL || !cvg_has_own_name() || cvg_sends_commands() ||
-		MyBackendType == B_BG_WORKER || cvg_peers_to_ask() == NIL)
+	if (cvg_shared == NULL || !cvg_has_own_name() || MyBackendType == B_BG_WORKER ||
+		cvg_peers_to_ask() == NIL)
 		return false;
+
+	/* in a group that replicates DDL, no member replicates a table without the others */
 	is_manual = cvg_own_state() == CVG_NODE_UNLISTED;
+	if (!is_manual && cvg_sends_commands())
+		return false;
 	foreach_oid(relid, relids)
 	{
 		char		kind = get_rel_relkind(relid);
@@ -264,38 +268,61 @@ typedef struct Subject
 	char	   *literal;		/* its qualified name, quoted */
 } Subject;
 
-/*
- * If the hint of an error is to empty a table, replace it by the call that does so safely.  This
- * runs in a failed transaction, so it only uses the given Subjects and CvgPeerSpecs.
- */
-static void
-advise_safely(ErrorData *error, List *subjects, List *peers)
+/* The argument of advise_safely(). */
+typedef struct Advice
 {
-	if (error->hint == NULL ||
-		(strstr(error->hint, "mpty the table") == NULL && strstr(error->hint, "TRUNCATE") == NULL))
-		return;
-	error->hint = pstrdup("Call converge.replicate_from() to replace the rows here with a peer's.");
-	foreach_ptr(Subject, table, subjects)
+	List	   *subjects;
+	List	   *peers;			/* of CvgPeerSpec */
+	MemoryContext mcxt;
+} Advice;
+
+/* Return how to take the rows of a peer, for the table and the peer that a message names. */
+static const char *
+safe_hint(const Advice *advice, const char *message)
+{
+	foreach_ptr(Subject, table, advice->subjects)
 	{
-		foreach_ptr(CvgPeerSpec, peer, peers)
+		foreach_ptr(CvgPeerSpec, peer, advice->peers)
 		{
-			if (strstr(error->message, table->mention) != NULL &&
-				strstr(error->message, psprintf("peer \"%s\"", peer->name)) != NULL)
-				error->hint = psprintf("Save any rows that only this node has, to insert them "
-									   "afterwards. Then replace the rows here with the peer's: "
-									   "SELECT converge.replicate_from(%s, %s);", table->literal,
-									   quote_literal_cstr(peer->name));
+			if (strstr(message, table->mention) != NULL &&
+				strstr(message, psprintf("peer \"%s\"", peer->name)) != NULL)
+				return psprintf("Save any rows that only this node has, to insert them afterwards. "
+								"Then replace the rows here with the peer's: "
+								"SELECT converge.replicate_from(%s, %s);", table->literal,
+								quote_literal_cstr(peer->name));
 		}
 	}
+	return "To replace the rows here with a peer's, use converge.replicate_from() instead.";
+}
+
+/* Error context callback: if the hint of a message is to empty a table, give a safe one. */
+static void
+advise_safely(void *arg)
+{
+	MemoryContext old;
+	ErrorData  *report;
+
+	if (geterrcode() != ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
+		geterrcode() != ERRCODE_LOCK_NOT_AVAILABLE && geterrcode() != ERRCODE_SUCCESSFUL_COMPLETION)
+		return;
+	old = MemoryContextSwitchTo(((Advice *) arg)->mcxt);
+	report = CopyErrorData();
+	if (report->hint != NULL &&
+		(strstr(report->hint, "mpty the table") != NULL ||
+		 strstr(report->hint, "TRUNCATE the table") != NULL))
+		errhint("%s%s", report->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ?
+				"Try again after that transaction has finished. " : "",
+				safe_hint(arg, report->message));
+	FreeErrorData(report);
+	MemoryContextSwitchTo(old);
 }
 
 /* Call one of the two SQL functions for these tables (OIDs), with safe hints. */
 static void
 call_advised(PGFunction function, FunctionCallInfo fcinfo, List *relids)
 {
-	MemoryContext caller = CurrentMemoryContext;
-	List	   *peers = cvg_peers_to_ask();
-	List	   *volatile subjects = NIL;
+	Advice		advice = {NIL, cvg_peers_to_ask(), CurrentMemoryContext};
+	ErrorContextCallback callback = {error_context_stack, advise_safely, &advice};
 
 	foreach_oid(relid, relids)
 	{
@@ -305,23 +332,11 @@ call_advised(PGFunction function, FunctionCallInfo fcinfo, List *relids)
 			continue;
 		table->mention = psprintf("table \"%s\"", get_rel_name(relid));
 		table->literal = quote_literal_cstr(cvg_qualified_name(relid));
-		subjects = lappend(subjects, table);
+		advice.subjects = lappend(advice.subjects, table);
 	}
-	PG_TRY();
-	{
-		(void) function(fcinfo);
-	}
-	PG_CATCH();
-	{
-		ErrorData  *error;
-
-		MemoryContextSwitchTo(caller);
-		error = CopyErrorData();
-		FlushErrorState();
-		advise_safely(error, subjects, peers);
-		ReThrowError(error);
-	}
-	PG_END_TRY();
+	error_context_stack = &callback;
+	(void) function(fcinfo);
+	error_context_stack = callback.previous;
 }
 
 /* Do call_advised(), with the checks of this file around it. */

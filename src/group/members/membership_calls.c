@@ -24,6 +24,7 @@
  *           request repeats as "known".
  * forget    I am leaving, and you have all my transactions.
  * hold      I am changing a key: do not finish joining before that (core/schema/key_barrier.h).
+ * enlist    I am a witness, and cannot reach all members: make me a voter.  Since 0.8.0.
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
@@ -646,6 +647,25 @@ hold_join(CvgDb *db, const char *name, const char *request)
 	return psprintf("{\"held\": \"%s\"}", db->node_name);
 }
 
+void
+cvg_add_to_voters(const char *witness)
+{
+	StringInfoData inbound;
+	char		role[NAMEDATALEN];
+
+	initStringInfo(&inbound);
+	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
+	{
+		if (cvg_conninfo_inbound_role(peer->conninfo, role))
+			appendStringInfo(&inbound, " %s", peer->name);
+	}
+	(void) cvg_trusted_sql("SELECT converge.set_voters(array_agg(node_name)) FROM converge.nodes"
+						   " WHERE voter OR node_name = $1"
+						   "   OR NOT EXISTS (SELECT FROM converge.nodes WHERE voter)"
+						   "     AND node_name <> ALL (string_to_array($2, ' '))",
+						   "ss", witness, inbound.data);
+}
+
 /* Return the answer to "describe". */
 static char *
 describe_group(CvgDb *db)
@@ -702,6 +722,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return hold_join(db, name, request);
 	if (strcmp(action, "admit") == 0)
 		admit(db, name, request);
+	else if (strcmp(action, "enlist") == 0 && !cvg_shares_data_with(name))
+		cvg_add_to_voters(name);
 	else if (strcmp(action, "forget") == 0)
 		forget_member(db, name, request);
 	else if (strcmp(action, "gossip") != 0)

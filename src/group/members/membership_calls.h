@@ -57,6 +57,12 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
  */
 extern char *cvg_own_view(CvgDb *db);
 
+/*
+ * Add a witness to the voters.  If there are none yet, all nodes become voters, except our inbound
+ * peers, which the others cannot reach.
+ */
+extern void cvg_add_to_voters(const char *witness);
+
 /* Return the request "gossip", with our roster, voters and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 

@@ -60,6 +60,18 @@ end_intent(int code, Datum arg)
 	cvg_intent_set(CVG_CANDIDACY_FREE);
 }
 
+/*
+ * Become the only process that changes the membership of this database, and tell those who ask what
+ * it is about to do.  Call outside a transaction.
+ */
+static void
+declare_intent(CvgCandidacy intent)
+{
+	cvg_exclude_other_tasks();
+	before_shmem_exit(end_intent, (Datum) 0);
+	cvg_intent_set(intent);
+}
+
 /* Return the hosts that the node is to accept, by default those of create_group(). */
 static const char *
 accepted_peers(const CvgWish *wish)
@@ -195,8 +207,7 @@ join_group(Attempt *a, const CvgSurvey *survey)
 	(void) cvg_join_status_set(psprintf("joining the group through node \"%s\"", member), NULL,
 							   "If this lasts, see converge.stat_join and the server log.");
 	cvg_step_commit();
-	cvg_exclude_other_tasks();
-	cvg_intent_set(CVG_CANDIDACY_JOINING);
+	declare_intent(CVG_CANDIDACY_JOINING);
 	cvg_join_group(args);
 	cvg_step_begin();
 	if (is_unfinished_witness())
@@ -205,7 +216,8 @@ join_group(Attempt *a, const CvgSurvey *survey)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("this witness is no voter yet"),
-					 errhint("That needs all nodes to be up.")));
+					 errhint("Start all nodes, or call converge.set_voters() on one that has links "
+							 "to all.")));
 		cvg_roster_note_listed(cvg_node_name);
 	}
 }
@@ -220,7 +232,6 @@ create_group(Attempt *a)
 	(void) cvg_join_status_set("creating the group", NULL,
 							   "If this lasts, look for an open transaction that uses a table.");
 	cvg_step_commit();
-	cvg_exclude_other_tasks();
 	cvg_create_group(args);
 	cvg_step_begin();
 }
@@ -260,7 +271,9 @@ find_group(Attempt *a)
 	{
 		const CvgSurvey *first = survey;
 
-		cvg_intent_set(CVG_CANDIDACY_FOUNDING);
+		cvg_step_commit();
+		declare_intent(CVG_CANDIDACY_FOUNDING);
+		cvg_step_begin();
 		survey = survey_nodes(a->wish);
 		if (!cvg_founding_same_lives(first->nodes, first->n, survey->nodes, survey->n))
 			return false;
@@ -337,7 +350,6 @@ cvg_auto_join_main(Datum arg)
 	ErrorData  *error;
 
 	cvg_worker_start(DatumGetObjectId(arg));
-	before_shmem_exit(end_intent, (Datum) 0);
 	(void) cvg_worker_reload();
 	cvg_worker_session(false);
 	cvg_worker_set("converge.replicate_ddl", "off");

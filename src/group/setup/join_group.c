@@ -432,27 +432,37 @@ become_active(const CvgNewcomer *j)
 }
 
 /*
- * Add this node to the voters.  If there are none yet, make all nodes voters.  The argument is not
- * used.
+ * Add this witness to the voters, for the CvgNewcomer "arg".  Choosing the first voters takes a
+ * link to each member, so if we lack one, as to an inbound node, we leave it to the member that we
+ * have joined through.
  */
 static void
 add_to_voters(void *arg)
 {
-	(void) cvg_trusted_sql("SELECT converge.set_voters(array_agg(node_name)) FROM converge.nodes"
-						   " WHERE voter OR node_name = $1"
-						   "   OR NOT EXISTS (SELECT FROM converge.nodes WHERE voter)",
-						   "s", cvg_node_name);
+	const CvgNewcomer *j = arg;
+	ErrorData  *error = NULL;
+	bool		reaches_all = true;
+
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT key FROM jsonb_each_text($1::jsonb -> 'members')"
+							  " WHERE value = 'false'", j->answer))
+		reaches_all &= cvg_peer_list_find(row[0]) != NULL;
+	if (!reaches_all)
+		(void) cvg_membership_ask(j->member, j->member_conninfo,
+								  cvg_membership_request("enlist", j->node.name, NULL), &error);
+	if (reaches_all || error != NULL)
+		cvg_add_to_voters(j->node.name);
 }
 
 /* Make this witness a voter, with a few tries.  A failure is only a warning. */
 static void
-become_voter(void)
+become_voter(CvgNewcomer *j)
 {
 	ErrorData  *error = NULL;
 
 	for (int i = 0; i < VOTER_TRIES && (i == 0 || error != NULL); i++)
 	{
-		error = cvg_attempt(add_to_voters, NULL);
+		error = cvg_attempt(add_to_voters, j);
 		cvg_rethrow_if_canceled(error);
 	}
 	if (error != NULL)
@@ -569,7 +579,7 @@ finish(CvgNewcomer *j)
 	{
 		cvg_step_begin();
 		cvg_db_settings_follow();
-		become_voter();
+		become_voter(j);
 		cvg_step_commit();
 	}
 	ereport(NOTICE,

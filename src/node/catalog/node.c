@@ -72,6 +72,15 @@ cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 	return found;
 }
 
+bool
+cvg_is_ordinary_copy(void)
+{
+	CvgNodeRow	node;
+
+	return cvg_auto_join && cvg_node_name[0] == '\0' && cvg_node_read(NULL, &node) &&
+		node.where.database_oid != MyDatabaseId;
+}
+
 void
 cvg_node_join_stable(CvgSlice clock)
 {

@@ -74,6 +74,12 @@ extern void cvg_node_write_segment(int segment);
 /* Return when the present identity began, or 0 if there is none.  Needs SPI. */
 extern TimestampTz cvg_node_since(void);
 
+/*
+ * Was this database made with a node as its template, on a server with converge.auto_join, and has
+ * it got no name?  Then its tables count as not replicated, like those of a restored dump.
+ */
+extern bool cvg_is_ordinary_copy(void);
+
 /* Return the OID of converge.node.  If that changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 

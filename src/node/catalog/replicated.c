@@ -28,6 +28,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
@@ -223,7 +224,7 @@ cvg_registration_find(Oid relid, CvgRegistration *reg)
 	bool		found;
 
 	cvg_rows_begin(&rows, CVG_T_REPLICATED, relid, AccessShareLock);
-	found = cvg_rows_next(&rows);
+	found = cvg_rows_next(&rows) && !cvg_is_ordinary_copy();
 	if (found && reg != NULL)
 	{
 		reg->key_index = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_KEY_INDEX));
@@ -570,7 +571,7 @@ cvg_schema_note(Oid schema)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_REPLICATED_SCHEMAS))
+	if (!cvg_installed(CVG_CAP_REPLICATED_SCHEMAS) || cvg_is_ordinary_copy())
 		return note;
 	caller = cvg_trusted_begin();
 	n = cvg_indexed_sql("SELECT e FROM converge.replicated_schemas s"

@@ -101,6 +101,16 @@ is( $servers->node('paris', 'staging')
 	  ->sql(q{UPDATE orders SET who = 'x'; SHOW converge.node_name}),
 	'',
 	'a restored dump beside the node takes writes, and has no node name');
+$admin->sql("CREATE DATABASE clone TEMPLATE shop OWNER $Converge::owner");
+is_deeply(
+	[
+		$servers->node('paris', 'clone')->as_owner->try(
+			q{UPDATE orders SET who = 'x'; INSERT INTO orders (who) VALUES ('y');
+			DELETE FROM orders WHERE id = 1000; ALTER TABLE orders ADD more int;
+			CREATE TABLE t (id serial PRIMARY KEY); TRUNCATE orders; DROP TABLE orders})
+	],
+	[ 0, '', '' ],
+	'a database with the node as its template is an ordinary one');
 my $test = $servers->node('paris', 'test');
 $test->runs_ok('CREATE TABLE t (id int PRIMARY KEY)', 'a test database takes tables');
 $test->sql("SELECT converge.create_group('test', '${\ $test->conninfo } user=replicator')");

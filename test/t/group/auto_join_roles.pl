@@ -39,6 +39,18 @@ $_->as_owner->sql('INSERT INTO logbook DEFAULT VALUES') for $ship, $london;
 ok($_->happens('SELECT count(*) FROM logbook', '2'), $_->name . ' has the rows of both')
   for $ship, $london;
 
+# a witness that comes later cannot connect to the inbound node, which the first voters depend on
+my $late = Configured->new(qw(office branch judge));
+$late->node($_)->sql('CREATE ROLE courier LOGIN; CREATE EXTENSION pg_converge')
+  for qw(office branch judge);
+$late->configure('office', [ 'office', 'branch=inbound user=courier' ]);
+$late->configure('branch',
+	[ 'branch=inbound user=courier dbname=shop', 'office=' . $late->address('office', 'courier') ]);
+$late->await_group(qw(office branch));
+$late->configure('judge', [qw(judge office)], auto_join_options => 'witness=on');
+ok($late->node('judge')->happens('SELECT count(*) FROM converge.nodes WHERE voter', '2'),
+	'a witness becomes a voter after an inbound node has joined');
+
 # the office has lost its disk, and only the inbound node could tell it of the group
 $_->server->stop for $london, $oslo;
 $servers->configure('paris', [ 'paris', $listed[1] ]);

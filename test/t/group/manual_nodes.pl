@@ -46,7 +46,11 @@ $paris->fails_ok(
 ) for q{SELECT converge.replicate('payment')}, q{SELECT converge.replicate_schema('public')};
 $paris->runs_ok(q{SELECT converge.replicate_schema('public', '{person,address,payment}')},
 	'excluded tables with rows do not need the peer');
-$paris->sql(advice($paris, q{SELECT converge.replicate('payment')}));
+my (undef, undef, $notices) = $paris->try(advice($paris, q{SELECT converge.replicate('payment')}));
+like(
+	$notices,
+	qr/^(?!.*mpty the table).*use converge.replicate_from/s,
+	'no notice advises emptying the table');
 $london->start;
 $paris->sql(q{SELECT converge.revoke_peer('replicator')});
 $london->fails_ok(
