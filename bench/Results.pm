@@ -1,5 +1,5 @@
-# The rows of a page of results.  Each is printed, saved and put on the page as soon as it is
-# measured.
+# The rows of a benchmark.  Each is printed, saved and put on its page, if it has one, as soon as it
+# is measured.
 #
 #   my $results = Results->new(options => "$seconds s",
 #       page => sub { Results::markdown(\@head, $_[0]->rows) });
@@ -23,7 +23,7 @@ use Machine;
 use POSIX ();
 use Servers;
 
-# options: a text of all that changes the figures.  page: a function that returns the page.
+# options: a text of all that changes the figures.  page: a function that returns the page, if any.
 sub new
 {
 	my ($class, %self) = @_;
@@ -208,7 +208,7 @@ sub circumstances
 sub write_page
 {
 	my ($self) = @_;
-	return if !@{ $self->{order} };
+	return if !$self->{page} || !@{ $self->{order} };
 	my ($file, $text) = ($self->{page_file}, $self->{page}->($self));
 	seek $file, 0, 0 and print $file $text and truncate $file, length $text
 	  or die "could not write the page: $!\n";

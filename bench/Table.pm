@@ -1,4 +1,4 @@
-# The page of "make bench": figures of each system, and their ratios to those of plain PostgreSQL.
+# The rows of "make bench": figures of each system, and their ratios to those of plain PostgreSQL.
 package Table;
 
 use strict;
@@ -13,9 +13,7 @@ sub new
 	return $class->SUPER::new(
 		%self,
 		names => [ 'plain', $self{peer} // (), 'pg_converge' ],
-		beside => $self{peer},
-		options => join(' ', map { $_ // '' } @self{qw(peer rounds seconds quick)}),
-		page => \&page);
+		options => join(' ', map { $_ // '' } @self{qw(peer rounds seconds quick)}));
 }
 
 # Returns the ratios of two lists of values, round by round.
@@ -46,30 +44,6 @@ sub head
 	my ($self) = @_;
 	my @names = @{ $self->{names} };
 	return [ 'figure', @names, map { "$_ / plain" } @names[ 1 .. $#names ] ];
-}
-
-sub page
-{
-	my ($self) = @_;
-	my $peer = $self->{peer} ? " PEER=$self->{peer}" : '';
-	return <<"PAGE";
-# Results of `make bench`
-
-Written by `make bench$peer BENCH=--results`; do not edit.
-
-"plain" is the same server without the library on the same machine; the others are two nodes on the
-same cores, each with shared_buffers = 256MB, no autovacuum and, unless a line says otherwise,
-fsync = off. 2 clients, prepared statements, tables of 100,000 rows.
-Our nodes are made as in the README,
-by `create_group()` and `join_group()`.
-
-A figure is the median of $self->{rounds} rounds, in which all take turns, with the lowest and the
-highest in parentheses. A round of `pgbench` lasts $self->{seconds} s. A figure without a range was
-the same in all rounds, or is measured once.
-
-${\ Results::markdown($self->head, $self->rows) }
-${\ $self->circumstances }
-PAGE
 }
 
 1;

@@ -34,22 +34,7 @@ if (my @only = split ' ', $ENV{ONLY} // '')
 sub sizes { my ($what) = @_; return @{ $sizes{$what} // [] } }
 
 my @head = ('what grows', 'size', 'plain, us', 'pg_converge, us', 'ratio');
-my $results = Results->new(options => $seconds, page => \&page);
-
-sub page
-{
-	return <<"PAGE";
-# Results of `make bench-growth`
-
-Written by `make bench-growth BENCH=--results`; do not edit. CPU time of a single-row UPDATE, with
-all that follows from it on the other nodes, beside the same on one server without the extension. A
-group as in the README; two nodes, where nothing else is said, and 2 clients. A figure is the median
-of runs of $seconds s, with the lowest and the highest in parentheses.
-
-${\ Results::markdown(\@head, $results->rows) }
-${\ $results->circumstances }
-PAGE
-}
+my $results = Results->new(options => $seconds);
 
 # A group of the databases n1 to nK, with what this SQL makes.
 sub make_mesh
@@ -129,11 +114,7 @@ for my $n (sizes('nodes'))
 	my @names = make_mesh($n, 'CREATE TABLE t (id int PRIMARY KEY, v int)');
 	q1($names[0], $rows);
 	synced($names[0]);
-	line(
-		'nodes, each a peer of all others; plain writes as often as there are nodes',
-		$n,
-		$plain * $n,
-		cost('a', $names[0], '-f', $update));
+	line('nodes, each a peer of all others', $n, $plain, cost('a', $names[0], '-f', $update));
 	drop_mesh(@names);
 }
 

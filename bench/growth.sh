@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # bench/growth.sh: how the cost of a transaction grows with nodes, tables, columns and
-# rows; see growth.pl.  make bench-growth [SECONDS=n] [ONLY="nodes=16 rows"] [ROUNDS=n] [BENCH=--results]
+# rows; see growth.pl.  make bench-growth [SECONDS=n] [ONLY="nodes=16 rows"] [ROUNDS=n]
 # Everything happens in a temporary folder, which takes some 10 GB for the largest tables.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -28,4 +28,4 @@ for n in plain a; do
 	CONF
 	cvg_start "$CVG_WORK/$n"
 done
-bench_perl growth.pl RESULTS-growth.md "$@"
+bench_perl growth.pl "" "$@"

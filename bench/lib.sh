@@ -88,8 +88,8 @@ bench_await_quiet()
 }
 
 # bench_perl SCRIPT PAGE ARGUMENT...: run a script of bench/, which writes the page to build/bench/,
-# or with --results to bench/.  Its rows are saved for as long as the library and the scripts stay
-# the same; see Results.pm.
+# or with --results to bench/.  With an empty PAGE it only prints.  Its rows are saved for as long as
+# the library and the scripts stay the same; see Results.pm.
 bench_perl()
 {
 	local script=$1 folder=$CVG_ROOT/build/bench page saved args=() arg commit rc=0
@@ -101,9 +101,11 @@ bench_perl()
 			*) args+=("$arg") ;;
 		esac
 	done
+	[ "$page" = "$folder/$2" ] || [ -n "$2" ] || die "this benchmark only prints, so it takes no --results"
 	[ "$page" = "$folder/$2" ] || [ "${BUILD:-ship}${BUSY:-}" = ship ] ||
 		die "--results takes neither BUSY nor another build than the one that ships"
-	saved=$folder/${2%.md}${BUSY:+-busy}-$(cat "$("$PG_CONFIG" --pkglibdir)/pg_converge.so" \
+	[ -n "$2" ] || page=/dev/null
+	saved=$folder/${script%.pl}${BUSY:+-busy}-$(cat "$("$PG_CONFIG" --pkglibdir)/pg_converge.so" \
 		"$CVG_SRC"/bench/*.{pl,pm,sh,sql,c} "$CVG_SRC/test/perl/proxy.pl" | cksum | cut -d' ' -f1).rows
 	mkdir -p "$folder"
 	touch "$saved"
@@ -112,6 +114,6 @@ bench_perl()
 	git -C "$CVG_ROOT" -c safe.directory='*' diff --quiet HEAD -- . ':!*.md' 2>/dev/null || commit+=-dirty
 	as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" CVG_COMMIT="$commit" CVG_SAVED="$CVG_WORK/saved.rows" \
 		perl "$CVG_SRC/bench/$script" ${args[@]+"${args[@]}"} 3>>"$saved" 4<>"$page" || rc=$?
-	if [ -s "$page" ]; then say "# the page is ${page#"$CVG_ROOT"/}"; else rm "$page"; fi
+	if [ -s "$page" ]; then say "# the page is ${page#"$CVG_ROOT"/}"; elif [ -n "$2" ]; then rm "$page"; fi
 	return $rc
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench/run.sh [--quick] [--rounds N] [--seconds N] [--only NAME,...] [--results]
+# bench/run.sh [--quick] [--rounds N] [--seconds N] [--only NAME,...]
 #
 # A table of ratios against plain PostgreSQL on this machine, in one run, with
 # medians of interleaved rounds; see bench.pl for what is measured and how.
@@ -7,7 +7,7 @@
 #
 # Names for --only: update insert orders tpcb state store large copy bulk memory apply latency idle compare comparing join
 # check tables sessions.
-# --results writes bench/RESULTS.md.  PEER=pglogical measures two
+# PEER=pglogical measures two
 # nodes with that extension beside ours; Debian's package is installed if it is missing.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -26,4 +26,4 @@ for server in plain:1:plain a:2:pg_converge b:3:pg_converge ${PEER:+p:4:$PEER q:
 	bench_initdb "$name" "$port" "$kind"
 	cvg_start "$CVG_WORK/$name"
 done
-bench_perl bench.pl RESULTS.md ${PEER:+--peer "$PEER"} "$@"
+bench_perl bench.pl "" ${PEER:+--peer "$PEER"} "$@"

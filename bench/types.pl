@@ -1,6 +1,10 @@
 #!/usr/bin/perl
 # The measurements of "make bench-types"; started by types.sh, which has loaded types.sql into the
 # server "plain".  Each job is a part.
+#
+# "bytes" is the value in memory, "stored" as it is in its table, and "delta" what travels for one
+# update.  Rates are of expressions over a stored value, reading it included: the median of three
+# tries of a tenth of a second, with the lowest and the highest in parentheses.
 use strict;
 use warnings;
 use FindBin;
@@ -13,25 +17,7 @@ my @head = (
 	'stored', 'delta of an update', 'updates/s', 'reads/s',
 	'merges/s');
 my @jobs = split /\n/, q1('plain', 'SELECT job FROM bench_case GROUP BY job ORDER BY min(no)');
-my $results = Results->new(options => '', page => \&page);
-
-sub page
-{
-	my $trace = join '', map { "$_->[0]\n\n" } $results->rows('trace');
-	return <<"PAGE";
-# Results of `make bench-types`
-
-Written by `make bench-types BENCH=--results`; do not edit. Each type that merges stands beside
-plain types that do the same job without merging.
-
-"bytes" is the value in memory, "stored" as it is in its table; "delta" is what travels for one
-update. Rates are of expressions over a stored value, reading it included: the median of three tries
-of a tenth of a second, with the lowest and the highest in parentheses.
-
-${\ Results::markdown(\@head, $results->rows(@jobs)) }
-$trace${\ $results->circumstances }
-PAGE
-}
+my $results = Results->new(options => '');
 
 Results::print_row(\@head);
 for my $job (@jobs)

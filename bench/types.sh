@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # bench/types.sh: what the data types that merge cost, beside plain ones.
-# --results writes bench/RESULTS-types.md.  See types.sql.  Everything happens in a temporary folder.
+# See types.sql.  Everything happens in a temporary folder.
 # TRACE=file.json.gz adds a recorded editing session: trace.sql.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -30,5 +30,5 @@ if [ -n "${TRACE:-}" ]; then
 	zcat "$TRACE" | as_user "$CVG_BIN/psql" -X -q -h "$CVG_WORK" -p 1 -U postgres -d postgres \
 		-c "COPY bench_raw FROM STDIN (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')"
 fi
-bench_perl types.pl RESULTS-types.md "$@"
+bench_perl types.pl "" "$@"
 cvg_stop "$CVG_WORK/node"
