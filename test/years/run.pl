@@ -55,7 +55,7 @@ sub live
 	# a server that is frozen would not notice that it is told to stop
 	local @SIG{qw(HUP INT TERM)} = (sub { $site->finish; exit 130 }) x 3;
 	eval {
-		$operator->found_group;
+		$operator->found_group(@steps && $steps[0] eq 'settings');
 		for my $step (@steps)
 		{
 			push @told, sprintf '%-36s # %s', $step, strftime('%T', localtime);

@@ -26,21 +26,43 @@ sub new_node
 	my ($self, $name, %more) = @_;
 	my $node = $self->{site}->add_node(substr $name, 1);
 	%$node = (%$node, kind => 'full', owes => '', %more);
+	$node->{listed} = [ $node, $node->{member} ] if $self->{by_settings} && $node->{member};
 	$self->{site}->install($node);
 	return $node;
 }
 
+# With $by_settings, nodes come by converge.auto_join, and nobody calls create_group() or
+# join_group().
 sub found_group
 {
-	my ($self) = @_;
+	my ($self, $by_settings) = @_;
 	my $site = $self->{site};
-	my $first = $self->new_node('n1');
+	my ($first, @others) = my @nodes = map { $self->new_node($_) } qw(n1 n2 n3);
+	$self->{by_settings} = $by_settings;
 	$site->sql($first, $Years::Application::SCHEMA, user => 'app');
-	$site->sql($first, $site->create_call($first));
+	if ($by_settings)
+	{
+		$_->{listed} = [ reverse @nodes ] for @nodes;
+		$site->configure($_) for @nodes;
+		my $formed = sub {
+			all { ($site->value($_, $site->has_joined($_)) // '') eq 't' } @nodes;
+		};
+		$site->wait_for($self->{patience}, $formed) or die "the group does not form\n";
+	}
+	else { $site->sql($first, $site->create_call($first)) }
 	$site->sql($first, $Years::Application::IN_THE_GROUP, user => 'app');
-	$site->sql($_, $site->join_call($_, $first)) for map { $self->new_node($_) } qw(n2 n3);
+	$site->sql($_,
+		$by_settings ? q{SELECT converge.wait_for_sync('50s')} : $site->join_call($_, $first))
+	  for @others;
 	$site->{open} = 1;
 	return;
+}
+
+# As the first step, this has been seen by found_group().
+sub do_settings
+{
+	my ($self) = @_;
+	return $self->{by_settings} ? () : 'the group was made by calls';
 }
 
 sub step
@@ -209,10 +231,11 @@ sub hold_copy
 {
 	my ($self, $node) = @_;
 	my ($site, $link) = ($self->{site}, "$node->{name}>$node->{member}{name}");
+	my $joins = sub { $node->{ $node->{listed} ? 'owes' : 'call' } };
 	my $until = sub {
 		my ($where, $sql) = @_;
-		return $site->wait_for($self->seconds, sub { !$node->{call} || $site->value($where, $sql) })
-		  && $node->{call};
+		return $site->wait_for($self->seconds, sub { !$joins->() || $site->value($where, $sql) })
+		  && $joins->();
 	};
 	return if !$until->($node, q{SELECT to_regclass('mark')});
 	$site->control("delay $link 100");
@@ -226,11 +249,18 @@ sub hold_copy
 
 # --- disks ----------------------------------------------------------------------------
 
+# The nodes through which converge.auto_join may let a node join.
+sub sources_of
+{
+	my ($node) = @_;
+	return grep { $_ != $node && !$_->{gone} && $_->{kind} eq 'full' } @{ $node->{listed} // [] };
+}
+
 sub is_needed
 {
 	my ($self, $node) = @_;
-	return
-	  any { ($_->{office} // $_->{owes} eq 'join' && $_->{member} || 0) == $node }
+	return any { $_ == $node }
+	  map { $_->{office} // ($_->{owes} eq 'join' ? ($_->{member}, sources_of($_)) : ()) }
 	  $self->{site}->present;
 }
 
@@ -300,6 +330,9 @@ sub do_lose_disk
 	if (my $why = $self->destroy($node)) { return $why }
 	remove_tree("$node->{dir}/backup");
 	@$node{qw(owes member)} = ('join', $member);
+
+	# it keeps its old file, unless that lists no member which stays
+	push @{ $node->{listed} }, $member if $node->{listed} && !any { !$_->{owes} } sources_of($node);
 	$self->{site}->install($node);
 	return $self->await_call($node);
 }
@@ -330,6 +363,8 @@ sub do_clone
 		member => $member,
 		%$original{qw(paused was_paused)});
 	$site->run_root('mv', "$original->{dir}/clone", $node->{data});
+	$node->{listed} = [ $node, $member ] if $self->{by_settings};
+	$site->configure($node);
 	$site->first_start($node);
 	return $self->await_call($node);
 }
@@ -355,8 +390,16 @@ sub do_inbound
 		office => $office);
 	$site->link_quality(0, $node->{number}, loss => 1000);
 	$site->sql($_, 'CREATE ROLE courier LOGIN') for $node, $office;
-	$site->sql($office, "SELECT converge.$_")
-	  for "grant_peer('courier')", "add_peer('$name', 'inbound user=courier')";
+	if ($self->{by_settings})
+	{
+		push @{ $office->{listed} }, $node;
+		$site->configure($office);
+	}
+	else
+	{
+		$site->sql($office, "SELECT converge.$_")
+		  for "grant_peer('courier')", "add_peer('$name', 'inbound user=courier')";
+	}
 	$self->do_backup($office) if -d "$office->{dir}/backup";    # an older one lacks the role
 	return $self->await_call($node);
 }

@@ -153,7 +153,8 @@ sub steps
 	# jobs
 	my @kinds = shuffle Years::Jobs::kinds();
 	my @jobs = map { "job ${\ shift @kinds } $_" } head pick(0, 2, 3), shuffle qw(n1 n2 n3);
-	return (map { "backup $_" } grep { "@steps" =~ /restore $_\b/ } qw(n1 n2 n3)), @jobs, @steps;
+	my @backups = map { "backup $_" } grep { "@steps" =~ /restore $_\b/ } qw(n1 n2 n3);
+	return $seed % 2 == 0 ? 'settings' : (), @backups, @jobs, @steps;
 }
 
 1;

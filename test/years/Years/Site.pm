@@ -12,6 +12,7 @@
 #	owes      the call that it has yet to finish: join, leave, or sync after a restore
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
+#	listed    the nodes in its converge.peers, if the group is set up by converge.auto_join
 package Years::Site;
 
 use strict;
@@ -139,7 +140,35 @@ sub install
 		rename $node->{data}, $template or die "$template: $!\n";
 	}
 	$self->run_root('cp', '-a', $template, $node->{data});
+	$self->configure($node);
 	return $self->first_start($node);
+}
+
+# Write the settings of converge.auto_join, if the node has any, and have them take effect.
+sub configure
+{
+	my ($self, $node) = @_;
+	return if !$node->{listed};
+	my $role = $node->{office} ? 'courier' : undef;
+	my $peers = join ', ',
+	  map { "$_->{name}=" . ($_->{office} ? 'inbound user=courier' : $self->conninfo($_, $role)) }
+	  @{ $node->{listed} };
+	my $options = $node->{kind} eq 'witness' ? 'witness' : '';
+	open my $conf, '>>', "$node->{data}/postgresql.conf" or die "$node->{data}: $!\n";
+	print $conf "converge.node_name = '$node->{name}'\nconverge.peers = '$peers'\n",
+	  "converge.auto_join = on\nconverge.auto_join_options = '$options'\n";
+	close $conf or die "$node->{data}: $!\n";
+	$self->sql($node, 'SELECT pg_reload_conf()') if $node->{up};
+	return;
+}
+
+# The query for whether converge.auto_join has done its work on a node.
+sub has_joined
+{
+	my ($self, $node) = @_;
+	return qq{SELECT EXISTS (SELECT FROM converge.nodes WHERE is_local AND state = 'active'
+			AND node_name = '$node->{name}' AND (voter OR NOT witness))
+		AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'pg_converge setup')};
 }
 
 sub start
@@ -207,6 +236,7 @@ sub owed_call
 	my ($self, $node) = @_;
 	return q{SELECT converge.wait_for_sync('5s')} if $node->{owes} eq 'sync';
 	return 'SELECT converge.leave_group()' if $node->{owes} eq 'leave';
+	return $self->has_joined($node) if $node->{listed};
 	return $self->join_call($node, $node->{member},
 		$node->{kind} eq 'witness' ? 'witness => true' : undef)
 	  if !$node->{office};
@@ -230,6 +260,11 @@ sub pursue
 	return if delete $node->{advised};
 	($node->{advised}) = ($answer->{advice} // '') =~ /(SELECT converge\.set_voters\(.*\));/
 	  if $node->{drafted};
+	if ($node->{listed} && $node->{owes} eq 'join' && ($answer->{results}[0][0][0] // '') ne 't')
+	{
+		$node->{next_try} = time + 0.2;    # it goes on by itself
+		return;
+	}
 	if ($answer->{status} ne 'ok' || ($answer->{results}[0][0][0] // '') eq 'f')
 	{
 		@$node{qw(refusal next_try)} =
