@@ -58,7 +58,9 @@ $g->take_down('lost');
 $call->{stderr} = '';
 $lock{gate}->quit;
 $says->(qr/to catch up|has left/);
-like($call->{stderr}, qr/to catch up: "slow"/, 'the node stays for the row that has come since');
+
+# it names "lost" too, if that has had no time for a last report
+like($call->{stderr}, qr/to catch up: .*"slow"/, 'the node stays for the row that has come since');
 
 my $links = "SELECT state FROM converge.stat_peers WHERE name = 'slow'";
 ok($leaver->wait_for($links, 'paused'), 'a leaving node pauses its links');
