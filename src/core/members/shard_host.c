@@ -36,6 +36,26 @@ has_won(const CvgHostRow *row)
 	return row->ticket != 0 && row->won == row->ticket;
 }
 
+/*
+ * Must this node draw a new ticket?  It "is outranked" if a fitter node is in line, and "yields" if
+ * it is outranked or out of service.
+ */
+static bool
+must_draw(const CvgHostRow *rows, int n, const CvgHostSelf *self, bool was_passed_over,
+		  bool is_outranked, bool yields)
+{
+	const CvgHostRow *own = &rows[self->index];
+	bool		has_no_ticket = own->ticket == 0;
+	bool		yields_as_winner = yields && has_won(own);
+	bool		blocks_fitter_node = is_outranked &&
+		is_first_in_line(rows, n, self->index, own->ticket);
+	bool		is_unready_too_long = is_outranked && !self->is_ready &&
+		self->now - own->ticket > UNREADY_REDRAW_US;
+
+	return has_no_ticket || self->has_restarted || was_passed_over || yields_as_winner ||
+		blocks_fitter_node || is_unready_too_long;
+}
+
 CvgHostStep
 cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 {
@@ -62,10 +82,7 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 	yields = is_outranked || self->rank == 0;
 	step.row.rank = self->rank;
 	step.was_passed_over = own->ticket < winner->won;
-	if (own->ticket == 0 || self->has_restarted || step.was_passed_over ||
-		(yields && has_won(own)) ||
-		(is_outranked && is_first_in_line(rows, n, self->index, own->ticket)) ||
-		(is_outranked && !self->is_ready && self->now - own->ticket > UNREADY_REDRAW_US))
+	if (must_draw(rows, n, self, step.was_passed_over, is_outranked, yields))
 	{
 		step.row.ticket = Max(self->now, highest + 1);
 		step.resigns = has_won(own);
