@@ -509,7 +509,7 @@ my $guc = join '', map { $text{$_} // '' } qw(src/node/guc.c src/replication/ses
 my @settings = $guc =~ /"(converge\.[a-z_]+)"/g;
 my %seen;
 check('README.md explains every setting',
-	grep { !$seen{$_}++ && index($readme, $_) < 0 } @settings);
+	grep { !$seen{$_}++ && $readme !~ /\Q$_\E\b/ } @settings);
 
 # Functions and views that people call: those whose comment does not say that
 # they are part of a type, an operator or a trigger.

@@ -458,18 +458,28 @@ sub replicate
 	return;
 }
 
-# No node takes anything more from another one, until resume().
+# The names of the nodes that a node has links to.
+sub linked { my ($self, $node) = @_; return @{ $self->{links}{ $node->name } } }
+
+# No node takes anything more from another one, until resume().  Dies if one still could.
 sub pause
 {
 	my ($self) = @_;
-	$_->pause(@{ $self->{links}{ $_->name } }) for $self->nodes;
+	my $names = join ',', $self->names;
+	$_->pause($self->linked($_)) for $self->nodes;
+	for my $node ($self->nodes)
+	{
+		my $running = $node->sql("SELECT string_agg(name, ', ') FROM converge.stat_peers
+			WHERE name = ANY ('{$names}') AND (state <> 'paused' OR pid IS NOT NULL)");
+		croak "${\ $node->name } still takes changes from $running" if $running ne '';
+	}
 	return;
 }
 
 sub resume
 {
 	my ($self) = @_;
-	$_->resume(@{ $self->{links}{ $_->name } }) for $self->nodes;
+	$_->resume($self->linked($_)) for $self->nodes;
 	return;
 }
 
@@ -792,14 +802,14 @@ sub wait_synced
 	return Converge::wait_until("$self->{name} reaches a peer", sub { $self->sql($call) eq 't' });
 }
 
-# Takes nothing more from these peers.
+# Takes nothing more from these peers: returns when their receivers have ended.
 sub pause
 {
 	my ($self, @peers) = @_;
 	for my $peer (@peers)
 	{
 		$self->sql("SELECT converge.peer_pause('$peer')");
-		$self->wait_for("SELECT state FROM converge.stat_peers WHERE name = '$peer'", 'paused');
+		$self->wait_for("SELECT state, pid IS NULL FROM converge.stat_peers WHERE name = '$peer'", 'paused|t');
 	}
 	return;
 }

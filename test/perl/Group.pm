@@ -131,13 +131,11 @@ sub count_out
 }
 
 # In a group, each node has a link to every other.
-sub others
+sub linked
 {
 	my ($self, $node) = @_;
 	return grep { $_ ne $node->name } $self->names;
 }
-sub pause { my ($self) = @_; $_->pause($self->others($_)) for $self->nodes; return }
-sub resume { my ($self) = @_; $_->resume($self->others($_)) for $self->nodes; return }
 
 # Keep everybody out of a database, our own processes too, and let them back in.
 sub take_down
