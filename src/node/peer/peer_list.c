@@ -104,6 +104,7 @@ cvg_peer_list_set(const char *name, const char *conninfo)
 	cvg_db_settings_announce();
 }
 
+/* The login is ours, so that a new node cannot make us use other credentials or weaker TLS. */
 char *
 cvg_peer_list_conninfo(const char *location)
 {

@@ -11,6 +11,9 @@
  * batch waits once for each link of the longest chain, and not once for each page.  The last page
  * of a chain is only requested.
  *
+ * Only B-trees on plain columns are followed, with built-in operator classes, so that no user's
+ * code runs (prefetch_open.c).  The pages of TOAST values and of tombstones are not requested.
+ *
  * Concurrency.  Only one page is locked at a time, and its links may be outdated when they are
  * followed.  A page that was split or deleted meanwhile ends the search, or leads to a page that
  * apply will not need; either costs one read.  Our locks keep the relations from being truncated.

@@ -664,7 +664,11 @@ write_pending(void)
 		if (seq != NULL && p->blocks)
 			(void) add_mark(&changes, seq, CVG_MARK_BLOCKS, 0, 0);
 
-		/* a node without other members needs no marks: the first to join takes its positions */
+		/*
+		 * A node without other members needs no marks: the first to join takes its positions.  So
+		 * it has no daily counts either, and its margin follows the ids since its last leap
+		 * (leaps.c).
+		 */
 		if (p->name == NULL && !has_other_members(db))
 			continue;
 		marks = plan_ddl(&changes, p);
