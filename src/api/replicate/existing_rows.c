@@ -30,6 +30,7 @@
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/scope.h"
 #include "node/catalog/members.h"
 #include "node/catalog/node.h"
@@ -120,9 +121,8 @@ ask_peer(const CvgPeerSpec *spec)
 		ReThrowError(error);
 	if (error != NULL && !is_no_node(error))
 		peer->problem = error->message;
-	else if (error == NULL && cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'may_ask' = 'false'"
-											  " AND $1::jsonb -> 'tables' <> 'null'", "s",
-											  peer->answer) > 0)
+	else if (error == NULL && cvg_json_is(peer->answer, "may_ask", "false") &&
+			 cvg_json_get(peer->answer, "tables") != NULL)
 		peer->problem = "our role needs converge.grant_peer() there";
 	return peer;
 }

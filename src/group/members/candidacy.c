@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "group/members/candidacy.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -131,18 +132,16 @@ cvg_candidate_describe(void)
 void
 cvg_candidate_read(const char *json, CvgCandidate *node)
 {
-	char	  **row = linitial(cvg_trusted_rows("SELECT j ->> 'state', j -> 'has_tables' = 'true',"
-												" j -> 'witness' = 'true'"
-												" FROM (SELECT $1::jsonb) s (j)", "s", json));
+	char	   *state = cvg_json_get(json, "state");
 
 	node->state = CVG_CANDIDACY_SILENT;
-	for (int i = 0; i < lengthof(state_names) && row[0] != NULL; i++)
+	for (int i = 0; i < lengthof(state_names) && state != NULL; i++)
 	{
-		if (strcmp(row[0], state_names[i]) == 0)
+		if (strcmp(state, state_names[i]) == 0)
 			node->state = i;
 	}
-	node->has_tables = row[1] != NULL && row[1][0] == 't';
-	node->witness = row[2] != NULL && row[2][0] == 't';
+	node->has_tables = cvg_json_is(json, "has_tables", "true");
+	node->witness = cvg_json_is(json, "witness", "true");
 }
 
 void

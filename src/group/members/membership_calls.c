@@ -48,6 +48,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/undumped.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
@@ -88,12 +89,6 @@
  *		Asking
  * ----------------------------------------------------------------
  */
-
-char *
-cvg_json_get(const char *object, const char *key)
-{
-	return cvg_trusted_text("SELECT $1::jsonb ->> $2", "ss", object, key);
-}
 
 List *
 cvg_json_rows(const char *query, const char *json)
@@ -613,9 +608,8 @@ reserve(CvgDb *db, const char *name, const char *request)
 static char *
 forward(CvgDb *db, const char *request)
 {
-	List	   *route = cvg_json_rows("SELECT jsonb_array_elements_text($1::jsonb)",
-									  required(request, "route"));
-	char	   *next = route != NIL ? ((char **) linitial(route))[0] : NULL;
+	List	   *route = cvg_json_elements(required(request, "route"));
+	char	   *next = route != NIL ? cvg_json_unquote(linitial(route)) : NULL;
 	char	   *conninfo = next != NULL ? cvg_peer_list_find(next) : NULL;
 	char	   *passed = required(request, "request");
 

@@ -19,15 +19,13 @@
 /* How often a request may be forwarded.  Each time takes a connection. */
 #define CVG_MAX_HOPS	8
 
-/* Return the value of a key in a JSON object as text; NULL if it is missing or null. */
-extern char *cvg_json_get(const char *object, const char *key);
-
 /* For loops over rows of text: the foreach_ptr() of PostgreSQL 17 and later takes no "char *". */
 typedef char *CvgTextColumn;
 
 /*
- * Run a query with one text parameter, usually JSON, and return its rows as a list.  Each row is an
- * array of CvgTextColumn, with NULL for a null.
+ * Run a query that joins its one text parameter, usually JSON, with tables, and return its rows as
+ * a list.  Each row is an array of CvgTextColumn, with NULL for a null.  JSON alone needs no query
+ * (node/backend/json_fields.h).
  */
 extern List *cvg_json_rows(const char *query, const char *json);
 

@@ -25,6 +25,7 @@
 #include "core/members/group_id.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"

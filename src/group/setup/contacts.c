@@ -14,6 +14,7 @@
 
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/guc.h"
 #include "node/peer/peer_list.h"
 #include "node/sql/sql.h"
@@ -99,20 +100,19 @@ static List *
 reach_through(const CvgContact *relay, List *reached, const char *request)
 {
 	Assert(relay->answer != NULL);
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT l FROM jsonb_array_elements_text($1::jsonb -> 'links') l"
-							  " WHERE l IS NOT NULL", relay->answer))
+	foreach_ptr(char, link, cvg_json_elements(cvg_json_part(relay->answer, "links")))
 	{
+		char	   *name = cvg_json_unquote(link);
 		CvgContact *contact;
 
-		if (strcmp(row[0], cvg_node_name) == 0 || has_contact(reached, row[0]))
+		if (name == NULL || strcmp(name, cvg_node_name) == 0 || has_contact(reached, name))
 			continue;
 		contact = palloc0_object(CvgContact);
-		contact->name = row[0];
+		contact->name = name;
 		contact->conninfo = relay->conninfo;
 		contact->via = relay->via != NULL ? relay->via : relay->name;
 		contact->route = cvg_trusted_text("SELECT coalesce($1::jsonb, '[]') || to_jsonb($2)", "ss",
-										  relay->route, row[0]);
+										  relay->route, name);
 		if (cvg_contact_ask(contact, request))
 			reached = lappend(reached, contact);
 	}

@@ -29,6 +29,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"

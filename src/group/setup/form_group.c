@@ -23,6 +23,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/old_name.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"

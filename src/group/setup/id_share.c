@@ -14,6 +14,7 @@
 #include "core/members/id_shares.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"

@@ -32,6 +32,7 @@
 #include "group/setup/owner_code.h"
 #include "group/setup/setup.h"
 #include "group/setup/start_join.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/commands.h"
@@ -229,24 +230,26 @@ known_nodes(const CvgNewcomer *j)
 {
 	List	   *contacts = cvg_contacts_add(NIL, j->member, j->member_conninfo);
 	CvgWish    *wish = cvg_wish();
+	char	   *peers = cvg_json_part(j->answer, "peers");
+	/* true for those that are removed */
+	char	   *members = cvg_json_part(j->answer, "members");
 
 	foreach_ptr(CvgContact, contact, cvg_contacts())
 		contacts = cvg_contacts_add(contacts, contact->name, contact->conninfo);
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT key, value FROM jsonb_each_text($1::jsonb -> 'peers')"
-							  " WHERE $1::jsonb -> 'members' ->> key IS DISTINCT FROM 'true'",
-							  j->answer))
+	foreach_ptr(char, name, cvg_json_keys(peers))
 	{
-		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
-		char	   *wished = cvg_wished_address(wish, row[0]);
+		char	   *address = cvg_json_get(peers, name);
+		char	   *location = address != NULL ? cvg_conninfo_location(address) : NULL;
+		char	   *wished = cvg_wished_address(wish, name);
 
-		if (strcmp(row[0], j->node.name) == 0 || list_length(contacts) >= CVG_MAX_PEERS - 1)
+		if (cvg_json_is(members, name, "true") || strcmp(name, j->node.name) == 0 ||
+			list_length(contacts) >= CVG_MAX_PEERS - 1)
 			continue;
 		if (wished != NULL && location != NULL && cvg_conninfo_location(wished) != NULL)
-			contacts = cvg_contacts_add(contacts, row[0], wished);
-		else if (cvg_node_name_problem(row[0]) == NULL && location != NULL &&
-				 should_link(j, row[0], location))
-			contacts = cvg_contacts_add(contacts, row[0],
+			contacts = cvg_contacts_add(contacts, name, wished);
+		else if (cvg_node_name_problem(name) == NULL && location != NULL &&
+				 should_link(j, name, location))
+			contacts = cvg_contacts_add(contacts, name,
 										cvg_conninfo_combine(location, j->member_conninfo));
 	}
 	return contacts;
@@ -442,11 +445,10 @@ add_to_voters(void *arg)
 	const CvgNewcomer *j = arg;
 	ErrorData  *error = NULL;
 	bool		reaches_all = true;
+	char	   *members = cvg_json_part(j->answer, "members");
 
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT key FROM jsonb_each_text($1::jsonb -> 'members')"
-							  " WHERE value = 'false'", j->answer))
-		reaches_all &= cvg_peer_list_find(row[0]) != NULL;
+	foreach_ptr(char, name, cvg_json_keys(members))
+		reaches_all &= !cvg_json_is(members, name, "false") || cvg_peer_list_find(name) != NULL;
 	if (!reaches_all)
 		(void) cvg_membership_ask(j->member, j->member_conninfo,
 								  cvg_membership_request("enlist", j->node.name, NULL), &error);
@@ -517,8 +519,7 @@ tell_members(CvgNewcomer *j, List *contacts)
 							contact->name),
 					 contact->error != NULL && contact->error->detail != NULL ?
 					 errdetail_internal("%s", contact->error->detail) : 0));
-		else if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss",
-								 contact->answer, j->node.name) == 0)
+		else if (cvg_json_part(cvg_json_part(contact->answer, "peers"), j->node.name) == NULL)
 			ereport(WARNING,
 					(errmsg("node \"%s\" is not configured to connect to this node", contact->name),
 					 errdetail("It receives the changes of this node only through other nodes."),

@@ -22,6 +22,7 @@
 #include "access/xact.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/roster.h"
@@ -217,8 +218,7 @@ ask_to_be_forgotten(CvgDb *db, List *contacts)
 				 errhint("Call converge.leave_group() again.")));
 	foreach_ptr(CvgContact, contact, contacts)
 	{
-		if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss", contact->answer,
-							db->node_name) > 0)
+		if (cvg_json_part(cvg_json_part(contact->answer, "peers"), db->node_name) != NULL)
 			ereport(WARNING,
 					(errmsg("node \"%s\" still lists this node as a peer", contact->name),
 					 errhint("On node \"%s\", edit converge.peers, or run SELECT "

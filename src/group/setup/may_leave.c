@@ -16,6 +16,7 @@
 #include "group/majority/listing.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
 #include "node/shmem/member_slots.h"

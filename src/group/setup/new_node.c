@@ -13,6 +13,7 @@
 
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"

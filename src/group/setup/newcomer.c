@@ -12,6 +12,7 @@
 #include "group/members/membership_calls.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -23,15 +24,20 @@ void
 cvg_newcomer_ask_description(CvgNewcomer *j)
 {
 	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
+	const char *const needed[] = {
+		"tables", "ddl", "commands", "sequences", "schema_version", "knows_witnesses"
+	};
+	bool		is_complete;
 
 	Assert(IsTransactionState());
 	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
 								   cvg_membership_request("describe", j->node.name, NULL), NULL);
 	j->member = cvg_json_get(j->answer, "name");
 	j->group = cvg_json_get(j->answer, "group");
-	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL ||
-		cvg_trusted_sql("SELECT WHERE jsonb_strip_nulls($1::jsonb) ?& '{tables, ddl, commands,"
-						" sequences, schema_version, knows_witnesses}'", "s", j->group) == 0)
+	is_complete = j->member != NULL && cvg_node_name_problem(j->member) == NULL;
+	for (int i = 0; is_complete && i < lengthof(needed); i++)
+		is_complete = cvg_json_get(j->group, needed[i]) != NULL;
+	if (!is_complete)
 		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
 }
 

@@ -24,6 +24,7 @@
 
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
@@ -35,7 +36,6 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
-#include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/builtins.h"
@@ -105,8 +105,7 @@ leads_to_original(const char *conninfo)
 static bool
 has_original(const char *member_conninfo, const char *answer)
 {
-	char	   *known = cvg_trusted_text("SELECT $1::jsonb -> 'replica_ids' ->> $2", "ss",
-										 answer, cvg_node_name);
+	char	   *known = cvg_json_get(cvg_json_part(answer, "replica_ids"), cvg_node_name);
 
 	return (known != NULL && strcmp(known, cvg_db()->replica_id) != 0) ||
 		leads_to_original(member_conninfo) ||
@@ -117,8 +116,8 @@ void
 cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer)
 {
 	char	   *member = cvg_json_get(answer, "name");
-	char	   *removed = cvg_trusted_text("SELECT $1::jsonb -> 'members' ->> $2", "ss",
-										   answer, cvg_node_name);
+	char	   *members = cvg_json_part(answer, "members");
+	char	   *removed = cvg_json_get(members, cvg_node_name);
 
 	if (cvg_own_state() == CVG_NODE_JOINING)
 		return;
@@ -131,7 +130,7 @@ cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer
 		cvg_obstacle(node,
 					 "This database is a copy of node \"%s\", which is not in the group of node "
 					 "\"%s\".", cvg_node_name, member);
-	if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'members' ? $2", "ss", answer, node->name) > 0)
+	if (cvg_json_part(members, node->name) != NULL)
 		cvg_obstacle(node, "Node name \"%s\" is or was in use. A copy needs a new name.",
 					 node->name);
 }

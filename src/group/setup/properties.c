@@ -16,6 +16,7 @@
 #include "commands/dbcommands.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"

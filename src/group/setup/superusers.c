@@ -14,6 +14,7 @@
 
 #include "commands/dbcommands.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/sql/sql.h"
 #include "schema/run/rights.h"
 #include "storage/table/user_tables.h"
@@ -61,9 +62,7 @@ cvg_warn_of_superusers(const char *group)
 	table = cvg_trusted_text("SELECT min(t.name) FROM converge_internal.replicated_names t"
 							 " JOIN pg_class c ON c.oid = t.relid"
 							 " JOIN pg_roles r ON r.oid = c.relowner WHERE r.rolsuper", "");
-	if (group != NULL && cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'settings'"
-										 " ->> 'converge.accept_superuser_ddl' = 'on'",
-										 "s", group) > 0)
+	if (cvg_json_is(cvg_json_part(group, "settings"), "converge.accept_superuser_ddl", "on"))
 		detail = "The other nodes accept them, but each node consents for itself.";
 	else if (table != NULL)
 		detail = psprintf("A superuser owns table %s.", table);

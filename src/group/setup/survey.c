@@ -14,10 +14,10 @@
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/survey.h"
+#include "node/backend/json_fields.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
-#include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 
 /* One call of another node. */
@@ -75,24 +75,24 @@ follow_list(CvgSurvey *s, int i, const char *answer)
 		(void) add_listed(s, i, s->nodes[0].name);
 		return;
 	}
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT p ->> 'name', p ->> 'location', p -> 'inbound', p"
-							  " FROM jsonb_array_elements($1::jsonb -> 'peers') p"
-							  " WHERE p ->> 'name' IS NOT NULL LIMIT " CppAsString2(CVG_MAX_PEERS),
-							  answer))
+	foreach_ptr(char, peer, cvg_json_elements(cvg_json_part(answer, "peers")))
 	{
-		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
+		char	   *name = cvg_json_get(peer, "name");
+		char	   *address = cvg_json_get(peer, "location");
+		char	   *location = address != NULL ? cvg_conninfo_location(address) : NULL;
 		int			k;
 
-		if (cvg_node_name_problem(row[0]) != NULL)
+		if (name == NULL || s->nodes[i].nlisted == CVG_MAX_PEERS)
+			continue;
+		if (cvg_node_name_problem(name) != NULL)
 			cvg_report_bad_answer(s->nodes[i].name, NULL);
-		k = add_listed(s, i, row[0]);
+		k = add_listed(s, i, name);
 		if (k == 0 || s->addresses[k] != NULL || s->nodes[k].state != CVG_CANDIDACY_SILENT)
 			continue;
-		if (row[2] != NULL)
+		if (cvg_json_part(peer, "inbound") != NULL)
 		{
 			s->nodes[k].inbound = true;
-			cvg_candidate_read(row[3], &s->nodes[k]);
+			cvg_candidate_read(peer, &s->nodes[k]);
 		}
 		else if (!s->nodes[k].inbound && location != NULL && cvg_peer_list_accepts(location, true))
 			s->addresses[k] = cvg_conninfo_combine(location, s->addresses[i]);

@@ -14,6 +14,7 @@
 
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/json_fields.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
@@ -47,10 +48,9 @@ cvg_ask_destination(CvgConn *conn, void *arg)
 {
 	CvgDestination *found = arg;
 	char	   *there = cvg_conn_query(conn, destination_query, CVG_ANSWER_MS);
+	char	   *here = cvg_trusted_text(destination_query, "");
 
-	found->is_self = cvg_trusted_sql("SELECT WHERE $1::json ->> 'database'"
-									 " = $2::json ->> 'database'",
-									 "ss", there, cvg_trusted_text(destination_query, "")) > 0;
+	found->is_self = cvg_json_is(there, "database", cvg_json_get(here, "database"));
 	found->node_name = cvg_trimmed(cvg_json_get(there, "name"));
 	found->is_peer_role = cvg_argument_is_true(there, "peer");
 }

@@ -27,6 +27,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
@@ -179,8 +180,7 @@ hold_joins(CvgDb *db, CvgStamp stamp)
 		cvg_rethrow_if_canceled(error);
 		if (error != NULL)
 			check_lock_timeout(began, peer->name);
-		if (answer.len > 0 && cvg_trusted_sql("SELECT WHERE $1::jsonb ->> 'held' = $2", "ss",
-											  cvg_slice_string(answer), peer->name) > 0)
+		if (answer.len > 0 && cvg_json_is(cvg_slice_string(answer), "held", peer->name))
 			names = lappend(names, makeString(peer->name));
 	}
 	return names;
