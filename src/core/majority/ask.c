@@ -13,7 +13,6 @@
 #include "core/majority/ask.h"
 
 #include "core/base/vclock.h"
-#include "port/pg_bitutils.h"
 
 #define PHASE_US	INT64CONST(2000000)	/* for answers, plus twice the latency */
 #define PAUSE_US	INT64CONST(5000)	/* initial backoff between competing askers */
@@ -39,8 +38,9 @@ begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 
 	ask->phase = phase;
 	ask->turn++;
 	ask->targets = *targets;
-	ask->asked = ask->answered = ask->yes = 0;
-	ask->nbehind = 0;
+	memset(ask->asked, 0, sizeof(ask->asked));
+	memset(ask->answered, 0, sizeof(ask->answered));
+	ask->nanswered = ask->nyes = ask->nbehind = 0;
 	cvg_ask_prolong(ask, now);
 }
 
@@ -482,17 +482,17 @@ check_answers(CvgAsk *ask, int64 now)
 {
 	if (ask->phase == CVG_ASK_HEAR)
 	{
-		if (ask->answered != 0)
+		if (ask->nanswered > 0)
 			finish(ask, CVG_ASK_HEARD);
 	}
-	else if (pg_popcount64(ask->yes) >= quorum(ask))
+	else if (ask->nyes >= quorum(ask))
 		next_phase(ask, now);
 	else if (ask->held.n >= quorum(ask))
 	{
 		(void) cvg_lease_decode(ask->held.agreed.value, &ask->lease);
 		finish(ask, CVG_ASK_HELD);
 	}
-	else if (pg_popcount64(ask->answered) < ask->targets.n)
+	else if (ask->nanswered < ask->targets.n)
 		return;
 	else if (ask->phase != CVG_ASK_LOOK)
 	{
@@ -533,7 +533,7 @@ switch_voters(CvgAsk *ask, CvgSlice value, int64 now)
 
 /* Record a target's decoded answer in the state of the current phase. */
 static void
-record_answer(CvgAsk *ask, int target, const CvgVoteAnswer *a)
+record_answer(CvgAsk *ask, const CvgVoteAnswer *a)
 {
 	ask->seen_round = Max(ask->seen_round, a->promised.round);
 	ask->word = a->word;
@@ -548,7 +548,7 @@ record_answer(CvgAsk *ask, int target, const CvgVoteAnswer *a)
 	switch (a->word)
 	{
 		case CVG_VOTE_YES:
-			ask->yes |= UINT64CONST(1) << target;
+			ask->nyes++;
 			if (ask->phase == CVG_ASK_PREPARE)
 				merge_latest(&ask->promised, &a->agreed);
 			if (ask->phase == CVG_ASK_NOTE)
@@ -578,12 +578,13 @@ cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, int64 now)
 	CvgVoteAnswer a;
 
 	Assert(target >= 0 && target < CVG_MAX_ELECTORS);
-	if (turn != ask->turn || (ask->answered & (UINT64CONST(1) << target)) != 0)
+	if (turn != ask->turn || ask->answered[target])
 		return;
-	ask->answered |= UINT64CONST(1) << target;
+	ask->answered[target] = true;
+	ask->nanswered++;
 	if (answer.len > 0 && cvg_vote_answer_decode(answer, &a) == CVG_OK)
 	{
-		record_answer(ask, target, &a);
+		record_answer(ask, &a);
 		if (a.word == CVG_VOTE_LATER)
 			switch_voters(ask, a.agreed.value, now);
 	}
@@ -596,8 +597,7 @@ cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, int64 now)
 bool
 cvg_ask_wants(const CvgAsk *ask, int target)
 {
-	return ask->phase < CVG_ASK_PAUSE && target < ask->targets.n &&
-		(ask->asked & (UINT64CONST(1) << target)) == 0;
+	return ask->phase < CVG_ASK_PAUSE && target < ask->targets.n && !ask->asked[target];
 }
 
 void
@@ -619,7 +619,7 @@ cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out)
 	CvgBuf		list = cvg_new_buf();
 
 	Assert(cvg_ask_wants(ask, target));
-	ask->asked |= UINT64CONST(1) << target;
+	ask->asked[target] = true;
 	strlcpy(req.voter, ask->targets.electors[target].replica_id, sizeof(req.voter));
 	strlcpy(req.asker, ask->me.replica_id, sizeof(req.asker));
 	strlcpy(req.name, ask->about_set ? CVG_VOTE_SUCCESSOR : ask->name, sizeof(req.name));
@@ -671,8 +671,8 @@ cvg_ask_tick(CvgAsk *ask, int64 now)
 	else
 	{
 		/* whoever has not answered is not waited for */
-		ask->answered = ask->targets.n == 64 ? ~UINT64CONST(0) :
-											   (UINT64CONST(1) << ask->targets.n) - 1;
+		memset(ask->answered, true, sizeof(ask->answered));
+		ask->nanswered = ask->targets.n;
 		check_answers(ask, now);
 	}
 }

@@ -117,9 +117,10 @@ typedef struct CvgAsk
 	CvgAskPhase phase;
 	int			turn;			/* changes with each phase, so that late answers are ignored */
 	CvgElectorate targets;		/* the nodes to ask in this phase */
-	uint64		asked;			/* a bit for each target that was asked */
-	uint64		answered;		/* a bit for each that has answered, or failed */
-	uint64		yes;			/* a bit for each that has said yes */
+	bool		asked[CVG_MAX_ELECTORS];	/* for each target: it was asked */
+	bool		answered[CVG_MAX_ELECTORS]; /* it has answered, or failed */
+	int			nanswered;
+	int			nyes;			/* targets that have said yes */
 	int			nbehind;		/* targets that do not know these voters */
 	int64		over_at;		/* end of the pause or phase */
 	CvgBallot	ballot;

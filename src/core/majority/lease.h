@@ -21,7 +21,7 @@
 
 #include "core/base/buf.h"
 
-#define CVG_MAX_ELECTORS	64
+#define CVG_MAX_ELECTORS	256	/* all nodes of a group */
 
 /* A node, with the replica id under which it votes or holds a lease. */
 typedef struct CvgElector

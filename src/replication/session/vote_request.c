@@ -40,6 +40,8 @@
 /* After this long, no request for an expired or revoked lease can still be in progress. */
 #define FORGET_US	INT64CONST(600000000)
 
+StaticAssertDecl(CVG_MAX_ELECTORS > CVG_MAX_MEMBERS, "no member may be left out");
+
 void
 cvg_all_members(CvgDb *db, CvgElectorate *members)
 {
@@ -48,7 +50,7 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	strlcpy(members->electors[0].node_name, db->node_name, CVG_NAME_LEN);
 	strlcpy(members->electors[0].replica_id, db->replica_id, CVG_NAME_LEN);
 	members->n = 1;
-	for (int i = 0; i < CVG_MAX_MEMBERS && members->n < CVG_MAX_ELECTORS; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
