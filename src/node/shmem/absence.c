@@ -144,3 +144,18 @@ cvg_member_away_until(CvgDb *db, const CvgMemberSlot *member)
 	until = cvg_member_last_seen(db, member) + seconds * USECS_PER_SEC;
 	return seconds > 0 && until > GetCurrentTimestamp() ? until : 0;
 }
+
+bool
+cvg_absence_is_declared(CvgDb *db, const char *name)
+{
+	int			seconds = allowance_of(name);
+	const CvgMemberSlot *member;
+	bool		declared;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	declared = seconds > 0 && member != NULL &&
+		cvg_member_last_seen(db, member) + seconds * USECS_PER_SEC > GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+	return declared;
+}

@@ -38,4 +38,10 @@ extern TimestampTz cvg_member_last_seen(CvgDb *db, const CvgMemberSlot *member);
  */
 extern TimestampTz cvg_member_away_until(CvgDb *db, const CvgMemberSlot *member);
 
+/*
+ * Would it be within its own allowance if the member with this name were offline now?  Takes
+ * CvgDb.lock.
+ */
+extern bool cvg_absence_is_declared(CvgDb *db, const char *name);
+
 #endif							/* CVG_SHMEM_ABSENCE_H */

@@ -34,6 +34,7 @@
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
+#include "node/shmem/absence.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/turn_state.h"
@@ -316,6 +317,14 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	return reader;
 }
 
+/* Note a peer that cannot tell of an object.  One that may be away does not hide another. */
+static void
+note_unknown(CvgSought *object, const char *peer)
+{
+	if (object->unknown_on == NULL || !cvg_absence_is_declared(cvg_db(), peer))
+		object->unknown_on = peer;
+}
+
 /* Ask all peers about these objects (CvgSought *), and store their answers in the objects. */
 static void
 ask_about_objects(List *sought)
@@ -333,7 +342,7 @@ ask_about_objects(List *sought)
 			uint8		status = cvg_get_u8(&reader);
 
 			if (!cvg_reader_ok(&reader) || status >= STATUS_UNKNOWN)
-				object->unknown_on = peer->name;
+				note_unknown(object, peer->name);
 			else if (status == STATUS_FOUND)
 				object->found = true;
 			else

@@ -40,6 +40,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
@@ -304,11 +305,14 @@ find_lacking(CvgOutgoing *c, List *objects)
 	return NULL;
 }
 
-/* Warn that a node could not be asked about an object that the command uses. */
+/*
+ * Warn that a node could not be asked about an object that the command uses.  That is only a notice
+ * if the node may be away.
+ */
 static void
 warn_of_unverified(const CvgSought *doubt)
 {
-	ereport(WARNING,
+	ereport(cvg_absence_is_declared(cvg_db(), doubt->unknown_on) ? NOTICE : WARNING,
 			(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
 					getObjectDescription(&doubt->address, false)),
 			 errhint("If it does not, the command fails on that node, "

@@ -425,7 +425,8 @@ requeue(void)
 
 /*
  * Remember the members that a wait has passed over.  With guards_rows, their concurrent writes
- * matter to the migration, so warn of the first one, once for each transaction.
+ * matter to the migration, so warn of one whose absence was not declared, once for each
+ * transaction.
  */
 static void
 note_absent(const CvgAwait *await, bool guards_rows)
@@ -438,14 +439,15 @@ note_absent(const CvgAwait *await, bool guards_rows)
 	foreach_node(String, name, await->absent)
 		mine.absent = list_append_unique(mine.absent, copyObject(name));
 	MemoryContextSwitchTo(old);
-	if (await->absent == NIL || !guards_rows || mine.warned || (await->options & CVG_AWAIT_QUIETLY))
+	if (await->missed == NULL || !guards_rows || mine.warned ||
+		(await->options & CVG_AWAIT_QUIETLY))
 		return;
 	mine.warned = true;
 	ereport(WARNING,
-			(errmsg("migration goes on without node \"%s\"", strVal(linitial(await->absent))),
+			(errmsg("migration goes on without node \"%s\"", await->missed),
 			 errdetail("That node %s. Rows that it writes meanwhile are quarantined if they do not "
 					   "fit, and values for dropped columns are kept in converge.conflicts.",
-					   await->why_absent),
+					   await->why_missed),
 			 errhint("To refuse such migrations, set converge.ddl_consistency to \"all\".")));
 }
 

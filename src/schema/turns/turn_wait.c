@@ -30,6 +30,7 @@
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
+#include "node/shmem/absence.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/migration_waiters.h"
@@ -69,6 +70,9 @@
 #define BLOCKED_MS		1000
 
 #define LOOK_AGAIN_MS	20
+
+/* The one reason to pass a member over that converge.max_absence can excuse. */
+static const char is_unreachable[] = "is not reachable";
 
 /* Our wait for one node. */
 typedef struct NodeWait
@@ -250,7 +254,7 @@ why_absent(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, const Cv
 		default:
 			break;
 	}
-	return give_up_if_silent(w, member, passed) ? "is not reachable" : NULL;
+	return give_up_if_silent(w, member, passed) ? is_unreachable : NULL;
 }
 
 /* Pass a member over if it is time to: set a->why_absent, and note that in shared memory. */
@@ -623,9 +627,12 @@ takes_part(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 	return ((const Wait *) arg)->nodes[cvg_member_index(db, member)].why_absent == NULL;
 }
 
-/* ERROR if the members that were passed over are too many for converge.ddl_consistency. */
+/*
+ * ERROR if the members that were passed over are too many for converge.ddl_consistency.  The error
+ * names the first of them.
+ */
 static void
-check_consistency(const Wait *w)
+check_consistency(const Wait *w, const NodeWait *first)
 {
 	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
 	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
@@ -639,8 +646,7 @@ check_consistency(const Wait *w)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 cvg_ddl_level == CVG_LEVEL_ALL ? errmsg("cannot migrate without all nodes") :
 				 errmsg("cannot migrate without a majority of the nodes"),
-				 errdetail("Node \"%s\" %s.", strVal(linitial(w->await->absent)),
-						   w->await->why_absent),
+				 errdetail("Node \"%s\" %s.", first->name, first->why_absent),
 				 errhint("See converge.check(), or lower converge.ddl_consistency.")));
 }
 
@@ -650,6 +656,7 @@ cvg_await_nodes(CvgAwait *await)
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge turn",
 												  ALLOCSET_DEFAULT_SIZES);
 	Wait	   *w = palloc0_object(Wait);
+	const NodeWait *first = NULL;
 	bool		is_clear;
 
 	Assert(IsTransactionState());
@@ -664,11 +671,16 @@ cvg_await_nodes(CvgAwait *await)
 	{
 		if (a->why_absent == NULL)
 			continue;
-		await->why_absent = await->absent == NIL ? a->why_absent : await->why_absent;
+		first = first != NULL ? first : a;
 		await->absent = lappend(await->absent, makeString(pstrdup(a->name)));
+		if (await->missed != NULL ||
+			(a->why_absent == is_unreachable && cvg_absence_is_declared(w->db, a->name)))
+			continue;
+		await->missed = strVal(llast(await->absent));
+		await->why_missed = a->why_absent;
 	}
-	if (await->absent != NIL && (await->options & CVG_AWAIT_QUIETLY) == 0)
-		check_consistency(w);
+	if (first != NULL && (await->options & CVG_AWAIT_QUIETLY) == 0)
+		check_consistency(w, first);
 	MemoryContextDelete(scratch);
 	pfree(w);
 	return is_clear;

@@ -41,7 +41,8 @@ typedef struct CvgAwait
 
 	/* the result */
 	List	   *absent;			/* the names (String) of the members that were passed over */
-	const char *why_absent;		/* why the first was, such as "is not reachable" */
+	const char *missed;			/* the first of them that is not just away, as was declared */
+	const char *why_missed;		/* such as "is not reachable" */
 } CvgAwait;
 
 /*

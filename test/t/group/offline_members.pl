@@ -37,6 +37,18 @@ is( $hub->sql("SET converge.max_absence = '14d, ship=1s'; $alarms"),
 	"link_failed,node_unreachable",
 	'a ship that is overdue is an alarm');
 
+my $migration = 'SET ROLE shop; ALTER TABLE t ADD c int; ALTER TABLE t DROP c';
+is(($hub->try($migration))[2], '', 'a migration does not warn of a ship that is away');
+like(
+	($hub->try("SET converge.max_absence = '14d, ship=1s'; $migration"))[2],
+	qr/WARNING:  migration goes on without node "ship"/,
+	'a migration warns of a ship that is overdue');
+$hub->fails_ok(
+	"SET converge.ddl_consistency = 'all'; $migration",
+	'55000',
+	qr/cannot migrate without all nodes/,
+	'a ship that is away is still missing from all nodes');
+
 # --- keys -----------------------------------------------------------------------------------------
 my $columns = q{SELECT string_agg(attname, ' ' ORDER BY attnum) FROM pg_attribute
 	WHERE attrelid = '%s'::regclass AND attnum > 0 AND NOT attisdropped};
