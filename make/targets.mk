@@ -50,7 +50,7 @@ sim:
 sim-mutants:
 	@KINDS="sim model" bash test/mutants/run.sh
 
-# Writes docs/development/scale.md and docs/development/scale.svg.
+# Prints the second table of docs/development/scale.md.
 sim-scale:
 	@$(MAKE) --no-print-directory -s -C test/sim scale
 
@@ -66,7 +66,7 @@ years:
 
 .PHONY: torture soak mutants
 torture:
-	@MINUTES="$(or $(MINUTES),3)" SEED="$(SEED)" FAULTS="$(FAULTS)" SOAK="$(SOAK)" LOOPBACK="$(LOOPBACK)" FORGET="$(FORGET)" TIER=long bash test/run.sh torture
+	@MINUTES="$(or $(MINUTES),3)" SEED="$(SEED)" FAULTS="$(FAULTS)" SOAK="$(SOAK)" LOOPBACK="$(LOOPBACK)" FORGET="$(FORGET)" CROWD="$(CROWD)" TIER=long bash test/run.sh torture
 
 soak:
 	@MINUTES="$(or $(MINUTES),60)" SEED="$(SEED)" SOAK=1 TIER=long bash test/run.sh torture
@@ -112,6 +112,10 @@ bench-levels:
 
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
+
+.PHONY: bench-nodes
+bench-nodes:
+	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/nodes.sh
 
 .PHONY: bench-counts
 bench-counts:

@@ -21,7 +21,7 @@ converge_link:
     SELECT i.node_name AS node, p.name AS peer, (p.state = 'streaming')::int AS up,
       p.lag_seconds, p.lag_entries, p.rows AS rows_total, p.bytes AS bytes_total,
       p.conflicts AS conflicts_total, p.retries AS retries_total
-    FROM converge.node_info() i, converge.stat_peers p
+    FROM converge.node_info() i, converge.stat_peers p WHERE p.state <> 'unlinked'
   metrics:
     - node: {usage: LABEL, description: Name of the receiving node}
     - peer: {usage: LABEL, description: Name of the sending peer}

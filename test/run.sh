@@ -21,6 +21,7 @@
 # MINUTES=n is how long torture lasts, or each target of fuzz; SEED=n what torture
 # does; SOAK=1 draws its curves; LOOPBACK=1 does without network namespaces;
 # WAYS="rivals" and WORLDS=n choose worlds, and COMMIT=id tries them on another commit.
+# CROWD=n has torture run so many nodes, with a fan-out.
 # FORGET=1 has deleted rows forgotten at once.  SETUP=hand has isolation tests, TAP files,
 # worlds and torture run on nodes that are configured by hand, with row states in columns.
 set -euo pipefail
@@ -357,7 +358,12 @@ run_torture()
 	[ -z "${FAULTS:-}" ] || options+=(--faults "$FAULTS")
 	[ -z "${FORGET:-}" ] || options+=(--forget)
 	[ -z "${SOAK:-}" ] || options+=(--soak "$CVG_WORK/soak.tsv")
+	[ -z "${CROWD:-}" ] || options+=(--crowd "$CROWD")
 	CVG_USER=$CVG_USER bash "$CVG_SRC/test/torture/torture.sh" "$CVG_WORK/torture" "$CVG_BIN" $((${MINUTES:-2} * 60)) "${options[@]}" || rc=1
+	# in the tiers also a large group; a failed run has left its logs in the same folder
+	if [ -z "${MINUTES:-}" ] && [ $rc = 0 ]; then
+		CVG_USER=$CVG_USER bash "$CVG_SRC/test/torture/torture.sh" "$CVG_WORK/torture" "$CVG_BIN" 120 --seed "$SEED" --crowd 24 || rc=1
+	fi
 	if [ -s "$CVG_WORK/soak.tsv" ]; then
 		mkdir -p "$CVG_ROOT/tmp_check_soak"
 		cp "$CVG_WORK/soak.tsv" "$CVG_ROOT/tmp_check_soak/"

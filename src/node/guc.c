@@ -19,6 +19,7 @@
  */
 #include "node/compat.h"
 
+#include "core/members/fanout.h"
 #include "core/members/group_id.h"
 #include "core/members/id_shares.h"
 #include "core/schema/id_values.h"
@@ -51,6 +52,7 @@ char	   *cvg_node_database = NULL;
 char	   *cvg_accept_peers = NULL;
 char	   *cvg_group_id = NULL;
 int			cvg_ddl_level = CVG_LEVEL_ONE;
+int			cvg_fanout = CVG_FANOUT_ALL;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
@@ -527,6 +529,9 @@ static const struct
 		"Sets the maximum time to wait for a connection to a peer."},
 	{"converge.deadlock_patience", &cvg_deadlock_patience_ms, 0, INT_MAX, GUC_UNIT_MS,
 		"Sets the time for which small remote transactions lose all deadlocks with local ones."},
+	{"converge.fanout", &cvg_fanout, CVG_FANOUT_AUTO, CVG_MAX_PEERS, 0,
+		"Sets the number of peers with which this node keeps links.",
+		"0 means all. -1 means all in a group of up to eight nodes, and three in a larger one."},
 	{"converge.heartbeat_interval", &cvg_heartbeat_interval_ms, 10, 3600000, GUC_UNIT_MS,
 		"Sets the time after which an idle peer sends a heartbeat.",
 		"This limits how stale an idle node's view of the other nodes can be."},

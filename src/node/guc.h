@@ -26,6 +26,7 @@ extern char *cvg_notify_channels;
 extern char *cvg_node_database;
 extern char *cvg_group_id;
 extern char *cvg_accept_peers;
+extern int	cvg_fanout;
 extern int	cvg_heartbeat_interval_ms;
 extern int64 cvg_max_clock_skew_ms;
 extern int	cvg_connect_timeout_s;

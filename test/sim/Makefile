@@ -3,7 +3,7 @@
 PG_CONFIG ?= pg_config
 CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
-SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c witness.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
+SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c witness.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c sim.c
 OPT ?= -O2
 CFLAGS := -std=gnu99 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \
@@ -14,7 +14,7 @@ OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
-	$(B)/polls $(B)/batches $(B)/founding
+	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/scale
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -34,6 +34,7 @@ $(B)/sim: $(OBJS)
 $(SMALL): $(B)/seeds.o
 $(B)/copies: $(B)/course.o
 $(B)/majority: $(B)/values.o
+$(B)/fanout $(B)/scale: $(B)/network.o
 $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(B)/%.o
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
 
@@ -52,6 +53,7 @@ run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
 run_polls = $(B)/polls -n 2000
+run_fanout = $(B)/fanout -n $(call by_tier,15,300)
 run_batches = $(B)/batches -n 5000
 run_turns = $(B)/turns -n 100
 run_migrations = $(B)/migrations -n 3000 && $(B)/migrations -n 1 -s 4913
@@ -71,7 +73,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
 	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
-	founding
+	founding fanout
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))
@@ -88,9 +90,8 @@ run-%: all
 seeds: all
 	@$(B)/sim -n $(SEEDS) -s $(or $(SEED),1)
 
-scale: all
-	@$(B)/sim -S ../../docs/development/scale.svg > ../../docs/development/scale.md
-	@cat ../../docs/development/scale.md
+scale: $(B)/scale
+	@$(B)/scale -n 1 | grep '^|'
 
 $(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
 	@$(MAKE) --no-print-directory -s B=$(B)-san OPT="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined" $@

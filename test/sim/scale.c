@@ -1,364 +1,163 @@
 /*
- * scale.c: how many rounds and bytes it takes until all of many nodes have
- * what each of them wrote.
+ * scale.c: links, hops and idle bytes in groups that are too large for "make bench-nodes".
  *
- * Rounds are synchronous here: in a round each node pulls once from each of
- * its peers, or from a few that it picks at random, and gets what these had
- * at the end of the round before.  What travels is what the server sends:
- * requests, entries and heads are encoded by src/core and measured, for a
- * sample of the pulls of each round.
+ * The nodes choose their links as servers do (network.h).  Then one link carries the heartbeats of
+ * an idle minute: its heads have the sender's report and those that it passes on, in the brief form
+ * and compressed, and each is answered by a request.  The minute has what changes in an idle group:
+ * every report's generation and age, and each member's horizon once.
  */
-#include "sim.h"
+#include "network.h"
 
-#define MAX_SCALE	1024
-#define SAMPLES		24
-#define ENTRY_BYTES	120			/* body of a small transaction */
+#include "core/base/compress.h"
+#include "core/log/brief.h"
 
-typedef enum Topology
+#define MINUTE		60
+#define SETTLING	15			/* heartbeats for the links to be chosen */
+#define EPOCH		INT64CONST(850000000000000)
+
+/*
+ * What PostgreSQL's protocol adds to a call of converge.stream() and its one row
+ * (node/peer/traffic.c).
+ */
+#define FRAMING		(44 + 15 + 57 + 11)
+
+static char names[NET_NODES][8];
+
+static void *
+allocate(size_t size)
 {
-	T_MESH, T_RING, T_STAR, T_RANDOM_1, T_RANDOM_2, T_RANDOM_3,
-	NTOPOLOGIES
-} Topology;
+	return palloc(size);
+}
 
-static const char *const topology_names[NTOPOLOGIES] = {
-	"mesh", "ring", "star", "random 1", "random 2", "random 3"
-};
-
-typedef struct Result
+/* The horizon of a node at a second.  It moves once a minute, and each node's at another time. */
+static CvgStamp
+horizon_at(int node, int second)
 {
-	int			rounds;
-	double		bytes;			/* per node and round */
-} Result;
+	int			moved = node * 37 % MINUTE;
 
-static uint64 have[MAX_SCALE][MAX_SCALE / 64];
-static uint64 before[MAX_SCALE][MAX_SCALE / 64];
-static char names[MAX_SCALE][8];
-
-/* ---- bytes ---- */
-
-static int
-count(const uint64 *set)
-{
-	int			n = 0;
-	int			i;
-
-	for (i = 0; i < MAX_SCALE / 64; i++)
-		n += __builtin_popcountll(set[i]);
-	return n;
+	return EPOCH + ((second + MINUTE - moved) / MINUTE * MINUTE + moved) * HEARTBEAT_US +
+		(int64) (net.nodes[node].hash % HEARTBEAT_US);
 }
 
 static CvgSlice
-progress_of(const uint64 *set, int n, CvgBuf *out)
+make_clock(CvgClockEntry *entries, int n)
 {
-	static CvgClockEntry entries[MAX_SCALE];
-	int			m = 0;
-	int			i;
+	CvgBuf		out = cvg_new_buf();
 
-	for (i = 0; i < n; i++)
-	{
-		if (((set[i / 64] >> (i % 64)) & 1) == 0)
-			continue;
-		entries[m].id = cvg_slice_cstring(names[i]);
-		entries[m++].value = 1000;
-	}
-	cvg_buf_reset(out);
-	(void) cvg_vclock_from_entries(entries, m, out);
-	return cvg_buf_slice(out);
+	(void) cvg_vclock_from_entries(entries, n, &out);
+	return cvg_buf_slice(&out);
 }
 
-/* Request and answer of one pull. */
+/* Return the report that a node made at a second; hops[] are its distances from the others. */
+static CvgReport
+report_at(int node, int second, const int *hops)
+{
+	static char ids[NET_NODES][CVG_MAX_REPLICA_ID + 1];
+	CvgClockEntry progress[NET_NODES];
+	CvgClockEntry horizon[2 * NET_NODES];
+	CvgReport	report = {cvg_slice_cstring(names[node]), cvg_slice_cstring(names[node])};
+	int			n = 0;
+
+	for (int j = 0; j < net.n; j++)
+	{
+		CvgSlice	name = cvg_slice_cstring(names[j]);
+		CvgStamp	stamp = horizon_at(j, second - hops[j] / 2);
+
+		progress[j] = (CvgClockEntry) {name, 1};
+		horizon[n++] = (CvgClockEntry) {name, j == node ? stamp :
+										cvg_gossip_horizon(stamp, 0, net.n, HEARTBEAT_US)};
+		if (hops[j] <= 1)
+			horizon[n++] = (CvgClockEntry) {cvg_remark_id(name, ids[j]), j == node ? 5 : 15};
+	}
+	report.generation = horizon_at(node, second) + second * 2 * net_links(node) + below(3);
+	report.last_seq = 1;
+	report.progress = make_clock(progress, net.n);
+	report.horizon = make_clock(horizon, n);
+	report.dated = true;
+	return report;
+}
+
+/* Return the bytes a second on the link over which node "to" pulls from node "from". */
 static double
-bytes_of(int n, int from, int to)
+idle_bytes(int to, int from, int (*hops)[NET_NODES])
 {
-	static CvgBuf clock;
-	static CvgBuf other;
-	static CvgBuf buf;
-	static const uint8 body[ENTRY_BYTES];
-	CvgReport	report = {0};
-	CvgRequest	req = {0};
-	CvgHead		head = {0};
-	CvgEntryHeader header = {.seq = 1000, .prev_seq = 999, .stamp = INT64CONST(800000000000000)};
-	double		total;
-	int			missing = 0;
-	int			i;
+	CvgBriefs	requests = {allocate};
+	CvgBriefs	heads = {allocate};
+	CvgCompressor compressor = {0};
+	CvgBuf		message = cvg_new_buf();
+	CvgBuf		frame = cvg_new_buf();
+	size_t		bytes = 0;
 
-	report.node_name = report.replica_id = cvg_slice_cstring(names[from]);
-	report.generation = header.stamp;
-	report.last_seq = 1000;
-	report.progress = report.horizon = progress_of(before[from], n, &clock);
-	req.protocol = CVG_PROTOCOL_VERSION;
-	req.replica_id = report.replica_id;
-	req.want = CVG_WANT_EXCEPT;
-	req.progress = report.progress;
-	req.nreports = 1;
-	req.reports = &report;
-	cvg_buf_reset(&buf);
-	cvg_request_encode(&req, &buf);
-	total = buf.len;
-
-	report.node_name = report.replica_id = cvg_slice_cstring(names[to]);
-	report.progress = report.horizon = progress_of(before[to], n, &other);
-	head.progress = report.progress;
-	head.nreports = 1;
-	head.reports = &report;
-	cvg_buf_reset(&buf);
-	cvg_head_encode(&head, &buf);
-	header.origin = report.replica_id;
-	cvg_entry_header_encode(&header, &buf);
-	total += buf.len;
-	cvg_buf_reset(&buf);
-	cvg_entry_header_encode(&header, &buf);
-	cvg_put_slice(&buf, cvg_slice(body, ENTRY_BYTES));
-	for (i = 0; i < MAX_SCALE / 64; i++)
-		missing += __builtin_popcountll(before[to][i] & ~before[from][i]);
-	return total + (double) missing * buf.len;
-}
-
-/* ---- rounds ---- */
-
-static int
-degree(Topology t, int n, int node)
-{
-	switch (t)
+	for (int second = MINUTE - 1; second < 2 * MINUTE; second++)
 	{
-		case T_MESH:
-			return n - 1;
-		case T_RING:
-			return n > 2 ? 2 : 1;
-		case T_STAR:
-			return node == 0 ? n - 1 : 1;
-		default:
-			return t - T_RANDOM_1 + 1;
-	}
-}
+		CvgReport	reports[NET_NODES];
+		CvgReport	own = report_at(to, second, hops[to]);
+		CvgRequest	req = {.replica_id = own.replica_id,.progress = own.progress,.heard = second,
+		.nreports = 1,.reports = &own};
+		CvgHead		head = {EPOCH + second * HEARTBEAT_US + below(1000),.reports = reports};
 
-static int
-peer(Topology t, int n, int node, int i)
-{
-	switch (t)
-	{
-		case T_MESH:
-			return i < node ? i : i + 1;
-		case T_RING:
-			return (node + (i == 0 ? 1 : n - 1)) % n;
-		case T_STAR:
-			return node == 0 ? i + 1 : 0;
-		default:
-			return (node + 1 + below(n - 1)) % n;
-	}
-}
-
-static Result
-spread(Topology t, int n)
-{
-	Result		r = {0, 0};
-	double		sampled = 0;
-	double		pulls = 0;
-	int			nsampled = 0;
-	int			complete = 0;
-	int			i;
-	int			j;
-	int			k;
-
-	memset(have, 0, sizeof(have));
-	for (i = 0; i < n; i++)
-		have[i][i / 64] |= UINT64CONST(1) << (i % 64);
-	while (complete < n)
-	{
-		r.rounds++;
-		memcpy(before, have, sizeof(have));
-		complete = 0;
-		for (i = 0; i < n; i++)
+		for (int k = 0; k < net.n; k++)
 		{
-			for (j = degree(t, n, i); j > 0; j--)
-			{
-				int			p = peer(t, n, i, j - 1);
+			int			j = (from + k) % net.n;
 
-				for (k = 0; k < MAX_SCALE / 64; k++)
-					have[i][k] |= before[p][k];
-				pulls++;
-				if (below(Max(n / SAMPLES, 1)) == 0 && below(j) == 0)
-				{
-					sampled += bytes_of(n, i, p);
-					nsampled++;
-				}
-			}
-			complete += count(have[i]) == n;
+			if (k > 0 &&
+				(j == to ||
+				 !cvg_gossip_is_needed(&own, hops[to][j] == 1 ? CVG_REMARK_HEARS : 0, false)))
+				continue;
+			reports[head.nreports] = report_at(j, second - hops[from][j] / 2, hops[j]);
+			reports[head.nreports++].made = HEARTBEAT_US - hops[from][j] * HEARTBEAT_US / 2 +
+				below(10000);
 		}
+		head.progress = reports[0].progress;
+		cvg_buf_reset(&message);
+		cvg_buf_reset(&frame);
+		cvg_brief_head_encode(&heads, &head, &message);
+		(void) cvg_compress(&compressor, cvg_buf_slice(&message), &frame);
+		cvg_brief_request_encode(&requests, &req, &frame);
+
+		/* the first message of a connection has everything */
+		bytes += second >= MINUTE ? FRAMING + frame.len : 0;
 	}
-	r.bytes = sampled / Max(nsampled, 1) * pulls / n / r.rounds;
-	return r;
-}
-
-static Result
-average(Topology t, int n)
-{
-	Result		sum = {0, 0};
-	int			runs = t < T_RANDOM_1 ? 1 : 5;
-	int			i;
-
-	for (i = 0; i < runs; i++)
-	{
-		Result		r = spread(t, n);
-
-		sum.rounds = Max(sum.rounds, r.rounds);
-		sum.bytes += r.bytes / runs;
-	}
-	return sum;
-}
-
-static double
-log_base(double x, double base)
-{
-	double		result = 0;
-
-	for (; x >= base; x /= base)
-		result++;
-	return result + (x - 1) / (base - 1);
-}
-
-/* Rounds that theory asks for: at least. */
-static double
-theory(Topology t, int n)
-{
-	switch (t)
-	{
-		case T_MESH:
-			return 1;
-		case T_RING:
-			return n / 2;
-		case T_STAR:
-			return n > 2 ? 2 : 1;
-		default:
-			return log_base(n, t - T_RANDOM_1 + 2);
-	}
-}
-
-/* ---- the picture ---- */
-
-static const int sizes[] = {3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024};
-
-#define NSIZES	((int) lengthof(sizes))
-
-static Result results[NTOPOLOGIES][NSIZES];
-
-#define X_OF(n)	(60 + log_base(n, 2) * 58)
-#define Y_OF(v)	(330 - log_base((v) < 1 ? 1 : (v), 2) * 30)
-
-static void
-line(FILE *f, Topology t, bool is_theory, const char *color)
-{
-	int			i;
-
-	fprintf(f, "<polyline fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s points=\"", color,
-			is_theory ? " stroke-dasharray=\"4 4\"" : "");
-	for (i = 0; i < NSIZES; i++)
-		fprintf(f, "%.1f,%.1f ", X_OF(sizes[i]),
-				Y_OF(is_theory ? theory(t, sizes[i]) : results[t][i].rounds));
-	fprintf(f, "\"/>\n");
+	cvg_briefs_reset(&requests);
+	cvg_briefs_reset(&heads);
+	cvg_compressor_free(&compressor);
+	return (double) bytes / MINUTE;
 }
 
 static void
-draw(const char *path)
+measure(int n)
 {
-	static const char *const colors[NTOPOLOGIES] = {
-		"#1b6ca8", "#c0392b", "#7d3c98", "#d68910", "#1e8449", "#17202a"
-	};
-	FILE	   *f = fopen(path, "w");
-	int			i;
+	static int	hops[NET_NODES][NET_NODES];
+	int			links = 0;
+	int			most_links = 0;
+	int			most_hops = 0;
+	int			peer = 0;
 
-	if (f == NULL)
+	net_begin(n, CVG_FANOUT_AUTO);
+	for (int i = 0; i < n; i++)
 	{
-		perror(path);
-		exit(1);
+		snprintf(names[i], sizeof(names[i]), "n%d", i + 1);
+		net.nodes[i].is_up = true;
 	}
-	fprintf(f, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 780 390\" "
-			"font-family=\"sans-serif\" font-size=\"13\">\n"
-			"<rect width=\"780\" height=\"390\" fill=\"white\"/>\n"
-			"<text x=\"60\" y=\"20\" font-size=\"15\">Rounds until all nodes have all writes "
-			"(dashed: theory)</text>\n");
-	for (i = 1; i <= 1024; i *= 2)
+	net_run(SETTLING);
+	for (int i = 0; i < n; i++)
 	{
-		fprintf(f, "<line x1=\"%.1f\" y1=\"30\" x2=\"%.1f\" y2=\"330\" stroke=\"#eee\"/>"
-				"<text x=\"%.1f\" y=\"348\" text-anchor=\"middle\">%d</text>\n",
-				X_OF(i), X_OF(i), X_OF(i), i);
-		if (i <= 512)
-			fprintf(f, "<line x1=\"60\" y1=\"%.1f\" x2=\"640\" y2=\"%.1f\" stroke=\"#eee\"/>"
-					"<text x=\"52\" y=\"%.1f\" text-anchor=\"end\">%d</text>\n",
-					Y_OF(i), Y_OF(i), Y_OF(i) + 4, i);
+		net_hops(i, hops[i]);
+		links += net_links(i);
+		most_links = Max(most_links, net_links(i));
+		for (int j = 0; j < n; j++)
+			most_hops = Max(most_hops, hops[i][j]);
+		peer = hops[0][i] == 1 ? i : peer;
 	}
-	fprintf(f, "<text x=\"350\" y=\"372\" text-anchor=\"middle\">nodes</text>\n");
-	for (i = 0; i < NTOPOLOGIES; i++)
-	{
-		line(f, i, true, colors[i]);
-		line(f, i, false, colors[i]);
-		fprintf(f, "<text x=\"650\" y=\"%d\" fill=\"%s\">%s</text>\n", 60 + i * 20, colors[i],
-				topology_names[i]);
-	}
-	fprintf(f, "</svg>\n");
-	fclose(f);
+	printf("| %d | %.1f (%d) | %.0f | %d |\n", n, (double) links / n, most_links,
+		   2.0 * links / n * idle_bytes(0, peer, hops), most_hops);
 }
 
-static void
-tables(void)
+/* Print the table of docs/development/scale.md. */
+void
+run_history(void)
 {
-	int			t;
-	int			i;
-
-	printf("## Rounds\n\nMeasured, and in brackets what theory asks for at least: 1 for a mesh, N/2 for a ring, 2 for a\n"
-		   "star, log to the base f + 1 of N for a random fan-out of f. Of random ones the slowest of five runs.\n\n");
-	printf("| nodes |");
-	for (t = 0; t < NTOPOLOGIES; t++)
-		printf(" %s |", topology_names[t]);
-	printf("\n| ---: |");
-	for (t = 0; t < NTOPOLOGIES; t++)
-		printf(" ---: |");
-	for (i = 0; i < NSIZES; i++)
-	{
-		printf("\n| %d |", sizes[i]);
-		for (t = 0; t < NTOPOLOGIES; t++)
-			printf(" %d (%.1f) |", results[t][i].rounds, theory(t, sizes[i]));
-	}
-	printf("\n\n## Bytes\n\nPer node and round, requests and answers of its pulls together, in KiB.\n\n| nodes |");
-	for (t = 0; t < NTOPOLOGIES; t++)
-		printf(" %s |", topology_names[t]);
-	printf("\n| ---: |");
-	for (t = 0; t < NTOPOLOGIES; t++)
-		printf(" ---: |");
-	for (i = 0; i < NSIZES; i++)
-	{
-		printf("\n| %d |", sizes[i]);
-		for (t = 0; t < NTOPOLOGIES; t++)
-			printf(" %.1f |", results[t][i].bytes / 1024);
-	}
-	printf("\n");
-}
-
-/* Print the page, and draw its picture. */
-int
-scale(const char *svg)
-{
-	int			t;
-	int			i;
-
-	rnd_seed(1);
-	for (i = 0; i < MAX_SCALE; i++)
-		snprintf(names[i], sizeof(names[i]), "n%d", i);
-	for (t = 0; t < NTOPOLOGIES; t++)
-	{
-		for (i = 0; i < NSIZES; i++)
-			results[t][i] = average((Topology) t, sizes[i]);
-	}
-	draw(svg);
-	printf("# How it spreads\n\n"
-		   "Each of N nodes commits one small transaction; how many rounds and bytes until all have all of them? In a\n"
-		   "round each node pulls once: from every peer (mesh, ring, star), or from f others that it picks anew\n"
-		   "(random). Made by `make sim-scale` (test/sim/scale.c); requests, entries and heads are encoded by src/core.\n"
-		   "A server knows at most 64 members and 32 peers; the larger sizes show where the protocol would go.\n\n"
-		   "![Rounds by nodes](scale.svg)\n\n");
-	tables();
-	printf("\nA ring needs N/2 rounds whatever the protocol; every topology with short ways, and random peers with a fan-out\n"
-		   "of two or three, stays near the logarithm. The bytes of a pull without news grow with the number of replica\n"
-		   "ids, as its clocks name each of them; in a mesh every node asks every other, which is what a fan-out would save.\n");
-	return 0;
+	printf("| nodes | links | idle bytes a second | most hops |\n| ---: | ---: | ---: | ---: |\n");
+	measure(128);
+	measure(NET_NODES);
 }

@@ -12,7 +12,6 @@
  *		-t 1				tell the whole history of each seed
  *		-v N -q 1			show so many failures; do not shorten the first
  *		-q 2				nor go on after it
- *	sim -S FILE				dissemination among many nodes; the SVG goes to FILE
  */
 #include "sim.h"
 
@@ -672,8 +671,6 @@ main(int argc, char **argv)
 			more = strtoul(argv[i + 1], NULL, 16);
 		else if (strcmp(argv[i], "-M") == 0)
 			mutated = atoi(argv[i + 1]) != 0;
-		else if (strcmp(argv[i], "-S") == 0)
-			return scale(argv[i + 1]);
 		else if (strcmp(argv[i], "-q") == 0)
 			brief = atoi(argv[i + 1]);
 		else if (strcmp(argv[i], "-x") == 0)

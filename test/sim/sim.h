@@ -36,7 +36,6 @@
  *	check_fork.c	two histories of one id
  *	check_end.c		the end
  *	shrink.c		a short history that fails
- *	scale.c			dissemination among many nodes
  *	sim.c			seeds, mutants, the summary
  */
 #ifndef CVG_SIM_H
@@ -1139,8 +1138,7 @@ extern const Row *whole_row(const Db *db, int key);
 extern void config_from_seed(Config *cfg, uint64 seed);
 extern const char *run_one(const Config *cfg);
 
-/* ---- shrink.c, scale.c ---- */
+/* ---- shrink.c ---- */
 extern void shrink(const Config *cfg);
-extern int	scale(const char *svg);
 
 #endif

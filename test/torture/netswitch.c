@@ -45,7 +45,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define MAX_PORTS	16
+#define MAX_PORTS	64
 #define MAX_FRAME	(sizeof(struct virtio_net_hdr) + 70000)
 /* Frames on their way at once; more are dropped, as a real queue would. */
 #define MAX_QUEUE	20000

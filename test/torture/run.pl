@@ -4,7 +4,7 @@
 #
 #   run.pl --work DIR --bin DIR [--seconds 120] [--seed N] [--nodes N]
 #          [--faults name,name] [--loopback] [--user postgres] [--soak FILE]
-#          [--forget] [--bound 60] [--set SETTING=VALUE]...
+#          [--forget] [--crowd N] [--bound 60] [--set SETTING=VALUE]...
 #
 # Started as root it expects to have mount, network and process namespaces of
 # its own (test/torture/torture.sh unshares them).  The seed decides the number of
@@ -17,6 +17,9 @@
 # With --forget deleted rows are forgotten as soon as no concurrent write can
 # meet them any more, and not after a day.  A backup or a standby is older than
 # that, so there is none then.
+#
+# With --crowd, so many nodes have a fan-out of 3 and few, slow clients.  A third of them die
+# at a time, and the network splits.
 use strict;
 use warnings;
 use Digest::MD5 ();
@@ -50,12 +53,18 @@ if ($$ == 1)
 }
 
 my %opt = (seconds => 120, seed => time ^ $$ << 8, user => 'postgres', patience => 150, bound => 60);
-GetOptions(\%opt, qw(work=s bin=s seconds=i seed=i nodes=i faults=s hold=f loopback user=s soak=s patience=i bound=i forget set=s@)) or exit 2;
+GetOptions(\%opt, qw(work=s bin=s seconds=i seed=i nodes=i faults=s hold=f loopback user=s soak=s patience=i bound=i forget crowd=i set=s@)) or exit 2;
 $| = 1;
 srand $opt{seed};
 my $nodes = 3 + (rand() < 0.4) + (rand() < 0.2);
 $nodes = $opt{nodes} if $opt{nodes};
 my $topology = rand() < 0.65 ? 'mesh' : 'ring';
+if ($opt{crowd})
+{
+	($nodes, $topology) = ($opt{crowd}, 'fan-out');
+	$opt{faults} //= 'kill_third,split';
+	unshift @{ $opt{set} }, 'converge.fanout=3', 'converge.heartbeat_interval=1s', 'converge.apply_helpers=0';
+}
 my $faults = $opt{faults} ? [ split /,/, $opt{faults} ] : undef;
 
 my ($passed, $failed) = (0, 0);
@@ -234,28 +243,36 @@ sub start_client
 }
 for my $node ($lab->nodes)
 {
+	if ($opt{crowd})
+	{
+		start_client('Torture::Client', "c$node->{number}a", $node, 0.5 * $nodes);
+		start_client('Torture::Reader', "r$node->{number}", $node, $nodes);
+		start_client('Torture::Certain', "q$node->{number}", $node, 0.5 * $nodes);
+		next;
+	}
 	start_client('Torture::Client', "c$node->{number}$_", $node, 0.04 * $nodes) for qw(a b);
 	start_client('Torture::Reader', "r$node->{number}", $node, 0.3);
 	start_client('Torture::Certain', "q$node->{number}", $node, 0.2);
 	start_client('Torture::Contender', "c$node->{number}t", $node, 0.1);
 	start_client('Torture::Maintenance', "m$node->{number}", $node, 6);
 }
-start_client('Torture::Traveller', "v$_->{number}", $_, 0.1) for ($lab->nodes)[ 0, 1 ];
-say_line(2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that contend for rows, $nodes that maintain tables, 2 that go from node to node");
+start_client('Torture::Traveller', "v$_->{number}", $_, $opt{crowd} ? 4 : 0.1) for ($lab->nodes)[ 0, 1 ];
+say_line($opt{crowd} ? "$nodes writers, $nodes readers, $nodes that ask for a quorum, 2 that go from node to node"
+	: 2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that contend for rows, $nodes that maintain tables, 2 that go from node to node");
 
 # --- faults --------------------------------------------------------------------------
 my $nemesis = Torture::Nemesis->new(hold => $opt{hold} || 1, lab => $lab, history => $history, work => $opt{work}, log => \&say_line,
 	forget => $opt{forget});
 my $soak = $opt{soak} ? Torture::Soak->new(lab => $lab, path => $opt{soak}, began => $began) : undef;
 my $end = time + $opt{seconds};
-my $alive = 1;
+my ($alive, $strikes) = (1, 0);
 while (time < $end)
 {
 	my $left = $end - time;
 	sleep($left < 1 ? $left : 0.3 + rand 1.2);
 	last if time >= $end;
 	$soak->sample if $soak;
-	my $fault = $faults ? $faults->[ int rand @$faults ] : $nemesis->choose;
+	my $fault = !$faults ? $nemesis->choose : $faults->[ $opt{crowd} ? $strikes++ % @$faults : int rand @$faults ];
 	next if $fault eq 'none';
 	$alive = $nemesis->strike($fault) or last;
 }
@@ -309,6 +326,17 @@ if (!ok($took, 'all end equal' . ($took ? sprintf ' %.1f s after the last fault 
 {
 	say_line($difference);
 	links();
+}
+
+if ($opt{crowd})
+{
+	my $links;
+	ok($lab->wait_for($opt{patience}, sub {
+		$links = List::Util::sum(map { $lab->value($_, "SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'") // $nodes } $lab->nodes);
+		return $links <= 4 * $nodes;
+	}), 'the nodes end with few links') or say_line("$links links");
+	my $confirmed = grep { /^[NQ]\t/ } map { split /^/, $lab->tail($_, 1e9) } glob "$opt{work}/history/q*.hist";
+	ok($confirmed > 0, "$confirmed reads and writes have reached a quorum");
 }
 
 # As long as a row is quarantined somewhere tombstones stay everywhere.

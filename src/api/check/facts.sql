@@ -45,6 +45,17 @@ CREATE VIEW converge_internal.filled_tables AS
         THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
 COMMENT ON VIEW converge_internal.filled_tables IS 'internal: local tables that may have rows';
 
+CREATE TABLE converge.peer_facts (
+    node_name text PRIMARY KEY,
+    heard_at timestamptz NOT NULL,
+    about jsonb NOT NULL,
+    settled text,
+    settled_since timestamptz
+);
+COMMENT ON TABLE converge.peer_facts IS 'status and settings that peers have reported';
+COMMENT ON COLUMN converge.peer_facts.settled IS
+    'hash of the table definitions on both nodes; it changes during a migration';
+
 -- One JSON object with the facts.  Among its keys, "numbers" is the sequence offset, "rising" and
 -- "filled" come from the two views above, and "undumped" has digests of what a schema dump lacks.
 CREATE VIEW converge_internal.own_facts AS
@@ -72,9 +83,17 @@ CREATE VIEW converge_internal.own_facts AS
             FROM converge_internal.group_settings() s WHERE s.is_compared),
         'properties', converge_internal.properties(),
         'acknowledged', (SELECT COALESCE(jsonb_agg(jsonb_build_object(
-                'name', r.name, 'subject', a.subject, 'clock', a.clock::text)), '[]')
-            FROM converge.acknowledgments a
-                JOIN converge_internal.replicated_names r USING (relid)),
+                'name', a.name, 'subject', a.subject, 'clock', a.clock::text)), '[]')
+            -- those of the peers are passed on, for the nodes that have no link with them
+            FROM (SELECT k.name, k.subject, converge.merge(k.clock) AS clock
+                FROM (SELECT r.name, o.subject, o.clock FROM converge.acknowledgments o
+                        JOIN converge_internal.replicated_names r USING (relid)
+                    UNION ALL
+                    SELECT p.name, p.subject, p.clock FROM converge.peer_facts f,
+                        jsonb_to_recordset(f.about -> 'acknowledged')
+                            p (name text, subject text, clock converge.vclock)
+                    WHERE p.name IN (SELECT r.name FROM converge_internal.replicated_names r)) k
+                GROUP BY k.name, k.subject) a),
         'rising', (SELECT COALESCE(jsonb_agg(r.name || '.' || quote_ident(n.name)), '[]')
             FROM converge_internal.rising_numbers n
                 JOIN converge_internal.replicated_names r USING (relid)),
@@ -268,17 +287,6 @@ CREATE FUNCTION converge_internal.defined_otherwise(there jsonb, OUT name text, 
 COMMENT ON FUNCTION converge_internal.defined_otherwise(jsonb) IS
     'internal: objects of both nodes whose definition differs from what a peer reports, and in '
     'what';
-
-CREATE TABLE converge.peer_facts (
-    node_name text PRIMARY KEY,
-    heard_at timestamptz NOT NULL,
-    about jsonb NOT NULL,
-    settled text,
-    settled_since timestamptz
-);
-COMMENT ON TABLE converge.peer_facts IS 'status and settings that peers have reported';
-COMMENT ON COLUMN converge.peer_facts.settled IS
-    'hash of the table definitions on both nodes; it changes during a migration';
 
 CREATE FUNCTION converge.facts(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'facts';

@@ -198,6 +198,7 @@ static const struct
 	{"converge.accept_superuser_ddl", canonical_bool, false, false},
 	{"converge.always_capture", canonical_bool, true, true},
 	{"converge.default_state", lower_case, false, true},
+	{"converge.fanout", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
 	{CVG_SHARE_RANGE_SETTING, canonical_share_range, true, true},
 	{"converge.max_absence", canonical_absence, true, true},

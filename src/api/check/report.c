@@ -23,6 +23,7 @@
 #include <math.h>
 
 #include "api/check/hint_parts.h"
+#include "api/check/report_links.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/capabilities.h"
@@ -84,6 +85,8 @@ static const char page_head[] =
 	"svg .back { fill: var(--line); }\n"
 	"svg path { fill: none; stroke: var(--good); stroke-width: 2.5; }\n"
 	"svg path.down { stroke: var(--bad); stroke-dasharray: 5 5; }\n"
+	"svg path.link { stroke-width: 1; }\n"
+	"svg path.half { stroke-dasharray: 2 3; }\n"
 	"svg path.none { stroke: var(--line); }\n"
 	"svg path.arcs { fill: var(--good); stroke: none; }\n"
 	"table { border-collapse: collapse; width: 100%; max-width: 30rem; margin-top: .8rem; "
@@ -246,9 +249,13 @@ static const char links_query[] =
 	"   CASE WHEN h.kept_entries = 0 THEN 'nothing to send'"
 	"    ELSE format('%s to send', h.kept_entries) END) END"
 	/* a node without a link is judged by its relayed reports */
-	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
+	" FROM (SELECT * FROM converge.stat_peers WHERE state <> 'unlinked') p FULL "
+	"JOIN (SELECT *, available OR reported_at > clock_timestamp()"
 	"   - current_setting('converge.heartbeat_interval')::interval - interval '5 s' AS alive"
 	"  FROM converge.hints WHERE NOT forgotten) h ON h.node_name = p.name"
+	/* in a large group, the chart of all links has the nodes that are relayed and well */
+	" WHERE p.name IS NOT NULL OR h.alive IS NOT TRUE"
+	"  OR (SELECT count(*) FROM converge.hints WHERE NOT forgotten) < " CppAsString2(MAX_NODES)
 	" ORDER BY 1";
 
 /* Draw a tree with this node as the root and a branch for each other node. */
@@ -278,6 +285,21 @@ put_links(StringInfo out, const char *node)
 					 "<circle cx=\"12\" cy=\"14\" r=\"8\" class=\"good\"/><text x=\"28\" y=\"19\" "
 					 "font-weight=\"600\">%s</text>\n</svg>\n</section>\n",
 					 escape_html(node));
+}
+
+/* Draw all nodes, with the links that exist now. */
+static void
+put_all_links(StringInfo out)
+{
+	char	   *chart = cvg_chart_of_links(cvg_db(), escape_html);
+
+	if (chart == NULL)
+		return;
+	begin_section(out, "Links of the group", CVG_LINKS_CHART);
+	appendStringInfo(out,
+					 "%s</svg>\n<p class=\"quiet\">As last reported. A dashed link carries changes "
+					 "in one direction.</p>\n</section>\n",
+					 chart);
 }
 
 /* ---- Lag between all nodes ---- */
@@ -669,6 +691,7 @@ CVG_FUNCTION(report)
 	appendStringInfoString(&out, "<main>\n<div class=\"glance\">\n");
 	put_links(&out, node);
 	appendStringInfo(&out, "%s</div>\n", findings);
+	put_all_links(&out);
 	put_lag_matrix(&out);
 	put_convergence(&out);
 	put_conflicts(&out);

@@ -100,7 +100,8 @@ owes_answer(CvgDb *db, const CvgMemberSlot *m, const SyncQuestion *q)
 	Assert(LWLockHeldByMe(&db->lock));
 	if (q->kick == 0)
 		return false;
-	if ((peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0)
+	if ((peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0 ||
+		cvg_peer_is_relayed(db, m))
 		return m->heard.kick < q->kick;
 	return peer != NULL && peer->state != CVG_PEER_PAUSED && m->received_at < q->asked_at;
 }
@@ -158,7 +159,8 @@ have_facts(CvgDb *db, TimestampTz since)
 	{
 		const CvgPeerSlot *p = &cvg_db_peers(db)->slots[i];
 
-		all &= !p->in_use || p->state != CVG_PEER_STREAMING || p->facts_heard >= since;
+		all &= !p->in_use || p->unlinked || p->state != CVG_PEER_STREAMING ||
+			p->facts_heard >= since;
 	}
 	LWLockRelease(&db->lock);
 	return all;

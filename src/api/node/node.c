@@ -18,6 +18,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -128,7 +129,7 @@ is_connected(CvgDb *db, const CvgMemberSlot *m)
 		if (peer->in_use && peer->state == CVG_PEER_STREAMING && strcmp(peer->replica_id, m->replica_id) == 0)
 			return true;
 	}
-	return m->server_pid != 0;
+	return m->server_pid != 0 || cvg_peer_is_relayed(db, m);
 }
 
 /*

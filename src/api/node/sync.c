@@ -27,6 +27,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
+#include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -60,6 +61,25 @@ link_contact(const CvgPeerSlot *peer)
 	if (peer->state == CVG_PEER_STREAMING || peer->greeted)
 		return CONTACT_YES;
 	return peer->failures == 0 && peer->last_error_at == 0 ? CONTACT_UNDECIDED : CONTACT_NONE;
+}
+
+/* Return whether a member is connected.  With a fan-out, a peer may be so through other nodes. */
+static Contact
+member_contact(CvgDb *db, const CvgMemberSlot *m)
+{
+	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
+
+	if (m->server_pid != 0 || (cvg_exchange && cvg_peer_is_relayed(db, m)))
+		return CONTACT_YES;
+	if (peer == NULL || !peer->optional || !cvg_exchange)
+		return link_contact(peer);
+
+	/* just after our start, its first report may be on its way */
+	return m->received_at == 0 &&
+			!cvg_has_passed(cvg_db_reset_at(db), cvg_boot_clock(),
+							cvg_heartbeat_interval_ms + CVG_SILENT_MS) ?
+		CONTACT_UNDECIDED :
+		CONTACT_NONE;
 }
 
 /*
@@ -128,9 +148,7 @@ list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, Strin
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
 	{
-		Contact		contact = !m->in_use ? CONTACT_NONE :
-			m->server_pid != 0 ? CONTACT_YES :
-										 link_contact(cvg_peer_slot(db, m->node_name));
+		Contact		contact = !m->in_use ? CONTACT_NONE : member_contact(db, m);
 		const char *why = contact == CONTACT_YES ? why_behind(db, m, own_seq, kick) :
 											   "connection in progress";
 
@@ -150,18 +168,18 @@ list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, Strin
 static void
 report_unreachable(CvgDb *db)
 {
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
 	{
 		CvgPeerSlot peer;
 		const CvgMemberSlot *m;
-		bool		served;
+		Contact		contact;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
 		peer = cvg_db_peers(db)->slots[i];
 		m = cvg_member_slot(db, cvg_slice_cstring(peer.name));
-		served = m != NULL && m->server_pid != 0;
+		contact = m != NULL ? member_contact(db, m) : link_contact(&peer);
 		LWLockRelease(&db->lock);
-		if (peer.in_use && (peer.paused || (link_contact(&peer) == CONTACT_NONE && !served)))
+		if (peer.in_use && (peer.paused || contact == CONTACT_NONE))
 			ereport(NOTICE,
 					(peer.paused || !cvg_exchange ? errmsg("peer \"%s\" is paused", peer.name) :
 					 errmsg("peer \"%s\" is not reachable", peer.name)));
@@ -198,6 +216,7 @@ CVG_FUNCTION(wait_for_sync)
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
 
+		cvg_note_wait(db);
 		reachable = list_awaited_members(db, orders, own_seq, kick, &behind);
 		if (behind.len == 0)
 		{

@@ -135,9 +135,9 @@ CVG_FUNCTION(staleness_probability)
 
 /*
  * Estimate the rounds until each of n nodes has everyone's writes, when each pulls from f random
- * others in a round; docs/development/scale.md has the measurements.  The three terms are the
- * rounds until someone picks the unluckiest writer, until most nodes have its write (f + 1 times as
- * many each round), and until the last node picks one of those.
+ * others in a round.  That is about the hops with a fan-out of f (docs/development/scale.md).  The
+ * three terms are the rounds until someone picks the unluckiest writer, until most nodes have its
+ * write (f + 1 times as many each round), and until the last node picks one of those.
  */
 static double
 random_rounds(int n, int f)

@@ -71,6 +71,8 @@ find_lag(CvgDb *db, const CvgPeerSlot *peer)
 static const char *
 last_error(const CvgPeerSlot *peer)
 {
+	if (peer->optional && peer->state != CVG_PEER_STREAMING && peer->failures == 0)
+		return NULL;
 	if (peer->state == CVG_PEER_STREAMING && !peer->waits && peer->last_contact > peer->last_error_at)
 		return NULL;
 	/* it may name hosts and roles from a setting that only superusers can read */
@@ -87,6 +89,7 @@ CVG_FUNCTION(stat_get_peers)
 	{
 		CvgPeerSlot peer;
 		Lag			lag;
+		const char *state;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
 		peer = cvg_db_peers(db)->slots[i];
@@ -95,9 +98,11 @@ CVG_FUNCTION(stat_get_peers)
 		if (!peer.in_use)
 			continue;
 		/* a peer counts as paused only once its receiver has exited */
+		state = peer.optional && peer.state != CVG_PEER_STREAMING ? "unlinked" :
+			state_names[peer.paused && peer.pid == 0 ? CVG_PEER_PAUSED : peer.state];
 		cvg_put_row(fcinfo,
 					cvg_col_text(peer.name),
-					cvg_col_text(state_names[peer.paused && peer.pid == 0 ? CVG_PEER_PAUSED : peer.state]),
+					cvg_col_text(state),
 					cvg_col_text(peer.replica_id),
 					cvg_col_if(peer.pid != 0, Int32GetDatum(peer.pid)),
 					cvg_col_time(peer.connected_at),
@@ -182,6 +187,7 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		*m = cvg_db_members(db)->slots[i];
 		peer = cvg_peer_slot(db, m->node_name);
 		answers = peer != NULL && peer->state == CVG_PEER_STREAMING && cvg_reported_lately(peer->last_contact);
+		answers |= m->in_use && cvg_peer_is_relayed(db, m);
 		own = cvg_member_counts(m) ? cvg_own_slot(db) : -1;
 		had = own < 0 ? own_seq : m->progress[own];
 		horizon = own < 0 ? 0 : m->horizon[own];

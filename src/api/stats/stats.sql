@@ -28,7 +28,7 @@ CREATE VIEW converge.stat_peers AS
 COMMENT ON VIEW converge.stat_peers IS
     'one row per peer in converge.peers, with its connection state, lag, and last error';
 COMMENT ON COLUMN converge.stat_peers.state IS
-    'off, connecting, streaming, paused, or failed';
+    'off, connecting, streaming, paused, failed, or unlinked';
 COMMENT ON COLUMN converge.stat_peers.apply_rate IS
     'rows applied per second, averaged over the last few seconds';
 COMMENT ON COLUMN converge.stat_peers.lag_entries IS

@@ -25,11 +25,17 @@
 /* Bits of the remark about another node. */
 #define CVG_REMARK_HEARS	0x01	/* the reporter gets reports from that node itself */
 #define CVG_REMARK_PULLS	0x02	/* and has a link that brings its changes */
+#define CVG_REMARK_KEEPS	0x04	/* it wants that link, and one back (fanout.h) */
+#define CVG_REMARK_CHOSEN	0x08	/* it wants the link whatever other links there are */
 
 /* Bits of the status.  Nodes pass on bits that they do not know, so one can be added freely. */
 #define CVG_STATUS_KNOWN	0x01	/* always set */
 #define CVG_STATUS_WAITS	0x02	/* a session waits for reports that others have to pass on */
 #define CVG_STATUS_REFRESHES 0x04	/* it may have applied a REFRESH that it has yet to run */
+#define CVG_STATUS_CHOOSES	0x08	/* it has a fan-out, so it is not linked with every peer */
+#define CVG_STATUS_CALLS	0x10	/* its inbound peers are to offer connections
+									 * (node/peer/inbound.c) */
+#define CVG_STATUS_WATCHES	0x20	/* its commits are throttled by how far the members are */
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -370,8 +370,8 @@ cvg_own_view(CvgDb *db)
 		appendStringInfoChar(&locations, ':');
 		escape_json(&locations, location != NULL ? location : "");
 
-		/* the peer has answered the handshake at our last attempt to connect */
-		if (link.greeted)
+		/* the peer has answered the handshake at our last attempt to connect, or is a spare one */
+		if (link.greeted || (link.optional && link.failures == 0))
 			appendStringInfo(&links, "%s\"%s\"", links.len > 0 ? "," : "", peer->name);
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
@@ -498,6 +498,8 @@ admit(CvgDb *db, const char *name, const char *request)
 				 errdetail("The group is limited to sequence offsets %s, "
 						   "which older releases ignore.",
 						   cvg_share_range_to_text(enforced_range()))));
+	if (known != CVG_NAME_OF_MEMBER)
+		cvg_check_group_may_grow(db, name);
 	if (conninfo == NULL && is_true(request, "inbound"))
 		report_inbound_unlisted(db, name);
 	if (conninfo == NULL)

@@ -486,7 +486,7 @@ links_are_tried(CvgDb *db, List *contacts)
 	{
 		CvgPeerSlot link = cvg_peer_get(db, contact->name);
 
-		if (link.last_contact == 0 && link.failures == 0 && !link.paused)
+		if (link.last_contact == 0 && link.failures == 0 && !link.paused && !link.optional)
 			return false;
 	}
 	return true;

@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * inbound_dialer.c
- *	  Keeping a spare connection open to each peer that cannot connect to us.
+ *	  Opening spare connections to the peers that cannot connect to us.
  *
  * A node behind NAT is an *inbound peer* of the nodes that it connects to (node/peer/inbound.c).
  * When a process there wants to call this node, it takes a *spare* connection that this node has
  * opened beforehand.  Each such connection is served by a background worker, a *sender*
  * (replication/serve/sender.c).  This file starts and stops the senders, and runs in the manager.
  *
- * When the spare sender is taken, we start the next.  If it ends without having been taken, we
- * pause, longer with each failure in a row.  The pause ends early when our receiver reaches the
- * peer again.
+ * When the spare sender is taken, we start the next if one is needed.  If it ends without having
+ * been taken, we pause, longer with each failure in a row.  The pause ends early when our receiver
+ * reaches the peer again.
  *
  * Senders are stopped when the manager exits, and when their peer is removed from converge.peers or
  * gets another connection string.
@@ -151,7 +151,7 @@ cvg_dialer_tend(CvgDb *db, int peer)
 	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
 	Assert(CurrentMemoryContext == TopMemoryContext);
 	watch_senders(db, name, s);
-	if (s->spare != NULL || !cvg_dial_is_wanted(db, name))
+	if (s->spare != NULL || !cvg_dial_needs_spare(db, name))
 		return;
 	connected_at = cvg_peer_get_at(db, peer).connected_at;
 	if (connected_at != s->connected_at || cvg_boot_clock() >= s->retry_at)

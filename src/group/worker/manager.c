@@ -3,8 +3,8 @@
  * manager.c
  *	  The process that runs pg_converge in one database.
  *
- * It establishes the node's identity, moves the stamp ceiling, runs one receiver per entry of
- * converge.peers, and does the housekeeping (janitor.c).
+ * It establishes the node's identity, moves the stamp ceiling, runs a receiver for each entry of
+ * converge.peers that it links with (link_choice.c), and does the housekeeping (janitor.c).
  *
  * A session does not see a later ALTER DATABASE SET, so the manager checks pg_db_role_setting at least
  * every five seconds, and exits if one of our settings has changed; the launcher restarts it at once.  At
@@ -298,6 +298,7 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 		if (slot->conninfo_hash != hash)
 		{
 			slot->last_error_at = slot->last_error[0] = 0;	/* that was about another address */
+			slot->unanswered_at = slot->round_trip_us = 0;
 			cvg_inbound_configure(db, slot, inbound ? role : NULL);
 		}
 		slot->conninfo_hash = hash;
@@ -418,6 +419,8 @@ tend_peer(Manager *m, int i, TimestampTz now)
 		else if (slot->pid == 0)
 			slot->state = CVG_PEER_PAUSED;
 	}
+	else if (slot->unlinked)
+		stop = !slot->admitted; /* one that may be applying ends by itself, between two answers */
 	else
 	{
 		if (slot->state == CVG_PEER_PAUSED)
@@ -546,11 +549,12 @@ turn(Manager *m, bool reloaded)
 	holds_ms = cvg_holds_tend(m->db, cvg_command_runner_pid());
 	if (holds_ms != 0)
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(now, holds_ms));
+	cvg_links_choose(m->db);
 	for (int i = 0; i < cvg_peer_slots_used(m->db); i++)
 	{
 		reap_receiver(m, i, now);
 		tend_peer(m, i, now);
-		if (m->receivers[i].configured && cvg_exchange)
+		if (m->receivers[i].configured && cvg_exchange && !cvg_db_peers_unlocked(m->db)->slots[i].unlinked)
 			cvg_dialer_tend(m->db, i);
 		else
 			cvg_dialer_stop(i);

@@ -56,7 +56,13 @@ extern void cvg_command_runner_stop(void);
 extern pid_t cvg_command_runner_pid(void);
 
 /*
- * Start a sender for the peer in this slot, if the peer cannot connect to us and has no spare
+ * Decide for which peers a receiver is to run, and say so in their slots.  Call in
+ * TopMemoryContext.  Takes CvgDb.lock.
+ */
+extern void cvg_links_choose(CvgDb *db);
+
+/*
+ * Start a sender for the peer in this slot, if the peer cannot connect to us and needs a spare
  * connection.  Call in TopMemoryContext.
  */
 extern void cvg_dialer_tend(CvgDb *db, int peer);

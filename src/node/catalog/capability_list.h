@@ -220,3 +220,6 @@ CVG_CAPABILITY(CVG_CAP_VALIDATED_BOUNDS, 0, 8, NO_OBJECT)
 
 /* defaults of CRDT columns that are derived (storage/history/first_value.c) */
 CVG_CAPABILITY(CVG_CAP_DERIVED_CRDTS, 0, 8, NO_OBJECT)
+
+/* more than 64 other members (replication/reports/admission.c), and a fan-out */
+CVG_CAPABILITY(CVG_CAP_LARGE_GROUPS, 0, 8, NO_OBJECT)

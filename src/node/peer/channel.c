@@ -36,6 +36,8 @@ struct CvgChannel
 	char	   *function;		/* that the caller wants to call, or "" */
 	int64		created_at;		/* by cvg_boot_clock() */
 	int64		timeout_us;		/* how long to wait for a connection */
+	bool		has_called;		/* we have asked for one, ... */
+	bool		is_dialing;		/* ... and the peer will hear of that */
 
 	dsm_segment *segment;		/* the relay's queues; NULL until a connection is taken */
 	shm_mq_handle *in;			/* packets from the peer */
@@ -251,9 +253,15 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 	dsm_handle	handle;
 	uint8		letter = 0;
 
+	if (!c->has_called && db != NULL)
+		c->is_dialing = cvg_inbound_call(db, c->name);
+	c->has_called = true;
+
 	/* take the peer's idle connection; if there is none, gone_at is when the last one went */
 	if (c->segment == NULL && db != NULL && cvg_inbound_take(db, c->name, &handle, &gone_at))
 		attach(c, handle);
+	if (c->is_dialing)
+		gone_at = Max(gone_at, c->created_at);
 	if (c->segment != NULL)
 		letter = receive_packet(c);
 	if (letter == CVG_PACKET_OPEN)
@@ -266,7 +274,7 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 		report_invalid(c);
 
 	/*
-	 * Waiting for a connection is worthwhile only shortly after the last one was taken or closed,
+	 * Waiting for a connection is worthwhile only shortly after one was asked for, taken or closed,
 	 * while the peer is connecting again.  Other processes may be waiting too and take that one, so
 	 * allow twice the timeout in all.
 	 */

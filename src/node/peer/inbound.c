@@ -5,7 +5,7 @@
  *
  * A branch behind NAT can connect to the head office, but not the other way round.  The head office
  * lists it in converge.peers as "branch=inbound user=ROLE".  The branch's receiver learns that
- * (group/members/facts.c), and from then on the branch keeps one spare connection open
+ * (group/members/facts.c), and from then on the branch opens spare connections
  * (group/worker/inbound_dialer.c):
  *
  *	 head office										  branch
@@ -16,14 +16,21 @@
  * and the branch dials the next one.  So each process has a session of its own, as with any peer,
  * and no caller of node/peer/conn.h knows the difference.
  *
+ * A head office with many branches cannot afford a spare connection for each.  So while the links
+ * in both directions are *calm*, there is none.  A process that needs one then has our reports say
+ * that we call, and all branches keep a spare connection until some seconds after the last call.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "core/base/backoff.h"
 #include "miscadmin.h"
+#include "node/guc.h"
 #include "node/peer/inbound.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
 
 /* The state for one peer slot (node/shmem/peer_slots.h), under CvgDb.lock. */
 typedef struct InboundPeer
@@ -38,6 +45,9 @@ typedef struct InboundPeer
 	bool		wanted;			/* see cvg_dial_is_wanted() */
 	CvgSpareState spare;
 } InboundPeer;
+
+/* A link is calm until it has been silent for two heartbeats and this long. */
+#define CALM_MS		500
 
 static CvgDbArea area = {"pg_converge inbound peers", CVG_MAX_PEERS * sizeof(InboundPeer)};
 
@@ -79,6 +89,36 @@ cvg_inbound_configure(CvgDb *db, const CvgPeerSlot *peer, const char *role)
 	*p = (InboundPeer) {0};
 	if (role != NULL)
 		strlcpy(NameStr(p->role), role, NAMEDATALEN);
+}
+
+bool
+cvg_peer_is_inbound(CvgDb *db, const CvgPeerSlot *peer)
+{
+	return NameStr(state_of(db, peer)->role)[0] != '\0';
+}
+
+bool
+cvg_inbound_has_spare(CvgDb *db, const CvgPeerSlot *peer)
+{
+	return state_of(db, peer)->relay_pid != 0;
+}
+
+/*
+ * Return the member slot of a peer if the links with it work in both directions, so that our
+ * reports and its own arrive at once, and if it knows about calls.  Else NULL.  The caller holds
+ * CvgDb.lock.
+ */
+static const CvgMemberSlot *
+calm_member(CvgDb *db, const char *peer)
+{
+	const CvgPeerSlot *link = cvg_peer_slot(db, peer);
+	const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer));
+	TimestampTz now = GetCurrentTimestamp();
+	int64		limit_ms = cvg_heartbeat_interval_ms * INT64CONST(2) + CALM_MS;
+
+	return link != NULL && member != NULL && member->status != 0 && member->server_pid != 0 &&
+		link->state == CVG_PEER_STREAMING && !cvg_has_passed(link->last_contact, now, limit_ms) &&
+		!cvg_has_passed(member->pulled_at, now, limit_ms) ? member : NULL;
 }
 
 bool
@@ -144,6 +184,43 @@ cvg_inbound_is_offered(CvgDb *db, const char *peer, bool withdraw)
 }
 
 bool
+cvg_inbound_retire(CvgDb *db, const char *peer)
+{
+	InboundPeer *p = lock_peer(db, peer, LW_EXCLUSIVE);
+	bool		retired = p->relay_pid == MyProcPid && !cvg_calls_lately(db) &&
+		calm_member(db, peer) != NULL;
+
+	if (retired)
+		remove_offer(p);
+	LWLockRelease(&db->lock);
+	return retired;
+}
+
+bool
+cvg_inbound_call(CvgDb *db, const char *peer)
+{
+	const CvgPeerSlot *link;
+	const CvgMemberSlot *member;
+	bool		hears;
+	bool		is_news;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	link = cvg_peer_slot(db, peer);
+	member = cvg_member_slot(db, cvg_slice_cstring(peer));
+
+	/* a peer dials anyway while our receiver is not connected */
+	hears = link != NULL && member != NULL && member->status != 0 && member->server_pid != 0 &&
+		(link->pid != MyProcPid || link->state != CVG_PEER_CONNECTING);
+	is_news = hears && !cvg_calls_lately(db);
+	if (hears)
+		cvg_db_peers(db)->called_at = cvg_boot_clock();
+	LWLockRelease(&db->lock);
+	if (is_news)
+		(void) cvg_kick(db);
+	return hears;
+}
+
+bool
 cvg_inbound_take(CvgDb *db, const char *peer, dsm_handle *segment, int64 *gone_at)
 {
 	InboundPeer *p = lock_peer(db, peer, LW_EXCLUSIVE);
@@ -164,6 +241,17 @@ cvg_dial_is_wanted(CvgDb *db, const char *peer)
 
 	LWLockRelease(&db->lock);
 	return wanted;
+}
+
+bool
+cvg_dial_needs_spare(CvgDb *db, const char *peer)
+{
+	bool		wanted = lock_peer(db, peer, LW_SHARED)->wanted;
+	const CvgMemberSlot *calm = wanted ? calm_member(db, peer) : NULL;
+	bool		needed = wanted && (calm == NULL || (calm->status & CVG_STATUS_CALLS) != 0);
+
+	LWLockRelease(&db->lock);
+	return needed;
 }
 
 void

@@ -33,6 +33,10 @@ extern void cvg_inbound_configure(CvgDb *db, const CvgPeerSlot *peer, const char
 
 /* ---- on the node that is dialed ---- */
 
+/* Is this an inbound peer?  Does it offer a spare connection?  The caller holds CvgDb.lock. */
+extern bool cvg_peer_is_inbound(CvgDb *db, const CvgPeerSlot *peer);
+extern bool cvg_inbound_has_spare(CvgDb *db, const CvgPeerSlot *peer);
+
 /* Is this an inbound peer?  If so, its role is copied to "role", which has NAMEDATALEN bytes. */
 extern bool cvg_inbound_role(CvgDb *db, const char *peer, char *role);
 
@@ -54,6 +58,12 @@ extern void cvg_inbound_offer(CvgDb *db, const char *peer, dsm_handle segment);
 /* Is this process's offer still there?  If it is, and "withdraw" is true, the offer is removed. */
 extern bool cvg_inbound_is_offered(CvgDb *db, const char *peer, bool withdraw);
 
+/* Remove this process's offer if no spare connection is needed now, and return whether it was. */
+extern bool cvg_inbound_retire(CvgDb *db, const char *peer);
+
+/* Have the inbound peers offer spare connections.  Returns whether this one will hear of that. */
+extern bool cvg_inbound_call(CvgDb *db, const char *peer);
+
 /*
  * Take the peer's spare connection, and set *segment to its queues.  If none is offered, return
  * false and set *gone_at to when the last offer was taken or withdrawn, by cvg_boot_clock(), or to
@@ -65,6 +75,9 @@ extern bool cvg_inbound_take(CvgDb *db, const char *peer, dsm_handle *segment, i
 
 /* Does the peer list us as an inbound peer, so that we have to dial it? */
 extern bool cvg_dial_is_wanted(CvgDb *db, const char *peer);
+
+/* Does it need a spare connection now? */
+extern bool cvg_dial_needs_spare(CvgDb *db, const char *peer);
 
 /* Record whether we have to dial the peer, and wake the manager. */
 extern void cvg_dial_set_wanted(CvgDb *db, const char *peer, bool wanted);

@@ -217,3 +217,11 @@ cvg_peer_is_silent(CvgDb *db, const char *name)
 	/* its reports have stopped, or it has never reported and does not answer our handshake */
 	return heard_at != 0 || (link.failures > 0 && !link.greeted);
 }
+
+bool
+cvg_peer_is_relayed(CvgDb *db, const CvgMemberSlot *member)
+{
+	const CvgPeerSlot *link = cvg_peer_slot(db, member->node_name);
+
+	return link != NULL && link->optional && cvg_reported_lately(member->received_at);
+}

@@ -117,6 +117,12 @@ cvg_reported_lately(TimestampTz at)
 extern bool cvg_peer_is_silent(CvgDb *db, const char *name);
 
 /*
+ * Is a member a peer that is up, and that we only have no link with because of a fan-out?  Whoever
+ * waits for all peers waits for it too, and it answers kicks.  The caller holds CvgDb.lock.
+ */
+extern bool cvg_peer_is_relayed(CvgDb *db, const CvgMemberSlot *member);
+
+/*
  * Record that part of a transaction has reached a member (to_it), or has come from it, so that a
  * large transaction does not look like stalled replication.  Takes CvgDb.lock.
  */

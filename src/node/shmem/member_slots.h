@@ -60,6 +60,8 @@ typedef struct CvgMemberSlot
 	int64		status;			/* CVG_STATUS_* bits (core/members/gossip.h) */
 	uint64		digest;			/* changes with the clocks of its report; 0 if it has none */
 	bool		lacks_origins;	/* its progress names origins that are unknown here */
+	int			via;			/* with a fan-out: 1 + the slot of the member whose link with us
+								 * is on a shortest way from it; else 0 */
 	int64		direct_at;		/* when a report last came from itself, by cvg_boot_clock() */
 	int64		dated_at;		/* likewise, when one came with the time of its making */
 	uint64		told;			/* changes when there is a new answer to pass on to the member */

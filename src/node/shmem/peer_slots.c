@@ -16,6 +16,9 @@
 /* A link counts as dead after a heartbeat plus this long without a sign of life. */
 #define DEAD_MS		3000
 
+/* After a call of an inbound peer, all of them keep a spare connection for this long. */
+#define CALLS_MS	10000
+
 CvgDbArea	cvg_peers_area = {"pg_converge peers", sizeof(CvgPeerTable)};
 
 CvgPeerSlot *
@@ -73,6 +76,13 @@ cvg_link_works(const CvgPeerSlot *link, const CvgMemberSlot *member)
 	return link->state == CVG_PEER_STREAMING && link->failures == 0 &&
 		(!cvg_has_passed(Max(link->heard_at, link->worked_at), GetCurrentTimestamp(), limit_ms) ||
 		 !cvg_has_passed(member->direct_at, cvg_boot_clock(), limit_ms));
+}
+
+bool
+cvg_calls_lately(CvgDb *db)
+{
+	return cvg_db_peers(db)->called_at != 0 &&
+		!cvg_has_passed(cvg_db_peers(db)->called_at, cvg_boot_clock(), CALLS_MS);
 }
 
 void

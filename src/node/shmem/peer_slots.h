@@ -13,6 +13,7 @@
 
 #include "node/compat.h"
 
+#include "core/members/fanout.h"
 #include "node/shmem.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/resync_state.h"
@@ -44,6 +45,11 @@ typedef struct CvgPeerSlot
 	char		name[CVG_NAME_LEN];
 	uint64		conninfo_hash;	/* the manager restarts the receiver when it changes */
 	bool		paused;
+	CvgLinkChoice choice;		/* see group/worker/link_choice.c */
+	bool		optional;		/* this node does without the link, so its state is no alarm */
+	bool		unlinked;		/* and no receiver is to run */
+	TimestampTz unanswered_at;	/* when the manager last saw that the peer did not answer */
+	int64		round_trip_us;	/* the shortest that a greeting has taken; 0 if there was none */
 	CvgPeerState state;
 	pid_t		pid;			/* of the receiver; 0 if none */
 	bool		stopping;		/* the manager has told the receiver to exit */
@@ -90,6 +96,12 @@ typedef struct CvgPeerSlot
 typedef struct CvgPeerTable
 {
 	int			n;				/* slots from this one on were never used */
+	int			fanout;			/* in effect; CVG_FANOUT_ALL if this node does not choose its
+								 * links */
+	bool		any_optional;	/* some link is optional */
+	int64		visited_at;		/* for cvg_fanout_choose(); only the manager uses it */
+	int64		called_at;		/* when a process last wanted to call an inbound peer, by
+								 * cvg_boot_clock() */
 	CvgPeerSlot slots[CVG_MAX_PEERS];
 } CvgPeerTable;
 
@@ -147,6 +159,11 @@ extern int cvg_peer_find(CvgDb *db, const char *name);
  * receiver is busy with them.  The caller holds CvgDb.lock.
  */
 extern bool cvg_link_works(const CvgPeerSlot *link, const CvgMemberSlot *member);
+
+/*
+ * Has a process wanted to call an inbound peer in the last seconds?  The caller holds CvgDb.lock.
+ */
+extern bool cvg_calls_lately(CvgDb *db);
 
 /* Record how a peer is now reached, if the peer has a slot.  Takes CvgDb.lock. */
 extern void cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route);

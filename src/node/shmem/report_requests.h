@@ -29,6 +29,8 @@ typedef struct CvgAsking
 	CvgStamp	latest;			/* the latest question of a session here */
 	int64		loud_until;		/* by cvg_boot_clock(): until then our reports ask for echoes, even
 								 * if all members pull from here */
+	uint64		asked_kick;		/* with a fan-out: the last kick that was put as a question, ... */
+	CvgStampSamples kicks;		/* ... and those questions, with their kicks in place of times */
 	CvgStamp	last_number;	/* the latest result of cvg_report_number() */
 	CvgStampSamples samples;			/* when our recent reports were made, to tell the age of an
 										 * echo */

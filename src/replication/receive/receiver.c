@@ -88,8 +88,8 @@ static bool
 slot_wants(CvgReceiver *r)
 {
 	return r->db->dboid == r->dboid && r->db->ready &&
-		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused && !cvg_standing(r->db)->closed &&
-		strcmp(r->slot->name, r->name) == 0;
+		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused && !r->slot->unlinked &&
+		!cvg_standing(r->db)->closed && strcmp(r->slot->name, r->name) == 0;
 }
 
 bool
@@ -363,6 +363,8 @@ say_hello(CvgReceiver *r)
 	strlcpy(r->slot->replica_id, r->replica_id, CVG_NAME_LEN);
 	r->slot->connected_at = r->slot->heard_at = GetCurrentTimestamp();
 	r->slot->head_seq = hello.last_seq;
+	if (r->slot->round_trip_us == 0 || heard_at - asked_at < r->slot->round_trip_us)
+		r->slot->round_trip_us = Max(heard_at - asked_at, 1);
 
 	/* before it answered for the first time the peer was just not ready yet: no news now */
 	if (r->slot->last_contact == 0 && !r->slot->greeted)
@@ -437,7 +439,7 @@ list_exceptions(CvgReceiver *r, CvgRequest *req)
 	CvgLinks	links = cvg_link_states(r->db, r->index);
 
 	req->want = CVG_WANT_EXCEPT;
-	req->except = palloc(sizeof(CvgSlice) * (CVG_MAX_PEERS + CVG_MAX_BLOCKED));
+	req->except = palloc(sizeof(CvgSlice) * (links.n + CVG_MAX_BLOCKED));
 	req->nexcept = cvg_links_except(&links, &r->loop.pass.blocks, req->except);
 }
 

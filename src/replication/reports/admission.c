@@ -9,6 +9,7 @@
 
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/versions.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/report_requests.h"
@@ -58,4 +59,47 @@ cvg_check_admitted(CvgDb *db, const char *name)
 							 "\"%s\".", db->node_name)));
 		(void) cvg_wait_latch(50, CVG_WAIT_PULL);
 	}
+}
+
+/* Older releases have slots for so many members, and would ignore the reports of further ones. */
+#define OLD_MAX_MEMBERS		64
+
+/* Return how many members this node has, apart from one with this name.  Takes CvgDb.lock. */
+static int
+other_members(CvgDb *db, const char *name)
+{
+	int			n = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		n += cvg_member_votes(m) && !m->expected && strcmp(m->node_name, name) != 0;
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+void
+cvg_check_group_may_grow(CvgDb *db, const char *name)
+{
+	int			n = other_members(db, name);
+
+	if (n >= CVG_MAX_MEMBERS)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("cannot have more than %d nodes in a group", CVG_MAX_MEMBERS + 1)));
+	if (n >= OLD_MAX_MEMBERS)
+		cvg_require_of_all(db, CVG_CAP_LARGE_GROUPS,
+						   psprintf("cannot have more than %d nodes", OLD_MAX_MEMBERS + 1));
+}
+
+void
+cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version)
+{
+	if (!cvg_version_has(version, CVG_CAP_LARGE_GROUPS) &&
+		other_members(db, name) >= OLD_MAX_MEMBERS)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("node \"%s\" cannot be in a group of more than %d nodes", name,
+						OLD_MAX_MEMBERS + 1),
+				 errdetail("It runs pg_converge %s.", cvg_slice_string(version)),
+				 errhint("Upgrade that node.")));
 }

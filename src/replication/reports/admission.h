@@ -30,4 +30,13 @@ extern CvgAcquaintance cvg_acquaintance(CvgDb *db, const char *name);
  */
 extern void cvg_check_admitted(CvgDb *db, const char *name);
 
+/*
+ * ERROR if the group has no room for a new node, or a member's release has none.  Needs a
+ * transaction.
+ */
+extern void cvg_check_group_may_grow(CvgDb *db, const char *name);
+
+/* ERROR if a node that greets us with this version cannot keep track of all members. */
+extern void cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version);
+
 #endif							/* CVG_REPORTS_ADMISSION_H */

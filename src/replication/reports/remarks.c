@@ -29,6 +29,7 @@
 #include "node/shmem/turn_state.h"
 #include "replication/reports/remarks.h"
 #include "storage/log/commit_wait.h"
+#include "storage/log/throttle.h"
 
 /* At this rate, the samples that are kept reach further back than a report is on its way. */
 #define SAMPLES_PER_HEARTBEAT	4
@@ -75,7 +76,7 @@ remark_about(CvgDb *db, const CvgMemberSlot *m, int64 now)
 		remark |= CVG_REMARK_HEARS;
 	if (link != NULL && cvg_link_works(link, m))
 		remark |= CVG_REMARK_PULLS;
-	return remark;
+	return link != NULL ? remark | link->choice.remark : remark;
 }
 
 /* Does a session of this node wait for reports, or did one a moment ago? */
@@ -85,16 +86,40 @@ sessions_wait(CvgDb *db)
 	return cvg_waits_lately(db) || cvg_commits_wait(db) || cvg_db_turn(db)->own.ticket != 0;
 }
 
+/*
+ * Turn a new kick into a question, so that the peers answer it with which we have no link.  Our
+ * next report, which has this generation, is the first to ask it.
+ */
+static void
+ask_for_kick(CvgDb *db, CvgStamp generation)
+{
+	CvgAsking  *asking = cvg_db_asking_unlocked(db);
+	uint64		kick = cvg_kicks(db);
+
+	/* reports are made one at a time, and only they change asked_kick */
+	if (!cvg_db_peers_unlocked(db)->any_optional || kick == asking->asked_kick)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	asking->asked_kick = kick;
+	asking->latest = Max(asking->latest, generation);
+	cvg_samples_add(&asking->kicks, generation, (int64) kick, 0);
+	LWLockRelease(&db->lock);
+}
+
 CvgSlice
 cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 {
 	Entries		e;
 	int			status = CVG_STATUS_KNOWN;
+	bool		watches = cvg_throttle_watches(db);
 	bool		waits;
 	bool		wants;
 
 	e.n = 0;
+	ask_for_kick(db, generation);
 	LWLockAcquire(&db->lock, LW_SHARED);
+	status |= (cvg_db_peers(db)->fanout != CVG_FANOUT_ALL ? CVG_STATUS_CHOOSES : 0) |
+		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0);
 	waits = sessions_wait(db);
 	wants = cvg_db_asking(db)->loud_until > at;
 	cvg_foreach_member(m, db)
@@ -109,7 +134,7 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 		if (!cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0))
 			continue;
 		wants |= waits || !is_steady(m->dated_at, at);
-		status |= waits ? CVG_STATUS_WAITS : 0;
+		status |= (waits ? CVG_STATUS_WAITS : 0) | (watches ? CVG_STATUS_WATCHES : 0);
 	}
 	wants = wants && cvg_stamp_lasts(generation, cvg_stamp_ceiling(db), GetCurrentTimestamp());
 	if (wants)
@@ -167,10 +192,12 @@ cvg_remarks_tell_all(CvgDb *db)
 	pg_atomic_fetch_add_u64(&cvg_db_asking_unlocked(db)->told, 1);
 }
 
-/* Have new reports passed on at once to a member, or to all if it does not pull from us. */
+/* Have new reports passed on at once to a member, to the next node on the way to it, or to all. */
 static void
 tell(CvgDb *db, CvgMemberSlot *member)
 {
+	if (member->server_pid == 0 && member->via != 0 && cvg_db_peers(db)->fanout != CVG_FANOUT_ALL)
+		member = &cvg_db_members(db)->slots[member->via - 1];
 	if (member->server_pid != 0)
 		member->told++;
 	else
@@ -276,7 +303,8 @@ cvg_reports_are_awaited(CvgDb *db)
 	cvg_foreach_member(m, db)
 	{
 		/* a node of an older release cannot say that it waits */
-		if (cvg_member_counts(m) && (m->status == 0 || (m->status & CVG_STATUS_WAITS) != 0) &&
+		if (cvg_member_counts(m) &&
+			(m->status == 0 || (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0) &&
 			cvg_reported_lately(m->received_at))
 			return true;
 	}

@@ -48,6 +48,7 @@
 #include "node/peer/peer_list.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -218,6 +219,7 @@ typedef struct Wakeups
 	bool		sessions;		/* that wait for an answer of the member */
 	bool		servers;		/* the backends that pass reports on */
 	bool		migrators;
+	bool		manager;		/* the member wants a link or a connection from us */
 	int64		has;			/* commits that wait for our entries up to this one */
 } Wakeups;
 
@@ -226,6 +228,8 @@ static void
 store_report(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Parsed *p, Wakeups *wake)
 {
 	bool		was_away = slot->returning || is_forgotten(slot);
+	int			remark = slot->remarks[CVG_ABOUT_US];
+	int64		status = slot->status;
 	bool		is_other = slot->generation == 0 || ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN) != 0 ||
 		!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id);
 
@@ -242,6 +246,8 @@ store_report(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Pars
 	slot->returning = was_away && cvg_member_is_returning(report, known_obituaries(db));
 	slot->received_at = GetCurrentTimestamp();
 	wake->servers = store_clocks(db, slot, report, p) || is_other;
+	wake->manager = (slot->remarks[CVG_ABOUT_US] & ~remark & CVG_REMARK_KEEPS) != 0 ||
+		(slot->status & ~status & CVG_STATUS_CALLS) != 0;
 
 	/* all are to know at once who the members are */
 	if (is_other)
@@ -273,6 +279,11 @@ note_freshness(CvgDb *db, CvgMemberSlot *slot, const CvgArrivedReport *arrived, 
 	advance_horizon(db, report);
 	wake->sessions = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->samples,
 									  progress_of(db, report->replica_id));
+
+	/* a peer without a link answers a kick by an echo (remarks.c) */
+	if (wake->sessions && cvg_db_peers(db)->any_optional)
+		slot->heard.kick = Max(slot->heard.kick,
+							   (uint64) cvg_samples_time(&cvg_db_asking(db)->kicks, slot->heard.echoed));
 	wake->has = own >= 0 ? slot->progress[own] : 0;
 }
 
@@ -305,6 +316,8 @@ cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
 	if (p.turn != NULL)
 		pfree(p.turn);
 	cvg_reach_wake(db, wake.has);
+	if (wake.manager)
+		cvg_wake_manager(db);
 	if (wake.migrators)
 		cvg_turn_announce(db);
 	if (wake.servers)
@@ -773,6 +786,7 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 	int64		applied[CVG_MAX_ORIGINS];
 	bool		all = true;
 
+	cvg_note_wait(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 		applied[i] = cvg_db_origins(db)->slots[i].id == db->origin ? PG_INT64_MAX : cvg_db_origins(db)->slots[i].seq;
@@ -780,7 +794,8 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 	{
 		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 		const CvgPeerSlot *peer = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;
-		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
+		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING) ||
+			cvg_peer_is_relayed(db, m);
 
 		all = !m->in_use || m->witness ||
 			cvg_member_is_covered(&(CvgMemberReport) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, cvg_db_origins(db)->n);

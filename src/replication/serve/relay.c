@@ -55,6 +55,7 @@ typedef struct Relay
 	bool		holding;		/* that packet has not fit into the queue yet */
 	bool		abandoned;		/* at the last heartbeat, the queues were neither offered nor in
 								 * use */
+	int64		beats;			/* heartbeats so far */
 } Relay;
 
 /*
@@ -196,8 +197,8 @@ await_work(const Relay *r, long timeout_ms)
 
 /*
  * Send a heartbeat, and begin a new transaction.  End the session if the peer is no longer
- * configured with this role, if a newer connection has replaced this one, or if the process that
- * took the queues has not attached to them by the second heartbeat.
+ * configured with this role, if this connection is spare and not needed or replaced, or if the
+ * process that took the queues has not attached to them by the second heartbeat.
  */
 static void
 heartbeat(Relay *r)
@@ -206,8 +207,8 @@ heartbeat(Relay *r)
 	bool		abandoned = !cvg_inbound_is_offered(r->db, r->peer, false) &&
 		shm_mq_get_receiver(shm_mq_get_queue(r->from_peer)) == NULL;
 
-	if ((abandoned && r->abandoned) || !cvg_inbound_role(r->db, r->peer, role) ||
-		strcmp(role, r->role) != 0)
+	if ((abandoned && r->abandoned) || (r->beats++ > 0 && cvg_inbound_retire(r->db, r->peer)) ||
+		!cvg_inbound_role(r->db, r->peer, role) || strcmp(role, r->role) != 0)
 		end_session();
 	r->abandoned = abandoned;
 	if (!pq_is_send_pending())

@@ -18,8 +18,7 @@
  * administrator has to agree, just as for a peer that connects.
  *
  * The *protocol* consists of the SQL functions that nodes call on each other, such as
- * converge.stream().  One sender for each such peer is kept as a *spare*: connected, and not yet
- * taken.  When the peer takes that connection, another sender is started.
+ * converge.stream().  A sender is a *spare* while it is connected, and not yet taken.
  *
  *-------------------------------------------------------------------------
  */

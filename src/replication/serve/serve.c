@@ -301,6 +301,7 @@ CVG_FUNCTION(hello)
 	cvg_check_serving(db, true);
 	if (!cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		cvg_check_admitted(db, cvg_slice_string(hello.node_name));
+	cvg_check_group_fits(db, cvg_slice_string(hello.node_name), hello.version);
 	check_duplicate(db, &hello);
 	cvg_duplicate_check_greeting(db, hello.node_name, hello.replica_id);
 	cvg_check_claim(db, hello.progress);

@@ -30,6 +30,9 @@
 #include "tcop/pquery.h"
 #include "utils/resowner.h"
 
+/* For so long after a commit under converge.max_lag, the members' reports are passed on quickly. */
+#define WATCH_US	INT64CONST(5000000)
+
 /* The latest measurement of one database and its samples, in shared memory. */
 typedef struct LagControl
 {
@@ -193,6 +196,15 @@ cvg_throttle_commit(CvgDb *db)
 	committing = db;
 	cvg_arm(CVG_ON_ROWS);
 	in_procedure = ActivePortal != NULL;
+}
+
+bool
+cvg_throttle_watches(CvgDb *db)
+{
+	LagControl *control = cvg_db_area(&area, db);
+	int64		at = (int64) pg_atomic_read_u64(&control->measured_at);
+
+	return at != 0 && cvg_boot_clock() - at < WATCH_US;
 }
 
 void

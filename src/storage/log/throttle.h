@@ -21,4 +21,7 @@ extern void cvg_throttle_init(void);
 /* Note that a transaction with replicated changes is about to commit, and may have to pause. */
 extern void cvg_throttle_commit(CvgDb *db);
 
+/* Has converge.max_lag applied to a commit in the last seconds?  Takes no lock. */
+extern bool cvg_throttle_watches(CvgDb *db);
+
 #endif							/* CVG_LOG_THROTTLE_H */

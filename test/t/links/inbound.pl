@@ -44,8 +44,8 @@ ok($_->wait_for($findings, ''), 'check() on ' . $_->name . ' has no finding abou
 ok( $office->wait_for(
 		"SELECT count(*), count(backend_xmin) FROM pg_stat_activity
 		WHERE query LIKE 'CALL converge.relay%'",
-		'2|0'),
-	'one connection is in use and one is spare, and neither holds back VACUUM');
+		'1|0'),
+	'one connection stays in use, and does not hold back VACUUM');
 
 # --- what else the office asks -----------------------------------------------------------------
 $office->sql('SET session_replication_role = replica; DELETE FROM t WHERE id IN (1, 2)');

@@ -196,24 +196,24 @@ is( $a->sql(
 
 # --- what to expect ---------------------------------------------------------------------------
 open my $page, '<', "$FindBin::Bin/../../../docs/development/scale.md" or die;
-my @off;
-my $cells = qr/ (\d+) \([^)]*\) \|/ x 6;
+my %topology =
+  ('in a full mesh' => 'mesh', 'a shop' => 'star', 'with a fan-out of 3' => 'random 3');
+my (@off, %seen);
 while (my $line = <$page>)
 {
-	last if $line =~ /^## Bytes/;
-	my ($nodes, @rounds) = $line =~ /^\| (\d+) \|$cells$/
-	  or next;
-	my @topologies = ('mesh', 'ring', 'star', 'random 1', 'random 2', 'random 3');
-	my @expected = split /\|/,
-	  $a->sql(
-		'SELECT ' . join ', ',
-		map { "extract(epoch FROM converge.estimate_convergence($nodes, '$_', '1 s', '0'))::int" }
-		  @topologies);
-	push @off, map { "$nodes nodes, $topologies[$_]: $expected[$_], measured $rounds[$_]" }
-	  grep { abs($expected[$_] - $rounds[$_]) > ($topologies[$_] =~ /random/ ? 3 : 0) } 0 .. 5;
-	push @off, 'a line' if $nodes == 1024;
+	my ($kind, $nodes, $hops) = $line =~ /^\| ([a-z][^|]*) \| (\d+) \|.* (\d+) \|$/ or next;
+	my $expected = $a->sql(
+		"SELECT extract(epoch FROM converge.estimate_convergence($nodes,
+			'$topology{$kind}', '1 s', '0'))::int"
+	);
+	$seen{$kind} = 1;
+	push @off, "$nodes nodes, $kind: $expected, measured $hops"
+	  if abs($expected - $hops) > ($kind =~ /fan-out/ ? 3 : 0);
 }
-is("@off", 'a line', 'rounds are those that were measured, of random peers within three');
+is(join(' ', scalar keys %seen, @off),
+	'3', 'hops are those that were measured, with a fan-out within three');
+is($a->sql("SELECT converge.estimate_convergence(16, 'ring', '1 s', '0')"),
+	'00:00:08', 'a ring takes half its nodes');
 is($a->sql('SELECT converge.estimate_convergence(3), converge.estimate_convergence(1)'),
 	'00:00:00.002|00:00:00', 'estimate_convergence() has defaults');
 $a->fails_ok(

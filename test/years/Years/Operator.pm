@@ -196,6 +196,22 @@ sub do_age
 	return;
 }
 
+# Nodes that join later copy the setting, and a backup keeps the one that it was taken with.
+sub do_fanout
+{
+	my ($self, $links) = @_;
+	my $site = $self->{site};
+	return 'not all are at work' if !at_work($site->present);
+	$site->sql($_, "ALTER DATABASE torture SET converge.fanout = $links") for $site->present;
+	my $sql = q{SELECT name FROM converge.stat_peers WHERE state = 'unlinked'};
+	return if $links == 0 || $site->wait_for(
+		$self->seconds,
+		sub {
+			any { $site->value($_, $sql) } $site->present;
+		});
+	return 'all links stay';
+}
+
 # --- calls ----------------------------------------------------------------------------
 
 # The operator does not wait long for nodes that are known to be away.

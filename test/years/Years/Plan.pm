@@ -150,11 +150,11 @@ sub steps
 	}
 
 	# the first nodes have a backup from their first day, and in two histories of three they have
-	# jobs
+	# jobs; every third history has a fan-out
 	my @kinds = shuffle Years::Jobs::kinds();
 	my @jobs = map { "job ${\ shift @kinds } $_" } head pick(0, 2, 3), shuffle qw(n1 n2 n3);
 	my @backups = map { "backup $_" } grep { "@steps" =~ /restore $_\b/ } qw(n1 n2 n3);
-	return $seed % 2 == 0 ? 'settings' : (), @backups, @jobs, @steps;
+	return $seed % 2 == 0 ? 'settings' : (), @backups, @jobs, $seed % 3 ? () : 'fanout 1', @steps;
 }
 
 1;

@@ -128,7 +128,8 @@ sub first_start
 sub create_call
 {
 	my ($self, $node) = @_;
-	return "SELECT converge.create_group('$node->{name}', '${\ $self->conninfo($node) }', ddl => true)";
+	return "SELECT converge.create_group('$node->{name}', '${\ $self->conninfo($node) }', ddl => true"
+	  . ($self->{nodes} > 16 ? ', id_shares => 64)' : ')');
 }
 
 sub join_call

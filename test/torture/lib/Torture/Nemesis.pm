@@ -6,9 +6,11 @@ package Torture::Nemesis;
 use strict;
 use warnings;
 use File::Path ();
+use List::Util ();
 use Time::HiRes qw(time sleep clock_gettime CLOCK_MONOTONIC);
 
-# name => [ weight, needs network namespaces, most seconds it holds ]
+# name => [ weight, needs network namespaces, most seconds it holds ]; those without a weight are
+# for large groups, and have to be asked for
 our %FAULTS = (
 	node_cut        => [ 3, 0, 6 ],
 	pair_cut        => [ 3, 0, 6 ],
@@ -34,7 +36,9 @@ our %FAULTS = (
 	log_cut         => [ 2, 0, 5 ],
 	restore         => [ 1, 0, 6 ],
 	promote         => [ 1, 0, 6 ],
-	pause_peer      => [ 1, 0, 5 ]);
+	pause_peer      => [ 1, 0, 5 ],
+	kill_third      => [ 0, 0, 25 ],
+	split           => [ 0, 0, 30 ]);
 
 # new(lab, history, work, log, forget): log is called with a line for people;
 # nothing goes back to what it was before where deleted rows are forgotten at once
@@ -48,7 +52,7 @@ sub new
 sub names
 {
 	my ($self) = @_;
-	my @names = grep { $self->{lab}{netns} || !$FAULTS{$_}[1] } sort keys %FAULTS;
+	my @names = grep { $FAULTS{$_}[0] && ($self->{lab}{netns} || !$FAULTS{$_}[1]) } sort keys %FAULTS;
 	return $self->{forget} ? grep { !/^(restore|promote)$/ } @names : @names;
 }
 
@@ -178,6 +182,24 @@ sub fault_oneway_cut
 	sleep $hold;
 }
 
+# The network falls into two parts, of which one has a majority.
+sub fault_split
+{
+	my ($self, $lab, $node, $hold) = @_;
+	my @most = List::Util::shuffle($lab->nodes);
+	my @few = splice @most, 0, 1 + int rand((@most - 1) / 2);
+	$self->note('apart', map { $_->{name} } @few);
+	for my $one (@few)
+	{
+		for my $other (@most)
+		{
+			$lab->link_quality($one->{number}, $other->{number}, loss => 1000);
+			$lab->link_quality($other->{number}, $one->{number}, loss => 1000);
+		}
+	}
+	sleep $hold;
+}
+
 sub fault_loss
 {
 	my ($self, $lab, $node, $hold) = @_;
@@ -248,6 +270,18 @@ sub fault_kill_postmaster
 	$lab->kill_postmaster($node);
 	sleep $hold;
 	$lab->start($node);
+}
+
+sub fault_kill_third
+{
+	my ($self, $lab, $node, $hold) = @_;
+	my @victims = List::Util::shuffle($lab->nodes);
+	splice @victims, @victims / 3;
+	$lab->kill_postmaster($_) for @victims;
+	$self->note('killed', map { $_->{name} } @victims);
+	sleep $hold;
+	$lab->start($_) for @victims;
+	$self->revive($_) for @victims;
 }
 
 # A client was told that a quorum has its commit: within five seconds, or not at all.

@@ -1,0 +1,42 @@
+/*
+ * test_fanout.c: the fan-out that a setting means, and when a route is doubted.  The choice of
+ * links is tested by test/sim/fanout.c.
+ */
+#include "unit.h"
+
+#include "core/members/fanout.h"
+
+static void
+test_setting(void)
+{
+	CHECK(cvg_fanout_of(CVG_FANOUT_ALL, 100) == CVG_FANOUT_ALL);
+	CHECK(cvg_fanout_of(CVG_FANOUT_AUTO, 7) == CVG_FANOUT_ALL, "eight nodes are all linked");
+	CHECK(cvg_fanout_of(CVG_FANOUT_AUTO, 8) == 3);
+	CHECK(cvg_fanout_of(1, 2) == 1);
+	CHECK(cvg_fanout_of(2, 2) == CVG_FANOUT_ALL, "there is nothing to choose");
+}
+
+static void
+test_doubt(void)
+{
+	const int64 beat = 1000;
+	CvgDoubt	doubt = {0};
+
+	CHECK(!cvg_route_is_doubted(&doubt, 5, 5, 1 * beat, beat));
+	CHECK(!cvg_route_is_doubted(&doubt, 5, 5, 9 * beat, beat), "the peer has nothing more");
+	CHECK(!cvg_route_is_doubted(&doubt, 5, 6, 10 * beat, beat), "the entry may be on its way");
+	CHECK(!cvg_route_is_doubted(&doubt, 6, 8, 11 * beat, beat));
+	CHECK(!cvg_route_is_doubted(&doubt, 7, 9, 12 * beat, beat), "entries come, if a little later");
+	CHECK(cvg_route_is_doubted(&doubt, 7, 9, 13 * beat, beat), "none has come for a heartbeat");
+	CHECK(cvg_route_is_doubted(&doubt, 9, 9, 14 * beat, beat),
+		  "the next entry is not to wait again");
+	CHECK(!cvg_route_is_doubted(&doubt, 9, 9, 30 * beat, beat));
+}
+
+int
+main(void)
+{
+	test_setting();
+	test_doubt();
+	return unit_done();
+}
