@@ -32,6 +32,7 @@
 #include "group/setup/auto_join.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/comparisons.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -516,5 +517,5 @@ CVG_FUNCTION(ready)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
 	LWLockRelease(&db->lock);
-	PG_RETURN_BOOL(ready && !lacks_shared_rows());
+	PG_RETURN_BOOL(ready && !lacks_shared_rows() && !cvg_node_is_outvoted());
 }

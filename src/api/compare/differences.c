@@ -43,6 +43,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/rowhash.h"
+#include "storage/rows/shape.h"
 #include "storage/tombstone/tombstone.h"
 #include "storage/value/typeform.h"
 #include "utils/memutils.h"
@@ -83,12 +84,14 @@ typedef struct CompareState
 	instr_time	started;		/* when the lookups began; a wall clock could be set back */
 	HashedKeys	suspects;		/* rows that may differ and are not decided; hashes are 0 */
 	bool		vague;			/* the peer may lack CVG_CAP_HIDDEN_TOMBSTONES */
+	CvgSlice	shape;			/* of the table here */
 } CompareState;
 
 /* A batch of rows, as one of the two nodes has them. */
 typedef struct Side
 {
 	bool		unsettled;		/* the table has quarantined rows on that node */
+	bool		vouches;		/* its table has a shape, and the same as ours */
 	CvgSlice	horizon;		/* its horizon, read before the rows */
 	CvgSlice	stable;			/* its stable clock, read after the rows */
 	CvgFetchAnswer *rows;		/* one for each key of the batch */
@@ -396,6 +399,7 @@ look_up_here(CompareState *c, const HashedKey *hashed, int n, Size limit, Side *
 
 	side->unsettled = cvg_shelf_any_quarantined(c->out->info->rootid,
 												&c->out->info->none_quarantined);
+	side->vouches = c->shape.len > 0;
 	side->horizon = cvg_visible_clock(c->db);
 	side->rows = palloc0(sizeof(CvgFetchAnswer) * n);
 	side->beside = palloc0(sizeof(CvgFetchAnswer) * n);
@@ -429,6 +433,8 @@ look_up_on_peer(CompareState *c, const HashedKey *hashed, int n, Side *side)
 	side->unsettled = cvg_get_u8(&r) != 0;
 	side->horizon = cvg_get_slice(&r, r.len);
 	cvg_reader_fail_if(&r, cvg_vclock_validate(side->horizon, NULL) != CVG_OK, CVG_E_MALFORMED);
+	side->vouches = c->shape.len > 0 && cvg_reader_has_more(&r) &&
+		cvg_slice_eq(cvg_get_slice(&r, r.len), c->shape);
 	check_reader(c, &r);
 	while (receive_message(c, &r))
 	{
@@ -474,9 +480,8 @@ same_value(CvgSlice a_type, CvgValue a, CvgSlice b_type, CvgValue b)
 		cvg_slice_eq(cvg_form_order_value(a_type, a).bytes, cvg_form_order_value(b_type, b).bytes);
 }
 
-/* Do two rows differ in a column that both have?  False if either cannot be decoded. */
-static bool
-contents_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
+bool
+cvg_answers_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
 {
 	const CvgDescriptor *x;
 	const CvgDescriptor *y;
@@ -529,6 +534,7 @@ sight_of(const Side *side, int i, bool vague)
 	bool		put_back = side->beside != NULL && side->beside[i].found != 0;
 	CvgRowView	sight = {.horizon = side->horizon,.vague = vague,.stable = side->stable};
 
+	sight.vouches = side->vouches;
 	sight.deleted = put_back || row->found == 2;
 	sight.by_hand = put_back || (row->found == 1 && row->state.len == 0);
 	sight.state = put_back ? side->beside[i].state : row->state;
@@ -561,7 +567,7 @@ decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, i
 
 	/* equal clocks do not rule out a change that was made with our triggers disabled */
 	if (row.difference == CVG_ROWS_EQUAL && a->found == 1 && b->found == 1 &&
-		contents_differ(a, b))
+		cvg_answers_differ(a, b))
 		row.difference = CVG_DIFFERS_CONTENT;
 	if (row.difference != CVG_ROWS_EQUAL)
 		c->out->found(c->out, &row);
@@ -623,6 +629,8 @@ decide_suspects(CompareState *c)
 	HashedKeys *hashed = &c->suspects;
 	int			step = 1;
 
+	if (hashed->n > 0)
+		c->shape = cvg_table_shape(c->out->rel);
 	INSTR_TIME_SET_CURRENT(c->started);
 	for (;;)
 	{

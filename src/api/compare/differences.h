@@ -57,6 +57,9 @@ typedef struct CvgComparison
  */
 extern const CvgDescriptor *cvg_answer_descriptor(const CvgFetchAnswer *row);
 
+/* Do two rows differ in a column that both have?  False if either cannot be decoded. */
+extern bool cvg_answers_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b);
+
 /*
  * Connect to the peer, compare the table, and call the callbacks of the CvgComparison.  The
  * argument is untyped so that cvg_attempt() can call this function.

@@ -8,15 +8,14 @@
  * rows' clocks prove that a write was lost, the node that has the write puts the row into its
  * change log again, for all nodes (storage/rows/relog.h).  Otherwise one version is chosen, and is
  * written as a new change (replication/capture/rewrite_row.c) or deleted.  That happens only on
- * this node, because a peer grants us no more than reading.
+ * this node, because a peer grants us no more than reading; so the peer's row is first taken over.
  *
  * The automatic comparison of the background worker uses the same code, through compare_rows().
  *
  * In a CvgFetchAnswer, one node's version of a row, "found" is 1 for a row and 2 for a tombstone.
  *
- * CVG_KEEP_PROVEN repairs only what is proven: by clocks, or by a tombstone "beside" a row that
- * somebody has put back with our triggers disabled.  CVG_KEEP_KNOWN also keeps a row without a
- * state if the other node has nothing.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.
+ * CVG_KEEP_PROVEN repairs only what clocks prove.  CVG_KEEP_KNOWN also keeps a row that somebody
+ * has written with our triggers disabled.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.
  *
  * To *relog* a row is to log it again with the state that it has.  cvg_write_anew() instead makes a
  * new write, which wins over the peer's version.
@@ -35,10 +34,13 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/try_catch.h"
+#include "replication/apply/replace_rows.h"
 #include "replication/capture/capture.h"
 #include "storage/log/attach.h"
 #include "storage/rows/lookup.h"
@@ -62,6 +64,7 @@ typedef struct RowRepair
 	CvgSlice	key;
 	CvgSlice	over;			/* its row state on the peer, or empty */
 	bool		by_hand;		/* written here with triggers disabled, so it has no clock */
+	CvgReplacement *versions;	/* for CVG_REPAIR_TAKE and CVG_REPAIR_BURY */
 } RowRepair;
 
 /* Can a call on this node carry out a RowRepair? */
@@ -110,6 +113,8 @@ plan_repair(CvgComparison *c, const CvgDifferingRow *row)
 
 	*m = (RowRepair) {cvg_row_repair_actions(row->difference, &row->here, &row->there, call->keep),
 	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
+	if (call->writes && (m->what & (CVG_REPAIR_TAKE | CVG_REPAIR_BURY)))
+		m->versions = cvg_replacement(row->key, row->row_here, row->row_there);
 	call->repairs = lappend(call->repairs, m);
 	if (call->writes && (m->what & CVG_REPAIR_RELOG_THERE))
 		c->again = lappend(c->again, &m->key);
@@ -163,6 +168,47 @@ remove_row(CvgRel *info, const RowRepair *row)
 }
 
 /*
+ * Take over the peer's version of the rows for which that is planned.  A repair that this fails for
+ * is left to a person.  Writers of the table wait until the end of the transaction.
+ */
+static void
+take_rows(Oid relid, List *repairs)
+{
+	List	   *taken = NIL;
+
+	foreach_ptr(RowRepair, m, repairs)
+	{
+		if (m->versions != NULL && taken == NIL)
+			(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
+		if ((m->what & CVG_REPAIR_TAKE) == 0)
+			continue;
+		m->versions->is_damage = m->what == CVG_REPAIR_TAKE;
+		m->over = m->versions->ours.state;
+		taken = lappend(taken, m->versions);
+	}
+	if (taken != NIL)
+		cvg_replace_rows(relid, taken);
+	foreach_ptr(RowRepair, m, repairs)
+	{
+		if ((m->what & CVG_REPAIR_TAKE) && !m->versions->done)
+			m->what = 0;
+	}
+}
+
+/* Log a delete of a row that only the peer has.  Returns false if it has arrived since. */
+static bool
+bury_row(Oid relid, const RowRepair *m)
+{
+	Relation	rel = table_open(relid, NoLock);
+	bool		buried;
+
+	cvg_descriptor_store(m->versions->theirs.descriptor);
+	buried = cvg_delete_anew(rel, m->key, m->versions->theirs.image, m->over);
+	table_close(rel, NoLock);
+	return buried;
+}
+
+/*
  * Carry out the planned repairs that need a write on this node, and return the number of rows.
  * Does nothing unless the call may write.
  */
@@ -172,6 +218,7 @@ repair_here(const CompareCall *call, CvgRel *info)
 	List	   *repairs = call->writes ? call->repairs : NIL;
 	int64		rows = 0;
 
+	take_rows(info->relid, repairs);
 	foreach_ptr(RowRepair, m, repairs)
 	{
 		if (m->what & CVG_REPAIR_RELOG_HERE)
@@ -183,6 +230,10 @@ repair_here(const CompareCall *call, CvgRel *info)
 			rows += remove_row(info, m);
 		else if (m->what & CVG_REPAIR_WRITE)
 			rows += cvg_write_anew(info, m->key, m->over);
+		else if (m->what & CVG_REPAIR_BURY)
+			rows += bury_row(info->relid, m);
+		else
+			rows += m->what == CVG_REPAIR_TAKE;
 	}
 	return rows;
 }
@@ -196,21 +247,17 @@ report_unrepaired(const CompareCall *call)
 {
 	int64		left = 0;
 	int64		elsewhere = 0;
-	StringInfoData keys;		/* the elements of a bytea[] */
+	List	   *keys = NIL;
 
-	initStringInfo(&keys);
 	foreach_ptr(RowRepair, m, call->repairs)
 	{
 		if (CAN_REPAIR(m))
 			continue;
 		left += m->what == 0;
 		elsewhere += m->what != 0;
-		appendStringInfoString(&keys, keys.len > 0 ? ",\\\\x" : "\\\\x");
-		for (size_t i = 0; i < m->key.len; i++)
-			appendStringInfo(&keys, "%02x", m->key.data[i]);
+		keys = lappend(keys, &m->key);
 	}
-	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data),
-						  left + elsewhere);
+	cvg_comparison_settle(call->c.relid, call->c.peer, keys);
 	if (left > 0)
 		ereport(
 			NOTICE,

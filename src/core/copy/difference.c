@@ -125,26 +125,29 @@ cvg_row_difference(const CvgRowView *first, const CvgRowView *second)
 
 /*
  * Return the repair actions (CVG_REPAIR_ bits) that need no choice between the two versions; 0 if
- * there are none.  "here" is the first view and "there" the second.  A row without a state, of
- * which the other node has nothing, is kept with CVG_KEEP_KNOWN.  With CVG_KEEP_PROVEN it is left
- * alone, since no clock proves that it belongs there.
+ * there are none.  "here" is the first view and "there" the second.  A row without a state is
+ * left alone with CVG_KEEP_PROVEN, since no clock proves that it belongs there.
  */
 static int
 repair_without_choice(CvgDifference difference, const CvgRowView *here, const CvgRowView *there,
 					  CvgKeep keep)
 {
+	if ((here->by_hand || there->by_hand) && keep == CVG_KEEP_PROVEN)
+		return 0;
 	if (here->by_hand)
 	{
 		if (difference != CVG_LOST_SECOND)
 			return 0;
 
-		/* a row beside its tombstone: somebody has put it back */
+		/* a row beside its tombstone was put back by somebody, or else by damage */
 		if (here->deleted)
-			return CVG_REPAIR_WRITE;
-		return keep == CVG_KEEP_PROVEN || there->deleted ? 0 : CVG_REPAIR_WRITE;
+			return here->vouches ? CVG_REPAIR_TAKE : CVG_REPAIR_WRITE;
+		return here->vouches || there->deleted ? 0 : CVG_REPAIR_WRITE;
 	}
+	if (there->by_hand && difference == CVG_LOST_FIRST)
+		return !there->vouches ? CVG_REPAIR_ON_PEER : here->deleted ? CVG_REPAIR_BURY : 0;
 	if (there->by_hand)
-		return keep == CVG_KEEP_PROVEN || difference != CVG_LOST_FIRST ? 0 : CVG_REPAIR_ON_PEER;
+		return 0;
 
 	/* an older peer may have a tombstone beside its row without reporting it */
 	if (here->deleted && is_live(there) && there->vague)
@@ -177,6 +180,23 @@ cvg_row_repair_actions(CvgDifference difference, const CvgRowView *here, const C
 		difference == (is_here ? CVG_LOST_SECOND : CVG_LOST_FIRST))
 		return is_here ? CVG_REPAIR_RELOG_HERE : CVG_REPAIR_RELOG_THERE;
 	if (is_live(kept))
-		return is_here ? CVG_REPAIR_WRITE : CVG_REPAIR_ON_PEER;
-	return is_here ? CVG_REPAIR_ON_PEER : CVG_REPAIR_DELETE;
+		return is_here ? CVG_REPAIR_WRITE : CVG_REPAIR_TAKE | CVG_REPAIR_WRITE;
+	return is_here ? CVG_REPAIR_BURY : CVG_REPAIR_DELETE;
+}
+
+bool
+cvg_row_is_vote(CvgDifference difference, const CvgRowView *here, const CvgRowView *there)
+{
+	if (!here->vouches || !there->vouches || there->by_hand || (here->deleted && is_live(there)))
+		return false;
+	return difference == CVG_DIFFERS_CONTENT || difference == CVG_GONE ||
+		(here->by_hand && difference == CVG_LOST_SECOND);
+}
+
+bool
+cvg_vote_is_current(CvgSlice horizon, CvgSlice stable)
+{
+	CvgOrder	order = cvg_vclock_compare(stable, horizon);
+
+	return order == CVG_BEFORE || order == CVG_EQUAL;
 }

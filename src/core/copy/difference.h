@@ -19,9 +19,13 @@
  * A row that was written bypassing the extension, *by hand*, has no state.  A row can also exist
  * beside its tombstone, which none of our writes causes: somebody has put the row back.
  *
- * Two rules govern repairs: a live row is somebody's write, however it was made, and no repair
- * undoes a delete.  So a row beside its tombstone is sent to the other nodes, a tombstone that one
- * node has lost is sent to it again, and if no node remembers a delete any more, a person decides.
+ * Nothing automatic undoes a delete.  A tombstone that one node has lost is sent to it again.  A
+ * row beside its tombstone is sent to the other nodes only when a person asks for that.
+ *
+ * What clocks cannot decide is put to a vote, among the nodes that *vouch* for the table: nobody
+ * has written to it by hand, and it is defined as on the node that asks.  If more than half of all
+ * nodes with data have one other version, that node's own is damaged.  It takes theirs, and sends
+ * nothing.  So a vote never changes another node.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,6 +43,7 @@ typedef struct CvgRowView
 	bool		vague;			/* the node's release reports no tombstone beside a row */
 	CvgSlice	state;			/* empty if there is neither a tombstone nor a row with a state */
 	CvgSlice	stable;			/* read after the row */
+	bool		vouches;		/* only damage can make its table differ */
 } CvgRowView;
 
 /* The result of comparing two views of a row. */
@@ -64,10 +69,9 @@ extern CvgDifference cvg_row_difference(const CvgRowView *first, const CvgRowVie
 /* Which version a repair keeps. */
 typedef enum CvgKeep
 {
-	CVG_KEEP_PROVEN,			/* automatic: repair only what clocks, or a tombstone beside the
-								 * row, prove */
-	CVG_KEEP_KNOWN,				/* also keep rows without a state where the other node has
-								 * nothing */
+	CVG_KEEP_PROVEN,			/* automatic: repair only what clocks prove */
+	CVG_KEEP_KNOWN,				/* also keep rows that were written by hand, and deletes that
+								 * damage has undone */
 	CVG_KEEP_HERE,
 	CVG_KEEP_THERE
 } CvgKeep;
@@ -77,7 +81,9 @@ typedef enum CvgKeep
 #define CVG_REPAIR_RELOG_THERE		2	/* ask the peer to log its version again */
 #define CVG_REPAIR_WRITE		4	/* make a new write of our row, which wins over the peer's */
 #define CVG_REPAIR_DELETE		8	/* delete our row */
-#define CVG_REPAIR_ON_PEER		16	/* the write or delete has to be made on the peer */
+#define CVG_REPAIR_ON_PEER		16	/* the write has to be made on the peer */
+#define CVG_REPAIR_TAKE			32	/* first replace our version with the peer's, only here */
+#define CVG_REPAIR_BURY			64	/* log a delete of the peer's row, which we do not have */
 
 /*
  * Return the actions that repair a difference, as CVG_REPAIR_ bits; 0 if a person must decide.
@@ -85,5 +91,32 @@ typedef enum CvgKeep
  */
 extern int	cvg_row_repair_actions(CvgDifference difference, const CvgRowView *here,
 								   const CvgRowView *there, CvgKeep keep);
+
+/* Is the peer's version of a row that differs a vote against ours? */
+extern bool cvg_row_is_vote(CvgDifference difference, const CvgRowView *here,
+							const CvgRowView *there);
+
+/* Do so many votes for one version decide, in a group with so many nodes that have data? */
+static inline bool
+cvg_votes_decide(int votes, int nodes)
+{
+	return votes * 2 > nodes;
+}
+
+/*
+ * Is a vote still good?  Not if our stable clock has passed the voter's horizon since: we may have
+ * applied and forgotten a delete that the voter did not have yet.
+ */
+extern bool cvg_vote_is_current(CvgSlice horizon, CvgSlice stable);
+
+/* The most rows of a table that a vote may replace. */
+#define CVG_MAX_OUTVOTED	1000
+
+/* Can an accident explain that so many of a table's rows are outvoted?  Else a person decides. */
+static inline bool
+cvg_may_be_accident(int64 outvoted, int64 rows)
+{
+	return outvoted <= Min(Max(rows / 4, 100), CVG_MAX_OUTVOTED);
+}
 
 #endif							/* CVG_CORE_COPY_DIFFERENCE_H */

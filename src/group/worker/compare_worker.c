@@ -5,8 +5,11 @@
  *
  * Each table is compared once per converge.compare_interval, with the peer it last differed from or
  * else a random one.  A new table waits a whole interval.  Where the row clocks show which node has
- * the correct version, the rows are checked again and repaired in batches; the other differences
- * stay in converge.differences.  The worker also does *read repair*: it compares a sample of the
+ * the correct version, the rows are checked again and repaired in batches.  The others are put to a
+ * vote (api/compare/votes.c), and what remains stays in converge.differences.  Before that, the
+ * index of the table's key is checked (replication/apply/index_check.h).
+ *
+ * The worker also does *read repair*: it compares a sample of the
  * rows that converge.store_get(), the lookup of our key-value stores, has read, which sessions put
  * into a queue in shared memory.
  *
@@ -35,6 +38,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "portability/instr_time.h"
+#include "replication/apply/index_check.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -173,9 +177,47 @@ cvg_comparer_stop(void)
  */
 
 /*
+ * Check the index of a table's key, and rebuild the table's indexes if it is damaged.  Returns
+ * false if the damage remains, which is then on record.  Runs a transaction.
+ */
+static bool
+mend_key_index(Oid relid)
+{
+	Oid			file;
+
+	cvg_sql_begin();
+	file = cvg_damaged_key_index(relid);
+	if (OidIsValid(file) && cvg_auto_repair && cvg_rebuild_indexes(relid))
+		file = InvalidOid;
+	if (OidIsValid(file))
+		cvg_damage_record(relid, 0, file);
+	cvg_sql_end();
+	return !OidIsValid(file);
+}
+
+/* Put the rows that clocks have not decided to a vote, and warn of those that were damaged. */
+static void
+vote_on_rest(const TableJob *job, int64 undecided)
+{
+	int64		replaced;
+
+	cvg_sql_begin();
+	replaced = cvg_comparison_vote(job->relid, job->peer, undecided);
+	cvg_sql_end();
+	if (replaced > 0)
+		ereport(WARNING,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg_plural("replaced " INT64_FORMAT " damaged row of table \"%s\"",
+							   "replaced " INT64_FORMAT " damaged rows of table \"%s\"",
+							   (unsigned long) replaced, replaced, job->table),
+				 errdetail("Most nodes had another version."),
+				 errhint("See converge.losses, and check the disks of this node.")));
+}
+
+/*
  * Compare the table of a TableJob with its peer, and warn of differences.  With
  * converge.auto_repair, repair those that the row clocks decide, at the pace of
- * converge.repair_rate.
+ * converge.repair_rate, and then those that a vote decides.
  */
 static void
 compare_and_repair(void *arg)
@@ -185,10 +227,22 @@ compare_and_repair(void *arg)
 	CvgComparisonCounts found;
 	bool		more;
 
+	/* a row that the index does not find would be sent again, and stored twice */
+	if (!mend_key_index(job->relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_INDEX_CORRUPTED),
+				 errmsg("index of the key of table \"%s\" is damaged", job->table),
+				 errhint("See converge.check().")));
 	cvg_sql_begin();
 	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
-	cvg_sql_end();
 	more = cvg_auto_repair && found.known > 0;
+	cvg_sql_end();
+
+	/* the indexes may still have entries of rows that the table has lost */
+	cvg_sql_begin();
+	if (more && cvg_comparison_lacks_rows(job->relid, job->peer))
+		(void) cvg_rebuild_indexes(job->relid);
+	cvg_sql_end();
 	if (found.rows > 0)
 		ereport(WARNING,
 				(errmsg_plural("table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " row",
@@ -207,6 +261,8 @@ compare_and_repair(void *arg)
 		if (more)
 			(void) cvg_wait_latch(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
 	}
+	if (cvg_auto_repair && found.rows > found.known)
+		vote_on_rest(job, found.rows - found.known);
 }
 
 /*
@@ -244,13 +300,24 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	return true;
 }
 
-/* Compare the row that a CvgReadRepair names with the peer's, in a transaction of its own. */
+/*
+ * Compare the row that a CvgReadRepair names with the peer's, in a transaction of its own.  Without
+ * a peer, apply has found the table's index damaged, and so its rows may be too.
+ */
 static void
 compare_row(void *arg)
 {
 	const CvgReadRepair *r = arg;
 	char		hex[2 * CVG_READ_KEY_LEN + 1];
 
+	if (r->peer[0] == '\0')
+	{
+		(void) mend_key_index(r->relid);
+		cvg_sql_begin();
+		cvg_comparison_make_due(r->relid);
+		cvg_sql_end();
+		return;
+	}
 	hex[hex_encode((const char *) r->key, r->len, hex)] = '\0';
 	cvg_sql_begin();
 	cvg_comparison_of_row(r->relid, r->peer, hex, cvg_auto_repair);

@@ -81,3 +81,19 @@ CREATE FUNCTION converge_internal.compare_rows("table" regclass, peer text, keys
 COMMENT ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], boolean) IS
     'internal: for the worker that compares tables';
 REVOKE ALL ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], boolean) FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.vote_on_rows("table" regclass, keys bytea[], undecided int8) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'vote_on_rows';
+COMMENT ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) IS
+    'internal: replace those of these rows that most nodes have in another version';
+REVOKE ALL ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) FROM PUBLIC;
+
+-- A row has "outvoted" rows that were too many to replace, or the file of a damaged index.  REINDEX
+-- gives the index another file.
+CREATE TABLE converge.damage (
+    relid oid NOT NULL,
+    index_file oid NOT NULL,
+    outvoted int8 NOT NULL
+);
+ALTER TABLE converge.damage REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.damage IS 'internal: damage to this node''s tables that needs a person';

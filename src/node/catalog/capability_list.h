@@ -223,3 +223,7 @@ CVG_CAPABILITY(CVG_CAP_DERIVED_CRDTS, 0, 8, NO_OBJECT)
 
 /* more than 64 other members (replication/reports/admission.c), and a fan-out */
 CVG_CAPABILITY(CVG_CAP_LARGE_GROUPS, 0, 8, NO_OBJECT)
+
+/* votes on rows that clocks cannot decide (core/copy/difference.h) */
+CVG_CAPABILITY(CVG_CAP_ROW_VOTES, 0, 8, RELATION("damage"))
+

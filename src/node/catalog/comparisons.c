@@ -19,6 +19,7 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "core/copy/difference.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
@@ -81,6 +82,14 @@ forget_local_writes(Oid relid)
 						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
 }
 
+/* Delete the record that a table is outvoted. */
+static void
+forget_outvoted(Oid relid)
+{
+	if (cvg_installed(CVG_CAP_ROW_VOTES))
+		cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND outvoted > 0", "o", relid);
+}
+
 bool
 cvg_comparison_is_due(int interval_s)
 {
@@ -92,6 +101,9 @@ cvg_comparison_is_due(int interval_s)
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
 	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
+	if (cvg_installed(CVG_CAP_ROW_VOTES))
+		cvg_sql("DELETE FROM converge.damage WHERE relid <> ALL ($1) OR outvoted = 0 "
+				"AND index_file NOT IN (SELECT relfilenode FROM pg_catalog.pg_class)", "O", tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
 			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
@@ -127,7 +139,6 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	TimestampTz started_at = GetCurrentTimestamp();
 	CvgComparisonCounts found;
 
-	forget_local_writes(relid);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
 			peer);
 
@@ -140,6 +151,10 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
 			"os", relid, peer);
 	found = (CvgComparisonCounts) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
+	if (found.rows == 0)
+		forget_local_writes(relid);
+	if (cvg_may_be_accident(found.rows - found.known, 0))
+		forget_outvoted(relid);
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, "
 			"differences = $3, seconds = $4 / 1e6, "
 			"compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
@@ -185,6 +200,35 @@ cvg_comparison_repair(Oid relid, const char *peer, int max)
 	return true;
 }
 
+bool
+cvg_comparison_lacks_rows(Oid relid, const char *peer)
+{
+	return cvg_sql("SELECT FROM converge.found_differences WHERE relid = $1 AND peer = $2 "
+				   "AND kind = 'lost_here' AND here_clock IS NULL AND NOT tried LIMIT 1", "os",
+				   relid, peer) > 0;
+}
+
+int64
+cvg_comparison_vote(Oid relid, const char *peer, int64 undecided)
+{
+	if (!cvg_installed(CVG_CAP_ROW_VOTES))
+		return 0;
+	cvg_sql("SELECT converge_internal.vote_on_rows($1::pg_catalog.regclass, pg_catalog.array_agg(key), "
+			"CASE WHEN pg_catalog.count(*) < $4 THEN pg_catalog.count(*) ELSE $3 END) "
+			"FROM (SELECT DISTINCT key FROM converge.found_differences "
+			"WHERE relid = $1 AND peer = $2 LIMIT $4) d", "osli", relid, peer, undecided,
+			CVG_MAX_OUTVOTED);
+	return cvg_sql_int64(0, 1);
+}
+
+void
+cvg_comparison_make_due(Oid relid)
+{
+	cvg_sql("INSERT INTO converge.comparisons (relid, compared_at) VALUES ($1, 'epoch') "
+			"ON CONFLICT (relid) DO UPDATE SET compared_at = 'epoch', tried_at = NULL, peer = NULL",
+			"o", relid);
+}
+
 void
 cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
 {
@@ -200,16 +244,69 @@ cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
 		count_repaired(relid, 1);
 }
 
-void
-cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n)
+/* Return the literal of a bytea[] for a list of CvgSlice. */
+static char *
+keys_literal(List *keys)
 {
+	StringInfoData out;
+
+	initStringInfo(&out);
+	foreach_ptr(CvgSlice, key, keys)
+	{
+		appendStringInfoString(&out, out.len > 0 ? ",\\\\x" : "\\\\x");
+		for (size_t i = 0; i < key->len; i++)
+			appendStringInfo(&out, "%02x", key->data[i]);
+	}
+	return psprintf("{%s}", out.data);
+}
+
+void
+cvg_comparison_settle(Oid relid, const char *peer, List *keys)
+{
+	int64		n = list_length(keys);
+
 	if (!cvg_installed(CVG_CAP_COMPARISONS))
 		return;
 	cvg_trusted_sql("DELETE FROM converge.found_differences "
 					"WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",
-					"oss", relid, peer, keys);
+					"oss", relid, peer, keys_literal(keys));
 	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 "
 					"WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
 	if (n == 0)
 		forget_local_writes(relid);
+	if (cvg_may_be_accident(n, 0))
+		forget_outvoted(relid);
+}
+
+void
+cvg_comparison_replaced(Oid relid, List *keys)
+{
+	if (keys == NIL)
+		return;
+	forget_outvoted(relid);
+	cvg_trusted_sql("DELETE FROM converge.found_differences "
+					"WHERE relid = $1 AND key = ANY ($2::bytea[])", "os", relid,
+					keys_literal(keys));
+	cvg_trusted_sql("UPDATE converge.comparisons SET repaired = repaired + $2, "
+					"differences = GREATEST(differences - $2, 0) WHERE relid = $1", "oi", relid,
+					list_length(keys));
+}
+
+void
+cvg_damage_record(Oid relid, int64 outvoted, Oid index_file)
+{
+	if (!cvg_installed(CVG_CAP_ROW_VOTES))
+		return;
+	cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND index_file = $2", "oo", relid,
+					index_file);
+	cvg_trusted_sql("INSERT INTO converge.damage VALUES ($1, $2, $3)", "ool", relid, index_file,
+					outvoted);
+}
+
+bool
+cvg_node_is_outvoted(void)
+{
+	return cvg_installed(CVG_CAP_ROW_VOTES) &&
+		cvg_trusted_sql("SELECT FROM converge.damage d JOIN converge.replicated r USING (relid) "
+						"WHERE d.outvoted > 0", "") > 0;
 }

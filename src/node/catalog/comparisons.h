@@ -11,10 +11,11 @@
  * - converge.comparisons: for each table, when it was last compared, and the outcome.
  * - converge.found_differences: the rows that differed, called findings.
  * - converge.local_writes: tables with writes that were not replicated, and so call for a
- *   comparison.
+ *   comparison.  While such a table differs, it is left out of votes.
+ * - converge.damage: what a comparison has found damaged on this node, and could not mend.
  *
- * Call these functions as the superuser, with SPI connected.  The last three need only a
- * transaction.
+ * Call these functions as the superuser, with SPI connected.  Those from
+ * cvg_comparison_settle() on need only a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -69,22 +70,40 @@ extern void cvg_comparison_failed(Oid relid, const char *peer, const char *messa
  */
 extern bool cvg_comparison_repair(Oid relid, const char *peer, int max);
 
+/* Has a comparison with a peer found that rows which are not too old are missing here? */
+extern bool cvg_comparison_lacks_rows(Oid relid, const char *peer);
+
+/*
+ * Put the findings that remain to a vote of the nodes (api/compare/votes.c), and return the number
+ * of rows that were replaced.  "undecided" is their number, including those that were not recorded.
+ */
+extern int64 cvg_comparison_vote(Oid relid, const char *peer, int64 undecided);
+
+/* Make a table due for a comparison. */
+extern void cvg_comparison_make_due(Oid relid);
+
 /*
  * Compare one row, whose encoded key is given in hexadecimal, and repair it if "repair" is true.  A
  * difference that remains is recorded as a finding.
  */
 extern void cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair);
 
-/*
- * Record that n rows of a table still differ from a peer's after a repair.  Only the findings with
- * the given keys are kept; "keys" is the literal of a bytea[].
- */
-extern void cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n);
+/* Record that only the rows with these keys, a list of CvgSlice, differ after a repair. */
+extern void cvg_comparison_settle(Oid relid, const char *peer, List *keys);
+
+/* Remove the findings of rows that a vote has replaced; "keys" is a list of CvgSlice. */
+extern void cvg_comparison_replaced(Oid relid, List *keys);
+
+/* Record that so many rows of a table are outvoted, or that the index in this file is damaged. */
+extern void cvg_damage_record(Oid relid, int64 outvoted, Oid index_file);
+
+/* Does a table of this node have outvoted rows that were too many to replace? */
+extern bool cvg_node_is_outvoted(void);
 
 /*
  * Record a write to a replicated table that will not be sent to other nodes, because of
  * session_replication_role (as_replica) or of disabled triggers.  The record lasts until the table
- * is compared or repaired.
+ * is found equal to a peer's, or repaired.
  */
 extern void cvg_local_write_record(Oid relid, bool as_replica);
 

@@ -41,7 +41,10 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_DOUBLED] = "doubled",
 	[CVG_LOSS_UNITED] = "united",
 	[CVG_LOSS_COLUMN_DROPPED] = "column_dropped",
-	[CVG_LOSS_TABLE_DROPPED] = "table_dropped"
+	[CVG_LOSS_TABLE_DROPPED] = "table_dropped",
+	[CVG_LOSS_DAMAGED] = "damaged",
+	[CVG_LOSS_DUPLICATE] = "duplicate",
+	[CVG_LOSS_RETURNED] = "returned"
 };
 
 /* Return a text Datum for CVG_ROW(), or 0, which becomes NULL, for a null pointer. */

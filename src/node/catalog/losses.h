@@ -40,7 +40,10 @@ typedef enum CvgLossKind
 	CVG_LOSS_DOUBLED,			/* a row that was deleted here is deleted and inserted again */
 	CVG_LOSS_UNITED,			/* a duplicate row, to converge.unite() */
 	CVG_LOSS_COLUMN_DROPPED,	/* a value for a column that a migration has dropped */
-	CVG_LOSS_TABLE_DROPPED		/* a row of a table that a migration has dropped */
+	CVG_LOSS_TABLE_DROPPED,		/* a row of a table that a migration has dropped */
+	CVG_LOSS_DAMAGED,			/* this node's version of a row, to that of other nodes */
+	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
+	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 
 /*

@@ -26,7 +26,7 @@
 typedef struct CvgReadRepair
 {
 	Oid			relid;			/* the row's table */
-	char		peer[CVG_NAME_LEN]; /* name of the node to compare with */
+	char		peer[CVG_NAME_LEN]; /* the node to compare with; empty to check the key's index */
 	int			len;			/* bytes in key */
 	uint8		key[CVG_READ_KEY_LEN];	/* encoded as in the change log */
 } CvgReadRepair;

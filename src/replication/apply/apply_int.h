@@ -206,11 +206,6 @@ extern CvgMap *cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *
 /* Count the changes that were passed over, and close all tables.  cvg_quarantine_recheck() comes first. */
 extern void cvg_maps_close(CvgApply *ap);
 
-/* --- index_order.c --- */
-
-/* ERROR if an index of the table does not find its rows any more. */
-extern void cvg_check_order(Oid rootid);
-
 /* --- apply_row.c --- */
 extern void cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change);
 

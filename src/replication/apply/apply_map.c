@@ -21,6 +21,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/index_check.h"
 #include "replication/apply/translate.h"
 #include "replication/schema_calls.h"
 #include "storage/merge/strategies.h"
@@ -311,7 +312,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 		map->writer = cvg_slice(MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(writer)), writer.len);
 		return map;
 	}
-	cvg_check_order(relid);
+	cvg_check_indexes(relid);
 	return find_map(ap, desc, cvg_store_open(relid), writer, ap->joining ? CVG_PRESENT : ap->header.seq, true);
 }
 

@@ -26,10 +26,14 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/index_check.h"
 #include "replication/apply/translate.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
+
+/* An insert that is so much older than its entry was probably logged again, by a repair. */
+#define OLD_WRITE_US	USECS_PER_MINUTE
 
 static RowWork *
 work_of(CvgArrival *a)
@@ -164,6 +168,11 @@ merge(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 
+	/* only the row of a new insert is expected to be absent */
+	if (a->location == CVG_ROW_ABSENT && !w->ap->joining && !w->ap->ahead && !w->ap->sifting &&
+		(w->target == NULL || w->target->no_partition == NULL) &&
+		(!a->is_insert || a->dot == 0 || a->dot + OLD_WRITE_US < w->ap->entry_stamp))
+		cvg_check_whole_index(w->rel->rootid);
 	w->as_it_is = false;
 	w->ap->merging = true;
 	cvg_values_merge(w);

@@ -34,6 +34,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply.h"
+#include "replication/apply/index_check.h"
 #include "replication/apply/rowstore.h"
 #include "replication/capture/capture.h"
 #include "storage/lmgr.h"
@@ -549,6 +550,10 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 		return true;
 	if (!find_row(target))
 		return false;
+
+	/* after the table has lost writes, an entry may lead to a newer row in the same place */
+	if (!has_key(target))
+		cvg_report_damaged_index(target->info->rootid, target->scan->indexRelation);
 	cvg_hint_note(CVG_HINTED_ROW, target->info->relid, hash, &target->place);
 	return true;
 }

@@ -105,6 +105,9 @@ extern void cvg_capture_left_over(Oid relid, CvgSlice state);
 /* Write a row anew as it is.  over: its state at a peer, or empty.  False if there is no such row. */
 extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 
+/* Log a delete of a peer's row, which has this image and state.  False if the row is here. */
+extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over);
+
 struct CvgRestamp;
 
 /* Write one column of all rows anew as it is.  The caller's lock keeps writers out. */

@@ -143,6 +143,37 @@ cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 	return written;
 }
 
+/* The caller's lock keeps writers out. */
+bool
+cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
+{
+	CvgWriter	w = {cvg_db(), root, cvg_rel(root)};
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
+	CvgAsOwner	outer = cvg_as_owner_begin(w.rel->owner);
+	int			nest = cvg_rel_codec_enter(w.rel);
+	CvgFetchAnswer here = {0};
+	bool		is_absent;
+
+	cvg_row_lookup(w.rel, key, &here);
+	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, slot);
+	if (is_absent)
+	{
+		CvgReplaced replaced;
+		CvgKey		decoded;
+
+		(void) cvg_xactlog_stamp(w.db);
+		cvg_key_of_bytes(w.rel, key, &decoded);
+		over = cvg_join_states(w.rel, over, cvg_take_tombstones(&w, &decoded).state);
+		cvg_replaced_init(&replaced, w.rel);
+		(void) cvg_bury(&w, slot, over.len > 0 ? over :
+								  cvg_write_insert(&w, over, cvg_slice(NULL, 0), slot, &replaced));
+	}
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+	ExecDropSingleTupleTableSlot(slot);
+	return is_absent;
+}
+
 /* The argument of write_column(). */
 typedef struct ColumnWriter
 {

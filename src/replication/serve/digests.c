@@ -35,6 +35,7 @@
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/rows/rowhash.h"
+#include "storage/rows/shape.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
 #include "types/types.h"
@@ -126,12 +127,12 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 /*
  * Answer a request for the state and values of the rows with some keys.
  *
- * The first message says whether rows may be quarantined, and which writes were visible before we
- * read the rows.  The last has the stable clock after we read them, so it covers each tombstone
- * that counted as absent.
+ * The first message says whether rows may be quarantined, which writes were visible before we read
+ * the rows, and the table's shape (storage/rows/shape.h), which older releases ignore.  The last
+ * has the stable clock after we read them, so it covers each tombstone that counted as absent.
  */
 static void
-send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
+send_keys(Answer *answer, CvgRel *rel, CvgSlice shape, const CvgSumsRequest *req)
 {
 	CvgDb	   *db = cvg_db();
 	CvgSlice	descriptor = {NULL, 0};
@@ -144,6 +145,7 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 	Assert(req->what == CVG_SUMS_KEYS);
 	cvg_put_u8(&answer->buf, cvg_shelf_any_quarantined(rel->rootid, &none));
 	cvg_put_slice(&answer->buf, cvg_visible_clock(db));
+	cvg_put_slice(&answer->buf, shape);
 	send_message(answer);
 	for (int i = 0; i < req->n; i++)
 	{
@@ -266,7 +268,7 @@ CVG_FUNCTION(digests)
 	if (req.what == CVG_SUMS_ROWS)
 		send_rows(&answer, rel, &req);
 	else if (req.what == CVG_SUMS_KEYS)
-		send_keys(&answer, cvg_rel(rel), &req);
+		send_keys(&answer, cvg_rel(rel), cvg_table_shape(rel), &req);
 	else
 		send_sums(&answer, rel, &req);
 	table_close(rel, NoLock);

@@ -46,31 +46,12 @@ cvg_own_deletes(Oid relid)
 	return tombstones;
 }
 
-/* Put the values of an image into a virtual slot.  Returns false if a key column has none. */
-static bool
-read_row(CvgRel *rel, const CvgImage *image, TupleTableSlot *slot)
-{
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &rel->columns[i];
-		const CvgValue *value = cvg_earlier_value(rel, i, image);
-
-		if (value != NULL && value->kind != CVG_VALUE_NULL)
-			slot->tts_values[col->attnum - 1] = cvg_codec_get(&col->codec, *value,
-															  &slot->tts_isnull[col->attnum - 1]);
-		else if (rel->desc->columns[i].keypos != 0)
-			return false;
-	}
-	return true;
-}
-
 void
 cvg_own_deletes_restore(Oid relid, List *tombstones)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = cvg_rel(relation);
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
-	CvgImage   *image = palloc_object(CvgImage);
 	int			nest = cvg_rel_codec_enter(rel);
 
 	foreach_ptr(CvgShelved, tombstone, rel->desc->flags & CVG_DESC_KEYLESS ? NIL : tombstones)
@@ -80,8 +61,7 @@ cvg_own_deletes_restore(Oid relid, List *tombstones)
 		CvgBuf		renewed;
 
 		CHECK_FOR_INTERRUPTS();
-		if (cvg_image_decode(tombstone->image, image, NULL) != CVG_OK ||
-			!read_row(rel, image, ExecStoreAllNullTuple(slot)))
+		if (!cvg_image_to_slot(rel, tombstone->image, slot))
 			continue;
 		cvg_key_of_row(rel, slot, tombstone->state, &key);
 		cvg_row_lookup(rel, key.bytes, &present);

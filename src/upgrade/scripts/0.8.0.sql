@@ -6,3 +6,8 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+
+--- end
+-- Earlier releases forgot writes by hand at the next comparison.  A vote must not undo those.
+INSERT INTO converge.local_writes
+    SELECT DISTINCT d.relid, true, 'epoch'::pg_catalog.timestamptz FROM converge.found_differences d;

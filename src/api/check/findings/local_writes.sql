@@ -9,9 +9,9 @@ SELECT 'warn' AS level,
         string_agg(DISTINCT CASE WHEN w.as_replica THEN 'session_replication_role = replica'
             ELSE 'disabled triggers' END, ' and ')) AS finding,
     format('This query lists the rows that differ. Call converge.repair(%L, %L, keep), where keep '
-        || 'is ''here'' for this node''s version or ''there'' for the peer''s. Follow the notices '
-        || 'of that call, and then repeat it. Do so before the daily automatic comparison, which '
-        || 'would insert the deleted rows again.', converge_internal.qualified(w.relid), p.name)
+        || 'is ''here'' for this node''s version or ''there'' for the peer''s. Do so before '
+        || 'the daily automatic comparison, which would insert the deleted rows again.',
+        converge_internal.qualified(w.relid), p.name)
         || CASE WHEN current_setting('converge.always_capture', true) = 'on' THEN ''
             ELSE ' To replicate such writes, set converge.always_capture.' END AS hint,
     format('SELECT * FROM converge.compare(%L, %L);', converge_internal.qualified(w.relid), p.name)
@@ -21,6 +21,8 @@ FROM converge.local_writes w
     (SELECT s.name FROM converge.stat_get_peers() s
         WHERE s.name NOT IN (SELECT n.node_name FROM converge.roster n WHERE n.witness)
         ORDER BY s.state <> 'streaming', s.name LIMIT 1) p
+WHERE NOT EXISTS (SELECT FROM converge.comparisons c
+    WHERE c.relid = w.relid AND c.peer IS NOT NULL AND c.compared_at > w.since)
 GROUP BY w.relid, p.name;
 
 -- code: triggers_outdated

@@ -23,12 +23,38 @@ SELECT 'fail' AS level,
     format('table %s', d.relid::regclass) AS subject,
     format('%s from peer "%s"', converge_internal.counted(count(*), 'row differs', 'rows differ'),
         d.peer) AS finding,
-    'If rows still differ after this command, look at both versions with converge.compare(), and '
-        || 'choose one with the parameter "keep" of converge.repair().' AS hint,
+    format(E'If rows still differ after this command, look at both versions with '
+        || E'converge.compare(). Choose:\nif the rows of this node are right: '
+        || E'SELECT converge.repair(%1$L, %2$L, keep => ''here'');\nif those of the peer are: '
+        || 'SELECT converge.repair(%1$L, %2$L, keep => ''there'');',
+        converge_internal.qualified(d.relid), d.peer) AS hint,
     format('SELECT converge.repair(%L, %L);', converge_internal.qualified(d.relid), d.peer)
         AS command
 FROM converge.found_differences d
 GROUP BY d.relid, d.peer;
+
+-- code: rows_outvoted
+SELECT 'fail' AS level,
+    format('table %s', d.relid::regclass) AS subject,
+    format('about %s rows differ from those of most nodes, so this node is not ready', d.outvoted)
+        AS finding,
+    'These are too many to replace automatically. Look at them with converge.compare(). If the '
+        || 'other nodes are right, this command takes their version.' AS hint,
+    format('SELECT converge.repair(%L, %L, keep => ''there'');',
+        converge_internal.qualified(d.relid), c.peer) AS command
+FROM converge.damage d JOIN converge.comparisons c USING (relid)
+WHERE d.outvoted > 0;
+
+-- code: index_damaged
+SELECT 'fail' AS level,
+    format('table %s', d.relid::regclass) AS subject,
+    format('index %s does not match the rows', i.oid::regclass) AS finding,
+    'Queries may miss rows, and a key may be stored twice. If this command finds such a key, '
+        || 'delete one of its rows by ctid, with session_replication_role = replica and '
+        || 'converge.always_capture = off.' AS hint,
+    format('REINDEX TABLE %s;', converge_internal.qualified(d.relid)) AS command
+FROM converge.damage d JOIN pg_class i ON i.relfilenode = d.index_file
+WHERE d.outvoted = 0;
 
 -- code: rows_orphaned
 SELECT 'warn' AS level,

@@ -1,0 +1,24 @@
+/*-------------------------------------------------------------------------
+ *
+ * lost_row.h
+ *	  Recording a whole row as a loss.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_ROWS_LOST_ROW_H
+#define CVG_ROWS_LOST_ROW_H
+
+#include "node/compat.h"
+
+#include "core/log/wire.h"
+#include "node/catalog/losses.h"
+#include "storage/table/relinfo.h"
+
+/*
+ * Return the record of a loss of the row with this key, for cvg_loss_record().  "lost" and "kept"
+ * are images, and either may be empty.  "state" is that of the lost row, or empty.
+ */
+extern CvgLoss cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state,
+							CvgSlice lost, CvgSlice kept);
+
+#endif							/* CVG_ROWS_LOST_ROW_H */

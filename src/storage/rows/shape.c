@@ -1,0 +1,50 @@
+/*-------------------------------------------------------------------------
+ *
+ * shape.c
+ *	  Whether two nodes must have the same rows in a table.
+ *
+ * The manual allows a node to have rows of its own: written by hand or by a subscription, changed
+ * by a trigger as they arrive, or kept out by a constraint or a missing partition.  Only between
+ * nodes with the same *shape* is a difference damage (core/copy/difference.h).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/capabilities.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
+#include "storage/rows/rowhash.h"
+#include "storage/rows/shape.h"
+#include "utils/rel.h"
+
+/* $1 is the table, and $2 lists it and its partitions.  Bits 1 and 2 mean BEFORE and FOR EACH ROW. */
+static const char shape_query[] =
+"SELECT (SELECT md5(concat($3, string_agg(d, ' ' ORDER BY d COLLATE \"C\"))) FROM ("
+"    SELECT pg_get_expr(relpartbound, oid) FROM pg_class WHERE oid = ANY ($2)"
+"    UNION ALL SELECT pg_get_constraintdef(oid) FROM pg_constraint"
+"      WHERE conrelid = ANY ($2) AND contype IN ('c', 'x')"
+"    UNION ALL SELECT regexp_replace(pg_get_indexdef(indexrelid), '^.* USING ', '') FROM pg_index"
+"      WHERE indrelid = ANY ($2) AND indisunique) parts (d))"
+" WHERE NOT EXISTS (SELECT FROM converge.local_writes WHERE relid = $1)"
+"   AND NOT EXISTS (SELECT FROM converge.change_quarantine)"
+"   AND NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = ANY ($2))"
+"   AND NOT EXISTS (SELECT FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid"
+"     WHERE t.tgrelid = ANY ($2) AND t.tgenabled IN ('A', 'R') AND t.tgtype & 3 = 3"
+"       AND p.pronamespace::regnamespace::text NOT IN ('converge', 'converge_internal'))";
+
+CvgSlice
+cvg_table_shape(Relation root)
+{
+	Oid			relid = RelationGetRelid(root);
+	const char *shape;
+	int			nest;
+
+	if (!cvg_installed(CVG_CAP_ROW_VOTES))
+		return cvg_slice(NULL, 0);
+	nest = cvg_codec_enter();
+	shape = cvg_trusted_text(shape_query, "oOl", relid, cvg_table_tree(relid, AccessShareLock),
+							 (int64) cvg_columns_hash(root));
+	cvg_codec_leave(nest);
+	return shape != NULL ? cvg_slice_cstring(shape) : cvg_slice(NULL, 0);
+}
