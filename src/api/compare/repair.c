@@ -435,83 +435,6 @@ CVG_FUNCTION(compare_rows)
  */
 #define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
 
-/*
- * Return a query that converts the jsonb $1 to the key columns of a table.  $1 is an object, or may
- * be the bare value if the key has one column.
- */
-static char *
-key_query(Relation rel, const CvgRel *info)
-{
-	const char *name = NULL;
-	StringInfoData columns;
-
-	initStringInfo(&columns);
-	for (int i = 0; i < info->desc->nkeys; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
-											  info->columns[info->desc->keycols[i]].attnum - 1);
-
-		name = NameStr(att->attname);
-		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(name),
-						 format_type_extended(att->atttypid, att->atttypmod,
-											  FORMAT_TYPE_TYPEMOD_GIVEN |
-												  FORMAT_TYPE_FORCE_QUALIFY));
-	}
-	return psprintf("SELECT k.* FROM pg_catalog.jsonb_to_record(CASE WHEN %s "
-					"OR pg_catalog.jsonb_typeof($1) OPERATOR(pg_catalog.=) 'object' THEN $1 "
-					"ELSE pg_catalog.jsonb_build_object(%s, $1) END) AS k(%s)",
-					info->desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(name),
-					columns.data);
-}
-
-/*
- * Convert a key given as jsonb to the bytes by which the change log identifies the row.  ERROR if
- * the table has no key, or a key column is missing.
- */
-static CvgSlice
-read_key(Relation rel, CvgRel *info, Datum json)
-{
-	Oid			type = JSONBOID;
-	CvgAsOwner	outer;
-	CvgBuf		key = cvg_new_buf();	/* outlives SPI_finish() */
-	int			nest;
-
-	if (info->desc->flags & CVG_DESC_KEYLESS)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot look up a row of table \"%s\" because the table has no key",
-						RelationGetRelationName(rel)),
-				 errhint("See converge.compare().")));
-	if (JB_ROOT_IS_OBJECT(DatumGetJsonbP(json)))
-		cvg_check_column_names(rel, DatumGetJsonbP(json));
-	outer = cvg_as_owner_begin(info->owner);
-	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
-	SPI_connect();
-	if (cvg_spi_execute(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
-		SPI_OK_SELECT)
-		elog(ERROR, "could not read a key");
-	nest = cvg_codec_enter();
-	for (int i = 0; i < info->desc->nkeys; i++)
-	{
-		CvgRelColumn *col = &info->columns[info->desc->keycols[i]];
-		bool		isnull;
-		Datum		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1,
-										  &isnull);
-
-		if (isnull)
-			ereport(ERROR,
-					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-					 errmsg("key has no value for column \"%s\"",
-							get_attname(info->relid, col->attnum, false)),
-					 errhint("Specify the key as a JSON object that contains all key columns.")));
-		cvg_codec_put(&col->codec, value, false, &key);
-	}
-	cvg_codec_leave(nest);
-	SPI_finish();
-	cvg_as_owner_end(&outer);
-	return cvg_buf_slice(&key);
-}
-
 /* Save one node's version of the row in the CompareCall, as result columns of row_on_nodes(). */
 static void
 save_row_version(CvgComparison *c, const CvgFetchAnswer *row)
@@ -558,7 +481,7 @@ CVG_FUNCTION(row_on_nodes)
 {
 	CvgDb	   *db = cvg_db();
 	Relation	rel = cvg_open_to_compare(PG_GETARG_OID(0));
-	CvgSlice	key = read_key(rel, cvg_rel(rel), PG_GETARG_DATUM(1));
+	CvgSlice	key = cvg_key_from_json(rel, cvg_rel(rel), PG_GETARG_DATUM(1));
 	CvgComparison c = {PG_GETARG_OID(0),.keys = &key,.nkeys = 1,.patience_ms = ROW_PATIENCE_MS,
 	.found = plan_repair,.looked = save_row_version,.rel = rel,.info = cvg_rel(rel)};
 	CompareCall	call = {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN,.writes = !XactReadOnly};

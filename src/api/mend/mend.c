@@ -21,6 +21,7 @@
 #include "api/mend/row_sql.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/scope.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "storage/loss/foreign_keys.h"
@@ -100,7 +101,11 @@ run_call(void *arg)
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 	cvg_pin_input_formats(&nest);
 	SPI_connect();
-	call->result = call->fn(&mend, relation, fcinfo);
+	CVG_SUSPEND(CVG_DUPLICATE_DELETES);
+	{
+		call->result = call->fn(&mend, relation, fcinfo);
+	}
+	CVG_END_SCOPE();
 	if (call->lists_changes)
 		put_changes(fcinfo, mend.changes);
 	SPI_finish();

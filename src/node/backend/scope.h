@@ -91,7 +91,13 @@ typedef enum CvgSuspendable
 	 * A table's key is changed together with the other nodes.  If suspended, a node that is still
 	 * copying its rows changes the key alone, because the others have made that change already.
 	 */
-	CVG_KEY_AGREEMENT = 1 << 12
+	CVG_KEY_AGREEMENT = 1 << 12,
+
+	/*
+	 * A delete also deletes the row's quarantined duplicates.  Suspended for converge.unite() and
+	 * its relatives, which see to those rows themselves.
+	 */
+	CVG_DUPLICATE_DELETES = 1 << 13
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

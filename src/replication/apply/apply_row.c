@@ -29,6 +29,7 @@
 #include "replication/apply/index_check.h"
 #include "replication/apply/translate.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/lost_row.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
@@ -398,17 +399,37 @@ keep(CvgArrival *a)
 		w->violation.constraint = RelationGetRelationName(w->target->rivals[0].index);
 }
 
+/* Record that a row has returned from the quarantine.  That needs no review. */
+static void
+record_return(RowWork *w)
+{
+	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
+	CvgLoss		loss;
+
+	/* a row that wins its unique value on arrival passes through the quarantine too */
+	if (!cvg_log_conflicts || cvg_quarantined_by_this_transaction(&row->tid))
+		return;
+	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_RETURNED, row->key, row->state,
+						cvg_slice(NULL, 0), row->image);
+	loss.acknowledged = true;
+	(void) cvg_loss_record(&loss);
+}
+
 static CvgWrite
 insert(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
+	CvgWrite	result;
 
 	if (!w->as_it_is)
 		cvg_values_fill_absent(w);
 	else if (!cvg_row_from_image(w->ap, w->map->store, w->key.bytes, w->state, w->shelved[a->location].image, &w->target))
 		return CVG_WRITE_RETRY;
 	w->routed = w->target;
-	return cvg_row_insert(w->target, &w->violation);
+	result = cvg_row_insert(w->target, &w->violation);
+	if (result == CVG_WRITE_OK && w->as_it_is && a->location == CVG_ROW_QUARANTINED)
+		record_return(w);
+	return result;
 }
 
 static CvgWrite

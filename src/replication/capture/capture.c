@@ -234,6 +234,8 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 
 		if (again != NULL)
 			capture_written(&w, NULL, again);
+		if (newslot == NULL)
+			cvg_delete_duplicates(&w, oldslot);
 		oldslot = NULL;
 	}
 	if (newslot != NULL)

@@ -366,6 +366,12 @@ extern void cvg_restored_written(TriggerData *trigdata);
  */
 extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
+/* Delete the quarantined rows that have a unique value of a row whose delete was just captured. */
+extern void cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot);
+
+/* Delete a locked quarantined row, whose values are in "slot", on all nodes. */
+extern void cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot);
+
 /*
  * Store in "units" the ids of the units that contain one of these attributes, in ascending order,
  * and return their number.  The attributes are offset by FirstLowInvalidHeapAttributeNumber.

@@ -207,6 +207,7 @@ static bool
 capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	cvg_bury_truncated(arg, slot);
+	cvg_delete_duplicates(arg, slot);
 	return true;
 }
 

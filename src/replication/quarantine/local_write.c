@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * local_write.c
- *	  Letting a local write keep a unique value that quarantined rows want.
+ *	  What a local write means for the quarantined rows that want its unique values.
  *
  * Of rows from different nodes that have the same unique value, the one with the earliest rank is
  * visible.  The others are quarantined, and become visible when the value is free.  A local write
@@ -14,6 +14,11 @@
  * number is recorded in the row's state, and replicated as an update that writes no column.
  * Nothing is written to the rows that wait, since other nodes may be deleting them.
  *
+ * A DELETE means the thing that a unique value stands for, such as a membership, and not one of its
+ * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with ordinary
+ * deletes, and records them as losses.  Rows that only overlap in an exclusion constraint are other
+ * things, and return.
+ *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
  *
@@ -22,12 +27,19 @@
 #include "node/compat.h"
 
 #include "access/genam.h"
+#include "access/table.h"
 #include "catalog/index.h"
 #include "executor/executor.h"
+#include "executor/nodeModifyTable.h"
+#include "node/backend/scope.h"
 #include "node/catalog/versions.h"
 #include "replication/capture/capture_int.h"
 #include "storage/log/xactlog.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/lost_row.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
@@ -35,6 +47,7 @@
 typedef struct TakenValue
 {
 	CvgRel	   *rel;
+	Relation	relation;
 	Relation	index;
 	IndexInfo  *info;
 	EState	   *estate;
@@ -46,6 +59,7 @@ typedef struct TakenValue
 	int			nunits;
 	CvgRank		rank;			/* of the written row */
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
+	List	   *duplicates;		/* the CvgShelved that want the value of a deleted row */
 } TakenValue;
 
 /*
@@ -74,33 +88,77 @@ cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 	return n;
 }
 
+/* Compute the stored generated columns of taken->other, which an image lacks. */
+static void
+generate_columns(TakenValue *taken)
+{
+	TupleConstr *constr = RelationGetDescr(taken->relation)->constr;
+	ResultRelInfo *rri = makeNode(ResultRelInfo);
+
+	if (constr == NULL || !constr->has_generated_stored)
+		return;
+	InitResultRelInfo(rri, taken->relation, 0, NULL, 0);
+	ExecComputeStoredGenerated(rri, taken->estate, taken->other, CMD_INSERT);
+}
+
 /*
- * Does a quarantined row conflict with the written row in this index?  If the row was stored under
- * another definition of the table, we go by the matching hash and assume so.
+ * Load a quarantined row into taken->other, and return whether it conflicts with the written row in
+ * this index.  If it was stored without a column of the index, return "if_unknown".
  */
 static bool
-wants_same_value(TakenValue *taken, const CvgShelved *row)
+wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
 {
-	CvgImage   *image = taken->image;
-	TupleTableSlot *slot = taken->other;
+	TupleTableSlot *slot = ExecStoreAllNullTuple(taken->other);
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (cvg_image_decode(row->image, image, NULL) != CVG_OK ||
-		image->hash != taken->rel->desc->hash)
-		return true;
-	ExecClearTuple(slot);
-	memset(slot->tts_isnull, true, slot->tts_tupleDescriptor->natts * sizeof(bool));
-	for (int i = 0; i < image->ncolumns; i++)
+	if (cvg_image_decode(row->image, taken->image, NULL) != CVG_OK)
+		return if_unknown;
+	for (int i = 0; i < taken->rel->desc->ncolumns; i++)
 	{
-		CvgRelColumn *col = &taken->rel->columns[image->cols[i]];
+		CvgRelColumn *col = &taken->rel->columns[i];
+		const CvgValue *value = cvg_earlier_value(taken->rel, i, taken->image);
 
-		slot->tts_values[col->attnum - 1] = cvg_codec_get_base(&col->codec, image->values[i],
-															   &slot->tts_isnull[col->attnum - 1]);
+		if (value != NULL)
+			slot->tts_values[col->attnum - 1] =
+				cvg_codec_get_base(&col->codec, *value, &slot->tts_isnull[col->attnum - 1]);
+		else if ((taken->rel->desc->columns[i].flags & CVG_COL_GENERATED) == 0 &&
+				 bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber,
+							   cvg_index_attrs(taken->info)))
+			return if_unknown;
 	}
-	ExecStoreVirtualTuple(slot);
+	generate_columns(taken);
 	return cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
 		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values, nulls);
+}
+
+/* Return the quarantined rows (CvgShelved) of the table whose keys have this hash. */
+static List *
+rows_with_hash(const TakenValue *taken, int64 keyhash)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	List	   *rows = NIL;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, taken->rel->rootid, keyhash, keyhash, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		rows = lappend(rows, palloc_object(CvgShelved));
+		cvg_shelf_row(&scan, llast(rows));
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	return rows;
+}
+
+/* Call fn for the quarantined rows that may want the value of the row in "slot". */
+static void
+each_waiting(TakenValue *taken, TupleTableSlot *slot, CvgReasonFn fn)
+{
+	if (cvg_wanted_values(taken->info, slot, taken->estate, taken->values, taken->nulls))
+		cvg_reason_each(taken->rel->rootid,
+						cvg_wanted_hash(taken->index, taken->info, taken->values, taken->nulls), fn,
+						taken);
 }
 
 /*
@@ -111,23 +169,15 @@ static void
 look_at_waiting(int64 keyhash, void *arg)
 {
 	TakenValue	   *taken = arg;
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgShelfScan scan;
 
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, taken->rel->rootid, keyhash, keyhash, snapshot);
-	while (cvg_shelf_next(&scan))
+	foreach_ptr(CvgShelved, row, rows_with_hash(taken, keyhash))
 	{
-		CvgShelved	row;
-		CvgRank		rank;
+		CvgRank		rank = cvg_claim_rank(row->state, taken->units, taken->nunits);
 
-		cvg_shelf_row(&scan, &row);
-		rank = cvg_claim_rank(row.state, taken->units, taken->nunits);
 		if (cvg_claim_overtakes(&rank, &taken->rank, taken->ahead) > taken->ahead &&
-			wants_same_value(taken, &row))
+			wants_same_value(taken, row, true))
 			taken->ahead = rank.ahead + 1;
 	}
-	cvg_shelf_end(&scan);
-	UnregisterSnapshot(snapshot);
 }
 
 /*
@@ -142,12 +192,8 @@ has_to_overtake(TakenValue *taken, CvgSlice state, TupleTableSlot *slot)
 	taken->ahead = 0;
 
 	/* a value that the row had before this transaction keeps its rank */
-	if (!cvg_xactlog_is_own(taken->rank.dot.stamp) ||
-		!cvg_wanted_values(taken->info, slot, taken->estate, taken->values, taken->nulls))
-		return false;
-	cvg_reason_each(taken->rel->rootid,
-					cvg_wanted_hash(taken->index, taken->info, taken->values, taken->nulls),
-					look_at_waiting, taken);
+	if (cvg_xactlog_is_own(taken->rank.dot.stamp))
+		each_waiting(taken, slot, look_at_waiting);
 	return taken->ahead > 0;
 }
 
@@ -181,21 +227,78 @@ go_ahead(const CvgWriter *w, const TakenValue *taken, TupleTableSlot **slot, Cvg
 	cvg_log_updated(w, old, *slot, *slot, *state, *state);
 }
 
-/*
- * Put a row that was just written, and has this state, ahead of the quarantined rows that want its
- * unique values.  May update the row, and log that.
- */
-void
-cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+/* Add the quarantined rows with this key hash that want the value to taken->duplicates. */
+static void
+note_duplicates(int64 keyhash, void *arg)
+{
+	TakenValue *taken = arg;
+
+	foreach_ptr(CvgShelved, row, rows_with_hash(taken, keyhash))
+	{
+		if (wants_same_value(taken, row, false))
+			taken->duplicates = lappend(taken->duplicates, row);
+	}
+}
+
+/* Delete the quarantined rows that want the value of the deleted row in "slot". */
+static void
+delete_duplicates(const CvgWriter *w, TakenValue *taken, TupleTableSlot *slot)
 {
 	CvgRel	   *rel = w->rel;
-	TakenValue		taken;			/* large: not cleared for each row */
+
+	taken->duplicates = NIL;
+	each_waiting(taken, slot, note_duplicates);
+	foreach_ptr(CvgShelved, seen, taken->duplicates)
+	{
+		Relation	root = table_open(rel->rootid, AccessShareLock);
+		CvgShelved	row;
+		CvgKey		key;
+
+		/* look again with the lock, and leave a row whose key is in use to be merged */
+		cvg_shelf_lock_quarantined(rel->rootid);
+		cvg_key_of_bytes(rel, seen->key, &key);
+		if (cvg_shelf_find(CVG_QUARANTINE, rel, &key, NULL, &row) &&
+			wants_same_value(taken, &row, false) &&
+			!cvg_row_is_there(w->relation, rel, &key, SnapshotSelf))
+		{
+			CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_DUPLICATE, row.key, row.state, row.image,
+											cvg_slice(NULL, 0));
+
+			(void) cvg_loss_record(&loss);
+			cvg_delete_quarantined(w, &row, taken->other);
+		}
+		table_close(root, NoLock);
+	}
+}
+
+void
+cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
+{
+	ItemPointerData tid = row->tid;
+	CvgKey		key;
+
+	cvg_key_of_bytes(w->rel, row->key, &key);
+	(void) cvg_shelf_delete(CVG_QUARANTINE, &tid);
+	(void) cvg_bury(w, slot, cvg_join_states(w->rel, cvg_rel_present_state(w->rel, row->state),
+											 cvg_take_tombstones(w, &key).state));
+}
+
+/*
+ * Go through the unique indexes and exclusion constraints of a row that was just written, and has
+ * this state; or that was deleted, if the state is empty.
+ */
+static void
+visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgRel	   *rel = w->rel;
+	TakenValue	taken;			/* large: not cleared for each row */
 
 	/* this needs converge.reasons, and a release on all nodes that knows about going ahead */
 	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) ||
 		!cvg_installed(CVG_CAP_REASONS) || !cvg_all_have(w->db, CVG_CAP_UNIQUE_AGES, NULL))
 		return;
 	taken.rel = rel;
+	taken.relation = w->relation;
 	taken.image = palloc(sizeof(CvgImage));
 	taken.estate = CreateExecutorState();
 	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
@@ -207,7 +310,9 @@ cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 		{
 			if (taken.info->ii_ExclusionOps == NULL)
 				BuildSpeculativeIndexInfo(taken.index, taken.info);
-			if (has_to_overtake(&taken, state, slot))
+			if (state.len == 0 && taken.info->ii_ExclusionOps == NULL)
+				delete_duplicates(w, &taken, slot);
+			else if (state.len > 0 && has_to_overtake(&taken, state, slot))
 				go_ahead(w, &taken, &slot, &state);
 		}
 		index_close(taken.index, NoLock);
@@ -215,4 +320,18 @@ cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 	ExecDropSingleTupleTableSlot(taken.other);
 	FreeExecutorState(taken.estate);
 	pfree(taken.image);
+}
+
+void
+cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	if (state.len > 0)
+		visit_indexes(w, slot, state);
+}
+
+void
+cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot)
+{
+	if (!cvg_is_suspended(CVG_DUPLICATE_DELETES))
+		visit_indexes(w, slot, cvg_slice(NULL, 0));
 }

@@ -12,6 +12,7 @@
 
 #include "init.h"
 #include "schema/history/history.h"
+#include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
 #include "schema/notes/removed_partitions.h"
@@ -35,6 +36,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_MADE_LOCAL] = cvg_made_local_arrived,
 	[CVG_NOTE_READDED] = cvg_readded_arrived,
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
+	[CVG_NOTE_ERASURE] = cvg_erasure_arrived,
 };
 
 /* Publish the table of handlers.  Called once, when the library is loaded. */

@@ -32,6 +32,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_READDED,			/* upgrade/legacy/readded_columns.c */
 	CVG_NOTE_MIGRATION,			/* record.c */
 	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
+	CVG_NOTE_ERASURE,			/* erasures.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -140,6 +141,15 @@ typedef struct CvgNote
 			CvgStamp	until;	/* the note's node needs no void step up to this */
 			CvgStamp	done;	/* it has deleted the void steps up to this */
 		}			forgetting;
+
+		/* remove the copies of a row's old values */
+		struct
+		{
+			const char *columns;	/* that identify it, as the literal of a text[] */
+			const char *digest; /* of its values in them */
+			int64		keyhash;	/* of its key; 0 if that is not the same on all nodes */
+			bool		repeated;	/* sent again, after the last write of the note's node */
+		}			erasure;
 	};
 } CvgNote;
 

@@ -90,6 +90,9 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_MIGRATION] = {CVG_MIGRATION_NOTE},
 	[CVG_NOTE_FORGETTING] = {"forgetting", {
 		FIELD(forgetting, until, INTEGER), FIELD(forgetting, done, INTEGER)}},
+	[CVG_NOTE_ERASURE] = {"erasure", {
+		FIELD(erasure, columns, STRING), FIELD(erasure, digest, STRING),
+		FIELD(erasure, keyhash, INTEGER), FIELD(erasure, repeated, BOOLEAN)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -22,4 +22,11 @@ extern void cvg_check_column_names(Relation relation, Jsonb *key);
  */
 extern void cvg_check_key_names(Relation relation, Jsonb *key);
 
+/*
+ * Convert a key given as jsonb to the bytes by which the change log identifies the row.  ERROR if
+ * the table has no key, or a key column is missing.
+ */
+struct CvgRel;
+extern CvgSlice cvg_key_from_json(Relation rel, struct CvgRel *info, Datum json);
+
 #endif							/* CVG_TABLE_KEY_NAMES_H */

@@ -514,6 +514,22 @@ get_relid_and_hash(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
 	return DatumGetObjectId(heap_getattr(tuple, SHELF_RELID, desc, &isnull));
 }
 
+bool
+cvg_quarantined_by_this_transaction(const ItemPointerData *tid)
+{
+	Relation	rel = table_open(cvg_table_oid(CVG_T_QUARANTINE), AccessShareLock);
+	TupleTableSlot *slot = table_slot_create(rel, NULL);
+	ItemPointerData at = *tid;
+	bool		isnull;
+	bool		ours = table_tuple_fetch_row_version(rel, &at, SnapshotAny, slot) &&
+		TransactionIdIsCurrentTransactionId(
+			DatumGetTransactionId(slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull)));
+
+	ExecDropSingleTupleTableSlot(slot);
+	table_close(rel, AccessShareLock);
+	return ours;
+}
+
 /* Copy a shelf's tuple to *out. */
 static void
 get_row(HeapTuple tuple, TupleDesc desc, CvgShelved *out)

@@ -101,6 +101,9 @@ extern void cvg_shelves_init(CvgKeyedRowFn written);
  */
 extern bool cvg_shelf_delete(CvgShelf shelf, ItemPointer tid);
 
+/* Has this transaction inserted the row of converge.quarantine that was found at this tid? */
+extern bool cvg_quarantined_by_this_transaction(const ItemPointerData *tid);
+
 /* ---- many ---- */
 
 /* A scan of a shelf.  It returns the single rows and then the packed ones, but none that wait. */
