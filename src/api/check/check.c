@@ -186,6 +186,65 @@ CVG_FUNCTION(diagnose)
 	return (Datum) 0;
 }
 
+/* Run a query with the statement's snapshot, and free its plan.  Returns the number of rows. */
+static uint64
+run_query(const char *query)
+{
+	if (SPI_execute(query, true, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not run query: %s", query);
+	return SPI_processed;
+}
+
+/* Return the names of the views of those findings that have what they need. */
+static List *
+views_to_read(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = run_query("SELECT needs, string_agg(name, ' ') FROM converge_internal.finding"
+							  " GROUP BY needs");
+	SPITupleTable *groups = SPI_tuptable;
+	List	   *views = NIL;
+
+	for (uint64 i = 0; i < n; i++)
+	{
+		char	   *needs = SPI_getvalue(groups->vals[i], groups->tupdesc, 1);
+		char	   *names = SPI_getvalue(groups->vals[i], groups->tupdesc, 2);
+		MemoryContext old;
+
+		if (needs != NULL && run_query(psprintf("SELECT FROM %s LIMIT 1", needs)) == 0)
+			continue;
+		old = MemoryContextSwitchTo(caller.mcxt);
+		for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " "))
+			views = lappend(views, pstrdup(name));
+		MemoryContextSwitchTo(old);
+	}
+	cvg_trusted_end(&caller);
+	return views;
+}
+
+/*
+ * converge_internal.run_findings(): list the rows of each finding's view, as the calling user.  One
+ * plan for all of them would take hundreds of megabytes.
+ */
+CVG_FUNCTION(run_findings)
+{
+	List	   *views = views_to_read();
+
+	InitMaterializedSRF(fcinfo, 0);
+	SPI_connect();
+	foreach_ptr(char, view, views)
+	{
+		uint64		n = run_query(psprintf("SELECT * FROM %s", view));
+
+		for (uint64 row = 0; row < n; row++)
+			tuplestore_puttuple(((ReturnSetInfo *) fcinfo->resultinfo)->setResult,
+								SPI_tuptable->vals[row]);
+		SPI_freetuptable(SPI_tuptable);
+	}
+	SPI_finish();
+	return (Datum) 0;
+}
+
 /*
  * converge_internal.facts_valid_since(): return the time since which a peer must have reported its
  * facts for findings to use them.

@@ -9,6 +9,9 @@
 --   hint      like the hint of an error, or NULL; a command in it must end its line
 --   command   SQL that runs on this node as printed, or NULL
 --
+-- Planning costs more than running most of them.  So a line "-- needs: TABLE [WHERE ...]" after the
+-- code has the query skipped unless the superuser finds such a row.
+--
 -- Anybody may read findings, so they must not show the contents of rows to everybody.  Codes are
 -- stable, and are explained in docs/reference/findings.md.
 
@@ -80,24 +83,31 @@ CREATE VIEW converge_internal.quotable_commands AS
 COMMENT ON VIEW converge_internal.quotable_commands IS
     'internal: the replicated commands whose text the current user may be shown';
 
--- The union of all queries in findings/.  It is a view, so that users who may not read our tables
--- can see the findings.  In what_to_do the hint follows the command as a comment, and so does each
--- further line of it.  So pasting all of what_to_do into psql runs the command and nothing else.
+-- Each query in findings/ is a view, so that users who may not read our tables can see its rows.
+@views converge_internal.finding src/api/check/findings/*.sql level subject finding hint command
+COMMENT ON VIEW converge_internal.finding IS 'internal: the view of each kind of finding';
+
+-- By its cost estimates the server would compile them, which takes seconds.
+CREATE FUNCTION converge_internal.run_findings(OUT code text, OUT level text, OUT subject text,
+    OUT finding text, OUT hint text, OUT command text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off
+    AS 'MODULE_PATHNAME', 'run_findings';
+COMMENT ON FUNCTION converge_internal.run_findings() IS 'internal: the rows of all those views';
+
+-- In what_to_do the hint follows the command as a comment, and so does each further line of it.  So
+-- pasting all of what_to_do into psql runs the command and nothing else.
 CREATE VIEW converge_internal.current_findings AS
     SELECT f.code, f.level, f.subject, f.finding,
         concat_ws(' -- ', f.command, regexp_replace(f.hint, '[\r\n]', E'\\&-- ', 'g'))
             AS what_to_do, f.command
-    FROM (
-@union src/api/check/findings/*.sql level subject finding hint command
-    ) f;
+    FROM converge_internal.run_findings() f;
 COMMENT ON VIEW converge_internal.current_findings IS
     'internal: all findings, without asking the peers';
 GRANT SELECT ON converge_internal.current_findings TO PUBLIC;
 
--- Returns the findings with JIT off.  By its cost estimates the server would compile them, which
--- takes seconds.
 CREATE FUNCTION converge_internal.list_findings() RETURNS SETOF converge_internal.current_findings
-    LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
     AS $$ SELECT * FROM converge_internal.current_findings $$;
 COMMENT ON FUNCTION converge_internal.list_findings() IS 'internal: see the view converge.findings';
 

@@ -30,19 +30,20 @@
 typedef char *(*CanonicalizeFn) (const char *name, char *value);
 
 /*
- * Selects the value of setting $1 for a new session in database $2 whose role has no value of its
- * own, and the built-in default.
+ * Selects, for each setting in the list $1, its value for a new session in database $2 whose role
+ * has no value of its own, its built-in default, and its place in the list.
  */
 static const char value_query[] =
 "SELECT COALESCE("
-"    (SELECT substr(c, length($1) + 2) FROM pg_db_role_setting d, unnest(d.setconfig) c"
-"      WHERE d.setrole = 0 AND d.setdatabase IN (0, $2) AND starts_with(lower(c), $1 || '=')"
+"    (SELECT substr(c, length(name) + 2) FROM pg_db_role_setting d, unnest(d.setconfig) c"
+"      WHERE d.setrole = 0 AND d.setdatabase IN (0, $2) AND starts_with(lower(c), name || '=')"
 "      ORDER BY d.setdatabase DESC LIMIT 1),"
 "    CASE WHEN s.source IN ('default', 'configuration file', 'command line') THEN s.setting END,"
-"    (SELECT f.setting FROM pg_file_settings f WHERE lower(f.name) = $1 AND f.error IS NULL"
+"    (SELECT f.setting FROM pg_file_settings f WHERE lower(f.name) = s.name AND f.error IS NULL"
 "      ORDER BY f.seqno DESC LIMIT 1),"
-"    s.boot_val), s.boot_val"
-"  FROM pg_settings s WHERE s.name = $1";
+"    s.boot_val), s.boot_val, n.place - 1"
+"  FROM pg_settings s JOIN string_to_table($1, ' ') WITH ORDINALITY n (name, place) USING (name)"
+"  ORDER BY n.place";
 
 /* Return a value in lower case. */
 static char *
@@ -216,21 +217,24 @@ static const struct
  */
 CVG_FUNCTION(group_settings)
 {
+	const char *names = "";
 	CvgTrusted	caller;
+	uint64		n;
 
 	InitMaterializedSRF(fcinfo, 0);
-	caller = cvg_trusted_begin();
 	for (int i = 0; i < lengthof(settings); i++)
-	{
-		const char *name = settings[i].name;
-		char	   *value;
-		char	   *boot_value;
+		names = psprintf("%s%s ", names, settings[i].name);
+	caller = cvg_trusted_begin();
 
-		/* the settings do not exist unless the library was preloaded */
-		if (cvg_sql(value_query, "so", name, MyDatabaseId) == 0)
-			continue;
-		value = settings[i].canonicalize(name, cvg_sql_text(0, 1));
-		boot_value = settings[i].canonicalize(name, cvg_sql_text(0, 2));
+	/* the settings do not exist unless the library was preloaded */
+	n = cvg_sql(value_query, "so", names, MyDatabaseId);
+	for (uint64 row = 0; row < n; row++)
+	{
+		int			i = (int) cvg_sql_int64(row, 3);
+		const char *name = settings[i].name;
+		char	   *value = settings[i].canonicalize(name, cvg_sql_text(row, 1));
+		char	   *boot_value = settings[i].canonicalize(name, cvg_sql_text(row, 2));
+
 		cvg_put_row(fcinfo, cvg_col_text(name), cvg_col(CStringGetTextDatum(value)),
 					cvg_col_bool(strcmp(value, boot_value) == 0),
 					cvg_col_bool(settings[i].compared), cvg_col_bool(settings[i].copied));

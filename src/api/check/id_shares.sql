@@ -69,3 +69,10 @@ CREATE VIEW converge_internal.sequence_columns AS
     WHERE EXISTS (SELECT FROM converge.members m WHERE NOT m.forgotten);
 COMMENT ON VIEW converge_internal.sequence_columns IS
     'internal: columns of replicated tables that take their values from sequences';
+
+CREATE VIEW converge_internal.suspect_sequences AS
+    SELECT d.relid FROM converge_internal.drawn_sequences d
+    WHERE abs(d.increment) = 1
+        OR NOT EXISTS (SELECT FROM converge.node JOIN converge.own_numbers USING (node_name));
+COMMENT ON VIEW converge_internal.suspect_sequences IS
+    'internal: has a row whenever a column is undivided, and is cheaper to ask';

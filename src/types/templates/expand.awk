@@ -5,6 +5,9 @@
 # A line "@union FILES COLUMN ..." stands for the UNION ALL of the queries in FILES, a glob.  Each follows a line
 # "-- code: NAME", ends with a semicolon, and returns these columns; "code" is put before them.  A column is of
 # type text unless it is given as NAME:TYPE.  A line "@codes FILES" stands for the list of their codes, as literals.
+#
+# A line "@views LIST FILES COLUMN ..." makes a view LIST_NAME of each such query instead, and a view LIST that has
+# their names, and what each needs: the text of a line "-- needs: ..." before the query, or NULL.
 
 function value(key, scope,    at) {
 	at = index(scope, "\n" key "=")
@@ -51,18 +54,28 @@ function use(line, scope,    file, word, found) {
 	close(file)
 }
 
-function union(    list, file, line, i, part, columns, open, n) {
-	for (i = 3; i <= NF; i++) {
+function columns_from(first,    i, part, columns) {
+	for (i = first; i <= NF; i++) {
 		if (split($i, part, ":") == 1)
 			part[2] = "text COLLATE \"default\""
 		columns = columns ", " part[1] "::" part[2] " AS " part[1]
 	}
-	list = "LC_ALL=C ls " $2
+	return columns
+}
+
+# Reads the queries of some files into code[], needs[] and query[], and returns their number.
+function read_queries(files, columns,    list, file, line, open, n) {
+	list = "LC_ALL=C ls " files
 	while ((list | getline file) > 0) {
 		while ((getline line < file) > 0) {
 			if (line ~ /^-- code: [a-z_]+$/ && !open) {
-				print "    " (n++ ? "UNION ALL " : "") "SELECT '" substr(line, 10) "'::text AS code" columns " FROM ("
+				code[++n] = substr(line, 10)
+				needs[n] = "NULL"
+				query[n] = "SELECT '" code[n] "'::text AS code" columns " FROM ("
 				open = 1
+			} else if (open && sub(/^-- needs: /, "", line)) {
+				gsub(/'/, "''", line)
+				needs[n] = "'" line "'"
 			} else if (line !~ /^ *(--|$)/) {
 				if (!open) {
 					print file ": a query has no line \"-- code: NAME\"" > "/dev/stderr"
@@ -70,12 +83,31 @@ function union(    list, file, line, i, part, columns, open, n) {
 				}
 				if (sub(/;$/, ") q", line))
 					open = 0
-				print "        " line
+				query[n] = query[n] "\n        " line
 			}
 		}
 		close(file)
 	}
 	close(list)
+	return n
+}
+
+function union(    i, n) {
+	n = read_queries($2, columns_from(3))
+	for (i = 1; i <= n; i++)
+		print "    " (i > 1 ? "UNION ALL " : "") query[i]
+}
+
+function views(    i, n, name, rows, times) {
+	n = read_queries($3, columns_from(4))
+	for (i = 1; i <= n; i++) {
+		name = $2 "_" code[i] (times[code[i]]++ ? "_" times[code[i]] : "")
+		print "CREATE VIEW " name " AS\n    " query[i] ";"
+		print "COMMENT ON VIEW " name " IS 'internal: see " $2 "';"
+		print "GRANT SELECT ON " name " TO PUBLIC;"
+		rows = rows (i > 1 ? "," : "") "\n    ('" name "', " needs[i] ")"
+	}
+	print "CREATE VIEW " $2 " AS SELECT * FROM (VALUES" rows ") v (name, needs);"
 }
 
 function codes(    list, line, n) {
@@ -87,5 +119,6 @@ function codes(    list, line, n) {
 
 /^@codes / { codes(); next }
 /^@union / { union(); next }
+/^@views / { views(); next }
 /^@/ { use($0, "\n"); next }
 { print }

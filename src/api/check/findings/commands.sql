@@ -2,6 +2,7 @@
 -- columns of these queries.
 
 -- code: ddl_failed
+-- needs: converge.command_results WHERE error IS NOT NULL
 SELECT 'fail' AS level,
     'command' AS subject,
     CASE WHEN q.id IS NULL
@@ -16,6 +17,7 @@ FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
 WHERE r.error NOT LIKE 'migration "%" conflicts with %';
 
 -- code: migration_conflict
+-- needs: converge.command_results WHERE error IS NOT NULL
 SELECT 'fail' AS level,
     'command' AS subject,
     e.error AS finding,
@@ -31,6 +33,7 @@ FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge_internal.quotable_commands q
 WHERE e.error LIKE 'migration "%" conflicts with %';
 
 -- code: ddl_pending
+-- needs: converge.pending_commands
 SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
     'command' AS subject,
     CASE WHEN q.id IS NULL
@@ -44,6 +47,7 @@ FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
     LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id;
 
 -- code: migration_rows_twice
+-- needs: converge.conflict_log
 SELECT 'warn' AS level,
     format('table %s', l.relid::regclass) AS subject,
     format('node "%s" has run the same migration, so the rows that it inserted may exist twice%s',

@@ -3,6 +3,7 @@
 -- queries.
 
 -- code: ids_not_divided
+-- needs: converge_internal.suspect_sequences
 SELECT 'warn' AS level,
     'sequences' AS subject,
     format('other nodes can generate the same ids for %s',
@@ -14,6 +15,7 @@ WHERE c.is_undivided
 HAVING count(*) > 0;
 
 -- code: peer_ids_not_divided
+-- needs: converge.peer_facts WHERE about #>> '{numbers,0}' IS NULL
 SELECT 'warn' AS level,
     format('peer %s', o.node_name) AS subject,
     'peer has no sequence offset, so its sequences can overlap with those of this node' AS finding,
@@ -60,6 +62,7 @@ WHERE s.number NOT BETWEEN m.bounds[1]::int4 AND m.bounds[2]::int4 OR s.total < 
 
 -- Two inserts with the same generated key have become one row, and it can happen again.
 -- code: ids_collided
+-- needs: converge.conflict_log
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
     format('%s because sequences of two nodes generated the same id',
@@ -80,6 +83,7 @@ GROUP BY l.relid;
 -- node that was restored or promoted has generated a key from an import that it had missed.  The
 -- keys are shown only to a role that may read the table.
 -- code: ids_reused
+-- needs: converge.conflict_log
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
     format('%s because a restored, promoted or replaced node generated the same id again%s',

@@ -13,6 +13,7 @@ WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
         AND NOT i.indisexclusion);
 
 -- code: key_changing
+-- needs: converge.key_holds
 SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
     format('table %s', h.relid::regclass) AS subject,
     format('writers wait while node "%s" is changing the table''s key', n.node_name) AS finding,
@@ -24,6 +25,7 @@ FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
     JOIN converge.nodes n ON n.node_name = converge_internal.key_holder(h.relid);
 
 -- code: key_change_missed
+-- needs: converge.command_results WHERE error IS NOT NULL
 SELECT 'fail' AS level,
     format('table %I.%I', n.facts ->> 'schema', n.facts ->> 'table') AS subject,
     'the other nodes changed the key before the table was replicated on this node' AS finding,

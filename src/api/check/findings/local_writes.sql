@@ -2,6 +2,7 @@
 -- these queries.
 
 -- code: writes_stayed_local
+-- needs: converge.local_writes
 SELECT 'warn' AS level,
     format('table %s', w.relid::regclass) AS subject,
     format('writes since %s were not replicated, because of %s',

@@ -7,6 +7,7 @@
 -- has p computed once for each table.  A column is left out while the next finding is about it, and
 -- for good once its strategy is "lww".
 -- code: data_lost
+-- needs: converge.loss_log WHERE NOT acknowledged
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
     format('conflicts have probably lost data: %s', string_agg(concat(
@@ -82,6 +83,7 @@ WHERE l.dropped IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c)
 GROUP BY l.relid, p.proven, p.lines;
 
 -- code: number_lost
+-- needs: converge.loss_log WHERE NOT acknowledged
 SELECT 'warn' AS level,
     format('table %s', n.relid::regclass) AS subject,
     format('column %I was changed on two nodes, and may now be wrong', n.column_name) AS finding,

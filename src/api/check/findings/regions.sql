@@ -2,6 +2,7 @@
 -- (src/shards/regions.sql).  ../check.sql lists the columns of these queries.
 
 -- code: subscription_missing
+-- needs: converge.subscribed_copies
 SELECT 'fail' AS level,
     'subscribed copies' AS subject,
     format('no subscription on this node writes to %s',
@@ -14,6 +15,7 @@ WHERE c.state = 'missing'
 HAVING count(*) > 0;
 
 -- code: subscription_disabled
+-- needs: converge.subscribed_copies
 SELECT 'fail' AS level,
     format('subscription %s', c.subscription) AS subject,
     'subscription is disabled, so the copies of shared tables fall behind' AS finding,
@@ -24,6 +26,7 @@ WHERE c.state = 'disabled'
 GROUP BY c.subscription;
 
 -- code: subscription_stuck
+-- needs: converge.subscribed_copies
 SELECT 'fail' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription does not apply the changes of %s',
@@ -37,6 +40,7 @@ WHERE c.state = 'stuck'
 GROUP BY c.subscription;
 
 -- code: subscription_loading
+-- needs: converge.subscribed_copies
 SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription has not yet copied the rows of %s',
@@ -59,6 +63,7 @@ WHERE f.about ->> 'subscription' IN ('missing', 'disabled', 'stuck');
 
 -- A publisher does not send again what it has sent to the server that this node has replaced.
 -- code: copy_may_be_stale
+-- needs: converge.subscribed_copies
 SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     'this node was restored or promoted, so its copies of shared tables may lack changes'
@@ -71,6 +76,7 @@ WHERE c.may_be_stale
 GROUP BY c.subscription;
 
 -- code: copy_writable
+-- needs: converge.subscribed_copies
 SELECT DISTINCT 'warn' AS level,
     format('table %s', r.root) AS subject,
     'subscribed copy does not refuse all writes' AS finding,

@@ -73,6 +73,7 @@ SELECT 'fail', format('shard %s', p.shard),
 FROM converge_internal.shard_survey('ranges') p;
 
 -- code: shard_unguarded
+-- needs: (SELECT FROM converge.shards UNION ALL SELECT FROM pg_foreign_server) s
 SELECT 'fail' AS level,
     format('table %s', s."table") AS subject,
     'triggers of a sharded table are disabled, so rows can be written to the wrong shard'
@@ -100,6 +101,7 @@ WHERE s.is_local
         < (SELECT count(*) FROM converge.nodes n WHERE n.state <> 'left' AND NOT n.witness);
 
 -- code: router_missing
+-- needs: (SELECT FROM converge.shards UNION ALL SELECT FROM pg_foreign_server) s
 SELECT 'warn' AS level,
     'router' AS subject,
     format('this node has no router for %s', converge_internal.some_of(
@@ -111,6 +113,7 @@ WHERE r.router IS NULL
 HAVING count(*) > 0;
 
 -- code: router_outdated
+-- needs: (SELECT FROM converge.shards UNION ALL SELECT FROM pg_foreign_server) s
 SELECT CASE WHEN bool_or(r.is_urgent) THEN 'fail' ELSE 'warn' END AS level,
     'router' AS subject,
     format('tables, shards, or hosts have changed since %s was updated', converge_internal.some_of(
@@ -125,6 +128,7 @@ FROM (SELECT * FROM converge_internal.outdated_routers()
 HAVING count(*) > 0;
 
 -- code: router_password_missing
+-- needs: (SELECT FROM converge.shards UNION ALL SELECT FROM pg_foreign_server) s
 SELECT 'warn' AS level,
     'router' AS subject,
     format('router has no login for role "%s" on shard "%s"', m.role, m.shard) AS finding,
