@@ -109,7 +109,7 @@ my @mutants = (
 
 	# --- keys and values
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/replication/apply/rowstore.c',
-		'has_key(target))', '(has_key(target) || true))', 'replication/cached_row_locations SETUP=hand' ],
+		"\t\t\thas_key(target))", '(has_key(target) || true))', 'replication/cached_row_locations SETUP=hand' ],
 	[ 'update-as-scanned', 'a plain UPDATE is captured with the values that it found', 'src/replication/capture/execwritten.c',
 		'watched->updated->ri_newTupleSlot', 'watched->updated->ri_oldTupleSlot', 'replication/plain_updates SETUP=hand' ],
 	[ 'get-without-answers', 'a get takes what this node has, whatever its level', 'src/api/replicate/store.c',
@@ -385,7 +385,11 @@ my @mutants = (
 	[ 'put-back-by-clock', 'a row that somebody has put back counts as what its tombstone says', 'src/core/copy/difference.c',
 		'if (here->by_hand)', 'if (here->by_hand && !here->deleted)', 'test_difference' ],
 	[ 'forgotten-delete-undone', 'a row past the extension of which nobody knows is spread unasked', 'src/core/copy/difference.c',
-		'keep == CVG_KEEP_PROVEN || there->deleted ? 0', 'there->deleted ? 0', 'test_difference' ],
+		'(here->by_hand || there->by_hand) && keep == CVG_KEEP_PROVEN', 'false', 'test_difference' ],
+	[ 'one-vote-decides', 'one other version is a majority', 'src/core/copy/difference.h',
+		'return votes * 2 > nodes;', 'return votes > 0;', 'test_difference' ],
+	[ 'vote-over-person', 'a vote undoes what somebody has written on one node', 'src/core/copy/difference.c',
+		'!here->vouches || !there->vouches || there->by_hand', 'there->by_hand', 'sim -s 8 -j 1' ],
 	[ 'gone-row-returns', 'a row that all others have deleted and forgotten is said again', 'src/core/copy/difference.c',
 		"default:\n\t\t\treturn 0;", "default:\n\t\t\treturn CVG_REPAIR_RELOG_HERE;", 'test_difference' ],
 	[ 'commit-not-awaited', 'COMMIT returns at once, whatever the level', 'src/storage/log/commit_wait.c',

@@ -124,6 +124,8 @@ typedef enum Damage
 	BARE_FORGOTTEN,
 	ROW_LOST,
 	UPDATE_LOST,
+	OLD_ROW_LOST,				/* so old that it could have been deleted and forgotten */
+	VALUE_FLIPPED,
 	NDAMAGES
 } Damage;
 
@@ -134,6 +136,7 @@ typedef struct Scene
 	CvgSlice	horizon;		/* all have everything */
 	CvgSlice	stable;
 	Copy		copies[NCOPIES];
+	bool		by_hand;		/* a person has caused the damage, and that is on record */
 } Scene;
 
 static CvgSlice
@@ -198,9 +201,11 @@ damage(Scene *s, Damage what, Copy *it)
 		usual = (Copy) {.grave = write_to(s, 'D', updated, (int) (dice() % 2))};
 	for (int i = 0; i < NCOPIES; i++)
 		s->copies[i] = usual;
-	set_horizons(s, what == DELETE_FORGOTTEN || what == BARE_FORGOTTEN);
-	if (what == ROW_LOST)
+	set_horizons(s, what == DELETE_FORGOTTEN || what == BARE_FORGOTTEN || what == OLD_ROW_LOST);
+	if (what == ROW_LOST || what == OLD_ROW_LOST)
 		*it = (Copy) {0};
+	else if (what == VALUE_FLIPPED)
+		it->value = 1;
 	else
 	{
 		it->value = 1;
@@ -218,6 +223,7 @@ sight_of_copy(const Scene *s, const Copy *copy, bool here)
 	CvgRowView	sight = {.horizon = s->horizon,.stable = s->stable};
 	bool		buried = copy->grave.len > 0 && !cvg_rowstate_covered(copy->grave, s->stable);
 
+	sight.vouches = !s->by_hand;
 	sight.by_hand = copy->value != 0 && (copy->state.len == 0 || buried);
 	sight.deleted = buried && (copy->value == 0 || here);
 	if (sight.deleted)
@@ -247,17 +253,31 @@ tell_all(Scene *s, const Copy *from)
 	}
 }
 
-/* As replication/capture/rewrite_row.c. */
+/* As api/compare/votes.c. */
 static void
-write_copy(Scene *s, Copy *copy, CvgSlice over)
+vote(Scene *s, Copy *here)
 {
-	CvgSlice	old = join_states(join_states(copy->state, copy->grave), over);
-	bool		update = old.len > 0 && copy->grave.len == 0 && cvg_rowstate_alive(old, s->policy);
+	CvgRowView	ours = sight_of_copy(s, here, true);
+	const Copy *first = NULL;
+	int			votes = 0;
 
-	copy->state = write_to(s, update ? 'U' : 'I', old, 2 % w.nids);
-	copy->grave.len = 0;
-	set_horizons(s, s->stable.len > s->horizon.len);
-	tell_all(s, copy);
+	for (const Copy *there = s->copies; there < s->copies + NCOPIES; there++)
+	{
+		CvgRowView	theirs = sight_of_copy(s, there, false);
+		CvgDifference difference = cvg_row_difference(&ours, &theirs);
+
+		/* with the row read last, as the second pass of a comparison does */
+		if (difference == CVG_ROWS_IN_FLIGHT && cvg_row_difference(&theirs, &ours) == CVG_GONE)
+			difference = CVG_GONE;
+		if (difference == CVG_ROWS_EQUAL && here->value != 0 && there->value != here->value)
+			difference = CVG_DIFFERS_CONTENT;
+		if (there == here || !cvg_row_is_vote(difference, &ours, &theirs))
+			continue;
+		first = first != NULL ? first : there;
+		votes += there->value == first->value;
+	}
+	if (first != NULL && cvg_votes_decide(votes, NCOPIES))
+		*here = (Copy) {first->value, first->state, here->grave};
 }
 
 static void
@@ -272,38 +292,39 @@ mend(Scene *s, Copy *here, Copy *there)
 		tell_all(s, here);
 	if (what & CVG_REPAIR_RELOG_THERE)
 		tell_all(s, there);
-	if (what & CVG_REPAIR_WRITE)
-		write_copy(s, here, b.state);
-	if (what & CVG_REPAIR_DELETE)
-		fail(-1, "a row is deleted without being asked");
+	if (what & ~(CVG_REPAIR_RELOG_HERE | CVG_REPAIR_RELOG_THERE))
+		fail(-1, "a row is written or deleted without being asked");
+	if (what == 0)
+		vote(s, here);
 }
 
-/* A living row is somebody's write, and no repair undoes a delete. */
+/* No healthy node changes.  The damaged one ends like them, unless a person has made it differ. */
 static void
 check_mended(const Scene *s, Damage what, int it)
 {
-	static const int expected[NDAMAGES][2] =
-		{	/* there, and elsewhere */
-		 [PUT_BACK] = {1, 1},[PUT_BACK_BARE] = {1, 1},[DELETE_LOST] = {0, 0},
-		 [DELETE_FORGOTTEN] = {1, 0}, [BARE_FORGOTTEN] = {1, 0},[ROW_LOST] = {2, 2},
-		 [UPDATE_LOST] = {2, 2}};
+	bool		clocks_decide = what == DELETE_LOST || what == ROW_LOST || what == UPDATE_LOST;
 
 	for (int i = 0; i < NCOPIES; i++)
 	{
-		if (s->copies[i].value != expected[what][i != it])
+		int			expected = what < ROW_LOST ? 0 : 2;
+
+		if (i == it && s->by_hand && !clocks_decide)
+			expected = what == OLD_ROW_LOST ? 0 : 1;
+		if (s->copies[i].value != expected)
 			fail(-1,
 				 "damage %d at node %d, on_delete %d: node %d has %d when all have compared the "
 				 "row, and should have %d",
-				 (int) what, it, (int) s->policy, i, s->copies[i].value, expected[what][i != it]);
+				 (int) what, it, (int) s->policy, i, s->copies[i].value, expected);
 	}
 }
 
 static void
 check_mending(void)
 {
-	for (int i = 0; i < NDAMAGES * 3; i++)
+	for (int i = 0; i < NDAMAGES * 6; i++)
 	{
-		Scene		s = {.policy = (CvgOnDelete) (i / NDAMAGES),.latest = 1000};
+		Scene		s = {.policy = (CvgOnDelete) (i / NDAMAGES % 3),.latest = 1000,
+						 .by_hand = i >= NDAMAGES * 3};
 		Damage		what = (Damage) (i % NDAMAGES);
 		int			it = (int) (dice() % NCOPIES);
 		int			first = (int) (dice() % NCOPIES);

@@ -140,8 +140,8 @@ test_mend(void)
 		  "a delete was lost");
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0,
 		  "or the row was put back: an older release does not say");
-	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) ==
-		  CVG_REPAIR_WRITE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) == 0,
+		  "nothing automatic undoes a delete");
 	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_PROVEN) == 0);
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_PROVEN) == 0,
 		  "nobody knows");
@@ -159,10 +159,10 @@ test_mend(void)
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_HERE) ==
 		  CVG_REPAIR_RELOG_HERE);
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_THERE) ==
-			  CVG_REPAIR_ON_PEER,
+			  (CVG_REPAIR_TAKE | CVG_REPAIR_WRITE),
 		  "the row comes back");
 	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_HERE) ==
-			  CVG_REPAIR_ON_PEER,
+			  CVG_REPAIR_BURY,
 		  "the row goes");
 	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_THERE) ==
 		  CVG_REPAIR_RELOG_THERE);
@@ -173,7 +173,25 @@ test_mend(void)
 		  "over what was lost here");
 	CHECK(cvg_row_repair_actions(CVG_GONE, &live, &absent, CVG_KEEP_THERE) == CVG_REPAIR_DELETE);
 	CHECK(cvg_row_repair_actions(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_THERE) ==
-		  CVG_REPAIR_ON_PEER);
+		  (CVG_REPAIR_TAKE | CVG_REPAIR_WRITE));
+
+	/* a row beside its tombstone was put back by somebody, or else by damage */
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_KNOWN) ==
+		  CVG_REPAIR_WRITE);
+	CHECK(!cvg_row_is_vote(CVG_DIFFERS_CONTENT, &live, &live), "nobody vouches for the table");
+	back.vouches = dead.vouches = bare.vouches = live.vouches = absent.vouches = true;
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_KNOWN) == CVG_REPAIR_TAKE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_KNOWN) == CVG_REPAIR_BURY);
+
+	/* votes */
+	CHECK(cvg_row_is_vote(CVG_DIFFERS_CONTENT, &live, &live) &&
+		  cvg_row_is_vote(CVG_GONE, &absent, &live) &&
+		  cvg_row_is_vote(CVG_LOST_SECOND, &back, &dead));
+	CHECK(!cvg_row_is_vote(CVG_GONE, &dead, &live), "no vote undoes a delete");
+	CHECK(!cvg_row_is_vote(CVG_DIFFERS_CONTENT, &live, &bare), "a row without a state has none");
+	CHECK(!cvg_votes_decide(1, 2) && cvg_votes_decide(2, 3) && !cvg_votes_decide(2, 4));
+	CHECK(cvg_may_be_accident(100, 100) && !cvg_may_be_accident(101, 400) &&
+		  !cvg_may_be_accident(1001, 1000000));
 }
 
 static void

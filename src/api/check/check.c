@@ -31,6 +31,7 @@
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/internal_schema.h"
+#include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
@@ -190,7 +191,7 @@ CVG_FUNCTION(diagnose)
 static uint64
 run_query(const char *query)
 {
-	if (SPI_execute(query, true, 0) != SPI_OK_SELECT)
+	if (cvg_spi_execute(query, 0, NULL, NULL, NULL, true, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not run query: %s", query);
 	return SPI_processed;
 }

@@ -66,6 +66,15 @@ CREATE VIEW converge_internal.raised_numbers AS
 COMMENT ON VIEW converge_internal.raised_numbers IS
     'internal: columns that may need "max" or "counter"';
 
+CREATE FUNCTION converge_internal.digest_of("row" jsonb, columns text[]) RETURNS text
+    LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT encode(sha256(convert_to(jsonb_object_agg(c, $1 -> c)::text, 'UTF8')), 'hex')
+    FROM unnest($2) c WHERE $1 ?& $2
+    $$;
+COMMENT ON FUNCTION converge_internal.digest_of(jsonb, text[]) IS
+    'internal: a digest of some values of a row; null if it lacks one';
+
 CREATE FUNCTION converge_internal.key_condition(key jsonb) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$

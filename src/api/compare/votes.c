@@ -131,7 +131,8 @@ collect_votes(Vote *v)
 		if ((error = cvg_attempt(cvg_compare, &v->c)) != NULL)
 			ereport(LOG,
 					(errcode(error->sqlerrcode),
-					 errmsg("could not get the vote of peer \"%s\": %s", v->c.peer, error->message)));
+					 errmsg("could not get the vote of peer \"%s\": %s", v->c.peer,
+							error->message)));
 		unasked--;
 	}
 }
@@ -168,8 +169,8 @@ replace_outvoted(Oid relid, List *outvoted)
 }
 
 /*
- * converge_internal.vote_on_rows(table, keys, undecided): put the rows with these keys to a vote, and
- * return how many were replaced.  They are a sample of "undecided" rows.
+ * converge_internal.vote_on_rows(table, keys, undecided): put the rows with these keys to a vote,
+ * and return how many were replaced.  They are a sample of "undecided" rows.
  */
 CVG_FUNCTION(vote_on_rows)
 {

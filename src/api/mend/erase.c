@@ -32,7 +32,8 @@ log_keeps(void)
 	int64		bytes = (int64) cvg_log_segment_size_mb * 1024 * 1024 * CVG_LOG_SEGMENTS;
 	Datum		size = DirectFunctionCall1(pg_size_pretty, Int64GetDatum(bytes));
 
-	return psprintf("until all nodes have fetched them, and about %s of further changes were logged",
+	return psprintf("until all nodes have fetched them, "
+					"and about %s of further changes were logged",
 					TextDatumGetCString(size));
 }
 

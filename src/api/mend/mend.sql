@@ -53,12 +53,3 @@ CREATE FUNCTION converge.erase("table" regclass, key jsonb, OUT copies int8, OUT
 COMMENT ON FUNCTION converge.erase(regclass, jsonb) IS
     'remove the old values of a row from conflicts, losses, the quarantine and tombstones, on all '
     'nodes';
-
-CREATE FUNCTION converge_internal.digest_of("row" jsonb, columns text[]) RETURNS text
-    LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
-    AS $$
-    SELECT encode(sha256(convert_to(jsonb_object_agg(c, $1 -> c)::text, 'UTF8')), 'hex')
-    FROM unnest($2) c WHERE $1 ?& $2
-    $$;
-COMMENT ON FUNCTION converge_internal.digest_of(jsonb, text[]) IS
-    'internal: a digest of some values of a row; null if it lacks one';

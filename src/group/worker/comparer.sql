@@ -82,8 +82,8 @@ COMMENT ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], bool
     'internal: for the worker that compares tables';
 REVOKE ALL ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], boolean) FROM PUBLIC;
 
-CREATE FUNCTION converge_internal.vote_on_rows("table" regclass, keys bytea[], undecided int8) RETURNS int8
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'vote_on_rows';
+CREATE FUNCTION converge_internal.vote_on_rows("table" regclass, keys bytea[], undecided int8)
+    RETURNS int8 LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'vote_on_rows';
 COMMENT ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) IS
     'internal: replace those of these rows that most nodes have in another version';
 REVOKE ALL ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) FROM PUBLIC;

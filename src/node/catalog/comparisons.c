@@ -70,6 +70,12 @@ cvg_local_write_record(Oid relid, bool as_replica)
 	table_close(rel, NoLock);
 }
 
+bool
+cvg_has_local_writes(Oid relid)
+{
+	return cvg_trusted_sql("SELECT FROM converge.local_writes WHERE relid = $1", "o", relid) > 0;
+}
+
 /*
  * Delete the records of a table's local writes, which the running statement has compared.  A write
  * that commits meanwhile may lose its record, too; the next automatic comparison finds its rows.
@@ -87,7 +93,8 @@ static void
 forget_outvoted(Oid relid)
 {
 	if (cvg_installed(CVG_CAP_ROW_VOTES))
-		cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND outvoted > 0", "o", relid);
+		cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND outvoted > 0", "o",
+						relid);
 }
 
 bool
@@ -213,11 +220,11 @@ cvg_comparison_vote(Oid relid, const char *peer, int64 undecided)
 {
 	if (!cvg_installed(CVG_CAP_ROW_VOTES))
 		return 0;
-	cvg_sql("SELECT converge_internal.vote_on_rows($1::pg_catalog.regclass, pg_catalog.array_agg(key), "
-			"CASE WHEN pg_catalog.count(*) < $4 THEN pg_catalog.count(*) ELSE $3 END) "
-			"FROM (SELECT DISTINCT key FROM converge.found_differences "
-			"WHERE relid = $1 AND peer = $2 LIMIT $4) d", "osli", relid, peer, undecided,
-			CVG_MAX_OUTVOTED);
+	cvg_sql("SELECT converge_internal.vote_on_rows($1::pg_catalog.regclass, "
+			"pg_catalog.array_agg(key), CASE WHEN pg_catalog.count(*) < $4 "
+			"THEN pg_catalog.count(*) ELSE $3 END) FROM (SELECT DISTINCT key "
+			"FROM converge.found_differences WHERE relid = $1 AND peer = $2 LIMIT $4) d",
+			"osli", relid, peer, undecided, CVG_MAX_OUTVOTED);
 	return cvg_sql_int64(0, 1);
 }
 
@@ -307,6 +314,6 @@ bool
 cvg_node_is_outvoted(void)
 {
 	return cvg_installed(CVG_CAP_ROW_VOTES) &&
-		cvg_trusted_sql("SELECT FROM converge.damage d JOIN converge.replicated r USING (relid) "
+		cvg_trusted_sql("SELECT FROM converge.damage d JOIN pg_class c ON c.oid = d.relid "
 						"WHERE d.outvoted > 0", "") > 0;
 }

@@ -107,4 +107,7 @@ extern bool cvg_node_is_outvoted(void);
  */
 extern void cvg_local_write_record(Oid relid, bool as_replica);
 
+/* Does a table have such a record? */
+extern bool cvg_has_local_writes(Oid relid);
+
 #endif							/* CVG_CATALOG_COMPARISONS_H */

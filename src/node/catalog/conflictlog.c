@@ -146,3 +146,14 @@ cvg_conflicts_trim(int limit, int max)
 				   "(SELECT pg_catalog.max(id) FROM converge.conflict_log) - $1 "
 				   "ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
 }
+
+int64
+cvg_conflicts_erase(Oid relid, const char *columns, const char *digest)
+{
+	static const char query[] =
+		"DELETE FROM converge.conflict_log WHERE relid = $1 AND EXISTS ("
+		"SELECT FROM unnest(ARRAY[key, local_row, remote_row]) j"
+		" WHERE converge_internal.digest_of(j, $2::text[]) = $3)";
+
+	return (int64) cvg_trusted_sql(query, "oss", relid, columns, digest);
+}

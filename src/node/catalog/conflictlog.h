@@ -70,4 +70,7 @@ extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, const char *equ
 extern bool cvg_conflicts_expire(TimestampTz oldest, int max);
 extern bool cvg_conflicts_trim(int limit, int max);
 
+/* Delete the conflicts of rows like cvg_losses_erase(), and return their number. */
+extern int64 cvg_conflicts_erase(Oid relid, const char *columns, const char *digest);
+
 #endif							/* CVG_CATALOG_CONFLICTLOG_H */

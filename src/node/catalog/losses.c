@@ -355,3 +355,21 @@ cvg_losses_trim(TimestampTz oldest, int limit)
 								 "   OFFSET $1)"
 								 " FOR UPDATE SKIP LOCKED"), "i", limit);
 }
+
+int64
+cvg_losses_erase(Oid relid, const char *columns, const char *digest)
+{
+	static const char query[] =
+		"WITH l AS (SELECT id, kind = 'revived' AND key IS NOT NULL AND NOT acknowledged AS stays"
+		"   FROM converge.loss_log WHERE relid = $1 AND EXISTS (SELECT FROM unnest("
+		"     CASE WHEN column_name IS NULL THEN ARRAY[key, lost, kept] ELSE ARRAY[key] END) j"
+		"     WHERE converge_internal.digest_of(j, $2::text[]) = $3)),"
+		" d AS (DELETE FROM converge.loss_log WHERE id IN (SELECT id FROM l WHERE NOT stays)),"
+		" u AS (UPDATE converge.loss_log SET lost = NULL, kept = NULL, texts = NULL"
+		"   WHERE id IN (SELECT id FROM l WHERE stays)),"
+		" n AS (DELETE FROM converge.united_changes"
+		"   WHERE loss_id IN (SELECT id FROM l) OR removed_as IN (SELECT id FROM l))"
+		" SELECT FROM l";
+
+	return (int64) cvg_trusted_sql(query, "oss", relid, columns, digest);
+}

@@ -128,6 +128,13 @@ extern List *cvg_united_changes(int64 loss_id);
 /* Delete the CvgUnitedChanges of a loss. */
 extern void cvg_united_changes_delete(int64 loss_id);
 
+/*
+ * Delete the losses of the rows whose values in "columns", the literal of a text[], have this
+ * digest, and their CvgUnitedChanges.  Returns their number.  That a deleted row has come back
+ * stays on record, without its values.
+ */
+extern int64 cvg_losses_erase(Oid relid, const char *columns, const char *digest);
+
 /* Is there a record that nobody has acknowledged? */
 extern bool cvg_losses_are_open(void);
 

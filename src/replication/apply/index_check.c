@@ -70,7 +70,7 @@ cvg_report_damaged_index(Oid rootid, Relation index)
 static int64
 count_in_table(Relation rel, Snapshot snapshot)
 {
-	TableScanDesc scan = table_beginscan(rel, snapshot, 0, NULL);
+	TableScanDesc scan = cvg_table_beginscan(rel, snapshot);
 	TupleTableSlot *row = table_slot_create(rel, NULL);
 	int64		n = 0;
 
@@ -111,6 +111,39 @@ count_in_index(Relation rel, Relation index, Snapshot snapshot)
 	return n;
 }
 
+/*
+ * Clear the bits of the visibility map that the table's pages contradict, as VACUUM does, and
+ * return whether there were any.  A map that is newer than its table makes index-only scans, ours
+ * too, return rows that are gone.  To clear a bit is always safe.
+ */
+static bool
+correct_visibility_map(Relation leaf)
+{
+	BlockNumber nblocks = RelationGetNumberOfBlocks(leaf);
+	Buffer		map = InvalidBuffer;
+	bool		corrected = false;
+
+	for (BlockNumber block = 0; block == 0 || BufferIsValid(map); block++)
+	{
+		bool		is_right = false;
+
+		CHECK_FOR_INTERRUPTS();
+		if (!VM_ALL_VISIBLE(leaf, block, &map))
+			continue;
+		if (block < nblocks)
+		{
+			Buffer		page = ReadBuffer(leaf, block);
+
+			LockBuffer(page, BUFFER_LOCK_SHARE);
+			is_right = PageIsAllVisible(BufferGetPage(page));
+			UnlockReleaseBuffer(page);
+		}
+		if (!is_right)
+			corrected |= visibilitymap_clear(leaf, block, map, VISIBILITYMAP_VALID_BITS);
+	}
+	return corrected;
+}
+
 /* Does the index of a leaf's key lead to more or fewer rows than the leaf has? */
 static bool
 key_index_is_damaged(Relation leaf)
@@ -121,6 +154,8 @@ key_index_is_damaged(Relation leaf)
 		heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL) &&
 		count_in_index(leaf, index, snapshot) != count_in_table(leaf, snapshot);
 
+	if (damaged && correct_visibility_map(leaf))
+		damaged = count_in_index(leaf, index, snapshot) != count_in_table(leaf, snapshot);
 	UnregisterSnapshot(snapshot);
 	index_close(index, AccessShareLock);
 	return damaged;
@@ -216,7 +251,10 @@ cvg_rebuild_indexes(Oid rootid)
 	ErrorData  *error;
 
 	cvg_foreach_leaf(leaf, cvg_lock_table_tree(rootid, AccessShareLock), NoLock)
+	{
+		(void) correct_visibility_map(leaf);
 		bytes += (int64) RelationGetNumberOfBlocks(leaf) * BLCKSZ;
+	}
 	if (bytes > REBUILD_BYTES)
 		return false;
 	error = cvg_attempt(rebuild, &rootid);
@@ -347,8 +385,8 @@ check_relation(Relation rel)
 		Relation	index = index_open(oid, AccessShareLock);
 
 		if (depends_on_collation(index) ||
-			(cvg_rel(rel) != NULL && oid == cvg_rel(rel)->key_index && cvg_rel(rel)->desc->nkeys > 0 &&
-			 index->rd_index->indisvalid))
+			(cvg_rel(rel) != NULL && oid == cvg_rel(rel)->key_index &&
+			 cvg_rel(rel)->desc->nkeys > 0 && index->rd_index->indisvalid))
 			check_index(rel, index, snapshot);
 		index_close(index, AccessShareLock);
 	}

@@ -24,7 +24,7 @@ extern void cvg_check_indexes(Oid rootid);
  */
 extern void cvg_check_whole_index(Oid rootid);
 
-/* Raise the ERROR for a damaged index of a key, and have the worker that compares tables mend it. */
+/* Raise the ERROR for a key's damaged index, and have the worker that compares tables mend it. */
 pg_noreturn extern void cvg_report_damaged_index(Oid rootid, Relation index);
 
 /* Return the file of an index of a table's key that lacks entries or has wrong ones; else 0. */
@@ -37,8 +37,8 @@ extern int64 cvg_count_rows(Oid rootid);
 extern void cvg_lock_to_mend(Oid rootid);
 
 /*
- * Rebuild the indexes of a table and its partitions, as the superuser.  Returns false if that fails,
- * or if the table is so large that its users would wait for more than some seconds.
+ * Rebuild the indexes of a table and its partitions, as the superuser.  Returns false if that
+ * fails, or if the table is so large that its users would wait for more than some seconds.
  */
 extern bool cvg_rebuild_indexes(Oid rootid);
 

@@ -78,7 +78,7 @@ route_image(CvgStore *store, CvgSlice image)
 	return cvg_store_route(store, NULL, row);
 }
 
-/* Store the other node's row, in the place of ours if "found" has it.  Returns whether it is there. */
+/* Store the other node's row, over ours if "found" has that.  Returns whether it is stored. */
 static bool
 store_theirs(CvgStore *store, const CvgReplacement *r, CvgTarget *found)
 {

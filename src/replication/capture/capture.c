@@ -243,6 +243,13 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	cvg_codec_leave(nestlevel);
 }
 
+void
+cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot)
+{
+	cvg_bury_truncated(w, slot);
+	cvg_delete_duplicates(w, slot);
+}
+
 /* Nothing needs to be freed: the server calls triggers in a memory context that it resets for each row. */
 CVG_FUNCTION(capture)
 {

@@ -366,6 +366,9 @@ extern void cvg_restored_written(TriggerData *trigdata);
  */
 extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
+/* Capture the delete of a row by TRUNCATE. */
+extern void cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot);
+
 /* Delete the quarantined rows that have a unique value of a row whose delete was just captured. */
 extern void cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot);
 

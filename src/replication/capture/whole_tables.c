@@ -206,8 +206,7 @@ cvg_capture_table(Relation relation, bool attached)
 static bool
 capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	cvg_bury_truncated(arg, slot);
-	cvg_delete_duplicates(arg, slot);
+	cvg_capture_truncated(arg, slot);
 	return true;
 }
 

@@ -15,9 +15,9 @@
  * Nothing is written to the rows that wait, since other nodes may be deleting them.
  *
  * A DELETE means the thing that a unique value stands for, such as a membership, and not one of its
- * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with ordinary
- * deletes, and records them as losses.  Rows that only overlap in an exclusion constraint are other
- * things, and return.
+ * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with
+ * ordinary deletes, and records them as losses.  Rows that only overlap in an exclusion constraint
+ * are other things, and return.
  *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
@@ -33,6 +33,7 @@
 #include "executor/nodeModifyTable.h"
 #include "node/backend/scope.h"
 #include "node/catalog/versions.h"
+#include "node/sql/try_catch.h"
 #include "replication/capture/capture_int.h"
 #include "storage/log/xactlog.h"
 #include "storage/quarantine/quarantine.h"
@@ -59,6 +60,7 @@ typedef struct TakenValue
 	int			nunits;
 	CvgRank		rank;			/* of the written row */
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
+	bool		conflicts;		/* the answer of compare_values() */
 	List	   *duplicates;		/* the CvgShelved that want the value of a deleted row */
 } TakenValue;
 
@@ -102,18 +104,18 @@ generate_columns(TakenValue *taken)
 }
 
 /*
- * Load a quarantined row into taken->other, and return whether it conflicts with the written row in
- * this index.  If it was stored without a column of the index, return "if_unknown".
+ * Load the quarantined row in taken->image into taken->other, and set taken->conflicts to whether
+ * it conflicts with the written row in this index.  "arg" is the TakenValue.  The answer is left
+ * as it is if the row was stored without a column of the index.
  */
-static bool
-wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
+static void
+compare_values(void *arg)
 {
+	TakenValue *taken = arg;
 	TupleTableSlot *slot = ExecStoreAllNullTuple(taken->other);
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (cvg_image_decode(row->image, taken->image, NULL) != CVG_OK)
-		return if_unknown;
 	for (int i = 0; i < taken->rel->desc->ncolumns; i++)
 	{
 		CvgRelColumn *col = &taken->rel->columns[i];
@@ -125,11 +127,24 @@ wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
 		else if ((taken->rel->desc->columns[i].flags & CVG_COL_GENERATED) == 0 &&
 				 bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber,
 							   cvg_index_attrs(taken->info)))
-			return if_unknown;
+			return;
 	}
 	generate_columns(taken);
-	return cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
+	taken->conflicts = cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
 		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values, nulls);
+}
+
+/*
+ * Does a quarantined row conflict with the written row in this index?  Returns "if_unknown" for a
+ * row that does not fit the table as it is here, which must not make the user's statement fail.
+ */
+static bool
+wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
+{
+	taken->conflicts = if_unknown;
+	if (cvg_image_decode(row->image, taken->image, NULL) == CVG_OK)
+		cvg_rethrow_if_canceled(cvg_attempt(compare_values, taken));
+	return taken->conflicts;
 }
 
 /* Return the quarantined rows (CvgShelved) of the table whose keys have this hash. */

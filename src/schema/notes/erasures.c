@@ -4,8 +4,8 @@
  *	  Removing the copies of a row's old values on all nodes.
  *
  * Each node has its own records of conflicts and losses, and its own tombstones.  A note tells all
- * of them what to remove, also those that are away.  Notes are kept for good, so it has only a digest
- * of the row's key.
+ * of them what to remove, also those that are away.  Notes are kept for good, so it has only a
+ * digest of the row's key.
  *
  * A tombstone must stay, or the delete could be undone.  It keeps its key and state, and loses its
  * values, which a later write then has to bring along.  A quarantined row is deleted first.
@@ -20,7 +20,9 @@
 #include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
+#include "node/catalog/conflictlog.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "replication/capture/capture_int.h"
@@ -36,9 +38,6 @@
 #include "utils/fmgrprotos.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
-
-/* The SQL condition that a jsonb has the erased values; $2 has the columns, and $3 the digest. */
-#define IS_ERASED(json) "converge_internal.digest_of(" json ", $2::text[]) = $3"
 
 /* The work on one note. */
 typedef struct Erasure
@@ -74,8 +73,9 @@ is_erased(const Erasure *e, const CvgShelved *row)
 		cvg_image_json(e->root, e->rel, row->image, descriptor_of(row->image));
 
 	return json != (Datum) 0 &&
-		cvg_trusted_sql("SELECT WHERE " IS_ERASED("$1::jsonb"), "sss", json_text(json),
-						e->note->erasure.columns, e->note->erasure.digest) > 0;
+		cvg_trusted_sql("SELECT WHERE converge_internal.digest_of($1::jsonb, $2::text[]) = $3",
+						"sss", json_text(json), e->note->erasure.columns,
+						e->note->erasure.digest) > 0;
 }
 
 /* Return the rows (CvgShelved) on a shelf that the note means. */
@@ -161,30 +161,15 @@ erase_tombstones(Erasure *e)
 	}
 }
 
-/*
- * Delete the row's conflicts and losses, and what converge.unite() has noted with them.  That a
- * deleted row has come back stays on record, without its values.
- */
+/* Delete the row's conflicts and losses. */
 static void
 erase_records(Erasure *e)
 {
-	List	   *rows = cvg_trusted_rows(
-		"WITH c AS (DELETE FROM converge.conflict_log WHERE relid = $1 AND (" IS_ERASED("key")
-		"   OR " IS_ERASED("local_row") " OR " IS_ERASED("remote_row") ") RETURNING id),"
-		" l AS (SELECT id, kind = 'revived' AND key IS NOT NULL AND NOT acknowledged AS stays"
-		"   FROM converge.loss_log WHERE relid = $1 AND (" IS_ERASED("key")
-		"     OR column_name IS NULL AND (" IS_ERASED("lost") " OR " IS_ERASED("kept") "))),"
-		" d AS (DELETE FROM converge.loss_log WHERE id IN (SELECT id FROM l WHERE NOT stays)),"
-		" u AS (UPDATE converge.loss_log SET lost = NULL, kept = NULL, texts = NULL"
-		"   WHERE id IN (SELECT id FROM l WHERE stays)),"
-		" n AS (DELETE FROM converge.united_changes"
-		"   WHERE loss_id IN (SELECT id FROM l) OR removed_as IN (SELECT id FROM l))"
-		" SELECT (SELECT count(*) FROM c) + (SELECT count(*) FROM l), EXISTS (TABLE c)",
-		"oss", e->rel->rootid, e->note->erasure.columns, e->note->erasure.digest);
-	char	  **result = linitial(rows);
+	const CvgErasureNote *n = &e->note->erasure;
+	int64		conflicts = cvg_conflicts_erase(e->rel->rootid, n->columns, n->digest);
 
-	e->copies += strtoi64(result[0], NULL, 10);
-	e->wrote |= result[1][0] == 't';
+	e->copies += conflicts + cvg_losses_erase(e->rel->rootid, n->columns, n->digest);
+	e->wrote |= conflicts > 0;
 }
 
 /* Delete the row on all nodes if it is quarantined here. */

@@ -39,6 +39,22 @@ typedef enum CvgNoteKind
 /* The value of converge.notes.kind for CVG_NOTE_MIGRATION. */
 #define CVG_MIGRATION_NOTE	"migration"
 
+/* How far old commands that have left nothing behind ("void steps") can be deleted. */
+typedef struct CvgForgettingNote
+{
+	CvgStamp	until;			/* the note's node needs no void step up to this */
+	CvgStamp	done;			/* it has deleted the void steps up to this */
+} CvgForgettingNote;
+
+/* Remove the copies of a row's old values. */
+typedef struct CvgErasureNote
+{
+	const char *columns;		/* that identify it, as the literal of a text[] */
+	const char *digest;			/* of its values in them */
+	int64		keyhash;		/* of its key; 0 if that is not the same on all nodes */
+	bool		repeated;		/* sent again, after the last write of the note's node */
+} CvgErasureNote;
+
 /*
  * A note of any kind.  "kind" says which member of the union is valid; a CVG_NOTE_MADE_LOCAL needs
  * none.  In a note that was read, no string is NULL.
@@ -135,21 +151,8 @@ typedef struct CvgNote
 			bool		had_former;
 		}			readded;
 
-		/* how far old commands that have left nothing behind ("void steps") can be deleted */
-		struct
-		{
-			CvgStamp	until;	/* the note's node needs no void step up to this */
-			CvgStamp	done;	/* it has deleted the void steps up to this */
-		}			forgetting;
-
-		/* remove the copies of a row's old values */
-		struct
-		{
-			const char *columns;	/* that identify it, as the literal of a text[] */
-			const char *digest; /* of its values in them */
-			int64		keyhash;	/* of its key; 0 if that is not the same on all nodes */
-			bool		repeated;	/* sent again, after the last write of the note's node */
-		}			erasure;
+		CvgForgettingNote forgetting;
+		CvgErasureNote erasure;
 	};
 } CvgNote;
 

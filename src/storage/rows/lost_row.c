@@ -21,7 +21,9 @@ descriptor_of(const CvgRel *rel, CvgSlice image)
 	CvgReader	reader = cvg_reader(image);
 	uint64		hash = cvg_get_u64(&reader);
 
-	return image.len == 0 ? NULL : hash == rel->desc->hash ? rel->desc : cvg_descriptor_lookup(hash);
+	if (image.len == 0)
+		return NULL;
+	return hash == rel->desc->hash ? rel->desc : cvg_descriptor_lookup(hash);
 }
 
 CvgLoss

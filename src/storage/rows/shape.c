@@ -12,25 +12,26 @@
 #include "node/compat.h"
 
 #include "node/catalog/capabilities.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/comparisons.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
+#include "storage/log/attach.h"
 #include "storage/rows/rowhash.h"
 #include "storage/rows/shape.h"
 #include "utils/rel.h"
 
-/* $1 is the table, and $2 lists it and its partitions.  Bits 1 and 2 mean BEFORE and FOR EACH ROW. */
+/* $1 lists the table and its partitions.  In tgtype, 3 means BEFORE and FOR EACH ROW. */
 static const char shape_query[] =
-"SELECT (SELECT md5(concat($3, string_agg(d, ' ' ORDER BY d COLLATE \"C\"))) FROM ("
-"    SELECT pg_get_expr(relpartbound, oid) FROM pg_class WHERE oid = ANY ($2)"
+"SELECT (SELECT md5(concat($2, string_agg(d, ' ' ORDER BY d COLLATE \"C\"))) FROM ("
+"    SELECT pg_get_expr(relpartbound, oid) FROM pg_class WHERE oid = ANY ($1)"
 "    UNION ALL SELECT pg_get_constraintdef(oid) FROM pg_constraint"
-"      WHERE conrelid = ANY ($2) AND contype IN ('c', 'x')"
+"      WHERE conrelid = ANY ($1) AND contype IN ('c', 'x')"
 "    UNION ALL SELECT regexp_replace(pg_get_indexdef(indexrelid), '^.* USING ', '') FROM pg_index"
-"      WHERE indrelid = ANY ($2) AND indisunique) parts (d))"
-" WHERE NOT EXISTS (SELECT FROM converge.local_writes WHERE relid = $1)"
-"   AND NOT EXISTS (SELECT FROM converge.change_quarantine)"
-"   AND NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = ANY ($2))"
+"      WHERE indrelid = ANY ($1) AND indisunique) parts (d))"
+" WHERE NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = ANY ($1))"
 "   AND NOT EXISTS (SELECT FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid"
-"     WHERE t.tgrelid = ANY ($2) AND t.tgenabled IN ('A', 'R') AND t.tgtype & 3 = 3"
+"     WHERE t.tgrelid = ANY ($1) AND t.tgenabled IN ('A', 'R') AND t.tgtype & 3 = 3"
 "       AND p.pronamespace::regnamespace::text NOT IN ('converge', 'converge_internal'))";
 
 CvgSlice
@@ -40,10 +41,11 @@ cvg_table_shape(Relation root)
 	const char *shape;
 	int			nest;
 
-	if (!cvg_installed(CVG_CAP_ROW_VOTES))
+	if (!cvg_installed(CVG_CAP_ROW_VOTES) || cvg_has_local_writes(relid) ||
+		cvg_change_quarantine_any(cvg_db()))
 		return cvg_slice(NULL, 0);
 	nest = cvg_codec_enter();
-	shape = cvg_trusted_text(shape_query, "oOl", relid, cvg_table_tree(relid, AccessShareLock),
+	shape = cvg_trusted_text(shape_query, "Ol", cvg_table_tree(relid, AccessShareLock),
 							 (int64) cvg_columns_hash(root));
 	cvg_codec_leave(nest);
 	return shape != NULL ? cvg_slice_cstring(shape) : cvg_slice(NULL, 0);

@@ -10,4 +10,5 @@ DROP FUNCTION converge.check_schema();
 --- end
 -- Earlier releases forgot writes by hand at the next comparison.  A vote must not undo those.
 INSERT INTO converge.local_writes
-    SELECT DISTINCT d.relid, true, 'epoch'::pg_catalog.timestamptz FROM converge.found_differences d;
+    SELECT DISTINCT d.relid, true, 'epoch'::pg_catalog.timestamptz
+    FROM converge.found_differences d;

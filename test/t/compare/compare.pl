@@ -157,9 +157,7 @@ $b->sql(
 $a->wait_for("SELECT string_agg(kind, ',') FROM converge.compare('t', 'b')", 'gone,gone');
 is($a->sql("SELECT converge.repair('t', 'b')"), 0, 'repair() does nothing where no clock decides');
 is($b->sql("SELECT converge.repair('t', 'a', 'here')"),
-	0, 'repair() cannot delete a row on another node');
-is($a->sql("SELECT converge.repair('t', 'b', 'there')"),
-	2, 'repair() with "there" deletes rows on this node');
+	2, 'repair() with "here" deletes rows that only the peer has');
 $g->converged_ok('both rows are deleted', @tables);
 is($a->sql('SELECT count(*) FROM t WHERE id IN (40, 41)'),
 	0, 'the rows that repair() has deleted are gone on a');

@@ -1,4 +1,4 @@
-# Rows that somebody puts back past the extension stay, and are told to the others; a delete that a
+# Rows that somebody puts back past the extension stay, and repair() sends them; a delete that a
 # node has lost is done again; and where nobody knows of a delete any more, people decide.
 use strict;
 use warnings;
@@ -78,13 +78,17 @@ is($c->sql("SELECT converge.repair('shop.stock', 'b')"),
 	'0', 'nodes without the restored rows do not differ');
 is($a->sql('SELECT count(*) FROM shop.stock'), '12', 'the restored rows are still there');
 
-# --- told to the others by the comparison that runs by itself -------------------------------------
+# --- told to the others by a person, since that undoes a delete -----------------------------------
 $a->set('converge.compare_interval', '1s');
+$a->wait_for('SELECT count(DISTINCT "table") FROM converge.differences', scalar @tables);
+$a->set('converge.compare_interval', '0');
+is(join(' ', map { $_->sql('SELECT count(*) FROM shop.stock') } $g->nodes),
+	'12 0 0', 'the comparison that runs by itself only reports them');
+$a->sql("SELECT converge.repair('$_', 'b')") for @tables;
 for my $node ($b, $c)
 {
 	$node->wait_for("SELECT count(*) FROM $_", $before{$_} =~ tr/\n// + 1) for @tables;
 }
-$a->set('converge.compare_interval', '0');
 $g->converged_ok('what was put back is everywhere', @tables);
 is($b->plain_content($_), $before{$_}, "$_ is as it was") for grep { $_ ne 'shop.strict' } @tables;
 is( $c->sql('SELECT string_agg(id || v || n::int8, $$ $$ ORDER BY id) FROM shop.strict'),
@@ -129,11 +133,7 @@ past(
 	DELETE FROM shop.visit WHERE id = md5('2')::uuid"
 );
 is($b->sql("SELECT converge.repair('shop.visit', 'a', keep => 'here')"),
-	'1', 'what is not here has to be deleted there');
-is($a->sql("SELECT at FROM shop.visit WHERE id = md5('2')::uuid"),
-	'2024-03-02', 'a row that only the peer has stays there');
-is($a->sql("SELECT converge.repair('shop.visit', 'b', keep => 'there')"),
-	'1', 'a row is deleted on the node where that is asked for');
+	'2', 'a row that only the peer has is repaired too');
 $g->converged_ok('after a repair in favour of b', @tables);
 is( $c->sql("SELECT string_agg(at::text, ' ' ORDER BY at) FROM shop.visit"),
 	'1999-12-31 2024-03-03 2024-03-04 2024-03-05',
@@ -197,7 +197,7 @@ is($a->sql('SELECT count(*) FROM doc'), '8', 'the table is restored');
 $a->fails_ok(
 	"SELECT converge.replicate('doc')",
 	'55000',
-	qr/restored table "doc" has different rows than on peer "b".*TRUNCATE.*--data-only/s,
+	qr/restored table "doc" has different rows than on peer "b".*replicate_from/s,
 	'the group has gone on without the restored table');
 for my $place (qw(column outside))
 {
@@ -213,12 +213,12 @@ for my $place (qw(column outside))
 	PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
 	$a->fails_ok(
 		$replicate, '55000',
-		qr/restored table.*on another node, TRUNCATE/s,
+		qr/restored table.*replicate_from/s,
 		'the hint says what to do');
 	$a->sql("SELECT converge.unreplicate('$table'); TRUNCATE $table; $replicate");
 	$b->sql("TRUNCATE $table");
 	command_ok([ 'pg_restore', '--data-only', '-d', $b->connstr, $dump ],
-		'the hinted pg_restore --data-only works');
+		'pg_restore --data-only works');
 	$g->converged_ok('after pg_restore --data-only', $table);
 	is($a->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"),
 		'1 2', 'the peer has the rows of the dump');

@@ -153,7 +153,10 @@ rows_ok(
 	'the other quarantined row is still there');
 is($b->sql(q{SELECT converge.discard('note', '{"v": 2}')}),
 	'1', 'in a table without a key the row is named');
-$a->sql("DELETE FROM day WHERE region = 'south'; DELETE FROM note");
+$a->sql(
+	"UPDATE day SET day = day + 10; DELETE FROM day WHERE region = 'south';
+	UPDATE note SET w = NULL; DELETE FROM note WHERE w IS NULL"
+);
 rows_ok("SELECT region, day FROM day", 'north|2026-03-02', 'a discarded row does not come back');
 rows_ok("SELECT count(*) FROM note", '0', 'a discarded row without a key does not come back');
 $b->sql("INSERT INTO day VALUES ('north', '2026-03-01', 7)");

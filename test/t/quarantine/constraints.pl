@@ -73,7 +73,8 @@ is( quarantined($b, 'small'),
 is(quarantined($a, 'small'), '', 'nothing is quarantined on the node without the CHECK');
 
 # a quarantined row takes changes, and comes back
-$a->sql("DELETE FROM $_ WHERE no = 1") for grep { $_ ne 'small' } @tables;
+$a->sql("UPDATE $_ SET no = 100 WHERE no = 1; DELETE FROM $_ WHERE no = 100")
+  for grep { $_ ne 'small' } @tables;
 $a->sql('UPDATE small SET no = 2 WHERE no = 1');
 for my $table (@tables)
 {

@@ -23,7 +23,8 @@ ok($b->wait_for($reasons, 'unique unique'), 'two rows wait for the value of a th
 $a->sql("UPDATE t SET v = 'too long'");
 ok($b->wait_for($reasons, 'unique value'),
 	'the earlier waiting row gets a value that does not fit');
-$b->sql('DELETE FROM t');
+is($b->sql('BEGIN; DELETE FROM t RETURNING id; ROLLBACK'), 1, 'that makes no delete fail');
+$b->sql('UPDATE t SET x = NULL; DELETE FROM t WHERE id = 1');
 ok($b->wait_for('SELECT id FROM t', '3'), 'the later row comes in before one that does not fit');
 
 $b->sql('ALTER TABLE t ALTER v TYPE text');

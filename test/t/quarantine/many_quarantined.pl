@@ -30,7 +30,14 @@ is($_->sql('SELECT count(*) FROM converge.quarantine'),
 
 # --- what a change frees is there with it ---------------------------------------------------
 # Nothing else is written on b, and so nobody there would look at them later.
-$a->sql('DELETE FROM u WHERE id <= 201 AND id % 2 = 1');
+# A row gives its values up before it is deleted, or else its duplicates would be deleted too.
+sub give_up
+{
+	my ($node, $table, $values, $where) = @_;
+	return $node->sql(
+		"BEGIN; UPDATE $table SET $values WHERE $where; DELETE FROM $table WHERE $where; COMMIT");
+}
+give_up($a, 'u', 'name = NULL', 'id <= 201 AND id % 2 = 1');
 ok($g->wait_converged, 'rows are deleted on a');
 is($b->sql('SELECT count(*) FROM u WHERE id BETWEEN 10001 AND 10201 AND id % 2 = 1'),
 	'101', 'deletes bring back the rows for which they make room');
@@ -58,7 +65,7 @@ $g->converged_ok('a chain', 'chain');
 is( $_->sql('SELECT string_agg(id::text, \' \' ORDER BY id) FROM chain'),
 	join(' ', grep { $_ % 2 } 1 .. 20),
 	'every other row is visible on ' . $_->name) for $g->nodes;
-$a->sql('DELETE FROM chain WHERE id = 1');
+give_up($a, 'chain', 'x = NULL, y = NULL', 'id = 1');
 ok($g->wait_converged, 'the nodes converge after the first row of a chain is deleted');
 is( $b->sql('SELECT string_agg(id::text, \' \' ORDER BY id) FROM chain'),
 	join(' ', grep { !($_ % 2) } 1 .. 20),
@@ -86,10 +93,11 @@ is($b->sql('SELECT r FROM booking WHERE id = 10500'),
 	'[5004,5009)', 'the range that was next comes in');
 
 # --- all of it goes -------------------------------------------------------------------------------
-$a->sql('DELETE FROM u WHERE id < 10000; DELETE FROM booking WHERE id <= 1000');
+give_up($a, 'u', 'name = NULL', 'id < 10000');
+$a->sql('DELETE FROM booking WHERE id <= 1000');
 $g->converged_ok('all that is visible of a is deleted', 'u', 'booking');
 is($_->sql("SELECT count(*) FROM u"), $n, 'all of b is visible on ' . $_->name) for $g->nodes;
-$b->sql('DELETE FROM u');
+give_up($b, 'u', 'name = NULL', 'true');
 $g->converged_ok('all that is visible of b is deleted', 'u');
 is($_->sql("SELECT count(*) FROM u"), $n / 2, 'what was quarantined of a comes in on ' . $_->name)
   for $g->nodes;

@@ -40,7 +40,7 @@ is($_->sql("SELECT count(*) FROM converge.quarantine WHERE relid = 'u'::regclass
 like($a->sql("SELECT reason || ' ' || coalesce(detail, '') FROM converge.quarantine LIMIT 1"), qr/unique|u_u_key/, 'with the reason');
 
 # --- quarantined rows keep receiving changes and come back ------------------------------------
-$a->sql('DELETE FROM u WHERE id = 1');
+$a->sql('UPDATE u SET u = NULL WHERE id = 1; DELETE FROM u WHERE id = 1');
 visible_ok('u', '2:name', 'when the first goes, the next claim becomes visible');
 $a->sql("UPDATE u SET u = 'other' WHERE id = 2");
 visible_ok('u', '2:other 3:name', 'when it gives the name up, the last one does');
@@ -148,7 +148,7 @@ $g->heal('a', 'c');
 ok($a->wait_for("SELECT count(*) FROM converge.quarantine WHERE relid = 'm'::regclass", '1'), 'quarantined on a with what c has counted');
 $g->heal('a', 'b'); $g->heal('b', 'c');
 visible_ok('m', '1:one', 'changes of both meet in the row that is quarantined');
-$a->sql('DELETE FROM m WHERE id = 1');
+$a->sql('UPDATE m SET u = NULL WHERE id = 1; DELETE FROM m WHERE id = 1');
 visible_ok('m', '2:one', 'it comes back');
 is($_->sql('SELECT n, sib, c::bigint FROM m'), '111|by c|111', 'with what each has counted on ' . $_->name) for $g->nodes;
 is($_->sql(q{SELECT (sibling).sib || ' ' || writer FROM converge.siblings(NULL::m, '{"id": 2}')}), "by b b\nby c c",

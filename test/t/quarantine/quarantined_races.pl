@@ -48,7 +48,7 @@ $hold{9}->query_safe('COMMIT');
 $g->heal('b', 'c');
 $g->converged_ok('both have arrived', 't');
 is($_->sql("SELECT count(*) FROM converge.quarantine"), '1', 'it is quarantined once on ' . $_->name) for $g->nodes;
-$c->sql("DELETE FROM t WHERE id = 12");
+$c->sql("UPDATE t SET u = NULL WHERE id = 12; DELETE FROM t WHERE id = 12");
 $g->converged_ok('whoever was in its way goes', 't');
 ok($_->wait_for("SELECT u, v FROM t WHERE id = 11", 'one|by c'), 'it comes back, as it was written last, on ' . $_->name) for $g->nodes;
 ok($_->wait_for("SELECT count(*) FROM converge.quarantine", '0'), 'and nothing is left quarantined on ' . $_->name) for $g->nodes;

@@ -146,17 +146,8 @@ is($first->sql($codes), 'writes_stayed_local table customer', 'a local write lea
 is(scalar(split /\n/, $first->sql(command_of($first, 'writes_stayed_local'))),
 	2, 'the command of the finding shows the rows');
 my $repair = "SELECT converge.repair('customer', 'second', 'here')";
-like(
-	($first->try($repair))[2],
-	qr/1 row must be repaired on peer/,
-	'repair() cannot delete on the peer');
-isnt($first->sql($codes), '', 'the finding stays while the peer has a deleted row');
-arrives_ok(
-	$second,
-	"SELECT converge.repair('customer', 'first', 'there')",
-	"SELECT converge.wait_for_sync('20s')",
-	't', 'the peer does its part');
-$first->sql($repair);
+arrives_ok($first, $repair, "SELECT converge.wait_for_sync('20s')",
+	't', 'one call repairs both rows');
 is($second->sql($customers) . $first->sql($codes),
 	'1 Anne 0', 'the finding ends when the nodes are equal');
 

@@ -104,7 +104,7 @@ like($a->sql(q{SELECT key FROM converge.conflicts WHERE key ? 'slot'}),
 	qr/T01:00:00\+00/, 'conflicts are logged in UTC');
 is($a->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'function_not_in_path'}),
 	'0', 'check() misses no function in the path');
-shop($a, q{DELETE FROM contact WHERE dial = '81777'});
+shop($a, q{UPDATE contact SET phone = '7-7-8' WHERE dial = '81777'});
 ok($a->wait_for('SELECT count(*) FROM converge.quarantine', '0'), 'a quarantined row comes back');
 
 # --- settings and constraints that come later -----------------------------------------------------

@@ -410,7 +410,7 @@ for my $node ($g->nodes)
 			0, "nothing that $writer acknowledged is missing on $name");
 	}
 }
-$a->sql('DELETE FROM names WHERE id = 1');
+$a->sql('UPDATE names SET name = NULL WHERE id = 1; DELETE FROM names WHERE id = 1');
 $g->converged_ok('the row in the way of a quarantined one goes', 'names');
 ok( $_->wait_for('SELECT id, name FROM names', '2|same'),
 	'the quarantined row is back on ' . $_->name) for $g->nodes;

@@ -190,7 +190,7 @@ push @history,
 		sub { $_[0]->('converge_node_quarantined_rows') == 1 && $_[0]->('converge_link_up') == 1 }),
 	['ConvergeRowsQuarantined']
   ];
-$paris->sql('DELETE FROM names');
+$paris->sql('UPDATE names SET name = NULL');
 scrape_until('the row is back', $well);
 
 my $overlap = 'converge_finding_count{code="id_shares_overlap"';

@@ -37,6 +37,8 @@ CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
 CREATE TABLE seat (name text PRIMARY KEY, token text NOT NULL);
 CREATE TABLE ballast (id int PRIMARY KEY, filler text);
+CREATE TABLE archive (id int PRIMARY KEY, word text);
+INSERT INTO archive SELECT i, 'intact' FROM generate_series(1, 20) i;
 INSERT INTO month VALUES (0);
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL

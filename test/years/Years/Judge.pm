@@ -54,7 +54,7 @@ sub verdict
 	push @wrong, $self->eventually($_) for qw(check rows schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
-	  qw(ledger losses ids refusals waits attempts jobs migrations crashes);
+	  qw(ledger losses repairs ids refusals waits attempts jobs migrations crashes);
 	return grep { @$_ > 1 } @wrong;
 }
 
@@ -274,6 +274,17 @@ sub losses
 	  grep { $booking{$_} && !$self->{late}{"seat $_"} }
 	  $site->column($node,
 		'SELECT token FROM mark WHERE about IS NOT NULL EXCEPT SELECT token FROM seat');
+}
+
+# No vote has replaced a row, except those that a disk has damaged.
+sub repairs
+{
+	my ($self) = @_;
+	return map {
+		$self->{site}->column(
+			$_, qq{SELECT '$_->{name} has replaced ' || l::text FROM converge.losses l
+			WHERE kind = 'damaged' AND lost ->> 'word' IS DISTINCT FROM 'rotten'})
+	} $self->{site}->with_tables;
 }
 
 # Also the ids of transactions that were lost with a disk count: somebody has that invoice.

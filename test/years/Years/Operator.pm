@@ -337,6 +337,28 @@ sub do_promote
 	return;
 }
 
+# A disk changes some values while its server is stopped.  The step ends when they are mended, since
+# a backup or a join would copy them.
+sub do_rot
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
+	return 'there is no majority' if $site->with_tables < 3 || !has_tables($node);
+	my $path = "$node->{data}/" . $site->value($node, q{SELECT pg_relation_filepath('archive')});
+	$site->stop($node, 'fast');
+	open my $file, '+<:raw', $path or die "$path: $!\n";
+	read $file, my $page, 8192;
+	seek $file, 0, 0;
+	print {$file} $page =~ s/intact/rotten/gr;
+	close $file or die "$path: $!\n";
+	$site->start($node);
+	my $mended = q{SELECT count(*) FROM archive HAVING bool_and(word = 'intact')};
+	$site->wait_for(2 * $self->{patience}, sub { $site->value($node, $mended) })
+	  or die "the damage of $node->{name} stays\n";
+	return;
+}
+
 sub do_lose_disk
 {
 	my ($self, $node, $member) = @_;

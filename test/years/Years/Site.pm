@@ -35,6 +35,7 @@ autovacuum_naptime = 1s
 jit = off
 statement_timeout = 0
 lock_timeout = 0
+converge.compare_interval = '5s'
 converge.connect_timeout = '10s'
 converge.pack_states_after = 0
 CONF

@@ -26,6 +26,7 @@ WHERE NOT o.is_local AND o.number IS NULL
     AND EXISTS (SELECT FROM converge_internal.sequence_columns);
 
 -- code: id_shares_overlap
+-- needs: converge_internal.id_shares WHERE NOT is_valid
 SELECT 'fail' AS level,
     format('peer %s', o.node_name) AS subject,
     format('sequences overlap with those of the peer: it has sequence offset %s of %s, '
