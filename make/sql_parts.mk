@@ -40,6 +40,7 @@ SQL_PARTS += src/api/replicate/numbers.sql
 SQL_PARTS += src/api/replicate/publish.sql
 SQL_PARTS += src/api/advise/table_risks.sql
 SQL_PARTS += src/api/replicate/strategy.sql
+SQL_PARTS += src/group/worker/rights.sql
 SQL_PARTS += src/api/ddl/ddl.sql
 SQL_PARTS += src/api/majority/majority.sql
 SQL_PARTS += src/api/compare/digest.sql

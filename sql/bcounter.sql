@@ -122,7 +122,7 @@ SELECT p.oid::regprocedure
 FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.oid::regprocedure::text ~ 'bcounter'
   AND (obj_description(p.oid, 'pg_proc') IS NULL
-       OR (p.provolatile = 'i' AND p.proparallel = 's') = (p.proname ~ '_(plus|minus|in|recv)$|_from_|transfer|^to_bcounter$'));
+       OR (p.provolatile = 'i' AND p.proparallel = 's') = (p.proname ~ '_(plus|minus|in|recv)$|_from_|transfer|take_rights|^to_bcounter$'));
 SELECT o.oid::regoperator FROM pg_operator o
 WHERE 'bcounter'::regtype IN (o.oprleft, o.oprright) AND obj_description(o.oid, 'pg_operator') IS NULL;
 

@@ -54,6 +54,11 @@ CREATE FUNCTION converge.transfer(counter converge.bcounter, replica text, n big
 COMMENT ON FUNCTION converge.transfer(converge.bcounter, text, bigint) IS
 	'transfer rights from this node to another node';
 
+CREATE FUNCTION converge.take_rights(counter converge.bcounter, replica text) RETURNS converge.bcounter
+	AS 'MODULE_PATHNAME', 'bcounter_take_rights' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
+COMMENT ON FUNCTION converge.take_rights(converge.bcounter, text) IS
+	'give this node the rights of a replica id that no node uses; call on one node only';
+
 -- Reads
 
 CREATE FUNCTION converge.value(counter converge.bcounter) RETURNS bigint

@@ -13,6 +13,7 @@
 #include "core/crdt/bcounter.h"
 #include "node/backend/errors.h"
 #include "types/crdt_type.h"
+#include "types/holders.h"
 
 /* At most this many holders of rights are named in an error message. */
 #define MAX_NAMED	20
@@ -55,6 +56,7 @@ require_rights(CvgSlice counter, CvgSlice replica, int64 n)
 
 	if (held >= n)
 		return;
+	cvg_wish_rights(counter, n);
 	ereport(ERROR,
 			(errcode(ERRCODE_CHECK_VIOLATION),
 			 errmsg("node \"%.*s\" cannot subtract " INT64_FORMAT " from the bounded counter because it holds rights to only " INT64_FORMAT,
@@ -190,7 +192,7 @@ CVG_EXPRESSION(bcounter_bound, Int64GetDatum(cvg_bcounter_bound(PG_GETARG_CVG_SL
 CVG_FUNCTION(bcounter_transfer)
 {
 	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
-	CvgSlice	to = PG_GETARG_CVG_SLICE(1);
+	CvgSlice	to = cvg_present_id(PG_GETARG_CVG_SLICE(1));
 	int64		n = PG_GETARG_INT64(2);
 	CvgDot		dot;
 	CvgBuf		buf = cvg_new_varlena();
@@ -210,6 +212,24 @@ CVG_FUNCTION(bcounter_transfer)
 				 errmsg("cannot transfer rights from node \"%.*s\" to itself", CVG_SLICE_ARGS(to))));
 	require_rights(counter, dot.replica, n);
 	return cvg_crdt_result(cvg_bcounter_transfer(counter, dot, to, n, &buf), counter, &buf);
+}
+
+CVG_FUNCTION(bcounter_take_rights)
+{
+	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
+	CvgSlice	from = PG_GETARG_CVG_SLICE(1);
+	CvgBuf		buf = cvg_new_varlena();
+
+	if (!cvg_replica_id_valid(from))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid replica id \"%.*s\"", CVG_SLICE_ARGS(from))));
+	if (cvg_id_is_in_use(from))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot take the rights of node \"%.*s\" because it is a member", CVG_SLICE_ARGS(from)),
+				 errhint("Use converge.transfer() on that node. If it is lost for good, call converge.forget_peer().")));
+	return cvg_crdt_result(cvg_bcounter_inherit(counter, from, cvg_draw_dots(counter, 1), &buf), counter, &buf);
 }
 
 CVG_FUNCTION(bcounter_rights)

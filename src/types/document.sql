@@ -50,6 +50,9 @@ CREATE CAST (converge.document AS text)
 COMMENT ON CAST (converge.document AS text) IS
 	'the text';
 
+@cast_to type=document p=varchar via=text
+@cast_to type=document p=bpchar via=text
+
 CREATE CAST (text AS converge.document)
 	WITH FUNCTION converge.document(text) AS ASSIGNMENT;
 COMMENT ON CAST (text AS converge.document) IS

@@ -63,6 +63,15 @@ my @mutants = (
 		'src/core/members/shard_host.c', 'step.resigns = has_won(own)', 'step.resigns = false',
 		'test_shard_host' ],
 
+	# --- the rights of bounded counters
+	[ 'heir-does-not-wait', 'rights are inherited before all sales have arrived',
+		'src/core/members/rights.c', 'return view->has_all &&', 'return', 'test_rights' ],
+	[ 'all-inherit', 'each member takes the rights of a removed node',
+		'src/core/members/rights.c', 'cvg_slice_eq(heir, view->self) &&', '', 'test_rights' ],
+	[ 'wishes-ignored', 'rights do not move to a node that runs short',
+		'src/core/members/rights.c', 'if (move->amount > 0 && !cvg_slice_eq(move->to, view->self)',
+		'if (move->amount < 0 && !cvg_slice_eq(move->to, view->self)', 'test_rights' ],
+
 	# --- the merge of row states
 	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate.c',
 		'cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A', 'cvg_row_dot_cmp(da, db) <= 0 ? CVG_SIDE_A', 'test_rowstate' ],

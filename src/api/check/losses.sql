@@ -17,7 +17,7 @@ COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
 -- from detoasting large values.
 CREATE VIEW converge_internal.number_losses AS
     SELECT l.* FROM converge.loss_log l
-    WHERE CASE WHEN l.kind <> 'out_of_range'
+    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero')
             AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge_internal.number_losses IS

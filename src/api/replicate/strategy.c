@@ -81,12 +81,14 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 	CvgStrategy *s;
 	Oid			function = InvalidOid;
 
-	if (cvg_crdt_of_type(type) != NULL)
+	if (cvg_crdt_of_type(type) != NULL && !cvg_is_rights_strategy(cvg_slice_cstring(strategy)))
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot set a strategy for column \"%s\" of table \"%s\" because it is "
 						"merged by its type %s", column,
 						RelationGetRelationName(rel), format_type_be(type)),
+				 cvg_crdt_of_type(type)->tag == CVG_CRDT_BCOUNTER ?
+				 errhint("Available strategies: balanced, manual.") :
 				 errhint("Strategies apply only to columns of ordinary types.")));
 	s = cvg_strategy_parse(strategy, type, column);
 	if (s->kind == CVG_STRATEGY_FUNCTION)

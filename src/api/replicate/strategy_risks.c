@@ -125,7 +125,7 @@ cvg_strategy_warn(Relation rel, const char *column, CvgStrategyKind kind)
 
 	/* these show one of the written values, which was valid */
 	if (kind == CVG_STRATEGY_LWW || kind == CVG_STRATEGY_SIBLINGS || kind == CVG_STRATEGY_MAX ||
-		kind == CVG_STRATEGY_MIN)
+		kind == CVG_STRATEGY_MIN || cvg_strategy_is_of_rights(kind))
 		return;
 	if (column != NULL)
 		warn_of_old_rows(cvg_rel(rel), column, &(CvgStrategy) {kind});

@@ -467,6 +467,50 @@ hand_on_for(CvgSlice counter, CvgSlice giver, CvgSlice to, int128 n, CvgBuf *out
 	return update(counter, (CvgDot) {giver, cvg_crdt_latest(counter) + 1}, HANDED, cvg_clamp_int64(n), to, out);
 }
 
+CvgStatus
+cvg_bcounter_inherit(CvgSlice counter, CvgSlice ended, CvgDot dot, CvgBuf *out)
+{
+	int128		held = cvg_bcounter_rights_of(counter, ended).held;
+
+	if (!cvg_replica_id_valid(ended) || !cvg_replica_id_valid(dot.replica))
+		return CVG_E_BAD_ID;
+	if (held <= 0 || cvg_slice_eq(ended, dot.replica))
+		return cvg_crdt_put_unchanged(counter, out);
+	return update(counter, (CvgDot) {ended, dot.stamp}, HANDED, cvg_clamp_int64(held), dot.replica, out);
+}
+
+CvgCount *
+cvg_bcounter_recent(CvgSlice counter, CvgSlice replica, int *n)
+{
+	CvgReader	r = cvg_crdt_body(counter);
+	int			max = 0;
+	CvgCount   *updates = cvg_array_reserve(NULL, 0, &max, 1, sizeof(CvgCount));
+	CvgPart		part;
+
+	*n = 0;
+	for ((void) cvg_get_bound(&r); cvg_next_part(&r, &part);)
+	{
+		for (CvgRecent it = part.recent; cvg_slice_eq(part.id, replica) && next_update(&it);)
+			*CVG_PUSH(updates, *n, max) = it.u;
+	}
+	return updates;
+}
+
+CvgDot
+cvg_bcounter_mark(CvgSlice counter)
+{
+	CvgReader	r = cvg_crdt_body(counter);
+	CvgDot		mark = CVG_NO_DOT;
+	CvgPart		part;
+
+	for ((void) cvg_get_bound(&r); cvg_next_part(&r, &part);)
+	{
+		if (part.nrecent > 0 && (mark.stamp == 0 || part.latest < mark.stamp))
+			mark = (CvgDot) {part.id, part.latest};
+	}
+	return mark;
+}
+
 /*
  * Those that hold rights first pay the debts of the others.  If two nodes adopt copies of one
  * counter, a merge keeps one of the two gifts, or both and a debt, so the rights count once.

@@ -72,6 +72,21 @@ extern CvgRights cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica);
  */
 extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out);
 
+/*
+ * Append the counter with all rights of a replica that has ended handed to the writer.  The update
+ * is made in the name of the ended one, so only one replica may ever do this.
+ */
+extern CvgStatus cvg_bcounter_inherit(CvgSlice counter, CvgSlice ended, CvgDot dot, CvgBuf *out);
+
+/* Return a replica's recent updates, palloc'ed.  Those that hand on rights have a "to". */
+extern CvgCount *cvg_bcounter_recent(CvgSlice counter, CvgSlice replica, int *n);
+
+/*
+ * Return a dot by which other nodes can recognize the counter for a while: the latest of the
+ * replica that has been idle for the longest time.  The null dot if there are no updates.
+ */
+extern CvgDot cvg_bcounter_mark(CvgSlice counter);
+
 /* Append the counter with all rights of replicas that are no nodes handed to "node". */
 extern CvgStatus cvg_bcounter_adopt(CvgSlice counter, CvgSlice node, CvgBuf *out);
 

@@ -35,6 +35,9 @@ extern CvgStatus cvg_counter_value(CvgSlice counter, int64 *value);
  */
 extern bool cvg_counter_next(CvgReader *r, CvgSlice *replica, int64 *amount);
 
+/* Was a pncounter surely negative for a writer who had seen the updates up to a clock? */
+extern bool cvg_pncounter_was_negative(CvgSlice counter, CvgSlice seen);
+
 /* --- for the types ------------------------------------------------------- */
 
 /* One recent update. */

@@ -132,6 +132,13 @@ extern CvgStatus cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out
 extern CvgStatus cvg_document_edit(CvgSlice document, CvgDot dot, CvgSlice text,
 								   CvgBuf *out);
 
+/*
+ * Does a delta overlap with edits of a document that its writer had not seen?  It does if both
+ * have deleted the same characters and either has put others there, or if it deletes a passage
+ * into which the others have inserted.  "seen" is a clock of the writes that it had seen.
+ */
+extern bool cvg_document_overlaps(CvgSlice document, CvgSlice delta, CvgSlice seen);
+
 /* Both append the text.  The second also returns who wrote it, palloc'ed. */
 extern void cvg_document_text(CvgSlice document, CvgBuf *out);
 extern CvgDocumentRun *cvg_document_authors(CvgSlice document, int *n,

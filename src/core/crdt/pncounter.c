@@ -52,6 +52,7 @@
 #include "common/int.h"
 
 #include "core/base/json.h"
+#include "core/base/vclock.h"
 
 /* CvgCount.kind of an update that was reset; otherwise it is 0. */
 #define WAS_RESET	1
@@ -460,6 +461,26 @@ counter_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgB
 	if (!cvg_json_integer(json, &n) || (n < 0 && ops->tag == CVG_CRDT_GCOUNTER))
 		return CVG_E_MALFORMED;
 	return cvg_counter_change(ops->bottom, n, dots, out);
+}
+
+bool
+cvg_pncounter_was_negative(CvgSlice counter, CvgSlice seen)
+{
+	CvgReader	body = cvg_crdt_body(counter);
+	int128		sum = cvg_counter_sum(body);
+	CvgPart		part;
+
+	while (cvg_next_part(&body, &part))
+	{
+		CvgStamp	last = cvg_vclock_get(seen, part.id);
+
+		if (part.base > last)
+			return false;
+		while (next_update(&part.recent))
+			sum -= part.recent.u.stamp > last && part.recent.u.kind != WAS_RESET ?
+				part.recent.u.amount : 0;
+	}
+	return sum < 0;
 }
 
 static const CvgCounterOps parts = {

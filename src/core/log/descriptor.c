@@ -124,7 +124,8 @@ get_column(CvgReader *r, CvgColumn *col)
 		col->strategy = cvg_get_object_name(r);
 		col->set_by = cvg_get_replica_id(r);
 		col->set_at = cvg_get_int64(r);
-		cvg_reader_fail_if(r, col->set_at == 0 || (col->flags & CVG_COL_MERGED), CVG_E_MALFORMED);
+		cvg_reader_fail_if(r, col->set_at == 0 ||
+						   ((col->flags & CVG_COL_MERGED) && !cvg_is_rights_strategy(col->strategy)), CVG_E_MALFORMED);
 	}
 	col->number = get_number(r, (col->flags & CVG_COL_NUMBER) != 0, PG_INT16_MAX);
 	col->flags &= ~CVG_COL_NUMBER;

@@ -117,6 +117,13 @@ typedef struct CvgDescriptor
 	int			keycols[CVG_MAX_KEY_COLUMNS];	/* column indexes in key order */
 } CvgDescriptor;
 
+/* Is this the name of a strategy that a column with CVG_COL_MERGED can have? */
+static inline bool
+cvg_is_rights_strategy(CvgSlice name)
+{
+	return cvg_slice_eq(name, cvg_slice_cstring("balanced")) || cvg_slice_eq(name, cvg_slice_cstring("manual"));
+}
+
 /* Read the name of a schema, table, column or type: 1 to CVG_MAX_NAME bytes without a NUL. */
 extern CvgSlice cvg_get_object_name(CvgReader *r);
 

@@ -608,6 +608,7 @@ static Task tasks[] = {
 	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
 	{"release unused leases", cvg_own_leases_tend, 5000},
 	{"let this node write again", cvg_own_past_tend, 5000},
+	{"move the rights of bounded counters", cvg_rights_tend, 500},
 	{NULL},						/* see cvg_janitor_add() */
 };
 

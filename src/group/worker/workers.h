@@ -46,6 +46,9 @@ extern void cvg_comparer_tend(CvgDb *db);
 /* Tell the worker that compares tables to stop, without waiting for it. */
 extern void cvg_comparer_stop(void);
 
+/* Start the worker that moves the rights of bounded counters, if it may have work. */
+extern void cvg_rights_tend(CvgDb *db);
+
 /* Start the worker that runs pending DDL commands, if it is not running and one is due. */
 extern void cvg_command_runner_tend(CvgDb *db);
 

@@ -227,7 +227,8 @@ CVG_CAPABILITY(CVG_CAP_LARGE_GROUPS, 0, 8, NO_OBJECT)
 /* votes on rows that clocks cannot decide (core/copy/difference.h) */
 CVG_CAPABILITY(CVG_CAP_ROW_VOTES, 0, 8, RELATION("damage"))
 
-
 /* converge.erase() */
 CVG_CAPABILITY(CVG_CAP_ERASURES, 0, 8, NO_OBJECT)
 
+/* rights of a bcounter that pass to an heir, or move by the strategy "balanced" */
+CVG_CAPABILITY(CVG_CAP_MOVING_RIGHTS, 0, 8, RELATION("wanted_rights"))

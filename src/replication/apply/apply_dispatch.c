@@ -27,6 +27,7 @@ static const CvgChange *
 translate_change(CvgApply *ap, CvgMap *map)
 {
 	MemoryContext old;
+	const int  *to;
 	int			nest;
 
 	Assert(map->translation != NULL);
@@ -34,9 +35,10 @@ translate_change(CvgApply *ap, CvgMap *map)
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(ap->row_mcxt);
 	nest = cvg_codec_enter();
-	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twin_entry)
-		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, map->translation->to,
-							 ap->header.origin);
+	to = cvg_translation_targets(map->translation, ap->change.op);
+	if ((map->translation->drops || to != map->translation->to) && cvg_log_conflicts &&
+		!ap->joining && !ap->twin_entry)
+		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, to, ap->header.origin);
 	cvg_translate_change(map->translation, &ap->change, &ap->translated);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);

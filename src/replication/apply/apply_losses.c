@@ -28,6 +28,9 @@
  */
 #include "node/compat.h"
 
+#include "core/crdt/counter.h"
+#include "core/crdt/document.h"
+#include "node/backend/varlena.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
@@ -598,6 +601,25 @@ judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
 }
 
 /*
+ * Record that a counter, which was not negative for the other writer, has become so in the merge.
+ */
+static void
+judge_sign(const ConflictContext *j, int column, Datum before, Datum after)
+{
+	CvgLoss		loss = j->loss;
+
+	loss.column = NameStr(attribute(j, column)->attname);
+	if (cvg_is_negative(before) || !cvg_is_negative(after) ||
+		cvg_has_lower_limit(loss.relid, loss.column, j->rel->columns[column].crdt != NULL))
+		return;
+	loss.kind = CVG_LOSS_BELOW_ZERO;
+	loss.lost = before;
+	loss.kept = after;
+	loss.lost_write = cvg_rowstate_last_dot(j->there.state);
+	(void) cvg_loss_record(&loss);
+}
+
+/*
  * Record what the merge of a column with a strategy other than "lww" has not kept of each side.  If
  * the change lacks the column, the local value can lose only to the base of a text or list.
  */
@@ -618,6 +640,9 @@ judge_merged_column(const ConflictContext *j, int column, bool is_in_change)
 	merged = (CvgColumnVersion) {w->state, sides[0].value};
 	(void) cvg_values_replacing(w, column, &merged.value);
 	judge_sum(j, column, &merged);
+	if (cvg_unit_strategy(j->rel, j->rel->columns[column].unit)->kind == CVG_STRATEGY_COUNTER &&
+		!cvg_is_negative(json_of(j, column, sides[1].value)))
+		judge_sign(j, column, json_of(j, column, sides[0].value), json_of(j, column, merged.value));
 	for (int i = 0; i < 1 + is_in_change; i++)
 	{
 		CvgLoss		loss = j->loss;
@@ -631,6 +656,59 @@ judge_merged_column(const ConflictContext *j, int column, bool is_in_change)
 		loss.was_here = i == 0;
 		loss.lost = json_of(j, column, sides[i].value);
 		loss.kept = json_of(j, column, merged.value);
+		(void) cvg_loss_record(&loss);
+	}
+}
+
+/* Record a negative pncounter, hidden values of an ormap, and edits of a document that overlap. */
+static void
+judge_crdt_column(const ConflictContext *j, int column, bool inserted)
+{
+	const RowMerged *merged = &j->w->merged[column];
+	int			tag = j->rel->columns[column].crdt->tag;
+	CvgColumnVersion sides[2];
+	CvgBuf		seen = cvg_new_buf();
+
+	if ((tag != CVG_CRDT_ORMAP && tag != CVG_CRDT_PNCOUNTER &&
+		 (tag != CVG_CRDT_DOCUMENT || j->w->at.is_insert)) ||
+		j->here.state.len == 0 || !merged->known || !merged->changed ||
+		value_of(j, &j->there, column).json == (Datum) 0)
+		return;
+	sides[0] = version_of(j, column, true);
+	sides[1] = version_of(j, column, false);
+	cvg_rowstate_clock(j->there.state, &seen);
+	if (sides[0].value.isnull || sides[1].value.isnull)
+		return;
+	if (tag == CVG_CRDT_PNCOUNTER)
+	{
+		if (!cvg_pncounter_was_negative(merged->value, cvg_buf_slice(&seen)))
+			judge_sign(j, column, cvg_plain_jsonb(cvg_datum_slice(sides[0].value.value)),
+					   cvg_plain_jsonb(merged->value));
+		return;
+	}
+	for (int i = 0; i < lengthof(sides); i++)
+	{
+		CvgSlice	value = cvg_datum_slice(sides[i].value.value);
+		CvgLoss		loss = j->loss;
+		CvgWriteFate fate = CVG_WRITE_KEPT;
+
+		/* a delta has no text, so each node records its own */
+		if (tag == CVG_CRDT_ORMAP)
+			fate = cvg_map_fate(value, sides[1 - i].state, merged->value, &loss.lost_write,
+								&loss.lost);
+		else if (i == 0 && cvg_document_overlaps(value, cvg_datum_slice(sides[1].value.value),
+												 cvg_buf_slice(&seen)))
+		{
+			fate = CVG_WRITE_OVERWRITTEN;
+			loss.lost_write = cvg_rowstate_last_dot(j->here.state);
+			loss.lost = cvg_plain_jsonb(value);
+		}
+		if (fate == CVG_WRITE_KEPT || (fate == CVG_WRITE_COINCIDES && inserted))
+			continue;
+		loss.kind = fate == CVG_WRITE_COINCIDES ? CVG_LOSS_MISCOUNTED : CVG_LOSS_OVERWRITTEN;
+		loss.column = NameStr(attribute(j, column)->attname);
+		loss.was_here = i == 0;
+		loss.kept = cvg_plain_jsonb(merged->value);
 		(void) cvg_loss_record(&loss);
 	}
 }
@@ -674,6 +752,8 @@ judge_writes(const ConflictContext *j)
 	{
 		if (j->rel->columns[i].unit >= 0)
 			differ |= judge_column(j, i, inserted);
+		else if (j->rel->columns[i].crdt != NULL && !j->w->incomplete)
+			judge_crdt_column(j, i, inserted);
 	}
 	if (!inserted || !differ)
 		return;

@@ -625,6 +625,24 @@ shares_unit(const CvgRel *rel, int i, const int *cols, int n)
 	return false;
 }
 
+const int *
+cvg_translation_targets(const CvgTranslation *t, CvgOp op)
+{
+	int			n = t->theirs->ncolumns;
+	int		   *to = t->to;
+
+	for (int i = 0; op == CVG_OP_UPDATE && t->theirs->merges && i < n; i++)
+	{
+		if (to[i] < 0 || !(t->theirs->columns[i].flags & CVG_COL_MERGED) ||
+			t->ours->columns[to[i]].crdt != NULL)
+			continue;
+		if (to == t->to)
+			to = memcpy(palloc_array(int, n), t->to, sizeof(int) * n);
+		to[i] = -1;
+	}
+	return to;
+}
+
 /*
  * Translate n columns and their values into to_cols and to_values, which have room for all of our
  * columns, and return the new number.  Fills are added for a "whole" row, and otherwise for the
@@ -634,11 +652,12 @@ static int
 translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, int n,
 				  const int *cols, const CvgValue *values, int *to_cols, CvgValue *to_values)
 {
+	const int  *to = cvg_translation_targets(t, whole ? CVG_OP_INSERT : CVG_OP_UPDATE);
 	int			result = 0;
 
 	for (int i = 0; i < n; i++)
 	{
-		if (t->to[cols[i]] < 0)
+		if (to[cols[i]] < 0)
 			continue;
 		to_cols[result] = t->to[cols[i]];
 		to_values[result++] = convert_their_value(t, cols[i], values[i]);

@@ -48,6 +48,12 @@ extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *the
 									   const Bitmapset *foreign, bool strict);
 
 /*
+ * Return t->to as it applies to a change.  An update of a CRDT column that has an ordinary type
+ * here has only a delta, which cannot be converted, so that column counts as dropped.
+ */
+extern const int *cvg_translation_targets(const CvgTranslation *t, CvgOp op);
+
+/*
  * Translate a change into *out.  What that points to is in the current context or in the original.
  */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);

@@ -181,7 +181,8 @@ check_not_relied_on(Oid relid, bool new_granularity)
 
 	for (int i = 0; new_granularity && i < rel->desc->ncolumns; i++)
 	{
-		if (rel->columns[i].strategy != NULL && rel->columns[i].strategy->kind != CVG_STRATEGY_LWW)
+		if (rel->columns[i].unit >= 0 && rel->columns[i].strategy != NULL &&
+			rel->columns[i].strategy->kind != CVG_STRATEGY_LWW)
 			refuse_options(relid, psprintf("Column \"%s\" has a strategy.",
 										   cvg_slice_string(rel->desc->columns[i].name)),
 						   "Set its strategy to \"lww\" first.");

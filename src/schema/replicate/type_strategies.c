@@ -17,11 +17,14 @@
 
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
+#include "core/crdt/crdt.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/replicated.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/type_strategies.h"
+#include "storage/merge/bounds.h"
 #include "storage/merge/strategies.h"
 #include "storage/value/typeform.h"
 #include "utils/builtins.h"
@@ -102,6 +105,32 @@ takes_strategy(CvgRel *rel, int column, const TypeStrategy *wanted)
 	return false;
 }
 
+/* Warn of a column's CHECK constraints if its type can merge valid values to an invalid one. */
+static void
+warn_of_constraints(CvgRel *rel, int column, const TypeStrategy *s)
+{
+	const CvgRelColumn *col = &rel->columns[column];
+	int			tag = col->crdt != NULL ? col->crdt->tag : 0;
+	CvgBounds	bounds;
+
+	if (s != NULL ? s->kind == CVG_STRATEGY_MAX || s->kind == CVG_STRATEGY_FUNCTION :
+		tag != CVG_CRDT_PNCOUNTER && tag != CVG_CRDT_ORSET && tag != CVG_CRDT_RWSET &&
+		tag != CVG_CRDT_ORMAP && tag != CVG_CRDT_CART && tag != CVG_CRDT_DOCUMENT)
+		return;
+	bounds = cvg_column_bounds(rel->relid, col->attnum, true);
+	if (bounds.others != NIL)
+		ereport(WARNING,
+				(errmsg("merged values can violate constraints of table \"%s\": \"%s\"",
+						get_rel_name(rel->relid), (char *) linitial(bounds.others)),
+				 errdetail("Each write is checked alone. If the result of merging them is invalid, "
+						   "all nodes quarantine the row."),
+				 tag == CVG_CRDT_PNCOUNTER ?
+				 errhint("Use type converge.counter, which stops at a limit and keeps its row, or "
+						 "converge.bcounter, which never passes one.") :
+				 errhint("Such a row is reported by converge.check(), with a command that brings "
+						 "it back.")));
+}
+
 void
 cvg_give_type_strategies(Oid relid, const char *column)
 {
@@ -113,9 +142,13 @@ cvg_give_type_strategies(Oid relid, const char *column)
 	for (int i = 0; i < ncolumns; i++)
 	{
 		char	   *name = cvg_slice_string(rel->desc->columns[i].name);
-		const TypeStrategy *s = column == NULL || strcmp(column, name) == 0 ?
-			strategy_of_type(rel->columns[i].codec.type) : NULL;
+		const TypeStrategy *s;
 
+		if (column != NULL && strcmp(column, name) != 0)
+			continue;
+		s = strategy_of_type(rel->columns[i].codec.type);
+		if (!cvg_is_applying())
+			warn_of_constraints(rel, i, s);
 		if (s != NULL && takes_strategy(rel, i, s))
 			rows[n++] = (CvgStrategyRow) {name, get_attnum(relid, name),
 				cvg_slice_cstring(s->strategy), cvg_slice_cstring(CVG_SET_BY_TYPE), 1};

@@ -28,6 +28,7 @@
 #include "node/backend/replica_role.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
+#include "parser/parse_type.h"
 #include "parser/parsetree.h"
 #include "schema/notes/object_names.h"
 #include "schema/replicate/replicate.h"
@@ -44,8 +45,10 @@
 #include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
+#include "utils/lsyscache.h"
 
 /* For so long after such a failure, LOCK TABLE counts as the start of a migration. */
 #define SECOND_TRY_MS	600000
@@ -261,6 +264,46 @@ claim_for_command(Node *stmt, List **claims)
 	return any;
 }
 
+/* Does a subcommand give an ordinary type to a CRDT column that other nodes can write? */
+static bool
+ends_crdt_column(Oid relid, const AlterTableCmd *cmd)
+{
+	AttrNumber	attnum;
+	Oid			type;
+
+	if (cmd->subtype != AT_AlterColumnType || !cvg_registration_find(relid, NULL))
+		return false;
+	attnum = get_attnum(relid, cmd->name);
+	type = LookupTypeNameOid(NULL, castNode(ColumnDef, cmd->def)->typeName, true);
+	return attnum > 0 && cvg_crdt_of_type(get_atttype(relid, attnum)) != NULL && OidIsValid(type) &&
+		cvg_crdt_of_type(type) == NULL && !cvg_table_is_new(relid);
+}
+
+/*
+ * ERROR if a command that goes on without a member gives a CRDT column an ordinary type.  That
+ * member's updates would arrive as deltas, which cannot be converted.
+ */
+static void
+check_absent_writers(const AlterTableStmt *stmt, const char *member)
+{
+	Oid			table = RangeVarGetRelid(stmt->relation, NoLock, true);
+
+	foreach_oid(relid, OidIsValid(table) ? cvg_inheritance_tree(table) : NIL)
+	{
+		foreach_node(AlterTableCmd, cmd, stmt->cmds)
+		{
+			if (ends_crdt_column(relid, cmd))
+				ereport(ERROR,
+						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+						 errmsg("cannot change the type of column \"%s\" without node \"%s\"",
+								cmd->name, member),
+						 errdetail("That node's updates of the CRDT values would be lost."),
+						 errhint("Try again when all nodes are reachable. If the node is lost for "
+								 "good, call converge.forget_peer().")));
+		}
+	}
+}
+
 void
 cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 {
@@ -292,6 +335,8 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 		await_claims(CVG_AWAIT_MIGRATIONS);
 		AcceptInvalidationMessages();
 	} while (claim_for_command(stmt, &claims));
+	if (IsA(stmt, AlterTableStmt) && cvg_turn_absent() != NIL)
+		check_absent_writers((AlterTableStmt *) stmt, strVal(linitial(cvg_turn_absent())));
 
 	/* ERROR if a migration that has arrived makes what this session has read outdated */
 	if (!is_refresh)

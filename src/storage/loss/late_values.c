@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "catalog/pg_authid.h"
+#include "core/crdt/crdt.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/conflictlog.h"
 #include "storage/loss/late_values.h"
@@ -24,7 +25,7 @@
 /*
  * Append "column": value to a list of JSON members.  Only values of built-in types are decoded,
  * since there may be no table owner to run other code as.  Other values are written as text if they
- * are text, and otherwise in hex.
+ * are text or a CRDT, and otherwise in hex.
  */
 static void
 put_value(StringInfo json, const CvgColumn *column, CvgValue value)
@@ -43,6 +44,15 @@ put_value(StringInfo json, const CvgColumn *column, CvgValue value)
 	{
 		cvg_codec_init(&codec, type, -1, CurrentMemoryContext);
 		appendStringInfoString(json, cvg_value_json(type, cvg_codec_get(&codec, value, &isnull)));
+	}
+	else if ((column->flags & CVG_COL_MERGED) &&
+			 cvg_crdt_validate(NULL, value.bytes, NULL) == CVG_OK)
+	{
+		CvgBuf		state = cvg_new_buf();
+
+		cvg_crdt_print(value.bytes, &state);
+		escape_json(json, pg_any_to_server(cvg_slice_string(cvg_buf_slice(&state)), (int) state.len,
+										   PG_UTF8));
 	}
 	else if ((value.kind == CVG_VALUE_TEXT || !OidIsValid(type) || type_is_enum(type)) &&
 			 pg_verifymbstr((const char *) value.bytes.data, (int) value.bytes.len, true))

@@ -40,6 +40,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/versions.h"
 #include "node/shmem.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/stamps.h"
@@ -48,6 +49,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
 #include "types/crdt_type.h"
+#include "types/holders.h"
 #include "types/local_dots.h"
 #include "utils/lsyscache.h"
 
@@ -284,6 +286,8 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 		status = cvg_set_change_to(old, cvg_set_iter(new), NULL, &buf);
 	else if (anew && status == CVG_E_FORBIDDEN)
 		return cvg_crdt_merge_values(old, new);
+	if (status == CVG_E_FORBIDDEN && ops->tag == CVG_CRDT_BCOUNTER && new.len > 0)
+		cvg_wish_rights(old, cvg_clamp_int64(cvg_counter_sum(cvg_crdt_body(old)) - cvg_counter_sum(cvg_crdt_body(new))));
 	check_status(status, ops, column);
 	return cvg_buf_slice(&buf);
 }
@@ -368,6 +372,25 @@ report_dropped(const CvgRel *rel, int column, bool anew)
 			 errhint("To replace the content of the column, cast the value to its plain type.")));
 }
 
+/* Raise an error if this transaction has handed rights of a bounded counter to what is no node. */
+static void
+check_receivers(CvgCrdtValue counter)
+{
+	int			n;
+	CvgCount   *updates = cvg_bcounter_recent(counter, cvg_slice_cstring(cvg_db()->replica_id), &n);
+
+	for (const CvgCount *u = updates; u < updates + n; u++)
+	{
+		if (u->to.len > 0 && cvg_xactlog_is_own(u->stamp) && cvg_members_known_soon(cvg_db()) &&
+			!cvg_id_is_in_use(cvg_present_id(u->to)) && !cvg_id_is_in_use(u->to))
+			ereport(ERROR,
+					(errcode(ERRCODE_UNDEFINED_OBJECT),
+					 errmsg("cannot transfer rights to \"%.*s\" because no node has that name", CVG_SLICE_ARGS(u->to)),
+					 errhint("The view converge.nodes lists the names. Names are case-sensitive.")));
+	}
+	pfree(updates);
+}
+
 /* Assign a value to a column, and return what the column then holds. */
 static CvgCrdtValue
 assign_column(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue given, bool anew)
@@ -375,6 +398,8 @@ assign_column(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue give
 	const CvgCrdtOps *ops = rel->columns[column].crdt;
 	CvgCrdtValue value = assign(ops, rel->desc->columns[column].name, old, given, anew);
 
+	if (ops->tag == CVG_CRDT_BCOUNTER && value.len > 0 && !cvg_is_applying())
+		check_receivers(value);
 	if (is_dropped(ops, old, given, value))
 		report_dropped(rel, column, anew);
 	return value;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lost_writes.c
- *	  Which writes a merge by counts or by paths has not kept.
+ *	  Which writes a merge by a strategy or by a CRDT type has not kept.
  *
  * How a write was recorded decides, and not the strategy that the column has now.  A write from
  * before the strategy had reached its node is a plain one, and loses like any other.
@@ -11,11 +11,18 @@
 #include "node/compat.h"
 
 #include "catalog/pg_type.h"
+#include "core/crdt/ormap.h"
 #include "core/row/rowstate.h"
 #include "storage/loss/column_roles.h"
+#include "storage/merge/bounds.h"
 #include "storage/merge/lost_writes.h"
 #include "storage/merge/paths.h"
 #include "storage/merge/strategy.h"
+#include "types/crdt_type.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/numeric.h"
 
 /* Is there such a write, which a version of the row has not seen? */
 static bool
@@ -121,9 +128,139 @@ fate_of_paths(CvgRel *rel, int column, const CvgColumnVersion *mine, const CvgCo
 }
 
 /* ----------------------------------------------------------------
+ *		Maps
+ * ----------------------------------------------------------------
+ */
+
+/* The search for the writes that a merged map does not show. */
+typedef struct MapSearch
+{
+	CvgColumnVersion other;		/* only its state */
+	CvgSlice	merged;
+	Datum		path[CVG_MAP_MAX_DEPTH];
+	CvgWriteFate fate;
+	CvgDot		dot;
+	Datum		lost;
+} MapSearch;
+
+/* Return the plain value of a CRDT as the leaf of a JSON document. */
+static CvgLeaf
+leaf_of(CvgSlice value)
+{
+	CvgBuf		json = cvg_new_buf();
+
+	cvg_crdt_print_plain(value, &json);
+	return (CvgLeaf) {.value = cvg_buf_slice(&json)};
+}
+
+Datum
+cvg_plain_jsonb(CvgSlice value)
+{
+	return cvg_text_jsonb(leaf_of(value).value);
+}
+
+/* Return the value of an entry. */
+static CvgSlice
+entry_value(const CvgMapEntry *entry)
+{
+	CvgBuf		scratch = cvg_new_buf();
+
+	return cvg_map_entry_value(entry, &scratch);
+}
+
+/* Is a write still in a key, as one that no other has seen and replaced? */
+static bool
+is_in_key(const CvgMapKey *key, const CvgMapEntry *written)
+{
+	CvgMapEntry entry;
+	CvgDotted	item;
+
+	if (!cvg_map_key_entry(key, written->ops, &entry))
+		return false;
+	while (cvg_dots_next(&entry.dots, entry.kind, &item))
+	{
+		if (cvg_dots_cmp(item.dot, written->last) == 0)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Judge the entries of a map at this depth.  Only an lwwreg, or a value of another type, hides one.
+ */
+static void
+judge_map(MapSearch *search, CvgSlice mine, CvgSlice merged, int depth)
+{
+	CvgMapEntry e;
+
+	for (CvgReader r = cvg_map_begin(mine); cvg_map_next_visible(&r, &e);)
+	{
+		CvgMapKey	key = is_unseen(e.last, &search->other) ? cvg_map_seek(merged, e.key) :
+			(CvgMapKey) {0};
+		const CvgMapEntry *shown = &key.visible;
+		CvgLeaf		written;
+		CvgLeaf		kept;
+
+		if (shown->ndots == 0 || !is_in_key(&key, &e))
+			continue;
+		search->path[depth] = PointerGetDatum(cstring_to_text_with_len((const char *) e.key.data,
+																	   (int) e.key.len));
+		if (e.ops == &cvg_ormap_ops && shown->ops == e.ops && depth + 1 < CVG_MAP_MAX_DEPTH)
+			judge_map(search, e.value, shown->value, depth + 1);
+		if ((shown->ops == e.ops && e.ops != &cvg_lwwreg_ops) ||
+			cvg_dots_cmp(shown->last, e.last) == 0)
+			continue;
+		written = leaf_of(entry_value(&e));
+		kept = leaf_of(entry_value(shown));
+		if (follow_clock(&written, e.last, &kept, shown->last) ||
+			(cvg_slice_eq(written.value, kept.value) && !is_number(&kept)))
+			continue;
+		search->fate = Max(search->fate, cvg_slice_eq(written.value, kept.value) ?
+						   CVG_WRITE_COINCIDES : CVG_WRITE_OVERWRITTEN);
+		search->dot = e.last;
+		if (search->lost == (Datum) 0)
+			search->lost = cvg_plain_jsonb(search->merged);
+		search->lost = DirectFunctionCall4(jsonb_set, search->lost,
+										   PointerGetDatum(construct_array(search->path, depth + 1,
+																		   TEXTOID, -1, false,
+																		   TYPALIGN_INT)),
+										   cvg_text_jsonb(written.value), BoolGetDatum(true));
+	}
+}
+
+CvgWriteFate
+cvg_map_fate(CvgSlice mine, CvgSlice other, CvgSlice merged, CvgDot *dot, Datum *lost)
+{
+	MapSearch	search = {{other}, .merged = merged};
+
+	judge_map(&search, mine, merged, 0);
+	*dot = search.dot;
+	*lost = search.lost;
+	return search.fate;
+}
+
+/* ----------------------------------------------------------------
  *		Values and counts
  * ----------------------------------------------------------------
  */
+
+bool
+cvg_is_negative(Datum json)
+{
+	JsonbValue	value;
+
+	return JsonbExtractScalar(&DatumGetJsonbP(json)->root, &value) && value.type == jbvNumeric &&
+		DatumGetBool(DirectFunctionCall2(numeric_lt, NumericGetDatum(value.val.numeric),
+										 NumericGetDatum(int64_to_numeric(0))));
+}
+
+bool
+cvg_has_lower_limit(Oid relid, const char *column, bool is_crdt)
+{
+	CvgBounds	bounds = cvg_column_bounds(relid, get_attnum(relid, column), true);
+
+	return bounds.all != NIL && (is_crdt || !bounds.low.isnull);
+}
 
 /* Do two versions of a column have the same value? */
 static bool

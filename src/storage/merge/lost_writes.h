@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lost_writes.h
- *	  Which writes a merge by counts or by paths has not kept.
+ *	  Which writes a merge by a strategy or by a CRDT type has not kept.
  *
  * A strategy keeps most concurrent writes, but not all.  Apply asks here what to record.
  *
@@ -36,5 +36,22 @@ typedef enum CvgWriteFate
 extern CvgWriteFate cvg_write_fate(CvgRel *rel, int column, const CvgColumnVersion *mine,
 								   const CvgColumnVersion *other, const CvgColumnVersion *merged,
 								   CvgDot *dot);
+
+/*
+ * Say what the merged value of an ormap has of those writes of "mine", which may be a delta, that
+ * the row state "other" had not seen.  Unless all are kept, *dot is set to such a write, and *lost
+ * to the merged plain value with their values put back.
+ */
+extern CvgWriteFate cvg_map_fate(CvgSlice mine, CvgSlice other, CvgSlice merged, CvgDot *dot,
+								 Datum *lost);
+
+/* Return the plain value of a CRDT as jsonb. */
+extern Datum cvg_plain_jsonb(CvgSlice value);
+
+/* Is a jsonb value a number below zero? */
+extern bool cvg_is_negative(Datum json);
+
+/* Has a CHECK said how low a counter may go?  That of a CRDT column is not examined. */
+extern bool cvg_has_lower_limit(Oid relid, const char *column, bool is_crdt);
 
 #endif							/* CVG_MERGE_LOST_WRITES_H */

@@ -112,7 +112,7 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 				 errhint("Strategy counter requires smallint, integer, bigint, numeric, or "
 						 "double precision; set and union require an array; jsonb_merge "
 						 "requires jsonb; list requires an array or jsonb; text requires text "
-						 "or varchar.")));
+						 "or varchar; balanced and manual require converge.bcounter.")));
 	if ((s->kind == CVG_STRATEGY_MAX || s->kind == CVG_STRATEGY_MIN) &&
 		!OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc))
 		ereport(ERROR,
@@ -125,14 +125,25 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 void
 cvg_strategy_require(CvgStrategyKind kind, bool of_silent_nodes)
 {
-	bool		edits = cvg_strategy_edits(&(CvgStrategy) {kind});
-	CvgCapability needed = edits ? CVG_CAP_EDITS : CVG_CAP_SET_STRATEGY;
+	static const struct
+	{
+		CvgStrategyKind kind;
+		const char *name;
+		CvgCapability needed;
+	}			newer[] = {
+		{CVG_STRATEGY_SET, "set", CVG_CAP_SET_STRATEGY},
+		{CVG_STRATEGY_TEXT, "text", CVG_CAP_EDITS},
+		{CVG_STRATEGY_LIST, "list", CVG_CAP_EDITS},
+		{CVG_STRATEGY_BALANCED, "balanced", CVG_CAP_MOVING_RIGHTS},
+		{CVG_STRATEGY_MANUAL, "manual", CVG_CAP_MOVING_RIGHTS}
+	};
 
-	if ((edits || kind == CVG_STRATEGY_SET) &&
-		(of_silent_nodes || cvg_member_is_known_to_lack(cvg_db(), needed)))
-		cvg_require_of_all(cvg_db(), needed,
-						   psprintf("strategy \"%s\" cannot be used",
-									!edits ? "set" : kind == CVG_STRATEGY_TEXT ? "text" : "list"));
+	for (int i = 0; i < lengthof(newer); i++)
+	{
+		if (newer[i].kind == kind &&
+			(of_silent_nodes || cvg_member_is_known_to_lack(cvg_db(), newer[i].needed)))
+			cvg_require_of_all(cvg_db(), newer[i].needed, psprintf("strategy \"%s\" cannot be used", newer[i].name));
+	}
 }
 
 /* Like cvg_strategy_parse(), but raises no errors, and looks for the function. */
@@ -166,7 +177,7 @@ cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind)
 	int			n = 0;
 
 	if (kind == CVG_STRATEGY_LWW || kind == CVG_STRATEGY_SIBLINGS ||
-		kind == CVG_STRATEGY_ROW_FUNCTION)
+		kind == CVG_STRATEGY_ROW_FUNCTION || cvg_strategy_is_of_rights(kind))
 		return true;
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 		n += rel->columns[i].unit == rel->columns[column].unit;
@@ -178,7 +189,8 @@ fits_unit(CvgRel *rel, int column, CvgSlice text)
 {
 	CvgStrategy *s = cvg_strategy_known(text, rel->columns[column].codec.base, CurrentMemoryContext);
 
-	return rel->columns[column].unit >= 0 && cvg_strategy_fits_unit(rel, column, s->kind);
+	return cvg_strategy_is_of_rights(s->kind) ||
+		(rel->columns[column].unit >= 0 && cvg_strategy_fits_unit(rel, column, s->kind));
 }
 
 /* Does a column's strategy still fit it? */
@@ -291,6 +303,14 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 	const char *table = get_rel_name(relid);
 	int			at = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 
+	/* how rights move is of no concern to another type */
+	if (at >= 0 && rel->columns[at].crdt != NULL && rel->columns[at].strategy != NULL &&
+		!fits_type(rel, rel->desc->columns[at].strategy, type))
+	{
+		cvg_strategies_delete(relid, column);
+		invalidate(cvg_table_tree(relid, NoLock));
+		return;
+	}
 	if (at < 0 || rel->columns[at].unit < 0 || !rel->has_strategies)
 		return;
 	if (rel->columns[at].strategy != NULL &&
@@ -638,7 +658,8 @@ is_news(const CvgDescriptor *their_desc, int i, CvgRel *rel, CvgWhichColumns whi
 	const CvgColumn *ours = at < 0 ? NULL : &rel->desc->columns[at];
 
 	if (ours == NULL || !(theirs->flags & CVG_COL_STRATEGY) || ours->keypos > 0 ||
-		(ours->flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
+		(ours->flags & CVG_COL_GENERATED) ||
+		((ours->flags & CVG_COL_MERGED) != 0) != cvg_is_rights_strategy(theirs->strategy))
 		return false;
 	if ((ours->flags & CVG_COL_STRATEGY) &&
 		cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) <= 0)

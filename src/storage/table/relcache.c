@@ -38,6 +38,7 @@
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/value/typeform.h"
+#include "types/crdt_type.h"
 #include "utils/hsearch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -310,7 +311,12 @@ read_options(Oid relid, CvgDescriptor *desc)
 	}
 	for (int i = 0; i < n; i++)
 	{
-		if ((col = plain_column(desc, rows[i].column)) == NULL)
+		int			at = cvg_descriptor_column(desc, cvg_slice_cstring(rows[i].column));
+
+		col = at >= 0 && desc->columns[at].flags == CVG_COL_MERGED &&
+			cvg_is_rights_strategy(rows[i].strategy) ?
+			&desc->columns[at] : plain_column(desc, rows[i].column);
+		if (col == NULL)
 			continue;
 		col->flags |= CVG_COL_STRATEGY;
 		col->strategy = rows[i].strategy;
@@ -697,7 +703,9 @@ static const char *const strategy_names[] = {
 	[CVG_STRATEGY_SIBLINGS] = "siblings",
 	[CVG_STRATEGY_SET] = "set",
 	[CVG_STRATEGY_TEXT] = "text",
-	[CVG_STRATEGY_LIST] = "list"
+	[CVG_STRATEGY_LIST] = "list",
+	[CVG_STRATEGY_BALANCED] = "balanced",
+	[CVG_STRATEGY_MANUAL] = "manual"
 };
 
 /*
@@ -755,6 +763,7 @@ cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
 	(void) parse_strategy(memcpy(name, text.data, text.len), s);
 	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
 		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
+		(cvg_strategy_is_of_rights(s->kind) && cvg_crdt_type_ops(type) != &cvg_bcounter_ops) ||
 		(s->kind == CVG_STRATEGY_TEXT && !cvg_is_text(type)) ||
 		(s->kind == CVG_STRATEGY_LIST && !cvg_is_list(type)) ||
 		((s->kind == CVG_STRATEGY_UNION || s->kind == CVG_STRATEGY_SET) &&

@@ -26,7 +26,9 @@ typedef enum CvgStrategyKind
 	CVG_STRATEGY_SIBLINGS,
 	CVG_STRATEGY_SET,
 	CVG_STRATEGY_TEXT,
-	CVG_STRATEGY_LIST
+	CVG_STRATEGY_LIST,
+	CVG_STRATEGY_BALANCED,		/* these two say how the rights of a bcounter move */
+	CVG_STRATEGY_MANUAL
 } CvgStrategyKind;
 
 typedef struct CvgStrategy
@@ -49,11 +51,19 @@ cvg_strategy_edits(const CvgStrategy *s)
 	return s != NULL && (s->kind == CVG_STRATEGY_TEXT || s->kind == CVG_STRATEGY_LIST);
 }
 
+/* Is a strategy one for a column of type bcounter, which belongs to no unit? */
+static inline bool
+cvg_strategy_is_of_rights(CvgStrategyKind kind)
+{
+	return kind == CVG_STRATEGY_BALANCED || kind == CVG_STRATEGY_MANUAL;
+}
+
 static inline bool
 cvg_strategy_keeps_values(const CvgStrategy *s)
 {
 	return s != NULL && s->kind != CVG_STRATEGY_LWW && s->kind != CVG_STRATEGY_COUNTER &&
-		!cvg_strategy_marks_paths(s) && !cvg_strategy_edits(s);
+		!cvg_strategy_marks_paths(s) && !cvg_strategy_edits(s) &&
+		!cvg_strategy_is_of_rights(s->kind);
 }
 
 typedef struct CvgRelColumn

@@ -64,10 +64,10 @@ my @columns = (
 	[ 'cheapest', 'numeric', '$ = least($, 7)', 'min' ],
 	[ 'polygon', 'int[]', q{$ = '{1,2}'}, 'remark' ],
 	[ 'tags', 'text[]', q{$ = array_append($, 'x')}, 'set' ],
-	[ 'turns', "jsonb DEFAULT '[]'", q{$ = $ || '["x"]'}, 'own' ],
+	[ 'turns', "jsonb DEFAULT '[]'", q{$ = $ || '["x"]'}, 'list' ],
 	[ 'settings', "jsonb DEFAULT '{}'", q{$ = jsonb_set($, '{a}', '1')}, 'jsonb_merge' ],
 	[ 'payload', 'jsonb', q{$ = '{"a": 1}'}, 'remark' ],
-	[ 'log', 'text', q{$ = concat($, 'more')}, 'own' ]);
+	[ 'log', 'text', q{$ = concat($, 'more')}, 'text' ]);
 $g->all('CREATE TABLE thing (id bigint PRIMARY KEY, '
 	  . join(', ', map { "$_->[0] $_->[1]" } @columns)
 	  . ')');
@@ -81,9 +81,9 @@ for my $column (@columns)
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(
 	q{SELECT column_name, CASE
 	WHEN suggestion LIKE '%also assigns values to the column directly%' THEN 'assigned'
-	WHEN suggestion ~ 'Strategy (set|jsonb_merge) merges' THEN 'remark'
-	WHEN suggestion LIKE 'Store the elements %' THEN
-	'own' ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'),
+	WHEN suggestion ~ 'or strategy (set|jsonb_merge), merges' THEN 'remark'
+	ELSE coalesce(substring(suggestion, '[Ss]trategy (\w+),? keeps both'),
+	substring(suggestion, 'the strategy "(\w+)"'),
 	substring(suggestion, 'type converge\.(\w+)')) END FROM converge.advise('thing')}
 );
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;

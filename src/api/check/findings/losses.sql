@@ -57,6 +57,10 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('out_of_range', 'with a sum beyond the limit of its column',
             'Such a column shows its limit, but later changes still count from the sum. '
                 || 'converge.reset() starts it over at zero.'),
+        ('below_zero', 'with a count that concurrent changes have made negative',
+            'If two nodes have each set a counter to zero, correct it with UPDATE, and use '
+                || 'converge.reset() in future. If it may be negative, give it a lower limit '
+                || 'with CHECK.'),
         ('replaced', 'replaced by another insert of the same key',
             'converge.restore() inserts a lost row again.'),
         ('deleted', 'deleted while being written',

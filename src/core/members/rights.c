@@ -1,0 +1,192 @@
+/*-------------------------------------------------------------------------
+ *
+ * rights.c
+ *	  Which rights of a bounded counter a node inherits, and which it hands on.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/members/rights.h"
+
+/* Has a member been removed? */
+static bool
+is_removed(const CvgMember *member)
+{
+	return (member->report.flags & CVG_REPORT_FORGOTTEN) != 0;
+}
+
+/* Return the member that a replica id belongs or has belonged to, preferring a living one. */
+static const CvgMember *
+member_of(const CvgRightsView *view, CvgSlice replica)
+{
+	const CvgMember *found = NULL;
+
+	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
+	{
+		if (cvg_is_incarnation(replica, m->report.node_name) && (found == NULL || !is_removed(m)))
+			found = m;
+	}
+	return found;
+}
+
+CvgHolder
+cvg_rights_holder(const CvgRightsView *view, CvgSlice replica, CvgSlice *heir)
+{
+	const CvgMember *member = member_of(view, replica);
+
+	*heir = view->self;
+	if (cvg_is_incarnation(replica, cvg_incarnation_node(view->self)))
+		return cvg_slice_eq(replica, view->self) ? CVG_HOLDER_LIVES : CVG_HOLDER_ENDED;
+	if (member == NULL)
+		return CVG_HOLDER_UNKNOWN;
+	if (!is_removed(member))
+	{
+		/* a peer that has never answered has no id yet */
+		*heir = member->report.replica_id;
+		return heir->len == 0 || cvg_slice_eq(replica, *heir) ? CVG_HOLDER_LIVES : CVG_HOLDER_ENDED;
+	}
+	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
+	{
+		if (!is_removed(m) && cvg_slice_cmp(m->report.node_name, cvg_incarnation_node(*heir)) < 0)
+			*heir = m->report.replica_id.len > 0 ? m->report.replica_id : m->report.node_name;
+	}
+	return CVG_HOLDER_ENDED;
+}
+
+/* May this node take the rights of a replica id now? */
+static bool
+inherits(const CvgRightsView *view, CvgSlice replica)
+{
+	const CvgMember *member = member_of(view, replica);
+	CvgSlice	heir;
+
+	return view->has_all && cvg_rights_holder(view, replica, &heir) == CVG_HOLDER_ENDED &&
+		cvg_slice_eq(heir, view->self) &&
+		(member == NULL || cvg_is_other_life(replica, view->self) ||
+		 cvg_member_settled(member, view->members, view->nmembers, view->progress));
+}
+
+/* Return how many rights a replica can use. */
+static int64
+usable(const CvgRights *rights, int n, CvgSlice replica)
+{
+	for (int i = 0; i < n; i++)
+	{
+		if (cvg_slice_eq(rights[i].replica, replica))
+			return cvg_clamp_int64(Max(rights[i].usable, 0));
+	}
+	return 0;
+}
+
+/* Is a wish about this counter? */
+static bool
+is_about(const CvgWish *wish, CvgSlice counter)
+{
+	int			n;
+	CvgCount   *updates = cvg_bcounter_recent(counter, wish->counter.replica, &n);
+	bool		found = false;
+
+	for (int i = 0; i < n; i++)
+		found |= updates[i].stamp == wish->counter.stamp;
+	pfree(updates);
+	return found;
+}
+
+/* Has this node handed rights to the wishing one since its wish? */
+static bool
+has_served(const CvgRightsView *view, const CvgWish *wish, CvgSlice counter)
+{
+	int			n;
+	CvgCount   *updates = cvg_bcounter_recent(counter, view->self, &n);
+	bool		found = false;
+
+	for (int i = 0; i < n; i++)
+		found |= updates[i].stamp > wish->by.stamp && cvg_slice_eq(updates[i].to, wish->by.replica);
+	pfree(updates);
+	return found;
+}
+
+/* Has this node a wish for the counter that goes before another node's?  Then return its amount. */
+static int64
+reserved(const CvgRightsView *view, const CvgWish *other, CvgSlice counter)
+{
+	for (const CvgWish *w = view->wishes; w < view->wishes + view->nwishes; w++)
+	{
+		if (cvg_slice_eq(w->by.replica, view->self) &&
+			cvg_slice_cmp(view->self, other->by.replica) < 0 && is_about(w, counter))
+			return w->amount;
+	}
+	return 0;
+}
+
+/* Find a wish to serve.  Sets *is_wished if there is any wish about the counter. */
+static bool
+serve_wish(const CvgRightsView *view, CvgSlice counter, const CvgRights *rights, int n,
+		   bool *is_wished, CvgRightsMove *move)
+{
+	for (const CvgWish *w = view->wishes; w < view->wishes + view->nwishes; w++)
+	{
+		CvgSlice	heir;
+
+		if (!is_about(w, counter))
+			continue;
+		*is_wished = true;
+		*move = (CvgRightsMove) {view->self, w->by.replica,
+			Min(w->amount - usable(rights, n, w->by.replica),
+				usable(rights, n, view->self) - reserved(view, w, counter))};
+		if (move->amount > 0 && !cvg_slice_eq(move->to, view->self) &&
+			cvg_rights_holder(view, move->to, &heir) == CVG_HOLDER_LIVES &&
+			!has_served(view, w, counter))
+			return true;
+	}
+	return false;
+}
+
+/* If this node is the richest, find the poorest member if that runs short. */
+static bool
+fill_up(const CvgRightsView *view, const CvgRights *rights, int n, CvgRightsMove *move)
+{
+	int64		own = usable(rights, n, view->self);
+	int64		least = own;
+	int128		total = own;
+	int			nodes = 1;
+	int64		share;
+
+	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
+	{
+		int64		has = usable(rights, n, m->report.replica_id);
+
+		if (is_removed(m))
+			continue;
+		if (has > own || (has == own && cvg_slice_cmp(m->report.replica_id, view->self) < 0))
+			return false;
+		if (has < least)
+			move->to = m->report.replica_id;
+		least = Min(least, has);
+		total += has;
+		nodes++;
+	}
+	share = (int64) (total / nodes);
+	move->from = view->self;
+	move->amount = Min(share - least, own - share);
+	return least < share - share / 2 && move->amount > 0;
+}
+
+bool
+cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove *move)
+{
+	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+	bool		is_wished = false;
+	bool		found = false;
+
+	for (int i = 0; i < n && !found; i++)
+	{
+		*move = (CvgRightsMove) {rights[i].replica, view->self, cvg_clamp_int64(rights[i].held)};
+		found = move->amount > 0 && inherits(view, move->from);
+	}
+	if (!found && view->balances)
+		found = serve_wish(view, counter, rights, n, &is_wished, move) ||
+			(!is_wished && view->all_in_touch && fill_up(view, rights, n, move));
+	pfree(rights);
+	return found;
+}

@@ -1,0 +1,259 @@
+/*
+ * Who inherits the rights of a bounded counter, and how they are balanced: core/members/rights.h.
+ *
+ * A seeded simulation.  Nodes sell from one counter and pass on all that they know, in any order.
+ * Some go back to a backup under a new replica id, and some are removed.  No node may ever see more
+ * sales than there was stock, and in the end one node must be able to sell all that is left.
+ */
+#include "gen.h"
+#include "core/members/rights.h"
+
+#define NODES		4
+#define STOCK		60
+#define STEPS		150
+
+/* What a backup contains. */
+typedef struct Data
+{
+	CvgSlice	counter;
+	CvgSlice	progress;
+} Data;
+
+typedef struct Node
+{
+	CvgSlice	id;
+	Data		data;
+	Data		backup;
+	CvgReport	reports[NODES];
+	bool		answered[NODES];	/* since it last learned of a change of members */
+	CvgWish		wish;
+	bool		is_removed;
+} Node;
+
+static const char *const names[NODES] = {"a", "b", "c", "d"};
+static Node nodes[NODES];
+static int64 now;
+static int	inherited = 0;
+
+static int64
+value_of(CvgSlice counter)
+{
+	int64		value;
+
+	CHECK(cvg_counter_value(counter, &value) == CVG_OK);
+	return value;
+}
+
+/* Store the result of an update, unless it was refused. */
+static bool
+commit(Node *node, CvgStatus status, CvgBuf *counter)
+{
+	CvgSlice	written = gen_take(counter);
+	CvgBuf		progress;
+
+	if (status != CVG_OK)
+		return false;
+	progress = cvg_new_buf();
+	CHECK(cvg_vclock_increment(node->data.progress, node->id, 1, &progress) == CVG_OK);
+	node->data = (Data) {written, gen_take(&progress)};
+	return true;
+}
+
+static void
+sell(Node *node, int64 n)
+{
+	CvgSlice	counter = node->data.counter;
+	CvgBuf		out = cvg_new_buf();
+
+	if (!commit(node, cvg_counter_add(counter, node->id, ++now, -n, &out), &out))
+		node->wish = (CvgWish) {{node->id, now}, cvg_bcounter_mark(counter), n};
+}
+
+/* Make the moves that are due on a node. */
+static void
+move_rights(int i, bool balances)
+{
+	Node	   *node = &nodes[i];
+	CvgMember	members[NODES];
+	CvgWish		wishes[NODES];
+	CvgRightsView view = {node->id, members, 0, node->data.progress, true, balances, true, wishes};
+	CvgRightsMove move;
+
+	for (int k = 0; k < NODES; k++)
+	{
+		if (nodes[k].wish.amount > 0)
+			wishes[view.nwishes++] = nodes[k].wish;
+		if (k == i)
+			continue;
+		members[view.nmembers++] = (CvgMember) {node->reports[k]};
+		view.has_all &= node->answered[k] || node->reports[k].flags != 0;
+	}
+	for (int n = 0; n < 2 * NODES && cvg_rights_next_move(&view, node->data.counter, &move); n++)
+	{
+		CvgSlice	counter = node->data.counter;
+		CvgDot		dot = {node->id, ++now};
+		CvgBuf		out = cvg_new_buf();
+		bool		inherits = cvg_slice_eq(move.to, node->id);
+
+		inherited += inherits;
+		CHECK(commit(node, inherits ? cvg_bcounter_inherit(counter, move.from, dot, &out) :
+					 cvg_bcounter_transfer(counter, dot, move.to, move.amount, &out), &out));
+	}
+}
+
+/* Let a node receive all that another one has. */
+static void
+receive(int i, int from)
+{
+	Node	   *node = &nodes[i];
+	Node	   *peer = &nodes[from];
+	CvgReport  *own = &peer->reports[from];
+	CvgBuf		counter;
+	CvgBuf		progress;
+
+	if (i == from || node->is_removed || peer->is_removed)
+		return;
+	counter = cvg_new_buf();
+	progress = cvg_new_buf();
+	*own = (CvgReport) {own->node_name, peer->id, ++now, .progress = peer->data.progress};
+	for (int k = 0; k < NODES; k++)
+		own->obituaries += cvg_obituary(peer->reports[k].replica_id, peer->reports[k].flags, false);
+	for (int k = 0; k < NODES; k++)
+	{
+		const CvgReport *report = &peer->reports[k];
+
+		if (k == i || report->generation <= node->reports[k].generation)
+			continue;
+		if (report->flags != node->reports[k].flags ||
+			!cvg_slice_eq(report->replica_id, node->reports[k].replica_id))
+			memset(node->answered, 0, sizeof(node->answered));
+		node->reports[k] = *report;
+	}
+	node->answered[from] = true;
+	CHECK(cvg_crdt_merge(node->data.counter, peer->data.counter, &counter) == CVG_OK);
+	CHECK(cvg_vclock_join(node->data.progress, peer->data.progress, &progress) == CVG_OK);
+	node->data = (Data) {gen_take(&counter), gen_take(&progress)};
+	CHECK(value_of(node->data.counter) >= 0, "nothing is sold twice");
+}
+
+static void
+restore(int i)
+{
+	char	   *id = gen_alloc(32);
+
+	snprintf(id, 32, "%s~%" PRId64, names[i], ++now);
+	nodes[i].id = cvg_slice_cstring(id);
+	nodes[i].data = nodes[i].backup;
+	nodes[i].wish.amount = 0;
+	memset(nodes[i].answered, 0, sizeof(nodes[i].answered));
+}
+
+/* Stop a node for good, and tell another one. */
+static void
+remove_node(int i, int by)
+{
+	nodes[i].is_removed = true;
+	nodes[i].wish.amount = 0;
+	nodes[by].reports[i].flags = CVG_REPORT_FORGOTTEN;
+	nodes[by].reports[i].generation = PG_INT64_MAX;
+	memset(nodes[by].answered, 0, sizeof(nodes[by].answered));
+}
+
+/* Start all nodes with equal rights. */
+static void
+start(void)
+{
+	CvgBuf		counter = cvg_new_buf();
+	CvgBuf		progress = cvg_new_buf();
+	Data		data;
+
+	CHECK(cvg_bcounter_new(0, &counter) == CVG_OK);
+	cvg_vclock_empty(&progress);
+	data = (Data) {gen_take(&counter), gen_take(&progress)};
+	for (int i = 0; i < NODES; i++)
+	{
+		CvgBuf		out = cvg_new_buf();
+		Node	   *node = &nodes[i];
+
+		*node = (Node) {cvg_slice_cstring(names[i]), data};
+		CHECK(commit(node, cvg_counter_add(data.counter, node->id, ++now, STOCK / NODES, &out),
+					 &out));
+		data = node->data;
+	}
+	for (int i = 0; i < NODES; i++)
+	{
+		nodes[i].data = nodes[i].backup = data;
+		for (int k = 0; k < NODES; k++)
+			nodes[i].reports[k] = (CvgReport) {nodes[k].id, nodes[k].id, .progress = data.progress};
+	}
+}
+
+/* Let all nodes hear of each other and move rights, until nothing is left to do. */
+static void
+settle(bool balances)
+{
+	for (int round = 0; round < 6; round++)
+	{
+		for (int i = 0; i < NODES; i++)
+		{
+			for (int k = 0; k < NODES; k++)
+				receive(i, k);
+			if (!nodes[i].is_removed)
+				move_rights(i, balances);
+		}
+	}
+}
+
+static void
+test_history(void)
+{
+	bool		balances = gen_chance(50);
+	int			stays = unit_below(NODES);
+	Node	   *last = &nodes[stays];
+
+	start();
+	for (int step = 0; step < STEPS; step++)
+	{
+		int			i = unit_below(NODES);
+		int			what = unit_below(100);
+
+		if (nodes[i].is_removed)
+			continue;
+		if (what < 20)
+			sell(&nodes[i], 1 + unit_below(4));
+		else if (what < 70)
+			receive(i, unit_below(NODES));
+		else if (what < 93)
+			move_rights(i, balances);
+		else if (what < 96)
+			nodes[i].backup = nodes[i].data;
+		else if (what < 99)
+			restore(i);
+		else if (i != stays)
+			remove_node(i, stays);
+	}
+	for (int i = 0; i < NODES; i++)
+		nodes[i].wish.amount = 0;
+	settle(balances);
+	for (int tries = 0; tries < 2 && value_of(last->data.counter) > 0; tries++)
+	{
+		sell(last, value_of(last->data.counter));
+		settle(true);
+	}
+	CHECK(value_of(last->data.counter) == 0, "all can be sold");
+	gen_reset();
+}
+
+int
+main(void)
+{
+	int			cases = unit_env_cases(10000) / 10;
+
+	for (int i = 0; i < cases; i++)
+	{
+		unit_start(unit_env_seed() + i);
+		test_history();
+	}
+	CHECK(inherited >= cases, "rights were inherited %d times", inherited);
+	return unit_done();
+}
