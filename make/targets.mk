@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo demo-inventory bench bench-sustained bench-far bench-large bench-types bench-levels bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo tour demo-inventory bench bench-sustained bench-far bench-large bench-types bench-levels bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -87,6 +87,9 @@ dist:
 
 demo:
 	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" bash tools/demo$(if $(SHARDS),_shards).sh
+
+tour:
+	@bash tools/tour.sh
 
 demo-inventory:
 	@bash tools/demo_inventory.sh

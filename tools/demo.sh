@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # tools/demo.sh: three nodes, pgbench against all of them at once, one of them
-# cut off and healed.   make demo [KEEP=1] [SECONDS=n]
+# cut off and healed.   make demo [KEEP=1] [SECONDS=n] [COUNTERS=0]
 #
 # pgbench is the distribution's, with its own schema and TPC-B script.  The
 # nodes are servers of their own, in a temporary folder; the third talks to the
@@ -101,7 +101,7 @@ for i in 0 1 2; do
 	q "${ports[i]}" $db "SELECT converge.$call" >"$CVG_WORK/call.out" 2>&1 || die "$(cat "$CVG_WORK/call.out")"
 done
 set_peers proxied
-if [ -n "${COUNTERS:-}" ]; then
+if [ "${COUNTERS:-}" != 0 ]; then
 	say "set_strategy(..., 'counter') for the three balances on ${names[0]}, which replicates it ..."
 	for c in accounts,abalance tellers,tbalance branches,bbalance; do
 		q "${ports[0]}" $db "SELECT converge.set_strategy('pgbench_${c%,*}', '${c#*,}', 'counter')" >/dev/null
@@ -207,13 +207,12 @@ sums=$(q "${ports[0]}" $db "SELECT (SELECT sum(abalance) FROM pgbench_accounts) 
 read -r accounts tellers branches deltas <<<"$sums"
 say "Sum of the balances of accounts $accounts, of tellers $tellers, of branches $branches;"
 say "sum of all deltas in pgbench_history: $deltas."
-if [ -n "${COUNTERS:-}" ]; then
-	say "The balances are counters here: they add up, although all three nodes changed them at the same time."
+if [ "${COUNTERS:-}" != 0 ]; then
 	[ "$accounts $tellers $branches" = "$deltas $deltas $deltas" ] || die "THE SUMS DIFFER"
+	say "The balances are counters, so all four sums are $deltas: no money was lost."
 else
-	say "A balance that two nodes changed at the same time ends with the value written last, so the sums differ"
-	say "by what those conflicts overwrote (converge.conflicts has it). \"make demo COUNTERS=1\" makes the"
-	say "balances counters, which add up: converge.set_strategy('pgbench_accounts', 'abalance', 'counter')."
+	say "Without counters, a balance that two nodes changed at the same time ends with the value written last."
+	say "So the sums differ by what those conflicts overwrote, which converge.conflicts has."
 fi
 
 if [ -n "${KEEP:-}" ]; then

@@ -1,12 +1,9 @@
 """An inventory that several nodes write to.
 
-Product.stock, tags and settings are ordinary columns, which migration 0002 gives a strategy.
-Product.views, description and suppliers have CRDT types.
+All fields are Django's own.  Migration 0002 says how concurrent changes of a product are merged.
 """
 from django.contrib.postgres.fields import ArrayField
 from django.db import models, transaction
-
-from shop.fields import CounterField, DocumentField, SetField
 
 
 class Product(models.Model):
@@ -14,9 +11,9 @@ class Product(models.Model):
     stock = models.PositiveIntegerField(default=0)
     tags = ArrayField(models.TextField(), default=list)
     settings = models.JSONField(default=dict)
-    views = CounterField(default=0)
-    description = DocumentField(default="")
-    suppliers = SetField(default=list)
+    views = models.BigIntegerField(default=0)
+    description = models.TextField(default="")
+    suppliers = ArrayField(models.TextField(), default=list)
     updated_at = models.DateTimeField(auto_now=True)
 
 

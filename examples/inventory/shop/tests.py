@@ -21,7 +21,7 @@ class InventoryTest(TestCase):
             (10, ["red"], {"shelf": 1}, 5, "A teapot.", ["Acme", "Brun & Co"]),
         )
 
-    def test_crdt_fields_are_edited_as_plain_values(self) -> None:
+    def test_merging_fields_are_edited_as_plain_values(self) -> None:
         teapot = Product.objects.get()
         teapot.views += 1
         teapot.description += " Red."
@@ -32,14 +32,14 @@ class InventoryTest(TestCase):
             (teapot.views, teapot.description, teapot.suppliers), (6, "A teapot. Red.", [])
         )
 
-    def test_crdt_fields_work_in_queries(self) -> None:
+    def test_merging_fields_work_in_queries(self) -> None:
         Product.objects.update(views=F("views") + 2)
         found = Product.objects.filter(
             views__gt=6, description__contains="teapot", suppliers__contains=["Acme"]
         )
         self.assertEqual(found.aggregate(total=Sum("views")), {"total": 7})
 
-    def test_crdt_fields_work_in_bulk(self) -> None:
+    def test_merging_fields_work_in_bulk(self) -> None:
         Product.objects.bulk_create([Product(sku="cup", suppliers=["Clay"]), Product(sku="lid")])
         products = list(Product.objects.order_by("sku"))
         for product in products:

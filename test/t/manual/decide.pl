@@ -17,7 +17,7 @@ my %type = (
 	max => 'int',
 	min => 'int',
 	gset => 'text[]',
-	orset => 'text[]',
+	set => 'text[]',
 	cart => 'jsonb',
 	json => 'jsonb',
 	text => 'text',
@@ -27,7 +27,7 @@ my %values = (
 	max => [ [ 10, 42, 17 ], [ 50, 3, 4 ], [ 5, 5, 4 ] ],
 	min => [ [ 10, 7, 9 ], [ 1, 30, 20 ] ],
 	gset => [ [ 'red', 'red, new', 'red, sale' ] ],
-	orset => [
+	set => [
 		[ 'red, new', 'red, sale', 'red, new, tall' ],
 		[ 'a, b', 'c', 'c, b' ],
 		[ 'a', '', 'a, b' ]

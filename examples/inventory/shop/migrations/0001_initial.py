@@ -3,8 +3,6 @@ from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.operations import CreateExtension
 from django.db import migrations, models
 
-from shop.fields import CounterField, DocumentField, SetField
-
 
 def key() -> models.BigAutoField:
     return models.BigAutoField(
@@ -24,9 +22,9 @@ class Migration(migrations.Migration):
             ("stock", models.PositiveIntegerField(default=0)),
             ("tags", ArrayField(models.TextField(), default=list)),
             ("settings", models.JSONField(default=dict)),
-            ("views", CounterField(default=0)),
-            ("description", DocumentField(default="")),
-            ("suppliers", SetField(default=list)),
+            ("views", models.BigIntegerField(default=0)),
+            ("description", models.TextField(default="")),
+            ("suppliers", ArrayField(models.TextField(), default=list)),
             ("updated_at", models.DateTimeField(auto_now=True)),
         ]),
         migrations.CreateModel("Order", [
