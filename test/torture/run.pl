@@ -149,7 +149,7 @@ sub set_up_by_hand
 	}
 	$lab->wait_up($_) or die "$_->{name} does not come up\n" for $lab->nodes;
 	$lab->sql($first, $first_rows);
-	replicate($_, @Torture::Client::TABLES, 'account') for $lab->nodes;
+	replicate($_, @Torture::Client::TABLES, qw(account lot sale)) for $lab->nodes;
 }
 
 for my $node ($lab->nodes)
@@ -171,7 +171,7 @@ for my $table (@Torture::Client::TABLES)
 my @equal = (
 	['progress', 'SELECT progress FROM converge.node_info()'],
 	['quarantine', "SELECT count(*), coalesce(md5(string_agg(encode(key, 'hex') || reason || converge.describe(state), ',' ORDER BY key)), '') FROM converge.quarantine"],
-	map { [ $_, "SELECT converge.digest('$_')" ] } @Torture::Client::TABLES, 'account');
+	map { [ $_, "SELECT converge.digest('$_')" ] } @Torture::Client::TABLES, qw(account lot sale));
 
 sub difference
 {
@@ -221,6 +221,7 @@ sub links
 	}
 }
 ok(converged($opt{patience}), "all begin equal") or say_line($difference);
+$lab->sql($first, "SELECT converge.set_strategy('lot', 'free', 'balanced')");
 
 # --- clients -----------------------------------------------------------------------
 sub start_client
@@ -254,11 +255,12 @@ for my $node ($lab->nodes)
 	start_client('Torture::Reader', "r$node->{number}", $node, 0.3);
 	start_client('Torture::Certain', "q$node->{number}", $node, 0.2);
 	start_client('Torture::Contender', "c$node->{number}t", $node, 0.1);
+	start_client('Torture::Seller', "s$node->{number}", $node, 0.3);
 	start_client('Torture::Maintenance', "m$node->{number}", $node, 6);
 }
 start_client('Torture::Traveller', "v$_->{number}", $_, $opt{crowd} ? 4 : 0.1) for ($lab->nodes)[ 0, 1 ];
 say_line($opt{crowd} ? "$nodes writers, $nodes readers, $nodes that ask for a quorum, 2 that go from node to node"
-	: 2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that contend for rows, $nodes that maintain tables, 2 that go from node to node");
+	: 2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that contend for rows, $nodes that sell, $nodes that maintain tables, 2 that go from node to node");
 
 # --- faults --------------------------------------------------------------------------
 my $nemesis = Torture::Nemesis->new(hold => $opt{hold} || 1, lab => $lab, history => $history, work => $opt{work}, log => \&say_line,
@@ -321,12 +323,22 @@ for my $node ($lab->nodes)
 	ok($lab->wait_up($node), "$node->{name} is up in the end") or say_line($lab->tail($node->{log}));
 	$lab->wait_for($opt{patience}, sub { defined $lab->value($node, "SELECT converge.peer_resume(name) FROM converge.stat_peers") }) ;
 }
+ok($lab->wait_for($opt{patience}, sub {
+	my $r = $lab->sql($first, 'SELECT id, free::bigint FROM lot WHERE free > 0');
+	$lab->value($first, Torture::Seller::sale(@$_)) for @{ $r->{results}[0] };
+	return !@{ $r->{results}[0] };
+}), 'one node can sell all that is left');
 my $took = converged($opt{patience});
 if (!ok($took, 'all end equal' . ($took ? sprintf ' %.1f s after the last fault was mended', $took : '')))
 {
 	say_line($difference);
 	links();
 }
+
+my ($lots, $oversold) = @{ $lab->sql($first, q{SELECT count(*), string_agg(free::text, '; ')
+	FILTER (WHERE free < 0 OR free::bigint <> size - (SELECT coalesce(sum(n), 0) FROM sale WHERE lot = l.id))
+	FROM lot l})->{results}[0][0] };
+ok(($lots > 0 || $opt{crowd}) && !defined $oversold, "nothing of $lots lots was sold twice") or say_line($oversold // '');
 
 if ($opt{crowd})
 {

@@ -13,6 +13,7 @@ use warnings;
 use Worlds::Kinds qw(pick);
 
 my $BLOCK = 50;
+our $TICKETS = 12;
 
 # Once autovacuum is on and has enough to do, it takes as long as on a large table.
 my $SLOW_VACUUM = 'WITH (autovacuum_vacuum_threshold = 200, autovacuum_analyze_threshold = 100000,
@@ -31,6 +32,15 @@ CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int,
 CREATE TABLE audit (token text NOT NULL);
 CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy bigint);
 CREATE TABLE shelf (id int PRIMARY KEY, stock int CHECK (stock >= 0), tags text[]);
+CREATE TABLE board (id int PRIMARY KEY, notes converge.merged_list, body converge.merged_text);
+CREATE TABLE concert (token text PRIMARY KEY, free converge.bcounter);
+CREATE FUNCTION sell(which text, tickets bigint) RETURNS text LANGUAGE plpgsql AS '
+BEGIN
+	UPDATE concert SET free = free - tickets WHERE token = which;
+	RETURN which;
+EXCEPTION WHEN check_violation THEN
+	RETURN NULL;
+END';
 CREATE TABLE month (number int PRIMARY KEY);
 CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION BY LIST (month);
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
@@ -46,18 +56,22 @@ our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'coun
 	INSERT INTO tally VALUES (1, 0, 0);
 	SELECT converge.set_strategy('shelf', 'stock', 'counter'),
 	converge.set_strategy('shelf', 'tags', 'set');
-	INSERT INTO shelf VALUES (1, 3, '{}')};
+	INSERT INTO shelf VALUES (1, 3, '{}'); INSERT INTO board VALUES (1, '{}', '');
+	SELECT converge.set_strategy('concert', 'free', 'balanced')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
 # rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price
-# is the number of its transaction.  And the bookings of a seat that are reported as lost.
+# is the number of its transaction.  And the bookings and posts that are reported as lost.
 our $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows
 	WHERE "table"::text = 'item' UNION SELECT concat('price ',
 	coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts
 	WHERE conflict_type = 'column_dropped' UNION SELECT concat('price ', lost)
 	FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
 	AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
-	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
+	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'
+	UNION SELECT CASE column_name WHEN 'notes' THEN 'note ' ELSE 'words ' END || token[1]
+	FROM converge.losses, regexp_matches(lost #>> '{}', 'n\d+\.\d+', 'g') token
+	WHERE "table"::text = 'board'};
 
 # Only the node that has stocked an item changes its price, so the last change counts.
 my $OWN_ITEM =
@@ -124,6 +138,31 @@ my %TRANSACTIONS = (
 				stock - 2 ELSE stock + 3 END, tags = @::text || tags[:3]}
 		]
 	},
+
+	# and add to one list and one text
+	post => {
+		uses => ['board'],
+		parts => [
+			q{INSERT INTO mark VALUES (@);
+			UPDATE board SET notes = notes || @::text, body = body || @ || E'\n'}
+		]
+	},
+
+	# and compete for the tickets of a few concerts
+	announce => {
+		uses => ['concert'],
+		parts => [
+			qq{INSERT INTO mark VALUES (@); INSERT INTO concert SELECT @, $TICKETS
+			WHERE (SELECT count(*) FROM concert WHERE free > 0) < 4}
+		]
+	},
+	sell => {
+		uses => ['concert'],
+		parts => [
+			q{INSERT INTO mark VALUES (@,
+			sell((SELECT token FROM concert WHERE free > 0 ORDER BY md5(token || @) LIMIT 1), 1))}
+		]
+	},
 	stock => { uses => ['item'], parts => [$STOCK] },
 	reprice => { uses => ['item'], parts => [$REPRICE] },
 	import => {
@@ -179,7 +218,10 @@ $TRANSACTIONS{cancel_as_replica} = {
 
 # What each session chooses from.
 my %SESSIONS = (
-	shop => [qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick)],
+	shop => [
+		qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick post
+		  announce sell sell sell)
+	],
 	warehouse =>
 	  [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);
 
@@ -233,6 +275,7 @@ sub only_safe
 {
 	my ($self, @tokens) = @_;
 	my %safe = map { $_ => 1 } @tokens;
+	$self->{has_lost_a_disk} = 1;
 	$_->{at_risk} = 1 for grep { $_->{ended} && !$safe{ $_->{token} } } $self->ledger;
 	return;
 }

@@ -54,7 +54,8 @@ sub verdict
 	push @wrong, $self->eventually($_) for qw(check rows schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
-	  qw(ledger losses repairs ids refusals waits attempts jobs migrations crashes);
+	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes);
+	push @wrong, $self->eventually('sold_out');
 	return grep { @$_ > 1 } @wrong;
 }
 
@@ -214,6 +215,7 @@ sub expected_rows
 	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) }
 		  @orders),
 	  (map { "item $_ $price{$_}" } keys %price),
+	  (map { ("note $_", "words $_") } @{ $of{post} }),
 	  (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
 	  join ' ', 'tally', (scalar @orders) x 2;
 }
@@ -225,6 +227,8 @@ UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l
 	LEFT JOIN orders o ON o.id = order_id
 UNION ALL SELECT concat_ws(' ', 'item', token, to_jsonb(i) ->> 'price') FROM item i
 UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tally
+UNION ALL SELECT 'note ' || unnest(notes) FROM board
+UNION ALL SELECT 'words ' || string_to_table(rtrim(body, E'\n'), E'\n') FROM board
 UNION ALL SELECT 'migration ' || version FROM schema_migrations
 UNION ALL SELECT concat_ws(' ', 'rate', id,
 	value - (SELECT count(*) FROM schema_migrations WHERE name = 'convert')) FROM rate
@@ -251,6 +255,10 @@ sub ledger
 		$late{$item} = 1 if $self->{late}{"item $item"} || $self->{late}{"price $price"};
 	}
 	delete @surplus{ grep { /^item (\S+)/ && $late{$1} } keys %surplus };
+
+	# a node that has lost its past may add to a version whose history the others have dropped
+	my @reported = grep { /^(note|words) / && $surplus{$_} < 0 && $self->{late}{$_} } keys %surplus;
+	delete @surplus{@reported} if $self->{application}{has_lost_a_disk};
 
 	my @promised = grep { $_->{status} eq 'ok' && !$_->{at_risk} } @entries;
 	my @lost = grep { !exists $about{ $_->{token} } } @promised;
@@ -285,6 +293,28 @@ sub repairs
 			$_, qq{SELECT '$_->{name} has replaced ' || l::text FROM converge.losses l
 			WHERE kind = 'damaged' AND lost ->> 'word' IS DISTINCT FROM 'rotten'})
 	} $self->{site}->with_tables;
+}
+
+# No ticket was sold twice, and those that were not sold are left.
+sub tickets
+{
+	my ($self) = @_;
+	my ($node) = $self->{site}->with_tables;
+	return $self->{site}->column(
+		$node, qq{SELECT format('concert %s has sold %s, and has %s', token, sold, free)
+		FROM concert c, LATERAL (SELECT count(*) FROM mark WHERE about = c.token) m (sold)
+		WHERE free < 0 OR free::bigint + sold <> $Years::Application::TICKETS});
+}
+
+# One node can sell all that is left, whoever has held the rights to it.
+sub sold_out
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my ($node) = $site->writable;
+	$site->sql($node, 'SELECT sell(token, free::bigint) FROM concert WHERE free > 0');
+	return $site->column($node,
+		qq{SELECT format('$node->{name} cannot sell %s', free) FROM concert WHERE free > 0});
 }
 
 # Also the ids of transactions that were lost with a disk count: somebody has that invoice.

@@ -44,6 +44,8 @@ CREATE TABLE uq (id text PRIMARY KEY, u int UNIQUE, v text);
 CREATE TABLE ctr (k int PRIMARY KEY, n bigint NOT NULL);
 CREATE TABLE told (k int PRIMARY KEY, n int NOT NULL);
 CREATE TABLE account (k int PRIMARY KEY, balance int NOT NULL, filled int NOT NULL);
+CREATE TABLE lot (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), size int, free converge.bcounter);
+CREATE TABLE sale (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), lot uuid, n int);
 CREATE SCHEMA torture;
 -- the state of a deleted row, as describe() prints it
 CREATE FUNCTION torture.tomb(rel regclass, k int) RETURNS text LANGUAGE sql AS
@@ -641,6 +643,31 @@ sub step
 		$self->{c}->query($sql) if $self->{c}->alive;
 	}
 	return;
+}
+
+package Torture::Seller;
+
+use strict;
+use warnings;
+our @ISA = ('Torture::Client');
+
+# The statement that sells from a lot.  It fails if the node lacks the rights.
+sub sale
+{
+	my ($lot, $n) = @_;
+	return "WITH sold AS (UPDATE lot SET free = free - $n WHERE id = '$lot' RETURNING id)
+		INSERT INTO sale (lot, n) SELECT id, $n FROM sold";
+}
+
+# Competes for a few lots, whose stock is a balanced bcounter.  Judged by the tables in the end.
+sub step
+{
+	my ($self) = @_;
+	my $r = $self->{c}->query('SELECT id FROM lot WHERE free > 0 ORDER BY random()');
+	return if $r->{status} ne 'ok';
+	my @open = @{ $r->{results}[0] };
+	return $self->{c}->query('INSERT INTO lot (size, free) VALUES (30, 30)') if @open < 4;
+	return $self->{c}->query(sale($open[0][0], 1 + int rand 3));
 }
 
 package Torture::Maintenance;
