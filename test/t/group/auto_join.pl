@@ -121,12 +121,21 @@ $servers->node('paris', 'template1')->sql('DROP EXTENSION pg_converge; DROP SCHE
 # --- a new node lists one member ------------------------------------------------------------------
 my $oslo = $servers->add('oslo');
 $servers->configure('oslo', [qw(oslo london)]);
+$london->as_owner->sql(
+	q{CREATE FUNCTION gate(int) RETURNS int IMMUTABLE LANGUAGE plpgsql
+		AS 'BEGIN PERFORM pg_advisory_xact_lock_shared(7); RETURN $1; END';
+	CREATE INDEX ON orders (gate(id))});
+my $gate = $oslo->server->background_psql('shop');
+$gate->query_safe('SELECT pg_advisory_lock(7)');
 my $blocker = $london->server->background_psql('shop');
 $blocker->query_safe('SET converge.replicate_ddl = off; BEGIN; LOCK TABLE orders');
 $oslo->sql('CREATE EXTENSION pg_converge');
 ok($oslo->happens($headline, qr/joining the group through node "london"/),
 	'check() says through which node a join runs');
 $blocker->quit;
+ok($oslo->happens($headline, qr/"london"; \d+ rows .* are copied/),
+	'check() says how far the copy is');
+$gate->quit;
 ok($servers->await_group(@both, 'oslo'), 'a node joins that no member lists');
 is($oslo->sql($orders), 'Ann,Bob,london,paris', 'the new node has the rows when it is ready');
 
