@@ -37,6 +37,7 @@ CREATE TABLE report (region text, day date, PRIMARY KEY (region, day));
 CREATE TABLE address (id int PRIMARY KEY, mail text UNIQUE);
 CREATE TABLE member (id int PRIMARY KEY, address int REFERENCES address);
 CREATE TABLE log (id int PRIMARY KEY, address int);
+CREATE TABLE person (id int PRIMARY KEY, name text);
 
 -- queues.md
 CREATE FUNCTION send_digest() RETURNS int RETURN 1;
