@@ -279,8 +279,7 @@ is($p->sql("SELECT level, command IS NULL FROM converge.diagnostics WHERE code =
 my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/check/findings/*.sql";
 my @codes = List::Util::uniq(
 	$source =~ /^-- code: (\w+)$/mg,
-	slurp_file("$ENV{TESTDIR}/src/api/check/sync_status.c") =~
-	  /"(\w+)", "(?:ok|warn|fail)", "(?:converged|syncing|stalled|partitioned)"/g,
+	slurp_file("$ENV{TESTDIR}/src/api/check/sync_status.c") =~ /"(\w+)", "(?:ok|warn|fail)", /g,
 	slurp_file("$ENV{TESTDIR}/src/api/check/check.c") =~
 	  /cvg_col_text\("(\w+)"\), cvg_col_text\("(?:ok|warn|fail)"\)/g);
 my @explained = map { /`(\w+)`/g }
