@@ -80,6 +80,13 @@ sub make_group
 		my $peers = join ', ', map { address($shape, $node, $_) } @nodes;
 		q1($node, "ALTER DATABASE $node SET converge.peers = '$peers'");
 	}
+
+	# All begin together.  A node that began alone would have to link with every other.
+	for my $each (@servers)
+	{
+		q1($each, 'ALTER SYSTEM SET converge.exchange = on');
+		q1($each, 'SELECT pg_reload_conf()');
+	}
 	return;
 }
 

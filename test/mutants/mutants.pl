@@ -447,7 +447,7 @@ my @mutants = (
 	[ 'no-link-back', 'a node does not link with a peer that keeps a link with it', 'src/core/members/fanout.c',
 		'(remark_of(map, j, 0) & CVG_REMARK_KEEPS) != 0 ||', 'false ||', 'fanout -s 1' ],
 	[ 'long-ways', 'links are kept and opened only to connect the nodes at all', 'src/core/members/fanout.c',
-		'return pg_leftmost_one_pos32(map->n) + 3;', 'return map->n;', 'fanout -s 1' ],
+		'return pg_leftmost_one_pos32(map->n) + 3;', 'return map->n;', 'fanout -s 13' ],
 	[ 'crowd-stays', 'all keep their link with the node that they have joined through', 'src/core/members/fanout.c',
 		'links >= crowd && !chooses_us,', '0,', 'fanout -s 1' ],
 	[ 'no-gateways', 'one link is all that joins two datacenters', 'src/core/members/fanout.c',

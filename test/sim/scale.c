@@ -4,7 +4,8 @@
  * The nodes choose their links as servers do (network.h).  Then one link carries the heartbeats of
  * an idle minute: its heads have the sender's report and those that it passes on, in the brief form
  * and compressed, and each is answered by a request.  The minute has what changes in an idle group:
- * every report's generation and age, and each member's horizon once.
+ * every report's generation and age, and each member's horizon once.  It also has the exchange of
+ * the nodes' releases.
  */
 #include "network.h"
 
@@ -77,6 +78,19 @@ report_at(int node, int second, const int *hops)
 	return report;
 }
 
+/* Return the bytes of a call of converge.versions(), in which both ends list all nodes. */
+static size_t
+bytes_of_versions(void)
+{
+	CvgRuns		runs[NET_NODES];
+	CvgBuf		list = cvg_new_buf();
+
+	for (int i = 0; i < net.n; i++)
+		runs[i] = (CvgRuns) {cvg_slice_cstring(names[i]), cvg_release_parse("0.8.0"), EPOCH};
+	cvg_versions_encode(runs, net.n, &list);
+	return FRAMING + 2 * list.len;
+}
+
 /* Return the bytes a second on the link over which node "to" pulls from node "from". */
 static double
 idle_bytes(int to, int from, int (*hops)[NET_NODES])
@@ -86,7 +100,7 @@ idle_bytes(int to, int from, int (*hops)[NET_NODES])
 	CvgCompressor compressor = {0};
 	CvgBuf		message = cvg_new_buf();
 	CvgBuf		frame = cvg_new_buf();
-	size_t		bytes = 0;
+	size_t		bytes = bytes_of_versions();
 
 	for (int second = MINUTE - 1; second < 2 * MINUTE; second++)
 	{
