@@ -206,7 +206,9 @@ check_links(void)
 				fail("node %d keeps a link with node %d, which has none back", i, j);
 		}
 	}
-	if (links >
+
+	/* the links of gateways come on top of the fan-out */
+	if (links - (shape == DATACENTERS ? far : 0) >
 		net.n * (shape == FEW_LISTED ? 2 * fanout + 1 : fanout + 1) + (shape == SHOPS ? 4 : 0))
 		fail("%d nodes have %d links with a fan-out of %d (shape %d)", net.n, links, fanout, shape);
 	if (shape == DATACENTERS && (far < 4 || far > 12))
