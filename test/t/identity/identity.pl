@@ -23,7 +23,10 @@ is($a->sql('SELECT replica_id FROM converge.node_info()'), 'a', 'the first incar
 	$twin->set('converge.peers', 'b=' . $g->conninfo('a', 'b'));
 	$twin->sql('CREATE EXTENSION pg_converge');
 	$twin->wait_ready;
-	$twin->sql("CREATE TABLE t (id int PRIMARY KEY, v text); SELECT converge.replicate('t'); INSERT INTO t VALUES (500, 'twin')");
+	$twin->sql("CREATE TABLE t (id int PRIMARY KEY, v text); SELECT converge.replicate('t')");
+	$twin->fails_ok("INSERT INTO t VALUES (500, 'twin')", '55000', qr/may have had this node name/,
+		'a new database with a name that has a history takes no rows');
+	$twin->sql("SELECT converge.replicate_from('t', 'a'); INSERT INTO t VALUES (500, 'twin')");
 	ok($twin->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/replica id/i),
 		'the newcomer with a name in use is told so');
 	my ($told) = $twin->sql('SELECT last_error FROM converge.stat_peers');
