@@ -229,12 +229,13 @@ deliver(World *w, int node, int k)
 	const Write *write = &w->log[k];
 	bool		in_order = (write->seen & ~w->has[node]) == 0;
 	uint32		news = (write->seen | 1U << k) & ~w->has[node];
+	bool		is_forced = gen_chance(10);
 
 	if (!in_order && !gen_chance(10))
 		return;
-	if (gen_chance(10) || !merge(&w->rows[node], write->change))
+	if (is_forced || !merge(&w->rows[node], write->change))
 	{
-		fetched += in_order;
+		fetched += in_order && !is_forced;
 		CHECK(merge(&w->rows[node], write->row), "a whole row lacks nothing");
 	}
 	CHECK(merge(&w->rows[node], write->change), "a change can come twice");
