@@ -286,7 +286,7 @@ run_released()
 	grep -a '^# skipped' "$out" || true
 	no_crash_in tmp_check/log/*.log || rc=1
 	# shellcheck disable=SC2046,SC2086
-	perl "$today/test/released/judge.pl" . "${tests[@]}" $(perl test/choose.pl short $TESTS) || rc=1
+	perl "$today/test/released/judge.pl" . "$out" "${tests[@]}" $(perl test/choose.pl short $TESTS) || rc=1
 	cp -a tmp_check regression.diffs output_iso "$today/" 2>/dev/null || true
 	exit $rc
 )

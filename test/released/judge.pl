@@ -1,12 +1,13 @@
 #!/usr/bin/perl
-# judge.pl TREE TEST...: compares what the last release's tests have found in TREE with the list
-# differences.txt.  A TEST is "regress", "isolation" or a TAP file that has run.  Its last line is
-# "N passed, N failed", where a test passes if it has all listed differences and no other.
+# judge.pl TREE OUTPUT TEST...: compares what the last release's tests have found in TREE with the
+# list differences.txt.  A TEST is "regress", "isolation" or a TAP file that has run, and the file
+# OUTPUT has what their harness has printed.  The last line is "N passed, N failed", where a test
+# passes if it has all listed differences and no other.
 use strict;
 use warnings;
 use File::Basename qw(basename dirname);
 
-my ($tree, @tests) = @ARGV;
+my ($tree, $output, @tests) = @ARGV;
 my @kinds = ('corrected result', 'reworded message', 'internals');
 
 sub lines_of
@@ -44,6 +45,7 @@ sub changed_output
 sub failed_checks
 {
 	my ($test) = @_;
+	return if grep { /\Q$test\E \.+ ok\b/ } lines_of($output);    # some files have no log
 	my @lines = map { s/^\[[\d:.]+\]\([\d.]+s\) //r }
 	  lines_of("$tree/tmp_check/log/regress_log_" . basename($test, '.pl'));
 	return (map { /^not ok \d+ - (.*)/ ? tidy($1) : () } @lines),
@@ -64,12 +66,12 @@ my $failed = 0;
 for my $test (@tests)
 {
 	my $name = $test =~ s{^test/t/|\.pl$}{}gr;
-	my %found = map { $_ => 1 }
-	  $diffs{$test} ? changed_output("$tree/$diffs{$test}") : failed_checks($test);
+	my %found =
+	  map { $_ => 1 } $diffs{$test} ? changed_output("$tree/$diffs{$test}") : failed_checks($test);
 	my @wrong = (
 		(map { "differs: $name | $_" } grep { !$listed{$name}{$_} } sort keys %found),
-		(map { "no longer differs: $name | $_" } grep { !$found{$_} } sort keys %{ $listed{$name} })
-	);
+		(   map { "no longer differs: $name | $_" }
+			grep { !$found{$_} } sort keys %{ $listed{$name} }));
 	print "not ok - $_\n" for @wrong;
 	$failed++ if @wrong;
 }
