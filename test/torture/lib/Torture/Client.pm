@@ -458,6 +458,11 @@ sub unique_delete
 	my $r = $self->ask("DELETE FROM uq WHERE id IN ($ids); SELECT id, torture.tomb('uq', id) FROM unnest(ARRAY[$ids]) id") or return;
 	my %before = map { @$_ } @rows;
 	$self->wrote('uq', $_->[0], 'D', $before{ $_->[0] }, $_->[1]) for @{ $r->{results}[0] };
+
+	# it has also deleted the duplicates that are quarantined here
+	$r = $self->ask("SELECT key ->> 'id', clock, torture.tomb('uq', key ->> 'id') FROM converge.loss_log
+		WHERE kind = 'duplicate' AND xmin = pg_current_xact_id()::xid") or return;
+	$self->wrote('uq', $_->[0], 'D', $_->[1], $_->[2]) for @{ $r->{results}[0] };
 }
 
 sub op_count
