@@ -66,11 +66,11 @@ run_and_compare(CvgUtility *u, const char *query)
 	List	   *added = NIL;
 
 	cvg_utility_go_on(u);
-	foreach_ptr(char *, row, pending(query))
+	foreach_ptr(CvgColumnText, row, pending(query))
 	{
 		bool		is_new = true;
 
-		foreach_ptr(char *, old, before)
+		foreach_ptr(CvgColumnText, old, before)
 			is_new &= strcmp(old[0], row[0]) != 0;
 		if (is_new)
 			added = lappend(added, row);
@@ -82,7 +82,7 @@ run_and_compare(CvgUtility *u, const char *query)
 static void
 run_on_router(CvgUtility *u)
 {
-	foreach_ptr(char *, row, run_and_compare(u, COMMANDS_QUERY))
+	foreach_ptr(CvgColumnText, row, run_and_compare(u, COMMANDS_QUERY))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot make router %s differ from its table", row[1]),
@@ -94,7 +94,7 @@ run_on_router(CvgUtility *u)
 static void
 run_migration(CvgUtility *u)
 {
-	foreach_ptr(char *, row, run_and_compare(u, DROPS_QUERY))
+	foreach_ptr(CvgColumnText, row, run_and_compare(u, DROPS_QUERY))
 	{
 		ObjectAddress dropped = {RelationRelationId, atooid(row[1]), pg_strtoint32(row[2])};
 		const char *peer = row[3] != NULL ? NULL :

@@ -29,7 +29,7 @@ cvg_rights_columns(void)
 										" ORDER BY rootid, name, relid", "");
 	List	   *columns = NIL;
 
-	foreach_ptr(char *, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 	{
 		CvgRightsColumn *column = palloc_object(CvgRightsColumn);
 

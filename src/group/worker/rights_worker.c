@@ -357,7 +357,7 @@ exchange_wishes(CvgDb *db, CvgRightsView *view)
 							" FROM converge.wanted_rights WHERE stamp >= $1 ORDER BY stamp", "l",
 							oldest);
 	view->wishes = wishes = palloc_array(CvgWish, list_length(rows) + 1);
-	foreach_ptr(char *, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 		wishes[view->nwishes++] = (CvgWish) {{cvg_slice_cstring(row[0]), pg_strtoint64(row[1])},
 			{cvg_slice_cstring(row[2]), pg_strtoint64(row[3])}, pg_strtoint64(row[4])};
 	cvg_sql_end();

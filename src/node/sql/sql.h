@@ -83,6 +83,9 @@ extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
 extern uint64 cvg_trusted_indexed_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);
 
+/* A column of a result, as text.  A row is an array of these; foreach_ptr() needs the name. */
+typedef char *CvgColumnText;
+
 /* Run one query that way, and return its rows.  Each is an array of strings, NULL for a null. */
 extern List *cvg_trusted_rows(const char *query, const char *types,...);
 

@@ -417,7 +417,7 @@ prepare_refresh(CvgPendingCommand *pending)
 		if (!cvg_pending_is_refresh(earlier))
 			return false;
 	}
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT converge_internal.view_sources($1)", "o", pending->relid))
 	{
 		if (row[0] == NULL)

@@ -28,6 +28,7 @@
 #include "node/peer/worker_main.h"
 #include "node/sql/db_settings.h"
 #include "nodes/value.h"
+#include "postmaster/bgworker.h"
 #include "schema/run/session_settings.h"
 
 /* The groups of settings that are sent, by the beginnings of their names in pg_settings. */
@@ -213,7 +214,7 @@ cvg_settings_adopt(List *settings, const char *role, GucAction action)
 			continue;
 		own = is_default ? own_default(name, role != NULL ? get_role_oid(role, true) : 0) : NULL;
 		value = own != NULL ? own : value + 1;
-		if (is_new && IsBackgroundWorker)
+		if (is_new && MyBgworkerEntry != NULL)
 		{
 			set_quietly(name, value, PGC_S_CLIENT, GUC_ACTION_SET);
 			cvg_worker_is_spent = true;
