@@ -297,8 +297,13 @@ my %LAWS = (
 		return "it should be $shown" if ($result // -99) != $shown;
 		return "the sum $sum is not reported"
 		  if $shown != $sum && !any { $_->{kind} eq 'out_of_range' && $_->{lost} == $sum } @$losses;
-		return grep { $_ ne 'out_of_range' || @writes == 2 && $shown == $sum }
-		  map { $_->{kind} } @$losses;
+
+		# with three writers, a node may have seen the sum of only two
+		my $least = @writes == 2 ? $sum : 10 + sum0 map { min($_->{by} // 0, 0) } @writes;
+		my %is_due = (
+			out_of_range => @writes > 2 || $shown != $sum,
+			below_zero => $least < 0 && !defined $c->{low});
+		return grep { !$is_due{$_} } map { $_->{kind} } @$losses;
 	},
 	extreme => sub {
 		my ($c, $result, $losses, @writes) = @_;
