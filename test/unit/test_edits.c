@@ -192,7 +192,7 @@ write_row(World *w, int node)
 	CvgBuf		value = cvg_new_buf();
 	CvgBuf		inserted = cvg_new_buf();
 	CvgBuf		brief = cvg_new_buf();
-	CvgEditWrite edit;
+	CvgEditWrite edit = {0};
 
 	if (nedits == 0 || gen_chance(80))
 	{
@@ -281,6 +281,8 @@ merge_damaged(const World *w)
 	Row			row = w->log[unit_below(w->n)].row;
 
 	other.state = gen_copy(other.state);
+	if (other.state.len == 0)
+		return;
 	((uint8 *) other.state.data)[unit_below(other.state.len)] ^= 1 << unit_below(8);
 	if (gen_chance(50))
 		(void) merge(&row, other);

@@ -334,16 +334,14 @@ put_lag_matrix(StringInfo out)
 	/* lacks[i][j] is what node j has committed, less what node i has applied of that */
 	for (int j = 0; j < nodes.n; j++)
 	{
-		CvgOriginSlot *origin = j == 0 ? cvg_origin_slot(db, db->origin) :
+		CvgOriginSlot *origin = members[j] == NULL ? cvg_origin_slot(db, db->origin) :
 			cvg_origin_slot_by_name(db, cvg_slice_cstring(members[j]->replica_id));
-		int64		written = j == 0 ? cvg_committed_seq(db) :
-									   members[j]->last_seq;
+		int64		written = members[j] == NULL ? cvg_committed_seq(db) : members[j]->last_seq;
 
 		for (int i = 0; i < nodes.n; i++)
 			lacks[i][j] = Max(written -
-								  (origin == NULL ? 0 :
-									   i == 0 ? origin->seq :
-												members[i]->progress[cvg_origin_index(db, origin)]),
+							  (origin == NULL ? 0 : members[i] == NULL ? origin->seq :
+							   members[i]->progress[cvg_origin_index(db, origin)]),
 							  0);
 	}
 	LWLockRelease(&db->lock);

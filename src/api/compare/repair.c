@@ -178,7 +178,9 @@ take_rows(Oid relid, List *repairs)
 
 	foreach_ptr(RowRepair, m, repairs)
 	{
-		if (m->versions != NULL && taken == NIL)
+		if (m->versions == NULL)
+			continue;
+		if (taken == NIL)
 			(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
 		if ((m->what & CVG_REPAIR_TAKE) == 0)
 			continue;
@@ -190,7 +192,7 @@ take_rows(Oid relid, List *repairs)
 		cvg_replace_rows(relid, taken);
 	foreach_ptr(RowRepair, m, repairs)
 	{
-		if ((m->what & CVG_REPAIR_TAKE) && !m->versions->done)
+		if (m->versions != NULL && (m->what & CVG_REPAIR_TAKE) && !m->versions->done)
 			m->what = 0;
 	}
 }

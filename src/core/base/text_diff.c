@@ -99,11 +99,12 @@ items_of(CvgSlice text, int start, int len, Grain grain)
 	CvgItems	items = {text.data};
 	int			max = 0;
 
-	for (int at = start; at <= start + len; at++)
+	for (int at = start; at < start + len; at++)
 	{
-		if (at == start || at == start + len || is_boundary(text, at, grain))
+		if (at == start || is_boundary(text, at, grain))
 			*CVG_PUSH(items.starts, items.n, max) = at;
 	}
+	*CVG_PUSH(items.starts, items.n, max) = start + len;
 	items.n--;
 	return items;
 }

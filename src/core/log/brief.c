@@ -196,7 +196,9 @@ add_id(CvgSaid *said, CvgSlice text)
 		said->max_ids = max;
 	}
 	id = alloc_zeroed(said->alloc, sizeof(Id));
-	id->text = cvg_slice(memcpy(id->bytes, text.data, text.len), text.len);
+	if (text.data != NULL)
+		memcpy(id->bytes, text.data, text.len);
+	id->text = cvg_slice(id->bytes, text.len);
 	id->number = said->nids;
 	id->next = *bucket_of(said, text);
 	*bucket_of(said, text) = said->ids[said->nids++] = id;
@@ -713,7 +715,9 @@ restore_except(CvgSlice clock, CvgRequest *req, CvgReader *r)
 	int			n = cvg_vclock_count(clock);
 
 	cvg_reader_fail_if(r, req->want == CVG_WANT_OWN && n > 0, CVG_E_MALFORMED);
-	req->except = n > 0 ? palloc(sizeof(CvgSlice) * n) : NULL;
+	if (n <= 0)
+		return;
+	req->except = palloc(sizeof(CvgSlice) * n);
 	cvg_vclock_foreach(entry, clock)
 		req->except[req->nexcept++] = entry.id;
 }

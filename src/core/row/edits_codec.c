@@ -263,7 +263,7 @@ cvg_edits_read(CvgSlice bytes, CvgEdits *h)
 	for (int i = 1; i < h->n && cvg_reader_ok(&r); i++)
 	{
 		if (!h->edits[i].is_parent)
-			cvg_reader_fail_if(&r, head.nheads-- == 0 ||
+			cvg_reader_fail_if(&r, head.nheads-- <= 0 ||
 							   cvg_dots_cmp(cvg_edits_get_dot(&head.heads), h->edits[i].dot) != 0,
 							   CVG_E_MALFORMED);
 	}

@@ -124,10 +124,11 @@ typedef struct Stock
 static void
 add_piece(CvgSplice *splice, CvgSide side, uint32 from, uint32 len)
 {
-	CvgSplicePiece *last = splice->n > 0 ? &splice->pieces[splice->n - 1] : NULL;
+	CvgSplicePiece *pieces = splice->pieces;
+	int			last = splice->n - 1;
 
-	if (last != NULL && last->side == side && last->from + last->len == from)
-		last->len += len;
+	if (last >= 0 && pieces[last].side == side && pieces[last].from + pieces[last].len == from)
+		pieces[last].len += len;
 	else
 		*CVG_PUSH(splice->pieces, splice->n, splice->max) = (CvgSplicePiece) {side, from, len};
 }

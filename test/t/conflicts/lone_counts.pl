@@ -52,8 +52,9 @@ is(on_both($balances), '-50,10 -50,10', 'a constraint that is NOT VALID changes 
 $p->sql('UPDATE account SET balance = balance + 50 WHERE id = 1');
 apart('UPDATE account SET balance = balance - 7 WHERE id = 2');
 $g->all('ALTER TABLE account VALIDATE CONSTRAINT credit');
-is( $_->wait_for($balances, "0\n0") && $_->sql('SELECT count(*) FROM converge.quarantined_rows'),
-	0, 'once validated, it is a bound on ' . $_->name) for $p, $q;
+is($_->wait_for($balances, "0\n0") && $_->sql('SELECT count(*) FROM converge.quarantined_rows'),
+	0, 'once validated, it is a bound on ' . $_->name)
+  for $p, $q;
 
 # --- a counter that shows its bound ---------------------------------------------------------------
 $p->sql('INSERT INTO stock SELECT generate_series(1, 4), 10');
@@ -90,7 +91,7 @@ apart(
 my $unite = q{SELECT converge.unite('page', '{}');};
 apart($unite, "$unite UPDATE page SET hits = hits + 10");
 is(on_both($counts), '17|3.5|7|7|7 17|3.5|7|7|7', 'a duplicate that two nodes unite counts once');
-is( $p->sql(q{SELECT string_agg(r::text, ' ') FROM page, converge.rights(seats) r}),
+is($p->sql(q{SELECT string_agg(r::text, ' ') FROM page, converge.rights(seats) r}),
 	'(a,3) (b,4)', 'its rights stay with their node');
 apart('UPDATE page SET hits = hits + 1', q{SELECT converge.reset('page', 'hits')});
 is(on_both('SELECT hits FROM page'), '1 1', 'a reset takes its count back');

@@ -81,8 +81,7 @@ $two->sql(
 	UPDATE stock SET n = 0 WHERE id = 3; UPDATE stock SET id = 10 WHERE id = 9');
 $session->quit;
 $g->converged_ok('writes before the key', 'stock');
-is( $one->sql(q{SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM stock WHERE id < 5}),
-	'2:20 3:0 4:4',
-	'a delete on the returning node is kept, like its other changes');
+is($one->sql(q{SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM stock WHERE id < 5}),
+	'2:20 3:0 4:4', 'a delete on the returning node is kept, like its other changes');
 
 done_testing();

@@ -41,7 +41,8 @@ sub occupy_worker
 
 sub await_blocked_link
 {
-	return $g->node('b')->wait_for(
+	return $g->node('b')
+	  ->wait_for(
 		q{SELECT count(*) FROM converge.stuck_entries WHERE error ~ 'is refreshed|not finished'},
 		'1');
 }

@@ -10,9 +10,9 @@ my ($a, $entries, $head) = @$h{qw(a entries head)};
 my @before = @{ $h->{before} };
 
 # Its recorded head is not in the brief form, so the false peer greets as a release that lacks that.
-$h->{hostile}->sql(
-	"DELETE FROM converge.greeting; INSERT INTO converge.greeting VALUES ('\\x"
-	  . ($h->{hello} =~ s/.{10}\z/unpack 'H*', '0.7.0'/er) . "')");
+$h->{hostile}->sql("DELETE FROM converge.greeting; INSERT INTO converge.greeting VALUES ('\\x"
+	  . ($h->{hello} =~ s/.{10}\z/unpack 'H*', '0.7.0'/er)
+	  . "')");
 
 # The receiver finds this function when it connects again, after the first error.
 # It cannot flush its answer, so empty ones follow until the server's buffer is full.

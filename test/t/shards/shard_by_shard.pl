@@ -60,9 +60,8 @@ routers_ok('id,name,n,note,mail', 'when both have');
 
 my $rename = 'ALTER TABLE customer RENAME name TO title';
 $east->migrate($rename);
-is( $paris->sql(q{SELECT converge_internal.column_names('router.customer')}),
-	'{id,title,n,note,mail}',
-	'a renamed column keeps its place');
+is($paris->sql(q{SELECT converge_internal.column_names('router.customer')}),
+	'{id,title,n,note,mail}', 'a renamed column keeps its place');
 $west->migrate($rename);
 
 $shards->migrate(
@@ -137,7 +136,7 @@ unlike($log, qr/sesame4711/, "no setting's value is in the text of a query");
 $paris->as_owner->sql(
 	q{UPDATE converge_shards.maps SET map.conninfos[2] = (map).conninfos[2]
 		|| ' service=none sslmode=verify-full sslrootcert=/none'});
-is( $paris->sql(q{SELECT count(*) FROM converge_internal.shard_problems() WHERE kind ~ 'reach'}),
+is($paris->sql(q{SELECT count(*) FROM converge_internal.shard_problems() WHERE kind ~ 'reach'}),
 	0, "check() uses no files or TLS options that the map's owner has added");
 
 done_testing();

@@ -7,7 +7,8 @@ use warnings;
 use Worlds::Kinds;
 
 # Each returns steps that run on any node. A step is a list of commands, one statement that
-# writes, or an item. They are given a new name, and a table of the application with a query of its key.
+# writes, or an item. They are given a new name, and a table of the application with a query of
+# its key.
 my %RECIPES = (
 	copy => sub {
 		my ($n, $t) = @_;
