@@ -19,7 +19,8 @@ CREATE FUNCTION count_sales() RETURNS bigint LANGUAGE plpgsql
 CREATE FUNCTION count_any(t text) RETURNS bigint LANGUAGE plpgsql
 	AS $$ DECLARE n bigint; BEGIN EXECUTE 'SELECT count(*) FROM public.' || t INTO n; RETURN n;
 	END $$;
-CREATE FUNCTION linger() RETURNS text LANGUAGE sql AS 'SELECT pg_advisory_xact_lock_shared(1)::text';
+CREATE FUNCTION linger() RETURNS text LANGUAGE sql
+	AS 'SELECT pg_advisory_xact_lock_shared(1)::text';
 CREATE MATERIALIZED VIEW slow AS SELECT linger();
 CREATE MATERIALIZED VIEW direct AS SELECT count(*) FROM sale;
 CREATE MATERIALIZED VIEW of_partition AS SELECT count(*) FROM sale_1;
