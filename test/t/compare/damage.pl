@@ -83,6 +83,9 @@ my %damages = (
 	'flipped values' => sub {
 		my $file = file_of("'$_[0]'");
 		$victim->server->stop;
+
+		# with checksums, the server would refuse the page
+		run_log([ 'pg_checksums', '--disable', $victim->server->data_dir ]);
 		my $bytes = slurp_file($file) =~ s/word(?=\d)/rand() < 0.1 ? 'ward' : 'word'/ger;
 		unlink $file;
 		append_to_file($file, $bytes);

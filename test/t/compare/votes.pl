@@ -41,6 +41,9 @@ sub flip
 	my ($node, $table, $n) = @_;
 	my $file = file_of($node, $table);
 	$node->server->stop;
+
+	# with checksums, the server would refuse the page
+	run_log([ 'pg_checksums', '--disable', $node->server->data_dir ]);
 	my $bytes = slurp_file($file) =~ s/word/$n-- > 0 ? 'ward' : 'word'/ger;
 	unlink $file;
 	append_to_file($file, $bytes);

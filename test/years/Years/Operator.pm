@@ -347,6 +347,10 @@ sub do_rot
 	return 'there is no majority' if $site->with_tables < 3 || !has_tables($node);
 	my $path = "$node->{data}/" . $site->value($node, q{SELECT pg_relation_filepath('archive')});
 	$site->stop($node, 'fast');
+
+	# with checksums, the server would refuse the page
+	system 'sh', '-c', '"$0" --disable "$1" >/dev/null 2>&1', "$site->{bin}/pg_checksums",
+	  $node->{data};
 	open my $file, '+<:raw', $path or die "$path: $!\n";
 	read $file, my $page, 8192;
 	seek $file, 0, 0;
