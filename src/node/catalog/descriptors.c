@@ -185,6 +185,14 @@ cvg_descriptor_lookup(uint64 hash)
 }
 
 const CvgDescriptor *
+cvg_descriptor_of_image(CvgSlice image)
+{
+	CvgReader	reader = cvg_reader(image);
+
+	return image.len > sizeof(uint64) ? cvg_descriptor_lookup(cvg_get_u64(&reader)) : NULL;
+}
+
+const CvgDescriptor *
 cvg_descriptor_use(uint64 hash)
 {
 	DescriptorEntry *entry = find_descriptor(hash);

@@ -22,6 +22,9 @@
 /* Return the decoded descriptor with this hash, or NULL if it is unknown. */
 extern const CvgDescriptor *cvg_descriptor_lookup(uint64 hash);
 
+/* Return the descriptor under which an image was written; NULL if it is unknown or has none. */
+extern const CvgDescriptor *cvg_descriptor_of_image(CvgSlice image);
+
 /* Return the encoded descriptor with this hash, or an empty slice if it is unknown. */
 extern CvgSlice cvg_descriptor_bytes(uint64 hash);
 

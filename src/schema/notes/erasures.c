@@ -56,21 +56,12 @@ json_text(Datum json)
 	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
 }
 
-/* Return the definition under which an image was written, or NULL. */
-static const CvgDescriptor *
-descriptor_of(CvgSlice image)
-{
-	CvgReader	reader = cvg_reader(image);
-
-	return image.len > 0 ? cvg_descriptor_lookup(cvg_get_u64(&reader)) : NULL;
-}
-
 /* Is this tombstone or quarantined row one that the note means? */
 static bool
 is_erased(const Erasure *e, const CvgShelved *row)
 {
 	Datum		json = e->rel->desc->nkeys > 0 ? cvg_key_json(e->root, e->rel, row->key) :
-		cvg_image_json(e->root, e->rel, row->image, descriptor_of(row->image));
+		cvg_image_json(e->root, e->rel, row->image, cvg_descriptor_of_image(row->image));
 
 	return json != (Datum) 0 &&
 		cvg_trusted_sql("SELECT WHERE converge_internal.digest_of($1::jsonb, $2::text[]) = $3",
@@ -117,7 +108,7 @@ find_shelved(const Erasure *e, CvgShelf shelf)
 static CvgSlice
 key_only(CvgSlice bytes)
 {
-	const CvgDescriptor *desc = descriptor_of(bytes);
+	const CvgDescriptor *desc = cvg_descriptor_of_image(bytes);
 	CvgImage   *image = palloc_object(CvgImage);
 	CvgBuf		values = cvg_new_buf();
 	CvgBuf		out = cvg_new_buf();

@@ -75,20 +75,11 @@ typedef struct OrphanSearch
  * ----------------------------------------------------------------
  */
 
-/* Return the descriptor under which an image was written, or NULL if the image is empty. */
-static const CvgDescriptor *
-descriptor_of(CvgSlice image)
-{
-	CvgReader	reader = cvg_reader(image);
-
-	return image.len > sizeof(uint64) ? cvg_descriptor_lookup(cvg_get_u64(&reader)) : NULL;
-}
-
 /* Return the row that a tombstone holds, or NULL if it has no values. */
 static CvgRowTexts *
 row_of(Relation relation, const CvgShelved *tombstone)
 {
-	const CvgDescriptor *descriptor = descriptor_of(tombstone->image);
+	const CvgDescriptor *descriptor = cvg_descriptor_of_image(tombstone->image);
 	CvgRel	   *rel = cvg_rel(relation);
 	CvgAsOwner	outer;
 	CvgRowTexts *row;
@@ -116,7 +107,7 @@ column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
 
 	foreach_ptr(CvgShelved, tombstone, tombstones)
 	{
-		const CvgDescriptor *descriptor = descriptor_of(tombstone->image);
+		const CvgDescriptor *descriptor = cvg_descriptor_of_image(tombstone->image);
 		int			stored = descriptor != NULL ? cvg_descriptor_column(descriptor, name) : -1;
 		Datum		value = (Datum) 0;
 		bool		isnull = true;
@@ -284,7 +275,8 @@ loss_of(Relation relation, const CvgShelved *tombstone)
 	CvgLoss		loss = {.relid = rel->rootid, .kind = CVG_LOSS_DELETED, .acknowledged = true};
 
 	loss.key = cvg_key_json(relation, rel, tombstone->key);
-	loss.lost = cvg_image_json(relation, rel, tombstone->image, descriptor_of(tombstone->image));
+	loss.lost = cvg_image_json(relation, rel, tombstone->image,
+							   cvg_descriptor_of_image(tombstone->image));
 	if (loss.lost != (Datum) 0)
 		loss.texts = cvg_texts_to_array(row_of(relation, tombstone));
 	return loss;
