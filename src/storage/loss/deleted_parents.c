@@ -75,6 +75,24 @@ typedef struct OrphanSearch
  * ----------------------------------------------------------------
  */
 
+/* Has converge.erase() left only the key in the image of a row that has other columns? */
+static bool
+is_erased(CvgSlice bytes, const CvgDescriptor *descriptor)
+{
+	CvgImage   *image = palloc_object(CvgImage);
+	bool		only_key = cvg_image_decode(bytes, image, NULL) == CVG_OK;
+	bool		has_others = false;
+
+	for (int i = 0; only_key && i < image->ncolumns; i++)
+		only_key = image->cols[i] < descriptor->ncolumns &&
+			descriptor->columns[image->cols[i]].keypos != 0;
+	for (int i = 0; i < descriptor->ncolumns; i++)
+		has_others |= descriptor->columns[i].keypos == 0 &&
+			(descriptor->columns[i].flags & CVG_COL_GENERATED) == 0;
+	pfree(image);
+	return only_key && has_others;
+}
+
 /* Return the row that a tombstone holds, or NULL if it has no values. */
 static CvgRowTexts *
 row_of(Relation relation, const CvgShelved *tombstone)
@@ -84,7 +102,7 @@ row_of(Relation relation, const CvgShelved *tombstone)
 	CvgAsOwner	outer;
 	CvgRowTexts *row;
 
-	if (descriptor == NULL)
+	if (descriptor == NULL || is_erased(tombstone->image, descriptor))
 		return NULL;
 	outer = cvg_as_owner_begin(rel->owner);
 	row = cvg_image_texts(relation, rel, tombstone->image, descriptor);
