@@ -285,8 +285,8 @@ put_clock(CvgSaid *said, const Change *c, int i, CvgBuf *out)
 {
 	CvgClockIter before = cvg_vclock_begin(c->kept->clocks[i]);
 	CvgClockIter after = cvg_vclock_begin(c->now.clocks[i]);
-	CvgClockEntry old;
-	CvgClockEntry new;
+	CvgClockEntry old = {0};
+	CvgClockEntry new = {0};
 	bool		has_old = cvg_vclock_next(&before, &old);
 	bool		has_new = cvg_vclock_next(&after, &new);
 	size_t		count_at = out->len;
@@ -542,7 +542,7 @@ static void
 get_clock(CvgSaid *said, const Change *c, int i, CvgReader *r)
 {
 	CvgClockIter before = cvg_vclock_begin(c->kept->clocks[i]);
-	CvgClockEntry old;
+	CvgClockEntry old = {0};
 	bool		has_old = cvg_vclock_next(&before, &old);
 	CvgBuf		clock = cvg_new_buf();
 	int			count = 0;
