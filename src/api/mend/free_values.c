@@ -21,6 +21,7 @@
 #include "api/mend/free_values.h"
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
+#include "node/backend/json_fields.h"
 #include "node/sql/sql.h"
 #include "parser/parse_coerce.h"
 #include "storage/loss/column_roles.h"

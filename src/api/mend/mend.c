@@ -20,6 +20,7 @@
 #include "api/mend/mend.h"
 #include "api/mend/row_sql.h"
 #include "funcapi.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
 #include "node/sql/sql.h"

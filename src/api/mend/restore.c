@@ -26,6 +26,7 @@
 #include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/sql/sql.h"

@@ -15,6 +15,7 @@
 
 #include "api/mend/choices.h"
 #include "api/mend/row_sql.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/losses.h"
 #include "node/sql/sql.h"
 #include "storage/loss/deleted_parents.h"

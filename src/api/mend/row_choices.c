@@ -30,6 +30,7 @@
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
+#include "node/backend/json_fields.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/quarantine/discard.h"

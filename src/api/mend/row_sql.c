@@ -26,12 +26,6 @@ cvg_catalog_rows(const char *query, Oid relid, const char *argument)
 }
 
 char *
-cvg_json_text(Datum json)
-{
-	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
-}
-
-char *
 cvg_base_type_name(Oid relid, AttrNumber attnum)
 {
 	return format_type_extended(getBaseType(get_atttype(relid, attnum)), -1,

@@ -30,9 +30,6 @@
 typedef char *CvgTextRow;
 extern List *cvg_catalog_rows(const char *query, Oid relid, const char *argument);
 
-/* Return the text of a jsonb value. */
-extern char *cvg_json_text(Datum json);
-
 /* Return the quoted name of a column. */
 extern const char *cvg_column_name(Oid relid, AttrNumber attnum);
 

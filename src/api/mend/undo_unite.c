@@ -26,6 +26,7 @@
 #include "api/mend/mend.h"
 #include "api/mend/named_keys.h"
 #include "api/mend/row_sql.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/losses.h"
 #include "node/sql/sql.h"
 #include "storage/quarantine/discard.h"

@@ -23,6 +23,7 @@
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "core/row/rowstate.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/losses.h"
 #include "storage/quarantine/discard.h"
 #include "storage/table/key_names.h"

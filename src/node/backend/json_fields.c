@@ -90,6 +90,12 @@ list_tokens(const char *json, JsonbIteratorToken wanted)
 }
 
 char *
+cvg_json_text(Datum jsonb)
+{
+	return DatumGetCString(DirectFunctionCall1(jsonb_out, jsonb));
+}
+
+char *
 cvg_json_get(const char *object, const char *key)
 {
 	return find_key(object, key, true);

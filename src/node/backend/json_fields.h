@@ -13,6 +13,9 @@
 
 #include "node/compat.h"
 
+/* Return the text of a jsonb value. */
+extern char *cvg_json_text(Datum jsonb);
+
 /* Return the value of a key in an object as text, like ->>; NULL if it is missing or null. */
 extern char *cvg_json_get(const char *object, const char *key);
 

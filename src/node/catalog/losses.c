@@ -16,6 +16,7 @@
 #include "access/table.h"
 #include "commands/sequence.h"
 #include "core/row/rowstate.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
@@ -126,7 +127,7 @@ cvg_loss_is_recorded(const CvgLoss *loss)
 	return cvg_trusted_sql("SELECT FROM converge.loss_log"
 						   " WHERE relid = $1 AND kind = $2 AND lost = $3::jsonb LIMIT 1", "oss",
 						   loss->relid, kind_names[loss->kind],
-						   DatumGetCString(DirectFunctionCall1(jsonb_out, loss->lost))) > 0;
+						   cvg_json_text(loss->lost)) > 0;
 }
 
 bool

@@ -20,6 +20,7 @@
 #include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/losses.h"
@@ -49,13 +50,6 @@ typedef struct Erasure
 	bool		wrote;			/* this node has written to the row */
 } Erasure;
 
-/* Return the text of a jsonb. */
-static char *
-json_text(Datum json)
-{
-	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
-}
-
 /* Is this tombstone or quarantined row one that the note means? */
 static bool
 is_erased(const Erasure *e, const CvgShelved *row)
@@ -65,7 +59,7 @@ is_erased(const Erasure *e, const CvgShelved *row)
 
 	return json != (Datum) 0 &&
 		cvg_trusted_sql("SELECT WHERE converge_internal.digest_of($1::jsonb, $2::text[]) = $3",
-						"sss", json_text(json), e->note->erasure.columns,
+						"sss", cvg_json_text(json), e->note->erasure.columns,
 						e->note->erasure.digest) > 0;
 }
 
@@ -215,7 +209,7 @@ cvg_erase(Relation root, Datum key, CvgSlice bytes)
 	identity = linitial(cvg_trusted_rows(
 		"SELECT names, converge_internal.digest_of($1::jsonb, names)"
 		" FROM (SELECT array_agg(k) FROM jsonb_object_keys($1::jsonb) k) n (names)", "s",
-		json_text(key)));
+		cvg_json_text(key)));
 	note.erasure.columns = identity[0];
 	note.erasure.digest = identity[1];
 	note.erasure.keyhash = portable_hash(e.rel, bytes);

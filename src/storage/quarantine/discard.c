@@ -39,20 +39,11 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-/* Return the descriptor under which an image was written, or NULL if it is unknown. */
-static const CvgDescriptor *
-descriptor_of(CvgSlice image)
-{
-	CvgReader	reader = cvg_reader(image);
-
-	return cvg_descriptor_lookup(cvg_get_u64(&reader));
-}
-
 /* Return the values in an image as a jsonb object, or 0 if they cannot be read. */
 static Datum
 show_image(Relation relation, CvgRel *rel, CvgSlice image)
 {
-	return cvg_image_json(relation, rel, image, descriptor_of(image));
+	return cvg_image_json(relation, rel, image, cvg_descriptor_of_image(image));
 }
 
 void
@@ -148,7 +139,7 @@ cvg_quarantined_texts(const CvgQuarantinedRow *row)
 	CvgRel	   *rel = cvg_rel(row->relation);
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 	CvgRowTexts *texts = cvg_image_texts(row->relation, rel, row->shelved.image,
-										 descriptor_of(row->shelved.image));
+										 cvg_descriptor_of_image(row->shelved.image));
 
 	cvg_as_owner_end(&outer);
 	return texts;

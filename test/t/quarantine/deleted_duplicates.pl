@@ -97,6 +97,8 @@ apart(
 	q{INSERT INTO person VALUES ('sue', '4', 'Quiet')});
 unlike(copies_of($_), qr/\b0\b/, "all nodes have copies of $_") for qw(Strand Quiet);
 
+# An erased tombstone must not bring its row back for as long as it is kept.
+$_->set('converge.tombstone_retention' => '1d') for $g->nodes;
 $g->pause;
 $away->sql(q{DELETE FROM person WHERE login = 'ann'});
 like(
