@@ -304,6 +304,7 @@ test_facts(void)
 	CvgFacts	facts = {asked + back + more + ahead, asked + back + more + there + ahead, 2, sent, gen_bytes(20)};
 	CvgFacts	got;
 	CvgClockOf	found;
+	uint64		known;
 	int64		age;
 	int64		answered = asked + unit_below(5000000);
 	CvgBuf		buf;
@@ -314,6 +315,12 @@ test_facts(void)
 	CHECK(cvg_facts_decode(gen_take(&buf), &got, &err) == CVG_OK && got.nclocks == 2);
 	CHECK(cvg_slice_eq(got.clocks[1].node_name, sent[1].node_name) && got.clocks[0].ahead == -ahead &&
 		  got.clocks[0].error == 7 && cvg_slice_eq(got.about, facts.about));
+	cvg_facts_request_encode(cvg_slice_cstring("{}"), &buf);
+	CHECK(cvg_facts_request_decode(gen_take(&buf), &known, &err) == CVG_OK);
+	CHECK(cvg_facts_about(cvg_slice_cstring("{}"), known).len == 0, "what is known is left out");
+	CHECK(cvg_facts_about(cvg_slice_cstring("[]"), known).len == 2);
+	CHECK(cvg_facts_request_decode(cvg_slice_cstring("\1"), &known, &err) == CVG_OK &&
+		  cvg_facts_about(cvg_slice_cstring("{}"), known).len == 2, "as older releases ask");
 	found = cvg_facts_clock(&got, asked, asked + 2 * back + more + there);
 	CHECK(Max(found.ahead - ahead, ahead - found.ahead) <= found.error);
 	CHECK(found.error <= back + more + 1);

@@ -9,6 +9,8 @@
  */
 #include "core/members/facts.h"
 
+#include "common/hashfn.h"
+
 #define FACTS_VERSION	1
 
 /* Upper limits for the clocks and the description in an answer. */
@@ -31,19 +33,35 @@ cvg_facts_clock(const CvgFacts *facts, int64 asked_at, int64 heard_at)
 	return clock;
 }
 
+/* Return the hash of a description, which is never 0. */
+static uint64
+hash_of(CvgSlice about)
+{
+	return hash_bytes_extended(about.data, (int) about.len, 0) | 1;
+}
+
 void
-cvg_facts_request_encode(CvgBuf *out)
+cvg_facts_request_encode(CvgSlice known, CvgBuf *out)
 {
 	cvg_put_u8(out, FACTS_VERSION);
+	if (known.len > 0)
+		cvg_put_u64(out, hash_of(known));
 }
 
 CvgStatus
-cvg_facts_request_decode(CvgSlice bytes, CvgError *err)
+cvg_facts_request_decode(CvgSlice bytes, uint64 *known, CvgError *err)
 {
 	CvgReader	r = cvg_reader(bytes);
 
 	cvg_get_version(&r, FACTS_VERSION);
+	*known = r.pos < r.len ? cvg_get_u64(&r) : 0;
 	return cvg_reader_finish(&r, err);
+}
+
+CvgSlice
+cvg_facts_about(CvgSlice about, uint64 known)
+{
+	return cvg_slice(about.data, known == hash_of(about) ? 0 : about.len);
 }
 
 void

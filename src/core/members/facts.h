@@ -6,14 +6,15 @@
  * The description is for monitoring and checks.  group/members/facts.c sends and answers the
  * request.
  *
- * Request: u8 version.  Answer: u8 version | u64 received | u64 sent | varint n |
+ * Request: u8 version | [u64 known].  Answer: u8 version | u64 received | u64 sent | varint n |
  * (slice node name | u64 ahead | varint error)* | slice about.
  *
  * "received" and "sent" are by the wall clock of the node that answers.  Together with the
  * requester's own two times they give the offset between the clocks, as in NTP, however long it
  * took to compute the answer.  The list has the offsets of other nodes' clocks as the peer has
  * measured them, for requesters that have no link with those nodes.  "about" is the description, a
- * JSON object; readers ignore keys that they do not know.
+ * JSON object; readers ignore keys that they do not know.  It is left empty if "known" is its hash.
+ * Only a peer that takes the brief form of other requests (core/log/brief.h) takes that field.
  *
  *-------------------------------------------------------------------------
  */
@@ -71,11 +72,14 @@ cvg_clock_age(const CvgClockOf *clock, int64 stamp, int64 sent, int64 now)
 	return Max(now - Min(cvg_clock_ours(clock, stamp), sent), 0);
 }
 
-/* Append a request to "out". */
-extern void cvg_facts_request_encode(CvgBuf *out);
+/* Append a request to "out".  "known" is the description that the requester has, or empty. */
+extern void cvg_facts_request_encode(CvgSlice known, CvgBuf *out);
 
-/* Check that the bytes are a request of the version that we know. */
-extern CvgStatus cvg_facts_request_decode(CvgSlice bytes, CvgError *err);
+/* Decode a request.  *known is for cvg_facts_about(). */
+extern CvgStatus cvg_facts_request_decode(CvgSlice bytes, uint64 *known, CvgError *err);
+
+/* Return the description for an answer: "about", or nothing if the requester has that. */
+extern CvgSlice cvg_facts_about(CvgSlice about, uint64 known);
 
 /* Append an answer to "out". */
 extern void cvg_facts_encode(const CvgFacts *facts, CvgBuf *out);

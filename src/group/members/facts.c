@@ -25,6 +25,7 @@
 #include "group/members/facts.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
+#include "node/backend/varlena.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/members.h"
@@ -184,7 +185,7 @@ store_facts(const char *peer_name, const char *about)
  * those of the other members are ahead of ours.
  */
 static void
-ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
+ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
 	CvgFacts	facts;
 	CvgBuf		request = cvg_new_buf();
@@ -194,7 +195,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 	CvgClockOf	there;
 	char	   *about;
 
-	cvg_facts_request_encode(&request);
+	cvg_facts_request_encode(asked->facts, &request);
 	asked_at = GetCurrentTimestamp();
 	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), CVG_ANSWER_MS);
 	heard_at = GetCurrentTimestamp();
@@ -208,7 +209,9 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		facts.clocks[i].error += there.error;
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
-	about = cvg_slice_string(facts.about);
+	if (asked->knows_briefs && facts.about.len > 0)
+		cvg_slice_keep(&asked->facts, facts.about);
+	about = cvg_slice_string(facts.about.len > 0 ? facts.about : asked->facts);
 
 	/* not if either node is a witness, which votes but has no data */
 	if (cvg_shares_data_with(peer_name))
@@ -255,7 +258,7 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 	asked->has_facts = asked->has_facts ||
 		cvg_conn_try_prepare(conn, "converge.facts", CVG_ANSWER_MS);
 	if (asked->has_facts)
-		ask_facts(conn, db, pstrdup(peer->name));
+		ask_facts(conn, db, pstrdup(peer->name), asked);
 	set_time(db, &peer->facts_heard, now);
 	ConditionVariableBroadcast(&db->changed);
 }
@@ -328,10 +331,12 @@ CVG_FUNCTION(facts)
 	CvgFacts	facts = {.received = GetCurrentTimestamp()};
 	CvgTrusted	caller;
 	CvgBuf		buf;
+	uint64		known;
 	int			nest;
 
 	cvg_check_peer("facts");
-	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), NULL), "request for facts");
+	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), &known, NULL),
+					  "request for facts");
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
 	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
@@ -341,6 +346,7 @@ CVG_FUNCTION(facts)
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
+	facts.about = cvg_facts_about(facts.about, known);
 	facts.clocks = known_clocks(db, facts.received, &facts.nclocks);
 	facts.sent = GetCurrentTimestamp();
 	cvg_varlena_begin(&buf);

@@ -20,6 +20,8 @@ typedef struct CvgAsked
 	bool		has_versions;	/* the peer has the function, and it is prepared */
 	bool		has_facts;
 	bool		has_roster;
+	bool		knows_briefs;	/* the peer can leave out facts that we have */
+	CvgSlice	facts;			/* then its last ones, in TopMemoryContext */
 	CvgRosters	rosters;
 	TimestampTz versions_at;
 	bool		has_relay;

@@ -32,6 +32,7 @@ static void
 connect_to_member(CvgReceiver *r)
 {
 	cvg_receiver_connect(r);
+	asked.knows_briefs = r->knows_briefs;
 	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 }
 

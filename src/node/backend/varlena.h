@@ -60,6 +60,17 @@ cvg_varlena_finish(CvgBuf *buf)
 	return PointerGetDatum(buf->data);
 }
 
+/* Keep a copy of the bytes for the life of the process, in place of what *kept has. */
+static inline void
+cvg_slice_keep(CvgSlice *kept, CvgSlice bytes)
+{
+	void	   *copy = memcpy(MemoryContextAlloc(TopMemoryContext, bytes.len), bytes.data, bytes.len);
+
+	if (kept->data != NULL)
+		pfree(unconstify(uint8 *, kept->data));
+	*kept = cvg_slice(copy, bytes.len);
+}
+
 /* Return a palloc'ed varlena with a copy of the given content. */
 static inline Datum
 cvg_varlena_copy(CvgSlice content)

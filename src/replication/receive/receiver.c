@@ -27,6 +27,7 @@
 #include "core/stream/links.h"
 #include "core/stream/receive.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/varlena.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/guc.h"
@@ -352,8 +353,8 @@ say_hello(CvgReceiver *r)
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
 	r->knows_briefs = cvg_version_has(hello.version, CVG_CAP_BRIEF_MESSAGES);
-	cvg_member_keep_past(&r->past, hello.past);
-	cvg_member_keep_past(&r->greeted_with, hello.progress);
+	cvg_slice_keep(&r->past, hello.past);
+	cvg_slice_keep(&r->greeted_with, hello.progress);
 	clock = cvg_facts_clock(&(CvgFacts) {.received = hello.now,.sent = hello.now}, asked_at, heard_at);
 	clock.node_name = hello.node_name;
 	cvg_member_note_clock(r->db, &clock);

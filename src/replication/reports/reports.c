@@ -432,17 +432,6 @@ cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock)
 	LWLockRelease(&db->lock);
 }
 
-void
-cvg_member_keep_past(CvgSlice *kept, CvgSlice past)
-{
-	void	   *copy = MemoryContextAlloc(TopMemoryContext, past.len);
-
-	memcpy(copy, past.data, past.len);
-	if (kept->data != NULL)
-		pfree((void *) kept->data);
-	*kept = cvg_slice(copy, past.len);
-}
-
 /* ----------------------------------------------------------------
  *		Reporting
  * ----------------------------------------------------------------

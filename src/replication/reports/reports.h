@@ -41,9 +41,6 @@ extern void cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived);
 extern void cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 							 CvgSlice progress, CvgSlice past, CvgPeerSlot *link);
 
-/* Keep a greeting's past for the life of the process, replacing that of an earlier greeting. */
-extern void cvg_member_keep_past(CvgSlice *kept, CvgSlice past);
-
 /* How far the clock of a member is ahead of ours. */
 extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
 

@@ -269,7 +269,7 @@ begin_serving(CvgDb *db, const CvgHello *hello)
 	if (s->descriptors != NULL)
 		hash_destroy(s->descriptors);
 	*s = (CvgServing) {.past = s->past};
-	cvg_member_keep_past(&s->past, hello->past);
+	cvg_slice_keep(&s->past, hello->past);
 	serving_db = db;
 	serving_dboid = MyDatabaseId;
 	memcpy(s->node_name, hello->node_name.data, hello->node_name.len);

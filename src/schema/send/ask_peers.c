@@ -140,7 +140,7 @@ cvg_ask_about_peers(const char *unknown)
 	ErrorData  *error;
 
 	initStringInfo(&list);
-	cvg_facts_request_encode(&request);
+	cvg_facts_request_encode(cvg_slice(NULL, 0), &request);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
 		CvgSlice	answer = cvg_replicate_ask(peer, "converge.facts", cvg_buf_slice(&request),
