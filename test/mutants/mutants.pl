@@ -466,6 +466,8 @@ my @mutants = (
 		'if (order != 0 || old.value != new.value)', 'if (order > 0 || (order == 0 && old.value != new.value))', 'test_brief' ],
 	[ 'obituary-withheld', 'a node that hears from a member is not told of its removal', 'src/core/members/gossip.h',
 		' || (report->flags & CVG_REPORT_FORGOTTEN) != 0', '', 'test_brief' ],
+	[ 'sender-never-restarts', 'a node that has sent a report never gets it back', 'src/core/members/gossip.h',
+		'(to->sent_it && !to->is_new)', 'to->sent_it', 'test_brief' ],
 	[ 'horizon-stepped-up', 'a horizon in steps promises more than is known', 'src/core/members/gossip.h',
 		'Min(horizon, Max(horizon - horizon % step, written))', 'Max(horizon - horizon % step, written)', 'test_brief' ],
 	[ 'fresh-when-answered', 'data is as young as the latest answer, applied or not', 'src/core/members/heard.c',

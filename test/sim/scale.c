@@ -114,9 +114,11 @@ idle_bytes(int to, int from, int (*hops)[NET_NODES])
 		{
 			int			j = (from + k) % net.n;
 
-			if (k > 0 &&
-				(j == to ||
-				 !cvg_gossip_is_needed(&own, hops[to][j] == 1 ? CVG_REMARK_HEARS : 0, false)))
+			/* of two nodes that are equally far from the member, each may be the first to tell */
+			CvgRecipient recipient = {hops[to][j] == 1 ? CVG_REMARK_HEARS : 0,
+									  hops[to][j] < hops[from][j]};
+
+			if (k > 0 && (j == to || !cvg_gossip_is_needed(&own, &recipient, false)))
 				continue;
 			reports[head.nreports] = report_at(j, second - hops[from][j] / 2, hops[j]);
 			reports[head.nreports++].made = HEARTBEAT_US - hops[from][j] * HEARTBEAT_US / 2 +

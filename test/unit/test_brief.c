@@ -298,6 +298,8 @@ static void
 test_passing_on(void)
 {
 	const int64 second = 1000000;
+	const CvgReport report = {0};
+	const CvgRecipient hearing = {CVG_REMARK_HEARS};
 	char		id[CVG_MAX_REPLICA_ID + 1];
 
 	CHECK(!cvg_gossip_is_due(&(CvgOccasion) {.since = second / 2,.heartbeat = second}));
@@ -306,12 +308,14 @@ test_passing_on(void)
 	CHECK(cvg_gossip_is_due(&(CvgOccasion) {.urgent = true,.served = true,.heartbeat = second}));
 	CHECK(cvg_gossip_is_due(
 		&(CvgOccasion) {.awaited = true,.since = second / 4,.heartbeat = second}));
-	CHECK(cvg_gossip_is_needed(&(CvgReport) {0}, CVG_REMARK_PULLS, false));
-	CHECK(!cvg_gossip_is_needed(&(CvgReport) {0}, CVG_REMARK_HEARS, false));
-	CHECK(cvg_gossip_is_needed(&(CvgReport) {0}, CVG_REMARK_HEARS, true));
-	CHECK(cvg_gossip_is_needed(&(CvgReport) {.flags = CVG_REPORT_FORGOTTEN}, CVG_REMARK_HEARS,
-							   false),
+	CHECK(cvg_gossip_is_needed(&report, &(CvgRecipient) {CVG_REMARK_PULLS}, false));
+	CHECK(!cvg_gossip_is_needed(&report, &hearing, false));
+	CHECK(cvg_gossip_is_needed(&report, &hearing, true));
+	CHECK(cvg_gossip_is_needed(&(CvgReport) {.flags = CVG_REPORT_FORGOTTEN}, &hearing, false),
 		  "a member does not tell of its own removal");
+	CHECK(!cvg_gossip_is_needed(&report, &(CvgRecipient) {.sent_it = true}, false));
+	CHECK(cvg_gossip_is_needed(&report, &(CvgRecipient) {.sent_it = true,.is_new = true}, false),
+		  "after a restart a node gets back the last report of a member that is down");
 
 	CHECK(cvg_gossip_horizon(105 * second, 0, CVG_EXACT_NODES, second) == 105 * second);
 	CHECK(cvg_gossip_horizon(105 * second, 0, 10, second) == 100 * second);

@@ -4,9 +4,10 @@
  *	  What a report says about its node's links and waits, and when reports are passed on.
  *
  * Every message begins with its sender's own report.  The reports of other members follow once in a
- * heartbeat, and not to a node that hears from the member itself.  While somebody *waits* for
- * reports, as for a consistency level or a migration, they follow more often, and what the waiter
- * needs is passed on at once.  Only what has changed in a report travels (core/log/brief.h).
+ * heartbeat, and not to a node that hears from the member itself, or has sent us that very report.
+ * While somebody *waits* for reports, as for a consistency level or a migration, they follow more
+ * often, and what the waiter needs is passed on at once.  Only what has changed in a report travels
+ * (core/log/brief.h).
  *
  * A node that passes on a report also says when it was made.  So an idle group knows how stale each
  * member's data is without echoes (heard.h), which change every report every second.
@@ -80,15 +81,24 @@ cvg_gossip_is_due(const CvgOccasion *o)
 	return !o->served && o->since >= Max(o->heartbeat / 4 * 3, CVG_PASS_ON_US);
 }
 
+/* What is known of the node to which a member's report might be passed on. */
+typedef struct CvgRecipient
+{
+	int			remark;			/* what it has said about that member */
+	bool		sent_it;		/* it has sent us the same report */
+	bool		is_new;			/* it has got none of that member on this connection */
+} CvgRecipient;
+
 /*
- * Does the recipient need a member's report from us?  "remark" is what it has said about that
- * member.  It may not have noticed yet that a link is dead, so what is urgent goes to it anyway.
+ * Does the recipient need a member's report from us?  It may not have noticed yet that a link is
+ * dead, so what is urgent goes to it anyway.  What it has sent, it may have lost in a restart.
  */
 static inline bool
-cvg_gossip_is_needed(const CvgReport *report, int remark, bool urgent)
+cvg_gossip_is_needed(const CvgReport *report, const CvgRecipient *to, bool urgent)
 {
-	return urgent || (remark & CVG_REMARK_HEARS) == 0 ||
-		(report->flags & CVG_REPORT_FORGOTTEN) != 0;
+	bool		has_it = (to->remark & CVG_REMARK_HEARS) != 0 || (to->sent_it && !to->is_new);
+
+	return urgent || !has_it || (report->flags & CVG_REPORT_FORGOTTEN) != 0;
 }
 
 /* In a group of up to this many nodes, horizons are reported exactly. */

@@ -80,6 +80,24 @@ look_at_occasion(CvgDb *db, const CvgCarrier *carrier, const CvgPassedOn *passed
 	return o;
 }
 
+/* Does the recipient need this member's report?  "to" is NULL if it has no slot. */
+static bool
+is_needed(CvgDb *db, const CvgMemberSlot *m, const CvgMemberSlot *to, const CvgPassedOn *passed,
+		  bool urgent)
+{
+	int			i = cvg_member_index(db, m);
+	CvgRecipient recipient = {.is_new = passed->generation[i] == 0};
+
+	if (to != NULL)
+	{
+		int			k = cvg_member_index(db, to);
+
+		recipient.remark = to->remarks[i];
+		recipient.sent_it = (m->senders[k / 8] >> k % 8 & 1) != 0;
+	}
+	return cvg_gossip_is_needed(&(CvgReport) {.flags = m->flags}, &recipient, urgent);
+}
+
 /* List the members whose reports the recipient needs, and has not got yet. */
 static void
 find_news(CvgDb *db, const CvgCarrier *carrier, bool urgent, CvgPassedOn *passed, News *news)
@@ -103,8 +121,7 @@ find_news(CvgDb *db, const CvgCarrier *carrier, bool urgent, CvgPassedOn *passed
 
 		/* one that has never reported is passed on too: it is a member */
 		if (!m->in_use || m->expected || m == to || m->generation < passed->generation[i] ||
-			!cvg_gossip_is_needed(&(CvgReport) {.flags = m->flags}, to != NULL ? to->remarks[i] : 0,
-								  urgent))
+			!is_needed(db, m, to, passed, urgent))
 			continue;
 		p->index = i;
 		p->same_clocks = carrier->is_brief && m->digest != 0 && m->digest == passed->digest[i];
@@ -244,7 +261,7 @@ cvg_members_absorb(CvgDb *db, const CvgReport *reports, int nreports, uint64 kic
 {
 	for (int i = 0; i < nreports; i++)
 	{
-		CvgArrivedReport arrived = {&reports[i], i == 0};
+		CvgArrivedReport arrived = {&reports[i], reports[0].node_name, i == 0};
 
 		if (i == 0)
 		{

@@ -240,6 +240,7 @@ store_report(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Pars
 	cvg_id_copy(slot->replica_id, report->replica_id);
 	slot->generation = report->generation;
 	slot->last_seq = report->last_seq;
+	memset(slot->senders, 0, sizeof(slot->senders));
 	if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
 		cvg_members_version_bump(db);
 	slot->obituaries = report->obituaries;
@@ -287,6 +288,24 @@ note_freshness(CvgDb *db, CvgMemberSlot *slot, const CvgArrivedReport *arrived, 
 	wake->has = own >= 0 ? slot->progress[own] : 0;
 }
 
+/*
+ * Note that the sender has the member's latest report, if it has sent that; under db->lock.  One
+ * without a date does not count, since ours may have one.
+ */
+static void
+note_sender(CvgDb *db, CvgMemberSlot *slot, const CvgArrivedReport *arrived)
+{
+	const CvgMemberSlot *sender;
+	int			k;
+
+	if (arrived->direct || !arrived->report->dated ||
+		arrived->report->generation != slot->generation ||
+		(sender = cvg_member_slot(db, arrived->sender)) == NULL)
+		return;
+	k = cvg_member_index(db, sender);
+	slot->senders[k / 8] |= 1 << k % 8;
+}
+
 void
 cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
 {
@@ -309,7 +328,10 @@ cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
 							  slot->generation, slot->flags))
 		store_report(db, slot, report, &p, &wake);
 	if (slot != NULL && !is_forgotten(slot))
+	{
 		note_freshness(db, slot, arrived, &wake);
+		note_sender(db, slot, arrived);
+	}
 	LWLockRelease(&db->lock);
 	pfree(p.progress.items);
 	pfree(p.horizon.items);

@@ -26,7 +26,8 @@
 typedef struct CvgArrivedReport
 {
 	const CvgReport *report;
-	bool		direct;			/* from its member, and not passed on */
+	CvgSlice	sender;			/* the name of the node from which it came */
+	bool		direct;			/* that is its member */
 	uint64		kick;			/* a value of cvg_kicks() that it is younger than, or 0 */
 	int64		made_at;		/* it was made then or later, by cvg_boot_clock(); 0: unknown */
 } CvgArrivedReport;
