@@ -64,8 +64,9 @@ cvg_varlena_finish(CvgBuf *buf)
 static inline void
 cvg_slice_keep(CvgSlice *kept, CvgSlice bytes)
 {
-	void	   *copy = memcpy(MemoryContextAlloc(TopMemoryContext, bytes.len), bytes.data, bytes.len);
+	void	   *copy = MemoryContextAlloc(TopMemoryContext, bytes.len);
 
+	memcpy(copy, bytes.data, bytes.len);
 	if (kept->data != NULL)
 		pfree(unconstify(uint8 *, kept->data));
 	*kept = cvg_slice(copy, bytes.len);

@@ -62,7 +62,7 @@ typedef struct CvgMemberSlot
 	bool		lacks_origins;	/* its progress names origins that are unknown here */
 	int			via;			/* with a fan-out: 1 + the slot of the member whose link with us
 								 * is on a shortest way from it; else 0 */
-	bits8		senders[(CVG_MAX_MEMBERS + 7) / 8];	/* by slot: who has sent us this report, dated */
+	bits8		senders[(CVG_MAX_MEMBERS + 7) / 8];	/* by slot: who has sent us this report */
 	int64		direct_at;		/* when a report last came from itself, by cvg_boot_clock() */
 	int64		dated_at;		/* likewise, when one came with the time of its making */
 	uint64		told;			/* changes when there is a new answer to pass on to the member */
