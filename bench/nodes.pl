@@ -13,7 +13,7 @@ use Time::HiRes qw(sleep time);
 
 my $idle_seconds = $ENV{SECONDS_EACH} || 60;
 my $QUIET_AFTER = 70;    # seconds; within a minute of a write, peers exchange their facts once
-my $ROWS = 100;          # five a second
+my $ROWS = 300;          # five a second, for as long as the longest cycle of the reports
 
 # "mesh": all are linked.  "fanout": all are listed, with a fan-out of 3.  "hub": the first node is
 # the hub of the others, which are behind NAT.
@@ -129,10 +129,14 @@ sub links
 sub settled_links
 {
 	my ($links, %before);
+	my $heartbeat = q1($nodes[0],
+		"SELECT extract(epoch FROM current_setting('converge.heartbeat_interval')::interval)");
+
+	# a link that is no longer needed lingers for six heartbeats
 	await(
 		'the links settle',
 		sub {
-			sleep 7;
+			sleep 7 * $heartbeat;
 			$links = links();
 			my $changed = grep { "@{ $links->{$_} }" ne ($before{$_} // '') } @nodes;
 			%before = map { $_ => "@{ $links->{$_} }" } @nodes;
