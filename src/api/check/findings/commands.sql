@@ -17,7 +17,6 @@ FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
 WHERE r.error NOT LIKE 'migration "%" conflicts with %';
 
 -- code: migration_conflict
--- needs: converge.command_results WHERE error IS NOT NULL
 SELECT 'fail' AS level,
     'command' AS subject,
     e.error AS finding,
