@@ -77,9 +77,9 @@ $here->sql("SELECT converge.set_voters('{" . $here->name . "}')");
 is($here->sql("SELECT converge.resync('" . $far->name . "')"), 't', 'a resync opens a link');
 
 # --- an acknowledgment is passed on -------------------------------------------------------------
-$_->pause($g->others($_)) for $here, $far;
+$_->pause($g->linked($_)) for $here, $far;
 $_->sql("UPDATE t SET v = '" . $_->name . "'") for $here, $far;
-$_->resume($g->others($_)) for $here, $far;
+$_->resume($g->linked($_)) for $here, $far;
 $g->converged_ok('two nodes write the same column', 't');
 ok(Converge::wait_until('links are few', \&has_few_links), 'links are few again after the pauses');
 ($here) = grep { peers($_, 'unlinked') } $g->nodes;
