@@ -9,6 +9,7 @@
  * the server records need not show.
  *
  * So each applying process looks up the rows of some blocks before its first change to a table.
+ * Apply waits for that, so unless the sort order is in doubt, it takes only the newest rows.
  * The whole index is checked when a row is missing, and before each automatic comparison: it must
  * lead to as many rows as the table has.  That takes two scans, and no extension such as amcheck.
  *
@@ -40,8 +41,8 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-#define BLOCKS			64		/* blocks to check; all of a smaller table */
-#define LAST_BLOCKS		4		/* of these, the last ones of the table, with the newest rows */
+#define LAST_BLOCKS		4		/* blocks to check at the table's end, with the newest rows */
+#define BLOCKS			64		/* with random ones, if the index depends on a collation */
 #define TRUST_MS		3600000 /* how long apply relies on a check of a whole index */
 #define REBUILD_BYTES	(64 * 1024 * 1024)	/* the largest table whose indexes we rebuild */
 
@@ -328,6 +329,7 @@ static void
 check_index(Relation rel, Relation index, Snapshot snapshot)
 {
 	BlockNumber nblocks = RelationGetNumberOfBlocks(rel);
+	BlockNumber sample = depends_on_collation(index) ? BLOCKS : LAST_BLOCKS;
 	int			nkeys = index->rd_index->indnkeyatts;
 	IndexScanDesc lookup = cvg_index_beginscan(rel, index, snapshot, NULL, nkeys, 0);
 	TupleTableSlot *row = table_slot_create(rel, NULL);
@@ -336,7 +338,7 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 
 	Assert(index->rd_index->indrelid == RelationGetRelid(rel));
 	cvg_key_scan_init(index, nkeys, keys);
-	for (BlockNumber i = 0; i < Min(nblocks, BLOCKS); i++)
+	for (BlockNumber i = 0; i < Min(nblocks, sample); i++)
 	{
 		BlockNumber block = nblocks <= BLOCKS || i < LAST_BLOCKS ? nblocks - 1 - i :
 			pg_prng_uint32(&pg_global_prng_state) % nblocks;
