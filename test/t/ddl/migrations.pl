@@ -49,8 +49,11 @@ my %kind = (
 		new => "UPDATE T SET v = repeat('x', 50) WHERE id = 1"
 	},
 	json => { ddl => 'ALTER TABLE T ALTER j TYPE jsonb' },
-	not_null =>
-	  { ddl => "UPDATE T SET v = '' WHERE v IS NULL; ALTER TABLE T ALTER v SET NOT NULL" },
+	# the lock keeps a peer's row from arriving between the two statements
+	not_null => {
+		ddl => "BEGIN; LOCK T; UPDATE T SET v = '' WHERE v IS NULL;"
+		  . ' ALTER TABLE T ALTER v SET NOT NULL; COMMIT'
+	},
 	check => {
 		ddl => "ALTER TABLE T ADD CHECK (b < length(a) + 500)",
 		new => 'UPDATE T SET b = 3 WHERE id = 2'
