@@ -65,12 +65,15 @@ static HTAB *written = NULL;
 static uint64 ddl_hash = 0;		/* 0 if it has not changed the schema */
 static Oid	tool_table = InvalidOid;
 
+/* What DDL writes by itself, as ATTACH PARTITION does, is this node's share and not repeated. */
+static bool inside_ddl = false;
+
 /* Is a statement one of a user, on a node that does not replicate it if it is DDL? */
 static inline bool
 is_watched(void)
 {
 	return !cvg_replicate_ddl && cvg_node_name[0] != '\0' && MyBackendType != B_BG_WORKER &&
-		!creating_extension &&
+		!creating_extension && !inside_ddl &&
 		!cvg_is_suspended(CVG_DDL_TRACKING | CVG_DDL_SENDING | CVG_CAPTURE) &&
 		!(GetUserId() == BOOTSTRAP_SUPERUSERID && InLocalUserIdChange());
 }
@@ -187,6 +190,22 @@ changes_schema(const Node *stmt)
 	}
 }
 
+/* Go on with a statement that changes the schema. */
+static void
+run_ddl(CvgUtility *u)
+{
+	inside_ddl = true;
+	PG_TRY();
+	{
+		cvg_utility_go_on(u);
+	}
+	PG_FINALLY();
+	{
+		inside_ddl = false;
+	}
+	PG_END_TRY();
+}
+
 /* Remember DDL that stays on this node, and the table of a COPY FROM. */
 void
 cvg_local_migrations_utility(CvgUtility *u)
@@ -204,9 +223,11 @@ cvg_local_migrations_utility(CvgUtility *u)
 		else if (IsA(stmt, CopyStmt) && ((const CopyStmt *) stmt)->is_from)
 			loaded = copyObject(((const CopyStmt *) stmt)->relation);
 	}
-	cvg_utility_go_on(u);
-	if (hash != 0)
+	if (hash == 0)
+		cvg_utility_go_on(u);
+	else
 	{
+		run_ddl(u);
 		ddl_hash = hash_combine64(ddl_hash, hash) | 1;
 		cvg_arm(CVG_ON_DDL);
 	}
