@@ -98,6 +98,7 @@ typedef struct ConflictContext
 	RowVersion		here;
 	RowVersion		there;
 	CvgLoss		loss;			/* what all losses of the conflict have in common */
+	NullableDatum *values[2];	/* of "there" and "here", once version_of() has read them */
 } ConflictContext;
 
 /* ----------------------------------------------------------------
@@ -567,17 +568,27 @@ json_of(const ConflictContext *j, int column, NullableDatum value)
 	return value_of(j, &row, column).json;
 }
 
-/* Return a column in the local version of the row, or in the change. */
+/*
+ * Return a column in the local version of the row, or in the change.  Reading a version takes all
+ * its columns, so it is done once.
+ */
 static CvgColumnVersion
 version_of(const ConflictContext *j, int column, bool here)
 {
-	CvgColumnVersion version = {here ? j->here.state : j->there.state};
-	bool	   *include;
-	TupleTableSlot *slot = slot_of(j->w, here, !here, &include);
+	NullableDatum **values = &unconstify(ConflictContext *, j)->values[here];
 
-	version.value.value = slot_getattr(slot, attribute(j, column)->attnum, &version.value.isnull);
-	ExecDropSingleTupleTableSlot(slot);
-	return version;
+	if (*values == NULL)
+	{
+		bool	   *include;
+		TupleTableSlot *slot = slot_of(j->w, here, !here, &include);
+
+		*values = palloc_array(NullableDatum, slot->tts_nvalid);
+		for (int i = 0; i < slot->tts_nvalid; i++)
+			(*values)[i] = (NullableDatum) {slot->tts_values[i], slot->tts_isnull[i]};
+		ExecDropSingleTupleTableSlot(slot);
+	}
+	return (CvgColumnVersion) {here ? j->here.state : j->there.state,
+							   (*values)[attribute(j, column)->attnum - 1]};
 }
 
 /* Record it if the counts of both sides together are more than the column can show. */
