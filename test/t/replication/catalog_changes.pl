@@ -78,6 +78,7 @@ $a->sql(
 	SELECT converge.grant_peer('replicator')}
 );
 $a->sql(qq{SELECT converge.replicate('"the Shop".t')});
+$a->wait_for('SELECT converge.ready()');
 written_ok('the extension was made again on one node', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
 
 # --- a change that a session hears of while it reads what the table is --------------------------
