@@ -14,6 +14,7 @@
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "lib/qunique.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/conflictlog.h"
@@ -100,7 +101,7 @@ logged_key(Relation relation, const FoundRow *row, const Datum *given)
 	json = cvg_conflict_row(relation, slot, in_key);
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);
-	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
+	return cvg_json_text(json);
 }
 
 static FoundRow
@@ -152,7 +153,7 @@ find_row(Oid relid, Datum key)
 		cvg_foreach_column(att, relation)
 			found.values[att->attnum - 1] = heap_getattr(tuple, ++column, SPI_tuptable->tupdesc, &found.nulls[att->attnum - 1]);
 	}
-	found.key = whole ? logged_key(relation, &found, args + 1) : DatumGetCString(DirectFunctionCall1(jsonb_out, key));
+	found.key = whole ? logged_key(relation, &found, args + 1) : cvg_json_text(key);
 	if (whole)
 		found.own_key = found.values != NULL ? logged_key(relation, &found, NULL) : found.key;
 	SPI_finish();
