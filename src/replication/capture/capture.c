@@ -235,7 +235,7 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 		if (again != NULL)
 			capture_written(&w, NULL, again);
 		if (newslot == NULL)
-			cvg_delete_duplicates(&w, oldslot);
+			cvg_delete_duplicates(&w, oldslot, false);
 		oldslot = NULL;
 	}
 	if (newslot != NULL)
@@ -246,8 +246,9 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 void
 cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot)
 {
-	cvg_bury_truncated(w, slot);
-	cvg_delete_duplicates(w, slot);
+	bool		may_come_back = cvg_bury_truncated(w, slot);
+
+	cvg_delete_duplicates(w, slot, may_come_back);
 }
 
 /* Nothing needs to be freed: the server calls triggers in a memory context that it resets for each row. */

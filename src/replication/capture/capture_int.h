@@ -164,8 +164,9 @@ extern TupleTableSlot *cvg_counts_as_assigned(const CvgWriter *w, TupleTableSlot
 
 /*
  * Capture the delete of a row that is being truncated, and remember the row in case it is put back.
+ * Returns false for a row without a state, which was never replicated.
  */
-extern void cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot);
+extern bool cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot);
 
 /*
  * Is a row that is about to be inserted equal to one that this transaction has truncated?  If so,
@@ -369,8 +370,11 @@ extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice stat
 /* Capture the delete of a row by TRUNCATE. */
 extern void cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot);
 
-/* Delete the quarantined rows that have a unique value of a row whose delete was just captured. */
-extern void cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot);
+/*
+ * Delete the quarantined rows that have a unique value of a row whose delete was just captured.  If
+ * it is the latest truncated row, that is done at the commit, unless the row is put back.
+ */
+extern void cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot, bool truncated);
 
 /* Delete a locked quarantined row, whose values are in "slot", on all nodes. */
 extern void cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot);

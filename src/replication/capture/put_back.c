@@ -67,21 +67,21 @@ hash_of_values(CvgRel *rel, TupleTableSlot *slot)
 }
 
 /* Capture the delete of a row that is being truncated, and remember its former state. */
-void
+bool
 cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgSlice	old = cvg_rel_state(w->rel, slot);
 	CvgStamp	stamp;
 	uint64		hash;
 
-	/* a row without a state was never replicated */
 	if (old.len == 0)
-		return;
+		return false;
 
 	/* store the tombstone and log the delete; its timestamp identifies the row from now on */
 	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
 	hash = is_keyless(w->rel) ? hash_of_values(w->rel, slot) : 0;
 	cvg_truncated_add(w->rel->rootid, stamp, old, is_keyless(w->rel) ? &hash : NULL);
+	return true;
 }
 
 /*

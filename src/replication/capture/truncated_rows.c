@@ -79,6 +79,7 @@ static struct
 	bool		any_put_back;
 	CvgScratch *states;			/* the former states, one after the other */
 	int64		state_bytes;
+	List	   *duplicates;		/* of CvgDuplicate; in memory, since few rows have any */
 
 	/* rows without a key */
 	int64		nkeyless;
@@ -179,6 +180,32 @@ cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const uint64 *hash
 	own.state_bytes += state.len;
 	own.nkeyless += hash != NULL ? 1 : 0;
 	own.nrows++;
+}
+
+void
+cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born)
+{
+	MemoryContext old = MemoryContextSwitchTo(own.mcxt);
+	CvgDuplicate *duplicate = palloc_object(CvgDuplicate);
+
+	Assert(own.nrows > 0);
+	*duplicate = (CvgDuplicate) {relid, keyhash, born, own.nrows - 1, GetCurrentTransactionId()};
+	own.duplicates = lappend(own.duplicates, duplicate);
+	MemoryContextSwitchTo(old);
+}
+
+List *
+cvg_truncated_duplicates(void)
+{
+	List	   *result = NIL;
+
+	foreach_ptr(CvgDuplicate, duplicate, own.duplicates)
+	{
+		if (TransactionIdIsCurrentTransactionId(duplicate->truncated_by) &&
+			!TransactionIdIsCurrentTransactionId(read_row(duplicate->number).put_back_by))
+			result = lappend(result, duplicate);
+	}
+	return result;
 }
 
 bool

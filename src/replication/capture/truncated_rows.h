@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "core/base/base.h"
+#include "nodes/pg_list.h"
 
 /* Has this transaction truncated any row?  Most have not, and need none of the functions here. */
 extern bool cvg_rows_truncated;
@@ -30,12 +31,28 @@ typedef struct CvgTruncatedRow
 	bool		is_final;		/* it cannot be put back, since DDL was sent after it */
 } CvgTruncatedRow;
 
+/* A quarantined row that wants a unique value of a truncated row. */
+typedef struct CvgDuplicate
+{
+	Oid			relid;			/* the table or partition of the truncated row */
+	int64		keyhash;		/* of the quarantined row, and ... */
+	CvgStamp	born;			/* ... the timestamp of its insert */
+	int64		number;			/* of the truncated row */
+	TransactionId truncated_by;	/* the subtransaction that truncated it */
+} CvgDuplicate;
+
 /*
  * Remember a row whose delete is the latest change of the transaction, with the timestamp of the
  * delete and the row's state before it.  "hash" is that of its values if the table has no key, and
  * otherwise NULL.
  */
 extern void cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const uint64 *hash);
+
+/* Remember a duplicate of the row that was added last. */
+extern void cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born);
+
+/* Return the duplicates (CvgDuplicate) of the rows that are still truncated. */
+extern List *cvg_truncated_duplicates(void);
 
 /* Were rows of this table, or of one of its partitions, truncated? */
 extern bool cvg_truncated_has(Oid rootid);

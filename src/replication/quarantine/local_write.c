@@ -17,7 +17,8 @@
  * A DELETE means the thing that a unique value stands for, such as a membership, and not one of its
  * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with
  * ordinary deletes, and records them as losses.  Rows that only overlap in an exclusion constraint
- * are other things, and return.
+ * are other things, and return.  A TRUNCATE only notes the duplicates, and they are deleted at the
+ * commit: a row that is put back until then was never deleted (capture/put_back.c).
  *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
@@ -28,6 +29,7 @@
 
 #include "access/genam.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "catalog/index.h"
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
@@ -35,6 +37,9 @@
 #include "node/catalog/versions.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/truncated_rows.h"
+#include "steps.h"
+#include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/lookup.h"
@@ -61,6 +66,7 @@ typedef struct TakenValue
 	CvgRank		rank;			/* of the written row */
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
 	bool		conflicts;		/* the answer of compare_values() */
+	bool		truncated;		/* the row was deleted by TRUNCATE, and may be put back */
 	List	   *duplicates;		/* the CvgShelved that want the value of a deleted row */
 } TakenValue;
 
@@ -104,6 +110,29 @@ generate_columns(TakenValue *taken)
 }
 
 /*
+ * Load the image of a quarantined row into a slot, without checking domains.  Returns false if the
+ * row was stored without one of the attributes "needed".
+ */
+static bool
+load_values(CvgRel *rel, const CvgImage *image, const Bitmapset *needed, TupleTableSlot *slot)
+{
+	ExecStoreAllNullTuple(slot);
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		CvgRelColumn *col = &rel->columns[i];
+		const CvgValue *value = cvg_earlier_value(rel, i, image);
+
+		if (value != NULL)
+			slot->tts_values[col->attnum - 1] =
+				cvg_codec_get_base(&col->codec, *value, &slot->tts_isnull[col->attnum - 1]);
+		else if ((rel->desc->columns[i].flags & CVG_COL_GENERATED) == 0 &&
+				 bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber, needed))
+			return false;
+	}
+	return true;
+}
+
+/*
  * Load the quarantined row in taken->image into taken->other, and set taken->conflicts to whether
  * it conflicts with the written row in this index.  "arg" is the TakenValue.  The answer is left
  * as it is if the row was stored without a column of the index.
@@ -112,23 +141,12 @@ static void
 compare_values(void *arg)
 {
 	TakenValue *taken = arg;
-	TupleTableSlot *slot = ExecStoreAllNullTuple(taken->other);
+	TupleTableSlot *slot = taken->other;
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	for (int i = 0; i < taken->rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &taken->rel->columns[i];
-		const CvgValue *value = cvg_earlier_value(taken->rel, i, taken->image);
-
-		if (value != NULL)
-			slot->tts_values[col->attnum - 1] =
-				cvg_codec_get_base(&col->codec, *value, &slot->tts_isnull[col->attnum - 1]);
-		else if ((taken->rel->desc->columns[i].flags & CVG_COL_GENERATED) == 0 &&
-				 bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber,
-							   cvg_index_attrs(taken->info)))
-			return;
-	}
+	if (!load_values(taken->rel, taken->image, cvg_index_attrs(taken->info), slot))
+		return;
 	generate_columns(taken);
 	taken->conflicts = cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
 		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values, nulls);
@@ -149,13 +167,13 @@ wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
 
 /* Return the quarantined rows (CvgShelved) of the table whose keys have this hash. */
 static List *
-rows_with_hash(const TakenValue *taken, int64 keyhash)
+rows_with_hash(const CvgRel *rel, int64 keyhash)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	List	   *rows = NIL;
 	CvgShelfScan scan;
 
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, taken->rel->rootid, keyhash, keyhash, snapshot);
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, keyhash, keyhash, snapshot);
 	while (cvg_shelf_next(&scan))
 	{
 		rows = lappend(rows, palloc_object(CvgShelved));
@@ -185,7 +203,7 @@ look_at_waiting(int64 keyhash, void *arg)
 {
 	TakenValue	   *taken = arg;
 
-	foreach_ptr(CvgShelved, row, rows_with_hash(taken, keyhash))
+	foreach_ptr(CvgShelved, row, rows_with_hash(taken->rel, keyhash))
 	{
 		CvgRank		rank = cvg_claim_rank(row->state, taken->units, taken->nunits);
 
@@ -242,47 +260,110 @@ go_ahead(const CvgWriter *w, const TakenValue *taken, TupleTableSlot **slot, Cvg
 	cvg_log_updated(w, old, *slot, *slot, *state, *state);
 }
 
-/* Add the quarantined rows with this key hash that want the value to taken->duplicates. */
+/*
+ * Note the quarantined rows with this key hash that want the value: for the commit if the row was
+ * truncated, and otherwise in taken->duplicates.
+ */
 static void
 note_duplicates(int64 keyhash, void *arg)
 {
 	TakenValue *taken = arg;
 
-	foreach_ptr(CvgShelved, row, rows_with_hash(taken, keyhash))
+	foreach_ptr(CvgShelved, row, rows_with_hash(taken->rel, keyhash))
 	{
-		if (wants_same_value(taken, row, false))
+		if (!wants_same_value(taken, row, false))
+			continue;
+		if (taken->truncated)
+			cvg_truncated_add_duplicate(taken->rel->relid, keyhash,
+										cvg_rowstate_born_at(row->state));
+		else
 			taken->duplicates = lappend(taken->duplicates, row);
 	}
+}
+
+/*
+ * Delete a locked quarantined row, whose values are in "slot", and record it as a loss.  A row
+ * whose key is in use is left to be merged.
+ */
+static void
+end_duplicate(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
+{
+	Relation	root;
+	CvgLoss		loss;
+	CvgKey		key;
+
+	cvg_key_of_bytes(w->rel, row->key, &key);
+	if (cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf))
+		return;
+	root = table_open(w->rel->rootid, AccessShareLock);
+	loss = cvg_lost_row(root, CVG_LOSS_DUPLICATE, row->key, row->state, row->image,
+						cvg_slice(NULL, 0));
+	(void) cvg_loss_record(&loss);
+	cvg_delete_quarantined(w, row, slot);
+	table_close(root, NoLock);
 }
 
 /* Delete the quarantined rows that want the value of the deleted row in "slot". */
 static void
 delete_duplicates(const CvgWriter *w, TakenValue *taken, TupleTableSlot *slot)
 {
-	CvgRel	   *rel = w->rel;
-
 	taken->duplicates = NIL;
 	each_waiting(taken, slot, note_duplicates);
 	foreach_ptr(CvgShelved, seen, taken->duplicates)
 	{
-		Relation	root = table_open(rel->rootid, AccessShareLock);
 		CvgShelved	row;
 		CvgKey		key;
 
-		/* look again with the lock, and leave a row whose key is in use to be merged */
-		cvg_shelf_lock_quarantined(rel->rootid);
-		cvg_key_of_bytes(rel, seen->key, &key);
-		if (cvg_shelf_find(CVG_QUARANTINE, rel, &key, NULL, &row) &&
-			wants_same_value(taken, &row, false) &&
-			!cvg_row_is_there(w->relation, rel, &key, SnapshotSelf))
-		{
-			CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_DUPLICATE, row.key, row.state, row.image,
-											cvg_slice(NULL, 0));
+		/* look again with the lock */
+		cvg_shelf_lock_quarantined(w->rel->rootid);
+		cvg_key_of_bytes(w->rel, seen->key, &key);
+		if (cvg_shelf_find(CVG_QUARANTINE, w->rel, &key, NULL, &row) &&
+			wants_same_value(taken, &row, false))
+			end_duplicate(w, &row, taken->other);
+	}
+}
 
-			(void) cvg_loss_record(&loss);
-			cvg_delete_quarantined(w, &row, taken->other);
-		}
-		table_close(root, NoLock);
+/* Delete the duplicate of a truncated row, if it is still quarantined. */
+static void
+delete_noted(const CvgWriter *w, const CvgDuplicate *noted)
+{
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
+	CvgImage   *image = palloc_object(CvgImage);
+	CvgAsOwner	outer = cvg_as_owner_begin(w->rel->owner);
+	int			nest = cvg_rel_codec_enter(w->rel);
+
+	cvg_shelf_lock_quarantined(w->rel->rootid);
+	foreach_ptr(CvgShelved, row, rows_with_hash(w->rel, noted->keyhash))
+	{
+		if (cvg_rowstate_born_at(row->state) == noted->born &&
+			cvg_image_decode(row->image, image, NULL) == CVG_OK &&
+			load_values(w->rel, image, NULL, slot))
+			end_duplicate(w, row, slot);
+	}
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+	pfree(image);
+	ExecDropSingleTupleTableSlot(slot);
+}
+
+/* Before a commit, delete the duplicates of the truncated rows that were not put back. */
+void
+cvg_duplicates_before_commit(void)
+{
+	if (likely(!cvg_rows_truncated))
+		return;
+	foreach_ptr(CvgDuplicate, noted, cvg_truncated_duplicates())
+	{
+		Relation	relation = try_table_open(noted->relid, NoLock);
+
+		if (relation == NULL)
+			continue;			/* dropped since */
+		CommandCounterIncrement();
+		PushActiveSnapshot(GetTransactionSnapshot());
+		if (cvg_rel(relation) != NULL)
+			delete_noted(&(CvgWriter) {cvg_db(), relation, cvg_rel(relation)}, noted);
+		PopActiveSnapshot();
+		table_close(relation, NoLock);
 	}
 }
 
@@ -300,10 +381,10 @@ cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot
 
 /*
  * Go through the unique indexes and exclusion constraints of a row that was just written, and has
- * this state; or that was deleted, if the state is empty.
+ * this state; or that was deleted or truncated, if the state is empty.
  */
 static void
-visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool truncated)
 {
 	CvgRel	   *rel = w->rel;
 	TakenValue	taken;			/* large: not cleared for each row */
@@ -314,6 +395,7 @@ visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 		return;
 	taken.rel = rel;
 	taken.relation = w->relation;
+	taken.truncated = truncated;
 	taken.image = palloc(sizeof(CvgImage));
 	taken.estate = CreateExecutorState();
 	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
@@ -341,12 +423,12 @@ void
 cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	if (state.len > 0)
-		visit_indexes(w, slot, state);
+		visit_indexes(w, slot, state, false);
 }
 
 void
-cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot)
+cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot, bool truncated)
 {
 	if (!cvg_is_suspended(CVG_DUPLICATE_DELETES))
-		visit_indexes(w, slot, cvg_slice(NULL, 0));
+		visit_indexes(w, slot, cvg_slice(NULL, 0), truncated);
 }

@@ -175,9 +175,26 @@ for my $place (qw(outside column))
 		"INSERT INTO $t VALUES (8, 'second', 'w', 7)",
 		'a duplicate', $t);
 	not_written_ok($t, reload($t, 'id, v, w, u'), 'the holder of a value');
+	not_written_ok($t, "SAVEPOINT s; TRUNCATE $t; ROLLBACK TO s", 'a TRUNCATE that is undone');
+	my $duplicates = qq{SELECT (SELECT count(*) FROM converge.quarantined_rows),
+		(SELECT count(*) FROM $t WHERE u = 7), (SELECT count(*) FROM converge.losses
+			WHERE "table"::text ~ '$t' AND kind = 'duplicate')};
+	is($a->sql($duplicates), '1|1|0', "$t: the duplicate still waits");
 	$a->sql('BEGIN; ' . reload($t, 'id, v, w, u', 'id <> 7') . '; COMMIT');
-	ok( $_->wait_for("SELECT v FROM $t WHERE u = 7", 'second'),
-		"$t: without the holder, the other row is released") for $g->nodes;
+	$g->converged_ok('a reload without the holder', $t);
+	is(join(' ', map { $_->sql($duplicates) } $g->nodes),
+		'0|0|1 0|0|0', "$t: the duplicate ends with its holder, and is a loss");
+
+	# --- the table changes between the TRUNCATE and the commit ---
+	for my $command ("ALTER TABLE $t DROP w, ADD more int", "DROP TABLE $t")
+	{
+		concurrently(map({ "INSERT INTO $t (id, u) VALUES ($_, 7)" } 9, 10), 'a duplicate', $t);
+		$a->as_owner->sql("BEGIN; TRUNCATE $t; $command; COMMIT");
+		ok($_->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0'),
+			"none waits: $command")
+		  for $g->nodes;
+		is($a->sql("SELECT count(*) FROM $t"), '0', 'none has returned') if $command =~ /ALTER/;
+	}
 
 	# --- other nodes run a command without the rows that are missing here ---
 	$t = "migrated_$place";
