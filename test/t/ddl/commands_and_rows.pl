@@ -75,7 +75,7 @@ for my $table (map { $_->[0] } @old)
 		'the rows of the issuer of replicate() count, and those that only others have');
 	is( $_->sql(qq{SELECT count(*) FROM converge.quarantined_rows WHERE "table"::text ~ '$table'}),
 		'1', 'a later claim of a unique value is quarantined') for $a, $b;
-	$a->sql("DELETE FROM $table WHERE id = 7");
+	$a->sql("UPDATE $table SET u = NULL WHERE id = 7");
 	$g->converged_ok('after the unique value is freed', $table);
 	is($b->sql("SELECT count(*) FROM $table WHERE id = 6"),
 		'1', 'a quarantined row comes back when its value is free');

@@ -155,7 +155,7 @@ for my $next (@installs[ 1 .. $#installs ])
 	}
 	$g->converged_ok("two nodes of $next", @tables);
 }
-$a->sql("DELETE FROM outside WHERE id = 1");
+$a->sql("UPDATE outside SET email = NULL; DELETE FROM outside WHERE id = 1");
 ok( $b->wait_for('SELECT id FROM outside', '2'),
 	'a quarantined row comes back when its place is free');
 is( $_->sql(
