@@ -350,6 +350,7 @@ delete_noted(const CvgWriter *w, const CvgDuplicate *noted)
 void
 cvg_duplicates_before_commit(void)
 {
+	CVG_ASSERT_ARMED(cvg_rows_truncated);
 	if (likely(!cvg_rows_truncated))
 		return;
 	foreach_ptr(CvgDuplicate, noted, cvg_truncated_duplicates())
