@@ -10,7 +10,8 @@
  *	- drop a router or a column that a view depends on, on this node or on a peer; or
  *	- change a router that the command itself has changed.
  *
- * Commands of other nodes are never refused, since that would stop replication.
+ * Commands of other nodes are never refused, since that would stop replication.  Nor are those in
+ * the script of an extension: in the middle of our own, only some of the views here exist.
  *
  * A router is made with a superuser's rights, so this file also sees to it that not everybody can
  * make a table a sharded one.
@@ -20,6 +21,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "commands/extension.h"
 #include "node/backend/scope.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
@@ -174,7 +176,7 @@ cvg_router_ddl_utility(CvgUtility *u)
 		check_new_trigger((const CreateTrigStmt *) stmt);
 	if (IsA(stmt, CreateTrigStmt) || !cvg_may_change_sharded_table(stmt) ||
 		MyBackendType != B_BACKEND || u->context == PROCESS_UTILITY_SUBCOMMAND ||
-		cvg_is_suspended(CVG_DDL_TRACKING) || cvg_command_is_foreign() ||
+		cvg_is_suspended(CVG_DDL_TRACKING) || cvg_command_is_foreign() || creating_extension ||
 		!cvg_shards_are_tended() || !cvg_installed(CVG_CAP_SHARD_COLUMNS))
 		cvg_utility_go_on(u);
 	else if (is_about_router(stmt))
