@@ -210,6 +210,7 @@ sub one_in_turn
 	}
 	elsif ($item->{migrate}) { $self->migrate($item) }
 	elsif ($item->{tend}) { $self->tend($item) }
+	elsif ($item->{all}) { $self->define($item) }
 	elsif ($care eq 'join') { $self->join_group($item->{on}) }
 	elsif ($care =~ /^(restore|stage)$/) { $self->$care($item) }
 	else { $self->disturb($item) }
