@@ -225,6 +225,8 @@ run_tap()
 		passed_earlier "$file" || left+=("$file")
 	done
 	[ ${#left[@]} -gt 0 ] || return 0
+	# a file that has failed in an earlier level has left its servers' folders
+	rm -rf tmp_check/t_*_data
 	# shellcheck disable=SC2013
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" "${left[@]}" | sort -u); do
 		install_release "$release" || return 1
