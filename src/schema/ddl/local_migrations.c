@@ -65,7 +65,10 @@ static HTAB *written = NULL;
 static uint64 ddl_hash = 0;		/* 0 if it has not changed the schema */
 static Oid	tool_table = InvalidOid;
 
-/* What DDL writes by itself, as ATTACH PARTITION does, is this node's share and not repeated. */
+/*
+ * Is a DDL statement running?  The rows that it writes by itself, as ATTACH PARTITION does, get no
+ * warning: they are this node's own, and the same statement on other nodes does not repeat them.
+ */
 static bool inside_ddl = false;
 
 /* Is a statement one of a user, on a node that does not replicate it if it is DDL? */
@@ -190,7 +193,7 @@ changes_schema(const Node *stmt)
 	}
 }
 
-/* Go on with a statement that changes the schema. */
+/* Run a statement that changes the schema, without watching the rows that it writes. */
 static void
 run_ddl(CvgUtility *u)
 {
