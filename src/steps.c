@@ -30,7 +30,7 @@ static const CvgFinishStep before_commit[] = {
 	/* warns of a migration that writes rows on each node */
 	{cvg_local_migrations_before_commit, CVG_ON_DDL},
 	/* deletes the quarantined duplicates of truncated rows */
-	{cvg_duplicates_before_commit, CVG_ON_ROWS},
+	{cvg_delete_truncated_duplicates, CVG_ON_ROWS},
 	/* drops deletes of reinserted truncated rows */
 	{cvg_truncated_before_commit, CVG_ON_ROWS},
 	/* records the index that is built CONCURRENTLY */

@@ -45,7 +45,7 @@ extern void cvg_arrivals_before_commit(void);
 extern void cvg_shelves_before_commit(void);
 extern void cvg_states_before_commit(void);
 extern void cvg_state_watch_before_commit(void);
-extern void cvg_duplicates_before_commit(void);
+extern void cvg_delete_truncated_duplicates(void);
 extern void cvg_truncated_before_commit(void);
 extern void cvg_xactlog_before_commit(void);
 extern void cvg_token_before_commit(void);

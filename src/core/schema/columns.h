@@ -6,7 +6,7 @@
  * A change names its columns as they were on its node when it was written, in a *descriptor*.  Our
  * table may have been altered since, or not yet.  So every node keeps a history of each table's
  * columns, its *past*, with a record for each state that a column has had (node/catalog/history.c).
- * Apply looks up the columns of a descriptor in that history (replication/apply/translate.c).
+ * Apply looks up the columns of a descriptor in that history (storage/history/translate.c).
  *
  * Columns that have had the same name are told apart by a *number*: the first to have the name is
  * 1, and one that gets it later, by being added or renamed, is 2.  A column whose values were

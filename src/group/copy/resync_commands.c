@@ -49,6 +49,7 @@
 #include "storage/merge/unit_value.h"
 #include "storage/state/detached.h"
 #include "storage/table/user_tables.h"
+#include "storage/value/typeform.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 

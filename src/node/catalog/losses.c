@@ -28,6 +28,9 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
+/* The column written_at as a CvgStamp. */
+#define WRITTEN_STAMP	"(extract(epoch FROM written_at - '2000-01-01 00:00+00') * 1e6)::int8"
+
 /* The SQL expression for what is acknowledged separately within a table: a column, or a kind. */
 #define SUBJECT		"COALESCE(column_name, kind)"
 
@@ -139,6 +142,25 @@ cvg_column_was_miscounted(Oid relid, const char *column)
 								" LIMIT 1", "os", relid, column) > 0;
 }
 
+HTAB *
+cvg_returned_writes(Oid relid)
+{
+	HTAB	   *set = CVG_HASH_CREATE("pg_converge returned rows", CvgStamp, CvgStamp,
+									  CurrentMemoryContext);
+	CvgTrusted	caller;
+	uint64		n;
+
+	if (!cvg_installed(CVG_CAP_LOSSES))
+		return set;
+	caller = cvg_trusted_begin();
+	n = cvg_sql("SELECT DISTINCT " WRITTEN_STAMP " FROM converge.loss_log"
+				" WHERE relid = $1 AND kind = 'returned'", "o", relid);
+	for (uint64 i = 0; i < n; i++)
+		(void) hash_search(set, &(CvgStamp) {cvg_sql_int64(i, 1)}, HASH_ENTER, NULL);
+	cvg_trusted_end(&caller);
+	return set;
+}
+
 void
 cvg_loss_retract(int64 id)
 {
@@ -156,8 +178,7 @@ recorded_deletes(const char *where, Oid relid)
 	if (!cvg_installed(CVG_CAP_LOSSES))
 		return NIL;
 	caller = cvg_trusted_begin();
-	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts,"
-						 "   (extract(epoch FROM written_at - '2000-01-01 00:00+00') * 1e6)::int8"
+	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts, " WRITTEN_STAMP
 						 " FROM converge.loss_log WHERE %s", where), "o", relid);
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)

@@ -26,6 +26,7 @@
 #include "node/compat.h"
 
 #include "node/shmem.h"
+#include "utils/hsearch.h"
 
 /* What was lost, and how. */
 typedef enum CvgLossKind
@@ -83,6 +84,12 @@ extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
 /* Have two nodes ever changed a column to the same number, other than 1, as far as is recorded? */
 extern bool cvg_column_was_miscounted(Oid relid, const char *column);
+
+/*
+ * Return the set of the timestamps (CvgStamp) of the last writes that rows of a table had when they
+ * returned from the quarantine.
+ */
+extern HTAB *cvg_returned_writes(Oid relid);
 
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);

@@ -15,7 +15,7 @@
 #include "node/compat.h"
 
 #include "replication/apply/apply_values.h"
-#include "storage/rows/rowjson.h"
+#include "storage/loss/rowjson.h"
 
 /*
  * Record a conflict with the key, the local row and the remote values, and record what it has lost

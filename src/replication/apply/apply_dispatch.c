@@ -14,13 +14,13 @@
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
-#include "replication/apply/translate.h"
 #include "replication/schema_calls.h"
+#include "storage/history/translate.h"
 #include "storage/loss/late_values.h"
 #include "utils/lsyscache.h"
 
 /*
- * Return the current change converted to our definition of its table (translate.c).  Values of
+ * Return the current change converted to our definition of its table (translate.h).  Values of
  * columns that were dropped here are saved as losses first.  Switches to the table's owner.
  */
 static const CvgChange *

@@ -22,8 +22,8 @@
 #include "node/catalog/replicated.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/index_check.h"
-#include "replication/apply/translate.h"
 #include "replication/schema_calls.h"
+#include "storage/history/translate.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
 #include "upgrade/legacy/readded_columns.h"
@@ -189,7 +189,9 @@ find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writ
 	bool		differs = rel->has_former && cvg_readded_foreign(rel->rootid, writer, seq, &foreign);
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* preparing an expression may run parts of it */
-	CvgMap	   *map = make_map(ap, desc, store, cvg_translation(store, desc, foreign, strict), strict);
+	CvgMap	   *map = make_map(ap, desc, store,
+							   cvg_translation(store->info, store->estate, desc, foreign, strict),
+							   strict);
 
 	cvg_as_owner_end(&outer);
 	if (differs)

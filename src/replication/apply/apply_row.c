@@ -27,9 +27,9 @@
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
 #include "replication/apply/index_check.h"
-#include "replication/apply/translate.h"
+#include "storage/history/translate.h"
+#include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/rows/lost_row.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 

@@ -11,7 +11,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "replication/apply/apply_values.h"
-#include "replication/apply/translate.h"
+#include "storage/history/translate.h"
 #include "storage/merge/edited.h"
 #include "storage/table/relrow.h"
 

@@ -19,8 +19,9 @@
 #include "node/sql/user_settings.h"
 #include "replication/apply/replace_rows.h"
 #include "replication/apply/rowstore.h"
+#include "storage/history/stored_rows.h"
+#include "storage/loss/lost_row.h"
 #include "storage/rows/lookup.h"
-#include "storage/rows/lost_row.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
@@ -67,7 +68,7 @@ route_image(CvgStore *store, CvgSlice image)
 	TupleTableSlot *slot = store->plain != NULL ? store->plain->fresh :
 		ExecInitExtraTupleSlot(store->estate, RelationGetDescr(store->rel), &TTSOpsVirtual);
 
-	if (!cvg_image_to_slot(store->info, image, slot))
+	if (!cvg_image_to_slot(store->info, image, cvg_slice(NULL, 0), slot))
 		return NULL;
 	for (int i = 0; i < store->info->desc->ncolumns; i++)
 	{
@@ -89,7 +90,7 @@ store_theirs(CvgStore *store, const CvgReplacement *r, CvgTarget *found)
 
 	if (target == NULL || (found != NULL && found != target))
 		return false;
-	(void) cvg_image_to_slot(target->info, r->theirs.image, target->fresh);
+	(void) cvg_image_to_slot(target->info, r->theirs.image, cvg_slice(NULL, 0), target->fresh);
 	cvg_row_set_state(target, cvg_varlena_copy(r->theirs.state));
 	for (int i = 0; i < target->info->desc->ncolumns; i++)
 		all = bms_add_member(all,

@@ -21,6 +21,7 @@
 #include "node/backend/varlena.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
@@ -155,7 +156,7 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 	bool		is_absent;
 
 	cvg_row_lookup(w.rel, key, &here);
-	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, slot);
+	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, cvg_slice(NULL, 0), slot);
 	if (is_absent)
 	{
 		CvgReplaced replaced;

@@ -195,15 +195,18 @@ cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born)
 }
 
 List *
-cvg_truncated_duplicates(void)
+cvg_truncated_take_duplicates(void)
 {
 	List	   *result = NIL;
 
 	foreach_ptr(CvgDuplicate, duplicate, own.duplicates)
 	{
-		if (TransactionIdIsCurrentTransactionId(duplicate->truncated_by) &&
-			!TransactionIdIsCurrentTransactionId(read_row(duplicate->number).put_back_by))
-			result = lappend(result, duplicate);
+		if (!TransactionIdIsCurrentTransactionId(duplicate->truncated_by) ||
+			TransactionIdIsCurrentTransactionId(duplicate->taken_by) ||
+			TransactionIdIsCurrentTransactionId(read_row(duplicate->number).put_back_by))
+			continue;
+		duplicate->taken_by = GetCurrentTransactionId();
+		result = lappend(result, duplicate);
 	}
 	return result;
 }

@@ -39,6 +39,7 @@ typedef struct CvgDuplicate
 	CvgStamp	born;			/* ... the timestamp of its insert */
 	int64		number;			/* of the truncated row */
 	TransactionId truncated_by;	/* the subtransaction that truncated it */
+	TransactionId taken_by;		/* the subtransaction that deleted the duplicate, if any */
 } CvgDuplicate;
 
 /*
@@ -51,8 +52,11 @@ extern void cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const 
 /* Remember a duplicate of the row that was added last. */
 extern void cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born);
 
-/* Return the duplicates (CvgDuplicate) of the rows that are still truncated. */
-extern List *cvg_truncated_duplicates(void);
+/*
+ * Return the duplicates (CvgDuplicate) of the rows that are still truncated.  Each is returned only
+ * once, unless the subtransaction that got it is rolled back.
+ */
+extern List *cvg_truncated_take_duplicates(void);
 
 /* Were rows of this table, or of one of its partitions, truncated? */
 extern bool cvg_truncated_has(Oid rootid);

@@ -17,8 +17,9 @@
  * A DELETE means the thing that a unique value stands for, such as a membership, and not one of its
  * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with
  * ordinary deletes, and records them as losses.  Rows that only overlap in an exclusion constraint
- * are other things, and return.  A TRUNCATE only notes the duplicates, and they are deleted at the
- * commit: a row that is put back until then was never deleted (capture/put_back.c).
+ * are other things, and return.  A TRUNCATE only notes the duplicates, since a row that is put back
+ * was never deleted (capture/put_back.c).  They are deleted when that is no longer possible: at the
+ * commit, or before a migration is sent, for which other nodes would let them return.
  *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
@@ -39,11 +40,12 @@
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
 #include "steps.h"
+#include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/lookup.h"
-#include "storage/rows/lost_row.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "utils/rel.h"
@@ -57,8 +59,8 @@ typedef struct TakenValue
 	Relation	index;
 	IndexInfo  *info;
 	EState	   *estate;
-	TupleTableSlot *other;		/* scratch slot for a quarantined row */
-	CvgImage   *image;			/* scratch space to decode that row; large */
+	const CvgShelved *row;		/* the quarantined row that it is compared with */
+	TupleTableSlot *other;		/* scratch slot for that row */
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 	uint32		units[CVG_MAX_UNITS];	/* the units that the index depends on */
@@ -110,32 +112,8 @@ generate_columns(TakenValue *taken)
 }
 
 /*
- * Load the image of a quarantined row into a slot, without checking domains.  Returns false if the
- * row was stored without one of the attributes "needed".
- */
-static bool
-load_values(CvgRel *rel, const CvgImage *image, const Bitmapset *needed, TupleTableSlot *slot)
-{
-	ExecStoreAllNullTuple(slot);
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &rel->columns[i];
-		const CvgValue *value = cvg_earlier_value(rel, i, image);
-
-		if (value != NULL)
-			slot->tts_values[col->attnum - 1] =
-				cvg_codec_get_base(&col->codec, *value, &slot->tts_isnull[col->attnum - 1]);
-		else if ((rel->desc->columns[i].flags & CVG_COL_GENERATED) == 0 &&
-				 bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber, needed))
-			return false;
-	}
-	return true;
-}
-
-/*
- * Load the quarantined row in taken->image into taken->other, and set taken->conflicts to whether
- * it conflicts with the written row in this index.  "arg" is the TakenValue.  The answer is left
- * as it is if the row was stored without a column of the index.
+ * Load taken->row into taken->other and, if that works, set taken->conflicts to whether it
+ * conflicts with the written row in this index.  "arg" is the TakenValue.
  */
 static void
 compare_values(void *arg)
@@ -145,7 +123,7 @@ compare_values(void *arg)
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (!load_values(taken->rel, taken->image, cvg_index_attrs(taken->info), slot))
+	if (!cvg_image_to_slot(taken->rel, taken->row->image, taken->row->state, slot))
 		return;
 	generate_columns(taken);
 	taken->conflicts = cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
@@ -160,8 +138,8 @@ static bool
 wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
 {
 	taken->conflicts = if_unknown;
-	if (cvg_image_decode(row->image, taken->image, NULL) == CVG_OK)
-		cvg_rethrow_if_canceled(cvg_attempt(compare_values, taken));
+	taken->row = row;
+	cvg_rethrow_if_canceled(cvg_attempt(compare_values, taken));
 	return taken->conflicts;
 }
 
@@ -328,7 +306,6 @@ static void
 delete_noted(const CvgWriter *w, const CvgDuplicate *noted)
 {
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
-	CvgImage   *image = palloc_object(CvgImage);
 	CvgAsOwner	outer = cvg_as_owner_begin(w->rel->owner);
 	int			nest = cvg_rel_codec_enter(w->rel);
 
@@ -336,24 +313,22 @@ delete_noted(const CvgWriter *w, const CvgDuplicate *noted)
 	foreach_ptr(CvgShelved, row, rows_with_hash(w->rel, noted->keyhash))
 	{
 		if (cvg_rowstate_born_at(row->state) == noted->born &&
-			cvg_image_decode(row->image, image, NULL) == CVG_OK &&
-			load_values(w->rel, image, NULL, slot))
+			cvg_image_to_slot(w->rel, row->image, row->state, slot))
 			end_duplicate(w, row, slot);
 	}
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
-	pfree(image);
 	ExecDropSingleTupleTableSlot(slot);
 }
 
-/* Before a commit, delete the duplicates of the truncated rows that were not put back. */
+/* Delete the duplicates of the truncated rows that were not put back. */
 void
-cvg_duplicates_before_commit(void)
+cvg_delete_truncated_duplicates(void)
 {
 	CVG_ASSERT_ARMED(cvg_rows_truncated);
 	if (likely(!cvg_rows_truncated))
 		return;
-	foreach_ptr(CvgDuplicate, noted, cvg_truncated_duplicates())
+	foreach_ptr(CvgDuplicate, noted, cvg_truncated_take_duplicates())
 	{
 		Relation	relation = try_table_open(noted->relid, NoLock);
 
@@ -397,7 +372,6 @@ visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool tru
 	taken.rel = rel;
 	taken.relation = w->relation;
 	taken.truncated = truncated;
-	taken.image = palloc(sizeof(CvgImage));
 	taken.estate = CreateExecutorState();
 	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
 	foreach_oid(index, RelationGetIndexList(w->relation))
@@ -417,7 +391,6 @@ visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool tru
 	}
 	ExecDropSingleTupleTableSlot(taken.other);
 	FreeExecutorState(taken.estate);
-	pfree(taken.image);
 }
 
 void

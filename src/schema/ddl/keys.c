@@ -38,6 +38,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
+#include "schema/history/converted_key.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
@@ -45,6 +46,7 @@
 #include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
 
@@ -56,6 +58,7 @@ typedef struct AffectedTable
 	bool		best_is_primary;	/* that index is the primary key */
 	bool		loses_key;		/* the command removes its key, and may do so */
 	bool		has_key;		/* it is replicated with a key */
+	const CvgDescriptor *converted; /* its definition, if the command converts its key */
 	bool		moves_states;	/* its row states are in the column while the command runs */
 	List	   *publications;	/* those that it has left while the command runs */
 } AffectedTable;
@@ -459,27 +462,26 @@ changes_columns(Node *stmt)
 }
 
 /*
- * Must a table's row states be moved into the column while this statement runs?  May lock the
- * table.
- *
- * States that are outside are found by the key's values, which a new type may change.  A user who
- * migrates each node manually gets an error that says to move them (cvg_check_key_type()).  But a
- * replicated command must work on every node, wherever that node keeps its states.
+ * Return a table's present definition if the statement may change the values of its key, and
+ * otherwise NULL.  The result outlasts the statement.  May lock the table.
  */
-static bool
-needs_state_column(Node *stmt, Oid relid)
+static const CvgDescriptor *
+definition_if_converted(Node *stmt, Oid relid)
 {
-	bool		needed = false;
-
 	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
-		if (cmd->subtype != AT_AlterColumnType ||
-			!(cvg_command_is_foreign() || cvg_command_is_sent()))
+		CvgDescriptor *desc;
+
+		if (cmd->subtype != AT_AlterColumnType)
 			continue;
 		LockRelationOid(relid, AccessExclusiveLock);
-		needed |= cvg_converts_outside_key(relid, cmd);
+		if (!cvg_converts_key(relid, cmd))
+			continue;
+		desc = palloc_object(CvgDescriptor);
+		(void) cvg_descriptor_decode(cvg_slice_copy(cvg_rel_by_oid(relid)->desc_bytes), desc, NULL);
+		return desc;
 	}
-	return needed;
+	return NULL;
 }
 
 /* Move the row states of a table and its partitions into the column _converge, or outside. */
@@ -541,7 +543,15 @@ cvg_keys_utility(CvgUtility *u)
 			remove_concurrently(u);
 			give_up_key(target->relid);
 		}
-		target->moves_states = needs_state_column(stmt, target->relid);
+		target->converted = definition_if_converted(stmt, target->relid);
+
+		/*
+		 * States that are outside are found by the key's values.  A user who migrates each node
+		 * manually gets an error that says to move them (cvg_check_key_type()).  But a replicated
+		 * command must work on every node, wherever that node keeps its states.
+		 */
+		target->moves_states = target->converted != NULL && !cvg_has_state_column(target->relid) &&
+			(cvg_command_is_foreign() || cvg_command_is_sent());
 
 		/* a publication's column list would prevent these changes (publications.c) */
 		if (target->moves_states ||
@@ -565,6 +575,8 @@ cvg_keys_utility(CvgUtility *u)
 		/* a new type rebuilds the index, which converge.tables shows by its OID */
 		if (changes_columns(stmt) && cvg_registration_find(target->relid, &reg))
 			cvg_registration_set_key(target->relid, reg.key_index);
+		if (target->converted != NULL)
+			cvg_convert_shelved_keys(target->relid, target->converted);
 		if (target->moves_states)
 			move_states(target->relid, CVG_STATES_OUTSIDE);
 		cvg_return_to_publications(target->relid, target->publications);

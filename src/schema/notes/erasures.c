@@ -29,9 +29,10 @@
 #include "replication/capture/capture_int.h"
 #include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
+#include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
+#include "storage/loss/rowjson.h"
 #include "storage/rows/lookup.h"
-#include "storage/rows/rowjson.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
@@ -169,7 +170,7 @@ delete_quarantined(Erasure *e)
 	foreach_ptr(CvgShelved, row, find_shelved(e, CVG_QUARANTINE))
 	{
 		/* without its other values, since those may be invalid */
-		if (cvg_image_to_slot(e->rel, key_only(row->image), slot))
+		if (cvg_image_to_slot(e->rel, key_only(row->image), cvg_slice(NULL, 0), slot))
 			cvg_delete_quarantined(&(CvgWriter) {cvg_db(), e->root, e->rel}, row, slot);
 	}
 	cvg_codec_leave(nest);

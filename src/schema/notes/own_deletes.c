@@ -15,6 +15,7 @@
 #include "core/row/rowstate.h"
 #include "node/catalog/descriptors.h"
 #include "schema/notes/own_deletes.h"
+#include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
@@ -61,7 +62,7 @@ cvg_own_deletes_restore(Oid relid, List *tombstones)
 		CvgBuf		renewed;
 
 		CHECK_FOR_INTERRUPTS();
-		if (!cvg_image_to_slot(rel, tombstone->image, slot))
+		if (!cvg_image_to_slot(rel, tombstone->image, cvg_slice(NULL, 0), slot))
 			continue;
 		cvg_key_of_row(rel, slot, tombstone->state, &key);
 		cvg_row_lookup(rel, key.bytes, &present);

@@ -236,13 +236,10 @@ extern void cvg_accept_states(List *tree);
  */
 extern void cvg_keep_outside(List *tree, bool has_writers);
 
-/*
- * May this ALTER COLUMN TYPE, which has not run yet, change the values of a key column while the
- * table's states are outside?  The states are found by the key, and would be lost.
- */
-extern bool cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd);
+/* May this ALTER COLUMN TYPE, which has not run yet, change the values of a key column? */
+extern bool cvg_converts_key(Oid relid, const AlterTableCmd *cmd);
 
-/* ERROR if cvg_converts_outside_key() holds for this ALTER COLUMN TYPE. */
+/* ERROR if it may, and the table's states are outside.  They are found by the key. */
 extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd);
 
 /*

@@ -222,10 +222,10 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 }
 
 bool
-cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd)
+cvg_converts_key(Oid relid, const AlterTableCmd *cmd)
 {
 	CvgRel	   *info = cvg_rel_by_oid(relid);
-	int			i = info != NULL && info->state_attnum == 0 ?
+	int			i = info != NULL ?
 		cvg_descriptor_column(info->desc, cvg_slice_cstring(cmd->name)) : -1;
 	int32		typmod;
 	Type		tuple;
@@ -246,7 +246,7 @@ cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd)
 void
 cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
 {
-	if (!cvg_converts_outside_key(relid, cmd))
+	if (cvg_has_state_column(relid) || !cvg_converts_key(relid, cmd))
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),

@@ -22,7 +22,7 @@
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "storage/log/attach.h"
-#include "storage/rows/rowjson.h"
+#include "storage/loss/rowjson.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"

@@ -12,6 +12,9 @@
  * moved into the quarantine, the command runs, and the usual recheck of quarantined rows brings
  * back those that fit.  That is the same code that decides on the issuing node.
  *
+ * A row that has returned from the quarantine here counts as late too.  The issuing node has seen
+ * it, but may have run the command before the row returned there.
+ *
  * If the command still fails, all rows are moved, for two reasons.  In a resync, rows that the
  * issuing node had seen may be outdated here.  And an index build also reads the rows that its own
  * transaction has deleted, which we can only discard from an empty table.
@@ -22,6 +25,7 @@
 
 #include "access/xact.h"
 #include "catalog/namespace.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/replicated.h"
 #include "replication/apply/apply_int.h"
 #include "schema/run/dropped_values.h"
@@ -38,7 +42,8 @@ typedef struct RowMover
 {
 	CvgApply   *ap;
 	CvgStore   *store;			/* the table, opened for applying */
-	const CvgSlice *seen;		/* rows with only these writes stay; NULL to move all */
+	const CvgSlice *seen;		/* the writes that the issuing node had; NULL to move all rows */
+	HTAB	   *returned;		/* see cvg_returned_writes() */
 	int64		moved;			/* number of rows moved so far */
 } RowMover;
 
@@ -61,10 +66,17 @@ blamed_table(Node *stmt, const ErrorData *error)
 	return OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 }
 
-/*
- * Move a row into the quarantine, unless the issuing node had seen all its writes.  Always returns
- * true, to continue the scan.  A CvgRowFn.
- */
+/* Is it possible that the issuing node did not have the row with this state in its table? */
+static bool
+is_late(const RowMover *m, CvgSlice state)
+{
+	CvgStamp	written = cvg_rowstate_last_dot(state).stamp;
+
+	return m->seen == NULL || !cvg_rowstate_covered(state, *m->seen) ||
+		hash_search(m->returned, &written, HASH_FIND, NULL) != NULL;
+}
+
+/* Move a row into the quarantine if it is late.  A CvgRowFn that never stops the scan. */
 static bool
 move_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -73,7 +85,7 @@ move_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	uint64		version = cvg_row_version(&slot->tts_tid);
 	CvgKey		key;
 
-	if (state.len == 0 || (m->seen != NULL && cvg_rowstate_covered(state, *m->seen)))
+	if (state.len == 0 || !is_late(m, state))
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
 	m->moved += cvg_row_move(m->ap, m->store, key.bytes, state, &version);
@@ -94,14 +106,14 @@ close_tables(CvgApply *ap)
 }
 
 /*
- * Lock a table, and quarantine the rows that have writes beyond the clock *seen; all rows if seen
- * is NULL.  Returns how many were moved.  The moves do not count in the apply's statistics.
+ * Lock a table, and quarantine the rows that are late for a node with the clock *seen; all rows if
+ * seen is NULL.  Returns how many were moved.  The moves do not count in the apply's statistics.
  */
 static int64
 move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 {
 	List	   *tree = cvg_lock_for_migration(rootid);
-	RowMover	m = {ap, cvg_store_open(rootid), seen};
+	RowMover	m = {ap, cvg_store_open(rootid), seen, cvg_returned_writes(rootid)};
 	CvgApplyCounts counts = ap->counts;
 
 	/* tell the apply code that rows only pass through the quarantine */
@@ -113,6 +125,7 @@ move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 	close_tables(ap);
 	ap->sifting = false;
 	ap->counts = counts;
+	hash_destroy(m.returned);
 	return m.moved;
 }
 

@@ -141,22 +141,23 @@ merge_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Write to "out" a deleted or quarantined row with the winning value, if it has the losing one from
- * no write with the column.  Such a row may come back.  A CvgImageFn; arg is the Merge.
+ * Give a deleted or quarantined row the winning value, if it has the losing one from no write with
+ * the column.  Such a row may come back.  A CvgShelvedFn; arg is the Merge.
  */
 static bool
-merge_image(const CvgShelved *row, CvgBuf *out, void *arg)
+merge_image(CvgShelved *row, int64 *keyhash, void *arg)
 {
 	const Merge *m = arg;
 	const CvgDescriptor *desc;
 	CvgImage	image;
+	CvgBuf		out = cvg_new_buf();
 	bool		changed = false;
 
 	if (row->image.len == 0 || has_column(m, last_write(m, m->losing.rel, row->state)) ||
 		cvg_image_decode(row->image, &image, NULL) != CVG_OK ||
 		(desc = cvg_descriptor_lookup(image.hash)) == NULL)
 		return false;
-	cvg_image_start(out, image.hash, image.ncolumns);
+	cvg_image_start(&out, image.hash, image.ncolumns);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
 		CvgSlice	name = desc->columns[image.cols[i]].name;
@@ -169,9 +170,10 @@ merge_image(const CvgShelved *row, CvgBuf *out, void *arg)
 			value = cvg_fill_value(&m->winning, row->state, row->key);
 			changed = true;
 		}
-		cvg_put_varint(out, image.cols[i]);
-		cvg_put_value(out, value.kind, value.bytes.data, value.bytes.len);
+		cvg_put_varint(&out, image.cols[i]);
+		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
 	}
+	row->image = cvg_buf_slice(&out);
 	return changed;
 }
 
@@ -232,8 +234,8 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 	prepare_for(&m, cvg_rel_by_oid(relid));
 	if (!m.is_unchanged)
 		return;
-	cvg_shelf_change_images(CVG_TOMBSTONES, relid, merge_image, &m);
-	cvg_shelf_change_images(CVG_QUARANTINE, relid, merge_image, &m);
+	cvg_shelf_change_rows(CVG_TOMBSTONES, relid, merge_image, &m);
+	cvg_shelf_change_rows(CVG_QUARANTINE, relid, merge_image, &m);
 }
 
 /*

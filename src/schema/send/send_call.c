@@ -32,6 +32,7 @@
 #include "schema/send/own_steps.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
@@ -77,6 +78,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 
 	/* other nodes must run the command without the rows that this transaction has truncated */
 	cvg_truncated_make_final();
+	cvg_delete_truncated_duplicates();
 	cvg_command_set_time(&sent, time);
 	cvg_command_write(&sent);
 

@@ -5,8 +5,8 @@
  *
  * Nodes run a DDL command one after another.  A value that arrives from a node that still has the
  * old type must be converted here just as the command will convert it there.  So our event trigger
- * (schema/ddl/ddl.c) examines each conversion before it runs, history.c stores it, and
- * replication/apply/translate.c repeats it on incoming values.
+ * (schema/ddl/ddl.c) examines each conversion before it runs, history.c stores it, and translate.c
+ * repeats it on incoming values.
  *
  * A single cast need not be stored, unless it depends on settings such as the time zone.  Any other
  * conversion is stored in converge.column_history.derived as five lines of text: the old type (its
@@ -346,7 +346,7 @@ static Node *
 parse_using(const char *text)
 {
 	ParseState *pstate = make_parsestate(NULL);
-	Oid			takes = cvg_type_of_form(cvg_slice(text, strcspn(text, "\n")));
+	Oid			takes = cvg_former_type(cvg_slice(text, strcspn(text, "\n")));
 	int			nest = cvg_codec_enter();
 	Node	   *expr;
 
@@ -400,11 +400,9 @@ coerce_to(Node *value, Oid type, int32 typmod)
 Node *
 cvg_using_apply(const CvgPastColumn *step, Node *value, const char **settings)
 {
-	Oid			takes = cvg_type_of_form(cvg_slice(step->derived, strcspn(step->derived, "\n")));
-	Oid			gives = cvg_type_of_form(step->type_name);
+	Oid			takes = cvg_former_type(cvg_slice(step->derived, strcspn(step->derived, "\n")));
+	Oid			gives = cvg_former_type(step->type_name);
 
-	if (!OidIsValid(takes) || !OidIsValid(gives))
-		return NULL;
 	*settings = after_lines(step->derived, 1);
 	value = coerce_to(value, takes, -1);
 	return value != NULL ? coerce_to(replace_param(parse_using(step->derived), value), gives, -1) :

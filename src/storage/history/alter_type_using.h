@@ -49,8 +49,8 @@ extern char *cvg_using_of_peer(const char *text);
 
 /*
  * Return an expression that applies the conversion in a history record to the expression "value",
- * or NULL if its types do not exist here or do not fit.  *settings is set to the settings under
- * which the conversion ran, for cvg_using_enter().
+ * or NULL if its types do not fit.  *settings is set to the settings under which the conversion
+ * ran, for cvg_using_enter().
  */
 extern Node *cvg_using_apply(const CvgPastColumn *step, Node *value, const char **settings);
 

@@ -82,28 +82,6 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 	return NULL;
 }
 
-bool
-cvg_image_to_slot(CvgRel *rel, CvgSlice bytes, TupleTableSlot *slot)
-{
-	CvgImage   *image = palloc_object(CvgImage);
-	bool		has_key = cvg_image_decode(bytes, image, NULL) == CVG_OK;
-
-	ExecStoreAllNullTuple(slot);
-	for (int i = 0; has_key && i < rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &rel->columns[i];
-		const CvgValue *value = cvg_earlier_value(rel, i, image);
-
-		if (value != NULL && value->kind != CVG_VALUE_NULL)
-			slot->tts_values[col->attnum - 1] = cvg_codec_get(&col->codec, *value,
-															  &slot->tts_isnull[col->attnum - 1]);
-		else
-			has_key = rel->desc->columns[i].keypos == 0;
-	}
-	pfree(image);
-	return has_key;
-}
-
 /* Return the present unit id of the root's column attnum; 0 if it is dropped or has no unit. */
 static uint32
 present_unit(const CvgRel *rel, AttrNumber attnum)

@@ -31,7 +31,7 @@
 #include "node/sql/try_catch.h"
 #include "storage/loss/deleted_parents.h"
 #include "storage/loss/foreign_keys.h"
-#include "storage/rows/rowjson.h"
+#include "storage/loss/rowjson.h"
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"

@@ -14,7 +14,7 @@
 #include "mb/pg_wchar.h"
 #include "node/catalog/conflictlog.h"
 #include "storage/loss/late_values.h"
-#include "storage/rows/rowjson.h"
+#include "storage/loss/rowjson.h"
 #include "storage/table/invalid_value.h"
 #include "storage/value/typeform.h"
 #include "utils/builtins.h"

@@ -13,6 +13,7 @@
 
 #include "core/log/entry.h"
 #include "storage/merge/unit_value.h"
+#include "storage/value/typeform.h"
 
 Datum
 cvg_nearest_int(Oid type, int128 sum)

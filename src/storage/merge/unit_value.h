@@ -17,13 +17,6 @@
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
-/* Is the type smallint, integer or bigint?  A domain over one of them is not. */
-static inline bool
-cvg_is_integer_type(Oid type)
-{
-	return type == INT2OID || type == INT4OID || type == INT8OID;
-}
-
 /* Decode an integer of 2, 4 or 8 bytes in the binary send format. */
 static inline int64
 cvg_sent_integer(CvgSlice bytes)

@@ -139,12 +139,6 @@ extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, const struct CvgPastCol
  */
 extern const CvgValue *cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image);
 
-/*
- * Fill a virtual slot with those values of an image, and nulls.  Returns false if it lacks a key
- * column.  Call this as the table's owner, inside cvg_rel_codec_enter().
- */
-extern bool cvg_image_to_slot(CvgRel *rel, CvgSlice bytes, TupleTableSlot *slot);
-
 /* Is this the unit id of a column, or one that the column had under an earlier name? */
 extern bool cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit);
 

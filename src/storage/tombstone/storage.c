@@ -721,9 +721,11 @@ unpack(Oid relid)
 }
 
 void
-cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
+cvg_shelf_change_rows(CvgShelf shelf, Oid rootid, CvgShelvedFn fn, void *arg)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed image",
+	int			columns[] = {SHELF_KEYHASH, SHELF_KEY, SHELF_IMAGE};
+	bool		nulls[lengthof(columns)] = {false};
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed row",
 											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = CurrentMemoryContext;
 	CvgRows		rows;
@@ -736,19 +738,26 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 	{
 		TupleDesc	desc = RelationGetDescr(rows.rel);
 		CvgShelved	row;
-		CvgBuf		image;
 		CvgKeyedRow	hashed;
+		HeapTuple	changed;
+		bool		indexed;
 
+		CHECK_FOR_INTERRUPTS();
 		MemoryContextReset(mcxt);
 		MemoryContextSwitchTo(mcxt);
 		get_row(rows.tuple, desc, &row);
-		cvg_buf_init(&image);
-		if (!fn(&row, &image, arg))
+		hashed.relid = get_relid_and_hash(rows.tuple, desc, &hashed.keyhash);
+		if (!fn(&row, &hashed.keyhash, arg))
 			continue;
-		cvg_rows_set(&rows, SHELF_IMAGE, cvg_varlena_copy(cvg_buf_slice(&image)));
+		changed = heap_modify_tuple_by_cols(rows.tuple, desc, lengthof(columns), columns,
+											(Datum[]) {Int64GetDatum(hashed.keyhash),
+													   cvg_varlena_copy(row.key),
+													   cvg_varlena_copy(row.image)}, nulls);
+
+		/* the manager may have forgotten a tombstone meanwhile */
+		(void) cvg_meta_try_update(rows.rel, &row.tid, changed, &indexed);
 
 		/* the row may have moved to a page that a running build of the filter will not read */
-		hashed.relid = get_relid_and_hash(rows.tuple, desc, &hashed.keyhash);
 		if (shelf == CVG_TOMBSTONES)
 			(void) tell_written(&hashed, NULL);
 	}

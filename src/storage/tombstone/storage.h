@@ -159,14 +159,14 @@ extern bool cvg_shelf_any(CvgShelf shelf);
 /* Return the next larger OID of a table that has single rows on the shelf, or InvalidOid. */
 extern Oid	cvg_shelf_next_table(CvgShelf shelf, Oid after);
 
-/* Writes a new image for a row into "image" and returns true, or returns false to keep the old. */
-typedef bool (*CvgImageFn) (const CvgShelved *row, CvgBuf *image, void *arg);
+/* Changes a row's image, or its key and the hash of that, and returns whether it has done so. */
+typedef bool (*CvgShelvedFn) (CvgShelved *row, int64 *keyhash, void *arg);
 
 /*
- * Call fn for each of a table's rows on a shelf, and store the new images.  Packed tombstones
- * become single ones.  The caller's lock on the table keeps all others out.
+ * Call fn for each of a table's rows on a shelf, and store what it changes.  Packed tombstones
+ * become single ones.  The caller's lock on the table keeps all writers out.
  */
-extern void cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg);
+extern void cvg_shelf_change_rows(CvgShelf shelf, Oid rootid, CvgShelvedFn fn, void *arg);
 
 /* Delete the tombstones and quarantined rows of a table that is no longer replicated. */
 extern void cvg_shelves_forget(Oid relid);

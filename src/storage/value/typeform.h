@@ -30,6 +30,13 @@
 #include "catalog/pg_type.h"
 #include "core/log/entry.h"
 
+/* Is the type smallint, integer or bigint?  A domain over one of them is not. */
+static inline bool
+cvg_is_integer_type(Oid type)
+{
+	return type == INT2OID || type == INT4OID || type == INT8OID;
+}
+
 /* If a statement that has just run renamed a member of a type, record the old name. */
 extern void cvg_labels_note(Node *stmt);
 
@@ -56,6 +63,18 @@ extern CvgSlice cvg_type_form(Oid type);
 
 /* Return the local type that a form names, or for a domain its base type; InvalidOid if none. */
 extern Oid	cvg_type_of_form(CvgSlice form);
+
+/*
+ * Return the type as which values of a column's former form are read: that type, or text if it has
+ * been dropped.  Enums, and the types that travel as text, can be read so.
+ */
+static inline Oid
+cvg_former_type(CvgSlice form)
+{
+	Oid			type = cvg_type_of_form(form);
+
+	return OidIsValid(type) ? type : TEXTOID;
+}
 
 /*
  * Is "form" a different version of this enum or composite type, or of an array of one?  If so,

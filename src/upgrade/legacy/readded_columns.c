@@ -343,15 +343,16 @@ cvg_readded_arrived(const CvgNote *note)
  */
 
 /*
- * Write to "out" a copy of a deleted or quarantined row, with the fill (arg) in place of its value
- * for the former column.  Returns false if the row has no column of that name and type.
+ * Give a deleted or quarantined row the fill (arg) in place of its value for the former column.
+ * Returns false if the row has no column of that name and type.
  */
 static bool
-refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
+refill_image(CvgShelved *row, int64 *keyhash, void *arg)
 {
 	const CvgFill *fill = arg;
 	const CvgColumn *present = &fill->rel->desc->columns[fill->column];
 	CvgImage	image;
+	CvgBuf		out = cvg_new_buf();
 	const CvgDescriptor *desc;
 	int			column;
 
@@ -361,15 +362,16 @@ refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 	column = cvg_descriptor_column(desc, present->name);
 	if (column < 0 || !cvg_slice_eq(desc->columns[column].type_name, present->type_name))
 		return false;
-	cvg_image_start(out, image.hash, image.ncolumns);
+	cvg_image_start(&out, image.hash, image.ncolumns);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
 		CvgValue	value = image.cols[i] == column ? cvg_fill_value(fill, row->state, row->key) :
 													  image.values[i];
 
-		cvg_put_varint(out, image.cols[i]);
-		cvg_put_value(out, value.kind, value.bytes.data, value.bytes.len);
+		cvg_put_varint(&out, image.cols[i]);
+		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
 	}
+	row->image = cvg_buf_slice(&out);
 	return true;
 }
 
@@ -385,8 +387,8 @@ refill_images(Oid relid, const char *column)
 	if (first == NULL)
 		return;
 	(void) cvg_fill_prepare(&fill, rel, i, first, &rel->columns[i].codec);
-	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &fill);
-	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &fill);
+	cvg_shelf_change_rows(CVG_TOMBSTONES, relid, refill_image, &fill);
+	cvg_shelf_change_rows(CVG_QUARANTINE, relid, refill_image, &fill);
 }
 
 /*

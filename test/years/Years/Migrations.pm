@@ -55,6 +55,10 @@ my %CLASSES = (
 			ALTER TABLE rate# RENAME TO rate'
 	},
 
+	# this gives other keys to rows, some of which are deleted or quarantined
+	renumbering =>
+	  { convert_key => 'ALTER TABLE person ALTER id TYPE bigint USING id + 100000000' },
+
 	# these move rows to which all nodes write
 	busy => {
 		replace_column => 'ALTER TABLE item ADD wide bigint; UPDATE item SET wide = price;

@@ -9,12 +9,12 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_APPLY_TRANSLATE_H
-#define CVG_APPLY_TRANSLATE_H
+#ifndef CVG_HISTORY_TRANSLATE_H
+#define CVG_HISTORY_TRANSLATE_H
 
 #include "node/compat.h"
 
-#include "replication/apply/rowstore.h"
+#include "nodes/execnodes.h"
 #include "storage/history/first_value.h"
 
 /* How to convert changes from one other definition of a table. */
@@ -22,6 +22,7 @@ typedef struct CvgTranslation
 {
 	const CvgDescriptor *theirs;
 	CvgRel	   *ours;			/* of the root table */
+	EState	   *estate;			/* runs the conversions */
 	int		   *to;				/* column there -> column here; negative: dropped here */
 	bool		drops;			/* is any of their columns dropped here? */
 	struct Retype **retype;		/* by column there; NULL: the type is the same */
@@ -44,7 +45,7 @@ typedef struct CvgTranslation
  * has the attribute numbers of our columns that are known to be different columns there, whatever
  * their names.
  */
-extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
+extern CvgTranslation *cvg_translation(CvgRel *ours, EState *estate, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);
 
 /*
@@ -57,6 +58,9 @@ extern const int *cvg_translation_targets(const CvgTranslation *t, CvgOp op);
  * Translate a change into *out.  What that points to is in the current context or in the original.
  */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);
+
+/* Return an encoded key of theirs in our types.  Both keys must have the same columns. */
+extern CvgSlice cvg_translate_key(CvgTranslation *t, CvgSlice key);
 
 /* Return a row state with their units renamed to ours.  The result may be the argument itself. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);
@@ -74,4 +78,4 @@ pg_noreturn extern void cvg_raise_column_missing(const CvgDescriptor *theirs, co
 pg_noreturn extern void cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
 												 const char *what, CvgSlice here, CvgSlice there);
 
-#endif							/* CVG_APPLY_TRANSLATE_H */
+#endif							/* CVG_HISTORY_TRANSLATE_H */

@@ -4,16 +4,16 @@
  *	  Translating changes from nodes that have run DDL sooner or later than this one.
  *
  * A change, another node's write to one row, refers to the definition that its table had where and
- * when it was written.  If that is not the present one here, apply_map.c makes a CvgTranslation,
- * which looks for the columns in the history of our table (core/schema/columns.h).  Then:
+ * when it was written.  If that is not the present one here, apply makes a CvgTranslation, which
+ * looks for the columns in the history of our table (core/schema/columns.h).  Then:
  *
  * - A column that was renamed since is followed.
  * - The values of a column that was dropped since are skipped.
  * - Values of a type that the column had before are converted as ALTER TABLE has converted the rows
- *   here (storage/history/alter_type_using.h).
+ *   here (alter_type_using.h).
  * - Members of composite types and enums are found by their names (storage/value/typeform.h).
  * - For a column that was added since, an insert gets a *fill*: the value that the rows here got,
- *   or would have got (storage/history/first_value.c).  So does an update that writes the column's
+ *   or would have got (first_value.c).  So does an update that writes the column's
  *   unit.
  * - What the row state says about a column's former unit is moved to its present unit.
  *
@@ -28,14 +28,15 @@
  */
 #include "node/compat.h"
 
+#include "executor/executor.h"
 #include "node/backend/errors.h"
 #include "node/catalog/history.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
-#include "replication/apply/translate.h"
 #include "storage/history/alter_type_using.h"
-#include "storage/merge/unit_value.h"
+#include "storage/history/translate.h"
+#include "storage/table/invalid_value.h"
 #include "storage/value/typeform.h"
 #include "utils/lsyscache.h"
 
@@ -50,6 +51,7 @@ typedef struct Retype
 	CvgSlice	form;			/* if only the members of the type differ, their form; otherwise
 								 * empty, and the other fields apply */
 	CvgCodec	from;			/* decodes the former type */
+	CvgSlice	dropped;		/* that type, if it no longer exists and is read as text */
 	ExprState  *cast;			/* converts the value in econtext->caseValue_datum */
 	ExprContext *econtext;
 	const char *settings;		/* of the session that converted the rows here, or NULL */
@@ -217,19 +219,19 @@ next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
  * text is "0", and not "false".
  */
 static Retype *
-make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
-			const CvgPastColumn *then, const CvgPastColumn *past, int npast)
+make_retype(CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColumn *then,
+			const CvgPastColumn *past, int npast)
 {
 	const CvgCodec *codec = &t->ours->columns[column].codec;
 	Retype	   *retype = palloc0(sizeof(Retype));
-	Oid			type = cvg_type_of_form(type_name);
+	Oid			type = cvg_former_type(type_name);
 	CaseTestExpr *value = makeNode(CaseTestExpr);
 	Node	   *cast = (Node *) value;
 	const CvgPastColumn *step;
 	bool		reached = false;	/* have we got to their type in the history? */
 
-	if (!OidIsValid(type))
-		return NULL;
+	if (!OidIsValid(cvg_type_of_form(type_name)))
+		retype->dropped = type_name;
 	value->typeId = type;
 	value->typeMod = -1;
 	value->collation = get_typcollation(type);
@@ -254,7 +256,7 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
 		return NULL;
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
 	retype->cast = ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL);
-	retype->econtext = GetPerTupleExprContext(store->estate);
+	retype->econtext = GetPerTupleExprContext(t->estate);
 	return retype;
 }
 
@@ -298,6 +300,24 @@ convert_value(void *arg)
 }
 
 /*
+ * Raise an ERROR if a value of a dropped type is not text, as the label of an enum is.  Other
+ * binary formats have control characters.
+ */
+static void
+check_is_text(CvgSlice dropped, CvgValue value)
+{
+	for (size_t i = 0; value.kind == CVG_VALUE_BINARY && i < value.bytes.len; i++)
+	{
+		if (value.bytes.data[i] < ' ')
+			ereport(ERROR,
+					(errcode(ERRCODE_UNDEFINED_OBJECT),
+					 errmsg("cannot convert a value of type %.*s, which no longer exists",
+							CVG_SLICE_ARGS(dropped)),
+					 errhint("Create the type or its extension again.")));
+	}
+}
+
+/*
  * Return a value converted to the type of our column, or unchanged if "retype" is NULL.
  *
  * Where invalid values are allowed (cvg_invalid_allowed), one that cannot be converted is returned
@@ -312,6 +332,8 @@ convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
 
 	if (c.retype == NULL)
 		return value;
+	if (retype->dropped.len > 0)
+		check_is_text(retype->dropped, value);
 	c.to = &t->ours->columns[column].codec;
 	if (!cvg_invalid_allowed || c.retype->form.len > 0)
 		convert_value(&c);
@@ -354,8 +376,8 @@ is_convertible(CvgSlice type_name, Oid type)
  * not all of its members.
  */
 static bool
-find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then,
-			const CvgPastColumn *past, int npast)
+find_retype(CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastColumn *past,
+			int npast)
 {
 	const CvgColumn *there = &t->theirs->columns[i];
 	const CvgColumn *here = &t->ours->desc->columns[t->to[i]];
@@ -380,7 +402,7 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	if (!had_type(past, npast, then->attnum, there->type_name) &&
 		!is_convertible(there->type_name, column->codec.type))
 		return false;
-	t->retype[i] = make_retype(store, t, there->type_name, t->to[i], then, past, npast);
+	t->retype[i] = make_retype(t, there->type_name, t->to[i], then, past, npast);
 	if (t->retype[i] == NULL)
 		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
 	return true;
@@ -391,8 +413,8 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
  * type that our table never had is an ERROR if "strict", and is skipped otherwise.
  */
 static void
-map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool strict,
-			const CvgPastColumn *past, int npast)
+map_columns(CvgTranslation *t, const Bitmapset *foreign, bool strict, const CvgPastColumn *past,
+			int npast)
 {
 	const CvgPastColumn **then = palloc0(sizeof(CvgPastColumn *) * (t->theirs->ncolumns + 1));
 
@@ -414,7 +436,7 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 		/* nobody sends values of a column that is generated on one side */
 		if (((here->flags ^ there->flags) & CVG_COL_GENERATED) == 0)
 		{
-			t->lacks[t->to[i]] = !find_retype(t, store, i, then[i], past, npast);
+			t->lacks[t->to[i]] = !find_retype(t, i, then[i], past, npast);
 			if (!t->lacks[t->to[i]])
 				continue;
 			if (strict)
@@ -431,7 +453,7 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
  * added, converted as those rows were since.  Returns false if that value is not known.
  */
 static bool
-prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *past, int npast)
+prepare_fill(CvgTranslation *t, int i, const CvgPastColumn *past, int npast)
 {
 	CvgRelColumn *column = &t->ours->columns[i];
 	const CvgPastColumn *first = cvg_past_first(past, npast, column->attnum);
@@ -458,7 +480,7 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
 		return false;
 	if (retyped && column->crdt == NULL)
 	{
-		t->fill_retype[i] = make_retype(store, t, first->type_name, i, first, past, npast);
+		t->fill_retype[i] = make_retype(t, first->type_name, i, first, past, npast);
 		if (t->fill_retype[i] == NULL)
 			return false;
 		codec = &t->fill_retype[i]->from;
@@ -470,13 +492,13 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
  * Prepare fills for our columns that they lack, where possible, and update t->filled and t->lacks.
  */
 static void
-find_fills(CvgTranslation *t, CvgStore *store, const CvgPastColumn *past, int npast)
+find_fills(CvgTranslation *t, const CvgPastColumn *past, int npast)
 {
 	for (int i = 0; i < t->ours->desc->ncolumns; i++)
 	{
 		if (!t->lacks[i] || (t->ours->desc->columns[i].flags & CVG_COL_GENERATED))
 			continue;
-		t->filled[i] = prepare_fill(t, store, i, past, npast);
+		t->filled[i] = prepare_fill(t, i, past, npast);
 		t->lacks[i] = !t->filled[i];
 	}
 }
@@ -563,30 +585,32 @@ find_cell_moves(CvgTranslation *t)
 }
 
 CvgTranslation *
-cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *foreign, bool strict)
+cvg_translation(CvgRel *ours, EState *estate, const CvgDescriptor *theirs, const Bitmapset *foreign,
+				bool strict)
 {
 	CvgTranslation *t;
 	CvgPastColumn *past;
-	int			ncolumns = store->info->desc->ncolumns;
+	int			ncolumns = ours->desc->ncolumns;
 	int			npast;
 
-	if (foreign == NULL && same_definition(store->info->desc, theirs))
+	if (foreign == NULL && same_definition(ours->desc, theirs))
 		return NULL;
-	past = cvg_history_columns(store->info->rootid, &npast);
+	past = cvg_history_columns(ours->rootid, &npast);
 	if (npast == 0)
 		return NULL;
 	t = palloc0(sizeof(CvgTranslation));
 	t->theirs = theirs;
-	t->ours = store->info;
+	t->ours = ours;
+	t->estate = estate;
 	t->to = palloc(sizeof(int) * Max(theirs->ncolumns, 1));
 	t->retype = palloc0(sizeof(Retype *) * Max(theirs->ncolumns, 1));
 	t->lacks = palloc(sizeof(bool) * Max(ncolumns, 1));
 	memset(t->lacks, true, Max(ncolumns, 1));
 	t->fills = palloc0(sizeof(CvgFill) * Max(ncolumns, 1));
 	t->filled = palloc0(sizeof(bool) * Max(ncolumns, 1));
-	map_columns(t, store, foreign, strict, past, npast);
+	map_columns(t, foreign, strict, past, npast);
 	t->fill_retype = palloc0(sizeof(Retype *) * Max(ncolumns, 1));
-	find_fills(t, store, past, npast);
+	find_fills(t, past, npast);
 	find_moves(t);
 	find_cell_moves(t);
 	return t;
@@ -712,6 +736,26 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 	out->ncolumns = translate_columns(t, change->op == CVG_OP_INSERT, change->state,
 									  out->key, change->ncolumns, change->cols, change->values,
 									  out->cols, out->values);
+}
+
+CvgSlice
+cvg_translate_key(CvgTranslation *t, CvgSlice key)
+{
+	CvgReader	r = cvg_reader(key);
+	CvgBuf		out = cvg_new_buf();
+
+	for (int i = 0; i < t->theirs->nkeys; i++)
+	{
+		int			column = t->theirs->keycols[i];
+		CvgValue	old = cvg_get_value(&r);
+		CvgValue	value = convert_their_value(t, column, old);
+
+		/* a key has no nulls, so this conversion has failed */
+		if (value.kind == CVG_VALUE_NULL && t->retype[column] != NULL)
+			value = cvg_codec_as_text(&t->retype[column]->from, old);
+		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
+	}
+	return cvg_buf_slice(&out);
 }
 
 /* Return the encoded key of a row of their definition, converted to our types. */

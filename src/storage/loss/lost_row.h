@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_ROWS_LOST_ROW_H
-#define CVG_ROWS_LOST_ROW_H
+#ifndef CVG_LOSS_LOST_ROW_H
+#define CVG_LOSS_LOST_ROW_H
 
 #include "node/compat.h"
 
@@ -21,4 +21,4 @@
 extern CvgLoss cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state,
 							CvgSlice lost, CvgSlice kept);
 
-#endif							/* CVG_ROWS_LOST_ROW_H */
+#endif							/* CVG_LOSS_LOST_ROW_H */

@@ -16,7 +16,8 @@
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "nodes/makefuncs.h"
-#include "storage/rows/rowjson.h"
+#include "storage/history/stored_rows.h"
+#include "storage/loss/rowjson.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relkey.h"
 #include "storage/value/typeform.h"
@@ -139,16 +140,15 @@ typedef struct ImageReader
 {
 	Relation	relation;
 	CvgRel	   *rel;
-	const CvgDescriptor *descriptor;	/* under which the image was written */
-	const CvgImage *image;
-	int			from;			/* range of the image's columns to read */
+	const CvgValue **values;	/* see cvg_image_values() */
+	int			from;			/* range of the columns to read */
 	int			until;
 	List	   *members;		/* the result */
 } ImageReader;
 
 /*
- * Decode a range of an image's columns, and append those that the table still has to the
- * ImageReader's members.  Called in a subtransaction.
+ * Decode a range of columns, and append those that the image has to the ImageReader's members.
+ * Called in a subtransaction.
  */
 static void
 read_columns(void *arg)
@@ -157,16 +157,13 @@ read_columns(void *arg)
 
 	for (int i = r->from; i < r->until; i++)
 	{
-		int			column = cvg_descriptor_column(r->rel->desc,
-												   r->descriptor->columns[r->image->cols[i]].name);
 		Datum		value;
 		bool		isnull;
 
-		if (column < 0)
+		if (r->values[i] == NULL)
 			continue;
-		value = cvg_codec_get(&r->rel->columns[column].codec, r->image->values[i], &isnull);
-		r->members = add_column(r->members, r->relation, r->rel->columns[column].attnum, value,
-								isnull);
+		value = cvg_codec_get(&r->rel->columns[i].codec, *r->values[i], &isnull);
+		r->members = add_column(r->members, r->relation, r->rel->columns[i].attnum, value, isnull);
 	}
 }
 
@@ -174,36 +171,28 @@ read_columns(void *arg)
 static List *
 read_image(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
 {
-	CvgImage   *image = palloc(sizeof(CvgImage));
-	ImageReader		r = {relation, rel, descriptor, image};
+	ImageReader r = {relation, rel, NULL, 0, rel->desc->ncolumns};
 	int			nest;
 
 	if (bytes.len == 0 || descriptor == NULL)
 		return NIL;
-	if (cvg_image_decode(bytes, image, NULL) != CVG_OK ||
-		(image->ncolumns > 0 && image->cols[image->ncolumns - 1] >= descriptor->ncolumns))
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("row of table \"%s\" does not match its table description",
-						RelationGetRelationName(relation))));
-	r.until = image->ncolumns;
+	r.values = cvg_image_values(rel, bytes, descriptor, cvg_slice(NULL, 0));
 	nest = cvg_rel_codec_enter(rel);
 	if (cvg_invalid_attempt(read_columns, &r) != NULL)
 	{
 		/* some value is invalid, so read the columns one by one */
 		r.members = NIL;
-		for (r.from = 0; r.from < image->ncolumns; r.from++)
+		for (r.from = 0; r.from < rel->desc->ncolumns; r.from++)
 		{
-			CvgValue	value = image->values[r.from];
+			const CvgValue *value = r.values[r.from];
 
 			r.until = r.from + 1;
-			if (cvg_invalid_attempt(read_columns, &r) != NULL)
-				r.members = lappend(lappend(r.members,
-											make_text(cvg_slice_string(
-												descriptor->columns[image->cols[r.from]].name))),
-									make_text(value.kind == CVG_VALUE_TEXT ?
-												  cvg_slice_string(value.bytes) :
-												  NULL));
+			if (value == NULL || cvg_invalid_attempt(read_columns, &r) == NULL)
+				continue;
+			r.members = lappend(r.members,
+								make_text(cvg_slice_string(rel->desc->columns[r.from].name)));
+			r.members = lappend(r.members, make_text(value->kind == CVG_VALUE_TEXT ?
+													 cvg_slice_string(value->bytes) : NULL));
 		}
 	}
 	cvg_codec_leave(nest);

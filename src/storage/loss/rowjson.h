@@ -9,8 +9,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_ROWS_ROWJSON_H
-#define CVG_ROWS_ROWJSON_H
+#ifndef CVG_LOSS_ROWJSON_H
+#define CVG_LOSS_ROWJSON_H
 
 #include "node/compat.h"
 
@@ -27,7 +27,7 @@ extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *in
 extern char *cvg_value_json(Oid type, Datum value);
 
 /*
- * Return the columns of an image that the table still has, or 0 if the image is empty or the
+ * Return what an image has for the table's present columns, or 0 if the image is empty or the
  * descriptor is NULL.  An invalid value is shown as text if it arrived as text, and otherwise as
  * null.  The conversion to jsonb runs as the table's owner.
  */
@@ -47,4 +47,4 @@ extern CvgRowTexts *cvg_image_texts(Relation relation, CvgRel *rel, CvgSlice ima
  */
 extern Datum cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key);
 
-#endif							/* CVG_ROWS_ROWJSON_H */
+#endif							/* CVG_LOSS_ROWJSON_H */

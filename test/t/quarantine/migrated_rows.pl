@@ -1,0 +1,122 @@
+# Quarantined and deleted rows outlive migrations: they are found by their new keys, compared by
+# their new values, and stop no command on a node where they have returned already.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)]);
+my ($one, $two) = map { $_->as_owner } $g->nodes;
+my $free = q{UPDATE T SET name = 'y'};
+
+# Each table has the row (1, 10, 'x'), and (2, 20, 'x') in quarantine.  A case has the statements to
+# run one after the other, and the result: the ids in the table | the number of quarantined rows.
+my @cases = (
+	[ 'ALTER TABLE T ALTER id TYPE bigint', 'DELETE FROM T', '|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE bigint', 'TRUNCATE T', '|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE bigint', q{SELECT converge.erase('T', '2')}, '1|0' ],
+	[ 'ALTER TABLE T ALTER name TYPE varchar(20)', 'DELETE FROM T', '|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE text', $free, '1,2|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE text', 'DELETE FROM T', '|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE numeric', $free, '1,2|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', $free, '2,4|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', 'DELETE FROM T', '|0' ],
+	[ 'ALTER TABLE T ALTER id TYPE smallint USING id * 20000', $free, '20000|1' ],
+	[
+		'ALTER TABLE T ADD x int DEFAULT 1, ADD UNIQUE (name, x), DROP CONSTRAINT T_name_key',
+		'DELETE FROM T', '|0'
+	],
+	[ 'ALTER TABLE T ALTER n TYPE numeric', $free, '1,2|0' ],
+	[ 'ALTER TABLE T ALTER mood TYPE text; DROP TYPE T_mood', $free, '1,2|0' ],
+	[
+		q{BEGIN; ALTER TYPE T_mood RENAME TO T_old; CREATE TYPE T_mood AS ENUM ('good');
+		ALTER TABLE T ALTER mood TYPE T_mood USING mood::text::T_mood; DROP TYPE T_old; COMMIT},
+		$free, '1,2|0'
+	],
+	[ 'BEGIN; TRUNCATE T; ALTER TABLE T ADD x int NOT NULL; COMMIT', '|0' ],
+	[ 'BEGIN; TRUNCATE T; ALTER TABLE T ALTER id TYPE text; COMMIT', '|0' ],
+	[ 'BEGIN; TRUNCATE T; SAVEPOINT s; ALTER TABLE T ADD x int; ROLLBACK TO s; COMMIT', '|0' ],
+	[ "BEGIN; $free; ALTER TABLE T ADD CHECK (n < 15); COMMIT", '1|1' ],
+	[ "BEGIN; $free; CREATE UNIQUE INDEX ON T (mood); COMMIT", '1|1' ]);
+my @tables = ((map { "t$_" } 0 .. $#cases), 'shown');
+
+$one->sql(
+	"CREATE TYPE ${_}_mood AS ENUM ('good', 'bad');
+	CREATE TABLE $_ (id int PRIMARY KEY, n int, name text UNIQUE, mood ${_}_mood)") for @tables;
+$g->wait_converged(@tables);
+$g->pause;
+$one->sql(join ';', map { "INSERT INTO $_ VALUES (1, 10, 'x', 'good')" } @tables);
+$two->sql(join ';', map { "INSERT INTO $_ VALUES (2, 20, 'x', 'good')" } @tables);
+$g->resume;
+$g->wait_converged(@tables);
+
+for my $i (0 .. $#cases)
+{
+	my ($table, @steps) = ($tables[$i], @{ $cases[$i] });
+	my $expected = pop @steps;
+	my $waiting =
+	  qq{SELECT count(*) FROM converge.quarantined_rows WHERE "table" = '$table'::regclass};
+	for my $step (map { s/\bT(?=\b|_)/$table/gr } @steps)
+	{
+		# a delete finds duplicates once the manager has looked at them after the migration
+		$one->wait_for("BEGIN; $step; $waiting; ROLLBACK", '0') if $step =~ /^DELETE/;
+		$one->sql($step);
+	}
+	$g->wait_converged;
+	my $query = "SELECT (SELECT string_agg(id::text, ',' ORDER BY id) FROM $table), ($waiting)";
+	ok($one->happens($query, $expected) && $two->happens($query, $expected), join '; ', @steps);
+}
+
+$one->sql(
+	q{ALTER TABLE shown ALTER n TYPE real USING n / 8.0, ALTER mood TYPE text;
+	ALTER TABLE shown RENAME n TO weight; DROP TYPE shown_mood});
+my $row = '{"id": 2, "mood": "good", "name": "x", "weight": 2.5}';
+is($one->sql(q{SELECT "row" FROM converge.quarantined_rows WHERE "table" = 'shown'::regclass}),
+	$row, 'a quarantined row is shown with the present names and types');
+$one->sql(q{DELETE FROM shown; SELECT converge.restore('shown', '{"id": 2}')});
+is($one->sql(q{SELECT to_jsonb(s) - '_converge' FROM shown s}), $row, 'and is restored so');
+$g->converged_ok('after all these migrations', @tables);
+is($two->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'),
+	0, 'no command has failed');
+
+# --- tombstones -----------------------------------------------------------------------------------
+# Enough rows are deleted for their tombstones to be packed.
+my %keys = (
+	as_text => [ 'int', 'text' ],
+	doubled => [ 'int', 'int USING id * 2' ],
+	as_number => [ 'text', 'int USING id::int' ]);
+$_->set('converge.tombstone_retention' => '1d') for $g->nodes;
+$one->sql(
+	"CREATE TABLE $_ (id $keys{$_}[0] PRIMARY KEY, n int);
+	SELECT converge.set_table_options('$_', 'column', 'delete_wins');
+	INSERT INTO $_ SELECT i, 0 FROM generate_series(1, 1500) i") for sort keys %keys;
+$one->sql(q{INSERT INTO as_number VALUES ('none', 0)});
+$g->wait_converged(keys %keys);
+$g->pause;
+$one->sql("DELETE FROM $_ WHERE id <> '1'; ALTER TABLE $_ ALTER id TYPE $keys{$_}[1]")
+  for sort keys %keys;
+$two->sql("UPDATE $_ SET n = 1 WHERE id IN ('1', '2', '1400')") for sort keys %keys;
+$two->sql(q{UPDATE as_number SET n = 1 WHERE id = 'none'});
+$g->resume;
+$g->converged_ok('updates meet deletes from before a conversion of the key', sort keys %keys);
+is(join(' ', map { $one->sql("SELECT * FROM $_") } sort keys %keys),
+	'1|1 1|1 2|1', 'the deleted rows stay deleted');
+is($one->sql("SELECT count(*) FROM converge.compare('$_', 'b')"),
+	0, "compare() can read the keys of $_")
+  for sort keys %keys;
+
+# --- late rows of dropped types -------------------------------------------------------------------
+$one->sql(
+	q{CREATE TYPE size AS ENUM ('small', 'large'); CREATE TYPE pair AS (a int, b int);
+	CREATE TABLE box (id int PRIMARY KEY, size size, sizes size[], pair pair)});
+$g->wait_converged('box');
+$g->pause;
+$one->sql(
+	q{ALTER TABLE box ALTER size TYPE text, ALTER sizes TYPE text[], ALTER pair TYPE text;
+	DROP TYPE size, pair});
+$two->sql(q{INSERT INTO box VALUES (1, 'large', '{small,large}', (1, 2))});
+$g->resume;
+$g->converged_ok('a row arrives although the former types of its columns were dropped', 'box');
+is($one->sql('SELECT * FROM box'), '1|large|{small,large}|(1,2)', 'with its values');
+
+done_testing();
