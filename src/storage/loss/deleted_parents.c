@@ -29,6 +29,7 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "storage/history/stored_rows.h"
 #include "storage/loss/deleted_parents.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/rowjson.h"
@@ -110,27 +111,42 @@ row_of(Relation relation, const CvgShelved *tombstone)
 	return row;
 }
 
+/* Return the position of a column in an earlier definition, or -1 if it has changed since. */
+static int
+unchanged_column(const CvgDescriptor *earlier, const CvgColumn *column)
+{
+	int			at = earlier != NULL ? cvg_descriptor_column(earlier, column->name) : -1;
+
+	return at >= 0 && earlier->columns[at].number == column->number &&
+		cvg_slice_eq(earlier->columns[at].type_name, column->type_name) ? at : -1;
+}
+
 /*
  * Return an array with one column's value in each tombstone, and nulls where a tombstone lacks it.
- * Only that column is decoded, since there may be millions of them.  Call this as the owner.
+ * Only that column is decoded, since there may be millions of them, unless a migration has changed
+ * it.  Call this as the owner.
  */
 static Datum
-column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
+column_array(Relation relation, AttrNumber attnum, List *tombstones)
 {
+	CvgRel	   *rel = cvg_rel(relation);
 	Oid			type = getBaseType(get_atttype(rel->relid, attnum));
 	CvgSlice	name = cvg_slice_cstring(get_attname(rel->relid, attnum, false));
 	int			column = cvg_descriptor_column(rel->desc, name);
 	ArrayBuildState *array = initArrayResult(type, CurrentMemoryContext, false);
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
 	CvgImage   *image = palloc_object(CvgImage);
 
-	foreach_ptr(CvgShelved, tombstone, tombstones)
+	foreach_ptr(CvgShelved, tombstone, column >= 0 ? tombstones : NIL)
 	{
-		const CvgDescriptor *descriptor = cvg_descriptor_of_image(tombstone->image);
-		int			stored = descriptor != NULL ? cvg_descriptor_column(descriptor, name) : -1;
+		int			stored = unchanged_column(cvg_descriptor_of_image(tombstone->image),
+											  &rel->desc->columns[column]);
 		Datum		value = (Datum) 0;
 		bool		isnull = true;
 
-		if (column < 0 || stored < 0 || cvg_image_decode(tombstone->image, image, NULL) != CVG_OK)
+		if (stored < 0 && cvg_image_to_slot(rel, tombstone->image, cvg_slice(NULL, 0), slot))
+			value = slot_getattr(slot, attnum, &isnull);
+		if (stored < 0 || cvg_image_decode(tombstone->image, image, NULL) != CVG_OK)
 			image->ncolumns = 0;
 		for (int i = 0; i < image->ncolumns; i++)
 		{
@@ -139,6 +155,7 @@ column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
 		}
 		accumArrayResult(array, value, isnull, type, CurrentMemoryContext);
 	}
+	ExecDropSingleTupleTableSlot(slot);
 	return makeArrayResult(array, CurrentMemoryContext);
 }
 
@@ -248,8 +265,9 @@ is_searchable(const CvgForeignKey *key)
  * run, so each table is read as its owner.
  */
 static void
-find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
+find_referenced(Relation parent, const CvgForeignKey *key, List *tombstones)
 {
+	CvgRel	   *rel = cvg_rel(parent);
 	Relation	child = relation_open(key->declared_on, AccessShareLock);
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 	Oid			types[INDEX_MAX_KEYS];
@@ -262,7 +280,7 @@ find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
 	{
 		types[n] = get_array_type(getBaseType(get_atttype(rel->relid, pair->referred)));
-		arrays[n++] = column_array(rel, pair->referred, tombstones);
+		arrays[n++] = column_array(parent, pair->referred, tombstones);
 		columns = psprintf("%s%sunnest($%d)", columns, n > 1 ? ", " : "", n);
 		aliases = psprintf("%sv%d, ", aliases, n);
 		match = psprintf("%s AND p.v%d %s c.%s", match, n, pair->equals,
@@ -341,7 +359,7 @@ keep_parents_of_key(void *arg)
 	{
 		List	   *parents = NIL;
 
-		find_referenced(rel, search->key, search->table->tombstones);
+		find_referenced(relation, search->key, search->table->tombstones);
 		for (uint64 i = 0; i < SPI_processed; i++)
 			parents = lappend(parents,
 							  list_nth(search->table->tombstones, (int) cvg_sql_int64(i, 1) - 1));

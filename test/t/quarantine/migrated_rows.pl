@@ -105,6 +105,22 @@ is($one->sql("SELECT count(*) FROM converge.compare('$_', 'b')"),
 	0, "compare() can read the keys of $_")
   for sort keys %keys;
 
+$one->sql(
+	q{CREATE TABLE parent (id int PRIMARY KEY, name text); INSERT INTO parent VALUES (1, 'ann');
+	CREATE TABLE child (id int PRIMARY KEY, parent int REFERENCES parent)});
+$g->wait_converged('parent');
+$g->pause;
+$one->sql('DELETE FROM parent');
+$two->sql('INSERT INTO child VALUES (1, 1)');
+$g->resume;
+$g->wait_converged('child');
+$one->sql('ALTER TABLE parent RENAME id TO number');
+$_->set('converge.tombstone_retention' => '0') for $g->nodes;
+ok( $one->happens(
+		q{SELECT lost FROM converge.losses WHERE "table" = 'parent'::regclass},
+		'{"name": "ann", "number": 1}'),
+	'the parent of an orphan outlives its tombstone, though its key was renamed');
+
 # --- late rows of dropped types -------------------------------------------------------------------
 $one->sql(
 	q{CREATE TYPE size AS ENUM ('small', 'large'); CREATE TYPE pair AS (a int, b int);
