@@ -341,6 +341,31 @@ after_lines(const char *text, int n)
 	return text;
 }
 
+/* Does a raw expression compare values by their order?  A tree walker; context is not used. */
+static bool
+uses_order(Node *node, void *context)
+{
+	const char *op = node != NULL && IsA(node, A_Expr) ? strVal(llast(((A_Expr *) node)->name)) :
+														 "";
+
+	return node != NULL &&
+		(IsA(node, MinMaxExpr) || (strpbrk(op, "<>") != NULL && strcmp(op, "<>") != 0) ||
+		 raw_expression_tree_walker(node, uses_order, context));
+}
+
+/*
+ * Replace the types in a raw expression that have been dropped by text, as cvg_former_type() does.
+ * A tree walker; context is not used.
+ */
+static bool
+replace_dropped_types(Node *node, void *context)
+{
+	if (node != NULL && IsA(node, TypeName) &&
+		!OidIsValid(LookupTypeNameOid(NULL, (TypeName *) node, true)))
+		((TypeName *) node)->names = SystemTypeName("text")->names;
+	return node != NULL && raw_expression_tree_walker(node, replace_dropped_types, context);
+}
+
 /* Return the analyzed expression of a stored conversion, with $1 for the old value. */
 static Node *
 parse_using(const char *text)
@@ -348,12 +373,13 @@ parse_using(const char *text)
 	ParseState *pstate = make_parsestate(NULL);
 	Oid			takes = cvg_former_type(cvg_slice(text, strcspn(text, "\n")));
 	int			nest = cvg_codec_enter();
-	Node	   *expr;
+	Node	   *expr = cvg_parse_expression(after_lines(text, 1 + lengthof(setting_names)));
 
+	/* the labels of a dropped enum are equal as texts are, but they were in another order */
+	if (!uses_order(expr, NULL))
+		(void) replace_dropped_types(expr, NULL);
 	setup_parse_fixed_parameters(pstate, &takes, 1);
-	expr = transformExpr(pstate,
-						 cvg_parse_expression(after_lines(text, 1 + lengthof(setting_names))),
-						 EXPR_KIND_ALTER_COL_TRANSFORM);
+	expr = transformExpr(pstate, expr, EXPR_KIND_ALTER_COL_TRANSFORM);
 	assign_expr_collations(pstate, expr);
 	cvg_codec_leave(nest);
 	return expr;

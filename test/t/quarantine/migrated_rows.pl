@@ -79,6 +79,25 @@ $g->converged_ok('after all these migrations', @tables);
 is($two->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'),
 	0, 'no command has failed');
 
+# A partition may order its columns differently.
+$one->sql(
+	q{CREATE TABLE part (id int, day int, name text, PRIMARY KEY (id, day), UNIQUE (name, day))
+		PARTITION BY LIST (day);
+	CREATE TABLE part_1 (name text, day int NOT NULL, id int NOT NULL);
+	ALTER TABLE part ATTACH PARTITION part_1 FOR VALUES IN (1)});
+$g->wait_converged('part');
+$g->pause;
+$one->sql(q{INSERT INTO part VALUES (1, 1, 'x')});
+$two->sql(q{INSERT INTO part VALUES (2, 1, 'x')});
+$g->resume;
+$g->wait_converged('part');
+$one->sql('ALTER TABLE part ALTER id TYPE text');
+ok( $one->happens(
+		q{BEGIN; DELETE FROM part_1;
+		SELECT lost FROM converge.losses WHERE "table" = 'part'::regclass; ROLLBACK},
+		'{"id": "2", "day": 1, "name": "x"}'),
+	'a delete in a partition ends a duplicate whose key was converted');
+
 # --- tombstones -----------------------------------------------------------------------------------
 # Enough rows are deleted for their tombstones to be packed.
 my %keys = (
@@ -124,15 +143,46 @@ ok( $one->happens(
 # --- late rows of dropped types -------------------------------------------------------------------
 $one->sql(
 	q{CREATE TYPE size AS ENUM ('small', 'large'); CREATE TYPE pair AS (a int, b int);
-	CREATE TABLE box (id int PRIMARY KEY, size size, sizes size[], pair pair)});
+	CREATE TABLE box (id int PRIMARY KEY, size size, sizes size[], pair pair, rank size)});
 $g->wait_converged('box');
 $g->pause;
 $one->sql(
-	q{ALTER TABLE box ALTER size TYPE text, ALTER sizes TYPE text[], ALTER pair TYPE text;
+	q{ALTER TABLE box ALTER size TYPE text, ALTER sizes TYPE text[], ALTER pair TYPE text,
+		ALTER rank TYPE int USING CASE rank WHEN 'small' THEN 1 WHEN 'large' THEN 2 END;
 	DROP TYPE size, pair});
-$two->sql(q{INSERT INTO box VALUES (1, 'large', '{small,large}', (1, 2))});
+$two->sql(q{INSERT INTO box VALUES (1, 'large', '{small,large}', (1, 2), 'large')});
 $g->resume;
 $g->converged_ok('a row arrives although the former types of its columns were dropped', 'box');
-is($one->sql('SELECT * FROM box'), '1|large|{small,large}|(1,2)', 'with its values');
+is($one->sql('SELECT * FROM box'), '1|large|{small,large}|(1,2)|2', 'with its values');
+
+# Neither the order of an enum's labels nor a binary format outlives its type.
+my %lost = (
+	ordered => [
+		"CREATE TYPE grade AS ENUM ('low', 'high')",
+		'DROP TYPE grade',
+		'grade', 'high',
+		"bool USING v > 'low'",
+		'type "public.grade" does not exist', 't'
+	],
+	binary => [
+		'CREATE EXTENSION ltree',
+		'DROP EXTENSION ltree',
+		'ltree', 'a.b', 'text', 'type public.ltree, which no longer exists', 'a.b'
+	]);
+for my $case (sort keys %lost)
+{
+	my ($create, $drop, $type, $value, $conversion, $error, $result) = @{ $lost{$case} };
+	$one->sql("$create; CREATE TABLE t_$case (id int PRIMARY KEY, v $type)");
+	$g->wait_converged("t_$case");
+	$g->pause;
+	$one->sql("ALTER TABLE t_$case ALTER v TYPE $conversion; $drop");
+	$two->sql("INSERT INTO t_$case VALUES (1, '$value')");
+	$g->resume;
+	ok($g->node('a')->happens('SELECT last_error FROM converge.stat_peers', qr/\Q$error/),
+		"a late value of the dropped type $type waits");
+	$one->sql($create);
+	$g->wait_converged("t_$case");
+	is($one->sql("SELECT v FROM t_$case"), $result, 'until the type is created again');
+}
 
 done_testing();
