@@ -16,6 +16,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
+#include "storage/rows/rowscan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
@@ -61,7 +62,7 @@ static bool
 log_shelved_row(CvgRel *root, CvgSlice key)
 {
 	CvgFetchAnswer row = {0};
-	CvgReader	reader;
+	CvgDescriptor desc;
 
 	/* wait for any transaction that is taking a row out of the quarantine */
 	if (cvg_shelf_any_quarantined(root->rootid, &root->none_quarantined))
@@ -72,8 +73,9 @@ log_shelved_row(CvgRel *root, CvgSlice key)
 	if (row.state.len == 0 || row.descriptor.len == 0 ||
 		(row.found == 2 && !cvg_all_have(cvg_db(), CVG_CAP_RESENT_TOMBSTONES, NULL)))
 		return false;
-	reader = cvg_reader(row.image);
-	log_row(root, cvg_get_u64(&reader), row.descriptor, row.state, key, row.image);
+	(void) cvg_descriptor_decode(row.descriptor, &desc, NULL);
+	log_row(root, desc.hash, row.descriptor, row.state, cvg_key_of_image(row.image, &desc, key),
+			row.image);
 	return true;
 }
 

@@ -277,20 +277,15 @@ cvg_row_scan_descriptor(CvgRowScan *scan)
 	return earlier != NULL ? earlier : present;
 }
 
-/*
- * Return the key of a tombstone or quarantined row as its image has it, or else the key that the
- * row is stored under.  The two can be equal but spelled differently (1.0, 1.00), and the key of an
- * insert must agree with its columns.
- */
-static CvgSlice
-key_of_image(const CvgShelved *row, const CvgDescriptor *desc)
+CvgSlice
+cvg_key_of_image(CvgSlice bytes, const CvgDescriptor *desc, CvgSlice stored)
 {
 	CvgImage   *image = palloc(sizeof(CvgImage));
 	CvgBuf		key = cvg_new_buf();
 
-	if (row->image.len == 0 || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
+	if (bytes.len == 0 || cvg_image_decode(bytes, image, NULL) != CVG_OK ||
 		image->hash != desc->hash)
-		return row->key;
+		return stored;
 	for (int k = 0; k < desc->nkeys; k++)
 	{
 		int			i = 0;
@@ -298,7 +293,7 @@ key_of_image(const CvgShelved *row, const CvgDescriptor *desc)
 		while (i < image->ncolumns && image->cols[i] != desc->keycols[k])
 			i++;
 		if (i == image->ncolumns)
-			return row->key;
+			return stored;
 		cvg_put_value(&key, image->values[i].kind, image->values[i].bytes.data,
 					  image->values[i].bytes.len);
 	}
@@ -314,7 +309,8 @@ cvg_row_scan_key(CvgRowScan *scan)
 	if (scan->row.info->desc->flags & CVG_DESC_KEYLESS)
 		key = cvg_slice(NULL, 0);
 	else if (scan->row.location != CVG_ROW_LIVE)
-		key = key_of_image(&scan->shelved, cvg_row_scan_descriptor(scan));
+		key = cvg_key_of_image(scan->shelved.image, cvg_row_scan_descriptor(scan),
+							   scan->shelved.key);
 	else
 	{
 		CvgBuf		buf = cvg_new_buf();

@@ -72,6 +72,13 @@ extern const CvgDescriptor *cvg_row_scan_descriptor(CvgRowScan *scan);
 /* Return the current row's key, encoded as in a change; it is empty in a table without a key. */
 extern CvgSlice cvg_row_scan_key(CvgRowScan *scan);
 
+/*
+ * Return the key of a tombstone or quarantined row as its image has it, or else "stored", the key
+ * that the row is stored under.  The key of an insert must agree with its columns, but the stored
+ * one may be spelled differently (1.0, 1.00), or have been converted since the definition "desc".
+ */
+extern CvgSlice cvg_key_of_image(CvgSlice image, const CvgDescriptor *desc, CvgSlice stored);
+
 /* Append a change that inserts the current row with its present state. */
 extern void cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out);
 

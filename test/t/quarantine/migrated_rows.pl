@@ -38,7 +38,7 @@ my @cases = (
 	[ 'BEGIN; TRUNCATE T; SAVEPOINT s; ALTER TABLE T ADD x int; ROLLBACK TO s; COMMIT', '|0' ],
 	[ "BEGIN; $free; ALTER TABLE T ADD CHECK (n < 15); COMMIT", '1|1' ],
 	[ "BEGIN; $free; CREATE UNIQUE INDEX ON T (mood); COMMIT", '1|1' ]);
-my @tables = ((map { "t$_" } 0 .. $#cases), 'shown');
+my @tables = ((map { "t$_" } 0 .. $#cases), qw(shown resent));
 
 $one->sql(
 	"CREATE TYPE ${_}_mood AS ENUM ('good', 'bad');
@@ -75,6 +75,17 @@ is($one->sql(q{SELECT "row" FROM converge.quarantined_rows WHERE "table" = 'show
 	$row, 'a quarantined row is shown with the present names and types');
 $one->sql(q{DELETE FROM shown; SELECT converge.restore('shown', '{"id": 2}')});
 is($one->sql(q{SELECT to_jsonb(s) - '_converge' FROM shown s}), $row, 'and is restored so');
+
+# A node that replicates a table again has lost its quarantine, and asks for all rows.
+$one->sql('ALTER TABLE resent ALTER id TYPE text USING id * 10');
+$g->wait_converged;
+$g->node('b')->sql(
+	q{SET converge.replicate_ddl = off;
+	SELECT converge.unreplicate('resent'); SELECT converge.replicate('resent')});
+ok( $two->happens(
+		q{SELECT key ->> 'id' FROM converge.quarantined_rows WHERE "table" = 'resent'::regclass
+		UNION ALL SELECT id FROM resent ORDER BY 1}, "10\n20"),
+	'a quarantined row is sent again after its key was converted');
 $g->converged_ok('after all these migrations', @tables);
 is($two->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'),
 	0, 'no command has failed');
