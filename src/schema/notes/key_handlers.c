@@ -211,7 +211,7 @@ change_key(const CvgNote *note, Oid relid)
 		deletes = cvg_own_deletes(relid);
 	cvg_switch_key(relid, index, note->key_change.named);
 	if (deletes != NIL)
-		cvg_own_deletes_restore(relid, deletes);
+		cvg_own_deletes_repeat(relid, deletes);
 	cvg_as_owner_end(&outer);
 }
 

@@ -5,19 +5,19 @@
  *
  * A change of key drops the table's tombstones, since all nodes have stopped writing and have each
  * other's deletes.  That does not hold for a node that was excused (core/schema/key_barrier.h).
- * The others skip its changes and ask for its rows and tombstones again, so it has to keep those.
- * A tombstone has all values of its row, and thus the new key.
+ * The others skip its changes, and ask for its rows again.  Its tombstones cannot simply be sent
+ * along: a skipped delete becomes stable like any other, and is then ignored (storage/rows/relog.h).
+ * So it deletes these rows anew.  A tombstone has all values of its row, and thus the new key.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "core/row/rowstate.h"
-#include "node/catalog/descriptors.h"
+#include "replication/capture/capture.h"
 #include "schema/notes/own_deletes.h"
 #include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
-#include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
@@ -48,7 +48,7 @@ cvg_own_deletes(Oid relid)
 }
 
 void
-cvg_own_deletes_restore(Oid relid, List *tombstones)
+cvg_own_deletes_repeat(Oid relid, List *tombstones)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = cvg_rel(relation);
@@ -57,25 +57,13 @@ cvg_own_deletes_restore(Oid relid, List *tombstones)
 
 	foreach_ptr(CvgShelved, tombstone, rel->desc->flags & CVG_DESC_KEYLESS ? NIL : tombstones)
 	{
-		CvgFetchAnswer present = {0};
 		CvgKey		key;
-		CvgBuf		renewed;
 
 		CHECK_FOR_INTERRUPTS();
 		if (!cvg_image_to_slot(rel, tombstone->image, cvg_slice(NULL, 0), slot))
 			continue;
 		cvg_key_of_row(rel, slot, tombstone->state, &key);
-		cvg_row_lookup(rel, key.bytes, &present);
-		if (present.state.len > 0)
-			continue;
-		cvg_deleters_join(cvg_db(), relid);
-
-		/* an image names the definition of its table, and the key is part of that */
-		cvg_descriptor_store(rel->desc_bytes);
-		cvg_buf_init(&renewed);
-		cvg_rel_put_image(rel, slot, NULL, &renewed);
-		cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, tombstone->state, cvg_buf_slice(&renewed), NULL,
-						 NULL);
+		(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
 	}
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);

@@ -15,7 +15,7 @@
 /* Before the change of key: return copies of the tombstones that this node has written. */
 extern List *cvg_own_deletes(Oid relid);
 
-/* Afterwards: store them under the new key, except where a row has that key. */
-extern void cvg_own_deletes_restore(Oid relid, List *tombstones);
+/* Afterwards: log these deletes under the new key, except where a row has that key. */
+extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);
 
 #endif							/* CVG_NOTES_OWN_DELETES_H */

@@ -79,6 +79,12 @@ $two->wait_for('SELECT count(*) FROM stock', '9');
 $two->sql(
 	'DELETE FROM stock WHERE id < 3; INSERT INTO stock VALUES (2, 20);
 	UPDATE stock SET n = 0 WHERE id = 3; UPDATE stock SET id = 10 WHERE id = 9');
+
+# the other node skips these writes, and they become stable there
+$g->node('a')
+  ->wait_for("SELECT stable OPERATOR(converge.>=) '"
+	  . $two->sql('SELECT converge.clock(_converge) FROM stock WHERE id = 10')
+	  . "' FROM converge.node");
 $session->quit;
 $g->converged_ok('writes before the key', 'stock');
 is($one->sql(q{SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM stock WHERE id < 5}),
