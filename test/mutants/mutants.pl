@@ -544,11 +544,13 @@ my @mutants = (
 	[ 'leave-stays-open', 'a node goes on receiving during its last wait', 'src/group/setup/leave_group.c',
 		"\t\tclose_node(db);\n", "\t\t(void) close_node;\n", 'group/leave_slowly' ],
 
-	# --- deleted and quarantined rows in migrations
+	# --- rows that are deleted, quarantined or lost
 	[ 'tombstones-keep-old-keys', 'a converted key misses the tombstone of its row', 'src/schema/history/converted_key.c',
 		'c.shelf = CVG_TOMBSTONES;', 'c.shelf = CVG_QUARANTINE;', 'quarantine/migrated_rows' ],
 	[ 'returned-row-not-late', 'a row that has left the quarantine here makes a command fail', 'src/schema/run/late_rows.c',
 		'HASH_FIND, NULL) != NULL;', 'HASH_FIND, NULL) == m;', 'quarantine/migrated_rows' ],
+	[ 'birth-index-trusted', 'the update of a lost row without a key goes to the row in its place', 'src/replication/apply/rowstore.c',
+		'if (!cvg_row_has_key(target->info, target->found, &key))', 'if (false)', 'compare/damage' ],
 
 	# --- a copy in parts
 	[ 'join-drops-later-spool', 'the end of a join drops the spool of a resync that has begun since', 'src/group/copy/join.c',

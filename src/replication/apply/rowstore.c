@@ -38,6 +38,7 @@
 #include "replication/apply/rowstore.h"
 #include "replication/capture/capture.h"
 #include "storage/lmgr.h"
+#include "storage/rows/lookup.h"
 #include "storage/state/rowhints.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
@@ -561,6 +562,7 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 CvgTarget *
 cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
+	CvgKey		key = {.bytes = birth};
 	Datum		value = cvg_varlena_copy(birth);
 	List	   *tree = store->plain != NULL ? NIL : find_all_inheritors(store->relid, RowExclusiveLock, NULL);
 
@@ -580,8 +582,11 @@ cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 	foreach_ptr(CvgTarget, target, store->targets)
 	{
 		target->keys[0].sk_argument = value;
-		if (find_row(target))
-			return target;
+		if (!find_row(target))
+			continue;
+		if (!cvg_row_has_key(target->info, target->found, &key))
+			cvg_report_damaged_index(store->relid, target->scan->indexRelation);
+		return target;
 	}
 	return NULL;
 }

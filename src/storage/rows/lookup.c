@@ -52,13 +52,34 @@ end_key_scan(IndexScanDesc scan)
 	index_close(index, AccessShareLock);
 }
 
+bool
+cvg_row_has_key(CvgRel *info, TupleTableSlot *slot, const CvgKey *key)
+{
+	Datum		values[CVG_MAX_KEY_COLUMNS];
+	CvgSlice	state;
+	CvgBuf		birth;
+
+	if ((info->desc->flags & CVG_DESC_KEYLESS) == 0)
+	{
+		cvg_rel_key_values(info, slot, values);
+		return cvg_rel_key_equal(info, values, key->values);
+	}
+	state = cvg_rel_state(info, slot);
+	birth = cvg_new_buf();
+	if (state.len > 0)
+		cvg_rowstate_birth_bytes(state, &birth);
+	return cvg_slice_eq(cvg_buf_slice(&birth), key->bytes);
+}
+
 /* Fetch the row of a key that the snapshot sees into "slot".  Returns false if there is none. */
 static bool
 read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, TupleTableSlot *slot)
 {
 	IndexScanDesc scan = begin_key_scan(rel, info, key, snapshot);
-	bool		found = index_getnext_slot(scan, ForwardScanDirection, slot);
+	bool		found = false;
 
+	while (!found && index_getnext_slot(scan, ForwardScanDirection, slot))
+		found = cvg_row_has_key(info, slot, key);
 	end_key_scan(scan);
 	return found;
 }

@@ -60,4 +60,10 @@ extern TupleTableSlot *cvg_row_written_since(Relation leaf, CvgRel *info, const 
 /* Does a snapshot show a row of this key in a leaf? */
 extern bool cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapshot);
 
+/*
+ * Has a row that was found through the index of its table's key really this key?  After the table
+ * has lost writes, an entry of that index may lead to a newer row in the same place.
+ */
+extern bool cvg_row_has_key(CvgRel *info, TupleTableSlot *slot, const CvgKey *key);
+
 #endif							/* CVG_ROWS_LOOKUP_H */

@@ -321,7 +321,7 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 }
 
 bool
-cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b)
+cvg_rel_key_equal(CvgRel *rel, const Datum *a, const Datum *b)
 {
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{

@@ -65,7 +65,7 @@ extern Datum cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value);
 extern bool cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values);
 
 /* Are two keys equal by the operators of the key index?  Their values are in key order. */
-extern bool cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b);
+extern bool cvg_rel_key_equal(CvgRel *rel, const Datum *a, const Datum *b);
 
 /* The range of the hashes of unreadable keys. */
 #define CVG_ODD_KEYHASH		(PG_INT64_MIN + 1)

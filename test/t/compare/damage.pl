@@ -146,4 +146,27 @@ is($_->sql($replaced), 0, 'a healthy node replaces nothing: ' . $_->name) for $o
 like($victim->sql(q{SELECT lost ->> 'word' FROM converge.losses WHERE kind = 'damaged'}),
 	qr/^ward/m, 'the damaged versions are losses');
 
+# --- an index entry of a lost row leads to the next row that is stored in its place ---------------
+for my $table (qw(numbered keyless))
+{
+	my $name = "reused_$table";
+	compare_every(0);
+	$g->all("CREATE TABLE $name ($keys{$table}, word text, hits converge.pncounter DEFAULT 0)");
+	$g->replicate($name) if Converge::by_hand();
+	$one->sql("INSERT INTO $name VALUES (1, 'kept')");
+	$g->wait_converged($name);
+	my $file = file_of("'$name'");
+	copy($file, "$file.old") or die "$file: $!";
+	$one->sql("INSERT INTO $name VALUES (2, 'lost')");
+	$g->wait_converged($name);
+	$victim->server->stop;
+	move("$file.old", $file) or die "$file: $!";
+	$one->sql(
+		"INSERT INTO $name VALUES (3, 'new');
+		UPDATE $name SET word = 'updated', hits = hits OPERATOR(converge.+) 1 WHERE id = 2");
+	$victim->start;
+	ok( $victim->happens(rows_of($name), '1:kept:0 2:updated:1 3:new:0'),
+		"$table: the update of a lost row does not go to the row in its place");
+}
+
 done_testing();
