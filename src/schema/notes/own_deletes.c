@@ -5,9 +5,10 @@
  *
  * A change of key drops the table's tombstones, since all nodes have stopped writing and have each
  * other's deletes.  That does not hold for a node that was excused (core/schema/key_barrier.h).
- * The others skip its changes, and ask for its rows again.  Its tombstones cannot simply be sent
- * along: a skipped delete becomes stable like any other, and is then ignored (storage/rows/relog.h).
- * So it deletes these rows anew.  A tombstone has all values of its row, and thus the new key.
+ * The others skip its changes, and ask for its rows again.  Its tombstones cannot be sent along,
+ * because a skipped delete becomes stable like any other, and is then ignored
+ * (storage/rows/relog.h).  So it deletes these rows anew.  A tombstone has all values of its row,
+ * and thus the new key.
  *
  *-------------------------------------------------------------------------
  */
