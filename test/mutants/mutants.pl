@@ -546,7 +546,7 @@ my @mutants = (
 
 	# --- rows that are deleted, quarantined or lost
 	[ 'tombstones-keep-old-keys', 'a converted key misses the tombstone of its row', 'src/schema/history/converted_key.c',
-		'c.shelf = CVG_TOMBSTONES;', 'c.shelf = CVG_QUARANTINE;', 'quarantine/migrated_rows' ],
+		"c.shelf = CVG_TOMBSTONES;\n\t\tcvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);", '', 'quarantine/migrated_rows' ],
 	[ 'returned-row-not-late', 'a row that has left the quarantine here makes a command fail', 'src/schema/run/late_rows.c',
 		'HASH_FIND, NULL) != NULL;', 'HASH_FIND, NULL) == m;', 'quarantine/migrated_rows' ],
 	[ 'birth-index-trusted', 'the update of a lost row without a key goes to the row in its place', 'src/replication/apply/rowstore.c',

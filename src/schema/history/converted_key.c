@@ -8,6 +8,9 @@
  * So a stored key always has the present types, or is an unreadable key, which has no types
  * (storage/table/relkey.c).
  *
+ * A conversion such as lower(id) is often prepared by deleting the rows that it would make equal to
+ * others.  Their tombstones are dropped, or they would count as deletes of those other rows.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -17,18 +20,34 @@
 #include "storage/history/translate.h"
 #include "storage/log/attach.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/lookup.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/snapmgr.h"
 
 /* The argument of convert_key(). */
 typedef struct KeyConversion
 {
 	CvgRel	   *root;
 	CvgTranslation *translation;	/* NULL if keys are only compared or rounded differently */
+	List	   *tree;			/* OIDs of the table and its partitions */
 	CvgShelf	shelf;
 } KeyConversion;
+
+/* Has a visible or quarantined row this key?  Those must have been converted already. */
+static bool
+is_in_use(const KeyConversion *c, const CvgKey *key)
+{
+	CvgShelved	row;
+	bool		found = cvg_shelf_find(CVG_QUARANTINE, c->root, key, NULL, &row);
+
+	cvg_foreach_leaf(leaf, cvg_rel_key_is_unreadable(c->root, key->bytes) ? NIL : c->tree, NoLock)
+		found = found || cvg_row_is_there(leaf, cvg_rel(leaf), key, SnapshotSelf);
+	return found;
+}
 
 /* Give a shelved row its present key.  A CvgShelvedFn; "arg" is the KeyConversion. */
 static bool
@@ -51,11 +70,15 @@ convert_key(CvgShelved *row, int64 *keyhash, void *arg)
 	}
 	key.bytes = row->key;
 	*keyhash = cvg_key_hash(c->root, &key);
-	if (c->shelf == CVG_TOMBSTONES)
+	if (c->shelf == CVG_QUARANTINE)
+		return true;
+	cvg_deleters_join(cvg_db(), c->root->rootid);
+	if (is_in_use(c, &key))
 	{
-		cvg_deleters_join(cvg_db(), c->root->rootid);
-		cvg_grave_note(cvg_db(), c->root->rootid, *keyhash);
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &row->tid);
+		return false;
 	}
+	cvg_grave_note(cvg_db(), c->root->rootid, *keyhash);
 	return true;
 }
 
@@ -69,14 +92,17 @@ cvg_convert_shelved_keys(Oid rootid, const CvgDescriptor *before)
 
 	Assert(before->nkeys > 0 && before->nkeys == c.root->desc->nkeys);
 	cvg_pin_table_settings(&outer.nest, rootid);
+	c.tree = cvg_table_tree(rootid, NoLock);
 	c.translation = cvg_translation(c.root, estate, before, NULL, false);
 
 	/* a key that cannot be converted becomes an unreadable one, as it would on arrival */
 	cvg_invalid_allowed = true;
 	PG_TRY();
 	{
-		for (c.shelf = CVG_TOMBSTONES; c.shelf <= CVG_QUARANTINE; c.shelf++)
-			cvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);
+		c.shelf = CVG_QUARANTINE;
+		cvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);
+		c.shelf = CVG_TOMBSTONES;
+		cvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);
 	}
 	PG_FINALLY();
 	{

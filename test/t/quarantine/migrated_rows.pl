@@ -136,6 +136,13 @@ is($one->sql("SELECT count(*) FROM converge.compare('$_', 'b')"),
   for sort keys %keys;
 
 $one->sql(
+	q{CREATE TABLE tag (id text PRIMARY KEY); INSERT INTO tag VALUES ('a'), ('A'), ('B');
+	DELETE FROM tag WHERE id <> 'a'; ALTER TABLE tag ALTER id TYPE text USING lower(id)});
+$g->wait_converged('tag');
+is(join(' ', map { $_->tombstones('tag') } $g->nodes),
+	'1 1', 'a deleted row does not get the key of a row that stays');
+
+$one->sql(
 	q{CREATE TABLE parent (id int PRIMARY KEY, name text); INSERT INTO parent VALUES (1, 'ann');
 	CREATE TABLE child (id int PRIMARY KEY, parent int REFERENCES parent)});
 $g->wait_converged('parent');
