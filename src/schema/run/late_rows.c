@@ -153,8 +153,19 @@ give_reason(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
 	CvgViolation violation = {0};
 	CvgTarget  *target;
-	CvgKey		key;
+	CvgKey		key = {.bytes = row->key};
 
+	/* a row whose key the table cannot have is not loaded (storage/table/relkey.c) */
+	if (cvg_rel_key_is_unreadable(store->info, row->key))
+	{
+		CvgSlice	values = cvg_rel_unreadable_key_values(row->key);
+		const char *why = cvg_rel_try_key(store->info, values, key.values);
+
+		if (cvg_shelf_delete(CVG_QUARANTINE, &row->tid))
+			cvg_shelf_insert(CVG_QUARANTINE, store->info, &key, row->state, row->image, "value",
+							 why);
+		return;
+	}
 	if (!cvg_row_from_image(ap, store, row->key, row->state, row->image, &target))
 		return;
 

@@ -56,6 +56,7 @@ typedef struct Retype
 	ExprContext *econtext;
 	const char *settings;		/* of the session that converted the rows here, or NULL */
 	bool		nulls;			/* the cast may turn NULL into something else */
+	bool		computes;		/* it gives other values, and not just another type */
 } Retype;
 
 /* ----------------------------------------------------------------
@@ -318,12 +319,35 @@ check_is_text(CvgSlice dropped, CvgValue value)
 }
 
 /*
+ * Return what stands for a value whose conversion has failed: its text, which the column may accept
+ * now or when it has another type.  Between character types the value stays as it came, so that a
+ * row state which contains it has the same bytes as on other nodes.
+ */
+static CvgValue
+unconverted(CvgTranslation *t, int column, Retype *retype, CvgValue value)
+{
+	CvgCodec   *to = &t->ours->columns[column].codec;
+	CvgInvalid *invalid = NULL;
+	bool		isnull;
+
+	if (cvg_codec_sends_characters(to))
+		return cvg_codec_sends_characters(&retype->from) ? value :
+			cvg_codec_as_text(&retype->from, value);
+	value = cvg_codec_as_text(&retype->from, value);
+	if (!retype->computes || value.kind == CVG_VALUE_NULL)
+		return value;
+
+	/* if "price * 100" has overflowed, the old price must not pass for the new one */
+	(void) cvg_invalid_get(&invalid, t->ours, column, value, &isnull);
+	if (invalid == NULL)
+		value.bytes = cvg_slice_cstring(psprintf("not converted: %.*s",
+												 CVG_SLICE_ARGS(value.bytes)));
+	return value;
+}
+
+/*
  * Return a value converted to the type of our column, or unchanged if "retype" is NULL.
- *
- * Where invalid values are allowed (cvg_invalid_allowed), one that cannot be converted is returned
- * as text.  The column may accept that, now or when it has another type.  Between character types
- * the value stays as it came, so that a row state which contains it has the same bytes as on other
- * nodes.
+ * ERROR if that fails, unless invalid values are allowed (cvg_invalid_allowed).
  */
 static CvgValue
 convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
@@ -338,8 +362,7 @@ convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
 	if (!cvg_invalid_allowed || c.retype->form.len > 0)
 		convert_value(&c);
 	else if (cvg_invalid_attempt(convert_value, &c) != NULL)
-		return cvg_codec_sends_characters(&c.retype->from) && cvg_codec_sends_characters(c.to) ?
-			value : cvg_codec_as_text(&c.retype->from, value);
+		return unconverted(t, column, retype, value);
 	return c.value;
 }
 
@@ -405,6 +428,7 @@ find_retype(CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastCo
 	t->retype[i] = make_retype(t, there->type_name, t->to[i], then, past, npast);
 	if (t->retype[i] == NULL)
 		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
+	t->retype[i]->computes = nsteps > 0;
 	return true;
 }
 

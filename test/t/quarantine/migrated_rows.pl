@@ -21,7 +21,6 @@ my @cases = (
 	[ 'ALTER TABLE T ALTER id TYPE numeric', $free, '1,2|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', $free, '2,4|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', 'DELETE FROM T', '|0' ],
-	[ 'ALTER TABLE T ALTER id TYPE smallint USING id * 20000', $free, '20000|1' ],
 	[
 		'ALTER TABLE T ADD x int DEFAULT 1, ADD UNIQUE (name, x), DROP CONSTRAINT T_name_key',
 		'DELETE FROM T', '|0'
@@ -89,6 +88,37 @@ ok( $two->happens(
 $g->converged_ok('after all these migrations', @tables);
 is($two->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'),
 	0, 'no command has failed');
+
+# A value that its conversion fails for is not taken as it was.
+$one->sql(
+	q{CREATE TABLE cents (id int PRIMARY KEY, price int);
+	CREATE TABLE spread (id int PRIMARY KEY, price int)});
+$g->wait_converged(qw(cents spread));
+$g->pause;
+$one->sql(
+	'ALTER TABLE cents ALTER price TYPE int USING price * 100;
+	ALTER TABLE spread ALTER id TYPE int USING id * 100');
+$two->sql("INSERT INTO $_ VALUES (1, 1), (30000000, 30000000)") for qw(cents spread);
+$g->resume;
+$g->converged_ok('late rows overflow in their conversions', qw(cents spread));
+is( $_->sql(
+		q{SELECT * FROM cents; SELECT * FROM spread;
+		SELECT "row" ->> 'price', reason FROM converge.quarantined_rows
+		WHERE "table"::text IN ('cents', 'spread') ORDER BY 1}),
+	"1|100\n100|1\n30000000|value\nnot converted: 30000000|value",
+	'they are quarantined on ' . $_->name) for $one, $two;
+
+# A row that only overlaps returns after a delete: on the other node at once, and here later.
+$one->sql(
+	'CREATE TABLE booking (id int PRIMARY KEY, days int4range, EXCLUDE USING gist (days WITH &&))');
+$g->wait_converged('booking');
+$g->pause;
+$one->sql(q{INSERT INTO booking VALUES (1, '[1,5)')});
+$two->sql(q{INSERT INTO booking VALUES (2, '[3,7)')});
+$g->resume;
+$g->wait_converged('booking');
+$one->sql('BEGIN; DELETE FROM booking; ALTER TABLE booking ADD CHECK (id < 2); COMMIT');
+$g->converged_ok('a row returns just before a constraint that it violates', 'booking');
 
 # A partition may order its columns differently.
 $one->sql(
