@@ -118,7 +118,7 @@ my @mutants = (
 
 	# --- keys and values
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/replication/apply/rowstore.c',
-		"\t\t\thas_key(target))", '(has_key(target) || true))', 'replication/cached_row_locations SETUP=hand' ],
+		"\t\t\tcvg_row_has_key(target->info, target->found, key))", 'true)', 'replication/cached_row_locations SETUP=hand' ],
 	[ 'update-as-scanned', 'a plain UPDATE is captured with the values that it found', 'src/replication/capture/execwritten.c',
 		'watched->updated->ri_newTupleSlot', 'watched->updated->ri_oldTupleSlot', 'replication/plain_updates SETUP=hand' ],
 	[ 'get-without-answers', 'a get takes what this node has, whatever its level', 'src/api/replicate/store.c',

@@ -377,27 +377,9 @@ cvg_store_route(CvgStore *store, const Datum *keys, const CvgColumnValue *row)
  * ----------------------------------------------------------------
  */
 
-/* Does the row in found have the key that is looked for? */
-static bool
-has_key(CvgTarget *target)
-{
-	const CvgDescriptor *desc = target->info->desc;
-
-	for (int i = 0; i < target->nkeys; i++)
-	{
-		ScanKey		key = &target->keys[i];
-		bool		isnull;
-		Datum		value = slot_getattr(target->found, target->info->columns[desc->keycols[i]].attnum, &isnull);
-
-		if (isnull || !DatumGetBool(FunctionCall2Coll(&key->sk_func, key->sk_collation, value, key->sk_argument)))
-			return false;
-	}
-	return true;
-}
-
 /* Look where the row was last found.  A row that somebody is writing does not count. */
 static bool
-find_by_hints(CvgTarget *target, int64 hash)
+find_by_hints(CvgTarget *target, const CvgKey *key, int64 hash)
 {
 	ItemPointerData places[CVG_MAX_HINTS];
 	int			n = cvg_hints_find(CVG_HINTED_ROW, target->info->relid, hash, places);
@@ -415,7 +397,7 @@ find_by_hints(CvgTarget *target, int64 hash)
 		ExecStorePinnedBufferHeapTuple(&slot->base.tupdata, target->found, buffer);
 		target->row_length = cvg_fetched_length(target->found);
 		if (!TransactionIdIsValid(target->dirty.xmin) && !TransactionIdIsValid(target->dirty.xmax) &&
-			has_key(target))
+			cvg_row_has_key(target->info, target->found, key))
 			return true;
 	}
 	return false;
@@ -547,13 +529,11 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 		target->keys[i].sk_argument = key->values[i];
 	hash = cvg_key_hash(target->info, key);
 	target->looked_up = false;
-	if (find_by_hints(target, hash))
+	if (find_by_hints(target, key, hash))
 		return true;
 	if (!find_row(target))
 		return false;
-
-	/* after the table has lost writes, an entry may lead to a newer row in the same place */
-	if (!has_key(target))
+	if (!cvg_row_has_key(target->info, target->found, key))
 		cvg_report_damaged_index(target->info->rootid, target->scan->indexRelation);
 	cvg_hint_note(CVG_HINTED_ROW, target->info->relid, hash, &target->place);
 	return true;
