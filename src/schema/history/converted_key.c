@@ -37,7 +37,7 @@ typedef struct KeyConversion
 	CvgShelf	shelf;
 } KeyConversion;
 
-/* Has a visible or quarantined row this key?  Those must have been converted already. */
+/* Does a visible or quarantined row have this key?  Their keys must be converted already. */
 static bool
 is_in_use(const KeyConversion *c, const CvgKey *key)
 {

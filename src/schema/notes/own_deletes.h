@@ -15,7 +15,10 @@
 /* Before the change of key: return copies of the tombstones that this node has written. */
 extern List *cvg_own_deletes(Oid relid);
 
-/* Afterwards: log these deletes under the new key, except where a row has that key. */
+/*
+ * After the change of key: delete the rows of these tombstones again on all nodes, under the new
+ * key, except where a row has that key here.
+ */
 extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);
 
 #endif							/* CVG_NOTES_OWN_DELETES_H */

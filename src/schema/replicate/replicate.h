@@ -239,7 +239,10 @@ extern void cvg_keep_outside(List *tree, bool has_writers);
 /* May this ALTER COLUMN TYPE, which has not run yet, change the values of a key column? */
 extern bool cvg_converts_key(Oid relid, const AlterTableCmd *cmd);
 
-/* ERROR if it may, and the table's states are outside.  They are found by the key. */
+/*
+ * Raise an ERROR if an ALTER COLUMN TYPE may change the values of a key column while the table's
+ * row states are outside of it.  They are found by the key, and would be lost.
+ */
 extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd);
 
 /*

@@ -22,7 +22,7 @@
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
-/* A decoded image. */
+/* A deleted or quarantined row whose image is being read; the argument of translate_row(). */
 typedef struct StoredRow
 {
 	Oid			rootid;

@@ -13,8 +13,7 @@
  *   here (alter_type_using.h).
  * - Members of composite types and enums are found by their names (storage/value/typeform.h).
  * - For a column that was added since, an insert gets a *fill*: the value that the rows here got,
- *   or would have got (first_value.c).  So does an update that writes the column's
- *   unit.
+ *   or would have got (first_value.c).  So does an update that writes the column's unit.
  * - What the row state says about a column's former unit is moved to its present unit.
  *
  * The result is a change of the present definition, so the rest of apply knows of no other.

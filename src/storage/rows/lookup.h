@@ -61,8 +61,8 @@ extern TupleTableSlot *cvg_row_written_since(Relation leaf, CvgRel *info, const 
 extern bool cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapshot);
 
 /*
- * Has a row that was found through the index of its table's key really this key?  After the table
- * has lost writes, an entry of that index may lead to a newer row in the same place.
+ * Does a row have this key?  Ask that even of one that the index of the key has led to: after the
+ * table has lost writes, an entry may lead to a newer row in the same place.
  */
 extern bool cvg_row_has_key(CvgRel *info, TupleTableSlot *slot, const CvgKey *key);
 
