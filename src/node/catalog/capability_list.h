@@ -232,3 +232,8 @@ CVG_CAPABILITY(CVG_CAP_ERASURES, 0, 8, NO_OBJECT)
 
 /* rights of a bcounter that pass to an heir, or move by the strategy "balanced" */
 CVG_CAPABILITY(CVG_CAP_MOVING_RIGHTS, 0, 8, RELATION("wanted_rights"))
+
+/* ----------------------------------------------------------------
+ *		Release 0.9.0
+ * ----------------------------------------------------------------
+ */

@@ -167,8 +167,8 @@ for my $node ($g->nodes)
 			"SET ROLE reader;
 			SELECT string_agg(concat_ws(' ', node_name, state, version, lag, id_share, voter), ',')
 				FROM converge.nodes",
-			'london active 0.8.0 00:00:00 2 f,paris active 0.8.0 00:00:00 1 f,'
-			  . 'tokyo active 0.8.0 00:00:00 3 f'),
+			'london active 0.9.0 00:00:00 2 f,paris active 0.9.0 00:00:00 1 f,'
+			  . 'tokyo active 0.9.0 00:00:00 3 f'),
 		'converge.nodes lists all nodes on ' . $node->name);
 	$node->sql("INSERT INTO person (name) VALUES ('x')");
 }

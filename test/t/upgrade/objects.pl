@@ -83,7 +83,7 @@ sub objects
 
 my @new = objects('new', 'CREATE EXTENSION pg_converge');
 cmp_ok(scalar(@new), '>', 500, 'a new database has all objects');
-my @releases = qw(0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0);
+my @releases = qw(0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0);
 for my $old (@releases)
 {
 	my @updated = objects(
