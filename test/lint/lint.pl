@@ -560,8 +560,15 @@ check('pages that messages and comments name exist', @unwritten);
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
 
 # --- tiers --------------------------------------------------------------
-my %has_short = map { m{^test/t/(\w+)/} ? ($1 => 1) : () } `perl test/choose.pl short`;
+my @short = split ' ', `perl test/choose.pl short`;
+my %has_short = map { m{^test/t/(\w+)/} ? ($1 => 1) : () } @short;
 check('each folder of test/t/ has a file that "make test" runs',
 	grep { !$has_short{s{.*/}{}r} } glob 'test/t/*');
+
+# A row of the reference counts by the first function or view that it names.
+my %tested = map { $_ => 1 } map { slurp($_) =~ /(?|converge\.(\w+)|\b(\w+)\((?!\) [a-z]))/g } @short,
+  glob 'sql/*.sql test/specs/*.spec test/perl/Shards.pm';
+check('"make test" uses each function and view of the reference (add a check to test/t/features/)',
+	grep { !$tested{$_} } slurp('docs/reference/sql.md') =~ /^\| `(\w+)[(`]/mg);
 
 finish();

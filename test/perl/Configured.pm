@@ -82,4 +82,16 @@ sub await_group
 	return 1;
 }
 
+# Returns these nodes as a full mesh with the methods of Converge->new_group, once they are a group.
+sub group
+{
+	my ($self, @names) = @_;
+	$self->await_group(@names);
+	my %nodes = map { $_ => $self->node($_) } @names;
+	my $group = bless { names => \@names, nodes => \%nodes, ddl => 1 }, 'Converge';
+	$group->{links} = $group->_links('mesh');
+	$_->wait_for('SELECT converge.all_run(version) FROM converge.node_info()') for $group->nodes;
+	return $group;
+}
+
 1;

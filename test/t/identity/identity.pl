@@ -92,6 +92,7 @@ is($a->sql("$causal '100s'; SET converge.session_token = '$token'; SELECT count(
 $a->sql("INSERT INTO t VALUES (430, 'after promotion')");
 $g->converged_ok('after the promotion all are equal', 't');
 is($a->sql("SELECT count(*) FROM t WHERE v = 'lost tail'"), '21', 'the lost tail was pulled back');
+ok($b->happens("SELECT node_name FROM converge.former_members WHERE replica_id = '$id_before'", 'a'), 'the peer lists the id of the old primary');
 
 # --- a node that moves to another machine with entries nobody else has --------------------
 # They are of its earlier incarnation, and the new one hands them on.

@@ -1,4 +1,4 @@
-# Two shards of one node each: declaring them, routing, a direct connection, and a move.
+# Two shards of one node each: declaring them, routing, a direct connection, moves, and removal.
 use strict;
 use warnings;
 use Converge;
@@ -27,5 +27,19 @@ $paris->fails_ok(
 	'40001',
 	qr/belongs to shard "west"/,
 	'a direct connection notices a move');
+is( $paris->sql(
+		q{SELECT converge.shard_of(1), shard_key, converge.is_shard_host()
+		FROM converge.sharded_tables}),
+	'west|id|t',
+	'a node says where a key is, and that it is the host of its shard');
+is($paris->sql('SELECT converge.finish_move(); SELECT converge.reconcile_shards()'),
+	"t\n0", 'a complete move leaves nothing to finish or to reconcile');
+
+cmp_ok($paris->sql('SELECT converge.rebalance_shards()'), '>', 100, 'the buckets are spread');
+$paris->sql(q{SELECT converge.remove_shard('west')});
+is($paris->sql('SELECT name, (SELECT count(*) FROM customer) FROM converge.shards'),
+	'east|2', 'a shard that is removed leaves its rows to the other');
+$paris->sql(q{SELECT converge.unshard_table('customer')});
+is($paris->sql('SELECT count(*) FROM converge.sharded_tables'), 0, 'a table is no longer sharded');
 
 done_testing();
