@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # test/run.sh [LEVEL...]: the tests of a tier, or the levels named.
 #
-#   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
+#   TIER=short  (make test)       lint unit sim regress isolation tap worlds years demo
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
 #                                 hand released fuzz package torture assertions servers mutants
 #   named only: linters (make lint), build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
+# Levels run side by side, in up to three lanes; see the end of this file.
 # Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
 # What failed or was skipped is named again at the end.  A failure leaves its logs and diffs in
 # tmp_check/ of the tree, and so does an interruption; LOGS=dir keeps them there in any case.
@@ -31,7 +32,7 @@ set -euo pipefail
 export TIER=${TIER:-short}
 case $TIER in
 	short)
-		levels=${*:-lint unit sim tap regress isolation worlds years}
+		levels=${*:-lint unit sim tap regress isolation worlds years demo}
 		: "${BUILD:=quick}" "${ROWS:=100000}" "${BIG_VALUE_MB:=5}"
 		export ROWS BIG_VALUE_MB
 		;;
@@ -65,8 +66,8 @@ keep_logs()
 
 	[ -n "${LOGS:-}" ] || rm -rf "$logs"
 	mkdir -p "$logs"
-	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/log/postmaster.log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
-		"$CVG_SRC"/output_iso "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
+	for f in "$CVG_WORK"/{src,beside}/{tmp_check/log,log/postmaster.log,results,regression.diffs,output_iso} \
+		"$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
 		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
 		[ ! -e "$f" ] || cp -a "$f" "$logs/" 2>/dev/null || true
 	done
@@ -77,7 +78,7 @@ trap 'keep_logs; exit 130' HUP INT TERM
 # level NAME COMMAND...: run it, and add its counts to $CVG_WORK/levels
 level()
 {
-	local name=$1 out=$CVG_WORK/$1.out p f s e t=$SECONDS
+	local name=$1 out=$CVG_WORK/$1.out p f s e earlier='' t=$SECONDS
 
 	shift
 	say "=== $name"
@@ -105,11 +106,9 @@ level()
 		say "# $name: in CI, what could not run has failed" >>"$CVG_WORK/remarks"
 		f=$((f + 1))
 	fi
-	{
-		printf '%-10s %5d passed %4d failed %4d skipped %5d s' "$name" "$p" "$f" "$s" $((SECONDS - t))
-		[ "$e" -eq 0 ] || printf ' %5d passed in an earlier run' "$e"
-		echo
-	} >>"$CVG_WORK/levels"
+	[ "$e" -eq 0 ] || printf -v earlier ' %5d passed in an earlier run' "$e"
+	printf '%-10s %5d passed %4d failed %4d skipped %5d s%s\n' "$name" "$p" "$f" "$s" $((SECONDS - t)) "$earlier" \
+		>>"$CVG_WORK/levels"
 }
 
 # by_tier SHORT LONG
@@ -213,9 +212,38 @@ install_release()
 	ln -sr "${CVG_BIN%/*}" "$dir/server" && cvg_install_commit "${CVG_RELEASES[$1]}" "$dir"
 )
 
+# releases_of FILE...: the releases that these TAP files need.
+releases_of()
+{
+	sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" "$@" | sort -u
+}
+
+# install_releases RELEASE...: install them one by one.  Each holds the lock of its folder from
+# now until it is there, so that only the TAP files that need it wait.  $! is the job.
+install_releases()
+{
+	local release lock rc=0
+	local -A locks=()
+
+	mkdir -p "$CVG_WORK/releases"
+	for release; do
+		exec {lock}>"$CVG_WORK/releases/$release.lock"
+		flock "$lock"
+		locks[$release]=$lock
+	done
+	{
+		for release; do
+			install_release "$release" || rc=1
+			flock -u "${locks[$release]}"
+		done
+		exit $rc
+	} &
+	for lock in "${locks[@]}"; do exec {lock}>&-; done
+}
+
 run_tap()
 {
-	local pgxs files file release left=()
+	local pgxs files file installing rc=0 left=()
 
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	cd "$CVG_SRC"
@@ -227,14 +255,14 @@ run_tap()
 	[ ${#left[@]} -gt 0 ] || return 0
 	# a file that has failed in an earlier level has left its servers' folders
 	rm -rf tmp_check/t_*_data
-	# shellcheck disable=SC2013
-	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" "${left[@]}" | sort -u); do
-		install_release "$release" || return 1
-	done
+	# shellcheck disable=SC2046
+	install_releases $(releases_of "${left[@]}")
+	installing=$!
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
 		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" "${left[@]}" |
-		record_passes || return 1
+		record_passes || rc=1
+	wait $installing && [ $rc = 0 ] || return 1
 	# the tests have run on a copy of the tree
 	[ -z "${REWRITE:-}" ] || cp docs/start/{tour,tutorial}.md "$CVG_ROOT/docs/start/"
 }
@@ -284,6 +312,8 @@ run_released()
 		tests=(regress isolation)
 		TESTS="$(perl test/choose.pl short) manual/"
 	fi
+	# shellcheck disable=SC2046,SC2086
+	for older in $(releases_of $(perl test/choose.pl short $TESTS)); do install_release "$older" || rc=1; done
 	CVG_RESUME='' run_tap >>"$out" 2>&1 || true
 	grep -a '^# skipped' "$out" || true
 	no_crash_in tmp_check/log/*.log || rc=1
@@ -348,6 +378,23 @@ run_years()
 		record_passes
 }
 
+# What the README has a newcomer type.  The demo itself fails if the nodes differ or lose money.
+run_demo()
+{
+	local script rc=0
+
+	for script in demo tour; do
+		if env -u CVG_WORK -u KEEP -u COUNTERS PG_CONFIG="$pc" CVG_STRICT=1 LOAD_SECONDS=6 \
+			bash "$CVG_ROOT/tools/$script.sh" </dev/null >"$CVG_WORK/make_$script.out" 2>&1; then
+			printf 'ok - make %s\n1 passed, 0 failed\n' $script
+		else
+			printf 'not ok - make %s: %s\n0 passed, 1 failed\n' $script "$(tail -n 1 "$CVG_WORK/make_$script.out")"
+			rc=1
+		fi
+	done
+	return $rc
+}
+
 # First the checkers on histories that are known to be bad, then a real one.
 run_torture()
 {
@@ -391,40 +438,59 @@ run_level()
 {
 	case $1 in
 		build) level build run_build ;;
-		lint | linters | unit | sim | fuzz | laws | isolation | worlds | torture) level "$1" as_one_test "$1" "run_$1" ;;
+		lint | linters | unit | sim | fuzz | laws | isolation | worlds | demo | torture) level "$1" as_one_test "$1" "run_$1" ;;
 		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
 		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
 		released) level released as_one_test released run_released ;;
 		tap | hand | years | assertions) level "$1" "run_$1" ;;
 		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ${MUTANTS:-} ;;
 		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;
-		*) die "unknown level $1" ;;
 	esac
 }
 
-# Levels with servers wait much of the time.  In the short tier those that only compute run beside
-# them, and what they say is printed afterwards.
-in_turn='' beside='' build=''
+# lane NICENESS LEVEL...: run levels beside others.  What each says is printed when it has ended.
+lane()
+{
+	local name
+
+	renice -n "$1" -p $BASHPID >/dev/null 2>&1 || true
+	for name in "${@:2}"; do
+		run_level "$name" >"$CVG_WORK/$name.said"
+		cat "$CVG_WORK/$name.said"
+	done
+}
+
+# Levels with servers wait much of the time.  So beside those that run many groups at once (main)
+# run those with one group (single), and with the time that is left those that only compute.
+# What is limited by time, or installs into the system, runs alone afterwards.
+main=() single=() computing=() alone=() build=''
 for l in $levels; do
-	case $TIER.$l in
-		*.build) build=1 ;;
-		*.regress | *.isolation | *.tap | *.hand | *.released | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
-		short.lint | short.linters | short.unit | short.sim) beside+=" $l" ;;
-		*) in_turn+=" $l" ;;
+	case $l in
+		build) build=1 ;;
+		tap | hand | released) build=1 main+=("$l") ;;
+		assertions | servers) main+=("$l") ;;
+		regress | isolation | worlds | years) build=1 single+=("$l") ;;
+		demo | mutants) single+=("$l") ;;
+		lint | linters | unit | sim | laws) computing+=("$l") ;;
+		torture) build=1 alone+=("$l") ;;
+		fuzz | package | containers) alone+=("$l") ;;
+		*) die "unknown level $l" ;;
 	esac
 done
-[ -n "$in_turn" ] || in_turn=$beside beside=''
+[ ${#main[@]} -gt 0 ] || main=("${single[@]}") single=()
+[ ${#main[@]} -gt 0 ] || main=("${computing[@]}") computing=()
 touch "$CVG_WORK/levels" "$CVG_WORK/remarks"
 [ -z "$build" ] || run_level build
 if awk '$4 > 0 { exit 1 }' "$CVG_WORK/levels"; then
-	(
-		renice -n 10 -p $BASHPID >/dev/null
-		for l in $beside; do run_level "$l"; done
-	) >"$CVG_WORK/beside" 2>&1 &
-	computing=$!
-	for l in $in_turn; do run_level "$l"; done
-	wait $computing || die "$(cat "$CVG_WORK/beside")"
-	cat "$CVG_WORK/beside"
+	# tests leave their servers and results in the copy of the tree, so that lane has its own
+	[ ${#single[@]} = 0 ] || cp -a "$CVG_SRC" "$CVG_WORK/beside"
+	# A pipeline runs the lanes at once, and unlike jobs in the background they all get a Ctrl-C.
+	{
+		for l in "${main[@]}"; do run_level "$l"; done >&3 3>&- |
+			CVG_SRC=$CVG_WORK/beside lane 0 "${single[@]}" >&3 3>&- |
+			lane 10 "${computing[@]}" 3>&-
+	} 3>&1
+	for l in "${alone[@]}"; do run_level "$l"; done
 fi
 read -r total_passed total_failed total_skipped total_earlier < <(awk '{ p += $2; f += $4; s += $6; e += $10 }
 	END { print p + 0, f + 0, s + 0, e + 0 }' "$CVG_WORK/levels")

@@ -249,11 +249,12 @@ sub new_server
 }
 
 # The folder with the installation of an earlier release.  test/run.sh builds the releases
-# that the chosen files name in such a call; without it the file is skipped.
+# that the chosen files name in such a call, and holds a lock meanwhile; without it the file is skipped.
 sub built_release
 {
 	my ($release) = @_;
 	my $dir = "$ENV{TESTDIR}/../releases/$release";
+	system 'flock', "$dir.lock", 'true' if -e "$dir.lock";
 	plan skip_all => "release $release needs its commit in the clone" unless -d $dir;
 	plan skip_all => 'does not apply: the nodes run different versions of PostgreSQL' if @installs;
 	return $dir;
