@@ -87,7 +87,7 @@ CVG_FUNCTION(make_subscribed_copy)
 	if (enable)
 		cvg_require_of_all(cvg_db(), CVG_CAP_SUBSCRIBED_COPIES, "cannot make a subscribed copy");
 
-	outer = cvg_as_owner_begin(owner);
+	outer = cvg_as_role(owner);
 	SPI_connect();
 	set_trigger(relid, true, enable);
 	foreach_oid(member, cvg_table_tree(relid, AccessShareLock))

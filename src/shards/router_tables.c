@@ -357,7 +357,7 @@ run_changes(void *changes)
 {
 	foreach_ptr(Change, change, (List *) changes)
 	{
-		CvgAsOwner	outer = cvg_as_owner_begin(OidIsValid(change->role) ? change->role :
+		CvgAsOwner	outer = cvg_as_role(OidIsValid(change->role) ? change->role :
 											   GetUserId());
 
 		cvg_run_command("%s", change->command);

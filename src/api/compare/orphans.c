@@ -103,10 +103,8 @@ static CvgAsOwner
 begin_as_owner(Oid relid)
 {
 	Relation	rel = relation_open(relid, AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_ONLY_PATH);
 
-	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));	/* for expressions of indexes */
-	cvg_pin_setting(&outer.nest, false, "row_security", "off");
 	relation_close(rel, NoLock);
 	SPI_connect();
 	return outer;

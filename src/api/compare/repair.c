@@ -155,10 +155,7 @@ remove_row(CvgRel *info, const RowRepair *row)
 	if (!cvg_row_lock(info, row->key, save_location, &location))
 		return false;
 	if (!is_owner)
-	{
-		outer = cvg_as_owner_of_all_rows(info->owner);
-		cvg_pin_user_settings(&outer.nest, get_rel_namespace(info->rootid));
-	}
+		outer = cvg_as_owner(info->rootid, CVG_ALL_SETTINGS);
 	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
 					cvg_qualified_name(location.leaf), ItemPointerGetBlockNumber(&location.tid),
 					ItemPointerGetOffsetNumber(&location.tid));
@@ -316,10 +313,7 @@ CVG_FUNCTION(repair)
  * ----------------------------------------------------------------
  */
 
-/*
- * Return a row as a result column of type jsonb, which is null for a tombstone or an absent row.
- * The current user must be the table's owner, since the conversion may run the owner's code.
- */
+/* Return a row as a column of type jsonb, which is null for a tombstone or an absent row. */
 static NullableDatum
 row_column(Relation rel, CvgRel *info, const CvgFetchAnswer *row)
 {
@@ -358,12 +352,10 @@ difference_names(CvgDifference difference)
 static void
 put_difference(CvgComparison *c, const CvgDifferingRow *row)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
 	Datum		key = cvg_key_json(c->rel, c->info, row->key);
 	NullableDatum here = row_column(c->rel, c->info, row->row_here);
 	NullableDatum there = row_column(c->rel, c->info, row->row_there);
 
-	cvg_as_owner_end(&outer);
 	foreach_ptr(char, kind, difference_names(row->difference))
 		cvg_put_row(((CompareCall *) c)->fcinfo, cvg_col_pointer(key), cvg_col_text(kind), here,
 					there, clock_column(row->row_here), clock_column(row->row_there));
@@ -443,12 +435,10 @@ save_row_version(CvgComparison *c, const CvgFetchAnswer *row)
 {
 	CompareCall *call = (CompareCall *) c;
 	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
-	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
 
 	call->live = cvg_col_bool(row->found == 1);
 	call->json = row_column(c->rel, c->info, row);
 	call->clock = clock_column(row);
-	cvg_as_owner_end(&outer);
 	MemoryContextSwitchTo(old);
 }
 

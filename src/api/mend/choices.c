@@ -49,16 +49,15 @@ static const struct
 static List *
 collect_choices(Relation relation, const char *code, const char *subject)
 {
-	Oid			owner = relation->rd_rel->relowner;
 	CvgOffer	offer = {relation,
 						 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(relation))),
 						 .subject = subject, .is_brief = code != NULL,
 						 .mcxt = CurrentMemoryContext};
-	CvgAsOwner	outer = has_bypassrls_privilege(GetUserId()) ? cvg_as_owner_of_all_rows(owner) :
-		cvg_as_owner_begin(owner);
+	CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_ALL_SETTINGS);
 
 	Assert(CheckRelationLockedByMe(relation, AccessShareLock, true));
-	cvg_pin_user_path(&outer.nest, RelationGetNamespace(relation));
+	if (!has_bypassrls_privilege(outer.user))
+		cvg_obey_policies(&outer);
 	cvg_pin_input_formats(&outer.nest);
 
 	/* the second argument skips the setting: only check() must not wait for locks */

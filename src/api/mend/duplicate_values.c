@@ -56,14 +56,11 @@ assign(RowMerge *m, AttrNumber attnum, char *expression)
 
 /* Return the value of a column in a row as a Datum of its base type. */
 static NullableDatum
-datum_of(const CvgRelColumn *col, const CvgRowTexts *row)
+datum_of(CvgRelColumn *col, const CvgRowTexts *row)
 {
-	char	   *text = row->values[col->attnum];
-	Oid			input;
-	Oid			parameter;
+	const char *text = row->values[col->attnum];
 
-	getTypeInputInfo(col->codec.base, &input, &parameter);
-	return (NullableDatum) {OidInputFunctionCall(input, text, parameter, -1), text == NULL};
+	return (NullableDatum) {text != NULL ? cvg_codec_parse(&col->codec, text) : 0, text == NULL};
 }
 
 /* Have the UPDATE set a column to a value, unless the kept row has that already. */
@@ -103,7 +100,7 @@ is_prefix(CvgSlice prefix, CvgSlice path)
 
 /* Add to the kept document the values of the removed one at paths where it has nothing. */
 static void
-merge_documents(RowMerge *m, const CvgRelColumn *col)
+merge_documents(RowMerge *m, CvgRelColumn *col)
 {
 	CvgLeaves	kept;
 	CvgLeaves	removed;
@@ -140,7 +137,7 @@ merge_documents(RowMerge *m, const CvgRelColumn *col)
 static void
 merge_by_strategy(RowMerge *m, int column)
 {
-	const CvgRelColumn *col = &m->rel->columns[column];
+	CvgRelColumn *col = &m->rel->columns[column];
 	const CvgRowTexts *removed = m->duplicate->removed;
 	CvgStrategyKind kind = cvg_unit_strategy(m->rel, col->unit)->kind;
 
@@ -162,11 +159,8 @@ merge_by_strategy(RowMerge *m, int column)
 	else
 	{
 		NullableDatum both[2] = {datum_of(col, m->kept), datum_of(col, removed)};
-		CvgAsOwner	outer = cvg_as_owner_begin(m->rel->owner);
-		NullableDatum merged = cvg_strategy_combine(m->rel, column, both, lengthof(both));
 
-		cvg_as_owner_end(&outer);
-		assign_datum(m, col, merged);
+		assign_datum(m, col, cvg_strategy_combine(m->rel, column, both, lengthof(both)));
 	}
 }
 

@@ -40,14 +40,16 @@ typedef struct UsersTable
 	CvgAsOwner	outer;			/* the user and settings to restore */
 } UsersTable;
 
-/* Open a table, and become its owner until close_table(). */
+/* Open a table, and become its owner until close_table().  Rows are read in our formats. */
 static UsersTable
 open_table(Oid relid, LOCKMODE lockmode)
 {
 	UsersTable	t = {.rel = relation_open(relid, lockmode)};
 
 	t.name = cvg_qualified_name(relid);
-	t.outer = cvg_as_owner_begin(t.rel->rd_rel->relowner);
+	t.outer = cvg_as_owner_of(t.rel,
+							  lockmode == AccessShareLock ? CVG_ONLY_PATH : CVG_ALL_SETTINGS);
+	cvg_pin_input_formats(&t.outer.nest);
 	return t;
 }
 

@@ -114,7 +114,7 @@ static CvgAsOwner
 take_owner_settings(Oid relid)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_of(rel);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 
 	table_close(rel, NoLock);
 	SetUserIdAndSecContext(outer.user, outer.security);
@@ -384,7 +384,7 @@ cvg_load_begin(Oid relid, const CvgDescriptor *theirs)
 	};
 	load->states = (CvgLoadedStates) {load->target.info, load->target.estate->es_query_cxt};
 	InitResultRelInfo(load->target.rri, rel, 1, NULL, 0);
-	outer = cvg_as_owner_of(rel);
+	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	cvg_rowcheck_init(&load->target);
 	cvg_as_owner_end(&outer);
 	return load;
@@ -502,7 +502,7 @@ int64
 cvg_load_rows(CvgLoad *load, CvgSlice changes)
 {
 	CvgReader	r = cvg_reader(changes);
-	CvgAsOwner	outer = cvg_as_owner_of(load->target.rel);
+	CvgAsOwner	outer = cvg_as_owner_of(load->target.rel, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_rel_codec_enter(load->target.info);
 	int64		rows;
 

@@ -135,9 +135,9 @@ insert_rows(void *arg)
 	const ExtensionTable *table = arg;
 	char	   *insert = cvg_trusted_text(insert_query, "os", table->relid, table->rows);
 	Relation	rel = table_open(table->relid, RowExclusiveLock);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_ALL_SETTINGS);
 
-	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
+	cvg_pin_input_formats(&outer.nest);
 	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_SAVE, true, 0, false);
 	(void) cvg_sql(insert, "s", table->rows);

@@ -26,11 +26,9 @@ cvg_refresh_as_owner(void *name)
 	CvgAsOwner	outer;
 
 	Assert(IsTransactionState());
-	(void) cvg_sql("SELECT relowner::int8, relnamespace::int8 FROM pg_class"
-				   " WHERE oid = $1::regclass", "s", (char *) name);
-	outer = cvg_as_owner_begin((Oid) cvg_sql_int64(0, 1));
-	cvg_pin_user_settings(&outer.nest, (Oid) cvg_sql_int64(0, 2));
-	cvg_pin_setting(&outer.nest, false, "row_security", "on");
+	(void) cvg_sql("SELECT $1::regclass::oid::int8", "s", (char *) name);
+	outer = cvg_as_owner((Oid) cvg_sql_int64(0, 1), CVG_ALL_SETTINGS);
+	cvg_obey_policies(&outer);
 	(void) cvg_sql(psprintf("REFRESH MATERIALIZED VIEW %s", (char *) name), "");
 	cvg_as_owner_end(&outer);
 	cvg_trusted_end(&caller);

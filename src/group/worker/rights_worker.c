@@ -289,7 +289,7 @@ move_in_range(Pass *pass)
 	pass->nblocks = relation != NULL ? RelationGetNumberOfBlocks(relation) : 0;
 	if (pass->block < pass->nblocks)
 	{
-		outer = cvg_as_owner_begin(relation->rd_rel->relowner);
+		outer = cvg_as_owner_of(relation, CVG_ALL_SETTINGS);
 		found = update_rows(pass, "LIMIT 1 FOR NO KEY UPDATE") > 0;
 		if (found)
 			(void) update_rows(pass, "FOR NO KEY UPDATE SKIP LOCKED");

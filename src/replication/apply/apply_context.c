@@ -28,7 +28,7 @@
 /* Errors show this many bytes of a key value. */
 #define KEY_TEXT_LEN	200
 
-static int	paused_nest = 0;	/* GUC nest level of cvg_owner_pause() */
+static CvgAsOwner paused;		/* what cvg_owner_resume() restores */
 
 /*
  * What the error context names: the current change and its map, or NULL; and whether AFTER triggers
@@ -208,22 +208,16 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
  * ----------------------------------------------------------------
  */
 
-/* Put the settings into effect under which the code of a table runs, until cvg_owner_leave(). */
+/* In a receiver, put the settings of a table's owner into effect until cvg_owner_leave(). */
 static void
 pin_owner_settings(CvgApply *ap, CvgStore *store)
 {
-	Oid			schema = RelationGetNamespace(store->rel);
 	bool		has_money = false;
 
 	Assert(ap->owner_of == store);
-	if (ap->fetch == NULL)		/* we are not a receiver, whose settings are known */
-	{
-		cvg_pin_user_settings(&ap->outer.nest, schema);
-		return;
-	}
 	for (int i = 0; i < store->info->desc->ncolumns; i++)
 		has_money |= store->info->columns[i].codec.base == CASHOID;
-	cvg_pin_receiver_settings(&ap->outer.nest, schema, has_money);
+	cvg_pin_receiver_settings(&ap->outer.nest, RelationGetNamespace(store->rel), has_money);
 }
 
 /*
@@ -233,12 +227,14 @@ pin_owner_settings(CvgApply *ap, CvgStore *store)
 void
 cvg_owner_enter(CvgApply *ap, CvgStore *store)
 {
+	bool		is_receiver = ap->fetch != NULL;
+
 	if (ap->owner_of == store)
 		return;
 	cvg_owner_leave(ap);
 	ap->owner_of = store;
-	ap->outer = cvg_as_owner_of_all_rows(store->info->owner);
-	if (store->runs_code)
+	ap->outer = cvg_as_owner_of(store->rel, is_receiver ? CVG_NO_SETTINGS : CVG_SETTINGS_IF_CODE);
+	if (is_receiver && store->runs_code)
 		pin_owner_settings(ap, store);
 	AfterTriggerBeginQuery();
 }
@@ -266,8 +262,9 @@ cvg_owner_leave(CvgApply *ap)
 void
 cvg_owner_pause(CvgApply *ap)
 {
+	GetUserIdAndSecContext(&paused.user, &paused.security);
 	SetUserIdAndSecContext(ap->outer.user, ap->outer.security);
-	paused_nest = cvg_codec_enter();
+	paused.nest = cvg_codec_enter();
 }
 
 /* Switch back to the table's owner after cvg_owner_pause(). */
@@ -275,8 +272,6 @@ void
 cvg_owner_resume(CvgApply *ap)
 {
 	Assert(ap->owner_of != NULL);
-	cvg_codec_leave(paused_nest);
-	SetUserIdAndSecContext(ap->owner_of->info->owner,
-						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE |
-							   SECURITY_RESTRICTED_OPERATION);
+	cvg_codec_leave(paused.nest);
+	SetUserIdAndSecContext(paused.user, paused.security);
 }

@@ -188,7 +188,7 @@ find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writ
 	Bitmapset  *foreign = NULL;
 	bool		differs = rel->has_former && cvg_readded_foreign(rel->rootid, writer, seq, &foreign);
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* preparing an expression may run parts of it */
+	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE); /* preparing an expression may run parts of it */
 	CvgMap	   *map = make_map(ap, desc, store,
 							   cvg_translation(store->info, store->estate, desc, foreign, strict),
 							   strict);

@@ -379,7 +379,7 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 static void
 check_relation(Relation rel)
 {
-	CvgAsOwner	outer = cvg_as_owner_of(rel);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 
 	foreach_oid(oid, RelationGetIndexList(rel))

@@ -15,8 +15,6 @@
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
-#include "node/sql/sql.h"
-#include "node/sql/user_settings.h"
 #include "replication/apply/replace_rows.h"
 #include "replication/apply/rowstore.h"
 #include "storage/history/stored_rows.h"
@@ -146,18 +144,14 @@ replace_some(CvgStore *store, List *replacements, bool with_rows)
 static void
 write_rows(CvgStore *store, List *replacements)
 {
-	CvgAsOwner	outer = cvg_as_owner_of_all_rows(store->info->owner);
-	int			nest;
+	CvgAsOwner	outer = cvg_as_owner_of(store->rel, CVG_SETTINGS_IF_CODE);
 
-	cvg_pin_user_settings(&outer.nest, RelationGetNamespace(store->rel));
-	nest = cvg_codec_enter();
 	AfterTriggerBeginQuery();
 	replace_some(store, replacements, false);
 
 	/* in the second pass, a row gets a unique value that a later row has given up */
 	for (int pass = 0; pass < 2; pass++)
 		replace_some(store, replacements, true);
-	cvg_codec_leave(nest);
 	AfterTriggerEndQuery(store->estate);
 	cvg_as_owner_end(&outer);
 }

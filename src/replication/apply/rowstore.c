@@ -215,7 +215,7 @@ make_store(Oid relid)
 
 	cvg_refuse_ahead(cvg_table_may_read_rows(relid) || merges_by_users_function(info),
 					 "a user's function would run");
-	outer = cvg_as_owner_of(rel);
+	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	mcxt = AllocSetContextCreate(CurTransactionContext, "pg_converge open table",
 								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);

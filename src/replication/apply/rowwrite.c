@@ -35,6 +35,7 @@
 static void
 begin_write(CvgTarget *target)
 {
+	Assert(cvg_runs_as_owner(target->store->relid));
 	ResetPerTupleExprContext(target->estate);
 	target->estate->es_output_cid = GetCurrentCommandId(true);
 }

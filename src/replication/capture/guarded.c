@@ -322,7 +322,7 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	Datum		args[] = {(Datum) 0,
 						  CStringGetTextDatum(cvg_quarantine_shown(cvg_rel(relation)->rootid))};
 	/* domains and the index run the owner's code */
-	CvgAsOwner	outer = cvg_as_owner_of(relation);
+	CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_SETTINGS_IF_CODE);
 	bool		found = false;
 
 	(void) cvg_spi_execute("SELECT pg_catalog.jsonb_populate_record($1, r) "

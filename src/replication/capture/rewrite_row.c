@@ -150,7 +150,7 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 {
 	CvgWriter	w = {cvg_db(), root, cvg_rel(root)};
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner_begin(w.rel->owner);
+	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_rel_codec_enter(w.rel);
 	CvgFetchAnswer here = {0};
 	bool		is_absent;

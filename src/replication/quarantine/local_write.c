@@ -306,7 +306,7 @@ static void
 delete_noted(const CvgWriter *w, const CvgDuplicate *noted)
 {
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner_begin(w->rel->owner);
+	CvgAsOwner	outer = cvg_as_owner(w->rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_rel_codec_enter(w->rel);
 
 	cvg_shelf_lock_quarantined(w->rel->rootid);

@@ -86,12 +86,11 @@ void
 cvg_convert_shelved_keys(Oid rootid, const CvgDescriptor *before)
 {
 	KeyConversion c = {cvg_rel_by_oid(rootid)};
-	CvgAsOwner	outer = cvg_as_owner_begin(c.root->owner);
+	CvgAsOwner	outer = cvg_as_owner(c.root->rootid, CVG_SETTINGS_IF_CODE);
 	EState	   *estate = CreateExecutorState();
 	bool		allowed = cvg_invalid_allowed;
 
 	Assert(before->nkeys > 0 && before->nkeys == c.root->desc->nkeys);
-	cvg_pin_table_settings(&outer.nest, rootid);
 	c.tree = cvg_table_tree(rootid, NoLock);
 	c.translation = cvg_translation(c.root, estate, before, NULL, false);
 

@@ -102,7 +102,8 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 static void
 record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* get_fill() may run a default */
+	/* get_fill() may run a default */
+	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_codec_enter();
 	bool		counts = cvg_history_uses_numbers();
 
@@ -575,7 +576,7 @@ cvg_history_adopt_encoded(Oid relid, CvgSlice bytes)
 		return true;
 	cvg_history_forget(relid);
 	root = table_open(relid, NoLock);
-	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
+	outer = cvg_as_owner_of(root, CVG_SETTINGS_IF_CODE); /* parsing a constant may check domains */
 	ok = store_history(root, bytes, !is_dumped);
 	cvg_as_owner_end(&outer);
 	if (ok)

@@ -163,7 +163,7 @@ static void
 delete_quarantined(Erasure *e)
 {
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(e->root), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner_begin(e->rel->owner);
+	CvgAsOwner	outer = cvg_as_owner(e->rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_rel_codec_enter(e->rel);
 
 	cvg_shelf_lock_quarantined(e->rel->rootid);

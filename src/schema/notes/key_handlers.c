@@ -205,7 +205,7 @@ change_key(const CvgNote *note, Oid relid)
 						RelationGetRelationName(rel), cvg_command_author(note->id)),
 				 errhint("Create a unique index on (%s), and make these columns NOT NULL.",
 						 columns)));
-	outer = cvg_as_owner_of(rel);
+	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	table_close(rel, NoLock);
 	if (excused != NULL && strstr(excused, psprintf(" %s ", cvg_db()->node_name)) != NULL)
 		deletes = cvg_own_deletes(relid);

@@ -90,7 +90,7 @@ static CvgAsOwner
 become_owner(Oid relid)
 {
 	Relation	rel = table_open(relid, NoLock);
-	CvgAsOwner	outer = cvg_as_owner_of(rel);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 
 	table_close(rel, NoLock);
 	return outer;

@@ -112,7 +112,7 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		include[rel->columns[i].attnum - 1] |= k->column < 0 || k->column == i || conflict.key == 0;
 	conflict.local_row = cvg_conflict_row(k->leaf, slot, include);
 	conflict.origin = dot.replica;
-	outer = cvg_as_owner_begin(BOOTSTRAP_SUPERUSERID);
+	outer = cvg_as_role(BOOTSTRAP_SUPERUSERID);
 	cvg_conflict_log(&conflict);
 	cvg_as_owner_end(&outer);
 	return true;

@@ -338,7 +338,7 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	const CvgCommand *command = cvg_command_with(row, details.settings);
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
-	CvgAsOwner	outer = cvg_as_owner_begin(cvg_command_role(command, raw->stmt, accept));
+	CvgAsOwner	outer = cvg_as_role(cvg_command_role(command, raw->stmt, accept));
 	CvgEdited	edited;
 
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */

@@ -58,7 +58,7 @@ typedef struct Merge
 static void
 prepare_for(Merge *m, CvgRel *rel)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE);
 	CvgCodec   *codec;
 
 	m->position = cvg_descriptor_column(rel->desc, cvg_slice_cstring(m->column));

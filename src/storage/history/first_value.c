@@ -647,14 +647,17 @@ give_values_in_tree(Oid relid, const char *column, bool added)
 	CvgRel	   *rel = cvg_rel(root);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	char	   *text = NULL;
+	CvgAsOwner	outer;
 
 	if (added && i >= 0)
 		text = cvg_derived_text(root, rel->columns[i].attnum);
 	table_close(root, NoLock);
 	if (i < 0)
 		return;
+	outer = cvg_as_owner(relid, CVG_SETTINGS_IF_CODE);	/* planning the default may run it */
 	foreach_oid(child, cvg_table_tree(relid, NoLock))
 		give_values_in_relation(child, column, text);
+	cvg_as_owner_end(&outer);
 }
 
 /*

@@ -37,11 +37,10 @@ translate_row(void *arg)
 {
 	StoredRow  *row = arg;
 	CvgRel	   *root = cvg_rel_by_oid(row->rootid);
-	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
+	CvgAsOwner	outer = cvg_as_owner(root->rootid, CVG_SETTINGS_IF_CODE);
 	CvgImage   *image = memcpy(palloc_object(CvgImage), &row->image, sizeof(CvgImage));
 	CvgTranslation *t;
 
-	cvg_pin_table_settings(&outer.nest, row->rootid);
 	t = cvg_translation(root, CreateExecutorState(), row->desc, NULL, false);
 	if (t != NULL)
 	{

@@ -27,8 +27,7 @@ extern const CvgValue **cvg_image_values(CvgRel *rel, CvgSlice bytes, const CvgD
 
 /*
  * Fill a virtual slot with those values, and with nulls for those that are missing or could not be
- * converted.  Returns false if a key column is among these.  Call this as the table's owner, inside
- * cvg_rel_codec_enter().
+ * converted.  Returns false if a key column is among these.
  */
 extern bool cvg_image_to_slot(CvgRel *rel, CvgSlice bytes, CvgSlice state, TupleTableSlot *slot);
 

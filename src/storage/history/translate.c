@@ -255,6 +255,7 @@ make_retype(CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColu
 	if (cast == NULL)
 		return NULL;
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
+	retype->from.table = codec->table;
 	retype->cast = ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(t->estate);
 	return retype;

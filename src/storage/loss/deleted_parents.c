@@ -99,16 +99,10 @@ static CvgRowTexts *
 row_of(Relation relation, const CvgShelved *tombstone)
 {
 	const CvgDescriptor *descriptor = cvg_descriptor_of_image(tombstone->image);
-	CvgRel	   *rel = cvg_rel(relation);
-	CvgAsOwner	outer;
-	CvgRowTexts *row;
 
 	if (descriptor == NULL || is_erased(tombstone->image, descriptor))
 		return NULL;
-	outer = cvg_as_owner_begin(rel->owner);
-	row = cvg_image_texts(relation, rel, tombstone->image, descriptor);
-	cvg_as_owner_end(&outer);
-	return row;
+	return cvg_image_texts(relation, cvg_rel(relation), tombstone->image, descriptor);
 }
 
 /* Return the position of a column in an earlier definition, or -1 if it has changed since. */
@@ -124,7 +118,7 @@ unchanged_column(const CvgDescriptor *earlier, const CvgColumn *column)
 /*
  * Return an array with one column's value in each tombstone, and nulls where a tombstone lacks it.
  * Only that column is decoded, since there may be millions of them, unless a migration has changed
- * it.  Call this as the owner.
+ * it.
  */
 static Datum
 column_array(Relation relation, AttrNumber attnum, List *tombstones)
@@ -262,14 +256,14 @@ is_searchable(const CvgForeignKey *key)
 /*
  * Find the tombstones in a list that rows still refer to by a foreign key.  Their positions in the
  * list, counted from 1, are left in SPI_tuptable.  Users' casts between the two column types may
- * run, so each table is read as its owner.
+ * run, so the child is read as its owner.
  */
 static void
 find_referenced(Relation parent, const CvgForeignKey *key, List *tombstones)
 {
 	CvgRel	   *rel = cvg_rel(parent);
 	Relation	child = relation_open(key->declared_on, AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgAsOwner	outer;
 	Oid			types[INDEX_MAX_KEYS];
 	Datum		arrays[INDEX_MAX_KEYS];
 	const char *columns = "";
@@ -281,14 +275,12 @@ find_referenced(Relation parent, const CvgForeignKey *key, List *tombstones)
 	{
 		types[n] = get_array_type(getBaseType(get_atttype(rel->relid, pair->referred)));
 		arrays[n++] = column_array(parent, pair->referred, tombstones);
-		columns = psprintf("%s%sunnest($%d)", columns, n > 1 ? ", " : "", n);
+		columns = psprintf("%s%spg_catalog.unnest($%d)", columns, n > 1 ? ", " : "", n);
 		aliases = psprintf("%sv%d, ", aliases, n);
 		match = psprintf("%s AND p.v%d %s c.%s", match, n, pair->equals,
 						 quote_identifier(get_attname(key->child, pair->referring, false)));
 	}
-	cvg_as_owner_end(&outer);
-
-	outer = cvg_as_owner_of_all_rows(child->rd_rel->relowner);
+	outer = cvg_as_owner_of(child, CVG_ALL_SETTINGS);
 	cvg_pin_setting(&outer.nest, false, "jit", "off");
 	if (cvg_spi_execute(psprintf("SELECT p.place FROM ROWS FROM (%s) WITH ORDINALITY p (%splace)"
 								 " WHERE EXISTS (SELECT FROM %s c WHERE %s)", columns, aliases,
@@ -430,27 +422,20 @@ static CvgRowTexts *
 find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 	CvgBuf		bytes = cvg_new_buf();
 	CvgShelved	tombstone;
 	CvgKey		key;
 	bool		found;
 
-	cvg_pin_formats(&outer.nest);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		CvgRelColumn *column = &rel->columns[rel->desc->keycols[i]];
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(relation), column->attnum - 1);
-		Oid			input;
-		Oid			parameter;
 
-		getTypeInputInfo(getBaseType(att->atttypid), &input, &parameter);
-		key.values[i] = OidInputFunctionCall(input, wanted->values[column->attnum], parameter, -1);
+		key.values[i] = cvg_codec_parse(&column->codec, wanted->values[column->attnum]);
 		cvg_codec_put(&column->codec, key.values[i], false, &bytes);
 	}
 	key.bytes = cvg_buf_slice(&bytes);
 	found = cvg_shelf_find(CVG_TOMBSTONES, rel, &key, snapshot, &tombstone);
-	cvg_as_owner_end(&outer);
 	return found ? row_of(relation, &tombstone) : NULL;
 }
 

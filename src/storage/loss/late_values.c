@@ -101,7 +101,7 @@ keep_change(void *arg)
 	LateChange *late = arg;
 	const CvgDescriptor *desc = late->conflict.gone;
 	const CvgChange *change = late->change;
-	CvgAsOwner	outer = cvg_as_owner_begin(BOOTSTRAP_SUPERUSERID);
+	CvgAsOwner	outer = cvg_as_role(BOOTSTRAP_SUPERUSERID);
 	StringInfoData json;
 
 	initStringInfo(&json);

@@ -19,7 +19,6 @@ cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state, CvgS
 			 CvgSlice kept)
 {
 	CvgRel	   *rel = cvg_rel(root);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 	CvgLoss		loss = {rel->rootid, kind, cvg_key_json(root, rel, key),.local_state = state};
 
 	loss.lost = cvg_image_json(root, rel, lost, cvg_image_definition(rel, lost));
@@ -29,6 +28,5 @@ cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state, CvgS
 														cvg_image_definition(rel, lost)));
 	if (state.len > 0)
 		loss.lost_write = cvg_rowstate_last_dot(state);
-	cvg_as_owner_end(&outer);
 	return loss;
 }

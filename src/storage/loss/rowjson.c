@@ -128,7 +128,7 @@ build_carefully(List *members)
 static Datum
 build_as_owner(const CvgRel *rel, List *members)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_NO_SETTINGS);
 	Datum		result = build_carefully(members);
 
 	cvg_as_owner_end(&outer);

@@ -158,14 +158,13 @@ cvg_future_merge_function(Relation table, const char *name, Oid type)
 	return check_function(relid, owner, function, type, name, "");
 }
 
-int
+CvgAsOwner
 cvg_merge_function_enter(const CvgRel *rel)
 {
-	int			nest = 0;
+	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_ONLY_PATH);
 
-	cvg_pin_user_path(&nest, get_rel_namespace(rel->rootid));
-	cvg_pin_formats(&nest);
-	return nest;
+	cvg_pin_formats(&outer.nest);
+	return outer;
 }
 
 /* --- whole rows ---------------------------------------------------------- */
@@ -295,14 +294,14 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 		theirs = get_version(rel, view->values[i], keys);
 		if (mine != NULL)
 		{
-			int			nest = cvg_merge_function_enter(rel);
+			CvgAsOwner	outer = cvg_merge_function_enter(rel);
 
 			InitFunctionCallInfoData(*fcinfo, &fn, 3, C_COLLATION_OID, NULL, NULL);
 			fcinfo->args[0] = (NullableDatum) {to_row(rel, tupdesc, mine)};
 			fcinfo->args[1] = (NullableDatum) {to_row(rel, tupdesc, theirs)};
 			fcinfo->args[2] = (NullableDatum) {make_info(rel, view->dots[latest], view->dots[i])};
 			result = FunctionCallInvoke(fcinfo);
-			cvg_codec_leave(nest);
+			cvg_as_owner_end(&outer);
 
 			/* the result replaces "theirs"; if it is NULL, the later version wins unchanged */
 			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))

@@ -58,10 +58,9 @@ extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const
 											const Datum *keys);
 
 /*
- * Change the settings for calling a merge function, and return a GUC nest level for
- * cvg_codec_leave().  The function gets the user's search path, but runs in UTC, because nodes in
- * different time zones must come to the same result.
+ * Become the table's owner to call a merge function, until cvg_as_owner_end().  The function runs
+ * in UTC, because nodes in different time zones must come to the same result.
  */
-extern int	cvg_merge_function_enter(const CvgRel *rel);
+extern CvgAsOwner cvg_merge_function_enter(const CvgRel *rel);
 
 #endif							/* CVG_MERGE_MERGE_FUNCTION_H */

@@ -112,15 +112,16 @@ compare_elements(const void *a, const void *b, void *arg)
 
 /* Return the sorted array with the elements of these leaves. */
 static Datum
-sorted_array(Oid type, const CvgLeaves *leaves)
+sorted_array(const CvgRelColumn *col, const CvgLeaves *leaves)
 {
+	Oid			type = get_element_type(col->codec.base);
 	Element    *elements = palloc0(sizeof(Element) * (leaves->n + 1));
 	ArrayBuildState *array = initArrayResult(type, CurrentMemoryContext, false);
 	int			nest = cvg_codec_enter();
-	Oid			input;
-	Oid			parameter;
+	CvgCodec	codec;
 
-	getTypeInputInfo(getBaseType(type), &input, &parameter);
+	cvg_codec_init(&codec, getBaseType(type), -1, CurrentMemoryContext);
+	codec.table = col->codec.table;
 	for (int i = 0; i < leaves->n; i++)
 	{
 		CvgReader	path = cvg_reader(leaves->leaves[i].path);
@@ -131,9 +132,8 @@ sorted_array(Oid type, const CvgLeaves *leaves)
 		if (e->datum.isnull)
 			continue;
 		e->text = cvg_slice(key.data + 1, key.len - 1);
-		e->datum.value = OidInputFunctionCall(input, pg_any_to_server(cvg_slice_string(e->text),
-																	  (int) e->text.len, PG_UTF8),
-											  parameter, -1);
+		e->datum.value = cvg_codec_get_base(&codec, (CvgValue) {CVG_VALUE_TEXT, e->text},
+											&e->datum.isnull);
 	}
 	cvg_codec_leave(nest);
 	qsort_arg(elements, leaves->n, sizeof(Element), compare_elements,
@@ -174,7 +174,7 @@ cvg_paths_join(const CvgRelColumn *col, const CvgLeaves *leaves)
 {
 	if (col->codec.base == JSONBOID || (leaves->n == 1 && leaves->leaves[0].path.len == 0))
 		return cvg_json_document(leaves);
-	return (NullableDatum) {sorted_array(get_element_type(col->codec.base), leaves)};
+	return (NullableDatum) {sorted_array(col, leaves)};
 }
 
 /* The column's document in the image of a deleted row; false if it is not there. */

@@ -429,7 +429,7 @@ fold_one(CvgRel *info, TupleTableSlot *slot, void *arg)
 	rows->slot = slot;
 	rows->state = state;
 	cvg_replaced_init(&rows->replaced, info);
-	outer = cvg_as_owner_begin(info->owner);
+	outer = cvg_as_owner(info->rootid, CVG_SETTINGS_IF_CODE);
 	if (rows->adopted)
 		error = cvg_attempt(fold_row, rows);
 	else

@@ -346,11 +346,11 @@ call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int 
 {
 	LOCAL_FCINFO(fcinfo, 2);
 	FmgrInfo	fn;
-	int			nest;
+	CvgAsOwner	outer;
 	NullableDatum result = v[0];
 
 	fmgr_info(cvg_merge_function(rel, col->strategy->function, col->codec.type), &fn);
-	nest = cvg_merge_function_enter(rel);
+	outer = cvg_merge_function_enter(rel);
 	for (int i = 1; i < n; i++)
 	{
 		/* a strict function is not called with NULL: the other value is the result */
@@ -365,7 +365,7 @@ call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int 
 		result.value = FunctionCallInvoke(fcinfo);
 		result.isnull = fcinfo->isnull;
 	}
-	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
 	return result;
 }
 

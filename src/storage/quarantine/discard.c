@@ -136,13 +136,8 @@ cvg_quarantined_rows_lock(Relation relation, Datum key)
 CvgRowTexts *
 cvg_quarantined_texts(const CvgQuarantinedRow *row)
 {
-	CvgRel	   *rel = cvg_rel(row->relation);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
-	CvgRowTexts *texts = cvg_image_texts(row->relation, rel, row->shelved.image,
-										 cvg_descriptor_of_image(row->shelved.image));
-
-	cvg_as_owner_end(&outer);
-	return texts;
+	return cvg_image_texts(row->relation, cvg_rel(row->relation), row->shelved.image,
+						   cvg_descriptor_of_image(row->shelved.image));
 }
 
 /* converge.discard(table, key): discard the matching quarantined rows, and return their number. */
@@ -226,11 +221,9 @@ CVG_FUNCTION(end_quarantined)
 
 	for (int i = 0; i < nrows; i++)
 	{
-		CvgAsOwner	outer = cvg_as_owner_of_all_rows(rows[i].owner);
-		ErrorData  *error;
+		CvgAsOwner	outer = cvg_as_owner(rows[i].relid, CVG_ALL_SETTINGS);
+		ErrorData  *error = cvg_attempt(end_row, &rows[i]);
 
-		cvg_pin_user_path(&outer.nest, get_rel_namespace(rows[i].relid));	/* for triggers */
-		error = cvg_attempt(end_row, &rows[i]);
 		cvg_as_owner_end(&outer);
 		if (error == NULL)
 			ended++;
@@ -266,12 +259,7 @@ show(FunctionCallInfo fcinfo, bool is_key)
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 	rel = cvg_rel(relation);
 	if (rel != NULL && (is_key || bytes.len > sizeof(uint64)))
-	{
-		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
-
 		result = is_key ? cvg_key_json(relation, rel, bytes) : show_image(relation, rel, bytes);
-		cvg_as_owner_end(&outer);
-	}
 	relation_close(relation, NoLock);
 	fcinfo->isnull = result == (Datum) 0;
 	return result;

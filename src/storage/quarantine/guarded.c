@@ -130,11 +130,9 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 static IndexInfo *
 index_info(Relation index)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(index->rd_rel->relowner);
-	IndexInfo  *info;
+	CvgAsOwner	outer = cvg_as_owner(index->rd_index->indrelid, CVG_SETTINGS_IF_CODE);
+	IndexInfo  *info = BuildIndexInfo(index);
 
-	cvg_pin_table_settings(&outer.nest, index->rd_index->indrelid);
-	info = BuildIndexInfo(index);
 	cvg_as_owner_end(&outer);
 	return info;
 }

@@ -157,7 +157,6 @@ extern void cvg_quarantine_rules_forget(Oid relid);
 typedef struct CvgRuleMatch
 {
 	Oid			relid;
-	Oid			owner;			/* of the table */
 	char	   *key;			/* the row's key, as the text of a jsonb */
 	char	   *columns;		/* the argument for converge.unite(); NULL to discard the row */
 } CvgRuleMatch;

@@ -183,14 +183,11 @@ cvg_quarantine_rules_any(void)
 int
 cvg_quarantine_rule_rows(CvgRuleMatch **rows)
 {
-	uint64		n =
-		cvg_sql("SELECT relid, relowner, key, columns FROM converge.ending_rows LIMIT " MAX_ROWS,
-				"");
+	uint64		n = cvg_sql("SELECT relid, key, columns FROM converge.ending_rows LIMIT " MAX_ROWS,
+							"");
 
 	*rows = palloc(sizeof(CvgRuleMatch) * Max(n, 1));
 	for (uint64 i = 0; i < n; i++)
-		(*rows)[i] = (CvgRuleMatch) {
-			cvg_sql_int64(i, 1), cvg_sql_int64(i, 2), cvg_sql_text(i, 3), cvg_sql_text(i, 4)
-		};
+		(*rows)[i] = (CvgRuleMatch) {cvg_sql_int64(i, 1), cvg_sql_text(i, 2), cvg_sql_text(i, 3)};
 	return (int) n;
 }

@@ -204,7 +204,7 @@ cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg)
 
 	/* keep the owner's time zone and formats for indexes that are rebuilt, but not the path */
 	rel = table_open(relid, NoLock);
-	outer = cvg_as_owner_of(rel);
+	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	owner = GetUserNameFromId(GetUserId(), false);
 	table_close(rel, NoLock);
 	cvg_pin_path(&outer.nest);

@@ -169,7 +169,10 @@ enter_expression(Expr *expr)
 	int			nestlevel = 0;
 
 	if (calls_user_function((Node *) expr, &schema))
+	{
+		Assert(InSecurityRestrictedOperation());	/* see cvg_as_owner() */
 		cvg_pin_user_path(&nestlevel, schema);
+	}
 	return nestlevel;
 }
 
@@ -421,13 +424,6 @@ bool
 cvg_table_may_read_rows(Oid relid)
 {
 	return code_of_table(relid) == CODE_ANY;
-}
-
-void
-cvg_pin_table_settings(int *nestlevel, Oid relid)
-{
-	if (cvg_table_runs_code(relid))
-		cvg_pin_user_settings(nestlevel, get_rel_namespace(relid));
 }
 
 /*

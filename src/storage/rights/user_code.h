@@ -43,12 +43,6 @@ extern bool cvg_domain_may_be_violated(Oid type);
 /* Can evaluating the expression run users' code? */
 extern bool cvg_expression_runs_code(Node *expr);
 
-/*
- * Switch to the user's settings with cvg_pin_user_settings(), if the table runs users' code.
- * *nestlevel is the GUC nest level that undoes this, or 0 if there is none yet.
- */
-extern void cvg_pin_table_settings(int *nestlevel, Oid relid);
-
 /* Call expression_planner(), with the user's search path if the expression may need it. */
 extern Expr *cvg_plan_expression(Expr *expr);
 

@@ -184,7 +184,6 @@ fetch_elsewhere(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnsw
 void
 cvg_row_lookup_both(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFetchAnswer *beside)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
 	bool		unreadable = cvg_rel_try_key(root, bytes, key.values) != NULL;
 
@@ -216,7 +215,6 @@ cvg_row_lookup_both(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 		}
 	}
 	UnregisterSnapshot(snapshot);
-	cvg_as_owner_end(&outer);
 }
 
 void
@@ -259,11 +257,9 @@ lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
 bool
 cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
 	bool		unreadable = cvg_rel_try_key(root, bytes, key.values) != NULL;
 
-	cvg_as_owner_end(&outer);
 	if (unreadable)
 		return false;
 	foreach_oid(relid, cvg_table_tree(root->relid, AccessShareLock))

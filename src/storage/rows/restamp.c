@@ -79,7 +79,7 @@ cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger)
 	InitResultRelInfo(restamp->rri, rel, 0, NULL, 0);
 	keep_checks(restamp->rri);
 	restamp->estate->es_opened_result_relations = list_make1(restamp->rri);
-	outer = cvg_as_owner_of(rel);
+	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	ExecOpenIndices(restamp->rri, false);	/* simplifies expressions, which may run them */
 	cvg_as_owner_end(&outer);
 	restamp->in_trigger = in_trigger;
@@ -168,9 +168,7 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 	bool		others = replaced != NULL && replaced->n > 0;
 	Snapshot	snapshot;
 	List	   *recheck;
-	Oid			user;
-	int			security;
-	int			nest = 0;
+	CvgAsOwner	outer;
 
 	if (restamp->outside != NULL && state.len > 0)
 	{
@@ -188,17 +186,14 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 	CommandCounterIncrement();
 	form_row(restamp, slot, state, replaced);
 
-	GetUserIdAndSecContext(&user, &security);
-	SetUserIdAndSecContext(restamp->rel->rd_rel->relowner, security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
-	cvg_pin_table_settings(&nest, RelationGetRelid(restamp->rel));
+	outer = cvg_as_owner_of(restamp->rel, CVG_SETTINGS_IF_CODE);
 	if (others)
 		complete_row(restamp);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	recheck = cvg_update_row(restamp->rri, restamp->estate, &slot->tts_tid, restamp->slot,
 							 snapshot);
 	UnregisterSnapshot(snapshot);
-	cvg_codec_leave(nest);
-	SetUserIdAndSecContext(user, security);
+	cvg_as_owner_end(&outer);
 	if (restamp->checks_pending || (others && (recheck != NIL || changes_reference(restamp->rel, replaced))))
 		ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
 							 restamp->slot, recheck, NULL, false);

@@ -148,7 +148,6 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 {
 	HashScan		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
 	List	   *relids = cvg_table_tree(RelationGetRelid(root), AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
 	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 
 	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
@@ -162,7 +161,6 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 		table_close(rel, NoLock);
 	}
 	cvg_codec_leave(nest);
-	cvg_as_owner_end(&outer);
 }
 
 uint64

@@ -50,7 +50,7 @@ replace_files(Relation rel)
 void
 cvg_shed_deleted_rows(Relation rel)
 {
-	CvgAsOwner	outer = cvg_as_owner_of(rel);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 
 	CheckTableNotInUse(rel, "TRUNCATE");
 	replace_files(rel);
@@ -82,7 +82,7 @@ void
 cvg_truncate(Oid relid)
 {
 	Relation	rel = table_open(relid, AccessExclusiveLock);
-	CvgAsOwner	outer = cvg_as_owner_of(rel);
+	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	EState	   *estate = CreateExecutorState();
 	ResultRelInfo *info = makeNode(ResultRelInfo);
 

@@ -96,7 +96,8 @@ cvg_check_key_names(Relation relation, Jsonb *key)
 
 /*
  * Return a query that converts the jsonb $1 to the key columns of a table.  $1 is an object, or may
- * be the bare value if the key has one column.
+ * be the bare value if the key has one column.  Domains are left out, since the key is read in the
+ * caller's time zone.
  */
 static char *
 key_query(Relation rel, const CvgRel *info)
@@ -107,12 +108,11 @@ key_query(Relation rel, const CvgRel *info)
 	initStringInfo(&columns);
 	for (int i = 0; i < info->desc->nkeys; i++)
 	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
-											  info->columns[info->desc->keycols[i]].attnum - 1);
+		const CvgRelColumn *column = &info->columns[info->desc->keycols[i]];
 
-		name = NameStr(att->attname);
+		name = NameStr(TupleDescAttr(RelationGetDescr(rel), column->attnum - 1)->attname);
 		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(name),
-						 format_type_extended(att->atttypid, att->atttypmod,
+						 format_type_extended(column->codec.base, column->codec.typmod,
 											  FORMAT_TYPE_TYPEMOD_GIVEN |
 												  FORMAT_TYPE_FORCE_QUALIFY));
 	}
@@ -139,8 +139,7 @@ cvg_key_from_json(Relation rel, CvgRel *info, Datum json)
 				 errhint("See converge.compare().")));
 	if (JB_ROOT_IS_OBJECT(DatumGetJsonbP(json)))
 		cvg_check_column_names(rel, DatumGetJsonbP(json));
-	outer = cvg_as_owner_begin(info->owner);
-	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
+	outer = cvg_as_owner(info->rootid, CVG_ONLY_PATH);
 	SPI_connect();
 	if (cvg_spi_execute(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
 		SPI_OK_SELECT)

@@ -474,6 +474,7 @@ map_columns(CvgRel *rel, Relation relation)
 		col = &rel->columns[j];
 		col->attnum = i + 1;
 		cvg_codec_init(&col->codec, att->atttypid, att->atttypmod, rel->mcxt);
+		col->codec.table = rel->rootid;
 		if (rel->desc->columns[j].flags & CVG_COL_STRATEGY)
 			col->strategy = cvg_strategy_known(rel->desc->columns[j].strategy, col->codec.base,
 											   rel->mcxt);

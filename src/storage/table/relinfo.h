@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "storage/rights/as_owner.h"
 #include "storage/rights/user_code.h"
 #include "storage/value/codec.h"
 
@@ -127,64 +128,6 @@ static inline int
 cvg_rel_codec_enter(const CvgRel *rel)
 {
 	return rel->has_text && !cvg_table_runs_code(rel->relid) ? cvg_codec_enter() : 0;
-}
-
-/*
- * Reading or writing a row can run the table owner's code: domain checks, index expressions and predicates.
- * That code must not get more rights than its owner, or leave anything behind that later runs with others'.
- * So, as in VACUUM, it runs as the owner in a security-restricted operation, and without the caller's
- * search_path.  Pin the owner's own settings (user_code.h) at the level "nest".
- */
-typedef struct CvgAsOwner
-{
-	Oid			user;
-	int			security;
-	int			nest;
-} CvgAsOwner;
-
-/* After an error, the transaction's abort restores the user. */
-static inline CvgAsOwner
-cvg_as_owner_begin(Oid owner)
-{
-	CvgAsOwner	outer;
-
-	GetUserIdAndSecContext(&outer.user, &outer.security);
-	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
-	outer.nest = NewGUCNestLevel();
-	cvg_pin_path(&outer.nest);
-	return outer;
-}
-
-/* cvg_as_owner_begin(), with the owner's settings if the table runs code. */
-static inline CvgAsOwner
-cvg_as_owner_of(Relation rel)
-{
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
-
-	cvg_pin_table_settings(&outer.nest, RelationGetRelid(rel));
-	return outer;
-}
-
-/*
- * Like cvg_as_owner_begin(), for work that concerns all rows: FORCE ROW LEVEL SECURITY does not bind
- * the owner, as in the server's checks of foreign keys.  Cached plans do not record that, so use it
- * only in our own processes, or for a user who may see all rows.
- */
-static inline CvgAsOwner
-cvg_as_owner_of_all_rows(Oid owner)
-{
-	CvgAsOwner	outer = cvg_as_owner_begin(owner);
-
-	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE |
-						   SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
-	return outer;
-}
-
-static inline void
-cvg_as_owner_end(const CvgAsOwner *outer)
-{
-	AtEOXact_GUC(false, outer->nest);
-	SetUserIdAndSecContext(outer->user, outer->security);
 }
 
 #endif							/* CVG_TABLE_RELINFO_H */

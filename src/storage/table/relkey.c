@@ -109,6 +109,7 @@ cvg_rel_init_key(CvgRel *rel)
 			fmgr_info(hash, &kc->hash);
 		/* ignore a declared length; other typmods round a value, so they apply to keys too */
 		cvg_codec_init(&kc->codec, codec->base, has_length ? -1 : codec->typmod, rel->mcxt);
+		kc->codec.table = codec->table;
 	}
 }
 

@@ -181,7 +181,7 @@ bool
 cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_NO_SETTINGS);
 	int			nestlevel = cvg_codec_enter();
 	bool		all = cvg_rel_scan(rel, relation, snapshot, fn, arg);
 
@@ -203,11 +203,10 @@ cvg_ask_table(const char *query, Oid relid)
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgTrusted	caller = cvg_trusted_begin();
 	SPIPlanPtr	plan = cvg_spi_prepare(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
-	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
+	CvgAsOwner	outer =
+		cvg_as_owner_of(rel, cvg_table_runs_code(relid) ? CVG_ONLY_PATH : CVG_NO_SETTINGS);
 	char	   *answer;
 
-	if (cvg_table_runs_code(relid))
-		cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
 	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) !=
 		SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", query);

@@ -10,7 +10,7 @@
  *	 binary		the type's send and receive functions.
  *	 text		its output and input functions, if it has no binary form, or one that holds OIDs of this
  *				database (arrays, ranges and composites of users' types, reg* types).  We pin the settings
- *				that these depend on, but check domains under the user's.
+ *				that these depend on, but check domains as the table's owner.
  *
  * Characters are sent as UTF-8, whatever the encodings of the database and the client: keys are compared by
  * their bytes, so a row must give the same ones on every node.  Inlined and text values are converted here.
@@ -34,6 +34,7 @@
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "port/pg_bswap.h"
+#include "storage/rights/as_owner.h"
 #include "storage/rights/user_code.h"
 #include "storage/value/codec.h"
 #include "storage/value/typeform.h"
@@ -465,15 +466,15 @@ blame_value(void *arg)
 		errcode(ERRCODE_INVALID_TEXT_REPRESENTATION);
 }
 
-/* If our own settings are in effect, change to the user's for a domain that needs them. */
-static int
-enter_domains(Oid type)
+/* Become the table's owner if reading a value of the type runs code.  Returns whether it does. */
+static bool
+enter_domains(const CvgCodec *codec, Oid type, CvgAsOwner *outer)
 {
-	int			nestlevel = 0;
-
-	if (cvg_type_runs_code(type) && cvg_path_is_pinned())
-		cvg_pin_user_settings(&nestlevel, cvg_type_row(type).typnamespace);
-	return nestlevel;
+	if (!cvg_type_runs_code(type))
+		return false;
+	*outer = cvg_as_owner(codec->table, CVG_ALL_SETTINGS);
+	Assert(cvg_runs_as_owner(codec->table));
+	return true;
 }
 
 /* Read the text of a value.  If the type travels as text, output_text() has written it. */
@@ -496,7 +497,9 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 {
 	const char *str = get_string(bytes);
 	ErrorContextCallback callback = {error_context_stack, blame_value};
-	int			nestlevel = codec->text ? enter_domains(codec->base) : cvg_codec_enter();
+	CvgAsOwner	outer;
+	bool		as_owner = enter_domains(codec, codec->base, &outer);
+	int			nestlevel = codec->text ? 0 : cvg_codec_enter();
 	Datum		value;
 
 	cvg_pin_input_formats(&nestlevel);
@@ -508,6 +511,8 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 	value = input_text(codec, str);
 	error_context_stack = callback.previous;
 	cvg_codec_leave(nestlevel);
+	if (as_owner)
+		cvg_as_owner_end(&outer);
 	return value;
 }
 
@@ -587,6 +592,12 @@ cvg_codec_is_lost(CvgCodec *codec, CvgValue value)
 }
 
 Datum
+cvg_codec_parse(CvgCodec *codec, const char *text)
+{
+	return get_text(codec, to_wire(cvg_slice_cstring(text)));
+}
+
+Datum
 cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull)
 {
 	*isnull = value.kind == CVG_VALUE_NULL;
@@ -608,10 +619,12 @@ cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
 	/* The domain may be stricter here than where the value was written. */
 	if (codec->type != codec->base && !(cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) && cvg_domain_may_be_violated(codec->type)))
 	{
-		int			nestlevel = enter_domains(codec->type);
+		CvgAsOwner	outer;
+		bool		as_owner = enter_domains(codec, codec->type, &outer);
 
 		domain_check(result, *isnull, codec->type, &codec->domain_cache, codec->mcxt);
-		cvg_codec_leave(nestlevel);
+		if (as_owner)
+			cvg_as_owner_end(&outer);
 	}
 	return result;
 }

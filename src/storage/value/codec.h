@@ -18,6 +18,7 @@ typedef struct CvgCodec
 {
 	Oid			type;			/* the column's declared type */
 	Oid			base;			/* below domains */
+	Oid			table;			/* whose owner checks domains; set it to read a user's type */
 	int32		typmod;
 	int16		typlen;
 	bool		typbyval;
@@ -49,6 +50,9 @@ extern Datum cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull);
 
 /* Without the checks of a domain, for what goes into a merge: only its result has to pass them. */
 extern Datum cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull);
+
+/* Like cvg_codec_get_base(), for the text of a value in our formats. */
+extern Datum cvg_codec_parse(CvgCodec *codec, const char *text);
 
 /* Convert a value to its text form, which other types may also accept. */
 extern CvgValue cvg_codec_as_text(CvgCodec *codec, CvgValue value);

@@ -235,7 +235,7 @@ undo_writes_in(Oid relid, const char *column, UndoScan *readded)
 	if (i >= 0 && rel->columns[i].unit >= 0 && rel->columns[i].strategy == NULL &&
 		cvg_slice_eq(rel->desc->columns[i].type_name, readded->first->type_name))
 	{
-		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+		CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE);
 
 		(void) cvg_fill_prepare(&readded->fill, rel, i, readded->first, &rel->columns[i].codec);
 		cvg_as_owner_end(&outer);
@@ -383,12 +383,15 @@ refill_images(Oid relid, const char *column)
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	const CvgPastColumn *first = i >= 0 ? cvg_history_first(relid, rel->columns[i].attnum) : NULL;
 	CvgFill		fill;
+	CvgAsOwner	outer;
 
 	if (first == NULL)
 		return;
+	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE);
 	(void) cvg_fill_prepare(&fill, rel, i, first, &rel->columns[i].codec);
 	cvg_shelf_change_rows(CVG_TOMBSTONES, relid, refill_image, &fill);
 	cvg_shelf_change_rows(CVG_QUARANTINE, relid, refill_image, &fill);
+	cvg_as_owner_end(&outer);
 }
 
 /*
