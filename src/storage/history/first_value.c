@@ -611,12 +611,14 @@ give_values_in_relation(Oid relid, const char *column, const char *text)
 		/* this is how another node's command runs (schema/run/run_command.c) */
 		bool		is_received = cvg_is_suspended(CVG_DDL_SENDING) &&
 			InSecurityRestrictedOperation();
+		CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_NO_SETTINGS);
 
 		if (rel->columns[rewrite.column].crdt != NULL && !is_received &&
 			cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_DERIVED_CRDTS))
 			report_differing_default(cvg_slice_cstring(column), text);
 		rewrite.derived = derived_prepare(derived_new(cvg_slice_cstring(column), is_received), text,
 										  &rel->columns[rewrite.column].codec, false);
+		cvg_as_owner_end(&outer);
 		ereport(NOTICE,
 				(errmsg("existing rows of table \"%s\" get values for column \"%s\" that are "
 						"derived from their insertion time and node",
@@ -647,17 +649,14 @@ give_values_in_tree(Oid relid, const char *column, bool added)
 	CvgRel	   *rel = cvg_rel(root);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	char	   *text = NULL;
-	CvgAsOwner	outer;
 
 	if (added && i >= 0)
 		text = cvg_derived_text(root, rel->columns[i].attnum);
 	table_close(root, NoLock);
 	if (i < 0)
 		return;
-	outer = cvg_as_owner(relid, CVG_SETTINGS_IF_CODE);	/* planning the default may run it */
 	foreach_oid(child, cvg_table_tree(relid, NoLock))
 		give_values_in_relation(child, column, text);
-	cvg_as_owner_end(&outer);
 }
 
 /*
