@@ -7,7 +7,7 @@
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
 
-# Leaves out what has passed on this tree before, unless ANEW=1.
+# Leaves out what has passed with the same files before, unless ANEW=1.
 test-long:
 	@TIER=long CVG_RESUME=1 bash test/run.sh $(LEVELS)
 

@@ -2,20 +2,29 @@
 # shellcheck shell=bash
 #
 # Sourced after tools/lib.sh.  A pass is a file in build/passed/ that holds the number of its test
-# cases.  The file's name is a hash of the test's name, the content of the tree, the servers and the
-# options.  Nothing is recorded or left out unless CVG_RESUME is set, as "make test-long" does.
+# cases.  The file's name is a hash of the test's name, the files that it depends on
+# (test/inputs.pl), the servers and the options.  Nothing is recorded or left out unless CVG_RESUME
+# is set, as "make test-long" does.
 
 # The variables that change what a test does.  test/t/harness/resume.pl looks for any that are missing.
 CVG_TEST_OPTIONS=(BIG_VALUE_MB BUILD CASES CLOCK COMMIT COPT FAIL_FAST FAST_CAPTURE FAULTS FORGET FORMS ISOLATION LAG LAWS
 	LOOPBACK MINUTES PAGES PATIENCE PGOPTIONS PG_TEST_TIMEOUT_DEFAULT REGRESS REWRITE ROUNDS ROWS SEARCH SEED SEEDS SETUP
 	SOAK STEPS TIER TRANSACTIONS WAYS WORLDS)
 
-# A hash of the files of the tree that git does not ignore, committed or not.
-tree_hash()
+# A hash of each file of the tree that git does not ignore, committed or not.
+file_hashes()
 (
 	cd "$CVG_ROOT" || exit
 	git -c safe.directory="$CVG_ROOT" ls-files -z --cached --others --exclude-standard | LC_ALL=C sort -zu |
-		{ xargs -0 sha1sum 2>/dev/null || true; } | sha1sum
+		{ xargs -0 sha1sum 2>/dev/null || true; }
+)
+
+# inputs_of TEST HASHES: those lines of file_hashes that concern the test.  The name of a mutant
+# includes its fingerprint instead.
+inputs_of()
+(
+	[[ $1 != 'mutant '* ]] || exit 0
+	cd "$CVG_ROOT" && perl test/inputs.pl "$1" <<<"$2" || say "$2"
 )
 
 # resume_begin PG_CONFIG: note the tree and the servers that this run tests.
@@ -26,7 +35,7 @@ resume_begin()
 	[ -e "$CVG_ROOT/.git" ] || CVG_RESUME=''
 	[ -n "${CVG_RESUME:-}" ] || return 0
 	mkdir -p "$CVG_ROOT/build/passed"
-	tested_tree=$(tree_hash)
+	tested_tree=$(file_hashes)
 	tested_servers=$(sha1sum <"$("$1" --bindir)/postgres"; for install in ${CVG_INSTALLS:-}; do sha1sum <"$install/bin/postgres"; done)
 }
 
@@ -36,7 +45,8 @@ record_of()
 	local option hash
 
 	read -r hash _ < <({
-		printf '%s\n' "$1" "$tested_tree" "$tested_servers"
+		printf '%s\n' "$1" "$tested_servers"
+		inputs_of "$1" "$tested_tree"
 		for option in "${CVG_TEST_OPTIONS[@]}"; do say "$option=${!option:-}"; done
 	} | sha1sum)
 	say "$CVG_ROOT/build/passed/$hash"
@@ -54,10 +64,11 @@ passed_earlier()
 	[ -s "$record" ] && say "# $(<"$record") passed in an earlier run: $1"
 }
 
-# record_pass TEST [CASES]: record it, unless the tree has changed since the run began.
+# record_pass TEST [CASES]: record it, unless one of its files has changed since the run began.
 record_pass()
 {
-	[ -n "${CVG_RESUME:-}" ] && [ "$(tree_hash)" = "$tested_tree" ] || return 0
+	[ -n "${CVG_RESUME:-}" ] || return 0
+	[ "$(inputs_of "$1" "$(file_hashes)")" = "$(inputs_of "$1" "$tested_tree")" ] || return 0
 	say "${2:-1}" >"$(record_of "$1")"
 }
 

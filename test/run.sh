@@ -2,8 +2,8 @@
 # test/run.sh [LEVEL...]: the tests of a tier, or the levels named.
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years demo
-#   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 hand released fuzz package torture assertions servers mutants
+#   TIER=long   (make test-long)  unit to worlds at full size on the build that ships, and hand
+#                                 released fuzz package torture assertions (with years) servers mutants
 #   named only: linters (make lint), build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
@@ -37,7 +37,7 @@ case $TIER in
 		export ROWS BIG_VALUE_MB
 		;;
 	long)
-		levels=${*:-unit sim fuzz regress isolation tap hand released worlds years package torture assertions servers mutants}
+		levels=${*:-unit sim fuzz regress isolation tap hand released worlds package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -98,7 +98,7 @@ level()
 		{ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:|die: |with sql|last )|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
 			awk -v name="$name" 'NR <= 20 { print "# " name ": " substr($0, 1, 200) }' >>"$CVG_WORK/remarks"
 	fi
-	sed -nE "s/^# ((skipped( in part)?|does not apply): )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"
+	sed -nE "s/^# ((skipped( in part)?|does not apply|left out): )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"
 	if [ "$TIER" = long ] && [ "$s" -gt 0 ]; then
 		say "# $name: in the long tier, what is skipped has failed" >>"$CVG_WORK/remarks"
 		f=$((f + s))
@@ -302,7 +302,7 @@ run_released()
 		exit 0
 	}
 	as_user mkdir "$CVG_SRC"
-	git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "${CVG_RELEASES[$release]}" | as_user tar -x -C "$CVG_SRC"
+	cvg_git archive "${CVG_RELEASES[$release]}" | as_user tar -x -C "$CVG_SRC"
 	as_user cp "$today/pg_converge.control" "$CVG_SRC/"
 	as_user cp "$today"/sql/released/* "$CVG_SRC/sql/released/"
 	cd "$CVG_SRC"
@@ -353,7 +353,7 @@ run_worlds()
 # A group through years of operation: the scripts of the tier, and in the long one some seeds.
 run_years()
 {
-	local kept=test/years/scripts first=${SEED:-1} histories history left=()
+	local kept=test/years/scripts first=${SEED:-1} histories history left=() jobs=${JOBS:-2} slot
 
 	if [ -n "${SCRIPT:-}" ]; then
 		histories=$(realpath --relative-to="$CVG_ROOT" "$SCRIPT") || return 1
@@ -373,8 +373,14 @@ run_years()
 	done
 	[ ${#left[@]} -gt 0 ] || return 0
 	cd "$CVG_SRC"
-	as_user perl test/years/run.pl --work "$CVG_WORK" --bin "$CVG_BIN" --seed "$first" \
-		--reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} ${PATIENCE:+--patience "$PATIENCE"} "${left[@]}" |
+	# each of the histories that run at once has a folder for its servers
+	for ((slot = 0; slot < jobs; slot++)); do
+		as_user mkdir -p "$CVG_WORK/found" "$CVG_WORK/y$slot"
+		ln -sfn ../found "$CVG_WORK/y$slot/found"
+	done
+	printf '%s\0' "${left[@]}" | as_user xargs -0 -n 1 -P "$jobs" --process-slot-var=slot \
+		sh -c 'exec perl test/years/run.pl --work "$0$slot" "$@"' "$CVG_WORK/y" --bin "$CVG_BIN" --seed "$first" \
+		--reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} ${PATIENCE:+--patience "$PATIENCE"} |
 		record_passes
 }
 
@@ -422,14 +428,15 @@ run_torture()
 	return $rc
 }
 
-# The short tier's levels that have servers, and "make years", on a server with assertions.
+# The short tier's levels that have servers, and "make years", on a server with assertions.  The long
+# tier runs years only here, so the build is its optimized one; this server turns our assertions on.
 run_assertions()
 {
 	local server rc=0
 
 	server=$(PG_CONFIG=$pc "$CVG_ROOT/tools/server.sh" assertions) || return 1
-	cvg_run_levels assertions/short "regress isolation tap worlds" PG_CONFIG="$server" TIER=short BUILD=quick || rc=1
-	cvg_run_levels assertions/years years PG_CONFIG="$server" TIER=long BUILD=quick || rc=1
+	cvg_run_levels assertions/short "regress isolation tap worlds" PG_CONFIG="$server" TIER=short BUILD="$BUILD" || rc=1
+	cvg_run_levels assertions/years years PG_CONFIG="$server" TIER=long BUILD="$BUILD" || rc=1
 	return $rc
 }
 

@@ -3,7 +3,8 @@
 # PostgreSQL, and then a group whose nodes run all of them.
 #   make test-long LEVELS=servers [SERVERS="17 /opt/pg/bin/pg_config"]
 #
-# The servers are those of tools/server.sh.  SERVERS_BUILD=quick uses the build with our assertions.
+# The servers are those of tools/server.sh.  The usual one and the last get the build that ships,
+# and those between the quick one; SERVERS_BUILD=quick or ship gives that build to all.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
@@ -12,15 +13,17 @@ usual=$(cvg_find_pg_config)
 CVG_WORK=
 cvg_work_begin
 
-# add_install PG_CONFIG: install the extension in a copy of this server, for the mixed group.
+# add_install PG_CONFIG BUILD: install the extension in a copy of this server, for the mixed group.
 add_install()
 {
 	cvg_private_install "$1"
-	CVG_STRICT=1 cvg_install "$build" && installs+=" $(dirname "$CVG_BIN")"
+	CVG_STRICT=1 cvg_install "$2" && installs+=" $(dirname "$CVG_BIN")"
 }
 
-add_install "$usual"
-for server in ${SERVERS:-16 17 18}; do
+add_install "$usual" "$build"
+read -ra servers <<<"${SERVERS:-16 17 18}"
+for server in "${servers[@]}"; do
+	[ "$server" = "${servers[-1]}" ] && its_build=$build || its_build=${SERVERS_BUILD:-quick}
 	if ! config=$("$CVG_ROOT/tools/server.sh" "$server"); then
 		say "not ok - PostgreSQL $server is not to be had"
 		say "0 passed, 1 failed"
@@ -29,8 +32,8 @@ for server in ${SERVERS:-16 17 18}; do
 	fi
 	say "--- $("$config" --version)"
 	cvg_run_levels "$(cvg_version "$config")" "regress isolation tap" \
-		PG_CONFIG="$config" TIER=short BUILD="$build" || rc=1
-	[ "$config" = "$usual" ] || add_install "$config" || rc=1
+		PG_CONFIG="$config" TIER=short BUILD="$its_build" || rc=1
+	[ "$config" = "$usual" ] || add_install "$config" "$its_build" || rc=1
 done
 
 say "--- one group with nodes of all these versions"

@@ -292,10 +292,21 @@ cvg_update_build()
 	cvg_copy_tree "$CVG_BUILD" && cvg_make_install "$CVG_BUILD" "$CVG_PG" "$@"
 }
 
+cvg_last_release()
+{
+	printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1
+}
+
+# cvg_git ARGUMENT...: git in the tree, whoever owns it.
+cvg_git()
+{
+	git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" "$@"
+}
+
 # Is this commit in the clone?
 cvg_has_commit()
 {
-	git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" cat-file -e "$1^{commit}" 2>/dev/null
+	cvg_git cat-file -e "$1^{commit}" 2>/dev/null
 }
 
 # cvg_install_commit COMMIT DESTDIR: install another commit, which is built once.
@@ -303,7 +314,7 @@ cvg_install_commit()
 {
 	local dir
 
-	dir=$(git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" rev-parse -q --verify "$1^{commit}") ||
+	dir=$(cvg_git rev-parse -q --verify "$1^{commit}") ||
 		return 1
 	dir=$(cvg_kept "commit-${dir:0:8}")
 	cvg_locked "$dir" cvg_build_commit "$1" "$dir" "$2"
@@ -313,7 +324,7 @@ cvg_build_commit()
 {
 	if [ ! -d "$2" ]; then
 		rm -rf "$2.new" && mkdir "$2.new" &&
-			git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "$1" | tar -x -C "$2.new" &&
+			cvg_git archive "$1" | tar -x -C "$2.new" &&
 			mv "$2.new" "$2" || return 1
 	fi
 	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}"

@@ -73,7 +73,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        level: [unit, sim, fuzz, regress, isolation, tap, hand, released, worlds, years, package, torture, assertions, servers, mutants]
+        level: [unit, sim, fuzz, regress, isolation, tap, hand, released, worlds, package, torture, assertions, servers, mutants]
     env:
       LEVEL: ${{ matrix.level }}
     steps:
@@ -102,7 +102,7 @@ jobs:
             chmod o+x "$HOME"
             sudo make test-long LEVELS=torture SEED="$SEED" PG_CONFIG="$PG_CONFIG"
           else
-            make test-long LEVELS="$LEVEL"
+            make test-long LEVELS="$LEVEL" ANEW=1
           fi
       # The simulator's level has fixed seeds.
       - name: Simulate new histories

@@ -2,6 +2,7 @@
 # Deliberate mistakes, one a name: what the tests must notice.
 #
 #   mutants.pl list [NAME...]     name, kind of test and test; the quickest kinds first
+#   mutants.pl fingerprints TREE  each name, with a hash of its definition, file and test in TREE
 #   mutants.pl check              what is out of date: texts, tests, the page
 #   mutants.pl page               write RESULTS.md
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
@@ -11,6 +12,8 @@
 # wrapped; when the source has changed so that it does not any more, apply and check say so.
 use strict;
 use warnings;
+use Digest::SHA qw(sha1_hex);
+use File::Glob qw(bsd_glob);
 use FindBin;
 
 # name, what is wrong then, file, text, replacement, and the one test that notices it:
@@ -870,6 +873,30 @@ sub changed
 	return $text =~ s/$place/$to/r;
 }
 
+# The files of a mutant's test, as a pattern below test/.  Programs in C share files.
+sub test_files
+{
+	my ($m) = @_;
+	my ($name) = split ' ', $m->[-1];
+	my %files = (unit => "unit/{$name.c,*.h}", isolation => "{specs/$name,expected/*}", tap => "t/$name.pl");
+	return $files{ kind($m) } // '{sim/*.[ch],unit/cell.h}';
+}
+
+sub fingerprints
+{
+	my ($tree) = @_;
+	my %definition = slurp("$tree/test/mutants/mutants.pl") =~ /^\t\[\s*'([\w-]+)',(.*?)'\s*\](?:,|\);)$/gms;
+	my %hash;
+	for my $m (@all)
+	{
+		my @files = (@$m > 3 ? "$tree/$m->[2]" : (), bsd_glob("$tree/test/" . test_files($m)));
+		my @hashes = map { $hash{$_} //= -e ? sha1_hex(slurp($_)) : '' } @files;
+
+		# a definition that is not found equals no other
+		print "$m->[0] ", sha1_hex($definition{ $m->[0] } // rand, @hashes), "\n";
+	}
+}
+
 sub page
 {
 	my $text = "# Which test notices which mistake\n\n"
@@ -894,6 +921,7 @@ sub check
 
 my %commands = (
 	check => \&check,
+	fingerprints => \&fingerprints,
 	page => sub { spew($page, page()) },
 	list => sub {
 		my @chosen = @_ ? map { named($_) } @_ : @all;
@@ -915,5 +943,5 @@ my %commands = (
 		unlink "$path.orig";
 	});
 my $command = $commands{ shift // '' }
-  or die "usage: mutants.pl list [NAME...] | check | page | apply NAME TREE | revert NAME TREE\n";
+  or die "usage: mutants.pl list [NAME...] | fingerprints TREE | check | page | apply NAME TREE | revert NAME TREE\n";
 $command->(@ARGV);

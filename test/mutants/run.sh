@@ -4,6 +4,9 @@
 #
 #   KINDS="unit sim"  picks mutants by their test: unit, sim, model, isolation, tap
 #
+# "make test-long" leaves a mutant out if its definition, its file and its test are as in an earlier
+# pass, or as in the last release, before which all are run.  ANEW=1 runs all.
+#
 # The copy and what is compiled of it are kept in build/mutants, the outputs in tmp_check_mutants.
 set -euo pipefail
 . "$(dirname "$0")/../../tools/lib.sh"
@@ -131,30 +134,46 @@ judge()
 	say "$test: $(reason "$out")"
 }
 
+# The fingerprints that the mutants had in the last release, if those may be left out.
+released_fingerprints()
+{
+	local commit=${CVG_RELEASES[$(cvg_last_release)]} dir
+
+	[ -n "${CVG_RESUME:-}" ] && [ -z "${ANEW:-}" ] && cvg_has_commit "$commit" || return 0
+	dir=$(mktemp -d)
+	cvg_git archive "$commit" src test | tar -x -C "$dir" && tool fingerprints "$dir"
+	rm -rf "$dir"
+}
+
 run_all()
 {
-	local passed=0 failed=0 earlier=0 name kind test said
+	local passed=0 failed=0 earlier=0 unchanged=0 name kind test said fingerprints released fingerprint
 
 	mkdir -p "$logs"
 	: >"$logs/passed"
 	resume_begin "$pc"
 	cvg_copy_tree "$tree"
+	fingerprints=$(tool fingerprints "$tree") && released=$(released_fingerprints) || return 1
 	while read -r name kind test; do
 		[[ " ${KINDS:-$kind} " = *" $kind "* ]] || continue
+		fingerprint=$(grep "^$name " <<<"$fingerprints")
 		if [ "$kind" = none ]; then
 			say "# skipped in part: no test is known to notice $name"
-		elif passed_earlier "mutant $name"; then
+		elif [[ $released = *"$fingerprint"* ]]; then
+			unchanged=$((unchanged + 1))
+		elif passed_earlier "mutant $fingerprint"; then
 			earlier=$((earlier + 1))
 		elif said=$(judge "$name" "$kind" "$test" </dev/null); then
 			say "ok - $name: $said"
-			record_pass "mutant $name"
+			record_pass "mutant $fingerprint"
 			passed=$((passed + 1))
 		else
 			say "not ok - $name: $said"
 			failed=$((failed + 1))
 		fi
 	done <<<"$mutants"
-	[ $((passed + failed + earlier)) -gt 0 ] || die "none of these mutants has such a test"
+	[ $((passed + failed + earlier + unchanged)) -gt 0 ] || die "none of these mutants has such a test"
+	[ $unchanged = 0 ] || say "# left out: $unchanged mutants are as in the last release (ANEW=1 runs them)"
 	say "$passed passed, $failed failed"
 	[ $failed = 0 ]
 }

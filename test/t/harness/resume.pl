@@ -51,7 +51,8 @@ sub run
 	return $said // '';
 }
 
-put($_, slurp("$source/$_")) for qw(tools/lib.sh test/passed.sh test/tap.pl test/perl/Crashes.pm);
+put($_, slurp("$source/$_"))
+  for qw(tools/lib.sh test/passed.sh test/inputs.pl test/tap.pl test/perl/Crashes.pm);
 put('.gitignore', "/build/\n");
 put('build/bin/pg_config', "#!/bin/sh\necho '$tree/build/bin'\n");
 put('build/bin/postgres', 'one server');
@@ -95,6 +96,56 @@ for my $case (
 	run(qq{as_one_test sim sh -c "$commands"});
 	put('code', 'as it was');
 	is(run('passed_earlier sim'), '', "no pass is recorded after $what");
+}
+
+# --- what a pass depends on ---------------------------------------------------------------
+my %text = (
+	'test/t/a/plain.pl' => "# see docs/guide.md\nuse Nodes;",
+	'test/t/a/reader.pl' => 'use Pages;',
+	'test/t/a/again.pl' => 'do "test/t/a/plain.pl";',
+	'test/perl/Pages.pm' => 'type("docs/guide.md");',
+	'docs/guide.md' => "```\npsql -f examples/shop.sql\n```\n");
+my @tests = (qw(sim lint), (map { "test/t/a/$_.pl" } qw(plain reader again)), 'years 1');
+my $each = 'for test in ' . join(' ', map { "'$_'" } @tests) . '; do %s; done';
+put($_, $text{$_}) for keys %text;
+run(sprintf $each, 'record_pass "$test"');
+for my $change (
+	[ 'CHANGELOG.md', 'lint' ],
+	[ 'test/tiers', 'lint' ],
+	[ 'test/years/scripts/new', 'lint' ],
+	[ 'test/years/run.pl', 'lint years 1' ],
+	[ 'test/sim/sim.c', 'sim lint' ],
+	[ 'docs/guide.md', 'lint reader' ],
+	[ 'examples/shop.sql', 'lint reader' ],
+	[ 'test/t/a/plain.pl', 'lint plain again' ],
+	[ 'test/perl/Nodes.pm', 'lint plain again' ],
+	[ 'src/init.c', 'sim lint plain reader again years 1' ])
+{
+	my ($path, $expected) = @$change;
+	put($path, 'changed');
+	my $void = run(sprintf $each, 'passed_earlier "$test" >/dev/null || basename "$test" .pl');
+	is(join(' ', split ' ', $void), $expected, "a change of $path voids only: $expected");
+	$text{$path} ? put($path, $text{$path}) : unlink "$tree/$path";
+}
+
+# Returns the mutants whose fingerprints differ between the source and its copy.
+sub changed_mutants
+{
+	my @lists = map { [`$^X $source/test/mutants/mutants.pl fingerprints $_`] } $source,
+	  "$tree/build";
+	return join ' ', map { (split)[0] } grep { $_ ne shift @{ $lists[1] } } @{ $lists[0] };
+}
+
+system('cp', '-r', "$source/src", "$source/test", "$tree/build") == 0 or die 'cp has failed';
+is(changed_mutants(), '', 'no mutant has changed in a copy of the tree');
+for my $path (qw(src/core/members/shard_host.c test/unit/test_shard_host.c test/mutants/mutants.pl))
+{
+	put("build/$path", slurp("$source/$path") =~ s/(?<=keeps its ticket across)|\z/ /r);
+	like(
+		changed_mutants(),
+		qr/^(?=.*host-survives-restart)(host-\S+ ?)+$/,
+		"a change of $path concerns only its own mutants");
+	put("build/$path", slurp("$source/$path"));
 }
 
 # --- TAP files ----------------------------------------------------------------------------
