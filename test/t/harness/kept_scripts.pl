@@ -3,8 +3,8 @@
 # try.
 use strict;
 use warnings;
-use File::Path qw(make_path);
 use File::Temp;
+use Files qw(spew);
 use IPC::Run ();
 use Test::More;
 
@@ -14,13 +14,9 @@ my $source = "$ENV{TESTDIR}/test";
 sub put
 {
 	my ($path, $text) = @_;
-	open my $file, '>', "$dir/$path" or die "$path: $!";
-	print $file $text;
-	close $file or die "$path: $!";
-	return;
+	return spew("$dir/$path", $text);
 }
 
-make_path("$dir/Years", "$dir/scripts");
 system('cp', "$source/years/run.pl", "$dir") == 0 or die;
 my %stand_in = (
 	Application => 'sub ledger { }',

@@ -3,28 +3,18 @@
 use strict;
 use warnings;
 use File::Find;
-use File::Path qw(make_path);
 use File::Temp;
+use Files qw(slurp spew);
 use IPC::Run ();
 use Test::More;
 
 my $source = $ENV{TESTDIR};
 my $tree = File::Temp->newdir;
 
-sub slurp
-{
-	my ($path) = @_;
-	return do { local (@ARGV, $/) = $path; <> }
-	  // '';
-}
-
 sub put
 {
 	my ($path, $text) = @_;
-	make_path("$tree/$path" =~ s{/[^/]*$}{}r);
-	open my $file, '>', "$tree/$path" or die "$path: $!";
-	print $file $text;
-	close $file or die "$path: $!";
+	spew("$tree/$path", $text);
 	chmod 0755, "$tree/$path";
 	return;
 }
@@ -100,11 +90,11 @@ for my $case (
 
 # --- what a pass depends on ---------------------------------------------------------------
 my %text = (
-	'test/t/a/plain.pl' => "# see docs/guide.md\nuse Nodes;",
+	'test/t/a/plain.pl' => "# see docs/start/tour.md\nuse Nodes;",
 	'test/t/a/reader.pl' => 'use Pages;',
 	'test/t/a/again.pl' => 'do "test/t/a/plain.pl";',
-	'test/perl/Pages.pm' => 'type("docs/guide.md");',
-	'docs/guide.md' => "```\npsql -f examples/shop.sql\n```\n");
+	'test/perl/Pages.pm' => 'type("docs/start/tour.md");',
+	'docs/start/tour.md' => "```\npsql -f examples/shop.sql\n```\n");
 my @tests = (qw(sim lint), (map { "test/t/a/$_.pl" } qw(plain reader again)), 'years 1');
 my $each = 'for test in ' . join(' ', map { "'$_'" } @tests) . '; do %s; done';
 put($_, $text{$_}) for keys %text;
@@ -115,7 +105,7 @@ for my $change (
 	[ 'test/years/scripts/new', 'lint' ],
 	[ 'test/years/run.pl', 'lint years 1' ],
 	[ 'test/sim/sim.c', 'sim lint' ],
-	[ 'docs/guide.md', 'lint reader' ],
+	[ 'docs/start/tour.md', 'lint reader' ],
 	[ 'examples/shop.sql', 'lint reader' ],
 	[ 'test/t/a/plain.pl', 'lint plain again' ],
 	[ 'test/perl/Nodes.pm', 'lint plain again' ],
