@@ -18,7 +18,8 @@ sub own_files
 {
 	return qr/^\Q$test\E$/ if $test =~ m{^test/t/(?!harness/)};
 	return qr{^test/years/(?!scripts/)|^\Q$1\E$} if $test =~ m{^years (\d+|test/.*)$};
-	return qr{^test/$test/} if $test =~ /^(unit|sim|fuzz|worlds|torture|released)$/;
+	return qr{^test/$test/} if $test =~ /^(unit|sim|fuzz|worlds|torture)$/;
+	return qr{^test/released/} if $test =~ /^released /;
 	return qr{^(expected/|sql/\w+\.sql)} if $test eq 'regress';
 	return qr{^test/(specs|expected)/} if $test eq 'isolation';
 	return qr/^/;

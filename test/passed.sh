@@ -97,7 +97,7 @@ count_cases()
 # as_one_test NAME COMMAND...: run a level that is resumed only as a whole, unless it has passed.
 as_one_test()
 {
-	local out=$CVG_WORK/$1.whole passed failed skipped
+	local out=$CVG_WORK/$BASHPID.whole passed failed skipped
 
 	! passed_earlier "$1" || return 0
 	"${@:2}" 2>&1 | tee "$out" || return 1

@@ -290,14 +290,15 @@ run_hand()
 	return $rc
 }
 
-# The last release's own regress and isolation tests, short TAP files and manual, on today's library.
+# The last release's own tests on today's library: regress, isolation, the short TAP files, those of
+# the manual, and all that it has added.  TESTS chooses any of its TAP files instead.
 # They read the current version from the control file, and the released ones from sql/released/.
 run_released()
 (
-	release=$(sed -n 's/^LAST_RELEASE = //p' "$CVG_ROOT/Makefile")
+	read -r previous release < <(cvg_releases | tail -n 2 | xargs)
 	today=$CVG_SRC CVG_SRC=$CVG_WORK/released out=$CVG_WORK/released.log tests=() rc=0
-	cvg_has_commit "${CVG_RELEASES[$release]}" || {
-		say "# skipped: this clone lacks release $release"
+	cvg_has_commit "${CVG_RELEASES[$previous]}" || {
+		say "# skipped: this clone lacks the last two releases"
 		say "0 passed, 0 failed"
 		exit 0
 	}
@@ -306,16 +307,22 @@ run_released()
 	as_user cp "$today/pg_converge.control" "$CVG_SRC/"
 	as_user cp "$today"/sql/released/* "$CVG_SRC/sql/released/"
 	cd "$CVG_SRC"
+	for patch in "$today"/test/released/*.patch; do
+		[ ! -e "$patch" ] || as_user env GIT_CEILING_DIRECTORIES="$CVG_WORK" git apply "$patch" || exit 1
+	done
+	# a mistake in the list should not show only after all tests
+	perl "$today/test/released/judge.pl" . /dev/null >/dev/null || exit 1
 	if [ -z "${TESTS:-}" ]; then
 		run_regress regresscheck log/postmaster.log >"$out" 2>&1 || [ -s regression.diffs ] || rc=1
 		run_isolation >>"$out" 2>&1 || [ -s output_iso/regression.diffs ] || rc=1
 		tests=(regress isolation)
-		TESTS="$(perl test/choose.pl short) manual/"
+		TESTS="$(perl test/choose.pl short) manual/ $(cvg_git diff --name-only --no-renames --diff-filter=A \
+			"${CVG_RELEASES[$previous]}" "${CVG_RELEASES[$release]}" -- 'test/t/*.pl')"
 	fi
 	# shellcheck disable=SC2046,SC2086
 	for older in $(releases_of $(perl test/choose.pl short $TESTS)); do install_release "$older" || rc=1; done
 	CVG_RESUME='' run_tap >>"$out" 2>&1 || true
-	grep -a '^# skipped' "$out" || true
+	grep -aE '^# (skipped|does not apply)' "$out" || true
 	no_crash_in tmp_check/log/*.log || rc=1
 	# shellcheck disable=SC2046,SC2086
 	perl "$today/test/released/judge.pl" . "$out" "${tests[@]}" $(perl test/choose.pl short $TESTS) || rc=1
@@ -448,7 +455,7 @@ run_level()
 		lint | linters | unit | sim | fuzz | laws | isolation | worlds | demo | torture) level "$1" as_one_test "$1" "run_$1" ;;
 		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
 		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
-		released) level released as_one_test released run_released ;;
+		released) level released as_one_test "released ${TESTS:-}" run_released ;;
 		tap | hand | years | assertions) level "$1" "run_$1" ;;
 		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ${MUTANTS:-} ;;
 		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;

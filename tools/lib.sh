@@ -292,9 +292,10 @@ cvg_update_build()
 	cvg_copy_tree "$CVG_BUILD" && cvg_make_install "$CVG_BUILD" "$CVG_PG" "$@"
 }
 
-cvg_last_release()
+# The releases, the oldest first.
+cvg_releases()
 {
-	printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1
+	printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V
 }
 
 # cvg_git ARGUMENT...: git in the tree, whoever owns it.

@@ -137,7 +137,7 @@ judge()
 # The fingerprints that the mutants had in the last release, if those may be left out.
 released_fingerprints()
 {
-	local commit=${CVG_RELEASES[$(cvg_last_release)]} dir
+	local commit=${CVG_RELEASES[$(cvg_releases | tail -n 1)]} dir
 
 	[ -n "${CVG_RESUME:-}" ] && [ -z "${ANEW:-}" ] && cvg_has_commit "$commit" || return 0
 	dir=$(mktemp -d)

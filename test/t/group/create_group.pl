@@ -163,12 +163,13 @@ for my $node ($g->nodes)
 {
 	ok( $node->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '2'),
 		$node->name . ' is linked to both others');
+	my $version = $node->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
 	ok( $node->wait_for(
 			"SET ROLE reader;
 			SELECT string_agg(concat_ws(' ', node_name, state, version, lag, id_share, voter), ',')
 				FROM converge.nodes",
-			'london active 0.9.0 00:00:00 2 f,paris active 0.9.0 00:00:00 1 f,'
-			  . 'tokyo active 0.9.0 00:00:00 3 f'),
+			"london active $version 00:00:00 2 f,paris active $version 00:00:00 1 f,"
+			  . "tokyo active $version 00:00:00 3 f"),
 		'converge.nodes lists all nodes on ' . $node->name);
 	$node->sql("INSERT INTO person (name) VALUES ('x')");
 }
