@@ -121,6 +121,7 @@ extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_fit_tables_utility(CvgUtility *u);
 extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_ids_utility(CvgUtility *u);
+extern void cvg_reasons_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
 extern void cvg_bounds_utility(CvgUtility *u);
 extern void cvg_protect_utility(CvgUtility *u);

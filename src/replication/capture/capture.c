@@ -230,12 +230,12 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	/* a change of the key is a delete and an insert */
 	if (oldslot != NULL && (newslot == NULL || cvg_key_changed(w.rel, oldslot, newslot)))
 	{
+		CvgSlice	state = newslot == NULL ? cvg_state_for_twins(&w, oldslot) : cvg_slice(NULL, 0);
 		TupleTableSlot *again = w.rel->state_attnum == 0 ? cvg_outside_deleted(&w, oldslot) : cvg_captured_delete(&w, oldslot);
 
 		if (again != NULL)
 			capture_written(&w, NULL, again);
-		if (newslot == NULL)
-			cvg_delete_duplicates(&w, oldslot, false);
+		cvg_delete_twins(&w, oldslot, state, false);
 		oldslot = NULL;
 	}
 	if (newslot != NULL)
@@ -246,9 +246,10 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 void
 cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot)
 {
+	CvgSlice	state = cvg_state_for_twins(w, slot);
 	bool		may_come_back = cvg_bury_truncated(w, slot);
 
-	cvg_delete_duplicates(w, slot, may_come_back);
+	cvg_delete_twins(w, slot, state, may_come_back);
 }
 
 /* Nothing needs to be freed: the server calls triggers in a memory context that it resets for each row. */

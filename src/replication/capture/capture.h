@@ -120,4 +120,7 @@ extern void cvg_write_column_anew(Oid rootid, AttrNumber attnum);
 extern void cvg_write_column_where(Relation leaf, struct CvgRestamp *restamp, const char *column,
 								   bool (*wanted) (CvgRel *, TupleTableSlot *, void *), void *arg);
 
+/* Record again which unique values the quarantined rows of a table want, after a migration. */
+extern void cvg_renew_reasons(Oid relid);
+
 #endif							/* CVG_CAPTURE_CAPTURE_H */

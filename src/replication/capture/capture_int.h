@@ -370,11 +370,15 @@ extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice stat
 /* Capture the delete of a row by TRUNCATE. */
 extern void cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot);
 
+/* Before the delete of a row is captured, return its state if it may end twins; else nothing. */
+extern CvgSlice cvg_state_for_twins(const CvgWriter *w, TupleTableSlot *slot);
+
 /*
- * Delete the quarantined rows that have a unique value of a row whose delete was just captured.  If
- * it is the latest truncated row, that is done at the commit, unless the row is put back.
+ * Delete the quarantined twins of a row whose delete was just captured, given that state.  If it is
+ * the latest truncated row, that is done at the commit, unless the row is put back.
  */
-extern void cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot, bool truncated);
+extern void cvg_delete_twins(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state,
+							 bool truncated);
 
 /* Delete a locked quarantined row, whose values are in "slot", on all nodes. */
 extern void cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot);

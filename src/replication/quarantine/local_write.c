@@ -14,15 +14,16 @@
  * number is recorded in the row's state, and replicated as an update that writes no column.
  * Nothing is written to the rows that wait, since other nodes may be deleting them.
  *
- * A DELETE means the thing that a unique value stands for, such as a membership, and not one of its
- * two rows.  So cvg_delete_duplicates() also deletes the rows that wait for the value, with
- * ordinary deletes, and records them as losses.  Rows that only overlap in an exclusion constraint
- * are other things, and return.  A TRUNCATE only notes the duplicates, since a row that is put back
- * was never deleted (capture/put_back.c).  They are deleted when that is no longer possible: at the
- * commit, or before a migration is sent, for which other nodes would let them return.
+ * If two nodes have inserted one thing, such as a membership, a DELETE means that thing and not one
+ * of its two rows.  So cvg_delete_twins() also deletes the waiting rows that are twins of the
+ * deleted one (storage/loss/twin_rows.c), unless a row refers to them, and records them as losses.
+ * All other rows return.  A TRUNCATE only notes the twins, since a row that is put back was never
+ * deleted (capture/put_back.c).  They are deleted when that is no longer possible: at the commit,
+ * or before a migration is sent, for which other nodes would let them return.
  *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
- * value that is written.
+ * value that is written.  They are found through converge.reasons, which a migration therefore
+ * brings up to date.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,15 +36,19 @@
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/sql/try_catch.h"
+#include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
 #include "steps.h"
 #include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/loss/deleted_parents.h"
 #include "storage/loss/lost_row.h"
+#include "storage/loss/twin_rows.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
@@ -51,11 +56,16 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
+/* The most rows of a table whose reasons a migration renews.  The manager does the rest. */
+#define MAX_RENEWED		10000
+
 /* The value that the written row has in one unique index or exclusion constraint. */
 typedef struct TakenValue
 {
 	CvgRel	   *rel;
 	Relation	relation;
+	CvgAsOwner	outer;			/* we are the owner, since indexes run code */
+	List	   *indexes;		/* OIDs of those that come after this one */
 	Relation	index;
 	IndexInfo  *info;
 	EState	   *estate;
@@ -68,8 +78,9 @@ typedef struct TakenValue
 	CvgRank		rank;			/* of the written row */
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
 	bool		conflicts;		/* the answer of compare_values() */
+	CvgStatedRow deleted;		/* the written row, if it was deleted; else its slot is NULL */
 	bool		truncated;		/* the row was deleted by TRUNCATE, and may be put back */
-	List	   *duplicates;		/* the CvgShelved that want the value of a deleted row */
+	List	   *duplicates;		/* the CvgShelved that are its twins */
 } TakenValue;
 
 /*
@@ -111,23 +122,35 @@ generate_columns(TakenValue *taken)
 	ExecComputeStoredGenerated(rri, taken->estate, taken->other, CMD_INSERT);
 }
 
+/* Load taken->row into taken->other.  Returns false if its key cannot be read. */
+static bool
+load_other(TakenValue *taken)
+{
+	if (!cvg_image_to_slot(taken->rel, taken->row->image, taken->row->state, taken->other))
+		return false;
+	generate_columns(taken);
+	return true;
+}
+
 /*
- * Load taken->row into taken->other and, if that works, set taken->conflicts to whether it
- * conflicts with the written row in this index.  "arg" is the TakenValue.
+ * Load taken->row and, if that works, set taken->conflicts to whether it conflicts with the written
+ * row in this index.  For a deleted row, only a twin counts.  "arg" is the TakenValue.
  */
 static void
 compare_values(void *arg)
 {
 	TakenValue *taken = arg;
-	TupleTableSlot *slot = taken->other;
+	CvgStatedRow other = {taken->other, cvg_rel_present_state(taken->rel, taken->row->state)};
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (!cvg_image_to_slot(taken->rel, taken->row->image, taken->row->state, slot))
+	if (!load_other(taken))
 		return;
-	generate_columns(taken);
-	taken->conflicts = cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
-		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values, nulls);
+	taken->conflicts = cvg_wanted_values(taken->info, other.slot, taken->estate, values, nulls) &&
+		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values,
+							nulls) &&
+		(taken->deleted.slot == NULL ||
+		 cvg_rows_are_twins(taken->relation, cvg_index_attrs(taken->info), taken->deleted, other));
 }
 
 /*
@@ -147,19 +170,7 @@ wants_same_value(TakenValue *taken, const CvgShelved *row, bool if_unknown)
 static List *
 rows_with_hash(const CvgRel *rel, int64 keyhash)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	List	   *rows = NIL;
-	CvgShelfScan scan;
-
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, keyhash, keyhash, snapshot);
-	while (cvg_shelf_next(&scan))
-	{
-		rows = lappend(rows, palloc_object(CvgShelved));
-		cvg_shelf_row(&scan, llast(rows));
-	}
-	cvg_shelf_end(&scan);
-	UnregisterSnapshot(snapshot);
-	return rows;
+	return cvg_list_quarantined(rel->rootid, keyhash, keyhash, INT_MAX);
 }
 
 /* Call fn for the quarantined rows that may want the value of the row in "slot". */
@@ -259,9 +270,36 @@ note_duplicates(int64 keyhash, void *arg)
 	}
 }
 
+/* The arguments and the result of look_for_references(). */
+typedef struct References
+{
+	Oid			rootid;
+	const CvgShelved *row;
+	bool		found;
+} References;
+
+/* Fill in the References in "arg".  Called in a subtransaction. */
+static void
+look_for_references(void *arg)
+{
+	References *references = arg;
+
+	references->found = cvg_may_be_referred_to(references->rootid, references->row);
+}
+
+/* May a row refer to this quarantined one?  A failed search must not fail the user's statement. */
+static bool
+is_referred_to(const CvgWriter *w, const CvgShelved *row)
+{
+	References	references = {w->rel->rootid, row, true};
+
+	cvg_rethrow_if_canceled(cvg_attempt(look_for_references, &references));
+	return references.found;
+}
+
 /*
- * Delete a locked quarantined row, whose values are in "slot", and record it as a loss.  A row
- * whose key is in use is left to be merged.
+ * Delete a locked twin, whose values are in "slot", and record it as a loss.  One whose key is in
+ * use is left to be merged, and one that is referred to is left to return.
  */
 static void
 end_duplicate(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
@@ -271,7 +309,7 @@ end_duplicate(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
 	CvgKey		key;
 
 	cvg_key_of_bytes(w->rel, row->key, &key);
-	if (cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf))
+	if (cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf) || is_referred_to(w, row))
 		return;
 	root = table_open(w->rel->rootid, AccessShareLock);
 	loss = cvg_lost_row(root, CVG_LOSS_DUPLICATE, row->key, row->state, row->image,
@@ -281,12 +319,12 @@ end_duplicate(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
 	table_close(root, NoLock);
 }
 
-/* Delete the quarantined rows that want the value of the deleted row in "slot". */
+/* Delete the twins of the deleted row that want its value in taken->index. */
 static void
-delete_duplicates(const CvgWriter *w, TakenValue *taken, TupleTableSlot *slot)
+delete_duplicates(const CvgWriter *w, TakenValue *taken)
 {
 	taken->duplicates = NIL;
-	each_waiting(taken, slot, note_duplicates);
+	each_waiting(taken, taken->deleted.slot, note_duplicates);
 	foreach_ptr(CvgShelved, seen, taken->duplicates)
 	{
 		CvgShelved	row;
@@ -355,54 +393,190 @@ cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot
 											 cvg_take_tombstones(w, &key).state));
 }
 
-/*
- * Go through the unique indexes and exclusion constraints of a row that was just written, and has
- * this state; or that was deleted or truncated, if the state is empty.
+/* ----------------------------------------------------------------
+ *		Going through the indexes
+ * ----------------------------------------------------------------
  */
-static void
-visit_indexes(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool truncated)
-{
-	CvgRel	   *rel = w->rel;
-	TakenValue	taken;			/* large: not cleared for each row */
 
-	/* this needs converge.reasons, and a release on all nodes that knows about going ahead */
-	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) ||
-		!cvg_installed(CVG_CAP_REASONS) || !cvg_all_have(w->db, CVG_CAP_UNIQUE_AGES, NULL))
-		return;
-	taken.rel = rel;
-	taken.relation = w->relation;
-	taken.truncated = truncated;
-	taken.estate = CreateExecutorState();
-	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
-	foreach_oid(index, RelationGetIndexList(w->relation))
+/*
+ * May quarantined rows wait for values of this table?  To find them needs converge.reasons, and a
+ * release on all nodes that knows about going ahead.
+ */
+static bool
+rows_may_wait(CvgRel *rel)
+{
+	return cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) &&
+		cvg_installed(CVG_CAP_REASONS) && cvg_all_have(cvg_db(), CVG_CAP_UNIQUE_AGES, NULL);
+}
+
+/* Prepare a TakenValue for next_index().  It is large, and so is not cleared for each row. */
+static void
+begin_indexes(TakenValue *taken, Relation relation)
+{
+	taken->rel = cvg_rel(relation);
+	taken->relation = relation;
+	taken->indexes = RelationGetIndexList(relation);
+	taken->index = NULL;
+	taken->deleted.slot = NULL;
+	taken->estate = CreateExecutorState();
+	taken->other = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
+	taken->outer = cvg_as_owner(taken->rel->rootid, CVG_SETTINGS_IF_CODE);
+}
+
+/*
+ * Advance to the next unique index or exclusion constraint other than the key.  After the last,
+ * undo begin_indexes() and return false.
+ */
+static bool
+next_index(TakenValue *taken)
+{
+	if (taken->index != NULL)
+		index_close(taken->index, NoLock);
+	while (taken->indexes != NIL)
 	{
-		taken.index = index_open(index, AccessShareLock);
-		taken.info = BuildIndexInfo(taken.index);
-		if (RelationGetRelid(taken.index) != rel->key_index && cvg_index_excludes(taken.info))
+		taken->index = index_open(linitial_oid(taken->indexes), AccessShareLock);
+		taken->indexes = list_delete_first(taken->indexes);
+		taken->info = BuildIndexInfo(taken->index);
+		if (RelationGetRelid(taken->index) != taken->rel->key_index &&
+			cvg_index_excludes(taken->info))
 		{
-			if (taken.info->ii_ExclusionOps == NULL)
-				BuildSpeculativeIndexInfo(taken.index, taken.info);
-			if (state.len == 0 && taken.info->ii_ExclusionOps == NULL)
-				delete_duplicates(w, &taken, slot);
-			else if (state.len > 0 && has_to_overtake(&taken, state, slot))
-				go_ahead(w, &taken, &slot, &state);
+			if (taken->info->ii_ExclusionOps == NULL)
+				BuildSpeculativeIndexInfo(taken->index, taken->info);
+			return true;
 		}
-		index_close(taken.index, NoLock);
+		index_close(taken->index, NoLock);
 	}
-	ExecDropSingleTupleTableSlot(taken.other);
-	FreeExecutorState(taken.estate);
+	cvg_as_owner_end(&taken->outer);
+	ExecDropSingleTupleTableSlot(taken->other);
+	FreeExecutorState(taken->estate);
+	return false;
 }
 
 void
 cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
-	if (state.len > 0)
-		visit_indexes(w, slot, state, false);
+	TakenValue	taken;
+
+	if (state.len == 0 || !rows_may_wait(w->rel))
+		return;
+	for (begin_indexes(&taken, w->relation); next_index(&taken);)
+	{
+		if (!has_to_overtake(&taken, state, slot))
+			continue;
+
+		/* this write belongs to the user's statement, and may queue deferred checks */
+		cvg_as_owner_end(&taken.outer);
+		go_ahead(w, &taken, &slot, &state);
+		taken.outer = cvg_as_owner(w->rel->rootid, CVG_SETTINGS_IF_CODE);
+	}
+}
+
+CvgSlice
+cvg_state_for_twins(const CvgWriter *w, TupleTableSlot *slot)
+{
+	/* an UPDATE moves a row to another partition by a delete and an insert */
+	if (!rows_may_wait(w->rel) || cvg_is_suspended(CVG_DUPLICATE_DELETES) ||
+		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data))
+		return cvg_slice(NULL, 0);
+	return cvg_slice_copy(cvg_rel_state(w->rel, slot));
 }
 
 void
-cvg_delete_duplicates(const CvgWriter *w, TupleTableSlot *slot, bool truncated)
+cvg_delete_twins(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool truncated)
 {
-	if (!cvg_is_suspended(CVG_DUPLICATE_DELETES))
-		visit_indexes(w, slot, cvg_slice(NULL, 0), truncated);
+	TakenValue	taken;
+
+	if (state.len == 0)
+		return;
+	begin_indexes(&taken, w->relation);
+	taken.deleted = (CvgStatedRow) {slot, state};
+	taken.truncated = truncated;
+	while (next_index(&taken))
+	{
+		if (taken.info->ii_ExclusionOps == NULL)
+			delete_duplicates(w, &taken);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Migrations
+ * ----------------------------------------------------------------
+ */
+
+/* Record the value that taken->row wants in taken->index.  "arg" is the TakenValue. */
+static void
+add_reason(void *arg)
+{
+	TakenValue *taken = arg;
+	CvgKey		key;
+
+	if (!load_other(taken) ||
+		!cvg_wanted_values(taken->info, taken->other, taken->estate, taken->values, taken->nulls))
+		return;
+	cvg_key_of_bytes(taken->rel, taken->row->key, &key);
+	(void) cvg_reason_add(taken->rel->rootid,
+						  cvg_wanted_hash(taken->index, taken->info, taken->values, taken->nulls),
+						  cvg_key_hash(taken->rel, &key));
+}
+
+void
+cvg_renew_reasons(Oid relid)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(relid);
+	List	   *rows;
+
+	if (rel == NULL || !rows_may_wait(rel))
+		return;
+	cvg_shelf_lock_quarantined(rel->rootid);
+	rows = cvg_list_quarantined(rel->rootid, PG_INT64_MIN, PG_INT64_MAX, MAX_RENEWED);
+	PushActiveSnapshot(GetTransactionSnapshot());
+	foreach_oid(member, cvg_table_tree(relid, AccessShareLock))
+	{
+		Relation	relation = table_open(member, NoLock);
+		TakenValue	taken;
+
+		/* a partitioned index stands for all its partitions */
+		for (begin_indexes(&taken, relation); next_index(&taken);)
+		{
+			foreach_ptr(CvgShelved, row, taken.index->rd_rel->relispartition ? NIL : rows)
+			{
+				taken.row = row;
+				cvg_rethrow_if_canceled(cvg_attempt(add_reason, &taken));
+			}
+		}
+		table_close(relation, NoLock);
+	}
+	PopActiveSnapshot();
+}
+
+/* Return the table whose unique values a statement may change, or NULL. */
+static RangeVar *
+table_with_new_values(Node *stmt)
+{
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype != OBJECT_TABLE)
+		return NULL;
+	if (IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->unique)
+		return ((IndexStmt *) stmt)->relation;
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cmd->subtype == AT_AlterColumnType || cmd->subtype == AT_AddConstraint)
+			return ((AlterTableStmt *) stmt)->relation;
+	}
+	return NULL;
+}
+
+/* Our step in ProcessUtility(): run the command, and renew the reasons that it has outdated. */
+void
+cvg_reasons_utility(CvgUtility *u)
+{
+	RangeVar   *name = u->context == PROCESS_UTILITY_SUBCOMMAND ? NULL :
+		table_with_new_values(u->statement->utilityStmt);
+	Oid			relid = name != NULL ? RangeVarGetRelid(name, NoLock, true) : InvalidOid;
+
+	cvg_utility_go_on(u);
+	if (!OidIsValid(relid) || cvg_shared == NULL)
+		return;
+	CommandCounterIncrement();
+	cvg_renew_reasons(relid);
 }

@@ -35,6 +35,7 @@
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "node/sql/sql.h"
+#include "replication/capture/capture.h"
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/key_notes.h"
@@ -201,6 +202,7 @@ cvg_switch_key(Oid relid, Oid index, bool named)
 	else if (OidIsValid(index) && index != reg.key_index)
 		set_key(relid, index);
 	cvg_mark_key_named(relid, named);
+	cvg_renew_reasons(relid);
 }
 
 /* ----------------------------------------------------------------

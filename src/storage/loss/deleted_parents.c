@@ -29,7 +29,9 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "parser/parse_relation.h"
 #include "storage/history/stored_rows.h"
+#include "storage/lmgr.h"
 #include "storage/loss/deleted_parents.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/rowjson.h"
@@ -40,6 +42,9 @@
 #include "utils/snapmgr.h"
 
 #define LOCK_TIMEOUT	"200ms"
+
+/* The most quarantined rows of a table that are read for one parent.  They have no index. */
+#define MAX_WAITING_CHILDREN	1000
 
 /* Is there a partition of table $1 that is large, and has no index that begins with column $2? */
 static const char unindexed_query[] =
@@ -253,42 +258,95 @@ is_searchable(const CvgForeignKey *key)
 	return false;
 }
 
-/*
- * Find the tombstones in a list that rows still refer to by a foreign key.  Their positions in the
- * list, counted from 1, are left in SPI_tuptable.  Users' casts between the two column types may
- * run, so the child is read as its owner.
- */
-static void
-find_referenced(Relation parent, const CvgForeignKey *key, List *tombstones)
+/* Parameters of a query, each an array with one column of some shelved rows. */
+typedef struct ColumnArrays
 {
-	CvgRel	   *rel = cvg_rel(parent);
-	Relation	child = relation_open(key->declared_on, AccessShareLock);
-	CvgAsOwner	outer;
-	Oid			types[INDEX_MAX_KEYS];
-	Datum		arrays[INDEX_MAX_KEYS];
+	int			n;
+	Oid			types[2 * INDEX_MAX_KEYS];
+	Datum		values[2 * INDEX_MAX_KEYS];
+} ColumnArrays;
+
+/*
+ * Return a FROM item for a list of shelved rows, and add its parameters.  It is called "p" for rows
+ * of a foreign key's parent, and otherwise "c".  Its columns are named like the referring ones.
+ */
+static char *
+shelved_rows_sql(const CvgForeignKey *key, bool of_parent, List *rows, ColumnArrays *arrays)
+{
+	Relation	relation = relation_open(of_parent ? key->parent : key->child, AccessShareLock);
 	const char *columns = "";
-	const char *aliases = "";
-	const char *match = "true";
-	int			n = 0;
+	const char *names = "";
 
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
 	{
-		types[n] = get_array_type(getBaseType(get_atttype(rel->relid, pair->referred)));
-		arrays[n++] = column_array(parent, pair->referred, tombstones);
-		columns = psprintf("%s%spg_catalog.unnest($%d)", columns, n > 1 ? ", " : "", n);
-		aliases = psprintf("%sv%d, ", aliases, n);
-		match = psprintf("%s AND p.v%d %s c.%s", match, n, pair->equals,
+		AttrNumber	attnum = of_parent ? pair->referred : pair->referring;
+
+		arrays->types[arrays->n] = get_array_type(getBaseType(attnumTypeId(relation, attnum)));
+		arrays->values[arrays->n++] = column_array(relation, attnum, rows);
+		columns = psprintf("%s%spg_catalog.unnest($%d)", columns, *columns ? ", " : "", arrays->n);
+		names = psprintf("%s%s, ", names,
 						 quote_identifier(get_attname(key->child, pair->referring, false)));
 	}
-	outer = cvg_as_owner_of(child, CVG_ALL_SETTINGS);
+	relation_close(relation, NoLock);
+	return psprintf("ROWS FROM (%s) WITH ORDINALITY %s (%s\"~place\")", columns,
+					of_parent ? "p" : "c", names);
+}
+
+/*
+ * Find the shelved rows in a list that a foreign key refers to: from its table, or from the shelved
+ * rows "children" if there are any.  Their positions in the list, counted from 1, are left in
+ * SPI_tuptable.  Users' casts between the two column types may run.
+ */
+static void
+find_referenced(const CvgForeignKey *key, List *parents, List *children)
+{
+	ColumnArrays arrays = {0};
+	const char *referred = shelved_rows_sql(key, true, parents, &arrays);
+	const char *referring = children != NIL ? shelved_rows_sql(key, false, children, &arrays) :
+		psprintf("%s c", cvg_own_rows(key->declared_on));
+	const char *match = "true";
+	CvgAsOwner	outer;
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		const char *name = quote_identifier(get_attname(key->child, pair->referring, false));
+
+		match = psprintf("%s AND p.%s %s c.%s", match, name, pair->equals, name);
+	}
+	LockRelationOid(key->declared_on, AccessShareLock);
+	outer = cvg_as_owner(key->declared_on, CVG_ALL_SETTINGS);
 	cvg_pin_setting(&outer.nest, false, "jit", "off");
-	if (cvg_spi_execute(psprintf("SELECT p.place FROM ROWS FROM (%s) WITH ORDINALITY p (%splace)"
-								 " WHERE EXISTS (SELECT FROM %s c WHERE %s)", columns, aliases,
-								 cvg_own_rows(key->declared_on), match),
-						n, types, arrays, NULL, false, 0) != SPI_OK_SELECT)
+	PushActiveSnapshot(GetLatestSnapshot());
+	if (cvg_spi_execute(psprintf("SELECT p.\"~place\" FROM %s WHERE EXISTS (SELECT FROM %s "
+								 "WHERE %s)",
+								 referred, referring, match),
+						arrays.n, arrays.types, arrays.values, NULL, true, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not look for rows that refer to deleted rows");
+	PopActiveSnapshot();
 	cvg_as_owner_end(&outer);
-	relation_close(child, NoLock);
+}
+
+bool
+cvg_may_be_referred_to(Oid rootid, const CvgShelved *row)
+{
+	List	   *parents = list_make1(unconstify(CvgShelved *, row));
+	bool		found = false;
+
+	SPI_connect();
+	foreach_ptr(CvgForeignKey, key, cvg_foreign_keys_to(rootid))
+	{
+		List	   *waiting = cvg_list_quarantined(key->child, PG_INT64_MIN, PG_INT64_MAX,
+												   MAX_WAITING_CHILDREN + 1);
+
+		find_referenced(key, parents, NIL);
+		if (SPI_processed == 0 && waiting != NIL)
+			find_referenced(key, parents, waiting);
+		found = SPI_processed > 0 || list_length(waiting) > MAX_WAITING_CHILDREN;
+		if (found)
+			break;
+	}
+	SPI_finish();
+	return found;
 }
 
 /*
@@ -351,7 +409,7 @@ keep_parents_of_key(void *arg)
 	{
 		List	   *parents = NIL;
 
-		find_referenced(relation, search->key, search->table->tombstones);
+		find_referenced(search->key, search->table->tombstones, NIL);
 		for (uint64 i = 0; i < SPI_processed; i++)
 			parents = lappend(parents,
 							  list_nth(search->table->tombstones, (int) cvg_sql_int64(i, 1) - 1));

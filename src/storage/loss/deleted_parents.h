@@ -41,6 +41,12 @@ extern void cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring);
  */
 extern CvgRowTexts *cvg_deleted_row(Relation relation, const CvgRowTexts *wanted);
 
+/*
+ * Does a row, visible or quarantined, refer to this shelved row by a foreign key?  Also true if too
+ * many are quarantined to find that out.
+ */
+extern bool cvg_may_be_referred_to(Oid rootid, const CvgShelved *row);
+
 /* Has one node made two deletes at about the same time, so that they may belong together? */
 static inline bool
 cvg_deleted_together(CvgDot a, CvgDot b)

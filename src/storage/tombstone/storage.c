@@ -879,3 +879,21 @@ cvg_quarantine_shows_key(Oid relid, const char *key)
 						   "AND converge.show_key(q.relid, q.key) @> $2::pg_catalog.jsonb",
 						   "os", relid, key) > 0;
 }
+
+List *
+cvg_list_quarantined(Oid relid, int64 first, int64 last, int max)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	List	   *rows = NIL;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, relid, first, last, snapshot);
+	while (list_length(rows) < max && cvg_shelf_next(&scan))
+	{
+		rows = lappend(rows, palloc_object(CvgShelved));
+		cvg_shelf_row(&scan, llast(rows));
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	return rows;
+}

@@ -126,6 +126,9 @@ extern void cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapsh
 extern void cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 last,
 							Snapshot snapshot);
 
+/* Return up to "max" of such rows (CvgShelved) of the quarantine, with the latest snapshot. */
+extern List *cvg_list_quarantined(Oid relid, int64 first, int64 last, int max);
+
 /* Advance to the next row.  Returns false at the end. */
 extern bool cvg_shelf_next(CvgShelfScan *s);
 

@@ -36,7 +36,7 @@ sub on_all
 apart(
 	map {
 		"INSERT INTO member VALUES ($_, 'ann', 'admins'), (1$_, 'bob', 'admins');
-		INSERT INTO mail VALUES ($_, 'a\@b'); INSERT INTO pair VALUES ($_, 'x');
+		INSERT INTO mail VALUES ($_, 'a\@b'); INSERT INTO pair VALUES (1, 'x');
 		INSERT INTO booking VALUES ($_, int4range($_, 9))"
 	} 1,
 	2);

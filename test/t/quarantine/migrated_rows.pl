@@ -8,16 +8,23 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(a b)]);
 my ($one, $two) = map { $_->as_owner } $g->nodes;
 my $free = q{UPDATE T SET name = 'y'};
+my $text_ids = 'ALTER id TYPE text, ALTER id SET DEFAULT gen_random_uuid()';
 
-# Each table has the row (1, 10, 'x'), and (2, 20, 'x') in quarantine.  A case has the statements to
-# run one after the other, and the result: the ids in the table | the number of quarantined rows.
+# Each table has the row (1, 20, 'x'), and its twin (2, 20, 'x') in quarantine.  A case has the
+# statements to run, and the result: the ids in the table | the number of quarantined rows.
 my @cases = (
 	[ 'ALTER TABLE T ALTER id TYPE bigint', 'DELETE FROM T', '|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE bigint', 'TRUNCATE T', '|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE bigint', q{SELECT converge.erase('T', '2')}, '1|0' ],
 	[ 'ALTER TABLE T ALTER name TYPE varchar(20)', 'DELETE FROM T', '|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE text', $free, '1,2|0' ],
-	[ 'ALTER TABLE T ALTER id TYPE text', 'DELETE FROM T', '|0' ],
+	[ "ALTER TABLE T $text_ids", 'DELETE FROM T', '|0' ],
+	[ "ALTER TABLE T ALTER name TYPE text USING name || '!'; DELETE FROM T", '|0' ],
+	[
+		'CREATE UNIQUE INDEX ON T (upper(name));
+		ALTER TABLE T DROP CONSTRAINT T_name_key; DELETE FROM T',
+		'|0'
+	],
 	[ 'ALTER TABLE T ALTER id TYPE numeric', $free, '1,2|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', $free, '2,4|0' ],
 	[ 'ALTER TABLE T ALTER id TYPE int USING id * 2', 'DELETE FROM T', '|0' ],
@@ -35,7 +42,7 @@ my @cases = (
 	[ 'BEGIN; TRUNCATE T; ALTER TABLE T ADD x int NOT NULL; COMMIT', '|0' ],
 	[ 'BEGIN; TRUNCATE T; ALTER TABLE T ALTER id TYPE text; COMMIT', '|0' ],
 	[ 'BEGIN; TRUNCATE T; SAVEPOINT s; ALTER TABLE T ADD x int; ROLLBACK TO s; COMMIT', '|0' ],
-	[ "BEGIN; $free; ALTER TABLE T ADD CHECK (n < 15); COMMIT", '1|1' ],
+	[ "BEGIN; $free; ALTER TABLE T ADD CHECK (id < 2); COMMIT", '1|1' ],
 	[ "BEGIN; $free; CREATE UNIQUE INDEX ON T (mood); COMMIT", '1|1' ]);
 my @tables = ((map { "t$_" } 0 .. $#cases), qw(shown resent));
 
@@ -44,7 +51,7 @@ $one->sql(
 	CREATE TABLE $_ (id int PRIMARY KEY, n int, name text UNIQUE, mood ${_}_mood)") for @tables;
 $g->wait_converged(@tables);
 $g->pause;
-$one->sql(join ';', map { "INSERT INTO $_ VALUES (1, 10, 'x', 'good')" } @tables);
+$one->sql(join ';', map { "INSERT INTO $_ VALUES (1, 20, 'x', 'good')" } @tables);
 $two->sql(join ';', map { "INSERT INTO $_ VALUES (2, 20, 'x', 'good')" } @tables);
 $g->resume;
 $g->wait_converged(@tables);
@@ -55,12 +62,7 @@ for my $i (0 .. $#cases)
 	my $expected = pop @steps;
 	my $waiting =
 	  qq{SELECT count(*) FROM converge.quarantined_rows WHERE "table" = '$table'::regclass};
-	for my $step (map { s/\bT(?=\b|_)/$table/gr } @steps)
-	{
-		# a delete finds duplicates once the manager has looked at them after the migration
-		$one->wait_for("BEGIN; $step; $waiting; ROLLBACK", '0') if $step =~ /^DELETE/;
-		$one->sql($step);
-	}
+	$one->sql(s/\bT(?=\b|_)/$table/gr) for @steps;
 	$g->wait_converged;
 	my $query = "SELECT (SELECT string_agg(id::text, ',' ORDER BY id) FROM $table), ($waiting)";
 	ok($one->happens($query, $expected) && $two->happens($query, $expected), join '; ', @steps);
@@ -132,11 +134,10 @@ $one->sql(q{INSERT INTO part VALUES (1, 1, 'x')});
 $two->sql(q{INSERT INTO part VALUES (2, 1, 'x')});
 $g->resume;
 $g->wait_converged('part');
-$one->sql('ALTER TABLE part ALTER id TYPE text');
-ok( $one->happens(
-		q{BEGIN; DELETE FROM part_1;
-		SELECT lost FROM converge.losses WHERE "table" = 'part'::regclass; ROLLBACK},
-		'{"id": "2", "day": 1, "name": "x"}'),
+$one->sql("ALTER TABLE part $text_ids");
+is( $one->sql(
+		q{DELETE FROM part_1; SELECT lost FROM converge.losses WHERE "table" = 'part'::regclass}),
+	'{"id": "2", "day": 1, "name": "x"}',
 	'a delete in a partition ends a duplicate whose key was converted');
 
 # --- tombstones -----------------------------------------------------------------------------------

@@ -171,8 +171,8 @@ for my $place (qw(outside column))
 
 	# --- a quarantined row stays behind the row that is put back ---
 	concurrently(
-		"INSERT INTO $t VALUES (7, 'first', 'w', 7)",
-		"INSERT INTO $t VALUES (8, 'second', 'w', 7)",
+		"INSERT INTO $t VALUES (7, 'twin', 'w', 7)",
+		"INSERT INTO $t VALUES (8, 'twin', 'w', 7)",
 		'a duplicate', $t);
 	not_written_ok($t, reload($t, 'id, v, w, u'), 'the holder of a value');
 	not_written_ok($t, "SAVEPOINT s; TRUNCATE $t; ROLLBACK TO s", 'a TRUNCATE that is undone');
