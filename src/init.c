@@ -50,7 +50,6 @@
 #include "storage/quarantine/quarantine.h"
 #include "storage/state/key_filter.h"
 #include "storage/tombstone/tombstone.h"
-#include "upgrade/legacy/transfer.h"
 
 /* 18: name and version of a module can be asked for. */
 #ifdef PG_MODULE_MAGIC_EXT
@@ -89,7 +88,6 @@ _PG_init(void)
 	cvg_stuck_init();
 	cvg_open_spills_init();
 	cvg_duplicates_init();
-	cvg_transfer_init();
 	cvg_inbound_init();
 	cvg_change_quarantine_init();
 	cvg_deleters_init();

@@ -125,7 +125,7 @@ COMMENT ON FUNCTION converge.snapshot(bytea) IS
 CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
 COMMENT ON FUNCTION converge.transfer(bytea) IS
-    'peer protocol: compressed snapshot for a joining node, from a given offset';
+    'peer protocol: tells a joining node of release 0.4.0 to call snapshot()';
 
 CREATE FUNCTION converge.beside(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'beside';

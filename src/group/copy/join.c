@@ -44,7 +44,6 @@
 #include "node/sql/try_catch.h"
 #include "replication/reports/reports.h"
 #include "storage/table/invalid_value.h"
-#include "upgrade/legacy/download.h"
 #include "utils/timestamp.h"
 
 /*
@@ -92,7 +91,6 @@ begin_copying(CvgDb *db)
 	LWLockRelease(&db->lock);
 	if (!gone)
 		return;
-	cvg_download_discard();
 	cvg_sql_begin();
 	if (!cvg_copying_read(&copying))
 	{
@@ -126,8 +124,7 @@ cvg_join_discard_copy(const char *peer)
 }
 
 /*
- * Record that the join has ended, remove the download from a peer of 0.4.0, and allow writes again.
- * error is NULL if the join has succeeded.
+ * Record that the join has ended, and allow writes again.  error is NULL if it has succeeded.
  *
  * Only a failed join drops the spool.  After a successful copy the receiver drops what is left, and
  * may already be using the spool for a resync.
@@ -135,7 +132,6 @@ cvg_join_discard_copy(const char *peer)
 static void
 end_join(CvgDb *db, const char *error)
 {
-	cvg_download_discard();
 	cvg_sql_begin();
 	if (error != NULL)
 		cvg_join_discard_copy(cvg_db_join_unlocked(db)->peer);

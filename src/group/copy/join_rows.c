@@ -197,14 +197,15 @@ cvg_reading_begin(CvgResync *rs)
 												  ALLOCSET_DEFAULT_SIZES)};
 }
 
-void
-cvg_reading_set_tables(CvgJoinReader *t, CvgSlice list)
+/* Set t->tables from an encoded list, which must outlive them. */
+static void
+set_tables(CvgJoinReader *t, CvgSlice list)
 {
 	t->tables = cvg_join_decode_tables(list, t->rs->peer);
 	cvg_join_sort_tables(t->tables);
 }
 
-CvgSlice
+void
 cvg_reading_prepare(CvgJoinReader *t)
 {
 	CvgResync  *rs = t->rs;
@@ -212,9 +213,8 @@ cvg_reading_prepare(CvgJoinReader *t)
 
 	Assert(!IsTransactionState());
 	cvg_join_prepare_tables(rs->peer, rs->replica_id, cvg_join_decode_tables(list, rs->peer));
-	cvg_reading_set_tables(t, list);
+	set_tables(t, list);
 	t->beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
-	return list;
 }
 
 void
@@ -516,7 +516,7 @@ save_answer(const CvgJoinReader *t, const char *path)
 
 /*
  * Store the rows of schema converge in a saved answer, among them the commands, and commit.
- * Returns the tables that the answer lists, for cvg_reading_set_tables().  Switches to rs->mcxt.
+ * Returns the tables that the answer lists, for set_tables().  Switches to rs->mcxt.
  */
 static CvgSlice
 take_commands(CvgResync *rs, const char *path)
@@ -558,7 +558,7 @@ static void
 follow_snapshot(CvgJoinReader *t, const char *path)
 {
 	Assert(!IsTransactionState());
-	cvg_reading_set_tables(t, take_commands(t->rs, path));
+	set_tables(t, take_commands(t->rs, path));
 
 	cvg_sql_begin();
 	CVG_SUSPEND(CVG_JOIN_SETUP);
@@ -670,7 +670,7 @@ cvg_join_take_start(CvgResync *rs, bool again)
 	if (is_moving)
 		s.t.beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	else if (!again)
-		(void) cvg_reading_prepare(&s.t);
+		cvg_reading_prepare(&s.t);
 	ask_for_snapshot(rs);
 	if (is_moving)
 		take_answer_twice(&s);

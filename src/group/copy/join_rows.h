@@ -35,14 +35,8 @@ typedef struct CvgJoinReader
 /* Return the initial state, with a new memory context under rs->mcxt. */
 extern CvgJoinReader cvg_reading_begin(CvgResync *rs);
 
-/*
- * Ask the peer for its tables, replicate them here, and set t->tables and t->beside.  Returns the
- * encoded list of the tables.
- */
-extern CvgSlice cvg_reading_prepare(CvgJoinReader *t);
-
-/* Set t->tables from an encoded list, which must outlive them. */
-extern void cvg_reading_set_tables(CvgJoinReader *t, CvgSlice list);
+/* Ask the peer for its tables, replicate them here, and set t->tables and t->beside. */
+extern void cvg_reading_prepare(CvgJoinReader *t);
 
 /* ---- after cvg_apply_begin() ---- */
 

@@ -54,7 +54,6 @@
 #include "schema/turns/holds.h"
 #include "storage/ipc.h"
 #include "storage/log/identity.h"
-#include "upgrade/legacy/download.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -250,7 +249,6 @@ end_for_good(Manager *m)
 	/* receivers write to the slot until they are gone */
 	stop_receivers_and_wait(m);
 	memset(m->receivers, 0, sizeof(m->receivers));
-	cvg_download_discard();
 	if (db != NULL)
 	{
 		bool		again = db->ready;
@@ -531,15 +529,7 @@ turn(Manager *m, bool reloaded)
 	wanted = cvg_manager_wanted(m->db);
 	LWLockRelease(&m->db->lock);
 	if (!wanted)
-	{
-		/* the database may be dropped, and then nobody would remove the file of a join */
-		if (cvg_join_state(m->db) == CVG_JOIN_COPYING)
-		{
-			stop_receivers_and_wait(m);
-			cvg_download_discard();
-		}
 		end_for_restart(m, "a command requires exclusive access to the database");
-	}
 	check_foundations(m);
 	cvg_identity_extend_ceiling(m->db);
 	check_claims(m);

@@ -46,15 +46,6 @@ cvg_temp_file_format(char *path, const char *name)
 	snprintf(path, MAXPGPATH, DIRECTORY "/" PREFIX "%s_%u", name, MyDatabaseId);
 }
 
-char *
-cvg_temp_file_path(const char *name)
-{
-	char		path[MAXPGPATH];
-
-	cvg_temp_file_format(path, name);
-	return pstrdup(path);
-}
-
 int64
 cvg_temp_file_size(const char *path)
 {
@@ -142,18 +133,6 @@ cvg_temp_file_try_read(const char *path, int64 offset, void *into, size_t len)
 		}
 	}
 	return fd >= 0 && CloseTransientFile(fd) == 0;
-}
-
-bool
-cvg_temp_file_read(const char *path, int64 offset, void *into, size_t len)
-{
-	if (cvg_temp_file_try_read(path, offset, into, len))
-		return true;
-	if (errno != ENOENT)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not read file \"%s\": %m", path)));
-	return false;
 }
 
 void

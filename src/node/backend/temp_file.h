@@ -22,10 +22,7 @@
  */
 extern File cvg_temp_file_of_transaction(void);
 
-/* Return the palloc'ed path of this database's temporary file with the given name. */
-extern char *cvg_temp_file_path(const char *name);
-
-/* Write the path that cvg_temp_file_path() would return into a buffer of MAXPGPATH bytes. */
+/* Write the path of this database's temporary file with this name into MAXPGPATH bytes. */
 extern void cvg_temp_file_format(char *path, const char *name);
 
 /* Return the size of a file, or 0 if it does not exist. */
@@ -34,16 +31,10 @@ extern int64 cvg_temp_file_size(const char *path);
 /* Write bytes at an offset, and create the file if necessary.  A failure is an ERROR. */
 extern void cvg_temp_file_write(const char *path, int64 offset, CvgSlice bytes);
 
-/*
- * Read exactly len bytes at an offset.  Returns false if the file does not exist; any other
- * failure, including a short read, is an ERROR.
- */
-extern bool cvg_temp_file_read(const char *path, int64 offset, void *into, size_t len);
-
 /* Write like cvg_temp_file_write(), but return false with errno set if the I/O fails. */
 extern bool cvg_temp_file_try_write(const char *path, int64 offset, CvgSlice bytes);
 
-/* Read like cvg_temp_file_read(), but return false with errno set if the I/O fails. */
+/* Read exactly len bytes at an offset.  Returns false with errno set if the I/O fails. */
 extern bool cvg_temp_file_try_read(const char *path, int64 offset, void *into, size_t len);
 
 /*

@@ -28,7 +28,7 @@ typedef enum CvgWaitEvent
 	CVG_WAIT_LAG,				/* a COMMIT pauses for converge.max_lag */
 	CVG_WAIT_STATEMENT,			/* a statement waits for what other nodes have */
 	CVG_WAIT_MAJORITY,			/* for voters to answer, or for a question to them */
-	CVG_WAIT_TRANSFER,			/* for bytes of a snapshot, or for room to write them */
+	CVG_WAIT_TRANSFER,			/* for the loaders of a join */
 	CVG_WAIT_RELAY,				/* on the connection of a node that only dials out */
 	CVG_WAIT_MIGRATION,			/* for the turn to migrate, or for a migration of another node */
 	CVG_NUM_WAIT_EVENTS

@@ -87,19 +87,6 @@ cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64 rows, int64
 	LWLockRelease(&db->lock);
 }
 
-void
-cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes)
-{
-	CvgPeerSlot *slot;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot = cvg_peer_slot(db, peer);
-	if (slot != NULL)
-		slot->failures = 0;
-	cvg_db_join(db)->bytes = bytes;
-	LWLockRelease(&db->lock);
-}
-
 bool
 cvg_join_blocks_peer(const CvgDb *db, const char *peer)
 {

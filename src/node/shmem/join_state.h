@@ -106,12 +106,6 @@ extern void cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes);
  */
 extern void cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64 rows, int64 bytes);
 
-/*
- * Set how many bytes of a peer's snapshot have been downloaded.  This is progress, so the link's
- * failures are reset.  Takes CvgDb.lock.
- */
-extern void cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes);
-
 /* Does a join forbid the receiver for this peer to run?  The caller holds CvgDb.lock. */
 extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
 

@@ -27,7 +27,6 @@
 #include "replication/serve/serve.h"
 #include "storage/log/acks.h"
 #include "storage/log/changelog.h"
-#include "upgrade/legacy/transfer.h"
 #include "utils/timestamp.h"
 
 int64
@@ -133,7 +132,6 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 
 	/* ERROR if another server has the peer's name */
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
-	cvg_transfer_cancel(db, s->node_name);	/* the peer is not copying rows any more */
 
 	/* ERROR if the peer was removed from the group */
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,

@@ -4,8 +4,8 @@
  *	  Calling a function of the peer protocol in a background worker, on behalf of a peer.
  *
  * Peers, the other nodes, usually call these functions, such as converge.stream(), as clients.  The
- * workers that serve a peer over a connection that we have opened (sender.c,
- * upgrade/legacy/transfer.c) have no client, and run the calls through this file.
+ * workers that serve a peer over a connection that we have opened (sender.c) have no client, and
+ * run the calls through this file.
  *
  * The statement runs in a portal, as a client's does, and not through SPI.  So rows are handed on
  * one by one, and a function that waits can release the statement's snapshot
