@@ -499,9 +499,10 @@ check('release numbers are tested only by way of src/node/catalog/capability_lis
 check('objects of newer releases are looked for only by cvg_installed()',
 	grep { $code{$_} =~ $object_probe && !m{/(internal_schema|ddl/tools)\.c$} } @askers);
 
-# Users have these scripts, so the commit that adds one is the last to touch it.
+# Users have these scripts, so none is ever edited.  Only an install script may go.
 check('the scripts in sql/released/ do not change',
-	-e '.git' ? split ' ', `git log --format= --name-only --diff-filter=MD -- sql/released` : ());
+	grep { !/^D.*converge--[\d.]+\.sql$/ }
+	  -e '.git' ? split /\n/, `git log --format= --name-status --no-renames --diff-filter=MD -- sql/released` : ());
 
 # --- documentation ------------------------------------------------------
 my $readme = slurp('README.md') . join '', map { slurp($_) } files(qr/\.md$/, 'docs');

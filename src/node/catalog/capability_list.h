@@ -14,7 +14,7 @@
  *   INTERNAL_VIEW        a view that may still be in that schema (node/sql/internal_schema.h)
  *   NO_OBJECT            a format or a rule, which can only be asked of members
  *
- * test/t/upgrade/capabilities.pl compares this list with the scripts in sql/released/.  Like the
+ * test/t/upgrade/capabilities.pl compares this list with each release's script.  Like the
  * server's cmdtaglist.h, the file has no include guard: its reader defines CVG_CAPABILITY.
  *
  *-------------------------------------------------------------------------

@@ -2,16 +2,16 @@
 # is in the release that the list names and in all later ones, and in no earlier one.
 use strict;
 use warnings;
+use Converge;
 use FindBin;
 use PostgreSQL::Test::Utils qw(slurp_file);
 use Test::More;
 
+my $built = Converge::built_release('originals');
 my $root = "$FindBin::Bin/../../..";
-my ($current) = slurp_file("$root/pg_converge.control") =~ /^default_version\s*=\s*'(.+)'/m;
 my $sources = join '', map { slurp_file($_) } glob "$root/src/{*,*/*,*/*/*}.sql";
-my %script = (
-	$current => $sources,
-	map { /converge--([\d.]+)\.sql$/ ? ($1 => slurp_file($_)) : () } glob "$root/sql/released/*");
+my %script =
+  map { /converge--([\d.]+)\.sql$/ ? ($1 => slurp_file($_)) : () } glob "$built/scripts/*";
 my @releases = sort { version->parse($a) <=> version->parse($b) } keys %script;
 
 # Return a pattern for the statement that creates the object of a proof.
