@@ -85,6 +85,11 @@ rpm:
 dist:
 	@bash tools/dist.sh
 
+# Releases the version of the control file, and begins the next: make release NEXT=1.1.0
+.PHONY: release
+release:
+	@bash tools/release.sh "$(NEXT)"
+
 demo:
 	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" bash tools/demo$(if $(SHARDS),_shards).sh
 

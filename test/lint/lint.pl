@@ -485,6 +485,8 @@ check('META.json has the version of the control file',
 	($meta // '') eq $extversion ? () : 'META.json: ' . ($meta // 'none') . ", control file: $extversion");
 check('CHANGELOG.md starts with the version of the control file',
 	($changelog // '') eq $extversion ? () : 'CHANGELOG.md: ' . ($changelog // 'none') . ", control file: $extversion");
+my (undef, @released_versions) = slurp('CHANGELOG.md') =~ /^## (.*)/mg;
+check('each released version has its date', grep { !/ \(\d{4}-\d\d-\d\d\)$/ } @released_versions);
 
 # All other code asks for a capability by its name.  converge.all_run() gets its release from a user,
 # and tools.c looks for a view whose name it computes.
@@ -523,6 +525,10 @@ while ($sql =~ /^COMMENT ON (?:FUNCTION|VIEW|AGGREGATE) converge\."?(\w+)"?[^;]*
 }
 check('README.md names every commented function and view',
 	grep { index($readme, $_) < 0 } sort keys %objects);
+
+my ($worker_list) = slurp('docs/internals.md') =~ /^## Background workers$(.*?)^## /ms;
+check('docs/internals.md lists each kind of worker',
+	grep { $worker_list !~ /^\| $_ \|/m } map { /"cvg_\w+_main",\s*"([\w ]+)"/g } values %text);
 
 check('each top folder of src/ has a README.md', grep { -d && !-f "$_/README.md" } glob 'src/*');
 

@@ -19,7 +19,7 @@ my ($version) = slurp_file("$ENV{TESTDIR}/pg_converge.control") =~ /^default_ver
 my $dir = PostgreSQL::Test::Utils::tempdir();
 
 # --- every kind of data -----------------------------------------------------------------
-my $by_hand = $release lt '0.4.0' || Converge::by_hand();
+my $by_hand = version->parse($release) < '0.4.0' || Converge::by_hand();
 my $g = Converge->new_group(
 	names => [qw(a b)],
 	by_hand => $by_hand,
@@ -324,7 +324,7 @@ for my $node ($g->nodes)
 					SELECT FROM converge.check() LIMIT 1; $differing",
 					qr/^differing: 0$/m),
 				'the definitions are equal, says ' . $_->name
-			) for $release ge '0.5.0' ? $g->nodes : ();
+			) for version->parse($release) >= '0.5.0' ? $g->nodes : ();
 			visit_ok('c', $b, "a new node joins through one of $release");
 			visit_ok(
 				'old', $a,

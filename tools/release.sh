@@ -1,0 +1,102 @@
+#!/usr/bin/env bash
+# tools/release.sh NEXT: release the version of the control file, and begin the version NEXT.
+#   make release NEXT=1.1.0
+#
+# It makes two commits, and pushes nothing.  The first gives the release its date, and gets a tag.
+# The second freezes the release's SQL scripts, and sets the next version everywhere.  Both are made
+# in a temporary worktree, so a failure leaves the tree as it was.
+set -euo pipefail
+. "$(dirname "$0")/lib.sh"
+
+next=${1:-}
+version=$(sed -n "s/^default_version = '\(.*\)'/\1/p" "$CVG_ROOT/pg_converge.control")
+first=$(cvg_releases | sed -n 1p)
+last=$(cvg_releases | tail -n 1)
+number='(0|[1-9][0-9]{0,2})'
+
+[[ $next =~ ^$number\.$number\.$number$ ]] ||
+	die "name the version that follows $version: make release NEXT=major.minor.patch"
+printf '%s\n' "$version" "$next" | sort -CVu || die "$next does not come after $version"
+changes=$(cvg_git status --porcelain)
+[ -z "$changes" ] || die "the tree has changes that are not committed"
+[ -z "$(cvg_git tag -l "v$version")" ] || die "the tag v$version exists already"
+
+# replace OLD NEW FILE...: replace a text wherever it stands in these files.  Each must have it.
+replace()
+{
+	local file
+
+	for file in "${@:3}"; do
+		grep -qF -- "$1" "$file" || die "$file lacks \"$1\""
+		OLD=$1 NEW=$2 perl -pi -e 's/\Q$ENV{OLD}/$ENV{NEW}/g' "$file"
+	done
+}
+
+freeze_scripts()
+{
+	local scripts=("pg_converge--$version.sql" "pg_converge--$last--$version.sql")
+
+	MAKEFLAGS='' make --no-print-directory -s "${scripts[@]}"
+	mv "${scripts[@]}" sql/released/
+	[ "$last" = "$first" ] || rm "sql/released/pg_converge--$last.sql"
+	replace "LAST_RELEASE = $last" "LAST_RELEASE = $version" Makefile
+	replace "=${CVG_RELEASES[$last]})" "=${CVG_RELEASES[$last]} [$version]=$(git rev-parse --short=8 HEAD))" tools/lib.sh
+
+	# every update begins with the same check of the schema
+	sed '/^DROP FUNCTION converge.check_schema/q' "src/upgrade/scripts/$version.sql" >"src/upgrade/scripts/$next.sql"
+	rm "src/upgrade/scripts/$version.sql"
+}
+
+set_version()
+{
+	local rule=----------------------------------------------------------------
+
+	replace "'$version'" "'$next'" pg_converge.control "src/upgrade/scripts/$next.sql"
+	replace "\"$version\"" "\"$next\"" META.json
+	replace "--$version.sql" "--$next.sql" META.json
+	replace "version ${version%.*} " "version ${next%.*} " README.md
+	replace "## $version (" "$(printf '%s\n\n' "## $next (unreleased)" '### Fixed' '### Upgrade notes' \
+		'- Run `ALTER EXTENSION pg_converge UPDATE` on each node.' '### Added' "## $version (")" CHANGELOG.md
+	[[ $next != *.0 ]] ||
+		printf '\n/* %s\n *\t\tRelease %s\n * %s\n */\n' $rule "$next" $rule >>src/node/catalog/capability_list.h
+}
+
+# upgrade_test RELEASE: the name of the TAP file that updates nodes of this release.
+upgrade_test()
+{
+	say "from_${1%.0}" | tr . _
+}
+
+# The test of the latest release has the code, which those of the others run.
+move_tests_on()
+{
+	local dir=test/t/upgrade old new
+
+	old=$(upgrade_test "$last") new=$(upgrade_test "$version")
+	mv "$dir/$old.pl" "$dir/$new.pl"
+	cp "$dir/$(upgrade_test "$first").pl" "$dir/$old.pl"
+	replace "built_release('$last')" "built_release('$version')" "$dir/$new.pl"
+	replace "$first" "$last" "$dir/$old.pl"
+	sed -i "s/\b$old\.pl/$new.pl/" $dir/from_*.pl
+	replace "short upgrade/$old" "short upgrade/$new" test/tiers
+	say "long upgrade/$old" >>test/tiers
+	sed -i '/^#/!d' test/released/differences.txt
+	rm -f test/released/*.patch
+}
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"; cvg_git worktree prune' EXIT
+cvg_git worktree add -q --detach "$work"
+cd "$work"
+
+replace "## $version (unreleased)" "## $version ($(date -u +%F))" CHANGELOG.md
+git commit -q -a -m "Release $version"
+freeze_scripts
+set_version
+move_tests_on
+git add -A
+git commit -q -m "Freeze $version and begin $next"
+
+cvg_git merge -q --ff-only "$(git rev-parse HEAD)"
+cvg_git tag -a -m "pg_converge $version" "v$version" HEAD^
+say "$version is tagged as v$version, and $next has begun.  To publish it: git push --follow-tags"
