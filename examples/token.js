@@ -7,7 +7,12 @@ const { Client } = require('pg');
 
 const name = 'converge.session_token';
 
+/**
+ * Connects to a node. The client's `token` is always the latest that the server has sent.
+ * @param {string} url
+ */
 async function connect(url) {
+    /** @type {Client & { token?: string }} */
     const client = new Client(url);
     client.connection.on('parameterStatus', (said) => {
         if (said.parameterName === name) client.token = said.parameterValue;
@@ -17,6 +22,7 @@ async function connect(url) {
     return client;
 }
 
+/** @param {string[]} args */
 async function main([first, second, text]) {
     const here = await connect(first);
     await here.query('INSERT INTO notes (text) VALUES ($1)', [text]);

@@ -16,7 +16,8 @@ import html
 import http.server
 import sys
 import urllib.parse
-from http.cookies import SimpleCookie
+from http.cookies import BaseCookie, SimpleCookie
+from typing import Any, Optional
 
 import psycopg2
 
@@ -26,7 +27,8 @@ PAGE = """<!DOCTYPE html><meta charset="utf-8"><title>Notes</title>
 %s"""
 
 
-def transaction(node, token, sql, *values):
+def transaction(node: str, token: Optional[str], sql: str,
+                *values: str) -> tuple[list[tuple[Any, ...]], str]:
     """Run a statement on a node; returns its rows, and the token after it.
 
     All settings are of this transaction only, so it may be a pooler that gives
@@ -47,17 +49,19 @@ def transaction(node, token, sql, *values):
 
 
 class Pages(http.server.BaseHTTPRequestHandler):
-    save_node, read_node = None, None
+    save_node: str
+    read_node: str
 
-    def token(self):
-        cookie = SimpleCookie(self.headers.get("Cookie", ""))
+    def token(self) -> str:
+        cookie: BaseCookie[str] = SimpleCookie(self.headers.get("Cookie", ""))
         return urllib.parse.unquote(cookie["token"].value) if "token" in cookie else ""
 
-    def answer(self, status, token, body="", location=None):
+    def answer(self, status: int, token: Optional[str], body: str = "", location: str = "") -> None:
         data = (PAGE % body).encode()
         self.send_response(status)
         if token:
-            self.send_header("Set-Cookie", "token=%s; HttpOnly; SameSite=Lax" % urllib.parse.quote(token, safe=""))
+            quoted = urllib.parse.quote(token, safe="")
+            self.send_header("Set-Cookie", "token=%s; HttpOnly; SameSite=Lax" % quoted)
         if location:
             self.send_header("Location", location)
         self.send_header("Content-Type", "text/html; charset=utf-8")
@@ -65,13 +69,15 @@ class Pages(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(data)
 
-    def do_POST(self):
-        form = urllib.parse.parse_qs(self.rfile.read(int(self.headers.get("Content-Length", 0))).decode())
+    def do_POST(self) -> None:
+        length = int(self.headers.get("Content-Length", 0))
+        form = urllib.parse.parse_qs(self.rfile.read(length).decode())
         text = form.get("text", [""])[0]
-        _, token = transaction(self.save_node, self.token(), "INSERT INTO notes (text) VALUES (%s)", text)
+        _, token = transaction(self.save_node, self.token(),
+                               "INSERT INTO notes (text) VALUES (%s)", text)
         self.answer(303, token, location="/read")
 
-    def do_GET(self):
+    def do_GET(self) -> None:
         url = urllib.parse.urlparse(self.path)
         if url.path != "/read":
             self.answer(200, None)
@@ -82,7 +88,7 @@ class Pages(http.server.BaseHTTPRequestHandler):
         notes = "".join("<li>%s</li>" % html.escape(text or "") for (text,) in rows)
         self.answer(200, token if with_token else None, "<ul>%s</ul>" % notes)
 
-    def log_message(self, *_):
+    def log_message(self, format: str, *args: object) -> None:
         pass
 
 
@@ -90,6 +96,7 @@ if __name__ == "__main__":
     if len(sys.argv) not in (3, 4):
         sys.exit(__doc__)
     Pages.save_node, Pages.read_node = sys.argv[1:3]
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[3]) if len(sys.argv) == 4 else 8000), Pages)
+    port = int(sys.argv[3]) if len(sys.argv) == 4 else 8000
+    server = http.server.ThreadingHTTPServer(("127.0.0.1", port), Pages)
     print("http://127.0.0.1:%d/" % server.server_port, flush=True)
     server.serve_forever()

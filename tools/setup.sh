@@ -131,6 +131,8 @@ optional_packages()
 		command -v perlcritic >/dev/null || echo libperl-critic-perl
 		command -v perltidy >/dev/null || echo perltidy
 		command -v mypy >/dev/null || echo mypy
+		command -v flake8 >/dev/null || echo flake8
+		not_installed python3-typeshed
 		command -v shellcheck >/dev/null || echo shellcheck
 	fi
 	[ -n "$want_short" ] || return 0

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# test/lint/linters.sh: clang-tidy, perlcritic, perltidy, shellcheck, mypy, actionlint, eslint and
-# tsc.  What they look for is said here, for eslint in js/, and for perltidy in tools/perltidyrc.
-# Files of release 0.1.0 (released.txt) are left alone.  Last line: "N passed, N failed".
+# test/lint/linters.sh: clang-tidy, perlcritic, perltidy, shellcheck, flake8, mypy, actionlint,
+# eslint and tsc.  What they look for is said here, for eslint in js/, and for perltidy in
+# tools/perltidyrc.  Files of release 0.1.0 (released.txt) are left alone.
+# Last line: "N passed, N failed".
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tools/lib.sh
@@ -11,7 +12,7 @@ passed=0 failed=0
 # newer PATTERN: files whose names match, and are not of 0.1.0
 newer()
 {
-	find src test tools bench docs examples .ci .github \( -name build -o -name node_modules \) -prune -o -type f -print |
+	find src test tools bench docs examples monitoring .ci .github \( -name build -o -name node_modules \) -prune -o -type f -print |
 		grep -E "$1" | sort | grep -vxFf test/lint/released.txt
 }
 
@@ -85,9 +86,12 @@ lack=$(perl tools/format_perl.pl --usable 2>&1) || say "# skipped: $lack"
 check tools/format_perl.pl "$(newer '\.p[lm]$')" tools/format_perl.pl --check
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning
 
-# The example is a package, so mypy gets its folder.  Debian has no type stubs for Django.
-check mypy examples/inventory mypy --strict --ignore-missing-imports --allow-subclassing-any \
-	--cache-dir=build/mypy --no-error-summary
+check flake8 "$(newer '\.py$')" flake8 --max-line-length=100
+
+# Code outside of the tests has types.  mypy gets a project as a whole, by its folder.  Debian has
+# no type stubs for Django.
+check mypy "$(newer '\.py$' | grep -v ^test/ | cut -d/ -f1,2 | uniq)" mypy --strict \
+	--ignore-missing-imports --allow-subclassing-any --cache-dir=build/mypy --no-error-summary
 
 # Debian has no actionlint.
 command -v actionlint >/dev/null || ! cvg_conda "$PWD/build/actionlint" actionlint || PATH=$PATH:$PWD/build/actionlint/bin
@@ -107,8 +111,13 @@ else
 		awk '/^<\/script>/ { on = 0 } { print on ? $0 : "" } /^<script>/ { on = 1 }' "$page" >"$js/$(basename "$(dirname "$page")").page.js"
 	done < <(newer '^docs/.*\.html$')
 	PATH=$PWD/$js/node_modules/.bin:$PATH
-	check eslint "$(newer '\.js$'; ls $js/*.page.js)" eslint -c $js/eslint.config.mjs --no-ignore
+	check eslint "$(newer '\.[cm]?js$'; ls $js/*.page.js)" eslint -c $js/eslint.config.mjs --no-ignore
 	check tsc "$(ls $js/*.page.js)" tsc --noEmit --allowJs --checkJs --strict --target es2022 --lib es2022,dom,dom.iterable
+	# tsc looks for the types of packages above the file, so it gets copies
+	scripts=$(newer '\.[cm]?js$' | grep -v ^test/)
+	xargs cp --parents -t $js <<<"$scripts"
+	check tsc "$(sed "s,^,$js/," <<<"$scripts")" tsc --noEmit --allowJs --checkJs --strict --skipLibCheck \
+		--target es2022 --lib es2022 --module node16
 	{
 		echo "import type { PrometheusDashboard } from './dashboard';"
 		echo "export const dashboard: PrometheusDashboard ="

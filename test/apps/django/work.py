@@ -23,7 +23,8 @@ def work(migration: str) -> int:
                 if migration == "0001_initial":
                     new = item.objects.create(name=f"item {inserted}")
                 else:
-                    customer = models.get_model("shop", "Customer").objects.create(name=f"customer {inserted}")
+                    customer = models.get_model("shop", "Customer").objects.create(
+                        name=f"customer {inserted}")
                     new = item.objects.create(title=f"item {inserted}", customer=customer)
             inserted += 1
             item.objects.filter(pk__lte=new.pk, pk__gt=new.pk - 20).update(stock=F("stock") + 1)

@@ -1,4 +1,4 @@
-"""Reads, changes and saves a row through SQLAlchemy, with reflected models; see types/clients.pl."""
+"""Reads, changes and saves a row through SQLAlchemy's reflected models; see types/clients.pl."""
 import sys
 
 from sqlalchemy import create_engine

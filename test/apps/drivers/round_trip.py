@@ -1,4 +1,4 @@
-"""Writes Python's own values through psycopg 3 to the tables ours and plain; see types/drivers.pl."""
+"""Writes Python's values through psycopg 3 to the tables ours and plain; see types/drivers.pl."""
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
 
@@ -10,7 +10,8 @@ CASES = [
     ("gcounter", "int8", 5, 2**40),
     ("pncounter", "int8", Decimal(70000), -3),
     ("bcounter", "int8", "12", 7.0),
-    ("maxreg", "timestamptz", date(2026, 3, 1), datetime(2026, 3, 2, 10, 0, 0, 500, timezone(timedelta(hours=1)))),
+    ("maxreg", "timestamptz", date(2026, 3, 1),
+     datetime(2026, 3, 2, 10, 0, 0, 500, timezone(timedelta(hours=1)))),
     ("minreg", "numeric", 2.5, Decimal("-1E+3")),
     ("lwwreg", "jsonb", Json({"a": [1, None]}), Jsonb("text")),
     ("mvreg", "jsonb", Jsonb(["milk"]), Json([])),
@@ -28,15 +29,19 @@ CASES = [
 
 def report(conn, step, row, column, plain):
     ours, expected = conn.execute(
-        f"SELECT o.{column}::{plain}, p.{column} FROM ours o JOIN plain p USING (id) WHERE id = %s", [row]).fetchone()
-    print("ok" if ours == expected and ours is not None else f"{ours!r} is not {expected!r}:", step, column)
+        f"SELECT o.{column}::{plain}, p.{column} FROM ours o JOIN plain p USING (id) WHERE id = %s",
+        [row]).fetchone()
+    print("ok" if ours == expected and ours is not None else f"{ours!r} is not {expected!r}:",
+          step, column)
 
 
 def write(conn, row, placeholder):
     """Inserts, assigns, and writes back what was read, with parameters in one format."""
     for table in "ours", "plain":
-        conn.execute(f"INSERT INTO {table} (id, {', '.join(case[0] for case in CASES)}) VALUES ({row}"
-                     + "".join(", %t" if isinstance(case[2], (str, list)) else f", {placeholder}" for case in CASES) + ")",
+        conn.execute(f"INSERT INTO {table} (id, {', '.join(case[0] for case in CASES)})"
+                     f" VALUES ({row}"
+                     + "".join(", %t" if isinstance(case[2], (str, list)) else f", {placeholder}"
+                               for case in CASES) + ")",
                      [case[2] for case in CASES])
     for column, plain, _, value in CASES:
         report(conn, "insert", row, column, plain)
@@ -58,7 +63,8 @@ def copy_in_binary(conn, source, row):
     for table in "ours", "plain":
         with conn.cursor().copy(f"COPY {table} (id, {columns}) FROM STDIN (FORMAT binary)") as copy:
             copy.set_types(["int4"] + [case[1] for case in CASES])
-            copy.write_row([row] + [Jsonb(value) if case[1] == "jsonb" else value for case, value in zip(CASES, values)])
+            copy.write_row([row] + [Jsonb(value) if case[1] == "jsonb" else value
+                                    for case, value in zip(CASES, values)])
     for column, plain, _, _ in CASES:
         report(conn, "copy", row, column, plain)
 
@@ -67,6 +73,7 @@ with psycopg.connect(autocommit=True, client_encoding="UTF8") as connection:
     write(connection, 1, "%t")
     write(connection, 2, "%b")
     copy_in_binary(connection, 1, 3)
-    totals = [connection.execute(f"SELECT sum(pncounter), avg(gcounter), max(pncounter * %s) FROM {table}", [2]).fetchone()
+    totals = [connection.execute(
+        f"SELECT sum(pncounter), avg(gcounter), max(pncounter * %s) FROM {table}", [2]).fetchone()
               for table in ("ours", "plain")]
     print("ok" if totals[0] == totals[1] else totals, "totals")

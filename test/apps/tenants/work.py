@@ -22,8 +22,8 @@ settings.configure(
                "OPTIONS": given} for name, given in options.items()}})
 django.setup()
 
-from recipe import for_customer, new_customer
-from shop.models import Customer
+from recipe import for_customer, new_customer  # noqa: E402
+from shop.models import Customer  # noqa: E402
 
 random.seed(os.environ.get("SEED", "1"))
 bought = {new_customer(f"c{n}").id: 0 for n in range(30)}

@@ -11,7 +11,8 @@ def upgrade() -> None:
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("name", sa.String(100), nullable=False),
         sa.Column("stock", sa.Integer, nullable=False, server_default="0"),
-        sa.Column("state", sa.Enum("new", "sold", name="item_state"), nullable=False, server_default="new"),
+        sa.Column("state", sa.Enum("new", "sold", name="item_state"), nullable=False,
+                  server_default="new"),
     )
 
 

@@ -16,7 +16,8 @@ def upgrade() -> None:
     op.alter_column("item", "stock", type_=sa.BigInteger)
     op.create_index("item_title", "item", ["title"])
     op.add_column("item", sa.Column("customer_id", sa.Integer))
-    op.create_foreign_key("item_customer", "item", "customer", ["customer_id"], ["id"], ondelete="SET NULL")
+    op.create_foreign_key("item_customer", "item", "customer", ["customer_id"], ["id"],
+                          ondelete="SET NULL")
 
 
 def downgrade() -> None:

@@ -8,7 +8,8 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name="Customer",
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False,
+                                           verbose_name="ID")),
                 ("name", models.CharField(max_length=100)),
             ],
             options={"db_table": "customer"},
@@ -19,6 +20,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             "item",
             "customer",
-            models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, to="shop.customer"),
+            models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL,
+                              to="shop.customer"),
         ),
     ]
