@@ -22,6 +22,7 @@ sub own_files
 	return qr{^test/released/} if $test =~ /^released /;
 	return qr{^(expected/|sql/\w+\.sql)} if $test eq 'regress';
 	return qr{^test/(specs|expected)/} if $test eq 'isolation';
+	return qr{^(?!test/t/)} if $test eq 'package';
 	return qr/^/;
 }
 
@@ -43,12 +44,13 @@ sub name_of
 sub code_of
 {
 	my ($path) = @_;
+	return '' if $path =~ /\.out$/;
 	open my $file, '<', $path or return '';
 	my $text = do { local $/; <$file> };
 	close $file;
 	return join '', $text =~ /^```(.*?)^```/gms if $path =~ /\.md$/;
 	return $text =~ s{/\*.*?\*/}{}gsr if $path =~ /\.[ch]$/;
-	return $text =~ s/^\s*(#|--).*//gmr;
+	return $text =~ s{^\s*(#|--|//).*|^"""(?s:.*?)"""}{}gmr;
 }
 
 my (%counts, %named);
@@ -64,6 +66,9 @@ my @found = ('test/perl/Crashes.pm', grep { /$own/ } @files);
 while (@found)
 {
 	$counts{$_} = 1 for @found;
+
+	# the one reads the last release's tree, and the other only packs most of its files
+	last if $test =~ /^(released|package)/;
 	my $code = join '', map { code_of($_) } @found;
 	my @open = grep {
 		any { !$counts{$_} }
