@@ -549,7 +549,13 @@ my @mutants = (
 
 	# --- rows that are deleted, quarantined or lost
 	[ 'tombstones-keep-old-keys', 'a converted key misses the tombstone of its row', 'src/schema/history/converted_key.c',
-		"c.shelf = CVG_TOMBSTONES;\n\t\tcvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);", '', 'quarantine/migrated_rows' ],
+		"c.shelf = CVG_TOMBSTONES;\n\tcvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);", '', 'quarantine/migrated_rows' ],
+	[ 'collision-unrecorded', 'a row is lost in silence when a converted key meets its own', 'src/schema/history/converted_key.c',
+		'(void) cvg_loss_record(&loss);', '(void) loss;', 'quarantine/converted_keys' ],
+	[ 'late-delete-of-any-row', 'a late delete ends the row that has got its key', 'src/replication/apply/apply_dispatch.c',
+		'here.found != 1 ||', 'here.found != 3 ||', 'quarantine/converted_keys' ],
+	[ 'deleted-births-shared', 'a node that has missed the removal of a key deletes rows by their old births', 'src/schema/replicate/change_key.c',
+		'cvg_births_plan(tree, deletes)', 'cvg_births_plan(tree, NIL)', 'ddl/excused_deletes' ],
 	[ 'returned-row-not-late', 'a row that has left the quarantine here makes a command fail', 'src/schema/run/late_rows.c',
 		'HASH_FIND, NULL) != NULL;', 'HASH_FIND, NULL) == m;', 'quarantine/migrated_rows' ],
 	[ 'birth-index-trusted', 'the update of a lost row without a key goes to the row in its place', 'src/replication/apply/rowstore.c',

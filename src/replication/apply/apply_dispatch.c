@@ -17,6 +17,7 @@
 #include "replication/schema_calls.h"
 #include "storage/history/translate.h"
 #include "storage/loss/late_values.h"
+#include "storage/rows/lookup.h"
 #include "utils/lsyscache.h"
 
 /*
@@ -43,6 +44,49 @@ translate_change(CvgApply *ap, CvgMap *map)
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
 	return &ap->translated;
+}
+
+/*
+ * Is a translated change the delete of another row than the one that has its key here?  After a
+ * conversion such as lower(id) it may be, and its own node has then dropped the tombstone
+ * (schema/history/converted_key.c).  The row that it means has its birth, or has been merged with a
+ * later insert: one of another node, or one that followed a delete.
+ */
+static bool
+deletes_another_row(CvgApply *ap, CvgMap *map, const CvgChange *change)
+{
+	CvgFetchAnswer here = {0};
+	MemoryContext old;
+	CvgDot		meant;
+	CvgDot		found;
+
+	/* the insert must have come first */
+	if (change->op != CVG_OP_DELETE || !cvg_translation_converts_key(map->translation) ||
+		ap->joining || ap->isolated)
+		return false;
+	old = MemoryContextSwitchTo(ap->row_mcxt);
+	cvg_row_lookup(map->store->info, change->key, &here);
+	MemoryContextSwitchTo(old);
+	if (here.found != 1 || here.state.len == 0)
+		return false;
+	meant = cvg_rowstate_birth(change->state);
+	found = cvg_rowstate_birth(here.state);
+	return cvg_dots_cmp(meant, found) > 0 ||
+		cvg_rowstate_latest(here.state, meant.replica) < meant.stamp ||
+		(cvg_slice_eq(meant.replica, found.replica) && meant.stamp < found.stamp &&
+		 !cvg_rowstate_ever_deleted(here.state));
+}
+
+/* Apply the current change, which was written with another definition of its table. */
+static void
+apply_translated(CvgApply *ap, CvgMap *map)
+{
+	const CvgChange *change = translate_change(ap, map);
+
+	if (deletes_another_row(ap, map, change))
+		MemoryContextReset(ap->row_mcxt);
+	else
+		cvg_apply_change(ap, map, change);
 }
 
 /*
@@ -108,7 +152,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	if (OidIsValid((*map)->gone))
 		pass_over_change(ap, *map);
 	else if ((*map)->translation != NULL)
-		cvg_apply_change(ap, *map, translate_change(ap, *map));
+		apply_translated(ap, *map);
 	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
 			 cvg_descriptor_is_commands((*map)->desc))
 		cvg_apply_command(ap, *map, &ap->change);

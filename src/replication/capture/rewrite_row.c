@@ -156,7 +156,7 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 	bool		is_absent;
 
 	cvg_row_lookup(w.rel, key, &here);
-	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, cvg_slice(NULL, 0), slot);
+	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, over, slot);
 	if (is_absent)
 	{
 		CvgReplaced replaced;

@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "storage/table/relinfo.h"
+#include "storage/tombstone/tombstone.h"
 
 /*
  * Convert the keys of a table's tombstones and quarantined rows, after ALTER COLUMN TYPE has
@@ -18,5 +19,14 @@
  * holds AccessExclusiveLock.
  */
 extern void cvg_convert_shelved_keys(Oid rootid, const CvgDescriptor *before);
+
+/* A function that returns the key that a shelved row is to have, encoded as in a change. */
+typedef CvgSlice (*CvgPresentKeyFn) (CvgRel *root, const CvgShelved *row, void *arg);
+
+/*
+ * Give a table's tombstones and quarantined rows the keys that a function returns.  Call this as
+ * the table's owner, with a lock that keeps writers out.
+ */
+extern void cvg_replace_shelved_keys(Oid rootid, CvgPresentKeyFn present_key, void *arg);
 
 #endif							/* CVG_HISTORY_CONVERTED_KEY_H */

@@ -177,6 +177,9 @@ cvg_key_release_arrived(const CvgNote *note)
 	/* "complete": all members had stopped writing, so this transaction may change the key */
 	if (note->key_release.complete)
 		cvg_key_barrier_completed(relid, note->key_release.barrier);
+
+	/* a command that drops the key comes before the note of that change */
+	cvg_note_excused(relid, note->key_release.excused);
 	return NULL;
 }
 
@@ -185,8 +188,6 @@ static void
 change_key(const CvgNote *note, Oid relid)
 {
 	const char *columns = note->key_change.columns;
-	const char *excused = note->key_change.excused;
-	List	   *deletes = NIL;
 	Relation	rel;
 	Oid			index;
 	CvgAsOwner	outer;
@@ -207,11 +208,8 @@ change_key(const CvgNote *note, Oid relid)
 						 columns)));
 	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
 	table_close(rel, NoLock);
-	if (excused != NULL && strstr(excused, psprintf(" %s ", cvg_db()->node_name)) != NULL)
-		deletes = cvg_own_deletes(relid);
+	cvg_note_excused(relid, note->key_change.excused);
 	cvg_switch_key(relid, index, note->key_change.named);
-	if (deletes != NIL)
-		cvg_own_deletes_repeat(relid, deletes);
 	cvg_as_owner_end(&outer);
 }
 

@@ -51,12 +51,13 @@ cvg_key_note_request(Oid relid, CvgStamp stamp, bool if_ready)
 }
 
 void
-cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete)
+cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete, const char *excused)
 {
 	CvgNote		note = numbered_note(CVG_NOTE_KEY_RELEASE, relid);
 
 	note.key_release.barrier = stamp;
 	note.key_release.complete = complete;
+	note.key_release.excused = excused;
 	cvg_note_write(&note);
 }
 

@@ -38,7 +38,7 @@ extern List *cvg_key_replies(CvgStamp stamp);
  * Let the members write to the table again once they have applied this transaction.  "complete"
  * says that all members had stopped writing, so that the key may change.
  */
-extern void cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete);
+extern void cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete, const char *excused);
 
 /*
  * Make the other nodes change a table's key, as this transaction just has.  "named" says that the

@@ -95,6 +95,7 @@ typedef struct CvgNote
 		{
 			CvgStamp	barrier;
 			bool		complete;	/* all members had stopped writing */
+			const char *excused;	/* as in key_change */
 		}			key_release;
 
 		/* the table has another key from now on */

@@ -68,7 +68,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(key_answer, asker, STRING), FIELD(key_answer, barrier, INTEGER),
 		FIELD(key_answer, answer, INTEGER), FIELD(key_answer, keys, STRING)}},
 	[CVG_NOTE_KEY_RELEASE] = {"key_release", {
-		FIELD(key_release, barrier, INTEGER), FIELD(key_release, complete, BOOLEAN)}},
+		FIELD(key_release, barrier, INTEGER), FIELD(key_release, complete, BOOLEAN),
+		FIELD(key_release, excused, STRING)}},
 	[CVG_NOTE_KEY_CHANGE] = {"key_change", {
 		FIELD(key_change, columns, STRING), FIELD(key_change, named, BOOLEAN),
 		FIELD(key_change, excused, STRING)}},

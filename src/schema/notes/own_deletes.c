@@ -1,20 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * own_deletes.c
- *	  Keeping this node's deletes when another node has given a table a key without it.
+ *	  Keeping this node's deletes when another node has changed a table's key or options without it.
  *
- * A change of key drops the table's tombstones, since all nodes have stopped writing and have each
+ * Such a change drops the table's tombstones, since all nodes have stopped writing and have each
  * other's deletes.  That does not hold for a node that was excused (core/schema/key_barrier.h).
  * The others skip its changes, and ask for its rows again.  Its tombstones cannot be sent along,
  * because a skipped delete becomes stable like any other, and is then ignored
  * (storage/rows/relog.h).  So it deletes these rows anew.  A tombstone has all values of its row,
- * and thus the new key.
+ * and thus the new key.  Without a key it is named by the birth that the others have given its row.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/row/rowstate.h"
+#include "node/catalog/descriptors.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/own_deletes.h"
 #include "storage/history/stored_rows.h"
@@ -22,17 +24,37 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/memutils.h"
 #include "utils/snapmgr.h"
+
+/* The tables from whose barriers this node was excused, and the transaction that applies these. */
+static List *excused_tables = NIL;
+static TransactionId excused_in = InvalidTransactionId;
+
+void
+cvg_note_excused(Oid relid, const char *excused)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	if (excused_in != GetTopTransactionId())
+		excused_tables = NIL;
+	excused_in = GetTopTransactionId();
+	excused_tables = list_delete_oid(excused_tables, relid);
+	if (excused != NULL && strstr(excused, psprintf(" %s ", cvg_db()->node_name)) != NULL)
+		excused_tables = lappend_oid(excused_tables, relid);
+	MemoryContextSwitchTo(old);
+}
 
 List *
 cvg_own_deletes(Oid relid)
 {
-	CvgSlice	self = cvg_slice_cstring(cvg_db()->replica_id);
 	List	   *tombstones = NIL;
 	CvgShelfScan scan;
 	CvgShelved	row;
 	Snapshot	snapshot;
 
+	if (excused_in != GetTopTransactionId() || !list_member_oid(excused_tables, relid))
+		return NIL;
 	cvg_tombstones_write();
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	cvg_shelf_begin(&scan, CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
@@ -40,7 +62,7 @@ cvg_own_deletes(Oid relid)
 	{
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
-		if (cvg_rowstate_latest(row.state, self) != 0)
+		if (cvg_rowstate_latest(row.state, cvg_slice_cstring(cvg_db()->replica_id)) != 0)
 			tombstones = lappend(tombstones, memcpy(palloc_object(CvgShelved), &row, sizeof(row)));
 	}
 	cvg_shelf_end(&scan);
@@ -56,12 +78,14 @@ cvg_own_deletes_repeat(Oid relid, List *tombstones)
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
 	int			nest = cvg_rel_codec_enter(rel);
 
-	foreach_ptr(CvgShelved, tombstone, rel->desc->flags & CVG_DESC_KEYLESS ? NIL : tombstones)
+	/* a key is replaced in two steps, and the second reads the tombstones of the first */
+	cvg_descriptor_store(rel->desc_bytes);
+	foreach_ptr(CvgShelved, tombstone, tombstones)
 	{
 		CvgKey		key;
 
 		CHECK_FOR_INTERRUPTS();
-		if (!cvg_image_to_slot(rel, tombstone->image, cvg_slice(NULL, 0), slot))
+		if (!cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
 			continue;
 		cvg_key_of_row(rel, slot, tombstone->state, &key);
 		(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * own_deletes.h
- *	  Keeping this node's deletes when another node has given a table a key without it.
+ *	  Keeping this node's deletes when another node has changed a table's key or options without it.
  *
  * The table is locked, and "relid" is its root.
  *
@@ -12,11 +12,20 @@
 
 #include "node/compat.h"
 
-/* Before the change of key: return copies of the tombstones that this node has written. */
+/*
+ * Remember, for this transaction, whether this node is among the "excused" members of a note about
+ * the table.  Needs no lock.
+ */
+extern void cvg_note_excused(Oid relid, const char *excused);
+
+/*
+ * Before the change: if this node was excused, return copies (CvgShelved) of the tombstones that it
+ * has written.
+ */
 extern List *cvg_own_deletes(Oid relid);
 
 /*
- * After the change of key: delete the rows of these tombstones again on all nodes, under the new
+ * After the change: delete the rows of these tombstones again on all nodes, under the new
  * key, except where a row has that key here.
  */
 extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);

@@ -39,6 +39,7 @@
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/key_notes.h"
+#include "schema/notes/own_deletes.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
@@ -92,9 +93,9 @@ set_key(Oid relid, Oid index)
  * column, with a different birth for each row.  tree lists the table and its partitions.
  */
 static void
-give_up_key(Oid relid, List *tree)
+give_up_key(Oid relid, List *tree, List *deletes)
 {
-	CvgBirths  *births = cvg_births_plan(tree);
+	CvgBirths  *births = cvg_births_plan(tree, deletes);
 
 	Assert(linitial_oid(tree) == relid);
 
@@ -160,6 +161,7 @@ static void
 identify_rows_anew(Oid relid, Oid index)
 {
 	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+	List	   *deletes = cvg_own_deletes(relid);
 	List	   *publications;
 
 	cvg_foreach_relation(member, tree, NoLock)
@@ -180,10 +182,12 @@ identify_rows_anew(Oid relid, Oid index)
 	cvg_shelves_forget(relid);
 	publications = cvg_leave_publications(relid);
 	if (cvg_present_key(relid)[0] != '\0')
-		give_up_key(relid, tree);
+		give_up_key(relid, tree, deletes);
 	if (OidIsValid(index))
 		take_key(relid, tree, index);
 	cvg_return_to_publications(relid, publications);
+	if (deletes != NIL)
+		cvg_own_deletes_repeat(relid, deletes);
 }
 
 /*

@@ -41,6 +41,7 @@
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/notes.h"
+#include "schema/notes/own_deletes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_options.h"
 #include "storage/lmgr.h"
@@ -139,6 +140,7 @@ cvg_options_arrived(const CvgNote *note)
 	Oid			relid = lock_table_of(note);
 	CvgRegistration reg;
 	CvgAsOwner	outer;
+	List	   *deletes;
 
 	Assert(note->kind == CVG_NOTE_OPTIONS);
 
@@ -153,7 +155,10 @@ cvg_options_arrived(const CvgNote *note)
 	if (reg.granularity == note->options.granularity && reg.on_delete == note->options.on_delete)
 		return NULL;
 	outer = become_owner(relid);
+	deletes = cvg_own_deletes(relid);
 	switch_options(relid, note->options.granularity, note->options.on_delete);
+	if (deletes != NIL)
+		cvg_own_deletes_repeat(relid, deletes);
 	cvg_as_owner_end(&outer);
 	return NULL;
 }

@@ -51,13 +51,11 @@ typedef struct RowMover
 static Oid
 blamed_table(Node *stmt, const ErrorData *error)
 {
-	int			category = ERRCODE_TO_CATEGORY(error->sqlerrcode);
 	RangeVar   *name = IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->relation :
 		IsA(stmt, IndexStmt) ? ((IndexStmt *) stmt)->relation : NULL;
 	Oid			relid = InvalidOid;
 
-	if (category != ERRCODE_DATA_EXCEPTION && category != ERRCODE_INTEGRITY_CONSTRAINT_VIOLATION &&
-		error->sqlerrcode != ERRCODE_PROGRAM_LIMIT_EXCEEDED)
+	if (!cvg_error_blames_data(error->sqlerrcode))
 		return InvalidOid;
 	if (error->schema_name != NULL && error->table_name != NULL)
 		relid = cvg_relation_named(error->schema_name, error->table_name);

@@ -537,7 +537,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 
 	/* write the note that ends the barrier; again if a rollback may have removed it */
 	if (barrier->released_in != GetCurrentSubTransactionId())
-		cvg_key_note_release(relid, barrier->stamp, barrier->complete);
+		cvg_key_note_release(relid, barrier->stamp, barrier->complete, cvg_key_excused(relid));
 	barrier->released_in = GetCurrentSubTransactionId();
 }
 

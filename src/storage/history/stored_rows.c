@@ -82,16 +82,7 @@ cvg_image_values(CvgRel *rel, CvgSlice bytes, const CvgDescriptor *desc, CvgSlic
 				 errmsg("row of table \"%s\" does not match its table description",
 						get_rel_name(rel->relid))));
 	if (desc->hash != rel->desc->hash)
-	{
-		bool		allowed = cvg_invalid_allowed;
-		ErrorData  *error;
-
-		cvg_invalid_allowed = true;
-		error = cvg_attempt(translate_row, row);
-		cvg_invalid_allowed = allowed;
-		if (error != NULL && cvg_invalid_is_not(error->sqlerrcode))
-			ReThrowError(error);
-	}
+		(void) cvg_stored_attempt(translate_row, row);
 	MemoryContextSwitchTo(old);
 
 	/* a partition may order its columns differently, and types differ if the translation failed */

@@ -56,6 +56,7 @@ typedef struct Retype
 	const char *settings;		/* of the session that converted the rows here, or NULL */
 	bool		nulls;			/* the cast may turn NULL into something else */
 	bool		computes;		/* it gives other values, and not just another type */
+	bool		of_key;			/* the column is in the key */
 } Retype;
 
 /* ----------------------------------------------------------------
@@ -255,6 +256,7 @@ make_retype(CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColu
 	if (cast == NULL)
 		return NULL;
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
+	retype->of_key = t->ours->desc->columns[column].keypos != 0;
 	retype->from.table = codec->table;
 	retype->cast = ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(t->estate);
@@ -294,6 +296,10 @@ convert_value(void *arg)
 	nest = cvg_using_enter(c->retype->settings);
 	datum = cvg_run_expression(c->retype->cast, c->retype->econtext, &isnull);
 	cvg_codec_leave(nest);
+	if (isnull && c->retype->of_key)
+		ereport(ERROR,
+				(errcode(ERRCODE_NOT_NULL_VIOLATION),
+				 errmsg("the USING expression of a migration returns null for this key")));
 	cvg_buf_init(&buf);
 	cvg_codec_put(c->to, datum, isnull, &buf);
 	reader = cvg_reader(cvg_buf_slice(&buf));
@@ -327,22 +333,22 @@ static CvgValue
 unconverted(CvgTranslation *t, int column, Retype *retype, CvgValue value)
 {
 	CvgCodec   *to = &t->ours->columns[column].codec;
+	bool		is_string = cvg_codec_sends_characters(to);
 	CvgInvalid *invalid = NULL;
 	bool		isnull;
 
-	if (cvg_codec_sends_characters(to))
-		return cvg_codec_sends_characters(&retype->from) ? value :
-			cvg_codec_as_text(&retype->from, value);
-	value = cvg_codec_as_text(&retype->from, value);
+	if (!is_string || !cvg_codec_sends_characters(&retype->from))
+		value = cvg_codec_as_text(&retype->from, value);
 	if (!retype->computes || value.kind == CVG_VALUE_NULL)
 		return value;
 
-	/* if "price * 100" has overflowed, the old price must not pass for the new one */
-	(void) cvg_invalid_get(&invalid, t->ours, column, value, &isnull);
-	if (invalid == NULL)
-		value.bytes = cvg_slice_cstring(psprintf("not converted: %.*s",
-												 CVG_SLICE_ARGS(value.bytes)));
-	return value;
+	/*
+	 * If "price * 100" has overflowed, the old price must not pass for the new one.  A string would
+	 * do so at the latest when its column gets longer.
+	 */
+	if (!is_string)
+		(void) cvg_invalid_get(&invalid, t->ours, column, value, &isnull);
+	return invalid == NULL ? cvg_codec_unconverted(&retype->from, value) : value;
 }
 
 /*
@@ -762,6 +768,23 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 									  out->cols, out->values);
 }
 
+/* The argument of convert_key_value(). */
+typedef struct KeyValue
+{
+	CvgTranslation *t;
+	int			column;			/* of theirs */
+	CvgValue	value;			/* replaced by the result */
+} KeyValue;
+
+/* Convert the KeyValue "arg".  A CvgAttemptFn. */
+static void
+convert_key_value(void *arg)
+{
+	KeyValue   *k = arg;
+
+	k->value = convert_their_value(k->t, k->column, k->value);
+}
+
 CvgSlice
 cvg_translate_key(CvgTranslation *t, CvgSlice key)
 {
@@ -770,16 +793,23 @@ cvg_translate_key(CvgTranslation *t, CvgSlice key)
 
 	for (int i = 0; i < t->theirs->nkeys; i++)
 	{
-		int			column = t->theirs->keycols[i];
-		CvgValue	old = cvg_get_value(&r);
-		CvgValue	value = convert_their_value(t, column, old);
+		KeyValue	k = {t, t->theirs->keycols[i], cvg_get_value(&r)};
 
-		/* a key has no nulls, so this conversion has failed */
-		if (value.kind == CVG_VALUE_NULL && t->retype[column] != NULL)
-			value = cvg_codec_as_text(&t->retype[column]->from, old);
-		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
+		if (t->retype[k.column] != NULL && cvg_stored_attempt(convert_key_value, &k) != NULL)
+			k.value = cvg_codec_unconverted(&t->retype[k.column]->from, k.value);
+		cvg_put_value(&out, k.value.kind, k.value.bytes.data, k.value.bytes.len);
 	}
 	return cvg_buf_slice(&out);
+}
+
+bool
+cvg_translation_converts_key(const CvgTranslation *t)
+{
+	bool		converts = false;
+
+	for (int i = 0; i < t->theirs->nkeys; i++)
+		converts |= t->retype[t->theirs->keycols[i]] != NULL;
+	return converts;
 }
 
 /* Return the encoded key of a row of their definition, converted to our types. */

@@ -59,8 +59,14 @@ extern const int *cvg_translation_targets(const CvgTranslation *t, CvgOp op);
  */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);
 
-/* Return an encoded key of theirs in our types.  Both keys must have the same columns. */
+/*
+ * Return the key of a stored row in our types.  Both keys must have the same columns.  If the
+ * conversion fails with whatever error, the result cannot be decoded.
+ */
 extern CvgSlice cvg_translate_key(CvgTranslation *t, CvgSlice key);
+
+/* Does a column of their key have another type here, or recomputed values? */
+extern bool cvg_translation_converts_key(const CvgTranslation *t);
 
 /* Return a row state with their units renamed to ours.  The result may be the argument itself. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);

@@ -30,6 +30,7 @@
 #include "storage/rows/row_births.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/tombstone/tombstone.h"
 #include "utils/lsyscache.h"
 #include "utils/tuplesort.h"
 
@@ -106,6 +107,26 @@ new_state(const TableScanState *pass, CvgRel *rel, TupleTableSlot *row, bool *mo
 	return result;
 }
 
+/* Return the state of a deleted row of this tree after the rounds planned so far. */
+static CvgSlice
+new_deleted_state(const CvgBirths *births, List *tree, const CvgShelved *row)
+{
+	CvgRel	   *root = cvg_rel_by_oid(linitial_oid(tree));
+
+	return separate_birth(births, root, row->state, cvg_rel_ordinary_key(root, row->key));
+}
+
+/* Add the birth in a state to the sort. */
+static void
+put_birth(TableScanState *pass, CvgSlice state)
+{
+	ExecClearTuple(pass->slot);
+	pass->slot->tts_values[0] = Int64GetDatum(cvg_rowstate_born_at(state));
+	pass->slot->tts_isnull[0] = false;
+	tuplesort_puttupleslot(pass->sort, ExecStoreVirtualTuple(pass->slot));
+	ExecClearTuple(pass->slot);
+}
+
 /*
  * Add a row's birth, as it is after the rounds planned so far, to the sort.  Never stops the scan.
  */
@@ -116,13 +137,8 @@ sort_birth(CvgRel *rel, TupleTableSlot *row, void *arg)
 	bool		moved;
 	CvgSlice	state = new_state(pass, rel, row, &moved);
 
-	if (state.len == 0)
-		return true;
-	ExecClearTuple(pass->slot);
-	pass->slot->tts_values[0] = Int64GetDatum(cvg_rowstate_born_at(state));
-	pass->slot->tts_isnull[0] = false;
-	tuplesort_puttupleslot(pass->sort, ExecStoreVirtualTuple(pass->slot));
-	ExecClearTuple(pass->slot);
+	if (state.len > 0)
+		put_birth(pass, state);
 	return true;
 }
 
@@ -154,7 +170,7 @@ scan_tree(List *tree, CvgRowFn fn, TableScanState *pass, bool write)
  * so far, and return its length.
  */
 static int
-find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
+find_shared(const CvgBirths *births, List *tree, List *deleted, CvgStamp **shared)
 {
 	TupleDesc	desc = CreateTemplateTupleDesc(1);
 	TableScanState		pass = {births};
@@ -169,6 +185,8 @@ find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 									 (Oid[]) {InvalidOid}, (bool[]) {false},
 									 maintenance_work_mem, NULL, TUPLESORT_NONE);
 	scan_tree(tree, sort_birth, &pass, false);
+	foreach_ptr(CvgShelved, row, deleted)
+		put_birth(&pass, new_deleted_state(births, tree, row));
 	tuplesort_performsort(pass.sort);
 	*shared = NULL;
 	while (tuplesort_gettupleslot(pass.sort, true, false, pass.slot, NULL))
@@ -191,7 +209,7 @@ find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 }
 
 CvgBirths *
-cvg_births_plan(List *tree)
+cvg_births_plan(List *tree, List *deleted)
 {
 	CvgBirths  *births = palloc0_object(CvgBirths);
 
@@ -200,9 +218,13 @@ cvg_births_plan(List *tree)
 	{
 		int			round = births->nrounds;
 
-		births->nshared[round] = find_shared(births, tree, &births->shared[round]);
+		births->nshared[round] = find_shared(births, tree, deleted, &births->shared[round]);
 		if (births->nshared[round] == 0)
+		{
+			foreach_ptr(CvgShelved, row, deleted)
+				row->state = new_deleted_state(births, tree, row);
 			return births;
+		}
 		births->nrounds++;
 	}
 	elog(ERROR, "could not assign distinct identities to the rows of table \"%s\"",

@@ -20,8 +20,12 @@
 /* The plan for making the births distinct. */
 typedef struct CvgBirths CvgBirths;
 
-/* Find out which births have to change, and return the plan in the current memory context. */
-extern CvgBirths *cvg_births_plan(List *tree);
+/*
+ * Find out which births have to change, and return the plan in the current memory context.
+ * "deleted" has the tombstones (CvgShelved) of rows that other nodes still had at this point.  They
+ * count like rows, and get their new births at once.
+ */
+extern CvgBirths *cvg_births_plan(List *tree, List *deleted);
 
 /*
  * Store the row states with the new births in the table's state column.  That column must exist,

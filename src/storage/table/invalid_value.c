@@ -20,7 +20,9 @@ cvg_error_blames_data(int sqlerrcode)
 
 	return category == ERRCODE_DATA_EXCEPTION ||
 		category == ERRCODE_INTEGRITY_CONSTRAINT_VIOLATION ||
-		sqlerrcode == ERRCODE_RAISE_EXCEPTION || sqlerrcode == ERRCODE_ASSERT_FAILURE ||
+		category == ERRCODE_PLPGSQL_ERROR || category == ERRCODE_CASE_NOT_FOUND ||
+		category == ERRCODE_CARDINALITY_VIOLATION ||
+		sqlerrcode == ERRCODE_S_R_E_FUNCTION_EXECUTED_NO_RETURN_STATEMENT ||
 		sqlerrcode == ERRCODE_PROGRAM_LIMIT_EXCEEDED ||
 		sqlerrcode == ERRCODE_EXTERNAL_ROUTINE_EXCEPTION;
 }
@@ -42,6 +44,20 @@ cvg_invalid_attempt(CvgAttemptFn fn, void *arg)
 	ErrorData  *error = cvg_attempt(fn, arg);
 
 	if (error != NULL && !cvg_error_blames_data(error->sqlerrcode))
+		ReThrowError(error);
+	return error;
+}
+
+const ErrorData *
+cvg_stored_attempt(CvgAttemptFn fn, void *arg)
+{
+	bool		allowed = cvg_invalid_allowed;
+	ErrorData  *error;
+
+	cvg_invalid_allowed = true;
+	error = cvg_attempt(fn, arg);
+	cvg_invalid_allowed = allowed;
+	if (error != NULL && cvg_invalid_is_not(error->sqlerrcode))
 		ReThrowError(error);
 	return error;
 }

@@ -59,6 +59,13 @@ extern bool cvg_invalid_is_not(int sqlerrcode);
 extern const ErrorData *cvg_invalid_attempt(CvgAttemptFn fn, void *arg);
 
 /*
+ * Call fn(arg) in a subtransaction, with invalid values allowed.  Returns NULL, or any error that
+ * is not about the server.  This is for rows outside their table, which must make no statement
+ * fail.
+ */
+extern const ErrorData *cvg_stored_attempt(CvgAttemptFn fn, void *arg);
+
+/*
  * Decode a column's value.  If it is invalid, add it to the list *invalid and return a null.  That
  * is an ERROR instead if cvg_invalid_allowed is not set, or "invalid" is NULL.
  */

@@ -31,6 +31,7 @@
 #include "datatype/timestamp.h"
 #include "lib/stringinfo.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "port/pg_bswap.h"
@@ -597,6 +598,26 @@ cvg_codec_parse(CvgCodec *codec, const char *text)
 	return get_text(codec, to_wire(cvg_slice_cstring(text)));
 }
 
+#define UNCONVERTED		"not converted: "
+
+/* Has cvg_codec_unconverted() made this value?  Users' own strings travel as binary values. */
+static bool
+is_unconverted(CvgValue value)
+{
+	return value.kind == CVG_VALUE_TEXT && value.bytes.len >= strlen(UNCONVERTED) &&
+		memcmp(value.bytes.data, UNCONVERTED, strlen(UNCONVERTED)) == 0;
+}
+
+CvgValue
+cvg_codec_unconverted(CvgCodec *codec, CvgValue value)
+{
+	Assert(value.kind != CVG_VALUE_NULL);
+	value = cvg_codec_as_text(codec, value);
+	if (!is_unconverted(value))
+		value.bytes = cvg_slice_cstring(psprintf(UNCONVERTED "%.*s", CVG_SLICE_ARGS(value.bytes)));
+	return value;
+}
+
 Datum
 cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull)
 {
@@ -608,6 +629,10 @@ cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull)
 						format_type_be(codec->type))));
 	if (*isnull)
 		return (Datum) 0;
+	if (unlikely(is_unconverted(value)))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_TEXT_REPRESENTATION),
+				 errmsg("the USING expression of a migration has failed for this value")));
 	return value.kind == CVG_VALUE_TEXT ? get_text(codec, value.bytes) : get_binary(codec, value.bytes);
 }
 

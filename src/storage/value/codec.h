@@ -57,6 +57,9 @@ extern Datum cvg_codec_parse(CvgCodec *codec, const char *text);
 /* Convert a value to its text form, which other types may also accept. */
 extern CvgValue cvg_codec_as_text(CvgCodec *codec, CvgValue value);
 
+/* Return the text of a value with a mark, for which every codec refuses it as invalid. */
+extern CvgValue cvg_codec_unconverted(CvgCodec *codec, CvgValue value);
+
 /* Is its binary form just the characters?  Such types accept each other's values. */
 extern bool cvg_codec_sends_characters(const CvgCodec *codec);
 

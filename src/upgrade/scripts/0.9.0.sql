@@ -6,3 +6,9 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+
+--- end
+CREATE FUNCTION converge.convert_old_keys() RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'convert_old_keys';
+SELECT converge.convert_old_keys();
+DROP FUNCTION converge.convert_old_keys();
