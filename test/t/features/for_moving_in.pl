@@ -34,6 +34,7 @@ ok($london->happens($twice, '1'), 'a migration that has written rows on two node
 $london->sql(q{SELECT converge.acknowledge_migrations('item')});
 ok($london->happens($twice, '0'), 'acknowledge_migrations() ends that finding');
 
+$_->wait_for('SELECT count(*) FROM converge.members', '1') for $paris, $london;
 $_->sql('SELECT converge.form_group()') for $paris, $london;
 my $g = $servers->group(@names);
 $g->migrate('ALTER TABLE sale DROP note; INSERT INTO sale VALUES (1, 1)');
