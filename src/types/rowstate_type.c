@@ -114,7 +114,7 @@ CVG_EXPRESSION(row_state_birth, derived(fcinfo, cvg_rowstate_birth_bytes));
 /* NULL for a state without any write. */
 CVG_FUNCTION(row_state_writer)
 {
-	CvgDot		dot = cvg_rowstate_last_dot(PG_GETARG_CVG_SLICE(0));
+	CvgDot		dot = cvg_rowstate_last_write(PG_GETARG_CVG_SLICE(0));
 
 	if (dot.stamp == 0)
 		PG_RETURN_NULL();
@@ -124,7 +124,7 @@ CVG_FUNCTION(row_state_writer)
 /* A stamp is a timestamptz, but has a larger range. */
 CVG_FUNCTION(row_state_changed_at)
 {
-	CvgDot		dot = cvg_rowstate_last_dot(PG_GETARG_CVG_SLICE(0));
+	CvgDot		dot = cvg_rowstate_last_write(PG_GETARG_CVG_SLICE(0));
 
 	if (dot.stamp == 0)
 		PG_RETURN_NULL();

@@ -94,7 +94,7 @@ oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
 		}
 		if (op->kind == 'I')
 			bits_join(&answered, &op->context);
-		if (LATER(op, write))
+		if (!op->passive && LATER(op, write))
 			write = op;
 		for (c = 0; c < NCOLS && belongs(op, birth); c++)
 		{
@@ -108,7 +108,7 @@ oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
 			continue;
 		if (w.ops[key][i]->kind == 'D')
 			all_answered &= bit_test(&answered, i);
-		else
+		else if (!w.ops[key][i]->passive)
 			unseen |= !bit_test(&observed, i);
 	}
 	for (c = 0; c < NCOLS; c++)

@@ -75,6 +75,7 @@ typedef struct Write
 	bool		ends;			/* a delete: what it has seen is over */
 	CvgSlice	undone;			/* by that, of the counter */
 	int			amount;			/* counted in the state */
+	bool		passive;		/* an update */
 } Write;
 
 /* Units with cells, in order. */
@@ -125,7 +126,8 @@ write_state(Txn *t, int key, CvgSlice old, Write what, CvgStamp *stamp)
 	write.ncells = choose_cells(t, key, old, &what, cells, bytes);
 	write.undone = what.undone;
 	/* not all nodes may know yet that all can read it */
-	write.marked = what.ends || (what.kind == 'I' && w.cfg.policy[key] == CVG_ON_DELETE_DELETE_WINS && chance(0.7));
+	write.marked = what.ends || what.passive ||
+		(what.kind == 'I' && w.cfg.policy[key] == CVG_ON_DELETE_DELETE_WINS && chance(0.7));
 	cvg_buf_reset(&out);
 	if (cvg_rowstate_write(&write, old, &stamper, &out) != CVG_OK)
 		fail(key, "%s: a local write is refused", t->node->name);
@@ -324,6 +326,25 @@ do_update(Client *c)
 	overtake(t, c->key);
 	COUNT(updates);
 	TRACE("%s: UPDATE %d -> %s", t->node->name, c->key, show_row(c->key, &row));
+}
+
+/* See cvg_write_crdt_value().  Adding to the counter stands for a move of its rights. */
+static void
+update_passively(Txn *t, int key)
+{
+	Row			old = *txn_live(t, key);
+	Row			row = old;
+	int			amount = w.cfg.counter[key] && !CELLS(key) ? 1 + below(9) : 0;
+	CvgStamp	stamp;
+
+	if (amount != 0)
+		row.n = add_to_counter(t, row.n, false, amount);
+	row.state = write_state(t, key, row.state, (Write) {'U',.passive = true}, &stamp);
+	txn_set_live(t, key, &row);
+	capture(t, 'U', key, &old, &row, stamp, 0, amount);
+	t->ops[t->nchanges - 1]->passive = true;
+	COUNT(passive_updates);
+	TRACE("%s: passive UPDATE %d -> %s", t->node->name, key, show_row(key, &row));
 }
 
 static void
@@ -725,6 +746,8 @@ lock_and_write(Client *c)
 		(void) lock_row(t, c->key, true);
 		if (c->kind == 'D')
 			do_delete(c);
+		else if (w.cfg.passive && chance(0.5))
+			update_passively(t, c->key);
 		else
 			do_update(c);
 	}

@@ -7,6 +7,7 @@
  *		-j 1				a node joins in each of them
  *		-c 1				logs are cut at any point
  *		-a 1				rows are said again
+ *		-p 1				some updates are passive
  *		-b 1				a node has to fetch rows
  *		-x 1 -N NODES		narrow runs; so many nodes, each connected with all
  *		-t 1				tell the whole history of each seed
@@ -650,6 +651,7 @@ main(int argc, char **argv)
 	bool		narrow = false;
 	bool		joins = false;
 	bool		again = false;
+	bool		passive = false;
 	bool		cuts = false;
 	bool		fetches = false;
 	bool		mutated = false;
@@ -681,6 +683,8 @@ main(int argc, char **argv)
 			cuts = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-a") == 0)
 			again = atoi(argv[i + 1]) != 0;
+		else if (strcmp(argv[i], "-p") == 0)
+			passive = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-b") == 0)
 			fetches = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-N") == 0)
@@ -702,6 +706,7 @@ main(int argc, char **argv)
 		config_for_mutant(&cfg, mutant, seed);
 		cfg.mutant = mutated ? mutant : M_NONE;
 		cfg.faults = (cfg.faults & only) | more;
+		cfg.passive = passive;
 		if (narrow)
 			make_narrow(&cfg);
 		if (joins)

@@ -189,6 +189,7 @@ typedef struct Op
 	int			values[NCOLS];
 	int			amount;			/* added to the counter */
 	int			ahead[NCOLS];	/* of those that waited for this value */
+	bool		passive;		/* this update keeps no row alive */
 	bool		anew;			/* only what has seen this insert belongs to the row */
 	bool		ends;			/* what this delete has seen does not, once another row has begun */
 	Bits		values_over;	/* what did not before this delete, */
@@ -655,6 +656,7 @@ typedef struct Config
 	bool		older_source;	/* through a node of 0.4.0 */
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
+	bool		passive;		/* some updates are passive */
 	bool		saves_stamps;	/* the postmaster survives half of the crashes */
 	bool		set_back_alone; /* after a snapshot is put back, a node writes and crashes unheard */
 	int			max_units;		/* entries in a response */
@@ -765,7 +767,7 @@ extern bool tracing;
 	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
-	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
+	X(quarantine) X(overtakes) X(passive_updates) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
 	X(copies_refused) X(copies_accepted) X(witnesses) X(reached_all) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
 	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \

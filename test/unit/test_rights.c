@@ -34,6 +34,7 @@ static const char *const names[NODES] = {"a", "b", "c", "d"};
 static Node nodes[NODES];
 static int64 now;
 static int	inherited = 0;
+static bool beats_deletes = false;
 
 static int64
 value_of(CvgSlice counter)
@@ -76,7 +77,8 @@ move_rights(int i, bool balances)
 	Node	   *node = &nodes[i];
 	CvgMember	members[NODES];
 	CvgWish		wishes[NODES];
-	CvgRightsView view = {node->id, members, 0, node->data.progress, true, balances, true, wishes};
+	CvgRightsView view = {node->id, members, 0, node->data.progress, true, balances, true, wishes,
+		.beats_deletes = beats_deletes};
 	CvgRightsMove move;
 
 	for (int k = 0; k < NODES; k++)
@@ -244,6 +246,53 @@ test_history(void)
 	gen_reset();
 }
 
+/* Give all nodes a counter whose rights are all the first node's. */
+static void
+start_with_one_holder(int64 stock)
+{
+	CvgBuf		out = cvg_new_buf();
+
+	start();
+	CHECK(commit(&nodes[0],
+				 cvg_counter_add(cvg_bcounter_ops.bottom, nodes[0].id, ++now, stock, &out), &out));
+	for (int i = 1; i < NODES; i++)
+		nodes[i].data = nodes[0].data;
+}
+
+static int64
+rights_of(int i)
+{
+	return (int64) cvg_bcounter_rights_of(nodes[i].data.counter, nodes[i].id).usable;
+}
+
+/* A node asks for one right, while the holder sells this often. */
+static void
+test_share(int sales)
+{
+	start_with_one_holder(1000 + sales);
+	sell(&nodes[1], 1);
+	for (int i = 0; i < sales; i++)
+		sell(&nodes[0], 1);
+	settle(true);
+	CHECK(rights_of(1) == 1000 / NODES, "a wish for one right is served with a share");
+	CHECK(rights_of(2) == (beats_deletes ? 0 : 1000 / NODES),
+		  "others are filled up if that is harmless");
+	gen_reset();
+}
+
+static void
+test_heir_beside_old_node(void)
+{
+	start_with_one_holder(1000);
+	remove_node(0, 1);
+	settle(false);
+	CHECK(rights_of(1) == 0, "the heir does not act unasked");
+	sell(&nodes[1], 1);
+	settle(false);
+	CHECK(rights_of(1) == 1000, "it inherits after a failed sale");
+	gen_reset();
+}
+
 int
 main(void)
 {
@@ -252,8 +301,15 @@ main(void)
 	for (int i = 0; i < cases; i++)
 	{
 		unit_start(unit_env_seed() + i);
+		beats_deletes = i % 8 == 7;
 		test_history();
 	}
 	CHECK(inherited >= cases, "rights were inherited %d times", inherited);
+	beats_deletes = false;
+	test_share(0);
+	beats_deletes = true;
+	test_share(0);
+	test_share(2 * CVG_CRDT_RECENT);
+	test_heir_beside_old_node();
 	return unit_done();
 }

@@ -818,7 +818,9 @@ test_refused(void)
 {
 	CHECK(status_of("", 0) == CVG_E_TRUNCATED, "empty");
 	CHECK(status_of("\x40\0\0\5\1a", 6) == CVG_E_VERSION, "version");
-	CHECK(status_of("\x30\0\0\5\1a", 6) == CVG_E_VERSION, "reserved flag");
+	CHECK(status_of("\x30\0\2\5\1a\1\1\1", 9) == CVG_OK, "a passive update after the birth");
+	CHECK(status_of("\x30\0\2\5\1a\1\0", 8) == CVG_E_MALFORMED, "passive, and no such update");
+	CHECK(status_of("\x30\0\2\5\1a\0", 7) == CVG_E_MALFORMED, "a passive birth");
 	CHECK(status_of("\x24\0\0\5\1a", 6) == CVG_E_NOT_CANONICAL, "anew, and never deleted");
 	CHECK(status_of("\x20\7\x88\x4e\0\5\1a", 8) == CVG_E_TRUNCATED, "replicas beyond the end");
 	CHECK(status_of("\x20\7\x89\x4e\0\5\1a", 8) == CVG_E_LIMIT, "replicas beyond the limit");

@@ -67,7 +67,7 @@ discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 	duplicate->index = ((CvgBlocker *) linitial(blockers))->index;
 	duplicate->earlier = merged_before(row->relid, quarantined);
 	duplicate->born_at = cvg_rowstate_born_at(quarantined->shelved.state);
-	duplicate->written_at = cvg_rowstate_last_dot(quarantined->shelved.state).stamp;
+	duplicate->written_at = cvg_rowstate_last_write(quarantined->shelved.state).stamp;
 	cvg_discard(quarantined);
 	return duplicate;
 }

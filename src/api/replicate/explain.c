@@ -240,7 +240,7 @@ CVG_FUNCTION(siblings)
 			*CVG_PUSH(dots, n, max) = view.dots[i];
 	}
 	if (n == 0 && row.state.len > 0)
-		*CVG_PUSH(dots, n, max) = cvg_rowstate_last_dot(row.state);
+		*CVG_PUSH(dots, n, max) = cvg_rowstate_last_write(row.state);
 	qsort(dots, n, sizeof(CvgDot), compare_dots);
 	n = (int) qunique(dots, n, sizeof(CvgDot), compare_dots);
 	for (int i = 0; i < n; i++)
@@ -370,7 +370,7 @@ CVG_FUNCTION(explain_conflict)
 		nestlevel = cvg_codec_enter();
 		cvg_put_row(fcinfo, cvg_col_text(psprintf("row: created by %s, last changed by %s",
 												  dot_text(cvg_rowstate_birth(row.state)),
-												  dot_text(cvg_rowstate_last_dot(row.state)))));
+												  dot_text(cvg_rowstate_last_write(row.state)))));
 		for (int i = 0; i < row.rel->desc->ncolumns; i++)
 		{
 			const CvgRelColumn *col = &row.rel->columns[i];

@@ -7,6 +7,9 @@
  */
 #include "core/members/rights.h"
 
+/* A counter is busy if its mark is younger than this. */
+#define BUSY_US		INT64CONST(1000000)
+
 /* Has a member been removed? */
 static bool
 is_removed(const CvgMember *member)
@@ -77,18 +80,43 @@ usable(const CvgRights *rights, int n, CvgSlice replica)
 	return 0;
 }
 
-/* Is a wish about this counter? */
-static bool
-is_about(const CvgWish *wish, CvgSlice counter)
+/*
+ * Return how many rights a wish needs in this counter, or 0 if it is about another one.
+ *
+ * A node that has never written a busy counter knows only marks that the counter soon forgets.  So
+ * such a wish counts for each counter that it may be about, but not with its amount.
+ */
+static int64
+wished(const CvgWish *wish, CvgSlice counter)
 {
 	int			n;
 	CvgCount   *updates = cvg_bcounter_recent(counter, wish->counter.replica, &n);
+	bool		may_have_forgotten = n >= CVG_CRDT_RECENT && updates[0].stamp > wish->counter.stamp;
 	bool		found = false;
 
 	for (int i = 0; i < n; i++)
 		found |= updates[i].stamp == wish->counter.stamp;
 	pfree(updates);
-	return found;
+	if (!may_have_forgotten || wish->by.stamp - wish->counter.stamp > BUSY_US)
+		return found ? wish->amount : 0;
+	pfree(cvg_bcounter_recent(counter, wish->by.replica, &n));
+	return n == 0 ? 1 : 0;
+}
+
+/* Return the largest wish for a counter, of this node or of any. */
+static int64
+largest_wish(const CvgRightsView *view, CvgSlice counter, bool only_own)
+{
+	int64		largest = 0;
+
+	for (const CvgWish *w = view->wishes; w < view->wishes + view->nwishes; w++)
+	{
+		int64		amount = only_own && !cvg_slice_eq(w->by.replica, view->self) ? 0 :
+			wished(w, counter);
+
+		largest = Max(largest, amount);
+	}
+	return largest;
 }
 
 /* Has this node handed rights to the wishing one since its wish? */
@@ -105,34 +133,34 @@ has_served(const CvgRightsView *view, const CvgWish *wish, CvgSlice counter)
 	return found;
 }
 
-/* Has this node a wish for the counter that goes before another node's?  Then return its amount. */
-static int64
-reserved(const CvgRightsView *view, const CvgWish *other, CvgSlice counter)
+/* Return the number of nodes that can spend rights, including this one. */
+static int
+count_nodes(const CvgRightsView *view)
 {
-	for (const CvgWish *w = view->wishes; w < view->wishes + view->nwishes; w++)
-	{
-		if (cvg_slice_eq(w->by.replica, view->self) &&
-			cvg_slice_cmp(view->self, other->by.replica) < 0 && is_about(w, counter))
-			return w->amount;
-	}
-	return 0;
+	int			nodes = 1;
+
+	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
+		nodes += !is_removed(m);
+	return nodes;
 }
 
-/* Find a wish to serve.  Sets *is_wished if there is any wish about the counter. */
+/* Find a wish to serve.  Of two nodes that both have one, that with the first id goes first. */
 static bool
 serve_wish(const CvgRightsView *view, CvgSlice counter, const CvgRights *rights, int n,
-		   bool *is_wished, CvgRightsMove *move)
+		   CvgRightsMove *move)
 {
 	for (const CvgWish *w = view->wishes; w < view->wishes + view->nwishes; w++)
 	{
+		int64		lacks = wished(w, counter) - usable(rights, n, w->by.replica);
+		int64		spare = usable(rights, n, view->self);
 		CvgSlice	heir;
 
-		if (!is_about(w, counter))
+		if (lacks <= 0)
 			continue;
-		*is_wished = true;
+		if (cvg_slice_cmp(view->self, w->by.replica) < 0)
+			spare -= largest_wish(view, counter, true);
 		*move = (CvgRightsMove) {view->self, w->by.replica,
-			Min(w->amount - usable(rights, n, w->by.replica),
-				usable(rights, n, view->self) - reserved(view, w, counter))};
+			Max(Min(lacks, spare), spare / count_nodes(view))};
 		if (move->amount > 0 && !cvg_slice_eq(move->to, view->self) &&
 			cvg_rights_holder(view, move->to, &heir) == CVG_HOLDER_LIVES &&
 			!has_served(view, w, counter))
@@ -141,14 +169,13 @@ serve_wish(const CvgRightsView *view, CvgSlice counter, const CvgRights *rights,
 	return false;
 }
 
-/* If this node is the richest, find the poorest member if that runs short. */
+/* If this node is the richest, find the poorest member if that runs short.  "keep" rights stay. */
 static bool
-fill_up(const CvgRightsView *view, const CvgRights *rights, int n, CvgRightsMove *move)
+fill_up(const CvgRightsView *view, const CvgRights *rights, int n, int64 keep, CvgRightsMove *move)
 {
 	int64		own = usable(rights, n, view->self);
 	int64		least = own;
 	int128		total = own;
-	int			nodes = 1;
 	int64		share;
 
 	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
@@ -163,11 +190,10 @@ fill_up(const CvgRightsView *view, const CvgRights *rights, int n, CvgRightsMove
 			move->to = m->report.replica_id;
 		least = Min(least, has);
 		total += has;
-		nodes++;
 	}
-	share = (int64) (total / nodes);
+	share = (int64) (total / count_nodes(view));
 	move->from = view->self;
-	move->amount = Min(share - least, own - share);
+	move->amount = Min(share - least, own - Max(share, keep));
 	return least < share - share / 2 && move->amount > 0;
 }
 
@@ -175,18 +201,21 @@ bool
 cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove *move)
 {
 	int			n;
-	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
-	bool		is_wished = false;
+	CvgRights  *rights;
 	bool		found = false;
 
+	if (view->beats_deletes && largest_wish(view, counter, false) == 0)
+		return false;
+	rights = cvg_bcounter_rights(counter, &n);
 	for (int i = 0; i < n && !found; i++)
 	{
 		*move = (CvgRightsMove) {rights[i].replica, view->self, cvg_clamp_int64(rights[i].held)};
 		found = move->amount > 0 && inherits(view, move->from);
 	}
 	if (!found && view->balances)
-		found = serve_wish(view, counter, rights, n, &is_wished, move) ||
-			(!is_wished && view->all_in_touch && fill_up(view, rights, n, move));
+		found = serve_wish(view, counter, rights, n, move) ||
+			(view->all_in_touch && !view->beats_deletes &&
+			 fill_up(view, rights, n, largest_wish(view, counter, true), move));
 	pfree(rights);
 	return found;
 }

@@ -11,8 +11,12 @@
  *
  * Balancing.  Only the holder of rights can hand them on, so this is safe whatever the nodes know
  * of each other.  A node whose subtraction has failed makes a *wish*, and each holder serves that
- * once.  Without wishes, the richest node fills up those that have less than half of an equal
- * share.
+ * once, with a share of its rights, or with more if the subtraction needs it.  Besides, the richest
+ * node fills up those that have less than half of an equal share.
+ *
+ * A move is a passive update (core/row/rowstate.h), so it loses against a delete of its row.  While
+ * a member cannot read those, a move may bring the row back.  Rights then move only for a wish,
+ * that is, in place of a subtraction that would have done the same.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,6 +46,7 @@ typedef struct CvgRightsView
 	bool		all_in_touch;
 	const CvgWish *wishes;
 	int			nwishes;
+	bool		beats_deletes;	/* a move could bring a deleted row back */
 } CvgRightsView;
 
 /* Who can spend the rights of a replica id. */

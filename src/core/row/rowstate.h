@@ -8,10 +8,13 @@
  *	  birth  the largest dot of an insert, which is also the default dot of every unit
  *	  units  (unit id, dot) for the units written after the birth
  * and, once the row has ever been deleted, four more clocks:
- *	  w      inserts and updates (until then it equals vc)
+ *	  w      inserts and updates (until then it equals vc, but for passive updates)
  *	  d      deletes
  *	  o      what the deletes had observed
  *	  e      the deletes that inserts had observed
+ *
+ * A *passive* update is one that no user has made, such as a move of a counter's rights.  It enters vc but
+ * not w, so it never keeps a row alive.  It writes no unit, and changes only values that merge by their type.
  *
  * A *unit* is what last-write-wins moves as one: usually a column, or else a column group or the whole row.
  * Its id is a stable 32-bit hash of its name, given by the caller.  Key columns belong to no unit.
@@ -89,6 +92,7 @@ typedef struct CvgCellWrite
  * A write by a replica.  "marked" means:
  *	 insert	It begins the row *anew*: if the row was ever deleted, whatever has not seen this insert is
  *			lost, and so it is with all later inserts of the row.  0.1.0 cannot read such a state.
+ *	 update	It is *passive*.  0.8.0 cannot read such a state.
  *	 delete	It *ends* what it has seen.  An insert of the key that has not seen it then begins another row,
  *			whose cells show nothing that a delete has seen.  An update that has not seen it brings the row
  *			back with all it had.  0.2.0 cannot read such a state.
@@ -250,7 +254,13 @@ extern bool cvg_rowstate_has_base(CvgSlice here, CvgSlice write, CvgSlice writer
 /* Does this clock cover the row clock? */
 extern bool cvg_rowstate_covered(CvgSlice state, CvgSlice clock);
 
-/* Largest dot of the row clock: the last writer, and when. */
+/* Has "other" passive updates, and apart from those nothing that "state" lacks? */
+extern bool cvg_rowstate_adds_only_passive(CvgSlice other, CvgSlice state);
+
+/* The last write that is not passive: who has last changed or deleted the row, and when. */
+extern CvgDot cvg_rowstate_last_write(CvgSlice state);
+
+/* Largest dot of the row clock. */
 extern CvgDot cvg_rowstate_last_dot(CvgSlice state);
 extern CvgDot cvg_rowstate_birth(CvgSlice state);
 

@@ -8,7 +8,7 @@
  *	  u8 version * 32 + flags | shape |
  *	  stamp* (of replicas) | [varint replica of the birth] | dot* (of units) |
  *	  varint birth | u32* (ids of units) | slice* (ids of replicas) |
- *	  [DELETED] clock w | clock d | clock o | clock e |
+ *	  [DELETED or PASSIVE] clock w | [DELETED] clock d | clock o | clock e |
  *	  [ENDS] varint n | end*, by ascending dot: dot | dot of the birth | slice undone |
  *	  [CELLS] varint n | cell*: u32 unit | slice body (rowcell.h)
  *
@@ -30,8 +30,8 @@
  * are in strictly ascending order, their ids are not 0.
  *
  * The parser insists on the canonical form: an absent part has no flag; a unit is listed only if its dot is larger
- * than the birth; dots and births are writes (<= w); vc is the join of w and d; and e <= d.  Merging preserves all
- * of this, so valid states merge into a valid state even if one of them is corrupt.
+ * than the birth; dots and births are writes (<= w); vc is the join of w and d unless PASSIVE; and e <= d.
+ * Merging preserves all of this, so valid states merge into a valid state even if one of them is corrupt.
  *
  * ANEW has no part of its own: it says that the birth began the row anew.  Only
  * a row that was deleted can have it.  Written since 0.2.0.
@@ -39,8 +39,9 @@
  * ENDS: a delete of the row ended what it had seen.  Those are listed that are later than the
  * birth.  Written since 0.3.0.
  *
- * A flag bit that is not known here is CVG_E_VERSION: a later version of the
- * extension wrote a part that must not be dropped.
+ * PASSIVE: the latest write of some replica is a passive update.  Written since 0.9.0.
+ *
+ * All flag bits are taken, so a further part needs version 2.
  *
  * An empty slice is not a state; rowstate.c lets it stand for "no row".
  *
@@ -197,7 +198,7 @@ get_head(CvgReader *r, CvgRowParts *parts)
 	int			nunits;
 	size_t		start;
 
-	if (head >> ROW_VERSION_SHIFT != CVG_ROWSTATE_VERSION || (head & ROW_FLAGS_MASK & ~ROW_FLAGS_KNOWN) != 0)
+	if (head >> ROW_VERSION_SHIFT != CVG_ROWSTATE_VERSION)
 		cvg_reader_fail(r, CVG_E_VERSION);
 	get_shape(r, &nreplicas, &nunits);
 	parts->deleted = (head & ROW_FLAG_DELETED) != 0;
@@ -244,11 +245,13 @@ get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 }
 
 static pg_attribute_always_inline void
-get_deleted(CvgReader *r, CvgRowParts *parts)
+get_clocks(CvgReader *r, CvgRowParts *parts)
 {
 	for (int i = 0; i < parts->nreplicas; i++)
 		parts->replicas[i].w = 0;
 	get_clock(r, parts, offsetof(CvgRowReplica, w));
+	if (!parts->deleted)
+		return;
 	cvg_reader_fail_if(r, get_clock(r, parts, offsetof(CvgRowReplica, d)) == 0, CVG_E_NOT_CANONICAL);
 	get_clock(r, parts, offsetof(CvgRowReplica, o));
 	get_clock(r, parts, offsetof(CvgRowReplica, e));
@@ -288,7 +291,7 @@ parts_consistent(const CvgRowParts *parts)
 	{
 		const CvgRowReplica *rep = &parts->replicas[i];
 
-		if (rep->vc != Max(rep->w, rep->d) || rep->e > rep->d)
+		if (rep->e > rep->d)
 			return false;
 	}
 	if (parts->birth.stamp > parts->replicas[parts->birth.replica].w)
@@ -351,10 +354,11 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 	cvg_row_init(parts);
 	r = cvg_reader(bytes);
 	get_head(&r, parts);
-	if (cvg_reader_ok(&r) && parts->deleted)
+	if (cvg_reader_ok(&r) && (bytes.data[0] & (ROW_FLAG_DELETED | ROW_FLAG_PASSIVE)) != 0)
 	{
-		get_deleted(&r, parts);
-		if (cvg_reader_ok(&r) && !parts_consistent(parts))
+		get_clocks(&r, parts);
+		if (cvg_reader_ok(&r) &&
+			(!parts_consistent(parts) || cvg_row_has_passive(parts) != ((bytes.data[0] & ROW_FLAG_PASSIVE) != 0)))
 			cvg_reader_fail(&r, CVG_E_MALFORMED);
 	}
 	if (cvg_reader_ok(&r) && (parts->ends || cvg_rowstate_has_cells(bytes)))
@@ -462,6 +466,7 @@ static pg_attribute_always_inline void
 put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 {
 	size_t		room = ROW_MAX_FIXED_BYTES + parts->nunits * (ROW_MAX_DOT_BYTES + sizeof(uint32));
+	bool		passive = cvg_row_has_passive(parts);
 	uint8	   *p;
 
 	for (int i = 0; i < n; i++)
@@ -469,7 +474,8 @@ put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 	cvg_buf_reserve(out, room);
 	p = out->data + out->len;
 	*p++ = ROW_HEAD | (parts->deleted ? ROW_FLAG_DELETED : 0) | (parts->anew ? ROW_FLAG_ANEW : 0) |
-		(parts->ends ? ROW_FLAG_ENDS : 0) | (parts->ncells > 0 ? ROW_FLAG_CELLS : 0);
+		(parts->ends ? ROW_FLAG_ENDS : 0) | (parts->ncells > 0 ? ROW_FLAG_CELLS : 0) |
+		(passive ? ROW_FLAG_PASSIVE : 0);
 	p = cvg_store_varint(p, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
 	if (n > SHAPE_REPLICAS)
 		p = cvg_store_varint(p, (uint64) (n - SHAPE_REPLICAS - 1));
@@ -484,9 +490,10 @@ put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 		p = cvg_store_bytes(p, &(uint32) {pg_hton32(parts->units[i].id)}, sizeof(uint32));
 	for (int i = 0; i < n; i++)
 		p = cvg_store_bytes(cvg_store_varint(p, parts->replicas[i].id.len), parts->replicas[i].id.data, parts->replicas[i].id.len);
+	if (parts->deleted || passive)
+		p = store_clock(p, parts, n, offsetof(CvgRowReplica, w));
 	if (parts->deleted)
 	{
-		p = store_clock(p, parts, n, offsetof(CvgRowReplica, w));
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, d));
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, o));
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, e));

@@ -38,7 +38,7 @@ typedef struct CvgRowReplica
 {
 	CvgSlice	id;
 	CvgStamp	vc;				/* the row clock: its latest write of any kind */
-	CvgStamp	w;				/* its latest insert or update; vc if the row was never deleted */
+	CvgStamp	w;				/* its latest insert or update that is not passive */
 	CvgStamp	d;				/* its latest delete */
 	CvgStamp	o;				/* its latest write that a delete has observed */
 	CvgStamp	e;				/* its latest delete that an insert has observed */
@@ -180,8 +180,19 @@ cvg_row_dot_cmp(CvgRowDot a, CvgRowDot b)
 #define ROW_FLAG_CELLS		0x02
 #define ROW_FLAG_ANEW		0x04
 #define ROW_FLAG_ENDS		0x08
-#define ROW_FLAGS_MASK		0x1f
-#define ROW_FLAGS_KNOWN		(ROW_FLAG_DELETED | ROW_FLAG_CELLS | ROW_FLAG_ANEW | ROW_FLAG_ENDS)
+#define ROW_FLAG_PASSIVE	0x10
+
+/* Is the latest write of any replica a passive update? */
+static inline bool
+cvg_row_has_passive(const CvgRowParts *parts)
+{
+	for (int i = 0; i < parts->nreplicas; i++)
+	{
+		if (parts->replicas[i].vc > Max(parts->replicas[i].w, parts->replicas[i].d))
+			return true;
+	}
+	return false;
+}
 
 /* The largest encoded size of a dot, and of a replica's entries in all clocks without its id. */
 #define ROW_MAX_DOT_BYTES		(3 + CVG_MAX_VARINT_SIZE)

@@ -112,6 +112,44 @@ cvg_rowstate_last_dot(CvgSlice state)
 	return dot;
 }
 
+/* Is the latest write of any replica a passive update? */
+static bool
+has_passive(CvgSlice state)
+{
+	return state.len > 0 && (state.data[0] & ROW_FLAG_PASSIVE) != 0;
+}
+
+CvgDot
+cvg_rowstate_last_write(CvgSlice state)
+{
+	CvgRowParts parts;
+	CvgDot		dot;
+
+	if (!has_passive(state) || cvg_row_load(state, &parts) != CVG_OK)
+		return cvg_rowstate_last_dot(state);
+	dot = cvg_dot_later(cvg_row_public_dot(&parts, cvg_row_max_dot(&parts, offsetof(CvgRowReplica, w))),
+						cvg_row_public_dot(&parts, cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))));
+	cvg_row_free(&parts);
+	return dot;
+}
+
+bool
+cvg_rowstate_adds_only_passive(CvgSlice other, CvgSlice state)
+{
+	CvgRowParts parts;
+	CvgRowParts clock;
+	bool		covered = true;
+
+	if (!has_passive(other) || cvg_row_load(other, &parts) != CVG_OK)
+		return false;
+	cvg_row_load_clock(state, &clock);
+	for (const CvgRowReplica *rep = parts.replicas; rep < parts.replicas + parts.nreplicas; rep++)
+		covered &= Max(rep->w, rep->d) <= latest_of(&clock, rep->id);
+	cvg_row_free(&clock);
+	cvg_row_free(&parts);
+	return covered;
+}
+
 CvgDot
 cvg_rowstate_birth(CvgSlice state)
 {
@@ -506,9 +544,10 @@ cvg_rowstate_print(CvgSlice state, CvgBuf *out)
 		snprintf(unit, sizeof(unit), "%s %08x=", i == 0 ? " units" : "", parts.units[i].id);
 		print_dot(out, unit, cvg_row_public_dot(&parts, parts.units[i].dot));
 	}
+	if (parts.deleted || has_passive(state))
+		print_clock(out, parts.ends ? " ends w " : " w ", &parts, offsetof(CvgRowReplica, w));
 	if (parts.deleted)
 	{
-		print_clock(out, parts.ends ? " ends w " : " w ", &parts, offsetof(CvgRowReplica, w));
 		print_clock(out, " d ", &parts, offsetof(CvgRowReplica, d));
 		print_clock(out, " o ", &parts, offsetof(CvgRowReplica, o));
 		print_clock(out, " e ", &parts, offsetof(CvgRowReplica, e));

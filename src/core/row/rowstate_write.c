@@ -275,7 +275,9 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 {
 	CvgRowParts seen;
 
-	parts->replicas[dot.replica].w = dot.stamp;
+	Assert(!write->marked || (write->nunits == 0 && write->ncells == 0));
+	if (!write->marked)
+		parts->replicas[dot.replica].w = dot.stamp;
 	for (int i = 0; i < write->nunits; i++)
 	{
 		uint32		unit = write->units[i];

@@ -227,7 +227,7 @@ cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state)
 		root = cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number));
 	foreach_ptr(ConvertedKey, converted, replay->converted)
 	{
-		if (converted->root == root && cvg_rowstate_last_dot(state).stamp < converted->stamp)
+		if (converted->root == root && cvg_rowstate_last_write(state).stamp < converted->stamp)
 			return true;
 	}
 	return false;

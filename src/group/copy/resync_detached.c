@@ -244,7 +244,7 @@ remove_if_deleted(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
 	if (cvg_shelf_find(CVG_TOMBSTONES, deletes->root, &key, NULL, &grave) &&
-		cvg_rowstate_last_dot(grave.state).stamp < deletes->before &&
+		cvg_rowstate_last_write(grave.state).stamp < deletes->before &&
 		cvg_rowstate_merge(state, grave.state, &merged) == CVG_OK &&
 		!cvg_rowstate_alive(cvg_buf_slice(&merged), deletes->root->desc->on_delete))
 		cvg_remove_row(deletes->relation, rel, slot);

@@ -39,6 +39,15 @@ cvg_rights_columns(void)
 	return columns;
 }
 
+int
+cvg_rights_column_index(const CvgRightsColumn *column, const CvgRel *rel)
+{
+	int			at = rel == NULL ? -1 :
+		cvg_descriptor_column(rel->desc, cvg_slice_cstring(column->name));
+
+	return at >= 0 && rel->columns[at].crdt == &cvg_bcounter_ops ? at : -1;
+}
+
 CvgRightsView
 cvg_rights_view(CvgDb *db)
 {
@@ -138,9 +147,8 @@ search_column(StrandedSearch *search)
 		(relation = try_table_open(relid, NoLock)) == NULL)
 		return;
 	rel = cvg_rel(relation);
-	search->at = rel == NULL ? -1 :
-		cvg_descriptor_column(rel->desc, cvg_slice_cstring(search->column->name));
-	if (search->at >= 0 && rel->columns[search->at].crdt == &cvg_bcounter_ops)
+	search->at = cvg_rights_column_index(search->column, rel);
+	if (search->at >= 0)
 		(void) cvg_rel_scan(rel, relation, GetActiveSnapshot(), search_row, search);
 	table_close(relation, AccessShareLock);
 }

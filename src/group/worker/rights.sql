@@ -38,16 +38,6 @@ CREATE VIEW converge_internal.rights_columns AS
 COMMENT ON VIEW converge_internal.rights_columns IS
     'internal: the bcounter columns of replicated tables and their partitions';
 
-CREATE FUNCTION converge_internal.has_rights_to_move(converge.bcounter) RETURNS boolean
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'has_rights_to_move';
-COMMENT ON FUNCTION converge_internal.has_rights_to_move(converge.bcounter) IS
-    'internal: would move_rights() change this counter?';
-
-CREATE FUNCTION converge_internal.move_rights(converge.bcounter) RETURNS converge.bcounter
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'move_rights';
-COMMENT ON FUNCTION converge_internal.move_rights(converge.bcounter) IS
-    'internal: in the worker that moves rights, the counter after all moves of this node';
-
 CREATE FUNCTION converge_internal.stranded_rights(OUT "table" regclass, OUT column_name text,
     OUT replica text, OUT heir text, OUT rows int8) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'stranded_rights';

@@ -8,8 +8,10 @@
  * each pass, and exits when it has been idle for a while.  Each worker inherits once, so a busy one
  * is replaced when that is due again.
  *
- * It changes a counter by an UPDATE as the table's owner, without the user's triggers.  It waits
- * for a row only while it has locked no other, so it causes no deadlock.
+ * It writes rows directly, so no trigger, rule or policy acts.  To stay out of the application's
+ * way, it works in *batches*, which are transactions of a few milliseconds.  It waits for a row
+ * only briefly, and only while it has locked no other.  A row that cannot be written is passed
+ * over.
  *
  * This file owns the table converge.wanted_rights, in which the nodes tell each other their wishes.
  *
@@ -18,10 +20,10 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "access/xact.h"
 #include "group/members/rights_view.h"
 #include "group/worker/workers.h"
 #include "node/backend/relcache_watch.h"
-#include "node/backend/replica_role.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
@@ -35,14 +37,18 @@
 #include "node/shmem/rights_wishes.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "replication/capture/capture.h"
 #include "replication/reports/reports.h"
+#include "replication/schema_calls.h"
 #include "storage/bufmgr.h"
 #include "storage/ipc.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "storage/table/relinfo.h"
+#include "storage/merge/crdt_column.h"
+#include "storage/table/relcache.h"
 #include "types/crdt_type.h"
 #include "utils/builtins.h"
+#include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
 extern PGDLLEXPORT void cvg_rights_worker_main(Datum arg);
@@ -61,12 +67,16 @@ extern PGDLLEXPORT void cvg_rights_worker_main(Datum arg);
 /* A wish counts for this long. */
 #define WISH_US			(20 * USECS_PER_SEC)
 
-/* A table is read in ranges of this many blocks, each of which is tried this often. */
-#define RANGE_BLOCKS	128
-#define RANGE_TRIES		10
+/* The limits of a batch.  Each row needs a subtransaction, and those must fit into our PGPROC. */
+#define BATCH_BLOCKS	128
+#define BATCH_ROWS		60
+#define BATCH_US		10000
+
+/* We wait for a lock this long, and for so many rows in a pass. */
+#define LOCK_TIMEOUT	"50ms"
+#define MAX_WAITS		20
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
-static const CvgRightsView *moving = NULL;	/* in the worker, while it updates a column */
 
 /* Return a number that grows whenever replicated rows are written or applied. */
 static uint64
@@ -75,11 +85,34 @@ rows_version(CvgDb *db)
 	return cvg_committed_seq(db) + cvg_progress_version(db);
 }
 
-/* Return a hash of who the members are, and of which removed ones are settled. */
+/* Return this node's view of the members, with beats_deletes set.  Call outside a transaction. */
+static CvgRightsView
+current_view(CvgDb *db)
+{
+	static bool all_have = false;
+	MemoryContext mcxt = CurrentMemoryContext;
+	CvgRightsView view = cvg_rights_view(db);
+
+	/* only this node's own release takes a transaction to find out */
+	if (all_have != cvg_others_have(db, CVG_CAP_PASSIVE_UPDATES))
+	{
+		cvg_sql_begin();
+		all_have = cvg_all_have(db, CVG_CAP_PASSIVE_UPDATES, NULL);
+		cvg_sql_end();
+		MemoryContextSwitchTo(mcxt);
+	}
+	view.beats_deletes = !all_have;
+	return view;
+}
+
+/*
+ * Return a hash of who the members are, of which removed ones are settled, and of whether all can
+ * read passive updates.
+ */
 static uint64
 hash_of_members(const CvgRightsView *view)
 {
-	uint64		hash = cvg_hash_string(cvg_slice_string(view->self));
+	uint64		hash = cvg_hash_string(cvg_slice_string(view->self)) + 2 * view->beats_deletes;
 
 	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
 		hash += cvg_hash_string(cvg_slice_string(m->report.replica_id)) *
@@ -110,33 +143,34 @@ is_other_member(CvgDb *db, const CvgMemberSlot *member)
 	return cvg_member_counts(member) && strcmp(member->node_name, db->node_name) != 0;
 }
 
-/* Is one of these columns balanced? */
-static bool
-any_is_balanced(List *columns)
+/* What there is to do for this node. */
+typedef struct Work
 {
-	foreach_ptr(CvgRightsColumn, column, columns)
-	{
-		if (column->is_balanced)
-			return true;
-	}
-	return false;
-}
+	List	   *columns;		/* of CvgRightsColumn */
+	bool		takes_writes;
+	bool		heeds_wishes;	/* a column is balanced, or: */
+	bool		inherits_on_wish;	/* it is an heir that cannot make passive updates */
+} Work;
 
-/* Return the columns whose rights this node may move now, in the current memory context. */
-static List *
-movable_columns(CvgDb *db, bool *takes_writes)
+/* Find out what there is to do, in the current memory context. */
+static Work
+find_work(CvgDb *db, const CvgRightsView *view)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
-	List	   *columns = NIL;
+	Work		work = {NIL};
 
 	cvg_sql_begin();
 	MemoryContextSwitchTo(mcxt);
-	*takes_writes = cvg_join_state(db) == CVG_JOIN_NONE && cvg_takes_writes(db);
+	work.takes_writes = cvg_join_state(db) == CVG_JOIN_NONE && cvg_takes_writes(db);
 	if (cvg_installed(CVG_CAP_MOVING_RIGHTS))
-		columns = cvg_rights_columns();
+		work.columns = cvg_rights_columns();
+	work.heeds_wishes = work.inherits_on_wish = work.columns != NIL && is_heir(view) &&
+		view->beats_deletes && cvg_all_have(db, CVG_CAP_MOVING_RIGHTS, NULL);
+	foreach_ptr(CvgRightsColumn, column, work.columns)
+		work.heeds_wishes |= column->is_balanced;
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
-	return columns;
+	return work;
 }
 
 /* ----------------------------------------------------------------
@@ -176,33 +210,32 @@ cvg_rights_tend(CvgDb *db)
 	uint64		relations = cvg_relations_version();
 	uint64		members;
 	CvgRightsView view;
-	List	   *columns;
+	Work		work;
 	bool		is_due;
-	bool		takes_writes;
 	pid_t		pid;
 
 	if (relations == without_columns ||
 		(worker != NULL && GetBackgroundWorkerPid(worker, &pid) != BGWH_STOPPED))
 		return;
-	view = cvg_rights_view(db);
+	view = current_view(db);
 	members = hash_of_members(&view) + all_are_in_touch(db);
 	is_due = members != members_seen || cvg_has_passed(ran_at, GetCurrentTimestamp(), pause_ms);
 	if (!is_due && rows_version(db) == rows_seen && !cvg_wishes_wait(db))
 		return;
-	columns = movable_columns(db, &takes_writes);
-	without_columns = columns == NIL ? relations : 0;
-	if (columns == NIL || !takes_writes)
+	work = find_work(db, &view);
+	without_columns = work.columns == NIL ? relations : 0;
+	if (work.columns == NIL || !work.takes_writes)
 		return;
 	if (worker != NULL)
 		pfree(worker);
 	worker = NULL;
-	if (!any_is_balanced(columns))
+	if (!work.heeds_wishes)
 		(void) cvg_wishes_take(db, &(int) {0});
 	if (ran_at == 0)
 		before_shmem_exit(stop_worker, (Datum) 0);
 	if (is_due)
 		ran_at = GetCurrentTimestamp();
-	if ((any_is_balanced(columns) || (is_due && is_heir(&view))) &&
+	if ((work.heeds_wishes || (is_due && is_heir(&view))) &&
 		!cvg_worker_launch("cvg_rights_worker_main", "rights worker", db->node_name, MyDatabaseId,
 						   NULL, &worker))
 		return;
@@ -217,20 +250,50 @@ cvg_rights_tend(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-CVG_FUNCTION(has_rights_to_move)
+/* One pass over a column. */
+typedef struct Pass
 {
-	PG_RETURN_BOOL(moving != NULL &&
-				   cvg_rights_next_move(moving, PG_GETARG_CVG_SLICE(0), &(CvgRightsMove) {0}));
+	CvgDb	   *db;
+	CvgRightsView view;
+	const CvgRightsColumn *column;
+	ItemPointerData next;		/* where the next batch begins */
+	int			waits;
+	int64		waited_us;
+	bool		is_unfinished;
+} Pass;
+
+/* One transaction of a pass. */
+typedef struct Batch
+{
+	Pass	   *pass;
+	CvgRightsView view;			/* as it holds for this table */
+	Relation	relation;
+	CvgRelColumn column;
+	TupleTableSlot *row;		/* as the scan has found it */
+	int			locked;			/* how many rows it has locked */
+	bool		waits;			/* for the lock on this row */
+	bool		is_blocked;		/* somebody else has that lock */
+} Batch;
+
+/* Find the next move in a counter, which is empty for NULL. */
+static bool
+next_move(const Batch *batch, CvgCrdtValue counter, CvgRightsMove *move)
+{
+	return counter.len > 0 && cvg_rights_next_move(&batch->view, counter, move);
 }
 
-CVG_FUNCTION(move_rights)
+/* Make the moves that are due in a locked row. */
+static void
+write_moves(Batch *batch, TupleTableSlot *row)
 {
-	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
+	AttrNumber	attnum = batch->column.attnum;
+	Oid			type = TupleDescAttr(row->tts_tupleDescriptor, attnum - 1)->atttypid;
+	CvgCrdtValue counter = cvg_crdt_slot_value(&batch->column, row);
 	CvgRightsMove move;
+	int			moves = 0;
 
 	/* a counter lists only so many updates of a node, which must include those of one write */
-	for (int i = 0; i < CVG_CRDT_RECENT / 2 && moving != NULL &&
-		 cvg_rights_next_move(moving, counter, &move); i++)
+	for (; moves < CVG_CRDT_RECENT / 2 && next_move(batch, counter, &move); moves++)
 	{
 		CvgDot		dot = cvg_draw_dots(counter, 1);
 		CvgBuf		out = cvg_new_buf();
@@ -239,67 +302,192 @@ CVG_FUNCTION(move_rights)
 							  cvg_bcounter_inherit(counter, move.from, dot, &out) :
 							  cvg_bcounter_transfer(counter, dot, move.to, move.amount, &out),
 							  counter);
-		counter = cvg_buf_slice(&out);
+		counter = cvg_crdt_kept(cvg_buf_slice(&out));
 	}
-	return cvg_varlena_copy(counter);
+	if (moves == 0)
+		return;
+	batch->pass->is_unfinished |= moves == CVG_CRDT_RECENT / 2;
+	if (type != batch->column.codec.base)
+		domain_check(cvg_varlena_copy(counter), false, type, NULL, NULL);
+	cvg_write_crdt_value(batch->relation, row, attnum, cvg_varlena_copy(counter),
+						 !batch->pass->view.beats_deletes);
 }
 
-/* One pass over a column. */
-typedef struct Pass
+/* Raise the error that an UPDATE of the row would meet, without locking or writing it. */
+static void
+check_writable(Batch *batch)
 {
-	CvgDb	   *db;
-	CvgRightsView view;
-	const CvgRightsColumn *column;
-	BlockNumber block;			/* the first of the current range */
-	BlockNumber nblocks;
-	bool		is_unfinished;
-} Pass;
+	EState	   *estate = CreateExecutorState();
+	ResultRelInfo *rri = makeNode(ResultRelInfo);
 
-/*
- * Lock rows of the current range that have rights to move, and update them; returns their number.
- */
-static uint64
-update_rows(Pass *pass, const char *locking)
-{
-	const char *table = cvg_qualified_name(pass->column->relid);
-	const char *name = quote_identifier(pass->column->name);
-
-	(void) cvg_sql(psprintf("SELECT array_agg(ctid) FROM (SELECT ctid FROM ONLY %s"
-							" WHERE ctid >= '(%u,0)' AND ctid < '(%u,0)'"
-							" AND converge_internal.has_rights_to_move(%s) %s) r",
-							table, pass->block, pass->block + RANGE_BLOCKS, name, locking), "");
-	if (cvg_sql_text(0, 1) == NULL)
-		return 0;
-	return cvg_sql(psprintf("UPDATE ONLY %s SET %s = converge_internal.move_rights(%s)"
-							" WHERE ctid = ANY ($1::tid[])", table, name, name),
-				   "s", cvg_sql_text(0, 1));
+	InitResultRelInfo(rri, batch->relation, 0, NULL, 0);
+	CheckCmdReplicaIdentity(batch->relation, CMD_UPDATE);
+	if (RelationGetDescr(batch->relation)->constr != NULL)
+		ExecConstraints(rri, batch->row, estate);
+	FreeExecutorState(estate);
 }
 
-/* In a transaction, move rights in the current range.  Returns false if there were none to move. */
+/* A CvgAttemptFn that locks the latest version of the batch's row, and moves its rights. */
+static void
+move_in_row(void *arg)
+{
+	Batch	   *batch = arg;
+	TupleTableSlot *row = table_slot_create(batch->relation, NULL);
+	ItemPointerData tid = batch->row->tts_tid;
+	TM_FailureData failure;
+	TM_Result	result;
+
+	check_writable(batch);
+	result = table_tuple_lock(batch->relation, &tid, GetActiveSnapshot(), row,
+							  GetCurrentCommandId(true), LockTupleNoKeyExclusive,
+							  batch->waits ? LockWaitBlock : LockWaitSkip,
+							  TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &failure);
+	batch->is_blocked = result == TM_WouldBlock;
+	if (result == TM_Ok)
+	{
+		batch->locked++;
+		(void) cvg_xactlog_stamp(batch->pass->db);	/* fails if the node takes no writes */
+		write_moves(batch, row);
+	}
+	ExecDropSingleTupleTableSlot(row);
+}
+
+/* Have the pass repeated after an error that goes away.  Log any other, once for each table. */
+static void
+note_failure(Pass *pass, const ErrorData *error)
+{
+	static List *logged = NIL;
+	MemoryContext outer;
+
+	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_TRANSACTION_ROLLBACK)
+	{
+		pass->is_unfinished = true;
+		return;
+	}
+	if (list_member_oid(logged, pass->column->relid))
+		return;
+	outer = MemoryContextSwitchTo(TopMemoryContext);
+	logged = lappend_oid(logged, pass->column->relid);
+	MemoryContextSwitchTo(outer);
+	ereport(LOG,
+			(errcode(error->sqlerrcode),
+			 errmsg("could not move the rights in column \"%s\": %s", pass->column->name,
+					error->message)));
+}
+
+/* Move the rights of the batch's row, if it can be written.  Returns false if it is locked. */
 static bool
-move_in_range(Pass *pass)
+attempt_row(Batch *batch, bool waits)
 {
-	Relation	relation;
-	CvgAsOwner	outer;
+	ErrorData  *error;
+
+	batch->waits = waits;
+	batch->is_blocked = false;
+	error = cvg_attempt(move_in_row, batch);
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL)
+		note_failure(batch->pass, error);
+	return !batch->is_blocked;
+}
+
+/* Deal with the row that the scan has found.  Returns false if that needs another batch. */
+static bool
+visit_row(Batch *batch)
+{
+	Pass	   *pass = batch->pass;
+	int64		began;
+
+	/* a row without a state is not replicated, and stays so */
+	if (!next_move(batch, cvg_crdt_slot_value(&batch->column, batch->row), &(CvgRightsMove) {0}) ||
+		cvg_rel_state_as_of(cvg_rel(batch->relation), batch->row, GetActiveSnapshot()).len == 0 ||
+		attempt_row(batch, false))
+		return true;
+	if (pass->waits == MAX_WAITS)
+	{
+		pass->is_unfinished = true;
+		return true;
+	}
+	if (batch->locked > 0)
+		return false;
+
+	/* a row that is much in demand is never free unless we queue for it */
+	began = cvg_boot_clock();
+	(void) attempt_row(batch, true);
+	pass->waits++;
+	pass->waited_us += cvg_boot_clock() - began;
+	return true;
+}
+
+/* Visit the rows of a batch, as the table's owner, and note where the next one begins. */
+static void
+visit_rows(Batch *batch)
+{
+	ItemPointer next = &batch->pass->next;
+	BlockNumber end = ItemPointerGetBlockNumber(next) + BATCH_BLOCKS;
+	CvgAsOwner	outer = cvg_as_owner_of(batch->relation, CVG_SETTINGS_IF_CODE);
+	int64		ends_at = PG_INT64_MAX;
+	ItemPointerData last;
+	TableScanDesc scan;
+
+	ItemPointerSet(&last, end - 1, MaxOffsetNumber);
+	scan = table_beginscan_tidrange(batch->relation, GetActiveSnapshot(), next, &last);
+	ItemPointerSet(next, end, FirstOffsetNumber);
+	batch->row = table_slot_create(batch->relation, NULL);
+	while (table_scan_getnextslot_tidrange(scan, ForwardScanDirection, batch->row))
+	{
+		int64		now = cvg_boot_clock();
+
+		ends_at = Min(ends_at, now + BATCH_US);
+		if (now > ends_at || batch->locked >= BATCH_ROWS || !visit_row(batch))
+		{
+			*next = batch->row->tts_tid;
+			break;
+		}
+	}
+	ExecDropSingleTupleTableSlot(batch->row);
+	table_endscan(scan);
+	cvg_as_owner_end(&outer);
+}
+
+/* Prepare a batch whose table is open.  Returns false if the pass has nothing more to do. */
+static bool
+prepare_batch(Batch *batch)
+{
+	CvgRel	   *rel = cvg_rel(batch->relation);
+	int			at = cvg_rights_column_index(batch->pass->column, rel);
+
+	if (at < 0)
+		return false;
+	if (rel->has_holds)
+		(void) cvg_holds_check(rel->rootid);
+	batch->column = rel->columns[at];
+	batch->view.beats_deletes &= rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS;
+	return (!batch->view.beats_deletes || batch->view.nwishes > 0) &&
+		ItemPointerGetBlockNumber(&batch->pass->next) < RelationGetNumberOfBlocks(batch->relation);
+}
+
+/* Run the next batch of a pass.  Returns false if there is none. */
+static bool
+run_batch(Pass *pass)
+{
+	Batch		batch = {pass, pass->view};
 	CvgRightsView now;
-	bool		found = false;
+	bool		found;
 
 	cvg_sql_begin();
-	relation = try_table_open(pass->column->relid, RowExclusiveLock);
-	pass->nblocks = relation != NULL ? RelationGetNumberOfBlocks(relation) : 0;
-	if (pass->block < pass->nblocks)
-	{
-		outer = cvg_as_owner_of(relation, CVG_ALL_SETTINGS);
-		found = update_rows(pass, "LIMIT 1 FOR NO KEY UPDATE") > 0;
-		if (found)
-			(void) update_rows(pass, "FOR NO KEY UPDATE SKIP LOCKED");
-		cvg_as_owner_end(&outer);
-	}
-	if (relation != NULL)
-		table_close(relation, NoLock);
+	batch.relation = try_table_open(pass->column->relid, RowExclusiveLock);
+	PushActiveSnapshot(GetTransactionSnapshot());
+	found = batch.relation != NULL && prepare_batch(&batch);
+	if (found)
+		visit_rows(&batch);
+	PopActiveSnapshot();
+	if (batch.relation != NULL)
+		table_close(batch.relation, NoLock);
 
 	/* with other members, another node may be the heir */
-	now = found ? cvg_rights_view(pass->db) : pass->view;
+	now = batch.locked > 0 ? cvg_rights_view(pass->db) : pass->view;
+	now.beats_deletes = pass->view.beats_deletes;
 	if (hash_of_members(&now) != hash_of_members(&pass->view))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -314,15 +502,9 @@ move_in_column(void *arg)
 {
 	Pass	   *pass = arg;
 
-	for (pass->block = 0; pass->block == 0 || pass->block < pass->nblocks;
-		 pass->block += RANGE_BLOCKS)
-	{
-		int			tries = 0;
-
-		while (tries < RANGE_TRIES && move_in_range(pass))
-			tries++;
-		pass->is_unfinished |= tries == RANGE_TRIES;
-	}
+	ItemPointerSet(&pass->next, 0, FirstOffsetNumber);
+	while (run_batch(pass))
+		CHECK_FOR_INTERRUPTS();
 }
 
 /* ----------------------------------------------------------------
@@ -393,15 +575,18 @@ typedef struct Mover
 	CvgPoll		poll;
 	bool		has_all;		/* they have answered, and all that they had is here */
 	bool		has_inherited;	/* and it has read all columns since */
-	bool		balances;
+	bool		heeds_wishes;
 	uint64		rows;			/* rows_version() when it last read the balanced ones; or 0 */
 	int64		rests_until;	/* by cvg_boot_clock() */
 	int64		busy_at;		/* likewise */
 } Mover;
 
-/* Make a pass over each column that may have rights to move; false if one is unfinished. */
+/*
+ * Make a pass over each column that may have rights to move; false if one is unfinished.  The time
+ * spent waiting for rows is added to *waited_us.
+ */
 static bool
-move_in_columns(CvgDb *db, const CvgRightsView *view, List *columns, bool all)
+move_in_columns(CvgDb *db, const CvgRightsView *view, List *columns, bool all, int64 *waited_us)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	bool		is_finished = true;
@@ -414,18 +599,12 @@ move_in_columns(CvgDb *db, const CvgRightsView *view, List *columns, bool all)
 		if (!all && !column->is_balanced)
 			continue;
 		pass.view.balances = column->is_balanced;
-		moving = &pass.view;
 		error = cvg_worker_attempt(move_in_column, &pass);
-		moving = NULL;
 		MemoryContextSwitchTo(mcxt);
-		if (error != NULL && error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE &&
-			ERRCODE_TO_CATEGORY(error->sqlerrcode) != ERRCODE_TRANSACTION_ROLLBACK)
-			ereport(LOG,
-					(errcode(error->sqlerrcode),
-					 errmsg("could not move the rights in column \"%s\": %s", column->name,
-							error->message)));
-		else
-			is_finished &= error == NULL && !pass.is_unfinished;
+		if (error != NULL)
+			note_failure(&pass, error);
+		is_finished &= !pass.is_unfinished;
+		*waited_us += pass.waited_us;
 	}
 	return is_finished;
 }
@@ -434,12 +613,12 @@ move_in_columns(CvgDb *db, const CvgRightsView *view, List *columns, bool all)
 static void
 run_round(CvgDb *db, Mover *mover)
 {
-	CvgRightsView view = cvg_rights_view(db);
+	CvgRightsView view = current_view(db);
 	int64		began = cvg_boot_clock();
 	uint64		rows = rows_version(db);
-	bool		takes_writes;
+	int64		waited_us = 0;
 	bool		inherits;
-	List	   *columns;
+	Work		work;
 
 	if (hash_of_members(&view) != mover->members)
 		*mover = (Mover) {hash_of_members(&view), cvg_ask(db), .has_inherited = !is_heir(&view),
@@ -450,20 +629,21 @@ run_round(CvgDb *db, Mover *mover)
 	inherits = view.has_all && !mover->has_inherited;
 	if (began < mover->rests_until || (!inherits && rows == mover->rows && !cvg_wishes_wait(db)))
 		return;
-	columns = movable_columns(db, &takes_writes);
+	work = find_work(db, &view);
 	mover->rows = rows;
-	mover->balances = any_is_balanced(columns);
-	if (!takes_writes || (!inherits && !mover->balances))
+	mover->heeds_wishes = work.heeds_wishes;
+	if (!work.takes_writes || (!inherits && !work.heeds_wishes))
 		return;
-	if (mover->balances)
+	if (work.heeds_wishes)
 		exchange_wishes(db, &view);
-	if (move_in_columns(db, &view, columns, inherits))
+	if (move_in_columns(db, &view, work.columns,
+						inherits || (work.inherits_on_wish && view.nwishes > 0), &waited_us))
 		mover->has_inherited |= inherits;
 	else
 		mover->rows = 0;
 	mover->busy_at = cvg_boot_clock();
 	mover->rests_until = mover->busy_at +
-		Min((mover->busy_at - began) * REST_FACTOR, IDLE_MS * INT64CONST(500));
+		Min((mover->busy_at - began - waited_us) * REST_FACTOR, IDLE_MS * INT64CONST(500));
 }
 
 void
@@ -477,8 +657,7 @@ cvg_rights_worker_main(Datum arg)
 
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
-	cvg_worker_skips_triggers();
-	cvg_worker_set("lock_timeout", "1s");
+	cvg_worker_set("lock_timeout", LOCK_TIMEOUT);
 	cvg_sql_begin();
 	db = cvg_db();
 	cvg_sql_end();
@@ -489,6 +668,6 @@ cvg_rights_worker_main(Datum arg)
 		MemoryContextSwitchTo(TopMemoryContext);
 		MemoryContextReset(mcxt);
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
-	} while ((mover.balances || !mover.has_inherited) && cvg_boot_clock() < ends_at &&
+	} while ((mover.heeds_wishes || !mover.has_inherited) && cvg_boot_clock() < ends_at &&
 			 cvg_boot_clock() - mover.busy_at < IDLE_MS * INT64CONST(1000));
 }

@@ -23,18 +23,8 @@
 #include "node/backend/worker_xact.h"
 #include "replication/logicalworker.h"
 #include "replication/origin.h"
-#include "utils/guc.h"
 
 bool		cvg_always_capture = false;
-
-static bool only_skips_triggers = false;
-
-void
-cvg_worker_skips_triggers(void)
-{
-	SetConfigOption("session_replication_role", "replica", PGC_SUSET, PGC_S_OVERRIDE);
-	only_skips_triggers = true;
-}
 
 bool
 cvg_is_subscriber(void)
@@ -48,6 +38,6 @@ cvg_acts_as_replica(void)
 	/*
 	 * our own workers, and any process that applies other nodes' changes, are replication software
 	 */
-	return SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA && !only_skips_triggers &&
+	return SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
 		(!cvg_always_capture || cvg_is_applying() || cvg_is_subscriber() || cvg_is_worker());
 }

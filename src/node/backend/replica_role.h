@@ -16,9 +16,6 @@
 /* The setting converge.always_capture; see replica_role.c. */
 extern bool cvg_always_capture;
 
-/* From now on, let this worker's writes fire no triggers of users, but be replicated. */
-extern void cvg_worker_skips_triggers(void);
-
 /*
  * Is this process the worker of a logical subscription, or has it set up a replication origin as
  * such a worker does?

@@ -46,7 +46,7 @@ typedef enum CvgSuspendable
 	/*
 	 * Incoming rows are checked against constraints that are NOT VALID or run users' code.
 	 * Suspended during a join for rows that are visible on the node that is being copied, and so
-	 * must be visible here.
+	 * must be visible here, and for passive updates.
 	 */
 	CVG_UNPROVEN_CONSTRAINTS = 1 << 4,
 

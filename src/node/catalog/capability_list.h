@@ -237,3 +237,6 @@ CVG_CAPABILITY(CVG_CAP_MOVING_RIGHTS, 0, 8, RELATION("wanted_rights"))
  *		Release 0.9.0
  * ----------------------------------------------------------------
  */
+
+/* row states with passive updates (core/row/rowstate.h) */
+CVG_CAPABILITY(CVG_CAP_PASSIVE_UPDATES, 0, 9, NO_OBJECT)

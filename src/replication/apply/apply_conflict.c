@@ -59,7 +59,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	 * last writer of its unique columns in the first case, and of any column in the second.
 	 */
 	conflict.origin = w->as_it_is ? cvg_rank_in(w->target, -1, w->state).dot.replica :
-		w->ap->resyncing ? cvg_rowstate_last_dot(w->change->state).replica : w->ap->header.origin;
+		w->ap->resyncing ? cvg_rowstate_last_write(w->change->state).replica : w->ap->header.origin;
 	if (!w->as_it_is)
 		conflict.remote_state = w->change->state;
 	if (!w->as_it_is && w->change->op != CVG_OP_DELETE)

@@ -607,7 +607,7 @@ judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
 	loss.lost = JsonbPGetDatum(JsonbValueToJsonb(
 		&(JsonbValue) {.type = jbvNumeric, .val.numeric = DatumGetNumeric(loss.lost)}));
 	loss.kept = json_of(j, column, merged->value);
-	loss.lost_write = cvg_rowstate_last_dot(j->there.state);
+	loss.lost_write = cvg_rowstate_last_write(j->there.state);
 	(void) cvg_loss_record(&loss);
 }
 
@@ -626,7 +626,7 @@ judge_sign(const ConflictContext *j, int column, Datum before, Datum after)
 	loss.kind = CVG_LOSS_BELOW_ZERO;
 	loss.lost = before;
 	loss.kept = after;
-	loss.lost_write = cvg_rowstate_last_dot(j->there.state);
+	loss.lost_write = cvg_rowstate_last_write(j->there.state);
 	(void) cvg_loss_record(&loss);
 }
 
@@ -711,7 +711,7 @@ judge_crdt_column(const ConflictContext *j, int column, bool inserted)
 												 cvg_buf_slice(&seen)))
 		{
 			fate = CVG_WRITE_OVERWRITTEN;
-			loss.lost_write = cvg_rowstate_last_dot(j->here.state);
+			loss.lost_write = cvg_rowstate_last_write(j->here.state);
 			loss.lost = cvg_plain_jsonb(value);
 		}
 		if (fate == CVG_WRITE_KEPT || (fate == CVG_WRITE_COINCIDES && inserted))
@@ -825,7 +825,7 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 		/* a new row with the same key is not the one that was deleted */
 		loss.kind = CVG_LOSS_REVIVED;
 		loss.kept = writer->row;
-		loss.lost_write = cvg_rowstate_last_dot(deleter->state);
+		loss.lost_write = cvg_rowstate_last_write(deleter->state);
 		if (has_seen(deleter, cvg_rowstate_birth(j->w->state)))
 			(void) cvg_loss_record(&loss);
 		return;
@@ -834,7 +834,7 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 		return;
 	loss.kind = CVG_LOSS_DELETED;
 	loss.lost = writer->row;
-	loss.lost_write = cvg_rowstate_last_dot(writer->state);
+	loss.lost_write = cvg_rowstate_last_write(writer->state);
 	loss.texts = cvg_texts_to_array(texts_of(j->w, true, !written_here));
 	id = cvg_loss_record(&loss);
 	if (written_here)

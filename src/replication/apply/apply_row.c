@@ -300,10 +300,13 @@ remote_op(RowWork *w)
 	return cvg_rowstate_latest(w->at.found.state, birth.replica) >= birth.stamp ? CVG_OP_UPDATE : CVG_OP_INSERT;
 }
 
+/* A passive update conflicts with nothing. */
 static CvgConflictType
 conflict_type(RowWork *w)
 {
-	bool		concurrent = w->order == CVG_CONCURRENT;
+	bool		concurrent = w->order == CVG_CONCURRENT &&
+		!cvg_rowstate_adds_only_passive(w->change->state, w->at.found.state) &&
+		!cvg_rowstate_adds_only_passive(w->at.found.state, w->change->state);
 	CvgOp		op = remote_op(w);
 
 	if (op == CVG_OP_INSERT && (w->at.location == CVG_ROW_LIVE || w->at.location == CVG_ROW_QUARANTINED))
@@ -436,8 +439,11 @@ static CvgWrite
 update(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
+	Bitmapset  *changed = cvg_values_fill_live(w);
 
-	return cvg_row_update(w->target, cvg_values_fill_live(w), &w->violation);
+	if (cvg_rowstate_adds_only_passive(w->state, a->found.state))
+		return cvg_row_update_passively(w->target, &w->violation);
+	return cvg_row_update(w->target, changed, &w->violation);
 }
 
 static CvgWrite

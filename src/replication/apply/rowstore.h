@@ -187,6 +187,12 @@ extern CvgWrite cvg_row_update(CvgTarget *target, Bitmapset *changed,
 extern CvgWrite cvg_row_delete(CvgTarget *target);
 
 /*
+ * Apply a passive update (core/row/rowstate.h).  It fires no trigger, and leaves a row in the table that violates
+ * a constraint that is NOT VALID.
+ */
+extern CvgWrite cvg_row_update_passively(CvgTarget *target, CvgViolation *violation);
+
+/*
  * Insert many rows with their states, without looking for them first.  The target must have a unique index
  * and no triggers.  Returns false and leaves none inserted if one fails a CHECK, another row is in its
  * way, or refuse(arg) returns true once all are in.  Call cvg_row_announce() for each row first.

@@ -24,12 +24,14 @@
 
 #include "access/xact.h"
 #include "catalog/pg_trigger.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/rowstore.h"
 #include "replication/schema_calls.h"
 #include "storage/history/first_value.h"
 #include "storage/lmgr.h"
 #include "storage/table/relrow.h"
+#include "storage/table/repack_log.h"
 #include "utils/snapmgr.h"
 
 static void
@@ -241,8 +243,9 @@ fire_before(CvgTarget *target, TupleTableSlot *slot)
 	return cvg_fire_before_row(target->estate, target->rri, &tid, slot) ? CVG_WRITE_OK : CVG_WRITE_SKIPPED;
 }
 
-CvgWrite
-cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
+/* Replace the row that was found with target->fresh.  "fires" says whether the user's triggers do. */
+static CvgWrite
+update_row(CvgTarget *target, Bitmapset *changed, bool fires, CvgViolation *violation)
 {
 	ItemPointerData tid = target->found->tts_tid;
 	TU_UpdateIndexes update_indexes;
@@ -253,7 +256,7 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	begin_write(target);
 	if (target->rri->ri_TrigDesc != NULL)
 		cvg_set_updated_cols(target->estate, changed);
-	if (TRIGGER_FOR_UPDATE(target->fires_before) && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
+	if (fires && TRIGGER_FOR_UPDATE(target->fires_before) && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
 		return result;
 	if (!cvg_row_complete(target, true, violation) || cvg_row_violates(target, true, violation))
 		return CVG_WRITE_VIOLATES;
@@ -283,12 +286,33 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 			raise_rival_appeared(target);
 	}
 	write_state(target, false);
-	if (target->fires_after)
+	if (!fires)
+		cvg_repack_log(target->rel, target->found, target->fresh);
+	else if (target->fires_after)
 		ExecARUpdateTriggers(target->estate, target->rri, NULL, NULL, &tid, NULL,
 							 target->fresh, recheck, NULL, false);
 	list_free(recheck);
 	CommandCounterIncrement();
 	return CVG_WRITE_OK;
+}
+
+CvgWrite
+cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
+{
+	return update_row(target, changed, true, violation);
+}
+
+CvgWrite
+cvg_row_update_passively(CvgTarget *target, CvgViolation *violation)
+{
+	volatile CvgWrite result;
+
+	CVG_SUSPEND(CVG_UNPROVEN_CONSTRAINTS);
+	{
+		result = update_row(target, NULL, false, violation);
+	}
+	CVG_END_SCOPE();
+	return result;
 }
 
 CvgWrite

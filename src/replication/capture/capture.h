@@ -108,6 +108,12 @@ extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 /* Log a delete of a peer's row, which has this image and state.  False if the row is here. */
 extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over);
 
+/*
+ * Give a CRDT column a later value, and log that, without firing triggers.  The row is locked, and has a state.
+ * A passive update (core/row/rowstate.h) needs CVG_CAP_PASSIVE_UPDATES on all nodes.
+ */
+extern void cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value, bool is_passive);
+
 struct CvgRestamp;
 
 /* Write one column of all rows anew as it is.  The caller's lock keeps writers out. */

@@ -471,6 +471,25 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 	cvg_xactlog_end();
 }
 
+void
+cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value,
+					 bool is_passive)
+{
+	CvgWriter	w = {cvg_db(), leaf, cvg_rel(leaf)};
+	int			nest = cvg_rel_codec_enter(w.rel);
+	CvgSlice	old = cvg_slice_copy(cvg_rel_state(w.rel, slot));
+	CvgSlice	state = write_state(&w, &(CvgLocalWrite) {CVG_OP_UPDATE, is_passive}, old);
+	CvgRestamp *restamp = cvg_restamp_begin(leaf, w.rel->state_attnum, false);
+	CvgReplaced replaced;
+
+	cvg_replaced_init(&replaced, w.rel);
+	cvg_replaced_add(&replaced, attnum, value, false);
+	cvg_log_updated(&w, old, slot, cvg_with_values(leaf, slot, &replaced), state, state);
+	cvg_restamp_row(restamp, slot, state, &replaced);
+	cvg_restamp_end(restamp);
+	cvg_codec_leave(nest);
+}
+
 /* ----------------------------------------------------------------
  *		Deleted and quarantined rows
  * ----------------------------------------------------------------

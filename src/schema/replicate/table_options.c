@@ -230,7 +230,7 @@ rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	/* a row was updated if its latest write is not its insert */
 	if (!is_alive ||
-		(new_granularity && cvg_rowstate_last_dot(state).stamp != cvg_rowstate_born_at(state)))
+		(new_granularity && cvg_rowstate_last_write(state).stamp != cvg_rowstate_born_at(state)))
 	{
 		cvg_key_of_row(rel, slot, state, &key);
 		(void) cvg_write_anew(cvg_rel_by_oid(rel->rootid), key.bytes, cvg_slice(NULL, 0));

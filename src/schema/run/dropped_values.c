@@ -81,7 +81,7 @@ find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 	}
 
 	/* a CRDT column has no dot of its own, so go by the row's last write */
-	*dot = cvg_rowstate_last_dot(state);
+	*dot = cvg_rowstate_last_write(state);
 	return (k->column < 0 || rel->columns[k->column].crdt != NULL) && is_unseen(k->dropper, *dot);
 }
 

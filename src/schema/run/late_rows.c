@@ -68,7 +68,7 @@ blamed_table(Node *stmt, const ErrorData *error)
 static bool
 is_late(const RowMover *m, CvgSlice state)
 {
-	CvgStamp	written = cvg_rowstate_last_dot(state).stamp;
+	CvgStamp	written = cvg_rowstate_last_write(state).stamp;
 
 	return m->seen == NULL || !cvg_rowstate_covered(state, *m->seen) ||
 		hash_search(m->returned, &written, HASH_FIND, NULL) != NULL;

@@ -170,7 +170,7 @@ may_be_child(const ExpiringTable *table, CvgSlice state)
 	foreach_ptr(CvgRecordedDelete, undone,
 				list_length(table->children) < table->room ? table->revived : NIL)
 	{
-		if (cvg_deleted_together(undone->dot, cvg_rowstate_last_dot(state)))
+		if (cvg_deleted_together(undone->dot, cvg_rowstate_last_write(state)))
 			return true;
 	}
 	return false;
@@ -389,7 +389,7 @@ keep_children(void *arg)
 	{
 		CvgLoss		loss = loss_of(relation, tombstone);
 
-		loss.lost_write = cvg_rowstate_last_dot(tombstone->state);
+		loss.lost_write = cvg_rowstate_last_write(tombstone->state);
 		if (loss.lost != (Datum) 0)
 			(void) cvg_loss_record(&loss);
 	}
@@ -524,9 +524,9 @@ find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *colu
 		for (int i = -1; row != NULL && (i = bms_next_member(columns, i)) >= 0;)
 			row = cvg_texts_agree(row, wanted, i) ? row : NULL;
 		MemoryContextSwitchTo(outer);
-		if (row != NULL && cvg_rowstate_last_dot(tombstone.state).stamp >= deleted_at)
+		if (row != NULL && cvg_rowstate_last_write(tombstone.state).stamp >= deleted_at)
 		{
-			deleted_at = cvg_rowstate_last_dot(tombstone.state).stamp;
+			deleted_at = cvg_rowstate_last_write(tombstone.state).stamp;
 			found = row_of(relation, &tombstone);
 		}
 		MemoryContextReset(per_row);
@@ -556,7 +556,7 @@ cvg_each_deleted_row(Relation relation, const CvgDeletedSearch *search)
 
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &tombstone);
-		deleted = cvg_rowstate_last_dot(tombstone.state);
+		deleted = cvg_rowstate_last_write(tombstone.state);
 		is_wanted = search->matches(search->arg, deleted, NULL) &&
 			(row = row_of(relation, &tombstone)) != NULL &&
 			search->matches(search->arg, deleted, row);

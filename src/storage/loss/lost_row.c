@@ -27,6 +27,6 @@ cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state, CvgS
 		loss.texts = cvg_texts_to_array(cvg_image_texts(root, rel, lost,
 														cvg_image_definition(rel, lost)));
 	if (state.len > 0)
-		loss.lost_write = cvg_rowstate_last_dot(state);
+		loss.lost_write = cvg_rowstate_last_write(state);
 	return loss;
 }

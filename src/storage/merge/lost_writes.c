@@ -313,7 +313,7 @@ cvg_write_fate(CvgRel *rel, int column, const CvgColumnVersion *mine, const CvgC
 	/* a count is lost only to a NULL; the whole writes of a counter are resets, which act as one */
 	if (cvg_rowstate_cell(mine->state, unit, &own) && own.counted && !own.multi)
 	{
-		*dot = cvg_rowstate_last_dot(mine->state);
+		*dot = cvg_rowstate_last_write(mine->state);
 		return merged->value.isnull ? CVG_WRITE_OVERWRITTEN : CVG_WRITE_KEPT;
 	}
 	*dot = cvg_rowstate_unit_dot(mine->state, unit);

@@ -51,3 +51,15 @@ CVG_FUNCTION(number_commands)
 {
 	PG_RETURN_NULL();
 }
+
+/* Return null, for the SQL objects of 0.8.0. */
+CVG_FUNCTION(has_rights_to_move)
+{
+	PG_RETURN_NULL();
+}
+
+/* Return null, for the SQL objects of 0.8.0. */
+CVG_FUNCTION(move_rights)
+{
+	PG_RETURN_NULL();
+}

@@ -34,6 +34,7 @@ CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy 
 CREATE TABLE shelf (id int PRIMARY KEY, stock int CHECK (stock >= 0), tags text[]);
 CREATE TABLE board (id int PRIMARY KEY, notes converge.merged_list, body converge.merged_text);
 CREATE TABLE concert (token text PRIMARY KEY, free converge.bcounter);
+CREATE TABLE offer (token text PRIMARY KEY, free converge.bcounter);
 CREATE FUNCTION sell(which text, tickets bigint) RETURNS text LANGUAGE plpgsql AS '
 BEGIN
 	UPDATE concert SET free = free - tickets WHERE token = which;
@@ -57,6 +58,7 @@ our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'coun
 	SELECT converge.set_strategy('shelf', 'stock', 'counter'),
 	converge.set_strategy('shelf', 'tags', 'set');
 	INSERT INTO shelf VALUES (1, 3, '{}'); INSERT INTO board VALUES (1, '{}', '');
+	SELECT converge.set_strategy('offer', 'free', 'balanced');
 	SELECT converge.set_strategy('concert', 'free', 'balanced')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
@@ -163,6 +165,17 @@ my %TRANSACTIONS = (
 			sell((SELECT token FROM concert WHERE free > 0 ORDER BY md5(token || @) LIMIT 1), 1))}
 		]
 	},
+
+	# and withdraw offers while their rights are being shared
+	renew_offer => {
+		uses => ['offer'],
+		parts => [
+			q{BEGIN; WITH gone AS (DELETE FROM offer WHERE token = (SELECT token FROM offer
+			ORDER BY md5(token || @) LIMIT 1) RETURNING token)
+			INSERT INTO mark VALUES (@, (TABLE gone))},
+			'INSERT INTO offer VALUES (@, 100); COMMIT'
+		]
+	},
 	stock => { uses => ['item'], parts => [$STOCK] },
 	reprice => { uses => ['item'], parts => [$REPRICE] },
 	import => {
@@ -220,7 +233,7 @@ $TRANSACTIONS{cancel_as_replica} = {
 my %SESSIONS = (
 	shop => [
 		qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick post
-		  announce sell sell sell)
+		  announce sell sell sell renew_offer)
 	],
 	warehouse =>
 	  [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);

@@ -202,7 +202,7 @@ sub expected_rows
 	my (%of, %price);
 	push @{ $of{ $_->{effect} } }, $_->{token} for @entries;
 	my @orders = @{ $of{order} // [] };
-	my %canceled = map { $about->{$_} => 1 } @{ $of{cancel} };
+	my %canceled = map { $about->{$_} => 1 } @{ $of{cancel} }, @{ $of{renew_offer} };
 	for my $entry (@entries)
 	{
 		my $token = $entry->{token};
@@ -214,6 +214,7 @@ sub expected_rows
 	}
 	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) }
 		  @orders),
+	  (map { "offer $_" } grep { !$canceled{$_} } @{ $of{renew_offer} }),
 	  (map { "item $_ $price{$_}" } keys %price),
 	  (map { ("note $_", "words $_") } @{ $of{post} }),
 	  (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
@@ -227,6 +228,7 @@ UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l
 	LEFT JOIN orders o ON o.id = order_id
 UNION ALL SELECT concat_ws(' ', 'item', token, to_jsonb(i) ->> 'price') FROM item i
 UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tally
+UNION ALL SELECT 'offer ' || token FROM offer
 UNION ALL SELECT 'note ' || unnest(notes) FROM board
 UNION ALL SELECT 'words ' || string_to_table(rtrim(body, E'\n'), E'\n') FROM board
 UNION ALL SELECT 'migration ' || version FROM schema_migrations
