@@ -307,6 +307,15 @@ check('transactions of workers begin and end in src/node/backend/worker_xact.c',
 # Monitoring tools must be able to tell our statements from those of users, which these other files run.
 check('our own statements are run by cvg_sql() or cvg_spi_execute()',
 	grep { $code{$_} =~ /\bSPI_exec(ute(_with_args|_extended)?)?\(/ && !m{/(own_statements|run_command|check_merge)\.c$} } @c);
+
+# These files look for what a message quotes in every language: an address, a statement, an option.
+my $quoted = qr{/(connect|schema_dump|copy_checks)\.c$};
+my $message = qr/\b(?<!touch->)(?<!\b[ab]->)(message|detail|hint|PQ\w*[eE]rrorMessage)\b/;
+check('only src/upgrade decides by the wording of a message',
+	(grep { !m{^src/upgrade/} && !/$quoted/ && $code{$_} =~ /\b(pg_)?strn?(case)?(str|cmp)\([^,;]*$message/ } @c),
+	grep { slurp($_) =~ s/--.*//gr =~ /(error|message|SQLERRM)\s+(!?~|(NOT )?I?LIKE)/ } files(qr/\.sql$/, 'src'));
+check('no message advises emptying a table, which can delete rows of others',
+	grep { $text{$_} =~ s/"\s+"//gr =~ /errhint\("(?:[^"\\]|\\.)*(?<!would )\b(empty|truncate) the table/i } @c);
 check('each step of src/steps.h is in a list of src/steps.c',
 	grep { $code{'src/steps.c'} !~ /\b$_\b/ } $text{'src/steps.h'} =~ /^extern [^(]*\b(\w+)\(/mg);
 my $all_code = join '', values %code;

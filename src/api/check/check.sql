@@ -32,6 +32,13 @@ CREATE FUNCTION converge_internal.counted(n int8, singular text, plural text) RE
 COMMENT ON FUNCTION converge_internal.counted(int8, text, text) IS
     'internal: "1 row is" or "2 rows are"';
 
+-- Errors are stored as text, so this beginning is a format that src/schema/run/rulings.c keeps.
+CREATE FUNCTION converge_internal.conflicting_command(stored text) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$ SELECT substring(stored FROM '^migration "([^"]*)" conflicts with ') $$;
+COMMENT ON FUNCTION converge_internal.conflicting_command(text) IS
+    'internal: the id of the command, if a stored error is a conflict between migrations';
+
 CREATE FUNCTION converge_internal.qualified(relation regclass) RETURNS text
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$ SELECT relation::text $$;

@@ -30,6 +30,7 @@
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/scope.h"
 #include "node/catalog/members.h"
@@ -94,11 +95,8 @@ connect_and_ask(void *arg)
 static bool
 is_no_node(const ErrorData *error)
 {
-	const char *database = error->detail != NULL ? strstr(error->detail, "FATAL:  database \"") :
-		NULL;
-
-	return strstr(error->message, "does not have extension") != NULL ||
-		(database != NULL && strstr(database, "\" does not exist") != NULL);
+	return cvg_error_is(error, CVG_CAUSE_NO_EXTENSION) ||
+		cvg_error_is(error, CVG_CAUSE_NO_DATABASE);
 }
 
 /* Ask a peer.  An inbound one takes no queries, so only its link tells whether it would answer. */
@@ -154,14 +152,6 @@ has_had_rows(const Peer *peer, Oid relid)
 	return cvg_get_slice(&answer, answer.len).len > 0 || error != NULL;
 }
 
-/* Return the statement that replicates a table with the rows of a node. */
-static char *
-call_with_rows_of(Oid relid, const char *node)
-{
-	return psprintf("SELECT converge.replicate_from(%s, %s);",
-					quote_literal_cstr(cvg_qualified_name(relid)), quote_literal_cstr(node));
-}
-
 /*
  * Raise an error if a silent peer may have newer rows of a table that no other peer replicates, or
  * if a peer has rows that could not be matched with ours.
@@ -179,8 +169,7 @@ check_compared(Oid relid, List *peers)
 					 errmsg("table \"%s\" has no key and is not empty", get_rel_name(relid)),
 					 errdetail("Without a key, incoming rows cannot be matched with existing "
 							   "rows."),
-					 errhint("Replace the rows here with the peer's: %s",
-							 call_with_rows_of(relid, peer->spec->name))));
+					 errhint("%s", cvg_take_rows_hint(relid, peer->spec->name))));
 		if (replicates(peer, relid, false))
 			return;
 		if (silent == NULL && peer->problem != NULL)
@@ -194,7 +183,7 @@ check_compared(Oid relid, List *peers)
 				 errdetail("If it has, the rows on this node could double or overwrite them, and "
 						   "restore deleted ones. The cause was: %s.", silent->problem),
 				 errhint("Try again when the peer answers. If no other node replicates the table "
-						 "yet, run %s", call_with_rows_of(relid, cvg_node_name))));
+						 "yet, run %s", cvg_call_with_rows_of(relid, cvg_node_name))));
 }
 
 /*
@@ -261,91 +250,13 @@ check_peers(List *relids)
 	return is_manual && may_have_old_name(peers);
 }
 
-/* A table of a call, with the texts for its hint, which must be ready before anything fails. */
-typedef struct Subject
-{
-	char	   *mention;		/* how a message names it */
-	char	   *literal;		/* its qualified name, quoted */
-} Subject;
-
-/* The argument of advise_safely(). */
-typedef struct Advice
-{
-	List	   *subjects;
-	List	   *peers;			/* of CvgPeerSpec */
-	MemoryContext mcxt;
-} Advice;
-
-/* Return how to take the rows of a peer, for the table and the peer that a message names. */
-static const char *
-safe_hint(const Advice *advice, const char *message)
-{
-	foreach_ptr(Subject, table, advice->subjects)
-	{
-		foreach_ptr(CvgPeerSpec, peer, advice->peers)
-		{
-			if (strstr(message, table->mention) != NULL &&
-				strstr(message, psprintf("peer \"%s\"", peer->name)) != NULL)
-				return psprintf("Save any rows that only this node has, to insert them afterwards. "
-								"Then replace the rows here with the peer's: "
-								"SELECT converge.replicate_from(%s, %s);", table->literal,
-								quote_literal_cstr(peer->name));
-		}
-	}
-	return "To replace the rows here with a peer's, use converge.replicate_from() instead.";
-}
-
-/* Error context callback: if the hint of a message is to empty a table, give a safe one. */
-static void
-advise_safely(void *arg)
-{
-	MemoryContext old;
-	ErrorData  *report;
-
-	if (geterrcode() != ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
-		geterrcode() != ERRCODE_LOCK_NOT_AVAILABLE && geterrcode() != ERRCODE_SUCCESSFUL_COMPLETION)
-		return;
-	old = MemoryContextSwitchTo(((Advice *) arg)->mcxt);
-	report = CopyErrorData();
-	if (report->hint != NULL &&
-		(strstr(report->hint, "mpty the table") != NULL ||
-		 strstr(report->hint, "TRUNCATE the table") != NULL))
-		errhint("%s%s", report->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ?
-				"Try again after that transaction has finished. " : "",
-				safe_hint(arg, report->message));
-	FreeErrorData(report);
-	MemoryContextSwitchTo(old);
-}
-
-/* Call one of the two SQL functions for these tables (OIDs), with safe hints. */
-static void
-call_advised(PGFunction function, FunctionCallInfo fcinfo, List *relids)
-{
-	Advice		advice = {NIL, cvg_peers_to_ask(), CurrentMemoryContext};
-	ErrorContextCallback callback = {error_context_stack, advise_safely, &advice};
-
-	foreach_oid(relid, relids)
-	{
-		Subject    *table = palloc_object(Subject);
-
-		if (get_rel_name(relid) == NULL)
-			continue;
-		table->mention = psprintf("table \"%s\"", get_rel_name(relid));
-		table->literal = quote_literal_cstr(cvg_qualified_name(relid));
-		advice.subjects = lappend(advice.subjects, table);
-	}
-	error_context_stack = &callback;
-	(void) function(fcinfo);
-	error_context_stack = callback.previous;
-}
-
-/* Do call_advised(), with the checks of this file around it. */
+/* Call one of the two SQL functions for these tables (OIDs), with the checks of this file. */
 static void
 call_checked(PGFunction function, FunctionCallInfo fcinfo, List *relids)
 {
 	bool		must_wait = check_peers(relids);
 
-	call_advised(function, fcinfo, relids);
+	(void) function(fcinfo);
 	if (must_wait)
 		cvg_own_past_await(true);
 }
@@ -502,6 +413,6 @@ CVG_FUNCTION(replicate_from)
 	}
 	cvg_own_past_await(false);
 	if (!cvg_registration_find(relid, NULL))
-		call_advised(replicate, inner, list_make1_oid(relid));
+		(void) replicate(inner);
 	PG_RETURN_VOID();
 }

@@ -37,7 +37,7 @@ typedef enum CvgPacketLetter
 	CVG_PACKET_OPEN = 'o',		/* first: slices with its encoding, and the name of each function */
 	CVG_PACKET_ROW = 'r',		/* a row of the result of a call */
 	CVG_PACKET_END = 'z',		/* the end of a result; calls are answered in order */
-	CVG_PACKET_ERROR = 'e',		/* last: slices with SQLSTATE, message, detail and hint */
+	CVG_PACKET_ERROR = 'e',		/* last: slices: SQLSTATE, message, detail, hint, [cause] */
 
 	/* to the node that has dialed */
 	CVG_PACKET_TAKEN = 't',		/* a process uses this connection now: dial another one */

@@ -33,6 +33,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "storage/log/identity.h"
+#include "upgrade/legacy/error_texts.h"
 #include "utils/memutils.h"
 
 /* After this many errors in a row, the cause is in the log and not on the way here. */
@@ -421,33 +422,20 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
  * ----------------------------------------------------------------
  */
 
-/*
- * Does an error say that the peer has removed entries that we need?  Older releases have no
- * SQLSTATE for this, so the message is examined.
- */
+/* Does an error say that the peer has removed entries that we need? */
 static bool
 says_removed(const ErrorData *error)
 {
-	return error->sqlerrcode == ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
-		strstr(error->message, "were removed from the log") != NULL;
+	return strcmp(cvg_cause_on_any_release(error), CVG_CAUSE_LOG_CUT) == 0;
 }
 
 /* Does an error mean that the peer cannot read an entry, or has sent one with a wrong checksum? */
 static bool
 says_damaged(const ErrorData *error)
 {
-	switch (error->sqlerrcode)
-	{
-		case ERRCODE_PROTOCOL_VIOLATION:
-			return true;
-		case ERRCODE_DATA_CORRUPTED:
-			return strncmp(error->message, "peer \"", 6) == 0;
-		case ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE:
-			return strstr(error->message, "is not in the log") != NULL ||
-				strstr(error->message, "no longer has all entries") != NULL;
-		default:
-			return false;
-	}
+	return error->sqlerrcode == ERRCODE_PROTOCOL_VIOLATION ||
+		(error->sqlerrcode == ERRCODE_DATA_CORRUPTED && cvg_error_is(error, CVG_CAUSE_AT_PEER)) ||
+		strcmp(cvg_cause_on_any_release(error), CVG_CAUSE_LOG_GAP) == 0;
 }
 
 void

@@ -17,6 +17,7 @@
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
 #include "group/setup/start_join.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/capabilities.h"
@@ -158,21 +159,12 @@ cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
 							   (long long) now.rows)));
 }
 
-/*
- * Does an error mean that the peer has refused our login?  libpq has no code for that, but quotes
- * the server's FATAL error.
- */
+/* Does an error mean that the peer has refused our login? */
 static bool
 is_refused_login(const ErrorData *error)
 {
-	const char *detail = error->detail != NULL ? error->detail : "";
-
 	return error->sqlerrcode == ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION ||
-		strstr(detail, "no password supplied") != NULL ||
-		(strstr(detail, "FATAL: ") != NULL &&
-		 (strstr(detail, "does not exist") != NULL || strstr(detail, "pg_hba.conf") != NULL ||
-		  strstr(detail, "authentication failed") != NULL ||
-		  strstr(detail, "not permitted") != NULL));
+		cvg_error_is(error, CVG_CAUSE_LOGIN_REFUSED) || cvg_error_is(error, CVG_CAUSE_NO_DATABASE);
 }
 
 /* The argument of log_in(). */

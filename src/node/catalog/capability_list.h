@@ -227,6 +227,8 @@ CVG_CAPABILITY(CVG_CAP_LARGE_GROUPS, 0, 8, NO_OBJECT)
 /* votes on rows that clocks cannot decide (core/copy/difference.h) */
 CVG_CAPABILITY(CVG_CAP_ROW_VOTES, 0, 8, RELATION("damage"))
 
+CVG_CAPABILITY(CVG_CAP_REPLICATE_FROM, 0, 8, FUNCTION("replicate_from"))
+
 /* converge.erase() */
 CVG_CAPABILITY(CVG_CAP_ERASURES, 0, 8, NO_OBJECT)
 
@@ -240,3 +242,6 @@ CVG_CAPABILITY(CVG_CAP_MOVING_RIGHTS, 0, 8, RELATION("wanted_rights"))
 
 /* row states with passive updates (core/row/rowstate.h) */
 CVG_CAPABILITY(CVG_CAP_PASSIVE_UPDATES, 0, 9, NO_OBJECT)
+
+/* the cause of an error (node/backend/error_causes.h), in a packet of relay() */
+CVG_CAPABILITY(CVG_CAP_ERROR_CAUSES, 0, 9, NO_OBJECT)

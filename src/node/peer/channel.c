@@ -19,6 +19,7 @@
 
 #include "core/stream/relay.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
 #include "node/peer/channel.h"
@@ -186,11 +187,13 @@ report_remote_error(const CvgChannel *c)
 	char	   *primary = get_text(&r);
 	char	   *detail = get_text(&r);
 	char	   *hint = get_text(&r);
+	const char *cause = cvg_reader_has_more(&r) ? get_text(&r) : CVG_CAUSE_AT_PEER;
 
 	if (cvg_reader_finish(&r, NULL) != CVG_OK || strlen(state) != 5)
 		report_invalid(c);
 	ereport(ERROR,
 			(errcode(MAKE_SQLSTATE(state[0], state[1], state[2], state[3], state[4])),
+			 cvg_errcause(cause),
 			 errmsg("peer \"%s\": %s", c->name, primary),
 			 detail[0] != '\0' ? errdetail_internal("%s", detail) : 0,
 			 hint[0] != '\0' ? errhint("%s", hint) : 0));

@@ -29,6 +29,7 @@
 #include <sys/ioctl.h>
 
 #include "libpq/libpq-be-fe-helpers.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/varlena.h"
 #include "node/peer/channel.h"
 #include "node/peer/conn.h"
@@ -148,6 +149,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
 	char	   *detail = result_field(res, PG_DIAG_MESSAGE_DETAIL);
 	char	   *hint = result_field(res, PG_DIAG_MESSAGE_HINT);
 	char	   *context = result_field(res, PG_DIAG_CONTEXT);
+	char	   *cause = result_field(res, PG_DIAG_CONSTRAINT_NAME);
 	int			code = ERRCODE_CONNECTION_FAILURE;
 
 	PQclear(res);
@@ -165,6 +167,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
 		hint = psprintf("On the peer, run as a superuser: SELECT converge.grant_peer('%s');", PQuser(conn->pg));
 	ereport(ERROR,
 			(errcode(code),
+			 cvg_errcause(cause != NULL ? cause : CVG_CAUSE_AT_PEER),
 			 errmsg("peer \"%s\": %s", conn->name, primary),
 			 detail != NULL ? errdetail_internal("%s", detail) : 0,
 			 hint != NULL ? errhint("%s", hint) : 0,

@@ -30,6 +30,7 @@
 #include "common/hashfn.h"
 #include "libpq/libpq-be-fe-helpers.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/error_causes.h"
 #include "node/guc.h"
 #include "node/peer/connect.h"
 #include "node/peer/resolve_host.h"
@@ -108,6 +109,7 @@ struct CvgConnector
 	List	   *hosts;			/* of Host, yet to be tried */
 	bool		several;		/* there is more than one address */
 	StringInfoData problems;	/* a line for each failure so far */
+	const char *cause;			/* of one of them (error_causes.h), or NULL */
 
 	/* the current attempt */
 	Step		step;
@@ -381,6 +383,53 @@ fail_attempt(CvgConnector *c, const char *problem)
 	c->step = STEP_NEXT;
 }
 
+/* Note the cause of a failed login, given the server's SQLSTATE at the start of a string. */
+static void
+note_cause(CvgConnector *c, const char *state)
+{
+	int			code = MAKE_SQLSTATE(state[0], state[1], state[2], state[3], state[4]);
+
+	/* PgBouncer calls all its errors protocol violations */
+	if (code == ERRCODE_UNDEFINED_DATABASE)
+		c->cause = CVG_CAUSE_NO_DATABASE;
+	else if (ERRCODE_TO_CATEGORY(code) == ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION ||
+			 (code == ERRCODE_PROTOCOL_VIOLATION && PQconnectionUsedPassword(c->session.pg)))
+		c->cause = CVG_CAUSE_LOGIN_REFUSED;
+}
+
+/*
+ * Return libpq's error message, and note its cause.
+ *
+ * libpq tells the SQLSTATE of a failed login only in a verbose message.  In any language, that has
+ * ":  28P01: " after the severity, and a line that ends like "auth.c:323".  We take both out.
+ */
+static char *
+read_failure(CvgConnector *c)
+{
+	char	   *rest = pchomp(PQerrorMessage(c->session.pg));
+	StringInfoData text;
+
+	if (PQconnectionNeedsPassword(c->session.pg))
+		c->cause = CVG_CAUSE_LOGIN_REFUSED;
+	initStringInfo(&text);
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;)
+	{
+		char	   *state = strstr(line, ":  ");
+		const char *place = strstr(line, ".c:");
+
+		if (state != NULL && strspn(state + 3, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 5 &&
+			strncmp(state + 8, ": ", 2) == 0)
+		{
+			note_cause(c, state + 3);
+			memmove(state + 3, state + 10, strlen(state + 10) + 1);
+		}
+		else if (place != NULL && strspn(place + 3, "0123456789") == strlen(place + 3))
+			continue;
+		appendStringInfo(&text, "%s%s", text.len > 0 ? "\n" : "", line);
+	}
+	return text.data;
+}
+
 /*
  * Fail the current attempt with libpq's error message.  We add the host name, which libpq omits if
  * it was given an address.
@@ -388,7 +437,7 @@ fail_attempt(CvgConnector *c, const char *problem)
 static void
 fail_in_libpq(CvgConnector *c)
 {
-	char	   *message = pchomp(PQerrorMessage(c->session.pg));
+	char	   *message = read_failure(c);
 	char	   *numeric = psprintf("at \"%s\"", c->address);
 	char	   *at = c->host->host[0] != '\0' ? strstr(message, numeric) : NULL;
 
@@ -452,6 +501,7 @@ start_connection(CvgConnector *c)
 		ereport(ERROR, (errcode(ERRCODE_OUT_OF_MEMORY), errmsg("out of memory")));
 	}
 	PQsetNoticeProcessor(c->session.pg, ignore_notice, NULL);
+	(void) PQsetErrorVerbosity(c->session.pg, PQERRORS_VERBOSE);
 	if (PQstatus(c->session.pg) == CONNECTION_BAD)
 		fail_in_libpq(c);
 	else
@@ -476,6 +526,7 @@ try_next(CvgConnector *c)
 	if (c->hosts == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+				 c->cause != NULL ? cvg_errcause(c->cause) : 0,
 				 errmsg("could not connect to peer \"%s\"", c->name),
 				 errdetail_internal("%s", c->problems.data)));
 	c->host = linitial(c->hosts);
@@ -563,6 +614,8 @@ continue_connection(CvgConnector *c)
 	{
 		const char *function = c->function == NULL ? "NULL" :
 			psprintf("pg_catalog.to_regprocedure('%s(pg_catalog.bytea)')", c->function);
+
+		(void) PQsetErrorVerbosity(c->session.pg, PQERRORS_DEFAULT);
 
 		/* remember twice the time that connecting took, in ms, as the least timeout next time */
 		c->session.route.needs_ms = (int) Min((cvg_boot_clock() - c->since) / 500, c->timeout_ms);
@@ -790,6 +843,7 @@ cvg_report_no_extension(const char *peer, PGconn *pg)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 cvg_errcause(CVG_CAUSE_NO_EXTENSION),
 			 errmsg("peer \"%s\" does not have extension \"pg_converge\" installed", peer),
 			 errdetail("Schema \"converge\" does not exist in its database \"%s\".", PQdb(pg)),
 			 errhint("Run CREATE EXTENSION pg_converge on the peer. "

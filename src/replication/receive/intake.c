@@ -28,6 +28,7 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
@@ -207,6 +208,7 @@ report_broken_history(CvgIntake *it, const CvgUnit *u, CvgVerdict verdict, bool 
 	note_held_back(it, u, text);
 	ereport(end ? ERROR : WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 verdict != CVG_FORKED ? cvg_errcause(CVG_CAUSE_LOG_GAP) : 0,
 			 errmsg("peer \"%s\" %s", it->peer_name, text),
 			 errdetail("Its entry follows entry " INT64_FORMAT ", but this node has applied up "
 					   "to entry " INT64_FORMAT ".",

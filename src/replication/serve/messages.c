@@ -11,6 +11,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
@@ -104,6 +105,7 @@ cvg_report_missing_part(int part, int64 seq)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 cvg_errcause(CVG_CAUSE_LOG_GAP),
 			 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, seq),
 			 errdetail("The log was truncated while the entry was being sent.")));
 }

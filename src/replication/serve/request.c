@@ -18,6 +18,7 @@
 #include "core/log/incarnation.h"
 #include "core/log/progress.h"
 #include "core/stream/pace.h"
+#include "node/backend/error_causes.h"
 #include "node/peer/traffic.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -40,6 +41,7 @@ cvg_report_entries_removed(CvgDb *db, int64 position)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 cvg_errcause(CVG_CAUSE_LOG_CUT),
 			 errmsg("requested entries were removed from the log of node \"%s\"", db->node_name),
 			 errdetail("The log begins after entry " INT64_FORMAT
 					   ", but entries after " INT64_FORMAT " were requested.",

@@ -26,6 +26,8 @@
 
 #include "core/stream/relay.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/error_causes.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/conn_duplex.h"
 #include "node/peer/inbound.h"
@@ -306,6 +308,8 @@ send_error(void *arg)
 	Assert(s->error != NULL);
 	for (int i = 0; i < lengthof(texts); i++)
 		cvg_put_slice(&buf, cvg_slice_cstring(texts[i] != NULL ? texts[i] : ""));
+	if (cvg_error_cause(s->error)[0] != '\0' && cvg_others_have(s->db, CVG_CAP_ERROR_CAUSES))
+		cvg_put_slice(&buf, cvg_slice_cstring(cvg_error_cause(s->error)));
 	send_message(s, CVG_PACKET_ERROR, cvg_buf_slice(&buf));
 	while (cvg_boot_clock() < until)
 		cvg_duplex_wait(s->duplex, CVG_RELAY_HEARTBEAT_MS);

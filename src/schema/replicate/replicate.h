@@ -66,6 +66,15 @@ extern void cvg_put_key_answer(Oid relid, bool has_rows, CvgBuf *out);
  */
 extern Oid	cvg_other_key(Relation rel, const CvgPeerKey *peers);
 
+/* Return the statement that replicates a table with the rows of a node. */
+extern char *cvg_call_with_rows_of(Oid relid, const char *node);
+
+/*
+ * Return the hint on how to replace a table's rows with a peer's.  If "peer" is NULL, it names
+ * neither.  Never advise DELETE or TRUNCATE for that: they reach other tables, on all nodes.
+ */
+extern char *cvg_take_rows_hint(Oid relid, const char *peer);
+
 /* What the peers have said about the former names and columns of some tables. */
 typedef struct CvgPasts CvgPasts;
 

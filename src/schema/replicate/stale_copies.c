@@ -51,6 +51,7 @@
 #include "storage/table/repack_log.h"
 #include "storage/tombstone/tombstone.h"
 #include "types/types.h"
+#include "utils/builtins.h"
 #include "utils/datum.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -225,6 +226,27 @@ cvg_is_restored(Oid relid)
 							 cvg_slice_cstring(get_rel_name(relid))) && cvg_has_rows(relid, "true");
 }
 
+char *
+cvg_call_with_rows_of(Oid relid, const char *node)
+{
+	return psprintf("SELECT converge.replicate_from(%s, %s);",
+					quote_literal_cstr(cvg_qualified_name(relid)), quote_literal_cstr(node));
+}
+
+char *
+cvg_take_rows_hint(Oid relid, const char *peer)
+{
+	const char *update = cvg_installed(CVG_CAP_REPLICATE_FROM) ? "" :
+		"First run ALTER EXTENSION pg_converge UPDATE. ";
+
+	if (peer == NULL)
+		return psprintf("%sTo replace the rows here with a peer's, use converge.replicate_from() "
+						"instead.", update);
+	return psprintf("%sSave any rows that only this node has, to insert them afterwards. "
+					"Then replace the rows here with the peer's: %s", update,
+					cvg_call_with_rows_of(relid, peer));
+}
+
 /* The comparison with the peers for one call of replicate() or replicate_schema(). */
 typedef struct Comparison
 {
@@ -263,16 +285,14 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 errmsg("peer \"%s\" has an open transaction that writes to the table", peer->name),
 				 errdetail("Its changes could be overwritten by the rows on this node."),
-				 errhint("Try again after that transaction has finished, "
-						 "or empty the table on this node so that its rows are copied from the "
-						 "peer.")));
+				 errhint("Try again after that transaction has finished. %s",
+						 cvg_take_rows_hint(InvalidOid, NULL))));
 	if (error != NULL)
 		ereport(NOTICE,
 				(errmsg("could not ask peer \"%s\" whether it already has these rows",
 						peer->name),
 				 errdetail_internal("%s", error->message),
-				 errhint("If it does, empty the table before replicating it; "
-						 "the rows are then copied from the peer.")));
+				 errhint("%s", cvg_take_rows_hint(InvalidOid, NULL))));
 	(void) cvg_get_u8(&reader);
 	for (int k = 0; k < c->ntables; k++)
 		answers[k] = cvg_get_slice(&reader, reader.len);
@@ -349,10 +369,7 @@ refuse_copy(Oid relid, const char *peer)
 						get_rel_name(relid), peer),
 				 errdetail("The other nodes have modified the table since the dump, "
 						   "and rows that they deleted would be deleted again on this node."),
-				 errhint("Call converge.unreplicate(), TRUNCATE the table, "
-						 "and call converge.replicate(). "
-						 "Then, on another node, TRUNCATE it and load its rows with pg_restore "
-						 "--data-only.")));
+				 errhint("%s", cvg_take_rows_hint(relid, peer))));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("table \"%s\" has different rows than on peer \"%s\", "
@@ -360,10 +377,7 @@ refuse_copy(Oid relid, const char *peer)
 					get_rel_name(relid), peer),
 			 errdetail("The rows on this node would overwrite newer versions and restore deleted "
 					   "rows on other nodes."),
-			 errhint("Empty the table before replicating it, "
-					 "so that its rows are copied from the peer. "
-					 "Save rows that only this node has in another table, "
-					 "and insert them afterwards with ON CONFLICT DO NOTHING.")));
+			 errhint("%s", cvg_take_rows_hint(relid, peer))));
 }
 
 void

@@ -294,7 +294,7 @@ cvg_replicate_finish_new(Oid relid)
 
 /* Another node will send rows, and without a key we could not tell which of them are here already. */
 static void
-check_empty(List *tree)
+check_empty(List *tree, const char *peer)
 {
 	foreach_oid(member, tree)
 	{
@@ -303,7 +303,7 @@ check_empty(List *tree)
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("table \"%s\" has no key and is not empty", get_rel_name(linitial_oid(tree))),
 					 errdetail("Without a key, incoming rows cannot be matched with existing rows."),
-					 errhint("Empty the table on this node; its rows are then copied from the peer.")));
+					 errhint("%s", cvg_take_rows_hint(linitial_oid(tree), peer))));
 	}
 }
 
@@ -359,7 +359,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	if (!OidIsValid(reg.key_index))
 	{
 		if (cvg_command_is_foreign() || (peers.has_rows && pasts != NULL))
-			check_empty(tree);
+			check_empty(tree, peers.keyless);
 		foreach_oid(member, tree)
 			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}

@@ -109,6 +109,8 @@ report_conflict(CvgArrivedStep *arrived)
 	Assert(rival != NULL);
 	if (cvg_command_is_settled(step->command) || cvg_command_is_settled(rival->command))
 		return;
+
+	/* this is stored, and conflicting_command() in api/check/check.sql reads its beginning */
 	message = psprintf("migration \"%s\" conflicts with \"%s\" about %s", step->command,
 					   rival->command, cvg_thing_describe(arrived->ruling.about));
 	detail = psprintf("Node \"%s\" has run \"%s\", and node \"%s\" has run \"%s\".",

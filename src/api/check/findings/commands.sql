@@ -14,7 +14,7 @@ SELECT 'fail' AS level,
     format('SELECT converge.run_ddl(%L);', r.id) AS command
 FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
     LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id
-WHERE r.error NOT LIKE 'migration "%" conflicts with %';
+WHERE r.error IS NOT NULL AND converge_internal.conflicting_command(r.error) IS NULL;
 
 -- code: migration_conflict
 SELECT 'fail' AS level,
@@ -23,13 +23,14 @@ SELECT 'fail' AS level,
     'Run this command on each node that reports the conflict. If one migration drops the object, '
         || 'the DROP wins; otherwise the later migration wins. Dropped values are kept in '
         || 'converge.conflicts.' AS hint,
-    format('SELECT converge.settle_migration(%L);', split_part(e.error, '"', 2)) AS command
+    format('SELECT converge.settle_migration(%L);', converge_internal.conflicting_command(e.error))
+        AS command
 FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge_internal.quotable_commands q WHERE q.id = r.id)
             THEN r.error ELSE split_part(r.error, ': Node "', 1) END AS error
         FROM converge.command_results r WHERE r.error IS NOT NULL
     UNION SELECT error FROM converge.stuck_entries
     UNION SELECT last_error FROM converge.stat_resync WHERE ended_at IS NULL) e
-WHERE e.error LIKE 'migration "%" conflicts with %';
+WHERE converge_internal.conflicting_command(e.error) IS NOT NULL;
 
 -- code: ddl_pending
 -- needs: converge.pending_commands

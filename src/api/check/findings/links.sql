@@ -75,7 +75,7 @@ SELECT 'fail' AS level,
     s.command || ';' AS command
 FROM converge.stuck_entries s
 WHERE (s.sqlstate <> '40P01' OR s.attempts > 1)
-    AND s.error NOT LIKE 'migration "%" conflicts with %';
+    AND s.error IS NOT NULL AND converge_internal.conflicting_command(s.error) IS NULL;
 
 -- code: resync_running
 SELECT 'warn' AS level,
