@@ -66,6 +66,10 @@ my @mutants = (
 		'src/core/members/shard_host.c', 'step.resigns = has_won(own)', 'step.resigns = false',
 		'test_shard_host' ],
 
+	# --- a node that has not met its peers
+	[ 'reborn-in-silence', 'a rebuilt node replaces its earlier rows without a record',
+		'src/core/row/rowstate_query.c', 'first.stamp < second.stamp', 'false', 'group/unmet_peers' ],
+
 	# --- the rights of bounded counters
 	[ 'heir-does-not-wait', 'rights are inherited before all sales have arrived',
 		'src/core/members/rights.c', 'return view->has_all &&', 'return', 'test_rights' ],

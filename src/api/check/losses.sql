@@ -118,6 +118,15 @@ CREATE VIEW converge_internal.number_sources AS
 COMMENT ON VIEW converge_internal.number_sources IS
     'internal: rows that hold the next number of something';
 
+CREATE VIEW converge_internal.retyped_columns AS
+    SELECT h.relid, h.attname::text AS name
+    FROM converge.column_history h
+        JOIN pg_attribute a ON a.attrelid = h.relid AND a.attnum = h.attnum AND NOT a.attisdropped
+    WHERE EXISTS (SELECT FROM converge.column_history o
+        WHERE o.relid = h.relid AND o.attnum = h.attnum AND o.type_name <> h.type_name);
+COMMENT ON VIEW converge_internal.retyped_columns IS
+    'internal: the present and former names of the columns whose type was changed';
+
 CREATE VIEW converge_internal.lost_rows AS
     SELECT l.id, l.relid, l.kind, l.key, COALESCE(l.key, l.lost) AS identity, l.texts, l.lost_by,
         l.written_at, l.at, l.acknowledged

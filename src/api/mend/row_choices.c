@@ -31,6 +31,7 @@
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/capabilities.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/quarantine/discard.h"
@@ -346,6 +347,32 @@ lost_candidates(const CvgOffer *offer)
 }
 
 /*
+ * Selects the nodes whose updates of a CRDT column of table $1 have arrived after it got another
+ * type.  Such an update is recorded like a value for a dropped column.
+ */
+static const char unconverted_query[] =
+"SELECT DISTINCT split_part(l.lost_by, '~', 1) FROM converge.losses l"
+" WHERE l.table = $1 AND l.kind = 'column_dropped' AND NOT l.acknowledged"
+"   AND l.lost ?| ARRAY(SELECT name FROM converge_internal.retyped_columns WHERE relid = $1)"
+" ORDER BY 1";
+
+/* Offer to take the rows of such a node, which has converted its own values with those updates. */
+static void
+offer_for_unconverted(CvgOffer *offer, void *arg)
+{
+	foreach_ptr(CvgTextRow, row, !cvg_installed(CVG_CAP_RETYPED_COLUMNS) ? NIL :
+				cvg_catalog_rows(unconverted_query, RelationGetRelid(offer->relation), NULL))
+		cvg_offer(offer, (CvgChoice) {
+			NULL, "repair",
+			psprintf("Node \"%s\" has updated a CRDT column while its type was changed, and only "
+					 "that node has the result. Correct rows that were written since with UPDATE. "
+					 "For the others, take its values:", row[0]),
+			psprintf("SELECT converge.repair(%s, %s, keep => 'there');", offer->table,
+					 quote_literal_cstr(row[0]))
+		});
+}
+
+/*
  * Offer the choices for the finding data_lost: restore each lost row, give a column a strategy, or
  * acknowledge the losses.  Acknowledging changes no data, but it ends the other choices for the
  * table's losses.  So it counts as proven only if there is no row to restore and no number to
@@ -370,6 +397,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
 		cvg_try_offer(offer, offer_for_lost_row, c);
 	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
+	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);
 	is_proven = candidates == NIL && list_length(offer->choices) == nchoices &&
 		cvg_would_offer(offer, cvg_offer_for_numbers) == NIL;

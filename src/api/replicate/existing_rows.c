@@ -9,8 +9,10 @@
  *
  * - A peer that does not answer may have newer rows, which ours would double, overwrite or bring
  *   back.  So a table with rows is refused then, unless a peer that does answer replicates it.
- * - A manually configured node may be a new database with an old name.  It then has to wait before
- *   it writes (group/members/old_name.h).
+ *   But a peer that we have never met may not exist yet, and is only worth a warning
+ *   (node/catalog/unchecked_tables.h).
+ * - A manually configured node may be a new database with an old name.  If a peer shows that, it
+ *   has to wait before it writes (group/members/old_name.h).
  * - If the rows differ, the table must be emptied.  DELETE or TRUNCATE CASCADE would reach other
  *   tables through foreign keys and triggers, and those may be replicated.
  *
@@ -37,7 +39,10 @@
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/unchecked_tables.h"
+#include "node/catalog/versions.h"
 #include "node/peer/conninfo.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -45,9 +50,13 @@
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
+#include "storage/log/xactlog.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
+
+#define FIRST_NODE_HINT \
+	"This is expected on the first node. Otherwise, see converge.check() on all nodes later."
 
 /* The SQL functions that do the work. */
 extern PGDLLEXPORT Datum replicate(PG_FUNCTION_ARGS);
@@ -152,14 +161,32 @@ has_had_rows(const Peer *peer, Oid relid)
 	return cvg_get_slice(&answer, answer.len).len > 0 || error != NULL;
 }
 
+/* Is a peer known to exist, because it has answered now or at any time? */
+static bool
+exists(const Peer *peer)
+{
+	CvgDb	   *db = cvg_db();
+	const CvgMemberSlot *member;
+	bool		has_reported;
+
+	(void) cvg_members_known_soon(db);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(peer->spec->name));
+	has_reported = member != NULL && !member->expected;
+	LWLockRelease(&db->lock);
+	return has_reported || peer->answer != NULL;
+}
+
 /*
  * Raise an error if a silent peer may have newer rows of a table that no other peer replicates, or
- * if a peer has rows that could not be matched with ours.
+ * if a peer has rows that could not be matched with ours.  If no silent peer is known to exist,
+ * only warn, and return false.
  */
-static void
+static bool
 check_compared(Oid relid, List *peers)
 {
 	const Peer *silent = NULL;
+	bool		refuses;
 
 	foreach_ptr(Peer, peer, peers)
 	{
@@ -171,28 +198,33 @@ check_compared(Oid relid, List *peers)
 							   "rows."),
 					 errhint("%s", cvg_take_rows_hint(relid, peer->spec->name))));
 		if (replicates(peer, relid, false))
-			return;
-		if (silent == NULL && peer->problem != NULL)
+			return true;
+		if (peer->problem != NULL && (silent == NULL || !exists(silent)))
 			silent = peer;
 	}
-	if (silent != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("could not ask peer \"%s\" whether it already has rows of table \"%s\"",
-						silent->spec->name, get_rel_name(relid)),
-				 errdetail("If it has, the rows on this node could double or overwrite them, and "
-						   "restore deleted ones. The cause was: %s.", silent->problem),
-				 errhint("Try again when the peer answers. If no other node replicates the table "
-						 "yet, run %s", cvg_call_with_rows_of(relid, cvg_node_name))));
+	if (silent == NULL)
+		return true;
+	refuses = exists(silent);
+	ereport(refuses ? ERROR : WARNING,
+			(errcode(refuses ? ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE : ERRCODE_WARNING),
+			 errmsg("could not ask peer \"%s\" whether it already has rows of table \"%s\"",
+					silent->spec->name, get_rel_name(relid)),
+			 errdetail("If it has, the rows on this node could double or overwrite them, and "
+					   "restore deleted ones. The cause was: %s.", silent->problem),
+			 refuses ?
+			 errhint("Try again when the peer answers. If no other node replicates the table "
+					 "yet, run %s", cvg_call_with_rows_of(relid, cvg_node_name)) :
+			 errhint(FIRST_NODE_HINT)));
+	return false;
 }
 
 /*
- * May this manually configured node be a new database with an old name?  It is if a peer has
- * entries of that name which it lacks.  If a peer is silent, a node that has never met another
- * cannot know.  That matters only if it is to generate ids.
+ * Is this manually configured node a new database with an old name?  It is if a peer has entries
+ * of that name which it lacks.  If a peer is silent, a node that has never met another cannot know.
+ * It gets a warning if it is to generate ids.
  */
 static bool
-may_have_old_name(List *peers)
+has_old_name(List *peers)
 {
 	bool		any_silent = false;
 
@@ -207,15 +239,23 @@ may_have_old_name(List *peers)
 							"s", peer->answer) > 0)
 			return true;
 	}
-	return any_silent && cvg_own_numbers().number != 0 && !cvg_has_members();
+	if (any_silent && cvg_own_numbers().number != 0 && !cvg_has_members())
+		ereport(WARNING,
+				(errcode(ERRCODE_WARNING),
+				 errmsg("could not ask the peers whether an earlier database was node \"%s\"",
+						cvg_node_name),
+				 errdetail("If one was, new rows could replace those that have the same ids."),
+				 errhint(FIRST_NODE_HINT)));
+	return false;
 }
 
 /*
  * Before tables (OIDs) are replicated, ask the peers if necessary, and raise an error if their rows
- * cannot be compared.  Returns whether this node must not write afterwards.
+ * cannot be compared.  Those that get a warning instead are added to *unchecked.  Returns whether
+ * this node must not write afterwards.
  */
 static bool
-check_peers(List *relids)
+check_peers(List *relids, List **unchecked)
 {
 	bool		is_manual;
 	List	   *filled = NIL;
@@ -246,17 +286,23 @@ check_peers(List *relids)
 	foreach_ptr(CvgPeerSpec, spec, cvg_peers_to_ask())
 		peers = lappend(peers, ask_peer(spec));
 	foreach_oid(relid, filled)
-		check_compared(relid, peers);
-	return is_manual && may_have_old_name(peers);
+	{
+		if (!check_compared(relid, peers))
+			*unchecked = lappend_oid(*unchecked, relid);
+	}
+	return is_manual && has_old_name(peers);
 }
 
 /* Call one of the two SQL functions for these tables (OIDs), with the checks of this file. */
 static void
 call_checked(PGFunction function, FunctionCallInfo fcinfo, List *relids)
 {
-	bool		must_wait = check_peers(relids);
+	List	   *unchecked = NIL;
+	bool		must_wait = check_peers(relids, &unchecked);
 
 	(void) function(fcinfo);
+	foreach_oid(relid, unchecked)
+		cvg_unchecked_add(relid, cvg_xactlog_stamp(cvg_db()));
 	if (must_wait)
 		cvg_own_past_await(true);
 }

@@ -264,6 +264,12 @@ extern CvgDot cvg_rowstate_last_write(CvgSlice state);
 extern CvgDot cvg_rowstate_last_dot(CvgSlice state);
 extern CvgDot cvg_rowstate_birth(CvgSlice state);
 
+/*
+ * Has the replica that inserted the row "earlier" inserted it again as "later", without knowing of a delete?  Then
+ * it has lost its past, unless all nodes have forgotten that delete.
+ */
+extern bool cvg_rowstate_born_again(CvgSlice earlier, CvgSlice later);
+
 /* Only the stamp of the birth, which is quicker to find. */
 extern CvgStamp cvg_rowstate_born_at(CvgSlice state);
 

@@ -162,6 +162,16 @@ cvg_rowstate_birth(CvgSlice state)
 	return dot;
 }
 
+bool
+cvg_rowstate_born_again(CvgSlice earlier, CvgSlice later)
+{
+	CvgDot		first = cvg_rowstate_birth(earlier);
+	CvgDot		second = cvg_rowstate_birth(later);
+
+	return first.stamp != 0 && first.stamp < second.stamp && cvg_slice_eq(first.replica, second.replica) &&
+		!cvg_rowstate_ever_deleted(later);
+}
+
 CvgDot
 cvg_rowstate_unit_dot(CvgSlice state, uint32 unit)
 {

@@ -7,7 +7,8 @@
  * it up.  Its sequences then begin anew, and a row with an id that the node has used before would
  * replace the old row on all nodes.  join_group() refuses writes until the node has caught up.  For
  * a manually configured node, converge.replicate() finds out that it has to (api/replicate/
- * existing_rows.c), and records that in the roster (cvg_own_past_is_awaited()).
+ * existing_rows.c), and records that in the roster (cvg_own_past_is_awaited()).  If no peer
+ * answers, the node writes, and apply reports the rows that it has replaced.
  *
  * The wait ends when a member has reported, and this node has all entries of its own name that any
  * member has.

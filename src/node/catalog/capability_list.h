@@ -245,3 +245,7 @@ CVG_CAPABILITY(CVG_CAP_PASSIVE_UPDATES, 0, 9, NO_OBJECT)
 
 /* the cause of an error (node/backend/error_causes.h), in a packet of relay() */
 CVG_CAPABILITY(CVG_CAP_ERROR_CAUSES, 0, 9, NO_OBJECT)
+
+/* reporting the rows that a node has replaced before it knew its peers */
+CVG_CAPABILITY(CVG_CAP_UNCHECKED_TABLES, 0, 9, RELATION("unchecked_tables"))
+CVG_CAPABILITY(CVG_CAP_RETYPED_COLUMNS, 0, 9, INTERNAL_VIEW("retyped_columns"))

@@ -14,6 +14,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/unchecked_rows.h"
 #include "replication/schema_calls.h"
 #include "storage/history/translate.h"
 #include "storage/loss/late_values.h"
@@ -147,6 +148,9 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	ap->at_change = singly;
 	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
 		notice_repeated_insert(ap, *map);
+	if (unlikely((*map)->unchecked_until != 0) && !(*map)->peer_was_first &&
+		ap->change.op == CVG_OP_INSERT)
+		cvg_notice_earlier_row(ap, *map);
 
 	/* a new node only stores the commands that it copies; otherwise they are run */
 	if (OidIsValid((*map)->gone))

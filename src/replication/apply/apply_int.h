@@ -45,6 +45,8 @@ typedef struct CvgMap
 	int		   *local;			/* column there -> column here, or -1 */
 	bool	   *has_unit;		/* by unit here: is it known there? */
 	bool		complete;		/* no column here is missing there */
+	CvgStamp	unchecked_until;	/* see node/catalog/unchecked_tables.h */
+	bool		peer_was_first;	/* that is recorded there */
 	struct CvgMap *next;
 } CvgMap;
 

@@ -35,6 +35,7 @@
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/unchecked_rows.h"
 #include "storage/loss/column_roles.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter.h"
@@ -538,7 +539,7 @@ judge_plain_column(const ConflictContext *j, int column, const ColumnValue *here
 	CvgLoss		loss = loss_of_value(j, column, here, there);
 	bool		differ;
 
-	if (has_seen(&j->there, here->dot) || has_seen(&j->here, there->dot))
+	if (!inserted && (has_seen(&j->there, here->dot) || has_seen(&j->here, there->dot)))
 		return false;
 	differ = !DatumGetBool(DirectFunctionCall2(jsonb_eq, here->json, there->json));
 	if ((!differ && !same_value_is_loss(j, column, here->written.value, inserted)) ||
@@ -754,9 +755,10 @@ judge_column(const ConflictContext *j, int column, bool inserted)
 static void
 judge_writes(const ConflictContext *j)
 {
-	bool		inserted = j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
-		!has_seen(&j->here, birth_of(&j->there));
-	bool		differ = false;
+	bool		inserted = j->w->is_reborn ||
+		(j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
+		 !has_seen(&j->here, birth_of(&j->there)));
+	bool		differ = j->w->is_reborn && (j->rel->has_strategies || j->rel->desc->merges);
 	CvgLoss		loss = j->loss;
 
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
@@ -822,11 +824,11 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 
 	if (j->w->at.alive)
 	{
-		/* a new row with the same key is not the one that was deleted */
+		/* a new row with the same key is not the one that was deleted, unless it is a copy */
 		loss.kind = CVG_LOSS_REVIVED;
 		loss.kept = writer->row;
 		loss.lost_write = cvg_rowstate_last_write(deleter->state);
-		if (has_seen(deleter, cvg_rowstate_birth(j->w->state)))
+		if (has_seen(deleter, cvg_rowstate_birth(j->w->state)) || cvg_is_unchecked(j->w))
 			(void) cvg_loss_record(&loss);
 		return;
 	}

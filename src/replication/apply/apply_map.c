@@ -20,6 +20,7 @@
 #include "node/backend/errors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/unchecked_tables.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/index_check.h"
 #include "replication/schema_calls.h"
@@ -315,7 +316,9 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 		return map;
 	}
 	cvg_check_indexes(relid);
-	return find_map(ap, desc, cvg_store_open(relid), writer, ap->joining ? CVG_PRESENT : ap->header.seq, true);
+	map = find_map(ap, desc, cvg_store_open(relid), writer, ap->joining ? CVG_PRESENT : ap->header.seq, true);
+	map->unchecked_until = ap->joining && !ap->resyncing ? 0 : cvg_unchecked_until(relid);
+	return map;
 }
 
 CvgMap *

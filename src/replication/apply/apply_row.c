@@ -27,6 +27,7 @@
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
 #include "replication/apply/index_check.h"
+#include "replication/apply/unchecked_rows.h"
 #include "storage/history/translate.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
@@ -178,6 +179,9 @@ merge(CvgArrival *a)
 	w->ap->merging = true;
 	cvg_values_merge(w);
 	w->ap->merging = false;
+	w->is_reborn = cvg_is_reborn(w);
+	if (w->is_reborn)
+		w->order = CVG_CONCURRENT;
 	a->lacks = w->incomplete && cvg_needs_values(a, w->merged_unknown);
 
 	/* the peer may have quarantined the same change as we have */
@@ -189,7 +193,7 @@ static bool
 had_other_ids(CvgArrival *a)
 {
 	CvgDb	   *db = work_of(a)->ap->db;
-	bool		found = false;
+	bool		found = cvg_is_reborn(work_of(a));
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < cvg_db_origins(db)->n && !found; i++)
@@ -304,9 +308,9 @@ remote_op(RowWork *w)
 static CvgConflictType
 conflict_type(RowWork *w)
 {
-	bool		concurrent = w->order == CVG_CONCURRENT &&
+	bool		concurrent = w->is_reborn || (w->order == CVG_CONCURRENT &&
 		!cvg_rowstate_adds_only_passive(w->change->state, w->at.found.state) &&
-		!cvg_rowstate_adds_only_passive(w->at.found.state, w->change->state);
+		!cvg_rowstate_adds_only_passive(w->at.found.state, w->change->state));
 	CvgOp		op = remote_op(w);
 
 	if (op == CVG_OP_INSERT && (w->at.location == CVG_ROW_LIVE || w->at.location == CVG_ROW_QUARANTINED))
@@ -580,6 +584,7 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 	};
 	w->unreadable = NULL;
 	w->unreadable_taken = false;
+	w->is_reborn = false;
 	w->target = NULL;
 	w->key.bytes = change->key;
 	if (w->keyless)

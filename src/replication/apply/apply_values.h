@@ -76,6 +76,7 @@ typedef struct RowWork
 	Datum		state_datum;
 	CvgSlice	state;			/* its content */
 	CvgOrder	order;			/* of the local state and the change */
+	bool		is_reborn;		/* see unchecked_rows.h */
 	bool		incomplete;		/* the value of some unit is not known */
 	int			key_from;		/* whose spelling of the key counts */
 	bool		any_remote;		/* some unit comes from an input */

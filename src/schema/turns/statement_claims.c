@@ -280,7 +280,7 @@ ends_crdt_column(Oid relid, const AlterTableCmd *cmd)
 }
 
 /*
- * ERROR if a command that goes on without a member gives a CRDT column an ordinary type.  That
+ * Warn if a command that goes on without a member gives a CRDT column an ordinary type.  That
  * member's updates would arrive as deltas, which cannot be converted.
  */
 static void
@@ -293,13 +293,13 @@ check_absent_writers(const AlterTableStmt *stmt, const char *member)
 		foreach_node(AlterTableCmd, cmd, stmt->cmds)
 		{
 			if (ends_crdt_column(relid, cmd))
-				ereport(ERROR,
-						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-						 errmsg("cannot change the type of column \"%s\" without node \"%s\"",
+				ereport(WARNING,
+						(errcode(ERRCODE_WARNING),
+						 errmsg("changing the type of column \"%s\" without node \"%s\"",
 								cmd->name, member),
-						 errdetail("That node's updates of the CRDT values would be lost."),
-						 errhint("Try again when all nodes are reachable. If the node is lost for "
-								 "good, call converge.forget_peer().")));
+						 errdetail("If that node updates the column meanwhile, the other nodes "
+								   "cannot convert those updates."),
+						 errhint("See converge.check() when that node is back.")));
 		}
 	}
 }

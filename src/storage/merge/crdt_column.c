@@ -372,21 +372,25 @@ report_dropped(const CvgRel *rel, int column, bool anew)
 			 errhint("To replace the content of the column, cast the value to its plain type.")));
 }
 
-/* Raise an error if this transaction has handed rights of a bounded counter to what is no node. */
+/* Warn, once in a transaction, if it has handed rights of a bounded counter to what is no node yet. */
 static void
 check_receivers(CvgCrdtValue counter)
 {
+	static CvgStamp warned = 0;
 	int			n;
 	CvgCount   *updates = cvg_bcounter_recent(counter, cvg_slice_cstring(cvg_db()->replica_id), &n);
 
 	for (const CvgCount *u = updates; u < updates + n; u++)
 	{
-		if (u->to.len > 0 && cvg_xactlog_is_own(u->stamp) && cvg_members_known_soon(cvg_db()) &&
-			!cvg_id_is_in_use(cvg_present_id(u->to)) && !cvg_id_is_in_use(u->to))
-			ereport(ERROR,
-					(errcode(ERRCODE_UNDEFINED_OBJECT),
-					 errmsg("cannot transfer rights to \"%.*s\" because no node has that name", CVG_SLICE_ARGS(u->to)),
-					 errhint("The view converge.nodes lists the names. Names are case-sensitive.")));
+		if (u->to.len == 0 || !cvg_xactlog_is_own(u->stamp) || cvg_xactlog_is_own(warned) ||
+			!cvg_members_known_soon(cvg_db()) || cvg_id_is_in_use(cvg_present_id(u->to)) || cvg_id_is_in_use(u->to))
+			continue;
+		warned = u->stamp;
+		ereport(WARNING,
+				(errcode(ERRCODE_WARNING),
+				 errmsg("rights were transferred to \"%.*s\", but no node has that name", CVG_SLICE_ARGS(u->to)),
+				 errdetail("Nobody can spend them until such a node joins. Names are case-sensitive."),
+				 errhint("If the name is wrong, converge.check() prints the command that takes them back.")));
 	}
 	pfree(updates);
 }

@@ -98,6 +98,15 @@ $b->sql('DELETE FROM old.keyless');
 $g->converged_ok('the rows go in when the cause is gone', 'old.keyless');
 is($b->sql('SELECT count(*) FROM old.keyless'), '1', 'a row without a key arrives once');
 
+$g->all(
+	q{SET converge.replicate_ddl = off; CREATE TABLE old.hinted AS SELECT 'x' AS v;
+	ALTER TABLE old.hinted OWNER TO app});
+$a->sql(q{SET ROLE app; SELECT converge.execute_ddl('SELECT converge.replicate(''old.hinted'')')});
+$b->wait_for(q{SELECT last_error ~ 'table "hinted" has no key' FROM converge.stat_peers});
+$b->sql(q{SELECT converge.replicate_from('old.hinted', 'a')});
+$g->converged_ok('replicate_from() removes that cause too, as the hint says', 'old.hinted');
+is($a->sql('SELECT count(*) FROM old.hinted'), '1', 'it neither doubles nor deletes the row');
+
 migrate(
 	$a,
 	q{CREATE TABLE parted (id int PRIMARY KEY, v text) PARTITION BY RANGE (id);
@@ -139,7 +148,7 @@ is($rc, 0, 'the dump loads') or diag $err;
 $c->wait_ready;
 $c->sql(
 	q{SELECT converge.replicate_schema('shop', future => true);
-	SELECT converge.replicate('old.' || t) FROM unnest('{t,o,keyless}'::text[]) t}
+	SELECT converge.replicate('old.' || t) FROM unnest('{t,o,keyless,hinted}'::text[]) t}
 );
 $c->set('converge.peers',
 	'a=host=' . $a->server->host . ' port=' . $a->server->port . ' dbname=postgres');

@@ -38,6 +38,7 @@ $paris->sql($prepare);
 $paris->runs_ok(q{SELECT converge.replicate('first')},
 	'a table with rows is replicated while the peer has no extension');
 $london->sql("$prepare; SELECT converge.replicate('first')");
+$paris->wait_synced;
 $london->server->stop;
 $paris->fails_ok(
 	$_, '55000',
@@ -109,34 +110,28 @@ set_up($london, 2);
 $london->runs_ok(q{INSERT INTO sale (item) VALUES ('b')}, 'the second node writes at once');
 $paris->wait_for($sales, 'a,b');
 
-for my $case ([ 'c', 'answers' ], [ 'd', 'is down' ])
-{
-	my ($item, $peer) = @$case;
-	my $insert = "INSERT INTO sale (item) VALUES ('$item')";
-	$servers->create_database('london');
-	$paris->server->stop if $peer eq 'is down';
-	$london->as_owner->sql('CREATE TABLE sale (id serial PRIMARY KEY, item text)');
-	$london->sql($prepare);
-	my $set_up = q{SELECT converge.own_sequences(2, 16), converge.replicate('sale')};
-	$london->fails_ok(
-		"BEGIN; $set_up; $insert",
-		'55000',
-		qr/before it has caught up/,
-		"a rebuilt node refuses early writes if its peer $peer");
-	Converge::wait_until('the table is replicated', sub { !($london->try($set_up))[0] });
-
-	if ($peer eq 'is down')
-	{
-		$london->server->restart;
-		$london->fails_ok($insert, '55000', qr/before it has caught up/, 'a restart ends no wait');
-		is($london->sql('SELECT converge.ready(), code FROM converge.diagnostics LIMIT 1'),
-			'f|own_past_awaited', 'ready() and check() say that it waits');
-		$paris->start;
-	}
-	$london->wait_for('SELECT converge.ready()');
-	$london->sql($insert);
-	ok($paris->happens($sales, join ',', 'a' .. $item), "its first row replaces none ($item)");
-}
+$servers->create_database('london');
+$london->as_owner->sql('CREATE TABLE sale (id serial PRIMARY KEY, item text)');
+$london->sql($prepare);
+my $set_up = q{SELECT converge.own_sequences(2, 16), converge.replicate('sale')};
+my $insert = q{INSERT INTO sale (item) VALUES ('c'), ('d')};
+$london->fails_ok(
+	"BEGIN; $set_up; $insert",
+	'55000',
+	qr/before it has caught up/,
+	'a rebuilt node refuses early writes if its peer answers');
+$london->pause('paris');
+Converge::wait_until('the table is replicated', sub { !($london->try($set_up))[0] });
+$paris->server->stop;
+$london->server->restart;
+$london->fails_ok($insert, '55000', qr/before it has caught up/, 'a restart ends no wait');
+is($london->sql('SELECT converge.ready(), code FROM converge.diagnostics LIMIT 1'),
+	'f|own_past_awaited', 'ready() and check() say that it waits');
+$paris->start;
+$london->resume('paris');
+$london->wait_for('SELECT converge.ready()');
+$london->sql($insert);
+ok($paris->happens($sales, 'a,b,c,d'), 'its first rows replace none');
 
 # --- the two become a group -----------------------------------------------------------------------
 $_->as_owner->sql(

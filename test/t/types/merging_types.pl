@@ -82,7 +82,7 @@ is($two->sql("SELECT $LIST FROM $_ WHERE id = 1"), $MERGED, "all columns of tabl
   for @TABLES;
 is($two->sql('SELECT n FROM item'), 0, 'a domain over a merging type merges, within its bounds');
 
-# An update of the old type cannot be converted.  Only a migration node by node lets one come late.
+# An update of the old type cannot be converted.
 $g->migrate('CREATE TABLE late (id int PRIMARY KEY, n converge.pncounter DEFAULT 0)');
 $g->replicate('late') if $g->{by_hand};
 $one->sql('INSERT INTO late VALUES (1, 100)');
@@ -90,16 +90,29 @@ $g->wait_converged;
 $g->pause;
 $two->sql('UPDATE late SET n = n + 5');
 my $RETYPE = 'ALTER TABLE late ALTER n TYPE converge.counter';
-$one->as_owner->fails_ok(
-	$RETYPE, '55000',
-	qr/cannot change the type of column "n" without node "b"/,
-	'a migration does not change a CRDT column without all nodes') if !$g->{by_hand};
-$_->sql("SET converge.replicate_ddl = off; $RETYPE") for $g->nodes;
+
+if ($g->{by_hand})
+{
+	$g->all($RETYPE);
+}
+else
+{
+	like(
+		($one->as_owner->try($RETYPE))[2],
+		qr/WARNING: .*changing the type of column "n" without node "b"/,
+		'a migration warns if it changes a CRDT column without all nodes');
+}
 $g->resume;
 ok( $one->happens(
 		q{SELECT lost ->> 'n' ~ '^5 \{b' FROM converge.losses WHERE "table" = 'late'::regclass},
 		't'),
 	'an update of a CRDT column that has another type by now is reported');
+$two->wait_synced;
+my ($repair) = $one->sql(q{SELECT what_to_do FROM converge.check() WHERE subject ~ 'late$'}) =~
+  /(SELECT converge\.repair\(.*;)/;
+$one->sql($repair);
+ok($_->happens('SELECT n FROM late', 105), 'the printed repair brings it to ' . $_->name)
+  for $g->nodes;
 $two->sql('UPDATE late SET n = n + 1');
 $g->converged_ok('after the next write to such a row', 'late');
 

@@ -45,11 +45,12 @@ my $STRANDED = q{SELECT %s FROM converge.diagnostics WHERE code = 'rights_strand
 $one->sql(
 	q{INSERT INTO seat VALUES (1, 100);
 	UPDATE seat SET free = converge.transfer(converge.transfer(free, 'b', 30), 'd', 20)});
-$one->fails_ok(
-	q{UPDATE seat SET free = converge.transfer(free, 'B', 10)},
-	'42704',
-	qr/no node has that name/,
-	'rights are not handed to a name that no node has');
+like(
+	($one->try(q{UPDATE seat SET free = converge.transfer(free, 'B', 10)}))[2],
+	qr/WARNING: .*no node has that name/,
+	'a transfer to a name that no node has gets a warning');
+$one->sql($one->sql(sprintf $STRANDED, 'command'));
+is($one->sql($SEATS), 'a 50, b 30, d 20', 'the command of check() takes those rights back');
 $one->fails_ok(
 	q{UPDATE seat SET free = converge.take_rights(free, 'b')},
 	'55000',

@@ -22,6 +22,8 @@ my %CLASSES = (
 			SELECT converge.make_local('side#.cache')},
 		add_counter => q{ALTER TABLE tally ADD views# int; }
 		  . q{SELECT converge.set_strategy('tally', 'views#', 'counter')},
+		end_crdt => 'ALTER TABLE tally ADD likes# converge.pncounter DEFAULT 0;
+			ALTER TABLE tally ALTER likes# TYPE bigint',
 
 		# an order comes to these tables in the other order, which is a deadlock on one server too
 		two_tables => 'ALTER TABLE line ADD remark# text; ALTER TABLE orders ADD remark# text',

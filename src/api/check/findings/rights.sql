@@ -7,7 +7,8 @@ SELECT 'warn' AS level,
     format('in %s, "%s" holds rights of column "%s", and no node can spend them',
         converge_internal.counted(s.rows, 'row', 'rows'), s.replica, s.column_name) AS finding,
     CASE WHEN s.heir IS NULL
-        THEN 'No node of the group has that name. Run this on one node only.'
+        THEN 'No node of the group has that name. Unless one is going to join, run this, on one '
+            || 'node only.'
         ELSE format('They pass to node "%s" once it has heard from all other nodes. If a node is '
             || 'lost for good, call converge.forget_peer() for it.', s.heir)
             || CASE WHEN converge_internal.all_have('passive_updates') THEN '' ELSE
