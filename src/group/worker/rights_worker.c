@@ -426,6 +426,7 @@ visit_rows(Batch *batch)
 	ItemPointer next = &batch->pass->next;
 	BlockNumber end = ItemPointerGetBlockNumber(next) + BATCH_BLOCKS;
 	CvgAsOwner	outer = cvg_as_owner_of(batch->relation, CVG_SETTINGS_IF_CODE);
+	int			nest = cvg_rel_codec_enter(cvg_rel(batch->relation));
 	int64		ends_at = PG_INT64_MAX;
 	ItemPointerData last;
 	TableScanDesc scan;
@@ -447,6 +448,7 @@ visit_rows(Batch *batch)
 	}
 	ExecDropSingleTupleTableSlot(batch->row);
 	table_endscan(scan);
+	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
 }
 

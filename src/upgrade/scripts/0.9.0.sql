@@ -12,5 +12,6 @@ CREATE FUNCTION converge.convert_old_keys() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'convert_old_keys';
 SELECT converge.convert_old_keys();
 DROP FUNCTION converge.convert_old_keys();
+
 DROP FUNCTION converge_internal.has_rights_to_move(converge.bcounter),
     converge_internal.move_rights(converge.bcounter);
