@@ -121,7 +121,8 @@ typedef enum Damage
 	PUT_BACK_BARE,				/* ... with none */
 	DELETE_LOST,				/* the row is there, and only others have its tombstone */
 	DELETE_FORGOTTEN,			/* ... and nobody has it */
-	BARE_FORGOTTEN,
+	BARE_FORGOTTEN,				/* nor has the row a state, like one that was never replicated */
+	DEFAULT_FORGOTTEN,			/* ... but the default one */
 	ROW_LOST,
 	UPDATE_LOST,
 	OLD_ROW_LOST,				/* so old that it could have been deleted and forgotten */
@@ -137,6 +138,7 @@ typedef struct Scene
 	CvgSlice	stable;
 	Copy		copies[NCOPIES];
 	bool		by_hand;		/* a person has caused the damage, and that is on record */
+	CvgSlice	by_default;		/* the table's default state, if it has one */
 } Scene;
 
 static CvgSlice
@@ -201,7 +203,10 @@ damage(Scene *s, Damage what, Copy *it)
 		usual = (Copy) {.grave = write_to(s, 'D', updated, (int) (dice() % 2))};
 	for (int i = 0; i < NCOPIES; i++)
 		s->copies[i] = usual;
-	set_horizons(s, what == DELETE_FORGOTTEN || what == BARE_FORGOTTEN || what == OLD_ROW_LOST);
+	set_horizons(s,
+				 (what >= DELETE_FORGOTTEN && what <= DEFAULT_FORGOTTEN) || what == OLD_ROW_LOST);
+	if (what == DEFAULT_FORGOTTEN || what == VALUE_FLIPPED)
+		s->by_default = what == VALUE_FLIPPED ? updated : inserted;
 	if (what == ROW_LOST || what == OLD_ROW_LOST)
 		*it = (Copy) {0};
 	else if (what == VALUE_FLIPPED)
@@ -224,6 +229,7 @@ sight_of_copy(const Scene *s, const Copy *copy, bool here)
 	bool		buried = copy->grave.len > 0 && !cvg_rowstate_covered(copy->grave, s->stable);
 
 	sight.vouches = !s->by_hand;
+	sight.by_default = copy->value != 0 && cvg_slice_eq(copy->state, s->by_default);
 	sight.by_hand = copy->value != 0 && (copy->state.len == 0 || buried);
 	sight.deleted = buried && (copy->value == 0 || here);
 	if (sight.deleted)
@@ -298,7 +304,7 @@ mend(Scene *s, Copy *here, Copy *there)
 		vote(s, here);
 }
 
-/* No healthy node changes.  The damaged one ends like them, unless a person has made it differ. */
+/* No healthy node changes.  The damaged one ends like them, unless it may differ on purpose. */
 static void
 check_mended(const Scene *s, Damage what, int it)
 {
@@ -308,7 +314,8 @@ check_mended(const Scene *s, Damage what, int it)
 	{
 		int			expected = what < ROW_LOST ? 0 : 2;
 
-		if (i == it && s->by_hand && !clocks_decide)
+		if (i == it && (s->by_hand || what == BARE_FORGOTTEN || what == DEFAULT_FORGOTTEN) &&
+			!clocks_decide)
 			expected = what == OLD_ROW_LOST ? 0 : 1;
 		if (s->copies[i].value != expected)
 			fail(-1,

@@ -189,6 +189,10 @@ test_mend(void)
 		  cvg_row_is_vote(CVG_LOST_SECOND, &back, &dead));
 	CHECK(!cvg_row_is_vote(CVG_GONE, &dead, &live), "no vote undoes a delete");
 	CHECK(!cvg_row_is_vote(CVG_DIFFERS_CONTENT, &live, &bare), "a row without a state has none");
+	CHECK(!cvg_row_is_vote(CVG_DIFFERS_CONTENT, &bare, &live) &&
+		  !cvg_row_is_vote(CVG_LOST_SECOND, &bare, &absent), "nor is it outvoted");
+	CHECK(cvg_row_is_missing(&absent, &live) && !cvg_row_is_missing(&dead, &live) &&
+		  !cvg_row_is_missing(&bare, &live) && !cvg_row_is_missing(&absent, &bare));
 	CHECK(!cvg_votes_decide(1, 2) && cvg_votes_decide(2, 3) && !cvg_votes_decide(2, 4));
 	CHECK(cvg_may_be_accident(100, 100) && !cvg_may_be_accident(101, 400) &&
 		  !cvg_may_be_accident(1001, 1000000));

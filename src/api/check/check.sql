@@ -45,6 +45,13 @@ CREATE FUNCTION converge_internal.qualified(relation regclass) RETURNS text
 COMMENT ON FUNCTION converge_internal.qualified(regclass) IS
     'internal: the name of a relation with its schema, for commands that run under any search_path';
 
+CREATE VIEW converge_internal.peer_to_compare AS
+    SELECT s.name FROM converge.stat_get_peers() s
+    WHERE s.name NOT IN (SELECT n.node_name FROM converge.roster n WHERE n.witness)
+    ORDER BY s.state <> 'streaming', s.name LIMIT 1;
+COMMENT ON VIEW converge_internal.peer_to_compare IS
+    'internal: a peer with data, a connected one if possible';
+
 CREATE FUNCTION converge_internal.tables_with_orphans(OUT "table" regclass, OUT foreign_key name,
     OUT parent regclass)
     RETURNS SETOF record

@@ -30,9 +30,9 @@
 #include "api/check/sync_status.h"
 #include "group/members/old_name.h"
 #include "group/setup/auto_join.h"
+#include "group/worker/readiness.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/comparisons.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -443,37 +443,6 @@ CVG_FUNCTION(nodes_away)
  */
 
 /*
- * Is this node connected to its group, and at most max_lag microseconds behind each reachable
- * member?  A max_lag of -1 allows any lag.  Only the members' recent reports are used.  An
- * unreachable member does not count against this node, or one failure would make all nodes unready.
- * But a node that reaches no member is not ready, unless all others that have data may be away.
- */
-static bool
-keeps_up(CvgDb *db, int64 max_lag)
-{
-	bool		alone = true;
-	bool		heard = false;
-
-	Assert(LWLockHeldByMe(&db->lock));
-	cvg_foreach_member(m, db)
-	{
-		int64		age;
-
-		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
-		if (!cvg_member_counts(m) || cvg_member_away_until(db, m) != 0)
-			continue;
-		alone = false;
-		if (!cvg_reported_lately(m->received_at))
-			continue;
-		heard = true;
-		age = cvg_member_staleness(db, m);
-		if (max_lag >= 0 && (age < 0 || age > max_lag))
-			return false;
-	}
-	return alone || heard;
-}
-
-/*
  * Does a subscribed copy of a shared table still lack its rows?  One that merely falls behind does
  * not count, or the failure of a publisher would make all its subscribers unready.
  */
@@ -497,7 +466,6 @@ CVG_FUNCTION(ready)
 {
 	int64		max_lag = -1;
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	bool		ready;
 
 	if (!PG_ARGISNULL(0))
 	{
@@ -507,15 +475,5 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
-
-	/* cvg_ready and cvg_exchange are the settings converge.ready and converge.exchange */
-	if (db == NULL || !db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange ||
-		!cvg_writes_reach_group(db) ||
-		(cvg_own_state() == CVG_NODE_UNLISTED &&
-		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
-		PG_RETURN_BOOL(false);
-	LWLockAcquire(&db->lock, LW_SHARED);
-	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
-	LWLockRelease(&db->lock);
-	PG_RETURN_BOOL(ready && !lacks_shared_rows() && !cvg_node_is_outvoted());
+	PG_RETURN_BOOL(db != NULL && cvg_node_is_ready(db, max_lag) && !lacks_shared_rows());
 }

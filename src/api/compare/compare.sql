@@ -16,6 +16,11 @@ COMMENT ON FUNCTION converge.repair(regclass, text, text) IS
     'repair the rows that compare() lists on all nodes, as row clocks decide or as "keep" says; '
     'returns the number of rows';
 
+CREATE FUNCTION converge.refill("table" regclass, peer text) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'refill';
+COMMENT ON FUNCTION converge.refill(regclass, text) IS
+    'copy the rows from a peer that are missing or unreadable on this node; returns their number';
+
 CREATE FUNCTION converge.digests(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'digests';
 COMMENT ON FUNCTION converge.digests(bytea) IS

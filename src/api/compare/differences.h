@@ -35,7 +35,6 @@ typedef struct CvgComparison
 	const char *peer;			/* node name */
 	CvgSlice   *keys;			/* of the rows to look at; NULL: all rows */
 	int			nkeys;
-	bool		gives_way;		/* fail as soon as a DDL command waits for the table */
 	int			patience_ms;	/* how long to wait for changes that are in transit */
 
 	/* Called for each difference.  The row is valid only during the call. */

@@ -31,6 +31,7 @@
 #include "executor/spi.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/conflictlog.h"
@@ -43,6 +44,7 @@
 #include "replication/apply/replace_rows.h"
 #include "replication/capture/capture.h"
 #include "storage/log/attach.h"
+#include "storage/loss/lost_row.h"
 #include "storage/loss/rowjson.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
@@ -64,7 +66,7 @@ typedef struct RowRepair
 	CvgSlice	key;
 	CvgSlice	over;			/* its row state on the peer, or empty */
 	bool		by_hand;		/* written here with triggers disabled, so it has no clock */
-	CvgReplacement *versions;	/* for CVG_REPAIR_TAKE and CVG_REPAIR_BURY */
+	CvgReplacement *versions;	/* for CVG_REPAIR_TAKE, _BURY and _WRITE */
 } RowRepair;
 
 /* Can a call on this node carry out a RowRepair? */
@@ -113,7 +115,7 @@ plan_repair(CvgComparison *c, const CvgDifferingRow *row)
 
 	*m = (RowRepair) {cvg_row_repair_actions(row->difference, &row->here, &row->there, call->keep),
 	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
-	if (call->writes && (m->what & (CVG_REPAIR_TAKE | CVG_REPAIR_BURY)))
+	if (call->writes && (m->what & (CVG_REPAIR_TAKE | CVG_REPAIR_BURY | CVG_REPAIR_WRITE)))
 		m->versions = cvg_replacement(row->key, row->row_here, row->row_there);
 	call->repairs = lappend(call->repairs, m);
 	if (call->writes && (m->what & CVG_REPAIR_RELOG_THERE))
@@ -141,7 +143,7 @@ save_location(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 /*
  * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the
  * owner's rights.  Returns false if the row is gone.  A row without a clock is first written again
- * to get one, or the delete would not be replicated.
+ * to get one, or the delete would not be replicated.  All rows that it deletes become losses.
  */
 static bool
 remove_row(CvgRel *info, const RowRepair *row)
@@ -156,9 +158,13 @@ remove_row(CvgRel *info, const RowRepair *row)
 		return false;
 	if (!is_owner)
 		outer = cvg_as_owner(info->rootid, CVG_ALL_SETTINGS);
-	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
-					cvg_qualified_name(location.leaf), ItemPointerGetBlockNumber(&location.tid),
-					ItemPointerGetOffsetNumber(&location.tid));
+	CVG_SUSPEND(CVG_PLAIN_DELETES | CVG_DUPLICATE_DELETES);
+	{
+		cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
+						cvg_qualified_name(location.leaf), ItemPointerGetBlockNumber(&location.tid),
+						ItemPointerGetOffsetNumber(&location.tid));
+	}
+	CVG_END_SCOPE();
 	if (!is_owner)
 		cvg_as_owner_end(&outer);
 	return true;
@@ -175,7 +181,7 @@ take_rows(Oid relid, List *repairs)
 
 	foreach_ptr(RowRepair, m, repairs)
 	{
-		if (m->versions == NULL)
+		if ((m->what & (CVG_REPAIR_TAKE | CVG_REPAIR_BURY)) == 0)
 			continue;
 		if (taken == NIL)
 			(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
@@ -207,6 +213,21 @@ bury_row(Oid relid, const RowRepair *m)
 	return buried;
 }
 
+/* Record the version that a repair has replaced or deleted as a loss, if it was a row. */
+static void
+keep_loser(Oid relid, const RowRepair *m)
+{
+	bool		is_ours = (m->what & CVG_REPAIR_TAKE) != 0;
+	const CvgFetchAnswer *lost = is_ours ? &m->versions->ours : &m->versions->theirs;
+	const CvgFetchAnswer *kept = is_ours ? &m->versions->theirs : &m->versions->ours;
+
+	if (lost->found != 1)
+		return;
+	cvg_descriptor_store(lost->descriptor);
+	cvg_keep_repaired(relid, m->key, lost->image,
+					  kept->found == 1 ? kept->image : cvg_slice(NULL, 0));
+}
+
 /*
  * Carry out the planned repairs that need a write on this node, and return the number of rows.
  * Does nothing unless the call may write.
@@ -227,10 +248,12 @@ repair_here(const CompareCall *call, CvgRel *info)
 	{
 		if (m->what & CVG_REPAIR_DELETE)
 			rows += remove_row(info, m);
-		else if (m->what & CVG_REPAIR_WRITE)
-			rows += cvg_write_anew(info, m->key, m->over);
-		else if (m->what & CVG_REPAIR_BURY)
-			rows += bury_row(info->relid, m);
+		else if ((m->what & CVG_REPAIR_WRITE) ? cvg_write_anew(info, m->key, m->over) :
+				 (m->what & CVG_REPAIR_BURY) && bury_row(info->relid, m))
+		{
+			keep_loser(info->relid, m);
+			rows++;
+		}
 		else
 			rows += m->what == CVG_REPAIR_TAKE;
 	}
@@ -390,8 +413,7 @@ put_finding(CvgComparison *c, const CvgDifferingRow *row)
 
 /*
  * compare_rows(table, peer, keys, mend): list the rows that differ, for the automatic comparison,
- * and optionally repair those that the clocks decide.  Null keys mean all rows.  It fails as soon
- * as a DDL command waits for the table.
+ * and optionally repair those that the clocks decide.  Null keys mean all rows.
  */
 CVG_FUNCTION(compare_rows)
 {
@@ -409,7 +431,6 @@ CVG_FUNCTION(compare_rows)
 		for (int i = 0; i < call.c.nkeys; i++)
 			call.c.keys[i] = cvg_datum_slice(keys[i]);
 	}
-	call.c.gives_way = true;
 	call.writes = PG_GETARG_BOOL(3);
 	cvg_compare(&call.c);
 	(void) repair_here(&call, call.c.info);

@@ -17,6 +17,7 @@
 #include "core/members/peers.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/damage.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -24,12 +25,13 @@
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
-#include "replication/apply/index_check.h"
 #include "replication/apply/replace_rows.h"
 #include "storage/log/attach.h"
+#include "storage/table/relrow.h"
 #include "utils/array.h"
 
 #define PATIENCE_MS		3000	/* how long to wait for changes that are in transit */
+#define LOCK_TIMEOUT	"200ms" /* writers queue behind us for so long */
 
 /* The votes against our version of one row.  Only those for the first other version count. */
 typedef struct Tally
@@ -118,6 +120,8 @@ collect_votes(Vote *v)
 
 		if (!cvg_member_get(cvg_db(), peers[p].name, &member) || !cvg_member_counts(&member))
 			continue;
+		if (!cvg_comparison_has_voter(v->c.relid, member.replica_id))
+			continue;
 		v->c.nkeys = 0;
 		for (int i = 0; i < v->n; i++)
 		{
@@ -128,7 +132,9 @@ collect_votes(Vote *v)
 		if (v->c.nkeys == 0)
 			break;
 		v->c.peer = peers[p].name;
-		if ((error = cvg_attempt(cvg_compare, &v->c)) != NULL)
+		error = cvg_attempt(cvg_compare, &v->c);
+		cvg_rethrow_if_canceled(error);
+		if (error != NULL)
 			ereport(LOG,
 					(errcode(error->sqlerrcode),
 					 errmsg("could not get the vote of peer \"%s\": %s", v->c.peer,
@@ -144,9 +150,10 @@ replace_outvoted(Oid relid, List *outvoted)
 	List	   *replacements = NIL;
 	List	   *done = NIL;
 	CvgSlice	stable;
-	bool		rebuilt;
 
-	cvg_lock_to_mend(relid);
+	(void) set_config_option("lock_timeout", LOCK_TIMEOUT, PGC_SUSET, PGC_S_SESSION,
+							 GUC_ACTION_LOCAL, true, 0, false);
+	(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
 	stable = cvg_stable_clock(cvg_db());
 	foreach_ptr(Tally, tally, outvoted)
 	{
@@ -154,18 +161,22 @@ replace_outvoted(Oid relid, List *outvoted)
 		if (tally->versions->ours.found == 1 || cvg_vote_is_current(tally->horizon, stable))
 			replacements = lappend(replacements, tally->versions);
 	}
-
-	/* the indexes may be newer than the rows; but a row that is back may make one fail to build */
-	rebuilt = cvg_rebuild_indexes(relid);
 	cvg_replace_rows(relid, replacements);
-	if (!rebuilt)
-		(void) cvg_rebuild_indexes(relid);
 	foreach_ptr(CvgReplacement, r, replacements)
 	{
 		if (r->done)
 			done = lappend(done, &r->key);
 	}
 	return done;
+}
+
+/* Count a table's rows, but no more than matter to cvg_may_be_accident(). */
+static int64
+count_rows(Oid relid)
+{
+	return strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM (SELECT FROM %s LIMIT %d) r",
+										  cvg_own_rows(relid), 4 * CVG_MAX_OUTVOTED), relid),
+				   NULL, 10);
 }
 
 /*
@@ -175,7 +186,7 @@ replace_outvoted(Oid relid, List *outvoted)
 CVG_FUNCTION(vote_on_rows)
 {
 	Oid			relid = PG_GETARG_OID(0);
-	Vote		v = {{relid,.gives_way = true,.patience_ms = PATIENCE_MS,.found = count_vote},
+	Vote		v = {{relid,.patience_ms = PATIENCE_MS,.found = count_vote},
 					 CurrentMemoryContext, count_nodes(cvg_db())};
 	List	   *outvoted = NIL;
 	List	   *replaced = NIL;
@@ -194,13 +205,14 @@ CVG_FUNCTION(vote_on_rows)
 		if (cvg_votes_decide(v.rows[i].votes, v.nodes))
 			outvoted = lappend(outvoted, &v.rows[i]);
 	}
+	cvg_damage_forget(relid, CVG_DAMAGE_OUTVOTED);
 	if (outvoted == NIL)
 		PG_RETURN_INT64(0);
 	estimate = list_length(outvoted) * PG_GETARG_INT64(2) / v.n;
-	if (cvg_may_be_accident(estimate, cvg_count_rows(relid)))
+	if (cvg_may_be_accident(estimate, count_rows(relid)))
 		replaced = replace_outvoted(relid, outvoted);
 	else
-		cvg_damage_record(relid, estimate, InvalidOid);
+		cvg_damage_record(relid, CVG_DAMAGE_OUTVOTED, InvalidOid, estimate);
 	cvg_comparison_replaced(relid, replaced);
 	PG_RETURN_INT64(list_length(replaced));
 }

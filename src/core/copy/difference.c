@@ -189,8 +189,19 @@ cvg_row_is_vote(CvgDifference difference, const CvgRowView *here, const CvgRowVi
 {
 	if (!here->vouches || !there->vouches || there->by_hand || (here->deleted && is_live(there)))
 		return false;
+
+	/* without a state of its own, only a tombstone or the peer's row shows that ours is shared */
+	if (!here->deleted && !there->deleted &&
+		(here->by_hand || (here->by_default && !is_live(there))))
+		return false;
 	return difference == CVG_DIFFERS_CONTENT || difference == CVG_GONE ||
 		(here->by_hand && difference == CVG_LOST_SECOND);
+}
+
+bool
+cvg_row_is_missing(const CvgRowView *here, const CvgRowView *there)
+{
+	return !is_live(here) && !here->deleted && is_live(there) && !there->by_hand;
 }
 
 bool

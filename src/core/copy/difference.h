@@ -22,10 +22,11 @@
  * Nothing automatic undoes a delete.  A tombstone that one node has lost is sent to it again.  A
  * row beside its tombstone is sent to the other nodes only when a person asks for that.
  *
- * What clocks cannot decide is put to a vote, among the nodes that *vouch* for the table: nobody
- * has written to it by hand, and it is defined as on the node that asks.  If more than half of all
- * nodes with data have one other version, that node's own is damaged.  It takes theirs, and sends
- * nothing.  So a vote never changes another node.
+ * What clocks cannot decide is put to a vote, among the nodes that *vouch* for the table: it
+ * is not in doubt (node/catalog/doubts.h), and is defined as on the node that asks.  If more than
+ * half of all nodes with data have one other version, that node's own is damaged.  It takes theirs,
+ * and sends nothing.  So a vote never changes another node.  Nor does it touch a row of which
+ * nothing shows that it was ever replicated, since that may be its only copy.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,6 +45,7 @@ typedef struct CvgRowView
 	CvgSlice	state;			/* empty if there is neither a tombstone nor a row with a state */
 	CvgSlice	stable;			/* read after the row */
 	bool		vouches;		/* only damage can make its table differ */
+	bool		by_default;		/* "state" is the default state, which any row gets that has none */
 } CvgRowView;
 
 /* The result of comparing two views of a row. */
@@ -95,6 +97,9 @@ extern int	cvg_row_repair_actions(CvgDifference difference, const CvgRowView *he
 /* Is the peer's version of a row that differs a vote against ours? */
 extern bool cvg_row_is_vote(CvgDifference difference, const CvgRowView *here,
 							const CvgRowView *there);
+
+/* Does the peer have a replicated row of which we have nothing? */
+extern bool cvg_row_is_missing(const CvgRowView *here, const CvgRowView *there);
 
 /* Do so many votes for one version decide, in a group with so many nodes that have data? */
 static inline bool

@@ -37,6 +37,7 @@
 #define CVG_STATUS_CALLS	0x10	/* its inbound peers are to offer connections
 									 * (node/peer/inbound.c) */
 #define CVG_STATUS_WATCHES	0x20	/* its commits are throttled by how far the members are */
+#define CVG_STATUS_FIT		0x40	/* it is ready for clients, and not outvoted */
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -4,15 +4,17 @@
  *	  What a joining node needs from its peer besides replicated rows.
  *
  * The joining node's receiver calls converge.beside() on the peer, and this file has both sides.
- * The answer contains two things:
+ * The answer contains three things:
  * - The schemas whose future tables are replicated.  Without them the node would not replicate the
  *   next such table, and would stop at its first row.
  * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's
  *   definitions come from a dump, and an application that finds those tables empty takes the
  *   database for a new one.  Tables that already have rows are left alone.
+ * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h).
  *
- * The request is the byte 1.  The answer is the byte 1; the schemas, each with the names of its
- * excluded tables; and the tables, each with its rows in JSON.
+ * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
+ * excluded tables; the tables, each with its rows in JSON; and the names of the tables in doubt.
+ * Releases before 0.9.0 ask with one byte, and neither get nor send that last part.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,6 +24,7 @@
 #include "core/base/buf.h"
 #include "group/copy/join.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
@@ -124,7 +127,21 @@ put_tables(CvgBuf *out)
 	}
 }
 
-/* converge.beside(): return the replicated schemas and the tables of migration tools. */
+/* Append the names of the tables whose copies are to be in doubt. */
+static void
+put_doubts(CvgBuf *out)
+{
+	List	   *tables = cvg_doubts_to_inherit();
+
+	cvg_put_varint(out, list_length(tables));
+	foreach_oid(relid, tables)
+	{
+		put_text(out, get_namespace_name(get_rel_namespace(relid)));
+		put_text(out, get_rel_name(relid));
+	}
+}
+
+/* converge.beside(): return what a joining node needs besides replicated rows. */
 CVG_FUNCTION(beside)
 {
 	int			nest = cvg_limit_lock_waits();
@@ -137,6 +154,8 @@ CVG_FUNCTION(beside)
 	caller = cvg_trusted_begin();
 	put_schemas(&out);
 	put_tables(&out);
+	if (cvg_datum_slice(PG_GETARG_DATUM(0)).len > 1 && cvg_installed(CVG_CAP_DOUBTS))
+		put_doubts(&out);
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -150,7 +169,7 @@ CVG_FUNCTION(beside)
 CvgSlice
 cvg_join_extras_ask(CvgConn *conn, int timeout_ms)
 {
-	static const char request[] = {FORMAT};
+	static const char request[] = {FORMAT, 1};
 
 	if (!cvg_conn_try_prepare(conn, "converge.beside", timeout_ms))
 		return cvg_slice(NULL, 0);
@@ -256,6 +275,24 @@ store_table(CvgReader *r, const char *peer)
 		fill_if_empty(relid, rows);
 }
 
+/* Read which tables are in doubt, and record that.  If the peer has not said so, all are. */
+static void
+store_doubts(CvgReader *r)
+{
+	if (!cvg_reader_has_more(r))
+	{
+		foreach_oid(relid, cvg_registered_tables())
+			cvg_doubt(relid);
+		return;
+	}
+	for (uint64 n = cvg_get_varint_max(r, r->len); n > 0 && cvg_reader_ok(r); n--)
+	{
+		char	   *schema = get_text(r);
+
+		cvg_doubt(cvg_relation_named(schema, get_text(r)));
+	}
+}
+
 void
 cvg_join_extras_store(const char *peer, CvgSlice answer)
 {
@@ -273,6 +310,7 @@ cvg_join_extras_store(const char *peer, CvgSlice answer)
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
 		store_table(&r, peer);
+	store_doubts(&r);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),

@@ -7,26 +7,31 @@
  * else a random one.  A new table waits a whole interval.  Where the row clocks show which node has
  * the correct version, the rows are checked again and repaired in batches.  The others are put to a
  * vote (api/compare/votes.c), and what remains stays in converge.differences.  Before that, the
- * index of the table's key is checked (replication/apply/index_check.h).
+ * index of the table's key is checked (table_damage.c).
  *
  * The worker also does *read repair*: it compares a sample of the
  * rows that converge.store_get(), the lookup of our key-value stores, has read, which sessions put
  * into a queue in shared memory.
  *
  * The manager starts this worker when there is work, and the worker exits when none is left.  After
- * each table it sleeps nineteen times as long as it and the peer have worked, and it yields to DDL
- * that waits for the table.
+ * each table it sleeps nineteen times as long as it and the peer have worked.  Like autovacuum, it
+ * is canceled as soon as anybody waits for it.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include <signal.h>
+
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
+#include "group/worker/readiness.h"
+#include "group/worker/table_damage.h"
 #include "group/worker/workers.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/damage.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
@@ -35,10 +40,10 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/read_repairs.h"
+#include "node/sql/giving_way.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "portability/instr_time.h"
-#include "replication/apply/index_check.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -137,19 +142,38 @@ any_table_is_due(TimestampTz now)
 	return due;
 }
 
+/* Forget the worker if it has ended, and cancel its work if somebody waits for it. */
+static void
+watch_worker(void)
+{
+	pid_t		pid;
+	BgwHandleStatus status = GetBackgroundWorkerPid(worker, &pid);
+
+	if (status == BGWH_STOPPED)
+	{
+		pfree(worker);
+		worker = NULL;
+	}
+	else if (status == BGWH_STARTED)
+	{
+		cvg_sql_begin();
+		if (cvg_is_in_the_way(pid))
+			(void) kill(pid, SIGINT);
+		cvg_sql_end();
+	}
+}
+
 void
 cvg_comparer_tend(CvgDb *db)
 {
 	static TimestampTz looked_at = 0;
 	TimestampTz now = GetCurrentTimestamp();
 	char		peer[CVG_NAME_LEN] = "";
-	pid_t		pid;
+	bool		was_running = worker != NULL;
 
-	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
-	{
-		pfree(worker);
-		worker = NULL;
-	}
+	if (was_running)
+		watch_worker();
+	cvg_readiness_tend(db, was_running);
 	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
 		return;
 	if (cvg_read_repairs_pending(db))
@@ -176,25 +200,6 @@ cvg_comparer_stop(void)
  * ----------------------------------------------------------------
  */
 
-/*
- * Check the index of a table's key, and rebuild the table's indexes if it is damaged.  Returns
- * false if the damage remains, which is then on record.  Runs a transaction.
- */
-static bool
-mend_key_index(Oid relid)
-{
-	Oid			file;
-
-	cvg_sql_begin();
-	file = cvg_damaged_key_index(relid);
-	if (OidIsValid(file) && cvg_auto_repair && cvg_rebuild_indexes(relid))
-		file = InvalidOid;
-	if (OidIsValid(file))
-		cvg_damage_record(relid, 0, file);
-	cvg_sql_end();
-	return !OidIsValid(file);
-}
-
 /* Put the rows that clocks have not decided to a vote, and warn of those that were damaged. */
 static void
 vote_on_rest(const TableJob *job, int64 undecided)
@@ -212,6 +217,8 @@ vote_on_rest(const TableJob *job, int64 undecided)
 							   (unsigned long) replaced, replaced, job->table),
 				 errdetail("Most nodes had another version."),
 				 errhint("See converge.losses, and check the disks of this node.")));
+	if (replaced > 0)
+		(void) cvg_mend_indexes(job->relid, true);
 }
 
 /*
@@ -225,10 +232,11 @@ compare_and_repair(void *arg)
 	const TableJob  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
 	CvgComparisonCounts found;
+	bool		lacks_rows;
 	bool		more;
 
 	/* a row that the index does not find would be sent again, and stored twice */
-	if (!mend_key_index(job->relid))
+	if (!cvg_mend_indexes(job->relid, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_INDEX_CORRUPTED),
 				 errmsg("index of the key of table \"%s\" is damaged", job->table),
@@ -236,13 +244,12 @@ compare_and_repair(void *arg)
 	cvg_sql_begin();
 	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
 	more = cvg_auto_repair && found.known > 0;
+	lacks_rows = more && cvg_comparison_lacks_rows(job->relid, job->peer);
 	cvg_sql_end();
 
 	/* the indexes may still have entries of rows that the table has lost */
-	cvg_sql_begin();
-	if (more && cvg_comparison_lacks_rows(job->relid, job->peer))
-		(void) cvg_rebuild_indexes(job->relid);
-	cvg_sql_end();
+	if (lacks_rows)
+		(void) cvg_mend_indexes(job->relid, true);
 	if (found.rows > 0)
 		ereport(WARNING,
 				(errmsg_plural("table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " row",
@@ -263,6 +270,28 @@ compare_and_repair(void *arg)
 	}
 	if (cvg_auto_repair && found.rows > found.known)
 		vote_on_rest(job, found.rows - found.known);
+}
+
+/* Find out what is damaged in the table whose OID is at "arg", and mend it if it is an index. */
+static void
+examine_table(void *arg)
+{
+	if (!cvg_find_unreadable(*(Oid *) arg))
+		(void) cvg_mend_indexes(*(Oid *) arg, false);
+}
+
+/* Record that a comparison has failed, and look for the damage that its error speaks of. */
+static void
+handle_failure(TableJob *job, ErrorData *error)
+{
+	if (error->sqlerrcode == ERRCODE_QUERY_CANCELED)
+		error->message = psprintf("canceling comparison of table \"%s\" because another command is "
+								  "waiting for a lock on it", job->table);
+	cvg_sql_begin();
+	cvg_comparison_failed(job->relid, job->peer, error);
+	cvg_sql_end();
+	if (error->sqlerrcode == ERRCODE_DATA_CORRUPTED)
+		(void) cvg_worker_attempt(examine_table, &job->relid);
 }
 
 /*
@@ -292,18 +321,33 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	MemoryContextSwitchTo(mcxt);
 	error = cvg_worker_attempt(compare_and_repair, &job);
 	if (error != NULL)
-	{
-		cvg_sql_begin();
-		cvg_comparison_failed(job.relid, job.peer, error->message);
-		cvg_sql_end();
-	}
+		handle_failure(&job, error);
 	return true;
 }
 
 /*
- * Compare the row that a CvgReadRepair names with the peer's, in a transaction of its own.  Without
- * a peer, apply has found the table's index damaged, and so its rows may be too.
+ * Examine the table with this name, in which apply has met damage, and have it compared.  Apply
+ * asks again at each attempt, but a large table must not be read all the time.
  */
+static void
+examine_for_apply(const char *name)
+{
+	Oid			relid;
+	bool		is_known;
+
+	cvg_sql_begin();
+	cvg_sql("SELECT $1::regclass::oid::int8", "s", name);
+	relid = (Oid) cvg_sql_int64(0, 1);
+	is_known = cvg_has_damage(relid, CVG_DAMAGE_UNREADABLE) ||
+		(!cvg_auto_repair && cvg_damaged_indexes(relid) != NIL);
+	if (!is_known)
+		cvg_comparison_make_due(relid);
+	cvg_sql_end();
+	if (!is_known)
+		examine_table(&relid);
+}
+
+/* Carry out a CvgReadRepair, in transactions of its own. */
 static void
 compare_row(void *arg)
 {
@@ -312,10 +356,7 @@ compare_row(void *arg)
 
 	if (r->peer[0] == '\0')
 	{
-		(void) mend_key_index(r->relid);
-		cvg_sql_begin();
-		cvg_comparison_make_due(r->relid);
-		cvg_sql_end();
+		examine_for_apply(pnstrdup((const char *) r->key, r->len));
 		return;
 	}
 	hex[hex_encode((const char *) r->key, r->len, hex)] = '\0';
@@ -357,6 +398,7 @@ cvg_comparer_main(Datum arg)
 	cvg_worker_session(false);
 	db = cvg_db_find(MyDatabaseId);
 	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge comparer", ALLOCSET_DEFAULT_SIZES);
+	PortalContext = mcxt;		/* for REINDEX CONCURRENTLY */
 	while (db != NULL && db->dboid == MyDatabaseId && cvg_manager_pid(db) != 0 && cvg_exchange &&
 		   cvg_join_state(db) == CVG_JOIN_NONE)
 	{

@@ -8,6 +8,7 @@ CREATE FUNCTION converge.row_on_nodes("table" regclass, key jsonb, OUT node text
 COMMENT ON FUNCTION converge.row_on_nodes(regclass, jsonb) IS
     'show a row as each node has it, and repair it where row clocks show a lost change';
 
+-- "voters" are the replica ids that the group had when the table began to differ.
 CREATE TABLE converge.comparisons (
     relid oid PRIMARY KEY,
     peer text,
@@ -16,7 +17,9 @@ CREATE TABLE converge.comparisons (
     seconds float8,
     differences int8 NOT NULL DEFAULT 0,
     repaired int8 NOT NULL DEFAULT 0,
-    last_error text
+    last_error text,
+    last_sqlstate text,
+    voters text[]
 );
 COMMENT ON TABLE converge.comparisons IS
     'when replicated tables were compared; see the view converge.stat_compare';
@@ -42,6 +45,14 @@ CREATE TABLE converge.local_writes (
 ALTER TABLE converge.local_writes REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.local_writes IS
     'internal: replicated tables with writes that were not captured, until they are compared';
+
+CREATE TABLE converge.doubts (
+    relid oid NOT NULL,
+    equal_with text[]
+);
+ALTER TABLE converge.doubts REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.doubts IS
+    'internal: tables that are left out of votes until they are equal with those of all peers';
 
 CREATE VIEW converge.stat_compare WITH (security_barrier) AS
     SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL
@@ -88,12 +99,33 @@ COMMENT ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) IS
     'internal: replace those of these rows that most nodes have in another version';
 REVOKE ALL ON FUNCTION converge_internal.vote_on_rows(regclass, bytea[], int8) FROM PUBLIC;
 
--- A row has "outvoted" rows that were too many to replace, or the file of a damaged index.  REINDEX
--- gives the index another file.
+-- node/catalog/damage.h explains the columns.
 CREATE TABLE converge.damage (
     relid oid NOT NULL,
     index_file oid NOT NULL,
-    outvoted int8 NOT NULL
+    outvoted int8 NOT NULL,
+    kind text NOT NULL DEFAULT 'index'
 );
 ALTER TABLE converge.damage REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.damage IS 'internal: damage to this node''s tables that needs a person';
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- In tgtype, 3 means BEFORE and FOR EACH ROW.
+CREATE VIEW converge_internal.own_rows_by_design AS
+    SELECT srrelid AS relid FROM pg_subscription_rel
+    UNION ALL SELECT t.tgrelid FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+    WHERE t.tgenabled IN ('A', 'R') AND t.tgtype & 3 = 3
+        AND p.pronamespace::regnamespace::text NOT IN ('converge', 'converge_internal');
+COMMENT ON VIEW converge_internal.own_rows_by_design IS
+    'internal: relations with a subscription, or a trigger that can change replicated rows';
+
+CREATE VIEW converge_internal.doubts_to_inherit AS
+    SELECT relid FROM converge.doubts
+    UNION SELECT relid FROM converge.local_writes
+    UNION SELECT relid FROM converge.found_differences
+    UNION SELECT relid FROM converge.damage
+    UNION SELECT COALESCE(pg_partition_root(relid)::oid, relid)
+        FROM converge_internal.own_rows_by_design;
+COMMENT ON VIEW converge_internal.doubts_to_inherit IS
+    'internal: tables in which a copy of this node may differ from the other nodes';

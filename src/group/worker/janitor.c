@@ -596,7 +596,7 @@ static Task tasks[] = {
 	{"switch to the next log segment", rotate_log, 2000},
 	{"trim the conflict log", trim_conflicts, 5000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
-	{"compare tables with peers", cvg_comparer_tend, 1000},
+	{"compare tables with peers", cvg_comparer_tend, 250},
 	{"run pending commands", cvg_command_runner_tend, 0},
 	{"remove old commands", cvg_forgetting_tend, 1000},
 	{"record new key indexes", note_key_indexes, 5000},

@@ -97,7 +97,12 @@ typedef enum CvgSuspendable
 	 * A delete also deletes the row's quarantined duplicates.  Suspended for converge.unite() and
 	 * its relatives, which see to those rows themselves.
 	 */
-	CVG_DUPLICATE_DELETES = 1 << 13
+	CVG_DUPLICATE_DELETES = 1 << 13,
+
+	/*
+	 * A deleted row leaves only a tombstone.  If suspended, for repair(), it also becomes a loss.
+	 */
+	CVG_PLAIN_DELETES = 1 << 14
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

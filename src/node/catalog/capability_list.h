@@ -249,3 +249,6 @@ CVG_CAPABILITY(CVG_CAP_ERROR_CAUSES, 0, 9, NO_OBJECT)
 /* reporting the rows that a node has replaced before it knew its peers */
 CVG_CAPABILITY(CVG_CAP_UNCHECKED_TABLES, 0, 9, RELATION("unchecked_tables"))
 CVG_CAPABILITY(CVG_CAP_RETYPED_COLUMNS, 0, 9, INTERNAL_VIEW("retyped_columns"))
+
+/* tables that are left out of votes, and new columns of "damage" and "comparisons" */
+CVG_CAPABILITY(CVG_CAP_DOUBTS, 0, 9, TABLE(CVG_T_DOUBTS))

@@ -22,8 +22,11 @@
 #include "core/copy/difference.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/damage.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
 #include "utils/array.h"
 #include "utils/timestamp.h"
@@ -70,31 +73,45 @@ cvg_local_write_record(Oid relid, bool as_replica)
 	table_close(rel, NoLock);
 }
 
-bool
-cvg_has_local_writes(Oid relid)
-{
-	return cvg_trusted_sql("SELECT FROM converge.local_writes WHERE relid = $1", "o", relid) > 0;
-}
-
 /*
- * Delete the records of a table's local writes, which the running statement has compared.  A write
- * that commits meanwhile may lose its record, too; the next automatic comparison finds its rows.
+ * Note that the running statement has found a table equal with a peer's.  A local write that
+ * commits meanwhile may lose its record, too; the next automatic comparison finds its rows.
  */
 static void
-forget_local_writes(Oid relid)
+note_equal(Oid relid, const char *peer)
 {
 	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_trusted_sql("DELETE FROM converge.local_writes "
 						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
+	cvg_doubts_lessen(relid, peer);
 }
 
-/* Delete the record that a table is outvoted. */
+/*
+ * Call after a table's findings have changed.  With the first of them, the present members become
+ * its voters, since a later one may have copied a disputed row.  After the last, no row is missing.
+ */
 static void
-forget_outvoted(Oid relid)
+follow_findings(Oid relid)
 {
-	if (cvg_installed(CVG_CAP_ROW_VOTES))
-		cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND outvoted > 0", "o",
-						relid);
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	bool		any = cvg_trusted_sql("SELECT FROM converge.found_differences WHERE relid = $1"
+									  " LIMIT 1", "o", relid) > 0;
+
+	if (cvg_installed(CVG_CAP_DOUBTS))
+		cvg_trusted_sql("UPDATE converge.comparisons"
+						" SET voters = CASE WHEN $2 THEN $3::text[] || $4 END"
+						" WHERE relid = $1 AND (voters IS NULL) = $2", "obss", relid, any,
+						cvg_members_literal(db, true), db->replica_id);
+	if (!any)
+		cvg_damage_forget(relid, CVG_DAMAGE_UNREADABLE);
+}
+
+bool
+cvg_comparison_has_voter(Oid relid, const char *replica_id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.comparisons "
+						   "WHERE relid = $1 AND $2 <> ALL (voters)",
+						   "os", relid, replica_id) == 0;
 }
 
 bool
@@ -108,9 +125,8 @@ cvg_comparison_is_due(int interval_s)
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
 	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
-	if (cvg_installed(CVG_CAP_ROW_VOTES))
-		cvg_sql("DELETE FROM converge.damage WHERE relid <> ALL ($1) OR outvoted = 0 "
-				"AND index_file NOT IN (SELECT relfilenode FROM pg_catalog.pg_class)", "O", tables);
+	cvg_damage_prune(tables);
+	cvg_doubts_prune(tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
 			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
@@ -159,9 +175,10 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 			"os", relid, peer);
 	found = (CvgComparisonCounts) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
 	if (found.rows == 0)
-		forget_local_writes(relid);
-	if (cvg_may_be_accident(found.rows - found.known, 0))
-		forget_outvoted(relid);
+		note_equal(relid, peer);
+	follow_findings(relid);
+	if (!repair || cvg_may_be_accident(found.rows - found.known, 0))
+		cvg_damage_forget(relid, CVG_DAMAGE_OUTVOTED);
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, "
 			"differences = $3, seconds = $4 / 1e6, "
 			"compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
@@ -172,11 +189,14 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 }
 
 void
-cvg_comparison_failed(Oid relid, const char *peer, const char *message)
+cvg_comparison_failed(Oid relid, const char *peer, const ErrorData *error)
 {
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = pg_catalog.now(), "
 			"last_error = $3 WHERE relid = $1",
-			"oss", relid, peer, message);
+			"oss", relid, peer, error->message);
+	if (cvg_installed(CVG_CAP_DOUBTS))
+		cvg_sql("UPDATE converge.comparisons SET last_sqlstate = $2 WHERE relid = $1", "os", relid,
+				unpack_sql_state(error->sqlerrcode));
 }
 
 /* Add to the number of a table's rows that have been repaired. */
@@ -204,6 +224,7 @@ cvg_comparison_repair(Oid relid, const char *peer, int max)
 	if (cvg_sql_int64(0, 1) == 0)
 		return false;
 	count_repaired(relid, cvg_sql_int64(0, 2));
+	follow_findings(relid);
 	return true;
 }
 
@@ -218,7 +239,7 @@ cvg_comparison_lacks_rows(Oid relid, const char *peer)
 int64
 cvg_comparison_vote(Oid relid, const char *peer, int64 undecided)
 {
-	if (!cvg_installed(CVG_CAP_ROW_VOTES))
+	if (!cvg_installed(CVG_CAP_DOUBTS))
 		return 0;
 	cvg_sql("SELECT converge_internal.vote_on_rows($1::pg_catalog.regclass, "
 			"pg_catalog.array_agg(key), CASE WHEN pg_catalog.count(*) < $4 "
@@ -279,10 +300,13 @@ cvg_comparison_settle(Oid relid, const char *peer, List *keys)
 					"oss", relid, peer, keys_literal(keys));
 	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 "
 					"WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
+	cvg_trusted_sql("UPDATE converge.comparisons SET last_error = NULL "
+					"WHERE relid = $1 AND last_error IS NOT NULL", "o", relid);
 	if (n == 0)
-		forget_local_writes(relid);
+		note_equal(relid, peer);
+	follow_findings(relid);
 	if (cvg_may_be_accident(n, 0))
-		forget_outvoted(relid);
+		cvg_damage_forget(relid, CVG_DAMAGE_OUTVOTED);
 }
 
 void
@@ -290,30 +314,12 @@ cvg_comparison_replaced(Oid relid, List *keys)
 {
 	if (keys == NIL)
 		return;
-	forget_outvoted(relid);
+	cvg_damage_forget(relid, CVG_DAMAGE_OUTVOTED);
 	cvg_trusted_sql("DELETE FROM converge.found_differences "
 					"WHERE relid = $1 AND key = ANY ($2::bytea[])", "os", relid,
 					keys_literal(keys));
 	cvg_trusted_sql("UPDATE converge.comparisons SET repaired = repaired + $2, "
 					"differences = GREATEST(differences - $2, 0) WHERE relid = $1", "oi", relid,
 					list_length(keys));
-}
-
-void
-cvg_damage_record(Oid relid, int64 outvoted, Oid index_file)
-{
-	if (!cvg_installed(CVG_CAP_ROW_VOTES))
-		return;
-	cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND index_file = $2", "oo", relid,
-					index_file);
-	cvg_trusted_sql("INSERT INTO converge.damage VALUES ($1, $2, $3)", "ool", relid, index_file,
-					outvoted);
-}
-
-bool
-cvg_node_is_outvoted(void)
-{
-	return cvg_installed(CVG_CAP_ROW_VOTES) &&
-		cvg_trusted_sql("SELECT FROM converge.damage d JOIN pg_class c ON c.oid = d.relid "
-						"WHERE d.outvoted > 0", "") > 0;
+	follow_findings(relid);
 }

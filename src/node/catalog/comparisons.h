@@ -11,8 +11,7 @@
  * - converge.comparisons: for each table, when it was last compared, and the outcome.
  * - converge.found_differences: the rows that differed, called findings.
  * - converge.local_writes: tables with writes that were not replicated, and so call for a
- *   comparison.  While such a table differs, it is left out of votes.
- * - converge.damage: what a comparison has found damaged on this node, and could not mend.
+ *   comparison.
  *
  * Call these functions as the superuser, with SPI connected.  Those from
  * cvg_comparison_settle() on need only a transaction.
@@ -62,7 +61,7 @@ typedef struct CvgComparisonCounts
 extern CvgComparisonCounts cvg_comparison_make(Oid relid, const char *peer, bool repair);
 
 /* Record that comparing a table with a peer has failed.  The table is due again after a while. */
-extern void cvg_comparison_failed(Oid relid, const char *peer, const char *message);
+extern void cvg_comparison_failed(Oid relid, const char *peer, const ErrorData *error);
 
 /*
  * Try to repair up to max of a table's findings that have not been tried yet.  Those that cannot be
@@ -94,11 +93,8 @@ extern void cvg_comparison_settle(Oid relid, const char *peer, List *keys);
 /* Remove the findings of rows that a vote has replaced; "keys" is a list of CvgSlice. */
 extern void cvg_comparison_replaced(Oid relid, List *keys);
 
-/* Record that so many rows of a table are outvoted, or that the index in this file is damaged. */
-extern void cvg_damage_record(Oid relid, int64 outvoted, Oid index_file);
-
-/* Does a table of this node have outvoted rows that were too many to replace? */
-extern bool cvg_node_is_outvoted(void);
+/* Was a node a member already when the table began to differ?  True if it does not differ. */
+extern bool cvg_comparison_has_voter(Oid relid, const char *replica_id);
 
 /*
  * Record a write to a replicated table that will not be sent to other nodes, because of
@@ -106,8 +102,5 @@ extern bool cvg_node_is_outvoted(void);
  * is found equal to a peer's, or repaired.
  */
 extern void cvg_local_write_record(Oid relid, bool as_replica);
-
-/* Does a table have such a record? */
-extern bool cvg_has_local_writes(Oid relid);
 
 #endif							/* CVG_CATALOG_COMPARISONS_H */

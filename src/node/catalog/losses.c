@@ -48,6 +48,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_COLUMN_DROPPED] = "column_dropped",
 	[CVG_LOSS_TABLE_DROPPED] = "table_dropped",
 	[CVG_LOSS_DAMAGED] = "damaged",
+	[CVG_LOSS_REPAIRED] = "repaired",
 	[CVG_LOSS_DUPLICATE] = "duplicate",
 	[CVG_LOSS_RETURNED] = "returned"
 };
@@ -369,10 +370,12 @@ cvg_losses_trim(TimestampTz oldest, int limit)
 	 * a tenth in between.
 	 */
 	if (cvg_sql("SELECT FROM converge.loss_log HAVING max(id) - min(id) >= $1", "i", limit) == 0 ||
-		cvg_sql("SELECT FROM converge.loss_log HAVING count(*) > 1.1 * $1", "i", limit) == 0)
+		cvg_sql("SELECT FROM converge.loss_log WHERE kind <> 'repaired'"
+				" HAVING count(*) > 1.1 * $1", "i", limit) == 0)
 		return;
 	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE id IN ("
-								 "   SELECT id FROM converge.loss_log ORDER BY acknowledged,"
+								 "   SELECT id FROM converge.loss_log WHERE kind <> 'repaired'"
+								 "   ORDER BY acknowledged,"
 								 "     row_number() OVER (PARTITION BY relid, kind, column_name,"
 								 "       acknowledged ORDER BY id DESC)"
 								 "   OFFSET $1)"

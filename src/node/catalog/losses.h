@@ -44,6 +44,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_COLUMN_DROPPED,	/* a value for a column that a migration has dropped */
 	CVG_LOSS_TABLE_DROPPED,		/* a row of a table that a migration has dropped */
 	CVG_LOSS_DAMAGED,			/* this node's version of a row, to that of other nodes */
+	CVG_LOSS_REPAIRED,			/* a row, to the version that the caller of repair() chose */
 	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
@@ -164,7 +165,8 @@ extern void cvg_losses_follow_peer(const char *facts);
 
 /*
  * Delete the records from before "oldest" that are acknowledged, or whose table no longer exists
- * and is not named in dropped_table.  Then delete any records in excess of "limit".
+ * and is not named in dropped_table.  Then delete any records in excess of "limit", except those of
+ * repairs, which may be the only copies of their rows.
  */
 extern void cvg_losses_trim(TimestampTz oldest, int limit);
 

@@ -67,6 +67,7 @@ static const char *const table_names[] = {
 	[CVG_T_FORMER_MEMBERS] = "former_members",
 	[CVG_T_UNCAPTURED] = "uncaptured",
 	[CVG_T_LOCAL_WRITES] = "local_writes",
+	[CVG_T_DOUBTS] = "doubts",
 	[CVG_T_VOTES] = "votes",
 	[CVG_T_BIDS] = "bids",
 	[CVG_T_GUARDS] = "guards",

@@ -22,6 +22,7 @@ typedef struct ManagerState
 	Latch	   *latch;			/* valid while pid <> 0 */
 	bool		unwanted;		/* see cvg_manager_set_wanted() */
 	bool		members_read;	/* see cvg_members_are_read() */
+	bool		is_fit;			/* see cvg_node_is_fit() */
 	int64		reset_at;		/* see cvg_db_reset_at() */
 	TimestampTz restart_asked_at;
 } ManagerState;
@@ -209,4 +210,16 @@ cvg_db_has_processes(CvgDb *db)
 			cvg_db_members(db)->slots[i].server_pid != 0;
 	LWLockRelease(&db->lock);
 	return found;
+}
+
+bool
+cvg_node_is_fit(const CvgDb *db)
+{
+	return state_unlocked(db)->is_fit;
+}
+
+void
+cvg_node_set_fit(CvgDb *db, bool is_fit)
+{
+	state_unlocked(db)->is_fit = is_fit;
 }

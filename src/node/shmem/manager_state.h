@@ -96,4 +96,10 @@ extern void cvg_orders_set_followed(CvgDb *db, uint32 orders);
  */
 extern bool cvg_db_has_processes(CvgDb *db);
 
+/*
+ * Get and set whether our reports call this node fit (group/worker/readiness.c).  No lock needed.
+ */
+extern bool cvg_node_is_fit(const CvgDb *db);
+extern void cvg_node_set_fit(CvgDb *db, bool is_fit);
+
 #endif							/* CVG_SHMEM_MANAGER_STATE_H */

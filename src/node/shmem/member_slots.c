@@ -9,7 +9,9 @@
  */
 #include "node/compat.h"
 
+#include "catalog/objectaddress.h"
 #include "node/shmem/member_slots.h"
+#include "utils/fmgroids.h"
 
 /*
  * The part of the server's CvgMemberClocks that is stored with one CvgDb; any database may use it.
@@ -194,4 +196,19 @@ cvg_is_former_id(CvgDb *db, const char *replica_id)
 		found = strcmp(cvg_db_members(db)->formers[i].replica_id, replica_id) == 0;
 	LWLockRelease(&db->lock);
 	return found;
+}
+
+char *
+cvg_members_literal(CvgDb *db, bool replica_ids)
+{
+	List	   *names = NIL;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		if (cvg_member_counts(m))
+			names = lappend(names, pstrdup(replica_ids ? m->replica_id : m->node_name));
+	}
+	LWLockRelease(&db->lock);
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(names)));
 }

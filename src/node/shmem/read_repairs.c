@@ -31,10 +31,19 @@ repairs_of(CvgDb *db)
 void
 cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key)
 {
+	bool		is_new = true;
+
 	if (key.len > CVG_READ_KEY_LEN)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (repairs_of(db)->n < CVG_READ_REPAIRS)
+	for (int i = 0; i < repairs_of(db)->n && is_new; i++)
+	{
+		const CvgReadRepair *r = &repairs_of(db)->slots[i];
+
+		is_new = r->relid != relid || strcmp(r->peer, peer) != 0 ||
+			!cvg_slice_eq(cvg_slice(r->key, r->len), key);
+	}
+	if (is_new && repairs_of(db)->n < CVG_READ_REPAIRS)
 	{
 		CvgReadRepair *r = &repairs_of(db)->slots[repairs_of(db)->n++];
 

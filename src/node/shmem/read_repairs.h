@@ -22,11 +22,14 @@
 #define CVG_READ_REPAIRS	64
 #define CVG_READ_KEY_LEN	128
 
-/* A request to compare one row with a peer's copy. */
+/*
+ * A request to compare one row with a peer's copy.  Without a peer, it asks to look for damage in
+ * the table whose qualified name is in "key".
+ */
 typedef struct CvgReadRepair
 {
 	Oid			relid;			/* the row's table */
-	char		peer[CVG_NAME_LEN]; /* the node to compare with; empty to check the key's index */
+	char		peer[CVG_NAME_LEN]; /* the node to compare with */
 	int			len;			/* bytes in key */
 	uint8		key[CVG_READ_KEY_LEN];	/* encoded as in the change log */
 } CvgReadRepair;
@@ -34,8 +37,8 @@ typedef struct CvgReadRepair
 extern CvgDbArea cvg_read_repairs_area;
 
 /*
- * Queue a request to compare a row with a peer's copy.  Does nothing if the queue is full, or the
- * key is too long.
+ * Queue a request to compare a row with a peer's copy.  Does nothing if it is queued already, the
+ * queue is full, or the key is too long.
  */
 extern void cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key);
 

@@ -366,6 +366,32 @@ cvg_pin_receiver_settings(int *nestlevel, Oid schema, bool monetary)
 	pin_settings(nestlevel, profile->path, profile->differing, monetary);
 }
 
+List *
+cvg_user_settings(Oid role, Oid schema)
+{
+	const Profile *profile = get_profile(role, schema);
+
+	return lcons(makeDefElem("search_path", (Node *) makeString(profile->path), -1),
+				 list_copy(profile->settings));
+}
+
+List *
+cvg_exchange_settings(List *settings)
+{
+	List	   *before = NIL;
+
+	foreach_node(DefElem, setting, settings)
+	{
+		const char *value = GetConfigOption(setting->defname, true, false);
+
+		before = lappend(before, makeDefElem(pstrdup(setting->defname),
+											 (Node *) makeString(pstrdup(value ? value : "")), -1));
+		(void) set_config_option(setting->defname, strVal(setting->arg), PGC_USERSET, PGC_S_SESSION,
+								 GUC_ACTION_SET, true, DEBUG1, false);
+	}
+	return before;
+}
+
 const char *
 cvg_user_path(Oid role, Oid schema)
 {

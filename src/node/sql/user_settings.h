@@ -31,6 +31,12 @@ extern void cvg_pin_user_settings(int *nestlevel, Oid schema);
  */
 extern void cvg_pin_user_path(int *nestlevel, Oid schema);
 
+/* Return all those settings for a role, as a list of DefElem that lasts for the transaction. */
+extern List *cvg_user_settings(Oid role, Oid schema);
+
+/* Set a list of DefElem for the session, and return the list that undoes this. */
+extern List *cvg_exchange_settings(List *settings);
+
 /* Return the search path that we use for a role's code.  It is valid until the transaction ends. */
 extern const char *cvg_user_path(Oid role, Oid schema);
 

@@ -34,9 +34,6 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
-/* An insert that is so much older than its entry was probably logged again, by a repair. */
-#define OLD_WRITE_US	USECS_PER_MINUTE
-
 static RowWork *
 work_of(CvgArrival *a)
 {
@@ -170,11 +167,9 @@ merge(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 
-	/* only the row of a new insert is expected to be absent */
-	if (a->location == CVG_ROW_ABSENT && !w->ap->joining && !w->ap->ahead && !w->ap->sifting &&
-		(w->target == NULL || w->target->no_partition == NULL) &&
-		(!a->is_insert || a->dot == 0 || a->dot + OLD_WRITE_US < w->ap->entry_stamp))
-		cvg_check_whole_index(w->rel->rootid);
+	if (a->location == CVG_ROW_ABSENT && !a->is_insert && !w->ap->joining && !w->ap->ahead &&
+		!w->ap->sifting && w->target != NULL && w->target->no_partition == NULL)
+		cvg_check_missing_row(w->target->rel, &w->key);
 	w->as_it_is = false;
 	w->ap->merging = true;
 	cvg_values_merge(w);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * index_check.h
- *	  Checking that a table's indexes still find its rows, and rebuilding them.
+ *	  Checking that a table's indexes still find its rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "storage/table/relkey.h"
 #include "utils/relcache.h"
 
 /*
@@ -19,27 +20,12 @@
 extern void cvg_check_indexes(Oid rootid);
 
 /*
- * Raise an ERROR if the index of a table's key is damaged.  For apply, before it believes that a
- * row which should be here is missing.  This reads the whole table, at most once an hour.
+ * Call before believing that the row of an update or delete is not in a leaf.  If its state proves
+ * that it should be, raise an ERROR unless the index of the key matches the leaf.
  */
-extern void cvg_check_whole_index(Oid rootid);
+extern void cvg_check_missing_row(Relation leaf, const CvgKey *key);
 
-/* Raise the ERROR for a key's damaged index, and have the worker that compares tables mend it. */
-pg_noreturn extern void cvg_report_damaged_index(Oid rootid, Relation index);
-
-/* Return the file of an index of a table's key that lacks entries or has wrong ones; else 0. */
-extern Oid	cvg_damaged_key_index(Oid rootid);
-
-/* Return the number of rows in a table and its partitions. */
-extern int64 cvg_count_rows(Oid rootid);
-
-/* Lock a table and its partitions against writers.  ERROR if that would make them wait long. */
-extern void cvg_lock_to_mend(Oid rootid);
-
-/*
- * Rebuild the indexes of a table and its partitions, as the superuser.  Returns false if that
- * fails, or if the table is so large that its users would wait for more than some seconds.
- */
-extern bool cvg_rebuild_indexes(Oid rootid);
+/* Raise the ERROR for a key's damaged index. */
+pg_noreturn extern void cvg_report_damaged_index(Relation index);
 
 #endif							/* CVG_APPLY_INDEX_CHECK_H */

@@ -32,6 +32,7 @@
 #include "executor/execPartition.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/index_check.h"
@@ -161,6 +162,8 @@ open_target(CvgStore *store, Relation rel)
 	store->estate->es_opened_result_relations =
 		lappend(store->estate->es_opened_result_relations, target->rri);
 	filter_triggers(target);
+	if (target->fires_before != 0)
+		cvg_doubt(store->relid);	/* the trigger may change or skip rows */
 	ExecOpenIndices(target->rri, true);
 	target->other = table_slot_create(rel, &store->estate->es_tupleTable);
 	open_key_index(target);
@@ -534,7 +537,7 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 	if (!find_row(target))
 		return false;
 	if (!cvg_row_has_key(target->info, target->found, key))
-		cvg_report_damaged_index(target->info->rootid, target->scan->indexRelation);
+		cvg_report_damaged_index(target->scan->indexRelation);
 	cvg_hint_note(CVG_HINTED_ROW, target->info->relid, hash, &target->place);
 	return true;
 }
@@ -565,7 +568,7 @@ cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 		if (!find_row(target))
 			continue;
 		if (!cvg_row_has_key(target->info, target->found, &key))
-			cvg_report_damaged_index(store->relid, target->scan->indexRelation);
+			cvg_report_damaged_index(target->scan->indexRelation);
 		return target;
 	}
 	return NULL;

@@ -31,6 +31,7 @@
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/loss/lost_row.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
@@ -226,6 +227,8 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 			return;
 	}
 	nestlevel = cvg_rel_codec_enter(w.rel);
+	if (newslot == NULL && unlikely(cvg_is_suspended(CVG_PLAIN_DELETES)))
+		cvg_keep_removed(w.rel, oldslot);
 
 	/* a change of the key is a delete and an insert */
 	if (oldslot != NULL && (newslot == NULL || cvg_key_changed(w.rel, oldslot, newslot)))

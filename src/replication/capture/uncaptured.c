@@ -20,8 +20,8 @@
  * (schema/ddl/ddl.c).  Under session_replication_role = replica nobody enables anything afterwards,
  * so the session is warned at once, one time per table.
  *
- * We do not see the rows that a logical replication subscription writes, nor statements that name a
- * partitioned table while only the triggers of a partition are disabled.
+ * A subscription only puts its tables in doubt (node/catalog/doubts.h).  We do not see statements
+ * that name a partitioned table while only the triggers of a partition are disabled.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,6 +35,7 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -121,6 +122,7 @@ handle_write(Relation rel)
 		warn_once(rel);
 	else
 		cvg_uncaptured_note(info->rootid);
+	cvg_doubt(info->rootid);
 
 	/* converge.check() reports subscriptions separately, and every node may have the same one */
 	if (!cvg_is_subscriber())
@@ -152,12 +154,15 @@ cvg_uncaptured_row(Relation rel)
 	static Oid	last_relid = InvalidOid;
 
 	/* handle only the first of consecutive rows of a table */
-	if (cvg_shared == NULL || cvg_is_subscriber() ||
+	if (cvg_shared == NULL ||
 		(last_xid == GetCurrentTransactionId() && last_relid == RelationGetRelid(rel)))
 		return;
 	last_xid = GetCurrentTransactionId();
 	last_relid = RelationGetRelid(rel);
-	handle_write(rel);
+	if (!cvg_is_subscriber())
+		handle_write(rel);
+	else if (cvg_rel(rel) != NULL)
+		cvg_doubt(cvg_rel(rel)->rootid);
 }
 
 /*
@@ -203,6 +208,9 @@ cvg_uncaptured_utility(CvgUtility *u)
 	const Node *stmt = u->statement->utilityStmt;
 	bool		writes = IsA(stmt, TruncateStmt) || IsA(stmt, CopyStmt);
 
+	/* the rows of a subscription outlast it */
+	if ((IsA(stmt, DropSubscriptionStmt) || IsA(stmt, AlterSubscriptionStmt)) && !XactReadOnly)
+		cvg_doubt_subscribed();
 	cvg_utility_go_on(u);
 
 	/* other commands may have ended the transaction, and freed their statement with it */

@@ -37,6 +37,7 @@
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/read_repairs.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply.h"
@@ -47,6 +48,7 @@
 #include "storage/condition_variable.h"
 #include "storage/ipc.h"
 #include "storage/log/identity.h"
+#include "storage/rows/unreadable.h"
 #include "storage/table/invalid_value.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -516,6 +518,8 @@ note_error(CvgIntake *it, const CvgUnit *u, const ErrorData *edata)
 		edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
 		ERRCODE_TO_CATEGORY(edata->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
 		stuck.site.movable = false;
+	if (cvg_is_corruption(edata))
+		cvg_read_repair_ask(it->db, InvalidOid, "", cvg_slice_cstring(stuck.site.table));
 	cvg_stuck_note(it->db, it->peer, &stuck);
 	return awaited;
 }

@@ -20,6 +20,7 @@
 #include "core/schema/turn_formats.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
@@ -110,7 +111,7 @@ CvgSlice
 cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 {
 	Entries		e;
-	int			status = CVG_STATUS_KNOWN;
+	int			status = CVG_STATUS_KNOWN | (cvg_node_is_fit(db) ? CVG_STATUS_FIT : 0);
 	bool		watches = cvg_throttle_watches(db);
 	bool		waits;
 	bool		wants;

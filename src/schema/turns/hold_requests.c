@@ -522,8 +522,8 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 	{
 		foreach_ptr(CvgLocker, locker, request->lockers)
 		{
-			/* cancel autovacuum, as the server would for a conflicting lock */
-			if (locker->is_autovacuum)
+			/* cancel housekeeping, as the server does for a conflicting lock */
+			if (locker->is_cancelable)
 				(void) kill(locker->pid, SIGINT);
 			if (locker->is_awaited || locker->spans_transactions)
 				has_victim |= judge_locker(scene, request, node, locker, answer);
@@ -563,7 +563,7 @@ consider_attempt(const CvgHoldScene *scene, Request *request, const CvgNodeTurn 
 	Assert(request->stage == CVG_NOT_HELD);
 	foreach_ptr(CvgLocker, locker, request->lockers)
 	{
-		if (!locker->is_autovacuum &&
+		if (!locker->is_cancelable &&
 			cvg_has_passed(locker->since, GetCurrentTimestamp(), CVG_LONGEST_ATTEMPT_MS))
 			(void) judge_locker(scene, request, node, locker, answer);
 	}

@@ -12,6 +12,8 @@
 #include "node/compat.h"
 
 #include "node/shmem/peer_slots.h"
+#include "node/sql/giving_way.h"
+#include "postmaster/bgworker.h"
 #include "schema/turns/lockers.h"
 #include "storage/procarray.h"
 #include "utils/timestamp.h"
@@ -31,12 +33,15 @@ find_locker(List *lockers, pid_t pid, LocalTransactionId lxid)
 	return NULL;
 }
 
-/* Is it an autovacuum worker that the server would cancel for a lock? */
+/* Is it our comparer, or an autovacuum worker that the server would cancel for a lock? */
 static bool
-gives_way(pid_t pid)
+may_be_canceled(pid_t pid)
 {
 	const PGPROC *proc = BackendPidGetProc(pid);
+	const char *type = GetBackgroundWorkerTypeByPid(pid);
 
+	if (type != NULL)
+		return strcmp(type, "pg_converge comparer") == 0;
 	return proc != NULL &&
 		(proc->statusFlags & (PROC_IS_AUTOVACUUM | PROC_VACUUM_FOR_WRAPAROUND)) ==
 		PROC_IS_AUTOVACUUM;
@@ -69,6 +74,11 @@ cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier)
 	List	   *ignored = receiver_pids(db);
 	List	   *lockers = NIL;
 
+	for (int i = 0; i < locks->nelements; i++)
+	{
+		if (cvg_is_promise_to_give_way(&locks->locks[i].locktag))
+			ignored = lappend_int(ignored, locks->locks[i].pid);
+	}
 	for (const LockInstanceData *lock = locks->locks; lock < locks->locks + locks->nelements;
 		 lock++)
 	{
@@ -90,7 +100,7 @@ cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier)
 		};
 		locker->name = relation->name;
 		locker->spans_transactions = lock->holdMask >= LOCKBIT_ON(ShareUpdateExclusiveLock);
-		locker->is_autovacuum = locker->spans_transactions && gives_way(lock->pid);
+		locker->is_cancelable = may_be_canceled(lock->pid);
 		lockers = lappend(lockers, locker);
 	}
 	return lockers;

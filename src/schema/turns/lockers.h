@@ -28,7 +28,7 @@ typedef struct CvgLocker
 	LocalTransactionId lxid;
 	uint32		name;			/* the name in a claim that it is in the way of */
 	bool		spans_transactions; /* its lock may outlast its transaction, as VACUUM's does */
-	bool		is_autovacuum;	/* an autovacuum worker that may be canceled */
+	bool		is_cancelable;	/* autovacuum, or our worker that compares tables */
 	bool		is_awaited;		/* the present stage of the holds waits for it */
 	TimestampTz since;			/* when we first saw it; 0 once it has made an attempt fail */
 } CvgLocker;
@@ -36,7 +36,7 @@ typedef struct CvgLocker
 /*
  * Return the transactions (CvgLocker *) that have a conflicting lock on one of "relations", a hash
  * table of CvgGuardedRelation.  A locker that is also in the list "earlier" keeps its fields since
- * and is_awaited.  This process and our receivers are left out.
+ * and is_awaited.  This process, our receivers and those that give way by themselves are left out.
  */
 extern List *cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier);
 

@@ -7,11 +7,13 @@
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "core/row/rowstate.h"
 #include "storage/history/stored_rows.h"
 #include "storage/loss/lost_row.h"
 #include "storage/loss/rowjson.h"
 #include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 
 CvgLoss
@@ -29,4 +31,26 @@ cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state, CvgS
 	if (state.len > 0)
 		loss.lost_write = cvg_rowstate_last_write(state);
 	return loss;
+}
+
+void
+cvg_keep_repaired(Oid rootid, CvgSlice key, CvgSlice lost, CvgSlice kept)
+{
+	Relation	root = table_open(rootid, AccessShareLock);
+	CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_REPAIRED, key, cvg_slice(NULL, 0), lost, kept);
+
+	loss.acknowledged = true;
+	(void) cvg_loss_record(&loss);
+	table_close(root, NoLock);
+}
+
+void
+cvg_keep_removed(CvgRel *leaf, TupleTableSlot *row)
+{
+	CvgBuf		image = cvg_new_buf();
+	CvgKey		key;
+
+	cvg_key_of_row(leaf, row, cvg_rel_state(leaf, row), &key);
+	cvg_rel_put_image(leaf, row, NULL, &image);
+	cvg_keep_repaired(leaf->rootid, key.bytes, cvg_buf_slice(&image), cvg_slice(NULL, 0));
 }

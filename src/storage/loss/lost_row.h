@@ -21,4 +21,10 @@
 extern CvgLoss cvg_lost_row(Relation root, CvgLossKind kind, CvgSlice key, CvgSlice state,
 							CvgSlice lost, CvgSlice kept);
 
+/* Record an image as a loss that a repair has caused, and that needs no review. */
+extern void cvg_keep_repaired(Oid rootid, CvgSlice key, CvgSlice lost, CvgSlice kept);
+
+/* Call cvg_keep_repaired() for a row of a leaf that is being removed. */
+extern void cvg_keep_removed(CvgRel *leaf, TupleTableSlot *row);
+
 #endif							/* CVG_LOSS_LOST_ROW_H */

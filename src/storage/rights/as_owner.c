@@ -124,6 +124,14 @@ cvg_as_owner_end(const CvgAsOwner *outer)
 	SetUserIdAndSecContext(outer->user, outer->security);
 }
 
+List *
+cvg_owner_settings(Oid relid)
+{
+	FormData_pg_class table = class_row(relid);
+
+	return cvg_user_settings(table.relowner, table.relnamespace);
+}
+
 bool
 cvg_runs_as_owner(Oid relid)
 {

@@ -58,6 +58,12 @@ extern CvgAsOwner cvg_as_role(Oid role);
 
 extern void cvg_as_owner_end(const CvgAsOwner *outer);
 
+/*
+ * Return the owner's settings for cvg_exchange_settings().  That is for a command that takes
+ * several transactions, and in which the server becomes the owner by itself.
+ */
+extern List *cvg_owner_settings(Oid relid);
+
 /* Are we inside cvg_as_owner() for this table, with the owner's path if it has code? */
 extern bool cvg_runs_as_owner(Oid relid);
 

@@ -13,6 +13,7 @@
 #include "core/base/backoff.h"
 #include "executor/tuptable.h"
 #include "node/catalog/replicated.h"
+#include "node/sql/giving_way.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "storage/rows/rowhash.h"
@@ -23,9 +24,9 @@
 #include "storage/value/typeform.h"
 #include "utils/timestamp.h"
 
-/* How often a scan checks whether somebody is waiting for the table. */
-#define LOOK_MS		1000
-#define LOOK_ROWS	1024
+/* How often a scan checks whether somebody is waiting.  A received command waits 200 ms. */
+#define LOOK_MS		100
+#define LOOK_ROWS	16
 
 /* The state of one call of cvg_rows_hash(). */
 typedef struct HashScan
@@ -82,10 +83,7 @@ order_value(CvgBuf *out, size_t start, CvgSlice form)
 	cvg_put_value(out, ordered.kind, ordered.bytes.data, ordered.bytes.len);
 }
 
-/*
- * Check now and then whether a command is waiting for the table, and raise an ERROR if so.  Only
- * commands that need AccessExclusiveLock have to wait for a reader.
- */
+/* Check now and then whether a command is waiting for us, and raise an ERROR if so. */
 static void
 give_way(HashScan *h)
 {
@@ -93,15 +91,7 @@ give_way(HashScan *h)
 		!cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
 		return;
 	h->looked_at = GetCurrentTimestamp();
-	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l "
-						"WHERE l.locktype OPERATOR(pg_catalog.=) 'relation' AND NOT l.granted "
-						"AND l.mode OPERATOR(pg_catalog.=) 'AccessExclusiveLock' "
-						"AND l.relation OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid "
-						"FROM pg_catalog.pg_partition_tree($1)) "
-						"AND l.database OPERATOR(pg_catalog.=) (SELECT d.oid "
-						"FROM pg_catalog.pg_database d "
-						"WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database())",
-						"o", RelationGetRelid(h->root)) > 0)
+	if (cvg_is_in_the_way(MyProcPid))
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 errmsg("canceling comparison of table \"%s\" because another command is waiting "
@@ -151,6 +141,8 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 
 	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
+	if (gives_way)
+		cvg_promise_to_give_way();
 	h.order = columns_by_name(cvg_rel(root)->desc, &h.ncolumns);
 	foreach_oid(relid, relids)
 	{

@@ -11,9 +11,9 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "storage/log/attach.h"
@@ -21,18 +21,18 @@
 #include "storage/rows/shape.h"
 #include "utils/rel.h"
 
-/* $1 lists the table and its partitions.  In tgtype, 3 means BEFORE and FOR EACH ROW. */
+/*
+ * $1 lists the table and its partitions.  The digest differs from that of 0.8.0, which has no
+ * doubts and so must not vote.
+ */
 static const char shape_query[] =
-"SELECT (SELECT md5(concat($2, string_agg(d, ' ' ORDER BY d COLLATE \"C\"))) FROM ("
+"SELECT (SELECT md5(concat(2, $2, string_agg(d, ' ' ORDER BY d COLLATE \"C\"))) FROM ("
 "    SELECT pg_get_expr(relpartbound, oid) FROM pg_class WHERE oid = ANY ($1)"
 "    UNION ALL SELECT pg_get_constraintdef(oid) FROM pg_constraint"
 "      WHERE conrelid = ANY ($1) AND contype IN ('c', 'x')"
 "    UNION ALL SELECT regexp_replace(pg_get_indexdef(indexrelid), '^.* USING ', '') FROM pg_index"
 "      WHERE indrelid = ANY ($1) AND indisunique) parts (d))"
-" WHERE NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = ANY ($1))"
-"   AND NOT EXISTS (SELECT FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid"
-"     WHERE t.tgrelid = ANY ($1) AND t.tgenabled IN ('A', 'R') AND t.tgtype & 3 = 3"
-"       AND p.pronamespace::regnamespace::text NOT IN ('converge', 'converge_internal'))";
+" WHERE NOT EXISTS (SELECT FROM converge_internal.own_rows_by_design WHERE relid = ANY ($1))";
 
 CvgSlice
 cvg_table_shape(Relation root)
@@ -41,7 +41,8 @@ cvg_table_shape(Relation root)
 	const char *shape;
 	int			nest;
 
-	if (!cvg_installed(CVG_CAP_ROW_VOTES) || cvg_has_local_writes(relid) ||
+	/* a physical copy has the voters of its original, and is none of them */
+	if (cvg_is_in_doubt(relid) || !cvg_comparison_has_voter(relid, cvg_db()->replica_id) ||
 		cvg_change_quarantine_any(cvg_db()))
 		return cvg_slice(NULL, 0);
 	nest = cvg_codec_enter();

@@ -7,7 +7,14 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 
+ALTER TABLE converge.comparisons ADD last_sqlstate text, ADD voters text[];
+ALTER TABLE converge.damage ADD kind text NOT NULL DEFAULT 'index';
+
 --- end
+-- Tables that may differ on purpose are in doubt, and votes from before doubts are void.
+DELETE FROM converge.damage WHERE outvoted OPERATOR(pg_catalog.>) 0;
+INSERT INTO converge.doubts SELECT relid FROM converge_internal.doubts_to_inherit;
+
 CREATE FUNCTION converge.convert_old_keys() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'convert_old_keys';
 SELECT converge.convert_old_keys();

@@ -71,9 +71,13 @@ sub lose_writes
 	my ($table, $relation) = @_;
 	my $file = file_of($relation);
 	copy($file, "$file.old") or die "$file: $!";
+
+	# a row whose state was outside has none when it is back, and only its tombstone condemns it
+	my $forgets = $table eq 'keyless' && rand() < 0.5;
+	$_->set('converge.tombstone_retention', $forgets ? '1s' : '1d') for $g->nodes;
 	write_rows($table, 30);
 	$g->wait_converged($table);
-	$victim->wait_for('SELECT count(*) FROM converge.tombstones', '0') if rand() < 0.5;
+	$victim->wait_for('SELECT count(*) FROM converge.tombstones', '0') if $forgets;
 	$victim->sql("VACUUM $table") if rand() < 0.5;
 	$victim->server->stop;
 	return move("$file.old", $file) || die "$file: $!";
@@ -137,8 +141,9 @@ for my $damage (sort keys %damages)
 		my $right = $one->sql(rows_of("plain_$table"));
 		ok($_->wait_for(rows_of($table), $right), "$damage, $table: node " . $_->name . ' is right')
 		  for $victim, $one, $two;
-		is( $victim->sql("SET enable_seqscan = off; SELECT count(*) FROM $table WHERE word > ''"),
-			$one->sql("SELECT count(*) FROM plain_$table"),
+		ok( $victim->happens(
+				"SET enable_seqscan = off; SELECT count(*) FROM $table WHERE word > ''",
+				$one->sql("SELECT count(*) FROM plain_$table")),
 			'and its index on another column too');
 	}
 }

@@ -3,8 +3,8 @@
 use strict;
 use warnings;
 use Converge;
+use Damage qw(compare_tables file_of flip);
 use File::Copy;
-use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $g = Converge->new_group(
@@ -28,44 +28,10 @@ SQL
 $one->sql("INSERT INTO $_ SELECT i, 'word' FROM generate_series(1, 300) i") for @tables;
 $_->wait_synced for $g->nodes;
 
-sub file_of
-{
-	my ($node, $table) = @_;
-	return $node->server->data_dir . '/'
-	  . $node->sql("CHECKPOINT; SELECT pg_relation_filepath('$table')");
-}
-
-# Change the first n values of a table in the file of a node.
-sub flip
-{
-	my ($node, $table, $n) = @_;
-	my $file = file_of($node, $table);
-	$node->server->stop;
-
-	# with checksums, the server would refuse the page
-	run_log([ 'pg_checksums', '--disable', $node->server->data_dir ]);
-	my $bytes = slurp_file($file) =~ s/word/$n-- > 0 ? 'ward' : 'word'/ger;
-	unlink $file;
-	append_to_file($file, $bytes);
-	return $node->start;
-}
-
-# Have a node compare all tables, twice.
 sub compare_on
 {
 	my ($node) = @_;
-	$node->set('converge.compare_interval', '1s');
-	for (1, 2)
-	{
-		my $now = $node->sql('SELECT now()');
-		$node->wait_for(
-			"SELECT bool_and(compared_at > '$now' AND peer IS NOT NULL)
-			FROM converge.comparisons
-			WHERE relid::regclass::text = ANY (string_to_array('@tables', ' '))");
-	}
-	$node->set('converge.compare_interval', 0);
-	return $node->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE backend_type ~ 'comparer'},
-		'0');
+	return compare_tables($node, @tables);
 }
 
 sub wrong

@@ -95,6 +95,11 @@ ok( $west->happens(
 $west->set('converge.auto_repair', 'on');
 ok($west->happens('SELECT word FROM t WHERE id % 256 = 0', 'healthy'), 'a majority mends that row');
 $west->set('converge.compare_interval', 0);
+$west->sql(
+	q{SET converge.always_capture = off; SET session_replication_role = replica;
+	DELETE FROM t WHERE word = 'first'});
+is($west->sql(q{SELECT converge.refill('t', 'east'); SELECT min(word) FROM t}),
+	"1\nfirst", 'refill() copies a missing row from a peer');
 
 # --- few links ------------------------------------------------------------------------------------
 $east->sql(q{INSERT INTO note VALUES (1, '')});

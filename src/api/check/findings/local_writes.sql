@@ -19,9 +19,7 @@ SELECT 'warn' AS level,
         AS command
 FROM converge.local_writes w
     JOIN converge_internal.replicated_names r USING (relid),
-    (SELECT s.name FROM converge.stat_get_peers() s
-        WHERE s.name NOT IN (SELECT n.node_name FROM converge.roster n WHERE n.witness)
-        ORDER BY s.state <> 'streaming', s.name LIMIT 1) p
+    converge_internal.peer_to_compare p
 WHERE NOT EXISTS (SELECT FROM converge.comparisons c
     WHERE c.relid = w.relid AND c.peer IS NOT NULL AND c.compared_at > w.since)
 GROUP BY w.relid, p.name;

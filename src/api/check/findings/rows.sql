@@ -33,29 +33,6 @@ SELECT 'fail' AS level,
 FROM converge.found_differences d
 GROUP BY d.relid, d.peer;
 
--- code: rows_outvoted
-SELECT 'fail' AS level,
-    format('table %s', d.relid::regclass) AS subject,
-    format('about %s rows differ from those of most nodes, so this node is not ready', d.outvoted)
-        AS finding,
-    'These are too many to replace automatically. Look at them with converge.compare(). If the '
-        || 'other nodes are right, this command takes their version.' AS hint,
-    format('SELECT converge.repair(%L, %L, keep => ''there'');',
-        converge_internal.qualified(d.relid), c.peer) AS command
-FROM converge.damage d JOIN converge.comparisons c USING (relid)
-WHERE d.outvoted > 0;
-
--- code: index_damaged
-SELECT 'fail' AS level,
-    format('table %s', d.relid::regclass) AS subject,
-    format('index %s does not match the rows', i.oid::regclass) AS finding,
-    'Queries may miss rows, and a key may be stored twice. If this command finds such a key, '
-        || 'delete one of its rows by ctid, with session_replication_role = replica and '
-        || 'converge.always_capture = off.' AS hint,
-    format('REINDEX TABLE %s;', converge_internal.qualified(d.relid)) AS command
-FROM converge.damage d JOIN pg_class i ON i.relfilenode = d.index_file
-WHERE d.outvoted = 0;
-
 -- code: rows_orphaned
 SELECT 'warn' AS level,
     format('table %s', o."table") AS subject,

@@ -1,0 +1,124 @@
+/*-------------------------------------------------------------------------
+ *
+ * readiness.c
+ *	  Whether clients should come to this node.
+ *
+ * A node with many outvoted rows steps back, but every node may be outvoted in some table.  So it
+ * does that only while another one is *fit*: ready, and not outvoted.  Nodes tell that in their
+ * reports.  Being fit does not depend on who steps back, so the answers cannot swing.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/members/gossip.h"
+#include "group/members/old_name.h"
+#include "group/setup/auto_join.h"
+#include "group/worker/readiness.h"
+#include "node/catalog/damage.h"
+#include "node/catalog/roster.h"
+#include "node/guc.h"
+#include "node/shmem/absence.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/sql/sql.h"
+#include "replication/session/read_wait.h"
+
+/* The default of converge.ready(). */
+#define USUAL_LAG_US	(10 * USECS_PER_SEC)
+
+/*
+ * Is this node connected to its group, and at most max_lag microseconds behind each reachable
+ * member?  A max_lag of -1 allows any lag.  Only the members' recent reports are used.  An
+ * unreachable member does not count against this node, or one failure would make all nodes unready.
+ * But a node that reaches no member is not ready, unless all others that have data may be away.
+ */
+static bool
+keeps_up(CvgDb *db, int64 max_lag)
+{
+	bool		alone = true;
+	bool		heard = false;
+
+	Assert(LWLockHeldByMe(&db->lock));
+	cvg_foreach_member(m, db)
+	{
+		int64		age;
+
+		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
+		if (!cvg_member_counts(m) || cvg_member_away_until(db, m) != 0)
+			continue;
+		alone = false;
+		if (!cvg_reported_lately(m->received_at))
+			continue;
+		heard = true;
+		age = cvg_member_staleness(db, m);
+		if (max_lag >= 0 && (age < 0 || age > max_lag))
+			return false;
+	}
+	return alone || heard;
+}
+
+/* Is this node in service and up to date, as far as shared memory tells? */
+static bool
+is_in_service(CvgDb *db, int64 max_lag)
+{
+	bool		result;
+
+	/* cvg_ready and cvg_exchange are the settings converge.ready and converge.exchange */
+	if (!db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange)
+		return false;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	result = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
+	LWLockRelease(&db->lock);
+	return result;
+}
+
+/* Has another member lately said that it is fit? */
+static bool
+another_is_fit(CvgDb *db)
+{
+	bool		any = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		any |= cvg_member_counts(m) && cvg_reported_lately(m->received_at) &&
+			(m->status & CVG_STATUS_FIT) != 0;
+	LWLockRelease(&db->lock);
+	return any;
+}
+
+/* Has a vote found too many wrong rows here, and do votes count? */
+static bool
+is_outvoted(void)
+{
+	return cvg_auto_repair && cvg_has_damage(InvalidOid, CVG_DAMAGE_OUTVOTED);
+}
+
+bool
+cvg_node_is_ready(CvgDb *db, int64 max_lag)
+{
+	if (!is_in_service(db, max_lag) || !cvg_writes_reach_group(db) ||
+		(cvg_own_state() == CVG_NODE_UNLISTED &&
+		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
+		return false;
+	return !cvg_has_damage(InvalidOid, CVG_DAMAGE_UNREADABLE) &&
+		!(is_outvoted() && another_is_fit(db));
+}
+
+void
+cvg_readiness_tend(CvgDb *db, bool may_be_damaged)
+{
+	static bool is_damaged = true;
+
+	/* an idle node runs no query */
+	if (is_damaged || may_be_damaged)
+	{
+		cvg_sql_begin();
+		is_damaged = cvg_has_damage(InvalidOid, CVG_DAMAGE_OUTVOTED) ||
+			cvg_has_damage(InvalidOid, CVG_DAMAGE_UNREADABLE);
+		cvg_sql_end();
+	}
+	cvg_node_set_fit(db, !is_damaged && is_in_service(db, USUAL_LAG_US));
+}
