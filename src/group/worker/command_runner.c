@@ -6,7 +6,7 @@
  * Some commands, such as CREATE INDEX CONCURRENTLY, are not run by the receiver that gets them,
  * since replication would stop meanwhile.  The receiver stores them as *pending* commands
  * (schema/run/background.c).  The manager starts one process of this file for each attempt at the
- * first pending command.
+ * first pending command.  Refreshes get theirs at once, since rows wait until they have begun.
  *
  * A command with CONCURRENTLY commits several times, and its row of converge.pending_commands is
  * removed by the last of these transactions.  So after a crash or an error the command is still
@@ -27,6 +27,7 @@
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "core/base/backoff.h"
+#include "group/worker/queued_refresh.h"
 #include "group/worker/workers.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
@@ -56,44 +57,87 @@
 
 #define RETRY_BASE_MS	500
 #define RETRY_MAX_MS	60000
+#define MAX_RUNNERS		4		/* a further refresh, and so the rows after it, have to wait */
 
 /* ----------------------------------------------------------------
  *		Manager
  * ----------------------------------------------------------------
  */
 
-/* The running worker, or NULL. */
-static BackgroundWorkerHandle *worker = NULL;
+/* The attempts at one pending command. */
+typedef struct Runner
+{
+	uint32		number;			/* of the command */
+	int			tries;			/* 0 if this Runner is unused */
+	TimestampTz retry_at;
+	BackgroundWorkerHandle *worker; /* NULL between attempts */
+} Runner;
 
-/* The command that was last tried, how often, and when it may be tried again. */
-static char *tried_id = NULL;
-static int	tries = 0;
-static TimestampTz retry_at = 0;
+static Runner runners[MAX_RUNNERS];
+
+#define foreach_runner(r)	for (Runner *r = runners; r < runners + MAX_RUNNERS; r++)
+
+/* Forget the workers that have ended, and the commands that are no longer in this queue. */
+static void
+free_runners(List *queue)
+{
+	foreach_runner(r)
+	{
+		bool		is_pending = false;
+		pid_t		pid;
+
+		if (r->worker != NULL && GetBackgroundWorkerPid(r->worker, &pid) == BGWH_STOPPED)
+		{
+			pfree(r->worker);
+			r->worker = NULL;
+		}
+		foreach_ptr(CvgPendingCommand, pending, queue)
+			is_pending |= cvg_pending_number(pending) == r->number;
+		if (r->worker == NULL && !is_pending)
+			r->tries = 0;
+	}
+}
+
+/* Return the Runner of a command, or else an unused one, or else NULL. */
+static Runner *
+find_runner(uint32 number)
+{
+	Runner	   *unused = NULL;
+
+	foreach_runner(r)
+	{
+		if (r->tries > 0 && r->number == number)
+			return r;
+		if (r->tries == 0 && unused == NULL)
+			unused = r;
+	}
+	return unused;
+}
 
 /*
- * Start a worker for a pending command, unless the last attempt at the same command was too recent.
- * The pause grows with each attempt.
+ * Start a worker for a pending command, unless it has one or the last attempt was too recent.  The
+ * pause grows with each attempt.  Returns whether it has a worker now.
  */
-static void
+static bool
 start_worker(CvgDb *db, const CvgPendingCommand *pending)
 {
-	Assert(worker == NULL);
+	Runner	   *r = find_runner(cvg_pending_number(pending));
+	TimestampTz now = GetCurrentTimestamp();
+
 	Assert(IsTransactionState());
-	if (tried_id == NULL || strcmp(tried_id, pending->id) != 0)
-	{
-		if (tried_id != NULL)
-			pfree(tried_id);
-		tried_id = MemoryContextStrdup(TopMemoryContext, pending->id);
-		tries = 0;
-	}
-	else if (!cvg_has_come(retry_at, GetCurrentTimestamp(), RETRY_MAX_MS))
-		return;
-	retry_at = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
-										   cvg_backoff_ms(++tries, RETRY_BASE_MS, RETRY_MAX_MS, 0));
-	if (!cvg_worker_launch("cvg_command_runner_main", "command runner", db->node_name, MyDatabaseId,
-						   NULL, &worker))
-		cvg_pending_update(pending, "no background worker slot is free; increase "
-						   "max_worker_processes");
+	if (r == NULL || r->worker != NULL)
+		return r != NULL;
+	if (r->tries > 0 && !cvg_has_come(r->retry_at, now, RETRY_MAX_MS))
+		return false;
+	r->number = cvg_pending_number(pending);
+	r->retry_at = TimestampTzPlusMilliseconds(now, cvg_backoff_ms(++r->tries, RETRY_BASE_MS,
+																  RETRY_MAX_MS, 0));
+	if (cvg_worker_launch_with("cvg_command_runner_main", "command runner", db->node_name,
+							   MyDatabaseId, &r->number, sizeof(r->number), &r->worker))
+		return true;
+	r->tries = 1;				/* one of our other workers may free its slot at any moment */
+	cvg_pending_update(pending, "no background worker slot is free; increase max_worker_processes");
+	return false;
 }
 
 void
@@ -104,28 +148,30 @@ cvg_command_runner_tend(CvgDb *db)
 	uint32		orders = cvg_orders_given(db);
 	uint32		refreshes = cvg_refreshes_before_look(db);
 	bool		is_refreshing = false;
-	List	   *pending;
-	pid_t		pid;
-
-	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
-	{
-		pfree(worker);
-		worker = NULL;
-	}
+	List	   *queue;
 
 	/*
 	 * Whoever adds a pending command also increments a counter in shared memory, that of the orders
 	 * to the manager.  So an idle node need not read the table.
 	 */
-	if (worker != NULL || (!any && orders == orders_seen && !cvg_may_be_refreshing(db)))
+	if (!any && orders == orders_seen && !cvg_may_be_refreshing(db))
 		return;
 	cvg_sql_begin();
-	pending = cvg_pending_all();
-	any = pending != NIL;
-	if (any)
-		start_worker(db, linitial(pending));
-	foreach_ptr(CvgPendingCommand, each, pending)
-		is_refreshing |= cvg_pending_is_refresh(each);
+	queue = cvg_pending_all();
+	any = queue != NIL;
+	free_runners(queue);
+	if (any && !cvg_pending_is_refresh(linitial(queue)))
+		(void) start_worker(db, linitial(queue));
+	foreach_ptr(CvgPendingCommand, pending, queue)
+	{
+		if (!cvg_pending_is_refresh(pending))
+			continue;
+		is_refreshing = true;
+
+		/* a later refresh may wait for this one, and so must not take its worker */
+		if (!start_worker(db, pending))
+			break;
+	}
 	cvg_sql_end();
 	if (!is_refreshing && cvg_may_be_refreshing(db))
 	{
@@ -138,8 +184,11 @@ cvg_command_runner_tend(CvgDb *db)
 void
 cvg_command_runner_stop(void)
 {
-	if (worker != NULL)
-		TerminateBackgroundWorker(worker);
+	foreach_runner(r)
+	{
+		if (r->worker != NULL)
+			TerminateBackgroundWorker(r->worker);
+	}
 }
 
 pid_t
@@ -147,7 +196,12 @@ cvg_command_runner_pid(void)
 {
 	pid_t		pid;
 
-	return worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STARTED ? pid : 0;
+	foreach_runner(r)
+	{
+		if (r->worker != NULL && GetBackgroundWorkerPid(r->worker, &pid) == BGWH_STARTED)
+			return pid;
+	}
+	return 0;
 }
 
 /* ----------------------------------------------------------------
@@ -389,6 +443,13 @@ run_in_one_transaction(void *arg)
 	(void) cvg_apply_commit();
 }
 
+/* Run the pending command, which is a REFRESH. */
+static void
+run_refresh(void *arg)
+{
+	cvg_run_queued_refresh(&job, &command);
+}
+
 /*
  * Call fn, and return its error or NULL.  Afterwards restore the role and search_path, which the
  * command may have left changed.
@@ -441,22 +502,27 @@ handle_error(const ErrorData *error)
 PGDLLEXPORT void cvg_command_runner_main(Datum arg);
 
 /*
- * Main function of the worker: make one attempt at the first pending command.  "arg" is the OID of
- * the database.
+ * Main function of the worker: make one attempt at the pending command whose number is in its
+ * bgw_extra.  "arg" is the OID of the database.
  */
 void
 cvg_command_runner_main(Datum arg)
 {
-	List	   *pending;
+	CvgAttemptFn run = NULL;
+	uint32		number;
 	ErrorData  *error;
 
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
 	begin_transaction();
-	pending = cvg_pending_all();
-	if (pending != NIL)
+	memcpy(&number, MyBgworkerEntry->bgw_extra, sizeof(number));
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
-		job = *(CvgPendingCommand *) linitial(pending);
+		if (run != NULL || cvg_pending_number(pending) != number)
+			continue;
+		job = *pending;
+		run = job.concurrent ? run_concurrently :
+			cvg_pending_is_refresh(&job) ? run_refresh : run_in_one_transaction;
 		if (!cvg_command_find(job.id, &command))
 			cvg_pending_remove(job.id);
 	}
@@ -466,7 +532,7 @@ cvg_command_runner_main(Datum arg)
 
 	error = attempt(drop_invalid_index);
 	if (error == NULL)
-		error = attempt(job.concurrent ? run_concurrently : run_in_one_transaction);
+		error = attempt(run);
 	if (error != NULL)
 		handle_error(error);
 }

@@ -15,12 +15,14 @@
 
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
+#include "common/hashfn.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
+#include "storage/lock.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
@@ -76,6 +78,53 @@ cvg_pending_is_refresh(const CvgPendingCommand *pending)
 	return !pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW;
 }
 
+bool
+cvg_pending_uses(const CvgPendingCommand *pending, CvgSlice name)
+{
+	foreach_ptr(char, used, pending->names)
+	{
+		if (used[0] == '\0' || cvg_slice_eq(name, cvg_slice_cstring(used)))
+			return true;
+	}
+	return false;
+}
+
+uint32
+cvg_pending_number(const CvgPendingCommand *pending)
+{
+	return hash_bytes((const unsigned char *) pending->id, (int) strlen(pending->id));
+}
+
+/* Return the tag of the lock that announces a snapshot.  The server uses no view as a class. */
+static LOCKTAG
+snapshot_tag(const CvgPendingCommand *pending)
+{
+	LOCKTAG		tag;
+
+	SET_LOCKTAG_OBJECT(tag, MyDatabaseId, pending->relid, cvg_pending_number(pending), 0);
+	return tag;
+}
+
+void
+cvg_pending_announce_snapshot(const CvgPendingCommand *pending)
+{
+	LOCKTAG		tag = snapshot_tag(pending);
+
+	Assert(IsolationUsesXactSnapshot() && ActiveSnapshotSet());
+	(void) LockAcquire(&tag, ExclusiveLock, false, false);
+}
+
+bool
+cvg_pending_has_snapshot(const CvgPendingCommand *pending)
+{
+	LOCKTAG		tag = snapshot_tag(pending);
+
+	if (LockAcquire(&tag, ShareLock, false, true) == LOCKACQUIRE_NOT_AVAIL)
+		return true;
+	(void) LockRelease(&tag, ShareLock, false);
+	return false;
+}
+
 void
 cvg_pending_add(const CvgPendingCommand *pending)
 {
@@ -93,8 +142,10 @@ void
 cvg_pending_update(const CvgPendingCommand *pending, const char *error)
 {
 	(void) cvg_trusted_sql("UPDATE converge.pending_commands"
-						   " SET concurrent = $2, new_index = $3, error = $4 WHERE id = $1", "sbos",
-						   pending->id, pending->concurrent, pending->new_index, error);
+						   " SET concurrent = $2, new_index = $3, error = $4, seen = $5"
+						   " WHERE id = $1",
+						   "sbosl", pending->id, pending->concurrent, pending->new_index, error,
+						   pending->seen);
 }
 
 void

@@ -20,14 +20,17 @@
 
 #include "core/base/base.h"
 
+/* Marks a refresh for which a worker has taken a snapshot, which may be lost by now. */
+#define CVG_PENDING_BEGUN	(-1)
+
 /* A pending command. */
 typedef struct CvgPendingCommand
 {
 	const char *id;
 	Oid			relid;			/* the table, if it was known when the command arrived */
-	List	   *names;			/* names (char *) of the relations that it concerns */
+	List	   *names;			/* names (char *) of the relations that it concerns; "" for all */
 	CvgStamp	seen;			/* our own timestamp in the stable clock when it arrived: up to
-								 * there, all nodes had our writes */
+								 * there, all nodes had our writes; or CVG_PENDING_BEGUN */
 	bool		concurrent;		/* to be run with CONCURRENTLY; otherwise in one transaction */
 	bool		detaches;		/* it detaches a partition of the table */
 	Oid			new_index;		/* the index that an attempt has created, if any */
@@ -43,12 +46,22 @@ extern List *cvg_pending_all(void);
 /* Does a pending command refresh a materialized view? */
 extern bool cvg_pending_is_refresh(const CvgPendingCommand *pending);
 
+/* May a pending command use the relation with this name? */
+extern bool cvg_pending_uses(const CvgPendingCommand *pending, CvgSlice name);
+
+/* Return a number that tells a pending command from the others. */
+extern uint32 cvg_pending_number(const CvgPendingCommand *pending);
+
+/* Let others know that a refresh has its snapshot, until this transaction ends. */
+extern void cvg_pending_announce_snapshot(const CvgPendingCommand *pending);
+
+/* Has a worker announced that, so that later rows cannot get into the view? */
+extern bool cvg_pending_has_snapshot(const CvgPendingCommand *pending);
+
 /* Add a command at the end of the queue, unless it is queued already. */
 extern void cvg_pending_add(const CvgPendingCommand *pending);
 
-/*
- * Store a command's fields "concurrent" and "new_index", and the error of its last attempt or NULL.
- */
+/* Store a command's fields "seen", "concurrent" and "new_index", and its last error or NULL. */
 extern void cvg_pending_update(const CvgPendingCommand *pending, const char *error);
 
 /* Remove a command from the queue. */

@@ -83,26 +83,26 @@ cvg_apply_begin(void)
 }
 
 /*
- * Raise an ERROR, to be retried, if the current entry changes a table that a queued REFRESH has yet
- * to read (schema/run/background.c).
+ * Raise an ERROR, to be retried, if the current entry changes a table that a queued REFRESH reads,
+ * and that has no snapshot yet (schema/run/background.c).
  */
 static void
 yield_to_refreshes(const CvgApply *ap)
 {
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
-		foreach_ptr(char, name, cvg_pending_is_refresh(pending) ? pending->names : NIL)
+		if (!cvg_pending_is_refresh(pending) || cvg_pending_has_snapshot(pending))
+			continue;
+		for (int i = 0; i < ap->body.ndescriptors; i++)
 		{
-			for (int i = 0; i < ap->body.ndescriptors; i++)
-			{
-				if (cvg_slice_eq(ap->descs[i]->table, cvg_slice_cstring(name)) &&
-					!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
-					ereport(ERROR,
-							(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-							 errmsg("changes of table \"%s\" wait until materialized view \"%s\" "
-									"is refreshed", name, (char *) linitial(pending->names)),
-							 errhint("See converge.pending_commands.")));
-			}
+			if (cvg_pending_uses(pending, ap->descs[i]->table) &&
+				!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
+				ereport(ERROR,
+						(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+						 errmsg("changes of table \"%.*s\" wait until the refresh of materialized "
+								"view \"%s\" has begun", CVG_SLICE_ARGS(ap->descs[i]->table),
+								(char *) linitial(pending->names)),
+						 errhint("See converge.pending_commands.")));
 		}
 	}
 }
@@ -119,6 +119,7 @@ look_up_descriptors(CvgApply *ap)
 	ap->descs = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgDescriptor *) * n);
 	ap->entry_maps = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap *) * n);
 	ap->has_commands = false;
+	ap->after_command = NULL;
 	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		uint64		hash = cvg_body_hash(&ap->body, i);

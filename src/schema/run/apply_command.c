@@ -28,6 +28,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -79,6 +80,25 @@ read_note_row(const CvgDescriptor *desc, const CvgChange *change, CvgNoteRow *ro
 	return row->kind != NULL && row->facts != NULL;
 }
 
+/* Look ahead at ap->change: read it if it is a note, and note whether it follows a command. */
+static void
+foresee_change(CvgApply *ap)
+{
+	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
+	CvgNoteRow	row;
+
+	if (ap->after_command != NULL || cvg_descriptor_is_commands(desc))
+	{
+		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
+
+		ap->after_command = bms_add_member(ap->after_command, ap->change.descriptor);
+		MemoryContextSwitchTo(old);
+	}
+	if (ap->change.op == CVG_OP_INSERT && ap->change.nkeys == 1 &&
+		cvg_descriptor_is_commands(desc) && read_note_row(desc, &ap->change, &row))
+		cvg_foresee_note(&row);
+}
+
 /*
  * Scan encoded changes ahead of applying them, and pass each note to rulings.c, which needs a
  * migration's record before its first command.  Returns the number of bytes in complete changes.
@@ -96,18 +116,14 @@ cvg_foresee_changes(CvgApply *ap, CvgSlice bytes)
 		CvgSlice	left = cvg_slice(bytes.data + used, bytes.len - used);
 		size_t		size = cvg_change_size(left);
 		CvgReader	reader = cvg_reader(left);
-		CvgNoteRow	row;
 		CvgError	err;
 
 		if (size == 0 || size > left.len)
 			break;
 		used += size;
 		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) ==
-				CVG_OK &&
-			ap->change.op == CVG_OP_INSERT && ap->change.nkeys == 1 &&
-			cvg_descriptor_is_commands(ap->descs[ap->change.descriptor]) &&
-			read_note_row(ap->descs[ap->change.descriptor], &ap->change, &row))
-			cvg_foresee_note(&row);
+			CVG_OK)
+			foresee_change(ap);
 		MemoryContextReset(ap->row_mcxt);
 	}
 	MemoryContextSwitchTo(old);
@@ -177,16 +193,18 @@ handle_note(CvgApply *ap, const CvgNote *note)
 		cvg_command_mark_seen(note->id);
 }
 
-/* Does the current entry have other changes than commands and notes? */
-static bool
-entry_has_rows(const CvgApply *ap)
+/* Return the names of users' tables that the current entry changes after its first command. */
+static List *
+later_tables(const CvgApply *ap)
 {
-	for (int i = 0; i < ap->body.ndescriptors; i++)
+	List	   *names = NIL;
+
+	for (int i = -1; (i = bms_next_member(ap->after_command, i)) >= 0;)
 	{
-		if (!cvg_descriptor_is_commands(ap->descs[i]))
-			return true;
+		if (!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
+			names = lappend(names, cvg_slice_string(ap->descs[i]->table));
 	}
-	return false;
+	return names;
 }
 
 /* Run the command, or handle the note, that is stored under this id, unless it was seen before. */
@@ -209,7 +227,7 @@ handle_command_or_note(CvgApply *ap, const char *id)
 		/* ERROR until we have joined, if the dump that our schema came from may include it */
 		cvg_check_runs_command(id);
 		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing,
-										   entry_has_rows(ap)) &&
+										   later_tables(ap)) &&
 			!cvg_command_arrived(&command);
 	}
 }

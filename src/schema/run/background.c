@@ -10,10 +10,10 @@
  * converge.pending_commands.  A worker (group/worker/command_runner.c) runs these "pending"
  * commands in that order.
  *
- * A view must get the rows of its command's place in the log, even after a crash.  So the names of
- * a pending REFRESH include all that the view may read, and changes of those tables wait too
- * (replication/apply/apply_entry.c).  A REFRESH is not queued if we cannot tell what it reads, or
- * if its transaction has done anything else.
+ * A view must get the rows of its command's place in the log.  So the names of a pending REFRESH
+ * include all that the view may read, and changes of those tables wait until a worker has taken a
+ * snapshot for it (replication/apply/apply_entry.c).  A REFRESH is not queued if its own
+ * transaction goes on to change such a table, or has commands of another kind.
  *
  * A later command may need the result of a pending one, or remove what it needs.  So the later
  * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
@@ -155,6 +155,8 @@ mentions(const char *text, const char *name)
 {
 	size_t		len = Min(strlen(name), KEPT_OF_NAME);
 
+	if (len == 0)
+		return true;			/* it stands for all relations */
 	if (strchr(name, '"') != NULL)
 		return true;			/* SQL doubles the quote, so we cannot search for the name */
 	for (const char *c = text; *c != '\0'; c++)
@@ -400,36 +402,50 @@ is_contested(const CvgCommand *command)
 	return arrived != NULL && (arrived->ruling.is_twin || arrived->ruling.has_rivals);
 }
 
+/* Does the migration of a command define nothing, as when it only refreshes views? */
+static bool
+defines_nothing(const char *id)
+{
+	const CvgArrivedStep *arrived = cvg_ruling_on(id);
+
+	for (int i = 0; arrived != NULL && i < arrived->record->migration.nsteps; i++)
+	{
+		if (arrived->record->migration.steps[i].ntouches > 0)
+			return false;
+	}
+	return arrived != NULL;
+}
+
 /*
  * Prepare to queue a REFRESH, by adding what its view reads to the names of "pending".  Returns
- * false if it has to run at once.  It must not queue behind an index, since rows would wait too.
+ * false if it has to run at once.  A queued one can wait only for other refreshes, because a
+ * command with CONCURRENTLY would wait for its snapshot.
  */
 static bool
-prepare_refresh(CvgPendingCommand *pending)
+prepare_refresh(CvgPendingCommand *pending, List *later_tables)
 {
-	const CvgArrivedStep *arrived = cvg_ruling_on(pending->id);
-
-	if (arrived == NULL || arrived->record->migration.nsteps != 1 ||
-		!cvg_pending_is_refresh(pending) || !cvg_installed(CVG_CAP_VIEW_SOURCES))
+	if (!defines_nothing(pending->id) || !cvg_pending_is_refresh(pending) ||
+		!cvg_installed(CVG_CAP_VIEW_SOURCES))
 		return false;
 	foreach_ptr(CvgPendingCommand, earlier, cvg_pending_all())
 	{
-		if (!cvg_pending_is_refresh(earlier))
+		if (earlier->detaches || (earlier->concurrent && earlier->relid == pending->relid))
 			return false;
 	}
 	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("SELECT converge_internal.view_sources($1)", "o", pending->relid))
+				cvg_trusted_rows("SELECT COALESCE(s, '') FROM converge_internal.view_sources($1) s"
+								 " WHERE s IS DISTINCT FROM ''", "o", pending->relid))
+		pending->names = lappend(pending->names, row[0]);
+	foreach_ptr(char, table, later_tables)
 	{
-		if (row[0] == NULL)
+		if (cvg_pending_uses(pending, cvg_slice_cstring(table)))
 			return false;
-		if (row[0][0] != '\0')
-			pending->names = lappend(pending->names, row[0]);
 	}
 	return true;
 }
 
 bool
-cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, bool has_rows)
+cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, List *later_tables)
 {
 	Arrival		a = {command,.pending = {command->id}};
 	MemoryContextCallback *callback;
@@ -451,7 +467,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
 		(resyncing && cvg_concurrent_detach(a.stmt) != NULL) ||
 		(IsA(a.stmt, RefreshMatViewStmt) &&
-		 (resyncing || has_rows || !prepare_refresh(&a.pending))))
+		 (resyncing || !prepare_refresh(&a.pending, later_tables))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;

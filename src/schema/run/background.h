@@ -28,13 +28,14 @@ typedef void (*CvgRunFn) (const CvgCommand *command);
 
 /*
  * Queue a received command if it belongs in the background, and return true.  Otherwise return
- * false, and the caller runs it.  has_rows says that its transaction has also written rows.
+ * false, and the caller runs it.  "later_tables" names those that its transaction may go on to
+ * change.
  *
  * Raises ERRCODE_LOCK_NOT_AVAILABLE, to be retried, if the command may depend on a pending one.  If
  * this transaction has queued that pending command itself, it is passed to "run" instead.
  */
 extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
-								bool has_rows);
+								List *later_tables);
 
 /*
  * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a

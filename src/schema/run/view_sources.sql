@@ -1,5 +1,5 @@
 -- What refreshing a materialized view may read.  background.c keeps changes of it waiting until a
--- queued refresh is done, so in doubt an object counts.
+-- queued refresh has begun, so in doubt an object counts.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

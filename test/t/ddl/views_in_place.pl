@@ -1,5 +1,5 @@
-# A materialized view gets the rows of its command's place in the log, on every node and across a
-# crash.  A slow REFRESH stops only what it reads.
+# A materialized view gets the rows of its command's place in the log, on every node.  A slow
+# REFRESH stops no rows.
 use strict;
 use warnings;
 use Converge;
@@ -21,31 +21,40 @@ CREATE FUNCTION count_any(t text) RETURNS bigint LANGUAGE plpgsql
 	END $$;
 CREATE FUNCTION linger() RETURNS text LANGUAGE sql
 	AS 'SELECT pg_advisory_xact_lock_shared(1)::text';
-CREATE MATERIALIZED VIEW slow AS SELECT linger();
-CREATE MATERIALIZED VIEW direct AS SELECT count(*) FROM sale;
-CREATE MATERIALIZED VIEW of_partition AS SELECT count(*) FROM sale_1;
-CREATE MATERIALIZED VIEW of_function AS SELECT count_sales();
+CREATE MATERIALIZED VIEW slow AS SELECT linger(), count_sales();
+CREATE MATERIALIZED VIEW direct AS SELECT count(*) FROM sale, slow;
+CREATE MATERIALIZED VIEW of_partition AS SELECT count(*) FROM sale_1, slow;
+CREATE MATERIALIZED VIEW of_function AS SELECT count_sales() FROM slow;
 CREATE MATERIALIZED VIEW of_anything AS SELECT count_any('sa' || 'le');
 CREATE MATERIALIZED VIEW of_view AS TABLE direct;
+CREATE MATERIALIZED VIEW quick AS SELECT count(*) FROM sale;
+CREATE MATERIALIZED VIEW of_quick AS SELECT count FROM quick, slow;
 SQL
 
 my $fill = 'INSERT INTO sale SELECT FROM generate_series(1, %d)';
 
-# Keeps the peer's worker busy with the view "slow" until the returned session ends.
-sub occupy_worker
+# Has the peer begin the view "slow", which lasts until the returned session ends.
+sub begin_slow
 {
+	my ($sql) = @_;
 	my $session = $two->server->background_psql($two->dbname);
 	$session->query_safe('SELECT pg_advisory_lock(1)');
-	$one->sql('REFRESH MATERIALIZED VIEW slow');
+	$one->sql($sql // 'REFRESH MATERIALIZED VIEW slow');
 	return $session;
+}
+
+# Empties the table that the views read, and waits until the peer has done that too.
+sub empty_sales
+{
+	my $id = $one->sql('DELETE FROM sale; INSERT INTO other DEFAULT VALUES RETURNING id');
+	return $two->wait_for('SELECT max(id) FROM other', $id);
 }
 
 sub await_blocked_link
 {
 	return $g->node('b')
 	  ->wait_for(
-		q{SELECT count(*) FROM converge.stuck_entries WHERE error ~ 'is refreshed|not finished'},
-		'1');
+		q{SELECT count(*) FROM converge.stuck_entries WHERE error ~ 'has begun|not finished'}, '1');
 }
 
 $one->sql(sprintf $fill, 3);
@@ -57,43 +66,69 @@ my $n = 3;
 for my $view (qw(direct of_partition of_function of_anything))
 {
 	$one->sql(sprintf $fill, ++$n);
-	my $session = occupy_worker();
-	$one->sql($_) for "REFRESH MATERIALIZED VIEW $view", 'DELETE FROM sale';
-	await_blocked_link();
-	if ($view eq 'direct')
-	{
-		$two->server->stop('immediate');
-		$g->node('b')->start;
-	}
+	my $session = begin_slow();
+	$one->sql("REFRESH MATERIALIZED VIEW $view");
+	empty_sales();
 	$session->quit;
 	$one->wait_for('SELECT converge.wait_for_sync()');
 	is($two->sql("SELECT * FROM $view, (SELECT count(*) FROM sale) s"),
 		"$n|0", "a queued view does not see later transactions: $view");
 }
 
-my $session = occupy_worker();
-$one->sql($_)
-  for sprintf($fill, 9), 'REFRESH MATERIALIZED VIEW direct', 'INSERT INTO other DEFAULT VALUES';
-ok($two->wait_for('SELECT count(*) FROM other', '1'), 'a slow refresh stops no other table');
+my $refresh = 'REFRESH MATERIALIZED VIEW';
+my $session = begin_slow(
+	sprintf("BEGIN; $fill; $refresh slow; $refresh quick; ", 8)
+	  . 'INSERT INTO other DEFAULT VALUES; COMMIT');
+empty_sales();
+ok($two->wait_for('TABLE quick', '8'), 'a slow refresh stops no other view');
 $one->fails_ok(
 	q{SELECT converge.wait_for_sync('2s')},
 	'57014',
 	qr/"b" \(has yet to refresh a materialized view\)/,
 	"wait_for_sync() waits for a peer's views");
-$one->sql('BEGIN; INSERT INTO other DEFAULT VALUES; REFRESH MATERIALIZED VIEW of_view; COMMIT');
+$session->quit;
+$one->sql('SELECT converge.wait_for_sync()');
+is($two->sql('SELECT count_sales FROM slow'), 8, 'a volatile function sees no later rows either');
+
+my $late = q{SELECT command FROM converge.diagnostics WHERE code = 'view_refreshed_late'};
+is($two->sql($late), '', 'no view is reported as late');
+$session = begin_slow();
+empty_sales();
+$two->server->stop('immediate');
+$g->node('b')->start;
+$session->quit;
+ok( $two->wait_for($late, "$refresh public.slow;"),
+	'a refresh that a crash has interrupted is reported');
+$two->sql($two->sql($late));
+is($two->sql($late), '', 'the printed command ends that');
+$two->sql('SELECT converge.wait_for_sync()');
+
+$session = begin_slow();
+$one->sql($_) for sprintf($fill, 9), "$refresh of_quick", "$refresh quick";
+empty_sales();
+$session->quit;
+$one->sql('SELECT converge.wait_for_sync()');
+is($two->sql('SELECT * FROM of_quick, quick'), '8|9', 'a view is not refreshed before its readers');
+
+# The fifth refresh has no worker yet, so rows have to wait for it.
+$session = begin_slow();
+$one->sql($_)
+  for sprintf($fill, 9), (map { "$refresh $_" } qw(direct of_view of_quick of_partition)),
+  'DELETE FROM sale WHERE id = (SELECT max(id) FROM sale)';
 await_blocked_link();
 $session->quit;
 $one->sql('SELECT converge.wait_for_sync()');
 is($two->sql('TABLE of_view'), 9, 'a view of a view is refreshed after that one');
+is($two->sql('TABLE of_partition'), 9, 'a view that waits for a worker sees no later rows');
 
-$session = occupy_worker();
+$session = begin_slow();
 $one->sql($_)
   for 'REFRESH MATERIALIZED VIEW of_function',
   'CREATE OR REPLACE VIEW sales AS SELECT * FROM sale WHERE false';
 await_blocked_link();
 $session->quit;
 $one->sql('SELECT converge.wait_for_sync()');
-is($two->sql('TABLE of_function'), 9, 'a queued view does not see later definitions');
+is($two->sql('TABLE of_function'), 8, 'a queued view does not see later definitions');
 is($two->sql('SELECT count(error) FROM converge.command_results'), 0, 'no command has failed');
 
 done_testing();

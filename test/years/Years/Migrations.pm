@@ -57,6 +57,13 @@ my %CLASSES = (
 			ALTER TABLE rate# RENAME TO rate'
 	},
 
+	# other nodes refresh this view in the background, while all write to its table
+	views => {
+		add_view =>
+		  'CREATE MATERIALIZED VIEW tokens AS SELECT count(*), pg_sleep(1)::text FROM mark',
+		refresh_view => 'REFRESH MATERIALIZED VIEW tokens'
+	},
+
 	# this gives other keys to rows, some of which are deleted or quarantined
 	renumbering =>
 	  { convert_key => 'ALTER TABLE person ALTER id TYPE bigint USING id + 100000000' },

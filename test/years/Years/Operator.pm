@@ -337,26 +337,55 @@ sub do_promote
 	return;
 }
 
-# A disk changes some values while its server is stopped.  The step ends when they are mended, since
-# a backup or a join would copy them.
-sub do_rot
+# A disk changes some values while its server is stopped.  "checksums" is --enable or --disable.
+# Returns why that cannot be done now.
+sub damage_archive
 {
-	my ($self, $node) = @_;
+	my ($self, $node, $checksums) = @_;
 	my $site = $self->{site};
 	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
 	return 'there is no majority' if $site->with_tables < 3 || !has_tables($node);
 	my $path = "$node->{data}/" . $site->value($node, q{SELECT pg_relation_filepath('archive')});
 	$site->stop($node, 'fast');
-
-	# with checksums, the server would refuse the page
-	system 'sh', '-c', '"$0" --disable "$1" >/dev/null 2>&1', "$site->{bin}/pg_checksums",
-	  $node->{data};
+	system 'sh', '-c', '"$0" --no-sync "$1" "$2" >/dev/null 2>&1', "$site->{bin}/pg_checksums",
+	  $checksums, $node->{data};
 	open my $file, '+<:raw', $path or die "$path: $!\n";
 	read $file, my $page, 8192;
 	seek $file, 0, 0;
 	print {$file} $page =~ s/intact/rotten/gr;
 	close $file or die "$path: $!\n";
 	$site->start($node);
+	return;
+}
+
+# The server refuses the damaged page, and the operator runs what check() prints.
+sub do_bad_page
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	my $advice = q{SELECT command FROM converge.diagnostics WHERE code = 'rows_unreadable'};
+	if (my $why = $self->damage_archive($node, '--enable')) { return $why }
+	$site->wait_for(2 * $self->{patience}, sub { $site->value($node, $advice) })
+	  or die "the bad page of $node->{name} is not reported\n";
+	my $session = $site->connect($node);
+	for my $statement (split /\n/, $site->value($node, $advice))
+	{
+		$session->start($statement);
+		$site->wait_for($self->{patience}, sub { $session->poll }) or die "$statement hangs\n";
+	}
+	$session->close;
+	return $site->value($node, 'SELECT count(*) FROM archive') == 20
+	  ? undef
+	  : die "the rows of $node->{name} are not back\n";
+}
+
+# The server does not notice the damage.  The step ends when a vote has mended it, since a backup or
+# a join would copy it.
+sub do_rot
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	if (my $why = $self->damage_archive($node, '--disable')) { return $why }
 	my $mended = q{SELECT count(*) FROM archive HAVING bool_and(word = 'intact')};
 	$site->wait_for(2 * $self->{patience}, sub { $site->value($node, $mended) })
 	  or die "the damage of $node->{name} stays\n";

@@ -1,0 +1,19 @@
+/*-------------------------------------------------------------------------
+ *
+ * queued_refresh.h
+ *	  Running another node's REFRESH MATERIALIZED VIEW while later rows are applied.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_WORKER_QUEUED_REFRESH_H
+#define CVG_WORKER_QUEUED_REFRESH_H
+
+#include "node/compat.h"
+
+#include "node/catalog/commands.h"
+#include "node/catalog/pending_commands.h"
+
+/* Run a pending refresh, and remove it from the queue.  Begins and commits its own transactions. */
+extern void cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command);
+
+#endif							/* CVG_WORKER_QUEUED_REFRESH_H */
