@@ -59,8 +59,7 @@ my %CLASSES = (
 
 	# other nodes refresh this view in the background, while all write to its table
 	views => {
-		add_view =>
-		  'CREATE MATERIALIZED VIEW tokens AS SELECT count(*), pg_sleep(1)::text FROM mark',
+		add_view => 'CREATE MATERIALIZED VIEW tokens AS SELECT count(*) FROM mark',
 		refresh_view => 'REFRESH MATERIALIZED VIEW tokens'
 	},
 
