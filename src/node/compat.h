@@ -672,6 +672,7 @@ cvg_request_deadlock_check(PGPROC *proc, pid_t pid)
 #define foreach_ptr(type, var, list)	CVG_FOREACH(__typeof__(type *), var, list, lfirst)
 #define foreach_node(type, var, list)	foreach_ptr(type, var, list)
 #define foreach_oid(var, list)			CVG_FOREACH(Oid, var, list, lfirst_oid)
+#define foreach_int(var, list)			CVG_FOREACH(int, var, list, lfirst_int)
 #endif
 
 /* A hash table whose keys are compared by their bytes. */

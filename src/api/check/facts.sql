@@ -23,7 +23,8 @@ CREATE VIEW converge_internal.rising_numbers AS
             (c.local_row -> r.key)::numeric AS here,
             lead(r.value::numeric) OVER run - r.value::numeric AS step,
             lead(r.value::numeric, 2) OVER run - lead(r.value::numeric) OVER run AS next_step
-        FROM (SELECT * FROM converge.conflict_log ORDER BY id DESC LIMIT 1000) c,
+        FROM (SELECT id, relid, key, local_row, remote_row, origin
+                FROM converge.conflict_log ORDER BY id DESC LIMIT 1000) c,
             -- a peer is waiting for this, so we unpack no large rows
             jsonb_each(CASE WHEN pg_column_size(c.local_row) + pg_column_size(c.remote_row) < 4000
                 THEN c.remote_row END) r

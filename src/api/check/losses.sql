@@ -16,7 +16,10 @@ COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
 -- The losses in which both the lost and the kept value are numbers.  The test of the size keeps us
 -- from detoasting large values.
 CREATE VIEW converge_internal.number_losses AS
-    SELECT l.* FROM converge.loss_log l
+    SELECT l.id, l.at, l.written_at, l.stamp_here, l.relid, l.numbered_relid, l.acknowledged,
+        l.was_here, l.was_raised, l.kind, l.key, l.column_name, l.lost, l.kept, l.texts, l.lost_by,
+        l.clock, l.strategy, l.numbered_key, l.dropped_table
+    FROM converge.loss_log l
     WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero')
             AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
@@ -65,15 +68,6 @@ CREATE VIEW converge_internal.raised_numbers AS
         AND k.contype IN ('f', 'u', 'x') AND a.attnum = ANY (k.conkey));
 COMMENT ON VIEW converge_internal.raised_numbers IS
     'internal: columns that may need "max" or "counter"';
-
-CREATE FUNCTION converge_internal.digest_of("row" jsonb, columns text[]) RETURNS text
-    LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
-    AS $$
-    SELECT encode(sha256(convert_to(jsonb_object_agg(c, $1 -> c)::text, 'UTF8')), 'hex')
-    FROM unnest($2) c WHERE $1 ?& $2
-    $$;
-COMMENT ON FUNCTION converge_internal.digest_of(jsonb, text[]) IS
-    'internal: a digest of some values of a row; null if it lacks one';
 
 CREATE FUNCTION converge_internal.key_condition(key jsonb) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp

@@ -14,8 +14,11 @@
 #include "funcapi.h"
 #include "node/backend/errors.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/pending_erasures.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "schema/notes/erasures.h"
+#include "storage/log/attach.h"
 #include "storage/loss/rowjson.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/key_names.h"
@@ -31,10 +34,54 @@ log_keeps(void)
 {
 	int64		bytes = (int64) cvg_log_segment_size_mb * 1024 * 1024 * CVG_LOG_SEGMENTS;
 	Datum		size = DirectFunctionCall1(pg_size_pretty, Int64GetDatum(bytes));
+	char	   *until = psprintf("until all nodes have fetched them, "
+								 "and about %s of further changes were logged",
+								 TextDatumGetCString(size));
+	int			minutes = (cvg_erasure_time() + SECS_PER_MINUTE - 1) / SECS_PER_MINUTE;
+	bool		in_hours = minutes % MINS_PER_HOUR == 0;
 
-	return psprintf("until all nodes have fetched them, "
-					"and about %s of further changes were logged",
-					TextDatumGetCString(size));
+	if (!cvg_all_have(cvg_db(), CVG_CAP_ROW_RECORDS, NULL))
+		return until;
+	return psprintf("%s or a further %d %s passed", until,
+					in_hours ? minutes / MINS_PER_HOUR : minutes, in_hours ? "h" : "min");
+}
+
+/* Tell the user what an erasure has left. */
+static void
+report_rest(const char *table, const CvgErased *erased)
+{
+	char		laggard[CVG_NAME_LEN] = "";
+
+	if (erased->unrecognized > 0)
+		ereport(WARNING,
+				(errmsg("values of the row may be left in " INT64_FORMAT
+						" of the conflicts, losses, "
+						"and deleted or quarantined rows of table \"%s\"",
+						erased->unrecognized, table),
+				 errdetail("Their keys could not be converted, or they do not say to which row "
+						   "they belong."),
+				 errhint("Review converge.quarantined_rows and converge.losses. "
+						 "Acknowledged losses expire like conflicts and deleted rows.")));
+	if (erased->left_set_aside)
+		ereport(WARNING,
+				(errmsg("values of the row may be left in changes of table \"%s\" that were set "
+						"aside", table),
+				 errdetail("The erasure is repeated when those have been applied."),
+				 errhint("Correct the errors in converge.quarantined_changes.")));
+	if (!cvg_all_have(cvg_db(), CVG_CAP_ROW_RECORDS, laggard))
+		ereport(WARNING,
+				(errmsg("values of the row may be left on node \"%s\", which is not known to be "
+						"upgraded", laggard),
+				 errhint("Call converge.erase() again when all nodes are upgraded.")));
+	if (erased->left_packed)
+		ereport(NOTICE,
+				(errmsg("tombstone of the row is erased in the background"),
+				 errdetail("That needs a brief lock on table \"%s\", which is being written to.",
+						   table)));
+	if (erased->left_merged)
+		ereport(NOTICE,
+				(errmsg("values that a strategy has merged stay in the tombstone of the row"),
+				 errdetail("It expires after converge.tombstone_retention.")));
 }
 
 /* converge.erase(table, key): return the number of copies here, and what the log still has. */
@@ -45,6 +92,7 @@ CVG_FUNCTION(erase)
 	Datum		key = PG_GETARG_DATUM(1);
 	CvgSlice	bytes = {NULL, 0};
 	CvgFetchAnswer row = {0};
+	CvgErased	erased;
 	TupleDesc	result;
 	Datum		values[2];
 
@@ -54,8 +102,13 @@ CVG_FUNCTION(erase)
 								  "It is a partition. Name the partitioned table instead.");
 	if (rel->desc->nkeys > 0)
 	{
+		int			nest;
+
 		bytes = cvg_key_from_json(root, rel, key);
+		nest = cvg_codec_enter();
 		key = cvg_key_json(root, rel, bytes);
+		cvg_codec_leave(nest);
+		cvg_row_lookup(rel, bytes, &row);
 	}
 	else
 		cvg_check_column_names(root, DatumGetJsonbP(key));
@@ -64,8 +117,12 @@ CVG_FUNCTION(erase)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("key has no columns"),
 				 errhint("Specify the values that identify the rows as a JSON object.")));
-	values[0] = Int64GetDatum(cvg_erase(root, key, bytes));
+	cvg_require_of_all(cvg_db(), CVG_CAP_ERASURES, "cannot erase rows");
+	erased = cvg_erase(rel->rootid, key, &row);
+	report_rest(RelationGetRelationName(root), &erased);
+	values[0] = Int64GetDatum(erased.copies);
 	values[1] = CStringGetTextDatum(log_keeps());
+	row = (CvgFetchAnswer) {0};
 	if (bytes.len > 0)
 		cvg_row_lookup(rel, bytes, &row);
 	if (row.found == 1)

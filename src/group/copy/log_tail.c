@@ -16,7 +16,9 @@
 #include "access/xact.h"
 #include "core/copy/bulk_copy.h"
 #include "group/copy/log_tail.h"
+#include "node/catalog/notes.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/pending_erasures.h"
 #include "node/catalog/resyncs.h"
 #include "node/peer/conn.h"
 #include "node/sql/try_catch.h"
@@ -239,6 +241,12 @@ cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
 	cvg_check_message(cvg_reader_finish(&r, NULL), peer, "start of its log");
 	if (!cvg_vclock_covered(start->floor, start->progress))
 		cvg_check_message(CVG_E_MALFORMED, peer, "start of its log");
+
+	/*
+	 * the entries may have erased values, and a new node does not act on the notes that it copies
+	 */
+	if (cvg_note_kind_exists("erasure"))
+		cvg_pending_erasure_set("", false);
 
 	mcxt = AllocSetContextCreate(old, "pg_converge log tail", ALLOCSET_DEFAULT_SIZES);
 	for (MemoryContextSwitchTo(mcxt); cvg_spool_next(&cursor, &message); MemoryContextReset(mcxt))

@@ -14,7 +14,7 @@
  * the next may be emptied: all members have acknowledged its contents, or they are older than
  * converge.max_hint_age, or the log exceeds converge.max_log_size.  Otherwise the current one keeps
  * growing, as it also does for a while after each switch and after the manager starts
- * (cvg_log_may_turn()).
+ * (cvg_log_may_turn()).  After an erasure, we move on before it is full (node/catalog/pending_erasures.h).
  *	- Nobody should be writing to the segment being emptied, which was left seven switches ago.  Our lock
  *	  waits for a straggler, and we look at the contents again under it.  lock_timeout keeps others from
  *	  queueing behind us for long.
@@ -48,11 +48,13 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/history.h"
+#include "node/catalog/key_updates.h"
 #include "node/catalog/log_tables.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/pending_erasures.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/shmem/activity.h"
@@ -65,6 +67,7 @@
 #include "replication/apply/apply.h"
 #include "replication/reports/reports.h"
 #include "replication/session/vote_request.h"
+#include "schema/notes/erasures.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "storage/loss/deleted_parents.h"
@@ -81,6 +84,7 @@
 #define TOMBSTONE_BATCH		2000
 #define TOMBSTONE_BUDGET_MS 300
 #define CONFLICT_BATCH		5000
+#define KEY_UPDATE_BATCH	20000
 #define STATE_BATCH			20000
 #define CONFLICT_BUDGET_MS	1000
 
@@ -416,13 +420,17 @@ rotate_log(CvgDb *db)
 	if (!cvg_log_may_turn(&turned_at, GetCurrentTimestamp(), CVG_LOG_TURN_US))
 		return;
 	cvg_sql_begin();
-	ready = cvg_log_segment_size(current) >= (int64) cvg_log_segment_size_mb * 1024 * 1024;
+	ready = cvg_log_segment_size(current) >= (int64) cvg_log_segment_size_mb * 1024 * 1024 ||
+		cvg_erasures_want_turn();
 	for (int i = 0; ready && i < CVG_LOG_SEGMENTS; i++)
 		size += cvg_log_segment_size(i);
 	too_large = size > (int64) cvg_max_log_size_mb * 1024 * 1024;
 	ready = ready && (cvg_log_segment_is_empty(next) || empty_segment(db, next, too_large, laggards));
 	if (ready)
+	{
 		cvg_node_write_segment(next);
+		cvg_erasures_count_turn();
+	}
 	cvg_sql_end();
 	if (!ready)
 		return;
@@ -468,6 +476,8 @@ trim_conflicts(CvgDb *db)
 		cvg_sql_begin();
 		more = scan && cvg_conflicts_expire(oldest, CONFLICT_BATCH);
 		more |= cvg_conflicts_trim(cvg_conflict_limit, CONFLICT_BATCH);
+		more |= cvg_key_updates_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)),
+									 KEY_UPDATE_BATCH);
 		cvg_sql_end();
 	} while (more && GetCurrentTimestamp() < enough);
 	if (!scan)
@@ -595,6 +605,7 @@ static Task tasks[] = {
 	{"build the filter of row states", cvg_singles_tend_filter, 500},
 	{"switch to the next log segment", rotate_log, 2000},
 	{"trim the conflict log", trim_conflicts, 5000},
+	{"finish erasures", cvg_erasures_finish, 2000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
 	{"compare tables with peers", cvg_comparer_tend, 250},
 	{"run pending commands", cvg_command_runner_tend, 0},

@@ -85,7 +85,8 @@ record_dropped(const CvgConflict *conflict, const char *schema, const char *tabl
 		.lost = conflict->local_row != (Datum) 0 ? conflict->local_row : conflict->remote_row,
 		.lost_write = {conflict->origin},
 		.local_state = conflict->local_state,
-		.remote_state = conflict->remote_state
+		.remote_state = conflict->remote_state,
+		.defined_at = conflict->defined_at
 	});
 }
 
@@ -102,7 +103,8 @@ cvg_conflict_log(const CvgConflict *conflict)
 		table = cvg_slice_string(conflict->gone->table);
 	if (conflict->type == CVG_CT_COLUMN_DROPPED || conflict->type == CVG_CT_TABLE_DROPPED)
 		record_dropped(conflict, schema, table);
-	cvg_meta_insert(rel, CVG_ROW(next_id(rel),
+	cvg_row_record_insert(rel,
+						 CVG_ROW(next_id(rel),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 ObjectIdGetDatum(conflict->relid),
 								 CStringGetTextDatum(schema),
@@ -114,7 +116,9 @@ cvg_conflict_log(const CvgConflict *conflict)
 								 conflict->remote_row,
 								 cvg_state_clock(conflict->local_state, &isnull),
 								 cvg_state_clock(conflict->remote_state, &isnull),
-								 cvg_varlena_copy(conflict->origin)));
+								 cvg_varlena_copy(conflict->origin),
+								 Int64GetDatum(cvg_record_birth(conflict->local_state, conflict->remote_state)),
+								 Int64GetDatum(conflict->defined_at != 0 ? conflict->defined_at : cvg_record_now())));
 	table_close(rel, NoLock);
 }
 
@@ -147,13 +151,9 @@ cvg_conflicts_trim(int limit, int max)
 				   "ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
 }
 
-int64
-cvg_conflicts_erase(Oid relid, const char *columns, const char *digest)
-{
-	static const char query[] =
-		"DELETE FROM converge.conflict_log WHERE relid = $1 AND EXISTS ("
-		"SELECT FROM unnest(ARRAY[key, local_row, remote_row]) j"
-		" WHERE converge_internal.digest_of(j, $2::text[]) = $3)";
-
-	return (int64) cvg_trusted_sql(query, "oss", relid, columns, digest);
-}
+const CvgRecordSource cvg_conflict_records = {
+	"SELECT relid, id, 0, at, defined_at, birth, converge.merge(local_clock, remote_clock), key,"
+	" local_row, remote_row, NULL::jsonb, 0 FROM converge.conflict_log",
+	"jsonb_hash_extended(key, 0) = $2",
+	"DELETE FROM converge.conflict_log WHERE id = $1"
+};

@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "core/log/entry.h"
+#include "node/catalog/row_records.h"
 
 /* Kinds of conflicts, named as in the server's logical replication where it has them. */
 typedef enum CvgConflictType
@@ -49,6 +50,7 @@ typedef struct CvgConflict
 	CvgSlice	local_state;	/* empty: no row was here */
 	CvgSlice	remote_state;
 	const CvgDescriptor *gone;	/* names the table if that has been dropped; may be NULL */
+	CvgStamp	defined_at;		/* see row_records.h; 0 = now */
 } CvgConflict;
 
 /* The row clock of a state as a converge.vclock; NULL if there is no state. */
@@ -70,7 +72,6 @@ extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, const char *equ
 extern bool cvg_conflicts_expire(TimestampTz oldest, int max);
 extern bool cvg_conflicts_trim(int limit, int max);
 
-/* Delete the conflicts of rows like cvg_losses_erase(), and return their number. */
-extern int64 cvg_conflicts_erase(Oid relid, const char *columns, const char *digest);
+extern const CvgRecordSource cvg_conflict_records;
 
 #endif							/* CVG_CATALOG_CONFLICTLOG_H */

@@ -90,6 +90,8 @@ int64
 cvg_loss_record(const CvgLoss *loss)
 {
 	CvgSlice	writer = loss->lost_write.replica;
+	int64		birth = cvg_record_birth(loss->local_state, loss->remote_state);
+	CvgStamp	defined_at = loss->defined_at != 0 ? loss->defined_at : cvg_record_now();
 	Relation	rel;
 	int64		id;
 
@@ -100,7 +102,8 @@ cvg_loss_record(const CvgLoss *loss)
 	/* avoid SPI: with hot rows, every other change can be a loss */
 	rel = table_open(cvg_relation_named(CVG_SCHEMA, "loss_log"), RowExclusiveLock);
 	id = nextval_internal(cvg_relation_named(CVG_SCHEMA, "loss_log_id_seq"), false);
-	cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(id),
+	cvg_row_record_insert(rel,
+						 CVG_ROW(Int64GetDatum(id),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 Int64GetDatum(loss->lost_write.stamp),
 								 Int64GetDatum(loss->stamp_here),
@@ -119,7 +122,10 @@ cvg_loss_record(const CvgLoss *loss)
 								 joined_clock(loss->local_state, loss->remote_state),
 								 text_or_null(loss->strategy),
 								 loss->numbered_key,
-								 text_or_null(loss->dropped_table)));
+								 text_or_null(loss->dropped_table),
+								 Int64GetDatum(birth),
+								 Int64GetDatum(defined_at),
+								 loss->belongs_to));
 	table_close(rel, NoLock);
 	return id;
 }
@@ -382,20 +388,36 @@ cvg_losses_trim(TimestampTz oldest, int limit)
 								 " FOR UPDATE SKIP LOCKED"), "i", limit);
 }
 
-int64
-cvg_losses_erase(Oid relid, const char *columns, const char *digest)
-{
-	static const char query[] =
-		"WITH l AS (SELECT id, kind = 'revived' AND key IS NOT NULL AND NOT acknowledged AS stays"
-		"   FROM converge.loss_log WHERE relid = $1 AND EXISTS (SELECT FROM unnest("
-		"     CASE WHEN column_name IS NULL THEN ARRAY[key, lost, kept] ELSE ARRAY[key] END) j"
-		"     WHERE converge_internal.digest_of(j, $2::text[]) = $3)),"
-		" d AS (DELETE FROM converge.loss_log WHERE id IN (SELECT id FROM l WHERE NOT stays)),"
-		" u AS (UPDATE converge.loss_log SET lost = NULL, kept = NULL, texts = NULL"
-		"   WHERE id IN (SELECT id FROM l WHERE stays)),"
-		" n AS (DELETE FROM converge.united_changes"
-		"   WHERE loss_id IN (SELECT id FROM l) OR removed_as IN (SELECT id FROM l))"
-		" SELECT FROM l";
+/* A duplicate that does not say with which row it was deleted has a successor without values. */
+const CvgRecordSource cvg_loss_records = {
+	"SELECT relid, id, 0, at, defined_at, birth, clock, key,"
+	"   CASE WHEN column_name IS NULL THEN lost ELSE belongs_to END,"
+	"   CASE WHEN column_name IS NULL AND kind <> 'united' THEN kept END,"
+	"   CASE kind WHEN 'united' THEN kept WHEN 'duplicate' THEN COALESCE(belongs_to, '{}') END, 0"
+	" FROM converge.loss_log",
+	"jsonb_hash_extended(key, 0) = $2 OR successor IS NOT NULL",
+	"WITH l AS (SELECT kind = 'revived' AND key IS NOT NULL AND NOT acknowledged AS stays"
+	"   FROM converge.loss_log WHERE id = $1),"
+	" d AS (DELETE FROM converge.loss_log WHERE id = $1 AND NOT (TABLE l) RETURNING kind),"
+	" u AS (UPDATE converge.loss_log SET lost = NULL, kept = NULL, texts = NULL"
+	"   WHERE id = $1 AND (TABLE l) AND kept IS NOT NULL RETURNING kind),"
+	" n AS (DELETE FROM converge.united_changes"
+	"   WHERE (TABLE d) = 'united' AND $1 IN (loss_id, removed_as))"
+	" TABLE d UNION ALL TABLE u"
+};
 
-	return (int64) cvg_trusted_sql(query, "oss", relid, columns, digest);
-}
+const CvgRecordSource cvg_numbered_records = {
+	"SELECT numbered_relid, id, 0, at, defined_at, 0, NULL, numbered_key, NULL::jsonb,"
+	" NULL::jsonb, NULL::jsonb, 0 FROM converge.loss_log WHERE numbered_key IS NOT NULL",
+	"jsonb_hash_extended(key, 0) = $2",
+	"UPDATE converge.loss_log SET numbered_key = NULL WHERE id = $1"
+};
+
+const CvgRecordSource cvg_united_records = {
+	"SELECT c.relid, id, place, at, defined_at, 0, NULL, NULL::jsonb, jsonb_object(old_texts),"
+	"   jsonb_object(new_texts), NULL::jsonb, 0"
+	" FROM converge.united_changes c JOIN converge.loss_log ON id = loss_id",
+	"true",
+	"DELETE FROM converge.united_changes WHERE loss_id = $1 AND place = $2",
+	.by_number = true
+};

@@ -25,6 +25,7 @@
 
 #include "node/compat.h"
 
+#include "node/catalog/row_records.h"
 #include "node/shmem.h"
 #include "utils/hsearch.h"
 
@@ -67,6 +68,9 @@ typedef struct CvgLoss
 	CvgSlice	remote_state;
 	bool		acknowledged;
 	const char *dropped_table;	/* name of the table, if it has been dropped */
+	CvgStamp	defined_at;		/* see row_records.h; 0 means now */
+	Datum		belongs_to;		/* jsonb: the row of a lost value, if it has no key; or the key
+								 * or values of the row that a duplicate was deleted with */
 
 	/* for losses in numeric columns */
 	bool		was_here;		/* the lost value was here when the other one arrived */
@@ -138,11 +142,12 @@ extern List *cvg_united_changes(int64 loss_id);
 extern void cvg_united_changes_delete(int64 loss_id);
 
 /*
- * Delete the losses of the rows whose values in "columns", the literal of a text[], have this
- * digest, and their CvgUnitedChanges.  Returns their number.  That a deleted row has come back
- * stays on record, without its values.
+ * The losses, their numbered_key, and the CvgUnitedChanges.  Erasing the loss of a deleted row that
+ * has come back takes only its values.
  */
-extern int64 cvg_losses_erase(Oid relid, const char *columns, const char *digest);
+extern const CvgRecordSource cvg_loss_records;
+extern const CvgRecordSource cvg_numbered_records;
+extern const CvgRecordSource cvg_united_records;
 
 /* Is there a record that nobody has acknowledged? */
 extern bool cvg_losses_are_open(void);

@@ -22,7 +22,10 @@ CREATE TABLE converge.loss_log (
     clock converge.vclock,
     strategy text,
     numbered_key jsonb,
-    dropped_table text
+    dropped_table text,
+    birth int8 NOT NULL DEFAULT 0,
+    defined_at int8 NOT NULL DEFAULT 0,
+    belongs_to jsonb
 );
 CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
 COMMENT ON TABLE converge.loss_log IS
@@ -43,6 +46,8 @@ COMMENT ON COLUMN converge.loss_log.numbered_relid IS
     'table in which two rows got the reused number; 0 if it is not known';
 COMMENT ON COLUMN converge.loss_log.numbered_key IS
     'key of one of the rows that got the reused number';
+COMMENT ON COLUMN converge.loss_log.belongs_to IS
+    'the row of a lost value, if it has no key; or the row with which a duplicate was deleted';
 
 CREATE TABLE converge.united_changes (
     loss_id int8,
@@ -64,6 +69,42 @@ COMMENT ON COLUMN converge.united_changes.old_texts IS
     'a removed row, or the key and the changed columns before an update';
 COMMENT ON COLUMN converge.united_changes.new_texts IS
     'the row that stayed in place of a removed one, or those columns after an update';
+
+-- See key_updates.h.
+CREATE TABLE converge.key_updates (
+    birth int8 NOT NULL,
+    former_birth int8 NOT NULL,
+    defined_at int8 NOT NULL,
+    review_at int8 NOT NULL,
+    key_hash int8 NOT NULL,
+    relid oid NOT NULL,
+    key jsonb,
+    former_key jsonb
+);
+ALTER TABLE converge.key_updates REPLICA IDENTITY FULL;
+CREATE INDEX key_updates_birth_idx ON converge.key_updates (birth);
+CREATE INDEX key_updates_review_idx ON converge.key_updates (review_at);
+CREATE INDEX key_updates_key_idx ON converge.key_updates (key_hash);
+COMMENT ON TABLE converge.key_updates IS
+    'internal: the keys that rows had before an UPDATE on this node, for converge.erase()';
+
+CREATE VIEW converge_internal.recorded_rows AS
+    SELECT relid, birth, key FROM converge.conflict_log
+    UNION ALL SELECT relid, birth, key FROM converge.loss_log;
+COMMENT ON VIEW converge_internal.recorded_rows IS
+    'internal: the rows that have a conflict or a loss on record';
+
+-- See pending_erasures.h.
+CREATE TABLE converge.pending_erasures (
+    id text PRIMARY KEY,
+    unfinished bool NOT NULL,
+    turns int4 NOT NULL DEFAULT 0,
+    turned_at timestamptz DEFAULT pg_catalog.now()
+);
+CREATE INDEX pending_erasures_turned_idx ON converge.pending_erasures (turned_at);
+CREATE INDEX pending_erasures_unfinished_idx ON converge.pending_erasures (id) WHERE unfinished;
+COMMENT ON TABLE converge.pending_erasures IS
+    'the calls of converge.erase() whose values this node may still have, mostly in its change log';
 
 CREATE TABLE converge.acknowledgments (
     relid oid,

@@ -106,6 +106,12 @@ cvg_note_row_find(const char *id)
 	return rows != NIL ? linitial(rows) : NULL;
 }
 
+bool
+cvg_note_kind_exists(const char *kind)
+{
+	return find_rows("converge.notes WHERE kind = $1 LIMIT 1", kind, "") != NIL;
+}
+
 List *
 cvg_note_rows(const char *kind, const char *patterns)
 {

@@ -38,6 +38,9 @@ extern void cvg_note_row_add(const char *id, const char *kind, const char *facts
 /* Return the note with this id, or NULL. */
 extern CvgNoteRow *cvg_note_row_find(const char *id);
 
+/* Is there a note of this kind? */
+extern bool cvg_note_kind_exists(const char *kind);
+
 /* Return the notes of a kind whose facts contain (@>) any element of the JSON array "patterns". */
 extern List *cvg_note_rows(const char *kind, const char *patterns);
 

@@ -160,7 +160,9 @@ CREATE TABLE converge.conflict_log (
     remote_row jsonb,
     local_clock converge.vclock,
     remote_clock converge.vclock,
-    origin text NOT NULL
+    origin text NOT NULL,
+    birth int8 NOT NULL DEFAULT 0,
+    defined_at int8 NOT NULL DEFAULT 0
 );
 -- not a hash index, where each insert would walk through all conflicts of its row
 CREATE INDEX conflict_log_key_idx ON converge.conflict_log (pg_catalog.jsonb_hash_extended(key, 0));

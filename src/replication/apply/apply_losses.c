@@ -279,7 +279,7 @@ copy_loss(CvgLoss loss)
 	loss.key = copy_json(loss.key);
 	loss.lost = copy_json(loss.lost);
 	loss.kept = copy_json(loss.kept);
-	loss.texts = (Datum) 0;
+	loss.texts = loss.belongs_to = (Datum) 0;
 	loss.column = loss.column != NULL ? pstrdup(loss.column) : NULL;
 	loss.lost_write.replica = cvg_slice_copy(loss.lost_write.replica);
 	loss.local_state = cvg_slice_copy(loss.local_state);
@@ -872,7 +872,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 		{conflict->local_state, conflict->local_row},
 		{conflict->remote_state, conflict->remote_row},
 		{.relid = conflict->relid, .key = conflict->key, .local_state = conflict->local_state,
-		 .remote_state = conflict->remote_state}
+		 .remote_state = conflict->remote_state, .belongs_to = w->keyless ? conflict->local_row : 0}
 	};
 	bool		alive_here = w->at.location != CVG_ROW_TOMBSTONE;
 	bool		alive_there;

@@ -174,7 +174,8 @@ capture_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *news
 	return state;
 }
 
-static void
+/* Returns the row's state, unless the row has changed again. */
+static CvgSlice
 capture_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *slot)
 {
 	TupleTableSlot *last = slot;
@@ -185,7 +186,7 @@ capture_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *slo
 	if (!cvg_find_current(w, &last))
 	{
 		cvg_captured_late(w, oldslot, slot, last);
-		return;
+		return cvg_slice(NULL, 0);
 	}
 	if (w->rel->state_attnum == 0)
 	{
@@ -195,6 +196,7 @@ capture_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *slo
 	else
 		state = oldslot == NULL ? capture_insert(w, &slot) : capture_update(w, oldslot, slot);
 	cvg_overtake(w, slot, state);
+	return state;
 }
 
 void
@@ -234,15 +236,20 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	if (oldslot != NULL && (newslot == NULL || cvg_key_changed(w.rel, oldslot, newslot)))
 	{
 		CvgSlice	state = newslot == NULL ? cvg_state_for_twins(&w, oldslot) : cvg_slice(NULL, 0);
-		TupleTableSlot *again = w.rel->state_attnum == 0 ? cvg_outside_deleted(&w, oldslot) : cvg_captured_delete(&w, oldslot);
+		TupleTableSlot *again;
 
+		cvg_key_given_up(&w, oldslot, newslot != NULL);
+		again = w.rel->state_attnum == 0 ? cvg_outside_deleted(&w, oldslot) : cvg_captured_delete(&w, oldslot);
 		if (again != NULL)
-			capture_written(&w, NULL, again);
+			(void) capture_written(&w, NULL, again);
+		w.deleted = oldslot;
 		cvg_delete_twins(&w, oldslot, state, false);
 		oldslot = NULL;
 	}
-	if (newslot != NULL)
-		capture_written(&w, oldslot, newslot);
+	if (oldslot != NULL)
+		(void) capture_written(&w, oldslot, newslot);
+	else if (newslot != NULL)
+		cvg_key_taken(&w, newslot, capture_written(&w, NULL, newslot));
 	cvg_codec_leave(nestlevel);
 }
 
@@ -252,7 +259,9 @@ cvg_capture_truncated(const CvgWriter *w, TupleTableSlot *slot)
 	CvgSlice	state = cvg_state_for_twins(w, slot);
 	bool		may_come_back = cvg_bury_truncated(w, slot);
 
-	cvg_delete_twins(w, slot, state, may_come_back);
+	cvg_delete_twins(&(CvgWriter) {w->db, w->relation, w->rel, .deleted = slot}, slot, state, may_come_back);
+	if (may_come_back && cvg_truncated_has_duplicates())
+		cvg_truncated_set_json(cvg_identifying_json(w, slot));
 }
 
 /* Nothing needs to be freed: the server calls triggers in a memory context that it resets for each row. */

@@ -33,6 +33,7 @@ typedef struct CvgWriter
 	Relation	relation;
 	CvgRel	   *rel;			/* what we know about "relation" */
 	bool		loading;		/* a COPY has more rows to write (copy_from.c) */
+	TupleTableSlot *deleted;	/* the row whose twins are being deleted, or NULL */
 } CvgWriter;
 
 /* Return the replica id under which this node writes. */
@@ -388,5 +389,16 @@ extern void cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, Tu
  * and return their number.  The attributes are offset by FirstLowInvalidHeapAttributeNumber.
  */
 extern int	cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units);
+
+/* ---- updated_keys.c ---- */
+
+/* Return the key of a row as jsonb, or all its values if it has none. */
+extern Datum cvg_identifying_json(const CvgWriter *w, TupleTableSlot *slot);
+
+/* Call this before the delete of a row is captured; is_update says that its key was changed. */
+extern void cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update);
+
+/* Call this after the insert of a row was captured, with its state if that is known. */
+extern void cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */

@@ -28,6 +28,7 @@
 #include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/state/waiting_rows.h"
+#include "utils/datum.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 
@@ -80,6 +81,7 @@ static struct
 	CvgScratch *states;			/* the former states, one after the other */
 	int64		state_bytes;
 	List	   *duplicates;		/* of CvgDuplicate; in memory, since few rows have any */
+	int			last_duplicate; /* the one that cvg_truncated_twin_of() has found */
 
 	/* rows without a key */
 	int64		nkeyless;
@@ -192,6 +194,45 @@ cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born)
 	*duplicate = (CvgDuplicate) {relid, keyhash, born, own.nrows - 1, GetCurrentTransactionId()};
 	own.duplicates = lappend(own.duplicates, duplicate);
 	MemoryContextSwitchTo(old);
+}
+
+bool
+cvg_truncated_has_duplicates(void)
+{
+	return own.duplicates != NIL &&
+		((CvgDuplicate *) llast(own.duplicates))->number == own.nrows - 1;
+}
+
+void
+cvg_truncated_set_json(Datum json)
+{
+	MemoryContext old = MemoryContextSwitchTo(own.mcxt);
+
+	for (int i = list_length(own.duplicates) - 1; i >= 0 && json != (Datum) 0; i--)
+	{
+		CvgDuplicate *duplicate = list_nth(own.duplicates, i);
+
+		if (duplicate->number != own.nrows - 1)
+			break;
+		duplicate->twin_of = datumCopy(json, false, -1);
+	}
+	MemoryContextSwitchTo(old);
+}
+
+Datum
+cvg_truncated_twin_of(int64 keyhash, CvgStamp born)
+{
+	int			n = list_length(own.duplicates);
+
+	/* they are asked for in their order */
+	for (int i = 0; i < n; i++, own.last_duplicate++)
+	{
+		const CvgDuplicate *duplicate = list_nth(own.duplicates, own.last_duplicate % n);
+
+		if (duplicate->keyhash == keyhash && duplicate->born == born)
+			return duplicate->twin_of;
+	}
+	return (Datum) 0;
 }
 
 List *

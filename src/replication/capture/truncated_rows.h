@@ -40,6 +40,7 @@ typedef struct CvgDuplicate
 	int64		number;			/* of the truncated row */
 	TransactionId truncated_by;	/* the subtransaction that truncated it */
 	TransactionId taken_by;		/* the subtransaction that deleted the duplicate, if any */
+	Datum		twin_of;		/* jsonb that identifies the truncated row */
 } CvgDuplicate;
 
 /*
@@ -51,6 +52,13 @@ extern void cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const 
 
 /* Remember a duplicate of the row that was added last. */
 extern void cvg_truncated_add_duplicate(Oid relid, int64 keyhash, CvgStamp born);
+
+/* Has the row that was added last any duplicates?  The second function sets their twin_of. */
+extern bool cvg_truncated_has_duplicates(void);
+extern void cvg_truncated_set_json(Datum json);
+
+/* Return the twin_of of a duplicate, or 0. */
+extern Datum cvg_truncated_twin_of(int64 keyhash, CvgStamp born);
 
 /*
  * Return the duplicates (CvgDuplicate) of the rows that are still truncated.  Each is returned only

@@ -314,6 +314,8 @@ end_duplicate(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot)
 	root = table_open(w->rel->rootid, AccessShareLock);
 	loss = cvg_lost_row(root, CVG_LOSS_DUPLICATE, row->key, row->state, row->image,
 						cvg_slice(NULL, 0));
+	loss.belongs_to = w->deleted != NULL ? cvg_identifying_json(w, w->deleted) :
+		cvg_truncated_twin_of(cvg_key_hash(w->rel, &key), cvg_rowstate_born_at(row->state));
 	(void) cvg_loss_record(&loss);
 	cvg_delete_quarantined(w, row, slot);
 	table_close(root, NoLock);

@@ -3,107 +3,150 @@
  * erasures.c
  *	  Removing the copies of a row's old values on all nodes.
  *
- * Each node has its own records of conflicts and losses, and its own tombstones.  A note tells all
- * of them what to remove, also those that are away.  Notes are kept for good, so it has only a
- * digest of the row's key.
+ * Each node has its own tombstones, and its own records of conflicts and losses.  A note tells all
+ * of them which row to look for (erased_row.h), also those that are away.
  *
  * A tombstone must stay, or the delete could be undone.  It keeps its key and state, and loses its
  * values, which a later write then has to bring along.  A quarantined row is deleted first.
  *
+ * What is found tells more about the row.  Its birth leads to the records from when the table had
+ * no key, and its values to those under a key that the table had before.  Such *tags* are collected
+ * until no new one appears.  A record may also say that the row had another key before an UPDATE,
+ * or a duplicate.  Only one node has that record, so it sends a further note for that key.
+ *
  * A node that was away may have written to the row.  That write reaches the others after they have
  * obeyed the note, and its conflict is recorded with all values.  So such a node repeats the note.
+ *
+ * The manager repeats an erasure here if values may yet appear: from the rows of a resync, which
+ * follow its notes, or from changes that were set aside.  It also clears the change log
+ * (node/catalog/pending_erasures.h).
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "access/transam.h"
 #include "access/xact.h"
-#include "node/backend/json_fields.h"
+#include "common/hashfn.h"
+#include "node/catalog/capabilities.h"
+#include "node/catalog/change_quarantine.h"
 #include "node/catalog/conflictlog.h"
-#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/key_updates.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/versions.h"
+#include "node/catalog/pending_erasures.h"
 #include "node/sql/sql.h"
+#include "replication/apply/apply_int.h"
 #include "replication/capture/capture_int.h"
+#include "schema/notes/erased_row.h"
 #include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
 #include "storage/history/stored_rows.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/loss/rowjson.h"
-#include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
-#include "utils/builtins.h"
-#include "utils/fmgrprotos.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-/* The work on one note. */
+/* How long the manager waits for a table's writers, while others queue behind it. */
+#define FINISH_LOCK_TIMEOUT		"100ms"
+
+/* The work on one note, and on the further notes that it leads to. */
 typedef struct Erasure
 {
-	const CvgNote *note;
 	Relation	root;
 	CvgRel	   *rel;
-	int64		copies;
+	CvgJsonReader reader;
+	MemoryContext mcxt;
+	MemoryContext row_mcxt;		/* for looking at one shelved row */
+	bool		is_manager;		/* it is being repeated in the background */
+	List	   *further;		/* of CvgNote */
+	CvgErased	result;
+
+	/* for the current note */
+	CvgErasedRow row;
+	HTAB	   *tags;			/* of int64 */
+	StringInfo	births;			/* those of the tags, as in a note */
+	List	   *versions;		/* the CvgJsonRows that were found */
+	List	   *former_keys;	/* the lists of columns that records have as their keys */
+	int64		unrecognized;	/* in the latest pass */
 	bool		wrote;			/* this node has written to the row */
+	bool		unfinished;
 } Erasure;
 
-/* Is this tombstone or quarantined row one that the note means? */
+/* Is this a tag of the row? */
 static bool
-is_erased(const Erasure *e, const CvgShelved *row)
+has_tag(const Erasure *e, int64 tag)
 {
-	Datum		json = e->rel->desc->nkeys > 0 ? cvg_key_json(e->root, e->rel, row->key) :
-		cvg_image_json(e->root, e->rel, row->image, cvg_descriptor_of_image(row->image));
-
-	return json != (Datum) 0 &&
-		cvg_trusted_sql("SELECT WHERE converge_internal.digest_of($1::jsonb, $2::text[]) = $3",
-						"sss", cvg_json_text(json), e->note->erasure.columns,
-						e->note->erasure.digest) > 0;
+	return hash_search(e->tags, &tag, HASH_FIND, NULL) != NULL;
 }
 
-/* Return the rows (CvgShelved) on a shelf that the note means. */
-static List *
-find_shelved(const Erasure *e, CvgShelf shelf)
+/* Add a tag, unless it is 0.  Returns whether it is new. */
+static bool
+add_tag(Erasure *e, int64 tag)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge erasure",
-											   ALLOCSET_DEFAULT_SIZES);
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	int64		hash = e->note->erasure.keyhash;
-	List	   *rows = NIL;
-	CvgShelfScan scan;
+	bool		found = true;
 
-	cvg_shelf_begin(&scan, shelf, e->rel->rootid, hash != 0 ? hash : PG_INT64_MIN,
-					hash != 0 ? hash : PG_INT64_MAX, snapshot);
-	while (cvg_shelf_next(&scan))
+	if (tag != 0)
+		(void) hash_search(e->tags, &tag, HASH_ENTER, &found);
+	return !found;
+}
+
+/* Add the tag of a birth, which holds on all nodes. */
+static void
+add_birth(Erasure *e, int64 birth)
+{
+	if (add_tag(e, birth))
+		appendStringInfo(e->births, " " INT64_FORMAT, birth);
+}
+
+/* Return the tag for a row's values in the columns of a former key, or 0 if it lacks them. */
+static int64
+key_tag(Erasure *e, CvgJsonRow row, List *columns)
+{
+	List	   *values = cvg_json_values(&e->reader, row, columns);
+	char	   *text;
+
+	if (values == NIL)
+		return 0;
+	text = psprintf("%s %s", nodeToString(columns), cvg_values_digest(&e->reader, columns, values));
+	return (int64) hash_bytes_extended((const uint8 *) text, (int) strlen(text), 0);
+}
+
+/* Keep a version of the row, for its values in former keys. */
+static void
+add_version(Erasure *e, CvgJsonRow row)
+{
+	MemoryContext old = MemoryContextSwitchTo(e->mcxt);
+
+	if (row.json != NULL)
 	{
-		MemoryContext old = MemoryContextSwitchTo(mcxt);
-		CvgShelved	row;
-		bool		matches;
-
-		CHECK_FOR_INTERRUPTS();
-		cvg_shelf_row(&scan, &row);
-		matches = is_erased(e, &row);
-		MemoryContextSwitchTo(old);
-		MemoryContextReset(mcxt);
-		if (!matches)
-			continue;
-		rows = lappend(rows, palloc_object(CvgShelved));
-		cvg_shelf_row(&scan, llast(rows));
+		row.json = DatumGetJsonbPCopy(JsonbPGetDatum(row.json));
+		e->versions = lappend(e->versions, memcpy(palloc_object(CvgJsonRow), &row, sizeof(row)));
 	}
-	cvg_shelf_end(&scan);
-	UnregisterSnapshot(snapshot);
-	MemoryContextDelete(mcxt);
-	return rows;
+	MemoryContextSwitchTo(old);
 }
+
+/* Count something whose values do not tell whose it is, unless its birth rules the row out. */
+static void
+count_unrecognized(Erasure *e, int64 birth)
+{
+	e->unrecognized += birth == 0 || e->births->len == 0 || has_tag(e, birth);
+}
+
+/* ----------------------------------------------------------------
+ *		Deleted and quarantined rows
+ * ----------------------------------------------------------------
+ */
 
 /* Return an image that has only the key columns of this one, or is empty if that is unreadable. */
 static CvgSlice
-key_only(CvgSlice bytes)
+key_only(const CvgRel *rel, CvgSlice bytes)
 {
-	const CvgDescriptor *desc = cvg_descriptor_of_image(bytes);
+	const CvgDescriptor *desc = cvg_image_definition(rel, bytes);
 	CvgImage   *image = palloc_object(CvgImage);
 	CvgBuf		values = cvg_new_buf();
 	CvgBuf		out = cvg_new_buf();
@@ -125,37 +168,171 @@ key_only(CvgSlice bytes)
 	return cvg_buf_slice(&out);
 }
 
+/* Return the values of a shelved row. */
+static CvgJsonRow
+values_of(const Erasure *e, const CvgShelved *row)
+{
+	return CVG_PRESENT_JSON(cvg_image_json(e->root, e->rel, row->image,
+										   cvg_image_definition(e->rel, row->image)));
+}
+
+/* A test of a tombstone or quarantined row. */
+typedef bool (*ShelvedTest) (Erasure *e, const CvgShelved *row);
+
+/* Is this the erased row?  If so, note what it tells. */
+static bool
+is_erased(Erasure *e, const CvgShelved *row)
+{
+	int64		birth = cvg_record_birth(row->state, cvg_slice(NULL, 0));
+	CvgRowMatch match = e->rel->desc->nkeys == 0 && has_tag(e, birth) ? CVG_MATCH_YES :
+		cvg_is_erased_row(&e->row, &e->reader, !e->row.is_key ? values_of(e, row) :
+						  CVG_PRESENT_JSON(cvg_key_json(e->root, e->rel, row->key)), birth);
+
+	if (match != CVG_MATCH_YES)
+		return false;
+	add_birth(e, birth);
+	add_version(e, values_of(e, row));
+	e->wrote |= cvg_rowstate_latest(row->state, cvg_slice_cstring(cvg_db()->replica_id)) != 0;
+	e->result.left_merged |= cvg_rowstate_has_cells(row->state);
+	if (!cvg_rowstate_alive(row->state, e->rel->desc->on_delete))
+		e->row.note.erasure.deleted = cvg_dot_hash(cvg_rowstate_last_dot(row->state));
+	return true;
+}
+
+/* Does this row have the delete that the note names? */
+static bool
+has_the_delete(Erasure *e, const CvgShelved *row)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	cvg_rowstate_clock(row->state, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+	{
+		if (cvg_dot_hash((CvgDot) {entry.id, entry.value}) == e->row.note.erasure.deleted)
+			return true;
+	}
+	return false;
+}
+
+/* Count a row whose key has no value in the table.  Returns false. */
+static bool
+count_unreadable(Erasure *e, const CvgShelved *row)
+{
+	if (cvg_rel_key_is_unreadable(e->rel, row->key) &&
+		!cvg_slice_eq(key_only(e->rel, row->image), row->image))
+		count_unrecognized(e, cvg_record_birth(row->state, cvg_slice(NULL, 0)));
+	return false;
+}
+
+/* Return the rows (CvgShelved) in a range of hashes that pass a test; packed ones if asked for. */
+static List *
+find_shelved(Erasure *e, CvgShelf shelf, int64 first, int64 last, ShelvedTest test, bool packed)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	List	   *rows = NIL;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, shelf, e->rel->rootid, first, last, snapshot);
+	while (cvg_shelf_next(&scan) && (packed || !scan.in_packs))
+	{
+		MemoryContext old = MemoryContextSwitchTo(e->row_mcxt);
+		CvgShelved	row;
+		bool		passes;
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &row);
+		passes = test(e, &row);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(e->row_mcxt);
+		if (!passes)
+			continue;
+		rows = lappend(rows, palloc_object(CvgShelved));
+		cvg_shelf_row(&scan, llast(rows));
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	return rows;
+}
+
+/* Return the erased row's versions on a shelf, except packed ones. */
+static List *
+find_erased(Erasure *e, CvgShelf shelf)
+{
+	return find_shelved(e, shelf, e->row.first_hash, e->row.last_hash, is_erased, false);
+}
+
+/* Lock the table's writers out.  If that means waiting, only the manager does so. */
+static bool
+stop_writers(const Erasure *e)
+{
+	foreach_oid(relid, e->row.filter.relids)
+	{
+		if (e->is_manager)
+			LockRelationOid(relid, ShareRowExclusiveLock);
+		else if (!ConditionalLockRelationOid(relid, ShareRowExclusiveLock))
+			return false;
+	}
+	return true;
+}
+
+/* Return the image that a packed tombstone is to have.  A CvgImageFn; "arg" is the Erasure. */
+static CvgSlice
+packed_image(const CvgKeyedRow *packed, void *arg)
+{
+	Erasure    *e = arg;
+	CvgShelved	row = {.key = cvg_keyed_key(packed), .state = cvg_keyed_state(packed),
+					   .image = cvg_keyed_image(packed)};
+	CvgSlice	image = row.image;
+	MemoryContext old;
+
+	MemoryContextReset(e->row_mcxt);
+	old = MemoryContextSwitchTo(e->row_mcxt);
+	if (packed->keyhash >= e->row.first_hash && packed->keyhash <= e->row.last_hash &&
+		is_erased(e, &row))
+		image = key_only(e->rel, row.image);
+	MemoryContextSwitchTo(old);
+	if (image.len < row.image.len && !stop_writers(e))
+	{
+		e->unfinished = e->result.left_packed = true;
+		return row.image;
+	}
+	e->result.copies += image.len < row.image.len;
+	return image;
+}
+
 /* Take the values out of the row's tombstones. */
 static void
 erase_tombstones(Erasure *e)
 {
-	cvg_tombstones_write();
-	foreach_ptr(CvgShelved, row, find_shelved(e, CVG_TOMBSTONES))
-	{
-		CvgSlice	image = key_only(row->image);
-		CvgKey		key;
+	Snapshot	snapshot;
+	CvgPackScan *packs;
 
-		e->wrote |= cvg_rowstate_latest(row->state, cvg_slice_cstring(cvg_db()->replica_id)) != 0;
+	cvg_tombstones_write();
+	foreach_ptr(CvgShelved, row, find_erased(e, CVG_TOMBSTONES))
+	{
+		CvgSlice	image = key_only(e->rel, row->image);
+		CvgKey		key = {.bytes = row->key};
+
 		if (cvg_slice_eq(image, row->image))
 			continue;
 		cvg_deleters_join(cvg_db(), e->rel->rootid);
-		cvg_key_of_bytes(e->rel, row->key, &key);
+		if (!cvg_rel_key_is_unreadable(e->rel, row->key))
+			cvg_key_of_bytes(e->rel, row->key, &key);
 		if (!cvg_shelf_delete(CVG_TOMBSTONES, &row->tid))
+		{
+			e->unfinished = true;
 			continue;
+		}
 		cvg_shelf_insert(CVG_TOMBSTONES, e->rel, &key, row->state, image, NULL, NULL);
-		e->copies++;
+		e->result.copies++;
 	}
-}
-
-/* Delete the row's conflicts and losses. */
-static void
-erase_records(Erasure *e)
-{
-	const CvgErasureNote *n = &e->note->erasure;
-	int64		conflicts = cvg_conflicts_erase(e->rel->rootid, n->columns, n->digest);
-
-	e->copies += conflicts + cvg_losses_erase(e->rel->rootid, n->columns, n->digest);
-	e->wrote |= conflicts > 0;
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	packs = cvg_packs_begin(e->rel->rootid, e->row.first_hash, e->row.last_hash, snapshot);
+	if (!cvg_packs_shorten(packs, packed_image, cvg_grave_written, e))
+		e->unfinished = true;
+	cvg_packs_end(packs);
+	UnregisterSnapshot(snapshot);
+	CommandCounterIncrement();
 }
 
 /* Delete the row on all nodes if it is quarantined here. */
@@ -164,14 +341,24 @@ delete_quarantined(Erasure *e)
 {
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(e->root), &TTSOpsVirtual);
 	CvgAsOwner	outer = cvg_as_owner(e->rel->rootid, CVG_SETTINGS_IF_CODE);
-	int			nest = cvg_rel_codec_enter(e->rel);
+	int			nest = cvg_codec_enter();
 
 	cvg_shelf_lock_quarantined(e->rel->rootid);
-	foreach_ptr(CvgShelved, row, find_shelved(e, CVG_QUARANTINE))
+	foreach_ptr(CvgShelved, row, find_erased(e, CVG_QUARANTINE))
 	{
-		/* without its other values, since those may be invalid */
-		if (cvg_image_to_slot(e->rel, key_only(row->image), cvg_slice(NULL, 0), slot))
-			cvg_delete_quarantined(&(CvgWriter) {cvg_db(), e->root, e->rel}, row, slot);
+		CvgKey		key;
+
+		/* only its key, and that without the checks of domains, since the row may be invalid */
+		cvg_key_of_bytes(e->rel, row->key, &key);
+		ExecStoreAllNullTuple(slot);
+		for (int i = 0; i < e->rel->desc->nkeys; i++)
+		{
+			AttrNumber	attnum = e->rel->columns[e->rel->desc->keycols[i]].attnum;
+
+			slot->tts_values[attnum - 1] = key.values[i];
+			slot->tts_isnull[attnum - 1] = false;
+		}
+		cvg_delete_quarantined(&(CvgWriter) {cvg_db(), e->root, e->rel}, row, slot);
 	}
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
@@ -179,68 +366,350 @@ delete_quarantined(Erasure *e)
 	CommandCounterIncrement();
 }
 
-/* Return the hash of a key if that is the same on all nodes, and otherwise 0. */
-static int64
-portable_hash(CvgRel *rel, CvgSlice bytes)
+/* ----------------------------------------------------------------
+ *		Records
+ * ----------------------------------------------------------------
+ */
+
+/* Return a key or a row of a record. */
+static CvgJsonRow
+part_of(const CvgRowRecord *record, Jsonb *json)
 {
-	CvgKey		key;
-
-	for (int i = 0; i < rel->desc->nkeys; i++)
-	{
-		Oid			type = rel->columns[rel->desc->keycols[i]].codec.base;
-
-		if (type != INT2OID && type != INT4OID && type != INT8OID && type != UUIDOID &&
-			type != TEXTOID && type != VARCHAROID)
-			return 0;
-	}
-	if (bytes.len == 0)
-		return 0;
-	cvg_key_of_bytes(rel, bytes, &key);
-	return cvg_key_hash(rel, &key);
+	return (CvgJsonRow) {json, record->defined_at, record->source->by_number};
 }
 
-int64
-cvg_erase(Relation root, Datum key, CvgSlice bytes)
+/* Is the key or row "json" of a record, with this birth, that of the erased row? */
+static CvgRowMatch
+match_part(Erasure *e, const CvgRowRecord *record, Jsonb *json, int64 birth)
 {
-	CvgNote		note = cvg_note_about(CVG_NOTE_ERASURE, RelationGetRelid(root));
-	Erasure		e = {&note, root, cvg_rel(root)};
-	char	  **identity;
+	return cvg_is_erased_row(&e->row, &e->reader, part_of(record, json), birth);
+}
 
-	cvg_require_of_all(cvg_db(), CVG_CAP_ERASURES, "cannot erase rows");
-	identity = linitial(cvg_trusted_rows(
-		"SELECT names, converge_internal.digest_of($1::jsonb, names)"
-		" FROM (SELECT array_agg(k) FROM jsonb_object_keys($1::jsonb) k) n (names)", "s",
-		cvg_json_text(key)));
-	note.erasure.columns = identity[0];
-	note.erasure.digest = identity[1];
-	note.erasure.keyhash = portable_hash(e.rel, bytes);
+/* Answer like match_part() for a key, which may be a former one or NULL, and use the tags too. */
+static CvgRowMatch
+match_key(Erasure *e, const CvgRowRecord *record, Jsonb *key, int64 birth)
+{
+	CvgRowMatch match = match_part(e, record, key, birth);
+	List	   *columns;
+	int64		tag;
+
+	if (match != CVG_MATCH_UNKNOWN && e->row.is_key)
+		return match;
+
+	/* rows may share a birth until their table first gives up its key */
+	columns = cvg_json_columns(&e->reader, part_of(record, key));
+	if (has_tag(e, birth) && !cvg_columns_are_key(e->rel, columns))
+		return CVG_MATCH_YES;
+	tag = key_tag(e, part_of(record, key), columns);
+	if (tag == 0)
+		return match;
+	if (!list_member(e->former_keys, columns))
+	{
+		MemoryContext old = MemoryContextSwitchTo(e->mcxt);
+
+		e->former_keys = lappend(e->former_keys, list_copy(columns));
+		MemoryContextSwitchTo(old);
+	}
+	if (has_tag(e, tag))
+		return CVG_MATCH_YES;
+	return match == CVG_MATCH_UNKNOWN && e->versions != NIL ? CVG_MATCH_NO : match;
+}
+
+/* Is this a record about the erased row? */
+static CvgRowMatch
+match_record(Erasure *e, const CvgRowRecord *record)
+{
+	CvgRowMatch match = match_part(e, record, record->key, record->birth);
+
+	if (match != CVG_MATCH_UNKNOWN && e->row.is_key)
+		return match;
+	match = has_tag(e, record->conflict) ? CVG_MATCH_YES :
+		match_key(e, record, record->key, record->birth);
+	for (int i = 0; i < lengthof(record->rows) && match != CVG_MATCH_YES; i++)
+	{
+		CvgRowMatch of_row = match_part(e, record, record->rows[i], record->birth);
+
+		match = Max(match, of_row);
+	}
+	return match;
+}
+
+/* Have the row of a record erased too, because the erased row is its successor. */
+static void
+follow(Erasure *e, const CvgRowRecord *record)
+{
+	MemoryContext old = MemoryContextSwitchTo(e->mcxt);
+	Jsonb	   *name = record->key != NULL ? record->key : record->rows[0];
+	CvgNote    *note = record->key == NULL && record->birth != 0 ? NULL :
+		cvg_erasure_note(e->root, &e->reader, part_of(record, name));
+
+	if (note != NULL)
+	{
+		note->erasure.only_birth = record->birth;
+		e->further = lappend(e->further, note);
+	}
+	else if (record->key == NULL && record->birth != 0)
+		add_birth(e, record->birth);
+	else
+		e->result.unrecognized++;
+	MemoryContextSwitchTo(old);
+}
+
+/* Erase a record if it is about the row.  A CvgRowRecordFn; "arg" is the Erasure. */
+static void
+erase_record(const CvgRowRecord *record, void *arg)
+{
+	Erasure    *e = arg;
+	CvgRowMatch match = match_record(e, record);
+	CvgRowMatch succeeds = record->successor == NULL && record->successor_birth == 0 ?
+		CVG_MATCH_NO : match_key(e, record, record->successor, record->successor_birth);
+
+	if (match == CVG_MATCH_YES)
+	{
+		add_birth(e, record->key == NULL ? record->birth : 0);
+		(void) add_tag(e, record->conflict);
+		for (int i = 0; i < lengthof(record->rows) && !record->source->by_number; i++)
+			add_version(e, part_of(record, record->rows[i]));
+	}
+	else if (succeeds == CVG_MATCH_YES)
+		follow(e, record);
+	else
+	{
+		/* an update of a key has no other values */
+		if (record->source != &cvg_key_update_records &&
+			(match == CVG_MATCH_UNKNOWN || succeeds == CVG_MATCH_UNKNOWN))
+			count_unrecognized(e, record->birth);
+		return;
+	}
+	e->wrote |= record->source == &cvg_conflict_records;
+	e->result.copies += cvg_row_record_erase(record);
+}
+
+/* Erase the row's records.  Returns whether they had new tags, so that more may be found. */
+static bool
+erase_records(Erasure *e)
+{
+	static const CvgRecordSource *const sources[] = {
+		&cvg_conflict_records, &cvg_loss_records, &cvg_numbered_records, &cvg_united_records
+	};
+	int64		ntags = hash_get_num_entries(e->tags);
+
+	for (int i = 0; i < lengthof(sources); i++)
+		cvg_row_records_scan(sources[i], &e->row.filter, erase_record, e);
+	if (cvg_installed(CVG_CAP_ROW_RECORDS))
+		cvg_row_records_scan(&cvg_key_update_records, &e->row.filter, erase_record, e);
+	foreach_ptr(List, columns, e->former_keys)
+	{
+		foreach_ptr(CvgJsonRow, version, e->versions)
+			(void) add_tag(e, key_tag(e, *version, columns));
+	}
+	return hash_get_num_entries(e->tags) > ntags;
+}
+
+/* ----------------------------------------------------------------
+ *		Notes
+ * ----------------------------------------------------------------
+ */
+
+/* Open a table for an erasure, and switch to its memory context until end_erasure(). */
+static Erasure
+begin_erasure(Oid rootid)
+{
+	Erasure		e = {table_open(rootid, RowExclusiveLock)};
+
+	e.rel = cvg_check_replicated(e.root);
+	e.mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge erasure",
+								   ALLOCSET_DEFAULT_SIZES);
+	e.row_mcxt = AllocSetContextCreate(e.mcxt, "pg_converge erased row", ALLOCSET_DEFAULT_SIZES);
+	MemoryContextSwitchTo(e.mcxt);
+	e.reader = cvg_json_reader(e.rel);
+	e.result.left_set_aside = cvg_change_quarantine_any(cvg_db()) &&
+		cvg_change_quarantine_concerns(rootid);
+	return e;
+}
+
+/* Begin the work on a note. */
+static void
+begin_note(Erasure *e, const CvgNote *note)
+{
+	char	   *rest = pstrdup(note->erasure.births);
+
+	e->row = cvg_erased_row(&e->reader, note);
+	if (e->tags != NULL)
+		hash_destroy(e->tags);
+	e->tags = CVG_HASH_CREATE("pg_converge tags", int64, int64, e->mcxt);
+	e->births = makeStringInfo();
+	e->versions = e->former_keys = NIL;
+	e->wrote = false;
+
+	/* an old snapshot does not show all records */
+	e->unfinished = e->result.left_set_aside || (IsolationUsesXactSnapshot() && !e->is_manager);
+	for (int64 birth; (birth = strtoi64(rest, &rest, 10)) != 0;)
+		add_birth(e, birth);
+}
+
+/* Erase the row of the current note on this node. */
+static void
+erase_here(Erasure *e)
+{
+	int			nest = cvg_codec_enter();
+
+	do
+	{
+		e->unrecognized = 0;
+		erase_tombstones(e);
+	} while (erase_records(e));
+	for (CvgShelf shelf = CVG_TOMBSTONES; shelf <= CVG_QUARANTINE; shelf++)
+		(void) find_shelved(e, shelf, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, count_unreadable, true);
+	cvg_codec_leave(nest);
+	if (e->row.note.erasure.only_birth == 0)
+		e->result.unrecognized += e->unrecognized;
+}
+
+/* Send the current note, with what this node has found. */
+static void
+send_note(Erasure *e)
+{
+	e->row.note.erasure.births = e->births->data;
+	cvg_note_write(&e->row.note);
+	cvg_pending_erasure_set(e->row.note.id, e->unfinished);
+}
+
+/* Erase the rows of the further notes on all nodes, and end the erasure. */
+static CvgErased
+end_erasure(Erasure *e)
+{
+	/* the list grows, but each note has cost a record */
+	foreach_ptr(CvgNote, note, e->further)
+	{
+		begin_note(e, note);
+		erase_here(e);
+		send_note(e);
+	}
+	table_close(e->root, NoLock);
+	MemoryContextSwitchTo(MemoryContextGetParent(e->mcxt));
+	MemoryContextDelete(e->mcxt);
+	return e->result;
+}
+
+CvgErased
+cvg_erase(Oid rootid, Datum key, const CvgFetchAnswer *row)
+{
+	Erasure		e = begin_erasure(rootid);
+	CvgNote    *note = cvg_erasure_note(e.root, &e.reader, CVG_PRESENT_JSON(key));
+
+	if (note == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("key has a column that is not replicated"),
+				 errhint("Leave out column \"%s\".", CVG_STATE_COLUMN)));
+	begin_note(&e, note);
+	add_birth(&e, cvg_record_birth(row->state, cvg_slice(NULL, 0)));
+	add_version(&e, values_of(&e, &(CvgShelved) {.image = row->image}));
 	delete_quarantined(&e);
-	erase_tombstones(&e);
-	erase_records(&e);
-	cvg_note_write(&note);
-	return e.copies;
+	erase_here(&e);
+	send_note(&e);
+	return end_erasure(&e);
+}
+
+/*
+ * Name the row of the current note by the key of its tombstone, if there is one.  That is needed if
+ * only one of the two nodes has converted the key, since a digest cannot be converted.
+ */
+static void
+name_by_tombstone(Erasure *e)
+{
+	cvg_tombstones_write();
+	foreach_ptr(CvgShelved, row,
+				find_shelved(e, CVG_TOMBSTONES, PG_INT64_MIN, PG_INT64_MAX, has_the_delete, true))
+	{
+		CvgNote    *note =
+			cvg_erasure_note(e->root, &e->reader,
+							 CVG_PRESENT_JSON(cvg_key_json(e->root, e->rel, row->key)));
+
+		if (note == NULL)
+			continue;
+		note->erasure.only_birth = e->row.note.erasure.only_birth;
+		e->row = cvg_erased_row(&e->reader, note);
+	}
+}
+
+/* Return the table of a note, even if it was renamed since; or InvalidOid. */
+static Oid
+table_of(const CvgNote *note)
+{
+	Oid			relid = note->number == 0 ? cvg_note_table(note) : InvalidOid;
+
+	return OidIsValid(relid) ? relid :
+		cvg_history_oid(cvg_slice_cstring(note->schema),
+						cvg_numbered_name(cvg_slice_cstring(note->table),
+										  (int) Max(note->number, 1)));
+}
+
+/* Act on a stored note.  Returns NULL, or a message that says what may be left. */
+static const char *
+obey(const CvgNote *note, bool is_manager)
+{
+	Oid			relid = table_of(note);
+	bool		is_understood;
+	int			known;
+	Erasure		e;
+
+	if (!OidIsValid(relid))
+	{
+		cvg_pending_erasure_set(note->id, false);
+		return NULL;
+	}
+	e = begin_erasure(relid);
+	e.is_manager = is_manager;
+	begin_note(&e, note);
+	if (!e.row.has_our_types && e.rel->desc->nkeys > 0 && note->erasure.deleted != 0)
+		name_by_tombstone(&e);
+	known = e.births->len;
+	is_understood = e.row.has_our_types || (e.rel->desc->nkeys == 0 && known > 0);
+	erase_here(&e);
+	cvg_pending_erasure_set(note->id,
+							e.unfinished || (!is_manager && cvg_apply_state()->resyncing));
+	if ((e.wrote && !note->erasure.repeated && (!is_manager || e.result.copies > 0)) ||
+		(e.rel->desc->nkeys == 0 && e.births->len > known))
+	{
+		e.row.note.erasure.repeated = true;
+		send_note(&e);
+	}
+	if (end_erasure(&e).unrecognized > 0 && is_understood)
+		return "some conflicts, losses or deleted rows cannot be matched with the key";
+	return is_understood ? NULL : "the columns of the key were being migrated";
 }
 
 const char *
 cvg_erasure_arrived(const CvgNote *note)
 {
-	Oid			relid = cvg_note_table(note);
-	Erasure		e = {note};
+	const char *left = obey(note, false);
 
-	Assert(note->kind == CVG_NOTE_ERASURE);
-	if (!OidIsValid(relid))
-		return NULL;
-	e.root = table_open(relid, RowExclusiveLock);
-	e.rel = cvg_rel(e.root);
-	erase_tombstones(&e);
-	erase_records(&e);
-	table_close(e.root, NoLock);
-	if (e.wrote && !note->erasure.repeated)
+	/* the first note has told what is left, and has erased what would identify it */
+	return note->erasure.repeated ? NULL : left;
+}
+
+void
+cvg_erasures_finish(CvgDb *db)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	List	   *rows;
+
+	cvg_sql_begin();
+	MemoryContextSwitchTo(mcxt);
+	rows = cvg_unfinished_erasures();
+	cvg_sql_end();
+	foreach_ptr(CvgColumnText, row, rows)
 	{
-		CvgNote		again = *note;
+		CvgNote		note;
 
-		again.erasure.repeated = true;
-		cvg_note_write(&again);
+		cvg_sql_begin();
+		(void) cvg_sql("SET LOCAL lock_timeout = '" FINISH_LOCK_TIMEOUT "'", "");
+		if (!cvg_note_find(row[0], &note))
+			cvg_pending_erasure_set(row[0], false);
+		else if (!cvg_change_quarantine_any(db) || !cvg_change_quarantine_concerns(table_of(&note)))
+			(void) obey(&note, true);
+		cvg_sql_end();
 	}
-	return NULL;
 }

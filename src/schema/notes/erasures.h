@@ -10,16 +10,30 @@
 
 #include "node/compat.h"
 
+#include "core/log/wire.h"
+#include "node/shmem.h"
 #include "schema/notes/note_kinds.h"
-#include "utils/relcache.h"
+
+/* What an erasure has done on this node. */
+typedef struct CvgErased
+{
+	int64		copies;			/* that were removed */
+	int64		unrecognized;	/* records and shelved rows that may be the row's, and stay */
+	bool		left_merged;	/* its state has values of a strategy */
+	bool		left_packed;	/* its tombstone is in a pack, and is left to the manager */
+	bool		left_set_aside; /* the table has changes that were set aside */
+} CvgErased;
 
 /*
  * Erase the rows of a table that have the values of the jsonb object "key", here and on all nodes.
- * "bytes" is the encoded key, or empty in a table without one.  Returns the number of copies here.
+ * "row" is what a lookup of that key has found, or empty.
  */
-extern int64 cvg_erase(Relation root, Datum key, CvgSlice bytes);
+extern CvgErased cvg_erase(Oid rootid, Datum key, const CvgFetchAnswer *row);
 
 /* The CvgNoteHandler for a CVG_NOTE_ERASURE. */
 extern const char *cvg_erasure_arrived(const CvgNote *note);
+
+/* Repeat some unfinished erasures.  The manager calls this, outside a transaction. */
+extern void cvg_erasures_finish(CvgDb *db);
 
 #endif							/* CVG_NOTES_ERASURES_H */

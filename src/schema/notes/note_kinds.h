@@ -50,8 +50,14 @@ typedef struct CvgForgettingNote
 typedef struct CvgErasureNote
 {
 	const char *columns;		/* that identify it, as the literal of a text[] */
-	const char *digest;			/* of its values in them */
+	const char *types;			/* likewise, the number and type of each; older notes lack them */
+	const char *digest;			/* of its values in them, as a JSON object */
+	const char *folded;			/* cvg_values_digest() of those */
 	int64		keyhash;		/* of its key; 0 if that is not the same on all nodes */
+	int64		json_hash;		/* likewise, of its key as JSON */
+	int64		only_birth;		/* if not 0, other rows that have had those values are not meant */
+	const char *births;			/* of the rows that were found, between spaces */
+	int64		deleted;		/* the dot of its delete, or 0.  All dots are cvg_dot_hash() */
 	bool		repeated;		/* sent again, after the last write of the note's node */
 } CvgErasureNote;
 

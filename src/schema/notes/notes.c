@@ -33,7 +33,7 @@
 #include "utils/lsyscache.h"
 
 /* The most fields that a kind has, besides common_fields. */
-#define MAX_FIELDS	4
+#define MAX_FIELDS	10
 
 /* The C type of a field: int64, bool or const char *. */
 typedef enum FieldType
@@ -93,7 +93,10 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(forgetting, until, INTEGER), FIELD(forgetting, done, INTEGER)}},
 	[CVG_NOTE_ERASURE] = {"erasure", {
 		FIELD(erasure, columns, STRING), FIELD(erasure, digest, STRING),
-		FIELD(erasure, keyhash, INTEGER), FIELD(erasure, repeated, BOOLEAN)}},
+		FIELD(erasure, keyhash, INTEGER), FIELD(erasure, repeated, BOOLEAN),
+		FIELD(erasure, types, STRING), FIELD(erasure, folded, STRING),
+		FIELD(erasure, json_hash, INTEGER), FIELD(erasure, only_birth, INTEGER),
+		FIELD(erasure, births, STRING), FIELD(erasure, deleted, INTEGER)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -13,6 +13,8 @@
 #include "core/crdt/crdt.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/history.h"
+#include "parser/parse_coerce.h"
 #include "storage/loss/late_values.h"
 #include "storage/loss/rowjson.h"
 #include "storage/table/invalid_value.h"
@@ -35,6 +37,9 @@ put_value(StringInfo json, const CvgColumn *column, CvgValue value)
 	bool		isnull;
 	char	   *text;
 
+	/* converge.erase() has to recognize a key, also of a domain or of citext */
+	if (column->keypos != 0 && OidIsValid(type))
+		type = TypeCategory(type) == TYPCATEGORY_STRING ? TEXTOID : getBaseType(type);
 	appendStringInfoString(json, json->len > 0 ? ", " : "");
 	escape_json(json, cvg_slice_string(column->name));
 	appendStringInfoString(json, ": ");
@@ -86,6 +91,24 @@ is_lost(const CvgDescriptor *desc, const CvgChange *change, const int *to, int i
 						  !(column->flags & CVG_COL_GENERATED));
 }
 
+/* Return a time at which our table's key had the names and types that it has in "desc", or 0. */
+static CvgStamp
+key_defined_at(Oid relid, const CvgDescriptor *desc)
+{
+	const CvgPastColumn **then = palloc0_array(const CvgPastColumn *, desc->ncolumns + 1);
+	int			npast;
+	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	CvgStamp	at = 0;
+
+	cvg_past_find(past, npast, desc, then);
+	for (int i = 0; i < desc->ncolumns; i++)
+	{
+		if (then[i] != NULL && (desc->columns[i].keypos != 0 || desc->nkeys == 0))
+			at = Max(at, then[i]->since);
+	}
+	return at;
+}
+
 /* A received change with values for dropped columns. */
 typedef struct LateChange
 {
@@ -114,6 +137,8 @@ keep_change(void *arg)
 			put_value(&json, &desc->columns[change->cols[i]], change->values[i]);
 	}
 	late->conflict.remote_row = object_of(&json);
+	if (late->to != NULL)
+		late->conflict.defined_at = key_defined_at(late->conflict.relid, desc);
 	cvg_conflict_log(&late->conflict);
 	cvg_as_owner_end(&outer);
 }

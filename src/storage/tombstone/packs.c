@@ -3,10 +3,7 @@
  * packs.c
  *	  Access to converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * packs.h explains the design.  The body of a pack is:
- *
- *	  u8 version | (varint hash - the one before | varint key length | varint state length |
- *	  varint image length | key | state | image)*
+ * packs.h explains the design.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,11 +26,7 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-#define PACK_VERSION	1
 #define LAYERS			4
-
-/* A pack fits a page even if it cannot be compressed. */
-#define PACK_BYTES		(BLCKSZ - 256)
 #define PACK_ROWS_MIN	4
 
 /* An insert looks twice, so even keys in order read a pack twice. */
@@ -90,7 +83,7 @@ typedef struct Pack
 	int			n;
 	Size		len;			/* of the body; a kept copy has room for no more */
 	CvgKeyedRow	rows[CVG_PACK_ROWS];
-	uint8		body[PACK_BYTES];
+	uint8		body[CVG_PACK_BYTES];
 } Pack;
 
 /* The tombstones that a subtransaction has taken from one pack. */
@@ -172,27 +165,13 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	Datum		stored = column(tuple, desc, PACK_BODY);
 	struct varlena *whole = PG_DETOAST_DATUM_PACKED(stored);
 	CvgSlice	body = cvg_varlena_slice(whole);
-	uint64		keyhash = (uint64) pack->first;
-	CvgReader	r = cvg_reader(cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
+	CvgReader	r = cvg_reader(cvg_slice(pack->body, body.len <= CVG_PACK_BYTES ? body.len : 0));
 
 	pack->len = r.len;
 	memcpy(pack->body, body.data, r.len);
 	if (PointerGetDatum(whole) != stored)
 		pfree(whole);
-	cvg_get_version(&r, PACK_VERSION);
-	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r);
-		 pack->n++)
-	{
-		CvgKeyedRow  *row = &pack->rows[pack->n];
-
-		keyhash += cvg_get_varint(&r);
-		row->relid = pack->name.relid;
-		row->keyhash = (int64) keyhash;
-		row->key_len = (uint16) cvg_get_varint(&r);
-		row->state_len = (uint16) cvg_get_varint(&r);
-		row->image_len = (uint16) cvg_get_varint(&r);
-		row->bytes = cvg_get_bytes(&r, cvg_keyed_size(row)).data;
-	}
+	pack->n = cvg_pack_decode(&r, pack->name.relid, pack->first, pack->rows);
 	if (pack->n != DatumGetInt16(column(tuple, desc, PACK_COUNT)))
 		cvg_reader_fail(&r, CVG_E_TRUNCATED);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
@@ -785,25 +764,8 @@ cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
 	int			i;
 
 	Assert(n > 0);
-	cvg_put_u8(&body, PACK_VERSION);
-	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
-	{
-		const CvgKeyedRow *row = rows[i];
-		Size		len = cvg_keyed_size(row);
-		Size		before = body.len;
-
-		cvg_put_varint(&body, (uint64) row->keyhash - (uint64) name.last);
-		cvg_put_varint(&body, row->key_len);
-		cvg_put_varint(&body, row->state_len);
-		cvg_put_varint(&body, row->image_len);
-		if (body.len + len > PACK_BYTES)
-		{
-			body.len = before;
-			break;
-		}
-		cvg_put_bytes(&body, row->bytes, len);
-		name.last = row->keyhash;
-	}
+	i = cvg_pack_encode(rows, n, &body);
+	name.last = rows[Max(i - 1, 0)]->keyhash;
 	*packed = i >= PACK_ROWS_MIN && choose_layer(&name, rows[0]->keyhash);
 	if (*packed)
 	{
@@ -814,6 +776,32 @@ cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
 	}
 	cvg_buf_free(&body);
 	return Max(i, 1);
+}
+
+bool
+cvg_packs_shorten(CvgPackScan *s, CvgImageFn fn, CvgKeyedRowFn written, void *arg)
+{
+	bool		done = true;
+
+	while (s != NULL && next_pack(s))
+	{
+		CvgSlice	body = cvg_pack_with_images(s->pack.rows, s->pack.n, fn, arg);
+		HeapTuple	tuple;
+		bool		indexed;
+
+		if (body.len == 0)
+			continue;
+		tuple = heap_modify_tuple_by_cols(ExecFetchSlotHeapTuple(s->slot, false, NULL),
+										  RelationGetDescr(s->rel), 1, (int[]) {PACK_BODY},
+										  (Datum[]) {cvg_varlena_compress(cvg_varlena_copy(body))},
+										  (bool[]) {false});
+		LockRelation(s->rel, RowExclusiveLock);
+		done &= cvg_meta_try_update(s->rel, &s->slot->tts_tid, tuple, &indexed) == TM_Ok;
+		for (int i = 0; i < s->pack.n; i++)
+			(void) written(&s->pack.rows[i], NULL);
+		own.epoch++;
+	}
+	return done;
 }
 
 /* ----------------------------------------------------------------

@@ -10,7 +10,7 @@
  *
  * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
  * *pack* holds up to 64 tombstones of one table, sorted by the hashes of their keys (relkey.h).  It
- * is never updated.
+ * is updated only by converge.erase().
  *
  * Finding.  A table has a few *layers* of packs, and the ranges of hashes in one layer do not
  * overlap.  So a hash can only be in the first pack of each layer that ends at or after it.
@@ -52,10 +52,9 @@
 
 #include "access/htup.h"
 #include "storage/state/waiting_rows.h"
+#include "storage/tombstone/pack_body.h"
 #include "utils/relcache.h"
 #include "utils/snapshot.h"
-
-#define CVG_PACK_ROWS	64
 
 /* A key that is looked for among the tombstones or the quarantined rows. */
 typedef struct CvgShelfKey
@@ -145,6 +144,14 @@ extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, voi
  * reading about "most" tombstones, taken ones included.
  */
 extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgKeyedRowFn fn, void *arg);
+
+/*
+ * Give all tombstones in the packs of a new scan, including taken ones, the images that fn returns.
+ * Before it replaces one, fn must lock the table's writers out, since their searches could miss a
+ * pack that is updated.  So could a build of the filter, which written() has to tell.  Returns
+ * false if a pack was changed by somebody else meanwhile.
+ */
+extern bool cvg_packs_shorten(CvgPackScan *scan, CvgImageFn fn, CvgKeyedRowFn written, void *arg);
 
 /*
  * Examine the next few packs, and drop those whose tombstones are all taken, or expired as

@@ -6,6 +6,7 @@
  * tombstone.c	finding and adding tombstones by the keys of a replicated table
  * storage.c	converge.tombstones, and converge.quarantine, which has the same form
  * packs.c		converge.tombstone_packs: the tombstones of large transactions
+ * pack_body.c	the bytes of such a pack
  * filter.c		a filter in shared memory that says which keys have none
  * deleters.c	which transactions are writing tombstones
  *

@@ -10,10 +10,36 @@ DROP FUNCTION converge.check_schema();
 ALTER TABLE converge.comparisons ADD last_sqlstate text, ADD voters text[];
 ALTER TABLE converge.damage ADD kind text NOT NULL DEFAULT 'index';
 
+--- before COMMENT ON COLUMN converge.loss_log.belongs_to
+-- Apply locks these tables in either order, so do not wait for one while holding the other.
+DO $$
+DECLARE
+    tables pg_catalog.text[] := '{conflict_log,loss_log}';
+BEGIN
+    LOOP
+        BEGIN
+            EXECUTE pg_catalog.format('LOCK converge.%I; LOCK converge.%I NOWAIT', VARIADIC tables);
+            EXIT;
+        EXCEPTION WHEN lock_not_available THEN
+            tables := ARRAY[tables[2], tables[1]];
+        END;
+    END LOOP;
+END $$;
+ALTER TABLE converge.loss_log ADD birth int8 NOT NULL DEFAULT 0,
+    ADD defined_at int8 NOT NULL DEFAULT 0, ADD belongs_to jsonb;
+ALTER TABLE converge.conflict_log ADD birth int8 NOT NULL DEFAULT 0,
+    ADD defined_at int8 NOT NULL DEFAULT 0;
+
 --- end
 -- Tables that may differ on purpose are in doubt, and votes from before doubts are void.
 DELETE FROM converge.damage WHERE outvoted OPERATOR(pg_catalog.>) 0;
 INSERT INTO converge.doubts SELECT relid FROM converge_internal.doubts_to_inherit;
+
+DROP FUNCTION converge_internal.digest_of(pg_catalog.jsonb, pg_catalog.text[]);
+
+-- The change log may have values of earlier erasures.
+INSERT INTO converge.pending_erasures (id, unfinished)
+    SELECT id, false FROM converge.notes WHERE kind OPERATOR(pg_catalog.=) 'erasure' LIMIT 1;
 
 CREATE FUNCTION converge.convert_old_keys() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'convert_old_keys';

@@ -47,6 +47,7 @@ CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
 CREATE TABLE seat (name text PRIMARY KEY, token text NOT NULL);
+CREATE TABLE guest (login text PRIMARY KEY, street text);
 CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 CREATE TABLE archive (id int PRIMARY KEY, word text);
 INSERT INTO archive SELECT i, 'intact' FROM generate_series(1, 20) i;

@@ -51,7 +51,7 @@ sub verdict
 	$site->{open} = 0;
 	$site->wait_for(60, sub { $site->is_idle })
 	  or push @wrong, [ 'writes', 'a transaction does not end' ];
-	push @wrong, $self->eventually($_) for qw(check rows schemas options);
+	push @wrong, $self->eventually($_) for qw(check rows erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
 	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes);
@@ -121,6 +121,23 @@ sub check
 			$site->value($node, $command) if $command;
 		}
 		last if @lines;
+	}
+	return @lines;
+}
+
+# No node has the street of an erased guest, except in its change log.
+sub erased
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my $query = join ' UNION ', map {
+		"SELECT '$_' FROM converge.$_ t WHERE relid = 'guest'::regclass
+		AND t::text ~ ('Secret|' || encode('Secret', 'hex'))"
+	} qw(conflict_log loss_log quarantine tombstones tombstone_packs);
+	my @lines;
+	for my $node (grep { !$_->{owes} } $site->with_tables)
+	{
+		push @lines, map { "$node->{name} has an erased value in $_" } $site->column($node, $query);
 	}
 	return @lines;
 }

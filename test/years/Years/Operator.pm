@@ -196,6 +196,22 @@ sub do_age
 	return;
 }
 
+# A guest signs up and changes her login, and is erased.
+sub do_erase
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	my $login = "guest $site->{steps}";
+	return 'not at work' if !at_work($node) || !has_tables($node);
+
+	# in one transaction, so that no lost disk takes only the erasure with it
+	my $sql = "SET statement_timeout = '20s'; INSERT INTO guest VALUES ('$login', 'Secret Street');
+		UPDATE guest SET login = 'new $login' WHERE login = '$login';
+		DELETE FROM guest WHERE login = 'new $login';
+		SELECT converge.erase('guest', '\"new $login\"')";
+	return eval { $site->sql($node, $sql, user => 'app'); 1 } ? () : $@;
+}
+
 # Nodes that join later copy the setting, and a backup keeps the one that it was taken with.
 sub do_fanout
 {

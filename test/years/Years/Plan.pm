@@ -45,6 +45,7 @@ my @EPISODES = (
 	[ 1, sub { "freeze $_[1]" } ],
 	[ 7, sub { 'mend' } ],
 	[ 1, sub { 'age' } ],
+	[ 2, sub { "erase $_[2]" } ],
 	[
 		2,
 		sub {

@@ -105,3 +105,16 @@ FROM (SELECT * FROM converge_internal.raised_numbers
         WHERE is_open AND seems_to_count OFFSET 0) n,
     converge_internal.printed_choices(n.relid, 'number_lost', n.column_name) p
 WHERE NOT n.has_strategy OR p.lines IS NOT NULL;
+
+-- code: erasure_incomplete
+-- needs: converge.command_results WHERE error IS NOT NULL
+SELECT 'warn' AS level,
+    format('table %I.%I', n.facts ->> 'schema', n.facts ->> 'table') AS subject,
+    'converge.erase() may have left values on this node: ' || r.error AS finding,
+    'Call converge.erase() again on this node, and dismiss this finding with '
+        || format('DELETE FROM converge.command_results WHERE id = ANY (%L);',
+            array_agg(r.id ORDER BY r.id)) AS hint,
+    NULL AS command
+FROM converge.command_results r JOIN converge.notes n ON n.id = r.id
+WHERE r.error IS NOT NULL AND n.kind = 'erasure'
+GROUP BY 2, 3;

@@ -1,0 +1,97 @@
+/*-------------------------------------------------------------------------
+ *
+ * updated_keys.c
+ *	  Noting which deletes and inserts are the two halves of an UPDATE (node/catalog/key_updates.h).
+ *
+ * The server itself moves a row to another partition by a delete and an insert, which are captured
+ * one after the other.  So the deleted row is remembered until the next insert into its table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/transam.h"
+#include "access/xact.h"
+#include "node/catalog/capabilities.h"
+#include "node/catalog/key_updates.h"
+#include "replication/capture/capture_int.h"
+#include "storage/loss/rowjson.h"
+#include "utils/datum.h"
+#include "utils/memutils.h"
+
+/* The row whose insert is still to come. */
+static struct
+{
+	Oid			rootid;			/* invalid if there is none */
+	TransactionId xid;
+	CvgRowName	name;			/* in TopMemoryContext */
+}			former;
+
+Datum
+cvg_identifying_json(const CvgWriter *w, TupleTableSlot *slot)
+{
+	const CvgDescriptor *desc = w->rel->desc;
+	bool	   *include = palloc0_array(bool, RelationGetNumberOfAttributes(w->relation));
+	bool		is_plain = desc->nkeys > 0;
+	CvgBuf		bytes = cvg_new_buf();
+
+	for (int i = 0; i < desc->nkeys; i++)
+	{
+		const CvgRelColumn *column = &w->rel->columns[desc->keycols[i]];
+
+		include[column->attnum - 1] = true;
+		is_plain &= column->codec.base < FirstGenbkiObjectId;
+	}
+
+	/* keys of built-in types run no code and cannot fail, which saves subtransactions */
+	if (is_plain)
+		return cvg_conflict_row(w->relation, slot, include);
+	if (desc->nkeys > 0)
+	{
+		cvg_rel_put_key(w->rel, slot, &bytes);
+		return cvg_key_json(w->relation, w->rel, cvg_buf_slice(&bytes));
+	}
+	cvg_rel_put_image(w->rel, slot, NULL, &bytes);
+	return cvg_image_json(w->relation, w->rel, cvg_buf_slice(&bytes), desc);
+}
+
+/* Return the key and the birth of a row. */
+static CvgRowName
+name_of(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	return (CvgRowName) {w->rel->desc->nkeys > 0 ? cvg_identifying_json(w, slot) : (Datum) 0,
+						 cvg_record_birth(state, cvg_slice(NULL, 0))};
+}
+
+void
+cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
+{
+	CvgRowName	name;
+	MemoryContext old;
+
+	is_update |= w->rel->relid != w->rel->rootid &&
+		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data);
+	if (!is_update || !cvg_installed(CVG_CAP_ROW_RECORDS))
+		return;
+	name = name_of(w, slot, cvg_rel_state(w->rel, slot));
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	if (name.key != (Datum) 0)
+		name.key = datumCopy(name.key, false, -1);
+	MemoryContextSwitchTo(old);
+	if (former.name.key != (Datum) 0)
+		pfree(DatumGetPointer(former.name.key));
+	former.name = name;
+	former.rootid = w->rel->rootid;
+	former.xid = GetCurrentTransactionId();
+}
+
+void
+cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	if (likely(former.rootid != w->rel->rootid))
+		return;
+	former.rootid = InvalidOid;
+	if (TransactionIdIsCurrentTransactionId(former.xid))
+		cvg_key_update_add(w->rel->rootid, former.name, name_of(w, slot, state));
+}
