@@ -19,9 +19,23 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_values.h"
+#include "storage/history/stored_rows.h"
 #include "storage/merge/edited.h"
 #include "storage/merge/paths.h"
 #include "storage/merge/unit_value.h"
+
+/*
+ * Is this a tombstone from before a migration, of which the change leaves no value?  Then it is not
+ * converted, since the function or type for that may have been dropped.
+ */
+static bool
+is_replaced_old_row(RowWork *w, const CvgShelved *row)
+{
+	return w->at.location == CVG_ROW_TOMBSTONE && w->at.is_insert && w->ninputs == 1 && w->map->complete &&
+		cvg_image_definition(w->rel, row->image) != w->rel->desc &&
+		!w->rel->desc->merges && !cvg_rowstate_has_cells(row->state) && !cvg_rowstate_has_cells(w->change->state) &&
+		cvg_insert_replaces(w->change->state, row->state, w->at.policy);
+}
 
 /* Read the image of a shelved row, and note the units whose values it lacks. */
 static void
@@ -33,7 +47,8 @@ read_local_image(RowWork *w)
 	if (w->at.location != CVG_ROW_TOMBSTONE && w->at.location != CVG_ROW_QUARANTINED)
 		return;
 	row = &w->shelved[w->at.location];
-	w->local = cvg_values_of_image(w->ap, w->map->store, row->state, row->image, false);
+	if (!is_replaced_old_row(w, row))
+		w->local = cvg_values_of_image(w->ap, w->map->store, row->state, row->image, false);
 	for (int i = 0; i < w->rel->nunits; i++)
 	{
 		if (w->local.map == NULL || (w->local.map->has_unit[i] && !w->local.carries[i]))

@@ -56,6 +56,13 @@ for my $table (sort keys %failures)
 		"$table: a deleted row fails no command, and a late one is quarantined");
 }
 
+$one->sql(
+	q{CREATE FUNCTION twice(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1 * 2';
+	CREATE TABLE seat (id int PRIMARY KEY, n int); INSERT INTO seat VALUES (2, 1); DELETE FROM seat;
+	ALTER TABLE seat ALTER id TYPE int USING twice(id); DROP FUNCTION twice;
+	INSERT INTO seat VALUES (4, 2)});
+$g->converged_ok('the key of a deleted row is used again after its USING was dropped', 'seat');
+
 $one->sql('CREATE TABLE offer (id int PRIMARY KEY, price text, code int)');
 apart(
 	'ALTER TABLE offer ALTER price TYPE text USING (price::int * 100)::text,
