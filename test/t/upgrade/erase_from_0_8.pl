@@ -33,7 +33,8 @@ sub erase
 }
 
 $g->migrate(
-	'CREATE TABLE person (id int PRIMARY KEY, street text); CREATE TABLE visit (id int, street text);
+	'CREATE TABLE person (id int PRIMARY KEY, street text);
+	CREATE TABLE visit (id int, street text);
 	CREATE TABLE twice (id int PRIMARY KEY, mail text UNIQUE)');
 $old->sql(
 	q{INSERT INTO person SELECT i, 'Elm ' || i FROM generate_series(1, 4) i;
