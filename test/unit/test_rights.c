@@ -281,6 +281,21 @@ test_share(int sales)
 }
 
 static void
+test_new_witness(void)
+{
+	CvgBuf		nothing = cvg_new_buf();
+
+	start_with_one_holder(1000);
+	cvg_vclock_empty(&nothing);
+	nodes[0].reports[1].progress = gen_take(&nothing);
+	move_rights(0, true);
+	receive(1, 0);
+	receive(2, 0);
+	CHECK(rights_of(1) == 0 && rights_of(2) > 0, "a member without data is not filled up");
+	gen_reset();
+}
+
+static void
 test_heir_beside_old_node(void)
 {
 	start_with_one_holder(1000);
@@ -307,6 +322,7 @@ main(void)
 	CHECK(inherited >= cases, "rights were inherited %d times", inherited);
 	beats_deletes = false;
 	test_share(0);
+	test_new_witness();
 	beats_deletes = true;
 	test_share(0);
 	test_share(2 * CVG_CRDT_RECENT);

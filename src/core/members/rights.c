@@ -133,6 +133,20 @@ has_served(const CvgRightsView *view, const CvgWish *wish, CvgSlice counter)
 	return found;
 }
 
+bool
+cvg_member_has_data(const CvgMember *member)
+{
+	if (member->report.progress.len > 0)
+	{
+		cvg_vclock_foreach(origin, member->report.progress)
+		{
+			if (origin.value > 0)
+				return true;
+		}
+	}
+	return member->report.last_seq > 0;
+}
+
 /* Return the number of nodes that can spend rights, including this one. */
 static int
 count_nodes(const CvgRightsView *view)
@@ -182,7 +196,7 @@ fill_up(const CvgRightsView *view, const CvgRights *rights, int n, int64 keep, C
 	{
 		int64		has = usable(rights, n, m->report.replica_id);
 
-		if (is_removed(m))
+		if (is_removed(m) || !cvg_member_has_data(m))
 			continue;
 		if (has > own || (has == own && cvg_slice_cmp(m->report.replica_id, view->self) < 0))
 			return false;

@@ -60,6 +60,12 @@ typedef enum CvgHolder
 /* Say who can spend the rights of a replica id.  For one that has ended, set *heir. */
 extern CvgHolder cvg_rights_holder(const CvgRightsView *view, CvgSlice replica, CvgSlice *heir);
 
+/*
+ * Has a member reported any entry?  Only then is it filled up.  A new witness, which could never
+ * hand rights back, may be heard of before it is known to be one.
+ */
+extern bool cvg_member_has_data(const CvgMember *member);
+
 /* Rights that go from one replica to another, of which one is this node. */
 typedef struct CvgRightsMove
 {

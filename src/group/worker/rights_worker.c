@@ -106,8 +106,8 @@ current_view(CvgDb *db)
 }
 
 /*
- * Return a hash of who the members are, of which removed ones are settled, and of whether all can
- * read passive updates.
+ * Return a hash of who the members are, which of them have data, which removed ones are settled,
+ * and whether all can read passive updates.
  */
 static uint64
 hash_of_members(const CvgRightsView *view)
@@ -116,7 +116,7 @@ hash_of_members(const CvgRightsView *view)
 
 	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
 		hash += cvg_hash_string(cvg_slice_string(m->report.replica_id)) *
-			((m->report.flags & CVG_REPORT_FORGOTTEN) == 0 ? 1 :
+			((m->report.flags & CVG_REPORT_FORGOTTEN) == 0 ? (cvg_member_has_data(m) ? 1 : 7) :
 			 cvg_member_settled(m, view->members, view->nmembers, view->progress) ? 3 : 5);
 	return hash;
 }
