@@ -229,7 +229,7 @@ sight_of_copy(const Scene *s, const Copy *copy, bool here)
 	bool		buried = copy->grave.len > 0 && !cvg_rowstate_covered(copy->grave, s->stable);
 
 	sight.vouches = !s->by_hand;
-	sight.by_default = copy->value != 0 && cvg_slice_eq(copy->state, s->by_default);
+	sight.by_default = copy->state.len > 0 && cvg_slice_eq(copy->state, s->by_default);
 	sight.by_hand = copy->value != 0 && (copy->state.len == 0 || buried);
 	sight.deleted = buried && (copy->value == 0 || here);
 	if (sight.deleted)
