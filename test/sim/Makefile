@@ -68,7 +68,7 @@ run_majority = $(B)/majority -n $(call by_tier,25,100)
 run_census = $(B)/census -n $(call by_tier,2000,20000)
 run_bulk_copy = $(B)/bulk_copy -n $(call by_tier,5000,100000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001 && \
-	$(B)/sim -n 1 -s 172 -a 1
+	$(B)/sim -n 1 -s 172 -a 1 && $(B)/sim -n 1 -s 8215 -j 1
 run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
 	{ cat $(B)-san/log.*; false; }
 

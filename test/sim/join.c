@@ -213,6 +213,20 @@ check_caught_up(Node *node)
 	}
 }
 
+/*
+ * Do the rows show an entry that is lost with their source?  Only one of an older release sends
+ * such rows.  The join cannot end then, and its node has never taken a write.
+ */
+static bool
+is_stranded(const Node *node)
+{
+	bool		lost = w.quiet && w.cfg.older_source && w.nodes[w.ids[node->join_id].node].left;
+
+	for (const Node *other = w.nodes; other < w.nodes + MAX_NODES; other++)
+		lost &= !other->exists || other->left || other->mem.seq[node->join_id] < node->join_seq;
+	return lost;
+}
+
 /* The manager of the new node. */
 static void
 catch_up(void *arg)
@@ -220,6 +234,12 @@ catch_up(void *arg)
 	static const CvgCatchUpOps ops = {kick, has_source, covers_members};
 	Node	   *node = arg;
 
+	if (!node->left && is_stranded(node))
+	{
+		TRACE("the join of %s is given up", node->name);
+		remove_node(node);
+		return;
+	}
 	if (node->shm.join_kick == 0)
 		note_owed(node);
 	if (!node->running || !node->shm.ready ||

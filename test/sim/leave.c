@@ -93,12 +93,18 @@ leave(Node *node)
 	for (i = 0; i < MAX_NODES; i++)
 		left += w.nodes[i].exists && !w.nodes[i].left;
 	/* a node that holds the others together cannot go */
-	if (left <= 2 || w.cfg.topology != 0)
-		return;
+	if (left > 2 && w.cfg.topology == 0)
+		remove_node(node);
+}
+
+/* The node goes, however few are left. */
+void
+remove_node(Node *node)
+{
 	node->left = true;
 	node->left_id = node->mem.self;
 	lose_past(node);
-	if ((w.cfg.faults & (1u << F_RETURN)) && node->running && chance(0.5))
+	if ((w.cfg.faults & (1u << F_RETURN)) && node->running && !w.quiet && chance(0.5))
 	{
 		TRACE("%s is cut off", node->name);
 		cut_off(node);
@@ -106,7 +112,7 @@ leave(Node *node)
 	else
 	{
 		crash(node);
-		for (i = 0; i < MAX_NODES; i++)
+		for (int i = 0; i < MAX_NODES; i++)
 			w.peers[i][node->index] = w.peers[node->index][i] = false;
 	}
 	at(around(300 * MS), forget, node);

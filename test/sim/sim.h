@@ -1078,6 +1078,7 @@ extern bool member_counts(const Node *node, int index);
 
 /* ---- leave.c ---- */
 extern void leave(Node *node);
+extern void remove_node(Node *node);
 extern void turned_away(Node *node, const char *by);
 extern void end_absence(Node *node);
 extern bool may_write(const Node *node);
