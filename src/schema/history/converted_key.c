@@ -95,7 +95,7 @@ record_replaced(Relation relation, const CvgShelved *row, const CvgShelved *othe
 
 	if (other->state.len == 0 ||
 		(row->state.len > 0 &&
-		 cvg_dots_cmp(cvg_rowstate_birth(row->state), cvg_rowstate_last_dot(other->state)) > 0))
+		 cvg_dots_cmp(cvg_rowstate_birth(row->state), cvg_rowstate_last_write(other->state)) > 0))
 		return;
 	loss = cvg_lost_row(relation, CVG_LOSS_REPLACED, row->key, row->state, row->image,
 						other->image);

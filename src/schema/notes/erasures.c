@@ -195,7 +195,7 @@ is_erased(Erasure *e, const CvgShelved *row)
 	e->wrote |= cvg_rowstate_latest(row->state, cvg_slice_cstring(cvg_db()->replica_id)) != 0;
 	e->result.left_merged |= cvg_rowstate_has_cells(row->state);
 	if (!cvg_rowstate_alive(row->state, e->rel->desc->on_delete))
-		e->row.note.erasure.deleted = cvg_dot_hash(cvg_rowstate_last_dot(row->state));
+		e->row.note.erasure.deleted = cvg_dot_hash(cvg_rowstate_last_write(row->state));
 	return true;
 }
 
@@ -205,6 +205,9 @@ has_the_delete(Erasure *e, const CvgShelved *row)
 {
 	CvgBuf		clock = cvg_new_buf();
 
+	/* a passive update may have taken its place in the clock */
+	if (cvg_dot_hash(cvg_rowstate_last_write(row->state)) == e->row.note.erasure.deleted)
+		return true;
 	cvg_rowstate_clock(row->state, &clock);
 	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
 	{

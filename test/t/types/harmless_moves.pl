@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Erasures qw(apart holders);
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)]);
@@ -67,6 +68,36 @@ $deleter->query_safe('COMMIT');
 $deleter->quit;
 ok($two->happens('SELECT n::bigint FROM updates', 1000),
 	'an update still wins against a delete after a move has followed it');
+
+# --- a key is converted after a move --------------------------------------------------------------
+
+$g->migrate('CREATE TABLE shelf (id text PRIMARY KEY, place int UNIQUE, n converge.bcounter)');
+apart($g, map { "INSERT INTO shelf VALUES ('$_', 1, 100)" } qw(tea Tea));
+balance('shelf');
+$two->wait_for(shared('shelf'), 'tea');
+$g->migrate('ALTER TABLE shelf ALTER id TYPE text USING lower(id)');
+is($one->sql(q{SELECT lost_by FROM converge.losses WHERE "table" = 'shelf'::regclass}),
+	'a', 'of two rows that get one key, the later insert is no loss because of a move');
+
+# b moves rights of a row that a has deleted: once before the erasure, and once after it
+$_->set('converge.tombstone_retention' => '1d') for $g->nodes;
+$g->migrate(
+	'CREATE TABLE card (id int PRIMARY KEY, name text, n converge.bcounter, m converge.bcounter)');
+$two->sql(q{INSERT INTO card VALUES (1, 'Ann Elm', 100, 100)});
+$g->wait_converged;
+$two->pause('a');
+$one->sql('DELETE FROM card');
+for my $column (qw(n m))
+{
+	$two->try("SELECT converge.set_strategy('card', '$column', 'balanced')");
+	$two->wait_for("SELECT count(*) FROM card, converge.rights($column) WHERE amount = 50", '2');
+	$two->sql("INSERT INTO shelf VALUES ('$column')");
+	$one->wait_for("SELECT true FROM shelf WHERE id = '$column'");
+	$one->sql(q{SELECT converge.erase('card', '1')}) if $column eq 'n';
+}
+$two->try('ALTER TABLE card ALTER id TYPE int USING id + 1');
+$two->resume('a');
+is(holders($g, 'Ann Elm'), '', 'erase() finds a row whose rights and key have changed meanwhile');
 
 # --- a table with odd habits ----------------------------------------------------------------------
 
