@@ -3,10 +3,10 @@
  * doubts.h
  *	  The tables whose rows may differ from those of other nodes without any damage.
  *
- * A subscription, a trigger that fires for replicated rows, or a write with our triggers disabled
- * can make a table differ.  Its rows still do when the cause is gone, and so do those of a node
- * that has copied them.  So each of these leaves a *doubt* in converge.doubts, and a table in doubt
- * takes no part in votes (core/copy/difference.h).
+ * A subscription, a trigger that fires for replicated rows, a write with our triggers disabled, or
+ * one that arrives after a column was converted can make a table differ.  Its rows still do when
+ * the cause is gone, and so do those of a node that has copied them.  So each of these leaves a
+ * *doubt* in converge.doubts, and a table in doubt takes no part in votes (core/copy/difference.h).
  *
  * A doubt ends when the table has been found equal with that of every peer.  One peer would not do,
  * since it may differ in the same way.

@@ -18,6 +18,7 @@
 #include "node/compat.h"
 
 #include "node/backend/errors.h"
+#include "node/catalog/doubts.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/unchecked_tables.h"
@@ -318,6 +319,10 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	cvg_check_indexes(relid);
 	map = find_map(ap, desc, cvg_store_open(relid), writer, ap->joining ? CVG_PRESENT : ap->header.seq, true);
 	map->unchecked_until = ap->joining && !ap->resyncing ? 0 : cvg_unchecked_until(relid);
+
+	/* the writer converts its whole rows, which may give another result than converting changes */
+	if (map->translation != NULL && !ap->ahead && cvg_translation_converts(map->translation))
+		cvg_doubt(relid);
 	return map;
 }
 

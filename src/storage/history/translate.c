@@ -803,6 +803,16 @@ cvg_translate_key(CvgTranslation *t, CvgSlice key)
 }
 
 bool
+cvg_translation_converts(const CvgTranslation *t)
+{
+	bool		converts = false;
+
+	for (int i = 0; i < t->theirs->ncolumns; i++)
+		converts |= t->retype[i] != NULL;
+	return converts;
+}
+
+bool
 cvg_translation_converts_key(const CvgTranslation *t)
 {
 	bool		converts = false;

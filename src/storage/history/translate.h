@@ -65,6 +65,9 @@ extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, Cvg
  */
 extern CvgSlice cvg_translate_key(CvgTranslation *t, CvgSlice key);
 
+/* Does any of their columns have another type here, or recomputed values? */
+extern bool cvg_translation_converts(const CvgTranslation *t);
+
 /* Does a column of their key have another type here, or recomputed values? */
 extern bool cvg_translation_converts_key(const CvgTranslation *t);
 

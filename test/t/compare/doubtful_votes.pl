@@ -1,5 +1,5 @@
-# Votes that would be wrong: by the copy of a disputed row, and against every node at once.  And
-# what repair() keeps of the rows that it removes.
+# Votes that would be wrong: by the copy of a disputed row, against a write that came late for a
+# migration, and against every node at once.  And what repair() keeps of the rows that it removes.
 use strict;
 use warnings;
 use Converge;
@@ -41,6 +41,21 @@ is($copy->sql($doubts), 'known_there', 'a doubt outlasts being equal with one pe
 $copy->sql(q{SELECT converge.repair('known_there', 'a')});
 is($copy->sql($doubts), '', 'a doubt ends when the table is equal with all peers');
 
+# --- a late update of a column that has another type by now ---------------------------------------
+$g->all('CREATE TABLE late (id int PRIMARY KEY, n converge.pncounter)');
+$healthy->sql('INSERT INTO late VALUES (1, 100)');
+$_->wait_synced for @nodes;
+$_->pause('c'), $copy->pause($_->name) for $g->nodes;
+$copy->sql('UPDATE late SET n = n + 5');
+$healthy->try('ALTER TABLE late ALTER n TYPE bigint');
+$damaged->wait_for('SELECT pg_typeof(n) FROM late', 'bigint');
+$_->resume('c'), $copy->resume($_->name) for $g->nodes;
+$_->wait_synced for @nodes;
+compare_tables($_, 'late') for @nodes;
+is($copy->sql('SELECT n FROM late'), 105, 'nodes that could not convert an update have no vote');
+$healthy->sql(q{SELECT converge.repair('late', 'c', 'there')});
+ok($damaged->happens('SELECT n FROM late', 105), 'a repair brings that update to all nodes');
+
 # --- all nodes are outvoted -----------------------------------------------------------------------
 sub ready_ok
 {
@@ -81,7 +96,7 @@ $damaged->sql("$local; INSERT INTO t_c VALUES (1002, 'theirs')");
 $healthy->sql(q{SELECT converge.repair('t_c', 'b', 'here')});
 is( $healthy->sql(
 		q{SELECT string_agg(concat(lost ->> 'word', lost ->> 'note'), ' ' ORDER BY lost::text)
-		FROM converge.losses WHERE kept IS NULL}),
+		FROM converge.losses WHERE kind = 'repaired' AND kept IS NULL}),
 	'ours theirs cascaded',
 	'repair() keeps the rows that it deletes, on either node and through foreign keys');
 $healthy->wait_for('SELECT count(*) FROM converge.tombstones', '0');
