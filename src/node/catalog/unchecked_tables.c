@@ -74,8 +74,9 @@ cvg_unchecked_until(Oid relid)
 }
 
 void
-cvg_unchecked_note_peer(Oid relid, const char *peer)
+cvg_unchecked_note_peer(Oid relid, const char *peer, bool merged_there)
 {
-	(void) cvg_trusted_sql("UPDATE converge.unchecked_tables SET peer = $2"
-						   " WHERE relid = $1 AND peer IS NULL", "os", relid, peer);
+	(void) cvg_trusted_sql("UPDATE converge.unchecked_tables SET peer = $2, merged_there = $3"
+						   " WHERE relid = $1 AND (peer IS NULL OR $3 AND NOT merged_there)",
+						   "osb", relid, peer, merged_there);
 }

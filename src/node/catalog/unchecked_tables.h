@@ -22,7 +22,10 @@ extern void cvg_unchecked_add(Oid relid, CvgStamp sent_at);
 /* Return that stamp, or 0.  The answer is cached. */
 extern CvgStamp cvg_unchecked_until(Oid relid);
 
-/* Record that a peer had rows in such a table before. */
-extern void cvg_unchecked_note_peer(Oid relid, const char *peer);
+/*
+ * Record that a peer had rows in such a table before.  merged_there says that it has merged some
+ * with ours before we saw them, so that only it knows what they have lost.
+ */
+extern void cvg_unchecked_note_peer(Oid relid, const char *peer, bool merged_there);
 
 #endif							/* CVG_CATALOG_UNCHECKED_TABLES_H */

@@ -149,7 +149,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
 		notice_repeated_insert(ap, *map);
 	if (unlikely((*map)->unchecked_until != 0) && !(*map)->peer_was_first &&
-		ap->change.op == CVG_OP_INSERT)
+		(ap->change.op == CVG_OP_INSERT || ap->resyncing))
 		cvg_notice_earlier_row(ap, *map);
 
 	/* a new node only stores the commands that it copies; otherwise they are run */

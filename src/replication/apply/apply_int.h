@@ -47,6 +47,7 @@ typedef struct CvgMap
 	bool		complete;		/* no column here is missing there */
 	CvgStamp	unchecked_until;	/* see node/catalog/unchecked_tables.h */
 	bool		peer_was_first;	/* that is recorded there */
+	bool		merged_there;	/* likewise */
 	struct CvgMap *next;
 } CvgMap;
 

@@ -377,6 +377,8 @@ applied(CvgArrival *a, bool refused)
 	w->ap->counts.conflicts += type != CVG_CT_NONE;
 	if (type != CVG_CT_NONE && cvg_log_conflicts)
 		cvg_values_log_conflict(w, type, refused ? CVG_CD_SET_ASIDE : conflict_decision(w));
+	if (w->ap->resyncing && w->map->unchecked_until != 0 && !w->as_it_is)
+		cvg_notice_merged_row(w);
 	cvg_losses_note_change(w, refused);
 }
 

@@ -23,6 +23,12 @@ extern void cvg_notice_earlier_row(CvgApply *ap, CvgMap *map);
 /* Is the merged row one that this node has sent unchecked? */
 extern bool cvg_is_unchecked(const RowWork *w);
 
+/*
+ * In a resync, record it if the peer has merged such a row with an earlier one.  That has left no
+ * conflict for this node to see.
+ */
+extern void cvg_notice_merged_row(const RowWork *w);
+
 /* Is the arriving row or the local one reborn, and is it for this node to record that? */
 extern bool cvg_is_reborn(const RowWork *w);
 

@@ -105,6 +105,30 @@ for my $way (qw(log resync))
 	ok($_->happens($PROBLEMS, ''), "$way: all is well again in " . $_->name) for $paris, $london;
 }
 
+# --- the second gets its own copy back in a resync, merged with the rows of the first -------------
+
+$servers->create_database($_) for @both;
+set_up($paris, "$ROWS; INSERT INTO sale VALUES (1, 'new')");
+$paris->sql(
+	q{UPDATE person SET "Name" = 'Anne' WHERE id = 1; DELETE FROM person WHERE id = 2;
+	DELETE FROM color});
+cut_log($paris);
+$paris->server->stop;
+set_up($london, "$ROWS; INSERT INTO sale VALUES (1, 'old')");
+$london->pause('paris');
+$paris->start;
+$paris->wait_for($PEOPLE, 'Ann,Bob,Cy');
+$london->resume('paris');
+$london->wait_for(resync_of('paris', 'ended_at IS NOT NULL'));
+is($london->sql($SENT), 4, 'a node that resyncs reports its copies');
+$paris->as_owner->sql(advised($london, 'copy_sent', $_, 'UPDATE public')) for qw(person sale);
+$london->as_owner->sql(advised($london, 'copy_sent', $_, 'DELETE FROM public'))
+  for qw(person payment color);
+ok( $_->happens(
+		"SELECT ($PEOPLE), ($SALES), (SELECT count(*) FROM color), sum(amount) FROM payment",
+		'Anne,Cy|new|0|30'),
+	'after a resync, the printed statements undo the copy in ' . $_->name) for $paris, $london;
+
 # --- before ALTER EXTENSION UPDATE ----------------------------------------------------------------
 
 $servers->create_database($_) for @both;

@@ -21,7 +21,8 @@ SELECT 'warn' AS level,
                 || 'WHERE l."table" = %1$L::regclass AND l.kind = ''replaced'' '
                 || E'AND l.at >= %6$L AND %4$s AND %2$s;\n', converge_internal.qualified(u.relid),
                 s.is_sent, c.others, c.same_key, u.peer, t.since) END,
-            format(E'This deletes the rows that were brought back:\nDELETE FROM %1$s t USING '
+            format('This deletes the rows that the peer had deleted, even if it had inserted them '
+                || E'again:\nDELETE FROM %1$s t USING '
                 || 'converge.losses l WHERE l."table" = %1$L::regclass AND l.kind = ''revived'' '
                 || E'AND %2$s AND %3$s;\n', converge_internal.qualified(u.relid), c.same_key,
                 s.is_sent)) END
@@ -43,7 +44,7 @@ FROM converge.unchecked_tables u JOIN converge.tables t ON t."table" = u.relid,
         WHERE a.attrelid = u.relid AND a.attnum > 0 AND NOT a.attisdropped
             AND a.attgenerated = '' AND a.attname <> '_converge') c
 WHERE u.peer IS NOT NULL
-    AND (t.keyless OR NOT current_setting('converge.log_conflicts')::bool
+    AND (t.keyless OR u.merged_there OR NOT current_setting('converge.log_conflicts')::bool
         OR EXISTS (SELECT FROM converge.loss_log l
             WHERE l.relid = u.relid AND l.written_at < t.since)
         OR EXISTS (SELECT FROM converge.strategies g
