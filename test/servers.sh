@@ -38,5 +38,5 @@ done
 
 say "--- one group with nodes of all these versions"
 cvg_run_levels mixed tap PG_CONFIG="$usual" TIER=short BUILD="$build" CVG_INSTALLS="$installs" \
-	TESTS="${TESTS:-topologies conflicts/conflicts value_types crdt_columns}" || rc=1
+	TESTS="${TESTS:-topologies conflicts/conflicts value_types crdt_columns features/}" || rc=1
 exit $rc

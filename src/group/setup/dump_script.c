@@ -212,6 +212,34 @@ is_for_missing_role(const GrantStmt *stmt)
 }
 
 /*
+ * Take "pg_attver" out of ALTER TABLE ... ALTER COLUMN ... SET (...), and return whether anything
+ * is left to run.  Newer minor releases keep a version of each column in that option.  An older
+ * pg_dump copies it, though its own server refuses it.
+ */
+static bool
+omit_column_version(Statement *statement)
+{
+	AlterTableCmd *cmd = linitial(((AlterTableStmt *) statement->tree)->cmds);
+	StringInfo	kept;
+
+	if (cmd->subtype != AT_SetOptions)
+		return true;
+	kept = makeStringInfo();
+	foreach_node(DefElem, option, (List *) cmd->def)
+	{
+		if (strcmp(option->defname, "pg_attver") != 0)
+			appendStringInfo(kept, "%s%s = %s", kept->len > 0 ? ", " : "",
+							 quote_identifier(option->defname),
+							 quote_literal_cstr(defGetString(option)));
+	}
+
+	/* the values are numbers, so the last parenthesis opens the list */
+	*strrchr(statement->text, '(') = '\0';
+	statement->text = psprintf("%s(%s)", statement->text, kept->data);
+	return kept->len > 0;
+}
+
+/*
  * Adapt a statement to this server, and return whether to run it.  The name of a tablespace that
  * does not exist here is added to *lacking.
  */
@@ -225,6 +253,8 @@ fit_statement(Statement *statement, List **lacking)
 		return !OidIsValid(get_namespace_oid(((CreateSchemaStmt *) tree)->schemaname, true));
 	if (IsA(tree, GrantStmt))
 		return !is_for_missing_role((GrantStmt *) tree);
+	if (IsA(tree, AlterTableStmt))
+		return omit_column_version(statement);
 	if (IsA(tree, CreateExtensionStmt))
 		check_extension((CreateExtensionStmt *) tree);
 	if (tablespace != NULL && tablespace[0] != '\0' &&

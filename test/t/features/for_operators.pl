@@ -11,7 +11,8 @@ my $servers = Configured->new(@hubs, 'shop');
 my ($east, $west, $shop) = map { $servers->node($_) } @hubs, 'shop';
 my $inbound = 'shop=inbound user=courier';
 $east->as_owner->sql(
-	q{CREATE TABLE t (id serial PRIMARY KEY, word text); INSERT INTO t (word) VALUES ('first')});
+	q{CREATE TABLE t (id serial PRIMARY KEY, word text); INSERT INTO t (word) VALUES ('first');
+	ALTER TABLE t ALTER word SET (n_distinct = -0.5)});
 $servers->configure($_, [ @hubs, $inbound ], auto_join_options => 'id_shares=256') for @hubs;
 $servers->configure(
 	'shop',
@@ -23,6 +24,8 @@ my $g = $servers->group(@hubs, 'shop');
 $shop->sql(q{INSERT INTO t (word) VALUES ('healthy')});
 ok( $west->happens(q{SELECT id % 256 FROM t WHERE word = 'healthy'}, '0'),
 	'a node behind NAT writes, with the last of 256 sequence offsets');
+like($west->sql(q{SELECT attoptions FROM pg_attribute WHERE attrelid = 't'::regclass}),
+	qr/n_distinct=-0.5/, 'a join copies the options of a column');
 
 # --- monitoring -----------------------------------------------------------------------------------
 ok($east->happens(q{SELECT state FROM converge.sync_verdict('1s')}, 'converged'),
