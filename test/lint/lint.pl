@@ -89,7 +89,7 @@ my %text = map { $_ => slurp($_) } @c;
 # --- layers -------------------------------------------------------------
 # The folders below src/, from the bottom up.  A file may use its own folder and those before it.
 my @folders = qw(
-  core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
+  core/base core/crdt core/facts core/row core/log core/stream core/members core/schema core/copy core/majority
   node/backend node/shmem node/sql node/catalog node/peer
   types
   storage/log storage/rights storage/value storage/table storage/state storage/tombstone
@@ -132,7 +132,7 @@ sub is_upward
 }
 
 my @core_server = (
-	qr{^postgres(_fe)?\.h$}, qr{^common/}, qr{^lib/(stringinfo|simplehash)\.h$},
+	qr{^postgres(_fe)?\.h$}, qr{^common/}, qr{^lib/(stringinfo|simplehash|sort_template)\.h$},
 	qr{^port/pg_(bswap|crc32c|bitutils)\.h$}, qr{^utils/memutils\.h$}, qr{^varatt\.h$});
 
 # What the server has in another form in other versions.

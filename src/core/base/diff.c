@@ -225,9 +225,8 @@ pair_runs(const uint32 *a, int na, const uint32 *b, int nb, int len)
 	return partners;
 }
 
-/* Keep a longest ascending sequence of the n partners, and set the others to 0. */
-static void
-keep_ascending(int *partners, int n)
+void
+cvg_keep_ascending(int *partners, int n)
 {
 	int		   *ends = cvg_array_alloc(n, sizeof(int));	/* the least end of each length */
 	int		   *lengths = cvg_array_alloc(n, sizeof(int));
@@ -291,7 +290,7 @@ add_edits(CvgScript *script, const uint32 *a, const uint32 *b, CvgDiff range, in
 		return;
 	}
 	partners = pair_runs(a + r.a, r.alen, b + r.b, r.blen, anchor_runs[level]);
-	keep_ascending(partners, r.alen);
+	cvg_keep_ascending(partners, r.alen);
 	partners[r.alen] = r.blen + 1;	/* the end is an anchor too */
 	for (int k = 0; k <= r.alen; k++)
 	{

@@ -48,6 +48,9 @@ typedef struct CvgItems
 /* Like cvg_diff(), for items that are equal if their bytes are. */
 extern int	cvg_diff_items(const CvgItems *a, const CvgItems *b, CvgDiff **script);
 
+/* Keep a longest ascending sequence of the n partners that are not 0, and set the others to 0. */
+extern void cvg_keep_ascending(int *partners, int n);
+
 /* An edit script that is being built. */
 typedef struct CvgScript
 {

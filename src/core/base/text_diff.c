@@ -43,6 +43,15 @@ continues(uint8 c)
 	return (c & 0xc0) == 0x80;
 }
 
+/* Are there one or two digits next to this separator, and then another such one and a digit? */
+static bool
+is_in_date(CvgSlice text, int at, int step)
+{
+	int			other = at + (is_digit(text, at + 2 * step) ? 3 : 2) * step;
+
+	return is_digit(text, other + step) && text.data[other] == text.data[at];
+}
+
 /*
  * Is the character that begins here part of a word or number?  From U+2000 on, each character
  * stands alone: these are punctuation, symbols, and scripts that have no spaces.
@@ -52,8 +61,9 @@ is_in_word(CvgSlice text, int at)
 {
 	uint8		c = text.data[at];
 
-	if (c == '.' || c == ',')
-		return is_digit(text, at - 1) && is_digit(text, at + 1);
+	if (c == '.' || c == ',' || c == ':' || c == '-' || c == '/')
+		return is_digit(text, at - 1) && is_digit(text, at + 1) &&
+			((c != '-' && c != '/') || is_in_date(text, at, 1) || is_in_date(text, at, -1));
 	return c >= 0x80 ? c < 0xe2 :
 		is_digit(text, at) || c == '_' || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
 }
@@ -215,4 +225,53 @@ cvg_diff_text(CvgSlice a, CvgSlice b, CvgDiff **script)
 	pfree(lines.edits);
 	*script = t.script.edits;
 	return t.script.n;
+}
+
+/* Move an insertion or deletion forward by whole words, but by at most "room" bytes. */
+static CvgDiff
+slid(const Texts *t, CvgDiff e, int room)
+{
+	int			n = e.alen > 0 && e.blen > 0 ?
+		0 :
+		(int) cvg_common_start(t->a.data + e.a, t->b.data + e.b, room);
+
+	while (n > 0 &&
+		   !(is_boundary(t->a, e.a + n, WORDS) && is_boundary(t->a, e.a + e.alen + n, WORDS) &&
+			 is_boundary(t->b, e.b + n, WORDS) && is_boundary(t->b, e.b + e.blen + n, WORDS)))
+		n--;
+	return (CvgDiff) {e.a + n, e.alen, e.b + n, e.blen};
+}
+
+int
+cvg_diff_words(CvgSlice a, CvgSlice b, CvgDiff **script)
+{
+	Texts		t = {a, b, {palloc(sizeof(CvgDiff)), 0, 1}};
+	CvgScript	words = compare(&t, (CvgDiff) {0, (int) a.len, 0, (int) b.len}, WORDS);
+
+	for (const CvgDiff *e = words.edits; e < words.edits + words.n; e++)
+		add_words(&t,
+				  slid(&t, *e,
+					   (e + 1 < words.edits + words.n ? e[1].a : (int) a.len) - e->a - e->alen));
+	pfree(words.edits);
+	*script = t.script.edits;
+	return t.script.n;
+}
+
+CvgSlice
+cvg_next_word(CvgSlice text, int *at)
+{
+	const uint8 first_ideograph = 0xe3;
+	int			len = (int) text.len;
+	int			start = *at;
+	int			end;
+
+	while (start < len && text.data[start] < first_ideograph &&
+		   (continues(text.data[start]) || !is_in_word(text, start)))
+		start++;
+	end = Min(start + 1, len);
+	while (end < len && (continues(text.data[end]) ||
+						 (text.data[start] < first_ideograph && is_in_word(text, end))))
+		end++;
+	*at = end;
+	return cvg_slice(text.data + start, end - start);
 }

@@ -18,4 +18,13 @@
 /* Like cvg_diff(), with positions in bytes.  No edit begins or ends within a UTF-8 character. */
 extern int	cvg_diff_text(CvgSlice a, CvgSlice b, CvgDiff **script);
 
+/*
+ * Like cvg_diff_text(), but without regard to lines.  An insertion or deletion that fits several
+ * places gets the last, so that two writers of it agree.
+ */
+extern int	cvg_diff_words(CvgSlice a, CvgSlice b, CvgDiff **script);
+
+/* Return the next word, number or ideograph from *at on, and advance *at; empty at the end. */
+extern CvgSlice cvg_next_word(CvgSlice text, int *at);
+
 #endif							/* CVG_CORE_BASE_TEXT_DIFF_H */

@@ -1,0 +1,469 @@
+/*-------------------------------------------------------------------------
+ *
+ * edit.c
+ *	  Stating the facts for a write to a list or text.
+ *
+ * A write goes in rounds.  Each lays the cell out, compares what it shows with the new value, and
+ * states facts for the difference.  One round is the rule; a second puts right what the first could
+ * not do, such as moving a line that is part of an inline passage.
+ *
+ * A passage keeps those that it hangs on in the cell, even when their items are gone.  So that
+ * these do not pile up, a new passage hangs as close to the root as its place allows.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/facts/edit.h"
+
+#include <xxhash.h>
+
+#include "core/facts/changes.h"
+#include "core/facts/layout.h"
+
+#define MAX_ROUNDS		6
+
+/* From this round on, nothing moves, and new passages hang right on their neighbors. */
+#define PLAIN_ROUND		2
+
+/* From this depth on, a replacement climbs out of passages that still have items. */
+#define DEEP			8
+
+/* One round of a write. */
+typedef struct Round
+{
+	CvgOpenCell *cell;
+	const CvgLayout *layout;	/* from before the round */
+	CvgDot		dot;
+	CvgIndexedContent new;
+	uint64		old_hash;
+	bool		climbs;
+	CvgShownItem left;			/* the neighbors of the current hunk */
+	CvgShownItem right;
+} Round;
+
+/* --- where a new passage hangs --- */
+
+/* Return a new passage that hangs on an item of another. */
+static CvgPassage
+hanging_on(const Round *r, int parent, uint32 item, CvgHang hang)
+{
+	const CvgPassage *last = &r->cell->passages.at[r->cell->passages.n - 1];
+
+	return (CvgPassage) {r->dot, cvg_dots_cmp(last->dot, r->dot) == 0 ? last->number + 1 : 0,
+						 r->layout->laid[parent].earliest, item, hang, cvg_hangs_before(hang)};
+}
+
+/* Return a new passage that hangs on a shown item, or unless it is inline on the item's slot. */
+static CvgPassage
+hanging_by(const Round *r, CvgShownItem on, CvgHang hang)
+{
+	const CvgSegment *s = cvg_hangs_inline(hang) ? on.segment : on.segment->carrier;
+
+	if (!cvg_hangs_inline(hang) && s->move != NULL)
+		return hanging_on(r, s->move->by, s->move->slot, hang);
+	return hanging_on(r, s->passage, s == on.segment ? on.item : s->from, hang);
+}
+
+/* Would a new passage be shown between the neighbors? */
+static bool
+fits(const Round *r, const CvgPassage *p)
+{
+	CvgPlace	place = cvg_layout_place(r->layout, p);
+
+	return cvg_place_cmp(r->left.place, place) < 0 && cvg_place_cmp(place, r->right.place) < 0 &&
+		(cvg_hangs_inline(p->hang) || place.slot == place.own) &&
+		!r->layout->laid[p->parent].is_hidden;
+}
+
+/* Is the left neighbor in a passage, or in one that hangs on it? */
+static bool
+has_left_neighbor(const Round *r, int passage)
+{
+	const CvgLaidPassage *laid = &r->layout->laid[passage];
+
+	return r->left.place.own >= laid->start && r->left.place.own < laid->start + laid->size;
+}
+
+/*
+ * Let a new passage that fits climb towards the root, and return the least depth that it can have.
+ *
+ * An insertion stays inside of one by the same writer that it goes on with, so that what two
+ * writers type in several saves is not interleaved.  A replacement takes the place of another one.
+ */
+static int
+climb(const Round *r, CvgPassage *p)
+{
+	const CvgPassage *all = r->cell->passages.at;
+	const CvgLaidPassage *laid = r->layout->laid;
+	CvgPassage	highest = *p;
+
+	for (int at = p->parent; r->climbs && all[at].parent != CVG_NO_PARENT;
+		 at = laid[all[at].parent].earliest)
+	{
+		CvgPassage	higher = hanging_on(r, all[at].parent, all[at].item, p->hang);
+		bool		replaces = cvg_hangs_instead(all[at].hang);
+
+		if (cvg_hangs_inline(all[at].hang) != cvg_hangs_inline(p->hang) ||
+			(cvg_hangs_instead(p->hang) && laid[at].depth < DEEP &&
+			 (!replaces || has_left_neighbor(r, at))))
+			break;
+		if (cvg_hangs_before(all[at].hang) != cvg_hangs_before(p->hang) || !fits(r, &higher))
+			continue;
+		*p = !replaces && cvg_slice_eq(all[at].dot.replica, r->dot.replica) ? highest : higher;
+		highest = higher;
+	}
+	return laid[highest.parent].depth;
+}
+
+/* Hang a new passage on an item, and return its least depth; or -1 if it does not fit there. */
+static int
+try_item(const Round *r, CvgShownItem on, CvgHang hang, CvgPassage *p)
+{
+	if (on.segment != NULL)
+	{
+		*p = hanging_by(r, on, hang);
+		return fits(r, p) ? climb(r, p) : -1;
+	}
+	for (int i = 0; hang == CVG_HANG_AFTER && i < r->cell->passages.n &&
+		 r->cell->passages.at[i].parent == CVG_NO_PARENT; i++)
+	{
+		*p = hanging_on(r, i, 0, hang);
+		if (fits(r, p))
+			return 0;
+	}
+	return -1;
+}
+
+/* Return the old item on which a hunk would like to hang. */
+static CvgShownItem
+anchor_of(const Round *r, const CvgHunk *hunk)
+{
+	return cvg_hangs_before(hunk->hang) ? r->right :
+		cvg_layout_item(r->layout, hunk->range.a + hunk->range.alen - 1);
+}
+
+/* Find where the passage of a hunk hangs; false if there is no such place. */
+static bool
+find_place(const Round *r, const CvgHunk *hunk, CvgPassage *p)
+{
+	CvgShownItem anchor = anchor_of(r, hunk);
+	bool		is_inline = cvg_hangs_inline(hunk->hang);
+	int			depth = try_item(r, anchor, hunk->hang, p);
+	CvgPassage	other;
+	int			other_depth;
+
+	if (depth == 0 || (depth > 0 && depth < DEEP && hunk->hang != CVG_HANG_AFTER))
+		return true;
+	other_depth = try_item(r, r->right, is_inline ? CVG_HANG_INLINE_BEFORE : CVG_HANG_BEFORE,
+						   &other);
+
+	/* a passage that goes on with the one before it stays there, unless that is deep */
+	if (other_depth >= 0 && (depth < 0 || other_depth + DEEP / 2 < depth))
+		*p = other;
+	return depth >= 0 || other_depth >= 0 ||
+		(!is_inline && try_item(r, r->left, CVG_HANG_AFTER, p) >= 0) ||
+		(hunk->range.alen > 0 && try_item(r, anchor, CVG_HANG_INLINE_INSTEAD, p) >= 0) ||
+		try_item(r, r->left, CVG_HANG_INLINE_AFTER, p) >= 0 ||
+		try_item(r, r->right, CVG_HANG_INLINE_BEFORE, p) >= 0;
+}
+
+/* Return a hash of two numbers and a seed that no passage of the cell has. */
+static uint64
+twin_hash(const Round *r, uint64 a, uint64 b, uint64 seed)
+{
+	uint8		bytes[2 * CVG_MAX_VARINT_SIZE];
+	size_t		len = cvg_store_varint(cvg_store_varint(bytes, a), b) - bytes;
+
+	do
+		seed = XXH3_64bits_withSeed(bytes, len, seed);
+	while ((seed & CVG_TWIN_MASK) == 0 || cvg_layout_has_twin(r->layout, seed & CVG_TWIN_MASK));
+	return seed & CVG_TWIN_MASK;
+}
+
+/*
+ * Make a passage the twin of those that insert the same at the same item.  Since an era renames
+ * the items, the same position in the same value will do too.
+ */
+static void
+set_twins(const Round *r, const CvgHunk *hunk, CvgPassage *p)
+{
+	CvgSlice	bytes = cvg_content_items(&r->new, hunk->range.b, hunk->range.blen);
+	uint64		hash = XXH3_64bits_withSeed(bytes.data, bytes.len, hunk->moved.n);
+	CvgShownItem anchor = anchor_of(r, hunk);
+	const CvgPassage *on =
+		&r->cell->passages.at[anchor.segment != NULL ? anchor.segment->passage : 0];
+
+	p->twin[0] = twin_hash(r,
+						   on->twin[0] != 0 ? on->twin[0] :
+											  (uint64) on->dot.stamp ^ (uint64) on->number << 12,
+						   2 * (uint64) anchor.item + cvg_hangs_before(hunk->hang), hash);
+	p->twin[1] = twin_hash(r, r->old_hash, 8 * (uint64) hunk->range.a + hunk->hang, hash);
+}
+
+/* --- the facts of a hunk --- */
+
+/* State a fact about the items of a segment from "from" on, and return it. */
+static CvgFact *
+state(const Round *r, CvgFact fact, const CvgSegment *s, uint32 from, uint32 len)
+{
+	fact.key = s->passage;
+	fact.from = from;
+	fact.len = len;
+	fact.dot = r->dot;
+	if (fact.kind == CVG_FACT_REMOVED && fact.by == 0 && r->layout->laid[s->passage].depth == 0)
+		fact.flags |= CVG_FACT_LASTING;
+	return memcpy(CVG_APPEND(r->cell->mem, r->cell->facts), &fact, sizeof(fact));
+}
+
+/* Return how many items from a shown one on are in its segment, but at most n. */
+static uint32
+run_from(CvgShownItem first, int n)
+{
+	return Min(first.segment->from + first.segment->len - first.item, (uint32) n);
+}
+
+/* Have the items before and at a position one carrier, so that they can only move together? */
+static bool
+is_tied(const Round *r, int position)
+{
+	const CvgSegment *a = cvg_layout_item(r->layout, position - 1).segment;
+	const CvgSegment *b = cvg_layout_item(r->layout, position).segment;
+
+	return a != NULL && b != NULL && a->carrier == b->carrier && (a != b || a != a->carrier);
+}
+
+/* State that some old items are removed, or replaced by the passage "by". */
+static void
+remove_items(const Round *r, CvgDiff range, int by, bool are_lines)
+{
+	CvgFact		fact = {.kind = CVG_FACT_REMOVED, .by = by};
+
+	if (are_lines && !is_tied(r, range.a) && !is_tied(r, range.a + range.alen))
+		fact.flags = CVG_FACT_LINES;
+	for (int done = 0; done < range.alen;)
+	{
+		CvgShownItem first = cvg_layout_item(r->layout, range.a + done);
+		const CvgSegment *carrier = first.segment->carrier;
+
+		done += (int) state(r, fact, first.segment, first.item, run_from(first, range.alen - done))
+					->len;
+		if (fact.flags != 0 && !carrier->is_shown)
+			(void) state(r, fact, carrier, carrier->from, carrier->len);
+	}
+}
+
+/* Is b a later segment of a's passage, with nothing between them that is shown elsewhere? */
+static bool
+is_next_carrier(const CvgSegment *a, const CvgSegment *b)
+{
+	if (a == NULL || a->passage != b->passage || a >= b)
+		return false;
+	while (++a < b && !a->carries_shown && !a->has_blocks)
+		;
+	return a == b;
+}
+
+/*
+ * State that a line moves to the slots of a passage from "slot" on.  Its removed items go along,
+ * since concurrent edits may hang on them.  If the next line follows it, so do lines that are
+ * concurrently inserted between the two.
+ */
+static void
+move_line(const Round *r, CvgDiff line, int passage, uint32 slot, bool with_next)
+{
+	const CvgSegment *last = NULL;
+	CvgFact    *fact = NULL;
+
+	if (is_tied(r, line.a) || is_tied(r, line.a + line.alen))
+		return;
+	for (int done = 0; done < line.alen;)
+	{
+		CvgShownItem first = cvg_layout_item(r->layout, line.a + done);
+		const CvgSegment *s = first.segment->carrier;
+		uint32		from = s == first.segment ? first.item : s->from;
+		uint32		len = run_from(first, line.alen - done);
+
+		if (fact == NULL || (s != last && !is_next_carrier(last, s)))
+			fact = state(r,
+						 (CvgFact) {.kind = CVG_FACT_MOVED,
+								   .flags = with_next ? CVG_FACT_LINES : 0,
+								   .by = passage,
+								   .slot = slot + Min(done, line.blen - 1)},
+						 s, from, 0);
+		fact->len = from + (s == first.segment ? len : 1) - fact->from;
+		fact->flags = s->has_blocks ? 0 : fact->flags;
+		done += (int) len;
+		last = s;
+	}
+}
+
+/* State the facts for one hunk. */
+static void
+state_hunk(Round *r, const CvgHunk *hunk)
+{
+	CvgDiff		range = hunk->range;
+	bool		is_text = r->cell->shape == CVG_SHAPE_TEXT;
+	int			index = 0;
+	CvgPassage	passage;
+
+	r->left = cvg_layout_item(r->layout, range.a - 1);
+	r->right = cvg_layout_item(r->layout, range.a + range.alen);
+	if (range.blen > 0 && find_place(r, hunk, &passage))
+	{
+		/* two equal additions to a list are two */
+		if (is_text || cvg_hangs_instead(hunk->hang))
+			set_twins(r, hunk, &passage);
+		index = r->cell->passages.n;
+		*CVG_APPEND(r->cell->mem, r->cell->passages) = passage;
+	}
+	cvg_vector_foreach(const CvgDiff, removed, hunk->removed)
+		remove_items(r, *removed, cvg_hangs_instead(hunk->hang) ? index : 0, hunk->removes_lines);
+	for (int i = 0, at = range.b; index > 0 && i <= hunk->moved.n; i++)
+	{
+		CvgDiff		line = i < hunk->moved.n ? hunk->moved.at[i] :
+											   (CvgDiff) {.b = range.b + range.blen};
+
+		*CVG_APPEND(r->cell->mem, r->cell->facts) = (CvgFact) {
+			index, 1 + at - range.b, line.b - at, .dot = r->dot,
+			.bytes = cvg_content_items(&r->new, at, line.b - at)
+		};
+		if (line.alen > 0 && !cvg_hangs_inline(passage.hang))
+			move_line(r, line, index, 1 + line.b - range.b,
+					  is_text && i + 1 < hunk->moved.n &&
+						  hunk->moved.at[i + 1].a == line.a + line.alen);
+		at = line.b + line.blen;
+	}
+}
+
+/* --- dropping what is not needed --- */
+
+/* Append those parts of a value that are shown.  Returns whether that is all of it. */
+static bool
+keep_shown(const CvgLayout *l, const CvgFact *f, CvgFactList *kept)
+{
+	CvgFact		rest = *f;
+	bool		is_all = true;
+
+	cvg_segments_foreach(s, l, f)
+	{
+		CvgFact		part = cvg_fact_take(l->cell->shape, &rest, s->len);
+
+		is_all &= s->is_shown;
+		if (s->is_shown)
+			*CVG_APPEND(l->cell->mem, *kept) = part;
+	}
+	return is_all;
+}
+
+/* Append those parts of a move that win, if any is of use.  Returns whether that is all of it. */
+static bool
+keep_move(const CvgLayout *l, const CvgFact *f, CvgFactList *kept)
+{
+	CvgFact		rest = *f;
+	int			first = kept->n;
+	bool		is_used = false;
+	bool		is_all = true;
+
+	cvg_segments_foreach(s, l, f)
+	{
+		CvgFact		part = cvg_fact_take(l->cell->shape, &rest, s->len);
+
+		is_all &= s->move == f;
+		is_used |= s->move == f && s->carries_shown;
+		if (s->move == f && kept->n > first && s[-1].move == f)
+			kept->at[kept->n - 1].len += part.len;
+		else if (s->move == f)
+			*CVG_APPEND(l->cell->mem, *kept) = part;
+	}
+	kept->n = is_used ? kept->n : first;
+	return is_all && is_used;
+}
+
+/*
+ * Drop the facts that have no effect, and return whether there were any.
+ *
+ * A replacement of a replacement inherits its claims on the earliest passage, and on those that the
+ * next era will have.  So it is still the rival of one that has seen neither.
+ */
+static bool
+drop_unused(const CvgLayout *l, CvgDot dot)
+{
+	CvgOpenCell *cell = l->cell;
+	const CvgFact **heirs = CVG_ARENA_ARRAY(cell->mem, const CvgFact *, cell->passages.n);
+	CvgFactList kept = {.max = cell->facts.n + l->nshown};
+	bool		is_all = true;
+
+	kept.at = cvg_arena_bytes(cell->mem, sizeof(CvgFact) * kept.max);
+	cvg_vector_foreach(const CvgFact, f, cell->facts)
+	{
+		if (f->kind == CVG_FACT_REMOVED && f->by != 0 && cvg_dots_cmp(f->dot, dot) == 0 &&
+			l->laid[f->by].alive_at != 0)
+			heirs[f->key] = f;
+	}
+	cvg_vector_foreach(const CvgFact, f, cell->facts)
+	{
+		int			by = l->laid[f->by].earliest;
+
+		if (f->kind != CVG_FACT_REMOVED)
+			is_all &= f->kind == CVG_FACT_VALUE ? keep_shown(l, f, &kept) : keep_move(l, f, &kept);
+		else if (f->by == 0 || l->laid[by].alive_at != 0)
+			*CVG_APPEND(cell->mem, kept) = *f;
+		else
+		{
+			is_all = false;
+			if (heirs[by] != NULL &&
+				((int) f->key == l->laid[f->by].first_claimed ||
+				 (cell->plan.len > 0 &&
+				  cvg_dots_cmp(cell->passages.at[f->key].dot, cell->planned) <= 0)))
+				*CVG_APPEND(cell->mem, kept) = (CvgFact) {f->key,
+														 f->from,
+														 f->len,
+														 f->kind,
+														 f->flags & heirs[by]->flags,
+														 heirs[by]->by,
+														 .dot = dot};
+		}
+	}
+	if (!is_all)
+		cell->facts = kept;
+	return !is_all;
+}
+
+/* --- rounds --- */
+
+bool
+cvg_edit_items(CvgOpenCell *cell, CvgDot dot, CvgSlice content)
+{
+	CvgLayout	layout;
+	Round		r = {cell, &layout, dot, cvg_content_index(cell, content)};
+
+	cvg_vector_foreach(CvgFact, f, cell->facts)
+		f->len = f->flags & CVG_FACT_HIDDEN ? 0 : f->len;
+	for (int round = 0; round <= MAX_ROUNDS;)
+	{
+		int			nfacts;
+		CvgHunkList hunks;
+		CvgSlice	shown;
+
+		cvg_cell_sort(cell);
+		cvg_cell_drop_passages(cell);
+		layout = cvg_layout(cell, CVG_NO_DOT);
+		if (drop_unused(&layout, dot))
+			continue;
+		shown = cvg_layout_content(&layout);
+		if (cvg_slice_eq(shown, content))
+		{
+			cvg_layout_store(&layout, content);
+			return cell->passages.n > 0;
+		}
+		nfacts = cell->facts.n;
+		r.climbs = round++ < PLAIN_ROUND;
+		r.old_hash = XXH3_64bits(shown.data, shown.len);
+		hunks = cvg_find_changes(cell, shown, content, r.climbs);
+		cvg_vector_foreach(const CvgHunk, hunk, hunks)
+			state_hunk(&r, hunk);
+
+		/* only a few at a time, so that a small write makes a small brief */
+		cvg_cell_expire_removals(cell, dot, 2 * (cell->facts.n - nfacts));
+	}
+	return false;
+}
