@@ -121,6 +121,10 @@ bench-levels:
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
 
+.PHONY: bench-merges
+bench-merges:
+	@bash bench/merges.sh "$$REPO"
+
 .PHONY: bench-nodes
 bench-nodes:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/nodes.sh
