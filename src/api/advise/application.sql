@@ -196,7 +196,8 @@ COMMENT ON VIEW converge_internal.local_constraints IS
 
 CREATE VIEW converge_internal.judged_triggers AS
     SELECT j.relid, j."table", g.tgname AS name, g.tgtype & 1 = 1 AS is_for_rows,
-        g.tgenabled = 'O' AS is_local, g.tgenabled IN ('A', 'R') AS is_replica, p.prosrc AS code
+        g.tgenabled = 'O' AS is_local, g.tgenabled IN ('A', 'R') AS is_replica, p.prosrc AS code,
+        g.tgtype & 18 = 18 AS is_before_update, encode(g.tgargs, 'escape') AS arguments
     FROM converge_internal.judged_tables j
         JOIN pg_trigger g ON g.tgrelid = j.relid
         JOIN pg_proc p ON p.oid = g.tgfoid

@@ -35,3 +35,20 @@ SELECT 2 AS severity, t.relid, NULL AS column_name,
 FROM converge_internal.judged_triggers t
 WHERE t.is_local AND t.is_for_rows AND t.code ~* '\mpg_notify\M|\mnotify\s'
     AND t.code !~* '\m(insert\s+into|update|delete\s+from|merge\s+into|execute)\s';
+
+-- A trigger is taken to read a column if its code or its arguments have the column's name.
+-- code: derived_by_trigger
+SELECT 2 AS severity, t.relid, c.name AS column_name,
+    'what a trigger derives from the column does not follow its merged value' AS finding,
+    t.name AS detail,
+    'If the trigger computes another column from this one, make that a generated column instead: '
+        || 'GENERATED ALWAYS AS (...) STORED. Each node computes it anew after a merge.' AS hint,
+    NULL AS command
+FROM converge_internal.judged_triggers t
+    JOIN converge_internal.judged_columns c ON c.relid = t.relid
+    LEFT JOIN converge.strategies s ON s."table" = c.relid AND s.column_name = c.name
+WHERE t.is_local AND t.is_for_rows AND t.is_before_update
+    AND COALESCE(s.strategy NOT IN ('lww', 'siblings'),
+        c.typnamespace::regnamespace::text = 'converge' AND c.name <> '_converge')
+    AND (position(encode(textsend(c.name), 'escape') || '\000' IN t.arguments) > 0
+        OR t.code ~* ('\mnew\."?' || regexp_replace(c.name, '\W', '\\\&', 'g') || '(?!\w)'));

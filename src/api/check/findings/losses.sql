@@ -17,7 +17,7 @@ SELECT 'warn' AS level,
                 SELECT converge_internal.some_of(array_agg(DISTINCT f.conrelid::regclass::text))
                 FROM pg_constraint f
                 WHERE f.confrelid = l.relid AND f.contype = 'f' AND f.conparentid = 0)
-                || ' that referred to it)' END), ', ' ORDER BY l.kind)) AS finding,
+                || ' that referred to it)' END), ', ' ORDER BY l.kind, l.is_merged)) AS finding,
     CASE WHEN p.proven ~ '^SELECT converge.restore'
             THEN 'The sequences of two nodes have generated the same keys. This command inserts '
                 || 'the replaced rows again, with new keys.'
@@ -39,17 +39,24 @@ SELECT 'warn' AS level,
         converge_internal.qualified(l.relid), max(l.last))) AS command
 FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lost)) AS rows,
             array_agg(DISTINCT quote_ident(column_name)) FILTER (WHERE column_name IS NOT NULL)
-                AS columns, string_agg(DISTINCT dropped_table, ', ') AS dropped
+                AS columns, string_agg(DISTINCT dropped_table, ', ') AS dropped,
+            kind = 'overwritten' AND (relid, column_name) IN (
+                SELECT "table", column_name FROM converge.strategies
+                WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
         FROM converge.loss_log
         WHERE NOT acknowledged AND (column_name IS NULL OR (relid, column_name) NOT IN (
             SELECT relid, column_name FROM converge_internal.raised_numbers
             WHERE seems_to_count AND NOT has_strategy
             UNION ALL
             SELECT "table", column_name FROM converge.strategies WHERE strategy = 'lww'))
-        GROUP BY relid, kind) l
+        GROUP BY relid, kind, is_merged) l
     LEFT JOIN (VALUES
         ('overwritten', 'with an overwritten value',
             'To get an overwritten value back, write it again with UPDATE.'),
+        ('merged', 'with an overwritten value',
+            'Where a text, list, set or document was merged, compare the lost value with the '
+                || 'present one, and make only the missing change again. Saving the lost value '
+                || 'whole would undo the changes of other nodes.'),
         ('miscounted', 'with two changes that count as one',
             'Correct a wrong count with UPDATE.'),
         ('number_reused', 'from which two nodes took the same number',
@@ -79,7 +86,7 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             'If you need data of a dropped column or table, copy it from converge.losses.'),
         ('table_dropped', 'written while the table was dropped',
             'If you need data of a dropped column or table, copy it from converge.losses.')
-        ) k (kind, text, remedy) USING (kind)
+        ) k (kind, text, remedy) ON k.kind = CASE WHEN l.is_merged THEN 'merged' ELSE l.kind END
     JOIN (SELECT t.relid, c.proven, c.lines
         FROM (SELECT DISTINCT relid FROM converge.loss_log WHERE NOT acknowledged) t,
             converge_internal.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
