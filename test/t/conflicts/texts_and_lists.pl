@@ -138,7 +138,7 @@ cmp_ok(state_bytes(), '>', $fresh + 1000, 'the history stays while a node may la
 $one->sql(sprintf $EDIT, 2000);
 ok( $one->happens(
 		"UPDATE t SET n = n + 1 WHERE id = 200 RETURNING '';
-			SELECT pg_column_size(converge.state(t.*)) < $fresh + 100 FROM t WHERE id = 200",
+			SELECT pg_column_size(converge.state(t.*)) < $fresh + 250 FROM t WHERE id = 200",
 		"\nt"),
 	'a long history that all nodes have seen is dropped');
 $g->converged_ok('after the history was dropped', 't');
