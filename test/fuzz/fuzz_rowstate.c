@@ -5,6 +5,8 @@
  */
 #include "fuzz.h"
 
+#include "core/row/old_cells.h"
+
 static const uint32 units[] = {1, 2, 3};
 
 static void

@@ -3,6 +3,7 @@
  *
  *	  mkcorpus DIR	 writes DIR/<target>/<number>
  */
+#include "../unit/merged_row.h"
 #include "../unit/recode.h"
 #include "core/crdt/crdt.h"
 
@@ -237,6 +238,24 @@ write_crdts(void)
 	cvg_buf_free(&b);
 }
 
+/* The states and changes of a few writes of each shape, for fuzz_facts.c. */
+static void
+write_facts(void)
+{
+	for (row_shape = CVG_SHAPE_SET; row_shape <= CVG_SHAPE_TEXT; row_shape++)
+	{
+		Row			base = row_saved((Row) {0}, "a", 1, SAMPLE_BASE);
+		Row			ours = row_saved(base, "a", 2, SAMPLE_OURS);
+		Row			theirs = row_saved(base, "b", 3, SAMPLE_THEIRS);
+
+		write_seed("facts", 0, row_shape - 1, theirs.state);
+		write_seed("facts", 1, row_shape - 1, row_change(base, theirs, false).state);
+		write_seed("facts", 2, row_shape - 1, row_change(base, theirs, true).state);
+		write_seed("facts", 3, row_shape - 1, row_merged(ours, theirs, 0, false).row.state);
+	}
+	cvg_arena_free(&row_memory);
+}
+
 int
 main(int argc, char **argv)
 {
@@ -261,5 +280,6 @@ main(int argc, char **argv)
 	}
 	write_peers();
 	write_crdts();
+	write_facts();
 	return 0;
 }

@@ -56,6 +56,32 @@ my @mutants = (
 	[ 'start-promises', 'a clock that is wrong at the start gets into horizons', 'src/core/base/wall_clock.c',
 		'(for_write && downtime)', 'downtime', 'wall_clock -s 1' ],
 
+	# --- sets, documents, lists and texts
+	[ 'removed-fact-returns', 'a merge keeps what the other side has taken away',
+		'src/core/facts/cell_merge.c', 'if ((fact.flags & CVG_FACT_FRESH) || (a->len',
+		'if (true || (a->len', 'merges -s 1' ],
+	[ 'twins-count-twice', 'the same correction on two nodes is made twice',
+		'src/core/facts/edit.c', 'if (is_text || cvg_hangs_instead(hunk->hang))',
+		'if (false)', 'test_merges' ],
+	[ 'move-is-a-copy', 'an element that two nodes move is there twice',
+		'src/core/facts/changes.c', 'if (with_moves)',
+		'if (false)', 'merges -s 1' ],
+	[ 'glued-word-unreported', 'a word that nobody has written is not reported',
+		'src/core/facts/clashes.c', 'return w.left > 0;',
+		'return false;', 'test_merges' ],
+	[ 'era-does-not-wait', 'a cell forgets what concurrent edits hang on',
+		'src/core/facts/eras.c', '!cvg_is_seen(stable, cell->planned) ||',
+		'', 'merges -s 1' ],
+	[ 'floor-does-not-wait', 'a set forgets dots that a node has not seen',
+		'src/core/facts/members.c', 'dot.stamp != 0 && cvg_is_seen(stable, dot) &&',
+		'dot.stamp != 0 &&', 'merges -s 1' ],
+	[ 'restored-set-covers', 'a restored node removes the members that it has lost',
+		'src/core/facts/cell_write.c', 'dot, write->started); cvg_members_write',
+		'dot, 0); cvg_members_write', 'merges -s 1' ],
+	[ 'removals-pile-up', 'a set grows while a node is away',
+		'src/core/facts/members.c', 'dot, PG_INT32_MAX);',
+		'dot, 0);', 'merges -s 1000000' ],
+
 	# --- the host of a shard
 	[ 'host-does-not-queue', 'a node waits only for tickets that have won',
 		'src/core/members/shard_host.c', '(rows[i].ticket < ticket ||',
@@ -128,9 +154,9 @@ my @mutants = (
 		'src/replication/apply/apply_merge.c', 'if (w->sides[i] == CVG_SIDE_DOCUMENT)',
 		'if (w->sides[i] == CVG_SIDE_DOCUMENT && false)', 'conflicts/merge_cases' ],
 
-	[ 'hidden-leaf-shown', 'jsonb_merge: what is within an object stays when the object was replaced by a value', 'src/core/row/leaves.c',
+	[ 'hidden-leaf-shown', 'jsonb_merge: what is within an object stays when the object was replaced by a value', 'src/core/row/old_leaves.c',
 		'return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;', 'return chosen;', 'test_leaves' ],
-	[ 'gone-leaf-unmarked', 'jsonb_merge: when a leaf was removed is forgotten in a merge', 'src/core/row/leaves.c',
+	[ 'gone-leaf-unmarked', 'jsonb_merge: when a leaf was removed is forgotten in a merge', 'src/core/row/old_leaves.c',
 		'cvg_dots_cmp(mark->dot, out->unit) != 0 : cvg_dots_cmp(mark->dot, out->whole) > 0)', 'cvg_dots_cmp(mark->dot, out->unit) != 0 : false)', 'test_leaves' ],
 
 	# --- keys and values

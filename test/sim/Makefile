@@ -14,7 +14,7 @@ OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
-	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/scale
+	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/merges $(B)/scale
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -55,6 +55,8 @@ run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
 run_polls = $(B)/polls -n 2000
 run_fanout = $(B)/fanout -n $(call by_tier,15,300)
+run_merges = $(B)/merges -n $(call by_tier,300,10000)
+run_long_merges = $(B)/merges -s 1000000 -n $(call by_tier,4,32)
 run_batches = $(B)/batches -n 5000
 run_turns = $(B)/turns -n 100
 run_migrations = $(B)/migrations -n 3000 && $(B)/migrations -n 1 -s 4913
@@ -74,7 +76,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
 	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
-	founding fanout passive
+	founding fanout passive merges long_merges
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

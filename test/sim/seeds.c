@@ -5,6 +5,8 @@
 
 #define MAX_FAILURES	3
 
+int			history_seed;
+
 static uint64 state;
 static char failure[200];
 
@@ -44,7 +46,8 @@ main(int argc, char **argv)
 		*(argv[i][1] == 'n' ? &n : &first) = atoi(argv[i + 1]);
 	for (done = 0; done < n && failed < MAX_FAILURES; done++)
 	{
-		state = (uint64) (first + done) * UINT64CONST(0x9E3779B97F4A7C15);
+		history_seed = first + done;
+		state = (uint64) history_seed * UINT64CONST(0x9E3779B97F4A7C15);
 		failure[0] = '\0';
 		run_history();
 		if (has_failed())

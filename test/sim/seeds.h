@@ -12,6 +12,8 @@
 /* Each program has one: a whole history. */
 extern void run_history(void);
 
+extern int	history_seed;
+
 extern int	below(int n);
 
 /* The history has failed; the first reason is reported. */

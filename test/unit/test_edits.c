@@ -1,5 +1,5 @@
 /*
- * test_edits.c: texts and lists that are merged by their histories (edits.h).
+ * test_edits.c: texts and lists that are merged by their histories (old_edits.h).
  *
  * Three nodes edit a list of distinct letters.  They send briefs in causal order, or whole rows,
  * and forget what all have seen.  Each has a twin that gets only whole rows and never forgets, and
@@ -10,7 +10,8 @@
  *	CASES=n histories, SEED=first seed.
  */
 #include "gen.h"
-#include "core/row/edits.h"
+#include "core/row/old_cells.h"
+#include "core/row/old_edits.h"
 
 #define NNODES		3
 #define MAX_WRITES	30

@@ -8,7 +8,7 @@
  * is born after them.  They merge rows with each other.  The
  * model is the log of these operations: a state is the set of those that it
  * contains, and what the document reads as is computed from that set, as
- * leaves.h says it.  Besides, merging is commutative, associative and
+ * old_leaves.h says it.  Besides, merging is commutative, associative and
  * idempotent, and equal clocks mean equal documents and equal bytes.
  *
  * Random histories, and small worlds exhaustively: of changes to one row, and
@@ -17,7 +17,8 @@
  *	CASES=n histories, SEED=first seed.
  */
 #include "recode.h"
-#include "core/row/leaves.h"
+#include "core/row/old_cells.h"
+#include "core/row/old_leaves.h"
 #include "core/row/rowcell.h"
 
 #define NREPLICAS	3
@@ -239,7 +240,7 @@ set_node(Doc *doc, int node, Kind kind, int value)
 	doc->nodes[node].value = kind == VALUE ? value : 0;
 }
 
-/* What leaves.h says that an update, or an insert, has written. */
+/* What old_leaves.h says that an update, or an insert, has written. */
 static void
 note_change(Change *c, const Doc *old, const Doc *new, bool insert)
 {

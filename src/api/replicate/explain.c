@@ -27,7 +27,7 @@
 #include "storage/log/attach.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter.h"
-#include "storage/merge/edited.h"
+#include "storage/merge/old_edited.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
 #include "storage/table/key_names.h"
@@ -280,6 +280,33 @@ why_text(const CvgStrategy *s)
 	}
 }
 
+/* Say who has written a single value, whose unit has the dot "first". */
+static char *
+explain_writes(const CvgRelColumn *col, const CvgCellView *view, CvgDot first)
+{
+	CvgShape	shape = cvg_fact_cell_shape(view->facts.bytes);
+	bool		is_whole = !view->by_path;
+	CvgDot		latest = view->nmarks > 0 ? view->latest_mark : first;
+
+	if (view->facts.bytes.len > 0)
+		first = cvg_fact_cell_birth(view->facts, &is_whole);
+	else if (view->edits.len > 0)
+	{
+		first = cvg_edited_head(view).base;
+		latest = cvg_edited_head(view).latest;
+	}
+	if (view->nmarks > 0 || view->by_path || shape == CVG_SHAPE_SET || shape == CVG_SHAPE_JSON)
+		return psprintf("merged %s: %s written by %s%s",
+						col->codec.base == JSONBOID ? "path by path" : "element by element",
+						is_whole ? "last as a whole" : "first", dot_text(first),
+						cvg_dots_cmp(first, latest) == 0 ? "" :
+						psprintf(", with parts updated by other writes, the latest by %s", dot_text(latest)));
+	if (cvg_dots_cmp(first, latest) != 0)
+		return psprintf("merged edit by edit: as left by %s, with later edits, the latest by %s",
+						dot_text(first), dot_text(latest));
+	return psprintf("written by %s, the latest write", dot_text(first));
+}
+
 /* How a column that belongs to a unit has got its value. */
 static char *
 explain_column(const FoundRow *row, int column)
@@ -290,20 +317,8 @@ explain_column(const FoundRow *row, int column)
 	CvgCellView view;
 	StringInfoData list;
 
-	if (cvg_rowstate_cell(row->state, unit, &view) && (view.nmarks > 0 || view.by_path))
-		return psprintf("%s merged %s: %s written by %s%s", shown,
-						col->codec.base == JSONBOID ? "path by path" : "element by element",
-						view.by_path ? "first" : "last as a whole",
-						dot_text(cvg_rowstate_unit_dot(row->state, unit)),
-						view.nmarks > 0 ? psprintf(", with parts updated by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
-	if (cvg_edited_head(&view).nedits > 0)
-		return psprintf("%s merged edit by edit: as left by %s, with later edits, the latest by %s",
-						shown, dot_text(cvg_edited_head(&view).base),
-						dot_text(cvg_edited_head(&view).latest));
-	if (view.npairs < 2 && !view.counted)
-		return psprintf("%s written by %s, the latest write", shown,
-						dot_text(view.edits.len > 0 ? cvg_edited_head(&view).base :
-								 cvg_rowstate_unit_dot(row->state, unit)));
+	if (!cvg_rowstate_cell(row->state, unit, &view) || (view.npairs < 2 && !view.counted))
+		return psprintf("%s %s", shown, explain_writes(col, &view, cvg_rowstate_unit_dot(row->state, unit)));
 
 	initStringInfo(&list);
 	if (view.counted)

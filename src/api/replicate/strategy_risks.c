@@ -90,7 +90,8 @@ warn_of_old_rows(CvgRel *rel, const char *column, const CvgStrategy *new)
 				 errhint("To change that, copy the values to a new column with the strategy "
 						 "\"set\".")));
 	else if (cvg_strategy_edits(new) ? cvg_strategy_keeps_values(old) :
-			 cvg_strategy_marks_paths(new) && cvg_strategy_edits(old))
+			 cvg_strategy_marks_paths(new) && cvg_strategy_edits(old) &&
+			 !cvg_all_have(cvg_db(), CVG_CAP_FACT_CELLS, NULL))
 		ereport(WARNING,
 				(errmsg("concurrent writes will not be combined in rows that were written under "
 						"the previous strategy of column \"%s\"", column),

@@ -10,6 +10,8 @@
  */
 #include "core/row/arrival.h"
 
+#include "core/row/row_facts.h"
+
 /* How often a row is searched for again before the peer is asked. */
 #define MAX_LOOKS	3
 
@@ -276,7 +278,9 @@ is_applied_already(const CvgArrival *a)
 	if (a->dot != 0 && !a->is_insert)
 		return cvg_rowstate_latest(a->found.state, a->origin) >= a->dot;
 	order = cvg_rowstate_compare(a->change, a->found.state);
-	return order == CVG_EQUAL || order == CVG_BEFORE;
+	return (order == CVG_EQUAL || order == CVG_BEFORE) &&
+		(!cvg_rowstate_has_cells(a->found.state) ||
+		 !cvg_row_facts_may_differ(a->found.state, a->change));
 }
 
 /*

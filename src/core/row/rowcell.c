@@ -38,7 +38,7 @@ static bool
 is_needed(const CvgCell *cell)
 {
 	return cell->multi || cell->npairs > 1 || cell->nshares > 0 || has_paths(cell) ||
-		cell->edits.len > 0;
+		cell->edits.len > 0 || cell->facts.len > 0;
 }
 
 void
@@ -159,6 +159,11 @@ cvg_cell_get(CvgReader *r, CvgCell *cell, int room)
 	uint8		flags = cvg_get_u8(r);
 
 	cvg_cell_init(cell, room, room);
+	if (flags == CVG_CELL_OF_FACTS)
+	{
+		cell->facts = cvg_get_bytes(r, Max(r->len - r->pos, 1));
+		return;
+	}
 	cvg_reader_fail_if(r, (flags & ~FLAGS_KNOWN) != 0, CVG_E_VERSION);
 	cvg_reader_fail_if(r, (flags & FLAG_MULTI) && (flags & ~FLAG_MULTI), CVG_E_NOT_CANONICAL);
 	cvg_reader_fail_if(r, (flags & FLAG_WHOLE) && !(flags & FLAG_BY_PATH), CVG_E_NOT_CANONICAL);
@@ -220,6 +225,12 @@ void
 cvg_cell_put(const CvgCell *cell, CvgBuf *out)
 {
 	Assert(!has_paths(cell) || (!cell->multi && cell->nshares == 0));
+	if (cell->facts.len > 0)
+	{
+		cvg_put_u8(out, CVG_CELL_OF_FACTS);
+		cvg_put_bytes(out, cell->facts.data, cell->facts.len);
+		return;
+	}
 	if (cell->edits.len > 0)
 	{
 		Assert(!has_paths(cell) && !cell->multi && cell->nshares == 0);
@@ -413,6 +424,15 @@ cvg_row_covers_cell(const CvgRowParts *parts, const CvgCell *cell)
 			return false;
 	}
 	return cell->whole.stamp == 0 || cvg_row_covers(parts, cell->whole);
+}
+
+CvgSlice
+cvg_row_facts(const CvgRowParts *parts, uint32 unit)
+{
+	const CvgRowCell *cell = cvg_row_cell(parts, unit);
+
+	return cell != NULL && cell->body.data[0] == CVG_CELL_OF_FACTS ?
+		cvg_slice(cell->body.data + 1, cell->body.len - 1) : cvg_slice(NULL, 0);
 }
 
 CvgDot

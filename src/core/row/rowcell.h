@@ -8,8 +8,8 @@
  *	 - it was written as one of *several values* (multi).  Concurrent values are all kept until a write has
  *	   seen them.  While there is only one, it is in the row, and just the flag is stored.
  *	 - it *counts*: the cell has the total of each replica's contributions.
- *	 - it is a document written *by path*: marks say when each path was written (leaves.h).
- *	 - it is a text or list that is *edited*: the cell has its history (edits.h).
+ *	 - it is a set, document, list or text that is merged by its parts: the cell has *facts*
+ *	   (core/facts/fact_cell.h), or in older releases *paths* or *edits* (old_cells.h).
  * In the first two cases the column's strategy computes the row's value from the cell.  Merging depends only on
  * how the writes were recorded, so nodes need not change a strategy at the same time.
  *
@@ -25,6 +25,9 @@
  * concurrent contribution keeps its meaning, and two concurrent resets act as one.  start protects a replica
  * that forgot the row and began anew: an earlier floor does not apply to it.
  *
+ * Facts.  Values and counts prevail over facts.  A plain write counts as a whole one, and paths and edits are
+ * converted.  Whoever has seen facts goes on with them, under any strategy.
+ *
  * Paths.  The unit's dot is that of the document's latest whole write, unless by_path is set.  Then it is the
  * dot of the birth, which was recorded by path, and "whole" is the latest whole write before or concurrent with
  * it, if any.  A unit that has ever been multi or counted has no paths: the stronger way of recording prevails.
@@ -32,7 +35,7 @@
  * Edits.  Values and counts prevail over a history, and that over paths and plain writes.  Whoever
  * has seen a history goes on with it, under any strategy.
  *
- * Bytes: u8 16 | history, or else u8 flags (1 multi, 2 by_path, 4 whole, 8 marks) |
+ * Bytes: u8 32 | facts, or u8 16 | history, or else u8 flags (1 multi, 2 by_path, 4 whole, 8 marks) |
  *	  without 2 and 8: varint npairs | pair*, by ascending dot: slice id |
  *		varint stamp | slice value |
  *		varint nshares | share*, by ascending id: slice id |
@@ -53,10 +56,13 @@
 #ifndef CVG_CORE_ROW_ROWCELL_H
 #define CVG_CORE_ROW_ROWCELL_H
 
-#include "core/row/edits.h"
+#include "core/row/old_edits.h"
 
 /* The most marks that a document can have: more than all nodes of a group can make. */
 #define CVG_MAX_MARKS	(1 << 17)
+
+/* The first byte of a cell with facts. */
+#define CVG_CELL_OF_FACTS	0x20
 
 typedef struct CvgCellPair
 {
@@ -89,6 +95,7 @@ typedef struct CvgCell
 	int			nmarks;
 	CvgMark    *marks;			/* NULL, or palloc'ed */
 	CvgSlice	edits;			/* a history or brief, or empty; borrowed */
+	CvgSlice	facts;			/* a fact cell or its brief, or empty; borrowed */
 } CvgCell;
 
 /* Reads the whole body; the arrays are palloc'ed even on failure. */
@@ -115,7 +122,10 @@ extern void cvg_row_close_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
 /* Decode a unit's cell, with room for what a write can add.  A unit without one gives an empty cell. */
 extern void cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell);
 
-/* Does the row clock cover all writes in a cell? */
+/* Return the fact cell of a unit or its brief; empty if it has none. */
+extern CvgSlice cvg_row_facts(const CvgRowParts *parts, uint32 unit);
+
+/* Does the row clock cover all writes in a cell without facts? */
 extern bool cvg_row_covers_cell(const CvgRowParts *parts, const CvgCell *cell);
 
 /* The dot of a document's latest whole write; the null dot if there was none. */

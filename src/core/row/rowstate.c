@@ -16,9 +16,9 @@
  * Whether a row is alive is computed from the merged clocks.  Deciding it by comparing two row clocks would not be
  * associative: think of two deletes that together saw every write, or a re-insert that saw one of two deletes.
  *
- * Documents written by path are the exception, since some of their marks are derived from the documents.  If one
- * side's clock covers all of the other's writes to a document, the other has nothing to add, and neither document
- * is read; this holds for states made by writes and merges.  If a document is needed but not available, the caller
+ * Values that are merged by their parts are the exception, since their cells leave out what is in the row.  If one
+ * side has seen all of the other's writes to such a value, the other has nothing to add, and neither value
+ * is read; this holds for states made by writes and merges.  If a value is needed but not available, the caller
  * is told (missing), and must fetch the whole row.
  *
  * An empty slice stands for "no row" in every function but validate.  Merging with it gives the other side, it is
@@ -28,7 +28,8 @@
  */
 #include "core/row/rowstate.h"
 
-#include "core/row/rowcell.h"
+#include "core/row/old_cells.h"
+#include "core/row/row_facts.h"
 
 /* --- clocks, births and units --- */
 
@@ -176,17 +177,9 @@ open_side(const CvgRowParts *parts, uint32 unit, CvgSide side, CvgCellSide *out)
 		cell->pairs[cell->npairs++] = (CvgCellPair) {.dot = out->dot,.in_row = cell->nshares == 0,.side = side};
 }
 
-/* Here and below, "at" is the unit's index in the caller's list, or -1. */
-static void
-note_missing(CvgRowMerge *merge, int at)
-{
-	if (at >= 0 && merge->missing != NULL)
-		merge->missing[at] = true;
-}
-
 /*
  * Decide what to store of a merged cell, and return where the unit's value comes from.  A single value with the
- * unit's dot is kept in the row; any other is stored in the cell.
+ * unit's dot is kept in the row; any other is stored in the cell.  "at" is the unit's index in the caller's list, or -1.
  */
 static CvgSide
 place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
@@ -206,136 +199,14 @@ place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 		if (!pair->in_row || (at >= 0 && merge->value != NULL && merge->value(merge->arg, pair->side, at, &pair->value)))
 			continue;
 		pair->value = cvg_slice(NULL, 0);
-		note_missing(merge, at);
+		cvg_note_missing(merge, at);
 	}
 	if (by_unit && first->value.len == 0)
 		cell->npairs = 0;		/* counted on top of nothing */
 	return CVG_SIDE_FOLD;
 }
 
-/* Prepare one side for cvg_leaves_merge(); false if its document is not available. */
-static bool
-open_document(const CvgCellSide *side, CvgRowMerge *merge, int at, CvgSide which, CvgLeafSide *out)
-{
-	CvgLeaves	leaves = {0};
-	bool		known = at >= 0 && merge->leaves != NULL && merge->leaves(merge->arg, which, at, &leaves);
-
-	*out = (CvgLeafSide) {side->dot, side->whole, side->cell.nmarks, side->cell.marks, leaves.n, leaves.leaves};
-	return known;
-}
-
-/*
- * Merge two documents neither of which contains the other; or one (the other is NULL) with the deletes
- * that are news to it.
- */
-static CvgSide
-merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at, CvgCell *cell)
-{
-	CvgLeafSide ended = {.unit = merge->ended,.whole = merge->ended};
-	CvgLeafSide a = ended;
-	CvgLeafSide b = ended;
-	CvgLeafSide out;
-	bool		has_a = sa == NULL || open_document(sa, merge, at, CVG_SIDE_A, &a);
-	bool		has_b = sb == NULL || open_document(sb, merge, at, CVG_SIDE_B, &b);
-
-	cvg_leaves_merge(&a, &b, &out);
-	if (sa != NULL && sb != NULL && cvg_dots_cmp(merge->ended, out.whole) > 0)
-	{
-		a = out;
-		cvg_leaves_merge(&a, &ended, &out);
-		pfree(a.leaves);
-		pfree(a.marks);
-	}
-	cell->by_path = cvg_dots_cmp(out.whole, out.unit) != 0;
-	if (cell->by_path)
-		cell->whole = out.whole;
-	cell->marks = out.marks;
-	cell->nmarks = out.nmarks;
-	merge->too_many |= cell->nmarks > CVG_MAX_MARKS;
-	if (has_a && has_b)
-	{
-		merge->documents[at] = (CvgLeaves) {out.n, out.leaves};
-		return CVG_SIDE_DOCUMENT;
-	}
-	pfree(out.leaves);
-	note_missing(merge, at);
-	return CVG_SIDE_FOLD;
-}
-
-static bool
-same_cells(const CvgCell *a, const CvgCell *b)
-{
-	CvgBuf		bytes_a = cvg_new_buf();
-	CvgBuf		bytes_b = cvg_new_buf();
-	bool		same;
-
-	cvg_cell_put(a, &bytes_a);
-	cvg_cell_put(b, &bytes_b);
-	same = cvg_slice_eq(cvg_buf_slice(&bytes_a), cvg_buf_slice(&bytes_b));
-	cvg_buf_free(&bytes_a);
-	cvg_buf_free(&bytes_b);
-	return same;
-}
-
-/*
- * Merge a document with paths.  If one side has seen all that the other has, its document is taken, and
- * neither needs to be read.  Only damaged states can each seem to contain the other and yet differ.
- * The delete of an earlier row counts as a whole write that left nothing.
- */
-static CvgSide
-merge_paths(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at, CvgCell *cell)
-{
-	bool		b_in_a = cvg_row_covers_cell(sa->clock, &sb->cell);
-	bool		a_in_b = cvg_row_covers_cell(sb->clock, &sa->cell);
-
-	if (a_in_b && b_in_a)
-		a_in_b = b_in_a = same_cells(&sa->cell, &sb->cell);
-	if ((a_in_b || b_in_a) && cvg_dots_cmp(merge->ended, b_in_a ? sa->whole : sb->whole) <= 0)
-		return b_in_a ? CVG_SIDE_A : CVG_SIDE_B;
-	return merge_documents(a_in_b && !b_in_a ? NULL : sa, b_in_a ? NULL : sb, merge, at, cell);
-}
-
-/* Is a history only a brief, which says too little to describe a value by itself? */
-static bool
-is_brief(CvgSlice history)
-{
-	return history.len > 0 &&
-		cvg_edits_head(&(CvgReader) {history.data, history.len}).form != CVG_BRIEF_NONE;
-}
-
-/* Return the latest write in a history. */
-static CvgDot
-latest_edit(CvgSlice history)
-{
-	return cvg_edits_head(&(CvgReader) {history.data, history.len}).latest;
-}
-
-/* Merge a text or list of which at least one side has a history, and put that into "history". */
-static CvgSide
-merge_edits(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at,
-			CvgBuf *history)
-{
-	CvgEditsSide a = {sa->cell.edits, sa->dot, sa->clock};
-	CvgEditsSide b = {sb->cell.edits, sb->dot, sb->clock};
-	CvgSplice	splice;
-	CvgSide		side = cvg_edits_merge(&a, &b, &splice, history);
-	CvgSpliced	spliced = side == CVG_SIDE_VALUE && at >= 0 && merge->splice != NULL ?
-		merge->splice(merge->arg, at, &splice, &merge->values[at]) : CVG_SPLICE_LACKS;
-
-	if (splice.pieces != NULL)
-		pfree(splice.pieces);
-
-	/* a value was changed behind our back, so the later one wins; the next write begins anew */
-	if (spliced == CVG_SPLICE_MISFITS && !is_brief(b.history))
-		return cvg_dots_cmp(latest_edit(a.history), latest_edit(b.history)) >= 0 ?
-			CVG_SIDE_A : CVG_SIDE_B;
-	if (side == CVG_SIDE_A || side == CVG_SIDE_B || spliced == CVG_SPLICED)
-		return side;
-	note_missing(merge, at);
-	return CVG_SIDE_FOLD;
-}
-
-/* Does a cell have several values or counts?  They prevail over paths, if either side has them. */
+/* Does a cell have several values or counts?  They prevail over other cells, if either side has them. */
 static bool
 has_values(const CvgCell *cell)
 {
@@ -352,20 +223,28 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	CvgCellSide sb;
 	CvgCell		merged;
 	CvgCell    *cell = &merged;
-	CvgBuf		history = {0};
+	CvgBuf		bytes = {0};
 	CvgSide		side;
 
 	open_side(a, unit, CVG_SIDE_A, &sa);
 	open_side(b, unit, CVG_SIDE_B, &sb);
 	cvg_cell_init(&merged, sa.cell.npairs + sb.cell.npairs, sa.cell.nshares + sb.cell.nshares);
-	if (a->nreplicas == 0 || b->nreplicas == 0)
+	if (sa.cell.facts.len + sb.cell.facts.len > 0 && !has_values(&sa.cell) && !has_values(&sb.cell))
+	{
+		cvg_buf_init(&bytes);
+		side = cvg_row_facts_merge(&sa, &sb, merge, at, &bytes);
+		cell->facts = cvg_buf_slice(&bytes);
+		cell = bytes.len > 0 ? cell : &sa.cell;
+		cell->npairs = 0;
+	}
+	else if (a->nreplicas == 0 || b->nreplicas == 0)
 	{
 		/* there is only one side */
 		cell = a->nreplicas == 0 ? &sb.cell : &sa.cell;
 		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
-		if (is_brief(cell->edits))
+		if (cvg_old_edits_are_brief(cell->edits))
 		{
-			note_missing(merge, at);
+			cvg_note_missing(merge, at);
 			side = CVG_SIDE_FOLD;
 		}
 	}
@@ -376,13 +255,13 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	}
 	else if (sa.cell.edits.len > 0 || sb.cell.edits.len > 0)
 	{
-		cvg_buf_init(&history);
-		side = merge_edits(&sa, &sb, merge, at, &history);
-		cell->edits = cvg_buf_slice(&history);
+		cvg_buf_init(&bytes);
+		side = cvg_old_edits_merge(&sa, &sb, merge, at, &bytes);
+		cell->edits = cvg_buf_slice(&bytes);
 	}
 	else
 	{
-		side = merge_paths(&sa, &sb, merge, at, cell);
+		side = cvg_old_paths_merge(&sa, &sb, merge, at, cell);
 		if (side == CVG_SIDE_A)
 			cell = &sa.cell;
 		else if (side == CVG_SIDE_B)
@@ -396,8 +275,8 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	cvg_row_close_cell(out, unit, cell);
 	cvg_cell_free(cell == &sa.cell ? &merged : &sa.cell);
 	cvg_cell_free(cell == &sb.cell ? &merged : &sb.cell);
-	if (history.data != NULL)
-		cvg_buf_free(&history);
+	if (bytes.data != NULL)
+		cvg_buf_free(&bytes);
 }
 
 /*

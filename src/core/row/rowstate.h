@@ -23,7 +23,7 @@
  * equal bytes.  Whether the row is alive is computed from w, d, o, e and the table's policy, so each policy is
  * a lattice.  Nothing here touches column values: a merge only says which side's value to take for each unit.
  *
- * A unit that keeps concurrent values, counts, or is a document written by path also has a *cell* (rowcell.h).
+ * A unit that keeps concurrent values, counts, or is merged by its parts also has a *cell* (rowcell.h).
  * The column's strategy decides how a write is recorded; merging knows nothing of strategies.
  *
  * A deleted row can be inserted *anew*.  Then only writes that have seen this birth belong to the row, and of
@@ -39,7 +39,7 @@
 #define CVG_CORE_ROW_ROWSTATE_H
 
 #include "core/base/vclock.h"
-#include "core/row/leaves.h"
+#include "core/row/cell_ops.h"
 
 /* Who wins between a delete and a concurrent write.  It is set per table, alike on all nodes. */
 typedef enum CvgOnDelete
@@ -60,33 +60,6 @@ extern CvgStatus cvg_rowstate_validate(CvgSlice state, CvgError *err);
 
 /* Append the merged state to out. */
 extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b, CvgBuf *out);
-
-/*
- * What a write does to a unit that has a cell, or gets one.  Values and amounts are opaque, and not empty.
- *	 write  The unit has a new value, which must be in "value" if it ever counted.  multi: record it as one of
- *			several values.
- *	 count  The writer's contributions now add up to "amount"; the unit's dot does not move.  "value" is the
- *			row's value, to which counts are added; it is empty in an insert.
- *	 paths	The unit is a document, neither multi nor counted, and these marks were written
- *			(cvg_leaves_changed()).  An update does not move the unit's dot.
- *	 edit	A write with the history of a text or list (edits.h).
- *	 seen	If this clock is not empty, the history forgets what it covers.  Without "edit", the unit
- *			is not written.
- * Units of an update that are not mentioned must have no values or counts.
- */
-typedef struct CvgCellWrite
-{
-	uint32		unit;
-	bool		count;
-	bool		multi;
-	bool		paths;
-	CvgSlice	amount;
-	CvgSlice	value;
-	const CvgMark *marks;		/* of paths */
-	int			nmarks;
-	const struct CvgEditWrite *edit;
-	CvgSlice	seen;
-} CvgCellWrite;
 
 /*
  * A write by a replica.  "marked" means:
@@ -138,51 +111,7 @@ extern CvgStatus cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, co
  */
 extern bool cvg_rowstate_knows(CvgSlice state, CvgSlice other);
 
-/* A document as its leaves. */
-typedef struct CvgLeaves
-{
-	int			n;
-	CvgLeaf    *leaves;
-} CvgLeaves;
-
-/* The result of putting an edited value together. */
-typedef enum CvgSpliced
-{
-	CVG_SPLICED,
-	CVG_SPLICE_LACKS,			/* the value of a side is not available */
-	CVG_SPLICE_MISFITS			/* it is not the one that its history describes */
-} CvgSpliced;
-
-struct CvgSplice;
-
-/*
- * A merge that can read the two rows.  value() fetches a side's value of units[unit], and leaves() the sorted
- * leaves of a document.  Both return false if that side does not have it.
- */
-typedef struct CvgRowMerge
-{
-	const uint32 *units;		/* the table's, ascending */
-	int			nunits;
-	CvgSide    *sides;			/* by unit: whose value is current */
-	CvgSlice   *values;			/* by unit, set if its side is CVG_SIDE_VALUE */
-	bool	   *missing;		/* by unit: set if a value was not available */
-	bool		(*value) (void *arg, CvgSide side, int unit, CvgSlice *out);
-	void	   *arg;
-	bool		(*leaves) (void *arg, CvgSide side, int unit, CvgLeaves *out);
-	CvgLeaves  *documents;		/* by unit, set (palloc'ed) if CVG_SIDE_DOCUMENT */
-	CvgOrder	order;			/* of the two row clocks */
-	CvgOrder	births;			/* unless equal, all values are those of the later one */
-	bool		too_many;		/* a document has too many marks */
-	CvgDot		ended;			/* the latest delete that the row was born after, if a side did not know */
-	int			nundone;		/* see CvgLocalWrite */
-	CvgSlice   *undone;			/* palloc'ed */
-	CvgSpliced	(*splice) (void *arg, int unit, const struct CvgSplice *how, CvgSlice *out);
-} CvgRowMerge;
-
 extern CvgStatus cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out);
-
-/* How many marks would a document store after these are written?  -1 if the unit has values or counts. */
-extern int	cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int nmarks);
 
 /* Does any unit have a cell? */
 extern bool cvg_rowstate_has_cells(CvgSlice state);
@@ -204,6 +133,7 @@ typedef struct CvgCellView
 	CvgDot		latest_mark;	/* the largest of these */
 	bool		by_path;		/* the row's birth wrote it by its paths */
 	CvgSlice	edits;			/* its history or brief, or empty */
+	CvgStoredCell facts;		/* its fact cell or brief; empty without one */
 } CvgCellView;
 
 /* Describe a unit's cell; false if it has none.  The arrays are left to the caller's memory context. */
@@ -211,20 +141,6 @@ extern bool cvg_rowstate_cell(CvgSlice state, uint32 unit, CvgCellView *view);
 
 /* The cells of several units at once, palloc'ed; NULL if none has a cell. */
 extern CvgCellView *cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits);
-
-/* Describe the writes to a document, without its leaves.  The marks are palloc'ed. */
-extern CvgLeafSide cvg_rowstate_document(CvgSlice state, uint32 unit);
-
-/* Has the merge of an edited unit dropped a write of "mine", or found an overlap?  See edits.h. */
-extern bool cvg_rowstate_edits_clash(CvgSlice mine, CvgSlice other, CvgSlice merged, uint32 unit,
-									 CvgDot *dot);
-
-/*
- * Append a state as an update sends it, with briefs in place of histories.  forms[] has the
- * CvgBriefForm of each of the units.
- */
-extern void cvg_rowstate_brief(CvgSlice state, const uint32 *units, const uint8 *forms, int nunits,
-							   CvgBuf *out);
 
 /* Has "state" seen all that "other" records about a unit, including counts and paths? */
 extern bool cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit);

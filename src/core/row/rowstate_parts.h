@@ -21,7 +21,7 @@
 #ifndef CVG_CORE_ROW_ROWSTATE_PARTS_H
 #define CVG_CORE_ROW_ROWSTATE_PARTS_H
 
-#include "core/row/leaves.h"
+#include "core/row/old_leaves.h"
 
 #define CVG_ROW_INLINE_REPLICAS 16
 #define CVG_ROW_INLINE_UNITS	16

@@ -228,26 +228,6 @@ cvg_rowstate_written(CvgSlice state, CvgSlice replica, const uint32 *units, int 
 	return stamp;
 }
 
-int
-cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int nmarks)
-{
-	CvgRowParts parts;
-	CvgCell		cell;
-	CvgMark    *all;
-	int			n;
-
-	if (cvg_row_load(state, &parts) != CVG_OK)
-		return -1;
-	cvg_row_open_cell(&parts, unit, &cell);
-	all = palloc(sizeof(CvgMark) * (cell.nmarks + nmarks + 1));
-	n = cell.multi || cell.nshares > 0 || cell.edits.len > 0 ? -1 :
-		cvg_marks_write(cell.marks, cell.nmarks, marks, nmarks, CVG_NO_DOT, CVG_NO_DOT, CVG_NO_DOT, all);
-	pfree(all);
-	cvg_cell_free(&cell);
-	cvg_row_free(&parts);
-	return n;
-}
-
 void
 cvg_rowstate_birth_bytes(CvgSlice state, CvgBuf *out)
 {
@@ -340,7 +320,10 @@ view_cell(const CvgRowParts *parts, uint32 unit, CvgCellView *view)
 	CvgCell		cell;
 
 	*view = (CvgCellView) {.there = cvg_row_cell(parts, unit) != NULL};
-	if (!view->there)
+	view->facts.bytes = cvg_row_facts(parts, unit);
+	if (view->facts.bytes.len > 0)
+		view->facts.written = cvg_row_unit_dot(parts, unit);
+	if (!view->there || view->facts.bytes.len > 0)
 		return;
 	cvg_row_open_cell(parts, unit, &cell);
 	view->multi = cell.multi;
@@ -382,52 +365,6 @@ cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits)
 	return views;
 }
 
-CvgLeafSide
-cvg_rowstate_document(CvgSlice state, uint32 unit)
-{
-	CvgRowParts parts;
-	CvgCell		cell;
-	CvgLeafSide side;
-
-	(void) cvg_row_load(state, &parts);
-	cvg_row_open_cell(&parts, unit, &cell);
-	side = (CvgLeafSide) {cvg_row_unit_dot(&parts, unit), cvg_row_whole_dot(&parts, unit, &cell),
-						  cell.nmarks, cell.marks};
-	cell.marks = NULL;
-	cvg_cell_free(&cell);
-	cvg_row_free(&parts);
-	return side;
-}
-
-/* Load a state into *parts, and return its history of a unit. */
-static CvgEditsSide
-edits_side(CvgSlice state, uint32 unit, CvgRowParts *parts)
-{
-	CvgCell		cell;
-	CvgEditsSide side;
-
-	(void) cvg_row_load(state, parts);
-	cvg_row_open_cell(parts, unit, &cell);
-	side = (CvgEditsSide) {cell.edits, cvg_row_unit_dot(parts, unit), parts};
-	for (int i = 0; i < cell.nmarks; i++)
-		side.dot = cvg_dot_later(side.dot, cell.marks[i].dot);
-	cvg_cell_free(&cell);
-	return side;
-}
-
-bool
-cvg_rowstate_edits_clash(CvgSlice mine, CvgSlice other, CvgSlice merged, uint32 unit, CvgDot *dot)
-{
-	CvgRowParts parts[3];
-	CvgEditsSide sides[3] = {edits_side(mine, unit, &parts[0]), edits_side(other, unit, &parts[1]),
-							 edits_side(merged, unit, &parts[2])};
-	bool		found = cvg_edits_clash(&sides[0], &sides[1], sides[2].history, dot);
-
-	for (int i = 0; i < (int) lengthof(parts); i++)
-		cvg_row_free(&parts[i]);
-	return found;
-}
-
 bool
 cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit)
 {
@@ -441,6 +378,14 @@ cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit)
 	cvg_row_open_cell(&parts, unit, &cell);
 	knows = cvg_row_covers(&clock, cvg_row_unit_dot(&parts, unit)) &&
 		cvg_row_covers_cell(&clock, &cell);
+	if (knows && cell.facts.len > 0)
+	{
+		CvgBuf		seen = cvg_new_buf();
+
+		cvg_rowstate_clock(state, &seen);
+		knows = cvg_fact_cell_covered((CvgStoredCell) {cell.facts, cvg_row_unit_dot(&parts, unit)}, cvg_buf_slice(&seen));
+		cvg_buf_free(&seen);
+	}
 	cvg_cell_free(&cell);
 	cvg_row_free(&parts);
 	cvg_row_free(&clock);
@@ -511,7 +456,7 @@ print_cell(CvgBuf *out, const CvgRowParts *parts, uint32 unit)
 
 	cvg_row_open_cell(parts, unit, &cell);
 	snprintf(text, sizeof(text), " cell %08x%s%s", unit,
-			 cell.multi ? " several" : "", cell.by_path ? " by path" : "");
+			 cell.multi ? " several" : "", cell.by_path ? " by path" : cell.facts.len > 0 ? " facts" : "");
 	cvg_print_string(out, text);
 	if (cell.whole.stamp != 0)
 		print_dot(out, " whole ", cell.whole);

@@ -6,8 +6,8 @@
  * rowstate.h describes the exported functions, and explains row states.  Each function here decodes
  * a state into CvgRowParts, changes that, and encodes it again.
  *
- * rowstate.h explains the clocks vc, w, d, o and e, rowcell.h the contents of cells, and leaves.h
- * those of a document's cell.  A write is *over* if it belongs to an earlier row of the same key
+ * rowstate.h explains the clocks vc, w, d, o and e, and rowcell.h the contents of cells.
+ * A write is *over* if it belongs to an earlier row of the same key
  * (cvg_row_is_over()).
  *
  * In the functions below, "parts" is the state that is being changed, "seen" is the state before
@@ -20,7 +20,8 @@
  */
 #include "core/row/rowstate.h"
 
-#include "core/row/rowcell.h"
+#include "core/row/old_cells.h"
+#include "core/row/row_facts.h"
 
 /*
  * Return the index of a replica in the state.  If it is missing, insert an entry without dots, and
@@ -92,35 +93,6 @@ reset_share_if_over(const CvgRowParts *seen, CvgCellShare *share)
 }
 
 /*
- * Store a cell with its history after a write, and free it.  A write that knows nothing of edits
- * begins a new history.  "dot" is the null dot for the birth.
- */
-static void
-close_edited(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgCellWrite *write,
-			 CvgCell *cell)
-{
-	CvgBuf		rest = cvg_new_buf();
-	CvgBuf		written = cvg_new_buf();
-
-	if (write->seen.len > 0 && cell->edits.len > 0)
-	{
-		cvg_edits_forget(cell->edits, write->seen, &rest);
-		cell->edits = cvg_buf_slice(&rest);
-	}
-	if (write->edit != NULL || write->seen.len == 0)
-	{
-		cvg_edits_write(cell->edits, cvg_row_unit_dot(seen, write->unit),
-						dot.stamp != 0 ? dot : cvg_row_public_dot(parts, parts->birth),
-						write->edit != NULL ? write->edit : &(CvgEditWrite) {.whole = true},
-						&written);
-		cell->edits = cvg_buf_slice(&written);
-	}
-	cvg_row_close_cell(parts, write->unit, cell);
-	cvg_buf_free(&written);
-	cvg_buf_free(&rest);
-}
-
-/*
  * Record a new value in a unit's cell.  It replaces all other values, and takes back what was
  * counted.
  */
@@ -132,12 +104,18 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 
 	open_without_paths(parts, write->unit, &cell);
 	cell.multi |= write->multi;
-	if (!cell.multi && cell.nshares == 0 && (write->edit != NULL || cell.edits.len > 0))
+	if (!cell.multi && cell.nshares == 0 && (write->facts != NULL || cell.facts.len > 0))
 	{
-		close_edited(parts, seen, dot, write, &cell);
+		cvg_cell_free(&cell);
+		cvg_row_facts_write(parts, seen, dot, write);
 		return;
 	}
-	cell.edits.len = 0;
+	if (!cell.multi && cell.nshares == 0 && (write->edit != NULL || cell.edits.len > 0))
+	{
+		cvg_old_edits_write(parts, seen, dot, write, &cell);
+		return;
+	}
+	cell.facts.len = cell.edits.len = 0;
 	for (CvgCellShare *share = cell.shares; share < cell.shares + cell.nshares; share++)
 	{
 		const CvgRowReplica *rep = cvg_row_replica(seen, share->id);
@@ -168,7 +146,7 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	bool		counted;
 
 	open_without_paths(parts, write->unit, &cell);
-	cell.edits.len = 0;
+	cell.facts.len = cell.edits.len = 0;
 	counted = cell.nshares > 0;
 	share = cell.shares;
 	while (share < cell.shares + cell.nshares && cvg_slice_cmp(share->id, dot.replica) < 0)
@@ -189,35 +167,6 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
-/*
- * Record in a document's cell which paths were written.  In an insert, derived marks get the new
- * birth as their dot, and earlier deletes count as a write of the whole document.
- */
-static void
-mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
-		  const CvgCellWrite *write)
-{
-	CvgCell		cell;
-	CvgMark    *marks;
-
-	cvg_row_open_cell(seen, write->unit, &cell);
-	Assert(!cell.multi && cell.nshares == 0 && cell.edits.len == 0);
-	marks = palloc(sizeof(CvgMark) * (cell.nmarks + write->nmarks + 1));
-	cell.whole = cvg_row_whole_dot(seen, write->unit, &cell);
-	if (insert && seen->nended > 0)
-		cell.whole = cvg_dot_later(cell.whole,
-								   cvg_row_public_dot(seen, seen->ended[seen->nended - 1].dot));
-	cell.nmarks = cvg_marks_write(cell.marks, cell.nmarks, write->marks, write->nmarks,
-								  dot, cvg_row_unit_dot(seen, write->unit), cell.whole, marks);
-	if (cell.marks != NULL)
-		pfree(cell.marks);
-	cell.marks = marks;
-	cell.by_path |= insert;
-	if (!cell.by_path)
-		cell.whole.stamp = 0;
-	cvg_row_close_cell(parts, write->unit, &cell);
-}
-
 /* Record the parts of an insert or update that go into cells. */
 static void
 write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLocalWrite *write)
@@ -232,7 +181,7 @@ write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLo
 		if (cell->count)
 			count_cell(parts, seen, dot, insert ? dot : cvg_row_unit_dot(seen, cell->unit), cell);
 		else if (cell->paths)
-			mark_cell(parts, seen, dot, insert, cell);
+			cvg_old_paths_write(parts, seen, dot, insert, cell);
 		else
 			write_cell(parts, seen, dot, cell);
 	}
@@ -288,7 +237,8 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 		cvg_row_enter_unit(parts, unit, write->nunits - i)->dot = dot;
 		if (parts->nunits > CVG_MAX_UNITS)
 			return CVG_E_LIMIT;
-		if (parts->ncells == 0 || cvg_row_cell(parts, unit) == NULL)
+		if (parts->ncells == 0 || cvg_row_cell(parts, unit) == NULL ||
+			cvg_row_facts(parts, unit).len > 0)
 			continue;
 
 		/* a document that is written as a whole has no paths */
@@ -424,30 +374,6 @@ cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *s
 }
 
 /* --- converting a state --- */
-
-void
-cvg_rowstate_brief(CvgSlice state, const uint32 *units, const uint8 *forms, int nunits, CvgBuf *out)
-{
-	CvgRowParts parts;
-
-	(void) cvg_row_load(state, &parts);
-	for (int i = 0; i < nunits; i++)
-	{
-		CvgCell		cell;
-		CvgBuf		brief;
-
-		if (forms[i] == CVG_BRIEF_NONE)
-			continue;
-		cvg_buf_init(&brief);
-		cvg_row_open_cell(&parts, units[i], &cell);
-		cvg_edits_brief(cell.edits, (CvgBriefForm) forms[i], &brief);
-		cell.edits = cvg_buf_slice(&brief);
-		cvg_row_close_cell(&parts, units[i], &cell);
-		cvg_buf_free(&brief);
-	}
-	cvg_row_encode(&parts, out);
-	cvg_row_free(&parts);
-}
 
 /* Does the state have a dot or cell that this move applies to? */
 static bool

@@ -203,7 +203,7 @@ CVG_CAPABILITY(CVG_CAP_SHARD_HOSTS, 0, 7, RELATION("shard_hosts"))
 
 /* the brief form of requests and heads (core/log/brief.h), by the release in a peer's greeting */
 CVG_CAPABILITY(CVG_CAP_BRIEF_MESSAGES, 0, 8, NO_OBJECT)
-/* the strategies "text" and "list" (core/row/edits.h) */
+/* the strategies "text" and "list" (core/row/old_edits.h) */
 CVG_CAPABILITY(CVG_CAP_EDITS, 0, 8, NO_OBJECT)
 CVG_CAPABILITY(CVG_CAP_LOCAL_MIGRATIONS, 0, 8, RELATION("local_migrations"))
 /* routers that wait for the columns of other shards, and refuse what they cannot follow */
@@ -255,3 +255,6 @@ CVG_CAPABILITY(CVG_CAP_DOUBTS, 0, 9, TABLE(CVG_T_DOUBTS))
 
 /* erasures that follow a row through its keys, and that clear the change log */
 CVG_CAPABILITY(CVG_CAP_ROW_RECORDS, 0, 9, RELATION("pending_erasures"))
+
+/* cells with facts for sets, documents, lists and texts (core/facts/fact_cell.h) */
+CVG_CAPABILITY(CVG_CAP_FACT_CELLS, 0, 9, NO_OBJECT)

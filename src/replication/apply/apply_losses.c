@@ -28,18 +28,15 @@
  */
 #include "node/compat.h"
 
-#include "core/crdt/counter.h"
-#include "core/crdt/document.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/merge_losses.h"
 #include "replication/apply/unchecked_rows.h"
 #include "storage/loss/column_roles.h"
 #include "storage/loss/rowjson.h"
-#include "storage/merge/counter.h"
-#include "storage/merge/lost_writes.h"
 #include "storage/rows/row_texts.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
@@ -82,73 +79,10 @@ typedef struct CvgTraces
 	List	   *taken;			/* NumberTraces of numbers in quarantined rows */
 } CvgTraces;
 
-/* One of the two versions of the row in a conflict. */
-typedef struct RowVersion
-{
-	CvgSlice	state;			/* empty if the row has none */
-	Datum		row;			/* jsonb, or 0; for a change, only the columns that it has
-								 * written */
-} RowVersion;
-
-/* The conflict that is being examined. */
-typedef struct ConflictContext
-{
-	RowWork    *w;
-	CvgRel	   *rel;			/* of the row's table or leaf partition */
-	Relation	relation;
-	RowVersion		here;
-	RowVersion		there;
-	CvgLoss		loss;			/* what all losses of the conflict have in common */
-	NullableDatum *values[2];	/* of "there" and "here", once version_of() has read them */
-} ConflictContext;
-
 /* ----------------------------------------------------------------
  *		Columns and rows
  * ----------------------------------------------------------------
  */
-
-/* The value of one column in one version of the row. */
-typedef struct ColumnValue
-{
-	Datum		json;			/* 0 if that version does not have the column */
-	CvgTimedValue written;		/* as text; empty unless it is a string or number */
-	CvgDot		dot;			/* the write that has set it; zeroes if unknown */
-} ColumnValue;
-
-/* Return the pg_attribute row of a column. */
-static Form_pg_attribute
-attribute(const ConflictContext *j, int column)
-{
-	Assert(column >= 0 && column < j->rel->desc->ncolumns);
-	return TupleDescAttr(RelationGetDescr(j->relation), j->rel->columns[column].attnum - 1);
-}
-
-/* Return the value that a column has in one version of the row. */
-static ColumnValue
-value_of(const ConflictContext *j, const RowVersion *side, int column)
-{
-	const char *name = NameStr(attribute(j, column)->attname);
-	int			unit = j->rel->columns[column].unit;
-	JsonbValue *found = side->row == (Datum) 0 ? NULL :
-		getKeyJsonValueFromContainer(&DatumGetJsonbP(side->row)->root, name, (int) strlen(name),
-									 NULL);
-	ColumnValue		value = {0};
-
-	if (found == NULL)
-		return value;
-	value.json = JsonbPGetDatum(JsonbValueToJsonb(found));
-	if (unit >= 0 && side->state.len > 0)
-		value.dot = cvg_rowstate_unit_dot(side->state, j->rel->units[unit]);
-	value.written.at = value.dot.stamp;
-	if (found->type == jbvString)
-		value.written.value = pnstrdup(found->val.string.val, found->val.string.len);
-	else if (found->type == jbvNumeric)
-		value.written.value =
-			DatumGetCString(DirectFunctionCall1(numeric_out, NumericGetDatum(found->val.numeric)));
-	else if (found->type != jbvNull)
-		value.written.value = "";
-	return value;
-}
 
 /*
  * Does a version of the row include the write "dot"?  False if the dot is empty, as for a row
@@ -172,52 +106,20 @@ birth_of(const RowVersion *side)
 static bool
 is_quantity(const ConflictContext *j, int column)
 {
-	Form_pg_attribute att = attribute(j, column);
+	Form_pg_attribute att = cvg_conflict_attribute(j, column);
 
 	return cvg_type_is_quantity(att->atttypid) &&
 		!cvg_column_is_reference(j->relation, att->attnum) &&
 		!cvg_column_is_unique(j->relation, att->attnum);
 }
 
-/*
- * Return a new slot with the values of the local version, those of the change, or with both flags
- * the change written over the local version.  include[attnum - 1] is set for those that are known.
- */
-static TupleTableSlot *
-slot_of(RowWork *w, bool here, bool there, bool **include)
-{
-	TupleDesc	desc = RelationGetDescr(w->target->rel);
-	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
-
-	*include = palloc0(sizeof(bool) * desc->natts);
-	if (here && w->at.location == CVG_ROW_LIVE)
-	{
-		slot_getallattrs(w->target->found);
-		memcpy(slot->tts_values, w->target->found->tts_values, sizeof(Datum) * desc->natts);
-		memcpy(slot->tts_isnull, w->target->found->tts_isnull, sizeof(bool) * desc->natts);
-		memset(*include, true, sizeof(bool) * desc->natts);
-	}
-	else if (here && w->local.map != NULL)
-		cvg_values_put_input(w->target->info, &w->local, slot, *include);
-	if (there)
-	{
-		bool	   *written = palloc0(sizeof(bool) * desc->natts);
-
-		cvg_values_put_input(w->target->info, &w->inputs[w->ninputs - 1], slot, written);
-		cvg_values_put_counts(w, slot, written);
-		for (int i = 0; i < desc->natts; i++)
-			(*include)[i] |= written[i];
-	}
-	return slot;
-}
-
-/* Return the values that slot_of() finds, as texts. */
+/* Return the values that cvg_conflict_slot() finds, as texts. */
 static CvgRowTexts *
 texts_of(RowWork *w, bool here, bool there)
 {
 	CvgRowTexts *row = cvg_texts_new(w->rel->rootid);
 	bool	   *include;
-	TupleTableSlot *slot = slot_of(w, here, there, &include);
+	TupleTableSlot *slot = cvg_conflict_slot(w, here, there, &include);
 
 	cvg_texts_set_slot(row, slot, include);
 	ExecDropSingleTupleTableSlot(slot);
@@ -375,8 +277,9 @@ trace_taken_numbers(const ConflictContext *j)
 	}
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
-		if (bms_is_member(attribute(j, i)->attnum, numbers))
-			trace_number(j->w->ap, &j->loss, value_of(j, &j->there, i).written.value, false);
+		if (bms_is_member(cvg_conflict_attribute(j, i)->attnum, numbers))
+			trace_number(j->w->ap, &j->loss, cvg_conflict_value(j, &j->there, i).written.value,
+						 false);
 	}
 }
 
@@ -485,7 +388,8 @@ same_value_is_loss(const ConflictContext *j, int column, const char *value, bool
 	return value != NULL && is_quantity(j, column) && !j->w->ap->twin_entry &&
 		(!inserted ||
 		 (strcmp(value, "1") == 0 &&
-		  cvg_column_was_miscounted(j->loss.relid, NameStr(attribute(j, column)->attname))));
+		  cvg_column_was_miscounted(j->loss.relid,
+									NameStr(cvg_conflict_attribute(j, column)->attname))));
 }
 
 /*
@@ -500,7 +404,7 @@ loss_of_value(const ConflictContext *j, int column, const ColumnValue *here,
 	CvgLoss		loss = j->loss;
 
 	Assert(j->rel->columns[column].unit >= 0);
-	loss.column = NameStr(attribute(j, column)->attname);
+	loss.column = NameStr(cvg_conflict_attribute(j, column)->attname);
 	loss.was_here = cvg_dots_cmp(cvg_rowstate_unit_dot(j->w->state, unit), here->dot) != 0;
 	loss.stamp_here = here->dot.stamp;
 	loss.lost = loss.was_here ? here->json : there->json;
@@ -517,7 +421,8 @@ trace_drawn_number(const ConflictContext *j, int column, const ColumnValue *here
 	uint32		unit = j->rel->units[j->rel->columns[column].unit];
 	CvgLoss		loss;
 
-	if (!cvg_type_is_integer(attribute(j, column)->atttypid) || !is_quantity(j, column) ||
+	if (!cvg_type_is_integer(cvg_conflict_attribute(j, column)->atttypid) ||
+		!is_quantity(j, column) ||
 		(j->here.state.len > 0 && cvg_rowstate_knows_unit(j->there.state, j->here.state, unit)))
 		return;
 	loss = loss_of_value(j, column, here, there);
@@ -535,7 +440,7 @@ static bool
 judge_plain_column(const ConflictContext *j, int column, const ColumnValue *here,
 				   const ColumnValue *there, bool inserted)
 {
-	Oid			type = attribute(j, column)->atttypid;
+	Oid			type = cvg_conflict_attribute(j, column)->atttypid;
 	CvgLoss		loss = loss_of_value(j, column, here, there);
 	bool		differ;
 
@@ -552,179 +457,6 @@ judge_plain_column(const ConflictContext *j, int column, const ColumnValue *here
 	return differ;
 }
 
-/* Return a value of a column as jsonb. */
-static Datum
-json_of(const ConflictContext *j, int column, NullableDatum value)
-{
-	AttrNumber	attnum = attribute(j, column)->attnum;
-	bool	   *include;
-	TupleTableSlot *slot = slot_of(j->w, false, false, &include);
-	RowVersion	row = {0};
-
-	slot->tts_values[attnum - 1] = value.value;
-	slot->tts_isnull[attnum - 1] = value.isnull;
-	include[attnum - 1] = true;
-	row.row = cvg_conflict_row(j->relation, slot, include);
-	ExecDropSingleTupleTableSlot(slot);
-	return value_of(j, &row, column).json;
-}
-
-/*
- * Return a column in the local version of the row, or in the change.  Reading a version takes all
- * its columns, so it is done once.
- */
-static CvgColumnVersion
-version_of(const ConflictContext *j, int column, bool here)
-{
-	NullableDatum **values = &unconstify(ConflictContext *, j)->values[here];
-
-	if (*values == NULL)
-	{
-		bool	   *include;
-		TupleTableSlot *slot = slot_of(j->w, here, !here, &include);
-
-		*values = palloc_array(NullableDatum, slot->tts_nvalid);
-		for (int i = 0; i < slot->tts_nvalid; i++)
-			(*values)[i] = (NullableDatum) {slot->tts_values[i], slot->tts_isnull[i]};
-		ExecDropSingleTupleTableSlot(slot);
-	}
-	return (CvgColumnVersion) {here ? j->here.state : j->there.state,
-							   (*values)[attribute(j, column)->attnum - 1]};
-}
-
-/* Record it if the counts of both sides together are more than the column can show. */
-static void
-judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
-{
-	CvgLoss		loss = j->loss;
-	CvgCellView view;
-
-	if (!cvg_is_countable(j->rel->columns[column].codec.base) ||
-		!cvg_rowstate_cell(merged->state, j->rel->units[j->rel->columns[column].unit], &view) ||
-		(loss.lost = cvg_counter_excess(j->w->rel, column, &view)) == (Datum) 0)
-		return;
-	loss.kind = CVG_LOSS_OUT_OF_RANGE;
-	loss.column = NameStr(attribute(j, column)->attname);
-	loss.lost = JsonbPGetDatum(JsonbValueToJsonb(
-		&(JsonbValue) {.type = jbvNumeric, .val.numeric = DatumGetNumeric(loss.lost)}));
-	loss.kept = json_of(j, column, merged->value);
-	loss.lost_write = cvg_rowstate_last_write(j->there.state);
-	(void) cvg_loss_record(&loss);
-}
-
-/*
- * Record that a counter, which was not negative for the other writer, has become so in the merge.
- */
-static void
-judge_sign(const ConflictContext *j, int column, Datum before, Datum after)
-{
-	CvgLoss		loss = j->loss;
-
-	loss.column = NameStr(attribute(j, column)->attname);
-	if (cvg_is_negative(before) || !cvg_is_negative(after) ||
-		cvg_has_lower_limit(loss.relid, loss.column, j->rel->columns[column].crdt != NULL))
-		return;
-	loss.kind = CVG_LOSS_BELOW_ZERO;
-	loss.lost = before;
-	loss.kept = after;
-	loss.lost_write = cvg_rowstate_last_write(j->there.state);
-	(void) cvg_loss_record(&loss);
-}
-
-/*
- * Record what the merge of a column with a strategy other than "lww" has not kept of each side.  If
- * the change lacks the column, the local value can lose only to the base of a text or list.
- */
-static void
-judge_merged_column(const ConflictContext *j, int column, bool is_in_change)
-{
-	RowWork    *w = j->w;
-	uint32		unit = j->rel->units[j->rel->columns[column].unit];
-	CvgColumnVersion sides[2];
-	CvgColumnVersion merged;
-
-	if (j->here.state.len == 0 || w->incomplete || cvg_invalid_of(w->invalid, column) != NULL ||
-		cvg_rowstate_knows_unit(j->there.state, j->here.state, unit) ||
-		(is_in_change && cvg_rowstate_knows_unit(j->here.state, j->there.state, unit)))
-		return;
-	sides[0] = version_of(j, column, true);
-	sides[1] = version_of(j, column, false);
-	merged = (CvgColumnVersion) {w->state, sides[0].value};
-	(void) cvg_values_replacing(w, column, &merged.value);
-	judge_sum(j, column, &merged);
-	if (cvg_unit_strategy(j->rel, j->rel->columns[column].unit)->kind == CVG_STRATEGY_COUNTER &&
-		!cvg_is_negative(json_of(j, column, sides[1].value)))
-		judge_sign(j, column, json_of(j, column, sides[0].value), json_of(j, column, merged.value));
-	for (int i = 0; i < 1 + is_in_change; i++)
-	{
-		CvgLoss		loss = j->loss;
-		CvgWriteFate fate = cvg_write_fate(w->rel, column, &sides[i], &sides[1 - i], &merged,
-										   &loss.lost_write);
-
-		if (fate == CVG_WRITE_KEPT)
-			continue;
-		loss.kind = fate == CVG_WRITE_COINCIDES ? CVG_LOSS_MISCOUNTED : CVG_LOSS_OVERWRITTEN;
-		loss.column = NameStr(attribute(j, column)->attname);
-		loss.was_here = i == 0;
-		loss.lost = json_of(j, column, sides[i].value);
-		loss.kept = json_of(j, column, merged.value);
-		(void) cvg_loss_record(&loss);
-	}
-}
-
-/* Record a negative pncounter, hidden values of an ormap, and edits of a document that overlap. */
-static void
-judge_crdt_column(const ConflictContext *j, int column, bool inserted)
-{
-	const RowMerged *merged = &j->w->merged[column];
-	int			tag = j->rel->columns[column].crdt->tag;
-	CvgColumnVersion sides[2];
-	CvgBuf		seen = cvg_new_buf();
-
-	if ((tag != CVG_CRDT_ORMAP && tag != CVG_CRDT_PNCOUNTER &&
-		 (tag != CVG_CRDT_DOCUMENT || j->w->at.is_insert)) ||
-		j->here.state.len == 0 || !merged->known || !merged->changed ||
-		value_of(j, &j->there, column).json == (Datum) 0)
-		return;
-	sides[0] = version_of(j, column, true);
-	sides[1] = version_of(j, column, false);
-	cvg_rowstate_clock(j->there.state, &seen);
-	if (sides[0].value.isnull || sides[1].value.isnull)
-		return;
-	if (tag == CVG_CRDT_PNCOUNTER)
-	{
-		if (!cvg_pncounter_was_negative(merged->value, cvg_buf_slice(&seen)))
-			judge_sign(j, column, cvg_plain_jsonb(cvg_datum_slice(sides[0].value.value)),
-					   cvg_plain_jsonb(merged->value));
-		return;
-	}
-	for (int i = 0; i < lengthof(sides); i++)
-	{
-		CvgSlice	value = cvg_datum_slice(sides[i].value.value);
-		CvgLoss		loss = j->loss;
-		CvgWriteFate fate = CVG_WRITE_KEPT;
-
-		/* a delta has no text, so each node records its own */
-		if (tag == CVG_CRDT_ORMAP)
-			fate = cvg_map_fate(value, sides[1 - i].state, merged->value, &loss.lost_write,
-								&loss.lost);
-		else if (i == 0 && cvg_document_overlaps(value, cvg_datum_slice(sides[1].value.value),
-												 cvg_buf_slice(&seen)))
-		{
-			fate = CVG_WRITE_OVERWRITTEN;
-			loss.lost_write = cvg_rowstate_last_write(j->here.state);
-			loss.lost = cvg_plain_jsonb(value);
-		}
-		if (fate == CVG_WRITE_KEPT || (fate == CVG_WRITE_COINCIDES && inserted))
-			continue;
-		loss.kind = fate == CVG_WRITE_COINCIDES ? CVG_LOSS_MISCOUNTED : CVG_LOSS_OVERWRITTEN;
-		loss.column = NameStr(attribute(j, column)->attname);
-		loss.was_here = i == 0;
-		loss.kept = cvg_plain_jsonb(merged->value);
-		(void) cvg_loss_record(&loss);
-	}
-}
-
 /*
  * Record the losses from two writes to one column.  Returns true if a value without a strategy was
  * overwritten.  Whoever has set the strategy "lww" has accepted that.
@@ -733,18 +465,27 @@ static bool
 judge_column(const ConflictContext *j, int column, bool inserted)
 {
 	const CvgStrategy *strategy = cvg_unit_strategy(j->rel, j->rel->columns[column].unit);
-	ColumnValue there = value_of(j, &j->there, column);
-	ColumnValue here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
+	ColumnValue there = cvg_conflict_value(j, &j->there, column);
+	ColumnValue here = there.json != (Datum) 0 ? cvg_conflict_value(j, &j->here, column) : there;
+	CvgCellView view;
 
+	if (strategy != NULL && strategy->kind != CVG_STRATEGY_LWW &&
+		cvg_rowstate_cell(j->w->state, j->rel->units[j->rel->columns[column].unit], &view) &&
+		view.facts.bytes.len > 0)
+	{
+		if (j->w->clashes != NULL && !j->w->incomplete)
+			cvg_judge_clashes(j, column);
+		return false;
+	}
 	if (here.json == (Datum) 0 && cvg_strategy_edits(strategy) && j->w->at.fetched)
-		judge_merged_column(j, column, false);
+		cvg_judge_merged_column(j, column, false);
 	if (here.json == (Datum) 0)
 		return false;
 	trace_drawn_number(j, column, &here, &there);
 	if (strategy == NULL)
 		return judge_plain_column(j, column, &here, &there, inserted);
 	if (strategy->kind != CVG_STRATEGY_LWW)
-		judge_merged_column(j, column, true);
+		cvg_judge_merged_column(j, column, true);
 	return false;
 }
 
@@ -766,7 +507,7 @@ judge_writes(const ConflictContext *j)
 		if (j->rel->columns[i].unit >= 0)
 			differ |= judge_column(j, i, inserted);
 		else if (j->rel->columns[i].crdt != NULL && !j->w->incomplete)
-			judge_crdt_column(j, i, inserted);
+			cvg_judge_crdt_column(j, i, inserted);
 	}
 	if (!inserted || !differ)
 		return;
@@ -797,7 +538,7 @@ has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVer
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
 		const CvgRelColumn *col = &j->rel->columns[i];
-		ColumnValue value = value_of(j, writer, i);
+		ColumnValue value = cvg_conflict_value(j, writer, i);
 
 		if (value.json == (Datum) 0)
 			continue;

@@ -20,9 +20,12 @@
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_values.h"
 #include "storage/history/stored_rows.h"
-#include "storage/merge/edited.h"
-#include "storage/merge/paths.h"
+#include "storage/merge/contents.h"
+#include "storage/merge/fact_columns.h"
+#include "storage/merge/old_edited.h"
+#include "storage/merge/old_paths.h"
 #include "storage/merge/unit_value.h"
+#include "utils/timestamp.h"
 
 /*
  * Is this a tombstone from before a migration, of which the change leaves no value?  Then it is not
@@ -339,18 +342,109 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 	return source >= FROM_LOCAL && value_in_columns(w, cvg_values_input(w, source), unit, out);
 }
 
-/* CvgRowMerge.leaves */
+/* Read a side's value of a unit that has one column; false if it is not there. */
+static bool
+column_value(RowWork *w, CvgSide side, int unit, NullableDatum *out)
+{
+	int			column = w->rel->members[w->rel->first_member[unit]];
+	CvgSlice	bytes;
+
+	if (side == CVG_SIDE_A && w->source[unit] == FROM_LOCAL && w->at.location == CVG_ROW_LIVE)
+		out->value = slot_getattr(w->target->found, w->target->info->columns[column].attnum, &out->isnull);
+	else if (unit_value(w, side, unit, &bytes))
+		out->value = cvg_unit_column(w->rel, column, bytes, &out->isnull);
+	else
+		return false;
+	return true;
+}
+
+/* CvgFactValues.read */
+static bool
+read_content(void *arg, CvgSide side, int unit, CvgShape shape, CvgContent *out)
+{
+	RowWork    *w = arg;
+	const CvgRelColumn *col = cvg_shaped_column(w->rel, unit, shape);
+	NullableDatum value;
+
+	if (!column_value(w, side, unit, &value))
+		return false;
+	*out = col != NULL ? cvg_content_of(col, shape, value) : (CvgContent) {.is_foreign = true};
+	return true;
+}
+
+/* CvgFactValues.shape */
+static CvgShape
+shape_of_unit(void *arg, int unit, bool has_history)
+{
+	const CvgRel *rel = ((RowWork *) arg)->rel;
+	CvgShape	shape = cvg_column_shape(&rel->columns[rel->members[rel->first_member[unit]]], has_history);
+
+	return shape != CVG_SHAPE_NONE ? shape : has_history ? CVG_SHAPE_LIST : CVG_SHAPE_SET;
+}
+
+/* Keep the worst clash of each side of a fact cell, for apply_losses.c. */
+static void
+note_clashes(RowWork *w, int unit, const CvgFactMerge *merge)
+{
+	UnitClash  *worst;
+
+	if (w->clashes == NULL)
+		w->clashes = palloc0_array(UnitClash, w->rel->nunits);
+	worst = &w->clashes[unit];
+
+	/* a change repeats the clash of the row that was fetched for it */
+	if (worst->fates[CVG_THEIRS] != CVG_WRITE_KEPT)
+		return;
+	cvg_vector_foreach(const CvgClash, clash, merge->clashes)
+	{
+		CvgWriteFate fate = cvg_clash_fate(clash);
+
+		worst->dots[clash->side] = fate > worst->fates[clash->side] ? clash->dot : worst->dots[clash->side];
+		worst->fates[clash->side] = Max(worst->fates[clash->side], fate);
+	}
+	if (merge->their_content.len > 0)
+		worst->theirs = (NullableDatum) {
+			cvg_content_value(cvg_shaped_column(w->rel, unit, merge->shape), merge->shape, merge->their_content)
+		};
+	else if (!column_value(w, CVG_SIDE_B, unit, &worst->theirs))
+		worst->fates[CVG_THEIRS] = CVG_WRITE_KEPT;
+}
+
+/* CvgFactValues.merged.  Of the nodes with an irregular result, the row's writers send theirs. */
+static CvgSlice
+facts_merged(void *arg, int unit, const CvgFactMerge *merge)
+{
+	RowWork    *w = arg;
+	CvgRelColumn *col;
+	CvgBuf		encoded;
+	bool		is_null = merge->value == CVG_MERGED_NULL;
+
+	w->is_irregular |= merge->is_irregular &&
+		(merge->shape == CVG_SHAPE_NONE || cvg_rowstate_latest(w->state, cvg_slice_cstring(w->ap->db->replica_id)) != 0);
+	if (merge->clashes.n > 0)
+		note_clashes(w, unit, merge);
+	if (merge->value != CVG_MERGED_CONTENT && !is_null)
+		return cvg_slice(NULL, 0);
+	col = cvg_shaped_column(w->rel, unit, merge->shape);
+	cvg_buf_init(&encoded);
+	cvg_codec_put(&col->codec, is_null ? (Datum) 0 : cvg_content_value(col, merge->shape, merge->content),
+				  is_null, &encoded);
+	w->paths_merged = true;
+	return cvg_buf_slice(&encoded);
+}
+
+static const CvgFactValues fact_values = {read_content, facts_merged, shape_of_unit, cvg_content_recode};
+
+/* CvgRowMerge.leaves.  This and the next three functions are for old cells (core/row/old_cells.h). */
 static bool
 unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 {
 	RowWork    *w = arg;
 	int			column = cvg_paths_column(w->rel, unit);
-	CvgSlice	value;
 	NullableDatum json;
 
-	if (column < 0 || !unit_value(w, side, unit, &value))
+	if (column < 0 || !column_value(w, side, unit, &json))
 		return false;
-	json.value = cvg_unit_column(w->rel, column, value, &json.isnull);
 	(void) cvg_paths_split(&w->rel->columns[column], json, out);
 	return true;
 }
@@ -369,14 +463,8 @@ splice_unit(void *arg, int unit, const CvgSplice *how, CvgSlice *out)
 	if (w->rel->first_member[unit + 1] > w->rel->first_member[unit] + 1 ||
 		(!cvg_is_text(col->codec.base) && !cvg_is_list(col->codec.base)))
 		return CVG_SPLICE_MISFITS;
-	for (CvgSide side = CVG_SIDE_A; side <= CVG_SIDE_B; side++)
-	{
-		CvgSlice	bytes;
-
-		if (!unit_value(w, side, unit, &bytes))
-			return CVG_SPLICE_LACKS;
-		sides[side].value = cvg_unit_column(w->rel, column, bytes, &sides[side].isnull);
-	}
+	if (!column_value(w, CVG_SIDE_A, unit, &sides[0]) || !column_value(w, CVG_SIDE_B, unit, &sides[1]))
+		return CVG_SPLICE_LACKS;
 	if (!cvg_edited_splice(col, sides, how, &value))
 		return CVG_SPLICE_MISFITS;
 	cvg_codec_put(&col->codec, value, false, &encoded);
@@ -401,7 +489,7 @@ keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 
 /*
  * Return where a document that was merged by its paths comes from.  If one side has added nothing
- * to the other's cell, the other's value stays as it is; storage/merge/paths.c says why.
+ * to the other's cell, the other's value stays as it is; storage/merge/old_paths.c says why.
  */
 static CvgSide
 side_of_document(RowWork *w, int unit, CvgSlice before, CvgSlice input)
@@ -526,6 +614,9 @@ merge_input(RowWork *w, int number)
 		.documents = documents,
 		.arg = w,
 		.splice = splice_unit,
+		.facts = &fact_values,
+		.started = PgStartTime,
+		.is_fetched = w->at.fetched,
 	};
 
 	memset(missing, false, w->rel->nunits);
@@ -551,16 +642,18 @@ cvg_values_merge(RowWork *w)
 		w->source[i] = FROM_LOCAL;
 	w->state = w->at.found.state;
 	w->key_from = FROM_LOCAL;
-	w->paths_merged = false;
+	w->paths_merged = w->is_irregular = false;
+	w->clashes = NULL;
 	w->invalid = NULL;
 	read_local_image(w);
 	begin_merged(w);
 	for (int i = 0; i < w->ninputs; i++)
 		merge_input(w, i);
 
-	/* a row that was fetched for a text or list includes the change, which may still conflict */
-	if (w->at.fetched && w->rel->has_edits && w->at.location == CVG_ROW_LIVE)
+	/* a row that was fetched for a brief includes the change, which may still conflict */
+	if (w->at.fetched && w->rel->has_shapes && w->at.location == CVG_ROW_LIVE)
 		w->order = cvg_rowstate_compare(w->at.found.state, w->change->state);
+	w->is_irregular = w->is_irregular && !cvg_slice_eq(w->state, w->at.found.state);
 	w->at.alive = cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;
 	w->any_remote = w->key_from != FROM_LOCAL;

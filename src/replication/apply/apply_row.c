@@ -31,6 +31,7 @@
 #include "storage/history/translate.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/relog.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
@@ -710,8 +711,16 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	cvg_owner_enter(ap, map->store);
 	nest = cvg_store_codec_enter(map->store);
 	begin_work(w, ap, map, change);
+	w->is_irregular = false;
 	cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
+	if (unlikely(w->is_irregular) && !ap->resyncing)
+	{
+		cvg_owner_pause(ap);
+		CommandCounterIncrement();
+		(void) cvg_relog_row(w->rel, w->key.bytes);
+		cvg_owner_resume(ap);
+	}
 	ap->counts.rows++;
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);

@@ -12,7 +12,7 @@
 #include "node/catalog/descriptors.h"
 #include "replication/apply/apply_values.h"
 #include "storage/history/translate.h"
-#include "storage/merge/edited.h"
+#include "storage/merge/fact_columns.h"
 #include "storage/table/relrow.h"
 
 void
@@ -454,7 +454,7 @@ cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool
 		Datum		value;
 
 		if (at < 0 || (rel->desc->columns[at].flags & CVG_COL_GENERATED) ||
-			(!in->whole && cvg_edited_is_partial(rel, at, in->state)))
+			(!in->whole && cvg_column_is_partial(rel, at, in->state)))
 			continue;
 		value = cvg_invalid_get(&invalid, rel, at, in->values[i], &isnull);
 		if (cvg_invalid_of(invalid, at) != NULL)
@@ -488,6 +488,18 @@ cvg_values_replacing(RowWork *w, int column, NullableDatum *out)
 	return false;
 }
 
+/* Find a whole value to show for a column of which the change has only the inserted items. */
+static bool
+stand_in_for_part(RowWork *w, int column, NullableDatum *out)
+{
+	const UnitClash *clash = w->clashes != NULL ? &w->clashes[w->rel->columns[column].unit] : NULL;
+
+	if (clash == NULL || clash->fates[CVG_THEIRS] == CVG_WRITE_KEPT)
+		return cvg_values_replacing(w, column, out);
+	*out = clash->theirs;
+	return true;
+}
+
 void
 cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include)
 {
@@ -500,8 +512,7 @@ cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include)
 		int			at = col->attnum - 1;
 		NullableDatum merged;
 
-		if (!w->as_it_is && cvg_edited_is_partial(rel, i, fold.state) &&
-			cvg_values_replacing(w, i, &merged))
+		if (!w->as_it_is && cvg_column_is_partial(rel, i, fold.state) && stand_in_for_part(w, i, &merged))
 		{
 			slot->tts_values[at] = merged.value;
 			slot->tts_isnull[at] = merged.isnull;

@@ -14,6 +14,7 @@
 #include "node/catalog/conflictlog.h"
 #include "replication/apply/apply_int.h"
 #include "storage/merge/crdt_column.h"
+#include "storage/merge/lost_writes.h"
 #include "storage/merge/strategy.h"
 
 /* Where the current value of a unit comes from: one of these, or the number of an input. */
@@ -85,11 +86,21 @@ typedef struct RowWork
 	CvgSlice	kept[CVG_MAX_UNITS];	/* values that are FROM_STATE */
 	int			merging;		/* the input that is being merged */
 	bool		paths_merged;	/* some unit is a document, text or list made of both sides' */
+	struct UnitClash *clashes;	/* by unit; NULL if no fact cell has had any */
+	bool		is_irregular;	/* other nodes may merge a fact cell otherwise, and need our row */
 	RowMerged  *merged;			/* by our columns; NULL if none merges by type */
 	bool		merged_unknown; /* the value of some such column is not known */
 	CvgColumnValue *shown;		/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
 	CvgInvalid  *invalid;		/* values that the row has, and its columns cannot have */
 } RowWork;
+
+/* What the merge of a fact cell has made of the writes of each side, ours first. */
+typedef struct UnitClash
+{
+	CvgWriteFate fates[2];
+	CvgDot		dots[2];
+	NullableDatum theirs;		/* their value, as far as it is known */
+} UnitClash;
 
 /* An input by its number, or the local image for FROM_LOCAL. */
 static inline RowInput *

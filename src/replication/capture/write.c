@@ -31,7 +31,8 @@
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
-#include "storage/merge/edited.h"
+#include "storage/merge/fact_columns.h"
+#include "storage/merge/old_edited.h"
 #include "storage/merge/strategy.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/rows/restamp.h"
@@ -41,9 +42,6 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
-
-/* The history of a text or list waits for converge.tombstone_retention only if it is shorter. */
-#define RETAINED_EDITS	32
 
 /*
  * Check that a function was called as a trigger, and return its replicated table.  Returns NULL if
@@ -152,19 +150,13 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 	return cvg_buf_slice(&state);
 }
 
-/*
- * Return the clock up to which the history of a text or list may forget its edits.  A callback of
- * CvgRecorder.
- *
- * That is the stable clock, so that the edits of a node that is restored from a backup still find
- * their place.  But a long history slows each write, and does not wait for the retention.
- */
+/* Return the clock up to which a cell may forget.  A CvgSeenFn. */
 static CvgSlice
-seen_by_all(int nedits)
+seen_by_all(bool at_once)
 {
 	CvgSlice	seen = cvg_stable_clock(cvg_db());
 
-	if (nedits >= RETAINED_EDITS && cvg_others_have(cvg_db(), CVG_CAP_EDITS))
+	if (at_once && cvg_others_have(cvg_db(), CVG_CAP_EDITS))
 		(void) cvg_members_stable(cvg_db(), PG_INT64_MAX, &seen);
 	return seen;
 }
@@ -398,9 +390,11 @@ change_has_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *olds
 		return false;
 	if (take_unit == NULL)
 		return true;
+	if (col->unit >= 0 && take_unit[col->unit])
+		return true;
 	if (oldslot != NULL && (col->crdt != NULL || cvg_strategy_marks_paths(col->strategy)))
 		return !cvg_slot_same(slot, oldslot, col->attnum);
-	return col->unit >= 0 ? take_unit[col->unit] : col->crdt != NULL;
+	return col->crdt != NULL;
 }
 
 /*
@@ -461,9 +455,11 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 	Datum	   *inserted = NULL;
 
 	(void) cvg_rowstate_written(written, cvg_writer_id(w), w->rel->units, w->rel->nunits, take);
-	if (w->rel->has_edits && written.data == state.data)
+	if (w->rel->has_shapes && written.data == state.data)
 	{
 		inserted = palloc0_array(Datum, w->rel->nunits);
+		state = cvg_fact_columns_brief(&(CvgLoggedUpdate) {w->rel, {oldslot, slot}, take, inserted},
+									   old, state);
 		state = cvg_edited_brief(w->rel, state, slot, take, inserted);
 	}
 	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL),

@@ -12,11 +12,12 @@
 
 #include "catalog/pg_type.h"
 #include "core/crdt/ormap.h"
+#include "core/row/old_cells.h"
 #include "core/row/rowstate.h"
 #include "storage/loss/column_roles.h"
 #include "storage/merge/bounds.h"
 #include "storage/merge/lost_writes.h"
-#include "storage/merge/paths.h"
+#include "storage/merge/old_paths.h"
 #include "storage/merge/strategy.h"
 #include "types/crdt_type.h"
 #include "utils/array.h"
@@ -81,7 +82,19 @@ follow_clock(const CvgLeaf *a, CvgDot a_dot, const CvgLeaf *b, CvgDot b_dot)
 													b_dot.stamp});
 }
 
-/* Say what has become of the values that one side has written or removed. */
+CvgWriteFate
+cvg_clash_fate(const CvgClash *clash)
+{
+	CvgLeaf		lost = {.value = clash->lost};
+
+	if (follow_clock(&lost, clash->dot, &(CvgLeaf) {.value = clash->kept}, clash->kept_dot))
+		return CVG_WRITE_KEPT;
+	if (clash->kind == CVG_CLASH_SAME)
+		return is_number(&lost) ? CVG_WRITE_COINCIDES : CVG_WRITE_KEPT;
+	return clash->kind == CVG_CLASH_OVERLAP ? CVG_WRITE_OVERLAPS : CVG_WRITE_OVERWRITTEN;
+}
+
+/* Say what has become of the values that one side has written or removed in an old cell. */
 static CvgWriteFate
 fate_of_paths(CvgRel *rel, int column, const CvgColumnVersion *mine, const CvgColumnVersion *other,
 			  const CvgColumnVersion *merged, CvgDot *dot)

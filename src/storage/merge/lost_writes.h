@@ -26,16 +26,20 @@ typedef enum CvgWriteFate
 {
 	CVG_WRITE_KEPT,
 	CVG_WRITE_COINCIDES,		/* the other side has written the same number at some path */
+	CVG_WRITE_OVERLAPS,			/* it is kept, but may be wrong beside an edit of the other side */
 	CVG_WRITE_OVERWRITTEN		/* all of it, or some part */
 } CvgWriteFate;
 
 /*
  * Say what "merged" has of those writes of "mine" that "other" had not seen.  *dot is set to such a
- * write unless all are kept.  The column has a strategy other than "lww".
+ * write unless all are kept.  The column has a strategy other than "lww", and no fact cell.
  */
 extern CvgWriteFate cvg_write_fate(CvgRel *rel, int column, const CvgColumnVersion *mine,
 								   const CvgColumnVersion *other, const CvgColumnVersion *merged,
 								   CvgDot *dot);
+
+/* Say what a clash in a fact cell means for the write of its side. */
+extern CvgWriteFate cvg_clash_fate(const CvgClash *clash);
 
 /*
  * Say what the merged value of an ormap has of those writes of "mine", which may be a delta, that

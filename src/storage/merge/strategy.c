@@ -19,9 +19,10 @@
 #include "node/catalog/versions.h"
 #include "storage/log/attach.h"
 #include "storage/merge/counter.h"
-#include "storage/merge/edited.h"
+#include "storage/merge/fact_columns.h"
 #include "storage/merge/merge_function.h"
-#include "storage/merge/paths.h"
+#include "storage/merge/old_edited.h"
+#include "storage/merge/old_paths.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
 #include "storage/table/invalid_value.h"
@@ -123,6 +124,9 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 	CvgCellView *views = cvg_rowstate_cells(old_state, rel->units, rel->nunits);
 	int			at = 0;
 
+	/* a repair writes whole values, since they may differ on other nodes */
+	bool		is_repair = cvg_rewriting.mode == CVG_REWRITE_ALL;
+
 	out->cells = palloc0(sizeof(CvgCellWrite) * (2 * rel->nunits + 1));
 	out->units = palloc(sizeof(uint32) * Max(rel->nunits, 1));
 	out->ncells = out->nunits = 0;
@@ -131,6 +135,7 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 	{
 		CvgCellWrite *cell = &out->cells[out->ncells];
 		const CvgCellView *view = views != NULL ? &views[u] : &no_cell;
+		CvgColumnWrite parts = {rel, u, view, by->seen, oldslot, by->shown};
 		const CvgStrategy *s;
 		bool		whole = true;
 		int			column;
@@ -139,9 +144,11 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 		cell->unit = rel->units[u];
 		if (oldslot != NULL && !contains(units, nunits, &at, rel->units[u]))
 		{
-			/* any update of the row lets a history forget */
+			/* any update of the row lets a cell forget */
 			if (nedits > 0)
-				out->cells[out->ncells++].seen = by->seen(nedits);
+				out->cells[out->ncells++].seen = by->seen(nedits >= CVG_MANY_FACTS);
+			else
+				out->ncells += cvg_fact_column_forget(&parts, cell);
 			continue;
 		}
 		column = strategy_column(rel, u);
@@ -152,7 +159,9 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 
 			out->ncells += cvg_counter_record(&write, cell, &whole);
 		}
-		else if (cvg_strategy_marks_paths(s) &&
+		else if (cvg_fact_column_record(&parts, s, is_repair, cell))
+			out->ncells++;
+		else if (cvg_strategy_marks_paths(s) && view->facts.bytes.len == 0 &&
 				 cvg_paths_record(rel, column, view, old_state, image, oldslot, newslot, cell))
 		{
 			whole = false;
@@ -161,12 +170,11 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 		else if (cvg_strategy_edits(s) && !view->counted &&
 				 !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_EDITS))
 		{
-			/* a repair sends the whole value, since it may differ on other nodes */
 			cell->edit = cvg_edited_write(&rel->columns[column],
-										  cvg_rewriting.mode == CVG_REWRITE_ALL ? NULL : oldslot,
+										  is_repair ? NULL : oldslot,
 										  by->shown);
 			if (nedits > 0)
-				cell->seen = by->seen(nedits);
+				cell->seen = by->seen(nedits >= CVG_MANY_FACTS);
 			out->ncells++;
 		}
 		else if (view->there || cvg_strategy_keeps_values(s))

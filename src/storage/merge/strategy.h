@@ -4,9 +4,9 @@
  *	  How concurrent writes to an ordinary column are merged.
  *
  * A strategy has two sides.  A local write is *recorded* in the row's state in
- * one of five ways: as a value that the next write replaces (lww), as a value
- * that is kept beside concurrent ones, as a contribution to a count, as the
- * paths that it changes, or as an edit of a text or list.  That
+ * one of four ways: as a value that the next write replaces (lww), as a value
+ * that is kept beside concurrent ones, as a contribution to a count, or as
+ * facts about the parts of a set, document, list or text.  That
  * is all that merging states needs to know (core/row/rowcell.h).  What the
  * column *shows* is then computed from the merged state: the fold.  So nodes
  * that disagree about a strategy for a while still agree about states, and show
@@ -44,11 +44,11 @@ typedef struct CvgRecorded
 	const CvgCellView *before;	/* by unit; NULL if the row had no cells */
 } CvgRecorded;
 
-/* Who writes.  seen() returns the clock up to which a history with so many edits may forget. */
+/* Who writes. */
 typedef struct CvgRecorder
 {
 	CvgSlice	self;
-	CvgSlice	(*seen) (int nedits);
+	CvgSeenFn	seen;
 	TupleTableSlot *shown;		/* the row's current version, whose values the change will have */
 } CvgRecorder;
 

@@ -481,7 +481,7 @@ map_columns(CvgRel *rel, Relation relation)
 		if (rel->desc->columns[j].flags & CVG_COL_MERGED)
 			col->crdt = cvg_crdt_of_type(att->atttypid);
 		rel->has_strategies |= col->strategy != NULL;
-		rel->has_edits |= cvg_strategy_edits(col->strategy);
+		rel->has_shapes |= cvg_strategy_shape(col->strategy) != CVG_SHAPE_NONE;
 		rel->has_text |= col->codec.text;
 	}
 

@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "core/facts/fact_cell.h"
 #include "storage/rights/as_owner.h"
 #include "storage/rights/user_code.h"
 #include "storage/value/codec.h"
@@ -38,18 +39,27 @@ typedef struct CvgStrategy
 	const char *function;		/* its name, as given */
 } CvgStrategy;
 
-/* Does a strategy record which parts of a value a write has changed (core/row/leaves.h)? */
+/* Does a strategy record which parts of a value a write has changed (core/row/old_leaves.h)? */
 static inline bool
 cvg_strategy_marks_paths(const CvgStrategy *s)
 {
 	return s != NULL && (s->kind == CVG_STRATEGY_JSONB_MERGE || s->kind == CVG_STRATEGY_SET);
 }
 
-/* Does a strategy record the edits that lead from one value to the next (core/row/edits.h)? */
+/* Does a strategy record the edits that lead from one value to the next (core/row/old_edits.h)? */
 static inline bool
 cvg_strategy_edits(const CvgStrategy *s)
 {
 	return s != NULL && (s->kind == CVG_STRATEGY_TEXT || s->kind == CVG_STRATEGY_LIST);
+}
+
+/* Return the shape of the values that a strategy merges by their parts, or CVG_SHAPE_NONE. */
+static inline CvgShape
+cvg_strategy_shape(const CvgStrategy *s)
+{
+	if (cvg_strategy_edits(s))
+		return s->kind == CVG_STRATEGY_TEXT ? CVG_SHAPE_TEXT : CVG_SHAPE_LIST;
+	return !cvg_strategy_marks_paths(s) ? CVG_SHAPE_NONE : s->kind == CVG_STRATEGY_SET ? CVG_SHAPE_SET : CVG_SHAPE_JSON;
 }
 
 /* Is a strategy one for a column of type bcounter, which belongs to no unit? */
@@ -100,7 +110,7 @@ typedef struct CvgRel
 	Oid			key_index;		/* of this relation; the birth index if it has no key */
 	struct CvgKeyColumn *keys;	/* private to relkey.c */
 	bool		has_strategies;
-	bool		has_edits;		/* one of them is "text" or "list" */
+	bool		has_shapes;		/* one of them has a cvg_strategy_shape() */
 	bool		has_text;		/* some column travels as text */
 	bool		partitioned;
 	int			nmoves;			/* from units of former definitions to the present ones */

@@ -32,7 +32,8 @@ CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int,
 CREATE TABLE audit (token text NOT NULL);
 CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy bigint);
 CREATE TABLE shelf (id int PRIMARY KEY, stock int CHECK (stock >= 0), tags text[]);
-CREATE TABLE board (id int PRIMARY KEY, notes converge.merged_list, body converge.merged_text);
+CREATE TABLE board (id int PRIMARY KEY, notes converge.merged_list, body converge.merged_text,
+	readers converge.merged_set, votes converge.merged_jsonb);
 CREATE TABLE concert (token text PRIMARY KEY, free converge.bcounter);
 CREATE TABLE offer (token text PRIMARY KEY, free converge.bcounter);
 CREATE FUNCTION sell(which text, tickets bigint) RETURNS text LANGUAGE plpgsql AS '
@@ -58,7 +59,7 @@ our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'coun
 	INSERT INTO tally VALUES (1, 0, 0);
 	SELECT converge.set_strategy('shelf', 'stock', 'counter'),
 	converge.set_strategy('shelf', 'tags', 'set');
-	INSERT INTO shelf VALUES (1, 3, '{}'); INSERT INTO board VALUES (1, '{}', '');
+	INSERT INTO shelf VALUES (1, 3, '{}'); INSERT INTO board VALUES (1, '{}', '', '{}', '{}');
 	SELECT converge.set_strategy('offer', 'free', 'balanced');
 	SELECT converge.set_strategy('concert', 'free', 'balanced')};
 
@@ -142,12 +143,13 @@ my %TRANSACTIONS = (
 		]
 	},
 
-	# and add to one list and one text
+	# and add to one list, text, set and document; the list's first note moves to its end
 	post => {
 		uses => ['board'],
 		parts => [
 			q{INSERT INTO mark VALUES (@);
-			UPDATE board SET notes = notes || @::text, body = body || @ || E'\n'}
+			UPDATE board SET notes = notes[2:] || notes[:1] || @::text, body = body || @ || E'\n',
+				readers = readers || @::text, votes = votes || jsonb_build_object(@::text, 1)}
 		]
 	},
 

@@ -233,7 +233,7 @@ sub expected_rows
 		  @orders),
 	  (map { "offer $_" } grep { !$canceled{$_} } @{ $of{renew_offer} }),
 	  (map { "item $_ $price{$_}" } keys %price),
-	  (map { ("note $_", "words $_") } @{ $of{post} }),
+	  (map { ("note $_", "words $_", "reader $_", "vote $_") } @{ $of{post} }),
 	  (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
 	  join ' ', 'tally', (scalar @orders) x 2;
 }
@@ -248,6 +248,8 @@ UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tall
 UNION ALL SELECT 'offer ' || token FROM offer
 UNION ALL SELECT 'note ' || unnest(notes) FROM board
 UNION ALL SELECT 'words ' || string_to_table(rtrim(body, E'\n'), E'\n') FROM board
+UNION ALL SELECT 'reader ' || unnest(readers) FROM board
+UNION ALL SELECT 'vote ' || jsonb_object_keys(votes) FROM board
 UNION ALL SELECT 'migration ' || version FROM schema_migrations
 UNION ALL SELECT concat_ws(' ', 'rate', id,
 	value - (SELECT count(*) FROM schema_migrations WHERE name = 'convert')) FROM rate
@@ -275,7 +277,7 @@ sub ledger
 	}
 	delete @surplus{ grep { /^item (\S+)/ && $late{$1} } keys %surplus };
 
-	# a node that has lost its past may add to a version whose history the others have dropped
+	# a node that has lost its past may add to a version that the others have forgotten
 	my @reported = grep { /^(note|words) / && $surplus{$_} < 0 && $self->{late}{$_} } keys %surplus;
 	delete @surplus{@reported} if $self->{application}{has_lost_a_disk};
 

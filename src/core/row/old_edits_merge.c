@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
- * edits_merge.c
+ * old_edits_merge.c
  *	  Histories of edits: merging two of them, and finding edits that clash.
+ *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
  *
  *-------------------------------------------------------------------------
  */
-#include "core/row/edits_state.h"
+#include "core/row/old_edits_state.h"
 
 /* A history in a merge. */
 typedef struct Side

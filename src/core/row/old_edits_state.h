@@ -1,22 +1,24 @@
 /*-------------------------------------------------------------------------
  *
- * edits_state.h
- *	  A decoded history of edits (edits.h), and what its files share.
+ * old_edits_state.h
+ *	  A decoded history of edits (old_edits.h), and what its files share.
  *
- *	  edits_codec.c		histories and briefs as bytes
- *	  edits_order.c		the order of the items, local writes, forgetting
- *	  edits_merge.c		merging, and finding clashes
+ *	  old_edits_codec.c		histories and briefs as bytes
+ *	  old_edits_order.c		the order of the items, local writes, forgetting
+ *	  old_edits_merge.c		merging, and finding clashes
  *
  * An item is identified by its *source*, the index of the edit that has inserted it, and its offset
  * among that edit's new items.  Source 0 is the base.
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_CORE_ROW_EDITS_STATE_H
-#define CVG_CORE_ROW_EDITS_STATE_H
+#ifndef CVG_CORE_ROW_OLD_EDITS_STATE_H
+#define CVG_CORE_ROW_OLD_EDITS_STATE_H
 
 #include "core/crdt/document_state.h"
-#include "core/row/edits.h"
+#include "core/row/old_edits.h"
 
 /* The items from .. to - 1 of a source. */
 typedef struct CvgEditRange
@@ -132,4 +134,4 @@ extern void cvg_edits_add_script(CvgEdits *h, const CvgEditsView *view, const Cv
  */
 extern bool cvg_edits_rebase(const CvgEdits *h, int base, CvgEdits *out);
 
-#endif							/* CVG_CORE_ROW_EDITS_STATE_H */
+#endif							/* CVG_CORE_ROW_OLD_EDITS_STATE_H */

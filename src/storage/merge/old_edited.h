@@ -1,19 +1,21 @@
 /*-------------------------------------------------------------------------
  *
- * edited.h
+ * old_edited.h
  *	  Values that are merged edit by edit: the strategies "text" and "list".
  *
- * core/row/edits.h keeps the history, and knows a value only as a number of items.  Here they are
- * the bytes of a text in UTF-8, or the elements of an array or JSON array.
+ * core/row/old_edits.h keeps the history, and knows a value only as a number of items.  Here they
+ * are the bytes of a text in UTF-8, or the elements of an array or JSON array.
+ *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_STORAGE_MERGE_EDITED_H
-#define CVG_STORAGE_MERGE_EDITED_H
+#ifndef CVG_STORAGE_MERGE_OLD_EDITED_H
+#define CVG_STORAGE_MERGE_OLD_EDITED_H
 
 #include "node/compat.h"
 
-#include "core/row/edits.h"
+#include "core/row/old_edits.h"
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
@@ -31,11 +33,8 @@ extern const CvgEditWrite *cvg_edited_write(const CvgRelColumn *col, TupleTableS
 extern CvgSlice cvg_edited_brief(CvgRel *rel, CvgSlice state, TupleTableSlot *slot,
 								 const bool *written, Datum *inserted);
 
-/* Has a change with this state only the inserted items as the value of a column? */
-extern bool cvg_edited_is_partial(CvgRel *rel, int column, CvgSlice state);
-
 /* Put a column's merged value together from those of two sides; false if they do not fit. */
 extern bool cvg_edited_splice(const CvgRelColumn *col, const NullableDatum *sides,
 							  const CvgSplice *how, Datum *result);
 
-#endif							/* CVG_STORAGE_MERGE_EDITED_H */
+#endif							/* CVG_STORAGE_MERGE_OLD_EDITED_H */

@@ -1,16 +1,18 @@
 /*-------------------------------------------------------------------------
  *
- * edits_order.c
+ * old_edits_order.c
  *	  Histories of edits: the order of the items, local writes, and forgetting.
  *
  * A view is a document (core/crdt/document.h) with one replica, and a write for each source.  The
  * stamp of that write is the source plus 1, so that concurrent insertions are ordered by their
  * dots.
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/base/vclock.h"
-#include "core/row/edits_state.h"
+#include "core/row/old_edits_state.h"
 
 /* --- views --- */
 

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * edits_codec.c
+ * old_edits_codec.c
  *	  Histories of edits and their briefs, as bytes.
  *
  * Both begin alike.  A dot is slice replica id | varint stamp.
@@ -16,9 +16,11 @@
  *	  [inserted: varint distance back * 4 + place | varint offset] |
  *	  [deleted: varint nranges | (varint distance back | varint from | varint length)*]
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
-#include "core/row/edits_state.h"
+#include "core/row/old_edits_state.h"
 
 #define EDITS_VERSION	1
 

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * edits.h
+ * old_edits.h
  *	  The history by which a text or a list is merged (the strategies "text" and "list").
  *
  * The value stays in the row.  Here it is only a number of *items*, bytes or elements, and a merge
@@ -30,10 +30,12 @@
  *
  * Gentle, Kleppmann 2025 (Eg-walker: critical versions).
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_CORE_ROW_EDITS_H
-#define CVG_CORE_ROW_EDITS_H
+#ifndef CVG_CORE_ROW_OLD_EDITS_H
+#define CVG_CORE_ROW_OLD_EDITS_H
 
 #include "core/base/diff.h"
 #include "core/row/rowstate_parts.h"
@@ -146,4 +148,4 @@ extern bool cvg_edits_clash(const CvgEditsSide *mine, const CvgEditsSide *other,
 /* Return the parts of the latest edit of a whole history, palloc'ed, and their number in *n. */
 extern CvgDiff *cvg_edits_latest_script(CvgSlice history, int *n);
 
-#endif							/* CVG_CORE_ROW_EDITS_H */
+#endif							/* CVG_CORE_ROW_OLD_EDITS_H */

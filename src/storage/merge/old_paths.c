@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * paths.c
+ * old_paths.c
  *	  Values that are merged part by part: the strategies "jsonb_merge" and "set".
  *
  * json_paths.c has the leaves of a document.  Those of an array are its distinct elements: the
@@ -12,24 +12,21 @@
  * That depends only on the writes and not on their order of arrival, provided that each write
  * changes the cell.  So an update that only rearranges the array gets a mark too.
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/transam.h"
-#include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "core/log/entry.h"
+#include "core/row/old_cells.h"
 #include "lib/qunique.h"
-#include "mb/pg_wchar.h"
-#include "miscadmin.h"
+#include "storage/merge/contents.h"
 #include "storage/merge/json_paths.h"
-#include "storage/merge/paths.h"
+#include "storage/merge/old_paths.h"
 #include "storage/table/relrow.h"
-#include "storage/value/typeform.h"
-#include "utils/array.h"
 #include "utils/lsyscache.h"
-#include "utils/typcache.h"
 
 /*
  * A write counts as one of the whole value if it is an update of more than MAX_JSON_PATHS paths of
@@ -38,110 +35,47 @@
 #define MAX_JSON_PATHS	100
 #define MAX_MARKS		1000
 
-/* The first byte of an element's key. */
-#define KEY_OF_VALUE	'v'
-#define KEY_OF_NULL		'n'
-
 /* ----------------------------------------------------------------
  *		Arrays
  * ----------------------------------------------------------------
  */
 
-/* Return the leaf of one element.  "output" is the output function of its type. */
-static CvgLeaf
-element_leaf(FmgrInfo *output, NullableDatum element)
-{
-	const char *text = element.isnull ? "" : OutputFunctionCall(output, element.value);
-	CvgBuf		path = cvg_new_buf();
-
-	text = pg_server_to_any(text, (int) strlen(text), PG_UTF8);
-	cvg_put_varint(&path, strlen(text) + 1);
-	cvg_put_u8(&path, element.isnull ? KEY_OF_NULL : KEY_OF_VALUE);
-	cvg_put_bytes(&path, text, strlen(text));
-	return (CvgLeaf) {.path = cvg_buf_slice(&path), .value = cvg_slice_cstring("true")};
-}
-
 /* Return the sorted leaves of an array. */
 static CvgLeaves
-array_leaves(ArrayType *array)
+array_leaves(const CvgRelColumn *col, NullableDatum array)
 {
-	ArrayIterator it = array_create_iterator(array, 0, NULL);
-	int			length = ArrayGetNItems(ARR_NDIM(array), ARR_DIMS(array));
-	CvgLeaves	out = {0, palloc(sizeof(CvgLeaf) * (length + 1))};
-	int			nest = cvg_codec_enter();
-	NullableDatum element;
-	FmgrInfo	output;
+	CvgLeaves	out = {0, palloc_object(CvgLeaf)};
+	int			max = 1;
 
-	fmgr_info(cvg_type_row(ARR_ELEMTYPE(array)).typoutput, &output);
-	while (array_iterate(it, &element.value, &element.isnull))
+	for (CvgReader r = cvg_reader(cvg_content_of(col, CVG_SHAPE_SET, array).bytes);
+		 cvg_reader_has_more(&r);)
 	{
-		CHECK_FOR_INTERRUPTS();
-		out.leaves[out.n++] = element_leaf(&output, element);
+		CvgLeaf		leaf = {0};
+		CvgSlice	name;
+
+		(void) cvg_get_member(&r, &name, &leaf.value);
+		leaf.path = cvg_slice(name.data - cvg_varint_size(name.len),
+							  name.len + cvg_varint_size(name.len));
+		*CVG_PUSH(out.leaves, out.n, max) = leaf;
 	}
-	cvg_codec_leave(nest);
 	qsort(out.leaves, out.n, sizeof(CvgLeaf), cvg_leaf_cmp);
 	out.n = (int) qunique(out.leaves, out.n, sizeof(CvgLeaf), cvg_leaf_cmp);
 	return out;
-}
-
-/* An element of a merged array. */
-typedef struct Element
-{
-	NullableDatum datum;
-	CvgSlice	text;
-} Element;
-
-/*
- * Compare two Elements, with nulls last.  "arg" is the TypeCacheEntry of their type.  A user's type
- * is sorted by its text, since its own order may depend on the node's locale.
- */
-static int
-compare_elements(const void *a, const void *b, void *arg)
-{
-	const Element *x = a;
-	const Element *y = b;
-	TypeCacheEntry *type = arg;
-	int			order = (int) x->datum.isnull - (int) y->datum.isnull;
-
-	if (order == 0 && !x->datum.isnull && type->type_id < FirstGenbkiObjectId &&
-		OidIsValid(type->cmp_proc) && type->type_id != JSONBOID)
-		order = DatumGetInt32(FunctionCall2Coll(&type->cmp_proc_finfo, C_COLLATION_OID,
-												x->datum.value, y->datum.value));
-	return order != 0 ? order : cvg_slice_cmp(x->text, y->text);
 }
 
 /* Return the sorted array with the elements of these leaves. */
 static Datum
 sorted_array(const CvgRelColumn *col, const CvgLeaves *leaves)
 {
-	Oid			type = get_element_type(col->codec.base);
-	Element    *elements = palloc0(sizeof(Element) * (leaves->n + 1));
-	ArrayBuildState *array = initArrayResult(type, CurrentMemoryContext, false);
-	int			nest = cvg_codec_enter();
-	CvgCodec	codec;
+	CvgBuf		content = cvg_new_buf();
 
-	cvg_codec_init(&codec, getBaseType(type), -1, CurrentMemoryContext);
-	codec.table = col->codec.table;
-	for (int i = 0; i < leaves->n; i++)
+	for (const CvgLeaf *leaf = leaves->leaves; leaf < leaves->leaves + leaves->n; leaf++)
 	{
-		CvgReader	path = cvg_reader(leaves->leaves[i].path);
-		CvgSlice	key = cvg_get_slice(&path, path.len);
-		Element    *e = &elements[i];
+		CvgReader	path = cvg_reader(leaf->path);
 
-		e->datum.isnull = key.len == 0 || key.data[0] == KEY_OF_NULL;
-		if (e->datum.isnull)
-			continue;
-		e->text = cvg_slice(key.data + 1, key.len - 1);
-		e->datum.value = cvg_codec_get_base(&codec, (CvgValue) {CVG_VALUE_TEXT, e->text},
-											&e->datum.isnull);
+		cvg_put_member(&content, 0, cvg_get_slice(&path, path.len), leaf->value);
 	}
-	cvg_codec_leave(nest);
-	qsort_arg(elements, leaves->n, sizeof(Element), compare_elements,
-			  lookup_type_cache(getBaseType(type), TYPECACHE_CMP_PROC_FINFO));
-	for (int i = 0; i < leaves->n; i++)
-		accumArrayResult(array, elements[i].datum.value, elements[i].datum.isnull, type,
-						 CurrentMemoryContext);
-	return makeArrayResult(array, CurrentMemoryContext);
+	return cvg_content_value(col, CVG_SHAPE_SET, cvg_buf_slice(&content));
 }
 
 /* ----------------------------------------------------------------
@@ -165,7 +99,7 @@ cvg_paths_split(const CvgRelColumn *col, NullableDatum value, CvgLeaves *out)
 {
 	if (col->codec.base == JSONBOID || value.isnull)
 		return cvg_json_leaves(value, out);
-	*out = array_leaves(DatumGetArrayTypeP(value.value));
+	*out = array_leaves(col, value);
 	return true;
 }
 

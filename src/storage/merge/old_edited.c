@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
- * edited.c
+ * old_edited.c
  *	  Values that are merged edit by edit: the strategies "text" and "list".
  *
  * NULL has no items, so two nodes can each add some.  Writing NULL is a whole write.  So is one
  * from or to a JSON value that is no array, or an array that has several dimensions or does not
  * begin at 1.
+ *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -14,18 +16,14 @@
 #include <xxhash.h>
 
 #include "access/detoast.h"
-#include "catalog/pg_type.h"
 #include "core/base/text_diff.h"
+#include "core/facts/layout.h"
+#include "core/row/old_cells.h"
 #include "mb/pg_wchar.h"
-#include "miscadmin.h"
-#include "node/backend/varlena.h"
-#include "storage/merge/edited.h"
+#include "storage/merge/contents.h"
+#include "storage/merge/old_edited.h"
 #include "storage/table/relcache.h"
 #include "storage/value/typeform.h"
-#include "utils/array.h"
-#include "utils/builtins.h"
-#include "utils/jsonb.h"
-#include "utils/lsyscache.h"
 
 /* A value of up to this many bytes is sent whole, so that the record of a conflict can show it. */
 #define SMALL_VALUE		256
@@ -35,8 +33,6 @@ typedef struct Sequence
 {
 	CvgSlice	bytes;			/* the text, or that of each element followed by a NUL; in UTF-8 */
 	CvgItems	items;			/* "starts" is NULL for a text */
-	Datum	   *elements;		/* of an array */
-	bool	   *nulls;
 } Sequence;
 
 /* ----------------------------------------------------------------
@@ -44,91 +40,21 @@ typedef struct Sequence
  * ----------------------------------------------------------------
  */
 
-/* Append an element's text to "bytes", as the next item of a list. */
-static void
-add_item(Sequence *seq, CvgBuf *bytes, const char *prefix, const char *text)
-{
-	CHECK_FOR_INTERRUPTS();
-	text = pg_server_to_any(text, (int) strlen(text), PG_UTF8);
-	cvg_put_bytes(bytes, prefix, strlen(prefix));
-	cvg_put_bytes(bytes, text, strlen(text) + 1);
-	seq->items.starts[++seq->items.n] = (uint32) bytes->len;
-}
-
-/* Read the elements of an array, or return false if it is no list. */
-static bool
-read_array(ArrayType *array, Sequence *seq, CvgBuf *bytes)
-{
-	FormData_pg_type type = cvg_type_row(ARR_ELEMTYPE(array));
-	FmgrInfo	output;
-	int			nest;
-	int			n;
-
-	if (ARR_NDIM(array) > 1 || (ARR_NDIM(array) == 1 && ARR_LBOUND(array)[0] != 1))
-		return false;
-	deconstruct_array(array, ARR_ELEMTYPE(array), type.typlen, type.typbyval, type.typalign,
-					  &seq->elements, &seq->nulls, &n);
-	seq->items.starts = cvg_array_alloc(n, sizeof(uint32));
-	fmgr_info(type.typoutput, &output);
-	nest = cvg_codec_enter();
-	for (int i = 0; i < n; i++)
-		add_item(seq, bytes, seq->nulls[i] ? "" : "v",
-				 seq->nulls[i] ? "" : OutputFunctionCall(&output, seq->elements[i]));
-	cvg_codec_leave(nest);
-	return true;
-}
-
-/* Read the elements of a JSON value, or return false if it is no array. */
-static bool
-read_json(Jsonb *json, Sequence *seq, CvgBuf *bytes)
-{
-	JsonbIterator *it = JsonbIteratorInit(&json->root);
-	JsonbValue	v;
-
-	if (!JB_ROOT_IS_ARRAY(json) || JB_ROOT_IS_SCALAR(json))
-		return false;
-	seq->items.starts = cvg_array_alloc(JB_ROOT_COUNT(json), sizeof(uint32));
-	(void) JsonbIteratorNext(&it, &v, true);
-	while (JsonbIteratorNext(&it, &v, true) == WJB_ELEM)
-	{
-		Jsonb	   *element = JsonbValueToJsonb(&v);
-		char	   *text = JsonbToCString(NULL, &element->root, VARSIZE(element));
-
-		add_item(seq, bytes, "", text);
-		pfree(text);
-		pfree(element);
-	}
-	return true;
-}
-
 /* Split a value of a column into its items, or return false if it is neither a text nor a list. */
 static bool
 read_sequence(const CvgRelColumn *col, NullableDatum value, Sequence *seq)
 {
-	static uint32 no_starts[1];
-	Oid			type = col->codec.base;
-	CvgBuf		bytes = cvg_new_buf();
+	CvgOpenCell like = {&(CvgArena) {0}, cvg_column_shape(col, true)};
+	CvgContent	content;
+	CvgIndexedContent items;
 
-	*seq = (Sequence) {cvg_buf_slice(&bytes), {bytes.data, cvg_is_text(type) ? NULL : no_starts}};
-	if (!cvg_is_text(type) && !cvg_is_list(type))
+	if (like.shape == CVG_SHAPE_NONE)
 		return false;
-	if (value.isnull)
-		return true;
-	if (cvg_is_text(type))
-	{
-		CvgSlice	text = cvg_datum_slice(value.value);
-		const char *utf8 = pg_server_to_any((const char *) text.data, (int) text.len, PG_UTF8);
-
-		seq->bytes = utf8 == (const char *) text.data ? text : cvg_slice_cstring(utf8);
-		seq->items.n = (int) seq->bytes.len;
-	}
-	else if (type == JSONBOID ? read_json(DatumGetJsonbP(value.value), seq, &bytes) :
-			 read_array(DatumGetArrayTypeP(value.value), seq, &bytes))
-		seq->bytes = cvg_buf_slice(&bytes);
-	else
-		return false;
-	seq->items.data = seq->bytes.data;
-	return seq->bytes.len <= CVG_MAX_EDITED_ITEMS;
+	content = cvg_content_of(col, like.shape, value);
+	content.bytes.len -= like.shape == CVG_SHAPE_TEXT;
+	items = cvg_content_index(&like, content.bytes);
+	*seq = (Sequence) {items.bytes, {items.bytes.data, items.starts, (int) items.length}};
+	return content.is_opaque == value.isnull && seq->bytes.len <= CVG_MAX_EDITED_ITEMS;
 }
 
 /* Return the bytes of "len" items. */
@@ -149,26 +75,11 @@ hash_of(CvgSlice bytes)
 	return (uint32) XXH3_64bits(bytes.data, bytes.len);
 }
 
-/* Return the array of the elements that a splice takes from two sides. */
-static Datum
-make_array(Oid type, const Sequence *sides, const CvgSplice *how)
-{
-	ArrayBuildState *array = initArrayResult(type, CurrentMemoryContext, false);
-
-	for (const CvgSplicePiece *p = how->pieces; p < how->pieces + how->n; p++)
-	{
-		for (uint32 i = p->from; i < p->from + p->len; i++)
-			accumArrayResult(array, sides[p->side].elements[i], sides[p->side].nulls[i], type,
-							 CurrentMemoryContext);
-	}
-	return makeArrayResult(array, CurrentMemoryContext);
-}
-
 /* Make the value of the items that a splice takes from two sides; false if its hash is wrong. */
 static bool
 make_value(const CvgRelColumn *col, const Sequence *sides, const CvgSplice *how, Datum *result)
 {
-	Oid			type = col->codec.base;
+	CvgShape	shape = cvg_column_shape(col, true);
 	StringInfoData text;
 
 	initStringInfo(&text);
@@ -180,18 +91,10 @@ make_value(const CvgRelColumn *col, const Sequence *sides, const CvgSplice *how,
 	}
 	if (how->has_hash && hash_of(cvg_slice(text.data, text.len)) != how->hash)
 		return false;
-	if (type != JSONBOID && !cvg_is_text(type))
-	{
-		*result = make_array(get_element_type(type), sides, how);
-		return true;
-	}
-	for (int i = 0; type == JSONBOID && i < text.len - 1; i++)
-		text.data[i] = (char) (text.data[i] == '\0' ? ',' : text.data[i]);
-	if (!pg_verify_mbstr(PG_UTF8, text.data, (int) strlen(text.data), true))
+	if (shape == CVG_SHAPE_TEXT && !pg_verify_mbstr(PG_UTF8, text.data, text.len, true))
 		return false;
-	text.data = pg_any_to_server(text.data, (int) strlen(text.data), PG_UTF8);
-	*result = type != JSONBOID ? CStringGetTextDatum(text.data) :
-		DirectFunctionCall1(jsonb_in, CStringGetDatum(psprintf("[%s]", text.data)));
+	appendStringInfoString(&text, shape == CVG_SHAPE_TEXT ? "\n" : "");
+	*result = cvg_content_value(col, shape, cvg_slice(text.data, text.len));
 	return true;
 }
 
@@ -275,6 +178,7 @@ cvg_edited_brief(CvgRel *rel, CvgSlice state, TupleTableSlot *slot, const bool *
 	const CvgCellView *views = cvg_rowstate_cells(state, rel->units, rel->nunits);
 	uint8	   *forms = palloc0(rel->nunits + 1);
 	CvgBuf		out = cvg_new_buf();
+	bool		has_any = false;
 
 	for (int u = 0; views != NULL && u < rel->nunits; u++)
 	{
@@ -282,10 +186,13 @@ cvg_edited_brief(CvgRel *rel, CvgSlice state, TupleTableSlot *slot, const bool *
 
 		if (cvg_edited_head(&views[u]).nedits == 0)
 			continue;
+		has_any = true;
 		forms[u] = !written[u] ? CVG_BRIEF_UNCHANGED :
 			make_inserted(col, value_in(col, slot), views[u].edits, &inserted[u]) ?
 			CVG_BRIEF_INSERTED : CVG_BRIEF_VALUE;
 	}
+	if (!has_any)
+		return state;
 	cvg_rowstate_brief(state, rel->units, forms, rel->nunits, &out);
 	return cvg_buf_slice(&out);
 }
@@ -294,16 +201,6 @@ cvg_edited_brief(CvgRel *rel, CvgSlice state, TupleTableSlot *slot, const bool *
  *		Merges
  * ----------------------------------------------------------------
  */
-
-bool
-cvg_edited_is_partial(CvgRel *rel, int column, CvgSlice state)
-{
-	const CvgRelColumn *col = &rel->columns[column];
-	CvgCellView view;
-
-	return col->unit >= 0 && cvg_rowstate_cell(state, rel->units[col->unit], &view) &&
-		cvg_edited_head(&view).form == CVG_BRIEF_INSERTED;
-}
 
 bool
 cvg_edited_splice(const CvgRelColumn *col, const NullableDatum *sides, const CvgSplice *how,

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * leaves.h
+ * old_leaves.h
  *	  Merging of nested documents path by path (strategy jsonb_merge).
  *
  * A document is a list of leaves, each with the path of keys that leads to it.  A leaf is an empty object or
@@ -35,10 +35,12 @@
  *
  * The id of a mark is the hash of its path.  Two paths with the same hash share their dots, and move as one.
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_CORE_ROW_LEAVES_H
-#define CVG_CORE_ROW_LEAVES_H
+#ifndef CVG_CORE_ROW_OLD_LEAVES_H
+#define CVG_CORE_ROW_OLD_LEAVES_H
 
 #include "core/base/buf.h"
 
@@ -119,4 +121,4 @@ extern CvgDot cvg_leaf_written(const CvgLeafSide *side, CvgSlice path, bool pres
 /* Merge two versions.  Leaves and marks are palloc'ed. */
 extern void cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out);
 
-#endif							/* CVG_CORE_ROW_LEAVES_H */
+#endif							/* CVG_CORE_ROW_OLD_LEAVES_H */

@@ -1,14 +1,16 @@
 /*-------------------------------------------------------------------------
  *
- * leaves.c
+ * old_leaves.c
  *	  Merging of nested documents path by path (strategy jsonb_merge).
  *
  * A path is a prefix of another in bytes exactly if it is one in keys, since
  * each key begins with its length.
  *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
+ *
  *-------------------------------------------------------------------------
  */
-#include "core/row/leaves.h"
+#include "core/row/old_leaves.h"
 
 int
 cvg_leaf_cmp(const void *a, const void *b)

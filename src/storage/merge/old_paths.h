@@ -1,14 +1,16 @@
 /*-------------------------------------------------------------------------
  *
- * paths.h
+ * old_paths.h
  *	  Values that are merged part by part: the strategies "jsonb_merge" and "set".
  *
- * Both turn a value into leaves with paths, which core/row/leaves.h merges.
+ * Both turn a value into leaves with paths, which core/row/old_leaves.h merges.
+ *
+ * Only the cells of 0.8.0 and earlier need this file (core/row/old_cells.h).
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_MERGE_PATHS_H
-#define CVG_MERGE_PATHS_H
+#ifndef CVG_MERGE_OLD_PATHS_H
+#define CVG_MERGE_OLD_PATHS_H
 
 #include "node/compat.h"
 
@@ -36,4 +38,4 @@ extern bool cvg_paths_record(CvgRel *rel, int column, const CvgCellView *view, C
 							 CvgSlice image, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 							 CvgCellWrite *out);
 
-#endif							/* CVG_MERGE_PATHS_H */
+#endif							/* CVG_MERGE_OLD_PATHS_H */

@@ -1,0 +1,112 @@
+# Sets, documents, lists and texts lose no write while their cells change from the format of 0.8.0:
+# neither that of a ship that is away, nor that of a node that is restored from before the change.
+use strict;
+use warnings;
+use Converge;
+use PostgreSQL::Test::Utils;
+use Release;
+use Test::More;
+
+my $built = Converge::built_release('0.8.0');
+my $g = Converge->new_group(
+	names => [qw(shore ship)],
+	conf => "converge.tombstone_retention = '1d'\n",
+	installs => { map { $_ => Release::copy($built) } qw(shore ship) });
+my ($shore, $ship) = $g->nodes;
+my %expected = map { ("w$_" => 1) } 1 .. 20;
+my $writes = 0;
+
+# Lets each of the nodes remove one of the first words from all columns, and add a new one.
+sub write_on
+{
+	my @nodes = @_;
+	for my $node (@nodes)
+	{
+		my ($old, $new) = ('w' . ++$writes, 'w' . (100 + $writes));
+		$node->sql(
+			qq{UPDATE t SET s = array_remove(s, '$old') || '{$new}', j = j - '$old' || '{"$new": 1}',
+			l = array_remove(l, '$old') || '{$new}', x = replace(x, E'$old\\n', '') || E'$new\\n'});
+		$expected{$new} = delete $expected{$old};
+	}
+	return;
+}
+
+sub all_kept_ok
+{
+	my ($when) = @_;
+	$g->converged_ok($when, 't');
+	for my $id (1, 2)
+	{
+		is( join(' ', sort $ship->sql("SELECT $_ FROM t WHERE id = $id") =~ /w\d+/g),
+			join(' ', sort keys %expected),
+			"$when, column $_ of row $id has all writes") for qw(s j l x);
+	}
+	is($_->sql('SELECT count(*) FROM converge.losses'), 0, "$when, no loss is reported")
+	  for $g->nodes;
+	return;
+}
+
+# Restarts a node, and calls a function while it is stopped.
+sub restart
+{
+	my ($node, $meanwhile) = @_;
+	$node->server->stop;
+	$meanwhile->($node);
+	$node->start;
+	return $node->wait_ready;
+}
+
+# Only a short text is sent whole.
+$g->migrate(
+	'CREATE TABLE t (id int PRIMARY KEY, s converge.merged_set, j converge.merged_jsonb,
+	l converge.merged_list, x converge.merged_text)');
+$shore->sql(
+	q{INSERT INTO t SELECT id, array_agg(w ORDER BY i), jsonb_object_agg(w, 1), array_agg(w ORDER BY i),
+		repeat(E'A line.\n', 100 * (id - 1)) || string_agg(w || E'\n', '' ORDER BY i)
+	FROM generate_series(1, 2) id, generate_series(1, 20) i, concat('w', i) w GROUP BY id});
+$g->wait_converged;
+write_on($shore, $ship);
+all_kept_ok('on 0.8.0');
+
+restart($ship, \&Release::update);
+$ship->sql('ALTER EXTENSION pg_converge UPDATE');
+$g->pause;
+write_on($shore, $ship);
+$g->resume;
+all_kept_ok('with one node upgraded');
+
+my $data = $ship->server->data_dir;
+restart($ship, sub { system_or_bail('cp', '-a', $data, "$data.backup") });
+
+# The ship does not hear of this upgrade, and goes on in the old format.
+$ship->server->stop;
+restart($shore, \&Release::update);
+$shore->sql('ALTER EXTENSION pg_converge UPDATE');
+write_on($shore, $shore);
+my $HAS_FACTS = q{SELECT bool_and(converge.describe(converge.state(t.*)) ~ 'facts') FROM t};
+is($shore->sql($HAS_FACTS), 't', 'a node that knows of all upgrades writes the new format');
+$shore->server->stop;
+$ship->start;
+$ship->wait_ready;
+write_on($ship, $ship);
+is($ship->sql($HAS_FACTS), 'f', 'the ship writes the old one');
+$shore->start;
+$shore->wait_ready;
+$g->resume;
+all_kept_ok('after the ship is back');
+
+$g->pause;
+write_on($shore, $ship);
+$g->resume;
+all_kept_ok('with both nodes upgraded');
+
+$shore->server->stop;
+restart($ship,
+	sub { rename $data, "$data.lost" and rename "$data.backup", $data or die "$data: $!" });
+write_on($ship);
+$shore->start;
+$shore->wait_ready;
+$g->resume;
+all_kept_ok('after a restore');
+
+done_testing();

@@ -1,0 +1,144 @@
+/*
+ * What two concurrent saves of a set, document, list or text give, and whether that is reported.
+ * Both nodes must find the same, whether they get a whole row or a brief.  test/sim/merges.c has
+ * the long histories.
+ */
+#include "unit.h"
+
+#include "merged_row.h"
+
+/* Values are written as content_from() reads them. */
+typedef struct Case
+{
+	const char *base;			/* NULL if both nodes insert the row */
+	const char *earlier;
+	const char *later;
+	const char *result;
+	bool		is_reported;
+} Case;
+
+static const Case sets[] = {
+	{"a|b", "a", "a|b|c", "a|c"},
+	{"a", "a|b", "a|b", "a|b"},
+	{"a|b", "a", "b", ""},
+	{NULL, "a", "b", "a|b"},
+	{"a", "a|b", NULL, NULL, true},
+};
+
+static const Case documents[] = {
+	{"a=1|b=1", "a=2|b=1", "a=1|b=2", "a=2|b=2"},
+	{"a=1", "a=2", "a=3", "a=3", true},
+	{"a=1|b=1", "a=2|b=1", "b=1", "b=1", true},
+	{"a=1|b=1", "b=1", "a=2|b=1", "a=2|b=1", true},
+	{"", "p|>a=1", "p|>b=1", "p|>a=1|>b=1"},
+	{"items|>pen=1|>ink=1", "items|>pen=1", "items|>ink=1", "items"},
+	{"line|>n=1|>price=5", "", "line|>n=2|>price=5", "", true},
+};
+
+static const Case lists[] = {
+	{"a", "a|b", "a|b", "a|b|b"},
+	{"a|b", "a|x", "a|y", "a|x|y", true},
+	{"a|b", "a|x", "a|x", "a|x"},
+	{"d|c|b|a", "a|b|c|d", "a|b|c|d", "a|b|c|d"},
+	{"a|b|c|d|e", "b|c|a|d|e", "b|c|d|e|a", "b|c|d|e|a"},
+	{"a|b|c|d", "b|c|d", "b|c|d|a", "b|c|d"},
+	{"a|b|c|d", "b|c|d|a", "a|b|x|c|d", "b|x|c|d|a"},
+	{NULL, "a", "b", "a|b"},
+	{NULL, "a|b", "a|b", "a|b"},
+};
+
+static const Case texts[] = {
+	/* equal changes */
+	{"Do sign the form.", "Do not sign the forms.", "Do not sign the forms.",
+	 "Do not sign the forms."},
+	{"a|b|c", "a|new|b|c|end", "top|a|new|b|c", "top|a|new|b|c|end"},
+	{"Open on Monday|Ring once|", "Open on Friday\r|Ring once\r|", "Open on Monday\r|Ring twice\r|",
+	 "Open on Friday\r|Ring twice\r|"},
+
+	/* lines that move, or are split, joined or removed */
+	{"[ ] milk|[ ] eggs|[ ] tea", "[ ] milk|[x] eggs|[ ] tea", "[ ] eggs|[ ] tea|[ ] rice",
+	 "[x] eggs|[ ] tea|[ ] rice"},
+	{"It costs 20 euros.|b|c", "It costs 25 euros.|b|c", "b|c|It costs 20 euros.",
+	 "b|c|It costs 25 euros."},
+	{"We open at nine. We close at five.", "We open at nine.||We close at five.",
+	 "We open at ten. We close at six.", "We open at ten.||We close at six."},
+	{"We open at nine and|close at five.", "We open at nine and close at five.",
+	 "We open at ten and|close at five.", "We open at ten and close at five."},
+	{"a|It costs 20 euros.|c", "a|c", "a|It costs 25 euros.|c", "a|c", true},
+
+	/* words that meet */
+	{"Pay 100 euros", "Pay 120 euros", "Pay 150 euros", "Pay 150 euros", true},
+	{"Pay 100 euros", "Pay 120 euros", "Pay 150 dollars", "Pay 150 dollars", true},
+	{"Price: ", "Price: 120", "Price: 150", "Price: 120150", true},
+	{"On 2027-01-15", "On 2027-01-30", "On 2027-02-15", "On 2027-02-15", true},
+	{"", "first ", "second ", "first second "},
+	{"我们今天下午一起喝绿茶", "我们明天下午一起喝绿茶",
+	 "我们今天下午一起喝咖啡", "我们明天下午一起喝咖啡", true},
+
+	/* whole values */
+	{NULL, "Call the roofer.", "", "Call the roofer."},
+	{NULL, "Same", "Same", "Same"},
+	{NULL, "Mine", "Yours", "Yours", true},
+	{"Gone", NULL, "Gone soon", NULL, true},
+};
+
+static void
+check_case(const Case *c)
+{
+	Row			base = c->base != NULL ? row_saved((Row) {0}, "a", 1, c->base) : (Row) {0};
+	Row			rows[] = {row_saved(base, "a", 2, c->earlier), row_saved(base, "b", 3, c->later)};
+	CvgContent	right = c->result != NULL ? content_from(c->result) : null_content();
+	CvgSlice	state = row_merged(rows[0], rows[1], 0, false).row.state;
+
+	/* each side merges the other's row, its brief with the value, and its brief without */
+	for (int way = 0; way < (c->base != NULL ? 6 : 2); way++)
+	{
+		Row			other = rows[1 - way % 2];
+		Merged		m = row_merged(rows[way % 2],
+								   way < 2 ? other : row_change(base, other, way >= 4), 0, true);
+		CvgSlice	got = in_fixed_order(&row_memory, m.row.content.bytes);
+
+		CHECK(cvg_slice_eq(got, in_fixed_order(&row_memory, right.bytes)) &&
+				  m.row.content.is_opaque == right.is_opaque,
+			  "\"%s\" and \"%s\" give \"%.*s\"", c->earlier, c->later, (int) got.len, got.data);
+		CHECK(m.is_reported == c->is_reported, "\"%s\" and \"%s\", way %d", c->earlier, c->later,
+			  way);
+		CHECK(cvg_slice_eq(m.row.state, state), "\"%s\" and \"%s\", way %d", c->earlier, c->later,
+			  way);
+	}
+	cvg_arena_free(&row_memory);
+}
+
+/* A node inserts NULL, and then hears of an earlier insert of the key, and of its delete. */
+static void
+check_null_stays(void)
+{
+	Row			first = row_saved((Row) {0}, "a", 1, "old=1");
+	Row			gone = row_after(first, (CvgDot) {cvg_slice("a", 1), 2}, CVG_OP_DELETE, NULL,
+								 first.content);
+	Row			null = row_saved((Row) {0}, "b", 3, NULL);
+	Row			both = row_merged(null, first, 0, false).row;
+
+	CHECK(!both.content.is_opaque, "shape %d", row_shape);
+	CHECK(row_merged(both, gone, 0, false).row.content.is_opaque, "shape %d", row_shape);
+	CHECK(row_merged(gone, null, 0, false).row.content.is_opaque, "shape %d", row_shape);
+}
+
+static void
+check_cases(CvgShape shape, const Case *cases, int n)
+{
+	row_shape = shape;
+	check_null_stays();
+	for (int i = 0; i < n; i++)
+		check_case(&cases[i]);
+}
+
+int
+main(void)
+{
+	check_cases(CVG_SHAPE_SET, sets, lengthof(sets));
+	check_cases(CVG_SHAPE_JSON, documents, lengthof(documents));
+	check_cases(CVG_SHAPE_LIST, lists, lengthof(lists));
+	check_cases(CVG_SHAPE_TEXT, texts, lengthof(texts));
+	return unit_done();
+}
