@@ -149,6 +149,9 @@ extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);
 extern bool cvg_rowstate_ever_deleted(CvgSlice state);
 
+/* Does this clock cover a delete that no insert has followed? */
+extern bool cvg_rowstate_deleted_by(CvgSlice state, CvgSlice clock);
+
 /* The row clock, appended as a vclock. */
 extern void cvg_rowstate_clock(CvgSlice state, CvgBuf *out);
 

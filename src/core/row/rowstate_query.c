@@ -40,6 +40,20 @@ cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 	return alive;
 }
 
+bool
+cvg_rowstate_deleted_by(CvgSlice state, CvgSlice clock)
+{
+	CvgRowParts parts;
+	bool		found = false;
+
+	if (cvg_row_load(state, &parts) != CVG_OK)
+		return false;
+	for (const CvgRowReplica *r = parts.replicas; r < parts.replicas + parts.nreplicas; r++)
+		found |= r->d > r->e && r->d <= cvg_vclock_get(clock, r->id);
+	cvg_row_free(&parts);
+	return found;
+}
+
 void
 cvg_rowstate_clock(CvgSlice state, CvgBuf *out)
 {

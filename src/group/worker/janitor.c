@@ -47,6 +47,7 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/folded_keys.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_updates.h"
 #include "node/catalog/log_tables.h"
@@ -484,6 +485,7 @@ trim_conflicts(CvgDb *db)
 		return;
 	cvg_sql_begin();
 	cvg_losses_trim(oldest, cvg_conflict_limit);
+	cvg_folded_keys_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)));
 	cvg_sql_end();
 	scanned_at = more ? 0 : now;
 	scanned_version = version;

@@ -253,6 +253,9 @@ CVG_CAPABILITY(CVG_CAP_RETYPED_COLUMNS, 0, 9, INTERNAL_VIEW("retyped_columns"))
 /* tables that are left out of votes, and new columns of "damage" and "comparisons" */
 CVG_CAPABILITY(CVG_CAP_DOUBTS, 0, 9, TABLE(CVG_T_DOUBTS))
 
+/* telling apart the late changes of keys that a conversion has made equal */
+CVG_CAPABILITY(CVG_CAP_FOLDED_KEYS, 0, 9, RELATION("folded_keys"))
+
 /* erasures that follow a row through its keys, and that clear the change log */
 CVG_CAPABILITY(CVG_CAP_ROW_RECORDS, 0, 9, RELATION("pending_erasures"))
 

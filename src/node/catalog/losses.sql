@@ -70,6 +70,19 @@ COMMENT ON COLUMN converge.united_changes.old_texts IS
 COMMENT ON COLUMN converge.united_changes.new_texts IS
     'the row that stayed in place of a removed one, or those columns after an update';
 
+-- See folded_keys.h.
+CREATE TABLE converge.folded_keys (
+    relid oid,
+    kind int4,
+    hash int8,
+    noted_at int8 NOT NULL,
+    state bytea NOT NULL,
+    PRIMARY KEY (relid, kind, hash)
+);
+CREATE INDEX folded_keys_noted_idx ON converge.folded_keys (noted_at);
+COMMENT ON TABLE converge.folded_keys IS
+    'internal: the keys that ALTER COLUMN TYPE has made equal, while late changes may arrive';
+
 -- See key_updates.h.
 CREATE TABLE converge.key_updates (
     birth int8 NOT NULL,

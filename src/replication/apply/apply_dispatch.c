@@ -14,11 +14,11 @@
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/late_keys.h"
 #include "replication/apply/unchecked_rows.h"
 #include "replication/schema_calls.h"
 #include "storage/history/translate.h"
 #include "storage/loss/late_values.h"
-#include "storage/rows/lookup.h"
 #include "utils/lsyscache.h"
 
 /*
@@ -47,45 +47,14 @@ translate_change(CvgApply *ap, CvgMap *map)
 	return &ap->translated;
 }
 
-/*
- * Is a translated change the delete of another row than the one that has its key here?  After a
- * conversion such as lower(id) it may be, and its own node has then dropped the tombstone
- * (schema/history/converted_key.c).  The row that it means has its birth, or has been merged with a
- * later insert: one of another node, or one that followed a delete.
- */
-static bool
-deletes_another_row(CvgApply *ap, CvgMap *map, const CvgChange *change)
-{
-	CvgFetchAnswer here = {0};
-	MemoryContext old;
-	CvgDot		meant;
-	CvgDot		found;
-
-	/* the insert must have come first */
-	if (change->op != CVG_OP_DELETE || !cvg_translation_converts_key(map->translation) ||
-		ap->joining || ap->isolated)
-		return false;
-	old = MemoryContextSwitchTo(ap->row_mcxt);
-	cvg_row_lookup(map->store->info, change->key, &here);
-	MemoryContextSwitchTo(old);
-	if (here.found != 1 || here.state.len == 0)
-		return false;
-	meant = cvg_rowstate_birth(change->state);
-	found = cvg_rowstate_birth(here.state);
-	return cvg_dots_cmp(meant, found) > 0 ||
-		cvg_rowstate_latest(here.state, meant.replica) < meant.stamp ||
-		(cvg_slice_eq(meant.replica, found.replica) && meant.stamp < found.stamp &&
-		 !cvg_rowstate_ever_deleted(here.state));
-}
-
 /* Apply the current change, which was written with another definition of its table. */
 static void
 apply_translated(CvgApply *ap, CvgMap *map)
 {
 	const CvgChange *change = translate_change(ap, map);
 
-	if (deletes_another_row(ap, map, change))
-		MemoryContextReset(ap->row_mcxt);
+	if (cvg_translation_may_fold_keys(map->translation))
+		cvg_apply_with_folded_key(ap, map, change);
 	else
 		cvg_apply_change(ap, map, change);
 }

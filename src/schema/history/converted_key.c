@@ -14,21 +14,32 @@
  * after the command cannot tell the difference.  So the manager's next pass merges them, and we
  * record the loss.
  *
+ * If the command is another node's, our late changes reach that node under the converted key
+ * (replication/apply/late_keys.c).  Only we know which of two rows they meant, so we send the row
+ * that has the key now.  If our delete of the other one ends it there, we write it anew.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "executor/executor.h"
+#include "node/backend/scope.h"
+#include "node/catalog/folded_keys.h"
+#include "replication/capture/capture.h"
 #include "schema/history/converted_key.h"
 #include "storage/history/translate.h"
 #include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
 /* The conversion of one table's shelved keys. */
@@ -40,7 +51,85 @@ typedef struct KeyConversion
 	void	   *arg;
 	List	   *tree;			/* OIDs of the table and its partitions */
 	CvgShelf	shelf;
+	const CvgTranslation *translation;	/* NULL if late changes cannot be told from others */
 } KeyConversion;
+
+/* A row that has met another under its converted key. */
+typedef struct Collision
+{
+	Oid			rootid;
+	CvgSlice	key;
+	CvgSlice	state;
+	bool		was_displaced;	/* it was a tombstone, and is noted as CVG_KEY_DISPLACED */
+	bool		needs_write;	/* other nodes would not get our row by merging */
+} Collision;
+
+/* Those of another node's command, in TopTransactionContext, and that transaction. */
+static List *collisions = NIL;
+static TransactionId collided_in = InvalidTransactionId;
+
+/* Keep a collision for cvg_collisions_send(), if this node has written to its row. */
+static void
+remember(Collision collision)
+{
+	MemoryContext old;
+
+	if (!cvg_command_is_foreign() || collision.state.len == 0 ||
+		cvg_rowstate_latest(collision.state, cvg_slice_cstring(cvg_db()->replica_id)) == 0)
+		return;
+	if (!TransactionIdIsCurrentTransactionId(collided_in))
+		collisions = NIL;
+	collided_in = GetCurrentTransactionId();
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	collision.key = cvg_slice_copy(collision.key);
+	collision.state = cvg_slice_copy(collision.state);
+	collisions = lappend(collisions,
+						 memcpy(palloc_object(Collision), &collision, sizeof(collision)));
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_collisions_send(CvgSlice seen)
+{
+	CvgSlice	self = cvg_slice_cstring(cvg_db()->replica_id);
+	List	   *all = TransactionIdIsCurrentTransactionId(collided_in) ? collisions : NIL;
+
+	collisions = NIL;
+	foreach_ptr(Collision, c, seen.len > 0 ? all : NIL)
+	{
+		CvgAsOwner	outer;
+
+		if (cvg_rowstate_latest(c->state, self) <= cvg_vclock_get(seen, self) ||
+			(c->was_displaced && cvg_rowstate_deleted_by(c->state, seen)))
+			continue;
+		outer = cvg_as_owner(c->rootid, CVG_SETTINGS_IF_CODE);
+		if (!c->needs_write || !cvg_write_anew(cvg_rel_by_oid(c->rootid), c->key, c->state))
+			(void) cvg_relog_row(cvg_rel_by_oid(c->rootid), c->key);
+		cvg_as_owner_end(&outer);
+	}
+}
+
+/* Drop a tombstone, which had the key "former", because another row has its converted key. */
+static void
+displace(const KeyConversion *c, CvgShelved *row, CvgSlice former, int64 keyhash)
+{
+	Oid			rootid = c->root->rootid;
+	bool		is_noted = c->translation != NULL && cvg_translation_may_fold_keys(c->translation);
+
+	(void) cvg_shelf_delete(CVG_TOMBSTONES, &row->tid);
+	if (cvg_rel_key_is_unreadable(c->root, row->key))
+		return;
+	if (is_noted)
+	{
+		CvgStamp	at = cvg_xactlog_stamp(cvg_db());
+
+		cvg_folded_key_add(cvg_displaced_key(rootid, c->translation->theirs, former), row->state,
+						   at);
+		cvg_folded_key_add((CvgFoldedKey) {rootid, CVG_KEY_SHARED, keyhash}, row->state, at);
+	}
+	remember((Collision) {rootid, row->key, cvg_rel_present_state(c->root, row->state), is_noted,
+						  .needs_write = true});
+}
 
 /* Does a visible row have this key? */
 static bool
@@ -67,6 +156,7 @@ convert_key(CvgShelved *row, int64 *keyhash, void *arg)
 {
 	const KeyConversion *c = arg;
 	CvgKey		key = {.bytes = c->present_key(c->root, row, c->arg)};
+	CvgSlice	former = row->key;
 	CvgShelved	other;
 
 	/* one that has become readable is left to the manager, who merges it with what has that key */
@@ -80,7 +170,7 @@ convert_key(CvgShelved *row, int64 *keyhash, void *arg)
 	cvg_deleters_join(cvg_db(), c->root->rootid);
 	if (cvg_shelf_find(CVG_QUARANTINE, c->root, &key, NULL, &other) || is_visible(c, &key))
 	{
-		(void) cvg_shelf_delete(CVG_TOMBSTONES, &row->tid);
+		displace(c, row, former, *keyhash);
 		return false;
 	}
 	cvg_grave_note(cvg_db(), c->root->rootid, *keyhash);
@@ -128,6 +218,14 @@ settle_collision(CvgShelved *row, int64 *keyhash, void *arg)
 		return false;
 	record_replaced(c->relation, row, &other);
 	record_replaced(c->relation, &other, row);
+
+	/* of two rows with one birth, a merge keeps the values of whichever it has first */
+	for (int i = 0; i < (visible.found != 0 ? 1 : 2); i++)
+		remember(
+			(Collision) {c->root->rootid, row->key,
+						cvg_rel_present_state(c->root, i == 0 ? row->state : other.state),
+						.needs_write = visible.found == 0 &&
+							cvg_rowstate_born_at(row->state) == cvg_rowstate_born_at(other.state)});
 	if (visible.found != 0)
 		return false;
 
@@ -138,12 +236,13 @@ settle_collision(CvgShelved *row, int64 *keyhash, void *arg)
 	return true;
 }
 
-void
-cvg_replace_shelved_keys(Oid rootid, CvgPresentKeyFn present_key, void *arg)
+/* Do the work of cvg_replace_shelved_keys().  "translation" is as in a KeyConversion. */
+static void
+replace_keys(Oid rootid, CvgPresentKeyFn present_key, void *arg, const CvgTranslation *translation)
 {
 	Relation	relation = table_open(rootid, NoLock);
 	KeyConversion c = {relation, cvg_rel(relation), present_key, arg,
-					   cvg_table_tree(rootid, NoLock), CVG_QUARANTINE};
+					   cvg_table_tree(rootid, NoLock), CVG_QUARANTINE, translation};
 
 	cvg_shelf_change_rows(c.shelf, rootid, convert_key, &c);
 	c.shelf = CVG_TOMBSTONES;
@@ -153,6 +252,12 @@ cvg_replace_shelved_keys(Oid rootid, CvgPresentKeyFn present_key, void *arg)
 
 	/* reasons name rows by the hashes of their keys; the manager's next pass records them again */
 	cvg_reasons_forget(rootid);
+}
+
+void
+cvg_replace_shelved_keys(Oid rootid, CvgPresentKeyFn present_key, void *arg)
+{
+	replace_keys(rootid, present_key, arg, NULL);
 }
 
 /*
@@ -177,10 +282,10 @@ cvg_convert_shelved_keys(Oid rootid, const CvgDescriptor *before)
 	CvgRel	   *root = cvg_rel_by_oid(rootid);
 	CvgAsOwner	outer = cvg_as_owner(rootid, CVG_SETTINGS_IF_CODE);
 	EState	   *estate = CreateExecutorState();
+	CvgTranslation *translation = cvg_translation(root, estate, before, NULL, false);
 
 	Assert(before->nkeys > 0 && before->nkeys == root->desc->nkeys);
-	cvg_replace_shelved_keys(rootid, translated_key,
-							 cvg_translation(root, estate, before, NULL, false));
+	replace_keys(rootid, translated_key, translation, translation);
 	FreeExecutorState(estate);
 	cvg_as_owner_end(&outer);
 }

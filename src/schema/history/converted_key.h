@@ -20,6 +20,12 @@
  */
 extern void cvg_convert_shelved_keys(Oid rootid, const CvgDescriptor *before);
 
+/*
+ * After another node's command, send the rows whose converted keys have met a late write of ours.
+ * "seen" has the writes that the issuing node had; if it is empty, nothing is sent.
+ */
+extern void cvg_collisions_send(CvgSlice seen);
+
 /* A function that returns the key that a shelved row is to have, encoded as in a change. */
 typedef CvgSlice (*CvgPresentKeyFn) (CvgRel *root, const CvgShelved *row, void *arg);
 

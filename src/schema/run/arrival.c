@@ -24,6 +24,7 @@
 #include "access/xact.h"
 #include "node/guc.h"
 #include "node/shmem.h"
+#include "schema/history/converted_key.h"
 #include "schema/run/arrival.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/run_command.h"
@@ -143,6 +144,7 @@ try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgR
 										  attempt_command, &attempt);
 		AtEOXact_GUC(false, nest);
 	}
+	cvg_collisions_send(record != NULL ? record->seen : cvg_slice(NULL, 0));
 	if (error == NULL)
 		return NULL;
 	cvg_command_discard_deferred(ndeferred);

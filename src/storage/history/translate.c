@@ -27,6 +27,7 @@
  */
 #include "node/compat.h"
 
+#include "catalog/pg_type.h"
 #include "executor/executor.h"
 #include "node/backend/errors.h"
 #include "node/catalog/history.h"
@@ -813,13 +814,28 @@ cvg_translation_converts(const CvgTranslation *t)
 }
 
 bool
-cvg_translation_converts_key(const CvgTranslation *t)
+cvg_cast_keeps_text(Oid from, Oid to)
 {
-	bool		converts = false;
+	if (to == TEXTOID || to == VARCHAROID)
+		return cvg_is_integer_type(from) || from == UUIDOID || from == TEXTOID ||
+			from == VARCHAROID;
+	return cvg_is_integer_type(from) && cvg_is_integer_type(to);
+}
 
+bool
+cvg_translation_may_fold_keys(const CvgTranslation *t)
+{
 	for (int i = 0; i < t->theirs->nkeys; i++)
-		converts |= t->retype[t->theirs->keycols[i]] != NULL;
-	return converts;
+	{
+		int			column = t->theirs->keycols[i];
+		const Retype *retype = t->retype[column];
+
+		if (retype != NULL && retype->form.len == 0 &&
+			(retype->computes ||
+			 !cvg_cast_keeps_text(retype->from.base, t->ours->columns[t->to[column]].codec.base)))
+			return true;
+	}
+	return false;
 }
 
 /* Return the encoded key of a row of their definition, converted to our types. */

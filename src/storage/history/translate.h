@@ -68,8 +68,11 @@ extern CvgSlice cvg_translate_key(CvgTranslation *t, CvgSlice key);
 /* Does any of their columns have another type here, or recomputed values? */
 extern bool cvg_translation_converts(const CvgTranslation *t);
 
-/* Does a column of their key have another type here, or recomputed values? */
-extern bool cvg_translation_converts_key(const CvgTranslation *t);
+/* Does a cast between these base types leave the text of each value as it is? */
+extern bool cvg_cast_keeps_text(Oid from, Oid to);
+
+/* May two of their keys become equal here? */
+extern bool cvg_translation_may_fold_keys(const CvgTranslation *t);
 
 /* Return a row state with their units renamed to ours.  The result may be the argument itself. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);

@@ -13,6 +13,18 @@
 
 bool		cvg_invalid_allowed = false;
 
+/* Is this SQLSTATE in a class that the server lacks, so that a user's function has chosen it? */
+static bool
+is_custom(int sqlerrcode)
+{
+	static const char server_classes[] =
+		"00 01 02 03 08 09 0A 0B 0F 0L 0P 0Z 10 20 21 22 23 24 25 26 27 28 2B 2D 2F 34 38 39 3B 3D "
+		"3F 40 42 44 53 54 55 57 58 72 F0 HV P0 XX";
+	const char *code = unpack_sql_state(sqlerrcode);
+
+	return strstr(server_classes, (char[]) {code[0], code[1], '\0'}) == NULL;
+}
+
 bool
 cvg_error_blames_data(int sqlerrcode)
 {
@@ -24,7 +36,7 @@ cvg_error_blames_data(int sqlerrcode)
 		category == ERRCODE_CARDINALITY_VIOLATION ||
 		sqlerrcode == ERRCODE_S_R_E_FUNCTION_EXECUTED_NO_RETURN_STATEMENT ||
 		sqlerrcode == ERRCODE_PROGRAM_LIMIT_EXCEEDED ||
-		sqlerrcode == ERRCODE_EXTERNAL_ROUTINE_EXCEPTION;
+		sqlerrcode == ERRCODE_EXTERNAL_ROUTINE_EXCEPTION || is_custom(sqlerrcode);
 }
 
 bool

@@ -39,7 +39,7 @@ my %failures = (
 	many_rows => 'n := (SELECT generate_series(1, $1))',
 	raised => q{IF $1 > 1 THEN RAISE 'unknown'; END IF},
 	nulled => 'IF $1 > 1 THEN RETURN NULL; END IF',
-	own_code => q{IF $1 = 2 THEN RAISE SQLSTATE 'U0001'; END IF; n := 1 / (3 - $1)});
+	own_code => q{IF $1 > 1 THEN RAISE SQLSTATE 'U0001'; END IF});
 for my $table (sort keys %failures)
 {
 	$one->sql(
