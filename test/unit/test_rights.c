@@ -280,6 +280,41 @@ test_share(int sales)
 	gen_reset();
 }
 
+static CvgDot
+next_dot(CvgDotSupply *supply, int n)
+{
+	now += n;
+	return (CvgDot) {((Node *) supply->arg)->id, now - n + 1};
+}
+
+/* A node that holds a quarter of a large stock inserts the row again with a small one. */
+static void
+test_debt(int debtor, bool is_removed)
+{
+	CvgBuf		small = cvg_new_buf();
+	CvgBuf		out = cvg_new_buf();
+	Node	   *node = &nodes[debtor];
+	Node	   *seller = &nodes[is_removed ? (debtor + 1) % NODES : debtor];
+	CvgDotSupply dots = {next_dot, 0, node};
+
+	start_with_one_holder(1000000);
+	settle(true);
+	CHECK(cvg_counter_add(cvg_bcounter_ops.bottom, node->id, ++now, 2, &small) == CVG_OK);
+	CHECK(commit(node, cvg_bcounter_begin_anew(node->data.counter, gen_take(&small), &dots, &out),
+				 &out));
+	settle(false);
+	CHECK(rights_of(debtor) < 0, "the node has a debt");
+	if (is_removed)
+		remove_node(debtor, (debtor + 1) % NODES);
+	for (int tries = 0; tries < 3; tries++)
+	{
+		sell(seller, 2);
+		settle(true);
+	}
+	CHECK(value_of(seller->data.counter) == 0, "a debt is paid at once, and the rest can be sold");
+	gen_reset();
+}
+
 static void
 test_new_witness(void)
 {
@@ -323,6 +358,8 @@ main(void)
 	beats_deletes = false;
 	test_share(0);
 	test_new_witness();
+	for (int i = 0; i < 2 * NODES; i++)
+		test_debt(i / 2, i % 2);
 	beats_deletes = true;
 	test_share(0);
 	test_share(2 * CVG_CRDT_RECENT);

@@ -450,12 +450,36 @@ bcounter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 	return update(counter, dot, n > 0 ? ADDED : TAKEN, n > 0 ? n : -n, cvg_slice(NULL, 0), out);
 }
 
+int128
+cvg_bcounter_covered(CvgSlice counter, CvgSlice debtor, CvgSlice holder)
+{
+	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+	int128		debt[2] = {0, 0};	/* its range among all debts */
+	int128		cover[2] = {0, 0};	/* the range that the holder covers */
+
+	for (const CvgRights *r = rights; r < rights + n; r++)
+	{
+		for (int end = 0; end <= 1; end++)
+		{
+			if (cvg_slice_cmp(r->replica, debtor) < end)
+				debt[end] -= Min(r->held, 0);
+			if (cvg_slice_cmp(r->replica, holder) < end)
+				cover[end] += r->held - r->usable;
+		}
+	}
+	pfree(rights);
+	return Max(Min(debt[1], cover[1]) - Max(debt[0], cover[0]), 0);
+}
+
 CvgStatus
 cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out)
 {
 	if (!cvg_replica_id_valid(dot.replica) || !cvg_replica_id_valid(to))
 		return CVG_E_BAD_ID;
-	if (n <= 0 || cvg_slice_eq(dot.replica, to) || cvg_bcounter_rights_of(counter, dot.replica).usable < n)
+	if (n <= 0 || cvg_slice_eq(dot.replica, to) ||
+		(cvg_bcounter_rights_of(counter, dot.replica).usable < n &&
+		 cvg_bcounter_covered(counter, to, dot.replica) < n))
 		return CVG_E_FORBIDDEN;
 	return update(counter, dot, HANDED, n, to, out);
 }

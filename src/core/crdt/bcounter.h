@@ -67,8 +67,15 @@ extern CvgRights *cvg_bcounter_rights(CvgSlice counter, int *n);
 extern CvgRights cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica);
 
 /*
+ * Return how much of one replica's debt the rights of another cover.  Debts too are taken in the
+ * order of their ids, so replicas that pay these amounts at the same time pay nothing twice.
+ */
+extern int128 cvg_bcounter_covered(CvgSlice counter, CvgSlice debtor, CvgSlice holder);
+
+/*
  * Hand n > 0 rights to another replica.  Fails as taking them with
  * cvg_counter_add() would, and with CVG_E_FORBIDDEN if "to" is the giver.
+ * Rights that cover a debt can be handed only to that debtor.
  */
 extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out);
 

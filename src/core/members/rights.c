@@ -211,6 +211,23 @@ fill_up(const CvgRightsView *view, const CvgRights *rights, int n, int64 keep, C
 	return least < share - share / 2 && move->amount > 0;
 }
 
+/* Find a debt that this node's rights cover. */
+static bool
+pay_debt(const CvgRightsView *view, CvgSlice counter, const CvgRights *rights, int n,
+		 CvgRightsMove *move)
+{
+	for (const CvgRights *r = rights; r < rights + n; r++)
+	{
+		int128		covered = r->held < 0 ? cvg_bcounter_covered(counter, r->replica, view->self) :
+											0;
+
+		*move = (CvgRightsMove) {view->self, r->replica, cvg_clamp_int64(covered)};
+		if (covered > 0)
+			return true;
+	}
+	return false;
+}
+
 bool
 cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove *move)
 {
@@ -227,7 +244,8 @@ cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove 
 		found = move->amount > 0 && inherits(view, move->from);
 	}
 	if (!found && view->balances)
-		found = serve_wish(view, counter, rights, n, move) ||
+		found = pay_debt(view, counter, rights, n, move) ||
+			serve_wish(view, counter, rights, n, move) ||
 			(view->all_in_touch && !view->beats_deletes &&
 			 fill_up(view, rights, n, largest_wish(view, counter, true), move));
 	pfree(rights);

@@ -12,7 +12,8 @@
  * Balancing.  Only the holder of rights can hand them on, so this is safe whatever the nodes know
  * of each other.  A node whose subtraction has failed makes a *wish*, and each holder serves that
  * once, with a share of its rights, or with more if the subtraction needs it.  Besides, the richest
- * node fills up those that have less than half of an equal share.
+ * node fills up those that have less than half of an equal share.  Before either, a node hands over
+ * all its rights that cover a debt, since a share would only pay off a part of that.
  *
  * A move is a passive update (core/row/rowstate.h), so it loses against a delete of its row.  While
  * a member cannot read those, a move may bring the row back.  Rights then move only for a wish,

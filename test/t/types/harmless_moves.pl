@@ -69,6 +69,12 @@ $deleter->quit;
 ok($two->happens('SELECT n::bigint FROM updates', 1000),
 	'an update still wins against a delete after a move has followed it');
 
+$one->sql('INSERT INTO later VALUES (9, 1000000)');
+$two->wait_for(shared('later') . ' AND id = 9', '9');
+$two->sql('DELETE FROM later WHERE id = 9; INSERT INTO later VALUES (9, 2)');
+ok($two->happens(shared('later') . ' AND id = 9', '9'),
+	'a node gets rights again after it has inserted the row anew with far fewer');
+
 # --- a key is converted after a move --------------------------------------------------------------
 
 $g->migrate('CREATE TABLE shelf (id text PRIMARY KEY, place int UNIQUE, n converge.bcounter)');
