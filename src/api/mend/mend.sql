@@ -53,3 +53,16 @@ CREATE FUNCTION converge.erase("table" regclass, key jsonb, OUT copies int8, OUT
 COMMENT ON FUNCTION converge.erase(regclass, jsonb) IS
     'remove the old values of a row from conflicts, losses, the quarantine and tombstones, on all '
     'nodes';
+
+CREATE FUNCTION converge_internal.inserted_by(state converge.row_state, node text,
+    since timestamptz, until timestamptz) RETURNS bool
+    LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'inserted_by';
+COMMENT ON FUNCTION converge_internal.inserted_by(converge.row_state, text, timestamptz,
+    timestamptz) IS
+    'internal: whether a node has inserted a row between two times';
+
+CREATE FUNCTION converge_internal.replaced_row("row" anyelement, loss int8, unchanged bool)
+    RETURNS anyelement
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replaced_row';
+COMMENT ON FUNCTION converge_internal.replaced_row(anyelement, int8, bool) IS
+    'internal: a row with the values of the row that it has replaced, and its later changes';

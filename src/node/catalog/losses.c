@@ -238,6 +238,19 @@ cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
 	return found != NIL ? ((CvgRecordedDelete *) linitial(found))->texts : (Datum) 0;
 }
 
+List *
+cvg_replaced_values(Oid relid, int64 loss_id, const char *present)
+{
+	static const char query[] =
+		"SELECT attnum, v.value FROM converge.loss_log l, jsonb_each_text(jsonb_object(texts)) v,"
+		"   pg_attribute WHERE id = $2 AND relid = $1 AND attrelid = $1 AND attnum = v.key::int2"
+		" AND NOT attisdropped AND ($3 IS NULL"
+		"   OR kept -> attname::text = $3::jsonb -> attname::text AND attname NOT IN (SELECT"
+		"     column_name FROM converge.strategies WHERE \"table\" = $1 AND strategy <> 'lww'))";
+
+	return cvg_trusted_rows(query, "ols", relid, loss_id, present);
+}
+
 void
 cvg_united_changes_store(int64 loss_id, List *changes)
 {

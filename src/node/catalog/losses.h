@@ -120,6 +120,13 @@ extern List *cvg_expired_children(Oid relid);
 /* Return the texts with which converge.unite() has last removed the row with this birth, or 0. */
 extern Datum cvg_united_before(Oid relid, const char *key, CvgStamp born_at);
 
+/*
+ * Return the values of a replaced row, as pairs of CvgColumnText: attribute number and text.  With
+ * the present row in JSON, return only the columns that are still as in the row that was kept.
+ * That cannot be told of those with a strategy.
+ */
+extern List *cvg_replaced_values(Oid relid, int64 loss_id, const char *present);
+
 /* A row that converge.unite() has updated or removed. */
 typedef struct CvgUnitedChange
 {
