@@ -385,6 +385,12 @@ extern void cvg_delete_twins(const CvgWriter *w, TupleTableSlot *slot, CvgSlice 
 extern void cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot *slot);
 
 /*
+ * Return the rows that have had a unique value of a tombstone while its row was alive, as the texts
+ * of cvg_identifying_json().  They are quarantined, or have returned since.
+ */
+extern List *cvg_duplicates_of(Oid rootid, const CvgShelved *tombstone);
+
+/*
  * Store in "units" the ids of the units that contain one of these attributes, in ascending order,
  * and return their number.  The attributes are offset by FirstLowInvalidHeapAttributeNumber.
  */

@@ -31,10 +31,12 @@
 
 #include "access/genam.h"
 #include "access/table.h"
+#include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/index.h"
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
@@ -53,6 +55,7 @@
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
@@ -498,6 +501,107 @@ cvg_delete_twins(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, bool 
 		if (taken.info->ii_ExclusionOps == NULL)
 			delete_duplicates(w, &taken);
 	}
+}
+
+/* ----------------------------------------------------------------
+ *		Duplicates that stay
+ * ----------------------------------------------------------------
+ */
+
+/* The search of cvg_duplicates_of(). */
+typedef struct Staying
+{
+	TakenValue	taken;			/* must be first */
+	const CvgShelved *tombstone;
+	List	   *keys;
+} Staying;
+
+/* Add a row to the result, unless it has taken the value after the delete. */
+static void
+add_staying(Staying *s, TupleTableSlot *slot, CvgSlice state)
+{
+	TakenValue *taken = &s->taken;
+	CvgWriter	w = {cvg_db(), taken->relation, taken->rel};
+	int			n = cvg_units_of(taken->rel, cvg_index_attrs(taken->info), taken->units);
+	CvgDot		took = state.len > 0 ? cvg_claim_rank(state, taken->units, n).dot : (CvgDot) {0};
+
+	if (took.stamp < cvg_rowstate_last_write(s->tombstone->state).stamp)
+		s->keys = lappend(s->keys, cvg_json_text(cvg_identifying_json(&w, slot)));
+}
+
+/* Add the quarantined rows with this key hash that want the value.  "arg" is the Staying. */
+static void
+add_waiting(int64 keyhash, void *arg)
+{
+	Staying    *s = arg;
+
+	foreach_ptr(CvgShelved, row, rows_with_hash(s->taken.rel, keyhash))
+	{
+		if (wants_same_value(&s->taken, row, false))
+			add_staying(s, s->taken.other, row->state);
+	}
+}
+
+/* Add the visible row that has the value. */
+static void
+add_visible(Staying *s)
+{
+	TakenValue *taken = &s->taken;
+	int			n = taken->info->ii_NumIndexKeyAttrs;
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	IndexScanDesc scan = cvg_index_beginscan(taken->relation, taken->index, snapshot, NULL, n, 0);
+	TupleTableSlot *slot = table_slot_create(taken->relation, NULL);
+	ScanKeyData keys[INDEX_MAX_KEYS];
+
+	cvg_key_scan_init(taken->index, n, keys);
+	for (int i = 0; i < n; i++)
+	{
+		keys[i].sk_argument = taken->values[i];
+		keys[i].sk_flags |= taken->nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0;
+	}
+	index_rescan(scan, keys, n, NULL, 0);
+	if (index_getnext_slot(scan, ForwardScanDirection, slot))
+		add_staying(s, slot, cvg_rel_state(taken->rel, slot));
+	ExecDropSingleTupleTableSlot(slot);
+	index_endscan(scan);
+	UnregisterSnapshot(snapshot);
+}
+
+/* Add the duplicates in one unique index.  "arg" is the Staying. */
+static void
+find_staying(void *arg)
+{
+	Staying    *s = arg;
+	TakenValue *taken = &s->taken;
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(taken->relation),
+													&TTSOpsVirtual);
+
+	taken->row = s->tombstone;
+	if (load_other(taken) && cvg_wanted_values(taken->info, ExecCopySlot(slot, taken->other),
+											   taken->estate, taken->values, taken->nulls))
+	{
+		/* in this order, so that a row which returns meanwhile is not missed */
+		if (rows_may_wait(taken->rel))
+			each_waiting(taken, slot, add_waiting);
+		add_visible(s);
+	}
+	ExecDropSingleTupleTableSlot(slot);
+}
+
+List *
+cvg_duplicates_of(Oid rootid, const CvgShelved *tombstone)
+{
+	Staying		s = {.tombstone = tombstone};
+
+	cvg_foreach_leaf(leaf, cvg_table_tree(rootid, AccessShareLock), NoLock)
+	{
+		for (begin_indexes(&s.taken, leaf); next_index(&s.taken);)
+		{
+			if (s.taken.info->ii_ExclusionOps == NULL)
+				cvg_rethrow_if_canceled(cvg_attempt(find_staying, &s));
+		}
+	}
+	return s.keys;
 }
 
 /* ----------------------------------------------------------------
