@@ -58,10 +58,16 @@ report_rest(const char *table, const CvgErased *erased)
 						" of the conflicts, losses, "
 						"and deleted or quarantined rows of table \"%s\"",
 						erased->unrecognized, table),
-				 errdetail("Their keys could not be converted, or they do not say to which row "
+				 errdetail("Their keys could not be converted, or it is not known to which row "
 						   "they belong."),
 				 errhint("Review converge.quarantined_rows and converge.losses. "
 						 "Acknowledged losses expire like conflicts and deleted rows.")));
+	foreach_node(String, key, erased->duplicates)
+		ereport(WARNING,
+				(errmsg("a duplicate of the row stays in table \"%s\", or returns to it from the "
+						"quarantine", table),
+				 errdetail("Row %s has had the same unique value.", strVal(key)),
+				 errhint("If it belongs to the same person, delete and erase it too.")));
 	if (erased->left_set_aside)
 		ereport(WARNING,
 				(errmsg("values of the row may be left in changes of table \"%s\" that were set "
@@ -72,12 +78,14 @@ report_rest(const char *table, const CvgErased *erased)
 		ereport(WARNING,
 				(errmsg("values of the row may be left on node \"%s\", which is not known to be "
 						"upgraded", laggard),
-				 errhint("Call converge.erase() again when all nodes are upgraded.")));
+				 errdetail("A node erases the row when it is upgraded."),
+				 errhint("If you add a node before all are upgraded, "
+						 "call converge.erase() again.")));
 	if (erased->left_packed)
 		ereport(NOTICE,
 				(errmsg("tombstone of the row is erased in the background"),
-				 errdetail("That needs a brief lock on table \"%s\", which is being written to.",
-						   table)));
+				 errdetail("That happens after this transaction, when nobody is writing to table "
+						   "\"%s\".", table)));
 	if (erased->left_merged)
 		ereport(NOTICE,
 				(errmsg("values that a strategy has merged stay in the tombstone of the row"),

@@ -24,6 +24,7 @@
 #include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
 #include "replication/serve/request.h"
+#include "schema/notes/note_kinds.h"
 #include "storage/log/changelog.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
@@ -245,7 +246,7 @@ cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
 	/*
 	 * the entries may have erased values, and a new node does not act on the notes that it copies
 	 */
-	if (cvg_note_kind_exists("erasure"))
+	if (cvg_note_kind_exists(CVG_ERASURE_NOTE) || cvg_note_kind_exists(CVG_OLD_ERASURE_NOTE))
 		cvg_pending_erasure_set("", false);
 
 	mcxt = AllocSetContextCreate(old, "pg_converge log tail", ALLOCSET_DEFAULT_SIZES);

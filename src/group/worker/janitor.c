@@ -72,6 +72,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "storage/loss/deleted_parents.h"
+#include "storage/loss/record_tags.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/state/state_packer.h"
 #include "storage/state/state_singles.h"
@@ -477,8 +478,6 @@ trim_conflicts(CvgDb *db)
 		cvg_sql_begin();
 		more = scan && cvg_conflicts_expire(oldest, CONFLICT_BATCH);
 		more |= cvg_conflicts_trim(cvg_conflict_limit, CONFLICT_BATCH);
-		more |= cvg_key_updates_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)),
-									 KEY_UPDATE_BATCH);
 		cvg_sql_end();
 	} while (more && GetCurrentTimestamp() < enough);
 	if (!scan)
@@ -489,6 +488,23 @@ trim_conflicts(CvgDb *db)
 	cvg_sql_end();
 	scanned_at = more ? 0 : now;
 	scanned_version = version;
+}
+
+/* Forget former keys beyond the limit.  That has to count them, so it is done only now and then. */
+static void
+trim_key_updates(CvgDb *db)
+{
+	static TimestampTz trimmed_at = 0;
+	TimestampTz now = GetCurrentTimestamp();
+	int			interval_s = Min(cvg_conflict_retention_s / EXPIRY_STEPS, EXPIRY_INTERVAL_MAX_S);
+
+	if (!cvg_has_passed(trimmed_at, now, interval_s * 1000))
+		return;
+	cvg_sql_begin();
+	if (!cvg_key_updates_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)),
+							  cvg_conflict_limit, KEY_UPDATE_BATCH))
+		trimmed_at = now;
+	cvg_sql_end();
 }
 
 /*
@@ -607,6 +623,8 @@ static Task tasks[] = {
 	{"build the filter of row states", cvg_singles_tend_filter, 500},
 	{"switch to the next log segment", rotate_log, 2000},
 	{"trim the conflict log", trim_conflicts, 5000},
+	{"forget former keys", trim_key_updates, 1000},
+	{"index conflicts and losses", cvg_record_tags_tend, 2000},
 	{"finish erasures", cvg_erasures_finish, 2000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
 	{"compare tables with peers", cvg_comparer_tend, 250},

@@ -118,7 +118,8 @@ cvg_conflict_log(const CvgConflict *conflict)
 								 cvg_state_clock(conflict->remote_state, &isnull),
 								 cvg_varlena_copy(conflict->origin),
 								 Int64GetDatum(cvg_record_birth(conflict->local_state, conflict->remote_state)),
-								 Int64GetDatum(conflict->defined_at != 0 ? conflict->defined_at : cvg_record_now())));
+								 Int64GetDatum(conflict->defined_at != 0 ? conflict->defined_at : cvg_record_now()),
+								 Int64GetDatum(conflict->defined_at != 0 ? CVG_TAG_PENDING : cvg_key_tag(conflict->key))));
 	table_close(rel, NoLock);
 }
 
@@ -153,7 +154,8 @@ cvg_conflicts_trim(int limit, int max)
 
 const CvgRecordSource cvg_conflict_records = {
 	"SELECT relid, id, 0, at, defined_at, birth, converge.merge(local_clock, remote_clock), key,"
-	" local_row, remote_row, NULL::jsonb, 0 FROM converge.conflict_log",
-	"jsonb_hash_extended(key, 0) = $2",
-	"DELETE FROM converge.conflict_log WHERE id = $1"
+	" local_row, remote_row, NULL::jsonb, 0, key_tag, NULL::int8 FROM converge.conflict_log",
+	"DELETE FROM converge.conflict_log WHERE id = $1",
+	"UPDATE converge.conflict_log SET key_tag = $3 WHERE id = $1",
+	"UPDATE converge.conflict_log SET key_tag = 0 WHERE relid = ANY ($1) AND key_tag <> 0"
 };

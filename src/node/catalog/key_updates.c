@@ -15,60 +15,83 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
-#include "utils/fmgrprotos.h"
-#include "utils/timestamp.h"
+#include "utils/lsyscache.h"
+
+/* Casts of relid keep the planner from its index, through which it would read all of a table. */
+#define OF_TABLE	"relid::int8 = $1::int8"
 
 void
 cvg_key_update_add(Oid rootid, CvgRowName former, CvgRowName present)
 {
 	Relation	rel = table_open(cvg_relation_named(CVG_SCHEMA, "key_updates"), RowExclusiveLock);
 	Datum		now = Int64GetDatum(cvg_record_now());
-
-	/* an index on the expression would need an executor state for each row */
-	Datum		hash = present.key == (Datum) 0 ? Int64GetDatum(0) :
-		DirectFunctionCall2(jsonb_hash_extended, present.key, Int64GetDatum(0));
+	int64		tag = present.key != (Datum) 0 ? cvg_key_tag(present.key) : present.birth;
 
 	cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(present.birth), Int64GetDatum(former.birth), now,
-								 now, hash, ObjectIdGetDatum(rootid), present.key, former.key));
+								 Int64GetDatum(tag), ObjectIdGetDatum(rootid), present.key,
+								 former.key));
 	table_close(rel, NoLock);
 }
 
-bool
-cvg_key_updates_trim(CvgStamp stable, int max)
+/*
+ * Delete up to "max" of a table's updates that are older than "stable" and than its latest "limit",
+ * and return how many.  A row with the birth 0 says up to when that was done.
+ */
+static int
+trim_table(Oid relid, CvgStamp stable, int limit, int max)
 {
 	static const char query[] =
-		"WITH RECURSIVE due AS (SELECT ctid AS place, * FROM converge.key_updates"
-		"     WHERE review_at <= $1 ORDER BY review_at LIMIT $2 FOR UPDATE SKIP LOCKED),"
-		"   needed AS (SELECT place, birth FROM due WHERE (relid, former_birth) IN"
-		"       (SELECT relid, birth FROM converge_internal.recorded_rows)"
-		"     UNION SELECT place, birth FROM due WHERE (relid, former_key) IN"
-		"       (SELECT relid, key FROM converge_internal.recorded_rows WHERE birth = 0)"
-		"     UNION SELECT place, birth FROM due WHERE EXISTS (SELECT FROM converge.key_updates k"
-		"       WHERE k.birth = due.former_birth AND k.review_at > $1 OFFSET 0)"
-		"     UNION SELECT d.place, d.birth FROM due d JOIN needed n ON n.birth = d.former_birth),"
-		"   kept AS (UPDATE converge.key_updates SET review_at = $1 + $3"
-		"     WHERE ctid = ANY (ARRAY(SELECT place FROM needed))),"
-		"   gone AS (DELETE FROM converge.key_updates"
-		"     WHERE ctid = ANY (ARRAY(SELECT place FROM due EXCEPT SELECT place FROM needed)))"
-		" SELECT FROM due";
-	int			nest = 0;
-	bool		more;
+		"WITH gone AS (DELETE FROM converge.key_updates WHERE ctid = ANY (ARRAY("
+		"     SELECT ctid FROM converge.key_updates WHERE relid = $1 AND (birth <> 0 OR NOT $5)"
+		"       AND defined_at <= $2 AND defined_at <= (SELECT defined_at FROM converge.key_updates"
+		"         WHERE relid = $1 ORDER BY defined_at DESC OFFSET $3 LIMIT 1)"
+		"     ORDER BY defined_at LIMIT $4 FOR UPDATE SKIP LOCKED)) RETURNING defined_at),"
+		"   former AS (DELETE FROM converge.key_updates"
+		"     WHERE birth = 0 AND " OF_TABLE " AND $5 AND EXISTS (TABLE gone)),"
+		"   latest AS (INSERT INTO converge.key_updates"
+		"     SELECT 0, 0, max(defined_at), $6, $1 FROM gone HAVING $5 AND count(*) > 0)"
+		" TABLE gone";
+	bool		exists = get_rel_name(relid) != NULL;
 
-	if (!cvg_installed(CVG_CAP_ROW_RECORDS) ||
-		cvg_indexed_sql("SELECT FROM converge.key_updates WHERE review_at <= $1 LIMIT 1", "l",
-						stable) == 0)
-		return false;
+	return (int) cvg_indexed_sql(query, "oliibi", relid, stable, exists ? limit : 0, max, exists,
+								 CVG_TAG_NONE);
+}
 
-	/* whatever the statistics say, read the conflicts once and not for each update */
-	cvg_pin_setting(&nest, false, "enable_nestloop", "off");
-	more = cvg_sql(query, "lil", stable, max, USECS_PER_DAY) == max;
-	cvg_codec_leave(nest);
-	return more;
+bool
+cvg_key_updates_trim(CvgStamp stable, int limit, int max)
+{
+	Oid			relid = InvalidOid;
+
+	while (cvg_installed(CVG_CAP_ROW_RECORDS) &&
+		   cvg_indexed_sql("SELECT k.relid::int8 FROM converge.key_updates k WHERE k.relid > $1"
+						   " ORDER BY k.relid LIMIT 1", "o", relid) > 0)
+	{
+		relid = (Oid) cvg_sql_int64(0, 1);
+		if (trim_table(relid, stable, limit, max) == max)
+			return true;
+	}
+	return false;
+}
+
+CvgStamp
+cvg_key_updates_forgotten(Oid rootid)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	CvgStamp	before = 0;
+
+	if (cvg_installed(CVG_CAP_ROW_RECORDS) &&
+		cvg_indexed_sql("SELECT defined_at FROM converge.key_updates WHERE birth = 0 AND " OF_TABLE,
+						"o", rootid) > 0)
+		before = cvg_sql_int64(0, 1) + 1;
+	cvg_trusted_end(&caller);
+	return before;
 }
 
 const CvgRecordSource cvg_key_update_records = {
-	"SELECT relid, birth, former_birth, now(), defined_at, former_birth, NULL, former_key,"
-	" NULL::jsonb, NULL::jsonb, key, birth FROM converge.key_updates",
-	"id = ANY (ARRAY(SELECT birth FROM converge.key_updates WHERE key_hash = $2))",
-	"DELETE FROM converge.key_updates WHERE birth = $1 AND former_birth = $2"
+	"SELECT relid::int8::oid, birth, former_birth, now(), defined_at, former_birth, NULL,"
+	" former_key, NULL::jsonb, NULL::jsonb, key, birth, NULL::int8, key_tag"
+	" FROM converge.key_updates WHERE birth <> 0",
+	"DELETE FROM converge.key_updates WHERE birth = $1 AND former_birth = $2",
+	"UPDATE converge.key_updates SET key_tag = $4 WHERE birth = $1 AND former_birth = $2",
+	"UPDATE converge.key_updates SET key_tag = 0 WHERE relid = ANY ($1) AND key IS NOT NULL"
 };

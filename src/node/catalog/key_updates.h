@@ -6,7 +6,8 @@
  * An UPDATE that changes a row's key, or moves it to another partition, is replicated as a delete
  * and an insert.  The row's tombstone, conflicts and losses stay under its former key and birth.
  * Only the node of the UPDATE knows that they belong to the new row, and notes that for
- * converge.erase().
+ * converge.erase().  It cannot know which losses other nodes have, so it keeps these notes as they
+ * keep those: up to a limit, however old they are.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,11 +29,14 @@ typedef struct CvgRowName
 extern void cvg_key_update_add(Oid rootid, CvgRowName former, CvgRowName present);
 
 /*
- * Review up to "max" updates whose tombstones have expired; "stable" is our own entry of the stable
- * clock.  Those that lead to no conflict or loss on this node are deleted.  Returns whether there
- * may be more.  Needs SPI connected.
+ * Delete some updates whose tombstones have expired, of tables that have more than "limit".
+ * "stable" is our own entry of the stable clock.  Returns true if a batch of "max" was full.  Needs
+ * SPI connected.
  */
-extern bool cvg_key_updates_trim(CvgStamp stable, int max);
+extern bool cvg_key_updates_trim(CvgStamp stable, int limit, int max);
+
+/* Return the birth before which rows of a table may have had keys that were trimmed, or 0. */
+extern CvgStamp cvg_key_updates_forgotten(Oid rootid);
 
 extern const CvgRecordSource cvg_key_update_records;
 

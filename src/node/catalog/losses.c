@@ -92,6 +92,8 @@ cvg_loss_record(const CvgLoss *loss)
 	CvgSlice	writer = loss->lost_write.replica;
 	int64		birth = cvg_record_birth(loss->local_state, loss->remote_state);
 	CvgStamp	defined_at = loss->defined_at != 0 ? loss->defined_at : cvg_record_now();
+	bool		names_other = loss->kind == CVG_LOSS_UNITED || loss->kind == CVG_LOSS_DUPLICATE ||
+		loss->numbered_key != (Datum) 0;
 	Relation	rel;
 	int64		id;
 
@@ -125,7 +127,10 @@ cvg_loss_record(const CvgLoss *loss)
 								 text_or_null(loss->dropped_table),
 								 Int64GetDatum(birth),
 								 Int64GetDatum(defined_at),
-								 loss->belongs_to));
+								 loss->belongs_to,
+								 Int64GetDatum(loss->defined_at != 0 ? CVG_TAG_PENDING :
+											   cvg_key_tag(loss->key)),
+								 Int64GetDatum(names_other ? CVG_TAG_PENDING : CVG_TAG_NONE)));
 	table_close(rel, NoLock);
 	return id;
 }
@@ -263,10 +268,12 @@ cvg_united_changes_store(int64 loss_id, List *changes)
 	foreach_ptr(CvgUnitedChange, change, changes)
 	{
 		place++;
-		cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(loss_id), Int64GetDatum(change->removed_as),
-									 Int32GetDatum(place), Int32GetDatum(change->step),
-									 ObjectIdGetDatum(change->relid), change->old_texts,
-									 change->new_texts));
+		cvg_row_record_insert(rel,
+							  CVG_ROW(Int64GetDatum(loss_id), Int64GetDatum(change->removed_as),
+									  Int32GetDatum(place), Int32GetDatum(change->step),
+									  ObjectIdGetDatum(change->relid), change->old_texts,
+									  change->new_texts, Int64GetDatum(CVG_TAG_PENDING),
+									  Int64GetDatum(CVG_TAG_PENDING)));
 	}
 	table_close(rel, NoLock);
 }
@@ -406,9 +413,8 @@ const CvgRecordSource cvg_loss_records = {
 	"SELECT relid, id, 0, at, defined_at, birth, clock, key,"
 	"   CASE WHEN column_name IS NULL THEN lost ELSE belongs_to END,"
 	"   CASE WHEN column_name IS NULL AND kind <> 'united' THEN kept END,"
-	"   CASE kind WHEN 'united' THEN kept WHEN 'duplicate' THEN COALESCE(belongs_to, '{}') END, 0"
-	" FROM converge.loss_log",
-	"jsonb_hash_extended(key, 0) = $2 OR successor IS NOT NULL",
+	"   CASE kind WHEN 'united' THEN kept WHEN 'duplicate' THEN COALESCE(belongs_to, '{}') END,"
+	"   0, key_tag, other_tag FROM converge.loss_log",
 	"WITH l AS (SELECT kind = 'revived' AND key IS NOT NULL AND NOT acknowledged AS stays"
 	"   FROM converge.loss_log WHERE id = $1),"
 	" d AS (DELETE FROM converge.loss_log WHERE id = $1 AND NOT (TABLE l) RETURNING kind),"
@@ -416,21 +422,29 @@ const CvgRecordSource cvg_loss_records = {
 	"   WHERE id = $1 AND (TABLE l) AND kept IS NOT NULL RETURNING kind),"
 	" n AS (DELETE FROM converge.united_changes"
 	"   WHERE (TABLE d) = 'united' AND $1 IN (loss_id, removed_as))"
-	" TABLE d UNION ALL TABLE u"
+	" TABLE d UNION ALL TABLE u",
+	"UPDATE converge.loss_log SET key_tag = $3,"
+	" other_tag = CASE WHEN numbered_key IS NULL THEN $4 ELSE other_tag END WHERE id = $1",
+	"UPDATE converge.loss_log SET key_tag = 0 WHERE relid = ANY ($1) AND key_tag <> 0"
 };
 
 const CvgRecordSource cvg_numbered_records = {
 	"SELECT numbered_relid, id, 0, at, defined_at, 0, NULL, numbered_key, NULL::jsonb,"
-	" NULL::jsonb, NULL::jsonb, 0 FROM converge.loss_log WHERE numbered_key IS NOT NULL",
-	"jsonb_hash_extended(key, 0) = $2",
-	"UPDATE converge.loss_log SET numbered_key = NULL WHERE id = $1"
+	" NULL::jsonb, NULL::jsonb, 0, other_tag, NULL::int8 FROM converge.loss_log"
+	" WHERE numbered_key IS NOT NULL",
+	"UPDATE converge.loss_log SET numbered_key = NULL WHERE id = $1",
+	"UPDATE converge.loss_log SET other_tag = $3 WHERE id = $1",
+	"UPDATE converge.loss_log SET other_tag = 0 WHERE numbered_relid = ANY ($1)"
 };
 
 const CvgRecordSource cvg_united_records = {
 	"SELECT c.relid, id, place, at, defined_at, 0, NULL, NULL::jsonb, jsonb_object(old_texts),"
-	"   jsonb_object(new_texts), NULL::jsonb, 0"
-	" FROM converge.united_changes c JOIN converge.loss_log ON id = loss_id",
-	"true",
+	"   jsonb_object(new_texts), NULL::jsonb, 0, old_tag, new_tag"
+	" FROM converge.united_changes c,"
+	"   LATERAL (SELECT * FROM converge.loss_log WHERE id = loss_id OFFSET 0) l",
 	"DELETE FROM converge.united_changes WHERE loss_id = $1 AND place = $2",
+	"UPDATE converge.united_changes SET old_tag = $3, new_tag = $4"
+	" WHERE loss_id = $1 AND place = $2",
+	"UPDATE converge.united_changes SET old_tag = 0 WHERE relid = ANY ($1)",
 	.by_number = true
 };

@@ -25,8 +25,12 @@ CREATE TABLE converge.loss_log (
     dropped_table text,
     birth int8 NOT NULL DEFAULT 0,
     defined_at int8 NOT NULL DEFAULT 0,
-    belongs_to jsonb
+    belongs_to jsonb,
+    key_tag int8 NOT NULL DEFAULT 0,
+    other_tag int8 NOT NULL DEFAULT 0
 );
+CREATE INDEX loss_log_tag_idx ON converge.loss_log (key_tag, relid);
+CREATE INDEX loss_log_other_idx ON converge.loss_log (other_tag, relid);
 CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
 COMMENT ON TABLE converge.loss_log IS
     'values and rows that conflicts have overwritten or deleted; see the view converge.losses';
@@ -57,8 +61,13 @@ CREATE TABLE converge.united_changes (
     relid oid NOT NULL,
     old_texts text[] NOT NULL,
     new_texts text[] NOT NULL,
+    old_tag int8 NOT NULL DEFAULT 0,
+    new_tag int8 NOT NULL DEFAULT 0,
     PRIMARY KEY (loss_id, place)
 );
+CREATE INDEX united_changes_old_idx ON converge.united_changes (old_tag, relid);
+CREATE INDEX united_changes_new_idx ON converge.united_changes (new_tag, relid);
+CREATE INDEX united_changes_removed_idx ON converge.united_changes (removed_as);
 COMMENT ON TABLE converge.united_changes IS
     'internal: the rows that converge.unite() has changed, for converge.undo_unite()';
 COMMENT ON COLUMN converge.united_changes.loss_id IS 'the loss of the row that was quarantined';
@@ -88,24 +97,17 @@ CREATE TABLE converge.key_updates (
     birth int8 NOT NULL,
     former_birth int8 NOT NULL,
     defined_at int8 NOT NULL,
-    review_at int8 NOT NULL,
-    key_hash int8 NOT NULL,
+    key_tag int8 NOT NULL,
     relid oid NOT NULL,
     key jsonb,
     former_key jsonb
 );
 ALTER TABLE converge.key_updates REPLICA IDENTITY FULL;
 CREATE INDEX key_updates_birth_idx ON converge.key_updates (birth);
-CREATE INDEX key_updates_review_idx ON converge.key_updates (review_at);
-CREATE INDEX key_updates_key_idx ON converge.key_updates (key_hash);
+CREATE INDEX key_updates_age_idx ON converge.key_updates (relid, defined_at);
+CREATE INDEX key_updates_tag_idx ON converge.key_updates (key_tag);
 COMMENT ON TABLE converge.key_updates IS
     'internal: the keys that rows had before an UPDATE on this node, for converge.erase()';
-
-CREATE VIEW converge_internal.recorded_rows AS
-    SELECT relid, birth, key FROM converge.conflict_log
-    UNION ALL SELECT relid, birth, key FROM converge.loss_log;
-COMMENT ON VIEW converge_internal.recorded_rows IS
-    'internal: the rows that have a conflict or a loss on record';
 
 -- See pending_erasures.h.
 CREATE TABLE converge.pending_erasures (

@@ -82,7 +82,7 @@ static const char *const table_names[] = {
 StaticAssertDecl(lengthof(table_names) == CVG_T_LOG_0, "a name per table");
 
 /* The most columns that CVG_ROW() lists. */
-#define MAX_COLUMNS	24
+#define MAX_COLUMNS	32
 
 static Oid	table_oids[CVG_NUM_TABLES];
 static Oid	index_oids[CVG_NUM_TABLES];

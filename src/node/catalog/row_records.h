@@ -8,6 +8,11 @@
  * "birth" has a hash of the row's birth, which identifies a row without a key.  Both are 0 in
  * records from before CVG_CAP_ROW_RECORDS.
  *
+ * Records are found by the tags of their keys (key_tags.h), which their writers compute if they
+ * have the present key.  The manager computes the others (storage/loss/record_tags.c), and all of a
+ * table anew after its key was converted or replaced.  Until then, these are candidates for any
+ * key.
+ *
  * The owner of a table with such records describes it in a CvgRecordSource.
  *
  *-------------------------------------------------------------------------
@@ -18,6 +23,7 @@
 #include "node/compat.h"
 
 #include "core/row/rowstate.h"
+#include "node/catalog/key_tags.h"
 #include "utils/jsonb.h"
 #include "utils/relcache.h"
 
@@ -26,11 +32,14 @@ typedef struct CvgRecordSource
 {
 	/*
 	 * A query for relid, id, place, at, defined_at, birth, clock, key, two versions of the row,
-	 * successor and successor_birth.  The time and the clock stand in for what old records lack.
+	 * successor, successor_birth and two tags.  The first tag is that of the key and the second
+	 * that of the successor; with "by_number", they are those of the two versions.  The time and
+	 * the clock stand in for what old records lack.
 	 */
 	const char *query;
-	const char *by_key;			/* a condition on that: it may concern the key with the hash $2 */
 	const char *erase;			/* a statement on the record with the id $1 and the place $2 */
+	const char *set_tags;		/* likewise, with the tags $3 and $4 */
+	const char *reset_tags;		/* one that makes those of the tables $1 pending */
 	bool		by_number;		/* its JSON has attribute numbers in place of names */
 } CvgRecordSource;
 
@@ -38,6 +47,7 @@ typedef struct CvgRecordSource
 typedef struct CvgRowRecord
 {
 	const CvgRecordSource *source;
+	Oid			relid;
 	int64		id;
 	int64		place;
 	CvgStamp	defined_at;
@@ -55,8 +65,8 @@ typedef struct CvgRowRecord
 typedef struct CvgRecordFilter
 {
 	List	   *relids;
-	int64		key_hash;		/* jsonb_hash_extended() of a key, or 0 for all records */
-	CvgStamp	key_since;		/* earlier records spell keys otherwise, and are all wanted */
+	int64		key_tag;		/* 0 for all records */
+	const char *births;			/* between spaces: the tags of moved rows without a key */
 } CvgRecordFilter;
 
 typedef void (*CvgRowRecordFn) (const CvgRowRecord *record, void *arg);
@@ -64,6 +74,16 @@ typedef void (*CvgRowRecordFn) (const CvgRowRecord *record, void *arg);
 /* Call fn for at least the records of a filter, as the superuser and in short-lived memory. */
 extern void cvg_row_records_scan(const CvgRecordSource *source, const CvgRecordFilter *filter,
 								 CvgRowRecordFn fn, void *arg);
+
+/* Call fn likewise for up to "max" records with a pending tag, and return their number. */
+extern int	cvg_row_records_pending(const CvgRecordSource *source, int max, CvgRowRecordFn fn,
+									void *arg);
+
+/* Store the two tags of a record. */
+extern void cvg_row_record_set_tags(const CvgRowRecord *record, int64 first, int64 second);
+
+/* Make the tags of these tables' records pending.  The caller's lock keeps their writers out. */
+extern void cvg_row_records_reset_tags(const CvgRecordSource *source, List *relids);
 
 /* Erase a record, during that scan.  Returns false if there was nothing left to erase. */
 extern bool cvg_row_record_erase(const CvgRowRecord *record);

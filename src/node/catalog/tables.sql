@@ -162,8 +162,10 @@ CREATE TABLE converge.conflict_log (
     remote_clock converge.vclock,
     origin text NOT NULL,
     birth int8 NOT NULL DEFAULT 0,
-    defined_at int8 NOT NULL DEFAULT 0
+    defined_at int8 NOT NULL DEFAULT 0,
+    key_tag int8 NOT NULL DEFAULT 0
 );
+CREATE INDEX conflict_log_tag_idx ON converge.conflict_log (key_tag, relid);
 -- not a hash index, where each insert would walk through all conflicts of its row
 CREATE INDEX conflict_log_key_idx ON converge.conflict_log (pg_catalog.jsonb_hash_extended(key, 0));
 COMMENT ON TABLE converge.conflict_log IS 'conflicts that apply resolved; see the view converge.conflicts';

@@ -49,8 +49,11 @@
 #include "schema/notes/recreated.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
+#include "storage/history/translate.h"
 #include "storage/lmgr.h"
+#include "storage/loss/record_tags.h"
 #include "storage/table/relcache.h"
+#include "storage/value/typeform.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
@@ -95,6 +98,17 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	return cvg_buf_slice(&buf);
 }
 
+/* Does a new record of a column give keys other tags (node/catalog/key_tags.h)? */
+static bool
+changes_tags(const CvgColumn *column, const CvgPastColumn *last, const CvgPastColumn *now)
+{
+	return last != NULL && column->keypos != 0 &&
+		(now->derived != NULL ||
+		 (!cvg_type_same(last->type_name, now->type_name) &&
+		  !cvg_cast_keeps_text(cvg_type_of_form(last->type_name),
+							   cvg_type_of_form(now->type_name))));
+}
+
 /*
  * Add a record, dated "since", for each column that is new or whose name, type or unit has changed.
  * "past" is the history so far.
@@ -136,6 +150,8 @@ record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *
 			now.derived = cvg_derived_text(root, attnum);
 		if (now.derived == NULL)
 			now.fill = get_fill(root, &rel->columns[i], last == NULL && npast > 0);
+		if (changes_tags(column, last, &now))
+			cvg_record_tags_reset(rel->rootid);
 
 		/* the record that gave a column a new number still has the unit of its former one */
 		if (is_same && last->derived != NULL && last->number > 1 &&

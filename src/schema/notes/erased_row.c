@@ -25,7 +25,6 @@
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
-#include "utils/lsyscache.h"
 
 /* Return the literal of a text[] with these strings. */
 static char *
@@ -66,20 +65,16 @@ cvg_columns_are_key(const CvgRel *rel, List *columns)
 	return columns != NIL && list_length(columns) == rel->desc->nkeys;
 }
 
-/* Do equal keys of this table have the same JSON and the same hash, in all sessions and nodes? */
+/* Do equal keys of this table have the same tag and the same hash, in all sessions and nodes? */
 static bool
 has_plain_key(Relation root, const CvgRel *rel)
 {
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		const CvgRelColumn *column = &rel->columns[rel->desc->keycols[i]];
-		Oid			type = column->codec.base;
 		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(root), column->attnum - 1);
 
-		if (type == TEXTOID || type == VARCHAROID ?
-			!get_collation_isdeterministic(att->attcollation) :
-			!cvg_is_integer_type(type) && type != UUIDOID && type != DATEOID &&
-			type != TIMESTAMPOID)
+		if (!cvg_type_has_tags(column->codec.base, att->attcollation))
 			return false;
 	}
 	return true;
@@ -117,8 +112,8 @@ add_hashes(void *arg)
 
 	cvg_key_of_bytes(rel, cvg_key_from_json(h->root, rel, h->json), &key);
 	h->note->keyhash = cvg_key_hash(rel, &key);
-	h->note->json_hash =
-		DatumGetInt64(DirectFunctionCall2(jsonb_hash_extended, h->json, Int64GetDatum(0)));
+	h->note->key_tag = cvg_key_tag(h->json);
+	h->note->hashed_in = cvg_tag_locale(pg_is_ascii(cvg_json_text(h->json)));
 }
 
 CvgNote *
@@ -151,12 +146,10 @@ cvg_erasure_note(Relation root, CvgJsonReader *reader, CvgJsonRow row)
 		.digest = cvg_text_digest(cvg_json_text(json)),
 		.folded = cvg_values_digest(reader, columns,
 									cvg_json_values(reader, CVG_PRESENT_JSON(json), columns)),
-		.births = ""
+		.births = "",
+		.hashed_in = ""
 	};
-
-	/* the hashes of other characters depend on the encoding */
-	if (cvg_columns_are_key(rel, columns) && has_plain_key(root, rel) &&
-		pg_is_ascii(cvg_json_text(json)))
+	if (cvg_columns_are_key(rel, columns) && has_plain_key(root, rel))
 		(void) cvg_invalid_attempt(add_hashes, &(KeyHashing) {root, json, &note->erasure});
 	return note;
 }
@@ -197,30 +190,12 @@ find_column(const CvgJsonReader *reader, const char *name, const char *type, boo
 	return -1;
 }
 
-/* Return when a migration last changed a column of the key, or 0. */
-static CvgStamp
-key_changed_at(const CvgJsonReader *reader)
-{
-	const CvgRel *rel = reader->rel;
-	CvgStamp	last = 0;
-
-	for (int i = 0; i < rel->desc->nkeys; i++)
-	{
-		const CvgPastColumn *past = cvg_past_last(reader->past, reader->npast,
-												  rel->columns[rel->desc->keycols[i]].attnum);
-
-		if (past != NULL && past->since > cvg_past_began(reader->past, reader->npast))
-			last = Max(last, past->since);
-	}
-	return last;
-}
-
 CvgErasedRow
 cvg_erased_row(const CvgJsonReader *reader, const CvgNote *note)
 {
 	const CvgRel *rel = reader->rel;
 	List	   *types = array_strings(note->erasure.types);
-	bool		has_our_names = true;
+	const char *locale = note->erasure.hashed_in;
 	CvgErasedRow erased = {*note, array_strings(note->erasure.columns), .has_our_types = true,
 						   .first_hash = PG_INT64_MIN, .last_hash = PG_INT64_MAX};
 
@@ -240,15 +215,16 @@ cvg_erased_row(const CvgJsonReader *reader, const CvgNote *note)
 			break;
 		}
 		erased.columns = lappend_int(erased.columns, column);
-		has_our_names &= cvg_slice_eq(rel->desc->columns[column].name, cvg_slice_cstring(name));
 	}
 	erased.is_key = cvg_columns_are_key(rel, erased.columns);
-	if (!erased.is_key || !erased.has_our_types)
+	if (rel->desc->nkeys == 0)
+		erased.filter.key_tag = CVG_TAG_UNKNOWN;
+	if (!erased.is_key || !erased.has_our_types ||
+		strcmp(locale, cvg_tag_locale(*locale == '\0')) != 0)
 		return erased;
-	if (note->erasure.keyhash != 0)
+	if (note->erasure.keyhash != 0 || note->erasure.key_tag != 0)
 		erased.first_hash = erased.last_hash = note->erasure.keyhash;
-	erased.filter.key_hash = has_our_names ? note->erasure.json_hash : 0;
-	erased.filter.key_since = key_changed_at(reader);
+	erased.filter.key_tag = note->erasure.key_tag;
 	return erased;
 }
 

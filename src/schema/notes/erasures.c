@@ -18,8 +18,8 @@
  * obeyed the note, and its conflict is recorded with all values.  So such a node repeats the note.
  *
  * The manager repeats an erasure here if values may yet appear: from the rows of a resync, which
- * follow its notes, or from changes that were set aside.  It also clears the change log
- * (node/catalog/pending_erasures.h).
+ * follow its notes, or from changes that were set aside.  It also rewrites packs of tombstones, and
+ * clears the change log (node/catalog/pending_erasures.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -28,12 +28,11 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "common/hashfn.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_updates.h"
-#include "node/catalog/losses.h"
 #include "node/catalog/pending_erasures.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
@@ -44,6 +43,7 @@
 #include "storage/history/stored_rows.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/loss/record_tags.h"
 #include "storage/loss/rowjson.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
@@ -63,6 +63,7 @@ typedef struct Erasure
 	MemoryContext mcxt;
 	MemoryContext row_mcxt;		/* for looking at one shelved row */
 	bool		is_manager;		/* it is being repeated in the background */
+	bool		is_caller;		/* a user has asked for it in this session */
 	List	   *further;		/* of CvgNote */
 	CvgErased	result;
 
@@ -72,6 +73,7 @@ typedef struct Erasure
 	StringInfo	births;			/* those of the tags, as in a note */
 	List	   *versions;		/* the CvgJsonRows that were found */
 	List	   *former_keys;	/* the lists of columns that records have as their keys */
+	CvgStamp	born_at;		/* 0 if the row was not found */
 	int64		unrecognized;	/* in the latest pass */
 	bool		wrote;			/* this node has written to the row */
 	bool		unfinished;
@@ -176,6 +178,19 @@ values_of(const Erasure *e, const CvgShelved *row)
 										   cvg_image_definition(e->rel, row->image)));
 }
 
+/* Note the duplicates of a tombstone, for the user. */
+static void
+add_duplicates(Erasure *e, const CvgShelved *row)
+{
+	foreach_ptr(char, key, e->is_caller ? cvg_duplicates_of(e->rel->rootid, row) : NIL)
+	{
+		MemoryContext old = MemoryContextSwitchTo(MemoryContextGetParent(e->mcxt));
+
+		e->result.duplicates = list_append_unique(e->result.duplicates, makeString(pstrdup(key)));
+		MemoryContextSwitchTo(old);
+	}
+}
+
 /* A test of a tombstone or quarantined row. */
 typedef bool (*ShelvedTest) (Erasure *e, const CvgShelved *row);
 
@@ -191,11 +206,15 @@ is_erased(Erasure *e, const CvgShelved *row)
 	if (match != CVG_MATCH_YES)
 		return false;
 	add_birth(e, birth);
+	e->born_at = cvg_rowstate_born_at(row->state);
 	add_version(e, values_of(e, row));
 	e->wrote |= cvg_rowstate_latest(row->state, cvg_slice_cstring(cvg_db()->replica_id)) != 0;
 	e->result.left_merged |= cvg_rowstate_has_cells(row->state);
 	if (!cvg_rowstate_alive(row->state, e->rel->desc->on_delete))
+	{
 		e->row.note.erasure.deleted = cvg_dot_hash(cvg_rowstate_last_write(row->state));
+		add_duplicates(e, row);
+	}
 	return true;
 }
 
@@ -264,18 +283,16 @@ find_erased(Erasure *e, CvgShelf shelf)
 	return find_shelved(e, shelf, e->row.first_hash, e->row.last_hash, is_erased, false);
 }
 
-/* Lock the table's writers out.  If that means waiting, only the manager does so. */
+/*
+ * Lock the table's writers out, if we are the manager.  The transactions of users and of apply may
+ * go on for long.
+ */
 static bool
 stop_writers(const Erasure *e)
 {
-	foreach_oid(relid, e->row.filter.relids)
-	{
-		if (e->is_manager)
-			LockRelationOid(relid, ShareRowExclusiveLock);
-		else if (!ConditionalLockRelationOid(relid, ShareRowExclusiveLock))
-			return false;
-	}
-	return true;
+	foreach_oid(relid, e->is_manager ? e->row.filter.relids : NIL)
+		LockRelationOid(relid, ShareRowExclusiveLock);
+	return e->is_manager;
 }
 
 /* Return the image that a packed tombstone is to have.  A CvgImageFn; "arg" is the Erasure. */
@@ -345,9 +362,15 @@ delete_quarantined(Erasure *e)
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(e->root), &TTSOpsVirtual);
 	CvgAsOwner	outer = cvg_as_owner(e->rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_codec_enter();
+	List	   *rows = find_erased(e, CVG_QUARANTINE);
 
-	cvg_shelf_lock_quarantined(e->rel->rootid);
-	foreach_ptr(CvgShelved, row, find_erased(e, CVG_QUARANTINE))
+	/* apply may have to wait for this lock until the user commits, so look first without it */
+	if (rows != NIL)
+	{
+		cvg_shelf_lock_quarantined(e->rel->rootid);
+		rows = find_erased(e, CVG_QUARANTINE);
+	}
+	foreach_ptr(CvgShelved, row, rows)
 	{
 		CvgKey		key;
 
@@ -492,15 +515,11 @@ erase_record(const CvgRowRecord *record, void *arg)
 static bool
 erase_records(Erasure *e)
 {
-	static const CvgRecordSource *const sources[] = {
-		&cvg_conflict_records, &cvg_loss_records, &cvg_numbered_records, &cvg_united_records
-	};
 	int64		ntags = hash_get_num_entries(e->tags);
 
-	for (int i = 0; i < lengthof(sources); i++)
-		cvg_row_records_scan(sources[i], &e->row.filter, erase_record, e);
-	if (cvg_installed(CVG_CAP_ROW_RECORDS))
-		cvg_row_records_scan(&cvg_key_update_records, &e->row.filter, erase_record, e);
+	e->row.filter.births = e->births->data;
+	foreach_ptr(const CvgRecordSource, source, cvg_record_sources())
+		cvg_row_records_scan(source, &e->row.filter, erase_record, e);
 	foreach_ptr(List, columns, e->former_keys)
 	{
 		foreach_ptr(CvgJsonRow, version, e->versions)
@@ -544,6 +563,7 @@ begin_note(Erasure *e, const CvgNote *note)
 	e->births = makeStringInfo();
 	e->versions = e->former_keys = NIL;
 	e->wrote = false;
+	e->born_at = 0;
 
 	/* an old snapshot does not show all records */
 	e->unfinished = e->result.left_set_aside || (IsolationUsesXactSnapshot() && !e->is_manager);
@@ -565,6 +585,7 @@ erase_here(Erasure *e)
 	for (CvgShelf shelf = CVG_TOMBSTONES; shelf <= CVG_QUARANTINE; shelf++)
 		(void) find_shelved(e, shelf, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, count_unreadable, true);
 	cvg_codec_leave(nest);
+	e->unrecognized += e->born_at < cvg_key_updates_forgotten(e->rel->rootid);
 	if (e->row.note.erasure.only_birth == 0)
 		e->result.unrecognized += e->unrecognized;
 }
@@ -607,11 +628,14 @@ cvg_erase(Oid rootid, Datum key, const CvgFetchAnswer *row)
 				 errmsg("key has a column that is not replicated"),
 				 errhint("Leave out column \"%s\".", CVG_STATE_COLUMN)));
 	begin_note(&e, note);
+	e.is_caller = true;
+	e.born_at = row->state.len > 0 ? cvg_rowstate_born_at(row->state) : 0;
 	add_birth(&e, cvg_record_birth(row->state, cvg_slice(NULL, 0)));
 	add_version(&e, values_of(&e, &(CvgShelved) {.image = row->image}));
 	delete_quarantined(&e);
 	erase_here(&e);
 	send_note(&e);
+	e.is_caller = false;		/* the rows of further notes are duplicates of this one */
 	return end_erasure(&e);
 }
 
@@ -712,7 +736,13 @@ cvg_erasures_finish(CvgDb *db)
 		if (!cvg_note_find(row[0], &note))
 			cvg_pending_erasure_set(row[0], false);
 		else if (!cvg_change_quarantine_any(db) || !cvg_change_quarantine_concerns(table_of(&note)))
-			(void) obey(&note, true);
+		{
+			const char *left = obey(&note, true);
+
+			/* 0.8.0 has not obeyed it on arrival */
+			if (left != NULL && !note.erasure.repeated && !cvg_command_was_seen(note.id))
+				cvg_command_set_result(note.id, left);
+		}
 		cvg_sql_end();
 	}
 }

@@ -22,6 +22,7 @@ typedef struct CvgErased
 	bool		left_merged;	/* its state has values of a strategy */
 	bool		left_packed;	/* its tombstone is in a pack, and is left to the manager */
 	bool		left_set_aside; /* the table has changes that were set aside */
+	List	   *duplicates;		/* the keys (String) of those that stay */
 } CvgErased;
 
 /*

@@ -39,6 +39,13 @@ typedef enum CvgNoteKind
 /* The value of converge.notes.kind for CVG_NOTE_MIGRATION. */
 #define CVG_MIGRATION_NOTE	"migration"
 
+/*
+ * That for CVG_NOTE_ERASURE, and the one that 0.8.0 sends.  0.8.0 crashes on its own kind if the
+ * row's tombstone is packed.  It passes over ours, and obeys it at ALTER EXTENSION UPDATE.
+ */
+#define CVG_ERASURE_NOTE		"row_erasure"
+#define CVG_OLD_ERASURE_NOTE	"erasure"
+
 /* How far old commands that have left nothing behind ("void steps") can be deleted. */
 typedef struct CvgForgettingNote
 {
@@ -54,7 +61,8 @@ typedef struct CvgErasureNote
 	const char *digest;			/* of its values in them, as a JSON object */
 	const char *folded;			/* cvg_values_digest() of those */
 	int64		keyhash;		/* of its key; 0 if that is not the same on all nodes */
-	int64		json_hash;		/* likewise, of its key as JSON */
+	int64		key_tag;		/* likewise, its cvg_key_tag() */
+	const char *hashed_in;		/* what those two depend on of the encoding and the locale */
 	int64		only_birth;		/* if not 0, other rows that have had those values are not meant */
 	const char *births;			/* of the rows that were found, between spaces */
 	int64		deleted;		/* the dot of its delete, or 0.  All dots are cvg_dot_hash() */

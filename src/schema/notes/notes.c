@@ -33,7 +33,7 @@
 #include "utils/lsyscache.h"
 
 /* The most fields that a kind has, besides common_fields. */
-#define MAX_FIELDS	10
+#define MAX_FIELDS	11
 
 /* The C type of a field: int64, bool or const char *. */
 typedef enum FieldType
@@ -91,12 +91,13 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_MIGRATION] = {CVG_MIGRATION_NOTE},
 	[CVG_NOTE_FORGETTING] = {"forgetting", {
 		FIELD(forgetting, until, INTEGER), FIELD(forgetting, done, INTEGER)}},
-	[CVG_NOTE_ERASURE] = {"erasure", {
+	[CVG_NOTE_ERASURE] = {CVG_ERASURE_NOTE, {
 		FIELD(erasure, columns, STRING), FIELD(erasure, digest, STRING),
 		FIELD(erasure, keyhash, INTEGER), FIELD(erasure, repeated, BOOLEAN),
 		FIELD(erasure, types, STRING), FIELD(erasure, folded, STRING),
-		FIELD(erasure, json_hash, INTEGER), FIELD(erasure, only_birth, INTEGER),
-		FIELD(erasure, births, STRING), FIELD(erasure, deleted, INTEGER)}},
+		FIELD(erasure, key_tag, INTEGER), FIELD(erasure, only_birth, INTEGER),
+		FIELD(erasure, births, STRING), FIELD(erasure, deleted, INTEGER),
+		FIELD(erasure, hashed_in, STRING)}},
 };
 
 /* The fields that notes of all kinds have. */
@@ -182,11 +183,12 @@ decode_field(CvgNote *note, const NoteField *field, Jsonb *facts)
 static bool
 decode_note(const CvgNoteRow *row, CvgNote *note)
 {
+	const char *kind = strcmp(row->kind, CVG_OLD_ERASURE_NOTE) == 0 ? CVG_ERASURE_NOTE : row->kind;
 	const NoteField *field;
 
 	memset(note, 0, sizeof(CvgNote));
 	note->id = row->id;
-	while (strcmp(formats[note->kind].name, row->kind) != 0)
+	while (strcmp(formats[note->kind].name, kind) != 0)
 	{
 		if (++note->kind == CVG_NUM_NOTE_KINDS)
 			return false;

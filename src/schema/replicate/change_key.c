@@ -45,6 +45,7 @@
 #include "schema/replicate/table_check.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/loss/record_tags.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/relog.h"
 #include "storage/rows/row_births.h"
@@ -180,6 +181,7 @@ identify_rows_anew(Oid relid, Oid index)
 	cvg_tombstones_write();
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);
+	cvg_record_tags_reset(relid);
 	publications = cvg_leave_publications(relid);
 	if (cvg_present_key(relid)[0] != '\0')
 		give_up_key(relid, tree, deletes);

@@ -35,6 +35,7 @@
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/loss/record_tags.h"
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rights/owner_calls.h"
@@ -414,6 +415,8 @@ cvg_registration_delete(Oid relid)
 {
 	cvg_history_end(relid);
 	cvg_shelves_forget(relid);
+	if (get_rel_name(relid) != NULL)
+		cvg_record_tags_reset(relid);	/* it may come back with another key */
 	cvg_reasons_forget(relid);
 	cvg_key_holds_forget(relid);
 	cvg_registration_remove(relid);

@@ -10,7 +10,6 @@ DROP FUNCTION converge.check_schema();
 ALTER TABLE converge.comparisons ADD last_sqlstate text, ADD voters text[];
 ALTER TABLE converge.damage ADD kind text NOT NULL DEFAULT 'index';
 
---- before COMMENT ON COLUMN converge.loss_log.belongs_to
 -- Apply locks these tables in either order, so do not wait for one while holding the other.
 DO $$
 DECLARE
@@ -26,9 +25,12 @@ BEGIN
     END LOOP;
 END $$;
 ALTER TABLE converge.loss_log ADD birth int8 NOT NULL DEFAULT 0,
-    ADD defined_at int8 NOT NULL DEFAULT 0, ADD belongs_to jsonb;
+    ADD defined_at int8 NOT NULL DEFAULT 0, ADD belongs_to jsonb,
+    ADD key_tag int8 NOT NULL DEFAULT 0, ADD other_tag int8 NOT NULL DEFAULT 0;
 ALTER TABLE converge.conflict_log ADD birth int8 NOT NULL DEFAULT 0,
-    ADD defined_at int8 NOT NULL DEFAULT 0;
+    ADD defined_at int8 NOT NULL DEFAULT 0, ADD key_tag int8 NOT NULL DEFAULT 0;
+ALTER TABLE converge.united_changes ADD old_tag int8 NOT NULL DEFAULT 0,
+    ADD new_tag int8 NOT NULL DEFAULT 0;
 
 --- end
 -- Tables that may differ on purpose are in doubt, and votes from before doubts are void.
@@ -40,6 +42,10 @@ DROP FUNCTION converge_internal.digest_of(pg_catalog.jsonb, pg_catalog.text[]);
 -- The change log may have values of earlier erasures.
 INSERT INTO converge.pending_erasures (id, unfinished)
     SELECT id, false FROM converge.notes WHERE kind OPERATOR(pg_catalog.=) 'erasure' LIMIT 1;
+
+-- 0.8.0 has passed over the erasures of upgraded nodes.
+INSERT INTO converge.pending_erasures (id, unfinished)
+    SELECT id, true FROM converge.notes WHERE kind OPERATOR(pg_catalog.=) 'row_erasure';
 
 CREATE FUNCTION converge.convert_old_keys() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'convert_old_keys';

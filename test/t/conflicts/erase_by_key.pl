@@ -88,6 +88,7 @@ apart(
 	2);
 $two->sql(for_all(sub { $_[0]{then} }));
 $g->wait_converged;
+$_->wait_for('SELECT count(*) FROM converge.loss_log WHERE key_tag = 0', '0') for $g->nodes;
 my $bobs =
   q{SELECT count(*) FROM converge.losses WHERE kind = 'overwritten' AND lost::text ~ 'Bob'};
 is($one->sql($bobs =~ s/Bob/Ann/r), scalar @tables, 'Ann has a loss in each table');
@@ -128,6 +129,21 @@ for my $table (sort keys %ends)
 	is(holders($g, "Eve $table"), '', "a duplicate that another node has $table is erased too");
 	like(holders($g, "Fay $table"), qr/loss_log/, "$table: that of another row is not");
 }
+
+$one->sql('CREATE TABLE signup (id int PRIMARY KEY, mail text UNIQUE, street text)');
+apart($g, map { "INSERT INTO signup VALUES ($_, 'a', 'x$_'), (1$_, 'b', 'y$_')" } 1, 2);
+like(
+	($one->try(q{BEGIN; DELETE FROM signup; SELECT converge.erase('signup', '1'); COMMIT}))[2],
+	qr/WARNING: .*duplicate.*\n.*Row \{"id": 2\}/,
+	'erase() names a duplicate that will return');
+$two->wait_for('SELECT sum(id) FROM signup', '14');
+like(
+	($two->try(q{SELECT converge.erase('signup', '11')}))[2],
+	qr/WARNING: .*duplicate.*\n.*Row \{"id": 12\}/,
+	'erase() names a duplicate that has returned');
+$two->sql(q{DELETE FROM signup; INSERT INTO signup VALUES (3, 'a')});
+is(($two->try(q{SELECT converge.erase('signup', '2')}))[2],
+	'', 'a row that has taken the value later is no duplicate');
 
 # --- late values ----------------------------------------------------------------------------------
 $one->sql('CREATE TABLE late (mail citext PRIMARY KEY, street text)');

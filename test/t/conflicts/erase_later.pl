@@ -44,6 +44,15 @@ $writer->query_safe('BEGIN; LOCK TABLE person IN ROW EXCLUSIVE MODE');
 like(erase($one, 1502), qr/in the background/, 'erase() does not wait for a writer');
 $writer->quit;
 goes_ok('Elm 1502x', 'the pack is erased when the writer has ended');
+
+my $job = $first->server->background_psql($first->dbname);
+$job->query_safe(
+	q{SET client_min_messages = error; BEGIN; SELECT converge.erase('person', '1504')});
+is(($one->try(q{SET lock_timeout = '5s'; UPDATE person SET street = street WHERE id = 9}))[0],
+	0, 'no writer waits for the transaction of erase()');
+$job->query_safe('COMMIT');
+$job->quit;
+goes_ok('Elm 1504x', 'the pack is erased after that transaction');
 is($_->tombstones('person'), 1990, 'all tombstones stay on ' . $_->name) for $g->nodes;
 $two->sql(q{SELECT converge.restore('person', '{"id": 1503}')});
 is($two->sql('SELECT street FROM person WHERE id = 1503'),
@@ -85,14 +94,21 @@ like(
 	qr/strategy has merged stay/,
 	'erase() says that a tombstone keeps merged values');
 
-# --- former keys are kept while they lead somewhere -----------------------------------------------
+# --- former keys outlive their tombstones ---------------------------------------------------------
 apart($g, map { "UPDATE person SET street = street || $_ WHERE id = 5" } 1, 2);
 $one->sql('UPDATE person SET id = id + 10000 WHERE id % 10000 IN (5, 6)') for 1, 2;
+$first->sql('DELETE FROM converge.conflict_log; DELETE FROM converge.loss_log');
 $_->set('converge.tombstone_retention' => '0') for $g->nodes;
-ok($first->happens(q{SELECT key -> 'id' FROM converge.key_updates ORDER BY 1}, "10005\n20005"),
-	'a former key outlives its tombstone only if it leads to a conflict');
+$first->set('converge.conflict_retention' => '1s');
+$_->wait_for('SELECT count(*) FROM converge.tombstones', '0') for $g->nodes;
+like(holders($g, 'Elm 5x'), qr/^b: .*loss_log/, 'only the other node has a loss of a former key');
 like(erase($two, 20005), qr/or a further 24 h passed/, 'erase() says how long the log may take');
-goes_ok('Elm 5x', 'that conflict is erased');
+goes_ok('Elm 5x', 'that loss is erased');
+$first->set('converge.conflict_limit' => '0');
+$first->wait_for('SELECT count(key) FROM converge.key_updates', '0');
+like(erase($one, 20006), qr/may be left/, 'erase() warns if the limit has cost a former key');
+$one->sql('INSERT INTO person VALUES (12)');
+unlike(erase($one, 12), qr/may be left/, 'it does not warn for a later row');
 
 # --- the change log -------------------------------------------------------------------------------
 my $logged = q{SELECT count(*) > 0 FROM converge.log l WHERE l::text ~ encode('Oak', 'hex')};

@@ -2,7 +2,7 @@
 use strict;
 use warnings;
 use Converge;
-use Erasures qw(apart holders);
+use Erasures qw(apart holders holders_query);
 use Release;
 use Test::More;
 
@@ -52,13 +52,21 @@ install_library($new);
 erase($old, 'person', 'id', 1);
 is(holders($g, 'Elm 1'), '', 'the new library obeys an old node, with the old SQL objects');
 $new->sql('ALTER EXTENSION pg_converge UPDATE');
-is($new->sql('SELECT count(*) FROM converge.pending_erasures'),
-	1, 'the update has the log cleared of earlier erasures');
+is( $new->sql(
+		q{SELECT count(*) FROM converge.pending_erasures JOIN converge.notes USING (id)
+		WHERE kind = 'erasure'}),
+	1,
+	'the update has the log cleared of earlier erasures');
 like(erase($new, 'person', 'id', 2), qr/may be left on node "old"/, 'erase() warns of an old node');
-is(holders($g, 'Elm 2'), '', 'an old node obeys a new one');
+$new->sql(
+	q{INSERT INTO person SELECT i, 'Ash ' || i || 'x' FROM generate_series(11, 2000) i;
+	DELETE FROM person WHERE id > 10});
+erase($new, 'person', 'id', 1500);
+$g->converged_ok('an old node survives the erasure of a packed tombstone', 'person');
 
 install_library($old);
 $old->sql('ALTER EXTENSION pg_converge UPDATE');
+ok($old->happens(holders_query($_), ''), "it erases $_ after its upgrade") for 'Elm 2', 'Ash 1500x';
 $g->migrate('ALTER TABLE person ALTER id TYPE int USING id + 1; ALTER TABLE person RENAME id TO k');
 erase($new, 'person', 'k', 4);
 is(holders($g, 'Elm 3'), '', 'old records are found after a migration');

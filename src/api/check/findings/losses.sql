@@ -123,5 +123,5 @@ SELECT 'warn' AS level,
             array_agg(r.id ORDER BY r.id)) AS hint,
     NULL AS command
 FROM converge.command_results r JOIN converge.notes n ON n.id = r.id
-WHERE r.error IS NOT NULL AND n.kind = 'erasure'
+WHERE r.error IS NOT NULL AND n.kind IN ('erasure', 'row_erasure')
 GROUP BY 2, 3;
