@@ -56,7 +56,8 @@ note_row(CvgComparison *c, const CvgDifferingRow *row)
 	MemoryContext old = MemoryContextSwitchTo(refill->mcxt);
 	CvgReplacement *r = cvg_replacement(row->key, row->row_here, row->row_there);
 
-	if (cvg_row_is_missing(&row->here, &row->there))
+	r->contests = cvg_row_is_missing(&row->here, &row->there);
+	if (r->contests)
 		refill->missing = lappend(refill->missing, r);
 	else
 		refill->left = lappend(refill->left, &r->key);
@@ -89,6 +90,10 @@ CVG_FUNCTION(refill)
 	}
 	cvg_comparison_settle(relid, refill.c.peer, refill.left);
 	cvg_damage_forget(relid, CVG_DAMAGE_UNREADABLE);
+
+	/* the comparison reports what is still missing */
+	if (copied < list_length(refill.missing))
+		cvg_comparison_make_due(relid);
 	if (refill.left != NIL)
 		ereport(NOTICE,
 				(errmsg_plural("%d other row differs from peer \"%s\"",

@@ -10,11 +10,11 @@
  * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's
  *   definitions come from a dump, and an application that finds those tables empty takes the
  *   database for a new one.  Tables that already have rows are left alone.
- * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h).
+ * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h, copied_tables.h).
  *
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
- * excluded tables; the tables, each with its rows in JSON; and the names of the tables in doubt.
- * Releases before 0.9.0 ask with one byte, and neither get nor send that last part.
+ * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
+ * of those to confirm.  Releases before 0.9.0 ask with one byte, and lack the last two parts.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,6 +24,7 @@
 #include "core/base/buf.h"
 #include "group/copy/join.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/copied_tables.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
@@ -127,12 +128,10 @@ put_tables(CvgBuf *out)
 	}
 }
 
-/* Append the names of the tables whose copies are to be in doubt. */
+/* Append the names of a list of tables. */
 static void
-put_doubts(CvgBuf *out)
+put_names(CvgBuf *out, List *tables)
 {
-	List	   *tables = cvg_doubts_to_inherit();
-
 	cvg_put_varint(out, list_length(tables));
 	foreach_oid(relid, tables)
 	{
@@ -155,7 +154,10 @@ CVG_FUNCTION(beside)
 	put_schemas(&out);
 	put_tables(&out);
 	if (cvg_datum_slice(PG_GETARG_DATUM(0)).len > 1 && cvg_installed(CVG_CAP_DOUBTS))
-		put_doubts(&out);
+	{
+		put_names(&out, cvg_doubts_to_inherit());
+		put_names(&out, cvg_tables_to_confirm());
+	}
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -275,22 +277,21 @@ store_table(CvgReader *r, const char *peer)
 		fill_if_empty(relid, rows);
 }
 
-/* Read which tables are in doubt, and record that.  If the peer has not said so, all are. */
-static void
-store_doubts(CvgReader *r)
+/* Read the tables of put_names().  If the peer has sent no such list, return all tables. */
+static List *
+get_names(CvgReader *r)
 {
+	List	   *tables = NIL;
+
 	if (!cvg_reader_has_more(r))
-	{
-		foreach_oid(relid, cvg_registered_tables())
-			cvg_doubt(relid);
-		return;
-	}
+		return cvg_registered_tables();
 	for (uint64 n = cvg_get_varint_max(r, r->len); n > 0 && cvg_reader_ok(r); n--)
 	{
 		char	   *schema = get_text(r);
 
-		cvg_doubt(cvg_relation_named(schema, get_text(r)));
+		tables = lappend_oid(tables, cvg_relation_named(schema, get_text(r)));
 	}
+	return tables;
 }
 
 void
@@ -310,7 +311,10 @@ cvg_join_extras_store(const char *peer, CvgSlice answer)
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
 		store_table(&r, peer);
-	store_doubts(&r);
+	foreach_oid(relid, get_names(&r))
+		cvg_doubt(relid);
+	foreach_oid(relid, get_names(&r))
+		cvg_copied_add(relid, peer);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),

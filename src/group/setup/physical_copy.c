@@ -26,6 +26,7 @@
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/copied_tables.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
@@ -36,6 +37,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/builtins.h"
@@ -264,6 +266,11 @@ cvg_copy_catch_up(CvgDb *db, const char *member)
 	bool		reported = false;
 
 	Assert(!IsTransactionOrTransactionBlock());
+	cvg_sql_begin();
+	foreach_oid(relid, cvg_tables_to_confirm())
+		cvg_copied_add(relid, "");
+	cvg_sql_end();
+	cvg_orders_give(db);
 	ereport(NOTICE, (errmsg("catching up with node \"%s\"", member)));
 	for (;;)
 	{

@@ -9,6 +9,8 @@
  * vote (api/compare/votes.c), and what remains stays in converge.differences.  Before that, the
  * index of the table's key is checked (table_damage.c).
  *
+ * After a join, it first has the peers confirm the copied tables (node/catalog/copied_tables.h).
+ *
  * The worker also does *read repair*: it compares a sample of the
  * rows that converge.store_get(), the lookup of our key-value stores, has read, which sessions put
  * into a queue in shared memory.
@@ -31,6 +33,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/copied_tables.h"
 #include "node/catalog/damage.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -52,6 +55,9 @@
 #define LOOK_MAX_S		60		/* longest delay for a table that is due */
 #define BATCH_ROWS		1000	/* repaired in one transaction at most */
 
+/* A confirmation that takes less than this is followed by no sleep. */
+#define BRIEF_MS		1000
+
 /* A table to compare, and the peer to compare it with. */
 typedef struct TableJob
 {
@@ -61,6 +67,7 @@ typedef struct TableJob
 } TableJob;
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
+static bool knows_copies = false;	/* see any_copy_is_due() */
 
 /* ----------------------------------------------------------------
  *		Manager
@@ -109,6 +116,7 @@ start_worker(CvgDb *db)
 	static bool complained = false;
 
 	Assert(worker == NULL);
+	knows_copies = false;
 	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL,
 						  &worker) ||
 		complained)
@@ -140,6 +148,28 @@ any_table_is_due(TimestampTz now)
 	cvg_sql_end();
 	listed_version = version;
 	return due;
+}
+
+/*
+ * Is a copied table due to be confirmed?  The list of them is read only after the worker has run,
+ * after a join, and after an order to the manager.
+ */
+static bool
+any_copy_is_due(CvgDb *db, TimestampTz now)
+{
+	static TimestampTz due_at;
+	static uint32 orders_seen;
+	uint32		orders = cvg_orders_given(db);
+
+	if (!knows_copies || orders != orders_seen)
+	{
+		cvg_sql_begin();
+		due_at = cvg_copied_next().due_at;
+		cvg_sql_end();
+		knows_copies = true;
+		orders_seen = orders;
+	}
+	return due_at <= now;
 }
 
 /* Forget the worker if it has ended, and cancel its work if somebody waits for it. */
@@ -175,8 +205,9 @@ cvg_comparer_tend(CvgDb *db)
 		watch_worker();
 	cvg_readiness_tend(db, was_running);
 	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
-		return;
-	if (cvg_read_repairs_pending(db))
+		knows_copies = false;
+	else if (cvg_read_repairs_pending(db) ||
+			 (cvg_compare_interval_s > 0 && cvg_exchange && any_copy_is_due(db, now)))
 		start_worker(db);
 	else if (cvg_compare_interval_s > 0 &&
 			 cvg_has_passed(looked_at, now, Min(cvg_compare_interval_s, LOOK_MAX_S) * 1000) &&
@@ -325,6 +356,42 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	return true;
 }
 
+/* Carry out a CvgConfirmation.  A difference is left to the regular comparison. */
+static void
+confirm_copy(void *arg)
+{
+	const CvgConfirmation *c = arg;
+
+	cvg_sql_begin();
+	if (cvg_sql("SELECT FROM converge_internal.compare_rows($1::pg_catalog.regclass, $2, NULL,"
+				" false) LIMIT 1", "os", c->rootid, c->peer) == 0)
+		cvg_copied_confirm(c->rootid, c->peer);
+	else
+		cvg_copied_put_off(c->rootid, cvg_compare_interval_s);
+	cvg_sql_end();
+}
+
+/* Ask a peer to confirm a copied table.  Returns false if none is due. */
+static bool
+confirm_next_copy(MemoryContext mcxt)
+{
+	CvgConfirmation next;
+
+	cvg_sql_begin();
+	next = cvg_copied_next();
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+	if (cvg_compare_interval_s == 0 || next.due_at > GetCurrentTimestamp())
+		return false;
+	if (cvg_worker_attempt(confirm_copy, &next) != NULL)
+	{
+		cvg_sql_begin();
+		cvg_copied_put_off(next.rootid, cvg_compare_interval_s);
+		cvg_sql_end();
+	}
+	return true;
+}
+
 /*
  * Examine the table with this name, in which apply has met damage, and have it compared.  Apply
  * asks again at each attempt, but a large table must not be read all the time.
@@ -404,18 +471,23 @@ cvg_comparer_main(Datum arg)
 	{
 		instr_time	started;
 		instr_time	took;
+		bool		confirmed;
+		bool		compared;
 
 		INSTR_TIME_SET_CURRENT(started);
+		confirmed = confirm_next_copy(mcxt);
 		MemoryContextSwitchTo(mcxt);
-		if (!compare_read_rows(db) && !compare_next_table(db, mcxt))
+		compared = compare_read_rows(db) || compare_next_table(db, mcxt);
+		if (!confirmed && !compared)
 			break;
 		MemoryContextReset(mcxt);
 		cvg_worker_idle();
 		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
 		INSTR_TIME_SET_CURRENT(took);
 		INSTR_TIME_SUBTRACT(took, started);
-		(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR,
-							  CVG_WAIT_COMPARER);
+		if (compared || INSTR_TIME_GET_MILLISEC(took) > BRIEF_MS)
+			(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR,
+								  CVG_WAIT_COMPARER);
 		(void) cvg_worker_reload();
 	}
 }

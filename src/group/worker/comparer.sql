@@ -54,6 +54,15 @@ ALTER TABLE converge.doubts REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.doubts IS
     'internal: tables that are left out of votes until they are equal with those of all peers';
 
+CREATE TABLE converge.copied_tables (
+    relid oid PRIMARY KEY,
+    equal_with text[] NOT NULL,
+    copied_at timestamptz NOT NULL,
+    due_at timestamptz NOT NULL
+);
+COMMENT ON TABLE converge.copied_tables IS
+    'internal: tables from a join, which have no vote until they are equal with those of all peers';
+
 CREATE VIEW converge.stat_compare WITH (security_barrier) AS
     SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL
         THEN c.compared_at END AS compared_at,

@@ -3,9 +3,10 @@
  * readiness.c
  *	  Whether clients should come to this node.
  *
- * A node with many outvoted rows steps back, but every node may be outvoted in some table.  So it
- * does that only while another one is *fit*: ready, and not outvoted.  Nodes tell that in their
- * reports.  Being fit does not depend on who steps back, so the answers cannot swing.
+ * A node steps back if many of its rows are outvoted, or if nobody fetches its changes.  But the
+ * fault may be with the others, so it does that only while one of them is *fit*: up to date, and
+ * not damaged.  Nodes tell that in their reports.  Being fit does not depend on who steps back, so
+ * the answers cannot swing.
  *
  *-------------------------------------------------------------------------
  */
@@ -99,12 +100,12 @@ is_outvoted(void)
 bool
 cvg_node_is_ready(CvgDb *db, int64 max_lag)
 {
-	if (!is_in_service(db, max_lag) || !cvg_writes_reach_group(db) ||
+	if (!is_in_service(db, max_lag) || !cvg_takes_writes(db) ||
 		(cvg_own_state() == CVG_NODE_UNLISTED &&
 		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
 		return false;
 	return !cvg_has_damage(InvalidOid, CVG_DAMAGE_UNREADABLE) &&
-		!(is_outvoted() && another_is_fit(db));
+		!((is_outvoted() || !cvg_writes_reach_group(db)) && another_is_fit(db));
 }
 
 void

@@ -6,6 +6,9 @@
  * An index holds no data of its own, so we may rebuild it unasked, with CONCURRENTLY.  To give up a
  * page of a table is for a person: converge.check() prints the statements.
  *
+ * CONCURRENTLY waits for every old snapshot in the database.  If apply is stuck meanwhile, the
+ * index of a small table is rebuilt without it.  Like all our work, that gives way to statements.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -20,10 +23,12 @@
 #include "node/catalog/damage.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
+#include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "node/sql/user_settings.h"
 #include "nodes/makefuncs.h"
+#include "storage/log/attach.h"
 #include "storage/rows/index_match.h"
 #include "storage/rows/unreadable.h"
 #include "storage/table/relcache.h"
@@ -35,6 +40,9 @@
 
 /* The largest index that we rebuild.  For a while it takes its space twice. */
 #define MAX_REBUILT_SIZE	"1 GB"
+
+/* The largest table for which we may do without CONCURRENTLY. */
+#define SMALL_TABLE_SIZE	"64 MB"
 
 /* ----------------------------------------------------------------
  *		Rows that cannot be read
@@ -174,6 +182,8 @@ check_table(Oid rootid, bool all)
 typedef struct Rebuild
 {
 	Oid			index;
+	bool		concurrently;
+	char	   *lock_timeout;
 	Oid			table;			/* set by rebuild() */
 	List	   *settings;		/* ours, while the owner's are in effect */
 } Rebuild;
@@ -230,6 +240,7 @@ rebuild(void *arg)
 {
 	Rebuild    *r = arg;
 	ReindexStmt stmt = {T_ReindexStmt, REINDEX_OBJECT_INDEX};
+	DefElem    *timeout = makeDefElem("lock_timeout", (Node *) makeString(r->lock_timeout), -1);
 
 	begin_command();
 	r->table = IndexGetRelation(r->index, false);
@@ -241,8 +252,8 @@ rebuild(void *arg)
 						MAX_REBUILT_SIZE)));
 	stmt.relation = makeRangeVar(get_namespace_name(get_rel_namespace(r->index)),
 								 get_rel_name(r->index), -1);
-	stmt.params = list_make1(makeDefElem("concurrently", NULL, -1));
-	r->settings = cvg_exchange_settings(cvg_owner_settings(r->table));
+	stmt.params = r->concurrently ? list_make1(makeDefElem("concurrently", NULL, -1)) : NIL;
+	r->settings = cvg_exchange_settings(lappend(cvg_owner_settings(r->table), timeout));
 	end_command();
 
 	/* a crash may have left some */
@@ -255,9 +266,8 @@ rebuild(void *arg)
 
 /* Try to rebuild an index.  ERROR only if we have had to give way. */
 static void
-try_to_rebuild(Oid index)
+try_to_rebuild(Rebuild r)
 {
-	Rebuild		r = {index};
 	ErrorData  *error;
 
 	MemoryContextSwitchTo(PortalContext);
@@ -277,17 +287,53 @@ try_to_rebuild(Oid index)
 	cvg_rethrow_if_canceled(error);
 }
 
+/* Call try_to_rebuild() for each damaged index of a table.  Returns false if it has none. */
+static bool
+rebuild_damaged(Oid rootid, bool concurrently, char *lock_timeout)
+{
+	List	   *damaged;
+
+	begin_command();
+	damaged = cvg_damaged_indexes(rootid);
+	end_command();
+	foreach_oid(index, damaged)
+		try_to_rebuild((Rebuild) {index, concurrently, lock_timeout});
+	return damaged != NIL;
+}
+
+/* Is a link stuck on damage, while all damaged indexes of this table belong to small leaves? */
+static bool
+is_small_and_urgent(Oid rootid)
+{
+	CvgStuckEntry stuck;
+	bool		result = false;
+
+	begin_command();
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		result |= cvg_stuck_get(cvg_db(), i, &stuck) &&
+			cvg_is_corruption(&(ErrorData) {.sqlerrcode = stuck.sqlerrcode});
+	result = result &&
+		cvg_trusted_sql("SELECT FROM pg_index WHERE CASE WHEN indexrelid = ANY ($1)"
+						" THEN pg_table_size(indrelid) > pg_size_bytes($2) END", "Os",
+						cvg_damaged_indexes(rootid), SMALL_TABLE_SIZE) == 0;
+	end_command();
+	return result;
+}
+
 bool
 cvg_mend_indexes(Oid rootid, bool all)
 {
 	bool		key_is_right = check_table(rootid, all);
-	List	   *damaged;
+	bool		tried = false;
 
 	Assert(PortalContext != NULL);
-	begin_command();
-	damaged = cvg_auto_repair ? cvg_damaged_indexes(rootid) : NIL;
-	end_command();
-	foreach_oid(index, damaged)
-		try_to_rebuild(index);
-	return key_is_right || (damaged != NIL && check_table(rootid, false));
+	if (!cvg_auto_repair)
+		return key_is_right;
+	if (is_small_and_urgent(rootid))
+	{
+		tried = rebuild_damaged(rootid, true, "1s");
+		(void) rebuild_damaged(rootid, false, "100ms");
+	}
+	tried |= rebuild_damaged(rootid, true, "0");
+	return key_is_right || (tried && check_table(rootid, false));
 }

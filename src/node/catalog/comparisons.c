@@ -22,6 +22,7 @@
 #include "core/copy/difference.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/copied_tables.h"
 #include "node/catalog/damage.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
@@ -84,6 +85,7 @@ note_equal(Oid relid, const char *peer)
 		cvg_trusted_sql("DELETE FROM converge.local_writes "
 						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
 	cvg_doubts_lessen(relid, peer);
+	cvg_copied_confirm(relid, peer);
 }
 
 /*
@@ -148,7 +150,8 @@ cvg_comparison_next(int interval_s, CvgDueTable *due)
 	if (cvg_sql("SELECT c.relid::pg_catalog.int8, c.relid::pg_catalog.regclass::pg_catalog.text, "
 				"(SELECT d.peer FROM converge.found_differences d WHERE d.relid = c.relid LIMIT 1) "
 				"FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid = c.relid "
-				"WHERE " DUE " ORDER BY c.compared_at LIMIT 1", "i", interval_s) == 0)
+				"WHERE " DUE " ORDER BY GREATEST(c.compared_at, c.tried_at) LIMIT 1", "i",
+				interval_s) == 0)
 		return false;
 	due->relid = (Oid) cvg_sql_int64(0, 1);
 	due->table = cvg_sql_text(0, 2);
@@ -252,9 +255,9 @@ cvg_comparison_vote(Oid relid, const char *peer, int64 undecided)
 void
 cvg_comparison_make_due(Oid relid)
 {
-	cvg_sql("INSERT INTO converge.comparisons (relid, compared_at) VALUES ($1, 'epoch') "
-			"ON CONFLICT (relid) DO UPDATE SET compared_at = 'epoch', tried_at = NULL, peer = NULL",
-			"o", relid);
+	cvg_trusted_sql("INSERT INTO converge.comparisons (relid, compared_at) VALUES ($1, 'epoch') "
+					"ON CONFLICT (relid) DO UPDATE "
+					"SET compared_at = 'epoch', tried_at = NULL, peer = NULL", "o", relid);
 }
 
 void

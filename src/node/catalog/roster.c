@@ -222,8 +222,6 @@ cvg_writes_reach_group(CvgDb *db)
 	bool		fetched = false;
 	int			own;
 
-	if (!cvg_takes_writes(db))
-		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	own = cvg_own_slot(db);
 	cvg_foreach_member(m, db)

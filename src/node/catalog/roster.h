@@ -67,8 +67,8 @@ extern bool cvg_takes_writes(CvgDb *db);
 extern void cvg_check_takes_writes(CvgDb *db);
 
 /*
- * Would what clients write here reach the group?  Not if this node refuses writes, nor if some
- * members are up, but none of them fetches our changes.  Takes CvgDb.lock.
+ * Would what clients write here reach the group?  Not if some members are up, but none of them
+ * fetches our changes.  Takes CvgDb.lock.
  */
 extern bool cvg_writes_reach_group(CvgDb *db);
 

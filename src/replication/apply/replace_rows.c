@@ -23,6 +23,7 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/inval.h"
 #include "utils/snapmgr.h"
 
 /* How often an insert is tried.  A stale index entry that points to its place fails one try. */
@@ -79,7 +80,7 @@ route_image(CvgStore *store, CvgSlice image)
 
 /* Store the other node's row, over ours if "found" has that.  Returns whether it is stored. */
 static bool
-store_theirs(CvgStore *store, const CvgReplacement *r, CvgTarget *found)
+store_theirs(CvgStore *store, const CvgReplacement *r, const CvgKey *key, CvgTarget *found)
 {
 	CvgTarget  *target = route_image(store, r->theirs.image);
 	CvgWrite	result = CVG_WRITE_RETRY;
@@ -97,7 +98,15 @@ store_theirs(CvgStore *store, const CvgReplacement *r, CvgTarget *found)
 		result = cvg_row_update(target, all, &violation);
 	for (int i = 0; found == NULL && i < INSERT_TRIES && result == CVG_WRITE_RETRY; i++)
 		result = cvg_row_insert(target, &violation);
-	return result == CVG_WRITE_OK;
+	if (result != CVG_WRITE_VIOLATES || violation.check || !r->contests)
+		return result == CVG_WRITE_OK;
+
+	/* the invalidation makes the manager decide which of the rows is visible */
+	Assert(found == NULL);
+	cvg_quarantine_absent(target->info, target->fresh, key, r->theirs.state, "unique",
+						  violation.constraint);
+	CacheInvalidateRelcache(store->rel);
+	return true;
 }
 
 /* Carry out one replacement, as the table's owner.  Returns false if it is skipped. */
@@ -123,7 +132,7 @@ replace_row(CvgStore *store, const CvgReplacement *r)
 			 !cvg_row_find(found = cvg_store_route(store, key.values, NULL), &key))
 		return false;
 	if (r->theirs.found == 1)
-		return store_theirs(store, r, found);
+		return store_theirs(store, r, &key, found);
 	return found != NULL && cvg_row_delete(found) == CVG_WRITE_OK;
 }
 

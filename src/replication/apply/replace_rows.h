@@ -20,6 +20,7 @@ typedef struct CvgReplacement
 	CvgFetchAnswer ours;		/* as it was compared */
 	CvgFetchAnswer theirs;
 	bool		is_damage;		/* record our version as a loss */
+	bool		contests;		/* a missing row: quarantine it if another has taken its value */
 	bool		done;			/* set by cvg_replace_rows() */
 } CvgReplacement;
 

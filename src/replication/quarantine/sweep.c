@@ -22,6 +22,7 @@
 #include "core/base/backoff.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/damage.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/activity.h"
 #include "replication/apply/apply_int.h"
@@ -131,8 +132,12 @@ sweep_table(Oid relid)
 		(void) set_config_option("lock_timeout", SWEEP_LOCK_TIMEOUT, PGC_SUSET,
 								 PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0, false);
 		PushActiveSnapshot(GetTransactionSnapshot());
-		if (SearchSysCacheExists1(RELOID, ObjectIdGetDatum(relid)) &&
-			cvg_rel_by_oid(relid) != NULL)
+
+		/* a row that was lost with its page has not given up its values */
+		if (cvg_has_damage(relid, CVG_DAMAGE_UNREADABLE))
+			sweep.failed = true;
+		else if (SearchSysCacheExists1(RELOID, ObjectIdGetDatum(relid)) &&
+				 cvg_rel_by_oid(relid) != NULL)
 		{
 			CvgStore   *store = cvg_store_open(relid);
 

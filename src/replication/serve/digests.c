@@ -24,6 +24,7 @@
 #include "core/copy/sums.h"
 #include "core/log/wire.h"
 #include "funcapi.h"
+#include "node/catalog/copied_tables.h"
 #include "node/catalog/history.h"
 #include "node/catalog/node.h"
 #include "node/catalog/versions.h"
@@ -268,7 +269,9 @@ CVG_FUNCTION(digests)
 	if (req.what == CVG_SUMS_ROWS)
 		send_rows(&answer, rel, &req);
 	else if (req.what == CVG_SUMS_KEYS)
-		send_keys(&answer, cvg_rel(rel), cvg_table_shape(rel), &req);
+		send_keys(&answer, cvg_rel(rel),
+				  cvg_is_unconfirmed(RelationGetRelid(rel)) ? cvg_slice(NULL, 0) :
+				  cvg_table_shape(rel), &req);
 	else
 		send_sums(&answer, rel, &req);
 	table_close(rel, NoLock);

@@ -14,6 +14,7 @@
 #include "access/sysattr.h"
 #include "access/table.h"
 #include "catalog/pg_type.h"
+#include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
 #include "rewrite/rewriteHandler.h"
@@ -21,6 +22,7 @@
 #include "storage/loss/twin_rows.h"
 #include "storage/table/relcache.h"
 #include "storage/value/typeform.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/typcache.h"
@@ -48,32 +50,57 @@ count_other_keys(const CvgRel *rel, const Bitmapset *unique)
 	return n;
 }
 
+/* Does a text have the form of a UUID? */
+static bool
+is_uuid(const char *text)
+{
+	return strlen(text) == 36 && strspn(text, "0123456789abcdef-") == 36 && text[8] == '-';
+}
+
+/* Is a column called "id", or "order_id" in the table "order"? */
+static bool
+is_called_id(Relation root, AttrNumber attnum)
+{
+	const char *name = get_attname(RelationGetRelid(root), attnum, false);
+
+	return pg_strcasecmp(name, "id") == 0 ||
+		pg_strcasecmp(name, psprintf("%s_id", RelationGetRelationName(root))) == 0;
+}
+
+/* Is a default the next value of a sequence? */
+static bool
+draws_from_sequence(Node *expr)
+{
+	expr = strip_implicit_coercions(expr);
+	return expr != NULL && (IsA(expr, NextValueExpr) ||
+							(IsA(expr, FuncExpr) && ((FuncExpr *) expr)->funcid == F_NEXTVAL));
+}
+
 /*
- * Does a column hold generated ids?  It does if its default gives each row another value.
- * Applications generate ids too, so a number or UUID also counts if it is all that tells the keys
- * apart.  A reference never does.
+ * Are two values of a column generated ids?  A random default does not show that, since a password
+ * has one too; nor does being the key, since a seat number is one too.  So the values must also be
+ * UUIDs, or the column must be called an id.  A reference is never generated.
  */
 static bool
-is_generated_id(Relation leaf, const Bitmapset *unique, int column)
+are_generated_ids(Relation leaf, const Bitmapset *unique, int column, const char *a, const char *b)
 {
 	const CvgRel *rel = cvg_rel(leaf);
-	const CvgRelColumn *col = &rel->columns[column];
-	Relation	root;
-	bool		generates;
-
-	if (cvg_column_is_reference(leaf, col->attnum) ||
-		TypeCategory(col->codec.base) == TYPCATEGORY_DATETIME)
-		return false;
-	if (rel->desc->columns[column].keypos > 0 && count_other_keys(rel, unique) == 1 &&
-		(cvg_type_is_integer(col->codec.base) || col->codec.base == UUIDOID))
-		return true;
+	bool		is_key = rel->desc->columns[column].keypos > 0;
+	bool		is_sole_key = is_key && count_other_keys(rel, unique) == 1;
 
 	/* a partition need not have the defaults of its table */
-	root = table_open(rel->rootid, AccessShareLock);
-	generates = contain_volatile_functions(
-		build_column_default(root, cvg_rel(root)->columns[column].attnum));
+	Relation	root = table_open(rel->rootid, AccessShareLock);
+	AttrNumber	attnum = cvg_rel(root)->columns[column].attnum;
+	Node	   *def = build_column_default(root, attnum);
+	bool		varies = contain_volatile_functions(def);
+	bool		is_id = is_called_id(root, attnum);
+
 	table_close(root, NoLock);
-	return generates;
+	if (cvg_column_is_reference(leaf, rel->columns[column].attnum))
+		return false;
+	if (cvg_type_is_integer(rel->columns[column].codec.base))
+		return draws_from_sequence(def) || (varies ? is_key || is_id : is_sole_key && is_id);
+	return is_uuid(a) && is_uuid(b) ? varies || is_sole_key : varies && is_id;
 }
 
 /* Return the value of a column that is not null, with the time at which it was written. */
@@ -88,17 +115,32 @@ timed_value(const CvgRel *rel, const CvgRelColumn *col, CvgStatedRow row)
 	};
 }
 
-/* Do the values of a column only tell when each row was written?  A text may go on after a time. */
+/*
+ * Do two values only tell when each was written?  A number must be that very time, and not just
+ * keep pace with it.  A text may go on after a time.
+ */
 static bool
-is_generated_time(const CvgRel *rel, const CvgRelColumn *col, CvgStatedRow a, CvgStatedRow b)
+are_generated_times(Oid type, CvgTimedValue a, CvgTimedValue b)
 {
+	if (TypeCategory(type) == TYPCATEGORY_DATETIME)
+		return cvg_values_follow_clock(type, a, b);
+	return TypeCategory(type) == TYPCATEGORY_NUMERIC &&
+		cvg_values_follow_clock(type, a, (CvgTimedValue) {NULL}) &&
+		cvg_values_follow_clock(type, b, (CvgTimedValue) {NULL});
+}
+
+/* Has nobody chosen the values that two rows have in a column?  Neither is null. */
+static bool
+are_generated(Relation leaf, const Bitmapset *unique, int column, CvgStatedRow a, CvgStatedRow b)
+{
+	const CvgRel *rel = cvg_rel(leaf);
 	int			nest = cvg_codec_enter();
-	bool		result = TypeCategory(col->codec.base) != TYPCATEGORY_STRING &&
-		cvg_values_follow_clock(col->codec.base, timed_value(rel, col, a),
-								timed_value(rel, col, b));
+	CvgTimedValue x = timed_value(rel, &rel->columns[column], a);
+	CvgTimedValue y = timed_value(rel, &rel->columns[column], b);
+	bool		are_times = are_generated_times(rel->columns[column].codec.base, x, y);
 
 	cvg_codec_leave(nest);
-	return result;
+	return are_times || are_generated_ids(leaf, unique, column, x.value, y.value);
 }
 
 bool
@@ -119,7 +161,7 @@ cvg_rows_are_twins(Relation leaf, const Bitmapset *unique, CvgStatedRow a, CvgSt
 			continue;
 		if (a.slot->tts_isnull[at] || b.slot->tts_isnull[at] ||
 			!(values_are_equal(att, a.slot->tts_values[at], b.slot->tts_values[at]) ||
-			  is_generated_id(leaf, unique, i) || is_generated_time(rel, col, a, b)))
+			  are_generated(leaf, unique, i, a, b)))
 			return false;
 	}
 	return true;

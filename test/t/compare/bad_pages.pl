@@ -4,7 +4,8 @@
 use strict;
 use warnings;
 use Converge;
-use Damage qw(compare_tables edit_file);
+use Damage qw(compare_tables edit_file file_of);
+use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], conf => "autovacuum = off\n");
@@ -65,6 +66,12 @@ $victim->sql(
 	INSERT INTO item VALUES (0, 1000000)');
 break_page('item_1');
 $healthy->sql('UPDATE item SET hits = hits + 1 WHERE id % 100 = 0');
+$victim->wait_for($codes, 'rows_unreadable');
+$victim->pause('a');
+$healthy->server->restart;
+ok($healthy->wait_for('SELECT converge.ready()'),
+	'the healthy node is ready though the damaged one fetches nothing');
+$victim->resume('a');
 mended_ok('a page that apply meets');
 ok( $victim->wait_for('SELECT count(*), sum(hits) FROM item', '2001|1002020'),
 	'all rows are back with their counts, and a local row has stayed');
@@ -94,5 +101,35 @@ is( $victim->as_owner->sql(
 	5,
 	"it is built in the owner's time zone");
 is($victim->sql($key_file), $before, 'the healthy index is left alone');
+
+$victim->sql('ALTER DATABASE postgres RESET converge.compare_interval');
+my $old_index = slurp_file(file_of($victim, 'sale_pkey'));
+$healthy->as_owner->sql('INSERT INTO sale VALUES (21)');
+$healthy->wait_synced;
+edit_file($victim, 'sale_pkey', '--enable', sub { $_ = $old_index });
+my $report = $victim->server->background_psql('postgres');
+$report->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+$healthy->as_owner->sql(q{UPDATE sale SET note = 'new' WHERE id = 21});
+ok( $victim->wait_for('SELECT count(note) FROM sale', '1'),
+	'an old snapshot does not keep apply waiting for a rebuild');
+$report->quit;
+
+# --- two tables at once, with duplicates ----------------------------------------------------------
+my @both = qw(buyer seller);
+$g->all("CREATE TABLE $_ (id int PRIMARY KEY, mail int UNIQUE)") for @both;
+$g->pause;
+$healthy->sql("INSERT INTO $_ SELECT i, i FROM generate_series(1, 500) i") for @both;
+$victim->sql('INSERT INTO buyer SELECT -i, i FROM generate_series(10, 500, 10) i');
+$g->resume;
+$g->wait_converged(@both);
+break_page($_) for reverse @both;
+compare_tables($victim, @both);
+is( $victim->sql($codes),
+	'rows_unreadable rows_unreadable',
+	'a comparison that fails does not starve another');
+$victim->sql(
+	$victim->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'rows_unreadable'}));
+ok( $victim->wait_for('SELECT count(*), min(id) FROM buyer', '500|1'),
+	'refill() brings back rows that have quarantined duplicates');
 
 done_testing();

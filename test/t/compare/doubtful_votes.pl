@@ -8,7 +8,7 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], conf => "autovacuum = off\n");
 my ($healthy, $damaged) = $g->nodes;
-my @disputed = qw(known_here known_there);
+my @disputed = qw(known_here known_there unnoticed);
 my @tables = (@disputed, qw(t_a t_b t_c));
 $g->all("CREATE TABLE $_ (id int PRIMARY KEY, word text)") for @tables;
 $healthy->sql("INSERT INTO $_ SELECT i, 'word' FROM generate_series(1, 300) i") for @tables;

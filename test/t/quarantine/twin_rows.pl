@@ -17,6 +17,8 @@ my $parts = 'PARTITION BY LIST (u); CREATE TABLE T_1 PARTITION OF T FOR VALUES I
 my @cases = (
 	[ duplicate => 'ids of the application', $id, 'N' ],
 	[ duplicate => 'UUIDs of the application', 'id uuid PRIMARY KEY', 'gen_random_uuid()' ],
+	[ duplicate => 'sequences', 'no serial PRIMARY KEY, place serial', 'DEFAULT' ],
+	[ duplicate => 'Unix times', "$id, n int8", 'N, extract(epoch FROM now()) * 1000' ],
 	[ duplicate => 'no key', 'v text', q{'x'} ],
 	[
 		duplicate => 'identities and tokens',
@@ -42,6 +44,11 @@ my @cases = (
 	[ returned => 'another payload', "$id, v text DEFAULT 'x'", 'N, N' ],
 	[ returned => 'another payload, truncated', "$id, v text", 'N, N', '', '', 'TRUNCATE T' ],
 	[ returned => 'a natural key', 'login text PRIMARY KEY', 'N' ],
+	[ returned => 'a seat number', 'no int PRIMARY KEY', 'N' ],
+	[ returned => 'an account', "$id, n int8", 'N, extract(epoch FROM now()) + 5000000 + N' ],
+	[ returned => 'a chosen password', "$id, p text DEFAULT md5(random()::text)", 'N, N' ],
+	[ returned => 'a chosen PIN', "$id, p int DEFAULT random() * 9999", 'N, N' ],
+	[ returned => 'a chosen code', 'code text PRIMARY KEY DEFAULT gen_random_uuid()', 'N' ],
 	[ returned => 'another tenant', 'tenant int, id int, PRIMARY KEY (tenant, id)', 'N, 1' ],
 	[ returned => 'a key that is a reference', "$id REFERENCES owner", 'N' ],
 	[
