@@ -227,6 +227,7 @@ static const CvgPlannerStep before_planner[] = {
 /* When the planner has looked up a relation. */
 static const CvgRelationStep plan_relation[] = {
 	cvg_router_plan_relation,			/* limits the scan of a shard to its buckets */
+	cvg_owner_plan_relation,			/* lets no plan be kept that ignores forced policies */
 	NULL
 };
 

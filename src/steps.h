@@ -154,6 +154,7 @@ extern CVG_HOT Query *cvg_copied_values_planner(Query *parse);
 
 /* when the planner has looked up a relation */
 extern CVG_HOT void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel);
+extern CVG_HOT void cvg_owner_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 
 /* around the phases of the executor */
 extern void cvg_group_executor_start(CvgExecution *e);

@@ -17,11 +17,11 @@
  */
 #include "node/compat.h"
 
-#include "access/relation.h"
 #include "api/compare/orphans.h"
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "storage/bufmgr.h"
@@ -29,6 +29,7 @@
 #include "storage/loss/foreign_keys.h"
 #include "storage/table/guarantees.h"
 #include "storage/table/relinfo.h"
+#include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -95,19 +96,33 @@ orphan_clauses(const CvgOrphanKey *key)
 }
 
 /*
- * Switch to the owner of a table, and connect to SPI.  The caller ends both, with SPI_finish() and
- * cvg_as_owner_end().  A query then fails if a policy hides rows from the owner, since a hidden
- * parent would look like a missing one.
+ * Connect to SPI, and open a cursor as the owner of a key's table; $1 is the text "arg".  The
+ * caller ends with close_as_owner().  The query fails if a policy hides rows from the owner, since
+ * a hidden parent would look like a missing one.
  */
-static CvgAsOwner
-begin_as_owner(Oid relid)
+static Portal
+open_as_owner(const CvgOrphanKey *key, const char *query, Datum arg, CvgAsOwner *outer)
 {
-	Relation	rel = relation_open(relid, AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_of(rel, CVG_ONLY_PATH);
+	SPIPlanPtr	plan;
 
-	relation_close(rel, NoLock);
+	/* the first plan computes the constants of the parent's indexes, so let its owner make one */
+	if (cvg_table_runs_code(key->parent))
+		(void) cvg_has_rows(key->parent, "true");
 	SPI_connect();
-	return outer;
+	*outer = cvg_as_owner(key->table, CVG_NO_SETTINGS);
+	plan = cvg_spi_prepare(query, 1, (Oid[]) {TEXTOID}, CURSOR_OPT_GENERIC_PLAN);
+	cvg_as_owner_end(outer);
+	*outer = cvg_as_owner_to_run(key->table, plan);
+	return SPI_cursor_open(NULL, plan, &arg, NULL, true);
+}
+
+/* End what open_as_owner() has begun. */
+static void
+close_as_owner(Portal portal, const CvgAsOwner *outer)
+{
+	SPI_cursor_close(portal);
+	cvg_as_owner_end(outer);
+	SPI_finish();
 }
 
 /* ----------------------------------------------------------------
@@ -156,12 +171,12 @@ quarantined_rows(Oid relid)
 
 /*
  * Add a result row for each orphan of one foreign key: its own key, its parent's key, and whether
- * the parent is quarantined or missing.  own_key comes from row_key_sql().  SPI must be connected.
+ * the parent is quarantined or missing.  own_key comes from row_key_sql().
  */
 static void
 put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_key)
 {
-	Oid			argtype = TEXTOID;
+	CvgAsOwner	outer;
 	Datum		arg = quarantined_rows(key->parent);
 	Datum		name = DirectFunctionCall1(namein, CStringGetDatum(key->name));
 	char	   *query = psprintf("SELECT %s, pg_catalog.jsonb_build_object(%s),"
@@ -171,7 +186,7 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 								 "pg_catalog.jsonb_build_object(%s)) THEN 'quarantined' ELSE "
 								 "'missing' END %s",
 								 own_key, key->parent_key, key->parent_key, orphan_clauses(key));
-	Portal		portal = SPI_cursor_open_with_args(NULL, query, 1, &argtype, &arg, " ", true, 0);
+	Portal		portal = open_as_owner(key, query, arg, &outer);
 
 	do
 	{
@@ -189,7 +204,7 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 		}
 		SPI_freetuptable(SPI_tuptable);
 	} while (SPI_processed > 0);
-	SPI_cursor_close(portal);
+	close_as_owner(portal, &outer);
 }
 
 /* converge.orphans(table): list the orphans of a table and its partitions. */
@@ -200,14 +215,7 @@ CVG_FUNCTION(orphans)
 	cvg_check_owner_of_all_rows(relid);
 	InitMaterializedSRF(fcinfo, 0);
 	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(relid))
-	{
-		const char *own_key = row_key_sql(cvg_root_table(relid));
-		CvgAsOwner	outer = begin_as_owner(key->table);
-
-		put_orphans(fcinfo, key, own_key);
-		SPI_finish();
-		cvg_as_owner_end(&outer);
-	}
+		put_orphans(fcinfo, key, row_key_sql(cvg_root_table(relid)));
 	return (Datum) 0;
 }
 
@@ -260,11 +268,13 @@ static void
 search_as_owner(void *arg)
 {
 	OrphanSearch *search = arg;
-	CvgAsOwner	outer = begin_as_owner(search->key->table);
+	CvgAsOwner	outer;
+	char	   *query = psprintf("SELECT %s LIMIT 1", orphan_clauses(search->key));
+	Portal		portal = open_as_owner(search->key, query, CStringGetTextDatum(""), &outer);
 
-	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphan_clauses(search->key)), "") > 0;
-	SPI_finish();
-	cvg_as_owner_end(&outer);
+	SPI_cursor_fetch(portal, true, 1);
+	search->found = SPI_processed > 0;
+	close_as_owner(portal, &outer);
 }
 
 bool

@@ -63,16 +63,18 @@ json_column(const CvgRowTexts *row, const Bitmapset *columns)
 
 /* Add a result row for each CvgMendChange: its table, action, key, old row and new row. */
 static void
-put_changes(FunctionCallInfo fcinfo, List *changes)
+put_changes(FunctionCallInfo fcinfo, CvgMend *mend)
 {
 	Oid			relid = InvalidOid;
 	Bitmapset  *key = NULL;
 
-	foreach_ptr(CvgMendChange, change, changes)
+	foreach_ptr(CvgMendChange, change, mend->changes)
 	{
 		bool		is_removed = change->action == CVG_MEND_DELETE ||
 			change->action == CVG_MEND_DISCARD;
 		const CvgRowTexts *row = change->old_row != NULL ? change->old_row : change->new_row;
+		CvgAsOwner	outer = cvg_act_on(&mend->caller, row->relid);
+		int			nest = cvg_pin_callers_times(&mend->caller, row->relid, NULL);
 
 		if (row->relid != relid)
 			key = cvg_identifying_columns(relid = row->relid);
@@ -82,6 +84,8 @@ put_changes(FunctionCallInfo fcinfo, List *changes)
 					json_column(key != NULL ? row : NULL, key), json_column(change->old_row, NULL),
 					json_column(is_removed ? NULL : change->new_row, NULL));
 		SPI_finish();
+		cvg_codec_leave(nest);
+		cvg_act_end(&outer);
 	}
 }
 
@@ -95,20 +99,24 @@ run_call(void *arg)
 	MendCall   *call = arg;
 	FunctionCallInfo fcinfo = call->fcinfo;
 	Relation	relation = relation_open(cvg_root_table(PG_GETARG_OID(0)), RowExclusiveLock);
-	CvgMend		mend = {0};
+	CvgMend		mend = {cvg_caller_begin()};
+	CvgAsOwner	outer;
 	int			nest = 0;
 
 	(void) cvg_check_replicated(relation);
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 	cvg_pin_input_formats(&nest);
 	SPI_connect();
+	outer = cvg_act_on(&mend.caller, RelationGetRelid(relation));
 	CVG_SUSPEND(CVG_DUPLICATE_DELETES);
 	{
 		call->result = call->fn(&mend, relation, fcinfo);
 	}
 	CVG_END_SCOPE();
+	cvg_act_end(&outer);
 	if (call->lists_changes)
-		put_changes(fcinfo, mend.changes);
+		put_changes(fcinfo, &mend);
+	cvg_caller_end(&mend.caller);
 	SPI_finish();
 	cvg_codec_leave(nest);
 	relation_close(relation, NoLock);
@@ -208,8 +216,15 @@ cvg_mend_update(CvgMend *mend, List *updates)
 }
 
 void
-cvg_mend_check_visible(Oid relid)
+cvg_mend_check_table(Oid relid)
 {
+	if (superuser() && !superuser_arg(cvg_table_owner(relid)))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("cannot update table \"%s\" as a superuser", get_rel_name(relid)),
+				 errdetail("It has to change in one statement with a superuser's table that it "
+						   "refers to."),
+				 errhint("Give both tables the same owner.")));
 	if (cvg_rows_are_hidden(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
@@ -229,12 +244,14 @@ cvg_mend_check_visible(Oid relid)
 
 /* Set one column of a row to the value that a JSON object has under its name. */
 static void
-set_column(Relation relation, CvgRowTexts *row, const char *json, const char *name)
+set_column(const CvgMend *mend, Relation relation, CvgRowTexts *row, const char *json,
+		   const char *name)
 {
 	AttrNumber	attnum = get_attnum(row->relid, name);
 	Form_pg_attribute att;
 	Datum		value;
 	bool		isnull;
+	int			nest;
 
 	if (attnum <= 0 || strcmp(name, CVG_STATE_COLUMN) == 0)
 		ereport(ERROR,
@@ -246,16 +263,19 @@ set_column(Relation relation, CvgRowTexts *row, const char *json, const char *na
 		ereport(ERROR,
 				(errcode(ERRCODE_GENERATED_ALWAYS),
 				 errmsg("cannot change generated column \"%s\"", name)));
+	nest = cvg_pin_callers_times(&mend->caller, row->relid, bms_make_singleton(attnum));
 	(void) cvg_sql(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1::pg_catalog.jsonb)"
 							" r (%s %s)", quote_identifier(name),
 							cvg_base_type_name(row->relid, attnum)), "s", json);
+	cvg_codec_leave(nest);
 	value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
 	cvg_texts_set(row, name, att->atttypid, value, isnull);
 	row->known[attnum] = !isnull || !att->attnotnull;
 }
 
 CvgRowTexts *
-cvg_row_with_values(const CvgRowTexts *row, Jsonb *values, const char *parameter)
+cvg_row_with_values(const CvgMend *mend, const CvgRowTexts *row, Jsonb *values,
+					const char *parameter)
 {
 	Relation	relation = table_open(row->relid, AccessShareLock);
 	CvgRowTexts *changed = cvg_texts_copy(row);
@@ -268,7 +288,7 @@ cvg_row_with_values(const CvgRowTexts *row, Jsonb *values, const char *parameter
 						parameter)));
 	foreach_ptr(CvgTextRow, name,
 				cvg_catalog_rows("SELECT jsonb_object_keys($2::jsonb)", row->relid, json))
-		set_column(relation, changed, json, name[0]);
+		set_column(mend, relation, changed, json, name[0]);
 	table_close(relation, NoLock);
 	return changed;
 }

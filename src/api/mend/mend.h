@@ -14,6 +14,7 @@
 
 #include "node/compat.h"
 
+#include "api/mend/acting.h"
 #include "storage/rows/row_texts.h"
 #include "utils/jsonb.h"
 
@@ -41,6 +42,7 @@ typedef struct CvgMendChange
 /* The state of one mend.  Its lists are in the memory context of the SPI connection. */
 typedef struct CvgMend
 {
+	CvgCaller	caller;
 	List	   *named_keys;		/* CvgForeignKeys for the references that the caller has listed,
 								 * which have no constraint (named_keys.h) */
 	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
@@ -51,8 +53,8 @@ typedef struct CvgMend
 
 /*
  * The body of an SQL function whose first argument is a table that the caller must own.  For a
- * partition, "relation" is its root.  It runs with SPI connected, and a result that is passed by
- * reference must survive SPI_finish().
+ * partition, "relation" is its root.  It runs inside cvg_act_on() with SPI connected, and a result
+ * that is passed by reference must survive SPI_finish().
  */
 typedef Datum (*CvgMendFn) (CvgMend *mend, Relation relation, FunctionCallInfo fcinfo);
 
@@ -92,15 +94,18 @@ typedef struct CvgUpdate
  */
 extern void cvg_mend_update(CvgMend *mend, List *updates);
 
-/* ERROR if row-level security could hide rows of a table that a mend has to change. */
-extern void cvg_mend_check_visible(Oid relid);
+/*
+ * ERROR if row-level security could hide rows of a table that a mend has to change, or if the
+ * table's code would get the rights of a superuser.
+ */
+extern void cvg_mend_check_table(Oid relid);
 
 /*
  * Return a copy of a row in which the columns of a JSON object have the object's values.  A null
  * for a column that cannot be null stands for its default.  "parameter" is the name of the object
  * in error messages.
  */
-extern CvgRowTexts *cvg_row_with_values(const CvgRowTexts *row, Jsonb *values,
+extern CvgRowTexts *cvg_row_with_values(const CvgMend *mend, const CvgRowTexts *row, Jsonb *values,
 										const char *parameter);
 
 /*

@@ -8,8 +8,8 @@
  * lists its changes in *steps*, one for each statement.
  *
  * A *move* is the change of all rows that refer by one foreign key.  A referring column can be part
- * of a key that others refer to, so we follow foreign keys as far as values change.  All tables are
- * then updated by one statement, at whose end the keys hold again.
+ * of a key that others refer to, so we follow foreign keys as far as values change.  These tables
+ * are then updated by one statement, at whose end the keys hold again.
  *
  * A referring row may have a *twin*: a row that has the unique value which it is about to get.  For
  * example, if user 7 is merged into user 3 and both have the role "member", then (7, member) has
@@ -216,12 +216,9 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	return move;
 }
 
-/*
- * Return all Moves that a redirection needs.  Each comes before the moves of the rows that refer to
- * its rows.
- */
+/* Return the Moves of the rows that refer directly to a redirected row. */
 static List *
-plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
+first_moves(const CvgMend *mend, const CvgRedirect *redirect)
 {
 	List	   *moves = NIL;
 
@@ -231,7 +228,13 @@ plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
 
 		moves = move != NULL ? lappend(moves, move) : moves;
 	}
+	return moves;
+}
 
+/* Append to a list of Moves those of the rows that refer to their rows, and return the list. */
+static List *
+add_indirect_moves(const CvgMend *mend, List *moves)
+{
 	/* the list grows while we walk it */
 	for (int i = 0; i < list_length(moves); i++)
 	{
@@ -355,7 +358,7 @@ has_rows(const Move *move)
 static void
 check_move(const Move *move)
 {
-	cvg_mend_check_visible(move->relid);
+	cvg_mend_check_table(move->relid);
 	check_none_quarantined(move);
 	if (move->gets_null && has_rows(move))
 		ereport(ERROR,
@@ -499,19 +502,13 @@ make_update(const TableMove *table)
 	return update;
 }
 
-/*
- * Plan, check and carry out the redirection of all references to one row, which is the row of the
- * call or, recursively, a row that has a twin.
- */
+/* Check a list of Moves, and carry them out with one statement. */
 static void
-redirect_rows(RedirectState *work, const CvgRedirect *redirect)
+move_rows(RedirectState *work, List *moves)
 {
-	List	   *moves = plan_moves(work->mend, redirect);
 	List	   *tables = plan_tables(moves);
 	List	   *updates = NIL;
 
-	Assert(redirect->from->relid == redirect->to->relid);
-	check_stack_depth();
 	foreach_ptr(Move, move, moves)
 		check_move(move);
 	foreach_ptr(TableMove, table, tables)
@@ -534,6 +531,34 @@ redirect_rows(RedirectState *work, const CvgRedirect *redirect)
 	{
 		if (list_length(move->path) == 1)
 			check_none_left(move);
+	}
+}
+
+/*
+ * Redirect all references to one row, which is the row of the call or, recursively, a row that has
+ * a twin.  Each owner of referring tables gets a statement, which includes the tables behind them.
+ */
+static void
+redirect_rows(RedirectState *work, const CvgRedirect *redirect)
+{
+	List	   *left = first_moves(work->mend, redirect);
+
+	Assert(redirect->from->relid == redirect->to->relid);
+	check_stack_depth();
+	while (left != NIL)
+	{
+		Oid			relid = ((Move *) linitial(left))->relid;
+		CvgAsOwner	outer = cvg_act_on(&work->mend->caller, relid);
+		List	   *moves = NIL;
+
+		foreach_ptr(Move, move, left)
+		{
+			if (cvg_table_owner(move->relid) == cvg_table_owner(relid))
+				moves = lappend(moves, move);
+		}
+		left = list_difference_ptr(left, moves);
+		move_rows(work, add_indirect_moves(work->mend, moves));
+		cvg_act_end(&outer);
 	}
 }
 

@@ -9,7 +9,7 @@
  * - the *losses*, the rows that a conflict has replaced or deleted (converge.losses);
  * - a tombstone, the record of a deleted row, if it still has the values.
  *
- * The row is inserted by an ordinary statement of the caller, which replaces a quarantined row of
+ * The row is inserted by an ordinary statement (acting.h), which replaces a quarantined row of
  * the same key on all nodes.  If it gets another key or unique value, the rows that refer to it are
  * updated (references.c).
  *
@@ -98,7 +98,7 @@ find_lost(Oid relid, Jsonb *key)
  * locked.
  */
 static AbsentRow
-find_row(Relation relation, Jsonb *key)
+find_row(const CvgMend *mend, Relation relation, Jsonb *key)
 {
 	Oid			relid = RelationGetRelid(relation);
 	List	   *rows = cvg_quarantined_rows_lock(relation, JsonbPGetDatum(key));
@@ -111,7 +111,8 @@ find_row(Relation relation, Jsonb *key)
 	found = find_lost(relid, key);
 	if (found.row != NULL && !found.is_acknowledged)
 		return found;
-	deleted = cvg_deleted_row(relation, cvg_row_with_values(cvg_texts_new(relid), key, "key"));
+	deleted = cvg_deleted_row(relation,
+							  cvg_row_with_values(mend, cvg_texts_new(relid), key, "key"));
 	return deleted != NULL ? (AbsentRow) {deleted, .means_row = "false"} : found;
 }
 
@@ -212,21 +213,26 @@ static Datum
 restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
 	Bitmapset  *key = cvg_identifying_columns(RelationGetRelid(relation));
-	AbsentRow	found = find_row(relation, PG_GETARG_JSONB_P(1));
+	AbsentRow	found = find_row(mend, relation, PG_GETARG_JSONB_P(1));
 	CvgRowTexts *changed;
 	CvgRowTexts *stored;
+	Datum		result;
+	int			nest;
 
 	check_found(relation, &found, PG_GETARG_DATUM(1));
 	if (PG_NARGS() > 3)
 		mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
-	changed = cvg_row_with_values(found.row, PG_GETARG_JSONB_P(2), "changes");
+	changed = cvg_row_with_values(mend, found.row, PG_GETARG_JSONB_P(2), "changes");
 	if (found.quarantined != NULL)
 		found.means_row = quarantined_means_row(&found, changed);
 	stored = cvg_insert_row(changed);
 	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
 	mark_restored(&found, stored, key);
 	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_row});
-	return SPI_datumTransfer(cvg_row_jsonb(stored, key), false, -1);
+	nest = cvg_pin_callers_times(&mend->caller, stored->relid, key);
+	result = SPI_datumTransfer(cvg_row_jsonb(stored, key), false, -1);
+	cvg_codec_leave(nest);
+	return result;
 }
 
 /*

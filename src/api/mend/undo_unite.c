@@ -218,9 +218,13 @@ locate_rows(const Batch *batch, const char *condition)
 {
 	const char *computed = "''";
 	StringInfoData wanted;
-	int			nest = cvg_codec_enter();
+	int			nest;
 
 	Assert(batch->changes != NIL);
+
+	/* the first plan computes the constants of the indexes, which must not be in our time zone */
+	(void) cvg_sql(psprintf("SELECT FROM %s LIMIT 0", cvg_own_rows(batch->relid)), "");
+	nest = cvg_codec_enter();
 	initStringInfo(&wanted);
 	for (int i = 0; i < list_length(batch->changes); i++)
 	{
@@ -294,16 +298,23 @@ static void
 undo_updates(CvgMend *mend, List *batches)
 {
 	List	   *updates = NIL;
+	CvgAsOwner	outer;
 
+	if (batches == NIL)
+		return;
+
+	/* the changes come in reverse order, so this is the table on which unite() has acted */
+	outer = cvg_act_on(&mend->caller, ((Batch *) llast(batches))->relid);
 	foreach_ptr(Batch, batch, batches)
 	{
 		CvgUpdate  *update;
 
-		cvg_mend_check_visible(batch->relid);
+		cvg_mend_check_table(batch->relid);
 		update = make_reverse_update(mend, batch);
 		updates = update != NULL ? lappend(updates, update) : updates;
 	}
 	cvg_mend_update(mend, updates);
+	cvg_act_end(&outer);
 }
 
 /* ----------------------------------------------------------------
@@ -320,7 +331,7 @@ static void
 undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 {
 	const CvgRowTexts *old_row = change->old_row;
-	CvgRowTexts *row = cvg_row_with_values(old_row, values, "changes");
+	CvgRowTexts *row = cvg_row_with_values(mend, old_row, values, "changes");
 	Bitmapset  *key = cvg_identifying_columns(row->relid);
 	List	   *blockers;
 
@@ -358,16 +369,18 @@ static void
 undo_delete(CvgMend *mend, const CvgMendChange *change)
 {
 	const CvgRowTexts *row = change->old_row;
+	CvgAsOwner	outer = cvg_act_on(&mend->caller, row->relid);
 
 	Assert(change->action == CVG_MEND_DELETE);
-	cvg_mend_check_visible(row->relid);
+	cvg_mend_check_table(row->relid);
 	if (cvg_find_blockers(row, cvg_unique_indexes(row->relid)) != NIL)
-	{
 		cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_SKIP, NULL, row});
-		return;
+	else
+	{
+		cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
+		cvg_loss_retract(change->loss_id);
 	}
-	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
-	cvg_loss_retract(change->loss_id);
+	cvg_act_end(&outer);
 }
 
 /* ----------------------------------------------------------------

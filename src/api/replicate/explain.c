@@ -3,7 +3,8 @@
  * explain.c
  *	  siblings(), explain_conflict() and row_status(): a row's concurrent writes, and which nodes have it.
  *
- * The row is read by a query of the caller, with the caller's rights.
+ * The row is read by a query of the caller, with the caller's rights; or with those of the table's
+ * owner, if the caller has them too and no policy applies.
  *
  *-------------------------------------------------------------------------
  */
@@ -115,13 +116,19 @@ find_row(Oid relid, Datum key)
 	Oid			types[CVG_MAX_KEY_COLUMNS + 1] = {JSONBOID};
 	Datum		args[CVG_MAX_KEY_COLUMNS + 1] = {key};
 	bool		whole;
+	bool		as_owner = GetUserId() != relation->rd_rel->relowner &&
+		has_privs_of_role(GetUserId(), relation->rd_rel->relowner) && !cvg_rows_are_hidden(relid);
+	CvgAsOwner	outer;
+	SPIPlanPtr	plan;
 	StringInfoData sql;
 
 	cvg_check_column_names(relation, DatumGetJsonbP(key));
 	initStringInfo(&sql);
 	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_own_rows(relid));
 	SPI_connect();
+	outer = cvg_as_owner(relid, CVG_ONLY_PATH);
 	whole = read_key(found.rel, key, types + 1, args + 1);
+	cvg_as_owner_end(&outer);
 	for (int i = 0; whole && i < nkeys; i++)
 	{
 		char	   *name = get_attname(relid, found.rel->columns[found.rel->desc->keycols[i]].attnum, false);
@@ -135,8 +142,13 @@ find_row(Oid relid, Datum key)
 		appendStringInfoString(&sql, "true");
 	else
 		appendStringInfoString(&sql, "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
-	if (cvg_spi_execute(sql.data, whole ? nkeys + 1 : 1, types, args, NULL, true, 2) != SPI_OK_SELECT)
+	plan = cvg_spi_prepare(sql.data, whole ? nkeys + 1 : 1, types, as_owner ? CURSOR_OPT_GENERIC_PLAN : 0);
+	if (as_owner)
+		outer = cvg_as_owner_to_run(relid, plan);
+	if (SPI_execute_plan(plan, args, NULL, true, 2) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", sql.data);
+	if (as_owner)
+		cvg_as_owner_end(&outer);
 	if (SPI_processed > 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_TOO_MANY_ROWS),

@@ -29,7 +29,9 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
+#include "storage/lmgr.h"
 #include "storage/table/relinfo.h"
+#include "storage/table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
@@ -46,13 +48,12 @@ typedef struct UsersTable
 
 /* Open a table, and become its owner until close_table().  Rows are read in our formats. */
 static UsersTable
-open_table(Oid relid, LOCKMODE lockmode)
+open_table(Oid relid)
 {
-	UsersTable	t = {.rel = relation_open(relid, lockmode)};
+	UsersTable	t = {.rel = relation_open(relid, RowExclusiveLock)};
 
 	t.name = cvg_qualified_name(relid);
-	t.outer = cvg_as_owner_of(t.rel,
-							  lockmode == AccessShareLock ? CVG_ONLY_PATH : CVG_ALL_SETTINGS);
+	t.outer = cvg_as_owner_of(t.rel, CVG_ALL_SETTINGS);
 	cvg_pin_input_formats(&t.outer.nest);
 	return t;
 }
@@ -116,15 +117,11 @@ put_tables(CvgBuf *out)
 	cvg_put_varint(out, list_length(tables));
 	foreach_oid(relid, tables)
 	{
-		UsersTable	t = open_table(relid, AccessShareLock);
-
+		LockRelationOid(relid, AccessShareLock);
 		put_text(out, get_namespace_name(get_rel_namespace(relid)));
 		put_text(out, get_rel_name(relid));
-		(void) cvg_sql(psprintf("SELECT pg_catalog.json_agg(\"~row\") FROM ONLY %s \"~row\"",
-								t.name),
-					   "");
-		put_text(out, cvg_sql_text(0, 1));
-		close_table(&t);
+		put_text(out, cvg_ask_table(psprintf("SELECT pg_catalog.json_agg(r.*) FROM ONLY %s r",
+											 cvg_qualified_name(relid)), relid));
 	}
 }
 
@@ -212,7 +209,7 @@ store_schema(CvgReader *r)
 static void
 fill_if_empty(Oid relid, const char *rows)
 {
-	UsersTable	t = open_table(relid, RowExclusiveLock);
+	UsersTable	t = open_table(relid);
 	TupleDesc	desc = RelationGetDescr(t.rel);
 	bool		empty = cvg_sql(psprintf("SELECT FROM %s LIMIT 1", t.name), "") == 0;
 	StringInfoData columns;

@@ -218,6 +218,7 @@ pin_owner_settings(CvgApply *ap, CvgStore *store)
 	for (int i = 0; i < store->info->desc->ncolumns; i++)
 		has_money |= store->info->columns[i].codec.base == CASHOID;
 	cvg_pin_receiver_settings(&ap->outer.nest, RelationGetNamespace(store->rel), has_money);
+	cvg_pin_setting(&ap->outer.nest, false, "row_security", "on");
 }
 
 /*

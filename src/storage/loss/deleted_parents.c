@@ -316,6 +316,7 @@ find_referenced(const CvgForeignKey *key, List *parents, List *children)
 	LockRelationOid(key->declared_on, AccessShareLock);
 	outer = cvg_as_owner(key->declared_on, CVG_ALL_SETTINGS);
 	cvg_pin_setting(&outer.nest, false, "jit", "off");
+	cvg_pin_setting(&outer.nest, false, "row_security", "off");	/* cvg_owner_plan_relation() */
 	PushActiveSnapshot(GetLatestSnapshot());
 	if (cvg_spi_execute(psprintf("SELECT p.\"~place\" FROM %s WHERE EXISTS (SELECT FROM %s "
 								 "WHERE %s)",

@@ -12,8 +12,10 @@
 #include "access/htup_details.h"
 #include "node/sql/sql.h"
 #include "node/sql/user_settings.h"
+#include "steps.h"
 #include "storage/rights/as_owner.h"
 #include "storage/rights/user_code.h"
+#include "utils/plancache.h"
 #include "utils/rel.h"
 #include "utils/rls.h"
 #include "utils/syscache.h"
@@ -53,7 +55,7 @@ static bool
 has_owners_role(const FormData_pg_class *table)
 {
 	return GetUserId() == table->relowner && InSecurityRestrictedOperation() &&
-		InNoForceRLSOperation() && !row_security;
+		InNoForceRLSOperation();
 }
 
 /* Is the search path that of the table's owner? */
@@ -71,14 +73,14 @@ become_owner(const FormData_pg_class *table, CvgOwnerSettings settings)
 	bool		is_nested = has_owners_role(table) && !cvg_path_is_pinned() &&
 		has_owners_path(table);
 	CvgAsOwner	outer = change_user(table->relowner, RESTRICTED | SECURITY_NOFORCE_RLS);
+	bool		for_code;
 
 	if (is_nested)
 		return outer;
-
-	/* this also keeps plans that ignore FORCE from being used again in the owner's session */
-	cvg_pin_setting(&outer.nest, !row_security, "row_security", "off");
-	if (settings == CVG_ALL_SETTINGS ||
-		(settings == CVG_SETTINGS_IF_CODE && cvg_table_runs_code(table->oid)))
+	for_code = settings == CVG_ALL_SETTINGS ||
+		(settings == CVG_SETTINGS_IF_CODE && cvg_table_runs_code(table->oid));
+	cvg_pin_setting(&outer.nest, row_security == for_code, "row_security", for_code ? "on" : "off");
+	if (for_code)
 		cvg_pin_user_settings(&outer.nest, table->relnamespace);
 	else
 		cvg_pin_path(&outer.nest);
@@ -99,6 +101,38 @@ CvgAsOwner
 cvg_as_owner_of(Relation rel, CvgOwnerSettings settings)
 {
 	return become_owner(rel->rd_rel, settings);
+}
+
+CvgAsOwner
+cvg_as_owner_to_run(Oid relid, SPIPlanPtr plan)
+{
+	CvgAsOwner	outer = cvg_as_owner(relid, CVG_SETTINGS_IF_CODE);
+
+	cvg_pin_setting(&outer.nest, !row_security, "row_security", "off");
+	ReleaseCachedPlan(SPI_plan_get_cached_plan(plan), NULL);
+	cvg_as_owner_end(&outer);
+	outer = cvg_as_owner(relid, cvg_table_runs_code(relid) ? CVG_ONLY_PATH : CVG_NO_SETTINGS);
+	cvg_pin_setting(&outer.nest, !row_security, "row_security", "off");
+	return outer;
+}
+
+/*
+ * Keep a plan that ignores FORCE ROW LEVEL SECURITY from being used again for a client.  The server
+ * tells cached plans apart only by the role and by the setting row_security.
+ */
+void
+cvg_owner_plan_relation(PlannerInfo *root, RelOptInfo *rel)
+{
+	if (InNoForceRLSOperation() && InSecurityRestrictedOperation() && row_security &&
+		MyBackendType != B_BG_WORKER && rel->rtekind == RTE_RELATION &&
+		class_row(root->simple_rte_array[rel->relid]->relid).relforcerowsecurity)
+		ResetPlanCache();
+}
+
+Oid
+cvg_table_owner(Oid relid)
+{
+	return class_row(relid).relowner;
 }
 
 void

@@ -202,9 +202,9 @@ cvg_ask_table(const char *query, Oid relid)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgTrusted	caller = cvg_trusted_begin();
-	SPIPlanPtr	plan = cvg_spi_prepare(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
-	CvgAsOwner	outer =
-		cvg_as_owner_of(rel, cvg_table_runs_code(relid) ? CVG_ONLY_PATH : CVG_NO_SETTINGS);
+	SPIPlanPtr	plan = cvg_spi_prepare(query, 1, (Oid[]) {OIDOID},
+									   CURSOR_OPT_PARALLEL_OK | CURSOR_OPT_GENERIC_PLAN);
+	CvgAsOwner	outer = cvg_as_owner_to_run(relid, plan);
 	char	   *answer;
 
 	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) !=

@@ -1,0 +1,43 @@
+/*-------------------------------------------------------------------------
+ *
+ * acting.h
+ *	  The role in which unite(), restore() and undo_unite() work on each table.
+ *
+ * A caller who has the rights of a table's owner, such as a superuser, *acts* as that owner
+ * (storage/rights/as_owner.h), so that the table's code gets no more rights.  The owner, and a role
+ * that has only been granted privileges, run ordinary statements of their own.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MEND_ACTING_H
+#define CVG_MEND_ACTING_H
+
+#include "node/compat.h"
+
+#include "storage/rights/as_owner.h"
+
+/* Who has called the function. */
+typedef struct CvgCaller
+{
+	Oid			role;
+	char	   *timezone;
+	char	   *datestyle;
+	bool		is_immediate;	/* we have made all constraints immediate */
+} CvgCaller;
+
+/* Describe the current user; and let constraints be deferred again when the call ends. */
+extern CvgCaller cvg_caller_begin(void);
+extern void cvg_caller_end(const CvgCaller *caller);
+
+/* Take the role for work on a table, until cvg_act_end().  Calls may nest.  Needs SPI. */
+extern CvgAsOwner cvg_act_on(CvgCaller *caller, Oid relid);
+extern void cvg_act_end(const CvgAsOwner *outer);
+
+/*
+ * Read and write times as the caller does, in these columns of a table, or in all if that is NULL.
+ * The owner's settings stay if the values are checked as they are read, as in an array of a domain.
+ * Returns a GUC nest level for cvg_codec_leave().
+ */
+extern int	cvg_pin_callers_times(const CvgCaller *caller, Oid relid, const Bitmapset *columns);
+
+#endif							/* CVG_MEND_ACTING_H */
