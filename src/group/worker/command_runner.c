@@ -57,7 +57,7 @@
 
 #define RETRY_BASE_MS	500
 #define RETRY_MAX_MS	60000
-#define MAX_RUNNERS		4		/* a further refresh, and so the rows after it, have to wait */
+#define MAX_RUNNERS		3		/* further refreshes get their snapshots from the keeper */
 
 /* ----------------------------------------------------------------
  *		Manager
@@ -74,8 +74,22 @@ typedef struct Runner
 } Runner;
 
 static Runner runners[MAX_RUNNERS];
+static BackgroundWorkerHandle *keeper = NULL;	/* see snapshot_keeper.c */
 
 #define foreach_runner(r)	for (Runner *r = runners; r < runners + MAX_RUNNERS; r++)
+
+/* Free the handle of a worker if that has ended. */
+static void
+forget_if_ended(BackgroundWorkerHandle **worker)
+{
+	pid_t		pid;
+
+	if (*worker != NULL && GetBackgroundWorkerPid(*worker, &pid) == BGWH_STOPPED)
+	{
+		pfree(*worker);
+		*worker = NULL;
+	}
+}
 
 /* Forget the workers that have ended, and the commands that are no longer in this queue. */
 static void
@@ -84,13 +98,8 @@ free_runners(List *queue)
 	foreach_runner(r)
 	{
 		bool		is_pending = false;
-		pid_t		pid;
 
-		if (r->worker != NULL && GetBackgroundWorkerPid(r->worker, &pid) == BGWH_STOPPED)
-		{
-			pfree(r->worker);
-			r->worker = NULL;
-		}
+		forget_if_ended(&r->worker);
 		foreach_ptr(CvgPendingCommand, pending, queue)
 			is_pending |= cvg_pending_number(pending) == r->number;
 		if (r->worker == NULL && !is_pending)
@@ -114,6 +123,14 @@ find_runner(uint32 number)
 	return unused;
 }
 
+/* Register a worker for the command with this number.  Returns false if no slot is free. */
+static bool
+launch_runner(CvgDb *db, uint32 number, BackgroundWorkerHandle **worker)
+{
+	return cvg_worker_launch_with("cvg_command_runner_main", "command runner", db->node_name,
+								  MyDatabaseId, &number, sizeof(number), worker);
+}
+
 /*
  * Start a worker for a pending command, unless it has one or the last attempt was too recent.  The
  * pause grows with each attempt.  Returns whether it has a worker now.
@@ -132,12 +149,65 @@ start_worker(CvgDb *db, const CvgPendingCommand *pending)
 	r->number = cvg_pending_number(pending);
 	r->retry_at = TimestampTzPlusMilliseconds(now, cvg_backoff_ms(++r->tries, RETRY_BASE_MS,
 																  RETRY_MAX_MS, 0));
-	if (cvg_worker_launch_with("cvg_command_runner_main", "command runner", db->node_name,
-							   MyDatabaseId, &r->number, sizeof(r->number), &r->worker))
+	if (launch_runner(db, r->number, &r->worker))
 		return true;
 	r->tries = 1;				/* one of our other workers may free its slot at any moment */
 	cvg_pending_update(pending, "no background worker slot is free; increase max_worker_processes");
 	return false;
+}
+
+/* Give each refresh in the queue a worker, or else a kept snapshot.  Is there any? */
+static bool
+start_refreshes(CvgDb *db, List *queue)
+{
+	bool		any = false;
+	bool		may_start = true;
+
+	foreach_ptr(CvgPendingCommand, pending, queue)
+	{
+		uint32		number = cvg_pending_number(pending);
+		CvgKeptState state = cvg_kept_find(db, number).state;
+		Runner	   *r = find_runner(number);
+
+		if (!cvg_pending_is_refresh(pending))
+			continue;
+		any = true;
+		if (state == CVG_KEPT_TAKEN && pending->seen != CVG_PENDING_BEGUN)
+		{
+			pending->seen = CVG_PENDING_BEGUN;
+			cvg_pending_update(pending, NULL);
+		}
+
+		/* a later refresh may wait for this one, and so must not take its worker */
+		may_start = may_start && state != CVG_KEPT_WANTED && start_worker(db, pending);
+		if (pending->seen != CVG_PENDING_BEGUN && (r == NULL || r->worker == NULL))
+			cvg_kept_ask(db, number);
+	}
+	return any;
+}
+
+/*
+ * Start the keeper if a snapshot is wanted, or else refuse that.  It must leave a worker slot for
+ * its refreshes.  If two runners are busy, one of them has a refresh and will free its slot;
+ * otherwise a runner without a command shows that there is one.
+ */
+static void
+start_keeper(CvgDb *db)
+{
+	BackgroundWorkerHandle *spare = NULL;
+	int			busy = 0;
+
+	forget_if_ended(&keeper);
+	if (keeper != NULL || cvg_kept_wanted(db).state == CVG_KEPT_NONE)
+		return;
+	foreach_runner(r)
+		busy += r->worker != NULL;
+	if ((busy < 2 && !launch_runner(db, 0, &spare)) ||
+		!cvg_worker_launch("cvg_snapshot_keeper_main", "snapshot keeper", db->node_name,
+						   MyDatabaseId, NULL, &keeper))
+		cvg_kept_forget(db, CVG_KEPT_WANTED);
+	if (spare != NULL)
+		pfree(spare);
 }
 
 void
@@ -147,7 +217,7 @@ cvg_command_runner_tend(CvgDb *db)
 	static uint32 orders_seen = 0;
 	uint32		orders = cvg_orders_given(db);
 	uint32		refreshes = cvg_refreshes_before_look(db);
-	bool		is_refreshing = false;
+	bool		is_refreshing;
 	List	   *queue;
 
 	/*
@@ -162,17 +232,9 @@ cvg_command_runner_tend(CvgDb *db)
 	free_runners(queue);
 	if (any && !cvg_pending_is_refresh(linitial(queue)))
 		(void) start_worker(db, linitial(queue));
-	foreach_ptr(CvgPendingCommand, pending, queue)
-	{
-		if (!cvg_pending_is_refresh(pending))
-			continue;
-		is_refreshing = true;
-
-		/* a later refresh may wait for this one, and so must not take its worker */
-		if (!start_worker(db, pending))
-			break;
-	}
+	is_refreshing = start_refreshes(db, queue);
 	cvg_sql_end();
+	start_keeper(db);
 	if (!is_refreshing && cvg_may_be_refreshing(db))
 	{
 		cvg_refreshes_found_none(db, refreshes);
@@ -184,6 +246,8 @@ cvg_command_runner_tend(CvgDb *db)
 void
 cvg_command_runner_stop(void)
 {
+	if (keeper != NULL)
+		TerminateBackgroundWorker(keeper);
 	foreach_runner(r)
 	{
 		if (r->worker != NULL)

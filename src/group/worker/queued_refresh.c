@@ -7,27 +7,110 @@
  * REPEATABLE READ it also holds for the queries of volatile functions.  It does not hide what an
  * earlier refresh puts into another view, because the server writes those rows frozen.
  *
- * A snapshot does not survive a crash or an error.  The next attempt can only use the rows of its
- * own time, and has converge.check() say so.
+ * A snapshot may also come from snapshot_keeper.c, and then be older than the command's own rows.
+ *
+ * A snapshot does not survive a crash, an error or a TRUNCATE.  The next attempt can only use the
+ * rows of its own time, and has converge.check() say so.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/objectaddress.h"
+#include "core/base/backoff.h"
 #include "group/worker/queued_refresh.h"
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/damage.h"
+#include "node/shmem/refreshes.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "schema/notes/record.h"
 #include "schema/run/arrival.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
+#include "utils/timestamp.h"
 
 #define LOOK_MS			50		/* how often we look whether earlier refreshes are done */
 #define LOCK_PAUSE_MS	1000	/* after a lock timeout, for those who have queued behind us */
+
+/* The server sees no deadlock with a refresh that waits, so its locks give way after this time. */
+#define GUARD_MS		30000
+
+/* A command, and its record, which the snapshot may not show. */
+typedef struct Refresh
+{
+	const CvgCommand *command;
+	const CvgRecord *record;
+} Refresh;
+
+/* Return the OIDs of the tables that have one of these names, and that we could lock at once. */
+static List *
+lock_tables(List *names)
+{
+	char	   *array = OidOutputFunctionCall(F_ARRAY_OUT,
+											  PointerGetDatum(strlist_to_textarray(names)));
+	List	   *locked = NIL;
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT oid FROM pg_class"
+								 " WHERE relname = ANY ($1::name[]) AND relkind = 'r'"
+								 " AND relpersistence <> 't'", "s", array))
+	{
+		if (ConditionalLockRelationOid(atooid(row[0]), AccessShareLock))
+			locked = lappend_oid(locked, atooid(row[0]));
+	}
+	return locked;
+}
+
+void
+cvg_guard_sources(List *refreshes)
+{
+	static List *held = NIL;
+	static TimestampTz looked_at = 0;
+	static TimestampTz unwanted_at = 0;
+	List	   *names = NIL;
+	List	   *locked = NIL;
+	MemoryContext old;
+
+	if (held != NIL && !cvg_has_passed(looked_at, GetCurrentTimestamp(), LOCK_PAUSE_MS))
+		return;
+	looked_at = GetCurrentTimestamp();
+	if (held == NIL || cvg_trusted_sql("SELECT FROM pg_locks WHERE relation = ANY ($1)"
+									   " AND mode = 'AccessExclusiveLock'", "O", held) == 0)
+		unwanted_at = looked_at;
+	foreach_ptr(CvgPendingCommand, refresh, refreshes)
+		names = list_concat(names, refresh->names);
+	if (!cvg_has_passed(unwanted_at, looked_at, GUARD_MS))
+		locked = lock_tables(names);
+	foreach_oid(relid, held)
+		UnlockRelationOid(relid, AccessShareLock);
+	list_free(held);
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	held = list_copy(locked);
+	MemoryContextSwitchTo(old);
+}
+
+/* ERROR, to be retried, if a table that we have read was truncated since our snapshot. */
+static void
+check_sources(const CvgPendingCommand *job)
+{
+	if (cvg_trusted_sql("SELECT FROM pg_locks l JOIN pg_class c ON c.oid = l.relation"
+						" WHERE l.pid = pg_backend_pid() AND c.relkind = 'r' AND c.oid >= 16384"
+						"   AND c.relnamespace <> 'converge'::regnamespace"
+						"   AND c.relfilenode <> pg_relation_filenode(c.oid)", "") == 0)
+		return;
+	cvg_kept_update(cvg_db(), (CvgKeptSnapshot) {cvg_pending_number(job), CVG_KEPT_NONE});
+	ereport(ERROR,
+			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+			 errmsg("a table of materialized view \"%s\" was rewritten while its refresh waited",
+					(char *) linitial(job->names))));
+}
 
 /* Does one refresh read the view of another, or have the same? */
 static bool
@@ -51,55 +134,88 @@ has_to_wait(const CvgPendingCommand *job)
 	return false;
 }
 
-/* Run a CvgCommand and record its result.  Called in a subtransaction. */
+/* Run a Refresh and record its result.  Called in a subtransaction. */
 static void
-run_command(void *command)
+run_command(void *refresh)
 {
-	cvg_command_run_pending(command);
+	cvg_command_run_queued(((Refresh *) refresh)->command, ((Refresh *) refresh)->record);
 }
 
 /* Try to run the refresh.  Returns 0 if it is done, or else how long to wait. */
 static int
-try_to_refresh(const CvgPendingCommand *job, const CvgCommand *command)
+try_to_refresh(const CvgPendingCommand *job, Refresh *refresh)
 {
 	ErrorData  *error;
 
 	if (has_to_wait(job))
 		return LOOK_MS;
-	error = cvg_attempt(run_command, unconstify(CvgCommand *, command));
+	error = cvg_attempt(run_command, refresh);
 	if (error != NULL && error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE &&
 		error->sqlerrcode != ERRCODE_T_R_DEADLOCK_DETECTED)
 		ReThrowError(error);
 	return error != NULL ? LOCK_PAUSE_MS : 0;
 }
 
-void
-cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
+/* Begin a transaction with a kept snapshot, if it is taken, or else with a new one. */
+static void
+begin_with_snapshot(const CvgKeptSnapshot *kept)
 {
-	bool		is_late = job->seen == CVG_PENDING_BEGUN;
-	int			wait_ms;
-
-	cvg_worker_activity(command->text);
-	cvg_sql_begin();
-	job->seen = CVG_PENDING_BEGUN;
-	cvg_pending_update(job, NULL);
-	cvg_sql_end();
-
 	cvg_worker_begin();
 	XactIsoLevel = XACT_REPEATABLE_READ;
+	if (kept->state == CVG_KEPT_TAKEN)
+		ImportSnapshot(NameStr(kept->name));
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 	PushActiveSnapshot(GetTransactionSnapshot());
-	cvg_pending_announce_snapshot(job);
+}
+
+/* Wait until a refresh can run, and run it. */
+static void
+await_and_refresh(CvgPendingCommand *job, Refresh *refresh)
+{
+	int			wait_ms;
+
 	MemoryContextSwitchTo(AllocSetContextCreate(CurrentMemoryContext, "pg_converge refresh",
 												ALLOCSET_DEFAULT_SIZES));
-	while ((wait_ms = try_to_refresh(job, command)) > 0)
+	cvg_guard_sources(list_make1(job));
+	cvg_pending_announce_snapshot(job);
+	while ((wait_ms = try_to_refresh(job, refresh)) > 0)
 	{
 		MemoryContextReset(CurrentMemoryContext);
 		(void) cvg_wait_latch(wait_ms, CVG_WAIT_SYNC);
+		cvg_guard_sources(list_make1(job));
 	}
+	check_sources(job);
+}
+
+void
+cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
+{
+	Refresh		refresh = {command};
+	CvgKeptSnapshot kept;
+	bool		is_late;
+
+	cvg_worker_activity(command->text);
+	cvg_sql_begin();
+	kept = cvg_kept_find(cvg_db(), cvg_pending_number(job));
+	is_late = job->seen == CVG_PENDING_BEGUN && kept.state != CVG_KEPT_TAKEN;
+	job->seen = CVG_PENDING_BEGUN;
+	cvg_pending_update(job, NULL);
+	MemoryContextSwitchTo(TopMemoryContext);
+	refresh.record = cvg_record_of_command(command->id);
+	cvg_sql_end();
+
+	begin_with_snapshot(&kept);
+	await_and_refresh(job, &refresh);
 	if (is_late)
 		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
-	cvg_pending_remove(job->id);
 	PopActiveSnapshot();
+
+	/* a kept snapshot does not show the present row of the queue */
+	if (kept.state == CVG_KEPT_TAKEN)
+	{
+		cvg_worker_commit();
+		cvg_worker_begin();
+	}
+	cvg_pending_remove(job->id);
 	cvg_worker_commit();
 }

@@ -16,4 +16,10 @@
 /* Run a pending refresh, and remove it from the queue.  Begins and commits its own transactions. */
 extern void cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command);
 
+/*
+ * Lock the tables that a list of refreshes (CvgPendingCommand *) read, and no others, so that a
+ * TRUNCATE waits as for a running refresh.  Call this at each look while they wait.
+ */
+extern void cvg_guard_sources(List *refreshes);
+
 #endif							/* CVG_WORKER_QUEUED_REFRESH_H */

@@ -20,6 +20,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
+#include "node/shmem/refreshes.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/lock.h"
@@ -119,6 +120,10 @@ cvg_pending_has_snapshot(const CvgPendingCommand *pending)
 {
 	LOCKTAG		tag = snapshot_tag(pending);
 
+	if (pending->seen == CVG_PENDING_BEGUN &&
+		cvg_kept_find(cvg_db_find(MyDatabaseId), cvg_pending_number(pending)).state ==
+		CVG_KEPT_TAKEN)
+		return true;
 	if (LockAcquire(&tag, ShareLock, false, true) == LOCKACQUIRE_NOT_AVAIL)
 		return true;
 	(void) LockRelease(&tag, ShareLock, false);

@@ -55,7 +55,7 @@ extern uint32 cvg_pending_number(const CvgPendingCommand *pending);
 /* Let others know that a refresh has its snapshot, until this transaction ends. */
 extern void cvg_pending_announce_snapshot(const CvgPendingCommand *pending);
 
-/* Has a worker announced that, so that later rows cannot get into the view? */
+/* Has a worker announced that, or is one kept, so that later rows cannot get into the view? */
 extern bool cvg_pending_has_snapshot(const CvgPendingCommand *pending);
 
 /* Add a command at the end of the queue, unless it is queued already. */

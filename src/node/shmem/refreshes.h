@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * refreshes.h
- *	  Whether a REFRESH MATERIALIZED VIEW may be among the pending commands.
+ *	  Whether a REFRESH MATERIALIZED VIEW may be among the pending commands, and their snapshots.
  *
- * Every entry that is applied has to know that, and so has every report.  None of these functions
- * takes a lock.
+ * Every entry that is applied has to know that, and so has every report.  Finding it out takes no
+ * lock.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,5 +27,39 @@ extern void cvg_refreshes_queued(CvgDb *db);
 /* The manager calls the first before it reads the queue, and the second if that has no refresh. */
 extern uint32 cvg_refreshes_before_look(const CvgDb *db);
 extern void cvg_refreshes_found_none(CvgDb *db, uint32 before_look);
+
+/* ---- kept snapshots (group/worker/snapshot_keeper.c), by cvg_pending_number() ---- */
+
+typedef enum CvgKeptState
+{
+	CVG_KEPT_NONE,
+	CVG_KEPT_WANTED,
+	CVG_KEPT_TAKEN
+} CvgKeptState;
+
+typedef struct CvgKeptSnapshot
+{
+	uint32		number;
+	CvgKeptState state;
+	NameData	name;			/* for ImportSnapshot(), once it is taken */
+} CvgKeptSnapshot;
+
+/* Ask for a snapshot for a refresh, unless that was done before or there is no room. */
+extern void cvg_kept_ask(CvgDb *db, uint32 number);
+
+/* Return the snapshot of a refresh. */
+extern CvgKeptSnapshot cvg_kept_find(CvgDb *db, uint32 number);
+
+/* Return one of the snapshots that are wanted.  If there is none, its state says so. */
+extern CvgKeptSnapshot cvg_kept_wanted(CvgDb *db);
+
+/* Replace the snapshot with the same number, if there is one. */
+extern void cvg_kept_update(CvgDb *db, CvgKeptSnapshot snapshot);
+
+/* Forget all snapshots that are in this state. */
+extern void cvg_kept_forget(CvgDb *db, CvgKeptState state);
+
+/* Is a transaction queuing a refresh, or has one ended since cvg_refreshes_before_look()? */
+extern bool cvg_refreshes_are_coming(const CvgDb *db, uint32 before_look);
 
 #endif							/* CVG_SHMEM_REFRESHES_H */

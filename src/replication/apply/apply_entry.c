@@ -119,7 +119,7 @@ look_up_descriptors(CvgApply *ap)
 	ap->descs = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgDescriptor *) * n);
 	ap->entry_maps = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap *) * n);
 	ap->has_commands = false;
-	ap->after_command = NULL;
+	ap->after_command = ap->before_command = ap->foreseen = NULL;
 	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		uint64		hash = cvg_body_hash(&ap->body, i);

@@ -80,22 +80,24 @@ read_note_row(const CvgDescriptor *desc, const CvgChange *change, CvgNoteRow *ro
 	return row->kind != NULL && row->facts != NULL;
 }
 
-/* Look ahead at ap->change: read it if it is a note, and note whether it follows a command. */
+/* Look ahead at ap->change: read it if it is a note, and note its place among the commands. */
 static void
 foresee_change(CvgApply *ap)
 {
 	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
 	CvgNoteRow	row;
+	bool		is_note = ap->change.op == CVG_OP_INSERT && ap->change.nkeys == 1 &&
+		cvg_descriptor_is_commands(desc) && read_note_row(desc, &ap->change, &row);
+	bool		is_command = !is_note && cvg_descriptor_is_commands(desc);
+	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
-	if (ap->after_command != NULL || cvg_descriptor_is_commands(desc))
-	{
-		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
-
+	if (is_command)
+		ap->before_command = bms_add_members(ap->before_command, ap->foreseen);
+	if (is_command || ap->after_command != NULL)
 		ap->after_command = bms_add_member(ap->after_command, ap->change.descriptor);
-		MemoryContextSwitchTo(old);
-	}
-	if (ap->change.op == CVG_OP_INSERT && ap->change.nkeys == 1 &&
-		cvg_descriptor_is_commands(desc) && read_note_row(desc, &ap->change, &row))
+	ap->foreseen = bms_add_member(ap->foreseen, ap->change.descriptor);
+	MemoryContextSwitchTo(old);
+	if (is_note)
 		cvg_foresee_note(&row);
 }
 
@@ -193,13 +195,13 @@ handle_note(CvgApply *ap, const CvgNote *note)
 		cvg_command_mark_seen(note->id);
 }
 
-/* Return the names of users' tables that the current entry changes after its first command. */
+/* Return the names of the users' tables among some descriptors of the current entry. */
 static List *
-later_tables(const CvgApply *ap)
+table_names(const CvgApply *ap, const Bitmapset *descriptors)
 {
 	List	   *names = NIL;
 
-	for (int i = -1; (i = bms_next_member(ap->after_command, i)) >= 0;)
+	for (int i = -1; (i = bms_next_member(descriptors, i)) >= 0;)
 	{
 		if (!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
 			names = lappend(names, cvg_slice_string(ap->descs[i]->table));
@@ -227,7 +229,8 @@ handle_command_or_note(CvgApply *ap, const char *id)
 		/* ERROR until we have joined, if the dump that our schema came from may include it */
 		cvg_check_runs_command(id);
 		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing,
-										   later_tables(ap)) &&
+										   table_names(ap, ap->before_command),
+										   table_names(ap, ap->after_command)) &&
 			!cvg_command_arrived(&command);
 	}
 }

@@ -55,6 +55,7 @@ typedef struct Attempt
 {
 	const CvgCommand *command;
 	const CvgArrivedStep *arrived;	/* NULL if its node has sent no record */
+	const CvgRecord *record;	/* NULL to look it up */
 } Attempt;
 
 /* Return the remembered failure of a migration, or NULL. */
@@ -118,8 +119,9 @@ attempt_command(void *arg)
 	if (attempt->arrived != NULL)
 		cvg_step_run(attempt->command, attempt->arrived, cvg_accept_ddl);
 	else
-		cvg_command_run_edited(attempt->command, cvg_accept_ddl, cvg_leave_out_overtaken,
-							   unconstify(CvgCommand *, attempt->command));
+		cvg_command_run_recorded(attempt->command, attempt->record, cvg_accept_ddl,
+								 cvg_leave_out_overtaken,
+								 unconstify(CvgCommand *, attempt->command));
 }
 
 /*
@@ -129,7 +131,7 @@ attempt_command(void *arg)
 static const char *
 try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgRecord *record)
 {
-	Attempt		attempt = {command, arrived};
+	Attempt		attempt = {command, arrived, record};
 	int			ndeferred = cvg_command_deferred_count();
 	ErrorData  *error = cvg_attempt(attempt_command, &attempt);
 
@@ -203,6 +205,12 @@ cvg_command_arrived(const CvgCommand *command)
 void
 cvg_command_run_pending(const CvgCommand *command)
 {
+	cvg_command_run_queued(command, cvg_record_of_command(command->id));
+}
+
+void
+cvg_command_run_queued(const CvgCommand *command, const CvgRecord *record)
+{
 	Assert(IsTransactionState());
-	cvg_command_record(command, try_command(command, NULL, cvg_record_of_command(command->id)));
+	cvg_command_record(command, try_command(command, NULL, record));
 }

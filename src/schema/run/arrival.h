@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/commands.h"
+#include "schema/notes/record.h"
 
 /*
  * Run or skip a received command, as converge.accept_ddl and the ruling on it (rulings.h) say.
@@ -24,5 +25,8 @@ extern bool cvg_command_arrived(const CvgCommand *command);
 
 /* Run a command that had been queued for the background (background.h). */
 extern void cvg_command_run_pending(const CvgCommand *command);
+
+/* Run a queued command with the record of its migration, which may be NULL. */
+extern void cvg_command_run_queued(const CvgCommand *command, const CvgRecord *record);
 
 #endif							/* CVG_SCHEMA_RUN_ARRIVAL_H */

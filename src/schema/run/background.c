@@ -12,8 +12,9 @@
  *
  * A view must get the rows of its command's place in the log.  So the names of a pending REFRESH
  * include all that the view may read, and changes of those tables wait until a worker has taken a
- * snapshot for it (replication/apply/apply_entry.c).  A REFRESH is not queued if its own
- * transaction goes on to change such a table, or has commands of another kind.
+ * snapshot for it (replication/apply/apply_entry.c).  If its own transaction goes on to change such
+ * a table, the snapshot is taken before that commits.  A REFRESH is not queued if the transaction
+ * also has changed one before, or has commands of another kind.
  *
  * A later command may need the result of a pending one, or remove what it needs.  So the later
  * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
@@ -52,6 +53,9 @@
 
 /* How often a waiting session checks the queue again. */
 #define LOOK_MS			100
+
+/* How often a receiver checks for a kept snapshot, before it runs the REFRESH itself. */
+#define KEPT_LOOKS		50
 
 /* The server may cut a table's name to about this length when it names an index after it. */
 #define KEPT_OF_NAME	24
@@ -197,6 +201,28 @@ affects_only_named_objects(Node *stmt)
 	}
 }
 
+/* Does a statement neither wait for queries nor change the result of one that has its snapshot? */
+static bool
+leaves_queries_alone(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_CreateStmt:
+			return ((CreateStmt *) stmt)->inhRelations == NIL;
+		case T_ViewStmt:
+			return !((ViewStmt *) stmt)->replace;
+		case T_GrantStmt:
+			return ((GrantStmt *) stmt)->is_grant;
+		case T_CommentStmt:
+		case T_CreateStatsStmt:
+		case T_CreateTrigStmt:
+		case T_IndexStmt:
+			return true;
+		default:
+			return false;
+	}
+}
+
 /* May a statement, with this text, depend on a pending command or interfere with it? */
 static bool
 may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
@@ -207,6 +233,9 @@ may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 	/* a view may read another one without naming it */
 	if (!affects_only_named_objects(stmt) || (fills_view && cvg_pending_is_refresh(pending)))
 		return true;
+	if (cvg_pending_is_refresh(pending) && leaves_queries_alone(stmt) &&
+		cvg_pending_has_snapshot(pending))
+		return mentions(text, linitial(pending->names));
 	foreach_ptr(char, name, pending->names)
 	{
 		if (mentions(text, name))
@@ -366,6 +395,16 @@ tell_of_refresh(void *db)
 	tell_manager(db);
 }
 
+/* Have tell_manager() or tell_of_refresh() called when this transaction has ended. */
+static void
+tell_at_end(MemoryContextCallbackFunction tell)
+{
+	MemoryContextCallback *callback = MemoryContextAlloc(TopTransactionContext, sizeof(*callback));
+
+	*callback = (MemoryContextCallback) {.func = tell,.arg = cvg_db()};
+	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
+}
+
 /* A received command, and what read_command() finds out about it. */
 typedef struct Arrival
 {
@@ -416,13 +455,39 @@ defines_nothing(const char *id)
 	return arrived != NULL;
 }
 
+/* May a pending command use one of the tables with these names? */
+static bool
+uses_any(const CvgPendingCommand *pending, List *tables)
+{
+	foreach_ptr(char, table, tables)
+	{
+		if (cvg_pending_uses(pending, cvg_slice_cstring(table)))
+			return true;
+	}
+	return false;
+}
+
+/* Have a snapshot kept for a refresh, which shows nothing of this transaction.  That may fail. */
+static bool
+keep_snapshot(CvgDb *db, CvgPendingCommand *pending)
+{
+	uint32		number = cvg_pending_number(pending);
+
+	cvg_kept_ask(db, number);
+	tell_manager(db);
+	for (int i = 0; i < KEPT_LOOKS && cvg_kept_find(db, number).state == CVG_KEPT_WANTED; i++)
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	pending->seen = CVG_PENDING_BEGUN;
+	return cvg_kept_find(db, number).state == CVG_KEPT_TAKEN;
+}
+
 /*
  * Prepare to queue a REFRESH, by adding what its view reads to the names of "pending".  Returns
  * false if it has to run at once.  A queued one can wait only for other refreshes, because a
  * command with CONCURRENTLY would wait for its snapshot.
  */
 static bool
-prepare_refresh(CvgPendingCommand *pending, List *later_tables)
+prepare_refresh(CvgPendingCommand *pending, List *earlier_tables, List *later_tables)
 {
 	if (!defines_nothing(pending->id) || !cvg_pending_is_refresh(pending) ||
 		!cvg_installed(CVG_CAP_VIEW_SOURCES))
@@ -436,19 +501,17 @@ prepare_refresh(CvgPendingCommand *pending, List *later_tables)
 				cvg_trusted_rows("SELECT COALESCE(s, '') FROM converge_internal.view_sources($1) s"
 								 " WHERE s IS DISTINCT FROM ''", "o", pending->relid))
 		pending->names = lappend(pending->names, row[0]);
-	foreach_ptr(char, table, later_tables)
-	{
-		if (cvg_pending_uses(pending, cvg_slice_cstring(table)))
-			return false;
-	}
-	return true;
+	tell_at_end(tell_of_refresh);
+	cvg_refreshes_queuing(cvg_db());
+	return !uses_any(pending, later_tables) ||
+		(!uses_any(pending, earlier_tables) && keep_snapshot(cvg_db(), pending));
 }
 
 bool
-cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, List *later_tables)
+cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
+					List *earlier_tables, List *later_tables)
 {
 	Arrival		a = {command,.pending = {command->id}};
-	MemoryContextCallback *callback;
 	CvgDb	   *db = cvg_db();
 	ErrorData  *error;
 
@@ -467,7 +530,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, Lis
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
 		(resyncing && cvg_concurrent_detach(a.stmt) != NULL) ||
 		(IsA(a.stmt, RefreshMatViewStmt) &&
-		 (resyncing || !prepare_refresh(&a.pending, later_tables))))
+		 (resyncing || !prepare_refresh(&a.pending, earlier_tables, later_tables))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;
@@ -476,16 +539,9 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, Lis
 	a.pending.detaches = cvg_concurrent_detach(a.stmt) != NULL;
 
 	/* up to this timestamp all nodes have our writes; after a DETACH, later ones are sent again */
-	a.pending.seen = cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id));
+	if (a.pending.seen != CVG_PENDING_BEGUN)
+		a.pending.seen = cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id));
 	cvg_pending_add(&a.pending);
-
-	callback = MemoryContextAlloc(TopTransactionContext, sizeof(MemoryContextCallback));
-	*callback = (MemoryContextCallback) {.func = tell_manager,.arg = db};
-	if (IsA(a.stmt, RefreshMatViewStmt))
-	{
-		cvg_refreshes_queuing(db);
-		callback->func = tell_of_refresh;
-	}
-	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
+	tell_at_end(tell_manager);
 	return true;
 }

@@ -28,14 +28,14 @@ typedef void (*CvgRunFn) (const CvgCommand *command);
 
 /*
  * Queue a received command if it belongs in the background, and return true.  Otherwise return
- * false, and the caller runs it.  "later_tables" names those that its transaction may go on to
- * change.
+ * false, and the caller runs it.  The lists name the tables that its transaction may change before
+ * and after it.
  *
  * Raises ERRCODE_LOCK_NOT_AVAILABLE, to be retried, if the command may depend on a pending one.  If
  * this transaction has queued that pending command itself, it is passed to "run" instead.
  */
 extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
-								List *later_tables);
+								List *earlier_tables, List *later_tables);
 
 /*
  * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a

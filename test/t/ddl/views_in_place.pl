@@ -26,6 +26,7 @@ CREATE MATERIALIZED VIEW direct AS SELECT count(*) FROM sale, slow;
 CREATE MATERIALIZED VIEW of_partition AS SELECT count(*) FROM sale_1, slow;
 CREATE MATERIALIZED VIEW of_function AS SELECT count_sales() FROM slow;
 CREATE MATERIALIZED VIEW of_anything AS SELECT count_any('sa' || 'le');
+CREATE MATERIALIZED VIEW unguarded AS SELECT count_any('sa' || 'le') FROM slow;
 CREATE MATERIALIZED VIEW of_view AS TABLE direct;
 CREATE MATERIALIZED VIEW quick AS SELECT count(*) FROM sale;
 CREATE MATERIALIZED VIEW of_quick AS SELECT count FROM quick, slow;
@@ -92,6 +93,7 @@ is($two->sql('SELECT count_sales FROM slow'), 8, 'a volatile function sees no la
 
 my $late = q{SELECT command FROM converge.diagnostics WHERE code = 'view_refreshed_late'};
 is($two->sql($late), '', 'no view is reported as late');
+$one->sql(sprintf $fill, 1);
 $session = begin_slow();
 empty_sales();
 $two->server->stop('immediate');
@@ -110,12 +112,15 @@ $session->quit;
 $one->sql('SELECT converge.wait_for_sync()');
 is($two->sql('SELECT * FROM of_quick, quick'), '8|9', 'a view is not refreshed before its readers');
 
-# The fifth refresh has no worker yet, so rows have to wait for it.
+# The last refreshes have no worker yet.
 $session = begin_slow();
 $one->sql($_)
   for sprintf($fill, 9), (map { "$refresh $_" } qw(direct of_view of_quick of_partition)),
   'DELETE FROM sale WHERE id = (SELECT max(id) FROM sale)';
-await_blocked_link();
+ok($two->wait_for('SELECT count(*) FROM sale', '8'), 'rows do not wait for five views');
+$one->sql($_) for 'CREATE INDEX ON sale (id)', 'CREATE VIEW all_sales AS TABLE sale';
+ok( $two->wait_for('SELECT count(*) FROM all_sales', '8'),
+	'a new index or view does not wait for a refresh');
 $session->quit;
 $one->sql('SELECT converge.wait_for_sync()');
 is($two->sql('TABLE of_view'), 9, 'a view of a view is refreshed after that one');
@@ -129,6 +134,44 @@ await_blocked_link();
 $session->quit;
 $one->sql('SELECT converge.wait_for_sync()');
 is($two->sql('TABLE of_function'), 8, 'a queued view does not see later definitions');
+
+# Lets the view "slow" end, and returns the result of a query on the peer when all views are done.
+sub after_views
+{
+	my ($query) = @_;
+	$session->quit;
+	$_->sql('SELECT converge.wait_for_sync()') for $one, $two;
+	return $two->sql($query);
+}
+
+for my $clear ('DELETE FROM sale', 'TRUNCATE sale')
+{
+	$one->sql(sprintf "DELETE FROM sale; $fill", ++$n);
+	$session = begin_slow("BEGIN; $refresh slow; $refresh direct; $clear; COMMIT");
+	ok( $two->wait_for('SELECT count(*) FROM sale', '0'),
+		"$clear does not wait for the refresh of its transaction");
+	is(after_views('TABLE direct'), $n, "the view has the rows from before $clear");
+}
+$session = begin_slow(sprintf "BEGIN; $fill; $refresh direct; $fill; COMMIT", 2, 3);
+is(after_views('TABLE direct'), 2, 'a view between two writes sees only the first');
+is($two->sql($late), '', 'no view with a kept snapshot is reported as late');
+
+$one->sql(q{CREATE OR REPLACE FUNCTION count_sales() RETURNS bigint LANGUAGE sql AS 'SELECT 0'});
+$session = begin_slow("$refresh slow; $refresh direct; " . sprintf $fill, 1);
+$two->wait_for('SELECT count(*) FROM sale', '6');
+$two->fails_ok(
+	q{SET lock_timeout = '200ms'; TRUNCATE sale},
+	'55P03',
+	qr/lock timeout/,
+	'TRUNCATE waits for a view that waits');
+is(after_views('TABLE direct'), 5, 'a view that has waited has its rows');
+
+$session = begin_slow("$refresh slow; $refresh unguarded");
+empty_sales();
+$two->sql(sprintf "TRUNCATE sale; $fill", 2);
+is( after_views("TABLE unguarded; $late"),
+	"2\n$refresh public.unguarded;",
+	'a view whose table was truncated gets later rows, and is reported');
 is($two->sql('SELECT count(error) FROM converge.command_results'), 0, 'no command has failed');
 
 done_testing();
