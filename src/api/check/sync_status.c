@@ -33,6 +33,7 @@
 #include "group/worker/readiness.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -347,6 +348,12 @@ check_sync(int64 patience_us, Verdict *v)
 	if (cvg_name_is_dumped())
 		return (CvgSyncFinding) {
 			"node_name_copied", "fail", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
+		};
+	if (cvg_is_detached())
+		return (CvgSyncFinding) {
+			"not_running", "fail", "stalled",
+			"this database is a detached copy of a node, and does not replicate",
+			"To make a group of its tables, restore a dump of them into a new database."
 		};
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {

@@ -22,6 +22,16 @@ COMMENT ON COLUMN converge.roster.stamp IS
 COMMENT ON COLUMN converge.roster.was_listed IS
     'whether the node has ever been in converge.peers of this node';
 
+-- See src/node/catalog/refusals.h.
+CREATE TABLE converge.refusals (
+    peer text,
+    replica_id text,
+    removed bool,
+    PRIMARY KEY (peer, replica_id, removed)
+);
+COMMENT ON TABLE converge.refusals IS
+    'internal: the members that refuse this server as a removed node, or as a copy';
+
 CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
     schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
     accept_peers text DEFAULT 'caller') RETURNS void
@@ -47,6 +57,12 @@ CREATE FUNCTION converge.leave_group() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'leave_group';
 COMMENT ON FUNCTION converge.leave_group() IS
     'reject writes, wait until the other nodes have all changes, and leave the group';
+
+CREATE FUNCTION converge.detach_copy() RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'detach_copy';
+COMMENT ON FUNCTION converge.detach_copy() IS
+    'turn this physical copy of a node into an ordinary database, which never replicates';
+REVOKE ALL ON FUNCTION converge.detach_copy() FROM PUBLIC;
 
 CREATE FUNCTION converge.add_peer(name text, conninfo text) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_peer';

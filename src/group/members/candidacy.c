@@ -12,6 +12,8 @@
 #include "group/members/candidacy.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/members.h"
+#include "node/catalog/node.h"
+#include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
@@ -51,7 +53,7 @@ cvg_own_candidacy(const CvgWish *wish)
 		return CVG_CANDIDACY_JOINING;
 	if (state == CVG_NODE_ACTIVE || state == CVG_NODE_WITNESS)
 		return CVG_CANDIDACY_MEMBER;
-	if (state == CVG_NODE_LEFT)
+	if (state == CVG_NODE_LEFT || cvg_is_detached())
 		return CVG_CANDIDACY_APART;
 
 	/* before 0.8.0, nodes were turned into a group by giving them its settings one by one */
@@ -116,7 +118,7 @@ cvg_candidate_describe(void)
 	AcceptInvalidationMessages();
 	cvg_db_settings_follow();
 	wish = cvg_wish();
-	self.state = cvg_own_candidacy(wish);
+	self.state = cvg_is_removed() ? CVG_CANDIDACY_APART : cvg_own_candidacy(wish);
 	self.name = pstrdup(self.state == CVG_CANDIDACY_FREE ? wish->name : cvg_node_name);
 	self.witness = cvg_own_state() == CVG_NODE_WITNESS;
 	if (self.state == CVG_CANDIDACY_FREE)

@@ -9,7 +9,8 @@
  *
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.  With "candidate", also says whether
- *           it has a group (candidacy.h).  Since 0.8.0.
+ *           it has a group (candidacy.h).  Since 0.8.0.  With "write", says whether it has that
+ *           transaction (copy_writes.h).  Since 0.9.0.
  * describe  All that a newcomer needs to know: converge_internal.group_description.
  * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
  *           "describe" has "lists_commands".
@@ -54,7 +55,9 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/members.h"
+#include "node/catalog/origins.h"
 #include "node/catalog/pending_commands.h"
+#include "node/catalog/refusals.h"
 #include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
@@ -76,6 +79,7 @@
 #include "replication/reports/obituaries.h"
 #include "replication/reports/reports.h"
 #include "storage/log/attach.h"
+#include "storage/log/changelog.h"
 #include "storage/log/identity.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
@@ -395,7 +399,8 @@ report_name_taken(const char *name, bool forgotten, const char *detail)
 			 errmsg("node name \"%s\" is already in use", name),
 			 detail != NULL ? errdetail_internal("%s", detail) : 0,
 			 forgotten ? errhint("Choose another name.") :
-			 errhint("Choose another name. To replace a lost node at a new address, first call "
+			 errhint("On a test server, turn converge.auto_join off. To add a node to this group, "
+					 "choose another name. To replace a lost node at a new address, first call "
 					 "converge.add_peer() with that address on the members.")));
 }
 
@@ -487,6 +492,7 @@ admit(CvgDb *db, const char *name, const char *request)
 	char	   *conninfo = listed != NULL ? listed : wished;
 	CvgAcquaintance known = cvg_acquaintance(db, name);
 
+	cvg_check_not_refused(name);
 	if (known == CVG_NAME_FORGOTTEN ||
 		(known == CVG_NAME_OF_MEMBER && conninfo == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
@@ -732,6 +738,23 @@ answer_as_member(const char *action, const char *name, const char *request)
 	return news_for(db, request);
 }
 
+/* Does our change log have an entry of the named node with this seq and timestamp? */
+static bool
+has_write(const char *name, int64 seq, CvgStamp stamp)
+{
+	CvgOriginSlot *origins = palloc_array(CvgOriginSlot, CVG_MAX_ORIGINS);
+	int			n = cvg_origins_read(GetActiveSnapshot(), origins);
+	CvgStamp	found;
+
+	for (const CvgOriginSlot *o = origins; o < origins + n && seq > 0; o++)
+	{
+		if (cvg_is_incarnation(cvg_slice_cstring(o->replica_id), cvg_slice_cstring(name)) &&
+			cvg_log_find(o->id, seq, &found) && found == stamp)
+			return true;
+	}
+	return false;
+}
+
 /* Carry out "identify", and return the answer. */
 static char *
 identify(const char *name, const char *request)
@@ -741,6 +764,10 @@ identify(const char *name, const char *request)
 
 	if (is_true(request, "as_member"))
 		cvg_check_admitted(cvg_db(), name);
+	if (cvg_json_part(request, "write") != NULL &&
+		has_write(name, pg_strtoint64(required(request, "write")),
+				  pg_strtoint64(required(request, "stamp"))))
+		answer = with_field(answer, "has_write", "true");
 	if (candidate == NULL)
 		return answer;
 	cvg_candidate_hear(name, candidate);

@@ -22,12 +22,14 @@
 #include "catalog/pg_authid.h"
 #include "common/pg_prng.h"
 #include "group/members/candidacy.h"
+#include "group/members/copy_writes.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/auto_join.h"
 #include "group/setup/setup.h"
 #include "group/setup/survey.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
@@ -204,6 +206,15 @@ join_group(Attempt *a, const CvgSurvey *survey)
 	char	   *args = call_arguments(a->wish, survey->addresses[source]);
 
 	a->goal = psprintf("join the group through node \"%s\"", member);
+
+	/* a server that was started under its new name is meant to join, with all that it writes */
+	if (cvg_own_state() != CVG_NODE_JOINING && cvg_joins_as_copy(a->wish->name) &&
+		cvg_copy_has_own_writes(member, survey->addresses[source], a->wish->name_is_new))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("this database has writes that the group has not accepted"),
+				 errdetail("Only a call of converge.join_group() sends them to all nodes."),
+				 errhint("On a test copy, run SELECT converge.detach_copy();")));
 	(void) cvg_join_status_set(psprintf("joining the group through node \"%s\"", member), NULL,
 							   "If this lasts, see converge.stat_join and the server log.");
 	cvg_step_commit();
@@ -335,7 +346,8 @@ attempt(void *arg)
 
 	cvg_step_begin();
 	a->wish = cvg_extension_exists() && cvg_installed(CVG_CAP_ROSTER) ? cvg_wish() : NULL;
-	done = a->wish == NULL || cvg_own_state() == CVG_NODE_LEFT || pursue_wish(a);
+	done = a->wish == NULL || cvg_own_state() == CVG_NODE_LEFT || cvg_is_detached() ||
+		pursue_wish(a);
 	cvg_step_commit();
 	if (!done)
 		return;

@@ -255,6 +255,20 @@ known_nodes(const CvgNewcomer *j)
 	return contacts;
 }
 
+/* Raise an error if a contact has answered that our member was removed, which that may not know. */
+static void
+check_member_stays(const CvgNewcomer *j, List *contacts)
+{
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (cvg_json_is(cvg_json_part(contact->answer, "members"), j->member, "true"))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("node \"%s\" was removed from its group", j->member),
+					 errhint("Join through a member, such as \"%s\".", contact->name)));
+	}
+}
+
 /*
  * Store the contacts in converge.peers.  The member comes first, as the model for the logins of
  * later peers.
@@ -651,6 +665,7 @@ cvg_join_group(const char *args)
 	contacts = known_nodes(&j);
 	if (!j.witness)
 		cvg_take_id_share(j.db, contacts, j.id_share);
+	check_member_stays(&j, contacts);
 	if (j.witness || j.is_copy)
 		store_peers(&j, contacts);
 	cvg_step_commit();

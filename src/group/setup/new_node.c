@@ -14,6 +14,7 @@
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -150,6 +151,7 @@ cvg_new_node(const char *args)
 		.ddl = cvg_argument_is_true(args, "ddl")
 	};
 	const char *problem;
+	CvgNodeRow	original;
 
 	Assert(IsTransactionState());
 	problem = cvg_host_list_problem(node.accept_peers);
@@ -169,6 +171,14 @@ cvg_new_node(const char *args)
 	if (cvg_trusted_sql("SELECT FROM pg_database WHERE datname = current_database()"
 						" AND datistemplate", "") > 0)
 		cvg_obstacle(&node, "A template database cannot be a node.");
+	if (cvg_node_read(NULL, &original) && cvg_is_ordinary_copy() &&
+		(cvg_is_detached() || cvg_has_members()))
+	{
+		cvg_obstacle(&node, "This database is a copy of node \"%s\" that does not replicate. Join "
+					 "with an empty database, or create a group from a dump of this one.",
+					 original.node_name);
+		cvg_refuse_if_obstacles(&node, "make this database a node");
+	}
 	return node;
 }
 

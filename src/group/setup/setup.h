@@ -36,6 +36,7 @@ typedef enum CvgGroupTask
 	CVG_TASK_JOIN,
 	CVG_TASK_LEAVE,
 	CVG_TASK_FORM,
+	CVG_TASK_DETACH,
 	CVG_TASK_ID_SHARE			/* for join() */
 } CvgGroupTask;
 
@@ -80,6 +81,9 @@ extern void cvg_join_group(const char *args);
 
 /* Carry out converge.form_group(). */
 extern void cvg_form_group(const char *args);
+
+/* Carry out converge.detach_copy(). */
+extern void cvg_detach_copy(const char *args);
 
 /* Carry out converge.leave_group(). */
 extern void cvg_leave_group(const char *args);
@@ -172,6 +176,9 @@ extern char *cvg_link_problem(const char *name, const CvgDestination *found);
  * for messages.
  */
 extern CvgDestination cvg_try_address(const char *name, const char *conninfo);
+
+/* Return where converge.peers leads for a name.  A missing or inbound item is a problem. */
+extern CvgDestination cvg_try_listed_address(const char *name);
 
 /* Warn unless this node's own address leads to this database. */
 extern void cvg_try_own_address(const char *name, const char *conninfo);

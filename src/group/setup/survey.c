@@ -145,7 +145,8 @@ ask_node(CvgSurvey *s, int i, const char *request)
 	if (q.database != NULL)
 		node->life = hash_bytes_extended((unsigned char *) q.database, (int) strlen(q.database), 0);
 	if (node->state == CVG_CANDIDACY_APART)
-		s->problems[i] = "Its database does not have converge.auto_join, or has left its group.";
+		s->problems[i] = "Its database does not have converge.auto_join, or has left its group, "
+			"or was removed from it.";
 	else if (node->state != CVG_CANDIDACY_SILENT && node->state != CVG_CANDIDACY_MEMBER)
 		follow_list(s, i, q.answer);
 }

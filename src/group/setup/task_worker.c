@@ -49,6 +49,7 @@ run_task(const CvgTaskOrder *order)
 		[CVG_TASK_JOIN] = cvg_join_group,
 		[CVG_TASK_LEAVE] = cvg_leave_group,
 		[CVG_TASK_FORM] = cvg_form_group,
+		[CVG_TASK_DETACH] = cvg_detach_copy,
 		[CVG_TASK_ID_SHARE] = cvg_join_id_share
 	};
 

@@ -85,6 +85,17 @@ cvg_try_address(const char *name, const char *conninfo)
 	return trial.found;
 }
 
+CvgDestination
+cvg_try_listed_address(const char *name)
+{
+	char	   *conninfo = cvg_peer_list_find(name);
+	char		role[NAMEDATALEN];
+
+	if (conninfo == NULL || cvg_conninfo_inbound_role(conninfo, role))
+		return (CvgDestination) {.problem = "It has no address.",.node_name = ""};
+	return cvg_try_address(name, conninfo);
+}
+
 void
 cvg_try_own_address(const char *name, const char *conninfo)
 {

@@ -17,9 +17,12 @@
 #include "group/members/facts.h"
 #include "group/members/own_group.h"
 #include "group/members/witness.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/refusals.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/sql.h"
 #include "replication/receive/receiver.h"
 #include "storage/ipc.h"
 #include "utils/memutils.h"
@@ -27,11 +30,17 @@
 static CvgResync resync;
 static CvgAsked asked;
 
-/* Connect to the peer, and adopt its group id if we have none. */
+/* Connect to the peer, note that it accepts us, and adopt its group id if we have none. */
 static void
 connect_to_member(CvgReceiver *r)
 {
+	MemoryContext mcxt = CurrentMemoryContext;
+
 	cvg_receiver_connect(r);
+	cvg_sql_begin();
+	cvg_refusals_end(r->db);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
 	asked.knows_briefs = r->knows_briefs;
 	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 }
@@ -98,6 +107,12 @@ end_with_error(CvgReceiver *r)
 	FlushErrorState();
 	cvg_worker_abort();
 	RESUME_INTERRUPTS();
+	if (cvg_error_is(edata, CVG_CAUSE_REMOVED) || cvg_error_is(edata, CVG_CAUSE_DUPLICATE))
+	{
+		cvg_sql_begin();
+		cvg_refusal_note(r->db, r->name, cvg_error_is(edata, CVG_CAUSE_REMOVED));
+		cvg_sql_end();
+	}
 	proc_exit(0);
 }
 

@@ -25,6 +25,10 @@
 #define CVG_CAUSE_NO_DATABASE	"converge_no_database"
 #define CVG_CAUSE_NO_EXTENSION	"converge_no_extension"
 
+/* Why a peer does not serve us: our node was removed, or another server runs as that node. */
+#define CVG_CAUSE_REMOVED		"converge_removed"
+#define CVG_CAUSE_DUPLICATE		"converge_duplicate"
+
 /* The peer has raised the error, and has named no cause. */
 #define CVG_CAUSE_AT_PEER		"converge_at_peer"
 

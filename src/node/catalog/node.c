@@ -20,8 +20,10 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
+#include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -77,8 +79,29 @@ cvg_is_ordinary_copy(void)
 {
 	CvgNodeRow	node;
 
-	return cvg_auto_join && cvg_node_name[0] == '\0' && cvg_node_read(NULL, &node) &&
-		node.where.database_oid != MyDatabaseId;
+	if ((cvg_node_name[0] != '\0' && cvg_node_database[0] != '\0') || !cvg_node_read(NULL, &node) ||
+		node.where.database_oid == MyDatabaseId)
+		return false;
+	if (cvg_node_name[0] == '\0')
+		return cvg_auto_join || cvg_is_detached();
+
+	/* the name is the server's, whereas a member of a group has it stored for its database */
+	return cvg_own_state() != CVG_NODE_UNLISTED && cvg_db_setting("converge.node_name") == NULL;
+}
+
+void
+cvg_node_detach(void)
+{
+	(void) cvg_trusted_sql("UPDATE converge.node SET database_oid = 0", "");
+}
+
+bool
+cvg_is_detached(void)
+{
+	CvgNodeRow	node;
+
+	return cvg_node_name[0] == '\0' && cvg_extension_exists() && cvg_node_read(NULL, &node) &&
+		!OidIsValid(node.where.database_oid);
 }
 
 void
@@ -185,6 +208,15 @@ cvg_own_numbers(void)
 	cvg_rows_end(&rows);
 	numbers_version = version;
 	return numbers;
+}
+
+void
+cvg_own_numbers_rename(const char *former)
+{
+	(void) cvg_trusted_sql("UPDATE converge.own_numbers SET node_name = $2 WHERE node_name = $1",
+						   "ss", former, cvg_node_name);
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
+	numbers_version = 0;
 }
 
 void

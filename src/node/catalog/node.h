@@ -74,9 +74,16 @@ extern void cvg_node_write_segment(int segment);
 /* Return when the present identity began, or 0 if there is none.  Needs SPI. */
 extern TimestampTz cvg_node_since(void);
 
+/* Record that this database is the home of no node. */
+extern void cvg_node_detach(void);
+
+/* Has converge.detach_copy() made this an ordinary database? */
+extern bool cvg_is_detached(void);
+
 /*
- * Was this database made with a node as its template, on a server with converge.auto_join, and has
- * it got no name?  Then its tables count as not replicated, like those of a restored dump.
+ * Is this database a detached copy, or was it made with a node as its template, on a server whose
+ * node name is meant for that node alone, and has it got no name of its own?
+ * Then its tables count as not replicated, like those of a restored dump.
  */
 extern bool cvg_is_ordinary_copy(void);
 
@@ -95,6 +102,9 @@ extern CvgOwnNumbers cvg_own_numbers(void);
 
 /* Store the sequence offset for the current node name, and invalidate all caches.  Needs SPI. */
 extern void cvg_own_numbers_write(CvgOwnNumbers own);
+
+/* Pass the stored sequence offset of a former name on to the current node name. */
+extern void cvg_own_numbers_rename(const char *former);
 
 /* Delete the stored sequence offset, as a copy of a node must when it takes another name. */
 extern void cvg_own_numbers_forget(void);

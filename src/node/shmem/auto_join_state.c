@@ -38,6 +38,7 @@ typedef struct AutoJoinState
 	LWLock	   *lock;			/* covers the rest */
 	char		database[NAMEDATALEN];
 	char		name[CVG_NAME_LEN];
+	int			names;			/* how many have been published in turn, including "" */
 	char		accept_peers[CVG_WISH_PEERS_LEN];
 	char		peers[CVG_WISH_PEERS_LEN];
 	char		elsewhere[CVG_WISH_TEXT_LEN];
@@ -81,6 +82,7 @@ cvg_wish_publish(const CvgWish *wish, const char *elsewhere)
 	Assert(strlen(wish->accept_peers) < CVG_WISH_PEERS_LEN);
 	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
 	strlcpy(shared->database, wish->database, sizeof(shared->database));
+	shared->names += shared->names == 0 || strcmp(shared->name, wish->name) != 0;
 	strlcpy(shared->name, wish->name, sizeof(shared->name));
 	strlcpy(shared->accept_peers, wish->accept_peers, sizeof(shared->accept_peers));
 	strlcpy(shared->peers, wish->peers_text, sizeof(shared->peers));
@@ -114,7 +116,7 @@ cvg_wish(void)
 	{
 		wish = palloc_object(CvgWish);
 		*wish = (CvgWish) {database, pstrdup(shared->name), pstrdup(shared->accept_peers),
-		pstrdup(shared->peers)};
+		pstrdup(shared->peers),.name_is_new = shared->names > 1};
 	}
 	LWLockRelease(shared->lock);
 	if (wish != NULL)

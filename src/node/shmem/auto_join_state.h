@@ -32,6 +32,7 @@ typedef struct CvgWish
 	char	   *peers_text;		/* converge.peers */
 	int			npeers;			/* its items; not needed for cvg_wish_publish() */
 	CvgPeerSpec *peers;
+	bool		name_is_new;	/* the server was started with another name, or without a wish */
 } CvgWish;
 
 /* How the latest attempt to fulfill the wish has ended. */

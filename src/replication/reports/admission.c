@@ -9,6 +9,7 @@
 
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/refusals.h"
 #include "node/catalog/versions.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
@@ -42,7 +43,11 @@ cvg_check_admitted(CvgDb *db, const char *name)
 {
 	TimestampTz deadline;
 
-	if (cvg_acquaintance(db, name) != CVG_NAME_UNKNOWN || cvg_peer_list_admits(name))
+	if (cvg_acquaintance(db, name) != CVG_NAME_UNKNOWN)
+		return;
+	if (cvg_is_removed())
+		cvg_check_not_refused(name);
+	if (cvg_peer_list_admits(name))
 		return;
 	cvg_await_members(db);
 	(void) cvg_kick(db);

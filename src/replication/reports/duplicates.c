@@ -18,6 +18,7 @@
 
 #include "common/ip.h"
 #include "core/members/membership.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
@@ -158,11 +159,12 @@ report_refusal(CvgDb *db, CvgSlice node_name, const CvgRefusal *refusal)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 cvg_errcause(CVG_CAUSE_DUPLICATE),
 			 errmsg("another server is running as node \"%.*s\"", CVG_SLICE_ARGS(node_name)),
 			 errdetail("Node \"%s\" is connected to replica id \"%s\" and rejects \"%s\".",
 					   db->node_name, refusal->holder, refusal->replica_id),
-			 errhint("On a copy of a node, turn converge.exchange off, or choose another "
-					 "converge.node_name. After a failover, stop the old primary.")));
+			 errhint("On a test copy, run SELECT converge.detach_copy(); a new node name would "
+					 "make it join the group. After a failover, stop the old primary.")));
 }
 
 void

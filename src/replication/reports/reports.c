@@ -41,6 +41,7 @@
 #include "core/copy/newcomer.h"
 #include "core/log/horizon.h"
 #include "core/schema/turn_formats.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
@@ -414,6 +415,7 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 	if (admission != CVG_WELCOME)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 MyBackendType == B_BACKEND ? cvg_errcause(CVG_CAUSE_REMOVED) : 0,
 				 errmsg("node \"%.*s\" was removed by converge.forget_peer()", CVG_SLICE_ARGS(node_name)),
 				 admission == CVG_REMOVED ? 0 : admission == CVG_REMOVED_OTHERS ?
 				 errdetail("It has changes from another node that was removed.") :

@@ -19,6 +19,7 @@
 
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
@@ -191,10 +192,12 @@ check_duplicate(CvgDb *db, const CvgHello *hello)
 				 errhint("Correct the host, port, or database of this peer in converge.peers.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 cvg_errcause(CVG_CAUSE_DUPLICATE),
 			 errmsg("replica id \"%.*s\" is in use by %s",
 					CVG_SLICE_ARGS(hello->replica_id),
 					self ? "this node" : "another node"),
-			 errhint("Give each node its own converge.node_name.")));
+			 errhint("On a test copy, run SELECT converge.detach_copy(); "
+					 "otherwise give each node its own converge.node_name.")));
 }
 
 void

@@ -612,6 +612,8 @@ cvg_name_is_dumped(void)
 {
 	size_t		len = strlen(cvg_node_name);
 
+	if (len > 0 && cvg_node_database[0] == '\0')
+		return cvg_extension_exists() && cvg_is_ordinary_copy();
 	return len > 0 && strncmp(cvg_node_database, cvg_node_name, len) == 0 &&
 		cvg_node_database[len] == ' ' && strcmp(cvg_node_database, name_here()) != 0 &&
 		cvg_extension_exists() && !cvg_node_read(NULL, NULL);
@@ -626,12 +628,15 @@ cvg_has_own_name(void)
 const char *
 cvg_name_dumped_detail(void)
 {
-	return psprintf("This database is a copy of node \"%s\" made with pg_dump, so it does not replicate.", cvg_node_name);
+	return psprintf("This database is a copy of node \"%s\" made with %s, so it does not replicate.",
+					cvg_node_name, cvg_node_database[0] != '\0' ? "pg_dump" : "CREATE DATABASE");
 }
 
 const char *
 cvg_name_dumped_hint(void)
 {
+	if (cvg_node_database[0] == '\0')
+		return "Run SELECT converge.detach_copy(); to take the node's name from it.";
 	return "If it replaces that node, as after an upgrade by dump and restore, see \"A new "
 		   "major version\" in the manual. Otherwise set converge.node_name to a different name.";
 }

@@ -143,6 +143,7 @@ $g->converged_ok('when the hub is back', qw(t note));
 # --- nodes that go and come -----------------------------------------------------------------------
 $shop->sql('SELECT converge.leave_group()');
 ok($servers->await_group(@hubs), 'a node leaves the group');
+$shop->runs_ok("SELECT converge.detach_copy();\nDELETE FROM t", 'a detached database takes writes');
 $shop->server->stop;
 
 my $witness = $servers->add('witness');

@@ -8,8 +8,9 @@ SELECT 'fail' AS level,
         ELSE concat(format('the server''s configuration has the node name "%s", but this database '
             'is node "%s"', w.node_name, n.node_name), ': ' || w.problem) END AS finding,
     CASE WHEN w.node_name = n.node_name THEN 'It is tried again by itself. See the server log.'
-        ELSE 'Only a copy of a node''s files takes a new name by itself. Otherwise give the '
-            'configuration the name of the database, and reload.' END AS hint,
+        ELSE 'On a test copy, call converge.detach_copy(). Only a copy of a node''s files joins '
+            'under a new name by itself. On the node, give the configuration the name of the '
+            'database, and reload.' END AS hint,
     NULL AS command
 FROM converge_internal.auto_join_wish() w, converge.nodes n
 WHERE n.is_local AND n.state = 'active' AND (w.node_name <> n.node_name OR w.problem IS NOT NULL);

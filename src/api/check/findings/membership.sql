@@ -46,7 +46,7 @@ SELECT 'fail' AS level,
     format('node %s', d.node_name) AS subject,
     concat('two servers are running under this node name',
         ', and the one at ' || d.client_host || ' is refused') AS finding,
-    'Stop the copy, or set converge.exchange to off there. After a failover, stop the old primary.'
+    'Call converge.detach_copy() on the copy, or stop it. After a failover, stop the old primary.'
         AS hint,
     NULL AS command
 FROM converge.duplicate_nodes() d;

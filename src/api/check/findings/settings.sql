@@ -5,7 +5,8 @@
 SELECT 'fail' AS level,
     'setting converge.exchange' AS subject,
     'replication is turned off for all databases of this server' AS finding,
-    'Unless this server is a test copy, set converge.exchange to on and reload.' AS hint,
+    'On a test copy, call converge.detach_copy(). Otherwise set converge.exchange to on and reload.'
+        AS hint,
     NULL AS command
 WHERE current_setting('converge.exchange', true) = 'off';
 

@@ -1,0 +1,78 @@
+/*-------------------------------------------------------------------------
+ *
+ * refusals.c
+ *	  converge.refusals: which members have turned this server away.
+ *
+ * See refusals.h for the rule, and for what each exported function does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/refusals.h"
+#include "node/guc.h"
+#include "node/sql/internal_schema.h"
+#include "node/sql/sql.h"
+#include "utils/lsyscache.h"
+
+/* The query for the peers whose refusals count. */
+#define REFUSERS \
+	"SELECT peer FROM converge.refusals" \
+	" WHERE peer NOT IN (SELECT node_name FROM converge.stat_get_members() WHERE forgotten)"
+
+/* The condition for the refusals that end when the replica id $1 is accepted. */
+#define ENDED	" FROM converge.refusals WHERE NOT removed OR replica_id <> $1"
+
+/* Does the table exist?  Not before ALTER EXTENSION UPDATE to 0.9.0. */
+static bool
+has_table(void)
+{
+	return OidIsValid(get_relname_relid("refusals", get_namespace_oid(CVG_SCHEMA, true)));
+}
+
+void
+cvg_refusal_note(CvgDb *db, const char *peer, bool removed)
+{
+	if (has_table())
+		(void) cvg_trusted_sql("INSERT INTO converge.refusals VALUES ($1, $2, $3)"
+							   " ON CONFLICT DO NOTHING", "ssb", peer, db->replica_id, removed);
+}
+
+void
+cvg_refusals_end(CvgDb *db)
+{
+	if (has_table() && cvg_trusted_sql("SELECT" ENDED, "s", db->replica_id) > 0)
+		(void) cvg_trusted_sql("DELETE" ENDED, "s", db->replica_id);
+}
+
+bool
+cvg_is_removed(void)
+{
+	return has_table() && cvg_trusted_sql(REFUSERS " AND removed", "") > 0;
+}
+
+bool
+cvg_was_refused_before(CvgDb *db)
+{
+	return has_table() &&
+		cvg_trusted_sql(REFUSERS " AND replica_id <> $1", "s", db->replica_id) > 0;
+}
+
+void
+cvg_check_not_refused(const char *newcomer)
+{
+	/* after a failover, the only peer may have lost its disk before it could accept us */
+	char	   *peer = !has_table() ? NULL :
+		cvg_trusted_text(REFUSERS " AND (removed OR peer <> $1)", "s", newcomer);
+	bool		removed = peer != NULL && cvg_is_removed();
+
+	if (peer != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 removed ?
+				 errmsg("node \"%s\" was removed from its group, and admits no node",
+						cvg_node_name) :
+				 errmsg("this copy of node \"%s\" admits no node", cvg_node_name),
+				 errdetail("Node \"%s\" refuses its changes.", peer),
+				 errhint("Join through a member of the group.")));
+}
