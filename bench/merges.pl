@@ -23,12 +23,24 @@ sub git
 	return $ok ? $out : undef;
 }
 
+# Writes a scratch file, and returns its path.
+sub file_with
+{
+	my ($name, $text) = @_;
+	open my $file, '>', "$scratch/$name" or die "$scratch/$name: $!\n";
+	print {$file} $text;
+	close $file or die "$scratch/$name: $!\n";
+	return "$scratch/$name";
+}
+
 sub sql
 {
 	my ($port, $user, $text) = @_;
-	run [ qw(psql -XqAt -v ON_ERROR_STOP=1 -d postgres), '-p', $port, '-U', $user ], \$text,
-	  \my $out
-	  or die "a statement has failed on node $port\n";
+	open my $psql, '-|', qw(psql -XqAt -v ON_ERROR_STOP=1 -d postgres), '-p', $port, '-U', $user,
+	  '-f', file_with('sql', $text)
+	  or die "psql: $!\n";
+	my $out = join '', <$psql>;
+	close $psql or die "a statement has failed on node $port\n";
 	return $out;
 }
 
@@ -60,13 +72,7 @@ sub case_of
 	my @texts = map { git('cat-file', 'blob', $_) } @blobs;
 	return
 	  if any { !defined || length > $MAX_BYTES || /\0/ || !utf8::decode(my $copy = $_) } @texts;
-	for my $i (0 .. 2)
-	{
-		open my $file, '>', "$scratch/$i" or die "$scratch/$i: $!\n";
-		print {$file} $texts[$i];
-		close $file or die "$scratch/$i: $!\n";
-	}
-	my $by_git = git('merge-file', '-p', map { "$scratch/$_" } 1, 0, 2);
+	my $by_git = git('merge-file', '-p', map { file_with($_, $texts[$_]) } 1, 0, 2);
 	return { name => $name, texts => \@texts, by_git => $by_git };
 }
 

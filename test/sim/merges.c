@@ -513,9 +513,16 @@ check_record(void)
 	}
 	if (h.was_reported && row_shape != CVG_SHAPE_TEXT)
 		fail("shape %d: a loss is reported", row_shape);
-	if (h.nwrites == LONG_WRITES && h.sizes[9] > 2 * h.sizes[0])
-		fail("shape %d, habit %d: states have grown from %zu to %zu bytes", row_shape, h.habit,
-			 h.sizes[0] * 10 / LONG_WRITES, h.sizes[9] * 10 / LONG_WRITES);
+}
+
+/* Add the size of a state to those of a tenth of the writes. */
+static void
+check_size(int tenth, size_t size)
+{
+	h.sizes[tenth] += size;
+	if (h.nwrites == LONG_WRITES && h.sizes[tenth] > 2 * h.sizes[0])
+		fail("shape %d, habit %d: states have doubled from %zu bytes", row_shape, h.habit,
+			 h.sizes[0] * 10 / LONG_WRITES);
 }
 
 static void
@@ -562,7 +569,7 @@ run_history(void)
 		if (what < 25)
 		{
 			write_value(node);
-			h.sizes[writes++ * 10 / h.nwrites] += nodes[node].row.state.len;
+			check_size(writes++ * 10 / h.nwrites, nodes[node].row.state.len);
 		}
 		else if (what < 30)
 			touch(node);

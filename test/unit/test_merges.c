@@ -45,6 +45,11 @@ static const Case lists[] = {
 	{"a|b|c|d", "b|c|d|a", "a|b|x|c|d", "b|x|c|d|a"},
 	{NULL, "a", "b", "a|b"},
 	{NULL, "a|b", "a|b", "a|b"},
+	{NULL, "a|b", "a|b|c", "a|b|a|b|c", true},
+	{"a|b|c", "b|c|a", "A|b|c", "b|c|A"},
+	{"0|0|0", "1|0|0", "0|1|0", "1|1|0"},
+	{"0|1|0|0|0", "1|1|1|0|0", "0|1|0|1|0", "1|1|1|1|0"},
+	{"-|-|-|-|-", "Ann|-|Cy|-|-|more", "-|-|-|Bob|-", "Ann|-|Cy|Bob|-|more"},
 };
 
 static const Case texts[] = {
@@ -65,15 +70,29 @@ static const Case texts[] = {
 	{"We open at nine and|close at five.", "We open at nine and close at five.",
 	 "We open at ten and|close at five.", "We open at ten and close at five."},
 	{"a|It costs 20 euros.|c", "a|c", "a|It costs 25 euros.|c", "a|c", true},
+	{"Pay 20 euros now|b|c", "Pay 20 euros|now|b|c", "b|c|Pay 20 euros now",
+	 "b|c|Pay 20 euros|now"},
+	{"A|a1|B|b1|b2", "B|b1|b2|A|a1", "A|a1|a2|B|b1|b2", "B|b1|b2|A|a1|a2"},
+
+	/* lines that are replaced */
+	{"free|free|free|free", "Ann|free|free|free", "free|free|Bob|free", "Ann|free|Bob|free"},
+	{"a|b|c|d", "one|two|c|d", "a|two|three|d", "one|two|three|d"},
+	{"a|b|c|d", "one|c|d", "a|two|d", "one|two|d", true},
+	{"a|red small cheap", "a|blue large cheap", "a|red small dear", "a|blue large dear", true},
+	{"Pay 20 euros to Bo|b", "PAY 20 EUROS to BO|b", "Pay 25 euros to Bo|b",
+	 "PAY 25 EUROS to BO|b"},
+	{"[ ] milk|b", "[ ] rice|b", "[x] milk|b", "[ ] rice|b", true},
+	{"[ ] call Ann|b", "[ ] call Bob|b", "[x] call Ann|b", "[x] call Bob|b", true},
 
 	/* words that meet */
+	{"Do sign it", "Do not sign it", "Do not send it", "Do not not send it", true},
 	{"Pay 100 euros", "Pay 120 euros", "Pay 150 euros", "Pay 150 euros", true},
 	{"Pay 100 euros", "Pay 120 euros", "Pay 150 dollars", "Pay 150 dollars", true},
 	{"Price: ", "Price: 120", "Price: 150", "Price: 120150", true},
 	{"On 2027-01-15", "On 2027-01-30", "On 2027-02-15", "On 2027-02-15", true},
 	{"", "first ", "second ", "first second "},
-	{"我们今天下午一起喝绿茶", "我们明天下午一起喝绿茶",
-	 "我们今天下午一起喝咖啡", "我们明天下午一起喝咖啡", true},
+	{"我们今天下午一起喝绿茶", "我们明天下午一起喝绿茶", "我们今天下午一起喝咖啡",
+	 "我们明天下午一起喝咖啡", true},
 
 	/* whole values */
 	{NULL, "Call the roofer.", "", "Call the roofer."},
@@ -124,6 +143,19 @@ check_null_stays(void)
 	CHECK(row_merged(gone, null, 0, false).row.content.is_opaque, "shape %d", row_shape);
 }
 
+/* Both nodes add a line, and one takes it back.  A retried save looks the same. */
+static void
+check_undone_twin(void)
+{
+	Row			base = row_saved((Row) {0}, "a", 1, "milk");
+	Row			added = row_saved(base, "a", 2, "milk|eggs");
+	Row			undone = row_saved(row_saved(base, "b", 3, "milk|eggs"), "b", 4, "milk");
+
+	CHECK(row_merged(added, undone, 0, false).is_reported);
+	CHECK(row_merged(undone, added, 0, false).is_reported);
+	cvg_arena_free(&row_memory);
+}
+
 static void
 check_cases(CvgShape shape, const Case *cases, int n)
 {
@@ -140,5 +172,6 @@ main(void)
 	check_cases(CVG_SHAPE_JSON, documents, lengthof(documents));
 	check_cases(CVG_SHAPE_LIST, lists, lengthof(lists));
 	check_cases(CVG_SHAPE_TEXT, texts, lengthof(texts));
+	check_undone_twin();
 	return unit_done();
 }

@@ -257,6 +257,12 @@ cvg_diff_words(CvgSlice a, CvgSlice b, CvgDiff **script)
 	return t.script.n;
 }
 
+CvgDiff
+cvg_changed_words(CvgSlice a, CvgSlice b)
+{
+	return trimmed(&(Texts) {a, b}, (CvgDiff) {0, (int) a.len, 0, (int) b.len}, WORDS);
+}
+
 CvgSlice
 cvg_next_word(CvgSlice text, int *at)
 {

@@ -27,4 +27,7 @@ extern int	cvg_diff_words(CvgSlice a, CvgSlice b, CvgDiff **script);
 /* Return the next word, number or ideograph from *at on, and advance *at; empty at the end. */
 extern CvgSlice cvg_next_word(CvgSlice text, int *at);
 
+/* Return one edit, from the first word that differs to the last. */
+extern CvgDiff cvg_changed_words(CvgSlice a, CvgSlice b);
+
 #endif							/* CVG_CORE_BASE_TEXT_DIFF_H */

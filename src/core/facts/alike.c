@@ -11,8 +11,7 @@
  */
 #include "core/facts/alike.h"
 
-#include <xxhash.h>
-
+#include "common/hashfn.h"
 #include "core/base/text_diff.h"
 
 /* A word is common if so many lines have it, of the range and so many on each side of it. */
@@ -80,6 +79,17 @@ entry_of(const Comparison *c, uint32 hash)
 	return &c->entries[at];
 }
 
+/* Return a hash of a word, without regard to the case of ASCII letters.  Its top bit is set. */
+static uint32
+hash_word(CvgSlice word)
+{
+	uint32		hash = 0;
+
+	for (size_t i = 0; i < word.len; i++)
+		hash = murmurhash32(hash + (word.data[i] < 0x80 ? word.data[i] | 0x20 : word.data[i]));
+	return hash | 1U << 31;
+}
+
 /* Collect the words of some lines of one side.  The x of a tick is none. */
 static void
 read_words(Comparison *c, int side, const CvgLines *lines, int from, int to)
@@ -91,9 +101,7 @@ read_words(Comparison *c, int side, const CvgLines *lines, int from, int to)
 		for (CvgSlice word; (word = cvg_next_word(lines->at[i], &at)).len > 0;)
 		{
 			if (word.len > 1 || at < 2 || word.data[-1] != '[' || isdigit(word.data[0]))
-				*CVG_APPEND(c->mem, c->words[side]) =
-					(Word) {(uint32) XXH3_64bits(word.data, word.len) | 1U << 31, i,
-							(int) word.len};
+				*CVG_APPEND(c->mem, c->words[side]) = (Word) {hash_word(word), i, (int) word.len};
 		}
 	}
 }

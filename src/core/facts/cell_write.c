@@ -12,6 +12,9 @@
 #include "core/facts/layout.h"
 #include "core/facts/members.h"
 
+/* So many facts make each write dear, even if one edit has stated them all. */
+#define PILE_OF_FACTS	2000
+
 /*
  * Set up the cell of an inserted row.  The delete of an earlier row counts as a whole write that
  * has left nothing.  Returns false if it has not seen all writes to that row.
@@ -35,22 +38,27 @@ write_items(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 	bool		is_due = cvg_era_is_due(cell, write->seen);
 
 	cvg_clock_advance(cell->mem, &cell->clock, dot, write->started);
-	if (!cvg_items_attach(cell, write->old) || !cvg_edit_items(cell, dot, write->new))
+	if (!cvg_items_attach(cell, write->old) || !cvg_edit_items(cell, dot, write->new, write->seen))
 		return false;
 	cell->edits = Min(cell->edits + (write->op == CVG_FACTS_UPDATE), CVG_PILE_OF_EDITS);
+	if (cell->facts.n >= PILE_OF_FACTS)
+		cell->edits = CVG_PILE_OF_EDITS;
 	if (!is_due && write->plan.len == 0)
 		return true;
 	if (cell->plan.len == 0)
 	{
 		cell->plan = write->plan.len > 0 ? write->plan : cvg_era_plan(cell, &cell->clock);
 		cell->planned = dot;
-		cell->edits = Min(cell->edits, cell->passages.n) == CVG_PILE_OF_EDITS ? CVG_MANY_FACTS : 0;
+		cell->edits = Min(cell->edits, Max(cell->passages.n, cell->facts.n / 8)) ==
+				CVG_PILE_OF_EDITS ?
+			CVG_MANY_FACTS :
+			0;
 		return true;
 	}
 	cvg_era_translate(cell);
 	cell->plan.len = 0;
 	cell->planned = dot;
-	return cvg_edit_items(cell, dot, write->new);
+	return cvg_edit_items(cell, dot, write->new, write->seen);
 }
 
 /* Set up the cell after an update or CVG_FACTS_FORGET; false if it describes another value. */

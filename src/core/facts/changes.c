@@ -21,6 +21,9 @@
 /* How often the lines between those that were found alike are compared again. */
 #define MAX_DEPTH		3
 
+/* Up to so many lines that give way to as many others are replaced one by one. */
+#define FEW_LINES		8
+
 /* The lines of one value, without those far before and after the changes. */
 typedef struct Side
 {
@@ -164,6 +167,49 @@ slide(Side *side, int step)
 	}
 }
 
+/*
+ * Of equal lines in a row, let that one count as changed in whose place the other side has a new
+ * one.  slide() has left the changed ones at the end of each such run.
+ */
+static void
+align(Side *side, const Side *other)
+{
+	int			spare = 0;		/* the first changed line of the run, or its end */
+
+	for (int i = 0, j = 0; i < side->lines.n && j < other->lines.n;)
+	{
+		bool		stays;
+
+		if (side->stays[i] && !other->stays[j])
+		{
+			for (spare = Max(spare, i);
+				 side->stays[spare] && side->numbers[spare] == side->numbers[i];)
+				spare++;
+			if (spare < side->lines.n && side->numbers[spare] == side->numbers[i])
+			{
+				side->stays[i] = false;
+				side->stays[spare] = true;
+			}
+		}
+		stays = side->stays[i];
+		i += !stays || other->stays[j];
+		j += stays || !other->stays[j];
+	}
+}
+
+/* Let the lines stay that are in their old positions, if these are no fewer. */
+static void
+prefer_positions(Finder *f)
+{
+	int			gain = 0;
+
+	Assert(f->old.lines.n == f->new.lines.n);
+	for (int i = 0; i < f->old.lines.n; i++)
+		gain += (f->old.numbers[i] == f->new.numbers[i]) - f->old.stays[i];
+	for (int i = 0; i < f->old.lines.n && gain >= 0; i++)
+		f->old.stays[i] = f->new.stays[i] = f->old.numbers[i] == f->new.numbers[i];
+}
+
 /* Find the most lines that stay in their order.  Those that one side lacks need no comparing. */
 static void
 find_staying(Finder *f)
@@ -201,6 +247,10 @@ find_staying(Finder *f)
 		slide(sides[s], 1);
 	}
 	pfree(script);
+	align(&f->old, &f->new);
+	align(&f->new, &f->old);
+	if (!f->is_text && f->old.lines.n == f->new.lines.n)
+		prefer_positions(f);
 }
 
 /* --- moves --- */
@@ -366,6 +416,84 @@ add_words(Finder *f, CvgDiff lines)
 				 CVG_HANG_INLINE_BEFORE);
 }
 
+/* Count the words in some bytes of the old text, up to a limit. */
+static int
+count_words(const Finder *f, int from, int to, int limit)
+{
+	int			n = 0;
+
+	while (n < limit && cvg_next_word(cvg_slice(f->old.content.data, to), &from).len > 0)
+		n++;
+	return n;
+}
+
+/* Add the hunks between two lines that are alike, and mark one that takes half of the words. */
+static void
+add_alike(Finder *f, int i, int j)
+{
+	CvgDiff		r = items_of(f, (CvgDiff) {i, 1, j, 1});
+	int			first = f->hunks.n;
+
+	add_words(f, (CvgDiff) {i, 1, j, 1});
+	for (CvgHunk *h = f->hunks.at + first; h < f->hunks.at + f->hunks.n; h++)
+	{
+		int			n = count_words(f, h->range.a, h->range.a + h->range.alen, PG_INT32_MAX);
+
+		h->rewrites = n > 0 && count_words(f, r.a, r.a + r.alen, 2 * n + 1) <= 2 * n;
+	}
+}
+
+/* Has a line a box to tick? */
+static bool
+has_box(CvgSlice line)
+{
+	const uint8 *box = memchr(line.data, '[', line.len);
+
+	return box != NULL && box + 2 < line.data + line.len && box[2] == ']';
+}
+
+/*
+ * Add the hunk for a line that is unlike the one in whose place it is.  Words at their ends that
+ * are the same stay, and keep concurrent edits.  But another item must not get a tick.
+ */
+static void
+add_unlike(Finder *f, int i, int j)
+{
+	CvgDiff		r = items_of(f, (CvgDiff) {i, 1, j, 1});
+	CvgSlice	a = f->old.lines.at[i];
+	CvgSlice	b = f->new.lines.at[j];
+	CvgDiff		e = cvg_changed_words(a, b);
+
+	if (e.alen == 0 || e.blen == 0 || has_box(a) || r.alen - a.len != r.blen - b.len ||
+		count_words(f, r.a, r.a + e.a, 1) + count_words(f, r.a + e.a + e.alen, r.a + r.alen, 1) ==
+			0)
+	{
+		add_lines(f, (CvgDiff) {i, 1, j, 1});
+		return;
+	}
+	add_hunk(f, (CvgDiff) {r.a + e.a, e.alen, r.b + e.b, e.blen}, CVG_HANG_INLINE_INSTEAD);
+	f->hunks.at[f->hunks.n - 1].rewrites = true;
+}
+
+/* Add the hunks for a range in which no lines are alike. */
+static void
+add_other_lines(Finder *f, CvgDiff gap)
+{
+	bool		by_line = gap.alen == gap.blen && gap.alen <= (f->is_text ? FEW_LINES : 1) &&
+		memchr(f->old.has_moved + gap.a, true, gap.alen) == NULL &&
+		memchr(f->new.has_moved + gap.b, true, gap.blen) == NULL;
+
+	if (!by_line)
+		add_lines(f, gap);
+	for (int k = 0; by_line && k < gap.alen; k++)
+	{
+		if (f->is_text)
+			add_unlike(f, gap.a + k, gap.b + k);
+		else
+			add_hunk(f, items_of(f, gap), CVG_HANG_INLINE_INSTEAD);
+	}
+}
+
 /* Add the hunks for a range between two lines that stay or are alike. */
 static void
 add_gap(Finder *f, CvgDiff gap, int depth)
@@ -375,7 +503,7 @@ add_gap(Finder *f, CvgDiff gap, int depth)
 
 	if (!f->is_text || gap.alen == 0 || gap.blen == 0 || depth == MAX_DEPTH)
 	{
-		add_lines(f, gap);
+		add_other_lines(f, gap);
 		return;
 	}
 
@@ -396,7 +524,7 @@ add_gap(Finder *f, CvgDiff gap, int depth)
 		if (i < 0)
 			continue;
 		add_gap(f, (CvgDiff) {rest.a, i - rest.a, rest.b, j - rest.b}, depth + 1);
-		add_words(f, (CvgDiff) {i, 1, j, 1});
+		add_alike(f, i, j);
 		rest = (CvgDiff) {i + 1, gap.a + gap.alen - i - 1, j + 1, gap.b + gap.blen - j - 1};
 	}
 	add_gap(f, rest, rest.b == gap.b ? MAX_DEPTH : depth + 1);

@@ -24,6 +24,7 @@ typedef struct CvgHunk
 	CvgDiff		range;
 	CvgHang		hang;			/* on the item before it, after it, or on its last old one */
 	bool		removes_lines;
+	bool		rewrites;		/* so much of a line that it may be another one now */
 	CVG_VECTOR(CvgDiff) removed;	/* those of its old items that have not moved */
 	CVG_VECTOR(CvgDiff) moved;	/* those of its new lines that have */
 } CvgHunk;

@@ -11,6 +11,7 @@
 
 #include <xxhash.h>
 
+#include "core/base/text_diff.h"
 #include "core/facts/changes.h"
 #include "core/facts/members.h"
 
@@ -179,20 +180,136 @@ has_new_word(const CvgFactMerge *merge, const CvgLayout *l, const CvgSlice *cont
 
 /* --- items --- */
 
+#define BOTH_SIDES	(1 << CVG_OURS | 1 << CVG_THEIRS)
+
+/* Return for each passage a bit for each side that has it, unless it is blank. */
+static int *
+find_writers(const CvgLayout *l)
+{
+	int		   *writers = CVG_ARENA_ARRAY(l->cell->mem, int, l->cell->passages.n);
+
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+	{
+		if (f->kind == CVG_FACT_VALUE &&
+			(l->cell->shape == CVG_SHAPE_LIST || !cvg_is_blank(f->bytes)))
+			writers[l->laid[f->key].earliest] |= is_news(f) ? 1 << side_of(f) : BOTH_SIDES;
+	}
+	return writers;
+}
+
+/* Has one side taken back an insertion, which the other has made too? */
+static bool
+has_undone_twin(const CvgLayout *l)
+{
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+	{
+		const CvgLaidPassage *laid = &l->laid[l->laid[f->key].earliest];
+
+		if (f->kind != CVG_FACT_VALUE || !is_news(f) || laid->depth == 0 || laid->alive_at != 0)
+			continue;
+		cvg_segments_foreach(s, l, f)
+		{
+			if (s->removal != NULL && s->removal->by == 0 && !cvg_is_blank(s->bytes))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Has one side edited a line of which the other may have made another one? */
+static bool
+has_edit_of_rewritten(const CvgLayout *l, const int *writers)
+{
+	bool	   *rewrites = CVG_ARENA_ARRAY(l->cell->mem, bool, l->cell->passages.n);
+	bool		is_rewritten = false;
+	int			sides = 0;
+
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+		rewrites[f->by] |= f->by != 0 && (f->flags & CVG_FACT_REWRITES);
+	for (int i = 0; i < l->nshown; i++)
+	{
+		const CvgSegment *s = l->shown[i];
+
+		if (writers[s->passage] != BOTH_SIDES)
+		{
+			sides |= writers[s->passage];
+			is_rewritten |= rewrites[s->passage];
+		}
+		if (is_rewritten && sides == BOTH_SIDES)
+			return true;
+		if (memchr(s->bytes.data, '\n', s->bytes.len) != NULL)
+			sides = is_rewritten = false;
+	}
+	return false;
+}
+
+/* Does one of two texts begin or end with the words of the other? */
+static bool
+repeats(CvgSlice a, CvgSlice b)
+{
+	CvgDiff		e = cvg_changed_words(a, b);
+	int			shorter = (int) Min(a.len, b.len);
+
+	return shorter > 0 && Min(e.alen, e.blen) == 0 && (e.a == 0 || e.a == shorter);
+}
+
+/* Have both sides inserted the same at one place of a text, but in different steps? */
+static bool
+has_repeated_words(const CvgLayout *l, const int *writers, CvgSlice text)
+{
+	CvgSlice	before = text;
+
+	before.len = 0;
+	for (int i = 0; i < l->nshown;)
+	{
+		int			side = writers[l->shown[i]->passage];
+		CvgSlice	run = cvg_slice(text.data + l->shown[i]->position, 0);
+
+		for (; i < l->nshown && writers[l->shown[i]->passage] == side; i++)
+			run.len += side != 0 && side != BOTH_SIDES ? l->shown[i]->len : 0;
+		if (repeats(before, run))
+			return true;
+		before = run;
+	}
+	return false;
+}
+
+/* Have both sides inserted the row, with different lists that share an element? */
+static bool
+has_repeated_element(const CvgLayout *l, const int *writers)
+{
+	CvgHashList hashes[2] = {0};
+
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+	{
+		if (f->kind != CVG_FACT_VALUE || l->cell->passages.at[f->key].parent != CVG_NO_PARENT ||
+			writers[f->key] != 1 << side_of(f))
+			continue;
+		for (CvgFact rest = *f; rest.len > 0;)
+			*CVG_APPEND(l->cell->mem, hashes[side_of(f)]) =
+				cvg_content_hash(CVG_SHAPE_LIST, cvg_fact_take(CVG_SHAPE_LIST, &rest, 1).bytes);
+	}
+	CVG_VECTOR_SORT(hashes[0], cvg_uint32_cmp);
+	for (int i = 0; hashes[0].n > 0 && i < hashes[1].n; i++)
+	{
+		if (bsearch(&hashes[1].at[i], hashes[0].at, hashes[0].n, sizeof(uint32), cvg_uint32_cmp) !=
+			NULL)
+			return true;
+	}
+	return false;
+}
+
 /* Has one side replaced items that the other has removed, or inserted others amid them? */
 static bool
-has_overlap(const CvgLayout *l)
+has_overlap(const CvgLayout *l, const int *writers)
 {
 	const CvgOpenCell *cell = l->cell;
 	const CvgFact **removals[2];
-	int		   *writers = CVG_ARENA_ARRAY(cell->mem, int, cell->passages.n);	/* a bit by side */
 
 	for (int side = 0; side < 2; side++)
 		removals[side] = CVG_ARENA_ARRAY(cell->mem, const CvgFact *, l->nsegments);
 	cvg_vector_foreach(const CvgFact, f, cell->facts)
 	{
-		if (f->kind == CVG_FACT_VALUE && (cell->shape == CVG_SHAPE_LIST || !cvg_is_blank(f->bytes)))
-			writers[l->laid[f->key].earliest] |= is_news(f) ? 1 << side_of(f) : 3;
 		if (f->kind != CVG_FACT_REMOVED || !is_news(f))
 			continue;
 		cvg_segments_foreach(s, l, f)
@@ -227,6 +344,24 @@ has_overlap(const CvgLayout *l)
 	return false;
 }
 
+/* May the result be wrong, although no edit has lost to another? */
+static bool
+is_doubtful(const CvgFactMerge *merge, const CvgLayout *l, const CvgSlice *contents,
+			CvgHashList seams)
+{
+	const int  *writers = find_writers(l);
+
+	if (cvg_slice_eq(contents[CVG_OURS], contents[CVG_THEIRS]) &&
+		cvg_slice_eq(contents[CVG_OURS], merge->content))
+		return false;
+	if (has_overlap(l, writers) || has_undone_twin(l))
+		return true;
+	if (merge->shape == CVG_SHAPE_LIST)
+		return has_repeated_element(l, writers);
+	return has_edit_of_rewritten(l, writers) || has_repeated_words(l, writers, merge->content) ||
+		has_new_word(merge, l, contents, seams);
+}
+
 void
 cvg_item_clashes(CvgFactMerge *merge, const CvgLayout *layout, const CvgSlice *contents,
 				 CvgHashList seams)
@@ -242,9 +377,7 @@ cvg_item_clashes(CvgFactMerge *merge, const CvgLayout *layout, const CvgSlice *c
 		*CVG_APPEND(merge->mem, merge->clashes) =
 			(CvgClash) {CVG_CLASH_LOST, side_of(s->value), cvg_write_of(s->value->dot)};
 	}
-	if (merge->clashes.n == 0 && !cvg_slice_eq(contents[CVG_OURS], contents[CVG_THEIRS]) &&
-		(has_overlap(layout) ||
-		 (merge->shape == CVG_SHAPE_TEXT && has_new_word(merge, layout, contents, seams))))
+	if (merge->clashes.n == 0 && is_doubtful(merge, layout, contents, seams))
 		*CVG_APPEND(merge->mem, merge->clashes) = (CvgClash) {CVG_CLASH_OVERLAP, CVG_OURS,
 															 merge->sides[CVG_OURS].written};
 }

@@ -34,6 +34,7 @@ typedef struct Round
 	const CvgLayout *layout;	/* from before the round */
 	CvgDot		dot;
 	CvgIndexedContent new;
+	CvgSlice	seen;			/* by all nodes */
 	uint64		old_hash;
 	bool		climbs;
 	CvgShownItem left;			/* the neighbors of the current hunk */
@@ -209,7 +210,9 @@ state(const Round *r, CvgFact fact, const CvgSegment *s, uint32 from, uint32 len
 	fact.from = from;
 	fact.len = len;
 	fact.dot = r->dot;
-	if (fact.kind == CVG_FACT_REMOVED && fact.by == 0 && r->layout->laid[s->passage].depth == 0)
+	if (fact.kind == CVG_FACT_REMOVED && fact.by == 0 &&
+		(r->layout->laid[s->passage].depth == 0 ||
+		 cvg_is_seen(r->seen, r->cell->passages.at[s->passage].dot)))
 		fact.flags |= CVG_FACT_LASTING;
 	return memcpy(CVG_APPEND(r->cell->mem, r->cell->facts), &fact, sizeof(fact));
 }
@@ -233,11 +236,13 @@ is_tied(const Round *r, int position)
 
 /* State that some old items are removed, or replaced by the passage "by". */
 static void
-remove_items(const Round *r, CvgDiff range, int by, bool are_lines)
+remove_items(const Round *r, const CvgHunk *hunk, CvgDiff range, int by)
 {
 	CvgFact		fact = {.kind = CVG_FACT_REMOVED, .by = by};
 
-	if (are_lines && !is_tied(r, range.a) && !is_tied(r, range.a + range.alen))
+	if (hunk->rewrites && by != 0)
+		fact.flags = CVG_FACT_REWRITES;
+	if (hunk->removes_lines && !is_tied(r, range.a) && !is_tied(r, range.a + range.alen))
 		fact.flags = CVG_FACT_LINES;
 	for (int done = 0; done < range.alen;)
 	{
@@ -246,7 +251,7 @@ remove_items(const Round *r, CvgDiff range, int by, bool are_lines)
 
 		done += (int) state(r, fact, first.segment, first.item, run_from(first, range.alen - done))
 					->len;
-		if (fact.flags != 0 && !carrier->is_shown)
+		if (fact.flags == CVG_FACT_LINES && !carrier->is_shown)
 			(void) state(r, fact, carrier, carrier->from, carrier->len);
 	}
 }
@@ -264,11 +269,11 @@ is_next_carrier(const CvgSegment *a, const CvgSegment *b)
 
 /*
  * State that a line moves to the slots of a passage from "slot" on.  Its removed items go along,
- * since concurrent edits may hang on them.  If the next line follows it, so do lines that are
- * concurrently inserted between the two.
+ * since concurrent edits may hang on them.  If it is one of several, so do lines that are
+ * concurrently inserted after it.
  */
 static void
-move_line(const Round *r, CvgDiff line, int passage, uint32 slot, bool with_next)
+move_line(const Round *r, CvgDiff line, int passage, uint32 slot, bool in_block)
 {
 	const CvgSegment *last = NULL;
 	CvgFact    *fact = NULL;
@@ -285,7 +290,7 @@ move_line(const Round *r, CvgDiff line, int passage, uint32 slot, bool with_next
 		if (fact == NULL || (s != last && !is_next_carrier(last, s)))
 			fact = state(r,
 						 (CvgFact) {.kind = CVG_FACT_MOVED,
-								   .flags = with_next ? CVG_FACT_LINES : 0,
+								   .flags = in_block ? CVG_FACT_LINES : 0,
 								   .by = passage,
 								   .slot = slot + Min(done, line.blen - 1)},
 						 s, from, 0);
@@ -294,6 +299,15 @@ move_line(const Round *r, CvgDiff line, int passage, uint32 slot, bool with_next
 		done += (int) len;
 		last = s;
 	}
+}
+
+/* Is the i-th of the lines that move to a hunk followed by its old neighbor? */
+static bool
+moves_with_next(const CvgHunk *hunk, int i)
+{
+	const CvgDiff *moved = hunk->moved.at;
+
+	return i >= 0 && i + 1 < hunk->moved.n && moved[i + 1].a == moved[i].a + moved[i].alen;
 }
 
 /* State the facts for one hunk. */
@@ -316,7 +330,7 @@ state_hunk(Round *r, const CvgHunk *hunk)
 		*CVG_APPEND(r->cell->mem, r->cell->passages) = passage;
 	}
 	cvg_vector_foreach(const CvgDiff, removed, hunk->removed)
-		remove_items(r, *removed, cvg_hangs_instead(hunk->hang) ? index : 0, hunk->removes_lines);
+		remove_items(r, hunk, *removed, cvg_hangs_instead(hunk->hang) ? index : 0);
 	for (int i = 0, at = range.b; index > 0 && i <= hunk->moved.n; i++)
 	{
 		CvgDiff		line = i < hunk->moved.n ? hunk->moved.at[i] :
@@ -328,8 +342,7 @@ state_hunk(Round *r, const CvgHunk *hunk)
 		};
 		if (line.alen > 0 && !cvg_hangs_inline(passage.hang))
 			move_line(r, line, index, 1 + line.b - range.b,
-					  is_text && i + 1 < hunk->moved.n &&
-						  hunk->moved.at[i + 1].a == line.a + line.alen);
+					  is_text && (moves_with_next(hunk, i) || moves_with_next(hunk, i - 1)));
 		at = line.b + line.blen;
 	}
 }
@@ -431,10 +444,11 @@ drop_unused(const CvgLayout *l, CvgDot dot)
 /* --- rounds --- */
 
 bool
-cvg_edit_items(CvgOpenCell *cell, CvgDot dot, CvgSlice content)
+cvg_edit_items(CvgOpenCell *cell, CvgDot dot, CvgSlice content, CvgSeenFn seen)
 {
 	CvgLayout	layout;
-	Round		r = {cell, &layout, dot, cvg_content_index(cell, content)};
+	Round		r = {cell, &layout, dot, cvg_content_index(cell, content),
+					 cell->passages.n > 1 ? seen(true) : (CvgSlice) {0}};
 
 	cvg_vector_foreach(CvgFact, f, cell->facts)
 		f->len = f->flags & CVG_FACT_HIDDEN ? 0 : f->len;

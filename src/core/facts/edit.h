@@ -14,6 +14,6 @@
  * Change a cell, whose values have their bytes, so that it shows this content and hides nothing.
  * Returns false if that fails, which only a damaged cell should cause.
  */
-extern bool cvg_edit_items(CvgOpenCell *cell, CvgDot dot, CvgSlice content);
+extern bool cvg_edit_items(CvgOpenCell *cell, CvgDot dot, CvgSlice content, CvgSeenFn seen);
 
 #endif							/* CVG_CORE_FACTS_EDIT_H */

@@ -351,7 +351,7 @@ measure_claims(CvgLayout *l, CvgDot favored)
 		laid_of(l, i)->width = Max(laid_of(l, i)->width, l->laid[i].width);
 }
 
-/* Hide the passages that claim the same items as a stronger one. */
+/* Mark the passages that claim the same items as a stronger one. */
 static void
 settle_claims(CvgLayout *l)
 {
@@ -367,9 +367,21 @@ settle_claims(CvgLayout *l)
 			bool		wins = by->width != rival->width ? by->width > rival->width :
 				by->alive_at != rival->alive_at ? by->alive_at > rival->alive_at : by >= rival;
 
-			(wins ? rival : by)->is_hidden |= rival != by;
+			(wins ? rival : by)->is_beaten |= rival != by;
 			s->claimed_by = (wins ? by : rival)->earliest;
 		}
+	}
+
+	/* lines stay if they also stand for some that the stronger passage has left alone */
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+	{
+		CvgLaidPassage *by = laid_of(l, f->by);
+
+		if (f->kind != CVG_FACT_REMOVED || !(f->flags & CVG_FACT_LINES) || !by->is_beaten ||
+			(int) f->key != l->laid[f->by].first_claimed)
+			continue;
+		cvg_segments_foreach(s, l, f)
+			by->is_beaten &= s->claimed_by != by->earliest;
 	}
 }
 
@@ -407,8 +419,15 @@ is_swallowed(const CvgLayout *l, int passage, const CvgSegment *on)
 static bool
 is_carried(const CvgSegment *on, CvgHang hang)
 {
-	return cvg_hangs_inline(hang) || on->carrier != on ||
-		(on->move != NULL && (on->move->flags & CVG_FACT_LINES) && hang != CVG_HANG_BEFORE);
+	if (cvg_hangs_inline(hang) || on->carrier != on)
+		return true;
+	if (on->move == NULL || hang == CVG_HANG_BEFORE)
+		return false;
+
+	/* it follows one of several lines that have moved, or splits a single one */
+	return (on->move->flags & CVG_FACT_LINES) ||
+		(on[1].move != NULL && on[1].move->by == on->move->by &&
+		 on[1].move->slot == on->move->slot);
 }
 
 /* Return the place of an item of a segment. */
@@ -434,7 +453,7 @@ place_segments(CvgLayout *l, int passage, CvgDot favored)
 
 		on->has_blocks |= !cvg_hangs_inline(p->hang);
 		carrier = is_carried(on, p->hang) ? on->carrier : NULL;
-		laid->is_hidden |= laid_of(l, p->parent)->is_hidden ||
+		laid->is_hidden |= laid->is_beaten || laid_of(l, p->parent)->is_hidden ||
 			(cvg_hangs_inline(p->hang) && is_swallowed(l, passage, on));
 		laid->is_hidden &= cvg_dots_cmp(p->dot, favored) != 0;
 	}

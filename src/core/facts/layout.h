@@ -12,7 +12,8 @@
  * what all of them still have.
  *
  * A text hides a passage, and all that hangs on it, if
- *  - another one claims some of the same items, and replaces more or was written later;
+ *  - another one claims some of the same items, and replaces more or was written later; if it has
+ *    whole lines, all its claims must have lost;
  *  - it is inline, in a line that was removed or amid words that were replaced;
  *  - it is a root, and a later INSERT has brought another text.
  *
@@ -62,6 +63,7 @@ typedef struct CvgLaidPassage
 	CvgStamp	alive_at;		/* the latest stamp of a live item in it or below; 0 if none */
 	int			first_claimed;	/* the earliest passage of which it claims items */
 	int64		width;			/* how much it replaces */
+	bool		is_beaten;		/* by the claim of another */
 	bool		is_hidden;
 } CvgLaidPassage;
 

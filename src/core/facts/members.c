@@ -289,6 +289,7 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 	CvgOpenCell new = cell_of(cell, write->new, dot);
 	CvgFactPairs pairs = {{&old, &new}};
 	int			nstored = cell->facts.n;
+	CvgSlice	seen = nstored > 0 ? write->seen(true) : (CvgSlice) {0};
 	int			at = 0;
 
 	(void) cvg_members_raise_floor(cell, write->seen);
@@ -310,7 +311,8 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 
 			if (stored->key < fact.key)
 				continue;
-			if (stored->dot.stamp < write->started || (stored->flags & CVG_FACT_LASTING))
+			if (stored->dot.stamp < write->started || (stored->flags & CVG_FACT_LASTING) ||
+				cvg_is_seen(seen, stored->dot))
 				fact.flags = CVG_FACT_LASTING;
 			stored->len = 0;
 			is_stored = true;

@@ -12,6 +12,9 @@
 /* How many removals a cell keeps, without and with CVG_FACT_LASTING. */
 static const int kept_removals[] = {32, 1000};
 
+/* The oldest are among them, since a node may have got their items just before it went away. */
+#define KEPT_OLDEST		8
+
 /* --- facts --- */
 
 int
@@ -173,7 +176,7 @@ cvg_cell_expire_removals(CvgOpenCell *cell, CvgDot dot, int limit)
 		if (excess > 0)
 			CVG_VECTOR_SORT(removals[i], age_cmp);
 		for (int k = 0; k < excess; k++)
-			removals[i].at[k]->len = 0;
+			removals[i].at[KEPT_OLDEST + k]->len = 0;
 	}
 }
 

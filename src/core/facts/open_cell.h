@@ -33,8 +33,9 @@ typedef enum CvgFactKind
 } CvgFactKind;
 
 #define CVG_FACT_HIDDEN		0x001
-#define CVG_FACT_LASTING	0x002	/* it takes the place of something that others may forget */
-#define CVG_FACT_LINES		0x004	/* a removal of whole lines; a move along with the next line */
+#define CVG_FACT_LASTING	0x002	/* it takes the place of something that absent nodes have */
+#define CVG_FACT_REWRITES	0x002	/* instead, in a claim: its line may have become another */
+#define CVG_FACT_LINES		0x004	/* a removal of whole lines; a move of several */
 #define CVG_FACT_GONE		0x008	/* in a brief: the write has taken it away */
 #define CVG_FACT_UNREAD		0x010	/* a value whose bytes this side does not have */
 #define CVG_FACT_STORED_FLAGS 0x01f
@@ -155,7 +156,7 @@ extern bool cvg_root_is_stale(const CvgOpenCell *cell, const CvgPassage *root);
 extern void cvg_cell_drop_passages(CvgOpenCell *cell);
 
 /*
- * Set len to 0 in the oldest removals if there are too many, but in at most "limit", and in none
+ * Set len to 0 in old removals if there are too many, but in at most "limit", and in none
  * of the write "dot".  A removal is needed only to win against concurrent writes.
  */
 extern void cvg_cell_expire_removals(CvgOpenCell *cell, CvgDot dot, int limit);

@@ -74,6 +74,14 @@ is( $third->sql('SELECT s, j, l, x FROM t WHERE id = 3'),
 is($_->sql('SELECT count(*) FROM converge.losses'), 0, 'nothing is lost on ' . $_->name)
   for $g->nodes;
 
+# --- a removal, and many after it ------------------------------------------------------------------
+
+$shore->sql(q{INSERT INTO t (id) VALUES (4); UPDATE t SET j = '{"ann": "read"}' WHERE id = 4});
+apart(q{UPDATE t SET j = '{"ann": "write"}' WHERE id = 4},
+	join '', map { qq{UPDATE t SET j = '{"$_": 1}' WHERE id = 4;} } 1 .. 100);
+is($third->sql('SELECT j FROM t WHERE id = 4'),
+	'{"100": 1}', 'a removal still wins after 99 others');
+
 # --- reports --------------------------------------------------------------------------------------
 
 $shore->sql(
@@ -84,7 +92,8 @@ apart(
 for my $node ($g->nodes)
 {
 	is( $node->sql(
-			q{SELECT lost::text ~ 'Pay 120 euros', kept::text ~ 'Pay 150 euros' FROM converge.losses}
+			q{SELECT lost::text ~ 'Pay 120 euros', kept::text ~ 'Pay 150 euros' FROM converge.losses
+			WHERE column_name = 'body'}
 		),
 		't|t',
 		$node->name . ' has the lost edit of a long text on record');
