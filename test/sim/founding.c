@@ -7,7 +7,8 @@
  *
  * What must hold: no group is founded while a node that the core lists has one, none by a node
  * outside of the core, and none while two have tables.  When the faults end, all nodes become
- * members of one group, which has the tables.
+ * members of one group, which has the tables.  If the core is then lost, it founds no second group
+ * while a member calls one of its nodes, or if these may only join.
  */
 #include "seeds.h"
 
@@ -34,6 +35,7 @@ typedef struct Node
 	int			listed[NODES];
 	bool		witness;
 	bool		inbound;		/* it and the first node list each other */
+	bool		join_only;
 	bool		up;
 
 	/* on disk */
@@ -44,6 +46,7 @@ typedef struct Node
 
 	/* in memory */
 	Phase		phase;
+	int			caller;			/* a member outside of the core that calls it, or 0 */
 	int			source;			/* the member that it joins through */
 	int			told_group;		/* what that member has said */
 	int			nknown;
@@ -98,9 +101,13 @@ ask_next(Node *node)
 		return;
 	answer->has_tables = other->has_tables;
 	answer->witness = other->witness;
+	answer->join_only = other->join_only;
+	answer->called = other->caller != 0;
 	answer->life = other->inbound ? 0 : other->life;
 	for (int k = 0; k < other->nlisted && !other->active && (other == node || !other->inbound); k++)
 		answer->listed[answer->nlisted++] = get_to_know(node, other->listed[k]);
+	if (other == node && node->caller != 0)
+		(void) get_to_know(node, node->caller);
 }
 
 static void
@@ -341,6 +348,34 @@ evade_the_first(void)
 	work_alone(0, STEPS);
 }
 
+/* The core is rebuilt empty, and the group lives on in a node that no list of the core names. */
+static void
+lose_the_core(void)
+{
+	int			before = groups;
+	bool		join_only = below(2) == 0;
+	Node	   *called = &nodes[below(ncore)];
+
+	for (Node *node = nodes; node < nodes + ncore; node++)
+	{
+		disturb(node, 3);
+		node->up = true;
+		node->join_only = join_only;
+	}
+	if (join_only)
+		settle();
+	called->caller = ncore;
+
+	/* the others are quicker than the node that is called */
+	for (int i = 0; i < ncore; i++)
+		work_alone(i, &nodes[i] != called ? STEPS : 0);
+	settle();
+	if (groups != before)
+		fail("a second group is founded beside %s", nodes[ncore].name);
+	if (!called->witness && !called->active)
+		fail("%s does not join the member that calls it", called->name);
+}
+
 void
 run_history(void)
 {
@@ -378,4 +413,6 @@ run_history(void)
 		if (filled >= 0 && !node->has_tables)
 			fail("%s lacks the tables of %s", node->name, nodes[filled].name);
 	}
+	if (ncore < NODES && !nodes[ncore].inbound && !has_failed())
+		lose_the_core();
 }

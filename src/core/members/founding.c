@@ -24,7 +24,7 @@ in_state(const CvgCandidate *nodes, int n, CvgCandidacy state)
 static bool
 can_found(const CvgCandidate *node)
 {
-	return !node->witness && !node->inbound;
+	return !node->witness && !node->inbound && !node->join_only;
 }
 
 /* Return the nodes in our own list that could be voters, and are not members yet. */
@@ -37,7 +37,7 @@ missing_voters(const CvgCandidate *nodes)
 	{
 		int			i = nodes[0].listed[k];
 
-		if (can_found(&nodes[i]) && nodes[i].state != CVG_CANDIDACY_MEMBER)
+		if (!nodes[i].witness && !nodes[i].inbound && nodes[i].state != CVG_CANDIDACY_MEMBER)
 			set |= CVG_NODE_BIT(i);
 	}
 	return set;
@@ -110,6 +110,7 @@ CvgFoundingStep
 cvg_founding_step(const CvgCandidate *nodes, int n)
 {
 	CvgNodeSet	sources = 0;
+	CvgNodeSet	called = 0;
 	CvgNodeSet	silent = in_state(nodes, n, CVG_CANDIDACY_SILENT) |
 		in_state(nodes, n, CVG_CANDIDACY_APART);
 	CvgNodeSet	taken = in_state(nodes, n, CVG_CANDIDACY_MEMBER) |
@@ -120,6 +121,8 @@ cvg_founding_step(const CvgCandidate *nodes, int n)
 	Assert(n >= 1 && n <= CVG_MAX_CANDIDATES);
 	for (int i = 1; i < n; i++)
 		sources |= cvg_candidate_admits(&nodes[i]) ? CVG_NODE_BIT(i) : 0;
+	for (int i = 0; i < n; i++)
+		called |= nodes[i].called ? CVG_NODE_BIT(i) : 0;
 	if (sources != 0 && nodes[0].witness && missing_voters(nodes) != 0)
 		return (CvgFoundingStep) {CVG_FOUNDING_AWAIT_JOINS, missing_voters(nodes)};
 	if (sources != 0)
@@ -130,6 +133,8 @@ cvg_founding_step(const CvgCandidate *nodes, int n)
 		return (CvgFoundingStep) {CVG_FOUNDING_AWAIT_FOUNDER, rivals};
 	if (taken != 0)
 		return (CvgFoundingStep) {CVG_FOUNDING_NO_SOURCE, taken};
+	if (called != 0)
+		return (CvgFoundingStep) {CVG_FOUNDING_CALLED, called};
 	if (unaware != 0 && !nodes[0].inbound)
 		return (CvgFoundingStep) {CVG_FOUNDING_NOT_LISTED, unaware};
 	return choose_founder(nodes, n);

@@ -22,6 +22,10 @@
  * - The nodes are not asked at one moment: a group may pass from one that we have yet to ask, and
  *   that then loses its disk, to one that we have asked.  So both answers must come from the same
  *   *life* of each database.  Then none had a group at the moment between the two rounds.
+ * - The lists need not name all members.  But a member keeps calling the nodes of its group, and
+ *   that counts as its answer: nobody founds while one of the nodes is *called*.  That node asks
+ *   the caller too, and joins through it.  A member that is down calls nobody; against that, only
+ *   the option to never found helps.
  *
  * A founder that has crashed is a candidate again, since no node can join before the last commit of
  * create_group().  A node answers that it is joining from before its first request to a member.  So
@@ -67,6 +71,8 @@ typedef struct CvgCandidate
 	uint64		life;			/* changes if the database is replaced; 0 if it is inbound */
 	int			nlisted;
 	uint8		listed[CVG_MAX_PEERS];	/* indexes of the nodes in its list, in that order */
+	bool		join_only;		/* it never founds */
+	bool		called;			/* lately, by a member of a group that has its name */
 } CvgCandidate;
 
 /* What a candidate does next, and what CvgFoundingStep.nodes then are. */
@@ -78,10 +84,11 @@ typedef enum CvgFoundingAction
 	CVG_FOUNDING_AWAIT_FOUNDER, /* this node is to found the group */
 	CVG_FOUNDING_AWAIT_JOINS,	/* a witness comes after these, so that they become voters too */
 	CVG_FOUNDING_NO_SOURCE,		/* these have a group, but nobody can join through them */
+	CVG_FOUNDING_CALLED,		/* a group calls these */
 	CVG_FOUNDING_NOT_LISTED,	/* these do not lead back to us */
 	CVG_FOUNDING_MANY_FILLED,	/* all these have tables */
-	CVG_FOUNDING_NO_FOUNDER		/* this inbound node has the tables; or none, if no node can
-								 * found */
+	CVG_FOUNDING_NO_FOUNDER		/* this node has the tables, and cannot found; or none, if no
+								 * node can */
 } CvgFoundingAction;
 
 /* The result of cvg_founding_step(). */
