@@ -46,6 +46,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
+#include "node/sql/config_problems.h"
 #include "node/sql/sql.h"
 #include "parser/parse_func.h"
 #include "replication/session/read_wait.h"
@@ -324,6 +325,21 @@ describe_auto_join(const CvgJoinStatus *status)
 	};
 }
 
+/* Return what to do about a database in which no node runs. */
+static char *
+hint_to_start(void)
+{
+	List	   *problems = cvg_config_problems();
+
+	if (problems != NIL)
+		return psprintf("First correct the configuration: %s",
+						((CvgConfigProblem *) linitial(problems))->finding);
+	if (cvg_auto_join && cvg_shared != NULL && cvg_node_name[0] == '\0')
+		return psprintf("converge.auto_join has no effect here. %s", cvg_wish_elsewhere());
+	return "Call converge.create_group() or converge.join_group(). If converge.node_name is set "
+		"already, see the server log.";
+}
+
 /*
  * Return whether this node is in sync with its group.  The counts go into *v, which the caller has
  * zeroed, and which stays zero if this database is not a running member of a group.
@@ -358,10 +374,7 @@ check_sync(int64 patience_us, Verdict *v)
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {
 			"not_running", "fail", "stalled", "pg_converge is not running in this database",
-			cvg_auto_join && cvg_shared != NULL && cvg_node_name[0] == '\0' ?
-			psprintf("converge.auto_join has no effect here. %s", cvg_wish_elsewhere()) :
-			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
-			"already, see the server log."
+			hint_to_start()
 		};
 	if (cvg_own_state() == CVG_NODE_LEFT)
 		return (CvgSyncFinding) {

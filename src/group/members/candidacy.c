@@ -9,6 +9,7 @@
  */
 #include "node/compat.h"
 
+#include "core/members/group_id.h"
 #include "group/members/candidacy.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/members.h"
@@ -18,6 +19,8 @@
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/join_options.h"
+#include "node/peer/peer_list.h"
+#include "node/sql/config_problems.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "storage/log/identity.h"
@@ -114,6 +117,7 @@ cvg_candidate_describe(void)
 	CvgCandidacy intent = cvg_intent();
 	CvgCandidate self = {0};
 	CvgWish    *wish;
+	char	   *object;
 
 	AcceptInvalidationMessages();
 	cvg_db_settings_follow();
@@ -124,11 +128,16 @@ cvg_candidate_describe(void)
 	if (self.state == CVG_CANDIDACY_FREE)
 	{
 		self.state = intent;
+		if (cvg_config_problems() != NIL)
+			self.state = CVG_CANDIDACY_SILENT;
 		self.witness = cvg_join_options().witness;
 		self.has_tables = cvg_has_user_tables();
 	}
-	return node_object(&self, "peers",
-					   peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));
+	object = node_object(&self, "peers",
+						 peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('join_only', $2, 'called', $3,"
+							" 'misconfigured', $4)", "sbbb", object, cvg_join_options().join_only,
+							cvg_callers() != NIL, self.state == CVG_CANDIDACY_SILENT);
 }
 
 void
@@ -144,6 +153,8 @@ cvg_candidate_read(const char *json, CvgCandidate *node)
 	}
 	node->has_tables = cvg_json_is(json, "has_tables", "true");
 	node->witness = cvg_json_is(json, "witness", "true");
+	node->join_only = cvg_json_is(json, "join_only", "true");
+	node->called = cvg_json_is(json, "called", "true");
 }
 
 void
@@ -160,4 +171,31 @@ cvg_candidate_hear(const char *name, const char *json)
 		return;
 	cvg_candidate_read(json, &node);
 	cvg_inbound_candidate_note(&node);
+}
+
+void
+cvg_claim_hear(const char *name, const char *request)
+{
+	CvgWish    *wish = cvg_wish();
+	bool		is_free = wish != NULL && cvg_own_candidacy(wish) == CVG_CANDIDACY_FREE;
+	char	   *group_id = cvg_json_get(request, "group_id");
+	char	   *told = cvg_json_get(request, "location");
+	char	   *location = told != NULL ? cvg_conninfo_location(told) : NULL;
+	CvgCaller	caller = {.dboid = MyDatabaseId,.at = GetCurrentTimestamp()};
+
+	if (cvg_shared == NULL || group_id == NULL ||
+		!cvg_json_is(request, "claim", pstrdup(is_free ? wish->name : cvg_node_name)))
+		return;
+	strlcpy(caller.name, name, sizeof(caller.name));
+	if (is_free)
+	{
+		(void) set_config_option("converge.accept_peers", cvg_wished_hosts(wish), PGC_SUSET,
+								 PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0, false);
+		if (location != NULL && strlen(location) < sizeof(caller.location) &&
+			cvg_peer_list_accepts(location, false))
+			strlcpy(caller.location, location, sizeof(caller.location));
+	}
+	else if (cvg_group_id_is_final(cvg_group_id))
+		caller.rivalry = strcmp(group_id, cvg_group_id);	/* an id begins with its time */
+	cvg_caller_note(&caller);
 }

@@ -7,7 +7,11 @@
  * converge.membership() with the key "candidate".  That key, in the request and in the answer, is a
  * JSON object in which a node describes itself: "name", "state", "has_tables", "witness" and
  * "peers".  The last is an array with the "name" of each node in its list, and either its
- * "location", or "inbound" with what that node has reported.
+ * "location", or "inbound" with what that node has reported.  Since 0.9.0 there are also
+ * "join_only", "called", and "misconfigured", with which the state is "silent".
+ *
+ * A member that finds a node of its group without the group's id sends it a *claim*: "identify"
+ * with that node's name as "claim", and with its own "group_id" and "location".
  *
  * All functions need a transaction, and allocate in the current memory context.
  *
@@ -35,10 +39,13 @@ extern bool cvg_has_user_tables(void);
 /* Return the JSON object that describes this database. */
 extern char *cvg_candidate_describe(void);
 
-/* Fill in the state, has_tables and witness of a node from such an object. */
+/* Fill in the state and the flags of a node from such an object. */
 extern void cvg_candidate_read(const char *json, CvgCandidate *node);
 
 /* Record how the calling node describes itself, if the wish lists it as inbound with this role. */
 extern void cvg_candidate_hear(const char *name, const char *json);
+
+/* Record the caller of this name, if its request is a claim on the name of this database. */
+extern void cvg_claim_hear(const char *name, const char *request);
 
 #endif							/* CVG_GROUP_CANDIDACY_H */

@@ -10,7 +10,7 @@
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.  With "candidate", also says whether
  *           it has a group (candidacy.h).  Since 0.8.0.  With "write", says whether it has that
- *           transaction (copy_writes.h).  Since 0.9.0.
+ *           transaction (copy_writes.h).  With "claim", my group has your name.  Since 0.9.0.
  * describe  All that a newcomer needs to know: converge_internal.group_description.
  * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
  *           "describe" has "lists_commands".
@@ -525,6 +525,20 @@ admit(CvgDb *db, const char *name, const char *request)
 	cvg_roster_note_listed(name);
 }
 
+/* Return our address for the node that was at this location before it was renamed, or NULL. */
+static char *
+listed_at(const char *location)
+{
+	foreach_ptr(CvgPeerSpec, peer, location != NULL ? cvg_peer_list() : NIL)
+	{
+		char	   *known = cvg_conninfo_location(peer->conninfo);
+
+		if (known != NULL && strcmp(known, location) == 0 && strcmp(peer->name, cvg_node_name) != 0)
+			return peer->conninfo;
+	}
+	return NULL;
+}
+
 /*
  * Add a member to converge.peers at the location that it has sent, if converge.accept_peers allows
  * that and the member has never been listed.  While this node is joining, only join_group() changes
@@ -541,6 +555,8 @@ learn_location(CvgDb *db, const char *name, const char *told)
 		return;
 	if (cvg_peer_list_find(name) == NULL)
 	{
+		if (wished == NULL)
+			wished = listed_at(location);
 		if ((wished == NULL && !cvg_peer_list_accepts(location, false)) ||
 			!cvg_db_settings_lock(false) || list_length(cvg_peer_list()) >= CVG_MAX_PEERS)
 			return;
@@ -768,6 +784,8 @@ identify(const char *name, const char *request)
 		has_write(name, pg_strtoint64(required(request, "write")),
 				  pg_strtoint64(required(request, "stamp"))))
 		answer = with_field(answer, "has_write", "true");
+	if (cvg_json_part(request, "claim") != NULL)
+		cvg_claim_hear(name, request);
 	if (candidate == NULL)
 		return answer;
 	cvg_candidate_hear(name, candidate);

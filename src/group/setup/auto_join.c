@@ -36,6 +36,7 @@
 #include "node/peer/join_options.h"
 #include "node/peer/peer_list.h"
 #include "node/peer/worker_main.h"
+#include "node/sql/config_problems.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/share_range.h"
 #include "node/sql/sql.h"
@@ -46,6 +47,9 @@
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/acl.h"
+
+/* The default of create_group(). */
+#define DEFAULT_ID_SHARES	16
 
 /* The state of an attempt. */
 typedef struct Attempt
@@ -74,13 +78,6 @@ declare_intent(CvgCandidacy intent)
 	cvg_intent_set(intent);
 }
 
-/* Return the hosts that the node is to accept, by default those of create_group(). */
-static const char *
-accepted_peers(const CvgWish *wish)
-{
-	return wish->accept_peers[0] != '\0' ? wish->accept_peers : "caller";
-}
-
 /* Return the arguments for create_group(), or with a member's address for join_group(). */
 static char *
 call_arguments(const CvgWish *wish, const char *member)
@@ -93,8 +90,9 @@ call_arguments(const CvgWish *wish, const char *member)
 							" 'id_shares', $7, 'schemas', $8, 'exclude', $9,"
 							" 'exclude_future', true, 'id_share_range', $10))", "ssssbiisss",
 							wish->name, cvg_wished_address(wish, wish->name), member,
-							accepted_peers(wish), options.witness, options.id_share,
-							options.id_shares, options.schemas, options.exclude,
+							cvg_wished_hosts(wish), options.witness, options.id_share,
+							options.id_shares != 0 ? options.id_shares : DEFAULT_ID_SHARES,
+							options.schemas, options.exclude,
 							cvg_latest_setting(CVG_SHARE_RANGE_SETTING));
 }
 
@@ -187,7 +185,7 @@ survey_nodes(const CvgWish *wish)
 	int			nest = NewGUCNestLevel();
 	CvgSurvey  *survey;
 
-	(void) set_config_option("converge.accept_peers", accepted_peers(wish), PGC_SUSET,
+	(void) set_config_option("converge.accept_peers", cvg_wished_hosts(wish), PGC_SUSET,
 							 PGC_S_SESSION, GUC_ACTION_SAVE, true, 0, false);
 	if (!has_group)
 		(void) set_config_option("converge.group_id", "", PGC_SUSET, PGC_S_SESSION,
@@ -260,6 +258,19 @@ run_form_group(Attempt *a)
 	cvg_step_begin();
 }
 
+/* Is all of the server's configuration in effect?  If not, publish what is not. */
+static bool
+is_configured(void)
+{
+	List	   *problems = cvg_config_problems();
+	const CvgConfigProblem *first = problems != NIL ? linitial(problems) : NULL;
+
+	if (first != NULL)
+		cvg_auto_join_report(psprintf("not looking for a group while %s", first->finding), NULL,
+							 first->hint);
+	return first == NULL;
+}
+
 /* Join or create a group if the answers of the other nodes allow it, and return whether they do. */
 static bool
 find_group(Attempt *a)
@@ -277,6 +288,8 @@ find_group(Attempt *a)
 	}
 	cvg_step_commit();
 	cvg_step_begin();
+	if (!is_configured())
+		return false;
 	survey = survey_nodes(a->wish);
 	if (survey->step.action == CVG_FOUNDING_FOUND)
 	{
@@ -326,6 +339,8 @@ pursue_wish(Attempt *a)
 		follow_wish(a->wish);
 	if (state == CVG_CANDIDACY_APART)
 	{
+		if (!is_configured())
+			return false;
 		run_form_group(a);
 		return true;
 	}

@@ -230,6 +230,28 @@ check_names(CvgNewNode *node, const char *args)
 				 errhint("Call converge.replicate() for those that were not meant.")));
 }
 
+List *
+cvg_unmet_names(const char *args)
+{
+	List	   *phrases = NIL;
+
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT format('option exclude has no effect: table %s is "
+							  "replicated', t.oid::regclass) FROM (" TABLES ") t, converge.tables r"
+							  " WHERE excluded_by IS NOT NULL AND r.\"table\" = t.oid"
+							  " UNION SELECT format('option exclude has no effect yet: there is "
+							  "no table \"%s\"', x) FROM (" UNMATCHED_ITEMS ") u"
+							  " UNION SELECT format('option schemas has no effect: schema %s has "
+							  "replicated tables', c.relnamespace::regnamespace)"
+							  " FROM converge.tables r JOIN pg_class c ON c.oid = r.\"table\""
+							  " WHERE $1::jsonb ? 'schemas'"
+							  "   AND c.relnamespace <> 'converge'::regnamespace"
+							  "   AND c.relnamespace NOT IN (SELECT oid FROM (" SCHEMAS ") s)",
+							  args))
+		phrases = lappend(phrases, row[0]);
+	return phrases;
+}
+
 /* Add an obstacle for each table that replicate_schema() would refuse. */
 static void
 check_tables(CvgNewNode *node, const char *args)

@@ -94,6 +94,11 @@ extern void cvg_leave_group(const char *args);
  */
 extern void cvg_join_id_share(const char *args);
 
+/* ---- create_group.c; also for a session ---- */
+
+/* Return phrases (char *) for the ways in which "schemas" and "exclude" do not hold here. */
+extern List *cvg_unmet_names(const char *args);
+
 /* ---- new_node.c: what create_group() and join_group() have in common ---- */
 
 /* The node that create_group() or join_group() is setting up. */

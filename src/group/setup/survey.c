@@ -14,6 +14,7 @@
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/survey.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/json_fields.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
@@ -137,11 +138,23 @@ ask_node(CvgSurvey *s, int i, const char *request)
 								  error->detail != NULL ? ": " : ".",
 								  error->detail != NULL ? error->detail : "");
 	else if (name != NULL && name[0] != '\0' && strcmp(name, node->name) != 0)
+	{
 		s->problems[i] = psprintf("Its address leads to node \"%s\".", name);
+		s->hint = "Give each server the converge.node_name that converge.peers has for its "
+			"address, and reload.";
+	}
+	else if (cvg_json_is(q.answer, "misconfigured", "true"))
+	{
+		s->problems[i] = "A line of its configuration is not in effect.";
+		s->hint = "See converge.check() there.";
+	}
 	else if (q.answer == NULL)	/* a release before 0.8.0 */
 		node->state = q.has_group_id ? CVG_CANDIDACY_MEMBER : CVG_CANDIDACY_APART;
 	else
 		cvg_candidate_read(q.answer, node);
+	if (error != NULL && cvg_error_is(error, CVG_CAUSE_LOGIN_REFUSED))
+		s->hint = "Check the role and pg_hba.conf on that server, and the password file of this "
+			"one's system user, which must have the mode 0600.";
 	if (q.database != NULL)
 		node->life = hash_bytes_extended((unsigned char *) q.database, (int) strlen(q.database), 0);
 	if (node->state == CVG_CANDIDACY_APART)
@@ -175,6 +188,65 @@ begin_survey(const CvgWish *wish, const char *self, const char *first)
 	return s;
 }
 
+/*
+ * Ask a node that no list may name, and return its state.  It enters the survey only if we can join
+ * through it, since the others choose the founder without it.
+ */
+static CvgCandidacy
+ask_outsider(CvgSurvey *s, const char *name, char *address, const char *request)
+{
+	CvgSurvey  *aside = palloc0_object(CvgSurvey);
+	int			i;
+
+	for (i = 0; i < s->n; i++)
+	{
+		if (strcmp(s->nodes[i].name, name) == 0)
+			return s->nodes[i].state;
+	}
+	if (address == NULL)
+		return CVG_CANDIDACY_SILENT;
+	(void) node_index(aside, s->nodes[0].name);
+	aside->addresses[node_index(aside, name)] = address;
+	ask_node(aside, 1, request);
+	if (cvg_candidate_admits(&aside->nodes[1]))
+	{
+		i = node_index(s, name);
+		s->nodes[i] = aside->nodes[1];
+		s->addresses[i] = address;
+	}
+	return aside->nodes[1].state;
+}
+
+/*
+ * Ask the members that have called us, with the login of our own item, and forget those that are in
+ * no group any more.  A join through one of them that was interrupted goes on through our peers.
+ */
+static void
+ask_callers(CvgSurvey *s, const char *request)
+{
+	foreach_ptr(CvgCaller, caller, cvg_callers())
+	{
+		char	   *address = caller->location[0] == '\0' || s->addresses[0] == NULL ? NULL :
+			cvg_conninfo_combine(caller->location, s->addresses[0]);
+		CvgCandidacy state = ask_outsider(s, caller->name, address, request);
+
+		if (state == CVG_CANDIDACY_APART || state == CVG_CANDIDACY_FREE)
+		{
+			caller->at = 0;
+			cvg_caller_note(caller);
+		}
+		else
+			s->problems[0] = psprintf("Node \"%s\" calls it as a member.", caller->name);
+	}
+	s->nodes[0].called = s->problems[0] != NULL;
+	foreach_ptr(CvgPeerSpec, peer,
+				s->nodes[0].state == CVG_CANDIDACY_JOINING ? cvg_peer_list() : NIL)
+	{
+		if (cvg_conninfo_location(peer->conninfo) != NULL)
+			(void) ask_outsider(s, peer->name, peer->conninfo, request);
+	}
+}
+
 CvgSurvey *
 cvg_survey(const CvgWish *wish, const char *first)
 {
@@ -195,6 +267,8 @@ cvg_survey(const CvgWish *wish, const char *first)
 			break;
 		i = 0;
 	}
+	if (cvg_founding_step(s->nodes, s->n).action != CVG_FOUNDING_JOIN)
+		ask_callers(s, request);
 	s->step = cvg_founding_step(s->nodes, s->n);
 	return s;
 }
@@ -243,7 +317,7 @@ list_problems(const CvgSurvey *s)
 	StringInfoData text;
 
 	initStringInfo(&text);
-	for (int i = 1; i < s->n; i++)
+	for (int i = 0; i < s->n; i++)
 	{
 		const char *problem = s->problems[i];
 
@@ -280,6 +354,9 @@ cvg_survey_report(const CvgSurvey *s)
 			"No node can join through a witness, an inbound node, or one that is still joining. "
 			"Add another member to converge.peers, and reload. If the group has lost all others, "
 			"drop the databases of these nodes, and create them again."},
+		[CVG_FOUNDING_CALLED] = {"waiting to join the group that still counts on ", "",
+			"Add a member of that group to converge.peers, and reload. To give that group up, stop "
+			"its remaining nodes."},
 		[CVG_FOUNDING_NOT_LISTED] = {"waiting for a group, since this node is not listed by ", "",
 			"If this node has the data, add it to converge.peers there, and reload. Otherwise see "
 			"converge.check() there."},
@@ -291,12 +368,26 @@ cvg_survey_report(const CvgSurvey *s)
 			"connections, before you create the extension there."}
 	};
 	CvgFoundingAction action = s->step.action;
+	const char *hint = words[action].hint;
+	const char *declining = NULL;
 
 	Assert(action != CVG_FOUNDING_JOIN && action != CVG_FOUNDING_FOUND);
-	if (s->step.nodes == 0)
+	for (int i = 0; i < s->n && action == CVG_FOUNDING_NO_FOUNDER; i++)
+	{
+		if (s->nodes[i].join_only && (s->step.nodes & ~CVG_NODE_BIT(i)) == 0)
+			declining = s->nodes[i].name;
+	}
+	if (action == CVG_FOUNDING_AWAIT_ANSWERS && s->hint != NULL)
+		hint = s->hint;
+	if (declining != NULL)
+		cvg_auto_join_report(psprintf("waiting for a group, since node \"%s\" has the option "
+									  "join_only", declining), NULL,
+							 "Add a member to converge.peers, and reload. To create a new group, "
+							 "take the option out of converge.auto_join_options there.");
+	else if (s->step.nodes == 0)
 		cvg_auto_join_report("cannot create a group of only witnesses and inbound nodes", NULL,
 							 "Add another node to converge.peers, and reload.");
 	else
 		cvg_auto_join_report(psprintf("%s%s%s", words[action].before, list_nodes(s),
-									  words[action].after), list_problems(s), words[action].hint);
+									  words[action].after), list_problems(s), hint);
 }

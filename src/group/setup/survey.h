@@ -19,6 +19,7 @@ typedef struct CvgSurvey
 	CvgCandidate nodes[CVG_MAX_CANDIDATES];
 	char	   *addresses[CVG_MAX_CANDIDATES];	/* NULL for a node that we cannot ask */
 	char	   *problems[CVG_MAX_CANDIDATES];	/* sentences on why one is silent or apart */
+	const char *hint;			/* if one of those needs another than the usual one */
 	CvgFoundingStep step;
 } CvgSurvey;
 

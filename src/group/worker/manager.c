@@ -32,6 +32,7 @@
 #include "core/base/backoff.h"
 #include "core/members/peers.h"
 #include "group/copy/join.h"
+#include "group/setup/rename.h"
 #include "group/worker/workers.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/members.h"
@@ -604,7 +605,10 @@ make_ready(Manager *m)
 	if (left_over)
 		end_for_good(m);
 	if (!fits)
+	{
+		cvg_follow_rename();
 		cvg_identity_renew(m->db, NULL, cvg_members_let_take_back);
+	}
 	cvg_identity_extend_ceiling(m->db);
 	configure_peers(m, true);
 	read_orders(m->db);

@@ -13,6 +13,7 @@
 #include "node/compat.h"
 
 #include "core/members/gossip.h"
+#include "group/members/candidacy.h"
 #include "group/members/old_name.h"
 #include "group/setup/auto_join.h"
 #include "group/worker/readiness.h"
@@ -97,10 +98,25 @@ is_outvoted(void)
 	return cvg_auto_repair && cvg_has_damage(InvalidOid, CVG_DAMAGE_OUTVOTED);
 }
 
+/*
+ * Is this an empty node whose name an older group claims?  One with tables stays in service, or a
+ * leftover of a lost group could stop the group that was restored in its place.
+ */
+static bool
+is_empty_rival(void)
+{
+	foreach_ptr(CvgCaller, caller, cvg_callers())
+	{
+		if (caller->rivalry < 0)
+			return !cvg_has_user_tables();
+	}
+	return false;
+}
+
 bool
 cvg_node_is_ready(CvgDb *db, int64 max_lag)
 {
-	if (!is_in_service(db, max_lag) || !cvg_takes_writes(db) ||
+	if (!is_in_service(db, max_lag) || !cvg_takes_writes(db) || is_empty_rival() ||
 		(cvg_own_state() == CVG_NODE_UNLISTED &&
 		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
 		return false;

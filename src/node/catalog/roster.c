@@ -67,21 +67,21 @@ has_text(const CvgRows *rows, AttrNumber attnum, const char *text)
 /* Has the latest read_own_state() found the state "behind", which counts as unlisted? */
 static bool awaits_own_past = false;
 
-/* Read the state of this node from the table, bypassing the cache. */
+/* Read the state of a node from the table, and set *behind to whether that is "behind". */
 static CvgNodeState
-read_own_state(void)
+read_state(const char *name, bool *behind)
 {
 	CvgNodeState state = CVG_NODE_UNLISTED;
 	CvgRows		rows;
 
-	awaits_own_past = false;
+	*behind = false;
 	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
 	while (cvg_rows_next(&rows))
 	{
-		if (!has_text(&rows, ROSTER_NODE_NAME, cvg_node_name))
+		if (!has_text(&rows, ROSTER_NODE_NAME, name))
 			continue;
 		if (has_text(&rows, ROSTER_STATE, "behind"))
-			awaits_own_past = true;
+			*behind = true;
 		else if (has_text(&rows, ROSTER_STATE, "left"))
 			state = CVG_NODE_LEFT;
 		else if (has_text(&rows, ROSTER_STATE, "joining"))
@@ -93,6 +93,19 @@ read_own_state(void)
 	}
 	cvg_rows_end(&rows);
 	return state;
+}
+
+/* Read the state of this node, bypassing the cache. */
+static CvgNodeState
+read_own_state(void)
+{
+	return read_state(cvg_node_name, &awaits_own_past);
+}
+
+CvgNodeState
+cvg_node_state(const char *name)
+{
+	return cvg_installed(CVG_CAP_ROSTER) ? read_state(name, &(bool) {false}) : CVG_NODE_UNLISTED;
 }
 
 CvgNodeState

@@ -36,6 +36,9 @@ typedef enum CvgNodeState
 	CVG_NODE_LEFT
 } CvgNodeState;
 
+/* Return the state that the roster has for a name. */
+extern CvgNodeState cvg_node_state(const char *name);
+
 /* Return the state of the node with the current converge.node_name.  It is cached. */
 extern CvgNodeState cvg_own_state(void);
 

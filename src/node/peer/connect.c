@@ -83,6 +83,7 @@ typedef enum Step
 	STEP_PROBE,					/* ask about pooling, the extension, the function and the group
 								 * id */
 	STEP_ASK_PEERS,				/* rarely: ask whether the peer has this node in converge.peers */
+	STEP_CLAIM,					/* rarely: tell the peer that our group has a node of its name */
 	STEP_SET_UP,				/* send our settings, and prepare the function */
 	STEP_DONE
 } Step;
@@ -643,7 +644,7 @@ append_settings(StringInfo sql, PGconn *pg, const char *set, int from)
 }
 
 /*
- * Take the next step after the probe or STEP_ASK_PEERS is answered.  Refuse a peer that lacks the
+ * Take the next step after the probe or a rare query is answered.  Refuse a peer that lacks the
  * extension or belongs to another group.  Otherwise send our settings and prepare the function,
  * unless a pooler shares the session with other clients.
  */
@@ -651,8 +652,9 @@ static void
 set_up_session(CvgConnector *c)
 {
 	StringInfoData sql;
+	char	   *claim;
 
-	Assert(c->step == STEP_PROBE || c->step == STEP_ASK_PEERS);
+	Assert(c->step == STEP_PROBE || c->step == STEP_ASK_PEERS || c->step == STEP_CLAIM);
 	if (!c->has_extension)
 		cvg_report_no_extension(c->name, c->session.pg);
 	if (c->step == STEP_PROBE && cvg_may_be_stranger(c->name, c->session.group_id))
@@ -661,6 +663,11 @@ set_up_session(CvgConnector *c)
 		send_query(c, STEP_ASK_PEERS,
 				   psprintf("SELECT FROM converge.stat_get_peers()"
 							" WHERE name OPERATOR(pg_catalog.=) '%s'", cvg_node_name));
+		return;
+	}
+	if (c->step == STEP_PROBE && (claim = cvg_claim_query(c->name, c->session.group_id)) != NULL)
+	{
+		send_query(c, STEP_CLAIM, claim);
 		return;
 	}
 	cvg_check_same_group(c->name, c->session.group_id, c->stranger);
@@ -707,7 +714,7 @@ continue_query(CvgConnector *c)
 		}
 		else if (c->step == STEP_ASK_PEERS && PQresultStatus(res) == PGRES_TUPLES_OK)
 			c->stranger = PQntuples(res) == 0;
-		else
+		else if (c->step != STEP_CLAIM) /* a peer that cannot take it is none the worse */
 			ok = c->step == STEP_SET_UP && PQresultStatus(res) == PGRES_COMMAND_OK;
 		PQclear(res);
 	}

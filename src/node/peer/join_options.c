@@ -17,8 +17,7 @@
 
 #define SPACE	" \t\r\n"
 
-/* The default of create_group(). */
-#define DEFAULT_ID_SHARES	16
+#define OPTIONS	"The options are exclude, id_share, id_shares, join_only, schemas and witness."
 
 static char *options_text = NULL;
 
@@ -66,10 +65,12 @@ set_option(CvgJoinOptions *options, const char *name, char *value)
 		pg_strcasecmp(name, "id_shares") == 0 ? &options->id_shares : NULL;
 	char	  **list = pg_strcasecmp(name, "schemas") == 0 ? &options->schemas :
 		pg_strcasecmp(name, "exclude") == 0 ? &options->exclude : NULL;
+	bool	   *flag = pg_strcasecmp(name, "witness") == 0 ? &options->witness :
+		pg_strcasecmp(name, "join_only") == 0 ? &options->join_only : NULL;
 
-	if (pg_strcasecmp(name, "witness") == 0)
-		return parse_bool(value != NULL ? value : "on", &options->witness) ? NULL :
-			"Option \"witness\" must be on or off.";
+	if (flag != NULL)
+		return parse_bool(value != NULL ? value : "on", flag) ? NULL :
+			psprintf("Option \"%s\" must be on or off.", name);
 	if (number == NULL && list == NULL)
 		return psprintf("There is no option \"%s\".", name);
 	if (value == NULL || value[0] == '\0')
@@ -87,7 +88,7 @@ parse_options(const char *text, CvgJoinOptions *options)
 {
 	char	   *problem = NULL;
 
-	*options = (CvgJoinOptions) {.id_shares = DEFAULT_ID_SHARES};
+	*options = (CvgJoinOptions) {0};
 	while (problem == NULL && *(text += strspn(text, SPACE ",")) != '\0')
 	{
 		char	   *name = pnstrdup(text, strcspn(text, SPACE ",="));
@@ -129,8 +130,7 @@ check_options(char **newval, void **extra, GucSource source)
 		GUC_check_errdetail("%s", problem);
 	else
 		return true;
-	GUC_check_errhint("The options are exclude, id_share, id_shares, schemas and witness. "
-					  "Example: 'id_shares=64 exclude={cache, sessions}'.");
+	GUC_check_errhint(OPTIONS " Example: 'id_shares=64 exclude={cache, sessions}'.");
 	return false;
 }
 
@@ -140,7 +140,7 @@ cvg_join_options_define(void)
 	DefineCustomStringVariable("converge.auto_join_options",
 							   "Sets further arguments with which converge.auto_join creates or "
 							   "joins a group.",
-							   "The options are exclude, id_share, id_shares, schemas and witness.",
+							   OPTIONS,
 							   &options_text, "", PGC_SIGHUP, 0, check_options, NULL, NULL);
 }
 

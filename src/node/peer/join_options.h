@@ -17,8 +17,9 @@
 typedef struct CvgJoinOptions
 {
 	bool		witness;
+	bool		join_only;		/* never create a group */
 	int			id_share;		/* 0 for any */
-	int			id_shares;
+	int			id_shares;		/* 0 for the default */
 	char	   *schemas;		/* the text of an array; NULL for all */
 	char	   *exclude;		/* the text of an array; NULL for none */
 } CvgJoinOptions;

@@ -4,8 +4,8 @@
  *	  Refusing connections to the nodes of another group.
  *
  * The node that connects makes this check, before it calls anything.  So the check covers every
- * request between nodes, and the other end learns nothing.  It guards against mistakes; keeping
- * attackers out is the job of roles.
+ * request between nodes, and the other end learns only that we have a member of its name.  It
+ * guards against mistakes; keeping attackers out is the job of roles.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,10 +14,13 @@
 #include "access/xact.h"
 #include "core/members/group_id.h"
 #include "node/guc.h"
+#include "node/peer/conninfo.h"
 #include "node/peer/same_group.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/db_settings.h"
+#include "utils/builtins.h"
 #include "utils/inval.h"
+#include "utils/json.h"
 
 bool
 cvg_may_be_stranger(const char *peer, const char *group_id)
@@ -52,4 +55,32 @@ cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 				 errdetail("Its converge.group_id is not that of this node."),
 				 errhint("Check its address. A node that has lost its data must call "
 						 "converge.join_group() in a new database, not converge.create_group().")));
+}
+
+char *
+cvg_claim_query(const char *peer, const char *group_id)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgMemberSlot member;
+	StringInfoData request;
+	char	   *own;
+	char	   *location;
+	char	   *hex;
+
+	if (!cvg_group_id_is_final(cvg_group_id) || strcmp(cvg_group_id, group_id) == 0 || db == NULL ||
+		!cvg_member_get(db, peer, &member) || member.expected || !cvg_member_votes(&member))
+		return NULL;
+	own = cvg_peer_conninfo(cvg_node_name, true);
+	location = own != NULL ? cvg_conninfo_location(own) : NULL;
+
+	/* node names and group ids need no escapes */
+	initStringInfo(&request);
+	appendStringInfo(&request, "{\"action\": \"identify\", \"name\": \"%s\", \"claim\": \"%s\","
+					 " \"group_id\": \"%s\", \"location\": ", cvg_node_name, peer, cvg_group_id);
+	escape_json(&request, location != NULL ? location : "");
+	appendStringInfoChar(&request, '}');
+	hex = palloc0((Size) request.len * 2 + 1);
+	(void) hex_encode(request.data, request.len, hex);
+	return psprintf("SELECT converge.membership(pg_catalog.decode('%s', 'hex')) WHERE pg_catalog."
+					"has_function_privilege('converge.hello(pg_catalog.bytea)', 'EXECUTE')", hex);
 }

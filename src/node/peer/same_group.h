@@ -27,4 +27,10 @@ extern bool cvg_may_be_stranger(const char *peer, const char *group_id);
 /* Raise an ERROR if a peer with this group id belongs to another group. */
 extern void cvg_check_same_group(const char *peer, const char *group_id, bool stranger);
 
+/*
+ * Return a query that tells a peer with this group id that our group has a member of its name, or
+ * NULL if it has our id or is no member (group/members/candidacy.h).
+ */
+extern char *cvg_claim_query(const char *peer, const char *group_id);
+
 #endif							/* CVG_PEER_SAME_GROUP_H */

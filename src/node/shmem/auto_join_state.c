@@ -12,6 +12,7 @@
 #include "commands/dbcommands.h"
 #include "core/base/backoff.h"
 #include "mb/pg_wchar.h"
+#include "node/guc.h"
 #include "node/shmem/auto_join_state.h"
 #include "steps.h"
 #include "storage/ipc.h"
@@ -21,6 +22,9 @@
 
 /* For how long the report of an inbound node counts.  It reports every few seconds. */
 #define REPORT_MS	60000
+
+/* A member that keeps running calls again within twice its longest pause, and this. */
+#define CALL_SLACK_MS	5000
 
 /* The latest report of an inbound node. */
 typedef struct InboundReport
@@ -46,6 +50,7 @@ typedef struct AutoJoinState
 	CvgJoinOutcome outcome;
 	CvgJoinStatus status;
 	InboundReport inbound[CVG_MAX_PEERS];
+	CvgCaller	callers[CVG_MAX_PEERS];
 } AutoJoinState;
 
 static AutoJoinState *shared = NULL;
@@ -253,4 +258,42 @@ cvg_inbound_candidates_forget(void)
 	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
 	memset(shared->inbound, 0, sizeof(shared->inbound));
 	LWLockRelease(shared->lock);
+}
+
+void
+cvg_caller_note(const CvgCaller *caller)
+{
+	CvgCaller  *slot = shared->callers;
+
+	LWLockAcquire(shared->lock, LW_EXCLUSIVE);
+	for (CvgCaller *c = shared->callers; c < shared->callers + CVG_MAX_PEERS; c++)
+	{
+		bool		same = c->dboid == caller->dboid && strcmp(c->name, caller->name) == 0;
+
+		if (same || c->at < slot->at)
+			slot = c;
+		if (same)
+			break;
+	}
+	*slot = *caller;
+	LWLockRelease(shared->lock);
+}
+
+List *
+cvg_callers(void)
+{
+	int64		span_ms = INT64CONST(2) * cvg_max_retry_interval_ms + CALL_SLACK_MS;
+	List	   *callers = NIL;
+
+	if (shared == NULL)
+		return NIL;
+	LWLockAcquire(shared->lock, LW_SHARED);
+	for (const CvgCaller *c = shared->callers; c < shared->callers + CVG_MAX_PEERS; c++)
+	{
+		if (c->dboid == MyDatabaseId && c->at != 0 &&
+			!cvg_has_passed(c->at, GetCurrentTimestamp(), span_ms))
+			callers = lappend(callers, memcpy(palloc_object(CvgCaller), c, sizeof(*c)));
+	}
+	LWLockRelease(shared->lock);
+	return callers;
 }

@@ -51,6 +51,16 @@ typedef struct CvgJoinStatus
 	char		hint[CVG_WISH_TEXT_LEN];
 } CvgJoinStatus;
 
+/* A member of a group that has a node of this database's name, and has called us as that node. */
+typedef struct CvgCaller
+{
+	char		name[CVG_NAME_LEN];
+	char		location[MAXPGPATH];	/* "" if it has none that converge.accept_peers allows */
+	int			rivalry;		/* 0 if we had no group; negative if its group is the older one */
+	Oid			dboid;			/* the database that it has called, */
+	TimestampTz at;				/* and when */
+} CvgCaller;
+
 /* Set up the shared memory, and return whether it is new. */
 extern bool cvg_wish_attach(void);
 
@@ -65,6 +75,13 @@ extern char *cvg_wish_elsewhere(void);
 
 /* Return the wish if it concerns this database, or else NULL.  Needs a transaction. */
 extern CvgWish *cvg_wish(void);
+
+/* Return the hosts that the node is to accept, by default those of create_group(). */
+static inline const char *
+cvg_wished_hosts(const CvgWish *wish)
+{
+	return wish->accept_peers[0] != '\0' ? wish->accept_peers : "caller";
+}
 
 /* Return the address that a wish, which may be NULL, has for a node; NULL if it has none. */
 extern char *cvg_wished_address(const CvgWish *wish, const char *name);
@@ -95,5 +112,11 @@ extern void cvg_inbound_candidate_get(CvgCandidate *node);
 
 /* Forget all reports of inbound nodes, which are about to join. */
 extern void cvg_inbound_candidates_forget(void);
+
+/* Record a call, in place of an earlier one of that node to that database. */
+extern void cvg_caller_note(const CvgCaller *caller);
+
+/* Return the callers (CvgCaller *) of this database that have not stopped calling. */
+extern List *cvg_callers(void);
 
 #endif							/* CVG_SHMEM_AUTO_JOIN_STATE_H */

@@ -17,7 +17,7 @@ $servers->configure($_, [ @hubs, $inbound ], auto_join_options => 'id_shares=256
 $servers->configure(
 	'shop',
 	[ $inbound, map { "$_=" . $servers->address($_, 'courier') } @hubs ],
-	auto_join_options => 'id_share=256');
+	auto_join_options => 'id_share=256 join_only');
 $_->sql('CREATE ROLE courier LOGIN; CREATE EXTENSION pg_converge') for $east, $west, $shop;
 my $g = $servers->group(@hubs, 'shop');
 
@@ -155,6 +155,12 @@ $west->server->stop;
 ok( $east->happens(q{SELECT converge.lease('job', '1 min')}),
 	'with a witness, one of two nodes has a majority');
 is($witness->sql(q{SELECT to_regclass('t')}), '', 'a witness has no tables');
+
+$east->server->append_conf('postgresql.conf', "converge.auto_join_options = 'join_only=maybe'");
+like(
+	$east->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'setting_rejected'}),
+	qr/"join_only" must be on or off/,
+	'a rejected setting is a finding');
 
 $east->set('converge.ready', 'off');
 is($east->sql('SELECT converge.ready()'), 'f', 'a node can be taken out of a load balancer');

@@ -141,12 +141,12 @@ is($oslo->sql($orders), 'Ann,Bob,london,paris', 'the new node has the rows when 
 
 # --- a node is rebuilt with its old file ----------------------------------------------------------
 my $group = $london->sql('SHOW converge.group_id');
-$paris->server->stop;
+$_->server->stop for $paris, $oslo;
 $servers->create_database('london');
 $london->sql('CREATE EXTENSION pg_converge');
 ok( $london->happens($headline, qr/waiting for node "paris"/),
 	'the rebuilt founder creates no group while its peer is down');
-$paris->start;
+$_->start for $paris, $oslo;
 $servers->await_group(@both, 'oslo');
 is($london->sql('SHOW converge.group_id'), $group, 'the rebuilt founder is in its old group');
 $london->as_owner->sql(q{INSERT INTO orders (who) VALUES ('again')});

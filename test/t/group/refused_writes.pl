@@ -38,8 +38,8 @@ sub copy
 	return $node if !$is_snapshot;
 	$server->append_conf('postgresql.conf', "shared_preload_libraries = ''");
 	$server->start;
-	$node->sql('UPDATE converge.node SET file_id = '
-		  . (stat $server->data_dir . '/global/pg_control')[1]);
+	$node->sql(
+		'UPDATE converge.node SET file_id = ' . (stat $server->data_dir . '/global/pg_control')[1]);
 	$server->stop;
 	$server->append_conf('postgresql.conf', "shared_preload_libraries = 'pg_converge'");
 	return $node;
@@ -81,8 +81,11 @@ for my $kind (qw(backup snapshot))
 		ALTER TABLE t ADD w int; CREATE TABLE u (id serial); INSERT INTO u DEFAULT VALUES;
 		TRUNCATE t; DROP TABLE keyless}, "a detached $kind takes writes and migrations");
 	like($test->sql($findings), qr/detached copy/, "check() knows a detached $kind");
-	$test->fails_ok(join_call($kind, 'paris'),
-		'55000', qr/does not replicate/, "a detached $kind cannot join");
+	$test->fails_ok(
+		join_call($kind, 'paris'),
+		'55000',
+		qr/does not replicate/,
+		"a detached $kind cannot join");
 	$test->server->stop;
 
 	my $clone = copy("${kind}_clone", $kind eq 'snapshot');
@@ -113,14 +116,20 @@ $paris->wait_for(q{SELECT state FROM converge.nodes WHERE node_name = 'london'},
 $paris->sql(q{SELECT converge.forget_peer('london')});
 $london->start;
 $london->sql(q{UPDATE t SET v = 'removed'});
-$new->fails_ok(join_call('new', 'london'),
-	'55000', qr/was removed/, 'nobody joins through a node that has not heard of its removal');
+$new->fails_ok(
+	join_call('new', 'london'),
+	'55000',
+	qr/was removed/,
+	'nobody joins through a node that has not heard of its removal');
 $london->sql(q{SELECT converge.peer_resume('paris')});
 $london->wait_for('SELECT bool_or(removed) FROM converge.refusals');
 $servers->create_database('new');
 $new->sql('CREATE EXTENSION pg_converge');
-$new->fails_ok(join_call('new', 'london'),
-	'55000', qr/admits no node/, 'a node that has heard of its removal admits nobody');
+$new->fails_ok(
+	join_call('new', 'london'),
+	'55000',
+	qr/admits no node/,
+	'a node that has heard of its removal admits nobody');
 $servers->configure('new', [qw(london paris new)]);
 $servers->await_group(qw(paris new));
 is($new->sql($values), 'real', 'a new node passes over a removed one in its list');

@@ -154,7 +154,7 @@ sub configure
 	my $peers = join ', ',
 	  map { "$_->{name}=" . ($_->{office} ? 'inbound user=courier' : $self->conninfo($_, $role)) }
 	  @{ $node->{listed} };
-	my $options = $node->{kind} eq 'witness' ? 'witness' : '';
+	my $options = $node->{kind} eq 'witness' ? 'witness' : $node->{member} ? 'join_only' : '';
 	open my $conf, '>>', "$node->{data}/postgresql.conf" or die "$node->{data}: $!\n";
 	print $conf "converge.node_name = '$node->{name}'\nconverge.peers = '$peers'\n",
 	  "converge.auto_join = on\nconverge.auto_join_options = '$options'\n";

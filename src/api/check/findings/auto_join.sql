@@ -25,3 +25,13 @@ SELECT 'warn' AS level,
 FROM converge_internal.auto_join_wish() w, converge.nodes n
 WHERE NOT n.is_local AND NOT n.witness AND n.state <> 'left'
 HAVING NOT bool_or(n.node_name = ANY (w.listed));
+
+-- code: auto_join_option_unmet
+SELECT 'warn' AS level,
+    'setting converge.auto_join_options' AS subject,
+    o AS finding,
+    'Options count only while converge.auto_join makes this database a member; schemas, exclude '
+        'and id_shares only on the node that creates the group. Correct the option, or see '
+        'converge.unreplicate() and converge.own_sequences().' AS hint,
+    NULL AS command
+FROM converge_internal.unmet_options() o;

@@ -51,6 +51,16 @@ SELECT 'fail' AS level,
     NULL AS command
 FROM converge.duplicate_nodes() d;
 
+-- code: group_duplicated
+SELECT 'fail' AS level,
+    format('node %s', current_setting('converge.node_name')) AS subject,
+    format('node "%s" calls this node as a member of a different group, which is %s',
+        c.node_name, CASE WHEN c.is_older THEN 'older' ELSE 'newer' END) AS finding,
+    'Keep the group that has your data. On the servers of the other, list one of its members in '
+        'converge.peers, save what you need, and replace the database with an empty one.' AS hint,
+    NULL AS command
+FROM converge_internal.rival_callers() c;
+
 -- A node with that name may be about to join, so this is no failure.
 -- code: node_name_unknown
 SELECT 'warn' AS level,

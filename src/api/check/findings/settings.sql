@@ -10,6 +10,14 @@ SELECT 'fail' AS level,
     NULL AS command
 WHERE current_setting('converge.exchange', true) = 'off';
 
+-- code: setting_rejected
+SELECT 'fail' AS level,
+    format('setting %s', p.name) AS subject,
+    p.finding,
+    p.hint,
+    NULL AS command
+FROM converge_internal.config_problems() p;
+
 -- code: ready_off
 SELECT 'warn' AS level,
     'setting converge.ready' AS subject,
