@@ -3,7 +3,8 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years demo
 #   TIER=long   (make test-long)  unit to worlds at full size on the build that ships, and hand
-#                                 released fuzz package torture assertions (with years) servers mutants
+#                                 settings released fuzz package torture assertions (with years)
+#                                 servers mutants
 #   named only: linters (make lint), build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
@@ -37,7 +38,7 @@ case $TIER in
 		export ROWS BIG_VALUE_MB
 		;;
 	long)
-		levels=${*:-unit sim fuzz regress isolation tap hand released worlds package torture assertions servers mutants}
+		levels=${*:-unit sim fuzz regress isolation tap hand settings released worlds package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -307,6 +308,14 @@ run_hand()
 	return $rc
 }
 
+# The TAP files of restores, copies and failovers once more, on groups that converge.auto_join makes.
+run_settings()
+{
+	export SETUP=settings
+	TESTS=${TESTS:-identity/identity identity/copies duplicate_nodes moved_entries repeated_failover
+		resync_restored restored_key} run_tap
+}
+
 # The last release's own tests on today's library: regress, isolation, the short TAP files, those of
 # the manual, and all that it has added.  TESTS chooses any of its TAP files instead.
 # They read the current version from the control file, and the released ones from sql/released/.
@@ -475,7 +484,7 @@ run_level()
 		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
 		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
 		released) level released as_one_test "released ${TESTS:-}" run_released ;;
-		tap | hand | years | assertions) level "$1" "run_$1" ;;
+		tap | hand | settings | years | assertions) level "$1" "run_$1" ;;
 		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ${MUTANTS:-} ;;
 		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;
 	esac
@@ -500,7 +509,7 @@ main=() single=() computing=() alone=() build=''
 for l in $levels; do
 	case $l in
 		build) build=1 ;;
-		tap | hand | released) build=1 main+=("$l") ;;
+		tap | hand | settings | released) build=1 main+=("$l") ;;
 		assertions | servers) main+=("$l") ;;
 		regress | isolation | worlds | years) build=1 single+=("$l") ;;
 		demo | mutants) single+=("$l") ;;

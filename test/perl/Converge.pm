@@ -140,9 +140,11 @@ sub new_group
 sub by_hand
 {
 	my $setup = $ENV{SETUP} || 'group';
-	$setup =~ /^(group|hand)$/ or die "SETUP is group or hand, not \"$setup\"\n";
+	$setup =~ /^(group|hand|settings)$/ or die "SETUP is group, hand or settings, not \"$setup\"\n";
 	return $setup eq 'hand';
 }
+
+sub by_settings { return ($ENV{SETUP} // '') eq 'settings' }
 
 # Also for a server that joins later, or loads a dump.
 sub create_roles
@@ -170,13 +172,19 @@ sub _create
 	my ($first) = $self->nodes;
 	my $ddl = $self->{ddl} ? 'true' : 'false';
 	my $exclude = $opt{exclude} // '';
+	die "SETUP=settings makes only the README's group\n"
+	  if by_settings() && (!$self->{ddl} || grep { $opt{$_} } qw(exclude one_server proxied topology));
 	for my $node ($self->nodes)
 	{
 		my ($name, $dbname) = ($node->name, $node->dbname);
 		my ($own, $member) =
 		  map { $_->conninfo . ' user=replicator application_name=' . ($self->{proxied} ? 'unproxied' : $name) } $node, $first;
 		my @sql = (qq{ALTER DATABASE "$dbname" OWNER TO $owner}, 'CREATE EXTENSION IF NOT EXISTS pg_converge');
-		if ($node == $first)
+		if (by_settings())
+		{
+			$node->list_in_file($name, join ', ', map { "$_=" . $self->conninfo($name, $_) } @{ $self->{links}{$name} });
+		}
+		elsif ($node == $first)
 		{
 			# for the triggers that a superuser adds: apply runs them as the owner
 			push @sql, map { "ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT ALL ON $_ TO $owner" } qw(TABLES SEQUENCES) if $exclude;
@@ -191,6 +199,8 @@ sub _create
 		}
 		$node->sql(join ";\n", @sql);
 	}
+	$_->wait_for("SELECT converge.ready() AND 'pg_converge setup' NOT IN (SELECT backend_type FROM pg_stat_activity)")
+	  for by_settings() ? $self->nodes : ();
 	if ($self->{ddl} && ($opt{local_ddl} || $exclude))
 	{
 		$_->sql(sprintf 'ALTER ROLE CURRENT_USER IN DATABASE "%s" SET converge.replicate_ddl = off', $_->dbname) for $self->nodes;
@@ -720,8 +730,27 @@ sub runs_ok
 sub set
 {
 	my ($self, $name, $value) = @_;
+
+	# the server's addresses win, so an operator would change them there
+	if ($name eq 'converge.peers' && Converge::by_settings())
+	{
+		my $wished = $self->sql('SHOW converge.auto_join') eq 'on' && $self->sql('SELECT count(*) FROM converge_internal.auto_join_wish()');
+		$self->list_in_file($self->sql('SHOW converge.node_name'), $value) if $wished;
+	}
 	$value =~ s/'/''/g;
 	$self->sql(qq{ALTER DATABASE "$self->{dbname}" SET $name = '$value'});
+}
+
+# Gives the server the three settings of converge.auto_join, with these other nodes.
+sub list_in_file
+{
+	my ($self, $name, $others) = @_;
+	my $peers = join ', ', "$name=" . $self->conninfo . ' user=replicator', $others || ();
+	$peers = $others if $others =~ /(^|, *)$name=/;
+	$peers =~ s/'/''/g;
+	$self->{server}->append_conf('postgresql.conf',
+		"converge.node_name = '$name'\nconverge.peers = '$peers'\nconverge.auto_join = on");
+	return $self->{server}->reload;
 }
 
 # Newer servers want to be told which output plugins are safe.
