@@ -28,12 +28,9 @@
 static bool
 is_original(const CvgNodeRow *former)
 {
-	CvgDestination found;
+	CvgDestination found = cvg_try_listed_address(former->node_name);
 
-	if (!cvg_exchange)
-		return false;
-	found = cvg_try_listed_address(former->node_name);
-	if (found.problem == NULL)
+	if (found.problem == NULL || !cvg_exchange)
 		return found.is_self;
 
 	/* a copy has a new replica id, whose entries nobody has fetched */
