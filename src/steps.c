@@ -156,6 +156,7 @@ static const CvgSubxactStep subxact[] = {
 /* Around a utility statement.  The first step sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
 	cvg_literals_utility,				/* gives literals in definitions fixed dots */
+	cvg_restore_utility,				/* skips or refuses statements of a dump */
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
 	cvg_unknown_names_utility,			/* warns of node names that match no node */
@@ -205,6 +206,7 @@ static const CvgAnalysisStep replace_query[] = {
 
 /* After parse analysis, when the query is final. */
 static const CvgAnalysisStep examine_query[] = {
+	cvg_restore_analyzed,				/* refuses rows of a dump */
 	cvg_column_lists_analyzed,			/* refuses a value that would land in _converge */
 	cvg_statement_claims_analyzed,		/* waits for the rows that a migration reads */
 	NULL
@@ -327,6 +329,7 @@ static const CvgShmemStep shmem_request[] = {
 	cvg_shmem_request,
 	cvg_key_filters_request,
 	cvg_saved_stamps_request,
+	cvg_restores_request,
 	cvg_waiters_request,
 	cvg_auto_join_request,
 	NULL
@@ -337,6 +340,7 @@ static const CvgShmemStep shmem_startup[] = {
 	cvg_shmem_startup,
 	cvg_key_filters_startup,
 	cvg_saved_stamps_startup,
+	cvg_restores_startup,
 	cvg_waiters_startup,
 	cvg_auto_join_startup,
 	NULL

@@ -109,6 +109,7 @@ extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 
 /* around a utility statement */
+extern void cvg_restore_utility(CvgUtility *u);
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_local_migrations_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
@@ -142,6 +143,7 @@ extern void cvg_load_utility(CvgUtility *u);
 extern CVG_HOT void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_repack_analyzed(ParseState *pstate, Query *query);
+extern CVG_HOT void cvg_restore_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_group_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
@@ -208,6 +210,8 @@ extern void cvg_shmem_request(void);
 extern void cvg_saved_stamps_request(void);
 extern void cvg_key_filters_request(void);
 extern void cvg_key_filters_startup(void);
+extern void cvg_restores_request(void);
+extern void cvg_restores_startup(void);
 extern void cvg_waiters_request(void);
 extern void cvg_waiters_startup(void);
 extern void cvg_auto_join_request(void);

@@ -20,6 +20,7 @@
 #include "node/peer/conninfo.h"
 #include "node/peer/join_options.h"
 #include "node/peer/peer_list.h"
+#include "node/shmem/restore_state.h"
 #include "node/sql/config_problems.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
@@ -131,7 +132,7 @@ cvg_candidate_describe(void)
 		if (cvg_config_problems() != NIL)
 			self.state = CVG_CANDIDACY_SILENT;
 		self.witness = cvg_join_options().witness;
-		self.has_tables = cvg_has_user_tables();
+		self.has_tables = cvg_restore_is_running() || cvg_has_user_tables();
 	}
 	object = node_object(&self, "peers",
 						 peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));

@@ -53,6 +53,7 @@
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/members.h"
 #include "node/catalog/origins.h"
@@ -691,6 +692,11 @@ describe_group(CvgDb *db)
 	char	   *answer = with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db));
 
 	answer = with_field(answer, "lists_commands", "true");
+
+	/* by these, a restored dump tells whether it is behind or ahead (group/setup/restored.c) */
+	answer = cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('horizon', horizon::text,"
+							  " 'commands_deleted_until', $2) FROM converge.node_info()", "sl",
+							  answer, cvg_latest_deleted_command());
 	return with_field(answer, "group",
 					  cvg_trusted_text("SELECT to_jsonb(d) FROM "
 									   "converge_internal.group_description d", ""));

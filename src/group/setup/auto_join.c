@@ -25,6 +25,7 @@
 #include "group/members/copy_writes.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/auto_join.h"
+#include "group/setup/restored.h"
 #include "group/setup/setup.h"
 #include "group/setup/survey.h"
 #include "node/catalog/capabilities.h"
@@ -76,6 +77,7 @@ declare_intent(CvgCandidacy intent)
 	cvg_exclude_other_tasks();
 	before_shmem_exit(end_intent, (Datum) 0);
 	cvg_intent_set(intent);
+	cvg_check_no_restore();
 }
 
 /* Return the arguments for create_group(), or with a member's address for join_group(). */
@@ -331,6 +333,8 @@ pursue_wish(Attempt *a)
 							 "Unless this server is a test copy, turn it on and reload.");
 		return false;
 	}
+	if (state == CVG_CANDIDACY_FREE && !cvg_restored_is_ready())
+		return false;
 	if (state == CVG_CANDIDACY_APART && strcmp(cvg_node_name, a->wish->name) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

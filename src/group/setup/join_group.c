@@ -30,6 +30,7 @@
 #include "group/members/membership_calls.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
+#include "group/setup/restored.h"
 #include "group/setup/setup.h"
 #include "group/setup/start_join.h"
 #include "node/backend/json_fields.h"
@@ -188,6 +189,7 @@ become_node(CvgNewcomer *j)
 	{
 		cvg_newcomer_check_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
+		cvg_restored_empty();
 		if (cvg_newcomer_needs_schema(j))
 			copy_schema(j, false);
 		else

@@ -12,6 +12,7 @@
 #include "group/members/membership_calls.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
+#include "group/setup/restored.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/roster.h"
@@ -58,12 +59,13 @@ cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run)
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
 }
 
-/* Return the qualified names of the group's tables that exist here, as rows of cvg_json_rows(). */
+/* Return the names and OIDs of the group's tables that exist here, as rows of cvg_json_rows(). */
 static List *
 tables_here(const CvgNewcomer *j)
 {
-	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> "
-						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
+	return cvg_json_rows("SELECT to_regclass(t), to_regclass(t)::oid"
+						 " FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
+						 " WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
 }
 
 bool
@@ -92,10 +94,17 @@ cvg_newcomer_dropped_schema(const CvgNewcomer *j)
 void
 cvg_newcomer_check_empty(CvgNewcomer *j)
 {
-	foreach_ptr(CvgTextColumn, row, tables_here(j))
+	List	   *tables = tables_here(j);
+	List	   *relids = NIL;
+	List	   *restored;
+
+	foreach_ptr(CvgTextColumn, row, tables)
+		relids = lappend_oid(relids, atooid(row[1]));
+	restored = cvg_restored_check(&j->node, j->answer, relids);
+	foreach_ptr(CvgTextColumn, row, tables)
 	{
 		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
-		if (cvg_owner_finds_rows(row[0]))
+		if (!list_member_oid(restored, atooid(row[1])) && cvg_owner_finds_rows(row[0]))
 			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
 						 row[0]);
 	}

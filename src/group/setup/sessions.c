@@ -10,6 +10,7 @@
  *   (group/members/old_name.h).
  * - An empty database that converge.auto_join has not yet made a member takes no tables.  Other
  *   nodes rely on its answer that it has none, and the group's schema is to be loaded into it.
+ *   A restore is the exception (restoring.c).
  * - The role as which peers log in may lock any table in ACCESS SHARE mode.  That is all that
  *   pg_dump needs for the schema, and it does not let the role read anything.  Views are locked
  *   along with the first table.
@@ -32,6 +33,7 @@
 #include "commands/extension.h"
 #include "group/members/old_name.h"
 #include "group/setup/auto_join.h"
+#include "group/setup/restoring.h"
 #include "group/setup/setup.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
@@ -159,7 +161,7 @@ check_takes_tables(const Node *stmt)
 					GetCommandTagName(CreateCommandTag(unconstify(Node *, stmt)))),
 			 errdetail("It has converge.auto_join, whose state is: %s.", status->finding),
 			 errhint("Wait until converge.ready() is true, or see converge.check(). To create the "
-					 "group from a dump, load that before the server has its node name.")));
+					 "group from a dump, load that outside a transaction block.")));
 }
 
 /* Is the current user a role of peers: one that may call converge.hello(), but is no superuser? */
@@ -295,7 +297,7 @@ cvg_group_utility(CvgUtility *u)
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && may_refuse_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
 	if (cvg_auto_join && MyBackendType != B_BG_WORKER && !creating_extension &&
-		creates_schema_object(stmt))
+		creates_schema_object(stmt) && !cvg_restores_candidate())
 		check_takes_tables(stmt);
 	for_peer = share_lock && is_peer_role();
 	if (for_peer || (share_lock && is_superuser_dump_for_join()))

@@ -258,6 +258,23 @@ cvg_oldest_failed_command(void)
 	return stamp != NULL ? pg_strtoint64(stamp) : PG_INT64_MAX;
 }
 
+CvgStamp
+cvg_latest_deleted_command(void)
+{
+	if (!cvg_installed(CVG_CAP_FORGETTING))
+		return 0;
+	return pg_strtoint64(cvg_trusted_text("SELECT coalesce(max(stamp), 0)"
+										  " FROM converge.seen_until", ""));
+}
+
+CvgStamp
+cvg_latest_seen_command(void)
+{
+	return pg_strtoint64(cvg_trusted_text("SELECT greatest(max(" STAMP_OF_ID "), $1)"
+										  " FROM converge.seen_commands", "l",
+										  cvg_latest_deleted_command()));
+}
+
 void
 cvg_command_delete(const char *id)
 {

@@ -59,6 +59,12 @@ extern CvgStamp cvg_command_stamp(const char *id);
 /* Has a command or note been processed here, or on the node that this one was copied from? */
 extern bool cvg_command_was_seen(const char *id);
 
+/* Return the timestamp of the latest such command or note, or 0. */
+extern CvgStamp cvg_latest_seen_command(void);
+
+/* Return the timestamp of the latest one that is so old that its id is no longer kept, or 0. */
+extern CvgStamp cvg_latest_deleted_command(void);
+
 /* Record that a command or note has been processed. */
 extern void cvg_command_mark_seen(const char *id);
 

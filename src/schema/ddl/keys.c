@@ -41,6 +41,7 @@
 #include "schema/history/converted_key.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
+#include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
@@ -280,7 +281,8 @@ cvg_session_restores_dump(void)
 static void
 check_not_restoring(Oid relid)
 {
-	if (cvg_session_restores_dump() && (!cvg_sends_commands() || superuser()))
+	if (cvg_session_restores_dump() &&
+		(!cvg_sends_commands() || (superuser() && !cvg_accepts_superusers())))
 		cvg_refuse_change(relid,
 						  "Restoring a dump on one node must not drop its key on all nodes.");
 }

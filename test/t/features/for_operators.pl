@@ -140,6 +140,19 @@ ok($spare->happens('SELECT body FROM note WHERE id = 3', 'spare'), 'a link that 
 $hub->start;
 $g->converged_ok('when the hub is back', qw(t note));
 
+# --- a restore ------------------------------------------------------------------------------------
+my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
+system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $east->connstr);
+my (undef, $refusal) = run_command([ qw(pg_restore --clean -d), $east->connstr, $dump ]);
+like(
+	$refusal,
+	qr/cannot restore this dump here/,
+	'a restore that would stay on one node is refused');
+system_or_bail(qw(pg_dump -Fc -t note -f), $dump, '-d', $east->connstr);
+$east->sql('DELETE FROM note');
+system_or_bail(qw(pg_restore --clean -1 -d), $east->as_owner->connstr, $dump);
+ok($west->happens('SELECT body FROM note WHERE id = 2', 'all'), 'the owner restores on all nodes');
+
 # --- nodes that go and come -----------------------------------------------------------------------
 $shop->sql('SELECT converge.leave_group()');
 ok($servers->await_group(@hubs), 'a node leaves the group');

@@ -1,0 +1,223 @@
+/*-------------------------------------------------------------------------
+ *
+ * dump_statements.c
+ *	  Telling the statements of a dump apart.
+ *
+ * pg_dump names one object in each statement, always with its schema.  dump_statements.h describes
+ * the exported functions.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "catalog/index.h"
+#include "catalog/partition.h"
+#include "catalog/pg_constraint.h"
+#include "commands/copy.h"
+#include "commands/dbcommands.h"
+#include "group/setup/dump_statements.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/internal_schema.h"
+#include "schema/replicate/own_triggers.h"
+#include "utils/lsyscache.h"
+
+/* Return the subcommand of an ALTER TABLE that has only one, or else NULL. */
+static AlterTableCmd *
+only_subcommand(Node *stmt)
+{
+	List	   *cmds = IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL;
+
+	return list_length(cmds) == 1 ? linitial(cmds) : NULL;
+}
+
+/* Return the name in a DROP of one object of this type without CASCADE, or else NULL. */
+static void *
+dropped_name(Node *stmt, ObjectType type)
+{
+	DropStmt   *drop = (DropStmt *) stmt;
+
+	return IsA(stmt, DropStmt) && drop->removeType == type && drop->behavior == DROP_RESTRICT &&
+		list_length(drop->objects) == 1 ? linitial(drop->objects) : NULL;
+}
+
+CvgDumpPart
+cvg_dump_part(Node *stmt)
+{
+	AlterTableCmd *cmd = only_subcommand(stmt);
+
+	switch (nodeTag(stmt))
+	{
+		case T_DropStmt:
+			return CVG_DUMP_DROPS;
+		case T_ViewStmt:
+			/* a view in a cycle of dependencies is replaced with a dummy before it is dropped */
+			return ((ViewStmt *) stmt)->replace ? CVG_DUMP_DROPS : CVG_DUMP_DEFINITIONS;
+		case T_AlterTableStmt:
+			if (cmd == NULL)
+				return CVG_DUMP_ANYWHERE;
+			if (cmd->subtype == AT_DropConstraint ||
+				(cmd->subtype == AT_ColumnDefault && cmd->def == NULL))
+				return CVG_DUMP_DROPS;
+			return cmd->subtype == AT_AddConstraint ? CVG_DUMP_REST : CVG_DUMP_ANYWHERE;
+		case T_CompositeTypeStmt:
+		case T_CreateDomainStmt:
+		case T_CreateEnumStmt:
+		case T_CreateExtensionStmt:
+		case T_CreateFunctionStmt:
+		case T_CreateSchemaStmt:
+		case T_CreateSeqStmt:
+		case T_CreateStmt:
+			return CVG_DUMP_DEFINITIONS;
+		case T_CopyStmt:
+		case T_CreateTrigStmt:
+		case T_IndexStmt:
+			return CVG_DUMP_REST;
+		default:
+			return CVG_DUMP_ANYWHERE;
+	}
+}
+
+/* Is this, which may be NULL, the name of one of our schemas? */
+static bool
+is_own_schema(const char *name)
+{
+	return name != NULL &&
+		(strcmp(name, CVG_SCHEMA) == 0 || strcmp(name, CVG_INTERNAL_SCHEMA) == 0);
+}
+
+/* Is this object, which may be NULL, the extension, a schema of ours, or a part of that? */
+static bool
+is_own_object(ObjectType type, Node *object)
+{
+	if (object == NULL)
+		return false;
+	if (IsA(object, RangeVar))
+		return is_own_schema(((RangeVar *) object)->schemaname);
+	if (IsA(object, ObjectWithArgs))
+		return is_own_schema(strVal(linitial(((ObjectWithArgs *) object)->objname)));
+	return (type == OBJECT_SCHEMA && is_own_schema(strVal(object))) ||
+		(type == OBJECT_EXTENSION && strcmp(strVal(object), "pg_converge") == 0);
+}
+
+bool
+cvg_dump_creates_own_schema(Node *stmt)
+{
+	return IsA(stmt, CreateSchemaStmt) && !((CreateSchemaStmt *) stmt)->if_not_exists &&
+		is_own_schema(((CreateSchemaStmt *) stmt)->schemaname);
+}
+
+/* Does the statement store a setting of ours for this database? */
+static bool
+stores_own_setting(const AlterDatabaseSetStmt *stmt)
+{
+	return stmt->setstmt->kind == VAR_SET_VALUE &&
+		pg_strncasecmp(stmt->setstmt->name, "converge.", strlen("converge.")) == 0 &&
+		get_database_oid(stmt->dbname, true) == MyDatabaseId;
+}
+
+bool
+cvg_dump_stores_identity(Node *stmt)
+{
+	if (!IsA(stmt, AlterDatabaseSetStmt) || !stores_own_setting((AlterDatabaseSetStmt *) stmt))
+		return false;
+	foreach_ptr(char, name, CVG_IDENTITY_SETTINGS)
+	{
+		if (pg_strcasecmp(((AlterDatabaseSetStmt *) stmt)->setstmt->name, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+bool
+cvg_dump_defines_extension(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_DropStmt:
+			return is_own_object(OBJECT_EXTENSION, dropped_name(stmt, OBJECT_EXTENSION)) ||
+				is_own_object(OBJECT_SCHEMA, dropped_name(stmt, OBJECT_SCHEMA));
+		case T_AlterOwnerStmt:
+			return is_own_object(((AlterOwnerStmt *) stmt)->objectType,
+								 ((AlterOwnerStmt *) stmt)->object);
+		case T_CommentStmt:
+			return is_own_object(((CommentStmt *) stmt)->objtype, ((CommentStmt *) stmt)->object);
+		case T_GrantStmt:
+			return is_own_object(((GrantStmt *) stmt)->objtype,
+								 linitial(((GrantStmt *) stmt)->objects));
+		case T_AlterDatabaseSetStmt:
+			return stores_own_setting((AlterDatabaseSetStmt *) stmt);
+		default:
+			return cvg_dump_creates_own_schema(stmt);
+	}
+}
+
+/* Return the relation whose name is the first n items of a list, or InvalidOid. */
+static Oid
+relation_named(List *names, int n)
+{
+	return RangeVarGetRelid(makeRangeVarFromNameList(list_truncate(list_copy(names), n)), NoLock,
+							true);
+}
+
+bool
+cvg_dump_drops_own_trigger(Node *stmt)
+{
+	List	   *names = dropped_name(stmt, OBJECT_TRIGGER);
+	Oid			relid = names != NIL ? relation_named(names, list_length(names) - 1) : InvalidOid;
+
+	foreach_ptr(char, own, OidIsValid(relid) ? CVG_OWN_TRIGGERS : NIL)
+	{
+		if (strcmp(strVal(llast(names)), own) == 0)
+			return OidIsValid(cvg_registered_root(relid));
+	}
+	return false;
+}
+
+bool
+cvg_dump_drops_key(Node *stmt)
+{
+	List	   *names = dropped_name(stmt, OBJECT_INDEX);
+	AlterTableCmd *cmd = only_subcommand(stmt);
+	Oid			index = names != NIL ? relation_named(names, list_length(names)) : InvalidOid;
+	CvgRegistration reg;
+
+	if (cmd != NULL && cmd->subtype == AT_DropConstraint)
+	{
+		Oid			relid = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
+
+		index = get_constraint_index(get_relation_constraint_oid(relid, cmd->name, true));
+	}
+	if (OidIsValid(index) && get_rel_relispartition(index))
+		index = llast_oid(get_partition_ancestors(index));
+	return OidIsValid(index) && cvg_registration_find(IndexGetRelation(index, true), &reg) &&
+		reg.key_index == index;
+}
+
+Oid
+cvg_dump_copy_target(Node *stmt)
+{
+	CopyStmt   *copy = (CopyStmt *) stmt;
+
+	return IsA(stmt, CopyStmt) && copy->is_from && copy->filename == NULL && copy->options == NIL ?
+		RangeVarGetRelid(copy->relation, NoLock, true) : InvalidOid;
+}
+
+void
+cvg_dump_discard_rows(Node *stmt)
+{
+	Oid			relid = cvg_dump_copy_target(stmt);
+	Relation	rel;
+	CopyFromState copy;
+	char	  **fields;
+	int			nfields;
+
+	if (!OidIsValid(relid))
+		return;
+	rel = table_open(relid, AccessShareLock);
+	copy = BeginCopyFrom(NULL, rel, NULL, NULL, false, NULL, NIL, NIL);
+	while (NextCopyFromRawFields(copy, &fields, &nfields))
+		CHECK_FOR_INTERRUPTS();
+	EndCopyFrom(copy);
+	table_close(rel, AccessShareLock);
+}

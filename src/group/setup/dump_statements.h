@@ -1,0 +1,55 @@
+/*-------------------------------------------------------------------------
+ *
+ * dump_statements.h
+ *	  Telling the statements of a dump apart.
+ *
+ * All functions take a raw parse tree, and need a transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SETUP_DUMP_STATEMENTS_H
+#define CVG_SETUP_DUMP_STATEMENTS_H
+
+#include "node/compat.h"
+
+#include "nodes/parsenodes.h"
+
+/* The names (char *) of the settings that made a dumped database a node. */
+#define CVG_IDENTITY_SETTINGS \
+	lappend(list_make5("converge.node_name", "converge.node_database", "converge.group_id", \
+					   "converge.peers", "converge.accept_peers"), "converge.replicate_ddl")
+
+/* The parts of a dump, in their order. */
+typedef enum CvgDumpPart
+{
+	CVG_DUMP_ANYWHERE,			/* owners, comments, privileges and the like */
+	CVG_DUMP_DROPS,				/* what --clean adds */
+	CVG_DUMP_DEFINITIONS,		/* the section pre-data */
+	CVG_DUMP_REST				/* rows, and then indexes, constraints and triggers */
+} CvgDumpPart;
+
+/* Return the part of a dump that has such a statement. */
+extern CvgDumpPart cvg_dump_part(Node *stmt);
+
+/* Is this the CREATE SCHEMA converge that only the dump of a whole database has? */
+extern bool cvg_dump_creates_own_schema(Node *stmt);
+
+/* Does it drop or define the extension, its schema or their privileges, or a setting of ours? */
+extern bool cvg_dump_defines_extension(Node *stmt);
+
+/* Does it store one of CVG_IDENTITY_SETTINGS for this database? */
+extern bool cvg_dump_stores_identity(Node *stmt);
+
+/* Does it drop one of our triggers from a replicated table? */
+extern bool cvg_dump_drops_own_trigger(Node *stmt);
+
+/* Does it drop the index or constraint that identifies the rows of a replicated table? */
+extern bool cvg_dump_drops_key(Node *stmt);
+
+/* Return the existing table of a COPY FROM STDIN as dumps have it, or else InvalidOid. */
+extern Oid	cvg_dump_copy_target(Node *stmt);
+
+/* If the statement is such a COPY, read its rows from the client, and discard them. */
+extern void cvg_dump_discard_rows(Node *stmt);
+
+#endif							/* CVG_SETUP_DUMP_STATEMENTS_H */

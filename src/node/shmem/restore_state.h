@@ -1,0 +1,41 @@
+/*-------------------------------------------------------------------------
+ *
+ * restore_state.h
+ *	  What the sessions of a restore tell each other and converge.auto_join, in shared memory.
+ *
+ * A restore may have several sessions, with gaps between them: pg_restore --jobs creates the tables
+ * in one, disconnects, and loads the rows in others.  Only time relates those to the first.
+ *
+ * All functions concern the current database, and take a spinlock of their own.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SHMEM_RESTORE_STATE_H
+#define CVG_SHMEM_RESTORE_STATE_H
+
+#include "node/compat.h"
+
+/* What a restore is kept from doing. */
+typedef enum CvgRestoreLimit
+{
+	CVG_RESTORE_FREE,
+	CVG_RESTORE_SPARES,			/* it may not add to a replicated table that has rows */
+	CVG_RESTORE_REFUSED			/* it may do nothing */
+} CvgRestoreLimit;
+
+/* Leave a limit for the sessions that this user starts in the next few seconds. */
+extern void cvg_restore_limit_leave(CvgRestoreLimit limit);
+
+/* Return the limit that was left for this session. */
+extern CvgRestoreLimit cvg_restore_limit_find(void);
+
+/* Say whether this session is restoring the database of converge.auto_join.  Its exit ends that. */
+extern void cvg_restore_set_running(bool running);
+
+/* Say whether that restore has created tables, and neither rows nor indexes have followed. */
+extern void cvg_restore_set_incomplete(bool incomplete);
+
+/* Is such a session running, or is another likely to follow? */
+extern bool cvg_restore_is_running(void);
+
+#endif							/* CVG_SHMEM_RESTORE_STATE_H */

@@ -1,0 +1,87 @@
+# Each tool restores a dump on a live member.  All nodes get the dump's rows, or nothing changes.
+use strict;
+use warnings;
+use Dumps qw(dump_of);
+use Restores;
+use Test::More;
+
+my $drill = Restores->new;
+my ($paris, $london) = map { $drill->node($_) } @Restores::names;
+$drill->take_dumps('paris');
+$drill->group_ok($drill->dumped, 'after the dump');
+
+sub cell
+{
+	my ($tool, $role, $may_migrate) = @_;
+	my $what = "$tool as $role" . ($may_migrate ? '' : ' without consent');
+	my $before = $drill->content('paris');
+	my $errors = $drill->restore($tool, 'london', $role);
+	if ($tool =~ /--clean/ && $may_migrate)
+	{
+		is($errors, '', "$what has no error");
+		return $drill->group_ok($drill->dumped, $what);
+	}
+	like($errors, qr/cannot restore this dump here.*HINT: [^\n]*pg_restore/s, "$what is refused");
+	return $drill->group_ok($before, $what);
+}
+
+for my $tool (@Restores::tools)
+{
+	cell($tool, 'superuser', 0);
+	cell($tool, 'owner', 1);
+}
+cell("pg_restore --clean --if-exists --single-transaction --role=$Converge::owner", 'superuser', 1);
+
+# --- parts of a dump ------------------------------------------------------------------------------
+for my $tool ('pg_restore --data-only', 'pg_restore -n public', 'pg_restore -n public -j2')
+{
+	my $before = $drill->content('paris');
+	like(
+		$drill->restore($tool, 'london', 'owner'),
+		qr/cannot restore replicated table "payment" because it has rows/,
+		"$tool doubles no table");
+	$drill->group_ok($before, $tool);
+}
+$london->sql('TRUNCATE payment');
+is($drill->restore('pg_restore --data-only --table=payment', 'london', 'superuser'),
+	'', 'the rows of one table are restored');
+ok($paris->happens('SELECT sum(amount) FROM payment', '40'), 'the other node gets those rows');
+
+$london->as_owner->sql('CREATE VIEW newer AS SELECT amount FROM payment');
+$drill->restore('pg_restore --clean', 'london', 'owner');
+$drill->group_ok($drill->dumped, 'a table that cannot be dropped');
+$london->as_owner->sql('DROP VIEW newer');
+
+$london->sql(
+	'SET converge.replicate_ddl = off; CREATE UNLOGGED TABLE own AS SELECT 1 AS id;
+	ALTER TABLE own ADD PRIMARY KEY (id)');
+$london->runs_ok(dump_of($london, qw(--clean -t own)), 'a superuser restores a table of one node');
+$london->sql('DROP TABLE own');
+
+# --- a team that migrates as a superuser ----------------------------------------------------------
+$london->set('converge.accept_superuser_ddl', 'on');
+my $before = $drill->content('paris');
+like(
+	$drill->restore('pg_restore --clean', 'london', 'superuser'),
+	qr/cannot restore this dump here/,
+	'the consent of one node is not enough');
+$drill->group_ok($before, 'with the consent of one node');
+$paris->set('converge.accept_superuser_ddl', 'on');
+Converge::wait_until('london knows of the consent',
+	sub { ($london->try('CREATE TABLE probe (); DROP TABLE probe'))[0] == 0 });
+cell($_, 'superuser', 1) for grep { /--clean/ } @Restores::tools;
+
+# --- a migration tool's structure.sql, and a person who goes on in its session --------------------
+my $structure = dump_of($paris, qw(--schema-only --no-owner --no-privileges));
+$paris->as_owner->sql(
+	'DROP TABLE customer, sale, payment, hit, till CASCADE; DROP TYPE mood; DROP FUNCTION forbid');
+$paris->as_owner->runs_ok("BEGIN;\n$structure\nCOMMIT", 'the owner loads the schema of a node');
+$drill->group_ok($drill->content('paris'), 'a loaded schema');
+is( $london->sql(
+		dump_of($london, qw(--clean -t till))
+		  . q{SET converge.replicate_ddl = off;
+		DROP EXTENSION pg_converge CASCADE; SELECT count(*) FROM pg_extension}) =~ s/\s//gr,
+	'1',
+	'a person can drop the extension after loading a dump');
+
+done_testing();

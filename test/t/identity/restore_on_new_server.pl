@@ -1,0 +1,47 @@
+# Each tool restores a dump on a server that has its three settings already: that of a rebuilt
+# member, and one beside production.
+use strict;
+use warnings;
+use Restores;
+use Test::More;
+
+my $drill = Restores->new;
+my ($paris, $london) = map { $drill->node($_) } @Restores::names;
+$drill->add('staging');
+$drill->configure('staging', ['staging']);
+$drill->take_dumps('paris');
+
+# --- a rebuilt member, and a server beside production ---------------------------------------------
+$paris->sql('DELETE FROM payment WHERE amount = 20');
+for my $tool (@Restores::tools)
+{
+	my $before = $drill->content('paris');
+	$drill->restore_anew($tool, $_) for qw(staging london);
+	$drill->await_group('staging');
+	is($drill->content('staging'), $drill->dumped, "$tool: staging is a group of its own");
+	$drill->write_on('staging');
+	$drill->group_ok($before, "$tool on a rebuilt member");
+}
+is($london->sql('SELECT count(*) FROM till'), '2', 'the join keeps the rows of a local table');
+$drill->node('staging')->server->stop;
+
+# --- dumps that are ahead of the group, or behind its schema --------------------------------------
+my $before = $drill->content('paris');
+$paris->pause('london');
+$drill->write_on('london');
+$drill->take_dumps('london');
+$drill->restore_anew('pg_restore --create', 'london');
+$paris->resume('london');
+my $said = $drill->finding('london', qr/has writes that node "paris" may lack/);
+is($drill->content('london'), $drill->dumped, 'a join discards no unsent row');
+$london->sql($_) for $said =~ /run: (.*;)/g;
+$drill->group_ok($before, 'after the hint about unsent rows');
+
+$paris->as_owner->sql('ALTER TABLE sale ADD note text');
+$before = $drill->content('paris');
+$drill->restore_anew('pg_restore', 'london');
+$drill->finding('london', qr/has run migrations .* replace this database with an empty one/);
+$drill->rebuild_empty('london');
+$drill->group_ok($before, 'after the hint about an outdated schema');
+
+done_testing();
