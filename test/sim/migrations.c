@@ -88,6 +88,7 @@ typedef struct Migration
 typedef struct Node
 {
 	CvgRecordIndex index;		/* first, so that its callback finds the rest */
+	CvgTwinMark marks[CVG_TWIN_MARKS];
 	Schema		schema;
 	Migration	log[MAX_STEPS];
 	int			applied[NODES];
@@ -291,7 +292,7 @@ index_of(Node *node)
 	for (int i = 0; i < NODES; i++)
 		latest[i] = (CvgClockEntry) {cvg_slice_cstring(names[i]), node->latest[i]};
 	(void) cvg_vclock_from_entries(latest, NODES, &clock);
-	node->index = (CvgRecordIndex) {cvg_buf_slice(&clock), find_records};
+	node->index = (CvgRecordIndex) {cvg_buf_slice(&clock), find_records, node->marks};
 	return &node->index;
 }
 
@@ -502,7 +503,7 @@ receive(int n, int origin)
 		if (node->applied[i] < m->needs[i])
 			return false;
 	}
-	known = cvg_may_have_rivals(index_of(node), &m->left) ? all_known(node) : cvg_known_new();
+	known = cvg_known_for_ruling(index_of(node), &m->left);
 	for (int i = 0; i < m->record.nsteps; i++)
 	{
 		CvgRuling	ruling;
@@ -548,6 +549,7 @@ begin(Schema *first)
 	{
 		nodes[n].schema = *first;
 		memset(nodes[n].applied, 0, sizeof(nodes[n].applied));
+		memset(nodes[n].marks, 0, sizeof(nodes[n].marks));
 		memset(nodes[n].latest, 0, sizeof(nodes[n].latest));
 	}
 	now = forgotten = conflicts = 0;

@@ -91,8 +91,7 @@ static const Case texts[] = {
 	{"Price: ", "Price: 120", "Price: 150", "Price: 120150", true},
 	{"On 2027-01-15", "On 2027-01-30", "On 2027-02-15", "On 2027-02-15", true},
 	{"", "first ", "second ", "first second "},
-	{"我们今天下午一起喝绿茶", "我们明天下午一起喝绿茶", "我们今天下午一起喝咖啡",
-	 "我们明天下午一起喝咖啡", true},
+	{"今天喝茶", "明天喝茶", "今天喝水", "明天喝水", true},
 
 	/* whole values */
 	{NULL, "Call the roofer.", "", "Call the roofer."},

@@ -113,6 +113,7 @@ cvg_index_keys(const CvgMigration *migration, uint64 **result)
 		 step++)
 	{
 		add_key(&keys, step->digest);
+		add_key(&keys, step->ntouches > 0 ? step->identity : 0);
 		cvg_step_keys(step, add_own_key, &keys);
 		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 		{
@@ -242,14 +243,65 @@ add_base_keys(CvgRecordIndex *index, uint64 object_id, uint64 part_id, Keys *key
 	}
 }
 
-bool
-cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
+/* Return another record with a twin of a step, among those that a vector clock covers; or NULL. */
+static const CvgMigration *
+find_twin(CvgRecordIndex *index, const CvgStep *step, CvgSlice clock)
+{
+	cvg_vclock_foreach(entry, clock)
+	{
+		const CvgMigration *twin = cvg_slice_eq(entry.id, step->migration->origin) ? NULL :
+			find_one(index, step->identity, entry.id, 0, false);
+
+		if (twin != NULL && twin->stamp <= entry.value)
+			return twin;
+	}
+	return NULL;
+}
+
+/* Has each step of a record such a twin?  Adds their records to "known", unless that is NULL. */
+static bool
+has_twins(CvgRecordIndex *index, const CvgMigration *migration, CvgSlice clock, CvgKnown *known)
+{
+	for (int i = 0; i < migration->nsteps; i++)
+	{
+		const CvgStep *step = &migration->steps[i];
+		const CvgMigration *twin = step->ntouches > 0 ? find_twin(index, step, clock) : NULL;
+
+		if (twin == NULL && step->ntouches > 0)
+			return false;
+		if (twin != NULL && known != NULL)
+			(void) cvg_known_add_all(known, twin);
+	}
+	return true;
+}
+
+/* Did the node of a migration have all records of an origin under a key, or twins of them? */
+static bool
+had_all(CvgRecordIndex *index, const CvgMigration *migration, uint64 key, CvgSlice origin)
+{
+	uint64		id = hash_bytes_extended(origin.data, (int) origin.len, key) +
+		hash_bytes_extended(migration->origin.data, (int) migration->origin.len, 0);
+	CvgTwinMark *mark = &index->marks[id % CVG_TWIN_MARKS];
+	CvgStamp	had = cvg_vclock_get(migration->base, origin);
+
+	if (mark->id == id && mark->since <= migration->stamp)
+		had = Max(had, mark->until);
+	for (const CvgMigration *next; (next = find_one(index, key, origin, had, false)) != NULL;)
+	{
+		if (!has_twins(index, next, migration->base, NULL))
+			return false;
+		had = next->stamp;
+		*mark = (CvgTwinMark) {id, migration->stamp, had};
+	}
+	return true;
+}
+
+/* Is there a record that the node of this migration did not have, and that may affect it? */
+static bool
+may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
 {
 	Keys		keys = {0};
 
-	/* the usual case: the migration's node had all of our records */
-	if (cvg_vclock_covered(index->latest, migration->base))
-		return false;
 	for (const CvgStep *step = migration->steps; step < migration->steps + migration->nsteps;
 		 step++)
 	{
@@ -270,9 +322,68 @@ cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
 
 		for (int i = 0; i < keys.n && had < entry.value; i++)
 		{
-			if (find_one(index, keys.keys[i], entry.id, had, false) != NULL)
+			if (!had_all(index, migration, keys.keys[i], entry.id))
 				return true;
 		}
 	}
 	return false;
+}
+
+/* Add the index keys of the records that change an object or a name of this one. */
+static void
+add_object_keys(const CvgMigration *migration, Keys *keys)
+{
+	for (int i = 0; i < migration->nsteps; i++)
+		cvg_step_keys(&migration->steps[i], add_changing_key, keys);
+}
+
+/* Add the records under some keys to "known", but for one, and return their add_object_keys(). */
+static Keys
+add_records(CvgRecordIndex *index, Keys keys, const CvgMigration *except, CvgKnown *known)
+{
+	Keys		objects = {0};
+
+	sort_keys(&keys);
+	cvg_vclock_foreach(entry, index->latest)
+	{
+		CvgStamp	skipped = cvg_slice_eq(entry.id, except->origin) ? except->stamp : 0;
+
+		for (int i = 0; i < keys.n; i++)
+		{
+			CvgRecordRange range = {keys.keys[i], entry.id, 0, PG_INT64_MAX, false, PG_INT32_MAX};
+			const CvgMigration **found;
+
+			for (int k = 0, n = index->find(index, &range, &found); k < n; k++)
+			{
+				if (found[k]->stamp != skipped && cvg_known_add_all(known, found[k]))
+					add_object_keys(found[k], &objects);
+			}
+		}
+	}
+	return objects;
+}
+
+CvgKnown *
+cvg_known_related(CvgRecordIndex *index, const CvgMigration *migration)
+{
+	CvgKnown   *known = cvg_known_new();
+	Keys		keys = {0};
+
+	for (int i = 0; i < migration->nsteps; i++)
+		cvg_step_keys(&migration->steps[i], add_related_keys, &keys);
+	while (keys.n > 0)
+		keys = add_records(index, keys, migration, known);
+	return known;
+}
+
+CvgKnown *
+cvg_known_for_ruling(CvgRecordIndex *index, const CvgMigration *migration)
+{
+	CvgKnown   *twins = cvg_known_new();
+
+	/* usually, the migration's node had all of our records */
+	if (cvg_vclock_covered(index->latest, migration->base) ||
+		has_twins(index, migration, index->latest, twins))
+		return twins;
+	return may_have_rivals(index, migration) ? cvg_known_related(index, migration) : twins;
 }

@@ -8,8 +8,9 @@
  *
  * A job may run the same commands every minute.  To keep the cost of each run the same, every node
  * has an index of its records.  A record is listed under the series that its steps belong to
- * (migrations.h), under the keys of cvg_step_keys(), and under each object that it drops.  Under
- * one key, records are ordered by origin and stamp.
+ * (migrations.h), under the keys of cvg_step_keys(), under each object that it drops, and unless
+ * 0.8.0 has listed it, under the identities of its steps.  Under one key, records are ordered by
+ * origin and stamp.
  *
  * The *keys* of a step (cvg_step_keys()) are its digest, and the names and ids of its objects.
  *
@@ -31,6 +32,16 @@ typedef struct CvgRecordRange
 	int			limit;			/* at most this many */
 } CvgRecordRange;
 
+/* Up to where one node is known to have run twins of all that another has under a key. */
+typedef struct CvgTwinMark
+{
+	uint64		id;				/* a hash of the key and both origins */
+	CvgStamp	since;			/* that is so for its migrations from this one on */
+	CvgStamp	until;
+} CvgTwinMark;
+
+#define CVG_TWIN_MARKS	4096
+
 /* Access to the index, implemented by the server and by the simulator. */
 typedef struct CvgRecordIndex CvgRecordIndex;
 struct CvgRecordIndex
@@ -43,6 +54,7 @@ struct CvgRecordIndex
 	 */
 	int			(*find) (CvgRecordIndex *index, const CvgRecordRange *range,
 						 const CvgMigration ***found);
+	CvgTwinMark *marks;			/* a cache that lasts from one ruling to the next */
 };
 
 /* Set *keys to a sorted, palloc'ed array of the index keys of a record, and return its length. */
@@ -59,10 +71,13 @@ extern uint64 cvg_index_drop_key(uint64 object_id);
 /* Return an empty set of known steps, for cvg_step_number(), that loads steps from the index. */
 extern CvgKnown *cvg_known_by_index(CvgRecordIndex *index);
 
+/* Return the steps of the related records, of all that change their objects, and so on. */
+extern CvgKnown *cvg_known_related(CvgRecordIndex *index, const CvgMigration *migration);
+
 /*
- * Is there a record that the node of this migration did not have, and that may affect it?  If not,
- * the ruling on its steps needs no other record.
+ * Return as few of those as cvg_step_rule() needs for a migration: only the twins if all its steps
+ * have some, and none if its node had all that may affect it, or twins of that.
  */
-extern bool cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration);
+extern CvgKnown *cvg_known_for_ruling(CvgRecordIndex *index, const CvgMigration *migration);
 
 #endif							/* CVG_CORE_SCHEMA_RECORD_INDEX_H */

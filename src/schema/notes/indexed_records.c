@@ -214,12 +214,13 @@ find_records(CvgRecordIndex *index, const CvgRecordRange *range, const CvgMigrat
 CvgRecordIndex *
 cvg_record_index(void)
 {
+	static CvgTwinMark marks[CVG_TWIN_MARKS];
 	StoredIndex *stored;
 
 	if (!cvg_installed(CVG_CAP_RECORD_KEYS))
 		return NULL;
 	stored = palloc_object(StoredIndex);
-	stored->index = (CvgRecordIndex) {cvg_latest_record_stamps(), find_records};
+	stored->index = (CvgRecordIndex) {cvg_latest_record_stamps(), find_records, marks};
 	stored->cache = CVG_HASH_CREATE("pg_converge records", RecordId, CachedRecord,
 									CurrentMemoryContext);
 	while (index_next_batches(stored->index.latest))

@@ -131,15 +131,14 @@ report_conflict(CvgArrivedStep *arrived)
 }
 
 /*
- * Rule on each step of a migration, against the records (CvgRecord *) in "others".  Returns an
+ * Rule on each step of a migration, against the known steps.  Returns an
  * array with an element for each step.  ERROR for a conflict that replication has to wait for.
  */
 static CvgArrivedStep *
-rule_on_steps(const CvgRecord *record, List *others)
+rule_on_steps(const CvgRecord *record, CvgKnown *known)
 {
 	const CvgMigration *migration = &record->migration;
 	CvgArrivedStep *steps = palloc0_array(CvgArrivedStep, migration->nsteps);
-	CvgKnown   *known = cvg_records_known(others);
 
 	for (int i = 0; i < migration->nsteps; i++)
 	{
@@ -151,6 +150,34 @@ rule_on_steps(const CvgRecord *record, List *others)
 	return steps;
 }
 
+/* Return all steps that may affect a record's.  The index is NULL before the extension's update. */
+static CvgKnown *
+related_steps(CvgRecordIndex *index, const CvgRecord *record)
+{
+	return index != NULL ? cvg_known_related(index, &record->migration) :
+		cvg_records_known(cvg_records_related(record));
+}
+
+/* Return the records (CvgRecord *) of the migrations that are half applied, as in a resync. */
+static List *
+records_under_way(void)
+{
+	List	   *records = NIL;
+
+	foreach_ptr(ForeseenMigration, migration, foreseen)
+	{
+		if (migration->steps != NULL)
+			records = lappend(records, migration->record);
+	}
+	return records;
+}
+
+bool
+cvg_migration_is_under_way(void)
+{
+	return records_under_way() != NIL;
+}
+
 /*
  * Rule on an announced migration, and set migration->steps.  The records stay locked until the
  * transaction ends.
@@ -159,24 +186,18 @@ static void
 rule_on_foreseen(ForeseenMigration *migration)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	List	   *others = NIL;
+	List	   *others = records_under_way();
 	CvgRecordIndex *index;
+	CvgKnown   *known;
 
 	Assert(migration->steps == NULL);
 	cvg_records_lock();
-
-	/* in a resync, another node's migration may be half applied, with its record not stored yet */
-	foreach_ptr(ForeseenMigration, other, foreseen)
-	{
-		if (other->steps != NULL)
-			others = lappend(others, other->record);
-	}
-
-	/* the index can show that there are no rivals, which saves reading the stored records */
-	index = others == NIL ? cvg_record_index() : NULL;
-	if (index == NULL || cvg_may_have_rivals(index, &migration->record->migration))
-		others = list_concat(cvg_records_related(migration->record), others);
-	migration->steps = rule_on_steps(migration->record, others);
+	index = cvg_record_index();
+	known = index == NULL || others != NIL ? related_steps(index, migration->record) :
+		cvg_known_for_ruling(index, &migration->record->migration);
+	foreach_ptr(CvgMigration, other, others)
+		(void) cvg_known_add_all(known, other);
+	migration->steps = rule_on_steps(migration->record, known);
 	MemoryContextSwitchTo(old);
 }
 
@@ -227,5 +248,8 @@ cvg_ruling_again(const char *command)
 	CvgRecord  *record = cvg_record_of_command(command);
 	int			at = record != NULL ? find_step(record, 0, command) : -1;
 
-	return at >= 0 ? &rule_on_steps(record, cvg_records_related(record))[at] : NULL;
+	if (at < 0)
+		return NULL;
+	cvg_records_lock();
+	return &rule_on_steps(record, related_steps(cvg_record_index(), record))[at];
 }

@@ -56,4 +56,7 @@ extern const CvgRecord *cvg_note_has_arrived(const char *id, bool *is_repeated);
  */
 extern const CvgArrivedStep *cvg_ruling_again(const char *command);
 
+/* Has a migration been ruled on whose record is yet to be applied? */
+extern bool cvg_migration_is_under_way(void);
+
 #endif							/* CVG_SCHEMA_RUN_RULINGS_H */
