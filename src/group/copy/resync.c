@@ -201,6 +201,8 @@ static void
 drop_spool(CvgResyncRow *row)
 {
 	Assert(IsTransactionState());
+	if (row->stage != CVG_RESYNC_DONE)
+		cvg_steps_abandon(row->peer);
 	cvg_spool_delete(row->peer, CVG_SPOOL_ALL);
 	if (row->stage >= CVG_RESYNC_DONE)
 		return;

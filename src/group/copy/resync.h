@@ -70,4 +70,7 @@ extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
  */
 extern void cvg_resync_merge(CvgResync *rs);
 
+/* Have check() report the views that the steps of a canceled resync have left unfilled. */
+extern void cvg_steps_abandon(const char *peer);
+
 #endif							/* CVG_COPY_RESYNC_H */

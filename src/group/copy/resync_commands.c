@@ -32,6 +32,7 @@
 #include "group/copy/resync_detached.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/catalog/damage.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
@@ -56,16 +57,14 @@
 /* The replay whose command or note is being applied, or NULL. */
 static CvgReplay *current = NULL;
 
-/* Append a copy of an item to a list, in the memory of the current replay, and return the list. */
-static List *
-remember(List *list, const void *item, size_t size)
+/* Append a copy of an item to a list of a replay. */
+static void
+remember(const CvgReplay *replay, List **list, const void *item, size_t size)
 {
-	MemoryContext old = MemoryContextSwitchTo(current->mcxt);
+	MemoryContext old = MemoryContextSwitchTo(replay->mcxt);
 
-	Assert(current != NULL);
-	list = lappend(list, memcpy(palloc(size), item, size));
+	*list = lappend(*list, memcpy(palloc(size), item, size));
 	MemoryContextSwitchTo(old);
-	return list;
 }
 
 /* ----------------------------------------------------------------
@@ -204,9 +203,8 @@ prepare_subcommand(const AlterTableCmd *cmd, Oid root)
 	if (cmd->subtype == AT_DropExpression)
 		(void) copy_whole(root);
 	else if (converts_key(cmd, root) && copy_whole(root))
-		current->converted = remember(current->converted,
-									  &(ConvertedKey) {root, current->position.stamp},
-									  sizeof(ConvertedKey));
+		remember(current, &current->converted, &(ConvertedKey) {root, current->position.stamp},
+				 sizeof(ConvertedKey));
 }
 
 bool
@@ -253,10 +251,9 @@ remove_partitions(CvgUtility *u, List *partitions)
 		foreach_oid(member, cvg_lock_table_tree(partition, AccessExclusiveLock))
 		{
 			if (get_rel_relkind(member) == RELKIND_RELATION)
-				current->detached =
-					remember(current->detached,
-							 &(DetachedPartition) {member, root, current->position.stamp},
-							 sizeof(DetachedPartition));
+				remember(current, &current->detached,
+						 &(DetachedPartition) {member, root, current->position.stamp},
+						 sizeof(DetachedPartition));
 		}
 		cvg_keep_late_rows(partition, seen_by_peer());
 	}
@@ -340,8 +337,8 @@ static void
 fill_later(Oid relid)
 {
 	forget_view(relid);
-	current->views = remember(current->views, &(PendingView) {relid, current->command_id},
-							  sizeof(PendingView));
+	remember(current, &current->views, &(PendingView) {relid, current->command_id},
+			 sizeof(PendingView));
 }
 
 /* Run CREATE MATERIALIZED VIEW as if WITH NO DATA, and have the view filled later. */
@@ -548,7 +545,7 @@ add_label(CvgUtility *u, AlterEnumStmt *stmt)
 			label.neighbor = label_oid(label.type, stmt->newValNeighbor);
 			label.neighbor_name = MemoryContextStrdup(current->mcxt, stmt->newValNeighbor);
 		}
-		current->labels = remember(current->labels, &label, sizeof(Label));
+		remember(current, &current->labels, &label, sizeof(Label));
 	}
 	AtEOXact_Enum();
 }
@@ -674,4 +671,67 @@ cvg_replay_finish(CvgReplay *replay)
 		cvg_detached_follow_deletes(detached->leaf, detached->root, detached->stamp);
 	fill_views(views_in_order(replay->views));
 	PopActiveSnapshot();
+}
+
+/* ----------------------------------------------------------------
+ *		From one transaction to the next
+ * ----------------------------------------------------------------
+ */
+
+/* Append an item about a relation, unless that is gone. */
+static void
+put_item(CvgBuf *out, char letter, Oid relid, Oid root, CvgStamp stamp, const char *id)
+{
+	if (get_rel_name(relid) == NULL)
+		return;
+	cvg_put_u8(out, letter);
+	cvg_put_u32(out, relid);
+	cvg_put_u32(out, root);
+	cvg_put_varint(out, stamp);
+	cvg_put_slice(out, cvg_slice_cstring(id));
+}
+
+void
+cvg_replay_encode(const CvgReplay *replay, CvgBuf *out)
+{
+	Assert(!cvg_replay_may_roll_back(replay));
+	foreach_ptr(PendingView, view, replay->views)
+		put_item(out, 'v', view->relid, InvalidOid, 0, view->command_id);
+	foreach_ptr(DetachedPartition, detached, replay->detached)
+		put_item(out, 'd', detached->leaf, detached->root, detached->stamp, "");
+	foreach_ptr(ConvertedKey, converted, replay->converted)
+		put_item(out, 'c', converted->root, InvalidOid, converted->stamp, "");
+	cvg_put_u8(out, 0);
+}
+
+void
+cvg_replay_decode(CvgReplay *replay, CvgReader *r)
+{
+	for (uint8 letter; (letter = cvg_get_u8(r)) != 0;)
+	{
+		Oid			relid = cvg_get_u32(r);
+		Oid			root = cvg_get_u32(r);
+		CvgStamp	stamp = cvg_get_int64(r);
+		char	   *id = MemoryContextStrdup(replay->mcxt,
+											 cvg_slice_string(cvg_get_slice(r, r->len)));
+
+		if (letter == 'v')
+			remember(replay, &replay->views, &(PendingView) {relid, id}, sizeof(PendingView));
+		else if (letter == 'd')
+			remember(replay, &replay->detached, &(DetachedPartition) {relid, root, stamp},
+					 sizeof(DetachedPartition));
+		else
+			remember(replay, &replay->converted, &(ConvertedKey) {relid, stamp},
+					 sizeof(ConvertedKey));
+	}
+}
+
+void
+cvg_replay_abandon(const CvgReplay *replay)
+{
+	foreach_ptr(PendingView, view, replay->views)
+	{
+		if (get_rel_name(view->relid) != NULL)
+			cvg_damage_record(view->relid, CVG_DAMAGE_LATE_VIEW, view->relid, 0);
+	}
 }

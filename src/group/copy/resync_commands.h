@@ -71,4 +71,11 @@ extern bool cvg_replay_provide(CvgReplay *replay, CvgResyncRow *row);
  */
 extern void cvg_replay_finish(CvgReplay *replay);
 
+/* Append what the commands so far have left for the rows; and add that to another replay. */
+extern void cvg_replay_encode(const CvgReplay *replay, CvgBuf *out);
+extern void cvg_replay_decode(CvgReplay *replay, CvgReader *r);
+
+/* Record that the materialized views will not be filled, for converge.check(). */
+extern void cvg_replay_abandon(const CvgReplay *replay);
+
 #endif							/* CVG_COPY_RESYNC_COMMANDS_H */

@@ -13,7 +13,7 @@
  * of the snapshot first, so no other receiver applies their entries meanwhile.  Rows come in the
  * order of their latest writes, so those that are written often are locked last, and briefly.
  * If it loses a lock conflict it is repeated from the spool, and like a large entry it gives way
- * less each time (core/stream/contention.h).
+ * less each time (core/stream/contention.h).  Very many commands commit ahead (resync_steps.h).
  *
  * In converge.stuck_entries the merge appears as the last entry that it stands for.  So
  * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
@@ -35,6 +35,7 @@
 #include "group/copy/resync_commands.h"
 #include "group/copy/resync_detached.h"
 #include "group/copy/resync_forgotten.h"
+#include "group/copy/resync_steps.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
@@ -67,30 +68,6 @@
 
 #define RETRY_BASE_MS	10
 #define RETRY_MAX_MS	5000
-
-/* The state of a merge, over all its attempts. */
-typedef struct Merge
-{
-	CvgResync  *rs;
-	CvgJoinStart start;			/* of the last snapshot */
-	MemoryContext mcxt;			/* reset before each message */
-	CvgReplay	replay;			/* of the current attempt */
-	CvgSpoolCursor commands;	/* after the last command that this attempt has run */
-	bool		all_run;		/* no commands are left */
-	CvgSpoolCursor ahead;		/* in the rows that a join has spooled before the first snapshot */
-	List	   *detached;		/* see cvg_detached_open() */
-	bool		again;			/* the attempt is to be rolled back and repeated */
-	bool		has_looked;		/* an attempt has looked for bystanders */
-	List	   *bystanders;		/* their rows of the first snapshot precede the commands */
-	CvgRepeatedInserts repeated;	/* kept between attempts, for the rows of bystanders */
-	bool		renewed;		/* a table was replicated anew, which makes a census void */
-	int			timeouts;		/* lock timeouts of the current transaction */
-	int64		priority_since;	/* when the transaction lost its first deadlock, or 0 */
-	CvgSlice	stable;			/* our stable clock when the transaction began */
-	uint64		stable_version;	/* the version of that clock */
-	CvgEntryHeader entry;		/* the last entry that the merge stands for; seq 0: none */
-	CvgErrorSite site;			/* of the merge's latest error */
-} Merge;
 
 /*
  * Read the next message of a pass, and return false at its end.  Resets m->mcxt, and switches to
@@ -264,7 +241,7 @@ is_replicated_again(const char *id)
 static void
 foresee_migrations(Merge *m)
 {
-	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgSpoolCursor cursor = m->committed;
 	CvgSlice	message;
 
 	while (next_message(m, &cursor, &message))
@@ -292,12 +269,16 @@ run_commands(Merge *m, CvgStamp until)
 
 		if (next.stamp > until)
 			return;
+		m->is_full = cvg_steps_is_full(m);
+		if (m->is_full)
+			return;
 		cvg_detached_close(&m->detached);
 		cvg_replay_command(&m->replay, id, &next);
 		(void) apply_message(m, message);
 		cvg_replay_command(&m->replay, NULL, NULL);
 		m->renewed |= is_replicated_again(id);
 		m->commands = next;
+		m->ncommands++;
 	}
 	m->all_run = true;
 }
@@ -672,7 +653,7 @@ merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List
 	CvgSpoolCursor early = *cursor;
 	uint64		wal_bytes = pgWalUsage.wal_bytes;
 
-	if (bystanders != NIL)
+	if (bystanders != NIL && !m->is_step)
 	{
 		cvg_apply_stable(start->stable);
 		merge_segment(m, &early, bystanders, true);
@@ -681,6 +662,9 @@ merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List
 	if (!m->all_run)
 	{
 		run_commands(m, is_last ? PG_INT64_MAX : start->latest);
+		if (m->is_step || m->is_full)
+			return;
+		m->may_step = false;	/* the rows of this snapshot precede the other commands */
 		m->again |= choose_bystanders(m, pgWalUsage.wal_bytes - wal_bytes);
 		if (m->again && !cvg_replay_may_roll_back(&m->replay))
 			return;
@@ -699,8 +683,8 @@ merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List
 }
 
 /*
- * Run all commands and merge all rows of the spool.  Returns false if the transaction must roll
- * back.
+ * Run all commands and merge all rows of the spool.  Returns false if another attempt has to
+ * follow.
  */
 static bool
 merge_spool(Merge *m)
@@ -710,7 +694,9 @@ merge_spool(Merge *m)
 	CvgSlice	message;
 
 	cvg_replay_begin(&m->replay, m->rs->peer, m->stable);
-	forget_commands(m);
+	cvg_steps_resume(m);
+	if (m->committed.number == 0)
+		forget_commands(m);
 	foresee_migrations(m);
 	while (next_message(m, &cursor, &message))
 	{
@@ -723,12 +709,17 @@ merge_spool(Merge *m)
 						  "start of its rows");
 		merge_snapshot(m, &cursor, &start, bystanders);
 		bystanders = NIL;
+		if (m->is_step || m->is_full)
+		{
+			m->replay.whole.wanted = NIL;	/* a later attempt knows their last names */
+			break;
+		}
 
 		/* what the replay lacks is known only after the last command */
 		if (cvg_replay_may_roll_back(&m->replay) ? m->all_run : m->again)
 			break;
 	}
-	m->again |= cvg_replay_needs_rollback(&m->replay);
+	m->again |= cvg_replay_needs_rollback(&m->replay) || m->is_step || m->is_full;
 	if (m->again)
 		return false;
 	cvg_detached_close(&m->detached);
@@ -737,7 +728,7 @@ merge_spool(Merge *m)
 }
 
 /*
- * Run the transaction of the merge.  It commits with the stage done; or is rolled back, with
+ * Run the transaction of the merge.  It commits with the stage done; or ends early, with
  * m->again set; or only sets the stage back to receiving, if the census is outdated.
  */
 static void
@@ -755,15 +746,18 @@ merge_all(Merge *m)
 		(void) cvg_apply_commit();
 		return;
 	}
-	take_progress(m);
-	allow_quarantine(m);
+	if (!m->is_step)
+	{
+		take_progress(m);
+		allow_quarantine(m);
+	}
 	cvg_apply_resyncing(m->rs->sent_ahead.len > 0 ? NULL : &m->repeated);	/* not for a join */
 	m->stable_version = cvg_stable_version(m->rs->db);
 	m->stable = cvg_stable_clock(m->rs->db);
 	cvg_apply_stable(m->stable);
 	if (!merge_spool(m))
 	{
-		cvg_worker_recover();
+		cvg_steps_end_attempt(m);
 		return;
 	}
 	counts = cvg_apply_counts();
@@ -786,9 +780,10 @@ attempt_merge(void *arg)
 
 	MemoryContextReset(m->replay.mcxt);
 	m->replay = (CvgReplay) {m->rs->db, &m->start, m->replay.mcxt};
-	m->commands = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_COMMANDS};
+	m->commands = m->committed;
+	m->ncommands = 0;
 	m->ahead = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_ROWS};
-	m->all_run = m->again = false;
+	m->all_run = m->again = m->is_full = false;
 	m->detached = NIL;
 	PG_TRY();
 	{
@@ -827,7 +822,8 @@ provide_missing(void *arg)
 void
 cvg_resync_merge(CvgResync *rs)
 {
-	Merge		m = {rs};
+	Merge		m = {rs, .committed = {rs->peer, CVG_SPOOL_COMMANDS},
+					 .may_step = rs->sent_ahead.len == 0};
 
 	Assert(!IsTransactionOrTransactionBlock());
 	m.repeated.mcxt = rs->mcxt;

@@ -97,6 +97,7 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_PROMISES,			/* 'H', of the last answer */
 	CVG_SPOOL_LOG,				/* 'F', 'E' and 'P' of the last answer: group/copy/log_tail.h */
 	CVG_SPOOL_STATES,			/* row states by relation, not by peer: group/copy/load_states.c */
+	CVG_SPOOL_STEPS,			/* what committed commands have left: group/copy/resync_steps.c */
 	CVG_SPOOL_ALL				/* only for cvg_spool_delete() */
 } CvgSpoolPass;
 

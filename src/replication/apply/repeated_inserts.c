@@ -15,6 +15,7 @@
 #include "node/catalog/history.h"
 #include "replication/apply/repeated_inserts.h"
 #include "storage/log/xactlog.h"
+#include "utils/lsyscache.h"
 
 /*
  * The rows of a table that one node, named by its replica id, has inserted between two timestamps,
@@ -28,6 +29,18 @@ typedef struct InsertRange
 	CvgStamp	last;
 } InsertRange;
 
+/* Add a copy of a range. */
+static void
+add_range(CvgRepeatedInserts *repeated, InsertRange range)
+{
+	MemoryContext old = MemoryContextSwitchTo(repeated->mcxt);
+
+	range.origin = cvg_slice_copy(range.origin);
+	repeated->ranges = lappend(repeated->ranges,
+							   memcpy(palloc(sizeof(range)), &range, sizeof(range)));
+	MemoryContextSwitchTo(old);
+}
+
 void
 cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *inserted)
 {
@@ -37,12 +50,8 @@ cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *in
 		Oid			relid = cvg_history_oid(cvg_slice_cstring(rows->schema),
 											cvg_numbered_name(cvg_slice_cstring(rows->table),
 															  rows->number));
-		MemoryContext old = MemoryContextSwitchTo(repeated->mcxt);
-		InsertRange *range = palloc_object(InsertRange);
 
-		*range = (InsertRange) {relid, cvg_slice_copy(origin), rows->first, rows->last};
-		repeated->ranges = lappend(repeated->ranges, range);
-		MemoryContextSwitchTo(old);
+		add_range(repeated, (InsertRange) {relid, origin, rows->first, rows->last});
 	}
 }
 
@@ -63,4 +72,32 @@ cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice s
 			return true;
 	}
 	return false;
+}
+
+void
+cvg_repeated_inserts_encode(const CvgRepeatedInserts *repeated, CvgBuf *out)
+{
+	foreach_ptr(InsertRange, range, repeated->ranges)
+	{
+		if (get_rel_name(range->relid) == NULL)
+			continue;
+		cvg_put_u32(out, range->relid);
+		cvg_put_slice(out, range->origin);
+		cvg_put_varint(out, range->first);
+		cvg_put_varint(out, range->last);
+	}
+}
+
+void
+cvg_repeated_inserts_decode(CvgRepeatedInserts *repeated, CvgReader *r)
+{
+	while (cvg_reader_has_more(r))
+	{
+		InsertRange range = {cvg_get_u32(r)};
+
+		range.origin = cvg_get_slice(r, r->len);
+		range.first = cvg_get_int64(r);
+		range.last = cvg_get_int64(r);
+		add_range(repeated, range);
+	}
 }

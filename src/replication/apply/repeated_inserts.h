@@ -16,7 +16,7 @@
 
 #include "node/compat.h"
 
-#include "core/base/base.h"
+#include "core/base/buf.h"
 
 /* The inserts of all such migrations in one resync.  Set mcxt, and zero the rest. */
 typedef struct CvgRepeatedInserts
@@ -36,5 +36,9 @@ extern void cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice orig
  * metadata, says which replica id has inserted it, and when.
  */
 extern bool cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice state);
+
+/* Append the inserts into tables that still exist; and add all that a reader has left. */
+extern void cvg_repeated_inserts_encode(const CvgRepeatedInserts *repeated, CvgBuf *out);
+extern void cvg_repeated_inserts_decode(CvgRepeatedInserts *repeated, CvgReader *r);
 
 #endif							/* CVG_APPLY_REPEATED_INSERTS_H */

@@ -342,4 +342,7 @@ extern void cvg_advise_tables(List *tables);
 /* Warn of each subscription whose writes to these tables (OIDs; NIL for all) are not replicated. */
 extern void cvg_warn_of_subscriptions(List *tables);
 
+/* Has a received command made a table replicated whose own rows wait for those of its node? */
+extern bool cvg_has_rows_to_capture(void);
+
 #endif							/* CVG_API_REPLICATE_REPLICATE_H */

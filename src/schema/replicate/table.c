@@ -40,6 +40,7 @@
 #include "storage/quarantine/quarantine.h"
 #include "storage/rights/owner_calls.h"
 #include "storage/state/states.h"
+#include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
@@ -85,6 +86,17 @@ capture_left_over(Oid relid)
 
 	cvg_put_first_state(&state);
 	cvg_capture_left_over(relid, cvg_buf_slice(&state));
+}
+
+bool
+cvg_has_rows_to_capture(void)
+{
+	foreach_oid(relid, cvg_command_deferred_tables(capture_left_over))
+	{
+		if (get_rel_name(relid) != NULL && cvg_has_rows(relid, "true"))
+			return true;
+	}
+	return false;
 }
 
 /* Log the rows of a table or of its leaf partitions. */

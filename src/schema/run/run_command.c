@@ -467,6 +467,19 @@ cvg_command_defer(void (*work) (Oid relid), Oid relid)
 	MemoryContextSwitchTo(old);
 }
 
+List *
+cvg_command_deferred_tables(void (*work) (Oid relid))
+{
+	List	   *tables = NIL;
+
+	foreach_ptr(DeferredWork, item, deferred)
+	{
+		if (item->work == work)
+			tables = lappend_oid(tables, item->relid);
+	}
+	return tables;
+}
+
 int
 cvg_command_deferred_count(void)
 {

@@ -131,6 +131,9 @@ extern CvgNewTable cvg_command_new_table(void);
  */
 extern void cvg_command_defer(void (*work) (Oid relid), Oid relid);
 
+/* Return the OIDs of the tables for which this work is deferred. */
+extern List *cvg_command_deferred_tables(void (*work) (Oid relid));
+
 /* Return the number of deferred calls, for cvg_command_discard_deferred(). */
 extern int	cvg_command_deferred_count(void);
 

@@ -1,0 +1,108 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync_steps.c
+ *	  Committing the commands of a resync in steps.
+ *
+ * resync_steps.h describes the functions.  The pass CVG_SPOOL_STEPS has one message: what
+ * cvg_replay_encode() and cvg_repeated_inserts_encode() append.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/copy/resync_steps.h"
+#include "miscadmin.h"
+#include "node/peer/conn.h"
+#include "node/sql/try_catch.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/rulings.h"
+#include "storage/lock.h"
+#include "utils/snapmgr.h"
+
+/* So many commands and notes fill an attempt too, since each keeps some memory. */
+#define MAX_COMMANDS	4000
+
+/* Set up a reader for the message of a peer's spool; false if no step has committed. */
+static bool
+read_message(const char *peer, CvgReader *r)
+{
+	CvgSlice	message = {0};
+	bool		found = cvg_spool_next(&(CvgSpoolCursor) {peer, CVG_SPOOL_STEPS}, &message);
+
+	*r = cvg_reader(message);
+	return found;
+}
+
+void
+cvg_steps_resume(Merge *m)
+{
+	CvgReader	r;
+
+	if (!read_message(m->rs->peer, &r))
+		return;
+	cvg_replay_decode(&m->replay, &r);
+	if (m->repeated.ranges == NIL)
+		cvg_repeated_inserts_decode(&m->repeated, &r);
+	cvg_check_message(r.status, m->rs->peer, "command");
+}
+
+/* Has this process more than half of the locks for which the server has room? */
+static bool
+has_many_locks(void)
+{
+	const LockData *all = GetLockStatusData();
+	int64		n = 0;
+
+	for (int i = 0; i < all->nelements; i++)
+		n += all->locks[i].pid == MyProcPid;
+	return 2 * n > (int64) max_locks_per_xact * MaxBackends;
+}
+
+bool
+cvg_steps_is_full(const Merge *m)
+{
+	const CvgWholeTables *whole = &m->replay.whole;
+
+	/* a table that is emptied for a copy, or that has rows without states, needs the peer's rows */
+	return m->may_step && m->ncommands > 0 && whole->wanted == NIL && whole->asked_at == 0 &&
+		!cvg_migration_is_under_way() && (m->ncommands >= MAX_COMMANDS || has_many_locks()) &&
+		!cvg_has_rows_to_capture();
+}
+
+void
+cvg_steps_end_attempt(Merge *m)
+{
+	CvgResyncRow row = m->rs->row;
+	CvgBuf		left;
+
+	if (!m->is_step || !m->is_full || cvg_replay_may_roll_back(&m->replay))
+	{
+		cvg_worker_recover();
+		m->may_step &= m->is_full || !m->is_step;
+		m->is_step = m->is_full;
+		return;
+	}
+	left = cvg_new_buf();
+	cvg_apply_settle(true);
+	cvg_replay_encode(&m->replay, &left);
+	cvg_repeated_inserts_encode(&m->repeated, &left);
+	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_spool_delete(row.peer, CVG_SPOOL_STEPS);
+	cvg_spool_add(&row, CVG_SPOOL_STEPS, 0, cvg_buf_slice(&left));
+	cvg_resync_write(&row);
+	PopActiveSnapshot();
+	(void) cvg_apply_commit();
+	m->committed = m->commands;
+}
+
+void
+cvg_steps_abandon(const char *peer)
+{
+	CvgReplay	replay = {.mcxt = CurrentMemoryContext};
+	CvgReader	r;
+
+	if (!read_message(peer, &r))
+		return;
+	cvg_replay_decode(&replay, &r);
+	cvg_replay_abandon(&replay);
+}
