@@ -261,3 +261,9 @@ CVG_CAPABILITY(CVG_CAP_ROW_RECORDS, 0, 9, RELATION("pending_erasures"))
 
 /* cells with facts for sets, documents, lists and texts (core/facts/fact_cell.h) */
 CVG_CAPABILITY(CVG_CAP_FACT_CELLS, 0, 9, NO_OBJECT)
+
+/* counting harmless conflicts, and indexes for the losses of one kind */
+CVG_CAPABILITY(CVG_CAP_CONFLICT_COUNTS, 0, 9, RELATION("conflict_counts"))
+
+/* converge.commands_from(), which shows the commands of a backlog ahead of their entries */
+CVG_CAPABILITY(CVG_CAP_COMING_COMMANDS, 0, 9, INTERNAL_VIEW("code_of_apply"))

@@ -122,6 +122,14 @@ cvg_commands_after(CvgStamp stamp)
 						 psprintf(INT64_FORMAT, stamp));
 }
 
+List *
+cvg_commands_from(CvgStamp first, int limit)
+{
+	return cvg_trusted_rows("SELECT id, command, role || settings[:1] FROM converge.commands,"
+							"   CAST(substring(id, ':([0-9]{1,18})$') AS int8) stamp"
+							" WHERE stamp >= $1 ORDER BY stamp, id LIMIT $2", "li", first, limit);
+}
+
 char *
 cvg_command_author(const char *id)
 {

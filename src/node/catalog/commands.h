@@ -50,6 +50,9 @@ extern void cvg_command_write(const CvgCommand *command);
 /* Read the command with this id.  Returns false if there is none. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
+/* Return the next commands from a timestamp on, as rows of id, text, and role and path. */
+extern List *cvg_commands_from(CvgStamp first, int limit);
+
 /* Return the palloc'ed name of the node in the id of a command or note. */
 extern char *cvg_command_author(const char *id);
 

@@ -41,6 +41,7 @@
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
 #include "schema/run/background.h"
+#include "schema/run/replaced_refreshes.h"
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
@@ -525,6 +526,13 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
 	cvg_rethrow_if_canceled(error);
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
+
+	if (IsA(a.stmt, RefreshMatViewStmt) && !resyncing && cvg_pending_is_refresh(&a.pending) &&
+		cvg_refresh_is_replaced(command, linitial(a.pending.names)))
+	{
+		cvg_command_set_result(command->id, NULL);
+		return true;
+	}
 
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||

@@ -27,7 +27,8 @@ extern bool cvg_is_detaching(Oid relid);
 typedef void (*CvgRunFn) (const CvgCommand *command);
 
 /*
- * Queue a received command if it belongs in the background, and return true.  Otherwise return
+ * Queue a received command if it belongs in the background, or skip it if it is a REFRESH that a
+ * later one replaces, and return true.  Otherwise return
  * false, and the caller runs it.  The lists name the tables that its transaction may change before
  * and after it.
  *

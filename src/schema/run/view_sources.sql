@@ -32,11 +32,11 @@ COMMENT ON VIEW converge_internal.query_runners IS
     'internal: a pattern for calls of the built-in functions that run queries, in texts and trees';
 
 -- Nobody can tell what a query reads that is built at run time, or that a function of C is given.
-CREATE FUNCTION converge_internal.view_sources(view regclass) RETURNS SETOF name
+CREATE FUNCTION converge_internal.sources(classids oid[], objids oid[]) RETURNS SETOF name
     LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
     WITH RECURSIVE used (classid, objid) AS (
-        SELECT tableoid, oid FROM pg_rewrite WHERE ev_class = view
+        SELECT * FROM unnest(classids, objids)
         UNION
         SELECT n.* FROM used u, LATERAL (
             SELECT d.refclassid, d.refobjid FROM pg_depend d
@@ -68,5 +68,30 @@ CREATE FUNCTION converge_internal.view_sources(view regclass) RETURNS SETOF name
         LEFT JOIN pg_language l ON l.oid = p.prolang
     GROUP BY 1
     $$;
+COMMENT ON FUNCTION converge_internal.sources(oid[], oid[]) IS
+    'internal: names of the relations and functions that some objects may use; a null for any';
+
+CREATE FUNCTION converge_internal.view_sources(view regclass) RETURNS SETOF name
+    LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT converge_internal.sources(ARRAY[tableoid], ARRAY[oid]) FROM pg_rewrite
+    WHERE ev_class = view
+    $$;
 COMMENT ON FUNCTION converge_internal.view_sources(regclass) IS
     'internal: names of the relations and functions that a view may use; a null if it may use any';
+
+-- Users' functions that the changes or commands of other nodes can run without naming them.
+CREATE VIEW converge_internal.code_of_apply AS
+    SELECT p.tableoid AS classid, p.oid AS objid FROM pg_proc p
+    WHERE p.pronamespace::regnamespace::text !~ '^converge(_internal)?$' AND p.oid = ANY (ARRAY(
+        SELECT tgfoid FROM pg_trigger WHERE tgenabled IN ('A', 'R')
+        UNION SELECT evtfoid FROM pg_event_trigger WHERE evtenabled IN ('A', 'R')
+        UNION SELECT refobjid FROM pg_depend
+            WHERE refclassid = 'pg_proc'::regclass AND classid IN
+                ('pg_constraint'::regclass, 'pg_attrdef'::regclass, 'pg_class'::regclass)));
+COMMENT ON VIEW converge_internal.code_of_apply IS 'internal: functions that apply may run';
+
+CREATE FUNCTION converge.commands_from(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'commands_from';
+COMMENT ON FUNCTION converge.commands_from(bytea) IS
+    'peer protocol: the replicated commands from a timestamp on';

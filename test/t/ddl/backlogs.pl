@@ -1,0 +1,96 @@
+# A node that has missed many runs of a job skips the refreshes that nobody can have read, and
+# resyncs within its lock table.
+use strict;
+use warnings;
+use Converge;
+use Gaps qw(cut_log);
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(here away)]);
+my ($here, $away) = $g->nodes;
+plan skip_all => 'it needs replicated DDL' if $g->{by_hand};
+
+sub while_away
+{
+	my ($sql) = @_;
+	$g->wait_converged;
+	$away->server->stop;
+	return $here->as_owner->sql($sql);
+}
+
+# --- refreshes ------------------------------------------------------------------------------------
+
+$g->migrate(<<'SQL');
+CREATE TABLE sale (id int PRIMARY KEY);
+CREATE FUNCTION noted(what text) RETURNS bool LANGUAGE plpgsql AS
+	$$ BEGIN RAISE LOG 'computing %', what; RETURN true; END $$;
+CREATE MATERIALIZED VIEW total AS SELECT count(*) AS n, noted('first') FROM sale;
+CREATE MATERIALIZED VIEW twice AS SELECT 2 * n AS n, noted('second') FROM total;
+CREATE FUNCTION so_far() RETURNS bigint LANGUAGE plpgsql AS
+	'BEGIN RETURN (SELECT n FROM public.total); END';
+SQL
+my @runs = map {
+	"INSERT INTO sale VALUES ($_); REFRESH MATERIALIZED VIEW total; COMMENT ON TABLE sale IS '$_';
+	REFRESH MATERIALIZED VIEW twice;"
+} 1 .. 20;
+$runs[6] .= 'CREATE MATERIALIZED VIEW seventh AS SELECT so_far();';
+while_away("@runs");
+my $offset = -s $away->server->logfile;
+$away->start;
+$here->wait_synced;
+is($away->sql('SELECT total.n, twice.n FROM total, twice'), '20|40',
+	'the views have the last rows');
+is($away->sql('TABLE seventh'), 7, 'a command that reads a view finds the rows of its time');
+is( join(' ',
+		PostgreSQL::Test::Utils::slurp_file($away->server->logfile, $offset) =~
+		  /LOG:  computing (\w+)/g),
+	'first first second',
+	'no other refresh was computed');
+
+# --- one job on both nodes, more often on one -----------------------------------------------------
+
+sub imports
+{
+	my @ids = @_;
+	return join '', map {
+		"CREATE TABLE stage (id serial PRIMARY KEY, name text UNIQUE); INSERT INTO sale VALUES ($_);
+		DROP TABLE stage;"
+	} @ids;
+}
+
+my $FAILED = 'SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL';
+$g->pause;
+$here->as_owner->sql(imports(101 .. 110));
+$away->as_owner->sql(imports(111 .. 115));
+$g->resume;
+$g->converged_ok('after both nodes have run a job', 'sale');
+is($_->sql($FAILED), 0, 'no command has failed on ' . $_->name) for $g->nodes;
+
+# --- a resync in steps, with a crash between them -------------------------------------------------
+
+$g->migrate('CREATE TABLE gate (id int PRIMARY KEY)');
+$away->pause('here');
+while_away(
+	'ALTER TABLE sale ADD price int; UPDATE sale SET price = id; REFRESH MATERIALIZED VIEW total;'
+	  . imports(201 .. 280)
+	  . 'ALTER TABLE gate ADD note text');
+cut_log($here);
+$away->server->append_conf('postgresql.conf', 'max_locks_per_transaction = 10');
+$away->start;
+$away->wait_ready;
+my $reader = $away->server->background_psql($away->dbname);
+$reader->query_safe('BEGIN; TABLE gate');
+$away->resume('here');
+$away->wait_for(
+	q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'gate'::regclass AND NOT granted});
+is($away->sql('SELECT count(*), count(price) FROM sale'),
+	'35|0', 'the first commands have committed, and no row has');
+$away->server->stop('immediate');
+$reader->quit;
+$away->start;
+$g->converged_ok('after a crash between the steps', qw(sale gate));
+is($away->sql('SELECT n FROM total'), 115, 'a view of the first step is filled after the rows');
+is($away->sql("$FAILED; SELECT count(*) FROM converge.losses"),
+	"0\n0", 'nothing has failed or is lost');
+
+done_testing();
