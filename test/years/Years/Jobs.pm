@@ -47,6 +47,11 @@ my %KINDS = (
 			'CREATE OR REPLACE VIEW @ AS SELECT # AS run, count(*) FROM person', 'COMMIT'
 		]
 	},
+	refresh => {
+		uses => ['person'],
+		first => 'CREATE MATERIALIZED VIEW @ AS SELECT count(*) FROM person',
+		parts => ['REFRESH MATERIALIZED VIEW @']
+	},
 	tenant => {
 		uses => [],
 		parts => [
@@ -72,7 +77,10 @@ sub task
 		kind => $kind,
 		owns => $name,
 		uses => $job->{uses},
-		parts => [ map { s/([@#%])/$text{$1}/gr } @{ $job->{parts} } ]
+		parts => [
+			map { s/([@#%])/$text{$1}/gr } $run == 0 ? $job->{first} // () : (),
+			@{ $job->{parts} }
+		]
 	};
 }
 
@@ -94,7 +102,7 @@ sub work
 	{
 		my $previous = $job->{task};
 		next if $previous && (!$previous->{ended} || time < $previous->{ended} + $REST_SECONDS);
-		$job->{name} = $self->new_name if $previous && $previous->{status} ne 'ok';
+		@$job{qw(name runs)} = ($self->new_name, 0) if $previous && $previous->{status} ne 'ok';
 		$job->{task} = $site->{clients}
 		  ->begin($site, @$job{qw(node client)}, task(@$job{qw(kind name)}, $job->{runs}++));
 	}

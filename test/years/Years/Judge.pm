@@ -54,7 +54,7 @@ sub verdict
 	push @wrong, $self->eventually($_) for qw(check rows erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
-	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes);
+	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes costs);
 	push @wrong, $self->eventually('sold_out');
 	return grep { @$_ > 1 } @wrong;
 }
@@ -372,6 +372,7 @@ sub refusals
 }
 sub waits { my ($self) = @_; return $self->{site}{waits}->findings('waits') }
 sub attempts { my ($self) = @_; return $self->{site}{waits}->findings('attempts') }
+sub costs { my ($self) = @_; return @{ $self->{site}{dearer} // [] } }
 sub jobs { my ($self) = @_; return $self->errors('job'), $self->{site}{waits}->findings('jobs') }
 
 sub migrations

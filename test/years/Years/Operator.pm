@@ -10,6 +10,7 @@ use warnings;
 use File::Path qw(remove_tree);
 use List::Util qw(all any max);
 use Time::HiRes qw(time);
+use Years::Age;
 use Years::Application;
 use Years::Migrations;
 use Years::Obstacles;
@@ -193,6 +194,18 @@ sub do_age
 {
 	my ($self) = @_;
 	$self->{site}->cut_log($_, 0) for grep { at_work($_) } $self->{site}->with_tables;
+	return;
+}
+
+# The records fill up, and a node misses so many runs of each job.
+sub do_old
+{
+	my ($self, $runs) = @_;
+	my $site = $self->{site};
+	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
+	local $site->{open} = 0;
+	$site->wait_for($self->{patience}, sub { $site->is_idle });
+	$site->{dearer} = [ Years::Age->new($site, $self->{patience} + 2 * $runs)->compare($runs) ];
 	return;
 }
 
