@@ -123,8 +123,10 @@ COMMENT ON VIEW converge_internal.retyped_columns IS
 
 CREATE VIEW converge_internal.lost_rows AS
     SELECT l.id, l.relid, l.kind, l.key, COALESCE(l.key, l.lost) AS identity, l.texts, l.lost_by,
-        l.written_at, l.at, l.acknowledged
-    FROM converge.loss_log l WHERE l.texts IS NOT NULL;
+        l.written_at, l.at, l.acknowledged, l.key_tag
+    FROM converge.loss_log l
+    -- an index can skip the most frequent kind
+    WHERE l.texts IS NOT NULL AND (l.kind < 'overwritten' OR l.kind > 'overwritten');
 COMMENT ON VIEW converge_internal.lost_rows IS
     'internal: the losses that converge.restore() can undo';
 

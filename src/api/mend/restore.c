@@ -54,9 +54,13 @@
 static const char lost_row_query[] =
 "SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
 "   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged"
-" FROM converge_internal.lost_rows WHERE relid = $1 AND (identity @> $2::jsonb"
-"   OR kind = 'deleted' AND id IN (SELECT id FROM converge.losses WHERE lost @> $2::jsonb))"
-" ORDER BY acknowledged, CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1";
+" FROM converge_internal.lost_rows r WHERE relid = $1 AND ";
+
+/* The conditions for that: a whole key as it was recorded, which an index finds; and any values. */
+static const char by_key[] = "key_tag IN (0, $3) AND key = $2::jsonb";
+static const char by_values[] =
+"(identity @> $2::jsonb"
+" OR kind = 'deleted' AND (SELECT lost FROM converge.losses l WHERE l.id = r.id) @> $2::jsonb)";
 
 /* The row that the caller wants restored, and where it was found. */
 typedef struct AbsentRow
@@ -69,16 +73,28 @@ typedef struct AbsentRow
 	const char *means_row;		/* which referring rows mean it: CvgRedirect.means_from */
 } AbsentRow;
 
+/* Run lost_row_query with a condition, and return whether it has found a row. */
+static bool
+select_lost(const char *condition, Oid relid, Datum key)
+{
+	return cvg_sql(psprintf("%s %s ORDER BY acknowledged,"
+							" CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1",
+							lost_row_query, condition),
+				   "osl", relid, cvg_json_text(key),
+				   condition == by_key ? cvg_key_tag(key) : 0) > 0;
+}
+
 /* Return the lost row that matches a key.  Its field "row" is NULL if there is none. */
 static AbsentRow
 find_lost(Oid relid, Jsonb *key)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
+	CvgTrusted	caller = cvg_trusted_begin_indexed();
 	AbsentRow	found = {0};
 	bool		isnull;
 
-	if (cvg_installed(CVG_CAP_LOSSES) &&
-		cvg_sql(lost_row_query, "os", relid, cvg_json_text(JsonbPGetDatum(key))) > 0)
+	if ((cvg_installed(CVG_CAP_CONFLICT_COUNTS) && JB_ROOT_IS_OBJECT(key) &&
+		 select_lost(by_key, relid, JsonbPGetDatum(key))) ||
+		(cvg_installed(CVG_CAP_LOSSES) && select_lost(by_values, relid, JsonbPGetDatum(key))))
 	{
 		MemoryContextSwitchTo(caller.mcxt);
 		found.loss_id = cvg_sql_int64(0, 1);

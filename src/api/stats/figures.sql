@@ -43,15 +43,19 @@ COMMENT ON FUNCTION converge.estimate_convergence(int4, text, interval, interval
 CREATE VIEW converge.stat_conflicts WITH (security_barrier) AS
     SELECT COALESCE(c.oid::pg_catalog.regclass::pg_catalog.text,
             pg_catalog.format('%I.%I', l.schema_name, l.table_name)) AS table_name,
-        l.conflict_type AS kind, l.decision, pg_catalog.count(*) AS count,
+        l.conflict_type AS kind, l.decision, pg_catalog.sum(l.count)::int8 AS count,
         pg_catalog.count(DISTINCT l.key) AS keys, pg_catalog.max(l.at) AS last_at
-    FROM converge.conflict_log l
+    FROM (SELECT relid, schema_name, table_name, conflict_type, decision, key, at, 1 AS count
+            FROM converge.conflict_log
+            UNION ALL SELECT relid, '', '', 'update_origin_differs', decision, NULL, last_at, count
+            FROM converge.conflict_counts
+                JOIN pg_catalog.pg_class ON oid OPERATOR(pg_catalog.=) relid) l
         LEFT JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) l.relid
     WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
         OR l.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge_internal.owned_tables o)
     GROUP BY 1, 2, 3;
 COMMENT ON VIEW converge.stat_conflicts IS
-    'number of logged conflicts by table, conflict type, and decision; of your tables, or of all '
+    'number of conflicts by table, conflict type, and decision; of your tables, or of all '
     'for pg_monitor';
 COMMENT ON COLUMN converge.stat_conflicts.keys IS 'number of distinct rows';
 GRANT SELECT ON converge.stat_conflicts TO PUBLIC;

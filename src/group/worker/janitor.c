@@ -85,7 +85,6 @@
 
 #define TOMBSTONE_BATCH		2000
 #define TOMBSTONE_BUDGET_MS 300
-#define CONFLICT_BATCH		5000
 #define KEY_UPDATE_BATCH	20000
 #define STATE_BATCH			20000
 #define CONFLICT_BUDGET_MS	1000
@@ -469,24 +468,27 @@ trim_conflicts(CvgDb *db)
 	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
 	uint64		version = hash_combine64(rows_version(db), cvg_conflict_limit);
 	int			interval_s = Min(cvg_conflict_retention_s / EXPIRY_STEPS, EXPIRY_INTERVAL_MAX_S);
-	bool		scan = version != scanned_version || cvg_has_passed(scanned_at, now, interval_s * 1000);
+	bool		is_time = cvg_has_passed(scanned_at, now, interval_s * 1000);
+	bool		scan = is_time || version != scanned_version;
 	bool		more;
 
 	do
 	{
 		CHECK_FOR_INTERRUPTS();
 		cvg_sql_begin();
-		more = scan && cvg_conflicts_expire(oldest, CONFLICT_BATCH);
-		more |= cvg_conflicts_trim(cvg_conflict_limit, CONFLICT_BATCH);
+		more = scan && cvg_conflicts_expire(oldest);
+		more |= cvg_conflicts_trim(cvg_conflict_limit, is_time && !more);
 		cvg_sql_end();
 	} while (more && GetCurrentTimestamp() < enough);
 	if (!scan)
 		return;
 	cvg_sql_begin();
-	cvg_losses_trim(oldest, cvg_conflict_limit);
+	if (is_time)
+		cvg_losses_expire(oldest);
+	cvg_losses_trim(cvg_conflict_limit, is_time);
 	cvg_folded_keys_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)));
 	cvg_sql_end();
-	scanned_at = more ? 0 : now;
+	scanned_at = more ? 0 : is_time ? now : scanned_at;
 	scanned_version = version;
 }
 

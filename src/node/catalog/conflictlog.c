@@ -10,17 +10,28 @@
  */
 #include "node/compat.h"
 
+#include "access/genam.h"
 #include "access/table.h"
 #include "commands/sequence.h"
 #include "core/row/rowstate.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/record_limits.h"
+#include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
 #include "utils/timestamp.h"
+
+/* So many harmless conflicts of a row are recorded. */
+#define FEW_CONFLICTS	10
+
+#define EXPIRED_BATCH	5000
 
 static const char *const type_names[] = {
 	[CVG_CT_INSERT_EXISTS] = "insert_exists",
@@ -90,6 +101,43 @@ record_dropped(const CvgConflict *conflict, const char *schema, const char *tabl
 	});
 }
 
+/* Has the row of a conflict as many harmless ones on record as it gets?  "rel" is the log. */
+static bool
+has_enough_records(Relation rel, const CvgConflict *conflict)
+{
+	Oid			log = RelationGetRelid(rel);
+	ScanKeyData keys[4];
+	SysScanDesc scan;
+	int			n = 0;
+
+	ScanKeyInit(&keys[0], get_attnum(log, "key_tag"), BTEqualStrategyNumber, F_INT8EQ,
+				Int64GetDatum(cvg_key_tag(conflict->key)));
+	ScanKeyInit(&keys[1], get_attnum(log, "relid"), BTEqualStrategyNumber, F_OIDEQ,
+				ObjectIdGetDatum(conflict->relid));
+	ScanKeyInit(&keys[2], get_attnum(log, "birth"), BTEqualStrategyNumber, F_INT8EQ,
+				Int64GetDatum(cvg_record_birth(conflict->local_state, conflict->remote_state)));
+	ScanKeyInit(&keys[3], get_attnum(log, "is_harmless"), BTEqualStrategyNumber, F_BOOLEQ,
+				BoolGetDatum(true));
+	scan = systable_beginscan(rel, cvg_relation_named(CVG_SCHEMA, "conflict_log_tag_idx"), true,
+							  SnapshotSelf, lengthof(keys), keys);
+	while (n < FEW_CONFLICTS && systable_getnext(scan) != NULL)
+		n++;
+	systable_endscan(scan);
+	return n == FEW_CONFLICTS;
+}
+
+/* Count a conflict.  That is an insert, so that no receiver waits for another. */
+static void
+count_conflict(const CvgConflict *conflict)
+{
+	Relation	rel = table_open(cvg_relation_named(CVG_SCHEMA, "conflict_counts"), RowExclusiveLock);
+
+	cvg_meta_insert(rel, CVG_ROW(TimestampTzGetDatum(DT_NOEND), TimestampTzGetDatum(GetCurrentTimestamp()),
+								 Int64GetDatum(1), ObjectIdGetDatum(conflict->relid),
+								 CStringGetTextDatum(decision_names[conflict->decision])));
+	table_close(rel, NoLock);
+}
+
 void
 cvg_conflict_log(const CvgConflict *conflict)
 {
@@ -99,6 +147,13 @@ cvg_conflict_log(const CvgConflict *conflict)
 		cvg_slice_string(conflict->gone->schema);
 	bool		isnull;
 
+	if (conflict->is_harmless && conflict->type == CVG_CT_UPDATE_ORIGIN_DIFFERS &&
+		cvg_installed(CVG_CAP_CONFLICT_COUNTS) && has_enough_records(rel, conflict))
+	{
+		count_conflict(conflict);
+		table_close(rel, NoLock);
+		return;
+	}
 	if (table == NULL)
 		table = cvg_slice_string(conflict->gone->table);
 	if (conflict->type == CVG_CT_COLUMN_DROPPED || conflict->type == CVG_CT_TABLE_DROPPED)
@@ -119,7 +174,8 @@ cvg_conflict_log(const CvgConflict *conflict)
 								 cvg_varlena_copy(conflict->origin),
 								 Int64GetDatum(cvg_record_birth(conflict->local_state, conflict->remote_state)),
 								 Int64GetDatum(conflict->defined_at != 0 ? conflict->defined_at : cvg_record_now()),
-								 Int64GetDatum(conflict->defined_at != 0 ? CVG_TAG_PENDING : cvg_key_tag(conflict->key))));
+								 Int64GetDatum(conflict->defined_at != 0 ? CVG_TAG_PENDING : cvg_key_tag(conflict->key)),
+								 BoolGetDatum(conflict->is_harmless)));
 	table_close(rel, NoLock);
 }
 
@@ -136,20 +192,39 @@ cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
 }
 
 bool
-cvg_conflicts_expire(TimestampTz oldest, int max)
+cvg_conflicts_expire(TimestampTz oldest)
 {
-	return cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
-				   "(SELECT id FROM converge.conflict_log ORDER BY id LIMIT $2) AND at < $1",
-				   "ti", oldest, max) == max;
+	if (cvg_installed(CVG_CAP_CONFLICT_COUNTS))
+		(void) cvg_indexed_sql(
+			"WITH old AS (DELETE FROM converge.conflict_counts WHERE hour < $1 AND last_at < $1),"
+			" new AS (DELETE FROM converge.conflict_counts WHERE hour >= date_trunc('hour', now())"
+			"   AND EXISTS (SELECT FROM converge.conflict_counts WHERE hour = 'infinity')"
+			"   RETURNING *)"
+			" INSERT INTO converge.conflict_counts SELECT date_trunc('hour', now()), max(last_at),"
+			"   sum(count), relid, decision FROM new GROUP BY relid, decision", "t", oldest);
+	return cvg_indexed_sql("DELETE FROM converge.conflict_log WHERE at < $1 AND id = ANY (ARRAY("
+						   "   SELECT id FROM converge.conflict_log WHERE $1 > ANY (ARRAY("
+						   "     SELECT at FROM converge.conflict_log ORDER BY id LIMIT 10))"
+						   "   ORDER BY id LIMIT $2))",
+						   "ti", oldest, EXPIRED_BATCH) == EXPIRED_BATCH;
 }
 
+/*
+ * The conflicts, the most valuable first; %s says whether one is harmless.  Findings and repairs
+ * read those of inserts, and of rows that were set aside.
+ */
+#define CONFLICT_ORDER \
+	"%1$s, conflict_type NOT LIKE 'insert%%' AND decision <> 'set_aside'," \
+	" row_number() OVER (PARTITION BY relid, conflict_type, %1$s ORDER BY id DESC)"
+
 bool
-cvg_conflicts_trim(int limit, int max)
+cvg_conflicts_trim(int limit, bool recount)
 {
-	return cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
-				   "(SELECT id FROM converge.conflict_log WHERE id <= "
-				   "(SELECT pg_catalog.max(id) FROM converge.conflict_log) - $1 "
-				   "ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
+	static CvgRecordCount count = {"converge.conflict_log", "true"};
+	const char *is_harmless = cvg_installed(CVG_CAP_CONFLICT_COUNTS) ? "is_harmless" : "decision = 'merge'";
+	const char *surplus = cvg_surplus_records(&count, psprintf(CONFLICT_ORDER, is_harmless), limit - limit / 10, limit, recount);
+
+	return surplus != NULL && cvg_sql(psprintf("DELETE FROM converge.conflict_log WHERE %s", surplus), "") > 0;
 }
 
 const CvgRecordSource cvg_conflict_records = {

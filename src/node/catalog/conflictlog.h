@@ -51,12 +51,13 @@ typedef struct CvgConflict
 	CvgSlice	remote_state;
 	const CvgDescriptor *gone;	/* names the table if that has been dropped; may be NULL */
 	CvgStamp	defined_at;		/* see row_records.h; 0 = now */
+	bool		is_harmless;	/* it has lost nothing, and its row is not quarantined */
 } CvgConflict;
 
 /* The row clock of a state as a converge.vclock; NULL if there is no state. */
 extern Datum cvg_state_clock(CvgSlice state, bool *isnull);
 
-/* Insert the record: call as superuser. */
+/* Insert the record, or only count a harmless update of a row that has had several.  Call as superuser. */
 extern void cvg_conflict_log(const CvgConflict *conflict);
 
 /*
@@ -66,11 +67,11 @@ extern void cvg_conflict_log(const CvgConflict *conflict);
 extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, const char *equal);
 
 /*
- * Delete up to "max" conflicts from before a time, or up to "max" of the oldest beyond a limit.
- * Both return whether there may be more, and need SPI connected.
+ * Delete a batch of the conflicts from before a time, and add up those that were only counted; or a batch of those
+ * beyond a limit (record_limits.h).  Both return whether there may be more, and need SPI connected.
  */
-extern bool cvg_conflicts_expire(TimestampTz oldest, int max);
-extern bool cvg_conflicts_trim(int limit, int max);
+extern bool cvg_conflicts_expire(TimestampTz oldest);
+extern bool cvg_conflicts_trim(int limit, bool recount);
 
 extern const CvgRecordSource cvg_conflict_records;
 

@@ -21,6 +21,7 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/record_limits.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
@@ -52,6 +53,8 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_DUPLICATE] = "duplicate",
 	[CVG_LOSS_RETURNED] = "returned"
 };
+
+static uint64 nrecorded = 0;
 
 /* Return a text Datum for CVG_ROW(), or 0, which becomes NULL, for a null pointer. */
 static Datum
@@ -132,17 +135,28 @@ cvg_loss_record(const CvgLoss *loss)
 											   cvg_key_tag(loss->key)),
 								 Int64GetDatum(names_other ? CVG_TAG_PENDING : CVG_TAG_NONE)));
 	table_close(rel, NoLock);
+	nrecorded++;
 	return id;
+}
+
+uint64
+cvg_losses_recorded(void)
+{
+	return nrecorded;
 }
 
 bool
 cvg_loss_is_recorded(const CvgLoss *loss)
 {
 	Assert(loss->lost != (Datum) 0);
-	return cvg_trusted_sql("SELECT FROM converge.loss_log"
-						   " WHERE relid = $1 AND kind = $2 AND lost = $3::jsonb LIMIT 1", "oss",
-						   loss->relid, kind_names[loss->kind],
-						   cvg_json_text(loss->lost)) > 0;
+	return cvg_trusted_indexed_sql(psprintf("SELECT FROM (SELECT * FROM converge.loss_log"
+											" WHERE relid = $1 AND %s OFFSET 0) l"
+											" WHERE kind = $2 AND lost = $3::jsonb LIMIT 1",
+											cvg_installed(CVG_CAP_ROW_RECORDS) ?
+												"key_tag IN (0, $4)" :
+												"true"),
+								   "ossl", loss->relid, kind_names[loss->kind],
+								   cvg_json_text(loss->lost), cvg_key_tag(loss->key)) > 0;
 }
 
 bool
@@ -164,7 +178,7 @@ cvg_returned_writes(Oid relid)
 
 	if (!cvg_installed(CVG_CAP_LOSSES))
 		return set;
-	caller = cvg_trusted_begin();
+	caller = cvg_trusted_begin_indexed();
 	n = cvg_sql("SELECT DISTINCT " WRITTEN_STAMP " FROM converge.loss_log"
 				" WHERE relid = $1 AND kind = 'returned'", "o", relid);
 	for (uint64 i = 0; i < n; i++)
@@ -189,7 +203,7 @@ recorded_deletes(const char *where, Oid relid)
 
 	if (!cvg_installed(CVG_CAP_LOSSES))
 		return NIL;
-	caller = cvg_trusted_begin();
+	caller = cvg_trusted_begin_indexed();
 	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts, " WRITTEN_STAMP
 						 " FROM converge.loss_log WHERE %s", where), "o", relid);
 	MemoryContextSwitchTo(caller.mcxt);
@@ -218,11 +232,12 @@ cvg_revived_rows(Oid relid, bool of_ancestors)
 		"   UNION SELECT confrelid FROM pg_constraint JOIN up ON conrelid = relid"
 		"     WHERE contype = 'f') TABLE up";
 
-	/* EXISTS saves the scan for a table without ancestors */
-	return recorded_deletes(psprintf("EXISTS (%s) AND id IN (SELECT max(id) FROM converge.loss_log"
-									 "   WHERE kind = 'revived' AND NOT acknowledged"
-									 "   AND relid IN (%s) GROUP BY relid, key)"
-									 " ORDER BY id DESC LIMIT 100", tables, tables), relid);
+	return recorded_deletes(psprintf("id = ANY (ARRAY(SELECT max(id) FROM converge.loss_log"
+									 "   WHERE kind = 'revived' AND acknowledged = ANY ('{f}')"
+									 "   AND relid = ANY (ARRAY(%s)) GROUP BY relid, key"
+									 "   ORDER BY 1 DESC LIMIT 100)) ORDER BY id DESC",
+									 tables),
+							relid);
 }
 
 List *
@@ -237,7 +252,8 @@ cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
 {
 	List	   *found = recorded_deletes(psprintf("relid = $1 AND kind = 'united' AND stamp_here = "
 												  INT64_FORMAT " AND COALESCE(key = %s, true)"
-												  " ORDER BY id DESC LIMIT 1", (int64) born_at,
+												  " AND acknowledged IN (false, true)"
+												  " ORDER BY -id LIMIT 1", (int64) born_at,
 												  quote_literal_cstr(key)), relid);
 
 	return found != NIL ? ((CvgRecordedDelete *) linitial(found))->texts : (Datum) 0;
@@ -320,7 +336,8 @@ bool
 cvg_losses_are_open(void)
 {
 	return cvg_installed(CVG_CAP_LOSSES) &&
-		cvg_trusted_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1", "") > 0;
+		cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1",
+								"") > 0;
 }
 
 uint64
@@ -341,9 +358,9 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 				   "     RETURNING *, " SUBJECT " AS subject),"
 				   "   told AS (INSERT INTO converge.acknowledgments AS a"
 				   "     SELECT relid, subject, converge.merge(converge.merge(clock),"
-				   "       CASE WHEN (relid, subject) IN (SELECT relid, " SUBJECT
-				   "           FROM converge.loss_log WHERE NOT acknowledged"
-				   "           AND id NOT BETWEEN $2 AND $3)"
+				   "       CASE WHEN EXISTS (SELECT FROM converge.loss_log o WHERE NOT acknowledged"
+				   "           AND o.relid = seen.relid AND seen.subject = " SUBJECT
+				   "           AND id NOT BETWEEN $2 AND $3 OFFSET 0)"
 				   "         THEN converge.merge(clock) ELSE $4::converge.vclock END)"
 				   "     FROM seen WHERE clock IS NOT NULL GROUP BY relid, subject"
 				   "     ON CONFLICT (relid, subject)"
@@ -357,55 +374,65 @@ void
 cvg_losses_follow_peer(const char *facts)
 {
 	if (cvg_installed(CVG_CAP_LOSSES))
-		(void) cvg_sql("UPDATE converge.loss_log SET acknowledged = true WHERE id IN ("
-					   "  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
-					   "      a (name text, subject text, clock converge.vclock)"
-					   "    JOIN converge_internal.replicated_names r USING (name)"
-					   "    JOIN converge.loss_log l ON l.relid = r.relid AND a.subject = " SUBJECT
-					   "  WHERE NOT l.acknowledged AND converge.vclock_le(l.clock, a.clock)"
-					   "  FOR UPDATE OF l SKIP LOCKED)", "s", facts);
+		(void) cvg_indexed_sql(
+			"UPDATE converge.loss_log SET acknowledged = true WHERE id = ANY (ARRAY("
+			"  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
+			"      a (name text, subject text, clock converge.vclock)"
+			"    JOIN converge_internal.replicated_names r USING (name),"
+			"    LATERAL (SELECT id FROM converge.loss_log WHERE NOT acknowledged"
+			"      AND relid = r.relid AND a.subject = " SUBJECT
+			"      AND written_at <= (SELECT timestamptz '2000-01-01 00:00+00'"
+			"        + max(value::int8) * interval '1 us'"
+			"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
+			"      AND converge.vclock_le(clock, a.clock) FOR UPDATE SKIP LOCKED) l))", "s", facts);
 }
 
 /*
- * Return the statement that deletes the records whose ids a query selects, together with what
+ * Return the statement that deletes the losses that meet a condition, together with what
  * converge.unite() has stored for them.
  */
 static char *
-delete_losses(const char *ids)
+delete_losses(const char *condition)
 {
 	const char *changes =
 		"DELETE FROM converge.united_changes WHERE loss_id = ANY (ARRAY(TABLE gone))";
 
-	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN (%s) RETURNING id) %s",
-					ids, cvg_installed(CVG_CAP_UNITED_CHANGES) ? changes : "SELECT");
+	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN ("
+					"  SELECT id FROM converge.loss_log WHERE %s FOR UPDATE SKIP LOCKED)"
+					"  RETURNING id) %s",
+					condition, cvg_installed(CVG_CAP_UNITED_CHANGES) ? changes : "SELECT");
 }
 
 void
-cvg_losses_trim(TimestampTz oldest, int limit)
+cvg_losses_expire(TimestampTz oldest)
 {
-	if (!cvg_installed(CVG_CAP_LOSSES))
-		return;
-	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE at < $1 AND (acknowledged"
-								 " OR dropped_table IS NULL"
-								 "   AND relid NOT IN (SELECT oid FROM pg_class))"
-								 " FOR UPDATE SKIP LOCKED"), "t", oldest);
+	if (cvg_installed(CVG_CAP_LOSSES))
+		(void) cvg_sql(delete_losses("at < $1 AND (acknowledged OR dropped_table IS NULL"
+									 " AND relid NOT IN (SELECT oid FROM pg_class))"), "t", oldest);
+}
 
-	/*
-	 * At the limit, acknowledged records go first, and then those of the most frequent losses, so
-	 * that one hot column hides no other.  That takes a sort, so the table may exceed the limit by
-	 * a tenth in between.
-	 */
-	if (cvg_sql("SELECT FROM converge.loss_log HAVING max(id) - min(id) >= $1", "i", limit) == 0 ||
-		cvg_sql("SELECT FROM converge.loss_log WHERE kind <> 'repaired'"
-				" HAVING count(*) > 1.1 * $1", "i", limit) == 0)
-		return;
-	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE id IN ("
-								 "   SELECT id FROM converge.loss_log WHERE kind <> 'repaired'"
-								 "   ORDER BY acknowledged,"
-								 "     row_number() OVER (PARTITION BY relid, kind, column_name,"
-								 "       acknowledged ORDER BY id DESC)"
-								 "   OFFSET $1)"
-								 " FOR UPDATE SKIP LOCKED"), "i", limit);
+/* Has a person seen a loss?  Deleted parents and duplicates are acknowledged from the start. */
+#define IS_REVIEWED \
+	"(acknowledged AND kind NOT IN ('duplicate', 'united')" \
+	" AND (kind <> 'deleted' OR clock IS NOT NULL))"
+
+#define PLACE_IN_KIND \
+	"row_number() OVER (PARTITION BY relid, kind, column_name, " IS_REVIEWED " ORDER BY id DESC)"
+
+/* Most valuable is the latest of each kind, for its finding; then rows, which can be restored. */
+#define LOSS_ORDER \
+	IS_REVIEWED ", " PLACE_IN_KIND " > 1," \
+	" column_name IS NOT NULL OR kind = 'united', " PLACE_IN_KIND
+
+void
+cvg_losses_trim(int limit, bool recount)
+{
+	static CvgRecordCount count = {"converge.loss_log", "kind <> 'repaired'"};
+	const char *surplus = !cvg_installed(CVG_CAP_LOSSES) ? NULL :
+		cvg_surplus_records(&count, LOSS_ORDER, limit, (int64) limit + limit / 10, recount);
+
+	if (surplus != NULL)
+		(void) cvg_sql(delete_losses(surplus), "");
 }
 
 /* A duplicate that does not say with which row it was deleted has a successor without values. */

@@ -5,7 +5,7 @@
  *
  * Writes of two nodes to one row "conflict" if neither node had the other's write when it made its
  * own.  A "loss" is a value or row that the resolution of a conflict has probably taken from a
- * user.  Most conflicts lose nothing, and they push older ones out of converge.conflict_log.  So a
+ * user.  Most conflicts lose nothing, and their records in converge.conflict_log expire.  So a
  * loss gets a record in converge.loss_log, which stays until somebody acknowledges it.
  *
  * Each node that resolves a conflict records the loss in its own way.  So that one call of
@@ -84,7 +84,10 @@ typedef struct CvgLoss
 /* Insert the record of a loss, and return its id.  Returns 0 if the table does not exist. */
 extern int64 cvg_loss_record(const CvgLoss *loss);
 
-/* Is there a record with the same relid, kind and "lost" as this loss? */
+/* Return how many records this process has inserted. */
+extern uint64 cvg_losses_recorded(void);
+
+/* Is there a record with the same relid, kind, key and "lost" as this loss? */
 extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
 /* Have two nodes ever changed a column to the same number, other than 1, as far as is recorded? */
@@ -177,9 +180,14 @@ extern void cvg_losses_follow_peer(const char *facts);
 
 /*
  * Delete the records from before "oldest" that are acknowledged, or whose table no longer exists
- * and is not named in dropped_table.  Then delete any records in excess of "limit", except those of
- * repairs, which may be the only copies of their rows.
+ * and is not named in dropped_table.
  */
-extern void cvg_losses_trim(TimestampTz oldest, int limit);
+extern void cvg_losses_expire(TimestampTz oldest);
+
+/*
+ * Delete a batch of those beyond a limit (record_limits.h), except those of repairs, which may be
+ * the only copies of their rows.
+ */
+extern void cvg_losses_trim(int limit, bool recount);
 
 #endif							/* CVG_CATALOG_LOSSES_H */

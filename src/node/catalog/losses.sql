@@ -32,6 +32,11 @@ CREATE TABLE converge.loss_log (
 CREATE INDEX loss_log_tag_idx ON converge.loss_log (key_tag, relid);
 CREATE INDEX loss_log_other_idx ON converge.loss_log (other_tag, relid);
 CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
+CREATE INDEX loss_log_kind_idx ON converge.loss_log (relid, kind, acknowledged, stamp_here);
+CREATE INDEX loss_log_open_idx ON converge.loss_log (relid, COALESCE(column_name, kind), written_at)
+    WHERE NOT acknowledged;
+CREATE INDEX loss_log_miscounted_idx ON converge.loss_log (relid, column_name)
+    WHERE kind = 'miscounted' AND lost <> '1';
 COMMENT ON TABLE converge.loss_log IS
     'values and rows that conflicts have overwritten or deleted; see the view converge.losses';
 COMMENT ON COLUMN converge.loss_log.written_at IS

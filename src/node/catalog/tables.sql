@@ -163,12 +163,26 @@ CREATE TABLE converge.conflict_log (
     origin text NOT NULL,
     birth int8 NOT NULL DEFAULT 0,
     defined_at int8 NOT NULL DEFAULT 0,
-    key_tag int8 NOT NULL DEFAULT 0
+    key_tag int8 NOT NULL DEFAULT 0,
+    is_harmless bool NOT NULL DEFAULT false
 );
-CREATE INDEX conflict_log_tag_idx ON converge.conflict_log (key_tag, relid);
+CREATE INDEX conflict_log_tag_idx ON converge.conflict_log (key_tag, relid, birth, is_harmless);
 -- not a hash index, where each insert would walk through all conflicts of its row
 CREATE INDEX conflict_log_key_idx ON converge.conflict_log (pg_catalog.jsonb_hash_extended(key, 0));
 COMMENT ON TABLE converge.conflict_log IS 'conflicts that apply resolved; see the view converge.conflicts';
+
+-- A new row has the hour 'infinity', until the manager adds it to the others of its kind.
+CREATE TABLE converge.conflict_counts (
+    hour timestamptz NOT NULL,
+    last_at timestamptz NOT NULL,
+    count int8 NOT NULL,
+    relid oid NOT NULL,
+    decision text NOT NULL
+);
+ALTER TABLE converge.conflict_counts REPLICA IDENTITY FULL;
+CREATE INDEX conflict_counts_hour_idx ON converge.conflict_counts (hour);
+COMMENT ON TABLE converge.conflict_counts IS
+    'concurrent updates that have lost nothing, and have no record; see converge.stat_conflicts';
 
 -- The change log: a ring of segments below one parent, of two tables each.
 -- own_N has what was committed here, in order and without an index

@@ -14,6 +14,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/losses.h"
 #include "replication/apply/apply_values.h"
 #include "storage/loss/rowjson.h"
 
@@ -34,6 +35,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 							.type = type,
 							.decision = decision,
 							.local_state = w->at.found.state};
+	uint64		losses = cvg_losses_recorded();
 	int			nest = cvg_codec_enter();	/* explain_conflict() expects the key in this form */
 
 	Assert(w->target != NULL);
@@ -80,6 +82,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	}
 	ExecDropSingleTupleTableSlot(slot);
 	cvg_losses_of_conflict(w, &conflict);
+	conflict.is_harmless = cvg_losses_recorded() == losses && decision != CVG_CD_SET_ASIDE;
 	cvg_codec_leave(nest);
 
 	/* the table's owner may not write to our log of conflicts */

@@ -28,7 +28,8 @@ ALTER TABLE converge.loss_log ADD birth int8 NOT NULL DEFAULT 0,
     ADD defined_at int8 NOT NULL DEFAULT 0, ADD belongs_to jsonb,
     ADD key_tag int8 NOT NULL DEFAULT 0, ADD other_tag int8 NOT NULL DEFAULT 0;
 ALTER TABLE converge.conflict_log ADD birth int8 NOT NULL DEFAULT 0,
-    ADD defined_at int8 NOT NULL DEFAULT 0, ADD key_tag int8 NOT NULL DEFAULT 0;
+    ADD defined_at int8 NOT NULL DEFAULT 0, ADD key_tag int8 NOT NULL DEFAULT 0,
+    ADD is_harmless bool NOT NULL DEFAULT false;
 ALTER TABLE converge.united_changes ADD old_tag int8 NOT NULL DEFAULT 0,
     ADD new_tag int8 NOT NULL DEFAULT 0;
 
