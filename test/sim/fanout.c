@@ -10,6 +10,8 @@
  * - In the end nodes have few links, which go both ways, are near, join the datacenters, and hardly
  *   change.
  * - Ways are short, and following the routes leads to each origin.
+ * - Changes go around a node that answers but cannot apply.  Nodes that stall now and then, or all
+ *   at once, do not make links come and go.
  */
 #include "network.h"
 
@@ -36,7 +38,10 @@ find_reachable(int i, bool *can)
 	{
 		const NetLink *link = &net.nodes[i].links[j];
 
-		if (!can[j] && link->is_listed && !link->is_blocked && net.nodes[j].is_up)
+		if (can[j] || !link->is_listed || link->is_blocked || !net.nodes[j].is_up)
+			continue;
+		can[j] = true;
+		if (net.nodes[j].stalled_at == 0)
 			find_reachable(j, can);
 	}
 }
@@ -217,6 +222,66 @@ check_links(void)
 		fail("%d of %d links are far", far, links);
 }
 
+/* One node answers, but applies nothing.  The others replace it, and connect without it. */
+static void
+stall_one(void)
+{
+	int			stuck = below(shape == SHOPS ? 2 : net.n);
+
+	net.nodes[stuck].stalled_at = net.tick;
+	net_run(12);
+	for (int i = 0; i < net.n && shape != FEW_LISTED; i++)
+	{
+		if (i != stuck && net_links(i) - net.nodes[i].links[stuck].works < fanout)
+			fail("node %d has not replaced its link with the stuck node %d", i, stuck);
+	}
+	await_mending("beside a stuck node");
+	for (int i = 2; i < net.n && shape == SHOPS; i++)
+	{
+		if (net.nodes[i].links[stuck].choice.remark != 0)
+			fail("shop %d keeps its stuck hub", i);
+	}
+	net.nodes[stuck].stalled_at = 0;
+}
+
+/* For a while, the first "busy" nodes stall for so many heartbeats, and then work for as long. */
+static void
+run_busy(int busy, int stall, int heartbeats)
+{
+	for (int t = 0; t < heartbeats; t++)
+	{
+		for (int i = 0; i < busy; i++)
+		{
+			NetNode    *node = &net.nodes[i];
+
+			if ((net.tick / TICKS / stall + i) % 2 == 0)
+				node->stalled_at = 0;
+			else if (node->stalled_at == 0)
+				node->stalled_at = net.tick;
+		}
+		net_run(1);
+	}
+}
+
+/* In a busy group, links come to rest: about one for each visit is opened, and they stay few. */
+static void
+keep_busy(void)
+{
+	int			busy = shape == SHOPS || below(2) == 0 ? 2 : net.n;
+	int			stall = 2 + below(14);
+	int			opened;
+	int			links = 0;
+
+	run_busy(busy, stall, 2 * SETTLED);
+	opened = net.opened;
+	run_busy(busy, stall, 2 * SETTLED);
+	for (int i = 0; i < net.n; i++)
+		links += net_links(i);
+	if (net.opened - opened > 2 * net.n || links > net.n * (2 * fanout + 2))
+		fail("%d busy nodes have opened %d links, and have %d (shape %d, fan-out %d)", net.n,
+			 net.opened - opened, links, shape, fanout);
+}
+
 void
 run_history(void)
 {
@@ -250,4 +315,8 @@ run_history(void)
 		check_links();
 		check_routes();
 	}
+	if (below(2) == 0)
+		stall_one();
+	else
+		keep_busy();
 }

@@ -18,6 +18,7 @@
 Network		net;
 
 static uint8 history[HISTORY][NET_NODES][NET_NODES];
+static bool was_stuck[HISTORY][NET_NODES];
 
 void
 net_begin(int n, int fanout)
@@ -112,7 +113,8 @@ map_of(int i)
 								state_of(link),
 								link->is_measured && !link->is_far,
 								net.tick >= link->retry_at,
-								link->choice};
+								link->choice,
+								was_stuck[self->made[j] % HISTORY][j]};
 		memcpy(&remarks[k * net.n], said + i, net.n - i);
 		memcpy(&remarks[k * net.n + net.n - i], said, i);
 	}
@@ -129,8 +131,11 @@ decide(int i)
 	NetNode    *self = &net.nodes[i];
 	CvgLinkMap	map = map_of(i);
 	int			peers = 0;
+	int			stalled = self->stalled_at != 0 ? net.tick - self->stalled_at : 0;
 	int			fanout;
 
+	self->is_stuck = cvg_fanout_is_stuck(&self->stuck_until, stalled * HEARTBEAT_US / TICKS,
+										 map.now, HEARTBEAT_US);
 	for (int j = 0; j < net.n; j++)
 		peers += self->links[j].is_listed;
 	fanout = cvg_fanout_of(self->fanout, peers);
@@ -204,6 +209,7 @@ exchange_reports(void)
 	{
 		for (int j = 0; j < net.n; j++)
 			history[net.tick % HISTORY][i][j] = (uint8) remark_about(i, j);
+		was_stuck[net.tick % HISTORY][i] = net.nodes[i].is_stuck;
 		net.nodes[i].made[i] = net.tick;
 		memcpy(made[i], net.nodes[i].made, sizeof(int) * net.n);
 	}
@@ -247,6 +253,8 @@ net_hops(int i, int *hops)
 		hops[j] = j == i ? 0 : -1;
 	for (int next = 0; next < n; next++)
 	{
+		if (next > 0 && net.nodes[queue[next]].stalled_at != 0)
+			continue;
 		for (int j = 0; j < net.n; j++)
 		{
 			if (hops[j] >= 0 || !flows(queue[next], j))

@@ -38,6 +38,9 @@ typedef struct NetNode
 	int			datacenter;
 	int			fanout;			/* converge.fanout */
 	int64		visited_at;
+	int			stalled_at;		/* the tick since which it applies nothing, or 0 */
+	int64		stuck_until;
+	bool		is_stuck;		/* it says so in its reports */
 	NetLink		links[NET_NODES];
 	int			made[NET_NODES];	/* the tick of its latest report of each node; 0: none */
 	int			arrived[NET_NODES]; /* and when that arrived */

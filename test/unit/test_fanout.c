@@ -1,6 +1,6 @@
 /*
- * test_fanout.c: the fan-out that a setting means, and when a route is doubted.  The choice of
- * links is tested by test/sim/fanout.c.
+ * test_fanout.c: the fan-out that a setting means, when a route is doubted, and when a node is
+ * stuck.  The choice of links is tested by test/sim/fanout.c.
  */
 #include "unit.h"
 
@@ -33,10 +33,23 @@ test_doubt(void)
 	CHECK(!cvg_route_is_doubted(&doubt, 9, 9, 30 * beat, beat));
 }
 
+static void
+test_stuck(void)
+{
+	const int64 beat = 1000000;
+	int64		until = 0;
+
+	CHECK(!cvg_fanout_is_stuck(&until, 4 * beat, 10 * beat, beat), "it may only be busy");
+	CHECK(cvg_fanout_is_stuck(&until, 5 * beat, 11 * beat, beat));
+	CHECK(cvg_fanout_is_stuck(&until, 0, 70 * beat, beat), "it may stall again");
+	CHECK(!cvg_fanout_is_stuck(&until, 0, 71 * beat, beat));
+}
+
 int
 main(void)
 {
 	test_setting();
 	test_doubt();
+	test_stuck();
 	return unit_done();
 }

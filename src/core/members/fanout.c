@@ -30,6 +30,13 @@
 /* In heartbeats: how long a doubted route stays so. */
 #define DOUBT_HEARTBEATS	10
 
+/*
+ * A node is stuck after a stall of two heartbeats and this time, and stays so for so many times as
+ * long.  So one that stalls again and again does not make links come and go.
+ */
+#define STALL_US			INT64CONST(3000000)
+#define STUCK_STALLS		12
+
 int
 cvg_fanout_of(int setting, int peers)
 {
@@ -59,6 +66,28 @@ static bool
 pulls(const CvgLinkMap *map, int i, int j)
 {
 	return (remark_of(map, i, j) & CVG_REMARK_PULLS) != 0;
+}
+
+/* Are stuck nodes few enough to go around them? */
+static bool
+avoids_stuck(const CvgLinkMap *map)
+{
+	int			up = 0;
+	int			stuck = 0;
+
+	for (const CvgMapNode *node = map->nodes; node < map->nodes + map->n; node++)
+	{
+		up += node->is_up;
+		stuck += node->is_up && node->is_stuck;
+	}
+	return 2 * stuck <= up;
+}
+
+/* Is node j another node, which is not relied on to pass on changes? */
+static bool
+is_avoided(const CvgLinkMap *map, int j)
+{
+	return j != 0 && map->nodes[j].is_stuck && avoids_stuck(map);
 }
 
 static uint64
@@ -102,6 +131,8 @@ find_ways(const CvgLinkMap *map, int other, int max_hops, int *via)
 	{
 		int			i = queue[next];
 
+		if (is_avoided(map, i))
+			continue;
 		for (int j = 1; j < map->n; j++)
 		{
 			if (via[j] >= 0 || !pulls(map, i, j) || (other != 0 && !outlasts(map, i, j, other)))
@@ -177,10 +208,11 @@ make_candidate(const CvgLinkMap *map, int j, int crowd)
 	const CvgMapNode *node = &map->nodes[j];
 	bool		works = node->link == CVG_OWN_LINK_WORKS;
 	bool		chooses_us = (remark_of(map, j, 0) & CVG_REMARK_CHOSEN) != 0;
+	bool		is_useful = (works || node->is_up) && !is_avoided(map, j);
 	int			links = links_of(map, j);
 
 	return (Candidate) {j, {
-			works ? 0 : node->link == CVG_OWN_LINK_FAILED ? 2 : !node->is_up,
+			node->link == CVG_OWN_LINK_FAILED ? 2 : !is_useful,
 			node->datacenter != map->nodes[0].datacenter,
 			links >= crowd && !chooses_us,
 			!node->is_near,
@@ -214,7 +246,7 @@ is_gateway(const CvgLinkMap *map)
 
 	for (const CvgMapNode *node = map->nodes + 1; node < map->nodes + map->n; node++)
 		before += node->is_up && node->datacenter == map->nodes[0].datacenter &&
-			node->hash > map->nodes[0].hash;
+			node->hash > map->nodes[0].hash && !is_avoided(map, (int) (node - map->nodes));
 	return before < GATEWAYS;
 }
 
@@ -412,6 +444,16 @@ cvg_fanout_choose(CvgLinkMap *map, int fanout, int64 *visited_at)
 	if (visits < MAX_VISITS)
 		begin_visit(map, visited_at);
 	pfree(via);
+}
+
+bool
+cvg_fanout_is_stuck(int64 *until, int64 stalled, int64 now, int64 heartbeat)
+{
+	int64		patience = 2 * heartbeat + STALL_US;
+
+	if (stalled >= patience)
+		*until = now + STUCK_STALLS * patience;
+	return now < *until;
 }
 
 bool

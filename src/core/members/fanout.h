@@ -25,6 +25,10 @@
  * A link that is no longer wanted *lingers* for a few heartbeats.  By then the map shows what the
  * other nodes have decided at the same time, and other links bring what this one brought.
  *
+ * A node passes on only what it has applied.  If it cannot apply, it reports that it is *stuck*.
+ * It is then chosen only for want of others, and ways may begin at it, but do not lead through it.
+ * If most nodes are stuck, the cause is not theirs and other links cannot help, so that is ignored.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_MEMBERS_FANOUT_H
@@ -73,6 +77,7 @@ typedef struct CvgMapNode
 	bool		is_near;		/* a round trip to it was measured, and was short */
 	bool		may_try;		/* the pause after the last failure of our link is over */
 	CvgLinkChoice choice;
+	bool		is_stuck;		/* by its own report */
 } CvgMapNode;
 
 /* The group as one node sees it.  Times are in microseconds. */
@@ -100,6 +105,13 @@ extern void cvg_fanout_choose(CvgLinkMap *map, int fanout, int64 *visited_at);
  * no way.  That is i itself if our own link with it works.
  */
 extern void cvg_fanout_routes(const CvgLinkMap *map, int *via);
+
+/*
+ * Is this node to report that it is stuck?  "stalled" is for how long one of its links has had a
+ * transaction at hand without getting any further, or 0.  *until is kept for the next call, and
+ * begins as 0.
+ */
+extern bool cvg_fanout_is_stuck(int64 *until, int64 stalled, int64 now, int64 heartbeat);
 
 /* Whether the link that should bring an origin's entries is doubted.  It begins as zeroes. */
 typedef struct CvgDoubt

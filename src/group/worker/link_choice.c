@@ -11,6 +11,8 @@
  * An inbound peer cannot be chosen, since only it can connect.  If it chooses its own links, we
  * link back while it is connected.
  *
+ * Whatever its own fan-out, the manager also finds out here whether this node is stuck.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -24,6 +26,7 @@
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/stuck_entry.h"
 #include "replication/reports/reports.h"
 
 /* A peer is near if a round trip takes less than this. */
@@ -108,6 +111,8 @@ add_node(CvgDb *db, GroupMap *g, CvgMemberSlot *member, TimestampTz now)
 	*node = (CvgMapNode) {cvg_hash_string(name), cvg_topology_datacenter(&cvg_topology, name),
 						 member == NULL || cvg_reported_lately(member->received_at),
 						 own_link(db, peer, member, now)};
+	node->is_stuck = member != NULL ? (member->status & CVG_STATUS_STUCK) != 0 :
+		cvg_db_peers(db)->is_stuck;
 	if (peer != NULL)
 	{
 		node->is_near = peer->round_trip_us != 0 && peer->round_trip_us < NEAR_US;
@@ -212,12 +217,39 @@ settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
 		rest(peer, member);
 }
 
+/*
+ * Return for how many microseconds some link has not got further with a transaction, because that
+ * fails, waits for a lock, or just does not end.  Takes CvgDb.lock.
+ */
+static int64
+longest_stall(CvgDb *db)
+{
+	TimestampTz now = GetCurrentTimestamp();
+	TimestampTz since = now;
+
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
+	{
+		CvgPeerSlot link = cvg_peer_get_at(db, i);
+		bool		applies = link.state == CVG_PEER_STREAMING && link.heard_at > link.last_contact;
+		CvgStuckEntry entry;
+
+		if (cvg_stuck_get(db, i, &entry))
+			since = Min(since, entry.since);
+
+		/* with a rate limit, a receiver pauses on purpose */
+		if (applies && cvg_apply_rate_limit == 0)
+			since = Min(since, Max(link.heard_at, link.worked_at));
+	}
+	return now - since;
+}
+
 void
 cvg_links_choose(CvgDb *db)
 {
 	static GroupMap *g = NULL;
 	CvgPeerTable *table = cvg_db_peers_unlocked(db);
 	bool		any_optional = false;
+	int64		stalled = longest_stall(db);
 	int			fanout;
 
 	Assert(CurrentMemoryContext == TopMemoryContext);
@@ -243,6 +275,8 @@ cvg_links_choose(CvgDb *db)
 			settle_peer(db, peer, fanout);
 		any_optional |= peer->in_use && peer->optional;
 	}
+	table->is_stuck = cvg_fanout_is_stuck(&table->stuck_until, stalled, cvg_boot_clock(),
+										  cvg_heartbeat_interval_ms * INT64CONST(1000));
 	table->fanout = fanout;
 	table->any_optional = any_optional;
 	LWLockRelease(&db->lock);

@@ -8,6 +8,9 @@
  * not damaged.  Nodes tell that in their reports.  Being fit does not depend on who steps back, so
  * the answers cannot swing.
  *
+ * What a stuck member (core/members/fanout.h) does not fetch or pass on is not held against the
+ * other nodes.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -25,11 +28,54 @@
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "replication/session/read_wait.h"
 
 /* The default of converge.ready(). */
 #define USUAL_LAG_US	(10 * USECS_PER_SEC)
+
+/* Has a member lately said that it is stuck? */
+static bool
+is_stuck(const CvgMemberSlot *m)
+{
+	return cvg_member_counts(m) && (m->status & CVG_STATUS_STUCK) != 0 &&
+		cvg_reported_lately(m->received_at);
+}
+
+/* Has a member with data lately sent us a report itself? */
+static bool
+is_neighbor(const CvgMemberSlot *m)
+{
+	return cvg_member_counts(m) && m->direct_at != 0 &&
+		!cvg_has_passed(m->direct_at, cvg_boot_clock(), cvg_heartbeat_interval_ms + CVG_SILENT_MS);
+}
+
+/*
+ * Are a member's changes held up by another node?  They are if we have all of them that our
+ * neighbors have, and a stuck node has no more either.
+ */
+static bool
+is_held_up(CvgDb *db, const CvgMemberSlot *member)
+{
+	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db,
+														  cvg_slice_cstring(member->replica_id));
+	bool		any_stuck = false;
+
+	if (cvg_db_peers(db)->is_stuck || is_neighbor(member))
+		return false;
+	cvg_foreach_member(m, db)
+	{
+		bool		has_more = origin == NULL ? m->lacks_origins :
+			m->progress[cvg_origin_index(db, origin)] > origin->seq;
+
+		if (has_more && is_neighbor(m))
+			return false;
+		any_stuck |= !has_more && is_stuck(m);
+	}
+	return any_stuck;
+}
 
 /*
  * Is this node connected to its group, and at most max_lag microseconds behind each reachable
@@ -56,7 +102,7 @@ keeps_up(CvgDb *db, int64 max_lag)
 			continue;
 		heard = true;
 		age = cvg_member_staleness(db, m);
-		if (max_lag >= 0 && (age < 0 || age > max_lag))
+		if (max_lag >= 0 && (age < 0 || age > max_lag) && !is_held_up(db, m))
 			return false;
 	}
 	return alone || heard;
@@ -91,6 +137,19 @@ another_is_fit(CvgDb *db)
 	return any;
 }
 
+/* Does nobody fetch our changes, although no neighbor is stuck? */
+static bool
+is_unfetched(CvgDb *db)
+{
+	bool		any_stuck = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		any_stuck |= is_stuck(m) && is_neighbor(m);
+	LWLockRelease(&db->lock);
+	return !any_stuck && !cvg_writes_reach_group(db);
+}
+
 /* Has a vote found too many wrong rows here, and do votes count? */
 static bool
 is_outvoted(void)
@@ -121,7 +180,7 @@ cvg_node_is_ready(CvgDb *db, int64 max_lag)
 		 (cvg_auto_join_status() != NULL || cvg_lacks_own_past())))
 		return false;
 	return !cvg_has_damage(InvalidOid, CVG_DAMAGE_UNREADABLE) &&
-		!((is_outvoted() || !cvg_writes_reach_group(db)) && another_is_fit(db));
+		!((is_outvoted() || is_unfetched(db)) && another_is_fit(db));
 }
 
 void

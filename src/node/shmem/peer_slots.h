@@ -100,6 +100,8 @@ typedef struct CvgPeerTable
 								 * links */
 	bool		any_optional;	/* some link is optional */
 	int64		visited_at;		/* for cvg_fanout_choose(); only the manager uses it */
+	bool		is_stuck;		/* this node is, by cvg_fanout_is_stuck() */
+	int64		stuck_until;	/* for that function */
 	int64		called_at;		/* when a process last wanted to call an inbound peer, by
 								 * cvg_boot_clock() */
 	CvgPeerSlot slots[CVG_MAX_PEERS];

@@ -120,6 +120,7 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 	ask_for_kick(db, generation);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	status |= (cvg_db_peers(db)->fanout != CVG_FANOUT_ALL ? CVG_STATUS_CHOOSES : 0) |
+		(cvg_db_peers(db)->is_stuck ? CVG_STATUS_STUCK : 0) |
 		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0);
 	waits = sessions_wait(db);
 	wants = cvg_db_asking(db)->loud_until > at;
@@ -249,9 +250,9 @@ cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 
 	read_said(db, member, report, &said);
 
-	/* a new question, and the start of a wait, go to all */
+	/* a new question, the start of a wait, and that the member is stuck, go to all */
 	urgent = cvg_heard_new_poll(member->echoes[x], said.echoes[x]) ||
-		(said.status & ~member->status & CVG_STATUS_WAITS) != 0;
+		(said.status & ~member->status & (CVG_STATUS_WAITS | CVG_STATUS_STUCK)) != 0;
 	if (urgent)
 		cvg_remarks_tell_all(db);
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
