@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# The table of docs/development/scale.md: traffic, processes and hops in groups of real nodes.
+# The table of docs/development/scale.md: CPU, traffic, processes and hops of real nodes.
 # Started by nodes.sh, which has made the server "model".  Each group gets new copies of that, with
 # several nodes on each, and default settings but for converge.fanout.  The nodes are configured
 # manually, because a hundred joins would take longer than the measurement.
@@ -171,15 +171,20 @@ sub traffic
 	return [ map { [ split /\|/, q1($_, $sql) ] } @nodes ];
 }
 
-# Return the bytes a second of each node.
+# Return two lists: each node's bytes a second, and its share of its server's CPU ms a second.
 sub idle_rates
 {
 	my $before = traffic();
+	my %began = map { $_ => [ cpu($_), time ] } @servers;
 	sleep $idle_seconds;
+	my %cores = map { $port{$_} => (cpu($_) - $began{$_}[0]) / (time - $began{$_}[1]) } @servers;
 	my $after = traffic();
-	return
+	my @bytes =
 	  map { ($after->[$_][0] - $before->[$_][0]) / ($after->[$_][1] - $before->[$_][1]) }
 	  0 .. $#nodes;
+	my %sharing;
+	$sharing{$_}++ for @port{@nodes};
+	return \@bytes, [ map { 1000 * $cores{$_} / $sharing{$_} } @port{@nodes} ];
 }
 
 # Return the bytes beyond the idle ones that a row takes, for each node that gets it.
@@ -232,10 +237,10 @@ sub print_row
 
 local $| = 1;
 print
-  '| node | nodes | workers | connections | private MB |',
+  '| node | nodes | workers | connections | private MB | idle CPU ms a second |',
   ' idle bytes a second | bytes of a row | most hops |',
   "\n",
-  '| --- |', ' ---: |' x 7, "\n";
+  '| --- |', ' ---: |' x 8, "\n";
 for (@groups)
 {
 	my ($shape, $size) = @$_;
@@ -245,15 +250,16 @@ for (@groups)
 	my $quiet = time + $QUIET_AFTER;
 	my $hops = most_hops(settled_links());
 	sleep max($quiet - time, 0);
-	my @idle = idle_rates();
+	my ($idle, $cpu) = idle_rates();
 	my @processes = map { processes($_) } @nodes;
 	my @measured = (
 		(   map {
 				my $i = $_;
 				[ map { $_->[$i] } @processes ]
 			} 0 .. 2),
-		\@idle);
-	my @row = (sprintf('%.0f', bytes_of_row(@idle)), $hops);
+		$cpu,
+		$idle);
+	my @row = (sprintf('%.0f', bytes_of_row(@$idle)), $hops);
 	my %name = (mesh => 'in a full mesh', fanout => 'with a fan-out of 3', hub => 'a shop');
 	print_row($name{$shape}, [ ($shape eq 'hub' ? 1 : 0) .. $#nodes ], \@measured, @row);
 	print_row('its hub', [0], \@measured, '', '') if $shape eq 'hub';

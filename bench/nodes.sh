@@ -2,7 +2,7 @@
 # bench/nodes.sh: what a node costs in a large group; see nodes.pl.
 #   make -s bench-nodes [ONLY="mesh=16 fanout=64 hub"] [SECONDS=n] [HEARTBEAT=10s] [BUILD=quick]
 #
-# Only bytes and counts are measured, so the machine and the build do not matter as long as the
+# Except for the CPU time, the machine and the build do not matter as long as the
 # nodes keep up with their heartbeats.  The largest groups need about 8 GB of memory.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"

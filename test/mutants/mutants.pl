@@ -528,7 +528,7 @@ my @mutants = (
 	[ 'sender-never-restarts', 'a node that has sent a report never gets it back', 'src/core/members/gossip.h',
 		'(to->sent_it && !to->is_new)', 'to->sent_it', 'test_brief' ],
 	[ 'horizon-stepped-up', 'a horizon in steps promises more than is known', 'src/core/members/gossip.h',
-		'Min(horizon, Max(horizon - horizon % step, written))', 'Max(horizon - horizon % step, written)', 'test_brief' ],
+		'Min(horizon, Max(sampled - sampled % step, written))', 'Max(sampled - sampled % step, written)', 'test_brief' ],
 	[ 'fresh-when-answered', 'data is as young as the latest answer, applied or not', 'src/core/members/heard.c',
 		"\n\tif (heard->answered_seq <= here)", "\n\tif (true)", 'test_heard' ],
 	[ 'age-by-stamp', 'the age of data goes by a stamp, which a fast clock pushes ahead', 'src/core/members/heard.c',

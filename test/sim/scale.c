@@ -63,10 +63,11 @@ report_at(int node, int second, const int *hops)
 	{
 		CvgSlice	name = cvg_slice_cstring(names[j]);
 		CvgStamp	stamp = horizon_at(j, second - hops[j] / 2);
+		CvgStamp	sampled = horizon_at(j, second - (second + node) % MINUTE - hops[j] / 2);
 
 		progress[j] = (CvgClockEntry) {name, 1};
 		horizon[n++] = (CvgClockEntry) {name, j == node ? stamp :
-										cvg_gossip_horizon(stamp, 0, net.n, HEARTBEAT_US)};
+										cvg_gossip_horizon(stamp, sampled, 0, net.n, HEARTBEAT_US)};
 		if (hops[j] <= 1)
 			horizon[n++] = (CvgClockEntry) {cvg_remark_id(name, ids[j]), j == node ? 5 : 15};
 	}

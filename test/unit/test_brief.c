@@ -314,13 +314,17 @@ test_passing_on(void)
 	CHECK(cvg_gossip_is_needed(&(CvgReport) {.flags = CVG_REPORT_FORGOTTEN}, &hearing, false),
 		  "a member does not tell of its own removal");
 	CHECK(!cvg_gossip_is_needed(&report, &(CvgRecipient) {.sent_it = true}, false));
+	CHECK(!cvg_gossip_is_needed(&report, &(CvgRecipient) {.sent_it = true}, true));
 	CHECK(cvg_gossip_is_needed(&report, &(CvgRecipient) {.sent_it = true,.is_new = true}, false),
 		  "after a restart a node gets back the last report of a member that is down");
 
-	CHECK(cvg_gossip_horizon(105 * second, 0, CVG_EXACT_NODES, second) == 105 * second);
-	CHECK(cvg_gossip_horizon(105 * second, 0, 10, second) == 100 * second);
-	CHECK(cvg_gossip_horizon(105 * second, 103 * second, 10, second) == 103 * second);
-	CHECK(cvg_gossip_horizon(105 * second, 107 * second, 10, second) == 105 * second,
+	CHECK(cvg_gossip_horizon(105 * second, 0, 0, CVG_EXACT_NODES, second) == 105 * second);
+	CHECK(cvg_gossip_horizon(105 * second, 97 * second, 0, 10, second) == 90 * second);
+	CHECK(cvg_gossip_horizon(105 * second, 0, 103 * second, 10, second) == 103 * second,
+		  "what was written does not wait for a sample");
+	CHECK(cvg_gossip_horizon(105 * second, 105 * second, 0, 10, second) == 100 * second);
+	CHECK(cvg_gossip_horizon(105 * second, 105 * second, 103 * second, 10, second) == 103 * second);
+	CHECK(cvg_gossip_horizon(105 * second, 105 * second, 107 * second, 10, second) == 105 * second,
 		  "no more is promised than is known");
 
 	CHECK(cvg_slice_eq(cvg_remark_node(cvg_remark_id(cvg_slice_cstring("a"), id)),
@@ -329,9 +333,31 @@ test_passing_on(void)
 	CHECK(cvg_remark_node(cvg_slice_cstring("~~x~")).len == 0, "a turn");
 }
 
+/* Return after how many heartbeats of so many seconds reports are passed on. */
+static int
+beats_until_due(CvgOccasion o, int seconds)
+{
+	o.since = o.heartbeat = seconds * INT64CONST(1000000);
+	while (!cvg_gossip_is_due(&o))
+		o.since += o.heartbeat;
+	return (int) (o.since / o.heartbeat);
+}
+
+static void
+test_many_links(void)
+{
+	CHECK(beats_until_due((CvgOccasion) {.links = 31}, 1) == 1);
+	CHECK(beats_until_due((CvgOccasion) {.links = 32}, 1) == 2);
+	CHECK(beats_until_due((CvgOccasion) {.links = 255}, 1) == 3, "no member may seem silent");
+	CHECK(beats_until_due((CvgOccasion) {.links = 255}, 10) == 1);
+	CHECK(beats_until_due((CvgOccasion) {.links = 100,.their_links = 50}, 1) == 1);
+	CHECK(beats_until_due((CvgOccasion) {.links = 100,.awaited = true}, 1) == 1);
+}
+
 int
 main(void)
 {
+	test_many_links();
 	unit_start(unit_env_seed());
 	test_heads();
 	test_requests();

@@ -9,6 +9,10 @@
  * often, and what the waiter needs is passed on at once.  Only what has changed in a report travels
  * (core/log/brief.h).
  *
+ * A hub tells each shop about all others, so its work grows with the square of their number.  A
+ * node with many links therefore passes on less often what nobody waits for.  It does so only to
+ * nodes with few links, so that the delays of two hubs do not add up.
+ *
  * A node that passes on a report also says when it was made.  So an idle group knows how stale each
  * member's data is without echoes (heard.h), which change every report every second.
  *
@@ -62,6 +66,19 @@ cvg_remark_node(CvgSlice id)
 /* The least time between two messages that pass on reports, unless those are urgent. */
 #define CVG_PASS_ON_US		INT64CONST(200000)
 
+/* The most time between them that many links can cause.  No member may seem silent for that. */
+#define CVG_SLOWEST_PASS_US INT64CONST(3000000)
+
+/* A node with at least so many links has many. */
+#define CVG_MANY_LINKS		32
+
+/* Return by what factor a node with so many links slows what nobody waits for. */
+static inline int
+cvg_gossip_slowdown(int links)
+{
+	return 1 + links / CVG_MANY_LINKS;
+}
+
 /* The occasion on which reports might be passed on.  Times are in microseconds. */
 typedef struct CvgOccasion
 {
@@ -70,17 +87,22 @@ typedef struct CvgOccasion
 	bool		served;			/* this is a request to a node that gets our answers, too */
 	int64		since;			/* the time since reports were last passed on */
 	int64		heartbeat;
+	int			links;			/* of this node; 0 if the recipient needs reports at each beat */
+	int			their_links;	/* of the recipient */
 } CvgOccasion;
 
 /* Is it time to pass on the reports that are new to the recipient? */
 static inline bool
 cvg_gossip_is_due(const CvgOccasion *o)
 {
+	int64		beats = o->their_links >= CVG_MANY_LINKS ? 1 :
+		Min(cvg_gossip_slowdown(o->links), Max(CVG_SLOWEST_PASS_US / Max(o->heartbeat, 1), 1));
+
 	if (o->urgent || o->awaited)
 		return o->urgent || o->since >= CVG_PASS_ON_US;
 
 	/* a heartbeat must not miss its turn by being a little early */
-	return !o->served && o->since >= Max(o->heartbeat / 4 * 3, CVG_PASS_ON_US);
+	return !o->served && o->since >= Max(beats * o->heartbeat - o->heartbeat / 4, CVG_PASS_ON_US);
 }
 
 /* What is known of the node to which a member's report might be passed on. */
@@ -93,18 +115,27 @@ typedef struct CvgRecipient
 
 /*
  * Does the recipient need a member's report from us?  It may not have noticed yet that a link is
- * dead, so what is urgent goes to it anyway.  What it has sent, it may have lost in a restart.
+ * dead, so what is urgent goes to it even if it hears the member.  What it has sent, it may have
+ * lost in a restart.
  */
 static inline bool
 cvg_gossip_is_needed(const CvgReport *report, const CvgRecipient *to, bool urgent)
 {
-	bool		has_it = (to->remark & CVG_REMARK_HEARS) != 0 || (to->sent_it && !to->is_new);
+	bool		has_it = ((to->remark & CVG_REMARK_HEARS) != 0 && !urgent) ||
+		(to->sent_it && !to->is_new);
 
-	return urgent || !has_it || (report->flags & CVG_REPORT_FORGOTTEN) != 0;
+	return !has_it || (report->flags & CVG_REPORT_FORGOTTEN) != 0;
 }
 
 /* In a group of up to this many nodes, horizons are reported exactly. */
 #define CVG_EXACT_NODES		4
+
+/* Return the size of the steps in which a group of so many nodes reports horizons. */
+static inline int64
+cvg_gossip_step(int nodes, int64 heartbeat)
+{
+	return Min(nodes * heartbeat, 60 * INT64CONST(1000000));
+}
 
 /*
  * Return the horizon to report for another origin, whose last entry here has the stamp "written".
@@ -112,15 +143,18 @@ cvg_gossip_is_needed(const CvgReport *report, const CvgRecipient *to, bool urgen
  * The horizon of a busy group's member moves all the time, also if it writes nothing, and would
  * change in the reports of all others.  A lower horizon promises less, and only keeps tombstones a
  * little longer.  So beyond the last entry it moves in steps of a heartbeat for each node.
+ *
+ * "sampled" is the horizon as it was up to a step ago.  All origins are sampled at once, so an idle
+ * node's report changes once in a step, and not once for each origin.
  */
 static inline CvgStamp
-cvg_gossip_horizon(CvgStamp horizon, CvgStamp written, int nodes, int64 heartbeat)
+cvg_gossip_horizon(CvgStamp horizon, CvgStamp sampled, CvgStamp written, int nodes, int64 heartbeat)
 {
-	int64		step = Min(nodes * heartbeat, 60 * INT64CONST(1000000));
+	int64		step = cvg_gossip_step(nodes, heartbeat);
 
 	if (nodes <= CVG_EXACT_NODES || horizon <= step)
 		return horizon;
-	return Min(horizon, Max(horizon - horizon % step, written));
+	return Min(horizon, Max(sampled - sampled % step, written));
 }
 
 #endif							/* CVG_CORE_MEMBERS_GOSSIP_H */

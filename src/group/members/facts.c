@@ -39,6 +39,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
+#include "replication/reports/remarks.h"
 #include "replication/reports/reports.h"
 #include "storage/condition_variable.h"
 #include "storage/log/attach.h"
@@ -229,6 +230,23 @@ set_time(CvgDb *db, TimestampTz *field, TimestampTz value)
 }
 
 /*
+ * Are facts to be requested after this exchange of rosters, if they may have changed?  Where one
+ * end has many links, those take turns.
+ */
+static bool
+has_turn(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked)
+{
+	uint64		place = cvg_hash_string(db->node_name) + cvg_hash_string(peer->name);
+	int			links;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	links = Max(cvg_count_links(db, NULL),
+				cvg_count_links(db, cvg_member_slot(db, cvg_slice_cstring(peer->name))));
+	LWLockRelease(&db->lock);
+	return (place + asked->rosters.exchanges) % cvg_gossip_slowdown(links) == 0;
+}
+
+/*
  * Exchange rosters with a peer, and request its facts.  Facts list all tables, and storing them
  * takes a commit.  So that is left out while both servers are idle, unless a session wants them.
  */
@@ -245,7 +263,8 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 
 	/* a number that stays the same while both servers are idle; 0 if unknown */
 	activity = asked->has_roster ? cvg_roster_exchange(conn, db, &asked->rosters) : 0;
-	if (!wanted && activity != 0 && activity == asked->activity &&
+	if (!wanted && activity != 0 && asked->activity != 0 &&
+		(activity == asked->activity || !has_turn(db, peer, asked)) &&
 		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))
 	{
 		/* a session that has wanted facts in the meantime is served next */

@@ -267,3 +267,6 @@ CVG_CAPABILITY(CVG_CAP_CONFLICT_COUNTS, 0, 9, RELATION("conflict_counts"))
 
 /* converge.commands_from(), which shows the commands of a backlog ahead of their entries */
 CVG_CAPABILITY(CVG_CAP_COMING_COMMANDS, 0, 9, INTERNAL_VIEW("code_of_apply"))
+
+/* asking for no echoes if reports are passed on less often (core/members/gossip.h) */
+CVG_CAPABILITY(CVG_CAP_SLOW_GOSSIP, 0, 9, NO_OBJECT)

@@ -11,6 +11,7 @@
 
 #include "catalog/objectaddress.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/slot_hints.h"
 #include "utils/fmgroids.h"
 
 /*
@@ -117,11 +118,14 @@ cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, CvgMemberClocks *r
 CvgMemberSlot *
 cvg_member_slot(CvgDb *db, CvgSlice node_name)
 {
-	for (int i = 0; i < cvg_db_members(db)->n; i++)
+	static CvgSlotHints hints;
+
+	cvg_search_slots(at, &hints, node_name, cvg_db_members(db)->n)
 	{
-		if (cvg_db_members(db)->slots[i].in_use &&
-			cvg_slice_eq(cvg_slice_cstring(cvg_db_members(db)->slots[i].node_name), node_name))
-			return &cvg_db_members(db)->slots[i];
+		CvgMemberSlot *slot = &cvg_db_members(db)->slots[*at];
+
+		if (slot->in_use && cvg_slice_eq(cvg_slice_cstring(slot->node_name), node_name))
+			return slot;
 	}
 	return NULL;
 }

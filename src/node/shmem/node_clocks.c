@@ -111,12 +111,31 @@ make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own, int nodes)
 		const CvgOriginSlot *slot = &o->slots[i];
 
 		o->values[i] = slot->id == db->origin ? own :
-			cvg_gossip_horizon(slot->horizon, slot->stamp, nodes,
+			cvg_gossip_horizon(slot->horizon, slot->sampled_horizon, slot->stamp, nodes,
 							   cvg_heartbeat_interval_ms * INT64CONST(1000));
 		if (slot->horizon_limit != 0)
 			o->values[i] = Min(o->values[i], slot->horizon_limit);
 	}
 	return clock_of(o);
+}
+
+/* Sample the horizons of all origins, if a step has passed since that was done. */
+static void
+sample_horizons(CvgDb *db, int nodes)
+{
+	int64		step = cvg_gossip_step(nodes, cvg_heartbeat_interval_ms * INT64CONST(1000));
+	int64		now = cvg_boot_clock();
+	CvgOriginTable *origins;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	origins = cvg_db_origins(db);
+	if (now - origins->sampled_at >= step)
+	{
+		origins->sampled_at = now;
+		for (int i = 0; i < origins->n; i++)
+			origins->slots[i].sampled_horizon = origins->slots[i].horizon;
+	}
+	LWLockRelease(&db->lock);
 }
 
 CvgSlice
@@ -131,6 +150,9 @@ cvg_reported_horizon(CvgDb *db, int nodes, int64 *own_last_seq)
 	CvgStamp	ceiling = cvg_stamp_ceiling(db);
 	CvgHorizon	own;
 	OriginsCopy o;
+
+	if (nodes > CVG_EXACT_NODES)
+		sample_horizons(db, nodes);
 
 	/*
 	 * Read the horizons of other origins first, and our last seq afterwards.  A local write that

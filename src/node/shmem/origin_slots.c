@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/slot_hints.h"
 
 /*
  * Initialize the versions of an origin table that has just been zeroed.  An entry carries only the
@@ -42,13 +43,15 @@ cvg_origin_slot(CvgDb *db, int32 id)
 CvgOriginSlot *
 cvg_origin_slot_by_name(CvgDb *db, CvgSlice replica_id)
 {
-	for (int i = 0; i < cvg_db_origins(db)->n; i++)
-	{
-		pid_t		owner = cvg_db_origins(db)->slots[i].uncommitted;
+	static CvgSlotHints hints;
 
-		if ((owner == 0 || owner == MyProcPid) &&
-			cvg_slice_eq(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id), replica_id))
-			return &cvg_db_origins(db)->slots[i];
+	cvg_search_slots(at, &hints, replica_id, cvg_db_origins(db)->n)
+	{
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[*at];
+
+		if ((slot->uncommitted == 0 || slot->uncommitted == MyProcPid) &&
+			cvg_slice_eq(cvg_slice_cstring(slot->replica_id), replica_id))
+			return slot;
 	}
 	return NULL;
 }

@@ -32,6 +32,7 @@ typedef struct CvgOriginSlot
 								 * transaction that sees the rows names the entry as a dependency */
 	CvgStamp	stamp;			/* commit timestamp of entry seq */
 	CvgStamp	horizon;		/* all the origin's writes up to this timestamp are applied here */
+	CvgStamp	sampled_horizon;	/* for cvg_gossip_horizon() */
 	CvgStamp	horizon_limit;	/* the highest horizon to report, or 0; see
 								 * node/catalog/change_quarantine.h */
 	int64		floor;			/* entries <= floor are no longer in the log */
@@ -48,6 +49,7 @@ typedef struct CvgOriginTable
 	pg_atomic_uint64 progress_version;
 	pg_atomic_uint64 stable_version;
 	XLogRecPtr	apply_lsn;		/* WAL must be flushed to here before progress is reported */
+	int64		sampled_at;		/* when the horizons were, by cvg_boot_clock() */
 	int			n;				/* number of slots */
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	CvgStamp	stable[CVG_MAX_ORIGINS];	/* the stable clock as it is on disk, by slot */

@@ -12,6 +12,7 @@
 #include "core/base/backoff.h"
 #include "node/guc.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/slot_hints.h"
 
 /* A link counts as dead after a heartbeat plus this long without a sign of life. */
 #define DEAD_MS		3000
@@ -24,10 +25,14 @@ CvgDbArea	cvg_peers_area = {"pg_converge peers", sizeof(CvgPeerTable)};
 CvgPeerSlot *
 cvg_peer_slot(CvgDb *db, const char *name)
 {
-	for (int i = 0; i < cvg_peer_slots_used(db); i++)
+	static CvgSlotHints hints;
+
+	cvg_search_slots(at, &hints, cvg_slice_cstring(name), cvg_peer_slots_used(db))
 	{
-		if (cvg_db_peers(db)->slots[i].in_use && strcmp(cvg_db_peers(db)->slots[i].name, name) == 0)
-			return &cvg_db_peers(db)->slots[i];
+		CvgPeerSlot *slot = &cvg_db_peers(db)->slots[*at];
+
+		if (slot->in_use && strcmp(slot->name, name) == 0)
+			return slot;
 	}
 	return NULL;
 }

@@ -65,6 +65,16 @@ is_steady(int64 at, int64 now)
 	return at != 0 && now - at < cvg_heartbeat_interval_ms * INT64CONST(2000) + CVG_PASS_ON_US;
 }
 
+/*
+ * Did a member's latest reports come with the time of their making?  That they are late does not
+ * matter: echoes would be no faster, and would add to the load that may be the cause.
+ */
+static bool
+comes_dated(const CvgMemberSlot *m, int64 now)
+{
+	return is_steady(m->dated_at, now - (GetCurrentTimestamp() - m->received_at));
+}
+
 /* Return our remark about a member.  "now" is by cvg_boot_clock(). */
 static int
 remark_about(CvgDb *db, const CvgMemberSlot *m, int64 now)
@@ -135,7 +145,7 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 			add_entry(&e, cvg_echo_id, m->node_name, m->generation);
 		if (!cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0))
 			continue;
-		wants |= waits || !is_steady(m->dated_at, at);
+		wants |= waits || !comes_dated(m, at);
 		status |= (waits ? CVG_STATUS_WAITS : 0) | (watches ? CVG_STATUS_WATCHES : 0);
 	}
 	wants = wants && cvg_stamp_lasts(generation, cvg_stamp_ceiling(db), GetCurrentTimestamp());
@@ -311,6 +321,17 @@ cvg_reports_are_awaited(CvgDb *db)
 			return true;
 	}
 	return sessions_wait(db);
+}
+
+int
+cvg_count_links(CvgDb *db, const CvgMemberSlot *member)
+{
+	int			links = member != NULL && (member->remarks[CVG_ABOUT_US] & CVG_REMARK_PULLS) != 0;
+
+	cvg_foreach_member(m, db)
+		links += member == NULL ? m->server_pid != 0 :
+			(member->remarks[cvg_member_index(db, m)] & CVG_REMARK_PULLS) != 0;
+	return links;
 }
 
 uint64

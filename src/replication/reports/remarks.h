@@ -45,6 +45,9 @@ extern void cvg_remarks_tell_all(CvgDb *db);
 /* Does this node or a member wait for reports?  The caller holds CvgDb.lock. */
 extern bool cvg_reports_are_awaited(CvgDb *db);
 
+/* Return how many links a member has, or this node if it is NULL.  The caller holds CvgDb.lock. */
+extern int	cvg_count_links(CvgDb *db, const CvgMemberSlot *member);
+
 /* Return a number that changes when a member must be told something at once; it may be NULL. */
 extern uint64 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member);
 
