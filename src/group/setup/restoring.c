@@ -12,6 +12,7 @@
  * - The extension, its tables and its settings are the node's own, so the dump's are skipped.  So
  *   are the drops of our triggers and of keys, which go with their table.  What remains of --clean
  *   is an ordinary migration.
+ * - A local table is *kept* if other nodes have rows of their own in it, which the dump lacks.
  * - A script that cannot bring its rows is refused as a whole: from that statement on, all fail.
  * - If it has changed something by then, or has only some tables, it goes on, but *spares* the
  *   replicated tables that have rows, and sets no sequence back.
@@ -29,6 +30,7 @@
 #include "group/setup/dump_statements.h"
 #include "group/setup/restoring.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -109,12 +111,13 @@ refuse(const char *detail, const char *hint)
 			 errhint("%s", hint)));
 }
 
-/* Is this a replicated table of the application, or a partition of one, and does it have rows? */
+/* Is this a replicated or kept table of the application, or a partition of one, with rows? */
 static bool
 is_filled(Oid relid)
 {
 	return OidIsValid(relid) && !cvg_is_own_schema(get_rel_namespace(relid)) &&
-		OidIsValid(cvg_registered_root(relid)) && cvg_has_rows(relid, "true");
+		(OidIsValid(cvg_registered_root(relid)) || cvg_peer_with_local_rows(relid) != NULL) &&
+		cvg_has_rows(relid, "true");
 }
 
 /* Return what this database is to a script.  A manually configured node needs replicated tables. */
@@ -298,6 +301,30 @@ copies_own_table(Node *stmt)
 	return OidIsValid(relid) && cvg_is_own_schema(get_rel_namespace(relid));
 }
 
+/* ERROR if a statement would drop a table that has to be kept. */
+static void
+check_drops_no_local_rows(Node *stmt)
+{
+	bool		named;
+
+	if (!IsA(stmt, DropStmt) || ((DropStmt *) stmt)->removeType != OBJECT_TABLE)
+		return;
+	foreach_ptr(ObjectAddress, target, cvg_statement_targets(stmt, &named))
+	{
+		const char *peer = cvg_peer_with_local_rows(target->objectId);
+
+		if (peer != NULL && cvg_why_only_here(target, true) == NULL)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in "
+							"it",
+							get_rel_name(target->objectId), peer),
+					 errdetail("The table is not replicated, but would be dropped on all nodes."),
+					 errhint("Without --single-transaction, the other tables are restored. "
+							 "If those rows may go, drop the table first.")));
+	}
+}
+
 /* Check one of the drops that a script begins with on a member, and return whether it is to run. */
 static bool
 member_runs_drop(Node *stmt)
@@ -314,6 +341,7 @@ member_runs_drop(Node *stmt)
 		script.drops_tables |= is_trigger;
 		if (is_trigger || (script.drops_tables && cvg_dump_drops_key(stmt)))
 			return false;
+		check_drops_no_local_rows(stmt);
 	}
 	script.has_dropped |= cvg_statement_targets(stmt, &named) != NIL;
 	return true;

@@ -196,6 +196,20 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 					   "ss", node_name, about);
 }
 
+char *
+cvg_peer_with_local_rows(Oid relid)
+{
+	if (!cvg_installed(CVG_CAP_PEER_FACTS))
+		return NULL;
+	return cvg_trusted_text("SELECT min(f.node_name) FROM converge.peer_facts f, pg_class c"
+							" WHERE c.oid = COALESCE(pg_partition_root($1), $1)"
+							"   AND f.about -> 'filled'"
+							"     ? format('%s.%I', c.relnamespace::regnamespace, c.relname)"
+							"   AND f.node_name NOT IN"
+							"     (SELECT node_name FROM converge.members WHERE forgotten)",
+							"o", relid);
+}
+
 bool
 cvg_peer_facts_have_table(const char *node_name, Oid relid)
 {

@@ -10,6 +10,16 @@ my ($paris, $london) = map { $drill->node($_) } @Restores::names;
 $drill->take_dumps('paris');
 $drill->group_ok($drill->dumped, 'after the dump');
 
+$london->wait_for(q{SELECT about -> 'filled' ? 'public.till' FROM converge.peer_facts});
+like(
+	$drill->restore('pg_restore --clean', 'london', 'owner'),
+	qr/node "paris" has its own rows in it/,
+	'an excluded table is not dropped');
+$drill->group_ok($drill->dumped, 'beside an excluded table');
+is($paris->sql('SELECT count(*) FROM till'), 2, 'the other node keeps its rows of that table');
+$paris->sql('TRUNCATE till');
+$london->wait_for(q{SELECT NOT about -> 'filled' ? 'public.till' FROM converge.peer_facts});
+
 sub cell
 {
 	my ($tool, $role, $may_migrate) = @_;
