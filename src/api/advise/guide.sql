@@ -1,5 +1,5 @@
 -- converge.advise() and the functions that its advice refers to, and converge.help, the list of the
--- functions and views that most users need.  rules.sql has the views behind the advice.
+-- settings, types, functions and views that most users need.  rules.sql is behind the advice.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -75,47 +75,50 @@ COMMENT ON FUNCTION converge.advise() IS
 CREATE VIEW converge.help AS
     WITH listed (number, topic, name, what) AS (VALUES
         (1, 'set up', 'advise', 'what can go wrong when several nodes write'),
-        (2, 'set up', 'create_group', 'make this database the first node of a group'),
-        (3, 'set up', 'join_group', 'add this empty database to a group'),
-        (4, 'set up', 'set_owner', 'give the application''s objects to an ordinary role'),
-        (5, 'set up', 'make_local', 'stop replicating a table, on all nodes'),
-        (6, 'look', 'check_text', 'is everything in sync, and what needs fixing?'),
-        (7, 'look', 'check', 'the same findings as rows, for monitoring'),
-        (8, 'look', 'report', 'the state of the group as a web page'),
-        (9, 'look', 'ready', 'should clients be sent to this node?'),
-        (10, 'look', 'wait_for_sync', 'wait until the nodes have each other''s changes'),
-        (11, 'look', 'nodes', 'the members, and how far behind each is'),
-        (12, 'look', 'stat_peers', 'the links to other nodes, and their errors'),
-        (13, 'look', 'stuck_entries', 'transactions that cannot be applied, and why'),
-        (14, 'look', 'tables', 'the replicated tables'),
-        (15, 'nodes', 'leave_group', 'take this node out of its group'),
-        (16, 'nodes', 'add_peer', 'connect to a member, or change its address'),
-        (17, 'nodes', 'forget_peer', 'remove a node that is lost for good'),
-        (18, 'conflicts', 'set_strategy', 'choose how concurrent writes to a column merge'),
-        (19, 'conflicts', 'set_table_options', 'choose how updates and deletes of a row merge'),
-        (20, 'conflicts', 'losses', 'values and rows that conflicts have overwritten'),
-        (21, 'conflicts', 'choices', 'the possible repairs of a table''s conflicts'),
-        (22, 'conflicts', 'acknowledge', 'mark losses as reviewed, which ends their warning'),
-        (23, 'repair', 'quarantined_rows', 'replicated rows that violate a constraint here'),
-        (24, 'repair', 'unite', 'merge a quarantined row with its duplicate'),
-        (25, 'repair', 'preview_unite', 'the rows that unite() would change'),
-        (26, 'repair', 'restore', 'bring back a lost, deleted or quarantined row'),
-        (27, 'repair', 'preview_restore', 'the rows that restore() would change'),
-        (28, 'repair', 'discard', 'delete a quarantined row on all nodes'),
-        (29, 'repair', 'orphans', 'rows whose parent was deleted on another node'),
-        (30, 'repair', 'repair', 'make a table equal to a peer''s'),
-        (31, 'migrations', 'commands', 'the replicated DDL'),
-        (32, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for')),
-    objects AS (
-        SELECT p.proname AS name, format('%s()', p.proname) AS call,
-            min(obj_description(p.oid, 'pg_proc')) AS what
-        FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace GROUP BY p.proname
-        UNION ALL
-        SELECT c.relname, c.relname::text, obj_description(c.oid, 'pg_class')
-        FROM pg_class c WHERE c.relnamespace = 'converge'::regnamespace
-    )
-    SELECT l.topic, o.call AS name, COALESCE(l.what, o.what) AS what
-    FROM listed l JOIN objects o ON o.name::text = l.name
-    ORDER BY l.number;
-COMMENT ON VIEW converge.help IS 'the functions and views that most groups need, by topic';
+        (2, 'set up', 'node_name', 'setting: the name of this node'),
+        (3, 'set up', 'peers', 'setting: the names and addresses of the nodes'),
+        (4, 'set up', 'auto_join', 'setting: create or join a group from those two'),
+        (5, 'set up', 'create_group', 'make this database the first node of a group'),
+        (6, 'set up', 'join_group', 'add this empty database to a group'),
+        (7, 'set up', 'set_owner', 'give the application''s objects to an ordinary role'),
+        (8, 'set up', 'make_local', 'stop replicating a table, on all nodes'),
+        (9, 'look', 'check_text', 'is everything in sync, and what needs fixing?'),
+        (10, 'look', 'check', 'the same findings as rows, for monitoring'),
+        (11, 'look', 'report', 'the state of the group as a web page'),
+        (12, 'look', 'ready', 'should clients be sent to this node?'),
+        (13, 'look', 'wait_for_sync', 'wait until the nodes have each other''s changes'),
+        (14, 'look', 'nodes', 'the members, and how far behind each is'),
+        (15, 'look', 'stat_peers', 'the links to other nodes, and their errors'),
+        (16, 'look', 'stuck_entries', 'transactions that cannot be applied, and why'),
+        (17, 'look', 'tables', 'the replicated tables'),
+        (18, 'nodes', 'leave_group', 'take this node out of its group'),
+        (19, 'nodes', 'add_peer', 'connect to a member, or change its address'),
+        (20, 'nodes', 'forget_peer', 'remove a node that is lost for good'),
+        (21, 'types', 'counter', 'a bigint whose concurrent changes add up'),
+        (22, 'types', 'merged_flag', 'a boolean for which true wins'),
+        (23, 'types', 'merged_set', 'a text[] that keeps all additions and removals'),
+        (24, 'types', 'merged_list', 'a text[] that also keeps order and repeats'),
+        (25, 'types', 'merged_jsonb', 'a jsonb that is merged key by key'),
+        (26, 'types', 'merged_text', 'a text that keeps edits of different parts'),
+        (27, 'conflicts', 'set_strategy', 'choose how concurrent writes to a column merge'),
+        (28, 'conflicts', 'set_table_options', 'choose how updates and deletes of a row merge'),
+        (29, 'conflicts', 'losses', 'values and rows that conflicts have overwritten'),
+        (30, 'conflicts', 'choices', 'the possible repairs of a table''s conflicts'),
+        (31, 'conflicts', 'acknowledge', 'mark losses as reviewed, which ends their warning'),
+        (32, 'conflicts', 'erase', 'remove a deleted row''s values from all records'),
+        (33, 'repair', 'quarantined_rows', 'replicated rows that violate a constraint here'),
+        (34, 'repair', 'unite', 'merge a quarantined row with its duplicate'),
+        (35, 'repair', 'preview_unite', 'the rows that unite() would change'),
+        (36, 'repair', 'restore', 'bring back a lost, deleted or quarantined row'),
+        (37, 'repair', 'preview_restore', 'the rows that restore() would change'),
+        (38, 'repair', 'discard', 'delete a quarantined row on all nodes'),
+        (39, 'repair', 'orphans', 'rows whose parent was deleted on another node'),
+        (40, 'repair', 'repair', 'make a table equal to a peer''s'),
+        (41, 'migrations', 'commands', 'the replicated DDL'),
+        (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'))
+    SELECT l.topic, (l.name || CASE WHEN EXISTS (SELECT FROM pg_proc p
+            WHERE p.proname = l.name AND p.pronamespace = 'converge'::regnamespace)
+        AND l.what !~ '^setting' THEN '()' ELSE '' END) COLLATE "C" AS name, l.what
+    FROM listed l ORDER BY l.number;
+COMMENT ON VIEW converge.help IS 'what most groups need, by topic';
 GRANT SELECT ON converge.help TO PUBLIC;

@@ -454,7 +454,15 @@ unlike(
 	$help,
 	qr/^[^|]*\|(pull|hello|facts|gcounter_in|merge|stamp|capture)\(/m,
 	'help lists no internal function');
-is(scalar(split /\n/, $help), 32, 'each name in the list means one object');
+is( $a->sql(
+		q{SELECT name FROM converge.help, concat('converge.', name) n WHERE CASE WHEN name !~ '[(]'
+	THEN to_regtype(n) IS NULL AND current_setting(n, true) IS NULL END}),
+	'',
+	'each name in the list means an object');
+like(
+	$help,
+	qr/auto_join .* merged_text .* erase\(\)/msx,
+	'help has the settings, the merging types and erase()');
 cmp_ok(
 	$a->sql(
 		'SELECT max(length(topic)) + max(length(name)) + max(length(what)) + 8 FROM converge.help'),
