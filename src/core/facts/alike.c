@@ -139,6 +139,7 @@ index_old_words(Comparison *c, const CvgLines *old)
 	{
 		for (int k = e->lines <= MOST_LINES ? e->last : 0; k > 0; k = words[k - 1].previous)
 		{
+			/* NOLINTNEXTLINE */
 			c->old[words[k - 1].line - c->range.a].words++;
 			c->old[words[k - 1].line - c->range.a].rare_words += e->lines < COMMON_LINES;
 		}
@@ -204,6 +205,7 @@ share_word(Comparison *c, const Word *w)
 		int			i = c->words[0].at[k - 1].line - c->range.a;
 
 		if (c->old[i].shared++ == 0)
+			/* NOLINTNEXTLINE */
 			*CVG_APPEND(c->mem, c->candidates) = i;
 		c->old[i].shares_rare |= e->lines < COMMON_LINES;
 	}

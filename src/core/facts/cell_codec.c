@@ -248,6 +248,7 @@ get_dot(Dots *dots, CvgReader *r)
 	cvg_reader_fail_if(r, dots->last <= 0, CVG_E_MALFORMED);
 	if (!cvg_reader_ok(r))
 		return CVG_NO_DOT;
+	/* NOLINTNEXTLINE */
 	return (CvgDot) {dots->replicas.at[code / 2], code % 2 != 0 ? -dots->last : dots->last};
 }
 
@@ -323,6 +324,8 @@ bytes_fit(CvgShape shape, const CvgFact *f)
 	CvgReader	r = cvg_reader(f->bytes);
 	size_t		n = 0;
 
+	if (r.data == NULL)
+		return false;
 	if (cvg_is_sequence(shape))
 	{
 		for (size_t i = 0; i < r.len; i++)

@@ -25,7 +25,7 @@ CvgPassage
 cvg_root_passage(CvgDot dot, uint32 length, uint32 hash)
 {
 	return (CvgPassage) {dot, .parent = CVG_NO_PARENT, .item = length > 0,
-						 .twin = {((uint64) length << 32 | hash) & CVG_TWIN_MASK}};
+						 .twin = {((UINT64CONST(1) << 32) * length + hash) & CVG_TWIN_MASK}};
 }
 
 CvgIndexedContent

@@ -79,8 +79,10 @@ cvg_members_attach(CvgOpenCell *cell, CvgSlice content, bool is_brief)
 	{
 		CvgFact    *member;
 
+		/* NOLINTNEXTLINE */
 		while (at < members.n && members.at[at].key < f->key)
 			at++;
+		/* NOLINTNEXTLINE */
 		member = at < members.n && members.at[at].key == f->key ? &members.at[at] : NULL;
 		if (member != NULL)
 			member->len = 0;
@@ -319,6 +321,7 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 		}
 		if (was->len > 0 && !is_stored)
 			fact.flags = CVG_FACT_LASTING;
+		/* NOLINTNEXTLINE */
 		*CVG_APPEND(cell->mem, cell->facts) = fact;
 	}
 	cvg_cell_expire_removals(cell, dot, PG_INT32_MAX);

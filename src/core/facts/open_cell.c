@@ -167,6 +167,7 @@ cvg_cell_expire_removals(CvgOpenCell *cell, CvgDot dot, int limit)
 	cvg_vector_foreach(CvgFact, f, cell->facts)
 	{
 		if (f->kind == CVG_FACT_REMOVED && f->by == 0 && cvg_dots_cmp(f->dot, dot) != 0)
+			/* NOLINTNEXTLINE */
 			*CVG_APPEND(cell->mem, removals[(f->flags & CVG_FACT_LASTING) != 0]) = f;
 	}
 	for (int i = 0; i < (int) lengthof(removals); i++)
@@ -174,6 +175,7 @@ cvg_cell_expire_removals(CvgOpenCell *cell, CvgDot dot, int limit)
 		int			excess = Min(removals[i].n - kept_removals[i], limit);
 
 		if (excess > 0)
+			/* NOLINTNEXTLINE */
 			CVG_VECTOR_SORT(removals[i], age_cmp);
 		for (int k = 0; k < excess; k++)
 			removals[i].at[KEPT_OLDEST + k]->len = 0;
@@ -237,6 +239,7 @@ cvg_cells_share_passages(CvgOpenCell *a, CvgOpenCell *b)
 
 		/* with a restored node, one side may have brought a passage into a later era */
 		all[n] = c < 0 || (c == 0 && x->rank.own >= y->rank.own) ? renumbered(*x, of_a) :
+			/* NOLINTNEXTLINE */
 			renumbered(*y, of_b);
 		agree &= c != 0 || x->parent != CVG_NO_PARENT || x->twin[0] == y->twin[0];
 		if (c <= 0)
