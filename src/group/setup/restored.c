@@ -16,6 +16,7 @@
  */
 #include "node/compat.h"
 
+#include "commands/trigger.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
@@ -27,9 +28,11 @@
 #include "node/shmem/restore_state.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
+#include "parser/parsetree.h"
 #include "replication/capture/capture.h"
 #include "storage/lmgr.h"
 #include "storage/log/identity.h"
+#include "storage/loss/foreign_keys.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
@@ -109,6 +112,39 @@ restored_tables(void)
 							  " ORDER BY 1", CVG_TRIGGER_CAPTURE))
 		tables = lappend_oid(tables, atooid(row[0]));
 	return list_difference_oid(tables, cvg_registered_tables());
+}
+
+/* ERROR if this is a restored table.  In replica mode, as in our hint, rows may go. */
+static void
+check_may_delete(Oid relid)
+{
+	if (OidIsValid(relid) && SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
+		MyBackendType == B_BACKEND &&
+		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true)) &&
+		list_member_oid(restored_tables(), cvg_root_table(relid)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot delete from restored table \"%s\" before this database is in a "
+						"group", get_rel_name(relid)),
+				 errdetail("The rows would come back if it joins one."),
+				 errhint("Wait until converge.ready() is true, or see converge.check().")));
+}
+
+void
+cvg_restored_check_deletes(const Query *query)
+{
+	bool		deletes = query->commandType == CMD_DELETE;
+
+	foreach_node(MergeAction, action, query->mergeActionList)
+		deletes |= action->commandType == CMD_DELETE;
+	if (deletes)
+		check_may_delete(rt_fetch(query->resultRelation, query->rtable)->relid);
+	foreach_node(CommonTableExpr, cte, query->cteList)
+		cvg_restored_check_deletes((Query *) cte->ctequery);
+	if (query->utilityStmt == NULL || !IsA(query->utilityStmt, TruncateStmt))
+		return;
+	foreach_node(RangeVar, table, ((TruncateStmt *) query->utilityStmt)->relations)
+		check_may_delete(RangeVarGetRelid(table, NoLock, true));
 }
 
 /* Has the member run a replicated command that the dump does not include? */

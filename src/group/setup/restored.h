@@ -34,4 +34,7 @@ extern List *cvg_restored_check(CvgNewNode *node, const char *answer, List *of_g
 /* Empty the tables that have passed cvg_restored_check() in this transaction, if any. */
 extern void cvg_restored_empty(void);
 
+/* ERROR if a query removes rows of a restored table, which a join would bring back unnoticed. */
+extern void cvg_restored_check_deletes(const Query *query);
+
 #endif							/* CVG_SETUP_RESTORED_H */

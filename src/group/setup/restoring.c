@@ -25,19 +25,23 @@
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "access/xact.h"
 #include "group/members/candidacy.h"
 #include "group/setup/dump_statements.h"
+#include "group/setup/restored.h"
 #include "group/setup/restoring.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/guc.h"
 #include "node/shmem/restore_state.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
+#include "nodes/makefuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parsetree.h"
 #include "schema/run/rights.h"
@@ -46,6 +50,7 @@
 #include "schema/send/send_call.h"
 #include "steps.h"
 #include "storage/log/identity.h"
+#include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "tcop/tcopprot.h"
@@ -85,7 +90,7 @@ static struct
 	bool		has_dropped;	/* it has been allowed to drop something */
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
-	List	   *fillable;		/* OIDs of the tables that it has found empty */
+	List	   *fillable;		/* OIDs of the tables that it has created or found empty */
 }			script;
 
 /* Forget the script, and begin one with this target. */
@@ -242,13 +247,39 @@ check_all_empty(void)
 	}
 }
 
+/* Let the script fill a table, whatever is written to it from now on. */
+static void
+note_fillable(Oid relid)
+{
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	script.fillable = lcons_oid(relid, script.fillable);
+	MemoryContextSwitchTo(caller);
+}
+
+/*
+ * Note that the script has rows for our tables.  Those of a whole database are no addition to what
+ * it has now, so unless the script has dropped its tables, it may fill only the empty ones.
+ */
+static void
+meet_own_rows(void)
+{
+	if (script.limit != CVG_RESTORE_FREE)
+		return;
+	script.limit = CVG_RESTORE_SPARES;
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if (!is_filled(relid))
+			note_fillable(relid);
+	}
+}
+
 /* ERROR if the script must spare a table.  "copy" is the COPY that would fill it, or NULL. */
 static void
 check_may_fill(Oid relid, Node *copy)
 {
-	MemoryContext caller;
-
-	if (script.limit != CVG_RESTORE_SPARES || list_member_oid(script.fillable, relid))
+	if (script.limit != CVG_RESTORE_SPARES || list_member_oid(script.fillable, relid) ||
+		list_member_oid(script.fillable, cvg_registered_root(relid)))
 		return;
 	if (is_filled(relid))
 	{
@@ -262,9 +293,7 @@ check_may_fill(Oid relid, Node *copy)
 				 errhint("To replace its rows on all nodes, see \"Restoring a table\" in "
 						 "docs/operations/backup.md.")));
 	}
-	caller = MemoryContextSwitchTo(TopMemoryContext);
-	script.fillable = lcons_oid(relid, script.fillable);
-	MemoryContextSwitchTo(caller);
+	note_fillable(relid);
 }
 
 /* ERROR if a query is the setval() of a dump, and would have the sequence repeat its values. */
@@ -301,28 +330,47 @@ copies_own_table(Node *stmt)
 	return OidIsValid(relid) && cvg_is_own_schema(get_rel_namespace(relid));
 }
 
-/* ERROR if a statement would drop a table that has to be kept. */
-static void
-check_drops_no_local_rows(Node *stmt)
+/* Has a table a globally unique index? */
+static bool
+is_guarded(Oid relid)
 {
-	bool		named;
+	Relation	relation = table_open(relid, AccessShareLock);
+	bool		is = cvg_guards_of(relation) != NULL;
 
-	if (!IsA(stmt, DropStmt) || ((DropStmt *) stmt)->removeType != OBJECT_TABLE)
-		return;
-	foreach_ptr(ObjectAddress, target, cvg_statement_targets(stmt, &named))
-	{
-		const char *peer = cvg_peer_with_local_rows(target->objectId);
+	table_close(relation, AccessShareLock);
+	return is;
+}
 
-		if (peer != NULL && cvg_why_only_here(target, true) == NULL)
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in "
-							"it",
-							get_rel_name(target->objectId), peer),
-					 errdetail("The table is not replicated, but would be dropped on all nodes."),
-					 errhint("Without --single-transaction, the other tables are restored. "
-							 "If those rows may go, drop the table first.")));
-	}
+/* ERROR if the dump cannot bring a table back, and warn if it will lack the table's options. */
+static void
+check_may_drop(ObjectAddress *table)
+{
+	Oid			relid = table->objectId;
+	const char *peer = cvg_peer_with_local_rows(relid);
+	const char *call = cvg_trusted_text(
+		"SELECT format('converge.set_table_options(%L, %L, %L)', \"table\", granularity, on_delete)"
+		" FROM converge.tables WHERE \"table\" = $1"
+		"   AND (granularity <> 'column' OR on_delete <> 'lww')", "o", relid);
+
+	if (peer != NULL && cvg_why_only_here(table, true) == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in it",
+						get_rel_name(relid), peer),
+				 errdetail("The table is not replicated, but would be dropped on all nodes."),
+				 errhint("Without --single-transaction, the other tables are restored. "
+						 "If those rows may go, drop the table first.")));
+	if (OidIsValid(cvg_registered_root(relid)) && is_guarded(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot restore table \"%s\" because it has a globally unique index",
+						get_rel_name(relid)),
+				 errhint("Call converge.unique_here(), repeat the restore, and then call "
+						 "converge.unique_everywhere().")));
+	if (call != NULL)
+		ereport(WARNING,
+				(errmsg("the dump lacks the options of table \"%s\"", get_rel_name(relid)),
+				 errhint("After the restore, run SELECT %s.", call)));
 }
 
 /* Check one of the drops that a script begins with on a member, and return whether it is to run. */
@@ -336,14 +384,19 @@ member_runs_drop(Node *stmt)
 	if (cvg_sends_commands())
 	{
 		bool		is_trigger = cvg_dump_drops_own_trigger(stmt);
+		bool		is_table = IsA(stmt, DropStmt) &&
+			((DropStmt *) stmt)->removeType == OBJECT_TABLE;
 
 		check_all_follow(is_trigger && cvg_has_other_nodes() ? NULL : stmt);
 		script.drops_tables |= is_trigger;
 		if (is_trigger || (script.drops_tables && cvg_dump_drops_key(stmt)))
 			return false;
-		check_drops_no_local_rows(stmt);
+		foreach_ptr(ObjectAddress, table, is_table ? cvg_statement_targets(stmt, &named) : NIL)
+			check_may_drop(table);
 	}
 	script.has_dropped |= cvg_statement_targets(stmt, &named) != NIL;
+	if (script.has_dropped && script.limit == CVG_RESTORE_FREE)
+		script.limit = CVG_RESTORE_REPLACES;
 	return true;
 }
 
@@ -370,8 +423,7 @@ member_runs(Node *stmt)
 	}
 	if (copies_own_table(stmt))
 	{
-		/* the rows of a whole database are no addition to those that it has */
-		script.limit = CVG_RESTORE_SPARES;
+		meet_own_rows();
 
 		/* tables that are restored on this node alone need their row states */
 		return cvg_is_states_table(copied) && superuser() && !cvg_sends_commands();
@@ -450,6 +502,9 @@ cvg_restore_utility(CvgUtility *u)
 			cvg_utility_go_on(u);
 		else
 			cvg_dump_discard_rows(stmt);
+		if (script.target == TARGET_MEMBER && IsA(stmt, CreateStmt) &&
+			!((CreateStmt *) stmt)->if_not_exists)
+			note_fillable(RangeVarGetRelid(((CreateStmt *) stmt)->relation, NoLock, false));
 	}
 	PG_FINALLY();
 	{
@@ -467,10 +522,29 @@ is_dumped_query(const Query *query, const char *text)
 		strstr(text, "FROM pg_catalog.pg_restore_") != NULL;
 }
 
+/* Check an INSERT of a script, or make it do nothing where a COPY would be skipped. */
+static void
+check_insert(Query *query)
+{
+	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
+
+	if (script.target != TARGET_MEMBER || !cvg_is_own_schema(get_rel_namespace(relid)))
+	{
+		check_may_fill(relid, NULL);
+		return;
+	}
+	meet_own_rows();
+	if (cvg_sends_commands())
+		*query = (Query) {T_Query, CMD_SELECT, .canSetTag = true,
+						 .jointree = makeFromExpr(NIL, makeBoolConst(false, false))};
+}
+
 /* Check a query of a script, or notice that the script has ended.  A step after parse analysis. */
 void
 cvg_restore_analyzed(ParseState *pstate, Query *query)
 {
+	if (unlikely(cvg_auto_join && cvg_node_name[0] == '\0'))
+		cvg_restored_check_deletes(query);
 	if (!is_of_script(query->commandType != CMD_UTILITY &&
 					  pstate->p_sourcetext == debug_query_string))
 		return;
@@ -481,7 +555,7 @@ cvg_restore_analyzed(ParseState *pstate, Query *query)
 	}
 	advance(NULL);
 	if (query->commandType == CMD_INSERT)
-		check_may_fill(rt_fetch(query->resultRelation, query->rtable)->relid, NULL);
+		check_insert(query);
 	else if (script.has_spared)
 		check_keeps_sequence(query);
 }

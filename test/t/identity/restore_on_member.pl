@@ -68,6 +68,18 @@ $london->sql(
 $london->runs_ok(dump_of($london, qw(--clean -t own)), 'a superuser restores a table of one node');
 $london->sql('DROP TABLE own');
 
+$london->as_owner->sql(
+	q{CREATE TABLE note (id int PRIMARY KEY); INSERT INTO note VALUES (1);
+	SELECT converge.set_table_options('note', on_delete => 'delete_wins')});
+my $raced = dump_of($london, qw(--clean --if-exists --inserts)) =~ s/^(?=INSERT INTO public.note)/
+	DO 'BEGIN INSERT INTO public.note VALUES (2); END';/mr;
+like(
+	($london->as_owner->try($raced))[2],
+	qr/run SELECT converge.set_table_options/,
+	'a restore names the options that it resets');
+ok($paris->happens('SELECT count(*) FROM note', 2), 'a new row keeps no dumped row out');
+$london->as_owner->sql('DROP TABLE note');
+
 # --- a team that migrates as a superuser ----------------------------------------------------------
 $london->set('converge.accept_superuser_ddl', 'on');
 my $before = $drill->content('paris');
