@@ -15,12 +15,13 @@
 #include "node/peer/conn.h"
 #include "node/sql/try_catch.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/late_rows.h"
 #include "schema/run/rulings.h"
 #include "storage/lock.h"
 #include "utils/snapmgr.h"
 
 /* So many commands and notes fill an attempt too, since each keeps some memory. */
-#define MAX_COMMANDS	4000
+#define MAX_COMMANDS	10000
 
 /* Set up a reader for the message of a peer's spool; false if no step has committed. */
 static bool
@@ -38,6 +39,7 @@ cvg_steps_resume(Merge *m)
 {
 	CvgReader	r;
 
+	m->late_rows = cvg_late_rows_moved();
 	if (!read_message(m->rs->peer, &r))
 		return;
 	cvg_replay_decode(&m->replay, &r);
@@ -46,16 +48,16 @@ cvg_steps_resume(Merge *m)
 	cvg_check_message(r.status, m->rs->peer, "command");
 }
 
-/* Has this process more than half of the locks for which the server has room? */
+/* Has this process more than a share of the locks for which the server has room? */
 static bool
-has_many_locks(void)
+has_many_locks(double share)
 {
 	const LockData *all = GetLockStatusData();
 	int64		n = 0;
 
 	for (int i = 0; i < all->nelements; i++)
 		n += all->locks[i].pid == MyProcPid;
-	return 2 * n > (int64) max_locks_per_xact * MaxBackends;
+	return (double) n > share * max_locks_per_xact * MaxBackends;
 }
 
 bool
@@ -63,10 +65,13 @@ cvg_steps_is_full(const Merge *m)
 {
 	const CvgWholeTables *whole = &m->replay.whole;
 
-	/* a table that is emptied for a copy, or that has rows without states, needs the peer's rows */
+	/* steps are the last resort, but once they have begun they leave room for others */
+	double		share = m->is_step ? 0.5 : 0.9;
+
+	/* a table whose rows are removed, quarantined or without states needs the peer's rows */
 	return m->may_step && m->ncommands > 0 && whole->wanted == NIL && whole->asked_at == 0 &&
-		!cvg_migration_is_under_way() && (m->ncommands >= MAX_COMMANDS || has_many_locks()) &&
-		!cvg_has_rows_to_capture();
+		cvg_late_rows_moved() == m->late_rows && !cvg_migration_is_under_way() &&
+		(m->ncommands >= MAX_COMMANDS || has_many_locks(share)) && !cvg_has_rows_to_capture();
 }
 
 void

@@ -47,6 +47,7 @@ typedef struct Merge
 
 	CvgSpoolCursor committed;	/* after the last command of the steps */
 	int			ncommands;		/* of this attempt, with the notes */
+	int64		late_rows;		/* cvg_late_rows_moved() when it began */
 	bool		may_step;
 	bool		is_step;
 	bool		is_full;

@@ -51,7 +51,7 @@ typedef struct CvgConflict
 	CvgSlice	remote_state;
 	const CvgDescriptor *gone;	/* names the table if that has been dropped; may be NULL */
 	CvgStamp	defined_at;		/* see row_records.h; 0 = now */
-	bool		is_harmless;	/* it has lost nothing, and its row is not quarantined */
+	bool		is_harmless;	/* it has lost nothing, and no finding needs it */
 } CvgConflict;
 
 /* The row clock of a state as a converge.vclock; NULL if there is no state. */

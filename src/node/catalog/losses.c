@@ -419,10 +419,10 @@ cvg_losses_expire(TimestampTz oldest)
 #define PLACE_IN_KIND \
 	"row_number() OVER (PARTITION BY relid, kind, column_name, " IS_REVIEWED " ORDER BY id DESC)"
 
-/* Most valuable is the latest of each kind, for its finding; then rows, which can be restored. */
+/* A kind with whole rows, which can be restored, gets ten times the room of another. */
 #define LOSS_ORDER \
-	IS_REVIEWED ", " PLACE_IN_KIND " > 1," \
-	" column_name IS NOT NULL OR kind = 'united', " PLACE_IN_KIND
+	IS_REVIEWED ", (" PLACE_IN_KIND " - 1) *" \
+	" CASE WHEN column_name IS NULL AND kind <> 'united' THEN 1 ELSE 10 END"
 
 void
 cvg_losses_trim(int limit, bool recount)

@@ -82,7 +82,8 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	}
 	ExecDropSingleTupleTableSlot(slot);
 	cvg_losses_of_conflict(w, &conflict);
-	conflict.is_harmless = cvg_losses_recorded() == losses && decision != CVG_CD_SET_ASIDE;
+	conflict.is_harmless = cvg_losses_recorded() == losses && decision != CVG_CD_SET_ASIDE &&
+		type != CVG_CT_INSERTED_TWICE;
 	cvg_codec_leave(nest);
 
 	/* the table's owner may not write to our log of conflicts */

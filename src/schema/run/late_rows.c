@@ -103,6 +103,8 @@ close_tables(CvgApply *ap)
 	UpdateActiveSnapshotCommandId();
 }
 
+static int64 nmoved = 0;
+
 /*
  * Lock a table, and quarantine the rows that are late for a node with the clock *seen; all rows if
  * seen is NULL.  Returns how many were moved.  The moves do not count in the apply's statistics.
@@ -124,7 +126,14 @@ move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 	ap->sifting = false;
 	ap->counts = counts;
 	hash_destroy(m.returned);
+	nmoved += m.moved;
 	return m.moved;
+}
+
+int64
+cvg_late_rows_moved(void)
+{
+	return nmoved;
 }
 
 /* Stop a scan at its first row, to test whether there is one.  A CvgRowFn. */

@@ -24,4 +24,7 @@
 extern ErrorData *cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 											CvgAttemptFn fn, void *arg);
 
+/* Return how many rows this process has quarantined in that way. */
+extern int64 cvg_late_rows_moved(void);
+
 #endif							/* CVG_SCHEMA_RUN_LATE_ROWS_H */

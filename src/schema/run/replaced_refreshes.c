@@ -209,21 +209,12 @@ may_read(const char *texts, const char *view)
 	return new.may_read;
 }
 
-/* Return the name of the view that a command refreshes, or NULL if it does something else. */
-static const char *
-view_of(const Coming *command)
-{
-	Node	   *stmt = cvg_command_parse(command->text)->stmt;
-
-	return IsA(stmt, RefreshMatViewStmt) ? ((RefreshMatViewStmt *) stmt)->relation->relname : NULL;
-}
-
-/* Is the coming command at this index, which refreshes this view or none, replaced? */
+/* Is the coming command at this index, which refreshes this view, replaced? */
 static bool
 is_replaced(int at, const char *view)
 {
 	Coming	   *command = list_nth(coming, at);
-	int			next = view != NULL && !command->is_judged ? find_repetition(at) : -1;
+	int			next = !command->is_judged ? find_repetition(at) : -1;
 	StringInfo	between = makeStringInfo();
 
 	check_stack_depth();
@@ -239,8 +230,12 @@ is_replaced(int at, const char *view)
 		for (int i = at + 1; i < next; i++)
 		{
 			const Coming *other = list_nth(coming, i);
+			Node	   *stmt = cvg_command_parse(other->text)->stmt;
 
-			if (may_read(other->text, view) && !is_replaced(i, view_of(other)))
+			if (IsA(stmt, CommentStmt) || IsA(stmt, GrantStmt) || !may_read(other->text, view))
+				continue;
+			if (!IsA(stmt, RefreshMatViewStmt) ||
+				!is_replaced(i, ((RefreshMatViewStmt *) stmt)->relation->relname))
 				return false;
 		}
 	}
