@@ -118,7 +118,8 @@ CREATE VIEW converge.help AS
         (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'))
     SELECT l.topic, (l.name || CASE WHEN EXISTS (SELECT FROM pg_proc p
             WHERE p.proname = l.name AND p.pronamespace = 'converge'::regnamespace)
-        AND l.what !~ '^setting' THEN '()' ELSE '' END) COLLATE "C" AS name, l.what
+        AND l.what !~ '^setting' THEN '()' ELSE '' END) COLLATE "C" AS name,
+        l.what COLLATE "C" AS what
     FROM listed l ORDER BY l.number;
 COMMENT ON VIEW converge.help IS 'what most groups need, by topic';
 GRANT SELECT ON converge.help TO PUBLIC;
