@@ -83,7 +83,8 @@ my $reader = $away->server->background_psql($away->dbname);
 $reader->query_safe('BEGIN; TABLE gate');
 $away->resume('here');
 $away->wait_for(
-	q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'gate'::regclass AND NOT granted});
+	q{SELECT count(*) > 0 FROM pg_stat_activity waiter, pg_locks held
+	WHERE held.relation = 'gate'::regclass AND held.pid = ANY (pg_blocking_pids(waiter.pid))});
 is($away->sql('SELECT count(*), count(price) FROM sale'),
 	'35|0', 'the first commands have committed, and no row has');
 $away->server->stop('immediate');
