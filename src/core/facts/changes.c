@@ -427,6 +427,22 @@ count_words(const Finder *f, int from, int to, int limit)
 	return n;
 }
 
+/* Has a line a box to tick? */
+static bool
+has_box(CvgSlice line)
+{
+	const uint8 *box = memchr(line.data, '[', line.len);
+
+	return box != NULL && box + 2 < line.data + line.len && box[2] == ']';
+}
+
+/* Is this where the value begins in a line like "label: value"?  The label identifies that line. */
+static bool
+follows_label(CvgSlice line, int offset)
+{
+	return offset > 2 && memcmp(line.data + offset - 2, ": ", 2) == 0 && !has_box(line);
+}
+
 /* Add the hunks between two lines that are alike, and mark one that takes half of the words. */
 static void
 add_alike(Finder *f, int i, int j)
@@ -439,17 +455,9 @@ add_alike(Finder *f, int i, int j)
 	{
 		int			n = count_words(f, h->range.a, h->range.a + h->range.alen, PG_INT32_MAX);
 
-		h->rewrites = n > 0 && count_words(f, r.a, r.a + r.alen, 2 * n + 1) <= 2 * n;
+		h->rewrites = n > 0 && count_words(f, r.a, r.a + r.alen, 2 * n + 1) <= 2 * n &&
+			!follows_label(f->old.lines.at[i], h->range.a - r.a);
 	}
-}
-
-/* Has a line a box to tick? */
-static bool
-has_box(CvgSlice line)
-{
-	const uint8 *box = memchr(line.data, '[', line.len);
-
-	return box != NULL && box + 2 < line.data + line.len && box[2] == ']';
 }
 
 /*
@@ -472,7 +480,7 @@ add_unlike(Finder *f, int i, int j)
 		return;
 	}
 	add_hunk(f, (CvgDiff) {r.a + e.a, e.alen, r.b + e.b, e.blen}, CVG_HANG_INLINE_INSTEAD);
-	f->hunks.at[f->hunks.n - 1].rewrites = true;
+	f->hunks.at[f->hunks.n - 1].rewrites = !follows_label(a, e.a);
 }
 
 /* Add the hunks for a range in which no lines are alike. */
