@@ -82,7 +82,7 @@ cvg_config_problems(void)
 {
 	List	   *problems = NIL;
 
-	foreach_ptr(char *, line, cvg_trusted_rows(lines_query, ""))
+	foreach_ptr(CvgColumnText, line, cvg_trusted_rows(lines_query, ""))
 		problems = lappend(problems, describe_line(line));
 	return problems;
 }
