@@ -74,7 +74,7 @@ is( $third->sql('SELECT s, j, l, x FROM t WHERE id = 3'),
 is($_->sql('SELECT count(*) FROM converge.losses'), 0, 'nothing is lost on ' . $_->name)
   for $g->nodes;
 
-# --- a removal, and many after it ------------------------------------------------------------------
+# --- a removal, and many after it -----------------------------------------------------------------
 
 $shore->sql(q{INSERT INTO t (id) VALUES (4); UPDATE t SET j = '{"ann": "read"}' WHERE id = 4});
 apart(q{UPDATE t SET j = '{"ann": "write"}' WHERE id = 4},
@@ -106,7 +106,8 @@ is($third->sql(q{SELECT words @@ 'plums & figs' FROM page}),
 
 my $ADVICE = q{SELECT count(*) FROM converge.advise() a WHERE a::text ~ 'generated column'};
 $g->migrate(<<'SQL');
-CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.id = OLD.id; RETURN NEW; END';
+CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS
+	'BEGIN NEW.id = OLD.id; RETURN NEW; END';
 CREATE TRIGGER touch BEFORE UPDATE ON page FOR EACH ROW EXECUTE FUNCTION touch();
 SQL
 is($shore->sql($ADVICE), 0, 'a trigger that reads no merged column gets no advice');

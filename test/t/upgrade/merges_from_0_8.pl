@@ -24,7 +24,8 @@ sub write_on
 	{
 		my ($old, $new) = ('w' . ++$writes, 'w' . (100 + $writes));
 		$node->sql(
-			qq{UPDATE t SET s = array_remove(s, '$old') || '{$new}', j = j - '$old' || '{"$new": 1}',
+			qq{UPDATE t SET s = array_remove(s, '$old') || '{$new}',
+			j = j - '$old' || '{"$new": 1}',
 			l = array_remove(l, '$old') || '{$new}', x = replace(x, E'$old\\n', '') || E'$new\\n'});
 		$expected{$new} = delete $expected{$old};
 	}
@@ -61,7 +62,8 @@ $g->migrate(
 	'CREATE TABLE t (id int PRIMARY KEY, s converge.merged_set, j converge.merged_jsonb,
 	l converge.merged_list, x converge.merged_text)');
 $shore->sql(
-	q{INSERT INTO t SELECT id, array_agg(w ORDER BY i), jsonb_object_agg(w, 1), array_agg(w ORDER BY i),
+	q{INSERT INTO t
+	SELECT id, array_agg(w ORDER BY i), jsonb_object_agg(w, 1), array_agg(w ORDER BY i),
 		repeat(E'A line.\n', 100 * (id - 1)) || string_agg(w || E'\n', '' ORDER BY i)
 	FROM generate_series(1, 2) id, generate_series(1, 20) i, concat('w', i) w GROUP BY id});
 $g->wait_converged;

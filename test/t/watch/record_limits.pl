@@ -44,7 +44,8 @@ ok( $one->happens(
 		"deleted|1\noverwritten|29\nreplaced|70"),
 	'a hot column pushes out no row that can be restored');
 ok( $one->happens(
-		q{SELECT conflict_type, count(*), bool_or(is_harmless) FROM converge.conflict_log GROUP BY 1 ORDER BY 1},
+		q{SELECT conflict_type, count(*), bool_or(is_harmless) FROM converge.conflict_log
+		GROUP BY 1 ORDER BY 1},
 		"insert_exists|70|f\nupdate_origin_differs|20|f"),
 	'harmless conflicts go first, and those of inserts last');
 $one->sql(q{SELECT converge.restore('customer', '{"id": 1}')});
