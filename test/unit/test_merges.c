@@ -87,7 +87,7 @@ static const Case texts[] = {
 	/* words that meet */
 	{"Owner: Ann|b", "Owner: Bob|b", "New Owner: Ann|b", "New Owner: Bob|b"},
 	{"Grüße: 晴れ|b", "Grüße: 雨|b", "Viele Grüße: 晴れ|b", "Viele Grüße: 雨|b"},
-	{"TODO: milk|b", "TODO: rice|b", "DONE: milk|b", "DONE: rice|b", true},
+	{"OPEN: milk|b", "OPEN: rice|b", "DONE: milk|b", "DONE: rice|b", true},
 	{"[ ] call: Ann|b", "[ ] call: Bob|b", "[x] call: Ann|b", "[x] call: Bob|b", true},
 	{"Do sign it", "Do not sign it", "Do not send it", "Do not not send it", true},
 	{"Pay 100 euros", "Pay 120 euros", "Pay 150 euros", "Pay 150 euros", true},
