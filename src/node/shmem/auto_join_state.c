@@ -11,7 +11,6 @@
 
 #include "commands/dbcommands.h"
 #include "core/base/backoff.h"
-#include "mb/pg_wchar.h"
 #include "node/guc.h"
 #include "node/shmem/auto_join_state.h"
 #include "steps.h"
@@ -171,12 +170,24 @@ cvg_join_outcome_swap(CvgJoinOutcome outcome)
 	return former;
 }
 
-/* Copy as many whole characters of a text, which may be NULL, as fit into a zeroed field. */
+/*
+ * Copy a text, which may be NULL, into a zeroed field.  One that does not fit ends with a whole
+ * sentence or line, since a part of a statement in it could do harm.
+ */
 static void
 put_text(char *field, const char *text)
 {
-	if (text != NULL)
-		memcpy(field, text, pg_mbcliplen(text, (int) strlen(text), CVG_WISH_TEXT_LEN - 1));
+	static const char more[] = "See the server's log for the rest.";
+	int			len = CVG_WISH_TEXT_LEN - (int) sizeof(more);
+
+	if (text == NULL || strlen(text) < CVG_WISH_TEXT_LEN)
+	{
+		strlcpy(field, text != NULL ? text : "", CVG_WISH_TEXT_LEN);
+		return;
+	}
+	while (len > 0 && text[len - 1] != '\n' && (len < 2 || memcmp(text + len - 2, ". ", 2) != 0))
+		len--;
+	snprintf(field, CVG_WISH_TEXT_LEN, "%.*s%s", len, text, more);
 }
 
 bool

@@ -34,7 +34,10 @@ $drill->restore_anew('pg_restore --create', 'london');
 $paris->resume('london');
 my $said = $drill->finding('london', qr/has writes that node "paris" may lack/);
 is($drill->content('london'), $drill->dumped, 'a join discards no unsent row');
-$london->sql($_) for $said =~ /run: (.*;)/g;
+unlike($said, qr/run: (?!.*IS NOT TRUE;)/, 'a long finding has no part of a statement');
+$said = PostgreSQL::Test::Utils::slurp_file($london->server->logfile) if $said =~ /for the rest/;
+my %statements = reverse $said =~ /run: (.*DELETE FROM (.*) WHERE .*;)/g;
+$london->sql($_) for sort values %statements;
 $drill->group_ok($before, 'after the hint about unsent rows');
 
 $paris->as_owner->sql('ALTER TABLE sale ADD note text');
