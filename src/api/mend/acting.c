@@ -26,15 +26,15 @@ static const char defer_query[] =
 "  WHERE NOT pg_is_other_temp_schema(connamespace) GROUP BY connamespace, conname"
 "  HAVING bool_or(condeferred) AND bool_and(condeferrable)) c";
 
-CvgCaller
-cvg_caller_begin(void)
+CvgActor
+cvg_actor_begin(void)
 {
-	return (CvgCaller) {GetUserId(), pstrdup(GetConfigOption("timezone", false, false)),
-						pstrdup(GetConfigOption("datestyle", false, false))};
+	return (CvgActor) {GetUserId(), pstrdup(GetConfigOption("timezone", false, false)),
+					   pstrdup(GetConfigOption("datestyle", false, false))};
 }
 
 void
-cvg_caller_end(const CvgCaller *caller)
+cvg_actor_end(const CvgActor *caller)
 {
 	char	   *command = caller->is_immediate ? cvg_trusted_text(defer_query, "") : NULL;
 
@@ -43,7 +43,7 @@ cvg_caller_end(const CvgCaller *caller)
 }
 
 CvgAsOwner
-cvg_act_on(CvgCaller *caller, Oid relid)
+cvg_act_on(CvgActor *caller, Oid relid)
 {
 	Oid			owner = cvg_table_owner(relid);
 	Oid			role = has_privs_of_role(caller->role, owner) ? owner : caller->role;
@@ -75,7 +75,7 @@ cvg_act_end(const CvgAsOwner *outer)
 }
 
 int
-cvg_pin_callers_times(const CvgCaller *caller, Oid relid, const Bitmapset *columns)
+cvg_pin_callers_times(const CvgActor *caller, Oid relid, const Bitmapset *columns)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	bool		stay = GetUserId() == caller->role;

@@ -17,20 +17,20 @@
 #include "storage/rights/as_owner.h"
 
 /* Who has called the function. */
-typedef struct CvgCaller
+typedef struct CvgActor
 {
 	Oid			role;
 	char	   *timezone;
 	char	   *datestyle;
 	bool		is_immediate;	/* we have made all constraints immediate */
-} CvgCaller;
+} CvgActor;
 
 /* Describe the current user; and let constraints be deferred again when the call ends. */
-extern CvgCaller cvg_caller_begin(void);
-extern void cvg_caller_end(const CvgCaller *caller);
+extern CvgActor cvg_actor_begin(void);
+extern void cvg_actor_end(const CvgActor *caller);
 
 /* Take the role for work on a table, until cvg_act_end().  Calls may nest.  Needs SPI. */
-extern CvgAsOwner cvg_act_on(CvgCaller *caller, Oid relid);
+extern CvgAsOwner cvg_act_on(CvgActor *caller, Oid relid);
 extern void cvg_act_end(const CvgAsOwner *outer);
 
 /*
@@ -38,6 +38,6 @@ extern void cvg_act_end(const CvgAsOwner *outer);
  * The owner's settings stay if the values are checked as they are read, as in an array of a domain.
  * Returns a GUC nest level for cvg_codec_leave().
  */
-extern int	cvg_pin_callers_times(const CvgCaller *caller, Oid relid, const Bitmapset *columns);
+extern int	cvg_pin_callers_times(const CvgActor *caller, Oid relid, const Bitmapset *columns);
 
 #endif							/* CVG_MEND_ACTING_H */

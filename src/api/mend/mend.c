@@ -99,7 +99,7 @@ run_call(void *arg)
 	MendCall   *call = arg;
 	FunctionCallInfo fcinfo = call->fcinfo;
 	Relation	relation = relation_open(cvg_root_table(PG_GETARG_OID(0)), RowExclusiveLock);
-	CvgMend		mend = {cvg_caller_begin()};
+	CvgMend		mend = {cvg_actor_begin()};
 	CvgAsOwner	outer;
 	int			nest = 0;
 
@@ -116,7 +116,7 @@ run_call(void *arg)
 	cvg_act_end(&outer);
 	if (call->lists_changes)
 		put_changes(fcinfo, &mend);
-	cvg_caller_end(&mend.caller);
+	cvg_actor_end(&mend.caller);
 	SPI_finish();
 	cvg_codec_leave(nest);
 	relation_close(relation, NoLock);

@@ -42,7 +42,7 @@ typedef struct CvgMendChange
 /* The state of one mend.  Its lists are in the memory context of the SPI connection. */
 typedef struct CvgMend
 {
-	CvgCaller	caller;
+	CvgActor	caller;
 	List	   *named_keys;		/* CvgForeignKeys for the references that the caller has listed,
 								 * which have no constraint (named_keys.h) */
 	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
