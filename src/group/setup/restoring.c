@@ -103,7 +103,7 @@ reset_script(Target target)
 	script.target = target;
 }
 
-/* Raise an error, and limit the rest of the script. */
+/* Raise an error, after which the restore may do nothing, or only refill what it has dropped. */
 pg_noreturn static void
 refuse(const char *detail, const char *hint)
 {

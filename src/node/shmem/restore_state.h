@@ -15,7 +15,7 @@
 
 #include "node/compat.h"
 
-/* What a restore is kept from doing. */
+/* What the remaining statements of a restore may do. */
 typedef enum CvgRestoreLimit
 {
 	CVG_RESTORE_FREE,

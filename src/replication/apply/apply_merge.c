@@ -358,7 +358,7 @@ column_value(RowWork *w, CvgSide side, int unit, NullableDatum *out)
 	return true;
 }
 
-/* CvgFactValues.read */
+/* Read a side's value as the content of a fact cell; false if it is not there. */
 static bool
 read_content(void *arg, CvgSide side, int unit, CvgShape shape, CvgContent *out)
 {
@@ -372,7 +372,7 @@ read_content(void *arg, CvgSide side, int unit, CvgShape shape, CvgContent *out)
 	return true;
 }
 
-/* CvgFactValues.shape */
+/* Return whether a unit with a cell of 0.8.0 is a set, document, list or text. */
 static CvgShape
 shape_of_unit(void *arg, int unit, bool has_history)
 {
