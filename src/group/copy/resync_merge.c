@@ -269,7 +269,7 @@ run_commands(Merge *m, CvgStamp until)
 
 		if (next.stamp > until)
 			return;
-		m->is_full = cvg_steps_is_full(m);
+		m->is_full = !cvg_steps_make_room(m);
 		if (m->is_full)
 			return;
 		cvg_detached_close(&m->detached);

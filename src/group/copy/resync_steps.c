@@ -10,14 +10,14 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
+#include "group/copy/resync_locks.h"
 #include "group/copy/resync_steps.h"
-#include "miscadmin.h"
 #include "node/peer/conn.h"
 #include "node/sql/try_catch.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/rulings.h"
-#include "storage/lock.h"
 #include "utils/snapmgr.h"
 
 /* So many commands and notes fill an attempt too, since each keeps some memory. */
@@ -48,30 +48,32 @@ cvg_steps_resume(Merge *m)
 	cvg_check_message(r.status, m->rs->peer, "command");
 }
 
-/* Has this process more than a share of the locks for which the server has room? */
+/* Could a step commit here? */
 static bool
-has_many_locks(double share)
-{
-	const LockData *all = GetLockStatusData();
-	int64		n = 0;
-
-	for (int i = 0; i < all->nelements; i++)
-		n += all->locks[i].pid == MyProcPid;
-	return (double) n > share * max_locks_per_xact * MaxBackends;
-}
-
-bool
-cvg_steps_is_full(const Merge *m)
+can_commit(const Merge *m)
 {
 	const CvgWholeTables *whole = &m->replay.whole;
 
+	/* a table whose rows are removed, quarantined or without states needs the peer's rows */
+	return m->may_step && whole->wanted == NIL && whole->asked_at == 0 &&
+		cvg_late_rows_moved() == m->late_rows && !cvg_has_rows_to_capture();
+}
+
+bool
+cvg_steps_make_room(const Merge *m)
+{
 	/* steps are the last resort, but once they have begun they leave room for others */
 	double		share = m->is_step ? 0.5 : 0.9;
+	bool		is_crowded;
 
-	/* a table whose rows are removed, quarantined or without states needs the peer's rows */
-	return m->may_step && m->ncommands > 0 && whole->wanted == NIL && whole->asked_at == 0 &&
-		cvg_late_rows_moved() == m->late_rows && !cvg_migration_is_under_way() &&
-		(m->ncommands >= MAX_COMMANDS || has_many_locks(share)) && !cvg_has_rows_to_capture();
+	if (m->ncommands == 0 || cvg_migration_is_under_way())
+		return true;
+	is_crowded = cvg_has_many_locks(share);
+	if ((is_crowded || m->ncommands >= MAX_COMMANDS) && can_commit(m))
+		return false;
+	if (is_crowded && !IsSubTransaction())
+		cvg_unlock_transient_objects();
+	return true;
 }
 
 void

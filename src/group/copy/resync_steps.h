@@ -56,8 +56,11 @@ typedef struct Merge
 /* Read what earlier steps have left for the rows.  Call after cvg_replay_begin(). */
 extern void cvg_steps_resume(Merge *m);
 
-/* Should the attempt end before its next command, and could a step commit here? */
-extern bool cvg_steps_is_full(const Merge *m);
+/*
+ * Prepare for the next command, or return false if the attempt is full.  One that cannot commit
+ * without the peer's rows is never full, and releases the locks that it can spare.
+ */
+extern bool cvg_steps_make_room(const Merge *m);
 
 /* Commit an attempt that has not got to the end if it is a full step, or else roll it back. */
 extern void cvg_steps_end_attempt(Merge *m);

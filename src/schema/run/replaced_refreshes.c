@@ -19,6 +19,7 @@
 
 #include <xxhash.h>
 
+#include "core/log/incarnation.h"
 #include "mb/pg_wchar.h"
 #include "miscadmin.h"
 #include "node/backend/errors.h"
@@ -45,6 +46,9 @@
 #define LATE_US			(USECS_PER_SEC / 2)
 
 #define ANSWER_MS		5000
+
+/* Stands for the refreshes of all views that have the name in question. */
+#define NAMESAKES		"REFRESH"
 
 /* A command of the peer. */
 typedef struct Coming
@@ -114,8 +118,8 @@ CVG_FUNCTION(commands_from)
 static void
 ask_peer(CvgStamp first)
 {
-	const char *id = cvg_apply_state()->peer;
-	char	   *peer = pnstrdup(id, strcspn(id, "~"));
+	CvgSlice	id = cvg_slice_cstring(cvg_apply_state()->peer);
+	char	   *peer = cvg_slice_string(cvg_incarnation_node(id));
 	const char *conninfo = cvg_peer_conninfo(peer, true);
 	CvgBuf		request = cvg_new_buf();
 	CvgSlice	answer = {0};
@@ -190,7 +194,20 @@ find_reader(const char *texts, const char *view)
 		"ss", texts, view) > 0;
 }
 
-/* Call find_reader(), unless its result is known. */
+/* May one view of this name read another, which is in another schema? */
+static bool
+find_namesake_reader(const char *view)
+{
+	return cvg_trusted_indexed_sql(
+		"SELECT FROM (SELECT converge_internal.sources(array_agg(refclassid), array_agg(refobjid))"
+		"     FROM pg_class c JOIN pg_rewrite w ON ev_class = c.oid"
+		"       JOIN pg_depend d ON (classid, objid) = (w.tableoid, w.oid) AND refobjid <> c.oid"
+		"     WHERE relname = $1::name) s (name) WHERE name = $1"
+		" UNION ALL SELECT FROM pg_class c, converge_internal.view_sources(c.oid) name"
+		"   WHERE relname = $1::name AND name IS NULL", "s", view) > 0;
+}
+
+/* Call find_reader(), or find_namesake_reader() for NAMESAKES, unless the result is known. */
 static bool
 may_read(const char *texts, const char *view)
 {
@@ -202,7 +219,8 @@ may_read(const char *texts, const char *view)
 		if (known->hash == new.hash)
 			return known->may_read;
 	}
-	new.may_read = find_reader(texts, view);
+	new.may_read = strcmp(texts, NAMESAKES) == 0 ? find_namesake_reader(view) :
+		find_reader(texts, view);
 	old = MemoryContextSwitchTo(coming_mcxt);
 	readings = lappend(readings, memcpy(palloc(sizeof(new)), &new, sizeof(new)));
 	MemoryContextSwitchTo(old);
@@ -231,11 +249,14 @@ is_replaced(int at, const char *view)
 		{
 			const Coming *other = list_nth(coming, i);
 			Node	   *stmt = cvg_command_parse(other->text)->stmt;
+			const char *refreshed = !IsA(stmt, RefreshMatViewStmt) ? NULL :
+				((RefreshMatViewStmt *) stmt)->relation->relname;
+			bool		is_namesake = refreshed != NULL && strcmp(refreshed, view) == 0;
 
-			if (IsA(stmt, CommentStmt) || IsA(stmt, GrantStmt) || !may_read(other->text, view))
+			if (IsA(stmt, CommentStmt) || IsA(stmt, GrantStmt) ||
+				!may_read(is_namesake ? NAMESAKES : other->text, view))
 				continue;
-			if (!IsA(stmt, RefreshMatViewStmt) ||
-				!is_replaced(i, ((RefreshMatViewStmt *) stmt)->relation->relname))
+			if (refreshed == NULL || !is_replaced(i, refreshed))
 				return false;
 		}
 	}

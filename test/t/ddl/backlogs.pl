@@ -18,6 +18,17 @@ sub while_away
 	return $here->as_owner->sql($sql);
 }
 
+# Starts the node that is away, and returns which views it computes.
+sub computed_at_return
+{
+	my $offset = -s $away->server->logfile;
+	$away->start;
+	$here->wait_synced;
+	return join ' ',
+	  PostgreSQL::Test::Utils::slurp_file($away->server->logfile, $offset) =~
+	  /LOG:  computing (\w+)/g;
+}
+
 # --- refreshes ------------------------------------------------------------------------------------
 
 $g->migrate(<<'SQL');
@@ -36,17 +47,19 @@ my @runs = map {
 } 1 .. 20;
 $runs[6] .= 'CREATE MATERIALIZED VIEW seventh AS SELECT so_far();';
 while_away("@runs");
-my $offset = -s $away->server->logfile;
-$away->start;
-$here->wait_synced;
+is(computed_at_return(), 'first first second', 'only the refreshes that are read are computed');
 is($away->sql('SELECT total.n, twice.n FROM total, twice'), '20|40',
 	'the views have the last rows');
 is($away->sql('TABLE seventh'), 7, 'a command that reads a view finds the rows of its time');
-is( join(' ',
-		PostgreSQL::Test::Utils::slurp_file($away->server->logfile, $offset) =~
-		  /LOG:  computing (\w+)/g),
-	'first first second',
-	'no other refresh was computed');
+
+$g->migrate(
+	join ';',
+	map {
+		"CREATE SCHEMA $_; CREATE MATERIALIZED VIEW $_.own AS SELECT noted('$_') FROM sale LIMIT 1"
+	} qw(ann bob));
+while_away('REFRESH MATERIALIZED VIEW ann.own; REFRESH MATERIALIZED VIEW bob.own;' x 10);
+$here->wait_for(q{SELECT max(issued_at) < now() - interval '1 s' FROM converge.commands});
+is(computed_at_return(), 'ann bob', 'views of one name in two schemas are computed once');
 
 # --- one job on both nodes, more often on one -----------------------------------------------------
 
@@ -94,5 +107,12 @@ $g->converged_ok('after a crash between the steps', qw(sale gate));
 is($away->sql('SELECT n FROM total'), 115, 'a view of the first step is filled after the rows');
 is($away->sql("$FAILED; SELECT count(*) FROM converge.losses"),
 	"0\n0", 'nothing has failed or is lost');
+
+# --- a resync that cannot commit in steps ---------------------------------------------------------
+
+while_away('ALTER TABLE sale ALTER id TYPE numeric USING id + 1000;' . imports(301 .. 500));
+cut_log($here);
+$away->start;
+$g->converged_ok('after a converted key and many runs of a job', 'sale');
 
 done_testing();
