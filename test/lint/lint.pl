@@ -306,7 +306,7 @@ check('transactions of workers begin and end in src/node/backend/worker_xact.c',
 
 # Monitoring tools must be able to tell our statements from those of users, which these other files run.
 check('our own statements are run by cvg_sql() or cvg_spi_execute()',
-	grep { $code{$_} =~ /\bSPI_exec(ute(_with_args|_extended)?)?\(/ && !m{/(own_statements|run_command|check_merge)\.c$} } @c);
+	grep { $code{$_} =~ /\bSPI_exec(ute(_with_args|_extended)?)?\(/ && !m{/(own_statements|run_command|check_merge|dump_drops)\.c$} } @c);
 
 # These files look for what a message quotes in every language: an address, a statement, an option.
 my $quoted = qr{/(connect|schema_dump|copy_checks)\.c$};

@@ -111,6 +111,7 @@ sub restore
 	my $node = $self->node($name, creates_database($tool) ? 'postgres' : 'shop');
 	my @login = ('-d', ($role eq 'owner' ? $node->as_owner : $node)->connstr);
 	my @command = $tool =~ /^pg_restore/ ? (split(' ', $tool), @login) : ('psql', @login, '-Xqf');
+	delete local $ENV{PGAPPNAME};
 	IPC::Run::run([ @command, $self->_file($tool) ], '>', \my $output, '2>', \my $errors);
 	note "$tool on $name as $role:\n$errors";
 	return $errors;

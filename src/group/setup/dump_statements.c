@@ -195,6 +195,40 @@ cvg_dump_drops_key(Node *stmt)
 }
 
 Oid
+cvg_dump_dropped_table(Node *stmt)
+{
+	List	   *names = dropped_name(stmt, OBJECT_TABLE);
+
+	return names != NIL ? relation_named(names, list_length(names)) : InvalidOid;
+}
+
+bool
+cvg_dump_defines_early_drop(Node *stmt)
+{
+	AlterTableCmd *cmd = only_subcommand(stmt);
+
+	switch (nodeTag(stmt))
+	{
+		case T_AlterTableStmt:
+			if (cmd != NULL && cmd->subtype == AT_AddConstraint)
+				return castNode(Constraint, cmd->def)->contype == CONSTR_FOREIGN;
+			return cmd != NULL && cmd->subtype >= AT_EnableTrig && cmd->subtype <= AT_DisableTrig;
+		case T_AlterEventTrigStmt:
+		case T_AlterOwnerStmt:
+		case T_AlterPublicationStmt:
+		case T_CommentStmt:
+		case T_CreateEventTrigStmt:
+		case T_CreatePolicyStmt:
+		case T_CreatePublicationStmt:
+		case T_CreateSubscriptionStmt:
+		case T_CreateTrigStmt:
+			return true;
+		default:
+			return false;
+	}
+}
+
+Oid
 cvg_dump_copy_target(Node *stmt)
 {
 	CopyStmt   *copy = (CopyStmt *) stmt;

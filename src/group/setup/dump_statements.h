@@ -46,6 +46,12 @@ extern bool cvg_dump_drops_own_trigger(Node *stmt);
 /* Does it drop the index or constraint that identifies the rows of a replicated table? */
 extern bool cvg_dump_drops_key(Node *stmt);
 
+/* Return the existing table that it drops, or else InvalidOid. */
+extern Oid	cvg_dump_dropped_table(Node *stmt);
+
+/* Does it define one of the objects that --clean drops ahead of our triggers? */
+extern bool cvg_dump_defines_early_drop(Node *stmt);
+
 /* Return the existing table of a COPY FROM STDIN as dumps have it, or else InvalidOid. */
 extern Oid	cvg_dump_copy_target(Node *stmt);
 

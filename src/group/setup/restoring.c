@@ -11,7 +11,7 @@
  *
  * - The extension, its tables and its settings are the node's own, so the dump's are skipped.  So
  *   are the drops of our triggers and of keys, which go with their table.  What remains of --clean
- *   is an ordinary migration.
+ *   is an ordinary migration, which drops all replicated tables or none (dump_drops.h).
  * - A local table is *kept* if other nodes have rows of their own in it, which the dump lacks.
  * - A script that cannot bring its rows is refused as a whole: from that statement on, all fail.
  * - If it has changed something by then, or has only some tables, it goes on, but *spares* the
@@ -25,9 +25,9 @@
  */
 #include "node/compat.h"
 
-#include "access/table.h"
 #include "access/xact.h"
 #include "group/members/candidacy.h"
+#include "group/setup/dump_drops.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/restoring.h"
@@ -50,7 +50,6 @@
 #include "schema/send/send_call.h"
 #include "steps.h"
 #include "storage/log/identity.h"
-#include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "tcop/tcopprot.h"
@@ -77,6 +76,14 @@ typedef enum Target
 	TARGET_MEMBER
 } Target;
 
+/* The options of a replicated table, which no dump has. */
+typedef struct TableOptions
+{
+	char		table[4 * NAMEDATALEN + 2]; /* with its schema, and quoted */
+	char		granularity[NAMEDATALEN];
+	char		on_delete[NAMEDATALEN];
+} TableOptions;
+
 /* The script of this session. */
 static struct
 {
@@ -88,9 +95,11 @@ static struct
 	bool		is_whole;		/* it has our schema */
 	bool		is_awaited;		/* converge.auto_join waits for it */
 	bool		has_dropped;	/* it has been allowed to drop something */
+	bool		has_run_drop;	/* not all of that was deferred */
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
 	List	   *fillable;		/* OIDs of the tables that it has created or found empty */
+	List	   *options;		/* the TableOptions of those that it drops */
 }			script;
 
 /* Forget the script, and begin one with this target. */
@@ -98,7 +107,9 @@ static void
 reset_script(Target target)
 {
 	cvg_restore_set_running(false);
+	cvg_drops_forget();
 	list_free(script.fillable);
+	list_free_deep(script.options);
 	memset(&script, 0, sizeof(script));
 	script.target = target;
 }
@@ -159,15 +170,31 @@ hold_auto_join(void)
 			   "Wait until converge.ready() is true, or see converge.check().");
 }
 
+/* Run the deferred drops of the script, and refuse it if they fail. */
+static void
+finish_drops(void)
+{
+	ErrorData  *error = cvg_drops_run();
+
+	if (error == NULL)
+		return;
+	script.limit = script.has_run_drop ? CVG_RESTORE_UNDOES : CVG_RESTORE_REFUSED;
+	ereport(ERROR,
+			(errcode(error->sqlerrcode),
+			 errmsg("cannot restore this dump here: %s", error->message),
+			 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
+			 error->sqlerrcode == ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST ?
+			 errhint("Drop the objects that are newer than the dump, and repeat the restore.") :
+			 errhint("%s", error->hint != NULL ? error->hint : "No table was changed.")));
+}
+
 /*
  * Note the next statement of the script, which is NULL for a query.  ERROR if the script is
  * refused.
  */
 static void
-advance(Node *stmt)
+advance(Node *stmt, CvgDumpPart part)
 {
-	CvgDumpPart part = stmt != NULL ? cvg_dump_part(stmt) : CVG_DUMP_ANYWHERE;
-
 	if (script.target == TARGET_UNKNOWN)
 	{
 		cvg_db_settings_follow();
@@ -183,7 +210,12 @@ advance(Node *stmt)
 	/* no other session follows one that loads the rows itself */
 	if (script.is_first && script.target != TARGET_NONE)
 		cvg_restore_limit_leave(script.part == CVG_DUMP_REST ? CVG_RESTORE_FREE : script.limit);
-	if (script.limit == CVG_RESTORE_REFUSED)
+	if (part != CVG_DUMP_DROPS)
+		finish_drops();
+	if (script.limit == CVG_RESTORE_REFUSED ||
+		(script.limit == CVG_RESTORE_UNDOES &&
+		 (stmt == NULL || script.part == CVG_DUMP_DEFINITIONS ||
+		  !cvg_dump_defines_early_drop(stmt))))
 	{
 		/* psql would take the rows of a COPY that has not begun for commands */
 		if (stmt != NULL)
@@ -330,29 +362,17 @@ copies_own_table(Node *stmt)
 	return OidIsValid(relid) && cvg_is_own_schema(get_rel_namespace(relid));
 }
 
-/* Has a table a globally unique index? */
-static bool
-is_guarded(Oid relid)
-{
-	Relation	relation = table_open(relid, AccessShareLock);
-	bool		is = cvg_guards_of(relation) != NULL;
-
-	table_close(relation, AccessShareLock);
-	return is;
-}
-
-/* ERROR if the dump cannot bring a table back, and warn if it will lack the table's options. */
+/* Note the options of a table that the script drops.  ERROR if the table is kept. */
 static void
-check_may_drop(ObjectAddress *table)
+prepare_drop(Oid relid)
 {
-	Oid			relid = table->objectId;
 	const char *peer = cvg_peer_with_local_rows(relid);
-	const char *call = cvg_trusted_text(
-		"SELECT format('converge.set_table_options(%L, %L, %L)', \"table\", granularity, on_delete)"
-		" FROM converge.tables WHERE \"table\" = $1"
+	List	   *rows = cvg_trusted_rows(
+		"SELECT granularity, on_delete FROM converge.tables WHERE \"table\" = $1"
 		"   AND (granularity <> 'column' OR on_delete <> 'lww')", "o", relid);
 
-	if (peer != NULL && cvg_why_only_here(table, true) == NULL)
+	if (peer != NULL &&
+		cvg_why_only_here(&(ObjectAddress) {RelationRelationId, relid}, true) == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in it",
@@ -360,23 +380,54 @@ check_may_drop(ObjectAddress *table)
 				 errdetail("The table is not replicated, but would be dropped on all nodes."),
 				 errhint("Without --single-transaction, the other tables are restored. "
 						 "If those rows may go, drop the table first.")));
-	if (OidIsValid(cvg_registered_root(relid)) && is_guarded(relid))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot restore table \"%s\" because it has a globally unique index",
-						get_rel_name(relid)),
-				 errhint("Call converge.unique_here(), repeat the restore, and then call "
-						 "converge.unique_everywhere().")));
-	if (call != NULL)
-		ereport(WARNING,
-				(errmsg("the dump lacks the options of table \"%s\"", get_rel_name(relid)),
-				 errhint("After the restore, run SELECT %s.", call)));
+	foreach_ptr(CvgColumnText, row, rows)
+	{
+		char	   *name = cvg_qualified_name(relid);
+		MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+		TableOptions *options = palloc_object(TableOptions);
+
+		strlcpy(options->table, name, sizeof(options->table));
+		strlcpy(options->granularity, row[0], NAMEDATALEN);
+		strlcpy(options->on_delete, row[1], NAMEDATALEN);
+		script.options = lappend(script.options, options);
+		MemoryContextSwitchTo(caller);
+	}
+}
+
+/* Let the script fill a table that it has created, which gets the options of the dropped one. */
+static void
+note_created(Oid relid)
+{
+	note_fillable(relid);
+	foreach_ptr(TableOptions, options, script.options)
+	{
+		if (strcmp(options->table, cvg_qualified_name(relid)) != 0 ||
+			cvg_registered_root(relid) != relid)
+			continue;
+		SPI_connect();
+		(void) cvg_sql("SELECT converge.set_table_options($1::pg_catalog.regclass, $2, $3)", "oss",
+					   relid, options->granularity, options->on_delete);
+		SPI_finish();
+	}
+}
+
+/*
+ * Are drops deferred now?  Only if definitions are sure to follow.  What psql sends may be written
+ * by hand, unless it drops our triggers.
+ */
+static bool
+defers_drops(void)
+{
+	return script.target == TARGET_MEMBER && script.part == CVG_DUMP_DROPS &&
+		cvg_sends_commands() && !IsTransactionBlock() &&
+		(script.drops_tables || strcmp(application_name, "pg_restore") == 0);
 }
 
 /* Check one of the drops that a script begins with on a member, and return whether it is to run. */
 static bool
-member_runs_drop(Node *stmt)
+member_runs_drop(CvgUtility *u)
 {
+	Node	   *stmt = u->statement->utilityStmt;
 	bool		named;
 
 	if (cvg_dump_defines_extension(stmt))
@@ -384,31 +435,40 @@ member_runs_drop(Node *stmt)
 	if (cvg_sends_commands())
 	{
 		bool		is_trigger = cvg_dump_drops_own_trigger(stmt);
-		bool		is_table = IsA(stmt, DropStmt) &&
-			((DropStmt *) stmt)->removeType == OBJECT_TABLE;
 
 		check_all_follow(is_trigger && cvg_has_other_nodes() ? NULL : stmt);
 		script.drops_tables |= is_trigger;
 		if (is_trigger || (script.drops_tables && cvg_dump_drops_key(stmt)))
 			return false;
-		foreach_ptr(ObjectAddress, table, is_table ? cvg_statement_targets(stmt, &named) : NIL)
-			check_may_drop(table);
+		if (OidIsValid(cvg_dump_dropped_table(stmt)))
+			prepare_drop(cvg_dump_dropped_table(stmt));
 	}
 	script.has_dropped |= cvg_statement_targets(stmt, &named) != NIL;
 	if (script.has_dropped && script.limit == CVG_RESTORE_FREE)
 		script.limit = CVG_RESTORE_REPLACES;
+	if (defers_drops())
+	{
+		cvg_drops_defer(u->text, u->statement->stmt_location, u->statement->stmt_len);
+		return false;
+	}
+	if (cvg_sends_commands())
+		cvg_drop_check_guards(stmt);
+	script.has_run_drop = true;
 	return true;
 }
 
 /* Check a statement of a script on a member, and return whether it is to run. */
 static bool
-member_runs(Node *stmt)
+member_runs(CvgUtility *u)
 {
+	Node	   *stmt = u->statement->utilityStmt;
 	Oid			copied = cvg_dump_copy_target(stmt);
+
+	script.has_run_drop |= IsA(stmt, DropSubscriptionStmt);
 
 	/* a later drop is not the dump's, but that of whoever has loaded it */
 	if (cvg_dump_part(stmt) == CVG_DUMP_DROPS)
-		return script.part != CVG_DUMP_DROPS || member_runs_drop(stmt);
+		return script.part != CVG_DUMP_DROPS || member_runs_drop(u);
 	if (cvg_dump_creates_own_schema(stmt) && !script.has_dropped)
 	{
 		check_all_empty();
@@ -496,15 +556,15 @@ cvg_restore_utility(CvgUtility *u)
 	script.is_nested = true;
 	PG_TRY();
 	{
-		advance(stmt);
+		advance(stmt, cvg_dump_part(stmt));
 		if (script.target == TARGET_NONE ||
-			(script.target == TARGET_MEMBER ? member_runs(stmt) : candidate_runs(stmt)))
+			(script.target == TARGET_MEMBER ? member_runs(u) : candidate_runs(stmt)))
 			cvg_utility_go_on(u);
 		else
 			cvg_dump_discard_rows(stmt);
 		if (script.target == TARGET_MEMBER && IsA(stmt, CreateStmt) &&
 			!((CreateStmt *) stmt)->if_not_exists)
-			note_fillable(RangeVarGetRelid(((CreateStmt *) stmt)->relation, NoLock, false));
+			note_created(RangeVarGetRelid(((CreateStmt *) stmt)->relation, NoLock, false));
 	}
 	PG_FINALLY();
 	{
@@ -519,7 +579,16 @@ is_dumped_query(const Query *query, const char *text)
 {
 	return query->commandType == CMD_INSERT || strstr(text, "SELECT pg_catalog.setval(") != NULL ||
 		strstr(text, "SELECT pg_catalog.lo") != NULL ||
+		strstr(text, "proname in ('lo_open'") != NULL ||	/* libpq looks up its functions */
 		strstr(text, "FROM pg_catalog.pg_restore_") != NULL;
+}
+
+/* Make a query do nothing. */
+static void
+skip_query(Query *query)
+{
+	*query = (Query) {T_Query, CMD_SELECT, .canSetTag = true,
+					 .jointree = makeFromExpr(NIL, makeBoolConst(false, false))};
 }
 
 /* Check an INSERT of a script, or make it do nothing where a COPY would be skipped. */
@@ -535,14 +604,15 @@ check_insert(Query *query)
 	}
 	meet_own_rows();
 	if (cvg_sends_commands())
-		*query = (Query) {T_Query, CMD_SELECT, .canSetTag = true,
-						 .jointree = makeFromExpr(NIL, makeBoolConst(false, false))};
+		skip_query(query);
 }
 
 /* Check a query of a script, or notice that the script has ended.  A step after parse analysis. */
 void
 cvg_restore_analyzed(ParseState *pstate, Query *query)
 {
+	bool		unlinks;
+
 	if (unlikely(cvg_auto_join && cvg_node_name[0] == '\0'))
 		cvg_restored_check_deletes(query);
 	if (!is_of_script(query->commandType != CMD_UTILITY &&
@@ -553,9 +623,16 @@ cvg_restore_analyzed(ParseState *pstate, Query *query)
 		reset_script(TARGET_NONE);
 		return;
 	}
-	advance(NULL);
+	unlinks = query->commandType == CMD_SELECT &&
+		strstr(pstate->p_sourcetext, "SELECT pg_catalog.lo_unlink(") != NULL;
+	advance(NULL, unlinks ? CVG_DUMP_DROPS : CVG_DUMP_ANYWHERE);
 	if (query->commandType == CMD_INSERT)
 		check_insert(query);
+	else if (unlinks && defers_drops())
+	{
+		cvg_drops_defer(pstate->p_sourcetext, query->stmt_location, query->stmt_len);
+		skip_query(query);
+	}
 	else if (script.has_spared)
 		check_keeps_sequence(query);
 }

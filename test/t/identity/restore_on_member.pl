@@ -7,6 +7,7 @@ use Test::More;
 
 my $drill = Restores->new;
 my ($paris, $london) = map { $drill->node($_) } @Restores::names;
+$paris->as_owner->sql(q{SELECT lo_from_bytea(7, 'scan')});
 $drill->take_dumps('paris');
 $drill->group_ok($drill->dumped, 'after the dump');
 
@@ -57,10 +58,27 @@ is($drill->restore('pg_restore --data-only --table=payment', 'london', 'superuse
 	'', 'the rows of one table are restored');
 ok($paris->happens('SELECT sum(amount) FROM payment', '40'), 'the other node gets those rows');
 
+# --- tables that cannot be dropped ----------------------------------------------------------------
 $london->as_owner->sql('CREATE VIEW newer AS SELECT amount FROM payment');
+for my $tool ('pg_restore --clean', 'pg_restore --clean -j2',
+	grep { /dump --clean/ } @Restores::tools)
+{
+	$drill->sync;
+	my ($rows, $schema) = ($drill->content('paris'), dump_of($paris, '--schema-only'));
+	like(
+		$drill->restore($tool, 'london', 'owner'),
+		qr/view public.newer depends.*newer than the dump/s,
+		"$tool is refused beside a newer view");
+	$drill->group_ok($rows, "$tool beside a newer view");
+	is( dump_of($paris, '--schema-only') =~ s/^\\.*//gmr,
+		$schema =~ s/^\\.*//gmr,
+		"$tool leaves the schema as it was");
+}
+is($london->sql('SELECT length(lo_get(7))'), 4, 'a refused restore unlinks no large object');
+$london->as_owner->sql('DROP VIEW newer; DROP TABLE hit; CREATE TABLE newer (m mood)');
 $drill->restore('pg_restore --clean', 'london', 'owner');
-$drill->group_ok($drill->dumped, 'a table that cannot be dropped');
-$london->as_owner->sql('DROP VIEW newer');
+$london->as_owner->sql('DROP TABLE newer');
+$drill->group_ok($drill->dumped, 'with a table that is gone, and a type that has to stay');
 
 $london->sql(
 	'SET converge.replicate_ddl = off; CREATE UNLOGGED TABLE own AS SELECT 1 AS id;
@@ -73,11 +91,10 @@ $london->as_owner->sql(
 	SELECT converge.set_table_options('note', on_delete => 'delete_wins')});
 my $raced = dump_of($london, qw(--clean --if-exists --inserts)) =~ s/^(?=INSERT INTO public.note)/
 	DO 'BEGIN INSERT INTO public.note VALUES (2); END';/mr;
-like(
-	($london->as_owner->try($raced))[2],
-	qr/run SELECT converge.set_table_options/,
-	'a restore names the options that it resets');
+$london->as_owner->sql($raced);
 ok($paris->happens('SELECT count(*) FROM note', 2), 'a new row keeps no dumped row out');
+is($paris->sql(q{SELECT on_delete FROM converge.tables WHERE "table" = 'note'::regclass}),
+	'delete_wins', 'a restored table keeps its options');
 $london->as_owner->sql('DROP TABLE note');
 
 # --- a team that migrates as a superuser ----------------------------------------------------------
