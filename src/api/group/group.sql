@@ -32,6 +32,19 @@ CREATE TABLE converge.refusals (
 COMMENT ON TABLE converge.refusals IS
     'internal: the members that refuse this server as a removed node, or as a copy';
 
+-- A dump gets the function's row in place of the table's; see src/group/members/copy_writes.h.
+CREATE TABLE converge.unsent_writes (clock converge.vclock NOT NULL);
+COMMENT ON TABLE converge.unsent_writes IS
+    'internal: in a restored dump, the last write of its node that no peer was known to have';
+GRANT SELECT ON converge.unsent_writes TO PUBLIC;
+
+CREATE FUNCTION converge_internal.last_unsent_write() RETURNS converge.vclock
+    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'last_unsent_write';
+COMMENT ON FUNCTION converge_internal.last_unsent_write() IS
+    'internal: the last write of this node that no peer is known to have, for pg_dump';
+SELECT pg_catalog.pg_extension_config_dump('converge.unsent_writes',
+    'WHERE false UNION SELECT w FROM converge_internal.last_unsent_write() w WHERE w IS NOT NULL');
+
 CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
     schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
     accept_peers text DEFAULT 'caller') RETURNS void

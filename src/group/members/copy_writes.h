@@ -1,13 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * copy_writes.h
- *	  Finding out whether a physical copy of a node has writes of its own.
+ *	  Finding out whether a copy of a node has writes of its own.
  *
- * A copy that joins sends its whole change log to the group.  converge.auto_join must not do that
- * with somebody's experiments, but should with the last transactions of the original.
+ * A physical copy that joins sends its whole change log to the group.  converge.auto_join must not
+ * do that with somebody's experiments, but should with the last transactions of the original.
  *
  * A copy that has noticed that it is one has a new replica id, and its own writes are those since.
  * A disk snapshot notices nothing, so a member is asked whether the last write has reached it.
+ *
+ * A dump has no change log, and no trace of deleted rows.  So it names the last write that its node
+ * had yet to send, in converge.unsent_writes (group/setup/restored.c).
  *
  *-------------------------------------------------------------------------
  */

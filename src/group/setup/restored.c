@@ -9,7 +9,7 @@
  *
  * Otherwise it joins.  Its *restored tables*, those that were replicated when they were dumped, get
  * the group's rows in place of their own, and all others stay as they are.  That must lose nothing,
- * so the member must have applied each write that a row's state names, and its schema must not be
+ * so the member must have applied each write of the dump, and its schema must not be
  * newer.  The dump's rows never enter an existing group this way.
  *
  *-------------------------------------------------------------------------
@@ -22,6 +22,7 @@
 #include "group/setup/restored.h"
 #include "group/setup/survey.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -46,7 +47,7 @@
 static char *
 half_restored_table(void)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT oid, oid::regclass FROM pg_class WHERE relkind = 'r'"
 							  " AND NOT relhastriggers AND oid >= 16384"
 							  " AND relnamespace <> $1::regnamespace", CVG_SCHEMA))
@@ -105,7 +106,7 @@ restored_tables(void)
 
 	if (cvg_wish() == NULL || cvg_own_state() != CVG_NODE_UNLISTED)
 		return NIL;
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT c.oid FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid"
 							  " WHERE t.tgname = $1 AND NOT c.relispartition"
 							  "   AND c.relnamespace <> 'converge'::regnamespace"
@@ -186,6 +187,20 @@ check_table(CvgNewNode *node, const char *answer, Oid relid, bool is_of_group)
 					 cvg_own_rows(relid), unknown);
 }
 
+/* Add an obstacle if the member lacks the dumped node's last write, which may be a delete. */
+static void
+check_all_sent(CvgNewNode *node, const char *answer)
+{
+	if (cvg_installed(CVG_CAP_UNSENT_WRITES) &&
+		cvg_trusted_sql("SELECT FROM converge.unsent_writes"
+						" WHERE converge.vclock_le(clock, $1::converge.vclock) IS NOT TRUE", "s",
+						cvg_json_get(answer, "horizon")) > 0)
+		cvg_obstacle(node,
+					 "The dumped node had not sent all its changes, so rows that it has deleted "
+					 "may come back. Let the old server send them, or else run: "
+					 "DELETE FROM converge.unsent_writes;");
+}
+
 List *
 cvg_restored_check(CvgNewNode *node, const char *answer, List *of_group)
 {
@@ -201,9 +216,10 @@ cvg_restored_check(CvgNewNode *node, const char *answer, List *of_group)
 	if (has_data && lacks_commands(answer))
 		cvg_obstacle(node, "The group has run migrations that the restored dump may lack. "
 					 START_AGAIN_HINT);
-	else if (has_data)
+	else if (tables != NIL)
 	{
-		foreach_oid(relid, tables)
+		check_all_sent(node, answer);
+		foreach_oid(relid, has_data ? tables : NIL)
 			check_table(node, answer, relid, list_member_oid(of_group, relid));
 	}
 	return tables;

@@ -270,3 +270,7 @@ CVG_CAPABILITY(CVG_CAP_COMING_COMMANDS, 0, 9, INTERNAL_VIEW("code_of_apply"))
 
 /* asking for no echoes if reports are passed on less often (core/members/gossip.h) */
 CVG_CAPABILITY(CVG_CAP_SLOW_GOSSIP, 0, 9, NO_OBJECT)
+
+/* keeping the writes of copies out of the group, and those of dumps from being lost */
+CVG_CAPABILITY(CVG_CAP_REFUSALS, 0, 9, RELATION("refusals"))
+CVG_CAPABILITY(CVG_CAP_UNSENT_WRITES, 0, 9, RELATION("unsent_writes"))

@@ -9,11 +9,10 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/capabilities.h"
 #include "node/catalog/refusals.h"
 #include "node/guc.h"
-#include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
-#include "utils/lsyscache.h"
 
 /* The query for the peers whose refusals count. */
 #define REFUSERS \
@@ -23,17 +22,10 @@
 /* The condition for the refusals that end when the replica id $1 is accepted. */
 #define ENDED	" FROM converge.refusals WHERE NOT removed OR replica_id <> $1"
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE to 0.9.0. */
-static bool
-has_table(void)
-{
-	return OidIsValid(get_relname_relid("refusals", get_namespace_oid(CVG_SCHEMA, true)));
-}
-
 void
 cvg_refusal_note(CvgDb *db, const char *peer, bool removed)
 {
-	if (has_table())
+	if (cvg_installed(CVG_CAP_REFUSALS))
 		(void) cvg_trusted_sql("INSERT INTO converge.refusals VALUES ($1, $2, $3)"
 							   " ON CONFLICT DO NOTHING", "ssb", peer, db->replica_id, removed);
 }
@@ -41,20 +33,20 @@ cvg_refusal_note(CvgDb *db, const char *peer, bool removed)
 void
 cvg_refusals_end(CvgDb *db)
 {
-	if (has_table() && cvg_trusted_sql("SELECT" ENDED, "s", db->replica_id) > 0)
+	if (cvg_installed(CVG_CAP_REFUSALS) && cvg_trusted_sql("SELECT" ENDED, "s", db->replica_id) > 0)
 		(void) cvg_trusted_sql("DELETE" ENDED, "s", db->replica_id);
 }
 
 bool
 cvg_is_removed(void)
 {
-	return has_table() && cvg_trusted_sql(REFUSERS " AND removed", "") > 0;
+	return cvg_installed(CVG_CAP_REFUSALS) && cvg_trusted_sql(REFUSERS " AND removed", "") > 0;
 }
 
 bool
 cvg_was_refused_before(CvgDb *db)
 {
-	return has_table() &&
+	return cvg_installed(CVG_CAP_REFUSALS) &&
 		cvg_trusted_sql(REFUSERS " AND replica_id <> $1", "s", db->replica_id) > 0;
 }
 
@@ -62,7 +54,7 @@ void
 cvg_check_not_refused(const char *newcomer)
 {
 	/* after a failover, the only peer may have lost its disk before it could accept us */
-	char	   *peer = !has_table() ? NULL :
+	char	   *peer = !cvg_installed(CVG_CAP_REFUSALS) ? NULL :
 		cvg_trusted_text(REFUSERS " AND (removed OR peer <> $1)", "s", newcomer);
 	bool		removed = peer != NULL && cvg_is_removed();
 

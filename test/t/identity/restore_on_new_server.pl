@@ -34,11 +34,25 @@ $drill->restore_anew('pg_restore --create', 'london');
 $paris->resume('london');
 my $said = $drill->finding('london', qr/has writes that node "paris" may lack/);
 is($drill->content('london'), $drill->dumped, 'a join discards no unsent row');
-unlike($said, qr/run: (?!.*IS NOT TRUE;)/, 'a long finding has no part of a statement');
+unlike(
+	$said,
+	qr/run: (?!.*(IS NOT TRUE|unsent_writes);)/,
+	'a long finding has no part of a statement');
 $said = PostgreSQL::Test::Utils::slurp_file($london->server->logfile) if $said =~ /for the rest/;
-my %statements = reverse $said =~ /run: (.*DELETE FROM (.*) WHERE .*;)/g;
+my %statements = reverse $said =~ /run: (.*DELETE FROM (.*?)(?: WHERE .*)?;)/g;
 $london->sql($_) for sort values %statements;
 $drill->group_ok($before, 'after the hint about unsent rows');
+
+$before = $drill->content('paris');
+$paris->pause('london');
+$london->sql('DELETE FROM hit');
+$drill->take_dumps('london');
+$drill->restore_anew('pg_restore --create', 'london');
+$paris->resume('london');
+$said = $drill->finding('london', qr/had not sent all its changes/);
+is($london->sql('SELECT count(*) FROM hit'), 0, 'a join undoes no unsent delete');
+$london->sql($said =~ /run: (.*?;)/);
+$drill->group_ok($before, 'after the hint about an unsent delete');
 
 $paris->as_owner->sql('ALTER TABLE sale ADD note text');
 $before = $drill->content('paris');
