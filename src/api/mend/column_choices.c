@@ -89,7 +89,7 @@ correcting_updates(Oid relid, const char *name, bool to_highest)
 	StringInfoData updates;
 
 	initStringInfo(&updates);
-	foreach_ptr(CvgTextRow, row, cvg_catalog_rows(rows_query, relid, name))
+	foreach_ptr(CvgColumnText, row, cvg_catalog_rows(rows_query, relid, name))
 	{
 		const char *wanted = to_highest ? row[1] :
 			psprintf("%s + %s", column, row[2] != NULL ? row[2] : "0");
@@ -105,7 +105,7 @@ correcting_updates(Oid relid, const char *name, bool to_highest)
 
 /* Can a column, given as a row of columns_query, still get a strategy? */
 static bool
-can_get_strategy(const CvgTextRow *column)
+can_get_strategy(const CvgColumnText *column)
 {
 	return column[COLUMN_STRATEGY] == NULL && column[COLUMN_IS_GROUPED][0] == 'f';
 }
@@ -115,7 +115,7 @@ can_get_strategy(const CvgTextRow *column)
  * Nothing is offered if there is nothing to run.
  */
 static void
-offer_named(CvgOffer *offer, const CvgTextRow *column, const char *name, const char *strategy,
+offer_named(CvgOffer *offer, const CvgColumnText *column, const char *name, const char *strategy,
 			const char *updates, const char *meaning)
 {
 	bool		is_free = column[COLUMN_STRATEGY] == NULL && strcmp(strategy, "lww") == 0;
@@ -130,7 +130,7 @@ offer_named(CvgOffer *offer, const CvgTextRow *column, const char *name, const c
 
 /* Call offer_named() for a choice that is named after its strategy. */
 static void
-offer_strategy(CvgOffer *offer, const CvgTextRow *column, const char *strategy,
+offer_strategy(CvgOffer *offer, const CvgColumnText *column, const char *strategy,
 			   const char *updates, const char *meaning)
 {
 	offer_named(offer, column, strategy, strategy, updates, meaning);
@@ -144,7 +144,7 @@ offer_strategy(CvgOffer *offer, const CvgTextRow *column, const char *strategy,
  * UPDATEs are a choice of their own.
  */
 static void
-offer_counter(CvgOffer *offer, const CvgTextRow *column)
+offer_counter(CvgOffer *offer, const CvgColumnText *column)
 {
 	const char *updates = "";
 
@@ -170,7 +170,7 @@ offer_counter(CvgOffer *offer, const CvgTextRow *column)
 
 /* Offer the strategy "lww". */
 static void
-offer_lww(CvgOffer *offer, const CvgTextRow *column)
+offer_lww(CvgOffer *offer, const CvgColumnText *column)
 {
 	offer_strategy(offer, column, "lww", "",
 				   "If the later write should simply win, stop reporting conflicts in this "
@@ -182,7 +182,7 @@ offer_lww(CvgOffer *offer, const CvgTextRow *column)
  * column has that strategy already.
  */
 static void
-offer_max(CvgOffer *offer, const CvgTextRow *column)
+offer_max(CvgOffer *offer, const CvgColumnText *column)
 {
 	const char *meaning = "If the column issues numbers or is a maximum, let the highest value win";
 
@@ -200,7 +200,7 @@ offer_max(CvgOffer *offer, const CvgTextRow *column)
 static void
 offer_for_column(CvgOffer *offer, void *arg)
 {
-	const CvgTextRow *column = arg;
+	const CvgColumnText *column = arg;
 	bool		max_first = strcmp(column[COLUMN_LIKELY_STRATEGY], "max") == 0;
 
 	if (max_first)
@@ -218,7 +218,7 @@ offer_for_column(CvgOffer *offer, void *arg)
 static void
 offer_for_numbers(CvgOffer *offer, bool counting)
 {
-	foreach_ptr(CvgTextRow, column,
+	foreach_ptr(CvgColumnText, column,
 				cvg_catalog_rows(columns_query, RelationGetRelid(offer->relation), offer->subject))
 	{
 		if ((column[COLUMN_SEEMS_TO_COUNT][0] == 't') == counting)
@@ -244,7 +244,7 @@ cvg_offer_for_other_numbers(CvgOffer *offer, void *arg)
 void
 cvg_offer_for_collections(CvgOffer *offer, void *arg)
 {
-	foreach_ptr(CvgTextRow, column, cvg_catalog_rows(collections_query,
+	foreach_ptr(CvgColumnText, column, cvg_catalog_rows(collections_query,
 													 RelationGetRelid(offer->relation),
 													 offer->subject))
 	{

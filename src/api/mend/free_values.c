@@ -143,7 +143,7 @@ take_next_number(RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, boo
 	sources = number_sources(a, blocker, attnum, number);
 	if ((sources == NIL && needs_source) || number > PG_INT64_MAX / 2)
 		return false;
-	foreach_ptr(CvgTextRow, source, sources)
+	foreach_ptr(CvgColumnText, source, sources)
 	{
 		int64		last_used = select_number(psprintf("SELECT %s::bigint FROM %s WHERE %s",
 													   source[SOURCE_COLUMN], source[SOURCE_TABLE],
@@ -154,7 +154,7 @@ take_next_number(RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, boo
 	do
 		a->changed->values[attnum] = psprintf(INT64_FORMAT, ++number);
 	while (!reserve_value(a, blocker->index));
-	foreach_ptr(CvgTextRow, source, sources)
+	foreach_ptr(CvgColumnText, source, sources)
 	{
 		int64		value = number + pg_strtoint32(source[SOURCE_MARGIN]);
 

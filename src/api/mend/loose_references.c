@@ -67,14 +67,14 @@ typedef struct TableSearch
 	const char *keys;			/* the wanted keys, as an SQL array */
 	TimestampTz since;			/* older rows are ignored */
 	int64		pages_left;		/* for this and the later tables */
-	List	   *candidates;		/* of CvgTextRow */
+	List	   *candidates;		/* of CvgColumnText */
 	bool		was_searched;
 	bool		holds[MaxHeapAttributeNumber];	/* does each candidate contain a wanted key? */
 } TableSearch;
 
 /* Return the condition that a column of row "c" holds one of the keys. */
 static char *
-holds_key_sql(const TableSearch *search, const CvgTextRow *candidate)
+holds_key_sql(const TableSearch *search, const CvgColumnText *candidate)
 {
 	CvgKeyPair	pair = cvg_key_pair(&search->tables, pg_strtoint16(candidate[CANDIDATE_ATTNUM]),
 									search->key);
@@ -99,7 +99,7 @@ search_table(void *arg)
 	if (pages < 0 || pages > Min(CVG_SMALL_PAGES, search->pages_left) || cvg_rows_are_hidden(relid))
 		return;
 	search->pages_left -= pages;
-	foreach_ptr(CvgTextRow, candidate, pages > 0 ? search->candidates : NIL)
+	foreach_ptr(CvgColumnText, candidate, pages > 0 ? search->candidates : NIL)
 	{
 		results = psprintf("%s, pg_catalog.bool_or(%s)", results, holds_key_sql(search, candidate));
 		any = psprintf("%s OR %s", any, holds_key_sql(search, candidate));
@@ -137,7 +137,7 @@ classify_candidates(TableSearch *search, CvgLooseReferences *result)
 	result->is_complete &= search->was_searched;
 	for (int i = 0; i < list_length(search->candidates); i++)
 	{
-		const CvgTextRow *candidate = list_nth(search->candidates, i);
+		const CvgColumnText *candidate = list_nth(search->candidates, i);
 		bool		may_hold = search->holds[i] ||
 			(!search->was_searched && candidate[CANDIDATE_IS_TEXT][0] == 'f');
 
@@ -164,7 +164,7 @@ cvg_find_loose_references(Oid relid, List *rows, TimestampTz since)
 		keys = psprintf("%s%s%s", keys, keys[0] != '\0' ? ", " : "",
 						cvg_value_constant(row, search.key));
 	search.keys = psprintf("ARRAY[%s]", keys);
-	foreach_ptr(CvgTextRow, candidate,
+	foreach_ptr(CvgColumnText, candidate,
 				cvg_catalog_rows(candidates_query, relid, psprintf("%d", search.key)))
 	{
 		if (search.candidates != NIL && search.tables.child != atooid(candidate[CANDIDATE_RELID]))

@@ -286,7 +286,7 @@ cvg_row_with_values(const CvgMend *mend, const CvgRowTexts *row, Jsonb *values,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("parameter \"%s\" must be a JSON object of columns and values",
 						parameter)));
-	foreach_ptr(CvgTextRow, name,
+	foreach_ptr(CvgColumnText, name,
 				cvg_catalog_rows("SELECT jsonb_object_keys($2::jsonb)", row->relid, json))
 		set_column(mend, relation, changed, json, name[0]);
 	table_close(relation, NoLock);

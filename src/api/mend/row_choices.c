@@ -166,7 +166,7 @@ static const char valid_values_query[] =
 static void
 offer_valid_values(CvgOffer *offer, const Candidate *c)
 {
-	CvgTextRow *found = linitial(cvg_catalog_rows(valid_values_query,
+	CvgColumnText *found = linitial(cvg_catalog_rows(valid_values_query,
 												  RelationGetRelid(offer->relation), c->key));
 
 	cvg_offer(offer, (CvgChoice) {
@@ -330,7 +330,7 @@ lost_candidates(const CvgOffer *offer)
 	TimestampTz first_written = DT_NOEND;
 	List	   *candidates = NIL;
 
-	foreach_ptr(CvgTextRow, row, cvg_catalog_rows(lost_rows_query, relid, NULL))
+	foreach_ptr(CvgColumnText, row, cvg_catalog_rows(lost_rows_query, relid, NULL))
 	{
 		Candidate  *c = palloc_object(Candidate);
 		Datum		texts = OidInputFunctionCall(F_ARRAY_IN, row[LOST_TEXTS], TEXTOID, -1);
@@ -360,7 +360,7 @@ static const char unconverted_query[] =
 static void
 offer_for_unconverted(CvgOffer *offer, void *arg)
 {
-	foreach_ptr(CvgTextRow, row, !cvg_installed(CVG_CAP_RETYPED_COLUMNS) ? NIL :
+	foreach_ptr(CvgColumnText, row, !cvg_installed(CVG_CAP_RETYPED_COLUMNS) ? NIL :
 				cvg_catalog_rows(unconverted_query, RelationGetRelid(offer->relation), NULL))
 		cvg_offer(offer, (CvgChoice) {
 			NULL, "repair",

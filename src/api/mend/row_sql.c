@@ -43,7 +43,7 @@ cvg_key_columns(Oid relid)
 {
 	List	   *attnums = NIL;
 
-	foreach_ptr(CvgTextRow, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_catalog_rows("SELECT unnest(i.indkey[0:i.indnkeyatts - 1]) FROM pg_index i"
 								 " WHERE i.indrelid = $1 AND COALESCE(i.indexrelid = (SELECT t.key"
 								 "   FROM converge.tables t WHERE t.table = $1), i.indisprimary)",
@@ -202,7 +202,7 @@ cvg_unique_indexes(Oid relid)
 	CvgUniqueIndex *unique = NULL;
 	int			expression = 0;
 
-	foreach_ptr(CvgTextRow, row, cvg_catalog_rows(terms_query, relid, NULL))
+	foreach_ptr(CvgColumnText, row, cvg_catalog_rows(terms_query, relid, NULL))
 	{
 		Relation	index = index_open(atooid(row[0]), AccessShareLock);
 

@@ -19,15 +19,15 @@
 #include "node/compat.h"
 
 #include "executor/spi.h"
+#include "node/sql/sql.h"
 #include "nodes/bitmapset.h"
 #include "storage/rows/row_texts.h"
 
 /*
  * Run one of our own queries as a superuser, with relid as $1 and the text "argument" as $2.
- * Returns a list of its rows, each an array of CvgTextRow: one string for each column, or NULL for
- * a null.
+ * Returns a list of its rows, each an array of CvgColumnText: one string for each column, or NULL
+ * for a null.
  */
-typedef char *CvgTextRow;
 extern List *cvg_catalog_rows(const char *query, Oid relid, const char *argument);
 
 /* Return the quoted name of a column. */

@@ -72,7 +72,7 @@ find_loss(Relation relation, Datum key)
 				 errmsg("more than one merged duplicate row of table \"%s\" matches %s",
 						RelationGetRelationName(relation), cvg_json_text(key)),
 				 errhint("Specify all key columns.")));
-	return pg_strtoint64(((CvgTextRow *) linitial(rows))[0]);
+	return pg_strtoint64(((CvgColumnText *) linitial(rows))[0]);
 }
 
 /*

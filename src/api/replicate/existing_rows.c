@@ -327,7 +327,7 @@ schema_tables(FunctionCallInfo fcinfo)
 		OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1));
 	List	   *relids = NIL;
 
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT oid, relname FROM pg_class c WHERE relnamespace = $1"
 								 " AND relkind IN ('r', 'p') AND relpersistence = 'p'"
 								 " AND NOT relispartition AND NOT EXISTS (SELECT FROM pg_depend"

@@ -15,16 +15,14 @@
 
 #include "node/peer/conn.h"
 #include "node/shmem.h"
+#include "node/sql/sql.h"
 
 /* How often a request may be forwarded.  Each time takes a connection. */
 #define CVG_MAX_HOPS	8
 
-/* For loops over rows of text: the foreach_ptr() of PostgreSQL 17 and later takes no "char *". */
-typedef char *CvgTextColumn;
-
 /*
  * Run a query that joins its one text parameter, usually JSON, with tables, and return its rows as
- * a list.  Each row is an array of CvgTextColumn, with NULL for a null.  JSON alone needs no query
+ * a list.  Each row is an array of CvgColumnText, with NULL for a null.  JSON alone needs no query
  * (node/backend/json_fields.h).
  */
 extern List *cvg_json_rows(const char *query, const char *json);

@@ -150,7 +150,7 @@ find_tables(const char *args)
 {
 	List	   *tables = NIL;
 
-	foreach_ptr(CvgTextColumn, row, cvg_json_rows(WANTED_TABLES " ORDER BY 2 DESC, 1", args))
+	foreach_ptr(CvgColumnText, row, cvg_json_rows(WANTED_TABLES " ORDER BY 2 DESC, 1", args))
 	{
 		Table	   *table = palloc_object(Table);
 
@@ -169,7 +169,7 @@ find_sequences(const char *args)
 {
 	List	   *sequences = NIL;
 
-	foreach_ptr(CvgTextColumn, row, cvg_json_rows(SEQUENCES, args))
+	foreach_ptr(CvgColumnText, row, cvg_json_rows(SEQUENCES, args))
 		sequences = lappend_oid(sequences, atooid(row[0]));
 	return sequences;
 }
@@ -207,12 +207,12 @@ check_lock_space(CvgNewNode *node, List *tables)
 static void
 check_names(CvgNewNode *node, const char *args)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT x FROM (" NAMED_SCHEMAS ") named (x) WHERE NOT EXISTS"
 							  " (SELECT FROM (" SCHEMAS ") s WHERE s.nspname = x)", args))
 		cvg_obstacle(node, "Schema \"%s\" does not exist or is a system schema.",
 					 row[0] != NULL ? row[0] : "");
-	foreach_ptr(CvgTextColumn, row, cvg_json_rows(UNMATCHED_ITEMS, args))
+	foreach_ptr(CvgColumnText, row, cvg_json_rows(UNMATCHED_ITEMS, args))
 	{
 		if (row[0] != NULL && cvg_argument_is_true(args, "exclude_future"))
 			ereport(LOG, (errmsg("pg_converge: excluded table \"%s\" does not exist yet", row[0])));
@@ -220,7 +220,7 @@ check_names(CvgNewNode *node, const char *args)
 			cvg_obstacle(node, "Excluded table \"%s\" does not exist.",
 						 row[0] != NULL ? row[0] : "");
 	}
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT item, string_agg(DISTINCT t.oid::regclass::text, ', ')"
 							  " FROM (" TABLES ") t, unnest(excluded_by) item"
 							  " GROUP BY 1 HAVING count(DISTINCT t.oid) > 1", args))
@@ -235,7 +235,7 @@ cvg_unmet_names(const char *args)
 {
 	List	   *phrases = NIL;
 
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT format('option exclude has no effect: table %s is "
 							  "replicated', t.oid::regclass) FROM (" TABLES ") t, converge.tables r"
 							  " WHERE excluded_by IS NOT NULL AND r.\"table\" = t.oid"
@@ -264,7 +264,7 @@ check_tables(CvgNewNode *node, const char *args)
 									 "     AND d.objid = t.oid AND d.deptype = 'e')))"
 									 " WHERE refused ORDER BY \"table\"::text", args);
 
-	foreach_ptr(CvgTextColumn, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 		cvg_obstacle(node, "Table %s: %s. %s%s", row[0], row[1], row[2],
 					 row == llast(rows) ?
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
@@ -358,7 +358,7 @@ has_states(Oid relid)
 static void
 announce_work(const char *args, int nrelations)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT t.oid, pg_size_pretty(sum(pg_total_relation_size(m.oid)))"
 							  " FROM " WANTED_RELATIONS " WHERE keyless GROUP BY 1"
 							  " HAVING sum(pg_relation_size(m.oid)) > 0 ORDER BY 1", args))
@@ -616,7 +616,7 @@ replicate_schemas(const char *args)
 	/* this decides whether the tables of migration tools are replicated */
 	cvg_worker_set("converge.replicate_ddl", founding.node.ddl ? "on" : "off");
 	initStringInfo(&names);
-	foreach_ptr(CvgTextColumn, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 	{
 		(void) cvg_trusted_sql("SELECT converge.replicate_schema($1::name, $2::name[], true)",
 							   "ss", row[0], row[1]);

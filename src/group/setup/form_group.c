@@ -89,7 +89,7 @@ move_states(void *relid)
 static void
 drop_state_columns(void)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT \"table\"::oid, \"table\" FROM converge.tables"
 								 " WHERE state = 'column' AND key IS NOT NULL ORDER BY 1", ""))
 	{
@@ -110,7 +110,7 @@ drop_state_columns(void)
 static void
 replicate_future_tables(void)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT n.nspname, array_remove(array_agg(c.relname), NULL), n.oid"
 								 LOCAL_TABLES " GROUP BY 1, 3 ORDER BY 1", ""))
 	{
@@ -186,7 +186,7 @@ settle_local_tables(const CvgNewNode *node)
 {
 	bool		all_formed = all_are_members(cvg_contacts());
 
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT c.oid" LOCAL_TABLES " AND c.oid IS NOT NULL ORDER BY 1",
 								 ""))
 	{

@@ -75,7 +75,7 @@ read_answers(CvgDb *db, List *contacts)
 	}
 	rows = cvg_json_rows(holders_query, psprintf("[%s]", answers.data));
 	survey.holders = palloc(sizeof(CvgShareHolder) * (list_length(rows) + 1));
-	foreach_ptr(CvgTextColumn, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 	{
 		CvgShareHolder holder = {atoi(row[1]), row[3][0] == 't', row[4][0] == 't',
 								 row[5][0] == 't', strcmp(row[0], db->node_name) < 0};
@@ -398,7 +398,7 @@ share_in_range(CvgDb *db, CvgOwnNumbers own, CvgShareRange range)
 	/* if nobody has answered, the survey knows no members */
 	if (contacts == NIL)
 	{
-		foreach_ptr(CvgTextColumn, row,
+		foreach_ptr(CvgColumnText, row,
 					cvg_json_rows("SELECT node_name FROM converge.nodes"
 								  " WHERE node_name <> $1 AND state <> 'left'", db->node_name))
 			survey.absent = lappend(survey.absent, makeString(row[0]));

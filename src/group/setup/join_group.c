@@ -80,7 +80,7 @@
 static void
 take_settings(const CvgNewcomer *j)
 {
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
 							  "s JOIN converge_internal.group_settings() own ON own.name = s.key"
 							  " WHERE own.is_copied AND s.value <> own.value", j->group))
@@ -388,7 +388,7 @@ refresh_views(const CvgNewcomer *j)
 									  "   FROM jsonb_array_elements_text($1::jsonb -> 'views') v)"
 									  " ORDER BY c.oid", j->group);
 
-	foreach_ptr(CvgTextColumn, row, views)
+	foreach_ptr(CvgColumnText, row, views)
 
 		/* so that no view is computed from the stale contents of another */
 		(void) cvg_trusted_sql(psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA", row[0]), "");
@@ -397,7 +397,7 @@ refresh_views(const CvgNewcomer *j)
 		List	   *failed = NIL;
 
 		before = list_length(views);
-		foreach_ptr(CvgTextColumn, row, views)
+		foreach_ptr(CvgColumnText, row, views)
 		{
 			ErrorData  *error = cvg_attempt(cvg_refresh_as_owner, row[0]);
 
@@ -412,7 +412,7 @@ refresh_views(const CvgNewcomer *j)
 		}
 		views = failed;
 	}
-	foreach_ptr(CvgTextColumn, row, views)
+	foreach_ptr(CvgColumnText, row, views)
 		ereport(WARNING,
 				(errmsg("could not refresh materialized view %s: %s", row[0], row[1]),
 				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));

@@ -129,7 +129,7 @@ find_cut(CvgDb *db, List *reached, char **to, char **from)
 		answers = psprintf("%s,%s", answers, contact->answer);
 	rows = cvg_json_rows(nodes_query, psprintf("[%s]", answers));
 	nodes = palloc(sizeof(CvgLinkedNode) * list_length(rows));
-	foreach_ptr(CvgTextColumn, row, rows)
+	foreach_ptr(CvgColumnText, row, rows)
 	{
 		CvgLinkReport *links = palloc(sizeof(CvgLinkReport) * list_length(rows));
 

@@ -98,10 +98,10 @@ cvg_newcomer_check_empty(CvgNewcomer *j)
 	List	   *relids = NIL;
 	List	   *restored;
 
-	foreach_ptr(CvgTextColumn, row, tables)
+	foreach_ptr(CvgColumnText, row, tables)
 		relids = lappend_oid(relids, atooid(row[1]));
 	restored = cvg_restored_check(&j->node, j->answer, relids);
-	foreach_ptr(CvgTextColumn, row, tables)
+	foreach_ptr(CvgColumnText, row, tables)
 	{
 		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
 		if (!list_member_oid(restored, atooid(row[1])) && cvg_owner_finds_rows(row[0]))
@@ -169,14 +169,14 @@ check_requirements(CvgNewcomer *j)
 	cvg_check_locale(&j->node, j->group, !cvg_newcomer_needs_schema(j));
 	if (!cvg_newcomer_needs_schema(j))
 	{
-		foreach_ptr(CvgTextColumn, row,
+		foreach_ptr(CvgColumnText, row,
 					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
 								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
 			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
 						 row[0]);
 		return;
 	}
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT r, quote_ident(r)"
 							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
 							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
@@ -189,7 +189,7 @@ check_requirements(CvgNewcomer *j)
 				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
 				row[0], row[1], j->member);
 	}
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
 							  " WHERE e NOT IN (SELECT name FROM pg_available_extensions)"
 							  " ORDER BY 1", j->group))

@@ -109,7 +109,7 @@ cvg_copy_properties(const CvgNewNode *node, const char *member, const char *grou
 	Assert(IsTransactionState());
 	(void) cvg_db_settings_lock(true);
 	take_owner(member, group);
-	foreach_ptr(CvgTextColumn, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_json_rows("SELECT command, r.oid, subject FROM " DIFFERENCES
 							  " LEFT JOIN pg_roles r ON r.rolname = grantor AND kind = 'privilege'"
 							  " WHERE is_copied AND command IS NOT NULL AND missing_role IS NULL"
