@@ -19,7 +19,7 @@ sub own_files
 	return qr/^\Q$test\E$/ if $test =~ m{^test/t/(?!harness/)};
 	return qr{^test/years/(?!scripts/)|^\Q$1\E$} if $test =~ m{^years (\d+|test/.*)$};
 	return qr{^test/$test/} if $test =~ /^(unit|sim|fuzz|worlds|torture)$/;
-	return qr{^test/released/} if $test =~ /^released /;
+	return qr{^test/released/|^CHANGELOG\.md$} if $test =~ /^released /;
 	return qr{^(expected/|sql/\w+\.sql)} if $test eq 'regress';
 	return qr{^test/(specs|expected)/} if $test eq 'isolation';
 	return qr{^(?!test/t/)} if $test eq 'package';
@@ -33,7 +33,9 @@ sub name_of
 	return quotemeta if m{^(test/(years/scripts/|tiers)|expected/|sql/\w+\.sql)};
 	return qq{[/'"](\Q$1\E|\\*)\\.md} if m{^(?|docs/.*?([^/]+)|(README))\.md$};
 	return quotemeta if /\.md$/;
-	return "\\b$1\\b" if m{^test/perl/(\w+)\.pm$};
+	return "(\\b(use|require)\\b.*\\b|-M)$1\\b" if m{^test/perl/(\w+)\.pm$};
+	return "\\b\Q$1\E"
+	  if m{^(?|test/((?:containers|count|package|servers)\.sh)|tools/(?!lib|server|setup)(.*))$};
 	return "\\b\Q$1\E" if m{^(?:test/t|test/perl|docs)/.*?([^/]+)$};
 	return "(test|\\.\\.)/$1\\b" if m{^test/(\w+)/};
 	return "/\Q$1\E\\b|\Q$1\E/" if m{^(bench|examples|monitoring|debian|rpm|\.github|\.ci)/};

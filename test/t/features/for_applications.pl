@@ -216,6 +216,14 @@ both_ok(
 	'2',
 	'of two migrations that contradict each other, the later one is kept');
 
+$paris->as_owner->sql(
+	q{ALTER TABLE page ADD words tsvector; CREATE TRIGGER search BEFORE UPDATE ON page FOR EACH ROW
+	EXECUTE FUNCTION tsvector_update_trigger(words, 'pg_catalog.simple', title)});
+like(
+	$paris->sql(q{SELECT converge.advise('page')}),
+	qr/generated column/,
+	'advise() names a trigger that reads a merged column');
+
 $g->converged_ok('after all features', qw(person orders visit tag room login page stock cart));
 
 done_testing();

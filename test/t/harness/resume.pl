@@ -102,6 +102,8 @@ run(sprintf $each, 'record_pass "$test"');
 for my $change (
 	[ 'CHANGELOG.md', 'lint' ],
 	[ 'test/tiers', 'lint' ],
+	[ 'test/package.sh', 'lint' ],
+	[ 'tools/demo.sh', 'lint' ],
 	[ 'test/years/scripts/new', 'lint' ],
 	[ 'test/years/run.pl', 'lint years 1' ],
 	[ 'test/sim/sim.c', 'sim lint' ],
