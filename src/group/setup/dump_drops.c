@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * dump_drops.c
- *	  Running the drops of pg_restore --clean all or not at all.
+ *	  Checking all drops of pg_restore --clean before the first one runs.
  *
  * dump_drops.h describes the exported functions.
  *
@@ -10,15 +10,15 @@
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "access/xact.h"
 #include "group/setup/dump_drops.h"
 #include "group/setup/dump_statements.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
-#include "schema/run/run_command.h"
 #include "storage/quarantine/guarded.h"
+#include "tcop/pquery.h"
 #include "tcop/tcopprot.h"
+#include "utils/acl.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
@@ -26,20 +26,32 @@
 typedef struct Drop
 {
 	Oid			user;			/* a dump may switch to the owner of each object */
+	ObjectAddress object;		/* zeroes until it is found */
 	char		text[FLEXIBLE_ARRAY_MEMBER];
 } Drop;
 
-/* The Drops, and the transaction that has last run them. */
+/* The Drops in their order, and the OIDs of the tables that stay. */
 static List *drops = NIL;
-static TransactionId ran_in = InvalidTransactionId;
+static List *kept = NIL;
 
-/* Forget the drops that have run, unless the statement after them has failed, and undone them. */
-static void
-forget_if_committed(void)
-{
-	if (TransactionIdIsValid(ran_in) && TransactionIdDidCommit(ran_in))
-		cvg_drops_forget();
-}
+/*
+ * Each table, view or type among the objects $1 and $2 on which another still depends at its
+ * turn, and that other.  The parts of an object go with it.  The first $3 objects are not dropped.
+ */
+static const char obstacle_query[] =
+"WITH RECURSIVE named AS (SELECT * FROM unnest($1, $2) WITH ORDINALITY n (classid, objid, turn)),"
+"   parts AS (TABLE named UNION SELECT d.classid, d.objid, turn FROM parts p JOIN pg_depend d"
+"     ON (refclassid, refobjid) = (p.classid, p.objid) AND deptype <> 'n'),"
+"   gone AS (SELECT classid, objid, min(turn) AS turn FROM parts GROUP BY 1, 2)"
+" SELECT pg_describe_object(n.classid, n.objid, 0),"
+"   pg_describe_object(d.classid, d.objid, d.objsubid)"
+" FROM named n JOIN gone g USING (turn)"
+"   JOIN pg_depend d ON (refclassid, refobjid, deptype) = (g.classid, g.objid, 'n')"
+"   LEFT JOIN gone other ON (other.classid, other.objid) = (d.classid, d.objid)"
+"   LEFT JOIN pg_class c ON (c.tableoid, c.oid) = (n.classid, n.objid)"
+" WHERE n.turn > $3 AND (other.turn <= n.turn) IS NOT TRUE"
+"   AND (n.classid = 'pg_type'::regclass OR c.relkind IN ('r', 'p', 'v', 'm'))"
+" ORDER BY n.turn, 2";
 
 void
 cvg_drops_defer(const char *text, int location, int len)
@@ -47,9 +59,8 @@ cvg_drops_defer(const char *text, int location, int len)
 	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
 	const char *start = text + Max(location, 0);
 	size_t		size = (len > 0 ? (size_t) len : strlen(start)) + 1;
-	Drop	   *drop = palloc(offsetof(Drop, text) + size);
+	Drop	   *drop = palloc0(offsetof(Drop, text) + size);
 
-	forget_if_committed();
 	drop->user = GetUserId();
 	strlcpy(drop->text, start, size);
 	drops = lappend(drops, drop);
@@ -57,38 +68,99 @@ cvg_drops_defer(const char *text, int location, int len)
 }
 
 void
+cvg_drops_keep(Oid relid)
+{
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	kept = lappend_oid(kept, relid);
+	MemoryContextSwitchTo(caller);
+}
+
+void
 cvg_drops_forget(void)
 {
 	list_free_deep(drops);
-	drops = NIL;
-	ran_in = InvalidTransactionId;
-}
-
-/* Does a statement drop a replicated table, or a partition of one? */
-static bool
-drops_replicated(Node *stmt)
-{
-	Oid			relid = cvg_dump_dropped_table(stmt);
-
-	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid));
+	list_free(kept);
+	drops = kept = NIL;
 }
 
 void
 cvg_drop_check_guards(Node *stmt)
 {
+	Oid			relid = cvg_dump_dropped_table(stmt);
 	Relation	table;
 
-	if (!drops_replicated(stmt))
+	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)))
 		return;
-	table = table_open(cvg_dump_dropped_table(stmt), AccessShareLock);
+	table = table_open(relid, AccessShareLock);
 	if (cvg_guards_of(table) != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has a globally unique index",
-						RelationGetRelationName(table)),
+				 errmsg("table \"%s\" has a globally unique index", RelationGetRelationName(table)),
 				 errhint("Call converge.unique_here(), repeat the restore, and then call "
 						 "converge.unique_everywhere().")));
 	table_close(table, AccessShareLock);
+}
+
+/* Look up the object of the Drop "arg".  ERROR if it is missing, or a table that may not go. */
+static void
+find_object(void *arg)
+{
+	Drop	   *drop = arg;
+	Node	   *stmt = linitial_node(RawStmt, pg_parse_query(drop->text))->stmt;
+	Oid			relid = cvg_dump_dropped_table(stmt);
+
+	drop->object = cvg_dump_dropped_object(stmt);
+	if (OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) &&
+		!cvg_class_ownercheck(relid, drop->user) &&
+		!cvg_namespace_ownercheck(get_rel_namespace(relid), drop->user))
+		aclcheck_error(ACLCHECK_NOT_OWNER, OBJECT_TABLE, get_rel_name(relid));
+	cvg_drop_check_guards(stmt);
+}
+
+/* ERROR if a table, view or type could not be dropped. */
+static void
+check_drops(void *arg)
+{
+	List	   *classes = NIL;
+	List	   *objects = list_copy(kept);
+	List	   *obstacles;
+
+	while (list_length(classes) < list_length(kept))
+		classes = lappend_oid(classes, RelationRelationId);
+	foreach_ptr(Drop, drop, drops)
+	{
+		/* that keeps no lock */
+		ErrorData  *error = cvg_attempt_undone(find_object, drop);
+
+		cvg_rethrow_if_canceled(error);
+		if (!OidIsValid(drop->object.objectId))
+			continue;
+		if (error != NULL)
+			ReThrowError(error);
+		classes = lappend_oid(classes, drop->object.classId);
+		objects = lappend_oid(objects, drop->object.objectId);
+	}
+	obstacles = cvg_trusted_rows(obstacle_query, "OOi", classes, objects, list_length(kept));
+	if (obstacles != NIL)
+	{
+		const CvgColumnText *first = linitial(obstacles);
+
+		ereport(ERROR,
+				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
+				 errmsg("%s depends on %s", first[1], first[0]),
+				 errhint("Drop such objects that the dump lacks, and repeat the restore.")));
+	}
+}
+
+ErrorData *
+cvg_drops_check(void)
+{
+	ErrorData  *error = drops != NIL ? cvg_attempt(check_drops, NULL) : NULL;
+
+	if (error != NULL)
+		cvg_drops_forget();
+	return error;
 }
 
 /* Run the Drop "arg". */
@@ -107,38 +179,30 @@ run_drop(void *arg)
 	SetUserIdAndSecContext(user, context);
 }
 
-/* Run all drops.  ERROR if a replicated table stays, or if a repetition might succeed. */
-static void
-run_drops(void *arg)
+bool
+cvg_drops_run(bool commits)
 {
-	foreach_ptr(Drop, drop, drops)
+	if (drops == NIL)
+		return false;
+	SPI_connect_ext(commits ? SPI_OPT_NONATOMIC : 0);
+	while (drops != NIL)
 	{
-		Node	   *stmt = linitial_node(RawStmt, pg_parse_query(drop->text))->stmt;
-		ErrorData  *error;
+		ErrorData  *error = cvg_attempt(run_drop, linitial(drops));
 
-		cvg_drop_check_guards(stmt);
-		error = cvg_attempt(run_drop, drop);
-		if (error == NULL)
-			continue;
-		if (drops_replicated(stmt) || cvg_command_may_retry(error))
-			ReThrowError(error);
 		cvg_rethrow_if_canceled(error);
-		error->elevel = WARNING;
-		ThrowErrorData(error);
+		pfree(linitial(drops));
+		drops = list_delete_first(drops);
+		if (error != NULL)
+		{
+			error->elevel = WARNING;
+			ThrowErrorData(error);
+		}
+		if (commits)
+		{
+			SPI_commit();
+			EnsurePortalSnapshotExists();
+		}
 	}
-}
-
-ErrorData *
-cvg_drops_run(void)
-{
-	ErrorData  *error;
-
-	forget_if_committed();
-	if (drops == NIL || TransactionIdIsCurrentTransactionId(ran_in))
-		return NULL;
-	ran_in = GetTopTransactionId();
-	error = cvg_attempt(run_drops, NULL);
-	if (error != NULL)
-		cvg_drops_forget();
-	return error;
+	SPI_finish();
+	return true;
 }

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * dump_drops.h
- *	  Running the drops of pg_restore --clean all or not at all.
+ *	  Checking all drops of pg_restore --clean before the first one runs.
  *
  * A table cannot be dropped if a newer object depends on it.  The tool would go on, and set only
- * the other tables back.  So restoring.c *defers* the drops to the first statement after them, and
- * they become one transaction.
+ * the other tables back.  So restoring.c *defers* the drops to the first statement after them.
+ * They are checked against the catalogs, since one transaction would need too many locks, on all
+ * nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,16 +20,22 @@
 /* Remember a statement, which is at this place of a query string, instead of running it. */
 extern void cvg_drops_defer(const char *text, int location, int len);
 
+/* Note a table that the dump has, but that stays.  It is no obstacle to the drops. */
+extern void cvg_drops_keep(Oid relid);
+
+/* If a table, view or type could not be dropped, forget all drops, and return the reason. */
+extern ErrorData *cvg_drops_check(void);
+
 /*
- * Run the deferred drops, unless they have committed.  If a replicated table would stay, undo and
- * forget them, and return the reason.  Any other failure is a warning.
+ * Run the deferred drops, and return whether there were any.  A failure is a warning.  "commits"
+ * gives each its own transaction, and needs a utility statement outside a transaction block.
  */
-extern ErrorData *cvg_drops_run(void);
+extern bool cvg_drops_run(bool commits);
 
 /* Forget the deferred drops. */
 extern void cvg_drops_forget(void);
 
-/* ERROR if a statement drops a table that a dump cannot bring back with its guarantees. */
+/* ERROR if a statement drops a replicated table that the dump cannot bring back with its guards. */
 extern void cvg_drop_check_guards(Node *stmt);
 
 #endif							/* CVG_SETUP_DUMP_DROPS_H */

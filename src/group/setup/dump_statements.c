@@ -49,7 +49,10 @@ cvg_dump_part(Node *stmt)
 	switch (nodeTag(stmt))
 	{
 		case T_DropStmt:
+		case T_DropUserMappingStmt:
 			return CVG_DUMP_DROPS;
+		case T_AlterDomainStmt:
+			return ((AlterDomainStmt *) stmt)->subtype == 'X' ? CVG_DUMP_DROPS : CVG_DUMP_ANYWHERE;
 		case T_ViewStmt:
 			/* a view in a cycle of dependencies is replaced with a dummy before it is dropped */
 			return ((ViewStmt *) stmt)->replace ? CVG_DUMP_DROPS : CVG_DUMP_DEFINITIONS;
@@ -192,6 +195,36 @@ cvg_dump_drops_key(Node *stmt)
 		index = llast_oid(get_partition_ancestors(index));
 	return OidIsValid(index) && cvg_registration_find(IndexGetRelation(index, true), &reg) &&
 		reg.key_index == index;
+}
+
+/* Return the qualified name of a constraint or rule of a relation. */
+static Node *
+name_within(const RangeVar *relation, char *name)
+{
+	List	   *names = list_make2(makeString(relation->relname), makeString(name));
+
+	return (Node *) (relation->schemaname ? lcons(makeString(relation->schemaname), names) : names);
+}
+
+ObjectAddress
+cvg_dump_dropped_object(Node *stmt)
+{
+	AlterTableCmd *cmd = only_subcommand(stmt);
+	ObjectType	type = IsA(stmt, DropStmt) ? ((DropStmt *) stmt)->removeType :
+		IsA(stmt, ViewStmt) ? OBJECT_RULE : OBJECT_TABCONSTRAINT;
+	Node	   *name = dropped_name(stmt, type);
+	Relation	relation = NULL;
+	ObjectAddress object = InvalidObjectAddress;
+
+	if (IsA(stmt, ViewStmt))
+		name = name_within(((ViewStmt *) stmt)->view, "_RETURN");
+	else if (cmd != NULL && cmd->subtype == AT_DropConstraint)
+		name = name_within(((AlterTableStmt *) stmt)->relation, cmd->name);
+	if (name != NULL)
+		object = get_object_address(type, name, &relation, AccessShareLock, true);
+	if (relation != NULL)
+		table_close(relation, NoLock);
+	return object;
 }
 
 Oid

@@ -12,6 +12,7 @@
 
 #include "node/compat.h"
 
+#include "catalog/objectaddress.h"
 #include "nodes/parsenodes.h"
 
 /* The names (char *) of the settings that made a dumped database a node. */
@@ -45,6 +46,11 @@ extern bool cvg_dump_drops_own_trigger(Node *stmt);
 
 /* Does it drop the index or constraint that identifies the rows of a replicated table? */
 extern bool cvg_dump_drops_key(Node *stmt);
+
+/*
+ * Return the object that it drops or replaces, with a lock; else no OID.  May fail if it is gone.
+ */
+extern ObjectAddress cvg_dump_dropped_object(Node *stmt);
 
 /* Return the existing table that it drops, or else InvalidOid. */
 extern Oid	cvg_dump_dropped_table(Node *stmt);

@@ -96,6 +96,7 @@ static struct
 	bool		is_awaited;		/* converge.auto_join waits for it */
 	bool		has_dropped;	/* it has been allowed to drop something */
 	bool		has_run_drop;	/* not all of that was deferred */
+	bool		has_run_deferred;
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
 	List	   *fillable;		/* OIDs of the tables that it has created or found empty */
@@ -170,22 +171,26 @@ hold_auto_join(void)
 			   "Wait until converge.ready() is true, or see converge.check().");
 }
 
-/* Run the deferred drops of the script, and refuse it if they fail. */
+/* Run the deferred drops of the script, or refuse it.  For "commits", see cvg_drops_run(). */
 static void
-finish_drops(void)
+finish_drops(bool commits)
 {
-	ErrorData  *error = cvg_drops_run();
+	ErrorData  *error = cvg_drops_check();
 
 	if (error == NULL)
+	{
+		script.has_run_deferred |= cvg_drops_run(commits);
 		return;
-	script.limit = script.has_run_drop ? CVG_RESTORE_UNDOES : CVG_RESTORE_REFUSED;
+	}
+	script.limit = script.has_run_deferred ? CVG_RESTORE_SPARES :
+		script.has_run_drop ? CVG_RESTORE_UNDOES : CVG_RESTORE_REFUSED;
 	ereport(ERROR,
 			(errcode(error->sqlerrcode),
 			 errmsg("cannot restore this dump here: %s", error->message),
-			 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
-			 error->sqlerrcode == ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST ?
-			 errhint("Drop the objects that are newer than the dump, and repeat the restore.") :
-			 errhint("%s", error->hint != NULL ? error->hint : "No table was changed.")));
+			 script.limit == CVG_RESTORE_REFUSED ? 0 :
+			 errdetail("Foreign keys, triggers and policies may be dropped already. They come back "
+					   "when the dump is run to its end, without ON_ERROR_STOP."),
+			 errhint("%s", error->hint != NULL ? error->hint : CLEAN_HINT)));
 }
 
 /*
@@ -211,7 +216,7 @@ advance(Node *stmt, CvgDumpPart part)
 	if (script.is_first && script.target != TARGET_NONE)
 		cvg_restore_limit_leave(script.part == CVG_DUMP_REST ? CVG_RESTORE_FREE : script.limit);
 	if (part != CVG_DUMP_DROPS)
-		finish_drops();
+		finish_drops(stmt != NULL && !IsTransactionBlock());
 	if (script.limit == CVG_RESTORE_REFUSED ||
 		(script.limit == CVG_RESTORE_UNDOES &&
 		 (stmt == NULL || script.part == CVG_DUMP_DEFINITIONS ||
@@ -373,6 +378,8 @@ prepare_drop(Oid relid)
 
 	if (peer != NULL &&
 		cvg_why_only_here(&(ObjectAddress) {RelationRelationId, relid}, true) == NULL)
+	{
+		cvg_drops_keep(relid);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in it",
@@ -380,6 +387,7 @@ prepare_drop(Oid relid)
 				 errdetail("The table is not replicated, but would be dropped on all nodes."),
 				 errhint("Without --single-transaction, the other tables are restored. "
 						 "If those rows may go, drop the table first.")));
+	}
 	foreach_ptr(CvgColumnText, row, rows)
 	{
 		char	   *name = cvg_qualified_name(relid);

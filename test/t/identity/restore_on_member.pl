@@ -67,7 +67,7 @@ for my $tool ('pg_restore --clean', 'pg_restore --clean -j2',
 	my ($rows, $schema) = ($drill->content('paris'), dump_of($paris, '--schema-only'));
 	like(
 		$drill->restore($tool, 'london', 'owner'),
-		qr/view public.newer depends.*newer than the dump/s,
+		qr/view public.newer depends.*that the dump lacks/s,
 		"$tool is refused beside a newer view");
 	$drill->group_ok($rows, "$tool beside a newer view");
 	is( dump_of($paris, '--schema-only') =~ s/^\\.*//gmr,
@@ -76,9 +76,13 @@ for my $tool ('pg_restore --clean', 'pg_restore --clean -j2',
 }
 is($london->sql('SELECT length(lo_get(7))'), 4, 'a refused restore unlinks no large object');
 $london->as_owner->sql('DROP VIEW newer; DROP TABLE hit; CREATE TABLE newer (m mood)');
-$drill->restore('pg_restore --clean', 'london', 'owner');
+like(
+	$drill->restore('pg_restore --clean', 'london', 'owner'),
+	qr/newer depends on type/,
+	'a restore is refused if a type would stay');
 $london->as_owner->sql('DROP TABLE newer');
-$drill->group_ok($drill->dumped, 'with a table that is gone, and a type that has to stay');
+$drill->restore('pg_restore --clean', 'london', 'owner');
+$drill->group_ok($drill->dumped, 'with a table that is gone');
 
 $london->sql(
 	'SET converge.replicate_ddl = off; CREATE UNLOGGED TABLE own AS SELECT 1 AS id;
@@ -113,7 +117,8 @@ cell($_, 'superuser', 1) for grep { /--clean/ } @Restores::tools;
 # --- a migration tool's structure.sql, and a person who goes on in its session --------------------
 my $structure = dump_of($paris, qw(--schema-only --no-owner --no-privileges));
 $paris->as_owner->sql(
-	'DROP TABLE customer, sale, payment, hit, till CASCADE; DROP TYPE mood; DROP FUNCTION forbid');
+	'DROP TABLE customer, sale, payment, hit, till CASCADE; DROP TYPE mood, cents;
+	DROP FUNCTION forbid');
 $paris->as_owner->runs_ok("BEGIN;\n$structure\nCOMMIT", 'the owner loads the schema of a node');
 $drill->group_ok($drill->content('paris'), 'a loaded schema');
 is( $london->sql(
