@@ -117,6 +117,18 @@ find_job(const char *name)
 	return NULL;
 }
 
+/* Can "voters" be the present ones?  Not if one was removed, as when the group starts over. */
+static bool
+knows_voters(const CvgElectorate *members)
+{
+	for (int i = 0; i < voters.n; i++)
+	{
+		if (cvg_electorate_find(members, voters.electors[i].node_name) == NULL)
+			return false;
+	}
+	return voters.number > 0;
+}
+
 /* Create a job without starting it.  Returns NULL if all slots are taken. */
 static Job *
 make_job(CvgDb *db, CvgAskKind wish, const char *name, int64 patience)
@@ -138,7 +150,7 @@ make_job(CvgDb *db, CvgAskKind wish, const char *name, int64 patience)
 	job->ask->stamp = cvg_stamp_draw(db);
 	cvg_all_members(db, &job->ask->members);
 	job->ask->me = job->ask->members.electors[0];
-	job->ask->electorate = voters.number > 0 ? voters : job->ask->members;
+	job->ask->electorate = knows_voters(&job->ask->members) ? voters : job->ask->members;
 	cvg_strong_random(&job->ask->ballot.nonce, sizeof(job->ask->ballot.nonce));
 	return job;
 }

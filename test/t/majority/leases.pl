@@ -239,7 +239,7 @@ is("$rc$err", '0', 'the connection to a voter does not hold up DROP DATABASE');
 # --- two of three voters never come back: the steps of the manual ---------------------------------
 $london->server->stop;
 $paris->fails_ok(
-	"SELECT converge.forget_peer('london')",
+	"SET converge.consistency_timeout = '1s'; SELECT converge.forget_peer('london')",
 	'55006',
 	qr/is a voter.*permanently lost, empty converge.votes/s,
 	'forget_peer() of a lost voter says what to do');
