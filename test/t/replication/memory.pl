@@ -154,6 +154,8 @@ sub managers_have_done_all
 	}
 	pause_all(1);
 	pause_all(0);
+	# a writer fills more caches when it first deletes a row that has a duplicate
+	$_->query_safe('BEGIN; DELETE FROM u WHERE code = 999; ROLLBACK') for values %writer;
 	$a->sql('DELETE FROM t WHERE id > 1000');
 	$a->sql('DELETE FROM u WHERE code = 999');
 	$g->wait_converged('t', 'u');
