@@ -676,8 +676,10 @@ table_with_new_values(Node *stmt)
 void
 cvg_reasons_utility(CvgUtility *u)
 {
-	RangeVar   *name = u->context == PROCESS_UTILITY_SUBCOMMAND ? NULL :
-		table_with_new_values(u->statement->utilityStmt);
+	/* between two statements of our own, a table may lack its key */
+	bool		is_whole = u->context != PROCESS_UTILITY_SUBCOMMAND &&
+		!cvg_is_suspended(CVG_DDL_TRACKING);
+	RangeVar   *name = !is_whole ? NULL : table_with_new_values(u->statement->utilityStmt);
 	Oid			relid = name != NULL ? RangeVarGetRelid(name, NoLock, true) : InvalidOid;
 
 	cvg_utility_go_on(u);
