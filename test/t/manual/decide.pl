@@ -262,6 +262,8 @@ for (1 .. 100)
 	Pace::rest($pause);
 }
 like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer the page takes can be run');
+is($paris->sql(q{SELECT count(*) > 0 FROM converge.check() WHERE subject ~ '^table .* text"?$'}),
+	't', 'a merged word that nobody has written is a finding');
 # as watch/latency_percentiles.pl finds it
 my $wrong_clock =
 	'{"level": "fail", "subject": "peer london", "finding": '
@@ -280,7 +282,7 @@ my @expected_of_node = (
 	qr/^99 % of this node.* changes are everywhere within [\d.]+ m?s\.$/,
 	qr/^\d+ columns in \d+ tables have one; .* See the advice above\.$/,
 	qr/^The node has found .*Has an alert told you\?$/,
-	qr/^The node has found something in 2 tables: see above\.$/,    # seats, and a lost JSON value
+	qr/^The node has found something in 3 tables: see above\.$/,    # seats, json and text
 	qr/^No clock is off/,
 	qr/^\d+ conflicts are on record\.$/,
 	qr/^What this node shows of its peers is [\d.]+ m?s old at most\.$/,
