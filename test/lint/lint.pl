@@ -293,14 +293,15 @@ for my $file (@c)
 check('each hook and callback of the server is installed in one place',
 	map { "$_: @{ $installed_in{$_} }" } grep { @{ $installed_in{$_} } > 1 } sort keys %installed_in);
 
-# The server's main loop does more around a transaction than these calls do.  A peer's session has that loop.
+# The server's main loop does more around a transaction than these calls do.  A client's session has that loop.
 my $around_transactions = join '|', qw(StartTransactionCommand CommitTransactionCommand AbortCurrentTransaction
   AbortOutOfAnyTransaction SetCurrentStatementStartTimestamp pgstat_report_activity pgstat_report_stat SPI_commit SPI_rollback);
-my %in_peer_session = ('src/replication/serve/answer.c: SetCurrentStatementStartTimestamp' => 1, 'src/replication/serve/relay.c: SPI_commit' => 1);
+my %in_session = ('src/replication/serve/answer.c: SetCurrentStatementStartTimestamp' => 1, 'src/replication/serve/relay.c: SPI_commit' => 1,
+	'src/group/setup/dump_drops.c: SPI_commit' => 1);
 my @own_way;
 for my $file (grep { $_ ne 'src/node/backend/worker_xact.c' } @c)
 {
-	push @own_way, grep { !$in_peer_session{$_} } map { "$file: $_" } $code{$file} =~ /\b($around_transactions)\(/g;
+	push @own_way, grep { !$in_session{$_} } map { "$file: $_" } $code{$file} =~ /\b($around_transactions)\(/g;
 }
 check('transactions of workers begin and end in src/node/backend/worker_xact.c', @own_way);
 
