@@ -32,7 +32,9 @@ CREATE TABLE converge.loss_log (
 CREATE INDEX loss_log_tag_idx ON converge.loss_log (key_tag, relid);
 CREATE INDEX loss_log_other_idx ON converge.loss_log (other_tag, relid);
 CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
-CREATE INDEX loss_log_kind_idx ON converge.loss_log (relid, kind, acknowledged, stamp_here);
+-- The predicate keeps a search for one row off this index, which looks cheap without statistics.
+CREATE INDEX loss_log_kind_idx ON converge.loss_log (relid, kind, acknowledged, stamp_here)
+    WHERE kind IS NOT NULL;
 CREATE INDEX loss_log_open_idx ON converge.loss_log (relid, COALESCE(column_name, kind), written_at)
     WHERE NOT acknowledged;
 CREATE INDEX loss_log_miscounted_idx ON converge.loss_log (relid, column_name)
