@@ -85,12 +85,11 @@ cvg_drops_forget(void)
 }
 
 void
-cvg_drop_check_guards(Node *stmt)
+cvg_drop_check_guards(Oid relid)
 {
-	Oid			relid = cvg_dump_dropped_table(stmt);
 	Relation	table;
 
-	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)))
+	if (!OidIsValid(cvg_registered_root(relid)))
 		return;
 	table = table_open(relid, AccessShareLock);
 	if (cvg_guards_of(table) != NULL)
@@ -108,14 +107,18 @@ find_object(void *arg)
 {
 	Drop	   *drop = arg;
 	Node	   *stmt = linitial_node(RawStmt, pg_parse_query(drop->text))->stmt;
-	Oid			relid = cvg_dump_dropped_table(stmt);
 
 	drop->object = cvg_dump_dropped_object(stmt);
-	if (OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) &&
-		!cvg_class_ownercheck(relid, drop->user) &&
-		!cvg_namespace_ownercheck(get_rel_namespace(relid), drop->user))
-		aclcheck_error(ACLCHECK_NOT_OWNER, OBJECT_TABLE, get_rel_name(relid));
-	cvg_drop_check_guards(stmt);
+	foreach_ptr(ObjectAddress, table, cvg_dump_dropped_tables(stmt))
+	{
+		Oid			relid = table->objectId;
+
+		drop->object = *table;
+		if (OidIsValid(cvg_registered_root(relid)) && !cvg_class_ownercheck(relid, drop->user) &&
+			!cvg_namespace_ownercheck(get_rel_namespace(relid), drop->user))
+			aclcheck_error(ACLCHECK_NOT_OWNER, OBJECT_TABLE, get_rel_name(relid));
+		cvg_drop_check_guards(relid);
+	}
 }
 
 /* ERROR if a table, view or type could not be dropped. */

@@ -35,7 +35,7 @@ extern bool cvg_drops_run(bool commits);
 /* Forget the deferred drops. */
 extern void cvg_drops_forget(void);
 
-/* ERROR if a statement drops a replicated table that the dump cannot bring back with its guards. */
-extern void cvg_drop_check_guards(Node *stmt);
+/* ERROR if a table has a globally unique index, since a dump would bring back an ordinary one. */
+extern void cvg_drop_check_guards(Oid relid);
 
 #endif							/* CVG_SETUP_DUMP_DROPS_H */

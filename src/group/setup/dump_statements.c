@@ -20,6 +20,7 @@
 #include "node/catalog/replicated.h"
 #include "node/sql/internal_schema.h"
 #include "schema/replicate/own_triggers.h"
+#include "schema/send/command_objects.h"
 #include "utils/lsyscache.h"
 
 /* Return the subcommand of an ALTER TABLE that has only one, or else NULL. */
@@ -227,12 +228,13 @@ cvg_dump_dropped_object(Node *stmt)
 	return object;
 }
 
-Oid
-cvg_dump_dropped_table(Node *stmt)
+List *
+cvg_dump_dropped_tables(Node *stmt)
 {
-	List	   *names = dropped_name(stmt, OBJECT_TABLE);
+	bool		named;
 
-	return names != NIL ? relation_named(names, list_length(names)) : InvalidOid;
+	return IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_TABLE ?
+		cvg_statement_targets(stmt, &named) : NIL;
 }
 
 bool

@@ -52,8 +52,8 @@ extern bool cvg_dump_drops_key(Node *stmt);
  */
 extern ObjectAddress cvg_dump_dropped_object(Node *stmt);
 
-/* Return the existing table that it drops, or else InvalidOid. */
-extern Oid	cvg_dump_dropped_table(Node *stmt);
+/* Return the ObjectAddress of each existing table that it drops. */
+extern List *cvg_dump_dropped_tables(Node *stmt);
 
 /* Does it define one of the objects that --clean drops ahead of our triggers? */
 extern bool cvg_dump_defines_early_drop(Node *stmt);

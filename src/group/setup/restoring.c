@@ -96,7 +96,7 @@ static struct
 	bool		is_awaited;		/* converge.auto_join waits for it */
 	bool		has_dropped;	/* it has been allowed to drop something */
 	bool		has_run_drop;	/* not all of that was deferred */
-	bool		has_run_deferred;
+	bool		has_run_deferred;	/* deferred drops have run, maybe of tables */
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
 	List	   *fillable;		/* OIDs of the tables that it has created or found empty */
@@ -369,15 +369,15 @@ copies_own_table(Node *stmt)
 
 /* Note the options of a table that the script drops.  ERROR if the table is kept. */
 static void
-prepare_drop(Oid relid)
+prepare_drop(ObjectAddress *table)
 {
+	Oid			relid = table->objectId;
 	const char *peer = cvg_peer_with_local_rows(relid);
 	List	   *rows = cvg_trusted_rows(
 		"SELECT granularity, on_delete FROM converge.tables WHERE \"table\" = $1"
 		"   AND (granularity <> 'column' OR on_delete <> 'lww')", "o", relid);
 
-	if (peer != NULL &&
-		cvg_why_only_here(&(ObjectAddress) {RelationRelationId, relid}, true) == NULL)
+	if (peer != NULL && cvg_why_only_here(table, true) == NULL)
 	{
 		cvg_drops_keep(relid);
 		ereport(ERROR,
@@ -448,8 +448,12 @@ member_runs_drop(CvgUtility *u)
 		script.drops_tables |= is_trigger;
 		if (is_trigger || (script.drops_tables && cvg_dump_drops_key(stmt)))
 			return false;
-		if (OidIsValid(cvg_dump_dropped_table(stmt)))
-			prepare_drop(cvg_dump_dropped_table(stmt));
+		foreach_ptr(ObjectAddress, table, cvg_dump_dropped_tables(stmt))
+		{
+			prepare_drop(table);
+			if (!defers_drops())
+				cvg_drop_check_guards(table->objectId);
+		}
 	}
 	script.has_dropped |= cvg_statement_targets(stmt, &named) != NIL;
 	if (script.has_dropped && script.limit == CVG_RESTORE_FREE)
@@ -459,8 +463,6 @@ member_runs_drop(CvgUtility *u)
 		cvg_drops_defer(u->text, u->statement->stmt_location, u->statement->stmt_len);
 		return false;
 	}
-	if (cvg_sends_commands())
-		cvg_drop_check_guards(stmt);
 	script.has_run_drop = true;
 	return true;
 }

@@ -16,6 +16,12 @@ like(
 	$drill->restore('pg_restore --clean', 'london', 'owner'),
 	qr/node "paris" has its own rows in it/,
 	'an excluded table is not dropped');
+my $cascading = dump_of($london, qw(--clean -t till)) =~ s/^ALTER.*DROP.*//gmr;
+$cascading =~ s/^DROP TABLE [^;]*\K/ CASCADE/m or die 'the dump drops no table';
+like(
+	($london->as_owner->try($cascading))[2],
+	qr/node "paris" has its own rows in it/,
+	'an excluded table is not dropped with CASCADE');
 $drill->group_ok($drill->dumped, 'beside an excluded table');
 is($paris->sql('SELECT count(*) FROM till'), 2, 'the other node keeps its rows of that table');
 $paris->sql('TRUNCATE till');
