@@ -245,8 +245,8 @@ void
 cvg_offer_for_collections(CvgOffer *offer, void *arg)
 {
 	foreach_ptr(CvgColumnText, column, cvg_catalog_rows(collections_query,
-													 RelationGetRelid(offer->relation),
-													 offer->subject))
+														RelationGetRelid(offer->relation),
+														offer->subject))
 	{
 		const char *strategy = column[COLUMN_LIKELY_STRATEGY];
 

@@ -167,7 +167,7 @@ static void
 offer_valid_values(CvgOffer *offer, const Candidate *c)
 {
 	CvgColumnText *found = linitial(cvg_catalog_rows(valid_values_query,
-												  RelationGetRelid(offer->relation), c->key));
+													 RelationGetRelid(offer->relation), c->key));
 
 	cvg_offer(offer, (CvgChoice) {
 		c->key, "restore",

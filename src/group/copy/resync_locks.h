@@ -4,7 +4,7 @@
  *	  The locks that the commands of a resync pile up.
  *
  * An object that a transaction has both created and dropped is *transient*: nobody else can ever
- * know it, so its locks protect nothing.  A job that makes a table and drops it leaves some twenty.
+ * know it, so its locks protect nothing.
  *
  *-------------------------------------------------------------------------
  */
