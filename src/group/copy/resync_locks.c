@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "access/genam.h"
+#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
@@ -33,15 +34,27 @@ cvg_has_many_locks(double share)
 	return (double) n > share * max_locks_per_xact * MaxBackends;
 }
 
-/* Does a snapshot see the catalog row of an object?  True for a catalog that we cannot search. */
+/* Has another transaction written this version of a row, and ours updated or deleted it? */
 static bool
-sees_object(Snapshot snapshot, Oid classid, Oid objid)
+was_replaced_by_us(HeapTupleHeader row)
+{
+	return !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(row)) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetUpdateXid(row));
+}
+
+/*
+ * Does an object exist?  With "before": did it exist before the transaction, which has since
+ * dropped it?  True for a catalog that we cannot search.
+ */
+static bool
+object_exists(Oid classid, Oid objid, bool before)
 {
 	bool		is_default = classid == AttrDefaultRelationId;
 	Relation	catalog;
 	SysScanDesc scan;
 	ScanKeyData key;
-	bool		found;
+	HeapTuple	row;
+	bool		found = false;
 
 	if (!is_default && !is_objectclass_supported(classid))
 		return true;
@@ -50,16 +63,17 @@ sees_object(Snapshot snapshot, Oid classid, Oid objid)
 	catalog = table_open(classid, AccessShareLock);
 	scan = systable_beginscan(catalog,
 							  is_default ? AttrDefaultOidIndexId : get_object_oid_index(classid),
-							  true, snapshot, 1, &key);
-	found = systable_getnext(scan) != NULL;
+							  true, before ? SnapshotAny : NULL, 1, &key);
+	while (!found && (row = systable_getnext(scan)) != NULL)
+		found = !before || was_replaced_by_us(row->t_data);
 	systable_endscan(scan);
 	table_close(catalog, AccessShareLock);
 	return found;
 }
 
-/* Is this the lock of a transient object?  The snapshot "before" sees none of our changes. */
+/* Is this the lock of a transient object? */
 static bool
-is_transient(const LOCKTAG *tag, Snapshot before)
+is_transient(const LOCKTAG *tag)
 {
 	bool		is_relation = tag->locktag_type == LOCKTAG_RELATION;
 	Oid			classid = is_relation ? RelationRelationId : tag->locktag_field2;
@@ -67,17 +81,17 @@ is_transient(const LOCKTAG *tag, Snapshot before)
 
 	return (is_relation || tag->locktag_type == LOCKTAG_OBJECT) &&
 		tag->locktag_field1 == MyDatabaseId && objid >= FirstNormalObjectId &&
-		!sees_object(NULL, classid, objid) && !sees_object(before, classid, objid);
+		!object_exists(classid, objid, false) && !object_exists(classid, objid, true);
 }
 
 /*
- * May another server replay our WAL?  It keeps the exclusive locks of relations until our commit,
- * and shuts down if it has no room for them.
+ * Does the server send or keep its WAL for another?  That one keeps the exclusive locks of
+ * relations until our commit, and shuts down if it has no room for them.
  */
 static bool
 may_have_standby(void)
 {
-	return XLogArchivingActive() ||
+	return XLogArchivingActive() || wal_keep_size_mb > 0 ||
 		cvg_trusted_sql("SELECT FROM pg_replication_slots WHERE slot_type = 'physical' UNION ALL"
 						" SELECT FROM pg_stat_get_wal_senders() s WHERE NOT EXISTS"
 						"   (SELECT FROM pg_replication_slots WHERE active_pid = s.pid)", "") > 0;
@@ -102,14 +116,11 @@ cvg_unlock_transient_objects(void)
 
 	/* a subtransaction does not own the locks, and could undo the drops */
 	Assert(!IsSubTransaction());
-	PushCopiedSnapshot(GetLatestSnapshot());
-	GetActiveSnapshot()->curcid = FirstCommandId;
 	for (const LockInstanceData *lock = all->locks; lock < all->locks + all->nelements; lock++)
 	{
 		if (lock->pid == MyProcPid &&
 			!(keeps_relations && lock->locktag.locktag_type == LOCKTAG_RELATION) &&
-			is_transient(&lock->locktag, GetActiveSnapshot()))
+			is_transient(&lock->locktag))
 			release(&lock->locktag);
 	}
-	PopActiveSnapshot();
 }
