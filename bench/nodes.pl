@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# The table of docs/development/scale.md: CPU, traffic, processes and hops of real nodes.
+# The tables of docs/development/scale.md: CPU, traffic, processes, hops and delays of real nodes.
 # Started by nodes.sh, which has made the server "model".  Each group gets new copies of that, with
 # several nodes on each, and default settings but for converge.fanout.  The nodes are configured
 # manually, because a hundred joins would take longer than the measurement.
@@ -14,6 +14,8 @@ use Time::HiRes qw(sleep time);
 my $idle_seconds = $ENV{SECONDS_EACH} || 60;
 my $QUIET_AFTER = 70;    # seconds; within a minute of a write, peers exchange their facts once
 my $ROWS = 300;          # five a second, for as long as the longest cycle of the reports
+my $SAMPLES = 7;
+my $PAUSE = 'SELECT pg_sleep(3 + random())';    # so that each sample meets an idle group
 
 # "mesh": all are linked.  "fanout": all are listed, with a fan-out of 3.  "hub": the first node is
 # the hub of the others, which are behind NAT.
@@ -24,7 +26,7 @@ my @groups = map {
 	map { [ $shape, $_ ] } $size // @{ $sizes{$shape} };
 } split ' ', $ENV{ONLY} || 'mesh fanout hub';
 
-my (@servers, @nodes);
+my (@servers, @nodes, @delays);
 
 END
 {
@@ -222,6 +224,70 @@ sub processes
 	];
 }
 
+# Start psql with some commands on a node, and return a handle for what it prints.
+sub start_session
+{
+	my ($node, @commands) = @_;
+	open my $session, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($node),
+	  map { ('-c', $_) } @commands
+	  or die "cannot start psql: $!\n";
+	return $session;
+}
+
+# Return the median of the milliseconds that a session prints.
+sub median_ms
+{
+	my ($session) = @_;
+	my @times = map { /^Time: ([\d.]+)/ } <$session>;
+	close $session or die "psql has failed\n";
+	return median(@times);
+}
+
+# Return how many ms a row takes from the last node to one in the middle.
+sub row_delay
+{
+	my @ids = map { -$_ } 1 .. $SAMPLES;
+	my $reader = start_session(
+		$nodes[ $#nodes / 2 ],
+		map {
+			"DO 'BEGIN WHILE NOT EXISTS (SELECT FROM sale WHERE id = $_) LOOP
+				PERFORM pg_sleep(0.002); END LOOP; END';
+			SELECT 'Time: ' || 1000 * extract(epoch FROM clock_timestamp() - at)
+			FROM sale WHERE id = $_"
+		} @ids);
+	q1($nodes[-1], "$PAUSE; INSERT INTO sale VALUES ($_, clock_timestamp())") for @ids;
+	return median_ms($reader);
+}
+
+# Return how many ms a statement takes on the last node, if "read" or "write" needs a quorum.
+sub quorum_delay
+{
+	my ($kind, $sql) = @_;
+	my $level = "converge.${kind}_consistency";
+	my @sample = ($PAUSE, "SET $level = quorum", '\timing on', $sql, '\timing off', "RESET $level");
+	return median_ms(
+		start_session(
+			$nodes[-1],
+			q{SET converge.consistency_timeout = '1min'},
+			(@sample) x $SAMPLES));
+}
+
+# Freeze the last node's processes, and return after how many seconds a peer drops their link.
+sub dead_link_delay
+{
+	my $node = $nodes[-1];
+	my $linked = q{SELECT name FROM converge.stat_peers WHERE state = 'streaming'};
+	my $peer = q1($node, "$linked LIMIT 1");
+	my @pids = split /\n/,
+	  q1($node,
+		"SELECT pid FROM pg_stat_activity WHERE datname = '$node' AND pid <> pg_backend_pid()");
+	my $began = time;
+	kill STOP => @pids;
+	await('the dead link is noticed', sub { !q1($peer, "$linked AND name = '$node'") });
+	kill CONT => @pids;
+	return time - $began;
+}
+
 # Print a row for the nodes with these indexes: the median, and the highest if that is more.
 sub print_row
 {
@@ -263,5 +329,15 @@ for (@groups)
 	my %name = (mesh => 'in a full mesh', fanout => 'with a fan-out of 3', hub => 'a shop');
 	print_row($name{$shape}, [ ($shape eq 'hub' ? 1 : 0) .. $#nodes ], \@measured, @row);
 	print_row('its hub', [0], \@measured, '', '') if $shape eq 'hub';
+	push @delays,
+	  [
+		$name{$shape}, $size, row_delay(),
+		quorum_delay(write => 'UPDATE sale SET at = now() WHERE id = 0'),
+		quorum_delay(read => 'SELECT FROM sale WHERE id = 0'),
+		dead_link_delay()
+	  ];
 	drop_group();
 }
+print "\n| node | nodes | row ms | quorum write ms | quorum read ms | dead link s |\n", '| --- |',
+  ' ---: |' x 5, "\n";
+printf "| %s | %d | %.0f | %.0f | %.0f | %.0f |\n", @$_ for @delays;
