@@ -6,7 +6,9 @@ use Converge;
 use Gaps qw(cut_log);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(here away)]);
+my $g = Converge->new_group(
+	names => [qw(here away)],
+	conf => "wal_level = replica\nmax_wal_senders = 4\n");
 my ($here, $away) = $g->nodes;
 plan skip_all => 'it needs replicated DDL' if $g->{by_hand};
 
@@ -114,5 +116,30 @@ while_away('ALTER TABLE sale ALTER id TYPE numeric USING id + 1000;' . imports(3
 cut_log($here);
 $away->start;
 $g->converged_ok('after a converted key and many runs of a job', 'sale');
+
+# --- the same with a standby, which could not release the locks -----------------------------------
+
+$away->server->backup('copy');
+my $standby = PostgreSQL::Test::Cluster->new('standby');
+$standby->init_from_backup($away->server, 'copy', has_streaming => 1);
+$standby->start;
+$away->pause('here');
+while_away('ALTER TABLE sale ALTER id TYPE bigint USING id + 1000;' . imports(501 .. 900));
+cut_log($here);
+$away->start;
+$away->wait_ready;
+$away->server->wait_for_catchup($standby);
+$away->resume('here');
+$away->server->wait_for_log(qr/HINT: .*max_locks_per_transaction/);
+$away->server->wait_for_catchup($standby);
+is($standby->safe_psql($away->dbname, 'SELECT count(*) FROM sale'),
+	315, 'the resync asks for a larger lock table, and the standby stays up');
+
+for my $server ($standby, $away->server)
+{
+	$server->append_conf('postgresql.conf', 'max_locks_per_transaction = 256');
+	$server->restart;
+}
+$g->converged_ok('once both servers have the room', 'sale');
 
 done_testing();
