@@ -73,7 +73,7 @@ for my $tool ('pg_restore --clean', 'pg_restore --clean -j2',
 	my ($rows, $schema) = ($drill->content('paris'), dump_of($paris, '--schema-only'));
 	like(
 		$drill->restore($tool, 'london', 'owner'),
-		qr/view public.newer depends.*that the dump lacks/s,
+		qr/here: view public.newer depends.*that the dump lacks/s,
 		"$tool is refused beside a newer view");
 	$drill->group_ok($rows, "$tool beside a newer view");
 	is( dump_of($paris, '--schema-only') =~ s/^\\.*//gmr,
@@ -87,6 +87,13 @@ like(
 	qr/newer depends on type/,
 	'a restore is refused if a type would stay');
 $london->as_owner->sql('DROP TABLE newer');
+$london->sql(q{SELECT converge.unique_everywhere('customer_name_key')});
+like(
+	$drill->restore('pg_restore --clean', 'london', 'owner'),
+	qr/here: table "customer" has a globally unique index.*unique_here/s,
+	'a restore is refused if it would drop a guard');
+$london->sql(q{SELECT converge.unique_here('customer_name_key')});
+$drill->sync;
 $drill->restore('pg_restore --clean', 'london', 'owner');
 $drill->group_ok($drill->dumped, 'with a table that is gone');
 
@@ -118,6 +125,13 @@ $drill->group_ok($before, 'with the consent of one node');
 $paris->set('converge.accept_superuser_ddl', 'on');
 Converge::wait_until('london knows of the consent',
 	sub { ($london->try('CREATE TABLE probe (); DROP TABLE probe'))[0] == 0 });
+$london->sql(
+	'ALTER SCHEMA public OWNER TO CURRENT_USER; ALTER TABLE payment OWNER TO CURRENT_USER');
+like(
+	$drill->restore('pg_restore --clean', 'london', 'owner'),
+	qr/here: must be owner of table payment/,
+	'a restore is refused if a table has another owner now');
+$london->sql('ALTER SCHEMA public OWNER TO pg_database_owner');
 cell($_, 'superuser', 1) for grep { /--clean/ } @Restores::tools;
 
 # --- a migration tool's structure.sql, and a person who goes on in its session --------------------
