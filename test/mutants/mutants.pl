@@ -527,6 +527,8 @@ my @mutants = (
 		' || (report->flags & CVG_REPORT_FORGOTTEN) != 0', '', 'test_brief' ],
 	[ 'sender-never-restarts', 'a node that has sent a report never gets it back', 'src/core/members/gossip.h',
 		'(to->sent_it && !to->is_new)', 'to->sent_it', 'test_brief' ],
+	[ 'waiter-looks-on', 'a large hub keeps the answers from the shop that waits', 'src/core/members/gossip.h',
+		' && !o->involved', '', 'test_brief' ],
 	[ 'horizon-stepped-up', 'a horizon in steps promises more than is known', 'src/core/members/gossip.h',
 		'Min(horizon, Max(sampled - sampled % step, written))', 'Max(sampled - sampled % step, written)', 'test_brief' ],
 	[ 'fresh-when-answered', 'data is as young as the latest answer, applied or not', 'src/core/members/heard.c',

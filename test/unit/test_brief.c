@@ -354,10 +354,26 @@ test_many_links(void)
 	CHECK(beats_until_due((CvgOccasion) {.links = 100,.awaited = true}, 1) == 1);
 }
 
+static void
+test_onlookers(void)
+{
+	const CvgOccasion shop = {.urgent = true,.heartbeat = 1000000,.links = 100,.their_links = 1};
+	CvgOccasion others[] = {shop, shop, shop, shop};
+
+	CHECK(cvg_gossip_is_due(&shop) && cvg_gossip_looks_on(&shop));
+	others[0].involved = true;
+	others[1].their_links = 2;
+	others[2].links = CVG_MANY_LINKS - 1;
+	others[3].since = CVG_SLOWEST_PASS_US;
+	for (int i = 0; i < lengthof(others); i++)
+		CHECK(!cvg_gossip_looks_on(&others[i]), "%d gets all reports", i);
+}
+
 int
 main(void)
 {
 	test_many_links();
+	test_onlookers();
 	unit_start(unit_env_seed());
 	test_heads();
 	test_requests();

@@ -11,7 +11,9 @@
  *
  * A hub tells each shop about all others, so its work grows with the square of their number.  A
  * node with many links therefore passes on less often what nobody waits for.  It does so only to
- * nodes with few links, so that the delays of two hubs do not add up.
+ * nodes with few links, so that the delays of two hubs do not add up.  One shop's wait does
+ * not hurry the others either.  Those are *onlookers*: between their turns they get only the
+ * reports of members that wait, or that have *announced* something for all to know at once.
  *
  * A node that passes on a report also says when it was made.  So an idle group knows how stale each
  * member's data is without echoes (heard.h), which change every report every second.
@@ -84,6 +86,7 @@ typedef struct CvgOccasion
 {
 	bool		urgent;			/* there is something that the recipient must be told at once */
 	bool		awaited;		/* this node or a member waits for reports */
+	bool		involved;		/* the recipient waits itself, or what is urgent is meant for it */
 	bool		served;			/* this is a request to a node that gets our answers, too */
 	int64		since;			/* the time since reports were last passed on */
 	int64		heartbeat;
@@ -91,18 +94,30 @@ typedef struct CvgOccasion
 	int			their_links;	/* of the recipient */
 } CvgOccasion;
 
-/* Is it time to pass on the reports that are new to the recipient? */
+/* Is it the recipient's turn to get the reports that nobody waits for? */
 static inline bool
-cvg_gossip_is_due(const CvgOccasion *o)
+cvg_gossip_has_turn(const CvgOccasion *o)
 {
 	int64		beats = o->their_links >= CVG_MANY_LINKS ? 1 :
 		Min(cvg_gossip_slowdown(o->links), Max(CVG_SLOWEST_PASS_US / Max(o->heartbeat, 1), 1));
 
-	if (o->urgent || o->awaited)
-		return o->urgent || o->since >= CVG_PASS_ON_US;
-
 	/* a heartbeat must not miss its turn by being a little early */
 	return !o->served && o->since >= Max(beats * o->heartbeat - o->heartbeat / 4, CVG_PASS_ON_US);
+}
+
+/* Is it time to pass on the reports that are new to the recipient? */
+static inline bool
+cvg_gossip_is_due(const CvgOccasion *o)
+{
+	return o->urgent || (o->awaited && o->since >= CVG_PASS_ON_US) || cvg_gossip_has_turn(o);
+}
+
+/* Is the recipient an onlooker between its turns?  With a second link, it may serve a waiter. */
+static inline bool
+cvg_gossip_looks_on(const CvgOccasion *o)
+{
+	return o->links >= CVG_MANY_LINKS && o->their_links <= 1 && !o->involved &&
+		!cvg_gossip_has_turn(o);
 }
 
 /* What is known of the node to which a member's report might be passed on. */

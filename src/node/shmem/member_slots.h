@@ -65,6 +65,7 @@ typedef struct CvgMemberSlot
 	bits8		senders[(CVG_MAX_MEMBERS + 7) / 8];	/* by slot: who has sent us this report */
 	int64		direct_at;		/* when a report last came from itself, by cvg_boot_clock() */
 	int64		dated_at;		/* likewise, when one came with the time of its making */
+	int64		announced;		/* the generation of its last report that all had to get at once */
 	uint64		told;			/* changes when there is a new answer to pass on to the member */
 	int			release;		/* the release that it runs (node/catalog/versions.h); 0 if old or
 								 * unknown */

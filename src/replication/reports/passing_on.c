@@ -60,19 +60,27 @@ cvg_alloc_for_briefs(size_t size)
 	return MemoryContextAlloc(mcxt, size);
 }
 
-/* Describe the occasion of a message, and set *told to what must be remembered of it. */
+/* Does a member wait for reports, or ask for echoes? */
+static bool
+is_waiter(const CvgMemberSlot *m)
+{
+	return (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0 || m->asks != 0;
+}
+
+/* Describe the occasion of a message, and note in *passed that it tells what is urgent. */
 static CvgOccasion
-look_at_occasion(CvgDb *db, const CvgCarrier *carrier, const CvgPassedOn *passed, uint64 *told)
+look_at_occasion(CvgDb *db, const CvgCarrier *carrier, CvgPassedOn *passed)
 {
 	int			heartbeat_ms = Min(carrier->wait_ms, cvg_heartbeat_interval_ms);
 	CvgOccasion o = {.since = cvg_boot_clock() - passed->at,
 					 .heartbeat = heartbeat_ms * INT64CONST(1000)};
+	uint64		told = passed->told;
 	const CvgMemberSlot *to;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	to = cvg_member_slot(db, cvg_slice_cstring(carrier->to));
-	*told = cvg_echoes_told(db, to);
-	o.urgent = *told != passed->told;
+	passed->told = cvg_echoes_told(db, to);
+	o.urgent = passed->told != told;
 	o.awaited = o.since >= CVG_PASS_ON_US && cvg_reports_are_awaited(db);
 	o.served = carrier->is_request && passed->at != 0 && to != NULL && to->server_pid != 0 &&
 		!cvg_has_passed(to->pulled_at, GetCurrentTimestamp(),
@@ -81,6 +89,8 @@ look_at_occasion(CvgDb *db, const CvgCarrier *carrier, const CvgPassedOn *passed
 	{
 		o.links = cvg_count_links(db, NULL);
 		o.their_links = cvg_count_links(db, to);
+		o.involved = is_waiter(to) || to->told != passed->told_alone;
+		passed->told_alone = to->told;
 	}
 	LWLockRelease(&db->lock);
 	return o;
@@ -89,11 +99,13 @@ look_at_occasion(CvgDb *db, const CvgCarrier *carrier, const CvgPassedOn *passed
 /* Does the recipient need this member's report?  "to" is NULL if it has no slot. */
 static bool
 is_needed(CvgDb *db, const CvgMemberSlot *m, const CvgMemberSlot *to, const CvgPassedOn *passed,
-		  bool urgent)
+		  const CvgOccasion *occasion)
 {
 	int			i = cvg_member_index(db, m);
 	CvgRecipient recipient = {.is_new = passed->generation[i] == 0};
 
+	if (cvg_gossip_looks_on(occasion) && !is_waiter(m) && m->announced < passed->generation[i])
+		return false;
 	if (to != NULL)
 	{
 		int			k = cvg_member_index(db, to);
@@ -101,12 +113,13 @@ is_needed(CvgDb *db, const CvgMemberSlot *m, const CvgMemberSlot *to, const CvgP
 		recipient.remark = to->remarks[i];
 		recipient.sent_it = (m->senders[k / 8] >> k % 8 & 1) != 0;
 	}
-	return cvg_gossip_is_needed(&(CvgReport) {.flags = m->flags}, &recipient, urgent);
+	return cvg_gossip_is_needed(&(CvgReport) {.flags = m->flags}, &recipient, occasion->urgent);
 }
 
 /* List the members whose reports the recipient needs, and has not got yet. */
 static void
-find_news(CvgDb *db, const CvgCarrier *carrier, bool urgent, CvgPassedOn *passed, News *news)
+find_news(CvgDb *db, const CvgCarrier *carrier, const CvgOccasion *occasion, CvgPassedOn *passed,
+		  News *news)
 {
 	const CvgMemberSlot *to;
 
@@ -127,7 +140,7 @@ find_news(CvgDb *db, const CvgCarrier *carrier, bool urgent, CvgPassedOn *passed
 
 		/* one that has never reported is passed on too: it is a member */
 		if (!m->in_use || m->expected || m == to || m->generation < passed->generation[i] ||
-			!is_needed(db, m, to, passed, urgent))
+			!is_needed(db, m, to, passed, occasion))
 			continue;
 		p->index = i;
 		p->same_clocks = carrier->is_brief && m->digest != 0 && m->digest == passed->digest[i];
@@ -241,21 +254,20 @@ cvg_member_reports(CvgDb *db, const CvgCarrier *carrier, CvgPassedOn *passed, in
 {
 	CvgReport  *reports = palloc_object(CvgReport);
 	int64		now = cvg_boot_clock();
-	uint64		told;
 
 	/* this is read before the reports that it is about */
-	CvgOccasion occasion = look_at_occasion(db, carrier, passed, &told);
+	CvgOccasion occasion = look_at_occasion(db, carrier, passed);
 	News	   *news;
 
 	cvg_member_own_report(db, &reports[0]);
 	date_report(&reports[0], now, carrier);
 	*nreports = 1;
-	passed->told = told;
 	if (cvg_standing(db)->witness || !cvg_gossip_is_due(&occasion))
 		return reports;
-	passed->at = now;
+	if (!cvg_gossip_looks_on(&occasion))
+		passed->at = now;
 	news = palloc_object(News);
-	find_news(db, carrier, occasion.urgent, passed, news);
+	find_news(db, carrier, &occasion, passed, news);
 	copy_clocks(db, news);
 	reports = add_news(db, news, carrier, passed, reports, nreports);
 	pfree(news);

@@ -18,6 +18,7 @@ typedef struct CvgPassedOn
 {
 	int64		at;				/* when the last ones were, by cvg_boot_clock() */
 	uint64		told;			/* cvg_echoes_told() as of then */
+	uint64		told_alone;		/* the recipient's CvgMemberSlot.told, likewise */
 	uint64		obituaries;		/* CvgObituaries.version as of then */
 	int64		generation[CVG_MAX_MEMBERS];	/* by member slot, plus 1 */
 	uint64		digest[CVG_MAX_MEMBERS];	/* of those reports' clocks */

@@ -264,7 +264,10 @@ cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 	urgent = cvg_heard_new_poll(member->echoes[x], said.echoes[x]) ||
 		(said.status & ~member->status & (CVG_STATUS_WAITS | CVG_STATUS_STUCK)) != 0;
 	if (urgent)
+	{
+		member->announced = member->generation;
 		cvg_remarks_tell_all(db);
+	}
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];

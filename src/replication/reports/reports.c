@@ -260,6 +260,8 @@ store_report(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, const Pars
 		wake->has = PG_INT64_MAX;
 	slot->flags = report->flags | (slot->lacks_origins ? CVG_REPORT_PARTIAL : 0);
 	wake->migrators = cvg_turn_absorb(db, slot, p->turn_clock, p->turn);
+	if (is_other || wake->migrators)
+		slot->announced = slot->generation;
 	cvg_figures_reported(db, slot, slot->received_at);
 }
 
