@@ -331,6 +331,34 @@ test_new_witness(void)
 }
 
 static void
+test_one_heir(void)
+{
+	start_with_one_holder(1000);
+	remove_node(0, 1);
+	for (int i = 0; i < 3 * NODES * NODES; i++)
+		receive(i / NODES % NODES, i % NODES);
+	move_rights(2, false);
+	move_rights(1, false);
+	CHECK(rights_of(1) == 1000 && rights_of(2) == 0, "only the first member inherits");
+	gen_reset();
+}
+
+static void
+test_heir_waits(void)
+{
+	start_with_one_holder(1000);
+	nodes[0].backup = nodes[0].data;
+	sell(&nodes[0], 400);
+	receive(1, 0);
+	restore(0);
+	move_rights(0, false);
+	CHECK(rights_of(0) == 0, "a restored node first hears of its sales");
+	settle(false);
+	CHECK(rights_of(0) == 600, "then it inherits the rest");
+	gen_reset();
+}
+
+static void
 test_heir_beside_old_node(void)
 {
 	start_with_one_holder(1000);
@@ -358,6 +386,8 @@ main(void)
 	beats_deletes = false;
 	test_share(0);
 	test_new_witness();
+	test_one_heir();
+	test_heir_waits();
 	for (int i = 0; i < 2 * NODES; i++)
 		test_debt(i / 2, i % 2);
 	beats_deletes = true;
