@@ -91,7 +91,7 @@ is_transient(const LOCKTAG *tag)
 static bool
 may_have_standby(void)
 {
-	return XLogArchivingActive() || wal_keep_size_mb > 0 ||
+	return XLogArchivingActive() || (XLogStandbyInfoActive() && wal_keep_size_mb > 0) ||
 		cvg_trusted_sql("SELECT FROM pg_replication_slots WHERE slot_type = 'physical' UNION ALL"
 						" SELECT FROM pg_stat_get_wal_senders() s WHERE NOT EXISTS"
 						"   (SELECT FROM pg_replication_slots WHERE active_pid = s.pid)", "") > 0;

@@ -329,11 +329,12 @@ cvg_reports_are_awaited(CvgDb *db)
 int
 cvg_count_links(CvgDb *db, const CvgMemberSlot *member)
 {
-	int			links = member != NULL && (member->remarks[CVG_ABOUT_US] & CVG_REMARK_PULLS) != 0;
+	const int	linked = CVG_REMARK_PULLS | CVG_REMARK_HEARS;	/* in either direction */
+	int			links = member != NULL && (member->remarks[CVG_ABOUT_US] & linked) != 0;
 
 	cvg_foreach_member(m, db)
 		links += member == NULL ? m->server_pid != 0 :
-			(member->remarks[cvg_member_index(db, m)] & CVG_REMARK_PULLS) != 0;
+			(member->remarks[cvg_member_index(db, m)] & linked) != 0;
 	return links;
 }
 

@@ -39,7 +39,10 @@ extern bool cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *
  */
 extern bool cvg_remarks_note_progress(CvgDb *db, const CvgMemberSlot *member, int i);
 
-/* Have new reports passed on to all members at once.  The caller wakes the backends that do so. */
+/*
+ * Have new reports passed on to all members at once, but to onlookers (core/members/gossip.h) only
+ * those that are announced.  The caller wakes the backends that do so.
+ */
 extern void cvg_remarks_tell_all(CvgDb *db);
 
 /* Does this node or a member wait for reports?  The caller holds CvgDb.lock. */
