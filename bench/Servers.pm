@@ -11,7 +11,7 @@ use Time::HiRes qw(time);
 
 our @EXPORT =
   qw($bin $work %port %database q1 as_app ctl until_is median script note cpu lsn pgbench
-  start_pgbench finish_pgbench steady_tps conninfo route syscalls bytes_sent);
+  start_session start_pgbench finish_pgbench steady_tps conninfo route syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
 our %port = (
@@ -48,12 +48,20 @@ sub conninfo
 # How one server connects to another: through a line, if a port is named "from>to".
 sub route { my ($from, $to) = @_; return conninfo($port{"$from>$to"} ? "$from>$to" : $to) }
 
+# Start psql with some commands on a server, and return a handle for what it prints.
+sub start_session
+{
+	my ($server, @commands) = @_;
+	open my $session, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($server),
+	  map { ('-c', $_) } @commands
+	  or die "cannot start psql: $!\n";
+	return $session;
+}
+
 sub q1
 {
 	my ($server, $sql) = @_;
-	open my $p, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($server), '-c',
-	  $sql
-	  or die;
+	my $p = start_session($server, $sql);
 	local $/ = undef;
 	my $out = <$p> // '';
 	close $p or die "failed on $server: $sql\n";

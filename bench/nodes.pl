@@ -224,16 +224,6 @@ sub processes
 	];
 }
 
-# Start psql with some commands on a node, and return a handle for what it prints.
-sub start_session
-{
-	my ($node, @commands) = @_;
-	open my $session, '-|', "$bin/psql", '-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', conninfo($node),
-	  map { ('-c', $_) } @commands
-	  or die "cannot start psql: $!\n";
-	return $session;
-}
-
 # Return the median of the milliseconds that a session prints.
 sub median_ms
 {
