@@ -67,7 +67,7 @@ is_waiter(const CvgMemberSlot *m)
 	return (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0 || m->asks != 0;
 }
 
-/* Describe the occasion of a message, and note in *passed that it tells what is urgent. */
+/* Describe the occasion of a message, and record in *passed that urgent news is dealt with. */
 static CvgOccasion
 look_at_occasion(CvgDb *db, const CvgCarrier *carrier, CvgPassedOn *passed)
 {
