@@ -87,6 +87,10 @@ like(
 	qr/newer depends on type/,
 	'a restore is refused if a type would stay');
 $london->as_owner->sql('DROP TABLE newer');
+$london->as_owner->sql(
+	q{SELECT converge.set_table_options('customer', on_delete => 'delete_wins')});
+$drill->sync;
+$london->sql(q{SELECT converge.set_voters('{paris,london}')});
 $london->sql(q{SELECT converge.unique_everywhere('customer_name_key')});
 like(
 	$drill->restore('pg_restore --clean', 'london', 'owner'),
