@@ -208,7 +208,8 @@ drop_overwritten(CvgOpenCell *cell)
 
 /*
  * Return where the merged set is.  It stays as its latest write has arranged it, unless a fact wins
- * that this write has not seen.  Otherwise the caller sorts it.
+ * that this write has not seen.  Otherwise the caller sorts it.  That cannot be undone, so a whole
+ * write that it has not seen counts too: on other nodes, it may have overridden such a fact.
  */
 static CvgMergedValue
 where_is_set(const Merger *m)
@@ -226,6 +227,7 @@ where_is_set(const Merger *m)
 		CvgOpenCell members = {m->cell.mem, CVG_SHAPE_SET};
 
 		if (!has_all[side] || !m->sides[side].has_value || m->sides[side].content.is_opaque ||
+			cvg_dots_cmp(m->sides[side].whole, m->cell.clock.whole) != 0 ||
 			cvg_dots_cmp(m->merge->sides[side].written, m->written) != 0)
 			continue;
 		cvg_members_attach(&members, m->sides[side].content.bytes, false);
