@@ -74,6 +74,8 @@ typedef struct Wait
 	bool		clock;			/* we have the entries of wants.clock */
 	bool		lost;			/* we lack some, although all members are seen */
 	int			nodes;			/* that count, with this one */
+	int			norigins;		/* that are known here */
+	bool		has_new_origin; /* since the check before */
 	int64		staleness_us;	/* of the stalest member; -1: unknown */
 } Wait;
 
@@ -284,6 +286,8 @@ check_conditions(Wait *w)
 {
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	read_applied(w->db, &w->applied, w->fixed);
+	w->has_new_origin = w->norigins < cvg_db_origins(w->db)->n;
+	w->norigins = cvg_db_origins(w->db)->n;
 	w->answered = w->level = needs_no_poll(&w->wants);
 	if (!w->level && w->poll.kick != 0)
 	{
@@ -503,6 +507,9 @@ check_hopeless(Wait *w)
 static void
 sleep_once(Wait *w, int64 left_ms, int64 limit_ms)
 {
+	/* answers that have overtaken an origin's first entry are partial, and must be repeated */
+	if (w->poll.kick != 0 && w->has_new_origin)
+		(void) cvg_ask(w->db);
 	if (!w->clock && !w->wants.exact && w->poll.kick == 0 &&
 		limit_ms - left_ms >= Min(DOUBT_MS, limit_ms / 2) && cvg_members_are_read(w->db))
 		w->poll = cvg_ask(w->db);
