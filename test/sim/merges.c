@@ -7,7 +7,7 @@
  *
  * - Orderly ones add, remove and move unique tokens, and a plain record says what the result must
  *   be.  Histories from seed 1000000 on have 20,000 writes, and their cells must not grow with
- *   them.
+ *   them, except as check_size() says.
  * - Wild ones use few tokens, and also write NULL, delete the row and insert it.  Nodes that have
  *   seen the same writes must have the same bytes.
  *
@@ -515,14 +515,35 @@ check_record(void)
 		fail("shape %d: a loss is reported", row_shape);
 }
 
-/* Add the size of a state to those of a tenth of the writes. */
+/*
+ * Add the size of a state to those of a tenth of the writes.  Insertions that always go between the
+ * latest ones may leave a few bytes each while a node is away (core/facts/README.md).
+ */
 static void
 check_size(int tenth, size_t size)
 {
+	const size_t writes = LONG_WRITES / 10;
+	size_t		per_write = h.habit == 3 && cvg_is_sequence(row_shape) ? 3 : 0;
+
 	h.sizes[tenth] += size;
-	if (h.nwrites == LONG_WRITES && h.sizes[tenth] > 2 * h.sizes[0])
-		fail("shape %d, habit %d: states have doubled from %zu bytes", row_shape, h.habit,
-			 h.sizes[0] * 10 / LONG_WRITES);
+	if (h.nwrites == LONG_WRITES &&
+		h.sizes[tenth] > 2 * h.sizes[0] + per_write * tenth * writes * writes)
+		fail("shape %d, habit %d: states have grown from %zu to %zu bytes", row_shape, h.habit,
+			 h.sizes[0] / writes, size);
+}
+
+/* Check that a state gets small once all nodes are back, and the retention has passed. */
+static void
+check_forgetting(void)
+{
+	for (int i = 0; i < 10; i++)
+	{
+		h.now += RETENTION + 1;
+		touch(0);
+		catch_up();
+	}
+	if (nodes[0].row.state.len > 300)
+		fail("shape %d: a state keeps %zu bytes", row_shape, nodes[0].row.state.len);
 }
 
 static void
@@ -587,6 +608,8 @@ run_history(void)
 	}
 	h.away = -1;
 	catch_up();
+	if (h.nwrites == LONG_WRITES)
+		check_forgetting();
 	for (int i = 1; i < h.nnodes; i++)
 		check_same(nodes[0].row, nodes[i].row, "at the end");
 	if (!h.is_wild && !(h.may_lose && h.was_reported))
