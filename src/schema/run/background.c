@@ -55,6 +55,9 @@
 /* How often a waiting session checks the queue again. */
 #define LOOK_MS			100
 
+/* After so many of these looks at refreshes that stand still, a transaction gives way to them. */
+#define STALLED_LOOKS	30
+
 /* How often a receiver checks for a kept snapshot, before it runs the REFRESH itself. */
 #define KEPT_LOOKS		50
 
@@ -202,16 +205,17 @@ affects_only_named_objects(Node *stmt)
 	}
 }
 
-/* Does a statement neither wait for queries nor change the result of one that has its snapshot? */
+/* Does a statement neither wait for a refresh that has its snapshot, nor change its result? */
 static bool
-leaves_queries_alone(Node *stmt)
+leaves_alone(Node *stmt, const CvgPendingCommand *refresh)
 {
 	switch (nodeTag(stmt))
 	{
 		case T_CreateStmt:
 			return ((CreateStmt *) stmt)->inhRelations == NIL;
 		case T_ViewStmt:
-			return !((ViewStmt *) stmt)->replace;
+			return !((ViewStmt *) stmt)->replace ||
+				!cvg_pending_uses(refresh, cvg_slice_cstring(((ViewStmt *) stmt)->view->relname));
 		case T_GrantStmt:
 			return ((GrantStmt *) stmt)->is_grant;
 		case T_CommentStmt:
@@ -234,7 +238,7 @@ may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 	/* a view may read another one without naming it */
 	if (!affects_only_named_objects(stmt) || (fills_view && cvg_pending_is_refresh(pending)))
 		return true;
-	if (cvg_pending_is_refresh(pending) && leaves_queries_alone(stmt) &&
+	if (cvg_pending_is_refresh(pending) && leaves_alone(stmt, pending) &&
 		cvg_pending_has_snapshot(pending))
 		return mentions(text, linitial(pending->names));
 	foreach_ptr(char, name, pending->names)
@@ -319,11 +323,14 @@ cvg_background_check_table(Oid relid, bool routing)
 
 /*
  * Could a pending command be waiting for this transaction?  CONCURRENTLY waits for old snapshots
- * and for writers.  The caller has released its snapshots; we release the catalog snapshot.
+ * and for writers.  At the top level, this releases the statement's snapshots.
  */
 static bool
-may_be_in_the_way(void)
+may_be_in_the_way(bool is_top_level)
 {
+	if (!is_top_level)
+		return true;
+	ForgetPortalSnapshots();
 	InvalidateCatalogSnapshot();
 	return TransactionIdIsValid(MyProc->xmin) || TransactionIdIsValid(GetTopTransactionIdIfAny());
 }
@@ -348,6 +355,7 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 	const CvgPendingCommand *pending;
 	MemoryContext scratch;
 	MemoryContext caller;
+	int			stalls = 0;
 
 	Assert(IsTransactionState());
 	if (first_dependency(stmt, text) == NULL)
@@ -358,15 +366,19 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 	while ((pending = first_dependency(stmt, text)) != NULL)
 	{
 		/* the deadlock detector cannot see this wait, so hold nothing that the worker waits for */
-		if (!is_top_level || has_locked_any() ||
+		if (has_locked_any() ||
 			(LockTimeout > 0 && TimestampDifferenceExceeds(began, GetCurrentTimestamp(),
 														   LockTimeout)))
 			report_pending(pending);
-		ForgetPortalSnapshots();
-		if (may_be_in_the_way())
+
+		/* a refresh waits only for locks, so we are not in the way of one that is running */
+		if (may_be_in_the_way(is_top_level) &&
+			(!cvg_pending_is_refresh(pending) ||
+			 (!cvg_pending_refreshes_run() && ++stalls > STALLED_LOOKS)))
 			report_pending(pending);
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
-		EnsurePortalSnapshotExists();
+		if (is_top_level)
+			EnsurePortalSnapshotExists();
 		MemoryContextReset(scratch);
 	}
 	MemoryContextSwitchTo(caller);

@@ -172,6 +172,36 @@ $two->sql(sprintf "TRUNCATE sale; $fill", 2);
 is( after_views("TABLE unguarded; $late"),
 	"2\n$refresh public.unguarded;",
 	'a view whose table was truncated gets later rows, and is reported');
+
+# --- commands on the node that has yet to repeat a refresh ----------------------------------------
+$session = begin_slow("$refresh slow; $refresh direct");
+empty_sales();
+my $write = 'BEGIN; INSERT INTO other DEFAULT VALUES';
+$two->runs_ok("$write; CREATE OR REPLACE VIEW all_sales AS TABLE sale; COMMIT",
+	'a view that no refresh reads is replaced at once');
+$two->fails_ok(
+	"$write; ALTER TABLE sale ADD note text",
+	'55P03',
+	qr/has not finished on this node/,
+	'a transaction gives way to a refresh that waits for a lock');
+after_views('SELECT');
+
+$g->migrate(
+	'CREATE MATERIALIZED VIEW sleepy AS SELECT pg_sleep(4)::text, count(id) FROM sale
+	WITH NO DATA');
+for my $command ("$write; ALTER TABLE sale ADD x int; COMMIT",
+	'DO $$ BEGIN ALTER TABLE sale DROP x; END $$')
+{
+	$one->sql("$refresh sleepy");
+	empty_sales();
+	$two->runs_ok($command, "a command waits for a refresh that is running: $command");
+}
+$session = $one->server->background_psql($one->dbname);
+$session->query_until(qr/started/, "\\echo started\n$refresh sleepy;\n");
+$g->node('a')->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'}, '1');
+$two->runs_ok('DROP MATERIALIZED VIEW sleepy',
+	'a command waits for a refresh that arrives while it waits for its turn');
+after_views('SELECT');
 is($two->sql('SELECT count(error) FROM converge.command_results'), 0, 'no command has failed');
 
 done_testing();
