@@ -1,6 +1,6 @@
 # Makes a group old, and compares what ordinary steps cost before and afterwards.  The cost is the
 # buffers and the rows that all nodes read from the extension's tables, so it does not depend on the
-# machine.  The application rests meanwhile.
+# machine.  The application rests meanwhile, and so does the comparison, which reads whole tables.
 package Years::Age;
 
 use strict;
@@ -9,6 +9,7 @@ use Years::Jobs;
 
 my $MOST_TIMES = 10;
 my $YOUNG_RUNS = 5;
+my $RELOAD = 'SELECT pg_reload_conf()';
 
 # A process reports what it has read at most once a second.
 my $REPORT_SECONDS = 2.5;
@@ -151,10 +152,13 @@ sub compare
 {
 	my ($self, $runs) = @_;
 	my @wrong;
+	$self->on_all($_) for 'ALTER SYSTEM SET converge.compare_interval = 0', $RELOAD;
 	$self->run($SCHEMA);
 	my $young = $self->costs($YOUNG_RUNS);
 	$self->fill_records;
 	my $old = $self->costs($runs);
+	$self->on_all($_) for 'ALTER SYSTEM RESET converge.compare_interval', $RELOAD;
+
 	for my $name (sort keys %$young)
 	{
 		my $line = sprintf '%s: %d buffers and %d rows when young, %d and %d when old', $name,
