@@ -608,11 +608,11 @@ run_history(void)
 	}
 	h.away = -1;
 	catch_up();
-	if (h.nwrites == LONG_WRITES)
-		check_forgetting();
 	for (int i = 1; i < h.nnodes; i++)
 		check_same(nodes[0].row, nodes[i].row, "at the end");
 	if (!h.is_wild && !(h.may_lose && h.was_reported))
 		check_record();
+	if (h.nwrites == LONG_WRITES)
+		check_forgetting();
 	cvg_arena_free(&row_memory);
 }

@@ -130,19 +130,6 @@ cvg_pending_has_snapshot(const CvgPendingCommand *pending)
 	return false;
 }
 
-bool
-cvg_pending_refreshes_run(void)
-{
-	List	   *views = NIL;
-
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
-		views = lappend_oid(views, pending->relid);
-	return cvg_trusted_sql("SELECT FROM pg_locks WHERE locktype = 'object' AND database = $1"
-						   "   AND classid = ANY ($2) AND mode = 'ExclusiveLock'"
-						   " HAVING every(pg_blocking_pids(pid) = '{}')", "oO", MyDatabaseId,
-						   views) > 0;
-}
-
 void
 cvg_pending_add(const CvgPendingCommand *pending)
 {

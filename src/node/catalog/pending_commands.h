@@ -58,9 +58,6 @@ extern void cvg_pending_announce_snapshot(const CvgPendingCommand *pending);
 /* Has a worker announced that, or is one kept, so that later rows cannot get into the view? */
 extern bool cvg_pending_has_snapshot(const CvgPendingCommand *pending);
 
-/* Have any workers announced a snapshot, and does none of them wait for a lock? */
-extern bool cvg_pending_refreshes_run(void);
-
 /* Add a command at the end of the queue, unless it is queued already. */
 extern void cvg_pending_add(const CvgPendingCommand *pending);
 

@@ -55,8 +55,8 @@
 /* How often a waiting session checks the queue again. */
 #define LOOK_MS			100
 
-/* After so many of these looks at refreshes that stand still, a transaction gives way to them. */
-#define STALLED_LOOKS	30
+/* How long a transaction waits whose locks or holds may stop others, or the worker itself. */
+#define IN_THE_WAY_MS	5000
 
 /* How often a receiver checks for a kept snapshot, before it runs the REFRESH itself. */
 #define KEPT_LOOKS		50
@@ -355,7 +355,6 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 	const CvgPendingCommand *pending;
 	MemoryContext scratch;
 	MemoryContext caller;
-	int			stalls = 0;
 
 	Assert(IsTransactionState());
 	if (first_dependency(stmt, text) == NULL)
@@ -371,10 +370,10 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 														   LockTimeout)))
 			report_pending(pending);
 
-		/* a refresh waits only for locks, so we are not in the way of one that is running */
+		/* only CONCURRENTLY waits for whole transactions; the others may well end meanwhile */
 		if (may_be_in_the_way(is_top_level) &&
-			(!cvg_pending_is_refresh(pending) ||
-			 (!cvg_pending_refreshes_run() && ++stalls > STALLED_LOOKS)))
+			(pending->concurrent ||
+			 TimestampDifferenceExceeds(began, GetCurrentTimestamp(), IN_THE_WAY_MS)))
 			report_pending(pending);
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 		if (is_top_level)

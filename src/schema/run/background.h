@@ -47,7 +47,7 @@ extern void cvg_background_check_table(Oid relid, bool routing);
 
 /*
  * Make a user's statement wait until it depends on no pending command.  Raises
- * ERRCODE_LOCK_NOT_AVAILABLE at lock_timeout, and if waiting could deadlock.
+ * ERRCODE_LOCK_NOT_AVAILABLE at lock_timeout, and within seconds if waiting could deadlock.
  */
 extern void cvg_background_await(Node *stmt, const char *text, bool is_top_level);
 

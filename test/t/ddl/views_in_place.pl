@@ -183,11 +183,11 @@ $two->fails_ok(
 	"$write; ALTER TABLE sale ADD note text",
 	'55P03',
 	qr/has not finished on this node/,
-	'a transaction gives way to a refresh that waits for a lock');
+	'a transaction does not keep its locks for all of a slow refresh');
 after_views('SELECT');
 
 $g->migrate(
-	'CREATE MATERIALIZED VIEW sleepy AS SELECT pg_sleep(4)::text, count(id) FROM sale
+	'CREATE MATERIALIZED VIEW sleepy AS SELECT pg_sleep(2)::text, count(id) FROM sale
 	WITH NO DATA');
 for my $command ("$write; ALTER TABLE sale ADD x int; COMMIT",
 	'DO $$ BEGIN ALTER TABLE sale DROP x; END $$')
@@ -202,6 +202,15 @@ $g->node('a')->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event
 $two->runs_ok('DROP MATERIALIZED VIEW sleepy',
 	'a command waits for a refresh that arrives while it waits for its turn');
 after_views('SELECT');
+
+$g->migrate(
+	q{CREATE TABLE checked (id int PRIMARY KEY); INSERT INTO checked VALUES (1);
+	ALTER TABLE checked ADD CONSTRAINT sleepy CHECK (pg_sleep(2)::text = '') NOT VALID});
+$one->sql('ALTER TABLE checked VALIDATE CONSTRAINT sleepy');
+empty_sales();
+$two->runs_ok(
+	"$write; ALTER TABLE checked ADD x int; COMMIT",
+	'a transaction waits for a quick validation');
 is($two->sql('SELECT count(error) FROM converge.command_results'), 0, 'no command has failed');
 
 done_testing();
