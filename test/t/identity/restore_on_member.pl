@@ -8,6 +8,9 @@ use Test::More;
 my $drill = Restores->new;
 my ($paris, $london) = map { $drill->node($_) } @Restores::names;
 $paris->as_owner->sql(q{SELECT lo_from_bytea(7, 'scan')});
+
+# This gets a drop of its own, which fails in any database without the domain, despite --if-exists.
+$paris->as_owner->sql('ALTER DOMAIN cents ADD CHECK (VALUE > 0) NOT VALID');
 $drill->take_dumps('paris');
 $drill->group_ok($drill->dumped, 'after the dump');
 
