@@ -14,7 +14,8 @@
  *
  * The id is a setting of the database, so a connection can ask for it without another round trip,
  * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
- * They do not wait for that lock; the next facts bring another chance.
+ * They do not wait for that lock, since the next facts bring another chance.  But a new peer's id
+ * must be stored before it is a member, or it might be taken for a stranger from then on.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,6 +32,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/member_slots.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
@@ -107,14 +109,17 @@ update_id(const char *theirs, bool may_propose)
 }
 
 void
-cvg_group_id_learn(const char *theirs)
+cvg_group_id_learn(const char *peer, const char *theirs)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
+	CvgMemberSlot member;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_group_id_verdict(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
 		return;
 	cvg_sql_begin();
+	if (!cvg_member_get(cvg_db_find(MyDatabaseId), peer, &member) || member.expected)
+		(void) cvg_db_settings_lock(true);
 	update_id(theirs, false);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);

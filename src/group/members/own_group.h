@@ -17,7 +17,7 @@ extern char *cvg_group_id_generate(void);
  * Adopt the id of a peer that a receiver has connected to, if the rules say so.  Call outside a
  * transaction.
  */
-extern void cvg_group_id_learn(const char *theirs);
+extern void cvg_group_id_learn(const char *peer, const char *theirs);
 
 /*
  * Adopt the id in a peer's facts (JSON), or propose an id, or make ours final, as the rules say.

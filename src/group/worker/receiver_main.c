@@ -36,13 +36,12 @@ connect_to_member(CvgReceiver *r)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
-	cvg_receiver_connect(r);
+	cvg_receiver_connect(r, cvg_group_id_learn);
 	cvg_sql_begin();
 	cvg_refusals_end(r->db);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 	asked.knows_briefs = r->knows_briefs;
-	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 }
 
 /*

@@ -325,7 +325,7 @@ greeting(void *arg)
 }
 
 static void
-say_hello(CvgReceiver *r)
+say_hello(CvgReceiver *r, CvgGreetedFn greeted)
 {
 	CvgHello	hello = {0};
 	CvgError	err;
@@ -350,6 +350,7 @@ say_hello(CvgReceiver *r)
 						   hello.protocol, CVG_PROTOCOL_VERSION) :
 				 errdetail("Reason: %s.", cvg_status_message(err.status))));
 	check_hello(r, &hello);
+	greeted(r->name, cvg_conn_group_id(r->conn));
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
 	r->knows_briefs = cvg_version_has(hello.version, CVG_CAP_BRIEF_MESSAGES);
@@ -379,12 +380,12 @@ say_hello(CvgReceiver *r)
 }
 
 void
-cvg_receiver_connect(CvgReceiver *r)
+cvg_receiver_connect(CvgReceiver *r, CvgGreetedFn greeted)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
-	say_hello(r);
+	say_hello(r, greeted);
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
 	r->stream = (CvgStream) {r->conn, r->name, r->loop.streams && r->knows_briefs};
 	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);

@@ -51,8 +51,11 @@ typedef struct CvgReceiver
 /* Set up this background worker, and take the peer's slot.  Exits if the link is not wanted. */
 extern CvgReceiver *cvg_receiver_start(Datum arg);
 
+/* Called when a peer's greeting is found in order, before that makes the peer a member. */
+typedef void (*CvgGreetedFn) (const char *peer, const char *group_id);
+
 /* Connect to the peer, and exchange greetings. */
-extern void cvg_receiver_connect(CvgReceiver *r);
+extern void cvg_receiver_connect(CvgReceiver *r, CvgGreetedFn greeted);
 
 /* Once connected, get ready to apply the peer's changes. */
 extern void cvg_receiver_prepare(CvgReceiver *r);
