@@ -124,7 +124,9 @@ my $standby = PostgreSQL::Test::Cluster->new('standby');
 $standby->init_from_backup($away->server, 'copy', has_streaming => 1);
 $standby->start;
 $away->pause('here');
-while_away('ALTER TABLE sale ALTER id TYPE bigint USING id + 1000;' . imports(501 .. 900));
+
+# The lock table also takes the spare shared memory, of which PostgreSQL 18 has more.
+while_away('ALTER TABLE sale ALTER id TYPE bigint USING id + 2000;' . imports(501 .. 1300));
 cut_log($here);
 $away->start;
 $away->wait_ready;

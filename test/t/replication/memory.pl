@@ -156,6 +156,8 @@ sub managers_have_done_all
 	pause_all(0);
 	# a writer fills more caches when it first deletes a row that has a duplicate
 	$_->query_safe('BEGIN; DELETE FROM u WHERE code = 999; ROLLBACK') for values %writer;
+	# and when it first opens the table of losses
+	$_->query_safe('SELECT count(*) FROM converge.loss_log') for values %writer;
 	$a->sql('DELETE FROM t WHERE id > 1000');
 	$a->sql('DELETE FROM u WHERE code = 999');
 	$g->wait_converged('t', 'u');
