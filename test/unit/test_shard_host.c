@@ -163,6 +163,20 @@ test_passed_over(void)
 	CHECK(!step.resigns && step.verdict == CVG_HOST_HERE, "new host");
 }
 
+/* A router that tries the nodes in turn is not sent away by both while the first takes over. */
+static void
+test_taking_over(void)
+{
+	CvgHostRow	rows[2] = {{30, 10, 2999}, {20, 20, 3998}};
+	CvgHostSelf self = {0, 2999, .now = 40};
+
+	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "while it is not ready");
+	self = (CvgHostSelf) {0, 3999, true, .now = 50};
+	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_UNDECIDED, "when it has become ready");
+	self.now += 10000000;
+	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "if the host lingers");
+}
+
 int
 main(void)
 {
@@ -172,5 +186,6 @@ main(void)
 		run_history();
 	}
 	test_passed_over();
+	test_taking_over();
 	return unit_done();
 }

@@ -56,6 +56,17 @@ must_draw(const CvgHostRow *rows, int n, const CvgHostSelf *self, bool was_passe
 		blocks_fitter_node || is_unready_too_long;
 }
 
+/*
+ * Has a node just become fitter than the host, which is thus about to resign?  Then it lets routers
+ * wait: they try each node only once, and would be sent away by both.  Its ticket is from when it
+ * restarted or was last unready, so a host that lingers does not delay routers for long.
+ */
+static bool
+is_taking_over(const CvgHostRow *row, const CvgHostRow *host, int64 now)
+{
+	return row->rank > host->rank && now - row->ticket < 2 * UNREADY_REDRAW_US;
+}
+
 CvgHostStep
 cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 {
@@ -92,7 +103,8 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 	if (has_won(&step.row))
 		step.verdict = CVG_HOST_HERE;
 	else if (self->rank == 0 ||
-			 (winner != own && has_won(winner) && winner->presence == CVG_HOST_PRESENT))
+			 (winner != own && has_won(winner) && winner->presence == CVG_HOST_PRESENT &&
+			  !is_taking_over(&step.row, winner, self->now)))
 		step.verdict = CVG_HOST_ELSEWHERE;
 	return step;
 }
