@@ -115,13 +115,16 @@ restored_tables(void)
 	return list_difference_oid(tables, cvg_registered_tables());
 }
 
-/* ERROR if this is a restored table.  In replica mode, as in our hint, rows may go. */
+/*
+ * ERROR if this is a restored table.  In replica mode, as in our hint, rows may go.  A partition
+ * may get its parent's row triggers before it is loaded, but not its own for TRUNCATE.
+ */
 static void
 check_may_delete(Oid relid)
 {
 	if (OidIsValid(relid) && SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
 		MyBackendType == B_BACKEND &&
-		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true)) &&
+		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)) &&
 		list_member_oid(restored_tables(), cvg_root_table(relid)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -33,6 +33,7 @@
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "utils/builtins.h"
+#include "utils/guc.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
@@ -74,6 +75,17 @@ cvg_restored_rel(Relation relation)
 								cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
 }
 
+/*
+ * Is a dump, which turns check_function_bodies off, still loading this partition?  A parallel
+ * restore may create the parent's row triggers first, but the partition's own come after its rows.
+ */
+static bool
+is_being_loaded(Relation relation)
+{
+	return relation->rd_rel->relispartition && !check_function_bodies &&
+		cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_TRUNCATE) == NULL;
+}
+
 /* Return a row that is about to be written with NULL in its state column, if it has one. */
 HeapTuple
 cvg_restored_stamp(Relation relation, HeapTuple tuple)
@@ -82,7 +94,8 @@ cvg_restored_stamp(Relation relation, HeapTuple tuple)
 	Datum		value = (Datum) 0;
 	bool		isnull = true;
 
-	if (attnum == InvalidAttrNumber || heap_attisnull(tuple, attnum, RelationGetDescr(relation)))
+	if (attnum == InvalidAttrNumber || is_being_loaded(relation) ||
+		heap_attisnull(tuple, attnum, RelationGetDescr(relation)))
 		return tuple;
 	return heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), 1, &attnum, &value,
 									 &isnull);
@@ -114,7 +127,7 @@ cvg_restored_written(TriggerData *trigdata)
 	CvgRel	   *rel;
 	int			nest;
 
-	if (!cvg_states_outside(RelationGetRelid(relation), NULL))
+	if (is_being_loaded(relation) || !cvg_states_outside(RelationGetRelid(relation), NULL))
 		return;
 	rel = cvg_restored_rel(relation);
 	if (rel == NULL)

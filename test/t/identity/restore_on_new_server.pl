@@ -2,6 +2,7 @@
 # member, and one beside production.
 use strict;
 use warnings;
+use Dumps qw(dump_of);
 use Restores;
 use Test::More;
 
@@ -24,6 +25,16 @@ for my $tool (@Restores::tools)
 }
 is($london->sql('SELECT count(*) FROM till'), '2', 'the join keeps the rows of a local table');
 $drill->node('staging')->server->stop;
+
+# --- a partition is loaded after its parent has got its triggers, as pg_restore --jobs may do -----
+my $rows = $drill->content('paris');
+my $script = dump_of($paris);
+my $load = $script =~ s/^(COPY public[.]hit_0 .*?^\\[.]\n)//ms ? $1 : die 'the dump has no hit_0';
+$script =~ s/^(?=CREATE TRIGGER .*_truncate.* public[.]hit_0 )/TRUNCATE public.hit_0;\n$load/m
+  or die 'hit_0 has no trigger of its own';
+$drill->create_database('london');
+unlike(($london->try($script))[2], qr/ERROR/, 'a late partition is loaded');
+$drill->group_ok($rows, 'after a late partition');
 
 # --- dumps that are ahead of the group, or behind its schema --------------------------------------
 my $before = $drill->content('paris');
