@@ -21,7 +21,12 @@ $other->wait_for('SELECT count(*) FROM t', '1');
 my $session = $reader->server->background_psql($reader->dbname, on_error_stop => 0);
 $session->query_until(qr/started/,
 	"\\echo started\nSET converge.read_consistency = 'all'; SELECT count(*) FROM t;\n");
-sleep 1;    # time for the answers to arrive
+$reader->wait_for(
+	q{SELECT wait_event_type FROM pg_stat_activity WHERE query = 'SELECT count(*) FROM t;'},
+	'Extension');
+my $hasty = q{SET converge.consistency_timeout = '200ms'; SET converge.read_consistency = 'all'};
+Converge::wait_until('the answers have arrived',
+	sub { ($reader->try("$hasty; TABLE t"))[2] =~ /has changes .* has changes/ });
 $reader->thaw($receiver);
 is(scalar $session->query(''), '1', 'a read ends when the first entry of a node has arrived');
 $session->quit;

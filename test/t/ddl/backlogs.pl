@@ -126,7 +126,8 @@ $standby->start;
 $away->pause('here');
 
 # The lock table also takes the spare shared memory, of which PostgreSQL 18 has more.
-while_away('ALTER TABLE sale ALTER id TYPE bigint USING id + 2000;' . imports(501 .. 1300));
+while_away('ALTER TABLE sale ALTER id TYPE bigint USING id + 2000;' . imports(501 .. 900));
+$here->as_owner->sql(imports(901 .. 1300));
 cut_log($here);
 $away->start;
 $away->wait_ready;

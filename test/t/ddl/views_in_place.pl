@@ -186,31 +186,53 @@ $two->fails_ok(
 	'a transaction does not keep its locks for all of a slow refresh');
 after_views('SELECT');
 
-$g->migrate(
-	'CREATE MATERIALIZED VIEW sleepy AS SELECT pg_sleep(2)::text, count(id) FROM sale
-	WITH NO DATA');
-for my $command ("$write; ALTER TABLE sale ADD x int; COMMIT",
-	'DO $$ BEGIN ALTER TABLE sale DROP x; END $$')
+# Begins a command, and returns its session once that waits.
+sub begin_waiting
 {
-	$one->sql("$refresh sleepy");
-	empty_sales();
-	$two->runs_ok($command, "a command waits for a refresh that is running: $command");
+	my ($name, $command) = @_;
+	my $node = $g->node($name);
+	my $waiter = $node->server->background_psql($node->dbname, on_error_stop => 0);
+	my $pid = $waiter->query_safe("SET ROLE $Converge::owner; SELECT pg_backend_pid()");
+	$waiter->query_until(qr/started/, "\\echo started\n$command;\n");
+	$node->wait_for(
+		"SELECT wait_event_type IN ('Extension', 'Lock') FROM pg_stat_activity WHERE pid = $pid");
+	return $waiter;
 }
-$session = $one->server->background_psql($one->dbname);
-$session->query_until(qr/started/, "\\echo started\n$refresh sleepy;\n");
-$g->node('a')->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'}, '1');
-$two->runs_ok('DROP MATERIALIZED VIEW sleepy',
-	'a command waits for a refresh that arrives while it waits for its turn');
-after_views('SELECT');
+
+# Lets the peer's background command end, and checks that a waiting one succeeds.
+sub goes_on_ok
+{
+	my ($waiter, $name) = @_;
+	$session->quit;
+	$waiter->query('SELECT');
+	unlike($waiter->{stderr}, qr/ERROR/, $name);
+	return $waiter->quit;
+}
 
 $g->migrate(
-	q{CREATE TABLE checked (id int PRIMARY KEY); INSERT INTO checked VALUES (1);
-	ALTER TABLE checked ADD CONSTRAINT sleepy CHECK (pg_sleep(2)::text = '') NOT VALID});
-$one->sql('ALTER TABLE checked VALIDATE CONSTRAINT sleepy');
+	q{CREATE TABLE item (id int PRIMARY KEY); INSERT INTO item VALUES (1);
+	ALTER TABLE item ADD CONSTRAINT lingers CHECK (linger() = '') NOT VALID;
+	CREATE MATERIALIZED VIEW items AS SELECT linger(), count(id) FROM item});
+for my $case (
+	[ "$refresh items", "$write; ALTER TABLE item ADD x int; COMMIT" ],
+	[ "$refresh items", 'DO $$ BEGIN ALTER TABLE item DROP x; END $$' ],
+	[ 'ALTER TABLE item VALIDATE CONSTRAINT lingers', "$write; ALTER TABLE item ADD y int; END" ])
+{
+	my ($pending, $command) = @$case;
+	$session = begin_slow($pending);
+	empty_sales();
+	goes_on_ok(begin_waiting('b', $command), "$command waits for $pending");
+}
+
+$session = begin_slow('SELECT');
+my $gate = $one->server->background_psql($one->dbname);
+$gate->query_safe('SELECT pg_advisory_lock(1)');
+my $refresher = begin_waiting('a', "$refresh items");
+my $dropper = begin_waiting('b', 'DROP MATERIALIZED VIEW items');
+$_->quit for $gate, $refresher;
 empty_sales();
-$two->runs_ok(
-	"$write; ALTER TABLE checked ADD x int; COMMIT",
-	'a transaction waits for a quick validation');
+goes_on_ok($dropper, 'a command waits for a refresh that arrives while it waits for its turn');
+$two->sql('SELECT converge.wait_for_sync()');
 is($two->sql('SELECT count(error) FROM converge.command_results'), 0, 'no command has failed');
 
 done_testing();

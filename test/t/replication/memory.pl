@@ -156,8 +156,6 @@ sub managers_have_done_all
 	pause_all(0);
 	# a writer fills more caches when it first deletes a row that has a duplicate
 	$_->query_safe('BEGIN; DELETE FROM u WHERE code = 999; ROLLBACK') for values %writer;
-	# and when it first opens the table of losses
-	$_->query_safe('SELECT count(*) FROM converge.loss_log') for values %writer;
 	$a->sql('DELETE FROM t WHERE id > 1000');
 	$a->sql('DELETE FROM u WHERE code = 999');
 	$g->wait_converged('t', 'u');
@@ -188,7 +186,8 @@ for my $node ($a, $b)
 	# with a commit, since idle nodes do not ask
 	$node->wait_for("SELECT heard_at > '$now' FROM converge.peer_facts WHERE pg_current_xact_id() IS NOT NULL");
 }
-# caches that were emptied meanwhile are filled again
+# caches that were emptied meanwhile are filled again, also those that only a rare conflict needs
+$_->query_safe('SELECT FROM converge.loss_log, pg_constraint LIMIT 0') for values %writer;
 work($done + 1, $done + 100);
 $done += 100;
 my $before = measure();
