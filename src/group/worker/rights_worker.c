@@ -35,6 +35,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/rights_wishes.h"
+#include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
@@ -521,7 +522,7 @@ exchange_wishes(CvgDb *db, CvgRightsView *view)
 	MemoryContext mcxt = CurrentMemoryContext;
 	int			n;
 	CvgWish    *wishes = cvg_wishes_take(db, &n);
-	CvgStamp	oldest = GetCurrentTimestamp() - WISH_US;
+	CvgStamp	oldest = cvg_believed_time(db) - WISH_US;
 	List	   *rows;
 
 	cvg_sql_begin();
