@@ -63,9 +63,6 @@ my @mutants = (
 	[ 'set-order-by-arrival', 'a set is sorted only where an overridden write has been merged',
 		'src/core/facts/cell_merge.c',
 		'cvg_dots_cmp(m->sides[side].whole, m->cell.clock.whole) != 0 ||', '', 'merges -s 9796' ],
-	[ 'router-sent-away-twice', 'the next host of a shard sends routers to the one that resigns',
-		'src/core/members/shard_host.c', 'return row->rank > host->rank &&', 'return false &&',
-		'test_shard_host' ],
 	[ 'twins-count-twice', 'the same correction on two nodes is made twice',
 		'src/core/facts/edit.c', 'if (is_text || cvg_hangs_instead(hunk->hang))',
 		'if (false)', 'test_merges' ],
@@ -89,6 +86,9 @@ my @mutants = (
 		'dot, 0);', 'merges -s 1000000' ],
 
 	# --- the host of a shard
+	[ 'host-sends-routers-back', 'the next host of a shard sends routers to the one that resigns',
+		'src/core/members/shard_host.c', 'return row->rank > host->rank &&', 'return false &&',
+		'test_shard_host' ],
 	[ 'host-does-not-queue', 'a node waits only for tickets that have won',
 		'src/core/members/shard_host.c', '(rows[i].ticket < ticket ||',
 		'((rows[i].ticket < ticket && rows[i].ticket == rows[i].won) ||', 'test_shard_host' ],
