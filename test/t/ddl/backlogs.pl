@@ -23,6 +23,8 @@ sub while_away
 # Starts the node that is away, and returns which views it computes.
 sub computed_at_return
 {
+	# younger commands do not count as a backlog
+	$here->wait_for(q{SELECT max(issued_at) < now() - interval '1 s' FROM converge.commands});
 	my $offset = -s $away->server->logfile;
 	$away->start;
 	$here->wait_synced;
@@ -60,7 +62,6 @@ $g->migrate(
 		"CREATE SCHEMA $_; CREATE MATERIALIZED VIEW $_.own AS SELECT noted('$_') FROM sale LIMIT 1"
 	} qw(ann bob));
 while_away('REFRESH MATERIALIZED VIEW ann.own; REFRESH MATERIALIZED VIEW bob.own;' x 10);
-$here->wait_for(q{SELECT max(issued_at) < now() - interval '1 s' FROM converge.commands});
 is(computed_at_return(), 'ann bob', 'views of one name in two schemas are computed once');
 
 # --- one job on both nodes, more often on one -----------------------------------------------------
