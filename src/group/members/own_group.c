@@ -32,7 +32,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
-#include "node/shmem/member_slots.h"
+#include "node/peer/same_group.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
@@ -112,13 +112,12 @@ void
 cvg_group_id_learn(const char *peer, const char *theirs)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
-	CvgMemberSlot member;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_group_id_verdict(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
 		return;
 	cvg_sql_begin();
-	if (!cvg_member_get(cvg_db_find(MyDatabaseId), peer, &member) || member.expected)
+	if (!cvg_peer_is_member(peer))
 		(void) cvg_db_settings_lock(true);
 	update_id(theirs, false);
 	cvg_sql_end();

@@ -23,17 +23,22 @@
 #include "utils/json.h"
 
 bool
-cvg_may_be_stranger(const char *peer, const char *group_id)
+cvg_peer_is_member(const char *peer)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgMemberSlot member;
 
+	return db != NULL && cvg_member_get(db, peer, &member) && !member.expected;
+}
+
+bool
+cvg_may_be_stranger(const char *peer, const char *group_id)
+{
 	/* the verdict is to keep our id, adopt theirs or refuse; does "stranger" change it? */
 	if (cvg_group_id_verdict(cvg_group_id, group_id, true) ==
 		cvg_group_id_verdict(cvg_group_id, group_id, false))
 		return false;
-	/* an "expected" member is only a configured peer that has never answered */
-	return db != NULL && cvg_member_get(db, peer, &member) && !member.expected;
+	return cvg_peer_is_member(peer);
 }
 
 void

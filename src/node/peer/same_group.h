@@ -33,4 +33,7 @@ extern void cvg_check_same_group(const char *peer, const char *group_id, bool st
  */
 extern char *cvg_claim_query(const char *peer, const char *group_id);
 
+/* Is this peer a member, and not just a configured one that has never answered? */
+extern bool cvg_peer_is_member(const char *peer);
+
 #endif							/* CVG_PEER_SAME_GROUP_H */
