@@ -51,7 +51,7 @@ typedef struct CvgReceiver
 /* Set up this background worker, and take the peer's slot.  Exits if the link is not wanted. */
 extern CvgReceiver *cvg_receiver_start(Datum arg);
 
-/* Called when a peer's greeting is found in order, before that makes the peer a member. */
+/* Called when a peer's greeting has passed its checks, before the peer becomes a member. */
 typedef void (*CvgGreetedFn) (const char *peer, const char *group_id);
 
 /* Connect to the peer, and exchange greetings. */

@@ -55,7 +55,7 @@
 /* How often a waiting session checks the queue again. */
 #define LOOK_MS			100
 
-/* How long a transaction waits whose locks or holds may stop others, or the worker itself. */
+/* The longest wait for a pending command, if our transaction may be blocking others meanwhile. */
 #define IN_THE_WAY_MS	5000
 
 /* How often a receiver checks for a kept snapshot, before it runs the REFRESH itself. */
@@ -205,7 +205,7 @@ affects_only_named_objects(Node *stmt)
 	}
 }
 
-/* Does a statement neither wait for a refresh that has its snapshot, nor change its result? */
+/* Can a statement run beside a refresh that has its snapshot, and leave its result unchanged? */
 static bool
 leaves_alone(Node *stmt, const CvgPendingCommand *refresh)
 {
@@ -323,14 +323,11 @@ cvg_background_check_table(Oid relid, bool routing)
 
 /*
  * Could a pending command be waiting for this transaction?  CONCURRENTLY waits for old snapshots
- * and for writers.  At the top level, this releases the statement's snapshots.
+ * and for writers.  The caller has released its snapshots; we release the catalog snapshot.
  */
 static bool
-may_be_in_the_way(bool is_top_level)
+may_be_in_the_way(void)
 {
-	if (!is_top_level)
-		return true;
-	ForgetPortalSnapshots();
 	InvalidateCatalogSnapshot();
 	return TransactionIdIsValid(MyProc->xmin) || TransactionIdIsValid(GetTopTransactionIdIfAny());
 }
@@ -369,9 +366,11 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 			(LockTimeout > 0 && TimestampDifferenceExceeds(began, GetCurrentTimestamp(),
 														   LockTimeout)))
 			report_pending(pending);
+		if (is_top_level)
+			ForgetPortalSnapshots();
 
 		/* only CONCURRENTLY waits for whole transactions; the others may well end meanwhile */
-		if (may_be_in_the_way(is_top_level) &&
+		if ((!is_top_level || may_be_in_the_way()) &&
 			(pending->concurrent ||
 			 TimestampDifferenceExceeds(began, GetCurrentTimestamp(), IN_THE_WAY_MS)))
 			report_pending(pending);
