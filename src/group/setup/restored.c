@@ -38,6 +38,7 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
+#include "utils/guc.h"
 #include "utils/lsyscache.h"
 
 #define START_AGAIN_HINT \
@@ -116,15 +117,16 @@ restored_tables(void)
 }
 
 /*
- * ERROR if this is a restored table.  In replica mode, as in our hint, rows may go.  A partition
- * may get its parent's row triggers before it is loaded, but not its own for TRUNCATE.
+ * ERROR if this is a restored table.  In replica mode, as in our hint, rows may go.  A dump, which
+ * turns check_function_bodies off, may empty a partition that has only its parent's triggers yet.
  */
 static void
 check_may_delete(Oid relid)
 {
 	if (OidIsValid(relid) && SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
 		MyBackendType == B_BACKEND &&
-		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)) &&
+		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true)) &&
+		(check_function_bodies || OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true))) &&
 		list_member_oid(restored_tables(), cvg_root_table(relid)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
