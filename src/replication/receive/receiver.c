@@ -315,6 +315,7 @@ check_hello(CvgReceiver *r, const CvgHello *hello)
 						skew_us > 0 ? "ahead of" : "behind"),
 				 errhint("Check the clocks of both servers; see converge.max_clock_skew.")));
 	check_claim(r, hello->progress);
+	cvg_member_check_admission(r->db, hello);
 }
 
 /* The argument of converge.hello(), as of now. */

@@ -383,9 +383,10 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 	return false;
 }
 
-void
-cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
-				 CvgSlice progress, CvgSlice past, CvgPeerSlot *link)
+/* Give a node a slot, or raise an ERROR.  With "expected", that does not make it a member yet. */
+static void
+admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, CvgSlice progress, CvgSlice past,
+	  CvgPeerSlot *link, bool expected)
 {
 	Newcomer	newcomer = {db, node_name};
 	CvgMemberSlot *slot;
@@ -393,7 +394,7 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 	char		dead[CVG_NAME_LEN] = "";
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot = cvg_member_slot_make(db, node_name, false);
+	slot = cvg_member_slot_make(db, node_name, expected);
 	if (slot != NULL)
 	{
 		CvgSlice	id = cvg_slice_cstring(slot->replica_id);
@@ -423,6 +424,19 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 				 errdetail("It has changes from another node that was removed.") :
 				 errdetail("It has changes from its former replica id \"%s\" that no other node has.", dead),
 				 errhint("To rejoin, use an empty database and a different converge.node_name.")));
+}
+
+void
+cvg_member_check_admission(CvgDb *db, const CvgHello *hello)
+{
+	admit(db, hello->node_name, hello->replica_id, hello->progress, hello->past, NULL, true);
+}
+
+void
+cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
+				 CvgSlice progress, CvgSlice past, CvgPeerSlot *link)
+{
+	admit(db, node_name, replica_id, progress, past, link, false);
 	if (cvg_vclock_get(progress, replica_id) > 0)
 		cvg_renumbering_note(db, past, replica_id, cvg_vclock_get(progress, replica_id));
 }

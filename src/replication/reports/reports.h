@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "common/hashfn.h"
+#include "core/log/wire.h"
 #include "core/members/facts.h"
 #include "core/members/membership.h"
 #include "node/peer/conn.h"
@@ -41,6 +42,9 @@ extern void cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived);
  */
 extern void cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 							 CvgSlice progress, CvgSlice past, CvgPeerSlot *link);
+
+/* Raise the ERROR that cvg_member_admit() would, but do not make the node a member. */
+extern void cvg_member_check_admission(CvgDb *db, const CvgHello *hello);
 
 /* How far the clock of a member is ahead of ours. */
 extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
