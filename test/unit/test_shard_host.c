@@ -175,6 +175,8 @@ test_taking_over(void)
 	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_UNDECIDED, "when it has become ready");
 	self.now += 10000000;
 	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "if the host lingers");
+	rows[0].ticket = 100 * self.now;
+	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "after a wrong clock");
 }
 
 int

@@ -59,12 +59,15 @@ must_draw(const CvgHostRow *rows, int n, const CvgHostSelf *self, bool was_passe
 /*
  * Has a node just become fitter than the host, which is thus about to resign?  Then it lets routers
  * wait: they try each node only once, and would be sent away by both.  Its ticket is from when it
- * restarted or was last unready, so a host that lingers does not delay routers for long.
+ * restarted or was last unready, so a host that lingers does not delay routers for long.  A
+ * ticket far in the future comes from a wrong clock, and says nothing.
  */
 static bool
 is_taking_over(const CvgHostRow *row, const CvgHostRow *host, int64 now)
 {
-	return row->rank > host->rank && now - row->ticket < 2 * UNREADY_REDRAW_US;
+	int64		age = now - row->ticket;
+
+	return row->rank > host->rank && Max(age, -age) < 2 * UNREADY_REDRAW_US;
 }
 
 CvgHostStep
