@@ -423,6 +423,7 @@ join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p,
 		  int64 busiest)
 {
 	NewRun		run = {{p->first, p->last}, {CVG_ID_EXHAUSTED, CVG_ID_NO_BOUND}};
+	TimestampTz oldest = cvg_believed_time(cvg_db()) - RUNS_KEPT_US;
 
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
@@ -442,7 +443,7 @@ join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p,
 			run.counted = hull(run.counted, old);
 		else if (joins)
 			run.uncounted = mark;
-		if (joins || (old.last < p->last && mark->stamp < GetCurrentTimestamp() - RUNS_KEPT_US))
+		if (joins || (old.last < p->last && mark->stamp < oldest))
 			changes->removed = lappend(changes->removed, mark);
 	}
 	return run;
@@ -454,7 +455,7 @@ join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p,
 static int64
 count_today(const CvgSequence *seq, const PendingMark *p, List *marks, NewRun run)
 {
-	int64		today = day_of(GetCurrentTimestamp());
+	int64		today = day_of(cvg_believed_time(cvg_db()));
 	int64		before = 0;
 	int64		more = run.uncounted != NULL ? daily_ids(seq, run.values, run.uncounted) :
 		cvg_id_count(&seq->share, run.values) - cvg_id_count(&seq->share, run.counted);
@@ -476,7 +477,7 @@ static void
 plan_day(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p, List *marks,
 		 int64 ids)
 {
-	int64		oldest = day_of(GetCurrentTimestamp()) - CVG_ID_DAYS;
+	int64		oldest = day_of(cvg_believed_time(cvg_db())) - CVG_ID_DAYS;
 
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
