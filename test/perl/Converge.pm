@@ -677,8 +677,8 @@ sub sql
 	return $out;
 }
 
-# Are there commands of psql in it?
-sub needs_psql { return $_[0] =~ /\\/ }
+# Are there commands of psql in it, or might it fill a pipe?  Psql::run() writes before it reads.
+sub needs_psql { return $_[0] =~ /\\/ || length $_[0] > 30_000 }
 
 sub _run
 {
