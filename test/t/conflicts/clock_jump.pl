@@ -11,6 +11,10 @@ my $g = Converge->new_group(names => [qw(a b)], conf => "converge.heartbeat_inte
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, n converge.pncounter)');
 $g->replicate('t');
+$g->migrate('CREATE TABLE stock (id serial PRIMARY KEY, n converge.bcounter)');
+$a->sql(q{SELECT converge.set_strategy('stock', 'n', 'balanced')});
+$a->sql('INSERT INTO stock (n) VALUES (100)');
+$b->wait_for(q{SELECT amount FROM stock, converge.rights(n) WHERE replica = 'b'}, '50');
 my $id = 0;
 
 # Write a row on a; its stamp has to be of the present by the clock of b.
@@ -47,6 +51,12 @@ Clock::set($a, $year);
 ok($a->server->wait_for_log(qr/system clock has jumped ahead by 3153\d{4} s/),
 	'the jump is logged');
 written_ok('a row written a year ahead arrives');
+ok($b->happens('UPDATE stock SET n = n - 80 RETURNING n::bigint', '20'),
+	'a node that is a year ahead grants rights');
+my $runs = q{SELECT count(*) FROM converge.sequence_marks WHERE kind = 'reserved'};
+my $before = $a->sql($runs);
+$a->sql(q{SELECT setval('stock_id_seq', 1000000000); INSERT INTO stock (n) VALUES (1)});
+is($a->sql($runs), $before + 1, 'it keeps the record of the ids that it has just used');
 idle_a_while();
 Clock::set($a, 0);
 written_ok('a row written after the jump back arrives');

@@ -69,6 +69,12 @@ $paris->as_owner->sql('ALTER TABLE sale ADD note text');
 $before = $drill->content('paris');
 $drill->restore_anew('pg_restore', 'london');
 $drill->finding('london', qr/has run migrations .* replace this database with an empty one/);
+$london->sql(
+	'ALTER TABLE hit DETACH PARTITION hit_0; CREATE TABLE hit_1 (LIKE hit);
+	ALTER TABLE hit ATTACH PARTITION hit_1 FOR VALUES WITH (MODULUS 1, REMAINDER 0)'
+);
+$london->fails_ok($_, '55000', qr/cannot delete from restored/, "refused before the join: $_")
+  for map { ("DELETE FROM $_", "TRUNCATE $_") } qw(payment hit hit_1);
 $drill->rebuild_empty('london');
 $drill->group_ok($before, 'after the hint about an outdated schema');
 
