@@ -38,7 +38,6 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 
 #define START_AGAIN_HINT \
@@ -116,17 +115,13 @@ restored_tables(void)
 	return list_difference_oid(tables, cvg_registered_tables());
 }
 
-/*
- * ERROR if this is a restored table.  In replica mode, as in our hint, rows may go.  A dump, which
- * turns check_function_bodies off, may empty a partition that has only its parent's triggers yet.
- */
+/* ERROR if this is a restored table.  In replica mode, as in our hint, rows may go. */
 static void
 check_may_delete(Oid relid)
 {
 	if (OidIsValid(relid) && SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
 		MyBackendType == B_BACKEND &&
 		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true)) &&
-		(check_function_bodies || OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true))) &&
 		list_member_oid(restored_tables(), cvg_root_table(relid)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -150,7 +145,14 @@ cvg_restored_check_deletes(const Query *query)
 	if (query->utilityStmt == NULL || !IsA(query->utilityStmt, TruncateStmt))
 		return;
 	foreach_node(RangeVar, table, ((TruncateStmt *) query->utilityStmt)->relations)
-		check_may_delete(RangeVarGetRelid(table, NoLock, true));
+	{
+		Oid			relid = RangeVarGetRelid(table, NoLock, true);
+
+		/* a parallel restore may empty a partition that has only its parent's triggers yet */
+		if (!cvg_has_dump_settings() ||
+			OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
+			check_may_delete(relid);
+	}
 }
 
 /* Has the member run a replicated command that the dump does not include? */

@@ -352,7 +352,7 @@ extern TupleTableSlot *cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *s
  * Before a row is written to a restored or detached table, return it with NULL in its state column,
  * if it has one.
  */
-extern HeapTuple cvg_restored_stamp(Relation relation, HeapTuple tuple);
+extern HeapTuple cvg_restored_stamp(const TriggerData *trigdata);
 
 /*
  * After a row is written to a restored or detached table, remove its state if that is outside the

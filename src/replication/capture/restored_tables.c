@@ -27,13 +27,13 @@
 #include "node/backend/replica_role.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "storage/rows/lookup.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "utils/builtins.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
@@ -76,25 +76,29 @@ cvg_restored_rel(Relation relation)
 }
 
 /*
- * Is a dump, which turns check_function_bodies off, still loading this partition?  A parallel
- * restore may create the parent's row triggers first, but the partition's own come after its rows.
+ * Does this row come from the dump that is being restored?  A parallel restore may give a partition
+ * clones of its parent's row triggers first, but the partition's own triggers come after its rows.
  */
 static bool
-is_being_loaded(Relation relation)
+is_being_loaded(const TriggerData *trigdata)
 {
-	return relation->rd_rel->relispartition && !check_function_bodies &&
-		cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_TRUNCATE) == NULL;
+	return trigdata->tg_trigger->tgisclone && TRIGGER_FIRED_BY_INSERT(trigdata->tg_event) &&
+		cvg_has_dump_settings() &&
+		cvg_find_trigger(trigdata->tg_relation->trigdesc, CVG_TRIGGER_TRUNCATE) == NULL;
 }
 
 /* Return a row that is about to be written with NULL in its state column, if it has one. */
 HeapTuple
-cvg_restored_stamp(Relation relation, HeapTuple tuple)
+cvg_restored_stamp(const TriggerData *trigdata)
 {
+	Relation	relation = trigdata->tg_relation;
+	HeapTuple	tuple = TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ? trigdata->tg_newtuple :
+		trigdata->tg_trigtuple;
 	int			attnum = get_attnum(RelationGetRelid(relation), CVG_STATE_COLUMN);
 	Datum		value = (Datum) 0;
 	bool		isnull = true;
 
-	if (attnum == InvalidAttrNumber || is_being_loaded(relation) ||
+	if (attnum == InvalidAttrNumber || is_being_loaded(trigdata) ||
 		heap_attisnull(tuple, attnum, RelationGetDescr(relation)))
 		return tuple;
 	return heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), 1, &attnum, &value,
@@ -127,7 +131,7 @@ cvg_restored_written(TriggerData *trigdata)
 	CvgRel	   *rel;
 	int			nest;
 
-	if (is_being_loaded(relation) || !cvg_states_outside(RelationGetRelid(relation), NULL))
+	if (is_being_loaded(trigdata) || !cvg_states_outside(RelationGetRelid(relation), NULL))
 		return;
 	rel = cvg_restored_rel(relation);
 	if (rel == NULL)
@@ -167,10 +171,7 @@ CVG_FUNCTION(written_detached)
 	if (!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event))
 		cvg_uncaptured_note(RelationGetRelid(trigdata->tg_relation));
 	else if (TRIGGER_FIRED_BEFORE(trigdata->tg_event))
-		PG_RETURN_POINTER(cvg_restored_stamp(trigdata->tg_relation,
-											 TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?
-												 trigdata->tg_newtuple :
-												 trigdata->tg_trigtuple));
+		PG_RETURN_POINTER(cvg_restored_stamp(trigdata));
 	else
 		cvg_restored_written(trigdata);
 	PG_RETURN_POINTER(NULL);

@@ -200,7 +200,7 @@ CVG_FUNCTION(stamp)
 
 	/* the table comes from a dump, and is not replicated yet */
 	if (rel == NULL)
-		return PointerGetDatum(cvg_restored_stamp(relation, tuple));
+		return PointerGetDatum(cvg_restored_stamp(trigdata));
 	if (!is_put_back(relation, oldslot, newslot, &replaced))
 	{
 		cvg_guard_write(relation, oldslot, newslot);

@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Dumps qw(dump_of);
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1);
@@ -42,6 +43,28 @@ for my $case (
 	$b->sql("DELETE FROM $s.t");
 	ok( $a->wait_for("SELECT count(*) FROM $s.t", '0'),
 		"$s: rows of the attached partition can be deleted");
+}
+
+# The leaves of a detached partition are still partitions.  A dump's rows are new writes there too.
+for my $state (qw(column outside))
+{
+	my $s = "reloaded_$state";
+	$g->all(
+		"CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text) PARTITION BY RANGE (id);
+		CREATE TABLE $s.part PARTITION OF $s.t $all PARTITION BY RANGE (id);
+		CREATE TABLE $s.leaf PARTITION OF $s.part $all;
+		SELECT converge.replicate('$s.t', state => '$state')");
+	$b->sql("INSERT INTO $s.t VALUES (1, 'dumped')");
+	my $dump = dump_of($b, '--data-only', "--table=$s.leaf");
+	$b->sql("UPDATE $s.t SET v = 'spoilt'; INSERT INTO $s.t VALUES (2, 'spoilt')");
+	$b->wait_synced;
+	$b->sql("ALTER TABLE $s.t DETACH PARTITION $s.part; DELETE FROM $s.part WHERE id = 1");
+	$b->sql("$dump\nUPDATE $s.part SET v = 'updated' WHERE id = 2");
+	$b->sql("ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
+	$_->wait_synced for $b, $a;
+	is( $_->sql("SELECT string_agg(v, ' ' ORDER BY id) FROM $s.t"),
+		'dumped updated',
+		"$s: the writes of a dump's session have won on " . $_->name) for $g->nodes;
 }
 
 done_testing();
