@@ -54,6 +54,7 @@ typedef struct HostState
 	pg_atomic_uint32 asked;		/* raised by a session that wants a new verdict */
 	pg_atomic_uint32 answered;	/* what "asked" was before the verdict was found */
 	int64		ticket;			/* the last one that was stored since the server has started */
+	int64		drawn_at;		/* when that was, by cvg_boot_clock() */
 } HostState;
 
 /* Initialize the shared state of a database. */
@@ -179,6 +180,7 @@ take_step(CvgDb *db, const char *conninfo, int64 *ticket)
 	CvgHostStep step;
 
 	self.lingers = self.is_ready && !cvg_has_passed(lingering_since, self.now, LINGER_MS);
+	self.ticket_age = cvg_boot_clock() - state_of(db)->drawn_at;
 	step = cvg_host_step(rows, n, &self);
 	if (step.resigns)
 	{
@@ -234,6 +236,8 @@ cvg_shard_host_tend(CvgDb *db, const char *conninfo)
 			verdict = cvg_ready ? CVG_HOST_HERE : CVG_HOST_ELSEWHERE;
 		cvg_sql_end();
 	}
+	if (ticket != state->ticket)
+		state->drawn_at = cvg_boot_clock();
 	state->ticket = ticket;
 	pg_atomic_write_u32(&state->verdict, verdict);
 	pg_write_barrier();

@@ -22,6 +22,7 @@ typedef struct Node
 {
 	CvgHostSelf self;
 	int64		skew;
+	int64		drawn_at;
 	bool		is_down;
 	bool		serves;
 	Version		log[STEPS + SETTLING + 1];
@@ -67,7 +68,10 @@ take_step(int i)
 		known = Max(known, nodes[j].log[node->arrived[j]].counter);
 	}
 	node->self.now = now + node->skew;
+	node->self.ticket_age = now - node->drawn_at;
 	step = cvg_host_step(rows, NODES, &node->self);
+	if (step.row.ticket != rows[i].ticket)
+		node->drawn_at = now;
 	CHECK(!node->serves || step.resigns || step.row.ticket == rows[i].ticket,
 		  "a host ends its writers before it draws again");
 	node->self.has_restarted = false;
@@ -165,18 +169,20 @@ test_passed_over(void)
 
 /* A router that tries the nodes in turn is not sent away by both while the first takes over. */
 static void
-test_taking_over(void)
+test_taking_over(int64 ahead)
 {
-	CvgHostRow	rows[2] = {{30, 10, 2999}, {20, 20, 3998}};
-	CvgHostSelf self = {0, 2999, .now = 40};
+	CvgHostRow	rows[2] = {{ahead + 30, ahead + 10, 2999}, {ahead + 20, ahead + 20, 3998}};
+	CvgHostSelf self = {0, 2999, .now = 40, .ticket_age = 10};
 
 	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "while it is not ready");
-	self = (CvgHostSelf) {0, 3999, true, .now = 50};
+	self = (CvgHostSelf) {0, 3999, true, .now = 50, .ticket_age = 20};
 	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_UNDECIDED, "when it has become ready");
-	self.now += 10000000;
+	self.ticket_age += 10000000;
 	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "if the host lingers");
-	rows[0].ticket = 100 * self.now;
-	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_ELSEWHERE, "after a wrong clock");
+	self.has_restarted = true;
+	CHECK(cvg_host_step(rows, 2, &self).verdict == CVG_HOST_UNDECIDED, "with a new ticket");
+	self = (CvgHostSelf) {0, 2999, .now = 60, .ticket_age = 10000000};
+	CHECK(cvg_host_step(rows, 2, &self).row.ticket > rows[0].ticket, "an unready node draws again");
 }
 
 int
@@ -188,6 +194,7 @@ main(void)
 		run_history();
 	}
 	test_passed_over();
-	test_taking_over();
+	test_taking_over(0);
+	test_taking_over(INT64CONST(86400000000));	/* a clock was a day ahead for a moment */
 	return unit_done();
 }

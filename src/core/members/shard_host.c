@@ -50,7 +50,7 @@ must_draw(const CvgHostRow *rows, int n, const CvgHostSelf *self, bool was_passe
 	bool		blocks_fitter_node = is_outranked &&
 		is_first_in_line(rows, n, self->index, own->ticket);
 	bool		is_unready_too_long = is_outranked && !self->is_ready &&
-		self->now - own->ticket > UNREADY_REDRAW_US;
+		self->ticket_age > UNREADY_REDRAW_US;
 
 	return has_no_ticket || self->has_restarted || was_passed_over || yields_as_winner ||
 		blocks_fitter_node || is_unready_too_long;
@@ -59,15 +59,12 @@ must_draw(const CvgHostRow *rows, int n, const CvgHostSelf *self, bool was_passe
 /*
  * Has a node just become fitter than the host, which is thus about to resign?  Then it lets routers
  * wait: they try each node only once, and would be sent away by both.  Its ticket is from when it
- * restarted or was last unready, so a host that lingers does not delay routers for long.  A
- * ticket far in the future comes from a wrong clock, and says nothing.
+ * restarted or was last unready, so a host that lingers does not delay routers for long.
  */
 static bool
-is_taking_over(const CvgHostRow *row, const CvgHostRow *host, int64 now)
+is_taking_over(const CvgHostRow *row, const CvgHostRow *host, int64 ticket_age)
 {
-	int64		age = now - row->ticket;
-
-	return row->rank > host->rank && Max(age, -age) < 2 * UNREADY_REDRAW_US;
+	return row->rank > host->rank && ticket_age < 2 * UNREADY_REDRAW_US;
 }
 
 CvgHostStep
@@ -79,6 +76,7 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 	bool		is_outranked = false;
 	bool		yields;
 	int64		highest = 0;
+	int64		ticket_age = self->ticket_age;
 
 	Assert(self->index >= 0 && self->index < n);
 	for (int i = 0; i < n; i++)
@@ -100,6 +98,7 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 	{
 		step.row.ticket = Max(self->now, highest + 1);
 		step.resigns = has_won(own);
+		ticket_age = 0;
 	}
 	if (!yields && is_first_in_line(rows, n, self->index, step.row.ticket))
 		step.row.won = step.row.ticket;
@@ -107,7 +106,7 @@ cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
 		step.verdict = CVG_HOST_HERE;
 	else if (self->rank == 0 ||
 			 (winner != own && has_won(winner) && winner->presence == CVG_HOST_PRESENT &&
-			  !is_taking_over(&step.row, winner, self->now)))
+			  !is_taking_over(&step.row, winner, ticket_age)))
 		step.verdict = CVG_HOST_ELSEWHERE;
 	return step;
 }

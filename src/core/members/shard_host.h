@@ -60,6 +60,7 @@ typedef struct CvgHostSelf
 	bool		has_restarted;	/* since it drew its ticket, so it may have been passed over */
 	bool		lingers;		/* as the host, it stays although another node is fitter */
 	int64		now;
+	int64		ticket_age;		/* the time since it drew; a ticket may be far in the future */
 } CvgHostSelf;
 
 typedef struct CvgHostStep
