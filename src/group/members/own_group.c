@@ -27,6 +27,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "node/backend/json_fields.h"
+#include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -37,6 +38,10 @@
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "utils/timestamp.h"
+
+/* How often, and for how long, a receiver tries to lock the settings for a new peer's id. */
+#define LOOK_MS			50
+#define MAX_WAIT_MS		3000
 
 char *
 cvg_group_id_generate(void)
@@ -108,6 +113,25 @@ update_id(const char *theirs, bool may_propose)
 		cvg_versions_note_id(db);
 }
 
+/*
+ * Lock the settings, or raise an ERROR.  A place in the lock's queue would hold up all databases.
+ */
+static void
+lock_for_new_peer(const char *peer)
+{
+	for (int waited = 0; !cvg_db_settings_lock(false); waited += LOOK_MS)
+	{
+		if (waited >= MAX_WAIT_MS)
+			ereport(ERROR,
+					(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+					 errmsg("could not store the group id of peer \"%s\" because "
+							"pg_db_role_setting is locked", peer),
+					 errhint("End the transaction on this server that has changed a setting with "
+							 "ALTER DATABASE or ALTER ROLE.")));
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	}
+}
+
 void
 cvg_group_id_learn(const char *peer, const char *theirs)
 {
@@ -118,7 +142,7 @@ cvg_group_id_learn(const char *peer, const char *theirs)
 		return;
 	cvg_sql_begin();
 	if (!cvg_peer_is_member(peer))
-		(void) cvg_db_settings_lock(true);
+		lock_for_new_peer(peer);
 	update_id(theirs, false);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);

@@ -17,9 +17,8 @@ $newcomer->set('converge.peers', 'member=' . $member->conninfo);
 my $locker = $newcomer->server->background_psql($newcomer->dbname);
 $locker->query_safe('BEGIN; LOCK pg_db_role_setting IN SHARE MODE');
 $member->start;
-$newcomer->wait_for(
-	q{SELECT pg_terminate_backend(pid, 60000) FROM converge.stat_peers
-	WHERE blocked_by <> '{}' OR state = 'streaming'});
+ok( $newcomer->wait_for('SELECT finding FROM converge.findings', qr/pg_db_role_setting is locked/),
+	'a finding says why the first connection fails');
 $locker->quit;
 $newcomer->runs_ok(q{SELECT converge.join('member')}, 'the member is not taken for a stranger');
 is( $newcomer->sql('SHOW converge.group_id'),
