@@ -102,10 +102,20 @@ static void
 find_unsent(void *arg)
 {
 	CvgClockEntry *write = arg;
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgNodeRow	node;
 
 	if (!cvg_node_read(GetActiveSnapshot(), &node))
 		return;
+
+	/* the manager stores a confirmation only seconds later */
+	if (db != NULL)
+	{
+		LWLockAcquire(&db->lock, LW_SHARED);
+		if (db->ready && strcmp(db->replica_id, node.replica_id) == 0)
+			node.confirmed_seq = Max(node.confirmed_seq, cvg_db_past(db)->confirmed_seq);
+		LWLockRelease(&db->lock);
+	}
 	write->id = cvg_slice_cstring(pstrdup(node.replica_id));
 	write->value = last_unconfirmed(&node, GetActiveSnapshot(), 0, PG_INT64_MAX).stamp;
 }

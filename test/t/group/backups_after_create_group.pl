@@ -33,6 +33,15 @@ shop(
 		INSERT INTO salary VALUES (current_database())}) for $a, $b;
 $_->wait_synced for $a, $b;
 
+my $locker = $a->server->background_psql($a->dbname);
+$locker->query_safe('BEGIN; LOCK converge.node IN SHARE MODE');
+shop($a, 'UPDATE orders SET n = n + 1');
+ok($a->happens('SELECT converge_internal.last_unsent_write() IS NULL', 't'),
+	'a dump knows of a confirmation before that is stored');
+$locker->quit;
+shop($a, 'UPDATE orders SET n = n - 1');
+$_->wait_synced for $a, $b;
+
 # --- dumps by ordinary roles ----------------------------------------------------------------------
 sub lines
 {
