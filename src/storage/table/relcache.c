@@ -266,6 +266,15 @@ init_cache(void)
 	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);
 }
 
+/* Return the entry of a relation, or NULL.  The first call in a session creates the cache. */
+static RelEntry *
+find_entry(Oid relid)
+{
+	if (unlikely(rel_cache == NULL))
+		init_cache();
+	return hash_search(rel_cache, &relid, HASH_FIND, NULL);
+}
+
 /* ----------------------------------------------------------------
  *		Building an entry
  * ----------------------------------------------------------------
@@ -594,7 +603,7 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 			return rel;
 		MemoryContextSetParent(mcxt, CacheMemoryContext);
 	}
-	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	entry = find_entry(relid);
 	if (entry != NULL)
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
@@ -610,9 +619,6 @@ cvg_rel(Relation relation)
 	Oid			relid = RelationGetRelid(relation);
 	CvgRegistration reg;
 
-	if (unlikely(rel_cache == NULL))
-		init_cache();
-
 	/* once all nodes have been upgraded, descriptors are rebuilt in the newer format */
 	if (unlikely(waits_for_members) && members_read_numbers())
 	{
@@ -620,7 +626,7 @@ cvg_rel(Relation relation)
 		drop_all();
 	}
 	if (last_entry == NULL || last_entry->relid != relid)
-		last_entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+		last_entry = find_entry(relid);
 	if (likely(last_entry != NULL))
 		return last_entry->restored ? NULL : last_entry->rel;
 
@@ -644,12 +650,11 @@ cvg_rel_restored(Relation relation, const Trigger *trigger)
 	Oid			rootid = relation->rd_rel->relispartition ?
 		llast_oid(get_partition_ancestors(relid)) :
 		relid;
-	RelEntry   *entry;
+	RelEntry   *entry = find_entry(relid);
 	Relation	root;
 	CvgRegistration reg = {0};
 
-	Assert(cvg_rel(relation) == NULL);
-	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	Assert(cvg_rel_if_cached(relid) == NULL);
 	if (entry != NULL && entry->restored)
 		return entry->rel;
 	root = table_open(rootid, AccessShareLock);
@@ -666,11 +671,8 @@ Oid
 cvg_rel_named(CvgSlice schema, CvgSlice table)
 {
 	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
-	RelEntry   *entry;
+	RelEntry   *entry = find_entry(relid);
 
-	if (unlikely(rel_cache == NULL))
-		init_cache();
-	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
 	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rel->rootid == relid)
 		return relid;
 	return cvg_replicated_oid(schema, table);
