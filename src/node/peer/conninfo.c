@@ -15,6 +15,7 @@
 #include "parser/scansup.h"
 
 #define INBOUND		"inbound"
+#define SPACES		" \t\n\v\f\r"
 
 /* If a string begins with the word "inbound", return what follows that word; else NULL. */
 static const char *
@@ -112,7 +113,7 @@ cvg_conninfo_database(const char *conninfo)
 static void
 append_option(StringInfo out, const char *keyword, const char *value)
 {
-	const char *quote = strpbrk(value, " \t\n\v\f\r'\\") != NULL ? "'" : "";
+	const char *quote = strpbrk(value, SPACES "'\\") != NULL ? "'" : "";
 
 	appendStringInfo(out, "%s%s=%s", out->len > 0 ? " " : "", keyword, quote);
 	for (const char *c = value; *c != '\0'; c++)
@@ -180,30 +181,58 @@ cvg_conninfo_combine(const char *location, const char *login)
 	return out.data;
 }
 
-char *
-cvg_conninfo_problem(const char *conninfo)
+/* Does libpq accept this string? */
+static bool
+is_valid(const char *conninfo)
 {
-	char	   *message = NULL;
-	PQconninfoOption *options = PQconninfoParse(conninfo, &message);
-	char	   *problem = message != NULL ? pchomp(message) : pstrdup("out of memory");
-	char	   *quoted = strchr(problem, '"');
+	PQconninfoOption *options = PQconninfoParse(conninfo, NULL);
 	bool		valid = options != NULL;
 
 	PQconninfoFree(options);
-	PQfreemem(message);
-	if (valid)
-		return NULL;
+	return valid;
+}
 
-	/* libpq quotes the offending text, which may be a password unless it is a keyword */
-	if (quoted != NULL && strncmp(problem, "missing \"=\"", 11) == 0)
-		return pstrdup("a word is not followed by \"=\"; a value with spaces needs single quotes");
-	if (quoted != NULL && strncmp(problem, "invalid connection option", 25) != 0)
+/* Return what follows the value of an option, or NULL if its closing quote is missing. */
+static const char *
+after_value(const char *c)
+{
+	bool		is_quoted = *c == '\'';
+
+	for (c += is_quoted; *c != '\0'; c++)
 	{
-		while (quoted > problem && strchr(" :", quoted[-1]) != NULL)
-			quoted--;
-		*quoted = '\0';
+		if (strchr(is_quoted ? "'" : SPACES, *c) != NULL)
+			return c + 1;
+		if (*c == '\\' && c[1] != '\0')
+			c++;
 	}
-	return problem;
+	return is_quoted ? NULL : c;
+}
+
+/* libpq's own message is of no use here: it may quote a password, in the server's language. */
+char *
+cvg_conninfo_problem(const char *conninfo)
+{
+	if (is_valid(conninfo))
+		return NULL;
+	for (const char *c = conninfo + strspn(conninfo, SPACES); *c != '\0'; c += strspn(c, SPACES))
+	{
+		char	   *keyword = pnstrdup(c, strcspn(c, "=" SPACES));
+
+		if (strpbrk(keyword, ":@") != NULL)
+			return pstrdup("a URI must begin with postgresql://, have only libpq's parameters, "
+						   "and have its special characters percent-encoded");
+		c += strlen(keyword);
+		c += strspn(c, SPACES);
+		if (*c++ != '=')
+			return pstrdup("a word is not followed by \"=\"; a value with spaces needs single "
+						   "quotes");
+		if (!is_valid(psprintf("%s=", keyword)))
+			return psprintf("invalid connection option \"%s\"", keyword);
+		c = after_value(c + strspn(c, SPACES));
+		if (c == NULL)
+			return pstrdup("unterminated quoted string in connection info string");
+	}
+	return pstrdup("out of memory");
 }
 
 CvgConninfoCheck

@@ -292,6 +292,20 @@ $a->fails_ok(
 	'22023',
 	qr/connection string of peer "x" is not valid/,
 	'the keyword of a secret is known in lower case only');
+for my $case (
+	[ 'host=h password=open sesame', 'a word is not followed by "="' ],
+	[ q{host=h password=''open \\'' sesame}, 'unterminated quoted string' ],
+	[ q{password = ''a b=sesame'' hots =h}, 'invalid connection option "hots"' ],
+	[ 'postgresql://u:sesame%@h/db', 'a URI must' ],
+	[ 'postgresq://u:sesame@h/db?port=1', 'a URI must' ])
+{
+	my ($conninfo, $problem) = @$case;
+	$a->fails_ok(
+		"SELECT converge.add_peer('x', '$conninfo')",
+		'22023',
+		qr/\A(?!.*sesame).*\Q$problem/s,
+		"a mistake is named without the password: $conninfo");
+}
 
 # --- a schema that is somebody else's -------------------------------------------------------
 $a->sql('CREATE ROLE mallory; CREATE DATABASE three');
