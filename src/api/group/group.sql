@@ -35,13 +35,13 @@ COMMENT ON TABLE converge.refusals IS
 -- A dump gets the function's row in place of the table's; see src/group/members/copy_writes.h.
 CREATE TABLE converge.unsent_writes (clock converge.vclock NOT NULL);
 COMMENT ON TABLE converge.unsent_writes IS
-    'internal: in a restored dump, the last write of its node that no peer was known to have';
+    'internal: in a restored dump, the last writes that some member was not known to have';
 GRANT SELECT ON converge.unsent_writes TO PUBLIC;
 
 CREATE FUNCTION converge_internal.last_unsent_write() RETURNS converge.vclock
     LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'last_unsent_write';
 COMMENT ON FUNCTION converge_internal.last_unsent_write() IS
-    'internal: the last write of this node that no peer is known to have, for pg_dump';
+    'internal: the last writes that some member is not known to have, for pg_dump';
 SELECT pg_catalog.pg_extension_config_dump('converge.unsent_writes',
     'WHERE false UNION SELECT w FROM converge_internal.last_unsent_write() w WHERE w IS NOT NULL');
 

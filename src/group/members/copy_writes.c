@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * copy_writes.c
- *	  Finding out whether a copy of a node has writes of its own.
+ *	  Finding out whether a copy or a dump of a node has writes that a member lacks.
  *
  * See copy_writes.h for the rule.
  *
@@ -13,23 +13,26 @@
 #include "group/members/membership_calls.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/node.h"
 #include "node/catalog/refusals.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_past.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "replication/reports/reports.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "utils/snapmgr.h"
 
-/* May one of our entries have rows of the application, or DDL?  The others are bookkeeping. */
+/* May an entry have rows of the application, or DDL?  The others are bookkeeping. */
 static bool
-is_of_application(const CvgNodeRow *node, const CvgLogRow *row)
+is_of_application(const char *replica_id, const CvgLogRow *row)
 {
-	CvgEntryHeader header = cvg_log_header(row, node->replica_id);
+	CvgEntryHeader header = cvg_log_header(row, replica_id);
 	CvgBody		body;
 
 	if (cvg_sealed_body_decode(&header, row->body, &body, NULL) != CVG_OK)
@@ -46,27 +49,26 @@ is_of_application(const CvgNodeRow *node, const CvgLogRow *row)
 }
 
 /*
- * Return the seq and timestamp of the application's last entry that no peer is known to have, after
- * the time "since" and up to the seq "until".  The seq is 0 if there is none.
+ * Return the seq and timestamp of the application's last entry in a scan of one origin's log, and
+ * end the scan.  The seq is 0 if there is none.
  */
 static CvgLogRow
-last_unconfirmed(const CvgNodeRow *node, Snapshot snapshot, TimestampTz since, int64 until)
+last_write(CvgLogScan *scan, const char *replica_id)
 {
-	CvgLogScan *scan = cvg_log_scan_begin(node->origin, node->confirmed_seq + 1, until, snapshot);
 	CvgLogRow	last = {0};
 	CvgLogRow	row;
 
 	while (cvg_log_scan_next(scan, &row))
 	{
 		CHECK_FOR_INTERRUPTS();
-		if (row.stamp > since && is_of_application(node, &row))
+		if (is_of_application(replica_id, &row))
 			last = (CvgLogRow) {.seq = row.seq,.stamp = row.stamp};
 	}
 	cvg_log_scan_end(scan);
 	return last;
 }
 
-/* Return the last such entry that a physical copy has not inherited from the original. */
+/* Return the last write that no peer is known to have, unless a physical copy has inherited it. */
 static CvgLogRow
 last_own_write(CvgDb *db, int64 until)
 {
@@ -77,10 +79,11 @@ last_own_write(CvgDb *db, int64 until)
 	CvgLogRow	last;
 
 	(void) cvg_node_read(snapshot, &node);
-	last = last_unconfirmed(&node, snapshot, since, until);
+	last = last_write(cvg_log_scan_begin(node.origin, node.confirmed_seq + 1, until, snapshot),
+					  node.replica_id);
 	UnregisterSnapshot(snapshot);
 	cvg_trusted_end(&caller);
-	return last;
+	return last.stamp > since ? last : (CvgLogRow) {0};
 }
 
 bool
@@ -97,37 +100,118 @@ cvg_copy_has_own_writes(const char *member, const char *address, bool since_star
 		!cvg_json_is(cvg_membership_ask(member, address, request, NULL), "has_write", "true");
 }
 
-/* Set the CvgClockEntry "arg" to the last unconfirmed write in the statement's snapshot. */
+/* Return the timestamp of an origin's last write after the seq "sent", or 0. */
+static CvgStamp
+last_write_after(int32 origin, const char *replica_id, int64 sent)
+{
+	return last_write(cvg_log_scan_begin(origin, sent + 1, PG_INT64_MAX, GetActiveSnapshot()),
+					  replica_id).stamp;
+}
+
+/* Return the timestamp of an origin's last write that some member may lack, or 0. */
+static CvgStamp
+last_lacking(CvgDb *db, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
+{
+	CvgSlice	id = cvg_slice_cstring(origin->replica_id);
+	int64		sent = cvg_members_acknowledged(members, nmembers, id);
+	CvgStamp	last;
+
+	/* a node that has removed all others may still have writes that none of them has got */
+	if (origin->id == db->origin)
+		sent = Min(sent, cvg_db_past_unlocked(db)->confirmed_seq);
+	else if (sent >= Max(origin->seq, origin->pending_seq))
+		return 0;
+	last = last_write_after(origin->id, origin->replica_id, sent);
+
+	/* of entries that have left the log, we know only that they are beyond the member's horizon */
+	for (int i = 0; i < nmembers; i++)
+	{
+		if (cvg_member_lacks(&members[i], id, origin->floor))
+			last = Max(last, cvg_vclock_get(members[i].report.horizon, id) + 1);
+	}
+	return last;
+}
+
+/* Return the clock of the last writes that some member of a running node may lack. */
+static CvgSlice
+lacking_writes(CvgDb *db)
+{
+	CvgOriginSlot *origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
+	int			norigins = cvg_origins_copy(db, origins);
+	CvgClockEntry *writes = palloc(sizeof(CvgClockEntry) * norigins);
+	int			nmembers;
+	CvgMember  *members = cvg_members_known(db, &nmembers);
+	int			n = 0;
+
+	for (int i = 0; i < norigins; i++)
+	{
+		writes[n].id = cvg_slice_cstring(origins[i].replica_id);
+		writes[n].value = last_lacking(db, &origins[i], members, nmembers);
+		n += writes[n].value != 0;
+	}
+	return n > 0 ? cvg_make_clock(writes, n) : cvg_slice(NULL, 0);
+}
+
+/* Return the clock that came with a dump, in a database that is not a node yet. */
+static CvgSlice
+restored_writes(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	CvgSlice	clock = {0};
+
+	if (cvg_sql("SELECT converge.merge(clock) FROM converge.unsent_writes HAVING count(*) > 0",
+				"") > 0)
+	{
+		MemoryContextSwitchTo(caller.mcxt);
+		clock = cvg_sql_bytes(0, 1);
+	}
+	cvg_trusted_end(&caller);
+	return clock;
+}
+
+/* Set the CvgSlice "arg" to the clock of the unsent writes in the statement's snapshot, if any. */
 static void
 find_unsent(void *arg)
 {
-	CvgClockEntry *write = arg;
+	CvgSlice   *clock = arg;
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgNodeRow	node;
 
 	if (!cvg_node_read(GetActiveSnapshot(), &node))
-		return;
-
-	/* the manager stores a confirmation only seconds later */
-	if (db != NULL)
+		*clock = restored_writes();
+	else if (db != NULL && db->ready && cvg_members_are_read(db))
+		*clock = lacking_writes(db);
+	else
 	{
-		LWLockAcquire(&db->lock, LW_SHARED);
-		if (db->ready && strcmp(db->replica_id, node.replica_id) == 0)
-			node.confirmed_seq = Max(node.confirmed_seq, cvg_db_past(db)->confirmed_seq);
-		LWLockRelease(&db->lock);
+		/* without a manager, as on a standby, we know only what some peer has confirmed */
+		CvgClockEntry own = {cvg_slice_cstring(node.replica_id),
+							 last_write_after(node.origin, node.replica_id, node.confirmed_seq)};
+
+		if (own.value != 0)
+			*clock = cvg_make_clock(&own, 1);
 	}
-	write->id = cvg_slice_cstring(pstrdup(node.replica_id));
-	write->value = last_unconfirmed(&node, GetActiveSnapshot(), 0, PG_INT64_MAX).stamp;
 }
 
-/* converge_internal.last_unsent_write(): return that write as a clock, or null. */
+/* converge_internal.last_unsent_write(): return that clock, or null. */
 CVG_FUNCTION(last_unsent_write)
 {
-	CvgClockEntry write = {0};
+	CvgSlice	clock = {0};
 
 	/* a dump must neither keep the change log locked, nor fail because that is damaged */
-	cvg_rethrow_if_canceled(cvg_attempt_undone(find_unsent, &write));
-	if (write.value == 0)
+	cvg_rethrow_if_canceled(cvg_attempt_undone(find_unsent, &clock));
+	if (clock.len == 0)
 		PG_RETURN_NULL();
-	PG_RETURN_DATUM(cvg_varlena_copy(cvg_make_clock(&write, 1)));
+	PG_RETURN_DATUM(cvg_varlena_copy(clock));
+}
+
+const char *
+cvg_dump_unsent_problem(const char *horizon)
+{
+	if (!cvg_installed(CVG_CAP_UNSENT_WRITES) ||
+		cvg_trusted_sql("SELECT FROM converge.unsent_writes"
+						" WHERE converge.vclock_le(clock, $1::converge.vclock) IS NOT TRUE", "s",
+						horizon) == 0)
+		return NULL;
+	return "The dumped node had not sent all its changes, so rows that it has deleted may come "
+		"back. Let the old server send them, or else run: DELETE FROM converge.unsent_writes;";
 }

@@ -17,12 +17,12 @@
 #include "node/compat.h"
 
 #include "commands/trigger.h"
+#include "group/members/copy_writes.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/survey.h"
 #include "node/backend/json_fields.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -194,20 +194,6 @@ check_table(CvgNewNode *node, const char *answer, Oid relid, bool is_of_group)
 					 cvg_own_rows(relid), unknown);
 }
 
-/* Add an obstacle if the member lacks the dumped node's last write, which may be a delete. */
-static void
-check_all_sent(CvgNewNode *node, const char *answer)
-{
-	if (cvg_installed(CVG_CAP_UNSENT_WRITES) &&
-		cvg_trusted_sql("SELECT FROM converge.unsent_writes"
-						" WHERE converge.vclock_le(clock, $1::converge.vclock) IS NOT TRUE", "s",
-						cvg_json_get(answer, "horizon")) > 0)
-		cvg_obstacle(node,
-					 "The dumped node had not sent all its changes, so rows that it has deleted "
-					 "may come back. Let the old server send them, or else run: "
-					 "DELETE FROM converge.unsent_writes;");
-}
-
 List *
 cvg_restored_check(CvgNewNode *node, const char *answer, List *of_group)
 {
@@ -225,7 +211,10 @@ cvg_restored_check(CvgNewNode *node, const char *answer, List *of_group)
 					 START_AGAIN_HINT);
 	else if (tables != NIL)
 	{
-		check_all_sent(node, answer);
+		const char *problem = cvg_dump_unsent_problem(cvg_json_get(answer, "horizon"));
+
+		if (problem != NULL)
+			cvg_obstacle(node, "%s", problem);
 		foreach_oid(relid, has_data ? tables : NIL)
 			check_table(node, answer, relid, list_member_oid(of_group, relid));
 	}
