@@ -311,7 +311,7 @@ check('our own statements are run by cvg_sql() or cvg_spi_execute()',
 
 # These files look for what a message quotes in every language: an address, a statement, an option.
 my $quoted = qr{/(connect|schema_dump|copy_checks)\.c$};
-my $message = qr/\b(?<!touch->)(?<!\b[ab]->)(message|detail|hint|PQ\w*[eE]rrorMessage)\b/;
+my $message = qr/\b(?<!touch->)(?<!\b[ab]->)(message|problem|detail|hint|PQ\w*[eE]rrorMessage)\b/;
 check('only src/upgrade decides by the wording of a message',
 	(grep { !m{^src/upgrade/} && !/$quoted/ && $code{$_} =~ /\b(pg_)?strn?(case)?(str|cmp)\([^,;]*$message/ } @c),
 	grep { slurp($_) =~ s/--.*//gr =~ /(error|message|SQLERRM)\s+(!?~|(NOT )?I?LIKE)/ } files(qr/\.sql$/, 'src'));
@@ -572,6 +572,7 @@ for my $file (grep { !m{^sql/} } @all, files(qr/./, qw(monitoring examples)))
 	push @unwritten, map { "$file: $_" } grep { !-e } slurp($file) =~ m{\b(docs/[\w/]+\.md)}g;
 }
 check('pages that messages and comments name exist', @unwritten);
+check('the README leads to converge.help', grep { slurp($_) !~ /FROM converge\.help/ } 'README.md');
 
 # --- mutants ------------------------------------------------------------
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);

@@ -43,7 +43,8 @@ is( $east->sql(
 	'stat_reset() forgets those measurements');
 is($east->sql(q{SELECT converge.estimate_convergence(5, 'chain', '2s', '0')}),
 	'00:00:08', 'a change is estimated to take a round trip for each hop');
-like($east->sql('SELECT * FROM converge.help'), qr/check/, 'converge.help names check()');
+my $help = $east->sql('SELECT name FROM converge.help');
+like($help, qr/^\Q$_\E$/m, "converge.help names $_") for qw{check() auto_join merged_text erase()};
 
 my $heartbeats = q{extract(epoch FROM clock_timestamp()) * 2};
 my $traffic =
@@ -160,8 +161,11 @@ $shop->runs_ok("SELECT converge.detach_copy();\nDELETE FROM t", 'a detached data
 $shop->server->stop;
 
 my $witness = $servers->add('witness');
-$servers->configure('witness', [ @hubs, 'witness' ], auto_join_options => 'witness');
+$servers->configure('witness', ['witness'], auto_join_options => 'join_only');
 $witness->sql('CREATE EXTENSION pg_converge');
+ok($witness->happens('SELECT finding FROM converge.check()', qr/has the option join_only/),
+	'with join_only, a node that is alone creates no group');
+$servers->configure('witness', [ @hubs, 'witness' ], auto_join_options => 'witness');
 $servers->await_group(@hubs, 'witness');
 $east->wait_for('SELECT count(*) FROM converge.nodes WHERE voter', '3');
 $west->server->stop;
