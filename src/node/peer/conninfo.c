@@ -208,26 +208,36 @@ after_value(const char *c)
 	return is_quoted ? NULL : c;
 }
 
+/* May this word, after the given options, be a part of a password or of a URI? */
+static bool
+may_be_secret(const char *word, const char *before)
+{
+	return strpbrk(word, ":@") != NULL || cvg_conninfo_check(before) == CVG_CONNINFO_PASSWORD;
+}
+
 /* libpq's own message is of no use here: it may quote a password, in the server's language. */
 char *
 cvg_conninfo_problem(const char *conninfo)
 {
 	if (is_valid(conninfo))
 		return NULL;
+	if (strstr(pnstrdup(conninfo, strcspn(conninfo, "=")), "://") != NULL)
+		return pstrdup("the URI has a wrong scheme, host list or parameter, or a special character "
+					   "that is not percent-encoded");
 	for (const char *c = conninfo + strspn(conninfo, SPACES); *c != '\0'; c += strspn(c, SPACES))
 	{
-		char	   *keyword = pnstrdup(c, strcspn(c, "=" SPACES));
+		const char *word = c;
+		char	   *keyword = pnstrdup(word, strcspn(word, "=" SPACES));
 
-		if (strpbrk(keyword, ":@") != NULL)
-			return pstrdup("a URI must begin with postgresql://, have only libpq's parameters, "
-						   "and have its special characters percent-encoded");
 		c += strlen(keyword);
 		c += strspn(c, SPACES);
 		if (*c++ != '=')
 			return pstrdup("a word is not followed by \"=\"; a value with spaces needs single "
 						   "quotes");
 		if (!is_valid(psprintf("%s=", keyword)))
-			return psprintf("invalid connection option \"%s\"", keyword);
+			return may_be_secret(keyword, pnstrdup(conninfo, word - conninfo)) ?
+				pstrdup("an option is unknown; a value with spaces needs single quotes") :
+				psprintf("invalid connection option \"%s\"", keyword);
 		c = after_value(c + strspn(c, SPACES));
 		if (c == NULL)
 			return pstrdup("unterminated quoted string in connection info string");

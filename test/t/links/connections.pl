@@ -295,9 +295,11 @@ $a->fails_ok(
 for my $case (
 	[ 'host=h password=open sesame', 'a word is not followed by "="' ],
 	[ q{host=h password=''open \\'' sesame}, 'unterminated quoted string' ],
-	[ q{password = ''a b=sesame'' hots =h}, 'invalid connection option "hots"' ],
-	[ 'postgresql://u:sesame%@h/db', 'a URI must' ],
-	[ 'postgresq://u:sesame@h/db?port=1', 'a URI must' ])
+	[ q{user = ''a b=c'' hots =h password=sesame}, 'invalid connection option "hots"' ],
+	[ 'password=open sesame==', 'an option is unknown' ],
+	[ 'host=h password:sesame', 'a word is not followed by "="' ],
+	[ 'postgresql://u:sesame%@h/db', 'the URI has' ],
+	[ 'postgresq://u:sesame@h/db?port=1', 'the URI has' ])
 {
 	my ($conninfo, $problem) = @$case;
 	$a->fails_ok(
