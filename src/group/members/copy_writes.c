@@ -16,6 +16,7 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/node.h"
+#include "node/catalog/origins.h"
 #include "node/catalog/refusals.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
@@ -100,53 +101,57 @@ cvg_copy_has_own_writes(const char *member, const char *address, bool since_star
 		!cvg_json_is(cvg_membership_ask(member, address, request, NULL), "has_write", "true");
 }
 
-/* Return the timestamp of an origin's last write after the seq "sent", or 0. */
-static CvgStamp
-last_write_after(int32 origin, const char *replica_id, int64 sent)
+/*
+ * Return the seq of an origin's last write in the statement's snapshot, or 0 if that is not after
+ * the seq "sent".  Any entry that has left the log may have been a write.
+ */
+static int64
+last_write_after(const CvgOriginSlot *origin, int64 sent, const CvgProgressRow *rows, int nrows)
 {
-	return last_write(cvg_log_scan_begin(origin, sent + 1, PG_INT64_MAX, GetActiveSnapshot()),
-					  replica_id).stamp;
-}
+	CvgLogScan *scan = cvg_log_scan_begin(origin->id, sent + 1, PG_INT64_MAX, GetActiveSnapshot());
+	int64		last = last_write(scan, origin->replica_id).seq;
 
-/* Return the timestamp of an origin's last write that some member may lack, or 0. */
-static CvgStamp
-last_lacking(CvgDb *db, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
-{
-	CvgSlice	id = cvg_slice_cstring(origin->replica_id);
-	int64		sent = cvg_members_acknowledged(members, nmembers, id);
-	CvgStamp	last;
-
-	/* a node that has removed all others may still have writes that none of them has got */
-	if (origin->id == db->origin)
-		sent = Min(sent, cvg_db_past_unlocked(db)->confirmed_seq);
-	else if (sent >= Max(origin->seq, origin->pending_seq))
-		return 0;
-	last = last_write_after(origin->id, origin->replica_id, sent);
-
-	/* of entries that have left the log, we know only that they are beyond the member's horizon */
-	for (int i = 0; i < nmembers; i++)
+	for (int i = 0; i < nrows; i++)
 	{
-		if (cvg_member_lacks(&members[i], id, origin->floor))
-			last = Max(last, cvg_vclock_get(members[i].report.horizon, id) + 1);
+		if (rows[i].origin == origin->id && rows[i].floor > sent)
+			last = Max(last, rows[i].floor);
 	}
 	return last;
 }
 
-/* Return the clock of the last writes that some member of a running node may lack. */
+/*
+ * Return the clock with the seq of each origin's last write that some member may lack.  Without a
+ * manager, as on a standby, the members may lack anything.
+ */
 static CvgSlice
-lacking_writes(CvgDb *db)
+lacking_writes(const CvgNodeRow *node)
 {
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	bool		knows_members = db != NULL && db->ready && cvg_members_are_read(db);
+	int			nmembers = 0;
+	CvgMember  *members = knows_members ? cvg_members_known(db, &nmembers) : NULL;
 	CvgOriginSlot *origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
-	int			norigins = cvg_origins_copy(db, origins);
+	int			norigins = cvg_origins_read(GetActiveSnapshot(), origins);
 	CvgClockEntry *writes = palloc(sizeof(CvgClockEntry) * norigins);
-	int			nmembers;
-	CvgMember  *members = cvg_members_known(db, &nmembers);
 	int			n = 0;
 
+	/* the log is emptied by TRUNCATE, which an older snapshot does not undo */
+	Snapshot	latest = RegisterSnapshot(GetLatestSnapshot());
+	CvgProgressRow *rows;
+	int			nrows = cvg_progress_read(latest, &rows);
+
+	UnregisterSnapshot(latest);
 	for (int i = 0; i < norigins; i++)
 	{
-		writes[n].id = cvg_slice_cstring(origins[i].replica_id);
-		writes[n].value = last_lacking(db, &origins[i], members, nmembers);
+		CvgSlice	id = cvg_slice_cstring(origins[i].replica_id);
+		int64		sent = knows_members ? cvg_members_acknowledged(members, nmembers, id) : 0;
+
+		/* a node that has removed all others may still have writes that none of them has got */
+		if (knows_members && origins[i].id == node->origin)
+			sent = Min(sent, cvg_db_past_unlocked(db)->confirmed_seq);
+		if (sent == PG_INT64_MAX)
+			continue;
+		writes[n] = (CvgClockEntry) {id, last_write_after(&origins[i], sent, rows, nrows)};
 		n += writes[n].value != 0;
 	}
 	return n > 0 ? cvg_make_clock(writes, n) : cvg_slice(NULL, 0);
@@ -174,22 +179,9 @@ static void
 find_unsent(void *arg)
 {
 	CvgSlice   *clock = arg;
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgNodeRow	node;
 
-	if (!cvg_node_read(GetActiveSnapshot(), &node))
-		*clock = restored_writes();
-	else if (db != NULL && db->ready && cvg_members_are_read(db))
-		*clock = lacking_writes(db);
-	else
-	{
-		/* without a manager, as on a standby, we know only what some peer has confirmed */
-		CvgClockEntry own = {cvg_slice_cstring(node.replica_id),
-							 last_write_after(node.origin, node.replica_id, node.confirmed_seq)};
-
-		if (own.value != 0)
-			*clock = cvg_make_clock(&own, 1);
-	}
+	*clock = cvg_node_read(GetActiveSnapshot(), &node) ? lacking_writes(&node) : restored_writes();
 }
 
 /* converge_internal.last_unsent_write(): return that clock, or null. */
@@ -205,12 +197,12 @@ CVG_FUNCTION(last_unsent_write)
 }
 
 const char *
-cvg_dump_unsent_problem(const char *horizon)
+cvg_dump_unsent_problem(const char *progress)
 {
 	if (!cvg_installed(CVG_CAP_UNSENT_WRITES) ||
 		cvg_trusted_sql("SELECT FROM converge.unsent_writes"
 						" WHERE converge.vclock_le(clock, $1::converge.vclock) IS NOT TRUE", "s",
-						horizon) == 0)
+						progress) == 0)
 		return NULL;
 	return "The dumped node had not sent all its changes, so rows that it has deleted may come "
 		"back. Let the old server send them, or else run: DELETE FROM converge.unsent_writes;";

@@ -695,7 +695,8 @@ describe_group(CvgDb *db)
 
 	/* by these, a restored dump tells whether it is behind or ahead (group/setup/restored.c) */
 	answer = cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('horizon', horizon::text,"
-							  " 'commands_deleted_until', $2) FROM converge.node_info()", "sl",
+							  " 'progress', progress::text, 'commands_deleted_until', $2)"
+							  " FROM converge.node_info()", "sl",
 							  answer, cvg_latest_deleted_command());
 	return with_field(answer, "group",
 					  cvg_trusted_text("SELECT to_jsonb(d) FROM "

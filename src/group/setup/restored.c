@@ -211,7 +211,7 @@ cvg_restored_check(CvgNewNode *node, const char *answer, List *of_group)
 					 START_AGAIN_HINT);
 	else if (tables != NIL)
 	{
-		const char *problem = cvg_dump_unsent_problem(cvg_json_get(answer, "horizon"));
+		const char *problem = cvg_dump_unsent_problem(cvg_json_get(answer, "progress"));
 
 		if (problem != NULL)
 			cvg_obstacle(node, "%s", problem);

@@ -9,6 +9,8 @@ use Test::More;
 my @names = qw(paris london ship);
 my $servers = Configured->new(@names);
 my ($paris, $london, $ship) = map { $servers->node($_) } @names;
+$london->server->append_conf('postgresql.conf', "wal_level = replica\nmax_wal_senders = 4");
+$london->server->restart;
 $servers->configure($_, \@names) for @names;
 $servers->node($_)->sql('CREATE EXTENSION pg_converge') for @names;
 $servers->group(@names);
@@ -38,11 +40,15 @@ sub waits_ok
 
 # --- the member has the delete, though another one lacks it ---------------------------------------
 $ship->server->stop;
+my $open = $paris->server->background_psql('shop');
+$open->query_safe('BEGIN; INSERT INTO t VALUES (4)');
 $paris->sql('DELETE FROM t WHERE id = 1');
 $london->wait_for($rows, '2 3');
 is($_->sql($unsent), 't', $_->name . ' names a write that the ship lacks') for $paris, $london;
 restore_on_london(dump_of($london));
-ok($london->wait_for('SELECT converge.ready()'), 'a dump joins a member that has its delete');
+ok( $london->happens('SELECT count(*) FROM converge.nodes WHERE is_local', '1'),
+	'a dump joins a member that has its delete, beside an open transaction');
+$open->quit;
 $ship->server->start;
 $servers->await_group(@names);
 $_->wait_synced for $paris, $london, $ship;
@@ -51,14 +57,26 @@ $_->wait_synced for $paris, $london, $ship;
 $ship->server->stop;
 $paris->sql('DELETE FROM t WHERE id = 2');
 $london->wait_for($rows, '3');
-my $dump = dump_of($london);
+$london->server->backup('base');
+my $standby = PostgreSQL::Test::Cluster->new('standby');
+$standby->init_from_backup($london->server, 'base');
+$standby->set_standby_mode;
+$standby->start;
+my %dumps = (
+	node => dump_of($london),
+	standby => dump_of(Converge::Node->new('standby', $standby, 'shop')));
+$standby->stop;
 $paris->server->stop;
 $servers->create_database('london');
 $ship->server->start;
 $ship->sql(q{SELECT converge.forget_peer('paris')});
 $servers->configure($_, [qw(london ship)]) for qw(london ship);
-restore_on_london($dump);
-waits_ok(q{a join does not undo another node's delete that only lost nodes had});
+
+for my $source (sort keys %dumps)
+{
+	restore_on_london($dumps{$source});
+	waits_ok("dump of a $source: a join undoes no delete that only lost nodes had");
+}
 restore_on_london(dump_of($london));
 waits_ok('a dump of the waiting database keeps that delete too');
 
