@@ -432,9 +432,17 @@ sub fault_disk_full
 sub fault_flush_fails
 {
 	my ($self, $lab, $node, $hold) = @_;
+	my $logged = -s $node->{log};
 	$lab->fail_flushes($node, 1);
 	sleep $hold;
 	$lab->fail_flushes($node, 0);
+
+	# If crash recovery fails too, older servers exit, but PostgreSQL 18 waits for ever, also
+	# without our library.
+	return if $lab->wait_up($node, 5);
+	open my $log, '<', $node->{log} or die "$node->{log}: $!";
+	seek $log, $logged, 0;
+	$lab->kill_postmaster($node) if grep { / startup +PANIC: +could not fsync/ } <$log>;
 }
 
 # --- logs --------------------------------------------------------------------------
