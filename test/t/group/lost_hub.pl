@@ -1,41 +1,25 @@
 # A hub whose peers are all behind NAT is rebuilt from one of them, empty or from its dump.
 use strict;
 use warnings;
-use Configured;
 use PostgreSQL::Test::Utils;
+use Shops;
 use Test::More;
 
 my %role = (map { $_ => $_ } qw(bath hull leeds york));
 my @shops = sort keys %role;
-my $servers = Configured->new('office', @shops);
+my $servers = Shops->new(%role);
 my ($office, $bath, $hull, $leeds, $york) = map { $servers->node($_) } 'office', @shops;
-
-sub list_shops
-{
-	my (@names) = @_;
-	return $servers->configure('office', [ 'office', map { "$_=inbound user=$role{$_}" } @names ]);
-}
-
-sub open_shop
-{
-	my ($name) = @_;
-	my $role = $role{$name};
-	$servers->configure($name,
-		[ "$name=inbound user=$role", 'office=' . $servers->address('office', $role) ]);
-	$servers->node($name)->sql("CREATE ROLE $role LOGIN; CREATE EXTENSION pg_converge");
-	return $servers->node($name)->wait_for('SELECT converge.ready()');
-}
 
 $office->as_owner->sql('CREATE TABLE sale (id serial PRIMARY KEY)');
 $office->sql("CREATE ROLE $_ LOGIN") for @shops;
 $office->sql('CREATE EXTENSION pg_converge');
-list_shops(@shops);
+$servers->list_shops(@shops);
 my $advice = 'SELECT what_to_do FROM converge.check()';
 ok($office->happens($advice, qr/put them back once/), 'a new hub says how to begin without shops');
-list_shops();
+$servers->list_shops;
 $office->wait_for('SELECT converge.ready()');
-list_shops(@shops);
-open_shop($_) for @shops;
+$servers->list_shops(@shops);
+$servers->open_shop($_) for @shops;
 $bath->wait_for('SELECT count(id_share) FROM converge.nodes', '5');
 $office->fails_ok(
 	q{SELECT converge.join_through('bath')},

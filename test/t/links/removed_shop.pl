@@ -1,37 +1,21 @@
 # The role of nodes behind NAT speaks only while one of its nodes is left.
 use strict;
 use warnings;
-use Configured;
 use PostgreSQL::Test::Utils;
+use Shops;
 use Test::More;
 
 my %role = (bath => 'own', hull => 'shared', york => 'shared');
 my @shops = sort keys %role;
-my $servers = Configured->new('office', @shops);
+my $servers = Shops->new(%role);
 my ($office, $bath, $hull, $york) = map { $servers->node($_) } 'office', @shops;
-
-sub list_shops
-{
-	my (@names) = @_;
-	return $servers->configure('office', [ 'office', map { "$_=inbound user=$role{$_}" } @names ]);
-}
-
-sub open_shop
-{
-	my ($name) = @_;
-	my $role = $role{$name};
-	$servers->configure($name,
-		[ "$name=inbound user=$role", 'office=' . $servers->address('office', $role) ]);
-	$servers->node($name)->sql("CREATE ROLE $role LOGIN; CREATE EXTENSION pg_converge");
-	return $servers->node($name)->wait_for('SELECT converge.ready()');
-}
 
 $office->as_owner->sql('CREATE TABLE sale (id serial PRIMARY KEY)');
 $office->sql('CREATE ROLE own LOGIN; CREATE ROLE shared LOGIN; CREATE EXTENSION pg_converge');
-list_shops();
+$servers->list_shops;
 $office->wait_for('SELECT converge.ready()');
-list_shops(@shops);
-open_shop($_) for @shops;
+$servers->list_shops(@shops);
+$servers->open_shop($_) for @shops;
 $servers->await_group('office', @shops);
 
 sub describe_as
@@ -69,7 +53,7 @@ $office->sql('INSERT INTO sale VALUES (7007)');
 ok($bath->happens('SELECT bool_or(removed) FROM converge.refusals'), 'the shop hears of it');
 is($bath->sql('SELECT count(*) FROM sale'), '0', 'the shop gets no later row');
 
-list_shops(qw(hull york));
+$servers->list_shops(qw(hull york));
 $office->wait_for(q{SELECT count(*) FROM converge.stat_peers}, '2');
 $office->server->restart;
 is(($office->try(q{SELECT converge.expel_peer('bath')}))[2],
@@ -99,10 +83,9 @@ $office->fails_ok(
 $york->sql('INSERT INTO sale DEFAULT VALUES');
 ok($office->happens('SELECT count(*) FROM sale', '2'), 'the other shop of that role goes on');
 
-$role{wells} = 'own';
-my $wells = $servers->add('wells');
-list_shops(qw(wells york));
-open_shop('wells');
+my $wells = $servers->add_shop('wells', 'own');
+$servers->list_shops(qw(wells york));
+$servers->open_shop('wells');
 is($wells->sql('SELECT count(*) FROM sale'), '2', 'a replacement joins with the old role');
 
 $office->sql(q{SELECT converge.add_peer('ely', 'inbound user=own')});
