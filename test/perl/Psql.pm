@@ -191,7 +191,9 @@ sub run
 {
 	my ($program, $connstr, $sql, $stop_at_error, $stay) = @_;
 	make_way_for($sql);
-	$sql .= ';' if $sql !~ /;\s*\z/;
+
+	# in a comment, a semicolon would not end the last statement
+	$sql .= $sql =~ /--.*\s*\z/ ? "\n;" : $sql =~ /;\s*\z/ ? '' : ';';
 	$sql = "\\set ON_ERROR_STOP $stop_at_error\n$sql\n";
 	if (my $kept = $connections eq 'kept' && kept_session($program, $connstr))
 	{
@@ -223,7 +225,9 @@ sub disconnect
 sub make_way_for
 {
 	my ($sql) = @_;
-	disconnect() if $sql =~ /\b(DATABASE\b[^;]*\b(TEMPLATE|RENAME)|DROP (DATABASE|ROLE)|NOLOGIN)\b/;
+	disconnect()
+	  if $sql =~ /\b(DATABASE\b[^;]*\b(TEMPLATE|RENAME)|DROP\s+DATABASE)\b/i
+	  || $sql =~ /\b(DROP\s+(ROLE|USER)|NOLOGIN|CONNECTION\s+LIMIT)\b/i;
 	return;
 }
 
