@@ -162,6 +162,13 @@ $east->sql('DELETE FROM note');
 system_or_bail(qw(pg_restore --clean -1 -d), $east->as_owner->connstr, $dump);
 ok($west->happens('SELECT body FROM note WHERE id = 2', 'all'), 'the owner restores on all nodes');
 
+# --- the change log -------------------------------------------------------------------------------
+$east->set('converge.log_segment_size', '1MB');
+$east->sql(
+	q{INSERT INTO note SELECT 9, string_agg(md5(i::text), '') FROM generate_series(1, 80000) i});
+ok($east->happens('SELECT log_segment > 0 FROM converge.node'), 'a full segment is left');
+$east->sql('DELETE FROM note WHERE id = 9');
+
 # --- nodes that go and come -----------------------------------------------------------------------
 $shop->sql('SELECT converge.leave_group()');
 ok($servers->await_group(@hubs), 'a node leaves the group');
