@@ -276,7 +276,7 @@ typedef struct Story
 {
 	CvgShape	shape;
 	const char *result;
-	const char *steps[12];
+	const char *steps[13];
 } Story;
 
 static const Story stories[] = {
@@ -314,6 +314,14 @@ static const Story stories[] = {
 	{CVG_SHAPE_SET, "news", {"a:ads|news", "c<a", "a:news", "b:news|ads", "c<b"}},
 	{CVG_SHAPE_SET, "ads|news|x", {"a:ads|news", "a:news", "b:ads|news|x"}},
 	{CVG_SHAPE_JSON, "b=2", {"a:p|>a=1|b=1", "a:b=2", "b:p|>a=1|b=1"}},
+
+	/* what has lost with an object stays out of a new one, also while inserts are unsettled */
+	{CVG_SHAPE_JSON, "s=2|p|>b=1|x=1|y=1",
+	 {"a:s=1|p|>a=1", "a:s=2|p|>a=1", "b:s=1|p|>a=1", "a<b", "b<a", "a:s=2", "b:s=2|p|>a=2", "a<b",
+	  "a:s=2|p|>b=1", "b<a", "a:s=2|p|>b=1|x=1", "b:s=2|p|>b=1|y=1"}},
+	{CVG_SHAPE_JSON, "p|>b=1|x=1|y=1",
+	 {"a:p|>a=1", "b:p=0", "c:p|>a=1", "a<b", "a<c", "a:p|>b=1", "b<a", "a:p|>b=1|x=1",
+	  "b:p|>b=1|y=1"}},
 };
 
 static void
@@ -438,6 +446,54 @@ check_inserted_key_stays(uint64 seed)
 	cvg_arena_free(&row_memory);
 }
 
+/* Return a row after a and b have each saved it, and merged the two. */
+static Row
+saved_by_both(Row row, CvgStamp stamp, const char *ours, const char *theirs)
+{
+	return row_merged(row_saved(row, "a", stamp, ours), row_saved(row, "b", stamp + 1, theirs), 0,
+					  false).row;
+}
+
+/* A set is cleared, and then inserted again.  It has more members than removals are kept. */
+static void
+check_expired_removals(void)
+{
+	char	   *all = cvg_arena_bytes(&row_memory, 8000);
+	Row			row;
+
+	row_shape = CVG_SHAPE_SET;
+	for (int i = 0, len = 0; i < 1100; i++)
+		len += sprintf(all + len, "%sm%d", i > 0 ? "|" : "", i);
+	row = row_saved(row_saved((Row) {0}, "a", 1, all), "a", 2, "");
+	row = row_merged(row, row_saved((Row) {0}, "b", 3, all), 0, false).row;
+	row = saved_by_both(row_saved(row, "a", 4, "w"), 5, "w|x", "w|y");
+	CHECK(cvg_slice_eq(in_fixed_order(&row_memory, row.content.bytes),
+					   in_fixed_order(&row_memory, content_from("w|x|y").bytes)));
+	cvg_arena_free(&row_memory);
+}
+
+/* While inserts are unsettled, the losers of later conflicts do not pile up. */
+static void
+check_unsettled_size(void)
+{
+	Row			row;
+
+	row_shape = CVG_SHAPE_JSON;
+	row = row_saved(row_saved((Row) {0}, "a", 1, "s=1"), "a", 2, "s=2");
+	row = row_merged(row, row_saved((Row) {0}, "b", 3, "s=1"), 0, false).row;
+	for (int i = 0; i < 200; i++)
+	{
+		char		value[40];
+		int			len = sprintf(value, "s=2|job%d|>log=0", i);
+
+		row = row_saved(row, "a", 10 + 3 * i, value);
+		value[len - 1] = '1';
+		row = saved_by_both(row, 11 + 3 * i, "s=2", value);
+	}
+	CHECK(row.state.len < 1000, "%zu bytes", row.state.len);
+	cvg_arena_free(&row_memory);
+}
+
 static void
 check_cases(CvgShape shape, const Case *cases, int n)
 {
@@ -466,5 +522,10 @@ main(void)
 
 	/* here a floor rises, after a write has dropped the winner of another node */
 	check_inserted_key_stays(14031);
+
+	/* here the winner is an edit that another node has seen lose */
+	check_inserted_key_stays(10798);
+	check_expired_removals();
+	check_unsettled_size();
 	return unit_done();
 }

@@ -108,9 +108,8 @@ cvg_inserts_join(CvgOpenCell *cell, const CvgOpenCell *other)
 	CVG_VECTOR_SORT(cell->inserts, insert_cmp);
 }
 
-/* Is a fact hidden, and of an insert that counts as an earlier one? */
-static bool
-is_dated_back(const CvgOpenCell *cell, const CvgFact *f)
+bool
+cvg_is_repeated_loser(const CvgOpenCell *cell, const CvgFact *f)
 {
 	const CvgInsert *first = f->flags & CVG_FACT_HIDDEN ? cvg_first_equal_insert(cell, f->dot) :
 		NULL;
@@ -124,7 +123,7 @@ cvg_inserts_are_unsettled(const CvgOpenCell *cell, CvgSeenFn seen)
 	bool		has_loser = false;
 
 	for (int i = 0; cell->inserts.n > 1 && !has_loser && i < cell->facts.n; i++)
-		has_loser = is_dated_back(cell, &cell->facts.at[i]);
+		has_loser = cvg_is_repeated_loser(cell, &cell->facts.at[i]);
 	for (int i = 0; has_loser && i < cell->inserts.n; i++)
 	{
 		if (!cvg_is_seen(seen(true), cell->inserts.at[i].dot))

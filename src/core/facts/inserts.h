@@ -10,8 +10,9 @@
  *
  * That also holds against a third, different insert between the two.  But a node that lacks the
  * first insert lets the last one win, and its next write drops the loser.  If our writes dropped
- * our losers too, no fact of the member would be left.  So they stay until all nodes have seen all
- * inserts; until then, the inserts are *unsettled*.
+ * our losers too, no fact of the member would be left.  So where a repeated insert has lost, all
+ * facts of the member stay until all nodes have seen all inserts.  Until then, the inserts are
+ * *unsettled*.
  *
  * An INSERT does not read its value.  The hash is taken by the first write or merge after it.
  *
@@ -33,10 +34,10 @@ extern bool cvg_has_insert(const CvgOpenCell *cell, CvgDot dot);
 /* Has a cell seen several inserts, and any other write? */
 extern bool cvg_has_edited_inserts(const CvgOpenCell *cell);
 
-/*
- * Must writes keep the losing facts of a cell?  That is so if a loser is from a repeated insert,
- * and some node may not have seen all inserts yet.
- */
+/* Is a fact hidden, and from an insert that repeats an earlier one? */
+extern bool cvg_is_repeated_loser(const CvgOpenCell *cell, const CvgFact *f);
+
+/* Has a cell such a fact, while some node may not have seen all inserts yet? */
 extern bool cvg_inserts_are_unsettled(const CvgOpenCell *cell, CvgSeenFn seen);
 
 /* Return the first of several equal inserts, if one of them has this dot; else NULL. */

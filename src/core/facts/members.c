@@ -399,6 +399,43 @@ needs_verdict(const CvgOpenCell *cell)
 	return false;
 }
 
+/* Keep all facts of each key for which a repeated insert has lost (inserts.h). */
+static void
+keep_unsettled_losers(CvgOpenCell *cell)
+{
+	for (CvgFact *f = cell->facts.at, *best; f < cell->facts.at + cell->facts.n;)
+	{
+		const CvgFact *end = cvg_member_facts(cell, f, &best);
+		bool		is_unsettled = false;
+
+		for (const CvgFact *rival = f; rival < end; rival++)
+			is_unsettled |= cvg_is_repeated_loser(cell, rival);
+		for (; f < end; f++)
+			f->len |= is_unsettled;
+	}
+}
+
+/*
+ * Drop the losers that the next merge would show, because the removal that beat them has expired,
+ * or because the new value has an object with the name of theirs.
+ */
+static void
+drop_unbeaten_losers(CvgOpenCell *cell, const CvgOpenCell *new)
+{
+	for (CvgFact *f = cell->facts.at, *best; f != NULL && f < cell->facts.at + cell->facts.n;)
+	{
+		const CvgFact *end = cvg_member_facts(cell, f, &best);
+		const CvgFact *object = find_member(new, f->position);
+		bool		would_show = f->position == TOP_KEY || (object != NULL && is_object(object));
+
+		for (const CvgFact *rival = f; rival < end; rival++)
+			would_show &= (rival->flags & CVG_FACT_HIDDEN) != 0;
+		for (; f < end; f++)
+			f->len = !would_show;
+	}
+	cvg_cell_sort(cell);
+}
+
 void
 cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 {
@@ -416,8 +453,9 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 	if (cell->shape == CVG_SHAPE_JSON && !write->is_unmarked)
 		renew_objects(&old, &new);
 	cvg_vector_foreach(CvgFact, f, cell->facts)
-		f->len = (keeps_losers || !(f->flags & CVG_FACT_HIDDEN)) &&
-			!(has_verdict && f->key == CVG_VERDICT_KEY);
+		f->len = !(f->flags & CVG_FACT_HIDDEN) && !(has_verdict && f->key == CVG_VERDICT_KEY);
+	if (keeps_losers)
+		keep_unsettled_losers(cell);
 	if (has_verdict)
 		*CVG_APPEND(cell->mem, cell->facts) =
 			(CvgFact) {CVG_VERDICT_KEY, .len = 1, .kind = CVG_FACT_REMOVED, .dot = dot};
@@ -454,5 +492,7 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 	}
 	cvg_cell_expire_removals(cell, dot, PG_INT32_MAX);
 	cvg_members_age(cell, &cell->clock);
+	if (keeps_losers)
+		drop_unbeaten_losers(cell, &new);
 	cvg_members_detach(cell);
 }
