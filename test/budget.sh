@@ -30,15 +30,21 @@ oldest_first()
 	done | sort -k1,1n -k2,2n | cut -d' ' -f3
 }
 
+# has_ended TEST: whether it is a TAP file for which the last part has a result.
+has_ended()
+{
+	[[ $1 = *.pl && $part_said =~ "$1"\ \.+\ (ok|skipped)|(not\ ok\ -|earlier\ run:)\ "$1" ]]
+}
+
 mapfile -t queue < <(oldest_first)
-cut_short=()
+cut_short=() batches=0
 while ((${#queue[@]} > 0 && SECONDS < end)); do
 	# TAP files wait much of the time, so several run together
 	n=1 name=${queue[0]} levels=${queue[0]} options=()
 	while [[ $n -lt $((10 * $(nproc))) && $name = *.pl && ${queue[n]:-} = *.pl ]]; do n=$((n + 1)); done
 	tests=("${queue[@]:0:n}") queue=("${queue[@]:n}")
 	case $name in
-		*.pl) name=tap-$(basename "$name" .pl) levels=tap options=(TESTS="${tests[*]}" SEED="$seed") ;;
+		*.pl) name=tap-$((++batches)) levels=tap options=(TESTS="${tests[*]}" SEED="$seed") ;;
 		new-years) levels=years options=(HISTORIES=2 SEED="$seed") ;;
 		new-histories) levels=sim options=(SEEDS=1000 SEED="$seed") ;;
 		unit | fuzz | judges | worlds | torture) options=(SEED="$seed") ;;
@@ -47,12 +53,17 @@ while ((${#queue[@]} > 0 && SECONDS < end)); do
 	note_run budget
 	run_part "$name" "$levels" TIER=long CVG_RESUME=1 "${options[@]}" \
 		bash test/timeout.sh $((end > SECONDS ? end - SECONDS : 1)) && continue
-	cut_short+=("$name")
 	for test in "${tests[@]}"; do
-		[[ $test != *.pl || $(last_run_of "$test") -nt $(last_run_of budget) ]] || queue+=("$test")
+		if has_ended "$test"; then
+			continue
+		elif [[ $test != *.pl || $(last_run_of "$test") -nt $(last_run_of budget) ]]; then
+			cut_short+=("$test")
+		else
+			queue+=("$test")
+		fi
 	done
 done
 say "# the searches had SEED=$seed"
-[ ${#cut_short[@]} = 0 ] || say "# cut short: ${cut_short[*]}"
+[ ${#cut_short[@]} = 0 ] || say "# cut short: ${cut_short[*]#test/t/}"
 [ ${#queue[@]} = 0 ] || say "# left out (${#queue[@]}): ${queue[*]#test/t/}"
 sum_parts

@@ -1,6 +1,7 @@
 #!/usr/bin/perl
 # test/choose.pl TIER [WORD...]: the TAP files of a tier, or those of any tier that have one of the
 # words in their path, in the order of test/tiers.  Run from the root of the tree.
+# The tier "gate" has the short files too, and "long" has all.
 use strict;
 use warnings;
 
@@ -26,6 +27,6 @@ for my $word (@words)
 	@found or die "no TAP file has \"$word\" in its path\n";
 	$chosen{$_} = 1 for @found;
 }
-@files =
-  grep { @words ? $chosen{$_} : $tier eq 'long' || ($tier_of{$_} // 'short') eq 'short' } @files;
+my %rank = (short => 0, gate => 1, long => 2);
+@files = grep { @words ? $chosen{$_} : $rank{ $tier_of{$_} // 'short' } <= $rank{$tier} } @files;
 print "$_\n" for sort { ($position{$a} // 0) <=> ($position{$b} // 0) || $a cmp $b } @files;

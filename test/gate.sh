@@ -11,27 +11,32 @@ set -euo pipefail
 . "$(dirname "$0")/passed.sh"
 unset "${CVG_TEST_OPTIONS[@]}" CVG_RESUME HISTORIES SCRIPT SERVER TESTS
 
+all='short assertions long released package'
+read -ra parts <<<"$(tr 'A-Z,\n' 'a-z  ' <<<"${PARTS:-$all}")"
+[ -z "${LEVELS:-}" ] || die "the gate has no LEVELS; PARTS chooses among: $all"
+for part in "${parts[@]:-}"; do
+	[[ " $all " = *" $part "* ]] || die "the gate has no part \"$part\"; it has: $all"
+done
+
 commit=$(cvg_git describe --always --dirty)
 "$CVG_ROOT/tools/setup.sh" --test
 PG_CONFIG=$("$CVG_ROOT/tools/server.sh" 15)
 newest=$("$CVG_ROOT/tools/server.sh" 18)
 export PG_CONFIG CI=true
 
-for part in ${PARTS:-short assertions files histories released package}; do
+for part in "${parts[@]}"; do
 	case $part in
 		short) run_part short '' TIER=short BUILD=ship CONNECTIONS=new ;;
 		assertions)
 			run_part assertions 'regress isolation tap worlds' TIER=short SERVER=assertions WORLDS=3 \
 				PG_CONFIG="$newest"
 			;;
-		files)
-			run_part files tap TIER=long \
+		long)
+			run_part long 'tap years' TIER=long HISTORIES=kept \
 				TESTS="$(sed -n 's,^gate \(.*\),/\1.pl,p' "$CVG_ROOT/test/tiers")"
 			;;
-		histories) run_part histories years TIER=long HISTORIES=kept ;;
 		released) run_part released 'released judges' TIER=long ;;
 		package) run_part package package TIER=long ;;
-		*) die "the gate has no part \"$part\"" ;;
 	esac
 done
 say "# tested: $commit, on $(cvg_version "$PG_CONFIG") and $(cvg_version "$newest")${PARTS:+, only in part}"

@@ -20,7 +20,7 @@ count_part()
 }
 
 # run_part NAME LEVELS [VARIABLE=VALUE...] [bash test/timeout.sh SECONDS]: returns 1 only if the time
-# was too short.  What had failed by then still counts.
+# was too short.  What had failed by then still counts.  Sets part_said to its output.
 run_part()
 {
 	local out rc=0 began=$SECONDS passed failed skipped earlier
@@ -29,6 +29,8 @@ run_part()
 	out=$(mktemp)
 	cvg_run_levels "$1" "$2" MAKEFLAGS= "${@:3}" </dev/null 2>&1 | tee -i "$out" || rc=$?
 	read -r passed failed skipped earlier < <(count_part "$out" $rc)
+	# shellcheck disable=SC2034
+	part_said=$(tr -d '\0' <"$out")
 	rm -f "$out"
 	[ $rc != 130 ] || exit $rc
 	((rc == 0 || rc == 124 || failed > 0)) || failed=1

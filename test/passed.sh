@@ -14,7 +14,7 @@ CVG_TEST_OPTIONS=(BIG_VALUE_MB BUILD CASES CLOCK COMMIT CONNECTIONS COPT FAIL_FA
 # shellcheck disable=SC2034
 CVG_LONG_LEVELS='unit sim fuzz regress isolation tap hand settings released judges worlds package torture assertions servers mutants'
 
-# last_run_of TEST: the file whose time says when a test has last run, with whatever tree and options.
+# last_run_of TEST: the file whose time says when "make test-long" has last run a test.
 last_run_of()
 {
 	say "$CVG_ROOT/build/last_run/${1//\//_}"
@@ -23,6 +23,12 @@ last_run_of()
 note_run()
 {
 	mkdir -p "$CVG_ROOT/build/last_run" && touch "$(last_run_of "$1")"
+}
+
+# note_long_run TEST: note a run, unless it has another size or setup, or is an earlier release's test.
+note_long_run()
+{
+	[[ -z ${CVG_RESUME:-} || ${TIER:-long} != long || -n ${SETUP:-} ]] || note_run "$1"
 }
 
 # A hash of each file of the tree that git does not ignore, committed or not.
@@ -82,7 +88,7 @@ passed_earlier()
 record_pass()
 {
 	[ -n "${CVG_RESUME:-}" ] || return 0
-	note_run "${1%% *}"
+	note_long_run "${1%% *}"
 	[ "$(inputs_of "$1" "$(file_hashes)")" = "$(inputs_of "$1" "$tested_tree")" ] || return 0
 	say "${2:-1}" >"$(record_of "$1")"
 }
@@ -96,7 +102,7 @@ record_passes()
 	while IFS= read -r line || [ -n "$line" ]; do
 		case $line in
 			'# passed: '*) record_pass "${line#'# passed: '}" ;;
-			'# started: '*) note_run "${line#'# started: '}" ;;
+			'# started: '*) note_long_run "${line#'# started: '}" ;;
 			'not ok - '*.pl) rm -f "$(last_run_of "${line#'not ok - '}")" && say "$line" ;;
 			*) say "$line" ;;
 		esac

@@ -477,14 +477,16 @@ run_torture()
 	return $rc
 }
 
-# The short tier's levels that have servers, and "make years", on a server with assertions.  The long
-# tier runs years only here, so the build is its optimized one; this server turns our assertions on.
+# The short tier's levels that have servers, the TAP files of the gate and "make years", on a server
+# with assertions.  The long tier runs years only here, so the build is its optimized one; this server
+# turns our assertions on.
 run_assertions()
 {
 	local server rc=0
 
 	server=$(PG_CONFIG=$pc "$CVG_ROOT/tools/server.sh" assertions) || return 1
-	cvg_run_levels assertions/short "regress isolation tap worlds" PG_CONFIG="$server" TIER=short BUILD="$BUILD" || rc=1
+	cvg_run_levels assertions/short "regress isolation tap worlds" PG_CONFIG="$server" TIER=short BUILD="$BUILD" \
+		TESTS="${TESTS:-$(cd "$CVG_ROOT" && perl test/choose.pl gate)}" || rc=1
 	cvg_run_levels assertions/years years PG_CONFIG="$server" TIER=long BUILD="$BUILD" || rc=1
 	return $rc
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# test/servers.sh: regress, isolation and the short tier's TAP files on other versions of
+# test/servers.sh: regress, isolation and the TAP files of the gate on other versions of
 # PostgreSQL, and then a group whose nodes run all of them.
 #   make test-long LEVELS=servers [SERVERS="17 /opt/pg/bin/pg_config"]
 #
@@ -10,6 +10,7 @@ set -euo pipefail
 
 rc=0 installs='' build=${SERVERS_BUILD:-ship}
 usual=$(cvg_find_pg_config)
+files=$(cd "$CVG_ROOT" && perl test/choose.pl gate)
 CVG_WORK=
 cvg_work_begin
 
@@ -32,7 +33,7 @@ for server in "${servers[@]}"; do
 	fi
 	say "--- $("$config" --version)"
 	cvg_run_levels "$(cvg_version "$config")" "regress isolation tap" \
-		PG_CONFIG="$config" TIER=short BUILD="$its_build" || rc=1
+		PG_CONFIG="$config" TIER=short BUILD="$its_build" TESTS="${TESTS:-$files}" || rc=1
 	[ "$config" = "$usual" ] || add_install "$config" "$its_build" || rc=1
 done
 

@@ -48,10 +48,9 @@ run-%:
 	then echo "ok $*"; else echo "not ok $*: $(B)/$*.log"; \
 		grep -aE 'does not hold|runtime error|^SUMMARY|^ +#[0-9] |^Base64' $(B)/$*.log | sed 's/^/# $*: /'; fi
 
-# As many at a time as there are processors.
+# As many at a time as there are processors.  Each result shows at once, since a budget may end the run.
 check: all corpus
-	@printf '%s\n' $(TARGETS) | xargs -P $$(nproc) -I T $(MAKE) --no-print-directory -s run-T > $(B)/results; \
-	cat $(B)/results; \
+	@printf '%s\n' $(TARGETS) | xargs -P $$(nproc) -I T $(MAKE) --no-print-directory -s run-T | tee $(B)/results; \
 	passed=$$(grep -c '^ok ' $(B)/results); failed=$$(grep -c '^not ok ' $(B)/results); \
 	echo "$$passed passed, $$failed failed"; test $$failed -eq 0 -a $$passed -eq $(words $(TARGETS))
 

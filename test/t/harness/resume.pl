@@ -193,6 +193,37 @@ like($said, qr/^ran worlds +(\d+)\n.* SEED=\1$/ms, 'a search gets a seed, which 
 like($said, qr/^# cut short: fuzz$/m, 'a test that the budget ends is named');
 like($said, qr/^17 passed, 1 failed.*\nrefused/m, 'a failure before that end counts');
 
+put('test/choose.pl', 'print map { "test/t/a/$_.pl\n" } qw(good bad slow late)');
+put('test/run.sh', <<'SH');
+. tools/lib.sh; . test/passed.sh; sleep 0.1
+printf '# started: test/t/a/%s.pl\n' good bad slow | record_passes
+printf 'test/t/a/good.pl .. ok\nnot ok - test/t/a/bad.pl\n' | record_passes
+exit 124
+SH
+put('test/budget.sh', slurp("$source/test/budget.sh") =~ s/SECONDS < end/batches == 0/r);
+like(
+	run('TESTS=a bash test/budget.sh 10'),
+	qr{^# cut short: a/slow\.pl\n# left out \(1\): a/late\.pl$}m,
+	'only the TAP files without a result are named');
+my $noted = q{echo '# started: marked.pl' | record_passes; ls build/last_run};
+unlike(run("$_; $noted"), qr/marked/, "with $_, a file has not run for the budget")
+  for qw(CVG_RESUME= TIER=short SETUP=hand);
+like(run($noted), qr/marked/, 'in the long tier it has');
+
+# --- the parts of the gate ----------------------------------------------------------------
+put('test/gate.sh', slurp("$source/test/gate.sh"));
+put('tools/server.sh', "#!/bin/sh\necho '$tree/build/bin/pg_config'\n");
+put('test/run.sh', q{echo "ran $1"; echo '1 passed, 0 failed, 0 skipped'});
+run('git -c user.name=test -c user.email=test@localhost commit -q --allow-empty -m tree');
+like(
+	run('bash test/gate.sh', PARTS => 'Released,package'),
+	qr/^2 passed, 0 failed/m,
+	'parts may have another case, and commas');
+like(
+	run("$_ bash test/gate.sh"),
+	qr/\A.*the gate has no .*\n\z/,
+	"$_ is refused before anything runs") for q{PARTS='short packages'}, q{PARTS=' '}, 'LEVELS=tap';
+
 # --- lists that must be complete ----------------------------------------------------------
 # These say where things are, or are set by tests for the programs that they start.
 my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
