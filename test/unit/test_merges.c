@@ -472,6 +472,33 @@ check_expired_removals(void)
 	cvg_arena_free(&row_memory);
 }
 
+/* Three equal inserts.  A node that lacks the third makes many removals after that of "ads". */
+static void
+check_removal_lasts(void)
+{
+	Row			inserts[3];
+	Row			row;
+	Row			other;
+
+	row_shape = CVG_SHAPE_SET;
+	for (int i = 0; i < 3; i++)
+		inserts[i] = row_saved((Row) {0}, (const char *[]) {"a", "b", "c"}[i], 1 + i, "ads|news");
+	row = other = row_merged(inserts[0], inserts[1], 0, false).row;
+	for (int i = 0; i < 60; i++)
+	{
+		char		value[40];
+
+		sprintf(value, "%snews|m%d", i < 10 ? "ads|" : "", i);
+		row = row_saved(row, "b", 10 + i, value);
+		if (i == 10)
+			other = row_saved(row_merged(row, inserts[2], 0, false).row, "a", 21, "news|m10|x");
+	}
+	row = row_merged(row, other, 0, false).row;
+	CHECK(cvg_slice_eq(in_fixed_order(&row_memory, row.content.bytes),
+					   in_fixed_order(&row_memory, content_from("news|m59|x").bytes)));
+	cvg_arena_free(&row_memory);
+}
+
 /* While inserts are unsettled, the losers of later conflicts do not pile up. */
 static void
 check_unsettled_size(void)
@@ -526,6 +553,7 @@ main(void)
 	/* here the winner is an edit that another node has seen lose */
 	check_inserted_key_stays(10798);
 	check_expired_removals();
+	check_removal_lasts();
 	check_unsettled_size();
 	return unit_done();
 }

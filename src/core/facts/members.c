@@ -479,8 +479,10 @@ cvg_members_write(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 
 			if (stored->key < fact.key)
 				continue;
+
+			/* an absent node may have a member from an equal insert of its own */
 			if (stored->dot.stamp < write->started || (stored->flags & CVG_FACT_LASTING) ||
-				cvg_is_seen(seen, stored->dot))
+				cvg_is_seen(seen, stored->dot) || cvg_has_insert(cell, stored->dot))
 				fact.flags |= CVG_FACT_LASTING;
 			stored->len = 0;
 			is_stored = true;
