@@ -73,11 +73,17 @@ sub sees_ok
 hold();
 is($b->sql('SELECT v FROM t WHERE id = 1'), $value - 1, 'level one does not wait');
 my $not_reached = qr/level "all" was not reached within 200 ms/;
-$b->fails_ok(
-	"SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '200ms';
-	SELECT v FROM t",
-	'40001',
-	qr/$not_reached.*"a" has changes that are not visible on this node/s,
+my $hasty = q{\set VERBOSITY verbose
+	SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '200ms';
+	SELECT v FROM t};
+
+# on a busy machine, the answer of a may take longer than that
+my $error;
+Converge::wait_until('a answers in time',
+	sub { ($error = ($b->try($hasty))[2]) !~ /"a" has not answered/ });
+like(
+	$error,
+	qr/40001: .*$not_reached.*"a" has changes that are not visible on this node/s,
 	'a read that times out names the nodes that it has waited for');
 is( $b->sql(
 		"SET converge.read_consistency = 'all'; SELECT 1; SELECT count(*) FROM converge.staleness()"
