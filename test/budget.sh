@@ -44,7 +44,7 @@ while ((${#queue[@]} > 0 && SECONDS < end)); do
 	while [[ $n -lt $((10 * $(nproc))) && $name = *.pl && ${queue[n]:-} = *.pl ]]; do n=$((n + 1)); done
 	tests=("${queue[@]:0:n}") queue=("${queue[@]:n}")
 	case $name in
-		*.pl) name=tap-$((++batches)) levels=tap options=(TESTS="${tests[*]}" SEED="$seed") ;;
+		*.pl) name=tap-$seed-$((++batches)) levels=tap options=(TESTS="${tests[*]}" SEED="$seed") ;;
 		new-years) levels=years options=(HISTORIES=2 SEED="$seed") ;;
 		new-histories) levels=sim options=(SEEDS=1000 SEED="$seed") ;;
 		unit | fuzz | judges | worlds | torture) options=(SEED="$seed") ;;

@@ -28,5 +28,6 @@ for my $word (@words)
 	$chosen{$_} = 1 for @found;
 }
 my %rank = (short => 0, gate => 1, long => 2);
+exists $rank{$tier} or die "the tier is short, gate or long, not \"$tier\"\n";
 @files = grep { @words ? $chosen{$_} : $rank{ $tier_of{$_} // 'short' } <= $rank{$tier} } @files;
 print "$_\n" for sort { ($position{$a} // 0) <=> ($position{$b} // 0) || $a cmp $b } @files;

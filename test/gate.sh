@@ -39,5 +39,8 @@ for part in "${parts[@]}"; do
 		package) run_part package package TIER=long ;;
 	esac
 done
-say "# tested: $commit, on $(cvg_version "$PG_CONFIG") and $(cvg_version "$newest")${PARTS:+, only in part}"
+say "# tested: $commit, on $(cvg_version "$PG_CONFIG") and $(cvg_version "$newest")"
+for part in $all; do
+	[[ " ${parts[*]} " = *" $part "* ]] || say "# left out: $part"
+done
 sum_parts

@@ -8,6 +8,7 @@
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
+"$CVG_ROOT/tools/setup.sh" --test
 rc=0 installs='' build=${SERVERS_BUILD:-ship}
 usual=$(cvg_find_pg_config)
 files=$(cd "$CVG_ROOT" && perl test/choose.pl gate)
