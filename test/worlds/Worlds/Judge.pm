@@ -497,11 +497,10 @@ sub restore
 	return if !$came->[0];
 	wrong("restoring $came->[0]", "$item->{replicate}: $came->[2]")
 	  if !$self->refusal($node, $item->{replicate}, $came);
-	$self->must(
-		$node,
-		$came->[2] =~ /unreplicate/ ? "SELECT converge.unreplicate('$table')" : (),
-		"TRUNCATE $table",
-		$item->{replicate});
+	# do as the hint says: since 0.9.0 it names one call
+	my @steps = $came->[2] =~ /(SELECT converge\.replicate_from\(.*\));/;
+	my @first = $came->[2] =~ /unreplicate/ ? "SELECT converge.unreplicate('$table')" : ();
+	$self->must($node, @steps ? @steps : (@first, "TRUNCATE $table", $item->{replicate}));
 	$self->sync;
 	my ($other) = $servers->others($node);
 	$self->must($_, "TRUNCATE $table") for 'plain', $other;
