@@ -33,7 +33,7 @@ sub list_shops
 		[ 'office', map { "$_=inbound user=$self->{_roles}{$_}" } @names ]);
 }
 
-# Has a shop join through the hub, and waits until it is ready.
+# Has a shop join through the hub, and waits until it has joined.
 sub open_shop
 {
 	my ($self, $name) = @_;
@@ -41,7 +41,7 @@ sub open_shop
 	$self->configure($name,
 		[ "$name=inbound user=$role", 'office=' . $self->address('office', $role) ]);
 	$self->node($name)->sql("CREATE ROLE $role LOGIN; CREATE EXTENSION pg_converge");
-	return $self->node($name)->wait_for('SELECT converge.ready()');
+	return $self->await_join($name);
 }
 
 1;
