@@ -44,7 +44,7 @@ sub run
 {
 	my ($self, $world) = @_;
 	my $servers = $self->{servers};
-	@$self{qw(world seen reached quarantined ended)} = ($world, {}, {}, 0, 0);
+	@$self{qw(world seen reached quarantined ended had_rivals)} = ($world, {}, {}, 0, 0, 0);
 	my $failure;
 	eval {
 		my @nodes = @{ $world->{nodes} };
@@ -121,6 +121,7 @@ sub round
 
 	if ($rivals)
 	{
+		$self->{had_rivals} = 1;
 		$self->check_rivals;
 		$self->refill;
 		return;
@@ -216,8 +217,24 @@ sub one_in_turn
 	else { $self->disturb($item) }
 	$self->{servers}->await_links if $item->{tend} || $care;
 	$self->sync;
+	$self->follow_strategy($item) if $item->{tend} && $self->{had_rivals} && !$self->{ended};
 	$self->compare_rows if !$self->{ended};
 	return;
+}
+
+# Lets the plain server go on with what a new strategy makes of the values that rivals have written
+# (strategies.md).  Only that column may change, and the generated one.
+sub follow_strategy
+{
+	my ($self, $item) = @_;
+	my ($table, $column) = $item->{tend}[0] =~ /set_strategy\('(\w+)', '(\w+)'/ or return;
+	my $query = $self->row_query($table);
+	my ($right, $is) = map { join ' ', $self->rows($_, $query) } qw(plain a);
+	return if $is eq $right;
+	$self->count('values changed by a strategy');
+	local $self->{left_out}{$table} = " - '{$column,g}'::text[]";
+	$self->compare_rows;
+	return $self->refill;
 }
 
 # One node after the other, or the first one for all.  What fails on the first is left out on the
@@ -315,6 +332,8 @@ sub refusal
 {
 	my ($self, $name, $sql, $came) = @_;
 	my ($found) = map { $_->[0] } grep { $came->[0] eq $_->[1] && $came->[2] =~ $_->[2] } @REFUSALS;
+	$found = 'another type for a column with concurrent values (limits.md)'
+	  if $self->{had_rivals} && $came->[0] eq '55000' && $came->[2] =~ /store concurrent values/;
 	# the server may stumble over one of the misplaced values before the extension sees the
 	# statement
 	if ($came->[0] =~ /^(22|42|0A)/ && $sql =~ /^INSERT INTO (\w+)  VALUES/)
@@ -419,7 +438,8 @@ sub row_form
 sub row_query
 {
 	my ($self, $table) = @_;
-	return $BY_TAG{$table} // 'SELECT ' . $self->row_form($table) . "::text FROM $table t";
+	my $less = $self->{left_out}{$table} // '';
+	return $BY_TAG{$table} // 'SELECT (' . $self->row_form($table) . "$less)::text FROM $table t";
 }
 
 sub compare_rows
