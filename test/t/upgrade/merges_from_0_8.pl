@@ -80,6 +80,10 @@ write_on($shore, $ship);
 $g->resume;
 all_kept_ok('with one node upgraded');
 
+# A node stores its peers' releases only now and then, and this one must outlast a restart.
+$shore->wait_for(
+	q{SELECT release >= 1000000 FROM converge.member_versions WHERE node_name = 'ship'});
+
 my $data = $ship->server->data_dir;
 restart($ship, sub { system_or_bail('cp', '-a', $data, "$data.backup") });
 
