@@ -400,6 +400,10 @@ sub damage_archive
 	my $site = $self->{site};
 	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
 	return 'there is no majority' if $site->with_tables < 3 || !has_tables($node);
+	# a copy gets its vote by being equal with all nodes, which the damage would prevent
+	my $copied = q{SELECT count(*) FROM converge.copied_tables WHERE relid = 'archive'::regclass};
+	return 'a new node has no vote yet'
+	  if grep { $_ != $node && $site->value($_, $copied) } $site->with_tables;
 	my $path = "$node->{data}/" . $site->value($node, q{SELECT pg_relation_filepath('archive')});
 	$site->stop($node, 'fast');
 	system 'sh', '-c', '"$0" --no-sync "$1" "$2" >/dev/null 2>&1', "$site->{bin}/pg_checksums",
