@@ -82,15 +82,6 @@ sub await_group
 	return 1;
 }
 
-# Waits until a node is ready, and its join has ended.  Until then it refuses leave_group().
-sub await_join
-{
-	my ($self, $name) = @_;
-	return $self->node($name)->wait_for(
-		"SELECT converge.ready() AND count(*) = 0
-		FROM pg_stat_activity WHERE backend_type = 'pg_converge setup'");
-}
-
 # Returns these nodes as a full mesh with the methods of Converge->new_group, once they are a group.
 sub group
 {

@@ -206,8 +206,7 @@ sub _create
 		}
 		$node->sql(join ";\n", @sql);
 	}
-	$_->wait_for("SELECT converge.ready() AND 'pg_converge setup' NOT IN (SELECT backend_type FROM pg_stat_activity)")
-	  for by_settings() ? $self->nodes : ();
+	$_->wait_joined for by_settings() ? $self->nodes : ();
 	if ($self->{ddl} && ($opt{local_ddl} || $exclude))
 	{
 		$_->sql(sprintf 'ALTER ROLE CURRENT_USER IN DATABASE "%s" SET converge.replicate_ddl = off', $_->dbname) for $self->nodes;
@@ -828,6 +827,15 @@ sub wait_ready
 {
 	my ($self) = @_;
 	return $self->wait_for('SELECT replica_id IS NOT NULL FROM converge.node_info()');
+}
+
+# Waits until the node is ready, and its join has ended.  Until then it refuses leave_group().
+sub wait_joined
+{
+	my ($self) = @_;
+	return $self->wait_for(
+		"SELECT converge.ready() AND count(*) = 0
+		FROM pg_stat_activity WHERE backend_type = 'pg_converge setup'");
 }
 
 # What wait_for_sync() says: false if no peer is reachable.  A caller that does not look waits for one.

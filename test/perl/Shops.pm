@@ -41,7 +41,7 @@ sub open_shop
 	$self->configure($name,
 		[ "$name=inbound user=$role", 'office=' . $self->address('office', $role) ]);
 	$self->node($name)->sql("CREATE ROLE $role LOGIN; CREATE EXTENSION pg_converge");
-	return $self->await_join($name);
+	return $self->node($name)->wait_joined;
 }
 
 1;

@@ -93,7 +93,7 @@ for my $kind (qw(backup snapshot))
 	$clone->wait_for($findings, qr/detach_copy/);
 	$servers->configure($clone->name, [ $clone->name, 'paris' ]);
 	ok($servers->await_group(@both, $clone->name), "a $kind without writes joins");
-	$servers->await_join($clone->name);
+	$clone->wait_joined;
 	$clone->sql('SELECT converge.leave_group()');
 	$clone->server->stop;
 	$servers->await_group(@both);
