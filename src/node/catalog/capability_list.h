@@ -288,3 +288,8 @@ CVG_CAPABILITY(CVG_CAP_MARKED_FACTS, 1, 0, NO_OBJECT)
 
 /* remembering the roles of inbound peers, and joining through such a peer */
 CVG_CAPABILITY(CVG_CAP_INBOUND_ROLES, 1, 0, RELATION("inbound_roles"))
+
+/* ----------------------------------------------------------------
+ *		Release 1.1.0
+ * ----------------------------------------------------------------
+ */

@@ -15872,8 +15872,8 @@ COMMENT ON VIEW converge.losses IS
     'values and rows that conflicts have probably lost in tables that you own, unless row-level '
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
-    'overwritten, miscounted, number_reused, out_of_range, below_zero, replaced, deleted, '
-    'revived, doubled, united, column_dropped, or table_dropped';
+    'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
+    'deleted, revived, doubled, united, column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';
@@ -15964,6 +15964,40 @@ COMMENT ON FUNCTION converge.revoke_peer(name) IS
     'revoke the privileges granted by grant_peer()';
 
 REVOKE ALL ON FUNCTION converge.grant_peer(name), converge.revoke_peer(name) FROM PUBLIC;
+
+-- See src/node/catalog/inbound_roles.h.
+CREATE TABLE converge.inbound_roles (
+    peer text NOT NULL,
+    role oid,
+    is_source bool NOT NULL DEFAULT false,
+    role_name name              -- in place of the OID, in a row from another database
+);
+ALTER TABLE converge.inbound_roles REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.inbound_roles IS
+    'internal: the roles as which nodes behind NAT log in here, or once did';
+GRANT SELECT ON converge.inbound_roles TO PUBLIC;
+
+-- A dump has the roles by name, and no consent to join_through().
+SELECT pg_catalog.pg_extension_config_dump('converge.inbound_roles',
+    'WHERE false UNION SELECT peer, NULL, false, rolname FROM converge.inbound_roles'
+    ' JOIN pg_catalog.pg_roles r ON r.oid = role OR rolname = role_name');
+
+CREATE FUNCTION converge.expel_peer(name text) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'expel_peer';
+COMMENT ON FUNCTION converge.expel_peer(text) IS
+    'like forget_peer(), but also for a node that is connected, whose unsent changes are lost';
+
+CREATE FUNCTION converge.join_through(name text) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'join_through';
+COMMENT ON FUNCTION converge.join_through(text) IS
+    'let converge.auto_join rebuild this node from a node behind NAT, and trust its schema';
+
+REVOKE ALL ON FUNCTION converge.expel_peer(text), converge.join_through(text) FROM PUBLIC;
+
+CREATE FUNCTION converge.own_schema(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'own_schema';
+COMMENT ON FUNCTION converge.own_schema(bytea) IS
+    'peer protocol: a dump of the schema, for a joining node that cannot connect to this one';
 /*
  * What a peer's receiver asks when an entry does not carry all that it needs
  * of a row.  Granted to peers with the other functions of the protocol.
@@ -17558,7 +17592,8 @@ COMMENT ON FUNCTION converge.unite(regclass, jsonb, text[]) IS
 CREATE TABLE converge.quarantine_rules (
     relid oid PRIMARY KEY,
     unite text[],
-    discard_after interval
+    discard_after interval,
+    takes_latest bool NOT NULL DEFAULT false
 );
 COMMENT ON TABLE converge.quarantine_rules IS
     'tables whose quarantined rows are removed automatically';
@@ -17568,6 +17603,18 @@ CREATE FUNCTION converge.unite_always("table" regclass, columns text[] DEFAULT '
 COMMENT ON FUNCTION converge.unite_always(regclass, text[]) IS
     'call converge.unite() automatically for quarantined rows that this node wrote; null turns '
     'this off';
+
+CREATE FUNCTION converge.unite_latest_always("table" regclass, columns text[] DEFAULT '{}')
+    RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'unite_latest_always';
+COMMENT ON FUNCTION converge.unite_latest_always(regclass, text[]) IS
+    'call converge.unite_latest() automatically for quarantined rows; null turns this off';
+
+CREATE FUNCTION converge_internal.received_until(node text) RETURNS timestamptz
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'received_until';
+COMMENT ON FUNCTION converge_internal.received_until(text) IS
+    'internal: the time up to which the writes of another member have arrived; else null';
+REVOKE ALL ON FUNCTION converge_internal.received_until(text) FROM PUBLIC;
 
 CREATE FUNCTION converge.discard_after("table" regclass, after interval) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'discard_after';
@@ -17580,7 +17627,7 @@ COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
 --
 -- Only the node that wrote a row merges it, so that this is done once.  But each node discards for
 -- itself, because on the writer the row may be visible, or may have been dropped with its
--- partition.
+-- partition.  The rows for converge.unite_latest() are in converge_internal.due_duplicates.
 CREATE VIEW converge.ending_rows AS
     SELECT c.oid AS relid, c.relowner, u.columns,
         COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
@@ -17590,7 +17637,8 @@ CREATE VIEW converge.ending_rows AS
         LATERAL (SELECT CASE WHEN q.reason = 'unique' AND EXISTS (
                 SELECT FROM converge.node n WHERE n.replica_id = converge.writer(q.state))
             THEN r.unite END AS columns) u
-    WHERE u.columns IS NOT NULL OR q.since < (now() - r.discard_after);
+    WHERE (u.columns IS NOT NULL OR q.since < (now() - r.discard_after))
+        AND NOT (r.takes_latest AND q.reason = 'unique');
 REVOKE ALL ON converge.ending_rows FROM PUBLIC;
 
 CREATE FUNCTION converge.end_quarantined() RETURNS int4
@@ -17962,6 +18010,12 @@ CREATE FUNCTION converge.nodes_away(OUT node_name text, OUT last_seen timestampt
 COMMENT ON FUNCTION converge.nodes_away() IS
     'members that are offline, and have not exceeded converge.max_absence';
 
+CREATE FUNCTION converge.node_state() RETURNS text
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'node_state';
+COMMENT ON FUNCTION converge.node_state() IS
+    'state of this database: no node, waiting, joining, member, standby, witness, duplicate, '
+    'leaving, departed, or removed';
+
 CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ready';
 COMMENT ON FUNCTION converge.ready(interval) IS
@@ -18012,6 +18066,16 @@ CREATE VIEW converge_internal.database_roles AS
 COMMENT ON VIEW converge_internal.database_roles IS
     'internal: the roles that have to do with this database';
 
+-- A role that is read-only says what the role is for, and is so on all nodes.
+CREATE FUNCTION converge_internal.is_node_setting(name text, is_of_role bool) RETURNS boolean
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT name ~ '^converge[.](node_|accept_|group_id|peers|ready)'
+        OR (name ~ '^(default_)?transaction_read_only$' AND NOT is_of_role)
+    $$;
+COMMENT ON FUNCTION converge_internal.is_node_setting(text, bool) IS
+    'internal: whether a setting says what one node is, or is for';
+
 -- The value of a setting that looks like a secret is null.  Only settings that any user may set are
 -- copied, and no preloaded libraries: one that the other server lacks would keep sessions out.
 CREATE VIEW converge_internal.stored_settings AS
@@ -18029,7 +18093,7 @@ CREATE VIEW converge_internal.stored_settings AS
             OR c.value ~* 'password *=|://[^/@]*:[^/@]*@' AS is_secret) x
         LEFT JOIN pg_settings k ON lower(k.name) = lower(c.name)
     -- each node has its own values of these, or gets them in another way
-    WHERE c.name !~ '^converge[.](node_|accept_|group_id|peers|ready)'
+    WHERE NOT converge_internal.is_node_setting(c.name, s.setrole <> 0)
         AND (s.setrole <> 0 OR c.name <> 'converge.replicate_ddl'
             AND c.name NOT IN (SELECT g.name FROM converge_internal.group_settings() g
                 WHERE g.is_copied));
@@ -18208,6 +18272,8 @@ CREATE FUNCTION converge_internal.property_differences(properties jsonb, OUT kin
             AS is_equal) c
     WHERE CASE WHEN t.place IS NULL THEN kind NOT IN ('membership', 'server-wide setting')
         ELSE o.place IS NULL OR NOT c.is_equal OR (t.is_copied AND NOT o.is_copied) END
+        -- older peers report some of these
+        AND NOT (kind ~ 'setting' AND converge_internal.is_node_setting(name, role <> ''))
     $$;
 COMMENT ON FUNCTION converge_internal.property_differences(jsonb) IS
     'internal: how this database differs from the converge_internal.properties() of a peer';
@@ -19292,6 +19358,8 @@ COMMENT ON VIEW converge_internal.suspect_sequences IS
     'internal: has a row whenever a column is undivided, and is cheaper to ask';
 -- Resolving conflicts: listing the choices, restoring rows, previews, and undoing converge.unite().
 
+SET LOCAL search_path = pg_catalog, pg_temp;
+
 CREATE FUNCTION converge.choices("table" regclass)
     RETURNS TABLE (code text, subject text, choice text, meaning text, command text, proven bool)
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'choices';
@@ -19331,6 +19399,53 @@ CREATE FUNCTION converge.preview_unite("table" regclass, key jsonb, columns text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'preview_unite';
 COMMENT ON FUNCTION converge.preview_unite(regclass, jsonb, text[]) IS
     'list the rows that converge.unite() would change';
+
+-- See write_times.h.
+CREATE TABLE converge.united_times (
+    row_hash int8,
+    at timestamptz NOT NULL,
+    relid oid,
+    notes text NOT NULL,
+    PRIMARY KEY (row_hash, relid)
+);
+CREATE INDEX united_times_at_idx ON converge.united_times (at);
+COMMENT ON TABLE converge.united_times IS
+    'internal: when the values that converge.unite_latest() has kept were first written';
+
+CREATE FUNCTION converge.unite_latest("table" regclass, key jsonb, columns text[] DEFAULT '{}')
+    RETURNS bigint
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'unite_latest';
+COMMENT ON FUNCTION converge.unite_latest(regclass, jsonb, text[]) IS
+    'like converge.unite(), but the row that stays gets the later value of each column';
+
+CREATE FUNCTION converge.preview_unite_latest("table" regclass, key jsonb,
+    columns text[] DEFAULT '{}')
+    RETURNS TABLE (relation regclass, action text, row_key jsonb, old_row jsonb, new_row jsonb)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'preview_unite_latest';
+COMMENT ON FUNCTION converge.preview_unite_latest(regclass, jsonb, text[]) IS
+    'list the rows that converge.unite_latest() would change';
+
+-- One node should merge all duplicates of a row (write_times.h).  So a node waits ten seconds for
+-- each member whose name comes first, and acts if those are away or lack the rule.  It also waits
+-- until it has exchanged with the row's writer what was written before the conflict, since the
+-- writer may have added references to the row.  And it waits for the writes of all other members,
+-- which the repair would overwrite.
+CREATE VIEW converge_internal.due_duplicates AS
+    SELECT q.relid, q.key, q.image, r.unite
+    FROM converge.quarantine_rules r JOIN converge.quarantine q USING (relid)
+        JOIN pg_class c ON c.oid = q.relid
+        CROSS JOIN split_part(converge.writer(q.state), '~', 1) writer
+        LEFT JOIN converge.stat_get_links() l ON l.name = writer
+    WHERE r.takes_latest AND q.reason = 'unique' AND (l.lacks_since < q.since) IS NOT TRUE
+        AND COALESCE(converge_internal.received_until(writer), now()) >= q.since + interval '10 s'
+            * (SELECT count(*) FROM converge.nodes m, converge.node n
+                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C")
+        AND q.since <= (SELECT COALESCE(min(converge_internal.received_until(node_name)), now())
+            FROM converge.nodes
+            WHERE node_name NOT IN (SELECT node_name FROM converge.nodes_away()));
+COMMENT ON VIEW converge_internal.due_duplicates IS
+    'internal: the quarantined rows that the rule of converge.unite_latest_always() merges now';
+REVOKE ALL ON converge_internal.due_duplicates FROM PUBLIC;
 
 CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb DEFAULT '{}',
     columns text[] DEFAULT '{}')
@@ -23573,6 +23688,17 @@ CREATE FUNCTION converge_internal.is_application_table("table" regclass) RETURNS
 COMMENT ON FUNCTION converge_internal.is_application_table(regclass) IS
     'internal: false for the table of a migration tool, and while a table is locked';
 
+CREATE FUNCTION converge_internal.refused_logins(OUT peer text, OUT problem text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'refused_logins';
+COMMENT ON FUNCTION converge_internal.refused_logins() IS
+    'internal: peers whose link is up, but which have refused a new login';
+
+CREATE FUNCTION converge_internal.name_is_dumped() RETURNS boolean
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'name_is_dumped';
+COMMENT ON FUNCTION converge_internal.name_is_dumped() IS
+    'internal: whether the node name was copied from another database';
+
 -- Tables that are not replicated, although nobody has excluded them.
 CREATE VIEW converge_internal.local_tables AS
     WITH candidates AS MATERIALIZED (
@@ -24180,6 +24306,18 @@ CREATE VIEW converge_internal.finding_link_failed AS
         WHERE p.state = 'failed' AND p.name NOT IN (SELECT a.node_name FROM converge.nodes_away() a)) q;
 COMMENT ON VIEW converge_internal.finding_link_failed IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_link_failed TO PUBLIC;
+CREATE VIEW converge_internal.finding_login_refused AS
+    SELECT 'login_refused'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('peer %s', l.peer) AS subject,
+            format('a new login to the peer fails, so the link will not come back once it is closed. %s',
+                l.problem) AS finding,
+            'Check the role and pg_hba.conf on the peer, and the password file and certificates on this '
+                || 'server. After a reload here, converge.check() tries again at once.' AS hint,
+            NULL AS command
+        FROM converge_internal.refused_logins() l) q;
+COMMENT ON VIEW converge_internal.finding_login_refused IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_login_refused TO PUBLIC;
 CREATE VIEW converge_internal.finding_apply_failed AS
     SELECT 'apply_failed'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'fail' AS level,
@@ -24342,7 +24480,9 @@ CREATE VIEW converge_internal.finding_data_lost AS
     SELECT 'data_lost'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
             format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
-            format('conflicts have probably lost data: %s', string_agg(concat(
+            format('%s: %s', CASE WHEN bool_and(l.kind = 'overlapped')
+                    THEN 'concurrent edits were merged, and need a review'
+                    ELSE 'conflicts have probably lost data' END, string_agg(concat(
                     converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
                     ' (' || converge_internal.some_of(l.columns) || ')',
                     CASE l.kind WHEN 'revived' THEN ' (perhaps without the rows of ' || (
@@ -24358,7 +24498,9 @@ CREATE VIEW converge_internal.finding_data_lost AS
                             || 'ends the warning. Its second argument is the id of the latest loss, so any '
                             || 'newer loss will still be reported. The losses remain in converge.losses.',
                         string_agg(DISTINCT k.remedy, ' '), 'To avoid such losses, choose:' || p.lines)
-                ELSE concat_ws(' ', 'This query shows what was lost, and what was kept in its place.',
+                ELSE concat_ws(' ', CASE WHEN bool_and(l.kind = 'overlapped')
+                        THEN 'This query shows the merged values.'
+                        ELSE 'This query shows what was lost, and what was kept in its place.' END,
                     string_agg(DISTINCT k.remedy, ' '),
                     COALESCE('If this table also has a finding about a number that may be wrong, resolve '
                             || 'that finding first. Then choose:' || p.lines,
@@ -24389,6 +24531,9 @@ CREATE VIEW converge_internal.finding_data_lost AS
                     'Where a text, list, set or document was merged, compare the lost value with the '
                         || 'present one, and make only the missing change again. Saving the lost value '
                         || 'whole would undo the changes of other nodes.'),
+                ('overlapped', 'with edits that may not fit together',
+                    'Where edits have overlapped, "lost" is the value of one node before the merge, and '
+                        || '"kept" is the merged one. Read that, and correct it if it is wrong.'),
                 ('miscounted', 'with two changes that count as one',
                     'Correct a wrong count with UPDATE.'),
                 ('number_reused', 'from which two nodes took the same number',
@@ -24471,6 +24616,8 @@ CREATE VIEW converge_internal.finding_creation_unfinished AS
         FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase
         WHERE d.datname = current_database() AND s.setrole = 0
             AND EXISTS (SELECT FROM unnest(s.setconfig) c WHERE starts_with(c, 'converge.accept_peers='))
+            AND NOT converge_internal.name_is_dumped()
+            AND NOT EXISTS (SELECT FROM converge_internal.auto_join_wish())
             AND NOT EXISTS (SELECT FROM converge.roster)
             AND NOT EXISTS (SELECT FROM converge.stat_get_members())) q;
 COMMENT ON VIEW converge_internal.finding_creation_unfinished IS 'internal: see converge_internal.finding';
@@ -25262,6 +25409,7 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_log_expires', NULL),
     ('converge_internal.finding_replica_ids_low', NULL),
     ('converge_internal.finding_link_failed', NULL),
+    ('converge_internal.finding_login_refused', NULL),
     ('converge_internal.finding_apply_failed', NULL),
     ('converge_internal.finding_apply_bound', NULL),
     ('converge_internal.finding_link_paused', NULL),
