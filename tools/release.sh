@@ -54,7 +54,7 @@ set_version()
 	local rule=----------------------------------------------------------------
 
 	replace "'$version'" "'$next'" pg_converge.control "src/upgrade/scripts/$next.sql"
-	replace "\"$version\"" "\"$next\"" META.json
+	replace "  \"version\": \"$version\"" "  \"version\": \"$next\"" META.json
 	replace "--$version.sql" "--$next.sql" META.json
 	replace "version ${version%.*} " "version ${next%.*} " README.md
 	replace "## $version (" "$(printf '%s\n\n' "## $next (unreleased)" '### Fixed' '### Upgrade notes' \
