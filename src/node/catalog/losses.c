@@ -52,6 +52,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_DAMAGED] = "damaged",
 	[CVG_LOSS_REPAIRED] = "repaired",
 	[CVG_LOSS_DUPLICATE] = "duplicate",
+	[CVG_LOSS_STRATEGY_CHANGED] = "strategy_changed",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 
@@ -428,12 +429,19 @@ cvg_losses_expire(TimestampTz oldest)
 void
 cvg_losses_trim(int limit, bool recount)
 {
-	static CvgRecordCount count = {"converge.loss_log", "kind <> 'repaired'"};
-	const char *surplus = !cvg_installed(CVG_CAP_LOSSES) ? NULL :
-		cvg_surplus_records(&count, LOSS_ORDER, limit, (int64) limit + limit / 10, recount);
+	static CvgRecordCount counts[] = {
+		{"converge.loss_log", "kind NOT IN ('repaired', 'strategy_changed')"},
+		{"converge.loss_log", "kind = 'strategy_changed'"}
+	};
 
-	if (surplus != NULL)
-		(void) cvg_sql(delete_losses(surplus), "");
+	for (int i = 0; cvg_installed(CVG_CAP_LOSSES) && i < lengthof(counts); i++)
+	{
+		const char *surplus = cvg_surplus_records(&counts[i], LOSS_ORDER, limit,
+												  (int64) limit + limit / 10, recount);
+
+		if (surplus != NULL)
+			(void) cvg_sql(delete_losses(surplus), "");
+	}
 }
 
 /* A duplicate that does not say with which row it was deleted has a successor without values. */

@@ -48,6 +48,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_DAMAGED,			/* this node's version of a row, to that of other nodes */
 	CVG_LOSS_REPAIRED,			/* a row, to the version that the caller of repair() chose */
 	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
+	CVG_LOSS_STRATEGY_CHANGED,	/* a shown value, to the column's new strategy */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 
@@ -187,7 +188,7 @@ extern void cvg_losses_expire(TimestampTz oldest);
 
 /*
  * Delete a batch of those beyond a limit (record_limits.h), except those of repairs, which may be
- * the only copies of their rows.
+ * the only copies of their rows.  Those of new strategies have a limit of their own.
  */
 extern void cvg_losses_trim(int limit, bool recount);
 

@@ -39,6 +39,7 @@
 #include "node/sql/try_catch.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/merge/changed_values.h"
 #include "storage/merge/merge_function.h"
 #include "storage/merge/strategies.h"
 #include "storage/merge/strategy.h"
@@ -55,7 +56,15 @@
 #include "utils/timestamp.h"
 #include "utils/typcache.h"
 
-static void fold_tree(List *tree, bool adopted);
+/* Why the rows of a table are folded again. */
+typedef enum FoldCause
+{
+	FOLD_SET_HERE,				/* by set_strategy(), which a row may make fail */
+	FOLD_ADOPTED,				/* a strategy has changed, and no row may prevent that */
+	FOLD_NEW_BOUNDS				/* the strategies are the same */
+} FoldCause;
+
+static void fold_tree(List *tree, FoldCause cause);
 
 static void
 write_row(Oid relid, const char *column, CvgSlice strategy, CvgSlice set_by, CvgStamp set_at)
@@ -220,7 +229,7 @@ gives_way(CvgRel *rel, int at, const char *column, bool with_type)
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	cvg_strategies_delete(relid, column);
 	invalidate(tree);
-	fold_tree(tree, true);
+	fold_tree(tree, FOLD_ADOPTED);
 	return true;
 }
 
@@ -340,7 +349,8 @@ typedef struct FoldRows
 	CvgRel	   *rel;
 	Relation	relation;
 	CvgRestamp *restamp;
-	bool		adopted;		/* the strategy comes from another node, so no row here may make it fail */
+	FoldCause	cause;
+	int64		nchanged;		/* rows of all partitions so far that a new strategy has changed */
 	TupleTableSlot *slot;		/* NULL between rows */
 	CvgSlice	state;
 	CvgReplaced replaced;
@@ -430,10 +440,13 @@ fold_one(CvgRel *info, TupleTableSlot *slot, void *arg)
 	rows->state = state;
 	cvg_replaced_init(&rows->replaced, info);
 	outer = cvg_as_owner(info->rootid, CVG_SETTINGS_IF_CODE);
-	if (rows->adopted)
+	if (rows->cause != FOLD_SET_HERE)
 		error = cvg_attempt(fold_row, rows);
 	else
 		fold_row(rows);
+	if (error == NULL && rows->replaced.n > 0 && rows->cause != FOLD_NEW_BOUNDS &&
+		++rows->nchanged <= CVG_LISTED_ROWS)
+		cvg_record_changed_values(rows->relation, info, slot, state, &rows->replaced);
 	cvg_as_owner_end(&outer);
 	if (error != NULL)
 		withdraw(rows, error);
@@ -443,22 +456,27 @@ fold_one(CvgRel *info, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Fold the rows of a table or partition. */
 static void
-fold_relation(Relation rel, bool adopted)
+fold_relation(Relation rel, FoldRows *rows)
 {
-	CvgRel	   *info = cvg_rel(rel);
-	FoldRows	rows = {info, rel, cvg_restamp_begin(rel, info->state_attnum, false), adopted};
-	ErrorContextCallback callback = {error_context_stack, row_error_context, &rows};
+	ErrorContextCallback callback = {error_context_stack, row_error_context, rows};
 
+	rows->rel = cvg_rel(rel);
+	rows->relation = rel;
+	rows->restamp = cvg_restamp_begin(rel, rows->rel->state_attnum, false);
 	error_context_stack = &callback;
-	(void) cvg_rel_each_row(info, rel, fold_one, &rows);
+	(void) cvg_rel_each_row(rows->rel, rel, fold_one, rows);
 	error_context_stack = callback.previous;
-	cvg_restamp_end(rows.restamp);
+	cvg_restamp_end(rows->restamp);
 }
 
+/* Fold the rows of a table, which is the first of the tree, and warn of those that change. */
 static void
-fold_tree(List *tree, bool adopted)
+fold_tree(List *tree, FoldCause cause)
 {
+	FoldRows	rows = {.cause = cause};
+
 	/* users' functions need a snapshot, and a receiver has none yet */
 	PushActiveSnapshot(GetLatestSnapshot());
 	foreach_oid(member, tree)
@@ -466,10 +484,12 @@ fold_tree(List *tree, bool adopted)
 		Relation	rel = table_open(member, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
-			fold_relation(rel, adopted);
+			fold_relation(rel, &rows);
 		table_close(rel, NoLock);
 	}
 	PopActiveSnapshot();
+	if (rows.nchanged > 0)
+		cvg_warn_of_changed_values(linitial_oid(tree), rows.nchanged);
 }
 
 void
@@ -478,7 +498,7 @@ cvg_strategies_refold(Oid relid)
 	List	   *tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 
 	invalidate(tree);
-	fold_tree(tree, true);
+	fold_tree(tree, FOLD_NEW_BOUNDS);
 	CommandCounterIncrement();
 }
 
@@ -519,7 +539,7 @@ cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 		write_row(relid, column, cvg_slice_cstring(strategy),
 				  cvg_slice_cstring(db->replica_id), stamp);
 	invalidate(tree);
-	fold_tree(tree, false);
+	fold_tree(tree, FOLD_SET_HERE);
 	announce(rel);
 }
 
@@ -746,6 +766,6 @@ cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which)
 	}
 	PopActiveSnapshot();
 	invalidate(tree);
-	fold_tree(tree, true);
+	fold_tree(tree, FOLD_ADOPTED);
 	CommandCounterIncrement();
 }

@@ -5,7 +5,7 @@
 -- One row for each table.  l counts its unacknowledged losses by kind, k has the description and
 -- the remedy of each kind, and p has the table's proven command and its other choices.  OFFSET 0
 -- has p computed once for each table.  A column is left out while the next finding is about it, and
--- for good once its strategy is "lww".
+-- for good once its strategy is "lww", except for what that change itself has taken away.
 -- code: data_lost
 -- needs: converge.loss_log WHERE NOT acknowledged
 SELECT 'warn' AS level,
@@ -48,7 +48,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 SELECT "table", column_name FROM converge.strategies
                 WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
         FROM converge.loss_log
-        WHERE NOT acknowledged AND (column_name IS NULL OR (relid, column_name) NOT IN (
+        WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+            OR (relid, column_name) NOT IN (
             SELECT relid, column_name FROM converge_internal.raised_numbers
             WHERE seems_to_count AND NOT has_strategy
             UNION ALL
@@ -89,6 +90,9 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             'Damage means that a disk or its file system has failed, so check them.'),
         ('duplicate', 'deleted in quarantine, with the row that had the same unique value',
             'converge.restore() inserts a lost row again.'),
+        ('strategy_changed', 'with a value that a new strategy has changed',
+            'A change of strategy lists only its first rows. To get all values back, set the '
+                || 'former strategy again before the rows are updated.'),
         ('column_dropped', 'with a value for a dropped column',
             'If you need data of a dropped column or table, copy it from converge.losses.'),
         ('table_dropped', 'written while the table was dropped',
