@@ -67,6 +67,9 @@ typedef enum CvgTouchKind
 
 #define CVG_PROPERTY_COMMENT	"comment"
 
+/* The property that ATTACH and DETACH PARTITION set of the partition. */
+#define CVG_PROPERTY_PARENT	"parent"
+
 /* The detail of CVG_USES for a subcommand that has found nothing to drop. */
 #define CVG_NOTHING			"nothing"
 

@@ -48,26 +48,12 @@ static bool
 keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgShelved	other;
 	CvgKey		key;
 
 	if (state.len == 0 || cvg_rowstate_covered(state, *(CvgSlice *) seen))
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
-	if (cvg_shelf_find(CVG_QUARANTINE, rel, &key, NULL, &other))
-		return true;
-	cvg_quarantine_absent(rel, slot, &key, state, "partition",
-						  "written while another node removed its partition");
-
-	/* that has removed a state that is kept outside the table; a detached row still needs it */
-	if (rel->state_attnum == 0)
-	{
-		CvgStateLookup lookup;
-
-		CommandCounterIncrement();
-		cvg_state_find(rel, &key, NULL, &lookup);
-		cvg_state_write(rel, &key, &lookup, state);
-	}
+	cvg_quarantine_late_row(rel, slot, &key, state);
 	return true;
 }
 

@@ -25,6 +25,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/namespace.h"
 #include "catalog/objectaccess.h"
 #include "core/base/backoff.h"
 #include "group/worker/queued_refresh.h"
@@ -44,6 +45,7 @@
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
 #include "schema/run/chosen_names.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/rights.h"
 #include "schema/run/session_settings.h"
 #include "steps.h"
@@ -458,6 +460,7 @@ run_concurrently(void *arg)
 {
 	Statement	s = {command.text};
 	AlterTableCmd *detach;
+	Oid			partition = InvalidOid;
 	Oid			role;
 
 	begin_transaction();
@@ -474,12 +477,17 @@ run_concurrently(void *arg)
 		/* an earlier attempt may have left the partition half detached */
 		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
+		partition = RangeVarGetRelid(castNode(PartitionCmd, detach->def)->name, NoLock, true);
 	}
 	run_as(role, &s);
 
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (detach != NULL)
+	{
+		CommandCounterIncrement();
+		cvg_keep_detached_rows(job.relid, partition, cvg_record_of_command(job.id));
 		cvg_partition_removed_since(job.relid, job.seen);
+	}
 	cvg_pending_remove(job.id);
 	cvg_command_set_result(job.id, NULL);
 	PopActiveSnapshot();

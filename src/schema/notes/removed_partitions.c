@@ -3,10 +3,11 @@
  * removed_partitions.c
  *	  Rows that are written to a partition while another node drops or detaches it.
  *
- * Suppose that london drops a partition while paris writes a row to it.  The row is lost on paris
- * when paris runs the command.  But it reaches london after the command, and lands there in a new
- * partition, in the default partition, or in quarantine.  To make the nodes equal, such a "late"
- * write counts as later than the command everywhere:
+ * Suppose that london drops a partition while paris writes a row to it.  The row reaches london
+ * after the command, and lands there in a new partition, in the default partition, or in
+ * quarantine.  To make the nodes equal, such a "late" write counts as later than the command
+ * everywhere.  Paris keeps the row when it runs the command (schema/run/dropped_values.c), but not
+ * if it runs an older release, and a third node may have dropped the row with its partition.  So:
  *
  * - When paris has run the command, it sends a note (note_kinds.h).  The note follows all of its
  *   writes to the old partition.  It says up to which timestamp london had seen those writes, and

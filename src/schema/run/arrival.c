@@ -26,6 +26,7 @@
 #include "node/shmem.h"
 #include "schema/history/converted_key.h"
 #include "schema/run/arrival.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
@@ -119,9 +120,12 @@ attempt_command(void *arg)
 	if (attempt->arrived != NULL)
 		cvg_step_run(attempt->command, attempt->arrived, cvg_accept_ddl);
 	else
+	{
+		cvg_keep_before_command(attempt->command->id, attempt->record);
 		cvg_command_run_recorded(attempt->command, attempt->record, cvg_accept_ddl,
 								 cvg_leave_out_overtaken,
 								 unconstify(CvgCommand *, attempt->command));
+	}
 }
 
 /*

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * dropped_values.h
- *	  Saving in converge.conflicts the values whose column or table another node has dropped.
+ *	  Saving the writes to a column, table or partition that another node has removed.
  *
  * All functions need a transaction, and the rights of a superuser.
  *
@@ -18,9 +18,31 @@
 /*
  * Before a replicated table or one of its columns is dropped, save the values that the dropping
  * migration had not seen.  If dropper is NULL, all values are saved.  Does nothing for other
- * objects.  Locks the table exclusively if it has to be read.
+ * objects.  Locks the table exclusively.
  */
 extern void cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper);
+
+/* Is this the touch of a command that drops or detaches its thing, if that is a partition? */
+extern bool cvg_may_remove_partition(const CvgTouch *touch);
+
+/*
+ * Before a partition of a replicated table is dropped or detached, quarantine copies of its rows
+ * with writes that the migration had not seen, and log them again.  Does nothing for other objects.
+ * Locks the partition and its parent exclusively.
+ */
+extern void cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover);
+
+/*
+ * Likewise in the last transaction of a DETACH CONCURRENTLY, after the command: until then, the
+ * partition takes writes.  Does nothing if remover is NULL.
+ */
+extern void cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover);
+
+/*
+ * Save what the command with this id is about to remove, if it runs without a ruling.  Does nothing
+ * if record is NULL.
+ */
+extern void cvg_keep_before_command(const char *id, const CvgRecord *record);
 
 /*
  * Lock a table and its partitions exclusively, and return their OIDs.  The lock timeout is short,

@@ -332,6 +332,7 @@ oust(const StepRun *run, CvgThing thing)
 	Oid			table = thing.part[0] == '\0' ? lock_replicated(thing) : InvalidOid;
 
 	cvg_keep_dropped_values(thing, NULL);
+	cvg_keep_partition_rows(thing, run->record);
 	run_text(run, cvg_thing_drop_text(thing, true));
 
 	/* no later table of that name may get its number, so that its rows in transit are skipped */
@@ -386,6 +387,8 @@ prepare_step(const StepRun *run)
 			check_number(touch);
 		if (must_run && touch->kind == CVG_DROPS && !fate->skip)
 			cvg_keep_dropped_values(fate->now, fate->cascade ? NULL : run->record);
+		if (must_run && cvg_may_remove_partition(touch) && !fate->skip)
+			cvg_keep_partition_rows(fate->now, run->record);
 	}
 	return must_run;
 }

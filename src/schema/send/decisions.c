@@ -33,6 +33,7 @@
 #include "node/sql/sql.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
@@ -89,6 +90,7 @@ CVG_FUNCTION(run_ddl)
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("replicated command \"%s\" does not exist", id),
 				 errhint("See converge.commands for the known commands.")));
+	cvg_keep_before_command(id, cvg_record_of_command(id));
 	cvg_command_run(&command, CVG_ACCEPT_ALL);
 	cvg_command_set_result(id, NULL);
 	PG_RETURN_VOID();

@@ -162,7 +162,7 @@ alter_table_touches(const AlterTableStmt *stmt, const ObjectAddress *target, Cvg
 	{
 		if (source->classId == RelationRelationId &&
 			get_rel_relkind(source->objectId) != RELKIND_INDEX)
-			touches = add_address(touches, CVG_SETS, source, "parent");
+			touches = add_address(touches, CVG_SETS, source, CVG_PROPERTY_PARENT);
 	}
 	return touches;
 }

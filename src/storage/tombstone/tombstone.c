@@ -299,9 +299,10 @@ cvg_shelf_any_quarantined(Oid relid, uint64 *none)
 	return false;
 }
 
-void
-cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
-					  const char *reason, const char *detail)
+/* Insert a row into the quarantine, and leave its table and the states there as they are. */
+static void
+quarantine_copy(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
+				const char *reason, const char *detail)
 {
 	CvgBuf		image = cvg_new_buf();
 
@@ -310,6 +311,23 @@ cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_shelf_insert(CVG_QUARANTINE, rel, key, state, cvg_buf_slice(&image), reason, detail);
 	cvg_quarantine_version_bump(cvg_db());
+}
+
+void
+cvg_quarantine_late_row(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+{
+	CvgShelved	other;
+
+	if (!cvg_shelf_find(CVG_QUARANTINE, rel, key, NULL, &other))
+		quarantine_copy(rel, slot, key, state, "partition",
+						"written while another node removed its partition");
+}
+
+void
+cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
+					  const char *reason, const char *detail)
+{
+	quarantine_copy(rel, slot, key, state, reason, detail);
 	if (rel->state_attnum == 0)
 	{
 		CvgStateLookup lookup;

@@ -77,6 +77,13 @@ extern bool cvg_tombstone_forgotten(CvgDb *db, Oid relid, int64 keyhash, CvgSlic
 extern void cvg_quarantine_row(Relation relation, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
 							 CvgSlice state, const char *reason, const char *detail);
 
+/*
+ * A copy of one whose partition is about to leave the table, unless its key is quarantined already.
+ * The row keeps its state, which it needs if it is attached again.
+ */
+extern void cvg_quarantine_late_row(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
+									CvgSlice state);
+
 /* One that is in no table any more. */
 extern void cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
 								  const char *reason, const char *detail);

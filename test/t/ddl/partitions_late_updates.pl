@@ -1,0 +1,177 @@
+# A node updates a row while another drops or detaches its partition.  The row is kept on all nodes,
+# whichever hears of the other first, and a node that can have no such row reads none.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)], conf => "log_min_messages = debug1\n");
+my ($a, $b, $c) = $g->nodes;
+my $low = 'FOR VALUES FROM (0) TO (100)';
+my $create = "CREATE TABLE T_1 PARTITION OF T $low";
+my $detach = 'ALTER TABLE T DETACH PARTITION T_1';
+
+# In each text, T stands for the table.  "stays": the partition comes back with all its rows.
+my @cases = (
+	{ name => 'dropped', run => ['DROP TABLE T_1'] },
+	{ name => 'detached', run => [$detach] },
+	{ name => 'concurrently', run => ["$detach CONCURRENTLY"] },
+	{ name => 'concurrently_keyless', run => ["$detach CONCURRENTLY"], key => '' },
+	{ name => 'concurrently_nested', run => ["$detach CONCURRENTLY"], nested => 1 },
+	{ name => 'keyless', run => ['DROP TABLE T_1'], key => '' },
+	{ name => 'nested', run => ['DROP TABLE T_1'], nested => 1 },
+	{ name => 'nested_leaf', run => ['DROP TABLE T_1a'], nested => 1 },
+	{ name => 'nested_detached', run => [$detach], nested => 1 },
+	{ name => 'schema', run => ['DROP SCHEMA s_T CASCADE'], schema => 1 },
+	{ name => 'swapped', run => ["BEGIN; DROP TABLE T_1; $create; COMMIT"], shown => 1 },
+	{ name => 'swapped_keyless', run => [ 'DROP TABLE T_1', $create ], shown => 1, key => '' },
+	{
+		name => 'default',
+		run => [ 'CREATE TABLE T_rest PARTITION OF T DEFAULT', 'DROP TABLE T_1' ],
+		shown => 1
+	},
+	{
+		name => 'attached_again',
+		run => ["BEGIN; $detach; ALTER TABLE T ATTACH PARTITION T_1 $low; COMMIT"],
+		shown => 1,
+		stays => 1
+	});
+
+sub text_for { my ($table, $text) = @_; return $text =~ s/(?<![A-Z])T(?![A-Z])/$table/gr }
+
+sub make_table
+{
+	my ($table, $case) = @_;
+	$a->as_owner->sql(
+		text_for(
+			$table,
+			'CREATE TABLE T (gone int, id int '
+			  . ($case->{key} // 'PRIMARY KEY')
+			  . ", v text, note text) PARTITION BY RANGE (id); ALTER TABLE T DROP gone; $create"
+			  . (
+				$case->{nested}
+				? " PARTITION BY RANGE (id); CREATE TABLE T_1a PARTITION OF T_1 $low"
+				: '')
+			  . ($case->{schema} ? '; CREATE SCHEMA s_T; ALTER TABLE T_1 SET SCHEMA s_T' : '')
+			  . '; CREATE TABLE T_2 PARTITION OF T FOR VALUES FROM (100) TO (200)'));
+	return;
+}
+
+sub sync { $_->wait_synced for $g->nodes, $g->nodes; return }
+
+# Lets a node take all that a peer has, and no more afterwards.
+sub hear
+{
+	my ($node, $peer) = @_;
+	my $has = $peer->sql('SELECT progress FROM converge.node_info()');
+	$node->resume($peer->name);
+	$node->wait_for("SELECT converge.vclock_le('$has', progress) FROM converge.node_info()");
+	$node->wait_for('SELECT count(*) FROM converge.pending_commands', '0');
+	return $node->pause($peer->name);
+}
+
+sub kept_ok
+{
+	my ($node, $table, $shown, $quarantined) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my $query = qq{SELECT (SELECT string_agg(concat(id, v, note), ' ' ORDER BY id) FROM $table),
+		(SELECT string_agg(concat("row" ->> 'id', "row" ->> 'v', "row" ->> 'note'), ' '
+			ORDER BY "row" ->> 'id')
+			FROM converge.quarantined_rows WHERE "table" = '$table'::regclass)};
+	my $came = $node->happens($query, "$shown|$quarantined");
+	return ok($came, "$table is right on " . $node->name) || diag $node->sql($query);
+}
+
+# Who hears whom, before all links are back.
+my %orders = (
+	writer => [ [ $b, $a ] ],
+	dropper => [ [ $a, $b ] ],
+	relayed => [ [ $c, $b ], [ $c, $a ], [ $a, $c ] ]);
+for my $order (sort keys %orders)
+{
+	my %cases = map { ("${order}_$_->{name}" => $_) } @cases;
+	my @tables = sort keys %cases;
+	make_table($_, $cases{$_}) for @tables;
+	sync();
+	$b->sql("INSERT INTO $_ VALUES (1, 'old', 'x'), (2, 'old', 'x'), (101, 'old', 'x')")
+	  for @tables;
+	sync();
+	$g->pause;
+
+	# the updates are earlier than the commands, and the inserts later
+	$b->sql("UPDATE $_ SET v = 'new' WHERE id = 1") for @tables;
+	for my $table (@tables)
+	{
+		$a->as_owner->sql(text_for($table, $_)) for @{ $cases{$table}{run} };
+	}
+	$b->sql("INSERT INTO $_ VALUES (3, 'new', 'y')") for @tables;
+	hear(@$_) for @{ $orders{$order} };
+	kept_ok($a, 'relayed_dropped', '101oldx', '1newx 3newy') if $order eq 'relayed';
+	kept_ok($b, 'writer_dropped', '101oldx', '1newx 3newy') if $order eq 'writer';
+	$g->resume;
+	sync();
+	for my $table (@tables)
+	{
+		my $late = $cases{$table}{stays} ? '1newx 2oldx 3newy' : '1newx 3newy';
+		kept_ok($_, $table, $cases{$table}{shown} ? ("$late 101oldx", '') : ('101oldx', $late))
+		  for $g->nodes;
+	}
+	$g->converged_ok("the nodes are equal after the order \"$order\"", @tables);
+}
+$a->as_owner->sql(text_for('writer_dropped', $create));
+kept_ok($_, 'writer_dropped', '1newx 3newy 101oldx', '') for $g->nodes;
+
+# --- a hold that ends before the migration commits ----------------------------------------------
+make_table('lapsed', {});
+$a->sql("INSERT INTO lapsed VALUES (1, 'old', 'x'), (2, 'old', 'x')");
+sync();
+my $migration = $a->server->background_psql($a->dbname);
+$migration->query_safe('SET ROLE application; BEGIN; DROP TABLE lapsed_1');
+$g->pause;
+$b->sql("UPDATE lapsed SET v = 'new' WHERE id = 1");
+$migration->query_safe('COMMIT');
+$migration->quit;
+hear($b, $a);
+$g->resume;
+sync();
+kept_ok($_, 'lapsed', '', '1newx') for $g->nodes;
+
+# --- where no late row can be, none is read -----------------------------------------------------
+sub has_searched
+{
+	my ($node, $table) = @_;
+	return
+	  scalar PostgreSQL::Test::Utils::slurp_file($node->server->logfile) =~
+	  /searching partition "${table}_1a?" for late rows/;
+}
+ok(has_searched($b, 'writer_dropped'), 'a search is in the log');
+for my $case (grep { $_->{name} !~ /concurrently/ } @cases)
+{
+	my $table = "nightly_$case->{name}";
+	make_table($table, $case);
+	sync();
+	$b->sql("INSERT INTO $table VALUES (1, 'old', 'x'), (101, 'old', 'x')");
+	$a->as_owner->sql(text_for($table, $_)) for @{ $case->{run} };
+	sync();
+	is(join(' ', map { $_->name } grep { has_searched($_, $table) } $g->nodes),
+		'', "$table: no node reads the partition");
+	kept_ok($_, $table, ($case->{stays} ? '1oldx ' : '') . '101oldx', '') for $g->nodes;
+}
+
+# c is away and writes nothing, and b writes until it is held
+make_table('away', {});
+sync();
+$c->server->stop;
+$b->sql("INSERT INTO away VALUES (1, 'old', 'x')");
+$a->as_owner->sql('DROP TABLE away_1');
+$c->server->start;
+$c->wait_ready;
+sync();
+ok(!has_searched($_, 'away'), 'beside an idle absent node, no row is read on ' . $_->name)
+  for $g->nodes;
+kept_ok($_, 'away', '', '') for $g->nodes;
+is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
+	'', 'no command has failed on ' . $_->name)
+  for $g->nodes;
+
+done_testing();
