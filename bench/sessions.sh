@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # bench/sessions.sh [RELEASE...]: how many editing sessions (test/unit/test_sessions.c) end right
-# with the code of these releases (0.8.0 and 0.9.0), and of this tree.  It needs the history of the
+# with the code of these releases (0.9.0 and 1.0.0), and of this tree.  It needs the history of the
 # repository, and no server.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
 export CASES=${CASES:-300}
-[ $# -gt 0 ] || set -- 0.8.0 0.9.0
+[ $# -gt 0 ] || set -- 0.9.0 1.0.0
 results=()
 for release in "$@" tree; do
 	dir=$CVG_ROOT/build/sessions/$release

@@ -56,7 +56,7 @@ run_key_barrier = $(B)/key_barrier -n 2000
 run_polls = $(B)/polls -n 2000
 run_fanout = $(B)/fanout -n $(call by_tier,4,300)
 run_merges = $(B)/merges -n $(call by_tier,100,10000) && $(B)/merges -n 1 -s 9796 && \
-	$(B)/merges -n 1 -s 713
+	$(B)/merges -n 1 -s 713 && $(B)/merges -n 1 -s 5499
 run_long_merges = $(B)/merges -s 1000000 -n $(call by_tier,1,32)
 run_batches = $(B)/batches -n 5000
 run_turns = $(B)/turns -n 100

@@ -272,6 +272,7 @@ typedef struct Merged
 	Row			sides[2];
 	Row			row;			/* has no value if the other row has to be fetched */
 	bool		is_reported;
+	bool		is_repeated;	/* an insert is on record that asks for no review */
 	bool		is_irregular;
 } Merged;
 
@@ -295,7 +296,10 @@ note_merge(void *arg, int unit, const CvgFactMerge *merge)
 	m->row.content.is_opaque = merge->value == CVG_MERGED_NULL;
 	m->is_irregular = merge->is_irregular;
 	cvg_vector_foreach(const CvgClash, clash, merge->clashes)
-		m->is_reported |= clash->kind != CVG_CLASH_SAME;
+	{
+		m->is_reported |= clash->kind >= CVG_CLASH_OVERLAP;
+		m->is_repeated |= clash->kind == CVG_CLASH_REPEATED;
+	}
 	cvg_put_bytes(&content, merge->content.data, merge->content.len);
 	if (row_shape == CVG_SHAPE_TEXT && (content.len == 0 || content.data[content.len - 1] != '\n'))
 		cvg_put_u8(&content, '\n');

@@ -206,6 +206,24 @@ check_move_and_equal_insert(void)
 	cvg_arena_free(&row_memory);
 }
 
+/* All of an insert was replaced.  An equal one is on record, and leaves nothing to review. */
+static void
+check_replaced_insert(const char *inserted, const char *replaced)
+{
+	Row			none = {0};
+	Row			rows[] = {row_saved(row_saved(none, "a", 1, inserted), "a", 2, replaced),
+						  row_saved(none, "b", 3, inserted)};
+
+	for (int side = 0; side < 2; side++)
+	{
+		Merged		m = row_merged(rows[side], rows[1 - side], 0, false);
+
+		CHECK(cvg_slice_eq(m.row.content.bytes, rows[0].content.bytes), "%s", inserted);
+		CHECK(m.is_repeated && !m.is_reported, "%s", inserted);
+	}
+	cvg_arena_free(&row_memory);
+}
+
 /* Return a list with an entry for each of these letters. */
 static const char *
 list_of(const char *letters)
@@ -306,6 +324,27 @@ static const Story stories[] = {
 
 	/* a reading that has followed equal ones falls out, and is read again */
 	{CVG_SHAPE_LIST, "2|3|1|5", {"a:0|0|0", "a:0|0|1", "a:1|2|3", "b<a", "a:2|3|1", "b:2|3|5"}},
+
+	/* a twin that parts is whole, also if its lead was corrected twice, or within a correction */
+	{CVG_SHAPE_TEXT, "x|Take mg daily|Take 20 mg daily|Check",
+	 {"a:x", "b<a", "a:x|Take 20 mg daily", "b:x|Take 20 mg daily", "a<b", "a:x|Take 25 mg daily",
+	  "a:x|Take mg daily", "b:x|Take 20 mg daily|Check"}},
+	{CVG_SHAPE_TEXT, "x|Take 30 mg daily|Take 25 mg daily now",
+	 {"a:x", "b<a", "a:x|Take 20 mg daily", "b:x|Take 20 mg daily", "a:x|Take 25 mg daily",
+	  "b:x|Take 25 mg daily", "a<b", "a:x|Take 30 mg daily", "b:x|Take 25 mg daily now"}},
+
+	/* whoever has seen all twins removes them all */
+	{CVG_SHAPE_TEXT, "x|Check",
+	 {"a:x", "b<a", "c<a", "a:x|Take it", "b:x|Take it", "c:x|Take it", "a<b", "a<c", "a:x",
+	  "b:x|Take it|Check"}},
+
+	/* two equal moves are twins; dropping the earlier moves no other line */
+	{CVG_SHAPE_TEXT, "c|b|new|",
+	 {"a:a|b|c|", "b<a", "a:a|b|c|old|", "a:b|c|old|", "a:c|b|old|", "b:b|c|", "b:c|b|", "a<b",
+	  "b<a", "a:c|b|", "b:c|b|old|new|"}},
+
+	/* no item of an insert is left, although no writer has seen that */
+	{CVG_SHAPE_LIST, "", {"a:x|y", "c<a", "a:x", "c:y", "a<c", "c<a", "b:x|y"}},
 
 	/* a key that is gone again keeps no object */
 	{CVG_SHAPE_JSON, "", {"a:p|>q|>>a=1", "b<a", "b:", "a:p|>q|>>a=1|>>b=1", "a:p|>q|>>a=1"}},
@@ -538,10 +577,14 @@ main(void)
 	check_cases(CVG_SHAPE_LIST, lists, lengthof(lists));
 	check_form_of_marks();
 	check_move_and_equal_insert();
+	check_replaced_insert("draft", "sent");
+	check_replaced_insert("a|b", "");
 	check_capped_lists();
 	check_cases(CVG_SHAPE_TEXT, texts, lengthof(texts));
 	check_capped_lists();
 	check_undone_twin();
+	check_replaced_insert("one two|three four", "red|blue");
+	check_replaced_insert("one two|three four|", "red|blue|");
 	for (int i = 0; i < (int) lengthof(stories); i++)
 		check_story(&stories[i]);
 	for (int i = 0; i < 10 * unit_env_cases(300); i++)

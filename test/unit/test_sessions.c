@@ -175,6 +175,115 @@ retry_saves(Writer *w[2])
 		type(w[1], at, TAIL, string(" %s", sentence()));
 }
 
+/* Save a line with another word in the place of one, or without that. */
+static void
+correct(Writer *w, int at)
+{
+	const char *old = w->view[at].parts[BODY];
+	const char *start = unit_below(2) == 0 ? old : strchr(old, ' ') + 1;
+	const char *end = strchr(start, ' ');
+
+	change(w, at, BODY, string("%.*s%s%s", (int) (start - old), old,
+							   unit_below(3) == 0 ? "" : string("%s ", word()), end + 1));
+	save(w);
+}
+
+/* Return a line that is still like itself after two corrections. */
+static const char *
+long_sentence(void)
+{
+	const char *first = word();
+
+	return string("%s %s %s", first, sentence(), sentence());
+}
+
+/*
+ * A line is retried.  One node gets both saves, and corrects or removes it, while the other adds a
+ * line.  Two entries that begin alike look the same, so the old line may stay beside its
+ * correction.
+ */
+static void
+retry_and_lag(Writer *w[2])
+{
+	int			at = place(w[0]);
+	int			first = unit_below(2);
+
+	add(w[0], at, long_sentence());
+	put(w[1], at, w[0]->view[at]);
+	save(w[first]);
+	save(w[1 - first]);
+	(void) receive(w[0], w[1]);
+	if (unit_below(4) == 0)
+	{
+		drop(w[0], at);
+		save(w[0]);
+	}
+	else
+	{
+		record[nentries] = w[0]->view[at];
+		record[nentries].id = nentries;
+		record[nentries].is_removed = record[nentries].may_be_new = true;
+		nentries++;
+		for (int n = 1 + unit_below(2); n > 0; n--)
+			correct(w[0], at);
+	}
+	add(w[1], at + 1, sentence());
+	save(w[1]);
+}
+
+/* Some lines are retried.  When both nodes have both saves, they remove or correct those lines. */
+static void
+retry_and_remove(Writer *w[2])
+{
+	int			at = place(w[0]);
+	int			n = 2 + unit_below(2);
+
+	for (int k = 0; k < n; k++)
+	{
+		add(w[0], at, long_sentence());
+		put(w[1], at, w[0]->view[at]);
+	}
+	save(w[0]);
+	save(w[1]);
+	CHECK(merge(w[0], w[1]));
+	while (n-- > 0)
+	{
+		Writer	   *one = w[unit_below(2)];
+
+		if (unit_below(3) == 0)
+			correct(one, at + n);
+		if (unit_below(4) > 0)
+			drop(one, at + n);
+		save(one);
+	}
+}
+
+/* Both begin an entry alike, and then edit it.  The first has got the other's save by then. */
+static void
+begin_alike_and_lag(Writer *w[2])
+{
+	const char *line = long_sentence();
+	int			at = place(w[0]);
+
+	for (int i = 0; i < 2; i++)
+	{
+		add(w[i], at, line);
+		save(w[i]);
+	}
+	(void) receive(w[0], w[1]);
+	if (unit_below(3) == 0)
+	{
+		change(w[0], at, BODY, string("%s %s", word(), word()));
+		save(w[0]);
+	}
+	else
+	{
+		correct(w[0], at);
+		type(w[0], at, TAIL, string(" %s", word()));
+	}
+	type(w[1], at, TAIL, string(" %s", sentence()));
+}
+
 /* Both make one correction, and then add to that line or another. */
 static void
 correct_alike(Writer *w[2])
@@ -297,6 +406,27 @@ drag_and_remove(Writer *w[2])
 {
 	drag_any(w[0]);
 	drop(w[1], unit_below(w[1]->n));
+	save(w[1]);
+}
+
+/* After both have made the same moves, one removes an entry while the other only adds one. */
+static void
+remove_after_drags(Writer *w[2])
+{
+	add(w[0], w[0]->n, sentence());
+	save(w[0]);
+	for (int n = 1 + unit_below(2); n > 0; n--)
+	{
+		int			from = unit_below(w[1]->n);
+		int			to = unit_below(w[1]->n);
+
+		for (int i = 0; i < 2; i++)
+			drag(w[i], from, to);
+	}
+	CHECK(merge(w[0], w[1]));
+	drop(w[0], unit_below(2) == 0 ? w[0]->n - 1 : unit_below(w[0]->n));
+	save(w[0]);
+	add(w[1], unit_below(2) == 0 ? w[1]->n : 0, sentence());
 	save(w[1]);
 }
 
@@ -430,6 +560,25 @@ change_defaults(Writer *w[2])
 	save(w[1]);
 }
 
+/* The same, but none of the defaults is left. */
+static void
+replace_defaults(Writer *w[2])
+{
+	bool		is_by_steps = unit_below(2) == 0;
+
+	for (int n = 1 + unit_below(2), old = w[0]->n; old > 0 || n > 0;)
+	{
+		if (n == 0 || (old > 0 && unit_below(3) > 0))
+			drop(w[0], unit_below(old--));
+		else if (n-- > 0)
+			add(w[0], w[0]->n, key());
+		if (is_by_steps && w[0]->n > 0)
+			save(w[0]);
+	}
+	save(w[0]);
+	save(w[1]);
+}
+
 /* --- families --- */
 
 typedef struct Family
@@ -446,6 +595,9 @@ static const Family families[] = {
 	{"text: placeholders are replaced", sentence, replace_placeholders},
 	{"text: one of two bullets is undone", task, undo_bullet},
 	{"text: saves are retried", sentence, retry_saves},
+	{"text: retried, and corrected while a node lags", sentence, retry_and_lag},
+	{"text: retried, and later removed by both", sentence, retry_and_remove},
+	{"text: begun alike, and edited while a node lags", sentence, begin_alike_and_lag},
 	{"text: both make one correction", sentence, correct_alike},
 	{"text: rewritten, and added to", sentence, rewrite_and_append},
 	{"text: cleared, and typed anew", sentence, clear_and_type},
@@ -453,6 +605,7 @@ static const Family families[] = {
 	{"text: dragged, and edited", sentence, drag_and_edit},
 	{"text: dragged by both", sentence, drag_twice},
 	{"text: dragged, and removed", sentence, drag_and_remove},
+	{"text: dragged alike, and later removed", sentence, remove_after_drags},
 	{"text: the last readings", word, add_readings},
 	{"text: both read what falls out (kept or reported)", word, repeat_oldest},
 	{"text: readings after steady ones", word, add_after_steady},
@@ -460,6 +613,7 @@ static const Family families[] = {
 	{"text: recently opened", word, open_pages},
 	{"text: recently opened, the newest last", word, append_pages},
 	{"text: a late default row", sentence, change_defaults},
+	{"text: no default is left, and a late default row", sentence, replace_defaults},
 	{"list: the last readings", word, add_readings},
 	{"list: both read what falls out (kept or reported)", word, repeat_oldest},
 	{"list: readings after steady ones", word, add_after_steady},
@@ -470,11 +624,15 @@ static const Family families[] = {
 	{"list: dragged, and edited", word, drag_and_edit},
 	{"list: dragged by both", word, drag_twice},
 	{"list: dragged, and removed", word, drag_and_remove},
+	{"list: dragged alike, and later removed", word, remove_after_drags},
 	{"list: a late default row", word, change_defaults},
+	{"list: no default is left, and a late default row", word, replace_defaults},
 	{"set: added and removed", word, add_and_remove},
 	{"set: a late default row", word, change_defaults},
+	{"set: no default is left, and a late default row", word, replace_defaults},
 	{"document: empty objects are pruned", key, add_and_remove},
 	{"document: a late default row", key, change_defaults},
+	{"document: no default is left, and a late default row", key, replace_defaults},
 };
 
 /* Run one session, and return whether all its merges are right. */
@@ -489,18 +647,18 @@ run_session(const Family *family, uint64 seed)
 	begin_rows(family->name[0]);
 	nwords = unit_below(1000);
 	now = nentries = a.n = b.n = a.nsaves = b.nsaves = 0;
-	a.rows[0] = b.rows[0] = (Row) {0};
+	a.row = b.row = (Row) {0};
 	for (int n = 4 + unit_below(3); n > 0; n--)
 	{
 		add(&a, 0, family->entry());
 		put(&b, 0, a.view[0]);
 	}
 	save(&a);
-	if (family->round != change_defaults)
+	if (family->round != change_defaults && family->round != replace_defaults)
 		is_right = merge(&a, &b);
 	for (int n = 1 + unit_below(2); n > 0 && is_right; n--)
 	{
-		bool		is_a_first = b.rows[0].state.len == 0 || unit_below(2) == 0;
+		bool		is_a_first = b.row.state.len == 0 || unit_below(2) == 0;
 
 		family->round((Writer *[]) {is_a_first ? &a : &b, is_a_first ? &b : &a});
 		is_right = merge(&a, &b);

@@ -160,7 +160,7 @@ inserted_items(CvgOpenCell *delta)
 
 	cvg_vector_foreach(CvgFact, f, delta->facts)
 	{
-		if (f->kind != CVG_FACT_VALUE || (f->flags & CVG_FACT_GONE))
+		if (f->kind != CVG_FACT_VALUE || (f->flags & (CVG_FACT_GONE | CVG_FACT_HIDDEN)))
 			continue;
 		cvg_put_bytes(&items, f->bytes.data, f->bytes.len);
 		f->position = n;

@@ -37,6 +37,7 @@ static bool
 write_items(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 {
 	bool		is_due = cvg_era_is_due(cell, write->seen);
+	CvgFactWrite done = *write;
 
 	cvg_clock_advance(cell->mem, &cell->clock, dot, write->started);
 	if (!cvg_items_attach(cell, write->old) || !cvg_edit_items(cell, dot, write))
@@ -59,7 +60,8 @@ write_items(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 	cvg_era_translate(cell);
 	cell->plan.len = 0;
 	cell->planned = dot;
-	return cvg_edit_items(cell, dot, write);
+	done.old = done.new;
+	return cvg_edit_items(cell, dot, &done);
 }
 
 /* Set up the cell after an update or CVG_FACTS_FORGET; false if it describes another value. */

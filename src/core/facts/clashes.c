@@ -38,6 +38,14 @@ cvg_clash_lost(CvgFactMerge *merge, int side, CvgDot dot)
 															 cvg_write_of(dot)};
 }
 
+/* Note that a value of an insert is not shown, because that repeats an earlier insert. */
+static void
+note_repeated(CvgFactMerge *merge, const CvgFact *f)
+{
+	*CVG_APPEND(merge->mem, merge->clashes) = (CvgClash) {CVG_CLASH_REPEATED, side_of(f),
+														 cvg_write_of(f->dot)};
+}
+
 /* --- members --- */
 
 /* Report what has become of one fact, given the winner of its key. */
@@ -78,10 +86,14 @@ cvg_member_clashes(CvgFactMerge *merge, const CvgOpenCell *cell, const CvgDot *b
 	{
 		for (const CvgFact *end = cvg_member_facts(cell, f, &winner); f < end; f++)
 		{
+			if (!is_news(f))
+				continue;
+
 			/* whoever has edited one of equal inserts has seen what the others say */
-			if (is_news(f) && (cvg_first_equal_insert(cell, f->dot) == NULL ||
-							   cvg_has_insert(cell, winner->dot)))
+			if (cvg_first_equal_insert(cell, f->dot) == NULL || cvg_has_insert(cell, winner->dot))
 				judge_member(merge, f, winner, births);
+			else if (cvg_is_repeated_loser(cell, f))
+				note_repeated(merge, f);
 		}
 	}
 }
@@ -200,7 +212,7 @@ find_writers(const CvgLayout *l)
 
 	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
 	{
-		if (f->kind == CVG_FACT_VALUE &&
+		if (f->kind == CVG_FACT_VALUE && f->from != CVG_KEEPER_ITEM &&
 			(l->cell->shape == CVG_SHAPE_LIST || !cvg_is_blank(f->bytes)))
 			writers[l->laid[f->key].earliest] |=
 				is_news(f) && !(f->flags & CVG_FACT_RENEWED) ? 1 << side_of(f) : BOTH_SIDES;
@@ -375,7 +387,8 @@ repeats(CvgSlice a, CvgSlice b)
 	CvgDiff		e = cvg_changed_words(a, b);
 	int			shorter = (int) Min(a.len, b.len);
 
-	return shorter > 0 && Min(e.alen, e.blen) == 0 && (e.a == 0 || e.a == shorter);
+	return !cvg_is_blank(a) && !cvg_is_blank(b) && Min(e.alen, e.blen) == 0 &&
+		(e.a == 0 || e.a == shorter);
 }
 
 /* Have both sides inserted the same at one place of a text, but in different steps? */
@@ -408,7 +421,7 @@ has_repeated_element(const CvgLayout *l, const int *writers)
 	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
 	{
 		if (f->kind != CVG_FACT_VALUE || l->cell->passages.at[f->key].parent != CVG_NO_PARENT ||
-			writers[f->key] != 1 << side_of(f))
+			f->from == CVG_KEEPER_ITEM || writers[f->key] != 1 << side_of(f))
 			continue;
 		for (CvgFact rest = *f; rest.len > 0;)
 			*CVG_APPEND(l->cell->mem, hashes[side_of(f)]) =
@@ -491,6 +504,25 @@ is_doubtful(const CvgFactMerge *merge, const CvgLayout *l, const CvgSlice *conte
 		has_new_word(merge, l, contents, seams);
 }
 
+/* Note the roots that are later twins, and have items that an edit of the earlier has removed. */
+static void
+find_repeated_roots(CvgFactMerge *merge, const CvgLayout *l)
+{
+	cvg_vector_foreach(const CvgFact, f, l->cell->facts)
+	{
+		bool		is_shown = true;
+
+		if (l->cell->passages.at[f->key].parent != CVG_NO_PARENT)
+			break;
+		if (f->kind != CVG_FACT_VALUE || !is_news(f) || l->laid[f->key].earliest == (int) f->key)
+			continue;
+		cvg_segments_foreach(s, l, f)
+			is_shown &= s->is_live;
+		if (!is_shown)
+			note_repeated(merge, f);
+	}
+}
+
 void
 cvg_item_clashes(CvgFactMerge *merge, const CvgLayout *layout, const CvgSlice *contents,
 				 CvgHashList seams)
@@ -509,4 +541,5 @@ cvg_item_clashes(CvgFactMerge *merge, const CvgLayout *layout, const CvgSlice *c
 	if (merge->clashes.n == 0 && is_doubtful(merge, layout, contents, seams))
 		*CVG_APPEND(merge->mem, merge->clashes) = (CvgClash) {CVG_CLASH_OVERLAP, CVG_OURS,
 															 merge->sides[CVG_OURS].written};
+	find_repeated_roots(merge, layout);
 }

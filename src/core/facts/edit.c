@@ -7,6 +7,9 @@
  * states facts for the difference.  One round is the rule; a second puts right what the first could
  * not do, such as moving a line that is part of an inline passage.
  *
+ * Dropping a fact that has lost can change what the cell shows, as when a twin takes its own place
+ * again.  That is put right first, so that the first round has only what the user has changed.
+ *
  * A passage keeps those that it hangs on in the cell, even when their items are gone.  So that
  * these do not pile up, a new passage hangs as close to the root as its place allows.
  *
@@ -36,6 +39,8 @@ typedef struct Round
 	CvgIndexedContent new;
 	CvgSlice	seen;			/* by all nodes */
 	bool		marks;			/* see fact_cell.h */
+	int			number;			/* of the last round that has stated facts, from 1 */
+	bool		renews;			/* the hunks are the user's, so a move may be a new entry */
 	CvgSlice	old;			/* what the layout shows */
 	int			nmoved;			/* lines, in all hunks */
 	uint64		old_hash;
@@ -297,6 +302,42 @@ is_tied(const Round *r, int position)
 	return a != NULL && b != NULL && a->carrier == b->carrier && (a != b || a != a->carrier);
 }
 
+/* Could a passage be shown by itself, because it or one above it parts from its twins? */
+static bool
+may_part(const CvgOpenCell *cell, int passage)
+{
+	const CvgPassage *p = &cell->passages.at[passage];
+
+	while (p->parent != CVG_NO_PARENT && !(p->traits & CVG_PASSAGE_MAY_PART))
+		p = &cell->passages.at[p->parent];
+	return p->parent != CVG_NO_PARENT;
+}
+
+/* Does a passage need a keeper?  A root does for twins to come, and a lead for those it has. */
+static bool
+needs_keeper(const Round *r, int passage)
+{
+	const CvgPassage *p = &r->cell->passages.at[passage];
+	const CvgLaidPassage *laid = &r->layout->laid[r->layout->laid[passage].earliest];
+
+	if (p->parent == CVG_NO_PARENT)
+		return p->twin[0] != 0;
+	return laid->copies > 1 && laid->alive_at != 0 && may_part(r->cell, passage);
+}
+
+/* State the keeper of a segment's passage, if it needs one and has none. */
+static void
+state_keeper(const Round *r, const CvgSegment *s)
+{
+	if (!r->marks || cvg_layout_segment(r->layout, s->passage, CVG_KEEPER_ITEM)->value != NULL ||
+		!needs_keeper(r, cvg_layout_lead(r->layout, s->passage)))
+		return;
+
+	/* if a round does this again, cvg_cell_sort() drops the copies */
+	(void) state(r, (CvgFact) {.bytes = cvg_slice("", 1)}, s, CVG_KEEPER_ITEM, 1);
+	(void) state(r, (CvgFact) {.kind = CVG_FACT_REMOVED}, s, CVG_KEEPER_ITEM, 1);
+}
+
 /* State that some old items are removed, or replaced by the passage "by". */
 static void
 remove_items(const Round *r, const CvgHunk *hunk, CvgDiff range, int by)
@@ -316,6 +357,7 @@ remove_items(const Round *r, const CvgHunk *hunk, CvgDiff range, int by)
 					->len;
 		if (fact.flags == CVG_FACT_LINES && !carrier->is_shown)
 			(void) state(r, fact, carrier, carrier->from, carrier->len);
+		state_keeper(r, first.segment);
 	}
 }
 
@@ -486,9 +528,9 @@ state_hunk(Round *r, const CvgHunk *hunk)
 		if (line.alen > 0 && !cvg_hangs_inline(passage.hang))
 			move_line(r, line, index, 1 + line.b - range.b,
 					  is_text && (moves_with_next(hunk, i) || moves_with_next(hunk, i - 1)));
-		if (line.alen > 0 && r->marks && may_be_new(r, hunk))
+		if (line.alen > 0 && r->renews && may_be_new(r, hunk))
 			renew_line(r, line);
-		if (line.alen > 0 && r->marks && swaps_first_two(r, hunk, line))
+		if (line.alen > 0 && r->renews && swaps_first_two(r, hunk, line))
 			renew_line(r, (CvgDiff) {.a = line.alen, .alen = line.b, .blen = line.b});
 		at = line.b + line.blen;
 	}
@@ -516,22 +558,30 @@ is_overruled(const CvgLayout *l, const CvgFact *removal, CvgDot dot)
 	return false;
 }
 
-/* Is it a hidden value, which would be shown if its passage parted from its twins? */
-static bool
-may_return(const CvgOpenCell *cell, const CvgFact *f)
-{
-	return (f->flags & CVG_FACT_HIDDEN) &&
-		(cell->passages.at[f->key].traits & CVG_PASSAGE_MAY_PART);
-}
-
 /*
- * May the writer of such a value still go on with it, unaware that the lead has lost these items?
+ * May the writer of a twin still go on with it, unaware that the lead has lost these items?  The
+ * twin would then part, and has to be whole.
  */
 static bool
 is_awaited(const Round *r, const CvgFact *f, const CvgSegment *s)
 {
-	return may_return(r->cell, f) && cvg_layout_lead(r->layout, s->passage) != (int) f->key &&
-		s->removal != NULL && !cvg_is_seen(r->seen, s->removal->dot);
+	const CvgPassage *all = r->cell->passages.at;
+	int			lead = cvg_layout_lead(r->layout, s->passage);
+
+	/* a value that keeps showing in the place of the lead's must not make the write fail */
+	if (lead == (int) f->key || !may_part(r->cell, (int) f->key) || r->number > PLAIN_ROUND)
+		return false;
+
+	/* once all of a lead is removed, a twin shows instead; the next round takes all twins away */
+	if (r->number > 1 && r->layout->laid[s->passage].alive_at == 0)
+		return false;
+	if ((f->flags & CVG_FACT_HIDDEN) && s->removal != NULL &&
+		!cvg_is_seen(r->seen, s->removal->dot))
+		return true;
+
+	/* whoever has seen both twins goes on with the lead */
+	return s->is_shown == s->is_live &&
+		!(cvg_is_seen(r->seen, all[lead].dot) && cvg_is_seen(r->seen, all[f->key].dot));
 }
 
 /* Append those parts of a value that are needed.  Returns whether that is all of it. */
@@ -554,8 +604,8 @@ keep_value(const Round *r, const CvgFact *f, CvgFactList *kept)
 	cvg_segments_foreach(s, l, f)
 	{
 		CvgFact		part = cvg_fact_take(l->cell->shape, &rest, s->len);
-		bool		stays = !s->is_shown ? is_awaited(r, f, s) :
-			!(s->is_renewed && is_superseded(s, f, r->dot));
+		bool		stays = (s->is_shown && !(s->is_renewed && is_superseded(s, f, r->dot))) ||
+			(f->from == CVG_KEEPER_ITEM ? needs_keeper(r, (int) f->key) : is_awaited(r, f, s));
 
 		is_all &= stays;
 		if (stays)
@@ -617,7 +667,9 @@ drop_unused(const Round *r)
 
 		if (f->kind != CVG_FACT_REMOVED)
 			is_all &= f->kind == CVG_FACT_VALUE ? keep_value(r, f, &kept) : keep_move(l, f, &kept);
-		else if (l->has_renewed && is_overruled(l, f, dot))
+		else if ((l->has_renewed && is_overruled(l, f, dot)) ||
+				 (f->from == CVG_KEEPER_ITEM &&
+				  cvg_layout_segment(l, (int) f->key, f->from)->value == NULL))
 			is_all = false;
 		else if (f->by == 0 || l->laid[by].alive_at != 0)
 			*CVG_APPEND(cell->mem, kept) = *f;
@@ -644,18 +696,32 @@ drop_unused(const Round *r)
 
 /* --- rounds --- */
 
+/* Are two contents equal, but for a last line feed that a merge has left out of the first? */
+static bool
+shows(CvgShape shape, CvgSlice shown, CvgSlice content)
+{
+	content.len -= shape == CVG_SHAPE_TEXT && shown.len + 1 == content.len;
+	return cvg_slice_eq(shown, content);
+}
+
 bool
 cvg_edit_items(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 {
 	CvgSlice	content = write->new;
+	bool		is_change = !cvg_slice_eq(write->old, content);
+	bool		may_differ = is_change; /* what the cell shows, from write->old */
 	CvgLayout	layout;
 	Round		r = {cell, &layout, dot, cvg_content_index(cell, content),
 					 cell->passages.n > 1 ? write->seen(true) : (CvgSlice) {0},
 					 !write->is_unmarked};
 
 	cvg_vector_foreach(CvgFact, f, cell->facts)
-		f->len = (f->flags & CVG_FACT_HIDDEN) && !may_return(cell, f) ? 0 : f->len;
-	for (int round = 0; round <= MAX_ROUNDS;)
+	{
+		if ((f->flags & CVG_FACT_HIDDEN) && f->from != CVG_KEEPER_ITEM &&
+			!may_part(cell, (int) f->key))
+			f->len = 0;
+	}
+	while (r.number <= MAX_ROUNDS)
 	{
 		int			nfacts;
 		CvgHunkList hunks;
@@ -671,8 +737,20 @@ cvg_edit_items(CvgOpenCell *cell, CvgDot dot, const CvgFactWrite *write)
 			cvg_layout_store(&layout, content);
 			return cell->passages.n > 0;
 		}
+		if (may_differ && !shows(cell->shape, r.old, write->old))
+		{
+			CvgFactWrite restoring = *write;
+
+			restoring.new = write->old;
+			may_differ = false;
+			if (!cvg_edit_items(cell, dot, &restoring))
+				return false;
+			continue;
+		}
+		may_differ = false;
 		nfacts = cell->facts.n;
-		r.climbs = round++ < PLAIN_ROUND;
+		r.renews = r.marks && is_change && r.number == 0;
+		r.climbs = r.number++ < PLAIN_ROUND;
 		r.old_hash = XXH3_64bits(r.old.data, r.old.len);
 		hunks = cvg_find_changes(cell, r.old, content, r.climbs);
 		r.nmoved = 0;

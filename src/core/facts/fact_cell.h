@@ -190,6 +190,7 @@ extern bool cvg_fact_cell_is_partial(CvgSlice cell);
 typedef enum CvgClashKind
 {
 	CVG_CLASH_SAME,				/* both sides have given a member the same value */
+	CVG_CLASH_REPEATED,			/* an insert equals an earlier one, and undoes no edit of that */
 	CVG_CLASH_OVERLAP,			/* both edits are kept, but together they may be wrong */
 	CVG_CLASH_LOST
 } CvgClashKind;

@@ -168,7 +168,7 @@ cvg_cell_expire_removals(CvgOpenCell *cell, CvgDot dot, int limit)
 	cvg_vector_foreach(CvgFact, f, cell->facts)
 	{
 		if (f->kind == CVG_FACT_REMOVED && f->by == 0 && f->key != CVG_VERDICT_KEY &&
-			cvg_dots_cmp(f->dot, dot) != 0)
+			f->from != CVG_KEEPER_ITEM && cvg_dots_cmp(f->dot, dot) != 0)
 			/* NOLINTNEXTLINE */
 			*CVG_APPEND(cell->mem, removals[(f->flags & CVG_FACT_LASTING) != 0]) = f;
 	}

@@ -21,6 +21,14 @@
 /* No value has more items. */
 #define CVG_MAX_ITEMS	((uint32) 1 << 30)
 
+/*
+ * No value has this item either.  Of twins, only those count that still have a value (layout.h).
+ * So a write that removes items of a root gives it a *keeper*: a value for this item, together
+ * with its removal.  An equal insert then brings nothing back, even if no other item is left.  A
+ * lead gets one too while a twin is kept whole, since concurrent writes may remove all its items.
+ */
+#define CVG_KEEPER_ITEM	(CVG_MAX_ITEMS - 1)
+
 /* A plan that is made after so many edits does not wait for the retention (eras.h). */
 #define CVG_PILE_OF_EDITS 127
 

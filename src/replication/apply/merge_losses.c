@@ -33,6 +33,7 @@
 #include "utils/jsonb.h"
 
 static const CvgLossKind kind_of_fate[] = {
+	[CVG_WRITE_REPEATS] = CVG_LOSS_OVERWRITTEN,
 	[CVG_WRITE_COINCIDES] = CVG_LOSS_MISCOUNTED,
 	[CVG_WRITE_OVERLAPS] = CVG_LOSS_OVERLAPPED,
 	[CVG_WRITE_OVERWRITTEN] = CVG_LOSS_OVERWRITTEN
@@ -194,9 +195,10 @@ record_fate(const ConflictContext *j, int column, CvgWriteFate fate, CvgLoss los
 	loss.column = NameStr(cvg_conflict_attribute(j, column)->attname);
 	loss.lost = json_of(j, column, lost);
 	loss.kept = json_of(j, column, kept);
+	loss.acknowledged |= fate == CVG_WRITE_REPEATS;
 
 	/* a write that loses to an equal one has lost nothing */
-	if (fate != CVG_WRITE_OVERWRITTEN ||
+	if (loss.kind != CVG_LOSS_OVERWRITTEN ||
 		!cvg_slice_eq(cvg_datum_slice(loss.lost), cvg_datum_slice(loss.kept)))
 		(void) cvg_loss_record(&loss);
 }

@@ -89,6 +89,8 @@ cvg_clash_fate(const CvgClash *clash)
 
 	if (follow_clock(&lost, clash->dot, &(CvgLeaf) {.value = clash->kept}, clash->kept_dot))
 		return CVG_WRITE_KEPT;
+	if (clash->kind == CVG_CLASH_REPEATED)
+		return CVG_WRITE_REPEATS;
 	if (clash->kind == CVG_CLASH_SAME)
 		return is_number(&lost) ? CVG_WRITE_COINCIDES : CVG_WRITE_KEPT;
 	return clash->kind == CVG_CLASH_OVERLAP ? CVG_WRITE_OVERLAPS : CVG_WRITE_OVERWRITTEN;

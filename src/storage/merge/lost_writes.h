@@ -25,6 +25,7 @@ typedef struct CvgColumnVersion
 typedef enum CvgWriteFate
 {
 	CVG_WRITE_KEPT,
+	CVG_WRITE_REPEATS,			/* an insert counts as an earlier, equal one, which was edited */
 	CVG_WRITE_COINCIDES,		/* the other side has written the same number at some path */
 	CVG_WRITE_OVERLAPS,			/* it is kept, but may be wrong beside an edit of the other side */
 	CVG_WRITE_OVERWRITTEN		/* all of it, or some part */

@@ -35,7 +35,8 @@ typedef struct Writer
 	int			n;
 	Entry		view[MAX_ENTRIES];
 	int			nsaves;			/* since the last merge */
-	Row			rows[MAX_SAVES];	/* before these, and after each */
+	Row			row;
+	Row			saves[MAX_SAVES][2];	/* the row before and after each */
 } Writer;
 
 static Entry record[MAX_ENTRIES];
@@ -58,8 +59,8 @@ save(Writer *w)
 		len += print_entry(&w->view[i], value + len);
 	if (is_traced)
 		printf("# %c saves %s\n", 'a' + w->node, value);
-	w->rows[w->nsaves + 1] = saved(w->rows[w->nsaves], w->node == 0 ? "a" : "b", ++now, value);
-	w->nsaves++;
+	w->saves[w->nsaves][0] = w->row;
+	w->saves[w->nsaves++][1] = w->row = saved(w->row, w->node == 0 ? "a" : "b", ++now, value);
 }
 
 /* Put an entry into a view, or take one out, and leave the record alone. */
@@ -130,26 +131,31 @@ judge(Writer *w, const char *value, bool is_reported)
 	return true;
 }
 
-/* Give each writer the changes of the other, and return whether both have the right value. */
+/* Give a writer the changes of the other, and return whether that is reported.  Its view stays. */
+static bool
+receive(Writer *w, const Writer *other)
+{
+	bool		is_reported = false;
+
+	for (int i = 0; i < other->nsaves; i++)
+		w->row = received(w->row, other->saves[i][0], other->saves[i][1], &is_reported);
+	if (is_traced)
+		printf("# %c receives\n", 'a' + w->node);
+	return is_reported;
+}
+
+/* Do so for both, and return whether both have the right value. */
 static bool
 merge(Writer *a, Writer *b)
 {
 	char		values[2][MAX_VALUE];
-	Row			rows[] = {a->rows[a->nsaves], b->rows[b->nsaves]};
-	bool		is_reported = false;
+	bool		is_reported = receive(a, b);
 
-	for (int side = 0; side < 2; side++)
-	{
-		const Writer *other = side == 0 ? b : a;
-
-		for (int i = 0; i < other->nsaves; i++)
-			rows[side] = received(rows[side], other->rows[i], other->rows[i + 1], &is_reported);
-		print_value(rows[side], values[side]);
-	}
+	is_reported |= receive(b, a);
+	print_value(a->row, values[0]);
+	print_value(b->row, values[1]);
 	if (is_traced)
 		printf("# merged: %s\n", values[0]);
-	a->rows[0] = rows[0];
-	b->rows[0] = rows[1];
 	a->nsaves = b->nsaves = 0;
 	return strcmp(values[0], values[1]) == 0 && judge(a, values[0], is_reported) &&
 		judge(b, values[1], is_reported);
