@@ -3,84 +3,150 @@
  * duplicate_cells.c
  *	  Merging a set, document, list or text of two duplicates, for converge.unite_latest().
  *
- * duplicate_cells.h describes the function.
+ * duplicate_cells.h describes the functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include <xxhash.h>
+
 #include "api/mend/duplicate_cells.h"
+#include "core/facts/duplicates.h"
 #include "core/row/rowstate.h"
+#include "node/catalog/united_times.h"
 #include "storage/merge/contents.h"
 #include "storage/merge/fact_columns.h"
 
-/* Has a replica written both rows?  Its later write would then seem to have seen the earlier. */
-static bool
-have_common_writer(const CvgSlice *states)
+/* Return the number under which the merged cell is noted. */
+static int64
+note_hash(const CvgCellPairing *pair)
 {
-	CvgBuf		clock = cvg_new_buf();
-	bool		found = false;
+	char	   *name = psprintf("%u %d", pair->rel->units[pair->unit], (int) pair->shape);
 
-	cvg_rowstate_clock(states[CVG_OURS], &clock);
-	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
-		found |= cvg_rowstate_latest(states[CVG_THEIRS], entry.id) != 0;
-	cvg_buf_free(&clock);
-	return found;
+	return (int64) XXH64(name, strlen(name), (uint64) pair->rows[CVG_OURS]);
 }
 
-/* Read the value of one row.  This is CvgFactMerge.read, for a CvgCellPairing. */
-static bool
-read_row_content(void *arg, int side, CvgShape shape, CvgContent *out)
+/* Note a merged cell: slice cell | slice replica | u64 stamp | u8 is_opaque | slice content. */
+static void
+store_note(const CvgCellPairing *pair, CvgDuplicateCell merged)
 {
-	const CvgCellPairing *pair = arg;
-	const CvgRelColumn *col = cvg_shaped_column(pair->rel, pair->unit, shape);
+	CvgBuf		note = cvg_new_buf();
 
-	if (col != NULL)
-		*out = cvg_content_of(col, shape, pair->values[side]);
-	return col != NULL;
+	cvg_put_slice(&note, merged.cell.bytes);
+	cvg_put_slice(&note, merged.cell.written.replica);
+	cvg_put_u64(&note, merged.cell.written.stamp);
+	cvg_put_u8(&note, merged.content.is_opaque);
+	cvg_put_slice(&note, merged.content.bytes);
+	cvg_united_cell_store(pair->rel->rootid, note_hash(pair), cvg_buf_slice(&note));
+	cvg_buf_free(&note);
 }
 
-/* Is a dot that of a write to one row?  This is CvgFactMerge.has_seen. */
+/* Read the cell that an earlier merge has noted; false if there is none. */
 static bool
-row_has_dot(void *arg, int side, CvgDot dot)
+read_note(const CvgCellPairing *pair, CvgDuplicateCell *out)
 {
-	return dot.stamp <= cvg_rowstate_latest(((CvgCellPairing *) arg)->states[side], dot.replica);
+	CvgReader	r = cvg_reader(cvg_united_cell(pair->rel->rootid, note_hash(pair)));
+
+	*out = (CvgDuplicateCell) {0};
+	out->cell.bytes = cvg_get_slice(&r, r.len);
+	out->cell.written.replica = cvg_get_slice(&r, r.len);
+	out->cell.written.stamp = (CvgStamp) cvg_get_u64(&r);
+	out->content.is_opaque = cvg_get_u8(&r) != 0;
+	out->content.bytes = cvg_get_slice(&r, r.len);
+	return cvg_reader_ok(&r);
+}
+
+/* Get the cell and the value of one row; false if it has no cell that can be merged. */
+static bool
+open_row(const CvgCellPairing *pair, const CvgRelColumn *col, CvgArena *mem, int side,
+		 CvgDuplicateCell *out)
+{
+	CvgContent	content = cvg_content_of(col, pair->shape, pair->values[side]);
+	CvgCellView view;
+	CvgShape	shape;
+
+	if (!cvg_rowstate_cell(pair->states[side], pair->rel->units[pair->unit], &view))
+		return false;
+	shape = cvg_fact_cell_shape(view.facts.bytes);
+	if (shape != CVG_SHAPE_NONE && shape != pair->shape)
+		return false;
+	if (side == CVG_THEIRS || !read_note(pair, out))
+	{
+		*out = (CvgDuplicateCell) {view.facts, content};
+		return (side == CVG_THEIRS || !pair->needs_note) &&
+			cvg_duplicate_rename(mem, (uint64) pair->rows[side], &out->cell);
+	}
+
+	/* no renamed cell has the real name of a writer */
+	if (out->content.is_opaque != content.is_opaque ||
+		!cvg_slice_eq(out->content.bytes, content.bytes))
+		cvg_duplicate_write(mem, pair->shape, out,
+							(CvgDot) {view.facts.written.replica,
+									  Max(view.facts.written.stamp, out->cell.written.stamp + 1)},
+							content);
+	return true;
 }
 
 bool
 cvg_merge_duplicate_cells(CvgCellPairing *pair)
 {
+	const CvgRelColumn *col = cvg_shaped_column(pair->rel, pair->unit, pair->shape);
 	CvgArena	mem = {0};
-	CvgFactMerge merge = {&mem,.read = read_row_content,.has_seen = row_has_dot,.arg = pair};
-	CvgBuf		cell;
+	CvgFactMerge merge = {.value = CVG_MERGED_MISSING};
+	CvgDuplicateCell sides[2];
+	CvgStoredCell cell = {0};
 
-	for (int side = CVG_OURS; side <= CVG_THEIRS; side++)
-	{
-		CvgCellView view;
-
-		if (!cvg_rowstate_cell(pair->states[side], pair->rel->units[pair->unit], &view) ||
-			view.facts.bytes.len == 0)
-			return false;
-		merge.sides[side] = view.facts;
-	}
-	if (have_common_writer(pair->states))
-		return false;
-
-	/* only the value is needed, which an ordinary UPDATE will write */
-	cvg_buf_init(&cell);
-	cvg_fact_cell_merge(&merge, &cell);
-	cvg_buf_free(&cell);
+	if (col != NULL && open_row(pair, col, &mem, CVG_OURS, &sides[CVG_OURS]) &&
+		open_row(pair, col, &mem, CVG_THEIRS, &sides[CVG_THEIRS]))
+		cell = cvg_duplicates_merge(&mem, sides, &merge);
 	pair->merged = (NullableDatum) {.isnull = true};
 	if (merge.value == CVG_MERGED_OURS || merge.value == CVG_MERGED_THEIRS)
 		pair->merged = pair->values[merge.value];
 	else if (merge.value == CVG_MERGED_CONTENT)
-		pair->merged = (NullableDatum) {
-			cvg_content_value(cvg_shaped_column(pair->rel, pair->unit, merge.shape), merge.shape,
-							  merge.content)
-		};
+		pair->merged = (NullableDatum) {cvg_content_value(col, pair->shape, merge.content)};
 	pair->has_clashed = merge.is_irregular;
 	cvg_vector_foreach(const CvgClash, clash, merge.clashes)
-		pair->has_clashed |= clash->kind != CVG_CLASH_SAME;
+		pair->has_clashed |= clash->kind >= CVG_CLASH_OVERLAP;
+	if (merge.value != CVG_MERGED_MISSING)
+		store_note(pair, (CvgDuplicateCell) {cell, cvg_content_of(col, pair->shape, pair->merged)});
 	cvg_arena_free(&mem);
 	return merge.value != CVG_MERGED_MISSING;
+}
+
+bool
+cvg_join_duplicate_lists(CvgCellPairing *pair, int first)
+{
+	const CvgRelColumn *col = cvg_shaped_column(pair->rel, pair->unit, CVG_SHAPE_LIST);
+	CvgBuf		joined = cvg_new_buf();
+	CvgSlice	lists[2];
+	const char **sorted;
+	size_t		n = 0;
+
+	for (int i = 0; i < lengthof(lists); i++)
+	{
+		if (col == NULL || cvg_is_opaque(col, CVG_SHAPE_LIST, pair->values[first ^ i]))
+			return false;
+		lists[i] = cvg_content_of(col, CVG_SHAPE_LIST, pair->values[first ^ i]).bytes;
+	}
+	for (size_t at = 0; at < lists[0].len; at++)
+		n += lists[0].data[at] == '\0';
+	sorted = palloc_array(const char *, n + 1);
+	sorted[0] = (const char *) lists[0].data;
+	for (size_t i = 1; i < n; i++)
+		sorted[i] = sorted[i - 1] + strlen(sorted[i - 1]) + 1;
+	qsort((void *) sorted, n, sizeof(char *), pg_qsort_strcmp);
+	cvg_put_bytes(&joined, lists[0].data, lists[0].len);
+	for (size_t at = 0; at < lists[1].len;)
+	{
+		const char *element = (const char *) lists[1].data + at;
+		size_t		size = strlen(element) + 1;
+
+		if (bsearch((const void *) &element, (const void *) sorted, n, sizeof(char *),
+					pg_qsort_strcmp) == NULL)
+			cvg_put_bytes(&joined, element, size);
+		at += size;
+	}
+	pair->merged = (NullableDatum) {cvg_content_value(col, CVG_SHAPE_LIST, cvg_buf_slice(&joined))};
+	return true;
 }

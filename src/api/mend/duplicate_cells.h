@@ -3,8 +3,11 @@
  * duplicate_cells.h
  *	  Merging a set, document, list or text of two duplicates, for converge.unite_latest().
  *
- * If different nodes have written the two rows, their fact cells are just those that two inserts of
- * one key would have left, with all later edits.  So they are merged as apply would merge them.
+ * Their fact cells are merged as apply would merge those of one row (core/facts/duplicates.h).  An
+ * ordinary UPDATE then writes the value, so the kept row's own cell takes all that the duplicate
+ * has brought for one new edit.  A further duplicate must be weighed against the writes themselves.
+ * So the merged cell is noted in converge.united_times, and the next merge begins with that, plus
+ * an edit for whatever has changed since.  Only the repairing node has the note.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,22 +16,32 @@
 
 #include "node/compat.h"
 
+#include "core/facts/fact_cell.h"
 #include "storage/table/relinfo.h"
 
-/* One unit of two rows. */
+/* One unit of the kept row and of the removed one, in that order. */
 typedef struct CvgCellPairing
 {
 	CvgRel	   *rel;
 	int			unit;			/* an index of rel->units */
+	CvgShape	shape;
+	int64		rows[2];		/* from cvg_row_hash() */
 	CvgSlice	states[2];
 	NullableDatum values[2];	/* of its one column, in the base type and detoasted */
+	bool		needs_note;		/* the kept row's own cell is known to come from a repair */
 
 	/* the results */
 	NullableDatum merged;
 	bool		has_clashed;	/* a write has lost, or the result needs a review */
 } CvgCellPairing;
 
-/* Set the results.  Returns false if the rows have a writer in common, or one has no fact cell. */
+/* Set the results, and note the cell.  Returns false if a row has no cell that can be merged. */
 extern bool cvg_merge_duplicate_cells(CvgCellPairing *pair);
+
+/*
+ * Set pair->merged to the list of one side, followed by those elements of the other that it lacks.
+ * Returns false unless both are lists.
+ */
+extern bool cvg_join_duplicate_lists(CvgCellPairing *pair, int first);
 
 #endif							/* CVG_MEND_DUPLICATE_CELLS_H */

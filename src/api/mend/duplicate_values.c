@@ -17,15 +17,20 @@
 
 #include <xxhash.h>
 
+#include "access/xact.h"
 #include "api/mend/duplicate_cells.h"
 #include "api/mend/duplicate_values.h"
 #include "api/mend/write_times.h"
 #include "core/crdt/crdt.h"
 #include "core/row/rowstate.h"
+#include "executor/executor.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
+#include "optimizer/optimizer.h"
+#include "rewrite/rewriteHandler.h"
 #include "storage/log/attach.h"
+#include "storage/loss/column_roles.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/merge/json_paths.h"
 #include "storage/merge/strategy.h"
@@ -52,7 +57,8 @@ typedef struct RowMerge
 	const CvgRowTexts *result;	/* the kept row after the UPDATE */
 	CvgStamp   *kept_times;		/* from cvg_write_times(); NULL unless later values win */
 	CvgStamp   *removed_times;
-	CvgSlice	kept_state;		/* empty if its last write was a repair, whose times mislead */
+	CvgSlice	kept_state;		/* empty if it has none */
+	bool		was_repaired;	/* the last write of the kept row was an earlier merge */
 } RowMerge;
 
 /* Have the UPDATE set a column to an expression. */
@@ -307,15 +313,29 @@ fixed_columns(const RowMerge *m)
 	return fixed;
 }
 
-/* Merge a set, document, list or text by the edits of both rows.  Returns false if it cannot. */
+/* Return a set, document, list or text of both rows. */
+static CvgCellPairing
+pairing_of(const RowMerge *m, CvgRelColumn *col)
+{
+	return (CvgCellPairing) {m->rel, col->unit,
+							 cvg_strategy_shape(cvg_unit_strategy(m->rel, col->unit)),
+							 .states = {m->kept_state, m->duplicate->state},
+							 .values = {datum_of(col, m->kept),
+										datum_of(col, m->duplicate->removed)}};
+}
+
+/* Merge such a column by the edits of both rows.  Returns false if it cannot. */
 static bool
 merge_edits(RowMerge *m, CvgRelColumn *col)
 {
-	CvgCellPairing pair = {m->rel, col->unit, {m->kept_state, m->duplicate->state},
-						   {datum_of(col, m->kept), datum_of(col, m->duplicate->removed)}};
+	CvgCellPairing pair = pairing_of(m, col);
 
-	if (m->kept_state.len == 0 || m->duplicate->earlier != NULL ||
-		!cvg_merge_duplicate_cells(&pair))
+	if (m->kept_state.len == 0)
+		return false;
+	pair.rows[CVG_OURS] = cvg_row_hash(m->kept, m->kept_state);
+	pair.rows[CVG_THEIRS] = cvg_row_hash(m->duplicate->removed, m->duplicate->state);
+	pair.needs_note = m->was_repaired || m->duplicate->earlier != NULL;
+	if (!cvg_merge_duplicate_cells(&pair))
 		return false;
 	assign_datum(m, col, pair.merged);
 	m->is_lossy |= pair.has_clashed;
@@ -337,6 +357,7 @@ merge_parts(RowMerge *m, CvgRelColumn *col, CvgStrategyKind kind)
 	bool		is_later = m->removed_times[m->rel->nunits] > m->kept_times[m->rel->nunits];
 	const CvgRowTexts *early = is_later ? m->kept : removed;
 	const CvgRowTexts *late = is_later ? removed : m->kept;
+	CvgCellPairing pair = pairing_of(m, col);
 
 	if (before != NULL && cvg_texts_agree(before, removed, attnum))
 		return true;
@@ -346,14 +367,60 @@ merge_parts(RowMerge *m, CvgRelColumn *col, CvgStrategyKind kind)
 	if (kind == CVG_STRATEGY_JSONB_MERGE)
 		merge_documents(m, col, late, early);
 	else if (kind == CVG_STRATEGY_LIST &&
-			 (col->codec.base != JSONBOID ||
-			  (early->values[attnum][0] == '[' && late->values[attnum][0] == '[')))
-		assign(m, attnum, psprintf("%s OPERATOR(pg_catalog.||) %s",
-								   cvg_value_constant(early, attnum),
-								   cvg_value_constant(late, attnum)));
+			 cvg_join_duplicate_lists(&pair, is_later ? CVG_OURS : CVG_THEIRS))
+		assign_datum(m, col, pair.merged);
 	else
 		assign_datum(m, col, datum_of(col, late->values[attnum][0] != '\0' ? late : early));
 	return true;
+}
+
+/* The default of a column. */
+typedef struct ColumnDefault
+{
+	Expr	   *expr;
+	NullableDatum value;
+} ColumnDefault;
+
+/* Compute a default.  arg is the ColumnDefault, whose value stays NULL if this fails. */
+static void
+compute_default(void *arg)
+{
+	ColumnDefault *d = arg;
+	ExprState  *state = ExecInitExpr(expression_planner(d->expr), NULL);
+	NullableDatum value;
+
+	value.value = ExecEvalExpr(state, CreateStandaloneExprContext(), &value.isnull);
+	d->value = value;
+}
+
+/*
+ * Would the removed row replace a kept value by the column's default, which its insert may just not
+ * have named?  A default such as now() + '1 day' is recognized by its distance from the insert, and
+ * loses nothing if the kept value has that distance from its own write.  A volatile one is not run.
+ */
+static bool
+replaces_by_default(const RowMerge *m, CvgRelColumn *col, Form_pg_attribute att)
+{
+	const CvgRowTexts *removed = m->duplicate->removed;
+	CvgSlice	state = m->duplicate->state;
+	CvgTimedValue inserted = {removed->values[att->attnum], cvg_rowstate_born_at(state)};
+	CvgTimedValue kept = {m->kept->values[att->attnum], m->kept_times[col->unit]};
+	ColumnDefault d = {(Expr *) build_column_default(m->relation, att->attnum), {.isnull = true}};
+	CvgRowTexts *row;
+
+	if (d.expr == NULL || inserted.value == NULL || contain_volatile_functions((Node *) d.expr) ||
+		cvg_rowstate_unit_dot(state, m->rel->units[col->unit]).stamp != inserted.at ||
+		(kept.value != NULL && cvg_values_follow_clock(col->codec.base, inserted, kept)))
+		return false;
+	cvg_rethrow_if_canceled(cvg_attempt(compute_default, &d));
+	if (d.value.isnull)
+		return false;
+	row = cvg_texts_copy(removed);
+	cvg_texts_set(row, NameStr(att->attname), col->codec.base, d.value.value, false);
+	return cvg_texts_agree(row, removed, att->attnum) ||
+		cvg_values_follow_clock(col->codec.base, inserted,
+								(CvgTimedValue) {row->values[att->attnum],
+												 GetCurrentTransactionStartTimestamp()});
 }
 
 /* Merge a column whose result depends on the order of the writes.  Returns false for others. */
@@ -389,6 +456,7 @@ merge_by_time(RowMerge *m, Form_pg_attribute att)
 
 		/* a later null may only mean that an insert has not named the column */
 		m->is_lossy |= kind != CVG_STRATEGY_LWW || removed->values[att->attnum] == NULL;
+		m->is_lossy = m->is_lossy || (strategy == NULL && replaces_by_default(m, col, att));
 
 		/* an upsert that has repeated the kept value has left its time alone */
 		m->is_lossy |= has_both && m->kept_times[m->rel->nunits] > m->removed_times[col->unit];
@@ -418,8 +486,9 @@ read_times(RowMerge *m)
 	m->removed_times = cvg_write_times(m->rel, duplicate->removed, duplicate->state);
 	m->kept_times = state.len > 0 ? cvg_write_times(m->rel, m->kept, state) :
 		palloc0_array(CvgStamp, m->rel->nunits + 1);
-	if (state.len > 0 && m->kept_times[m->rel->nunits] == cvg_rowstate_last_write(state).stamp)
-		m->kept_state = state;
+	m->kept_state = state;
+	m->was_repaired = state.len > 0 &&
+		m->kept_times[m->rel->nunits] != cvg_rowstate_last_write(state).stamp;
 }
 
 /* Note that each value of the result is as old as the later of its two writes. */

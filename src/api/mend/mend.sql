@@ -72,19 +72,44 @@ COMMENT ON FUNCTION converge.preview_unite_latest(regclass, jsonb, text[]) IS
 -- until it has exchanged with the row's writer what was written before the conflict, since the
 -- writer may have added references to the row.  And it waits for the writes of all other members,
 -- which the repair would overwrite.
-CREATE VIEW converge_internal.due_duplicates AS
-    SELECT q.relid, q.key, q.image, r.unite
+CREATE VIEW converge_internal.ruled_duplicates AS
+    WITH members AS MATERIALIZED (
+        SELECT node_name, converge_internal.received_until(node_name) AS until,
+            node_name IN (SELECT node_name FROM converge.nodes_away()) AS is_away,
+            (SELECT min(lacks_since) FROM converge.stat_get_links() WHERE name = node_name)
+                AS lacks_since
+        FROM converge.nodes)
+    SELECT q.relid, q.key, q.image, r.unite, turn,
+        ARRAY(SELECT m.node_name::text FROM members m
+            WHERE CASE WHEN m.node_name = split_part(converge.writer(q.state), '~', 1)
+                THEN m.lacks_since < q.since
+                    OR m.until < CASE WHEN turn <= now() THEN turn ELSE q.since END
+                ELSE m.until < q.since AND NOT m.is_away END) AS awaited
     FROM converge.quarantine_rules r JOIN converge.quarantine q USING (relid)
-        JOIN pg_class c ON c.oid = q.relid
-        CROSS JOIN split_part(converge.writer(q.state), '~', 1) writer
-        LEFT JOIN converge.stat_get_links() l ON l.name = writer
-    WHERE r.takes_latest AND q.reason = 'unique' AND (l.lacks_since < q.since) IS NOT TRUE
-        AND COALESCE(converge_internal.received_until(writer), now()) >= q.since + interval '10 s'
+        JOIN pg_class c ON c.oid = q.relid,
+        LATERAL (SELECT q.since + interval '10 s'
             * (SELECT count(*) FROM converge.nodes m, converge.node n
-                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C")
-        AND q.since <= (SELECT COALESCE(min(converge_internal.received_until(node_name)), now())
-            FROM converge.nodes
-            WHERE node_name NOT IN (SELECT node_name FROM converge.nodes_away()));
+                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C") AS turn) t
+    WHERE r.takes_latest AND q.reason = 'unique';
+COMMENT ON VIEW converge_internal.ruled_duplicates IS
+    'internal: the rows for the rule of converge.unite_latest_always(), and what each waits for';
+REVOKE ALL ON converge_internal.ruled_duplicates FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.awaited_nodes() RETURNS TABLE (relid oid, nodes text[])
+    LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT d.relid, array_agg(DISTINCT node ORDER BY node)
+    FROM converge_internal.ruled_duplicates d, unnest(d.awaited) node
+    GROUP BY d.relid
+    $$;
+COMMENT ON FUNCTION converge_internal.awaited_nodes() IS
+    'internal: the nodes for which the rule of converge.unite_latest_always() waits, by table';
+
+CREATE VIEW converge_internal.due_duplicates AS
+    SELECT relid, key, image, unite
+    FROM converge_internal.ruled_duplicates
+    WHERE turn <= now() AND awaited = '{}';
 COMMENT ON VIEW converge_internal.due_duplicates IS
     'internal: the quarantined rows that the rule of converge.unite_latest_always() merges now';
 REVOKE ALL ON converge_internal.due_duplicates FROM PUBLIC;

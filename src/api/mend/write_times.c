@@ -31,9 +31,8 @@ cvg_visible_state(const CvgRowTexts *row, const CvgUniqueIndex *index)
 	return isnull ? (CvgSlice) {0} : cvg_datum_slice(state);
 }
 
-/* Return a hash of a row's birth and key.  Rows from before converge.replicate() share a birth. */
-static int64
-row_hash(const CvgRowTexts *row, CvgSlice state)
+int64
+cvg_row_hash(const CvgRowTexts *row, CvgSlice state)
 {
 	uint64		hash = (uint64) cvg_rowstate_born_at(state);
 
@@ -64,7 +63,7 @@ note_label(const CvgRel *rel, CvgSlice state, int i)
 CvgStamp *
 cvg_write_times(const CvgRel *rel, const CvgRowTexts *row, CvgSlice state)
 {
-	const char *notes = cvg_united_times(row->relid, row_hash(row, state));
+	const char *notes = cvg_united_times(row->relid, cvg_row_hash(row, state));
 	CvgStamp   *times = palloc_array(CvgStamp, rel->nunits + 1);
 
 	for (int i = 0; i <= rel->nunits; i++)
@@ -91,5 +90,5 @@ cvg_write_times_keep(const CvgRel *rel, const CvgRowTexts *row, CvgSlice state,
 			appendStringInfo(&notes, "%s" INT64_FORMAT, note_label(rel, state, i),
 							 (int64) times[i]);
 	}
-	cvg_united_times_store(row->relid, row_hash(row, state), notes.data);
+	cvg_united_times_store(row->relid, cvg_row_hash(row, state), notes.data);
 }

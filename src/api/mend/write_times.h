@@ -22,6 +22,9 @@
 /* Return the state of the visible row that equals "row" in an index; empty if it has none. */
 extern CvgSlice cvg_visible_state(const CvgRowTexts *row, const CvgUniqueIndex *index);
 
+/* Return a hash of a row's birth and key.  Rows from before converge.replicate() share a birth. */
+extern int64 cvg_row_hash(const CvgRowTexts *row, CvgSlice state);
+
 /* Return a time for each of rel->units, and after these that of the row's last write. */
 extern CvgStamp *cvg_write_times(const CvgRel *rel, const CvgRowTexts *row, CvgSlice state);
 

@@ -34,6 +34,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/key_updates.h"
 #include "node/catalog/pending_erasures.h"
+#include "node/catalog/united_times.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
 #include "replication/capture/capture_int.h"
@@ -582,6 +583,7 @@ erase_here(Erasure *e)
 		e->unrecognized = 0;
 		erase_tombstones(e);
 	} while (erase_records(e));
+	cvg_united_cells_erase(e->rel->rootid);
 	for (CvgShelf shelf = CVG_TOMBSTONES; shelf <= CVG_QUARANTINE; shelf++)
 		(void) find_shelved(e, shelf, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, count_unreadable, true);
 	cvg_codec_leave(nest);

@@ -22,7 +22,9 @@
 #include "access/relation.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "node/sql/user_settings.h"
@@ -197,15 +199,36 @@ CVG_FUNCTION(discard_after)
 	PG_RETURN_VOID();
 }
 
-/* converge_internal.received_until(node): the horizon of another member with data, or null. */
+/*
+ * converge_internal.received_until(node): the time up to which we have the writes of another member
+ * with data, or null.
+ *
+ * That is its horizon.  But a member that has never written has none, and that of an idle one moves
+ * only once a minute, along with the numbers of its reports.  So unless a running transaction holds
+ * the horizon below those, it is enough to have all that the member had when it made a report.
+ */
 CVG_FUNCTION(received_until)
 {
+	CvgDb	   *db = cvg_db();
+	char	   *node = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	bool		is_member;
-	CvgStamp	horizon = cvg_horizon_of_node(cvg_db(), text_to_cstring(PG_GETARG_TEXT_PP(0)),
-											  &is_member);
+	CvgStamp	until = cvg_horizon_of_node(db, node, &is_member);
+	const CvgMemberSlot *member;
+	int64		age = -1;
 
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(node));
+	if (member != NULL)
+	{
+		const CvgOriginSlot *origin =
+			cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id));
+
+		if (origin == NULL || origin->horizon >= member->generation - CVG_STAMP_RESERVE)
+			age = cvg_heard_age(&member->heard, origin != NULL ? origin->seq : 0, cvg_boot_clock());
+	}
+	LWLockRelease(&db->lock);
 	fcinfo->isnull = !is_member;
-	PG_RETURN_INT64(horizon);
+	PG_RETURN_INT64(age < 0 ? until : Max(until, GetCurrentTimestamp() - age));
 }
 
 /*

@@ -4,9 +4,14 @@
 -- code: rows_quarantined
 SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
-    converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
+    concat(converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined'),
+        ', and the rule of converge.unite_latest_always() waits for '
+            || CASE cardinality(a.nodes) WHEN 1 THEN 'node ' ELSE 'nodes ' END
+            || converge_internal.some_of(a.nodes)) AS finding,
     'This query lists the quarantined rows. Each violates a constraint, and returns to the table '
         || 'automatically once it no longer does.'
+        || CASE WHEN a.nodes IS NULL THEN '' ELSE ' The rule goes on when this node is in sync '
+            || 'with those that it waits for. A repair by hand may overwrite their updates.' END
         || COALESCE(' converge.preview_unite() and preview_restore() show what a repair would '
                 || 'change. After a repair, restart applications that cache these rows. Choose:'
                 || p.lines,
@@ -15,7 +20,8 @@ SELECT 'warn' AS level,
                 || 'converge.discard().') AS hint,
     format('SELECT key, "row", reason, detail FROM converge.quarantined_rows '
         || 'WHERE "table" = %L::regclass;', converge_internal.qualified(q.relid)) AS command
-FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
+FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q
+    LEFT JOIN converge_internal.awaited_nodes() a USING (relid),
     converge_internal.printed_choices(q.relid, 'rows_quarantined') p;
 
 -- code: rows_differ
