@@ -144,6 +144,7 @@ static const CvgReleaseStep after_locks[] = {
 
 /* At the start and the end of a subtransaction.  These do not depend on each other. */
 static const CvgSubxactStep subxact[] = {
+	cvg_deferred_checks_subxact,
 	cvg_descriptors_subxact,
 	cvg_graves_subxact,
 	cvg_levels_subxact,

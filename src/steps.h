@@ -93,6 +93,8 @@ extern void cvg_levels_after_locks(bool committed);
 extern void cvg_router_tables_after_locks(bool committed);
 
 /* at the start and the end of a subtransaction */
+extern void cvg_deferred_checks_subxact(SubXactEvent event, SubTransactionId subid,
+										SubTransactionId parent);
 extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
 									SubTransactionId parent);
 extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);

@@ -3,8 +3,8 @@
  * deferred_checks.c
  *	  Making deferred constraints immediate for the time of a repair.
  *
- * The server does not tell which constraints are deferred at the moment, so we note each SET
- * CONSTRAINTS of the transaction.  deferred_checks.h describes the functions.
+ * The server does not tell which constraints are deferred at the moment, so we keep what SET
+ * CONSTRAINTS has last said about each name.  deferred_checks.h describes the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,24 +13,24 @@
 #include "api/mend/deferred_checks.h"
 #include "commands/trigger.h"
 #include "common/string.h"
-#include "lib/ilist.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "steps.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 
-/* A SET CONSTRAINTS that is in force.  It ends with the memory of its (sub)transaction. */
-typedef struct ModeChange
+/* What the last SET CONSTRAINTS of a (sub)transaction has said about one name, or about ALL. */
+typedef struct ModeNote
 {
-	dlist_node	link;
-	MemoryContextCallback at_end;
-	ConstraintsSetStmt *stmt;
-	List	   *schemas;		/* the OIDs of its search path */
-} ModeChange;
+	SubTransactionId subxact;
+	NameData	name;			/* "" for ALL */
+	List	   *schemas;		/* the OIDs of those in which the name was looked up */
+	bool		is_deferred;
+} ModeNote;
 
-/* The ModeChanges, the latest first. */
-static dlist_head mode_changes = DLIST_STATIC_INIT(mode_changes);
+/* The ModeNotes that are in force, the latest last; in TopTransactionContext. */
+static List *modes = NIL;
+static bool is_callback_set = false;
 
 /* Ends our own commands, which cancel out and are not noted. */
 #define OWN_MARK	" -- pg_converge"
@@ -61,11 +61,72 @@ static const char deferrable_query[] =
 " WHERE NOT pg_is_other_temp_schema(n.oid)"
 " GROUP BY n.oid, nspname, conname";
 
-/* Take a ModeChange out of the list. */
+/* Empty the list of ModeNotes.  This is a reset callback of TopTransactionContext. */
 static void
-forget_mode_change(void *change)
+forget_modes(void *arg)
 {
-	dlist_delete(&((ModeChange *) change)->link);
+	modes = NIL;
+	is_callback_set = false;
+}
+
+/* Remove the ModeNote at this index. */
+static void
+drop_mode(int at)
+{
+	ModeNote   *mode = list_nth(modes, at);
+
+	list_free(mode->schemas);
+	pfree(mode);
+	modes = list_delete_nth_cell(modes, at);
+}
+
+/*
+ * Remove the earlier ModeNotes of its subtransaction that the ModeNote at this index overrides.
+ * Returns its new index.  Allocates nothing, and so cannot fail.
+ */
+static int
+drop_overridden(int at)
+{
+	const ModeNote *mode = list_nth(modes, at);
+
+	for (int i = at - 1; i >= 0; i--)
+	{
+		const ModeNote *old = list_nth(modes, i);
+
+		if (old->subxact != mode->subxact)
+			break;
+		if (NameStr(mode->name)[0] == '\0' ||
+			(strcmp(NameStr(old->name), NameStr(mode->name)) == 0 &&
+			 equal(old->schemas, mode->schemas)))
+		{
+			drop_mode(i);
+			at--;
+		}
+	}
+	return at;
+}
+
+/* Note what a SET CONSTRAINTS says about a name, or with NULL about all constraints. */
+static void
+note_mode(const RangeVar *named, bool deferred)
+{
+	static MemoryContextCallback at_end = {.func = forget_modes};
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	ModeNote   *mode = palloc_object(ModeNote);
+
+	if (!is_callback_set)
+		MemoryContextRegisterResetCallback(TopTransactionContext, &at_end);
+	is_callback_set = true;
+	*mode = (ModeNote) {GetCurrentSubTransactionId(),.is_deferred = deferred};
+	if (named != NULL)
+	{
+		namestrcpy(&mode->name, named->relname);
+		mode->schemas = named->schemaname == NULL ? fetch_search_path(true) :
+			list_make1_oid(get_namespace_oid(named->schemaname, true));
+	}
+	modes = lappend(modes, mode);
+	MemoryContextSwitchTo(old);
+	(void) drop_overridden(list_length(modes) - 1);
 }
 
 /* Note a user's SET CONSTRAINTS.  If it fails, its subtransaction takes the note along. */
@@ -74,39 +135,45 @@ cvg_deferred_checks_utility(CvgUtility *u)
 {
 	if (IsA(u->statement->utilityStmt, ConstraintsSetStmt) && !pg_str_endswith(u->text, OWN_MARK))
 	{
-		MemoryContext old = MemoryContextSwitchTo(CurTransactionContext);
-		ModeChange *change = palloc_object(ModeChange);
+		const ConstraintsSetStmt *stmt = (ConstraintsSetStmt *) u->statement->utilityStmt;
 
-		change->stmt = copyObject((ConstraintsSetStmt *) u->statement->utilityStmt);
-		change->schemas = change->stmt->constraints != NIL ? fetch_search_path(true) : NIL;
-		change->at_end = (MemoryContextCallback) {.func = forget_mode_change,.arg = change};
-		MemoryContextRegisterResetCallback(CurTransactionContext, &change->at_end);
-		dlist_push_head(&mode_changes, &change->link);
-		MemoryContextSwitchTo(old);
+		if (stmt->constraints == NIL)
+			note_mode(NULL, stmt->deferred);
+		foreach_node(RangeVar, named, stmt->constraints)
+			note_mode(named, stmt->deferred);
 	}
 	cvg_utility_go_on(u);
+}
+
+/* Give the ModeNotes of a subtransaction that commits to its parent, and drop them if it aborts. */
+void
+cvg_deferred_checks_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
+{
+	int			at = list_length(modes);
+
+	while (at > 0 && ((ModeNote *) list_nth(modes, at - 1))->subxact == subid)
+		at--;
+	while (event == SUBXACT_EVENT_ABORT_SUB && at < list_length(modes))
+		drop_mode(list_length(modes) - 1);
+	for (; event == SUBXACT_EVENT_COMMIT_SUB && at < list_length(modes); at++)
+	{
+		((ModeNote *) list_nth(modes, at))->subxact = parent;
+		at = drop_overridden(at);
+	}
 }
 
 /* Is a deferrable constraint deferred now? */
 static bool
 is_deferred(const char *schema, const char *name, bool initially)
 {
-	dlist_iter	at;
-
-	dlist_foreach(at, &mode_changes)
+	for (int i = list_length(modes) - 1; i >= 0; i--)
 	{
-		const ModeChange *change = dlist_container(ModeChange, link, at.cur);
-		const ConstraintsSetStmt *stmt = change->stmt;
+		const ModeNote *mode = list_nth(modes, i);
 
-		if (stmt->constraints == NIL)
-			return stmt->deferred;
-		foreach_node(RangeVar, named, stmt->constraints)
-		{
-			if (strcmp(named->relname, name) == 0 &&
-				(named->schemaname != NULL ? strcmp(named->schemaname, schema) == 0 :
-				 list_member_oid(change->schemas, get_namespace_oid(schema, true))))
-				return stmt->deferred;
-		}
+		if (NameStr(mode->name)[0] == '\0' ||
+			(strcmp(NameStr(mode->name), name) == 0 &&
+			 list_member_oid(mode->schemas, get_namespace_oid(schema, true))))
+			return mode->is_deferred;
 	}
 	return initially;
 }

@@ -77,6 +77,23 @@ $one->fails_ok(
 $one->fails_ok("BEGIN; SET CONSTRAINTS ALL IMMEDIATE; $unite; INSERT INTO visit VALUES (9)",
 	'23503', qr/visit/, 'immediate constraints stay immediate');
 
+my $defer = 'SET CONSTRAINTS purchase_person_fkey DEFERRED';
+my $hasten = 'SET CONSTRAINTS purchase_person_fkey IMMEDIATE';
+$one->runs_ok("BEGIN; $_; $unite; $late_parent", "a repair leaves the key deferred after: $_")
+  for "$hasten; SAVEPOINT s; $defer; RELEASE s", "$defer; SAVEPOINT s; $hasten; ROLLBACK TO s",
+  "$defer; SAVEPOINT s; SAVEPOINT t; SET CONSTRAINTS ALL IMMEDIATE; RELEASE t; ROLLBACK TO s";
+
+my $used = '(SELECT sum(used_bytes) FROM pg_backend_memory_contexts)';
+for my $body ("$defer; $hasten", 'SET CONSTRAINTS ALL DEFERRED')
+{
+	for my $handler ('', 'EXCEPTION WHEN foreign_key_violation THEN NULL;')
+	{
+		my $loop = "DO 'BEGIN FOR i IN 1..10000 LOOP BEGIN $body; $handler END; END LOOP; END'";
+		my @bytes = split /\n/, $one->sql("BEGIN; $loop; SELECT $used; $loop; SELECT $used; END");
+		cmp_ok($bytes[1] - $bytes[0], '<', 100_000, "no memory is kept for each $body $handler");
+	}
+}
+
 $one->runs_ok(
 	"BEGIN; SET CONSTRAINTS purchase_person_fkey DEFERRED; SET search_path = ''; $unite;
 	RESET search_path; $late_parent", 'a name in SET CONSTRAINTS goes by the path of its time');
