@@ -3,7 +3,8 @@
  * node.c
  *	  SQL functions that describe this node, manage its peers, and control access to it.
  *
- * What peer_pause() and peer_resume() write (node/catalog/members.h) takes effect in shared memory at commit.
+ * What peer_pause() and peer_resume() write (node/catalog/members.h) takes effect in shared memory
+ * at commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -48,8 +49,8 @@ CVG_FUNCTION(node_info)
 	Datum		horizon = cvg_varlena_copy(cvg_horizon_clock(db, NULL));
 	Datum		stable = cvg_varlena_copy(cvg_stable_clock(db));
 
-	return cvg_return_row(fcinfo, cvg_col_text(db->node_name), cvg_col_text(db->replica_id), cvg_col_int8(seq),
-						  cvg_col(progress), cvg_col(horizon), cvg_col(stable),
+	return cvg_return_row(fcinfo, cvg_col_text(db->node_name), cvg_col_text(db->replica_id),
+						  cvg_col_int8(seq), cvg_col(progress), cvg_col(horizon), cvg_col(stable),
 						  cvg_col(TimestampTzGetDatum(cvg_last_stamp(db))),
 						  cvg_col_text(CVG_VERSION));
 }
@@ -128,9 +129,11 @@ CVG_FUNCTION(peer_resume)
 static bool
 is_connected(CvgDb *db, const CvgMemberSlot *m)
 {
-	for (const CvgPeerSlot *peer = cvg_db_peers(db)->slots; peer < cvg_db_peers(db)->slots + CVG_MAX_PEERS; peer++)
+	for (const CvgPeerSlot *peer = cvg_db_peers(db)->slots;
+		 peer < cvg_db_peers(db)->slots + CVG_MAX_PEERS; peer++)
 	{
-		if (peer->in_use && peer->state == CVG_PEER_STREAMING && strcmp(peer->replica_id, m->replica_id) == 0)
+		if (peer->in_use && peer->state == CVG_PEER_STREAMING &&
+			strcmp(peer->replica_id, m->replica_id) == 0)
 			return true;
 	}
 	return m->server_pid != 0 || cvg_peer_is_relayed(db, m);
@@ -164,18 +167,22 @@ id_of_departed(CvgDb *db, const char *name, bool by_force)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("node \"%s\" is not a known member of the group", name),
-				 errhint("See the view converge.hints for the known nodes.")));
+				 errhint("See the view converge.nodes for the known nodes.")));
 	return replica_id;
 }
 
-/* The last entry of a member that we, or another member, have applied.  The caller holds CvgDb.lock. */
+/*
+ * The last entry of a member that we, or another member, have applied.  The caller holds
+ * CvgDb.lock.
+ */
 static int64
 last_surviving_entry(CvgDb *db, const CvgMemberSlot *lost)
 {
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(lost->replica_id));
 	int64		seq = origin != NULL ? origin->seq : 0;
 
-	for (const CvgMemberSlot *m = cvg_db_members(db)->slots; origin != NULL && m < cvg_db_members(db)->slots + cvg_db_members(db)->n; m++)
+	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
+		 origin != NULL && m < cvg_db_members(db)->slots + cvg_db_members(db)->n; m++)
 	{
 		if (m != lost && cvg_member_counts(m))
 			seq = Max(seq, m->progress[cvg_origin_index(db, origin)]);
@@ -183,7 +190,10 @@ last_surviving_entry(CvgDb *db, const CvgMemberSlot *lost)
 	return seq;
 }
 
-/* Tell what is given up with a member: the transactions that it has reported, and that nobody else has. */
+/*
+ * Tell what is given up with a member: the transactions that it has reported, and that nobody else
+ * has.
+ */
 static void
 warn_of_loss(CvgDb *db, const char *name)
 {
@@ -208,15 +218,21 @@ warn_of_loss(CvgDb *db, const char *name)
 				(errmsg_plural("discarding %lld transaction of node \"%s\" that no other node has",
 							   "discarding %lld transactions of node \"%s\" that no other node has",
 							   lost, (long long) lost, name),
-				 errdetail("Transactions that it has committed since its last contact are lost as well."),
-				 errhint("If that node can be started, roll back and call converge.leave_group() on it.")));
+				 errdetail("Transactions that it has committed since its last contact are lost as "
+						   "well."),
+				 errhint("If that node can be started, roll back and call converge.leave_group() "
+						 "on it.")));
 	else if (unknown)
 		ereport(WARNING,
 				(errmsg("discarding any transactions of node \"%s\" that no other node has", name),
-				 errdetail("Their number is unknown because the node has not been in contact since this server started.")));
+				 errdetail("Their number is unknown because the node has not been in contact since "
+						   "this server started.")));
 }
 
-/* We only update the table.  The manager then marks the member's slot, and gossip tells the other nodes. */
+/*
+ * We only update the table.  The manager then marks the member's slot, and gossip tells the other
+ * nodes.
+ */
 static void
 remove_member(const char *name, bool by_force)
 {
@@ -231,7 +247,9 @@ remove_member(const char *name, bool by_force)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("cannot forget node \"%s\" while it is a voter", name),
-				 errhint("Choose other voters with converge.set_voters() first. If a majority of the voters is permanently lost, empty converge.votes on all remaining nodes instead.")));
+				 errhint("Choose other voters with converge.set_voters() first. "
+						 "If a majority of the voters is permanently lost, "
+						 "empty converge.votes on all remaining nodes instead.")));
 	if (cvg_is_removed())
 		ereport(WARNING,
 				(errmsg("node \"%s\" was itself removed from its group", db->node_name),
@@ -265,6 +283,7 @@ CVG_FUNCTION(expel_peer)
 	roles = cvg_inbound_peer_roles(name);
 	foreach_oid(role, roles)
 	{
+		cvg_inbound_role_note(CVG_EXPELLED_MARK, GetUserNameFromId(role, false));
 		if (!cvg_role_is_shut_out(role))
 			continue;
 		(void) cvg_trusted_sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
@@ -321,9 +340,11 @@ change_grants(const char *role, bool grant)
 	SPI_connect();
 	cvg_sql(psprintf("%s EXECUTE ON FUNCTION converge.hello(pg_catalog.bytea), "
 					 "converge.pull(pg_catalog.bytea), converge.fetch(pg_catalog.bytea) %s %s",
-					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quote_identifier(role)), "");
-	cvg_sql(psprintf("%s USAGE ON SCHEMA converge %s %s",
-					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quote_identifier(role)), "");
+					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quote_identifier(role)),
+			"");
+	cvg_sql(psprintf("%s USAGE ON SCHEMA converge %s %s", grant ? "GRANT" : "REVOKE",
+					 grant ? "TO" : "FROM", quote_identifier(role)),
+			"");
 	SPI_finish();
 }
 
@@ -346,27 +367,35 @@ CVG_FUNCTION(revoke_peer)
 
 /* What is wrong, and what to do about it. */
 static const char faults_query[] =
-"SELECT format('It belongs to role \"%s\", which is not a superuser.', r.rolname), 'Rename or drop the schema; CREATE EXTENSION creates it again.'"
-"  FROM pg_namespace n JOIN pg_roles r ON r.oid = n.nspowner WHERE n.nspname = 'converge' AND NOT r.rolsuper"
-" UNION ALL"
-" SELECT format('%s can create objects in it.', coalesce('Role \"' || r.rolname || '\"', 'Every role')), 'Use REVOKE CREATE ON SCHEMA converge.'"
-"  FROM pg_namespace n CROSS JOIN LATERAL aclexplode(n.nspacl) a LEFT JOIN pg_roles r ON r.oid = a.grantee"
+"SELECT format('It belongs to role \"%s\", which is not a superuser.', r.rolname), "
+"'Rename or drop the schema; CREATE EXTENSION creates it again.'"
+"  FROM pg_namespace n JOIN pg_roles r ON r.oid = n.nspowner "
+"WHERE n.nspname = 'converge' AND NOT r.rolsuper UNION ALL"
+" SELECT format('%s can create objects in it.', coalesce('Role \"' || r.rolname || '\"', "
+"'Every role')), 'Use REVOKE CREATE ON SCHEMA converge.'"
+"  FROM pg_namespace n CROSS JOIN LATERAL aclexplode(n.nspacl) a "
+"LEFT JOIN pg_roles r ON r.oid = a.grantee"
 "  WHERE n.nspname = 'converge' AND a.privilege_type = 'CREATE' AND r.rolsuper IS NOT TRUE"
 " UNION ALL"
-" SELECT format('It contains %s \"%s\", which is owned by role \"%s\".', o.kind, o.name, r.rolname), 'Drop it, or move it to another schema.'"
+" SELECT format('It contains %s \"%s\", which is owned by role \"%s\".', o.kind, o.name, "
+"r.rolname), 'Drop it, or move it to another schema.'"
 "  FROM (SELECT 'function', 'pg_proc'::regclass, oid, proname, pronamespace, proowner FROM pg_proc"
-"        UNION ALL SELECT 'operator', 'pg_operator'::regclass, oid, oprname, oprnamespace, oprowner FROM pg_operator"
-"        UNION ALL SELECT 'type', 'pg_type'::regclass, oid, typname, typnamespace, typowner FROM pg_type"
-"        UNION ALL SELECT 'relation', 'pg_class'::regclass, oid, relname, relnamespace, relowner FROM pg_class)"
+"        UNION ALL SELECT 'operator', 'pg_operator'::regclass, oid, oprname, oprnamespace, "
+"oprowner FROM pg_operator"
+"        UNION ALL SELECT 'type', 'pg_type'::regclass, oid, typname, typnamespace, typowner "
+"FROM pg_type"
+"        UNION ALL SELECT 'relation', 'pg_class'::regclass, oid, relname, relnamespace, relowner "
+"FROM pg_class)"
 "       o (kind, catalog, oid, name, schema, owner) JOIN pg_roles r ON r.oid = o.owner"
 "  WHERE o.schema = (SELECT oid FROM pg_namespace WHERE nspname = 'converge') AND NOT r.rolsuper"
-"    AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = o.catalog AND d.objid = o.oid AND d.deptype = 'e')";
+"    AND NOT EXISTS (SELECT FROM pg_depend d "
+"WHERE d.classid = o.catalog AND d.objid = o.oid AND d.deptype = 'e')";
 
 /*
- * For the install and update scripts.  CREATE EXTENSION reuses an existing schema converge, such as one
- * restored from a dump.  Anyone who could create functions or operators in it could get them called with
- * superuser privileges.  So the schema and its contents must belong to superusers, and nobody else may
- * create objects there.
+ * For the install and update scripts.  CREATE EXTENSION reuses an existing schema converge, such as
+ * one restored from a dump.  Anyone who could create functions or operators in it could get them
+ * called with superuser privileges.  So the schema and its contents must belong to superusers, and
+ * nobody else may create objects there.
  */
 CVG_FUNCTION(check_schema)
 {
@@ -376,13 +405,16 @@ CVG_FUNCTION(check_schema)
 	if (cvg_shared == NULL)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("pg_converge was not loaded at server start, so tables cannot be replicated"),
-				 errhint("Add \"pg_converge\" to shared_preload_libraries and restart the server.")));
+				 errmsg("pg_converge was not loaded at server start, "
+						"so tables cannot be replicated"),
+				 errhint("Add \"pg_converge\" to shared_preload_libraries and restart the "
+						 "server.")));
 	caller = cvg_trusted_begin();
 	if (cvg_sql(faults_query, "") > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("schema \"%s\" is not safe to use for extension \"pg_converge\"", "converge"),
+				 errmsg("schema \"%s\" is not safe to use for extension \"pg_converge\"",
+						"converge"),
 				 errdetail_internal("%s", cvg_sql_text(0, 1)),
 				 errhint("%s", cvg_sql_text(0, 2))));
 	cvg_trusted_end(&caller);
@@ -395,8 +427,9 @@ CVG_FUNCTION(check_schema)
  */
 
 /*
- * Return the OIDs of the tables that a call of converge.publish() is about.  Unless it names them, that is
- * all but those which describe this database: a subscriber has migrations and a shard map of its own.
+ * Return the OIDs of the tables that a call of converge.publish() is about.  Unless it names them,
+ * that is all but those which describe this database: a subscriber has migrations and a shard map
+ * of its own.
  */
 static List *
 tables_to_publish(FunctionCallInfo fcinfo)
@@ -405,10 +438,12 @@ tables_to_publish(FunctionCallInfo fcinfo)
 	uint64		n;
 
 	if (PG_NARGS() == 1)
-		n = cvg_sql("SELECT relid::int8 FROM converge_internal.publishable WHERE name <> 'converge_shards.maps'", "");
+		n = cvg_sql("SELECT relid::int8 FROM converge_internal.publishable "
+					"WHERE name <> 'converge_shards.maps'", "");
 	else
-		n = cvg_sql("SELECT t::int8, t IN (SELECT relid FROM converge_internal.publishable), t::regclass::text"
-					" FROM unnest($1::regclass[]::oid[]) t WHERE t IS NOT NULL", "s",
+		n = cvg_sql("SELECT t::int8, t IN (SELECT relid "
+					"FROM converge_internal.publishable), t::regclass::text "
+					"FROM unnest($1::regclass[]::oid[]) t WHERE t IS NOT NULL", "s",
 					OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)));
 	for (uint64 i = 0; i < n; i++)
 	{
@@ -426,8 +461,8 @@ tables_to_publish(FunctionCallInfo fcinfo)
 }
 
 /*
- * Publish the replicated tables for those who follow this node.  FOR ALL TABLES would include the change
- * log, and the state of every row.
+ * Publish the replicated tables for those who follow this node.  FOR ALL TABLES would include the
+ * change log, and the state of every row.
  */
 CVG_FUNCTION(publish)
 {
@@ -437,9 +472,12 @@ CVG_FUNCTION(publish)
 	char	   *left_out;
 	int64		n;
 
-	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg('ONLY ' || name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
-				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge_internal.publishable"
-				   " WHERE relid = ANY ($1)", "O", tables_to_publish(fcinfo));
+	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), "
+				   "string_agg('ONLY ' || name || columns, ', ' "
+				   "ORDER BY name) FILTER (WHERE has_identity), string_agg(name, ', ' "
+				   "ORDER BY name) FILTER (WHERE NOT has_identity) "
+				   "FROM converge_internal.publishable WHERE relid = ANY ($1)",
+				   "O", tables_to_publish(fcinfo));
 	MemoryContextSwitchTo(caller.mcxt);
 	n = cvg_sql_int64(0, 1);
 	tables = cvg_sql_text(0, 2);
@@ -449,16 +487,19 @@ CVG_FUNCTION(publish)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("there is no table to publish"),
-				 errhint("A table must be replicated and have a primary key or another replica identity.")));
+				 errhint("A table must be replicated and have a primary key or another replica "
+						 "identity.")));
 	if (SearchSysCacheExists1(PUBLICATIONNAME, CStringGetDatum(name)))
 		cvg_run_command("ALTER PUBLICATION %s SET TABLE %s", quote_identifier(name), tables);
 	else
-		cvg_run_command("CREATE PUBLICATION %s FOR TABLE %s WITH (publish_via_partition_root = true)",
+		cvg_run_command("CREATE PUBLICATION %s FOR TABLE %s WITH (publish_via_partition_root = "
+						"true)",
 						quote_identifier(name), tables);
 	if (left_out != NULL)
 		ereport(NOTICE,
 				(errmsg("some tables were not published: %s", left_out),
-				 errdetail("They have no replica identity, so publishing them would make updates fail."),
+				 errdetail("They have no replica identity, "
+						   "so publishing them would make updates fail."),
 				 errhint("Use ALTER TABLE ... REPLICA IDENTITY to set one.")));
 	PG_RETURN_INT32((int32) n);
 }

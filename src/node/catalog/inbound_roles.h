@@ -16,6 +16,9 @@
 
 #include "nodes/pg_list.h"
 
+/* Stands for a peer in a row which says that a user of the role was expelled.  No node has it. */
+#define CVG_EXPELLED_MARK	"~expelled"
+
 /* Record that a peer logs in as this role of inbound peers, if the role exists. */
 extern void cvg_inbound_role_note(const char *peer, const char *role);
 

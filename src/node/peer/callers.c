@@ -38,6 +38,7 @@
 typedef struct RoleUser
 {
 	char		name[CVG_NAME_LEN];
+	bool		is_listed;		/* as an inbound peer with this role */
 	bool		is_expected;	/* it is listed, or stored as a member */
 	bool		is_removed;		/* it is stored as a removed member */
 } RoleUser;
@@ -74,7 +75,7 @@ add_user(List *users, const char *name, bool is_listed)
 		return users;
 	user = palloc0_object(RoleUser);
 	strlcpy(user->name, name, sizeof(user->name));
-	user->is_expected = is_listed;
+	user->is_listed = user->is_expected = is_listed;
 	return lappend(users, user);
 }
 
@@ -270,11 +271,42 @@ is_member_itself(const char *name, const char *replica_id)
 		strcmp(member.replica_id, replica_id) == 0;
 }
 
+/* Are these the users of a role that gains no other, because one was expelled? */
+static bool
+is_closed(List *users)
+{
+	foreach_ptr(RoleUser, user, users)
+	{
+		if (user->is_listed && is_welcome(user))
+			return false;
+	}
+	return find_user(users, CVG_EXPELLED_MARK) != NULL;
+}
+
+/* Raise the error for a node that wants to use the role of removed nodes. */
+pg_noreturn static void
+report_role_of_removed(const char *name)
+{
+	char	   *role = GetUserNameFromId(GetUserId(), false);
+	const char *self = own_name();
+
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("node \"%s\" does not accept node \"%s\" with role \"%s\", which belongs "
+					"to inbound peers that were removed", self, name, role),
+			 errhint("Have node \"%s\" log in with the role that the other members use, "
+					 "by changing its item for \"%s\". "
+					 "If it accepts no connections, give the role a new password instead, "
+					 "and run SELECT converge.add_peer(%s, %s); on node \"%s\".",
+					 name, self, quote_literal_cstr(name),
+					 quote_literal_cstr(cvg_conninfo_inbound(role)), self)));
+}
+
 /*
  * Let a node that is not known to use a confined role share it, or raise an error.  If it has given
  * its replica id, and so is more than a candidate, we record it.  It then keeps its link when the
  * role's inbound peers are gone.  A member that has not called since we keep such records may do so
- * even then.
+ * even then, unless the role is closed.
  */
 static void
 share_role(List *users, const char *name, const char *replica_id)
@@ -288,8 +320,9 @@ share_role(List *users, const char *name, const char *replica_id)
 		if (strcmp(item->name, name) == 0 && cvg_conninfo_inbound_role(item->conninfo, role))
 			cvg_inbound_check_role(name, role);
 	}
-	if (are_all_gone(users) && (replica_id == NULL || !is_member_itself(name, replica_id)))
-		cvg_report_inbound_unlisted(name);
+	if (is_closed(users) ||
+		(are_all_gone(users) && (replica_id == NULL || !is_member_itself(name, replica_id))))
+		report_role_of_removed(name);
 	if (replica_id == NULL)
 		return;
 	if (!XactReadOnly && strcmp(name, own_name()) != 0)

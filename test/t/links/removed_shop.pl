@@ -28,8 +28,9 @@ sub describe_as
 # Returns the greeting of a server that has given itself this name, and has bath's role.
 sub greet_as
 {
-	my ($name) = @_;
-	my $greeting = unpack 'H*', pack 'N (C/a)2 x17 (C/a)3', 1, $name, "$name~2", ("\1\0") x 2,
+	my ($name, $id) = @_;
+	my $greeting = unpack 'H*', pack 'N (C/a)2 x17 (C/a)3', 1, $name, $id // "$name~2",
+	  ("\1\0") x 2,
 	  '1.0.0';
 	return "SET ROLE own; SELECT converge.hello(decode('$greeting', 'hex'))";
 }
@@ -119,7 +120,7 @@ ok( $spare->happens('SELECT count(*) FROM sale WHERE id = 8008', '1'),
 
 # as at a hub whose shop was removed before the upgrade to 1.0.0
 $spare->server->stop;
-$office->sql(q{DELETE FROM converge.inbound_roles WHERE peer = 'spare'});
+$office->sql(q{DELETE FROM converge.inbound_roles WHERE peer IN ('spare', '~expelled')});
 $office->fails_ok(
 	greet_as('spare'), '42501',
 	qr/inbound peer/,
@@ -128,6 +129,30 @@ $spare->server->start;
 $office->sql('INSERT INTO sale VALUES (9009)');
 ok( $spare->happens('SELECT count(*) FROM sale WHERE id = 9009', '1'),
 	'that member is let in, although the hub has no record of its role');
+
+# The replica id of a member is no secret, so after expel_peer() it opens the role no more.
+$spare->server->stop;
+$office->sql(q{DELETE FROM converge.inbound_roles WHERE peer = 'spare'});
+$office->sql(q{SELECT converge.expel_peer('bath')});
+$office->fails_ok(
+	greet_as('spare', 'spare'),
+	'42501',
+	qr/role that the other members use/,
+	"an expelled shop cannot take a stopped member's name and replica id");
+$office->fails_ok(
+	q{SET ROLE own; SELECT converge.fetch('')},
+	'28000',
+	qr/were removed/,
+	'its role stays shut out');
+$spare->server->start;
+ok( $spare->happens(
+		q{SELECT last_error ~ 'role "own"' FROM converge.stat_peers WHERE name = 'office'}),
+	'the member itself is told why it is refused');
+my $usual = $servers->address('office');
+$spare->sql("SELECT converge.add_peer('office', \$\$$usual\$\$)");
+$office->sql('INSERT INTO sale VALUES (9119)');
+ok($spare->happens('SELECT count(*) FROM sale WHERE id = 9119', '1'),
+	'it goes on with another role');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
