@@ -342,7 +342,7 @@ describe_removal(void)
 {
 	return (CvgSyncFinding) {
 		"node_removed", "fail", "partitioned",
-		psprintf("node \"%s\" was removed from its group, and its writes reach no other node",
+		psprintf("node \"%s\" was removed from its group, and its writes reach no member",
 				 cvg_node_name),
 		"Send its clients to a member, and save what was written only here. To rejoin, use a "
 		"new database and a new name."

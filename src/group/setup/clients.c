@@ -247,7 +247,7 @@ cvg_removal_before_commit(void)
 	has_warned = true;
 	ereport(WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("node \"%s\" was removed from its group, and its writes reach no other node",
+			 errmsg("node \"%s\" was removed from its group, and its writes reach no member",
 					cvg_node_name),
 			 errhint("Connect to another node. With %s, clients avoid this one.", SETTING)));
 }
