@@ -240,7 +240,8 @@ CREATE VIEW converge_internal.group_description AS
                     'converge_internal'::regnamespace)) AS locks
     FROM pg_database d,
         (SELECT ARRAY(SELECT id FROM converge_internal.ddl_commands
-            EXCEPT SELECT id FROM converge.pending_commands ORDER BY id) AS commands) c
+            EXCEPT (SELECT id FROM converge.pending_commands
+                EXCEPT SELECT id FROM converge.command_results) ORDER BY id) AS commands) c
     WHERE d.datname = current_database();
 COMMENT ON VIEW converge_internal.group_description IS
     'internal: what a joining node is told about the group';

@@ -26,6 +26,7 @@
 #include "lib/stringinfo.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
@@ -221,7 +222,7 @@ CVG_FUNCTION(wait_for_sync)
 		if (behind.len == 0)
 		{
 			cvg_snapshot_renew(fcinfo);
-			if (OidIsValid(cvg_refreshes_await(NIL, 0)))
+			if (OidIsValid(cvg_refreshes_await(NIL, 0)) || cvg_pending_postponed() != NIL)
 				appendStringInfoString(&behind, "this node to refresh a materialized view");
 		}
 		if (behind.len == 0 || left == 0)

@@ -44,6 +44,7 @@
 #include "parser/parse_type.h"
 #include "replication/apply/apply.h"
 #include "schema/history/former_key.h"
+#include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "steps.h"
 #include "storage/lmgr.h"
@@ -316,7 +317,7 @@ typedef struct PendingView
 {
 	Oid			relid;
 	const char *command_id;		/* the last command that would have filled it */
-	const char *error;			/* why it could not be filled */
+	ErrorData  *error;			/* why it could not be filled */
 } PendingView;
 
 /* Remove a materialized view from those that are to be filled. */
@@ -377,19 +378,11 @@ refresh_view(CvgUtility *u, RefreshMatViewStmt *stmt)
 		fill_later(relid);
 }
 
-/* Refresh a PendingView with the settings of its command, but under its present name and owner. */
+/* Refresh a PendingView.  A CvgAttemptFn. */
 static void
-fill_view(void *arg)
+fill_view(void *view)
 {
-	const PendingView *view = arg;
-	CvgCommand	command;
-
-	if (!cvg_command_find(view->command_id, &command))
-		return;
-	command.text = psprintf("REFRESH MATERIALIZED VIEW %s", cvg_qualified_name(view->relid));
-	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",
-									"o", view->relid);
-	cvg_command_run(&command, cvg_accept_ddl);
+	cvg_view_fill(((PendingView *) view)->command_id, ((PendingView *) view)->relid);
 }
 
 /* The views (OIDs) among $1, each after those that it reads, directly or through plain views. */
@@ -427,12 +420,14 @@ views_in_order(List *views)
 }
 
 /*
- * Refresh a list of PendingView, and record the error of each that fails with its command.
+ * Refresh a list of PendingView, and postpone or record each that fails.
  * Functions can hide what a view reads, so failed views are tried again as long as any succeeds.
  */
 static void
-fill_views(List *views)
+fill_views(List *all)
 {
+	List	   *views = all;
+
 	for (int before = list_length(views) + 1; views != NIL && list_length(views) < before;)
 	{
 		List	   *failed = NIL;
@@ -440,20 +435,21 @@ fill_views(List *views)
 		before = list_length(views);
 		foreach_ptr(PendingView, view, views)
 		{
-			ErrorData  *error = cvg_attempt(fill_view, view);
-
-			cvg_rethrow_if_canceled(error);
-			if (error == NULL)
-				continue;
-			if (cvg_command_may_retry(error))
-				ReThrowError(error);
-			view->error = error->message;
-			failed = lappend(failed, view);
+			view->error = cvg_attempt(fill_view, view);
+			cvg_rethrow_if_canceled(view->error);
+			if (view->error != NULL && cvg_error_is_of_lock(view->error))
+				ReThrowError(view->error);
+			if (view->error != NULL)
+				failed = lappend(failed, view);
 		}
 		views = failed;
 	}
-	foreach_ptr(PendingView, view, views)
-		cvg_command_set_result(view->command_id, view->error);
+	foreach_ptr(PendingView, view, all)
+	{
+		if (!cvg_view_attempted(view->command_id, view->relid, view->error, NULL) &&
+			view->error != NULL)
+			cvg_command_set_result(view->command_id, view->error->message);
+	}
 }
 
 /* ----------------------------------------------------------------

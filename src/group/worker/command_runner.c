@@ -7,6 +7,7 @@
  * since replication would stop meanwhile.  The receiver stores them as *pending* commands
  * (schema/run/background.c).  The manager starts one process of this file for each attempt at the
  * first pending command.  Refreshes get theirs at once, since rows wait until they have begun.
+ * Postponed refreshes (schema/run/postponed_views.c) are tried in rounds, one at a time.
  *
  * A command with CONCURRENTLY commits several times, and its row of converge.pending_commands is
  * removed by the last of these transactions.  So after a crash or an error the command is still
@@ -46,6 +47,7 @@
 #include "schema/run/background.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/dropped_values.h"
+#include "schema/run/postponed_views.h"
 #include "schema/run/rights.h"
 #include "schema/run/session_settings.h"
 #include "steps.h"
@@ -59,6 +61,7 @@
 
 #define RETRY_BASE_MS	500
 #define RETRY_MAX_MS	60000
+#define PAUSE_FACTOR	2		/* see retry_postponed() */
 #define MAX_RUNNERS		3		/* further refreshes get their snapshots from the keeper */
 
 /* ----------------------------------------------------------------
@@ -77,6 +80,17 @@ typedef struct Runner
 
 static Runner runners[MAX_RUNNERS];
 static BackgroundWorkerHandle *keeper = NULL;	/* see snapshot_keeper.c */
+
+/* The rounds of attempts at the postponed refreshes. */
+static struct
+{
+	int			count;			/* of the rounds that have ended */
+	TimestampTz began_at;		/* 0 between rounds */
+	TimestampTz ended_at;
+	int64		pause_ms;
+	List	   *tried;			/* numbers of the commands, in TopMemoryContext */
+	BackgroundWorkerHandle *worker;
+}			rounds;
 
 #define foreach_runner(r)	for (Runner *r = runners; r < runners + MAX_RUNNERS; r++)
 
@@ -189,6 +203,45 @@ start_refreshes(CvgDb *db, List *queue)
 }
 
 /*
+ * Start a worker for the next postponed refresh of this round, or else end the round.  An attempt
+ * locks its view, so the pause after a slow round is longer than that round.
+ */
+static void
+retry_postponed(CvgDb *db, List *postponed)
+{
+	TimestampTz now = GetCurrentTimestamp();
+	MemoryContext old;
+
+	forget_if_ended(&rounds.worker);
+	if (postponed == NIL)
+		rounds.count = rounds.pause_ms = 0;
+	if (rounds.worker != NULL ||
+		(rounds.began_at == 0 && !cvg_has_passed(rounds.ended_at, now, rounds.pause_ms)))
+		return;
+	foreach_ptr(CvgPendingCommand, pending, postponed)
+	{
+		uint32		number = cvg_pending_number(pending);
+
+		if (list_member_oid(rounds.tried, number) || cvg_postponed_source(pending) != NULL)
+			continue;
+		rounds.began_at = rounds.began_at != 0 ? rounds.began_at : now;
+		old = MemoryContextSwitchTo(TopMemoryContext);
+		rounds.tried = lappend_oid(rounds.tried, number);
+		MemoryContextSwitchTo(old);
+		(void) launch_runner(db, number, &rounds.worker);
+		return;
+	}
+	if (rounds.began_at == 0)
+		return;
+	rounds.pause_ms = cvg_backoff_ms(++rounds.count, RETRY_BASE_MS, RETRY_MAX_MS, 0) +
+		PAUSE_FACTOR * TimestampDifferenceMilliseconds(rounds.began_at, now);
+	rounds.began_at = 0;
+	rounds.ended_at = now;
+	list_free(rounds.tried);
+	rounds.tried = NIL;
+}
+
+/*
  * Start the keeper if a snapshot is wanted, or else refuse that.  It must leave a worker slot for
  * its refreshes.  If two runners are busy, one of them has a refresh and will free its slot;
  * otherwise a runner without a command shows that there is one.
@@ -221,6 +274,7 @@ cvg_command_runner_tend(CvgDb *db)
 	uint32		refreshes = cvg_refreshes_before_look(db);
 	bool		is_refreshing;
 	List	   *queue;
+	List	   *postponed;
 
 	/*
 	 * Whoever adds a pending command also increments a counter in shared memory, that of the orders
@@ -230,13 +284,17 @@ cvg_command_runner_tend(CvgDb *db)
 		return;
 	cvg_sql_begin();
 	queue = cvg_pending_all();
-	any = queue != NIL;
+	postponed = cvg_pending_postponed();
+	any = queue != NIL || postponed != NIL;
 	free_runners(queue);
-	if (any && !cvg_pending_is_refresh(linitial(queue)))
+	if (queue != NIL && !cvg_pending_is_refresh(linitial(queue)))
 		(void) start_worker(db, linitial(queue));
 	is_refreshing = start_refreshes(db, queue);
+	retry_postponed(db, postponed);
 	cvg_sql_end();
 	start_keeper(db);
+	if (cvg_refreshes_note_postponed(db, postponed != NIL))
+		(void) cvg_kick(db);
 	if (!is_refreshing && cvg_may_be_refreshing(db))
 	{
 		cvg_refreshes_found_none(db, refreshes);
@@ -250,6 +308,8 @@ cvg_command_runner_stop(void)
 {
 	if (keeper != NULL)
 		TerminateBackgroundWorker(keeper);
+	if (rounds.worker != NULL)
+		TerminateBackgroundWorker(rounds.worker);
 	foreach_runner(r)
 	{
 		if (r->worker != NULL)
@@ -519,7 +579,11 @@ run_in_one_transaction(void *arg)
 static void
 run_refresh(void *arg)
 {
-	cvg_run_queued_refresh(&job, &command);
+	cvg_worker_activity(command.text);
+	if (job.seen == CVG_PENDING_POSTPONED)
+		cvg_run_postponed_refresh(&job);
+	else
+		cvg_run_queued_refresh(&job, &command);
 }
 
 /*
@@ -588,13 +652,14 @@ cvg_command_runner_main(Datum arg)
 	cvg_worker_session(false);
 	begin_transaction();
 	memcpy(&number, MyBgworkerEntry->bgw_extra, sizeof(number));
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, list_concat(cvg_pending_all(), cvg_pending_postponed()))
 	{
 		if (run != NULL || cvg_pending_number(pending) != number)
 			continue;
 		job = *pending;
 		run = job.concurrent ? run_concurrently :
-			cvg_pending_is_refresh(&job) ? run_refresh : run_in_one_transaction;
+			cvg_pending_is_refresh(&job) || job.seen == CVG_PENDING_POSTPONED ? run_refresh :
+			run_in_one_transaction;
 		if (!cvg_command_find(job.id, &command))
 			cvg_pending_remove(job.id);
 	}

@@ -171,7 +171,7 @@ oldest_unfinished(void)
 {
 	CvgStamp	oldest = cvg_oldest_failed_command();
 
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, list_concat(cvg_pending_all(), cvg_pending_postponed()))
 		oldest = Min(oldest, cvg_command_stamp(pending->id));
 	return oldest;
 }

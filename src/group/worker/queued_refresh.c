@@ -24,11 +24,14 @@
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/damage.h"
+#include "node/guc.h"
 #include "node/shmem/refreshes.h"
 #include "node/shmem/view_waits.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/run/arrival.h"
+#include "schema/run/postponed_views.h"
+#include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "utils/fmgroids.h"
@@ -119,26 +122,34 @@ has_to_wait(const CvgPendingCommand *job)
 	return false;
 }
 
-/* Run a CvgCommand and record its result.  Called in a subtransaction. */
-static void
-run_command(void *command)
+/* A queued refresh, and how its last attempt has ended. */
+typedef struct Refresh
 {
-	cvg_command_run_pending(command);
+	CvgPendingCommand *job;
+	const CvgCommand *command;
+	const CvgPendingCommand *source;	/* see cvg_view_attempted() */
+	ErrorData  *error;
+} Refresh;
+
+/* Run the command of a Refresh.  A CvgAttemptFn. */
+static void
+run_command(void *arg)
+{
+	const Refresh *r = arg;
+
+	cvg_pending_announce_computing(r->job);
+	cvg_command_run(r->command, cvg_accept_ddl);
 }
 
-/* Try to run the refresh.  Returns 0 if it is done, or else how long to wait. */
+/* Try to run the refresh.  Returns 0 if it has succeeded or failed, or else how long to wait. */
 static int
-try_to_refresh(const CvgPendingCommand *job, const CvgCommand *command)
+try_to_refresh(Refresh *r)
 {
-	ErrorData  *error;
-
-	if (has_to_wait(job))
+	if (has_to_wait(r->job))
 		return LOOK_MS;
-	error = cvg_attempt(run_command, unconstify(CvgCommand *, command));
-	if (error != NULL && error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE &&
-		error->sqlerrcode != ERRCODE_T_R_DEADLOCK_DETECTED)
-		ReThrowError(error);
-	return error != NULL ? LOCK_PAUSE_MS : 0;
+	r->source = cvg_postponed_source(r->job);
+	r->error = cvg_attempt(run_command, r);
+	return r->error != NULL && cvg_error_is_of_lock(r->error) ? LOCK_PAUSE_MS : 0;
 }
 
 /* Begin a transaction with a kept snapshot, if it is taken, or else with a new one. */
@@ -153,18 +164,19 @@ begin_with_snapshot(const CvgKeptSnapshot *kept)
 	PushActiveSnapshot(GetTransactionSnapshot());
 }
 
-/* Wait until a refresh can run, and run it. */
+/* Wait until a refresh can run, and run it.  Its results are in a child of TopMemoryContext. */
 static void
-await_and_refresh(CvgPendingCommand *job, const CvgCommand *command)
+await_and_refresh(Refresh *r)
 {
+	CvgPendingCommand *job = r->job;
 	int64		tried_at = cvg_boot_clock();
 	int			wait_ms;
 
-	MemoryContextSwitchTo(AllocSetContextCreate(CurrentMemoryContext, "pg_converge refresh",
+	MemoryContextSwitchTo(AllocSetContextCreate(TopMemoryContext, "pg_converge refresh",
 												ALLOCSET_DEFAULT_SIZES));
 	cvg_guard_sources(list_make1(job));
 	cvg_pending_announce_snapshot(job);
-	while ((wait_ms = try_to_refresh(job, command)) > 0)
+	while ((wait_ms = try_to_refresh(r)) > 0)
 	{
 		MemoryContextReset(CurrentMemoryContext);
 		(void) cvg_wait_latch(wait_ms, CVG_WAIT_SYNC);
@@ -175,16 +187,17 @@ await_and_refresh(CvgPendingCommand *job, const CvgCommand *command)
 			cvg_view_waits_shorten(cvg_db(), cvg_boot_clock() - tried_at);
 		tried_at = cvg_boot_clock();
 	}
-	check_sources(job);
+	if (r->error == NULL)
+		check_sources(job);
 }
 
 void
 cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 {
+	Refresh		r = {job, command};
 	CvgKeptSnapshot kept;
 	bool		is_late;
 
-	cvg_worker_activity(command->text);
 	cvg_sql_begin();
 	kept = cvg_kept_find(cvg_db(), cvg_pending_number(job));
 	is_late = job->seen == CVG_PENDING_BEGUN && kept.state != CVG_KEPT_TAKEN;
@@ -193,17 +206,32 @@ cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 	cvg_sql_end();
 
 	begin_with_snapshot(&kept);
-	await_and_refresh(job, command);
-	if (is_late)
+	await_and_refresh(&r);
+	if (is_late && r.error == NULL)
 		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
 	PopActiveSnapshot();
+	cvg_worker_commit();
 
-	/* a kept snapshot does not show the present row of the queue */
-	if (kept.state == CVG_KEPT_TAKEN)
-	{
-		cvg_worker_commit();
-		cvg_worker_begin();
-	}
+	/* that snapshot does not show the present rows of the queue */
+	cvg_sql_begin();
 	cvg_pending_remove(job->id);
+	cvg_command_conclude_refresh(command, r.error, r.source);
+	cvg_sql_end();
+}
+
+void
+cvg_run_postponed_refresh(const CvgPendingCommand *job)
+{
+	begin_with_snapshot(&(CvgKeptSnapshot) {0});
+	if (cvg_pending_is_refresh(job))
+	{
+		cvg_view_fill(job->id, job->relid);
+		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
+	}
+
+	/* with REPEATABLE READ, this fails if a later refresh has replaced ours meanwhile */
+	cvg_command_set_result(job->id, NULL);
+	cvg_pending_remove(job->id);
+	PopActiveSnapshot();
 	cvg_worker_commit();
 }

@@ -16,6 +16,9 @@
 /* Run a pending refresh, and remove it from the queue.  Begins and commits its own transactions. */
 extern void cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command);
 
+/* Likewise for a postponed refresh (schema/run/postponed_views.c).  ERROR if it fails. */
+extern void cvg_run_postponed_refresh(const CvgPendingCommand *job);
+
 /*
  * Lock the tables that a list of refreshes (CvgPendingCommand *) read, and no others, so that a
  * TRUNCATE waits as for a running refresh.  Call this at each look while they wait.

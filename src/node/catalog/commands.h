@@ -42,6 +42,7 @@ typedef struct CvgCommand
 	char	   *settings[CVG_COMMAND_SETTINGS]; /* name=value, or empty */
 	List	   *changed;		/* further settings, which are not in its row but in the record of
 								 * its migration (schema/run/session_settings.h) */
+	bool		without_data;	/* run this CREATE MATERIALIZED VIEW as if WITH NO DATA */
 } CvgCommand;
 
 /* Insert a command into converge.commands.  The table is replicated, so this sends the command. */

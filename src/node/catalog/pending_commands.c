@@ -17,6 +17,7 @@
 #include "catalog/objectaddress.h"
 #include "common/hashfn.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
@@ -28,8 +29,16 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-List *
-cvg_pending_all(void)
+/* What a worker announces about a refresh, by a lock. */
+typedef enum Announcement
+{
+	HAS_SNAPSHOT,
+	IS_COMPUTING
+} Announcement;
+
+/* Return either the postponed commands or the others. */
+static List *
+read_queue(bool postponed)
 {
 	List	   *all = NIL;
 	CvgPendingCommand *last = NULL;
@@ -51,6 +60,8 @@ cvg_pending_all(void)
 	/* the result has one row for each name of a command */
 	for (uint64 i = 0; i < SPI_processed; i++)
 	{
+		if ((cvg_sql_int64(i, 3) == CVG_PENDING_POSTPONED) != postponed)
+			continue;
 		if (last == NULL || strcmp(last->id, cvg_sql_text(i, 1)) != 0)
 		{
 			last = palloc_object(CvgPendingCommand);
@@ -71,6 +82,27 @@ cvg_pending_all(void)
 	}
 	cvg_trusted_end(&caller);
 	return all;
+}
+
+List *
+cvg_pending_all(void)
+{
+	return read_queue(false);
+}
+
+List *
+cvg_pending_postponed(void)
+{
+	return read_queue(true);
+}
+
+void
+cvg_pending_add_sources(CvgPendingCommand *refresh)
+{
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT COALESCE(s, '') FROM converge_internal.view_sources($1) s"
+								 " WHERE s IS DISTINCT FROM ''", "o", refresh->relid))
+		refresh->names = lappend(refresh->names, row[0]);
 }
 
 bool
@@ -111,20 +143,32 @@ cvg_pending_number(const CvgPendingCommand *pending)
 	return hash_bytes((const unsigned char *) pending->id, (int) strlen(pending->id));
 }
 
-/* Return the tag of the lock that announces a snapshot.  The server uses no view as a class. */
+/* Return the tag of the lock for an announcement.  The server uses no view as a class. */
 static LOCKTAG
-snapshot_tag(const CvgPendingCommand *pending)
+tag_of(const CvgPendingCommand *pending, Announcement what)
 {
 	LOCKTAG		tag;
 
-	SET_LOCKTAG_OBJECT(tag, MyDatabaseId, pending->relid, cvg_pending_number(pending), 0);
+	SET_LOCKTAG_OBJECT(tag, MyDatabaseId, pending->relid, cvg_pending_number(pending), what);
 	return tag;
+}
+
+/* Does another process hold that lock? */
+static bool
+is_announced(const CvgPendingCommand *pending, Announcement what)
+{
+	LOCKTAG		tag = tag_of(pending, what);
+
+	if (LockAcquire(&tag, ShareLock, false, true) == LOCKACQUIRE_NOT_AVAIL)
+		return true;
+	(void) LockRelease(&tag, ShareLock, false);
+	return false;
 }
 
 void
 cvg_pending_announce_snapshot(const CvgPendingCommand *pending)
 {
-	LOCKTAG		tag = snapshot_tag(pending);
+	LOCKTAG		tag = tag_of(pending, HAS_SNAPSHOT);
 
 	Assert(IsolationUsesXactSnapshot() && ActiveSnapshotSet());
 	(void) LockAcquire(&tag, ExclusiveLock, false, false);
@@ -133,28 +177,42 @@ cvg_pending_announce_snapshot(const CvgPendingCommand *pending)
 bool
 cvg_pending_has_snapshot(const CvgPendingCommand *pending)
 {
-	LOCKTAG		tag = snapshot_tag(pending);
-
 	if (pending->seen == CVG_PENDING_BEGUN &&
 		cvg_kept_find(cvg_db_find(MyDatabaseId), cvg_pending_number(pending)).state ==
 		CVG_KEPT_TAKEN)
 		return true;
-	if (LockAcquire(&tag, ShareLock, false, true) == LOCKACQUIRE_NOT_AVAIL)
-		return true;
-	(void) LockRelease(&tag, ShareLock, false);
-	return false;
+	return is_announced(pending, HAS_SNAPSHOT);
+}
+
+void
+cvg_pending_announce_computing(const CvgPendingCommand *pending)
+{
+	LOCKTAG		tag = tag_of(pending, IS_COMPUTING);
+
+	(void) LockAcquire(&tag, ExclusiveLock, false, false);
+}
+
+bool
+cvg_pending_is_computing(const CvgPendingCommand *pending)
+{
+	return is_announced(pending, IS_COMPUTING);
+}
+
+/* Return a list of strings as the text of an array. */
+static char *
+array_text(List *strings)
+{
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(strings)));
 }
 
 void
 cvg_pending_add(const CvgPendingCommand *pending)
 {
-	Datum		names = PointerGetDatum(strlist_to_textarray(pending->names));
-
 	(void) cvg_trusted_sql("INSERT INTO converge.pending_commands"
 						   " SELECT $1, coalesce(max(place), 0) + 1, clock_timestamp(), $2,"
 						   "   $3::text[], $4, $5, $6"
 						   " FROM converge.pending_commands ON CONFLICT DO NOTHING", "soslbb",
-						   pending->id, pending->relid, OidOutputFunctionCall(F_ARRAY_OUT, names),
+						   pending->id, pending->relid, array_text(pending->names),
 						   pending->seen, pending->concurrent, pending->detaches);
 }
 
@@ -169,6 +227,14 @@ cvg_pending_update(const CvgPendingCommand *pending, const char *error)
 }
 
 void
+cvg_pending_move_to_end(const char *id)
+{
+	(void) cvg_trusted_sql("UPDATE converge.pending_commands SET place ="
+						   " (SELECT max(place) + 1 FROM converge.pending_commands) WHERE id = $1",
+						   "s", id);
+}
+
+void
 cvg_pending_remove(const char *id)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.pending_commands WHERE id = $1", "s", id);
@@ -177,6 +243,15 @@ cvg_pending_remove(const char *id)
 char *
 cvg_commands_not_pending(void)
 {
+	List	   *ids = NIL;
+
+	/* a CREATE MATERIALIZED VIEW has been run even if its filling is postponed */
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_postponed())
+	{
+		if (cvg_command_was_seen(pending->id))
+			ids = lappend(ids, unconstify(char *, pending->id));
+	}
 	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge_internal.ddl_commands"
-							" EXCEPT SELECT id FROM converge.pending_commands))", "");
+							" EXCEPT SELECT id FROM converge.pending_commands"
+							" WHERE id <> ALL ($1::text[])))", "s", array_text(ids));
 }

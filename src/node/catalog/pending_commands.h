@@ -23,6 +23,11 @@
 /* Marks a refresh for which a worker has taken a snapshot, which may be lost by now. */
 #define CVG_PENDING_BEGUN	(-1)
 
+/*
+ * Marks a refresh that is to be tried again, and holds up nothing (schema/run/postponed_views.c).
+ */
+#define CVG_PENDING_POSTPONED	(-2)
+
 /* A pending command. */
 typedef struct CvgPendingCommand
 {
@@ -31,7 +36,7 @@ typedef struct CvgPendingCommand
 	List	   *names;			/* names (char *) of the relations that it concerns, in no order;
 								 * "" for all */
 	CvgStamp	seen;			/* our own timestamp in the stable clock when it arrived: up to
-								 * there, all nodes had our writes; or CVG_PENDING_BEGUN */
+								 * there, all nodes had our writes; or one of the marks */
 	bool		concurrent;		/* to be run with CONCURRENTLY; otherwise in one transaction */
 	bool		detaches;		/* it detaches a partition of the table */
 	Oid			new_index;		/* the index that an attempt has created, if any */
@@ -39,10 +44,16 @@ typedef struct CvgPendingCommand
 } CvgPendingCommand;
 
 /*
- * Return all pending commands (CvgPendingCommand *), in the order of the queue.  Sees the latest
- * committed rows, whatever the isolation level.
+ * Return all pending commands (CvgPendingCommand *) but the postponed ones, in the order of the
+ * queue.  Sees the latest committed rows, whatever the isolation level.
  */
 extern List *cvg_pending_all(void);
+
+/* Likewise, return the postponed refreshes. */
+extern List *cvg_pending_postponed(void);
+
+/* Add what the view of a refresh may read to its names. */
+extern void cvg_pending_add_sources(CvgPendingCommand *refresh);
 
 /* Does a pending command refresh a materialized view? */
 extern bool cvg_pending_is_refresh(const CvgPendingCommand *pending);
@@ -65,11 +76,20 @@ extern void cvg_pending_announce_snapshot(const CvgPendingCommand *pending);
 /* Has a worker announced that, or is one kept, so that later rows cannot get into the view? */
 extern bool cvg_pending_has_snapshot(const CvgPendingCommand *pending);
 
+/* Let others know that a refresh computes its view, until this subtransaction is rolled back. */
+extern void cvg_pending_announce_computing(const CvgPendingCommand *pending);
+
+/* Has a worker announced that? */
+extern bool cvg_pending_is_computing(const CvgPendingCommand *pending);
+
 /* Add a command at the end of the queue, unless it is queued already. */
 extern void cvg_pending_add(const CvgPendingCommand *pending);
 
 /* Store a command's fields "seen", "concurrent" and "new_index", and its last error or NULL. */
 extern void cvg_pending_update(const CvgPendingCommand *pending, const char *error);
+
+/* Put a command behind all others. */
+extern void cvg_pending_move_to_end(const char *id);
 
 /* Remove a command from the queue. */
 extern void cvg_pending_remove(const char *id);

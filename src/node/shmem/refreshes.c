@@ -22,6 +22,7 @@ typedef struct Refreshes
 	pg_atomic_uint32 begun;
 	pg_atomic_uint32 ended;
 	volatile uint32 done;		/* their refreshes have left the queue */
+	volatile bool any_postponed;
 	slock_t		mutex;			/* protects the rest */
 	CvgStamp	backlog_end;
 	CvgKeptSnapshot kept[MAX_KEPT];
@@ -73,6 +74,25 @@ void
 cvg_refreshes_found_none(CvgDb *db, uint32 before_look)
 {
 	counts_of(db)->done = before_look;
+}
+
+bool
+cvg_refreshes_note_postponed(CvgDb *db, bool any)
+{
+	bool		is_news = counts_of(db)->any_postponed != any;
+
+	counts_of(db)->any_postponed = any;
+	pg_write_barrier();			/* cvg_refreshes_found_none() may follow */
+	return is_news;
+}
+
+bool
+cvg_may_owe_refresh(const CvgDb *db)
+{
+	if (cvg_may_be_refreshing(db))
+		return true;
+	pg_read_barrier();
+	return counts_of(db)->any_postponed;
 }
 
 CvgStamp

@@ -28,6 +28,12 @@ extern void cvg_refreshes_queued(CvgDb *db);
 extern uint32 cvg_refreshes_before_look(const CvgDb *db);
 extern void cvg_refreshes_found_none(CvgDb *db, uint32 before_look);
 
+/* The manager notes whether some refresh is postponed.  Returns true if that is news. */
+extern bool cvg_refreshes_note_postponed(CvgDb *db, bool any);
+
+/* May a refresh be queued or postponed? */
+extern bool cvg_may_owe_refresh(const CvgDb *db);
+
 /*
  * Return the timestamp of the last command that may replace the refresh with the timestamp "at".
  * That stays the same until apply has passed it, and then becomes "newest".

@@ -169,7 +169,7 @@ cvg_remarks_on_views(CvgDb *db, CvgSlice remarks)
 	char		buffer[CVG_NAME_LEN];
 	CvgClockEntry status = {cvg_remark_id(cvg_slice_cstring(db->node_name), buffer)};
 
-	if (!cvg_may_be_refreshing(db))
+	if (!cvg_may_owe_refresh(db))
 		return remarks;
 	status.value = cvg_vclock_get(remarks, status.id) | CVG_STATUS_REFRESHES;
 	return cvg_horizon_with(remarks, cvg_make_clock(&status, 1));

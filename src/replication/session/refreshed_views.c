@@ -25,13 +25,13 @@
 #define LOOK_AGAIN_MS	20
 
 /*
- * Return a materialized view for which a command is queued, or InvalidOid.  Unless "among" is NIL,
- * only those relations count.
+ * Return a materialized view that one of these pending commands refreshes, or InvalidOid.  Unless
+ * "among" is NIL, only those relations count.
  */
 static Oid
-find_pending(List *among)
+find_pending(List *queue, List *among)
 {
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, queue)
 	{
 		if (cvg_pending_is_refresh(pending) &&
 			(among == NIL || list_member_oid(among, pending->relid)))
@@ -59,7 +59,7 @@ cvg_refreshes_await(List *views, int64 limit_ms)
 	MemoryContext caller = MemoryContextSwitchTo(scratch);
 	Oid			view;
 
-	while (OidIsValid(view = find_pending(views)) &&
+	while (OidIsValid(view = find_pending(cvg_pending_all(), views)) &&
 		   !cvg_has_passed(began, GetCurrentTimestamp(), limit_ms) &&
 		   (views == NIL || !is_blocked_by_us(view)))
 	{
@@ -84,7 +84,10 @@ cvg_refreshes_require(List *relations, bool can_wait)
 	}
 	if (views == NIL)
 		return;
-	view = can_wait ? cvg_refreshes_await(views, cvg_consistency_timeout_ms) : find_pending(views);
+	view = can_wait ? cvg_refreshes_await(views, cvg_consistency_timeout_ms) :
+		find_pending(cvg_pending_all(), views);
+	if (!OidIsValid(view))
+		view = find_pending(cvg_pending_postponed(), views);
 	if (OidIsValid(view))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),

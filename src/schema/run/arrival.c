@@ -9,7 +9,10 @@
  * any subtransaction, so it cannot be rolled back by itself.  If a command fails after others have
  * run, we remember the migration and abort the transaction.  The retry then skips all its commands.
  *
- * A command that converge.accept_ddl does not allow is no such failure: the issuing node has been
+ * A materialized view that this node cannot compute is no such failure, since nothing needs its
+ * rows (postponed_views.c).
+ *
+ * Neither is a command that converge.accept_ddl does not allow: the issuing node has been
  * told, and somebody may still approve the command here with converge.run_ddl().
  *
  * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
@@ -22,16 +25,20 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/shmem.h"
+#include "nodes/makefuncs.h"
 #include "schema/history/converted_key.h"
 #include "schema/run/arrival.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/late_rows.h"
+#include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
 #include "schema/run/twin_defaults.h"
 #include "upgrade/legacy/overtaken_commands.h"
+#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
 /* How long the failure of a migration is remembered.  Its cause may have been corrected. */
@@ -57,6 +64,15 @@ typedef struct Attempt
 	const CvgCommand *command;
 	const CvgArrivedStep *arrived;	/* NULL if its node has sent no record */
 	const CvgRecord *record;	/* NULL to look it up */
+	const CvgPendingCommand *source;	/* see cvg_view_attempted() */
+
+	/* what find_view() has found out */
+	Oid			view;			/* the materialized view that it refreshes or has created */
+	bool		is_refresh;
+	bool		if_not_exists;
+	bool		fills_view;		/* it is a REFRESH or a CREATE, with data */
+
+	bool		is_postponed;	/* it is a REFRESH, and has no result yet */
 } Attempt;
 
 /* Return the remembered failure of a migration, or NULL. */
@@ -128,16 +144,92 @@ attempt_command(void *arg)
 	}
 }
 
+/* Note in an Attempt whether its command is about a materialized view.  A CvgAttemptFn. */
+static void
+find_view(void *arg)
+{
+	Attempt    *attempt = arg;
+	int			nest = cvg_command_enter(attempt->command);
+	Node	   *stmt = cvg_command_parse(attempt->command->text)->stmt;
+	RangeVar   *name = NULL;
+
+	if (IsA(stmt, RefreshMatViewStmt))
+	{
+		name = ((RefreshMatViewStmt *) stmt)->relation;
+		attempt->is_refresh = true;
+		attempt->fills_view = !((RefreshMatViewStmt *) stmt)->skipData;
+	}
+	else if (IsA(stmt, CreateTableAsStmt) &&
+			 ((CreateTableAsStmt *) stmt)->objtype == OBJECT_MATVIEW)
+	{
+		name = ((CreateTableAsStmt *) stmt)->into->rel;
+		attempt->fills_view = !((CreateTableAsStmt *) stmt)->into->skipData;
+		attempt->if_not_exists = ((CreateTableAsStmt *) stmt)->if_not_exists;
+	}
+	if (name != NULL)
+		attempt->view = RangeVarGetRelid(makeRangeVar(name->schemaname, name->relname, -1), NoLock,
+										 true);
+	if (get_rel_relkind(attempt->view) != RELKIND_MATVIEW)
+		attempt->view = InvalidOid;
+	AtEOXact_GUC(false, nest);
+}
+
+/* May this be the error of reading a view that is not populated, because it is postponed? */
+static bool
+may_lack_source(const ErrorData *error)
+{
+	return error->sqlerrcode == ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
+		cvg_pending_postponed() != NIL;
+}
+
 /*
- * Run a command in a subtransaction.  Returns NULL on success, or else the error text to record.  A
- * transient error is rethrown.  arrived and record may be NULL.
+ * If the command of an Attempt is about a materialized view, postpone its filling where that is
+ * needed.  "error" is the command's, or NULL.  Returns the error that is left.
+ */
+static ErrorData *
+postpone_view(Attempt *attempt, ErrorData *error)
+{
+	CvgCommand	empty = *attempt->command;
+	Attempt		again = {&empty, attempt->arrived, attempt->record};
+	ErrorData  *left;
+
+	if (!cvg_installed(CVG_CAP_VIEW_SOURCES) || (error != NULL && cvg_error_is_of_lock(error)))
+		return error;
+	cvg_rethrow_if_canceled(cvg_attempt(find_view, attempt));
+	if (error != NULL && attempt->fills_view && !attempt->is_refresh)
+	{
+		/* later commands need the view itself */
+		empty.without_data = true;
+		if (!cvg_command_may_retry(error) && !may_lack_source(error))
+			return error;
+		if ((left = cvg_attempt(attempt_command, &again)) != NULL)
+			return left;
+		cvg_rethrow_if_canceled(cvg_attempt(find_view, attempt));
+	}
+	if (!OidIsValid(attempt->view) || (attempt->if_not_exists && error == NULL))
+		return error;
+	if (attempt->fills_view &&
+		cvg_view_attempted(attempt->command->id, attempt->view, error, attempt->source))
+	{
+		attempt->is_postponed = attempt->is_refresh;
+		return NULL;
+	}
+	if (attempt->is_refresh && error == NULL)
+		(void) cvg_postponed_drop(attempt->view);
+	return error;
+}
+
+/*
+ * Run the command of an Attempt in a subtransaction.  Returns NULL on success, or else the error
+ * text to record.  A transient error is rethrown.
  */
 static const char *
-try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgRecord *record)
+try_command(Attempt *attempt)
 {
-	Attempt		attempt = {command, arrived, record};
+	const CvgCommand *command = attempt->command;
+	const CvgRecord *record = attempt->record;
 	int			ndeferred = cvg_command_deferred_count();
-	ErrorData  *error = cvg_attempt(attempt_command, &attempt);
+	ErrorData  *error = cvg_attempt(attempt_command, attempt);
 
 	/* rows that the issuing node had not seen may be the cause; if so, retry without them */
 	if (error != NULL && cvg_command_is_accepted(command))
@@ -147,10 +239,11 @@ try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgR
 
 		cvg_command_discard_deferred(ndeferred);
 		error = cvg_run_without_late_rows(cvg_command_parse(command->text)->stmt, record, error,
-										  attempt_command, &attempt);
+										  attempt_command, attempt);
 		AtEOXact_GUC(false, nest);
 	}
 	cvg_collisions_send(record != NULL ? record->seen : cvg_slice(NULL, 0));
+	error = postpone_view(attempt, error);
 	if (error == NULL)
 		return NULL;
 	cvg_command_discard_deferred(ndeferred);
@@ -165,8 +258,10 @@ try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgR
  * error text to record.
  */
 static const char *
-run_step(const CvgCommand *command, const CvgArrivedStep *arrived)
+run_step(Attempt *attempt)
 {
+	const CvgCommand *command = attempt->command;
+	const CvgArrivedStep *arrived = attempt->arrived;
 	const FailedMigration *migration = find_failed_migration(arrived->record);
 	const char *error;
 
@@ -177,10 +272,21 @@ run_step(const CvgCommand *command, const CvgArrivedStep *arrived)
 					 migration->command, migration->error);
 	if (arrived->conflict != NULL)
 		return arrived->conflict;
-	error = try_command(command, arrived, arrived->record);
-	if (error != NULL && arrived->record->migration.nsteps > 1 && cvg_command_is_accepted(command))
+	error = try_command(attempt);
+	if (error != NULL && !attempt->is_refresh && arrived->record->migration.nsteps > 1 &&
+		cvg_command_is_accepted(command))
 		fail_migration(arrived, error);
 	return error;
+}
+
+/* Run the command of an Attempt, and record its result if it has one. */
+static void
+run_and_record(Attempt *attempt)
+{
+	const char *error = attempt->arrived != NULL ? run_step(attempt) : try_command(attempt);
+
+	if (!attempt->is_postponed)
+		cvg_command_record(attempt->command, error);
 }
 
 bool
@@ -201,8 +307,7 @@ cvg_command_arrived(const CvgCommand *command)
 		cvg_command_record(command, NULL);
 		return false;
 	}
-	cvg_command_record(command, arrived != NULL ? run_step(command, arrived) :
-					   try_command(command, NULL, NULL));
+	run_and_record(&(Attempt) {command, arrived, arrived != NULL ? arrived->record : NULL});
 	return true;
 }
 
@@ -210,5 +315,17 @@ void
 cvg_command_run_pending(const CvgCommand *command)
 {
 	Assert(IsTransactionState());
-	cvg_command_record(command, try_command(command, NULL, cvg_record_of_command(command->id)));
+	run_and_record(&(Attempt) {command, NULL, cvg_record_of_command(command->id)});
+}
+
+void
+cvg_command_conclude_refresh(const CvgCommand *command, ErrorData *error,
+							 const CvgPendingCommand *source)
+{
+	Attempt		attempt = {command,.source = source};
+
+	Assert(IsTransactionState());
+	error = postpone_view(&attempt, error);
+	if (!attempt.is_postponed)
+		cvg_command_record(command, error ? cvg_command_describe_error(command, error) : NULL);
 }

@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/commands.h"
+#include "node/catalog/pending_commands.h"
 #include "schema/notes/record.h"
 
 /*
@@ -25,5 +26,12 @@ extern bool cvg_command_arrived(const CvgCommand *command);
 
 /* Run a command that had been queued for the background (background.h). */
 extern void cvg_command_run_pending(const CvgCommand *command);
+
+/*
+ * Record the result of a REFRESH that the caller has run in an earlier transaction, or postpone it.
+ * The last two arguments are as for cvg_view_attempted().
+ */
+extern void cvg_command_conclude_refresh(const CvgCommand *command, ErrorData *error,
+										 const CvgPendingCommand *source);
 
 #endif							/* CVG_SCHEMA_RUN_ARRIVAL_H */

@@ -413,6 +413,13 @@ tell_at_end(MemoryContextCallbackFunction tell)
 	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 }
 
+void
+cvg_background_announce_refresh(void)
+{
+	tell_at_end(tell_of_refresh);
+	cvg_refreshes_queuing(cvg_db());
+}
+
 /* A received command, and what read_command() finds out about it. */
 typedef struct Arrival
 {
@@ -463,16 +470,6 @@ defines_nothing(const char *id)
 	return arrived != NULL;
 }
 
-/* Add what the view of a REFRESH may read to its names. */
-static void
-add_sources(CvgPendingCommand *refresh)
-{
-	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("SELECT COALESCE(s, '') FROM converge_internal.view_sources($1) s"
-								 " WHERE s IS DISTINCT FROM ''", "o", refresh->relid))
-		refresh->names = lappend(refresh->names, row[0]);
-}
-
 /*
  * Prepare to queue the REFRESH of an Arrival.  If it has to run at once instead, wait for what it
  * depends on, and return false.  A queued one can wait only for other refreshes, because a command
@@ -483,20 +480,26 @@ prepare_refresh(Arrival *a, bool has_rows)
 {
 	bool		may_queue = !has_rows && defines_nothing(a->command->id) &&
 		!is_contested(a->command);
+	bool		is_computing = false;
 
-	add_sources(&a->pending);
+	cvg_pending_add_sources(&a->pending);
 	foreach_ptr(CvgPendingCommand, earlier, cvg_pending_all())
 	{
 		if (earlier->detaches || (earlier->concurrent && earlier->relid == a->pending.relid))
 			may_queue = false;
+		is_computing |= cvg_pending_is_computing(earlier);
 	}
 	if (may_queue)
 	{
-		tell_at_end(tell_of_refresh);
-		cvg_refreshes_queuing(cvg_db());
+		cvg_background_announce_refresh();
 		return true;
 	}
-	cvg_view_wait_begin(cvg_db(), a->command->id, true);
+
+	/* we come here again within a second, and so the wait lasts only while a view is computed */
+	if (is_computing)
+		cvg_view_wait_begin(cvg_db(), a->command->id, true);
+	else
+		cvg_view_wait_end(cvg_db(), a->command->id);
 	foreach_ptr(CvgPendingCommand, earlier, cvg_pending_all())
 	{
 		if (cvg_pending_is_refresh(earlier) || earlier->detaches ?

@@ -37,6 +37,9 @@ typedef void (*CvgRunFn) (const CvgCommand *command);
 extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing,
 								bool has_rows);
 
+/* Tell other processes that this transaction adds a refresh to the queue. */
+extern void cvg_background_announce_refresh(void);
+
 /*
  * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a
  * note about the table waits.  With "routing", only a DETACH that has not begun counts, since rows

@@ -32,6 +32,7 @@
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/try_catch.h"
+#include "parser/analyze.h"
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
 #include "replication/apply/apply_int.h"
@@ -97,7 +98,8 @@ execute_tree(const char *text, RawStmt *raw)
 	if (concurrent_flag(raw->stmt) != NULL)
 		*concurrent_flag(raw->stmt) = false;
 	wrapper->commandType = CMD_UTILITY;
-	wrapper->utilityStmt = raw->stmt;
+	wrapper->utilityStmt = !IsA(raw->stmt, CreateTableAsStmt) ? raw->stmt :
+		parse_analyze_fixedparams(raw, text, NULL, 0, NULL)->utilityStmt;
 	wrapper->stmt_location = raw->stmt_location;
 	wrapper->stmt_len = raw->stmt_len;
 	ProcessUtility(wrapper, text, false, PROCESS_UTILITY_QUERY, NULL, NULL, None_Receiver, NULL);
@@ -343,6 +345,11 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
+	if (command->without_data && edited != CVG_EDITED_AWAY)
+	{
+		castNode(CreateTableAsStmt, raw->stmt)->into->skipData = true;
+		edited = CVG_EDITED_SOME;
+	}
 	new_table = cvg_command_new_table_setting(command);
 	if (edited != CVG_EDITED_AWAY)
 	{

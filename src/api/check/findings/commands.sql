@@ -40,8 +40,13 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
         THEN format('replicated command %s of role "%s" has not finished yet', c.id, c.role)
         ELSE format('replicated command "%s" has not finished yet%s', q.beginning, ': ' || p.error)
         END AS finding,
-    'The command runs in the background, and waits for older transactions; see pg_stat_activity. '
-        || 'Later commands on the same table wait until it has finished.' AS hint,
+    -- -2 is CVG_PENDING_POSTPONED
+    CASE WHEN p.seen = -2
+        THEN 'Correct the problem, or drop the materialized view. Its refresh is tried again by '
+            || 'itself, and replication goes on meanwhile.'
+        ELSE 'The command runs in the background, and waits for older transactions; see '
+            || 'pg_stat_activity. Later commands on the same table wait until it has finished.'
+        END AS hint,
     NULL AS command
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
     LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id;

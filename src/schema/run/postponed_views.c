@@ -1,0 +1,130 @@
+/*-------------------------------------------------------------------------
+ *
+ * postponed_views.c
+ *	  What follows when this node cannot compute a materialized view for another node's command.
+ *
+ * No row or command needs the contents of a view, so such a failure ends only the refresh.  If its
+ * cause may pass, as with a missing file or a full disk, the refresh is *postponed*: it stays in
+ * converge.pending_commands, and a worker tries it again on the rows of that time
+ * (group/worker/command_runner.c).  Unlike other pending commands, it holds up nothing.
+ *
+ * A view that may read such a view is computed at once, from the old contents, and is postponed
+ * too, so that it is computed once more after its source.  A view has at most one postponed
+ * refresh, since the next refresh replaces it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/capabilities.h"
+#include "node/guc.h"
+#include "node/sql/sql.h"
+#include "schema/run/background.h"
+#include "schema/run/postponed_views.h"
+#include "schema/run/run_command.h"
+#include "storage/table/user_tables.h"
+
+bool
+cvg_error_is_of_lock(const ErrorData *error)
+{
+	return error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED;
+}
+
+/*
+ * May a refresh read the view of another?  We go by names, so namesakes do not count.  The names in
+ * the queue may be outdated, since migrations do not wait for a postponed refresh.
+ */
+static bool
+may_read(const CvgPendingCommand *refresh, const CvgPendingCommand *other)
+{
+	const char *name = cvg_pending_relation(other);
+	CvgPendingCommand present = {refresh->id, refresh->relid};
+
+	if (name[0] == '\0' || strcmp(name, cvg_pending_relation(refresh)) == 0)
+		return false;
+	cvg_pending_add_sources(&present);
+	return cvg_pending_uses(&present, cvg_slice_cstring(name));
+}
+
+const CvgPendingCommand *
+cvg_postponed_source(const CvgPendingCommand *refresh)
+{
+	foreach_ptr(CvgPendingCommand, other, cvg_pending_postponed())
+	{
+		if (strcmp(other->id, refresh->id) == 0)
+			break;
+		if (may_read(refresh, other))
+			return other;
+	}
+	return NULL;
+}
+
+bool
+cvg_postponed_drop(Oid view)
+{
+	foreach_ptr(CvgPendingCommand, other, cvg_pending_postponed())
+	{
+		if (other->relid != view)
+			continue;
+		cvg_command_set_result(other->id, NULL);
+		cvg_pending_remove(other->id);
+		return true;
+	}
+	return false;
+}
+
+/* Put the postponed refreshes that may read a view behind that of the view, in their order. */
+static void
+move_readers_behind(const CvgPendingCommand *refresh)
+{
+	foreach_ptr(CvgPendingCommand, other, cvg_pending_postponed())
+	{
+		if (may_read(other, refresh))
+			cvg_pending_move_to_end(other->id);
+	}
+}
+
+bool
+cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
+				   const CvgPendingCommand *source)
+{
+	CvgPendingCommand refresh = {id, view,.seen = CVG_PENDING_POSTPONED};
+	bool		may_pass = error != NULL && cvg_command_may_retry(error);
+	bool		has_replaced = cvg_postponed_drop(view);
+	const char *why;
+
+	if (!cvg_installed(CVG_CAP_VIEW_SOURCES))
+		return false;
+	if (source == NULL)
+		source = cvg_postponed_source(&refresh);
+	if (!may_pass && source == NULL)
+		return false;
+
+	why = may_pass ? error->message :
+		psprintf("it may read materialized view \"%s\", which is still to be refreshed",
+				 cvg_pending_relation(source));
+	ereport(LOG,
+			(errmsg("could not refresh materialized view \"%s\" for replicated command \"%s\": %s",
+					get_rel_name(view), id, why),
+			 errdetail("It will be tried again.")));
+	cvg_pending_add(&refresh);
+	cvg_pending_update(&refresh, why);
+	if (has_replaced)
+		move_readers_behind(&refresh);
+	cvg_background_announce_refresh();
+	return true;
+}
+
+void
+cvg_view_fill(const char *id, Oid view)
+{
+	CvgCommand	command;
+
+	if (!cvg_command_find(id, &command))
+		return;
+	command.text = psprintf("REFRESH MATERIALIZED VIEW %s", cvg_qualified_name(view));
+	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",
+									"o", view);
+	cvg_command_run(&command, cvg_accept_ddl);
+}

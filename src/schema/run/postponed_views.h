@@ -1,0 +1,41 @@
+/*-------------------------------------------------------------------------
+ *
+ * postponed_views.h
+ *	  What follows when this node cannot compute a materialized view for another node's command.
+ *
+ * All functions need a transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_RUN_POSTPONED_VIEWS_H
+#define CVG_RUN_POSTPONED_VIEWS_H
+
+#include "node/compat.h"
+
+#include "node/catalog/pending_commands.h"
+
+/* Is this a lock timeout or a deadlock?  A refresh is then repeated at its place in the log. */
+extern bool cvg_error_is_of_lock(const ErrorData *error);
+
+/*
+ * Return the first postponed refresh of a view that this refresh may read, or NULL.  If the refresh
+ * is itself postponed, only earlier ones count.
+ */
+extern const CvgPendingCommand *cvg_postponed_source(const CvgPendingCommand *refresh);
+
+/*
+ * Act on the first attempt to fill a view for the command with this id; "error" is NULL if it has
+ * succeeded.  Returns true if the refresh is now postponed.  Otherwise the caller records the
+ * result.  "source" is what cvg_postponed_source() has returned before the attempt, if it was in
+ * another transaction.
+ */
+extern bool cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
+							   const CvgPendingCommand *source);
+
+/* Drop the postponed refresh of a view, which a later command replaces.  Was there one? */
+extern bool cvg_postponed_drop(Oid view);
+
+/* Refresh a view with the settings of a command, but under its present name and owner. */
+extern void cvg_view_fill(const char *id, Oid view);
+
+#endif							/* CVG_RUN_POSTPONED_VIEWS_H */
