@@ -155,6 +155,10 @@ bench-shards:
 bench-sizing:
 	@ROWS="$(ROWS)" bash bench/sizing.sh
 
+.PHONY: bench-truncate
+bench-truncate:
+	@ROWS="$(ROWS)" bash bench/truncate.sh
+
 coverage:
 	@bash tools/coverage.sh
 
