@@ -580,7 +580,17 @@ check('the README leads to converge.help', grep { slurp($_) !~ /FROM converge\.h
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
 
 # The files that an invariant names are looked for above, like those on any page.
-my %is_mutant = map { (split)[0] => 1 } `perl test/mutants/mutants.pl list`;
+my %is_mutant = map { /^(\S+) (\w+) (\S+)/ ? ($1 => [ $2, $3 ]) : () } `perl test/mutants/mutants.pl list`;
+
+# The gate runs all unit and isolation tests and simulators, and some TAP files.  A mistake in the
+# simulator's model says nothing about our code.
+my %is_in_gate = map { $_ => 1 } split ' ', `perl test/choose.pl gate`;
+for my $name (keys %is_mutant)
+{
+	my ($kind, $test) = @{ $is_mutant{$name} };
+	$is_in_gate{$name} = $kind =~ /^(unit|sim|isolation)$/ || $is_in_gate{"test/t/$test.pl"};
+}
+my @ungated;
 my (undef, @invariants) = split /^### /m, slurp('docs/protocol.md');
 my @unguarded = @invariants ? () : 'there is none';
 for my $number (1 .. @invariants)
@@ -592,8 +602,10 @@ for my $number (1 .. @invariants)
 	push @unguarded, "$number is incomplete"
 	  if !$part{Why} || ($part{'Kept by'} // '') !~ /\.[ch]`/ || !@guards;
 	push @unguarded, map { "$number: $_" } grep { !$is_mutant{$_} && !(m{^test/} && -f) } @guards;
+	push @ungated, $number if !grep { $is_in_gate{$_} } @guards;
 }
 check('each invariant of docs/protocol.md has a reason, a file, and guards that exist', @unguarded);
+check('each invariant has a guard that the gate runs, or a mutant whose test it runs', @ungated);
 
 # --- tiers --------------------------------------------------------------
 my @short = split ' ', `perl test/choose.pl short`;

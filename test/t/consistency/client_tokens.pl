@@ -90,12 +90,14 @@ execute($there, $_) for 'BEGIN', q{INSERT INTO notes VALUES (4, 'in a block')};
 ($said) = execute($there, 'COMMIT');
 my ($before, $after) = map { /^1;\{a:(\d+)/ } $first, $said->{$name} // '';
 cmp_ok($after // 0, '>', $before, 'a COMMIT says what its transaction has written');
+my $committed = $said->{$name};
 execute($there, 'BEGIN');
 eval { execute($there, 'SELECT 1 / (id - id) FROM notes') };
 (undef) = eval { hear($there) };
 ($said) = execute($there, 'ROLLBACK');
-ok( !defined $said->{$name} || $said->{$name} =~ /^1;/,
-	'a transaction that fails takes nothing back');
+is($said->{$name} // $committed, $committed, "a transaction that fails leaves the client's token");
+(undef, @rows) = execute($there, "SHOW $name");
+is("@rows", $committed, "it takes nothing back from the session's token");
 
 # --- the example application ----------------------------------------------------------------------
 my ($python) = grep { system("$_ -c 'import psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3',
