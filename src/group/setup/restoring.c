@@ -123,6 +123,7 @@ static void
 reset_script(Target target)
 {
 	cvg_restore_set_running(false);
+	cvg_restore_limit_end();
 	cvg_drops_forget();
 	if (script.edited_path != NULL)
 		pfree(script.edited_path);

@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "node/backend/wait_event.h"
 #include "node/shmem/restore_state.h"
 #include "steps.h"
 #include "storage/ipc.h"
@@ -20,6 +21,7 @@
 #define PROGRAM_GAP_MS	2000
 #define PERSON_GAP_MS	600000
 
+#define LOOK_MS			20
 #define MAX_LIMITS		16
 
 /* A limit that a session has left for later ones. */
@@ -28,7 +30,9 @@ typedef struct LeftLimit
 	Oid			database;
 	Oid			user;
 	CvgRestoreLimit limit;
-	TimestampTz at;
+	TimestampTz since;			/* a session that is older is none of the later ones */
+	TimestampTz at;				/* the same, or when the session has exited */
+	int			pid;			/* of that session while its script goes on, else 0 */
 } LeftLimit;
 
 /* All that is shared. */
@@ -43,6 +47,9 @@ typedef struct RestoreState
 } RestoreState;
 
 static RestoreState *restores = NULL;
+
+/* What this session has left. */
+static LeftLimit own;
 
 /* Request the shared memory. */
 void
@@ -83,13 +90,43 @@ slot_of(Oid user)
 	return oldest;
 }
 
+/* Share the limit of this session as of now.  "pid" is 0 if no more statements will follow. */
+static void
+share_limit(int pid)
+{
+	own.pid = pid;
+	own.at = GetCurrentTimestamp();
+	SpinLockAcquire(&restores->mutex);
+	*slot_of(own.user) = own;
+	SpinLockRelease(&restores->mutex);
+}
+
+/* Leave the limit once more as the session exits, however long its last statement has taken. */
+static void
+leave_at_exit(int code, Datum arg)
+{
+	if (own.limit != CVG_RESTORE_FREE)
+		share_limit(0);
+}
+
 void
 cvg_restore_limit_leave(CvgRestoreLimit limit)
 {
-	LeftLimit	left = {MyDatabaseId, GetAuthenticatedUserId(), limit, GetCurrentTimestamp()};
+	if (!OidIsValid(own.database))
+		on_shmem_exit(leave_at_exit, (Datum) 0);
+	own = (LeftLimit) {MyDatabaseId, GetAuthenticatedUserId(), limit, GetCurrentTimestamp()};
+	share_limit(MyProcPid);
+}
 
+void
+cvg_restore_limit_end(void)
+{
+	if (own.limit == CVG_RESTORE_FREE)
+		return;
+	own.limit = CVG_RESTORE_FREE;
 	SpinLockAcquire(&restores->mutex);
-	*slot_of(left.user) = left;
+	if (slot_of(own.user)->pid == MyProcPid)
+		slot_of(own.user)->pid = 0;
 	SpinLockRelease(&restores->mutex);
 }
 
@@ -97,13 +134,24 @@ CvgRestoreLimit
 cvg_restore_limit_find(void)
 {
 	Oid			user = GetAuthenticatedUserId();
-	LeftLimit	left;
 
-	SpinLockAcquire(&restores->mutex);
-	left = *slot_of(user);
-	SpinLockRelease(&restores->mutex);
-	return left.database == MyDatabaseId && left.user == user && left.at <= MyStartTimestamp &&
-		!cvg_has_passed(left.at, MyStartTimestamp, PROGRAM_GAP_MS) ? left.limit : CVG_RESTORE_FREE;
+	for (int ms = 0;; ms += LOOK_MS)
+	{
+		LeftLimit	left;
+
+		SpinLockAcquire(&restores->mutex);
+		left = *slot_of(user);
+		SpinLockRelease(&restores->mutex);
+		if (left.database != MyDatabaseId || left.user != user || left.since > MyStartTimestamp)
+			return CVG_RESTORE_FREE;
+		if (!cvg_has_passed(left.at, Max(left.at, MyStartTimestamp), PROGRAM_GAP_MS))
+			return left.limit;
+
+		/* a client that disconnects does not wait for the exit of its session */
+		if (left.limit == CVG_RESTORE_FREE || left.pid == 0 || ms >= PROGRAM_GAP_MS)
+			return CVG_RESTORE_FREE;
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	}
 }
 
 /* Stop counting this session, as it exits. */

@@ -26,10 +26,13 @@ typedef enum CvgRestoreLimit
 	CVG_RESTORE_REFUSED			/* it may do nothing */
 } CvgRestoreLimit;
 
-/* Leave a limit for the sessions that this user starts in the next few seconds. */
+/* Leave a limit for the sessions that this user starts soon after now, or after this one exits. */
 extern void cvg_restore_limit_leave(CvgRestoreLimit limit);
 
-/* Return the limit that was left for this session. */
+/* Say that the script of this session has ended, so that its exit leaves no limit. */
+extern void cvg_restore_limit_end(void);
+
+/* Return the limit that was left for this session.  May wait briefly for another to exit. */
 extern CvgRestoreLimit cvg_restore_limit_find(void);
 
 /* Say whether this session is restoring the database of converge.auto_join.  Its exit ends that. */
