@@ -179,24 +179,74 @@ relation_named(List *names, int n)
 							true);
 }
 
+/* Is a name one of these (char *)? */
+static bool
+is_among(const char *name, List *names)
+{
+	foreach_ptr(char, other, names)
+	{
+		if (strcmp(name, other) == 0)
+			return true;
+	}
+	return false;
+}
+
 bool
 cvg_dump_drops_own_trigger(Node *stmt, Oid *table)
 {
 	List	   *names = dropped_name(stmt, OBJECT_TRIGGER);
+	Oid			relid;
 
 	*table = InvalidOid;
-	foreach_ptr(char, own, names != NIL ? CVG_OWN_TRIGGERS : NIL)
-	{
-		Oid			relid;
+	if (names == NIL || !is_among(strVal(llast(names)), CVG_OWN_TRIGGERS))
+		return false;
+	relid = relation_named(names, list_length(names) - 1);
+	if (OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)))
+		*table = relid;
+	return true;
+}
 
-		if (strcmp(strVal(llast(names)), own) != 0)
-			continue;
-		relid = relation_named(names, list_length(names) - 1);
-		if (OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)))
-			*table = relid;
-		return true;
-	}
-	return false;
+Oid
+cvg_dump_triggered_table(Node *stmt)
+{
+	CreateTrigStmt *trigger = (CreateTrigStmt *) stmt;
+
+	return IsA(stmt, CreateTrigStmt) && is_among(trigger->trigname, CVG_OWN_TRIGGERS) ?
+		RangeVarGetRelid(trigger->relation, NoLock, true) : InvalidOid;
+}
+
+AlterTableCmd *
+cvg_dump_switch_of_own_trigger(Node *stmt)
+{
+	AlterTableCmd *cmd = only_subcommand(stmt);
+
+	return cmd != NULL && cmd->subtype >= AT_EnableTrig && cmd->subtype <= AT_DisableTrig &&
+		is_among(cmd->name, CVG_OWN_TRIGGERS) ? cmd : NULL;
+}
+
+Oid
+cvg_dump_labeled_table(Node *stmt)
+{
+	SecLabelStmt *label = (SecLabelStmt *) stmt;
+	int			n;
+
+	if (!IsA(stmt, SecLabelStmt) || label->provider == NULL ||
+		strcmp(label->provider, "pg_converge") != 0 ||
+		(label->objtype != OBJECT_TABLE && label->objtype != OBJECT_COLUMN))
+		return InvalidOid;
+	n = list_length((List *) label->object) - (label->objtype == OBJECT_COLUMN ? 1 : 0);
+	return n > 0 ? relation_named((List *) label->object, n) : InvalidOid;
+}
+
+bool
+cvg_dump_grants_peer(Node *stmt)
+{
+	GrantStmt  *grant = (GrantStmt *) stmt;
+
+	return IsA(stmt, GrantStmt) && grant->is_grant &&
+		IsA(linitial(grant->objects), ObjectWithArgs) && cvg_dump_defines_extension(stmt) &&
+		is_among(strVal(llast(linitial_node(ObjectWithArgs, grant->objects)->objname)),
+				 list_make3("hello", "pull", "fetch"));
 }
 
 /* Return the existing constraint that a statement drops from a table, or InvalidOid. */

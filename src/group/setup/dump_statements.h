@@ -50,6 +50,18 @@ extern const char *cvg_dump_extension_name(Node *stmt);
 /* Does it drop one of our triggers?  *table is its table if that is replicated, else InvalidOid. */
 extern bool cvg_dump_drops_own_trigger(Node *stmt, Oid *table);
 
+/* Return the existing table on which it creates one of our triggers, or InvalidOid. */
+extern Oid	cvg_dump_triggered_table(Node *stmt);
+
+/* Return its only subcommand if that enables or disables one of our triggers, or else NULL. */
+extern AlterTableCmd *cvg_dump_switch_of_own_trigger(Node *stmt);
+
+/* Return the existing table that gets a label of ours, or whose column does; or InvalidOid. */
+extern Oid	cvg_dump_labeled_table(Node *stmt);
+
+/* Is this a GRANT on one of the functions that converge.grant_peer() grants? */
+extern bool cvg_dump_grants_peer(Node *stmt);
+
 /* Return the existing index that it drops, alone or with a constraint, or InvalidOid. */
 extern Oid	cvg_dump_dropped_index(Node *stmt);
 

@@ -10,6 +10,8 @@
  * On a member of a group, each statement runs as if it were typed, with these exceptions:
  *
  * - The extension, its tables, triggers and settings are the node's own, so the dump's are skipped.
+ * - A table that the script has not created keeps its strategies, and a local table stays local.
+ * - No role becomes a peer.
  * - A script that has rows to replace those of the tables, but has not dropped them, *spares* the
  *   filled tables that have no key, and sets no sequence back.
  * - A local table is *kept* if other nodes have rows of their own in it, which the dump lacks.
@@ -30,12 +32,14 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/index.h"
+#include "commands/trigger.h"
 #include "group/members/candidacy.h"
 #include "group/setup/dump_drops.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/restoring.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/history.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -50,6 +54,7 @@
 #include "nodes/makefuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parsetree.h"
+#include "schema/ddl/ddl.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/peer_objects.h"
@@ -60,7 +65,9 @@
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -113,8 +120,12 @@ static struct
 	bool		has_dropped_late;	/* and more than cvg_dump_defines_early_drop() brings back */
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
+	bool		has_tables;		/* it has tried to create one */
+	Oid			untriggered;	/* the table of the last trigger of ours, if that was skipped */
 	char	   *edited_path;	/* its search_path, if that is not empty as pg_dump has it */
-	List	   *fillable;		/* OIDs of the tables that it may fill */
+	List	   *created;		/* OIDs of the tables that it has created */
+	List	   *fillable;		/* and of those that it may fill */
+	List	   *schema_users;	/* and of the roles that it has let use our schema */
 	List	   *options;		/* the TableOptions of those that it drops */
 }			script;
 
@@ -127,7 +138,9 @@ reset_script(Target target)
 	cvg_drops_forget();
 	if (script.edited_path != NULL)
 		pfree(script.edited_path);
+	list_free(script.created);
 	list_free(script.fillable);
+	list_free(script.schema_users);
 	list_free_deep(script.options);
 	memset(&script, 0, sizeof(script));
 	script.target = target;
@@ -239,6 +252,7 @@ advance(Node *stmt, CvgDumpPart part)
 	}
 	script.is_first |= part == CVG_DUMP_DEFINITIONS;
 	script.part = Max(script.part, part);
+	script.has_tables |= stmt != NULL && IsA(stmt, CreateStmt);
 	script.is_whole |= stmt != NULL && cvg_dump_creates_own_schema(stmt);
 	script.is_past_rows |= stmt != NULL && part == CVG_DUMP_REST && !IsA(stmt, CopyStmt);
 	if (part != CVG_DUMP_DROPS && cvg_drops_run(stmt != NULL && !IsTransactionBlock()))
@@ -366,14 +380,21 @@ begin_whole(void)
 	script.lacks_consent = superuser() && !cvg_accepts_superusers();
 }
 
+/* Add an OID to one of the script's lists. */
+static void
+remember(List **list, Oid oid)
+{
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	*list = lcons_oid(oid, *list);
+	MemoryContextSwitchTo(caller);
+}
+
 /* Let the script fill a table, whatever is written to it from now on. */
 static void
 note_fillable(Oid relid)
 {
-	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
-
-	script.fillable = lcons_oid(relid, script.fillable);
-	MemoryContextSwitchTo(caller);
+	remember(&script.fillable, relid);
 }
 
 /*
@@ -513,6 +534,7 @@ prepare_drop(ObjectAddress *table)
 static void
 note_created(Oid relid)
 {
+	remember(&script.created, relid);
 	note_fillable(relid);
 	foreach_ptr(TableOptions, options, script.options)
 	{
@@ -679,6 +701,96 @@ skips_extension(Node *stmt)
 	return true;
 }
 
+/*
+ * Is a table that is not replicated meant to stay so?  Otherwise it awaits converge.replicate(), and
+ * our triggers keep writers out until then.  A job or section cannot know who has created it.
+ */
+static bool
+stays_local(Oid relid)
+{
+	Oid			root = cvg_root_table(relid);
+	int64		missed;
+
+	if (cvg_states_outside(relid, NULL))
+		return false;
+	return cvg_history_left(root, &missed) ||
+		(cvg_schema_note(get_rel_namespace(root)).found && !cvg_schema_wants_table(root)) ||
+		(script.has_tables && !list_member_oid(script.created, root) &&
+		 !cvg_has_state_column(root));
+}
+
+/* Is this a label or trigger of ours, or the switch of such a trigger, that is not to run? */
+static bool
+leaves_table_alone(Node *stmt)
+{
+	AlterTableCmd *cmd = cvg_dump_switch_of_own_trigger(stmt);
+	Oid			relid = cvg_dump_triggered_table(stmt);
+
+	if (OidIsValid(relid))
+	{
+		bool		skips = !OidIsValid(cvg_registered_root(relid)) ? stays_local(relid) :
+			OidIsValid(get_trigger_oid(relid, ((CreateTrigStmt *) stmt)->trigname, true));
+
+		script.untriggered = skips ? relid : InvalidOid;
+		return skips;
+	}
+	if (cmd != NULL)
+	{
+		/* a dump switches a trigger right after creating it, unless a partition inherits it */
+		relid = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
+		if (relid != script.untriggered && !(script.has_tables && get_rel_relispartition(relid)))
+			return false;
+		if (relid == script.untriggered &&
+			(cmd->subtype == AT_EnableAlwaysTrig || !OidIsValid(cvg_registered_root(relid))))
+			return OidIsValid(relid);
+	}
+	else
+		relid = cvg_dump_labeled_table(stmt);
+	return OidIsValid(relid) && !list_member_oid(script.created, relid);
+}
+
+/* Has a role, or PUBLIC for InvalidOid, a privilege of its own on our schema? */
+static bool
+uses_own_schema(Oid role)
+{
+	return cvg_trusted_sql("SELECT FROM pg_namespace, aclexplode(nspacl)"
+						   " WHERE nspname = $1 AND grantee = $2", "so", CVG_SCHEMA, role) > 0;
+}
+
+/*
+ * Return whether a superuser's GRANT or REVOKE is to run.  One that makes a role a peer is not,
+ * since converge.revoke_peer() may have been called after the dump.  That also revokes the use of
+ * our schema, which a dump grants before anything shows what for; so we take that back.
+ */
+static bool
+runs_grant(GrantStmt *stmt)
+{
+	RoleSpec   *grantee = linitial(stmt->grantees);
+	Oid			role = grantee->roletype == ROLESPEC_PUBLIC ? InvalidOid :
+		get_rolespec_oid(grantee, true);
+
+	if (!cvg_dump_grants_peer((Node *) stmt))
+	{
+		if (stmt->is_grant && stmt->objtype == OBJECT_SCHEMA && OidIsValid(role) &&
+			cvg_dump_defines_extension((Node *) stmt) && !uses_own_schema(role))
+			remember(&script.schema_users, role);
+		return true;
+	}
+	if (!OidIsValid(role) ||
+		cvg_trusted_sql("SELECT WHERE has_function_privilege($1, 'converge.hello(bytea)',"
+						" 'EXECUTE')", "o", role) > 0)
+		return skip_own();
+	if (list_member_oid(script.schema_users, role))
+		(void) cvg_trusted_sql(psprintf("REVOKE USAGE ON SCHEMA converge FROM %s",
+										quote_identifier(GetUserNameFromId(role, false))), "");
+	ereport(WARNING,
+			(errcode(ERRCODE_WARNING_PRIVILEGE_NOT_GRANTED),
+			 errmsg("role \"%s\" is not a peer of this node, skipping",
+					GetUserNameFromId(role, false)),
+			 errhint("To let it read all replicated rows, call converge.grant_peer().")));
+	return false;
+}
+
 /* Check a statement of a script on a member, and return whether it is to run. */
 static bool
 member_runs(CvgUtility *u)
@@ -706,8 +818,10 @@ member_runs(CvgUtility *u)
 	}
 	if (OidIsValid(copied))
 		check_may_fill(copied, stmt);
+	if (leaves_table_alone(stmt))
+		return skip_own();
 	if (IsA(stmt, GrantStmt) && superuser())
-		return true;
+		return runs_grant((GrantStmt *) stmt);
 	return !cvg_dump_defines_extension(stmt) ||
 		(IsA(stmt, AlterDatabaseSetStmt) && script.part != CVG_DUMP_ANYWHERE) || skip_own();
 }
@@ -781,7 +895,12 @@ cvg_restore_utility(CvgUtility *u)
 	script.is_nested = true;
 	PG_TRY();
 	{
+		RangeVar   *table = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation : NULL;
+
 		advance(stmt, cvg_dump_part(stmt));
+		if (table != NULL && ((CreateStmt *) stmt)->if_not_exists &&
+			OidIsValid(RangeVarGetRelid(table, NoLock, true)))
+			table = NULL;
 
 		/* extensions are a superuser's job on each node */
 		if (script.lacks_consent && !IsA(stmt, CreateExtensionStmt) &&
@@ -792,9 +911,8 @@ cvg_restore_utility(CvgUtility *u)
 			cvg_utility_go_on(u);
 		else
 			cvg_dump_discard_rows(stmt);
-		if (script.target == TARGET_MEMBER && IsA(stmt, CreateStmt) &&
-			!((CreateStmt *) stmt)->if_not_exists)
-			note_created(RangeVarGetRelid(((CreateStmt *) stmt)->relation, NoLock, false));
+		if (script.target == TARGET_MEMBER && table != NULL)
+			note_created(RangeVarGetRelid(table, NoLock, false));
 	}
 	PG_FINALLY();
 	{
