@@ -35,6 +35,7 @@
 #include "commands/trigger.h"
 #include "group/members/candidacy.h"
 #include "group/setup/dump_drops.h"
+#include "group/setup/dump_read_only.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/restoring.h"
@@ -108,6 +109,7 @@ static struct
 	Target		target;
 	CvgRestoreLimit limit;
 	CvgDumpPart part;			/* the latest that it has reached */
+	bool		has_begun;		/* the session has a script, even if its target is none */
 	bool		is_nested;		/* one of its utility statements is running */
 	bool		is_first;		/* it is no later session of pg_restore --jobs */
 	bool		is_whole;		/* it has our schema */
@@ -136,6 +138,7 @@ reset_script(Target target)
 	cvg_restore_set_running(false);
 	cvg_restore_limit_end();
 	cvg_drops_forget();
+	cvg_read_only_forget();
 	if (script.edited_path != NULL)
 		pfree(script.edited_path);
 	list_free(script.created);
@@ -144,6 +147,7 @@ reset_script(Target target)
 	list_free_deep(script.options);
 	memset(&script, 0, sizeof(script));
 	script.target = target;
+	script.has_begun = target != TARGET_NONE;
 }
 
 /*
@@ -874,13 +878,36 @@ note_setting(const VariableSetStmt *stmt)
 		script.edited_path = MemoryContextStrdup(TopMemoryContext, namespace_search_path);
 }
 
+/* Does a statement store a setting at the head of a dump, for a member or a new database? */
+static bool
+is_leading_setting(Node *stmt, bool is_top_level)
+{
+	return IsA(stmt, AlterDatabaseSetStmt) && is_top_level && script.has_begun &&
+		script.part == CVG_DUMP_ANYWHERE &&
+		(script.target != TARGET_NONE || (cvg_has_dump_settings() && !cvg_extension_exists()));
+}
+
+/* Pass a statement on to the next utility step, and note it if it is_leading_setting(). */
+static void
+go_on(CvgUtility *u, bool is_leading)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+
+	cvg_utility_go_on(u);
+	if (is_leading)
+		cvg_read_only_note_run((AlterDatabaseSetStmt *) stmt);
+}
+
 /* Run, skip or refuse a statement of a script.  A utility hook step. */
 void
 cvg_restore_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		is_top_level = u->context == PROCESS_UTILITY_TOPLEVEL;
+	bool		is_leading = is_leading_setting(stmt, is_top_level);
 
+	if (is_leading && cvg_read_only_passes_over((AlterDatabaseSetStmt *) stmt))
+		return;
 	if (IsA(stmt, VariableSetStmt) && is_top_level)
 		note_setting((VariableSetStmt *) stmt);
 	else if (IsA(stmt, DiscardStmt) && is_top_level)
@@ -889,7 +916,7 @@ cvg_restore_utility(CvgUtility *u)
 	/* these are the session's own, and may have no snapshot */
 	if (IsA(stmt, VariableSetStmt) || !ActiveSnapshotSet() || !is_of_script(is_top_level))
 	{
-		cvg_utility_go_on(u);
+		go_on(u, is_leading);
 		return;
 	}
 	script.is_nested = true;
@@ -908,7 +935,7 @@ cvg_restore_utility(CvgUtility *u)
 			cvg_barred_refusal_hint = OWNER_HINT;
 		if (script.target == TARGET_NONE ||
 			(script.target == TARGET_MEMBER ? member_runs(u) : candidate_runs(stmt)))
-			cvg_utility_go_on(u);
+			go_on(u, is_leading);
 		else
 			cvg_dump_discard_rows(stmt);
 		if (script.target == TARGET_MEMBER && table != NULL)
