@@ -111,6 +111,7 @@ static struct
 	CvgDumpPart part;			/* the latest that it has reached */
 	bool		has_begun;		/* the session has a script, even if its target is none */
 	bool		is_nested;		/* one of its utility statements is running */
+	bool		began_in_block; /* a transaction block was open at its first statement */
 	bool		is_first;		/* it is no later session of pg_restore --jobs */
 	bool		is_whole;		/* it has our schema */
 	bool		is_awaited;		/* converge.auto_join waits for it */
@@ -148,6 +149,24 @@ reset_script(Target target)
 	memset(&script, 0, sizeof(script));
 	script.target = target;
 	script.has_begun = target != TARGET_NONE;
+	script.began_in_block = IsTransactionBlock();
+}
+
+/* Is the client pg_restore?  Unlike a file, it is never edited, and never ends at a drop. */
+static bool
+is_pg_restore(void)
+{
+	return strcmp(application_name, "pg_restore") == 0;
+}
+
+/*
+ * Would an error take back all that the script has done?  pg_restore begins a single transaction
+ * ahead of its settings.  With --transaction-size it begins after them, and commits now and then.
+ */
+static bool
+is_atomic(void)
+{
+	return IsTransactionBlock() && (script.began_in_block || !is_pg_restore());
 }
 
 /*
@@ -162,7 +181,7 @@ refuse(const char *detail, const char *hint)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("cannot restore this dump here"),
-			 !script.has_dropped || IsTransactionBlock() ? errdetail("%s", detail) :
+			 !script.has_dropped || is_atomic() ? errdetail("%s", detail) :
 			 errdetail("%s What the dump has dropped so far, such as foreign keys, comes back "
 					   "only if it runs to its end.", detail),
 			 errhint("%s", hint)));
@@ -196,13 +215,6 @@ has_key(Oid relid)
 			return true;
 	}
 	return false;
-}
-
-/* Is the client pg_restore?  Unlike a file, it is never edited, and never ends at a drop. */
-static bool
-is_pg_restore(void)
-{
-	return strcmp(application_name, "pg_restore") == 0;
 }
 
 /* Return what this database is to a script.  A manually configured node needs replicated tables. */
@@ -286,7 +298,7 @@ advance(Node *stmt, CvgDumpPart part)
 	 * again if that fails.  It has to wait for the group, like any migration.
 	 */
 	if (script.target == TARGET_CANDIDATE && !script.is_awaited &&
-		(script.is_whole || !IsTransactionBlock() || !cvg_extension_exists() ||
+		(script.is_whole || !is_atomic() || !cvg_extension_exists() ||
 		 cvg_has_user_tables()))
 		hold_auto_join();
 }
@@ -337,7 +349,7 @@ defers_all(void)
 	const char *hint;
 
 	if (script.target != TARGET_MEMBER || script.part != CVG_DUMP_DROPS || !is_pg_restore() ||
-		IsTransactionBlock() || !cvg_sends_commands())
+		is_atomic() || !cvg_sends_commands())
 		return false;
 	if (!script.defers_all && !script.has_dropped)
 		script.defers_all = cvg_guards_exist() ||
@@ -621,7 +633,7 @@ static bool
 heralds_tables(Node *stmt)
 {
 	if (cvg_dump_drops_table_part(stmt))
-		return cvg_dump_is_early_drop(stmt) && !IsTransactionBlock() && script.edited_path == NULL;
+		return cvg_dump_is_early_drop(stmt) && !is_atomic() && script.edited_path == NULL;
 	return script.edited_path == NULL || cvg_dump_dropped_tables(stmt) != NIL;
 }
 
@@ -842,7 +854,7 @@ candidate_runs(Node *stmt)
 		return true;
 	}
 	if (script.part == CVG_DUMP_REST || (script.is_whole && IsA(stmt, CreateStmt)))
-		cvg_restore_set_incomplete(script.part != CVG_DUMP_REST && !IsTransactionBlock());
+		cvg_restore_set_incomplete(script.part != CVG_DUMP_REST && !is_atomic());
 
 	/* with the extension there, the dump's name would start a node at once */
 	if (superuser())
