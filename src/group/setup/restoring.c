@@ -32,16 +32,14 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/index.h"
-#include "commands/trigger.h"
 #include "group/members/candidacy.h"
 #include "group/setup/dump_drops.h"
 #include "group/setup/dump_read_only.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/restoring.h"
+#include "group/setup/spared.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/history.h"
-#include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -53,9 +51,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
-#include "optimizer/optimizer.h"
 #include "parser/parsetree.h"
-#include "schema/ddl/ddl.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/peer_objects.h"
@@ -65,11 +61,7 @@
 #include "storage/log/identity.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
-#include "storage/table/relrow.h"
-#include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
-#include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -123,12 +115,8 @@ static struct
 	bool		has_dropped_late;	/* and more than cvg_dump_defines_early_drop() brings back */
 	bool		drops_tables;	/* it has tried to drop our triggers */
 	bool		has_spared;		/* a table keeps its rows, or may in another session */
-	bool		has_tables;		/* it has tried to create one */
-	Oid			untriggered;	/* the table of the last trigger of ours, if that was skipped */
 	char	   *edited_path;	/* its search_path, if that is not empty as pg_dump has it */
-	List	   *created;		/* OIDs of the tables that it has created */
-	List	   *fillable;		/* and of those that it may fill */
-	List	   *schema_users;	/* and of the roles that it has let use our schema */
+	List	   *fillable;		/* OIDs of the tables that it may fill */
 	List	   *options;		/* the TableOptions of those that it drops */
 }			script;
 
@@ -140,11 +128,10 @@ reset_script(Target target)
 	cvg_restore_limit_end();
 	cvg_drops_forget();
 	cvg_read_only_forget();
+	cvg_spared_forget();
 	if (script.edited_path != NULL)
 		pfree(script.edited_path);
-	list_free(script.created);
 	list_free(script.fillable);
-	list_free(script.schema_users);
 	list_free_deep(script.options);
 	memset(&script, 0, sizeof(script));
 	script.target = target;
@@ -185,36 +172,6 @@ refuse(const char *detail, const char *hint)
 			 errdetail("%s What the dump has dropped so far, such as foreign keys, comes back "
 					   "only if it runs to its end.", detail),
 			 errhint("%s", hint)));
-}
-
-/* Is this a replicated or kept table of the application, or a partition of one, with rows? */
-static bool
-is_filled(Oid relid)
-{
-	return OidIsValid(relid) && !cvg_is_own_schema(get_rel_namespace(relid)) &&
-		(OidIsValid(cvg_registered_root(relid)) || cvg_peer_with_local_rows(relid) != NULL) &&
-		cvg_has_rows(relid, "true");
-}
-
-/* Does a unique index keep each of the rows that a table has now from being loaded again? */
-static bool
-has_key(Oid relid)
-{
-	List	   *indexes = cvg_trusted_rows(
-		"SELECT indexrelid, coalesce(string_agg(format('%I IS NULL', attname), ' OR ')"
-		"     FILTER (WHERE NOT attnotnull AND NOT indnullsnotdistinct), 'false')"
-		"  FROM pg_index JOIN pg_attribute"
-		"    ON attrelid = indrelid AND attnum = ANY (indkey[0:indnkeyatts - 1])"
-		" WHERE indrelid = $1 AND indisunique AND indisvalid"
-		"   AND indpred IS NULL AND indexprs IS NULL"
-		" GROUP BY 1 ORDER BY bool_and(attnotnull) DESC, 1", "o", relid);
-
-	foreach_ptr(CvgColumnText, index, indexes)
-	{
-		if (!cvg_is_birth_index(atooid(index[0])) && !cvg_has_rows(relid, index[1]))
-			return true;
-	}
-	return false;
 }
 
 /* Return what this database is to a script.  A manually configured node needs replicated tables. */
@@ -268,7 +225,6 @@ advance(Node *stmt, CvgDumpPart part)
 	}
 	script.is_first |= part == CVG_DUMP_DEFINITIONS;
 	script.part = Max(script.part, part);
-	script.has_tables |= stmt != NULL && IsA(stmt, CreateStmt);
 	script.is_whole |= stmt != NULL && cvg_dump_creates_own_schema(stmt);
 	script.is_past_rows |= stmt != NULL && part == CVG_DUMP_REST && !IsA(stmt, CopyStmt);
 	if (part != CVG_DUMP_DROPS && cvg_drops_run(stmt != NULL && !IsTransactionBlock()))
@@ -374,7 +330,7 @@ check_unguarded(Oid relid)
 static void
 expect_empty(Oid relid)
 {
-	if (!is_filled(relid))
+	if (!cvg_spared_is_filled(relid))
 		return;
 	script.has_spared = true;
 	script.limit = CVG_RESTORE_SPARES;
@@ -396,21 +352,14 @@ begin_whole(void)
 	script.lacks_consent = superuser() && !cvg_accepts_superusers();
 }
 
-/* Add an OID to one of the script's lists. */
-static void
-remember(List **list, Oid oid)
-{
-	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
-
-	*list = lcons_oid(oid, *list);
-	MemoryContextSwitchTo(caller);
-}
-
 /* Let the script fill a table, whatever is written to it from now on. */
 static void
 note_fillable(Oid relid)
 {
-	remember(&script.fillable, relid);
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	script.fillable = lcons_oid(relid, script.fillable);
+	MemoryContextSwitchTo(caller);
 }
 
 /*
@@ -425,7 +374,7 @@ meet_own_rows(void)
 	script.limit = CVG_RESTORE_SPARES;
 	foreach_oid(relid, cvg_registered_tables())
 	{
-		if (!is_filled(relid))
+		if (!cvg_spared_is_filled(relid))
 			note_fillable(relid);
 	}
 }
@@ -444,9 +393,9 @@ check_may_fill(Oid relid, Node *copy)
 	/* rows at the end of a file are not the dump's; but a job of pg_restore has no such order */
 	if (script.is_past_rows && script.is_first && !is_pg_restore())
 		return;
-	filled = is_filled(relid);
+	filled = cvg_spared_is_filled(relid);
 	script.has_spared |= filled;
-	if (filled && !has_key(relid))
+	if (filled && !cvg_spared_has_key(relid))
 	{
 		if (copy != NULL)
 			cvg_dump_discard_rows(copy);
@@ -467,34 +416,6 @@ skip_query(Query *query)
 {
 	*query = (Query) {T_Query, CMD_SELECT, .canSetTag = true,
 					 .jointree = makeFromExpr(NIL, makeBoolConst(false, false))};
-}
-
-/* Skip a query if it is the setval() of a dump, and would have the sequence repeat its values. */
-static void
-keep_sequence(Query *query)
-{
-	FuncExpr   *call = query->targetList == NIL ? NULL :
-		(FuncExpr *) linitial_node(TargetEntry, query->targetList)->expr;
-	Const	   *sequence;
-	Const	   *value;
-
-	if (call == NULL || !IsA(call, FuncExpr) || call->funcid != F_SETVAL_REGCLASS_INT8_BOOL)
-		return;
-	sequence = linitial(call->args);
-	value = (Const *) eval_const_expressions(NULL, lsecond(call->args));
-	if (IsA(sequence, Const) && IsA(value, Const) && !value->constisnull &&
-		cvg_trusted_sql("SELECT FROM pg_sequence WHERE seqrelid = $1"
-						" AND has_sequence_privilege($3, $1, 'UPDATE')"
-						" AND (pg_sequence_last_value($1)::numeric - $2) * seqincrement > 0", "olo",
-						DatumGetObjectId(sequence->constvalue), DatumGetInt64(value->constvalue),
-						GetUserId()) > 0)
-	{
-		ereport(WARNING,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot set sequence \"%s\" back in a restore that keeps existing rows",
-						get_rel_name(DatumGetObjectId(sequence->constvalue)))));
-		skip_query(query);
-	}
 }
 
 /* Tell the client that a statement about our own objects does not run, and return false. */
@@ -519,12 +440,12 @@ static void
 prepare_drop(ObjectAddress *table)
 {
 	Oid			relid = table->objectId;
-	const char *peer = cvg_peer_with_local_rows(relid);
+	const char *peer = cvg_why_only_here(table, true) == NULL ? cvg_spared_by_peer(relid) : NULL;
 	List	   *rows = cvg_trusted_rows(
 		"SELECT granularity, on_delete FROM converge.tables WHERE \"table\" = $1"
 		"   AND (granularity <> 'column' OR on_delete <> 'lww')", "o", relid);
 
-	if (peer != NULL && cvg_why_only_here(table, true) == NULL)
+	if (peer != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot restore table \"%s\" because node \"%s\" has its own rows in it",
@@ -550,7 +471,7 @@ prepare_drop(ObjectAddress *table)
 static void
 note_created(Oid relid)
 {
-	remember(&script.created, relid);
+	cvg_spared_note_created(relid);
 	note_fillable(relid);
 	foreach_ptr(TableOptions, options, script.options)
 	{
@@ -717,96 +638,6 @@ skips_extension(Node *stmt)
 	return true;
 }
 
-/*
- * Is a table that is not replicated meant to stay so?  Otherwise it awaits converge.replicate(), and
- * our triggers keep writers out until then.  A job or section cannot know who has created it.
- */
-static bool
-stays_local(Oid relid)
-{
-	Oid			root = cvg_root_table(relid);
-	int64		missed;
-
-	if (cvg_states_outside(relid, NULL))
-		return false;
-	return cvg_history_left(root, &missed) ||
-		(cvg_schema_note(get_rel_namespace(root)).found && !cvg_schema_wants_table(root)) ||
-		(script.has_tables && !list_member_oid(script.created, root) &&
-		 !cvg_has_state_column(root));
-}
-
-/* Is this a label or trigger of ours, or the switch of such a trigger, that is not to run? */
-static bool
-leaves_table_alone(Node *stmt)
-{
-	AlterTableCmd *cmd = cvg_dump_switch_of_own_trigger(stmt);
-	Oid			relid = cvg_dump_triggered_table(stmt);
-
-	if (OidIsValid(relid))
-	{
-		bool		skips = !OidIsValid(cvg_registered_root(relid)) ? stays_local(relid) :
-			OidIsValid(get_trigger_oid(relid, ((CreateTrigStmt *) stmt)->trigname, true));
-
-		script.untriggered = skips ? relid : InvalidOid;
-		return skips;
-	}
-	if (cmd != NULL)
-	{
-		/* a dump switches a trigger right after creating it, unless a partition inherits it */
-		relid = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
-		if (relid != script.untriggered && !(script.has_tables && get_rel_relispartition(relid)))
-			return false;
-		if (relid == script.untriggered &&
-			(cmd->subtype == AT_EnableAlwaysTrig || !OidIsValid(cvg_registered_root(relid))))
-			return OidIsValid(relid);
-	}
-	else
-		relid = cvg_dump_labeled_table(stmt);
-	return OidIsValid(relid) && !list_member_oid(script.created, relid);
-}
-
-/* Has a role, or PUBLIC for InvalidOid, a privilege of its own on our schema? */
-static bool
-uses_own_schema(Oid role)
-{
-	return cvg_trusted_sql("SELECT FROM pg_namespace, aclexplode(nspacl)"
-						   " WHERE nspname = $1 AND grantee = $2", "so", CVG_SCHEMA, role) > 0;
-}
-
-/*
- * Return whether a superuser's GRANT or REVOKE is to run.  One that makes a role a peer is not,
- * since converge.revoke_peer() may have been called after the dump.  That also revokes the use of
- * our schema, which a dump grants before anything shows what for; so we take that back.
- */
-static bool
-runs_grant(GrantStmt *stmt)
-{
-	RoleSpec   *grantee = linitial(stmt->grantees);
-	Oid			role = grantee->roletype == ROLESPEC_PUBLIC ? InvalidOid :
-		get_rolespec_oid(grantee, true);
-
-	if (!cvg_dump_grants_peer((Node *) stmt))
-	{
-		if (stmt->is_grant && stmt->objtype == OBJECT_SCHEMA && OidIsValid(role) &&
-			cvg_dump_defines_extension((Node *) stmt) && !uses_own_schema(role))
-			remember(&script.schema_users, role);
-		return true;
-	}
-	if (!OidIsValid(role) ||
-		cvg_trusted_sql("SELECT WHERE has_function_privilege($1, 'converge.hello(bytea)',"
-						" 'EXECUTE')", "o", role) > 0)
-		return skip_own();
-	if (list_member_oid(script.schema_users, role))
-		(void) cvg_trusted_sql(psprintf("REVOKE USAGE ON SCHEMA converge FROM %s",
-										quote_identifier(GetUserNameFromId(role, false))), "");
-	ereport(WARNING,
-			(errcode(ERRCODE_WARNING_PRIVILEGE_NOT_GRANTED),
-			 errmsg("role \"%s\" is not a peer of this node, skipping",
-					GetUserNameFromId(role, false)),
-			 errhint("To let it read all replicated rows, call converge.grant_peer().")));
-	return false;
-}
-
 /* Check a statement of a script on a member, and return whether it is to run. */
 static bool
 member_runs(CvgUtility *u)
@@ -834,10 +665,10 @@ member_runs(CvgUtility *u)
 	}
 	if (OidIsValid(copied))
 		check_may_fill(copied, stmt);
-	if (leaves_table_alone(stmt))
+	if (cvg_spares_table_from(stmt))
 		return skip_own();
 	if (IsA(stmt, GrantStmt) && superuser())
-		return runs_grant((GrantStmt *) stmt);
+		return !cvg_spares_peers_from((GrantStmt *) stmt) || skip_own();
 	return !cvg_dump_defines_extension(stmt) ||
 		(IsA(stmt, AlterDatabaseSetStmt) && script.part != CVG_DUMP_ANYWHERE) || skip_own();
 }
@@ -1027,8 +858,8 @@ cvg_restore_analyzed(ParseState *pstate, Query *query)
 		cvg_drops_defer(pstate->p_sourcetext, query->stmt_location, query->stmt_len, InvalidOid);
 		skip_query(query);
 	}
-	else if (script.has_spared)
-		keep_sequence(query);
+	else if (script.has_spared && cvg_spares_sequence(query))
+		skip_query(query);
 }
 
 bool

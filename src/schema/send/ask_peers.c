@@ -127,8 +127,9 @@ cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice reques
 }
 
 /*
- * Return the peers' converge_internal.own_facts, as a JSON array.  For a peer that cannot be asked,
- * a NOTICE says what stays unknown; "unknown" completes that message.
+ * Return the peers' converge_internal.own_facts, as a JSON array, each with the name under
+ * "peer".  For a peer that cannot be asked, a NOTICE says what stays unknown; "unknown" completes
+ * that message.
  */
 char *
 cvg_ask_about_peers(const char *unknown)
@@ -151,8 +152,9 @@ cvg_ask_about_peers(const char *unknown)
 					(errmsg("could not ask peer \"%s\" %s", peer->name, unknown),
 					 errdetail_internal("%s", error->message)));
 		else if (answer.len > 0 && cvg_facts_decode(answer, &facts, &err) == CVG_OK)
-			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len,
-							 (const char *) facts.about.data);
+			appendStringInfo(&list, "%s%s", list.len > 0 ? "," : "",
+							 cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('peer', $2)",
+											  "ss", cvg_slice_string(facts.about), peer->name));
 	}
 	return psprintf("[%s]", list.data);
 }
