@@ -35,6 +35,7 @@
 #include "group/members/candidacy.h"
 #include "group/setup/dump_drops.h"
 #include "group/setup/dump_read_only.h"
+#include "group/setup/dump_row_types.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
 #include "group/setup/restoring.h"
@@ -776,11 +777,11 @@ cvg_restore_utility(CvgUtility *u)
 		if (script.lacks_consent && !IsA(stmt, CreateExtensionStmt) &&
 			cvg_dump_extension_name(stmt) == NULL)
 			cvg_barred_refusal_hint = OWNER_HINT;
-		if (script.target == TARGET_NONE ||
-			(script.target == TARGET_MEMBER ? member_runs(u) : candidate_runs(stmt)))
-			go_on(u, is_leading);
-		else
+		if (script.target != TARGET_NONE &&
+			!(script.target == TARGET_MEMBER ? member_runs(u) : candidate_runs(stmt)))
 			cvg_dump_discard_rows(stmt);
+		else if (script.target != TARGET_MEMBER || !cvg_dump_loads_row_types(u))
+			go_on(u, is_leading);
 		if (script.target == TARGET_MEMBER && table != NULL)
 			note_created(RangeVarGetRelid(table, NoLock, false));
 	}

@@ -23,6 +23,7 @@
 #include "schema/replicate/replicate.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
+#include "storage/loss/foreign_keys.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
