@@ -19,6 +19,9 @@ my @script_flags = qw(--no-owner --no-privileges --no-comments --no-publications
   --no-security-labels --no-table-access-method --no-tablespaces --strict-names --disable-triggers
   --enable-row-security --use-set-session-authorization);
 
+# From PostgreSQL 17 on.  A larger size would roll back other statements than on a plain server.
+my @batches = `pg_restore --help` =~ /--transaction-size/ ? '--transaction-size=1' : ();
+
 my @factors = (
 	state => [ 'empty', 'equal', 'rows missing', 'rows added', 'a table dropped', 'a newer view' ],
 	role => [ 'owner', 'superuser', 'superuser as owner', 'superuser with consent' ],
@@ -38,8 +41,9 @@ my @factors = (
 	],
 	mode => [
 		'', qw(--single-transaction --exit-on-error --jobs=2 --no-data-for-failed-tables
-		  -vON_ERROR_STOP=1), '-1 -vON_ERROR_ROLLBACK=on'
+		  -vON_ERROR_STOP=1), '-1 -vON_ERROR_ROLLBACK=on', @batches
 	],
+	reader => [ '', 'beside a reader', 'beside a reader on the peer' ],
 	map { $_ => [ '', $_ ] } @dump_flags,
 	@script_flags);
 my %values = @factors;
@@ -58,7 +62,7 @@ sub is_valid
 	my ($case) = @_;
 	my $all = join ' ', map { $_ // '' } @$case{qw(tool objects part clean mode)};
 	return !($all =~ /psql|ON_ERROR/
-		&& $all =~ /pg_restore|--(?:index|function|trigger|use-list|exit|jobs|no-data)/
+		&& $all =~ /pg_restore|--(?:index|function|trigger|use-list|exit|jobs|no-data|transaction)/
 		|| $all =~ /-Ft.*--jobs|--data-only --clean/);
 }
 
@@ -108,7 +112,8 @@ sub usual
 		push @cases,
 		  map { with(state => $state, @$_) } [], [ clean => '--clean' ],
 		  [ clean => '--clean --if-exists', tool => 'psql', mode => '-vON_ERROR_STOP=1' ],
-		  [ rows => '--inserts --on-conflict-do-nothing', role => 'superuser' ];
+		  [ rows => '--inserts --on-conflict-do-nothing', role => 'superuser' ],
+		  [ mode => '--jobs=2', '--no-owner' => '--no-owner', reader => 'beside a reader' ];
 	}
 	return @cases;
 }

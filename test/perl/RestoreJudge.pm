@@ -1,5 +1,6 @@
 # Runs cases of RestoreCases.pm on a server without pg_converge, and on a member of a group.  The
-# member and its peer must end with the plain server's rows and schema.
+# member and its peer must end with the plain server's rows and schema.  How each table replicates,
+# and who is a peer, changes after the dump, and must stay so unless the table is created anew.
 #
 #   RestoreJudge->new->case_ok($case);
 package RestoreJudge;
@@ -24,6 +25,8 @@ CREATE INDEX lookup ON note (of);
 CREATE TABLE payment (amount int);
 CREATE TABLE hit (id int PRIMARY KEY) PARTITION BY RANGE (id);
 CREATE TABLE hit_0 PARTITION OF hit DEFAULT;
+CREATE TABLE stock (id int PRIMARY KEY, sold int);
+CREATE TABLE visit (id int PRIMARY KEY);
 CREATE VIEW names AS SELECT name FROM customer;
 CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
 CREATE TRIGGER touch BEFORE UPDATE ON note FOR EACH ROW EXECUTE FUNCTION touch();
@@ -33,6 +36,7 @@ INSERT INTO customer VALUES (1, 'ann'), (2, 'bob');
 INSERT INTO note VALUES (1, 1), (2, 2);
 INSERT INTO payment VALUES (10), (10);
 INSERT INTO hit VALUES (1), (2);
+INSERT INTO stock VALUES (1, 0);
 SQL
 
 # What happens between the dump and the restore.
@@ -45,6 +49,36 @@ my %change = (
 	'a table dropped' => 'DROP TABLE note; INSERT INTO hit VALUES (3)',
 	'a newer view' => 'CREATE VIEW newer AS SELECT id, amount FROM note, payment;
 		DELETE FROM note; INSERT INTO hit VALUES (3)');
+
+# What a member does before the dump, and after it.  The first of each is for the owner.
+my @before_dump = (
+	q{SELECT converge.set_strategy('shop.stock', 'sold', 'max')},
+	q{SELECT converge.grant_peer('courier'), converge.revoke_peer('driver')});
+my @after_dump = (
+	q{SELECT converge.set_table_options('shop.stock', on_delete => 'delete_wins');
+	SELECT converge.set_strategy('shop.stock', 'sold', 'counter');
+	SELECT converge.make_local('shop.visit')},
+	q{SELECT converge.revoke_peer('courier'), converge.grant_peer('driver')});
+
+# For each table: its name, its OID, that of its schema, and how it replicates.
+my $replication = <<'SQL';
+SELECT relname, c.oid, relnamespace, concat_ws(' ', coalesce(granularity, 'local'), on_delete,
+	(SELECT string_agg(strategy, ' ') FROM converge.strategies WHERE "table" = c.oid),
+	(SELECT string_agg(tgenabled::text, '') FROM pg_trigger
+		WHERE tgrelid = c.oid AND tgname ~ 'converge'))
+FROM pg_class c LEFT JOIN converge.tables ON "table" = c.oid
+WHERE relnamespace = to_regnamespace('shop') AND relkind IN ('r', 'p') AND NOT relispartition
+SQL
+
+my $peers = <<'SQL';
+SELECT 'peer role ' || rolname || ' for ' || proname FROM pg_roles, pg_proc p
+WHERE pronamespace = 'converge'::regnamespace AND proname IN ('hello', 'pull', 'fetch')
+	AND has_function_privilege(rolname, p.oid, 'EXECUTE')
+SQL
+
+# A reader keeps a statement waiting for longer than the sessions of a restore may be apart.
+my $has_waited = q{SELECT count(*) FROM pg_stat_activity WHERE state = 'active'
+	AND application_name IN ('pg_restore', 'psql') AND query_start < now() - interval '2.5 s'};
 
 # A line for each object and for the rows of each table, without what pg_converge adds.
 my $content = <<'SQL';
@@ -89,6 +123,7 @@ sub new
 	my ($class) = @_;
 	my $self = $class->SUPER::new(@members);
 	$self->configure($_, \@members) for @members;
+	$self->node($_)->sql('CREATE ROLE courier; CREATE ROLE driver') for @members;
 	$self->{plain} = Converge::new_server('plain', conf => "shared_preload_libraries = ''\n");
 	$self->{plain}->start;
 	Converge::create_roles($self->{plain});
@@ -119,6 +154,38 @@ sub sync
 
 sub content { my ($self, $name) = @_; return $self->node($name)->sql($content) }
 
+sub tables
+{
+	my ($self, $name) = @_;
+	return {
+		map { /^(.*)\|(.*)\|(.*)\|(.*)/ ? ($1 => { oid => $2, schema => $3, how => $4 }) : () }
+		  split /\n/,
+		$self->node($name)->sql($replication)
+	};
+}
+
+# Returns how a table must replicate after a restore.  "old" is what tables() said of it before.
+sub right_replication
+{
+	my ($case, $name, $old, $new) = @_;
+	return $old->{how} if $old && $old->{oid} == $new->{oid};
+
+	# a schema knows its local tables by name, and the drop of a restore saves the options
+	return 'local' if $name eq 'visit' && $old && $old->{schema} == $new->{schema};
+	return 'column lww AAA' if $name ne 'stock';
+	return join ' ', 'column', $old ? 'delete_wins' : 'lww',
+	  $case->{'--no-security-labels'} ? () : 'max', 'AAA';
+}
+
+# Runs @before_dump or @after_dump on the member.
+sub configure_member
+{
+	my ($self, $by_owner, $by_superuser) = @_;
+	$self->sync;
+	$self->node('member')->as_owner->sql($by_owner);
+	return $self->node('member')->sql($by_superuser);
+}
+
 sub set_consent
 {
 	my ($self, $value) = @_;
@@ -139,10 +206,12 @@ sub prepare
 	my @role = $case->{role} eq 'superuser as owner' ? $Converge::owner : ();
 
 	# a plain server would stop at the drop of a partition's key, which a member skips
-	my $stops = $case->{clean} && $case->{mode} =~ /single|exit|STOP/;
+	my $stops = $case->{clean} && $case->{mode} =~ /transaction|exit|STOP/;
 	$node->as_owner->sql(
 		'BEGIN;' . ($stops ? $schema =~ s/hit \(id int\K PRIMARY KEY//r : $schema) . 'COMMIT');
+	$self->configure_member(@before_dump) if $name eq 'member';
 	dump_of($node, @$dump, '-f', $file);
+	$self->configure_member(@after_dump) if $name eq 'member';
 	$node->as_owner->sql("SET search_path = shop; $change{ $case->{state} }");
 
 	# an empty script, or this restore might pass for a job of the last one
@@ -200,6 +269,34 @@ sub known_difference
 	return;
 }
 
+# Runs a command, and returns its messages.  A reader on the node that is named, if any, has a lock
+# on the table that a dump defines last, until that has kept another session waiting for a while.
+sub run_beside
+{
+	my ($self, $command, $name) = @_;
+	my $node = $name && $self->node($name);
+	my $reader =
+		 $node
+	  && $node->sql(q{SELECT to_regclass('shop.customer')})
+	  && $node->server->background_psql($node->dbname);
+	$reader->query_safe('BEGIN; SELECT FROM shop.customer') if $reader;
+	delete local $ENV{PGAPPNAME};
+	my $run = IPC::Run::start($command, '>', \my $output, '2>', \my $errors,
+		IPC::Run::timeout($Converge::timeout));
+	if ($reader)
+	{
+		Converge::wait_until(
+			'the restore has ended, or has waited',
+			sub {
+				$run->pump_nb if $run->pumpable;
+				return !$run->pumpable || $self->node('member')->sql($has_waited);
+			});
+		$reader->quit;
+	}
+	$run->finish;
+	return $errors;
+}
+
 # Runs a case, and returns how the nodes differ from what is right, or ''.
 sub differences
 {
@@ -212,12 +309,13 @@ sub differences
 	$self->sync;
 	my $reason = known_difference($case);
 	my $before = $reason && $self->content('peer');
+	my %tables = map { $_ => $self->tables($_) } @members;
+	my %peers = map { $_ => $self->node($_)->sql($peers) } @members;
+	my $reads = $case->{reader} && ($case->{reader} =~ /peer/ ? 'peer' : 'member');
 
 	for my $name ($is_refused ? () : 'plain', 'member')
 	{
-		delete local $ENV{PGAPPNAME};
-		IPC::Run::run($command{$name}, '>', \my $output, '2>', \my $errors,
-			IPC::Run::timeout($Converge::timeout));
+		my $errors = $self->run_beside($command{$name}, $name eq 'member' && $reads);
 		note "$name: $_" for $errors =~ /(?:ERROR|WARNING): .*/g;
 	}
 	$self->sync;
@@ -230,15 +328,19 @@ sub differences
 	for my $name (@members)
 	{
 		my %count;
-		$count{$_}++ for split /\n/, $self->content($name);
-		$count{$_}-- for split /\n/, $expected;
+		my $now = $self->tables($name);
+		$count{$_}++ for map { split /\n/ } $self->content($name), $self->node($name)->sql($peers);
+		$count{$_}-- for map { split /\n/ } $expected, $peers{$name};
+		for my $table (keys %$now)
+		{
+			my $right = right_replication($case, $table, $tables{$name}{$table}, $now->{$table});
+			$count{"$table as $now->{$table}{how}"}++;
+			$count{"$table as $right"}--;
+		}
 		$found .= "$name " . ($count{$_} > 0 ? 'has' : 'lacks') . " $_\n"
 		  for grep { $count{$_} } sort keys %count;
 	}
-	return $found . $self->node('member')->sql(
-		q{SELECT relname || ' is not replicated' FROM pg_class
-		WHERE relnamespace = to_regnamespace('shop') AND relkind IN ('r', 'p')
-			AND NOT relispartition AND oid NOT IN (SELECT "table" FROM converge.tables)});
+	return $found;
 }
 
 # Empties the group, or replaces it if a case has broken it.

@@ -4,7 +4,7 @@ use warnings;
 use RestoreJudge;
 use Test::More;
 
-my $chosen = qr/^a table dropped.*-Fc$|^rows missing.*do-nothing$/;
+my $chosen = qr/^a table dropped.*a reader|^rows missing.*do-nothing$/;
 my $judge = RestoreJudge->new;
 $judge->case_ok($_) for grep { RestoreCases::name($_) =~ $chosen } RestoreCases::usual();
 

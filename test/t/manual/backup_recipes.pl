@@ -92,6 +92,18 @@ my ($one_table) = $page =~ /^## Restoring a table.*?```\n(.*?)\n```/ms;
 type_ok($london, $one_table =~ s/customer/$_/gr) for qw(customer payment hit);
 restored_ok('tables');
 
+# The page's copy is a base backup; the test copy of a dump has the same columns.
+my ($copy_back) = $page =~ /^(psql -p 5499.*?)\n```/ms;
+$paris->sql('CREATE DATABASE earlier');
+type_ok($paris, 'pg_restore -d earlier shop.dump');
+$paris->sql('DELETE FROM payment');
+my $paris_port = $paris->server->port;
+type_ok($paris,
+	$copy_back =~ s/5499 -d shop/$paris_port -d earlier/gr =~ s/-p 5432/-p $paris_port/r =~
+	  s/customer/payment/gr =~ s/region = 'north'/amount > 0/r);
+$paris->sql('DROP DATABASE earlier WITH (FORCE)');
+restored_ok('rows without a key');
+
 my ($back) = printed('Back to last night');
 for my $command ($back, "$back -n public")
 {
@@ -105,10 +117,14 @@ lose('london');
 type_ok($london, "$create; psql -d shop -c '$extension'");
 restored_ok('a lost node');
 
+$london->sql(
+	'ALTER DATABASE shop SET converge.ready = off;
+	ALTER DATABASE shop SET default_transaction_read_only = on');
+type_ok($london, (printed('Back up any node'))[0]);
 lose($_) for @names;
 type_ok($london, printed('All nodes are lost'));
 type_ok($paris, "$create; psql -d shop -c '$extension'");
-restored_ok('a lost group');
+restored_ok('a lost group, from a read-only node');
 
 type_ok($paris, (printed('A test copy'))[0]);
 my $staging = $servers->node('paris', 'staging');
