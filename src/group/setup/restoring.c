@@ -555,7 +555,7 @@ static bool
 heralds_tables(Node *stmt)
 {
 	if (cvg_dump_drops_table_part(stmt))
-		return cvg_dump_is_early_drop(stmt) && !is_atomic() && script.edited_path == NULL;
+		return cvg_dump_is_early_drop(stmt) && !IsTransactionBlock() && script.edited_path == NULL;
 	return script.edited_path == NULL || cvg_dump_dropped_tables(stmt) != NIL;
 }
 
