@@ -571,8 +571,9 @@ member_runs_drop(CvgUtility *u)
 	bool		exists;
 	bool		defers;
 	bool		drops_table;	/* the table of the index is likely to go too */
+	bool		is_own_trigger = cvg_dump_drops_own_trigger(stmt, &triggered);
 
-	script.drops_tables |= cvg_dump_drops_own_trigger(stmt, &triggered);
+	script.drops_tables |= is_own_trigger;
 
 	/* CASCADE is a person's, unless it was added to the dump of a node */
 	if (cvg_dump_defines_extension(stmt) || (script.drops_tables && cvg_dump_drops_extension(stmt)))
@@ -596,6 +597,10 @@ member_runs_drop(CvgUtility *u)
 		}
 	}
 	exists = cvg_statement_targets(stmt, &named) != NIL;
+
+	/* the table may have been made local since the dump */
+	if (is_own_trigger && !exists)
+		return skip_own();
 	defers = (exists || script.defers_all) && defers_all();
 	if (exists && script.limit == CVG_RESTORE_FREE)
 		script.limit = CVG_RESTORE_REPLACES;
