@@ -337,6 +337,10 @@ sub differences
 			$count{"$table as $now->{$table}{how}"}++;
 			$count{"$table as $right"}--;
 		}
+
+		# psql stops at the refusal, which an edited path puts off until the foreign keys are gone
+		delete @count{ grep { /FOREIGN KEY/ } keys %count }
+		  if $is_refused && $case->{tool} =~ /edited/ && $case->{mode} =~ /STOP/;
 		$found .= "$name " . ($count{$_} > 0 ? 'has' : 'lacks') . " $_\n"
 		  for grep { $count{$_} } sort keys %count;
 	}
