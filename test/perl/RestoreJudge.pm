@@ -266,6 +266,8 @@ sub known_difference
 	  && !$case->{clean}
 	  && $case->{state} =~ /empty|dropped/
 	  && (has_tables($case) || $case->{objects} =~ /function/);
+	return 'without consent, a superuser drops no foreign key or trigger of a node'
+	  if lacks_consent($case) && $case->{clean} && $case->{part} =~ /post-data/;
 	return;
 }
 
