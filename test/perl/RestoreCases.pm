@@ -113,7 +113,12 @@ sub usual
 		  map { with(state => $state, @$_) } [], [ clean => '--clean' ],
 		  [ clean => '--clean --if-exists', tool => 'psql', mode => '-vON_ERROR_STOP=1' ],
 		  [ rows => '--inserts --on-conflict-do-nothing', role => 'superuser' ],
-		  [ mode => '--jobs=2', '--no-owner' => '--no-owner', reader => 'beside a reader' ];
+		  [
+			objects => '--schema=shop',
+			mode => '--jobs=2',
+			'--no-owner' => '--no-owner',
+			reader => 'beside a reader'
+		  ];
 	}
 	return @cases;
 }
