@@ -3,7 +3,7 @@
 #	--seed N     the first world (1)
 #	--worlds N   how many; or --seconds N
 #	--seeds LIST or just these
-#	--ways LIST  of: in turn, side by side, rivals
+#	--ways LIST  of: in turn, side by side, rivals, crossing
 #	--known LIST kinds of failures to pass over
 #	--reduce N   seconds for making a failure smaller (120)
 #	--out DIR    where the scripts of failures are written
@@ -22,7 +22,7 @@ my %opt = (
 	seed => 1,
 	worlds => 1e9,
 	seconds => 1e9,
-	ways => 'in turn,side by side,rivals',
+	ways => 'in turn,side by side,rivals,crossing',
 	reduce => 120,
 	known => '',
 	out => '');

@@ -7,7 +7,8 @@
 #	{ nodes => SQL }			on the nodes only; { each => SQL } likewise,
 #								with the node's number for %d
 #	{ a => SQL }				on node a only; { one => SQL } on node a and the plain server
-#	{ way => 'in turn' | 'side by side' | 'rivals', items => [...] }	a round, which consists of:
+#	{ way => 'in turn' | 'side by side' | 'rivals' | 'crossing', items => [...] }
+#								a round, which consists of:
 #		{ on => 'a', do => [ SQL... ] }		a transaction, or separate statements; as => a role
 #		{ first => 'a', migrate => [ SQL... ] }	run on all,
 #							but the others run others => [ SQL... ] if given;
@@ -22,7 +23,7 @@ package Worlds::Application;
 
 use strict;
 use warnings;
-use parent qw(Worlds::Statements Worlds::Changes Worlds::Schemas);
+use parent qw(Worlds::Statements Worlds::Changes Worlds::Schemas Worlds::Crossings);
 use Worlds::Kinds;
 
 my @ACTIONS = ('CASCADE', 'SET NULL', 'RESTRICT', 'NO ACTION', 'SET DEFAULT', 'CASCADE');
@@ -460,7 +461,8 @@ sub world
 				} 1 .. 3
 			} @{ $self->{tables} }
 		]);
-	my @lived = map { pick(@ways) } 1 .. 1 + int rand 3;
+	my @mixed = grep { $_ ne 'crossing' } @ways;
+	my @lived = @mixed ? map { pick(@mixed) } 1 .. 1 + int rand 3 : ();
 	for my $way (map { $_ eq 'rivals' ? ($_, 'in turn') : $_ } @lived)
 	{
 		my $make = $way =~ tr/ /_/r;
@@ -483,6 +485,7 @@ sub world
 			]) if $way eq 'rivals' && chance(0.5);
 	}
 	push @rounds, $self->new_schemas if grep({ $_ eq 'in turn' } @ways) && chance(0.5);
+	push @rounds, $self->crossings if $self->{group} && @mixed < @ways;
 	my @rest = (@{ $self->{late} }, @rounds);
 	# types and functions that nothing uses only take time
 	for my $item (reverse @{ $self->{setup} })

@@ -3,13 +3,15 @@
 # In turn: a statement on either node, then all are in sync.  Side by side: both write while
 # they are apart, to rows and values of their own.  In both the plain server, which runs the
 # same, is right.  Rivals write to the same rows; then what must hold is in Rivals.pm,
-# and the plain server goes on with the rows that are there.
+# and the plain server goes on with the rows that are there.  Wherever it cannot say what is
+# right, Ledger.pm follows each write.
 package Worlds::Judge;
 
 use strict;
 use warnings;
-use parent 'Worlds::Rivals';
+use parent qw(Worlds::Rivals Worlds::Ledger);
 use Test::More;
+use Worlds::Crossings;
 use Worlds::Servers;
 
 # Large values are shown by their beginnings.
@@ -100,6 +102,7 @@ sub round
 	my @items = @{ $round->{items} };
 	$self->reach($round);
 	$self->sync;
+	return $self->crossing($round) if $round->{way} eq 'crossing';
 	if ($round->{way} eq 'in turn')
 	{
 		for my $item (@items)
@@ -153,7 +156,10 @@ sub one_apart
 	if ($item->{care})
 	{
 		$self->disturb($item);
-		$self->note_heard($self->node($item)) if $rivals;
+		return \%came if !$rivals;
+		my $name = $self->node($item);
+		$self->note_heard($name);
+		$self->enter_heard($name, $item->{care} eq 'hear' ? $self->{servers}->nodes : ());
 		return \%came;
 	}
 	for my $name ($self->node($item) // $self->{servers}->nodes)
@@ -198,12 +204,110 @@ sub run_there
 	return @came;
 }
 
+# --- without a plain server ---------------------------------------------------------------
+
+# A round of Crossings.pm.  The nodes must have the same rows, in the tables and in quarantine, and
+# no write may vanish.
+sub crossing
+{
+	my ($self, $round) = @_;
+	my $servers = $self->{servers};
+	my @tables = @Worlds::Crossings::TABLES;
+	$self->reach(@{ $round->{items} });
+	return $self->migrate_alone($round->{items}[0]) if $round->{begins};
+	$self->open_ledger(@tables);
+	$servers->pause($_) for $round->{together} ? () : $servers->nodes;
+	for my $item (@{ $round->{items} })
+	{
+		$self->cross($item) if !$round->{together} || !$item->{care};
+		next if !$round->{together};
+		$self->settle;
+		$self->enter_heard($_, $servers->nodes) for $servers->nodes;
+	}
+	$servers->resume($_) for $servers->nodes;
+	$self->settle;
+	for my $table (@tables)
+	{
+		$self->check_equal(
+			$table, $_,
+			qq{SELECT (to_jsonb(t) - '_converge')::text FROM $table t UNION ALL
+			SELECT concat('quarantined ', "row") FROM converge.quarantined_rows
+			WHERE "table" = '$table'::regclass}) for $servers->others('a');
+	}
+	return $self->check_ledger;
+}
+
+# Waits for sync, also of what the commands in the background write.
+sub settle
+{
+	my ($self) = @_;
+	$self->sync;
+	$self->{servers}->await_commands($_) for $self->{servers}->nodes;
+	return $self->sync;
+}
+
+# A migration that travels, and must not fail.
+sub migrate_alone
+{
+	my ($self, $item) = @_;
+	my ($servers, $name) = ($self->{servers}, $self->node($item));
+	$servers->run($name, 'SET converge.replicate_ddl = on');
+	for my $sql (transactions(@{ $item->{migrate} }))
+	{
+		my ($bad) = grep { $_->[0] } $servers->run_as('app', $name, @$sql);
+		wrong("migration $bad->[0]", "$name: @$sql\n$bad->[2]") if $bad;
+	}
+	$servers->run($name, 'SET converge.replicate_ddl = off');
+	return;
+}
+
+# One item of such a round.  A write may find no partition, or its key taken.
+sub cross
+{
+	my ($self, $item) = @_;
+	my ($servers, $name) = ($self->{servers}, $self->node($item));
+	if ($item->{care})
+	{
+		my $from = $self->present($item->{from});
+		$servers->hear($name, $from) if $from ne $name;
+		return $self->enter_heard($name, $from);
+	}
+	if ($item->{migrate})
+	{
+		$self->migrate_alone($item);
+
+		# rows return to a new partition in the background; a drop before that would miss them
+		for my $part ("@{ $item->{migrate} }" =~ /FOR VALUES IN \((\d)\)/g)
+		{
+			$servers->until(
+				$name,
+				qq{SELECT count(*) FROM converge.quarantined_rows WHERE "row" @> '{"part": $part}'
+				AND "table" = 'booking'::regclass}, 0
+			) or wrong('rows stay quarantined', "$name: partition $part");
+		}
+		return $self->enter_writes($name, 1);
+	}
+	for my $sql ($self->statements($item, $name))
+	{
+		my $came = $servers->run($name, $sql);
+		wrong("crossing $came->[0]", "$name: $sql\n$came->[2]")
+		  if $came->[0] && !($item->{do} && $came->[0] =~ /^23/);
+		$self->count("$1()") if $sql =~ /converge\.(\w+)\(/;
+	}
+	return $item->{do} ? $self->enter_writes($name) : $self->enter_shown($name);
+}
+
 # --- with a plain server ----------------------------------------------------------------
 
 sub one_in_turn
 {
 	my ($self, $item) = @_;
 	my $care = $item->{care} // '';
+	my @strategy =
+		$self->{had_rivals} && $item->{tend}
+	  ? $item->{tend}[0] =~ /set_strategy\('(\w+)', '(\w+)'/
+	  : ();
+	$self->open_ledger($strategy[0]) if @strategy;
 	if ($item->{do})
 	{
 		my $name = $self->node($item);
@@ -217,17 +321,18 @@ sub one_in_turn
 	else { $self->disturb($item) }
 	$self->{servers}->await_links if $item->{tend} || $care;
 	$self->sync;
-	$self->follow_strategy($item) if $item->{tend} && $self->{had_rivals} && !$self->{ended};
+	$self->follow_strategy(@strategy) if @strategy && !$self->{ended};
 	$self->compare_rows if !$self->{ended};
 	return;
 }
 
 # Lets the plain server go on with what a new strategy makes of the values that rivals have written
-# (strategies.md).  Only that column may change, and the generated one.
+# (strategies.md).  Only that column may change, and the generated one, and each value that a row
+# no longer shows must be on record.
 sub follow_strategy
 {
-	my ($self, $item) = @_;
-	my ($table, $column) = $item->{tend}[0] =~ /set_strategy\('(\w+)', '(\w+)'/ or return;
+	my ($self, $table, $column) = @_;
+	$self->check_ledger;
 	my $query = $self->row_query($table);
 	my ($right, $is) = map { join ' ', $self->rows($_, $query) } qw(plain a);
 	return if $is eq $right;

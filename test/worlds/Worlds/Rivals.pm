@@ -6,6 +6,20 @@ use strict;
 use warnings;
 use JSON::PP;
 
+# The columns of the key of a table t, in a form that all servers hash alike; undef without a key.
+sub key_columns
+{
+	my ($self, $name, $table) = @_;
+	my ($key) = $self->{servers}->column(
+		$name,
+		q{SELECT string_agg('t.' || attname || CASE typtype
+		WHEN 'e' THEN '::text' ELSE '' END, ', ' ORDER BY attname) FROM pg_constraint
+		JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
+		JOIN pg_type y ON y.oid = atttypid
+		WHERE conrelid = ?::regclass AND conname ~ '_pkey$'}, $table);
+	return $key;
+}
+
 # Queries for a table: "cells" lists its values, except those that are computed or merged;
 # "versions" lists the key, the content and the state of each row, and "keys" only the key.  Equal
 # keys can look different, so they are hashed.
@@ -23,13 +37,7 @@ sub queries
 			UNION ALL SELECT attname FROM pg_attribute JOIN pg_type y ON y.oid = atttypid
 			WHERE attrelid = $1::regclass AND typnamespace = 'converge'::regnamespace},
 			$table));
-	my ($key) = $servers->column(
-		'plain',
-		q{SELECT string_agg('t.' || attname || CASE typtype
-		WHEN 'e' THEN '::text' ELSE '' END, ', ' ORDER BY attname) FROM pg_constraint
-		JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
-		JOIN pg_type y ON y.oid = atttypid
-		WHERE conrelid = ?::regclass AND conname ~ '_pkey$'}, $table);
+	my $key = $self->key_columns('plain', $table);
 	return {
 		cells =>
 		  "SELECT DISTINCT '$table ' || key || ' ' || value FROM $table t, jsonb_each($row - '{"
@@ -61,6 +69,7 @@ sub begin_rivals
 	$self->{seen}{$_} = 1
 	  for map { $self->{servers}->column('a', $_->{cells}) } values %{ $self->{queries} };
 	$self->{before} = { %{ $self->{has}{a} } };
+	$self->open_ledger($self->tables);
 	return;
 }
 
@@ -112,7 +121,7 @@ sub note_written
 		$self->{written}{$table}{$_}{$name} = $has->{$_} ? $has->{$_}[0] : '' for @changed;
 		$self->{has}{$name}{$table} = $has;
 	}
-	return;
+	return $self->enter_writes($name);
 }
 
 sub check_rivals
@@ -129,6 +138,7 @@ sub check_rivals
 		$self->check_constraints($_, $table) for $servers->nodes;
 		$self->check_orphans($_, $table) for $servers->nodes;
 	}
+	$self->check_ledger;
 	($self->{quarantined}) = $servers->column('a', 'SELECT count(*) FROM converge.quarantine');
 	$self->count('with quarantined rows') if $self->{quarantined};
 	return;
@@ -165,12 +175,13 @@ sub check_undisputed
 # In sync means that all is there; what comes back from quarantine may take a moment.
 sub check_equal
 {
-	my ($self, $table, $name) = @_;
+	my ($self, $table, $name, $query) = @_;
 	my (@a, @b, $pause);
+	$query //= $self->row_query($table);
 	for (1 .. 60)
 	{
-		@a = $self->rows('a', $self->row_query($table));
-		@b = $self->rows($name, $self->row_query($table));
+		@a = $self->rows('a', $query);
+		@b = $self->rows($name, $query);
 		return if "@a" eq "@b";
 		Pace::rest($pause);
 	}

@@ -353,23 +353,29 @@ sub resume
 	return;
 }
 
-# One node takes what the others have written, while they stay apart.
+# One node takes what some others have, by default all, while they stay apart.
 sub hear
 {
-	my ($self, $name) = @_;
-	my %has = map {
-		my $other = $_;
-		$other => ($self->column($other, 'SELECT progress::text FROM converge.node_info()'))[0] =~
-		  /\b($other:\d+)/
-	} $self->others($name);
-	$self->resume($name);
+	my ($self, $name, @from) = @_;
+	@from = $self->others($name) if !@from;
+	my @has = map { $self->column($_, 'SELECT progress::text FROM converge.node_info()') } @from;
+	$self->column($name, 'SELECT converge.peer_resume(?)::text', $_) for @from;
 	$self->until(
 		$name,
 		'SELECT '
-		  . join(' AND ', 'true', map { "progress::text ~ '$_'" } values %has)
+		  . join(' AND ', map { "converge.vclock_le('$_', progress)" } @has)
 		  . ' FROM converge.node_info()',
 		1) or die "$name hears nothing\n";
+	$self->await_commands($name);
 	return $self->pause($name);
+}
+
+sub await_commands
+{
+	my ($self, $name) = @_;
+	$self->until($name, 'SELECT count(*) FROM converge.pending_commands', 0)
+	  or die "$name does not finish its commands\n";
+	return;
 }
 
 # '' or why the nodes are not in sync.
