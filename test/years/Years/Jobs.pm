@@ -49,8 +49,18 @@ my %KINDS = (
 	},
 	refresh => {
 		uses => ['person'],
-		first => 'CREATE MATERIALIZED VIEW @ AS SELECT count(*) FROM person;
-			CREATE MATERIALIZED VIEW @_top AS TABLE @; CREATE TABLE @_done (run int PRIMARY KEY)',
+
+		# for four seconds after some runs, the other nodes cannot compute the lower view
+		first => q{CREATE TABLE @_done (run int PRIMARY KEY, at timestamptz DEFAULT now(),
+				node text DEFAULT current_setting('converge.node_name'));
+			CREATE FUNCTION @_fragile() RETURNS int LANGUAGE plpgsql AS $$ BEGIN
+				PERFORM FROM public.@_done WHERE mod(run, 5) = 3 AND run < 50
+					AND node <> current_setting('converge.node_name')
+					AND clock_timestamp() BETWEEN at AND at + '4 s';
+				IF FOUND THEN RAISE undefined_file; END IF;
+				RETURN 0; END $$;
+			CREATE MATERIALIZED VIEW @ AS SELECT count(*) + @_fragile() AS count FROM person;
+			CREATE MATERIALIZED VIEW @_top AS TABLE @},
 		parts => [
 			'REFRESH MATERIALIZED VIEW @',
 			'REFRESH MATERIALIZED VIEW @_top; INSERT INTO @_done VALUES (#)'
