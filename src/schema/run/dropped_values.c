@@ -24,6 +24,7 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "catalog/pg_authid.h"
+#include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/replicated.h"
