@@ -207,6 +207,22 @@ insert_row(SPIPlanPtr plan, List *columns, char **fields, int n)
 	(void) SPI_execute_plan(plan, values, nulls, false, 0);
 }
 
+/*
+ * Has a table a rule, trigger or foreign key, for which an INSERT of each row is no COPY?  A dump
+ * creates them after the rows.
+ */
+static bool
+tells_insert_from_copy(Relation rel)
+{
+	for (int i = 0; rel->trigdesc != NULL && i < rel->trigdesc->numtriggers; i++)
+	{
+		if (get_func_namespace(rel->trigdesc->triggers[i].tgfoid) !=
+			get_namespace_oid(CVG_SCHEMA, false))
+			return true;
+	}
+	return rel->rd_rules != NULL;
+}
+
 bool
 cvg_dump_loads_row_types(CvgUtility *u)
 {
@@ -230,10 +246,7 @@ cvg_dump_loads_row_types(CvgUtility *u)
 		return false;
 	rel = table_open(relid, RowExclusiveLock);
 
-	/* these would tell an INSERT of each row from a COPY; a dump creates them after the rows */
-	if (rel->rd_rules != NULL ||
-		(rel->trigdesc != NULL && (rel->trigdesc->trig_insert_before_statement ||
-								   rel->trigdesc->trig_insert_after_statement)))
+	if (tells_insert_from_copy(rel))
 	{
 		table_close(rel, NoLock);
 		return false;
