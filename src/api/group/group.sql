@@ -215,7 +215,9 @@ CREATE VIEW converge_internal.group_description AS
             || ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.key_index = oid
                 ORDER BY 1)::text) COLLATE "default" AS schema_version,
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
-        ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
+        ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND (relispopulated
+            -- -2 is CVG_PENDING_POSTPONED
+            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2))) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge_internal.sequence_position(oid)), '{}')
             FROM relations WHERE relkind = 'S') AS sequences,
         -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser

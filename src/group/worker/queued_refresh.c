@@ -152,11 +152,10 @@ try_to_refresh(Refresh *r)
 	return r->error != NULL && cvg_error_is_of_lock(r->error) ? LOCK_PAUSE_MS : 0;
 }
 
-/* Begin a transaction with a kept snapshot, if it is taken, or else with a new one. */
+/* Give a new transaction a kept snapshot, if it is taken, or else a new one. */
 static void
-begin_with_snapshot(const CvgKeptSnapshot *kept)
+take_snapshot(const CvgKeptSnapshot *kept)
 {
-	cvg_worker_begin();
 	XactIsoLevel = XACT_REPEATABLE_READ;
 	if (kept->state == CVG_KEPT_TAKEN)
 		ImportSnapshot(NameStr(kept->name));
@@ -205,7 +204,8 @@ cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 	cvg_pending_update(job, NULL);
 	cvg_sql_end();
 
-	begin_with_snapshot(&kept);
+	cvg_worker_begin();
+	take_snapshot(&kept);
 	await_and_refresh(&r);
 	if (is_late && r.error == NULL)
 		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
@@ -222,16 +222,22 @@ cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 void
 cvg_run_postponed_refresh(const CvgPendingCommand *job)
 {
-	begin_with_snapshot(&(CvgKeptSnapshot) {0});
-	if (cvg_pending_is_refresh(job))
-	{
-		cvg_view_fill(job->id, job->relid);
-		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
-	}
+	/* lock first, so that the snapshot shows the view's present owner */
+	cvg_worker_begin();
+	LockRelationOid(job->relid, AccessExclusiveLock);
+	take_snapshot(&(CvgKeptSnapshot) {0});
 
-	/* with REPEATABLE READ, this fails if a later refresh has replaced ours meanwhile */
-	cvg_command_set_result(job->id, NULL);
-	cvg_pending_remove(job->id);
+	/* a later refresh may have replaced this one */
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_postponed())
+	{
+		if (strcmp(pending->id, job->id) != 0)
+			continue;
+		cvg_view_fill(job->id, job->relid);
+		if (cvg_pending_is_refresh(job))
+			cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
+		cvg_command_set_result(job->id, NULL);
+		cvg_pending_remove(job->id);
+	}
 	PopActiveSnapshot();
 	cvg_worker_commit();
 }

@@ -61,6 +61,12 @@ extern bool cvg_pending_is_refresh(const CvgPendingCommand *pending);
 /* May a pending command use the relation with this name? */
 extern bool cvg_pending_uses(const CvgPendingCommand *pending, CvgSlice name);
 
+/*
+ * May a command compute values or check rows with a function that reads this materialized view?
+ * In doubt the answer is true.
+ */
+extern bool cvg_command_may_read_view(Node *stmt, const char *text, Oid view);
+
 /* Return the name of a pending command's table or view, or "" if that is unknown. */
 extern const char *cvg_pending_relation(const CvgPendingCommand *pending);
 

@@ -235,6 +235,8 @@ may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 	/* a view may read another one without naming it */
 	if (!affects_only_named_objects(stmt) || (fills_view && cvg_pending_is_refresh(pending)))
 		return true;
+	if (cvg_pending_is_refresh(pending) && cvg_command_may_read_view(stmt, text, pending->relid))
+		return true;
 	if (cvg_pending_is_refresh(pending) && leaves_alone(stmt, pending) &&
 		cvg_pending_has_snapshot(pending))
 		return mentions(text, cvg_pending_relation(pending));
@@ -246,6 +248,18 @@ may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 	return false;
 }
 
+/* Return the first postponed refresh of a view that a statement may compute with, or NULL. */
+static const CvgPendingCommand *
+first_postponed(Node *stmt, const char *text)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_postponed())
+	{
+		if (cvg_command_may_read_view(stmt, text, pending->relid))
+			return pending;
+	}
+	return NULL;
+}
+
 /* Return the first pending command that a statement may depend on, or NULL. */
 static const CvgPendingCommand *
 first_dependency(Node *stmt, const char *text)
@@ -255,7 +269,7 @@ first_dependency(Node *stmt, const char *text)
 		if (may_depend_on(stmt, text, pending))
 			return pending;
 	}
-	return NULL;
+	return first_postponed(stmt, text);
 }
 
 /* Raise the ERROR that says that a pending command has not finished yet. */
@@ -298,13 +312,17 @@ require_finished(const CvgPendingCommand *pending)
 static void
 require_dependencies(Node *stmt, const char *text, const char *own_id)
 {
+	const CvgPendingCommand *postponed;
+
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (strcmp(pending->id, own_id) == 0)
-			return;
+			break;
 		if (may_depend_on(stmt, text, pending))
 			require_finished(pending);
 	}
+	if ((postponed = first_postponed(stmt, text)) != NULL)
+		report_pending(postponed);
 }
 
 void

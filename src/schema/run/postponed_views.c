@@ -3,10 +3,11 @@
  * postponed_views.c
  *	  What follows when this node cannot compute a materialized view for another node's command.
  *
- * No row or command needs the contents of a view, so such a failure ends only the refresh.  If its
+ * No row needs the contents of a view, so such a failure ends only the refresh.  If its
  * cause may pass, as with a missing file or a full disk, the refresh is *postponed*: it stays in
  * converge.pending_commands, and a worker tries it again on the rows of that time
- * (group/worker/command_runner.c).  Unlike other pending commands, it holds up nothing.
+ * (group/worker/command_runner.c).  It holds up only the rare command that computes with the view,
+ * as a conversion may through a function (background.c).
  *
  * A view that may read such a view is computed at once, from the old contents, and is postponed
  * too, so that it is computed once more after its source.  A view has at most one postponed
@@ -22,6 +23,7 @@
 #include "schema/run/background.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
+#include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 
 bool
@@ -121,7 +123,9 @@ cvg_view_fill(const char *id, Oid view)
 {
 	CvgCommand	command;
 
-	if (!cvg_command_find(id, &command))
+	/* the lock keeps the name from changing */
+	LockRelationOid(view, AccessExclusiveLock);
+	if (get_rel_name(view) == NULL || !cvg_command_find(id, &command))
 		return;
 	command.text = psprintf("REFRESH MATERIALIZED VIEW %s", cvg_qualified_name(view));
 	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",

@@ -134,6 +134,38 @@ $g->node('b')
   ->sql($two->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'ddl_failed'}));
 is($two->sql('TABLE base'), $one->sql($sales), 'the printed command refreshes it');
 
+# A conversion that reads the view must not go on without it.
+$g->migrate(
+	q{CREATE TABLE price (id int PRIMARY KEY, cents int); INSERT INTO price VALUES (1, 1);
+	CREATE FUNCTION rate() RETURNS bigint IMMUTABLE LANGUAGE sql AS 'SELECT n FROM public.base'});
+my $convert = 'ALTER TABLE price ALTER cents TYPE bigint USING rate()';
+for my $between ('', 'COMMIT; BEGIN;')
+{
+	break_with('58P01');
+	$g->pause;
+	$one->sql("$sell; BEGIN; $refresh base; $between $convert; COMMIT");
+	$g->resume;
+	$g->node('b')
+	  ->wait_for(q{SELECT count(*) FROM converge.stuck_entries WHERE error ~ 'not finished'}, '1');
+	mend();
+	is($two->sql('SELECT cents FROM price'), $one->sql($sales), "$between $convert waits");
+}
+break_with('22012');
+$one->sql("$sell; BEGIN; $refresh base; $convert; COMMIT");
+ok($two->happens($failures, '2'), 'it fails with a refresh that fails for good');
+mend();
+$g->node('b')->sql(
+	'SELECT converge.run_ddl(id) FROM (SELECT id FROM converge.command_results
+	WHERE error IS NOT NULL ORDER BY id) failed');
+is($two->sql('SELECT cents FROM price'), $one->sql($sales), 'both can then be run in order');
+
+break_with('58P01');
+$one->sql('CREATE MATERIALIZED VIEW fresh AS SELECT fragile()');
+$two->wait_for($queue, 'fresh');
+like($g->node('b')->sql('SELECT d::text FROM converge_internal.group_description d'),
+	qr/public\.fresh/, 'a node that joins is told to fill a view that is postponed');
+mend();
+
 break_with('58P01');
 $g->pause;
 $one->sql("$sell; $refresh base; $refresh top; $refresh sound");
