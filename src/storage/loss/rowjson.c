@@ -238,8 +238,9 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 	return build_as_owner(rel, members);
 }
 
-Datum
-cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
+/* Return the members for some columns of a row. */
+static List *
+row_members(Relation rel, TupleTableSlot *slot, const bool *include)
 {
 	List	   *args = NIL;
 
@@ -249,9 +250,22 @@ cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 		if (include[i])
 			args = add_column(args, rel, i + 1, slot->tts_values[i], slot->tts_isnull[i]);
 	}
+	return args;
+}
+
+Datum
+cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
+{
+	List	   *args = row_members(rel, slot, include);
 
 	/* subtransactions are slow, so catch errors only if the caller expects invalid values */
 	return cvg_invalid_allowed ? build_carefully(args) : build_object(args);
+}
+
+Datum
+cvg_careful_row(Relation rel, TupleTableSlot *slot, const bool *include)
+{
+	return build_carefully(row_members(rel, slot, include));
 }
 
 char *

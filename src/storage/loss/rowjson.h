@@ -23,6 +23,12 @@
  */
 extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
+/*
+ * Likewise for a caller that is not retried with cvg_invalid_allowed: a value that jsonb cannot
+ * hold is always shown as text.  Returns 0 if even that fails.  Uses a subtransaction.
+ */
+extern Datum cvg_careful_row(Relation rel, TupleTableSlot *slot, const bool *include);
+
 /* Return a value of a built-in type as a palloc'ed JSON text. */
 extern char *cvg_value_json(Oid type, Datum value);
 

@@ -21,15 +21,17 @@
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"
 
-/* Return the value of one column of a row as jsonb. */
+/* Return the value of one column of a row as jsonb, or 0 if it has no such form. */
 static Datum
 column_json(Relation relation, TupleTableSlot *slot, AttrNumber attnum, const char *name)
 {
 	bool	   *include = palloc0_array(bool, RelationGetNumberOfAttributes(relation));
+	Datum		object;
 
 	include[attnum - 1] = true;
-	return DirectFunctionCall2(jsonb_object_field, cvg_conflict_row(relation, slot, include),
-							   CStringGetTextDatum(name));
+	object = cvg_careful_row(relation, slot, include);
+	return object == 0 ? 0 :
+		DirectFunctionCall2(jsonb_object_field, object, CStringGetTextDatum(name));
 }
 
 void
@@ -45,7 +47,7 @@ cvg_record_changed_values(Relation relation, CvgRel *rel, TupleTableSlot *slot, 
 		identifies[rel->columns[i].attnum - 1] = rel->desc->nkeys == 0 ||
 			rel->desc->columns[i].keypos > 0;
 	*(rel->desc->nkeys > 0 ? &loss.key : &loss.belongs_to) =
-		cvg_conflict_row(relation, slot, identifies);
+		cvg_careful_row(relation, slot, identifies);
 	(void) ExecCopySlot(after, slot);
 	for (int i = 0; i < replaced->n; i++)
 	{

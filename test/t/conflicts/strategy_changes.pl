@@ -99,6 +99,25 @@ $b->wait_for('SELECT best FROM unheard', '7');
 is(losses($b, 'unheard'), 'strategy_changed|{"id": 1}|best|32|7', 'its peer records the loss');
 $g->resume;
 
+# --- a value that jsonb cannot hold -------------------------------------------------------------
+$g->migrate(
+	q{CREATE FUNCTION longer(a json, b json) RETURNS json LANGUAGE sql IMMUTABLE
+	AS 'SELECT CASE WHEN length(a::text) > length(b::text) THEN a ELSE b END';
+	CREATE TABLE odd (id int PRIMARY KEY, v json)});
+change(q{'odd', 'v', 'function:public.longer'});
+$a->sql(q{INSERT INTO odd VALUES (1, '1')});
+sync();
+$g->pause;
+$a->sql(q{UPDATE odd SET v = '"a\u0000b"'});
+$b->sql(q{UPDATE odd SET v = '2'});
+$g->resume;
+sync();
+change(q{'odd', 'v', 'lww'});
+sync();
+is( losses($_, 'odd'),
+	q{strategy_changed|{"id": 1}|v|"\"a\\\\u0000b\""|2},
+	'it is on record as text on ' . $_->name) for $g->nodes;
+
 # --- many rows ----------------------------------------------------------------------------------
 my $count = q{SELECT count(*) FILTER (WHERE kind = 'strategy_changed'),
 	count(*) FILTER (WHERE kind = 'overwritten') FROM converge.losses};
@@ -109,6 +128,10 @@ like(
 sync();
 is($_->sql(qq{$count WHERE "table" = 'many'::regclass}), '100|5', 'a hundred are on record')
   for $g->nodes;
+like(
+	$a->sql(q{SELECT finding FROM converge.check() WHERE subject ~ 'many'}),
+	qr/at least 100 rows with a value that a new strategy has changed/,
+	'check() does not take them for all');
 $a->server->append_conf('postgresql.conf', 'converge.conflict_limit = 5');
 $a->server->restart;
 ok($a->wait_for($count, '5|5'), 'at the limit, they push out no other loss');

@@ -13,6 +13,7 @@ SELECT 'warn' AS level,
     format('%s: %s', CASE WHEN bool_and(l.kind = 'overlapped')
             THEN 'concurrent edits were merged, and need a review'
             ELSE 'conflicts have probably lost data' END, string_agg(concat(
+            CASE WHEN l.kind = 'strategy_changed' THEN 'at least ' END,
             converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
             ' (' || converge_internal.some_of(l.columns) || ')',
             CASE l.kind WHEN 'revived' THEN ' (perhaps without the rows of ' || (
