@@ -9,8 +9,8 @@
  *
  * The JSON object has the members "steps", each with its "touches", "names", "settings" and
  * "defaults"; "base" and "seen", two vector clocks that say which migrations and which writes its
- * node had; "absent", "inserted" and "supersedes".  These are the fields of CvgRecord and
- * CvgMigration.
+ * node had; "applied" and "applied_at", two more for a migration that may remove values; "absent",
+ * "inserted" and "supersedes".  These are the fields of CvgRecord and CvgMigration.
  *
  * It also has "keys", an array of strings by which the index on converge.notes finds the record.  A
  * key is the id of one of its commands, or "c" and a hash for something that it changes, or "u" and
@@ -251,6 +251,11 @@ cvg_record_write(const CvgRecord *record)
 	put_string_array(&json, &absent, "", "");
 	put_clock(&json, "base", migration->base);
 	put_clock(&json, "seen", record->seen);
+	if (record->applied_at.len > 0)
+	{
+		put_clock(&json, "applied", record->applied);
+		put_clock(&json, "applied_at", record->applied_at);
+	}
 	put_inserted(&json, record->inserted);
 	appendStringInfoString(&json, migration->supersedes ? ", \"supersedes\": true}" : "}");
 	cvg_note_write(&(CvgNote) {CVG_NOTE_MIGRATION,.facts = json.data});
@@ -367,6 +372,8 @@ cvg_record_decode(const CvgNoteRow *row)
 	migration = &record->migration;
 	record->id = pstrdup(row->id);
 	record->seen = cvg_facts_stamps(&row->facts->root, "seen");
+	record->applied = cvg_facts_stamps(&row->facts->root, "applied");
+	record->applied_at = cvg_facts_stamps(&row->facts->root, "applied_at");
 	record->absent = cvg_facts_strings(&row->facts->root, "absent");
 	record->inserted = get_inserted(&row->facts->root);
 	migration->origin = cvg_slice(record->id, colon - row->id);

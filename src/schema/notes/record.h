@@ -49,6 +49,8 @@ typedef struct CvgRecord
 	CvgMigration migration;		/* first, so that a CvgStep's migration can be cast to this */
 	const char *id;				/* of the note */
 	CvgSlice	seen;			/* a clock of the writes that its node had when it began */
+	CvgSlice	applied;		/* the seq of each origin's last entry there at its commit, and */
+	CvgSlice	applied_at;		/* that entry's timestamp; both may be empty */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
 	CvgStepDetails *details;	/* for each step */
 	List	   *inserted;		/* CvgInsertedRows *: what it has inserted into which tables */

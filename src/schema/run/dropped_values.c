@@ -12,8 +12,8 @@
  * returns if another partition takes it.  It is also logged again, whole: an update carries only
  * the columns that it has changed, and the migrating node no longer has the others.
  *
- * In doubt a write counts as unseen.  The migration's clock can lag behind the writes that its node
- * has applied, by as long as the oldest open transaction of their node has been writing.
+ * If we cannot tell whether the migration had seen a write (unseen_writes.c), its value is saved.
+ * But its row is not quarantined, since that could bring back a row that was meant to go.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,18 +25,15 @@
 #include "catalog/partition.h"
 #include "catalog/pg_authid.h"
 #include "node/backend/scope.h"
-#include "node/catalog/commands.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
-#include "node/shmem/origin_slots.h"
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
+#include "schema/run/unseen_writes.h"
 #include "storage/lmgr.h"
-#include "storage/log/attach.h"
-#include "storage/log/changelog.h"
 #include "storage/loss/rowjson.h"
 #include "storage/rows/relog.h"
 #include "storage/state/detached.h"
@@ -67,8 +64,7 @@ cvg_lock_for_migration(Oid relid)
 /* A scan of one table or partition for values that are about to be dropped. */
 typedef struct DropScan
 {
-	const CvgRecord *dropper;	/* record of the dropping migration; NULL to save all values */
-	bool		was_held;		/* our writers have been held since before that committed */
+	CvgUnseen	unseen;
 	Relation	leaf;
 	int			column;			/* index in the table's descriptor; -1 for whole rows */
 
@@ -83,59 +79,17 @@ typedef struct DropScan
  * commit does not count: an earlier one had ended in between.
  */
 static DropScan
-begin_scan(Oid relid, const CvgRecord *dropper)
+begin_scan(Oid relid, const CvgRecord *dropper, bool in_doubt)
 {
-	return (DropScan) {dropper, dropper != NULL && cvg_was_held_at(relid, dropper->migration.stamp),
-					   .column = -1};
-}
+	bool		was_held = dropper != NULL && cvg_was_held_at(relid, dropper->migration.stamp);
 
-/*
- * May a node have written while the migration ran?  It may if the migration went on without it.
- * Another one resumes writing if it restarts or loses its link, which only that node knows.
- */
-static bool
-wrote_freely(const DropScan *k, CvgSlice replica)
-{
-	char	   *node = cvg_command_author(cvg_slice_string(replica));
-
-	return list_member(k->dropper->absent, makeString(node)) ||
-		(!k->was_held && strcmp(node, cvg_db()->node_name) == 0);
-}
-
-/* Was a write unknown to the dropping migration? */
-static bool
-is_unseen(const DropScan *k, CvgDot dot)
-{
-	return k->dropper == NULL || dot.stamp > k->dropper->migration.stamp ||
-		(dot.stamp > cvg_vclock_get(k->dropper->seen, dot.replica) && wrote_freely(k, dot.replica));
-}
-
-/*
- * Can this node have a write that the migration had not seen?  This reads no rows, but only when
- * each origin's last entry was committed.  The caller's lock keeps writers out.
- */
-static bool
-may_have_unseen(const DropScan *k)
-{
-	CvgDb	   *db = cvg_db();
-	CvgOriginSlot *slots = palloc_array(CvgOriginSlot, CVG_MAX_ORIGINS);
-
-	if (k->dropper == NULL)
-		return true;
-	for (int i = cvg_origins_copy(db, slots) - 1; i >= 0; i--)
+	/* a hold on a table covers its partitions */
+	while (dropper != NULL && !was_held && get_rel_relispartition(relid))
 	{
-		CvgDot		last = {cvg_slice_cstring(slots[i].replica_id), slots[i].stamp};
-
-		if (k->was_held && !wrote_freely(k, last.replica))
-			continue;
-
-		/* our own last entry is known only from the log, which may have been cut */
-		if (slots[i].id == db->origin && cvg_log_last_now(db->origin, &last.stamp) == 0)
-			last.stamp = cvg_log_own_watermark(db) > 0 ? PG_INT64_MAX : 0;
-		if (is_unseen(k, last))
-			return true;
+		relid = get_partition_parent(relid, true);
+		was_held = cvg_was_held_at(relid, dropper->migration.stamp);
 	}
-	return false;
+	return (DropScan) {{dropper, was_held, in_doubt},.column = -1};
 }
 
 /*
@@ -143,14 +97,14 @@ may_have_unseen(const DropScan *k)
  * If so, *dot is set to that write.
  */
 static bool
-find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
+find_unseen_write(DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 {
 	CvgBuf		clock;
 
 	if (k->column >= 0)
 	{
 		*dot = cvg_rowstate_unit_dot(state, rel->desc->columns[k->column].unit);
-		if (is_unseen(k, *dot))
+		if (cvg_is_unseen(&k->unseen, *dot))
 			return true;
 		if (rel->columns[k->column].crdt == NULL)
 			return false;
@@ -162,7 +116,7 @@ find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
 	{
 		*dot = (CvgDot) {entry.id, entry.value};
-		if (is_unseen(k, *dot))
+		if (cvg_is_unseen(&k->unseen, *dot))
 			return true;
 	}
 	return false;
@@ -173,6 +127,14 @@ find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
  * ----------------------------------------------------------------
  */
 
+/* Return some columns of a row as jsonb.  Only apply is retried if a value has no such form. */
+static Datum
+row_json(Relation leaf, TupleTableSlot *slot, const bool *include)
+{
+	return cvg_is_applying() ? cvg_conflict_row(leaf, slot, include) :
+		cvg_careful_row(leaf, slot, include);
+}
+
 /*
  * Log a conflict with the row's key and the values to be dropped, if the migration had not seen
  * them.  Always returns true, to continue the scan.  A CvgRowFn.
@@ -180,7 +142,7 @@ find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 static bool
 keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const DropScan *k = arg;
+	DropScan   *k = arg;
 	bool	   *include = palloc0_array(bool, slot->tts_tupleDescriptor->natts);
 	CvgConflict conflict = {rel->rootid,
 							k->column < 0 ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
@@ -193,12 +155,12 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 	for (int i = 0; i < rel->desc->nkeys; i++)
 		include[rel->columns[rel->desc->keycols[i]].attnum - 1] = true;
-	conflict.key = cvg_conflict_row(k->leaf, slot, include);
+	conflict.key = row_json(k->leaf, slot, include);
 
 	/* without a key, only the whole row identifies the value */
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 		include[rel->columns[i].attnum - 1] |= k->column < 0 || k->column == i || conflict.key == 0;
-	conflict.local_row = cvg_conflict_row(k->leaf, slot, include);
+	conflict.local_row = row_json(k->leaf, slot, include);
 	conflict.origin = dot.replica;
 	outer = cvg_as_role(BOOTSTRAP_SUPERUSERID);
 	cvg_conflict_log(&conflict);
@@ -216,9 +178,9 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 
 	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL))
 		return;
-	k = begin_scan(relid, dropper);
+	k = begin_scan(relid, dropper, true);
 	tree = cvg_lock_for_migration(relid);
-	if (!may_have_unseen(&k))
+	if (!cvg_may_have_unseen(&k.unseen))
 		return;
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
@@ -244,7 +206,7 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 static bool
 quarantine_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const DropScan *k = arg;
+	DropScan   *k = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgRel	   *root;
 	CvgDot		dot;
@@ -270,7 +232,7 @@ quarantine_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 static void
 keep_rows_of_partition(Oid rootid, Oid partition, DropScan k)
 {
-	if (!may_have_unseen(&k))
+	if (!cvg_may_have_unseen(&k.unseen))
 		return;
 	ereport(DEBUG1,
 			(errmsg_internal("searching partition \"%s\" for late rows", get_rel_name(partition))));
@@ -288,8 +250,28 @@ keep_rows_of_partition(Oid rootid, Oid partition, DropScan k)
 	table_close(k.root, NoLock);
 }
 
+/* Is a table above a partition among these OIDs? */
+static bool
+has_ancestor_in(Oid relid, List *relids)
+{
+	while (get_rel_relispartition(relid))
+	{
+		relid = get_partition_parent(relid, true);
+		if (list_member_oid(relids, relid))
+			return true;
+	}
+	return false;
+}
+
+List *
+cvg_add_dropped_table(List *dropped, const CvgTouch *touch, CvgThing thing)
+{
+	return touch->kind == CVG_DROPS && thing.part[0] == '\0' ?
+		lappend_oid(dropped, cvg_thing_table(thing)) : dropped;
+}
+
 void
-cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover)
+cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover, List *dropped)
 {
 	Oid			relid = thing.part[0] == '\0' ? cvg_thing_table(thing) : InvalidOid;
 	Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
@@ -299,7 +281,9 @@ cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover)
 	/* a resync knows better what its peer has seen (group/copy/resync_detached.c) */
 	if (!OidIsValid(root) || root == relid || (cvg_is_applying() && cvg_apply_state()->resyncing))
 		return;
-	k = begin_scan(relid, remover);
+	if (has_ancestor_in(relid, dropped))
+		return;
+	k = begin_scan(relid, remover, false);
 
 	/* take the locks of the command, in its order */
 	nest = cvg_limit_lock_waits();
@@ -315,7 +299,7 @@ cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover)
 	Oid			root = cvg_registered_root(parent);
 
 	if (OidIsValid(root) && remover != NULL)
-		keep_rows_of_partition(root, partition, (DropScan) {remover,.column = -1});
+		keep_rows_of_partition(root, partition, (DropScan) {{remover},.column = -1});
 }
 
 bool
@@ -331,13 +315,18 @@ cvg_keep_before_command(const char *id, const CvgRecord *record)
 	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
 	{
 		const CvgStep *step = &record->migration.steps[i];
+		List	   *dropped = NIL;
 
-		for (int t = 0; strcmp(step->command, id) == 0 && t < step->ntouches; t++)
+		if (strcmp(step->command, id) != 0)
+			continue;
+		for (int t = 0; t < step->ntouches; t++)
+			dropped = cvg_add_dropped_table(dropped, &step->touches[t], step->touches[t].thing);
+		for (int t = 0; t < step->ntouches; t++)
 		{
 			if (step->touches[t].kind == CVG_DROPS)
 				cvg_keep_dropped_values(step->touches[t].thing, record);
 			if (cvg_may_remove_partition(&step->touches[t]))
-				cvg_keep_partition_rows(step->touches[t].thing, record);
+				cvg_keep_partition_rows(step->touches[t].thing, record, dropped);
 		}
 	}
 }

@@ -27,10 +27,14 @@ extern bool cvg_may_remove_partition(const CvgTouch *touch);
 
 /*
  * Before a partition of a replicated table is dropped or detached, quarantine copies of its rows
- * with writes that the migration had not seen, and log them again.  Does nothing for other objects.
- * Locks the partition and its parent exclusively.
+ * with writes that the migration had not seen, and log them again.  Does nothing for other objects,
+ * or if the command also drops a table above the partition, which has all these rows: "dropped"
+ * has the OIDs of all tables that it drops.  Locks the partition and its parent exclusively.
  */
-extern void cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover);
+extern void cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover, List *dropped);
+
+/* If a touch drops a table, which is "thing" here, append its OID to a list.  Returns the list. */
+extern List *cvg_add_dropped_table(List *dropped, const CvgTouch *touch, CvgThing thing);
 
 /*
  * Likewise in the last transaction of a DETACH CONCURRENTLY, after the command: until then, the

@@ -332,7 +332,7 @@ oust(const StepRun *run, CvgThing thing)
 	Oid			table = thing.part[0] == '\0' ? lock_replicated(thing) : InvalidOid;
 
 	cvg_keep_dropped_values(thing, NULL);
-	cvg_keep_partition_rows(thing, run->record);
+	cvg_keep_partition_rows(thing, run->record, NIL);
 	run_text(run, cvg_thing_drop_text(thing, true));
 
 	/* no later table of that name may get its number, so that its rows in transit are skipped */
@@ -366,6 +366,7 @@ static bool
 prepare_step(const StepRun *run)
 {
 	bool		must_run = true;
+	List	   *dropped = NIL;
 
 	foreach_fate(run, touch, fate)
 	{
@@ -380,6 +381,8 @@ prepare_step(const StepRun *run)
 		if (fate->yields)
 			renumber_winner(run, touch, fate);
 		must_run &= !fate->skip || touch->element != CVG_WHOLE_COMMAND;
+		if (!fate->skip)
+			dropped = cvg_add_dropped_table(dropped, touch, fate->now);
 	}
 	foreach_fate(run, touch, fate)
 	{
@@ -388,7 +391,7 @@ prepare_step(const StepRun *run)
 		if (must_run && touch->kind == CVG_DROPS && !fate->skip)
 			cvg_keep_dropped_values(fate->now, fate->cascade ? NULL : run->record);
 		if (must_run && cvg_may_remove_partition(touch) && !fate->skip)
-			cvg_keep_partition_rows(fate->now, run->record);
+			cvg_keep_partition_rows(fate->now, run->record, dropped);
 	}
 	return must_run;
 }

@@ -26,7 +26,11 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/stamps.h"
 #include "schema/notes/indexed_records.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
 #include "schema/run/session_settings.h"
 #include "schema/send/own_steps.h"
@@ -145,6 +149,50 @@ cvg_step_touched(const char *id, List *touches)
 	MemoryContextSwitchTo(old);
 }
 
+/* May a step of this transaction drop anything, or detach a partition? */
+static bool
+may_remove_values(void)
+{
+	foreach_ptr(OwnStep, own, steps)
+	{
+		for (int t = 0; t < own->step.ntouches; t++)
+		{
+			if (cvg_may_remove_partition(&own->step.touches[t]))
+				return true;
+		}
+	}
+	return false;
+}
+
+/*
+ * Set in a record how far this node has applied each origin (schema/run/unseen_writes.c).  What we
+ * have removed is locked, so no entry for it has been applied since.
+ */
+static void
+note_applied(CvgRecord *record)
+{
+	CvgDb	   *db = cvg_db();
+	CvgOriginSlot *slots = palloc_array(CvgOriginSlot, CVG_MAX_ORIGINS);
+	CvgClockEntry *seqs = palloc_array(CvgClockEntry, CVG_MAX_ORIGINS);
+	CvgClockEntry *stamps = palloc_array(CvgClockEntry, CVG_MAX_ORIGINS);
+	int			n = 0;
+
+	for (int i = cvg_origins_copy(db, slots) - 1; i >= 0; i--)
+	{
+		CvgSlice	id = cvg_slice_cstring(slots[i].replica_id);
+		bool		is_own = slots[i].id == db->origin;
+
+		if (!is_own && (slots[i].seq == 0 || slots[i].stamp == 0))
+			continue;
+
+		/* this node has all its own entries, and so the clocks are never empty */
+		seqs[n] = (CvgClockEntry) {id, is_own ? cvg_last_seq(db) + 1 : slots[i].seq};
+		stamps[n++] = (CvgClockEntry) {id, is_own ? cvg_stamp_now(db) : slots[i].stamp};
+	}
+	record->applied = cvg_make_clock(seqs, n);
+	record->applied_at = cvg_make_clock(stamps, n);
+}
+
 /* Build the record of this transaction's steps, number them, and write it as a note. */
 static void
 write_record(void)
@@ -155,6 +203,8 @@ write_record(void)
 	CvgKnown   *known;
 
 	record.seen = cvg_has_turn() ? cvg_turn_seen() : seen_at_first;
+	if (may_remove_values())
+		note_applied(&record);
 	record.inserted = cvg_xactlog_inserts();
 	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
 	migration->stamp = PG_INT64_MAX;	/* not assigned yet; it will be the latest */

@@ -136,6 +136,84 @@ $g->resume;
 sync();
 kept_ok($_, 'lapsed', '', '1newx') for $g->nodes;
 
+# --- beside an open transaction, only the writes that were really unseen are kept ---------------
+# The large transaction has several parts in the log, and one change that is longer than a part.
+$g->migrate('CREATE TABLE other (id int PRIMARY KEY, v text)');
+my %beside = (
+	small => "INSERT INTO other VALUES (0, '')",
+	large => "INSERT INTO other SELECT i, repeat('x', CASE i WHEN 9 THEN 3000000 ELSE 3000 END)
+		FROM generate_series(1, 1000) i");
+for my $size (sort keys %beside)
+{
+	my $table = "open_$size";
+	make_table($table, {});
+	$a->sql("INSERT INTO $table VALUES (1, 'old', 'x'), (2, 'old', 'x')");
+	sync();
+	my $open = $b->server->background_psql($b->dbname);
+	$open->query_safe("BEGIN; UPDATE $table SET v = 'new' WHERE id = 1; $beside{$size}");
+	$b->sql("INSERT INTO $table SELECT generate_series(10, 19), 'seen', 'x'");
+	$open->query_safe("UPDATE $table SET v = 'new' WHERE id = 2");
+	$b->sql("UPDATE $table SET note = 'y' WHERE id = 10");
+	$_->wait_for("SELECT note FROM $table WHERE id = 10", 'y') for $a, $c;
+	$g->pause;
+	$open->query_safe('COMMIT');
+	$open->quit;
+	$b->sql("UPDATE $table SET v = 'new' WHERE id = 11");
+	$a->as_owner->sql(text_for($table, "BEGIN; DROP TABLE T_1; $create; COMMIT"));
+
+	# c finds b's writes in its copy of b's log
+	hear(@$_) for $size eq 'small' ? [ $b, $a ] : ([ $c, $b ], [ $c, $a ], [ $b, $a ]);
+	kept_ok($size eq 'small' ? $b : $c, $table, '1newx 2newx 11newx', '');
+	$g->resume;
+	sync();
+	kept_ok($_, $table, '1newx 2newx 11newx', '') for $g->nodes;
+}
+
+make_table('archived', {});
+sync();
+my $open = $b->server->background_psql($b->dbname);
+$open->query_safe("BEGIN; INSERT INTO other VALUES (-1, '')");
+$b->sql("INSERT INTO archived VALUES (1, 'old', 'x')");
+$a->wait_for('SELECT count(*) FROM archived', '1');
+$a->as_owner->sql(text_for('archived', "$detach CONCURRENTLY"));
+$open->query_safe('COMMIT');
+$open->quit;
+$_->wait_for("SELECT NOT relispartition FROM pg_class WHERE relname = 'archived_1'") for $g->nodes;
+sync();
+kept_ok($_, 'archived', '', '') for $g->nodes;
+
+# --- the writer empties the partition too, but a third node has kept its row by then ------------
+make_table('twice', {});
+$a->sql("INSERT INTO twice_1 VALUES (1, 'old', 'x')");
+sync();
+$g->pause;
+$b->sql("UPDATE twice_1 SET v = 'new'");
+hear($c, $b);
+$_->as_owner->sql(text_for('twice', "BEGIN; DROP TABLE T_1; $create; COMMIT")) for $b, $a;
+hear($c, $a);
+$g->resume;
+sync();
+$g->converged_ok('the nodes are equal', 'twice');
+
+# --- a row that goes with its whole table is one loss -------------------------------------------
+my %whole = (whole => 'DROP TABLE T', whole_schema => 'DROP SCHEMA s_T CASCADE');
+for my $table (sort keys %whole)
+{
+	make_table($table, { nested => 1, schema => 1 });
+	$a->as_owner->sql(
+		"INSERT INTO $table VALUES (1, 'old', 'x'); ALTER TABLE $table SET SCHEMA s_$table");
+	sync();
+	$g->pause;
+	$b->sql("UPDATE s_$table.$table SET v = '$table'");
+	$a->as_owner->sql(text_for($table, $whole{$table} =~ s/TABLE T/TABLE s_T.T/r));
+	hear($b, $a);
+	$g->resume;
+	sync();
+	is($_->sql("SELECT count(*) FROM converge.losses WHERE lost ->> 'v' = '$table'"),
+		'1', "$table: one loss on " . $_->name)
+	  for $a, $b;
+}
+
 # --- where no late row can be, none is read -----------------------------------------------------
 sub has_searched
 {
@@ -156,6 +234,24 @@ for my $case (grep { $_->{name} !~ /concurrently/ } @cases)
 	is(join(' ', map { $_->name } grep { has_searched($_, $table) } $g->nodes),
 		'', "$table: no node reads the partition");
 	kept_ok($_, $table, ($case->{stays} ? '1oldx ' : '') . '101oldx', '') for $g->nodes;
+}
+
+# b commits to another table while its writers of the partition are held
+my %jobs = (
+	two => 'DROP TABLE T_1, T_2',
+	rotated => 'CREATE TABLE T_3 PARTITION OF T FOR VALUES FROM (200) TO (300); DROP TABLE T_1',
+	tree => 'DROP TABLE T_1');
+for my $table (sort keys %jobs)
+{
+	make_table($table, { nested => $table eq 'tree' });
+	sync();
+	my $job = $a->server->background_psql($a->dbname);
+	$job->query_safe(text_for($table, "SET ROLE application; BEGIN; $jobs{$table}"));
+	$b->sql("UPDATE other SET v = '$table' WHERE id = 0");
+	$job->query_safe('COMMIT');
+	$job->quit;
+	sync();
+	ok(!has_searched($b, $table), "$table: a busy node does not read the partition");
 }
 
 # c is away and writes nothing, and b writes until it is held
