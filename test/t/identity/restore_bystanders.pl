@@ -48,7 +48,14 @@ for my $options ('-c -1', '-c')
 	is(restore($owner, split ' ', $options), '', "$options restores values of a row type");
 	is(on_peer($audit), $audited, "$options: the peer has those values");
 }
-$owner->sql('DROP TABLE audit, trail; DROP TYPE change');
+$owner->sql(<<'SQL');
+CREATE TABLE revision (id int PRIMARY KEY, parent int REFERENCES revision, was trail);
+INSERT INTO revision VALUES (2, 1), (1, NULL);
+SQL
+take_dump();
+$owner->sql('DELETE FROM revision');
+is(restore($owner, qw(-a -t revision)), '', 'beside such a column, a child may precede its parent');
+$owner->sql('DROP TABLE revision, audit, trail; DROP TYPE change');
 
 # --- tables that have become local, and triggers that were disabled -------------------------------
 $owner->sql('CREATE TABLE cart (id int PRIMARY KEY); CREATE TABLE hit (at int)');
