@@ -72,7 +72,9 @@ until_shop()
 }
 
 until_shop 'SELECT converge.ready(), count(*) FROM converge.nodes' 't|3' 5001 5002 5003
-ok "$(podman exec compose_paris_1 pg_converge_node --ready && echo healthy)" healthy 'the health check passes'
+for check in --ready --member; do
+	ok "$(podman exec compose_paris_1 pg_converge_node $check && echo healthy)" healthy "the health check $check passes"
+done
 in_sync="SELECT level FROM converge.check() WHERE subject = 'sync'"
 until_shop "$in_sync" ok 5001 5002 5003
 shop 5001 'CREATE TABLE cart (id bigserial PRIMARY KEY, item text)'

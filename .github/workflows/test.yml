@@ -73,7 +73,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        level: [unit, sim, fuzz, regress, isolation, tap, hand, settings, released, judges, worlds, package, torture, assertions, servers, mutants]
+        level: [unit, sim, fuzz, regress, isolation, tap, hand, settings, released, judges, worlds, package, torture, assertions, servers, mutants, containers]
     env:
       LEVEL: ${{ matrix.level }}
     steps:
@@ -85,6 +85,9 @@ jobs:
       - name: Install micromamba, for the applications from conda-forge
         if: matrix.level == 'tap'
         run: .github/micromamba.sh
+      - name: Install podman
+        if: matrix.level == 'containers'
+        run: sudo apt-get -q -y install podman podman-compose runc
       # Levels count upwards from the seed, so those of two runs are far apart.
       - name: Choose the seed
         env:
@@ -97,10 +100,10 @@ jobs:
       - name: Run the level
         timeout-minutes: 330 # leaves time to keep the logs
         run: |
-          if [ "$LEVEL" = torture ]; then
-            # Network namespaces need root, and the servers then run as another user.
+          if [ "$LEVEL" = torture ] || [ "$LEVEL" = containers ]; then
+            # Network namespaces and images need root, and the servers then run as another user.
             chmod o+x "$HOME"
-            sudo make test-long LEVELS=torture SEED="$SEED" PG_CONFIG="$PG_CONFIG"
+            sudo make test-long LEVELS="$LEVEL" SEED="$SEED" PG_CONFIG="$PG_CONFIG"
           else
             make test-long LEVELS="$LEVEL" ANEW=1
           fi

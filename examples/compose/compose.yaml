@@ -14,7 +14,7 @@ x-node: &node
   pull_policy: never
   command: [pg_converge_node]
   healthcheck:
-    test: [CMD, pg_converge_node, --ready]
+    test: [CMD, pg_converge_node, --member]
     interval: 5s
     start_period: 2m
   shm_size: 256m

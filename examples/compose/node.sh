@@ -1,20 +1,52 @@
 #!/usr/bin/env bash
 # pg_converge_node [OPTION...]: run the server of the postgres image as a node of a group.
 # pg_converge_node --ready: succeed if that node is ready for clients.
+# pg_converge_node --member: succeed if it is a member in service, even one that is alone or behind.
 #
 # "In containers" in docs/start/install.md lists the variables.  The node is the database POSTGRES_DB.
 set -euo pipefail
 
-superuser=${POSTGRES_USER:-postgres}
-database=${POSTGRES_DB:-$superuser}
+# Prints a variable, or the file that NAME_FILE names, as the entrypoint of the image reads them.
+# That reads its own variables again, and refuses to start if we set both forms.
+variable()
+{
+	local file=${1}_FILE
 
-sql() { PGPASSWORD=${POSTGRES_PASSWORD:-} psql -XqAtw -v ON_ERROR_STOP=1 -U "$superuser" -d "$database" "$@"; }
+	if [ -z "${!file:-}" ]; then
+		printf '%s' "${!1:-}"
+	elif [ -z "${!1:-}" ]; then
+		cat -- "${!file}"
+	else
+		echo "error: both $1 and $file are set (but are exclusive)" >&2
+		return 1
+	fi
+}
 
-if [ "${1:-}" = --ready ]; then
-	[ "$(sql -c 'SELECT converge.ready()')" = t ]
+superuser=$(variable POSTGRES_USER)
+: "${superuser:=postgres}"
+database=$(variable POSTGRES_DB)
+: "${database:=$superuser}"
+superuser_password=$(variable POSTGRES_PASSWORD)
+
+# psql would take a name with "=" for a connection string
+sql() { PGDATABASE=$database PGPASSWORD=$superuser_password psql -XqAtw -v ON_ERROR_STOP=1 -U "$superuser" "$@"; }
+
+case ${1:-} in
+	--ready) check='converge.ready()' ;;
+	--member) check="converge.node_state() = 'member' AND current_setting('converge.ready')::bool" ;;
+	*) check= ;;
+esac
+if [ -n "$check" ]; then
+	[ "$(sql -c "SELECT $check")" = t ]
 	exit
 fi
+for name in NODE_NAME PEERS PASSWORD OWNER OWNER_PASSWORD OPTIONS; do
+	value=$(variable "CONVERGE_$name")
+	declare "CONVERGE_$name=$value"
+done
 : "${CONVERGE_NODE_NAME:?}" "${CONVERGE_PEERS:?}" "${CONVERGE_PASSWORD:?}"
+first_start=on
+[ ! -s "${PGDATA:-}/PG_VERSION" ] || first_start=off
 
 # Prints converge.peers.  A list of plain names means hosts of those names.
 peers()
@@ -36,7 +68,8 @@ peers()
 prepare()
 {
 	until [ -n "$(sql -c 'SHOW listen_addresses' 2>/dev/null)" ]; do sleep 0.2; done
-	CONVERGE_OWNER=${CONVERGE_OWNER:-} CONVERGE_OWNER_PASSWORD=${CONVERGE_OWNER_PASSWORD:-} sql -1 <<'END'
+	export CONVERGE_PASSWORD CONVERGE_OWNER CONVERGE_OWNER_PASSWORD
+	sql -1 -v first_start=$first_start <<'END'
 -- A statement would otherwise be logged with its password.
 SET log_min_error_statement = panic;
 SET log_statement = none;
@@ -52,6 +85,9 @@ WHERE name <> '' \gexec
 SELECT format('ALTER DATABASE %I OWNER TO %I', current_database(), :'owner')
 WHERE :'owner' <> '' AND to_regnamespace('converge') IS NULL \gexec
 CREATE EXTENSION IF NOT EXISTS pg_converge;
+-- The scripts of the first start have run as the superuser.
+SELECT converge.set_owner(rolname) FROM pg_roles
+WHERE rolname = :'owner' AND NOT rolsuper AND :'first_start' \g /dev/null
 END
 }
 
