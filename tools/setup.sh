@@ -144,7 +144,7 @@ optional_packages()
 	for v in /usr/lib/postgresql/*/bin/postgres; do
 		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json,pgaudit,repack}
 	done
-	not_installed postgresql-common $services
+	not_installed postgresql-common iproute2 nftables procps $services
 	command -v unzip >/dev/null || echo unzip
 	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl

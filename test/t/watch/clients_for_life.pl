@@ -5,17 +5,11 @@ use strict;
 use warnings;
 use Configured;
 use Converge;
-use IPC::Run ();
 use PostgreSQL::Test::Utils;
+use Recipes;
 use Test::More;
 
-local $ENV{PATH} = "$ENV{PATH}:/usr/sbin";
-my $driver = '/usr/share/java/postgresql.jar';
-for my $program (qw(haproxy pgbouncer javac))
-{
-	plan skip_all => "needs $program" if !grep { -x "$_/$program" } split /:/, $ENV{PATH};
-}
-plan skip_all => 'needs libpostgresql-jdbc-java' if !-e $driver;
+plan skip_all => $_ for Recipes::lacks();
 
 my $servers = Configured->new(qw(paris london));
 my ($paris, $london) = map { $servers->node($_) } qw(paris london);
@@ -33,84 +27,15 @@ $london->sql(
 $servers->configure('london', ['london']);
 $servers->await_group('london');
 
-# --- the manual's recipes, with our addresses ---
-my $manual = slurp_file("$ENV{TESTDIR}/docs/operations/clients.md");
 my $dir = PostgreSQL::Test::Utils::tempdir_short();
-my @ports = map { $_->server->port } $paris, $london;
-my $balancer = PostgreSQL::Test::Cluster::get_free_port();
-
-# Returns the block of the manual that begins so, after replacing texts that it must contain.
-sub recipe
-{
-	my ($start, %replace) = @_;
-	my ($text) = $manual =~ /^```\n(\Q$start\E.*?)\n```/ms or die "no recipe: $start\n";
-	$text =~ s/\Q$_\E/$replace{$_}/g or die "the recipe lacks $_\n" for keys %replace;
-	return $text;
-}
-
-my $libpq = recipe('host=', 'paris,london' => "127.0.0.1,127.0.0.1 port=$ports[0],$ports[1]");
-my $url = recipe('jdbc:', 'paris,london' => join ',', map { "127.0.0.1:$_" } @ports);
-my ($lines) = run_command([ 'bash', '-c', "bash $ENV{TESTDIR}/" . recipe('examples/') ]);
-my $listen = recipe(
-	'listen',
-	':5000' => ":$balancer",
-	'10.0.0.1:5432' => "127.0.0.1:$ports[0]",
-	'10.0.0.2:5432' => "127.0.0.1:$ports[1]",
-	'# the lines of haproxy.sh' => $lines);
-append_to_file("$dir/haproxy", <<"END");
-defaults
-    timeout connect 5s
-    timeout client 10m
-    timeout server 10m
-    timeout check 10s
-    default-server inter 500ms
-$listen
-END
-append_to_file("$dir/users", qq{"$app" ""\n});
-append_to_file("$dir/pgbouncer", <<"END");
-[databases]
-@{[ recipe('shop =', 5000 => $balancer) ]}
-[pgbouncer]
-unix_socket_dir = $dir
-auth_type = trust
-auth_file = $dir/users
-pool_mode = transaction
-server_login_retry = 1
-END
-my ($to_java, $from_java) = ('', '');
-my $java =
-  IPC::Run::start(
-	[ 'java', '-cp', $driver, "$ENV{TESTDIR}/test/apps/drivers/Orders.java", $url, $app ],
-	\$to_java, \$from_java);
-my @programs = map { IPC::Run::start($_, '<', \undef) } [ 'haproxy', '-db', '-f', "$dir/haproxy" ],
-  [ 'pgbouncer', '-q', "$dir/pgbouncer" ];
-
-END
-{
-	local $? = $?;
-	$_->kill_kill for grep { defined } $java, @programs;
-}
+my $recipes = Recipes->new([ map { $_->server->port } $paris, $london ], inter => '500ms');
 
 # --- the clients ---
-sub by_psql
-{
-	my ($conninfo, $sql) = @_;
-	return join '', run_command([ 'psql', '-XqAt', '-d', "$conninfo user=$app", '-c', $sql ]);
-}
-
-sub by_jdbc
-{
-	my ($sql) = @_;
-	($to_java, $from_java) = ("$sql\n", '');
-	$java->pump until $from_java =~ /\n/;
-	return $from_java =~ s/\n//r;
-}
-
 my $id = 0;
 my %clients = (
-	libpq => sub { by_psql($libpq, @_) },
-	JDBC => sub { by_jdbc($_[0] . ($id % 4 ? '' : ' -- reconnect')) },
-	pgbouncer => sub { by_psql("host=$dir port=6432 dbname=shop", @_) });
+	libpq => sub { $recipes->ask('libpq', @_) },
+	JDBC => sub { $recipes->ask('JDBC', $_[0] . ($id % 4 ? '' : ' -- reconnect')) },
+	pgbouncer => sub { $recipes->ask('pgbouncer', @_) });
 my (@confirmed, @wrong, %used);
 
 # Orders below zero are on all members by the time that clients count them.
