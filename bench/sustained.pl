@@ -3,7 +3,7 @@
 #
 # One pgbench works as fast as it can, for long enough to meet checkpoints, autovacuum and the
 # packing of row states.  Its server has a core to itself, as if the peer were on another machine.
-# The speed of a machine drifts, so the three systems take short turns, and each turn is compared
+# The speed of a machine drifts, so the systems take short turns, and each turn is compared
 # with the plain server's turn in the same round.
 use strict;
 use warnings;
@@ -42,11 +42,14 @@ $LOADS{$_} or die "there is no load \"$_\"; there are: @{[ pairkeys @LOADS ]}\n"
 my ($writer_core, $peer_core, $spare_core) = Machine::cores();
 die "this benchmark needs two cores\n" if !defined $peer_core;
 
+my $IN_TABLE = 'pg_converge, row states in the table';
+
 # The plain server has no pair.
 my %PAIRS = (
 	pglogical => Pair::Pglogical->new('pglogical', 'p', 'q'),
-	pg_converge => Pair::Converge->new('pg_converge', 'a', 'b'));
-my @SYSTEMS = qw(plain pglogical pg_converge);
+	pg_converge => Pair::Converge->new('pg_converge', 'a', 'b'),
+	$IN_TABLE => Pair::Converge->new('pg_converge', 's', 't'));
+my @SYSTEMS = (qw(plain pglogical pg_converge), $IN_TABLE);
 
 # A load has two tables, each with a row for each system.
 my @HEADS = (
@@ -85,7 +88,8 @@ sub start_servers
 # Make and fill the tables.  A group replicates that; the servers of pglogical are filled alike.
 sub make_tables
 {
-	my ($pair, @servers) = @_;
+	my ($system, @servers) = @_;
+	my $pair = $PAIRS{$system};
 	$pair->set_up if $pair;
 	my $is_group = $pair && $pair->name eq 'pg_converge';
 	my $role = $is_group ? 'app' : 'postgres';
@@ -97,6 +101,10 @@ sub make_tables
 	}
 	$pair->replicate(@TABLES) if $pair;
 	$pair->synced if $pair;
+	for my $server ($system eq $IN_TABLE ? @servers : ())
+	{
+		q1($server, qq{SELECT converge.move_state("table", 'column') FROM converge.tables});
+	}
 	q1($_, 'VACUUM ANALYZE') for @servers;
 	q1($_, 'CHECKPOINT') for @servers;
 	return;
@@ -219,9 +227,10 @@ $CLIENTS clients of `pgbench` work as fast as they can at scale $scale, with pre
 unless they connect each time. Their server has one core to itself, its peer has another, and the
 clients run on $clients. All servers use the same disk. They have the default settings of
 PostgreSQL, so each commit waits for that disk; pglogical needs `wal_level = logical`, and has
-`track_commit_timestamp`. Our nodes are made as in the README.
+`track_commit_timestamp`. Our nodes are made as in the README; one pair then moves its row states
+into the tables, with `converge.move_state()`.
 
-The three systems take turns of $TURN s, for $rounds rounds. A figure with a range is the median of
+The four systems take turns of $TURN s, for $rounds rounds. A figure with a range is the median of
 those turns, with the lowest and the highest in parentheses. "of plain" divides each turn by the
 plain server's in the same round. Checkpoints, autovacuums and packs are counted over all rounds;
 such background work may fall into another system's turn.
@@ -236,7 +245,7 @@ PAGE
 for my $system (@SYSTEMS)
 {
 	start_servers(servers_of($system));
-	make_tables($PAIRS{$system}, servers_of($system));
+	make_tables($system, servers_of($system));
 }
 Results::print_row($_) for @HEADS;
 for my $load (@loads)

@@ -6,7 +6,7 @@
 #
 # --seconds is each system's time for a load, 150 unless told.  --scale is pgbench's, 10 unless told.
 # --load may be repeated: read, mix and tpcb unless told, or update or connect.  Each takes about
-# eight minutes, and gets a section of the page.
+# ten minutes, and gets a section of the page.
 # --results writes bench/RESULTS-sustained.md.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -15,7 +15,8 @@ set -euo pipefail
 cvg_begin_built --peer pglogical
 
 # the ports are those of Servers.pm; sustained.pl starts the servers, each on its core
-for server in plain:1:plain a:2:pg_converge b:3:pg_converge p:4:pglogical q:5:pglogical; do
+for server in plain:1:plain a:2:pg_converge b:3:pg_converge p:4:pglogical q:5:pglogical \
+	s:6:pg_converge t:7:pg_converge; do
 	IFS=: read -r name port kind <<<"$server"
 	bench_default_initdb "$name" "$port" "$kind"
 	say "fsync = on" | as_user tee -a "$CVG_WORK/$name/postgresql.conf" >/dev/null
