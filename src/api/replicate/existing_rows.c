@@ -307,10 +307,40 @@ call_checked(PGFunction function, FunctionCallInfo fcinfo, List *relids)
 		cvg_own_past_await(true);
 }
 
-/* converge.replicate(). */
+/* Return the options of a call of replicate(), for cvg_replicate_options. */
+static char *
+options_text(FunctionCallInfo fcinfo)
+{
+	static const char *const names[] = {NULL, "key", "granularity", "on_delete", "state"};
+	static const char *const defaults[] = {NULL, "", "column", "lww", ""};
+	char	   *result = "";
+
+	for (int i = 1; i < PG_NARGS(); i++)
+	{
+		const char *value = PG_ARGISNULL(i) ? defaults[i] :
+			i == 1 ? NameStr(*PG_GETARG_NAME(i)) : text_to_cstring(PG_GETARG_TEXT_PP(i));
+
+		if (strcmp(value, defaults[i]) != 0)
+			result = psprintf("%s, %s => %s", result, names[i], quote_literal_cstr(value));
+	}
+	return result;
+}
+
+/* converge.replicate().  A call that its hints name must give the table the same options. */
 CVG_FUNCTION(replicate_checked)
 {
-	call_checked(replicate, fcinfo, PG_ARGISNULL(0) ? NIL : list_make1_oid(PG_GETARG_OID(0)));
+	const char *outer = cvg_replicate_options;
+
+	cvg_replicate_options = options_text(fcinfo);
+	PG_TRY();
+	{
+		call_checked(replicate, fcinfo, PG_ARGISNULL(0) ? NIL : list_make1_oid(PG_GETARG_OID(0)));
+	}
+	PG_FINALLY();
+	{
+		cvg_replicate_options = outer;
+	}
+	PG_END_TRY();
 	PG_RETURN_VOID();
 }
 

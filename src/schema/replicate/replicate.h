@@ -66,7 +66,10 @@ extern void cvg_put_key_answer(Oid relid, bool has_rows, CvgBuf *out);
  */
 extern Oid	cvg_other_key(Relation rel, const CvgPeerKey *peers);
 
-/* Return the statement that replicates a table with the rows of a node. */
+/* The options of the running replicate() that are not the defaults, each as ", name => value". */
+extern const char *cvg_replicate_options;
+
+/* Return the statement that replicates a table with the rows of a node, and with those options. */
 extern char *cvg_call_with_rows_of(Oid relid, const char *node);
 
 /*

@@ -227,11 +227,14 @@ cvg_is_restored(Oid relid)
 							 cvg_slice_cstring(get_rel_name(relid))) && cvg_has_rows(relid, "true");
 }
 
+const char *cvg_replicate_options = "";
+
 char *
 cvg_call_with_rows_of(Oid relid, const char *node)
 {
-	return psprintf("SELECT converge.replicate_from(%s, %s);",
-					quote_literal_cstr(cvg_qualified_name(relid)), quote_literal_cstr(node));
+	return psprintf("SELECT converge.replicate_from(%s, %s%s);",
+					quote_literal_cstr(cvg_qualified_name(relid)), quote_literal_cstr(node),
+					cvg_replicate_options);
 }
 
 char *

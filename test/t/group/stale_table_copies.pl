@@ -41,6 +41,19 @@ $b->sql('CREATE TEMP TABLE kept AS TABLE t; TRUNCATE t, gone, "Mixed ""x"""; '
 $a->sql("SELECT converge.replicate('nobodys')");
 $g->converged_ok('emptied first, the tables get their rows from the peer', 't', 'gone', 'nobodys');
 
+# The call in the hint has the options of the refused one, or the nodes would stop replicating.
+$g->all('CREATE TABLE opted (id int PRIMARY KEY, v text)');
+$_->sql("INSERT INTO opted VALUES (1, '${\ $_->name }')") for $a, $b;
+my $opted = q{SELECT converge.replicate('opted', granularity => 'row', on_delete => 'delete_wins')};
+$a->sql($opted);
+my ($hinted) = ($b->try($opted))[2] =~ /(SELECT converge\.replicate_from.*;)/;
+$b->sql($hinted);
+is( $b->sql(
+		q{SELECT granularity, on_delete FROM converge.tables WHERE "table" = 'opted'::regclass}),
+	'row|delete_wins',
+	'the hint keeps the options');
+$g->converged_ok('and brings the rows', 'opted');
+
 # --- the same rows: another option for a table ------------------------------------------
 $g->all('CREATE TABLE parts (k int, day date, n int DEFAULT 1, PRIMARY KEY (k, day)) '
 	  . 'PARTITION BY RANGE (day); '
