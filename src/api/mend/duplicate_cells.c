@@ -63,6 +63,8 @@ open_row(const CvgCellPairing *pair, const CvgRelColumn *col, CvgArena *mem, int
 		 CvgDuplicateCell *out)
 {
 	CvgContent	content = cvg_content_of(col, pair->shape, pair->values[side]);
+	CvgDuplicateRow row = {(uint64) pair->rows[side], cvg_rowstate_born_at(pair->states[side]),
+						   pair->shape};
 	CvgCellView view;
 	CvgShape	shape;
 
@@ -71,11 +73,16 @@ open_row(const CvgCellPairing *pair, const CvgRelColumn *col, CvgArena *mem, int
 	shape = cvg_fact_cell_shape(view.facts.bytes);
 	if (shape != CVG_SHAPE_NONE && shape != pair->shape)
 		return false;
-	if (side == CVG_THEIRS || !read_note(pair, out))
+
+	/* a row that undo_unite() has inserted again is in the note already, under another name */
+	if (side == CVG_THEIRS || !read_note(pair, out) ||
+		(pair->lived_apart &&
+		 out->cell.written.stamp < cvg_rowstate_born_at(pair->states[CVG_THEIRS])))
 	{
 		*out = (CvgDuplicateCell) {view.facts, content};
-		return (side == CVG_THEIRS || !pair->needs_note) &&
-			cvg_duplicate_rename(mem, (uint64) pair->rows[side], &out->cell);
+		return (side == CVG_THEIRS ||
+				!(pair->was_merged[CVG_OURS] || pair->was_merged[CVG_THEIRS])) &&
+			cvg_duplicate_rename(mem, row, &out->cell);
 	}
 
 	/* no renamed cell has the real name of a writer */
@@ -86,6 +93,27 @@ open_row(const CvgCellPairing *pair, const CvgRelColumn *col, CvgArena *mem, int
 									  Max(view.facts.written.stamp, out->cell.written.stamp + 1)},
 							content);
 	return true;
+}
+
+/*
+ * Check the merged value of rows that have lived apart.  An edit of one was not meant for the
+ * other, so whatever is gone needs a review.  And an insert may have brought back on purpose what
+ * an earlier edit had removed.
+ */
+static void
+judge_apart(CvgCellPairing *pair, const CvgDuplicateCell *sides, const CvgFactMerge *merge,
+			CvgSlice merged)
+{
+	for (int side = CVG_OURS; side <= CVG_THEIRS; side++)
+	{
+		if (cvg_duplicate_is_shown(merge->mem, pair->shape, sides[side].content.bytes, merged))
+			continue;
+		pair->has_clashed = true;
+		cvg_vector_foreach(const CvgClash, clash, merge->clashes)
+			pair->is_no_repetition |= clash->kind == CVG_CLASH_REPEATED && clash->side == side;
+	}
+	pair->is_no_repetition = pair->is_no_repetition &&
+		cvg_duplicate_follows_edit(merge->mem, sides);
 }
 
 bool
@@ -109,44 +137,46 @@ cvg_merge_duplicate_cells(CvgCellPairing *pair)
 	cvg_vector_foreach(const CvgClash, clash, merge.clashes)
 		pair->has_clashed |= clash->kind >= CVG_CLASH_OVERLAP;
 	if (merge.value != CVG_MERGED_MISSING)
-		store_note(pair, (CvgDuplicateCell) {cell, cvg_content_of(col, pair->shape, pair->merged)});
+	{
+		CvgContent	content = cvg_content_of(col, pair->shape, pair->merged);
+
+		if (pair->lived_apart)
+			judge_apart(pair, sides, &merge, content.bytes);
+		if (!pair->is_no_repetition)
+			store_note(pair, (CvgDuplicateCell) {cell, content});
+	}
 	cvg_arena_free(&mem);
-	return merge.value != CVG_MERGED_MISSING;
+	return merge.value != CVG_MERGED_MISSING && !pair->is_no_repetition;
 }
 
 bool
-cvg_join_duplicate_lists(CvgCellPairing *pair, int first)
+cvg_join_duplicate_values(CvgCellPairing *pair, int first)
 {
-	const CvgRelColumn *col = cvg_shaped_column(pair->rel, pair->unit, CVG_SHAPE_LIST);
-	CvgBuf		joined = cvg_new_buf();
-	CvgSlice	lists[2];
-	const char **sorted;
-	size_t		n = 0;
+	const CvgRelColumn *col = cvg_shaped_column(pair->rel, pair->unit, pair->shape);
+	CvgArena	mem = {0};
+	CvgDuplicateCell sides[2] = {0};
+	bool		joins = pair->shape == CVG_SHAPE_LIST || pair->is_no_repetition;
 
-	for (int i = 0; i < lengthof(lists); i++)
+	if (col == NULL || cvg_is_opaque(col, pair->shape, pair->values[CVG_OURS]) ||
+		cvg_is_opaque(col, pair->shape, pair->values[CVG_THEIRS]))
+		return false;
+	for (int side = CVG_OURS; side <= CVG_THEIRS; side++)
 	{
-		if (col == NULL || cvg_is_opaque(col, CVG_SHAPE_LIST, pair->values[first ^ i]))
-			return false;
-		lists[i] = cvg_content_of(col, CVG_SHAPE_LIST, pair->values[first ^ i]).bytes;
-	}
-	for (size_t at = 0; at < lists[0].len; at++)
-		n += lists[0].data[at] == '\0';
-	sorted = palloc_array(const char *, n + 1);
-	sorted[0] = (const char *) lists[0].data;
-	for (size_t i = 1; i < n; i++)
-		sorted[i] = sorted[i - 1] + strlen(sorted[i - 1]) + 1;
-	qsort((void *) sorted, n, sizeof(char *), pg_qsort_strcmp);
-	cvg_put_bytes(&joined, lists[0].data, lists[0].len);
-	for (size_t at = 0; at < lists[1].len;)
-	{
-		const char *element = (const char *) lists[1].data + at;
-		size_t		size = strlen(element) + 1;
+		CvgDuplicateCell *d = &sides[side != first];
+		CvgCellView view;
 
-		if (bsearch((const void *) &element, (const void *) sorted, n, sizeof(char *),
-					pg_qsort_strcmp) == NULL)
-			cvg_put_bytes(&joined, element, size);
-		at += size;
+		d->content = cvg_content_of(col, pair->shape, pair->values[side]);
+		if (pair->states[side].len == 0 ||
+			!cvg_rowstate_cell(pair->states[side], pair->rel->units[pair->unit], &view))
+			continue;
+		joins |= cvg_duplicate_has_era(&mem, view.facts);
+		if (!pair->was_merged[side])
+			d->cell = view.facts;
 	}
-	pair->merged = (NullableDatum) {cvg_content_value(col, CVG_SHAPE_LIST, cvg_buf_slice(&joined))};
-	return true;
+	if (joins)
+		pair->merged = (NullableDatum) {
+			cvg_content_value(col, pair->shape, cvg_duplicates_join(&mem, pair->shape, sides))
+		};
+	cvg_arena_free(&mem);
+	return joins;
 }

@@ -28,20 +28,23 @@ typedef struct CvgCellPairing
 	int64		rows[2];		/* from cvg_row_hash() */
 	CvgSlice	states[2];
 	NullableDatum values[2];	/* of its one column, in the base type and detoasted */
-	bool		needs_note;		/* the kept row's own cell is known to come from a repair */
+	bool		was_merged[2];	/* the row is known to have been part of an earlier repair */
+	bool		lived_apart;	/* see core/facts/duplicates.h */
 
 	/* the results */
 	NullableDatum merged;
 	bool		has_clashed;	/* a write has lost, or the result needs a review */
+	bool		is_no_repetition;	/* the cells would lose an insert that may be meant as new */
 } CvgCellPairing;
 
-/* Set the results, and note the cell.  Returns false if a row has no cell that can be merged. */
+/* Set the results, and note the cell.  Returns false if the cells cannot or must not be merged. */
 extern bool cvg_merge_duplicate_cells(CvgCellPairing *pair);
 
 /*
- * Set pair->merged to the list of one side, followed by those elements of the other that it lacks.
- * Returns false unless both are lists.
+ * After that has failed, set pair->merged to the list or text of one side, followed by what the
+ * other has beyond that.  Returns false if one is opaque.  Texts are joined only if an era or a
+ * repeated insert was the obstacle, since else one may be a newer version of the other.
  */
-extern bool cvg_join_duplicate_lists(CvgCellPairing *pair, int first);
+extern bool cvg_join_duplicate_values(CvgCellPairing *pair, int first);
 
 #endif							/* CVG_MEND_DUPLICATE_CELLS_H */

@@ -313,6 +313,31 @@ fixed_columns(const RowMerge *m)
 	return fixed;
 }
 
+/* Could the two rows have existed side by side, because it was not their inserts that collided? */
+static bool
+have_lived_apart(const RowMerge *m)
+{
+	CvgSlice	states[] = {m->kept_state, m->duplicate->state};
+	const Bitmapset *columns = m->duplicate->index->columns;
+	CvgSlice	writers[2] = {0};
+
+	for (int i = 0; i < m->rel->desc->ncolumns; i++)
+	{
+		const CvgRelColumn *col = &m->rel->columns[i];
+
+		for (int side = 0; side < 2 && col->unit >= 0 && bms_is_member(col->attnum, columns);
+			 side++)
+		{
+			CvgDot		dot = cvg_rowstate_unit_dot(states[side], m->rel->units[col->unit]);
+
+			if (dot.stamp != cvg_rowstate_born_at(states[side]))
+				return true;
+			writers[side] = dot.replica;
+		}
+	}
+	return writers[0].len > 0 && cvg_slice_eq(writers[0], writers[1]);
+}
+
 /* Return a set, document, list or text of both rows. */
 static CvgCellPairing
 pairing_of(const RowMerge *m, CvgRelColumn *col)
@@ -321,24 +346,23 @@ pairing_of(const RowMerge *m, CvgRelColumn *col)
 							 cvg_strategy_shape(cvg_unit_strategy(m->rel, col->unit)),
 							 .states = {m->kept_state, m->duplicate->state},
 							 .values = {datum_of(col, m->kept),
-										datum_of(col, m->duplicate->removed)}};
+										datum_of(col, m->duplicate->removed)},
+							 .was_merged = {m->was_repaired, m->duplicate->earlier != NULL}};
 }
 
 /* Merge such a column by the edits of both rows.  Returns false if it cannot. */
 static bool
-merge_edits(RowMerge *m, CvgRelColumn *col)
+merge_edits(RowMerge *m, CvgRelColumn *col, CvgCellPairing *pair)
 {
-	CvgCellPairing pair = pairing_of(m, col);
-
 	if (m->kept_state.len == 0)
 		return false;
-	pair.rows[CVG_OURS] = cvg_row_hash(m->kept, m->kept_state);
-	pair.rows[CVG_THEIRS] = cvg_row_hash(m->duplicate->removed, m->duplicate->state);
-	pair.needs_note = m->was_repaired || m->duplicate->earlier != NULL;
-	if (!cvg_merge_duplicate_cells(&pair))
+	pair->rows[CVG_OURS] = cvg_row_hash(m->kept, m->kept_state);
+	pair->rows[CVG_THEIRS] = cvg_row_hash(m->duplicate->removed, m->duplicate->state);
+	pair->lived_apart = have_lived_apart(m);
+	if (!cvg_merge_duplicate_cells(pair))
 		return false;
-	assign_datum(m, col, pair.merged);
-	m->is_lossy |= pair.has_clashed;
+	assign_datum(m, col, pair->merged);
+	m->is_lossy |= pair->has_clashed;
 	return true;
 }
 
@@ -347,7 +371,7 @@ merge_edits(RowMerge *m, CvgRelColumn *col)
  * edit, so it is reported.  Returns false where unite() does the same.
  */
 static bool
-merge_parts(RowMerge *m, CvgRelColumn *col, CvgStrategyKind kind)
+merge_parts(RowMerge *m, CvgRelColumn *col, CvgCellPairing *pair)
 {
 	const CvgRowTexts *removed = m->duplicate->removed;
 	const CvgRowTexts *before = m->duplicate->earlier;
@@ -357,18 +381,17 @@ merge_parts(RowMerge *m, CvgRelColumn *col, CvgStrategyKind kind)
 	bool		is_later = m->removed_times[m->rel->nunits] > m->kept_times[m->rel->nunits];
 	const CvgRowTexts *early = is_later ? m->kept : removed;
 	const CvgRowTexts *late = is_later ? removed : m->kept;
-	CvgCellPairing pair = pairing_of(m, col);
 
 	if (before != NULL && cvg_texts_agree(before, removed, attnum))
 		return true;
 	m->is_lossy = true;
-	if (kind == CVG_STRATEGY_SET || early->values[attnum] == NULL || late->values[attnum] == NULL)
+	if (pair->shape == CVG_SHAPE_SET || early->values[attnum] == NULL ||
+		late->values[attnum] == NULL)
 		return false;
-	if (kind == CVG_STRATEGY_JSONB_MERGE)
+	if (pair->shape == CVG_SHAPE_JSON)
 		merge_documents(m, col, late, early);
-	else if (kind == CVG_STRATEGY_LIST &&
-			 cvg_join_duplicate_lists(&pair, is_later ? CVG_OURS : CVG_THEIRS))
-		assign_datum(m, col, pair.merged);
+	else if (cvg_join_duplicate_values(pair, is_later ? CVG_OURS : CVG_THEIRS))
+		assign_datum(m, col, pair->merged);
 	else
 		assign_datum(m, col, datum_of(col, late->values[attnum][0] != '\0' ? late : early));
 	return true;
@@ -445,7 +468,11 @@ merge_by_time(RowMerge *m, Form_pg_attribute att)
 
 	/* even equal lists may need a merge, since equal appends are two */
 	if (strategy != NULL && cvg_strategy_shape(strategy) != CVG_SHAPE_NONE)
-		return merge_edits(m, col) || (!are_equal && merge_parts(m, col, kind));
+	{
+		CvgCellPairing pair = pairing_of(m, col);
+
+		return merge_edits(m, col, &pair) || (!are_equal && merge_parts(m, col, &pair));
+	}
 	if (are_equal)
 		return false;
 	if (m->removed_times[col->unit] > m->kept_times[col->unit] &&

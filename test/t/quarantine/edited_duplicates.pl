@@ -16,6 +16,7 @@ my $columns = q{visits converge.counter DEFAULT 0, s converge.merged_set DEFAULT
 $g->migrate(<<"SQL");
 CREATE TABLE keyed (n int PRIMARY KEY, $columns);
 CREATE TABLE dup (id int PRIMARY KEY, n int UNIQUE, $columns);
+CREATE TABLE cart (id int PRIMARY KEY, n int UNIQUE, $columns);
 CREATE TABLE invoice (id int PRIMARY KEY, n int UNIQUE, state text DEFAULT 'open',
 	paid numeric(6, 2) DEFAULT 0, mood text DEFAULT 'calm', made timestamptz DEFAULT now(),
 	due timestamptz DEFAULT now() + interval '30 days', token uuid DEFAULT gen_random_uuid(),
@@ -103,6 +104,8 @@ $nodes[1]->sql(
 			t = replace(t, 'Call', 'Ring')})
 	} 1,
 	2);
+$nodes[1]->sql(update(5, q{l = l || '{beer,beer}', t = t || E'\nbeer'}));
+$p->sql(update(5, q{l = l || '{beer}'}));
 $p->sql(update(4, q{s = array_remove(s, 'x')}));
 
 my $invoice = q{SET app.tenant = 't'; INSERT INTO invoice (id, n) SELECT 10 * n + %d, n
@@ -145,7 +148,10 @@ for (my $round = 0; $round < 500 && keys %has_shrunk < 2; $round++)
 {
 	$p->sql(
 		join '',
-		map { update(4, "s = s || '{e$round.$_}'") . update(5, "l = l || '{e$round.$_}'") } 1 .. 8);
+		map {
+				update(4, "s = s || '{e$round.$_}'")
+			  . update(5, "l = l || '{e$round.$_}', t = t || E'\\ne$round.$_'")
+		} 1 .. 8);
 	$g->wait_converged;
 	for my $n (4, 5)
 	{
@@ -156,9 +162,55 @@ for (my $round = 0; $round < 500 && keys %has_shrunk < 2; $round++)
 }
 is(scalar keys %has_shrunk, 2, 'a set and a list forget their edits');
 $p->sql(unite('dup', 41, 42, 51, 52));
-merged_ok('n IN (4, 5)', 'even then, the set keeps its removal, and the list is not doubled');
+merged_ok('n = 4', 'even then, the set keeps its removal');
+my $parts = q{SELECT ARRAY(SELECT unnest(l) ORDER BY 1),
+	ARRAY(SELECT string_to_table(t, E'\n') ORDER BY 1) FROM %s WHERE n = 5};
+is( $p->sql(sprintf $parts, 'dup'),
+	$p->sql(sprintf $parts, 'keyed'),
+	'the list and the text keep each addition, and nothing is doubled');
 
-my $notes = q{SELECT count(*) > 0 FROM converge.united_times WHERE notes LIKE 'x%'};
+# --- rows that have lived apart, until updates gave them one number
+$p->sql(
+	q{INSERT INTO cart (id, n) VALUES (10, 10), (20, 20), (21, 21), (31, 31);
+	INSERT INTO cart (id, n, s, l) VALUES (30, 30, '{p}', '{p}');
+	DELETE FROM cart WHERE id = 31;
+	INSERT INTO cart (id, n, s, l) VALUES (31, 31, '{q}', '{q}');
+	UPDATE cart SET s = '{}', l = '{}', j = '{}', t = 'Done' WHERE id = 10;
+	UPDATE cart SET s = '{x}', l = '{x}' WHERE id = 20});
+$p->sql('INSERT INTO cart (id, n) VALUES (11, 11)');
+$g->wait_converged;
+$g->pause;
+$nodes[$_]->sql(
+	qq{INSERT INTO cart (id, n) VALUES (4$_, 40);
+	UPDATE cart SET s = s || '{n$_}', l = l || '{n$_}' WHERE id = 4$_}) for 0, 1;
+$g->resume;
+$g->wait_converged;
+$p->sql(
+	q{SELECT converge.unite_latest('cart', '{}');
+	SELECT converge.undo_unite('cart', '{"id": 41}', '{"n": 41}');
+	SELECT converge.acknowledge('cart')}
+);
+$g->wait_converged;
+$g->pause;
+$nodes[$_]->sql("UPDATE cart SET n = id / 10 WHERE id % 10 = $_") for 0, 1;
+$g->resume;
+$g->wait_converged;
+$p->sql(q{SELECT converge.unite_latest('cart', '{}')});
+is( $p->sql(q{SELECT s @> '{x,y,z}', l, j, t ~ 'Pay z' FROM cart WHERE n = 1}),
+	't|{x,y,z}|{"x": 0, "y": 0}|t',
+	'a new row keeps what the old one has once had');
+is($p->sql(q{SELECT s @> '{p,q}', l FROM cart WHERE n = 3}),
+	't|{p,q}', 'the delete of an earlier row with the same key takes nothing away');
+is($p->sql(q{SELECT s @> '{n0,n1}', l @> '{n0,n1}' FROM cart WHERE n = 4}),
+	't|t', 'nor does an earlier merge that was undone');
+is( $p->sql(
+		q{SELECT string_agg(lost ->> 'n', ' ' ORDER BY key) FROM converge.losses
+		WHERE "table" = 'cart'::regclass AND kind = 'united' AND NOT acknowledged}),
+	'1 2 4',
+	'an edit of one such row that concerns the other asks for a review');
+
+my $notes = q{SELECT count(*) > 0 FROM converge.united_times
+	WHERE relid = 'dup'::regclass AND notes LIKE 'x%'};
 is($g->node('a')->sql($notes), 't', 'the merged cells are noted');
 $nodes[1]->sql(q{DELETE FROM dup WHERE n = 1; SELECT converge.erase('dup', '{"id": 10}')});
 ok($g->node('a')->happens($notes, 'f'), 'an erasure removes those notes');
