@@ -45,6 +45,7 @@
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
 #include "replication/capture/capture.h"
+#include "schema/send/superuser_objects.h"
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
@@ -143,6 +144,30 @@ extension_is_new(void)
 }
 
 /*
+ * Does a statement replace a superuser's function that no table uses, as an operator's script does?
+ * Tell the user if so.  It is not known yet which tables are replicated.
+ */
+static bool
+replaces_unused_function(const Node *stmt)
+{
+	ObjectAddress *function = cvg_replaced_function(stmt);
+	List	   *tables = NIL;
+
+	if (function == NULL || !cvg_is_for_administration(function))
+		return false;
+	foreach_ptr(CvgColumnText, row,
+				cvg_own_state() != CVG_NODE_JOINING ? NIL :
+				cvg_trusted_rows("SELECT oid FROM pg_class WHERE relkind IN ('r', 'p')", ""))
+		tables = lappend_oid(tables, atooid(row[0]));
+	if (OidIsValid(cvg_table_that_uses(function, tables)))
+		return false;
+	ereport(NOTICE,
+			(errmsg("command was run on this node only"),
+			 errdetail("%s", cvg_describe_administration(function))));
+	return true;
+}
+
+/*
  * Raise an error if this database is to join a group by converge.auto_join, and has no schema of
  * its own.
  */
@@ -154,7 +179,8 @@ check_takes_tables(const Node *stmt)
 
 	if (status == NULL ||
 		(cvg_has_user_tables() &&
-		 (cvg_own_state() != CVG_NODE_JOINING || cvg_schema_drop_script() == NULL)))
+		 (cvg_own_state() != CVG_NODE_JOINING || cvg_schema_drop_script() == NULL)) ||
+		replaces_unused_function(stmt))
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -14,7 +14,8 @@
  * - REASSIGN OWNED and DROP OWNED are refused if they would change an object of all nodes.
  *
  * Some objects are managed on each node separately: those of the server and of extensions, and
- * those that this session has created on this node only.  They are changed here, with a NOTICE.
+ * those that this session has created on this node only.  They are changed here, with a NOTICE.  So
+ * are the privileges on the objects of the server's administration (superuser_objects.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -32,6 +33,7 @@
 #include "schema/send/admin_commands.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_as.h"
+#include "schema/send/superuser_objects.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
@@ -284,6 +286,20 @@ granted_objects(GrantStmt *stmt)
 	return objects;
 }
 
+const char *
+cvg_why_grant_may_stay(GrantStmt *stmt)
+{
+	const char *why = NULL;
+
+	foreach_ptr(ObjectAddress, object, granted_objects(stmt))
+	{
+		if (!cvg_is_for_administration(object))
+			return NULL;
+		why = cvg_describe_administration(object);
+	}
+	return why;
+}
+
 #define ONLY_LOCAL_ROLES	"The other nodes have none of these roles."
 
 /*
@@ -302,10 +318,13 @@ send_grant(GrantStmt *stmt)
 		return ONLY_LOCAL_ROLES;
 	foreach_ptr(ObjectAddress, object, objects)
 	{
-		if (superuser_arg(cvg_object_owner(object)))
+		if (!superuser_arg(cvg_object_owner(object)))
+			owners = list_append_unique_oid(owners, cvg_object_owner(object));
+		else if (cvg_is_for_administration(object))
+			why = cvg_describe_administration(object);
+		else
 			refuse_without_consent(psprintf("A superuser owns %s.",
 											getObjectDescription(object, false)));
-		owners = list_append_unique_oid(owners, cvg_object_owner(object));
 	}
 	foreach_oid(owner, owners)
 	{

@@ -245,10 +245,10 @@ $_->fails_ok(
 	'55000',
 	qr/On node "b", role "$owner" is not a member of role "boss"/,
 	'a change of owner is refused if the other node would refuse it') for $admin, $first;
-$g->all('SET converge.replicate_ddl = off; CREATE VIEW secret AS SELECT 1');
+$g->all('SET converge.replicate_ddl = off; CREATE MATERIALIZED VIEW secret AS SELECT 1');
 $admin->fails_ok(
 	$_, '55000',
-	qr/A superuser owns view secret/,
+	qr/A superuser owns materialized view secret/,
 	"a superuser's object needs consent: $_"
 ) for 'GRANT SELECT ON secret TO intern', 'REVOKE ALL ON ALL TABLES IN SCHEMA public FROM intern';
 $_->runs_ok(

@@ -1,0 +1,121 @@
+/*-------------------------------------------------------------------------
+ *
+ * superuser_objects.c
+ *	  Telling the objects of a server's administration from those of the application.
+ *
+ * Installers and Kubernetes operators put a superuser's functions and views into each database, for
+ * monitoring or for a pooler, and run the same script again later.  Such an object may differ
+ * between nodes, as long as no replicated table uses it.  So a command about it stays local where
+ * it cannot be sent (admin_commands.c, send_command.c), and a join leaves it alone
+ * (group/setup/kept_objects.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/namespace.h"
+#include "catalog/pg_namespace.h"
+#include "catalog/pg_proc.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
+#include "parser/parse_func.h"
+#include "schema/run/rights.h"
+#include "schema/send/superuser_objects.h"
+#include "utils/lsyscache.h"
+
+/*
+ * A query for one of the tables in $3 that uses the object with the catalog $1 and the OID $2.
+ *
+ * The server records no dependencies for a function body that is a string, so a body counts if it
+ * has the object's name.  The schema must be mentioned too, unless it is a likely part of the
+ * search path.
+ */
+static const char using_table_query[] =
+"WITH RECURSIVE bodies AS MATERIALIZED (SELECT tableoid, oid, pronamespace,"
+"     lower(concat(prosrc, ' ', proconfig)) AS code FROM pg_proc p WHERE oid >= 16384"
+"   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = p.tableoid AND d.objid = p.oid"
+"     AND d.deptype = 'e')),"
+" users (classid, objid) AS (SELECT $1, $2"
+"   UNION SELECT n.* FROM users u, LATERAL ("
+/* what depends on it */
+"     SELECT classid, objid FROM pg_depend WHERE refclassid = u.classid AND refobjid = u.objid"
+/* what it is a part of */
+"     UNION ALL SELECT refclassid, refobjid FROM pg_depend"
+"       WHERE classid = u.classid AND objid = u.objid AND deptype IN ('a', 'i')"
+/* the functions that name it */
+"     UNION ALL SELECT b.tableoid, b.oid"
+"       FROM (SELECT tableoid, oid, proname, pronamespace, '\"?\\s*[(]' FROM pg_proc"
+"         UNION ALL SELECT tableoid, oid, relname, relnamespace, '(\\W|$)' FROM pg_class"
+"         UNION ALL SELECT tableoid, oid, typname, typnamespace, '(\\W|$)' FROM pg_type)"
+"         o (classid, objid, name, schema, after)"
+"       JOIN pg_namespace s ON s.oid = o.schema, bodies b"
+"       WHERE o.classid = u.classid AND o.objid = u.objid AND strpos(b.code, lower(o.name)) > 0"
+"         AND b.code ~ ('(^|\\W)' || regexp_replace(lower(o.name), '\\W', '\\\\\\&', 'g') || after)"
+"         AND (s.nspname = 'public' OR s.oid = b.pronamespace"
+"           OR strpos(b.code, lower(s.nspname)) > 0 OR $1 = 'pg_extension'::regclass)) n)"
+" SELECT objid FROM users WHERE classid = 'pg_class'::regclass AND objid = ANY ($3) LIMIT 1";
+
+Oid
+cvg_table_that_uses(const ObjectAddress *object, List *tables)
+{
+	int			nest = 0;
+	char	   *table;
+
+	/* the planner takes the recursion for expensive */
+	cvg_pin_setting(&nest, false, "jit", "off");
+	table = cvg_trusted_text(using_table_query, "ooO", object->classId, object->objectId, tables);
+	AtEOXact_GUC(true, nest);
+	return table != NULL ? atooid(table) : InvalidOid;
+}
+
+bool
+cvg_is_for_administration(const ObjectAddress *object)
+{
+	return (object->classId == NamespaceRelationId || object->classId == ProcedureRelationId ||
+			(object->classId == RelationRelationId &&
+			 get_rel_relkind(object->objectId) == RELKIND_VIEW)) &&
+		superuser_arg(cvg_object_owner(object)) &&
+		!OidIsValid(cvg_table_that_uses(object, cvg_registered_tables()));
+}
+
+Oid
+cvg_function_with(List *name, List *parameters)
+{
+	ObjectWithArgs *function = makeNode(ObjectWithArgs);
+	char	   *last;
+	Oid			schema;
+
+	function->objname = name;
+	if (list_length(name) == 1)
+	{
+		schema = QualifiedNameGetCreationNamespace(name, &last);
+		function->objname = list_make2(makeString(get_namespace_name(schema)), makeString(last));
+	}
+	foreach_node(FunctionParameter, parameter, parameters)
+	{
+		if (parameter->mode != FUNC_PARAM_OUT && parameter->mode != FUNC_PARAM_TABLE)
+			function->objargs = lappend(function->objargs, parameter->argType);
+	}
+	return LookupFuncWithArgs(OBJECT_ROUTINE, function, true);
+}
+
+ObjectAddress *
+cvg_replaced_function(const Node *stmt)
+{
+	const CreateFunctionStmt *create = (const CreateFunctionStmt *) stmt;
+	ObjectAddress *function;
+
+	if (!IsA(stmt, CreateFunctionStmt) || !create->replace || !superuser())
+		return NULL;
+	function = palloc_object(ObjectAddress);
+	ObjectAddressSet(*function, ProcedureRelationId,
+					 cvg_function_with(create->funcname, create->parameters));
+	return OidIsValid(function->objectId) ? function : NULL;
+}
+
+char *
+cvg_describe_administration(const ObjectAddress *object)
+{
+	return psprintf("A superuser owns %s, and no replicated table uses it, so it must be managed "
+					"on each node.", getObjectDescription(object, false));
+}

@@ -1,0 +1,81 @@
+# An operator runs its script as a superuser on each node, again and again.  Its grants stay local,
+# unless a replicated table uses the object.
+use strict;
+use warnings;
+use Converge;
+use Group;
+use Test::More;
+
+my $g = Group->new(roles => 'CREATE ROLE shop LOGIN; CREATE ROLE pooler');
+my ($paris, $london) = map { $g->database($_, 'OWNER shop') } qw(paris london);
+$paris->sql(<<'SQL');
+CREATE SCHEMA tools;
+GRANT USAGE ON SCHEMA tools TO shop;
+CREATE TABLE tools.pulse (at timestamptz);
+CREATE VIEW tools.rates AS SELECT 1 AS rate;
+CREATE FUNCTION tools.seven() RETURNS int LANGUAGE sql RETURN 7;
+CREATE FUNCTION tools."A (b)"() RETURNS int LANGUAGE sql RETURN (SELECT rate FROM tools.rates);
+CREATE FUNCTION tools.stamp() RETURNS trigger LANGUAGE plpgsql
+  AS 'BEGIN PERFORM tools."A (b)"(); RETURN NEW; END';
+SET ROLE shop;
+CREATE TABLE orders (id int PRIMARY KEY, n int DEFAULT tools.seven()) PARTITION BY RANGE (id);
+CREATE TABLE orders_0 PARTITION OF orders DEFAULT;
+CREATE TRIGGER stamp BEFORE INSERT ON orders_0 FOR EACH ROW EXECUTE FUNCTION tools.stamp();
+SQL
+$g->create('paris', q{ddl => true, schemas => '{public}'});
+$g->join('london', 'paris', 'ddl => true');
+$_->wait_for('SELECT converge.all_run(version) FROM converge.node_info()') for $g->nodes;
+
+my $replace = q{CREATE OR REPLACE FUNCTION pool.known(who text) RETURNS bool LANGUAGE sql
+	SECURITY DEFINER RETURN EXISTS (SELECT FROM pg_roles WHERE rolname = who)};
+my $script =
+  qq{BEGIN; CREATE SCHEMA IF NOT EXISTS pool; REVOKE ALL ON SCHEMA pool FROM PUBLIC, pooler;
+	GRANT USAGE ON SCHEMA pool TO pooler; $replace; REVOKE ALL ON FUNCTION pool.known FROM PUBLIC;
+	GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA pool TO pooler;
+	CREATE OR REPLACE VIEW pool.sales AS SELECT count(*) FROM orders;
+	ALTER VIEW pool.sales OWNER TO CURRENT_USER; GRANT SELECT ON pool.sales TO pooler; COMMIT};
+
+# Run SQL in a session of its own, which has not created the objects, and return what it says.
+sub said
+{
+	my ($node, $sql) = @_;
+	return ($g->server->psql($node->name, $sql))[2];
+}
+
+for my $run (1 .. 3)
+{
+	unlike(said($_, $script), qr/ERROR/, "run $run of the script works on " . $_->name)
+	  for $g->nodes;
+}
+
+my $local = qr/NOTICE:  command was run on this node only.*no replicated table uses it/s;
+like(said($paris, 'REVOKE SELECT ON pool.sales FROM pooler'),
+	$local, 'a notice says that a REVOKE stays local');
+$paris->sql('GRANT INSERT ON pool.sales, orders TO pooler');
+ok( $london->happens(
+		q{SELECT has_table_privilege('pooler', 'pool.sales', 'SELECT'),
+		has_table_privilege('pooler', 'pool.sales', 'INSERT'),
+		has_table_privilege('pooler', 'orders', 'INSERT')},
+		't|f|t'),
+	"of a mixed GRANT, only the part for the application's table is sent");
+
+$paris->fails_ok("GRANT ALL ON $_ TO pooler", '55000', qr/A superuser owns/, "is still refused: $_")
+  for 'FUNCTION tools.seven', 'FUNCTION tools.stamp', 'FUNCTION tools."A (b)"', 'tools.rates',
+  'SCHEMA tools', 'tools.pulse';
+
+# --- only one node consents to the commands of superusers -----------------------------------------
+$paris->sql('ALTER DATABASE paris SET converge.accept_superuser_ddl = on');
+like(($paris->try($_))[2], $local, 'stays local if a peer would refuse it: ' . substr($_, 0, 26))
+  for $replace, 'GRANT USAGE ON SCHEMA pool TO shop';
+$paris->fails_ok(
+	'CREATE OR REPLACE FUNCTION tools.seven() RETURNS int LANGUAGE sql RETURN 8',
+	'55000',
+	qr/accept_superuser_ddl is off/,
+	'a function that a replicated table uses is not replaced on one node');
+
+$london->sql('ALTER DATABASE london SET converge.accept_superuser_ddl = on');
+$paris->sql('GRANT CREATE ON SCHEMA pool TO pooler');
+ok($london->happens(q{SELECT has_schema_privilege('pooler', 'pool', 'CREATE')}, 't'),
+	'with the consent of all nodes, a GRANT is sent');
+
+done_testing();
