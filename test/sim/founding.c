@@ -100,7 +100,10 @@ ask_next(Node *node)
 	answer->state = state_of(other);
 	if (answer->state == CVG_CANDIDACY_SILENT)
 		return;
-	answer->has_tables = other->has_tables;
+
+	/* in some histories an installer has put a table into each database, which stays local */
+	answer->all_local = ncore % 2 == 1 && !other->has_tables;
+	answer->has_tables = other->has_tables || answer->all_local;
 	answer->witness = other->witness;
 	answer->join_only = other->join_only;
 	answer->called = other->caller != 0;

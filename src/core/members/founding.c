@@ -83,16 +83,16 @@ first_node(const CvgCandidate *nodes, int n)
 	return -1;
 }
 
-/* Choose the founder among nodes that are all candidates. */
+/* Choose the founder among nodes that are all candidates, with or without their local tables. */
 static CvgFoundingStep
-choose_founder(const CvgCandidate *nodes, int n)
+choose_founder(const CvgCandidate *nodes, int n, bool local_counts)
 {
 	CvgNodeSet	filled = 0;
 	int			founder = first_node(nodes, n);
 
 	for (int i = 0; i < n; i++)
 	{
-		if (nodes[i].has_tables && !nodes[i].witness)
+		if (nodes[i].has_tables && !nodes[i].witness && (local_counts || !nodes[i].all_local))
 		{
 			filled |= CVG_NODE_BIT(i);
 			founder = i;
@@ -117,6 +117,7 @@ cvg_founding_step(const CvgCandidate *nodes, int n)
 		in_state(nodes, n, CVG_CANDIDACY_JOINING);
 	CvgNodeSet	rivals = in_state(nodes, n, CVG_CANDIDACY_FOUNDING) & ~CVG_NODE_BIT(0);
 	CvgNodeSet	unaware = unaware_of_us(nodes, n);
+	CvgFoundingStep step;
 
 	Assert(n >= 1 && n <= CVG_MAX_CANDIDATES);
 	for (int i = 1; i < n; i++)
@@ -137,7 +138,8 @@ cvg_founding_step(const CvgCandidate *nodes, int n)
 		return (CvgFoundingStep) {CVG_FOUNDING_CALLED, called};
 	if (unaware != 0 && !nodes[0].inbound)
 		return (CvgFoundingStep) {CVG_FOUNDING_NOT_LISTED, unaware};
-	return choose_founder(nodes, n);
+	step = choose_founder(nodes, n, true);
+	return step.action == CVG_FOUNDING_MANY_FILLED ? choose_founder(nodes, n, false) : step;
 }
 
 bool

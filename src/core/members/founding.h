@@ -15,7 +15,8 @@
  * - Nobody founds unless each of them leads back to it by the lists.  One that does not would found
  *   a group without asking us.
  * - So those that could found know the same nodes, and choose alike: the one that has tables, or
- *   else the first in the list of the node with the smallest name.
+ *   else the first in the list of the node with the smallest name.  If several have tables, only
+ *   those count that a group would replicate.
  * - But answers grow old: a table may be created or dropped after one was given.  So the chosen
  *   node first begins to answer that it is founding, and then asks all nodes and decides once more.
  *   Of two that do this at the same time, at least one sees the other, and gives up.
@@ -76,6 +77,7 @@ typedef struct CvgCandidate
 	bool		join_only;		/* it never founds */
 	bool		called;			/* lately, by a member of a group that has its name */
 	bool		trusted;		/* it is inbound, and the operator lets us join through it */
+	bool		all_local;		/* it has tables, but would replicate none of them */
 } CvgCandidate;
 
 /* What a candidate does next, and what CvgFoundingStep.nodes then are. */

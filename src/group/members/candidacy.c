@@ -11,6 +11,7 @@
 
 #include "core/members/group_id.h"
 #include "group/members/candidacy.h"
+#include "group/members/chosen_tables.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/members.h"
 #include "node/catalog/node.h"
@@ -55,13 +56,26 @@ cvg_own_candidacy(const CvgWish *wish)
 	return wish != NULL ? CVG_CANDIDACY_FREE : CVG_CANDIDACY_APART;
 }
 
-/* Return a JSON object with the name, state, has_tables and witness of a node, and one more key. */
+/* Return a JSON object with what any node may tell of another, and one more key. */
 static char *
 node_object(const CvgCandidate *node, const char *key, const char *json)
 {
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'state', $2, 'has_tables', $3,"
-							" 'witness', $4, $5, $6::jsonb)", "ssbbss", node->name,
-							state_names[node->state], node->has_tables, node->witness, key, json);
+							" 'all_local', $4, 'witness', $5, $6, $7::jsonb)",
+							"ssbbbss", node->name, state_names[node->state], node->has_tables,
+							node->all_local, node->witness, key, json);
+}
+
+/* Would a group that this database creates replicate any of its tables? */
+static bool
+has_wanted_tables(void)
+{
+	CvgJoinOptions options = cvg_join_options();
+
+	return cvg_trusted_sql("SELECT" FROM_WANTED_TABLES " LIMIT 1", "s",
+						   cvg_trusted_text("SELECT jsonb_strip_nulls(jsonb_build_object("
+											"'schemas', $1, 'exclude', $2))", "ss", options.schemas,
+											options.exclude)) > 0;
 }
 
 /* Return the items of a wish, which may be NULL, as the JSON array "peers". */
@@ -110,6 +124,7 @@ cvg_candidate_describe(void)
 			self.state = CVG_CANDIDACY_SILENT;
 		self.witness = cvg_join_options().witness;
 		self.has_tables = cvg_restore_is_running() || cvg_has_user_tables();
+		self.all_local = self.has_tables && !cvg_restore_is_running() && !has_wanted_tables();
 	}
 	object = node_object(&self, "peers",
 						 peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));
@@ -130,6 +145,7 @@ cvg_candidate_read(const char *json, CvgCandidate *node)
 			node->state = i;
 	}
 	node->has_tables = cvg_json_is(json, "has_tables", "true");
+	node->all_local = cvg_json_is(json, "all_local", "true");
 	node->witness = cvg_json_is(json, "witness", "true");
 	node->join_only = cvg_json_is(json, "join_only", "true");
 	node->called = cvg_json_is(json, "called", "true");

@@ -5,10 +5,11 @@
  *
  * core/members/founding.h has the rules and the terms.  The question is the request "identify" of
  * converge.membership() with the key "candidate".  That key, in the request and in the answer, is a
- * JSON object in which a node describes itself: "name", "state", "has_tables", "witness" and
- * "peers".  The last is an array with the "name" of each node in its list, and either its
- * "location", or "inbound" with what that node has reported.  Since 0.9.0 there are also
- * "join_only", "called", and "misconfigured", with which the state is "silent".
+ * JSON object in which a node describes itself: "name", "state", "has_tables", "all_local",
+ * "witness" and "peers".  The last is an array with the "name" of each node in its list, and either
+ * its "location", or "inbound" with what that node has reported.  Since 0.9.0 there are also
+ * "join_only", "called", and "misconfigured", with which the state is "silent".  "all_local" is
+ * missing before 1.1.0.
  *
  * A member that finds a node of its group without the group's id sends it a *claim*: "identify"
  * with that node's name as "claim", and with its own "group_id" and "location".

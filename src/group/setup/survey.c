@@ -467,7 +467,9 @@ cvg_survey_report(const CvgSurvey *s)
 			"converge.check() there."},
 		[CVG_FOUNDING_MANY_FILLED] = {"cannot create a group because ", " all have tables",
 			"Choose the node whose tables the group is to have. On the others, save what you need, "
-			"and then drop all tables, or replace the database with an empty one."},
+			"and then drop all tables, or replace the database with an empty one. Tables do not "
+			"count if the option schemas or exclude in converge.auto_join_options leaves them out "
+			"on all servers."},
 		[CVG_FOUNDING_NO_FOUNDER] = {"cannot create a group because only inbound ", " has tables",
 			"No node can copy from an inbound node. Move its tables to a node that accepts "
 			"connections, before you create the extension there."}

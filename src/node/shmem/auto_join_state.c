@@ -31,6 +31,7 @@ typedef struct InboundReport
 	char		name[CVG_NAME_LEN];
 	CvgCandidacy state;
 	bool		has_tables;
+	bool		all_local;
 	bool		witness;
 	TimestampTz at;
 } InboundReport;
@@ -242,7 +243,7 @@ find_report(const char *name)
 void
 cvg_inbound_candidate_note(const CvgCandidate *node)
 {
-	InboundReport report = {"", node->state, node->has_tables, node->witness,
+	InboundReport report = {"", node->state, node->has_tables, node->all_local, node->witness,
 	GetCurrentTimestamp()};
 
 	strlcpy(report.name, node->name, sizeof(report.name));
@@ -264,6 +265,7 @@ cvg_inbound_candidate_get(CvgCandidate *node)
 		return;
 	node->state = report.state;
 	node->has_tables = report.has_tables;
+	node->all_local = report.all_local;
 	node->witness = report.witness;
 }
 
