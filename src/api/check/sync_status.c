@@ -37,6 +37,7 @@
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/absence.h"
+#include "node/shmem/auto_join_state.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
@@ -282,6 +283,9 @@ describe_verdict(const Verdict *v)
 	if (v->members == 0)
 		return (CvgSyncFinding) {
 			"no_peers", "fail", "partitioned", "no other node is known, so nothing is replicated",
+			cvg_wish() != NULL ?
+			"Start another server with converge.auto_join and with this node in converge.peers, "
+			"and run CREATE EXTENSION pg_converge in its database." :
 			"Add a node with converge.join_group(), or set converge.peers on all nodes."
 		};
 	if (v->unreachable.n > 0)

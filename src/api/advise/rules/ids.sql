@@ -60,6 +60,21 @@ WHERE abs(s.increment) = 1
     AND s.schema IN (SELECT j.relnamespace FROM converge_internal.judged_tables j)
     AND current_setting('converge.node_name', true) <> '';
 
+-- Only for a group with more sequence offsets than the default.
+-- code: few_ids_per_node
+SELECT 2 AS severity, c.relid, c.name AS column_name,
+    'sequence offsets leave each node few ids' AS finding,
+    format('about %s for each of %s offsets', n.ids, o.total) AS detail,
+    'If a node may insert more rows than that, change the column and its sequence to bigint.'
+        AS hint,
+    NULL AS command
+FROM converge_internal.judged_columns c
+    JOIN converge_internal.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
+    JOIN converge.own_numbers o ON o.total > 16,
+    LATERAL (SELECT least(greatest(s.max, -(s.min + 1)),
+        CASE c.typname WHEN 'int2' THEN 32767 WHEN 'int4' THEN 2147483647 END) / o.total) n (ids)
+WHERE s.certain AND n.ids < 100000000;
+
 -- A table with a generated key, no other unique index, and at least one delete for five inserts.
 -- The widest of its other indexes is our guess at the natural key.
 -- code: rows_replaced
