@@ -6,7 +6,8 @@
  * join_group() loads a member's schema with this file (schema_dump.c).  The statements run one by
  * one, so that an error quotes its statement and not the whole script.  Unlike psql we cannot go on
  * after an error, so we skip those that are known not to fit this server.  Code in a definition
- * runs as the object's owner (storage/rights/owner_calls.c).
+ * runs as the object's owner (storage/rights/owner_calls.c).  kept_objects.c deals with the objects
+ * that this database has already.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +17,7 @@
 #include "commands/defrem.h"
 #include "commands/tablespace.h"
 #include "group/setup/dump_script.h"
+#include "group/setup/kept_objects.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/own_statements.h"
@@ -26,15 +28,6 @@
 
 #define OWNER_FIELD			"; Owner: "
 #define TABLESPACE_FIELD	"; Tablespace: "
-
-/* One statement of the script. */
-typedef struct Statement
-{
-	Node	   *tree;			/* its raw parse tree */
-	char	   *text;
-	char	   *owner;			/* of the object that it belongs to, if that has one */
-	Oid			grantor;		/* the role that is to run a GRANT, if not the owner */
-} Statement;
 
 /* ----------------------------------------------------------------
  *		Reading
@@ -112,14 +105,14 @@ value_set(Node *tree, const char *name)
 }
 
 /*
- * Parse a script into a list of Statement.  SET SESSION AUTHORIZATION is left out, and sets the
- * grantor of the following statements instead, because a background worker cannot RESET it.
+ * Parse a script into a list of CvgDumpStatement.  SET SESSION AUTHORIZATION is left out, and sets
+ * the grantor of the following statements instead, because a background worker cannot RESET it.
  */
 static List *
 read_statements(const char *script)
 {
 	List	   *statements = NIL;
-	Statement	next = {0};
+	CvgDumpStatement next = {0};
 	const char *end = script;
 
 	foreach_node(RawStmt, raw, pg_parse_query(script))
@@ -148,7 +141,7 @@ grant_schemas_early(List *statements)
 	List	   *result = NIL;
 	int			position = 0;
 
-	foreach_ptr(Statement, statement, statements)
+	foreach_ptr(CvgDumpStatement, statement, statements)
 	{
 		Node	   *tree = statement->tree;
 
@@ -167,30 +160,6 @@ grant_schemas_early(List *statements)
  *		What does not fit this server
  * ----------------------------------------------------------------
  */
-
-/*
- * Raise an error if an extension is already installed here in another schema.  The dump's IF NOT
- * EXISTS would let that pass, and names that use the schema would fail later.
- */
-static void
-check_extension(const CreateExtensionStmt *stmt)
-{
-	char	   *here = cvg_trusted_text("SELECT nspname FROM pg_extension e, pg_namespace n"
-										" WHERE n.oid = extnamespace AND extname = $1",
-										"s", stmt->extname);
-
-	foreach_node(DefElem, option, stmt->options)
-	{
-		if (here != NULL && strcmp(option->defname, "schema") == 0 &&
-			strcmp(defGetString(option), here) != 0)
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("extension \"%s\" is in schema \"%s\" here, but in schema \"%s\" on "
-							"the member", stmt->extname, here, defGetString(option)),
-					 errhint("Run DROP EXTENSION %s, and call join_group() again.",
-							 quote_identifier(stmt->extname))));
-	}
-}
 
 /*
  * Is this a privilege on an object of pg_converge for a role that does not exist here, such as one
@@ -217,7 +186,7 @@ is_for_missing_role(const GrantStmt *stmt)
  * pg_dump copies it, though its own server refuses it.
  */
 static bool
-omit_column_version(Statement *statement)
+omit_column_version(CvgDumpStatement *statement)
 {
 	AlterTableCmd *cmd = linitial(((AlterTableStmt *) statement->tree)->cmds);
 	StringInfo	kept;
@@ -244,7 +213,7 @@ omit_column_version(Statement *statement)
  * does not exist here is added to *lacking.
  */
 static bool
-fit_statement(Statement *statement, List **lacking)
+fit_statement(CvgDumpStatement *statement, List **lacking)
 {
 	Node	   *tree = statement->tree;
 	const char *tablespace = value_set(tree, "default_tablespace");
@@ -255,8 +224,6 @@ fit_statement(Statement *statement, List **lacking)
 		return !is_for_missing_role((GrantStmt *) tree);
 	if (IsA(tree, AlterTableStmt))
 		return omit_column_version(statement);
-	if (IsA(tree, CreateExtensionStmt))
-		check_extension((CreateExtensionStmt *) tree);
 	if (tablespace != NULL && tablespace[0] != '\0' &&
 		!OidIsValid(get_tablespace_oid(tablespace, true)))
 	{
@@ -271,11 +238,11 @@ fit_statement(Statement *statement, List **lacking)
  * ----------------------------------------------------------------
  */
 
-/* Run a Statement through SPI, as its grantor if it has one. */
+/* Run a CvgDumpStatement through SPI, as its grantor if it has one. */
 static void
 execute_statement(void *arg)
 {
-	const Statement *statement = arg;
+	const CvgDumpStatement *statement = arg;
 	Oid			user;
 	int			security;
 
@@ -291,24 +258,37 @@ execute_statement(void *arg)
 	SetUserIdAndSecContext(user, security);
 }
 
+/* Run a CvgDumpStatement, with the code in it as the owner of its object. */
+static void
+run_statement(void *arg)
+{
+	CvgDumpStatement *statement = arg;
+
+	if (statement->owner != NULL)
+		cvg_define_for_owner(statement->owner, execute_statement, statement);
+	else
+		execute_statement(statement);
+}
+
 void
-cvg_run_dump_script(char *script)
+cvg_run_dump_script(char *script, const char *tables)
 {
 	int			nest = NewGUCNestLevel();
 	List	   *lacking = NIL;
+	List	   *statements;
+	CvgSchemaLoad *load;
 
 	Assert(IsTransactionState());
 	remove_restrict(script);
 	SPI_connect();
-	foreach_ptr(Statement, statement, grant_schemas_early(read_statements(script)))
+	statements = grant_schemas_early(read_statements(script));
+	load = cvg_kept_begin(statements, tables, run_statement);
+	foreach_ptr(CvgDumpStatement, statement, statements)
 	{
-		if (!fit_statement(statement, &lacking))
-			continue;
-		if (statement->owner != NULL)
-			cvg_define_for_owner(statement->owner, execute_statement, statement);
-		else
-			execute_statement(statement);
+		if (fit_statement(statement, &lacking))
+			cvg_kept_run(load, statement);
 	}
+	cvg_kept_end(load);
 	foreach_node(String, name, lacking)
 		ereport(WARNING,
 				(errmsg("tablespace \"%s\" does not exist on this server, so the default one is "

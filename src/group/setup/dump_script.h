@@ -15,8 +15,8 @@
 
 /*
  * Run a script in the current transaction, and undo its SET commands afterwards.  The text is
- * modified.
+ * modified.  "tables" is a JSON array with the names of the tables that the group replicates.
  */
-extern void cvg_run_dump_script(char *script);
+extern void cvg_run_dump_script(char *script, const char *tables);
 
 #endif							/* CVG_SETUP_DUMP_SCRIPT_H */

@@ -153,7 +153,8 @@ copy_schema(CvgNewcomer *j, bool has_changed)
 		/* an empty version records that the schema keeps changing */
 		load_dump(j, dump.script, !dump.lists_commands ? j->group :
 				  cvg_trusted_text("SELECT jsonb_build_object('schema_version', '',"
-								   " 'commands', $1::jsonb)", "s", dump.commands));
+								   " 'commands', $1::jsonb, 'tables', $2::jsonb -> 'tables')", "ss",
+								   dump.commands, j->group));
 		MemoryContextDelete(dump_mcxt);
 		return;
 	}
@@ -162,6 +163,34 @@ copy_schema(CvgNewcomer *j, bool has_changed)
 			 errmsg("could not copy the schema of node \"%s\" because it keeps changing",
 					j->member),
 			 errhint("Call converge.join_group() again after the migration has finished.")));
+}
+
+/* Call copy_schema() for the CvgNewcomer "arg". */
+static void
+copy_first_schema(void *arg)
+{
+	copy_schema(arg, false);
+}
+
+/*
+ * Go on with the schema that this database has.  If that has none of the group's tables, and only
+ * the objects of superusers, it may as well be from a template, so the group's is added if it fits.
+ */
+static void
+use_own_schema(CvgNewcomer *j)
+{
+	if (cvg_newcomer_may_lack_schema(j))
+	{
+		ErrorData  *error = cvg_attempt(copy_first_schema, j);
+
+		cvg_rethrow_if_canceled(error);
+		if (error == NULL)
+			return;
+		ereport(WARNING,
+				(errmsg("could not copy the schema of node \"%s\": %s", j->member, error->message),
+				 errdetail("This database is assumed to have that schema already.")));
+	}
+	cvg_load_schema(j->member, NULL, j->group);
 }
 
 /* After a failure, let the user correct the schema that they have loaded, on this node alone. */
@@ -195,7 +224,7 @@ become_node(CvgNewcomer *j)
 		if (cvg_newcomer_needs_schema(j))
 			copy_schema(j, false);
 		else
-			cvg_load_schema(j->member, NULL, j->group);
+			use_own_schema(j);
 	}
 	cvg_inbound_roles_import(cvg_json_part(j->answer, "inbound_roles"));
 	take_settings(j);

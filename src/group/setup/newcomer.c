@@ -87,6 +87,17 @@ cvg_newcomer_needs_schema(const CvgNewcomer *j)
 }
 
 bool
+cvg_newcomer_may_lack_schema(const CvgNewcomer *j)
+{
+	return strcmp(cvg_json_get(j->group, "tables"), "[]") == 0 &&
+		cvg_trusted_sql("SELECT FROM pg_shdepend s JOIN pg_database d ON d.oid = s.dbid"
+						"   JOIN pg_roles r ON r.oid = s.refobjid"
+						" WHERE datname = current_database() AND deptype = 'o' AND NOT rolsuper"
+						"   AND classid NOT IN ('pg_namespace'::regclass,"
+						"     'pg_default_acl'::regclass) LIMIT 1", "") == 0;
+}
+
+bool
 cvg_newcomer_dropped_schema(const CvgNewcomer *j)
 {
 	return cvg_own_state() == CVG_NODE_JOINING && !j->is_copy && cvg_schema_drop_script() == NULL &&
@@ -138,6 +149,25 @@ check_range(CvgNewcomer *j)
 					 cvg_share_range_to_text(j->range), cvg_share_range_to_text(theirs), j->member);
 }
 
+/* Add an obstacle for each of the group's tables that a schema which the user has loaded lacks. */
+static void
+check_loaded_schema(CvgNewcomer *j)
+{
+	List	   *missing = cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb ->"
+										" 'tables') t WHERE to_regclass(t) IS NULL ORDER BY 1",
+										j->group);
+
+	/* first, since a finding has little room; the table may be from a template */
+	if (missing != NIL)
+		cvg_obstacle(&j->node,
+					 "This database already has table %s, which the group replicates. "
+					 "Drop it here, or call converge.unreplicate() for it in the group.",
+					 ((CvgColumnText *) linitial(tables_here(j)))[0]);
+	foreach_ptr(CvgColumnText, row, missing)
+		cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
+					 row[0]);
+}
+
 /*
  * Add an obstacle for each way in which this database does not fit the member's description: its
  * name, tables, locale, roles and extensions, among others.
@@ -171,11 +201,7 @@ check_requirements(CvgNewcomer *j)
 	cvg_check_locale(&j->node, j->group, !cvg_newcomer_needs_schema(j));
 	if (!cvg_newcomer_needs_schema(j))
 	{
-		foreach_ptr(CvgColumnText, row,
-					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
-								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
-			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
-						 row[0]);
+		check_loaded_schema(j);
 		return;
 	}
 	foreach_ptr(CvgColumnText, row,

@@ -48,6 +48,9 @@ extern void cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run);
  */
 extern bool cvg_newcomer_needs_schema(const CvgNewcomer *j);
 
+/* Is the group without tables, and has this database no objects of ordinary roles? */
+extern bool cvg_newcomer_may_lack_schema(const CvgNewcomer *j);
+
 /*
  * Has an earlier call begun to join with a schema that the user had loaded, and has the user
  * dropped that schema since?

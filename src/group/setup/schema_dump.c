@@ -32,6 +32,7 @@
 #include "group/setup/dump_script.h"
 #include "group/setup/setup.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
@@ -243,7 +244,7 @@ cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid, i
 
 /* Run a dump, and return the array of commands that drop its objects. */
 static char *
-run_dump(const char *peer, char *script)
+run_dump(const char *peer, char *script, const char *tables)
 {
 	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
 
@@ -253,7 +254,7 @@ run_dump(const char *peer, char *script)
 	loading = true;
 	PG_TRY();
 	{
-		cvg_run_dump_script(script);
+		cvg_run_dump_script(script, tables);
 	}
 	PG_FINALLY();
 	{
@@ -274,7 +275,7 @@ drop_loaded_schema(void)
 		cvg_run_dump_script(psprintf("SET client_min_messages = warning;"
 									 "SELECT converge.unreplicate(\"table\")"
 									 " FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
-									 "   FROM converge.tables)) \"table\"; %s", script));
+									 "   FROM converge.tables)) \"table\"; %s", script), "[]");
 }
 
 void
@@ -285,7 +286,7 @@ cvg_load_schema(const char *peer, const char *script, const char *group)
 	if (script != NULL)
 	{
 		drop_loaded_schema();
-		drop_commands = run_dump(peer, pstrdup(script));
+		drop_commands = run_dump(peer, pstrdup(script), cvg_json_get(group, "tables"));
 	}
 	cvg_schema_note_load(group, drop_commands);
 }
