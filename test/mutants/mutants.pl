@@ -634,6 +634,8 @@ my @mutants = (
 		'src/core/members/founding.c', 'unaware != 0 && !nodes[0].inbound', 'false', 'founding -s 9' ],
 	[ 'founds-without-tables', 'an empty node founds the group, and not the one with tables',
 		'src/core/members/founding.c', 'founder = i;', ';', 'founding -s 1' ],
+	[ 'local-tables-block', 'no group is founded beside tables that it would not replicate',
+		'src/core/members/founding.c', 'choose_founder(nodes, n, false)', 'step', 'founding -s 1' ],
 	[ 'founds-after-rebuild', 'answers count although a database was replaced between them',
 		'src/core/members/founding.c', ' && first[i].life == second[i].life', '', 'founding -s 97' ],
 
