@@ -82,7 +82,7 @@ my @mutants = (
 		'src/core/facts/edit.c', 'may_differ = is_change;',
 		'may_differ = false;', 'test_sessions' ],
 	[ 'twin-has-holes', 'a retried line is shown again with a word missing',
-		'src/core/facts/edit.c', 'return s->is_shown == s->is_live &&',
+		'src/core/facts/edit.c', 'return !s->is_live &&',
 		'return false &&', 'test_sessions' ],
 	[ 'root-has-no-keeper', 'a late default row fills an emptied list again',
 		'src/core/facts/edit.c', 'state_keeper(r, first.segment);',

@@ -224,6 +224,33 @@ check_replaced_insert(const char *inserted, const char *replaced)
 	cvg_arena_free(&row_memory);
 }
 
+/* A CvgSeenFn by which all nodes have the writes up to 4 of node b, and none of node a. */
+static CvgSlice
+only_b_is_seen(bool at_once)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	(void) cvg_vclock_set((CvgSlice) {0}, cvg_slice_cstring("b"), 4, &clock);
+	return kept_bytes(&clock);
+}
+
+/* A node that has seen both twins keeps nothing of its own that could be left over. */
+static void
+check_own_twin(void)
+{
+	Row			base = row_saved((Row) {0}, "a", 1, "x|");
+	Row			a = row_saved(base, "a", 2, "x|write to Ann|");
+	Row			b = row_saved(row_saved(base, "b", 3, "x|write to Ann|"), "b", 4, "x|write 2 Ann|");
+	CvgContent	added = content_from("x|write 2 Ann|Take it|");
+
+	a = row_written(row_merged(a, b, 0, false).row, (CvgDot) {cvg_slice_cstring("a"), 5},
+					(CvgFactWrite) {CVG_FACTS_UPDATE, .seen = only_b_is_seen}, added);
+	a = row_merged(a, row_saved(b, "b", 6, "x|"), 0, false).row;
+	CHECK(cvg_slice_eq(a.content.bytes, content_from("x|Take it|").bytes), "%.*s",
+		  (int) a.content.bytes.len, a.content.bytes.data);
+	cvg_arena_free(&row_memory);
+}
+
 /* Return a list with an entry for each of these letters. */
 static const char *
 list_of(const char *letters)
@@ -332,6 +359,11 @@ static const Story stories[] = {
 	{CVG_SHAPE_TEXT, "x|Take 30 mg daily|Take 25 mg daily now",
 	 {"a:x", "b<a", "a:x|Take 20 mg daily", "b:x|Take 20 mg daily", "a:x|Take 25 mg daily",
 	  "b:x|Take 25 mg daily", "a<b", "a:x|Take 30 mg daily", "b:x|Take 25 mg daily now"}},
+
+	/* the word that was kept for a twin goes with its line */
+	{CVG_SHAPE_TEXT, "x|Take 20 mg daily",
+	 {"a:x", "b<a", "a:Take 20 mg daily|x", "b:Take 20 mg daily|x", "a<b", "a:Take 25 mg daily|x",
+	  "a:x", "b:x|Take 20 mg daily"}},
 
 	/* whoever has seen all twins removes them all */
 	{CVG_SHAPE_TEXT, "x|Check",
@@ -583,6 +615,7 @@ main(void)
 	check_cases(CVG_SHAPE_TEXT, texts, lengthof(texts));
 	check_capped_lists();
 	check_undone_twin();
+	check_own_twin();
 	check_replaced_insert("one two|three four", "red|blue");
 	check_replaced_insert("one two|three four|", "red|blue|");
 	for (int i = 0; i < (int) lengthof(stories); i++)

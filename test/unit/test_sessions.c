@@ -231,6 +231,32 @@ retry_and_lag(Writer *w[2])
 	save(w[1]);
 }
 
+/*
+ * A line is retried.  One node gets both saves, and adds a line.  It then removes the retried one,
+ * perhaps after a correction, while the other adds a line too.
+ */
+static void
+retry_add_and_remove(Writer *w[2])
+{
+	int			at = place(w[0]);
+	int			first = unit_below(2);
+
+	add(w[0], at, long_sentence());
+	put(w[1], at, w[0]->view[at]);
+	save(w[first]);
+	save(w[1 - first]);
+	(void) receive(w[0], w[1]);
+	for (int i = 0; i < 2; i++)
+	{
+		add(w[i], at + 1, sentence());
+		save(w[i]);
+	}
+	if (unit_below(3) == 0)
+		correct(w[0], at);
+	drop(w[0], at);
+	save(w[0]);
+}
+
 /* Some lines are retried.  When both nodes have both saves, they remove or correct those lines. */
 static void
 retry_and_remove(Writer *w[2])
@@ -374,6 +400,25 @@ drag(Writer *w, int from, int to)
 	if (abs(from - to) == 1 && (w->view[0].id != ends[0] || w->view[w->n - 1].id != ends[1]))
 		record[w->view[from].id].may_be_new = true;
 	save(w);
+}
+
+/*
+ * A last line is retried.  One node gets both saves, and drags it to the top.  The other appends.
+ */
+static void
+retry_and_drag(Writer *w[2])
+{
+	int			at = w[0]->n;
+	int			first = unit_below(2);
+
+	add(w[0], at, sentence());
+	put(w[1], at, w[0]->view[at]);
+	save(w[first]);
+	save(w[1 - first]);
+	(void) receive(w[0], w[1]);
+	drag(w[0], at, 0);
+	add(w[1], at + 1, sentence());
+	save(w[1]);
 }
 
 static void
@@ -596,6 +641,8 @@ static const Family families[] = {
 	{"text: one of two bullets is undone", task, undo_bullet},
 	{"text: saves are retried", sentence, retry_saves},
 	{"text: retried, and corrected while a node lags", sentence, retry_and_lag},
+	{"text: retried, and removed while a node lags", sentence, retry_add_and_remove},
+	{"text: retried, and dragged while a node lags", sentence, retry_and_drag},
 	{"text: retried, and later removed by both", sentence, retry_and_remove},
 	{"text: begun alike, and edited while a node lags", sentence, begin_alike_and_lag},
 	{"text: both make one correction", sentence, correct_alike},

@@ -558,15 +558,30 @@ is_overruled(const CvgLayout *l, const CvgFact *removal, CvgDot dot)
 	return false;
 }
 
+/* Has this node removed a line of a passage, and put no other in its place? */
+static bool
+has_lost_line(const Round *r, int passage)
+{
+	for (const CvgSegment *s = cvg_layout_segment(r->layout, passage, 0); s->len <= CVG_MAX_ITEMS;
+		 s++)
+	{
+		if (s->in_removed_line && s->claimed_by == 0 &&
+			cvg_slice_eq(s->removal->dot.replica, r->dot.replica))
+			return true;
+	}
+	return false;
+}
+
 /*
- * May the writer of a twin still go on with it, unaware that the lead has lost these items?  The
- * twin would then part, and has to be whole.
+ * May the writer of a twin still go on with it, unaware that the lead has lost these items, which
+ * are not shown?  The twin would then part, and must have no holes in its lines.
  */
 static bool
 is_awaited(const Round *r, const CvgFact *f, const CvgSegment *s)
 {
 	const CvgPassage *all = r->cell->passages.at;
 	int			lead = cvg_layout_lead(r->layout, s->passage);
+	const CvgFact *keeper = cvg_layout_segment(r->layout, lead, CVG_KEEPER_ITEM)->value;
 
 	/* a value that keeps showing in the place of the lead's must not make the write fail */
 	if (lead == (int) f->key || !may_part(r->cell, (int) f->key) || r->number > PLAIN_ROUND)
@@ -575,13 +590,16 @@ is_awaited(const Round *r, const CvgFact *f, const CvgSegment *s)
 	/* once all of a lead is removed, a twin shows instead; the next round takes all twins away */
 	if (r->number > 1 && r->layout->laid[s->passage].alive_at == 0)
 		return false;
+
+	/* what earlier writes have kept for a line goes with that line */
 	if ((f->flags & CVG_FACT_HIDDEN) && s->removal != NULL &&
 		!cvg_is_seen(r->seen, s->removal->dot))
-		return true;
+		return keeper == NULL || cvg_dots_cmp(keeper->dot, r->dot) == 0 || !has_lost_line(r, lead);
 
-	/* whoever has seen both twins goes on with the lead */
-	return s->is_shown == s->is_live &&
-		!(cvg_is_seen(r->seen, all[lead].dot) && cvg_is_seen(r->seen, all[f->key].dot));
+	/* whoever has seen both twins goes on with the lead, as this node does */
+	return !s->is_live && !cvg_slice_eq(all[f->key].dot.replica, r->dot.replica) &&
+		!(cvg_is_seen(r->seen, all[lead].dot) && cvg_is_seen(r->seen, all[f->key].dot)) &&
+		!has_lost_line(r, lead);
 }
 
 /* Append those parts of a value that are needed.  Returns whether that is all of it. */
@@ -604,7 +622,7 @@ keep_value(const Round *r, const CvgFact *f, CvgFactList *kept)
 	cvg_segments_foreach(s, l, f)
 	{
 		CvgFact		part = cvg_fact_take(l->cell->shape, &rest, s->len);
-		bool		stays = (s->is_shown && !(s->is_renewed && is_superseded(s, f, r->dot))) ||
+		bool		stays = s->is_shown ? !(s->is_renewed && is_superseded(s, f, r->dot)) :
 			(f->from == CVG_KEEPER_ITEM ? needs_keeper(r, (int) f->key) : is_awaited(r, f, s));
 
 		is_all &= stays;

@@ -10,7 +10,8 @@
  * "Dose: 5" and "Dose: 20".
  *
  * A writer that has seen both twins states its facts about the lead, so its edits never part them.
- * But the other twin's writer may lag and still do so.  So that twin keeps its values (edit.c).
+ * But the other twin's writer may lag and still do so.  So that twin keeps the words that are
+ * corrected, though not the lines that are removed (edit.c).
  *
  * A merge may leave facts cut into pieces, and nothing here may depend on where.
  *
