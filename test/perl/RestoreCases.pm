@@ -141,6 +141,10 @@ sub options
 	push @dump, $format // ();
 	push @{ $format ? \@load : \@dump }, map { split } @$case{ qw(part clean), @script_flags };
 	push @{ $format && $objects !~ /exclude-table|extension/ ? \@load : \@dump }, $objects || ();
+
+	# as the manual says; pg_restore would exit when it may not become the owner of our schema
+	push @load, '--no-owner'
+	  if $format && $case->{role} eq 'owner' && $case->{clean} && "@load" =~ /session-auth/;
 	return (\@dump, \@load);
 }
 
