@@ -66,16 +66,30 @@ node_object(const CvgCandidate *node, const char *key, const char *json)
 							node->all_local, node->witness, key, json);
 }
 
-/* Would a group that this database creates replicate any of its tables? */
+/*
+ * Would a group that this database creates replicate any of its tables?  If a JSON array of names
+ * is given, only those count.
+ */
 static bool
-has_wanted_tables(void)
+has_wanted_tables(const char *names)
 {
 	CvgJoinOptions options = cvg_join_options();
 
-	return cvg_trusted_sql("SELECT" FROM_WANTED_TABLES " LIMIT 1", "s",
+	return cvg_trusted_sql("SELECT" FROM_WANTED_TABLES
+						   " AND ($2 IS NULL OR $2::jsonb ? t.oid::regclass::text) LIMIT 1", "ss",
 						   cvg_trusted_text("SELECT jsonb_strip_nulls(jsonb_build_object("
 											"'schemas', $1, 'exclude', $2))", "ss", options.schemas,
-											options.exclude)) > 0;
+											options.exclude), names) > 0;
+}
+
+/*
+ * Return a JSON array with the names of this database's first tables, as many as an installer has.
+ */
+static char *
+table_names(void)
+{
+	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT t.oid::regclass::text"
+							" FROM (" TABLES ") t ORDER BY t.oid LIMIT 100))", "s", "{}");
 }
 
 /* Return the items of a wish, which may be NULL, as the JSON array "peers". */
@@ -124,19 +138,22 @@ cvg_candidate_describe(void)
 			self.state = CVG_CANDIDACY_SILENT;
 		self.witness = cvg_join_options().witness;
 		self.has_tables = cvg_restore_is_running() || cvg_has_user_tables();
-		self.all_local = self.has_tables && !cvg_restore_is_running() && !has_wanted_tables();
+		self.all_local = self.has_tables && !cvg_restore_is_running() && !has_wanted_tables(NULL);
 	}
 	object = node_object(&self, "peers",
 						 peers_array(self.state != CVG_CANDIDACY_MEMBER ? wish : NULL));
 	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('join_only', $2, 'called', $3,"
-							" 'misconfigured', $4)", "sbbb", object, cvg_join_options().join_only,
-							cvg_callers() != NIL, self.state == CVG_CANDIDACY_SILENT);
+							" 'misconfigured', $4, 'tables', $5::jsonb)", "sbbbs", object,
+							cvg_join_options().join_only, cvg_callers() != NIL,
+							self.state == CVG_CANDIDACY_SILENT,
+							self.all_local ? table_names() : "[]");
 }
 
 void
 cvg_candidate_read(const char *json, CvgCandidate *node)
 {
 	char	   *state = cvg_json_get(json, "state");
+	char	   *tables = cvg_json_get(json, "tables");
 
 	node->state = CVG_CANDIDACY_SILENT;
 	for (int i = 0; i < lengthof(state_names) && state != NULL; i++)
@@ -145,7 +162,10 @@ cvg_candidate_read(const char *json, CvgCandidate *node)
 			node->state = i;
 	}
 	node->has_tables = cvg_json_is(json, "has_tables", "true");
-	node->all_local = cvg_json_is(json, "all_local", "true");
+
+	/* that node could not join if we replicated one of its tables, for want of its options */
+	node->all_local = cvg_json_is(json, "all_local", "true") &&
+		(tables == NULL || !has_wanted_tables(tables));
 	node->witness = cvg_json_is(json, "witness", "true");
 	node->join_only = cvg_json_is(json, "join_only", "true");
 	node->called = cvg_json_is(json, "called", "true");

@@ -20,6 +20,10 @@ ok( $paris->happens($headline, qr/all have tables.*option schemas or exclude/s),
 	'tables count that the group would replicate, and check() names the options');
 
 $servers->configure('paris', \@both, auto_join_options => 'exclude=watch.pulse');
+$paris->wait_for($headline, qr/waiting for node "london" to create the group/);
+$servers->configure('london', \@both);
+ok($london->happens($headline, qr/all have tables/),
+	'a node without the option creates no group that the other could not join');
 $servers->configure('london', \@both, auto_join_options => 'schemas=public id_shares=256');
 ok($servers->await_group(@both), 'tables that the options leave out do not count');
 is($paris->sql('SELECT "table" FROM converge.tables'), 'orders', 'the other tables are replicated');
