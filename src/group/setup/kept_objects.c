@@ -511,7 +511,10 @@ define_again(void *arg)
 	CvgDumpStatement *first = linitial(c->kept->skipped);
 	ObjectAddress theirs;
 
-	(void) cvg_trusted_sql(psprintf("CREATE SCHEMA " ASIDE_SCHEMA "; ALTER %s SET SCHEMA "
+	/* a range type would leave its constructors and its multirange behind */
+	(void) cvg_trusted_sql(psprintf(IsA(first->tree, CreateRangeStmt) ?
+									"SET LOCAL client_min_messages = warning; DROP %s CASCADE" :
+									"CREATE SCHEMA " ASIDE_SCHEMA "; ALTER %s SET SCHEMA "
 									ASIDE_SCHEMA, c->kept->description), "");
 	foreach_ptr(CvgDumpStatement, statement, c->kept->skipped)
 	{

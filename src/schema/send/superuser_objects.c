@@ -42,6 +42,7 @@ static const char using_table_query[] =
 /* what it is a part of */
 "     UNION ALL SELECT refclassid, refobjid FROM pg_depend"
 "       WHERE classid = u.classid AND objid = u.objid AND deptype IN ('a', 'i')"
+"         AND classid NOT IN ('pg_publication_rel'::regclass, 'pg_publication_namespace'::regclass)"
 /* the functions that name it */
 "     UNION ALL SELECT b.tableoid, b.oid"
 "       FROM (SELECT tableoid, oid, proname, pronamespace, '\"?\\s*[(]' FROM pg_proc"

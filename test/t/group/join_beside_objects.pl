@@ -39,7 +39,9 @@ CREATE FUNCTION watch.on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN 
 CREATE EVENT TRIGGER on_ddl ON ddl_command_end EXECUTE FUNCTION watch.on_ddl();
 CREATE TYPE mood AS ENUM ('calm', 'glad');
 CREATE DOMAIN positive AS int CHECK (VALUE > 0);
+CREATE TYPE span AS RANGE (subtype = int);
 CREATE SEQUENCE ticket;
+CREATE PUBLICATION feed FOR TABLES IN SCHEMA public;
 CREATE FUNCTION helper() RETURNS int LANGUAGE sql AS 'SELECT 1';
 CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql
   AS 'BEGIN PERFORM HELPER (); RETURN NEW; END';
@@ -82,11 +84,13 @@ ALTER EVENT TRIGGER on_ddl DISABLE;
 GRANT USAGE ON ticket TO shop;
 SET ROLE shop;
 CREATE TABLE orders (id serial PRIMARY KEY, m mood, p positive, n int DEFAULT seven(),
-  t bigint DEFAULT nextval('ticket'));
+  s span, t bigint DEFAULT nextval('ticket'));
 CREATE TRIGGER stamp BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION stamp();
 CREATE INDEX orders_n ON orders (n);
 CREATE FUNCTION price() RETURNS int LANGUAGE sql RETURN 3;
 INSERT INTO orders (m) VALUES ('calm');
+RESET ROLE;
+ALTER PUBLICATION feed SET TABLE orders;
 SQL
 $g->create('paris', q{ddl => true, schemas => '{public}'});
 
