@@ -273,9 +273,9 @@ match_parts(CvgArena *mem, const PartList *parts)
 		cvg_vector_foreach(Part, p, parts[side])
 		{
 			if (!p->is_added)
-				*CVG_APPEND(mem, sorted[side]) = p;
+				*CVG_APPEND(mem, sorted[side]) = p;	/* NOLINT: of pointers */
 		}
-		CVG_VECTOR_SORT(sorted[side], part_and_position_cmp);
+		CVG_VECTOR_SORT(sorted[side], part_and_position_cmp);	/* NOLINT: of pointers */
 	}
 	for (int i = 0, k = 0; i < sorted[0].n && k < sorted[1].n;)
 	{
