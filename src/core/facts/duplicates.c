@@ -11,6 +11,7 @@
 
 #include <xxhash.h>
 
+#include "core/facts/changes.h"
 #include "core/facts/inserts.h"
 #include "core/facts/layout.h"
 #include "core/facts/members.h"
