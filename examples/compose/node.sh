@@ -84,10 +84,18 @@ FROM (VALUES ('replicator', :'password'), (:'owner', :'owner_password')) v (name
 WHERE name <> '' \gexec
 SELECT format('ALTER DATABASE %I OWNER TO %I', current_database(), :'owner')
 WHERE :'owner' <> '' AND to_regnamespace('converge') IS NULL \gexec
+-- The scripts of the first start have run as the superuser.  Their views and functions may need
+-- its rights, so the owner gets only the tables, and the right to use their schemas and views.
+WITH tables AS (SELECT * FROM pg_class c
+    WHERE :'first_start' AND :'owner' <> '' AND oid >= 16384 AND relkind IN ('r', 'p', 'S')
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid) = (c.tableoid, c.oid)
+            AND (deptype = 'e' OR relkind = 'S' AND deptype IN ('a', 'i')))),
+views AS (SELECT ev_class FROM pg_rewrite w JOIN pg_depend ON (classid, objid) = (w.tableoid, w.oid)
+    WHERE refclassid = 'pg_class'::regclass AND refobjid IN (SELECT oid FROM tables))
+SELECT format('ALTER TABLE %s OWNER TO %I', oid::regclass, :'owner') FROM tables
+UNION SELECT format('GRANT USAGE ON SCHEMA %s TO %I', relnamespace::regnamespace, :'owner') FROM tables
+UNION SELECT format('GRANT SELECT ON %s TO %I', ev_class::regclass, :'owner') FROM views \gexec
 CREATE EXTENSION IF NOT EXISTS pg_converge;
--- The scripts of the first start have run as the superuser.
-SELECT converge.set_owner(rolname) FROM pg_roles
-WHERE rolname = :'owner' AND NOT rolsuper AND :'first_start' \g /dev/null
 END
 }
 

@@ -77,15 +77,22 @@ sub as_app
 }
 
 ok(!passes('paris', 'POSTGRES_DB=shop'), 'a variable and its file exclude each other');
-start('paris', q{FIRST_SQL=CREATE TABLE item (id serial PRIMARY KEY); INSERT INTO item VALUES (7)});
+my $monitor =
+  'CREATE VIEW logins AS SELECT usename FROM pg_shadow; GRANT SELECT ON logins TO PUBLIC';
+start(
+	'paris', "FIRST_SQL=$monitor; CREATE SCHEMA store; CREATE TABLE store.kind (id int PRIMARY KEY);
+	CREATE TABLE item (id serial PRIMARY KEY); INSERT INTO item VALUES (7);
+	CREATE SEQUENCE ticket; CREATE VIEW items AS TABLE item");
 Converge::wait_until('paris has its extension',
 	sub { as_app('paris', 'SELECT converge.node_state()') eq 'waiting' });
 ok(!passes('paris', '--member'), 'a node that waits for its group is not healthy');
-start('london');
+start('london', "FIRST_SQL=$monitor");
 for my $name (qw(paris london))
 {
 	Converge::wait_until("$name is ready", sub { passes($name, '--ready') });
 	is(as_app($name, 'TABLE item'), 7, "the owner reads the first script's table in $name");
+	is(as_app($name, q{SELECT count(*), nextval('ticket') > 0 FROM store.kind, items, logins}),
+		'0|t', "its other objects work in $name, also a view that needs a superuser");
 }
 is(as_app('london', 'ALTER TABLE item ADD name text; INSERT INTO item DEFAULT VALUES'),
 	'', 'the owner may migrate and write it');
