@@ -286,20 +286,6 @@ granted_objects(GrantStmt *stmt)
 	return objects;
 }
 
-const char *
-cvg_why_grant_may_stay(GrantStmt *stmt)
-{
-	const char *why = NULL;
-
-	foreach_ptr(ObjectAddress, object, granted_objects(stmt))
-	{
-		if (!cvg_is_for_administration(object))
-			return NULL;
-		why = cvg_describe_administration(object);
-	}
-	return why;
-}
-
 #define ONLY_LOCAL_ROLES	"The other nodes have none of these roles."
 
 /*

@@ -26,12 +26,6 @@ extern bool cvg_is_admin_command(Node *stmt);
 extern const char *cvg_send_admin_command(Node *stmt, const char *text);
 
 /*
- * If all objects of a GRANT or REVOKE are for the server's administration, return the sentence that
- * says so.  Otherwise return NULL.
- */
-extern const char *cvg_why_grant_may_stay(GrantStmt *stmt);
-
-/*
  * Remember objects (ObjectAddress *) that a superuser has created on this node only, so that the
  * session may go on to change their privileges and owners here.
  */

@@ -14,7 +14,7 @@
  *   the command concerns only temporary objects.  Changes of privileges and owners are an exception
  *   (admin_commands.c).
  * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
- *   creates a table that is to be replicated.  superuser_objects.c has an exception.
+ *   creates a table that is to be replicated.
  *
  * A command is sent as a row of converge.commands, which must precede the rows that the command
  * writes.  One that may write to an existing table is sent before it runs and verified afterwards;
@@ -52,7 +52,6 @@
 #include "schema/send/send_as.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
-#include "schema/send/superuser_objects.h"
 #include "schema/send/touches.h"
 #include "schema/turns/statement_claims.h"
 #include "storage/log/attach.h"
@@ -264,7 +263,6 @@ cvg_outgoing_examine(CvgOutgoing *c)
 	c->barred = cvg_command_is_barred(c->stmt);
 	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
 	c->sources = cvg_statement_sources(c->stmt);
-	c->replaced = cvg_replaced_function(c->stmt);
 	examine_targets(c);
 	check_new_owner(c);
 	c->touches = cvg_touches_before(c->stmt, c->targets);
@@ -339,32 +337,6 @@ is_for_local_roles(Node *stmt)
 }
 
 /*
- * Keep a superuser's command local that some node would not run, if it only grants on objects of
- * the server's administration, or replaces such a function.  Returns whether it stays.
- */
-static bool
-keep_administration(CvgOutgoing *c)
-{
-	if (c->id != NULL || !superuser())
-		return false;
-	if (IsA(c->stmt, GrantStmt))
-		c->why_local = cvg_why_grant_may_stay((GrantStmt *) c->stmt);
-	else if (c->replaced != NULL && cvg_is_for_administration(c->replaced))
-		c->why_local = cvg_describe_administration(c->replaced);
-	return c->why_local != NULL;
-}
-
-/* Is this a superuser's GRANT or replacement of a function that some peer would not accept? */
-static bool
-peer_refuses_superuser(const CvgOutgoing *c)
-{
-	const char *hint;
-
-	return superuser() && (IsA(c->stmt, GrantStmt) || c->replaced != NULL) &&
-		cvg_peers_objection(false, &hint) != NULL;
-}
-
-/*
  * Deal with a command that uses an object which some node lacks.  It is refused if it has been sent
  * already, if it alters a shared object, or if the user can create what is missing on each node (an
  * extension or a role).  Otherwise it stays local.  CONCURRENTLY cannot be refused any more.
@@ -376,8 +348,6 @@ handle_lack(CvgOutgoing *c, const CvgSought *lack)
 		(lack->address.classId == AuthIdRelationId && !is_for_local_roles(c->stmt));
 	bool		alters = c->targets != NIL && !only_adds(c->stmt);
 
-	if (per_node && keep_administration(c))
-		return;
 	if (lack->missing_on != NULL)
 		c->hint = "Create it on that node first.";
 	if (c->id != NULL || ((per_node || alters) && !cvg_command_is_concurrent(c->stmt)))
@@ -490,7 +460,7 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
 	if (lack != NULL)
 		handle_lack(c, lack);
-	else if (c->id == NULL && !(peer_refuses_superuser(c) && keep_administration(c)))
+	else if (c->id == NULL)
 		send_command(c, texts, new_table);
 }
 

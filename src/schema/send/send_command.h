@@ -28,7 +28,6 @@ typedef struct CvgOutgoing
 	bool		named;			/* statements of its kind name their targets */
 	List	   *targets;		/* the objects it names that other nodes may have, too */
 	List	   *sources;		/* see cvg_statement_sources() */
-	ObjectAddress *replaced;	/* see cvg_replaced_function() */
 	CvgEffects	effects;		/* what it has created, altered and dropped so far */
 	List	   *touches;		/* CvgTouch *, for the record of its migration */
 	CvgStepDetails details;		/* likewise; of the settings only the custom ones */

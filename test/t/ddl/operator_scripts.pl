@@ -65,8 +65,11 @@ $paris->fails_ok("GRANT ALL ON $_ TO pooler", '55000', qr/A superuser owns/, "is
 
 # --- only one node consents to the commands of superusers -----------------------------------------
 $paris->sql('ALTER DATABASE paris SET converge.accept_superuser_ddl = on');
-like(($paris->try($_))[2], $local, 'stays local if a peer would refuse it: ' . substr($_, 0, 26))
-  for $replace, 'GRANT USAGE ON SCHEMA pool TO shop';
+$paris->fails_ok(
+	$_, '55000',
+	qr/accept_superuser_ddl is off/,
+	'with consent here, is refused if a peer has none: ' . substr($_, 0, 26)
+) for $replace, 'REVOKE USAGE ON SCHEMA pool FROM pooler';
 $paris->fails_ok(
 	'CREATE OR REPLACE FUNCTION tools.seven() RETURNS int LANGUAGE sql RETURN 8',
 	'55000',
@@ -77,5 +80,15 @@ $london->sql('ALTER DATABASE london SET converge.accept_superuser_ddl = on');
 $paris->sql('GRANT CREATE ON SCHEMA pool TO pooler');
 ok($london->happens(q{SELECT has_schema_privilege('pooler', 'pool', 'CREATE')}, 't'),
 	'with the consent of all nodes, a GRANT is sent');
+
+# With consent, the functions of the application are a superuser's, so a migration must not split.
+$paris->sql('SET converge.replicate_ddl = off; CREATE EXTENSION citext');
+$paris->sql('RESET converge.replicate_ddl');
+$paris->fails_ok(
+	q{CREATE OR REPLACE FUNCTION pool.known(who text) RETURNS bool LANGUAGE sql
+		RETURN who::citext = 'shop'},
+	'55000',
+	qr/citext.*Create it on that node first/s,
+	'with consent, a replacement that a peer cannot run is refused, with the cure');
 
 done_testing();
