@@ -12,8 +12,9 @@
  * once the schema is loaded, so we compare at the end.  To get the group's definition in the words
  * of this server, we move the object aside, run the statements that were skipped, and roll back.
  *
- * An object that a replicated table uses gets the group's privileges, as the application needs
- * them.
+ * If only other objects of the application use it, such as a view or function, a difference gets a
+ * warning.  An equal object that is used in either way gets the group's privileges, as the
+ * application needs them.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,6 +25,7 @@
 #include "catalog/pg_cast.h"
 #include "catalog/pg_extension.h"
 #include "catalog/pg_namespace.h"
+#include "catalog/pg_proc.h"
 #include "commands/defrem.h"
 #include "commands/extension.h"
 #include "group/setup/dumped_names.h"
@@ -53,6 +55,7 @@ typedef struct Kept
 
 struct CvgSchemaLoad
 {
+	List	   *statements;		/* CvgDumpStatement * */
 	const char *tables;			/* see cvg_kept_begin() */
 	CvgAttemptFn run;
 	List	   *kept;			/* Kept *; an extension only if the group has it in another
@@ -71,7 +74,8 @@ typedef struct Comparison
 
 /*
  * A query for a text that is equal for equal definitions of the object with the catalog $1 and the
- * OID $2.  A sequence may differ in what its offset changes.
+ * OID $2.  A sequence may differ in what its offset changes, and a table in indexes that are not
+ * unique, since those change no result.
  */
 static const char definition_query[] =
 "WITH r AS (SELECT * FROM pg_class WHERE $1 = tableoid AND oid = $2"
@@ -81,16 +85,23 @@ static const char definition_query[] =
 " SELECT string_agg(x, E'\\n' ORDER BY x) FROM ("
 "   SELECT pg_get_functiondef(oid) FROM p WHERE prokind <> 'a'"
 "   UNION ALL SELECT (to_jsonb(a) - 'aggfnoid')::text FROM p, pg_aggregate a WHERE aggfnoid = p.oid"
-"   UNION ALL SELECT concat(relkind, relpersistence, relrowsecurity, pg_get_viewdef(oid),"
-"     CASE relkind WHEN 'v' THEN reloptions END) FROM r"
+"   UNION ALL SELECT concat(relkind, relpersistence, relrowsecurity, relforcerowsecurity,"
+"     pg_get_viewdef(oid), CASE relkind WHEN 'v' THEN reloptions END) FROM r"
 "   UNION ALL SELECT concat_ws(' ', rank() OVER (ORDER BY attnum), attname, attnotnull,"
 "       format_type(atttypid, atttypmod), attcollation, attidentity, pg_get_expr(adbin, adrelid))"
 "     FROM r JOIN pg_attribute ON attrelid = r.oid AND attnum > 0 AND NOT attisdropped"
 "     LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum"
 "   UNION ALL SELECT pg_get_constraintdef(oid) FROM pg_constraint"
 "     WHERE conrelid IN (SELECT oid FROM r) OR contypid IN (SELECT oid FROM t)"
-"   UNION ALL SELECT pg_get_triggerdef(g.oid) FROM r, pg_trigger g"
+"   UNION ALL SELECT concat(pg_get_triggerdef(g.oid), tgenabled) FROM r, pg_trigger g"
 "     WHERE tgrelid = r.oid AND NOT tgisinternal"
+"   UNION ALL SELECT substring(pg_get_indexdef(indexrelid) FROM ' USING .*') FROM r, pg_index"
+"     WHERE indrelid = r.oid AND indisunique AND indisvalid"
+"   UNION ALL SELECT (polcmd, polpermissive, ARRAY(SELECT unnest(polroles) ORDER BY 1),"
+"       pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid))::text"
+"     FROM r, pg_policy WHERE polrelid = r.oid"
+"   UNION ALL SELECT concat(pg_get_ruledef(w.oid), ev_enabled) FROM r, pg_rewrite w"
+"     WHERE ev_class = r.oid AND rulename <> '_RETURN'"
 "   UNION ALL SELECT concat(seqtypid, seqcycle, seqincrement > 0) FROM r, pg_sequence"
 "     WHERE seqrelid = r.oid"
 "   UNION ALL SELECT concat_ws(' ', typtype, typbasetype, typtypmod, typnotnull, typcollation,"
@@ -104,6 +115,16 @@ static const char definition_query[] =
 "     WHERE $1 = tableoid AND oid = $2"
 "   UNION ALL SELECT (maptokentype, mapseqno, mapdict)::text FROM pg_ts_config_map"
 "     WHERE $1 = 'pg_ts_config'::regclass AND mapcfg = $2) d (x)";
+
+/*
+ * A query for the command, if any, that gives PUBLIC what it has on a new object like the one with
+ * the catalog $1 and the OID $2.
+ */
+static const char usual_privileges_query[] =
+"SELECT format('GRANT EXECUTE ON ROUTINE %s TO PUBLIC', oid::regprocedure) FROM pg_proc"
+"   WHERE $1 = tableoid AND oid = $2 AND proacl IS NOT NULL"
+" UNION ALL SELECT format('GRANT USAGE ON TYPE %s TO PUBLIC', oid::regtype) FROM pg_type"
+"   WHERE $1 = tableoid AND oid = $2 AND typacl IS NOT NULL";
 
 /*
  * A query for the commands that take away the default privileges of role $1, or with $2 that bring
@@ -374,7 +395,7 @@ cvg_kept_begin(List *statements, const char *tables, CvgAttemptFn run)
 {
 	CvgSchemaLoad *load = palloc_object(CvgSchemaLoad);
 
-	*load = (CvgSchemaLoad) {tables, run};
+	*load = (CvgSchemaLoad) {statements, tables, run};
 	keep_objects(load, statements);
 	if (load->kept == NIL)
 		return load;
@@ -531,7 +552,7 @@ define_again(void *arg)
 	c->theirs = cvg_trusted_text(definition_query, "oo", theirs.classId, theirs.objectId);
 }
 
-/* Is a kept object defined as in the group, and a superuser's there too? */
+/* Is a kept object defined as in the group? */
 static bool
 is_as_in_group(const CvgSchemaLoad *load, const Kept *kept)
 {
@@ -541,10 +562,29 @@ is_as_in_group(const CvgSchemaLoad *load, const Kept *kept)
 	if (kept->address.classId == NamespaceRelationId)
 		return true;
 	ours = cvg_trusted_text(definition_query, "oo", kept->address.classId, kept->address.objectId);
-	if (ours == NULL || is_ordinary(kept->owner))
+	if (ours == NULL)
 		return false;
 	cvg_rethrow_if_canceled(cvg_attempt_undone(define_again, &c));
 	return c.theirs != NULL && strcmp(ours, c.theirs) == 0;
+}
+
+/*
+ * Give a kept object the group's privileges.  A dump has only their difference from those of a new
+ * object.  Grants to roles that only this database has made stay, as its monitoring may need them.
+ */
+static void
+adopt_privileges(const CvgSchemaLoad *load, const Kept *kept)
+{
+	char	   *usual = cvg_trusted_text(usual_privileges_query, "oo", kept->address.classId,
+										 kept->address.objectId);
+
+	if (usual != NULL)
+		(void) cvg_trusted_sql(usual, "");
+	foreach_ptr(CvgDumpStatement, statement, kept->skipped)
+	{
+		if (IsA(statement->tree, GrantStmt))
+			load->run(statement);
+	}
 }
 
 /* Check a kept object that this replicated table uses, and give it the group's privileges. */
@@ -561,18 +601,70 @@ adopt_used(const CvgSchemaLoad *load, const Kept *kept, Oid table)
 				 errmsg("%s already exists, and differs from the group's", kept->description),
 				 errdetail_internal("%s", detail),
 				 errhint(MAKE_ROOM_HINT)));
-	foreach_ptr(CvgDumpStatement, statement, kept->skipped)
+	if (is_ordinary(kept->owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_OBJECT),
+				 errmsg("%s already exists, and belongs to a superuser here, but to role \"%s\" in "
+						"the group", kept->description, kept->owner),
+				 errdetail_internal("%s", detail),
+				 errhint(MAKE_ROOM_HINT)));
+	adopt_privileges(load, kept);
+}
+
+/*
+ * Return the OIDs of the application's objects in a catalog.  Where superusers may migrate, that
+ * includes all that the dump has created.
+ */
+static List *
+application_objects(const CvgSchemaLoad *load, Oid catalog)
+{
+	bool		consent = cvg_accepts_superusers();
+	List	   *objects = NIL;
+
+	foreach_ptr(CvgDumpStatement, statement, load->statements)
 	{
-		if (IsA(statement->tree, GrantStmt))
-			load->run(statement);
+		ObjectAddress object = cvg_created_subject(statement->tree).address;
+
+		if (object.classId == catalog && OidIsValid(object.objectId) &&
+			(is_ordinary(statement->owner) || (consent && find_kept(load, &object) == NULL)))
+			objects = lappend_oid(objects, object.objectId);
 	}
+	return objects;
+}
+
+/*
+ * If one of these relations or functions (OIDs) uses a kept object, give it the group's privileges,
+ * or warn that it differs.
+ */
+static void
+adopt_if_needed(const CvgSchemaLoad *load, const Kept *kept, List *relations, List *functions)
+{
+	ObjectAddress user = cvg_find_user(&kept->address, relations, functions);
+
+	if (!OidIsValid(user.objectId))
+		return;
+	if (is_as_in_group(load, kept))
+		adopt_privileges(load, kept);
+	else
+		ereport(WARNING,
+				(errmsg("%s stays as it is in this database, although it seems to differ from the "
+						"group's", kept->description),
+				 errdetail("The application's %s uses it.", getObjectDescription(&user, false)),
+				 errhint("Give it the group's definition and privileges on this node.")));
 }
 
 void
 cvg_kept_end(CvgSchemaLoad *load)
 {
-	List	   *replicated = load->kept != NIL ? replicated_tables(load) : NIL;
+	List	   *replicated;
+	List	   *relations;
+	List	   *functions;
 
+	if (load->kept == NIL)
+		return;
+	replicated = replicated_tables(load);
+	relations = application_objects(load, RelationRelationId);
+	functions = application_objects(load, ProcedureRelationId);
 	foreach_ptr(Kept, kept, load->kept)
 	{
 		Oid			table = cvg_table_that_uses(&kept->address, replicated);
@@ -591,12 +683,13 @@ cvg_kept_end(CvgSchemaLoad *load)
 							"the group", kept->description, kept->owner),
 					 errhint("If migrations change it, give it that owner and the group's "
 							 "definition.")));
+		else
+			adopt_if_needed(load, kept, relations, functions);
 	}
 	foreach_ptr(char, command, load->afterwards)
 		(void) cvg_trusted_sql(command, "");
-	if (load->kept != NIL)
-		ereport(NOTICE,
-				(errmsg_plural("kept %d object that this database already had",
-							   "kept %d objects that this database already had",
-							   list_length(load->kept), list_length(load->kept))));
+	ereport(NOTICE,
+			(errmsg_plural("kept %d object that this database already had",
+						   "kept %d objects that this database already had",
+						   list_length(load->kept), list_length(load->kept))));
 }

@@ -5,9 +5,8 @@
  *
  * Installers and Kubernetes operators put a superuser's functions and views into each database, for
  * monitoring or for a pooler, and run the same script again later.  Such an object may differ
- * between nodes, as long as no replicated table uses it.  So a command about it stays local where
- * it cannot be sent (admin_commands.c, send_command.c), and a join leaves it alone
- * (group/setup/kept_objects.c).
+ * between nodes, as long as no replicated table uses it.  So a grant on it stays local without
+ * consent (admin_commands.c), and a join leaves it alone (group/setup/kept_objects.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -24,13 +23,14 @@
 #include "utils/lsyscache.h"
 
 /*
- * A query for one of the tables in $3 that uses the object with the catalog $1 and the OID $2.
+ * A query for one of the relations in $3 or functions in $4 that uses the object with the catalog
+ * $1 and the OID $2.
  *
  * The server records no dependencies for a function body that is a string, so a body counts if it
- * has the object's name.  The schema must be mentioned too, unless it is a likely part of the
- * search path.
+ * has the object's name.  A bare name always counts, since the search path is the caller's.  After
+ * a dot, it counts if the object's schema is mentioned, or is a likely one.
  */
-static const char using_table_query[] =
+static const char user_query[] =
 "WITH RECURSIVE bodies AS MATERIALIZED (SELECT tableoid, oid, pronamespace,"
 "     lower(concat(prosrc, ' ', proconfig)) AS code FROM pg_proc p WHERE oid >= 16384"
 "   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = p.tableoid AND d.objid = p.oid"
@@ -49,24 +49,35 @@ static const char using_table_query[] =
 "         UNION ALL SELECT tableoid, oid, relname, relnamespace, '(\\W|$)' FROM pg_class"
 "         UNION ALL SELECT tableoid, oid, typname, typnamespace, '(\\W|$)' FROM pg_type)"
 "         o (classid, objid, name, schema, after)"
-"       JOIN pg_namespace s ON s.oid = o.schema, bodies b"
+"       JOIN pg_namespace s ON s.oid = o.schema, bodies b,"
+"         concat(regexp_replace(lower(o.name), '\\W', '\\\\\\&', 'g'), after) pattern"
 "       WHERE o.classid = u.classid AND o.objid = u.objid AND strpos(b.code, lower(o.name)) > 0"
-"         AND b.code ~ ('(^|\\W)' || regexp_replace(lower(o.name), '\\W', '\\\\\\&', 'g') || after)"
-"         AND (s.nspname = 'public' OR s.oid = b.pronamespace"
-"           OR strpos(b.code, lower(s.nspname)) > 0 OR $1 = 'pg_extension'::regclass)) n)"
-" SELECT objid FROM users WHERE classid = 'pg_class'::regclass AND objid = ANY ($3) LIMIT 1";
+"         AND b.code ~ (CASE WHEN s.nspname = 'public' OR s.oid = b.pronamespace"
+"           OR strpos(b.code, lower(s.nspname)) > 0 OR $1 = 'pg_extension'::regclass"
+"           THEN '(^|\\W)' ELSE '(^|[^.\"\\w])\"*' END || pattern)) n)"
+" SELECT classid, objid FROM users WHERE classid = 'pg_class'::regclass AND objid = ANY ($3)"
+"   OR classid = 'pg_proc'::regclass AND objid = ANY ($4) LIMIT 1";
+
+ObjectAddress
+cvg_find_user(const ObjectAddress *object, List *relations, List *functions)
+{
+	int			nest = 0;
+	ObjectAddress user = InvalidObjectAddress;
+
+	/* the planner takes the recursion for expensive */
+	cvg_pin_setting(&nest, false, "jit", "off");
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows(user_query, "ooOO", object->classId, object->objectId, relations,
+								 functions))
+		ObjectAddressSet(user, atooid(row[0]), atooid(row[1]));
+	AtEOXact_GUC(true, nest);
+	return user;
+}
 
 Oid
 cvg_table_that_uses(const ObjectAddress *object, List *tables)
 {
-	int			nest = 0;
-	char	   *table;
-
-	/* the planner takes the recursion for expensive */
-	cvg_pin_setting(&nest, false, "jit", "off");
-	table = cvg_trusted_text(using_table_query, "ooO", object->classId, object->objectId, tables);
-	AtEOXact_GUC(true, nest);
-	return table != NULL ? atooid(table) : InvalidOid;
+	return cvg_find_user(object, tables, NIL).objectId;
 }
 
 bool

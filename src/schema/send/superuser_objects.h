@@ -14,6 +14,12 @@
 
 #include "catalog/objectaddress.h"
 
+/*
+ * Return one of these relations or functions (OIDs) that is or uses the object, or
+ * InvalidObjectAddress.
+ */
+extern ObjectAddress cvg_find_user(const ObjectAddress *object, List *relations, List *functions);
+
 /* Return one of these tables (OIDs) that is or uses the object, or InvalidOid. */
 extern Oid	cvg_table_that_uses(const ObjectAddress *object, List *tables);
 

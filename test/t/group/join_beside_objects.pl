@@ -46,6 +46,19 @@ CREATE FUNCTION helper() RETURNS int LANGUAGE sql AS 'SELECT 1';
 CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql
   AS 'BEGIN PERFORM HELPER (); RETURN NEW; END';
 CREATE FUNCTION seven() RETURNS int LANGUAGE sql RETURN 7;
+REVOKE ALL ON FUNCTION seven FROM PUBLIC;
+REVOKE ALL ON TYPE mood FROM PUBLIC;
+CREATE SCHEMA util;
+CREATE FUNCTION util.rate() RETURNS int LANGUAGE sql RETURN 2;
+CREATE TABLE util.seen (id int);
+CREATE UNIQUE INDEX once ON util.seen (id);
+CREATE POLICY own ON util.seen TO shop, other USING (id > 0);
+CREATE RULE lasting AS ON DELETE TO util.seen DO INSTEAD NOTHING;
+CREATE SCHEMA words;
+CREATE FUNCTION words.slug(t text) RETURNS text LANGUAGE sql RETURN lower(t);
+CREATE FUNCTION words.secret() RETURNS int LANGUAGE sql RETURN 1;
+REVOKE ALL ON FUNCTION words.slug, words.secret FROM PUBLIC;
+CREATE FUNCTION fee() RETURNS int LANGUAGE sql RETURN 1;
 ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO watcher;
 ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT USAGE ON SEQUENCES TO watcher WITH GRANT OPTION;
 ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
@@ -82,12 +95,25 @@ GRANT ALL ON watch.disk TO other;
 GRANT ALL ON SCHEMA watch TO other;
 ALTER EVENT TRIGGER on_ddl DISABLE;
 GRANT USAGE ON ticket TO shop;
+GRANT EXECUTE ON FUNCTION seven, words.slug TO PUBLIC;
+GRANT USAGE ON TYPE mood TO PUBLIC;
+GRANT USAGE ON SCHEMA words TO shop;
+CREATE OR REPLACE FUNCTION fee() RETURNS int LANGUAGE sql RETURN 2;
 SET ROLE shop;
 CREATE TABLE orders (id serial PRIMARY KEY, m mood, p positive, n int DEFAULT seven(),
   s span, t bigint DEFAULT nextval('ticket'));
 CREATE TRIGGER stamp BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION stamp();
 CREATE INDEX orders_n ON orders (n);
 CREATE FUNCTION price() RETURNS int LANGUAGE sql RETURN 3;
+CREATE FUNCTION tax() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+  INSERT INTO util.seen VALUES (NEW.id) ON CONFLICT (id) DO NOTHING; RETURN NEW; END$$;
+CREATE FUNCTION rated() RETURNS trigger LANGUAGE plpgsql
+  AS 'BEGIN NEW.n = "rate"() + elsewhere.bytes(); RETURN NEW; END';
+CREATE TRIGGER tax BEFORE UPDATE ON orders FOR EACH ROW WHEN (false) EXECUTE FUNCTION tax();
+CREATE TRIGGER rated BEFORE UPDATE ON orders FOR EACH ROW WHEN (false) EXECUTE FUNCTION rated();
+CREATE FUNCTION api() RETURNS text LANGUAGE plpgsql
+  AS $$BEGIN RETURN words.slug('A'); PERFORM words.secret(); END$$;
+CREATE VIEW fees AS SELECT fee();
 INSERT INTO orders (m) VALUES ('calm');
 RESET ROLE;
 ALTER PUBLICATION feed SET TABLE orders;
@@ -109,6 +135,30 @@ for (
 		q{CREATE OR REPLACE FUNCTION helper() RETURNS int LANGUAGE sql AS 'SELECT 2'},
 		q{CREATE OR REPLACE FUNCTION helper() RETURNS int LANGUAGE sql AS 'SELECT 1'},
 		qr/function public.helper\(\) $differs/
+	],
+	[
+		'a function that a trigger finds through the search path',
+		'CREATE OR REPLACE FUNCTION util.rate() RETURNS int LANGUAGE sql RETURN 1',
+		'CREATE OR REPLACE FUNCTION util.rate() RETURNS int LANGUAGE sql RETURN 2',
+		qr/function util.rate\(\) $differs/
+	],
+	[
+		'a missing unique index',
+		'DROP INDEX util.once',
+		'CREATE UNIQUE INDEX renamed ON util.seen (id); CREATE INDEX ON util.seen (id DESC)',
+		qr/table util.seen $differs/
+	],
+	[
+		'a policy',
+		'ALTER POLICY own ON util.seen USING (id > 1)',
+		'ALTER POLICY own ON util.seen TO other, shop USING (id > 0)',
+		qr/table util.seen $differs/
+	],
+	[
+		'a rule',
+		'CREATE RULE fixed AS ON UPDATE TO util.seen DO INSTEAD NOTHING',
+		'DROP RULE fixed ON util.seen',
+		qr/table util.seen $differs/
 	],
 	[
 		'the type of a column',
@@ -142,13 +192,37 @@ for (
 	$london->sql($undo);
 }
 
+my $give = 'SET converge.replicate_ddl = off; ALTER FUNCTION stamp OWNER TO';
+$paris->sql("$give shop; RESET converge.replicate_ddl");
+like(
+	($london->try($g->join_call('london', 'paris', 'ddl => true')))[2],
+	qr/stamp\(\) already exists, and belongs to a superuser here, but to role "shop" in the group/,
+	'the join says so if only the owner differs');
+$paris->sql("$give CURRENT_USER; RESET converge.replicate_ddl");
+
 # --- what stays -----------------------------------------------------------------------------------
 $london->sql('CREATE EXTENSION pg_buffercache SCHEMA watch');
+$london->sql('GRANT USAGE ON SCHEMA words TO watcher');
 my $before = dumped($london, '--schema=watch');
+my $said = $g->join('london', 'paris', 'ddl => true');
 like(
-	$g->join('london', 'paris', 'ddl => true'),
+	$said,
 	qr/skipping a definition.*watch.later.*pg_buffercache stays in its schema.*has joined/s,
 	'a node joins beside the objects of a superuser, and says what it has left out');
+like(
+	$said,
+	qr/WARNING:  function public.fee\(\) stays .* differ.*\n.*view public.fees uses it/,
+	"a warning names a differing function that the application's view uses");
+is(scalar(() = $said =~ /seems to differ/g), 1, 'and no other');
+is($london->sql('SET ROLE shop; SELECT api(), seven()'),
+	'a|7', 'the application may use what it may use in the group');
+$london->sql('RESET ROLE');
+is( $london->sql(
+		q{SELECT has_type_privilege('shop', 'mood', 'USAGE'),
+		has_function_privilege('shop', 'words.secret()', 'EXECUTE'),
+		has_schema_privilege('watcher', 'words', 'USAGE')}),
+	't|f|t',
+	'it gains nothing else, and the grants of this database stay');
 is(dumped($london, '--schema=watch'), $before, 'its objects, rows and privileges stay as they are');
 is($london->sql('SELECT evtenabled FROM pg_event_trigger WHERE evtname = $$on_ddl$$'),
 	'O', 'its event trigger stays as it is');
