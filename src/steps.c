@@ -305,6 +305,7 @@ static const object_access_hook_type object_access[] = {
 	cvg_effects_object_access,			/* records the effects of replicated DDL */
 	cvg_names_object_access,			/* notices what a peer's command creates */
 	cvg_partitions_object_access,		/* notices what a peer's command drops */
+	cvg_unreturned_object_access,		/* notices the partitions that our command removes */
 	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
 	cvg_schema_dump_object_access,			/* records what a member's schema dump creates */
 	NULL

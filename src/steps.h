@@ -195,6 +195,8 @@ extern void cvg_names_object_access(ObjectAccessType access, Oid classid, Oid ob
 									void *arg);
 extern void cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 										 void *arg);
+extern void cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+										 void *arg);
 extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									 void *arg);
 extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid,

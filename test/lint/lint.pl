@@ -297,7 +297,8 @@ check('each hook and callback of the server is installed in one place',
 my $around_transactions = join '|', qw(StartTransactionCommand CommitTransactionCommand AbortCurrentTransaction
   AbortOutOfAnyTransaction SetCurrentStatementStartTimestamp pgstat_report_activity pgstat_report_stat SPI_commit SPI_rollback);
 my %in_session = ('src/replication/serve/answer.c: SetCurrentStatementStartTimestamp' => 1, 'src/replication/serve/relay.c: SPI_commit' => 1,
-	'src/group/setup/dump_drops.c: SPI_commit' => 1);
+	'src/group/setup/dump_drops.c: SPI_commit' => 1,
+	map { ("src/schema/send/unreturned_rows.c: ${_}TransactionCommand" => 1) } qw(Start Commit));
 my @own_way;
 for my $file (grep { $_ ne 'src/node/backend/worker_xact.c' } @c)
 {

@@ -198,24 +198,6 @@ collect_from_quarantine(LateRows *late, Oid root)
 	UnregisterSnapshot(snapshot);
 }
 
-/* Write the rows with these keys (CvgSlice *) to the change log again, as they are now. */
-static void
-log_again(Oid root, List *keys)
-{
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late row",
-											   ALLOCSET_DEFAULT_SIZES);
-	MemoryContext old = MemoryContextSwitchTo(mcxt);
-
-	foreach_ptr(CvgSlice, key, keys)
-	{
-		CHECK_FOR_INTERRUPTS();
-		(void) cvg_relog_row(cvg_rel_by_oid(root), *key);
-		MemoryContextReset(mcxt);
-	}
-	MemoryContextSwitchTo(old);
-	MemoryContextDelete(mcxt);
-}
-
 const char *
 cvg_partition_removed_arrived(const CvgNote *note)
 {
@@ -243,6 +225,6 @@ cvg_partition_removed_arrived(const CvgNote *note)
 				NULL)
 			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, collect_late_row, &late);
 	}
-	log_again(root, late.keys);
+	cvg_relog_rows(root, late.keys);
 	return NULL;
 }

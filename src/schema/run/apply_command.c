@@ -36,14 +36,17 @@
 #include "replication/apply/apply_int.h"
 #include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
+#include "schema/notes/object_names.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/arrival.h"
 #include "schema/run/background.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
 #include "schema/turns/stale_reads.h"
 #include "storage/log/changelog.h"
 #include "storage/table/relcache.h"
+#include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/text_notes.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
@@ -199,6 +202,32 @@ entry_has_rows(const CvgApply *ap)
 	return false;
 }
 
+/*
+ * Before a command removes a partition, return the quarantined rows that can return to its table.
+ * The command's node has done so when it applied our commands and writes, while here they may still
+ * wait for the sweep.  That node logs those again that it keeps (schema/send/unreturned_rows.c).
+ */
+static void
+return_rows_before(CvgApply *ap, const CvgCommand *command)
+{
+	const CvgArrivedStep *arrived =
+		cvg_accept_ddl != CVG_ACCEPT_OFF ? cvg_ruling_on(command->id) : NULL;
+
+	for (int i = 0; arrived != NULL && i < arrived->step->ntouches; i++)
+	{
+		const CvgTouch *touch = &arrived->step->touches[i];
+		Oid			relid = cvg_may_remove_partition(touch) && touch->thing.part[0] == '\0' ?
+			cvg_thing_table(touch->thing) : InvalidOid;
+		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
+
+		if (OidIsValid(root) && root != relid && cvg_shelf_maybe_quarantined(root, NULL))
+			cvg_store_open(root)->recheck_all = true;
+	}
+	close_tables(ap);
+	CommandCounterIncrement();
+	UpdateActiveSnapshotCommandId();
+}
+
 /* Queue or run a received command, and end the wait that background.c notes for a REFRESH. */
 static void
 handle_command(CvgApply *ap, const CvgCommand *command)
@@ -213,6 +242,8 @@ handle_command(CvgApply *ap, const CvgCommand *command)
 								   entry_has_rows(ap));
 	PG_TRY();
 	{
+		if (!is_taken)
+			return_rows_before(ap, command);
 		ap->twinned = !is_taken && !cvg_command_arrived(command);
 	}
 	PG_FINALLY();

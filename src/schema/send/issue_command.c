@@ -26,6 +26,7 @@
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
+#include "schema/send/unreturned_rows.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
@@ -136,8 +137,12 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	PG_END_TRY();
 
 	/* the command may have dropped pg_converge */
-	if (cvg_extension_exists())
-		cvg_outgoing_finish(c);
+	if (!cvg_extension_exists())
+		return;
+	cvg_outgoing_finish(c);
+	if (c->id != NULL)
+		cvg_log_unreturned_rows(c, u != NULL && u->context == PROCESS_UTILITY_TOPLEVEL &&
+								!IsTransactionBlock() && cvg_command_is_concurrent(c->stmt));
 }
 
 /*

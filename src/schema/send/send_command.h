@@ -31,6 +31,7 @@ typedef struct CvgOutgoing
 	CvgEffects	effects;		/* what it has created, altered and dropped so far */
 	List	   *touches;		/* CvgTouch *, for the record of its migration */
 	CvgStepDetails details;		/* likewise; of the settings only the custom ones */
+	List	   *removed_partitions; /* private to unreturned_rows.c */
 	uint64		definitions;	/* cvg_history_changes() before it ran */
 	bool		decided;		/* has the decision by its effects been made? */
 	const char *id;				/* set once it is sent */

@@ -94,6 +94,23 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 	return said;
 }
 
+void
+cvg_relog_rows(Oid root, List *keys)
+{
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late row",
+											   ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(mcxt);
+
+	foreach_ptr(CvgSlice, key, keys)
+	{
+		CHECK_FOR_INTERRUPTS();
+		(void) cvg_relog_row(cvg_rel_by_oid(root), *key);
+		MemoryContextReset(mcxt);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}
+
 /* Log one row of a table scan, and let the scan continue. */
 static bool
 relog_live_row(CvgRel *info, TupleTableSlot *slot, void *arg)

@@ -33,6 +33,9 @@
  */
 extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 
+/* Likewise for a list of keys (CvgSlice *) of a replicated table, which the caller has locked. */
+extern void cvg_relog_rows(Oid root, List *keys);
+
 /*
  * Log all rows of a table and its partitions: live, quarantined and deleted.  The caller holds a
  * lock that keeps writers out.

@@ -275,16 +275,6 @@ sub cross
 	if ($item->{migrate})
 	{
 		$self->migrate_alone($item);
-
-		# rows return to a new partition in the background; a drop before that would miss them
-		for my $part ("@{ $item->{migrate} }" =~ /FOR VALUES IN \((\d)\)/g)
-		{
-			$servers->until(
-				$name,
-				qq{SELECT count(*) FROM converge.quarantined_rows WHERE "row" @> '{"part": $part}'
-				AND "table" = 'booking'::regclass}, 0
-			) or wrong('rows stay quarantined', "$name: partition $part");
-		}
 		return $self->enter_writes($name, 1);
 	}
 	for my $sql ($self->statements($item, $name))
