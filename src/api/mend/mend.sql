@@ -71,7 +71,7 @@ COMMENT ON FUNCTION converge.preview_unite_latest(regclass, jsonb, text[]) IS
 -- each member whose name comes first, and acts if those are away or lack the rule.  It also waits
 -- until it has exchanged with the row's writer what was written before the conflict, since the
 -- writer may have added references to the row.  And it waits for the writes of all other members,
--- which the repair would overwrite.
+-- which the repair would overwrite.  storage/quarantine/merge_turns.c puts the turn off further.
 CREATE VIEW converge_internal.ruled_duplicates AS
     WITH members AS MATERIALIZED (
         SELECT node_name, converge_internal.received_until(node_name) AS until,
@@ -79,7 +79,9 @@ CREATE VIEW converge_internal.ruled_duplicates AS
             (SELECT min(lacks_since) FROM converge.stat_get_links() WHERE name = node_name)
                 AS lacks_since
         FROM converge.nodes)
-    SELECT q.relid, q.key, q.image, r.unite, turn,
+    SELECT q.relid, q.key, q.image, r.unite, q.since, turn,
+        hashint8extended(q.keyhash, q.relid::int8)
+            # timestamp_hash_extended(q.since AT TIME ZONE 'UTC', 0) AS id,
         ARRAY(SELECT m.node_name::text FROM members m
             WHERE CASE WHEN m.node_name = split_part(converge.writer(q.state), '~', 1)
                 THEN m.lacks_since < q.since
@@ -107,11 +109,11 @@ COMMENT ON FUNCTION converge_internal.awaited_nodes() IS
     'internal: the nodes for which the rule of converge.unite_latest_always() waits, by table';
 
 CREATE VIEW converge_internal.due_duplicates AS
-    SELECT relid, key, image, unite
+    SELECT relid, key, image, unite, id
     FROM converge_internal.ruled_duplicates
     WHERE turn <= now() AND awaited = '{}';
 COMMENT ON VIEW converge_internal.due_duplicates IS
-    'internal: the quarantined rows that the rule of converge.unite_latest_always() merges now';
+    'internal: the quarantined rows that the rule of converge.unite_latest_always() may merge now';
 REVOKE ALL ON converge_internal.due_duplicates FROM PUBLIC;
 
 CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb DEFAULT '{}',

@@ -293,3 +293,6 @@ CVG_CAPABILITY(CVG_CAP_INBOUND_ROLES, 1, 0, RELATION("inbound_roles"))
  *		Release 1.1.0
  * ----------------------------------------------------------------
  */
+
+/* what each row for the rule of converge.unite_latest() waits for */
+CVG_CAPABILITY(CVG_CAP_RULED_DUPLICATES, 1, 1, INTERNAL_VIEW("ruled_duplicates"))

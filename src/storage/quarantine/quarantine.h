@@ -165,6 +165,12 @@ typedef struct CvgRuleMatch
 	bool		takes_latest;	/* call converge.unite_latest() instead */
 } CvgRuleMatch;
 
+/*
+ * Choose up to "batch" rows of converge_internal.ruled_duplicates that it is this node's turn to
+ * merge, and return their ids, separated by commas.  The caller is connected to SPI.
+ */
+extern char *cvg_duplicates_in_turn(int batch);
+
 /* Does any table have a rule? */
 extern bool cvg_quarantine_rules_any(void);
 

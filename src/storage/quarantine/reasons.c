@@ -134,8 +134,8 @@ cvg_reasons_clear(void)
  * ----------------------------------------------------------------
  */
 
-/* The most rows that cvg_quarantine_rule_rows() returns at once. */
-#define MAX_ROWS	"100"
+/* The most rows that cvg_quarantine_rule_rows() returns at once, for each kind of rule. */
+#define MAX_ROWS	100
 
 /* Delete a table's row of converge.quarantine_rules if neither rule is set any more. */
 static void
@@ -190,20 +190,30 @@ cvg_quarantine_rules_any(void)
 	return cvg_rows_any(CVG_T_QUARANTINE_RULES, InvalidOid);
 }
 
-/* Adds the rows for converge.unite_latest().  In random order, those that fail block no others. */
-static const char latest_rows_query[] =
-" UNION ALL SELECT relid,"
-"   COALESCE(converge.show_key(relid, key), converge.show_row(relid, image)), unite, true"
-" FROM (TABLE converge_internal.due_duplicates ORDER BY random() LIMIT " MAX_ROWS ") due";
+/*
+ * Return the part of a query that adds the rows for converge.unite_latest().  In random order,
+ * those that fail block no others.
+ */
+static const char *
+latest_rows_query(void)
+{
+	if (!cvg_installed(CVG_CAP_UNITE_LATEST))
+		return "";
+	return psprintf(" UNION ALL SELECT relid,"
+					" COALESCE(converge.show_key(relid, key), converge.show_row(relid, image)),"
+					" unite, true FROM (SELECT * FROM converge_internal.due_duplicates %s"
+					" ORDER BY random() LIMIT %d) due",
+					cvg_installed(CVG_CAP_RULED_DUPLICATES) ?
+					psprintf("WHERE id = ANY ('{%s}')", cvg_duplicates_in_turn(MAX_ROWS)) : "",
+					MAX_ROWS);
+}
 
 /* Set *rows to a batch of quarantined rows to which a rule applies, and return their number. */
 int
 cvg_quarantine_rule_rows(CvgRuleMatch **rows)
 {
 	uint64		n = cvg_sql(psprintf("(SELECT relid, key, columns, false FROM converge.ending_rows"
-									 " LIMIT " MAX_ROWS ")%s",
-									 cvg_installed(CVG_CAP_UNITE_LATEST) ? latest_rows_query : ""),
-							"");
+									 " LIMIT %d)%s", MAX_ROWS, latest_rows_query()), "");
 
 	*rows = palloc(sizeof(CvgRuleMatch) * Max(n, 1));
 	for (uint64 i = 0; i < n; i++)
