@@ -37,6 +37,7 @@
 #include "node/catalog/versions.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/try_catch.h"
+#include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/changed_values.h"
@@ -101,7 +102,8 @@ cvg_strategy_unknown(const char *text)
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("unrecognized strategy \"%s\"", text),
-			 errhint("Available strategies: lww, counter, max, min, set, list, union, jsonb_merge, text, siblings, function:schema.name.")));
+			 errhint("Available strategies: lww, counter, max, min, set, list, union, jsonb_merge, "
+					 "text, siblings, function:schema.name.")));
 }
 
 CvgStrategy *
@@ -126,7 +128,8 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 		!OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("strategy \"%s\" cannot be used for column \"%s\" because type %s has no ordering",
+				 errmsg("strategy \"%s\" cannot be used for column \"%s\" because type %s has no "
+						"ordering",
 						text, column, format_type_be(type))));
 	return s;
 }
@@ -151,7 +154,8 @@ cvg_strategy_require(CvgStrategyKind kind, bool of_silent_nodes)
 	{
 		if (newer[i].kind == kind &&
 			(of_silent_nodes || cvg_member_is_known_to_lack(cvg_db(), newer[i].needed)))
-			cvg_require_of_all(cvg_db(), newer[i].needed, psprintf("strategy \"%s\" cannot be used", newer[i].name));
+			cvg_require_of_all(cvg_db(), newer[i].needed,
+							   psprintf("strategy \"%s\" cannot be used", newer[i].name));
 	}
 }
 
@@ -196,7 +200,8 @@ cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind)
 static bool
 fits_unit(CvgRel *rel, int column, CvgSlice text)
 {
-	CvgStrategy *s = cvg_strategy_known(text, rel->columns[column].codec.base, CurrentMemoryContext);
+	CvgStrategy *s = cvg_strategy_known(text, rel->columns[column].codec.base,
+										CurrentMemoryContext);
 
 	return cvg_strategy_is_of_rights(s->kind) ||
 		(rel->columns[column].unit >= 0 && cvg_strategy_fits_unit(rel, column, s->kind));
@@ -252,8 +257,10 @@ cvg_strategies_check_units(Relation root)
 			continue;
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot be merged together with other columns",
-						name, RelationGetRelationName(root), cvg_slice_string(rel->desc->columns[i].strategy)),
+				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot be merged "
+						"together with other columns",
+						name, RelationGetRelationName(root),
+						cvg_slice_string(rel->desc->columns[i].strategy)),
 				 errdetail("The columns would share a check constraint, a foreign key, or the "
 						   "partition key."),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.",
@@ -326,16 +333,21 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(rel, at, column, true))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which cannot be used for type %s",
-						column, table, cvg_slice_string(rel->desc->columns[at].strategy), format_type_be(type)),
+				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", "
+						"which cannot be used for type %s",
+						column, table, cvg_slice_string(rel->desc->columns[at].strategy),
+						format_type_be(type)),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.", table, column)));
 	if (!cvg_type_is_readable(rel->columns[at].codec.type, type) && tree_keeps_values(relid, at))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot change column \"%s\" of table \"%s\" to type %s", column, table,
 						format_type_be(type)),
-				 errdetail("Row states store concurrent values or counter contributions in the old type."),
-				 errhint("Resolve conflicts with converge.resolve(). For a counter, call converge.unreplicate() and converge.replicate() on all nodes.")));
+				 errdetail("Row states store concurrent values or counter contributions in the old "
+						   "type."),
+				 errhint("Resolve conflicts with converge.resolve(). "
+						 "For a counter, call converge.unreplicate() and converge.replicate() on "
+						 "all nodes.")));
 }
 
 /* ----------------------------------------------------------------
@@ -400,7 +412,8 @@ withdraw(FoldRows *rows, ErrorData *error)
 		ReThrowError(error);
 	cvg_invalid_add(&invalid, rows->rel, rows->column, none, error->message);
 	cvg_key_of_row(rows->rel, rows->slot, rows->state, &key);
-	cvg_quarantine_row(rows->relation, rows->rel, rows->slot, &key, rows->state, "value", invalid->reason);
+	cvg_quarantine_row(rows->relation, rows->rel, rows->slot, &key, rows->state, "value",
+					   invalid->reason);
 }
 
 static void
@@ -419,7 +432,8 @@ row_error_context(void *arg)
 		bool		isnull;
 		Datum		value = slot_getattr(context->slot, col->attnum, &isnull);
 
-		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "", OidOutputFunctionCall(cvg_type_row(col->codec.type).typoutput, value));
+		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "",
+						 OidOutputFunctionCall(cvg_type_row(col->codec.type).typoutput, value));
 	}
 	errcontext("recomputing a row of table \"%.*s.%.*s\" for its new strategy, key (%s)",
 			   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table), key.data);
@@ -471,6 +485,64 @@ fold_relation(Relation rel, FoldRows *rows)
 	cvg_restamp_end(rows->restamp);
 }
 
+/* A quarantined row, for report_quarantined_row(). */
+typedef struct QuarantinedFold
+{
+	FoldRows   *rows;
+	CvgShelved	shelved;
+} QuarantinedFold;
+
+/* Report the values that a QuarantinedFold's row will lose when it returns.  A CvgAttemptFn. */
+static void
+report_quarantined_row(void *arg)
+{
+	QuarantinedFold *q = arg;
+	FoldRows   *rows = q->rows;
+	CvgAsOwner	outer = cvg_as_owner(rows->rel->rootid, CVG_SETTINGS_IF_CODE);
+
+	rows->state = q->shelved.state;
+	cvg_replaced_init(&rows->replaced, rows->rel);
+	if (cvg_image_to_slot(rows->rel, q->shelved.image, rows->state, rows->slot))
+		fold_row(rows);
+	if (rows->replaced.n > 0 && ++rows->nchanged <= CVG_LISTED_ROWS)
+		cvg_record_changed_values(rows->relation, rows->rel, rows->slot, rows->state,
+								  &rows->replaced);
+	cvg_as_owner_end(&outer);
+}
+
+/*
+ * Report what a new strategy takes from the quarantined rows of a table, which are folded only when
+ * they return.  A row that cannot be folded now stays as it is.
+ */
+static void
+report_quarantined(Oid rootid, FoldRows *rows)
+{
+	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge fold",
+												  ALLOCSET_DEFAULT_SIZES);
+	QuarantinedFold q = {rows};
+	CvgShelfScan scan;
+
+	rows->relation = table_open(rootid, NoLock);
+	rows->rel = cvg_rel(rows->relation);
+	rows->slot = MakeSingleTupleTableSlot(RelationGetDescr(rows->relation), &TTSOpsVirtual);
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rootid, PG_INT64_MIN, PG_INT64_MAX, GetActiveSnapshot());
+	while (cvg_shelf_next(&scan))
+	{
+		MemoryContext caller = MemoryContextSwitchTo(scratch);
+
+		cvg_shelf_row(&scan, &q.shelved);
+		if (cvg_rowstate_has_cells(q.shelved.state))
+			cvg_rethrow_if_canceled(cvg_attempt(report_quarantined_row, &q));
+		ExecClearTuple(rows->slot);
+		MemoryContextSwitchTo(caller);
+		MemoryContextReset(scratch);
+	}
+	cvg_shelf_end(&scan);
+	ExecDropSingleTupleTableSlot(rows->slot);
+	table_close(rows->relation, NoLock);
+	MemoryContextDelete(scratch);
+}
+
 /* Fold the rows of a table, which is the first of the tree, and warn of those that change. */
 static void
 fold_tree(List *tree, FoldCause cause)
@@ -487,6 +559,10 @@ fold_tree(List *tree, FoldCause cause)
 			fold_relation(rel, &rows);
 		table_close(rel, NoLock);
 	}
+	if (cause != FOLD_NEW_BOUNDS &&
+		cvg_shelf_has(CVG_QUARANTINE, linitial_oid(tree), PG_INT64_MIN, PG_INT64_MAX,
+					  GetActiveSnapshot()))
+		report_quarantined(linitial_oid(tree), &rows);
 	PopActiveSnapshot();
 	if (rows.nchanged > 0)
 		cvg_warn_of_changed_values(linitial_oid(tree), rows.nchanged);
@@ -597,12 +673,13 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW &&
 			!cvg_slice_eq(row->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
 			ereport(NOTICE,
-					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"", row->column,
-							table, CVG_SLICE_ARGS(row->strategy))));
+					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"",
+							row->column, table, CVG_SLICE_ARGS(row->strategy))));
 		return true;
 	}
 	ereport(NOTICE,
-			(errmsg("dropping strategy \"%.*s\" because it can no longer be used for column \"%s\" of table \"%s\"",
+			(errmsg("dropping strategy \"%.*s\" because it can no longer be used for column \"%s\" "
+					"of table \"%s\"",
 					CVG_SLICE_ARGS(row->strategy), row->column, table)));
 	return false;
 }
@@ -657,7 +734,9 @@ static bool
 was_like(CvgRel *rel, int column, const CvgColumn *theirs)
 {
 	int			n = 0;
-	CvgPastColumn *past = cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_history_columns(rel->rootid, &n) : NULL;
+	CvgPastColumn *past = cvg_installed(CVG_CAP_COLUMN_HISTORY) ?
+		cvg_history_columns(rel->rootid, &n) :
+		NULL;
 
 	for (int i = 0; i < n; i++)
 	{
@@ -737,7 +816,8 @@ adopt_column(Oid relid, const CvgColumn *col)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("strategy of column \"%s\" has a timestamp in the future", name),
-				 errdetail("A peer reports that it was set at %s, which is further ahead than converge.max_clock_skew allows.",
+				 errdetail("A peer reports that it was set at %s, "
+						   "which is further ahead than converge.max_clock_skew allows.",
 						   timestamptz_to_str(col->set_at))));
 	cvg_stamp_observe(cvg_db(), col->set_at);
 	write_row(relid, name, col->strategy, col->set_by, col->set_at);

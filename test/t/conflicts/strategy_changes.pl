@@ -118,6 +118,27 @@ is( losses($_, 'odd'),
 	q{strategy_changed|{"id": 1}|v|"\"a\\\\u0000b\""|2},
 	'it is on record as text on ' . $_->name) for $g->nodes;
 
+# --- a row that is quarantined meanwhile --------------------------------------------------------
+$g->migrate(
+	q{CREATE TABLE seat (id int PRIMARY KEY, best int, n int) PARTITION BY LIST (id);
+	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1); INSERT INTO seat VALUES (1, 0)});
+change(q{'seat', 'best', 'max'});
+sync();
+$g->pause;
+$a->sql('UPDATE seat SET best = 32');
+$b->sql('UPDATE seat SET best = 7');
+$g->resume;
+sync();
+$g->pause;
+$a->as_owner->sql('DROP TABLE seat_1');
+$b->sql('UPDATE seat SET n = 1');
+$g->resume;
+sync();
+like(change(q{'seat', 'best', 'lww'}), qr/changes 1 row/, 'a quarantined row counts');
+sync();
+is(losses($_, 'seat'), 'strategy_changed|{"id": 1}|best|32|7', 'it is on record on ' . $_->name)
+  for $g->nodes;
+
 # --- many rows ----------------------------------------------------------------------------------
 my $count = q{SELECT count(*) FILTER (WHERE kind = 'strategy_changed'),
 	count(*) FILTER (WHERE kind = 'overwritten') FROM converge.losses};
