@@ -137,8 +137,7 @@ note_stuck(Merge *m, const ErrorData *error)
 	cvg_id_copy(stuck.origin, m->entry.origin);
 	cvg_error_text(error, stuck.error);
 	memcpy(stuck.context, context, pg_mbcliplen(context, (int) strlen(context), CVG_ERROR_LEN - 1));
-	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
+	if (cvg_error_is_of_lock(error) ||
 		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
 		stuck.site.movable = false;
 	cvg_stuck_note(rs->db, cvg_peer_index(rs->db, rs->slot), &stuck);

@@ -73,8 +73,7 @@ cvg_lock_politely(List *locks)
 		CvgWantedLock *busy;
 		LOCKTAG		tag;
 
-		if (error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE &&
-			error->sqlerrcode != ERRCODE_T_R_DEADLOCK_DETECTED)
+		if (!cvg_error_is_of_lock(error))
 			ReThrowError(error);
 		busy = list_nth(round.locks, Min(round.taken, list_length(round.locks) - 1));
 		round.locks = lcons(busy, list_delete_ptr(round.locks, busy));

@@ -17,7 +17,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "catalog/objectaddress.h"
 #include "core/base/backoff.h"
 #include "group/worker/queued_refresh.h"
 #include "node/backend/scope.h"
@@ -34,7 +33,6 @@
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -49,8 +47,7 @@
 static List *
 lock_tables(List *names)
 {
-	char	   *array = OidOutputFunctionCall(F_ARRAY_OUT,
-											  PointerGetDatum(strlist_to_textarray(names)));
+	char	   *array = cvg_array_text(names);
 	List	   *locked = NIL;
 
 	foreach_ptr(CvgColumnText, row,

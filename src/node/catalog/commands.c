@@ -14,7 +14,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "catalog/objectaddress.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
@@ -24,7 +23,6 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 
 /* Return the settings of a command as the literal of a text array. */
@@ -35,7 +33,7 @@ settings_text(const CvgCommand *command)
 
 	for (int i = 0; i < CVG_COMMAND_SETTINGS && command->settings[i] != NULL; i++)
 		settings = lappend(settings, command->settings[i]);
-	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(settings)));
+	return cvg_array_text(settings);
 }
 
 bool		cvg_command_was_written = false;

@@ -14,7 +14,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "catalog/objectaddress.h"
 #include "common/hashfn.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
@@ -25,7 +24,6 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/lock.h"
-#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
@@ -212,13 +210,6 @@ cvg_pending_is_computing(const CvgPendingCommand *pending)
 	return is_announced(pending, IS_COMPUTING);
 }
 
-/* Return a list of strings as the text of an array. */
-static char *
-array_text(List *strings)
-{
-	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(strings)));
-}
-
 void
 cvg_pending_add(const CvgPendingCommand *pending)
 {
@@ -226,7 +217,7 @@ cvg_pending_add(const CvgPendingCommand *pending)
 						   " SELECT $1, coalesce(max(place), 0) + 1, clock_timestamp(), $2,"
 						   "   $3::text[], $4, $5, $6"
 						   " FROM converge.pending_commands ON CONFLICT DO NOTHING", "soslbb",
-						   pending->id, pending->relid, array_text(pending->names),
+						   pending->id, pending->relid, cvg_array_text(pending->names),
 						   pending->seen, pending->concurrent, pending->detaches);
 }
 
@@ -267,5 +258,5 @@ cvg_commands_not_pending(void)
 	}
 	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge_internal.ddl_commands"
 							" EXCEPT SELECT id FROM converge.pending_commands"
-							" WHERE id <> ALL ($1::text[])))", "s", array_text(ids));
+							" WHERE id <> ALL ($1::text[])))", "s", cvg_array_text(ids));
 }

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/objectaddress.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "jit/jit.h"
@@ -21,6 +22,7 @@
 #include "utils/builtins.h"
 #include "utils/bytea.h"
 #include "utils/float.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -379,6 +381,12 @@ cvg_sql_bytes(uint64 row, int column)
 	Datum		value = get_column(row, column, &isnull);
 
 	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice_copy(value);
+}
+
+char *
+cvg_array_text(List *strings)
+{
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(strings)));
 }
 
 char *

@@ -95,6 +95,9 @@ extern bool cvg_sql_bool(uint64 row, int column);
 extern char *cvg_sql_text(uint64 row, int column);
 extern CvgSlice cvg_sql_bytes(uint64 row, int column);	/* palloc'ed */
 
+/* Return a list of strings (char *) as the literal of a text array. */
+extern char *cvg_array_text(List *strings);
+
 /* Schema-qualified, quoted name of a relation. */
 extern char *cvg_qualified_name(Oid relid);
 

@@ -62,6 +62,13 @@ cvg_rethrow_if_canceled(ErrorData *error)
 		ReThrowError(error);
 }
 
+bool
+cvg_error_is_of_lock(const ErrorData *error)
+{
+	return error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED;
+}
+
 ErrorData *
 cvg_attempt_undone(CvgAttemptFn fn, void *arg)
 {

@@ -29,6 +29,9 @@ extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
  */
 extern void cvg_rethrow_if_canceled(ErrorData *error);
 
+/* Is this error a lock timeout or a deadlock? */
+extern bool cvg_error_is_of_lock(const ErrorData *error);
+
 /*
  * Call fn(arg) like cvg_attempt(), but always roll back.  This only finds out whether fn would
  * fail.

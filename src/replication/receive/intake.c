@@ -40,6 +40,7 @@
 #include "node/shmem/read_repairs.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/turn_state.h"
+#include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/lookahead.h"
 #include "replication/receive/helpers.h"
@@ -514,8 +515,7 @@ note_error(CvgIntake *it, const CvgUnit *u, const ErrorData *edata)
 	pfree(error);
 	copy_clipped(stuck.context, edata->context != NULL ? edata->context : "");
 	cvg_apply_error_site(&stuck.site);
-	if (edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-		edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
+	if (cvg_error_is_of_lock(edata) ||
 		ERRCODE_TO_CATEGORY(edata->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
 		stuck.site.movable = false;
 	if (cvg_is_corruption(edata))

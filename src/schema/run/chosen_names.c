@@ -389,8 +389,7 @@ try_name(const NamedObject *named, const char *name, List *created)
 	cvg_rethrow_if_canceled(error);
 	if (error == NULL)
 		return;
-	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED)
+	if (cvg_error_is_of_lock(error))
 		ReThrowError(error);
 	ereport(WARNING,
 			(errcode(error->sqlerrcode),

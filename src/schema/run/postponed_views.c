@@ -13,6 +13,8 @@
  * too, so that it is computed once more after its source.  A view has at most one postponed
  * refresh, since the next refresh replaces it.
  *
+ * A lock timeout or deadlock postpones nothing: callers repeat the refresh at its place in the log.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -25,13 +27,6 @@
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
-
-bool
-cvg_error_is_of_lock(const ErrorData *error)
-{
-	return error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED;
-}
 
 /*
  * May a refresh read the view of another?  We go by names, so namesakes do not count.  The names in

@@ -14,9 +14,6 @@
 
 #include "node/catalog/pending_commands.h"
 
-/* Is this a lock timeout or a deadlock?  A refresh is then repeated at its place in the log. */
-extern bool cvg_error_is_of_lock(const ErrorData *error);
-
 /*
  * Return the first postponed refresh of a view that this refresh may read, or NULL.  If the refresh
  * is itself postponed, only earlier ones count.

@@ -143,10 +143,7 @@ read_log(LateWrites *late, int64 applied)
 static int
 compare_ranges(const void *a, const void *b)
 {
-	CvgStamp	x = ((const StampRange *) a)->first;
-	CvgStamp	y = ((const StampRange *) b)->first;
-
-	return (x > y) - (x < y);
+	return CVG_SIGN_OF(((const StampRange *) a)->first, ((const StampRange *) b)->first);
 }
 
 /* Sort the ranges, and join those that overlap: a row that is logged again repeats its write. */
