@@ -628,6 +628,14 @@ sub DESTROY
 	}
 }
 
+# Waits until all nodes have each other's entries, also those that applying the others has caused.
+sub sync
+{
+	my ($self) = @_;
+	$_->wait_synced for $self->nodes, $self->nodes;
+	return;
+}
+
 # --- one node ---------------------------------------------------------------
 
 package Converge::Node;

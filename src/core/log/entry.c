@@ -160,6 +160,16 @@ cvg_change_size(CvgSlice bytes)
 	return r.pos + (size_t) len;
 }
 
+CvgSlice
+cvg_change_state(CvgSlice change)
+{
+	CvgReader	r = cvg_reader(change);
+
+	(void) cvg_get_varint(&r);
+	(void) cvg_get_varint(&r);
+	return cvg_get_slice(&r, change.len);
+}
+
 /* The key values, of which none can be null. */
 static void
 get_key(CvgReader *r, const CvgDescriptor *desc, CvgChange *change)

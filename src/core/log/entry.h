@@ -184,6 +184,9 @@ extern void cvg_change_finish(CvgBuf *out, size_t start);
 /* The size of the next change; 0 if there are too few bytes to tell, SIZE_MAX if its length is invalid. */
 extern size_t cvg_change_size(CvgSlice bytes);
 
+/* The row state of an encoded change, unchecked; empty if there is none. */
+extern CvgSlice cvg_change_state(CvgSlice change);
+
 /* Decode and fully check the change at the reader.  descs are the entry's descriptors, in its order. */
 extern CvgStatus cvg_change_decode(CvgReader *r, const CvgDescriptor *const *descs,
 								   int ndescs, CvgChange *change, CvgError *err);

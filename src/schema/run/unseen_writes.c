@@ -50,15 +50,9 @@ typedef struct LateWrites
 static void
 add_change(LateWrites *late, CvgSlice change)
 {
-	CvgReader	r = cvg_reader(change);
-	CvgSlice	state;
-	CvgStamp	stamp;
+	CvgSlice	state = cvg_change_state(change);
+	CvgStamp	stamp = state.len > 0 ? cvg_rowstate_latest(state, late->replica) : 0;
 
-	/* skip the length and the operation (core/log/entry.h) */
-	(void) cvg_get_varint(&r);
-	(void) cvg_get_varint(&r);
-	state = cvg_get_slice(&r, change.len);
-	stamp = state.len > 0 ? cvg_rowstate_latest(state, late->replica) : 0;
 	if (stamp <= late->seen || stamp > late->applied_at)
 		return;
 	if (late->n > 0 && late->ranges[late->n - 1].last == stamp - 1)

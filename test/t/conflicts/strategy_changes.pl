@@ -8,8 +8,6 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
 my ($a, $b) = $g->nodes;
 
-sub sync { $_->wait_synced for $g->nodes, $g->nodes; return }
-
 # Returns what set_strategy() says on node a.
 sub change
 {
@@ -40,7 +38,7 @@ $a->sql(
 	q{INSERT INTO player VALUES (1, '{new}', 0, ''), (2, '{new}', 0, '');
 	INSERT INTO keyless VALUES ('x', 0); INSERT INTO unheard VALUES (1, 0);
 	INSERT INTO many SELECT generate_series(1, 300), 0});
-sync();
+$g->sync;
 $g->pause;
 $a->sql(
 	q{UPDATE player SET badges = '{gold}', best = 32, name = 'Ann' WHERE id = 1;
@@ -51,7 +49,7 @@ $b->sql(
 	UPDATE player SET best = 2 WHERE id = 2; UPDATE keyless SET best = 7;
 	UPDATE many SET best = 7, note = CASE WHEN id <= 5 THEN 'b' END});
 $g->resume;
-sync();
+$g->sync;
 
 # --- only what a row has shown counts -----------------------------------------------------------
 is(change(q{'player', 'name', 'lww'}), '', 'siblings that were never shown are no loss');
@@ -61,7 +59,7 @@ like(
 	'the warning counts the rows that change');
 change(q{'player', 'lww'});
 change(q{'keyless', 'best', 'min'});
-sync();
+$g->sync;
 for my $node ($g->nodes)
 {
 	is($node->sql('SELECT badges, best FROM player WHERE id = 1'),
@@ -87,7 +85,7 @@ is(change(q{'player', 'best', 'lww'}), '', 'resolved rows do not change');
 is($a->sql('SELECT best FROM player WHERE id = 1'), '32', 'and have their former values');
 
 # --- a value that only the other node has shown -------------------------------------------------
-sync();
+$g->sync;
 $g->pause;
 $b->sql('UPDATE unheard SET best = 32');
 $a->sql('UPDATE unheard SET best = 7');
@@ -106,14 +104,14 @@ $g->migrate(
 	CREATE TABLE odd (id int PRIMARY KEY, v json)});
 change(q{'odd', 'v', 'function:public.longer'});
 $a->sql(q{INSERT INTO odd VALUES (1, '1')});
-sync();
+$g->sync;
 $g->pause;
 $a->sql(q{UPDATE odd SET v = '"a\u0000b"'});
 $b->sql(q{UPDATE odd SET v = '2'});
 $g->resume;
-sync();
+$g->sync;
 change(q{'odd', 'v', 'lww'});
-sync();
+$g->sync;
 is( losses($_, 'odd'),
 	q{strategy_changed|{"id": 1}|v|"\"a\\\\u0000b\""|2},
 	'it is on record as text on ' . $_->name) for $g->nodes;
@@ -123,19 +121,19 @@ $g->migrate(
 	q{CREATE TABLE seat (id int PRIMARY KEY, best int, n int) PARTITION BY LIST (id);
 	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1); INSERT INTO seat VALUES (1, 0)});
 change(q{'seat', 'best', 'max'});
-sync();
+$g->sync;
 $g->pause;
 $a->sql('UPDATE seat SET best = 32');
 $b->sql('UPDATE seat SET best = 7');
 $g->resume;
-sync();
+$g->sync;
 $g->pause;
 $a->as_owner->sql('DROP TABLE seat_1');
 $b->sql('UPDATE seat SET n = 1');
 $g->resume;
-sync();
+$g->sync;
 like(change(q{'seat', 'best', 'lww'}), qr/changes 1 row/, 'a quarantined row counts');
-sync();
+$g->sync;
 is(losses($_, 'seat'), 'strategy_changed|{"id": 1}|best|32|7', 'it is on record on ' . $_->name)
   for $g->nodes;
 
@@ -146,7 +144,7 @@ like(
 	change(q{'many', 'best', 'lww'}),
 	qr/\A[^\n]*changes 300 rows of table "many".*100 of the rows(?!.*WARNING)/s,
 	'one warning counts the rows of all partitions');
-sync();
+$g->sync;
 is($_->sql(qq{$count WHERE "table" = 'many'::regclass}), '100|5', 'a hundred are on record')
   for $g->nodes;
 like(

@@ -28,8 +28,6 @@ sub run
 	my ($node, $table, $text) = @_;
 	return $node->as_owner->sql($text =~ s/\bT(?=\b|_)/$table/gr);
 }
-sub sync { $_->wait_synced for $g->nodes, $g->nodes; return }
-
 sub quarantined
 {
 	return qq{SELECT string_agg("row" ->> 'day', ' ' ORDER BY "row" ->> 'day')
@@ -42,12 +40,12 @@ run($a, $_,
 	  . ') PARTITION BY LIST (day); ALTER TABLE T DROP gone;'
 	  . 'CREATE TABLE T_0 PARTITION OF T FOR VALUES IN (1, 2)')
   for @tables;
-sync();
+$g->sync;
 $g->pause;
 run($a, $_, 'INSERT INTO T VALUES (1, 1), (1, 2)') for @tables;
 run($b, $_, 'DROP TABLE T_0') for @tables;
 $g->resume;
-sync();
+$g->sync;
 
 # The sweep comes every few seconds, so it is seldom in time.  Each command says whether it was.
 for my $table (@tables)
@@ -57,9 +55,9 @@ for my $table (@tables)
 	$b->wait_for("SELECT count(*) FROM $table", '1');
 	my $was_shown = run($case->{on} // $a, $table, $case->{run});
 	note "$table: rows in the partition: $was_shown";
-	sync();
+	$g->sync;
 	$_->wait_for('SELECT count(*) FROM converge.pending_commands', '0') for $g->nodes;
-	sync();
+	$g->sync;
 	is($_->sql(quarantined($table)), $was_shown ? '2' : '1 2', "$table: kept on " . $_->name)
 	  for $g->nodes;
 }

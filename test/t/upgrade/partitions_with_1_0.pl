@@ -17,8 +17,6 @@ $new->start;
 $new->wait_ready;
 $new->sql('ALTER EXTENSION pg_converge UPDATE');
 
-sub sync { $_->wait_synced for $g->nodes, $g->nodes; return }
-
 for my $case ([ $old, $new ], [ $new, $old ])
 {
 	my ($dropper, $writer) = @$case;
@@ -29,7 +27,7 @@ for my $case ([ $old, $new ], [ $new, $old ])
 		$dropper->as_owner->sql(
 			"CREATE TABLE $table (id int PRIMARY KEY, v text, note text) PARTITION BY LIST (id);
 			$create; CREATE TABLE ${table}_other (id int PRIMARY KEY)");
-		sync();
+		$g->sync;
 
 		# the open transaction keeps the dropper from knowing that it has all of these rows
 		my $open = $writer->server->background_psql($writer->dbname);
@@ -48,7 +46,7 @@ for my $case ([ $old, $new ], [ $new, $old ])
 		$first->resume($peer->name);
 		$first->wait_for("SELECT converge.vclock_le('$has', progress) FROM converge.node_info()");
 		$g->resume;
-		sync();
+		$g->sync;
 
 		# a writer of 1.0.0 that hears first drops its update, as it always has
 		my $rows = $writer == $old && $first == $old ? '4newy' : '1newx 4newy';
