@@ -117,6 +117,7 @@ is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		(ap->body.nchanges >= MIN_CHANGES || (in_run && (bulk.n > 0 || may_share(ap)))) &&
 		map->store->info->desc->nkeys > 0 &&
 		!cvg_quarantine_any(map->store) &&
+		!cvg_is_resent_to_partitions(ap, map, change) &&
 		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
 }
 

@@ -212,6 +212,19 @@ extern void cvg_maps_close(CvgApply *ap);
 /* --- apply_row.c --- */
 extern void cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change);
 
+/*
+ * Is this a row of a partitioned table that its sender has only logged again (relog.h)?  If it is
+ * new here, we log it once more: it may have crossed the removal of its partition, and then the
+ * sender, to which it is no late write, has dropped it.
+ */
+static inline bool
+cvg_is_resent_to_partitions(const CvgApply *ap, const CvgMap *map, const CvgChange *change)
+{
+	return map->store->plain == NULL && change->op == CVG_OP_INSERT && !ap->joining &&
+		!ap->sifting && ap->origin != NULL &&
+		cvg_rowstate_latest(change->state, ap->header.origin) <= ap->origin->reached.horizon;
+}
+
 /* A version of a row, as core/row/arrival.h wants it. */
 static inline uint64
 cvg_row_version(const ItemPointerData *tid)

@@ -714,7 +714,8 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->is_irregular = false;
 	cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
-	if (unlikely(w->is_irregular) && !ap->resyncing)
+	if (unlikely(w->is_irregular) ? !ap->resyncing :
+		w->at.location == CVG_ROW_ABSENT && cvg_is_resent_to_partitions(ap, map, change) && w->at.alive)
 	{
 		cvg_owner_pause(ap);
 		CommandCounterIncrement();

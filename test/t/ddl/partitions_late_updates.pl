@@ -57,8 +57,6 @@ sub make_table
 	return;
 }
 
-sub sync { $_->wait_synced for $g->nodes, $g->nodes; return }
-
 # Lets a node take all that a peer has, and no more afterwards.
 sub hear
 {
@@ -92,10 +90,10 @@ for my $order (sort keys %orders)
 	my %cases = map { ("${order}_$_->{name}" => $_) } @cases;
 	my @tables = sort keys %cases;
 	make_table($_, $cases{$_}) for @tables;
-	sync();
+	$g->sync;
 	$b->sql("INSERT INTO $_ VALUES (1, 'old', 'x'), (2, 'old', 'x'), (101, 'old', 'x')")
 	  for @tables;
-	sync();
+	$g->sync;
 	$g->pause;
 
 	# the updates are earlier than the commands, and the inserts later
@@ -109,7 +107,7 @@ for my $order (sort keys %orders)
 	kept_ok($a, 'relayed_dropped', '101oldx', '1newx 3newy') if $order eq 'relayed';
 	kept_ok($b, 'writer_dropped', '101oldx', '1newx 3newy') if $order eq 'writer';
 	$g->resume;
-	sync();
+	$g->sync;
 	for my $table (@tables)
 	{
 		my $late = $cases{$table}{stays} ? '1newx 2oldx 3newy' : '1newx 3newy';
@@ -124,7 +122,7 @@ kept_ok($_, 'writer_dropped', '1newx 3newy 101oldx', '') for $g->nodes;
 # --- a hold that ends before the migration commits ----------------------------------------------
 make_table('lapsed', {});
 $a->sql("INSERT INTO lapsed VALUES (1, 'old', 'x'), (2, 'old', 'x')");
-sync();
+$g->sync;
 my $migration = $a->server->background_psql($a->dbname);
 $migration->query_safe('SET ROLE application; BEGIN; DROP TABLE lapsed_1');
 $g->pause;
@@ -133,7 +131,7 @@ $migration->query_safe('COMMIT');
 $migration->quit;
 hear($b, $a);
 $g->resume;
-sync();
+$g->sync;
 kept_ok($_, 'lapsed', '', '1newx') for $g->nodes;
 
 # --- beside an open transaction, only the writes that were really unseen are kept ---------------
@@ -148,7 +146,7 @@ for my $size (sort keys %beside)
 	my $table = "open_$size";
 	make_table($table, {});
 	$a->sql("INSERT INTO $table VALUES (1, 'old', 'x'), (2, 'old', 'x')");
-	sync();
+	$g->sync;
 	my $open = $b->server->background_psql($b->dbname);
 	$open->query_safe("BEGIN; UPDATE $table SET v = 'new' WHERE id = 1; $beside{$size}");
 	$b->sql("INSERT INTO $table SELECT generate_series(10, 19), 'seen', 'x'");
@@ -165,12 +163,12 @@ for my $size (sort keys %beside)
 	hear(@$_) for $size eq 'small' ? [ $b, $a ] : ([ $c, $b ], [ $c, $a ], [ $b, $a ]);
 	kept_ok($size eq 'small' ? $b : $c, $table, '1newx 2newx 11newx', '');
 	$g->resume;
-	sync();
+	$g->sync;
 	kept_ok($_, $table, '1newx 2newx 11newx', '') for $g->nodes;
 }
 
 make_table('archived', {});
-sync();
+$g->sync;
 my $open = $b->server->background_psql($b->dbname);
 $open->query_safe("BEGIN; INSERT INTO other VALUES (-1, '')");
 $b->sql("INSERT INTO archived VALUES (1, 'old', 'x')");
@@ -179,21 +177,39 @@ $a->as_owner->sql(text_for('archived', "$detach CONCURRENTLY"));
 $open->query_safe('COMMIT');
 $open->quit;
 $_->wait_for("SELECT NOT relispartition FROM pg_class WHERE relname = 'archived_1'") for $g->nodes;
-sync();
+$g->sync;
 kept_ok($_, 'archived', '', '') for $g->nodes;
 
 # --- the writer empties the partition too, but a third node has kept its row by then ------------
 make_table('twice', {});
 $a->sql("INSERT INTO twice_1 VALUES (1, 'old', 'x')");
-sync();
+$g->sync;
 $g->pause;
 $b->sql("UPDATE twice_1 SET v = 'new'");
 hear($c, $b);
 $_->as_owner->sql(text_for('twice', "BEGIN; DROP TABLE T_1; $create; COMMIT")) for $b, $a;
 hear($c, $a);
 $g->resume;
-sync();
+$g->sync;
 $g->converged_ok('the nodes are equal', 'twice');
+
+# --- a row that a repair has logged again crosses the removal of its partition ------------------
+for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/ } @cases)
+{
+	my $table = "resent_$case->{name}";
+	make_table($table, $case);
+	$a->sql("INSERT INTO $table SELECT generate_series(1, 60), 'old', 'x'");
+	$g->sync;
+	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica;
+		DELETE FROM $table WHERE id < 60");
+	$g->pause;
+	is($a->sql("SELECT converge.repair('$table', 'b', 'there')"), '59', "$table: b sends the rows");
+	$a->as_owner->sql(text_for($table, $_)) for @{ $case->{run} };
+	$g->resume;
+	$g->sync;
+	my $rows = join ' ', map { "${_}oldx" } $case->{shown} ? 1 .. 59 : sort 1 .. 59;
+	kept_ok($_, $table, $case->{shown} ? ($rows, '') : ('', $rows)) for $g->nodes;
+}
 
 # --- a row that goes with its whole table is one loss -------------------------------------------
 my %whole = (whole => 'DROP TABLE T', whole_schema => 'DROP SCHEMA s_T CASCADE');
@@ -202,13 +218,13 @@ for my $table (sort keys %whole)
 	make_table($table, { nested => 1, schema => 1 });
 	$a->as_owner->sql(
 		"INSERT INTO $table VALUES (1, 'old', 'x'); ALTER TABLE $table SET SCHEMA s_$table");
-	sync();
+	$g->sync;
 	$g->pause;
 	$b->sql("UPDATE s_$table.$table SET v = '$table'");
 	$a->as_owner->sql(text_for($table, $whole{$table} =~ s/TABLE T/TABLE s_T.T/r));
 	hear($b, $a);
 	$g->resume;
-	sync();
+	$g->sync;
 	is($_->sql("SELECT count(*) FROM converge.losses WHERE lost ->> 'v' = '$table'"),
 		'1', "$table: one loss on " . $_->name)
 	  for $a, $b;
@@ -227,10 +243,10 @@ for my $case (grep { $_->{name} !~ /concurrently/ } @cases)
 {
 	my $table = "nightly_$case->{name}";
 	make_table($table, $case);
-	sync();
+	$g->sync;
 	$b->sql("INSERT INTO $table VALUES (1, 'old', 'x'), (101, 'old', 'x')");
 	$a->as_owner->sql(text_for($table, $_)) for @{ $case->{run} };
-	sync();
+	$g->sync;
 	is(join(' ', map { $_->name } grep { has_searched($_, $table) } $g->nodes),
 		'', "$table: no node reads the partition");
 	kept_ok($_, $table, ($case->{stays} ? '1oldx ' : '') . '101oldx', '') for $g->nodes;
@@ -244,25 +260,25 @@ my %jobs = (
 for my $table (sort keys %jobs)
 {
 	make_table($table, { nested => $table eq 'tree' });
-	sync();
+	$g->sync;
 	my $job = $a->server->background_psql($a->dbname);
 	$job->query_safe(text_for($table, "SET ROLE application; BEGIN; $jobs{$table}"));
 	$b->sql("UPDATE other SET v = '$table' WHERE id = 0");
 	$job->query_safe('COMMIT');
 	$job->quit;
-	sync();
+	$g->sync;
 	ok(!has_searched($b, $table), "$table: a busy node does not read the partition");
 }
 
 # c is away and writes nothing, and b writes until it is held
 make_table('away', {});
-sync();
+$g->sync;
 $c->server->stop;
 $b->sql("INSERT INTO away VALUES (1, 'old', 'x')");
 $a->as_owner->sql('DROP TABLE away_1');
 $c->server->start;
 $c->wait_ready;
-sync();
+$g->sync;
 ok(!has_searched($_, 'away'), 'beside an idle absent node, no row is read on ' . $_->name)
   for $g->nodes;
 kept_ok($_, 'away', '', '') for $g->nodes;
