@@ -209,6 +209,9 @@ sub fate
 
 	# a strategy accounts for the value, but not for the loss of the whole row
 	return 'excepted' if $merged->{$column} && @rivals && @$found;
+
+	# a repair that chooses a version writes all its columns, and so is a rival too
+	return 'excepted' if $merged->{$column} && grep { $_->{place} eq 'repaired' } @$found;
 	return;
 }
 
