@@ -294,5 +294,7 @@ CVG_CAPABILITY(CVG_CAP_INBOUND_ROLES, 1, 0, RELATION("inbound_roles"))
  * ----------------------------------------------------------------
  */
 
+CVG_CAPABILITY(CVG_CAP_RESENT_TABLES, 1, 1, TABLE(CVG_T_RESENT_TABLES))
+
 /* what each row for the rule of converge.unite_latest() waits for */
 CVG_CAPABILITY(CVG_CAP_RULED_DUPLICATES, 1, 1, INTERNAL_VIEW("ruled_duplicates"))

@@ -212,11 +212,7 @@ extern void cvg_maps_close(CvgApply *ap);
 /* --- apply_row.c --- */
 extern void cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change);
 
-/*
- * Is this a row of a partitioned table that its sender has only logged again (relog.h)?  If it is
- * new here, we log it once more: it may have crossed the removal of its partition, and then the
- * sender, to which it is no late write, has dropped it.
- */
+/* Is this a row of a partitioned table that was only logged again (node/catalog/resent_tables.h)? */
 static inline bool
 cvg_is_resent_to_partitions(const CvgApply *ap, const CvgMap *map, const CvgChange *change)
 {

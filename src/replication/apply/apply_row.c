@@ -21,6 +21,7 @@
 #include "node/backend/errors.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/resent_tables.h"
 #include "node/guc.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -714,8 +715,12 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->is_irregular = false;
 	cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
-	if (unlikely(w->is_irregular) ? !ap->resyncing :
-		w->at.location == CVG_ROW_ABSENT && cvg_is_resent_to_partitions(ap, map, change) && w->at.alive)
+	if (w->at.location == CVG_ROW_ABSENT && cvg_is_resent_to_partitions(ap, map, change) && w->at.alive)
+	{
+		cvg_refuse_ahead(ap->ahead, "a missing row is replaced");
+		cvg_resent_note(w->rel->rootid, ap->header.origin);
+	}
+	if (unlikely(w->is_irregular) && !ap->resyncing)
 	{
 		cvg_owner_pause(ap);
 		CommandCounterIncrement();

@@ -16,6 +16,8 @@
  * - When the note arrives, the other nodes look for paris's later writes in all unlisted partitions
  *   and in quarantine, and log those rows again (storage/rows/relog.h), so that paris gets them
  *   back.  Usually there is nothing to read.
+ * - If paris has replaced missing rows of the table, those may have crossed the command too.  They
+ *   look like any other, so all rows in those places are logged again.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,6 +30,7 @@
 #include "catalog/partition.h"
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/resent_tables.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "schema/notes/notes.h"
@@ -138,7 +141,7 @@ cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 typedef struct LateRows
 {
 	CvgSlice	writer;			/* that node's replica id */
-	CvgStamp	seen;			/* its writes after this are late */
+	CvgStamp	seen;			/* its writes after this are late; -1: all rows are */
 	MemoryContext mcxt;			/* for the result */
 	List	   *keys;			/* result: the keys (CvgSlice *) of the rows */
 } LateRows;
@@ -215,6 +218,9 @@ cvg_partition_removed_arrived(const CvgNote *note)
 	tree = cvg_lock_table_tree(root, AccessShareLock);
 	if (cvg_rel_by_oid(root) == NULL)
 		return NULL;
+
+	if (cvg_resent_take(root, late.writer))
+		late.seen = -1;
 
 	/* in this order, a row that leaves the quarantine meanwhile is not missed */
 	collect_from_quarantine(&late, root);

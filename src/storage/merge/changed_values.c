@@ -77,5 +77,6 @@ cvg_warn_of_changed_values(Oid relid, int64 nrows)
 			 errdetail("It also applies to concurrent writes of the past. The former values of %d "
 					   "of the rows are in converge.losses.", CVG_LISTED_ROWS),
 			 errhint("To keep the values, set the former strategy again, and pass the rows to "
-					 "converge.resolve() before you change it.")));
+					 "converge.resolve() before you change it. A quarantined row has to "
+					 "return first.")));
 }

@@ -211,6 +211,21 @@ for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/
 	kept_ok($_, $table, $case->{shown} ? ($rows, '') : ('', $rows)) for $g->nodes;
 }
 
+# a node that gets the repair before the drop does not bring the rows back
+make_table('repaired', {});
+$a->sql("INSERT INTO repaired VALUES (1, 'old', 'x')");
+$g->sync;
+$_->sql('SET converge.always_capture = off; SET session_replication_role = replica;
+	DELETE FROM repaired') for $b, $c;
+$c->pause(qw(a b));
+is($a->sql("SELECT converge.repair('repaired', 'b')"), '1', 'a sends the row');
+$b->wait_for('SELECT count(*) FROM repaired', '1');
+$g->pause;
+$a->as_owner->sql(text_for('repaired', "BEGIN; DROP TABLE T_1; $create; COMMIT"));
+$g->resume;
+$g->sync;
+kept_ok($_, 'repaired', '', '') for $g->nodes;
+
 # --- a row that goes with its whole table is one loss -------------------------------------------
 my %whole = (whole => 'DROP TABLE T', whole_schema => 'DROP SCHEMA s_T CASCADE');
 for my $table (sort keys %whole)
