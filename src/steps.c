@@ -84,6 +84,8 @@ static const CvgFinishStep before_prepare[] = {
  * order matters: no process may learn of an entry before what the entry has written can be found.
  */
 static const CvgEndStep at_end[] = {
+	/* has those who serve branches read new terms */
+	{cvg_terms_at_end, CVG_ON_DDL},
 	/* keeps or drops new origins */
 	{cvg_origins_at_end, CVG_ON_ROWS},
 	/* publishes which entries were applied */

@@ -85,6 +85,7 @@ extern void cvg_scope_at_end(CvgXactEnd end);
 extern void cvg_shard_guard_at_end(CvgXactEnd end);
 extern void cvg_statement_claims_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
+extern void cvg_terms_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
 
 /* after its locks are released */

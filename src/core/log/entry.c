@@ -160,14 +160,20 @@ cvg_change_size(CvgSlice bytes)
 	return r.pos + (size_t) len;
 }
 
-CvgSlice
-cvg_change_state(CvgSlice change)
+int
+cvg_change_head(CvgReader *r, CvgOp *op, CvgSlice *state)
 {
-	CvgReader	r = cvg_reader(change);
+	uint64		both;
+	CvgSlice	bytes;
 
-	(void) cvg_get_varint(&r);
-	(void) cvg_get_varint(&r);
-	return cvg_get_slice(&r, change.len);
+	(void) cvg_get_varint(r);
+	both = cvg_get_varint_max(r, (uint64) CVG_MAX_DESCRIPTORS * 4);
+	bytes = get_slice(r);
+	if (op != NULL)
+		*op = (CvgOp) (both % 4);
+	if (state != NULL)
+		*state = bytes;
+	return (int) (both / 4);
 }
 
 /* The key values, of which none can be null. */

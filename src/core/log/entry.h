@@ -184,8 +184,11 @@ extern void cvg_change_finish(CvgBuf *out, size_t start);
 /* The size of the next change; 0 if there are too few bytes to tell, SIZE_MAX if its length is invalid. */
 extern size_t cvg_change_size(CvgSlice bytes);
 
-/* The row state of an encoded change, unchecked; empty if there is none. */
-extern CvgSlice cvg_change_state(CvgSlice change);
+/*
+ * Read a change up to its key, without checking it, and return the index of its descriptor.  "op" and
+ * "state" may be NULL.
+ */
+extern int	cvg_change_head(CvgReader *r, CvgOp *op, CvgSlice *state);
 
 /* Decode and fully check the change at the reader.  descs are the entry's descriptors, in its order. */
 extern CvgStatus cvg_change_decode(CvgReader *r, const CvgDescriptor *const *descs,

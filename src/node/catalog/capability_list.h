@@ -298,3 +298,6 @@ CVG_CAPABILITY(CVG_CAP_RESENT_TABLES, 1, 1, TABLE(CVG_T_RESENT_TABLES))
 
 /* what each row for the rule of converge.unite_latest() waits for */
 CVG_CAPABILITY(CVG_CAP_RULED_DUPLICATES, 1, 1, INTERNAL_VIEW("ruled_duplicates"))
+
+/* members that hold and write only some rows (core/log/subset.h) */
+CVG_CAPABILITY(CVG_CAP_BRANCHES, 1, 1, EXTENSION_AND_TABLE(CVG_T_BRANCH_VALUES))

@@ -15,17 +15,31 @@
 #include "parser/scansup.h"
 
 #define INBOUND		"inbound"
+#define BRANCH		"branch"
 #define SPACES		" \t\n\v\f\r"
 
-/* If a string begins with the word "inbound", return what follows that word; else NULL. */
+/* If a string begins with this word, return what follows the word; else NULL. */
+static const char *
+after_word(const char *conninfo, const char *word)
+{
+	size_t		len = strlen(word);
+
+	if (pg_strncasecmp(conninfo, word, len) != 0)
+		return NULL;
+	return conninfo[len] == '\0' || scanner_isspace(conninfo[len]) ? conninfo + len : NULL;
+}
+
+bool
+cvg_conninfo_is_branch(const char *conninfo)
+{
+	return after_word(conninfo, BRANCH) != NULL;
+}
+
+/* If a string is that of an inbound peer, return what follows its first word; else NULL. */
 static const char *
 after_inbound(const char *conninfo)
 {
-	size_t		len = strlen(INBOUND);
-
-	if (pg_strncasecmp(conninfo, INBOUND, len) != 0)
-		return NULL;
-	return conninfo[len] == '\0' || scanner_isspace(conninfo[len]) ? conninfo + len : NULL;
+	return after_word(conninfo, cvg_conninfo_is_branch(conninfo) ? BRANCH : INBOUND);
 }
 
 bool

@@ -8,7 +8,8 @@
  * never comes from another node.
  *
  * An inbound peer, which connects to us and cannot be connected to, has "inbound user=ROLE" in
- * place of a connection string.  For converge.auto_join, that may have a dbname too.
+ * place of a connection string.  For converge.auto_join, that may have a dbname too.  A branch
+ * (core/log/subset.h) is an inbound peer with the word "branch" in place of "inbound".
  *
  * All results are palloc'ed in the current memory context.
  *
@@ -36,6 +37,9 @@ extern CvgConninfoCheck cvg_conninfo_check(const char *conninfo);
  * has NAMEDATALEN bytes.  Never raises an error.
  */
 extern bool cvg_conninfo_inbound_role(const char *conninfo, char *role);
+
+/* Does the string begin with the word "branch"? */
+extern bool cvg_conninfo_is_branch(const char *conninfo);
 
 /* Return the string "inbound user=ROLE" for this role, quoted if necessary. */
 extern char *cvg_conninfo_inbound(const char *role);

@@ -12,6 +12,7 @@
 
 #include "init.h"
 #include "schema/history/history.h"
+#include "schema/notes/access_notes.h"
 #include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
@@ -37,6 +38,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_READDED] = cvg_readded_arrived,
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 	[CVG_NOTE_ERASURE] = cvg_erasure_arrived,
+	[CVG_NOTE_BRANCH_ACCESS] = cvg_branch_access_arrived,
 };
 
 /* Publish the table of handlers.  Called once, when the library is loaded. */

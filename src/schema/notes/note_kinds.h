@@ -33,6 +33,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_MIGRATION,			/* record.c */
 	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
 	CVG_NOTE_ERASURE,			/* erasures.c */
+	CVG_NOTE_BRANCH_ACCESS,		/* access_notes.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -52,6 +53,15 @@ typedef struct CvgForgettingNote
 	CvgStamp	until;			/* the note's node needs no void step up to this */
 	CvgStamp	done;			/* it has deleted the void steps up to this */
 } CvgForgettingNote;
+
+/* Branches have this access to the table from now on (node/catalog/terms.h). */
+typedef struct CvgAccessNote
+{
+	int64		read;			/* a CvgReach */
+	int64		write;
+	const char *by;				/* name of the split column, or "" */
+	bool		deletes;
+} CvgAccessNote;
 
 /* Remove the copies of a row's old values. */
 typedef struct CvgErasureNote
@@ -168,6 +178,7 @@ typedef struct CvgNote
 
 		CvgForgettingNote forgetting;
 		CvgErasureNote erasure;
+		CvgAccessNote branch_access;
 	};
 } CvgNote;
 

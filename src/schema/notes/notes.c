@@ -98,6 +98,9 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(erasure, key_tag, INTEGER), FIELD(erasure, only_birth, INTEGER),
 		FIELD(erasure, births, STRING), FIELD(erasure, deleted, INTEGER),
 		FIELD(erasure, hashed_in, STRING)}},
+	[CVG_NOTE_BRANCH_ACCESS] = {"branch_access", {
+		FIELD(branch_access, read, INTEGER), FIELD(branch_access, write, INTEGER),
+		FIELD(branch_access, by, STRING), FIELD(branch_access, deletes, BOOLEAN)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -50,9 +50,12 @@ typedef struct LateWrites
 static void
 add_change(LateWrites *late, CvgSlice change)
 {
-	CvgSlice	state = cvg_change_state(change);
-	CvgStamp	stamp = state.len > 0 ? cvg_rowstate_latest(state, late->replica) : 0;
+	CvgReader	r = cvg_reader(change);
+	CvgSlice	state;
+	CvgStamp	stamp;
 
+	(void) cvg_change_head(&r, NULL, &state);
+	stamp = state.len > 0 ? cvg_rowstate_latest(state, late->replica) : 0;
 	if (stamp <= late->seen || stamp > late->applied_at)
 		return;
 	if (late->n > 0 && late->ranges[late->n - 1].last == stamp - 1)

@@ -1,0 +1,176 @@
+/*-------------------------------------------------------------------------
+ *
+ * subset.c
+ *	  Which rows a branch may read and write, and removing the others from an entry.
+ *
+ * An office strips each change once for each branch, so only the start of a change is decoded.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/log/subset.h"
+
+CvgSplitType
+cvg_split_type(CvgSlice type_name)
+{
+	static const struct
+	{
+		const char *name;
+		CvgSplitType type;
+	}			types[] = {
+		{"int2", CVG_SPLIT_INTEGER}, {"int4", CVG_SPLIT_INTEGER}, {"int8", CVG_SPLIT_INTEGER},
+		{"text", CVG_SPLIT_TEXT}, {"varchar", CVG_SPLIT_TEXT}, {"uuid", CVG_SPLIT_UUID}
+	};
+
+	for (size_t i = 0; i < lengthof(types); i++)
+	{
+		if (cvg_slice_eq(type_name, cvg_slice_cstring(types[i].name)))
+			return types[i].type;
+	}
+	return CVG_SPLIT_UNFIT;
+}
+
+/* Does the branch own this value of the split column? */
+static bool
+is_owned(const CvgRule *rule, CvgValue value)
+{
+	uint8		wide[sizeof(int64)];
+	CvgSlice	bytes = value.bytes;
+	int			at;
+
+	if (value.kind != CVG_VALUE_BINARY)
+		return false;
+	if (rule->type == CVG_SPLIT_INTEGER)
+	{
+		if (bytes.len != sizeof(int16) && bytes.len != sizeof(int32) && bytes.len != sizeof(int64))
+			return false;
+		memset(wide, bytes.data[0] & 0x80 ? 0xff : 0, sizeof(wide));
+		memcpy(wide + sizeof(wide) - bytes.len, bytes.data, bytes.len);
+		bytes = cvg_slice(wide, sizeof(wide));
+	}
+	at = cvg_slices_find(rule->owned.values, rule->owned.n, bytes);
+	return at < rule->owned.n && cvg_slice_eq(rule->owned.values[at], bytes);
+}
+
+/* Does a right cover the row whose key is at the reader?  False if the reader fails. */
+static bool
+reaches(const CvgRule *rule, CvgReach reach, CvgReader *key)
+{
+	CvgValue	value = {CVG_VALUE_NULL};
+
+	if (reach != CVG_REACH_OWN)
+		return reach == CVG_REACH_ALL;
+	for (int i = 0; i < rule->keypos; i++)
+		value = cvg_get_value(key);
+	return cvg_reader_ok(key) && is_owned(rule, value);
+}
+
+bool
+cvg_rule_reads(const CvgRule *rule, CvgSlice key)
+{
+	CvgReader	r = cvg_reader(key);
+
+	return reaches(rule, rule->read, &r);
+}
+
+bool
+cvg_rule_writes(const CvgRule *rule, CvgSlice key)
+{
+	CvgReader	r = cvg_reader(key);
+
+	return reaches(rule, rule->write, &r);
+}
+
+CvgOffence
+cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state, CvgOnDelete on_delete)
+{
+	if (rule->write == CVG_REACH_NONE)
+		return CVG_OFFENCE_TABLE;
+	if (!cvg_rule_writes(rule, key))
+		return CVG_OFFENCE_ROW;
+	if (!rule->deletes && (op == CVG_OP_DELETE || !cvg_rowstate_alive(state, on_delete)))
+		return CVG_OFFENCE_DELETE;
+	return CVG_NO_OFFENCE;
+}
+
+/*
+ * Decide on the change with which the bytes begin: set s->keeps_last, and s->left to its size.
+ * Returns false if that needs more of its bytes.
+ */
+static bool
+decide(CvgStripper *s, CvgSlice bytes)
+{
+	size_t		size = cvg_change_size(bytes);
+	CvgReader	r = cvg_reader(cvg_slice(bytes.data, Min(size, bytes.len)));
+	int			descriptor;
+
+	if (size == 0)
+		return false;
+	descriptor = cvg_change_head(&r, NULL, NULL);
+	s->keeps_last = cvg_reader_ok(&r) && descriptor < s->nrules &&
+		reaches(&s->rules[descriptor], s->rules[descriptor].read, &r);
+	if (!cvg_reader_ok(&r) && size > bytes.len)
+		return false;
+	s->kept += s->keeps_last;
+	s->left = size;
+	return true;
+}
+
+/* Strip as many of the bytes as can be decided on, and return the rest. */
+static CvgSlice
+strip_decided(CvgStripper *s, CvgSlice bytes, CvgBuf *out)
+{
+	while (bytes.len > 0 && (s->left > 0 || decide(s, bytes)))
+	{
+		size_t		len = Min(s->left, bytes.len);
+
+		if (s->keeps_last)
+			cvg_put_bytes(out, bytes.data, len);
+		s->left -= len;
+		bytes = cvg_slice(bytes.data + len, bytes.len - len);
+	}
+	return bytes;
+}
+
+void
+cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out)
+{
+	if (s->head.len > 0)
+	{
+		cvg_put_bytes(&s->head, bytes.data, bytes.len);
+		bytes = strip_decided(s, cvg_buf_slice(&s->head), out);
+		memmove(s->head.data, bytes.data, bytes.len);
+		s->head.len = bytes.len;
+		return;
+	}
+	bytes = strip_decided(s, bytes, out);
+	if (bytes.len == 0)
+		return;
+	if (s->head.data == NULL)
+		cvg_buf_init(&s->head);
+	cvg_put_bytes(&s->head, bytes.data, bytes.len);
+}
+
+void
+cvg_stripped_body(const CvgEntryHeader *header, CvgBody body, const CvgDescriptor *const *descs,
+				  CvgBuf *out)
+{
+	uint64	   *hashes = NULL;
+	int			n = 0;
+
+	Assert(out->len == 0);
+	if (body.nchanges == 0)
+	{
+		for (int i = 0; i < body.ndescriptors; i++)
+		{
+			if (descs[i] == NULL || !descs[i]->has_strategies)
+				continue;
+			hashes = cvg_grow(hashes, n, sizeof(uint64));
+			hashes[n++] = cvg_body_hash(&body, i);
+		}
+		body.ndescriptors = n;
+	}
+	cvg_body_encode(&body, hashes, out);
+	cvg_body_seal(out, header);
+	if (hashes != NULL)
+		pfree(hashes);
+}

@@ -1,0 +1,107 @@
+/*-------------------------------------------------------------------------
+ *
+ * subset.h
+ *	  Which rows a branch may read and write, and removing the others from an entry.
+ *
+ * A *branch* is a member that holds only some rows, and is not trusted; every other member with
+ * data is an *office*.  The *terms* say which values each branch *owns*, such as its shop number,
+ * and what branches may do in each table.  A row is a branch's own if the table's *split column*
+ * has one of those values.  That column is part of the key, so the key of a change or tombstone
+ * is enough to tell.  The rows that a branch may read are its *subset*.
+ *
+ * To *strip* an entry is to remove the changes outside a subset.  The *gate* is the test of a
+ * change that a branch has made.  Whatever cannot be classified is removed or refused.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CORE_LOG_SUBSET_H
+#define CVG_CORE_LOG_SUBSET_H
+
+#include "core/log/entry.h"
+
+/* Which rows of a table a right is for.  These numbers are stored and sent. */
+typedef enum CvgReach
+{
+	CVG_REACH_NONE = 0,
+	CVG_REACH_OWN = 1,
+	CVG_REACH_ALL = 2
+} CvgReach;
+
+/* The types that a split column can have. */
+typedef enum CvgSplitType
+{
+	CVG_SPLIT_INTEGER,
+	CVG_SPLIT_TEXT,
+	CVG_SPLIT_UUID,
+	CVG_SPLIT_UNFIT				/* any other type; also the number of those above */
+} CvgSplitType;
+
+/* Return the CvgSplitType for the name of a base type, as a descriptor has it. */
+extern CvgSplitType cvg_split_type(CvgSlice type_name);
+
+/*
+ * The values of a branch, as read for one CvgSplitType, and sorted by cvg_slices_sort().  They have
+ * the binary form of a change; an integer is an int8.
+ */
+typedef struct CvgOwned
+{
+	int			n;
+	CvgSlice   *values;
+} CvgOwned;
+
+/* What one branch may do with the rows that one descriptor describes.  All zeros allow nothing. */
+typedef struct CvgRule
+{
+	CvgReach	read;
+	CvgReach	write;
+	bool		deletes;		/* may it delete the rows that it may write? */
+	int			keypos;			/* of the split column, from 1; with 0, no row is its own */
+	CvgSplitType type;			/* of that column */
+	CvgOwned	owned;
+} CvgRule;
+
+/* Is a row in the subset?  "key" begins with its key values, encoded as in a change. */
+extern bool cvg_rule_reads(const CvgRule *rule, CvgSlice key);
+
+/* May the branch write the row with this key? */
+extern bool cvg_rule_writes(const CvgRule *rule, CvgSlice key);
+
+/* The verdicts of the gate. */
+typedef enum CvgOffence
+{
+	CVG_NO_OFFENCE,
+	CVG_OFFENCE_TABLE,			/* the branch may not write the table */
+	CVG_OFFENCE_ROW,			/* the row is not its own */
+	CVG_OFFENCE_DELETE			/* it may not delete rows of the table */
+} CvgOffence;
+
+/* Test a change or a row, whose state is valid.  A state that is not alive counts as a delete. */
+extern CvgOffence cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state,
+								CvgOnDelete on_delete);
+
+/* The stripping of one entry.  The caller sets the first two fields, and zeroes the others. */
+typedef struct CvgStripper
+{
+	const CvgRule *rules;		/* for each of the entry's descriptors */
+	int			nrules;
+	uint64		kept;			/* number of changes so far */
+	size_t		left;			/* bytes that are still to come of the last change */
+	bool		keeps_last;
+	CvgBuf		head;			/* the start of a change whose key has not come yet */
+} CvgStripper;
+
+/*
+ * Append to "out" what is in the subset of the next bytes of an entry's changes.  These may begin
+ * and end within a change.
+ */
+extern void cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out);
+
+/*
+ * Write the sealed body of a stripped entry into an empty buffer.  "body" is the original, with the
+ * caller's changes or parts in place of its own.  If no change is left, neither are the
+ * descriptors, except those that bring strategies.  descs[i] may be NULL.
+ */
+extern void cvg_stripped_body(const CvgEntryHeader *header, CvgBody body,
+							  const CvgDescriptor *const *descs, CvgBuf *out);
+
+#endif							/* CVG_CORE_LOG_SUBSET_H */

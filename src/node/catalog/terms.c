@@ -1,0 +1,447 @@
+/*-------------------------------------------------------------------------
+ *
+ * terms.c
+ *	  The terms of branches: which values each owns, and what they may do in each table.
+ *
+ * A process caches the terms until any relation is invalidated, since a rule also depends on the
+ * history of its table.  The server sends invalidations only after a commit's entry can be served.
+ * So a commit that changes the terms also changes the members' version, before it publishes the
+ * entry, and cvg_terms_refresh() looks at that.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/pg_type.h"
+#include "commands/trigger.h"
+#include "mb/pg_wchar.h"
+#include "node/backend/errors.h"
+#include "node/backend/relcache_watch.h"
+#include "node/catalog/capabilities.h"
+#include "node/catalog/history.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/sql/sql.h"
+#include "parser/scansup.h"
+#include "port/pg_bswap.h"
+#include "steps.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/hsearch.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+#include "utils/uuid.h"
+
+/* Columns of converge.branch_values and converge.branch_access. */
+enum
+{
+	VALUES_NODE_NAME = 1,
+	VALUES_OWNS
+};
+enum
+{
+	ACCESS_READ = 2,
+	ACCESS_WRITE,
+	ACCESS_SPLIT_COLUMN,
+	ACCESS_DELETES,
+	ACCESS_SET_AT,
+	ACCESS_SET_BY
+};
+
+/*
+ * Our replicated tables that branches get.  replication/branch/gate.c has the few rows of them that
+ * a branch may write.
+ */
+static const char *const shared_tables[] = {
+	"branch_values", "commands", "guards", "notes", "placement", "sequence_marks"
+};
+
+/* The rule of a descriptor, without the values of a branch. */
+typedef struct CachedRule
+{
+	uint64		hash;
+	CvgRule		rule;
+} CachedRule;
+
+static struct
+{
+	uint64		relations;		/* cvg_relations_version() when it was read; 0: it is invalid */
+	uint64		members;		/* cvg_members_version() at the last refresh */
+	uint64		version;
+	MemoryContext mcxt;
+	List	   *branches;
+	const CvgBranch *own;
+	HTAB	   *rules;
+}			cache;
+
+/* Has this transaction changed the terms? */
+static bool terms_changed = false;
+
+/* ----------------------------------------------------------------
+ *		Branches
+ * ----------------------------------------------------------------
+ */
+
+/* Read a value as int8 reads it, and return its binary form; empty if it is no integer. */
+static CvgSlice
+read_integer(const char *value)
+{
+	char	   *end;
+	uint64		number;
+
+	errno = 0;
+	number = pg_hton64((uint64) strtoll(value, &end, 10));
+	if (errno != 0 || end == value)
+		return cvg_slice(NULL, 0);
+	while (scanner_isspace(*end))
+		end++;
+	return *end == '\0' ? cvg_slice_copy(cvg_slice(&number, sizeof(number))) : cvg_slice(NULL, 0);
+}
+
+/* Likewise for uuid, whose digits may be in braces, and have a hyphen after each four. */
+static CvgSlice
+read_uuid(const char *value)
+{
+	char	   *bytes = palloc(UUID_LEN);
+	bool		has_braces = value[0] == '{';
+
+	value += has_braces;
+	for (int i = 0; i < UUID_LEN; i++)
+	{
+		if (!isxdigit((unsigned char) value[0]) || !isxdigit((unsigned char) value[1]))
+			return cvg_slice(NULL, 0);
+		(void) hex_decode(value, 2, bytes + i);
+		value += 2;
+		value += value[0] == '-' && i % 2 == 1 && i < UUID_LEN - 1;
+	}
+	return strcmp(value, has_braces ? "}" : "") == 0 ? cvg_slice(bytes, UUID_LEN) :
+		cvg_slice(NULL, 0);
+}
+
+/* Return the branch in the current row of converge.branch_values. */
+static CvgBranch *
+read_branch(const CvgRows *rows)
+{
+	CvgBranch  *branch = palloc0_object(CvgBranch);
+	Datum	   *values;
+	bool	   *nulls;
+	int			n;
+
+	branch->name = TextDatumGetCString(cvg_rows_get(rows, VALUES_NODE_NAME));
+	deconstruct_array(DatumGetArrayTypeP(cvg_rows_get(rows, VALUES_OWNS)), TEXTOID, -1, false,
+					  TYPALIGN_INT, &values, &nulls, &n);
+	for (int i = 0; i < n; i++)
+	{
+		if (!nulls[i])
+			branch->owns = lappend(branch->owns, TextDatumGetCString(values[i]));
+	}
+	for (CvgSplitType type = 0; type < CVG_SPLIT_UNFIT; type++)
+	{
+		CvgOwned   *owned = &branch->owned[type];
+
+		owned->values = palloc_array(CvgSlice, n + 1);
+		foreach_ptr(char, value, branch->owns)
+		{
+			CvgSlice	bytes = type == CVG_SPLIT_INTEGER ? read_integer(value) :
+				type == CVG_SPLIT_UUID ? read_uuid(value) :
+				cvg_slice_cstring(pg_server_to_any(value, (int) strlen(value), PG_UTF8));
+
+			if (bytes.data != NULL)
+				owned->values[owned->n++] = bytes;
+		}
+		owned->n = cvg_slices_sort(owned->values, owned->n);
+	}
+	return branch;
+}
+
+/* Fill the cache anew.  Its former contents stay until the transaction ends. */
+static void
+load(void)
+{
+	uint64		relations = cvg_relations_version();
+	MemoryContext old;
+
+	Assert(IsTransactionState());
+	if (cache.mcxt != NULL)
+		MemoryContextSetParent(cache.mcxt, TopTransactionContext);
+	cache.relations = 0;
+	cache.mcxt = NULL;
+	cache.branches = NIL;
+	cache.own = NULL;
+	cache.rules = NULL;
+	cache.version++;
+	if (cvg_installed(CVG_CAP_BRANCHES) && cvg_rows_any(CVG_T_BRANCH_VALUES, InvalidOid))
+	{
+		cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge terms",
+										   ALLOCSET_SMALL_SIZES);
+		old = MemoryContextSwitchTo(cache.mcxt);
+		cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, AccessShareLock)
+		{
+			CvgBranch  *branch = read_branch(&rows);
+
+			cache.branches = lappend(cache.branches, branch);
+			if (strcmp(branch->name, cvg_node_name) == 0)
+				cache.own = branch;
+		}
+		MemoryContextSwitchTo(old);
+	}
+	cache.relations = relations;
+}
+
+/* Make the cache valid. */
+static inline void
+validate(void)
+{
+	if (unlikely(cache.relations != cvg_relations_version()))
+		load();
+}
+
+List *
+cvg_branches(void)
+{
+	validate();
+	return cache.branches;
+}
+
+const CvgBranch *
+cvg_branch_find(const char *name)
+{
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+	{
+		if (strcmp(branch->name, name) == 0)
+			return branch;
+	}
+	return NULL;
+}
+
+const CvgBranch *
+cvg_own_branch(void)
+{
+	validate();
+	return cache.own;
+}
+
+void
+cvg_branch_declare(const char *name, const char *owns)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.branch_values AS b VALUES ($1, $2::text[])"
+						   " ON CONFLICT (node_name) DO UPDATE SET owns = excluded.owns"
+						   " WHERE NOT (b.owns @> excluded.owns AND b.owns <@ excluded.owns)",
+						   "ss", name, owns);
+	CommandCounterIncrement();
+}
+
+/* ----------------------------------------------------------------
+ *		Changes of the terms
+ * ----------------------------------------------------------------
+ */
+
+/* Have all processes read the terms again, and this one from its next command on. */
+static void
+announce_change(void)
+{
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_BRANCH_VALUES));
+	terms_changed = true;
+	cvg_arm(CVG_ON_DDL);
+}
+
+/* Tell the processes that serve branches of new terms.  A step at the end of a transaction. */
+void
+cvg_terms_at_end(CvgXactEnd end)
+{
+	CvgDb	   *db = terms_changed && end == CVG_COMMITTED ? cvg_db_find(MyDatabaseId) : NULL;
+
+	CVG_ASSERT_ARMED(terms_changed);
+	if (db != NULL)
+		cvg_members_version_bump(db);
+	terms_changed = false;
+}
+
+void
+cvg_terms_refresh(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	uint64		members = db != NULL ? cvg_members_version(db) : 0;
+
+	AcceptInvalidationMessages();
+	if (members != cache.members)
+		cache.relations = 0;
+	cache.members = members;
+}
+
+uint64
+cvg_terms_version(void)
+{
+	validate();
+	return cache.version;
+}
+
+/* The trigger on converge.branch_values.  A branch whose values change marks the split tables. */
+CVG_FUNCTION(branch_values_changed)
+{
+	TriggerData *trigger = (TriggerData *) fcinfo->context;
+	char	   *name;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) ||
+		RelationGetRelid(trigger->tg_relation) != cvg_table_oid(CVG_T_BRANCH_VALUES))
+		cvg_report_not_trigger("branch_values_changed");
+	announce_change();
+	name = SPI_getvalue(trigger->tg_trigtuple, RelationGetDescr(trigger->tg_relation),
+						VALUES_NODE_NAME);
+	if (!TRIGGER_FIRED_BY_UPDATE(trigger->tg_event) || strcmp(name, cvg_node_name) != 0)
+		return PointerGetDatum(NULL);
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if (cvg_table_access(relid).read == CVG_REACH_OWN)
+			cvg_stale_table_mark(relid);
+	}
+	return PointerGetDatum(NULL);
+}
+
+/* ----------------------------------------------------------------
+ *		Tables
+ * ----------------------------------------------------------------
+ */
+
+/* Return the fixed access of one of our replicated tables. */
+static CvgReach
+reach_of_our_table(CvgSlice name)
+{
+	for (int i = 0; i < lengthof(shared_tables); i++)
+	{
+		if (cvg_slice_eq(name, cvg_slice_cstring(shared_tables[i])))
+			return CVG_REACH_ALL;
+	}
+	return CVG_REACH_NONE;
+}
+
+CvgAccess
+cvg_table_access(Oid rootid)
+{
+	CvgAccess	access = {CVG_REACH_NONE};
+	const char *schema = get_namespace_name(get_rel_namespace(rootid));
+
+	if (schema != NULL && strcmp(schema, CVG_SCHEMA) == 0)
+		return (CvgAccess) {reach_of_our_table(cvg_slice_cstring(get_rel_name(rootid)))};
+	cvg_foreach_row(rows, CVG_T_BRANCH_ACCESS, rootid, AccessShareLock)
+	{
+		access = (CvgAccess) {
+			DatumGetInt16(cvg_rows_get(&rows, ACCESS_READ)),
+			DatumGetInt16(cvg_rows_get(&rows, ACCESS_WRITE)),
+			DatumGetInt16(cvg_rows_get(&rows, ACCESS_SPLIT_COLUMN)),
+			DatumGetBool(cvg_rows_get(&rows, ACCESS_DELETES)),
+			{cvg_rows_get_text(&rows, ACCESS_SET_BY),
+			DatumGetInt64(cvg_rows_get(&rows, ACCESS_SET_AT))}
+		};
+	}
+	if (access.set.stamp == 0 && cvg_is_migration_table(rootid))
+		access.read = CVG_REACH_ALL;
+	return access;
+}
+
+void
+cvg_table_access_store(Oid rootid, const CvgAccess *access)
+{
+	Assert(access->set.stamp > 0);
+	if (cvg_dots_cmp(access->set, cvg_table_access(rootid).set) <= 0)
+		return;
+	cvg_rows_delete_all(CVG_T_BRANCH_ACCESS, rootid);
+	announce_change();
+	cvg_rows_add(CVG_T_BRANCH_ACCESS,
+				 (Datum[]) {ObjectIdGetDatum(rootid), Int16GetDatum(access->read),
+				 Int16GetDatum(access->write), Int16GetDatum(access->split_column),
+				 BoolGetDatum(access->deletes), Int64GetDatum(access->set.stamp),
+				 CStringGetTextDatum(cvg_slice_string(access->set.replica))},
+				 (bool[ACCESS_SET_BY]) {false}, ACCESS_SET_BY);
+}
+
+void
+cvg_table_access_forget(Oid rootid)
+{
+	if (!cvg_rows_any(CVG_T_BRANCH_ACCESS, rootid))
+		return;
+	cvg_rows_delete_all(CVG_T_BRANCH_ACCESS, rootid);
+	announce_change();
+}
+
+bool
+cvg_has_terms(void)
+{
+	return cvg_branches() != NIL ||
+		(cvg_installed(CVG_CAP_BRANCHES) && cvg_rows_any(CVG_T_BRANCH_ACCESS, InvalidOid));
+}
+
+/*
+ * Set the place and type of the split column in a rule.  They stay unset if the descriptor is from
+ * before the column was in the key, or before its values were converted.
+ */
+static void
+find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescriptor *desc)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
+	const CvgPastColumn *now = cvg_past_last(past, npast, attnum);
+	const CvgPastColumn **then = palloc_array(const CvgPastColumn *, desc->ncolumns + npast);
+
+	if (now == NULL)
+		return;
+	cvg_past_find(past, npast, desc, then);
+	for (int i = 0; i < desc->nkeys; i++)
+	{
+		const CvgPastColumn *column = then[desc->keycols[i]];
+		CvgSlice	type_name = desc->columns[desc->keycols[i]].type_name;
+		CvgSplitType type = cvg_split_type(cvg_type_base(type_name));
+
+		if (column != NULL && column->attnum == attnum && type != CVG_SPLIT_UNFIT &&
+			type == cvg_split_type(cvg_type_base(now->type_name)) &&
+			cvg_past_steps(past, npast, column, then + desc->ncolumns) == 0)
+		{
+			rule->keypos = i + 1;
+			rule->type = type;
+		}
+	}
+}
+
+/* Return the rule of a descriptor, without the values of a branch. */
+static CvgRule
+make_rule(const CvgDescriptor *desc)
+{
+	CvgPastTable table;
+	CvgAccess	access;
+	CvgRule		rule = {CVG_REACH_NONE};
+
+	if (cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
+		return (CvgRule) {reach_of_our_table(desc->table)};
+	if (!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
+		return rule;
+	access = cvg_table_access(table.relid);
+	rule = (CvgRule) {access.read, access.write, access.deletes};
+	if (access.split_column != 0)
+		find_split_column(&rule, table.relid, access.split_column, desc);
+	return rule;
+}
+
+CvgRule
+cvg_branch_rule(const char *name, const CvgDescriptor *desc)
+{
+	const CvgBranch *branch = cvg_branch_find(name);
+	uint64		version = cache.version;
+	CachedRule *cached;
+	CvgRule		rule = {CVG_REACH_NONE};
+
+	if (branch == NULL)
+		return rule;
+	if (cache.rules == NULL)
+		cache.rules = CVG_HASH_CREATE("pg_converge rules", uint64, CachedRule, cache.mcxt);
+	cached = hash_search(cache.rules, &desc->hash, HASH_FIND, NULL);
+	rule = cached != NULL ? cached->rule : make_rule(desc);
+	if (cached == NULL && version == cache.version)
+		((CachedRule *) hash_search(cache.rules, &desc->hash, HASH_ENTER, NULL))->rule = rule;
+	rule.owned = branch->owned[rule.type];
+	return rule;
+}

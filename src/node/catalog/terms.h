@@ -1,0 +1,84 @@
+/*-------------------------------------------------------------------------
+ *
+ * terms.h
+ *	  The terms of branches: which values each owns, and what they may do in each table.
+ *
+ * core/log/subset.h defines the words.  converge.branch_values has a row for each *declared*
+ * branch, also after its removal, and is replicated.  converge.branch_access has the *access* of
+ * each table, by OID, and each node keeps its own (schema/replicate/branch_access.c).
+ *
+ * All functions need a transaction.  Their results are cached, and pointers in them are valid until
+ * the transaction ends.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CATALOG_TERMS_H
+#define CVG_CATALOG_TERMS_H
+
+#include "node/compat.h"
+
+#include "access/attnum.h"
+#include "core/log/subset.h"
+
+/* A declared branch. */
+typedef struct CvgBranch
+{
+	const char *name;
+	List	   *owns;			/* its values (char *), as the user has given them */
+	CvgOwned	owned[CVG_SPLIT_UNFIT];
+} CvgBranch;
+
+/* Return the declared branches (CvgBranch *), including removed ones. */
+extern List *cvg_branches(void);
+
+/* Return the declared branch of this name, or NULL. */
+extern const CvgBranch *cvg_branch_find(const char *name);
+
+/* Return this node if it is a declared branch, or NULL.  This is cheap enough for every row. */
+extern const CvgBranch *cvg_own_branch(void);
+
+/* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
+extern void cvg_branch_declare(const char *name, const char *owns);
+
+/* What branches may do in a table. */
+typedef struct CvgAccess
+{
+	CvgReach	read;
+	CvgReach	write;
+	AttrNumber	split_column;	/* of the root; 0 unless one of the rights is CVG_REACH_OWN */
+	bool		deletes;
+	CvgDot		set;			/* when and by whom it was set; CVG_NO_DOT if never */
+} CvgAccess;
+
+/*
+ * Return the access of a table that is or was replicated, which must not be a partition.  If nobody
+ * has set it, that is the default for the table.  Our own tables have a fixed one.
+ */
+extern CvgAccess cvg_table_access(Oid rootid);
+
+/* Store the access of a table on this node, unless it has one that was set later. */
+extern void cvg_table_access_store(Oid rootid, const CvgAccess *access);
+
+/* Delete the access of a table that is dropped. */
+extern void cvg_table_access_forget(Oid rootid);
+
+/* Has anybody declared a branch, or set the access of a table? */
+extern bool cvg_has_terms(void);
+
+/*
+ * Return what the named branch may do with rows that have this descriptor, which may be an earlier
+ * one.  A branch that is not declared may do nothing.  Locks no table of a user.
+ */
+extern CvgRule cvg_branch_rule(const char *name, const CvgDescriptor *desc);
+
+/*
+ * Make the answers of these functions include all terms that have committed by now.  Call after
+ * reading what is to be filtered.  Otherwise a change is noticed when the process next takes a
+ * lock.
+ */
+extern void cvg_terms_refresh(void);
+
+/* Return a number that changes whenever the answers of these functions may have changed. */
+extern uint64 cvg_terms_version(void);
+
+#endif							/* CVG_CATALOG_TERMS_H */

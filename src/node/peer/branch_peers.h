@@ -1,0 +1,26 @@
+/*-------------------------------------------------------------------------
+ *
+ * branch_peers.h
+ *	  Which nodes, and which callers, are branches.
+ *
+ * A node is a branch if our list of peers calls it one, or if it is declared
+ * (node/catalog/terms.h).  Either is enough, so that a restored office does not take a branch for a
+ * full shop.  The functions need a transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_PEER_BRANCH_PEERS_H
+#define CVG_PEER_BRANCH_PEERS_H
+
+#include "node/compat.h"
+
+/* Is the named node a branch? */
+extern bool cvg_node_is_branch(const char *name);
+
+/*
+ * Return the name of the branch whose role this session's client has, or NULL.  All that is sent to
+ * the client must be filtered by that branch's terms.  The name is valid until the next call.
+ */
+extern const char *cvg_caller_branch(void);
+
+#endif							/* CVG_PEER_BRANCH_PEERS_H */
