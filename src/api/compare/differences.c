@@ -201,7 +201,7 @@ compare_totals(CompareState *c, Sums *sums)
 	uint64		columns;
 
 	send_request(c, CVG_SUMS_TOTAL, NULL, NULL, 0);
-	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), false, add_to_sums, &sums->here);
+	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), CVG_ALL_ROWS, false, add_to_sums, &sums->here);
 	receive_only_message(c, &r);
 	sums->unexplained = cvg_get_u64(&r) - cvg_sums_total(&sums->here);
 	sums->rows = cvg_get_int64(&r);
@@ -330,7 +330,7 @@ compare_leaf_rows(CompareState *c, int *leaves, int n)
 	for (int i = 0; i < n; i++)
 		here.wanted[leaves[i]] = true;
 	send_request(c, CVG_SUMS_ROWS, leaves, NULL, n);
-	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), false, add_if_wanted, &here);
+	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), CVG_ALL_ROWS, false, add_if_wanted, &here);
 	while (receive_message(c, &r))
 	{
 		while (!cvg_reader_at_end(&r))

@@ -566,7 +566,7 @@ CVG_FUNCTION(converge_digest)
 						"hides rows from the current user",
 						RelationGetRelationName(rel))));
 	(void) cvg_check_replicated(rel);
-	cvg_rows_hash(rel, GetActiveSnapshot(), false, add_row, &digest);
+	cvg_rows_hash(rel, GetActiveSnapshot(), CVG_ALL_ROWS, false, add_row, &digest);
 	table_close(rel, NoLock);
 	PG_RETURN_TEXT_P(
 		cstring_to_text(psprintf("%016llx%016llx:%lld", (unsigned long long) digest.high,

@@ -99,6 +99,7 @@ typedef struct Answer
 	/* while tables are read */
 	ResourceOwner reading;		/* has the snapshot and the locks */
 	Snapshot	snapshot;
+	CvgRowFilter filter;
 	uint64		next_xid;		/* read after the snapshot was taken */
 	CvgSlice	horizon;		/* the snapshot has all writes up to these timestamps */
 	int64	   *pending;		/* by origin slot: the seq that our entries may depend on */
@@ -411,7 +412,7 @@ end_scan(Answer *a)
 
 	a->stage = differing != NIL ? READ_KEYS : SEND_ROWS;
 	if (differing != NIL)
-		a->scan = cvg_row_scan_begin(differing, a->snapshot, NULL, NULL);
+		a->scan = cvg_row_scan_begin(differing, a->snapshot, a->filter, NULL, NULL);
 	MemoryContextSwitchTo(old);
 }
 
@@ -438,21 +439,22 @@ read_rows(Answer *a)
 	TimestampTz began = GetCurrentTimestamp();
 	int			nest = cvg_codec_enter();
 	CvgScannedRow *row;
+	bool		more;
 
 	Assert(a->stage == READ_ROWS || a->stage == READ_KEYS);
 	cvg_lift_temp_file_limit(&nest);
 	cvg_requester->flush();
 	CurrentResourceOwner = a->reading;
-	for (uint64 n = 1; (row = cvg_row_scan_next(a->scan)) != NULL; n++)
+	for (uint64 n = 1; (more = cvg_row_scan_step(a->scan, &row)); n++)
 	{
-		if (a->census != NULL)
+		if (row != NULL && a->census != NULL)
 			cvg_census_count(a->census, a->scan, row);
-		if (a->stage == READ_ROWS && !was_sent_ahead(a, row))
+		if (row != NULL && a->stage == READ_ROWS && !was_sent_ahead(a, row))
 			sort_row(a, row, outer);
 		if (n % 256 == 0 && cvg_has_passed(began, GetCurrentTimestamp(), WORKING_MS))
 			break;
 	}
-	if (row == NULL)
+	if (!more)
 		end_scan(a);
 	CurrentResourceOwner = outer;
 	queue_working(a);
@@ -560,16 +562,17 @@ begin_answer(Answer *a, CvgSlice request)
 	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
+	a->filter = cvg_send_filter(a->db);
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(a->db);
-	if (a->wants_tail)
+	if (a->wants_tail && a->filter.branch == NULL)
 		cvg_tail_queue_all(a->db, a->snapshot, &a->start, &a->last);
 	queue_unapplied(a);
 	queue_promises(a);
 	if (a->req.census.len > 0)
 		a->census = cvg_census_begin(a->req.census, queue_keys, a);
-	a->scan = cvg_row_scan_begin(cvg_registered_tables(), a->snapshot, begin_table, a);
+	a->scan = cvg_row_scan_begin(cvg_registered_tables(), a->snapshot, a->filter, begin_table, a);
 	cvg_row_scan_add_detached(a->scan, detached);
 	CurrentResourceOwner = outer;
 	return a;

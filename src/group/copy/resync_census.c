@@ -192,7 +192,7 @@ scan_tables(CvgCensus *census, Snapshot *snapshot)
 		relids = lappend_oid(relids, table->relid);
 	cvg_row_scan_lock(relids);
 	*snapshot = RegisterSnapshot(GetLatestSnapshot());
-	return cvg_row_scan_begin(relids, *snapshot, NULL, NULL);
+	return cvg_row_scan_begin(relids, *snapshot, CVG_ALL_ROWS, NULL, NULL);
 }
 
 /* ----------------------------------------------------------------

@@ -64,6 +64,12 @@ cvg_send_answer(FunctionCallInfo fcinfo, CvgSendBeginFn begin, CvgSendNextFn nex
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
 }
 
+CvgRowFilter
+cvg_send_filter(CvgDb *db)
+{
+	return cvg_caller_filter();
+}
+
 CvgSlice
 cvg_send_horizon(CvgDb *db)
 {

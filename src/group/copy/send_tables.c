@@ -55,6 +55,7 @@ typedef struct Sender
 	List	   *tables;			/* CvgCopyPosition *: those that have not been begun */
 	List	   *locked;			/* OIDs of those that were locked before the snapshot */
 	Snapshot	snapshot;		/* NULL after the end */
+	CvgRowFilter filter;
 	uint64		next_xid;		/* read after the snapshot was taken */
 	CvgMessages ready;			/* messages that wait to be returned */
 	uint64		messages;		/* how many were sent */
@@ -134,7 +135,7 @@ begin_table(Sender *s, const CvgCopyPosition *wanted)
 
 	MemoryContextReset(s->table_mcxt);
 	old = MemoryContextSwitchTo(s->table_mcxt);
-	s->scan = cvg_row_scan_begin_at(relid, s->snapshot,
+	s->scan = cvg_row_scan_begin_at(relid, s->snapshot, s->filter,
 									Min(s->position.row >> OFFSET_BITS, MaxBlockNumber));
 	MemoryContextSwitchTo(old);
 	relation_close(rel, NoLock);
@@ -148,13 +149,14 @@ static void
 queue_rows(Sender *s)
 {
 	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ROWS);
+	CvgScannedRow *row;
 	size_t		empty;
 	bool		more = true;
 
 	cvg_put_u64(&buf, s->descriptor);
 	empty = buf.len;
 	while (buf.len < MESSAGE_BYTES && s->rows < RESUME_ROWS &&
-		   (more = cvg_row_scan_next(s->scan) != NULL))
+		   (more = cvg_row_scan_step(s->scan, &row)))
 	{
 		ItemPointer tid = &cvg_row_scan_tuple(s->scan)->t_self;
 		int64		row_number = (int64) ItemPointerGetBlockNumber(tid) << OFFSET_BITS |
@@ -164,7 +166,7 @@ queue_rows(Sender *s)
 		if (row_number < s->position.row)
 			continue;
 		s->position.row = row_number + 1;
-		if (cvg_send_is_settled(s->scan, &s->basis, s->next_xid))
+		if (row != NULL && cvg_send_is_settled(s->scan, &s->basis, s->next_xid))
 			cvg_row_scan_put_insert(s->scan, &buf);
 	}
 	s->bytes += buf.len;
@@ -227,6 +229,7 @@ begin_sending(CvgSlice request)
 	AtEOXact_GUC(true, nest);
 	s->snapshot = RegisterSnapshot(GetLatestSnapshot());
 	s->next_xid = U64FromFullTransactionId(ReadNextFullTransactionId());
+	s->filter = cvg_caller_filter();
 
 	/* flush all that we show: a row state outside the table may be newer than its settled row */
 	XLogFlush(cvg_log_message("pg_converge", "", 0));

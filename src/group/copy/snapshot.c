@@ -35,6 +35,7 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -76,6 +77,7 @@ typedef struct Copy
 	CvgDb	   *db;
 	CvgJoinStart start;
 	Snapshot	snapshot;
+	CvgRowFilter filter;
 	Phase		phase;
 	bool		compress;
 	uint64		messages;		/* how many were sent */
@@ -418,6 +420,8 @@ queue_leaves(Copy *copy)
 			continue;
 		}
 		begin_table(info, copy);
+		if (cvg_filter_hides_table(copy->filter, info))
+			continue;
 		foreach_oid(relid, tree)
 			queue_leaf(copy, relid);
 	}
@@ -522,6 +526,7 @@ queue_start(Copy *copy, int64 last_seq)
 	cvg_row_scan_lock(cvg_registered_tables());
 	horizon = cvg_send_horizon(copy->db);
 	cvg_handover_begin(&ops, copy, &copy->start);
+	copy->filter = cvg_send_filter(copy->db);
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(copy->db);
@@ -550,8 +555,13 @@ begin_snapshot(CvgSlice request)
 		copy->phase = SEND_END;
 		return copy;
 	}
+	if (cvg_caller_branch() != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("a branch may call converge.snapshot() only for the list of tables")));
 	(void) queue_start(copy, req.last_seq);
-	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
+	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, copy->filter,
+									begin_table, copy);
 	copy->tail = cvg_tail_begin(copy->db, copy->snapshot, &copy->start);
 	return copy;
 }
@@ -580,7 +590,7 @@ begin_copy_start(CvgSlice request)
 	cvg_put_basis(&buf, &(CvgCopyBasis) {full_xid(copy->snapshot->xmin), cvg_buf_slice(&known),
 										 copy->start.progress});
 	cvg_message_put(&copy->ready, &buf);
-	copy->rows = cvg_row_scan_begin(own, copy->snapshot, begin_table, copy);
+	copy->rows = cvg_row_scan_begin(own, copy->snapshot, copy->filter, begin_table, copy);
 	return copy;
 }
 

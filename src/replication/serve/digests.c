@@ -14,6 +14,8 @@
  *
  * converge.fetch(): the peer needs the whole of one row to apply a change.
  *
+ * To a branch, the rows outside its subset are absent.
+ *
  * None of them checks privileges on the table: the functions themselves are granted to peers.
  *
  *-------------------------------------------------------------------------
@@ -90,7 +92,7 @@ sum_rows(Relation rel)
 	/* an error must not leave partial sums marked as valid */
 	summed = InvalidOid;
 	memset(sums, 0, sizeof(CvgSums));
-	cvg_rows_hash(rel, GetActiveSnapshot(), true, add_row, sums);
+	cvg_rows_hash(rel, GetActiveSnapshot(), cvg_caller_filter(), true, add_row, sums);
 	summed = RelationGetRelid(rel);
 }
 
@@ -123,8 +125,16 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 	for (int i = 0; i < req->n; i++)
 		wanted[req->numbers[i]] = true;
 	answer->wanted = wanted;
-	cvg_rows_hash(rel, GetActiveSnapshot(), true, send_row, answer);
+	cvg_rows_hash(rel, GetActiveSnapshot(), cvg_caller_filter(), true, send_row, answer);
 	send_message(answer);
+}
+
+/* Make the row that was just looked up by a key absent, unless the caller may read it. */
+static void
+hide_unless_readable(const CvgRel *root, CvgSlice key, CvgFetchAnswer *row)
+{
+	if (!cvg_filter_passes(cvg_caller_filter(), root->desc, key))
+		*row = (CvgFetchAnswer) {0};
 }
 
 /*
@@ -146,7 +156,8 @@ send_keys(Answer *answer, CvgRel *rel, CvgSlice shape, const CvgSumsRequest *req
 												   ALLOCSET_DEFAULT_SIZES);
 
 	Assert(req->what == CVG_SUMS_KEYS);
-	cvg_put_u8(&answer->buf, cvg_shelf_any_quarantined(rel->rootid, &none));
+	cvg_put_u8(&answer->buf,
+			   cvg_caller_filter().branch != NULL || cvg_shelf_any_quarantined(rel->rootid, &none));
 	cvg_put_slice(&answer->buf, cvg_visible_clock(db));
 	cvg_put_slice(&answer->buf, shape);
 	send_message(answer);
@@ -166,6 +177,7 @@ send_keys(Answer *answer, CvgRel *rel, CvgSlice shape, const CvgSumsRequest *req
 		 */
 		if (beside.found != 0)
 			row.state = cvg_slice(NULL, 0);
+		hide_unless_readable(rel, req->keys[i], &row);
 		MemoryContextSwitchTo(old);
 		cvg_sums_put_row(&row, &descriptor, &answer->buf);
 		if (answer->buf.len >= MESSAGE_BYTES || i == req->n - 1)
@@ -308,6 +320,7 @@ CVG_FUNCTION(converge_fetch)
 	root = cvg_rel_by_oid(cvg_replicated_table(req.schema, req.table));
 	nest = cvg_rel_codec_enter(root);
 	cvg_row_lookup(root, req.key, &answer);
+	hide_unless_readable(root, req.key, &answer);
 	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);
 	if (answer.state.len == 0)

@@ -35,11 +35,12 @@ typedef struct HashScan
 	Snapshot	snapshot;
 	bool		gives_way;		/* fail if a command waits for the table? */
 	TimestampTz looked_at;		/* when we last checked for that */
-	uint64		rows;			/* number of rows hashed, if gives_way */
+	uint64		rows;			/* number of rows read, if gives_way */
 	CvgRowHashFn fn;
 	void	   *arg;
 	int		   *order;			/* indexes of the columns to hash, sorted by name */
 	int			ncolumns;
+	CvgRule		rule;			/* of the filter */
 } HashScan;
 
 /*
@@ -114,6 +115,9 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		cvg_rowstate_birth_bytes(state, &key);
 	else
 		cvg_rel_put_key(rel, slot, &key);
+	give_way(h);
+	if (!cvg_rule_reads(&h->rule, cvg_buf_slice(&key)))
+		return true;
 	cvg_rowstate_clock(state, &clock);
 	cvg_put_slice(&row, cvg_buf_slice(&key));
 	cvg_put_slice(&row, cvg_buf_slice(&clock));
@@ -129,12 +133,12 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 			order_value(&row, start, rel->desc->columns[h->order[i]].type_name);
 	}
 	h->fn(cvg_buf_slice(&key), XXH3_128bits(row.data, row.len), h->arg);
-	give_way(h);
 	return true;
 }
 
 void
-cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn, void *arg)
+cvg_rows_hash(Relation root, Snapshot snapshot, CvgRowFilter filter, bool gives_way,
+			  CvgRowHashFn fn, void *arg)
 {
 	HashScan		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
 	List	   *relids = cvg_table_tree(RelationGetRelid(root), AccessShareLock);
@@ -149,7 +153,10 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 		Relation	rel = table_open(relid, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
+		{
+			h.rule = cvg_filter_rule(filter, cvg_rel(rel)->desc);
 			(void) cvg_rel_scan(cvg_rel(rel), rel, snapshot, hash_row, &h);
+		}
 		table_close(rel, NoLock);
 	}
 	cvg_codec_leave(nest);

@@ -16,6 +16,7 @@
 #include "node/compat.h"
 
 #include "core/base/base.h"
+#include "storage/rows/row_filter.h"
 #include "utils/snapshot.h"
 
 #include <xxhash.h>
@@ -27,12 +28,13 @@
 typedef void (*CvgRowHashFn) (CvgSlice key, XXH128_hash_t hash, void *arg);
 
 /*
- * Call fn for each row that the snapshot sees in a replicated table and its partitions, in a memory
- * context that is reset after each.  The caller has locked the table.  With gives_way, the scan
- * ends with an error (55P03) soon after another command begins to wait for that lock.
+ * Call fn for each row that the snapshot sees in a replicated table and its partitions, and that
+ * the filter lets through, in a memory context that is reset after each.  The caller has locked the
+ * table.  With gives_way, the scan ends with an error (55P03) soon after another command begins to
+ * wait for that lock.
  */
-extern void cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
-						  void *arg);
+extern void cvg_rows_hash(Relation root, Snapshot snapshot, CvgRowFilter filter, bool gives_way,
+						  CvgRowHashFn fn, void *arg);
 
 /* Return a hash of the names and types of the columns that go into the hashes of rows. */
 extern uint64 cvg_columns_hash(Relation root);

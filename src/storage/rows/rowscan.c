@@ -33,6 +33,7 @@ struct CvgRowScan
 	MemoryContext mcxt;			/* lasts as long as the scan */
 	MemoryContext row_mcxt;		/* reset before each row */
 	Snapshot	snapshot;
+	CvgRowFilter filter;
 	CvgTableFn	begin_table;
 	void	   *arg;
 	int			ntables;
@@ -48,10 +49,12 @@ struct CvgRowScan
 	TupleTableSlot *slot;
 	bool		all_first;		/* do all rows of "rel" have its default state
 								 * (CvgRel.first_state)? */
+	CvgRule		rule;			/* of the filter, for the rows of "rel" */
 	CvgShelfScan shelf;			/* its scan is NULL until it has begun */
 	CvgShelved	shelved;		/* the current row of the shelf */
 
 	CvgScannedRow row;
+	bool		is_hidden;		/* the filter hides the current row */
 };
 
 /* Lock a table and its partitions for reading, and return their OIDs; NIL if it was dropped. */
@@ -78,11 +81,12 @@ cvg_row_scan_lock(List *tables)
 }
 
 CvgRowScan *
-cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table, void *arg)
+cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgRowFilter filter, CvgTableFn begin_table,
+				   void *arg)
 {
 	CvgRowScan *scan = palloc(sizeof(CvgRowScan));
 
-	*scan = (CvgRowScan) {.mcxt = CurrentMemoryContext,.snapshot = snapshot,
+	*scan = (CvgRowScan) {.mcxt = CurrentMemoryContext,.snapshot = snapshot,.filter = filter,
 	.begin_table = begin_table,.arg = arg,.row.location = CVG_ROW_LIVE};
 	scan->row_mcxt = AllocSetContextCreate(scan->mcxt, "pg_converge scanned row",
 										   ALLOCSET_DEFAULT_SIZES);
@@ -111,8 +115,8 @@ next_table(CvgRowScan *scan)
 
 	if (root == NULL)
 		return;
-	scan->leaves = leaves;
 	MemoryContextSwitchTo(scan->row_mcxt);
+	scan->leaves = cvg_filter_hides_table(scan->filter, root) ? NIL : leaves;
 	if (scan->begin_table != NULL)
 		scan->begin_table(root, scan->arg);
 	MemoryContextSwitchTo(scan->mcxt);
@@ -126,13 +130,16 @@ open_rows(CvgRowScan *scan, Oid relid)
 	scan->slot = table_slot_create(scan->rel, NULL);
 	scan->row.info = cvg_rel_or_detached(scan->rel);
 	scan->row.detached = cvg_rel(scan->rel) == NULL;
+	scan->rule = scan->row.detached ?
+		cvg_filter_detached_rule(scan->filter, scan->rel, scan->row.info) :
+		cvg_filter_rule(scan->filter, scan->row.info->desc);
 	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
 }
 
 CvgRowScan *
-cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block)
+cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, CvgRowFilter filter, BlockNumber block)
 {
-	CvgRowScan *scan = cvg_row_scan_begin(NIL, snapshot, NULL, NULL);
+	CvgRowScan *scan = cvg_row_scan_begin(NIL, snapshot, filter, NULL, NULL);
 	BlockNumber nblocks;
 
 	open_rows(scan, relid);
@@ -168,8 +175,9 @@ open_relation(CvgRowScan *scan)
 }
 
 /*
- * Take one step through the live rows, and return true if that has found a row with a state.  After
- * the last table, moves the scan on to the tombstones.  May switch to the row's memory context.
+ * Take one step through the live rows, and return true if that has found a row that has a state or
+ * is hidden.  After the last table, moves the scan on to the tombstones.  May switch to the row's
+ * memory context.
  */
 static bool
 read_live(CvgRowScan *scan)
@@ -192,6 +200,11 @@ read_live(CvgRowScan *scan)
 		return false;
 	}
 	MemoryContextSwitchTo(scan->row_mcxt);
+
+	scan->is_hidden = scan->rule.read != CVG_REACH_ALL &&
+		!cvg_rule_reads(&scan->rule, cvg_row_scan_key(scan));
+	if (scan->is_hidden)
+		return true;
 
 	/* cvg_rel_move_units() adapts a state to columns that were renamed or dropped since */
 	if (scan->all_first)
@@ -237,11 +250,13 @@ read_shelved(CvgRowScan *scan)
 	/* a tombstone without an image says only that the row was deleted */
 	image = cvg_reader(scan->shelved.image);
 	row->descriptor = image.len > sizeof(uint64) ? cvg_get_u64(&image) : row->info->desc->hash;
+	scan->is_hidden = scan->filter.branch != NULL &&
+		!cvg_filter_passes(scan->filter, cvg_row_scan_descriptor(scan), cvg_row_scan_key(scan));
 	return true;
 }
 
-CvgScannedRow *
-cvg_row_scan_next(CvgRowScan *scan)
+bool
+cvg_row_scan_step(CvgRowScan *scan, CvgScannedRow **row)
 {
 	MemoryContext old = CurrentMemoryContext;
 	bool		found = false;
@@ -254,7 +269,18 @@ cvg_row_scan_next(CvgRowScan *scan)
 		found = scan->row.location == CVG_ROW_LIVE ? read_live(scan) : read_shelved(scan);
 	}
 	MemoryContextSwitchTo(old);
-	return found ? &scan->row : NULL;
+	*row = found && !scan->is_hidden ? &scan->row : NULL;
+	return found;
+}
+
+CvgScannedRow *
+cvg_row_scan_next(CvgRowScan *scan)
+{
+	CvgScannedRow *row = NULL;
+
+	while (row == NULL && cvg_row_scan_step(scan, &row))
+		continue;
+	return row;
 }
 
 HeapTuple

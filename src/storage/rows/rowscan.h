@@ -6,7 +6,8 @@
  * This serves the code that copies rows to a node that joins or has fallen too far behind
  * (group/copy).  A scan returns the live rows of all its tables first, then their tombstones, and
  * then their quarantined rows.  It can be suspended between any two rows, so a set-returning
- * function can drive it.  Call it inside cvg_codec_enter().
+ * function can drive it.  It returns only the rows that its filter lets through.  Call it inside
+ * cvg_codec_enter().
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +17,7 @@
 #include "node/compat.h"
 
 #include "core/row/arrival.h"
+#include "storage/rows/row_filter.h"
 #include "storage/table/relinfo.h"
 #include "utils/snapshot.h"
 
@@ -44,13 +46,14 @@ extern void cvg_row_scan_lock(List *tables);
 /*
  * Begin a scan of tables (OIDs of roots) in the current memory context.  begin_table may be NULL.
  */
-extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table,
-									  void *arg);
+extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgRowFilter filter,
+									  CvgTableFn begin_table, void *arg);
 
 /*
  * Begin a scan of only the live rows of one locked heap relation, in physical order from "block".
  */
-extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block);
+extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, CvgRowFilter filter,
+										 BlockNumber block);
 
 /* Have a new scan also read these detached partitions, which cvg_detached_tables() has locked. */
 extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
@@ -60,6 +63,12 @@ extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
  * Rows that were written while triggers were off have no state, and are skipped.
  */
 extern CvgScannedRow *cvg_row_scan_next(CvgRowScan *scan);
+
+/*
+ * Go on like cvg_row_scan_next(), but also stop at a row that the filter hides, and then set *row
+ * to NULL.  Returns false after the last row.  This is for callers that must not be silent for long.
+ */
+extern bool cvg_row_scan_step(CvgRowScan *scan, CvgScannedRow **row);
 
 /* Return the tuple of the current row, or NULL unless the row is live and in a heap relation. */
 extern HeapTuple cvg_row_scan_tuple(CvgRowScan *scan);
