@@ -149,7 +149,7 @@ my @mutants = (
 	[ 'busy-counter-unknown', 'a wish for a counter that another node sells from fast is lost',
 		'src/core/members/rights.c', 'return n == 0 ? 1 : 0;', 'return 0;', 'test_rights' ],
 	[ 'witness-filled-up', 'rights go to a new member that may be a witness',
-		'src/core/members/rights.c', '|| !cvg_member_has_data(m)', '', 'test_rights' ],
+		'src/core/members/rights.c', '|| !cvg_has_reported_entry(m)', '', 'test_rights' ],
 	[ 'wishes-ignored', 'rights do not move to a node that runs short',
 		'src/core/members/rights.c', 'if (move->amount > 0 && !cvg_slice_eq(move->to, view->self)',
 		'if (move->amount < 0 && !cvg_slice_eq(move->to, view->self)', 'test_rights' ],

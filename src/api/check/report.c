@@ -347,7 +347,7 @@ put_lag_matrix(StringInfo out)
 	cvg_names_add(&nodes, db->node_name);
 	for (int i = 0; i < CVG_MAX_MEMBERS && nodes.n < MAX_NODES; i++)
 	{
-		if (!cvg_member_counts(&cvg_db_members(db)->slots[i]) ||
+		if (!cvg_member_has_data(&cvg_db_members(db)->slots[i]) ||
 			cvg_db_members(db)->slots[i].received_at == 0)
 			continue;
 		members[nodes.n] = &cvg_db_members(db)->slots[i];

@@ -47,7 +47,7 @@ list_dots(CvgDb *db, Dot *dots)
 		const CvgPeerSlot *link = cvg_peer_slot(db, m->node_name);
 		Dot		   *dot = &dots[n];
 
-		if (!cvg_member_votes(m))
+		if (!cvg_member_is_current(m))
 			continue;
 		*dot = (Dot) {.slot = cvg_member_index(db, m),.is_up = cvg_reported_lately(m->received_at)};
 		strlcpy(dot->name, m->node_name, CVG_NAME_LEN);

@@ -74,9 +74,9 @@ is_known_node(CvgDb *db, const char *name)
 {
 	CvgMemberSlot member;
 
-	/* cvg_member_votes() is false for a member that has been removed from the group */
+	/* cvg_member_is_current() is false for a member that has been removed from the group */
 	if (cvg_member_get(db, name, &member))
-		return cvg_member_votes(&member);
+		return cvg_member_is_current(&member);
 	return strcmp(name, cvg_node_name) == 0 || cvg_peer_find(db, name) >= 0;
 }
 

@@ -158,7 +158,7 @@ read_members(CvgDb *db, NodeRow *rows)
 		NodeRow    *row = &rows[n];
 
 		/* skip unused slots and forgotten members, and "expected" peers, which never answered */
-		if (!cvg_member_votes(m) || m->expected)
+		if (!cvg_member_is_current(m) || m->expected)
 			continue;
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 		strlcpy(row->name, m->node_name, CVG_NAME_LEN);

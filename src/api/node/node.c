@@ -205,7 +205,7 @@ warn_of_loss(CvgDb *db, const char *name)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	m = cvg_member_slot(db, cvg_slice_cstring(name));
 	link = cvg_peer_slot(db, name);
-	if (m != NULL && cvg_member_counts(m))
+	if (m != NULL && cvg_member_has_data(m))
 	{
 		bool		same_life = link != NULL && strcmp(link->replica_id, m->replica_id) == 0;
 

@@ -177,7 +177,7 @@ CVG_FUNCTION(staleness)
 		int64		lacking = 0;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		counts = cvg_member_counts(m);
+		counts = cvg_member_has_data(m);
 		strlcpy(name, m->node_name, CVG_NAME_LEN);
 		age = cvg_member_staleness(db, m);
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));

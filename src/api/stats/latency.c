@@ -46,7 +46,7 @@ is_current_replica_id(const CvgMemberSlot *members, int nmembers, const char *re
 {
 	for (int i = 0; i < nmembers; i++)
 	{
-		if (cvg_member_counts(&members[i]) && strcmp(members[i].replica_id, replica_id) == 0)
+		if (cvg_member_has_data(&members[i]) && strcmp(members[i].replica_id, replica_id) == 0)
 			return true;
 	}
 	return false;

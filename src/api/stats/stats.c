@@ -188,7 +188,7 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		peer = cvg_peer_slot(db, m->node_name);
 		answers = peer != NULL && peer->state == CVG_PEER_STREAMING && cvg_reported_lately(peer->last_contact);
 		answers |= m->in_use && cvg_peer_is_relayed(db, m);
-		own = cvg_member_counts(m) ? cvg_own_slot(db) : -1;
+		own = cvg_member_has_data(m) ? cvg_own_slot(db) : -1;
 		had = own < 0 ? own_seq : m->progress[own];
 		horizon = own < 0 ? 0 : m->horizon[own];
 		if (own >= 0)
@@ -200,14 +200,14 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		cvg_put_row(fcinfo,
 					cvg_col_text(m->node_name),
 					cvg_col(CStringGetTextDatum(m->replica_id)),
-					cvg_col_bool(!cvg_member_votes(m)),
+					cvg_col_bool(!cvg_member_is_current(m)),
 					cvg_col_time(m->received_at),
 					cvg_col_time(m->pulled_at),
 					cvg_col_int8(own_seq - had),
 					cvg_col_time(horizon),
 					cvg_col_int8(sizes && had < own_seq ? cvg_ownlog_size_from(ours.id, had + 1) : 0),
 					cvg_col_time(had == own_seq || horizon == 0 ? 0 : horizon + (int64) cvg_max_hint_age_s * USECS_PER_SEC),
-					cvg_col_bool(cvg_member_votes(m) && (cvg_reported_lately(m->pulled_at) || answers)));
+					cvg_col_bool(cvg_member_is_current(m) && (cvg_reported_lately(m->pulled_at) || answers)));
 	}
 	for (int i = 0; i < nremoved; i++)
 		cvg_put_row(fcinfo, cvg_col_text(removed[i].node_name), cvg_col_text(removed[i].replica_id),

@@ -134,7 +134,7 @@ has_served(const CvgRightsView *view, const CvgShortage *wish, CvgSlice counter)
 }
 
 bool
-cvg_member_has_data(const CvgMember *member)
+cvg_has_reported_entry(const CvgMember *member)
 {
 	if (member->report.progress.len > 0)
 	{
@@ -196,7 +196,7 @@ fill_up(const CvgRightsView *view, const CvgRights *rights, int n, int64 keep, C
 	{
 		int64		has = usable(rights, n, m->report.replica_id);
 
-		if (is_removed(m) || !cvg_member_has_data(m))
+		if (is_removed(m) || !cvg_has_reported_entry(m))
 			continue;
 		if (has > own || (has == own && cvg_slice_cmp(m->report.replica_id, view->self) < 0))
 			return false;

@@ -65,7 +65,7 @@ extern CvgHolder cvg_rights_holder(const CvgRightsView *view, CvgSlice replica, 
  * Has a member reported any entry?  Only then is it filled up.  A new witness, which could never
  * hand rights back, may be heard of before it is known to be one.
  */
-extern bool cvg_member_has_data(const CvgMember *member);
+extern bool cvg_has_reported_entry(const CvgMember *member);
 
 /* Rights that go from one replica to another, of which one is this node. */
 typedef struct CvgRightsMove

@@ -318,7 +318,7 @@ members_object(CvgDb *db)
 		/* node names need no escapes */
 		if (!m->expected)
 			appendStringInfo(&out, "%s\"%s\":%s", out.len > 0 ? "," : "", m->node_name,
-							 cvg_member_votes(m) ? "false" : "true");
+							 cvg_member_is_current(m) ? "false" : "true");
 	}
 	for (int i = 0; i < nremoved; i++)
 		appendStringInfo(&out, "%s\"%s\":true", out.len > 0 ? "," : "", removed[i].node_name);

@@ -84,7 +84,7 @@ other_data_members(CvgDb *db)
 
 	for (int i = 0; i < n; i++)
 	{
-		if (cvg_member_counts(&slots[i]))
+		if (cvg_member_has_data(&slots[i]))
 			members = lappend(members, &slots[i]);
 	}
 	return members;

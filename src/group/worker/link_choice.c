@@ -55,7 +55,7 @@ has_older_member(CvgDb *db)
 {
 	cvg_foreach_member(m, db)
 	{
-		if (cvg_member_counts(m) && m->release_at != 0 &&
+		if (cvg_member_has_data(m) && m->release_at != 0 &&
 			!cvg_release_has(m->release, CVG_CAP_LARGE_GROUPS))
 			return true;
 	}

@@ -316,7 +316,7 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 		stop_receiver(m, cvg_peer_index(db, slot));
 		cvg_dialer_stop(cvg_peer_index(db, slot));
 	}
-	cvg_member_expect(db, spec->name);
+	cvg_member_expect(db, spec->name, cvg_conninfo_is_branch(spec->conninfo));
 }
 
 static void
@@ -618,6 +618,8 @@ make_ready(Manager *m)
 	cvg_worker_begin();
 	left_over = is_left_over(m->db);
 	fits = !left_over && cvg_identity_load(m->db);
+	if (!left_over)
+		cvg_members_mark_branches(m->db);
 	cvg_worker_commit();
 	if (left_over)
 		end_for_good(m);

@@ -117,7 +117,7 @@ hash_of_members(const CvgRightsView *view)
 
 	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
 		hash += cvg_hash_string(cvg_slice_string(m->report.replica_id)) *
-			((m->report.flags & CVG_REPORT_FORGOTTEN) == 0 ? (cvg_member_has_data(m) ? 1 : 7) :
+			((m->report.flags & CVG_REPORT_FORGOTTEN) == 0 ? (cvg_has_reported_entry(m) ? 1 : 7) :
 			 cvg_member_settled(m, view->members, view->nmembers, view->progress) ? 3 : 5);
 	return hash;
 }

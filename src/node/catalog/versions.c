@@ -138,7 +138,7 @@ cvg_versions_settled(CvgDb *db)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
-		settled &= !cvg_member_votes(m) || m->release >= library;
+		settled &= !cvg_member_is_current(m) || m->release >= library;
 	LWLockRelease(&db->lock);
 	return settled;
 }
@@ -164,7 +164,7 @@ others_run(CvgDb *db, int release, char *laggard)
 	{
 		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
 
-		found = cvg_member_votes(slot) && release_of(db, slot) < release;
+		found = cvg_member_is_current(slot) && release_of(db, slot) < release;
 		if (found && laggard != NULL)
 			strlcpy(laggard, slot->node_name, CVG_NAME_LEN);
 	}
@@ -194,7 +194,7 @@ cvg_member_is_known_to_lack(CvgDb *db, CvgCapability capability)
 	(void) cvg_members_known_soon(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
-		found |= cvg_member_votes(m) && m->release_at != 0 && m->release < release;
+		found |= cvg_member_is_current(m) && m->release_at != 0 && m->release < release;
 	LWLockRelease(&db->lock);
 	return found;
 }
@@ -261,7 +261,7 @@ cvg_known_nodes_have(CvgDb *db, CvgCapability capability, char *laggard)
 	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
 		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n && all; m++)
 	{
-		all = !cvg_member_counts(m) || m->expected || release_of(db, m) >= release;
+		all = !cvg_member_has_data(m) || m->expected || release_of(db, m) >= release;
 		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
 	}
 	LWLockRelease(&db->lock);

@@ -14,6 +14,8 @@
 
 #include "node/compat.h"
 
+#include "node/shmem.h"
+
 /* Is the named node a branch? */
 extern bool cvg_node_is_branch(const char *name);
 
@@ -22,5 +24,14 @@ extern bool cvg_node_is_branch(const char *name);
  * the client must be filtered by that branch's terms.  The name is valid until the next call.
  */
 extern const char *cvg_caller_branch(void);
+
+/* End the sessions that a node's role has begun before it was known to be a branch's. */
+extern void cvg_branch_end_sessions(const char *name);
+
+/*
+ * Raise an ERROR unless this is a replica id of the named branch, and is known here or within the
+ * limit for new ones.  Needs no transaction; takes CvgDb.lock.
+ */
+extern void cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id);
 
 #endif							/* CVG_PEER_BRANCH_PEERS_H */

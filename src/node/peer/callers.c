@@ -189,7 +189,7 @@ is_removed(const RoleUser *user)
 		return false;
 	db = cvg_db_find(MyDatabaseId);
 	return user->is_removed ||
-		(db != NULL && cvg_member_get(db, user->name, &member) && !cvg_member_votes(&member));
+		(db != NULL && cvg_member_get(db, user->name, &member) && !cvg_member_is_current(&member));
 }
 
 /* Is this node, which may be NULL, a member or expected? */
@@ -267,7 +267,7 @@ is_member_itself(const char *name, const char *replica_id)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgMemberSlot member;
 
-	return db != NULL && cvg_member_get(db, name, &member) && cvg_member_votes(&member) &&
+	return db != NULL && cvg_member_get(db, name, &member) && cvg_member_is_current(&member) &&
 		strcmp(member.replica_id, replica_id) == 0;
 }
 

@@ -139,7 +139,7 @@ cvg_member_excused_until(CvgDb *db, const CvgMemberSlot *member)
 
 	/* a node that hears of nobody is probably the one that is away */
 	cvg_foreach_member(m, db)
-		cut_off &= !cvg_member_counts(m) || !cvg_reported_lately(m->received_at);
+		cut_off &= !cvg_member_has_data(m) || !cvg_reported_lately(m->received_at);
 	if (cut_off)
 		seconds = Max(seconds, allowance_of(db->node_name));
 	until = cvg_member_last_seen(db, member) + seconds * USECS_PER_SEC;

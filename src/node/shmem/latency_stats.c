@@ -47,7 +47,7 @@ is_everywhere(CvgDb *db, int64 seq)
 	{
 		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
-		if (!cvg_member_counts(m))
+		if (!cvg_member_has_data(m))
 			continue;
 		if (m->progress[own] < seq)
 			return false;

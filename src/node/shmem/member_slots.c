@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "catalog/objectaddress.h"
+#include "common/hashfn.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/slot_hints.h"
 #include "utils/fmgroids.h"
@@ -128,6 +129,63 @@ cvg_member_slot(CvgDb *db, CvgSlice node_name)
 			return slot;
 	}
 	return NULL;
+}
+
+void
+cvg_member_set_branch(CvgDb *db, CvgMemberSlot *slot, int reason, bool holds)
+{
+	bool		was_branch = slot->branch != 0;
+
+	slot->branch = holds ? slot->branch | reason : slot->branch & ~reason;
+	if (was_branch != (slot->branch != 0))
+		cvg_members_version_bump(db);
+}
+
+/* Return the hash of a name for CvgMemberTable.declared. */
+static uint64
+hash_name(const char *name)
+{
+	return hash_bytes_extended((const unsigned char *) name, (int) strlen(name), 0);
+}
+
+bool
+cvg_member_is_declared(CvgDb *db, const char *node_name)
+{
+	const CvgMemberTable *table = cvg_db_members(db);
+	uint64		hash = hash_name(node_name);
+
+	for (int i = 0; i < table->ndeclared; i++)
+	{
+		if (table->declared[i] == hash)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_member_declare_branch(CvgDb *db, const char *node_name)
+{
+	CvgMemberTable *table;
+	CvgMemberSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	table = cvg_db_members(db);
+	if (!cvg_member_is_declared(db, node_name) && table->ndeclared < lengthof(table->declared))
+		table->declared[table->ndeclared++] = hash_name(node_name);
+	slot = cvg_member_slot(db, cvg_slice_cstring(node_name));
+	if (slot != NULL)
+		cvg_member_set_branch(db, slot, CVG_BRANCH_DECLARED, true);
+	if (strcmp(node_name, db->node_name) == 0)
+		table->standing.branch = true;
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_member_is_branch(CvgDb *db, const char *node_name)
+{
+	CvgMemberSlot member;
+
+	return cvg_member_get(db, node_name, &member) && member.branch != 0;
 }
 
 bool

@@ -33,6 +33,11 @@ typedef struct CvgMemberClocks
 
 #define CVG_MEMBER_CLOCKS	1024
 
+/* How we know that a member is a branch (core/log/subset.h).  One reason is enough. */
+#define CVG_BRANCH_LISTED	0x01	/* our list of peers says so */
+#define CVG_BRANCH_DECLARED 0x02	/* it has a row in converge.branch_values */
+#define CVG_BRANCH_REPORTED 0x04	/* the office that has passed on its report says so */
+
 /*
  * What is known of one member, mostly from its latest report (CvgReport in core/log/wire.h), which
  * other nodes may have relayed.
@@ -42,6 +47,7 @@ typedef struct CvgMemberSlot
 	bool		in_use;
 	bool		expected;		/* a peer that has never answered; other nodes are not told of it */
 	bool		witness;		/* the member is a witness; see group/members/witness.c */
+	uint8		branch;			/* CVG_BRANCH_* bits; 0 unless the member is a branch */
 	char		node_name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
 	int64		generation;		/* timestamp of the report, which orders the member's reports */
@@ -95,18 +101,32 @@ typedef struct CvgMemberSlot
 extern void cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, CvgMemberClocks *room,
 							int norigins);
 
-/* May the member in this slot be a voter?  False for an unused slot and a forgotten member. */
+/* Does this slot have a member that was not removed? */
 static inline bool
-cvg_member_votes(const CvgMemberSlot *m)
+cvg_member_is_current(const CvgMemberSlot *m)
 {
 	return m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0;
 }
 
-/* Does the member in this slot count as a copy of the data?  A witness does not. */
+/* May the member in this slot be a voter?  A branch may not. */
+static inline bool
+cvg_member_votes(const CvgMemberSlot *m)
+{
+	return cvg_member_is_current(m) && m->branch == 0;
+}
+
+/* Does the member in this slot write and apply entries?  A branch does, and a witness does not. */
+static inline bool
+cvg_member_has_data(const CvgMemberSlot *m)
+{
+	return cvg_member_is_current(m) && !m->witness;
+}
+
+/* Does the member in this slot count as a trusted copy of all data?  A branch does not. */
 static inline bool
 cvg_member_counts(const CvgMemberSlot *m)
 {
-	return cvg_member_votes(m) && !m->witness;
+	return cvg_member_has_data(m) && m->branch == 0;
 }
 
 /*
@@ -119,6 +139,7 @@ typedef struct CvgStanding
 								 * (group/setup/leave_group.c) */
 	volatile bool closed;		/* no receiver may run, because the node is leaving or has left */
 	volatile bool witness;		/* this node is a witness, according to converge.roster */
+	volatile bool branch;		/* this node is a declared branch */
 	volatile bool has_id;		/* the group has its final id; see node/catalog/versions.c */
 } CvgStanding;
 
@@ -171,6 +192,10 @@ typedef struct CvgMemberTable
 	uint64		wants[CVG_MAX_MEMBERS];
 	CvgFormerSlot formers[CVG_MAX_FORMERS];
 	CvgObituaries obituaries;
+
+	/* Hashes of the names of the declared branches, including those that have no slot yet. */
+	int			ndeclared;
+	uint64		declared[CVG_MAX_REPORTS];
 } CvgMemberTable;
 
 extern CvgDbArea cvg_members_area;
@@ -236,6 +261,18 @@ extern CvgMemberSlot *cvg_member_slot_append(CvgDb *db);
 /* Make a slot unused, with empty clocks.  The caller holds CvgDb.lock exclusively. */
 extern void cvg_member_slot_clear(CvgMemberSlot *slot);
 
+/* Set or clear a CVG_BRANCH_* bit of a member.  The caller holds CvgDb.lock exclusively. */
+extern void cvg_member_set_branch(CvgDb *db, CvgMemberSlot *slot, int reason, bool holds);
+
+/* Record that a name is a declared branch's, for good.  Takes CvgDb.lock. */
+extern void cvg_member_declare_branch(CvgDb *db, const char *node_name);
+
+/* Has that been recorded?  The caller holds CvgDb.lock. */
+extern bool cvg_member_is_declared(CvgDb *db, const char *node_name);
+
+/* Is the member with this name a branch?  Needs no transaction; takes CvgDb.lock. */
+extern bool cvg_member_is_branch(CvgDb *db, const char *node_name);
+
 /* Return the slot of the member with this name, or NULL.  The caller holds CvgDb.lock. */
 extern CvgMemberSlot *cvg_member_slot(CvgDb *db, CvgSlice node_name);
 
@@ -263,7 +300,7 @@ extern CvgObituary *cvg_obituaries_get(CvgDb *db, int *n);
 /* Is this a former replica id of a member, under which it may come back?  Takes CvgDb.lock. */
 extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);
 
-/* Return the literal of a text[] with the names, or replica ids, of the other members with data. */
+/* Return the literal of a text[] with the names, or replica ids, of the other members that count. */
 extern char *cvg_members_literal(CvgDb *db, bool replica_ids);
 
 #endif							/* CVG_SHMEM_MEMBER_SLOTS_H */

@@ -226,7 +226,7 @@ cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(node));
-	*is_member = member != NULL && cvg_member_counts(member);
+	*is_member = member != NULL && cvg_member_has_data(member);
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
 		const char *id = cvg_db_origins(db)->slots[i].replica_id;
@@ -253,7 +253,7 @@ cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
 		/* a member's horizon may lag, so it is also enough to have all entries that we have */
 		cvg_foreach_member(m, db)
 		{
-			if (cvg_member_counts(m))
+			if (cvg_member_has_data(m))
 				everywhere &= slot != NULL &&
 					(m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
 					 m->progress[cvg_origin_index(db, slot)] >=

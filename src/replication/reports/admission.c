@@ -31,7 +31,7 @@ cvg_acquaintance(CvgDb *db, const char *name)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(name));
 	if (member != NULL && !member->expected)
-		known = cvg_member_votes(member) ? CVG_NAME_OF_MEMBER : CVG_NAME_FORGOTTEN;
+		known = cvg_member_is_current(member) ? CVG_NAME_OF_MEMBER : CVG_NAME_FORGOTTEN;
 	else if (cvg_obituary_find(db, cvg_slice_cstring(name)) != NULL)
 		known = CVG_NAME_FORGOTTEN;
 	LWLockRelease(&db->lock);
@@ -77,7 +77,7 @@ other_members(CvgDb *db, const char *name)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
-		n += cvg_member_votes(m) && !m->expected && strcmp(m->node_name, name) != 0;
+		n += cvg_member_is_current(m) && !m->expected && strcmp(m->node_name, name) != 0;
 	LWLockRelease(&db->lock);
 	return n;
 }

@@ -196,7 +196,7 @@ cvg_formers_save(CvgDb *db)
 		/*
 		 * drop an incarnation that is too old, or whose node was removed with forget_peer()
 		 */
-		if (slot->since < oldest || (member != NULL && !cvg_member_counts(member)))
+		if (slot->since < oldest || (member != NULL && !cvg_member_has_data(member)))
 			memset(slot, 0, sizeof(CvgFormerSlot));
 		if (!is_used(slot))
 			continue;

@@ -96,7 +96,7 @@ vacate_slot(CvgDb *db)
 		const CvgPeerSlot *link = cvg_peer_slot(db, slots[i].node_name);
 
 		/* skip members that were not removed, and those with a connection in either direction */
-		if (cvg_member_votes(&slots[i]) || slots[i].server_pid != 0 ||
+		if (cvg_member_is_current(&slots[i]) || slots[i].server_pid != 0 ||
 			(link != NULL && link->admitted))
 			continue;
 		if (!add_obituary(db, cvg_slice_cstring(slots[i].node_name),
@@ -128,6 +128,7 @@ occupy_slot(CvgDb *db, CvgMemberSlot *slot, CvgSlice node_name)
 	slot->in_use = true;
 	slot->expected = obituary == NULL;
 	cvg_id_copy(slot->node_name, node_name);
+	slot->branch = cvg_member_is_declared(db, slot->node_name) ? CVG_BRANCH_DECLARED : 0;
 	/* a guess: a node's first replica id is its name */
 	cvg_id_copy(slot->replica_id, node_name);
 	if (obituary != NULL)

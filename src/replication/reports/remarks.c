@@ -136,7 +136,7 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 	wants = cvg_db_asking(db)->loud_until > at;
 	cvg_foreach_member(m, db)
 	{
-		if (!cvg_member_votes(m))
+		if (!cvg_member_is_current(m))
 			continue;
 		add_entry(&e, cvg_remark_id, m->node_name, remark_about(db, m, at));
 		if (m->witness)
@@ -189,7 +189,8 @@ cvg_remarks_of(const CvgMemberSlot *member, CvgSlotNames *names, int n)
 		add_entry(&e, cvg_remark_id, (*names)[i], member->remarks[i]);
 	}
 	add_entry(&e, cvg_remark_id, (*names)[CVG_ABOUT_US], member->remarks[CVG_ABOUT_US]);
-	add_entry(&e, cvg_remark_id, member->node_name, member->status);
+	add_entry(&e, cvg_remark_id, member->node_name,
+			  member->status | (member->branch != 0 ? CVG_STATUS_BRANCH : 0));
 	return cvg_make_clock(e.items, e.n);
 }
 
@@ -290,6 +291,7 @@ cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 	memcpy(member->remarks, said.remarks, sizeof(said.remarks));
 	member->asks = said.echoes[x];
 	member->status = said.status;
+	cvg_member_set_branch(db, member, CVG_BRANCH_REPORTED, (said.status & CVG_STATUS_BRANCH) != 0);
 	return urgent;
 }
 
@@ -318,7 +320,7 @@ cvg_reports_are_awaited(CvgDb *db)
 	cvg_foreach_member(m, db)
 	{
 		/* a node of an older release cannot say that it waits */
-		if (cvg_member_counts(m) &&
+		if (cvg_member_has_data(m) &&
 			(m->status == 0 || (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0) &&
 			cvg_reported_lately(m->received_at))
 			return true;

@@ -45,6 +45,7 @@
 #include "node/backend/errors.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/join_state.h"
@@ -521,7 +522,7 @@ cvg_member_own_report(CvgDb *db, CvgReport *report)
 
 		/* a node of an old release may take our horizon for the answer to its poll */
 		exact |= cvg_member_counts(m) && m->status == 0 && m->received_at != 0;
-		nodes += cvg_member_counts(m);
+		nodes += cvg_member_has_data(m);
 	}
 	LWLockRelease(&db->lock);
 	report->horizon = cvg_reported_horizon(db, exact ? 0 : nodes, &report->last_seq);
@@ -652,11 +653,19 @@ cvg_members_mark_witnesses(CvgDb *db)
 }
 
 void
+cvg_members_mark_branches(CvgDb *db)
+{
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+		cvg_member_declare_branch(db, branch->name);
+}
+
+void
 cvg_members_load(CvgDb *db)
 {
 	uint64		n;
 	CvgMemberRow *rows = cvg_member_rows(&n);
 
+	cvg_members_mark_branches(db);
 	for (uint64 i = 0; i < n; i++)
 		load_member(db, &rows[i]);
 	cvg_versions_load(db);
@@ -733,10 +742,14 @@ cvg_members_save(CvgDb *db)
 }
 
 void
-cvg_member_expect(CvgDb *db, const char *node_name)
+cvg_member_expect(CvgDb *db, const char *node_name, bool is_branch)
 {
+	CvgMemberSlot *slot;
+
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	(void) cvg_member_slot_make(db, cvg_slice_cstring(node_name), true);
+	slot = cvg_member_slot_make(db, cvg_slice_cstring(node_name), true);
+	if (slot != NULL)
+		cvg_member_set_branch(db, slot, CVG_BRANCH_LISTED, is_branch);
 	LWLockRelease(&db->lock);
 }
 
@@ -826,7 +839,7 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING) ||
 			cvg_peer_is_relayed(db, m);
 
-		all = !m->in_use || m->witness ||
+		all = !m->in_use || m->witness || m->branch != 0 ||
 			cvg_member_is_covered(&(CvgMemberReport) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, cvg_db_origins(db)->n);
 	}
 	LWLockRelease(&db->lock);

@@ -75,6 +75,9 @@ extern void cvg_members_save(CvgDb *db);
 /* Mark those members, and this node, that the roster lists as witnesses.  Needs a transaction; takes db->lock. */
 extern void cvg_members_mark_witnesses(CvgDb *db);
 
+/* Tell shared memory which nodes are declared branches.  Needs a transaction. */
+extern void cvg_members_mark_branches(CvgDb *db);
+
 /* For noticing changes within a process; not for anything stored or sent. */
 static inline uint64
 cvg_hash_string(const char *s)
@@ -83,7 +86,7 @@ cvg_hash_string(const char *s)
 }
 
 /* Manager: make a configured peer a member before it was ever heard of. */
-extern void cvg_member_expect(CvgDb *db, const char *node_name);
+extern void cvg_member_expect(CvgDb *db, const char *node_name, bool is_branch);
 
 /* Merge the stable clock that the reports prove with the known one, palloc'ed.  Returns whether it grew. */
 extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);

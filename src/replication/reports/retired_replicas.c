@@ -45,7 +45,7 @@ may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
 	if (origin == NULL || (origin->seq == 0 && origin->horizon == 0))
 	{
 		cvg_foreach_member(m, db)
-			unasked |= cvg_member_counts(m) && m->heard.kick < kick &&
+			unasked |= cvg_member_has_data(m) && m->heard.kick < kick &&
 				strcmp(m->node_name, db->node_name) != 0 &&
 				cvg_is_incarnation(id, cvg_slice_cstring(m->node_name));
 	}

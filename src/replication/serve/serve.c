@@ -305,6 +305,7 @@ CVG_FUNCTION(hello)
 	cvg_check_caller_name(cvg_slice_string(hello.node_name), cvg_slice_string(hello.replica_id));
 	cvg_smart_stop_mark();
 	cvg_check_serving(db, true);
+	cvg_members_mark_branches(db);
 	if (!cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		cvg_check_admitted(db, cvg_slice_string(hello.node_name));
 	cvg_check_group_fits(db, cvg_slice_string(hello.node_name), hello.version);

@@ -151,7 +151,7 @@ trim_ddl(CvgDb *db)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	everywhere = cvg_token_is_at(db, NULL, cvg_buf_slice(&ddl));
 	cvg_foreach_member(m, db)
-		everywhere &= !cvg_member_counts(m) || cvg_token_is_at(db, m, cvg_buf_slice(&ddl));
+		everywhere &= !cvg_member_has_data(m) || cvg_token_is_at(db, m, cvg_buf_slice(&ddl));
 	LWLockRelease(&db->lock);
 	if (everywhere || !all_read_ddl)
 		keep(&ddl, cvg_slice(NULL, 0));

@@ -163,7 +163,7 @@ has_older_nodes(void)
 
 	for (int i = 0; i < n; i++)
 	{
-		if (cvg_member_counts(&members[i]) && members[i].release > 0 &&
+		if (cvg_member_has_data(&members[i]) && members[i].release > 0 &&
 			!cvg_release_has(members[i].release, CVG_CAP_SEQUENCE_MARKS))
 			return true;
 	}

@@ -603,7 +603,7 @@ has_other_members(CvgDb *db)
 	 * witnesses, which store no data, do not count; nor do "expected" peers, which never answered
 	 */
 	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
-		found = cvg_member_counts(&cvg_db_members(db)->slots[i]) &&
+		found = cvg_member_has_data(&cvg_db_members(db)->slots[i]) &&
 			!cvg_db_members(db)->slots[i].expected;
 	LWLockRelease(&db->lock);
 	return found;

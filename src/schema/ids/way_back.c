@@ -43,7 +43,7 @@ has_unapplied_old_entries(CvgDb *db, const CvgMemberSlot *member)
 		bool		is_current = origin->id == db->origin;
 
 		cvg_foreach_member(m, db)
-			is_current |= cvg_member_counts(m) && strcmp(m->replica_id, origin->replica_id) == 0;
+			is_current |= cvg_member_has_data(m) && strcmp(m->replica_id, origin->replica_id) == 0;
 		if (origin->id != 0 && !is_current && member->progress[i] > origin->seq)
 			return true;
 	}
@@ -70,7 +70,7 @@ member_that_may_know_more(void)
 	 */
 	cvg_foreach_member(m, db)
 	{
-		if (cvg_member_counts(m) && !m->expected &&
+		if (cvg_member_has_data(m) && !m->expected &&
 			(m->received_at == 0 || m->generation < began || has_unapplied_old_entries(db, m)))
 			strlcpy(name, m->node_name, CVG_NAME_LEN);
 	}
