@@ -94,7 +94,7 @@ my @folders = qw(
   types
   storage/log storage/rights storage/value storage/table storage/state storage/tombstone
   storage/rows storage/history storage/loss storage/merge storage/quarantine
-  replication/reports replication/serve replication/session replication/capture replication/apply
+  replication/branch replication/reports replication/serve replication/session replication/capture replication/apply
   replication/quarantine replication/receive
   schema/notes schema/history schema/run schema/replicate schema/send schema/ids schema/ddl
   schema/turns

@@ -9,6 +9,8 @@
  */
 #include "core/log/subset.h"
 
+#include "core/log/incarnation.h"
+
 CvgSplitType
 cvg_split_type(CvgSlice type_name)
 {
@@ -29,9 +31,8 @@ cvg_split_type(CvgSlice type_name)
 	return CVG_SPLIT_UNFIT;
 }
 
-/* Does the branch own this value of the split column? */
-static bool
-is_owned(const CvgRule *rule, CvgValue value)
+bool
+cvg_rule_owns(const CvgRule *rule, CvgValue value)
 {
 	uint8		wide[sizeof(int64)];
 	CvgSlice	bytes = value.bytes;
@@ -61,7 +62,7 @@ reaches(const CvgRule *rule, CvgReach reach, CvgReader *key)
 		return reach == CVG_REACH_ALL;
 	for (int i = 0; i < rule->keypos; i++)
 		value = cvg_get_value(key);
-	return cvg_reader_ok(key) && is_owned(rule, value);
+	return cvg_reader_ok(key) && cvg_rule_owns(rule, value);
 }
 
 bool
@@ -90,6 +91,23 @@ cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state, CvgOn
 	if (!rule->deletes && (op == CVG_OP_DELETE || !cvg_rowstate_alive(state, on_delete)))
 		return CVG_OFFENCE_DELETE;
 	return CVG_NO_OFFENCE;
+}
+
+bool
+cvg_gate_is_author(CvgSlice node_name, CvgSlice origin, const CvgBody *body)
+{
+	bool		is_author = cvg_is_incarnation(origin, node_name);
+
+	cvg_vclock_foreach(former, body->moved)
+		is_author &= cvg_is_incarnation(former.id, node_name);
+	return is_author;
+}
+
+bool
+cvg_gate_is_open(const CvgBody *body, CvgSlice stable, CvgSlice self, int64 committed)
+{
+	return (body->stable.len == 0 || cvg_vclock_covered(body->stable, stable)) &&
+		cvg_vclock_get(body->deps, self) <= committed;
 }
 
 /*

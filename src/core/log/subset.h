@@ -60,6 +60,9 @@ typedef struct CvgRule
 	CvgOwned	owned;
 } CvgRule;
 
+/* Does the branch own this value of the split column? */
+extern bool cvg_rule_owns(const CvgRule *rule, CvgValue value);
+
 /* Is a row in the subset?  "key" begins with its key values, encoded as in a change. */
 extern bool cvg_rule_reads(const CvgRule *rule, CvgSlice key);
 
@@ -78,6 +81,16 @@ typedef enum CvgOffence
 /* Test a change or a row, whose state is valid.  A state that is not alive counts as a delete. */
 extern CvgOffence cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state,
 								CvgOnDelete on_delete);
+
+/* Are an entry's origin, and all that it had before it was moved, replica ids of this node? */
+extern bool cvg_gate_is_author(CvgSlice node_name, CvgSlice origin, const CvgBody *body);
+
+/*
+ * May an office apply a branch's entry whose other dependencies it has?  Other nodes would trust
+ * its stable clock, and wait for what it needs of the office itself.  So "stable" must cover the
+ * first, and "committed", the highest seq that the office has committed as "self", the second.
+ */
+extern bool cvg_gate_is_open(const CvgBody *body, CvgSlice stable, CvgSlice self, int64 committed);
 
 /* The stripping of one entry.  The caller sets the first two fields, and zeroes the others. */
 typedef struct CvgStripper

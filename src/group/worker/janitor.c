@@ -57,8 +57,10 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/pending_erasures.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/united_times.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem/activity.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -67,6 +69,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
+#include "replication/branch/stable_entries.h"
 #include "replication/reports/reports.h"
 #include "replication/session/vote_request.h"
 #include "schema/notes/erasures.h"
@@ -178,7 +181,12 @@ advance_stable(CvgDb *db)
 		return;
 	cvg_sql_begin();
 	cvg_sql("SET LOCAL synchronous_commit = off", "");
-	cvg_node_join_stable(stable);
+
+	/* a branch only learns the clock from offices */
+	if (cvg_own_branch() != NULL)
+		stable = cvg_slice(NULL, 0);
+	else
+		cvg_node_join_stable(stable);
 	cvg_commit_is_routine(db);
 	cvg_sql_end();
 	publish_stable(db, stable);
@@ -352,6 +360,36 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 	return n;
 }
 
+/* Remove the branches from an array of members, and return how many are left. */
+static int
+only_offices(CvgMember *members, int n)
+{
+	int			left = 0;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (!cvg_node_is_branch(cvg_slice_string(members[i].report.node_name)))
+			members[left++] = members[i];
+	}
+	return left;
+}
+
+/* Does this branch have entries of its own in the segment that none of these offices has? */
+static bool
+has_unsent(CvgDb *db, const Held *held, int n, const CvgMember *offices, int noffices)
+{
+	for (int k = 0; k < n; k++)
+	{
+		bool		is_sent = !cvg_is_incarnation(held[k].replica_id, cvg_slice_cstring(db->node_name));
+
+		for (int i = 0; i < noffices && !is_sent; i++)
+			is_sent = cvg_vclock_get(offices[i].report.progress, held[k].replica_id) >= held[k].held.last;
+		if (!is_sent)
+			return true;
+	}
+	return false;
+}
+
 /* Do all members have what the segment holds, or must it go anyway?  *laggards names those that lack some. */
 static bool
 may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
@@ -360,7 +398,13 @@ may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
 	CvgHeld    *parts = palloc(sizeof(CvgHeld) * Max(n, 1));
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
+	bool		is_branch = cvg_own_branch() != NULL;
 
+	/* a branch serves only offices, and they cannot resync from it */
+	if (is_branch)
+		nmembers = only_offices(members, nmembers);
+	if (is_branch && has_unsent(db, held, n, members, nmembers))
+		return false;
 	for (int i = 0; i < n; i++)
 	{
 		parts[i] = held[i].held;
@@ -623,6 +667,7 @@ static Task tasks[] = {
 	{"save the list of members", cvg_members_save, 1000},
 	{"save the state of former members", cvg_formers_save, 1000},
 	{"advance the stable clock", advance_stable, 1000},
+	{"log the stable clock", cvg_stable_entries_tend, 1000},
 	{"describe tables with numbers", begin_to_count, 1000},
 	{"remove old tombstones", drop_tombstones, 1000},
 	{"build the tombstone filter", cvg_graves_learn, 500},

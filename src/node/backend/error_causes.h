@@ -31,6 +31,9 @@
 #define CVG_CAUSE_REMOVED		"converge_removed"
 #define CVG_CAUSE_DUPLICATE		"converge_duplicate"
 
+/* An office has refused an entry of a branch (replication/branch/gate.c). */
+#define CVG_CAUSE_BRANCH_REFUSED	"converge_branch_refused"
+
 /* The peer has raised the error, and has named no cause. */
 #define CVG_CAUSE_AT_PEER		"converge_at_peer"
 

@@ -54,8 +54,8 @@ enum
 };
 
 /*
- * Our replicated tables that branches get.  replication/branch/gate.c has the few rows of them that
- * a branch may write.
+ * Our replicated tables that branches get.  branch_writes.c has the few rows of them that a branch
+ * may write.
  */
 static const char *const shared_tables[] = {
 	"branch_values", "commands", "guards", "notes", "placement", "sequence_marks"
@@ -384,6 +384,7 @@ static void
 find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescriptor *desc)
 {
 	int			npast;
+	int			nfound = 0;
 	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
 	const CvgPastColumn *now = cvg_past_last(past, npast, attnum);
 	const CvgPastColumn **then = palloc_array(const CvgPastColumn *, desc->ncolumns + npast);
@@ -391,7 +392,11 @@ find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescrip
 	if (now == NULL)
 		return;
 	cvg_past_find(past, npast, desc, then);
-	for (int i = 0; i < desc->nkeys; i++)
+
+	/* a forged descriptor could have the column again, under a former name */
+	for (int i = 0; i < desc->ncolumns; i++)
+		nfound += then[i] != NULL && then[i]->attnum == attnum;
+	for (int i = 0; nfound == 1 && i < desc->nkeys; i++)
 	{
 		const CvgPastColumn *column = then[desc->keycols[i]];
 		CvgSlice	type_name = desc->columns[desc->keycols[i]].type_name;

@@ -85,6 +85,9 @@ extern bool cvg_apply_wants_foresight(void);
 extern void cvg_apply_foresee_part(int part, CvgSlice bytes);
 extern void cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts);
 
+/* Does the current entry come from a branch (replication/branch/gate.h)? */
+extern bool cvg_apply_is_gated(void);
+
 /*
  * Should the open transaction commit now?  True if somebody waits for it, say for a row that it
  * has written, or if it has run a command.

@@ -41,6 +41,7 @@
 #include "replication/apply/apply_int.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
+#include "replication/branch/gate.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
@@ -152,6 +153,18 @@ check_stamps(CvgApply *ap)
 						   timestamptz_to_str(stamp))));
 }
 
+/* Raise an ERROR unless the branch may make the current change, which is encoded in "bytes". */
+static void
+pass_gate(CvgApply *ap, CvgSlice bytes)
+{
+	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+
+	cvg_gate_change(ap->branch, ap->descs[ap->change.descriptor], &ap->change, bytes,
+					ap->entry_maps[ap->change.descriptor] == NULL);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(ap->row_mcxt);
+}
+
 /*
  * Decode the next change from the reader into ap->change, and apply it, unless the entry was
  * applied before (ap->known).  "bytes" is that change in encoded form.
@@ -171,6 +184,8 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	if (cvg_change_decode(reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) != CVG_OK)
 		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
 	check_stamps(ap);
+	if (unlikely(ap->branch != NULL))
+		pass_gate(ap, bytes);
 	ap->changes_done++;
 	ap->changes_ever++;
 	if (ap->known)
@@ -297,6 +312,8 @@ begin_entry(CvgApply *ap)
 	bool		adopt;
 
 	look_up_descriptors(ap);
+	if (ap->branch != NULL)
+		cvg_gate_entry(ap->db, ap->branch, &ap->body, ap->descs, ap->stable.clock);
 	adopt = cvg_entry_has_new_strategies(ap);
 	if (adopt && (ap->counts.entries > 0 || ap->ahead))
 		return CVG_BUSY;
@@ -332,7 +349,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	ap->parts_seal = 0;
 	ap->rest.len = 0;
 	ap->twin_entry = false;
-	ap->foreseeing = ap->has_commands && !ap->known;
+	ap->foreseeing = ap->has_commands && !ap->known && ap->branch == NULL;
 	if (ap->body.flags & CVG_BODY_SPILLED)
 	{
 		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
@@ -376,6 +393,10 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	ap->entry_stamp = header->stamp;
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
+	if (ap->counts.entries == 0 && ap->peer != NULL)
+		ap->branch = cvg_gated_peer(ap->peer);
+	if (ap->branch != NULL)
+		cvg_gate_origin(ap->db, ap->branch, header, &ap->body);
 	verdict = cvg_progress_admit(ap, missing);
 	if (verdict == CVG_ADMIT)
 		verdict = begin_entry(ap);
@@ -582,6 +603,12 @@ cvg_apply_settle(bool commands)
 	cvg_apply_close_tables(ap);
 	PopActiveSnapshot();
 	CommandCounterIncrement();
+}
+
+bool
+cvg_apply_is_gated(void)
+{
+	return cvg_apply_state()->branch != NULL;
 }
 
 /* Return what the open transaction has applied so far. */

@@ -66,6 +66,7 @@ typedef struct CvgApply
 
 	/* from here up to "header", all is zeroed when a transaction begins */
 	CvgApplyCounts counts;
+	const char *branch;			/* the peer, if its entries have to pass the gate; or NULL */
 	int			norigins;
 	bool		locked;			/* we hold the lock of some origin, even if none of its entries was applied */
 	CvgSlice	marked;			/* the node whose replication origin the transaction has, if any */

@@ -29,6 +29,7 @@
 #include "replication/apply/apply_values.h"
 #include "replication/apply/index_check.h"
 #include "replication/apply/unchecked_rows.h"
+#include "replication/branch/gate.h"
 #include "storage/history/translate.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
@@ -164,6 +165,13 @@ report_base_quarantined(void)
 			 errmsg("change depends on an earlier change to the row that is quarantined")));
 }
 
+/* Is the work on the change that has arrived, and not on a row that was stored here? */
+static bool
+is_arriving(const RowWork *w)
+{
+	return w->change == &w->ap->change || w->change == &w->ap->translated;
+}
+
 static void
 merge(CvgArrival *a)
 {
@@ -176,6 +184,9 @@ merge(CvgArrival *a)
 	w->ap->merging = true;
 	cvg_values_merge(w);
 	w->ap->merging = false;
+	if (unlikely(w->ap->branch != NULL) && !a->alive && a->found.state.len > 0 &&
+		is_arriving(w) && cvg_rowstate_alive(a->found.state, a->policy))
+		cvg_gate_delete(w->ap->branch, w->map->theirs);
 	w->is_reborn = cvg_is_reborn(w);
 	if (w->is_reborn)
 		w->order = CVG_CONCURRENT;
@@ -233,6 +244,10 @@ fetch(CvgArrival *a)
 
 	if (ap->fetch == NULL)		/* the manager has no peer */
 		return nothing_fetched(w);
+
+	/* a branch is asked only for a row of a user's table that it has itself changed */
+	if (ap->branch != NULL && (!is_arriving(w) || cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA))))
+		return nothing_fetched(w);
 	ap->counts.fetches++;
 	cvg_owner_pause(ap);
 	ap->fetching = true;
@@ -249,6 +264,12 @@ fetch(CvgArrival *a)
 	cvg_owner_resume(ap);
 	if (answer.found == 0)
 		return nothing_fetched(w);
+
+	if (ap->branch != NULL)
+	{
+		cvg_gate_fetched(ap->branch, desc, &ap->change, &answer);
+		answer.stable = ap->stable.clock;
+	}
 
 	/* the peer's table may have another definition */
 	map = cvg_values_of_image(ap, w->map->store, answer.state, answer.image, true).map;

@@ -26,6 +26,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/error_causes.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/shmem/turn_state.h"
@@ -250,7 +251,8 @@ quarantine_change(CvgApply *ap, CvgSlice bytes, ErrorData *error)
 		ap->origin->reached.horizon;
 
 	cvg_context_error_site(ap, &site);
-	if (!should_quarantine(ap, site.table, error->sqlerrcode))
+	if (cvg_error_is(error, CVG_CAUSE_BRANCH_REFUSED) ||
+		!should_quarantine(ap, site.table, error->sqlerrcode))
 		ReThrowError(error);
 	label.key = cvg_packed_key_text(cvg_slice(site.key, site.key_len));
 	cvg_change_quarantine_add(ap->db, &change, &label, horizon);

@@ -33,6 +33,7 @@
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/peer_slots.h"
+#include "replication/apply/apply.h"
 #include "replication/apply/lookahead.h"
 #include "replication/receive/fetching.h"
 #include "storage/table/relcache.h"
@@ -134,7 +135,8 @@ add_coming_rows(void)
 	{
 		CvgSlice	request;
 
-		if (!cvg_lookahead_next(ahead))
+		/* a branch is asked only about changes that have passed the gate */
+		if (cvg_apply_is_gated() || !cvg_lookahead_next(ahead))
 			break;
 		if (ahead->change.op == CVG_OP_INSERT)
 			continue;

@@ -49,10 +49,13 @@
 #include "core/stream/pace.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/terms.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/sql/release_snapshot.h"
+#include "replication/branch/strip.h"
 #include "replication/reports/remarks.h"
 #include "replication/serve/answer.h"
 #include "replication/serve/request.h"
@@ -250,25 +253,31 @@ next_range(CvgAnswer *a, CvgStamp *limit)
 
 /*
  * Append a row of the log to the message "out", and advance its range.  Returns whether the message
- * may take further entries.  A large entry is not appended while its parts have yet to be sent.
+ * may take further entries.  A large entry is not appended while its parts have yet to be sent
+ * or, for a branch, to be stripped.
  */
 static bool
 add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 {
-	CvgEntryHeader header = cvg_log_header(row, range->replica_id);
-	CvgParts	parts = {header, range->origin, row->spill_key};
-	CvgBody		body;
+	CvgServedEntry e = {cvg_log_header(row, range->replica_id), range->origin, row->spill_key,
+	row->body};
+	CvgParts	parts;
+	bool		is_large;
 
 	if (range->own || row->prev_seq == 0)
-		header.prev_seq = parts.header.prev_seq = range->prev;
-	cvg_message_read_entry(&header, row->body, &body);
-	parts.n = body.nparts;
-	if (parts.n > 0 && a->parts_are_sent != NULL && !a->parts_are_sent(a, &parts, &body))
+		e.header.prev_seq = range->prev;
+	cvg_message_read_entry(&e.header, e.sealed, &e.body);
+	is_large = e.body.nparts > 0;
+	if ((a->branch != NULL && !cvg_strip_entry(a->branch, &e)) ||
+		(e.body.nparts > 0 && a->parts_are_sent != NULL && !a->parts_are_sent(a, &e)))
 	{
 		a->more = true;
 		return false;
 	}
-	cvg_message_add_entry(&a->messages, &header, row->body, &body, out);
+	parts = (CvgParts) {e.header, e.origin, e.spill_key, e.body.nparts};
+	cvg_message_add_entry(&a->messages, &e.header, e.sealed, &e.body, out);
+	if (is_large && e.is_stripped)
+		cvg_stripped_release();
 	range->prev = sent[range->index] = row->seq;
 	range->next = row->seq + 1;
 	range->stamp = row->stamp + 1;
@@ -281,7 +290,7 @@ add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 	 */
 	a->more |= parts.n > 0;
 	if (parts.n > 0 && a->parts_are_sent == NULL &&
-		cvg_vclock_get(a->req.parts, header.origin) == header.seq)
+		cvg_vclock_get(a->req.parts, e.header.origin) == e.header.seq && a->branch == NULL)
 		a->messages.parts = parts;
 	return out->len < CVG_MESSAGE_BYTES && parts.n == 0;
 }
@@ -304,6 +313,8 @@ fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 	bool		exhausted = true;
 
 	Assert(range->next <= range->until);
+	if (a->branch != NULL)
+		cvg_terms_refresh();
 	while (exhausted && cvg_log_scan_next(scan, &row))
 	{
 		if (row.stamp <= limit)
@@ -484,6 +495,7 @@ cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDecoder decode)
 	CvgStatus	status;
 
 	a->db = cvg_db();
+	a->branch = cvg_caller_branch() != NULL ? pstrdup(cvg_caller_branch()) : NULL;
 	a->call = call;
 	a->arrived_at = cvg_boot_clock();
 	a->messages.mcxt = CurrentMemoryContext;

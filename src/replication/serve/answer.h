@@ -27,6 +27,7 @@
 
 #include "core/log/brief.h"
 #include "funcapi.h"
+#include "replication/branch/strip.h"
 #include "replication/serve/serve.h"
 
 /* Size at which a message is closed. */
@@ -37,6 +38,7 @@ typedef struct CvgAnswer
 {
 	CvgDb	   *db;
 	CvgRequest	req;
+	const char *branch;			/* the name of the peer if that is a branch, or NULL */
 	FunctionCallInfo call;		/* the current call of the SQL function */
 	int64		arrived_at;		/* when the request arrived, by cvg_boot_clock() */
 	CvgBriefs  *briefs;			/* what our heads have said, if they have the brief form */
@@ -53,7 +55,7 @@ typedef struct CvgAnswer
 	 * Have all parts of this large entry been sent?  If not, the entry has to wait.  Only a stream
 	 * sends parts ahead of their entry; for other callers this is NULL.
 	 */
-	bool		(*parts_are_sent) (struct CvgAnswer *a, const CvgParts *parts, const CvgBody *body);
+	bool		(*parts_are_sent) (struct CvgAnswer *a, const CvgServedEntry *entry);
 } CvgAnswer;
 
 /* Decode the bytes of a request.  Their form depends on the SQL function. */

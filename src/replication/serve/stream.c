@@ -13,7 +13,7 @@
  * core/stream/flight.h decides how much may be sent (the *window*), and answer.c which entries.
  * The parts of a large entry are sent before it, into one of the receiver's *slots*, files in which
  * it keeps them until the entry comes (core/log/parts.h).  When there is nothing else to do, we
- * also send the parts of transactions that are still running.
+ * also send the parts of transactions that are still running, except to a branch.
  *
  * The *flight* is the answers that are not acknowledged yet.  An *open spill* is the parts that a
  * running transaction has written so far.
@@ -57,6 +57,8 @@ typedef struct Transfer
 	int32		origin;
 	int64		spill_key;
 	int64		seq;
+	uint32		seal;			/* of its last part */
+	bool		is_stripped;	/* the parts come from cvg_stripped_part() instead */
 
 	/* ... or a running transaction */
 	uint64		serial;			/* identifies it (storage/log/open_spills.h); 0 for a committed
@@ -160,7 +162,7 @@ read_part(int64 part, void *arg)
 										  ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(kept.mcxt);
 	kept.bytes = t->serial != 0 ? cvg_open_spill_read(r->db, t->serial, part, &t->cursor) :
-		read_logged_part(t, part);
+		t->is_stripped ? cvg_stripped_part(part) : read_logged_part(t, part);
 	MemoryContextSwitchTo(old);
 	kept.transfer = kept.bytes.len > 0 ? t : NULL;
 	kept.part = part;
@@ -218,22 +220,25 @@ send_parts(StreamCall *c, Transfer *t)
  * make the entry the current transfer and mark the call as blocked.  If so, end its transfer.
  */
 static bool
-parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
+parts_are_sent(CvgAnswer *a, const CvgServedEntry *e)
 {
 	Transfer   *t = &stream.entry;
 	CvgHeldParts *held;
 
-	if (t->nparts == 0 || t->origin != parts->origin || t->seq != parts->header.seq)
+	/* the parts for a branch change with its terms */
+	if (t->nparts == 0 || t->origin != e->origin || t->seq != e->header.seq ||
+		t->seal != e->body.parts_seal || t->is_stripped != e->is_stripped)
 	{
-		*t = (Transfer) {0, parts->n, parts->origin, parts->spill_key, parts->header.seq};
+		*t = (Transfer) {0, e->body.nparts, e->origin, e->spill_key, e->header.seq,
+		e->body.parts_seal, e->is_stripped};
 		begin_transfer(a->db, t);
 	}
 	held = &stream.slots.held[t->slot];
 	((StreamCall *) a)->blocked = !cvg_held_reaches(held, t->nparts);
 	if (((StreamCall *) a)->blocked)
 		return false;
-	if (!cvg_held_completes(held, body))
-		cvg_report_damaged_entry(&parts->header, "its parts belong to a different entry");
+	if (!cvg_held_completes(held, &e->body))
+		cvg_report_damaged_entry(&e->header, "its parts belong to a different entry");
 
 	/* the receiver empties the slot when it has applied the entry, or else restarts the stream */
 	*held = (CvgHeldParts) {0};
@@ -250,7 +255,7 @@ send_running(StreamCall *c)
 {
 	CvgOpenSpill spills[CVG_OPEN_SPILLS];
 
-	if (!cvg_answer_wants_own(&c->answer))
+	if (c->answer.branch != NULL || !cvg_answer_wants_own(&c->answer))
 		return false;
 	cvg_open_spills(c->answer.db, spills);
 	for (int i = 0; i < CVG_OPEN_SPILLS; i++)

@@ -45,10 +45,13 @@
 #include "node/backend/temp_file.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
+#include "node/backend/worker_xact.h"
+#include "node/catalog/branch_writes.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/log_tables.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/node_clocks.h"
@@ -108,6 +111,7 @@ typedef struct XactDescriptor
 	CvgSlice	bytes;			/* copied into the transaction's context */
 	CvgStamp	first_insert;	/* see CvgInsertedRows; both are 0 if there is none */
 	CvgStamp	last_insert;
+	CvgDescriptor *decoded;		/* at a branch, once it is needed */
 } XactDescriptor;
 
 typedef struct XactLog
@@ -121,6 +125,7 @@ typedef struct XactLog
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
 	CvgBuf		tail;			/* changes that are not in the file */
 	size_t		change_start;
+	int			change_descriptor;
 	File		file;			/* 0: there is none */
 	Spilled		spilled;
 	bool		held_back;		/* its parts are not sent before the commit */
@@ -366,6 +371,7 @@ cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 	index = descriptor_index(hash, descriptor);
 	if (op == CVG_OP_INSERT)
 		note_insert(&xl.descriptors[index], state);
+	xl.change_descriptor = index;
 	xl.change_start = cvg_change_start(&xl.tail, op, index, state);
 	return &xl.tail;
 }
@@ -374,8 +380,18 @@ cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 void
 cvg_xactlog_announce(uint64 hash, CvgSlice descriptor)
 {
+	if (cvg_own_branch() != NULL && !cvg_is_worker())
+		cvg_refuse_at_branch("set a strategy");
 	prepare_change();
 	(void) descriptor_index(hash, descriptor);
+	xl.announced = true;
+}
+
+void
+cvg_xactlog_announce_stable(CvgDb *db)
+{
+	(void) cvg_xactlog_stamp(db);
+	prepare_change();
 	xl.announced = true;
 }
 
@@ -388,11 +404,35 @@ count_change(void)
 		spill();
 }
 
+/* At a branch, test the change with which the tail ends, and remove it if it is not to be logged. */
+static bool
+passes_at_branch(const CvgBranch *branch)
+{
+	XactDescriptor *table = &xl.descriptors[xl.change_descriptor];
+	CvgSlice	change = cvg_slice(xl.tail.data + xl.change_start, xl.tail.len - xl.change_start);
+
+	if (table->decoded == NULL)
+	{
+		MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
+
+		table->decoded = palloc_object(CvgDescriptor);
+		(void) cvg_descriptor_decode(table->bytes, table->decoded, NULL);
+		MemoryContextSwitchTo(old);
+	}
+	if (cvg_own_write_passes(branch->name, table->decoded, change))
+		return true;
+	xl.tail.len = xl.change_start;
+	return false;
+}
+
 void
 cvg_xactlog_end(void)
 {
+	const CvgBranch *branch = cvg_own_branch();
+
 	cvg_change_finish(&xl.tail, xl.change_start);
-	count_change();
+	if (likely(branch == NULL) || passes_at_branch(branch))
+		count_change();
 }
 
 static void

@@ -36,7 +36,8 @@ extern bool cvg_xactlog_has_begun(void);
 /*
  * Append a change of the table that a descriptor describes, given by its hash
  * and bytes: begin returns the buffer to write into (as cvg_change_start() left
- * it), end completes it.  Nothing else may be captured in between.
+ * it), end completes it.  Nothing else may be captured in between.  At a branch,
+ * end tests the change (node/catalog/branch_writes.h).
  */
 extern CvgBuf *cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state);
 extern void cvg_xactlog_end(void);
@@ -53,6 +54,9 @@ extern void cvg_xactlog_hold_back(void);
 
 /* Let others know a descriptor, even if nothing in its table is changed. */
 extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
+
+/* Write an entry even if nothing is changed, so that others learn of the stable clock. */
+extern void cvg_xactlog_announce_stable(CvgDb *db);
 
 /* Has this transaction captured changes that are not committed? */
 extern bool cvg_xactlog_pending(void);

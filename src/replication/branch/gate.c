@@ -1,0 +1,201 @@
+/*-------------------------------------------------------------------------
+ *
+ * gate.c
+ *	  The gate: an office's test of the entries that a branch sends.
+ *
+ * node/catalog/branch_writes.c tests the key that a change names.  This file also makes sure that
+ * the row is stored under that key, whatever descriptor and values a branch has forged.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/log/incarnation.h"
+#include "node/backend/error_causes.h"
+#include "node/catalog/branch_writes.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/terms.h"
+#include "node/peer/branch_peers.h"
+#include "node/shmem/own_commits.h"
+#include "replication/branch/gate.h"
+#include "storage/merge/strategies.h"
+#include "storage/table/relcache.h"
+
+/* A descriptor that has passed, and cvg_terms_version() at that time. */
+typedef struct Passed
+{
+	uint64		hash;
+	uint64		version;
+} Passed;
+
+/* Raise the error that refuses an entry, unless the reason is NULL. */
+static void
+refuse(const char *branch, const char *reason)
+{
+	if (reason != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 cvg_errcause(CVG_CAUSE_BRANCH_REFUSED),
+				 errmsg("transaction of branch \"%s\" is refused", branch),
+				 errdetail_internal("%s", reason),
+				 errhint("Give the branch that right again, or remove it with "
+						 "converge.expel_peer().")));
+}
+
+/* Refuse an entry for something about a table that no honest branch sends. */
+static void
+refuse_forged(const char *branch, const CvgDescriptor *desc, const char *what)
+{
+	refuse(branch, psprintf("It has %s for table \"%s\".", what, cvg_slice_string(desc->table)));
+}
+
+const char *
+cvg_gated_peer(const char *replica_id)
+{
+	static char name[CVG_NAME_LEN];
+	static bool is_branch = false;
+	static uint64 version = 0;
+	CvgSlice	node = cvg_incarnation_node(cvg_slice_cstring(replica_id));
+
+	cvg_terms_refresh();
+	if (version != cvg_terms_version() || !cvg_slice_eq(node, cvg_slice_cstring(name)))
+	{
+		uint64		now = cvg_terms_version();
+
+		version = 0;
+		cvg_id_copy(name, node);
+		is_branch = cvg_node_is_branch(name);
+		version = now;
+	}
+	return is_branch ? name : NULL;
+}
+
+void
+cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header, const CvgBody *body)
+{
+	if (!cvg_gate_is_author(cvg_slice_cstring(branch), header->origin, body))
+		refuse(branch, "It claims to be that of another node.");
+	if (cvg_branch_find(branch) == NULL)
+		refuse(branch, "converge.add_branch() has not declared the branch.");
+}
+
+/* Return the table of a descriptor, or refuse the entry if this node has never had it. */
+static CvgPastTable
+table_of(const char *branch, const CvgDescriptor *desc)
+{
+	CvgPastTable table;
+
+	if (!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
+		refuse(branch, psprintf("This node has no table \"%s\".", cvg_slice_string(desc->table)));
+	return table;
+}
+
+void
+cvg_gate_entry(CvgDb *db, const char *branch, const CvgBody *body,
+			   const CvgDescriptor *const *descs, CvgSlice stable)
+{
+	if (!cvg_gate_is_open(body, stable, cvg_slice_cstring(db->replica_id), cvg_committed_seq(db)))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("transaction of branch \"%s\" builds on what this node does not have",
+						branch)));
+	for (int i = 0; i < body->ndescriptors; i++)
+	{
+		if (!descs[i]->has_strategies)
+			continue;
+		(void) table_of(branch, descs[i]);
+		if (cvg_strategies_newer(descs[i], CVG_COLUMNS_BY_NAME))
+			refuse_forged(branch, descs[i], "a new strategy");
+	}
+}
+
+/* Test that a descriptor under which rows are written is one that its table can have had. */
+static void
+test_descriptor(const char *branch, const CvgDescriptor *desc)
+{
+	static Passed cache[64];
+	Passed	   *passed = &cache[desc->hash % lengthof(cache)];
+	uint64		version = cvg_terms_version();
+	CvgPastTable table;
+	const CvgRel *ours;
+
+	if (desc->hash == passed->hash && version == passed->version)
+		return;
+	table = table_of(branch, desc);
+	ours = table.replicated ? cvg_rel_by_oid(table.relid) : NULL;
+
+	/* a change of options waits for the branches that may write the table */
+	if (ours != NULL &&
+		(desc->on_delete != ours->desc->on_delete || desc->granularity != ours->desc->granularity))
+		refuse_forged(branch, desc, "other options");
+	if (ours != NULL && desc->hash != ours->desc->hash &&
+		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
+		refuse_forged(branch, desc, "other columns");
+	*passed = (Passed) {desc->hash, version};
+}
+
+/*
+ * Do the columns of a whole row have the split column, and a value in it that the branch may write?
+ * Without it, the row would get the column's default.
+ */
+static bool
+has_own_value(const CvgRule *rule, const CvgDescriptor *desc, int ncolumns, const int *cols,
+			  const CvgValue *values)
+{
+	if (rule->write != CVG_REACH_OWN)
+		return true;
+	for (int i = 0; rule->keypos > 0 && i < ncolumns; i++)
+	{
+		if (cols[i] == desc->keycols[rule->keypos - 1])
+			return cvg_rule_owns(rule, values[i]);
+	}
+	return false;
+}
+
+void
+cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
+				CvgSlice bytes, bool is_first)
+{
+	CvgRule		rule;
+
+	refuse(branch, cvg_branch_forbids(branch, desc, bytes));
+	if (is_first)
+		test_descriptor(branch, desc);
+	if (change->op != CVG_OP_INSERT || !cvg_rowstate_alive(change->state, desc->on_delete))
+		return;
+	rule = cvg_branch_rule(branch, desc);
+	if (!has_own_value(&rule, desc, change->ncolumns, change->cols, change->values))
+		refuse_forged(branch, desc, "a row without its split column");
+}
+
+void
+cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
+				 const CvgFetchAnswer *row)
+{
+	CvgImage   *image = palloc_object(CvgImage);
+	const CvgDescriptor *theirs = cvg_descriptor_of_image(row->image);
+	CvgRule		rule = cvg_branch_rule(branch, desc);
+
+	refuse(branch, cvg_offence_text(cvg_gate_test(&rule, CVG_OP_UPDATE, change->key, row->state,
+												  desc->on_delete), branch, desc));
+	if (row->image.len == 0)
+		return;
+	if (theirs == NULL || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
+		table_of(branch, theirs).relid != table_of(branch, desc).relid)
+		refuse_forged(branch, desc, "a row of another table");
+	test_descriptor(branch, theirs);
+	rule = cvg_branch_rule(branch, theirs);
+	if (image->ncolumns > 0 &&
+		!has_own_value(&rule, theirs, image->ncolumns, image->cols, image->values))
+		refuse(branch, cvg_offence_text(CVG_OFFENCE_ROW, branch, desc));
+}
+
+void
+cvg_gate_delete(const char *branch, const CvgDescriptor *desc)
+{
+	if (!cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
+		!cvg_branch_rule(branch, desc).deletes)
+		refuse(branch, cvg_offence_text(CVG_OFFENCE_DELETE, branch, desc));
+}
