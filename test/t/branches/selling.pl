@@ -39,7 +39,7 @@ is(sales($office) =~ s/SECRET |"//gr, '{tea,jam,ham,egg,bun}', 'the office has a
 is(sales($leeds), '{tea,bun}', 'a branch has its own');
 is(sales($york) =~ s/SECRET |"//gr, '{jam,ham,egg}', 'also if it owns several values');
 is( $leeds->sql(
-		'SELECT (SELECT count(*) FROM device), (SELECT count(*) FROM price), (TABLE visit),
+		'SELECT (SELECT count(*) FROM device), (SELECT count(*) FROM price), (SELECT who FROM visit),
 		(SELECT count(*) FROM salary), (SELECT sum(cash) FROM till)'),
 	'1|1|ann|0|10',
 	'each table follows its access');
