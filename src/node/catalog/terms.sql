@@ -16,6 +16,9 @@ CREATE TRIGGER changed AFTER INSERT OR UPDATE OR DELETE ON converge.branch_value
     FOR EACH ROW EXECUTE FUNCTION converge_internal.branch_values_changed();
 ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER changed;
 @replicated_table table=branch_values keys=1
+-- Dumped, and so readable by all who may dump the database.
+GRANT SELECT ON converge.branch_values TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.branch_values', '');
 
 CREATE TABLE converge.branch_access (
     relid oid PRIMARY KEY,

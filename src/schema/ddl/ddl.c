@@ -31,7 +31,9 @@
 #include "commands/extension.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/history.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "parser/parse_type.h"
 #include "schema/ddl/ddl.h"
@@ -442,6 +444,8 @@ relation_dropped(Oid relid, AttrNumber attnum)
 	if (attnum != 0)
 		return relid;
 	cvg_strategies_delete(relid, NULL); /* they outlive unreplicate() */
+	if (cvg_installed(CVG_CAP_BRANCHES))
+		cvg_table_access_forget(relid);
 	cvg_states_end(relid);
 	if (!cvg_registration_find(relid, NULL))
 		return cvg_registration_by_key(relid);

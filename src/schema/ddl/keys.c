@@ -40,6 +40,7 @@
 #include "schema/ddl/ddl.h"
 #include "schema/history/converted_key.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -302,6 +303,18 @@ may_lose_key(const AffectedTable *target, Oid key, Oid best)
 	return target->best_is_primary ? cvg_is_same_key(key, best) : !cvg_key_is_named(target->relid);
 }
 
+/* ERROR if a statement would take the key from a split table, or change its split column. */
+static void
+check_keeps_split(Node *stmt, Oid relid, Oid key)
+{
+	if (cvg_command_is_foreign() || cvg_split_column(relid) == 0)
+		return;
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+		cvg_check_split_type(relid, cmd);
+	if (removes_key(stmt, relid, key))
+		cvg_check_split_key(relid, InvalidOid);
+}
+
 /* Return the replicated tables (AffectedTable *) of the current user that a command concerns. */
 static List *
 find_targets(Node *stmt)
@@ -330,6 +343,7 @@ find_targets(Node *stmt)
 		target->relid = root;
 		if (!read_keys(target, &reg, &best))
 			continue;
+		check_keeps_split(stmt, root, reg.key_index);
 		target->has_key = !cvg_is_birth_index(reg.key_index);
 		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&
 			may_lose_key(target, reg.key_index, best);
@@ -348,7 +362,8 @@ key_to_take(const AffectedTable *before)
 	CvgRegistration reg;
 	Oid			best;
 
-	if (!read_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index)
+	if (!read_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index ||
+		!cvg_key_suits_split(now.relid, best))
 		return InvalidOid;
 	if (before->loses_key || (now.best_is_primary && !before->best_is_primary))
 		return best;

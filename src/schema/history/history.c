@@ -44,6 +44,7 @@
 #include "node/catalog/versions.h"
 #include "optimizer/optimizer.h"
 #include "rewrite/rewriteHandler.h"
+#include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
@@ -183,7 +184,8 @@ record_dropped_columns(Relation root, CvgStamp since, const CvgPastColumn *past,
 /* ----------------------------------------------------------------
  *		Encoded histories
  *
- * First come the table's names, each preceded by 1, or by 3 if the table's number follows.  Then
+ * A table whose access for branches is set begins with 5 and its record (access_record.c).
+ * Next come the table's names, each preceded by 1, or by 3 if the table's number follows.  Then
  * comes 0, or 2 if the columns have numbers.  The rest are the records of the columns.  Each
  * includes the column's latest name, by which the reader finds the column in its own table.
  *
@@ -201,7 +203,10 @@ typedef struct History
 	int			ncolumns;
 	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
 	CvgSlice   *latest;			/* for each record, the column's latest name */
+	CvgSlice	access;			/* see cvg_access_record() */
 } History;
+
+#define ACCESS_MARKER	5
 
 /* Encode a history.  Its field "latest" is not used. */
 static CvgSlice
@@ -211,6 +216,11 @@ encode_history(const History *h)
 	bool		counted = false;
 	CvgBuf		out = cvg_new_buf();
 
+	if (h->access.len > 0)
+	{
+		cvg_put_varint(&out, ACCESS_MARKER);
+		cvg_put_slice(&out, h->access);
+	}
 	for (const CvgPastName *name = h->names; name < h->names + h->nnames; name++)
 	{
 		bool		numbered = abs(name->number) > 1;
@@ -250,6 +260,7 @@ cvg_history_encode(Oid relid)
 
 	h.columns = cvg_history_columns(relid, &h.ncolumns);
 	h.nnames = cvg_history_names(relid, &h.names);
+	h.access = cvg_access_record(relid);
 	return encode_history(&h);
 }
 
@@ -261,6 +272,11 @@ decode_history(CvgSlice bytes)
 	CvgReader	r = cvg_reader(bytes);
 	uint64		marker;
 
+	if (bytes.len > 0 && bytes.data[0] == ACCESS_MARKER)
+	{
+		(void) cvg_get_varint(&r);
+		h.access = cvg_get_slice(&r, bytes.len);
+	}
 	while ((marker = cvg_get_varint(&r)) == 1 || marker == 3)
 	{
 		CvgPastName name = {0};
@@ -353,10 +369,29 @@ without_times(CvgSlice bytes)
 	return encode_history(&h);
 }
 
+/* Return an encoded history without the table's access for branches. */
+static CvgSlice
+without_access(CvgSlice bytes)
+{
+	History		h = decode_history(bytes);
+
+	h.access = cvg_slice(NULL, 0);
+	return encode_history(&h);
+}
+
 bool
 cvg_histories_agree(CvgSlice a, CvgSlice b)
 {
-	return cvg_slice_eq(without_times(a), without_times(b));
+	return cvg_slice_eq(without_times(without_access(a)), without_times(without_access(b)));
+}
+
+CvgSlice
+cvg_history_dumped_access(Oid relid)
+{
+	CvgSlice	label;
+
+	return cvg_dump_read_history(RelationRelationId, relid, &label) ? decode_history(label).access :
+		cvg_slice(NULL, 0);
 }
 
 void
@@ -382,7 +417,8 @@ has_past(Oid relid)
 		if (past[i].since != past[0].since)
 			return true;
 	}
-	return cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1;
+	return cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1 ||
+		cvg_access_record(relid).len > 0;
 }
 
 /*
@@ -488,10 +524,12 @@ static void
 restore_dumped_history(Relation root)
 {
 	Oid			relid = RelationGetRelid(root);
+	CvgSlice	access = cvg_history_dumped_access(relid);
 	CvgSlice	bytes;
 
-	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) &&
-		!store_history(root, bytes, false))
+	if ((cvg_dump_read_history(RelationRelationId, relid, &bytes) &&
+		 !store_history(root, bytes, false)) ||
+		(access.len > 0 && cvg_dumped_access_counts() && !cvg_access_record_adopt(relid, access)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
@@ -569,7 +607,7 @@ cvg_history_note(Relation root)
 	record_columns(root, rel, name.since, past, npast);
 	record_dropped_columns(root, name.since, past, npast);
 
-	if (has_past(rel->rootid))
+	if (has_past(rel->rootid) || cvg_history_dumped_access(rel->rootid).len > 0)
 		cvg_history_label(rel->rootid);
 
 	/* the rows' metadata must not confuse a column with an earlier one of the same name */
@@ -587,9 +625,16 @@ cvg_history_adopt_encoded(Oid relid, CvgSlice bytes)
 	bool		is_dumped = cvg_dump_read_history(RelationRelationId, relid, &label);
 	bool		ok;
 
+	if (!cvg_access_record_adopt(relid, decode_history(bytes).access))
+		return false;
+
 	/* if the peer agrees with the dump, all that it adds are the times */
 	if (is_dumped && !cvg_histories_agree(label, bytes))
+	{
+		if (cvg_access_record(relid).len > 0 || cvg_history_dumped_access(relid).len > 0)
+			cvg_history_label(relid);
 		return true;
+	}
 	cvg_history_forget(relid);
 	root = table_open(relid, NoLock);
 	outer = cvg_as_owner_of(root, CVG_SETTINGS_IF_CODE); /* parsing a constant may check domains */

@@ -35,6 +35,9 @@ extern CvgSlice cvg_history_encode(Oid relid);
 /* Store a table's history in its security label, for dumps. */
 extern void cvg_history_label(Oid relid);
 
+/* Return the record of a table's access (access_record.h) in its label; empty if there is none. */
+extern CvgSlice cvg_history_dumped_access(Oid relid);
+
 /* Do two encoded histories say the same, apart from what is each node's own? */
 extern bool cvg_histories_agree(CvgSlice a, CvgSlice b);
 

@@ -3,51 +3,94 @@
  * access_notes.c
  *	  The notes by which all nodes learn of a table's access for branches.
  *
+ * Of concurrent notes the later one wins, in whichever order they arrive.  A note names its table
+ * and column with their numbers, so it finds them after a rename.  A node that joins gets the
+ * access with the table's history instead (schema/history/access_record.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
-#include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
+#include "schema/history/history.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
+#include "storage/lmgr.h"
 #include "utils/lsyscache.h"
 
-/* Store the access in a note for its table, unless the table has a later one. */
+/* Return the column that has or had the name and number in a note, or 0. */
+static AttrNumber
+find_split_column(Oid relid, const CvgAccessNote *access)
+{
+	int			npast;
+	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
+
+	for (int i = 0; i < npast && access->by[0] != '\0'; i++)
+	{
+		if (cvg_slice_eq(past[i].name, cvg_slice_cstring(access->by)) &&
+			Max(past[i].number, 1) == Max(access->by_number, 1))
+			return past[i].attnum;
+	}
+	return InvalidAttrNumber;
+}
+
+/* Store the access in a note for its locked table, unless the table has a later one. */
 static void
 store_access(Oid relid, const CvgNote *note)
 {
-	CvgAccess	access = {note->branch_access.read, note->branch_access.write,
-		get_attnum(relid, note->branch_access.by), note->branch_access.deletes,
-	{cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)}};
+	const CvgAccessNote *given = &note->branch_access;
+	CvgDot		set = {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)};
 
-	cvg_table_access_store(relid, &access);
+	cvg_table_access_store(relid, &(CvgAccess) {given->read, given->write,
+						   find_split_column(relid, given), given->deletes, set});
+	CommandCounterIncrement();
+	if (cvg_registration_find(relid, NULL))
+		cvg_history_label(relid);
+	CommandCounterIncrement();
 }
 
 const char *
 cvg_branch_access_arrived(const CvgNote *note)
 {
-	Oid			relid = cvg_history_oid(cvg_slice_cstring(note->schema),
-										cvg_numbered_name(cvg_slice_cstring(note->table),
-														  (int) note->number));
+	CvgPastTable table;
+	int			nest;
 
-	if (!OidIsValid(relid))
+	if ((uint64) note->branch_access.read > CVG_REACH_ALL ||
+		(uint64) note->branch_access.write > (uint64) note->branch_access.read)
+		return "the access of the table is invalid";
+	if (!cvg_history_table(cvg_slice_cstring(note->schema),
+						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number),
+						   &table))
 		return NULL;
-	store_access(relid, note);
-	if (cvg_own_branch() != NULL)
-		cvg_stale_table_mark(relid);
+	nest = cvg_limit_lock_waits();
+	LockRelationOid(table.relid, ShareUpdateExclusiveLock);
+	AtEOXact_GUC(true, nest);
+
+	/* a table that was made local meanwhile gets the access too, as on the note's node */
+	if (get_rel_name(table.relid) == NULL)
+		return NULL;
+	store_access(table.relid, note);
+	if (cvg_own_branch() != NULL && cvg_registration_find(table.relid, NULL))
+		cvg_stale_table_mark(table.relid);
 	return NULL;
 }
 
 void
-cvg_access_set(Oid relid, const CvgAccessNote *access)
+cvg_access_set(Oid relid, const CvgAccess *access)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_BRANCH_ACCESS, relid);
+	int			npast;
+	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	const CvgPastColumn *by = cvg_past_last(past, npast, access->split_column);
 
 	note.number = cvg_history_table_number(relid);
-	note.branch_access = *access;
+	note.branch_access = (CvgAccessNote) {access->read, access->write,
+		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes};
 	cvg_note_write(&note);
 	store_access(relid, &note);
 }

@@ -10,10 +10,11 @@
 
 #include "node/compat.h"
 
+#include "node/catalog/terms.h"
 #include "schema/notes/note_kinds.h"
 
 /* Give a replicated table this access, on all nodes. */
-extern void cvg_access_set(Oid relid, const CvgAccessNote *access);
+extern void cvg_access_set(Oid relid, const CvgAccess *access);
 
 /* Give a table the access that another node has set.  A CvgNoteHandler. */
 extern const char *cvg_branch_access_arrived(const CvgNote *note);

@@ -27,6 +27,7 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/member_slots.h"
 #include "schema/notes/key_handlers.h"
@@ -34,6 +35,7 @@
 #include "schema/notes/notes.h"
 #include "schema/notes/own_deletes.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/background.h"
 #include "storage/lmgr.h"
@@ -142,6 +144,10 @@ cvg_key_request_arrived(const CvgNote *request)
 
 	/* a node that is no member gets no answer, because its hold would count as ended at once */
 	if (!is_member(note.key_answer.asker))
+		return NULL;
+
+	/* nobody waits for a branch that may not write the table */
+	if (cvg_own_branch() != NULL && !(OidIsValid(relid) && cvg_branches_write(relid)))
 		return NULL;
 	note.key_answer.barrier = request->key_request.barrier;
 	note.key_answer.answer = applies_to_our_table(request, relid) ?

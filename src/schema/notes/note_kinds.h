@@ -60,6 +60,7 @@ typedef struct CvgAccessNote
 	int64		read;			/* a CvgReach */
 	int64		write;
 	const char *by;				/* name of the split column, or "" */
+	int64		by_number;		/* among the columns of that name */
 	bool		deletes;
 } CvgAccessNote;
 

@@ -100,7 +100,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(erasure, hashed_in, STRING)}},
 	[CVG_NOTE_BRANCH_ACCESS] = {"branch_access", {
 		FIELD(branch_access, read, INTEGER), FIELD(branch_access, write, INTEGER),
-		FIELD(branch_access, by, STRING), FIELD(branch_access, deletes, BOOLEAN)}},
+		FIELD(branch_access, by, STRING), FIELD(branch_access, by_number, INTEGER),
+		FIELD(branch_access, deletes, BOOLEAN)}},
 };
 
 /* The fields that notes of all kinds have. */

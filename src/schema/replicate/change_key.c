@@ -32,6 +32,8 @@
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "node/sql/sql.h"
@@ -42,6 +44,7 @@
 #include "schema/notes/own_deletes.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -169,7 +172,11 @@ identify_rows_anew(Oid relid, Oid index)
 		CheckTableNotInUse(member, "ALTER TABLE");
 	if (cvg_tombstones_end_hook != NULL)
 		cvg_tombstones_end_hook(relid);
-	if (has_quarantined_rows(relid))
+
+	/* the barrier has not asked a branch that only reads the table, which can copy it again */
+	if (has_quarantined_rows(relid) && cvg_own_branch() != NULL && !cvg_branches_write(relid))
+		cvg_stale_table_mark(relid);
+	else if (has_quarantined_rows(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot change the key of table \"%s\" while it has quarantined rows",
@@ -282,6 +289,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 		cvg_switch_key(relid, index, named);
 		return NULL;
 	}
+	cvg_check_split_key(relid, index);
 	if (!cvg_all_have(cvg_db(), CVG_CAP_KEY_CHANGES, laggard))
 		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
 
@@ -346,6 +354,7 @@ wanted_key(Oid relid, const char *name)
 				 errmsg("table \"%s\" has no index that can be used as its key",
 						get_rel_name(relid)),
 				 errhint("Add a primary key that is not deferrable.")));
+	cvg_check_split_key(relid, index);
 	return index;
 }
 

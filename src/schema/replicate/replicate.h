@@ -25,6 +25,9 @@
 /* ---- schema/send/ask_peers.c ---- */
 
 /* Return the configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */
+extern List *cvg_peers_with_branches(void);
+
+/* Return those of them that are not branches, and whose answers can be trusted. */
 extern List *cvg_peers_to_ask(void);
 
 /*

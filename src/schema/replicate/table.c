@@ -24,11 +24,13 @@
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
 #include "node/shmem/join_state.h"
+#include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/replicate/type_strategies.h"
 #include "schema/run/run_command.h"
@@ -320,6 +322,22 @@ check_empty(List *tree, const char *peer)
 	}
 }
 
+/*
+ * Take the key and on_delete from the access in a table's label, if that access will hold.  Returns
+ * the name of the key's index if that is not the primary key, and otherwise NULL.
+ */
+static const char *
+take_dumped_options(Relation rel, CvgRegistration *reg)
+{
+	Oid			relid = RelationGetRelid(rel);
+	CvgSlice	record = cvg_history_dumped_access(relid);
+
+	if (record.len == 0 || (cvg_split_column(relid) == 0 && !cvg_dumped_access_counts()))
+		return NULL;
+	cvg_access_record_options(relid, record, reg);
+	return reg->key_index != cvg_primary_key(rel) ? get_rel_name(reg->key_index) : NULL;
+}
+
 /* key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table(). */
 static bool
 replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
@@ -351,6 +369,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		relation_close(rel, NoLock);
 		return false;
 	}
+	if (key == NULL && !keyless)
+		key = take_dumped_options(rel, &reg);
 	if (!OidIsValid(reg.key_index) && !keyless)
 		reg.key_index = cvg_other_key(rel, &peers);
 	if (location == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))

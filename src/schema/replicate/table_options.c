@@ -43,6 +43,7 @@
 #include "schema/notes/notes.h"
 #include "schema/notes/own_deletes.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_options.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -253,6 +254,8 @@ read_options(FunctionCallInfo fcinfo, CvgRegistration *present, CvgRegistration 
 	if (!PG_ARGISNULL(2))
 		wanted->on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(2)),
 											 cvg_delete_policies);
+	if (wanted->on_delete != present->on_delete)
+		cvg_refuse_if_split(PG_GETARG_OID(0), "Its option on_delete must be \"delete_wins\".");
 	return wanted->granularity != present->granularity || wanted->on_delete != present->on_delete;
 }
 
@@ -281,14 +284,33 @@ stop_all_writers(Oid relid)
 					   "All nodes must be running and in sync; see converge.check().");
 }
 
+void
+cvg_table_options_set(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete)
+{
+	CvgRegistration present;
+	CvgNote		note;
+	bool		new_granularity;
+
+	stop_all_writers(relid);
+	cvg_check_registered(relid, &present);
+	new_granularity = granularity != present.granularity;
+	check_not_relied_on(relid, new_granularity);
+	note = numbered_note(CVG_NOTE_OPTIONS, relid);
+	note.options.granularity = granularity;
+	note.options.on_delete = on_delete;
+	if (!cvg_table_is_private(relid))
+		cvg_note_write(&note);
+	switch_options(relid, granularity, on_delete);
+	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
+		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, rewrite_row_if_needed, &new_granularity);
+}
+
 /* converge.set_table_options(): change a table's granularity or on_delete on all nodes. */
 CVG_FUNCTION(set_table_options)
 {
 	CvgRegistration present;
 	CvgRegistration wanted;
-	CvgNote		note;
 	Oid			relid;
-	bool		new_granularity;
 
 	cvg_check_argument(fcinfo, 0, "table");
 	PreventCommandIfReadOnly("converge.set_table_options()");
@@ -304,17 +326,7 @@ CVG_FUNCTION(set_table_options)
 				(errmsg("table \"%s\" already has these options, skipping", get_rel_name(relid))));
 		PG_RETURN_VOID();
 	}
-	stop_all_writers(relid);
-	new_granularity = wanted.granularity != present.granularity;
-	check_not_relied_on(relid, new_granularity);
-	note = numbered_note(CVG_NOTE_OPTIONS, relid);
-	note.options.granularity = wanted.granularity;
-	note.options.on_delete = wanted.on_delete;
-	if (!cvg_table_is_private(relid))
-		cvg_note_write(&note);
-	switch_options(relid, wanted.granularity, wanted.on_delete);
-	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
-		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, rewrite_row_if_needed, &new_granularity);
+	cvg_table_options_set(relid, wanted.granularity, wanted.on_delete);
 	PG_RETURN_VOID();
 }
 
@@ -382,6 +394,8 @@ CVG_FUNCTION(make_local)
 	CvgNote		note;
 
 	PreventCommandIfReadOnly("converge.make_local()");
+	if (OidIsValid(cvg_registered_root(relid)) && !cvg_table_is_private(relid))
+		cvg_refuse_at_branch("make a replicated table local");
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
 	if (!OidIsValid(cvg_registered_root(relid)))
 	{

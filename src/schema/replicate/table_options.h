@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "core/log/entry.h"
 #include "schema/notes/note_kinds.h"
 
 /*
@@ -20,5 +21,8 @@ extern const char *cvg_options_arrived(const CvgNote *note);
 
 /* Handle the note that another node has called make_local(), by doing the same.  Returns NULL. */
 extern const char *cvg_made_local_arrived(const CvgNote *note);
+
+/* Give a replicated table of the current user other options, on all nodes. */
+extern void cvg_table_options_set(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete);
 
 #endif							/* CVG_REPLICATE_TABLE_OPTIONS_H */

@@ -24,12 +24,15 @@
 #include "node/catalog/members.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/try_catch.h"
+#include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/replicate.h"
@@ -50,7 +53,7 @@
  * must not contact them now, or need not because we are running another node's command.
  */
 List *
-cvg_peers_to_ask(void)
+cvg_peers_with_branches(void)
 {
 	CvgPeerSpec *peers;
 	List	   *result = NIL;
@@ -61,6 +64,8 @@ cvg_peers_to_ask(void)
 		return NIL;				/* these peers must not hear from us */
 	if (cvg_command_is_foreign())
 		return NIL;				/* the command brings along what they have */
+	if (cvg_own_branch() != NULL)
+		return NIL;				/* an office does not answer a branch's questions */
 	n = cvg_peers_now(&peers);
 	for (int i = 0; i < n; i++)
 	{
@@ -68,6 +73,19 @@ cvg_peers_to_ask(void)
 			result = lappend(result, &peers[i]);
 	}
 	return result;
+}
+
+List *
+cvg_peers_to_ask(void)
+{
+	List	   *offices = NIL;
+
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_with_branches())
+	{
+		if (!cvg_node_is_branch(peer->name))
+			offices = lappend(offices, peer);
+	}
+	return offices;
 }
 
 /*
@@ -418,7 +436,8 @@ cvg_past_put_answer(Oid relid, CvgBuf *out)
 	CvgPastColumn *past = OidIsValid(relid) ? cvg_history_columns(relid, &n) : NULL;
 	CvgPastName *names;
 	bool		changed = OidIsValid(relid) &&
-		(cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1);
+		(cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1 ||
+		 cvg_access_record(relid).len > 0);
 
 	for (int i = 1; i < n; i++)
 		changed |= past[i].since != past[0].since;

@@ -235,7 +235,7 @@ typedef struct PeerAnswer
 	TimestampTz up_to_date_at;	/* when it did not say that its server is older than ours */
 } PeerAnswer;
 
-/* The last answer of each peer, by its position in cvg_peers_to_ask(). */
+/* The last answer of each peer, by its position in cvg_peers_with_branches(). */
 static PeerAnswer answers[CVG_MAX_PEERS];
 
 /*
@@ -330,7 +330,7 @@ note_unknown(CvgSought *object, const char *peer)
 static void
 ask_about_objects(List *sought)
 {
-	List	   *peers = sought != NIL ? cvg_peers_to_ask() : NIL;
+	List	   *peers = sought != NIL ? cvg_peers_with_branches() : NIL;
 	CvgSlice	request = make_request(peers != NIL ? sought : NIL);
 
 	for (int i = 0; i < list_length(peers); i++)
@@ -401,7 +401,7 @@ confirm(const CvgSought *object)
 static const char *
 find_indirect_member(void)
 {
-	List	   *peers = cvg_peers_to_ask();
+	List	   *peers = cvg_peers_with_branches();
 	int			nmembers;
 	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
 	const char *name = NULL;
@@ -488,7 +488,7 @@ objection(const PeerAnswer *answer, bool as_owner, const char **hint)
 char *
 cvg_peers_objection(bool as_owner, const char **hint)
 {
-	List	   *peers = cvg_peers_to_ask();
+	List	   *peers = cvg_peers_with_branches();
 	char	   *found = NULL;
 
 	for (int i = 0; i < list_length(peers) && found == NULL; i++)
@@ -525,7 +525,7 @@ make_needs_request(List *needs)
 char *
 cvg_peers_too_old(const char *command)
 {
-	List	   *peers = cvg_server_can_be_newer() ? cvg_peers_to_ask() : NIL;
+	List	   *peers = cvg_server_can_be_newer() ? cvg_peers_with_branches() : NIL;
 	List	   *needs = NIL;
 
 	for (int i = 0; i < list_length(peers); i++)
@@ -559,10 +559,10 @@ cvg_has_other_nodes(void)
 {
 	int			nmembers;
 	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
-	bool		found = cvg_peers_to_ask() != NIL;
+	bool		found = cvg_peers_with_branches() != NIL;
 
 	for (int i = 0; i < nmembers; i++)
-		found |= cvg_member_counts(&members[i]);
+		found |= cvg_member_has_data(&members[i]);
 	pfree(members);
 	return found;
 }

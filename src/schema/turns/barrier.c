@@ -17,6 +17,8 @@
  * Before step 1, the table is held as for any migration (turn.h), so that its users finish or wait.
  * The barrier only makes that hold survive a crash or a broken link.
  *
+ * Branches are asked only if they may write the table, and are then never excused.
+ *
  * A barrier is best raised before the table is locked, since the other nodes' last writes must be
  * applied here.  It lasts until the transaction ends, and serves all commands of the transaction.
  *
@@ -33,6 +35,7 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/roster.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/latency_stats.h"
@@ -44,6 +47,7 @@
 #include "replication/session/read_wait.h"
 #include "schema/notes/key_notes.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/send/peer_objects.h"
 #include "schema/turns/turn.h"
 #include "storage/log/attach.h"
@@ -198,15 +202,26 @@ is_among(List *names, const char *name)
  * ----------------------------------------------------------------
  */
 
+/* Must a member stop writing?  A witness just votes.  May be called under an LWLock. */
+static bool
+is_writer(const CvgMemberSlot *member, bool branches_write)
+{
+	return branches_write ? cvg_member_has_data(member) : cvg_member_counts(member);
+}
+
 /*
- * Return a CvgKeyReply for each member, except those in "excused"; a missing answer is
- * CVG_KEY_SILENT.  *in_touch is set to whether all members without an answer have reported lately.
+ * Return a CvgKeyReply for each member that a barrier needs; a missing answer is CVG_KEY_SILENT.
+ * "stamp" is that of the request.  *in_touch is set to whether all members without an answer have
+ * reported lately.
  */
 static List *
-collect_replies(CvgDb *db, CvgStamp stamp, List *excused, bool *in_touch)
+collect_replies(CvgDb *db, CvgStamp stamp, const Barrier *barrier, bool *in_touch)
 {
 	List	   *arrived = cvg_key_replies(stamp);
 	List	   *replies = NIL;
+
+	/* read after the answers, which follow any right that their offices have granted */
+	bool		branches_write = cvg_branches_write(barrier->relid);
 
 	*in_touch = true;
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
@@ -217,13 +232,12 @@ collect_replies(CvgDb *db, CvgStamp stamp, List *excused, bool *in_touch)
 		bool		counts;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		counts = cvg_member_counts(&cvg_db_members(db)->slots[i]);
+		counts = is_writer(&cvg_db_members(db)->slots[i], branches_write);
 		heard_at = cvg_db_members(db)->slots[i].received_at;
 		strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
 		LWLockRelease(&db->lock);
 
-		/* a member counts if it has data; a witness just votes */
-		if (!counts || is_among(excused, name))
+		if (!counts || is_among(barrier->excused, name))
 			continue;
 		foreach_ptr(CvgKeyReply, answer, arrived)
 			reply = strcmp(answer->node, name) == 0 ? answer : reply;
@@ -273,15 +287,16 @@ is_unreachable(CvgDb *db, const CvgMemberSlot *member, bool or_paused)
 
 /* Return the name of a member that is known to be unreachable and not excused, or NULL. */
 static const char *
-find_unreachable(CvgDb *db, List *excused, bool or_paused)
+find_unreachable(CvgDb *db, const Barrier *barrier, bool or_paused)
 {
+	bool		branches_write = cvg_branches_write(barrier->relid);
 	char		name[CVG_NAME_LEN] = "";
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
 	{
-		if (cvg_member_counts(m) && is_unreachable(db, m, or_paused) &&
-			!is_among(excused, m->node_name))
+		if (is_writer(m, branches_write) && is_unreachable(db, m, or_paused) &&
+			!is_among(barrier->excused, m->node_name))
 			strlcpy(name, m->node_name, sizeof(name));
 	}
 	LWLockRelease(&db->lock);
@@ -321,8 +336,8 @@ find_missing(CvgDb *db, Barrier *barrier, bool or_paused)
 {
 	const char *name;
 
-	while ((name = find_unreachable(db, barrier->excused, or_paused)) != NULL &&
-		   lacks_table(db, name, barrier->relid))
+	while ((name = find_unreachable(db, barrier, or_paused)) != NULL &&
+		   !cvg_node_is_branch(name) && lacks_table(db, name, barrier->relid))
 	{
 		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
@@ -381,7 +396,7 @@ await_replies(CvgDb *db, Barrier *barrier, bool patient, MemoryContext scratch)
 	do
 	{
 		MemoryContextReset(scratch);
-		silent = find_silent(collect_replies(db, barrier->stamp, barrier->excused, &in_touch));
+		silent = find_silent(collect_replies(db, barrier->stamp, barrier, &in_touch));
 		if (silent == NULL)
 			return NULL;
 		if ((lost = find_missing(db, barrier, false)) != NULL)
@@ -408,7 +423,7 @@ ask_members(CvgDb *db, Barrier *barrier, bool patient, MemoryContext scratch)
 	if (cvg_registered_since(barrier->relid) == GetCurrentTransactionStartTimestamp())
 		return "The table was not replicated before this transaction.";
 	if (unanswered != 0 &&
-		(node = find_silent(collect_replies(db, unanswered, barrier->excused, &in_touch))) != NULL)
+		(node = find_silent(collect_replies(db, unanswered, barrier, &in_touch))) != NULL)
 	{
 		/* if the member is reachable, ask again next time: it may have joined after that request */
 		unanswered = in_touch && patient ? 0 : unanswered;
@@ -479,7 +494,7 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	failure = asks ? ask_members(db, &b, patient, scratch) : NULL;
 	MemoryContextSwitchTo(TopTransactionContext);
 	b.failure = failure != NULL ? pstrdup(failure) : NULL;
-	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.excused, &in_touch) : NIL;
+	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, &b, &in_touch) : NIL;
 	b.complete = failure == NULL;
 
 	/* it is complete only if every member replicates the table and has stopped its writers */
@@ -521,6 +536,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	Barrier    *barrier = find_barrier(relid);
 
 	Assert(IsTransactionState());
+	cvg_refuse_at_branch("change the key or the options of a replicated table");
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		/* nobody is held for a barrier that is sure to fail */

@@ -1,0 +1,175 @@
+/*-------------------------------------------------------------------------
+ *
+ * split_tables.c
+ *	  What a table that is split among branches must be like, and what a branch cannot change.
+ *
+ * The key of a change or tombstone must show whose row it is (core/log/subset.h).  So the split
+ * column stays in the key, and its values keep their meaning.  Only the node that issues a command
+ * checks that; the others must follow it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "catalog/pg_type.h"
+#include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "parser/parse_type.h"
+#include "schema/replicate/split_tables.h"
+#include "schema/replicate/table_check.h"
+#include "storage/log/attach.h"
+#include "tcop/utility.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+/* The values that a type can hold, as far as they matter for a split column. */
+typedef struct Range
+{
+	CvgSplitType type;
+	int32		width;			/* comparable between types of one CvgSplitType */
+} Range;
+
+/* Return the range of a type, which may be a domain. */
+static Range
+range_of(Oid type, int32 typmod)
+{
+	type = getBaseTypeAndTypmod(type, &typmod);
+	if (type == INT2OID || type == INT4OID || type == INT8OID)
+		return (Range) {CVG_SPLIT_INTEGER, get_typlen(type)};
+	if (type == TEXTOID || type == VARCHAROID)
+		return (Range) {CVG_SPLIT_TEXT, typmod < 0 ? PG_INT32_MAX : typmod};
+	return (Range) {type == UUIDOID ? CVG_SPLIT_UUID : CVG_SPLIT_UNFIT};
+}
+
+/* Are values of this collation, or of none (InvalidOid), equal only if their bytes are? */
+static bool
+compares_bytes(Oid collation)
+{
+	return !OidIsValid(collation) || get_collation_isdeterministic(collation);
+}
+
+AttrNumber
+cvg_split_column(Oid relid)
+{
+	return cvg_installed(CVG_CAP_BRANCHES) ? cvg_table_access(relid).split_column : 0;
+}
+
+bool
+cvg_branches_write(Oid relid)
+{
+	return cvg_installed(CVG_CAP_BRANCHES) && cvg_table_access(relid).write != CVG_REACH_NONE;
+}
+
+/* Return why a table cannot be split by a column, or NULL. */
+static const char *
+find_fault(Oid relid, Form_pg_attribute att)
+{
+	if (cvg_present_key(relid)[0] == '\0')
+		return "The table has no key.";
+	if (att->attnum < 0 || range_of(att->atttypid, att->atttypmod).type == CVG_SPLIT_UNFIT)
+		return "The column is not of an integer type, text, varchar or uuid.";
+	if (att->attgenerated)
+		return "The column is generated.";
+	if (!att->attnotnull)
+		return "The column is not marked NOT NULL.";
+	return compares_bytes(att->attcollation) ? NULL :
+		"The column has a nondeterministic collation.";
+}
+
+AttrNumber
+cvg_check_split_column(Oid relid, const char *name)
+{
+	HeapTuple	tuple = SearchSysCacheCopyAttName(relid, name);
+	const char *fault;
+
+	if (tuple == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_COLUMN),
+				 errmsg("column \"%s\" of relation \"%s\" does not exist", name,
+						get_rel_name(relid))));
+	fault = find_fault(relid, (Form_pg_attribute) GETSTRUCT(tuple));
+	if (fault != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_TABLE_DEFINITION),
+				 errmsg("cannot split table \"%s\" by column \"%s\"", get_rel_name(relid), name),
+				 errdetail("%s", fault)));
+	return ((Form_pg_attribute) GETSTRUCT(tuple))->attnum;
+}
+
+void
+cvg_refuse_if_split(Oid relid, const char *detail)
+{
+	AttrNumber	column = cvg_split_column(relid);
+
+	if (column != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
+				 errmsg("cannot change table \"%s\" this way because it is split by column \"%s\"",
+						get_rel_name(relid), get_attname(relid, column, false)),
+				 errdetail("%s", detail),
+				 errhint("End the split with converge.set_branch_access() first.")));
+}
+
+bool
+cvg_key_suits_split(Oid relid, Oid index)
+{
+	AttrNumber	column = cvg_split_column(relid);
+
+	return column == 0 || bms_is_member(column, cvg_index_columns(index));
+}
+
+void
+cvg_check_split_key(Oid relid, Oid index)
+{
+	if (!cvg_key_suits_split(relid, index))
+		cvg_refuse_if_split(relid, "The table must keep a key that includes this column.");
+}
+
+void
+cvg_check_split_type(Oid relid, const AlterTableCmd *cmd)
+{
+	const ColumnDef *def = (const ColumnDef *) cmd->def;
+	AttrNumber	column = cmd->subtype == AT_AlterColumnType ? cvg_split_column(relid) : 0;
+	Oid			type;
+	int32		typmod;
+	Oid			collation;
+	Range		before;
+	Range		after;
+
+	if (column == 0 || column != get_attnum(relid, cmd->name))
+		return;
+	get_atttypetypmodcoll(relid, column, &type, &typmod, &collation);
+	before = range_of(type, typmod);
+	typenameTypeIdAndMod(NULL, def->typeName, &type, &typmod);
+	after = range_of(type, typmod);
+	if (def->raw_default != NULL || after.type != before.type || after.width < before.width ||
+		!compares_bytes(GetColumnDefCollation(NULL, unconstify(ColumnDef *, def), type)))
+		cvg_refuse_if_split(relid, "The column can only get a wider integer or text type, without "
+							"USING.");
+}
+
+void
+cvg_refuse_at_branch(const char *what)
+{
+	if (cvg_own_branch() != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("cannot %s at a branch", what),
+				 errhint("Do this at an office.")));
+}
+
+void
+cvg_check_sets_terms(const char *function)
+{
+	PreventCommandIfReadOnly(function);
+	cvg_refuse_at_branch(psprintf("call %s", function));
+	if (!cvg_replicate_ddl)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot call %s while converge.replicate_ddl is off", function),
+				 errdetail("Branches get all their definitions from replicated commands.")));
+	cvg_require_of_all(cvg_db(), CVG_CAP_BRANCHES, "cannot set terms for branches");
+}

@@ -1,0 +1,44 @@
+/*-------------------------------------------------------------------------
+ *
+ * split_tables.h
+ *	  What a table that is split among branches must be like, and what a branch cannot change.
+ *
+ * All functions need a transaction.  "relid" is a replicated table, never a partition.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SCHEMA_REPLICATE_SPLIT_TABLES_H
+#define CVG_SCHEMA_REPLICATE_SPLIT_TABLES_H
+
+#include "node/compat.h"
+
+#include "nodes/parsenodes.h"
+
+/* Return a table's split column, or 0 if it is not split. */
+extern AttrNumber cvg_split_column(Oid relid);
+
+/* May branches write any rows of the table? */
+extern bool cvg_branches_write(Oid relid);
+
+/* Return the named column of a locked table.  ERROR unless the table can be split by it. */
+extern AttrNumber cvg_check_split_column(Oid relid, const char *name);
+
+/* Does an index, or none (InvalidOid), have what the terms require of the table's key? */
+extern bool cvg_key_suits_split(Oid relid, Oid index);
+
+/* ERROR unless cvg_key_suits_split(). */
+extern void cvg_check_split_key(Oid relid, Oid index);
+
+/* ERROR if a subcommand of ALTER TABLE may change the values of the table's split column. */
+extern void cvg_check_split_type(Oid relid, const AlterTableCmd *cmd);
+
+/* If the table is split, raise the ERROR that its terms forbid a change, with this detail. */
+extern void cvg_refuse_if_split(Oid relid, const char *detail);
+
+/* ERROR if this node is a branch.  "what" completes "cannot ... at a branch". */
+extern void cvg_refuse_at_branch(const char *what);
+
+/* ERROR unless terms can be set on this node now.  "function" is the name of the caller. */
+extern void cvg_check_sets_terms(const char *function);
+
+#endif							/* CVG_SCHEMA_REPLICATE_SPLIT_TABLES_H */
