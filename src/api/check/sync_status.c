@@ -127,7 +127,7 @@ classify_members(CvgDb *db, const SyncQuestion *q, Verdict *v)
 	{
 		CvgGap		gap;
 
-		if (!cvg_member_counts(m))
+		if (!cvg_member_has_data(m))
 			continue;
 
 		/* if an origin was added since, q->ours is incomplete, and we compare with the present */
@@ -475,7 +475,7 @@ CVG_FUNCTION(nodes_away)
 		LWLockAcquire(&db->lock, LW_SHARED);
 		m = &cvg_db_members(db)->slots[i];
 		strlcpy(name, m->node_name, sizeof(name));
-		if (cvg_member_counts(m))
+		if (cvg_member_has_data(m))
 		{
 			seen = cvg_member_last_seen(db, m);
 			until = cvg_member_away_until(db, m);

@@ -11,3 +11,23 @@ CREATE FUNCTION converge.add_branch(name text, owns text[]) RETURNS void
 COMMENT ON FUNCTION converge.add_branch(text, text[]) IS
     'declare a branch, or replace the values that it owns';
 REVOKE ALL ON FUNCTION converge.add_branch(text, text[]) FROM PUBLIC;
+
+CREATE FUNCTION converge.branch_value() RETURNS text
+    LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';
+COMMENT ON FUNCTION converge.branch_value() IS 'the one value that this branch owns';
+
+CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, OUT write text,
+    OUT split_column int2, OUT deletes bool, OUT is_set bool)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'table_access';
+COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
+    'internal: see the view converge.branch_tables';
+
+CREATE VIEW converge.branch_tables AS
+    SELECT c.oid::pg_catalog.regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
+        a.is_set
+    FROM converge.replicated r JOIN pg_catalog.pg_class c ON c.oid = r.relid
+        CROSS JOIN converge_internal.table_access(c.oid) a
+        LEFT JOIN pg_catalog.pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
+    WHERE c.relnamespace <> 'converge'::pg_catalog.regnamespace::pg_catalog.oid;
+COMMENT ON VIEW converge.branch_tables IS 'what branches may read and write in each replicated table';
+GRANT SELECT ON converge.branch_tables TO PUBLIC;

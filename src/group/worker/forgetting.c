@@ -12,8 +12,8 @@
  *   tables that were dropped up to the cutoff.  Then it *consents* to forgetting up to the cutoff,
  *   or up to the first command that has failed or is pending here.  To do so it replaces its note
  *   of the kind "forgetting".
- * - The member whose name sorts first deletes the void steps up to the lowest consent, and the
- *   outdated notes about tables.  Its own note says how far it has got.
+ * - The member whose name sorts first, apart from branches, deletes the void steps up to the lowest
+ *   consent, and the outdated notes about tables.  Its own note says how far it has got.
  * - All members remove what they have recorded locally about the deleted rows.
  *
  * So nothing is forgotten while a member is disconnected, joins, or runs an earlier release.  A
@@ -35,8 +35,10 @@
 #include "node/catalog/record_keys.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -110,14 +112,14 @@ read_consents(CvgDb *db)
 {
 	List	   *notes = cvg_notes_like(&(CvgNote) {CVG_NOTE_FORGETTING});
 	List	   *members = other_data_members(db);
-	Consents	c = {{CVG_NOTE_FORGETTING},.is_first = true};
+	Consents	c = {{CVG_NOTE_FORGETTING},.is_first = cvg_own_branch() == NULL};
 
 	Assert(IsTransactionState());
 	c.lowest = c.own.forgetting.until = consent_of(db->node_name, notes);
 	foreach_ptr(CvgMemberSlot, member, members)
 	{
 		c.lowest = Min(c.lowest, consent_of(member->node_name, notes));
-		c.is_first &= strcmp(db->node_name, member->node_name) < 0;
+		c.is_first &= !cvg_member_counts(member) || strcmp(db->node_name, member->node_name) < 0;
 	}
 	foreach_ptr(CvgNote, note, notes)
 	{
@@ -128,7 +130,8 @@ read_consents(CvgDb *db)
 			is_replaced &= strcmp(author, member->node_name) != 0;
 		if (is_replaced)
 			c.replaced = lappend(c.replaced, unconstify(char *, note->id));
-		c.done = Max(c.done, note->forgetting.done);
+		if (!cvg_node_is_branch(author))
+			c.done = Max(c.done, note->forgetting.done);
 	}
 	c.own.forgetting.done = c.done;
 	return c;

@@ -27,6 +27,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
 #include "schema/send/peer_objects.h"
@@ -197,6 +198,10 @@ cvg_number_new_keys(List *columns)
 	foreach_ptr(CvgNewColumn, column, columns)
 	{
 		AttrNumber	attnum = get_attnum(column->relid, column->name);
+
+		if (column->added && !cvg_command_is_foreign() && cvg_split_column(column->relid) != 0 &&
+			is_serial_key(column->relid, attnum))
+			cvg_refuse_if_split(column->relid, "Each node would number only the rows that it has.");
 
 		/* there must be a barrier, and the command be another node's, or sent to all others */
 		if (column->added && cvg_key_barrier_stamp(column->relid) != 0 &&

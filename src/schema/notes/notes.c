@@ -21,6 +21,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/stamps.h"
 #include "schema/notes/notes.h"
@@ -237,16 +238,29 @@ write_row(const CvgNote *note)
 	cvg_command_mark_seen(note->id);
 }
 
+/* May a branch send notes of this kind? */
+static bool
+is_for_branches(CvgNoteKind kind)
+{
+	return kind == CVG_NOTE_FORGETTING || kind == CVG_NOTE_KEY_ANSWER ||
+		kind == CVG_NOTE_PARTITION_REMOVED;
+}
+
 void
 cvg_note_write(CvgNote *note)
 {
 	CvgDb	   *db = cvg_db();
-	int			nest = NewGUCNestLevel();
+	int			nest;
 
 	Assert(IsTransactionState());
 	Assert(note->kind < CVG_NUM_NOTE_KINDS);
 
 	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
+
+	/* a branch leaves such automatic notes to the offices; a user's fails as a forbidden write */
+	if (IsBackgroundWorker && !is_for_branches(note->kind) && cvg_own_branch() != NULL)
+		return;
+	nest = NewGUCNestLevel();
 
 	/* workers that apply peers' changes run as replicas, whose writes are not replicated */
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)

@@ -29,12 +29,16 @@
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
 #include "node/backend/scope.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -89,7 +93,8 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	StringInfoData kept;
 	CvgNote		note;
 
-	if (!OidIsValid(root) || !cvg_all_have(cvg_db(), CVG_CAP_REMOVED_PARTITIONS, NULL))
+	if (!OidIsValid(root) || !cvg_all_have(cvg_db(), CVG_CAP_REMOVED_PARTITIONS, NULL) ||
+		(cvg_own_branch() != NULL && !cvg_branches_write(root)))
 		return;
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
@@ -211,8 +216,14 @@ cvg_partition_removed_arrived(const CvgNote *note)
 
 	Assert(note->kind == CVG_NOTE_PARTITION_REMOVED);
 
-	if (!OidIsValid(root))
+	/* the offices have all rows that a branch could send back */
+	if (!OidIsValid(root) || cvg_own_branch() != NULL)
 		return NULL;
+
+	/* a branch can ask only for rows that it has written */
+	if (cvg_node_is_branch(cvg_command_author(note->id)))
+		late.seen = Max(late.seen, 0);
+
 	/* the rows that other nodes log again for this note must not reach the old partition here */
 	cvg_background_check_table(root, true);
 	tree = cvg_lock_table_tree(root, AccessShareLock);

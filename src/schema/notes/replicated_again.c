@@ -15,10 +15,13 @@
 #include "node/backend/errors.h"
 #include "node/backend/replica_role.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -46,6 +49,12 @@ cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
 
+	/* a branch cannot ask for rows with a note, and copies the table instead */
+	if (cvg_own_branch() != NULL)
+	{
+		cvg_stale_table_mark(cvg_registered_root(relid));
+		return;
+	}
 	note.replicated_again.skipped = psprintf("%.*s " UINT64_FORMAT, CVG_SLICE_ARGS(writer),
 											 descriptor);
 	foreach_ptr(CvgNote, earlier, cvg_notes_like(&note))
@@ -87,7 +96,8 @@ cvg_replicated_again_arrived(const CvgNote *note)
 	/* if we lack the partition, send the whole table */
 	if (!OidIsValid(relid))
 		relid = replicated_by_name(note->replicated_again.root_schema, note->replicated_again.root);
-	if (!OidIsValid(relid))
+	if (!OidIsValid(relid) ||
+		(cvg_own_branch() != NULL && !cvg_branches_write(cvg_registered_root(relid))))
 		return NULL;
 	cvg_send_rows_again(relid);
 

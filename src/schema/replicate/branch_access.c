@@ -27,8 +27,6 @@
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 
-static const char *const reaches[] = {"none", "own", "all", NULL};
-
 /* Return why an access makes no sense, or NULL.  has_by says whether a column was given. */
 static const char *
 find_contradiction(const CvgAccess *access, bool has_by)
@@ -53,8 +51,8 @@ read_access(FunctionCallInfo fcinfo)
 	const char *contradiction;
 
 	cvg_check_registered(relid, NULL);
-	access.read = cvg_parse_choice("read", text_to_cstring(PG_GETARG_TEXT_PP(1)), reaches);
-	access.write = cvg_parse_choice("write", text_to_cstring(PG_GETARG_TEXT_PP(2)), reaches);
+	access.read = cvg_parse_choice("read", text_to_cstring(PG_GETARG_TEXT_PP(1)), cvg_reaches);
+	access.write = cvg_parse_choice("write", text_to_cstring(PG_GETARG_TEXT_PP(2)), cvg_reaches);
 	access.deletes = PG_ARGISNULL(4) ? access.write == CVG_REACH_OWN : PG_GETARG_BOOL(4);
 	contradiction = find_contradiction(&access, !PG_ARGISNULL(3));
 	if (contradiction != NULL)

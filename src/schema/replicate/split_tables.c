@@ -25,6 +25,8 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+const char *const cvg_reaches[] = {"none", "own", "all", NULL};
+
 /* The values that a type can hold, as far as they matter for a split column. */
 typedef struct Range
 {

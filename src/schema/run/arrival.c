@@ -10,7 +10,8 @@
  * run, we remember the migration and abort the transaction.  The retry then skips all its commands.
  *
  * A materialized view that this node cannot compute is no such failure (postponed_views.c), unless
- * a later command of the migration may compute with it.
+ * a later command of the migration may compute with it.  A branch leaves a view unpopulated if its
+ * query fails for good, as it may on a subset of the rows.
  *
  * Neither is a command that converge.accept_ddl does not allow: the issuing node has been
  * told, and somebody may still approve the command here with converge.run_ddl().
@@ -26,8 +27,10 @@
 
 #include "access/xact.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem.h"
+#include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
 #include "schema/history/converted_key.h"
 #include "schema/run/arrival.h"
@@ -186,6 +189,34 @@ may_lack_source(const ErrorData *error)
 		cvg_pending_postponed() != NIL;
 }
 
+/* Empty the view that the command of an Attempt has failed to refresh.  A CvgAttemptFn. */
+static void
+unpopulate_view(void *arg)
+{
+	const Attempt *attempt = arg;
+	CvgCommand	command = *attempt->command;
+
+	command.text = psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA",
+							cvg_qualified_name(attempt->view));
+	cvg_command_run(&command, cvg_accept_ddl);
+}
+
+/*
+ * Leave the view of an Attempt unpopulated at a branch, where filling it has raised this error.
+ * Returns the error that is left.
+ */
+static ErrorData *
+give_up_view(Attempt *attempt, ErrorData *error)
+{
+	ErrorData  *left = attempt->is_refresh ? cvg_attempt(unpopulate_view, attempt) : NULL;
+
+	if (left == NULL)
+		ereport(LOG,
+				(errmsg("materialized view \"%s\" is left unpopulated at this branch: %s",
+						get_rel_name(attempt->view), error->message)));
+	return left;
+}
+
 /*
  * If the command of an Attempt is about a materialized view, postpone its filling where that is
  * needed.  "error" is the command's, or NULL.  Returns the error that is left.
@@ -204,7 +235,7 @@ postpone_view(Attempt *attempt, ErrorData *error)
 	{
 		/* later commands need the view itself */
 		empty.without_data = true;
-		if (!cvg_command_may_retry(error) && !may_lack_source(error))
+		if (!cvg_command_may_retry(error) && !may_lack_source(error) && cvg_own_branch() == NULL)
 			return error;
 		if ((left = cvg_attempt(attempt_command, &again)) != NULL)
 			return left;
@@ -218,6 +249,8 @@ postpone_view(Attempt *attempt, ErrorData *error)
 		attempt->is_postponed = attempt->is_refresh;
 		return NULL;
 	}
+	if (error != NULL && attempt->fills_view && cvg_own_branch() != NULL)
+		return give_up_view(attempt, error);
 	if (attempt->is_refresh && error == NULL)
 		(void) cvg_postponed_drop(attempt->view);
 	return error;

@@ -30,6 +30,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/sql/try_catch.h"
 #include "parser/analyze.h"
@@ -38,6 +39,7 @@
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/run/chosen_names.h"
+#include "schema/run/missing_parents.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "storage/log/xactlog.h"
@@ -292,10 +294,15 @@ skip_foreign_key_checks(Node *stmt)
 	foreach_node(AlterTableCmd, cmd,
 				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
 	{
-		Constraint *constraint = cmd->subtype == AT_AddConstraint ? (Constraint *) cmd->def : NULL;
+		List	   *constraints = cmd->subtype == AT_AddConstraint ? list_make1(cmd->def) : NIL;
 
-		if (constraint != NULL && constraint->contype == CONSTR_FOREIGN)
-			any = constraint->skip_validation = true;
+		if (cmd->subtype == AT_AddColumn && cvg_own_branch() != NULL)
+			constraints = castNode(ColumnDef, cmd->def)->constraints;
+		foreach_node(Constraint, constraint, constraints)
+		{
+			if (constraint->contype == CONSTR_FOREIGN)
+				any = constraint->skip_validation = true;
+		}
 	}
 	return any;
 }
@@ -354,10 +361,12 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	if (edited != CVG_EDITED_AWAY)
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
+		List	   *suspended = cvg_validations_suspend(raw->stmt);
 
 		/* afterwards, generated names such as those of indexes are made equal to the issuer's */
 		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
 						   &(ParsedCommand) {command, raw, changed, details.defaults});
+		cvg_validations_resume(suspended);
 	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);

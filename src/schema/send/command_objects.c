@@ -45,6 +45,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/terms.h"
 #include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/object_names.h"
@@ -652,6 +653,18 @@ is_everywhere(const ObjectAddress *object)
 	return object->classId == RelationRelationId && cvg_registration_find(object->objectId, NULL);
 }
 
+/*
+ * Is an object a table, and this node a branch?  A branch cannot ask its office, and takes a table
+ * for its own unless that is known to be everywhere.
+ */
+static bool
+is_table_of_branch(const ObjectAddress *object)
+{
+	return cvg_own_branch() != NULL && object->classId == RelationRelationId &&
+		(get_rel_relkind(object->objectId) == RELKIND_RELATION ||
+		 get_rel_relkind(object->objectId) == RELKIND_PARTITIONED_TABLE);
+}
+
 List *
 cvg_objects_in_doubt(List *objects, bool may_write)
 {
@@ -675,6 +688,11 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 		 */
 		if (cvg_object_is_temporary(&entry->address))
 			doubts = lappend(doubts, entry);
+		else if (is_table_of_branch(&entry->address))
+		{
+			entry->missing_on = "";
+			doubts = lappend(doubts, entry);
+		}
 		else if (cvg_installed(CVG_CAP_COMMON_OBJECTS))
 			sought = lappend(sought, entry);
 	}
@@ -704,6 +722,8 @@ cvg_describe_lack(const CvgSought *doubt)
 
 	if (doubt->missing_on == NULL)
 		return psprintf("It uses %s, which is temporary.", object);
+	if (doubt->missing_on[0] == '\0')
+		return psprintf("It uses %s, which is local to this branch.", object);
 	return psprintf("Node \"%s\" does not have %s.", doubt->missing_on, object);
 }
 

@@ -27,12 +27,14 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -59,6 +61,7 @@ CVG_FUNCTION(execute_ddl)
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
 
+	cvg_refuse_at_branch("issue a replicated command");
 	if (cvg_is_applying() || cvg_acts_as_replica())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -451,6 +454,9 @@ why_form_stays(Node *stmt)
 					"" : NULL;
 			}
 		case T_RefreshMatViewStmt:
+			if (cvg_own_branch() != NULL)
+				return "";
+
 			/* this is recurring maintenance, and each run would add a row to converge.commands */
 			return ((RefreshMatViewStmt *) stmt)->concurrent ?
 				"Materialized views must be refreshed concurrently on each node." : NULL;
@@ -556,7 +562,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	 * Wait for conflicting migrations of other nodes.  These may change the answer of why_local(),
 	 * so it is asked again afterwards.
 	 */
-	if (why_local(decision, stmt) == NULL &&
+	if (why_local(decision, stmt) == NULL && cvg_own_branch() == NULL &&
 		(!cvg_command_is_barred(stmt) || cvg_is_admin_command(stmt)))
 		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
 	cvg_send_statement(u, stmt, why_local(decision, stmt));

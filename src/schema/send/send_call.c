@@ -28,6 +28,7 @@
 #include "schema/notes/object_names.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/rights.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/peer_objects.h"
@@ -67,6 +68,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
 	Assert(IsTransactionState());
+	cvg_refuse_at_branch("issue a replicated command");
 
 	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;

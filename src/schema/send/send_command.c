@@ -39,9 +39,11 @@
 #include "commands/extension.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -129,6 +131,7 @@ require_everywhere(const CvgOutgoing *c)
 {
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
+	cvg_refuse_at_branch("issue a replicated command");
 	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
 		cvg_refuse_command(psprintf("It creates or changes a replicated table, "
 									"but would not run on all nodes.%s%s",
@@ -264,6 +267,10 @@ cvg_outgoing_examine(CvgOutgoing *c)
 	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
 	c->sources = cvg_statement_sources(c->stmt);
 	examine_targets(c);
+
+	/* a command without targets is refused when it is sent; it may yet prove to be local */
+	if (c->why_local == NULL && c->targets != NIL)
+		cvg_refuse_at_branch("issue a replicated command");
 	check_new_owner(c);
 	c->touches = cvg_touches_before(c->stmt, c->targets);
 	return c->why_local == NULL && is_sent_first(c);
@@ -511,8 +518,10 @@ cvg_command_made_table(Oid relid, bool wanted)
 {
 	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
 		return cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
+
+	/* no other node would take the rows of a table that a branch has created for itself */
 	if (cvg_outgoing == NULL)
-		return wanted;
+		return wanted && (cvg_command_is_foreign() || cvg_own_branch() == NULL);
 	if (IsA(cvg_outgoing->stmt, CreateStmt) || cvg_copies_rows(cvg_outgoing->stmt))
 		decide_once(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
 	else

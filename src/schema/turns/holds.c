@@ -20,6 +20,7 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "schema/turns/deadlocks.h"
 #include "schema/turns/hold_requests.h"
@@ -100,7 +101,10 @@ static void
 serve_migrators(const CvgHoldScene *scene, CvgTurn *own)
 {
 	own->nanswers = 0;
-	foreach_ptr(CvgNodeTurn, node, list_length(scene->nodes) > 1 ? scene->nodes : NIL)
+
+	/* no migration waits for a branch, so it holds nothing for one */
+	foreach_ptr(CvgNodeTurn, node,
+				list_length(scene->nodes) > 1 && cvg_own_branch() == NULL ? scene->nodes : NIL)
 	{
 		for (int i = 0; i < CVG_MAX_MIGRATORS && cvg_node_is_heard(node); i++)
 		{

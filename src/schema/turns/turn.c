@@ -21,6 +21,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/migration_waiters.h"
@@ -118,7 +119,7 @@ try_add_migrator(CvgDb *db)
 
 /*
  * Give this transaction a migrator, unless it has one; waits if the node has too many.  Returns
- * false if a member runs a release before 0.5.0, which has no turns.
+ * false if a member runs a release before 0.5.0, which has no turns, and at a branch.
  */
 static bool
 ensure_migrator(void)
@@ -129,7 +130,7 @@ ensure_migrator(void)
 	if (mine.db != NULL)
 		return true;
 	db = cvg_db();
-	if (!cvg_all_have(db, CVG_CAP_MIGRATIONS, NULL))
+	if (!cvg_all_have(db, CVG_CAP_MIGRATIONS, NULL) || cvg_own_branch() != NULL)
 		return false;
 	for (try_add_migrator(db); mine.db == NULL; try_add_migrator(db))
 	{
