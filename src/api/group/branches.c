@@ -7,9 +7,8 @@
  */
 #include "node/compat.h"
 
-#include "access/htup_details.h"
 #include "core/members/peers.h"
-#include "funcapi.h"
+#include "node/backend/result_rows.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
@@ -97,13 +96,9 @@ CVG_FUNCTION(branch_value)
 CVG_FUNCTION(table_access)
 {
 	CvgAccess	access = cvg_table_access(PG_GETARG_OID(0));
-	Datum		values[] = {CStringGetTextDatum(cvg_reaches[access.read]),
-		CStringGetTextDatum(cvg_reaches[access.write]), Int16GetDatum(access.split_column),
-	BoolGetDatum(access.deletes), BoolGetDatum(access.set.stamp != 0)};
-	bool		nulls[lengthof(values)] = {false};
-	TupleDesc	desc;
 
-	if (get_call_result_type(fcinfo, NULL, &desc) != TYPEFUNC_COMPOSITE)
-		elog(ERROR, "return type must be a row type");
-	PG_RETURN_DATUM(HeapTupleGetDatum(heap_form_tuple(BlessTupleDesc(desc), values, nulls)));
+	return cvg_return_row(fcinfo, cvg_col_text(cvg_reaches[access.read]),
+						  cvg_col_text(cvg_reaches[access.write]),
+						  cvg_col(Int16GetDatum(access.split_column)), cvg_col_bool(access.deletes),
+						  cvg_col_bool(access.set.stamp != 0));
 }

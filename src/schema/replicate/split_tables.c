@@ -13,6 +13,7 @@
 
 #include "access/htup_details.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/branch_writes.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -154,20 +155,17 @@ cvg_check_split_type(Oid relid, const AlterTableCmd *cmd)
 }
 
 void
-cvg_refuse_at_branch(const char *what)
+cvg_check_not_branch(const char *what)
 {
 	if (cvg_own_branch() != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("cannot %s at a branch", what),
-				 errhint("Do this at an office.")));
+		cvg_refuse_at_branch(what);
 }
 
 void
 cvg_check_sets_terms(const char *function)
 {
 	PreventCommandIfReadOnly(function);
-	cvg_refuse_at_branch(psprintf("call %s", function));
+	cvg_check_not_branch(psprintf("call %s", function));
 	if (!cvg_replicate_ddl)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -38,8 +38,8 @@ extern void cvg_check_split_type(Oid relid, const AlterTableCmd *cmd);
 /* If the table is split, raise the ERROR that its terms forbid a change, with this detail. */
 extern void cvg_refuse_if_split(Oid relid, const char *detail);
 
-/* ERROR if this node is a branch.  "what" completes "cannot ... at a branch". */
-extern void cvg_refuse_at_branch(const char *what);
+/* ERROR if this node is a branch.  "what" completes "permission denied to". */
+extern void cvg_check_not_branch(const char *what);
 
 /* ERROR unless terms can be set on this node now.  "function" is the name of the caller. */
 extern void cvg_check_sets_terms(const char *function);

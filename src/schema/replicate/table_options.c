@@ -395,7 +395,7 @@ CVG_FUNCTION(make_local)
 
 	PreventCommandIfReadOnly("converge.make_local()");
 	if (OidIsValid(cvg_registered_root(relid)) && !cvg_table_is_private(relid))
-		cvg_refuse_at_branch("make a replicated table local");
+		cvg_check_not_branch("make a replicated table local");
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
 	if (!OidIsValid(cvg_registered_root(relid)))
 	{

@@ -61,7 +61,7 @@ CVG_FUNCTION(execute_ddl)
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
 
-	cvg_refuse_at_branch("issue a replicated command");
+	cvg_check_not_branch("issue a replicated command");
 	if (cvg_is_applying() || cvg_acts_as_replica())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -68,7 +68,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
 	Assert(IsTransactionState());
-	cvg_refuse_at_branch("issue a replicated command");
+	cvg_check_not_branch("issue a replicated command");
 
 	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;

@@ -131,7 +131,7 @@ require_everywhere(const CvgOutgoing *c)
 {
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
-	cvg_refuse_at_branch("issue a replicated command");
+	cvg_check_not_branch("issue a replicated command");
 	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
 		cvg_refuse_command(psprintf("It creates or changes a replicated table, "
 									"but would not run on all nodes.%s%s",
@@ -270,7 +270,7 @@ cvg_outgoing_examine(CvgOutgoing *c)
 
 	/* a command without targets is refused when it is sent; it may yet prove to be local */
 	if (c->why_local == NULL && c->targets != NIL)
-		cvg_refuse_at_branch("issue a replicated command");
+		cvg_check_not_branch("issue a replicated command");
 	check_new_owner(c);
 	c->touches = cvg_touches_before(c->stmt, c->targets);
 	return c->why_local == NULL && is_sent_first(c);

@@ -536,7 +536,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	Barrier    *barrier = find_barrier(relid);
 
 	Assert(IsTransactionState());
-	cvg_refuse_at_branch("change the key or the options of a replicated table");
+	cvg_check_not_branch("change the key or the options of a replicated table");
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		/* nobody is held for a barrier that is sure to fail */

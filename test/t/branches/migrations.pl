@@ -20,10 +20,9 @@ my $leeds = $chain->open_branch(leeds => 7);
 sub state_of
 {
 	my ($node, $sql) = @_;
-	return $node->sql(
-		qq{CREATE FUNCTION pg_temp.try() RETURNS text LANGUAGE plpgsql AS \$f\$ BEGIN
-			EXECUTE \$q\$$sql\$q\$; RETURN '00000'; EXCEPTION WHEN OTHERS THEN RETURN SQLSTATE; END \$f\$;
-		SELECT pg_temp.try()});
+	my (undef, undef, $error) = $node->try("\\set VERBOSITY verbose\n$sql");
+	note $error;
+	return $error =~ /ERROR: +(\w{5}):/ ? $1 : '00000';
 }
 
 is(state_of($owner, $_), '2BP01', "$_ is refused")

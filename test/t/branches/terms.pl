@@ -23,10 +23,9 @@ my $keys = q{SELECT string_agg(concat_ws(' ', "table", key, on_delete), ', ' ORD
 sub state_of
 {
 	my ($node, $sql) = @_;
-	return $node->sql(
-		qq{CREATE FUNCTION pg_temp.try() RETURNS text LANGUAGE plpgsql AS \$f\$ BEGIN
-			EXECUTE \$q\$$sql\$q\$; RETURN '00000'; EXCEPTION WHEN OTHERS THEN RETURN SQLSTATE; END \$f\$;
-		SELECT pg_temp.try()});
+	my (undef, undef, $error) = $node->try("\\set VERBOSITY verbose\n$sql");
+	note $error;
+	return $error =~ /ERROR: +(\w{5}):/ ? $1 : '00000';
 }
 
 # Returns the statement that calls set_branch_access().
@@ -76,11 +75,13 @@ like($office->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'branc
 	qr/no rows of public.heap,/, 'check() names the table without access');
 
 # concurrent calls at two offices, one of which has renamed the table and its column
-$bath->sql(q{SELECT converge.pause('office')});
+$bath->pause('office');
+$office->pause('bath');
 $bath->as_owner->sql(access(q{'sale', 'all', 'own', 'shop'}));
 $bath->as_owner->sql('ALTER TABLE sale RENAME shop TO store; ALTER TABLE sale RENAME TO sales');
 $owner->sql(access(q{'sale', 'own', 'own', 'shop', false}));
-$bath->sql(q{SELECT converge.resume('office')});
+$bath->resume('office');
+$office->resume('bath');
 $chain->sync;
 like($_->sql($terms), qr/\(sales,own,own,store,f,t\)/, 'the later call wins')
   for $office, $bath, $leeds;

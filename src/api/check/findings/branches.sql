@@ -42,8 +42,8 @@ FROM pg_constraint k
         ON p."table" = COALESCE(pg_partition_root(k.confrelid), k.confrelid),
     LATERAL (SELECT COALESCE(bool_or(ca.attname = c.by AND pa.attname = p.by), false) AS is_paired,
             bool_and(pa.attname IN (SELECT a.attname
-                FROM converge.replicated r JOIN pg_index i ON i.indexrelid = r.key_index
-                    JOIN pg_attribute a ON a.attrelid = r.relid AND a.attnum = ANY (i.indkey)
+                FROM converge.replicated r
+                    JOIN pg_attribute a ON a.attrelid = r.relid AND a.attnum = ANY (r.key_columns)
                 WHERE r.relid = p."table")) AS is_on_key
         FROM unnest(k.conkey, k.confkey) u (child, parent)
             JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.child
