@@ -1,5 +1,7 @@
 -- Branches: members that hold and write only some rows.
 
+SET LOCAL search_path = pg_catalog, pg_temp;
+
 CREATE FUNCTION converge.set_branch_access("table" regclass, read text, write text DEFAULT 'none',
     by name DEFAULT NULL, deletes bool DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_branch_access';
@@ -23,11 +25,11 @@ COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
     'internal: see the view converge.branch_tables';
 
 CREATE VIEW converge.branch_tables AS
-    SELECT c.oid::pg_catalog.regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
+    SELECT c.oid::regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
         a.is_set
-    FROM converge.replicated r JOIN pg_catalog.pg_class c ON c.oid = r.relid
+    FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
         CROSS JOIN converge_internal.table_access(c.oid) a
-        LEFT JOIN pg_catalog.pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
-    WHERE c.relnamespace <> 'converge'::pg_catalog.regnamespace::pg_catalog.oid;
+        LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
+    WHERE c.relnamespace <> 'converge'::regnamespace::oid;
 COMMENT ON VIEW converge.branch_tables IS 'what branches may read and write in each replicated table';
 GRANT SELECT ON converge.branch_tables TO PUBLIC;

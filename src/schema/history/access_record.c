@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "access/genam.h"
+#include "access/xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
@@ -94,6 +95,7 @@ cvg_access_record_adopt(Oid relid, CvgSlice record)
 	if (!cvg_installed(CVG_CAP_BRANCHES))
 		return true;
 	cvg_table_access_forget(relid);
+	CommandCounterIncrement();
 	if (record.len == 0 || !decode_record(relid, record, &decoded))
 		return record.len == 0;
 	cvg_table_access_store(relid, &decoded.access);

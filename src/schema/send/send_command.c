@@ -450,6 +450,8 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 	if (c->why_local == NULL && c->id == NULL && cvg_copies_rows(c->stmt) &&
 		new_table != CVG_NEW_TABLE_REPLICATED)
 		c->why_local = "The new table is not replicated, so its rows stay on this node.";
+	if (c->why_local == NULL && new_table == CVG_NEW_TABLE_LOCAL && cvg_own_branch() != NULL)
+		c->why_local = "A table that is not replicated stays at the branch that creates it.";
 	if (c->why_local == NULL && c->id == NULL && c->barred)
 		keep_superusers_command(c);
 	if (c->why_local == NULL && c->id == NULL && IsA(c->stmt, CreateExtensionStmt))

@@ -10,6 +10,7 @@ my $chain = Branches->new(
 	INSERT INTO sale VALUES (1, 7, 1), (2, 8, 1);
 	CREATE TABLE price (id int PRIMARY KEY, shop int NOT NULL);
 	INSERT INTO price VALUES (1, 7), (2, 8);
+	SELECT converge.replicate_schema('public', '{till}', true);
 	SELECT converge.set_branch_access('price', 'all');
 	SELECT converge.set_branch_access('sale', 'own', 'own', 'shop'); COMMIT});
 my $office = $chain->node('office');
@@ -36,9 +37,9 @@ is(state_of($leeds->as_owner, $_), '42501', "a branch cannot $_")
   for 'ALTER TABLE sale ADD x int', 'DROP TABLE price', 'CREATE INDEX ON sale (supplier)',
   'CREATE TABLE t (id int PRIMARY KEY)', 'CREATE VIEW v AS SELECT 1', 'GRANT ALL ON sale TO PUBLIC',
   q{SELECT converge.execute_ddl('DROP TABLE price')};
-$leeds->as_owner->sql('SET converge.replicate_ddl = off; CREATE TABLE till (id int PRIMARY KEY)');
 is(state_of($leeds->as_owner, $_), '00000', "but it can $_")
-  for 'CREATE TEMP TABLE t (id int); ALTER TABLE t ADD x int', 'INSERT INTO till VALUES (1)',
+  for 'CREATE TEMP TABLE t (id int); ALTER TABLE t ADD x int', 
+  'CREATE TABLE till (id int PRIMARY KEY); INSERT INTO till VALUES (1)',
   'ALTER TABLE till ADD x int; CREATE INDEX ON till (x); DROP TABLE till';
 
 # the branch is closed

@@ -40,7 +40,7 @@ for (
 {
 	is(state_of($owner, access($_->[0])), $_->[1], "set_branch_access($_->[0]) is refused");
 }
-is(state_of($owner, 'SET converge.replicate_ddl = off; ' . access(q{'price', 'all'})),
+is(state_of($office, 'SET converge.replicate_ddl = off; ' . access(q{'price', 'all'})),
 	'55000', 'terms need replicated DDL');
 is(state_of($office, "SELECT converge.add_branch($_->[0])"), $_->[1], "add_branch($_->[0]) too")
   for [ q{'bath', '{1}'}, '55000' ], [ q{'office', '{1}'}, '55000' ], [ q{'a b', '{1}'}, '22023' ],
