@@ -27,6 +27,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/pending_commands.h"
+#include "node/catalog/stale_tables.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
@@ -189,8 +190,8 @@ report_unreachable(CvgDb *db)
 
 /*
  * converge.wait_for_sync(timeout): wait until this node and all connected members have each other's
- * commits, and all materialized views show them.  Returns false if no member is connected.  ERROR
- * after the timeout.
+ * commits, all materialized views show them, and a branch has the rows of its present terms.
+ * Returns false if no member is connected.  ERROR after the timeout.
  */
 CVG_FUNCTION(wait_for_sync)
 {
@@ -224,6 +225,8 @@ CVG_FUNCTION(wait_for_sync)
 			cvg_snapshot_renew(fcinfo);
 			if (OidIsValid(cvg_refreshes_await(NIL, 0)) || cvg_pending_postponed() != NIL)
 				appendStringInfoString(&behind, "this node to refresh a materialized view");
+			else if (reachable && cvg_has_stale_tables())
+				appendStringInfoString(&behind, "this branch to copy tables whose terms have changed");
 		}
 		if (behind.len == 0 || left == 0)
 			break;

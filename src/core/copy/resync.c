@@ -188,6 +188,10 @@ cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgSlice self,
  * ----------------------------------------------------------------
  */
 
+/* The flags of a request for missing rows. */
+#define WANTS_DETACHED		1
+#define WANTS_ONLY_WHOLE	2
+
 void
 cvg_log_bounds_encode(const CvgLogBounds *bounds, CvgBuf *out)
 {
@@ -218,7 +222,7 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_u8(out, req->compress);
 	if (!req->extended)
 		return;
-	cvg_put_u8(out, req->detached);
+	cvg_put_u8(out, (req->detached ? WANTS_DETACHED : 0) | (req->only_whole ? WANTS_ONLY_WHOLE : 0));
 	cvg_put_clock(out, req->whole_known);
 	cvg_put_bytes(out, req->whole_tables.data, req->whole_tables.len);
 }
@@ -227,13 +231,16 @@ CvgStatus
 cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 {
 	CvgReader	r = cvg_reader(bytes);
+	uint8		flags;
 
 	cvg_get_version(&r, CVG_RESYNC_VERSION);
 	req->known = cvg_get_clock(&r);
 	req->census = cvg_get_slice(&r, bytes.len);
 	req->compress = cvg_get_u8(&r) != 0;
 	req->extended = cvg_reader_has_more(&r);
-	req->detached = req->extended && cvg_get_u8(&r) != 0;
+	flags = req->extended ? cvg_get_u8(&r) : 0;
+	req->detached = (flags & WANTS_DETACHED) != 0;
+	req->only_whole = (flags & WANTS_ONLY_WHOLE) != 0;
 	req->whole_known = req->extended ? cvg_get_clock(&r) : req->known;
 	req->whole_tables = cvg_reader_rest(r);
 	while (cvg_reader_has_more(&r))

@@ -171,12 +171,13 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  *	 'K' keys		 the answer to the census (resync_census.h)
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
  *
- * A request to 0.5.0 or later goes on with: u8 detached | clock whole_known | (slice schema | slice
+ * A request to 0.5.0 or later goes on with: u8 flags | clock whole_known | (slice schema | slice
  * table)*.  For these tables that clock takes the place of "known".  They are sent *whole*, because
  * after a DDL command their rows cannot be matched with the earlier ones.  Its answer also has:
  *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
  *	 'L' live rows	 as 'R', with rows that are visible at the peer
  *	 'A' detached	 as 'R', with rows of a partition that was detached, under its own name
+ * The flags are 1 for "detached" and 2 for "only_whole", which only a branch sets.
  */
 #define CVG_MESSAGE_WORKING		'W'
 #define CVG_MESSAGE_CHECKPOINT	'C'
@@ -196,6 +197,7 @@ typedef struct CvgResyncRequest
 	bool		compress;		/* messages may be frames (core/base/compress.h) */
 	bool		extended;		/* the fields below are sent; only since 0.5.0 */
 	bool		detached;		/* rows of detached partitions are wanted */
+	bool		only_whole;		/* of the other tables, only commands and notes are wanted */
 	CvgSlice	whole_known;	/* takes the place of "known" for whole_tables */
 	CvgSlice	whole_tables;	/* (slice schema | slice table)*, validated when decoded */
 } CvgResyncRequest;

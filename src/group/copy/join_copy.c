@@ -30,11 +30,13 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
+#include "node/catalog/stale_tables.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
 #include "node/sql/sql.h"
 #include "storage/log/xactlog.h"
+#include "storage/rows/row_filter.h"
 #include "storage/table/invalid_value.h"
 #include "upgrade/legacy/whole_copy.h"
 #include "utils/memutils.h"
@@ -146,6 +148,9 @@ match_tables(CvgResync *rs, CvgCopyingRow *copying)
 		cvg_load_choose_relation(table);
 		cvg_copied_table_write(table);
 	}
+
+	/* a branch has no rows yet, and all that come are filtered by terms as new as its own */
+	cvg_stale_marks_delete(cvg_stale_marks());
 	copying->placed = true;
 	cvg_copying_write(copying);
 	commit_step(rs);
@@ -260,6 +265,7 @@ copy_rows(CvgResync *rs, bool invalid)
 	bool		updated;
 
 	begin_step(rs);
+	cvg_check_not_branch(rs->peer, "join");
 	updated = cvg_installed(CVG_CAP_BULK_COPY);
 	commit_step(rs);
 	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",

@@ -34,6 +34,7 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/history.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
@@ -535,6 +536,26 @@ queue_chunk(Answer *a)
  * ----------------------------------------------------------------
  */
 
+/* Return the OIDs of the tables that a request is about. */
+static List *
+requested_tables(const CvgResyncRequest *req)
+{
+	CvgReader	r = cvg_reader(req->whole_tables);
+	List	   *tables;
+
+	if (!req->only_whole)
+		return cvg_registered_tables();
+	tables = list_make2_oid(cvg_relation_named(CVG_SCHEMA, "commands"),
+							cvg_relation_named(CVG_SCHEMA, "notes"));
+	while (cvg_reader_has_more(&r))
+	{
+		CvgSlice	schema = cvg_get_object_name(&r);
+
+		tables = list_append_unique_oid(tables, cvg_history_oid(schema, cvg_get_numbered_name(&r)));
+	}
+	return list_delete_oid(tables, InvalidOid);
+}
+
 /*
  * Decode a request for missing rows, lock the tables, take the snapshot and begin the scan.
  * Returns "a".  Call in a memory context that lasts as long as the answer.
@@ -556,7 +577,7 @@ begin_answer(Answer *a, CvgSlice request)
 
 	CurrentResourceOwner = a->reading = ResourceOwnerCreate(outer, "pg_converge missing rows");
 	nest = cvg_limit_lock_waits();
-	cvg_row_scan_lock(cvg_registered_tables());
+	cvg_row_scan_lock(requested_tables(&a->req));
 
 	/* partitions that have left a replicated table may have writes that the peer lacks */
 	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
@@ -572,7 +593,7 @@ begin_answer(Answer *a, CvgSlice request)
 	queue_promises(a);
 	if (a->req.census.len > 0)
 		a->census = cvg_census_begin(a->req.census, queue_keys, a);
-	a->scan = cvg_row_scan_begin(cvg_registered_tables(), a->snapshot, a->filter, begin_table, a);
+	a->scan = cvg_row_scan_begin(requested_tables(&a->req), a->snapshot, a->filter, begin_table, a);
 	cvg_row_scan_add_detached(a->scan, detached);
 	CurrentResourceOwner = outer;
 	return a;

@@ -13,6 +13,9 @@
  * Each step leaves the spool and converge.resyncs in a state from which the next receiver goes on,
  * after an error or a crash.  A spool is dropped when the gap has closed by other means.
  *
+ * Nobody resyncs from a branch: what it has received was stripped, so a row's absence there proves
+ * nothing.
+ *
  * The *gap* is the entries that this node lacks, and that a resync replaces.
  *
  *-------------------------------------------------------------------------
@@ -191,14 +194,31 @@ try_become_runner(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool request
 	return rs->running;
 }
 
+bool
+cvg_resync_claim(CvgResync *rs)
+{
+	CvgResyncState state;
+
+	LWLockAcquire(&rs->db->lock, LW_SHARED);
+	state = *cvg_resync_state(rs->db, rs->slot);
+	LWLockRelease(&rs->db->lock);
+
+	/* a resync comes first, and no call of converge.resync() must take this copy for its answer */
+	if (rs->has_spool || state.gap.origin[0] != '\0' || state.requested != state.answered ||
+		!try_become_runner(rs, &state.gap, false, true))
+		return false;
+	rs->request = state.answered;
+	prepare_calls(rs);
+	return true;
+}
+
 /* ----------------------------------------------------------------
  *		The spool
  * ----------------------------------------------------------------
  */
 
-/* Delete a spool, and mark its resync as canceled unless it is done. */
-static void
-drop_spool(CvgResyncRow *row)
+void
+cvg_resync_drop(CvgResyncRow *row)
 {
 	Assert(IsTransactionState());
 	if (row->stage != CVG_RESYNC_DONE)
@@ -228,10 +248,11 @@ load_spool(CvgResync *rs)
 		CvgResyncRow other;
 
 		if (strcmp(peer, rs->peer) == 0)
-			rs->has_spool = cvg_resync_read(peer, rs->mcxt, &rs->row);
+			rs->has_spool = cvg_resync_read(peer, rs->mcxt, &rs->row) &&
+				rs->row.reason != CVG_RESYNC_TERMS;
 		else if (cvg_peer_conninfo(peer, true) == NULL &&
 				 cvg_resync_read(peer, CurrentMemoryContext, &other))
-			drop_spool(&other);
+			cvg_resync_drop(&other);
 	}
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
@@ -243,28 +264,33 @@ static void
 end_spool(CvgResync *rs)
 {
 	cvg_sql_begin();
-	drop_spool(&rs->row);
+	cvg_resync_drop(&rs->row);
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
 	rs->has_spool = false;
 }
 
-/* Can the spool still be merged?  Not if either node has a new replica id, as after a restore. */
-static bool
-spool_is_valid(CvgResync *rs)
+/* Drop what a branch has spooled of its marked tables.  It will ask again.  Switches to rs->mcxt. */
+static void
+drop_tables_of_branch(CvgResync *rs)
 {
-	Assert(rs->has_spool);
+	cvg_sql_begin();
+	if (cvg_resync_read(rs->peer, rs->mcxt, &rs->row) && rs->row.reason == CVG_RESYNC_TERMS)
+		cvg_resync_drop(&rs->row);
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+}
+
+bool
+cvg_resync_can_go_on(const CvgResync *rs)
+{
 	return rs->row.stage < CVG_RESYNC_DONE &&
 		strcmp(rs->row.peer_replica_id, rs->replica_id) == 0 &&
 		strcmp(rs->row.own_replica_id, rs->db->replica_id) == 0;
 }
 
-/*
- * Set up rs->row for a new resync, with the clock of the writes that we have.  Nothing is stored
- * yet.
- */
-static void
-begin_spool(CvgResync *rs, CvgResyncReason reason)
+void
+cvg_resync_begin(CvgResync *rs, CvgResyncReason reason)
 {
 	CvgBuf		known = cvg_new_buf();
 
@@ -295,11 +321,12 @@ begin_spool(CvgResync *rs, CvgResyncReason reason)
 static void
 run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
 {
-	CvgResyncState *state;
-
 	Assert(rs->running);
 	if (!rs->has_spool)
-		begin_spool(rs, reason);
+	{
+		drop_tables_of_branch(rs);
+		cvg_resync_begin(rs, reason);
+	}
 
 	/* the caller of converge.resync() is to get what the peer has now */
 	if (requested)
@@ -312,6 +339,14 @@ run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBo
 		cvg_resync_receive(rs, bounds);
 	cvg_worker_activity("resync: merging");
 	cvg_resync_merge(rs);
+	cvg_resync_finish(rs);
+}
+
+void
+cvg_resync_finish(CvgResync *rs)
+{
+	CvgResyncState *state;
+
 	end_spool(rs);
 	ereport(LOG,
 			(errmsg("finished the resync with peer \"%s\"", rs->peer),
@@ -350,7 +385,7 @@ resync_if_due(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspec
 
 	if (!load_spool(rs))
 		return false;
-	if (rs->has_spool && !spool_is_valid(rs))
+	if (rs->has_spool && !cvg_resync_can_go_on(rs))
 		end_spool(rs);
 	if (!suspect && !requested && !rs->has_spool)
 		return try_become_runner(rs, &(CvgLogGap) {0}, false, false);
@@ -383,6 +418,8 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 	bool		ran;
 
 	Assert(!IsTransactionOrTransactionBlock());
+	if (rs->is_from_branch)
+		return false;
 	LWLockAcquire(&rs->db->lock, LW_SHARED);
 	state = *cvg_resync_state(rs->db, rs->slot);
 	LWLockRelease(&rs->db->lock);
@@ -446,8 +483,9 @@ cvg_resync_failed(CvgResync *rs, const ErrorData *error)
 	CvgPeerSlot *slot = rs->slot;
 	CvgResyncState *state;
 
-	if (rs->db == NULL)
-		return;					/* the receiver has not got through its handshake */
+	/* without a db, the receiver has not got through its handshake */
+	if (rs->db == NULL || rs->is_from_branch)
+		return;
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	state = cvg_resync_state(rs->db, slot);
 	state->suspect = true;

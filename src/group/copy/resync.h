@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "core/log/wire.h"
 #include "core/stream/links.h"
 #include "node/catalog/resyncs.h"
 #include "node/peer/conn.h"
@@ -31,6 +32,7 @@ typedef struct CvgResync
 	MemoryContext mcxt;			/* reset with each look */
 	int			looks;			/* how often cvg_resync_tend() has looked at the link */
 	int64		looked_at;		/* by cvg_boot_clock() */
+	bool		is_from_branch;	/* the peer is a branch, whose rows nobody copies */
 	bool		prepared;		/* the peer has the functions of a resync */
 	bool		all_rows;		/* it is older, and can only send all its rows */
 	bool		has_spool;		/* "row" is an unfinished resync with this peer */
@@ -57,7 +59,25 @@ extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
 extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
 
 /*
- * ---- both of these begin and commit transactions, and keep rs->row and its table row current ----
+ * Become the receiver that copies rows, if no other does, and return whether it has.  This is for
+ * other copies than those of cvg_resync_tend(), and lasts until the process ends.
+ */
+extern bool cvg_resync_claim(CvgResync *rs);
+
+/* Set up rs->row for a new resync, with the clock of the writes that we have.  Stores nothing. */
+extern void cvg_resync_begin(CvgResync *rs, CvgResyncReason reason);
+
+/* Can the spool in rs->row still be merged?  Not if either node has a new replica id. */
+extern bool cvg_resync_can_go_on(const CvgResync *rs);
+
+/* Delete a spool, and mark its resync as canceled unless it is done.  Needs a transaction. */
+extern void cvg_resync_drop(CvgResyncRow *row);
+
+/* Drop the spool that was merged, and tell other processes.  Call outside a transaction. */
+extern void cvg_resync_finish(CvgResync *rs);
+
+/*
+ * ---- all of these begin and commit transactions, and keep rs->row and its table row current ----
  */
 
 /* Receive into the spool the peer's rows that it still lacks (resync_receive.c). */
@@ -69,6 +89,22 @@ extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
  * stage back, and raises a serialization failure.
  */
 extern void cvg_resync_merge(CvgResync *rs);
+
+/*
+ * Make room for the rows of a snapshot, in the transaction that will merge them.  Other receivers
+ * apply nothing meanwhile.  Returns false, having changed nothing, if they must not be merged.
+ */
+typedef bool (*CvgMakeRoomFn) (const CvgJoinStart *start, void *arg);
+
+/*
+ * Call make_room(), and merge all rows of the spool in the same transaction.  No command is run,
+ * and our progress and stable clock stay as they are.  Returns what make_room() has returned.
+ * Switches to rs->mcxt.
+ */
+extern bool cvg_resync_replace(CvgResync *rs, CvgMakeRoomFn make_room, void *arg);
+
+/* Return the id of the command or note in a message of the pass CVG_SPOOL_COMMANDS. */
+extern char *cvg_spooled_command_id(CvgSlice message, const char *peer);
 
 /* Have check() report the views that the steps of a canceled resync have left unfilled. */
 extern void cvg_steps_abandon(const char *peer);

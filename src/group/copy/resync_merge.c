@@ -206,9 +206,8 @@ run_transaction(Merge *m, CvgAttemptFn fn)
  * ----------------------------------------------------------------
  */
 
-/* Return the id of the command or note in a message of the pass CVG_SPOOL_COMMANDS. */
-static char *
-command_id(Merge *m, CvgSlice message)
+char *
+cvg_spooled_command_id(CvgSlice message, const char *peer)
 {
 	CvgChange  *change = palloc(sizeof(CvgChange));
 	CvgReader	r = cvg_reader(message);
@@ -217,7 +216,7 @@ command_id(Merge *m, CvgSlice message)
 	(void) cvg_get_u8(&r);
 	desc = cvg_descriptor_lookup(cvg_get_u64(&r));
 	if (cvg_change_decode(&r, &desc, 1, change, NULL) != CVG_OK || change->nkeys != 1)
-		cvg_check_message(CVG_E_MALFORMED, m->rs->peer, "command");
+		cvg_check_message(CVG_E_MALFORMED, peer, "command");
 	return cvg_slice_string(change->keys[0].bytes);
 }
 
@@ -264,7 +263,7 @@ run_commands(Merge *m, CvgStamp until)
 
 	while (next_message(m, &next, &message))
 	{
-		char	   *id = command_id(m, message);
+		char	   *id = cvg_spooled_command_id(message, m->rs->peer);
 
 		if (next.stamp > until)
 			return;
@@ -493,19 +492,25 @@ check_stable(Merge *m)
 				 errmsg("tombstones were removed while a resync was merging rows")));
 }
 
-/* Apply a message with rows for the Merge "arg", free its buffer, and publish the count of rows. */
+/* Apply a message with rows, and publish the count of rows. */
 static void
-merge_message(CvgBuf *message, void *arg)
+merge_slice(Merge *m, CvgSlice message)
 {
-	Merge	   *m = arg;
 	CvgResync  *rs = m->rs;
-	int64		rows = apply_message(m, cvg_buf_slice(message));
+	int64		rows = apply_message(m, message);
 
-	cvg_buf_free(message);
 	check_stable(m);
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	cvg_resync_state(rs->db, rs->slot)->rows_merged = rows;
 	LWLockRelease(&rs->db->lock);
+}
+
+/* Apply a message with rows for the Merge "arg", and free its buffer. */
+static void
+merge_message(CvgBuf *message, void *arg)
+{
+	merge_slice(arg, cvg_buf_slice(message));
+	cvg_buf_free(message);
 }
 
 /* Return the census in the spool, or NULL.  Switches to the transaction's memory context. */
@@ -726,6 +731,30 @@ merge_spool(Merge *m)
 	return true;
 }
 
+/* Begin the transaction of a merge, and keep other receivers from applying entries. */
+static void
+begin_attempt(Merge *m)
+{
+	cvg_apply_begin();
+	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
+	lock_origins(m);
+}
+
+/* Commit the transaction that has merged all rows, with the stage done. */
+static void
+commit_merge(Merge *m)
+{
+	CvgResyncRow row = m->rs->row;
+	CvgApplyCounts counts = cvg_apply_counts();
+
+	row.stage = CVG_RESYNC_DONE;
+	row.rows_merged = counts.rows;
+	row.conflicts = counts.conflicts;
+	cvg_resync_write(&row);
+	(void) cvg_apply_commit();
+	m->rs->row = row;
+}
+
 /*
  * Run the transaction of the merge.  It commits with the stage done; or ends early, with
  * m->again set; or only sets the stage back to receiving, if the census is outdated.
@@ -733,12 +762,7 @@ merge_spool(Merge *m)
 static void
 merge_all(Merge *m)
 {
-	CvgResyncRow row = m->rs->row;
-	CvgApplyCounts counts;
-
-	cvg_apply_begin();
-	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
-	lock_origins(m);
+	begin_attempt(m);
 	if (census_is_outdated(m))
 	{
 		reopen_spool(m->rs);
@@ -759,13 +783,7 @@ merge_all(Merge *m)
 		cvg_steps_end_attempt(m);
 		return;
 	}
-	counts = cvg_apply_counts();
-	row.stage = CVG_RESYNC_DONE;
-	row.rows_merged = counts.rows;
-	row.conflicts = counts.conflicts;
-	cvg_resync_write(&row);
-	(void) cvg_apply_commit();
-	m->rs->row = row;
+	commit_merge(m);
 }
 
 /*
@@ -818,26 +836,35 @@ provide_missing(void *arg)
 	cvg_sql_end();
 }
 
-void
-cvg_resync_merge(CvgResync *rs)
+/* Set m->mcxt and m->start, and advance our clock past the timestamps of the last snapshot. */
+static void
+begin_merge(Merge *m)
 {
-	Merge		m = {rs, .committed = {rs->peer, CVG_SPOOL_COMMANDS},
-					 .may_step = rs->sent_ahead.len == 0};
+	CvgResync  *rs = m->rs;
 
 	Assert(!IsTransactionOrTransactionBlock());
-	m.repeated.mcxt = rs->mcxt;
-	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
-	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
-	cvg_check_message(cvg_join_start_decode(rs->row.start, &m.start, NULL), rs->peer,
+	m->mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
+	cvg_check_message(cvg_join_start_decode(rs->row.start, &m->start, NULL), rs->peer,
 					  "start of its rows");
-	if (m.start.latest > cvg_latest_stamp())
+	if (m->start.latest > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("rows of peer \"%s\" have timestamps in the future", rs->peer),
 				 errdetail("The clock of the peer or of another node is further ahead than "
 						   "converge.max_clock_skew allows."),
 				 errhint("Correct the system clocks. The resync will be retried.")));
-	cvg_stamp_observe(rs->db, m.start.latest);
+	cvg_stamp_observe(rs->db, m->start.latest);
+}
+
+void
+cvg_resync_merge(CvgResync *rs)
+{
+	Merge		m = {rs, .committed = {rs->peer, CVG_SPOOL_COMMANDS},
+					 .may_step = rs->sent_ahead.len == 0};
+
+	begin_merge(&m);
+	m.repeated.mcxt = rs->mcxt;
+	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
 	run_transaction(&m, prepare_merge);
 	do
 	{
@@ -854,4 +881,55 @@ cvg_resync_merge(CvgResync *rs)
 				 m.again ? errdetail("A migration has changed keys, or has moved rows.") :
 				 errdetail("Another peer has meanwhile sent old rows, "
 						   "which might have been deleted since.")));
+}
+
+/* ----------------------------------------------------------------
+ *		Replacing tables
+ * ----------------------------------------------------------------
+ */
+
+/* The state of cvg_resync_replace(). */
+typedef struct Replacement
+{
+	Merge		m;				/* first, since run_transaction() passes its address */
+	CvgMakeRoomFn make_room;
+	void	   *arg;
+} Replacement;
+
+/* Run the transaction of the Replacement "arg". */
+static void
+attempt_replacement(void *arg)
+{
+	Replacement *r = arg;
+	Merge	   *m = &r->m;
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_ROWS};
+	CvgSlice	message;
+
+	begin_attempt(m);
+	MemoryContextSwitchTo(TopTransactionContext);
+	if (!r->make_room(&m->start, r->arg))
+	{
+		(void) cvg_apply_commit();
+		return;
+	}
+	prepare_tables(m, false);
+	cvg_apply_resyncing(NULL);
+	m->stable_version = cvg_stable_version(m->rs->db);
+	while (next_message(m, &cursor, &message))
+	{
+		if (message.data[0] != CVG_MESSAGE_START)
+			merge_slice(m, message);
+	}
+	commit_merge(m);
+}
+
+bool
+cvg_resync_replace(CvgResync *rs, CvgMakeRoomFn make_room, void *arg)
+{
+	Replacement r = {{rs}, make_room, arg};
+
+	begin_merge(&r.m);
+	run_transaction(&r.m, attempt_replacement);
+	MemoryContextSwitchTo(rs->mcxt);
+	return rs->row.stage == CVG_RESYNC_DONE;
 }

@@ -168,11 +168,12 @@ cvg_whole_checkpoint(const CvgWholeTables *whole, CvgResyncRow *row, CvgSlice ho
  * ----------------------------------------------------------------
  */
 
-/* The argument of remove_if_seen(). */
+/* The argument of remove_if_chosen(). */
 typedef struct Removal
 {
 	Relation	relation;
-	CvgSlice	seen;			/* the peer has all writes that this clock covers */
+	CvgRemovesFn removes;
+	void	   *arg;
 } Removal;
 
 void
@@ -192,31 +193,27 @@ cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 	cvg_repack_log(relation, slot, NULL);
 }
 
-/*
- * Remove a row if the peer has seen all its writes.  A row without a state was never sent, and
- * stays.  Always returns true, to continue the scan.
- */
+/* Remove a row if it has a state that the Removal chooses.  Returns true, to continue the scan. */
 static bool
-remove_if_seen(CvgRel *rel, TupleTableSlot *slot, void *arg)
+remove_if_chosen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	const Removal *removal = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
-	if (state.len > 0 && cvg_rowstate_covered(state, removal->seen))
+	if (state.len > 0 && removal->removes(state, removal->arg))
 		cvg_remove_row(removal->relation, rel, slot);
 	return true;
 }
 
-/* Remove the quarantined rows of a table whose writes the clock "seen" covers. */
-static void
-remove_quarantined(Oid relid, CvgSlice seen)
+void
+cvg_remove_shelved(CvgShelf shelf, Oid rootid, CvgRemovesFn fn, void *arg)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge removed row",
 											   ALLOCSET_DEFAULT_SIZES);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgShelfScan scan;
 
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	cvg_shelf_begin(&scan, shelf, rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	while (cvg_shelf_next(&scan))
 	{
 		MemoryContext old = MemoryContextSwitchTo(mcxt);
@@ -224,8 +221,8 @@ remove_quarantined(Oid relid, CvgSlice seen)
 
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
-		if (cvg_rowstate_covered(row.state, seen))
-			(void) cvg_shelf_delete(CVG_QUARANTINE, &row.tid);
+		if (fn(row.state, arg))
+			(void) cvg_shelf_delete(shelf, &row.tid);
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(mcxt);
 	}
@@ -234,12 +231,8 @@ remove_quarantined(Oid relid, CvgSlice seen)
 	MemoryContextDelete(mcxt);
 }
 
-/*
- * Remove the rows whose writes the clock "seen" covers from a locked table and its quarantine.
- * "tree" has the OIDs of the table and then of its partitions.
- */
-static void
-remove_seen(List *tree, CvgSlice seen)
+void
+cvg_remove_rows(List *tree, CvgRemovesFn fn, void *arg)
 {
 	Assert(tree != NIL);
 	cvg_foreach_leaf(leaf, tree, NoLock)
@@ -247,9 +240,9 @@ remove_seen(List *tree, CvgSlice seen)
 		CvgRel	   *rel = cvg_rel_or_detached(leaf);
 
 		if (rel != NULL)
-			(void) cvg_rel_each_row(rel, leaf, remove_if_seen, &(Removal) {leaf, seen});
+			(void) cvg_rel_each_row(rel, leaf, remove_if_chosen, &(Removal) {leaf, fn, arg});
 	}
-	remove_quarantined(linitial_oid(tree), seen);
+	cvg_remove_shelved(CVG_QUARANTINE, linitial_oid(tree), fn, arg);
 	CommandCounterIncrement();
 }
 
@@ -300,6 +293,21 @@ old_relations(List *tree)
 }
 
 bool
+cvg_whole_is_promised(const CvgWholeTables *whole, Oid relid)
+{
+	const WholeRelation *listed = find_listed(whole, relid);
+
+	return listed != NULL && listed->promised;
+}
+
+/* Does the clock at "seen" cover all writes of a row?  A CvgRemovesFn. */
+static bool
+is_seen(CvgSlice state, void *seen)
+{
+	return cvg_rowstate_covered(state, *(CvgSlice *) seen);
+}
+
+bool
 cvg_whole_replace(CvgWholeTables *whole, Oid relid, CvgSlice seen, int64 command,
 				  MemoryContext mcxt)
 {
@@ -326,7 +334,7 @@ cvg_whole_replace(CvgWholeTables *whole, Oid relid, CvgSlice seen, int64 command
 	}
 
 	/* also in an attempt that will be rolled back, so that its later commands succeed */
-	remove_seen(tree, seen);
+	cvg_remove_rows(tree, is_seen, &seen);
 	return true;
 }
 

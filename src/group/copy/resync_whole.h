@@ -13,6 +13,7 @@
 #include "core/copy/resync.h"
 #include "node/catalog/resyncs.h"
 #include "storage/table/relinfo.h"
+#include "storage/tombstone/storage.h"
 
 /*
  * The tables that a resync copies whole, as its spool lists them.  All functions here need a
@@ -59,10 +60,25 @@ extern void cvg_whole_name_wanted(CvgWholeTables *whole);
 /* After the rollback, store the list in the spool, so that the next request asks for its tables. */
 extern void cvg_whole_ask(CvgWholeTables *whole, CvgResyncRow *row, CvgSlice stable);
 
+/* Has the peer promised to send the whole table to which a listed relation belongs? */
+extern bool cvg_whole_is_promised(const CvgWholeTables *whole, Oid relid);
+
+/* ---- removing rows: no trigger fires, and nothing is written to the change log ---- */
+
+/* Must the row, tombstone or quarantined row with this state be removed? */
+typedef bool (*CvgRemovesFn) (CvgSlice state, void *arg);
+
 /*
- * Delete the row in a slot from a locked relation, with its state.  No trigger fires, and nothing
- * is written to the change log.
+ * Remove the live and the quarantined rows of a table that fn chooses.  "tree" has the OIDs of the
+ * table and then of its partitions, which are locked against writers.  A row without a state was
+ * never sent, and stays.
  */
+extern void cvg_remove_rows(List *tree, CvgRemovesFn fn, void *arg);
+
+/* Likewise remove what fn chooses of a table's rows on one shelf. */
+extern void cvg_remove_shelved(CvgShelf shelf, Oid rootid, CvgRemovesFn fn, void *arg);
+
+/* Delete the row in a slot from a locked relation, with its state. */
 extern void cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot);
 
 #endif							/* CVG_COPY_RESYNC_WHOLE_H */

@@ -11,6 +11,7 @@
  */
 #include "node/compat.h"
 
+#include "group/branch/recopy.h"
 #include "group/copy/join.h"
 #include "group/copy/join_copy.h"
 #include "group/copy/resync.h"
@@ -20,6 +21,8 @@
 #include "node/backend/error_causes.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/refusals.h"
+#include "node/catalog/terms.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/sql/sql.h"
@@ -29,6 +32,7 @@
 
 static CvgResync resync;
 static CvgAsked asked;
+static bool is_branch = false;	/* is this node one? */
 
 /* Connect to the peer, note that it accepts us, and adopt its group id if we have none. */
 static void
@@ -44,6 +48,19 @@ connect_to_member(CvgReceiver *r)
 	asked.knows_briefs = r->knows_briefs;
 }
 
+/* Find out whether this node or the peer is a branch.  A join may have made this node one. */
+static void
+look_for_branches(CvgReceiver *r)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	cvg_sql_begin();
+	is_branch = cvg_own_branch() != NULL;
+	resync.is_from_branch = cvg_node_is_branch(r->name);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}
+
 /*
  * Read new settings, ask the questions that are due, and resync if need be.  Returns false if this
  * process is to end.  It does so after a resync, since all that it waits for is then outdated.
@@ -51,6 +68,8 @@ connect_to_member(CvgReceiver *r)
 static bool
 between_requests(CvgReceiver *r)
 {
+	CvgSlice	theirs;
+
 	(void) cvg_worker_reload();
 	if (!cvg_receiver_is_wanted(r) || cvg_standing(r->db)->witness != r->witness)
 		return false;
@@ -60,8 +79,9 @@ between_requests(CvgReceiver *r)
 	r->asking = false;
 	if (r->witness)
 		return true;
-	return !cvg_resync_tend(&resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
-							&r->lack, &r->loop.pass.blocks);
+	theirs = r->head.nreports > 0 ? r->head.progress : r->greeted_with;
+	return !cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
+		!(is_branch && cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
 }
 
 /* Copy the peer's rows if this node is joining through it, and then follow the peer. */
@@ -86,6 +106,7 @@ run(CvgReceiver *r)
 			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
 		return;
 	}
+	look_for_branches(r);
 	while (cvg_receiver_exchange(r) && between_requests(r))
 		continue;
 }

@@ -20,7 +20,9 @@
 #include "storage/lmgr.h"
 
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};
-static const char *const reason_names[] = {"gap in the log", "damaged log", "join", "requested"};
+static const char *const reason_names[] = {
+	"gap in the log", "damaged log", "join", "changed terms", "requested"
+};
 
 const char *
 cvg_resync_reason_name(CvgResyncReason reason)

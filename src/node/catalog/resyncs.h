@@ -37,6 +37,7 @@ typedef enum CvgResyncReason
 	CVG_RESYNC_GAP,				/* the peer's log no longer has what we need */
 	CVG_RESYNC_DAMAGE,			/* the peer's log cannot be read */
 	CVG_RESYNC_JOIN,			/* it completes the initial copy of a new node */
+	CVG_RESYNC_TERMS,			/* a branch copies some tables again (group/branch/recopy.c) */
 	CVG_RESYNC_REQUESTED		/* by converge.resync() */
 } CvgResyncReason;
 
@@ -98,6 +99,7 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_LOG,				/* 'F', 'E' and 'P' of the last answer: group/copy/log_tail.h */
 	CVG_SPOOL_STATES,			/* row states by relation, not by peer: group/copy/load_states.c */
 	CVG_SPOOL_STEPS,			/* what committed commands have left: group/copy/resync_steps.c */
+	CVG_SPOOL_PREMISES,			/* what a branch had when it began: group/branch/recopy.c */
 	CVG_SPOOL_ALL				/* only for cvg_spool_delete() */
 } CvgSpoolPass;
 

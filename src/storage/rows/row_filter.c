@@ -47,3 +47,14 @@ cvg_filter_hides_table(CvgRowFilter filter, const CvgRel *rel)
 {
 	return cvg_filter_rule(filter, rel->desc).read == CVG_REACH_NONE;
 }
+
+void
+cvg_check_not_branch(const char *node, const char *action)
+{
+	if (cvg_node_is_branch(node))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot %s with branch \"%s\"", action, node),
+				 errdetail("A branch holds only some of the rows."),
+				 errhint("Use two nodes that hold all rows.")));
+}

@@ -42,4 +42,10 @@ extern bool cvg_filter_passes(CvgRowFilter filter, const CvgDescriptor *desc, Cv
 /* Does a filter hide all rows of a replicated table? */
 extern bool cvg_filter_hides_table(CvgRowFilter filter, const CvgRel *rel);
 
+/*
+ * Raise an error if the named node is a branch, so that its rows are no measure of what others
+ * should have.  "action" completes "cannot ... with branch".
+ */
+extern void cvg_check_not_branch(const char *node, const char *action);
+
 #endif							/* CVG_ROWS_ROW_FILTER_H */

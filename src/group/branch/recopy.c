@@ -1,0 +1,326 @@
+/*-------------------------------------------------------------------------
+ *
+ * recopy.c
+ *	  A branch copies the tables again whose terms have changed.
+ *
+ * The entries that a branch has applied were stripped under the terms of their time.  So when a
+ * table is marked (node/catalog/stale_tables.h), its rows here are no longer the subset.  The
+ * receiver then replaces them by the office's, with the spool and the merge of a resync:
+ *
+ * 1. Wait until all our writes from before the marks have committed, and the office has them.
+ * 2. Ask for the marked tables whole, and for the commands and notes that we may lack.
+ * 3. If the snapshot has one that we lack, its rows may not fit our tables.  Go on with the log,
+ *    and start over when that has arrived.
+ * 4. In one transaction, remove the tables' rows, except those with later writes of ours; merge
+ *    the copy; and delete the marks.  Writers wait for it, and readers see the old rows.
+ *
+ * The snapshot has all entries that we have applied, so no change of another node is lost.  It may
+ * have more.  Our progress stays as it is, and those entries change nothing when they come.
+ *
+ * A transfer that is interrupted goes on from its last checkpoint, as long as its *premises* hold:
+ * we have the same marks, commands and notes as when it began.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "core/log/incarnation.h"
+#include "group/branch/recopy.h"
+#include "group/copy/resync_whole.h"
+#include "node/backend/worker_xact.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/own_commits.h"
+#include "node/sql/sql.h"
+#include "storage/table/user_tables.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+/* The marks are read at most this often, and one must have been the latest for so long. */
+#define LOOK_MS			100
+
+/* After an error, wait as long as the copy had lasted by then, but no longer than this. */
+#define RETRY_MAX_MS	30000
+
+/* Our writes up to a timestamp, which have all committed, and the last entry that can have one. */
+typedef struct OwnWrites
+{
+	CvgStamp	until;
+	int64		seq;
+} OwnWrites;
+
+/* The state of one attempt at a copy. */
+typedef struct Recopy
+{
+	CvgResync  *rs;
+	List	   *marks;			/* CvgStaleMark *, the oldest first */
+	OwnWrites	sent;			/* the office has these */
+} Recopy;
+
+/* ----------------------------------------------------------------
+ *		Is it time?
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Has the office got all that we wrote before the last mark?  If so, set c->sent.  A new mark is
+ * not acted on at once, since a migration may set the access of many tables one by one.
+ */
+static bool
+writes_are_sent(Recopy *c, CvgSlice theirs)
+{
+	static OwnWrites awaited;
+	CvgDb	   *db = c->rs->db;
+	CvgSlice	self = cvg_slice_cstring(db->replica_id);
+
+	if (awaited.until < ((CvgStaleMark *) llast(c->marks))->marked_at)
+	{
+		/* a transaction that is still open holds this clock back */
+		awaited.until = cvg_vclock_get(cvg_visible_clock(db), self);
+		awaited.seq = cvg_committed_seq(db);
+		return false;
+	}
+	c->sent = awaited;
+	return cvg_vclock_get(theirs, self) >= awaited.seq;
+}
+
+/* Has the unfinished copy in rs->row met an error so recently that the log should go first? */
+static bool
+has_failed_lately(const CvgResync *rs)
+{
+	TimestampTz failed_at;
+
+	LWLockAcquire(&rs->db->lock, LW_SHARED);
+	failed_at = rs->slot->last_error_at;
+	LWLockRelease(&rs->db->lock);
+	return failed_at > rs->row.started_at &&
+		!cvg_has_passed(failed_at, GetCurrentTimestamp(),
+						Min((failed_at - rs->row.started_at) / 1000, RETRY_MAX_MS));
+}
+
+/* ----------------------------------------------------------------
+ *		The spool
+ * ----------------------------------------------------------------
+ */
+
+/* Return bytes that change with the marks, and with our commands and notes. */
+static CvgSlice
+read_premises(const Recopy *c)
+{
+	CvgBuf		buf = cvg_new_buf();
+	const char *commands = cvg_trusted_text("SELECT concat(sum(hashtextextended(id, 0))) FROM"
+											" (SELECT id FROM converge.commands UNION ALL"
+											" SELECT id FROM converge.notes) c", "");
+
+	cvg_put_slice(&buf, cvg_slice_cstring(commands));
+	foreach_ptr(CvgStaleMark, mark, c->marks)
+		cvg_put_u64(&buf, (uint64) mark->marked_at);
+	return cvg_buf_slice(&buf);
+}
+
+/* Did the copy in the spool begin with the marks, commands and notes that we have now? */
+static bool
+premises_hold(const Recopy *c)
+{
+	CvgSlice	stored;
+
+	return cvg_spool_next(&(CvgSpoolCursor) {c->rs->peer, CVG_SPOOL_PREMISES}, &stored) &&
+		cvg_slice_eq(stored, read_premises(c));
+}
+
+/* Does the spool have a command or a note that we lack, and that the office has not deleted? */
+static bool
+lacks_command(const char *peer)
+{
+	CvgSpoolCursor cursor = {peer, CVG_SPOOL_COMMANDS};
+	CvgSlice	message;
+
+	while (cvg_spool_next(&cursor, &message))
+	{
+		CvgReader	r = cvg_reader(message);
+
+		if (cvg_get_u8(&r) == CVG_MESSAGE_LIVE_ROWS &&
+			cvg_trusted_sql("SELECT FROM converge.commands WHERE id = $1 UNION ALL"
+							" SELECT FROM converge.notes WHERE id = $1",
+							"s", cvg_spooled_command_id(message, peer)) == 0)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Does the last snapshot still have the tombstones of all rows that the first one has sent?  It does
+ * if its stable clock covers no write that the first one lacked.
+ */
+static bool
+segments_fit(const char *peer, const CvgJoinStart *last)
+{
+	CvgSlice	message;
+	CvgJoinStart first;
+	CvgBuf		known = cvg_new_buf();
+
+	return cvg_spool_next(&(CvgSpoolCursor) {peer, CVG_SPOOL_ROWS}, &message) &&
+		cvg_join_start_decode(message, &first, NULL) == CVG_OK &&
+		cvg_vclock_join(first.horizon, first.stable, &known) == CVG_OK &&
+		cvg_vclock_covered(last->stable, cvg_buf_slice(&known));
+}
+
+/* Return the OIDs of the marked tables that are still replicated. */
+static List *
+marked_tables(const Recopy *c)
+{
+	List	   *tables = NIL;
+
+	foreach_ptr(CvgStaleMark, mark, c->marks)
+	{
+		if (cvg_registration_find(mark->relid, NULL))
+			tables = list_append_unique_oid(tables, mark->relid);
+	}
+	return tables;
+}
+
+/* Begin a new spool, which has the premises and the tables to ask for. */
+static void
+begin_spool(Recopy *c)
+{
+	CvgResync  *rs = c->rs;
+	CvgWholeTables whole = {.wanted = marked_tables(c)};
+
+	cvg_spool_delete(rs->peer, CVG_SPOOL_ALL);
+	cvg_resync_begin(rs, CVG_RESYNC_TERMS);
+	cvg_spool_add(&rs->row, CVG_SPOOL_PREMISES, 0, read_premises(c));
+	cvg_whole_name_wanted(&whole);
+	cvg_whole_ask(&whole, &rs->row, cvg_stable_clock(rs->db));
+}
+
+/*
+ * Decide whether to ask the office now, and if so store rs->row for that.  Call in a transaction,
+ * and in rs->mcxt.
+ */
+static bool
+prepare_request(Recopy *c, CvgSlice theirs)
+{
+	CvgResync  *rs = c->rs;
+	bool		goes_on;
+
+	c->marks = cvg_stale_marks();
+	if (c->marks == NIL || !writes_are_sent(c, theirs))
+		return false;
+	goes_on = cvg_resync_read(rs->peer, rs->mcxt, &rs->row) &&
+		rs->row.reason == CVG_RESYNC_TERMS && cvg_resync_can_go_on(rs) && premises_hold(c);
+	if ((goes_on && (has_failed_lately(rs) || lacks_command(rs->peer))) || !cvg_resync_claim(rs))
+		return false;
+	MemoryContextSwitchTo(rs->mcxt);
+	if (!goes_on)
+		begin_spool(c);
+
+	/* even a complete spool needs another snapshot, since we may have applied entries since */
+	rs->row.stage = CVG_RESYNC_RECEIVING;
+	cvg_resync_write(&rs->row);
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Replacing the rows
+ * ----------------------------------------------------------------
+ */
+
+/* Does a snapshot have all that we have applied of other nodes, and the writes in c->sent? */
+static bool
+has_all_of_ours(const Recopy *c, const CvgJoinStart *start)
+{
+	CvgDb	   *db = c->rs->db;
+
+	/* what the office lacks of our former replica ids has moved to the present one */
+	cvg_vclock_foreach(entry, cvg_progress_clock(db))
+	{
+		if (entry.value > cvg_vclock_get(start->progress, entry.id) &&
+			!cvg_is_incarnation(entry.id, cvg_slice_cstring(db->node_name)))
+			return false;
+	}
+	return cvg_vclock_get(start->progress, cvg_slice_cstring(db->replica_id)) >= c->sent.seq;
+}
+
+/* Does the office have all of our writes to a row?  A CvgRemovesFn for a Recopy. */
+static bool
+is_sent(CvgSlice state, void *arg)
+{
+	const Recopy *c = arg;
+
+	return cvg_rowstate_latest(state, cvg_slice_cstring(c->rs->db->replica_id)) <= c->sent.until;
+}
+
+/* Lock tables and their partitions against writers. */
+static void
+lock_tables(List *tables)
+{
+	List	   *relids = NIL;
+
+	foreach_oid(relid, tables)
+		relids = list_concat(relids, cvg_table_tree(relid, NoLock));
+	cvg_lock_together(relids, ExclusiveLock);
+}
+
+/* Remove the rows that the copy replaces, and the marks.  A CvgMakeRoomFn for a Recopy. */
+static bool
+make_room(const CvgJoinStart *start, void *arg)
+{
+	Recopy	   *c = arg;
+	const char *peer = c->rs->peer;
+	CvgWholeTables whole = cvg_whole_read(peer);
+
+	if (!segments_fit(peer, start))
+	{
+		cvg_resync_drop(&c->rs->row);
+		return false;
+	}
+	if (lacks_command(peer) || !has_all_of_ours(c, start))
+		return false;
+	lock_tables(marked_tables(c));
+	if (!premises_hold(c))
+		return false;
+	PushActiveSnapshot(GetLatestSnapshot());
+	foreach_oid(relid, marked_tables(c))
+	{
+		/* an office that does not replicate the table has no rows to put in their place */
+		if (!cvg_whole_is_promised(&whole, relid))
+			continue;
+		cvg_remove_shelved(CVG_TOMBSTONES, relid, is_sent, c);
+		cvg_remove_rows(cvg_table_tree(relid, ExclusiveLock), is_sent, c);
+	}
+	PopActiveSnapshot();
+	cvg_stale_marks_delete(c->marks);
+	return true;
+}
+
+bool
+cvg_recopy_tend(CvgResync *rs, CvgSlice theirs, bool backlog)
+{
+	static int64 looked_at = 0;
+	MemoryContext old = CurrentMemoryContext;
+	Recopy		c = {rs};
+	bool		is_due;
+
+	if (backlog || rs->is_from_branch || rs->has_spool ||
+		!cvg_has_passed(looked_at, cvg_boot_clock(), LOOK_MS))
+		return false;
+	looked_at = cvg_boot_clock();
+	MemoryContextReset(rs->mcxt);
+	cvg_sql_begin();
+	MemoryContextSwitchTo(rs->mcxt);
+	is_due = prepare_request(&c, theirs);
+	cvg_sql_end();
+	if (is_due)
+	{
+		cvg_worker_activity("copying tables: receiving");
+		cvg_resync_receive(rs, &(CvgLogBounds) {0});
+		cvg_worker_activity("copying tables: merging");
+		if (cvg_resync_replace(rs, make_room, &c))
+			cvg_resync_finish(rs);
+	}
+	MemoryContextSwitchTo(old);
+	return is_due;
+}
