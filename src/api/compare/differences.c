@@ -750,6 +750,9 @@ cvg_compare(void *comparison)
 	CompareState c = {.out = out,.db = cvg_db(),.suspects = {CurrentMemoryContext}};
 	CvgMemberSlot member;
 
+	cvg_check_has_all_rows(cvg_node_name, "compare rows at");
+	cvg_check_has_all_rows(out->peer, "compare rows with");
+
 	/* while this node joins its group, old deletes may still be on their way here */
 	cvg_joining_refuse_compare(c.db);
 	out->rel = cvg_open_to_compare(out->relid);

@@ -49,24 +49,11 @@ COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
     'automatically discard rows that have been quarantined on this node for this long; null turns '
     'this off';
 
--- The quarantined rows that a rule removes now.  "columns" is the argument for converge.unite(), or
--- null if the row is to be discarded.
---
--- Only the node that wrote a row merges it, so that this is done once.  But each node discards for
--- itself, because on the writer the row may be visible, or may have been dropped with its
--- partition.  The rows for converge.unite_latest() are in converge_internal.due_duplicates.
-CREATE VIEW converge.ending_rows AS
-    SELECT c.oid AS relid, c.relowner, u.columns,
-        COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
-    FROM converge.quarantine_rules r
-        JOIN converge.quarantine q USING (relid)
-        JOIN pg_class c ON c.oid = relid,
-        LATERAL (SELECT CASE WHEN q.reason = 'unique' AND EXISTS (
-                SELECT FROM converge.node n WHERE n.replica_id = converge.writer(q.state))
-            THEN r.unite END AS columns) u
-    WHERE (u.columns IS NOT NULL OR q.since < (now() - r.discard_after))
-        AND NOT (r.takes_latest AND q.reason = 'unique');
-REVOKE ALL ON converge.ending_rows FROM PUBLIC;
+CREATE FUNCTION converge_internal.split_pairs(OUT relid oid, OUT key jsonb) RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'split_pairs';
+COMMENT ON FUNCTION converge_internal.split_pairs() IS
+    'internal: quarantined rows that rules leave alone, since they conflict with another shop''s';
+REVOKE ALL ON FUNCTION converge_internal.split_pairs() FROM PUBLIC;
 
 CREATE FUNCTION converge.end_quarantined() RETURNS int4
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'end_quarantined';

@@ -39,6 +39,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/try_catch.h"
 #include "replication/apply/replace_rows.h"
@@ -504,6 +505,7 @@ CVG_FUNCTION(row_on_nodes)
 	int			npeers = cvg_peers_now(&peers);
 	int			nest;
 
+	cvg_check_has_all_rows(cvg_node_name, "compare rows at");
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();
 	cvg_row_lookup_both(c.info, key, &here, &beside);
@@ -512,7 +514,8 @@ CVG_FUNCTION(row_on_nodes)
 	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);
 	for (int i = 0; i < npeers; i++)
 	{
-		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
+		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name) &&
+			!cvg_node_is_branch(peers[i].name))
 			put_peer_version(&call, peers[i].name);
 	}
 	(void) repair_here(&call, cvg_rel(rel));

@@ -91,7 +91,8 @@ CREATE VIEW converge_internal.ruled_duplicates AS
         JOIN pg_class c ON c.oid = q.relid,
         LATERAL (SELECT q.since + interval '10 s'
             * (SELECT count(*) FROM converge.nodes m, converge.node n
-                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C") AS turn) t
+                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C"
+                    AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values)) AS turn) t
     WHERE r.takes_latest AND q.reason = 'unique';
 COMMENT ON VIEW converge_internal.ruled_duplicates IS
     'internal: the rows for the rule of converge.unite_latest_always(), and what each waits for';
@@ -115,6 +116,31 @@ CREATE VIEW converge_internal.due_duplicates AS
 COMMENT ON VIEW converge_internal.due_duplicates IS
     'internal: the quarantined rows that the rule of converge.unite_latest_always() may merge now';
 REVOKE ALL ON converge_internal.due_duplicates FROM PUBLIC;
+
+-- The quarantined rows that a rule removes now.  "columns" is the argument for converge.unite(), or
+-- null if the row is to be discarded.
+--
+-- Only the node that wrote a row merges it, so that this is done once; the office with the first
+-- name does so for branches.  But each node discards for itself, because on the writer the row may
+-- be visible, or may have been dropped with its partition.  The rows for converge.unite_latest()
+-- are in converge_internal.due_duplicates.
+CREATE VIEW converge.ending_rows AS
+    SELECT c.oid AS relid, c.relowner, u.columns,
+        COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
+    FROM converge.quarantine_rules r
+        JOIN converge.quarantine q USING (relid)
+        JOIN pg_class c ON c.oid = relid,
+        LATERAL (SELECT CASE WHEN q.reason = 'unique' AND EXISTS (
+                SELECT FROM converge.node n WHERE n.replica_id = converge.writer(q.state)
+                    OR EXISTS (SELECT FROM converge.branch_values b
+                        WHERE b.node_name = split_part(converge.writer(q.state), '~', 1))
+                    AND NOT EXISTS (SELECT FROM converge.nodes m
+                        WHERE m.node_name < n.node_name COLLATE "C" AND NOT m.witness
+                            AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values)))
+            THEN r.unite END AS columns) u
+    WHERE (u.columns IS NOT NULL OR q.since < (now() - r.discard_after))
+        AND NOT (r.takes_latest AND q.reason = 'unique');
+REVOKE ALL ON converge.ending_rows FROM PUBLIC;
 
 CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb DEFAULT '{}',
     columns text[] DEFAULT '{}')

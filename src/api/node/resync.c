@@ -21,6 +21,7 @@
 #include "storage/condition_variable.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/rows/row_filter.h"
 #include "utils/builtins.h"
 
 /* The state of a request. */
@@ -95,6 +96,7 @@ CVG_FUNCTION(resync)
 
 	/* raises an error unless the peer is configured */
 	(void) cvg_peer_conninfo(peer, false);
+	cvg_check_has_all_rows(peer, "copy rows from");
 	if (!cvg_exchange)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -226,7 +226,8 @@ CVG_FUNCTION(wait_for_sync)
 			if (OidIsValid(cvg_refreshes_await(NIL, 0)) || cvg_pending_postponed() != NIL)
 				appendStringInfoString(&behind, "this node to refresh a materialized view");
 			else if (reachable && cvg_has_stale_tables())
-				appendStringInfoString(&behind, "this branch to copy tables whose terms have changed");
+				appendStringInfoString(&behind,
+									   "this branch to copy tables whose terms have changed");
 		}
 		if (behind.len == 0 || left == 0)
 			break;

@@ -297,6 +297,22 @@ is_forgotten_delete(CvgArrival *a)
 		 cvg_rowstate_covered(a->change, a->ops->stable(a)));
 }
 
+/* Turn the live row into a tombstone that is alive.  Returns false if it must be found again. */
+static bool
+discard_live(CvgArrival *a)
+{
+	CvgWrite	result;
+
+	a->ops->merge(a);
+	a->ops->note_delete(a);
+	result = a->ops->remove(a);
+	if (result != CVG_WRITE_OK)
+		return result == CVG_WRITE_SKIPPED;
+	a->ops->wake(a, true, false);
+	a->ops->bury(a);
+	return true;
+}
+
 /*
  * Apply a delete whose state is alive, which says that a quarantined row was discarded.  Discard it
  * here too, if it is quarantined here and nobody has written to it since.  Returns false if the row
@@ -308,7 +324,11 @@ discard(CvgArrival *a)
 	CvgOrder	order = cvg_rowstate_compare(a->found.state, a->change);
 
 	Assert(a->is_delete);
-	if (a->location != CVG_ROW_QUARANTINED || (order != CVG_EQUAL && order != CVG_BEFORE))
+	if (order != CVG_EQUAL && order != CVG_BEFORE)
+		return true;
+	if (a->location == CVG_ROW_LIVE && a->ops->discards_live != NULL && a->ops->discards_live(a))
+		return discard_live(a);
+	if (a->location != CVG_ROW_QUARANTINED)
 		return true;
 	a->ops->note_delete(a);
 	if (!take_found(a))

@@ -167,6 +167,12 @@ typedef struct CvgArrivalOps
 	bool		(*had_other_ids) (CvgArrival *a);
 
 	/*
+	 * Does this discard also remove a row that is visible here?  That is so at a branch, which may
+	 * lack the row's duplicate, if an office has made it.  May be NULL.
+	 */
+	bool		(*discards_live) (CvgArrival *a);
+
+	/*
 	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
 	 */
 	void		(*applied) (CvgArrival *a, bool refused);

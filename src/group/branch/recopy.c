@@ -152,8 +152,8 @@ lacks_command(const char *peer)
 }
 
 /*
- * Does the last snapshot still have the tombstones of all rows that the first one has sent?  It does
- * if its stable clock covers no write that the first one lacked.
+ * Does the last snapshot still have the tombstones of all rows that the first one has sent?  It
+ * does if its stable clock covers no write that the first one lacked.
  */
 static bool
 segments_fit(const char *peer, const CvgJoinStart *last)
@@ -304,7 +304,7 @@ cvg_recopy_tend(CvgResync *rs, CvgSlice theirs, bool backlog)
 	Recopy		c = {rs};
 	bool		is_due;
 
-	if (backlog || rs->is_from_branch || rs->has_spool ||
+	if (backlog || rs->has_spool ||
 		!cvg_has_passed(looked_at, cvg_boot_clock(), LOOK_MS))
 		return false;
 	looked_at = cvg_boot_clock();

@@ -25,12 +25,12 @@
 #include "group/copy/join.h"
 #include "group/copy/join_copy.h"
 #include "group/copy/join_steps.h"
+#include "group/copy/join_terms.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
-#include "node/catalog/stale_tables.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
@@ -141,6 +141,7 @@ match_tables(CvgResync *rs, CvgCopyingRow *copying)
 	CVG_SUSPEND(CVG_JOIN_SETUP);
 	{
 		cvg_schema_catch_up(cvg_accept_ddl == CVG_ACCEPT_ALL);
+		cvg_join_adopt_terms();
 	}
 	CVG_END_SCOPE();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
@@ -148,9 +149,6 @@ match_tables(CvgResync *rs, CvgCopyingRow *copying)
 		cvg_load_choose_relation(table);
 		cvg_copied_table_write(table);
 	}
-
-	/* a branch has no rows yet, and all that come are filtered by terms as new as its own */
-	cvg_stale_marks_delete(cvg_stale_marks());
 	copying->placed = true;
 	cvg_copying_write(copying);
 	commit_step(rs);
@@ -239,7 +237,7 @@ copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 		/* an earlier receiver may have replaced the rows before the manager noticed */
 		cvg_invalid_allowed = invalid;
 		if (rs->row.stage != CVG_RESYNC_DONE)
-			cvg_join_take_spool(rs, beside);
+			cvg_join_take_spool(rs, &copying->basis, beside);
 		return;
 	}
 	if (rs->row.stage != CVG_RESYNC_DONE)
@@ -265,7 +263,7 @@ copy_rows(CvgResync *rs, bool invalid)
 	bool		updated;
 
 	begin_step(rs);
-	cvg_check_not_branch(rs->peer, "join");
+	cvg_check_has_all_rows(rs->peer, "copy rows from");
 	updated = cvg_installed(CVG_CAP_BULK_COPY);
 	commit_step(rs);
 	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",

@@ -11,6 +11,7 @@
  *   definitions come from a dump, and an application that finds those tables empty takes the
  *   database for a new one.  Tables that already have rows are left alone.
  * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h, copied_tables.h).
+ *   A branch never votes, and is told of none.
  *
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
  * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
@@ -27,7 +28,9 @@
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
@@ -112,7 +115,9 @@ put_tables(CvgBuf *out)
 	{
 		Oid			relid = (Oid) cvg_sql_int64(i, 1);
 
-		if (cvg_is_migration_table(relid) && !cvg_registration_find(relid, NULL))
+		/* a table that was made local keeps its last access for branches */
+		if (cvg_is_migration_table(relid) && !cvg_registration_find(relid, NULL) &&
+			(cvg_caller_branch() == NULL || cvg_table_access(relid).read == CVG_REACH_ALL))
 			tables = lappend_oid(tables, relid);
 	}
 	cvg_put_varint(out, list_length(tables));
@@ -153,8 +158,10 @@ CVG_FUNCTION(beside)
 	put_tables(&out);
 	if (cvg_datum_slice(PG_GETARG_DATUM(0)).len > 1 && cvg_installed(CVG_CAP_DOUBTS))
 	{
-		put_names(&out, cvg_doubts_to_inherit());
-		put_names(&out, cvg_tables_to_confirm());
+		bool		votes = cvg_caller_branch() == NULL;
+
+		put_names(&out, votes ? cvg_doubts_to_inherit() : NIL);
+		put_names(&out, votes ? cvg_tables_to_confirm() : NIL);
 	}
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);

@@ -24,6 +24,7 @@
 #include "group/copy/join.h"
 #include "group/copy/join_rows.h"
 #include "group/copy/join_steps.h"
+#include "group/copy/join_terms.h"
 #include "group/copy/log_tail.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
@@ -47,6 +48,7 @@
 #include "storage/merge/strategies.h"
 #include "storage/table/relrow.h"
 #include "utils/memutils.h"
+#include "utils/snapmgr.h"
 
 /* What has been read so far of the answer of converge.copy_start(). */
 typedef struct FirstSnapshot
@@ -716,8 +718,21 @@ apply_pass(CvgJoinReader *t, CvgSpoolPass pass)
 	}
 }
 
+/* Adopt the terms of branches among the rows that were applied. */
+static void
+take_terms(const CvgCopyBasis *basis)
+{
+	if (!cvg_installed(CVG_CAP_BRANCHES))
+		return;
+	cvg_apply_close_tables(cvg_apply_state());
+	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_join_adopt_terms();
+	cvg_join_mark_later_terms(basis->known);
+	PopActiveSnapshot();
+}
+
 void
-cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
+cvg_join_take_spool(CvgResync *rs, const CvgCopyBasis *basis, CvgSlice beside)
 {
 	CvgJoinReader	t = cvg_reading_begin(rs);
 
@@ -731,6 +746,7 @@ cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
 	apply_pass(&t, CVG_SPOOL_TABLES);
 	apply_pass(&t, CVG_SPOOL_COMMANDS);
 	apply_pass(&t, CVG_SPOOL_ROWS);
+	take_terms(basis);
 	cvg_tail_write_spooled(rs->db, rs->peer, &t.start);
 	rs->row.stage = CVG_RESYNC_DONE;
 	rs->row.rows_merged = cvg_apply_counts().rows;

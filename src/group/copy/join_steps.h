@@ -102,7 +102,7 @@ extern CvgSlice cvg_join_take_start(CvgResync *rs, bool again);
  * Replace all rows with those of the complete spool.  "beside" is the answer of
  * cvg_join_extras_ask(): what a joining node needs besides replicated rows.
  */
-extern void cvg_join_take_spool(CvgResync *rs, CvgSlice beside);
+extern void cvg_join_take_spool(CvgResync *rs, const CvgCopyBasis *basis, CvgSlice beside);
 
 /* ---- loaders.c ---- */
 

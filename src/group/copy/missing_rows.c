@@ -583,7 +583,7 @@ begin_answer(Answer *a, CvgSlice request)
 	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
-	a->filter = cvg_send_filter(a->db);
+	a->filter = cvg_caller_filter();
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(a->db);

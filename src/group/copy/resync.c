@@ -232,7 +232,8 @@ cvg_resync_drop(CvgResyncRow *row)
 
 /*
  * Read this peer's unfinished resync into rs->row, and set rs->has_spool.  Also drops the spools of
- * nodes that are no longer peers.  Returns false if the extension has not been updated yet.
+ * nodes that are no longer peers.  A branch's copy of marked tables counts only once it has ended.
+ * Returns false if the extension has not been updated yet.
  * Switches to rs->mcxt.
  */
 static bool
@@ -249,7 +250,7 @@ load_spool(CvgResync *rs)
 
 		if (strcmp(peer, rs->peer) == 0)
 			rs->has_spool = cvg_resync_read(peer, rs->mcxt, &rs->row) &&
-				rs->row.reason != CVG_RESYNC_TERMS;
+				(rs->row.reason != CVG_RESYNC_TERMS || rs->row.stage >= CVG_RESYNC_DONE);
 		else if (cvg_peer_conninfo(peer, true) == NULL &&
 				 cvg_resync_read(peer, CurrentMemoryContext, &other))
 			cvg_resync_drop(&other);
@@ -270,7 +271,9 @@ end_spool(CvgResync *rs)
 	rs->has_spool = false;
 }
 
-/* Drop what a branch has spooled of its marked tables.  It will ask again.  Switches to rs->mcxt. */
+/*
+ * Drop what a branch has spooled of its marked tables.  It will ask again.  Switches to rs->mcxt.
+ */
 static void
 drop_tables_of_branch(CvgResync *rs)
 {
@@ -383,7 +386,7 @@ resync_if_due(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspec
 	CvgLogBounds bounds;
 	bool		gap;
 
-	if (!load_spool(rs))
+	if (cvg_member_is_branch(rs->db, rs->peer) || !load_spool(rs))
 		return false;
 	if (rs->has_spool && !cvg_resync_can_go_on(rs))
 		end_spool(rs);
@@ -418,8 +421,6 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 	bool		ran;
 
 	Assert(!IsTransactionOrTransactionBlock());
-	if (rs->is_from_branch)
-		return false;
 	LWLockAcquire(&rs->db->lock, LW_SHARED);
 	state = *cvg_resync_state(rs->db, rs->slot);
 	LWLockRelease(&rs->db->lock);
@@ -484,7 +485,7 @@ cvg_resync_failed(CvgResync *rs, const ErrorData *error)
 	CvgResyncState *state;
 
 	/* without a db, the receiver has not got through its handshake */
-	if (rs->db == NULL || rs->is_from_branch)
+	if (rs->db == NULL || cvg_member_is_branch(rs->db, rs->peer))
 		return;
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	state = cvg_resync_state(rs->db, slot);

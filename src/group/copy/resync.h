@@ -32,7 +32,6 @@ typedef struct CvgResync
 	MemoryContext mcxt;			/* reset with each look */
 	int			looks;			/* how often cvg_resync_tend() has looked at the link */
 	int64		looked_at;		/* by cvg_boot_clock() */
-	bool		is_from_branch;	/* the peer is a branch, whose rows nobody copies */
 	bool		prepared;		/* the peer has the functions of a resync */
 	bool		all_rows;		/* it is older, and can only send all its rows */
 	bool		has_spool;		/* "row" is an unfinished resync with this peer */

@@ -15,6 +15,7 @@
 #include "group/copy/send.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/versions.h"
+#include "node/guc.h"
 #include "node/peer/callers.h"
 #include "node/shmem/node_clocks.h"
 #include "replication/serve/serve.h"
@@ -34,6 +35,10 @@ cvg_send_begin_call(const char *function)
 	/* the peer must have made its handshake, converge.hello(), in this session */
 	cvg_check_greeted(function);
 	cvg_check_serving(db, true);
+
+	/* a branch serves no copies */
+	if (strcmp(function, "log_bounds") != 0)
+		cvg_check_has_all_rows(cvg_node_name, "copy rows from");
 	return db;
 }
 
@@ -62,12 +67,6 @@ cvg_send_answer(FunctionCallInfo fcinfo, CvgSendBeginFn begin, CvgSendNextFn nex
 	if (compress)
 		message = cvg_message_compress(&compressor, message);
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
-}
-
-CvgRowFilter
-cvg_send_filter(CvgDb *db)
-{
-	return cvg_caller_filter();
 }
 
 CvgSlice

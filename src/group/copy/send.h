@@ -30,9 +30,6 @@ typedef bytea *(*CvgSendNextFn) (void *answer, FunctionCallInfo fcinfo, bool *co
 /* Run one call of a function from bytea to SETOF bytea, whose messages the callbacks produce. */
 extern Datum cvg_send_answer(FunctionCallInfo fcinfo, CvgSendBeginFn begin, CvgSendNextFn next);
 
-/* Return the filter for the caller's rows.  Call after taking a snapshot that is described to it. */
-extern CvgRowFilter cvg_send_filter(CvgDb *db);
-
 /* Return a clock of timestamps up to which any snapshot taken after this call has every write. */
 extern CvgSlice cvg_send_horizon(CvgDb *db);
 

@@ -526,7 +526,7 @@ queue_start(Copy *copy, int64 last_seq)
 	cvg_row_scan_lock(cvg_registered_tables());
 	horizon = cvg_send_horizon(copy->db);
 	cvg_handover_begin(&ops, copy, &copy->start);
-	copy->filter = cvg_send_filter(copy->db);
+	copy->filter = cvg_caller_filter();
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(copy->db);

@@ -77,7 +77,7 @@ static bool knows_copies = false;	/* see any_copy_is_due() */
 /*
  * Choose a connected peer that has data and can compare tables: "wanted" if possible, and otherwise
  * a random one.  "wanted" may be NULL.  Copies the peer's name into "name", which must be empty on
- * entry.  Returns false if there is no such peer, or this node is joining.
+ * entry.  Returns false if there is no such peer, or this node is joining.  Branches take no part.
  */
 static bool
 choose_peer(CvgDb *db, const char *wanted, char *name)
@@ -85,7 +85,7 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 	int			n = 0;
 
 	Assert(name[0] == '\0');
-	if (cvg_join_state(db) != CVG_JOIN_NONE)
+	if (cvg_join_state(db) != CVG_JOIN_NONE || cvg_standing(db)->branch)
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
@@ -96,7 +96,8 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 
 		/* an older release does not ignore a resent delete that it has already forgotten */
 		if (!peer->in_use || peer->state != CVG_PEER_STREAMING || member == NULL ||
-			member->witness || !cvg_release_has(member->release, CVG_CAP_RESENT_TOMBSTONES))
+			member->witness || member->branch != 0 ||
+			!cvg_release_has(member->release, CVG_CAP_RESENT_TOMBSTONES))
 			continue;
 
 		/* reservoir sampling: each candidate has the same chance */

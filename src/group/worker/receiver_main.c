@@ -21,8 +21,6 @@
 #include "node/backend/error_causes.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/refusals.h"
-#include "node/catalog/terms.h"
-#include "node/peer/branch_peers.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/sql/sql.h"
@@ -32,7 +30,6 @@
 
 static CvgResync resync;
 static CvgAsked asked;
-static bool is_branch = false;	/* is this node one? */
 
 /* Connect to the peer, note that it accepts us, and adopt its group id if we have none. */
 static void
@@ -46,19 +43,6 @@ connect_to_member(CvgReceiver *r)
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 	asked.knows_briefs = r->knows_briefs;
-}
-
-/* Find out whether this node or the peer is a branch.  A join may have made this node one. */
-static void
-look_for_branches(CvgReceiver *r)
-{
-	MemoryContext mcxt = CurrentMemoryContext;
-
-	cvg_sql_begin();
-	is_branch = cvg_own_branch() != NULL;
-	resync.is_from_branch = cvg_node_is_branch(r->name);
-	cvg_sql_end();
-	MemoryContextSwitchTo(mcxt);
 }
 
 /*
@@ -81,7 +65,7 @@ between_requests(CvgReceiver *r)
 		return true;
 	theirs = r->head.nreports > 0 ? r->head.progress : r->greeted_with;
 	return !cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
-		!(is_branch && cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
+		!(cvg_standing(r->db)->branch && cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
 }
 
 /* Copy the peer's rows if this node is joining through it, and then follow the peer. */
@@ -106,7 +90,6 @@ run(CvgReceiver *r)
 			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
 		return;
 	}
-	look_for_branches(r);
 	while (cvg_receiver_exchange(r) && between_requests(r))
 		continue;
 }

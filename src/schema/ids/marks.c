@@ -17,7 +17,7 @@
  * With it comes a mark of the kind "day", which counts by how many ids the runs of that incarnation
  * have grown today.  The busiest day determines the "margin": how many ids are skipped.
  *
- * A "floor" makes all nodes continue at a value, as after setval().
+ * A "floor" makes all nodes continue at a value, as after setval().  A branch writes none.
  *
  * While a node runs 0.5.0, which ignores "reserved" and "day", runs are marked as "drawn" and days
  * are not counted.
@@ -36,10 +36,12 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
@@ -633,6 +635,22 @@ set_local(const char *name, const char *value)
 							 false);
 }
 
+/* Return those of some marks that a branch may insert or delete: its own, except floors. */
+static List *
+marks_of_branch(List *marks)
+{
+	List	   *own = NIL;
+
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		if (!cvg_mark_is(mark, CVG_MARK_FLOOR) &&
+			cvg_is_incarnation(cvg_slice_cstring(mark->replica_id),
+							   cvg_slice_cstring(cvg_node_name)))
+			own = lappend(own, mark);
+	}
+	return own;
+}
+
 /* Write the marks that have been requested, if this session and this node may write marks. */
 static void
 write_pending(void)
@@ -679,6 +697,9 @@ write_pending(void)
 			plan_drawn(&changes, seq, p, marks);
 		plan_floor(&changes, seq, p, marks);
 	}
+	if (cvg_own_branch() != NULL)
+		changes = (CvgMarkChanges) {marks_of_branch(changes.added),
+								   marks_of_branch(changes.removed)};
 	if (changes.added == NIL && changes.removed == NIL)
 		return;
 

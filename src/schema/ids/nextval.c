@@ -23,6 +23,7 @@
 #include "access/xlog.h"
 #include "commands/sequence.h"
 #include "node/catalog/node.h"
+#include "node/catalog/terms.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/gaps.h"
 #include "schema/ids/leaps.h"
@@ -199,8 +200,12 @@ set_position(CvgSequence *seq, int64 value, bool called)
 	int64		bound = cvg_id_after_row(&seq->share, value) - (called ? 0 : 1);
 	int64		next = cvg_sequence_next(seq, NULL);
 
-	/* go back by RESTART WITH, but not to the start value, which would begin all over */
-	if (cvg_rewind_target(seq, next, bound, true) < next && value + called > seq->start)
+	/*
+	 * Go back by RESTART WITH, but not to the start value, which would begin all over.  That is a
+	 * command for all nodes, so a branch stays where it is.
+	 */
+	if (cvg_own_branch() == NULL &&
+		cvg_rewind_target(seq, next, bound, true) < next && value + called > seq->start)
 	{
 		/* two sessions that kept this lock while they wait for a stronger one would deadlock */
 		UnlockRelationOid(seq->relid, RowExclusiveLock);

@@ -23,6 +23,7 @@
 #include "node/compat.h"
 
 #include "node/backend/relcache_watch.h"
+#include "node/catalog/terms.h"
 #include "replication/schema_calls.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/ids.h"
@@ -277,6 +278,37 @@ move_past_written_id(CvgSequence *seq, int64 id, int64 bound)
 	seq->reached = cvg_id_next(&seq->share, seq->caches ? bound : Max(bound, next));
 }
 
+/* Is a replicated table one of which branches are not sent all rows? */
+static bool
+is_hidden_from_branches(Oid root)
+{
+	static Oid	known_root = InvalidOid;
+	static uint64 known_version;
+	static bool is_hidden;
+
+	if (root != known_root || cvg_terms_version() != known_version)
+	{
+		uint64		version = cvg_terms_version();
+
+		is_hidden = cvg_table_access(root).read != CVG_REACH_ALL;
+		known_root = root;
+		known_version = version;
+	}
+	return is_hidden;
+}
+
+/*
+ * Have all nodes move past an id of another offset, if the node with that offset may be a branch
+ * that never sees the row.  The id may be behind our sequence, and still ahead of that node's.
+ */
+static void
+announce_hidden_id(CvgSequence *seq, Oid root, int64 id)
+{
+	if (!cvg_id_is_in_share(&seq->share, id) && is_hidden_from_branches(root) &&
+		id <= cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL)))
+		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, cvg_id_after_row(&seq->share, id));
+}
+
 void
 cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
@@ -286,9 +318,13 @@ cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 		CvgSequence *seq = sequence_of_new_id(column, old, row, &id);
 
 		/* skip CYCLE: a statement may go round the whole cycle before we see its rows */
-		if (seq != NULL && !seq->cycles && cvg_id_after_row(&seq->share, id) > seq->reached &&
+		if (seq == NULL || seq->cycles)
+			continue;
+		if (cvg_id_after_row(&seq->share, id) > seq->reached &&
 			cvg_id_is_in_window(&seq->share, seq->window, id))
 			move_past_written_id(seq, id, cvg_id_after_row(&seq->share, id));
+		if (unlikely(cvg_branches() != NIL) && cvg_id_is_in_window(&seq->share, seq->window, id))
+			announce_hidden_id(seq, root, id);
 	}
 }
 

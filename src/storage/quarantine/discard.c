@@ -21,6 +21,7 @@
 
 #include "access/relation.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -275,13 +276,14 @@ log_failure(Oid relid, const ErrorData *error)
 
 /*
  * Apply the rules to a batch of quarantined rows, and return how many were merged or discarded.
- * The manager calls this.  A row that fails is left for a later call.
+ * The manager calls this.  A row that fails is left for a later call.  A branch applies no rules,
+ * since it may not see the other row of a pair.
  */
 CVG_FUNCTION(end_quarantined)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	CvgRuleMatch *rows;
-	int			nrows = cvg_quarantine_rule_rows(&rows);
+	CvgRuleMatch *rows = NULL;
+	int			nrows = cvg_own_branch() == NULL ? cvg_quarantine_rule_rows(&rows) : 0;
 	int			ended = 0;
 
 	for (int i = 0; i < nrows; i++)

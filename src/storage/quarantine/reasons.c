@@ -26,6 +26,7 @@
 #include "access/xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/tombstone/tombstone.h"
@@ -192,28 +193,33 @@ cvg_quarantine_rules_any(void)
 
 /*
  * Return the part of a query that adds the rows for converge.unite_latest().  In random order,
- * those that fail block no others.
+ * those that fail block no others.  "filter" is a WHERE clause, or empty.
  */
 static const char *
-latest_rows_query(void)
+latest_rows_query(const char *filter)
 {
 	if (!cvg_installed(CVG_CAP_UNITE_LATEST))
 		return "";
-	return psprintf(" UNION ALL SELECT relid,"
-					" COALESCE(converge.show_key(relid, key), converge.show_row(relid, image)),"
-					" unite, true FROM (SELECT * FROM converge_internal.due_duplicates %s"
-					" ORDER BY random() LIMIT %d) due",
+	return psprintf(" UNION ALL SELECT * FROM (SELECT relid,"
+					" COALESCE(converge.show_key(relid, key), converge.show_row(relid, "
+					"image)) AS key, unite, true FROM (SELECT * "
+					"FROM converge_internal.due_duplicates %s "
+					"ORDER BY random() LIMIT %d) due) shown %s",
 					cvg_installed(CVG_CAP_RULED_DUPLICATES) ?
 					psprintf("WHERE id = ANY ('{%s}')", cvg_duplicates_in_turn(MAX_ROWS)) : "",
-					MAX_ROWS);
+					MAX_ROWS, filter);
 }
 
 /* Set *rows to a batch of quarantined rows to which a rule applies, and return their number. */
 int
 cvg_quarantine_rule_rows(CvgRuleMatch **rows)
 {
+	const char *filter = cvg_branches() == NIL ? "" :
+		"WHERE (relid, key) NOT IN (SELECT * FROM converge_internal.split_pairs())";
 	uint64		n = cvg_sql(psprintf("(SELECT relid, key, columns, false FROM converge.ending_rows"
-									 " LIMIT %d)%s", MAX_ROWS, latest_rows_query()), "");
+									 " %s LIMIT %d)%s",
+									 filter, MAX_ROWS, latest_rows_query(filter)),
+							"");
 
 	*rows = palloc(sizeof(CvgRuleMatch) * Max(n, 1));
 	for (uint64 i = 0; i < n; i++)

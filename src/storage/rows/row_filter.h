@@ -44,8 +44,8 @@ extern bool cvg_filter_hides_table(CvgRowFilter filter, const CvgRel *rel);
 
 /*
  * Raise an error if the named node is a branch, so that its rows are no measure of what others
- * should have.  "action" completes "cannot ... with branch".
+ * should have.  "action" completes "cannot ... branch".
  */
-extern void cvg_check_not_branch(const char *node, const char *action);
+extern void cvg_check_has_all_rows(const char *node, const char *action);
 
 #endif							/* CVG_ROWS_ROW_FILTER_H */

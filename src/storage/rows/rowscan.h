@@ -66,7 +66,8 @@ extern CvgScannedRow *cvg_row_scan_next(CvgRowScan *scan);
 
 /*
  * Go on like cvg_row_scan_next(), but also stop at a row that the filter hides, and then set *row
- * to NULL.  Returns false after the last row.  This is for callers that must not be silent for long.
+ * to NULL.  Returns false after the last row.  This is for callers that must not be silent for
+ * long.
  */
 extern bool cvg_row_scan_step(CvgRowScan *scan, CvgScannedRow **row);
 

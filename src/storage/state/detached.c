@@ -12,11 +12,13 @@
 #include "access/relation.h"
 #include "core/row/rowstate.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
+#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
 /*
@@ -46,6 +48,28 @@ cvg_rel_or_detached(Relation relation)
 			return cvg_rel_restored(relation, &triggers->triggers[i]);
 	}
 	return rel;
+}
+
+char *
+cvg_former_table_arguments(Oid rootid)
+{
+	return psprintf("%s, %s, %d", quote_literal_cstr(get_namespace_name(get_rel_namespace(rootid))),
+					quote_literal_cstr(get_rel_name(rootid)), cvg_history_table_number(rootid));
+}
+
+Oid
+cvg_detached_from(Relation relation)
+{
+	for (int i = 0; relation->trigdesc != NULL && i < relation->trigdesc->numtriggers; i++)
+	{
+		const Trigger *trigger = &relation->trigdesc->triggers[i];
+
+		if (strcmp(trigger->tgname, CVG_TRIGGER_FORMER) == 0 && trigger->tgnargs == 3)
+			return cvg_history_oid(cvg_slice_cstring(pstrdup(trigger->tgargs[0])),
+								   cvg_numbered_name(cvg_slice_cstring(pstrdup(trigger->tgargs[1])),
+													 pg_strtoint32(trigger->tgargs[2])));
+	}
+	return InvalidOid;
 }
 
 /* The search for a row state that a clock does not cover. */

@@ -20,6 +20,18 @@
 #define CVG_TRIGGER_DELETED		"~~converge_deleted"
 
 /*
+ * In a group with branches it has this one too, whose arguments are the schema, name and number of
+ * its former table.  That table's terms say which of its rows a branch gets.
+ */
+#define CVG_TRIGGER_FORMER		"~~converge_former"
+
+/* Return the arguments of CVG_TRIGGER_FORMER for a replicated table, as SQL. */
+extern char *cvg_former_table_arguments(Oid rootid);
+
+/* Return the table of which a detached partition was a part, if that is known and replicated. */
+extern Oid	cvg_detached_from(Relation relation);
+
+/*
  * Return the CvgRel of a replicated relation or of a detached partition.  Returns NULL for other
  * tables, and for a detached partition that has lost its key or its row states.
  */
