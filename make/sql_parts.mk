@@ -70,6 +70,7 @@ SQL_PARTS += src/api/check/facts.sql
 SQL_PARTS += src/api/check/repeated_migrations.sql
 SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/api/group/auto_join.sql
+SQL_PARTS += src/api/group/branch_states.sql
 SQL_PARTS += src/api/group/branches.sql
 SQL_PARTS += src/api/check/id_shares.sql
 SQL_PARTS += src/api/mend/mend.sql

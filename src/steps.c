@@ -207,6 +207,7 @@ static const CvgUtilityStep transaction_steps[] = {
 
 /* After parse analysis.  These steps may replace the query, so they run before examine_query[]. */
 static const CvgAnalysisStep replace_query[] = {
+	cvg_branch_analyzed,				/* refuses what a branch's role may not run */
 	cvg_repack_analyzed,				/* leaves our tables out of pg_repack's list */
 	cvg_held_statements_analyzed,			/* waits for migrations of other nodes */
 	cvg_own_statements_analyzed,		/* keeps our SQL out of pg_stat_statements */
@@ -315,6 +316,7 @@ static const object_access_hook_type object_access[] = {
 
 /* Instead of those, when an expression is about to call a function. */
 static const object_access_hook_type function_access[] = {
+	cvg_branch_object_access,			/* refuses a branch's fast-path calls */
 	cvg_ids_object_access,				/* notices setval() */
 	cvg_held_statements_object_access,	/* waits for holds before an SQL-standard body */
 	cvg_owner_object_access,			/* refuses functions that such a dump may not call */

@@ -150,6 +150,7 @@ extern void cvg_ids_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
 
 /* after parse analysis */
+extern CVG_HOT void cvg_branch_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_repack_analyzed(ParseState *pstate, Query *query);
@@ -204,6 +205,8 @@ extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, 
 										  int subid, void *arg);
 extern CVG_HOT void cvg_held_statements_object_access(ObjectAccessType access, Oid classid,
 													  Oid objid, int subid, void *arg);
+extern CVG_HOT void cvg_branch_object_access(ObjectAccessType access, Oid classid, Oid objid,
+											 int subid, void *arg);
 extern CVG_HOT void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid,
 											int subid, void *arg);
 

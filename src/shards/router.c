@@ -35,6 +35,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/pathnode.h"
@@ -119,6 +120,7 @@ CVG_FUNCTION(route_key)
 	int			ntypes;
 	int			bucket;
 
+	cvg_check_branch_can_use("shards");
 	if (types == NULL)
 	{
 		MemoryContext old = MemoryContextSwitchTo(fcinfo->flinfo->fn_mcxt);

@@ -17,6 +17,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/peer/worker_main.h"
+#include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "shards/host.h"
@@ -62,6 +63,8 @@ tend_worker(CvgDb *db, bool is_moving)
 	int64		move_ms = Max(HURRY_MS, (now - idle_at) / 10000);
 	pid_t		pid;
 
+	if (cvg_standing(db)->branch)
+		return;
 	if (!is_moving || idle_at == 0)
 		idle_at = now;
 	if (worker != NULL)

@@ -68,6 +68,14 @@ sub open_full_shop
 	return $self->node($name);
 }
 
+# Returns the office, for statements of the role of this shop.
+sub login
+{
+	my ($self, $name) = @_;
+	my $office = $self->node('office');
+	return bless { %$office, user => $name }, ref $office;
+}
+
 # Waits until the office and these shops, or all that run, have each other's changes.
 sub sync
 {

@@ -21,6 +21,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/latency_stats.h"
@@ -238,6 +239,7 @@ remove_member(const char *name, bool by_force)
 {
 	CvgDb	   *db = cvg_db();
 
+	cvg_check_changes_group(by_force ? "expel_peer" : "forget_peer");
 	if (strcmp(name, db->node_name) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),

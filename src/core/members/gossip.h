@@ -34,6 +34,8 @@
 #define CVG_REMARK_PULLS	0x02	/* and has a link that brings its changes */
 #define CVG_REMARK_KEEPS	0x04	/* it wants that link, and one back (fanout.h) */
 #define CVG_REMARK_CHOSEN	0x08	/* it wants the link whatever other links there are */
+#define CVG_REMARK_REFUSED	0x10	/* that node is a branch, and it refuses an entry of it */
+#define CVG_REMARK_AHEAD	0x20	/* it does not serve that branch, which is ahead */
 
 /* Bits of the status.  Nodes pass on bits that they do not know, so one can be added freely. */
 #define CVG_STATUS_KNOWN	0x01	/* always set */

@@ -32,6 +32,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/peer/conn.h"
 #include "node/peer/inbound.h"
@@ -83,6 +84,17 @@ known_versions(CvgDb *db)
 	return known;
 }
 
+/* Record which release a branch says that it runs, and nothing that it says about others. */
+static void
+absorb_own_version(CvgDb *db, const char *branch, const CvgRuns *runs, int n)
+{
+	for (int i = 0; i < n; i++)
+	{
+		if (cvg_slice_eq(runs[i].node_name, cvg_slice_cstring(branch)))
+			cvg_versions_absorb(db, &runs[i], 1);
+	}
+}
+
 /*
  * Exchange with the peer which release each node runs, if that is due.  It is due at every
  * heartbeat while some node runs an older or unknown release.
@@ -113,7 +125,10 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
 						  "list of versions");
 	}
-	cvg_versions_absorb(db, runs, n);
+	if (cvg_member_is_branch(db, peer_name))
+		absorb_own_version(db, peer_name, runs, n);
+	else
+		cvg_versions_absorb(db, runs, n);
 }
 
 /*
@@ -135,7 +150,8 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		return;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
-	due = member != NULL && cvg_release_has(member->release, CVG_CAP_INBOUND_PEERS) &&
+	due = member != NULL && member->branch == 0 &&
+		cvg_release_has(member->release, CVG_CAP_INBOUND_PEERS) &&
 		(member->server_pid == 0 ||
 		 cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
 	LWLockRelease(&db->lock);
@@ -163,6 +179,23 @@ facts_error_context(void *arg)
 }
 
 /*
+ * Return the part of a branch's facts that we store: its lists of names.  The other keys cause
+ * actions, or are read by findings that would fail on a value of the wrong type.
+ */
+static char *
+believed_facts(const char *branch, const char *about)
+{
+	return cvg_trusted_text("SELECT jsonb_object_agg(k, jsonb_path_query_array($2::jsonb -> k,"
+							"     '$[*] ? (@.type() == \"string\")'))"
+							"   || jsonb_build_object('group_id', $3, 'numbers',"
+							"     (SELECT jsonb_build_array(id_share, id_shares) "
+							"FROM converge.nodes"
+							"       WHERE node_name = $1))"
+							" FROM unnest('{peers,schemas,tables}'::text[]) k",
+							"sss", branch, about, pstrdup(cvg_group_id));
+}
+
+/*
  * Store a peer's facts in converge.peer_facts, and take over its acknowledgments of losses.  Uses
  * its own transaction.
  */
@@ -173,6 +206,8 @@ store_facts(const char *peer_name, const char *about)
 
 	error_context_stack = &callback;
 	cvg_sql_begin();
+	if (cvg_member_is_branch(cvg_db(), peer_name))
+		about = believed_facts(peer_name, about);
 	cvg_peer_facts_write(peer_name, about);
 	cvg_losses_follow_peer(about);
 
@@ -196,6 +231,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	TimestampTz heard_at;
 	CvgClockOf	there;
 	char	   *about;
+	bool		is_branch = cvg_member_is_branch(db, peer_name);
 
 	cvg_facts_request_encode(asked->facts, &request);
 	asked_at = GetCurrentTimestamp();
@@ -205,7 +241,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	there = cvg_facts_clock(&facts, asked_at, heard_at);
 	there.node_name = cvg_slice_cstring(peer_name);
 	cvg_member_note_clock(db, &there);
-	for (int i = 0; i < facts.nclocks; i++)
+	for (int i = 0; i < facts.nclocks && !is_branch; i++)
 	{
 		facts.clocks[i].ahead += there.ahead;
 		facts.clocks[i].error += there.error;
@@ -218,7 +254,8 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	/* not if either node is a witness, which votes but has no data */
 	if (cvg_shares_data_with(peer_name))
 		store_facts(peer_name, about);
-	cvg_group_id_agree(about);
+	if (!is_branch)
+		cvg_group_id_agree(about);
 }
 
 /* Set a time in a peer's slot.  Takes CvgDb.lock. */
@@ -263,7 +300,7 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 		cvg_conn_try_prepare(conn, "converge.membership", CVG_ANSWER_MS);
 
 	/* a number that stays the same while both servers are idle; 0 if unknown */
-	activity = asked->has_roster ? cvg_roster_exchange(conn, db, &asked->rosters) : 0;
+	activity = asked->has_roster ? cvg_roster_exchange(conn, db, peer->name, &asked->rosters) : 0;
 	if (!wanted && activity != 0 && asked->activity != 0 &&
 		(activity == asked->activity || !has_turn(db, peer, asked)) &&
 		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))
@@ -384,6 +421,9 @@ CVG_FUNCTION(versions)
 	cvg_check_peer("versions");
 	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL),
 					  "list of versions");
-	cvg_versions_absorb(db, runs, n);
+	if (cvg_caller_branch() != NULL)
+		absorb_own_version(db, cvg_caller_branch(), runs, n);
+	else
+		cvg_versions_absorb(db, runs, n);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_versions_known(db)));
 }

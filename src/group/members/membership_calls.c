@@ -29,6 +29,9 @@
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
+ * A branch may ask only what node/peer/branch_calls.c lists, and only about itself.  If the group
+ * has terms for branches, answers name them under "branches".
+ *
  * Each node is the authority on its own row of the roster, and gives that row a new timestamp
  * whenever it sends it.
  *
@@ -45,6 +48,7 @@
 #include "access/xlog.h"
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
+#include "group/members/branch_requests.h"
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
 #include "group/members/undumped.h"
@@ -62,8 +66,11 @@
 #include "node/catalog/refusals.h"
 #include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_calls.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
@@ -196,11 +203,17 @@ cvg_gossip_request(CvgDb *db)
 
 /*
  * Store the roster and the voters of a request or answer, and mark the members that are witnesses.
+ * Of a branch's message, only its own state is stored.
  */
 static void
-take_roster(CvgDb *db, const char *message)
+take_roster(CvgDb *db, const char *sender, const char *message)
 {
 	Assert(IsTransactionState());
+	if (cvg_member_is_branch(db, sender))
+	{
+		cvg_branch_take_state(db, sender, message);
+		return;
+	}
 	cvg_roster_merge(db, cvg_json_get(message, "roster"));
 	cvg_reported_voters_merge(db, cvg_json_get(message, "voters"));
 	cvg_members_mark_witnesses(db);
@@ -236,7 +249,7 @@ next_gossip(CvgDb *db, CvgRosters *rosters)
 }
 
 uint64
-cvg_roster_exchange(CvgConn *conn, CvgDb *db, CvgRosters *rosters)
+cvg_roster_exchange(CvgConn *conn, CvgDb *db, const char *peer, CvgRosters *rosters)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	char	   *request = NULL;
@@ -255,7 +268,7 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db, CvgRosters *rosters)
 	answer = cvg_peer_text(
 		cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 	cvg_sql_begin();
-	take_roster(db, answer);
+	take_roster(db, peer, answer);
 	if ((theirs = cvg_json_get(answer, "digest")) != NULL)
 		strlcpy(rosters->theirs, theirs, sizeof(rosters->theirs));
 	if ((theirs = cvg_json_get(answer, "activity")) != NULL)
@@ -355,9 +368,18 @@ enforced_range(void)
 	return cvg_own_state() == CVG_NODE_WITNESS ? (CvgShareRange) {0, 0} : cvg_share_range();
 }
 
+/* Return a JSON object with one more key, whose value is given as JSON. */
+static char *
+with_field(const char *object, const char *key, const char *json)
+{
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object($2, $3::jsonb)", "sss",
+							object, key, json);
+}
+
 char *
 cvg_own_view(CvgDb *db)
 {
+	char	   *view;
 	StringInfoData locations;
 	StringInfoData links;
 	char	   *group_id = pstrdup(cvg_group_id);	/* a query may replace the setting */
@@ -375,10 +397,11 @@ cvg_own_view(CvgDb *db)
 		escape_json(&locations, location != NULL ? location : "");
 
 		/* the peer has answered the handshake at our last attempt to connect, or is a spare one */
-		if (link.greeted || (link.optional && link.failures == 0))
+		if ((link.greeted || (link.optional && link.failures == 0)) &&
+			!cvg_member_is_branch(db, peer->name))
 			appendStringInfo(&links, "%s\"%s\"", links.len > 0 ? "," : "", peer->name);
 	}
-	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
+	view = cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
 							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
 							" 'quarantined', $6, 'group_id', $7, 'id_share_range', $8,"
 							" 'voters', $9::jsonb)", "sssssbsss", db->node_name,
@@ -387,6 +410,7 @@ cvg_own_view(CvgDb *db)
 							cvg_change_quarantine_count(NULL, 0) > 0, group_id,
 							cvg_share_range_to_text(enforced_range()),
 							cvg_reported_voters_read(db));
+	return cvg_has_terms() ? with_field(view, "branches", cvg_branch_names()) : view;
 }
 
 /* Raise the error that a name is that of a member, or of a removed member.  detail may be NULL. */
@@ -479,6 +503,11 @@ admit(CvgDb *db, const char *name, const char *request)
 	CvgAcquaintance known = cvg_acquaintance(db, name);
 
 	cvg_check_not_refused(name);
+	cvg_check_knows_branches(name, is_true(request, "knows_branches"));
+	if (cvg_caller_branch() != NULL && is_true(request, "witness"))
+		cvg_report_branch_denied(name, "be a witness");
+	if (cvg_caller_branch() != NULL && conninfo == NULL && known != CVG_NAME_FORGOTTEN)
+		cvg_report_branch_denied(name, "add itself to converge.peers");
 	if (known == CVG_NAME_FORGOTTEN ||
 		(known == CVG_NAME_OF_MEMBER && conninfo == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
@@ -583,14 +612,6 @@ forget_member(CvgDb *db, const char *name, const char *request)
 		cvg_peer_list_set(name, NULL);
 }
 
-/* Return a JSON object with one more key, whose value is given as JSON. */
-static char *
-with_field(const char *object, const char *key, const char *json)
-{
-	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object($2, $3::jsonb)", "sss",
-							object, key, json);
-}
-
 /*
  * Carry out "reserve": try to give a sequence offset to the caller, and return the answer with
  * "granted".
@@ -604,7 +625,12 @@ reserve(CvgDb *db, const char *name, const char *request)
 
 	if (number < 1 || number > total)
 		report_invalid_request("number");
-	granted = (cvg_share_range_has(enforced_range(), number) || is_true(request, "moving")) &&
+	if (cvg_node_is_branch(name))
+		granted = cvg_share_range_has(enforced_range(), number) &&
+			cvg_branch_may_reserve(db, name, number, total);
+	else
+		granted = cvg_share_range_has(enforced_range(), number) || is_true(request, "moving");
+	granted = granted &&
 		cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
 	return with_field(cvg_own_view(db), "granted", granted ? "true" : "false");
 }
@@ -623,8 +649,10 @@ forward(CvgDb *db, const char *request)
 	char	   *conninfo = next != NULL ? cvg_peer_list_find(next) : NULL;
 	char	   *passed = required(request, "request");
 
-	if (conninfo == NULL || list_length(route) > CVG_MAX_HOPS)
+	if (conninfo == NULL || list_length(route) > CVG_MAX_HOPS || cvg_node_is_branch(next))
 		report_invalid_request("route");
+	if (cvg_caller_branch() != NULL)
+		cvg_branch_check_name(required(passed, "name"));
 	if (cvg_json_get(passed, "name") != NULL)
 		cvg_check_newcomer_name(cvg_json_get(passed, "name"));
 	if (list_length(route) > 1)
@@ -743,8 +771,9 @@ answer_as_member(const char *action, const char *name, const char *request)
 		report_invalid_request("action");
 	else if (cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER)
 	{
-		learn_location(db, name, cvg_json_get(request, "location"));
-		take_roster(db, request);
+		if (cvg_caller_branch() == NULL)
+			learn_location(db, name, cvg_json_get(request, "location"));
+		take_roster(db, name, request);
 	}
 	return news_for(db, request);
 }
@@ -779,11 +808,12 @@ identify(const char *name, const char *request)
 		has_write(name, pg_strtoint64(required(request, "write")),
 				  pg_strtoint64(required(request, "stamp"))))
 		answer = with_field(answer, "has_write", "true");
-	if (cvg_json_part(request, "claim") != NULL)
+	if (cvg_json_part(request, "claim") != NULL && cvg_caller_branch() == NULL)
 		cvg_claim_hear(name, request);
 	if (candidate == NULL)
 		return answer;
-	cvg_candidate_hear(name, candidate);
+	if (cvg_caller_branch() == NULL)
+		cvg_candidate_hear(name, candidate);
 	return with_field(answer, "candidate", cvg_candidate_describe());
 }
 
@@ -801,6 +831,7 @@ CVG_FUNCTION(membership)
 	name = required(request, "name");
 	if (cvg_node_name_problem(name) != NULL)
 		report_invalid_request("name");
+	cvg_branch_check_action(action, name);
 
 	/* a node that repeats leave_group() must hear that it has left, but nothing more */
 	if ((strcmp(action, "gossip") == 0 || strcmp(action, "forget") == 0) &&

@@ -75,7 +75,7 @@ typedef struct CvgRosters
  * Returns a number that stays the same while both servers are idle (node/shmem/activity.c), or 0 if
  * the peer runs a release before 0.6.0.
  */
-extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db, CvgRosters *rosters);
+extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db, const char *peer, CvgRosters *rosters);
 
 /* Return bytes from another node as a string.  ERROR if they are invalid in our encoding. */
 extern char *cvg_peer_text(CvgSlice bytes);

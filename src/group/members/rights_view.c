@@ -57,6 +57,8 @@ cvg_rights_view(CvgDb *db)
 
 	for (int i = 0; i < n; i++)
 	{
+		if (cvg_member_is_branch(db, cvg_slice_string(members[i].report.node_name)))
+			continue;
 		if (!cvg_is_incarnation(view.self, members[i].report.node_name) ||
 			(members[i].report.flags & CVG_REPORT_FORGOTTEN) != 0)
 			members[view.nmembers++] = members[i];

@@ -4,9 +4,9 @@
  *	  A node that votes, but has no copy of the data.
  *
  * A witness never writes an entry and never asks for one.  So the other nodes leave it out of all
- * that concerns data (cvg_member_has_data()): the log and tombstones do not wait for it, and no level
- * of consistency counts it.  They link to it as to any peer, which brings it their reports.  It
- * passes none of those on, since it keeps only part of their clocks.
+ * that concerns data (cvg_member_has_data()): the log and tombstones do not wait for it, and no
+ * level of consistency counts it.  They link to it as to any peer, which brings it their reports.
+ * It passes none of those on, since it keeps only part of their clocks.
  *
  * Its own receivers only make the handshake with their peers, ask them to describe themselves
  * (facts.c), and keep the connection alive.

@@ -16,6 +16,7 @@
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/peer_list.h"
 #include "node/sql/sql.h"
 
@@ -43,7 +44,7 @@ cvg_contacts(void)
 
 	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
 	{
-		if (strcmp(peer->name, cvg_node_name) != 0)
+		if (strcmp(peer->name, cvg_node_name) != 0 && !cvg_node_is_branch(peer->name))
 			contacts = cvg_contacts_add(contacts, peer->name, peer->conninfo);
 	}
 	return contacts;

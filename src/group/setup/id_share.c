@@ -20,6 +20,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/shmem/auto_join_state.h"
 #include "node/shmem/stamps.h"
@@ -45,7 +46,8 @@ static const char holders_query[] =
 "   FROM answers, jsonb_each_text(a -> 'members') m GROUP BY 1)"
 " SELECT node_name, CASE WHEN s.node_name IS NULL THEN -1 ELSE coalesce(s.number, 0) END,"
 "   coalesce(s.total, 0), node_name IN (SELECT a ->> 'name' FROM answers),"
-"   s.confirmed IS TRUE, k.removed IS TRUE"
+"   s.confirmed IS TRUE, k.removed IS TRUE,"
+"   EXISTS (SELECT FROM answers WHERE a -> 'branches' ? node_name)"
 " FROM said s FULL JOIN known k USING (node_name)"
 " WHERE s.number IS NOT NULL OR k.node_name IS NOT NULL ORDER BY 1";
 
@@ -55,6 +57,7 @@ typedef struct Survey
 	int			n;
 	CvgShareHolder *holders;	/* n elements: who has which number */
 	int			total;			/* the number of sequence offsets; 0 if no node has one */
+	int			former;			/* the offset that this branch has had before, or 0 */
 	List	   *absent;			/* names of members that have not answered */
 } Survey;
 
@@ -110,8 +113,14 @@ read_answers(CvgDb *db, List *contacts, int reserved)
 		char		role[NAMEDATALEN];
 
 		holder.behind_us = item != NULL && cvg_conninfo_inbound_role(item, role);
+
+		/* nobody joins through a branch, so it need not answer, and is no dealer */
+		if (row[6][0] == 't')
+			holder = (CvgShareHolder) {Max(holder.number, 0), true, false, holder.removed};
 		if (strcmp(row[0], db->node_name) == 0)
 		{
+			if (row[6][0] == 't' && reserved == 0)
+				survey.former = holder.number;
 			if (hub == NULL || holder.number == reserved)
 				continue;
 
@@ -221,7 +230,9 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 	/* each refusal tells of a number that is taken, or of a member that has gone away */
 	for (int tries = 0; tries < total + list_length(contacts); tries++)
 	{
-		int			number = cvg_share_choose(survey->holders, survey->n, usable);
+		int			number = survey->former != 0 && cvg_share_range_has(usable, survey->former) &&
+			cvg_share_is_safe(survey->holders, survey->n, usable, survey->former) ?
+			survey->former : cvg_share_choose(survey->holders, survey->n, usable);
 		bool		granted = number != 0 && reserve_everywhere(db, contacts, number, total);
 
 		if (number == 0)
@@ -464,6 +475,7 @@ CVG_FUNCTION(set_id_share_range)
 	int			number = own.number;
 
 	PreventCommandIfReadOnly("converge.set_id_share_range()");
+	cvg_check_changes_group("set_id_share_range");
 	if (range.first != 0)
 	{
 		cvg_check_takes_writes(db);

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * inbound_schema.c
- *	  converge.own_schema(): getting the schema of a member that we cannot connect to.
+ *	  converge.own_schema(): getting the schema of a member on which we cannot run pg_dump.
+ *
+ * That is a member that we cannot connect to, and for a branch it is any.
  *
  * The member runs pg_dump on its own server (schema_dump.c), with the rights of the peer's role.
  * So the joining node sees no more than if it could connect.  This file has both sides.
@@ -20,6 +22,7 @@
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
@@ -79,15 +82,17 @@ own_hosts(void)
 
 /*
  * Return a connection string with which this server can log in to this database: as the given role,
- * or else as its first superuser, whom peer authentication usually admits.
+ * or else as its first superuser, whom peer authentication usually admits.  A branch's role could
+ * not run pg_dump.
  */
 static char *
 own_login(const char *role)
 {
 	const char *users[] = {role, GetUserNameFromId(BOOTSTRAP_SUPERUSERID, false)};
 	const char *problem = NULL;
+	int			first = cvg_caller_branch() != NULL ? 1 : 0;
 
-	for (int i = 0; i < lengthof(users); i++)
+	for (int i = first; i < lengthof(users); i++)
 	{
 		foreach_ptr(char, host, own_hosts())
 		{
@@ -106,11 +111,11 @@ own_login(const char *role)
 			 errmsg("node \"%s\" could not log in to itself to dump its schema", cvg_node_name),
 			 problem != NULL ? errdetail_internal("%s", problem) : 0,
 			 errhint("Admit role \"%s\" locally in pg_hba.conf of that node, and put its password "
-					 "into the password file there.", role)));
+					 "into the password file there.", users[first])));
 	return NULL;
 }
 
-/* converge.own_schema(): dump our schema for a node that we have connected to. */
+/* converge.own_schema(): dump our schema for a node that we have connected to, or a branch. */
 CVG_FUNCTION(own_schema)
 {
 	CvgSchemaDump dump = {pstrdup(cvg_node_name)};
@@ -119,12 +124,13 @@ CVG_FUNCTION(own_schema)
 
 	cvg_check_peer("own_schema");
 	request = cvg_peer_text(cvg_datum_slice(PG_GETARG_DATUM(0)));
-	if (MyBackendType != B_BG_WORKER)
+	if (MyBackendType != B_BG_WORKER && cvg_caller_branch() == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("converge.own_schema() is only for peers that cannot connect to this node"),
 				 errhint("Use pg_dump.")));
-	dump.own_name = cvg_json_get(request, "name");
+	dump.own_name = cvg_caller_branch() != NULL ? cvg_caller_branch() :
+		cvg_json_get(request, "name");
 	dump.lists_commands = cvg_json_is(request, "lists_commands", "true");
 	dump.role = GetUserNameFromId(GetUserId(), false);
 	dump.conninfo = own_login(dump.role);

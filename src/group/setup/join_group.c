@@ -27,6 +27,7 @@
 #include "node/compat.h"
 
 #include "core/members/group_id.h"
+#include "group/members/branch_requests.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
@@ -138,7 +139,8 @@ copy_schema(CvgNewcomer *j, bool has_changed)
 		/* free the dump of the previous try */
 		MemoryContextReset(dump_mcxt);
 		MemoryContextSwitchTo(dump_mcxt);
-		error = cvg_attempt(j->member_is_inbound ? cvg_ask_for_schema : cvg_dump_schema, &dump);
+		error = cvg_attempt(j->member_is_inbound || cvg_view_has_branch(j->answer, j->node.name) ?
+							cvg_ask_for_schema : cvg_dump_schema, &dump);
 		MemoryContextSwitchTo(caller);
 		cvg_rethrow_if_canceled(error);
 		cvg_newcomer_ask_description(j);

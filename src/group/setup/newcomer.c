@@ -14,6 +14,7 @@
 #include "group/setup/owner_code.h"
 #include "group/setup/restored.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/roster.h"
@@ -57,6 +58,8 @@ cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run)
 										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
 
 	Assert(j->member != NULL);
+	if (cvg_json_part(j->answer, "branches") != NULL && cvg_installed(CVG_CAP_BRANCHES))
+		fields = cvg_trusted_text("SELECT $1::jsonb || '{\"knows_branches\": true}'", "s", fields);
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
 }

@@ -19,6 +19,7 @@
 #include "node/catalog/inbound_roles.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/fixed_queries.h"
 #include "node/peer/peer_list.h"
 #include "node/sql/try_catch.h"
 #include "port/pg_bitutils.h"
@@ -119,9 +120,7 @@ put_question(CvgConn *conn, void *arg)
 	char	   *answer;
 
 	/* a new database grants this only after a moment; asking first keeps errors out of its log */
-	if (strcmp(cvg_conn_query(conn, "SELECT pg_catalog.has_function_privilege("
-							  "'converge.hello(pg_catalog.bytea)', 'EXECUTE')",
-							  CVG_SLOW_ANSWER_MS), "t") != 0)
+	if (strcmp(cvg_conn_query(conn, CVG_QUERY_IS_PEER_ROLE, CVG_SLOW_ANSWER_MS), "t") != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("role is not a peer role on node \"%s\"", q->name)));

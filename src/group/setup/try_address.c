@@ -18,22 +18,12 @@
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/fixed_queries.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "utils/builtins.h"
-
-/*
- * A query that identifies a database and its node.  Any role may run it, on any release.  All names
- * are qualified, because behind a pooler the search_path is not ours.
- */
-static const char destination_query[] =
-"SELECT pg_catalog.json_build_object("
-"  'database', pg_catalog.concat(EXTRACT(epoch FROM pg_catalog.pg_postmaster_start_time()),"
-"    pg_catalog.current_database()),"
-"  'name', pg_catalog.current_setting('converge.node_name', true),"
-"  'peer', pg_catalog.has_function_privilege('converge.hello(pg_catalog.bytea)', 'EXECUTE'))";
 
 /* The arguments and the result of log_in(). */
 typedef struct Trial
@@ -47,8 +37,8 @@ void
 cvg_ask_destination(CvgConn *conn, void *arg)
 {
 	CvgDestination *found = arg;
-	char	   *there = cvg_conn_query(conn, destination_query, CVG_ANSWER_MS);
-	char	   *here = cvg_trusted_text(destination_query, "");
+	char	   *there = cvg_conn_query(conn, CVG_QUERY_DESTINATION, CVG_ANSWER_MS);
+	char	   *here = cvg_trusted_text(CVG_QUERY_DESTINATION, "");
 
 	found->is_self = cvg_json_is(there, "database", cvg_json_get(here, "database"));
 	found->node_name = cvg_trimmed(cvg_json_get(there, "name"));

@@ -39,7 +39,9 @@
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/inbound.h"
 #include "node/peer/part_store.h"
@@ -350,6 +352,26 @@ note_roles(Manager *m)
 	cvg_sql_end();
 }
 
+/* End the sessions that the roles of branches have begun earlier, if there may be a new one. */
+static void
+restrict_branches(Manager *m)
+{
+	static int	ndeclared = 0;
+
+	cvg_sql_begin();
+	if (!m->roles_noted || list_length(cvg_branches()) != ndeclared)
+	{
+		foreach_ptr(CvgPeerSpec, item, cvg_peer_list_with_wish())
+		{
+			if (strcmp(item->name, m->db->node_name) != 0 &&
+				(cvg_conninfo_is_branch(item->conninfo) || cvg_branch_find(item->name) != NULL))
+				cvg_branch_end_sessions(item->name);
+		}
+		ndeclared = list_length(cvg_branches());
+	}
+	cvg_sql_end();
+}
+
 /* Load what peer_pause(), peer_resume() and forget_peer() have recorded; start over if a pause changes meanwhile. */
 static void
 read_orders(CvgDb *db)
@@ -411,6 +433,18 @@ start_receiver(Manager *m, int i)
 				 errhint("Increase max_worker_processes.")));
 }
 
+/* Is this node a branch, which has one link at a time, with a receiver in one of the first n slots? */
+static bool
+has_its_link(const Manager *m, int n)
+{
+	for (int i = 0; i < n && cvg_standing(m->db)->branch; i++)
+	{
+		if (m->receivers[i].handle != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* Start or stop the receiver of a peer, as needed. */
 static void
 tend_peer(Manager *m, int i, TimestampTz now)
@@ -436,6 +470,8 @@ tend_peer(Manager *m, int i, TimestampTz now)
 	}
 	else if (slot->unlinked)
 		stop = !slot->admitted; /* one that may be applying ends by itself, between two answers */
+	else if (has_its_link(m, r->handle != NULL ? i : cvg_peer_slots_used(m->db)))
+		stop = r->handle != NULL;
 	else
 	{
 		if (slot->state == CVG_PEER_PAUSED)
@@ -510,6 +546,7 @@ check_foundations(Manager *m)
 	read_orders(m->db);
 	cvg_orders_set_followed(m->db, orders);
 	ConditionVariableBroadcast(&m->db->changed);
+	restrict_branches(m);
 	note_roles(m);
 	m->name_noted = m->name_noted || cvg_name_note();
 }

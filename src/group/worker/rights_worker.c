@@ -215,7 +215,7 @@ cvg_rights_tend(CvgDb *db)
 	bool		is_due;
 	pid_t		pid;
 
-	if (relations == without_columns ||
+	if (relations == without_columns || cvg_standing(db)->branch ||
 		(worker != NULL && GetBackgroundWorkerPid(worker, &pid) != BGWH_STOPPED))
 		return;
 	view = current_view(db);

@@ -9,8 +9,11 @@
  */
 #include "node/compat.h"
 
+#include "core/base/buf.h"
+#include "miscadmin.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/inbound_roles.h"
+#include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 
 /* The table has no key, so that the manager never waits for a session that adds the same row. */
@@ -32,17 +35,35 @@ cvg_inbound_role_release(const char *role)
 							   " WHERE role_name = $1 AND NOT is_source", "s", role);
 }
 
+/* Columns of converge.inbound_roles. */
+enum
+{
+	ROLES_PEER = 1,
+	ROLES_ROLE,
+	ROLES_ROLE_NAME = 4
+};
+
+/* This runs no query, so that it can be asked before a transaction has chosen its isolation. */
 List *
 cvg_inbound_role_users(Oid role)
 {
+	char	   *role_name = GetUserNameFromId(role, true);
 	List	   *names = NIL;
+	CvgRows		rows;
 
 	if (!cvg_installed(CVG_CAP_INBOUND_ROLES))
 		return NIL;
-	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("SELECT peer FROM converge.inbound_roles WHERE role = $1"
-								 " OR role_name = pg_get_userbyid($1)", "o", role))
-		names = lappend(names, row[0]);
+	cvg_rows_read(&rows, CVG_T_INBOUND_ROLES, NULL);
+	while (cvg_rows_next(&rows))
+	{
+		Datum		name = cvg_rows_get(&rows, ROLES_ROLE_NAME);
+
+		if (DatumGetObjectId(cvg_rows_get(&rows, ROLES_ROLE)) == role ||
+			(name != (Datum) 0 && role_name != NULL &&
+			 strcmp(NameStr(*DatumGetName(name)), role_name) == 0))
+			names = lappend(names, cvg_slice_string(cvg_rows_get_text(&rows, ROLES_PEER)));
+	}
+	cvg_rows_end(&rows);
 	return names;
 }
 

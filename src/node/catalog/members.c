@@ -19,6 +19,7 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
+#include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -246,7 +247,10 @@ cvg_peer_with_local_rows(Oid relid)
 bool
 cvg_peer_facts_have_table(const char *node_name, Oid relid)
 {
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
 	return cvg_installed(CVG_CAP_PEER_FACTS) &&
+		(db == NULL || !cvg_member_is_branch(db, node_name)) &&
 		cvg_trusted_sql("SELECT FROM converge.peer_facts f, pg_class c, pg_namespace n"
 						" WHERE f.node_name = $1 AND c.oid = $2 AND n.oid = c.relnamespace"
 						"   AND f.about -> 'tables' ? format('%I.%I', n.nspname, c.relname)"

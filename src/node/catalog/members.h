@@ -81,7 +81,7 @@ extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
 /*
  * Do the stored facts of a peer list a replicated table with this table's name?  False for a
- * forgotten peer.  Any session may call this.
+ * branch or a forgotten peer.  Any session may call this.
  */
 extern bool cvg_peer_facts_have_table(const char *node_name, Oid relid);
 

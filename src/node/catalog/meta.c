@@ -66,6 +66,7 @@ static const char *const table_names[] = {
 	[CVG_T_STATES] = "states",
 	[CVG_T_STATE_PACKS] = "state_packs",
 	[CVG_T_PEER_FACTS] = "peer_facts",
+	[CVG_T_INBOUND_ROLES] = "inbound_roles",
 	[CVG_T_FORMER_COLUMNS] = "former_columns",
 	[CVG_T_PLACEMENT] = "placement",
 	[CVG_T_GONE_TABLES] = "gone_tables",

@@ -3,58 +3,182 @@
  * branch_peers.c
  *	  Which nodes, and which callers, are branches.
  *
+ * A role is a branch's if a branch has it in our list of peers, or once had.  Every statement of
+ * every client asks about its role, so a session looks again only when the members, the terms or
+ * the configuration have changed.  It runs no query for that.
+ *
+ * A session that has found its role to be a branch's is *restricted* (branch_statements.c), and
+ * shows that by a lock which SQL cannot take.  The role's other sessions have begun earlier, and
+ * may listen to notifications or have prepared statements, so they are ended.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "core/base/buf.h"
 #include "core/log/incarnation.h"
+#include "miscadmin.h"
 #include "node/catalog/inbound_roles.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
+#include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
+#include "node/shmem/auto_join_state.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/sql/sql.h"
+#include "storage/lock.h"
+#include "utils/timestamp.h"
 
 /* How many replica ids a branch may have besides its first. */
 #define MAX_NEW_IDS		4
 
-bool
-cvg_node_is_branch(const char *name)
+/* The class of the advisory lock of restricted sessions.  Users have 1 and 2, and cvg_lock() 3. */
+#define RESTRICTED_LOCK_CLASS	4
+
+/* What this session knows about its client's role. */
+static struct
 {
-	if (cvg_branch_find(name) != NULL)
-		return true;
-	foreach_ptr(CvgPeerSpec, item, cvg_peer_list_with_wish())
+	bool		is_known;
+	uint64		members;		/* cvg_members_version() at that time */
+	TimestampTz reloaded;		/* PgReloadTime at that time */
+	char		branch[CVG_NAME_LEN];	/* "" unless the role is a branch's */
+	bool		is_shared;
+}			caller;
+
+/* Return the items (CvgPeerSpec *) of this session's converge.peers and of the server's. */
+static List *
+listed_peers(const CvgWish *wish)
+{
+	CvgPeerSpec *peers;
+	int			n = cvg_peers_now(&peers);
+	List	   *items = NIL;
+
+	for (int i = 0; i < n; i++)
+		items = lappend(items, &peers[i]);
+	for (int i = 0; wish != NULL && i < wish->npeers; i++)
+		items = lappend(items, &wish->peers[i]);
+	return items;
+}
+
+/* Is this node declared, or a branch in one of these items? */
+static bool
+is_branch(const char *name, List *items)
+{
+	foreach_ptr(CvgPeerSpec, item, items)
 	{
 		if (strcmp(item->name, name) == 0 && cvg_conninfo_is_branch(item->conninfo))
 			return true;
 	}
-	return false;
+	return cvg_branch_find(name) != NULL;
+}
+
+bool
+cvg_node_is_branch(const char *name)
+{
+	return is_branch(name, listed_peers(cvg_wish()));
+}
+
+/* Does an item log in with this role?  *is_inbound is set if it does. */
+static bool
+has_role(const CvgPeerSpec *item, const char *role, bool *is_inbound)
+{
+	char		inbound_role[NAMEDATALEN];
+	const char *user;
+
+	/* parsing is slow, and there may be hundreds of items */
+	if (strstr(item->conninfo, role) == NULL && strpbrk(item->conninfo, "\\%") == NULL)
+		return false;
+	*is_inbound = cvg_conninfo_inbound_role(item->conninfo, inbound_role);
+	user = *is_inbound ? inbound_role : cvg_conninfo_user(item->conninfo);
+	return user != NULL && strcmp(user, role) == 0;
+}
+
+/* Note that the named node uses the caller's role, and whether it does so as a branch. */
+static void
+note_user(const char *name, bool as_branch)
+{
+	LOCKTAG		tag;
+
+	if (!as_branch || caller.branch[0] != '\0')
+	{
+		caller.is_shared |= strcmp(name, caller.branch) != 0;
+		return;
+	}
+	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, 0, 0, RESTRICTED_LOCK_CLASS);
+	(void) LockAcquire(&tag, ShareLock, true, false);
+	strlcpy(caller.branch, name, sizeof(caller.branch));
+}
+
+/* Find out whether the role of the session is a branch's, and whether others use it too. */
+static void
+look_up_caller(CvgDb *db)
+{
+	CvgWish    *wish = cvg_wish();
+	const char *self = cvg_node_name[0] == '\0' && wish != NULL ? wish->name : cvg_node_name;
+	List	   *items = listed_peers(wish);
+	char	   *role = GetUserNameFromId(GetSessionUserId(), true);
+	bool		any_branch;
+	bool		is_inbound;
+
+	cvg_terms_refresh();
+	any_branch = cvg_branches() != NIL;
+	foreach_ptr(CvgPeerSpec, item, items)
+		any_branch |= cvg_conninfo_is_branch(item->conninfo);
+	if (!any_branch || role == NULL)
+		return;
+	caller.is_shared = false;
+	foreach_ptr(CvgPeerSpec, item, items)
+	{
+		/* our own item says how ordinary peers log in here, unless we are inbound ourselves */
+		if (has_role(item, role, &is_inbound) && !(is_inbound && strcmp(item->name, self) == 0))
+			note_user(item->name, is_inbound && is_branch(item->name, items));
+	}
+	foreach_ptr(char, name, cvg_inbound_role_users(GetSessionUserId()))
+	{
+		CvgMemberSlot member;
+		bool		as_branch = cvg_branch_find(name) != NULL;
+
+		/* a node that was removed leaves its role to a successor */
+		if (strcmp(name, self) != 0 &&
+			((as_branch && caller.branch[0] == '\0') ||
+			 (db != NULL && cvg_member_get(db, name, &member) && cvg_member_is_current(&member))))
+			note_user(name, as_branch);
+	}
 }
 
 const char *
 cvg_caller_branch(void)
 {
-	static char name[CVG_NAME_LEN];
-	static uint64 version = 0;
-	char		role[NAMEDATALEN];
+	CvgDb	   *db;
+	uint64		members;
 
-	if (MyBackendType == B_BG_WORKER)
+	if (MyBackendType != B_BACKEND && MyBackendType != B_WAL_SENDER)
 		return NULL;
-	if (name[0] == '\0' && version != cvg_terms_version())
+	db = cvg_db_find(MyDatabaseId);
+	members = db != NULL ? cvg_members_version(db) : 0;
+	if (unlikely(!caller.is_known || caller.members != members || caller.reloaded != PgReloadTime))
 	{
-		foreach_ptr(CvgPeerSpec, item, cvg_peer_list_with_wish())
-		{
-			if (cvg_conninfo_inbound_role(item->conninfo, role) && cvg_node_is_branch(item->name) &&
-				strcmp(role, GetUserNameFromId(GetSessionUserId(), false)) == 0)
-				strlcpy(name, item->name, sizeof(name));
-		}
-		version = cvg_terms_version();
+		/* a superuser cannot be restricted, and is refused when it speaks as a branch */
+		if (OidIsValid(MyDatabaseId) && !superuser_arg(GetSessionUserId()) &&
+			cvg_extension_exists())
+			look_up_caller(db);
+		caller.is_known = true;
+		caller.members = members;
+		caller.reloaded = PgReloadTime;
 	}
-	return name[0] != '\0' ? name : NULL;
+	return caller.branch[0] != '\0' ? caller.branch : NULL;
 }
 
+bool
+cvg_caller_role_is_shared(void)
+{
+	return caller.is_shared;
+}
+
+/* A session that has run no statement will be restricted at its first. */
 void
 cvg_branch_end_sessions(const char *name)
 {
@@ -63,16 +187,45 @@ cvg_branch_end_sessions(const char *name)
 	{
 		if (!superuser_arg(role))
 			(void) cvg_trusted_sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-								   " WHERE usesysid = $1 AND datname = current_database()"
-								   "   AND pid <> pg_backend_pid()", "o", role);
+								   " WHERE usesysid = $1 AND datid = $2"
+								   "   AND backend_type = 'client backend'"
+								   "   AND (query <> '' OR state <> 'idle')"
+								   "   AND pid NOT IN (SELECT pid FROM pg_locks"
+								   "     WHERE locktype = 'advisory' AND objsubid = $3)",
+								   "ooi", role, MyDatabaseId, RESTRICTED_LOCK_CLASS);
 	}
+}
+
+/*
+ * Count the replica ids of a node that take room here: as origins, or as former ids under which it
+ * may come back.  Returns 0 if replica_id is known already.  The caller holds CvgDb.lock.
+ */
+static int
+count_other_ids(CvgDb *db, CvgSlice name, CvgSlice replica_id)
+{
+	const CvgMemberSlot *member = cvg_member_slot(db, name);
+	int			n = 0;
+
+	if (cvg_origin_slot_by_name(db, replica_id) != NULL)
+		return 0;
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		n += cvg_is_incarnation(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id), name);
+	for (int i = 0; i <= CVG_MAX_FORMERS; i++)
+	{
+		CvgSlice	id = cvg_slice_cstring(i < CVG_MAX_FORMERS ?
+										   cvg_db_members(db)->formers[i].replica_id :
+										   member != NULL ? member->replica_id : "");
+
+		n += id.len > 0 && cvg_is_incarnation(id, name) && !cvg_slice_eq(id, replica_id) &&
+			cvg_origin_slot_by_name(db, id) == NULL;
+	}
+	return n;
 }
 
 void
 cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 {
-	int			nids = 0;
-	bool		is_known;
+	int			nids;
 
 	if (!cvg_is_incarnation(replica_id, cvg_slice_cstring(name)))
 		ereport(ERROR,
@@ -80,10 +233,7 @@ cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 				 errmsg("replica id \"%s\" does not belong to branch \"%s\"",
 						cvg_slice_string(replica_id), name)));
 	LWLockAcquire(&db->lock, LW_SHARED);
-	is_known = cvg_origin_slot_by_name(db, replica_id) != NULL;
-	for (int i = 0; !is_known && i < cvg_db_origins(db)->n; i++)
-		nids += cvg_is_incarnation(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id),
-								   cvg_slice_cstring(name));
+	nids = count_other_ids(db, cvg_slice_cstring(name), replica_id);
 	LWLockRelease(&db->lock);
 	if (nids > MAX_NEW_IDS)
 		ereport(ERROR,
@@ -92,4 +242,25 @@ cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 				 errdetail("An office accepts %d new replica ids of a branch.", MAX_NEW_IDS),
 				 errhint("Remove the branch with converge.expel_peer(), "
 						 "and let it join under a new name.")));
+}
+
+void
+cvg_check_branch_can_use(const char *feature)
+{
+	if (cvg_own_branch() != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot use %s on a branch", feature),
+				 errhint("Do this at an office.")));
+}
+
+void
+cvg_check_changes_group(const char *function)
+{
+	if (cvg_own_branch() != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("permission denied for function %s", function),
+				 errdetail("A branch cannot change its group."),
+				 errhint("Call it at an office.")));
 }

@@ -21,9 +21,12 @@ extern bool cvg_node_is_branch(const char *name);
 
 /*
  * Return the name of the branch whose role this session's client has, or NULL.  All that is sent to
- * the client must be filtered by that branch's terms.  The name is valid until the next call.
+ * the client must be filtered by that branch's terms.  Once there is a name, it stays.
  */
 extern const char *cvg_caller_branch(void);
+
+/* Does another node log in with the role of the caller, which is a branch? */
+extern bool cvg_caller_role_is_shared(void);
 
 /* End the sessions that a node's role has begun before it was known to be a branch's. */
 extern void cvg_branch_end_sessions(const char *name);
@@ -33,5 +36,11 @@ extern void cvg_branch_end_sessions(const char *name);
  * limit for new ones.  Needs no transaction; takes CvgDb.lock.
  */
 extern void cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id);
+
+/* Raise an ERROR if this node is a branch, which cannot use this feature, such as "leases". */
+extern void cvg_check_branch_can_use(const char *feature);
+
+/* Raise an ERROR if this node is a branch, since the named function changes the group. */
+extern void cvg_check_changes_group(const char *function);
 
 #endif							/* CVG_PEER_BRANCH_PEERS_H */

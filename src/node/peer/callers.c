@@ -19,6 +19,7 @@
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/members.h"
 #include "node/guc.h"
+#include "node/peer/branch_calls.h"
 #include "node/peer/callers.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/inbound.h"
@@ -373,6 +374,7 @@ is_known_node(const char *name)
 void
 cvg_check_caller_name(const char *name, const char *replica_id)
 {
+	cvg_branch_check_name(name);
 	check_name(name, replica_id);
 	if (caller.users != NIL && !is_welcome(find_user(caller.users, name)) && !is_known_node(name))
 		cvg_report_inbound_unlisted(name);
@@ -405,6 +407,7 @@ cvg_check_peer_grant(const char *function)
 				 errmsg("permission denied for function %s", function),
 				 errhint("This function is reserved for peers. "
 						 "Use converge.grant_peer() to let a role connect as a peer.")));
+	cvg_branch_check_call(function);
 }
 
 void

@@ -12,6 +12,8 @@
  * gains no other unless a node that was not removed is listed with it.  Superusers are never
  * confined, nor are the calls that a hub makes over our connection.
  *
+ * These functions also apply the rules for branches (branch_calls.h).
+ *
  * The functions need a transaction, and take CvgDb.lock.
  *
  *-------------------------------------------------------------------------
@@ -24,7 +26,7 @@
 /* ERROR unless the current user may call this function of the peer protocol. */
 extern void cvg_check_peer(const char *function);
 
-/* Like cvg_check_peer(), but only for the grant.  cvg_check_caller_name() has to follow. */
+/* Like cvg_check_peer(), but not for removals.  cvg_check_caller_name() has to follow. */
 extern void cvg_check_peer_grant(const char *function);
 
 /* ERROR if the caller's role is confined, and may not use this name.  The id may be NULL. */

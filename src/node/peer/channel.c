@@ -22,6 +22,7 @@
 #include "node/backend/error_causes.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
+#include "node/peer/branch_calls.h"
 #include "node/peer/channel.h"
 #include "node/peer/inbound.h"
 #include "node/peer/traffic.h"
@@ -316,7 +317,7 @@ cvg_channel_has_function(const CvgChannel *c, const char *function)
 	foreach_ptr(char, name, c->functions)
 	{
 		if (strlen(name) == len && strncmp(name, function, len) == 0)
-			return true;
+			return cvg_may_call_peer(c->name, function);
 	}
 	return false;
 }
@@ -337,6 +338,7 @@ cvg_channel_call(CvgChannel *c, const char *function, CvgSlice arg)
 {
 	CvgBuf		buf = cvg_new_buf();
 
+	cvg_check_may_call_peer(c->name, function);
 	cvg_traffic_call(c->name, true, function, arg.len);
 	cvg_put_slice(&buf, cvg_slice_cstring(function));
 	cvg_put_bytes(&buf, arg.data, arg.len);

@@ -35,6 +35,7 @@
 #include "node/peer/conn.h"
 #include "node/peer/connect.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/fixed_queries.h"
 #include "node/peer/traffic.h"
 #include "portability/instr_time.h"
 #include "storage/latch.h"
@@ -469,12 +470,11 @@ cvg_conn_query(CvgConn *conn, const char *sql, int timeout_ms)
 bool
 cvg_conn_has_function(CvgConn *conn, const char *signature, int timeout_ms)
 {
-	char	   *sql = psprintf("SELECT pg_catalog.to_regprocedure('%s') IS NOT NULL", signature);
 	char	   *answer;
 
 	if (conn->channel != NULL)
 		return cvg_channel_has_function(conn->channel, signature);
-	answer = run_sql(conn, sql, timeout_ms);
+	answer = run_sql(conn, psprintf(CVG_QUERY_HAS_FUNCTION, signature), timeout_ms);
 	return answer != NULL && strcmp(answer, "t") == 0;
 }
 

@@ -20,6 +20,7 @@
 #include "node/backend/wait_event.h"
 #include "node/peer/conn_duplex.h"
 #include "node/peer/connect.h"
+#include "node/peer/fixed_queries.h"
 #include "node/shmem.h"
 #include "utils/builtins.h"
 
@@ -153,8 +154,7 @@ cvg_duplex_begin(CvgDuplex *d, CvgSlice request)
 	PGresult   *res;
 
 	(void) hex_encode((const char *) request.data, request.len, hex);
-	flush(d, PQsendQuery(d->pg,
-						 psprintf("CALL converge.relay(pg_catalog.decode('%s', 'hex'))", hex)));
+	flush(d, PQsendQuery(d->pg, psprintf(CVG_QUERY_RELAY, hex)));
 	while (PQisBusy(d->pg))
 		await_socket(d, 0, CVG_RELAY_HEARTBEAT_MS);
 	res = PQgetResult(d->pg);

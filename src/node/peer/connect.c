@@ -33,7 +33,9 @@
 #include "mb/pg_wchar.h"
 #include "node/backend/error_causes.h"
 #include "node/guc.h"
+#include "node/peer/branch_calls.h"
 #include "node/peer/connect.h"
+#include "node/peer/fixed_queries.h"
 #include "node/peer/resolve_host.h"
 #include "node/peer/same_group.h"
 #include "node/shmem.h"
@@ -628,17 +630,13 @@ continue_connection(CvgConnector *c)
 		fail_in_libpq(c);
 	else
 	{
-		const char *function = c->function == NULL ? "NULL" :
-			psprintf("pg_catalog.to_regprocedure('%s(pg_catalog.bytea)')", c->function);
-
 		(void) PQsetErrorVerbosity(c->session.pg, PQERRORS_DEFAULT);
 
 		/* remember twice the time that connecting took, in ms, as the least timeout next time */
 		c->session.route.needs_ms = (int) Min((cvg_boot_clock() - c->since) / 500, c->timeout_ms);
 		send_query(c, STEP_PROBE,
-				   psprintf("SELECT pg_catalog.pg_backend_pid(),"
-							" pg_catalog.to_regnamespace('converge'), %s,"
-							" pg_catalog.current_setting('converge.group_id', true)", function));
+				   c->function == NULL ? CVG_QUERY_PROBE :
+				   psprintf(CVG_QUERY_PROBE_FUNCTION, c->function));
 	}
 }
 
@@ -670,14 +668,13 @@ set_up_session(CvgConnector *c)
 	char	   *claim;
 
 	Assert(c->step == STEP_PROBE || c->step == STEP_ASK_PEERS || c->step == STEP_CLAIM);
+	cvg_check_may_connect(c->name);
 	if (!c->has_extension)
 		cvg_report_no_extension(c->name, c->session.pg);
 	if (c->step == STEP_PROBE && cvg_may_be_stranger(c->name, c->session.group_id))
 	{
 		/* node names need no escapes */
-		send_query(c, STEP_ASK_PEERS,
-				   psprintf("SELECT FROM converge.stat_get_peers()"
-							" WHERE name OPERATOR(pg_catalog.=) '%s'", cvg_node_name));
+		send_query(c, STEP_ASK_PEERS, psprintf(CVG_QUERY_HAS_PEER, cvg_node_name));
 		return;
 	}
 	if (c->step == STEP_PROBE && (claim = cvg_claim_query(c->name, c->session.group_id)) != NULL)
@@ -694,8 +691,7 @@ set_up_session(CvgConnector *c)
 	initStringInfo(&sql);
 	append_settings(&sql, c->session.pg, "SET", 0);
 	if (c->session.has_function)
-		appendStringInfo(&sql, "PREPARE \"%s\" (pg_catalog.bytea) AS SELECT %s($1)",
-						 c->function, c->function);
+		appendStringInfo(&sql, CVG_QUERY_PREPARE, c->function, c->function);
 	send_query(c, STEP_SET_UP, sql.data);
 }
 

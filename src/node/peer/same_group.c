@@ -15,6 +15,7 @@
 #include "core/members/group_id.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
+#include "node/peer/fixed_queries.h"
 #include "node/peer/inbound.h"
 #include "node/peer/same_group.h"
 #include "node/shmem/member_slots.h"
@@ -93,6 +94,5 @@ cvg_claim_query(const char *peer, const char *group_id)
 	appendStringInfoChar(&request, '}');
 	hex = palloc0((Size) request.len * 2 + 1);
 	(void) hex_encode(request.data, request.len, hex);
-	return psprintf("SELECT converge.membership(pg_catalog.decode('%s', 'hex')) WHERE pg_catalog."
-					"has_function_privilege('converge.hello(pg_catalog.bytea)', 'EXECUTE')", hex);
+	return psprintf(CVG_QUERY_CLAIM, hex);
 }

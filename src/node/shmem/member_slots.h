@@ -300,7 +300,9 @@ extern CvgObituary *cvg_obituaries_get(CvgDb *db, int *n);
 /* Is this a former replica id of a member, under which it may come back?  Takes CvgDb.lock. */
 extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);
 
-/* Return the literal of a text[] with the names, or replica ids, of the other members that count. */
+/*
+ * Return the literal of a text[] with the names, or replica ids, of the other members that count.
+ */
 extern char *cvg_members_literal(CvgDb *db, bool replica_ids);
 
 #endif							/* CVG_SHMEM_MEMBER_SLOTS_H */

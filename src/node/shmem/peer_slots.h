@@ -29,6 +29,12 @@ typedef enum CvgPeerState
 	CVG_PEER_FAILED				/* stopped by an error; will be retried */
 } CvgPeerState;
 
+/* What an office holds against a branch (replication/reports/branch_reports.h). */
+#define CVG_VERDICT_REFUSED		0x01	/* an entry has not passed the gate */
+#define CVG_VERDICT_AHEAD		0x02	/* the branch has entries that the office lacks */
+#define CVG_VERDICT_DISCARDED	0x04	/* it no longer has entries that the office needs */
+#define CVG_VERDICT_UNDECLARED	0x08	/* only known at the branch */
+
 /* The bytes that were exchanged with a peer (node/peer/traffic.h).  They need no lock. */
 typedef struct CvgTraffic
 {
@@ -57,6 +63,7 @@ typedef struct CvgPeerSlot
 	bool		refused;		/* that attempt has met a refusal; see cvg_refusal_reason() */
 	bool		admitted;		/* the receiver may apply what the peer sends; see
 								 * cvg_member_admit() */
+	uint8		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */
 	int			failures;		/* consecutive failures of the link */
 	bool		invalid;		/* the last failure was caused by a value that is invalid here */
 	TimestampTz retry_at;		/* when to start the next receiver, unless "back" is set */

@@ -32,7 +32,9 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/capabilities.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
+#include "node/peer/inbound.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
@@ -46,6 +48,7 @@
 #include "replication/receive/link_states.h"
 #include "replication/receive/receiver.h"
 #include "replication/receive/stream.h"
+#include "replication/reports/branch_reports.h"
 #include "replication/reports/reports.h"
 #include "storage/ipc.h"
 #include "storage/log/identity.h"
@@ -184,6 +187,7 @@ cvg_receiver_note_failure(CvgReceiver *r, ErrorData *edata)
 	bool		news;
 
 	cvg_error_text(edata, text);
+	cvg_verdicts_note_error(r->db, r->name, edata);
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	news = strcmp(r->slot->last_error, text) != 0 ||
 		r->slot->failures % LOG_EVERY == 0;
@@ -298,7 +302,7 @@ check_encoding(CvgReceiver *r)
 }
 
 static void
-check_hello(CvgReceiver *r, const CvgHello *hello)
+check_hello(CvgReceiver *r, CvgHello *hello)
 {
 	int64		skew_us = hello->now - GetCurrentTimestamp();
 
@@ -316,6 +320,11 @@ check_hello(CvgReceiver *r, const CvgHello *hello)
 						(double) Max(skew_us, -skew_us) / USECS_PER_SEC,
 						skew_us > 0 ? "ahead of" : "behind"),
 				 errhint("Check the clocks of both servers; see converge.max_clock_skew.")));
+	if (cvg_member_is_branch(r->db, r->name))
+	{
+		cvg_branch_check_greeting(r->db, hello);
+		hello->progress = cvg_branch_believed_progress(r->db, r->name, hello->progress);
+	}
 	check_claim(r, hello->progress);
 	cvg_member_check_admission(r->db, hello);
 }
@@ -353,7 +362,8 @@ say_hello(CvgReceiver *r, CvgGreetedFn greeted)
 						   hello.protocol, CVG_PROTOCOL_VERSION) :
 				 errdetail("Reason: %s.", cvg_status_message(err.status))));
 	check_hello(r, &hello);
-	greeted(r->name, cvg_conn_group_id(r->conn));
+	if (!cvg_member_is_branch(r->db, r->name))
+		greeted(r->name, cvg_conn_group_id(r->conn));
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
 	r->knows_briefs = cvg_version_has(hello.version, CVG_CAP_BRIEF_MESSAGES);
@@ -380,8 +390,22 @@ say_hello(CvgReceiver *r, CvgGreetedFn greeted)
 	}
 	r->slot->greeted = true;
 	r->slot->refused = false;
+	r->slot->verdicts &= ~CVG_VERDICT_UNDECLARED;
 	r->slot->login_problem[0] = '\0';
 	LWLockRelease(&r->db->lock);
+}
+
+/* Have this branch dial its office without being asked, which it is not while it is ahead. */
+static void
+offer_entries(CvgReceiver *r)
+{
+	if (!cvg_conn_can_queue(r->conn))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("a branch cannot connect to peer \"%s\" through a pooler", r->name),
+				 errhint("Give the address of the server itself in converge.peers.")));
+	if (!cvg_dial_is_wanted(r->db, r->name))
+		cvg_dial_set_wanted(r->db, r->name, true);
 }
 
 void
@@ -392,6 +416,8 @@ cvg_receiver_connect(CvgReceiver *r, CvgGreetedFn greeted)
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r, greeted);
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
+	if (cvg_standing(r->db)->branch)
+		offer_entries(r);
 	r->stream = (CvgStream) {r->conn, r->name, r->loop.streams && r->knows_briefs};
 	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);
 	if (!r->follows)
@@ -448,6 +474,17 @@ list_exceptions(CvgReceiver *r, CvgRequest *req)
 	req->want = CVG_WANT_EXCEPT;
 	req->except = palloc(sizeof(CvgSlice) * (links.n + CVG_MAX_BLOCKED));
 	req->nexcept = cvg_links_except(&links, &r->loop.pass.blocks, req->except);
+	if (!cvg_member_is_branch(r->db, r->name))
+		return;
+
+	/* a branch is asked only for its own entries, unless they have to wait */
+	for (int i = 0; i < req->nexcept; i++)
+	{
+		if (cvg_slice_eq(req->except[i], cvg_slice_cstring(r->replica_id)))
+			return;
+	}
+	req->want = CVG_WANT_OWN;
+	req->nexcept = 0;
 }
 
 /* Stamp of the peer's own entry at this progress, if it is the latest here. */
@@ -524,6 +561,8 @@ check_peer(CvgReceiver *r)
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("peer \"%s\" has switched to a new replica id", r->name)));
 	}
+	if (cvg_member_is_branch(r->db, r->name))
+		r->head.progress = cvg_branch_believed_progress(r->db, r->name, r->head.progress);
 	note_head(r);
 	check_claim(r, r->head.progress);
 	cvg_member_admit(r->db, cvg_slice_cstring(r->name), r->head.reports[0].replica_id,
@@ -671,10 +710,12 @@ take_head(CvgReceiver *r)
 {
 	MemoryContextSwitchTo(r->intake.mcxt);
 	foreach_ptr(Head, h, r->heads)
-		cvg_members_absorb(r->db, h->head.reports, h->head.nreports, h->request.kick, h->request.at);
+		cvg_peer_reports_absorb(r->db, r->name, h->head.reports, h->head.nreports, h->request.kick,
+								h->request.at);
 
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : CVG_VERDICT_AHEAD;
 	r->slot->failures = 0;
 	r->slot->last_contact = GetCurrentTimestamp();
 	LWLockRelease(&r->db->lock);

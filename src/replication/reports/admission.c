@@ -10,6 +10,7 @@
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/refusals.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
@@ -97,8 +98,21 @@ cvg_check_group_may_grow(CvgDb *db, const char *name)
 }
 
 void
+cvg_check_knows_branches(const char *name, bool knows)
+{
+	if (!knows && cvg_has_terms())
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("node \"%s\" needs pg_converge %s or later to be in this group", name,
+						cvg_release_name(cvg_release_with(CVG_CAP_BRANCHES))),
+				 errdetail("The group has terms for branches, which older releases ignore."),
+				 errhint("Upgrade that node.")));
+}
+
+void
 cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version)
 {
+	cvg_check_knows_branches(name, cvg_version_has(version, CVG_CAP_BRANCHES));
 	if (!cvg_version_has(version, CVG_CAP_LARGE_GROUPS) &&
 		other_members(db, name) >= OLD_MAX_MEMBERS)
 		ereport(ERROR,

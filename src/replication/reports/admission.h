@@ -39,4 +39,7 @@ extern void cvg_check_group_may_grow(CvgDb *db, const char *name);
 /* ERROR if a node that greets us with this version cannot keep track of all members. */
 extern void cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version);
 
+/* Raise an ERROR if the group has terms for branches, and this node does not know of those. */
+extern void cvg_check_knows_branches(const char *name, bool knows);
+
 #endif							/* CVG_REPORTS_ADMISSION_H */

@@ -87,6 +87,11 @@ remark_about(CvgDb *db, const CvgMemberSlot *m, int64 now)
 		remark |= CVG_REMARK_HEARS;
 	if (link != NULL && cvg_link_works(link, m))
 		remark |= CVG_REMARK_PULLS;
+	if (link != NULL && m->branch != 0 && (link->verdicts & CVG_VERDICT_REFUSED) != 0)
+		remark |= CVG_REMARK_REFUSED;
+	if (link != NULL && m->branch != 0 &&
+		(link->verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0)
+		remark |= CVG_REMARK_AHEAD;
 	return link != NULL ? remark | link->choice.remark : remark;
 }
 

@@ -403,6 +403,8 @@ admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, CvgSlice progress, Cvg
 
 		admission = cvg_member_admission(id, flags, replica_id, progress, past,
 										 progress_of(db, id), is_unheard, &newcomer);
+		if (slot->branch != 0 && is_forgotten(slot))
+			admission = CVG_REMOVED;	/* a branch does not return under a new replica id */
 		strlcpy(dead, slot->replica_id, CVG_NAME_LEN);
 	}
 	if (slot != NULL && admission == CVG_WELCOME && link != NULL)

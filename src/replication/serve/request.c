@@ -19,10 +19,13 @@
 #include "core/log/progress.h"
 #include "core/stream/pace.h"
 #include "node/backend/error_causes.h"
+#include "node/catalog/terms.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/traffic.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_past.h"
+#include "replication/reports/branch_reports.h"
 #include "replication/reports/duplicates.h"
 #include "replication/serve/request.h"
 #include "replication/serve/serve.h"
@@ -103,6 +106,11 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 	/* the entry may be missing only because the log was truncated meanwhile */
 	if (!same && cvg_request_floor(db, origin) <= progress)
 	{
+		if (cvg_caller_branch() != NULL)
+			cvg_report_branch_ahead(db, cvg_serving.node_name,
+									psprintf("It has a different entry " INT64_FORMAT
+											 " of that node.",
+											 progress));
 		cvg_note_fork(db, origin, progress);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -118,7 +126,7 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 }
 
 void
-cvg_request_check(CvgDb *db, const CvgRequest *req)
+cvg_request_check(CvgDb *db, CvgRequest *req)
 {
 	CvgServing *s = &cvg_serving;
 	int64		progress = cvg_vclock_get(req->progress, cvg_slice_cstring(db->replica_id));
@@ -139,9 +147,16 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
 					 s->past, NULL);
 
-	/* ERROR if the peer has entries of ours that we have lost */
-	cvg_check_claim(db, req->progress);
+	/* ERROR if the peer has entries of ours that we have lost; a branch is not believed */
+	if (cvg_caller_branch() != NULL)
+		cvg_branch_check_progress(db, s->node_name, req->progress);
+	else
+		cvg_check_claim(db, req->progress);
 	verify_history(db, req, progress);
+
+	/* what a branch has received is stripped, so it sends only what it has written */
+	if (cvg_own_branch() != NULL)
+		req->want = CVG_WANT_OWN;
 }
 
 void
@@ -156,7 +171,7 @@ cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, 
 	/* for commits that wait for other nodes; this comes first, since the reports wake them */
 	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
 
-	cvg_members_absorb(db, req->reports, req->nreports, kick, head_at);
+	cvg_peer_reports_absorb(db, s->node_name, req->reports, req->nreports, kick, head_at);
 	cvg_traffic_take(s->node_name, req);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (s->verified_origin == db->origin)

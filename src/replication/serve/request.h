@@ -14,7 +14,7 @@
  * Raise an ERROR unless a request comes from the peer that called converge.hello() in this session,
  * that peer is admitted as a member, and its last entry of ours is in our history.
  */
-extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
+extern void cvg_request_check(CvgDb *db, CvgRequest *req);
 
 /*
  * Record in shared memory what a checked request acknowledges and reports.

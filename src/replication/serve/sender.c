@@ -29,6 +29,7 @@
 #include "node/backend/error_causes.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/conn_duplex.h"
 #include "node/peer/inbound.h"
 #include "node/peer/worker_main.h"
@@ -212,6 +213,12 @@ dial(Sender *s)
 	s->duplex = cvg_duplex_open(s->arg.peer, cvg_peer_conninfo(s->arg.peer, false),
 								psprintf("pg_converge sender %s", s->db->node_name));
 	cvg_sql_begin();
+
+	/* a worker would not filter what it sends */
+	if (cvg_node_is_branch(s->arg.peer))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("cannot be an inbound peer of branch \"%s\"", s->arg.peer)));
 	role = consenting_role(s);
 	list_functions(s);
 	cvg_sql_end();

@@ -24,6 +24,8 @@
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
+#include "node/peer/branch_calls.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
@@ -31,6 +33,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "replication/reports/admission.h"
+#include "replication/reports/branch_reports.h"
 #include "replication/reports/duplicates.h"
 #include "replication/serve/serve.h"
 #include "replication/serve/smart_stop.h"
@@ -302,10 +305,18 @@ CVG_FUNCTION(hello)
 
 	if (status != CVG_OK)
 		cvg_report_bad_request("greeting", status, hello.protocol);
+	cvg_branch_check_call("hello");
 	cvg_check_caller_name(cvg_slice_string(hello.node_name), cvg_slice_string(hello.replica_id));
 	cvg_smart_stop_mark();
 	cvg_check_serving(db, true);
 	cvg_members_mark_branches(db);
+
+	/* a branch that is ahead is greeted, so that it can send its own entries */
+	if (cvg_caller_branch() != NULL)
+	{
+		cvg_branch_check_greeting(db, &hello);
+		hello.progress = cvg_branch_believed_progress(db, cvg_caller_branch(), hello.progress);
+	}
 	if (!cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		cvg_check_admitted(db, cvg_slice_string(hello.node_name));
 	cvg_check_group_fits(db, cvg_slice_string(hello.node_name), hello.version);

@@ -43,6 +43,7 @@
 #include "catalog/pg_extension.h"
 #include "commands/extension.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -310,6 +311,8 @@ cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed
 	TimestampTz start = GetCurrentTimestamp();
 	volatile bool reached = false;
 
+	if (asked > CVG_LEVEL_ONE)
+		cvg_check_branch_can_use("consistency levels above \"one\"");
 	PG_TRY();
 	{
 		cvg_wants_await(db, wants, fixed);

@@ -1,0 +1,69 @@
+/*-------------------------------------------------------------------------
+ *
+ * branch_states.c
+ *	  What offices hold against branches, for converge.branches and the findings.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/members/gossip.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/terms.h"
+#include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/peer_slots.h"
+
+/* Add a row for each of these CVG_VERDICT_* bits. */
+static void
+put_verdicts(FunctionCallInfo fcinfo, const char *branch, const char *office, int verdicts)
+{
+	if ((verdicts & CVG_VERDICT_REFUSED) != 0)
+		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("refused"));
+	if ((verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0)
+		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("ahead"));
+	if ((verdicts & CVG_VERDICT_UNDECLARED) != 0)
+		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("undeclared"));
+}
+
+/* Return the verdicts that an office has lately reported about this node. */
+static int
+reported_verdicts(CvgDb *db, const char *office)
+{
+	const CvgMemberSlot *m;
+	int			remark = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	m = cvg_member_slot(db, cvg_slice_cstring(office));
+	if (m != NULL && cvg_member_counts(m) && cvg_reported_lately(m->received_at))
+		remark = m->remarks[CVG_ABOUT_US];
+	LWLockRelease(&db->lock);
+	return ((remark & CVG_REMARK_REFUSED) != 0 ? CVG_VERDICT_REFUSED : 0) |
+		((remark & CVG_REMARK_AHEAD) != 0 ? CVG_VERDICT_AHEAD : 0);
+}
+
+/* converge_internal.branch_verdicts(): list the verdicts on the links of this node. */
+CVG_FUNCTION(branch_verdicts)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	bool		is_branch = cvg_own_branch() != NULL;
+	List	   *seen = NIL;
+
+	foreach_ptr(CvgPeerSpec, item, db != NULL ? cvg_peer_list_with_wish() : NIL)
+	{
+		int			verdicts = cvg_peer_get(db, item->name).verdicts;
+
+		if (strcmp(item->name, db->node_name) == 0 || list_member(seen, makeString(item->name)))
+			continue;
+		seen = lappend(seen, makeString(item->name));
+		if (is_branch)
+			put_verdicts(fcinfo, db->node_name, item->name,
+						 verdicts | reported_verdicts(db, item->name));
+		else if (cvg_branch_find(item->name) != NULL)
+			put_verdicts(fcinfo, item->name, db->node_name, verdicts);
+		else if (cvg_conninfo_is_branch(item->conninfo))
+			put_verdicts(fcinfo, item->name, db->node_name, CVG_VERDICT_UNDECLARED);
+	}
+	return (Datum) 0;
+}

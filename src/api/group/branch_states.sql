@@ -1,0 +1,38 @@
+-- The state of each branch, as this node sees it.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office text,
+    OUT verdict text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
+COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
+    'internal: the links of this node on which a branch is refused, ahead or undeclared';
+
+CREATE VIEW converge.branches AS
+    WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
+    SELECT b.node_name, b.owns,
+        CASE WHEN m.forgotten OR n.state = 'left' THEN 'removed'
+            WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'refused')
+                THEN 'refused'
+            WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'ahead') THEN 'ahead'
+            WHEN n.node_name IS NULL OR n.state = 'joining' THEN 'expected'
+            ELSE 'active' END AS state,
+        CASE WHEN n.is_local THEN now() ELSE GREATEST(m.reported_at, m.last_pull) END AS last_seen
+    FROM converge.branch_values b
+        LEFT JOIN converge.stat_get_members() m USING (node_name)
+        LEFT JOIN converge.nodes n USING (node_name);
+COMMENT ON VIEW converge.branches IS
+    'one row per declared branch, with the values that it owns and its state';
+COMMENT ON COLUMN converge.branches.state IS 'expected, active, refused, ahead, or removed';
+COMMENT ON COLUMN converge.branches.last_seen IS
+    'when the branch was last heard of; null if not since this server has started';
+GRANT SELECT ON converge.branches TO PUBLIC;
+
+CREATE FUNCTION converge_internal.branch_states(OUT node_name text, OUT state text,
+    OUT last_seen timestamptz)
+    RETURNS SETOF record
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
+    AS $$ SELECT b.node_name, b.state, b.last_seen FROM converge.branches b $$;
+COMMENT ON FUNCTION converge_internal.branch_states() IS
+    'internal: see the view converge.branches';

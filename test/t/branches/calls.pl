@@ -1,0 +1,150 @@
+# A shop tries each statement, function and membership action with its role at the office.  What
+# is not listed is refused, and the other shop goes on.
+use strict;
+use warnings;
+use Branches;
+use PostgreSQL::Test::Utils qw(slurp_file);
+use Test::More;
+
+my $chain = Branches->new(
+	q{CREATE TABLE sale (id int, shop int, item text, PRIMARY KEY (id, shop));
+	SELECT converge.set_branch_access('sale', read => 'own', write => 'own', by => 'shop');
+	INSERT INTO sale VALUES (1, 8, 'secret');
+	CREATE FUNCTION leak(bytea) RETURNS bytea LANGUAGE plpgsql SECURITY DEFINER
+		AS 'BEGIN RAISE EXCEPTION ''%'', (SELECT min(item) FROM public.sale); END';
+	CREATE DOMAIN leaky AS bytea CHECK (leak(VALUE) IS NULL)});
+my $office = $chain->node('office');
+my ($leeds, $york) = ($chain->open_branch(leeds => 7), $chain->open_branch(york => 8));
+$leeds->sql(q{INSERT INTO sale VALUES (2, 7, 'tea')});
+$chain->sync;
+my $shop = $chain->login('leeds');
+
+sub request
+{
+	my ($action, $fields, $name) = @_;
+	return sprintf q{SELECT converge.membership('{"action": "%s", "name": "%s"%s}')}, $action,
+	  $name // 'leeds', $fields ? ", $fields" : '';
+}
+
+$shop->fails_ok($_, '42501', qr/for branch "leeds" to run this statement/, "refused: $_")
+  for 'SELECT 1', q{SELECT leak('')}, 'TABLE converge.nodes', 'LISTEN news', 'NOTIFY news',
+  'ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO PUBLIC', 'CREATE TEMP TABLE t ()',
+  q{ALTER ROLE leeds SET search_path = 'public'}, 'DO $$ BEGIN END $$', 'COPY sale TO STDOUT',
+  'LOCK sale', 'SHOW ALL', 'RESET ALL', 'DISCARD ALL', 'SET ROLE leeds', 'SET search_path = public',
+  'SET client_min_messages = debug5', q{SET converge.read_consistency = 'all'},
+  q{EXPLAIN SELECT converge.facts('')}, q{PREPARE p AS SELECT leak('')},
+  q{PREPARE "converge.facts" (pg_catalog.bytea) AS SELECT leak($1)},
+  q{BEGIN; DECLARE c CURSOR FOR SELECT converge.facts('')}, q{BEGIN; PREPARE TRANSACTION 'x'},
+  q{SELECT converge.facts(leak(''))}, q{SELECT converge.facts(''::leaky)},
+  q{SELECT '{x}'::leaky[]}, q{SELECT converge.facts((SELECT leak('')))},
+  q{SELECT converge.facts(''), leak('')}, q{SELECT converge.facts('') WHERE leak('') = ''},
+  q{SELECT converge.facts('') ORDER BY leak('')}, q{SELECT converge.facts('') FROM leak('')},
+  q{SELECT converge.facts('') LIMIT length(leak(''))}, q{SELECT converge.facts('') INTO t},
+  q{SELECT pg_catalog.to_regprocedure('' || leak('') || '') IS NOT NULL}, 'SELECT converge.ready()';
+like(
+	($shop->try('\lo_unlink 1'))[2],
+	qr/to run this statement/,
+	'a fast-path call is refused');
+$shop->runs_ok(q{SET statement_timeout = 0; BEGIN; SAVEPOINT s; COMMIT; } . request('identify'),
+	'settings, transaction control and a listed call pass');
+{
+	local $ENV{PGOPTIONS} = '-c client_min_messages=log';
+	$shop->fails_ok(request('identify'), '42501', qr/set parameter "client_min_messages"/,
+		'a setting at the login is refused');
+}
+
+# Every function and action is classified, and those that are not for branches are refused.
+my $source = slurp_file('src/node/peer/branch_calls.c');
+
+sub classified
+{
+	my ($table) = @_;
+	my ($rows) = $source =~ /Call $table\[\] = \{(.*?)\};/s;
+	return $rows =~ /\{"(\w+)", ([^}]+)\}/g;
+}
+my %functions = classified('functions');
+is( join(' ', sort keys %functions),
+	$office->sql(
+		q{SELECT string_agg(proname, ' ' ORDER BY proname COLLATE "C") FROM pg_proc
+		WHERE pronamespace = 'converge'::regnamespace AND proargnames = '{request}'}),
+	'each function of the protocol is classified');
+for my $function (sort keys %functions)
+{
+	my $call = "SELECT converge.$function('')";
+	$shop->fails_ok($call, '42501', qr/for branch "leeds"/, "a branch cannot call $function()")
+	  if $functions{$function} !~ /BRANCH|BOTH/;
+	$leeds->fails_ok($call, '42501', qr/because it is a branch/, "nobody asks it for $function()")
+	  if $functions{$function} !~ /OFFICE|BOTH/ && $function ne 'relay';
+}
+my %actions = classified('actions');
+my %answered = map { $_ => 1 }
+  slurp_file('src/group/members/membership_calls.c') =~ /strcmp\(action, "(\w+)"\)/g;
+is_deeply([ sort keys %actions ], [ sort keys %answered ], 'each action is classified');
+for my $action (sort(keys %actions), 'unheard_of')
+{
+	my $callers = $actions{$action} // '';
+	$shop->fails_ok(request($action, '', 'york'),
+		'42501', qr/for branch "leeds"/, "no \"$action\" in another name");
+	$shop->fails_ok(request($action), '42501', qr/to request "$action"/, "no \"$action\" at all")
+	  if $callers !~ /BRANCH|BOTH/;
+	$leeds->fails_ok(request($action, '', 'office'),
+		'42501', qr/because it is a branch/, "nobody asks a branch for \"$action\"")
+	  if $callers !~ /OFFICE|BOTH/;
+}
+
+# What it may ask changes nothing about others, nor its own kind or offset.
+my $group = 'SELECT node_name, state, witness, voter, id_share, id_shares FROM converge.nodes
+	ORDER BY 1; SHOW converge.peers';
+my $before = $office->sql($group);
+my ($total, $stamp) = split /\|/, $office->sql(
+	q{SELECT max(id_shares), ((extract(epoch FROM now()) - 946684799) * 1e6)::int8
+	FROM converge.nodes});
+my $rows = join ', ', map {
+	qq[{"node_name": "$_", "state": "active", "witness": true, "voter": true, "number": 9,
+	"total": 9, "stamp": $stamp}]
+} qw(leeds york ghost);
+$shop->sql(request('gossip', qq{"roster": [$rows], "location": "host=localhost"}));
+$shop->sql(request('reserve', qq{"number": 9, "total": $_, "stamp": $stamp, "moving": true}))
+  for $total, $total + 1;
+$shop->fails_ok(request('admit', '"witness": true, "knows_branches": true'),
+	'42501', qr/to be a witness/, 'it cannot become a witness');
+$shop->fails_ok('BEGIN; ' . request('gossip'), '42501', qr/transaction block/, 'nor keep locks');
+is($office->sql($group), $before, 'the roster and the list of peers are as they were');
+
+# Only a role of its own speaks for a branch, and only for a declared one.
+$office->fails_ok(request('identify'), '42501', qr/does not accept role/, 'not a superuser');
+$office->fails_ok(request('admit', '', 'old'), '0A000', qr/needs pg_converge/, 'no older release');
+$office->sql('CREATE ROLE hull LOGIN; SELECT converge.grant_peer(\'hull\')');
+my $older = $office->server->background_psql($office->dbname,
+	extra_params => [ '-d', $chain->login('hull')->connstr ]);
+$older->query_safe('LISTEN news');
+$chain->list_shops(hull => 'branch');
+ok($office->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE usename = 'hull'}, '0'),
+	'an older session of the role is ended');
+$older->{run}->kill_kill;
+$chain->login('hull')
+  ->fails_ok(request('identify', '', 'hull'), '42501', qr/is not declared/, 'not undeclared');
+is($office->sql(q{SELECT subject FROM converge.diagnostics WHERE code = 'branch_undeclared'}),
+	'branch hull', 'check() names that branch');
+$office->sql(q{SELECT converge.add_branch('hull', '{9}')});
+$chain->configure('office',
+	[ 'office', 'twin=inbound user=hull', map { "$_=branch user=$_" } qw(hull leeds york) ]);
+$chain->login('hull')
+  ->fails_ok(request('identify', '', 'hull'), '42501', qr/does not accept role/, 'not shared');
+
+$york->sql(q{INSERT INTO sale VALUES (3, 8, 'jam')});
+ok($office->wait_for('SELECT count(*) FROM sale', '3'), 'the other shop goes on');
+is( $office->sql('SELECT node_name, owns, state FROM converge.branches ORDER BY 1'),
+	"hull|{9}|expected\nleeds|{7}|active\nyork|{8}|active",
+	'converge.branches has their states');
+
+# What a branch cannot do at home.
+$york->fails_ok($_, '0A000', qr/on a branch/, "not at a branch: $_")
+  for q{SET converge.read_consistency = 'quorum'; TABLE sale},
+  q{SET converge.write_consistency = 'quorum'; INSERT INTO sale VALUES (4, 8)},
+  q{SELECT converge.lease('x')}, q{SELECT converge.erase('sale', '{"id": 3, "shop": 8}')};
+$york->fails_ok("SELECT converge.$_", '42501', qr/cannot change its group/, "nor $_")
+  for q{forget_peer('leeds')}, q{expel_peer('office')}, q{set_voters('{york}')},
+  q{set_id_share_range('1-4')};
+
+done_testing();
