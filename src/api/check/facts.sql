@@ -345,6 +345,7 @@ CREATE FUNCTION converge_internal.tables_filled_twice() RETURNS SETOF text
             SELECT f.about FROM converge.stat_get_members() m
                 LEFT JOIN converge_internal.current_facts f USING (node_name)
             WHERE NOT m.forgotten
+                AND m.node_name NOT IN (SELECT b.node_name FROM converge.branch_values b)
                 AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness)),
         filled AS (SELECT t.name COLLATE "default" FROM converge_internal.filled_tables t
             UNION ALL SELECT jsonb_array_elements_text(p.about -> 'filled') FROM peers p)

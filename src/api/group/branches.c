@@ -7,7 +7,11 @@
  */
 #include "node/compat.h"
 
+#include "catalog/namespace.h"
+#include "commands/trigger.h"
 #include "core/members/peers.h"
+#include "executor/spi.h"
+#include "node/backend/errors.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
@@ -15,6 +19,7 @@
 #include "node/shmem/member_slots.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/log/attach.h"
+#include "storage/log/identity.h"
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -76,6 +81,23 @@ CVG_FUNCTION(add_branch)
 	if (is_new)
 		cvg_branch_end_sessions(name);
 	PG_RETURN_VOID();
+}
+
+/* The trigger on converge.branch_values that sets a dump's rows aside while this is no node. */
+CVG_FUNCTION(restore_branch)
+{
+	TriggerData *trigger = (TriggerData *) fcinfo->context;
+	TupleDesc	desc;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) ||
+		RelationGetNamespace(trigger->tg_relation) != get_namespace_oid(CVG_SCHEMA, false))
+		cvg_report_not_trigger("restore_branch");
+	if (cvg_has_own_name())
+		return PointerGetDatum(trigger->tg_trigtuple);
+	desc = RelationGetDescr(trigger->tg_relation);
+	cvg_branch_restore(SPI_getvalue(trigger->tg_trigtuple, desc, 1),
+					   SPI_getvalue(trigger->tg_trigtuple, desc, 2));
+	return PointerGetDatum(NULL);
 }
 
 /* converge.branch_value(): return the one value that this branch owns. */

@@ -14,6 +14,13 @@ COMMENT ON FUNCTION converge.add_branch(text, text[]) IS
     'declare a branch, or replace the values that it owns';
 REVOKE ALL ON FUNCTION converge.add_branch(text, text[]) FROM PUBLIC;
 
+CREATE FUNCTION converge_internal.restore_branch() RETURNS trigger
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore_branch';
+COMMENT ON FUNCTION converge_internal.restore_branch() IS
+    'internal: trigger that keeps the branches of a dump until the database is a node';
+CREATE TRIGGER restore BEFORE INSERT ON converge.branch_values
+    FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_branch();
+
 CREATE FUNCTION converge.branch_value() RETURNS text
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';
 COMMENT ON FUNCTION converge.branch_value() IS 'the one value that this branch owns';
@@ -31,5 +38,6 @@ CREATE VIEW converge.branch_tables AS
         CROSS JOIN converge_internal.table_access(c.oid) a
         LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
     WHERE c.relnamespace <> 'converge'::regnamespace::oid;
-COMMENT ON VIEW converge.branch_tables IS 'what branches may read and write in each replicated table';
+COMMENT ON VIEW converge.branch_tables IS
+    'what branches may read and write in each replicated table';
 GRANT SELECT ON converge.branch_tables TO PUBLIC;

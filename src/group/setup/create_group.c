@@ -34,6 +34,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/sql/db_settings.h"
@@ -597,6 +598,7 @@ open_group(const char *args, bool all_schemas)
 	char	   *schemas = replicate_schemas(args);
 
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
+	cvg_branches_declare_restored();
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);

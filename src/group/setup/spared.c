@@ -16,6 +16,7 @@
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
@@ -71,8 +72,13 @@ cvg_spared_note_created(Oid relid)
 const char *
 cvg_spared_by_peer(Oid relid)
 {
-	const char *peer = cvg_peer_with_local_rows(relid);
+	List	   *branches = NIL;
+	const char *peer;
 
+	/* what a branch says of itself causes no action */
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+		branches = lappend(branches, unconstify(char *, branch->name));
+	peer = cvg_peer_with_local_rows(relid, branches);
 	if (peer != NULL || !cvg_sends_commands() || OidIsValid(cvg_registered_root(relid)))
 		return peer;
 	if (script.peer_facts == NULL)

@@ -231,7 +231,7 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 }
 
 char *
-cvg_peer_with_local_rows(Oid relid)
+cvg_peer_with_local_rows(Oid relid, List *except)
 {
 	if (!cvg_installed(CVG_CAP_PEER_FACTS))
 		return NULL;
@@ -239,9 +239,9 @@ cvg_peer_with_local_rows(Oid relid)
 							" WHERE c.oid = COALESCE(pg_partition_root($1), $1)"
 							"   AND f.about -> 'filled'"
 							"     ? format('%s.%I', c.relnamespace::regnamespace, c.relname)"
-							"   AND f.node_name NOT IN"
+							"   AND f.node_name <> ALL ($2::text[]) AND f.node_name NOT IN"
 							"     (SELECT node_name FROM converge.members WHERE forgotten)",
-							"o", relid);
+							"os", relid, cvg_array_text(except));
 }
 
 bool

@@ -85,8 +85,11 @@ extern void cvg_peer_facts_write(const char *node_name, const char *about);
  */
 extern bool cvg_peer_facts_have_table(const char *node_name, Oid relid);
 
-/* Return a peer whose facts say that it has local rows in a table of this one's name, or NULL. */
-extern char *cvg_peer_with_local_rows(Oid relid);
+/*
+ * Return a peer whose facts say that it has local rows in a table of this one's name, or NULL.  The
+ * peers with the names (char *) in "except" do not count.
+ */
+extern char *cvg_peer_with_local_rows(Oid relid, List *except);
 
 /*
  * Return the definitions of our replicated tables, as JSON text that is valid until the next call.

@@ -236,6 +236,27 @@ cvg_branch_declare(const char *name, const char *owns)
 	CommandCounterIncrement();
 }
 
+void
+cvg_branch_restore(const char *name, const char *owns)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.restored_branches VALUES ($1, $2::text[])", "ss",
+						   name, owns);
+}
+
+void
+cvg_branches_declare_restored(void)
+{
+	if (!cvg_installed(CVG_CAP_BRANCHES))
+		return;
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("DELETE FROM converge.restored_branches RETURNING *", ""))
+	{
+		/* the dump of a branch can create a group too, and that node is then its office */
+		if (strcmp(row[0], cvg_node_name) != 0)
+			cvg_branch_declare(row[0], row[1]);
+	}
+}
+
 /* ----------------------------------------------------------------
  *		Changes of the terms
  * ----------------------------------------------------------------
@@ -342,6 +363,12 @@ cvg_table_access(Oid rootid)
 	if (access.set.stamp == 0 && cvg_is_migration_table(rootid))
 		access.read = CVG_REACH_ALL;
 	return access;
+}
+
+bool
+cvg_branches_write(Oid relid)
+{
+	return cvg_installed(CVG_CAP_BRANCHES) && cvg_table_access(relid).write != CVG_REACH_NONE;
 }
 
 void

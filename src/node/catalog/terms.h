@@ -5,7 +5,7 @@
  *
  * core/log/subset.h defines the words.  converge.branch_values has a row for each *declared*
  * branch, also after its removal, and is replicated.  converge.branch_access has the *access* of
- * each table, by OID, and each node keeps its own (schema/replicate/branch_access.c).
+ * each table, by OID, and each node keeps its own (schema/notes/access_notes.c).
  *
  * All functions need a transaction.  Their results are cached, and pointers in them are valid until
  * the transaction ends.
@@ -40,6 +40,12 @@ extern const CvgBranch *cvg_own_branch(void);
 /* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
 extern void cvg_branch_declare(const char *name, const char *owns);
 
+/* Keep a branch that a dump brings to a database which is no node, and so cannot declare it. */
+extern void cvg_branch_restore(const char *name, const char *owns);
+
+/* Declare the branches that cvg_branch_restore() has kept. */
+extern void cvg_branches_declare_restored(void);
+
 /* What branches may do in a table. */
 typedef struct CvgAccess
 {
@@ -55,6 +61,9 @@ typedef struct CvgAccess
  * has set it, that is the default for the table.  Our own tables have a fixed one.
  */
 extern CvgAccess cvg_table_access(Oid rootid);
+
+/* May branches write any rows of the table? */
+extern bool cvg_branches_write(Oid relid);
 
 /* Store the access of a table on this node, unless it has one that was set later. */
 extern void cvg_table_access_store(Oid rootid, const CvgAccess *access);

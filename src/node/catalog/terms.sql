@@ -20,6 +20,13 @@ ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER changed;
 GRANT SELECT ON converge.branch_values TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.branch_values', '');
 
+CREATE TABLE converge.restored_branches (
+    node_name text NOT NULL,
+    owns text[] NOT NULL
+);
+COMMENT ON TABLE converge.restored_branches IS
+    'internal: the branches of a dump, until this database creates a group';
+
 CREATE TABLE converge.branch_access (
     relid oid PRIMARY KEY,
     read int2 NOT NULL,         -- a CvgReach

@@ -16,8 +16,9 @@
 #include "access/genam.h"
 #include "access/xact.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/notes.h"
 #include "node/catalog/terms.h"
-#include "node/sql/sql.h"
 #include "schema/history/access_record.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
@@ -43,11 +44,13 @@ put_column(CvgBuf *out, Oid relid, AttrNumber attnum)
 CvgSlice
 cvg_access_record(Oid relid)
 {
-	CvgAccess	access = cvg_installed(CVG_CAP_BRANCHES) ? cvg_table_access(relid) : (CvgAccess) {0};
+	CvgAccess	access = {CVG_REACH_NONE};
 	CvgRegistration reg;
 	CvgBuf		out;
 	Relation	index;
 
+	if (cvg_installed(CVG_CAP_BRANCHES))
+		access = cvg_table_access(relid);
 	if (access.set.stamp == 0 || !cvg_registration_find(relid, &reg))
 		return cvg_slice(NULL, 0);
 	out = cvg_new_buf();
@@ -105,10 +108,9 @@ cvg_access_record_adopt(Oid relid, CvgSlice record)
 bool
 cvg_dumped_access_counts(void)
 {
-	/* a dump has no rows of either table, and restoring a table on a member sends a command */
-	return cvg_installed(CVG_CAP_BRANCHES) &&
-		cvg_trusted_sql("SELECT FROM converge.commands UNION ALL"
-						" SELECT FROM converge.notes WHERE kind = 'branch_access' LIMIT 1", "") == 0;
+	/* a dump has no commands or notes, and restoring a table on a member sends a command */
+	return cvg_installed(CVG_CAP_BRANCHES) && cvg_commands_from(0, 1) == NIL &&
+		!cvg_note_kind_exists("branch_access");
 }
 
 void

@@ -46,6 +46,7 @@
 #include "rewrite/rewriteHandler.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
+#include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
 #include "storage/history/alter_type_using.h"
@@ -571,6 +572,16 @@ cvg_dropped_arrived(const CvgNote *note)
 	if (avoid_retired_numbers(root))
 		cvg_history_label(relid);
 	table_close(root, NoLock);
+	return NULL;
+}
+
+const char *
+cvg_branch_access_arrived(const CvgNote *note)
+{
+	Oid			relid = cvg_access_adopt(note);
+
+	if (OidIsValid(relid))
+		cvg_history_label(relid);
 	return NULL;
 }
 

@@ -29,6 +29,9 @@ extern void cvg_history_note(Relation root);
  */
 extern const char *cvg_dropped_arrived(const CvgNote *note);
 
+/* Handle another node's note of a table's access for branches, which the label has too. */
+extern const char *cvg_branch_access_arrived(const CvgNote *note);
+
 /* Return a table's history in encoded form, for a dump or for another node. */
 extern CvgSlice cvg_history_encode(Oid relid);
 

@@ -17,7 +17,6 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/versions.h"
-#include "schema/history/history.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
 #include "storage/lmgr.h"
@@ -49,35 +48,34 @@ store_access(Oid relid, const CvgNote *note)
 	cvg_table_access_store(relid, &(CvgAccess) {given->read, given->write,
 						   find_split_column(relid, given), given->deletes, set});
 	CommandCounterIncrement();
-	if (cvg_registration_find(relid, NULL))
-		cvg_history_label(relid);
-	CommandCounterIncrement();
 }
 
-const char *
-cvg_branch_access_arrived(const CvgNote *note)
+Oid
+cvg_access_adopt(const CvgNote *note)
 {
 	CvgPastTable table;
 	int			nest;
 
 	if ((uint64) note->branch_access.read > CVG_REACH_ALL ||
 		(uint64) note->branch_access.write > (uint64) note->branch_access.read)
-		return "the access of the table is invalid";
+		return InvalidOid;
 	if (!cvg_history_table(cvg_slice_cstring(note->schema),
 						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number),
 						   &table))
-		return NULL;
+		return InvalidOid;
 	nest = cvg_limit_lock_waits();
 	LockRelationOid(table.relid, ShareUpdateExclusiveLock);
 	AtEOXact_GUC(true, nest);
 
 	/* a table that was made local meanwhile gets the access too, as on the note's node */
 	if (get_rel_name(table.relid) == NULL)
-		return NULL;
+		return InvalidOid;
 	store_access(table.relid, note);
-	if (cvg_own_branch() != NULL && cvg_registration_find(table.relid, NULL))
+	if (!cvg_registration_find(table.relid, NULL))
+		return InvalidOid;
+	if (cvg_own_branch() != NULL)
 		cvg_stale_table_mark(table.relid);
-	return NULL;
+	return table.relid;
 }
 
 void

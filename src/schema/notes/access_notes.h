@@ -16,7 +16,10 @@
 /* Give a replicated table this access, on all nodes. */
 extern void cvg_access_set(Oid relid, const CvgAccess *access);
 
-/* Give a table the access that another node has set.  A CvgNoteHandler. */
-extern const char *cvg_branch_access_arrived(const CvgNote *note);
+/*
+ * Store the access in another node's note, unless its table has a later one.  Returns the table,
+ * locked, if it is replicated, and otherwise InvalidOid.
+ */
+extern Oid	cvg_access_adopt(const CvgNote *note);
 
 #endif							/* CVG_NOTES_ACCESS_NOTES_H */

@@ -35,7 +35,6 @@
 #include "schema/notes/notes.h"
 #include "schema/notes/own_deletes.h"
 #include "schema/replicate/replicate.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/background.h"
 #include "storage/lmgr.h"

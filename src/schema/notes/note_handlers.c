@@ -12,7 +12,6 @@
 
 #include "init.h"
 #include "schema/history/history.h"
-#include "schema/notes/access_notes.h"
 #include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"

@@ -38,7 +38,6 @@
 #include "node/shmem/node_clocks.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"

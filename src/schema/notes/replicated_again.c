@@ -21,7 +21,6 @@
 #include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"

@@ -13,12 +13,14 @@
  */
 #include "node/compat.h"
 
+#include "access/genam.h"
 #include "access/relation.h"
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/defrem.h"
 #include "node/catalog/commands.h"
 #include "node/sql/sql.h"
+#include "schema/history/history.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
@@ -102,11 +104,22 @@ create_index(Oid relid, AttrNumber column)
 										  get_rel_namespace(relid), false);
 
 	SPI_connect();
-	(void) SPI_execute(psprintf("CREATE UNIQUE INDEX %s ON %s (%s, %s)", quote_identifier(name),
-								cvg_qualified_name(relid), quote_identifier(by),
-								cvg_present_key(relid)), false, 0);
+	(void) cvg_sql(psprintf("CREATE UNIQUE INDEX %s ON %s (%s, %s)", quote_identifier(name),
+							cvg_qualified_name(relid), quote_identifier(by),
+							cvg_present_key(relid)), "");
 	SPI_finish();
 	CommandCounterIncrement();
+}
+
+/* Do the other nodes get an index by a replicated command? */
+static bool
+is_sent(Oid indexid)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	bool		is_new = index->rd_createSubid != InvalidSubTransactionId;
+
+	index_close(index, AccessShareLock);
+	return is_new || cvg_common_object_exists(RelationRelationId, indexid);
 }
 
 /* Add a column to the key of a locked table, on all nodes. */
@@ -122,8 +135,7 @@ extend_key(Oid relid, AttrNumber column, Oid key)
 	index = find_index(relid, columns);
 
 	/* the other nodes are asked whether they have the index, unless a command gives it to them */
-	objection = cvg_change_key(relid, index, true, cvg_table_is_new(relid) ||
-							   cvg_common_object_exists(RelationRelationId, index));
+	objection = cvg_change_key(relid, index, true, is_sent(index));
 	if (objection != NULL)
 		cvg_refuse_key_change(relid, objection);
 }
@@ -167,6 +179,10 @@ CVG_FUNCTION(set_branch_access)
 	present = cvg_table_access(relid);
 	if (present.set.stamp == 0 || present.read != access.read || present.write != access.write ||
 		present.split_column != access.split_column || present.deletes != access.deletes)
+	{
 		cvg_access_set(relid, &access);
+		cvg_history_label(relid);
+		CommandCounterIncrement();
+	}
 	PG_RETURN_VOID();
 }

@@ -26,6 +26,7 @@
 #include "catalog/partition.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "schema/history/history.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "storage/merge/crdt_column.h"
@@ -67,6 +68,9 @@ cvg_can_prepare(List *tree)
 	cvg_foreach_column(att, root)
 		can &= cvg_crdt_of_type(att->atttypid) == NULL;
 	relation_close(root, AccessShareLock);
+
+	/* a table that a dump has given an access for branches may need other options */
+	can &= cvg_history_dumped_access(linitial_oid(tree)).len == 0;
 
 	/* nor may there be row states in converge.states */
 	foreach_oid(member, tree)

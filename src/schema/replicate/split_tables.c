@@ -60,12 +60,6 @@ cvg_split_column(Oid relid)
 	return cvg_installed(CVG_CAP_BRANCHES) ? cvg_table_access(relid).split_column : 0;
 }
 
-bool
-cvg_branches_write(Oid relid)
-{
-	return cvg_installed(CVG_CAP_BRANCHES) && cvg_table_access(relid).write != CVG_REACH_NONE;
-}
-
 /* Return why a table cannot be split by a column, or NULL. */
 static const char *
 find_fault(Oid relid, Form_pg_attribute att)

@@ -20,9 +20,6 @@ extern const char *const cvg_reaches[];
 /* Return a table's split column, or 0 if it is not split. */
 extern AttrNumber cvg_split_column(Oid relid);
 
-/* May branches write any rows of the table? */
-extern bool cvg_branches_write(Oid relid);
-
 /* Return the named column of a locked table.  ERROR unless the table can be split by it. */
 extern AttrNumber cvg_check_split_column(Oid relid, const char *name);
 

@@ -35,6 +35,7 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"

@@ -38,12 +38,12 @@ is(state_of($leeds->as_owner, $_), '42501', "a branch cannot $_")
   'CREATE TABLE t (id int PRIMARY KEY)', 'CREATE VIEW v AS SELECT 1', 'GRANT ALL ON sale TO PUBLIC',
   q{SELECT converge.execute_ddl('DROP TABLE price')};
 is(state_of($leeds->as_owner, $_), '00000', "but it can $_")
-  for 'CREATE TEMP TABLE t (id int); ALTER TABLE t ADD x int', 
+  for 'CREATE TEMP TABLE t (id int); ALTER TABLE t ADD x int',
   'CREATE TABLE till (id int PRIMARY KEY); INSERT INTO till VALUES (1)',
   'ALTER TABLE till ADD x int; CREATE INDEX ON till (x); DROP TABLE till';
 
 # the branch is closed
-$leeds->stop;
+$leeds->server->stop;
 $owner->sql(
 	q{SET converge.ddl_consistency = 'all';
 	ALTER TABLE sale ADD CONSTRAINT known FOREIGN KEY (supplier) REFERENCES supplier NOT VALID;
@@ -56,7 +56,7 @@ $owner->sql(
 	SELECT converge.set_branch_access('price', 'own', by => 'shop')});
 is(state_of($owner, q{SELECT converge.set_table_options('sale', 'row')}),
 	'55000', 'a barrier needs the branches that may write the table');
-$leeds->start;
+$leeds->server->start;
 $chain->sync;
 $leeds->wait_for('SELECT NOT EXISTS (SELECT FROM converge.pending_commands)');
 is($leeds->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'),
