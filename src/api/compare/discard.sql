@@ -49,11 +49,11 @@ COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
     'automatically discard rows that have been quarantined on this node for this long; null turns '
     'this off';
 
-CREATE FUNCTION converge_internal.split_pairs(OUT relid oid, OUT key jsonb) RETURNS SETOF record
-    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'split_pairs';
-COMMENT ON FUNCTION converge_internal.split_pairs() IS
+CREATE FUNCTION converge_internal.split_pairs(relid oid) RETURNS SETOF jsonb
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'split_pairs';
+COMMENT ON FUNCTION converge_internal.split_pairs(oid) IS
     'internal: quarantined rows that rules leave alone, since they conflict with another shop''s';
-REVOKE ALL ON FUNCTION converge_internal.split_pairs() FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.split_pairs(oid) FROM PUBLIC;
 
 CREATE FUNCTION converge.end_quarantined() RETURNS int4
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'end_quarantined';

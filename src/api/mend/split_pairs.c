@@ -15,10 +15,10 @@
 #include "api/mend/row_sql.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/terms.h"
 #include "storage/quarantine/discard.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/user_tables.h"
-#include "utils/builtins.h"
 
 /* Does a visible row with one of a row's unique values have another value in the split column? */
 static bool
@@ -43,27 +43,29 @@ put_pairs(FunctionCallInfo fcinfo, Oid relid, AttrNumber split_column)
 	foreach_ptr(CvgQuarantinedRow, row, cvg_quarantined_rows(relation, (Datum) 0, INT_MAX))
 	{
 		if (has_foreign_blocker(cvg_quarantined_texts(row), indexes, split_column))
-			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)), cvg_col(row->key));
+			cvg_put_row(fcinfo, cvg_col(row->key));
 	}
 	cvg_as_owner_end(&outer);
 	relation_close(relation, NoLock);
 }
 
 /*
- * converge_internal.split_pairs(): list the quarantined rows, in tables with a rule, that conflict
+ * converge_internal.split_pairs(table): list the keys of a table's quarantined rows that conflict
  * with a row of another shop.
  */
 CVG_FUNCTION(split_pairs)
 {
-	CvgTrusted	caller;
+	Oid			relid = PG_GETARG_OID(0);
+	AttrNumber	split_column = cvg_table_access(relid).split_column;
 
-	InitMaterializedSRF(fcinfo, 0);
-	caller = cvg_trusted_begin();
-	foreach_ptr(CvgColumnText, table,
-				cvg_trusted_rows("SELECT relid, split_column FROM converge.quarantine_rules"
-								 " JOIN converge.branch_access USING (relid) WHERE split_column > 0"
-								 " AND relid IN (SELECT relid FROM converge.quarantine)", ""))
-		put_pairs(fcinfo, atooid(table[0]), pg_strtoint16(table[1]));
-	cvg_trusted_end(&caller);
+	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
+	if (split_column != InvalidAttrNumber &&
+		cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
+	{
+		CvgTrusted	caller = cvg_trusted_begin();
+
+		put_pairs(fcinfo, relid, split_column);
+		cvg_trusted_end(&caller);
+	}
 	return (Datum) 0;
 }

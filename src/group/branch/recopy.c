@@ -24,16 +24,20 @@
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
 #include "group/branch/recopy.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "node/sql/sql.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/rowhash.h"
 #include "storage/table/user_tables.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -106,16 +110,34 @@ has_failed_lately(const CvgResync *rs)
  * ----------------------------------------------------------------
  */
 
+/* Add the hash of a row to the sum at "arg".  A CvgRowHashFn. */
+static void
+add_hash(CvgSlice key, XXH128_hash_t hash, void *arg)
+{
+	*(uint64 *) arg += hash.low64;
+}
+
+/* Return a hash of all rows of one of our replicated tables. */
+static uint64
+hash_table(const char *name)
+{
+	Relation	rel = table_open(cvg_relation_named(CVG_SCHEMA, name), AccessShareLock);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	uint64		sum = 0;
+
+	cvg_rows_hash(rel, snapshot, CVG_ALL_ROWS, false, add_hash, &sum);
+	UnregisterSnapshot(snapshot);
+	table_close(rel, AccessShareLock);
+	return sum;
+}
+
 /* Return bytes that change with the marks, and with our commands and notes. */
 static CvgSlice
 read_premises(const Recopy *c)
 {
 	CvgBuf		buf = cvg_new_buf();
-	const char *commands = cvg_trusted_text("SELECT concat(sum(hashtextextended(id, 0))) FROM"
-											" (SELECT id FROM converge.commands UNION ALL"
-											" SELECT id FROM converge.notes) c", "");
 
-	cvg_put_slice(&buf, cvg_slice_cstring(commands));
+	cvg_put_u64(&buf, hash_table("commands") + hash_table("notes"));
 	foreach_ptr(CvgStaleMark, mark, c->marks)
 		cvg_put_u64(&buf, (uint64) mark->marked_at);
 	return cvg_buf_slice(&buf);
@@ -140,12 +162,11 @@ lacks_command(const char *peer)
 
 	while (cvg_spool_next(&cursor, &message))
 	{
-		CvgReader	r = cvg_reader(message);
+		const char *id = cvg_spooled_command_id(message, peer);
 
-		if (cvg_get_u8(&r) == CVG_MESSAGE_LIVE_ROWS &&
-			cvg_trusted_sql("SELECT FROM converge.commands WHERE id = $1 UNION ALL"
-							" SELECT FROM converge.notes WHERE id = $1",
-							"s", cvg_spooled_command_id(message, peer)) == 0)
+		if (message.data[0] == CVG_MESSAGE_LIVE_ROWS &&
+			cvg_row_state_by_name(cvg_relation_named(CVG_SCHEMA, "commands"), id).len == 0 &&
+			cvg_row_state_by_name(cvg_relation_named(CVG_SCHEMA, "notes"), id).len == 0)
 			return true;
 	}
 	return false;
@@ -210,8 +231,11 @@ prepare_request(Recopy *c, CvgSlice theirs)
 	if (c->marks == NIL || !writes_are_sent(c, theirs))
 		return false;
 	goes_on = cvg_resync_read(rs->peer, rs->mcxt, &rs->row) &&
-		rs->row.reason == CVG_RESYNC_TERMS && cvg_resync_can_go_on(rs) && premises_hold(c);
-	if ((goes_on && (has_failed_lately(rs) || lacks_command(rs->peer))) || !cvg_resync_claim(rs))
+		rs->row.reason == CVG_RESYNC_TERMS && cvg_resync_can_go_on(rs);
+	if (goes_on && has_failed_lately(rs))
+		return false;
+	goes_on = goes_on && premises_hold(c);
+	if ((goes_on && lacks_command(rs->peer)) || !cvg_resync_claim(rs))
 		return false;
 	MemoryContextSwitchTo(rs->mcxt);
 	if (!goes_on)

@@ -15,13 +15,14 @@
 
 #include "group/copy/join_terms.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
-#include "node/sql/sql.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
+#include "storage/rows/lookup.h"
 
 void
 cvg_join_adopt_terms(void)
@@ -37,14 +38,10 @@ cvg_join_adopt_terms(void)
 static bool
 covers_own_values(CvgSlice known)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	bool		covers = cvg_sql("SELECT _converge FROM converge.branch_values "
-								 "WHERE node_name = $1",
-								 "s", cvg_node_name) > 0 &&
-		cvg_rowstate_covered(cvg_sql_bytes(0, 1), known);
+	CvgSlice	state = cvg_row_state_by_name(cvg_relation_named(CVG_SCHEMA, "branch_values"),
+											  cvg_node_name);
 
-	cvg_trusted_end(&caller);
-	return covers;
+	return state.len > 0 && cvg_rowstate_covered(state, known);
 }
 
 void

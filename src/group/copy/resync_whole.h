@@ -13,7 +13,7 @@
 #include "core/copy/resync.h"
 #include "node/catalog/resyncs.h"
 #include "storage/table/relinfo.h"
-#include "storage/tombstone/storage.h"
+#include "storage/tombstone/tombstone.h"
 
 /*
  * The tables that a resync copies whole, as its spool lists them.  All functions here need a

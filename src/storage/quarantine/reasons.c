@@ -215,7 +215,8 @@ int
 cvg_quarantine_rule_rows(CvgRuleMatch **rows)
 {
 	const char *filter = cvg_branches() == NIL ? "" :
-		"WHERE (relid, key) NOT IN (SELECT * FROM converge_internal.split_pairs())";
+		"WHERE (relid, key) NOT IN (SELECT r.relid, k"
+		" FROM converge.quarantine_rules r, converge_internal.split_pairs(r.relid) k)";
 	uint64		n = cvg_sql(psprintf("(SELECT relid, key, columns, false FROM converge.ending_rows"
 									 " %s LIMIT %d)%s",
 									 filter, MAX_ROWS, latest_rows_query(filter)),

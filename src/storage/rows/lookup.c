@@ -227,6 +227,20 @@ cvg_row_lookup(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer)
 		*answer = beside;
 }
 
+CvgSlice
+cvg_row_state_by_name(Oid relid, const char *name)
+{
+	CvgRel	   *root = cvg_rel_by_oid(relid);
+	CvgFetchAnswer row = {0};
+	CvgBuf		key = cvg_new_buf();
+	int			nest = cvg_rel_codec_enter(root);
+
+	cvg_put_value(&key, CVG_VALUE_BINARY, name, strlen(name));
+	cvg_row_lookup(root, cvg_buf_slice(&key), &row);
+	cvg_codec_leave(nest);
+	return row.state;
+}
+
 /* Lock the row of a key and call fn, if the row is in this leaf.  Returns false if it is not. */
 static bool
 lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)

@@ -41,6 +41,12 @@ extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
 extern void cvg_row_lookup_both(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer,
 								CvgFetchAnswer *beside);
 
+/*
+ * Return the state of a row or tombstone in one of our own tables whose key is one text in ASCII.
+ * It is empty if there is none.
+ */
+extern CvgSlice cvg_row_state_by_name(Oid relid, const char *name);
+
 /* Receives a locked row, and the leaf that it is in. */
 typedef void (*CvgLockedRowFn) (Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg);
 

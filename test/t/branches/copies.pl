@@ -65,6 +65,23 @@ is($leeds->tombstones('sale') . $leeds->tombstones('card'), '10', 'only own tomb
 is($leeds->sql('SELECT count(*) FROM converge.stat_resync'), 0, 'no table was copied twice');
 $leeds->fails_ok(q{INSERT INTO price VALUES ('jam')}, '42501', qr/price/, 'the terms hold at once');
 
+# The calls that look rows up, with the role of the branch.
+sub answer
+{
+	my ($function, $request) = @_;
+	my $as_leeds = Converge::Node->new('office', $office->server, 'shop');
+	$as_leeds->{user} = 'leeds';
+	my $hex = unpack 'H*', $request;
+	return pack 'H*', $as_leeds->sql("SELECT converge.$function('\\x$hex')") =~ s/\\x|\n//gr;
+}
+sub key_of { my ($id, $shop) = @_; return "\x0a" . pack 'CNCN', 0x11, $id, 0x11, $shop }
+
+like(answer(fetch => "\1\6public\4sale" . key_of(1, 7)), qr/tea/, 'fetch() returns an own row');
+like(answer(fetch => "\1\6public\4sale" . key_of(1, 8)), qr/^\x01\0\0\0\0/, 'but no other');
+my $rows = answer(digests => "\1K\6public\4sale\2" . key_of(1, 7) . key_of(1, 8));
+ok($rows =~ /tea/ && $rows !~ /$marker/, 'nor does digests()');
+is(ord substr(answer(digests => "\1T\6public\4sale\0"), 8), 3, 'which counts only the subset');
+
 $chain->sync('leeds');
 $leeds->server->stop;
 $leeds->server->backup_fs_cold('old');
