@@ -16,6 +16,7 @@
 
 #include "core/base/backoff.h"
 #include "core/members/shard_host.h"
+#include "group/members/branch_requests.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
@@ -131,7 +132,8 @@ read_rows(CvgDb *db, const char *conninfo, int *n, CvgHostSelf *self)
 					   " LEFT JOIN converge_internal.roster_now r USING (node_name)"
 					   " LEFT JOIN converge.shard_hosts h USING (node_name) WHERE n.is_local"
 					   " OR (r.state <> 'active' OR r.witness) IS NOT TRUE"
-					   " ORDER BY n.node_name COLLATE \"C\"", "s", conninfo);
+					   " AND NOT $2::jsonb ? n.node_name"
+					   " ORDER BY n.node_name COLLATE \"C\"", "ss", conninfo, cvg_branch_names());
 	rows = palloc0_array(CvgHostRow, *n);
 	for (int i = 0; i < *n; i++)
 	{

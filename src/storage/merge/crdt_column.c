@@ -41,6 +41,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/stamps.h"
@@ -403,7 +404,11 @@ assign_column(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue give
 	CvgCrdtValue value = assign(ops, rel->desc->columns[column].name, old, given, anew);
 
 	if (ops->tag == CVG_CRDT_BCOUNTER && value.len > 0 && !cvg_is_applying())
+	{
+		if (!cvg_slice_eq(old, value))
+			cvg_check_branch_can_use("bounded counters");
 		check_receivers(value);
+	}
 	if (is_dropped(ops, old, given, value))
 		report_dropped(rel, column, anew);
 	return value;

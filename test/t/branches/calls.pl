@@ -7,7 +7,8 @@ use PostgreSQL::Test::Utils qw(slurp_file);
 use Test::More;
 
 my $chain = Branches->new(
-	q{CREATE TABLE sale (id int, shop int, item text, PRIMARY KEY (id, shop));
+	q{CREATE TABLE sale (id int, shop int, item text, stock converge.bcounter,
+		PRIMARY KEY (id, shop));
 	SELECT converge.set_branch_access('sale', read => 'own', write => 'own', by => 'shop');
 	INSERT INTO sale VALUES (1, 8, 'secret');
 	CREATE FUNCTION leak(bytea) RETURNS bytea LANGUAGE plpgsql SECURITY DEFINER
@@ -40,16 +41,16 @@ $shop->fails_ok($_, '42501', qr/for branch "leeds" to run this statement/, "refu
   q{SELECT converge.facts(''), leak('')}, q{SELECT converge.facts('') WHERE leak('') = ''},
   q{SELECT converge.facts('') ORDER BY leak('')}, q{SELECT converge.facts('') FROM leak('')},
   q{SELECT converge.facts('') LIMIT length(leak(''))}, q{SELECT converge.facts('') INTO t},
-  q{SELECT pg_catalog.to_regprocedure('' || leak('') || '') IS NOT NULL}, 'SELECT converge.ready()';
-like(
-	($shop->try('\lo_unlink 1'))[2],
-	qr/to run this statement/,
-	'a fast-path call is refused');
+  q{SELECT pg_catalog.to_regprocedure('' || leak('')::text || '') IS NOT NULL},
+  'SELECT converge.ready()';
+like(($shop->try('\lo_unlink 1'))[2], qr/to run this statement/, 'a fast-path call is refused');
 $shop->runs_ok(q{SET statement_timeout = 0; BEGIN; SAVEPOINT s; COMMIT; } . request('identify'),
 	'settings, transaction control and a listed call pass');
 {
 	local $ENV{PGOPTIONS} = '-c client_min_messages=log';
-	$shop->fails_ok(request('identify'), '42501', qr/set parameter "client_min_messages"/,
+	$shop->fails_ok(
+		request('identify'), '42501',
+		qr/set parameter "client_min_messages"/,
 		'a setting at the login is refused');
 }
 
@@ -83,13 +84,18 @@ is_deeply([ sort keys %actions ], [ sort keys %answered ], 'each action is class
 for my $action (sort(keys %actions), 'unheard_of')
 {
 	my $callers = $actions{$action} // '';
-	$shop->fails_ok(request($action, '', 'york'),
-		'42501', qr/for branch "leeds"/, "no \"$action\" in another name");
+	$shop->fails_ok(
+		request($action, '', 'york'),
+		'42501',
+		qr/for branch "leeds"/,
+		"no \"$action\" in another name");
 	$shop->fails_ok(request($action), '42501', qr/to request "$action"/, "no \"$action\" at all")
 	  if $callers !~ /BRANCH|BOTH/;
-	$leeds->fails_ok(request($action, '', 'office'),
-		'42501', qr/because it is a branch/, "nobody asks a branch for \"$action\"")
-	  if $callers !~ /OFFICE|BOTH/;
+	$leeds->fails_ok(
+		request($action, '', 'office'),
+		'42501',
+		qr/because it is a branch/,
+		"nobody asks a branch for \"$action\"") if $callers !~ /OFFICE|BOTH/;
 }
 
 # What it may ask changes nothing about others, nor its own kind or offset.
@@ -106,8 +112,11 @@ my $rows = join ', ', map {
 $shop->sql(request('gossip', qq{"roster": [$rows], "location": "host=localhost"}));
 $shop->sql(request('reserve', qq{"number": 9, "total": $_, "stamp": $stamp, "moving": true}))
   for $total, $total + 1;
-$shop->fails_ok(request('admit', '"witness": true, "knows_branches": true'),
-	'42501', qr/to be a witness/, 'it cannot become a witness');
+$shop->fails_ok(
+	request('admit', '"witness": true, "knows_branches": true'),
+	'42501',
+	qr/to be a witness/,
+	'it cannot become a witness');
 $shop->fails_ok('BEGIN; ' . request('gossip'), '42501', qr/transaction block/, 'nor keep locks');
 is($office->sql($group), $before, 'the roster and the list of peers are as they were');
 
@@ -132,7 +141,9 @@ $chain->configure('office',
 $chain->login('hull')
   ->fails_ok(request('identify', '', 'hull'), '42501', qr/does not accept role/, 'not shared');
 
-$york->sql(q{INSERT INTO sale VALUES (3, 8, 'jam')});
+$office->sql(q{UPDATE sale SET stock = 5 WHERE shop = 8});
+$york->wait_for('SELECT count(stock) FROM sale', '1');
+$york->sql(q{INSERT INTO sale VALUES (3, 8, 'jam'); UPDATE sale SET item = 'ham'});
 ok($office->wait_for('SELECT count(*) FROM sale', '3'), 'the other shop goes on');
 is( $office->sql('SELECT node_name, owns, state FROM converge.branches ORDER BY 1'),
 	"hull|{9}|expected\nleeds|{7}|active\nyork|{8}|active",
@@ -142,7 +153,8 @@ is( $office->sql('SELECT node_name, owns, state FROM converge.branches ORDER BY 
 $york->fails_ok($_, '0A000', qr/on a branch/, "not at a branch: $_")
   for q{SET converge.read_consistency = 'quorum'; TABLE sale},
   q{SET converge.write_consistency = 'quorum'; INSERT INTO sale VALUES (4, 8)},
-  q{SELECT converge.lease('x')}, q{SELECT converge.erase('sale', '{"id": 3, "shop": 8}')};
+  q{UPDATE sale SET stock = stock + 1},
+  q{SELECT converge.lease('x', '5 s')}, q{SELECT converge.erase('sale', '{"id": 3, "shop": 8}')};
 $york->fails_ok("SELECT converge.$_", '42501', qr/cannot change its group/, "nor $_")
   for q{forget_peer('leeds')}, q{expel_peer('office')}, q{set_voters('{york}')},
   q{set_id_share_range('1-4')};

@@ -42,14 +42,25 @@ sub hello
 {
 	my ($name, $id, %progress) = @_;
 	return call('hello',
-		pack('N', 1) . text($name) . text($id) . pack('Q>Q>', 1, $now) . numbers(0)
-		  . clock(%progress) . clock() . text($version));
+			pack('N', 1)
+		  . text($name)
+		  . text($id)
+		  . pack('Q>Q>', 1, $now)
+		  . numbers(0)
+		  . clock(%progress)
+		  . clock()
+		  . text($version));
 }
 
 sub report
 {
 	my ($name, $id, $flags, %progress) = @_;
-	return text($name) . text($id) . numbers(++$now, 0) . clock(%progress) . clock()
+	return
+		text($name)
+	  . text($id)
+	  . numbers(++$now, 0)
+	  . clock(%progress)
+	  . clock()
 	  . pack('Q>C', 0, $flags);
 }
 
@@ -57,10 +68,20 @@ sub report
 sub stream
 {
 	my ($id, $progress, $anchor, @reports) = @_;
-	return 'SET statement_timeout = 300;' . call('stream',
-		numbers(1, 0, 0, 1) . pack('N', 1) . text($id) . pack('Q>', 1) . numbers(0, 0, 1000, 100)
-		  . clock(%$progress) . clock() . clock() . numbers($anchor, scalar @reports)
-		  . join '', @reports);
+	return 'SET statement_timeout = 300;'
+	  . call(
+		'stream',
+		numbers(1, 1, 0, 65536, (0) x 8)
+		  . pack('N', 1)
+		  . text($id)
+		  . pack('Q>', 1)
+		  . numbers(0, 0, 1000, 100)
+		  . clock(%$progress)
+		  . clock()
+		  . clock()
+		  . numbers($anchor, scalar @reports)
+		  . join '',
+		@reports);
 }
 
 my $greeting = hello('leeds', 'leeds');
@@ -73,13 +94,17 @@ $shop->runs_ok($greeting, 'a plain greeting passes');
 $shop->fails_ok(hello('york', 'york'), '42501', qr/to speak as node "york"/, 'not as another');
 $shop->fails_ok(hello('leeds', 'york'), '42501', qr/does not belong to/, 'nor with its id');
 $office->fails_ok($greeting, '42501', qr/does not accept role/, 'nor from a superuser');
-$shop->fails_ok($greeting . stream('leeds', {}, 0, $_->[0]),
-	'42501', qr/report that is not its own/, $_->[1])
+$shop->fails_ok(
+	$greeting . stream('leeds', {}, 0, $_->[0]), '42501',
+	qr/report that is not its own/, $_->[1])
   for [ report('york', 'leeds', 0), 'a report in another name is refused' ],
   [ report('leeds', 'leeds', 1), 'so is its own obituary' ];
-$shop->try($greeting
-	  . stream('leeds', {}, 0, $own, report('york', 'york', 1), report('ghost', 'ghost', 0)));
-$shop->try($greeting . stream('leeds', {}, 0, report('leeds', 'leeds', 0, office => 1e6)));
+my $taken = qr/statement timeout|^$/;
+for my $reports ([ $own, report('york', 'york', 1), report('ghost', 'ghost', 0) ],
+	[ report('leeds', 'leeds', 0, office => 1e6) ])
+{
+	like(($shop->try($greeting . stream('leeds', {}, 0, @$reports)))[2], $taken, 'it is served');
+}
 $shop->sql(call('versions', numbers(1, 1) . text('york') . numbers(1, $now)));
 is($office->sql($members), $before, 'what it says about others is ignored');
 
@@ -90,7 +115,9 @@ for my $claim ([ { office => 1e6 }, 0 ], [ { ghost => 1 }, 0 ], [ { office => 1 
 	my ($progress, $anchor) = @$claim;
 	$shop->fails_ok(
 		hello('leeds', 'leeds', %$progress) . stream('leeds', $progress, $anchor, $own),
-		'55000', qr/branch "leeds" is ahead of node "office"/, "not served with @{[%$progress]}");
+		'55000',
+		qr/branch "leeds" is ahead of node "office"/,
+		"not served with @{[%$progress]}");
 }
 is($office->sql($verdict), 'ahead|branch leeds', 'check() names it');
 is($office->sql("$members; SELECT converge.ready()"), "$before\nt", 'the office keeps its id');
@@ -102,8 +129,7 @@ ok($office->wait_for($verdict, 'active|'), 'the finding ends with an honest requ
 $leeds->sql(q{SELECT converge.peer_pause('office')});
 $office->sql(q{SELECT converge.peer_pause('leeds')});
 $leeds->sql('INSERT INTO sale VALUES (1, 7)');
-$office->sql(
-	q{SELECT converge.add_branch('leeds', '{6}'); SELECT converge.peer_resume('leeds')});
+$office->sql(q{SELECT converge.add_branch('leeds', '{6}'); SELECT converge.peer_resume('leeds')});
 $leeds->sql(q{SELECT converge.peer_resume('office')});
 my $refused = q{SELECT subject FROM converge.diagnostics WHERE code = 'branch_write_refused'};
 ok($_->wait_for($refused, 'branch leeds'), $_->name . ' reports the refusal') for $office, $leeds;
@@ -118,7 +144,7 @@ $now = $office->sql('SELECT ((extract(epoch FROM now()) - 946684799) * 1e6)::int
 for my $id (map { "leeds~000$_" } 1 .. 4)
 {
 	my $error = ($shop->try(hello('leeds', $id) . stream($id, {}, 0, report('leeds', $id, 0))))[2];
-	like($error, qr/statement timeout|^$/, "new replica id $id is accepted");
+	like($error, $taken, "new replica id $id is accepted");
 }
 $shop->fails_ok(hello('leeds', 'leeds~0005'), '42501', qr/too many new/, 'a fifth is not');
 
