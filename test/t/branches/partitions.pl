@@ -1,0 +1,39 @@
+# A split table with partitions, which come and go while a branch sells.
+use strict;
+use warnings;
+use Branches;
+use Test::More;
+
+my $chain = Branches->new(
+	q{CREATE TABLE sale (id int PRIMARY KEY, shop int NOT NULL) PARTITION BY RANGE (id);
+	CREATE TABLE sale_1 PARTITION OF sale FOR VALUES FROM (0) TO (10);
+	CREATE TABLE sale_2 PARTITION OF sale FOR VALUES FROM (10) TO (20);
+	CREATE TABLE sale_rest PARTITION OF sale DEFAULT;
+	INSERT INTO sale VALUES (1, 7), (2, 8), (11, 7), (12, 8);
+	SELECT converge.set_branch_access('sale', 'own', 'own', 'shop')});
+my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
+my $ids = q{SELECT string_agg(id::text, ',' ORDER BY id) FROM };
+
+$leeds->pause('office');
+$office->pause('leeds');
+$leeds->sql('INSERT INTO sale VALUES (13, 7)');
+$office->as_owner->sql(
+	q{ALTER TABLE sale DETACH PARTITION sale_1; DROP TABLE sale_2;
+	CREATE TABLE sale_3 (id int PRIMARY KEY, shop int NOT NULL);
+	INSERT INTO sale_3 VALUES (21, 7), (22, 8);
+	ALTER TABLE sale ATTACH PARTITION sale_3 FOR VALUES FROM (20) TO (30)});
+$leeds->resume('office');
+$office->resume('leeds');
+$chain->sync;
+is($office->sql("$ids sale"), '13,21,22', 'a late sale outlives its partition');
+ok($leeds->happens("$ids sale", '13,21'), 'the branch has its share of an attached one');
+is($leeds->sql("$ids sale_1"), '1', 'and keeps its rows in a detached one');
+
+$office->sql('UPDATE sale SET shop = 15 - shop WHERE id > 20');
+ok($leeds->happens("$ids sale", '13,22'), 'rows move between branches');
+$leeds->sql('INSERT INTO sale VALUES (22, 7) ON CONFLICT (id) DO NOTHING');
+$leeds->as_owner->sql('TRUNCATE sale');
+$chain->sync;
+is($office->sql("$ids sale"), '21', 'TRUNCATE at a branch deletes only its rows');
+
+done_testing();
