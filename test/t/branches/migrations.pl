@@ -2,6 +2,7 @@
 use strict;
 use warnings;
 use Branches;
+use Gaps;
 use Test::More;
 
 my $chain = Branches->new(
@@ -79,5 +80,23 @@ $leeds->sql('INSERT INTO sale VALUES (4, 7, NULL, NULL)');
 $chain->sync;
 is($office->sql('SELECT id FROM sale WHERE shop = 7 ORDER BY id'),
 	"1\n4", 'a linked branch answers a barrier, and goes on selling');
+
+# the log no longer has the migrations that the branch has missed
+$leeds->pause('office');
+$office->pause('leeds');
+$leeds->sql('INSERT INTO sale VALUES (5, 7, NULL, NULL)');
+$owner->sql(
+	q{ALTER TABLE sale RENAME shop TO store; ALTER TABLE sale ADD paid bool NOT NULL DEFAULT true;
+	CREATE TABLE stock (id int PRIMARY KEY, store int NOT NULL); INSERT INTO stock VALUES (1, 7), (2, 8);
+	SELECT converge.set_branch_access('stock', 'own', 'own', 'store')});
+cut_log($office);
+$leeds->resume('office');
+$office->resume('leeds');
+ok($office->happens('SELECT store, paid FROM sale WHERE id = 5', '7|t'), 'an unsent sale arrives');
+$chain->sync;
+is($leeds->sql('TABLE stock'), '1|7', 'a resync runs the commands, and splits a new table');
+my $terms = q{SELECT b, key FROM converge.branch_tables b JOIN converge.tables USING ("table")
+	ORDER BY "table"::text};
+is($leeds->sql($terms), $office->sql($terms), 'the branch has the terms of the office');
 
 done_testing();
