@@ -15,7 +15,7 @@ OBJS = $(CORE_OBJS) $(patsubst %.c,$(B)/%.o,$(SIM))
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
-	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/merges $(B)/scale
+	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/merges $(B)/scale $(B)/branches
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -33,6 +33,7 @@ $(B)/sim: $(OBJS)
 # with rows; leases and values.
 $(SMALL): $(B)/seeds.o
 $(B)/copies: $(B)/course.o
+$(B)/branches: $(B)/chain.o
 $(B)/majority: $(B)/values.o
 $(B)/fanout $(B)/scale: $(B)/network.o
 $(SMALL) $(B)/majority: $(B)/%: $(CORE_OBJS) $(B)/%.o
@@ -68,6 +69,7 @@ run_founding = $(B)/founding -n 10000
 run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n $(call by_tier,6,100)
+run_branches = $(B)/branches -n $(call by_tier,600,20000)
 run_census = $(B)/census -n $(call by_tier,2000,20000)
 run_bulk_copy = $(B)/bulk_copy -n $(call by_tier,5000,100000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001 && \
@@ -77,7 +79,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
 	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
-	founding fanout passive merges long_merges
+	founding fanout passive merges long_merges branches
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

@@ -265,11 +265,10 @@ fetch(CvgArrival *a)
 	if (answer.found == 0)
 		return nothing_fetched(w);
 
+	if (ap->branch != NULL && !cvg_gate_fetched(ap->branch, desc, &ap->change, &answer))
+		return nothing_fetched(w);
 	if (ap->branch != NULL)
-	{
-		cvg_gate_fetched(ap->branch, desc, &ap->change, &answer);
 		answer.stable = ap->stable.clock;
-	}
 
 	/* the peer's table may have another definition */
 	map = cvg_values_of_image(ap, w->map->store, answer.state, answer.image, true).map;

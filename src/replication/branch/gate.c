@@ -170,7 +170,7 @@ cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *
 		refuse_forged(branch, desc, "a row without its split column");
 }
 
-void
+bool
 cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 				 const CvgFetchAnswer *row)
 {
@@ -178,10 +178,12 @@ cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange 
 	const CvgDescriptor *theirs = cvg_descriptor_of_image(row->image);
 	CvgRule		rule = cvg_branch_rule(branch, desc);
 
-	refuse(branch, cvg_offence_text(cvg_gate_test(&rule, CVG_OP_UPDATE, change->key, row->state,
-												  desc->on_delete), branch, desc));
+	/* an honest branch may have got an office's delete since its change */
+	if (cvg_gate_test(&rule, CVG_OP_UPDATE, change->key, row->state, desc->on_delete) !=
+		CVG_NO_OFFENCE)
+		return false;
 	if (row->image.len == 0)
-		return;
+		return true;
 	if (theirs == NULL || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
 		table_of(branch, theirs).relid != table_of(branch, desc).relid)
 		refuse_forged(branch, desc, "a row of another table");
@@ -190,6 +192,7 @@ cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange 
 	if (image->ncolumns > 0 &&
 		!has_own_value(&rule, theirs, image->ncolumns, image->cols, image->values))
 		refuse(branch, cvg_offence_text(CVG_OFFENCE_ROW, branch, desc));
+	return true;
 }
 
 void

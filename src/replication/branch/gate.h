@@ -35,8 +35,11 @@ extern void cvg_gate_entry(CvgDb *db, const char *branch, const CvgBody *body,
 extern void cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 							CvgSlice bytes, bool is_first);
 
-/* Test a row of a user's table that was fetched for a change that has passed. */
-extern void cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
+/*
+ * Test a row of a user's table that was fetched for a change that has passed.  Returns false if it
+ * is deleted, and the branch may not delete it; it then counts as absent.
+ */
+extern bool cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 							 const CvgFetchAnswer *row);
 
 /* Test that the branch may delete rows with this descriptor, as a merge is about to do. */

@@ -1,0 +1,867 @@
+/*
+ * branches.c: one or two offices, and three branches that hold and write only some rows.
+ *
+ * Links break, logs are cut, terms change, processes crash, and branches send forgeries.  The seed
+ * also says how bad a history gets; see Weather.  Stripping, the gate and the fate of rows are the
+ * code of core/log/subset.c and core/copy/hand_in.c.  The judge has its own idea of the terms, and
+ * a plain record of all writes.
+ */
+#include "chain.h"
+
+#include "core/copy/hand_in.h"
+#include "port/pg_bswap.h"
+
+#define STEPS		200
+#define MAX_WRITES	1024
+#define FORGED		(-1)		/* the setting of a forged row */
+
+/* Each kind of history adds to the one before.  In the first two, no branch may need a person. */
+typedef enum Weather
+{
+	CALM, SHOPS_RESTORED, RIGHTS_END, OFFICES_RESTORED, NWEATHERS
+} Weather;
+
+enum
+{
+	HIDDEN, READ_ALL, WRITE_ALL, READ_OWN, WRITE_OWN, SHARED_OWN, NO_DELETES
+};
+
+static const CvgRule accesses[] = {
+	[HIDDEN] = {CVG_REACH_NONE},
+	[READ_ALL] = {CVG_REACH_ALL},
+	[WRITE_ALL] = {CVG_REACH_ALL, CVG_REACH_ALL, true},
+	[READ_OWN] = {CVG_REACH_OWN},
+	[WRITE_OWN] = {CVG_REACH_OWN, CVG_REACH_OWN, true},
+	[SHARED_OWN] = {CVG_REACH_ALL, CVG_REACH_OWN, true},
+	[NO_DELETES] = {CVG_REACH_ALL, CVG_REACH_ALL, false},
+};
+
+/* What a crash takes from a node. */
+typedef struct Memory
+{
+	int			office;			/* to which a branch is linked */
+	Entry		in_flight[MAX_LOG];
+	int			nin_flight;
+	bool		has_copy;
+	bool		copy_is_whole;	/* for a reinitialization, and not for marked tables */
+	int			copy_at;
+	Node		copy;
+	int			reported_at[NNODES];
+	Clock		reports[NNODES];
+} Memory;
+
+typedef struct Write
+{
+	int			key;
+	int			id;
+	int			stamp;
+	CvgStamp	birth;			/* of the row that it has written */
+	bool		deletes;
+	bool		is_owed;		/* it has to survive */
+	Clock		seen;			/* its node's progress */
+} Write;
+
+static struct
+{
+	Weather		weather;
+	int			noffices;
+	int			busy;
+	bool		office_was_lost;
+	Node		nodes[NNODES];
+	Node		backups[NNODES];
+	Memory		memories[NNODES];
+	Write		writes[MAX_WRITES];
+	int			nwrites;
+	bool		was_deleted[NKEYS];
+	const Node *peer;			/* from which rows are fetched */
+}			w;
+
+#define foreach_office(n)	for (Node *n = w.nodes; n < w.nodes + w.noffices; n++)
+#define foreach_branch(n)	for (Node *n = w.nodes + NOFFICES; n < w.nodes + NNODES; n++)
+
+static bool
+exists(int number)
+{
+	return number < w.noffices || number >= NOFFICES;
+}
+
+/* ---- terms ---- */
+
+static int
+setting_of(const Node *node, int table, int shop, int otherwise)
+{
+	const Row  *row = &node->rows[KEY(table, shop, 0)];
+
+	return row->state.len > 0 ? row->setting : otherwise;
+}
+
+static int
+owns_of(const Node *node, int branch)
+{
+	return setting_of(node, OWNS, branch - NOFFICES, 1 << (branch - NOFFICES));
+}
+
+static int
+access_of(const Node *node, int table)
+{
+	static const int first[NDATA_TABLES] = {READ_ALL, NO_DELETES, WRITE_OWN};
+
+	return table < NDATA_TABLES ? setting_of(node, ACCESS, table, first[table]) : READ_ALL;
+}
+
+/* Return the rule of a branch for a table, by the terms that a node has. */
+static CvgRule
+rule_of(const Node *node, int branch, int table)
+{
+	static uint64 numbers[NSHOPS];
+	static CvgSlice values[1 << NSHOPS][NSHOPS];
+	int			owns = owns_of(node, branch);
+	CvgRule		rule = accesses[access_of(node, table)];
+
+	rule.keypos = 2;
+	rule.owned.values = values[owns];
+	for (int shop = 0; shop < NSHOPS; shop++)
+	{
+		numbers[shop] = pg_hton64((uint64) (int64) (shop - 1));
+		if (owns & 1 << shop)
+			values[owns][rule.owned.n++] = cvg_slice(&numbers[shop], sizeof(uint64));
+	}
+	rule.owned.n = cvg_slices_sort(rule.owned.values, rule.owned.n);
+	return rule;
+}
+
+/* The judge's own answer: may a branch read a row (op 0), or change it? */
+static bool
+may(const Node *node, int branch, int key, CvgOp op)
+{
+	const CvgRule *access = &accesses[access_of(node, TABLE_OF(key))];
+	CvgReach	reach = op == 0 ? access->read : access->write;
+
+	return (op != CVG_OP_DELETE || access->deletes) &&
+		(reach == CVG_REACH_ALL ||
+		 (reach == CVG_REACH_OWN && (owns_of(node, branch) & 1 << SHOP_OF(key)) != 0));
+}
+
+void
+terms_changed(Node *node, int key)
+{
+	int			table = TABLE_OF(key) == ACCESS ? SHOP_OF(key) : SALE;
+
+	if (!IS_BRANCH(node) || TABLE_OF(key) == ORDER ||
+		(TABLE_OF(key) == OWNS && SHOP_OF(key) != node->number - NOFFICES))
+		return;
+	node->marked_at[table] = ++now;
+	node->before_mark = node->progress;
+}
+
+/* ---- the judge's record ---- */
+
+/* A write to these rows (key -1: all) stays owed only if some node still has it. */
+static void
+excuse_lost(int key)
+{
+	for (Write *x = w.writes; x < w.writes + w.nwrites; x++)
+	{
+		bool		is_somewhere = key >= 0 && x->key != key;
+
+		for (Node *n = w.nodes; n < w.nodes + NNODES && x->is_owed && !is_somewhere; n++)
+			is_somewhere = clock_of_row(&n->rows[x->key]).of[x->id] >= x->stamp ||
+				(!IS_BRANCH(n) && n->progress.of[x->id] >= x->stamp);
+		x->is_owed &= is_somewhere;
+	}
+}
+
+/* Fail if an office has a forged row, or one whose delete it has applied. */
+static void
+check_office(const Node *office)
+{
+	for (int key = 0; key < NKEYS; key++)
+	{
+		if (office->rows[key].setting == FORGED)
+			fail("an office has applied a forbidden change");
+	}
+	for (Write *x = w.writes; x < w.writes + w.nwrites && w.weather < RIGHTS_END; x++)
+	{
+		const Row  *row = &office->rows[x->key];
+
+		if (x->deletes && office->progress.of[x->id] >= x->stamp && is_alive(row) &&
+			cvg_rowstate_birth(row->state).stamp == x->birth)
+			fail("a deleted row returns");
+	}
+}
+
+/* ---- offices ---- */
+
+static bool
+fetch_from_office(const Node *asker, int key, Row *row, Clock *stable)
+{
+	CvgRule		rule = IS_BRANCH(asker) ? rule_of(w.peer, asker->number, TABLE_OF(key)) :
+		accesses[READ_ALL];
+
+	*row = w.peer->rows[key];
+	*stable = w.peer->stable;
+	if (row->state.len == 0 || !cvg_rule_reads(&rule, encode_key(key)))
+		return false;
+	if (IS_BRANCH(asker) && !may(w.peer, asker->number, key, 0))
+		fail("a branch fetches a row outside its subset");
+	return true;
+}
+
+static void
+pull_from_office(Node *node, const Node *peer, int most)
+{
+	Memory	   *ours = &w.memories[node->number];
+	const Memory *theirs = &w.memories[peer->number];
+
+	w.peer = peer;
+	if (!covers(&node->progress, &peer->floor))
+		resync(node, peer);
+	for (int i = 0; i < peer->nlog && most > 0; i++)
+	{
+		if (!is_next(node, &peer->log[i]))
+			continue;
+		apply(node, &peer->log[i], fetch_from_office);
+		most--;
+	}
+	for (int m = 0; m < NNODES; m++)
+	{
+		if (m != peer->number && theirs->reported_at[m] <= ours->reported_at[m])
+			continue;
+		ours->reports[m] = m == peer->number ? peer->progress : theirs->reports[m];
+		ours->reported_at[m] = m == peer->number ? ++now : theirs->reported_at[m];
+	}
+	check_office(node);
+}
+
+/* Advance an office's stable clock, by the reports of all members whose own writes are here. */
+static void
+advance_stable(Node *office)
+{
+	const Memory *memory = &w.memories[office->number];
+	Clock		stable = office->progress;
+
+	for (int m = 0; m < NNODES; m++)
+	{
+		if (m == office->number || !exists(m))
+			continue;
+		for (int i = 0; i < nids; i++)
+		{
+			if (node_of_id[i] == m && memory->reports[m].of[i] > office->progress.of[i])
+				return;
+			stable.of[i] = Min(stable.of[i], memory->reports[m].of[i]);
+		}
+	}
+	forget(office, &stable);
+}
+
+static void
+log_stable(Node *office)
+{
+	CvgBuf		nothing;
+
+	if (covers(&office->stable_logged, &office->stable))
+		return;
+	nothing = cvg_new_buf();
+	commit(office, &nothing);
+}
+
+/* ---- up ---- */
+
+static bool
+fetch_from_branch(const Node *office, int key, Row *row, Clock *stable)
+{
+	CvgRule		rule = rule_of(office, w.peer->number, TABLE_OF(key));
+
+	*row = w.peer->rows[key];
+	*stable = office->stable;
+	return row->state.len > 0 &&
+		cvg_gate_test(&rule, CVG_OP_UPDATE, encode_key(key), row->state, POLICY) == CVG_NO_OFFENCE;
+}
+
+/* Put a branch's entry to the gate, and apply it whole or not at all. */
+static void
+gate(Node *office, const Node *branch, const Entry *entry)
+{
+	static CvgChange change;
+	CvgBody		body;
+	CvgReader	reader;
+
+	if (!is_next(office, entry))
+		return;
+	body = body_of(entry);
+	if (!cvg_gate_is_author(node_name(branch->number), entry->header.origin, &body) ||
+		!cvg_gate_is_open(&body, encode_clock(&office->stable), id_name(office->id),
+						  office->progress.of[office->id]))
+		return;
+	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
+	{
+		CvgRule		rule = rule_of(office, branch->number, change.descriptor);
+
+		if (cvg_gate_test(&rule, change.op, change.key, change.state, POLICY) != CVG_NO_OFFENCE)
+			return;
+	}
+	w.peer = branch;
+	apply(office, entry, fetch_from_branch);
+	check_office(office);
+}
+
+/* What was on its way from another office is dropped. */
+static void
+link_to(Node *branch, const Node *office)
+{
+	Memory	   *memory = &w.memories[branch->number];
+
+	if (memory->office != office->number)
+		memory->nin_flight = memory->has_copy = 0;
+	memory->office = office->number;
+}
+
+static void
+upload(Node *branch, Node *office, int most)
+{
+	Memory	   *memory = &w.memories[office->number];
+
+	link_to(branch, office);
+	if (branch->is_handing_in)
+		return;
+	for (int i = 0; i < branch->nlog && most > 0; i++)
+	{
+		const Entry *entry = &branch->log[i];
+
+		if (node_of_id[entry->origin] != branch->number ||
+			entry->header.seq <= office->progress.of[entry->origin])
+			continue;
+		gate(office, branch, entry);
+		most--;
+	}
+	memory->reports[branch->number] = branch->progress;
+	memory->reported_at[branch->number] = ++now;
+	join_clock(&branch->acknowledged, &office->progress);
+}
+
+/* A branch sends an entry that it must not, under a new replica id. */
+static void
+forge(Node *office, const Node *branch)
+{
+	static Node forger;
+	int			how = below(5);
+	int			key = below(NKEYS / ROWS_PER_SHOP) * ROWS_PER_SHOP;
+	Clock		none = {0};
+	Clock		deps = {0};
+	CvgBuf		changes = cvg_new_buf();
+	Entry		entry;
+
+	forger.id = new_id(how == 0 ? (branch->number + 1) % NNODES : branch->number);
+	forger.rows[key] = office->rows[key];
+	if (how == 0 || (how == 1 && !may(office, branch->number, key, CVG_OP_INSERT)))
+		write_row(&forger, key, is_alive(&forger.rows[key]) ? CVG_OP_UPDATE : CVG_OP_INSERT, FORGED,
+				  &changes);
+	if (how == 2 && is_alive(&forger.rows[key]) && !may(office, branch->number, key, CVG_OP_DELETE))
+	{
+		/* a delete in the guise of an insert */
+		write_row(&forger, key, CVG_OP_DELETE, FORGED, &changes);
+		cvg_buf_reset(&changes);
+		write_row(&forger, key, 0, 0, &changes);
+	}
+	deps.of[office->id] = how == 3 ? PG_INT16_MAX : 0;
+	if (changes.len == 0 && how != 3 && (how != 4 || covers(&office->stable, &office->progress)))
+	{
+		cvg_buf_free(&changes);
+		return;
+	}
+	entry = make_entry(forger.id, 0, &deps, how == 4 ? &office->progress : &none, &changes);
+	forger.number = branch->number;
+	gate(office, &forger, &entry);
+	if (office->progress.of[forger.id] != 0)
+		fail("an office has taken a forged entry");
+}
+
+/* ---- down ---- */
+
+/* Strip an entry for a branch.  The changes come in pieces, as those of a large entry do. */
+static Entry
+strip(const Node *office, int branch, Entry entry)
+{
+	static CvgChange change;
+	CvgRule		rules[NTABLES];
+	CvgStripper stripper = {rules, NTABLES};
+	CvgBody		body = body_of(&entry);
+	CvgBuf		changes = cvg_new_buf();
+	CvgBuf		out = cvg_new_buf();
+	uint64		expected = 0;
+	CvgReader	reader;
+
+	for (int table = 0; table < NTABLES; table++)
+		rules[table] = rule_of(office, branch, table);
+	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
+		expected += may(office, branch, decode_key(&change), 0);
+	for (size_t at = 0, len; at < body.changes.len; at += len)
+	{
+		len = 1 + below(below(2) ? 20 : 2000);
+		len = Min(len, body.changes.len - at);
+		cvg_strip(&stripper, cvg_slice(body.changes.data + at, len), &changes);
+	}
+	if (stripper.head.data != NULL)
+		cvg_buf_free(&stripper.head);
+	body.nchanges = stripper.kept;
+	body.changes = keep(&changes);
+	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
+	{
+		if (!may(office, branch, decode_key(&change), 0))
+			fail("a branch is sent a row outside its subset");
+	}
+	if (stripper.kept != expected)
+		fail("a change of the subset is stripped");
+	cvg_stripped_body(&entry.header, body, descriptors, &out);
+	entry.sealed = keep(&out);
+	return entry;
+}
+
+/* Make a copy of an office for a branch. */
+static void
+take_copy(Node *office, const Node *branch, bool is_whole)
+{
+	Memory	   *memory = &w.memories[branch->number];
+
+	memory->copy = *office;
+	memory->copy_is_whole = is_whole;
+	memory->copy_at = ++now;
+	for (int key = 0; key < NKEYS; key++)
+	{
+		CvgRule		rule = rule_of(office, branch->number, TABLE_OF(key));
+
+		if (!cvg_rule_reads(&rule, encode_key(key)))
+			memory->copy.rows[key] = (Row) {0};
+		else if (!may(office, branch->number, key, 0))
+			fail("a copy has a row outside the subset");
+	}
+}
+
+static bool
+is_marked(const Node *branch)
+{
+	return branch->marked_at[PRICE] + branch->marked_at[CUSTOMER] + branch->marked_at[SALE] > 0;
+}
+
+static bool
+is_ahead(const Node *branch, const Node *office)
+{
+	for (int i = 0; i < nids; i++)
+	{
+		if (node_of_id[i] != branch->number && branch->progress.of[i] > office->progress.of[i])
+			return true;
+	}
+	return false;
+}
+
+/* The branch asks for entries, and applies some of them for now. */
+static void
+download(Node *branch, Node *office, int most)
+{
+	Memory	   *memory = &w.memories[branch->number];
+	int			n;
+
+	link_to(branch, office);
+	if (memory->has_copy || branch->is_handing_in)
+		return;
+	if (setting_of(office, ORDER, branch->number - NOFFICES, 0) > branch->reinitialized)
+	{
+		take_copy(office, branch, true);
+		memory->has_copy = true;
+		memory->nin_flight = 0;
+		return;
+	}
+	if (is_ahead(branch, office))
+		return;
+	if (!covers(&branch->progress, &office->floor))
+	{
+		take_copy(office, branch, false);
+		resync(branch, &memory->copy);
+	}
+	for (int i = 0, had = memory->nin_flight; had == 0 && i < office->nlog; i++)
+	{
+		if (office->log[i].header.seq > branch->progress.of[office->log[i].origin])
+			memory->in_flight[memory->nin_flight++] = strip(office, branch->number, office->log[i]);
+	}
+	n = Min(most, memory->nin_flight);
+	w.peer = office;
+	for (int i = 0; i < n; i++)
+	{
+		if (is_next(branch, &memory->in_flight[i]))
+			apply(branch, &memory->in_flight[i], fetch_from_office);
+	}
+	memory->nin_flight -= n;
+	memmove(memory->in_flight, memory->in_flight + n, sizeof(Entry) * memory->nin_flight);
+	memory->has_copy = is_marked(branch) && below(4) > 0 &&
+		covers(&office->progress, &branch->before_mark);
+	if (memory->has_copy)
+		take_copy(office, branch, false);
+}
+
+/* Replace the marked tables, but for what the branch has written since.  Progress stays. */
+static void
+copy_tables(Node *branch, const Node *copy)
+{
+	for (int key = 0; key < KEY(NDATA_TABLES, 0, 0); key++)
+	{
+		int			marked_at = branch->marked_at[TABLE_OF(key)];
+		Clock		clock = clock_of_row(&branch->rows[key]);
+		bool		stays = marked_at == 0;
+
+		for (int i = 0; i < nids; i++)
+			stays |= node_of_id[i] == branch->number && clock.of[i] > marked_at;
+		if (!stays)
+			branch->rows[key] = (Row) {0};
+		if (marked_at != 0)
+			merge_row(branch, key, &copy->rows[key]);
+	}
+	memset(branch->marked_at, 0, sizeof(branch->marked_at));
+}
+
+/* Take the office's rows, terms and clocks, but keep what is to be handed in. */
+static void
+reinitialize(Node *branch, const Node *copy)
+{
+	CvgHandIn	hand_in = {node_name(branch->number), encode_clock(&copy->progress)};
+
+	for (int key = 0; key < NKEYS; key++)
+	{
+		CvgRule		rule = rule_of(copy, branch->number, TABLE_OF(key));
+		Row		   *row = &branch->rows[key];
+		Clock		clock = clock_of_row(row);
+		CvgRowFate	fate = cvg_row_fate(&hand_in, &rule, encode_key(key), row->state,
+										copy->rows[key].state, POLICY);
+		bool		may_keep;
+
+		merge_row(branch, key, &copy->rows[key]);
+		may_keep = may(copy, branch->number, key, is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
+		if (!may_keep && clock.of[branch->id] > copy->progress.of[branch->id] &&
+			fate != CVG_FATE_LOST)
+			fail("a write vanishes without a record");
+		branch->to_hand_in[key] = fate == CVG_FATE_HANDED_IN;
+		if (!branch->to_hand_in[key])
+			*row = copy->rows[key];
+		if (!may_keep)
+			excuse_lost(key);
+	}
+	branch->progress = copy->progress;
+	branch->stable = copy->stable;
+	branch->floor = branch->acknowledged = copy->progress;
+	branch->nlog = 0;
+	branch->reinitialized = setting_of(copy, ORDER, branch->number - NOFFICES, 0);
+	branch->is_handing_in = true;
+	memset(branch->marked_at, 0, sizeof(branch->marked_at));
+}
+
+/* Take a new replica id, and log what the office lacks.  A crash may have come in between. */
+static void
+hand_in(Node *branch)
+{
+	CvgBuf		changes = cvg_new_buf();
+
+	branch->id = new_id(branch->number);
+	for (int key = 0; key < NKEYS; key++)
+	{
+		if (branch->to_hand_in[key])
+			write_row(branch, key, 0, 0, &changes);
+	}
+	commit(branch, &changes);
+	branch->is_handing_in = false;
+}
+
+/* Do a branch's next step with the copy that it has got. */
+static void
+finish_copy(Node *branch)
+{
+	Memory	   *memory = &w.memories[branch->number];
+
+	if (branch->is_handing_in)
+		hand_in(branch);
+	if (!memory->has_copy)
+		return;
+	memory->has_copy = false;
+
+	/* the copy lacks forgotten tombstones, and later writes must tell other offices so */
+	if (!memory->copy_is_whole && !covers(&branch->stable, &memory->copy.stable))
+		return;
+	(memory->copy_is_whole ? reinitialize : copy_tables) (branch, &memory->copy);
+
+	/* the office was restored since, so the branch has trusted what is gone */
+	if (memory->copy.id != w.nodes[memory->copy.number].id)
+		excuse_lost(-1);
+}
+
+/* ---- what people do, and faults ---- */
+
+static void
+write_rows(Node *node)
+{
+	CvgBuf		changes = cvg_new_buf();
+
+	for (int n = 1 + below(3); n > 0 && !node->is_handing_in && w.nwrites < MAX_WRITES; n--)
+	{
+		int			key = below(2) ? below(KEY(NDATA_TABLES, 0, 0)) :
+			KEY(SALE, IS_BRANCH(node) ? node->number - NOFFICES : below(NSHOPS), below(2));
+		Row		   *row = &node->rows[key];
+		CvgOp		op = !is_alive(row) ? CVG_OP_INSERT : below(3) ? CVG_OP_UPDATE : CVG_OP_DELETE;
+
+		if ((IS_BRANCH(node) && !may(node, node->number, key, op)) ||
+			(row->is_quarantined && is_alive(row) && below(2)))
+			continue;
+
+		/* docs/reference/limits.md: an office may be just forgetting a delete of the key */
+		if (row->state.len == 0 && node->marked_at[TABLE_OF(key)] != 0 && w.was_deleted[key])
+			continue;
+		write_row(node, key, op, 0, &changes);
+		w.was_deleted[key] |= op == CVG_OP_DELETE;
+		w.writes[w.nwrites++] = (Write) {key, node->id, now, cvg_rowstate_birth(row->state).stamp,
+		op == CVG_OP_DELETE, true, node->progress};
+	}
+	if (changes.len > 0)
+		commit(node, &changes);
+	else
+		cvg_buf_free(&changes);
+}
+
+static void
+set_term(Node *office, int table, int shop, int setting)
+{
+	CvgBuf		changes = cvg_new_buf();
+
+	write_row(office, KEY(table, shop, 0), CVG_OP_INSERT, setting, &changes);
+	commit(office, &changes);
+}
+
+static void
+change_terms(Node *office, int branch)
+{
+	static const int of_customers[] = {HIDDEN, READ_ALL, WRITE_ALL, NO_DELETES};
+	static const int of_sales[] = {WRITE_OWN, SHARED_OWN, HIDDEN, READ_OWN};
+	bool		may_end = w.weather >= RIGHTS_END;
+
+	/* of two concurrent lists of values, one would lose */
+	if (below(3) == 0 && (may_end || office->number == 0))
+		set_term(office, OWNS, branch - NOFFICES,
+				 (may_end ? 0 : owns_of(office, branch)) | 1 << below(NSHOPS));
+	else if (below(2))
+		set_term(office, ACCESS, SALE, of_sales[below(may_end ? 4 : 2)]);
+	else if (may_end && below(2))
+		set_term(office, ACCESS, CUSTOMER, of_customers[below(4)]);
+	else
+		set_term(office, ACCESS, PRICE, below(2) ? HIDDEN : READ_ALL);
+}
+
+static void
+crash(const Node *node)
+{
+	Memory	   *memory = &w.memories[node->number];
+
+	memory->nin_flight = memory->has_copy = 0;
+	memset(memory->reported_at, 0, sizeof(memory->reported_at));
+	memset(memory->reports, 0, sizeof(memory->reports));
+}
+
+/* Restore a node, unless its backup is older than the tombstones; census.c has that case. */
+static void
+restore(Node *node)
+{
+	for (Node *n = w.nodes; n < w.nodes + NNODES; n++)
+	{
+		if (!covers(&w.backups[node->number].progress, &n->stable))
+			return;
+	}
+	*node = w.backups[node->number];
+	node->id = new_id(node->number);
+	w.office_was_lost |= !IS_BRANCH(node);
+	for (int i = 0; i < NOFFICES; i++)
+		w.memories[i].reports[node->number] = node->progress;
+	crash(node);
+	excuse_lost(-1);
+}
+
+/* Cut the log of some origins.  A branch keeps its entries until an office has them. */
+static void
+cut_some(Node *node)
+{
+	Clock		floor = {0};
+
+	for (int i = 0; i < nids; i++)
+	{
+		bool		is_unsent = IS_BRANCH(node) && node->acknowledged.of[i] < node->progress.of[i];
+
+		if (below(2))
+			floor.of[i] = is_unsent ? node->acknowledged.of[i] : node->progress.of[i];
+	}
+	cut_log(node, &floor);
+}
+
+static void
+step(void)
+{
+	static const int amounts[] = {1, 3, 99, 99};
+	Node	   *office = &w.nodes[below(w.noffices)];
+	Node	   *branch = &w.nodes[NOFFICES + below(NNODES - NOFFICES)];
+	Node	   *node = below(3) ? branch : &w.nodes[below(w.noffices)];
+	Node	   *linked = below(2) ? &w.nodes[w.memories[branch->number].office] : office;
+	int			most = amounts[below(4)];
+	int			r = below(200);
+
+	if (r < w.busy)
+		write_rows(node);
+	else if (r < 75)
+		upload(branch, linked, most);
+	else if (r < 120)
+		download(branch, linked, most);
+	else if (r < 138 && w.noffices > 1)
+		pull_from_office(office, &w.nodes[1 - office->number], most);
+	else if (r < 150)
+		advance_stable(office);
+	else if (r < 154)
+		log_stable(office);
+	else if (r < 174)
+		finish_copy(branch);
+	else if (r < 178)
+		cut_some(node);
+	else if (r < 180)
+		crash(node);
+	else if (r < 186)
+		change_terms(office, branch->number);
+	else if (r < 190)
+		w.backups[node->number] = *node;
+	else if (nids > MAX_IDS / 2)
+		return;
+	else if (r < 194)
+		forge(office, branch);
+	else if (r < 197 && w.weather >= RIGHTS_END)
+		set_term(office, ORDER, branch->number - NOFFICES, now + 1);
+	else if (r >= 197 && w.weather >= SHOPS_RESTORED)
+		restore(w.weather == OFFICES_RESTORED ? node : branch);
+}
+
+/* ---- the end ---- */
+
+static bool
+is_in_sync(const Node *node, const Node *office)
+{
+	return memcmp(&node->progress, &office->progress, sizeof(Clock)) == 0 &&
+		(!IS_BRANCH(node) ||
+		 (!is_marked(node) && !node->is_handing_in &&
+		  setting_of(office, ORDER, node->number - NOFFICES, 0) <= node->reinitialized));
+}
+
+/* Run without faults for a while, and return whether all nodes are then in sync. */
+static bool
+settle(void)
+{
+	Node	   *last = &w.nodes[w.noffices - 1];
+	bool		in_sync = false;
+
+	for (int round = 0; round < 30 && !in_sync && !has_failed(); round++)
+	{
+		foreach_office(office)
+		{
+			log_stable(office);
+			if (w.noffices > 1)
+				pull_from_office(office, &w.nodes[1 - office->number], MAX_LOG);
+		}
+		foreach_branch(branch)
+		{
+			upload(branch, last, MAX_LOG);
+			download(branch, last, MAX_LOG);
+			finish_copy(branch);
+		}
+		in_sync = is_in_sync(last, w.nodes);
+		foreach_branch(branch)
+			in_sync &= is_in_sync(branch, w.nodes);
+	}
+	return in_sync;
+}
+
+/* Does a node have exactly its subset of the office's rows, each with a right counter? */
+static void
+check_rows(const Node *node, const Node *office)
+{
+	for (int key = 0; key < NKEYS; key++)
+	{
+		const Row  *row = &node->rows[key];
+		const Row  *wanted = &office->rows[key];
+		Clock		clock = clock_of_row(row);
+
+		if (is_alive(row) != (is_alive(wanted) &&
+							  (!IS_BRANCH(node) || may(office, node->number, key, 0))))
+			fail("node %d %s row %d", node->number, is_alive(row) ? "has" : "lacks", key);
+		if (!is_alive(row) || has_failed())
+			continue;
+		if (cvg_dots_cmp(cvg_rowstate_last_dot(row->state), cvg_rowstate_last_dot(wanted->state)) ||
+			row->setting != wanted->setting)
+			fail("node %d has another version of row %d", node->number, key);
+		if (memcmp(&clock, &row->counter, sizeof(Clock)) != 0)
+			fail("the counter of row %d is wrong on node %d", key, node->number);
+	}
+}
+
+/* May a delete have ended the row of a write?  A reinitialization can bring back an earlier one. */
+static bool
+was_deleted(const Write *write)
+{
+	for (const Write *x = w.writes; x < w.writes + w.nwrites; x++)
+	{
+		if (x->key == write->key && x->deletes &&
+			(x->stamp > write->seen.of[x->id] || w.weather >= RIGHTS_END))
+			return true;
+	}
+	return false;
+}
+
+static void
+check_writes(const Node *office)
+{
+	for (const Write *x = w.writes; x < w.writes + w.nwrites; x++)
+	{
+		const Row  *row = &office->rows[x->key];
+
+		if (!x->is_owed)
+			continue;
+		if (x->deletes && is_alive(row) && cvg_rowstate_birth(row->state).stamp == x->birth &&
+			clock_of_row(row).of[x->id] < x->stamp)
+			fail("the delete of row %d at %d is lost", x->key, x->stamp);
+		if (!x->deletes && row->counter.of[x->id] < x->stamp && !was_deleted(x))
+			fail("the write to row %d at %d is lost", x->key, x->stamp);
+	}
+}
+
+void
+run_history(void)
+{
+	bool		in_sync;
+
+	begin_history();
+	memset(&w, 0, sizeof(w));
+	w.weather = (Weather) (history_seed % NWEATHERS);
+	w.noffices = 1 + history_seed / NWEATHERS % NOFFICES;
+	w.busy = 16 + 12 * below(3);
+	for (int i = 0; i < NNODES; i++)
+		w.backups[i] = w.nodes[i] = (Node) {i, new_id(i)};
+	for (int i = 0; i < STEPS && !has_failed(); i++)
+		step();
+	in_sync = settle();
+
+	/* a person reinitializes the branches that are stuck, and all if an office has lost data */
+	if (w.weather >= RIGHTS_END && (!in_sync || w.office_was_lost))
+	{
+		foreach_branch(branch)
+		{
+			if (w.office_was_lost || !is_in_sync(branch, w.nodes))
+				set_term(w.nodes, ORDER, branch->number - NOFFICES, now + 1);
+		}
+		in_sync = settle();
+	}
+	if (!in_sync)
+		fail("replication stalls");
+	for (int i = 0; i < NNODES; i++)
+	{
+		if (exists(i))
+			check_rows(&w.nodes[i], w.nodes);
+	}
+	check_writes(w.nodes);
+}
