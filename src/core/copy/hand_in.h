@@ -33,8 +33,8 @@ typedef struct CvgHandIn
 } CvgHandIn;
 
 /*
- * Return the fate of a row, tombstone or quarantined row that has this state.  "theirs" is its state
- * at the office, or empty, and "rule" is by the office's terms.
+ * Return the fate of a row, tombstone or quarantined row that has this state.  "theirs" is its
+ * state at the office, or empty, and "rule" is by the office's terms.
  */
 extern CvgRowFate cvg_row_fate(const CvgHandIn *h, const CvgRule *rule, CvgSlice key,
 							   CvgSlice state, CvgSlice theirs, CvgOnDelete on_delete);

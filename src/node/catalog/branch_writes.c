@@ -159,5 +159,5 @@ cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice chang
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 			 errmsg("permission denied for table %.*s at this branch", CVG_SLICE_ARGS(desc->table)),
 			 errdetail_internal("%s", reason),
-			 errhint("converge.branch_tables and converge.branches show what it may write.")));
+			 errhint("See converge.branch_tables and converge.branches.")));
 }

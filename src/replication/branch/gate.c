@@ -79,6 +79,7 @@ cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header, con
 		refuse(branch, "It claims to be that of another node.");
 	if (cvg_branch_find(branch) == NULL)
 		refuse(branch, "converge.add_branch() has not declared the branch.");
+	cvg_branch_check_id(db, branch, header->origin);
 }
 
 /* Return the table of a descriptor, or refuse the entry if this node has never had it. */

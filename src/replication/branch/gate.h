@@ -3,9 +3,9 @@
  * gate.h
  *	  The gate: an office's test of the entries that a branch sends.
  *
- * Apply calls these functions while it works on an entry that has come from the named branch itself.
- * Each raises an ERROR, which rolls the whole entry back, and stops the link.  Other nodes trust what
- * an office relays, so no entry can be skipped or set aside instead.
+ * Apply calls these functions while it works on an entry that has come from the named branch
+ * itself.  Each raises an ERROR, which rolls the whole entry back, and stops the link.  Other nodes
+ * trust what an office relays, so no entry can be skipped or set aside instead.
  *
  *-------------------------------------------------------------------------
  */

@@ -30,7 +30,10 @@ cvg_stable_entries_tend(CvgDb *db)
 	cvg_sql_begin();
 	cvg_terms_refresh();
 	if (cvg_branches() != NIL && cvg_own_branch() == NULL && cvg_takes_writes(db))
-		cvg_xactlog_announce_stable(db);
+	{
+		(void) cvg_xactlog_stamp(db);
+		cvg_xactlog_announce(0, cvg_slice(NULL, 0));
+	}
 	cvg_sql_end();
 	done_version = version;
 	done_members = members;

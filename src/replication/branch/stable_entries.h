@@ -3,10 +3,10 @@
  * stable_entries.h
  *	  How branches learn the stable clock, which only offices compute.
  *
- * A branch gets that clock with entries and with copies, and repeats it in its own entries.  Another
- * office applies those only once its own clock is as far (gate.h).  So an office that has branches
- * logs its clock whenever that has grown, in an empty entry if it writes no other.  The clock
- * grows a few times in an hour.  Nothing more has to be done after a snapshot for a branch.
+ * A branch gets that clock with entries and with copies, and repeats it in its own entries.
+ * Another office applies those only once its own clock is as far (gate.h).  So an office that has
+ * branches logs its clock whenever that has grown, in an empty entry if it writes no other.  The
+ * clock grows a few times in an hour.  Nothing more has to be done after a snapshot for a branch.
  *
  *-------------------------------------------------------------------------
  */

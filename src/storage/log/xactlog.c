@@ -383,15 +383,8 @@ cvg_xactlog_announce(uint64 hash, CvgSlice descriptor)
 	if (cvg_own_branch() != NULL && !cvg_is_worker())
 		cvg_refuse_at_branch("set a strategy");
 	prepare_change();
-	(void) descriptor_index(hash, descriptor);
-	xl.announced = true;
-}
-
-void
-cvg_xactlog_announce_stable(CvgDb *db)
-{
-	(void) cvg_xactlog_stamp(db);
-	prepare_change();
+	if (descriptor.len > 0)
+		(void) descriptor_index(hash, descriptor);
 	xl.announced = true;
 }
 
@@ -404,7 +397,7 @@ count_change(void)
 		spill();
 }
 
-/* At a branch, test the change with which the tail ends, and remove it if it is not to be logged. */
+/* At a branch, test the change with which the tail ends, and return whether it is to be logged. */
 static bool
 passes_at_branch(const CvgBranch *branch)
 {
@@ -419,10 +412,7 @@ passes_at_branch(const CvgBranch *branch)
 		(void) cvg_descriptor_decode(table->bytes, table->decoded, NULL);
 		MemoryContextSwitchTo(old);
 	}
-	if (cvg_own_write_passes(branch->name, table->decoded, change))
-		return true;
-	xl.tail.len = xl.change_start;
-	return false;
+	return cvg_own_write_passes(branch->name, table->decoded, change);
 }
 
 void
@@ -433,6 +423,8 @@ cvg_xactlog_end(void)
 	cvg_change_finish(&xl.tail, xl.change_start);
 	if (likely(branch == NULL) || passes_at_branch(branch))
 		count_change();
+	else
+		xl.tail.len = xl.change_start;
 }
 
 static void

@@ -52,11 +52,8 @@ extern void cvg_xactlog_omit(CvgNextChangeFn next, void *arg);
 /* Changes are going to be left out, so send no more parts ahead of the commit (open_spills.h). */
 extern void cvg_xactlog_hold_back(void);
 
-/* Let others know a descriptor, even if nothing in its table is changed. */
+/* Let others know a descriptor, even if nothing in its table is changed; if empty, just our clocks. */
 extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
-
-/* Write an entry even if nothing is changed, so that others learn of the stable clock. */
-extern void cvg_xactlog_announce_stable(CvgDb *db);
 
 /* Has this transaction captured changes that are not committed? */
 extern bool cvg_xactlog_pending(void);

@@ -79,7 +79,8 @@ $office->sql(
 $york->sql(
 	q{BEGIN; UPDATE sale SET item = item || ' and a longer name' WHERE id > 99;
 	INSERT INTO visit VALUES ('bob'); COMMIT});
-$office->sql(q{INSERT INTO salary SELECT 'SECRET' || md5(i::text) FROM generate_series(1, 20000) i});
+$office->sql(
+	q{INSERT INTO salary SELECT 'SECRET' || md5(i::text) FROM generate_series(1, 20000) i});
 $chain->sync;
 my $digest = 'SELECT count(*), sum(hashtext(item)) FROM sale WHERE shop = ';
 is($leeds->sql($digest . 'shop'), $office->sql($digest . 7), 'a large entry is stripped');

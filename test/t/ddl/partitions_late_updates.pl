@@ -200,7 +200,8 @@ for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/
 	make_table($table, $case);
 	$a->sql("INSERT INTO $table SELECT generate_series(1, 60), 'old', 'x'");
 	$g->sync;
-	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica;
+	$a->sql(
+		"SET converge.always_capture = off; SET session_replication_role = replica;
 		DELETE FROM $table WHERE id < 60");
 	$g->pause;
 	is($a->sql("SELECT converge.repair('$table', 'b', 'there')"), '59', "$table: b sends the rows");
@@ -215,7 +216,8 @@ for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/
 make_table('repaired', {});
 $a->sql("INSERT INTO repaired VALUES (1, 'old', 'x')");
 $g->sync;
-$_->sql('SET converge.always_capture = off; SET session_replication_role = replica;
+$_->sql(
+	'SET converge.always_capture = off; SET session_replication_role = replica;
 	DELETE FROM repaired') for $b, $c;
 $c->pause(qw(a b));
 is($a->sql("SELECT converge.repair('repaired', 'b')"), '1', 'a sends the row');

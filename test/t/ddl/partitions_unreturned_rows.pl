@@ -28,6 +28,7 @@ sub run
 	my ($node, $table, $text) = @_;
 	return $node->as_owner->sql($text =~ s/\bT(?=\b|_)/$table/gr);
 }
+
 sub quarantined
 {
 	return qq{SELECT string_agg("row" ->> 'day', ' ' ORDER BY "row" ->> 'day')
