@@ -32,6 +32,7 @@
 #include "node/catalog/history.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/lookahead.h"
@@ -69,11 +70,17 @@ typedef struct Batch
 
 static Batch batch;
 
-/* Does the peer have converge.holds(), which answers questions about tables?  0.1.0 does not. */
+/*
+ * Can we call converge.holds(), which answers questions about tables?  A peer of 0.1.0 lacks it,
+ * and a branch may not even prepare the call.
+ */
 static bool
 peer_has_holds(CvgConn *conn)
 {
-	return cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", CVG_ANSWER_MS);
+	const CvgDb *db = cvg_db_find(MyDatabaseId);
+
+	return (db == NULL || !cvg_standing(db)->branch) &&
+		cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", CVG_ANSWER_MS);
 }
 
 void
