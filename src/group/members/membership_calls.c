@@ -771,8 +771,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 		report_invalid_request("action");
 	else if (cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER)
 	{
-		if (cvg_caller_branch() == NULL)
-			learn_location(db, name, cvg_json_get(request, "location"));
+		learn_location(db, name,
+					   cvg_caller_branch() == NULL ? cvg_json_get(request, "location") : NULL);
 		take_roster(db, name, request);
 	}
 	return news_for(db, request);

@@ -192,6 +192,18 @@ rest(CvgPeerSlot *peer, const CvgMemberSlot *member)
 	peer->state = CVG_PEER_OFF;
 }
 
+/* Does some link bring changes now? */
+static bool
+any_link_streams(CvgDb *db)
+{
+	for (int i = 0; i < cvg_peer_slots_used(db); i++)
+	{
+		if (cvg_db_peers(db)->slots[i].state == CVG_PEER_STREAMING)
+			return true;
+	}
+	return false;
+}
+
 /* Say in a peer's slot whether its link is to run, and whether this node depends on it. */
 static void
 settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
@@ -203,6 +215,8 @@ settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
 		peer->choice = (CvgLinkChoice) {true, is_inbound ? 0 : CVG_REMARK_CHOSEN, cvg_boot_clock()};
 	if (member == NULL || !cvg_member_counts(member) || peer->paused || is_copied_from(db, peer))
 		peer->optional = peer->unlinked = false;
+	else if (cvg_standing(db)->branch)	/* it has one link at a time */
+		peer->optional = peer->unlinked = peer->pid == 0 && any_link_streams(db);
 	else if (is_inbound)
 	{
 		peer->optional = (member->status & CVG_STATUS_CHOOSES) != 0 && member->server_pid == 0;
