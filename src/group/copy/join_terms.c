@@ -20,7 +20,7 @@
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
-#include "schema/notes/access_notes.h"
+#include "schema/history/history.h"
 #include "schema/notes/notes.h"
 #include "storage/rows/lookup.h"
 
