@@ -98,7 +98,8 @@ release:
 	@bash tools/release.sh "$(NEXT)"
 
 demo:
-	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" bash tools/demo$(if $(SHARDS),_shards).sh
+	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" BRANCHES="$(BRANCHES)" \
+		bash tools/demo$(if $(SHARDS),_shards,$(if $(BRANCHES),_branches)).sh
 
 tour:
 	@bash tools/tour.sh
@@ -139,6 +140,10 @@ bench-sessions:
 .PHONY: bench-nodes
 bench-nodes:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/nodes.sh
+
+.PHONY: bench-branches
+bench-branches:
+	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/branches.sh
 
 .PHONY: bench-counts
 bench-counts:

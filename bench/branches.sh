@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# bench/branches.sh: what branches cost, beside shops that hold all rows; see branches.pl.
+#   make -s bench-branches [ONLY="10 40 large"] [SECONDS=n] [BUILD=quick]
+set -euo pipefail
+. "$(dirname "$0")/../tools/lib.sh"
+. "$CVG_ROOT/bench/lib.sh"
+
+cvg_begin_built
+cvg_initdb "$CVG_WORK/model" 1
+bench_roles "$CVG_WORK/model"
+as_user tee -a "$CVG_WORK/model/postgresql.conf" >/dev/null <<-CONF
+	shared_preload_libraries = 'pg_converge'
+	shared_buffers = '64MB'
+	max_connections = 250
+	max_worker_processes = 150
+	autovacuum = off
+	client_min_messages = error
+CONF
+as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" ONLY="${ONLY:-}" \
+	SECONDS_EACH="${SECONDS_EACH:-}" perl "$CVG_SRC/bench/branches.pl"
