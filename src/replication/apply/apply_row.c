@@ -22,7 +22,9 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/resent_tables.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
+#include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
@@ -208,6 +210,15 @@ had_other_ids(CvgArrival *a)
 		found = cvg_is_other_life(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id), a->origin);
 	LWLockRelease(&db->lock);
 	return found;
+}
+
+/* Is this a branch, and the change an office's?  The rows of a resync have no origin. */
+static bool
+discards_live(CvgArrival *a)
+{
+	return cvg_own_branch() != NULL &&
+		(a->origin.len == 0 ||
+		 !cvg_node_is_branch(cvg_slice_string(cvg_incarnation_node(a->origin))));
 }
 
 static CvgSlice
@@ -575,6 +586,7 @@ static const CvgArrivalOps ops = {
 	.buried_twice = buried_twice,
 	.stable = stable,
 	.had_other_ids = had_other_ids,
+	.discards_live = discards_live,
 	.applied = applied,
 };
 

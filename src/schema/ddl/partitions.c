@@ -22,6 +22,7 @@
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
+#include "node/catalog/terms.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -37,6 +38,7 @@
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
 #include "storage/rows/lookup.h"
+#include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
@@ -109,11 +111,15 @@ update_detached_triggers(AlterTableStmt *stmt)
 			/* a statement trigger fires only on the table that is named, so each level needs one */
 			create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE",
 									"STATEMENT", cvg_key_arguments(parent));
+			if (cvg_has_terms())
+				create_detached_trigger(relid, CVG_TRIGGER_FORMER, "AFTER TRUNCATE", "STATEMENT",
+										cvg_former_table_arguments(cvg_registered_root(parent)));
 		}
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
 			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
 			cvg_drop_trigger(relid, CVG_TRIGGER_DELETED);
+			cvg_drop_trigger(relid, CVG_TRIGGER_FORMER);
 
 			/* has the second trigger recorded a delete? */
 			if (cvg_uncaptured_forget(relid))

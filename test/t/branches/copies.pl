@@ -95,7 +95,10 @@ $leeds->sql(q{INSERT INTO sale VALUES (104, 7, 'unsent'); DELETE FROM card});
 $office->as_owner->sql($_)
   for 'ALTER TABLE sale ADD paid bool DEFAULT true',
   q{SELECT converge.set_branch_access('price', 'none')},
-  qq{INSERT INTO sale VALUES (5, 7, 'late'), (5, 8, '$marker'); DELETE FROM sale WHERE id = 101};
+  qq{INSERT INTO sale VALUES (5, 7, 'late'), (5, 8, '$marker'); DELETE FROM sale WHERE id = 101},
+  'CREATE TABLE sale_later PARTITION OF sale FOR VALUES FROM (200) TO (300)',
+  qq{INSERT INTO sale VALUES (201, 7, 'detached'), (201, 8, '$marker')},
+  'ALTER TABLE sale DETACH PARTITION sale_later';
 cut_log($office);
 $leeds->resume('office');
 $leeds->wait_for(q{SELECT count(*) FROM sale WHERE item = 'late'}, 1);
@@ -103,6 +106,7 @@ is($leeds->sql('SELECT item, paid FROM sale WHERE id > 100'), 'unsent|t', 'unsen
 $office->resume('leeds');
 $chain->sync('leeds');
 has_subset_ok('resync');
+is($leeds->sql('SELECT item FROM sale_later'), 'detached', 'a detached partition has the own rows');
 is($leeds->sql('SELECT count(*) FROM price'), 0, 'terms that a resync has brought are followed');
 
 # The branch is restored from a backup with rows whose tombstones are gone.

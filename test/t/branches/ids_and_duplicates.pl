@@ -56,4 +56,8 @@ $leeds->wait_joined;
 $chain->sync;
 is($leeds->sql('SELECT id FROM card ORDER BY id'), "2\n3", 'its own branch does, in a second join');
 
+$office->as_owner->sql(q{SELECT converge.discard('card', '{"id": 3}')});
+$chain->sync;
+is($leeds->sql('SELECT id FROM card'), 2, 'a discard removes a row that the branch shows');
+
 done_testing();
