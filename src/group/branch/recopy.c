@@ -10,7 +10,7 @@
  * 1. Wait until all our writes from before the marks have committed, and the office has them.
  * 2. Ask for the marked tables whole, and for the commands and notes that we may lack.
  * 3. If the snapshot has one that we lack, its rows may not fit our tables.  Go on with the log,
- *    and start over when that has arrived.
+ *    and start over when that has arrived.  Likewise if its stable clock is ahead of ours.
  * 4. In one transaction, remove the tables' rows, except those with later writes of ours; merge
  *    the copy; and delete the marks.  Writers wait for it, and readers see the old rows.
  *
@@ -301,7 +301,10 @@ make_room(const CvgJoinStart *start, void *arg)
 		cvg_resync_drop(&c->rs->row);
 		return false;
 	}
-	if (lacks_command(peer) || !has_all_of_ours(c, start))
+
+	/* the copy lacks forgotten tombstones, and our later entries must tell other offices so */
+	if (lacks_command(peer) || !has_all_of_ours(c, start) ||
+		!cvg_vclock_covered(start->stable, cvg_stable_clock(c->rs->db)))
 		return false;
 	lock_tables(marked_tables(c));
 	if (!premises_hold(c))

@@ -380,7 +380,7 @@ has_unsent(CvgDb *db, const Held *held, int n, const CvgMember *offices, int nof
 {
 	for (int k = 0; k < n; k++)
 	{
-		bool		is_sent = !cvg_is_incarnation(held[k].replica_id, cvg_slice_cstring(db->node_name));
+		bool		is_sent = held[k].origin != db->origin;
 
 		for (int i = 0; i < noffices && !is_sent; i++)
 			is_sent = cvg_vclock_get(offices[i].report.progress, held[k].replica_id) >= held[k].held.last;

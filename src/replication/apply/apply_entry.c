@@ -32,7 +32,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/pending_commands.h"
-#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/refreshes.h"
@@ -338,11 +337,6 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
 	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
 				bytes);
-
-	/* a restored branch gets its former entries back stripped, and must not pass those on */
-	if (cvg_is_incarnation(ap->header.origin, cvg_slice_cstring(ap->db->node_name)) &&
-		cvg_own_branch() != NULL)
-		ap->origin->floor = ap->header.seq;
 
 	/* after a node has changed its replica id, an entry can arrive again under another number */
 	ap->known = is_own_moved_entry(ap->db, &ap->header) ||
