@@ -72,12 +72,13 @@ sub make_chain
 	my ($office, @shops) = ($chain{office}, @{ $chain{shops} });
 	add_database($chain{server} = add_server(@shops), $office);
 	my $address = "host=$work port=$port{$office} dbname=$office";
-	q1($office,
+	q1( $office,
 		"SELECT converge.create_group('$office', '$address user=replicator', ddl => true,
 			id_shares => 64)");
 	as_app($office, $SCHEMA);
 	as_app($office, $TERMS) if $word eq 'branch';
-	as_app($office,
+	as_app(
+		$office,
 		"INSERT INTO stock SELECT s, i, 1000 FROM generate_series(1, $size) s,
 			generate_series(1, 202) i");
 	my $server;
@@ -89,7 +90,7 @@ sub make_chain
 		q1($office, "SELECT converge.add_branch('$shop', '{$n}')") if $word eq 'branch';
 		q1($office,
 			"SELECT converge.grant_peer('$shop'), converge.add_peer('$shop', '$word user=$shop')");
-		q1($shop,
+		q1( $shop,
 			"SELECT converge.join_group('$shop', 'inbound user=$shop', '$address user=$shop',
 				ddl => true)");
 	}
@@ -117,8 +118,9 @@ sub readings
 	my @shops = map {
 		[
 			split /\|/,
-			q1($_,
-				'SELECT sum(bytes), pg_database_size(current_database()) FROM converge.stat_traffic')
+			q1( $_,
+				'SELECT sum(bytes), pg_database_size(current_database()) FROM converge.stat_traffic'
+			)
 		]
 	} @{ $chain->{shops} };
 	return cpu($chain->{server}), map {
@@ -134,8 +136,10 @@ sub sell
 	my @shops = @{ $chain->{shops} };
 	my @before = readings($chain);
 	my @clients = map {
-		start_pgbench($shops[ $_ - 1 ],
-			'-f', $sale, '-D', "shop=$_", '-R', $SALES_A_SECOND / @shops, '-T', $seconds)
+		start_pgbench(
+			$shops[ $_ - 1 ], '-f', $sale, '-D',
+			"shop=$_", '-R', $SALES_A_SECOND / @shops, '-T',
+			$seconds)
 	} 1 .. @shops;
 	my $sales = sum(map { (finish_pgbench($_))[1] } @clients);
 	settle($chain);
@@ -170,7 +174,8 @@ sub compare_sales
 		drop_chains();
 	}
 	my ($full, $branch) = @figures{qw(inbound branch)};
-	row("$size shops: the office's CPU ms for a sale", '%.2f', map { 1000 * $_->[0] } $full, $branch);
+	row("$size shops: the office's CPU ms for a sale",
+		'%.2f', map { 1000 * $_->[0] } $full, $branch);
 	row("$size shops: bytes that a shop receives for a sale", '%.0f', $full->[1], $branch->[1]);
 	row("$size shops: bytes that its disk grows by", '%.0f', $full->[2], $branch->[2]);
 	return;
@@ -184,7 +189,8 @@ sub serving_memory
 	my ($office, $most) = ($chain->{office}, 0);
 	my $memory = q{SELECT max(substring(pg_read_file('/proc/' || pid || '/status', 0, 4096, true)
 		FROM 'RssAnon:\s+(\d+)')::int) / 1024.0 FROM pg_stat_activity WHERE usename ~ '_\d+$'};
-	as_app($office, "INSERT INTO line SELECT -i, 1 + i % 2, 0, i, i FROM generate_series(1, $LARGE) i");
+	as_app($office,
+		"INSERT INTO line SELECT -i, 1 + i % 2, 0, i, i FROM generate_series(1, $LARGE) i");
 	until (q1($chain->{shops}[1], 'SELECT count(*) FROM line WHERE sale = -1'))
 	{
 		$most = max($most, q1($office, $memory));

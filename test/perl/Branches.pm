@@ -76,6 +76,14 @@ sub login
 	return bless { %$office, user => $name }, ref $office;
 }
 
+# Is a text in the data directory or the log of a node?
+sub has_in_files
+{
+	my ($self, $name, $text) = @_;
+	$self->node($name)->sql('CHECKPOINT');
+	return system('grep', '-rqsF', $text, $self->{$name}->data_dir, $self->{$name}->logfile) == 0;
+}
+
 # Waits until the office and these shops, or all that run, have each other's changes.
 sub sync
 {

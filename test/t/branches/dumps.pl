@@ -31,7 +31,8 @@ is($office->sql('SELECT owns FROM converge.branch_values'), '{8}', 'nor does a d
 $chain->create_database('office');
 system_or_bail(qw(pg_restore -d), $office->connstr, "$dir/all");
 $office->wait_for('SELECT converge.ready()');
-is($office->sql($terms), $dumped, 'an office that is restored into an empty database has the terms');
+is($office->sql($terms), $dumped,
+	'an office that is restored into an empty database has the terms');
 $office->sql('CREATE ROLE leeds LOGIN');
 $chain->list_shops(leeds => 'branch');
 $chain->start_shop('leeds')->wait_joined;

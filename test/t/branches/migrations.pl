@@ -28,8 +28,12 @@ sub state_of
 }
 
 is(state_of($owner, $_), '2BP01', "$_ is refused")
-  for (map { "ALTER TABLE sale $_" } 'DROP shop', 'ALTER shop DROP NOT NULL',
-	'ALTER shop TYPE int2', 'ALTER shop TYPE text', 'ALTER shop TYPE int8 USING shop + 1',
+  for (
+	map { "ALTER TABLE sale $_" } 'DROP shop',
+	'ALTER shop DROP NOT NULL',
+	'ALTER shop TYPE int2',
+	'ALTER shop TYPE text',
+	'ALTER shop TYPE int8 USING shop + 1',
 	'DROP CONSTRAINT sale_pkey, ADD n serial PRIMARY KEY'),
   'DROP INDEX sale_shop_split_key', q{SELECT converge.change_key('sale')},
   q{SELECT converge.set_table_options('sale', on_delete => 'lww')};
@@ -62,8 +66,11 @@ $chain->sync;
 $leeds->wait_for('SELECT NOT EXISTS (SELECT FROM converge.pending_commands)');
 is($leeds->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'),
 	q{}, 'it has run all commands that it missed');
-is($leeds->sql(q{SELECT count(*) FROM pg_constraint WHERE conrelid = 'sale'::regclass
-	AND contype = 'f' AND convalidated}), 2, 'foreign keys are valid without their parents');
+is( $leeds->sql(
+		q{SELECT count(*) FROM pg_constraint WHERE conrelid = 'sale'::regclass
+	AND contype = 'f' AND convalidated}),
+	2,
+	'foreign keys are valid without their parents');
 is($leeds->sql('SELECT id FROM sale ORDER BY id'), "1\n3", 'its rows have stayed');
 is($leeds->sql('SELECT count(*) FROM pg_matviews WHERE NOT ispopulated'),
 	2, 'views that fail on its rows are unpopulated');
@@ -71,9 +78,11 @@ is(state_of($leeds->as_owner, 'DELETE FROM sale WHERE id = 3; REFRESH MATERIALIZ
 	'00000', 'it can refresh one for itself');
 my $key = q{SELECT key, on_delete FROM converge.tables WHERE "table" = 'price'::regclass};
 is($leeds->sql($key), $office->sql($key), 'it has followed a change of key that did not wait');
-is($leeds->sql(q{SELECT DISTINCT code FROM converge.diagnostics
+is( $leeds->sql(
+		q{SELECT DISTINCT code FROM converge.diagnostics
 	WHERE code IN ('rows_orphaned', 'branch_foreign_key')}),
-	'branch_foreign_key', 'check() warns of the foreign key, and not of orphans');
+	'branch_foreign_key',
+	'check() warns of the foreign key, and not of orphans');
 
 $owner->sql(q{SELECT converge.set_table_options('sale', 'row')});
 $leeds->sql('INSERT INTO sale VALUES (4, 7, NULL, NULL)');

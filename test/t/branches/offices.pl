@@ -37,7 +37,10 @@ $office->runs_ok(q{SET converge.write_consistency = 'all'; INSERT INTO sale VALU
 
 $office->sql(q{SELECT converge.expel_peer('leeds')});
 ok($spare->wait_for('SELECT state FROM converge.branches', 'removed'), 'its row stays');
-$spare->fails_ok(q{SELECT converge.membership('{"action": "admit", "name": "leeds"}')},
-	'42501', qr/for branch "leeds"/, 'and no other node gets its name');
+$spare->fails_ok(
+	q{SELECT converge.membership('{"action": "admit", "name": "leeds"}')},
+	'42501',
+	qr/for branch "leeds"/,
+	'and no other node gets its name');
 
 done_testing();

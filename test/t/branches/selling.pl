@@ -99,10 +99,7 @@ $chain->sync;
 is($office->sql(q{SELECT count(*) FROM converge.notes WHERE kind = 'partition_removed'}),
 	2, 'the notes of branches pass');
 
-$leeds->sql('CHECKPOINT');
-my @files = ($leeds->server->data_dir, $leeds->server->logfile);
-isnt(system('grep', '-rq', 'SECRET', @files), 0, 'no other row is in the files of a branch');
-$york->sql('CHECKPOINT');
-is(system('grep', '-rq', 'SECRET', $york->server->data_dir), 0, 'that search finds rows');
+ok(!$chain->has_in_files('leeds', 'SECRET'), 'no other row is in the files of a branch');
+ok($chain->has_in_files('york', 'SECRET'), 'that search finds rows');
 
 done_testing();

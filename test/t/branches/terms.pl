@@ -15,7 +15,8 @@ my $chain = Branches->new(
 my $office = $chain->node('office');
 my $owner = $office->as_owner;
 my $bath = $chain->open_full_shop('bath');
-my $terms = q{SELECT string_agg(b::text, ' ' ORDER BY b."table"::text) FROM converge.branch_tables b};
+my $terms =
+  q{SELECT string_agg(b::text, ' ' ORDER BY b."table"::text) FROM converge.branch_tables b};
 my $keys = q{SELECT string_agg(concat_ws(' ', "table", key, on_delete), ', ' ORDER BY "table"::text)
 	FROM converge.tables WHERE "table"::text IN ('sale', 'stock')};
 
@@ -32,11 +33,16 @@ sub state_of
 sub access { return "SELECT converge.set_branch_access($_[0])" }
 
 for (
-	[ q{'sale', 'some'}, '22023' ], [ q{'sale', 'own', 'all', 'shop'}, '22023' ],
-	[ q{'sale', 'own'}, '22023' ], [ q{'sale', 'all', by => 'shop'}, '22023' ],
-	[ q{'sale', 'all', deletes => true}, '22023' ], [ q{'sale', 'own', by => 'nil'}, '42703' ],
-	[ q{'sale', 'own', by => 'item'}, '42P16' ], [ q{'sale', 'own', by => 'day'}, '42P16' ],
-	[ q{'sale', 'own', by => 'twice'}, '42P16' ], [ q{'heap', 'own', by => 'shop'}, '42P16' ])
+	[ q{'sale', 'some'}, '22023' ],
+	[ q{'sale', 'own', 'all', 'shop'}, '22023' ],
+	[ q{'sale', 'own'}, '22023' ],
+	[ q{'sale', 'all', by => 'shop'}, '22023' ],
+	[ q{'sale', 'all', deletes => true}, '22023' ],
+	[ q{'sale', 'own', by => 'nil'}, '42703' ],
+	[ q{'sale', 'own', by => 'item'}, '42P16' ],
+	[ q{'sale', 'own', by => 'day'}, '42P16' ],
+	[ q{'sale', 'own', by => 'twice'}, '42P16' ],
+	[ q{'heap', 'own', by => 'shop'}, '42P16' ])
 {
 	is(state_of($owner, access($_->[0])), $_->[1], "set_branch_access($_->[0]) is refused");
 }
@@ -71,8 +77,10 @@ my $before = $office->sql($sent);
 $owner->sql($calls);
 $office->sql(q{SELECT converge.add_branch('leeds', '{7}')});
 is($office->sql($sent), $before, 'repeated calls send nothing');
-like($office->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'branch_table_unset'}),
-	qr/no rows of public.heap,/, 'check() names the table without access');
+like(
+	$office->sql(q{SELECT finding FROM converge.diagnostics WHERE code = 'branch_table_unset'}),
+	qr/no rows of public.heap,/,
+	'check() names the table without access');
 
 # concurrent calls at two offices, one of which has renamed the table and its column
 $bath->pause('office');
@@ -82,13 +90,15 @@ $bath->as_owner->sql('ALTER TABLE sale RENAME shop TO store; ALTER TABLE sale RE
 $owner->sql(access(q{'sale', 'own', 'own', 'shop', false}));
 $bath->resume('office');
 $office->resume('bath');
+$office->wait_for(q{SELECT to_regclass('sales') IS NOT NULL});
 $chain->sync;
 like($_->sql($terms), qr/\(sales,own,own,store,f,t\)/, 'the later call wins')
   for $office, $bath, $leeds;
 
 $owner->sql(q{DROP TABLE price; CREATE TABLE price (item text PRIMARY KEY)});
 $chain->sync;
-like($_->sql($terms), qr/\(price,none,none,,f,f\)/, 'a new table has no access') for $office, $leeds;
+like($_->sql($terms), qr/\(price,none,none,,f,f\)/, 'a new table has no access')
+  for $office, $leeds;
 is($office->sql('SELECT count(*) FROM converge.branch_access'), 2, 'the dropped one has left none');
 
 done_testing();

@@ -1,55 +1,18 @@
-# docs/operations/chain.md works as it is typed, on servers that authenticate as Debian's do.
+# docs/operations/chain.md works as it is typed for shops that hold all rows, on servers that
+# authenticate as Debian's do.
 use strict;
 use warnings;
-use Manual;
-use PostgreSQL::Test::Utils;
+use ChainManual;
 use Test::More;
 
-sub blocks
-{
-	my ($heading, $shop) = @_;
-	return map { s/leeds/$shop/gr } Manual::blocks('docs/operations/chain.md', $heading);
-}
-
-my $servers = Manual->new;
-$servers->add_like_debian($_) for qw(office leeds york);
+my $servers = ChainManual->new;
 my ($office, $leeds, $york) = map { $servers->node($_) } qw(office leeds york);
-
-sub type
-{
-	my ($node, $commands) = @_;
-	local @ENV{qw(PGHOST PGPORT)} = ($node->server->host, $node->server->port);
-	return $servers->shell($node->name, $commands);
-}
-
-sub configure
-{
-	my ($node, $lines) = @_;
-	return $node->server->append_conf('postgresql.conf',
-		$servers->fill_in($lines =~ s/'\*'/'127.0.0.1'/r) . "converge.max_retry_interval = '1s'");
-}
-
-my ($settings, $hba, $commands) = blocks('The office');
-type($office, 'createuser app; createdb -O app shop');
-$office->sql('SET ROLE app; CREATE TABLE sale (id serial PRIMARY KEY)');
-configure($office, $settings);
-$office->server->append_conf('pg_hba.conf', $hba);
-$servers->restart('office');
-type($office, $commands);
+$servers->open_office('CREATE TABLE sale (id serial PRIMARY KEY)');
 ok($office->happens('SELECT converge.ready()'), 'the office creates the group alone');
 
 for my $shop ($leeds, $york)
 {
-	my ($item, $line, $admit) = blocks('Admitting a shop', $shop->name);
-	my ($own, $create) = blocks('The shop', $shop->name);
-	chomp $item;
-	$settings =~ s/^(converge.peers = .*)'/$1, $item'/m;
-	configure($office, $settings);
-	$office->server->append_conf('pg_hba.conf', $line);
-	type($office, $admit);
-	configure($shop, $own);
-	$servers->restart($shop->name);
-	type($shop, $create);
+	$servers->open_shop($shop->name, ChainManual::steps('Shops that hold all rows', $shop->name));
 	ok($shop->happens('SELECT converge.ready()'), $shop->name . ' joins');
 	$shop->sql('INSERT INTO sale DEFAULT VALUES');
 }
@@ -64,15 +27,15 @@ ok($_->happens(q{SELECT finding FROM converge.diagnostics WHERE level <> 'ok'}, 
 	$_->name . ' has no warnings')
   for $office, $leeds;
 
-type($office, 'dropdb --force shop; createdb -O app shop');
+$servers->type(office => 'dropdb --force shop; createdb -O app shop');
 $_->sql('INSERT INTO sale DEFAULT VALUES') for $leeds, $york;
 $office->sql('CREATE EXTENSION pg_converge');
-type($office, blocks('A lost office', 'leeds'));
+$servers->type(office => ChainManual::steps('A lost office', 'leeds'));
 ok($office->happens('SELECT converge.ready()'), 'the office is rebuilt');
 ok($_->happens('SELECT count(*) FROM sale', '4'), $_->name . ' has the unsent sales')
   for $office, $leeds, $york;
 
-type($office, blocks('A stolen shop', 'leeds'));
+$servers->type(office => ChainManual::steps('A stolen shop', 'leeds'));
 $office->sql('INSERT INTO sale DEFAULT VALUES');
 $york->wait_for('SELECT count(*) FROM sale', '5');
 ok($office->happens(q{SELECT count(*) FROM pg_stat_activity WHERE usename = 'leeds'}, '0'),
