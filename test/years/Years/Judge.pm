@@ -7,6 +7,7 @@ use warnings;
 use List::Util qw(uniq);
 use Time::HiRes qw(time);
 use Years::Application;
+use Years::Branch;
 use Years::Errors;
 
 # The manual leaves these findings to a person.  This is what the shop's operator makes of each: he
@@ -52,7 +53,7 @@ sub verdict
 	$site->{open} = 0;
 	$site->wait_for(60, sub { $site->is_idle })
 	  or push @wrong, [ 'writes', 'a transaction does not end' ];
-	push @wrong, $self->eventually($_) for qw(check states rows erased schemas options);
+	push @wrong, $self->eventually($_) for qw(check states rows branches erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
 	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes costs);
@@ -187,6 +188,8 @@ sub rows
 				  $self->tables($_[0]));
 		});
 }
+
+sub branches { my ($self) = @_; return Years::Branch::faults($self->{site}) }
 
 # The statements of pg_dump, without what is each node's own: the roles of its peers, and the labels
 # that say when it has changed a table.

@@ -67,6 +67,12 @@ my %CLASSES = (
 	renumbering =>
 	  { convert_key => 'ALTER TABLE person ALTER id TYPE bigint USING id + 100000000' },
 
+	# these change the table to which a branch writes
+	branch => {
+		convert_purchase => 'ALTER TABLE purchase ALTER cents TYPE bigint USING cents * 100',
+		widen_shop => 'ALTER TABLE purchase ALTER shop TYPE bigint, ADD paid# bool DEFAULT true'
+	},
+
 	# these move rows to which all nodes write
 	busy => {
 		replace_column => 'ALTER TABLE item ADD wide bigint; UPDATE item SET wide = price;

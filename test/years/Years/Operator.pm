@@ -12,6 +12,7 @@ use List::Util qw(all any max);
 use Time::HiRes qw(time);
 use Years::Age;
 use Years::Application;
+use Years::Branch;
 use Years::Migrations;
 use Years::Obstacles;
 use Years::Waits;
@@ -73,7 +74,7 @@ sub step
 	local $self->{overlaps} = $step =~ s/\s*&$//;
 	my ($action, @words) = split ' ', $step;
 	my $method = $self->can("do_$action") or die "there is no action \"$action\"\n";
-	my @new = $action =~ /^(join|clone|witness|inbound)$/ ? shift @words : ();
+	my @new = $action =~ /^(join|clone|witness|inbound|branch)$/ ? shift @words : ();
 	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
 	my $held = delete $self->{held};
 	@$site{qw(steps step_began)} = ($site->{steps} + 1, time);
@@ -552,6 +553,29 @@ sub do_inbound
 	return $self->await_call($node);
 }
 
+# A branch joins that holds only some rows (Branch.pm).  A history has at most one.
+sub do_branch
+{
+	my ($self, $name, $office) = @_;
+	my $site = $self->{site};
+	return 'the group was made by calls' if !$self->{by_settings};
+	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
+	$site->sql($_, 'CREATE ROLE till LOGIN') for $site->present;
+	$site->sql($office, $Years::Branch::TERMS, user => 'app');
+	$site->sql($office, "SELECT converge.add_branch('$name', '{7}')");
+	my $node = $self->new_node(
+		$name,
+		kind => 'branch',
+		owes => 'join',
+		member => $office,
+		office => $office);
+	$site->link_quality(0, $node->{number}, loss => 1000);
+	$site->sql($node, 'CREATE ROLE till LOGIN');
+	push @{ $office->{listed} }, $node;
+	$site->configure($office);
+	return $self->await_call($node);
+}
+
 # Before a node goes, the others become the voters if it is one.
 sub relieve
 {
@@ -676,7 +700,7 @@ sub do_late_key
 	return;
 }
 
-sub has_tables { my ($node) = @_; return at_work($node) && $node->{kind} ne 'witness' }
+sub has_tables { my ($node) = @_; return at_work($node) && $node->{kind} !~ /witness|branch/ }
 
 # The job works whenever its node takes writes, until the history ends.
 sub do_job

@@ -8,7 +8,7 @@
 #	cut       "all" or "some" of its lines are; paused: its links are
 #	stops, started_at     how often its server has been stopped, and when it was last started
 #	gone      it has left, or is lost for good
-#	kind      full, witness or inbound; an inbound node has an office
+#	kind      full, witness, inbound or branch; the last two have an office
 #	owes      the call that it has yet to finish: join, leave, or sync after a restore
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
@@ -20,6 +20,7 @@ use warnings;
 use parent 'Torture::Lab';
 use Time::HiRes qw(time);
 use Years::Application;
+use Years::Branch;
 use Years::Clients;
 use Years::Jobs;
 use Years::Obstacles;
@@ -70,7 +71,7 @@ sub members
 sub with_tables
 {
 	my ($self) = @_;
-	return grep { $_->{kind} ne 'witness' } $self->members;
+	return grep { $_->{kind} !~ /witness|branch/ } $self->members;
 }
 
 sub writable
@@ -150,10 +151,13 @@ sub configure
 {
 	my ($self, $node) = @_;
 	return if !$node->{listed};
-	my $role = $node->{office} ? 'courier' : undef;
-	my $peers = join ', ',
-	  map { "$_->{name}=" . ($_->{office} ? 'inbound user=courier' : $self->conninfo($_, $role)) }
-	  @{ $node->{listed} };
+	my %roles = (inbound => 'courier', branch => 'till');
+	my $role = $roles{ $node->{kind} };
+	my $word = sub { $_[0] == $node ? 'inbound' : $_[0]{kind} };
+	my $peers = join ', ', map {
+		"$_->{name}="
+		  . ($_->{office} ? $word->($_) . " user=$roles{ $_->{kind} }" : $self->conninfo($_, $role))
+	} @{ $node->{listed} };
 	my $options = $node->{kind} eq 'witness' ? 'witness' : $node->{member} ? 'join_only' : '';
 	open my $conf, '>>', "$node->{data}/postgresql.conf" or die "$node->{data}: $!\n";
 	print $conf "converge.node_name = '$node->{name}'\nconverge.peers = '$peers'\n",
@@ -333,6 +337,7 @@ sub pause
 	my $writes = $self->{open} && ($busy || $self->{pauses}++ % 4 == 0);
 	$self->carry_on;
 	$_->work($self, $self->writable) for $writes ? @$self{qw(application jobs)} : ();
+	Years::Branch::work($self) if $writes;
 	$self->pursue($_) for grep { $_->{owes} } $self->present;
 	return $self->SUPER::pause($seconds);
 }

@@ -1,0 +1,84 @@
+# The till of a branch, and what must hold for it in the end.
+#
+# A branch owns the shop number 7.  It writes only its own purchases, and reads the tables that most
+# migrations change.  Its office enters purchases of another shop.
+package Years::Branch;
+
+use strict;
+use warnings;
+
+our $TERMS = q{CREATE TABLE purchase (id bigserial PRIMARY KEY, shop int NOT NULL, token text,
+		cents int DEFAULT 1);
+	SELECT converge.set_branch_access('purchase', 'own', 'own', by => 'shop');
+	SELECT converge.set_branch_access(t, 'all') FROM unnest('{item,event,tally}'::regclass[]) t};
+
+sub branches
+{
+	my ($site) = @_;
+	return grep { $_->{kind} eq 'branch' } $site->members;
+}
+
+sub sell
+{
+	my ($site, $node, $shop) = @_;
+	return if !$node->{up} || $node->{frozen} || $site->{clients}->is_busy($node, 'till');
+	my $token = 'sale ' . ++$site->{sales};
+	my $sql = "INSERT INTO purchase (shop, token) VALUES ($shop, '$token')";
+	return $site->{clients}->begin(
+		$site, $node, 'till',
+		{
+			role => 'write',
+			kind => 'purchase',
+			sale => $token,
+			uses => ['purchase'],
+			parts => [$sql]
+		});
+}
+
+sub work
+{
+	my ($site) = @_;
+	for my $branch (grep { !$_->{owes} } branches($site))
+	{
+		sell($site, $branch, 7);
+		sell($site, $branch->{office}, 8);
+	}
+	return;
+}
+
+# Returns a line for each row of a node, as far as a condition on purchases lets it.
+sub rows
+{
+	my ($site, $node, $condition) = @_;
+	return $site->column(
+		$node,
+		join ' UNION ALL ',
+		map { "SELECT (to_jsonb(t) - '_converge')::text FROM $_" } 'item t',
+		'event t', 'tally t', "purchase t WHERE $condition");
+}
+
+# A branch has exactly its subset, and its office has all confirmed sales.
+sub faults
+{
+	my ($site) = @_;
+	my @faults;
+	for my $branch (branches($site))
+	{
+		my ($name, $office, %surplus) = @$branch{qw(name office)};
+		$surplus{$_}++ for rows($site, $branch, 'true');
+		$surplus{$_}-- for rows($site, $office, 'shop = 7');
+		push @faults, map { ($surplus{$_} > 0 ? "$name has " : "$name lacks ") . $_ }
+		  grep { $surplus{$_} } sort keys %surplus;
+		push @faults, map { "$name has rows of $_" }
+		  grep { $site->value($branch, "SELECT count(*) FROM $_") } qw(mark orders person);
+
+		my %there = map { $_ => 1 } $site->column($office, 'SELECT token FROM purchase');
+		my @sold = grep { $_->{sale} && $_->{node} == $branch && $_->{status} eq 'ok' }
+		  $site->{clients}->tasks;
+		push @faults, @sold ? () : "$name has sold nothing",
+		  map { "lost: $_->{sale}" } grep { !$there{ $_->{sale} } } @sold;
+	}
+	return @faults;
+}
+
+1;
