@@ -79,6 +79,7 @@ missing_packages()
 		perl -MIPC::Run -e 1 2>/dev/null || echo libipc-run-perl
 		command -v git >/dev/null || echo git
 		command -v openssl >/dev/null || echo openssl
+		command -v zstd >/dev/null || echo zstd
 	fi
 	if [ -n "$want_coverage" ]; then
 		command -v lcov >/dev/null || echo lcov

@@ -26,6 +26,8 @@
 #                             has bound the prepared statement of this name
 #   metered NAME              "ok BYTES ROUND-TRIPS" of the connection that has
 #                             ended last, or "ok" if none has since the last call
+#   record NAME PREFIX        write what the server sends on each new connection
+#                             to a file of its own, PREFIX.1, PREFIX.2, ...
 #   quit
 #
 # "The server" is the target; its answers are the direction that faults hit.
@@ -123,6 +125,7 @@ sub command
 	elsif ($cmd eq 'carried') { return 'ok ' . ($l->{carried} // 0) }
 	elsif ($cmd eq 'meter') { $l->{bind} = qr/B....\x00\Q$arg[0]\E\x00/s }
 	elsif ($cmd eq 'metered') { return 'ok' . (delete $l->{metered} // '') }
+	elsif ($cmd eq 'record') { $l->{record} = $arg[0] }
 	else { return "error unknown command $cmd" }
 	return 'ok';
 }
@@ -139,6 +142,8 @@ sub accept_on
 	$side{$c} = { sock => $client, peer => $s, link => $name, server => 0, due => [], size => 0 };
 	$side{$s} = { sock => $server, peer => $c, link => $name, server => 1, due => [], size => 0 };
 	$side{$c}{meter} = $side{$s}{meter} = { bytes => 0, trips => 0 } if $l->{bind};
+	return if !$l->{record};
+	open $side{$s}{record}, '>:raw', "$l->{record}." . ++$l->{recorded} or die "$l->{record}: $!\n";
 }
 
 # Bytes from the server on their way: what the faults make of them.  Returns
@@ -209,6 +214,7 @@ sub read_from
 		return;
 	}
 	meter($l, $s, $bytes) if $s->{meter};
+	syswrite $s->{record}, $bytes if $s->{record};
 	my $drop;
 	($bytes, $drop) = fault($l, $bytes) if $s->{server};
 	if ($s->{server} && $l->{trickle})

@@ -1,0 +1,527 @@
+# Carries out a history of a chain on real servers: one or two offices, and branches that reach them
+# through proxy.pl.
+#
+#   my $chain = Chains->new($name);
+#   my @wrong = $chain->live(Chains::Plan::steps($seed, 12));
+#
+# The step "cut leeds" calls do_cut('leeds').  Each write is judged at once by Chains::Terms, and
+# entered in a ledger, with which Chains::Judge compares the nodes in the end.
+#
+# A branch learns of new terms late.  So a write must succeed if the terms of the branch's last sync
+# allow it, and must fail if the newest forbid it.  That relies on terms that only grow, as does the
+# search for secrets, which is made before each change of the terms.
+package Chains;
+
+use strict;
+use warnings;
+use parent 'Configured';
+use Chains::Judge;
+use Chains::Schema;
+use Chains::Secrets;
+use Chains::Terms;
+use Dumps qw(run_client);
+use File::Path qw(remove_tree);
+use Gaps;
+use IPC::Run ();
+use List::Util qw(all any);
+use PostgreSQL::Test::Utils ();
+use Test::More;
+use Time::HiRes qw(time);
+
+my $last_port = 41000;
+
+# Servers are named after the history, so that their logs stay apart.
+sub new
+{
+	my ($class, $name) = @_;
+	return bless {
+		history => $name,
+		folder => PostgreSQL::Test::Utils::tempdir_short(),
+		terms => Chains::Terms->new,
+		(map { $_ => [] } qw(offices branches ledger wrong)),
+		map { $_ => {} } qw(known backups seen counts)
+	}, $class;
+}
+
+sub offices { my ($self) = @_; return @{ $self->{offices} } }
+sub branches { my ($self) = @_; return @{ $self->{branches} } }
+sub ledger { my ($self) = @_; return @{ $self->{ledger} } }
+sub terms { my ($self) = @_; return $self->{terms} }
+sub is_branch { my ($self, $name) = @_; return exists $self->{known}{$name} }
+sub is_up { my ($self, $name) = @_; return $self->{$name}{_pid} }
+
+# How often each thing has happened, by which a test knows that it has tested something.
+sub counts { my ($self) = @_; return $self->{counts} }
+
+sub fault
+{
+	my ($self, @lines) = @_;
+	push @{ $self->{wrong} }, map { "step $self->{number}: $_" } @lines;
+	return;
+}
+
+# Runs the steps, and returns what is wrong.
+sub live
+{
+	my ($self, @steps) = @_;
+	eval {
+		for my $step (@steps, 'sync', 'judge')
+		{
+			my ($action, @words) = split ' ', $self->{step} = $step;
+			note ++$self->{number}, ": $step";
+			my $method = $self->can("do_$action") or die "there is no such step\n";
+			$self->$method(@words);
+		}
+		1;
+	} or $self->fault("$self->{step}: $@", eval { Chains::Judge::health($self) });
+	Psql::disconnect();
+	for my $server (map { $self->{$_} } $self->offices, $self->branches)
+	{
+		$server->stop('immediate');
+		remove_tree($server->data_dir) if !@{ $self->{wrong} };
+	}
+	remove_tree($self->{folder});
+	return @{ $self->{wrong} };
+}
+
+sub DESTROY
+{
+	my ($self) = @_;
+	local ($?, $@);
+	eval { IPC::Run::kill_kill($self->{proxy}{harness}) } if $self->{proxy};
+	return;
+}
+
+# --- servers and links ------------------------------------------------------------------------
+
+sub add
+{
+	my ($self, $name) = @_;
+	my $server = $self->{$name} = Converge::new_server("$self->{history}_$name",
+		conf => "wal_level = replica\nmax_wal_senders = 4\n");
+	$server->start;
+	Converge::create_roles($server);
+	$self->create_database($name);
+	return $self->node($name);
+}
+
+sub proxy
+{
+	my ($self, $command) = @_;
+	my $proxy = $self->{proxy} //= { in => '', out => '' };
+	$proxy->{harness} //= IPC::Run::start([ $^X, $INC{'Chains.pm'} =~ s/Chains\.pm$/proxy.pl/r ],
+		'<', \$proxy->{in}, '>', \$proxy->{out});
+	@$proxy{qw(in out)} = ("$command\n", '');
+	$proxy->{harness}->pump until $proxy->{out} =~ /\n/;
+	return $proxy->{out} =~ /^ok/ || die "proxy: $command: $proxy->{out}\n";
+}
+
+# Returns the item by which a branch reaches an office, over a link that is recorded.
+sub link_to
+{
+	my ($self, $branch, $office) = @_;
+	my ($folder, $port, $server) = ($self->{folder}, ++$last_port, $self->{$office});
+	$self->proxy(sprintf "link $branch>$office $folder/.s.PGSQL.$port %s/.s.PGSQL.%d",
+		$server->host, $server->port);
+	$self->proxy("record $branch>$office $folder/$branch.from.$office");
+	return "$office=host=$folder port=$port dbname=shop user=$branch";
+}
+
+sub list_members
+{
+	my ($self) = @_;
+	$self->configure($_, [ $self->offices, map { "$_=branch user=$_" } $self->branches ])
+	  for $self->offices;
+	return;
+}
+
+sub do_found
+{
+	my ($self, @offices) = @_;
+	$self->{offices} = \@offices;
+	$self->add($_)->sql('CREATE EXTENSION pg_converge') for @offices;
+	$self->list_members;
+	$self->group(@offices);
+	my $access = \%Chains::Schema::ACCESS;
+	$self->migrate('office', join ';', $Chains::Schema::TABLES,
+		map { $self->access_call($_, split ' ', $access->{$_}[0]) } sort keys %$access);
+	return;
+}
+
+# Is given pairs of a branch and its value.  The branches join at the same time.
+sub do_open
+{
+	my ($self, %value) = @_;
+	my @names = sort keys %value;
+	for my $name (@names)
+	{
+		$self->node($_)->sql("CREATE ROLE $name LOGIN") for $self->offices;
+		$self->do_values('office', $name, $value{$name});
+		$self->add($name);
+		push @{ $self->{branches} }, $name;
+	}
+	$self->list_members;
+	for my $name (@names)
+	{
+		$self->configure($name,
+			[ "$name=inbound user=$name", map { $self->link_to($name, $_) } $self->offices ]);
+		$self->node($name)->sql("CREATE ROLE $name LOGIN; CREATE EXTENSION pg_converge");
+		$self->{known}{$name} = $self->terms->copy;
+	}
+	$self->node($_)->wait_joined for @names;
+	return;
+}
+
+# --- outages, which last until "mend" ---------------------------------------------------------
+
+sub do_cut
+{
+	my ($self, $branch, @offices) = @_;
+	$self->proxy("cut $branch>$_") for @offices ? @offices : $self->offices;
+	return;
+}
+
+# A connection of the branch breaks after so many more bytes.
+sub do_break
+{
+	my ($self, $branch, $bytes) = @_;
+	$self->proxy("truncate $branch>$_ $bytes") for $self->offices;
+	return;
+}
+
+sub do_close { my ($self, $name) = @_; return $self->{$name}->stop }
+
+sub start
+{
+	my ($self, $name) = @_;
+	return if $self->is_up($name);
+	$self->{$name}->start;
+	return $self->node($name)->wait_ready;
+}
+
+sub do_crash
+{
+	my ($self, $name) = @_;
+	$self->{$name}->stop('immediate');
+	return $self->start($name);
+}
+
+# Calls pause() or resume() of each office for the other.
+sub between_offices
+{
+	my ($self, $method) = @_;
+	my ($first, $second) = $self->offices;
+	for my $pair ($second ? ([ $first, $second ], [ $second, $first ]) : ())
+	{
+		my $node = $self->node($pair->[0]);
+		$node->wait_for("SELECT count(*) FROM converge.stat_peers WHERE name = '$pair->[1]'", 1);
+		$node->$method($pair->[1]);
+	}
+	return;
+}
+
+# The offices take nothing from each other.
+sub do_part
+{
+	my ($self) = @_;
+	$self->{parted} = 1;
+	return $self->between_offices('pause');
+}
+
+# The offices' logs lose all that they have.
+sub do_age
+{
+	my ($self) = @_;
+	return cut_log(map { $self->node($_) } $self->offices);
+}
+
+sub sync_offices
+{
+	my ($self) = @_;
+	return if $self->offices < 2;
+	$self->between_offices('resume') if delete $self->{parted};
+	for my $clock (map { $self->node($_)->clock } $self->offices)
+	{
+		$self->node($_)->wait_for(
+			"SELECT progress OPERATOR(converge.>=) '$clock'
+			AND NOT EXISTS (SELECT FROM converge.pending_commands) FROM converge.node_info()"
+		) for $self->offices;
+	}
+	return;
+}
+
+sub do_mend
+{
+	my ($self) = @_;
+	for my $branch ($self->branches)
+	{
+		$self->proxy("heal $branch>$_") for $self->offices;
+		$self->start($branch);
+	}
+	$self->between_offices('resume') if delete $self->{parted};
+	return;
+}
+
+sub do_sync
+{
+	my ($self) = @_;
+	$self->do_mend;
+	$self->sync_offices;
+	for my $name ($self->branches)
+	{
+		$self->node($name)->wait_synced;
+		$self->{known}{$name} = $self->terms->copy;
+	}
+	return;
+}
+
+# --- terms and migrations ---------------------------------------------------------------------
+
+# Runs a transaction as the owner, while the offices are in sync.
+sub migrate
+{
+	my ($self, $office, $sql) = @_;
+	$self->sync_offices;
+	my $printed = $self->node($office)->as_owner->sql("BEGIN; $sql; COMMIT");
+	$self->sync_offices;
+	return grep { length } split /\n/, $printed;
+}
+
+# Changes the judge's terms, and returns the call that does the same at an office.
+sub access_call
+{
+	my ($self, $table, $read, $write, $deletes) = @_;
+	$self->terms->set_access($table, $read, $write, $deletes);
+	return
+		"SELECT converge.set_branch_access('$table', '$read', '$write'"
+	  . ($self->terms->is_split($table) ? q{, by => 'shop'} : '')
+	  . ($deletes ? ', deletes => true)' : ')');
+}
+
+sub do_access
+{
+	my ($self, $office, @access) = @_;
+	$self->search_wire($_) for $self->branches;
+	return $self->migrate($office, $self->access_call(@access));
+}
+
+sub do_values
+{
+	my ($self, $office, $branch, @values) = @_;
+	$self->search_wire($branch) if $self->is_branch($branch);
+	$self->terms->set_values($branch, @values);
+	$self->sync_offices;
+	$self->node($office)->sql("SELECT converge.add_branch('$branch', '{${\ join ',', @values }}')");
+	return $self->sync_offices;
+}
+
+sub do_migrate
+{
+	my ($self, $office, $kind, $table) = @_;
+	my $entry = $self->new_entry($office, 'migrate', $table, 7);
+	my $sql = $Chains::Schema::MIGRATIONS{$kind} =~ s/@/$table/gr =~ s/#/$self->{number}/gr;
+	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table';
+	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}") ];
+	@$entry{qw(action rows)} = ('insert', [ map { "first$_" } @Chains::Schema::SHOPS ])
+	  if $kind eq 'add_table';
+	push @{ $self->{ledger} }, $entry;
+	$self->{counts}{migrations}++;
+	return;
+}
+
+# --- writes -----------------------------------------------------------------------------------
+
+# Returns an entry for the ledger.  Its transaction has to insert the receipt.
+sub new_entry
+{
+	my ($self, $name, $action, $table, $shop) = @_;
+	my $token = "t$self->{number}";
+	my ($own) = $self->is_branch($name) ? $self->terms->owned($name) : $shop;
+	return {
+		%$self{qw(step number)},
+		node => $name,
+		action => $action,
+		table => $table,
+		shop => $shop,
+		token => $token,
+		receipt => "INSERT INTO receipt VALUES ('$token', $own, secret('receipt', $own))"
+	};
+}
+
+# Returns the outcomes that a write may have: "written", or SQLSTATEs.
+sub outcomes
+{
+	my ($self, $name, $action, $table, @shops) = @_;
+	my $known = $self->{known}{$name} or return 'written';
+	my $allow = sub {
+		my ($terms) = @_;
+		return all { $terms->allow($name, $action, $table, $_) } @shops;
+	};
+	return $allow->($self->terms) ? 'written' : (), $allow->($known) ? () : '42501',
+	  $known->has_table($table) ? () : '42P01';
+}
+
+sub do_write
+{
+	my ($self, $name, $action, $table, @shops) = @_;
+	return if !$self->{$name} || !$self->is_up($name);
+	my $entry = $self->new_entry($name, $action, $table, $shops[0]);
+	my $sql = $Chains::Schema::WRITES{$action}->($table, $shops[0], $entry->{token}, $shops[1]);
+
+	# a write that is refused would leave its marker on the branch's disk
+	$sql =~ s/secret\(/concat(/g
+	  if $self->is_branch($name) && !$self->terms->allow($name, 'read', $table, $shops[0]);
+
+	# the variable has the SQLSTATE of the write, and a failed transaction ends with a rollback
+	my (undef, $out, $error) = $self->node($name)->as_owner->try(
+		"BEGIN; SET LOCAL statement_timeout = '${Converge::timeout}s'; $entry->{receipt}; $sql;
+		COMMIT; SELECT 'state', :'LAST_ERROR_SQLSTATE'", on_error_stop => 0);
+	my @rows = split /\n/, $out;
+	my ($state) = (pop @rows // '') =~ /^state\|(\w+)/ or die "no answer: $error\n";
+	my $outcome = $error =~ /ERROR: / ? $state : 'written';
+	$self->judge_markers($name, 'an error', Chains::Secrets::in_text($error))
+	  if $self->is_branch($name);
+	push @{ $self->{ledger} }, { %$entry, rows => \@rows } if $outcome eq 'written';
+	return if $outcome eq 'written' && !@rows;
+	$self->{counts}{ $self->is_branch($name) ? "$outcome at branches" : "$outcome at offices" }++;
+	my @right = $self->outcomes($name, $action, $table, @shops);
+	$self->fault("$self->{step}: $outcome instead of @right $error")
+	  if !any { $_ eq $outcome } @right;
+	return;
+}
+
+# --- restores ---------------------------------------------------------------------------------
+
+sub do_backup
+{
+	my ($self, $name) = @_;
+	$self->start($name);
+	remove_tree(my $path = "$self->{folder}/$name.backup");
+	run_client($self->node($name), qw(pg_basebackup -c fast --no-sync --no-manifest -D), $path);
+	$self->{backups}{$name} = $self->{number};
+	return;
+}
+
+# A node does not join with a dump that has writes which the group lacks.
+sub do_dump
+{
+	my ($self, $name) = @_;
+	$self->do_sync;
+	return run_client($self->node($name), qw(pg_dump -Fc -f), "$self->{folder}/$name.dump", 'shop');
+}
+
+# Stops a branch whose data will be replaced.  It may lose what it has written after this step,
+# unless an office has that.
+sub lose_since
+{
+	my ($self, $name, $number) = @_;
+	$self->{$name}->stop('immediate');
+	$self->judge_markers($name, 'its files', Chains::Secrets::in_files($self->node($name)));
+	my %sent = map { $_ => 1 }
+	  map { split /\n/, $self->node($_)->sql('SELECT token FROM receipt') } $self->offices;
+	$_->{unsent} = 1
+	  for grep { $_->{node} eq $name && $_->{number} > $number && !$sent{ $_->{token} } }
+	  $self->ledger;
+	$self->{counts}{restores}++;
+	return;
+}
+
+# As the manual says, the application returns when the branch is in sync.
+sub do_restore
+{
+	my ($self, $name) = @_;
+	my $data = $self->{$name}->data_dir;
+	$self->lose_since($name, $self->{backups}{$name});
+	remove_tree($data);
+	PostgreSQL::Test::Utils::system_or_bail(qw(cp -a), "$self->{folder}/$name.backup", $data);
+	return $self->do_sync;
+}
+
+# Gives a branch a new database, which the function fills, and waits until it has joined again.
+sub join_again
+{
+	my ($self, $name, $fill) = @_;
+	$self->lose_since($name, 0);
+	$self->{$name}->start;
+	$self->create_database($name);
+	$fill->($self->node($name));
+	$self->do_mend;
+	$self->node($name)->wait_joined;
+	return $self->do_sync;
+}
+
+sub do_load
+{
+	my ($self, $name) = @_;
+	return $self->join_again($name,
+		sub { run_client($_[0], qw(pg_restore -d shop), "$self->{folder}/$name.dump") });
+}
+
+sub do_rebuild
+{
+	my ($self, $name) = @_;
+	return $self->join_again($name, sub { $_[0]->sql('CREATE EXTENSION pg_converge') });
+}
+
+# --- judging ----------------------------------------------------------------------------------
+
+# Reports the markers that a branch may not read, and counts the others.
+sub judge_markers
+{
+	my ($self, $name, $place, @markers) = @_;
+	for my $marker (@markers)
+	{
+		my ($table, $shop, $flood) = split ' ', $marker;
+		next if $self->{seen}{$name}{$place}{$marker}++;
+		$self->{counts}{ ($flood ? 'own markers of floods' : 'own markers') . " in $place" }++,
+		  next
+		  if $self->terms->allow($name, 'read', $table, $shop);
+		$self->fault("$name has a secret of \"$marker\" in $place");
+	}
+	return;
+}
+
+sub search_wire
+{
+	my ($self, $name) = @_;
+	return $self->judge_markers($name, 'its traffic',
+		Chains::Secrets::on_the_wire(glob "$self->{folder}/$name.from.*"));
+}
+
+# Each branch must have been seen to get its own stock, or the search is blind.
+sub search_secrets
+{
+	my ($self, $name) = @_;
+	my $node = $self->node($name);
+	my ($own) = $self->terms->owned($name);
+	$node->sql('CHECKPOINT');
+	$self->search_wire($name);
+	$self->judge_markers($name, 'its files', Chains::Secrets::in_files($node));
+	$self->judge_markers($name, 'its records', Chains::Secrets::in_records($node));
+	$self->fault("the search does not find the stock of $name in $_")
+	  for grep { !$self->{seen}{$name}{$_}{"stock $own"} } 'its traffic', 'its files';
+	return;
+}
+
+# The checks get time, since what one branch has sent has yet to reach the others.
+sub do_judge
+{
+	my ($self) = @_;
+	my ($deadline, $pause, @wrong) = (time + $Converge::timeout / 2);
+	$self->do_sync;
+	while (1)
+	{
+		@wrong =
+		  map { Chains::Judge->can($_)->($self) } qw(subsets transactions ledger counters health);
+		last if !@wrong || time > $deadline;
+		Pace::rest($pause);
+	}
+	$self->fault(@wrong, Chains::Judge::crashes($self));
+	$self->{counts}{"rows of $_ at the office"} +=
+	  $self->node('office')->sql("SELECT count(*) FROM converge.$_")
+	  for qw(quarantine conflicts);
+	$self->search_secrets($_) for $self->branches;
+	return;
+}
+
+1;

@@ -1,0 +1,139 @@
+# Makes the steps of a history from a seed.  A step is a line of words, of which the first names a
+# method do_...() of Chains.pm.  To add a kind of step, write that method, and an episode here.
+package Chains::Plan;
+
+use strict;
+use warnings;
+use Chains::Schema;
+
+our %FIRST_VALUE = (leeds => 7, york => 8, bath => 9);
+my @BRANCHES = sort keys %FIRST_VALUE;
+
+sub pick { my (@choices) = @_; return $choices[ rand @choices ] }
+sub branch { return pick(@BRANCHES) }
+sub office { my ($self) = @_; return pick(@{ $self->{offices} }) }
+sub shop { return pick(@Chains::Schema::SHOPS) }
+
+sub table
+{
+	my ($self) = @_;
+	return pick(qw(sale sale sale visit visit card card stock wage customer remark price),
+		@{ $self->{added} });
+}
+
+# A branch mostly writes what it owns.  Only the first office moves rows, since a row that two nodes
+# move at once is there twice.  For the same reason nobody updates a table without a key.
+sub one_write
+{
+	my ($self) = @_;
+	my $node = pick(@BRANCHES, $self->office, $self->office);
+	my $owns = $self->{owns}{$node};
+	my $shop = $owns && rand() < 0.8 ? pick(@$owns) : pick(shop(), 7 .. 9);
+	my ($action, $table) =
+	  (pick(qw(insert insert insert update update delete count move)), $self->table);
+	return "write $node count stock $shop" if $action eq 'count';
+	return "write office move ${\ pick(qw(sale visit card)) } $shop ${\ shop() }"
+	  if $action eq 'move';
+	$action = 'insert' if "$action $table" eq 'update remark';
+	return "write $node $action $table $shop";
+}
+
+sub writes
+{
+	my ($self) = @_;
+	return map { $self->one_write } 0 .. 3 + rand 8;
+}
+
+sub flood
+{
+	my ($self) = @_;
+	my $node = pick(branch(), $self->office);
+	my $own = $FIRST_VALUE{$node};
+	return "write $node flood visit " . ($own ? "$own $own" : pick(7 .. 9) . ' ' . shop());
+}
+
+sub migration
+{
+	my ($self) = @_;
+	my $kind = pick(sort keys %Chains::Schema::MIGRATIONS);
+	my %table = (
+		truncate => pick(qw(visit customer), @{ $self->{added} }),
+		widen_shop => pick(qw(visit card stock)),
+		backfill => pick(qw(sale visit card wage)),
+		add_table => 'added' . @{ $self->{added} },
+		map { $_ => 'visit' } qw(add_partition drop_partition add_view));
+	my $table = $table{$kind} // $self->table;
+	push @{ $self->{added} }, $table if $kind eq 'add_table';
+	return "migrate ${\ $self->office } $kind $table";
+}
+
+sub more_access
+{
+	my ($self) = @_;
+	my $table = pick(qw(visit stock wage wage customer remark));
+	my $access = $Chains::Schema::ACCESS{$table}[ ++$self->{level}{$table} ] // return;
+	return "access ${\ $self->office } $table $access";
+}
+
+# Nobody ever gets the last value.
+sub more_values
+{
+	my ($self) = @_;
+	my ($branch, $value) = (branch(), pick(7 .. 11));
+	my $owns = $self->{owns}{$branch};
+	push @$owns, $value if !grep { $_ == $value } @$owns;
+	return "values ${\ $self->office } $branch @$owns";
+}
+
+sub change { my ($self) = @_; return pick(\&migration, \&more_access, \&more_values)->($self) }
+
+sub outage
+{
+	my ($self) = @_;
+	return pick('cut ' . branch(), 'cut ' . branch() . ' ' . $self->office, 'close ' . branch());
+}
+
+sub restore
+{
+	my ($self) = @_;
+	my $branch = branch();
+	my @unsent = (pick("cut $branch", 'sync'), $self->writes);
+	return "dump $branch", $self->writes, @unsent, "load $branch" if rand() < 0.3;
+	return @unsent, "rebuild $branch" if rand() < 0.2;
+	return "backup $branch", $self->writes, $self->change, @unsent, pick('age', 'part', 'sync'),
+	  "restore $branch";
+}
+
+# A weight, and a function that returns steps.
+my @EPISODES = (
+	[ 4, \&outage ],
+	[ 2, sub { 'mend' } ],
+	[ 2, sub { 'sync' } ],
+	[ 2, sub { 'crash ' . pick(branch(), $_[0]->office) } ],
+	[ 1, sub { 'part' } ],
+	[ 1, sub { 'break ' . branch() . ' ' . int rand 3000 } ],
+	[ 2, sub { $_[0]->outage, $_[0]->writes, $_[0]->change, $_[0]->writes, 'age', 'mend' } ],
+	[ 2, \&flood ],
+	[ 6, \&migration ],
+	[ 3, \&more_access ],
+	[ 2, \&more_values ],
+	[ 2, \&restore ]);
+
+# Returns the steps of so many episodes.  A history with an even seed has two offices.
+sub steps
+{
+	my ($seed, $length) = @_;
+	srand $seed;
+	my $self = bless {
+		offices => [ 'office', $seed % 2 ? () : 'depot' ],
+		owns => { map { $_ => [ $FIRST_VALUE{$_} ] } @BRANCHES },
+		added => []
+	  },
+	  __PACKAGE__;
+	my @episodes = map { ($_->[1]) x $_->[0] } @EPISODES;
+	return "found @{ $self->{offices} }", (map { $self->writes } 1 .. 3),
+	  join(' ', 'open', %FIRST_VALUE{@BRANCHES}), (map { $self->writes } 1 .. 3),
+	  map { (pick(@episodes)->($self), $self->writes) } 1 .. $length;
+}
+
+1;

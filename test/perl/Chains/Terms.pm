@@ -1,0 +1,49 @@
+# The terms of a chain as the judge understands them.  It never asks a server.
+#
+# "access" has the read, write and deletes of each table, and "owns" the values of each branch.
+# Every table of a history has a column with a shop's number, which splits it if a right is "own".
+package Chains::Terms;
+
+use strict;
+use warnings;
+use List::Util qw(any);
+use Storable qw(dclone);
+
+sub new { my ($class) = @_; return bless { access => {}, owns => {} }, $class }
+sub copy { my ($self) = @_; return dclone($self) }
+sub tables { my ($self) = @_; my @names = sort keys %{ $self->{access} }; return @names }
+sub has_table { my ($self, $table) = @_; return exists $self->{access}{$table} }
+sub owned { my ($self, $branch) = @_; return @{ $self->{owns}{$branch} } }
+
+sub set_values
+{
+	my ($self, $branch, @values) = @_;
+	$self->{owns}{$branch} = \@values;
+	return;
+}
+
+sub set_access
+{
+	my ($self, $table, $read, $write, $deletes) = @_;
+	$self->{access}{$table} =
+	  { read => $read, write => $write, deletes => $deletes || $write eq 'own' };
+	return;
+}
+
+sub is_split
+{
+	my ($self, $table) = @_;
+	return any { $_ eq 'own' } @{ $self->{access}{$table} }{qw(read write)};
+}
+
+# May a branch "read", "insert", "update" or "delete" a row of this shop?
+sub allow
+{
+	my ($self, $branch, $action, $table, $shop) = @_;
+	my $access = $self->{access}{$table} or return 0;
+	my $reach = $access->{ $action eq 'read' ? 'read' : 'write' };
+	return 0 if $action eq 'delete' && !$access->{deletes};
+	return $reach eq 'all' || $reach eq 'own' && any { $_ == $shop } $self->owned($branch);
+}
+
+1;

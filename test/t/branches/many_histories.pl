@@ -1,0 +1,17 @@
+# More and longer histories than those of histories.pl.
+use strict;
+use warnings;
+use Chains::Run;
+use Test::More;
+
+Chains::Run::histories_ok(
+	seed => 3,
+	histories => 8,
+	episodes => 20,
+	shows => [
+		'own markers of floods in its traffic',
+		'own markers in its records',
+		map { "rows of $_ at the office" } qw(quarantine conflicts)
+	]);
+
+done_testing();
