@@ -8,8 +8,8 @@
  * of the manager.  A link also runs whatever the choice: with a witness, whose reports come in no
  * other way, and with the peer that a join or a resync copies from.
  *
- * An inbound peer cannot be chosen, since only it can connect.  If it chooses its own links, we
- * link back while it is connected.
+ * An inbound peer cannot be chosen, since only it can connect.  If it chooses its own links, or
+ * is a branch that another office serves, we link back while it is connected.
  *
  * Whatever its own fan-out, the manager also finds out here whether this node is stuck.
  *
@@ -178,7 +178,8 @@ is_copied_from(CvgDb *db, CvgPeerSlot *peer)
 
 /*
  * Put the slot of a peer without a link to rest.  Its failures are forgotten if the peer is known
- * to be up, since others take them to mean that it cannot be reached.
+ * to be up, since others take them to mean that it cannot be reached.  So are the verdicts about a
+ * branch, which nothing would revise.
  */
 static void
 rest(CvgPeerSlot *peer, const CvgMemberSlot *member)
@@ -189,6 +190,7 @@ rest(CvgPeerSlot *peer, const CvgMemberSlot *member)
 	if (peer->back)
 		peer->retry_at = peer->unanswered_at = 0;
 	peer->greeted = peer->back = false;
+	peer->verdicts = 0;
 	peer->state = CVG_PEER_OFF;
 }
 
@@ -204,6 +206,22 @@ any_link_streams(CvgDb *db)
 	return false;
 }
 
+/* Does an inbound member get on without this node, if it is not connected to it? */
+static bool
+has_other_links(CvgDb *db, const CvgMemberSlot *member)
+{
+	if (cvg_member_counts(member))
+		return (member->status & CVG_STATUS_CHOOSES) != 0;
+
+	/* a branch has one link, and another office passes on its reports */
+	cvg_foreach_member(office, db)
+	{
+		if (cvg_member_counts(office))
+			return cvg_reported_lately(member->received_at);
+	}
+	return false;
+}
+
 /* Say in a peer's slot whether its link is to run, and whether this node depends on it. */
 static void
 settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
@@ -213,13 +231,13 @@ settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
 
 	if (fanout == CVG_FANOUT_ALL)
 		peer->choice = (CvgLinkChoice) {true, is_inbound ? 0 : CVG_REMARK_CHOSEN, cvg_boot_clock()};
-	if (member == NULL || !cvg_member_counts(member) || peer->paused || is_copied_from(db, peer))
+	if (member == NULL || !cvg_member_has_data(member) || peer->paused || is_copied_from(db, peer))
 		peer->optional = peer->unlinked = false;
 	else if (cvg_standing(db)->branch)	/* it has one link at a time */
 		peer->optional = peer->unlinked = peer->pid == 0 && any_link_streams(db);
 	else if (is_inbound)
 	{
-		peer->optional = (member->status & CVG_STATUS_CHOOSES) != 0 && member->server_pid == 0;
+		peer->optional = member->server_pid == 0 && has_other_links(db, member);
 		peer->unlinked = peer->optional && peer->pid == 0 && !cvg_inbound_has_spare(db, peer);
 	}
 	else
