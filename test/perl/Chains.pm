@@ -318,12 +318,11 @@ sub do_values
 sub do_migrate
 {
 	my ($self, $office, $kind, $table) = @_;
-	my $entry = $self->new_entry($office, 'migrate', $table, 7);
+	my $action = $Chains::Schema::INSERTS{$kind} ? 'insert' : 'migrate';
+	my $entry = $self->new_entry($office, $action, $table, 7);
 	my $sql = $Chains::Schema::MIGRATIONS{$kind} =~ s/@/$table/gr =~ s/#/$self->{number}/gr;
 	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table';
 	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}") ];
-	@$entry{qw(action rows)} = ('insert', [ map { "first$_" } @Chains::Schema::SHOPS ])
-	  if $kind eq 'add_table';
 	push @{ $self->{ledger} }, $entry;
 	$self->{counts}{migrations}++;
 	return;

@@ -61,7 +61,7 @@ sub migration
 		widen_shop => pick(qw(visit card stock)),
 		backfill => pick(qw(sale visit card wage)),
 		add_table => 'added' . @{ $self->{added} },
-		map { $_ => 'visit' } qw(add_partition drop_partition add_view));
+		map { $_ => 'visit' } qw(add_partition attach_partition drop_partition add_view));
 	my $table = $table{$kind} // $self->table;
 	push @{ $self->{added} }, $table if $kind eq 'add_table';
 	return "migrate ${\ $self->office } $kind $table";

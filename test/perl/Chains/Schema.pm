@@ -116,7 +116,8 @@ our %WRITES = (
 		RETURNING token";
 	});
 
-# In a migration, @ stands for a table and # for its number.  It prints the tokens that it removes.
+# In a migration, @ stands for a table and # for its number.  It prints the tokens of the rows that
+# it removes, or for those in %INSERTS, that it inserts.
 our %MIGRATIONS = (
 	add_column => 'ALTER TABLE @ ADD extra# int NOT NULL DEFAULT #',
 	rename_column => 'ALTER TABLE @ RENAME amount TO old#; ALTER TABLE @ ADD amount int DEFAULT 1',
@@ -135,6 +136,14 @@ our %MIGRATIONS = (
 		SELECT 1 / count(*) AS part, max(note) FROM receipt WHERE shop = 7;
 		REFRESH MATERIALIZED VIEW share#',
 	add_table => "CREATE TABLE @ ($COMMON, PRIMARY KEY (token));
-		INSERT INTO @ SELECT 'first' || s, s, secret('\@', s) FROM $EACH_SHOP");
+		INSERT INTO @ SELECT 'first' || s, s, secret('\@', s) FROM $EACH_SHOP RETURNING token",
+	attach_partition => "CREATE TABLE visit_# (LIKE visit INCLUDING DEFAULTS);
+		INSERT INTO visit_# (token, shop, note, month)
+		SELECT 'old#.' || s, s, secret('visit', s), # FROM $EACH_SHOP RETURNING token;
+		ALTER TABLE visit ATTACH PARTITION visit_# FOR VALUES IN (#)",
+
+	# branches have no access to the copy
+	copy_table => 'CREATE TABLE archive# AS SELECT token, note FROM @');
+our %INSERTS = map { $_ => 1 } qw(add_table attach_partition);
 
 1;

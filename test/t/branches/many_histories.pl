@@ -1,4 +1,4 @@
-# More and longer histories than those of histories.pl.
+# More and longer histories than that of histories.pl.
 use strict;
 use warnings;
 use Chains::Run;
