@@ -446,8 +446,11 @@ fill_views(List *all)
 	}
 	foreach_ptr(PendingView, view, all)
 	{
-		if (!cvg_view_attempted(view->command_id, view->relid, view->error, NULL) &&
-			view->error != NULL)
+		if (cvg_view_attempted(view->command_id, view->relid, view->error, NULL) ||
+			view->error == NULL)
+			continue;
+		view->error = cvg_view_failed(view->command_id, view->relid, view->error);
+		if (view->error != NULL)
 			cvg_command_set_result(view->command_id, view->error->message);
 	}
 }

@@ -189,34 +189,6 @@ may_lack_source(const ErrorData *error)
 		cvg_pending_postponed() != NIL;
 }
 
-/* Empty the view that the command of an Attempt has failed to refresh.  A CvgAttemptFn. */
-static void
-unpopulate_view(void *arg)
-{
-	const Attempt *attempt = arg;
-	CvgCommand	command = *attempt->command;
-
-	command.text = psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA",
-							cvg_qualified_name(attempt->view));
-	cvg_command_run(&command, cvg_accept_ddl);
-}
-
-/*
- * Leave the view of an Attempt unpopulated at a branch, where filling it has raised this error.
- * Returns the error that is left.
- */
-static ErrorData *
-give_up_view(Attempt *attempt, ErrorData *error)
-{
-	ErrorData  *left = attempt->is_refresh ? cvg_attempt(unpopulate_view, attempt) : NULL;
-
-	if (left == NULL)
-		ereport(LOG,
-				(errmsg("materialized view \"%s\" is left unpopulated at this branch: %s",
-						get_rel_name(attempt->view), error->message)));
-	return left;
-}
-
 /*
  * If the command of an Attempt is about a materialized view, postpone its filling where that is
  * needed.  "error" is the command's, or NULL.  Returns the error that is left.
@@ -249,8 +221,8 @@ postpone_view(Attempt *attempt, ErrorData *error)
 		attempt->is_postponed = attempt->is_refresh;
 		return NULL;
 	}
-	if (error != NULL && attempt->fills_view && cvg_own_branch() != NULL)
-		return give_up_view(attempt, error);
+	if (error != NULL && attempt->fills_view)
+		return cvg_view_failed(attempt->command->id, attempt->view, error);
 	if (attempt->is_refresh && error == NULL)
 		(void) cvg_postponed_drop(attempt->view);
 	return error;

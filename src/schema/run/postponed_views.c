@@ -20,8 +20,10 @@
 #include "node/compat.h"
 
 #include "node/catalog/capabilities.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "schema/run/background.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
@@ -113,8 +115,9 @@ cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 	return true;
 }
 
-void
-cvg_view_fill(const char *id, Oid view)
+/* Do what cvg_view_fill() does, with these words at the end of the statement. */
+static void
+refresh_with(const char *id, Oid view, const char *words)
 {
 	CvgCommand	command;
 
@@ -122,8 +125,39 @@ cvg_view_fill(const char *id, Oid view)
 	LockRelationOid(view, AccessExclusiveLock);
 	if (get_rel_name(view) == NULL || !cvg_command_find(id, &command))
 		return;
-	command.text = psprintf("REFRESH MATERIALIZED VIEW %s", cvg_qualified_name(view));
+	command.text = psprintf("REFRESH MATERIALIZED VIEW %s%s", cvg_qualified_name(view), words);
 	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",
 									"o", view);
 	cvg_command_run(&command, cvg_accept_ddl);
+}
+
+void
+cvg_view_fill(const char *id, Oid view)
+{
+	refresh_with(id, view, "");
+}
+
+/* Empty the view of a CvgPendingCommand.  A CvgAttemptFn. */
+static void
+unpopulate(void *arg)
+{
+	const CvgPendingCommand *refresh = arg;
+
+	refresh_with(refresh->id, refresh->relid, " WITH NO DATA");
+}
+
+ErrorData *
+cvg_view_failed(const char *id, Oid view, ErrorData *error)
+{
+	ErrorData  *left;
+
+	if (cvg_own_branch() == NULL)
+		return error;
+	left = cvg_attempt(unpopulate, &(CvgPendingCommand) {id, view});
+	cvg_rethrow_if_canceled(left);
+	if (left == NULL)
+		ereport(LOG,
+				(errmsg("materialized view \"%s\" is left unpopulated at this branch: %s",
+						get_rel_name(view), error->message)));
+	return left;
 }

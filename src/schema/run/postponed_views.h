@@ -29,6 +29,12 @@ extern const CvgPendingCommand *cvg_postponed_source(const CvgPendingCommand *re
 extern bool cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 							   const CvgPendingCommand *source);
 
+/*
+ * Act on the error of a view's refresh that is not postponed.  A branch leaves the view
+ * unpopulated, since its query may fail only on a subset.  Returns the error to record, or NULL.
+ */
+extern ErrorData *cvg_view_failed(const char *id, Oid view, ErrorData *error);
+
 /* Drop the postponed refresh of a view, which a later command replaces.  Was there one? */
 extern bool cvg_postponed_drop(Oid view);
 

@@ -97,13 +97,19 @@ $leeds->sql('INSERT INTO sale VALUES (5, 7, NULL, NULL)');
 $owner->sql(
 	q{ALTER TABLE sale RENAME shop TO store; ALTER TABLE sale ADD paid bool NOT NULL DEFAULT true;
 	CREATE TABLE stock (id int PRIMARY KEY, store int NOT NULL); INSERT INTO stock VALUES (1, 7), (2, 8);
-	SELECT converge.set_branch_access('stock', 'own', 'own', 'store')});
+	SELECT converge.set_branch_access('stock', 'own', 'own', 'store');
+	CREATE MATERIALIZED VIEW late AS SELECT 1 / count(*) FROM stock WHERE store = 8});
 cut_log($office);
 $leeds->resume('office');
 $office->resume('leeds');
 ok($office->happens('SELECT store, paid FROM sale WHERE id = 5', '7|t'), 'an unsent sale arrives');
 $chain->sync;
 is($leeds->sql('TABLE stock'), '1|7', 'a resync runs the commands, and splits a new table');
+is( $leeds->sql(
+		q{SELECT ispopulated, (SELECT count(error) FROM converge.command_results)
+		FROM pg_matviews WHERE matviewname = 'late'}),
+	'f|0',
+	'and leaves a view unpopulated that fails on the subset');
 my $terms = q{SELECT b, key FROM converge.branch_tables b JOIN converge.tables USING ("table")
 	ORDER BY "table"::text};
 is($leeds->sql($terms), $office->sql($terms), 'the branch has the terms of the office');
