@@ -29,6 +29,7 @@
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/tablecmds.h"
+#include "core/log/incarnation.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
@@ -36,6 +37,7 @@
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "schema/history/former_key.h"
@@ -48,15 +50,19 @@
 #include "schema/replicate/table_check.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/loss/lost_row.h"
 #include "storage/loss/record_tags.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rows/relog.h"
 #include "storage/rows/row_births.h"
 #include "storage/state/states.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "tcop/utility.h"
 #include "utils/builtins.h"
+#include "utils/snapmgr.h"
 
 /* ----------------------------------------------------------------
  *		On this node
@@ -157,9 +163,56 @@ has_quarantined_rows(Oid relid)
 	return cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
 }
 
+/* Does a row state have a write of this node that the stable clock does not cover? */
+static bool
+may_be_unsent(CvgSlice state, CvgSlice stable)
+{
+	CvgBuf		clock = cvg_new_buf();
+	bool		found = false;
+
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(write, cvg_buf_slice(&clock))
+		found |= write.value > cvg_vclock_get(stable, write.id) &&
+			cvg_is_incarnation(write.id, cvg_slice_cstring(cvg_db()->node_name));
+	pfree(clock.data);
+	return found;
+}
+
+/*
+ * Prepare a branch to do without the quarantined rows of a locked table.  It will copy the table
+ * again, and records as losses the rows that no office may have.
+ */
+static void
+give_up_quarantined_rows(Oid relid)
+{
+	Relation	root = table_open(relid, NoLock);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgSlice	stable = cvg_stable_clock(cvg_db());
+	CvgShelfScan scan;
+	CvgShelved	row;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		CvgLoss		loss;
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &row);
+		if (!may_be_unsent(row.state, stable))
+			continue;
+		loss = cvg_lost_row(root, CVG_LOSS_DELETED, cvg_rel_ordinary_key(cvg_rel(root), row.key),
+							row.state, row.image, cvg_slice(NULL, 0));
+		(void) cvg_loss_record(&loss);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	table_close(root, NoLock);
+	cvg_stale_table_mark(relid);
+}
+
 /*
  * Change the columns that identify the rows of a locked table: to those of an index or, if that is
- * InvalidOid, to none.  This drops its tombstones.  ERROR if it has quarantined rows.
+ * InvalidOid, to none.  This drops its tombstones.  ERROR if an office has quarantined rows.
  */
 static void
 identify_rows_anew(Oid relid, Oid index)
@@ -173,9 +226,9 @@ identify_rows_anew(Oid relid, Oid index)
 	if (cvg_tombstones_end_hook != NULL)
 		cvg_tombstones_end_hook(relid);
 
-	/* the barrier has not asked a branch that only reads the table, which can copy it again */
-	if (has_quarantined_rows(relid) && cvg_own_branch() != NULL && !cvg_branches_write(relid))
-		cvg_stale_table_mark(relid);
+	/* the barrier may not have asked a branch, or the migration has quarantined rows there */
+	if (has_quarantined_rows(relid) && cvg_own_branch() != NULL)
+		give_up_quarantined_rows(relid);
 	else if (has_quarantined_rows(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -19,6 +19,10 @@
  * issuing node had seen may be outdated here.  And an index build also reads the rows that its own
  * transaction has deleted, which we can only discard from an empty table.
  *
+ * Rows may be outdated at a branch too: the office strips old entries under its present terms, so
+ * the branch can miss the UPDATE that prepared its rows for the command.  If such a row does not
+ * fit and the issuing node had all its writes, it is removed, and the table is copied again.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -27,6 +31,8 @@
 #include "catalog/namespace.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
 #include "replication/apply/apply_int.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/late_rows.h"
@@ -218,6 +224,37 @@ give_reasons(CvgApply *ap, Oid rootid)
 }
 
 /*
+ * Remove the quarantined rows of a table that a clock covers, and have this branch copy it again.
+ */
+static void
+remove_outdated(Oid rootid, CvgSlice seen)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgApply   *ap = cvg_apply_state();
+	bool		any = false;
+	CvgShelfScan scan;
+	CvgShelved	row;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &row);
+		if (cvg_rowstate_covered(row.state, seen))
+			any |= cvg_shelf_delete(CVG_QUARANTINE, &row.tid);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(ap->row_mcxt);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	if (any)
+		cvg_stale_table_mark(rootid);
+	close_tables(ap);
+}
+
+/*
  * Put the quarantined rows of these tables (OIDs) back if they fit the present definitions, and
  * record why the others stay.
  */
@@ -245,6 +282,19 @@ bring_back(CvgApply *ap, List *tables)
 	PG_END_TRY();
 }
 
+/* Does a statement attach this table as a partition, which ends its quarantine? */
+static bool
+attaches(Node *stmt, Oid relid)
+{
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cmd->subtype == AT_AttachPartition)
+			return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true) == relid;
+	}
+	return false;
+}
+
 ErrorData *
 cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error, CvgAttemptFn fn,
 						  void *arg)
@@ -252,6 +302,7 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	CvgApply   *ap = cvg_apply_state();
 	List	   *sifted = NIL;	/* tables whose late rows were moved */
 	List	   *emptied = NIL;	/* tables of which all rows were moved */
+	bool		at_branch = cvg_own_branch() != NULL;
 	int64		moved = 0;
 	Oid			rootid;
 
@@ -267,7 +318,10 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	{
 		bool		again = list_member_oid(sifted, rootid);
 
-		if (again && ((!ap->resyncing && moved == 0) || list_member_oid(emptied, rootid)))
+		if (at_branch && attaches(stmt, rootid))
+			break;
+		if (again &&
+			((!ap->resyncing && !at_branch && moved == 0) || list_member_oid(emptied, rootid)))
 			break;
 		if (again)
 			emptied = lappend_oid(emptied, rootid);
@@ -284,5 +338,10 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	}
 	if (sifted != NIL)
 		bring_back(ap, sifted);
+	if (at_branch && !ap->resyncing && error == NULL)
+	{
+		foreach_oid(relid, emptied)
+			remove_outdated(relid, record->seen);
+	}
 	return error;
 }

@@ -29,6 +29,26 @@ is($office->sql("$ids sale"), '13,21,22', 'a late sale outlives its partition');
 ok($leeds->happens("$ids sale", '13,21'), 'the branch has its share of an attached one');
 is($leeds->sql("$ids sale_1"), '1', 'and keeps its rows in a detached one');
 
+# The server validates the foreign keys of a partitioned table, whose parents the branch lacks.
+$office->as_owner->sql(
+	q{CREATE TABLE till (id int PRIMARY KEY); INSERT INTO till VALUES (1);
+	ALTER TABLE sale ADD till int DEFAULT 1;
+	ALTER TABLE sale ADD CONSTRAINT known FOREIGN KEY (till) REFERENCES till;
+	ALTER TABLE sale VALIDATE CONSTRAINT known;
+	ALTER TABLE sale ALTER till TYPE int8; ALTER TABLE till ALTER id TYPE int8;
+	CREATE TABLE sale_4 (id int PRIMARY KEY, shop int NOT NULL, till int8);
+	INSERT INTO sale_4 VALUES (-1, 7, 1), (-2, 8, 1);
+	SELECT converge.set_branch_access('sale_4', 'own', 'own', 'shop')});
+$chain->sync;
+$office->as_owner->sql('ALTER TABLE sale ATTACH PARTITION sale_4 FOR VALUES FROM (-9) TO (0)');
+$chain->sync;
+is($leeds->sql("SELECT error FROM converge.command_results WHERE error IS NOT NULL; $ids sale"),
+	'-1,13,21', 'missing parents make no command fail');
+my $keys = q{SELECT conrelid::regclass::text, conname, convalidated, conislocal FROM pg_constraint
+	WHERE contype = 'f' ORDER BY 1, 2};
+is($leeds->sql($keys), $office->sql($keys), 'and the keys are those of the office');
+$office->sql('DELETE FROM sale WHERE id < 0');
+
 $office->sql('UPDATE sale SET shop = 15 - shop WHERE id > 20');
 ok($leeds->happens("$ids sale", '13,22'), 'rows move between branches');
 $leeds->sql('INSERT INTO sale VALUES (22, 7) ON CONFLICT (id) DO NOTHING');
