@@ -34,6 +34,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
@@ -95,6 +96,7 @@ typedef struct Adoption
 	CvgOwnNumbers former;		/* the offset that it had before */
 	bool		by_definition;	/* consider only what the definitions of the tables show */
 	bool		all;			/* look at every shared sequence, and at its marks */
+	bool		thorough;		/* read the columns even if that takes long */
 	bool		unused;			/* the sequences are new on all nodes */
 	bool		updating;		/* ALTER EXTENSION UPDATE from a release that kept no list */
 	bool		inherited;		/* the offset may have been used under another replica id */
@@ -460,8 +462,8 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 
 	/* in a sequence that cycles, the largest id is not the latest */
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND :
-		bound_after_use(seq, found,
-						is_founding() || (a->by_definition && !is_new && !OidIsValid(a->only)));
+		bound_after_use(seq, found, is_founding() ||
+						(a->by_definition && !a->thorough && !is_new && !OidIsValid(a->only)));
 	cvg_sequence_move(seq, bound);
 
 	/* if we have applied this command before a restore, we may have used the sequence then */
@@ -473,6 +475,10 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 		cvg_sequence_move(seq, cvg_marks_bound(seq, true));
 		return;
 	}
+
+	/* a branch runs the same command, but may lack the rows */
+	if (bound != CVG_ID_NO_BOUND && !a->all && !cvg_is_applying() && cvg_branches() != NIL)
+		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, bound);
 	if (is_new || a->all)
 		cvg_sequence_follow_marks(seq);
 	if (was.step != 0 && (now.step != was.step || now.anchor != was.anchor ||
@@ -563,10 +569,11 @@ cvg_ids_follow(List *tables)
 		adopt(&a);
 }
 
-void
-cvg_ids_follow_table(Oid relid)
+/* Adopt the sequences of one replicated table. */
+static void
+adopt_for_table(Oid relid, bool thorough)
 {
-	Adoption	a = {list_make1_oid(relid),.own = cvg_own_numbers()};
+	Adoption	a = {list_make1_oid(relid),.own = cvg_own_numbers(),.thorough = thorough};
 
 	if (a.own.number == 0)
 		return;
@@ -579,6 +586,19 @@ cvg_ids_follow_table(Oid relid)
 		a.by_definition = schema.has_replicated_table || !schema.has_free_sequence;
 	}
 	adopt(&a);
+}
+
+void
+cvg_ids_follow_table(Oid relid)
+{
+	adopt_for_table(relid, false);
+}
+
+void
+cvg_ids_announce_table(Oid relid)
+{
+	if (cvg_branches() != NIL)
+		adopt_for_table(relid, true);
 }
 
 /* Is this a sequence of no column that is to be shared, given that it was just created? */

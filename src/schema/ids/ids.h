@@ -41,6 +41,9 @@ extern void cvg_ids_follow(List *tables);
 /* Do the same for a replicated table that a command has created or changed, by its definition. */
 extern void cvg_ids_follow_table(Oid relid);
 
+/* Have the branches, if there are any, move a table's sequences past the ids in its rows here. */
+extern void cvg_ids_announce_table(Oid relid);
+
 /*
  * Share a sequence that a command has created (is_new) or changed, if this node has a sequence
  * offset and the sequence qualifies.  is_sent says that the other nodes will run the command too.

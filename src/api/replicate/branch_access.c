@@ -21,6 +21,7 @@
 #include "node/catalog/commands.h"
 #include "node/sql/sql.h"
 #include "schema/history/history.h"
+#include "schema/ids/ids.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
@@ -183,6 +184,10 @@ CVG_FUNCTION(set_branch_access)
 		cvg_access_set(relid, &access);
 		cvg_history_label(relid);
 		CommandCounterIncrement();
+
+		/* a branch may never get some of the rows, or may write before it has copied them */
+		if (access.write != CVG_REACH_NONE)
+			cvg_ids_announce_table(relid);
 	}
 	PG_RETURN_VOID();
 }
