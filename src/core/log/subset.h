@@ -58,6 +58,7 @@ typedef struct CvgRule
 	int			keypos;			/* of the split column, from 1; with 0, no row is its own */
 	CvgSplitType type;			/* of that column */
 	CvgOwned	owned;
+	int			column;			/* its place among all columns, from 1; 0 if it is not there */
 } CvgRule;
 
 /* Does the branch own this value of the split column? */

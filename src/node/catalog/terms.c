@@ -404,8 +404,8 @@ cvg_has_terms(void)
 }
 
 /*
- * Set the place and type of the split column in a rule.  They stay unset if the descriptor is from
- * before the column was in the key, or before its values were converted.
+ * Set the places and type of the split column in a rule.  They stay unset if the descriptor is from
+ * before its values were converted, and keypos does if it is from before the column was in the key.
  */
 static void
 find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescriptor *desc)
@@ -423,17 +423,17 @@ find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescrip
 	/* a forged descriptor could have the column again, under a former name */
 	for (int i = 0; i < desc->ncolumns; i++)
 		nfound += then[i] != NULL && then[i]->attnum == attnum;
-	for (int i = 0; nfound == 1 && i < desc->nkeys; i++)
+	for (int i = 0; nfound == 1 && i < desc->ncolumns; i++)
 	{
-		const CvgPastColumn *column = then[desc->keycols[i]];
-		CvgSlice	type_name = desc->columns[desc->keycols[i]].type_name;
-		CvgSplitType type = cvg_split_type(cvg_type_base(type_name));
+		const CvgPastColumn *column = then[i];
+		CvgSplitType type = cvg_split_type(cvg_type_base(desc->columns[i].type_name));
 
 		if (column != NULL && column->attnum == attnum && type != CVG_SPLIT_UNFIT &&
 			type == cvg_split_type(cvg_type_base(now->type_name)) &&
 			cvg_past_steps(past, npast, column, then + desc->ncolumns) == 0)
 		{
-			rule->keypos = i + 1;
+			rule->keypos = desc->columns[i].keypos;
+			rule->column = i + 1;
 			rule->type = type;
 		}
 	}

@@ -239,8 +239,9 @@ cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member)
 	return horizon;
 }
 
-bool
-cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
+/* Does every member that passes a test have the writes that a clock of timestamps covers? */
+static bool
+is_at_members(CvgDb *db, CvgSlice clock, bool (*test) (const CvgMemberSlot *m))
 {
 	int64		last_own = cvg_committed_seq(db);
 	bool		everywhere = true;
@@ -253,7 +254,7 @@ cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
 		/* a member's horizon may lag, so it is also enough to have all entries that we have */
 		cvg_foreach_member(m, db)
 		{
-			if (cvg_member_has_data(m))
+			if (test(m))
 				everywhere &= slot != NULL &&
 					(m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
 					 m->progress[cvg_origin_index(db, slot)] >=
@@ -262,4 +263,16 @@ cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
 	}
 	LWLockRelease(&db->lock);
 	return everywhere;
+}
+
+bool
+cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
+{
+	return is_at_members(db, clock, cvg_member_has_data);
+}
+
+bool
+cvg_clock_is_at_offices(CvgDb *db, CvgSlice clock)
+{
+	return is_at_members(db, clock, cvg_member_counts);
 }

@@ -99,4 +99,7 @@ extern CvgStamp cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member
  */
 extern bool cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock);
 
+/* Likewise, leaving out branches. */
+extern bool cvg_clock_is_at_offices(CvgDb *db, CvgSlice clock);
+
 #endif							/* CVG_SHMEM_NODE_CLOCKS_H */

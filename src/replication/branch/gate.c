@@ -6,6 +6,10 @@
  * node/catalog/branch_writes.c tests the key that a change names.  This file also makes sure that
  * the row is stored under that key, whatever descriptor and values a branch has forged.
  *
+ * A branch that was restored or away may have written under a former key or former options.  Each
+ * node skips such changes, and the branch sends its rows again (schema/history/former_key.c).  It
+ * can do so only for its own rows, so the gate still wants proof that the row is its own.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -18,8 +22,11 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "replication/branch/gate.h"
+#include "replication/schema_calls.h"
+#include "storage/log/attach.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
 
@@ -112,9 +119,12 @@ cvg_gate_entry(CvgDb *db, const char *branch, const CvgBody *body,
 	}
 }
 
-/* Test that a descriptor under which rows are written is one that its table can have had. */
+/*
+ * Test that a descriptor under which rows are written is one that its table can have had.  Only
+ * that of a change, which can be skipped, may have former options.
+ */
 static void
-test_descriptor(const char *branch, const CvgDescriptor *desc)
+test_descriptor(const char *branch, const CvgDescriptor *desc, bool is_of_change)
 {
 	static Passed cache[64];
 	Passed	   *passed = &cache[desc->hash % lengthof(cache)];
@@ -126,15 +136,14 @@ test_descriptor(const char *branch, const CvgDescriptor *desc)
 		return;
 	table = table_of(branch, desc);
 	ours = table.replicated ? cvg_rel_by_oid(table.relid) : NULL;
-
-	/* a change of options waits for the branches that may write the table */
-	if (ours != NULL &&
-		(desc->on_delete != ours->desc->on_delete || desc->granularity != ours->desc->granularity))
-		refuse_forged(branch, desc, "other options");
 	if (ours != NULL && desc->hash != ours->desc->hash &&
 		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		refuse_forged(branch, desc, "other columns");
-	*passed = (Passed) {desc->hash, version};
+	if (ours == NULL ||
+		(desc->on_delete == ours->desc->on_delete && desc->granularity == ours->desc->granularity))
+		*passed = (Passed) {desc->hash, version};
+	else if (!is_of_change || !cvg_is_former_key(table.relid, desc))
+		refuse_forged(branch, desc, "other options");
 }
 
 /*
@@ -155,15 +164,48 @@ has_own_value(const CvgRule *rule, const CvgDescriptor *desc, int ncolumns, cons
 	return false;
 }
 
+/*
+ * Is this the insert of an own row, under a key from before its table was split?  That key may name
+ * the row of another branch, so raise an ERROR, to be retried, until all offices will skip it.
+ */
+static bool
+is_insert_before_split(const char *branch, const CvgDescriptor *desc, const CvgChange *change)
+{
+	CvgRule		rule = cvg_branch_rule(branch, desc);
+	CvgPastTable table;
+	CvgDot		set;
+	bool		is_own = false;
+
+	if (rule.write != CVG_REACH_OWN || rule.keypos != 0 || change->op != CVG_OP_INSERT ||
+		!cvg_rowstate_alive(change->state, desc->on_delete))
+		return false;
+	for (int i = 0; i < change->ncolumns; i++)
+		is_own |= change->cols[i] + 1 == rule.column && cvg_rule_owns(&rule, change->values[i]);
+	table = table_of(branch, desc);
+	if (!is_own || !table.replicated || !cvg_is_former_key(table.relid, desc))
+		return false;
+	set = cvg_table_access(table.relid).set;
+	if (!cvg_clock_is_at_offices(cvg_db(),
+								 cvg_make_clock(&(CvgClockEntry) {set.replica, set.stamp}, 1)))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("transaction of branch \"%s\" waits until all offices have split table "
+						"\"%s\"", branch, cvg_slice_string(desc->table))));
+	return true;
+}
+
 void
 cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 				CvgSlice bytes, bool is_first)
 {
+	const char *reason = cvg_branch_forbids(branch, desc, bytes);
 	CvgRule		rule;
 
-	refuse(branch, cvg_branch_forbids(branch, desc, bytes));
+	if (reason != NULL && is_insert_before_split(branch, desc, change))
+		return;
+	refuse(branch, reason);
 	if (is_first)
-		test_descriptor(branch, desc);
+		test_descriptor(branch, desc, true);
 	if (change->op != CVG_OP_INSERT || !cvg_rowstate_alive(change->state, desc->on_delete))
 		return;
 	rule = cvg_branch_rule(branch, desc);
@@ -188,7 +230,7 @@ cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, const CvgChange 
 	if (theirs == NULL || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
 		table_of(branch, theirs).relid != table_of(branch, desc).relid)
 		refuse_forged(branch, desc, "a row of another table");
-	test_descriptor(branch, theirs);
+	test_descriptor(branch, theirs, false);
 	rule = cvg_branch_rule(branch, theirs);
 	if (image->ncolumns > 0 &&
 		!has_own_value(&rule, theirs, image->ncolumns, image->cols, image->values))

@@ -12,6 +12,7 @@
  */
 #include "node/compat.h"
 
+#include "core/log/incarnation.h"
 #include "node/backend/errors.h"
 #include "node/backend/replica_role.h"
 #include "node/catalog/replicated.h"
@@ -25,6 +26,7 @@
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/rows/relog.h"
+#include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
 
 bool
@@ -54,6 +56,11 @@ cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor)
 		cvg_stale_table_mark(cvg_registered_root(relid));
 		return;
 	}
+
+	/* a branch can forge any number of descriptors, and once for each of ours is enough */
+	if (cvg_branch_find(cvg_slice_string(cvg_incarnation_node(writer))) != NULL &&
+		cvg_rel_by_oid(relid) != NULL)
+		descriptor = cvg_rel_by_oid(relid)->desc->hash;
 	note.replicated_again.skipped = psprintf("%.*s " UINT64_FORMAT, CVG_SLICE_ARGS(writer),
 											 descriptor);
 	foreach_ptr(CvgNote, earlier, cvg_notes_like(&note))
@@ -100,8 +107,17 @@ cvg_replicated_again_arrived(const CvgNote *note)
 		return NULL;
 	cvg_send_rows_again(relid);
 
-	/* an update that was skipped may have changed a key, which leaves us without the old row */
-	if (skipped != NULL && strncmp(skipped, own, strlen(own)) == 0)
+	/*
+	 * An update that was skipped may have changed a key, which leaves us without the old row.  At a
+	 * branch, the new mark also holds an earlier copy back until the office has our rows.
+	 */
+	if (skipped != NULL && cvg_own_branch() != NULL)
+	{
+		if (cvg_is_incarnation(cvg_slice(skipped, strcspn(skipped, " ")),
+							   cvg_slice_cstring(cvg_db()->node_name)))
+			cvg_stale_table_mark(cvg_registered_root(relid));
+	}
+	else if (skipped != NULL && strncmp(skipped, own, strlen(own)) == 0)
 	{
 		CvgNote		reply = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
 
