@@ -38,22 +38,30 @@ find_split_column(Oid relid, const CvgAccessNote *access)
 	return InvalidAttrNumber;
 }
 
-/* Store the access in a note for its locked table, unless the table has a later one. */
-static void
+/*
+ * Store the access in a note for its locked table, unless the table has a later one.  Returns false
+ * if the note is the latest, and branches read the same rows as before.
+ */
+static bool
 store_access(Oid relid, const CvgNote *note)
 {
 	const CvgAccessNote *given = &note->branch_access;
 	CvgDot		set = {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)};
+	CvgAccess	old = cvg_table_access(relid);
+	CvgAccess	access = {given->read, given->write, find_split_column(relid, given),
+		given->deletes, set};
 
-	cvg_table_access_store(relid, &(CvgAccess) {given->read, given->write,
-						   find_split_column(relid, given), given->deletes, set});
+	cvg_table_access_store(relid, &access);
 	CommandCounterIncrement();
+	return access.read != old.read || access.split_column != old.split_column ||
+		cvg_dots_cmp(set, old.set) <= 0;
 }
 
 Oid
 cvg_access_adopt(const CvgNote *note)
 {
 	CvgPastTable table;
+	bool		is_stale;
 	int			nest;
 
 	if ((uint64) note->branch_access.read > CVG_REACH_ALL ||
@@ -70,10 +78,10 @@ cvg_access_adopt(const CvgNote *note)
 	/* a table that was made local meanwhile gets the access too, as on the note's node */
 	if (get_rel_name(table.relid) == NULL)
 		return InvalidOid;
-	store_access(table.relid, note);
+	is_stale = store_access(table.relid, note);
 	if (!cvg_registration_find(table.relid, NULL))
 		return InvalidOid;
-	if (cvg_own_branch() != NULL)
+	if (is_stale && cvg_own_branch() != NULL)
 		cvg_stale_table_mark(table.relid);
 	return table.relid;
 }
@@ -90,5 +98,5 @@ cvg_access_set(Oid relid, const CvgAccess *access)
 	note.branch_access = (CvgAccessNote) {access->read, access->write,
 		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes};
 	cvg_note_write(&note);
-	store_access(relid, &note);
+	(void) store_access(relid, &note);
 }

@@ -137,4 +137,9 @@ is($leeds->sql('TABLE t1 UNION ALL TABLE t20'), "1\n20", 'new tables get their r
 is(copies() - $before, 1, 'in one copy');
 is($leeds->sql(q{SELECT rows_merged FROM converge.stat_resync}), 20, 'of only those tables');
 
+access(q{'t1', read => 'all', write => 'all'});
+$chain->sync;
+$leeds->runs_ok('INSERT INTO t1 VALUES (2)', 'a right to write arrives');
+is(copies() - $before, 1, 'and needs no copy');
+
 done_testing();
