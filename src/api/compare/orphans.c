@@ -6,7 +6,8 @@
  * A foreign key is checked only on the node where a statement runs.  While one node inserts a row,
  * another may delete its parent, or the parent may be quarantined (set aside because it violates a
  * constraint).  The nodes then agree, and all have a row without a parent.  converge.orphans()
- * lists such rows, and converge.check() reports the tables that have them.
+ * lists such rows, and converge.check() reports the tables that have them.  A branch looks only
+ * where it reads all parents.
  *
  * A table is read as its owner, because the query casts its values to the type of the parent's key
  * and to json, and a cast may run a user's function.  The search for converge.check() reveals no
@@ -21,6 +22,7 @@
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/terms.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -65,6 +67,15 @@ static const char keys_query[] =
 " GROUP BY k.oid, k.conname, k.conrelid, k.confrelid"
 " ORDER BY k.conname, k.conrelid";
 
+/* Is this node a branch that does not read all rows of a table or partition? */
+static bool
+lacks_rows(Oid relid)
+{
+	Oid			root = cvg_own_branch() != NULL ? cvg_registered_root(relid) : InvalidOid;
+
+	return OidIsValid(root) && cvg_table_access(root).read != CVG_REACH_ALL;
+}
+
 List *
 cvg_orphan_keys(Oid relid)
 {
@@ -80,7 +91,8 @@ cvg_orphan_keys(Oid relid)
 		*key = (CvgOrphanKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
 							   (Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
 							   cvg_sql_text(i, 5), cvg_sql_text(i, 6), cvg_sql_text(i, 7)};
-		result = lappend(result, key);
+		if (!lacks_rows(key->parent))
+			result = lappend(result, key);
 	}
 	cvg_trusted_end(&caller);
 	return result;

@@ -94,7 +94,7 @@ COMMENT ON FUNCTION converge_internal.initial_state() IS
 
 CREATE VIEW converge.tables AS
     SELECT r.relid::pg_catalog.regclass AS "table",
-        CASE WHEN i.keyless THEN NULL ELSE r.key_index::pg_catalog.regclass END AS key,
+        CASE WHEN i.keyless THEN NULL ELSE i.indexrelid::pg_catalog.regclass END AS key,
         i.keyless,
         CASE r.granularity WHEN 0 THEN 'column' ELSE 'row' END AS granularity,
         CASE r.on_delete WHEN 0 THEN 'lww' WHEN 1 THEN 'delete_wins' ELSE 'update_wins' END AS on_delete,
@@ -112,8 +112,15 @@ CREATE VIEW converge.tables AS
             AND s.keyhash OPERATOR(pg_catalog.=) pg_catalog.int8 '-9223372036854775808'
             AND s.key OPERATOR(pg_catalog.=) '') THEN 'outside' ELSE 'column' END AS state
     FROM converge.replicated r
-    LEFT JOIN LATERAL (SELECT x.indkey[0] OPERATOR(pg_catalog.=) 0 AS keyless
-        FROM pg_catalog.pg_index x WHERE x.indexrelid OPERATOR(pg_catalog.=) r.key_index) i ON true
+    -- the recorded index, or the one that REINDEX CONCURRENTLY has just put in its place
+    LEFT JOIN LATERAL (SELECT x.indexrelid, x.indkey[0] OPERATOR(pg_catalog.=) 0 AS keyless
+        FROM pg_catalog.pg_index x WHERE x.indrelid OPERATOR(pg_catalog.=) r.relid
+            AND (x.indexrelid OPERATOR(pg_catalog.=) r.key_index OR x.indpred IS NULL
+                AND (x.indisunique AND x.indimmediate OR x.indkey[0] OPERATOR(pg_catalog.=) 0)
+                AND (x.indkey::pg_catalog.int2[])[0:x.indnkeyatts OPERATOR(pg_catalog.-) 1]
+                    OPERATOR(pg_catalog.=) r.key_columns)
+        ORDER BY x.indisvalid DESC, x.indexrelid OPERATOR(pg_catalog.=) r.key_index DESC,
+            x.indexrelid DESC LIMIT 1) i ON true
     WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_class c WHERE c.oid OPERATOR(pg_catalog.=) r.relid
         AND c.relnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace);
 COMMENT ON VIEW converge.tables IS 'replicated tables of this node';

@@ -83,6 +83,12 @@ is( $leeds->sql(
 	WHERE code IN ('rows_orphaned', 'branch_foreign_key')}),
 	'branch_foreign_key',
 	'check() warns of the foreign key, and not of orphans');
+is($leeds->sql(q{SELECT * FROM converge.orphans('sale')}), q{}, 'nor does orphans() list any');
+is( $owner->sql(
+		q{REINDEX TABLE CONCURRENTLY sale;
+	SELECT key FROM converge.tables WHERE "table" = 'sale'::regclass}),
+	'sale_shop_split_key',
+	'a key index that was just replaced is shown');
 
 $owner->sql(q{SELECT converge.set_table_options('sale', 'row')});
 $leeds->sql('INSERT INTO sale VALUES (4, 7, NULL, NULL)');

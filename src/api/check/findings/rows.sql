@@ -51,12 +51,7 @@ SELECT 'warn' AS level,
             || 'converge.restore(), or delete the orphans.') AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
 FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
-    converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p
-WHERE current_setting('converge.node_name', true) IS NULL
-    OR current_setting('converge.node_name', true)
-        NOT IN (SELECT b.node_name FROM converge.branch_values b)
-    OR COALESCE(pg_partition_root(o.parent), o.parent)
-        IN (SELECT t."table" FROM converge.branch_tables t WHERE t.read = 'all');
+    converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
 
 -- code: changes_quarantined
 SELECT 'fail' AS level,
