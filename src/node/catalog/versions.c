@@ -18,6 +18,9 @@
  * run it too.  Otherwise each join, and each peer that is not up yet, would take the whole group
  * back to the formats and rules of 0.1.0.
  *
+ * A branch is not trusted to go back.  It counts with the highest release that it has stated, and
+ * at least with the first that has branches.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -123,11 +126,19 @@ cvg_versions_note_id(CvgDb *db)
 	cvg_standing(db)->has_id = group_has_id();
 }
 
+/* Return the lowest release that we believe of a member. */
+static int
+lowest_release(const CvgMemberSlot *m)
+{
+	return m->branch != 0 ? Max(m->release, cvg_release_with(CVG_CAP_BRANCHES)) : 0;
+}
+
 /* Return the release that a member has stated, or else the presumed one. */
 static int
 release_of(const CvgDb *db, const CvgMemberSlot *m)
 {
-	return m->release_at != 0 ? m->release : presumed_release(cvg_standing(db)->has_id);
+	return Max(m->release_at != 0 ? m->release : presumed_release(cvg_standing(db)->has_id),
+			   lowest_release(m));
 }
 
 bool
@@ -337,7 +348,7 @@ cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 
 		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
 			continue;
-		slot->release = runs[i].release;
+		slot->release = Max(runs[i].release, lowest_release(slot));
 		slot->release_at = runs[i].stamp;
 	}
 	LWLockRelease(&db->lock);
