@@ -179,19 +179,19 @@ facts_error_context(void *arg)
 }
 
 /*
- * Return the part of a branch's facts that we store: its lists of names.  The other keys cause
- * actions, or are read by findings that would fail on a value of the wrong type.
+ * Return the part of a branch's facts that we store: the names of its peers and tables.  The other
+ * keys cause actions, or are read by findings that print a command or would fail on a value of the
+ * wrong type.
  */
 static char *
 believed_facts(const char *branch, const char *about)
 {
-	return cvg_trusted_text("SELECT jsonb_object_agg(k, jsonb_path_query_array($2::jsonb -> k,"
-							"     '$[*] ? (@.type() == \"string\")'))"
+	return cvg_trusted_text("SELECT jsonb_object_agg(k, coalesce(jsonb_path_query_array("
+							"     $2::jsonb -> k, '$[*] ? (@.type() == \"string\")'), '[]'))"
 							"   || jsonb_build_object('group_id', $3, 'numbers',"
-							"     (SELECT jsonb_build_array(id_share, id_shares) "
-							"FROM converge.nodes"
-							"       WHERE node_name = $1))"
-							" FROM unnest('{peers,schemas,tables}'::text[]) k",
+							"     (SELECT jsonb_build_array(id_share, id_shares)"
+							"       FROM converge.nodes WHERE node_name = $1))"
+							" FROM unnest('{peers,tables}'::text[]) k",
 							"sss", branch, about, pstrdup(cvg_group_id));
 }
 
