@@ -219,9 +219,13 @@ cvg_partition_removed_arrived(const CvgNote *note)
 	if (!OidIsValid(root) || cvg_own_branch() != NULL)
 		return NULL;
 
-	/* a branch can ask only for rows that it has written */
+	/* a branch can ask only for rows that it has written, in a table that it may write */
 	if (cvg_node_is_branch(cvg_command_author(note->id)))
+	{
+		if (!cvg_branches_write(root))
+			return NULL;
 		late.seen = Max(late.seen, 0);
+	}
 
 	/* the rows that other nodes log again for this note must not reach the old partition here */
 	cvg_background_check_table(root, true);
