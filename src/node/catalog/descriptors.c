@@ -218,6 +218,13 @@ cvg_descriptor_store(CvgSlice bytes)
 	CvgDescriptor check;
 	CvgError	err;
 
+	/* a branch can forge a collision, and rows would then be taken for those of another table */
+	if (entry != NULL && !cvg_slice_eq(entry->bytes, bytes))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("two table descriptions have the hash " INT64_FORMAT, (int64) hash),
+				 errhint("If a branch has forged the one in converge.descriptors, expel the "
+						 "branch, delete that row, and restart the server.")));
 	if (entry != NULL && (entry->stored_in == generation || read_descriptor(hash).len > 0))
 	{
 		entry->stored_in = generation;

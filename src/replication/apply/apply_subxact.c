@@ -29,8 +29,10 @@
 #include "node/backend/error_causes.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/terms.h"
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
+#include "replication/branch/gate.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
 #include "storage/value/key_text.h"
@@ -312,6 +314,11 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 				 errmsg("change " INT64_FORMAT " in converge.change_quarantine is damaged",
 						change->id)));
 
+	/* only the merge shows whether a branch's change that is no delete by itself ends the row */
+	if (!ap->joining && cvg_own_branch() == NULL && ap->change.op != CVG_OP_DELETE &&
+		cvg_rowstate_alive(ap->change.state, desc->on_delete))
+		ap->branch = cvg_gated_peer(cvg_slice_string(change->entry.origin));
+
 	/* the descriptor's strategies were ignored if the table was not replicated here then */
 	cvg_strategies_adopt(desc, CVG_COLUMNS_BY_NAME);
 }
@@ -331,7 +338,7 @@ cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change)
 	cvg_rethrow_if_canceled(error);
 	ap->stable.clock = stable;
 	ap->joining = ap->resyncing = false;
-	ap->peer = NULL;
+	ap->peer = ap->branch = NULL;
 	if (error == NULL)
 		cvg_change_quarantine_remove(change->id);
 	else if (!is_transient(error->sqlerrcode))
