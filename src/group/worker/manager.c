@@ -47,6 +47,7 @@
 #include "node/peer/part_store.h"
 #include "node/peer/peer_list.h"
 #include "node/peer/worker_main.h"
+#include "node/shmem/auto_join_state.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
@@ -357,9 +358,11 @@ static void
 restrict_branches(Manager *m)
 {
 	static int	ndeclared = 0;
+	static uint32 wish_seen = 0;
+	uint32		wish = cvg_wish_version();
 
 	cvg_sql_begin();
-	if (!m->roles_noted || list_length(cvg_branches()) != ndeclared)
+	if (!m->roles_noted || list_length(cvg_branches()) != ndeclared || wish != wish_seen)
 	{
 		foreach_ptr(CvgPeerSpec, item, cvg_peer_list_with_wish())
 		{
@@ -368,6 +371,7 @@ restrict_branches(Manager *m)
 				cvg_branch_end_sessions(item->name);
 		}
 		ndeclared = list_length(cvg_branches());
+		wish_seen = wish;
 	}
 	cvg_sql_end();
 }

@@ -55,6 +55,7 @@ typedef struct AutoJoinState
 	Oid			source_dboid;	/* the database that joins through it */
 	pid_t		relay_pid;		/* relay of its spare connection; 0 if none is offered */
 	dsm_handle	segment;		/* the queues of that relay */
+	uint32		version;		/* see cvg_wish_version() */
 } AutoJoinState;
 
 static AutoJoinState *shared = NULL;
@@ -96,7 +97,14 @@ cvg_wish_publish(const CvgWish *wish, const char *elsewhere)
 	strlcpy(shared->accept_peers, wish->accept_peers, sizeof(shared->accept_peers));
 	strlcpy(shared->peers, wish->peers_text, sizeof(shared->peers));
 	strlcpy(shared->elsewhere, elsewhere, sizeof(shared->elsewhere));
+	shared->version++;
 	LWLockRelease(shared->lock);
+}
+
+uint32
+cvg_wish_version(void)
+{
+	return shared->version;
 }
 
 char *

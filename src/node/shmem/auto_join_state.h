@@ -71,6 +71,9 @@ extern bool cvg_wish_attach(void);
  */
 extern void cvg_wish_publish(const CvgWish *wish, const char *elsewhere);
 
+/* Return a number that changes with cvg_wish_publish(), which may follow a reload with a delay. */
+extern uint32 cvg_wish_version(void);
+
 /* Return the sentence "elsewhere" of cvg_wish_publish(). */
 extern char *cvg_wish_elsewhere(void);
 
