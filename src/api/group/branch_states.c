@@ -7,13 +7,19 @@
  */
 #include "node/compat.h"
 
+#include "core/base/backoff.h"
 #include "core/members/gossip.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/terms.h"
+#include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/peer_slots.h"
+#include "utils/timestamp.h"
+
+/* For so many heartbeats after a branch has tried what it may not, that is reported. */
+#define DENIED_HEARTBEATS	600
 
 /* Add a row for each of these CVG_VERDICT_* bits. */
 static void
@@ -52,11 +58,16 @@ CVG_FUNCTION(branch_verdicts)
 
 	foreach_ptr(CvgPeerSpec, item, db != NULL ? cvg_peer_list_with_wish() : NIL)
 	{
-		int			verdicts = cvg_peer_get(db, item->name).verdicts;
+		CvgPeerSlot link = cvg_peer_get(db, item->name);
+		int			verdicts = link.verdicts;
 
 		if (strcmp(item->name, db->node_name) == 0 || list_member(seen, makeString(item->name)))
 			continue;
 		seen = lappend(seen, makeString(item->name));
+		if (!cvg_has_passed(link.denied_at, GetCurrentTimestamp(),
+							cvg_heartbeat_interval_ms * (int64) DENIED_HEARTBEATS))
+			cvg_put_row(fcinfo, cvg_col_text(item->name), cvg_col_text(db->node_name),
+						cvg_col_text("denied"));
 		if (is_branch)
 			put_verdicts(fcinfo, db->node_name, item->name,
 						 verdicts | reported_verdicts(db, item->name));

@@ -7,7 +7,7 @@ CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office te
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
 COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
-    'internal: the links of this node on which a branch is refused, ahead or undeclared';
+    'internal: the links of this node on which a branch is refused, ahead, undeclared or denied';
 
 CREATE VIEW converge.branches AS
     WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
@@ -28,11 +28,3 @@ COMMENT ON COLUMN converge.branches.state IS 'expected, active, refused, ahead, 
 COMMENT ON COLUMN converge.branches.last_seen IS
     'when the branch was last heard of; null if not since this server has started';
 GRANT SELECT ON converge.branches TO PUBLIC;
-
-CREATE FUNCTION converge_internal.branch_states(OUT node_name text, OUT state text,
-    OUT last_seen timestamptz)
-    RETURNS SETOF record
-    LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
-    AS $$ SELECT b.node_name, b.state, b.last_seen FROM converge.branches b $$;
-COMMENT ON FUNCTION converge_internal.branch_states() IS
-    'internal: see the view converge.branches';

@@ -104,6 +104,14 @@ cvg_gate_is_author(CvgSlice node_name, CvgSlice origin, const CvgBody *body)
 }
 
 bool
+cvg_seqs_are_possible(int64 seq, CvgSlice clock)
+{
+	cvg_vclock_foreach(entry, clock)
+		seq = Max(seq, entry.value);
+	return seq < INT64CONST(1) << 52;
+}
+
+bool
 cvg_gate_is_open(const CvgBody *body, CvgSlice stable, CvgSlice self, int64 committed)
 {
 	return (body->stable.len == 0 || cvg_vclock_covered(body->stable, stable)) &&

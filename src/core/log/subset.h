@@ -87,6 +87,12 @@ extern CvgOffence cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, Cvg
 extern bool cvg_gate_is_author(CvgSlice node_name, CvgSlice origin, const CvgBody *body);
 
 /*
+ * Are a seq and those in a clock, which may be empty, low enough for a node to have reached them?
+ * Other code relies on that: it counts on from a seq, and adds up those of all origins.
+ */
+extern bool cvg_seqs_are_possible(int64 seq, CvgSlice clock);
+
+/*
  * May an office apply a branch's entry whose other dependencies it has?  Other nodes would trust
  * its stable clock, and wait for what it needs of the office itself.  So "stable" must cover the
  * first, and "committed", the highest seq that the office has committed as "self", the second.

@@ -35,12 +35,14 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_calls.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
+#include "replication/branch/stable_entries.h"
 #include "replication/reports/reports.h"
 #include "replication/serve/serve.h"
 #include "schema/history/history.h"
@@ -251,6 +253,8 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 				 errmsg("table \"converge.node\" is empty")));
 	start->stable = node.stable;
 	start->latest = cvg_last_stamp(db);
+	if (cvg_caller_branch() != NULL)
+		cvg_stable_entry_request(db);
 }
 
 /* Call cvg_snapshot_describe() for the snapshot of a Copy. */
@@ -556,9 +560,8 @@ begin_snapshot(CvgSlice request)
 		return copy;
 	}
 	if (cvg_caller_branch() != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("a branch may call converge.snapshot() only for the list of tables")));
+		cvg_report_branch_denied(cvg_caller_branch(),
+								 "call converge.snapshot() for more than the list of tables");
 	(void) queue_start(copy, req.last_seq);
 	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, copy->filter,
 									begin_table, copy);

@@ -21,12 +21,14 @@
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/meta.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/peer/conn.h"
 #include "node/peer/conninfo.h"
 #include "node/sql/sql.h"
+#include "replication/reports/reports.h"
 #include "utils/varlena.h"
 
 #define FUNCTION	"converge.own_schema"
@@ -129,6 +131,10 @@ CVG_FUNCTION(own_schema)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("converge.own_schema() is only for peers that cannot connect to this node"),
 				 errhint("Use pg_dump.")));
+
+	/* any branch can claim to be joining again, so it gets a dump, but only one at a time */
+	if (cvg_caller_branch() != NULL)
+		(void) cvg_lock(CVG_LOCK_BRANCH_DUMP, (uint32) cvg_hash_string(cvg_caller_branch()), true);
 	dump.own_name = cvg_caller_branch() != NULL ? cvg_caller_branch() :
 		cvg_json_get(request, "name");
 	dump.lists_commands = cvg_json_is(request, "lists_commands", "true");

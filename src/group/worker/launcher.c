@@ -29,9 +29,11 @@
 #include "group/worker/workers.h"
 #include "init.h"
 #include "node/backend/worker_xact.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/part_store.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
 #include "replication/serve/smart_stop.h"
 #include "storage/ipc.h"
 #include "utils/hsearch.h"
@@ -306,6 +308,24 @@ launcher_round(Launcher *l, bool reloaded)
 	l->wake_at = Min(l->wake_at, attempt_at);
 }
 
+/* Does any database have a declared branch? */
+static bool
+has_branches(const Launcher *l)
+{
+	HASH_SEQ_STATUS seq;
+	const Watched *w;
+	bool		found = false;
+
+	hash_seq_init(&seq, l->databases);
+	while ((w = hash_seq_search(&seq)) != NULL)
+	{
+		const CvgDb *db = cvg_db_find(w->dboid);
+
+		found |= db != NULL && cvg_db_members_unlocked(db)->ndeclared > 0;
+	}
+	return found;
+}
+
 /* Sleep until there is something to do. */
 static void
 rest(Launcher *l)
@@ -315,6 +335,8 @@ rest(Launcher *l)
 	do
 	{
 		cvg_smart_stop_check();
+		if (has_branches(l))
+			cvg_branches_give_way();
 		MemoryContextReset(CurrentMemoryContext);
 		left = Max(cvg_left_ms(l->wake_at, GetCurrentTimestamp(), ROUND_MS), 10);
 	} while (!cvg_wait_latch(Min(left, STOP_LOOK_MS), CVG_WAIT_LAUNCHER_MAIN) &&

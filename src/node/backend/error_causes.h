@@ -34,6 +34,10 @@
 /* An office has refused an entry of a branch (replication/branch/gate.c). */
 #define CVG_CAUSE_BRANCH_REFUSED	"converge_branch_refused"
 
+/* Why an office does not serve a branch. */
+#define CVG_CAUSE_BRANCH_AHEAD		"converge_branch_ahead"
+#define CVG_CAUSE_BRANCH_UNDECLARED	"converge_branch_undeclared"
+
 /* The peer has raised the error, and has named no cause. */
 #define CVG_CAUSE_AT_PEER		"converge_at_peer"
 

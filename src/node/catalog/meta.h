@@ -150,7 +150,8 @@ typedef enum CvgLock
 	CVG_LOCK_PACKS,				/* packing the tombstones of a table */
 	CVG_LOCK_MEMBERS,
 	CVG_LOCK_MIGRATIONS,		/* writing a migration's record, or ruling on one */
-	CVG_LOCK_STATE_PACKS		/* storage/state/state_watch.h */
+	CVG_LOCK_STATE_PACKS,		/* storage/state/state_watch.h */
+	CVG_LOCK_BRANCH_DUMP		/* running pg_dump for a branch */
 } CvgLock;
 
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */

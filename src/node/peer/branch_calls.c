@@ -158,6 +158,13 @@ report_not_asked(const char *branch, const char *call)
 void
 cvg_check_may_call_peer(const char *peer, const char *function)
 {
+	const CvgDb *db = cvg_db_find(MyDatabaseId);
+
+	/* the office would take the attempt for a hostile one */
+	if (db != NULL && cvg_standing(db)->branch && !allows_function(function, BRANCH))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("a branch cannot ask node \"%s\" for \"%s\"", peer, function)));
 	if (!cvg_may_call_peer(peer, function))
 		report_not_asked(peer, function);
 }
@@ -178,6 +185,7 @@ cvg_check_may_connect(const char *peer)
 void
 cvg_report_branch_denied(const char *branch, const char *what)
 {
+	cvg_branch_note_denied(branch);
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 			 errmsg("permission denied for branch \"%s\" to %s", branch, what)));
@@ -195,21 +203,31 @@ report_unfit_role(const char *branch)
 					   "That role must not be a superuser, and no other node may use it.")));
 }
 
-/* Raise an ERROR if the client has asked at its login for a setting that it could not SET. */
+/*
+ * Raise an ERROR if the session has a setting that the branch could not SET, and has got from its
+ * login, or from ALTER ROLE, which it may have run in another database.
+ */
 static void
 check_login_settings(const char *branch)
 {
 	static bool passed = false;
+	uint64		n;
 
 	if (passed)
 		return;
-	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("SELECT name, setting FROM pg_settings WHERE source = 'client'",
-								 ""))
+
+	/* not as trusted code, which would replace some of the settings */
+	SPI_connect();
+	n = cvg_sql("SELECT name, setting FROM pg_catalog.pg_settings"
+				" WHERE source OPERATOR(pg_catalog.=) 'client'"
+				"   OR source OPERATOR(pg_catalog.~~) '%user'"
+				"     AND context OPERATOR(pg_catalog.=) 'user'", "");
+	for (uint64 i = 0; i < n; i++)
 	{
-		if (!cvg_branch_may_set(row[0], row[1]))
-			cvg_report_branch_denied(branch, psprintf("set parameter \"%s\"", row[0]));
+		if (!cvg_branch_may_set(cvg_sql_text(i, 1), cvg_sql_text(i, 2)))
+			cvg_report_branch_denied(branch, psprintf("set parameter \"%s\"", cvg_sql_text(i, 1)));
 	}
+	SPI_finish();
 	passed = true;
 }
 
@@ -232,6 +250,10 @@ check_branch(const char *branch)
 	/* an old snapshot would not show that it was removed */
 	if (IsolationUsesXactSnapshot())
 		cvg_report_branch_denied(branch, "use this isolation level");
+
+	/* it would keep its locks; cvg_branches_give_way() deals with the other ways to do that */
+	if (IsTransactionBlock())
+		cvg_report_branch_denied(branch, "make this call in a transaction block");
 	check_login_settings(branch);
 	if (!is_marked && db != NULL)
 	{
@@ -271,10 +293,6 @@ cvg_branch_check_action(const char *action, const char *name)
 
 	if (branch != NULL && !allows(actions, action, strlen(action), BRANCH))
 		cvg_report_branch_denied(branch, psprintf("request \"%s\"", action));
-
-	/* it would keep the locks that the action takes */
-	if (branch != NULL && IsTransactionBlock())
-		cvg_report_branch_denied(branch, "make this request in a transaction block");
 	if (cvg_own_branch() != NULL && !allows(actions, action, strlen(action), OFFICE))
 		report_not_asked(cvg_node_name, action);
 	if (branch != NULL || !allows(actions, action, strlen(action), ON_BEHALF))

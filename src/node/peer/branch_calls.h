@@ -13,10 +13,6 @@
 
 #include "node/compat.h"
 
-/* The causes (node/backend/error_causes.h) for which an office does not serve a branch. */
-#define CVG_CAUSE_BRANCH_AHEAD		"converge_branch_ahead"
-#define CVG_CAUSE_BRANCH_UNDECLARED	"converge_branch_undeclared"
-
 /* May a branch call this function at an office? */
 extern bool cvg_branch_may_call(const char *function);
 
@@ -26,7 +22,7 @@ extern bool cvg_branch_may_set(const char *name, const char *value);
 /* May this node call the function at this peer?  Needs no transaction; takes CvgDb.lock. */
 extern bool cvg_may_call_peer(const char *peer, const char *function);
 
-/* Raise an ERROR unless it may. */
+/* Raise an ERROR unless it may, or if this node is a branch that the peer would refuse. */
 extern void cvg_check_may_call_peer(const char *peer, const char *function);
 
 /* Raise an ERROR if the peer to whose address we are about to connect is a branch. */

@@ -11,13 +11,21 @@
  * shows that by a lock which SQL cannot take.  The role's other sessions have begun earlier, and
  * may listen to notifications or have prepared statements, so they are ended.
  *
+ * A branch can keep the locks of a call for ever, by not reading the answer or not sending Sync.
+ * That looks just like a slow line.  So a restricted session may take any time, but is ended when
+ * another process has to wait for it.  A copy then goes on from its last resume point.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include <signal.h>
+
+#include "core/base/backoff.h"
 #include "core/base/buf.h"
 #include "core/log/incarnation.h"
 #include "miscadmin.h"
+#include "node/backend/lock_blockers.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
@@ -28,6 +36,7 @@
 #include "node/shmem/auto_join_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "storage/lock.h"
 #include "utils/timestamp.h"
@@ -37,6 +46,9 @@
 
 /* The class of the advisory lock of restricted sessions.  Users have 1 and 2, and cvg_lock() 3. */
 #define RESTRICTED_LOCK_CLASS	4
+
+/* How long a process waits for a lock before the restricted sessions in its way are ended. */
+#define GIVE_WAY_MS		1000
 
 /* What this session knows about its client's role. */
 static struct
@@ -196,6 +208,53 @@ cvg_branch_end_sessions(const char *name)
 	}
 }
 
+void
+cvg_branch_note_denied(const char *name)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	TimestampTz now = GetCurrentTimestamp();
+	CvgPeerSlot *link;
+
+	if (db == NULL)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	link = cvg_peer_slot(db, name);
+	if (link != NULL)
+		link->denied_at = now;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_branches_give_way(void)
+{
+	const LockData *all = GetLockStatusData();
+	TimestampTz now = GetCurrentTimestamp();
+	List	   *restricted = NIL;
+	List	   *waiting = NIL;
+	List	   *blocking = NIL;
+
+	for (const LockInstanceData *l = all->locks; l < all->locks + all->nelements; l++)
+	{
+		if (l->locktag.locktag_type == LOCKTAG_ADVISORY &&
+			l->locktag.locktag_field4 == RESTRICTED_LOCK_CLASS)
+			restricted = lappend_int(restricted, l->pid);
+		if (l->waitLockMode == NoLock)
+			continue;
+		waiting = lappend_int(waiting, l->pid);
+		if (l->waitStart != 0 && cvg_has_passed(l->waitStart, now, GIVE_WAY_MS))
+			blocking = list_concat_unique_int(blocking, cvg_lock_blockers(l->pid));
+	}
+
+	/* one that waits itself is not the cause */
+	foreach_int(pid, list_difference_int(list_intersection_int(blocking, restricted), waiting))
+	{
+		ereport(LOG,
+				(errmsg("terminating process %d of a branch because another process waits "
+						"for its lock", pid)));
+		(void) kill(pid, SIGTERM);
+	}
+}
+
 /*
  * Count the replica ids of a node that take room here: as origins, or as former ids under which it
  * may come back.  Returns 0 if replica_id is known already.  The caller holds CvgDb.lock.
@@ -228,10 +287,13 @@ cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 	int			nids;
 
 	if (!cvg_is_incarnation(replica_id, cvg_slice_cstring(name)))
+	{
+		cvg_branch_note_denied(name);
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("replica id \"%s\" does not belong to branch \"%s\"",
 						cvg_slice_string(replica_id), name)));
+	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nids = count_other_ids(db, cvg_slice_cstring(name), replica_id);
 	LWLockRelease(&db->lock);

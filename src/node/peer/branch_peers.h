@@ -32,6 +32,15 @@ extern bool cvg_caller_role_is_shared(void);
 extern void cvg_branch_end_sessions(const char *name);
 
 /*
+ * End the sessions of branches, in all databases, for whose locks another process has waited a
+ * second.  The launcher calls this, since a manager may be that process.  Needs no transaction.
+ */
+extern void cvg_branches_give_way(void);
+
+/* Record that a branch has tried what it may not, for check().  Takes CvgDb.lock. */
+extern void cvg_branch_note_denied(const char *name);
+
+/*
  * Raise an ERROR unless this is a replica id of the named branch, and is known here or within the
  * limit for new ones.  Needs no transaction; takes CvgDb.lock.
  */

@@ -38,6 +38,7 @@ static const char *const fixed_queries[] = {
 pg_noreturn static void
 report_refused(const char *branch)
 {
+	cvg_branch_note_denied(branch);
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 			 errmsg("permission denied for branch \"%s\" to run this statement", branch),

@@ -688,6 +688,8 @@ set_up_session(CvgConnector *c)
 		succeed(c);
 		return;
 	}
+	if (c->session.has_function)
+		cvg_check_may_call_peer(c->name, c->function);
 	initStringInfo(&sql);
 	append_settings(&sql, c->session.pg, "SET", 0);
 	if (c->session.has_function)

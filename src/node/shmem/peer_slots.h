@@ -64,6 +64,7 @@ typedef struct CvgPeerSlot
 	bool		admitted;		/* the receiver may apply what the peer sends; see
 								 * cvg_member_admit() */
 	uint8		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */
+	TimestampTz denied_at;		/* when the peer, a branch, last tried what it may not */
 	int			failures;		/* consecutive failures of the link */
 	bool		invalid;		/* the last failure was caused by a value that is invalid here */
 	TimestampTz retry_at;		/* when to start the next receiver, unless "back" is set */
@@ -114,6 +115,7 @@ typedef struct CvgPeerTable
 	int64		called_at;		/* when a process last wanted to call an inbound peer, by
 								 * cvg_boot_clock() */
 	TimestampTz logins_tried_at;	/* see api/check/new_logins.c */
+	bool		owes_stable;	/* see replication/branch/stable_entries.c */
 	CvgPeerSlot slots[CVG_MAX_PEERS];
 } CvgPeerTable;
 

@@ -84,6 +84,8 @@ cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header, con
 {
 	if (!cvg_gate_is_author(cvg_slice_cstring(branch), header->origin, body))
 		refuse(branch, "It claims to be that of another node.");
+	if (!cvg_seqs_are_possible(header->seq, body->deps) || !cvg_seqs_are_possible(0, body->moved))
+		refuse(branch, "It has too high a number, or names an entry that has.");
 	if (cvg_branch_find(branch) == NULL)
 		refuse(branch, "converge.add_branch() has not declared the branch.");
 	cvg_branch_check_id(db, branch, header->origin);

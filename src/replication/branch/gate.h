@@ -20,7 +20,7 @@
 /* Return the name of the node with this replica id if it is a branch, or NULL.  It is cached. */
 extern const char *cvg_gated_peer(const char *replica_id);
 
-/* Test who has written an entry.  Call before its origin gets a number. */
+/* Test the author and number of an entry.  Call before its origin gets a number. */
 extern void cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header,
 							const CvgBody *body);
 

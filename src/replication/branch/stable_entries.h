@@ -4,9 +4,10 @@
  *	  How branches learn the stable clock, which only offices compute.
  *
  * A branch gets that clock with entries and with copies, and repeats it in its own entries.
- * Another office applies those only once its own clock is as far (gate.h).  So an office that has
- * branches logs its clock whenever that has grown, in an empty entry if it writes no other.  The
- * clock grows a few times in an hour.  Nothing more has to be done after a snapshot for a branch.
+ * Another office applies those only once its own clock is as far (gate.h).  So after a snapshot
+ * for a branch, an office logs its clock, in an empty entry if it writes no other.  It also does so
+ * once a day, or the branches of an office that never writes would keep their tombstones for ever.
+ * The clock moves with time, so an office that logged each step would never rest.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +17,9 @@
 #include "node/compat.h"
 
 #include "node/shmem.h"
+
+/* Ask for such an entry, after taking a snapshot for a branch.  Takes CvgDb.lock. */
+extern void cvg_stable_entry_request(CvgDb *db);
 
 /* Write such an entry if one is due.  A task of the janitor. */
 extern void cvg_stable_entries_tend(CvgDb *db);

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "core/log/incarnation.h"
+#include "core/log/subset.h"
 #include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/peer/branch_calls.h"
@@ -20,10 +21,19 @@
 #include "replication/reports/passing_on.h"
 
 void
+cvg_branch_check_seqs(const char *branch, int64 seq, CvgSlice clock)
+{
+	if (!cvg_seqs_are_possible(seq, clock))
+		cvg_report_branch_denied(branch, "name an entry with so high a number");
+}
+
+void
 cvg_branch_check_greeting(CvgDb *db, const CvgHello *hello)
 {
 	char	   *name = cvg_slice_string(hello->node_name);
 
+	cvg_branch_check_seqs(name, hello->last_seq, hello->progress);
+	cvg_branch_check_seqs(name, 0, hello->past);
 	cvg_branch_check_id(db, name, hello->replica_id);
 	cvg_vclock_foreach(entry, hello->past)
 		cvg_branch_check_id(db, name, entry.id);
@@ -117,6 +127,7 @@ cvg_peer_reports_absorb(CvgDb *db, const char *peer, const CvgReport *reports, i
 	own = reports[0];
 	if (!cvg_slice_eq(own.node_name, cvg_slice_cstring(peer)) || own.flags != 0)
 		cvg_report_branch_denied(peer, "send a report that is not its own");
+	cvg_branch_check_seqs(peer, own.last_seq, own.progress);
 	if (!cvg_member_is_current(&member))
 		return;
 	cvg_branch_check_id(db, peer, own.replica_id);

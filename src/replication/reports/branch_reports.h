@@ -19,6 +19,9 @@
 #include "core/log/wire.h"
 #include "node/shmem/peer_slots.h"
 
+/* Raise an ERROR if a seq or a clock of seqs from a branch fails cvg_seqs_are_possible(). */
+extern void cvg_branch_check_seqs(const char *branch, int64 seq, CvgSlice clock);
+
 /* Raise an ERROR unless the replica ids in a branch's greeting are its own, and not too many. */
 extern void cvg_branch_check_greeting(CvgDb *db, const CvgHello *hello);
 

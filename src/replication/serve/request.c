@@ -140,6 +140,12 @@ cvg_request_check(CvgDb *db, CvgRequest *req)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("requesting node does not match the handshake of this connection")));
 
+	if (cvg_caller_branch() != NULL)
+	{
+		cvg_branch_check_seqs(s->node_name, 0, req->progress);
+		cvg_branch_check_seqs(s->node_name, 0, req->position);
+	}
+
 	/* ERROR if another server has the peer's name */
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
 

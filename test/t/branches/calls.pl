@@ -27,6 +27,8 @@ sub request
 	  $name // 'leeds', $fields ? ", $fields" : '';
 }
 
+my $named = q{SELECT subject FROM converge.diagnostics WHERE code = 'branch_call_refused'};
+is($office->sql($named), '', 'honest shops are refused nothing');
 $shop->fails_ok($_, '42501', qr/for branch "leeds" to run this statement/, "refused: $_")
   for 'SELECT 1', q{SELECT leak('')}, 'TABLE converge.nodes', 'LISTEN news', 'NOTIFY news',
   'ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO PUBLIC', 'CREATE TEMP TABLE t ()',
@@ -43,15 +45,20 @@ $shop->fails_ok($_, '42501', qr/for branch "leeds" to run this statement/, "refu
   q{SELECT converge.facts('') LIMIT length(leak(''))}, q{SELECT converge.facts('') INTO t},
   q{SELECT pg_catalog.to_regprocedure('' || leak('')::text || '') IS NOT NULL},
   'SELECT converge.ready()';
+is($office->sql($named), 'branch leeds', 'check() names the shop');
 like(($shop->try('\lo_unlink 1'))[2], qr/to run this statement/, 'a fast-path call is refused');
 $shop->runs_ok(q{SET statement_timeout = 0; BEGIN; SAVEPOINT s; COMMIT; } . request('identify'),
 	'settings, transaction control and a listed call pass');
+for my $setting ([ client_min_messages => 'log' ], [ search_path => 'public' ])
 {
-	local $ENV{PGOPTIONS} = '-c client_min_messages=log';
-	$shop->fails_ok(
-		request('identify'), '42501',
-		qr/set parameter "client_min_messages"/,
-		'a setting at the login is refused');
+	my ($name, $value) = @$setting;
+	my @refusal = (request('identify'), '42501', qr/set parameter "$name"/);
+	$office->sql("ALTER ROLE leeds SET $name = $value");
+	$shop->fails_ok(@refusal, "$name of the role is refused");
+	$office->sql('ALTER ROLE leeds RESET ALL; ALTER ROLE leeds SET log_statement = ddl');
+	$shop->runs_ok(request('identify'), 'but not what only a superuser can set');
+	local $ENV{PGOPTIONS} = "-c $name=$value";
+	$shop->fails_ok(@refusal, "$name at the login is refused");
 }
 
 # Every function and action is classified, and those that are not for branches are refused.
@@ -117,7 +124,8 @@ $shop->fails_ok(
 	'42501',
 	qr/to be a witness/,
 	'it cannot become a witness');
-$shop->fails_ok('BEGIN; ' . request('gossip'), '42501', qr/transaction block/, 'nor keep locks');
+$shop->fails_ok("BEGIN; $_", '42501', qr/transaction block/, 'nor keep locks')
+  for request('gossip'), q{SELECT converge.digests('')};
 is($office->sql($group), $before, 'the roster and the list of peers are as they were');
 
 # Only a role of its own speaks for a branch, and only for a declared one.
@@ -148,6 +156,9 @@ ok($office->wait_for('SELECT count(*) FROM sale', '3'), 'the other shop goes on'
 is( $office->sql('SELECT node_name, owns, state FROM converge.branches ORDER BY 1'),
 	"hull|{9}|expected\nleeds|{7}|active\nyork|{8}|active",
 	'converge.branches has their states');
+is($office->sql("$named AND subject <> 'branch hull'"), 'branch leeds', 'only the one is named');
+$office->set('converge.heartbeat_interval', '10ms');
+ok($office->wait_for($named, ''), 'and only for a while');
 
 # What a branch cannot do at home.
 $york->fails_ok($_, '0A000', qr/on a branch/, "not at a branch: $_")

@@ -56,4 +56,48 @@ is($office->sql('SELECT cents, (SELECT count(*) FROM converge.change_quarantine)
 $office->sql(q{SELECT converge.set_branch_access('price', read => 'all', write => 'all')});
 ok($office->happens('SELECT cents FROM price', '1'), 'the entry passes once the terms allow it');
 
+# An entry with a huge seq would overflow the counters of those who pass it on.
+my $last_seq = (1 << 52) - 1;
+$office->sql(q{SELECT converge.peer_pause('york')});
+$honest->sql(
+	"INSERT INTO converge.own_0 (seq, stamp, origin, body)
+	SELECT $last_seq - 1, 1, origin, '' FROM converge.node");
+$honest->server->stop;
+$honest->start;
+$honest->sql("INSERT INTO visit VALUES ('cy'); DELETE FROM converge.log WHERE seq = $last_seq - 1");
+$office->sql(q{SELECT converge.peer_resume('york')});
+ok($office->happens('SELECT count(*) FROM visit', '3'), 'the last possible seq passes');
+$honest->sql(q{INSERT INTO visit VALUES ('dee')});
+ok( $office->happens(
+		q{SELECT count(*) > 0, (SELECT count(*) FROM visit) FROM converge.diagnostics
+		WHERE subject = 'branch york' AND code ~ '_refused'}, 't|3'),
+	'the next is refused');
+
+# A shop's facts break no finding, and make none print a command.
+my $leeds = $chain->node('leeds');
+$office->sql('SET converge.replicate_ddl = off; CREATE SCHEMA private');
+for my $facts ('{"schemas": ["private"], "tables": ["x"]}', '{}')
+{
+	$leeds->sql(
+		"SET converge.replicate_ddl = off;
+		CREATE OR REPLACE VIEW converge_internal.own_facts AS SELECT '$facts'::jsonb AS about");
+	ok( $office->happens(
+			qq{SELECT count(command) FROM converge.diagnostics WHERE subject ~ 'leeds|private';
+			SELECT about -> 'tables' = coalesce('$facts'::jsonb -> 'tables', '[]')
+			FROM converge.peer_facts WHERE node_name = 'leeds'}, "0\nt"),
+		"check() bears the facts $facts");
+}
+
+# A forged description that has the hash of a real one is not taken for it.
+my $hash = $office->sql(q{SELECT min(hash) FROM converge.descriptors WHERE body LIKE '%visit%'});
+$office->sql(
+	"UPDATE converge.descriptors SET body = (SELECT body FROM converge.descriptors
+		WHERE body LIKE '%price%' LIMIT 1) WHERE hash = $hash");
+$office->fails_ok(
+	q{INSERT INTO visit VALUES ('eve')},
+	'XX001',
+	qr/two table descriptions/,
+	'a collision is an error');
+$office->sql("DELETE FROM converge.descriptors WHERE hash = $hash");
+
 done_testing();

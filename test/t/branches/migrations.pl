@@ -119,5 +119,7 @@ is( $leeds->sql(
 my $terms = q{SELECT b, key FROM converge.branch_tables b JOIN converge.tables USING ("table")
 	ORDER BY "table"::text};
 is($leeds->sql($terms), $office->sql($terms), 'the branch has the terms of the office');
+is($office->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'branch_call_refused'}),
+	'0', 'the branch has made no forbidden call');
 
 done_testing();

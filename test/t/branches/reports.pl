@@ -64,10 +64,12 @@ sub report
 	  . pack('Q>C', 0, $flags);
 }
 
-# A request for the office's own entries, which is answered until the timeout.
+# A request for the office's own entries, which is answered until the timeout.  A position may come
+# before the reports.
 sub stream
 {
 	my ($id, $progress, $anchor, @reports) = @_;
+	my %position = ref $reports[0] ? %{ shift @reports } : ();
 	return 'SET statement_timeout = 300;'
 	  . call(
 		'stream',
@@ -77,7 +79,7 @@ sub stream
 		  . pack('Q>', 1)
 		  . numbers(0, 0, 1000, 100)
 		  . clock(%$progress)
-		  . clock()
+		  . clock(%position)
 		  . clock()
 		  . numbers($anchor, scalar @reports)
 		  . join '',
@@ -107,6 +109,16 @@ for my $reports ([ $own, report('york', 'york', 1), report('ghost', 'ghost', 0) 
 }
 $shop->sql(call('versions', numbers(1, 1) . text('york') . numbers(1, $now)));
 is($office->sql($members), $before, 'what it says about others is ignored');
+$shop->sql(call('versions', numbers(1, 1) . text('leeds') . numbers(100, $now + 999_999)));
+is($office->sql($members), $before, 'so is a claim to run the first release');
+$office->as_owner->runs_ok(q{CREATE TABLE later (id int PRIMARY KEY)}, 'which stops no migration');
+
+my $huge = 9_223_372_036_854_775_807;
+$shop->fails_ok($_->[0], '42501', qr/so high a number/, "the last seq is refused in $_->[1]")
+  for [ hello('leeds', 'leeds', leeds => $huge), 'a greeting' ],
+  [ $greeting . stream('leeds', { 'leeds~0001' => $huge }, 0, $own), 'a request' ],
+  [ $greeting . stream('leeds', {}, 0, { office => $huge }, $own), 'a position' ],
+  [ $greeting . stream('leeds', {}, 0, report('leeds', 'leeds', 0, leeds => $huge)), 'a report' ];
 
 my $verdict = q{SELECT state, (SELECT string_agg(subject, ',') FROM converge.diagnostics
 	WHERE code = 'branch_ahead') FROM converge.branches WHERE node_name = 'leeds'};

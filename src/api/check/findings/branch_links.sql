@@ -12,6 +12,17 @@ SELECT 'fail' AS level,
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'undeclared';
 
+-- code: branch_call_refused
+-- needs: converge.branch_values
+SELECT 'warn' AS level,
+    format('branch %s', v.branch) AS subject,
+    'branch has lately tried a statement or a call that is not allowed' AS finding,
+    'Look for "permission denied for branch" in the server log. If other hands have its server '
+        || 'or its password, remove it with converge.expel_peer().' AS hint,
+    NULL AS command
+FROM converge_internal.branch_verdicts() v
+WHERE v.verdict = 'denied';
+
 -- code: branch_ahead
 -- needs: converge.branch_values
 SELECT 'fail' AS level,
