@@ -20,7 +20,8 @@
  * confirmed before this start is certain, since others may have confirmed what was written
  * instead.  The same holds if a peer's last entry of ours differs from the one we have under
  * that number: we were set back, and have since written more than was lost.  Then nothing
- * from that number on is certain either.
+ * from that number on is certain either.  An office with a synchronous standby makes that note
+ * before it sends an entry to a branch (replication/branch/standby.h).
  *
  * It costs more if others depend on an entry that has moved: the old entry must first come
  * back from them, and they may have cut it from their logs.  A note lags by about

@@ -42,6 +42,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/sql/release_snapshot.h"
 #include "node/sql/sql.h"
+#include "replication/branch/standby.h"
 #include "replication/serve/requester.h"
 #include "replication/serve/serve.h"
 #include "storage/log/changelog.h"
@@ -238,6 +239,7 @@ queue_start(Answer *a)
 
 	/* an empty WAL message gives a position after all that has committed */
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
+	cvg_await_standby_for_rows(a->db);
 	cvg_join_start_encode(&a->start, &buf);
 	cvg_message_put(&a->ready, &buf);
 }

@@ -43,6 +43,7 @@
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "replication/branch/stable_entries.h"
+#include "replication/branch/standby.h"
 #include "replication/reports/reports.h"
 #include "replication/serve/serve.h"
 #include "schema/history/history.h"
@@ -530,6 +531,7 @@ queue_start(Copy *copy, int64 last_seq)
 	cvg_row_scan_lock(cvg_registered_tables());
 	horizon = cvg_send_horizon(copy->db);
 	cvg_handover_begin(&ops, copy, &copy->start);
+	cvg_await_standby_for_rows(copy->db);
 	copy->filter = cvg_caller_filter();
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */

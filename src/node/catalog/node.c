@@ -144,8 +144,15 @@ cvg_node_write(const CvgNodeRow *row, bool exists)
 void
 cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq)
 {
-	cvg_sql("UPDATE converge.node SET stamp_ceiling = $1, confirmed_seq = $2", "ll",
-			ceiling, confirmed_seq);
+	cvg_sql("UPDATE converge.node SET stamp_ceiling = $1, "
+			"confirmed_seq = GREATEST(confirmed_seq, $2)", "ll", ceiling, confirmed_seq);
+}
+
+void
+cvg_node_confirm(int32 origin, int64 seq)
+{
+	cvg_sql("UPDATE converge.node SET confirmed_seq = $2 WHERE origin = $1 AND confirmed_seq < $2",
+			"il", origin, seq);
 }
 
 void

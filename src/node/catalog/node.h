@@ -44,7 +44,7 @@ typedef struct CvgNodeRow
 	CvgStamp	stamp_ceiling;
 	int32		log_segment;	/* the segment of the change log that takes new entries */
 	CvgSlice	stable;			/* the stable clock, palloc'ed */
-	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
+	int64		confirmed_seq;	/* our entries up to this seq are certain */
 } CvgNodeRow;
 
 /*
@@ -65,8 +65,11 @@ extern void cvg_node_join_stable(CvgSlice clock);
  */
 extern void cvg_node_write(const CvgNodeRow *row, bool exists);
 
-/* Store the ceiling and confirmed_seq.  Needs SPI. */
+/* Store the ceiling, and raise confirmed_seq.  Needs SPI. */
 extern void cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq);
+
+/* Raise confirmed_seq, unless this node no longer has that origin.  Needs SPI. */
+extern void cvg_node_confirm(int32 origin, int64 seq);
 
 /* Store which log segment takes new entries.  Needs SPI. */
 extern void cvg_node_write_segment(int segment);

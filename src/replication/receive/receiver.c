@@ -43,6 +43,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "replication/apply/apply.h"
+#include "replication/branch/standby.h"
 #include "replication/receive/fetching.h"
 #include "replication/receive/intake.h"
 #include "replication/receive/link_states.h"
@@ -535,6 +536,8 @@ send_request(CvgReceiver *r)
 		req.wait_ms = Min(req.wait_ms, JOIN_WAIT_MS);
 	req.reports = cvg_member_reports(r->db, &(CvgCarrier) {r->name, true, r->stream.brief, req.wait_ms,
 									 r->stream.heard_at}, &r->passed, &req.nreports);
+	if (cvg_member_is_branch(r->db, r->name))
+		cvg_await_standby(r->db);
 	req.replica_id = req.reports[0].replica_id;
 	req.progress = req.reports[0].progress;
 	req.anchor_stamp = anchor_stamp(r, req.progress);

@@ -55,6 +55,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/sql/release_snapshot.h"
+#include "replication/branch/standby.h"
 #include "replication/branch/strip.h"
 #include "replication/reports/remarks.h"
 #include "replication/serve/answer.h"
@@ -405,6 +406,8 @@ cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
 		cvg_serving.head_at = cvg_boot_clock();
 	}
 	head.reports = cvg_member_reports(a->db, &carrier, &cvg_serving.passed, &head.nreports);
+	if (a->branch != NULL)
+		cvg_await_standby(a->db);
 	head.progress = head.reports[0].progress;
 	if (a->briefs != NULL)
 		cvg_brief_head_encode(a->briefs, &head, &buf);
@@ -437,7 +440,11 @@ cvg_answer_look(CvgAnswer *a)
 	if (!XLogRecPtrIsInvalid(lsn))
 		XLogFlush(lsn);
 	if (cvg_answer_add_entries(a) || a->more)
+	{
+		if (a->branch != NULL)
+			cvg_await_standby(a->db);
 		return true;
+	}
 
 	/* all seqs that we looked at are holes; remember that, so as not to scan them again */
 	if (cvg_answer_wants_own(a))

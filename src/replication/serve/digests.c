@@ -33,6 +33,7 @@
 #include "node/peer/callers.h"
 #include "node/shmem.h"
 #include "node/shmem/node_clocks.h"
+#include "replication/branch/standby.h"
 #include "replication/serve/serve.h"
 #include "replication/serve/smart_stop.h"
 #include "storage/log/attach.h"
@@ -329,6 +330,7 @@ CVG_FUNCTION(converge_fetch)
 
 	/* read this last, so that it covers every tombstone that counted as absent */
 	answer.stable = cvg_stable_clock(cvg_db());
+	cvg_await_standby_for_rows(cvg_db());
 	cvg_varlena_begin(&out);
 	cvg_fetch_answer_encode(&answer, &out);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));

@@ -1,0 +1,71 @@
+# An office fails over to its synchronous standby under load, and no branch is left ahead.
+use strict;
+use warnings;
+use Chains;
+use PostgreSQL::Test::Utils qw(slurp_file);
+use Test::More;
+use Tills;
+
+my $chain = Chains->new('failover');
+$chain->do_found('office');
+$chain->do_open(leeds => 7, york => 8);
+my ($office, $leeds, $york) = map { $chain->node($_) } qw(office leeds york);
+my $waiter = q{FROM pg_stat_activity WHERE backend_type = 'pg_converge standby waiter'};
+
+# Each branch reads the other's stock, and so has entries of all three nodes.
+$chain->migrate('office', $chain->access_call(qw(stock all own)));
+$chain->do_sync;
+is($office->sql("SELECT count(*) $waiter"), 0, 'without a standby, nobody waits for one');
+
+my $primary = $office->server;
+my $standby = PostgreSQL::Test::Cluster->new('standby');
+my $line = "$chain->{folder}/.s.PGSQL.40999";
+$primary->backup('standby');
+$standby->init_from_backup($primary, 'standby', has_streaming => 1);
+$chain->proxy(sprintf "link wal $line %s/.s.PGSQL.%d", $primary->host, $primary->port);
+$standby->append_conf('postgresql.conf', "primary_conninfo = 'host=$chain->{folder} port=40999'");
+$standby->start;
+$primary->append_conf('postgresql.conf', "synchronous_standby_names = '*'");
+$primary->reload;
+$office->wait_for('SELECT sync_state FROM pg_stat_replication', 'sync');
+
+my $tills = Tills->new;
+$tills->start(@$_) for [ $leeds, 7 ], [ $york, 8 ], [ $office, 7 ], [ $office, 9 ];
+my $stock = 'SELECT n FROM stock WHERE shop';
+ok($leeds->happens("SELECT ($stock = 8) > 50 AND ($stock = 9) > 50"), 'changes flow under load');
+
+# The standby gets nothing more.  The office still commits what does not wait for it.
+$chain->proxy('hang wal');
+$office->sql(q{SET synchronous_commit = local; INSERT INTO price VALUES ('unsafe', 7)});
+$office->wait_for("SELECT wait_event $waiter", 'SyncRep');
+$office->sql("SELECT pg_cancel_backend(pid) $waiter");
+ok( $leeds->happens(
+		'SELECT last_error FROM converge.stat_peers',
+		qr/cannot serve branches until its synchronous standby has its changes/),
+	'a branch is told that the standby does not answer');
+is($leeds->sql(q{SELECT count(*) FROM price WHERE token = 'unsafe'}),
+	0, 'and gets nothing that the standby lacks');
+
+# The standby takes over, at the address of its primary.
+$primary->stop('immediate');
+$chain->proxy('cut wal');
+$standby->promote;
+my ($new, $old) = map { $_->host . '/.s.PGSQL.' . $_->port } $standby, $primary;
+unlink $old;
+symlink $new, $old or die "symlink: $!";
+$chain->{office} = $standby;
+$office = $chain->node('office');
+$office->wait_ready;
+$tills->start($office, 9);
+my $before = $office->sql("$stock = 9");
+ok($_->happens("SELECT ($stock = 9) > $before"), $_->name . ' follows the new office')
+  for $leeds, $york;
+$tills->stop;
+$chain->do_sync;
+$tills->arrived_ok($office);
+unlike(slurp_file($standby->logfile), qr/is ahead of/, 'no branch was ever ahead');
+my $all = q{SELECT string_agg(n::text, ' ' ORDER BY shop) FROM stock};
+ok($_->happens($all, $office->sql($all)), $_->name . ' has the same counts') for $leeds, $york;
+is($office->sql('SELECT DISTINCT state FROM converge.branches'), 'active', 'all are active');
+
+done_testing();
