@@ -4,7 +4,7 @@
  * Links break, logs are cut, terms change, processes crash, and branches send forgeries.  The seed
  * also says how bad a history gets; see Weather.  Stripping, the gate and the fate of rows are the
  * code of core/log/subset.c and core/copy/hand_in.c.  The judge has its own idea of the terms, and
- * a plain record of all writes.
+ * a plain record of all writes.  In some histories, offices fail over to synchronous standbys.
  */
 #include "chain.h"
 
@@ -67,6 +67,9 @@ static struct
 	int			noffices;
 	int			busy;
 	bool		office_was_lost;
+	bool		has_standbys;
+	Node		standbys[NOFFICES];
+	int			certain[NOFFICES];	/* up to this seq, a standby keeps the numbers of the entries */
 	Node		nodes[NNODES];
 	Node		backups[NNODES];
 	Memory		memories[NNODES];
@@ -265,6 +268,16 @@ log_stable(Node *office)
 	commit(office, &nothing);
 }
 
+/* Record an office's entries as certain, and wait until its standby has all. */
+static void
+await_standby(const Node *office)
+{
+	if (!w.has_standbys)
+		return;
+	w.certain[office->number] = office->progress.of[office->id];
+	w.standbys[office->number] = *office;
+}
+
 /* ---- up ---- */
 
 static bool
@@ -336,6 +349,7 @@ upload(Node *branch, Node *office, int most)
 	}
 	memory->reports[branch->number] = branch->progress;
 	memory->reported_at[branch->number] = ++now;
+	await_standby(office);
 	join_clock(&branch->acknowledged, &office->progress);
 }
 
@@ -464,6 +478,7 @@ download(Node *branch, Node *office, int most)
 	link_to(branch, office);
 	if (memory->has_copy || branch->is_handing_in)
 		return;
+	await_standby(office);
 	if (setting_of(office, ORDER, branch->number - NOFFICES, 0) > branch->reinitialized)
 	{
 		take_copy(office, branch, true);
@@ -679,6 +694,49 @@ restore(Node *node)
 	excuse_lost(-1);
 }
 
+/* Promote an office's standby.  Its entries that are not certain move to a new replica id. */
+static void
+fail_over(Node *office)
+{
+	static CvgChange change;
+	const Node *standby = &w.standbys[office->number];
+	Clock		kept = standby->progress;
+	int			former = standby->id;
+	int			n = 0;
+	CvgBuf		changes;
+
+	/* as for a backup; only a branch has a promise that the standby is not that far behind */
+	kept.of[former] = Max(w.certain[office->number], standby->floor.of[former]);
+	foreach_office(other)
+	{
+		if (other != office && !covers(&kept, &other->stable))
+			return;
+	}
+	*office = *standby;
+	changes = cvg_new_buf();
+	for (const Entry *entry = standby->log; entry < standby->log + standby->nlog; entry++)
+	{
+		if (entry->header.seq <= kept.of[entry->origin])
+			office->log[n++] = *entry;
+		else
+		{
+			for (CvgReader r = cvg_reader(body_of(entry).changes); next_change(&r, &change);)
+				write_row(office, decode_key(&change), 0, 0, &changes);
+		}
+	}
+	office->nlog = n;
+	office->progress = kept;
+	office->stable_logged = (Clock) {0};
+	office->id = new_id(office->number);
+	commit(office, &changes);
+	w.certain[office->number] = 0;
+	w.standbys[office->number] = *office;
+	for (int i = 0; i < NOFFICES; i++)
+		w.memories[i].reports[office->number] = kept;
+	crash(office);
+	excuse_lost(-1);
+}
+
 /* Cut the log of some origins.  A branch keeps its entries until an office has them. */
 static void
 cut_some(Node *node)
@@ -706,7 +764,11 @@ step(void)
 	int			most = amounts[below(4)];
 	int			r = below(200);
 
-	if (r < w.busy)
+	if (w.has_standbys && below(20) == 0)
+		w.standbys[office->number] = *office;
+	if (w.has_standbys && nids <= MAX_IDS / 2 && below(50) == 0)
+		fail_over(office);
+	else if (r < w.busy)
 		write_rows(node);
 	else if (r < 75)
 		upload(branch, linked, most);
@@ -842,6 +904,8 @@ run_history(void)
 	w.busy = 16 + 12 * below(3);
 	for (int i = 0; i < NNODES; i++)
 		w.backups[i] = w.nodes[i] = (Node) {i, new_id(i)};
+	w.has_standbys = w.weather < RIGHTS_END && history_seed / NWEATHERS / NOFFICES % 2 == 1;
+	memcpy(w.standbys, w.nodes, sizeof(w.standbys));
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 		step();
 	in_sync = settle();

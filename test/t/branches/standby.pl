@@ -11,10 +11,6 @@ $chain->do_found('office');
 $chain->do_open(leeds => 7, york => 8);
 my ($office, $leeds, $york) = map { $chain->node($_) } qw(office leeds york);
 my $waiter = q{FROM pg_stat_activity WHERE backend_type = 'pg_converge standby waiter'};
-
-# Each branch reads the other's stock, and so has entries of all three nodes.
-$chain->migrate('office', $chain->access_call(qw(stock all own)));
-$chain->do_sync;
 is($office->sql("SELECT count(*) $waiter"), 0, 'without a standby, nobody waits for one');
 
 my $primary = $office->server;
@@ -28,6 +24,10 @@ $standby->start;
 $primary->append_conf('postgresql.conf', "synchronous_standby_names = '*'");
 $primary->reload;
 $office->wait_for('SELECT sync_state FROM pg_stat_replication', 'sync');
+
+# Each branch reads the other's stock, and so has rows of all three nodes.  That takes a copy.
+$chain->migrate('office', $chain->access_call(qw(stock all own)));
+$chain->do_sync;
 
 my $tills = Tills->new;
 $tills->start(@$_) for [ $leeds, 7 ], [ $york, 8 ], [ $office, 7 ], [ $office, 9 ];
