@@ -80,6 +80,7 @@ typedef struct Receiver
 {
 	BackgroundWorkerHandle *handle; /* NULL if none runs */
 	bool		configured;		/* in converge.peers */
+	int64		returns_by;		/* after a receiver without an error, by cvg_boot_clock() */
 } Receiver;
 
 typedef struct Manager
@@ -449,6 +450,21 @@ has_its_link(const Manager *m, int n)
 	return false;
 }
 
+/*
+ * Is this node a branch that is about to link again with another peer than that of slot i?  A
+ * receiver ends after each attempt at a copy, which another office would have to begin anew.
+ */
+static bool
+returns_elsewhere(const Manager *m, int i)
+{
+	for (int k = 0; k < cvg_peer_slots_used(m->db) && cvg_standing(m->db)->branch; k++)
+	{
+		if (k != i && cvg_boot_clock() < m->receivers[k].returns_by)
+			return true;
+	}
+	return false;
+}
+
 /* Start or stop the receiver of a peer, as needed. */
 static void
 tend_peer(Manager *m, int i, TimestampTz now)
@@ -476,7 +492,7 @@ tend_peer(Manager *m, int i, TimestampTz now)
 		stop = !slot->admitted; /* one that may be applying ends by itself, between two answers */
 	else if (has_its_link(m, r->handle != NULL ? i : cvg_peer_slots_used(m->db)))
 		stop = r->handle != NULL;
-	else
+	else if (!returns_elsewhere(m, i))
 	{
 		if (slot->state == CVG_PEER_PAUSED)
 		{
@@ -518,6 +534,8 @@ reap_receiver(Manager *m, int i, TimestampTz now)
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	if (!slot->stopping && cvg_join_state(m->db) == CVG_JOIN_NONE)
 		slot->retry_at = Max(slot->retry_at, TimestampTzPlusMilliseconds(now, RESTART_GAP_MS));
+	r->returns_by = slot->stopping || slot->state == CVG_PEER_FAILED ? 0 :
+		cvg_boot_clock() + (RESTART_GAP_MS + 2 * TURN_MS) * INT64CONST(1000);
 	LWLockRelease(&m->db->lock);
 }
 

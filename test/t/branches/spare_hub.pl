@@ -15,6 +15,11 @@ $leeds->wait_for($link, qr/^\w+$/);
 my ($first, $second) =
   map { $chain->node($_) } $leeds->sql($link) eq 'office' ? qw(office depot) : qw(depot office);
 
+$chain->do_values(office => leeds => 7, 8);
+$leeds->wait_synced;
+$leeds->wait_for($link, qr/^\w+$/);
+is($leeds->sql($link), $first->name, 'a copy of tables does not make it change');
+
 my $tills = Tills->new;
 $tills->start($_, 7) for $leeds, $first, $second;
 
