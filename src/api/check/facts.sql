@@ -46,6 +46,13 @@ CREATE VIEW converge_internal.filled_tables AS
         THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
 COMMENT ON VIEW converge_internal.filled_tables IS 'internal: local tables that may have rows';
 
+CREATE VIEW converge_internal.differing_at_branch AS
+    SELECT r.name FROM converge_internal.replicated_names r
+    WHERE r.relid IN (SELECT d.relid FROM converge.found_differences d)
+        AND EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name));
+COMMENT ON VIEW converge_internal.differing_at_branch IS
+    'internal: if this node is a branch, the tables that differ from those of its office';
+
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,
     heard_at timestamptz NOT NULL,
@@ -116,7 +123,9 @@ CREATE VIEW converge_internal.own_facts AS
                 JOIN pg_namespace n ON n.oid = s.relnamespace
             WHERE s.relpersistence = 'p' AND has_sequence_privilege(q.seqrelid, 'SELECT')
                 AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
-                    AND d.objid = s.oid AND d.deptype IN ('a', 'i')))) AS about;
+                    AND d.objid = s.oid AND d.deptype IN ('a', 'i'))))
+        || COALESCE((SELECT jsonb_build_object('differing', jsonb_agg(d.name))
+            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}') AS about;
 COMMENT ON VIEW converge_internal.own_facts IS
     'internal: what converge.facts() reports about this node';
 

@@ -14,6 +14,7 @@
  * second phase each is looked up on both nodes.  A write was lost if a node lacks it although that
  * node's *horizon*, the clock up to which it has applied all writes, covers it
  * (core/copy/difference.h).  Rows that cannot be decided yet are looked up again for some seconds.
+ * branch_compare.h has the further rules of a group with branches.
  *
  * If the key of a quarantined row is used again, the key exists both in the table and in the
  * quarantine until a background worker next looks at the quarantined rows, and merges the two.  So
@@ -27,12 +28,14 @@
  */
 #include "node/compat.h"
 
+#include "api/compare/branch_compare.h"
 #include "api/compare/differences.h"
 #include "core/schema/tables.h"
 #include "lib/qunique.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/comparisons.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -53,6 +56,7 @@
 #define AGAIN_MS		600000	/* for the peer to log rows again */
 #define LIVE_AND_QUARANTINED_MS	3000	/* how long a key may be both live and quarantined */
 #define PAUSE_MS		200		/* between two lookups of the undecided rows */
+#define FENCE_ROUND		3		/* by then, a node's progress has what the first lookup has seen */
 
 #define KEYS_AT_ONCE	1000	/* at most; fewer if their rows exceed BYTES_AT_ONCE */
 #define BYTES_AT_ONCE	(1024 * 1024)
@@ -82,9 +86,13 @@ typedef struct CompareState
 	CvgDb	   *db;
 	CvgConn    *conn;
 	instr_time	started;		/* when the lookups began; a wall clock could be set back */
-	HashedKeys	suspects;		/* rows that may differ and are not decided; hashes are 0 */
+	HashedKeys	suspects;		/* undecided rows that may differ, with the hashes of their
+								 * retired dots, or 0 if those have changed */
 	bool		vague;			/* the peer may lack CVG_CAP_HIDDEN_TOMBSTONES */
 	CvgSlice	shape;			/* of the table here */
+	int			round;			/* how often all suspects have been looked up */
+	CvgSlice	fence;			/* what either node had applied in FENCE_ROUND, or empty */
+	CvgSlice	differing;		/* the key of some row that differs, or empty */
 } CompareState;
 
 /* A batch of rows, as one of the two nodes has them. */
@@ -93,6 +101,7 @@ typedef struct Side
 	bool		unsettled;		/* the table has quarantined rows on that node */
 	bool		vouches;		/* its table has a shape, and the same as ours */
 	CvgSlice	horizon;		/* its horizon, read before the rows */
+	CvgSlice	progress;		/* likewise; empty without terms, or if it has set changes aside */
 	CvgSlice	stable;			/* its stable clock, read after the rows */
 	CvgFetchAnswer *rows;		/* one for each key of the batch */
 	CvgFetchAnswer *beside;		/* only for this node: tombstones that exist beside a live row of
@@ -401,6 +410,7 @@ look_up_here(CompareState *c, const HashedKey *hashed, int n, Size limit, Side *
 												&c->out->info->none_quarantined);
 	side->vouches = c->shape.len > 0;
 	side->horizon = cvg_visible_clock(c->db);
+	side->progress = cvg_progress_to_compare(c->db);
 	side->rows = palloc0(sizeof(CvgFetchAnswer) * n);
 	side->beside = palloc0(sizeof(CvgFetchAnswer) * n);
 	for (; i < n && bytes <= limit; i++)
@@ -433,8 +443,14 @@ look_up_on_peer(CompareState *c, const HashedKey *hashed, int n, Side *side)
 	side->unsettled = cvg_get_u8(&r) != 0;
 	side->horizon = cvg_get_slice(&r, r.len);
 	cvg_reader_fail_if(&r, cvg_vclock_validate(side->horizon, NULL) != CVG_OK, CVG_E_MALFORMED);
-	side->vouches = c->shape.len > 0 && cvg_reader_has_more(&r) &&
-		cvg_slice_eq(cvg_get_slice(&r, r.len), c->shape);
+	side->vouches = cvg_reader_has_more(&r) && cvg_slice_eq(cvg_get_slice(&r, r.len), c->shape) &&
+		c->shape.len > 0;
+	if (cvg_reader_has_more(&r))
+	{
+		side->progress = cvg_get_slice(&r, r.len);
+		cvg_reader_fail_if(&r, cvg_vclock_validate(side->progress, NULL) != CVG_OK,
+						   CVG_E_MALFORMED);
+	}
 	check_reader(c, &r);
 	while (receive_message(c, &r))
 	{
@@ -542,21 +558,46 @@ sight_of(const Side *side, int i, bool vague)
 }
 
 /*
+ * Raise the horizons of a row's two views to its retired dots, if those were there at the first
+ * lookup, and both nodes have since applied all that either had.
+ */
+static void
+cover_retired_dots(CompareState *c, HashedKey *hashed, const Side *here, const Side *there,
+				   CvgDifferingRow *row)
+{
+	CvgSlice	dots = cvg_retired_dots(c->db, row->here.state, row->there.state);
+	uint64		hash = XXH3_64bits(dots.data, dots.len) | 1;
+
+	if (c->round == 0 || hashed->hash != hash)
+		hashed->hash = c->round == 0 ? hash : 0;
+	else if (c->fence.len > 0 && cvg_progress_includes(here->progress, c->fence) &&
+			 cvg_progress_includes(there->progress, c->fence))
+	{
+		row->here.horizon = cvg_clocks_joined(here->horizon, dots);
+		row->there.horizon = cvg_clocks_joined(there->horizon, dots);
+	}
+}
+
+/*
  * Decide whether row i of a batch differs, and if so, report it to the caller's callback.  Returns
  * false if it is too early to decide.  here_first says that this node was read before the peer.
  */
 static bool
-decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, int i,
+decide_row(CompareState *c, HashedKey *hashed, const Side *here, const Side *there, int i,
 		   bool here_first)
 {
 	const CvgFetchAnswer *a = &here->rows[i];
 	const CvgFetchAnswer *b = &there->rows[i];
 	CvgDifferingRow row =
-		{key, CVG_ROWS_EQUAL, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
+		{hashed->key, CVG_ROWS_EQUAL, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
 
 	row.here.by_default = a->found == 1 && cvg_slice_eq(a->state, c->out->info->first_state);
+	if (there->progress.len > 0)
+		cover_retired_dots(c, hashed, here, there, &row);
 	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) :
 								  cvg_row_difference(&row.there, &row.here);
+	row.here.horizon = here->horizon;
+	row.there.horizon = there->horizon;
 
 	/* the callback expects this node to be the first */
 	if (!here_first && (row.difference == CVG_LOST_FIRST || row.difference == CVG_LOST_SECOND))
@@ -571,7 +612,10 @@ decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, i
 		cvg_answers_differ(a, b))
 		row.difference = CVG_DIFFERS_CONTENT;
 	if (row.difference != CVG_ROWS_EQUAL)
+	{
+		c->differing = hashed->key;
 		c->out->found(c->out, &row);
+	}
 	return true;
 }
 
@@ -593,13 +637,21 @@ decide_batch(CompareState *c, HashedKey *hashed, int *of, Size *bytes)
 
 	*of = n;
 	look_up_on_peer(c, hashed, n, &there);
+	if (c->round == FENCE_ROUND && c->fence.len == 0 && here.progress.len > 0 &&
+		there.progress.len > 0)
+	{
+		MemoryContext old = MemoryContextSwitchTo(c->suspects.mcxt);
+
+		c->fence = cvg_clocks_joined(here.progress, there.progress);
+		MemoryContextSwitchTo(old);
+	}
 	for (int i = 0; i < n; i++)
 	{
 		CHECK_FOR_INTERRUPTS();
 		if (c->out->looked != NULL)
 			c->out->looked(c->out, &there.rows[i]);
 		*bytes += here.rows[i].image.len + there.rows[i].image.len;
-		if (decide_row(c, hashed[i].key, &here, &there, i, true))
+		if (decide_row(c, &hashed[i], &here, &there, i, true))
 			continue;
 		hashed[kept] = hashed[i];
 		there.rows[kept++] = there.rows[i];
@@ -612,7 +664,7 @@ decide_batch(CompareState *c, HashedKey *hashed, int *of, Size *bytes)
 		(void) look_up_here(c, hashed, n, MaxAllocHugeSize, &here);
 	for (int i = 0; i < n; i++)
 	{
-		if (!decide_row(c, hashed[i].key, &here, &there, i, false))
+		if (!decide_row(c, &hashed[i], &here, &there, i, false))
 			hashed[kept++] = hashed[i];
 	}
 	return kept;
@@ -633,7 +685,7 @@ decide_suspects(CompareState *c)
 	if (hashed->n > 0)
 		c->shape = cvg_table_shape(c->out->rel);
 	INSTR_TIME_SET_CURRENT(c->started);
-	for (;;)
+	for (c->round = 0;; c->round++)
 	{
 		int64		kept = 0;
 		int			n;
@@ -725,6 +777,7 @@ static void
 compare_connected(CvgConn *conn, void *arg)
 {
 	CompareState *c = arg;
+	char	   *basis = c->out->at_branch ? cvg_branch_compare_basis(c->db, c->out->relid) : NULL;
 
 	c->conn = conn;
 	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", CVG_ANSWER_MS))
@@ -739,6 +792,15 @@ compare_connected(CvgConn *conn, void *arg)
 	for (int i = 0; i < c->out->nkeys; i++)
 		add_hashed_key(&c->suspects, 0, c->out->keys[i]);
 	decide_suspects(c);
+	if (basis != NULL && c->differing.data != NULL)
+	{
+		Side		office = {0};
+
+		/* this progress includes the terms by which the office has answered */
+		look_up_on_peer(c, &(HashedKey) {0, c->differing}, 1, &office);
+		cvg_branch_compare_confirm(c->db, c->out->relid, basis, office.progress,
+								   c->out->patience_ms);
+	}
 	if (c->out->again != NIL)
 		ask_peer_to_relog(c);
 }
@@ -750,7 +812,8 @@ cvg_compare(void *comparison)
 	CompareState c = {.out = out,.db = cvg_db(),.suspects = {CurrentMemoryContext}};
 	CvgMemberSlot member;
 
-	cvg_check_has_all_rows(cvg_node_name, "compare rows at");
+	if (!out->at_branch)
+		cvg_check_has_all_rows(cvg_node_name, "compare rows at");
 	cvg_check_has_all_rows(out->peer, "compare rows with");
 
 	/* while this node joins its group, old deletes may still be on their way here */

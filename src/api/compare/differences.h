@@ -36,6 +36,7 @@ typedef struct CvgComparison
 	CvgSlice   *keys;			/* of the rows to look at; NULL: all rows */
 	int			nkeys;
 	int			patience_ms;	/* how long to wait for changes that are in transit */
+	bool		at_branch;		/* this node is a branch, and will repair nothing */
 
 	/* Called for each difference.  The row is valid only during the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);

@@ -38,6 +38,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/sql/own_statements.h"
@@ -433,6 +434,7 @@ CVG_FUNCTION(compare_rows)
 			call.c.keys[i] = cvg_datum_slice(keys[i]);
 	}
 	call.writes = PG_GETARG_BOOL(3);
+	call.c.at_branch = !call.writes && cvg_own_branch() != NULL;
 	cvg_compare(&call.c);
 	(void) repair_here(&call, call.c.info);
 	return (Datum) 0;

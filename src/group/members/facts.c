@@ -179,9 +179,9 @@ facts_error_context(void *arg)
 }
 
 /*
- * Return the part of a branch's facts that we store: the names of its peers and tables.  The other
- * keys cause actions, or are read by findings that print a command or would fail on a value of the
- * wrong type.
+ * Return the part of a branch's facts that we store: the names of its peers, its tables, and those
+ * that differ.  The other keys cause actions, or are read by findings that would print them in a
+ * command, or fail on a value of the wrong type.
  */
 static char *
 believed_facts(const char *branch, const char *about)
@@ -191,7 +191,7 @@ believed_facts(const char *branch, const char *about)
 							"   || jsonb_build_object('group_id', $3, 'numbers',"
 							"     (SELECT jsonb_build_array(id_share, id_shares)"
 							"       FROM converge.nodes WHERE node_name = $1))"
-							" FROM unnest('{peers,tables}'::text[]) k",
+							" FROM unnest('{peers,tables,differing}'::text[]) k",
 							"sss", branch, about, pstrdup(cvg_group_id));
 }
 

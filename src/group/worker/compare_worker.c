@@ -9,6 +9,9 @@
  * vote (api/compare/votes.c), and what remains stays in converge.differences.  Before that, the
  * index of the table's key is checked (table_damage.c).
  *
+ * A branch compares its subset with the office to which it is linked, and repairs nothing: if the
+ * office has lost a row, that would remove its last copy.
+ *
  * After a join, it first has the peers confirm the copied tables (node/catalog/copied_tables.h).
  *
  * The worker also does *read repair*: it compares a sample of the
@@ -35,6 +38,7 @@
 #include "node/catalog/comparisons.h"
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/damage.h"
+#include "node/catalog/node.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
@@ -64,6 +68,7 @@ typedef struct TableJob
 	Oid			relid;
 	char	   *table;			/* its name, for messages */
 	char		peer[CVG_NAME_LEN];
+	bool		at_branch;
 } TableJob;
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
@@ -77,7 +82,7 @@ static bool knows_copies = false;	/* see any_copy_is_due() */
 /*
  * Choose a connected peer that has data and can compare tables: "wanted" if possible, and otherwise
  * a random one.  "wanted" may be NULL.  Copies the peer's name into "name", which must be empty on
- * entry.  Returns false if there is no such peer, or this node is joining.  Branches take no part.
+ * entry.  Returns false if there is no such peer, or this node is joining.  No branch is chosen.
  */
 static bool
 choose_peer(CvgDb *db, const char *wanted, char *name)
@@ -85,7 +90,7 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 	int			n = 0;
 
 	Assert(name[0] == '\0');
-	if (cvg_join_state(db) != CVG_JOIN_NONE || cvg_standing(db)->branch)
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
@@ -194,6 +199,20 @@ watch_worker(void)
 	}
 }
 
+/* Forget the differences that this branch has found before it was last reinitialized. */
+static void
+forget_former_differences(CvgDb *db)
+{
+	static int32 origin_seen = 0;
+
+	if (db->origin == origin_seen)
+		return;
+	cvg_sql_begin();
+	cvg_comparisons_forget(cvg_node_since());
+	cvg_sql_end();
+	origin_seen = db->origin;
+}
+
 void
 cvg_comparer_tend(CvgDb *db)
 {
@@ -204,6 +223,8 @@ cvg_comparer_tend(CvgDb *db)
 
 	if (was_running)
 		watch_worker();
+	if (worker == NULL && cvg_standing(db)->branch)
+		forget_former_differences(db);
 	cvg_readiness_tend(db, was_running);
 	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
 		knows_copies = false;
@@ -263,6 +284,7 @@ compare_and_repair(void *arg)
 {
 	const TableJob  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
+	bool		repairs = cvg_auto_repair && !job->at_branch;
 	CvgComparisonCounts found;
 	bool		lacks_rows;
 	bool		more;
@@ -274,8 +296,8 @@ compare_and_repair(void *arg)
 				 errmsg("index of the key of table \"%s\" is damaged", job->table),
 				 errhint("See converge.check().")));
 	cvg_sql_begin();
-	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
-	more = cvg_auto_repair && found.known > 0;
+	found = cvg_comparison_make(job->relid, job->peer, repairs);
+	more = repairs && found.known > 0;
 	lacks_rows = more && cvg_comparison_lacks_rows(job->relid, job->peer);
 	cvg_sql_end();
 
@@ -291,7 +313,8 @@ compare_and_repair(void *arg)
 								  " of them, which will be repaired.",
 								  found.known) :
 						0,
-				 errhint("See converge.differences and converge.repair().")));
+				 job->at_branch ? errhint("See converge.differences and converge.check().") :
+								  errhint("See converge.differences and converge.repair().")));
 	while (more)
 	{
 		cvg_sql_begin();
@@ -300,7 +323,7 @@ compare_and_repair(void *arg)
 		if (more)
 			(void) cvg_wait_latch(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
 	}
-	if (cvg_auto_repair && found.rows > found.known)
+	if (repairs && found.rows > found.known)
 		vote_on_rest(job, found.rows - found.known);
 }
 
@@ -343,6 +366,7 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	if (cvg_comparison_next(cvg_compare_interval_s, &due) && choose_peer(db, due.peer, job.peer))
 	{
 		job.relid = due.relid;
+		job.at_branch = cvg_standing(db)->branch;
 		job.table = MemoryContextStrdup(mcxt, due.table);
 	}
 	cvg_sql_end();

@@ -19,17 +19,23 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "catalog/namespace.h"
 #include "core/copy/difference.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/change_quarantine.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/damage.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "utils/array.h"
+#include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
 /* The most findings kept from one comparison. */
@@ -116,22 +122,68 @@ cvg_comparison_has_voter(Oid relid, const char *replica_id)
 						   "os", relid, replica_id) == 0;
 }
 
+List *
+cvg_compared_tables(void)
+{
+	Oid			own_schema = get_namespace_oid(CVG_SCHEMA, false);
+	List	   *tables = NIL;
+
+	if (cvg_own_branch() == NULL)
+		return cvg_registered_tables();
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if (get_rel_namespace(relid) != own_schema &&
+			cvg_table_access(relid).read != CVG_REACH_NONE)
+			tables = lappend_oid(tables, relid);
+	}
+	foreach_ptr(CvgStaleMark, mark, cvg_stale_marks())
+		tables = list_delete_oid(tables, mark->relid);
+	return tables;
+}
+
+bool
+cvg_may_compare(void)
+{
+	return cvg_own_branch() == NULL ||
+		cvg_trusted_sql("SELECT FROM converge.branches WHERE node_name = $1 AND state = 'active'",
+						"s", cvg_own_branch()->name) > 0;
+}
+
+CvgSlice
+cvg_progress_to_compare(CvgDb *db)
+{
+	return cvg_has_terms() && !cvg_change_quarantine_any(db) ? cvg_progress_clock(db) :
+		cvg_slice(NULL, 0);
+}
+
+void
+cvg_comparisons_forget(TimestampTz before)
+{
+	cvg_sql("WITH d AS (DELETE FROM converge.found_differences WHERE found_at < $1 "
+			"RETURNING relid) UPDATE converge.comparisons SET differences = 0, voters = NULL "
+			"WHERE relid IN (SELECT relid FROM d)", "t", before);
+}
+
 bool
 cvg_comparison_is_due(int interval_s)
 {
 	List	   *tables = cvg_registered_tables();
+	List	   *compared = cvg_compared_tables();
 
 	if (!cvg_installed(CVG_CAP_COMPARISONS))
 		return false;
-	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", tables);
-	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", compared);
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", compared);
 	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
 		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
 	cvg_damage_prune(tables);
 	cvg_doubts_prune(tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
-			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
-	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
+			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)",
+			"O", compared);
+	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) >
+		0 &&
+		cvg_may_compare();
 }
 
 TimestampTz
@@ -147,7 +199,8 @@ cvg_oldest_comparison(void)
 bool
 cvg_comparison_next(int interval_s, CvgDueTable *due)
 {
-	if (cvg_sql("SELECT c.relid::pg_catalog.int8, c.relid::pg_catalog.regclass::pg_catalog.text, "
+	if (!cvg_may_compare() ||
+		cvg_sql("SELECT c.relid::pg_catalog.int8, c.relid::pg_catalog.regclass::pg_catalog.text, "
 				"(SELECT d.peer FROM converge.found_differences d WHERE d.relid = c.relid LIMIT 1) "
 				"FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid = c.relid "
 				"WHERE " DUE " ORDER BY GREATEST(c.compared_at, c.tried_at) LIMIT 1", "i",
@@ -165,8 +218,9 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	TimestampTz started_at = GetCurrentTimestamp();
 	CvgComparisonCounts found;
 
-	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
-			peer);
+	/* a branch may never be linked with its earlier office again */
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND (peer = $2 OR $3)", "osb",
+			relid, peer, cvg_own_branch() != NULL);
 
 	/* a finding that cannot be repaired is stored as already tried */
 	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM "

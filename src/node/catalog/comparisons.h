@@ -23,8 +23,28 @@
 
 #include "node/compat.h"
 
+#include "node/shmem.h"
+
 /*
- * Bring converge.comparisons in line with the list of replicated tables, and return whether any
+ * Return the OIDs of the tables that this node compares.  A branch leaves out our own, those that
+ * it does not read, and those that it has to copy again.
+ */
+extern List *cvg_compared_tables(void);
+
+/* Return false if this node is a branch whose state is not "active". */
+extern bool cvg_may_compare(void);
+
+/*
+ * Return this node's progress, for api/compare/branch_compare.h.  The result is empty in a group
+ * without terms, and if the progress includes changes that were set aside.
+ */
+extern CvgSlice cvg_progress_to_compare(CvgDb *db);
+
+/* Delete the findings from before a time. */
+extern void cvg_comparisons_forget(TimestampTz before);
+
+/*
+ * Bring converge.comparisons in line with cvg_compared_tables(), and return whether any
  * table is due: last compared more than interval_s seconds ago, and not just after a failure.
  */
 extern bool cvg_comparison_is_due(int interval_s);

@@ -26,6 +26,7 @@
 #include "core/copy/sums.h"
 #include "core/log/wire.h"
 #include "funcapi.h"
+#include "node/catalog/comparisons.h"
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/history.h"
 #include "node/catalog/node.h"
@@ -142,13 +143,15 @@ hide_unless_readable(const CvgRel *root, CvgSlice key, CvgFetchAnswer *row)
  * Answer a request for the state and values of the rows with some keys.
  *
  * The first message says whether rows may be quarantined, which writes were visible before we read
- * the rows, and the table's shape (storage/rows/shape.h), which older releases ignore.  The last
- * has the stable clock after we read them, so it covers each tombstone that counted as absent.
+ * the rows, and the table's shape (storage/rows/shape.h), which older releases ignore.  In a group
+ * with terms, our progress follows.  The last message has the stable clock after we read the rows,
+ * so it covers each tombstone that counted as absent.
  */
 static void
 send_keys(Answer *answer, CvgRel *rel, CvgSlice shape, const CvgSumsRequest *req)
 {
 	CvgDb	   *db = cvg_db();
+	CvgSlice	progress = cvg_progress_to_compare(db);
 	CvgSlice	descriptor = {NULL, 0};
 	uint64		none = 0;
 	int			nest = cvg_rel_codec_enter(rel);
@@ -161,6 +164,8 @@ send_keys(Answer *answer, CvgRel *rel, CvgSlice shape, const CvgSumsRequest *req
 			   cvg_caller_filter().branch != NULL || cvg_shelf_any_quarantined(rel->rootid, &none));
 	cvg_put_slice(&answer->buf, cvg_visible_clock(db));
 	cvg_put_slice(&answer->buf, shape);
+	if (progress.len > 0)
+		cvg_put_slice(&answer->buf, progress);
 	send_message(answer);
 	for (int i = 0; i < req->n; i++)
 	{

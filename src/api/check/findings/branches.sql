@@ -26,6 +26,28 @@ SELECT 'warn' AS level,
 FROM converge.branch_tables t
 WHERE t."table" IN (SELECT s.relid FROM converge.stale_tables s);
 
+-- Only the office to which a branch is linked has its latest facts.
+-- code: branch_differs
+-- needs: converge.branch_values
+SELECT 'fail' AS level,
+    format('branch %s', d.node_name) AS subject,
+    format('rows of %s differ from those of the office',
+        converge_internal.some_of(array_agg(d.name ORDER BY d.name))) AS finding,
+    'converge.differences on the branch lists them. This command replaces the branch''s rows by '
+        || 'the office''s, except for writes that the office has never had. If the office is '
+        || 'wrong, first copy what you need from the branch.'
+        || CASE WHEN d.is_local THEN ' Run it at an office: ' || c.command ELSE '' END AS hint,
+    CASE WHEN NOT d.is_local THEN c.command END AS command
+FROM (SELECT n.node_name, o.name, true AS is_local
+        FROM converge.node n, converge_internal.differing_at_branch o
+        UNION ALL
+        SELECT f.node_name, r.name, false
+        FROM converge.peer_facts f JOIN converge.branch_values b USING (node_name)
+            JOIN converge.stat_get_peers() p ON p.name = f.node_name AND p.state <> 'unlinked'
+            JOIN converge_internal.replicated_names r ON f.about -> 'differing' ? r.name) d,
+    format('SELECT converge.reinitialize_branches(%L);', ARRAY[d.node_name]) c (command)
+GROUP BY d.node_name, d.is_local, c.command;
+
 -- A key stays within one branch if it pairs the split columns of its tables.  A referenced column
 -- in the table's key can only change by a delete.
 -- code: branch_foreign_key

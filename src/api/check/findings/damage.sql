@@ -61,10 +61,14 @@ SELECT CASE WHEN c.last_sqlstate IN ('XX001', 'XX002', '58030') THEN 'fail' ELSE
     format('the comparison with peer "%s" has failed with SQLSTATE %s', c.peer, c.last_sqlstate)
         AS finding,
     'Differences go unnoticed until a comparison succeeds. converge.stat_compare has the error, '
-        || 'which may be the peer''s. This command compares the table now.' AS hint,
-    format('SELECT converge.repair(%L, %L);', converge_internal.qualified(c.relid), c.peer)
+        || 'which may be the peer''s.'
+        || CASE WHEN b.node_name IS NULL THEN ' This command compares the table now.' ELSE '' END
+        AS hint,
+    CASE WHEN b.node_name IS NULL THEN
+        format('SELECT converge.repair(%L, %L);', converge_internal.qualified(c.relid), c.peer) END
         AS command
 FROM converge.comparisons c JOIN pg_class t ON t.oid = c.relid
+    LEFT JOIN (converge.branch_values b JOIN converge.node n USING (node_name)) ON true
 WHERE c.last_error IS NOT NULL AND c.peer IS NOT NULL
     AND c.relid NOT IN (SELECT relid FROM converge.damage)
     -- a lock, a migration or a broken connection passes, so it counts only after a day

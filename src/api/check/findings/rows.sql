@@ -37,6 +37,7 @@ SELECT 'fail' AS level,
     format('SELECT converge.repair(%L, %L);', converge_internal.qualified(d.relid), d.peer)
         AS command
 FROM converge.found_differences d
+WHERE NOT EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name))
 GROUP BY d.relid, d.peer;
 
 -- code: rows_orphaned
