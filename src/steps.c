@@ -96,6 +96,8 @@ static const CvgEndStep at_end[] = {
 	{cvg_state_watch_at_end, CVG_ON_ROWS},
 	/* publishes that there may be new tombstones */
 	{cvg_deleters_at_end, CVG_ON_ROWS},
+	/* makes users wait for a reinitialized branch's new replica id */
+	{cvg_orders_at_end, CVG_ON_ROWS},
 	/* publishes the own entry, and wakes senders */
 	{cvg_xactlog_at_end, CVG_ON_ROWS},
 	/* ends the claims, naming that entry's seq */

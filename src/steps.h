@@ -60,6 +60,7 @@ extern void cvg_progress_at_end(CvgXactEnd end);
 extern void cvg_arrivals_at_end(CvgXactEnd end);
 extern void cvg_state_watch_at_end(CvgXactEnd end);
 extern void cvg_deleters_at_end(CvgXactEnd end);
+extern void cvg_orders_at_end(CvgXactEnd end);
 extern void cvg_xactlog_at_end(CvgXactEnd end);
 extern void cvg_turn_at_end(CvgXactEnd end);
 extern void cvg_bids_at_end(CvgXactEnd end);

@@ -97,6 +97,7 @@ typedef struct CvgDb
 	 * until the next incarnation, and is read without a lock.
 	 */
 	bool		ready;
+	bool		awaits_id;		/* this branch was reinitialized; see node/catalog/orders.h */
 	Oid			node_table;		/* converge.node that it was read from */
 	int32		origin;			/* own origins.id */
 	char		replica_id[CVG_NAME_LEN];

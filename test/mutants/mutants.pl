@@ -45,8 +45,6 @@ my @mutants = (
 		'|| cvg_rowstate_covered(state, h->horizons)', '', 'branches -s 3767' ],
 	[ 'hand-in-forbidden', 'a branch hands in rows that it may not write', 'src/core/copy/hand_in.c',
 		'if (offence == CVG_NO_OFFENCE)', 'if (offence != CVG_OFFENCE_DELETE)', 'branches -s 2' ],
-	[ 'hand-in-unmerged', 'a branch hands in a row that the office has deleted, without the right to delete', 'src/core/copy/hand_in.c',
-		'if (theirs.len > 0)', 'if (false)', 'branches -s 222' ],
 	[ 'hand-in-silent', 'a write that cannot be handed in is not recorded', 'src/core/copy/hand_in.c',
 		'is_own ? CVG_FATE_LOST', 'false ? CVG_FATE_LOST', 'branches -s 2' ],
 	[ 'model-branch-not-awaited', 'tombstones do not wait for branches', 'test/sim/branches.c',
@@ -82,7 +80,7 @@ my @mutants = (
 	memset(memory->reported_at', '	memory->nin_flight = memory->has_copy = w.nodes[node->number].is_handing_in = 0;
 	memset(memory->reported_at', 'branches -s 218' ],
 	[ 'model-hand-in-visible', 'a branch does not hand in quarantined rows', 'test/sim/branches.c',
-		'if (branch->to_hand_in[key])', 'if (branch->to_hand_in[key] && !branch->rows[key].is_quarantined)', 'branches -s 18' ],
+		'if (fate == CVG_FATE_HANDED_IN)', 'if (fate == CVG_FATE_HANDED_IN && !row->is_quarantined)', 'branches -s 18' ],
 	[ 'model-only-stuck-reinitialized', 'after an office has lost data, only the branches that are stuck are reinitialized', 'test/sim/branches.c',
 		'if (w.office_was_lost || !is_in_sync', 'if (!is_in_sync', 'branches -s 291' ],
 	[ 'model-standby-lacks-sent', 'a branch is sent entries that the standby lacks', 'test/sim/branches.c',

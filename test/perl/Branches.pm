@@ -10,6 +10,9 @@ package Branches;
 use strict;
 use warnings;
 use parent 'Configured';
+use File::Path ();
+use PostgreSQL::Test::Utils ();
+use Test::More ();
 
 sub new
 {
@@ -82,6 +85,70 @@ sub has_in_files
 	my ($self, $name, $text) = @_;
 	$self->node($name)->sql('CHECKPOINT');
 	return system('grep', '-rqsF', $text, $self->{$name}->data_dir, $self->{$name}->logfile) == 0;
+}
+
+# Takes a base backup of a node.
+sub back_up
+{
+	my ($self, $name) = @_;
+	my $server = $self->{$name};
+	$self->{_backups}{$name} = PostgreSQL::Test::Utils::tempdir() . '/data';
+	$server->stop;
+	PostgreSQL::Test::Utils::system_or_bail(qw(cp -a), $server->data_dir, $self->{_backups}{$name});
+	$server->start;
+	$self->node($name)->wait_ready;
+	return;
+}
+
+# Sets a node back to that backup.  If "unnoticed", its files look as after a machine's snapshot.
+sub restore
+{
+	my ($self, $name, $unnoticed) = @_;
+	my ($server, $backup) = ($self->{$name}, $self->{_backups}{$name});
+	my $data = $server->data_dir;
+	$server->stop('immediate');
+	rename $data, "$data.lost" or die "$data: $!\n";
+	PostgreSQL::Test::Utils::system_or_bail(qw(cp -a), $backup, $data);
+	if ($unnoticed)
+	{
+		PostgreSQL::Test::Utils::system_or_bail('cp', map { "$_/global/pg_control" } $data,
+			"$data.lost");
+		rename "$data.lost/global/pg_control", "$data/global/pg_control" or die "$data: $!\n";
+	}
+	File::Path::remove_tree("$data.lost");
+	$server->start;
+	$self->node($name)->wait_ready;
+	return;
+}
+
+# Waits until check() has this finding on a node, and returns its hints.
+sub await_finding
+{
+	my ($self, $name, $code) = @_;
+	my $query = "SELECT string_agg(what_to_do, ' ') FROM converge.diagnostics WHERE code = '$code'";
+	$self->node($name)->wait_for($query, qr/./);
+	return $self->node($name)->sql($query);
+}
+
+# Tests that check() soon has no failure on these nodes.
+sub is_well_ok
+{
+	my ($self, @names) = @_;
+	my $query = q{SELECT string_agg(subject || ': ' || finding, '; ') FROM converge.diagnostics
+		WHERE level = 'fail'};
+	Test::More::ok($_->happens($query, ''), 'nothing fails on ' . $_->name)
+	  or Test::More::diag($_->sql($query))
+	  for map { $self->node($_) } @names;
+	return;
+}
+
+# Waits until all branches have followed their orders, and are in sync.
+sub await_reinitialized
+{
+	my ($self) = @_;
+	$self->node('office')
+	  ->wait_for(q{SELECT bool_and(state IN ('active', 'removed')) FROM converge.branches});
+	return $self->sync;
 }
 
 # Waits until the office and these shops, or all that run, have each other's changes.

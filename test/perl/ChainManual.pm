@@ -1,4 +1,4 @@
-# The servers "office", "leeds" and "york", on which the steps of docs/operations/chain.md are typed.
+# The servers "office", "leeds" and "york", for the steps of docs/operations/chain.md.
 package ChainManual;
 
 use strict;

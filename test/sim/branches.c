@@ -533,32 +533,34 @@ copy_tables(Node *branch, const Node *copy)
 	memset(branch->marked_at, 0, sizeof(branch->marked_at));
 }
 
-/* Take the office's rows, terms and clocks, but keep what is to be handed in. */
+/* Take the office's rows, terms and clocks, and keep a copy of what is to be handed in. */
 static void
 reinitialize(Node *branch, const Node *copy)
 {
 	CvgHandIn	hand_in = {node_name(branch->number), encode_clock(&copy->progress)};
+	CvgBuf		changes = cvg_new_buf();
 
 	for (int key = 0; key < NKEYS; key++)
 	{
 		CvgRule		rule = rule_of(copy, branch->number, TABLE_OF(key));
 		Row		   *row = &branch->rows[key];
 		Clock		clock = clock_of_row(row);
-		CvgRowFate	fate = cvg_row_fate(&hand_in, &rule, encode_key(key), row->state,
-										copy->rows[key].state, POLICY);
-		bool		may_keep;
+		CvgRowFate	fate = cvg_row_fate(&hand_in, &rule, encode_key(key), row->state, POLICY);
+		bool		may_keep = may(copy, branch->number, key,
+								   is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
 
-		merge_row(branch, key, &copy->rows[key]);
-		may_keep = may(copy, branch->number, key, is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
 		if (!may_keep && clock.of[branch->id] > copy->progress.of[branch->id] &&
 			fate != CVG_FATE_LOST)
 			fail("a write vanishes without a record");
-		branch->to_hand_in[key] = fate == CVG_FATE_HANDED_IN;
-		if (!branch->to_hand_in[key])
-			*row = copy->rows[key];
+		if (fate == CVG_FATE_HANDED_IN)
+			write_row(branch, key, 0, 0, &changes);
+		else
+			*row = (Row) {0};
+		merge_row(branch, key, &copy->rows[key]);
 		if (!may_keep)
 			excuse_lost(key);
 	}
+	branch->to_hand_in = keep(&changes);
 	branch->progress = copy->progress;
 	branch->stable = copy->stable;
 	branch->floor = branch->acknowledged = copy->progress;
@@ -568,18 +570,14 @@ reinitialize(Node *branch, const Node *copy)
 	memset(branch->marked_at, 0, sizeof(branch->marked_at));
 }
 
-/* Take a new replica id, and log what the office lacks.  A crash may have come in between. */
+/* Take a new replica id, under which the office gets those rows.  A crash may have come before. */
 static void
 hand_in(Node *branch)
 {
 	CvgBuf		changes = cvg_new_buf();
 
 	branch->id = new_id(branch->number);
-	for (int key = 0; key < NKEYS; key++)
-	{
-		if (branch->to_hand_in[key])
-			write_row(branch, key, 0, 0, &changes);
-	}
+	cvg_put_bytes(&changes, branch->to_hand_in.data, branch->to_hand_in.len);
 	commit(branch, &changes);
 	branch->is_handing_in = false;
 }

@@ -75,7 +75,7 @@ typedef struct Node
 	int			marked_at[NDATA_TABLES];	/* 0: the table need not be copied */
 	Clock		before_mark;	/* its progress at the latest mark */
 	int			reinitialized;	/* the order that it has followed last */
-	bool		to_hand_in[NKEYS];
+	CvgSlice	to_hand_in;		/* changes */
 	bool		is_handing_in;	/* writers and links wait */
 } Node;
 

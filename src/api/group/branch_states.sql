@@ -13,6 +13,7 @@ CREATE VIEW converge.branches AS
     WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
     SELECT b.node_name, b.owns,
         CASE WHEN m.forgotten OR n.state = 'left' THEN 'removed'
+            WHEN b.ordered_at > b.followed_at THEN 'reinitializing'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'refused')
                 THEN 'refused'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'ahead') THEN 'ahead'
@@ -24,7 +25,8 @@ CREATE VIEW converge.branches AS
         LEFT JOIN converge.nodes n USING (node_name);
 COMMENT ON VIEW converge.branches IS
     'one row per declared branch, with the values that it owns and its state';
-COMMENT ON COLUMN converge.branches.state IS 'expected, active, refused, ahead, or removed';
+COMMENT ON COLUMN converge.branches.state IS
+    'expected, active, refused, ahead, reinitializing, or removed';
 COMMENT ON COLUMN converge.branches.last_seen IS
     'when the branch was last heard of; null if not since this server has started';
 GRANT SELECT ON converge.branches TO PUBLIC;

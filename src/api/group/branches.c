@@ -1,64 +1,160 @@
 /*-------------------------------------------------------------------------
  *
  * branches.c
- *	  The SQL functions that declare branches, and that show their terms.
+ *	  The SQL functions that declare and reinitialize branches, and that show their terms.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "catalog/namespace.h"
-#include "commands/trigger.h"
 #include "core/members/peers.h"
-#include "executor/spi.h"
+#include "group/majority/vote.h"
+#include "group/members/rights_view.h"
 #include "node/backend/errors.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/orders.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
+#include "node/peer/conninfo.h"
+#include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/stamps.h"
+#include "node/sql/sql.h"
+#include "replication/reports/admission.h"
+#include "replication/reports/branch_reports.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/log/attach.h"
-#include "storage/log/identity.h"
+#include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 
-/* Return why the node with this name cannot be a branch, or NULL. */
+/* How long a call waits for the office's new replica id. */
+#define RENEWAL_MS		30000
+
+/* Has the node with this name been removed from the group? */
+static bool
+was_removed(CvgDb *db, const char *name)
+{
+	return cvg_node_state(name) == CVG_NODE_LEFT ||
+		cvg_acquaintance(db, name) == CVG_NAME_FORGOTTEN;
+}
+
+/* Wait until the manager has given this node another replica id than that of "origin". */
+static void
+await_new_id(CvgDb *db, int32 origin)
+{
+	for (int waited = 0; !db->ready || db->origin == origin; waited += 20)
+	{
+		if (waited > RENEWAL_MS)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("this node has not switched to a new replica id yet"),
+					 errhint("Repeat the call in a transaction of its own.")));
+		(void) cvg_wait_latch(20, CVG_WAIT_SYNC);
+	}
+}
+
+/* Order these branches (char *) to be reinitialized.  Each needs a replica id, and so may we. */
+static void
+give_orders(CvgDb *db, List *names, CvgBranchOrder order)
+{
+	int32		origin = db->origin;
+	int			needed = list_length(names) + cvg_branches_believe_claims(db, names, true);
+	int			left = CVG_MAX_ORIGINS - cvg_db_origins_unlocked(db)->n;
+
+	if (needed > left)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("too few replica ids are left to reinitialize these branches"),
+				 errdetail("That takes %d of the group's %d replica ids, and %d are left.", needed,
+						   CVG_MAX_ORIGINS, left),
+				 errhint("Name fewer branches, or rebuild the group; "
+						 "see \"Replica ids\" in docs/reference/limits.md.")));
+	if (cvg_branches_believe_claims(db, names, false))
+		await_new_id(db, origin);
+	foreach_ptr(char, name, names)
+	{
+		order.ordered_at = Max(cvg_stamp_draw(db), cvg_branch_find(name)->order.ordered_at + 1);
+		order.ids_before = cvg_branch_count_ids(db, name);
+		cvg_order_give(name, &order);
+	}
+	ereport(NOTICE,
+			(errmsg_plural("%d branch will be reinitialized when it next connects",
+						   "%d branches will be reinitialized when they next connect",
+						   list_length(names), list_length(names)),
+			 errdetail("After that, %d of the group's %d replica ids are left.", left - needed,
+					   CVG_MAX_ORIGINS),
+			 errhint("See converge.branches for the progress.")));
+}
+
+/* Does a member have rights in any row of a bounded counter? */
+static bool
+holds_rights(const char *name)
+{
+	foreach_ptr(CvgRightsColumn, column, cvg_rights_columns())
+	{
+		if (cvg_has_rows(column->relid,
+						 psprintf("EXISTS (SELECT FROM converge.rights(%s) held WHERE"
+								  " held.amount > 0 AND split_part(held.replica, '~', 1) = %s)",
+								  quote_identifier(column->name), quote_literal_cstr(name))))
+			return true;
+	}
+	return false;
+}
+
+/* Return why a member that has all rows cannot be turned into a branch now, or NULL. */
 static const char *
 find_objection(CvgDb *db, const char *name)
 {
-	CvgNodeState state = cvg_node_state(name);
+	char	   *item = cvg_peer_list_find(name);
+	char		role[NAMEDATALEN];
 	CvgMemberSlot member;
-	bool		is_known = cvg_member_get(db, name, &member) && !member.expected;
 
-	if (state == CVG_NODE_LEFT || (is_known && (member.flags & CVG_REPORT_FORGOTTEN) != 0))
-		return "A node of this name has been removed from the group.";
-	if (cvg_branch_find(name) == NULL &&
-		(is_known || state == CVG_NODE_ACTIVE || strcmp(name, db->node_name) == 0))
-		return "The node is already a member of the group, and is not a branch.";
+	if (item == NULL || strcmp(name, db->node_name) == 0 || !cvg_conninfo_inbound_role(item, role))
+		return "The node is a member of the group, and is not an inbound peer of this node.";
+
+	/* one that our list calls a branch already cannot connect until it is declared */
+	if (!cvg_member_get(db, name, &member) || member.witness ||
+		(member.server_pid == 0 && !cvg_node_is_branch(name)) ||
+		cvg_node_state(name) == CVG_NODE_JOINING)
+		return "The node is not an active member that is connected to this node.";
+	if (cvg_is_voter(name) ||
+		cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1 AND voter", "s", name) > 0)
+		return "The node is a voter. Choose other voters with converge.set_voters() first.";
+	if (holds_rights(name))
+		return "The node holds rights of a bounded counter. Transfer them to an office first.";
 	return NULL;
 }
 
-/* ERROR unless the node with this name can be a branch. */
-static void
-check_name(const char *name)
+/* ERROR unless the node with this name can be a branch.  Returns whether it has all rows now. */
+static bool
+check_name(CvgDb *db, const char *name)
 {
 	const char *problem = cvg_node_name_problem(name);
+	bool		is_full;
 
 	if (problem != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid node name: \"%s\"", name),
 				 errdetail("%s", problem)));
-	cvg_await_members(cvg_db());
-	if ((problem = find_objection(cvg_db(), name)) != NULL)
+	cvg_await_members(db);
+	is_full = cvg_branch_find(name) == NULL &&
+		(cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER ||
+		 cvg_node_state(name) == CVG_NODE_ACTIVE || strcmp(name, db->node_name) == 0);
+	problem = was_removed(db, name) ? "A node of this name has been removed from the group." :
+		is_full ? find_objection(db, name) : NULL;
+	if (problem != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot make node \"%s\" a branch", name),
-				 errdetail("%s", problem),
-				 errhint("Add the branch under a new name.")));
+				 errdetail("%s", problem)));
+	return is_full;
 }
 
 /* converge.add_branch(name, owns): declare a branch, or replace its values. */
@@ -66,6 +162,7 @@ CVG_FUNCTION(add_branch)
 {
 	const char *name;
 	bool		is_new;
+	bool		is_full;
 
 	cvg_check_argument(fcinfo, 0, "name");
 	cvg_check_argument(fcinfo, 1, "owns");
@@ -75,29 +172,61 @@ CVG_FUNCTION(add_branch)
 		ereport(ERROR,
 				(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
 				 errmsg("parameter \"owns\" must not contain nulls")));
-	check_name(name);
+	is_full = check_name(cvg_db(), name);
 	is_new = cvg_branch_find(name) == NULL;
 	cvg_branch_declare(name, OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)));
+	if (is_full)
+		give_orders(cvg_db(), list_make1(pstrdup(name)), (CvgBranchOrder) {.was_full = true});
 	if (is_new)
 		cvg_branch_end_sessions(name);
 	PG_RETURN_VOID();
 }
 
-/* The trigger on converge.branch_values that sets a dump's rows aside while this is no node. */
-CVG_FUNCTION(restore_branch)
+/* Return the different names in an array.  ERROR unless each is that of a branch. */
+static List *
+named_branches(CvgDb *db, Datum array)
 {
-	TriggerData *trigger = (TriggerData *) fcinfo->context;
-	TupleDesc	desc;
+	List	   *names = NIL;
 
-	if (!CALLED_AS_TRIGGER(fcinfo) ||
-		RelationGetNamespace(trigger->tg_relation) != get_namespace_oid(CVG_SCHEMA, false))
-		cvg_report_not_trigger("restore_branch");
-	if (cvg_has_own_name())
-		return PointerGetDatum(trigger->tg_trigtuple);
-	desc = RelationGetDescr(trigger->tg_relation);
-	cvg_branch_restore(SPI_getvalue(trigger->tg_trigtuple, desc, 1),
-					   SPI_getvalue(trigger->tg_trigtuple, desc, 2));
-	return PointerGetDatum(NULL);
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT DISTINCT unnest($1::text[]) ORDER BY 1", "s",
+								 OidOutputFunctionCall(F_ARRAY_OUT, array)))
+	{
+		if (row[0] == NULL)
+			ereport(ERROR,
+					(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
+					 errmsg("parameter \"names\" must not contain nulls")));
+		if (cvg_branch_find(row[0]) == NULL || was_removed(db, row[0]))
+			ereport(ERROR,
+					(errcode(ERRCODE_UNDEFINED_OBJECT),
+					 errmsg("branch \"%s\" does not exist", row[0]),
+					 errhint("See converge.branches.")));
+		names = lappend(names, row[0]);
+	}
+	return names;
+}
+
+/*
+ * converge.reinitialize_branches(names, ignore_commands): give these branches, or all, the order.
+ */
+CVG_FUNCTION(reinitialize_branches)
+{
+	List	   *names = NIL;
+	CvgDb	   *db;
+
+	cvg_check_argument(fcinfo, 1, "ignore_commands");
+	cvg_check_sets_terms("converge.reinitialize_branches()");
+	db = cvg_db();
+	cvg_await_members(db);
+	if (!PG_ARGISNULL(0))
+		names = named_branches(db, PG_GETARG_DATUM(0));
+	foreach_ptr(CvgBranch, branch, PG_ARGISNULL(0) ? cvg_branches() : NIL)
+	{
+		if (!was_removed(db, branch->name))
+			names = lappend(names, pstrdup(branch->name));
+	}
+	give_orders(db, names, (CvgBranchOrder) {.ignore_commands = PG_GETARG_BOOL(1)});
+	PG_RETURN_VOID();
 }
 
 /* converge.branch_value(): return the one value that this branch owns. */

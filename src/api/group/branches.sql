@@ -14,12 +14,12 @@ COMMENT ON FUNCTION converge.add_branch(text, text[]) IS
     'declare a branch, or replace the values that it owns';
 REVOKE ALL ON FUNCTION converge.add_branch(text, text[]) FROM PUBLIC;
 
-CREATE FUNCTION converge_internal.restore_branch() RETURNS trigger
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore_branch';
-COMMENT ON FUNCTION converge_internal.restore_branch() IS
-    'internal: trigger that keeps the branches of a dump until the database is a node';
-CREATE TRIGGER restore BEFORE INSERT ON converge.branch_values
-    FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_branch();
+CREATE FUNCTION converge.reinitialize_branches(names text[] DEFAULT NULL,
+    ignore_commands bool DEFAULT false) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'reinitialize_branches';
+COMMENT ON FUNCTION converge.reinitialize_branches(text[], bool) IS
+    'have branches take the office''s rows anew, and hand in what it lacks';
+REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool) FROM PUBLIC;
 
 CREATE FUNCTION converge.branch_value() RETURNS text
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';

@@ -92,7 +92,8 @@ CREATE VIEW converge_internal.ruled_duplicates AS
         LATERAL (SELECT q.since + interval '10 s'
             * (SELECT count(*) FROM converge.nodes m, converge.node n
                 WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C"
-                    AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values)) AS turn) t
+                    AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values))
+                AS turn) t
     WHERE r.takes_latest AND q.reason = 'unique';
 COMMENT ON VIEW converge_internal.ruled_duplicates IS
     'internal: the rows for the rule of converge.unite_latest_always(), and what each waits for';

@@ -62,7 +62,7 @@ COMMENT ON COLUMN converge.stat_resync.state IS 'receiving, merging, done, or ca
 COMMENT ON COLUMN converge.stat_resync.active IS
     'whether a process is currently running the resync';
 COMMENT ON COLUMN converge.stat_resync.reason IS
-    'gap in the log, damaged log, requested, join, or changed terms';
+    'gap in the log, damaged log, requested, join, changed terms, or reinitialization';
 COMMENT ON COLUMN converge.stat_resync.rows_total IS 'rows that the peer has found so far';
 COMMENT ON COLUMN converge.stat_resync.last_error IS 'latest error that interrupted the resync';
 GRANT SELECT ON converge.stat_resync TO PUBLIC;

@@ -28,6 +28,7 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
@@ -164,6 +165,30 @@ list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, Strin
 }
 
 /*
+ * Return the name of a branch that is being reinitialized, and is this node or connected; or NULL.
+ */
+static const char *
+find_order(CvgDb *db)
+{
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+	{
+		const CvgMemberSlot *m;
+		bool		is_awaited = branch == cvg_own_branch();
+
+		if (!cvg_branch_has_order(branch))
+			continue;
+		LWLockAcquire(&db->lock, LW_SHARED);
+		m = cvg_member_slot(db, cvg_slice_cstring(branch->name));
+		is_awaited |= m != NULL && cvg_member_is_current(m) &&
+			member_contact(db, m) != CONTACT_NONE;
+		LWLockRelease(&db->lock);
+		if (is_awaited)
+			return branch->name;
+	}
+	return NULL;
+}
+
+/*
  * Raise a NOTICE for each configured peer that was not waited for, because it is paused or
  * unreachable.
  */
@@ -199,9 +224,11 @@ CVG_FUNCTION(wait_for_sync)
 	int64		timeout_ms = cvg_interval_us(PG_GETARG_INTERVAL_P(0)) / 1000;
 	TimestampTz deadline = GetCurrentTimestamp() + timeout_ms * 1000;
 	int64		own_seq = cvg_committed_seq(db);	/* peers must have our commits up to this */
+	int32		origin = db->origin;
 	uint32		orders = cvg_orders_given(db);	/* a peer that was added just now counts */
 	uint64		kick;			/* their reports must be made after this */
 	StringInfoData behind;
+	const char *ordered;
 	bool		reachable;
 
 	if (cvg_xactlog_pending())
@@ -218,6 +245,12 @@ CVG_FUNCTION(wait_for_sync)
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
 
+		/* under a new replica id, the entries that we wait for have other numbers */
+		if (db->origin != origin && db->ready)
+		{
+			origin = db->origin;
+			own_seq = cvg_committed_seq(db);
+		}
 		cvg_note_wait(db);
 		reachable = list_awaited_members(db, orders, own_seq, kick, &behind);
 		if (behind.len == 0)
@@ -228,6 +261,8 @@ CVG_FUNCTION(wait_for_sync)
 			else if (reachable && cvg_has_stale_tables())
 				appendStringInfoString(&behind,
 									   "this branch to copy tables whose terms have changed");
+			else if (reachable && (ordered = find_order(db)) != NULL)
+				appendStringInfo(&behind, "branch \"%s\" to be reinitialized", ordered);
 		}
 		if (behind.len == 0 || left == 0)
 			break;

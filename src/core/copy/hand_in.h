@@ -4,9 +4,9 @@
  *	  What becomes of a branch's rows when it is reinitialized.
  *
  * A branch (core/log/subset.h) that is reinitialized replaces its rows and its progress by those of
- * an office's snapshot, and takes a new replica id.  It then *hands in* what the office lacks: it
- * logs those rows again, with the states that they have.  So a row that two branches hand in
- * counts once.
+ * an office's snapshot, and takes a new replica id.  It *hands in* what the office lacks: it logs
+ * those rows again, with the states that they had before the merge.  So a row that two branches
+ * hand in counts once, and the office merges what the branch has merged.
  *
  * The dots of such a row may belong to entries that never arrive, and then no horizon ever covers
  * them.  A later reinitialization hands the row in again, which does no harm.
@@ -21,7 +21,7 @@
 typedef enum CvgRowFate
 {
 	CVG_FATE_REPLACED,			/* the office's version takes its place */
-	CVG_FATE_HANDED_IN,			/* it is merged with the office's version, and logged again */
+	CVG_FATE_HANDED_IN,			/* it is logged again, and merged with the office's version */
 	CVG_FATE_LOST				/* it is replaced, although the branch has an unsent write in it */
 } CvgRowFate;
 
@@ -32,11 +32,8 @@ typedef struct CvgHandIn
 	CvgSlice	horizons;		/* for each origin, up to where the office has its writes */
 } CvgHandIn;
 
-/*
- * Return the fate of a row, tombstone or quarantined row that has this state.  "theirs" is its
- * state at the office, or empty, and "rule" is by the office's terms.
- */
+/* Return the fate of a row, tombstone or quarantined row.  "rule" is by the office's terms. */
 extern CvgRowFate cvg_row_fate(const CvgHandIn *h, const CvgRule *rule, CvgSlice key,
-							   CvgSlice state, CvgSlice theirs, CvgOnDelete on_delete);
+							   CvgSlice state, CvgOnDelete on_delete);
 
 #endif							/* CVG_CORE_COPY_HAND_IN_H */

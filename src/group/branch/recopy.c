@@ -28,6 +28,7 @@
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
 #include "group/branch/recopy.h"
+#include "group/branch/replace.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/meta.h"
@@ -36,9 +37,7 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "node/sql/sql.h"
-#include "storage/rows/lookup.h"
 #include "storage/rows/rowhash.h"
-#include "storage/table/user_tables.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -153,42 +152,6 @@ premises_hold(const Recopy *c)
 		cvg_slice_eq(stored, read_premises(c));
 }
 
-/* Does the spool have a command or a note that we lack, and that the office has not deleted? */
-static bool
-lacks_command(const char *peer)
-{
-	CvgSpoolCursor cursor = {peer, CVG_SPOOL_COMMANDS};
-	CvgSlice	message;
-
-	while (cvg_spool_next(&cursor, &message))
-	{
-		const char *id = cvg_spooled_command_id(message, peer);
-
-		if (message.data[0] == CVG_MESSAGE_LIVE_ROWS &&
-			cvg_row_state_by_name(cvg_relation_named(CVG_SCHEMA, "commands"), id).len == 0 &&
-			cvg_row_state_by_name(cvg_relation_named(CVG_SCHEMA, "notes"), id).len == 0)
-			return true;
-	}
-	return false;
-}
-
-/*
- * Does the last snapshot still have the tombstones of all rows that the first one has sent?  It
- * does if its stable clock covers no write that the first one lacked.
- */
-static bool
-segments_fit(const char *peer, const CvgJoinStart *last)
-{
-	CvgSlice	message;
-	CvgJoinStart first;
-	CvgBuf		known = cvg_new_buf();
-
-	return cvg_spool_next(&(CvgSpoolCursor) {peer, CVG_SPOOL_ROWS}, &message) &&
-		cvg_join_start_decode(message, &first, NULL) == CVG_OK &&
-		cvg_vclock_join(first.horizon, first.stable, &known) == CVG_OK &&
-		cvg_vclock_covered(last->stable, cvg_buf_slice(&known));
-}
-
 /* Return the OIDs of the marked tables that are still replicated. */
 static List *
 marked_tables(const Recopy *c)
@@ -235,7 +198,7 @@ prepare_request(Recopy *c, CvgSlice theirs)
 	if (goes_on && has_failed_lately(rs))
 		return false;
 	goes_on = goes_on && premises_hold(c);
-	if ((goes_on && lacks_command(rs->peer)) || !cvg_resync_claim(rs))
+	if ((goes_on && cvg_spool_has_new_command(rs->peer)) || !cvg_resync_claim(rs))
 		return false;
 	MemoryContextSwitchTo(rs->mcxt);
 	if (!goes_on)
@@ -268,57 +231,47 @@ has_all_of_ours(const Recopy *c, const CvgJoinStart *start)
 	return cvg_vclock_get(start->progress, cvg_slice_cstring(db->replica_id)) >= c->sent.seq;
 }
 
-/* Does the office have all of our writes to a row?  A CvgRemovesFn for a Recopy. */
+/* May a row have a write of ours that the office lacks?  A CvgStaysFn for a Recopy. */
 static bool
-is_sent(CvgSlice state, void *arg)
+is_unsent(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 {
 	const Recopy *c = arg;
 
-	return cvg_rowstate_latest(state, cvg_slice_cstring(c->rs->db->replica_id)) <= c->sent.until;
+	return cvg_rowstate_latest(row->state, cvg_slice_cstring(c->rs->db->replica_id)) >
+		c->sent.until;
 }
 
-/* Lock tables and their partitions against writers. */
-static void
-lock_tables(List *tables)
-{
-	List	   *relids = NIL;
-
-	foreach_oid(relid, tables)
-		relids = list_concat(relids, cvg_table_tree(relid, NoLock));
-	cvg_lock_together(relids, ExclusiveLock);
-}
-
-/* Remove the rows that the copy replaces, and the marks.  A CvgMakeRoomFn for a Recopy. */
+/* Replace the rows of the marked tables, and delete the marks.  A CvgReplaceFn for a Recopy. */
 static bool
-make_room(const CvgJoinStart *start, void *arg)
+replace_tables(struct Merge *m, const CvgJoinStart *start, void *arg)
 {
 	Recopy	   *c = arg;
 	const char *peer = c->rs->peer;
 	CvgWholeTables whole = cvg_whole_read(peer);
+	List	   *tables = NIL;
+	CvgCopy    *copy;
 
-	if (!segments_fit(peer, start))
+	if (!cvg_spool_segments_fit(peer, start))
 	{
 		cvg_resync_drop(&c->rs->row);
 		return false;
 	}
 
 	/* the copy lacks forgotten tombstones, and our later entries must tell other offices so */
-	if (lacks_command(peer) || !has_all_of_ours(c, start) ||
+	if (cvg_spool_has_new_command(peer) || !has_all_of_ours(c, start) ||
 		!cvg_vclock_covered(start->stable, cvg_stable_clock(c->rs->db)))
 		return false;
-	lock_tables(marked_tables(c));
+	copy = cvg_copy_read(m, peer);
+	cvg_lock_for_copy(marked_tables(c));
 	if (!premises_hold(c))
 		return false;
-	PushActiveSnapshot(GetLatestSnapshot());
 	foreach_oid(relid, marked_tables(c))
 	{
 		/* an office that does not replicate the table has no rows to put in their place */
-		if (!cvg_whole_is_promised(&whole, relid))
-			continue;
-		cvg_remove_shelved(CVG_TOMBSTONES, relid, is_sent, c);
-		cvg_remove_rows(cvg_table_tree(relid, ExclusiveLock), is_sent, c);
+		if (cvg_whole_is_promised(&whole, relid))
+			tables = lappend_oid(tables, relid);
 	}
-	PopActiveSnapshot();
+	cvg_copy_replace(copy, tables, false, is_unsent, c);
 	cvg_stale_marks_delete(c->marks);
 	return true;
 }
@@ -345,7 +298,7 @@ cvg_recopy_tend(CvgResync *rs, CvgSlice theirs, bool backlog)
 		cvg_worker_activity("copying tables: receiving");
 		cvg_resync_receive(rs, &(CvgLogBounds) {0});
 		cvg_worker_activity("copying tables: merging");
-		if (cvg_resync_replace(rs, make_room, &c))
+		if (cvg_resync_replace(rs, replace_tables, &c))
 			cvg_resync_finish(rs);
 	}
 	MemoryContextSwitchTo(old);

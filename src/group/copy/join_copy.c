@@ -31,6 +31,7 @@
 #include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
+#include "node/catalog/orders.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
@@ -246,6 +247,10 @@ copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 	cvg_join_set_counts(rs->db, count_loaded_rows() + rs->row.rows_merged,
 						cvg_join_get(rs->db).bytes);
 	cvg_finish_filled_tables();
+
+	/* an empty database needs no reinitialization */
+	if (cvg_own_branch() != NULL)
+		cvg_own_order_write(&(CvgOwnOrder) {cvg_own_branch()->order.ordered_at});
 	cvg_joining_copied(rs->row.peer_replica_id, start.last_seq);
 	commit_step(rs);
 }

@@ -232,9 +232,8 @@ cvg_resync_drop(CvgResyncRow *row)
 
 /*
  * Read this peer's unfinished resync into rs->row, and set rs->has_spool.  Also drops the spools of
- * nodes that are no longer peers.  A branch's copy of marked tables counts only once it has ended.
- * Returns false if the extension has not been updated yet.
- * Switches to rs->mcxt.
+ * nodes that are no longer peers.  A copy that replaces a branch's rows counts only once it has
+ * ended.  Returns false if the extension has not been updated yet.  Switches to rs->mcxt.
  */
 static bool
 load_spool(CvgResync *rs)
@@ -250,7 +249,7 @@ load_spool(CvgResync *rs)
 
 		if (strcmp(peer, rs->peer) == 0)
 			rs->has_spool = cvg_resync_read(peer, rs->mcxt, &rs->row) &&
-				(rs->row.reason != CVG_RESYNC_TERMS || rs->row.stage >= CVG_RESYNC_DONE);
+				(!cvg_resync_replaces(rs->row.reason) || rs->row.stage >= CVG_RESYNC_DONE);
 		else if (cvg_peer_conninfo(peer, true) == NULL &&
 				 cvg_resync_read(peer, CurrentMemoryContext, &other))
 			cvg_resync_drop(&other);
@@ -272,13 +271,13 @@ end_spool(CvgResync *rs)
 }
 
 /*
- * Drop what a branch has spooled of its marked tables.  It will ask again.  Switches to rs->mcxt.
+ * Drop what a branch has spooled to replace its rows.  It will ask again.  Switches to rs->mcxt.
  */
 static void
 drop_tables_of_branch(CvgResync *rs)
 {
 	cvg_sql_begin();
-	if (cvg_resync_read(rs->peer, rs->mcxt, &rs->row) && rs->row.reason == CVG_RESYNC_TERMS)
+	if (cvg_resync_read(rs->peer, rs->mcxt, &rs->row) && cvg_resync_replaces(rs->row.reason))
 		cvg_resync_drop(&rs->row);
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
@@ -343,6 +342,36 @@ run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBo
 	cvg_worker_activity("resync: merging");
 	cvg_resync_merge(rs);
 	cvg_resync_finish(rs);
+}
+
+void
+cvg_resync_prepare(CvgResync *rs)
+{
+	if (!try_become_runner(rs, &(CvgLogGap) {0}, false, true))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("a resync with another peer is running")));
+	if (rs->mcxt == NULL)
+		rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge resync",
+										 ALLOCSET_DEFAULT_SIZES);
+	prepare_calls(rs);
+	if (load_spool(rs) && rs->has_spool && !cvg_resync_can_go_on(rs))
+		end_spool(rs);
+}
+
+void
+cvg_resync_now(CvgResync *rs, bool all_rows)
+{
+	CvgLogBounds bounds = ask_bounds(rs, cvg_slice(NULL, 0));
+
+	if (all_rows && !rs->has_spool)
+	{
+		drop_tables_of_branch(rs);
+		cvg_resync_begin(rs, CVG_RESYNC_REQUESTED);
+		rs->row.known = cvg_make_clock(NULL, 0);
+		rs->has_spool = true;
+	}
+	run_resync(rs, CVG_RESYNC_REQUESTED, true, &bounds);
 }
 
 void

@@ -63,6 +63,15 @@ extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
  */
 extern bool cvg_resync_claim(CvgResync *rs);
 
+/*
+ * Likewise in any case, or raise an ERROR, and set rs->has_spool.  Switches to rs->mcxt.  Call
+ * outside a transaction.
+ */
+extern void cvg_resync_prepare(CvgResync *rs);
+
+/* After that, run or resume a resync.  With all_rows, ask for those that we seem to have too. */
+extern void cvg_resync_now(CvgResync *rs, bool all_rows);
+
 /* Set up rs->row for a new resync, with the clock of the writes that we have.  Stores nothing. */
 extern void cvg_resync_begin(CvgResync *rs, CvgResyncReason reason);
 
@@ -89,18 +98,22 @@ extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
  */
 extern void cvg_resync_merge(CvgResync *rs);
 
-/*
- * Make room for the rows of a snapshot, in the transaction that will merge them.  Other receivers
- * apply nothing meanwhile.  Returns false, having changed nothing, if they must not be merged.
- */
-typedef bool (*CvgMakeRoomFn) (const CvgJoinStart *start, void *arg);
+struct Merge;
 
 /*
- * Call make_room(), and merge all rows of the spool in the same transaction.  No command is run,
- * and our progress and stable clock stay as they are.  Returns what make_room() has returned.
- * Switches to rs->mcxt.
+ * Replace rows by those of a snapshot, with cvg_resync_merge_message().  Other receivers apply
+ * nothing meanwhile.  Returns false, having changed no row, if they must not be merged.
  */
-extern bool cvg_resync_replace(CvgResync *rs, CvgMakeRoomFn make_room, void *arg);
+typedef bool (*CvgReplaceFn) (struct Merge *m, const CvgJoinStart *start, void *arg);
+
+/*
+ * Call fn in a transaction that is repeated after a lock conflict, and return its result.  Our
+ * progress and stable clock stay as they are.  Switches to rs->mcxt.
+ */
+extern bool cvg_resync_replace(CvgResync *rs, CvgReplaceFn fn, void *arg);
+
+/* Apply a message with rows. */
+extern void cvg_resync_merge_message(struct Merge *m, CvgSlice message);
 
 /* Return the id of the command or note in a message of the pass CVG_SPOOL_COMMANDS. */
 extern char *cvg_spooled_command_id(CvgSlice message, const char *peer);

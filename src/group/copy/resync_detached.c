@@ -29,6 +29,7 @@
 #include "replication/apply/apply.h"
 #include "storage/lmgr.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/rowscan.h"
 #include "storage/state/detached.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"

@@ -390,9 +390,9 @@ check_stable(Merge *m)
 				 errmsg("tombstones were removed while a resync was merging rows")));
 }
 
-/* Apply a message with rows, and publish the count of rows. */
-static void
-merge_slice(Merge *m, CvgSlice message)
+/* The count of rows is published too. */
+void
+cvg_resync_merge_message(Merge *m, CvgSlice message)
 {
 	CvgResync  *rs = m->rs;
 	int64		rows = apply_message(m, message);
@@ -407,7 +407,7 @@ merge_slice(Merge *m, CvgSlice message)
 static void
 merge_message(CvgBuf *message, void *arg)
 {
-	merge_slice(arg, cvg_buf_slice(message));
+	cvg_resync_merge_message(arg, cvg_buf_slice(message));
 	cvg_buf_free(message);
 }
 
@@ -790,7 +790,7 @@ cvg_resync_merge(CvgResync *rs)
 typedef struct Replacement
 {
 	Merge		m;				/* first, since cvg_merge_retry() passes its address */
-	CvgMakeRoomFn make_room;
+	CvgReplaceFn fn;
 	void	   *arg;
 } Replacement;
 
@@ -800,31 +800,22 @@ attempt_replacement(void *arg)
 {
 	Replacement *r = arg;
 	Merge	   *m = &r->m;
-	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_ROWS};
-	CvgSlice	message;
 
 	begin_attempt(m);
-	MemoryContextSwitchTo(TopTransactionContext);
-	if (!r->make_room(&m->start, r->arg))
-	{
-		(void) cvg_apply_commit();
-		return;
-	}
 	prepare_tables(m, false);
 	cvg_apply_resyncing(NULL);
 	m->stable_version = cvg_stable_version(m->rs->db);
-	while (next_message(m, &cursor, &message))
-	{
-		if (message.data[0] != CVG_MESSAGE_START)
-			merge_slice(m, message);
-	}
-	commit_merge(m);
+	MemoryContextSwitchTo(TopTransactionContext);
+	if (r->fn(m, &m->start, r->arg))
+		commit_merge(m);
+	else
+		(void) cvg_apply_commit();
 }
 
 bool
-cvg_resync_replace(CvgResync *rs, CvgMakeRoomFn make_room, void *arg)
+cvg_resync_replace(CvgResync *rs, CvgReplaceFn fn, void *arg)
 {
-	Replacement r = {{rs}, make_room, arg};
+	Replacement r = {{rs}, fn, arg};
 
 	begin_merge(&r.m);
 	cvg_merge_retry(&r.m, attempt_replacement);

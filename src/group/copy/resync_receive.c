@@ -79,7 +79,7 @@ needs_census(Transfer *t, CvgSlice progress, CvgSlice stable)
 	Assert(IsTransactionState());
 
 	/* a join has a rule of its own, cvg_copy_is_outdated(), and a branch replaces all rows */
-	return t->rs->sent_ahead.len == 0 && t->row->reason != CVG_RESYNC_TERMS &&
+	return t->rs->sent_ahead.len == 0 && !cvg_resync_replaces(t->row->reason) &&
 		cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
 }
 
@@ -341,7 +341,8 @@ send_request(Transfer *t)
 		req.extended = rs->sent_ahead.len > 0 ||
 			cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)", SCAN_MS);
 		req.only_whole = t->row->reason == CVG_RESYNC_TERMS;
-		req.detached = req.extended && rs->sent_ahead.len == 0 && !req.only_whole;
+		req.detached = req.extended && rs->sent_ahead.len == 0 &&
+			!cvg_resync_replaces(t->row->reason);
 		cvg_whole_put_request(&t->whole, &req);
 		cvg_resync_request_encode(&req, &buf);
 		if (rs->sent_ahead.len > 0)

@@ -32,9 +32,9 @@
 #include "node/peer/conn.h"
 #include "node/shmem/node_clocks.h"
 #include "storage/bufmgr.h"
+#include "storage/rows/rowscan.h"
 #include "storage/state/detached.h"
 #include "storage/table/relrow.h"
-#include "storage/table/repack_log.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
@@ -176,23 +176,6 @@ typedef struct Removal
 	void	   *arg;
 } Removal;
 
-void
-cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
-{
-	CvgStateLookup lookup;
-	CvgKey		key;
-
-	Assert(ActiveSnapshotSet());
-	if (rel->state_attnum == 0)
-	{
-		cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-		cvg_state_find(rel, &key, NULL, &lookup);
-		cvg_state_delete(rel, &key, &lookup);
-	}
-	simple_table_tuple_delete(relation, &slot->tts_tid, GetActiveSnapshot());
-	cvg_repack_log(relation, slot, NULL);
-}
-
 /* Remove a row if it has a state that the Removal chooses.  Returns true, to continue the scan. */
 static bool
 remove_if_chosen(CvgRel *rel, TupleTableSlot *slot, void *arg)
@@ -205,15 +188,16 @@ remove_if_chosen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-void
-cvg_remove_shelved(CvgShelf shelf, Oid rootid, CvgRemovesFn fn, void *arg)
+/* Remove what fn chooses of a table's quarantined rows. */
+static void
+remove_quarantined(Oid rootid, CvgRemovesFn fn, void *arg)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge removed row",
 											   ALLOCSET_DEFAULT_SIZES);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgShelfScan scan;
 
-	cvg_shelf_begin(&scan, shelf, rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	while (cvg_shelf_next(&scan))
 	{
 		MemoryContext old = MemoryContextSwitchTo(mcxt);
@@ -222,7 +206,7 @@ cvg_remove_shelved(CvgShelf shelf, Oid rootid, CvgRemovesFn fn, void *arg)
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
 		if (fn(row.state, arg))
-			(void) cvg_shelf_delete(shelf, &row.tid);
+			(void) cvg_shelf_delete(CVG_QUARANTINE, &row.tid);
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(mcxt);
 	}
@@ -242,7 +226,7 @@ cvg_remove_rows(List *tree, CvgRemovesFn fn, void *arg)
 		if (rel != NULL)
 			(void) cvg_rel_each_row(rel, leaf, remove_if_chosen, &(Removal) {leaf, fn, arg});
 	}
-	cvg_remove_shelved(CVG_QUARANTINE, linitial_oid(tree), fn, arg);
+	remove_quarantined(linitial_oid(tree), fn, arg);
 	CommandCounterIncrement();
 }
 

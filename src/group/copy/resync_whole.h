@@ -75,10 +75,4 @@ typedef bool (*CvgRemovesFn) (CvgSlice state, void *arg);
  */
 extern void cvg_remove_rows(List *tree, CvgRemovesFn fn, void *arg);
 
-/* Likewise remove what fn chooses of a table's rows on one shelf. */
-extern void cvg_remove_shelved(CvgShelf shelf, Oid rootid, CvgRemovesFn fn, void *arg);
-
-/* Delete the row in a slot from a locked relation, with its state. */
-extern void cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot);
-
 #endif							/* CVG_COPY_RESYNC_WHOLE_H */

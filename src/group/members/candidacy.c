@@ -92,6 +92,12 @@ table_names(void)
 							" FROM (" TABLES ") t ORDER BY t.oid LIMIT 100))", "s", "{}");
 }
 
+bool
+cvg_may_have_group(const CvgWish *wish, const CvgPeerSpec *peer)
+{
+	return !cvg_conninfo_is_branch(peer->conninfo) || strcmp(peer->name, wish->name) == 0;
+}
+
 /* Return the items of a wish, which may be NULL, as the JSON array "peers". */
 static char *
 peers_array(const CvgWish *wish)
@@ -105,7 +111,9 @@ peers_array(const CvgWish *wish)
 		const CvgPeerSpec *peer = &wish->peers[i];
 		CvgCandidate node = {peer->name};
 
-		appendStringInfoString(&items, i > 0 ? "," : "");
+		if (!cvg_may_have_group(wish, peer))
+			continue;
+		appendStringInfoString(&items, items.len > 0 ? "," : "");
 		cvg_inbound_candidate_get(&node);
 		appendStringInfoString(&items, cvg_conninfo_inbound_role(peer->conninfo, role) ?
 							   node_object(&node, "inbound", "true") :

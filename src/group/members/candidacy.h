@@ -45,4 +45,9 @@ extern void cvg_candidate_hear(const char *name, const char *json);
 /* Record the caller of this name, if its request is a claim on the name of this database. */
 extern void cvg_claim_hear(const char *name, const char *request);
 
+/*
+ * Does an item of the wish count in finding a group?  A branch does not: none can join through it.
+ */
+extern bool cvg_may_have_group(const CvgWish *wish, const CvgPeerSpec *peer);
+
 #endif							/* CVG_GROUP_CANDIDACY_H */

@@ -26,6 +26,7 @@
  * forget    I am leaving, and you have all my transactions.
  * hold      I am changing a key: do not finish joining before that (core/schema/key_barrier.h).
  * enlist    I am a witness, and cannot reach all members: make me a voter.  Since 0.8.0.
+ * branch    Am I to be reinitialized (branch_orders.h)?  Since 1.1.0.
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
@@ -48,6 +49,7 @@
 #include "access/xlog.h"
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
+#include "group/members/branch_orders.h"
 #include "group/members/branch_requests.h"
 #include "group/members/candidacy.h"
 #include "group/members/membership_calls.h"
@@ -755,6 +757,13 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return cvg_commands_not_pending();
 	if (strcmp(action, "undumped") == 0 && cvg_installed(CVG_CAP_UNDUMPED))
 		return cvg_undumped_describe();
+	if (strcmp(action, "branch") == 0)
+	{
+		/* a restored office may have it only in the server's list */
+		if (cvg_caller_branch() != NULL)
+			learn_location(db, name, NULL);
+		return cvg_branch_tell_order(db, name, request);
+	}
 	if (strcmp(action, "reserve") == 0)
 		return reserve(db, name, request);
 	if (strcmp(action, "forward") == 0)

@@ -210,8 +210,11 @@ begin_survey(const CvgWish *wish, const char *self, const char *first)
 	char	   *source = cvg_trusted_source();
 	List	   *callers = list_truncate(cvg_callers(), CVG_MAX_CANDIDATES / 2);
 	char		role[NAMEDATALEN];
+	int			nasked = 0;
 
-	s->is_partial = wish->npeers > CVG_MAX_CANDIDATES;
+	for (int i = 0; i < wish->npeers; i++)
+		nasked += cvg_may_have_group(wish, &wish->peers[i]);
+	s->is_partial = nasked > CVG_MAX_CANDIDATES;
 	(void) node_index(s, wish->name);
 	if (first != NULL && cvg_wished_address(wish, first) != NULL)
 		(void) node_index(s, first);
@@ -220,6 +223,8 @@ begin_survey(const CvgWish *wish, const char *self, const char *first)
 		bool		is_inbound = cvg_conninfo_inbound_role(peer->conninfo, role);
 		int			i;
 
+		if (!cvg_may_have_group(wish, peer))
+			continue;
 		if (s->is_partial && is_inbound && strcmp(peer->name, wish->name) != 0 &&
 			!is_caller(callers, peer->name) && (source == NULL || strcmp(peer->name, source) != 0))
 			continue;

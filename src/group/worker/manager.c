@@ -573,7 +573,7 @@ check_foundations(Manager *m)
 	m->name_noted = m->name_noted || cvg_name_note();
 }
 
-/* If a peer has entries of ours that we have lost, continue under a new replica id. */
+/* If we have lost entries that a peer has, or were reinitialized, continue under a new replica id. */
 static void
 check_claims(Manager *m)
 {
@@ -582,10 +582,10 @@ check_claims(Manager *m)
 	LWLockAcquire(&m->db->lock, LW_SHARED);
 	past_lost = cvg_db_past(m->db)->lost_seq > 0;
 	LWLockRelease(&m->db->lock);
-	if (!past_lost)
+	if (!past_lost && !m->db->awaits_id)
 		return;
 	stop_receivers_and_wait(m);
-	cvg_identity_renew(m->db, "a peer has entries that this node wrote and has lost",
+	cvg_identity_renew(m->db, past_lost ? "a peer has entries that this node wrote and has lost" : NULL,
 					   cvg_members_let_take_back);
 }
 

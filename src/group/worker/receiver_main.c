@@ -12,6 +12,7 @@
 #include "node/compat.h"
 
 #include "group/branch/recopy.h"
+#include "group/branch/reinitialize.h"
 #include "group/copy/join.h"
 #include "group/copy/join_copy.h"
 #include "group/copy/resync.h"
@@ -31,18 +32,19 @@
 static CvgResync resync;
 static CvgAsked asked;
 
-/* Connect to the peer, note that it accepts us, and adopt its group id if we have none. */
+/* Greet the peer, note that it accepts us, and adopt its group id if we have none. */
 static void
-connect_to_member(CvgReceiver *r)
+greet_member(CvgReceiver *r)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
-	cvg_receiver_connect(r, cvg_group_id_learn);
+	cvg_receiver_greet(r, cvg_group_id_learn);
 	cvg_sql_begin();
 	cvg_refusals_end(r->db);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 	asked.knows_briefs = r->knows_briefs;
+	asked.has_roster = r->has_membership;
 }
 
 /*
@@ -64,7 +66,8 @@ between_requests(CvgReceiver *r)
 	if (r->witness)
 		return true;
 	theirs = r->head.nreports > 0 ? r->head.progress : r->greeted_with;
-	return !cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
+	return !cvg_order_has_arrived(r) &&
+		!cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
 		!(cvg_standing(r->db)->branch && cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
 }
 
@@ -73,8 +76,9 @@ static void
 run(CvgReceiver *r)
 {
 	bool		joins = cvg_join_is_due(r->db, r->name);
+	bool		has_order = cvg_order_is_due(r);
 
-	connect_to_member(r);
+	greet_member(r);
 	if (joins || !r->witness)
 	{
 		cvg_receiver_prepare(r);
@@ -82,7 +86,9 @@ run(CvgReceiver *r)
 	}
 	if (joins)
 		cvg_join_copy(&resync, r->invalid);
-	if (cvg_worker_is_spent)
+	else if (has_order)
+		cvg_order_follow(r, &resync);
+	if (cvg_worker_is_spent || has_order)
 		return;
 	if (r->witness)
 	{

@@ -162,6 +162,12 @@ cvg_command_mark_seen(const char *id)
 								   "s", id);
 }
 
+void
+cvg_command_unmark_seen(const char *id)
+{
+	(void) cvg_trusted_indexed_sql("DELETE FROM converge.seen_commands WHERE id = $1", "s", id);
+}
+
 const char *
 cvg_latest_grant(void)
 {

@@ -72,6 +72,9 @@ extern CvgStamp cvg_latest_deleted_command(void);
 /* Record that a command or note has been processed. */
 extern void cvg_command_mark_seen(const char *id);
 
+/* Take that back. */
+extern void cvg_command_unmark_seen(const char *id);
+
 /* Return the commands (CvgCommand *) whose text starts with prefix, which must start with "-- ". */
 extern List *cvg_commands_like(const char *prefix);
 

@@ -53,6 +53,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_REPAIRED] = "repaired",
 	[CVG_LOSS_DUPLICATE] = "duplicate",
 	[CVG_LOSS_STRATEGY_CHANGED] = "strategy_changed",
+	[CVG_LOSS_REFUSED] = "refused",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 
@@ -430,7 +431,7 @@ void
 cvg_losses_trim(int limit, bool recount)
 {
 	static CvgRecordCount counts[] = {
-		{"converge.loss_log", "kind NOT IN ('repaired', 'strategy_changed')"},
+		{"converge.loss_log", "kind NOT IN ('repaired', 'refused', 'strategy_changed')"},
 		{"converge.loss_log", "kind = 'strategy_changed'"}
 	};
 

@@ -49,6 +49,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_REPAIRED,			/* a row, to the version that the caller of repair() chose */
 	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
 	CVG_LOSS_STRATEGY_CHANGED,	/* a shown value, to the column's new strategy */
+	CVG_LOSS_REFUSED,			/* a branch's unsent write, to the end of its right */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 
@@ -187,8 +188,9 @@ extern void cvg_losses_follow_peer(const char *facts);
 extern void cvg_losses_expire(TimestampTz oldest);
 
 /*
- * Delete a batch of those beyond a limit (record_limits.h), except those of repairs, which may be
- * the only copies of their rows.  Those of new strategies have a limit of their own.
+ * Delete a batch of those beyond a limit (record_limits.h), except those of repairs and refused
+ * writes, which may be the only copies of their rows.  Those of new strategies have a limit of
+ * their own.
  */
 extern void cvg_losses_trim(int limit, bool recount);
 

@@ -148,7 +148,8 @@ COMMENT ON VIEW converge.losses IS
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
-    'deleted, revived, doubled, united, strategy_changed, column_dropped, or table_dropped';
+    'deleted, revived, doubled, united, strategy_changed, refused, column_dropped, or '
+    'table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';

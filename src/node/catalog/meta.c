@@ -63,6 +63,7 @@ static const char *const table_names[] = {
 	[CVG_T_BRANCH_VALUES] = "branch_values",
 	[CVG_T_BRANCH_ACCESS] = "branch_access",
 	[CVG_T_STALE_TABLES] = "stale_tables",
+	[CVG_T_OWN_ORDER] = "own_order",
 	[CVG_T_STATES] = "states",
 	[CVG_T_STATE_PACKS] = "state_packs",
 	[CVG_T_PEER_FACTS] = "peer_facts",

@@ -126,6 +126,12 @@ cvg_node_join_stable(CvgSlice clock)
 }
 
 void
+cvg_node_clear_stable(void)
+{
+	cvg_sql("UPDATE converge.node SET stable = '{}'", "");
+}
+
+void
 cvg_node_write(const CvgNodeRow *row, bool exists)
 {
 	const char *statement = exists ?

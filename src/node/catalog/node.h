@@ -59,6 +59,9 @@ extern bool cvg_node_read(Snapshot snapshot, CvgNodeRow *row);
  */
 extern void cvg_node_join_stable(CvgSlice clock);
 
+/* Empty the stored stable clock.  Needs SPI. */
+extern void cvg_node_clear_stable(void);
+
 /*
  * Store a new identity, with no confirmed entries.  If the row exists, its log segment and stable
  * clock are kept.  Needs SPI.

@@ -349,3 +349,15 @@ cvg_facts_stamps(JsonbContainer *facts, const char *name)
 	return n > 0 && cvg_vclock_from_entries(entries, n, &clock) == CVG_OK ? cvg_buf_slice(&clock) :
 		cvg_slice(NULL, 0);
 }
+
+List *
+cvg_note_ids(const char *kind)
+{
+	List	   *ids = NIL;
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT id FROM converge.notes WHERE kind = coalesce($1, kind)",
+								 "s", kind))
+		ids = lappend(ids, row[0]);
+	return ids;
+}

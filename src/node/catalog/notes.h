@@ -108,4 +108,7 @@ extern List *cvg_facts_strings(JsonbContainer *facts, const char *name);
  */
 extern CvgSlice cvg_facts_stamps(JsonbContainer *facts, const char *name);
 
+/* Return the ids (char *) of the notes of a kind, or of all for NULL. */
+extern List *cvg_note_ids(const char *kind);
+
 #endif							/* CVG_CATALOG_NOTES_H */

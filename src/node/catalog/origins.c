@@ -103,7 +103,7 @@ cvg_report_out_of_ids(void)
 			 errdetail("The limit is %d, and each node uses one more after a restore or promotion.",
 					   CVG_MAX_ORIGINS),
 			 errhint("Start the nodes that are down, or rebuild the group; "
-					 "see \"Replica ids\" in docs/operations/monitoring.md.")));
+					 "see \"Replica ids\" in docs/reference/limits.md.")));
 }
 
 /* Return the number of a replica id that has a slot, or 0.  Takes CvgDb.lock. */
@@ -198,7 +198,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 						   "A node reuses a former replica id only if all other nodes are "
 						   "reachable and none of them needs it."),
 				 errhint("Make sure that all nodes are running when a node is restored or "
-						 "promoted; see \"Replica ids\" in docs/operations/monitoring.md.")));
+						 "promoted; see \"Replica ids\" in docs/reference/limits.md.")));
 	return id;
 }
 
@@ -373,4 +373,11 @@ cvg_progress_raise_floor(int32 origin, int64 seq)
 {
 	cvg_sql("UPDATE converge.progress SET floor = GREATEST(floor, $2) WHERE origin = $1",
 			"il", origin, seq);
+}
+
+void
+cvg_progress_clear(void)
+{
+	cvg_sql("DELETE FROM converge.progress", "");
+	cvg_sql("UPDATE converge.origins SET moved_seq = 0", "");
 }

@@ -81,4 +81,7 @@ extern void cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStam
 /* Record that an origin's entries up to seq are being removed from the log.  Needs SPI. */
 extern void cvg_progress_raise_floor(int32 origin, int64 seq);
 
+/* Forget all progress, and which entries have moved.  Needs SPI. */
+extern void cvg_progress_clear(void);
+
 #endif							/* CVG_CATALOG_ORIGINS_H */

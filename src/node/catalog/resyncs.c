@@ -21,7 +21,7 @@
 
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};
 static const char *const reason_names[] = {
-	"gap in the log", "damaged log", "join", "changed terms", "requested"
+	"gap in the log", "damaged log", "join", "changed terms", "reinitialization", "requested"
 };
 
 const char *

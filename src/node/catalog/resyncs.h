@@ -38,8 +38,16 @@ typedef enum CvgResyncReason
 	CVG_RESYNC_DAMAGE,			/* the peer's log cannot be read */
 	CVG_RESYNC_JOIN,			/* it completes the initial copy of a new node */
 	CVG_RESYNC_TERMS,			/* a branch copies some tables again (group/branch/recopy.c) */
+	CVG_RESYNC_ORDER,			/* a branch is reinitialized (group/branch/reinitialize.c) */
 	CVG_RESYNC_REQUESTED		/* by converge.resync() */
 } CvgResyncReason;
+
+/* Do the rows of such a resync replace ours, instead of being merged with them? */
+static inline bool
+cvg_resync_replaces(CvgResyncReason reason)
+{
+	return reason == CVG_RESYNC_TERMS || reason == CVG_RESYNC_ORDER;
+}
 
 /* A row of converge.resyncs. */
 typedef struct CvgResyncRow

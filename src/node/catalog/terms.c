@@ -41,7 +41,12 @@
 enum
 {
 	VALUES_NODE_NAME = 1,
-	VALUES_OWNS
+	VALUES_OWNS,
+	VALUES_ORDERED_AT,
+	VALUES_FOLLOWED_AT,
+	VALUES_IDS_BEFORE,
+	VALUES_IGNORE_COMMANDS,
+	VALUES_WAS_FULL
 };
 enum
 {
@@ -133,6 +138,13 @@ read_branch(const CvgRows *rows)
 	int			n;
 
 	branch->name = TextDatumGetCString(cvg_rows_get(rows, VALUES_NODE_NAME));
+	branch->order = (CvgBranchOrder) {
+		DatumGetInt64(cvg_rows_get(rows, VALUES_ORDERED_AT)),
+		DatumGetInt64(cvg_rows_get(rows, VALUES_FOLLOWED_AT)),
+		DatumGetInt32(cvg_rows_get(rows, VALUES_IDS_BEFORE)),
+		DatumGetBool(cvg_rows_get(rows, VALUES_IGNORE_COMMANDS)),
+		DatumGetBool(cvg_rows_get(rows, VALUES_WAS_FULL))
+	};
 	deconstruct_array(DatumGetArrayTypeP(cvg_rows_get(rows, VALUES_OWNS)), TEXTOID, -1, false,
 					  TYPALIGN_INT, &values, &nulls, &n);
 	for (int i = 0; i < n; i++)
@@ -237,10 +249,27 @@ cvg_branch_declare(const char *name, const char *owns)
 }
 
 void
-cvg_branch_restore(const char *name, const char *owns)
+cvg_order_give(const char *name, const CvgBranchOrder *order)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.restored_branches VALUES ($1, $2::text[])", "ss",
-						   name, owns);
+	(void) cvg_trusted_sql("UPDATE converge.branch_values SET ordered_at = $2, ids_before = $3,"
+						   " ignore_commands = $4, was_full = was_full OR $5 WHERE node_name = $1",
+						   "slibb", name, order->ordered_at, order->ids_before,
+						   order->ignore_commands, order->was_full);
+	CommandCounterIncrement();
+}
+
+void
+cvg_order_note_followed(const char *name, CvgStamp ordered_at)
+{
+	(void) cvg_trusted_sql("UPDATE converge.branch_values SET followed_at = $2"
+						   " WHERE node_name = $1 AND followed_at < $2", "sl", name, ordered_at);
+}
+
+bool
+cvg_has_restored_branches(void)
+{
+	return cvg_installed(CVG_CAP_BRANCHES) &&
+		cvg_trusted_sql("SELECT FROM converge.restored_branches LIMIT 1", "") > 0;
 }
 
 void
@@ -262,9 +291,8 @@ cvg_branches_declare_restored(void)
  * ----------------------------------------------------------------
  */
 
-/* Have all processes read the terms again, and this one from its next command on. */
-static void
-announce_change(void)
+void
+cvg_terms_announce(void)
 {
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_BRANCH_VALUES));
 	terms_changed = true;
@@ -306,15 +334,17 @@ cvg_terms_version(void)
 CVG_FUNCTION(branch_values_changed)
 {
 	TriggerData *trigger = (TriggerData *) fcinfo->context;
-	char	   *name;
+	TupleDesc	desc;
 
 	if (!CALLED_AS_TRIGGER(fcinfo) ||
 		RelationGetRelid(trigger->tg_relation) != cvg_table_oid(CVG_T_BRANCH_VALUES))
 		cvg_report_not_trigger("branch_values_changed");
-	announce_change();
-	name = SPI_getvalue(trigger->tg_trigtuple, RelationGetDescr(trigger->tg_relation),
-						VALUES_NODE_NAME);
-	if (!TRIGGER_FIRED_BY_UPDATE(trigger->tg_event) || strcmp(name, cvg_node_name) != 0)
+	cvg_terms_announce();
+	desc = RelationGetDescr(trigger->tg_relation);
+	if (!TRIGGER_FIRED_BY_UPDATE(trigger->tg_event) ||
+		strcmp(SPI_getvalue(trigger->tg_trigtuple, desc, VALUES_NODE_NAME), cvg_node_name) != 0 ||
+		strcmp(SPI_getvalue(trigger->tg_trigtuple, desc, VALUES_OWNS),
+			   SPI_getvalue(trigger->tg_newtuple, desc, VALUES_OWNS)) == 0)
 		return PointerGetDatum(NULL);
 	foreach_oid(relid, cvg_registered_tables())
 	{
@@ -378,7 +408,7 @@ cvg_table_access_store(Oid rootid, const CvgAccess *access)
 	if (cvg_dots_cmp(access->set, cvg_table_access(rootid).set) <= 0)
 		return;
 	cvg_rows_delete_all(CVG_T_BRANCH_ACCESS, rootid);
-	announce_change();
+	cvg_terms_announce();
 	cvg_rows_add(CVG_T_BRANCH_ACCESS,
 				 (Datum[]) {ObjectIdGetDatum(rootid), Int16GetDatum(access->read),
 				 Int16GetDatum(access->write), Int16GetDatum(access->split_column),
@@ -393,7 +423,7 @@ cvg_table_access_forget(Oid rootid)
 	if (!cvg_rows_any(CVG_T_BRANCH_ACCESS, rootid))
 		return;
 	cvg_rows_delete_all(CVG_T_BRANCH_ACCESS, rootid);
-	announce_change();
+	cvg_terms_announce();
 }
 
 bool

@@ -20,13 +20,32 @@
 #include "access/attnum.h"
 #include "core/log/subset.h"
 
+/* The latest order to reinitialize a branch (orders.h). */
+typedef struct CvgBranchOrder
+{
+	CvgStamp	ordered_at;		/* 0 if there has been none */
+	CvgStamp	followed_at;	/* ordered_at of the last one that the branch says it has
+								 * followed */
+	int			ids_before;		/* how many replica ids the branch had by then */
+	bool		ignore_commands;
+	bool		was_full;		/* the node had all rows before it was declared */
+} CvgBranchOrder;
+
 /* A declared branch. */
 typedef struct CvgBranch
 {
 	const char *name;
 	List	   *owns;			/* its values (char *), as the user has given them */
 	CvgOwned	owned[CVG_SPLIT_UNFIT];
+	CvgBranchOrder order;
 } CvgBranch;
+
+/* Is this a branch that is not known to have followed its order?  "branch" may be NULL. */
+static inline bool
+cvg_branch_has_order(const CvgBranch *branch)
+{
+	return branch != NULL && branch->order.ordered_at > branch->order.followed_at;
+}
 
 /* Return the declared branches (CvgBranch *), including removed ones. */
 extern List *cvg_branches(void);
@@ -40,10 +59,16 @@ extern const CvgBranch *cvg_own_branch(void);
 /* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
 extern void cvg_branch_declare(const char *name, const char *owns);
 
-/* Keep a branch that a dump brings to a database which is no node, and so cannot declare it. */
-extern void cvg_branch_restore(const char *name, const char *owns);
+/* Store an order for a declared branch.  Its field followed_at is not used. */
+extern void cvg_order_give(const char *name, const CvgBranchOrder *order);
 
-/* Declare the branches that cvg_branch_restore() has kept. */
+/* Record that a branch has followed the order with this timestamp. */
+extern void cvg_order_note_followed(const char *name, CvgStamp ordered_at);
+
+/* Has a dump brought branches that are yet to be declared? */
+extern bool cvg_has_restored_branches(void);
+
+/* Declare the branches that a dump has brought. */
 extern void cvg_branches_declare_restored(void);
 
 /* What branches may do in a table. */
@@ -86,6 +111,9 @@ extern CvgRule cvg_branch_rule(const char *name, const CvgDescriptor *desc);
  * lock.
  */
 extern void cvg_terms_refresh(void);
+
+/* Have all processes read the terms again, and this one from its next command on. */
+extern void cvg_terms_announce(void);
 
 /* Return a number that changes whenever the answers of these functions may have changed. */
 extern uint64 cvg_terms_version(void);

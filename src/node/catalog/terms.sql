@@ -4,6 +4,11 @@
 CREATE TABLE converge.branch_values (
     node_name text PRIMARY KEY,
     owns text[] NOT NULL,
+    ordered_at int8 NOT NULL DEFAULT 0,     -- this and the next columns: see orders.h
+    followed_at int8 NOT NULL DEFAULT 0,
+    ids_before int4 NOT NULL DEFAULT 0,
+    ignore_commands bool NOT NULL DEFAULT false,
+    was_full bool NOT NULL DEFAULT false,
     _converge converge.row_state
 );
 COMMENT ON TABLE converge.branch_values IS
@@ -16,9 +21,7 @@ CREATE TRIGGER changed AFTER INSERT OR UPDATE OR DELETE ON converge.branch_value
     FOR EACH ROW EXECUTE FUNCTION converge_internal.branch_values_changed();
 ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER changed;
 @replicated_table table=branch_values keys=1
--- Dumped, and so readable by all who may dump the database.
 GRANT SELECT ON converge.branch_values TO PUBLIC;
-SELECT pg_catalog.pg_extension_config_dump('converge.branch_values', '');
 
 CREATE TABLE converge.restored_branches (
     node_name text NOT NULL,
@@ -26,6 +29,24 @@ CREATE TABLE converge.restored_branches (
 );
 COMMENT ON TABLE converge.restored_branches IS
     'internal: the branches of a dump, until this database creates a group';
+
+-- A dump has the branches that were not removed.  All who may dump must be able to read them.
+GRANT SELECT ON converge.restored_branches TO PUBLIC;
+GRANT SELECT (node_name, forgotten) ON converge.members TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
+    'WHERE false UNION SELECT node_name, owns FROM converge.branch_values'
+    ' WHERE node_name NOT IN (SELECT node_name FROM converge.members WHERE forgotten)');
+
+-- See orders.h.
+CREATE TABLE converge.own_order (
+    singleton bool PRIMARY KEY DEFAULT true CHECK (singleton),
+    followed_at int8 NOT NULL DEFAULT 0,
+    last_dropped int8 NOT NULL DEFAULT 0,
+    start bytea NOT NULL DEFAULT '',
+    lost_commands text[] NOT NULL DEFAULT '{}'
+);
+COMMENT ON TABLE converge.own_order IS
+    'internal: how far this branch is with the order to be reinitialized';
 
 CREATE TABLE converge.branch_access (
     relid oid PRIMARY KEY,

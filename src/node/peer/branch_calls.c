@@ -65,6 +65,7 @@ static const Call functions[] = {
 /* group/members/membership_calls.c limits these to what concerns the branch itself. */
 static const Call actions[] = {
 	{"admit", BRANCH},
+	{"branch", BRANCH},
 	{"commands", BRANCH | ON_BEHALF},
 	{"describe", BRANCH},
 	{"enlist", NEITHER},

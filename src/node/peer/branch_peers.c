@@ -41,7 +41,7 @@
 #include "storage/lock.h"
 #include "utils/timestamp.h"
 
-/* How many replica ids a branch may have besides its first. */
+/* How many replica ids a branch may have besides its first, or that of its last order. */
 #define MAX_NEW_IDS		4
 
 /* The class of the advisory lock of restricted sessions.  Users have 1 and 2, and cvg_lock() 3. */
@@ -281,9 +281,34 @@ count_other_ids(CvgDb *db, CvgSlice name, CvgSlice replica_id)
 	return n;
 }
 
+int
+cvg_branch_count_ids(CvgDb *db, const char *name)
+{
+	int			n;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	n = count_other_ids(db, cvg_slice_cstring(name), cvg_slice_cstring(""));
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+void
+cvg_branch_publish(CvgDb *db, const CvgBranch *branch)
+{
+	CvgMemberSlot *member;
+
+	cvg_member_declare_branch(db, branch->name);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	member = cvg_member_slot(db, cvg_slice_cstring(branch->name));
+	if (member != NULL)
+		member->ids_before = Max(member->ids_before, branch->order.ids_before);
+	LWLockRelease(&db->lock);
+}
+
 void
 cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 {
+	const CvgMemberSlot *member;
 	int			nids;
 
 	if (!cvg_is_incarnation(replica_id, cvg_slice_cstring(name)))
@@ -295,15 +320,17 @@ cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 						cvg_slice_string(replica_id), name)));
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
-	nids = count_other_ids(db, cvg_slice_cstring(name), replica_id);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	nids = count_other_ids(db, cvg_slice_cstring(name), replica_id) -
+		(member != NULL ? member->ids_before : 0);
 	LWLockRelease(&db->lock);
 	if (nids > MAX_NEW_IDS)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("branch \"%s\" has taken too many new replica ids", name),
-				 errdetail("An office accepts %d new replica ids of a branch.", MAX_NEW_IDS),
-				 errhint("Remove the branch with converge.expel_peer(), "
-						 "and let it join under a new name.")));
+				 errdetail("An office accepts %d new replica ids of a branch between two "
+						   "reinitializations.", MAX_NEW_IDS),
+				 errhint("Call converge.reinitialize_branches() for it at an office.")));
 }
 
 void

@@ -14,6 +14,7 @@
 
 #include "node/compat.h"
 
+#include "node/catalog/terms.h"
 #include "node/shmem.h"
 
 /* Is the named node a branch? */
@@ -30,6 +31,12 @@ extern bool cvg_caller_role_is_shared(void);
 
 /* End the sessions that a node's role has begun before it was known to be a branch's. */
 extern void cvg_branch_end_sessions(const char *name);
+
+/* Tell shared memory of a declared branch.  Takes CvgDb.lock. */
+extern void cvg_branch_publish(CvgDb *db, const CvgBranch *branch);
+
+/* Return how many replica ids of a branch are known here.  Takes CvgDb.lock. */
+extern int	cvg_branch_count_ids(CvgDb *db, const char *name);
 
 /*
  * End the sessions of branches, in all databases, for whose locks another process has waited a

@@ -24,6 +24,8 @@
 #include "utils/inval.h"
 #include "utils/json.h"
 
+bool		cvg_other_group_is_checked_later = false;
+
 bool
 cvg_peer_is_member(const char *peer)
 {
@@ -46,6 +48,10 @@ cvg_may_be_stranger(const char *peer, const char *group_id)
 void
 cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 {
+	if (cvg_other_group_is_checked_later && cvg_group_id_is_valid(group_id) &&
+		cvg_group_id_is_final(group_id))
+		return;
+
 	/*
 	 * since our statement began, this node may have connected to the peer and adopted its id; so
 	 * load the settings of the database again

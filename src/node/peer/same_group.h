@@ -24,6 +24,9 @@
  */
 extern bool cvg_may_be_stranger(const char *peer, const char *group_id);
 
+/* While this is set, the caller decides about a peer that has another final group id. */
+extern bool cvg_other_group_is_checked_later;
+
 /* Raise an ERROR if a peer with this group id belongs to another group. */
 extern void cvg_check_same_group(const char *peer, const char *group_id, bool stranger);
 

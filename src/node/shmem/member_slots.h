@@ -48,6 +48,7 @@ typedef struct CvgMemberSlot
 	bool		expected;		/* a peer that has never answered; other nodes are not told of it */
 	bool		witness;		/* the member is a witness; see group/members/witness.c */
 	uint8		branch;			/* CVG_BRANCH_* bits; 0 unless the member is a branch */
+	int			ids_before;		/* of a branch: CvgBranchOrder.ids_before */
 	char		node_name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
 	int64		generation;		/* timestamp of the report, which orders the member's reports */

@@ -34,6 +34,10 @@ typedef enum CvgPeerState
 #define CVG_VERDICT_AHEAD		0x02	/* the branch has entries that the office lacks */
 #define CVG_VERDICT_DISCARDED	0x04	/* it no longer has entries that the office needs */
 #define CVG_VERDICT_UNDECLARED	0x08	/* only known at the branch */
+#define CVG_VERDICT_LOST_COMMANDS 0x80	/* it has run commands that the office lacks */
+
+/* Those that end when the branch is served, and not when its entries are applied. */
+#define CVG_VERDICTS_OF_SERVING	(CVG_VERDICT_AHEAD | CVG_VERDICT_LOST_COMMANDS)
 
 /* The bytes that were exchanged with a peer (node/peer/traffic.h).  They need no lock. */
 typedef struct CvgTraffic
@@ -65,6 +69,8 @@ typedef struct CvgPeerSlot
 								 * cvg_member_admit() */
 	uint8		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */
 	TimestampTz denied_at;		/* when the peer, a branch, last tried what it may not */
+	int32		claimed_origin; /* the branch has an entry of ours that we lack: our origin, */
+	int64		claimed_seq;	/* and the smallest such seq that it has shown */
 	int			failures;		/* consecutive failures of the link */
 	bool		invalid;		/* the last failure was caused by a value that is invalid here */
 	TimestampTz retry_at;		/* when to start the next receiver, unless "back" is set */

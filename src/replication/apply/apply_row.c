@@ -317,14 +317,24 @@ fetch(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/* What the peer did to the row.  A resync brings every row as an insert. */
+/* Is the change a row that a reinitialized branch hands in (core/copy/hand_in.h)? */
+static bool
+is_handed_in(const RowWork *w)
+{
+	CvgSlice	origin = w->ap->header.origin;
+
+	return origin.len > 0 && cvg_branches() != NIL && cvg_rowstate_latest(w->change->state, origin) == 0 &&
+		cvg_branch_find(cvg_slice_string(cvg_incarnation_node(origin))) != NULL;
+}
+
+/* What the peer did to the row.  A resync brings every row as an insert, and so does a hand-in. */
 static CvgOp
 remote_op(RowWork *w)
 {
 	CvgSlice	state = w->change->state;
 	CvgDot		birth;
 
-	if (!w->ap->resyncing || !w->at.is_insert || w->at.found.state.len == 0)
+	if (!w->at.is_insert || w->at.found.state.len == 0 || !(w->ap->resyncing || is_handed_in(w)))
 		return w->change->op;
 	if (!cvg_rowstate_alive(state, w->at.policy))
 		return CVG_OP_DELETE;

@@ -47,8 +47,8 @@ refuse(const char *branch, const char *reason)
 				 cvg_errcause(CVG_CAUSE_BRANCH_REFUSED),
 				 errmsg("transaction of branch \"%s\" is refused", branch),
 				 errdetail_internal("%s", reason),
-				 errhint("Give the branch that right again, or remove it with "
-						 "converge.expel_peer().")));
+				 errhint("Give the branch that right again, or call "
+						 "converge.reinitialize_branches() for it.")));
 }
 
 /* Refuse an entry for something about a table that no honest branch sends. */

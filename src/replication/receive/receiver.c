@@ -93,7 +93,7 @@ static emit_log_hook_type next_log_hook = NULL;
 static bool
 slot_wants(CvgReceiver *r)
 {
-	return r->db->dboid == r->dboid && r->db->ready &&
+	return r->db->dboid == r->dboid && r->db->ready && !r->db->awaits_id &&
 		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused && !r->slot->unlinked &&
 		!cvg_standing(r->db)->closed && strcmp(r->slot->name, r->name) == 0;
 }
@@ -410,11 +410,19 @@ offer_entries(CvgReceiver *r)
 }
 
 void
-cvg_receiver_connect(CvgReceiver *r, CvgGreetedFn greeted)
+cvg_receiver_open(CvgReceiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_receiver_greet(CvgReceiver *r, CvgGreetedFn greeted)
+{
+	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
+
 	say_hello(r, greeted);
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
 	if (cvg_standing(r->db)->branch)
@@ -574,7 +582,7 @@ check_peer(CvgReceiver *r)
 
 /* Wait for the next message; false at the end of an older peer's response. */
 static bool
-next_message(CvgReceiver *r, CvgArrival *arrival)
+next_message(CvgReceiver *r, CvgIncoming *arrival)
 {
 	int			timeout_ms = cvg_heartbeat_interval_ms + CVG_ANSWER_MS;
 
@@ -589,7 +597,7 @@ next_message(CvgReceiver *r, CvgArrival *arrival)
 
 /* Read an answer from its first message, if there is any, to its head.  *bytes grows by its size. */
 static void
-receive_answer(CvgReceiver *r, CvgArrival *arrival, bool any, int64 *bytes)
+receive_answer(CvgReceiver *r, CvgIncoming *arrival, bool any, int64 *bytes)
 {
 	Head	   *h = palloc(sizeof(Head));
 
@@ -625,7 +633,7 @@ static void
 end_older_answer(CvgReceiver *r)
 {
 	int64		timeout_us = (cvg_heartbeat_interval_ms + CVG_ANSWER_MS) * INT64CONST(1000);
-	CvgArrival	extra;
+	CvgIncoming extra;
 
 	if (!r->head.goes_on && next_message(r, &extra))
 		cvg_report_bad_answer(r->name, NULL);
@@ -641,7 +649,7 @@ end_older_answer(CvgReceiver *r)
 static void
 receive_response(CvgReceiver *r)
 {
-	CvgArrival	arrival;
+	CvgIncoming arrival;
 	int64		bytes = 0;
 	bool		goes_on;
 
@@ -718,7 +726,7 @@ take_head(CvgReceiver *r)
 
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
-	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : CVG_VERDICT_AHEAD;
+	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : CVG_VERDICTS_OF_SERVING;
 	r->slot->failures = 0;
 	r->slot->last_contact = GetCurrentTimestamp();
 	LWLockRelease(&r->db->lock);
@@ -755,7 +763,7 @@ cvg_receiver_exchange(CvgReceiver *r)
 		switch (r->loop.step)
 		{
 			case CVG_RECEIVE_GREET:
-				break;			/* cvg_receiver_connect() has done that */
+				break;			/* cvg_receiver_greet() has done that */
 			case CVG_RECEIVE_ASK:
 				send_request(r);
 				break;

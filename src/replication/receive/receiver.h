@@ -30,6 +30,7 @@ typedef struct CvgReceiver
 	bool		knows_briefs;	/* it knows the brief form, by its greeting */
 	CvgSlice	past;			/* what it brings along, as it greeted */
 	CvgConn    *conn;
+	bool		has_membership; /* converge.membership() was prepared before the greeting */
 	bool		asking;			/* a question waits behind what the stream has in flight */
 	CvgConn    *fetch;			/* second connection, once it is needed */
 	bool		witness;		/* this node was one when we began */
@@ -54,8 +55,11 @@ extern CvgReceiver *cvg_receiver_start(Datum arg);
 /* Called when a peer's greeting has passed its checks, before the peer becomes a member. */
 typedef void (*CvgGreetedFn) (const char *peer, const char *group_id);
 
-/* Connect to the peer, and exchange greetings. */
-extern void cvg_receiver_connect(CvgReceiver *r, CvgGreetedFn greeted);
+/* Connect to the peer. */
+extern void cvg_receiver_open(CvgReceiver *r);
+
+/* Once connected, exchange greetings. */
+extern void cvg_receiver_greet(CvgReceiver *r, CvgGreetedFn greeted);
 
 /* Once connected, get ready to apply the peer's changes. */
 extern void cvg_receiver_prepare(CvgReceiver *r);

@@ -40,7 +40,7 @@ cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, in
 }
 
 bool
-cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
+cvg_stream_next(CvgStream *s, int timeout_ms, CvgIncoming *arrival)
 {
 	CvgSlice	row;
 	int64		call;
@@ -51,7 +51,7 @@ cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
 	/* the peer still answers a call whose place in the ring buffer we have reused */
 	if (s->last_call - call >= lengthof(s->sent))
 		cvg_report_bad_answer(s->peer, "The response is longer than requested.");
-	*arrival = (CvgArrival) {row, row.len, s->sent[call % lengthof(s->sent)]};
+	*arrival = (CvgIncoming) {row, row.len, s->sent[call % lengthof(s->sent)]};
 
 	/* a frame is a compressed message */
 	if (cvg_is_frame(row))

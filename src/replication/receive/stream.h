@@ -59,18 +59,18 @@ extern void cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentReque
 							   int timeout_ms);
 
 /* A message that has arrived, in a stream or in the answer of an older peer. */
-typedef struct CvgArrival
+typedef struct CvgIncoming
 {
 	CvgSlice	message;		/* decompressed, and palloc'ed in the current context */
 	size_t		size;			/* its size on the network */
 	CvgSentRequest request;		/* the last request that the peer had when it built the message */
-} CvgArrival;
+} CvgIncoming;
 
 /*
  * Read the next message into *arrival.  With a timeout_ms of 0, returns false if no message has
  * arrived yet.  Otherwise it waits, and returns false only if all calls have ended.
  */
-extern bool cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival);
+extern bool cvg_stream_next(CvgStream *s, int timeout_ms, CvgIncoming *arrival);
 
 /*
  * Decode a head, which is palloc'ed in the current context, and add the bytes that it takes to

@@ -13,9 +13,11 @@
 #include "node/backend/errors.h"
 #include "node/peer/branch_calls.h"
 #include "node/peer/branch_peers.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/own_past.h"
 #include "node/shmem/stamps.h"
 #include "replication/reports/branch_reports.h"
 #include "replication/reports/passing_on.h"
@@ -150,6 +152,52 @@ cvg_verdicts_set(CvgDb *db, const char *peer, int verdicts, bool hold)
 	LWLockRelease(&db->lock);
 }
 
+void
+cvg_branch_note_claim(CvgDb *db, const char *branch, int64 seq)
+{
+	CvgPeerSlot *link;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	link = cvg_peer_slot(db, branch);
+	if (link != NULL && (link->claimed_origin != db->origin || seq < link->claimed_seq))
+	{
+		link->claimed_origin = db->origin;
+		link->claimed_seq = seq;
+	}
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_branches_believe_claims(CvgDb *db, List *branches, bool dry_run)
+{
+	int64		claimed = PG_INT64_MAX;
+	int64		shared = 0;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_foreach_member(m, db)
+	{
+		const CvgPeerSlot *link = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;
+		bool		claims = link != NULL && link->claimed_origin == db->origin;
+		bool		is_named = false;
+
+		foreach_ptr(char, name, branches)
+			is_named |= strcmp(name, m->node_name) == 0;
+		if (claims && is_named)
+			claimed = Min(claimed, link->claimed_seq);
+		else if (cvg_member_is_current(m) && !claims && !is_named)
+			shared = Max(shared, m->progress[cvg_own_slot(db)]);
+	}
+	if (claimed != PG_INT64_MAX && !dry_run && cvg_db_past(db)->lost_seq == 0)
+	{
+		cvg_db_past(db)->lost_seq = Max(claimed, shared + 1);
+		cvg_db_past(db)->boot_seq = Max(cvg_db_past(db)->boot_seq, shared);
+		cvg_db_past(db)->confirmed_seq = Max(cvg_db_past(db)->confirmed_seq, shared);
+	}
+	LWLockRelease(&db->lock);
+	cvg_wake_manager(db);
+	return claimed != PG_INT64_MAX;
+}
+
 /* Raise the error for a branch that is ahead. */
 pg_noreturn static void
 report_ahead(CvgDb *db, const char *branch, const char *detail)
@@ -159,7 +207,8 @@ report_ahead(CvgDb *db, const char *branch, const char *detail)
 			 cvg_errcause(CVG_CAUSE_BRANCH_AHEAD),
 			 errmsg("branch \"%s\" is ahead of node \"%s\"", branch, db->node_name),
 			 errdetail_internal("%s", detail),
-			 errhint("It is served again when another office has supplied what is missing.")));
+			 errhint("Unless another office supplies what is missing, see converge.check() on "
+					 "that node.")));
 }
 
 void
@@ -187,8 +236,8 @@ cvg_branch_check_progress(CvgDb *db, const char *branch, CvgSlice progress)
 	LWLockRelease(&db->lock);
 	if ((verdicts & CVG_VERDICT_DISCARDED) != 0)
 		report_ahead(db, branch, "It has discarded entries of its own which that node lacks.");
-	if ((verdicts & CVG_VERDICT_AHEAD) != 0)
-		cvg_verdicts_set(db, branch, CVG_VERDICT_AHEAD, false);
+	if ((verdicts & CVG_VERDICTS_OF_SERVING) != 0)
+		cvg_verdicts_set(db, branch, CVG_VERDICTS_OF_SERVING, false);
 }
 
 void

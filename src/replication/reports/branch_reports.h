@@ -38,6 +38,15 @@ extern void cvg_peer_reports_absorb(CvgDb *db, const char *peer, const CvgReport
 /* Raise an ERROR if a branch that has this progress is ahead, and so must not be served. */
 extern void cvg_branch_check_progress(CvgDb *db, const char *branch, CvgSlice progress);
 
+/* Record that a branch has this entry of our present replica id, and that we lack it. */
+extern void cvg_branch_note_claim(CvgDb *db, const char *branch, int64 seq);
+
+/*
+ * Have the manager give this node a new replica id if one of these branches (char *) has made such
+ * a claim, and return whether it will.  What other members have of our entries keeps its numbers.
+ */
+extern bool cvg_branches_believe_claims(CvgDb *db, List *branches, bool dry_run);
+
 /* Record that a branch is ahead, and raise the ERROR.  "detail" says why. */
 pg_noreturn extern void cvg_report_branch_ahead(CvgDb *db, const char *branch, const char *detail);
 

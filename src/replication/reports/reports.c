@@ -47,6 +47,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
@@ -658,7 +659,7 @@ void
 cvg_members_mark_branches(CvgDb *db)
 {
 	foreach_ptr(CvgBranch, branch, cvg_branches())
-		cvg_member_declare_branch(db, branch->name);
+		cvg_branch_publish(db, branch);
 }
 
 void

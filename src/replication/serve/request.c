@@ -107,10 +107,12 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 	if (!same && cvg_request_floor(db, origin) <= progress)
 	{
 		if (cvg_caller_branch() != NULL)
+		{
+			cvg_branch_note_claim(db, cvg_serving.node_name, progress);
 			cvg_report_branch_ahead(db, cvg_serving.node_name,
-									psprintf("It has a different entry " INT64_FORMAT
-											 " of that node.",
-											 progress));
+									psprintf("It has an entry " INT64_FORMAT " of that node, "
+											 "which that node lacks.", progress));
+		}
 		cvg_note_fork(db, origin, progress);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -154,10 +156,15 @@ cvg_request_check(CvgDb *db, CvgRequest *req)
 					 s->past, NULL);
 
 	/* ERROR if the peer has entries of ours that we have lost; a branch is not believed */
-	if (cvg_caller_branch() != NULL)
-		cvg_branch_check_progress(db, s->node_name, req->progress);
-	else
+	if (cvg_caller_branch() == NULL)
 		cvg_check_claim(db, req->progress);
+	else
+	{
+		/* its claim about our own entries is noted in any case, and nothing sends it to resync */
+		if (cvg_floor_serves(cvg_request_floor(db, db->origin), progress))
+			verify_history(db, req, progress);
+		cvg_branch_check_progress(db, s->node_name, req->progress);
+	}
 	verify_history(db, req, progress);
 
 	/* what a branch has received is stripped, so it sends only what it has written */

@@ -15,6 +15,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
@@ -66,6 +67,13 @@ check_committed(void)
 						 "With a migration tool, put it in a separate migration.")));
 }
 
+/* Can this process use the identity?  Users wait for the new one of a reinitialized branch. */
+static inline bool
+is_usable(CvgDb *db)
+{
+	return cvg_db_is_current(db) && (likely(!db->awaits_id) || cvg_is_worker());
+}
+
 /*
  * Wait until the manager has created the node's identity, and return the database's slot.  That may
  * differ from "db", because the manager can release the slot meanwhile.
@@ -80,13 +88,13 @@ wait_until_ready(CvgDb *db)
 	Assert(!LWLockHeldByMe(&db->lock));
 	check_committed();
 	cvg_wake_launcher();
-	while (!cvg_db_is_current(db) && left > 0 && !cvg_db_past_unlocked(db)->out_of_ids)
+	while (!is_usable(db) && left > 0 && !cvg_db_past_unlocked(db)->out_of_ids)
 	{
 		/* if the slot is that of a dropped extension, have its manager notice and release it */
 		if (db->ready)
 			cvg_wake_manager(db);
 		ConditionVariablePrepareToSleep(&db->changed);
-		if (!cvg_db_is_current(db))
+		if (!is_usable(db))
 			ConditionVariableTimedSleep(&db->changed, Min(left, 1000),
 										cvg_wait_event(CVG_WAIT_ATTACH));
 		ConditionVariableCancelSleep();
@@ -97,7 +105,7 @@ wait_until_ready(CvgDb *db)
 	/* the node needs a new replica id, but a database can store only so many */
 	if (!cvg_db_is_current(db) && cvg_db_past_unlocked(db)->out_of_ids)
 		cvg_report_out_of_ids();
-	if (!cvg_db_is_current(db))
+	if (!is_usable(db))
 		report_no_manager("initialized the node's identity");
 	return db;
 }
@@ -107,7 +115,7 @@ cvg_db(void)
 {
 	CvgDb	   *db;
 
-	if (likely(my_db != NULL && cvg_db_is_current(my_db)))
+	if (likely(my_db != NULL && is_usable(my_db)))
 		return my_db;
 
 	cvg_require_preload();
@@ -126,7 +134,7 @@ cvg_db(void)
 				 errdetail("%s", cvg_name_dumped_detail()),
 				 errhint("%s", cvg_name_dumped_hint())));
 	db = cvg_db_acquire(MyDatabaseId);
-	if (!cvg_db_is_current(db) && !cvg_identity_load(db))
+	if (!is_usable(db) && (db->awaits_id || !cvg_identity_load(db)))
 		db = wait_until_ready(db);
 	my_db = db;
 	return db;

@@ -77,6 +77,7 @@
 #include "storage/lmgr.h"
 #include "storage/log/acks.h"
 #include "storage/log/changelog.h"
+#include "storage/log/fresh_start.h"
 #include "storage/log/identity.h"
 #include "storage/log/ownlog.h"
 #include "utils/builtins.h"
@@ -156,6 +157,8 @@ misfit(const CvgNodeRow *node)
 		return "the data directory was copied or restored";
 	if (strcmp(node->node_name, cvg_node_name) != 0)
 		return "converge.node_name was changed";
+	if (cvg_own_order().start.len > 0)
+		return "the branch was reinitialized";
 	return NULL;
 }
 
@@ -329,6 +332,7 @@ publish(CvgDb *db, const Loaded *l)
 		cvg_progress_version_bump(db);
 		cvg_stable_version_bump(db);
 		db->ready = true;
+		db->awaits_id = false;
 		cvg_db_past(db)->out_of_ids = false;
 	}
 	ready = db->ready;
@@ -401,7 +405,10 @@ seqs_in_flight(CvgDb *db)
 	return own.first_seq != 0;
 }
 
-/* node_name, or node_name~xxxx when that has been somebody's id. */
+/*
+ * node_name, or node_name~xxxx when that has been somebody's id.  That may be so for an office from
+ * a dump, whose branches still have writes that it has lost.
+ */
 static void
 choose_replica_id(Loaded *l, char *id)
 {
@@ -412,7 +419,7 @@ choose_replica_id(Loaded *l, char *id)
 	{
 		uint8		random[SUFFIX_LEN];
 		size_t		len = strlen(cvg_node_name);
-		bool		taken = false;
+		bool		taken = id[len] == '\0' && cvg_has_restored_branches();
 
 		for (int i = 0; i < l->norigins && !taken; i++)
 			taken = strcmp(l->origins[i].replica_id, id) == 0;
@@ -434,9 +441,11 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	Snapshot	snapshot;
 	const CvgOriginSlot *former;
 	CvgNodeRow	next = {0};
+	CvgOwnOrder order;
 	bool		have_node;
 
 	cvg_sql_begin();
+	order = cvg_own_order();
 	l = palloc0(sizeof(Loaded));
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	have_node = cvg_node_read(snapshot, &l->node);
@@ -461,8 +470,9 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	publish_origins(db, l);
 	LWLockRelease(&db->lock);
 
-	/* reuse a former id that nobody needs, or make a new one */
-	former = have_node ? cvg_former_self_find(l->origins, l->norigins, &l->node, past, ask) : NULL;
+	/* reuse a former id that nobody needs, or make a new one; rows of a branch may need any */
+	former = have_node && cvg_own_branch() == NULL ?
+		cvg_former_self_find(l->origins, l->norigins, &l->node, past, ask) : NULL;
 	if (former != NULL)
 		strlcpy(next.replica_id, former->replica_id, CVG_NAME_LEN);
 	else
@@ -471,11 +481,12 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	CommandCounterIncrement();
 	past->later = next.origin;
 	past->later_id = pstrdup(next.replica_id);
-	if (have_node)
-	{
+	if (order.start.len > 0)
+		cvg_start_afresh(db, past, &order, l->node.log_segment);
+	else if (have_node)
 		cvg_past_hand_over(past, l->node.log_segment);
+	if (have_node)
 		cvg_new_life_hook();
-	}
 
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
 	get_fingerprint(&next.where);
@@ -490,7 +501,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 			 errhint("The other nodes consider \"%s\" to be unreachable. If this node replaces it, call converge.forget_peer('%s') on one of them.",
 					 l->node.node_name, l->node.node_name) : 0));
 	cvg_sql_end();
-	if (have_node)
+	if (have_node && order.start.len == 0)
 		cvg_acks_note_renewal(db, past->origin,
 							  cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq,
 											   past->lost_seq),

@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "node/catalog/descriptors.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "storage/log/attach.h"
@@ -109,6 +110,18 @@ cvg_relog_rows(Oid root, List *keys)
 	}
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
+}
+
+void
+cvg_relog_scanned(CvgRowScan *scan, const CvgScannedRow *row)
+{
+	const CvgRel *rel = row->info;
+
+	(void) cvg_xactlog_stamp(cvg_db());
+	log_row(rel, row->descriptor,
+			row->descriptor == rel->desc->hash ? rel->desc_bytes :
+			cvg_descriptor_bytes(row->descriptor),
+			row->state, cvg_row_scan_key(scan), cvg_row_scan_image(scan));
 }
 
 /* Log one row of a table scan, and let the scan continue. */

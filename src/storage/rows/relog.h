@@ -24,6 +24,7 @@
 
 #include "node/compat.h"
 
+#include "storage/rows/rowscan.h"
 #include "storage/table/relinfo.h"
 
 /*
@@ -35,6 +36,9 @@ extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 
 /* Likewise for a list of keys (CvgSlice *) of a replicated table, which the caller has locked. */
 extern void cvg_relog_rows(Oid root, List *keys);
+
+/* Log the current row of a scan.  The caller holds a lock that keeps writers out. */
+extern void cvg_relog_scanned(CvgRowScan *scan, const CvgScannedRow *row);
 
 /*
  * Log all rows of a table and its partitions: live, quarantined and deleted.  The caller holds a

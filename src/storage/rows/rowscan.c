@@ -22,11 +22,13 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
+#include "storage/table/repack_log.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
+#include "utils/snapmgr.h"
 
 struct CvgRowScan
 {
@@ -348,22 +350,27 @@ cvg_row_scan_key(CvgRowScan *scan)
 	return key;
 }
 
+CvgSlice
+cvg_row_scan_image(CvgRowScan *scan)
+{
+	MemoryContext old;
+	CvgBuf		buf;
+
+	if (scan->row.location != CVG_ROW_LIVE)
+		return scan->shelved.image;
+	old = MemoryContextSwitchTo(scan->row_mcxt);
+	buf = cvg_new_buf();
+	cvg_rel_put_image(scan->row.info, scan->slot, NULL, &buf);
+	MemoryContextSwitchTo(old);
+	return cvg_buf_slice(&buf);
+}
+
 void
 cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out)
 {
-	CvgSlice	image = scan->shelved.image;
 	size_t		start = cvg_change_start(out, CVG_OP_INSERT, 0, scan->row.state);
 
-	if (scan->row.location == CVG_ROW_LIVE)
-	{
-		MemoryContext old = MemoryContextSwitchTo(scan->row_mcxt);
-		CvgBuf		buf = cvg_new_buf();
-
-		cvg_rel_put_image(scan->row.info, scan->slot, NULL, &buf);
-		image = cvg_buf_slice(&buf);
-		MemoryContextSwitchTo(old);
-	}
-	cvg_change_whole_row(out, cvg_row_scan_key(scan), image);
+	cvg_change_whole_row(out, cvg_row_scan_key(scan), cvg_row_scan_image(scan));
 	cvg_change_finish(out, start);
 }
 
@@ -380,4 +387,34 @@ cvg_row_scan_put_delete(CvgRowScan *scan, CvgSlice state, CvgStamp back, CvgBuf 
 		cvg_put_varint(out, (uint64) back);
 	cvg_change_columns(out, 0);
 	cvg_change_finish(out, start);
+}
+
+void
+cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
+{
+	CvgStateLookup lookup;
+	CvgKey		key;
+
+	Assert(ActiveSnapshotSet());
+	if (rel->state_attnum == 0)
+	{
+		cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
+		cvg_state_find(rel, &key, NULL, &lookup);
+		cvg_state_delete(rel, &key, &lookup);
+	}
+	simple_table_tuple_delete(relation, &slot->tts_tid, GetActiveSnapshot());
+	cvg_repack_log(relation, slot, NULL);
+}
+
+void
+cvg_row_scan_remove(CvgRowScan *scan)
+{
+	MemoryContext old = MemoryContextSwitchTo(scan->row_mcxt);
+
+	if (scan->row.location == CVG_ROW_LIVE)
+		cvg_remove_row(scan->rel, scan->row.info, scan->slot);
+	else
+		(void) cvg_shelf_delete(scan->row.location == CVG_ROW_TOMBSTONE ? CVG_TOMBSTONES :
+								CVG_QUARANTINE, &scan->shelved.tid);
+	MemoryContextSwitchTo(old);
 }

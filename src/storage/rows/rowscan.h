@@ -89,6 +89,9 @@ extern CvgSlice cvg_row_scan_key(CvgRowScan *scan);
  */
 extern CvgSlice cvg_key_of_image(CvgSlice image, const CvgDescriptor *desc, CvgSlice stored);
 
+/* Return the image of the current row.  That of a tombstone may be empty. */
+extern CvgSlice cvg_row_scan_image(CvgRowScan *scan);
+
 /* Append a change that inserts the current row with its present state. */
 extern void cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out);
 
@@ -97,5 +100,13 @@ extern void cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out);
  * deleting node's previous write to the row (core/log/entry.h).
  */
 extern void cvg_row_scan_put_delete(CvgRowScan *scan, CvgSlice state, CvgStamp back, CvgBuf *out);
+
+/* ---- removing rows from locked tables: no trigger fires, and nothing is logged ---- */
+
+/* Delete the row in a slot, with its state. */
+extern void cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot);
+
+/* Delete the current row of a scan, wherever it is. */
+extern void cvg_row_scan_remove(CvgRowScan *scan);
 
 #endif							/* CVG_ROWS_ROWSCAN_H */

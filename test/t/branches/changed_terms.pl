@@ -12,7 +12,8 @@ my $chain = Branches->new(
 	CREATE TABLE stock_high PARTITION OF stock DEFAULT;
 	CREATE TABLE remark (body text);
 	INSERT INTO price VALUES ('tea', 1), ('jam', 2);
-	INSERT INTO stock SELECT i * 50, s, 1, 'tea' FROM generate_series(1, 3) i, generate_series(7, 9) s;
+	INSERT INTO stock SELECT i * 50, s, 1, 'tea'
+		FROM generate_series(1, 3) i, generate_series(7, 9) s;
 	INSERT INTO remark VALUES ('same'), ('same')});
 my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
 
@@ -117,7 +118,8 @@ $leeds->wait_for('SELECT count(*) > 0 FROM converge.stale_tables');
 $migration->query_safe('BEGIN; ALTER TABLE price ALTER cents TYPE int8 USING cents * 100');
 $open->query_safe('COMMIT');
 $office->wait_for(
-	q{SELECT count(*) > 0 FROM pg_stat_activity WHERE query ~ 'missing_rows' AND wait_event_type = 'Lock'}
+	q{SELECT count(*) > 0 FROM pg_stat_activity
+	WHERE query ~ 'missing_rows' AND wait_event_type = 'Lock'}
 );
 $migration->query_safe('COMMIT');
 $_->quit for $open, $migration;
@@ -135,7 +137,7 @@ $office->as_owner->sql(
 $chain->sync;
 is($leeds->sql('TABLE t1 UNION ALL TABLE t20'), "1\n20", 'new tables get their rows');
 is(copies() - $before, 1, 'in one copy');
-is($leeds->sql(q{SELECT rows_merged FROM converge.stat_resync}), 20, 'of only those tables');
+is($leeds->sql(q{SELECT rows_received FROM converge.stat_resync}), 20, 'of only those tables');
 
 access(q{'t1', read => 'all', write => 'all'});
 $chain->sync;

@@ -16,7 +16,8 @@ my $chain = Branches->new(
 	CREATE TABLE card (name text, shop int, PRIMARY KEY (name, shop));
 	CREATE TABLE wage (name text PRIMARY KEY);
 	CREATE TABLE price (item text PRIMARY KEY);
-	SELECT converge.set_branch_access(t, 'own', 'own', 'shop') FROM unnest('{sale,card}'::regclass[]) t;
+	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
+		FROM unnest('{sale,card}'::regclass[]) t;
 	SELECT converge.set_branch_access('price', 'all')});
 my $office = $chain->node('office');
 
@@ -52,7 +53,8 @@ sub has_subset_ok
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	is( $leeds->sql('SELECT * FROM sale ORDER BY id; SELECT * FROM card ORDER BY name'),
 		$office->sql(
-			'SELECT * FROM sale WHERE shop = 7 ORDER BY id; SELECT * FROM card WHERE shop = 7 ORDER BY name'
+			'SELECT * FROM sale WHERE shop = 7 ORDER BY id;
+			SELECT * FROM card WHERE shop = 7 ORDER BY name'
 		),
 		"$when: the branch has its subset");
 	return is(files_with($marker), '', "$when: no file has another shop's row");

@@ -9,7 +9,8 @@ my $chain = Branches->new(
 	q{CREATE TABLE sale (id int PRIMARY KEY, shop int NOT NULL); INSERT INTO sale VALUES (1, 7);
 	CREATE TABLE price (id int PRIMARY KEY);
 	SELECT converge.set_branch_access('sale', 'own', 'own', 'shop');
-	SELECT converge.set_branch_access('price', 'all', 'all'); ALTER TABLE sale RENAME shop TO store});
+	SELECT converge.set_branch_access('price', 'all', 'all');
+	ALTER TABLE sale RENAME shop TO store});
 my $office = $chain->node('office');
 $office->sql(q{SELECT converge.add_branch('leeds', '{7}')});
 my $terms = q{SELECT b, t.key, t.on_delete FROM converge.branch_tables b

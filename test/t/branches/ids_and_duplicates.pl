@@ -7,7 +7,8 @@ use Test::More;
 my $chain = Branches->new(
 	q{CREATE TABLE sale (id bigserial, shop int, PRIMARY KEY (id, shop));
 	CREATE TABLE card (id int, shop int, code text UNIQUE, PRIMARY KEY (id, shop));
-	SELECT converge.set_branch_access(t, 'own', 'own', 'shop') FROM unnest('{sale,card}'::regclass[]) t}
+	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
+		FROM unnest('{sale,card}'::regclass[]) t}
 );
 my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
 my $floors = q{SELECT count(*) FROM converge.sequence_marks WHERE kind = 'floor'};

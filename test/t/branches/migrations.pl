@@ -56,7 +56,8 @@ $owner->sql(
 	ALTER TABLE sale ALTER shop TYPE int8, ALTER supplier TYPE int8;
 	ALTER TABLE sale ADD carrier int DEFAULT 1 REFERENCES supplier;
 	CREATE MATERIALIZED VIEW share AS SELECT 1 / count(*) AS x FROM sale WHERE shop = 8;
-	CREATE MATERIALIZED VIEW rest AS SELECT 1 / (2 - count(*)) AS x FROM sale WHERE shop = 7 OR id > 5;
+	CREATE MATERIALIZED VIEW rest AS SELECT 1 / (2 - count(*)) AS x
+		FROM sale WHERE shop = 7 OR id > 5;
 	INSERT INTO sale VALUES (3, 7), (9, 8); REFRESH MATERIALIZED VIEW rest;
 	SELECT converge.set_branch_access('price', 'own', by => 'shop')});
 is(state_of($owner, q{SELECT converge.set_table_options('sale', 'row')}),
@@ -102,7 +103,8 @@ $office->pause('leeds');
 $leeds->sql('INSERT INTO sale VALUES (5, 7, NULL, NULL)');
 $owner->sql(
 	q{ALTER TABLE sale RENAME shop TO store; ALTER TABLE sale ADD paid bool NOT NULL DEFAULT true;
-	CREATE TABLE stock (id int PRIMARY KEY, store int NOT NULL); INSERT INTO stock VALUES (1, 7), (2, 8);
+	CREATE TABLE stock (id int PRIMARY KEY, store int NOT NULL);
+	INSERT INTO stock VALUES (1, 7), (2, 8);
 	SELECT converge.set_branch_access('stock', 'own', 'own', 'store');
 	CREATE MATERIALIZED VIEW late AS SELECT 1 / count(*) FROM stock WHERE store = 8});
 cut_log($office);

@@ -32,7 +32,8 @@ is($office->sql('SELECT max(last_update) FROM rental'), $updated, 'no trigger ha
 $owner->sql(
 	q{SELECT converge.set_branch_access(t, read => 'all') FROM unnest('{actor, category, city,
 		country, film, film_actor, film_category, language, staff, store}'::regclass[]) t;
-	SELECT converge.set_branch_access(t, 'all', 'all') FROM unnest('{address, customer}'::regclass[]) t;
+	SELECT converge.set_branch_access(t, 'all', 'all')
+		FROM unnest('{address, customer}'::regclass[]) t;
 	SELECT converge.set_branch_access('inventory', 'all', 'own', 'store_id');
 	SELECT converge.set_branch_access('rental', 'own', 'own', 'store_id');
 	SELECT converge.set_branch_access('payment', 'own', 'own', 'store_id')});

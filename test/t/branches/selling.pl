@@ -29,7 +29,8 @@ sub sales { my ($node) = @_; return $node->sql('SELECT array_agg(item ORDER BY i
 $office->sql(
 	qq{INSERT INTO sale VALUES (1, 7, 'tea'), (2, 8, 'SECRET jam'), (3, -9, 'SECRET ham');
 	INSERT INTO till VALUES ('zürich', 0), ('york', 0); INSERT INTO price VALUES ('tea', 90);
-	INSERT INTO device VALUES ('$uuid'), (gen_random_uuid()); INSERT INTO salary VALUES ('SECRET')});
+	INSERT INTO device VALUES ('$uuid'), (gen_random_uuid());
+	INSERT INTO salary VALUES ('SECRET')});
 $chain->sync;
 $york->sql(q{INSERT INTO sale VALUES (4, 8, 'SECRET egg'); INSERT INTO visit VALUES ('ann')});
 $_->sql(q{UPDATE till SET cash = cash + 5 WHERE town = 'zürich'}) for $leeds, $office;
@@ -39,7 +40,8 @@ is(sales($office) =~ s/SECRET |"//gr, '{tea,jam,ham,egg,bun}', 'the office has a
 is(sales($leeds), '{tea,bun}', 'a branch has its own');
 is(sales($york) =~ s/SECRET |"//gr, '{jam,ham,egg}', 'also if it owns several values');
 is( $leeds->sql(
-		'SELECT (SELECT count(*) FROM device), (SELECT count(*) FROM price), (SELECT who FROM visit),
+		'SELECT (SELECT count(*) FROM device), (SELECT count(*) FROM price),
+		(SELECT who FROM visit),
 		(SELECT count(*) FROM salary), (SELECT sum(cash) FROM till)'),
 	'1|1|ann|0|10',
 	'each table follows its access');

@@ -28,11 +28,33 @@ WHERE v.verdict = 'denied';
 SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('branch is ahead of node "%s", which sends it no changes', v.office) AS finding,
-    'This ends by itself if another office has the missing changes. Otherwise remove the branch, '
-        || 'and let it join with an empty database and a new name.' AS hint,
+    format('This ends by itself if another office has the missing changes. If node "%s" has lost '
+        'data, do this there: 1. Repeat the lost migrations. 2. Repeat the lost calls of '
+        'converge.set_branch_access() and add_branch(). 3. Repeat the lost removals of shops, with '
+        'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
+        v.office) AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'ahead';
+
+-- An office does not print what a branch says.
+-- code: branch_has_lost_commands
+-- needs: converge.branch_values
+SELECT 'fail' AS level,
+    format('branch %s', v.branch) AS subject,
+    format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
+        AS finding,
+    format('Repeat the lost migrations on node "%s". If they were a mistake, call '
+        'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
+        'rows, and then rebuild each branch from an empty database. ', v.office)
+        || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || c.command, ''
+                ORDER BY array_position(o.lost_commands, c.id))
+            FROM converge.own_order o JOIN converge.commands c ON c.id = ANY (o.lost_commands)
+            WHERE pg_has_role(session_user, 'pg_read_all_data', 'USAGE')),
+            'A superuser sees the commands in converge.check() at the branch.') AS hint,
+    NULL AS command
+FROM converge_internal.branch_verdicts() v
+WHERE v.verdict = 'commands';
 
 -- code: branch_write_refused
 -- needs: converge.branch_values
@@ -40,8 +62,10 @@ SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('node "%s" refuses a write of this branch, and takes none of its later ones', v.office)
         AS finding,
-    format('See converge.stuck_entries on node "%s". Give the branch the right that it lacks, '
-        'or remove it with converge.expel_peer().', v.office) AS hint,
+    format('See converge.stuck_entries on node "%s". Give the branch the right that it lacks, or '
+        'remove it with converge.expel_peer(). Or call converge.reinitialize_branches(%L) there: '
+        'the branch then sends the writes that it may make, and keeps the others in its '
+        'converge.losses.', v.office, ARRAY[v.branch]) AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'refused';

@@ -35,7 +35,7 @@ WHERE NOT h.available AND h.kept_entries > 0
 SELECT 'warn' AS level,
     'replica ids' AS subject,
     format('%s of 1024 replica ids are in use', count(*)) AS finding,
-    'See "Replica ids" in docs/operations/monitoring.md.' AS hint,
+    'See "Replica ids" in docs/reference/limits.md.' AS hint,
     NULL AS command
 FROM converge.origins
 HAVING count(*) > 768;

@@ -94,6 +94,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('strategy_changed', 'with a value that a new strategy has changed',
             'A change of strategy lists only its first rows. To get all values back, set the '
                 || 'former strategy again before the rows are updated.'),
+        ('refused', 'that this branch had written, and could no longer send',
+            'Write such a row again at an office, if it is still wanted.'),
         ('column_dropped', 'with a value for a dropped column',
             'If you need data of a dropped column or table, copy it from converge.losses.'),
         ('table_dropped', 'written while the table was dropped',

@@ -1,0 +1,250 @@
+/*-------------------------------------------------------------------------
+ *
+ * hand_in.c
+ *	  The transaction in which a reinitialized branch takes the office's rows.
+ *
+ * core/copy/hand_in.h decides what becomes of each row.  The terms come first, since that depends
+ * on them.  All replicated tables are locked against writers.  So each write of ours is either in
+ * the rows, or in an entry that moves to the new replica id (storage/log/fresh_start.h).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "core/copy/hand_in.h"
+#include "group/branch/hand_in.h"
+#include "group/branch/replace.h"
+#include "group/copy/join_terms.h"
+#include "group/copy/resync_whole.h"
+#include "node/backend/json_fields.h"
+#include "node/catalog/branch_writes.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/history.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/orders.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/sql/sql.h"
+#include "schema/history/access_record.h"
+#include "storage/log/xactlog.h"
+#include "storage/loss/lost_row.h"
+#include "storage/rows/relog.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+
+/* The state of cvg_hand_in(). */
+typedef struct HandIn
+{
+	CvgResync  *rs;
+	const char *answer;
+	CvgHandIn	core;
+	int64		handed_in;		/* rows */
+	int64		lost;
+} HandIn;
+
+/* Give all tables the access that they have at the office. */
+static void
+adopt_access(const HandIn *h, List *tables)
+{
+	foreach_oid(relid, tables)
+		(void) cvg_access_record_adopt(relid, cvg_slice(NULL, 0));
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT * FROM jsonb_to_recordset($1::jsonb -> 'access')"
+								 " a (schema text, \"table\" text, number int4, record text)", "s",
+								 h->answer))
+	{
+		Oid			relid = cvg_history_oid(cvg_slice_cstring(row[0]),
+											cvg_numbered_name(cvg_slice_cstring(row[1]),
+															  pg_strtoint32(row[2])));
+		char	   *record = palloc(strlen(row[3]) / 2);
+		size_t		len = hex_decode(row[3], strlen(row[3]), record);
+
+		if (OidIsValid(relid) && !cvg_access_record_adopt(relid, cvg_slice(record, len)))
+			cvg_check_message(CVG_E_MALFORMED, h->rs->peer, "access of a table");
+	}
+	cvg_terms_announce();
+	CommandCounterIncrement();
+}
+
+/* Keep, and log again, only our own marks of sequences.  A CvgStaysFn for our own tables. */
+static bool
+hands_in_mark(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
+{
+	const HandIn *h = arg;
+	CvgBuf		change = cvg_new_buf();
+
+	if (!cvg_slice_eq(row->info->desc->table, cvg_slice_cstring("sequence_marks")) ||
+		cvg_rowstate_covered(row->state, h->core.horizons))
+		return false;
+	cvg_row_scan_put_insert(scan, &change);
+	if (cvg_branch_forbids(h->rs->db->node_name, cvg_row_scan_descriptor(scan),
+						   cvg_buf_slice(&change)) != NULL)
+		return false;
+	cvg_relog_scanned(scan, row);
+	return true;
+}
+
+/* Record the current row of a scan as a loss.  A lost delete has only its key. */
+static void
+record_loss(CvgRowScan *scan, const CvgScannedRow *row)
+{
+	Relation	root = table_open(row->info->rootid, NoLock);
+	CvgSlice	none = cvg_slice(NULL, 0);
+	CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_REFUSED, cvg_row_scan_key(scan), row->state,
+									row->location != CVG_ROW_TOMBSTONE ? cvg_row_scan_image(scan) :
+									none, none);
+
+	(void) cvg_loss_record(&loss);
+	table_close(root, NoLock);
+}
+
+/* Carry out the fate of a row that differs from the office's.  A CvgStaysFn for users' tables. */
+static bool
+hands_in_row(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
+{
+	HandIn	   *h = arg;
+	const CvgDescriptor *desc = cvg_row_scan_descriptor(scan);
+	CvgRule		rule = cvg_branch_rule(h->rs->db->node_name, desc);
+	CvgRowFate	fate = cvg_row_fate(&h->core, &rule, cvg_row_scan_key(scan), row->state,
+									desc->on_delete);
+
+	if (fate == CVG_FATE_LOST)
+		record_loss(scan, row);
+	if (fate == CVG_FATE_HANDED_IN)
+		cvg_relog_scanned(scan, row);
+	h->lost += fate == CVG_FATE_LOST;
+	h->handed_in += fate == CVG_FATE_HANDED_IN;
+	return fate == CVG_FATE_HANDED_IN;
+}
+
+/* Delete what a shop that had all rows has on record about those that it may no longer read. */
+static void
+forget_foreign_records(void)
+{
+	static const char *const records[][2] = {
+		{"conflict_log", "coalesce(r.key -> t.by, r.local_row -> t.by, r.remote_row -> t.by)"},
+		{"loss_log", "coalesce(r.key -> t.by, r.lost -> t.by, r.belongs_to -> t.by)"},
+		{"key_updates", "NULL::jsonb"},
+		{"united_changes", "NULL::jsonb"}
+	};
+
+	for (int i = 0; i < lengthof(records); i++)
+		(void) cvg_trusted_sql(psprintf("DELETE FROM converge.%s r WHERE NOT EXISTS (SELECT"
+										" FROM converge.branch_tables t WHERE t.\"table\" = r.relid"
+										" AND (t.read = 'all' OR t.read = 'own'"
+										"   AND %s #>> '{}' = ANY ($1::text[])))",
+										records[i][0], records[i][1]),
+							   "s", cvg_array_text(cvg_own_branch()->owns));
+}
+
+/* Return those of the registered tables that are our own, or else the others. */
+static List *
+registered_tables(bool ours)
+{
+	List	   *tables = NIL;
+
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if ((strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) == 0) == ours)
+			tables = lappend_oid(tables, relid);
+	}
+	return tables;
+}
+
+/* Return the users' tables that the office sends whole.  The rows of any other stay as they are. */
+static List *
+promised_tables(const char *peer)
+{
+	CvgWholeTables whole = cvg_whole_read(peer);
+	List	   *tables = NIL;
+
+	foreach_oid(relid, registered_tables(false))
+	{
+		if (cvg_whole_is_promised(&whole, relid))
+			tables = lappend_oid(tables, relid);
+	}
+	return tables;
+}
+
+/* Do the work of cvg_hand_in().  A CvgReplaceFn for a HandIn. */
+static bool
+replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
+{
+	HandIn	   *h = arg;
+	CvgResync  *rs = h->rs;
+	CvgJoinStart first = cvg_spool_first_start(rs->peer);
+	CvgOwnOrder order = {pg_strtoint64(cvg_json_get(h->answer, "ordered_at")), 0, rs->row.start};
+	CvgCopy    *copy;
+
+	if (!cvg_spool_segments_fit(rs->peer, start) || cvg_spool_has_new_command(rs->peer))
+	{
+		cvg_resync_drop(&rs->row);
+		return false;
+	}
+	copy = cvg_copy_read(m, rs->peer);
+	cvg_lock_for_copy(cvg_registered_tables());
+	order.last_dropped = cvg_last_seq(rs->db);
+	h->handed_in = h->lost = 0;
+	cvg_xactlog_hold_back();
+	cvg_change_quarantine_clear();
+	cvg_copy_replace(copy, registered_tables(true), true, hands_in_mark, h);
+	adopt_access(h, registered_tables(false));
+	if (cvg_own_branch() == NULL)
+		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
+	if (cvg_json_is(h->answer, "was_full", "true") && cvg_own_order().followed_at == 0)
+		forget_foreign_records();
+	cvg_copy_replace(copy, promised_tables(rs->peer), false, hands_in_row, h);
+	cvg_stale_marks_delete(cvg_stale_marks());
+
+	/* the rows of an earlier snapshot may have been filtered by earlier terms */
+	if (first.latest != start->latest)
+		cvg_join_mark_later_terms(first.horizon);
+	cvg_lost_commands_write(NIL);
+	cvg_own_order_write(&order);
+	return true;
+}
+
+/*
+ * Lower our stable clock to the office's, so that its tombstones are not taken for forgotten ones.
+ * The stored one follows with the new replica id; until then no entry is applied.
+ */
+static void
+lower_stable(CvgDb *db, CvgSlice stable)
+{
+	CvgOriginTable *origins;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	origins = cvg_db_origins(db);
+	for (int i = 0; i < origins->n; i++)
+		origins->stable[i] = Min(origins->stable[i],
+								 cvg_vclock_get(stable,
+												cvg_slice_cstring(origins->slots[i].replica_id)));
+	cvg_stable_version_bump(db);
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_hand_in(CvgResync *rs, const char *answer)
+{
+	HandIn		h = {rs, answer, {cvg_slice_cstring(rs->db->node_name)}};
+	CvgBuf		horizons = cvg_new_buf();
+	CvgJoinStart start;
+
+	cvg_check_message(cvg_join_start_decode(rs->row.start, &start, NULL), rs->peer,
+					  "start of its rows");
+	cvg_check_message(cvg_vclock_join(start.horizon, start.stable, &horizons), rs->peer, "horizon");
+	h.core.horizons = cvg_buf_slice(&horizons);
+	lower_stable(rs->db, start.stable);
+	if (!cvg_resync_replace(rs, replace_all, &h))
+		return false;
+	ereport(LOG,
+			(errmsg("pg_converge: branch \"%s\" was reinitialized from peer \"%s\"",
+					rs->db->node_name, rs->peer),
+			 errdetail("Rows handed in: " INT64_FORMAT ". Rows recorded in converge.losses: "
+					   INT64_FORMAT ".", h.handed_in, h.lost)));
+	return true;
+}

@@ -1,0 +1,161 @@
+/*-------------------------------------------------------------------------
+ *
+ * lost_commands.c
+ *	  Comparing a branch's commands with those of an office that may have lost some.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "group/branch/lost_commands.h"
+#include "group/branch/replace.h"
+#include "node/backend/json_fields.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/notes.h"
+#include "node/catalog/record_keys.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
+#include "parser/parser.h"
+#include "utils/snapmgr.h"
+
+/* A command that only one of the two nodes has. */
+typedef struct Command
+{
+	char	   *id;
+	const char *text;
+	Node	   *statement;		/* NULL for a note */
+} Command;
+
+/* Set the statement of a Command.  A CvgAttemptFn. */
+static void
+parse_command(void *arg)
+{
+	Command    *command = arg;
+	List	   *statements = raw_parser(command->text, RAW_PARSE_DEFAULT);
+
+	command->statement = statements != NIL ? linitial_node(RawStmt, statements)->stmt : NULL;
+}
+
+/* Return a parsed Command. */
+static Command *
+make_command(char *id, const char *text)
+{
+	Command    *command = palloc_object(Command);
+
+	*command = (Command) {id, text};
+	cvg_rethrow_if_canceled(cvg_attempt(parse_command, command));
+	return command;
+}
+
+/* Return the strings in the array that an answer has under this key. */
+static List *
+strings_of(const char *answer, const char *key)
+{
+	List	   *strings = NIL;
+
+	foreach_ptr(char, element, cvg_json_elements(cvg_json_part(answer, key)))
+		strings = lappend(strings, cvg_json_unquote(element));
+	return strings;
+}
+
+/* Return the first of these commands whose statement equals this one's, however typed; or NULL. */
+static Command *
+find_equal(List *commands, const Command *command)
+{
+	foreach_ptr(Command, other, commands)
+	{
+		if (equal(other->statement, command->statement))
+			return other;
+	}
+	return NULL;
+}
+
+CvgCommandMatch
+cvg_match_commands(const char *answer)
+{
+	CvgCommandMatch match = {.absent = strings_of(answer, "absent")};
+	List	   *ids = strings_of(answer, "others");
+	List	   *texts = strings_of(answer, "texts");
+	List	   *others = NIL;
+
+	for (int i = 0; i < Min(list_length(ids), list_length(texts)); i++)
+	{
+		if (!cvg_command_was_seen(list_nth(ids, i)))
+			others = lappend(others, make_command(list_nth(ids, i), list_nth(texts, i)));
+	}
+	foreach_ptr(char, id, strings_of(answer, "unseen"))
+	{
+		CvgCommand	stored;
+		Command    *ours = make_command(id, cvg_command_find(id, &stored) ? stored.text : "");
+		Command    *again;
+
+		/* these have left no definition behind */
+		if (ours->statement == NULL || IsA(ours->statement, RefreshMatViewStmt) ||
+			cvg_command_has_failed(id))
+			continue;
+		again = find_equal(others, ours);
+		others = list_delete_ptr(others, again);
+		if (again != NULL)
+			match.repetitions = lappend(match.repetitions, again->id);
+		else
+			match.lost = lappend(match.lost, ours->id);
+	}
+	foreach_ptr(Command, other, others)
+		match.missed = lappend(match.missed, other->id);
+	return match;
+}
+
+/* Remove the commands and notes with these ids, and log nothing. */
+static void
+remove_commands(List *ids)
+{
+	List	   *tables = list_make2_oid(cvg_relation_named(CVG_SCHEMA, "commands"),
+										cvg_relation_named(CVG_SCHEMA, "notes"));
+	CvgSlice   *sorted = palloc_array(CvgSlice, list_length(ids));
+	int			nest = cvg_codec_enter();
+	CvgRowScan *scan;
+	int			n = 0;
+
+	foreach_ptr(char, id, ids)
+		sorted[n++] = cvg_slice_cstring(id);
+	n = cvg_slices_sort(sorted, n);
+	cvg_lock_for_copy(tables);
+	PushCopiedSnapshot(GetLatestSnapshot());
+	scan = cvg_row_scan_begin(tables, GetActiveSnapshot(), CVG_ALL_ROWS, NULL, NULL);
+	while (cvg_row_scan_next(scan) != NULL)
+	{
+		CvgReader	key = cvg_reader(cvg_row_scan_key(scan));
+		CvgSlice	id = cvg_get_value(&key).bytes;
+		int			at = cvg_slices_find(sorted, n, id);
+
+		if (at < n && cvg_slice_eq(sorted[at], id))
+			cvg_row_scan_remove(scan);
+	}
+	PopActiveSnapshot();
+	cvg_codec_leave(nest);
+	CommandCounterIncrement();
+}
+
+void
+cvg_align_commands(const CvgCommandMatch *match)
+{
+	List	   *access_notes;
+
+	foreach_ptr(char, id, match->repetitions)
+		cvg_command_set_result(id, NULL);
+	if (match->absent == NIL)
+		return;
+
+	/* a lost access is taken back, so its note has to count if another office still has it */
+	access_notes = cvg_note_ids("branch_access");
+	remove_commands(match->absent);
+	foreach_ptr(char, id, access_notes)
+	{
+		if (cvg_note_row_find(id) == NULL)
+			cvg_command_unmark_seen(id);
+	}
+	cvg_record_keys_trim(PG_INT64_MAX);
+}

@@ -1,0 +1,40 @@
+/*-------------------------------------------------------------------------
+ *
+ * lost_commands.h
+ *	  Comparing a branch's commands with those of an office that may have lost some.
+ *
+ * A command is *lost* if it has run here, and the office has never had it.  It is *repeated* if the
+ * office has an equal one that has not come here; that one then counts as run.  The rules for twins
+ * (core/schema/migrations.h) cannot do that, since an office from a dump has no records of
+ * migrations.
+ *
+ * All functions need a transaction.  "answer" is the office's (group/members/branch_orders.h).
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_BRANCH_LOST_COMMANDS_H
+#define CVG_BRANCH_LOST_COMMANDS_H
+
+#include "node/compat.h"
+
+#include "nodes/pg_list.h"
+
+/* The result of the comparison.  The lists have ids (char *). */
+typedef struct CvgCommandMatch
+{
+	List	   *lost;			/* ours that the office has not repeated, the oldest first */
+	List	   *repetitions;	/* the office's */
+	List	   *missed;			/* the office's other commands and notes that are new here */
+	List	   *absent;			/* our commands and notes of which the office has no row */
+} CvgCommandMatch;
+
+/* Compare our commands with the office's. */
+extern CvgCommandMatch cvg_match_commands(const char *answer);
+
+/*
+ * Remove the absent commands and notes, so that the office's later migrations have no rivals here,
+ * and mark the repetitions as run.
+ */
+extern void cvg_align_commands(const CvgCommandMatch *match);
+
+#endif							/* CVG_BRANCH_LOST_COMMANDS_H */

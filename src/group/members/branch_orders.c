@@ -1,0 +1,150 @@
+/*-------------------------------------------------------------------------
+ *
+ * branch_orders.c
+ *	  The office's side of the membership request "branch".
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/members/branch_orders.h"
+#include "node/backend/json_fields.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/history.h"
+#include "node/catalog/notes.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/roster.h"
+#include "node/peer/branch_peers.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/stuck_entry.h"
+#include "node/sql/sql.h"
+#include "replication/reports/branch_reports.h"
+#include "schema/history/access_record.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+
+/* Return the key "access" of an answer. */
+static char *
+describe_access(void)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		CvgSlice	record = cvg_access_record(relid);
+
+		if (record.len > 0)
+			appendStringInfo(&out, "%s%s", out.len > 0 ? "," : "",
+							 cvg_trusted_text("SELECT jsonb_build_object('schema', $1, 'table', $2,"
+											  " 'number', $3, 'record', encode($4, 'hex'))", "ssiy",
+											  get_namespace_name(get_rel_namespace(relid)),
+											  get_rel_name(relid), cvg_history_table_number(relid),
+											  &record));
+	}
+	return psprintf("[%s]", out.data);
+}
+
+char *
+cvg_own_command_ids(void)
+{
+	List	   *ids = cvg_note_ids(NULL);
+
+	foreach_ptr(CvgColumnText, row, cvg_commands_from(0, PG_INT32_MAX))
+		ids = lappend(ids, row[0]);
+	return cvg_trusted_text("SELECT to_jsonb($1::text[])", "s", cvg_array_text(ids));
+}
+
+/* Return the ids in a JSON array that another one lacks, as rows, the oldest first. */
+static List *
+ids_except(const char *ids, const char *others)
+{
+	return cvg_trusted_rows("SELECT id FROM (SELECT jsonb_array_elements_text($1::jsonb)"
+							"   EXCEPT SELECT jsonb_array_elements_text($2::jsonb)) e (id)"
+							" WHERE id IS NOT NULL"
+							" ORDER BY substring(id, ':([0-9]{1,18})$')::int8", "ss", ids, others);
+}
+
+/* Return the keys of an answer that compare our commands with a JSON array of ids. */
+static char *
+compare_commands(const char *theirs)
+{
+	char	   *ours = cvg_own_command_ids();
+	List	   *absent = NIL;
+	List	   *unseen = NIL;
+	List	   *others = NIL;
+	List	   *texts = NIL;
+
+	foreach_ptr(CvgColumnText, row, ids_except(theirs, ours))
+	{
+		absent = lappend(absent, row[0]);
+		if (!cvg_command_was_seen(row[0]))
+			unseen = lappend(unseen, row[0]);
+	}
+	foreach_ptr(CvgColumnText, row, ids_except(ours, theirs))
+	{
+		CvgCommand	command;
+
+		others = lappend(others, row[0]);
+		texts = lappend(texts, pstrdup(cvg_command_find(row[0], &command) ? command.text : ""));
+	}
+	return cvg_trusted_text("SELECT jsonb_build_object('absent', $1::text[], 'unseen', $2::text[],"
+							" 'others', $3::text[], 'texts', $4::text[])", "ssss",
+							cvg_array_text(absent), cvg_array_text(unseen), cvg_array_text(others),
+							cvg_array_text(texts));
+}
+
+/*
+ * Take note of a branch that has followed its order.  That is recorded only once it has reported
+ * under its new replica id, so that converge.wait_for_sync() goes on to wait for what it hands in.
+ */
+static void
+note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
+{
+	CvgMemberSlot member;
+
+	if (cvg_member_get(db, branch->name, &member) && member.generation > 0 &&
+		cvg_json_is(request, "replica_id", member.replica_id) && cvg_takes_writes(db))
+		cvg_order_note_followed(branch->name, branch->order.ordered_at);
+	else
+	{
+		cvg_verdicts_set(db, branch->name,
+						 CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICTS_OF_SERVING,
+						 false);
+		cvg_stuck_forget(db, branch->name);
+	}
+}
+
+char *
+cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
+{
+	const CvgBranch *branch = cvg_branch_find(name);
+	char	   *followed = cvg_json_get(request, "followed");
+	char	   *ids = cvg_json_part(request, "commands");
+	char	   *compared;
+
+	if (branch == NULL || followed == NULL)
+		return "{}";
+	cvg_branch_publish(db, branch);
+	if (cvg_json_is(request, "other_group", "true"))
+	{
+		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
+
+		/* a replica id without a suffix may have had another meaning in that group */
+		if (strcmp(db->replica_id, db->node_name) == 0)
+			cvg_branch_note_claim(db, name, 1);
+	}
+	if (cvg_json_get(request, "lost") != NULL)
+		cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, cvg_json_is(request, "lost", "true"));
+	if (cvg_branch_has_order(branch) && pg_strtoint64(followed) >= branch->order.ordered_at)
+		note_followed(db, branch, request);
+
+	/* the access is read later, so it is no older than the notes that the branch is told of */
+	compared = ids != NULL ? compare_commands(ids) : "{}";
+	cvg_terms_refresh();
+	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
+							" 'was_full', $3, 'access', $4::jsonb) || $5::jsonb", "lbbss",
+							branch->order.ordered_at, branch->order.ignore_commands,
+							branch->order.was_full, ids != NULL ? describe_access() : NULL,
+							compared);
+}

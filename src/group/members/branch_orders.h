@@ -1,0 +1,38 @@
+/*-------------------------------------------------------------------------
+ *
+ * branch_orders.h
+ *	  The office's side of the membership request "branch".
+ *
+ * A branch sends it before its greeting, since the office may refuse that, and while it has an
+ * order (node/catalog/orders.h).  The keys of the request are:
+ *
+ * followed     the timestamp of the latest order that it has followed
+ * replica_id   its present one
+ * other_group  true if it has another group id, as after the office was restored from a dump
+ * lost         true or false: has it run commands that the office lacks?  Optional.
+ * commands     the ids of its commands and notes.  Optional.
+ *
+ * The answer has "ordered_at", "ignore_commands" and "was_full".  With "commands", it also has:
+ *
+ * absent       those of the ids that the office has no row of
+ * unseen       those of them that it has never processed either
+ * others       its other commands and notes: ids, the oldest first
+ * texts        the text of each of those; empty for a note
+ * access       for each table with an access: "schema", "table", "number" and the "record" in hex
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MEMBERS_BRANCH_ORDERS_H
+#define CVG_MEMBERS_BRANCH_ORDERS_H
+
+#include "node/compat.h"
+
+#include "node/shmem.h"
+
+/* Return the ids of this node's commands and notes, as a JSON array. */
+extern char *cvg_own_command_ids(void);
+
+/* Carry out the request of the named node, and return the answer. */
+extern char *cvg_branch_tell_order(CvgDb *db, const char *name, const char *request);
+
+#endif							/* CVG_MEMBERS_BRANCH_ORDERS_H */
