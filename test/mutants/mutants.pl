@@ -90,7 +90,7 @@ my @mutants = (
 	[ 'model-standby-uncertain', 'a promoted standby renumbers entries that a branch has', 'test/sim/branches.c',
 		'w.certain[office->number] = office->progress.of[office->id];', '', 'branches -s 8' ],
 	[ 'standby-not-awaited', 'an office does not wait for its synchronous standby', 'src/replication/branch/standby.c',
-		'if (!has_standby())', 'if (true)', 'branches/standby' ],
+		'return GetConfigOption(', 'return false && GetConfigOption(', 'branches/standby' ],
 	[ 'split-sign-lost', 'a negative shop number is not recognized in a narrow column', 'src/core/log/subset.c',
 		'bytes.data[0] & 0x80 ? 0xff : 0', '0', 'branches -s 1' ],
 	[ 'model-copy-ahead-of-stable', 'a branch writes without the stable clock of its copy', 'test/sim/branches.c',

@@ -111,11 +111,20 @@ is($leeds->sql('SELECT converge.ready()'), 't', 'and the branch stays ready');
 by_hand($leeds, 'UPDATE price SET amount = 1');
 await_comparison('price');
 like($leeds->sql($finding), qr/rows of public.receipt differ/, 'an equal table is cleared');
+
+# --- the call mends it ---
 compare_every(0);
-$chain->do_backup('leeds');
-$chain->do_restore('leeds');
-$chain->do_cut(leeds => 'depot');
-ok($_->happens($finding, ''), 'a new replica id clears the finding at ' . $_->name)
+$office->sql(
+	$office->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'branch_differs'}));
+ok($_->happens($finding, ''), 'a reinitialization clears the finding at ' . $_->name)
   for $leeds, $office;
+$leeds->wait_for('SELECT state FROM converge.branches', 'active');
+$leeds->wait_synced;
+is($_->sql(q{SELECT count(*) FROM receipt WHERE token IN ('moved', 'ours')}),
+	2, $_->name . ' has its row back')
+  for $leeds, $office;
+compare_every('1s');
+await_comparison(qw(price receipt stock));
+is($leeds->sql($found), '', 'and the next comparison finds nothing');
 
 done_testing();

@@ -34,17 +34,21 @@ $tills->start(@$_) for [ $leeds, 7 ], [ $york, 8 ], [ $office, 7 ], [ $office, 9
 my $stock = 'SELECT n FROM stock WHERE shop';
 ok($leeds->happens("SELECT ($stock = 8) > 50 AND ($stock = 9) > 50"), 'changes flow under load');
 
-# The standby gets nothing more.  The office still commits what does not wait for it.
+# The standby gets nothing more.  Apply does not wait for it, so the office may get this change.
 $chain->proxy('hang wal');
-$office->sql(q{SET synchronous_commit = local; INSERT INTO price VALUES ('unsafe', 7)});
-$office->wait_for("SELECT wait_event $waiter", 'SyncRep');
+$york->sql('UPDATE stock SET amount = 99 WHERE shop = 8');
+ok($office->happens("SELECT wait_event $waiter", 'SyncRep', 20), 'a worker waits for the standby');
 $office->sql("SELECT pg_cancel_backend(pid) $waiter");
-ok( $leeds->happens(
-		'SELECT last_error FROM converge.stat_peers',
-		qr/cannot serve branches until its synchronous standby has its changes/),
+$leeds->wait_for(
+	q{SELECT last_error ~ 'standby' OR EXISTS (SELECT FROM stock WHERE amount = 99)
+	FROM converge.stat_peers});
+like(
+	$leeds->sql('SELECT last_error FROM converge.stat_peers'),
+	qr/cannot serve branches until its synchronous standby has its changes/,
 	'a branch is told that the standby does not answer');
-is($leeds->sql(q{SELECT count(*) FROM price WHERE token = 'unsafe'}),
-	0, 'and gets nothing that the standby lacks');
+is($leeds->sql(q{SELECT count(*) FROM stock WHERE amount = 99}),
+	0, 'and gets nothing that the standby lacks')
+  or die "the branch would stay ahead\n";
 
 # The standby takes over, at the address of its primary.
 $primary->stop('immediate');
