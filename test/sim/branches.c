@@ -498,6 +498,8 @@ download(Node *branch, Node *office, int most)
 		if (office->log[i].header.seq > branch->progress.of[office->log[i].origin])
 			memory->in_flight[memory->nin_flight++] = strip(office, branch->number, office->log[i]);
 	}
+	if (now % 4 == 0)
+		check_shortcuts(branch, memory->in_flight, memory->nin_flight);
 	n = Min(most, memory->nin_flight);
 	w.peer = office;
 	for (int i = 0; i < n; i++)

@@ -3,6 +3,8 @@
  */
 #include "chain.h"
 
+#include "core/log/shortcut.h"
+
 #include "core/log/progress.h"
 #include "port/pg_bswap.h"
 
@@ -429,4 +431,71 @@ resync(Node *node, const Node *peer)
 		floor.of[i] = peer->progress.of[i] > node->progress.of[i] ? peer->progress.of[i] : 0;
 	cut_log(node, &floor);
 	join_clock(&node->progress, &peer->progress);
+}
+
+/* ---- shortcuts ---- */
+
+/* Admit all that can be, except the entry "held".  Return the progress that results. */
+static Clock
+admit_all(const Node *branch, const Entry *sent, const Entry *originals, int n, int held)
+{
+	static Node node;
+	bool		moves = true;
+
+	node.id = branch->id;
+	node.progress = branch->progress;
+	while (moves)
+	{
+		moves = false;
+		for (int i = 0; i < n; i++)
+		{
+			if (i == held || !is_next(&node, &sent[i]))
+				continue;
+			if (!is_next(&node, &originals[i]))
+				fail("a branch applies an entry before its causes");
+			node.progress.of[sent[i].origin] = (int16) sent[i].header.seq;
+			moves = true;
+		}
+	}
+	return node.progress;
+}
+
+/* One entry is sent too early, and in a second try one cannot be applied. */
+void
+check_shortcuts(const Node *branch, const Entry *entries, int n)
+{
+	static CvgShortcut shortcut;
+	static Entry originals[MAX_LOG];
+	static Entry sent[MAX_LOG];
+	int			early = now / 4 % Max(n, 1);
+	Clock		expected;
+	Clock		reached;
+
+	memcpy(originals, entries, sizeof(Entry) * n);
+	for (; early > 0 && originals[early - 1].origin != originals[early].origin; early--)
+	{
+		Entry		overtaken = originals[early - 1];
+
+		originals[early - 1] = originals[early];
+		originals[early] = overtaken;
+	}
+	cvg_shortcut_begin(&shortcut, id_name(branch->id), encode_clock(&branch->progress));
+	for (int i = 0; i < n; i++)
+	{
+		CvgBody		body = body_of(&originals[i]);
+		CvgBuf		out = cvg_new_buf();
+
+		/* a real entry seldom has the stable clock */
+		body.stable.len = 0;
+		sent[i] = originals[i];
+		if (cvg_shortcut_take(&shortcut, &sent[i].header, body, &out))
+			sent[i].sealed = keep(&out);
+		else
+			cvg_buf_free(&out);
+	}
+	expected = admit_all(branch, originals, originals, n, -1);
+	reached = admit_all(branch, sent, originals, n, -1);
+	if (!covers(&reached, &expected))
+		fail("entries wait for each other at a branch");
+	(void) admit_all(branch, sent, originals, n, now / 8 % Max(n, 1));
 }

@@ -130,6 +130,9 @@ extern bool is_next(const Node *node, const Entry *entry);
 /* Apply such an entry. */
 extern void apply(Node *node, const Entry *entry, FetchFn fetch);
 
+/* Fail unless these stripped entries may be sent to a branch as core/log/shortcut.h makes them. */
+extern void check_shortcuts(const Node *branch, const Entry *entries, int n);
+
 /* Raise the stable clock, and remove the tombstones that it covers. */
 extern void forget(Node *node, const Clock *stable);
 

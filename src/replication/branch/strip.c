@@ -12,6 +12,7 @@
  */
 #include "node/compat.h"
 
+#include "core/log/shortcut.h"
 #include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/backend/temp_file.h"
@@ -48,6 +49,8 @@ static struct
 
 /* For what one call returns. */
 static MemoryContext call_mcxt = NULL;
+
+static CvgShortcut shortcut;
 
 /* ----------------------------------------------------------------
  *		Large entries
@@ -248,4 +251,24 @@ cvg_strip_entry(const char *branch, CvgServedEntry *entry)
 	is_done = strip_entry(branch, entry);
 	MemoryContextSwitchTo(old);
 	return is_done;
+}
+
+void
+cvg_strip_restart(const CvgRequest *req)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+	cvg_shortcut_begin(&shortcut, req->replica_id, req->progress);
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_stripped_send(CvgServedEntry *entry)
+{
+	MemoryContext old = MemoryContextSwitchTo(call_mcxt);
+	CvgBuf		out = cvg_new_buf();
+
+	if (cvg_shortcut_take(&shortcut, &entry->header, entry->body, &out))
+		entry->sealed = cvg_buf_slice(&out);
+	MemoryContextSwitchTo(old);
 }

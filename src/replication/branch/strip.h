@@ -13,7 +13,7 @@
 
 #include "node/compat.h"
 
-#include "core/log/entry.h"
+#include "core/log/wire.h"
 
 /* An entry of our log, and what is to be sent in its place. */
 typedef struct CvgServedEntry
@@ -32,6 +32,15 @@ typedef struct CvgServedEntry
  * false.
  */
 extern bool cvg_strip_entry(const char *branch, CvgServedEntry *entry);
+
+/* Forget what was sent to the branch: it has only what this request acknowledges. */
+extern void cvg_strip_restart(const CvgRequest *req);
+
+/*
+ * Record that the entry which was stripped last is sent now.  This may shorten the dependencies in
+ * entry->sealed (core/log/shortcut.h).
+ */
+extern void cvg_stripped_send(CvgServedEntry *entry);
 
 /* Return a palloc'ed part of the large entry that was stripped last. */
 extern CvgSlice cvg_stripped_part(int64 part);

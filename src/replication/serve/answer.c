@@ -275,6 +275,8 @@ add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 		a->more = true;
 		return false;
 	}
+	if (a->branch != NULL)
+		cvg_stripped_send(&e);
 	parts = (CvgParts) {e.header, e.origin, e.spill_key, e.body.nparts};
 	cvg_message_add_entry(&a->messages, &e.header, e.sealed, &e.body, out);
 	if (is_large && e.is_stripped)
@@ -335,6 +337,8 @@ fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 		sent[range->index] = begin;
 		if (range->own)
 			cvg_report_entries_removed(a->db, begin);
+		if (a->branch != NULL)
+			cvg_strip_restart(&a->req);
 		out->len = start;
 		a->messages.parts.n = 0;
 		a->more = false;
@@ -461,7 +465,7 @@ cvg_answer_pace(CvgAnswer *a)
 {
 	CvgDb	   *db = a->db;
 	long		left = cvg_left_ms(cvg_serving.sent_at + cvg_serving.gap_us, GetCurrentTimestamp(),
-								   CVG_GAP_MAX_US / 1000);
+								   Max(cvg_serving.gap_us, CVG_GAP_MAX_US) / 1000);
 
 	if (left == 0 || cvg_answer_is_urgent(a, true) ||
 		cvg_log_own_watermark(db) - own_position(a) >= PACE_ENTRIES)
@@ -526,7 +530,9 @@ cvg_answer_end(void)
 }
 
 void
-cvg_answer_restart(void)
+cvg_answer_restart(const CvgAnswer *a)
 {
 	memset(sent, 0, sizeof(sent));
+	if (a->branch != NULL)
+		cvg_strip_restart(&a->req);
 }

@@ -71,7 +71,7 @@ extern void cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDeco
  * Forget which entries this session has sent, so that all that the request does not cover is sent
  * again.
  */
-extern void cvg_answer_restart(void);
+extern void cvg_answer_restart(const CvgAnswer *a);
 
 /* Keep the call that is ending out of the slow query log: it has waited on purpose. */
 extern void cvg_answer_end(void);

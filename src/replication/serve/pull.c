@@ -111,7 +111,7 @@ begin_response(FunctionCallInfo call, bool follows)
 	CvgAnswer  *a = &rs->answer;
 
 	cvg_answer_begin(a, call, follows ? cvg_follow_decode : cvg_request_decode);
-	cvg_answer_restart();
+	cvg_answer_restart(a);
 	cvg_serving.streaming = false;
 	cvg_request_record(a->db, &a->req, a->wants, cvg_serving.kick, cvg_serving.head_at);
 	rs->follows = follows;

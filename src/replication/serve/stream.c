@@ -462,7 +462,7 @@ begin_call(FunctionCallInfo fcinfo)
 	/* start again after what the peer has applied; it says which parts it still has */
 	if (a->req.restart)
 	{
-		cvg_answer_restart();
+		cvg_answer_restart(a);
 		memcpy(stream.slots.held, a->req.held, sizeof(a->req.held));
 		memset(stream.running, 0, sizeof(stream.running));
 		stream.entry.nparts = 0;
