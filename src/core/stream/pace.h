@@ -19,6 +19,9 @@
 #define CVG_GAP_NODES		3
 #define CVG_GAP_MAX_US		30000
 
+/* The gap is so many times longer for a branch, whose answers have mostly emptied entries. */
+#define CVG_BRANCH_GAPS		4
+
 /* In gaps: the silence that ends a series of answers, and the longest series. */
 #define CVG_FOLLOW_QUIET	2
 #define CVG_FOLLOW_MAX		10

@@ -202,5 +202,5 @@ cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, 
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 		served += cvg_db_members(db)->wants[i] != 0;
 	LWLockRelease(&db->lock);
-	s->gap_us = cvg_answer_gap_us(served);
+	s->gap_us = cvg_answer_gap_us(served) * (cvg_caller_branch() != NULL ? CVG_BRANCH_GAPS : 1);
 }
