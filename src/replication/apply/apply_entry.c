@@ -33,6 +33,7 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/refreshes.h"
 #include "node/shmem/renumbering.h"
@@ -324,6 +325,17 @@ begin_entry(CvgApply *ap)
 }
 
 /*
+ * Does the current entry belong in our log?  A branch passes on no entry of another node, so it has
+ * no use for one that is empty.  Those would make its log grow with the writes of the whole chain.
+ */
+static bool
+is_worth_logging(const CvgApply *ap)
+{
+	return ap->body.nchanges > 0 || !cvg_standing(ap->db)->branch ||
+		cvg_is_incarnation(ap->header.origin, cvg_slice_cstring(ap->db->node_name));
+}
+
+/*
  * Add the current entry, whose encoded body is "bytes", to our log and apply its changes.  For an
  * entry with parts, only prepare for cvg_apply_part().
  */
@@ -335,8 +347,9 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	/* our clock may have been set back since the entry was admitted */
 	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
 	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
-	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
-				bytes);
+	if (is_worth_logging(ap))
+		cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
+					bytes);
 
 	/* after a node has changed its replica id, an entry can arrive again under another number */
 	ap->known = is_own_moved_entry(ap->db, &ap->header) ||
