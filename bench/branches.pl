@@ -8,14 +8,14 @@ use FindBin;
 use lib $FindBin::Bin;
 use List::Util qw(max sum);
 use Servers;
-use Time::HiRes qw(sleep);
+use Time::HiRes qw(sleep time);
 
 my $seconds = $ENV{SECONDS_EACH} || 20;
 my $SALES_A_SECOND = 80;    # in the whole chain
 my $LARGE = 1_000_000;
-my @parts = split ' ', $ENV{ONLY} || '10 40 large';
-die "ONLY may have numbers of shops from 2 to 60, and \"large\"\n"
-  if grep { $_ ne 'large' && !(/^\d+$/ && $_ >= 2 && $_ <= 60) } @parts;
+my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize';
+die "ONLY may have numbers of shops from 2 to 60, \"large\" and \"reinitialize\"\n"
+  if grep { !/^(?:large|reinitialize)$/ && !(/^\d+$/ && $_ >= 2 && $_ <= 60) } @parts;
 
 my $SCHEMA = q{
 	CREATE TABLE sale (id bigserial, shop int, at timestamptz DEFAULT now(), card uuid,
@@ -25,6 +25,9 @@ my $SCHEMA = q{
 	CREATE TABLE stock (shop int, item int, amount int, PRIMARY KEY (shop, item))};
 my $TERMS = q{SELECT converge.set_branch_access(t, read => 'own', write => 'own', by => 'shop')
 	FROM unnest('{sale, line, stock}'::regclass[]) t};
+my $PRICES = q{CREATE TABLE price (item int PRIMARY KEY, cents int);
+	SELECT converge.set_branch_access('price', read => 'all');
+	INSERT INTO price SELECT i, i FROM generate_series(1, 2000) i};
 my $sale = script(sale => <<'SQL');
 \set item random(1, 200)
 BEGIN;
@@ -81,15 +84,18 @@ sub make_chain
 		$office,
 		"INSERT INTO stock SELECT s, i, 1000 FROM generate_series(1, $size) s,
 			generate_series(1, 202) i");
+
+	# all at once, since a change of the list makes the office's receivers connect again
+	q1( $office, "SELECT converge.add_branch('branch_' || n, ARRAY[n::text])
+		FROM generate_series(1, $size) n") if $word eq 'branch';
+	q1($office, "SELECT converge.grant_peer('$_'), converge.add_peer('$_', '$word user=$_')")
+	  for @shops;
 	my $server;
 	for my $n (1 .. $size)
 	{
 		my $shop = $shops[ $n - 1 ];
 		$server = add_server(@shops) if $n % 10 == 1;
 		add_database($server, $shop);
-		q1($office, "SELECT converge.add_branch('$shop', '{$n}')") if $word eq 'branch';
-		q1($office,
-			"SELECT converge.grant_peer('$shop'), converge.add_peer('$shop', '$word user=$shop')");
 		q1( $shop,
 			"SELECT converge.join_group('$shop', 'inbound user=$shop', '$address user=$shop',
 				ddl => true)");
@@ -129,22 +135,33 @@ sub readings
 	} 0, 1;
 }
 
-# All shops sell at once.  Return the differences of the readings for each sale of the chain.
+# All shops sell at once for some seconds.  Return the number of sales.
 sub sell
 {
-	my ($chain) = @_;
+	my ($chain, $duration) = @_;
 	my @shops = @{ $chain->{shops} };
-	my @before = readings($chain);
 	my @clients = map {
 		start_pgbench(
 			$shops[ $_ - 1 ], '-f', $sale, '-D',
 			"shop=$_", '-R', $SALES_A_SECOND / @shops, '-T',
-			$seconds)
+			$duration)
 	} 1 .. @shops;
 	my $sales = sum(map { (finish_pgbench($_))[1] } @clients);
 	settle($chain);
+	return $sales;
+}
+
+# Return the differences of the readings for each sale of the chain.  The first sales do not count,
+# since they give each table and index its first pages.
+sub cost_of_sales
+{
+	my ($chain) = @_;
+	my $first = sell($chain, 5);
+	my @before = readings($chain);
+	my $sales = sell($chain, $seconds);
 	my @after = readings($chain);
-	die "sales are missing\n" if q1($chain->{office}, 'SELECT count(*) FROM sale') != $sales;
+	die "sales are missing\n"
+	  if q1($chain->{office}, 'SELECT count(*) FROM sale') != $first + $sales;
 	return map { ($after[$_] - $before[$_]) / $sales } 0 .. 2;
 }
 
@@ -170,7 +187,7 @@ sub compare_sales
 	my %figures;
 	for my $word (qw(inbound branch))
 	{
-		$figures{$word} = [ sell(make_chain($word, $size)) ];
+		$figures{$word} = [ cost_of_sales(make_chain($word, $size)) ];
 		drop_chains();
 	}
 	my ($full, $branch) = @figures{qw(inbound branch)};
@@ -211,6 +228,88 @@ sub compare_large
 	return;
 }
 
+# Have each of the first shops of a chain write so many lines.
+sub add_lines
+{
+	my ($chain, $shops, $lines) = @_;
+	as_app(
+		$chain->{shops}[ $_ - 1 ],
+		"INSERT INTO line SELECT -i, $_, (SELECT count(*) FROM line), i, i
+			FROM generate_series(1, $lines) i") for 1 .. $shops;
+	return;
+}
+
+# Start a client that sells at the first shop until a file exists.  It then prints the seconds of
+# its slowest transaction.
+sub start_slow_seller
+{
+	my ($chain, $file) = @_;
+	return start_session(
+		$chain->{shops}[0], qq{
+		DO \$\$ DECLARE began timestamptz; longest float8 = 0; BEGIN
+			WHILE (pg_stat_file('$file', true)).size IS NULL LOOP
+				began = clock_timestamp();
+				INSERT INTO sale (shop) VALUES (1);
+				COMMIT;
+				longest = greatest(longest, extract(epoch FROM clock_timestamp() - began));
+				PERFORM pg_sleep(0.05);
+				COMMIT;
+			END LOOP;
+			PERFORM set_config('bench.longest', longest::text, false);
+		END \$\$}, 'SHOW bench.longest');
+}
+
+# Reinitialize the first shops of a chain, each of which first writes so many unsent lines.
+sub reinitialize
+{
+	my ($title, $chain, $shops, $unsent) = @_;
+	my ($office, @names) = ($chain->{office}, @{ $chain->{shops} }[ 0 .. $shops - 1 ]);
+	my $names = "'{" . join(',', @names) . "}'::text[]";
+	my $expected = q1($office, 'SELECT count(*) FROM line') + $shops * $unsent;
+	q1($office, "SELECT converge.peer_pause(n) FROM unnest($names) n");
+	add_lines($chain, $shops, $unsent);
+	my $seller = start_slow_seller($chain, "$work/stop.sql");
+	my $began = time;
+	q1($office, "SELECT converge.reinitialize_branches($names)");
+	q1($office, "SELECT converge.peer_resume(n) FROM unnest($names) n");
+
+	while (q1($office, "SELECT count(*) FROM converge.branches WHERE state <> 'active'"))
+	{
+		die "the branches are not reinitialized\n" if time > $began + 600;
+		sleep 0.2;
+	}
+	q1($office, "SELECT converge.wait_for_sync('10min')") eq 't'
+	  or die "the chain is not in sync\n";
+	my $took = time - $began;
+	my $stop = script(stop => '');
+	my $longest = <$seller>;
+	close $seller or die "the seller has failed\n";
+	unlink $stop;
+	die "lines are missing\n" if q1($office, 'SELECT count(*) FROM line') != $expected;
+	printf "| %s | %.1f | %.1f |\n", $title, $took, $longest;
+	return;
+}
+
+sub time_reinitializations
+{
+	print "\n| reinitialized | seconds | a writer's longest wait |\n| --- | ---: | ---: |\n";
+	my $chain = make_chain('branch', 2);
+	add_lines($chain, 1, $LARGE * 0.9);
+	settle($chain);
+	reinitialize("a branch with $LARGE rows, a tenth unsent", $chain, 1, $LARGE * 0.1);
+	reinitialize("a branch with $LARGE rows, none unsent", $chain, 1, 0);
+	drop_chains();
+	$chain = make_chain('branch', 40);
+	as_app($chain->{office}, $PRICES);
+	add_lines($chain, 40, 9000);
+	settle($chain);
+	reinitialize('40 branches with 10000 rows each, a tenth unsent', $chain, 40, 1000);
+	drop_chains();
+	return;
+}
+
 local $| = 1;
-print "| figure | full shops | branches | ratio |\n| --- | ---: | ---: | ---: |\n";
-$_ eq 'large' ? compare_large() : compare_sales($_) for @parts;
+my @comparisons = grep { $_ ne 'reinitialize' } @parts;
+print "| figure | full shops | branches | ratio |\n| --- | ---: | ---: | ---: |\n" if @comparisons;
+$_ eq 'large' ? compare_large() : compare_sales($_) for @comparisons;
+time_reinitializations() if @comparisons < @parts;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # bench/branches.sh: what branches cost, beside shops that hold all rows; see branches.pl.
-#   make -s bench-branches [ONLY="10 40 large"] [SECONDS=n] [BUILD=quick]
+#   make -s bench-branches [ONLY="10 40 large reinitialize"] [SECONDS=n] [BUILD=quick]
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
