@@ -12,6 +12,7 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "core/members/gossip.h"
 #include "core/schema/turn_formats.h"
 #include "node/catalog/capabilities.h"
@@ -25,6 +26,9 @@
 
 /* The clocks of two servers may run apart by one part in so many. */
 #define CLOCK_TOLERANCE		1000
+
+/* The steps in which a branch learns the horizons of other branches. */
+#define BRANCH_STEP_US		USECS_PER_MINUTE
 
 /* A member's report that is to be passed on, copied so that it can be encoded without the lock. */
 typedef struct Passing
@@ -41,6 +45,7 @@ typedef struct News
 	int			n;
 	Passing		items[CVG_MAX_MEMBERS];
 	bool		with_obituaries;
+	bool		for_branch;
 
 	/* only if clocks were copied */
 	int			nnames;
@@ -126,6 +131,7 @@ find_news(CvgDb *db, const CvgCarrier *carrier, const CvgOccasion *occasion, Cvg
 	news->n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	to = cvg_member_slot(db, cvg_slice_cstring(carrier->to));
+	news->for_branch = to != NULL && to->branch != 0;
 	news->with_obituaries = passed->obituaries != cvg_db_members(db)->obituaries.version;
 	passed->obituaries = cvg_db_members(db)->obituaries.version;
 	if (news->with_obituaries)
@@ -201,6 +207,23 @@ date_report(CvgReport *report, int64 made_at, const CvgCarrier *carrier)
 	report->made = made - Max(made, -made) / CLOCK_TOLERANCE;
 }
 
+/*
+ * Round down the horizons in a copied report, but for those of its maker and the recipient.  They
+ * are most of what changes in a busy chain, and serve the stable clock, which a branch only learns.
+ */
+static void
+round_horizons(const News *news, const Passing *p, const char *to)
+{
+	for (int i = 0; i < news->origins.n; i++)
+	{
+		CvgSlice	id = cvg_slice_cstring(news->origins.slots[i].replica_id);
+
+		if (!cvg_is_incarnation(id, cvg_slice_cstring(p->slot.node_name)) &&
+			!cvg_is_incarnation(id, cvg_slice_cstring(to)))
+			p->slot.horizon[i] -= p->slot.horizon[i] % BRANCH_STEP_US;
+	}
+}
+
 /* Return a report that is passed on. */
 static CvgReport
 passed_report(News *news, const Passing *p, const CvgCarrier *carrier)
@@ -242,6 +265,8 @@ add_news(CvgDb *db, News *news, const CvgCarrier *carrier, CvgPassedOn *passed, 
 	{
 		if (!p->slot.in_use)
 			continue;
+		if (news->for_branch && p->slot.branch != 0 && !p->same_clocks)
+			round_horizons(news, p, carrier->to);
 		reports[(*nreports)++] = passed_report(news, p, carrier);
 		passed->generation[p->index] = p->slot.generation + 1;
 		passed->digest[p->index] = p->slot.digest;
