@@ -19,6 +19,7 @@
 #include "node/catalog/members.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
@@ -144,6 +145,9 @@ is_connected(CvgDb *db, const CvgMemberSlot *m)
  * The replica id of a member that has left, or by_force of any member; else ERROR.
  * Shared memory decides, because converge.members
  * lags behind it until the manager's next turn.
+ *
+ * An office that was restored may never have heard of a shop.  So a branch counts as a member once
+ * it is declared or listed, and in a group with terms any listed node does.
  */
 static char *
 id_of_departed(CvgDb *db, const char *name, bool by_force)
@@ -151,12 +155,15 @@ id_of_departed(CvgDb *db, const char *name, bool by_force)
 	const CvgMemberSlot *m;
 	char	   *replica_id;
 	bool		connected;
+	bool		has_terms = cvg_has_terms();
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	m = cvg_member_slot(db, cvg_slice_cstring(name));
-	replica_id = m != NULL && !m->expected ? pstrdup(m->replica_id) : NULL;
+	replica_id = m != NULL && (!m->expected || has_terms) ? pstrdup(m->replica_id) : NULL;
 	connected = m != NULL && is_connected(db, m);
 	LWLockRelease(&db->lock);
+	if (replica_id == NULL && cvg_node_is_branch(name))
+		replica_id = pstrdup(name);
 	if (connected && !by_force)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),

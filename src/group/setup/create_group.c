@@ -33,8 +33,8 @@
 #include "node/backend/json_fields.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
+#include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/sql/db_settings.h"
@@ -89,6 +89,20 @@ static struct
  *		Before anything is changed
  * ----------------------------------------------------------------
  */
+
+/* Return the arguments, with the tables that were local in the dump of a chain under "exclude". */
+static const char *
+exclude_dumped_local_tables(const char *args)
+{
+	if (!cvg_has_restored_branches())
+		return args;
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_strip_nulls(jsonb_build_object('exclude',"
+							"   (($1::jsonb ->> 'exclude')::text[] ||"
+							"    array_agg(name COLLATE \"default\"))::text))"
+							" FROM (" TABLES ") t, concat(nspname, '.', relname) name"
+							" WHERE name = ANY ($2::text[]) AND excluded_by IS NULL", "ss", args,
+							cvg_restored_local_tables());
+}
 
 /* Return the tables (Table *) that are still to be replicated.  Those without a key come first. */
 static List *
@@ -598,7 +612,7 @@ open_group(const char *args, bool all_schemas)
 	char	   *schemas = replicate_schemas(args);
 
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
-	cvg_branches_declare_restored();
+	cvg_restored_chain_take_over(cvg_db());
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);
@@ -649,10 +663,11 @@ cvg_create_group(const char *args)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
+	args = exclude_dumped_local_tables(args);
 	founding.node = cvg_new_node(args);
 	cvg_check_exchange(&founding.node);
 	value = cvg_json_get(args, "id_shares");
-	id_shares = value != NULL ? atoi(value) : 0;
+	id_shares = cvg_restored_total(value != NULL ? atoi(value) : 0);
 	founding.range = cvg_share_range_from_text(cvg_json_get(args, "id_share_range"));
 	all_schemas = cvg_json_get(args, "schemas") == NULL;
 	tables = find_tables(args);

@@ -265,27 +265,6 @@ cvg_order_note_followed(const char *name, CvgStamp ordered_at)
 						   " WHERE node_name = $1 AND followed_at < $2", "sl", name, ordered_at);
 }
 
-bool
-cvg_has_restored_branches(void)
-{
-	return cvg_installed(CVG_CAP_BRANCHES) &&
-		cvg_trusted_sql("SELECT FROM converge.restored_branches LIMIT 1", "") > 0;
-}
-
-void
-cvg_branches_declare_restored(void)
-{
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return;
-	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("DELETE FROM converge.restored_branches RETURNING *", ""))
-	{
-		/* the dump of a branch can create a group too, and that node is then its office */
-		if (strcmp(row[0], cvg_node_name) != 0)
-			cvg_branch_declare(row[0], row[1]);
-	}
-}
-
 /* ----------------------------------------------------------------
  *		Changes of the terms
  * ----------------------------------------------------------------

@@ -65,12 +65,6 @@ extern void cvg_order_give(const char *name, const CvgBranchOrder *order);
 /* Record that a branch has followed the order with this timestamp. */
 extern void cvg_order_note_followed(const char *name, CvgStamp ordered_at);
 
-/* Has a dump brought branches that are yet to be declared? */
-extern bool cvg_has_restored_branches(void);
-
-/* Declare the branches that a dump has brought. */
-extern void cvg_branches_declare_restored(void);
-
 /* What branches may do in a table. */
 typedef struct CvgAccess
 {

@@ -23,20 +23,6 @@ ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER changed;
 @replicated_table table=branch_values keys=1
 GRANT SELECT ON converge.branch_values TO PUBLIC;
 
-CREATE TABLE converge.restored_branches (
-    node_name text NOT NULL,
-    owns text[] NOT NULL
-);
-COMMENT ON TABLE converge.restored_branches IS
-    'internal: the branches of a dump, until this database creates a group';
-
--- A dump has the branches that were not removed.  All who may dump must be able to read them.
-GRANT SELECT ON converge.restored_branches TO PUBLIC;
-GRANT SELECT (node_name, forgotten) ON converge.members TO PUBLIC;
-SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
-    'WHERE false UNION SELECT node_name, owns FROM converge.branch_values'
-    ' WHERE node_name NOT IN (SELECT node_name FROM converge.members WHERE forgotten)');
-
 -- See orders.h.
 CREATE TABLE converge.own_order (
     singleton bool PRIMARY KEY DEFAULT true CHECK (singleton),

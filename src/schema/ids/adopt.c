@@ -33,6 +33,7 @@
 #include "core/members/id_shares.h"
 #include "node/backend/scope.h"
 #include "node/catalog/node.h"
+#include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
@@ -100,6 +101,7 @@ typedef struct Adoption
 	bool		unused;			/* the sequences are new on all nodes */
 	bool		updating;		/* ALTER EXTENSION UPDATE from a release that kept no list */
 	bool		inherited;		/* the offset may have been used under another replica id */
+	bool		restored;		/* branches may have ids of ours that are newer than our dump */
 	const char *peers;			/* a JSON array with the "sequences" of other nodes, or NULL */
 	List	   *found;			/* of FoundSequence, in the order of OIDs */
 	int			n;				/* result: how many are shared */
@@ -186,7 +188,8 @@ is_founding(void)
  * sequence's row in converge.shared_sequences.
  *
  * Mostly such an increment is our own, and has come with a dump.  It is a size of blocks if
- * create_group() finds it or a user declares it on a member, and no default uses the sequence.
+ * create_group() finds it or a user declares it on a member, and no default uses the sequence.  The
+ * dump of a chain says which it is.
  */
 static bool
 has_blocks_of_total(const Adoption *a, const FoundSequence *found, CvgSharing was)
@@ -197,6 +200,8 @@ has_blocks_of_total(const Adoption *a, const FoundSequence *found, CvgSharing wa
 		return true;
 	if (was.step != 0 || has_older_nodes() ||
 		!(is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
+		return false;
+	if (is_founding() && cvg_has_restored_branches() && !cvg_restored_has_blocks(found->relid))
 		return false;
 	cvg_mark_blocks(found->relid);
 	return true;
@@ -490,6 +495,8 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 
 		cvg_sequence_leap(seq, Max(Max(bound, floor), seq->start));
 	}
+	if (a->restored && !seq->cycles)
+		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
 	if (!seq->cycles && cvg_sequence_next(seq, NULL) == CVG_ID_EXHAUSTED && (is_new || a->all))
 		ereport(WARNING,
 				(errmsg("sequence %s has no values left for this node",
@@ -660,8 +667,12 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 
 	Assert(part_size > 0);
 
+	a.restored = cvg_has_restored_branches();
 	if (a.own.number == 0)
-		a.own = (CvgOwnNumbers) {cvg_share_range_usable(cvg_share_range(), shares).first, shares};
+	{
+		a.own.number = cvg_restored_offset(cvg_share_range_usable(cvg_share_range(), shares));
+		a.own.total = shares;
+	}
 	all = find_sequences(&a);
 	do
 	{

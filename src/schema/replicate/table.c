@@ -23,6 +23,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/restored_chain.h"
 #include "node/shmem/join_state.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
@@ -323,15 +324,25 @@ check_empty(List *tree, const char *peer)
 }
 
 /*
- * Take the key and on_delete from the access in a table's label, if that access will hold.  Returns
- * the name of the key's index if that is not the primary key, and otherwise NULL.
+ * Take a table's key and options from the dump of a chain, or else its key and on_delete from the
+ * access in its label, if those terms will hold.  Returns the name of the key's index if the key is
+ * to count as named, and otherwise NULL.
  */
 static const char *
 take_dumped_options(Relation rel, CvgRegistration *reg)
 {
 	Oid			relid = RelationGetRelid(rel);
 	CvgSlice	record = cvg_history_dumped_access(relid);
+	CvgRegistration dumped = *reg;
 
+	if (cvg_restored_options(relid, &dumped) && cvg_dumped_access_counts())
+	{
+		bool		is_named = cvg_key_is_named(relid) ||
+			(OidIsValid(reg->key_index) && reg->key_index != dumped.key_index);
+
+		*reg = dumped;
+		return is_named ? get_rel_name(reg->key_index) : NULL;
+	}
 	if (record.len == 0 || (cvg_split_column(relid) == 0 && !cvg_dumped_access_counts()))
 		return NULL;
 	cvg_access_record_options(relid, record, reg);
@@ -386,7 +397,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	}
 	tree = cvg_table_tree(relid, lockmode);
 	check_members(tree);
-	if (granularity == CVG_GRANULARITY_COLUMN)
+	if (reg.granularity == CVG_GRANULARITY_COLUMN)
 		cvg_check_column_ids(rel, reg.key_index);
 	relation_close(rel, NoLock);
 	if (!OidIsValid(reg.key_index))

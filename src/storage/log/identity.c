@@ -62,6 +62,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/restored_chain.h"
 #include "node/guc.h"
 #include "node/shmem/activity.h"
 #include "node/shmem/join_state.h"

@@ -1,0 +1,111 @@
+/*-------------------------------------------------------------------------
+ *
+ * restored_chain.c
+ *	  The branches, sequence offsets and table options in the dump of a group with terms.
+ *
+ * See restored_chain.h for what each exported function does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/capabilities.h"
+#include "node/catalog/restored_chain.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
+#include "node/guc.h"
+#include "node/sql/sql.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+
+bool
+cvg_has_restored_branches(void)
+{
+	return cvg_installed(CVG_CAP_BRANCHES) &&
+		cvg_trusted_sql("SELECT FROM converge.restored_branches LIMIT 1", "") > 0;
+}
+
+int
+cvg_restored_total(int otherwise)
+{
+	if (!cvg_has_restored_branches())
+		return otherwise;
+	return pg_strtoint32(cvg_trusted_text("SELECT coalesce(max(total), $1)"
+										  " FROM converge.restored_branches", "i", otherwise));
+}
+
+int
+cvg_restored_offset(CvgShareRange usable)
+{
+	char	   *number = !cvg_has_restored_branches() ? NULL :
+		cvg_trusted_text("SELECT n FROM generate_series($1, $2) n"
+						 " LEFT JOIN converge.restored_branches r ON r.number = n"
+						 " ORDER BY r.node_name = $3 IS TRUE DESC, r.owns IS NOT NULL,"
+						 "   r.number IS NOT NULL, n LIMIT 1", "iis", usable.first, usable.last,
+						 cvg_node_name);
+
+	return number != NULL ? pg_strtoint32(number) : usable.first;
+}
+
+bool
+cvg_restored_options(Oid relid, CvgRegistration *reg)
+{
+	List	   *rows = !cvg_installed(CVG_CAP_BRANCHES) ? NIL :
+		cvg_trusted_rows("SELECT on_delete, granularity, coalesce((SELECT k.oid FROM pg_class k"
+						 "   JOIN pg_index i ON i.indexrelid = k.oid"
+						 "   WHERE i.indrelid = $1 AND k.relname = key_name::name), 0)"
+						 " FROM converge.restored_options"
+						 " WHERE schema_name = $2 AND table_name = $3"
+						 "   AND (on_delete, granularity) IS NOT NULL", "oss", relid,
+						 get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
+
+	foreach_ptr(CvgColumnText, row, rows)
+	{
+		Oid			index = atooid(row[2]);
+
+		reg->on_delete = pg_strtoint32(row[0]);
+		reg->granularity = pg_strtoint32(row[1]);
+		if (OidIsValid(index) && !cvg_is_birth_index(index))
+			reg->key_index = index;
+	}
+	return rows != NIL;
+}
+
+char *
+cvg_restored_local_tables(void)
+{
+	return cvg_trusted_text("SELECT ARRAY(SELECT schema_name || '.' || table_name"
+							" FROM converge.restored_options WHERE key_name IS NULL)", "");
+}
+
+bool
+cvg_restored_has_blocks(Oid sequence)
+{
+	return cvg_trusted_sql("SELECT FROM converge.restored_blocks"
+						   " WHERE schema_name = $1 AND sequence_name = $2", "ss",
+						   get_namespace_name(get_rel_namespace(sequence)),
+						   get_rel_name(sequence)) > 0;
+}
+
+void
+cvg_restored_chain_take_over(CvgDb *db)
+{
+	if (!cvg_has_restored_branches())
+		return;
+
+	/* the timestamp is the earliest, so that what a branch says of itself takes precedence */
+	cvg_roster_merge(db, cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT DISTINCT ON (1)"
+										  "   node_name, 'active' AS state, false AS witness,"
+										  "   false AS voter, number, total, 1 AS stamp"
+										  " FROM converge.restored_branches"
+										  " WHERE owns IS NOT NULL AND number IS NOT NULL) r", ""));
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("DELETE FROM converge.restored_branches RETURNING *", ""))
+	{
+		/* the dump of a branch can create a group too, and that node is then its office */
+		if (row[1] != NULL && strcmp(row[0], cvg_node_name) != 0)
+			cvg_branch_declare(row[0], row[1]);
+	}
+	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
+	(void) cvg_trusted_sql("DELETE FROM converge.restored_blocks", "");
+}

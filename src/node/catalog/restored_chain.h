@@ -1,0 +1,47 @@
+/*-------------------------------------------------------------------------
+ *
+ * restored_chain.h
+ *	  The branches, sequence offsets and table options in the dump of a group with terms.
+ *
+ * An ordinary group is rebuilt from the database into which its dump was restored.  Branches are
+ * not: they keep their tables and sequences, so the group that this database creates must fit them.
+ * converge.restored_branches, restored_options and restored_blocks hold what that takes, until the
+ * group is created.  They are empty in the dump of a group without terms.  All functions need a
+ * transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CATALOG_RESTORED_CHAIN_H
+#define CVG_CATALOG_RESTORED_CHAIN_H
+
+#include "node/compat.h"
+
+#include "core/members/id_shares.h"
+#include "node/catalog/replicated.h"
+#include "node/shmem.h"
+
+/* Has such a dump been restored here, and no group been created since? */
+extern bool cvg_has_restored_branches(void);
+
+/* Return the number of sequence offsets in the dump, or "otherwise" if it has none. */
+extern int	cvg_restored_total(int otherwise);
+
+/* Return this node's offset in the dump if that is usable, or else the first that is free there. */
+extern int	cvg_restored_offset(CvgShareRange usable);
+
+/*
+ * Set *reg to a table's key and options in the dump.  Returns false, and changes nothing, if the
+ * dump has none for it.  The key of a table that had no key stays as it is.
+ */
+extern bool cvg_restored_options(Oid relid, CvgRegistration *reg);
+
+/* Return the dump's local tables, each as "schema.table", as the text of an array. */
+extern char *cvg_restored_local_tables(void);
+
+/* Did a sequence give blocks of ids?  Its increment does not tell, if that is the total. */
+extern bool cvg_restored_has_blocks(Oid sequence);
+
+/* Declare the branches of the dump, reserve their offsets, and empty the three tables. */
+extern void cvg_restored_chain_take_over(CvgDb *db);
+
+#endif							/* CVG_CATALOG_RESTORED_CHAIN_H */

@@ -1,0 +1,70 @@
+-- What the dump of a group with terms has besides them; see src/node/catalog/restored_chain.h.
+
+CREATE TABLE converge.restored_branches (
+    node_name text NOT NULL,
+    owns text[],                -- null for a node that is no branch
+    number int4,                -- its sequence offset, if that is known
+    total int4
+);
+COMMENT ON TABLE converge.restored_branches IS
+    'internal: the branches and sequence offsets of a dump, until this database creates a group';
+
+CREATE TABLE converge.restored_options (
+    schema_name text NOT NULL,
+    table_name text NOT NULL,
+    key_name text,              -- an index; this and the options are null for a local table
+    on_delete int2 CHECK (on_delete BETWEEN 0 AND 2),
+    granularity int2 CHECK (granularity BETWEEN 0 AND 1)
+);
+COMMENT ON TABLE converge.restored_options IS
+    'internal: the keys and options of the tables of a dump, until this database creates a group';
+
+CREATE TABLE converge.restored_blocks (
+    schema_name text NOT NULL,
+    sequence_name text NOT NULL
+);
+COMMENT ON TABLE converge.restored_blocks IS
+    'internal: the sequences of a dump with blocks of ids, until this database creates a group';
+
+-- All who may dump must be able to read what the queries below do.
+GRANT SELECT ON converge.restored_branches TO PUBLIC;
+GRANT SELECT ON converge.restored_options TO PUBLIC;
+GRANT SELECT ON converge.restored_blocks TO PUBLIC;
+GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
+GRANT SELECT (node_name, forgotten) ON converge.members TO PUBLIC;
+GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
+GRANT SELECT (node_name, number, total) ON converge.roster TO PUBLIC;
+GRANT SELECT (relid, key_index, on_delete, granularity) ON converge.replicated TO PUBLIC;
+GRANT SELECT (relid) ON converge.branch_access TO PUBLIC;
+
+-- The nodes that were not removed.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
+    'WHERE false UNION SELECT node_name, owns, number, total FROM converge.branch_values'
+    ' FULL JOIN (SELECT node_name, number, total FROM converge.own_numbers UNION'
+    '   SELECT node_name, number, total FROM converge.roster WHERE number IS NOT NULL) o'
+    '   USING (node_name)'
+    ' WHERE node_name NOT IN (SELECT node_name FROM converge.members WHERE forgotten)'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
+
+-- The tables that are local, or do not have their primary key and the default options.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
+    'WHERE false UNION SELECT n.nspname::text, t.relname::text, k.relname::text, r.on_delete,'
+    '   r.granularity'
+    ' FROM pg_catalog.pg_class t JOIN pg_catalog.pg_namespace n ON n.oid = t.relnamespace'
+    '   LEFT JOIN converge.replicated r ON r.relid = t.oid'
+    '   LEFT JOIN pg_catalog.pg_class k ON k.oid = r.key_index'
+    '   LEFT JOIN pg_catalog.pg_index i ON i.indexrelid = r.key_index'
+    ' WHERE n.nspname !~ ''^(pg_|converge(_internal)?$|information_schema$)'''
+    '   AND t.relkind IN (''r'', ''p'') AND t.relpersistence = ''p'' AND NOT t.relispartition'
+    '   AND (r.on_delete = 0 AND r.granularity = 0 AND i.indisprimary) IS NOT TRUE'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
+
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_blocks',
+    'WHERE false UNION SELECT n.nspname::text, q.relname::text'
+    ' FROM converge.shared_sequences s JOIN pg_catalog.pg_class q ON q.oid = s.sequence'
+    '   JOIN pg_catalog.pg_namespace n ON n.oid = q.relnamespace'
+    ' WHERE s.step NOT IN (1, -1)'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
