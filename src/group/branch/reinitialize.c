@@ -42,6 +42,7 @@
 #include "node/shmem/join_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
+#include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
@@ -202,6 +203,8 @@ bool
 cvg_order_has_arrived(CvgReceiver *r)
 {
 	static int64 looked_at = 0;
+	static int32 origin = 0;
+	static int64 last_seq = 0;
 	MemoryContext old;
 	bool		is_due;
 
@@ -213,9 +216,17 @@ cvg_order_has_arrived(CvgReceiver *r)
 	is_due = cvg_branch_has_order(cvg_own_branch()) && !is_joining(r->db);
 	end_step();
 
+	/* a fixed number, since a busy shop always has later entries that the office lacks */
+	if (is_due && origin != r->db->origin)
+	{
+		origin = r->db->origin;
+		last_seq = cvg_committed_seq(r->db);
+	}
+
 	/* if we have followed it, this tells the office so */
 	r->asking = true;
-	is_due = is_due && (!r->has_membership || ask(r, "").is_due);
+	is_due = is_due && (!r->has_membership ||
+						ask(r, psprintf(", \"last_seq\": " INT64_FORMAT, last_seq)).is_due);
 	r->asking = false;
 	MemoryContextSwitchTo(old);
 	return is_due;

@@ -16,6 +16,7 @@
 #include "node/catalog/roster.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
 #include "replication/reports/branch_reports.h"
@@ -94,9 +95,24 @@ compare_commands(const char *theirs)
 							cvg_array_text(texts));
 }
 
+/* Have we applied the entries in which a member, under its new replica id, hands its rows in? */
+static bool
+has_handed_in(CvgDb *db, const CvgMemberSlot *member, const char *request)
+{
+	char	   *last_seq = cvg_json_get(request, "last_seq");
+	const CvgOriginSlot *origin;
+	int64		applied;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id));
+	applied = origin != NULL ? origin->seq : 0;
+	LWLockRelease(&db->lock);
+	return applied >= member->last_seq || (last_seq != NULL && applied >= pg_strtoint64(last_seq));
+}
+
 /*
- * Take note of a branch that has followed its order.  That is recorded only once it has reported
- * under its new replica id, so that converge.wait_for_sync() goes on to wait for what it hands in.
+ * Take note of a branch that has followed its order.  That is recorded only once we have all that
+ * it hands in, since a person may then take its rows for dispensable.
  */
 static void
 note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
@@ -105,7 +121,10 @@ note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
 
 	if (cvg_member_get(db, branch->name, &member) && member.generation > 0 &&
 		cvg_json_is(request, "replica_id", member.replica_id) && cvg_takes_writes(db))
-		cvg_order_note_followed(branch->name, branch->order.ordered_at);
+	{
+		if (has_handed_in(db, &member, request))
+			cvg_order_note_followed(branch->name, branch->order.ordered_at);
+	}
 	else
 	{
 		cvg_verdicts_set(db, branch->name,

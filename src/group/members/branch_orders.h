@@ -8,6 +8,7 @@
  *
  * followed     the timestamp of the latest order that it has followed
  * replica_id   its present one
+ * last_seq     an entry under that id which is no earlier than those that it hands in.  Optional.
  * other_group  true if it has another group id, as after the office was restored from a dump
  * lost         true or false: has it run commands that the office lacks?  Optional.
  * commands     the ids of its commands and notes.  Optional.

@@ -31,6 +31,7 @@
 #include "group/members/own_group.h"
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/restored_chain.h"
@@ -613,6 +614,7 @@ open_group(const char *args, bool all_schemas)
 
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
 	cvg_restored_chain_take_over(cvg_db());
+	cvg_commands_adopt_restored();
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);

@@ -252,6 +252,33 @@ cvg_commands_note_all(void)
 				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
 }
 
+void
+cvg_commands_adopt_restored(void)
+{
+	if (!cvg_installed(CVG_CAP_BRANCHES))
+		return;
+
+	/* a restore with --disable-triggers leaves them in the first table */
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("WITH d AS (DELETE FROM converge.dumped_commands RETURNING *),"
+								 "   r AS (DELETE FROM converge.restored_commands RETURNING *)"
+								 " SELECT id, fields, fields ->> 'kind', fields -> 'facts'"
+								 " FROM (TABLE d UNION TABLE r) a"
+								 " WHERE id NOT IN (SELECT id FROM converge.commands)"
+								 " ORDER BY substring(id, ':([0-9]{1,18})$')::int8", ""))
+	{
+		if (row[2] == NULL)
+		{
+			(void) cvg_trusted_sql("INSERT INTO converge.commands SELECT * FROM"
+								   " jsonb_populate_record(NULL::converge.commands, $1::jsonb)",
+								   "s", row[1]);
+			cvg_command_set_result(row[0], NULL);
+		}
+		else if (cvg_note_row_find(row[0]) == NULL)
+			cvg_note_row_add(row[0], row[2], row[3]);
+	}
+}
+
 /* ----------------------------------------------------------------
  *		Deleting old commands
  * ----------------------------------------------------------------

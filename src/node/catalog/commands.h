@@ -111,6 +111,9 @@ extern bool cvg_command_is_settled(const char *id);
  */
 extern void cvg_commands_note_all(void);
 
+/* Store the commands and notes of a restored dump (dumped_commands.sql), without running them. */
+extern void cvg_commands_adopt_restored(void);
+
 /*
  * Return the timestamp of the oldest command that has failed or was skipped here, or PG_INT64_MAX.
  */

@@ -25,6 +25,7 @@
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
@@ -416,6 +417,11 @@ applied(CvgArrival *a, bool refused)
 	else
 		type = a->is_insert ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
 	if (w->ap->sifting)
+		return;
+
+	/* an office from a dump has inserted its commands and branches again */
+	if (w->ap->resyncing && cvg_standing(w->ap->db)->branch &&
+		cvg_slice_eq(w->rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return;
 	w->ap->counts.conflicts += type != CVG_CT_NONE;
 	if (type != CVG_CT_NONE && cvg_log_conflicts)

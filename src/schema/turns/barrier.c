@@ -17,7 +17,8 @@
  * Before step 1, the table is held as for any migration (turn.h), so that its users finish or wait.
  * The barrier only makes that hold survive a crash or a broken link.
  *
- * Branches are asked only if they may write the table, and are then never excused.
+ * Branches are asked only if they may write the table.  They are then excused only if they cannot
+ * get the request until they have joined or were reinitialized.
  *
  * A barrier is best raised before the table is locked, since the other nodes' last writes must be
  * applied here.  It lasts until the transaction ends, and serves all commands of the transaction.
@@ -78,7 +79,7 @@ typedef struct Barrier
 	bool		is_new;			/* this transaction has created the table; nobody is asked */
 	bool		complete;		/* all members have stopped their writers */
 	List	   *excused;		/* names (String) of members that need not answer: those that delay
-								 * their joins, and those that cannot have the table */
+								 * their joins, cannot have the table, or are not served */
 	List	   *replies;		/* CvgKeyReply *, one for each other member */
 	const char *failure;		/* why not all have answered, as a sentence; or NULL */
 	SubTransactionId released_in;	/* where the note that ends it was last written */
@@ -328,15 +329,36 @@ lacks_table(CvgDb *db, const char *name, Oid relid)
 								  created_here_at(db, relid));
 }
 
+/* Excuse the branches that are ahead of this node, or have never been members of its group. */
+static void
+excuse_unserved_branches(CvgDb *db, Barrier *barrier)
+{
+	int			n;
+	CvgMemberSlot *members = cvg_members_get(db, &n);
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	for (const CvgMemberSlot *m = members; m < members + n; m++)
+	{
+		if (m->branch != 0 && !is_among(barrier->excused, m->node_name) &&
+			(m->expected || (cvg_peer_get(db, m->node_name).verdicts &
+							 (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0))
+			barrier->excused = lappend(barrier->excused, makeString(pstrdup(m->node_name)));
+	}
+	MemoryContextSwitchTo(old);
+	pfree(members);
+}
+
 /*
  * Return the name of an unreachable member whose answer the barrier needs, or NULL.  Excuses those
- * that cannot have the table.
+ * that cannot have the table, or are not served.
  */
 static const char *
 find_missing(CvgDb *db, Barrier *barrier, bool or_paused)
 {
 	const char *name;
 
+	if (cvg_branches_write(barrier->relid))
+		excuse_unserved_branches(db, barrier);
 	while ((name = find_unreachable(db, barrier, or_paused)) != NULL &&
 		   !cvg_node_is_branch(name) && lacks_table(db, name, barrier->relid))
 	{

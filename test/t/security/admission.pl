@@ -79,9 +79,9 @@ is( $paris->sql(
 	join(
 		"\n",
 		map { "$_|t" }
-		  qw(awaited_nodes|0 note_shard_columns|1 note_shard_place|2 outdated_routers|0
-		  scarce_sequences|0 shard_next_id|1 survey_shards|0 tables_filled_twice|0
-		  undumped_differences|0)),
+		  qw(awaited_nodes|0 commands_to_dump|0 note_shard_columns|1 note_shard_place|2
+		  outdated_routers|0 scarce_sequences|0 shard_next_id|1 survey_shards|0
+		  tables_filled_twice|0 undumped_differences|0)),
 	'only the known functions run with the rights of their owner');
 my @calls = split /\n/, $paris->sql(<<"SQL");
 SELECT format('%s converge.%I(%L::bytea)', CASE prokind

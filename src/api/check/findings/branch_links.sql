@@ -46,7 +46,9 @@ SELECT 'fail' AS level,
         AS finding,
     format('Repeat the lost migrations on node "%s". If they were a mistake, call '
         'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
-        'rows, and then rebuild each branch from an empty database. ', v.office)
+        'rows. If converge.stuck_entries then names a missing column, add it there for now. '
+        'Rebuild each branch from an empty database, but only when converge.branches there shows '
+        'it as active. ', v.office)
         || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || c.command, ''
                 ORDER BY array_position(o.lost_commands, c.id))
             FROM converge.own_order o JOIN converge.commands c ON c.id = ANY (o.lost_commands)
