@@ -170,6 +170,7 @@ list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, Strin
 static const char *
 find_order(CvgDb *db)
 {
+	cvg_terms_refresh();
 	foreach_ptr(CvgBranch, branch, cvg_branches())
 	{
 		const CvgMemberSlot *m;
