@@ -122,16 +122,15 @@ note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
 	if (cvg_member_get(db, branch->name, &member) && member.generation > 0 &&
 		cvg_json_is(request, "replica_id", member.replica_id) && cvg_takes_writes(db))
 	{
-		if (has_handed_in(db, &member, request))
-			cvg_order_note_followed(branch->name, branch->order.ordered_at);
+		if (!has_handed_in(db, &member, request))
+			return;
+		cvg_order_note_followed(branch->name, branch->order.ordered_at);
 	}
-	else
-	{
-		cvg_verdicts_set(db, branch->name,
-						 CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICTS_OF_SERVING,
-						 false);
-		cvg_stuck_forget(db, branch->name);
-	}
+
+	/* what we hold against it is about its former replica id */
+	cvg_verdicts_set(db, branch->name,
+					 CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICTS_OF_SERVING, false);
+	cvg_stuck_forget(db, branch->name);
 }
 
 char *
