@@ -8,13 +8,13 @@
 # entered in a ledger, with which Chains::Judge compares the nodes in the end.
 #
 # A branch learns of new terms late.  So a write must succeed if the terms of the branch's last sync
-# allow it, and must fail if the newest forbid it.  That relies on terms that only grow, as does the
-# search for secrets, which is made before each change of the terms.
+# and the newest allow it, and must fail if both forbid it.  The search for secrets is made before
+# each change of the terms, and passes what a branch could ever read.
 package Chains;
 
 use strict;
 use warnings;
-use parent 'Configured';
+use parent qw(Configured Chains::Recovery);
 use Chains::Judge;
 use Chains::Schema;
 use Chains::Secrets;
@@ -37,9 +37,10 @@ sub new
 	return bless {
 		history => $name,
 		folder => PostgreSQL::Test::Utils::tempdir_short(),
+		number => 0,
 		terms => Chains::Terms->new,
 		(map { $_ => [] } qw(offices branches ledger wrong)),
-		map { $_ => {} } qw(known backups seen counts)
+		map { $_ => {} } qw(known full backups seen counts)
 	}, $class;
 }
 
@@ -75,7 +76,7 @@ sub live
 		1;
 	} or $self->fault("$self->{step}: $@", eval { Chains::Judge::health($self) });
 	Psql::disconnect();
-	for my $server (map { $self->{$_} } $self->offices, $self->branches)
+	for my $server (map { $self->{$_} // () } $self->offices, $self->branches, 'standby')
 	{
 		$server->stop('immediate');
 		remove_tree($server->data_dir) if !@{ $self->{wrong} };
@@ -116,22 +117,31 @@ sub proxy
 	return $proxy->{out} =~ /^ok/ || die "proxy: $command: $proxy->{out}\n";
 }
 
+# Returns the address of a server by way of a new link of the proxy.
+sub line_to
+{
+	my ($self, $server, $link) = @_;
+	my ($folder, $port) = ($self->{folder}, ++$last_port);
+	$self->proxy(sprintf "link $link $folder/.s.PGSQL.$port %s/.s.PGSQL.%d",
+		$server->host, $server->port);
+	return "host=$folder port=$port";
+}
+
 # Returns the item by which a branch reaches an office, over a link that is recorded.
 sub link_to
 {
 	my ($self, $branch, $office) = @_;
-	my ($folder, $port, $server) = ($self->{folder}, ++$last_port, $self->{$office});
-	$self->proxy(sprintf "link $branch>$office $folder/.s.PGSQL.$port %s/.s.PGSQL.%d",
-		$server->host, $server->port);
-	$self->proxy("record $branch>$office $folder/$branch.from.$office");
-	return "$office=host=$folder port=$port dbname=shop user=$branch";
+	my $address = $self->line_to($self->{$office}, "$branch>$office");
+	$self->proxy("record $branch>$office $self->{folder}/$branch.from.$office");
+	return "$office=$address dbname=shop user=$branch";
 }
 
 sub list_members
 {
 	my ($self) = @_;
-	$self->configure($_, [ $self->offices, map { "$_=branch user=$_" } $self->branches ])
-	  for $self->offices;
+	my @shops =
+	  map { "$_=" . ($self->{full}{$_} ? 'inbound' : 'branch') . " user=$_" } $self->branches;
+	$self->configure($_, [ $self->offices, @shops ]) for $self->offices;
 	return;
 }
 
@@ -152,11 +162,16 @@ sub do_found
 sub do_open
 {
 	my ($self, %value) = @_;
-	my @names = sort keys %value;
+	$self->do_values('office', $_, $value{$_}) for sort keys %value;
+	return $self->join_shops(sort keys %value);
+}
+
+sub join_shops
+{
+	my ($self, @names) = @_;
 	for my $name (@names)
 	{
 		$self->node($_)->sql("CREATE ROLE $name LOGIN") for $self->offices;
-		$self->do_values('office', $name, $value{$name});
 		$self->add($name);
 		push @{ $self->{branches} }, $name;
 	}
@@ -166,7 +181,7 @@ sub do_open
 		$self->configure($name,
 			[ "$name=inbound user=$name", map { $self->link_to($name, $_) } $self->offices ]);
 		$self->node($name)->sql("CREATE ROLE $name LOGIN; CREATE EXTENSION pg_converge");
-		$self->{known}{$name} = $self->terms->copy;
+		$self->{known}{$name} = $self->terms->copy if !$self->{full}{$name};
 	}
 	$self->node($_)->wait_joined for @names;
 	return;
@@ -270,19 +285,21 @@ sub do_sync
 	for my $name ($self->branches)
 	{
 		$self->node($name)->wait_synced;
-		$self->{known}{$name} = $self->terms->copy;
+		$self->{known}{$name} = $self->terms->copy if !$self->{full}{$name};
 	}
+	$self->{synced} = $self->{number};
 	return;
 }
 
 # --- terms and migrations ---------------------------------------------------------------------
 
-# Runs a transaction as the owner, while the offices are in sync.
+# Runs a transaction as the owner, while the offices are in sync.  It may have an entry in the ledger.
 sub migrate
 {
-	my ($self, $office, $sql) = @_;
+	my ($self, $office, $sql, $entry) = @_;
 	$self->sync_offices;
-	my $printed = $self->node($office)->as_owner->sql("BEGIN; $sql; COMMIT");
+	my $printed = $self->node($office)->as_owner->sql($sql = "BEGIN; $sql; COMMIT");
+	push @{ $self->{saved}{calls} }, [ $sql, $entry ] if $self->{saved};
 	$self->sync_offices;
 	return grep { length } split /\n/, $printed;
 }
@@ -311,7 +328,9 @@ sub do_values
 	$self->search_wire($branch) if $self->is_branch($branch);
 	$self->terms->set_values($branch, @values);
 	$self->sync_offices;
-	$self->node($office)->sql("SELECT converge.add_branch('$branch', '{${\ join ',', @values }}')");
+	my $sql = "SELECT converge.add_branch('$branch', '{${\ join ',', @values }}')";
+	$self->node($office)->sql($sql);
+	push @{ $self->{saved}{calls} }, [ $sql, undef, 'as superuser' ] if $self->{saved};
 	return $self->sync_offices;
 }
 
@@ -322,7 +341,7 @@ sub do_migrate
 	my $entry = $self->new_entry($office, $action, $table, 7);
 	my $sql = $Chains::Schema::MIGRATIONS{$kind} =~ s/@/$table/gr =~ s/#/$self->{number}/gr;
 	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table';
-	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}") ];
+	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}", $entry) ];
 	push @{ $self->{ledger} }, $entry;
 	$self->{counts}{migrations}++;
 	return;
@@ -335,7 +354,7 @@ sub new_entry
 {
 	my ($self, $name, $action, $table, $shop) = @_;
 	my $token = "t$self->{number}";
-	my ($own) = $self->is_branch($name) ? $self->terms->owned($name) : $shop;
+	my ($own) = ($self->terms->owned($name), $shop);
 	return {
 		%$self{qw(step number)},
 		node => $name,
@@ -356,7 +375,7 @@ sub outcomes
 		my ($terms) = @_;
 		return all { $terms->allow($name, $action, $table, $_) } @shops;
 	};
-	return $allow->($self->terms) ? 'written' : (), $allow->($known) ? () : '42501',
+	return (map { $allow->($_) ? 'written' : '42501' } $self->terms, $known),
 	  $known->has_table($table) ? () : '42P01';
 }
 
@@ -369,7 +388,7 @@ sub do_write
 
 	# a write that is refused would leave its marker on the branch's disk
 	$sql =~ s/secret\(/concat(/g
-	  if $self->is_branch($name) && !$self->terms->allow($name, 'read', $table, $shops[0]);
+	  if $self->terms->owned($name) && !$self->terms->allow($name, 'read', $table, $shops[0]);
 
 	# the variable has the SQLSTATE of the write, and a failed transaction ends with a rollback
 	my (undef, $out, $error) = $self->node($name)->as_owner->try(
@@ -425,14 +444,21 @@ sub lose_since
 	return;
 }
 
+# Replaces the files of a stopped server with its backup.
+sub put_back
+{
+	my ($self, $name) = @_;
+	remove_tree(my $data = $self->{$name}->data_dir);
+	PostgreSQL::Test::Utils::system_or_bail(qw(cp -a), "$self->{folder}/$name.backup", $data);
+	return;
+}
+
 # As the manual says, the application returns when the branch is in sync.
 sub do_restore
 {
 	my ($self, $name) = @_;
-	my $data = $self->{$name}->data_dir;
 	$self->lose_since($name, $self->{backups}{$name});
-	remove_tree($data);
-	PostgreSQL::Test::Utils::system_or_bail(qw(cp -a), "$self->{folder}/$name.backup", $data);
+	$self->put_back($name);
 	return $self->do_sync;
 }
 
@@ -464,17 +490,19 @@ sub do_rebuild
 
 # --- judging ----------------------------------------------------------------------------------
 
-# Reports the markers that a branch may not read, and counts the others.
+# Reports the markers that a branch could never read, and counts the others.  A former full shop has
+# been sent all, and its files keep that until they are overwritten.
 sub judge_markers
 {
 	my ($self, $name, $place, @markers) = @_;
+	return if exists $self->{full}{$name} && $place =~ /traffic|files/;
 	for my $marker (@markers)
 	{
 		my ($table, $shop, $flood) = split ' ', $marker;
 		next if $self->{seen}{$name}{$place}{$marker}++;
 		$self->{counts}{ ($flood ? 'own markers of floods' : 'own markers') . " in $place" }++,
 		  next
-		  if $self->terms->allow($name, 'read', $table, $shop);
+		  if $self->terms->could_read($name, $table, $shop);
 		$self->fault("$name has a secret of \"$marker\" in $place");
 	}
 	return;
@@ -496,9 +524,13 @@ sub search_secrets
 	$node->sql('CHECKPOINT');
 	$self->search_wire($name);
 	$self->judge_markers($name, 'its files', Chains::Secrets::in_files($node));
-	$self->judge_markers($name, 'its records', Chains::Secrets::in_records($node));
+
+	# a former full shop keeps the keys of removed rows until their states are packed again
+	my @except = exists $self->{full}{$name} ? qw(states state_packs) : ();
+	$self->judge_markers($name, 'its records', Chains::Secrets::in_records($node, @except));
 	$self->fault("the search does not find the stock of $name in $_")
-	  for grep { !$self->{seen}{$name}{$_}{"stock $own"} } 'its traffic', 'its files';
+	  for grep { !exists $self->{full}{$name} && !$self->{seen}{$name}{$_}{"stock $own"} }
+	  'its traffic', 'its files';
 	return;
 }
 

@@ -10,6 +10,10 @@ package Configured;
 use strict;
 use warnings;
 use Converge;
+use Release;
+
+# If this is a result of Converge::built_release(), new servers begin with that release.
+our $RELEASE;
 
 sub new
 {
@@ -22,7 +26,8 @@ sub new
 sub add
 {
 	my ($self, $name) = @_;
-	my $server = $self->{$name} = Converge::new_server($name);
+	my $server = $self->{$name} = Converge::new_server($name,
+		$RELEASE ? (cluster => { install_path => Release::copy($RELEASE) }) : ());
 	$server->start;
 	Converge::create_roles($server);
 	$self->create_database($name);

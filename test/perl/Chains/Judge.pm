@@ -52,7 +52,7 @@ sub subsets
 	return @wrong;
 }
 
-# Returns the entries of the ledger that have reached the office.  Their receipts tell.
+# Returns the entries of the ledger whose receipts have reached the office.
 sub arrived
 {
 	my ($chain) = @_;
@@ -70,10 +70,12 @@ sub transactions
 }
 
 # Is a row with this past there?  Returns undef if that depends on what was concurrent: a move
-# undoes a delete, and so may an update, unless the delete wins.
+# undoes a delete, and so may an update, unless the delete wins.  A restored office gets back only
+# some of its own writes.
 sub is_expected
 {
 	my ($did, $delete_wins) = @_;
+	return if $did->{in_doubt};
 	return 1 if !$did->{delete} && !$did->{migrate};
 	return $did->{move} || $did->{update} && !($delete_wins && $did->{delete}) ? undef : 0;
 }
@@ -83,12 +85,13 @@ sub ledger
 {
 	my ($chain) = @_;
 	my (%did, %count, @wrong);
-	for my $entry (arrived($chain))
+	for my $entry (grep { !$_->{refused} } arrived($chain), grep { $_->{in_doubt} } $chain->ledger)
 	{
+		my $action = $entry->{in_doubt} ? 'in_doubt' : $entry->{action};
 		my @tables = ($entry->{table}, $entry->{table} eq 'sale' ? 'line' : ());
 		for my $table (@tables)
 		{
-			$did{"$table $_"}{ $entry->{action} } = 1 for @{ $entry->{rows} };
+			$did{"$table $_"}{$action} = 1 for @{ $entry->{rows} };
 		}
 	}
 	$count{ join ' ', (split)[ 0, 2 ] }++
@@ -114,7 +117,7 @@ sub counters
 	my ($chain) = @_;
 	my %added = map { $_ => [] } @Chains::Schema::SHOPS;
 	push @{ $added{ $_->{shop} } }, $_->{token}
-	  for grep { $_->{action} eq 'count' && @{ $_->{rows} } } arrived($chain);
+	  for grep { $_->{action} eq 'count' && @{ $_->{rows} } && !$_->{refused} } arrived($chain);
 	my @have = lines(
 		$chain->node('office'), q{SELECT shop, n,
 		array_to_string(ARRAY(SELECT unnest(tags) ORDER BY 1), ' ')

@@ -5,6 +5,7 @@ package Chains::Plan;
 use strict;
 use warnings;
 use Chains::Schema;
+use List::Util qw(shuffle);
 
 our %FIRST_VALUE = (leeds => 7, york => 8, bath => 9);
 my @BRANCHES = sort keys %FIRST_VALUE;
@@ -26,14 +27,16 @@ sub table
 sub one_write
 {
 	my ($self) = @_;
-	my $node = pick(@BRANCHES, $self->office, $self->office);
+	my $node =
+	  pick($self->{writers} ? @{ $self->{writers} } : (@BRANCHES, $self->office, $self->office));
 	my $owns = $self->{owns}{$node};
 	my $shop = $owns && rand() < 0.8 ? pick(@$owns) : pick(shop(), 7 .. 9);
 	my ($action, $table) =
 	  (pick(qw(insert insert insert update update delete count move)), $self->table);
 	return "write $node count stock $shop" if $action eq 'count';
 	return "write office move ${\ pick(qw(sale visit card)) } $shop ${\ shop() }"
-	  if $action eq 'move';
+	  if $action eq 'move' && !$self->{writers};
+	$action = 'update' if $action eq 'move';
 	$action = 'insert' if "$action $table" eq 'update remark';
 	return "write $node $action $table $shop";
 }
@@ -42,6 +45,14 @@ sub writes
 {
 	my ($self) = @_;
 	return map { $self->one_write } 0 .. 3 + rand 8;
+}
+
+# Returns writes of only these nodes.
+sub writes_at
+{
+	my ($self, @nodes) = @_;
+	local $self->{writers} = \@nodes;
+	return $self->writes;
 }
 
 sub flood
@@ -104,6 +115,61 @@ sub restore
 	  "restore $branch";
 }
 
+# The office makes only such writes as a branch can bring back.  With a second office, which has the
+# migrations, it cannot be restored from a dump.
+sub lost_office
+{
+	my ($self) = @_;
+	my $is_alone = @{ $self->{offices} } == 1;
+	my $sales = sub {
+		return $self->writes_at(@BRANCHES), map {
+			'write office '
+			  . pick('insert sale', 'delete sale', 'update visit', 'count stock') . " $_"
+		} 7 .. 9;
+	};
+	return 'save_office ' . ($is_alone ? pick(qw(backup dump)) : 'backup'), $sales->(),
+	  $is_alone ? $self->change : 'part', $sales->(), pick('sync', $self->outage), $sales->(),
+	  'restore_office', $self->writes_at(@BRANCHES), 'repeat', 'reinitialize';
+}
+
+# A value, or the right to write a table, is taken away while the branches are cut off.
+sub less_access
+{
+	my ($self) = @_;
+	my ($branch, $office) = (branch(), $self->office);
+	my $value = pick(10, 11);
+	my @steps = (
+		"values $office $branch $FIRST_VALUE{$branch} $value",
+		"access $office customer all all deletes",
+		'sync',
+		(map { "cut $_" } @BRANCHES),
+		$self->writes,
+		"write $branch insert sale $value",
+		"write $branch count stock $value",
+		"write ${\ branch() } ${\ pick(qw(insert update)) } customer 7");
+	$self->{owns}{$branch} = [ $FIRST_VALUE{$branch} ];
+	$self->{level}{customer} = 0;
+	return @steps, "values $office $branch $FIRST_VALUE{$branch}",
+	  "access $office customer all none", $self->writes, 'reinitialize';
+}
+
+sub failover
+{
+	my ($self) = @_;
+	return 'mend', 'standby', $self->writes, 'lag', $self->writes_at(@BRANCHES), 'failover';
+}
+
+sub conversion
+{
+	my ($self) = @_;
+	return if $self->{owns}{hull};
+	$self->{owns}{hull} = [10];
+	return 'open_full hull 10', $self->writes_at('hull', @BRANCHES), 'hold hull',
+	  $self->writes_at('hull'), 'convert hull';
+}
+
+sub comparison { return 'spoil ' . branch() }
+
 # A weight, and a function that returns steps.
 my @EPISODES = (
 	[ 4, \&outage ],
@@ -118,8 +184,9 @@ my @EPISODES = (
 	[ 3, \&more_access ],
 	[ 2, \&more_values ],
 	[ 2, \&restore ]);
+my @RECOVERIES = (\&lost_office, \&less_access, \&failover, \&conversion, \&comparison);
 
-# Returns the steps of so many episodes.  A history with an even seed has two offices.
+# Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an even seed has two offices.
 sub steps
 {
 	my ($seed, $length) = @_;
@@ -131,9 +198,10 @@ sub steps
 	  },
 	  __PACKAGE__;
 	my @episodes = map { ($_->[1]) x $_->[0] } @EPISODES;
+	my @recoveries = map { shuffle(@RECOVERIES, \&lost_office) } 1 .. $length;
 	return "found @{ $self->{offices} }", (map { $self->writes } 1 .. 3),
 	  join(' ', 'open', %FIRST_VALUE{@BRANCHES}), (map { $self->writes } 1 .. 3),
-	  map { (pick(@episodes)->($self), $self->writes) } 1 .. $length;
+	  map { (($_ % 4 ? pick(@episodes) : shift @recoveries)->($self), $self->writes) } 1 .. $length;
 }
 
 1;

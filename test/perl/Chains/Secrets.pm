@@ -83,13 +83,15 @@ sub in_files
 	return in_text($found);
 }
 
-# Searches the extension's own tables: the change log, tombstones, quarantine, conflicts and others.
+# Searches the extension's own tables: the change log, tombstones, quarantine, conflicts and others,
+# except for those that are named.
 sub in_records
 {
-	my ($node) = @_;
+	my ($node, @except) = @_;
 	my $queries = $node->sql(
-		q{SELECT format('TABLE ONLY %s;', oid::regclass) FROM pg_class
-		WHERE relnamespace = 'converge'::regnamespace AND relkind = 'r'});
+		qq{SELECT format('TABLE ONLY %s;', oid::regclass) FROM pg_class
+		WHERE relnamespace = 'converge'::regnamespace AND relkind = 'r'
+		AND relname <> ALL ('{${\ join ',', @except }}')});
 	return in_text($node->sql("$queries SELECT * FROM converge.check()"));
 }
 

@@ -13,12 +13,13 @@ sub new { my ($class) = @_; return bless { access => {}, owns => {} }, $class }
 sub copy { my ($self) = @_; return dclone($self) }
 sub tables { my ($self) = @_; my @names = sort keys %{ $self->{access} }; return @names }
 sub has_table { my ($self, $table) = @_; return exists $self->{access}{$table} }
-sub owned { my ($self, $branch) = @_; return @{ $self->{owns}{$branch} } }
+sub owned { my ($self, $branch) = @_; return @{ $self->{owns}{$branch} // [] } }
 
 sub set_values
 {
 	my ($self, $branch, @values) = @_;
 	$self->{owns}{$branch} = \@values;
+	$self->{has_owned}{$branch}{$_} = 1 for @values;
 	return;
 }
 
@@ -44,6 +45,14 @@ sub allow
 	my $reach = $access->{ $action eq 'read' ? 'read' : 'write' };
 	return 0 if $action eq 'delete' && !$access->{deletes};
 	return $reach eq 'all' || $reach eq 'own' && any { $_ == $shop } $self->owned($branch);
+}
+
+# May a branch read a row of this shop, or could it before it lost a value?
+sub could_read
+{
+	my ($self, $branch, $table, $shop) = @_;
+	local $self->{owns}{$branch} = [ keys %{ $self->{has_owned}{$branch} } ];
+	return $self->allow($branch, 'read', $table, $shop);
 }
 
 1;

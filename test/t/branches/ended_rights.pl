@@ -100,6 +100,10 @@ $office->fails_ok(
 	'55000',
 	qr/cannot make node "office" a branch/,
 	'an office stays one');
+$office->sql(q{SELECT converge.set_voters('{bath}')});
+$office->fails_ok(q{SELECT converge.add_branch('bath', '{9}')},
+	'55000', qr/is a voter/, 'a voter is refused');
+$office->sql(q{SELECT converge.set_voters('{office}')});
 $bath->sql(q{INSERT INTO seat VALUES (1, converge.bcounter_plus('0', 5))});
 $chain->sync;
 $office->fails_ok(
@@ -145,5 +149,18 @@ is( $bath->sql(
 	0,
 	'no table has a row of another shop');
 $bath->fails_ok(q{INSERT INTO sale VALUES (51, 8)}, '42501', qr/branch/, 'it writes only its own');
+
+# --- the last replica id ---
+$office->sql(
+	q{INSERT INTO converge.origins SELECT 2000 + i, 'gone~' || i, 0
+	FROM generate_series(1, 1023 - (SELECT count(*) FROM converge.origins)) i});
+$office->server->restart;
+$office->wait_ready;
+$office->fails_ok(
+	'SELECT converge.reinitialize_branches()',
+	'54000',
+	qr/takes 2 of the group's 1024 replica ids, and 1 are left/,
+	'two branches need two ids');
+$office->runs_ok(q{SELECT converge.reinitialize_branches('{bath}')}, 'one branch needs one');
 
 done_testing();

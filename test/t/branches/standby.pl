@@ -13,17 +13,7 @@ my ($office, $leeds, $york) = map { $chain->node($_) } qw(office leeds york);
 my $waiter = q{FROM pg_stat_activity WHERE backend_type = 'pg_converge standby waiter'};
 is($office->sql("SELECT count(*) $waiter"), 0, 'without a standby, nobody waits for one');
 
-my $primary = $office->server;
-my $standby = PostgreSQL::Test::Cluster->new('standby');
-my $line = "$chain->{folder}/.s.PGSQL.40999";
-$primary->backup('standby');
-$standby->init_from_backup($primary, 'standby', has_streaming => 1);
-$chain->proxy(sprintf "link wal $line %s/.s.PGSQL.%d", $primary->host, $primary->port);
-$standby->append_conf('postgresql.conf', "primary_conninfo = 'host=$chain->{folder} port=40999'");
-$standby->start;
-$primary->append_conf('postgresql.conf', "synchronous_standby_names = '*'");
-$primary->reload;
-$office->wait_for('SELECT sync_state FROM pg_stat_replication', 'sync');
+$chain->do_standby;
 
 # Each branch reads the other's stock, and so has rows of all three nodes.  That takes a copy.
 $chain->migrate('office', $chain->access_call(qw(stock all own)));
@@ -35,7 +25,7 @@ my $stock = 'SELECT n FROM stock WHERE shop';
 ok($leeds->happens("SELECT ($stock = 8) > 50 AND ($stock = 9) > 50"), 'changes flow under load');
 
 # The standby gets nothing more.  Apply does not wait for it, so the office may get this change.
-$chain->proxy('hang wal');
+$chain->do_lag;
 $york->sql('UPDATE stock SET amount = 99 WHERE shop = 8');
 ok($office->happens("SELECT wait_event $waiter", 'SyncRep', 20), 'a worker waits for the standby');
 $office->sql("SELECT pg_cancel_backend(pid) $waiter");
@@ -50,16 +40,8 @@ is($leeds->sql(q{SELECT count(*) FROM stock WHERE amount = 99}),
 	0, 'and gets nothing that the standby lacks')
   or die "the branch would stay ahead\n";
 
-# The standby takes over, at the address of its primary.
-$primary->stop('immediate');
-$chain->proxy('cut wal');
-$standby->promote;
-my ($new, $old) = map { $_->host . '/.s.PGSQL.' . $_->port } $standby, $primary;
-unlink $old;
-symlink $new, $old or die "symlink: $!";
-$chain->{office} = $standby;
+$chain->do_failover;
 $office = $chain->node('office');
-$office->wait_ready;
 $tills->start($office, 9);
 my $before = $office->sql("$stock = 9");
 ok($_->happens("SELECT ($stock = 9) > $before"), $_->name . ' follows the new office')
@@ -67,7 +49,7 @@ ok($_->happens("SELECT ($stock = 9) > $before"), $_->name . ' follows the new of
 $tills->stop;
 $chain->do_sync;
 $tills->arrived_ok($office);
-unlike(slurp_file($standby->logfile), qr/is ahead of/, 'no branch was ever ahead');
+unlike(slurp_file($office->server->logfile), qr/is ahead of/, 'no branch was ever ahead');
 my $all = q{SELECT string_agg(n::text, ' ' ORDER BY shop) FROM stock};
 ok($_->happens($all, $office->sql($all)), $_->name . ' has the same counts') for $leeds, $york;
 is($office->sql('SELECT DISTINCT state FROM converge.branches'), 'active', 'all are active');

@@ -1,7 +1,7 @@
 # The till of a branch, and what must hold for it in the end.
 #
-# A branch owns the shop number 7.  It writes only its own purchases, and reads the tables that most
-# migrations change.  Its office enters purchases of another shop.
+# A branch owns the shop number 7, and at times others.  It writes only its own purchases, and reads
+# the tables that most migrations change.  Its office enters purchases of the shop 8.
 package Years::Branch;
 
 use strict;
@@ -40,7 +40,8 @@ sub work
 	my ($site) = @_;
 	for my $branch (grep { !$_->{owes} } branches($site))
 	{
-		sell($site, $branch, 7);
+		my $owns = $branch->{owns};
+		sell($site, $branch, $owns->[ $branch->{turns}++ % @$owns ]);
 		sell($site, $branch->{office}, 8);
 	}
 	return;
@@ -57,7 +58,8 @@ sub rows
 		'event t', 'tally t', "purchase t WHERE $condition");
 }
 
-# A branch has exactly its subset, and its office has all confirmed sales.
+# A branch has exactly its subset, and its office has all confirmed sales.  A sale of a value that
+# the branch no longer owns may be in its losses instead.
 sub faults
 {
 	my ($site) = @_;
@@ -73,6 +75,9 @@ sub faults
 		  grep { $site->value($branch, "SELECT count(*) FROM $_") } qw(mark orders person);
 
 		my %there = map { $_ => 1 } $site->column($office, 'SELECT token FROM purchase');
+		$there{$_} = 1 for $site->column(
+			$branch, q{SELECT lost ->> 'token' FROM converge.losses
+			WHERE kind = 'refused' AND lost ->> 'shop' <> '7'});
 		my @sold = grep { $_->{sale} && $_->{node} == $branch && $_->{status} eq 'ok' }
 		  $site->{clients}->tasks;
 		push @faults, @sold ? () : "$name has sold nothing",

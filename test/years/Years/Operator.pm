@@ -387,6 +387,15 @@ sub do_promote
 	$site->let_time_pass for 1, 2;
 	if (my $why = $self->destroy($node)) { return $why }
 	$site->run_root('mv', "$node->{dir}/standby", $node->{data});
+	return $self->do_failover($node);
+}
+
+# The server's files serve as a standby that has all of its WAL, as a synchronous one does.
+sub do_failover
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	$site->stop($node, 'immediate');
 	$site->run_root('touch', "$node->{data}/standby.signal");
 	$site->start($node);
 	$site->sql($node, 'SELECT pg_promote()');
@@ -553,19 +562,23 @@ sub do_inbound
 	return $self->await_call($node);
 }
 
-# A branch joins that holds only some rows (Branch.pm).  A history has at most one.
+# A branch joins that holds only some rows (Branch.pm).  A history has at most one.  With the word
+# "full", it holds all rows until the step "convert".
 sub do_branch
 {
-	my ($self, $name, $office) = @_;
+	my ($self, $name, $office, $full) = @_;
 	my $site = $self->{site};
 	return 'the group was made by calls' if !$self->{by_settings};
 	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
 	$site->sql($_, 'CREATE ROLE till LOGIN') for $site->present;
 	$site->sql($office, $Years::Branch::TERMS, user => 'app');
-	$site->sql($office, "SELECT converge.add_branch('$name', '{7}')");
+	$site->sql($office, "SELECT converge.add_branch('$name', '{7}')") if !$full;
+	$self->set_rights($office, 'manual') if $full;
 	my $node = $self->new_node(
 		$name,
 		kind => 'branch',
+		full => $full,
+		owns => [7],
 		owes => 'join',
 		member => $office,
 		office => $office);
@@ -574,6 +587,74 @@ sub do_branch
 	push @{ $office->{listed} }, $node;
 	$site->configure($office);
 	return $self->await_call($node);
+}
+
+# A shop that has got rights of a bounded counter could not become a branch.
+sub set_rights
+{
+	my ($self, $node, $strategy) = @_;
+	$self->{site}
+	  ->sql($node, "SELECT converge.set_strategy('$_', 'free', '$strategy')", user => 'app')
+	  for qw(offer concert);
+	return;
+}
+
+sub await_reinitialized
+{
+	my ($self, $branch) = @_;
+	my $site = $self->{site};
+	my $is_done = q{SELECT FROM converge.branches WHERE state = 'active'};
+	$site->wait_for($self->{patience},
+		sub { ($site->value($branch->{office}, "SELECT EXISTS ($is_done)") // '') eq 't' })
+	  or die "$branch->{name} is not reinitialized\n";
+	return;
+}
+
+sub do_reinitialize
+{
+	my ($self, $branch) = @_;
+	return 'not at work' if !at_work($branch, $branch->{office});
+	$self->{site}->sql($branch->{office}, 'SELECT converge.reinitialize_branches()');
+	return $self->await_reinitialized($branch);
+}
+
+sub do_convert
+{
+	my ($self, $shop) = @_;
+	my $office = $shop->{office};
+	return 'not at work' if !at_work($shop, $office);
+	$self->{site}->sql($office, "SELECT converge.add_branch('$shop->{name}', '{7}')");
+	delete $shop->{full};
+	$self->{site}->configure($office);
+	$self->await_reinitialized($shop);
+	return $self->set_rights($office, 'balanced');
+}
+
+# The till uses a new value once the branch has heard of it.
+sub do_owns
+{
+	my ($self, $branch, @values) = @_;
+	my $site = $self->{site};
+	$site->sql($branch->{office},
+		"SELECT converge.add_branch('$branch->{name}', '{${\ join ',', @values }}')");
+	$site->sql($branch, 'SELECT converge.wait_for_sync()') if @values > @{ $branch->{owns} };
+	$branch->{owns} = \@values;
+	return;
+}
+
+# A branch loses a row behind the extension's back, and the operator runs what check() prints.
+sub do_spoil
+{
+	my ($self, $branch) = @_;
+	my ($site, $office) = ($self->{site}, $branch->{office});
+	my $advice = q{SELECT command FROM converge.diagnostics WHERE code = 'branch_differs'};
+	$site->sql(
+		$branch, q{SET converge.always_capture = off; SET session_replication_role = replica;
+		DELETE FROM purchase WHERE id = (SELECT min(id) FROM purchase)});
+	$site->wait_for(2 * $self->{patience}, sub { $site->value($office, $advice) })
+	  or die "the difference of $branch->{name} is not reported\n";
+	$site->sql($office, $site->value($office, $advice));
+	return $self->await_reinitialized($branch);
 }
 
 # Before a node goes, the others become the voters if it is one.

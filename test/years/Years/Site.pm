@@ -9,6 +9,7 @@
 #	stops, started_at     how often its server has been stopped, and when it was last started
 #	gone      it has left, or is lost for good
 #	kind      full, witness, inbound or branch; the last two have an office
+#	owns      the values of a branch; full: it has yet to become one
 #	owes      the call that it has yet to finish: join, leave, or sync after a restore
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
@@ -153,7 +154,7 @@ sub configure
 	return if !$node->{listed};
 	my %roles = (inbound => 'courier', branch => 'till');
 	my $role = $roles{ $node->{kind} };
-	my $word = sub { $_[0] == $node ? 'inbound' : $_[0]{kind} };
+	my $word = sub { $_[0] == $node || $_[0]{full} ? 'inbound' : $_[0]{kind} };
 	my $peers = join ', ', map {
 		"$_->{name}="
 		  . ($_->{office} ? $word->($_) . " user=$roles{ $_->{kind} }" : $self->conninfo($_, $role))
