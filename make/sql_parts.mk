@@ -74,6 +74,7 @@ SQL_PARTS += src/node/catalog/restored_chain.sql
 SQL_PARTS += src/api/group/auto_join.sql
 SQL_PARTS += src/api/group/branch_states.sql
 SQL_PARTS += src/api/group/branches.sql
+SQL_PARTS += src/group/members/dumped_horizons.sql
 SQL_PARTS += src/api/check/id_shares.sql
 SQL_PARTS += src/api/mend/mend.sql
 SQL_PARTS += src/api/check/losses.sql

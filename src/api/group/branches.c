@@ -127,7 +127,8 @@ find_objection(CvgDb *db, const char *name)
 		cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1 AND voter", "s", name) > 0)
 		return "The node is a voter. Choose other voters with converge.set_voters() first.";
 	if (holds_rights(name))
-		return "The node holds rights of a bounded counter. Transfer them to an office first.";
+		return "The node holds rights of a bounded counter. Transfer them to an office first, "
+			"while their column has the strategy \"manual\".";
 	return NULL;
 }
 

@@ -107,11 +107,15 @@ static bool
 hands_in_row(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 {
 	HandIn	   *h = arg;
-	const CvgDescriptor *desc = cvg_row_scan_descriptor(scan);
-	CvgRule		rule = cvg_branch_rule(h->rs->db->node_name, desc);
-	CvgRowFate	fate = cvg_row_fate(&h->core, &rule, cvg_row_scan_key(scan), row->state,
-									desc->on_delete);
+	const CvgDescriptor *desc;
+	CvgRule		rule;
+	CvgRowFate	fate;
 
+	/* a new office may never have had the columns of an old tombstone */
+	cvg_row_scan_ignore_old_values(scan);
+	desc = cvg_row_scan_descriptor(scan);
+	rule = cvg_branch_rule(h->rs->db->node_name, desc);
+	fate = cvg_row_fate(&h->core, &rule, cvg_row_scan_key(scan), row->state, desc->on_delete);
 	if (fate == CVG_FATE_LOST)
 		record_loss(scan, row);
 	if (fate == CVG_FATE_HANDED_IN)
@@ -170,11 +174,31 @@ promised_tables(const char *peer)
 	return tables;
 }
 
+/*
+ * Raise the horizons to those of the dump from which the office comes (dumped_horizons.h), if any.
+ */
+static void
+count_dumped_writes(HandIn *h)
+{
+	char	   *text = cvg_json_get(h->answer, "dumped");
+	CvgBuf		dumped = cvg_new_buf();
+	CvgBuf		both = cvg_new_buf();
+
+	if (text == NULL)
+		return;
+	cvg_check_message(cvg_vclock_parse(text, &dumped, NULL), h->rs->peer, "horizon");
+	cvg_check_message(cvg_vclock_join(h->core.horizons, cvg_buf_slice(&dumped), &both), h->rs->peer,
+					  "horizon");
+	h->core.horizons = cvg_buf_slice(&both);
+}
+
 /* Do the work of cvg_hand_in().  A CvgReplaceFn for a HandIn. */
 static bool
 replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 {
-	HandIn	   *h = arg;
+	HandIn	   *done = arg;
+	HandIn		attempt = *done;
+	HandIn	   *h = &attempt;
 	CvgResync  *rs = h->rs;
 	CvgJoinStart first = cvg_spool_first_start(rs->peer);
 	CvgOwnOrder order = {pg_strtoint64(cvg_json_get(h->answer, "ordered_at")), 0, rs->row.start};
@@ -188,7 +212,6 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	copy = cvg_copy_read(m, rs->peer);
 	cvg_lock_for_copy(cvg_registered_tables());
 	order.last_dropped = cvg_last_seq(rs->db);
-	h->handed_in = h->lost = 0;
 	cvg_xactlog_hold_back();
 	cvg_change_quarantine_clear();
 	cvg_copy_replace(copy, registered_tables(true), true, hands_in_mark, h);
@@ -197,6 +220,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
 	if (cvg_json_is(h->answer, "was_full", "true") && cvg_own_order().followed_at == 0)
 		forget_foreign_records();
+	count_dumped_writes(h);
 	cvg_copy_replace(copy, promised_tables(rs->peer), false, hands_in_row, h);
 	cvg_stale_marks_delete(cvg_stale_marks());
 
@@ -205,6 +229,8 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_join_mark_later_terms(first.horizon);
 	cvg_lost_commands_write(NIL);
 	cvg_own_order_write(&order);
+	done->handed_in = h->handed_in;
+	done->lost = h->lost;
 	return true;
 }
 

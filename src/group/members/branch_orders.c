@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "group/members/branch_orders.h"
+#include "group/members/dumped_horizons.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
@@ -17,7 +18,6 @@
 #include "node/peer/branch_peers.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
-#include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
 #include "replication/reports/branch_reports.h"
 #include "schema/history/access_record.h"
@@ -130,7 +130,6 @@ note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
 	/* what we hold against it is about its former replica id */
 	cvg_verdicts_set(db, branch->name,
 					 CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICTS_OF_SERVING, false);
-	cvg_stuck_forget(db, branch->name);
 }
 
 char *
@@ -161,8 +160,8 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	compared = ids != NULL ? compare_commands(ids) : "{}";
 	cvg_terms_refresh();
 	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
-							" 'was_full', $3, 'access', $4::jsonb) || $5::jsonb", "lbbss",
-							branch->order.ordered_at, branch->order.ignore_commands,
+							" 'was_full', $3, 'access', $4::jsonb, 'dumped', $5) || $6::jsonb",
+							"lbbsss", branch->order.ordered_at, branch->order.ignore_commands,
 							branch->order.was_full, ids != NULL ? describe_access() : NULL,
-							compared);
+							ids != NULL ? cvg_dumped_horizons() : NULL, compared);
 }

@@ -27,6 +27,7 @@
 #include "access/xact.h"
 #include "core/members/id_shares.h"
 #include "group/members/chosen_tables.h"
+#include "group/members/dumped_horizons.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "group/setup/setup.h"
@@ -615,6 +616,7 @@ open_group(const char *args, bool all_schemas)
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
 	cvg_restored_chain_take_over(cvg_db());
 	cvg_commands_adopt_restored();
+	cvg_dumped_horizons_adopt();
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);

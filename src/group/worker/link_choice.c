@@ -179,10 +179,10 @@ is_copied_from(CvgDb *db, CvgPeerSlot *peer)
 /*
  * Put the slot of a peer without a link to rest.  Its failures are forgotten if the peer is known
  * to be up, since others take them to mean that it cannot be reached.  So are the verdicts about a
- * branch, which nothing would revise.
+ * branch and its stuck entry, which nothing would revise.
  */
 static void
-rest(CvgPeerSlot *peer, const CvgMemberSlot *member)
+rest(CvgDb *db, CvgPeerSlot *peer, const CvgMemberSlot *member)
 {
 	if (peer->greeted || peer->back ||
 		(peer->choice.lost_at == 0 && cvg_reported_lately(member->received_at)))
@@ -191,6 +191,8 @@ rest(CvgPeerSlot *peer, const CvgMemberSlot *member)
 		peer->retry_at = peer->unanswered_at = 0;
 	peer->greeted = peer->back = false;
 	peer->verdicts = 0;
+	if (member->branch != 0)
+		cvg_stuck_forget(db, peer->name);
 	peer->state = CVG_PEER_OFF;
 }
 
@@ -246,7 +248,7 @@ settle_peer(CvgDb *db, CvgPeerSlot *peer, int fanout)
 		peer->unlinked = !peer->choice.wanted;
 	}
 	if (peer->unlinked && peer->pid == 0)
-		rest(peer, member);
+		rest(db, peer, member);
 }
 
 /*

@@ -128,13 +128,12 @@ cvg_stuck_note(CvgDb *db, int peer, const CvgStuckEntry *entry)
 void
 cvg_stuck_forget(CvgDb *db, const char *peer)
 {
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	for (int i = 0; i < MAX_STUCK; i++)
 	{
 		if (strcmp(state_of(db)->entries[i].peer, peer) == 0)
 			state_of(db)->entries[i].seq = 0;
 	}
-	LWLockRelease(&db->lock);
 }
 
 bool

@@ -103,7 +103,7 @@ extern int64 cvg_stuck_priority_of(CvgDb *db, pid_t pid);
 /* Return "INSERT", "UPDATE" or "DELETE" for an operation, or NULL for 0. */
 extern const char *cvg_op_name(CvgOp op);
 
-/* Drop the record of a peer that has given up its entries.  Takes CvgDb.lock. */
+/* Drop the record of a peer that may have given up its entries.  The caller holds CvgDb.lock. */
 extern void cvg_stuck_forget(CvgDb *db, const char *peer);
 
 #endif							/* CVG_SHMEM_STUCK_ENTRY_H */

@@ -42,6 +42,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
+#include "node/shmem/stuck_entry.h"
 #include "replication/apply/apply.h"
 #include "replication/branch/standby.h"
 #include "replication/receive/fetching.h"
@@ -719,6 +720,8 @@ check_lack(CvgReceiver *r)
 static void
 take_head(CvgReceiver *r)
 {
+	bool		is_branch = cvg_member_is_branch(r->db, r->name);
+
 	MemoryContextSwitchTo(r->intake.mcxt);
 	foreach_ptr(Head, h, r->heads)
 		cvg_peer_reports_absorb(r->db, r->name, h->head.reports, h->head.nreports, h->request.kick,
@@ -727,6 +730,8 @@ take_head(CvgReceiver *r)
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : CVG_VERDICTS_OF_SERVING;
+	if (is_branch)
+		cvg_stuck_forget(r->db, r->name);
 	r->slot->failures = 0;
 	r->slot->last_contact = GetCurrentTimestamp();
 	LWLockRelease(&r->db->lock);

@@ -239,6 +239,27 @@ cvg_log_find(int32 origin, int64 seq, CvgStamp *stamp)
 	return found;
 }
 
+CvgStamp
+cvg_log_horizon_at(int32 origin, const char *replica_id, int64 seq)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgLogScan *scan = cvg_log_scan_begin(origin, seq, seq, snapshot);
+	CvgLogRow	row;
+	CvgBody		body;
+	CvgStamp	horizon = 0;
+
+	if (cvg_log_scan_next(scan, &row))
+	{
+		CvgEntryHeader header = cvg_log_header(&row, replica_id);
+
+		if (cvg_sealed_body_decode(&header, row.body, &body, NULL) == CVG_OK)
+			horizon = cvg_body_horizon(&body, row.stamp);
+	}
+	cvg_log_scan_end(scan);
+	UnregisterSnapshot(snapshot);
+	return horizon;
+}
+
 bool
 cvg_log_read_part(int32 origin, int64 spill_key, int part, Snapshot snapshot,
 				  CvgSlice *bytes)

@@ -60,6 +60,9 @@ extern void cvg_log_scan_end(CvgLogScan *scan);
 /* Is there this entry, and with which stamp? */
 extern bool cvg_log_find(int32 origin, int64 seq, CvgStamp *stamp);
 
+/* Return the horizon that an entry states, or 0 if it is not in the log. */
+extern CvgStamp cvg_log_horizon_at(int32 origin, const char *replica_id, int64 seq);
+
 /* One part of a spilled entry; false if absent. */
 extern bool cvg_log_read_part(int32 origin, int64 spill_key, int part,
 							  Snapshot snapshot, CvgSlice *bytes);

@@ -144,31 +144,6 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
  */
 
 /*
- * Return the horizon in the former incarnation's entry "seq": the timestamp up to which all its
- * writes are in that entry or in earlier ones.  Returns 0 if the entry is missing or damaged.
- */
-static CvgStamp
-horizon_at(const CvgPast *past, int64 seq)
-{
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgLogScan *scan = cvg_log_scan_begin(past->origin, seq, seq, snapshot);
-	CvgLogRow	row;
-	CvgBody		body;
-	CvgStamp	horizon = 0;
-
-	if (cvg_log_scan_next(scan, &row))
-	{
-		CvgEntryHeader header = cvg_log_header(&row, past->replica_id);
-
-		if (cvg_sealed_body_decode(&header, row.body, &body, NULL) == CVG_OK)
-			horizon = cvg_body_horizon(&body, row.stamp);
-	}
-	cvg_log_scan_end(scan);
-	UnregisterSnapshot(snapshot);
-	return horizon;
-}
-
-/*
  * Insert a copy of an entry into the log table "rel", under the new replica id.  The first entry
  * that moves has to depend on the last one that stays, whose seq is "kept"; pass 0 for the others.
  */
@@ -384,5 +359,5 @@ cvg_past_hand_over(const CvgPast *past, int segment)
 	/* the former incarnation becomes an origin like any other */
 	last = cvg_log_last_now(past->origin, &stamp);
 	cvg_progress_retire(past->origin, last, stamp,
-						last > 0 ? horizon_at(past, last) : (CvgStamp) 0);
+						last > 0 ? cvg_log_horizon_at(past->origin, past->replica_id, last) : 0);
 }

@@ -328,6 +328,16 @@ cvg_key_of_image(CvgSlice bytes, const CvgDescriptor *desc, CvgSlice stored)
 	return cvg_buf_slice(&key);
 }
 
+void
+cvg_row_scan_ignore_old_values(CvgRowScan *scan)
+{
+	if (scan->row.location != CVG_ROW_TOMBSTONE ||
+		scan->row.descriptor == scan->row.info->desc->hash)
+		return;
+	scan->row.descriptor = scan->row.info->desc->hash;
+	scan->shelved.image = cvg_slice(NULL, 0);
+}
+
 CvgSlice
 cvg_row_scan_key(CvgRowScan *scan)
 {

@@ -79,6 +79,9 @@ extern HeapTuple cvg_row_scan_tuple(CvgRowScan *scan);
  */
 extern const CvgDescriptor *cvg_row_scan_descriptor(CvgRowScan *scan);
 
+/* Go on as if the current row had no values, if it is a tombstone from before a migration. */
+extern void cvg_row_scan_ignore_old_values(CvgRowScan *scan);
+
 /* Return the current row's key, encoded as in a change; it is empty in a table without a key. */
 extern CvgSlice cvg_row_scan_key(CvgRowScan *scan);
 

@@ -25,7 +25,8 @@ my (@sold, $round);
 # Each shop sells, and counts that for the one customer.
 sub sell
 {
-	for my $name (qw(leeds york))
+	my (@names) = @_;
+	for my $name (@names ? @names : qw(leeds york))
 	{
 		push @sold, my $item = "$name-" . ++$round;
 		$chain->node($name)->sql(
@@ -104,16 +105,24 @@ is($leeds->sql('SELECT cents FROM price'), 100, 'the terms and the other rows ar
 $office->as_owner->sql('ALTER TABLE sale DROP paid');
 has_all_ok('a later migration');
 
-# --- a dump, from before a migration, in which a removed shop stays removed ---
+# --- a dump, from before a migration, in which a removed shop and deleted rows stay so ---
 $chain->open_branch(bath => 9)->server->stop;
 $office->sql(q{SELECT converge.expel_peer('bath')});
+$leeds->sql(q{INSERT INTO sale (shop, item) VALUES (7, 'void')});
+$office->sql(q{INSERT INTO sale (shop, item) VALUES (7, 'void too')});
+$chain->sync;
+$leeds->wait_for(q{SELECT forgotten FROM converge.members WHERE node_name = 'bath'});
+$leeds->server->stop;
+$office->sql(q{DELETE FROM sale WHERE item ~ 'void'});
+$york->wait_synced;
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
 $office->as_owner->sql('ALTER TABLE customer ADD town text');
 $office->sql(q{INSERT INTO customer (name) VALUES ('cat')});
-sell();
+sell('york');
 $chain->sync;
 $chain->create_database('office');
+$leeds->start;
 system_or_bail(qw(pg_restore -d), $office->connstr, $dump);
 $office->wait_for('SELECT converge.ready()');
 is($office->sql('SELECT node_name FROM converge.branches ORDER BY 1'),

@@ -613,7 +613,7 @@ sub await_reinitialized
 sub do_reinitialize
 {
 	my ($self, $branch) = @_;
-	return 'not at work' if !at_work($branch, $branch->{office});
+	return 'not at work' if !at_work($branch) || !$branch->{office}{up};
 	$self->{site}->sql($branch->{office}, 'SELECT converge.reinitialize_branches()');
 	return $self->await_reinitialized($branch);
 }

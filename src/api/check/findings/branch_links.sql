@@ -29,9 +29,11 @@ SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('branch is ahead of node "%s", which sends it no changes', v.office) AS finding,
     format('This ends by itself if another office has the missing changes. If node "%s" has lost '
-        'data, do this there: 1. Repeat the lost migrations. 2. Repeat the lost calls of '
-        'converge.set_branch_access() and add_branch(). 3. Repeat the lost removals of shops, with '
-        'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
+        'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
+        'branches may write, which come back from there. 2. Repeat the lost calls of '
+        'converge.set_branch_access(), add_branch() and set_strategy(). 3. Repeat the lost '
+        'removals of shops, with converge.expel_peer(). '
+        '4. Call converge.reinitialize_branches(), for all branches.',
         v.office) AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v

@@ -1,0 +1,13 @@
+-- A dump gets the function's row in place of the table's; see dumped_horizons.h.
+CREATE TABLE converge.dumped_horizons (horizons converge.vclock NOT NULL, adopted bool NOT NULL);
+COMMENT ON TABLE converge.dumped_horizons IS
+    'internal: in the restored dump of an office, up to where that had each node''s writes';
+GRANT SELECT ON converge.dumped_horizons TO PUBLIC;
+
+CREATE FUNCTION converge_internal.horizons_for_dump() RETURNS converge.vclock
+    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'horizons_for_dump';
+COMMENT ON FUNCTION converge_internal.horizons_for_dump() IS
+    'internal: up to where the tables of an office show each node''s writes, for pg_dump';
+SELECT pg_catalog.pg_extension_config_dump('converge.dumped_horizons',
+    'WHERE false UNION ALL SELECT h, false FROM converge_internal.horizons_for_dump() h'
+    ' WHERE h IS NOT NULL');
