@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/capabilities.h"
+#include "node/catalog/members.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
@@ -105,6 +106,12 @@ cvg_restored_chain_take_over(CvgDb *db)
 		/* the dump of a branch can create a group too, and that node is then its office */
 		if (row[1] != NULL && strcmp(row[0], cvg_node_name) != 0)
 			cvg_branch_declare(row[0], row[1]);
+	}
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("DELETE FROM converge.restored_removals RETURNING *", ""))
+	{
+		if (strcmp(row[0], cvg_node_name) != 0)
+			cvg_member_row_write(&(CvgMemberRow) {row[0], row[1], true});
 	}
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_blocks", "");

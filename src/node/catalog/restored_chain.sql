@@ -9,6 +9,10 @@ CREATE TABLE converge.restored_branches (
 COMMENT ON TABLE converge.restored_branches IS
     'internal: the branches and sequence offsets of a dump, until this database creates a group';
 
+CREATE TABLE converge.restored_removals (node_name text NOT NULL, replica_id text NOT NULL);
+COMMENT ON TABLE converge.restored_removals IS
+    'internal: the removed branches of a dump, until this database creates a group';
+
 CREATE TABLE converge.restored_options (
     schema_name text NOT NULL,
     table_name text NOT NULL,
@@ -28,10 +32,11 @@ COMMENT ON TABLE converge.restored_blocks IS
 
 -- All who may dump must be able to read what the queries below do.
 GRANT SELECT ON converge.restored_branches TO PUBLIC;
+GRANT SELECT ON converge.restored_removals TO PUBLIC;
 GRANT SELECT ON converge.restored_options TO PUBLIC;
 GRANT SELECT ON converge.restored_blocks TO PUBLIC;
 GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
-GRANT SELECT (node_name, forgotten) ON converge.members TO PUBLIC;
+GRANT SELECT (node_name, replica_id, forgotten) ON converge.members TO PUBLIC;
 GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
 GRANT SELECT (node_name, number, total) ON converge.roster TO PUBLIC;
 GRANT SELECT (relid, key_index, on_delete, granularity) ON converge.replicated TO PUBLIC;
@@ -46,6 +51,11 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
     ' WHERE node_name NOT IN (SELECT node_name FROM converge.members WHERE forgotten)'
     '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
     '     SELECT FROM converge.branch_access)');
+
+-- A closed shop may have yet to hear of these.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_removals',
+    'WHERE false UNION SELECT node_name, replica_id FROM converge.members'
+    ' JOIN converge.branch_values USING (node_name) WHERE forgotten');
 
 -- The tables that are local, or do not have their primary key and the default options.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',

@@ -8,11 +8,25 @@ use File::Path qw(remove_tree);
 
 # --- an office that is restored -----------------------------------------------------------------
 
-# Takes a "backup" or a "dump" of the office.
+# Sets for how long the branches keep tombstones.
+sub keep_tombstones
+{
+	my ($self, $interval) = @_;
+	for my $name ($self->branches)
+	{
+		$self->{$name}
+		  ->append_conf('postgresql.conf', "converge.tombstone_retention = '$interval'");
+		$self->{$name}->reload if $self->is_up($name);
+	}
+	return;
+}
+
+# Takes a "backup" or a "dump" of the office, which is of use while the tombstones last.
 sub do_save_office
 {
 	my ($self, $kind) = @_;
 	$self->sync_offices;
+	$self->keep_tombstones('1d');
 	$self->{saved} = { kind => $kind, number => $self->{number}, calls => [] };
 	return $self->do_backup('office') if $kind eq 'backup';
 	return run_client($self->node('office'), qw(pg_dump -Fc -f), "$self->{folder}/dump", 'shop');
@@ -75,6 +89,7 @@ sub await_orders
 	$self->do_mend;
 	$self->node('office')->wait_for(q{SELECT bool_and(state = 'active') FROM converge.branches});
 	$self->do_sync;
+	$self->keep_tombstones(0);
 	my %last;
 	for my $entry (@refused)
 	{

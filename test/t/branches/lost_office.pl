@@ -22,6 +22,9 @@ my %shop = (leeds => 7, york => 8);
 my ($leeds, $york) = map { $chain->open_branch($_ => $shop{$_}) } qw(leeds york);
 my (@sold, $round);
 
+# Deletes survive a restore only while their tombstones do.
+$_->set('converge.tombstone_retention', '1d') for $leeds, $york;
+
 # Each shop sells, and counts that for the one customer.
 sub sell
 {
@@ -48,8 +51,9 @@ sub has_all_ok
 	is( $leeds->sql(sprintf $list, qw(item sale)),
 		"@{[ sort grep { /leeds/ } @sold ]}",
 		'a shop has its own');
-	is( $_->sql("SELECT points FROM customer WHERE name = 'ann';" . sprintf $list, qw(said remark)),
-		@sold . "\n@{[ sort @sold ]}",
+	ok( $_->happens(
+			"SELECT points FROM customer WHERE name = 'ann';" . sprintf($list, qw(said remark)),
+			@sold . "\n@{[ sort @sold ]}"),
 		'counted once, also without a key, on ' . $_->name) for $office, $leeds, $york;
 	$chain->is_well_ok('office', 'leeds');
 	return;
@@ -107,12 +111,11 @@ has_all_ok('a later migration');
 
 # --- a dump, from before a migration, in which a removed shop and deleted rows stay so ---
 $chain->open_branch(bath => 9)->server->stop;
-$office->sql(q{SELECT converge.expel_peer('bath')});
 $leeds->sql(q{INSERT INTO sale (shop, item) VALUES (7, 'void')});
 $office->sql(q{INSERT INTO sale (shop, item) VALUES (7, 'void too')});
 $chain->sync;
-$leeds->wait_for(q{SELECT forgotten FROM converge.members WHERE node_name = 'bath'});
 $leeds->server->stop;
+$office->sql(q{SELECT converge.expel_peer('bath')});
 $office->sql(q{DELETE FROM sale WHERE item ~ 'void'});
 $york->wait_synced;
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
