@@ -207,6 +207,13 @@ forget_former_differences(CvgDb *db)
 
 	if (db->origin == origin_seen)
 		return;
+
+	/* a round can take hours, and must store nothing afterwards */
+	if (worker != NULL)
+	{
+		TerminateBackgroundWorker(worker);
+		return;
+	}
 	cvg_sql_begin();
 	cvg_comparisons_forget(cvg_node_since());
 	cvg_sql_end();
@@ -223,7 +230,7 @@ cvg_comparer_tend(CvgDb *db)
 
 	if (was_running)
 		watch_worker();
-	if (worker == NULL && cvg_standing(db)->branch)
+	if (cvg_standing(db)->branch)
 		forget_former_differences(db);
 	cvg_readiness_tend(db, was_running);
 	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
