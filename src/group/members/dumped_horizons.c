@@ -20,14 +20,23 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "storage/log/changelog.h"
+#include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
 void
 cvg_dumped_horizons_adopt(void)
 {
-	if (cvg_installed(CVG_CAP_BRANCHES))
-		(void) cvg_trusted_sql("UPDATE converge.dumped_horizons SET adopted = true", "");
+	if (!cvg_installed(CVG_CAP_BRANCHES))
+		return;
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT to_regclass(t)::oid"
+								 " FROM converge.dumped_horizons, unnest(filled) t", ""))
+	{
+		if (row[0] == NULL || !cvg_has_rows(atooid(row[0]), "true"))
+			return;
+	}
+	(void) cvg_trusted_sql("UPDATE converge.dumped_horizons SET adopted = true", "");
 }
 
 char *
@@ -37,15 +46,6 @@ cvg_dumped_horizons(void)
 							" WHERE adopted HAVING count(*) > 0", "");
 }
 
-/* Return a clock in which the value of one id is changed. */
-static CvgSlice
-with_value(CvgSlice clock, CvgSlice id, int64 value)
-{
-	CvgBuf		out = cvg_new_buf();
-
-	return cvg_vclock_set(clock, id, value, &out) == CVG_OK ? cvg_buf_slice(&out) : clock;
-}
-
 /* Return the horizons, raised to those of another clock. */
 static CvgSlice
 raised(CvgSlice horizons, CvgSlice by)
@@ -53,24 +53,6 @@ raised(CvgSlice horizons, CvgSlice by)
 	CvgBuf		out = cvg_new_buf();
 
 	return cvg_vclock_join(horizons, by, &out) == CVG_OK ? cvg_buf_slice(&out) : horizons;
-}
-
-/* Return the horizons, lowered so that they do not cover the latest write of a row state. */
-static CvgSlice
-without_row(CvgSlice horizons, CvgSlice state)
-{
-	CvgBuf		clock = cvg_new_buf();
-	CvgClockEntry latest = {0};
-
-	if (!cvg_rowstate_covered(state, horizons))
-		return horizons;
-	cvg_rowstate_clock(state, &clock);
-	cvg_vclock_foreach(dot, cvg_buf_slice(&clock))
-	{
-		if (dot.value > latest.value)
-			latest = dot;
-	}
-	return latest.value > 0 ? with_value(horizons, latest.id, latest.value - 1) : horizons;
 }
 
 /*
@@ -124,6 +106,19 @@ applied_horizons(const CvgNodeRow *node)
 	return cvg_make_clock(entries, n);
 }
 
+/* Does the statement's snapshot have a quarantined row or change? */
+static bool
+has_quarantine(void)
+{
+	CvgShelfScan scan;
+	bool		has_row;
+
+	cvg_shelf_begin_all(&scan, CVG_QUARANTINE, GetActiveSnapshot());
+	has_row = cvg_shelf_next(&scan);
+	cvg_shelf_end(&scan);
+	return has_row || cvg_change_quarantine_count(NULL, 0) > 0;
+}
+
 /* Set the CvgSlice "arg" to the horizons for a dump, unless this is no office.  A CvgAttemptFn. */
 static void
 find_horizons(void *arg)
@@ -132,23 +127,14 @@ find_horizons(void *arg)
 	CvgSlice	horizons;
 	CvgBuf		earlier = cvg_new_buf();
 	char	   *text;
-	CvgShelfScan scan;
-	CvgShelved	row;
 
 	if (!cvg_node_read(GetActiveSnapshot(), &node) || cvg_branches() == NIL ||
-		cvg_own_branch() != NULL || cvg_change_quarantine_count(NULL, 0) > 0)
+		cvg_own_branch() != NULL || has_quarantine())
 		return;
 	horizons = raised(applied_horizons(&node), node.stable);
 	text = cvg_dumped_horizons();
 	if (text != NULL && cvg_vclock_parse(text, &earlier, NULL) == CVG_OK)
 		horizons = raised(horizons, cvg_buf_slice(&earlier));
-	cvg_shelf_begin_all(&scan, CVG_QUARANTINE, GetActiveSnapshot());
-	while (cvg_shelf_next(&scan))
-	{
-		cvg_shelf_row(&scan, &row);
-		horizons = without_row(horizons, row.state);
-	}
-	cvg_shelf_end(&scan);
 	*(CvgSlice *) arg = horizons;
 }
 

@@ -8,8 +8,9 @@
  * that, the dump of an office says up to where its tables show each origin's writes, and the answer
  * to an order passes that on (branch_orders.h).
  *
- * These horizons may be too low, but never too high.  They cover no quarantined row or change,
- * since a dump has none of those, and branches must bring them back.
+ * A branch removes the rows that these horizons cover and the office lacks.  So there are none if
+ * rows may be missing for another reason: if any was quarantined, which keeps it out of a dump, or
+ * if a table that had rows is empty after the restore.
  *
  *-------------------------------------------------------------------------
  */

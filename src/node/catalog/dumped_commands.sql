@@ -12,11 +12,12 @@ CREATE FUNCTION converge_internal.commands_to_dump(OUT id text, OUT fields jsonb
     AS $$
 SELECT * FROM (
     SELECT c.id, jsonb_build_object('id', c.id, 'role', c.role, 'issued_at', c.issued_at)
-        || CASE WHEN pg_has_role(session_user, 'pg_read_all_data', 'USAGE') OR c.role IN
-                (SELECT rolname FROM pg_roles WHERE pg_has_role(session_user, oid, 'USAGE'))
+        || CASE WHEN pg_has_role(caller, 'pg_read_all_data', 'USAGE') OR c.role IN
+                (SELECT rolname FROM pg_roles WHERE pg_has_role(caller, oid, 'USAGE'))
             THEN jsonb_build_object('command', c.command, 'settings', c.settings)
             ELSE '{"command": "/* not in the dump of the office */", "settings": []}' END
-    FROM converge.commands c
+    FROM converge.commands c,
+        CAST(COALESCE(NULLIF(current_setting('role'), 'none'), session_user) AS name) caller
     WHERE NOT starts_with(c.command, '-- ')
     UNION ALL
     SELECT n.id, jsonb_build_object('id', n.id, 'kind', n.kind, 'facts', n.facts)
