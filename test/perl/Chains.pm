@@ -293,7 +293,7 @@ sub do_sync
 
 # --- terms and migrations ---------------------------------------------------------------------
 
-# Runs a transaction as the owner, while the offices are in sync.  It may have an entry in the ledger.
+# Runs a transaction as the owner, while the offices are in sync.  $entry is its entry, if any.
 sub migrate
 {
 	my ($self, $office, $sql, $entry) = @_;

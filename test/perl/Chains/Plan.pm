@@ -186,7 +186,8 @@ my @EPISODES = (
 	[ 2, \&restore ]);
 my @RECOVERIES = (\&lost_office, \&less_access, \&failover, \&conversion, \&comparison);
 
-# Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an even seed has two offices.
+# Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an
+# even seed has two offices.
 sub steps
 {
 	my ($seed, $length) = @_;
