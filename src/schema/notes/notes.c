@@ -19,6 +19,7 @@
 
 #include "access/xact.h"
 #include "node/backend/scope.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
@@ -258,7 +259,7 @@ cvg_note_write(CvgNote *note)
 	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 
 	/* a branch leaves such automatic notes to the offices; a user's fails as a forbidden write */
-	if (IsBackgroundWorker && !is_for_branches(note->kind) && cvg_own_branch() != NULL)
+	if (cvg_is_worker() && !is_for_branches(note->kind) && cvg_own_branch() != NULL)
 		return;
 	nest = NewGUCNestLevel();
 
