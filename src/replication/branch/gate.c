@@ -37,18 +37,17 @@ typedef struct Passed
 	uint64		version;
 } Passed;
 
-/* Raise the error that refuses an entry, unless the reason is NULL. */
+/* Raise the error that refuses an entry. */
 static void
 refuse(const char *branch, const char *reason)
 {
-	if (reason != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 cvg_errcause(CVG_CAUSE_BRANCH_REFUSED),
-				 errmsg("transaction of branch \"%s\" is refused", branch),
-				 errdetail_internal("%s", reason),
-				 errhint("Give the branch that right again, or call "
-						 "converge.reinitialize_branches() for it.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 cvg_errcause(CVG_CAUSE_BRANCH_REFUSED),
+			 errmsg("transaction of branch \"%s\" is refused", branch),
+			 errdetail_internal("%s", reason),
+			 errhint("Give the branch that right again, or call "
+					 "converge.reinitialize_branches() for it.")));
 }
 
 /* Refuse an entry for something about a table that no honest branch sends. */
@@ -203,9 +202,12 @@ cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *
 	const char *reason = cvg_branch_forbids(branch, desc, bytes);
 	CvgRule		rule;
 
-	if (reason != NULL && is_insert_before_split(branch, desc, change))
-		return;
-	refuse(branch, reason);
+	if (reason != NULL)
+	{
+		if (is_insert_before_split(branch, desc, change))
+			return;
+		refuse(branch, reason);
+	}
 	if (is_first)
 		test_descriptor(branch, desc, true);
 	if (change->op != CVG_OP_INSERT || !cvg_rowstate_alive(change->state, desc->on_delete))
