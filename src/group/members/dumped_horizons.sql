@@ -4,6 +4,7 @@ CREATE TABLE converge.dumped_horizons (
     filled text[] NOT NULL,     -- the tables and partitions with terms that may have had rows
     adopted bool NOT NULL
 );
+ALTER TABLE converge.dumped_horizons REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.dumped_horizons IS
     'internal: in the restored dump of an office, up to where that had each node''s writes';
 GRANT SELECT ON converge.dumped_horizons TO PUBLIC;

@@ -6,10 +6,12 @@ CREATE TABLE converge.restored_branches (
     number int4,                -- its sequence offset, if that is known
     total int4
 );
+ALTER TABLE converge.restored_branches REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_branches IS
     'internal: the branches and sequence offsets of a dump, until this database creates a group';
 
 CREATE TABLE converge.restored_removals (node_name text NOT NULL, replica_id text NOT NULL);
+ALTER TABLE converge.restored_removals REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_removals IS
     'internal: the removed branches of a dump, until this database creates a group';
 
@@ -20,6 +22,7 @@ CREATE TABLE converge.restored_options (
     on_delete int2 CHECK (on_delete BETWEEN 0 AND 2),
     granularity int2 CHECK (granularity BETWEEN 0 AND 1)
 );
+ALTER TABLE converge.restored_options REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_options IS
     'internal: the keys and options of the tables of a dump, until this database creates a group';
 
@@ -27,6 +30,7 @@ CREATE TABLE converge.restored_blocks (
     schema_name text NOT NULL,
     sequence_name text NOT NULL
 );
+ALTER TABLE converge.restored_blocks REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_blocks IS
     'internal: the sequences of a dump with blocks of ids, until this database creates a group';
 

@@ -12,6 +12,17 @@ $server->start;
 my $new = Objects::after($server, 'new', 'CREATE EXTENSION pg_converge');
 cmp_ok(scalar(@$new), '>', 500, 'a new database has all objects');
 
+# A publication FOR ALL TABLES has ours too, and then these take no UPDATE or DELETE in SQL.
+is( $server->safe_psql(
+		'new', q{SELECT string_agg(DISTINCT regexp_replace(relname, '_\d+', ''), ' ')
+		FROM pg_class c WHERE relnamespace::regnamespace::text ~ '^converge'
+			AND relkind = 'r' AND relpersistence = 'p' AND relreplident <> 'f'
+			AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary)}),
+	'column_history column_strategies descriptors former_columns log own quarantine '
+	  . 'replicated_columns sequence_gaps table_history tombstone_packs tombstones uncaptured '
+	  . 'unsent_writes',
+	'only tables that we change by heap functions lack a replica identity');
+
 # The update from the first release passes through all others; original_scripts.pl begins at each.
 my @releases = map { /converge--([\d.]+)\.sql$/ } glob "$ENV{TESTDIR}/sql/released/*";
 for my $old (@releases)
