@@ -9,7 +9,7 @@ set -euo pipefail
 
 # An option that is left in the environment must not narrow the gate.
 . "$(dirname "$0")/passed.sh"
-unset "${CVG_TEST_OPTIONS[@]}" CVG_RESUME HISTORIES SCRIPT SERVER TESTS
+unset "${CVG_TEST_OPTIONS[@]}" CVG_RESUME HISTORIES SERVER TESTS
 
 all='short assertions long released package'
 read -ra parts <<<"$(tr 'A-Z,\n' 'a-z  ' <<<"${PARTS:-$all}")"

@@ -1,7 +1,7 @@
 # Runs histories of Chains.pm as tests.  The environment overrides the arguments:
 #
 #   SEED=n        the first seed
-#   HISTORIES=n   how many seeds
+#   SEEDS=n       how many seeds
 #   EPISODES=n    the length of each history
 #   SCRIPT=file   runs the steps that a failure has printed instead, of which you can leave some out
 package Chains::Run;
@@ -24,7 +24,7 @@ sub history_ok
 	return ok(!@wrong, $name) || diag join "\n", @wrong, map { "$steps[$_ - 1] # $_" } 1 .. @steps;
 }
 
-# Takes seed, histories and episodes.  "shows" names the counts of Chains.pm that these histories
+# Takes seed, seeds and episodes.  "shows" names the counts of Chains.pm that these histories
 # must raise.
 sub histories_ok
 {
@@ -34,10 +34,10 @@ sub histories_ok
 		'script',
 		grep { /\S/ } map { s/^# +|#.*//gr } split /\n/,
 		slurp_file($ENV{SCRIPT})) if $ENV{SCRIPT};
-	my @chosen = grep { $ENV{ uc $_ } } qw(seed histories episodes);
+	my @chosen = grep { $ENV{ uc $_ } } qw(seed seeds episodes);
 	$opt{$_} = $ENV{ uc $_ } for @chosen;
 	history_ok("seed$_", Chains::Plan::steps($_, $opt{episodes}))
-	  for $opt{seed} .. $opt{seed} + $opt{histories} - 1;
+	  for $opt{seed} .. $opt{seed} + $opt{seeds} - 1;
 	note "$counts{$_} $_" for sort keys %counts;
 	ok($counts{$_}, "the histories have $_") for @chosen ? () : @{ $opt{shows} };
 	return;

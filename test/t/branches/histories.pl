@@ -8,7 +8,7 @@ use Test::More;
 
 Chains::Run::histories_ok(
 	seed => 2,
-	histories => 1,
+	seeds => 1,
 	episodes => 12,
 	shows => [ 'written at branches', '42501 at branches', 'migrations', 'restores' ]);
 

@@ -6,7 +6,7 @@ use Test::More;
 
 Chains::Run::histories_ok(
 	seed => 3,
-	histories => 8,
+	seeds => 8,
 	episodes => 20,
 	shows => [
 		'own markers of floods in its traffic',

@@ -227,9 +227,9 @@ like(
 # --- lists that must be complete ----------------------------------------------------------
 # These say where things are, or are set by tests for the programs that they start.
 my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
-  qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE JAVA_OPTS LD_PRELOAD NODE_PATH PATH
-  PGAPPNAME PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE
-  PYTHONPATH TESTDIR TESTLOGDIR);
+  qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE IN_NAMESPACE JAVA_OPTS LC_ALL LD_PRELOAD
+  NODE_PATH PATH PGAPPNAME PGCLIENTENCODING PGPASSFILE PG_CLUSTER_CONF_ROOT
+  PYTHONDONTWRITEBYTECODE PYTHONPATH TESTDIR TESTLOGDIR);
 my %read;
 find(
 	sub {
@@ -241,6 +241,8 @@ is(join(' ', grep { !$known{$_} && !/^CVG_/ } sort keys %read),
 
 my $levels = run('printf %s "$CVG_LONG_LEVELS"');
 my ($nightly) = slurp("$source/.github/workflows/test.yml") =~ /level: \[(.*)\]/;
-is($nightly =~ s/,//gr, $levels, 'the nightly workflow has each level of the long tier');
+is( $nightly =~ s/,//gr,
+	"$levels containers",
+	'the nightly workflow has each level of the long tier, and containers');
 
 done_testing();
