@@ -76,6 +76,18 @@ all_know_marks(void)
 	return true;
 }
 
+/*
+ * May a write to this cell leave marks?  A node that has yet to state its release, as each new one
+ * for a moment, is no reason to stop: if it were too old, it could not read the cell as it is.
+ */
+static bool
+may_mark(CvgSlice cell)
+{
+	return all_know_marks() ||
+		(cell.len > 0 && (cell.data[0] & CVG_FORM_MARKED) &&
+		 !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_MARKED_FACTS));
+}
+
 bool
 cvg_fact_column_record(const CvgColumnWrite *write, const CvgStrategy *strategy, bool is_whole,
 					   CvgCellWrite *out)
@@ -84,7 +96,7 @@ cvg_fact_column_record(const CvgColumnWrite *write, const CvgStrategy *strategy,
 	CvgShape	shape = cvg_strategy_shape(strategy);
 	const CvgRelColumn *col = cvg_shaped_column(write->rel, write->unit, shape);
 	bool		is_insert = write->oldslot == NULL;
-	bool		marks = all_know_marks();
+	bool		marks = may_mark(view->facts.bytes);
 	NullableDatum values[2] = {{.isnull = true}};
 	CvgFactWrite *facts;
 

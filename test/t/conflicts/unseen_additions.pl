@@ -60,4 +60,25 @@ my $check = $p->sql('SELECT c FROM converge.check() c');
 like($check, qr/need a review: 1 row with edits that may not/, 'check() asks for a review');
 unlike($check, qr/lost data|what was lost/, 'check() does not say that data was lost');
 
+# A new node has not stated its release yet.  A text that has used the new rules goes on with them.
+for my $node ($g->nodes)
+{
+	$node->sql(q{SELECT converge.add_peer('c', 'inbound user=replicator')});
+	$node->wait_for(q{SELECT count(*) FROM converge.stat_peers WHERE name = 'c'}, '1');
+}
+$g->pause;
+$_->sql(
+	"UPDATE t SET x = x || E'- \\n' WHERE id = 2;
+	UPDATE t SET x = left(x, -1) || '${\ $_->name }' || E'\\n' WHERE id = 2") for $g->nodes;
+$g->resume;
+for my $node ($g->nodes)
+{
+	$node->wait_for(q{SELECT x ~ '- .*a' AND x ~ '- .*b' FROM t WHERE id = 2});
+	is( $node->sql(
+			q{SELECT line FROM t, string_to_table(x, E'\n') line
+			WHERE id = 2 AND line ~ '^-' ORDER BY 1}),
+		"- a\n- b",
+		'beside a new node, two bullets stay two on ' . $node->name);
+}
+
 done_testing();
