@@ -198,8 +198,12 @@ for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/
 {
 	my $table = "resent_$case->{name}";
 	make_table($table, $case);
-	$a->sql("INSERT INTO $table SELECT generate_series(1, 60), 'old', 'x'");
 	$g->sync;
+
+	# if c had the rows too, a might take them for deleted and write them anew itself
+	$c->pause(qw(a b));
+	$a->sql("INSERT INTO $table SELECT generate_series(1, 60), 'old', 'x'");
+	$b->wait_for("SELECT count(*) FROM $table", '60');
 	$a->sql(
 		"SET converge.always_capture = off; SET session_replication_role = replica;
 		DELETE FROM $table WHERE id < 60");
