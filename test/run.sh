@@ -410,6 +410,7 @@ run_years()
 	elif [ "${HISTORIES:-}" = kept ]; then
 		# a script that makes the group old checks costs, and takes longer than all others together
 		histories=$(cd "$CVG_SRC" && grep -L '^old ' $kept/*)
+		jobs=${JOBS:-3}	# with two, they would outlast the TAP files of the gate
 	elif [ -n "${HISTORIES:-}" ]; then
 		histories=$(seq "$first" $((first + HISTORIES - 1)))
 	elif [ "$TIER" = long ]; then
