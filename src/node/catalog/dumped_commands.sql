@@ -3,26 +3,27 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
--- Of the notes, those are needed that change how tables and rows are identified, or merged.  A
--- command that the dumping role may not read is replaced by one that fails, so that a shop which
--- lacks it says so.
+-- Of the notes, those are needed that change how tables and rows are identified, merged or
+-- replicated, and the erasures, whose hashes not every role may see.  A command that the dumping
+-- role may not read is replaced by one that fails, so that a shop which lacks it says so.
 CREATE FUNCTION converge_internal.commands_to_dump(OUT id text, OUT fields jsonb)
     RETURNS SETOF record
     LANGUAGE sql STABLE SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
     AS $$
+WITH who (caller) AS (SELECT COALESCE(NULLIF(current_setting('role'), 'none'), session_user)::name)
 SELECT * FROM (
     SELECT c.id, jsonb_build_object('id', c.id, 'role', c.role, 'issued_at', c.issued_at)
         || CASE WHEN pg_has_role(caller, 'pg_read_all_data', 'USAGE') OR c.role IN
                 (SELECT rolname FROM pg_roles WHERE pg_has_role(caller, oid, 'USAGE'))
             THEN jsonb_build_object('command', c.command, 'settings', c.settings)
             ELSE '{"command": "/* not in the dump of the office */", "settings": []}' END
-    FROM converge.commands c,
-        CAST(COALESCE(NULLIF(current_setting('role'), 'none'), session_user) AS name) caller
+    FROM converge.commands c, who
     WHERE NOT starts_with(c.command, '-- ')
     UNION ALL
     SELECT n.id, jsonb_build_object('id', n.id, 'kind', n.kind, 'facts', n.facts)
-    FROM converge.notes n
-    WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options')) a
+    FROM converge.notes n, who
+    WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options', 'made_local')
+        OR n.kind = 'row_erasure' AND pg_has_role(caller, 'pg_read_all_data', 'USAGE')) a
 WHERE EXISTS (SELECT FROM converge.branch_values)
     AND a.id NOT IN (SELECT r.id FROM converge.command_results r WHERE r.error IS NOT NULL)
 $$;
