@@ -39,6 +39,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/node_clocks.h"
@@ -209,6 +210,7 @@ check_unapplied(Merge *m, CvgReader *r)
 {
 	CvgSlice	schema = cvg_get_object_name(r);
 	CvgSlice	table = cvg_get_numbered_name(r);
+	bool		at_branch = cvg_own_branch() != NULL;
 	Oid			relid;
 
 	cvg_check_message(cvg_reader_finish(r, NULL), m->rs->peer, "table");
@@ -223,6 +225,8 @@ check_unapplied(Merge *m, CvgReader *r)
 						cvg_qualified_name(relid), m->rs->peer),
 				 errdetail("A resync with that peer would lose the changes that other nodes have "
 						   "made to the table."),
+				 at_branch ?
+				 errhint("Call converge.replicate() for it on that peer.") :
 				 errhint("Call converge.unreplicate() for it on this node, "
 						 "or converge.resync() with another peer.")));
 }

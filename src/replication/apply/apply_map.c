@@ -21,6 +21,7 @@
 #include "node/catalog/doubts.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/unchecked_tables.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/index_check.h"
@@ -34,6 +35,8 @@
 pg_noinline static void
 raise_not_replicated(const CvgDescriptor *theirs)
 {
+	bool		at_branch = cvg_own_branch() != NULL;
+
 	if (OidIsValid(cvg_replicated_oid(theirs->schema, theirs->table)))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
@@ -45,12 +48,17 @@ raise_not_replicated(const CvgDescriptor *theirs)
 			(errcode(ERRCODE_UNDEFINED_TABLE),
 			 errmsg("table \"%.*s.%.*s\" is not replicated on this node",
 					CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
+			 at_branch ?
+			 errhint("See converge.check(), and keep this branch's rows of the table.") :
 			 errhint("Create the table if it does not exist, and call converge.replicate() on it. If it should not be replicated, call converge.unreplicate() on the nodes that replicate it.")));
 }
 
 pg_noinline static void
 raise_setting_differs(const CvgDescriptor *theirs, const char *what, const char *hint)
 {
+	if (cvg_branches() != NIL)
+		hint = "If an office has lost a call of converge.change_key() or "
+			"converge.set_table_options(), repeat it there.";
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
 			 errmsg("%s of table \"%.*s.%.*s\" differs between this node and the origin",

@@ -20,6 +20,8 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
@@ -164,6 +166,12 @@ cvg_announce_unreplicate(Oid relid)
 
 	if (!cvg_sends_commands() || !cvg_has_other_nodes())
 		return;
+
+	/* a branch could not replicate the table again, and may have the only copy of its rows */
+	if (cvg_own_branch() != NULL && cvg_takes_writes(cvg_db()) &&
+		(cvg_common_object_exists(RelationRelationId, relid) ||
+		 cvg_table_access(relid).read != CVG_REACH_NONE))
+		cvg_check_not_branch("stop replicating a table");
 
 	/* for an older table the call concerns one node, as when that node is restored or leaves */
 	if (!cvg_table_is_new(relid) ||

@@ -31,7 +31,10 @@ SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer does not replicate %s, but this node does',
         converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-    format('On node "%s", create what is missing and call converge.replicate(). ', f.node_name)
+    CASE WHEN f.node_name IN (SELECT b.node_name FROM converge.branch_values b)
+        THEN 'See converge.check() at that branch. '
+        ELSE format('On node "%s", create what is missing and call converge.replicate(). ',
+            f.node_name) END
         || 'Until then, a write to such a table stops replication.' AS hint,
     NULL AS command
 FROM converge_internal.current_facts f,
@@ -45,14 +48,21 @@ SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer replicates %s, but this node does not',
         converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-    'Create what is missing and call converge.replicate(); a table that has different rows must '
-        || 'be emptied first. Until then, a write to such a table stops replication.' AS hint,
+    CASE WHEN bool_or(me.is_branch)
+        THEN 'Keep the rows of such a table, since no office may have them. Correct the command '
+            || 'that has failed here, if any. If the table is meant to be local, call '
+            || 'converge.make_local() at an office.'
+        ELSE 'Create what is missing and call converge.replicate(); a table that has different '
+            || 'rows must be emptied first. Until then, a write to such a table stops replication.'
+        END AS hint,
     string_agg(format('SELECT converge.replicate(%L%s);', l.name,
             (SELECT string_agg(format(', %I => %L', o.key, o.value), '' ORDER BY o.key)
                 FROM jsonb_each_text(f.about -> 'options' -> t.name) o WHERE o.value IS NOT NULL)),
         ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice
-            AND f.about ? 'options') AS command
+            AND f.about ? 'options' AND NOT me.is_branch) AS command
 FROM converge_internal.current_facts f,
+    (SELECT EXISTS (SELECT FROM converge.node JOIN converge.branch_values USING (node_name)))
+        me (is_branch),
     LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
         EXCEPT SELECT r.name FROM converge_internal.replicated_names r) t
     LEFT JOIN converge_internal.local_tables l ON l.name = t.name
@@ -67,16 +77,20 @@ SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_sch
     format('schema %s', l.relnamespace::regnamespace) AS subject,
     format('%s not replicated: %s', converge_internal.counted(count(*), 'table is', 'tables are'),
         converge_internal.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
+    CASE WHEN bool_or(me.is_branch) THEN 'A branch cannot begin to replicate a table. If they are '
+        || 'meant to be local, call converge.make_local() for each.' ELSE
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
             THEN 'Some of these tables cannot be replicated; see converge.advise(). ' END,
         CASE WHEN bool_or(l.is_filled_twice) THEN 'Some of these tables may have rows on several '
             || 'nodes, and rows with equal keys would be merged: move the rows to one node '
             || 'first. ' END,
         'Replicate the tables on every node, or list them under "exclude" of '
-            || 'converge.replicate_schema() with future => true.') AS hint,
+            || 'converge.replicate_schema() with future => true.') END AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
-        FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice) AS command
-FROM converge_internal.local_tables l
+        FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice AND NOT me.is_branch) AS command
+FROM converge_internal.local_tables l,
+    (SELECT EXISTS (SELECT FROM converge.node JOIN converge.branch_values USING (node_name)))
+        me (is_branch)
 WHERE l.name NOT IN (
     SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge_internal.current_facts f)
 GROUP BY l.relnamespace;
