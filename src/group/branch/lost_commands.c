@@ -10,6 +10,7 @@
 #include "access/xact.h"
 #include "group/branch/lost_commands.h"
 #include "group/branch/replace.h"
+#include "group/members/table_settings.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
@@ -73,6 +74,31 @@ find_equal(List *commands, const Command *command)
 	return NULL;
 }
 
+/*
+ * Compare a setting that a note has changed here, and of which the office has never heard.  Returns
+ * the office's new commands and notes, less a repetition.
+ */
+static List *
+match_setting(CvgCommandMatch *match, List *others, const CvgTableSetting *ours, const char *answer)
+{
+	char	   *theirs;
+
+	/* the office's own note will settle it; but a table must not become local a second time */
+	foreach_ptr(Command, other, others)
+	{
+		if (strcmp(other->text, ours->name) != 0)
+			continue;
+		if (ours->kind != CVG_NOTE_MADE_LOCAL)
+			return others;
+		match->repetitions = lappend(match->repetitions, other->id);
+		return list_delete_ptr(others, other);
+	}
+	theirs = cvg_json_get(cvg_json_part(answer, "settings"), ours->name);
+	if (theirs != NULL && strcmp(theirs, ours->value) != 0)
+		match->lost = lappend(match->lost, ours->value);
+	return others;
+}
+
 CvgCommandMatch
 cvg_match_commands(const char *answer)
 {
@@ -90,7 +116,11 @@ cvg_match_commands(const char *answer)
 	{
 		CvgCommand	stored;
 		Command    *ours = make_command(id, cvg_command_find(id, &stored) ? stored.text : "");
+		CvgTableSetting *setting = cvg_setting_of_note(id);
 		Command    *again;
+
+		if (setting != NULL)
+			others = match_setting(&match, others, setting, answer);
 
 		/* these have left no definition behind */
 		if (ours->statement == NULL || IsA(ours->statement, RefreshMatViewStmt) ||

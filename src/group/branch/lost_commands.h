@@ -8,6 +8,9 @@
  * (core/schema/migrations.h) cannot do that, since an office from a dump has no records of
  * migrations.
  *
+ * A note counts as lost if it has left a setting of a table (group/members/table_settings.h) that
+ * differs at the office, and the office has no new note about that setting.
+ *
  * All functions need a transaction.  "answer" is the office's (group/members/branch_orders.h).
  *
  *-------------------------------------------------------------------------
@@ -19,7 +22,7 @@
 
 #include "nodes/pg_list.h"
 
-/* The result of the comparison.  The lists have ids (char *). */
+/* The result of the comparison.  The lists have ids, but a lost note is its setting's value. */
 typedef struct CvgCommandMatch
 {
 	List	   *lost;			/* ours that the office has not repeated, the oldest first */

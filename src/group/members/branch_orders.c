@@ -9,6 +9,7 @@
 
 #include "group/members/branch_orders.h"
 #include "group/members/dumped_horizons.h"
+#include "group/members/table_settings.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
@@ -84,15 +85,18 @@ compare_commands(const char *theirs)
 	}
 	foreach_ptr(CvgColumnText, row, ids_except(ours, theirs))
 	{
+		CvgTableSetting *setting = cvg_setting_of_note(row[0]);
 		CvgCommand	command;
 
 		others = lappend(others, row[0]);
-		texts = lappend(texts, pstrdup(cvg_command_find(row[0], &command) ? command.text : ""));
+		texts = lappend(texts, setting != NULL ? setting->name :
+						pstrdup(cvg_command_find(row[0], &command) ? command.text : ""));
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('absent', $1::text[], 'unseen', $2::text[],"
-							" 'others', $3::text[], 'texts', $4::text[])", "ssss",
+							" 'others', $3::text[], 'texts', $4::text[], 'settings', $5::jsonb)",
+							"sssss",
 							cvg_array_text(absent), cvg_array_text(unseen), cvg_array_text(others),
-							cvg_array_text(texts));
+							cvg_array_text(texts), unseen != NIL ? cvg_table_settings() : "{}");
 }
 
 /* Have we applied the entries in which a member, under its new replica id, hands its rows in? */

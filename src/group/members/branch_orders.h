@@ -18,7 +18,8 @@
  * absent       those of the ids that the office has no row of
  * unseen       those of them that it has never processed either
  * others       its other commands and notes: ids, the oldest first
- * texts        the text of each of those; empty for a note
+ * texts        the text of each of those; for a note, the name of its setting, if any
+ * settings     those of all its tables (table_settings.h), unless "unseen" is empty
  * access       for each table with an access: "schema", "table", "number" and the "record" in hex
  *
  *-------------------------------------------------------------------------

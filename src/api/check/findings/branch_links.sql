@@ -31,9 +31,9 @@ SELECT 'fail' AS level,
     format('This ends by itself if another office has the missing changes. If node "%s" has lost '
         'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
         'branches may write, which come back from there. 2. Repeat the lost calls of '
-        'converge.set_branch_access(), add_branch() and set_strategy(). 3. Repeat the lost '
-        'removals of shops, with converge.expel_peer(). '
-        '4. Call converge.reinitialize_branches(), for all branches.',
+        'converge.replicate(), make_local(), change_key(), set_table_options(), set_strategy(), '
+        'set_branch_access() and add_branch(). 3. Repeat the lost removals of shops, with '
+        'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
         v.office) AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
@@ -46,14 +46,18 @@ SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
         AS finding,
-    format('Repeat the lost migrations on node "%s". If they were a mistake, call '
+    format('Repeat the lost migrations on node "%s", and the lost calls of converge.replicate(), '
+        'make_local(), change_key(), set_table_options() and set_branch_access(). A table needs '
+        'the branch''s key and options in any case. If the rest was a mistake, call '
         'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
         'rows. If converge.stuck_entries then names a missing column, add it there for now. '
         'Rebuild each branch from an empty database, but only when converge.branches there shows '
         'it as active. ', v.office)
-        || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || c.command, ''
-                ORDER BY array_position(o.lost_commands, c.id))
-            FROM converge.own_order o JOIN converge.commands c ON c.id = ANY (o.lost_commands)
+        || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || COALESCE(c.command, l.id), ''
+                ORDER BY l.n)
+            FROM (SELECT u.id, max(u.n) FROM converge.own_order o,
+                    unnest(o.lost_commands) WITH ORDINALITY u (id, n) GROUP BY u.id) l (id, n)
+                LEFT JOIN converge.commands c ON c.id = l.id
             WHERE pg_has_role(session_user, 'pg_read_all_data', 'USAGE')),
             'A superuser sees the commands in converge.check() at the branch.') AS hint,
     NULL AS command
