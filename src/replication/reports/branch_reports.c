@@ -255,6 +255,8 @@ cvg_verdicts_note_error(CvgDb *db, const char *peer, ErrorData *error)
 	else
 		verdict = cvg_error_is(error, CVG_CAUSE_BRANCH_AHEAD) ? CVG_VERDICT_AHEAD :
 			cvg_error_is(error, CVG_CAUSE_BRANCH_UNDECLARED) ? CVG_VERDICT_UNDECLARED : 0;
+	if (verdict == CVG_VERDICT_AHEAD)
+		cvg_verdicts_set(db, peer, CVG_VERDICT_UNDECLARED, false);
 	if (verdict != 0)
 		cvg_verdicts_set(db, peer, verdict, true);
 }
