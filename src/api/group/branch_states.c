@@ -31,6 +31,8 @@ put_verdicts(FunctionCallInfo fcinfo, const char *branch, const char *office, in
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("ahead"));
 	if ((verdicts & CVG_VERDICT_LOST_COMMANDS) != 0)
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("commands"));
+	if ((verdicts & CVG_VERDICT_COPIED_ROWS) != 0)
+		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("copied"));
 	if ((verdicts & CVG_VERDICT_UNDECLARED) != 0)
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("undeclared"));
 }

@@ -9,6 +9,7 @@
 
 #include "core/members/peers.h"
 #include "group/majority/vote.h"
+#include "group/members/copied_rows.h"
 #include "group/members/rights_view.h"
 #include "node/backend/errors.h"
 #include "node/backend/result_rows.h"
@@ -21,6 +22,7 @@
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "replication/reports/admission.h"
@@ -207,6 +209,25 @@ named_branches(CvgDb *db, Datum array)
 	return names;
 }
 
+/* ERROR if one of these branches (char *) is being turned away because of copied rows. */
+static void
+check_no_copied_rows(CvgDb *db, List *names)
+{
+	int			verdicts = 0;
+	char	   *tables;
+
+	foreach_ptr(char, name, names)
+		verdicts |= cvg_peer_get(db, name).verdicts;
+	tables = (verdicts & CVG_VERDICT_COPIED_ROWS) != 0 ? cvg_tables_with_copied_rows() : NULL;
+	if (tables != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("this node has rows that were restored without their row states"),
+				 errdetail("Merging them would count the branches' writes twice, or undo them. "
+						   "The tables are: %s.", tables),
+				 errhint("Restore this node again, as converge.check() describes.")));
+}
+
 /*
  * converge.reinitialize_branches(names, ignore_commands): give these branches, or all, the order.
  */
@@ -226,6 +247,7 @@ CVG_FUNCTION(reinitialize_branches)
 		if (!was_removed(db, branch->name))
 			names = lappend(names, pstrdup(branch->name));
 	}
+	check_no_copied_rows(db, names);
 	give_orders(db, names, (CvgBranchOrder) {.ignore_commands = PG_GETARG_BOOL(1)});
 	PG_RETURN_VOID();
 }

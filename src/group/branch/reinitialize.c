@@ -116,6 +116,13 @@ ask(const CvgReceiver *r, const char *more)
 											  is_of_other_group(r) ? "true" : "false", more));
 	end_step();
 	order.answer = call(r, request);
+	if (cvg_json_is(order.answer, "copied", "true"))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 cvg_errcause(CVG_CAUSE_BRANCH_AHEAD),
+				 errmsg("peer \"%s\" has rows that were restored without their row states",
+						r->name),
+				 errhint("See converge.check() on that node.")));
 	ordered = cvg_json_get(order.answer, "ordered_at");
 	order.is_due = ordered != NULL && pg_strtoint64(ordered) > followed;
 	return order;

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "group/members/branch_orders.h"
+#include "group/members/copied_rows.h"
 #include "group/members/dumped_horizons.h"
 #include "group/members/table_settings.h"
 #include "node/backend/json_fields.h"
@@ -149,11 +150,16 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	cvg_branch_publish(db, branch);
 	if (cvg_json_is(request, "other_group", "true"))
 	{
+		bool		has_copies = cvg_tables_with_copied_rows() != NULL;
+
 		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
+		cvg_verdicts_set(db, name, CVG_VERDICT_COPIED_ROWS, has_copies);
 
 		/* a replica id without a suffix may have had another meaning in that group */
 		if (strcmp(db->replica_id, db->node_name) == 0)
 			cvg_branch_note_claim(db, name, 1);
+		if (has_copies)
+			return "{\"copied\": true}";
 	}
 	if (cvg_json_get(request, "lost") != NULL)
 		cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, cvg_json_is(request, "lost", "true"));

@@ -22,6 +22,8 @@
  * settings     those of all its tables (table_settings.h), unless "unseen" is empty
  * access       for each table with an access: "schema", "table", "number" and the "record" in hex
  *
+ * A branch that is turned away because of copied rows (copied_rows.h) gets only the key "copied".
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MEMBERS_BRANCH_ORDERS_H

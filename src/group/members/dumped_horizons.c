@@ -7,13 +7,16 @@
  */
 #include "node/compat.h"
 
+#include "catalog/namespace.h"
 #include "group/members/dumped_horizons.h"
 #include "miscadmin.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_past.h"
@@ -22,6 +25,8 @@
 #include "storage/log/changelog.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/lsyscache.h"
+#include "utils/rls.h"
 #include "utils/snapmgr.h"
 
 void
@@ -36,7 +41,8 @@ cvg_dumped_horizons_adopt(void)
 		if (row[0] == NULL || !cvg_has_rows(atooid(row[0]), "true"))
 			return;
 	}
-	(void) cvg_trusted_sql("UPDATE converge.dumped_horizons SET adopted = true", "");
+	(void) cvg_trusted_sql("UPDATE converge.dumped_horizons SET adopted = horizons IS NOT NULL",
+						   "");
 }
 
 char *
@@ -44,6 +50,14 @@ cvg_dumped_horizons(void)
 {
 	return cvg_trusted_text("SELECT converge.merge(horizons)::text FROM converge.dumped_horizons"
 							" WHERE adopted HAVING count(*) > 0", "");
+}
+
+bool
+cvg_dump_had_no_rows(Oid relid)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_horizons WHERE NOT EXISTS"
+						   " (SELECT FROM unnest(filled) t WHERE to_regclass(t)::oid = $1)", "o",
+						   relid) > 0;
 }
 
 /* Return the horizons, raised to those of another clock. */
@@ -119,6 +133,31 @@ has_quarantine(void)
 	return has_row || cvg_change_quarantine_count(NULL, 0) > 0;
 }
 
+/* Does row security apply to this user in a table that branches read?  If so, warn of that. */
+static bool
+has_row_security(void)
+{
+	foreach_oid(root, cvg_registered_tables())
+	{
+		if (cvg_table_access(root).read == CVG_REACH_NONE ||
+			get_rel_namespace(root) == get_namespace_oid(CVG_SCHEMA, false))
+			continue;
+		foreach_oid(relid, cvg_table_tree(root, NoLock))
+		{
+			if (get_rel_relkind(relid) != RELKIND_RELATION ||
+				check_enable_rls(relid, InvalidOid, true) != RLS_ENABLED)
+				continue;
+			ereport(WARNING,
+					(errmsg("this dump may not be enough to restore the office of branches"),
+					 errdetail("Row security applies to table %s, so its rows or their row states "
+							   "may be missing.", cvg_qualified_name(relid)),
+					 errhint("Dump as a superuser, or as a role with BYPASSRLS.")));
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Set the CvgSlice "arg" to the horizons for a dump, unless this is no office.  A CvgAttemptFn. */
 static void
 find_horizons(void *arg)
@@ -129,7 +168,7 @@ find_horizons(void *arg)
 	char	   *text;
 
 	if (!cvg_node_read(GetActiveSnapshot(), &node) || cvg_branches() == NIL ||
-		cvg_own_branch() != NULL || has_quarantine())
+		cvg_own_branch() != NULL || has_row_security() || has_quarantine())
 		return;
 	horizons = raised(applied_horizons(&node), node.stable);
 	text = cvg_dumped_horizons();

@@ -9,8 +9,8 @@
  * to an order passes that on (branch_orders.h).
  *
  * A branch removes the rows that these horizons cover and the office lacks.  So there are none if
- * rows may be missing for another reason: if any was quarantined, which keeps it out of a dump, or
- * if a table that had rows is empty after the restore.
+ * rows may be missing for another reason: if any was quarantined, which keeps it out of a dump, if
+ * row security applied to the dump, or if a table that had rows is empty after the restore.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,5 +24,8 @@ extern void cvg_dumped_horizons_adopt(void);
 
 /* Return those horizons as the text of a vector clock, or NULL. */
 extern char *cvg_dumped_horizons(void);
+
+/* Is this the restored dump of a chain, in which a table or partition had no rows or no terms? */
+extern bool cvg_dump_had_no_rows(Oid relid);
 
 #endif							/* CVG_MEMBERS_DUMPED_HORIZONS_H */

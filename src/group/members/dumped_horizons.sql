@@ -1,6 +1,6 @@
 -- A dump gets the function's row in place of the table's; see dumped_horizons.h.
 CREATE TABLE converge.dumped_horizons (
-    horizons converge.vclock NOT NULL,
+    horizons converge.vclock,   -- null if the dump may lack rows
     filled text[] NOT NULL,     -- the tables and partitions with terms that may have had rows
     adopted bool NOT NULL
 );
@@ -19,4 +19,5 @@ SELECT pg_catalog.pg_extension_config_dump('converge.dumped_horizons',
     '       AND COALESCE(pg_catalog.pg_partition_root(t.oid), t.oid)'
     '         IN (SELECT relid FROM converge.branch_access)'
     '       THEN pg_catalog.pg_relation_size(t.oid) > 0 END), false'
-    ' FROM converge_internal.horizons_for_dump() h WHERE h IS NOT NULL');
+    ' FROM converge_internal.horizons_for_dump() h'
+    ' WHERE EXISTS (SELECT FROM converge.branch_values)');

@@ -34,10 +34,12 @@ typedef enum CvgPeerState
 #define CVG_VERDICT_AHEAD		0x02	/* the branch has entries that the office lacks */
 #define CVG_VERDICT_DISCARDED	0x04	/* it no longer has entries that the office needs */
 #define CVG_VERDICT_UNDECLARED	0x08	/* only known at the branch */
+#define CVG_VERDICT_COPIED_ROWS	0x10	/* see group/members/copied_rows.h */
 #define CVG_VERDICT_LOST_COMMANDS 0x80	/* it has run commands that the office lacks */
 
 /* Those that end when the branch is served, and not when its entries are applied. */
-#define CVG_VERDICTS_OF_SERVING	(CVG_VERDICT_AHEAD | CVG_VERDICT_LOST_COMMANDS)
+#define CVG_VERDICTS_OF_SERVING \
+	(CVG_VERDICT_AHEAD | CVG_VERDICT_COPIED_ROWS | CVG_VERDICT_LOST_COMMANDS)
 
 /* The bytes that were exchanged with a peer (node/peer/traffic.h).  They need no lock. */
 typedef struct CvgTraffic

@@ -64,6 +64,22 @@ SELECT 'fail' AS level,
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'commands';
 
+-- code: branch_rows_without_states
+-- needs: converge.branch_values
+SELECT 'fail' AS level,
+    format('node %s', v.office) AS subject,
+    'tables that branches may write have rows that were restored without their row states, so '
+        || 'the branches cannot be reinitialized' AS finding,
+    'The error of converge.reinitialize_branches() names the tables. Do not delete their rows. '
+        || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
+        || 'one, without creating the extension first. If there is no such dump, leave the rows '
+        || 'of those tables out of the restore: the branches hand in theirs. Insert those that '
+        || 'are still missing when all branches are active.' AS hint,
+    NULL AS command
+FROM converge_internal.branch_verdicts() v
+WHERE v.verdict = 'copied'
+GROUP BY v.office;
+
 -- code: branch_write_refused
 -- needs: converge.branch_values
 SELECT 'fail' AS level,
