@@ -78,6 +78,17 @@ has_only_new_tombstones(Oid root)
 	return sample.n > 0 && !sample.has_old;
 }
 
+/*
+ * May the rows of a table or partition have come from a dump?  A table that had rows when it was
+ * replicated may have had another name or no terms in it.  A partition may just have been attached.
+ */
+static bool
+may_be_restored(const CvgRel *rel)
+{
+	return (rel->first_state.len > 0 && rel->relid == rel->rootid) ||
+		!cvg_dump_had_no_rows(rel->relid);
+}
+
 /* Does a table have such rows?  Deleting them is no cure, since that would delete the branch's. */
 static bool
 has_copied_rows(Oid root)
@@ -91,8 +102,7 @@ has_copied_rows(Oid root)
 		CvgRel	   *rel = cvg_rel(relation);
 		Sample		sample = {0};
 
-		/* a first state is that of the rows which were there before the table was replicated */
-		if (rel == NULL || (rel->first_state.len == 0 && cvg_dump_had_no_rows(rel->relid)))
+		if (rel == NULL || !may_be_restored(rel))
 			continue;
 		(void) cvg_rel_each_row(rel, relation, add_row, &sample);
 		is_suspect = true;

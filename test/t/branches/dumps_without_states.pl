@@ -10,7 +10,7 @@ my $terms = q{SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
 my $chain = Branches->new(
 	qq{CREATE TABLE stock (shop int PRIMARY KEY, n converge.counter);
 	CREATE TABLE sale (shop int, item text);
-	CREATE TABLE refund (shop int PRIMARY KEY);
+	CREATE TABLE refund (shop int PRIMARY KEY) PARTITION BY LIST (shop);
 	$terms; SELECT converge.set_branch_access('sale', 'all', 'all');
 	INSERT INTO stock VALUES (7, 100); GRANT SELECT ON stock, sale, refund TO PUBLIC;
 	ALTER TABLE stock ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON stock USING (true)});
@@ -80,9 +80,11 @@ is_refused('public.stock', 'emptying a table is no way out');
 restore('schema', 'extension first');
 is_refused('public.stock', 'a dump of one schema');
 
-# --- the way out ---
+# --- the way out, where a repeated migration brings new rows ---
 restore('whole');
-$office->sql('INSERT INTO refund VALUES (1)');
+$office->as_owner->sql(
+	q{CREATE TABLE refund_1 (LIKE refund); INSERT INTO refund_1 VALUES (1);
+	GRANT SELECT ON refund_1 TO PUBLIC; ALTER TABLE refund ATTACH PARTITION refund_1 DEFAULT});
 $chain->await_finding(office => 'branch_ahead');
 ok( $leeds->happens(
 		q{SELECT count(*) FROM converge.diagnostics WHERE code = 'branch_undeclared'}, 0),
