@@ -209,9 +209,9 @@ named_branches(CvgDb *db, Datum array)
 	return names;
 }
 
-/* ERROR if one of these branches (char *) is being turned away because of copied rows. */
+/* Report if one of these branches (char *) is being turned away because of copied rows. */
 static void
-check_no_copied_rows(CvgDb *db, List *names)
+report_copied_rows(CvgDb *db, List *names, int elevel)
 {
 	int			verdicts = 0;
 	char	   *tables;
@@ -220,12 +220,12 @@ check_no_copied_rows(CvgDb *db, List *names)
 		verdicts |= cvg_peer_get(db, name).verdicts;
 	tables = (verdicts & CVG_VERDICT_COPIED_ROWS) != 0 ? cvg_tables_with_copied_rows() : NULL;
 	if (tables != NULL)
-		ereport(ERROR,
+		ereport(elevel,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has rows that were restored without their row states"),
 				 errdetail("Merging them would count the branches' writes twice, or undo them. "
 						   "The tables are: %s.", tables),
-				 errhint("Restore this node again, as converge.check() describes.")));
+				 errhint("See converge.check().")));
 }
 
 /*
@@ -247,7 +247,7 @@ CVG_FUNCTION(reinitialize_branches)
 		if (!was_removed(db, branch->name))
 			names = lappend(names, pstrdup(branch->name));
 	}
-	check_no_copied_rows(db, names);
+	report_copied_rows(db, names, PG_GETARG_BOOL(1) ? WARNING : ERROR);
 	give_orders(db, names, (CvgBranchOrder) {.ignore_commands = PG_GETARG_BOOL(1)});
 	PG_RETURN_VOID();
 }

@@ -150,7 +150,8 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	cvg_branch_publish(db, branch);
 	if (cvg_json_is(request, "other_group", "true"))
 	{
-		bool		has_copies = cvg_tables_with_copied_rows() != NULL;
+		bool		has_copies = !(cvg_branch_has_order(branch) && branch->order.ignore_commands) &&
+			cvg_tables_with_copied_rows() != NULL;
 
 		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
 		cvg_verdicts_set(db, name, CVG_VERDICT_COPIED_ROWS, has_copies);

@@ -48,7 +48,7 @@ sub is_refused
 	my ($tables, $name) = @_;
 	$chain->await_finding(office => 'branch_rows_without_states');
 	return $office->fails_ok(
-		'SELECT converge.reinitialize_branches(ignore_commands => true)', '55000',
+		'SELECT converge.reinitialize_branches()', '55000',
 		qr/without their row states.*tables are: \Q$tables\E\.$/ms, $name);
 }
 
@@ -110,5 +110,13 @@ for my $name (qw(hidden partial))
 	  for $office, $leeds;
 }
 $chain->is_well_ok(qw(office leeds));
+
+# --- rows that are really new ---
+restore('partial');
+$office->sql('INSERT INTO stock VALUES (8, 5)');
+is_refused('public.stock', 'a new row looks like a copy');
+$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
+$chain->await_reinitialized;
+is($office->sql('SELECT n FROM stock ORDER BY shop'), "89\n5", 'a person can overrule that');
 
 done_testing();

@@ -74,7 +74,8 @@ SELECT 'fail' AS level,
         || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
         || 'one, without creating the extension first. If there is no such dump, leave the rows '
         || 'of those tables out of the restore: the branches hand in theirs. Insert those that '
-        || 'are still missing when all branches are active.' AS hint,
+        || 'are still missing when all branches are active. If those rows are new, and no branch '
+        || 'has them, pass ignore_commands => true instead.' AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'copied'
