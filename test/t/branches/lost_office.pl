@@ -23,7 +23,7 @@ my ($leeds, $york) = map { $chain->open_branch($_ => $shop{$_}) } qw(leeds york)
 my (@sold, $round);
 
 # Deletes survive a restore only while their tombstones do.
-$_->set('converge.tombstone_retention', '1d') for $leeds, $york;
+$_->set('converge.tombstone_retention', '1d') for $office, $leeds, $york;
 
 # Each shop sells, and counts that for the one customer.
 sub sell
@@ -103,6 +103,7 @@ sell();
 $office->as_owner->sql('alter table SALE add column paid bool default TRUE');
 $chain->await_reinitialized;
 has_all_ok('base backup');
+$office->set('converge.tombstone_retention', '0');
 is($office->sql(q{SELECT count(*) FROM customer WHERE name = 'bob'}),
 	1, 'a row of the office is back');
 is($leeds->sql('SELECT cents FROM price'), 100, 'the terms and the other rows are the office\'s');
