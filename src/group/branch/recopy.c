@@ -180,6 +180,16 @@ begin_spool(Recopy *c)
 	cvg_whole_ask(&whole, &rs->row, cvg_stable_clock(rs->db));
 }
 
+/* Has the unfinished copy in rs->row a stable clock that the log has yet to bring? */
+static bool
+awaits_stable(const CvgResync *rs)
+{
+	CvgJoinStart start;
+
+	return cvg_join_start_decode(rs->row.start, &start, NULL) == CVG_OK &&
+		!cvg_vclock_covered(start.stable, cvg_stable_clock(rs->db));
+}
+
 /*
  * Decide whether to ask the office now, and if so store rs->row for that.  Call in a transaction,
  * and in rs->mcxt.
@@ -195,7 +205,7 @@ prepare_request(Recopy *c, CvgSlice theirs)
 		return false;
 	goes_on = cvg_resync_read(rs->peer, rs->mcxt, &rs->row) &&
 		rs->row.reason == CVG_RESYNC_TERMS && cvg_resync_can_go_on(rs);
-	if (goes_on && has_failed_lately(rs))
+	if (goes_on && (has_failed_lately(rs) || awaits_stable(rs)))
 		return false;
 	goes_on = goes_on && premises_hold(c);
 	if ((goes_on && cvg_spool_has_new_command(rs->peer)) || !cvg_resync_claim(rs))
