@@ -66,9 +66,12 @@ between_requests(CvgReceiver *r)
 	if (r->witness)
 		return true;
 	theirs = r->head.nreports > 0 ? r->head.progress : r->greeted_with;
+
+	/* each attempt at a branch's copy ends the receiver, so the log has its turn first */
 	return !cvg_order_has_arrived(r) &&
 		!cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
-		!(cvg_standing(r->db)->branch && cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
+		!(cvg_standing(r->db)->branch && r->head.nreports > 0 &&
+		  cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
 }
 
 /* Copy the peer's rows if this node is joining through it, and then follow the peer. */
