@@ -526,7 +526,14 @@ sub search_secrets
 	$self->judge_markers($name, 'its files', Chains::Secrets::in_files($node));
 
 	# a former full shop keeps the keys of removed rows until their states are packed again
-	my @except = exists $self->{full}{$name} ? qw(states state_packs) : ();
+	my @except = exists $self->{full}{$name} ? qw(states state_packs loss_log) : ();
+
+	# and its own unsent writes to them are on record
+	$self->judge_markers(
+		$name,
+		'its records',
+		Chains::Secrets::in_text(
+			$node->sql("SELECT * FROM converge.loss_log WHERE kind <> 'refused'")));
 	$self->judge_markers($name, 'its records', Chains::Secrets::in_records($node, @except));
 	$self->fault("the search does not find the stock of $name in $_")
 	  for grep { !exists $self->{full}{$name} && !$self->{seen}{$name}{$_}{"stock $own"} }
