@@ -173,10 +173,19 @@ cvg_caller_branch(void)
 	members = db != NULL ? cvg_members_version(db) : 0;
 	if (unlikely(!caller.is_known || caller.members != members || caller.reloaded != PgReloadTime))
 	{
+		bool		was_free = caller.is_known && caller.branch[0] == '\0';
+
 		/* a superuser cannot be restricted, and is refused when it speaks as a branch */
 		if (OidIsValid(MyDatabaseId) && !superuser_arg(GetSessionUserId()) &&
 			cvg_extension_exists())
 			look_up_caller(db);
+
+		/* this session has noticed before the manager, which spares the restricted ones */
+		if (was_free && caller.branch[0] != '\0')
+			ereport(FATAL,
+					(errcode(ERRCODE_ADMIN_SHUTDOWN),
+					 errmsg("terminating connection because its role now belongs to branch \"%s\"",
+							caller.branch)));
 		caller.is_known = true;
 		caller.members = members;
 		caller.reloaded = PgReloadTime;

@@ -135,10 +135,24 @@ $office->sql('CREATE ROLE hull LOGIN; SELECT converge.grant_peer(\'hull\')');
 my $older = $office->server->background_psql($office->dbname,
 	extra_params => [ '-d', $chain->login('hull')->connstr ]);
 $older->query_safe('LISTEN news');
+my $busy = $office->server->background_psql($office->dbname,
+	extra_params => [ '-d', $chain->login('hull')->connstr ]);
+$busy->query_until(qr/begun/, "\\echo begun\nLISTEN news \\watch 0.05\n");
+my $sessions = q{SELECT count(*) FROM pg_stat_activity WHERE usename = 'hull' AND query <> ''};
+$office->wait_for($sessions, '2');
+my $manager =
+  $office->sql(q{SELECT pid FROM pg_stat_activity WHERE backend_type = 'pg_converge manager'});
+kill STOP => $manager;
 $chain->list_shops(hull => 'branch');
-ok($office->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE usename = 'hull'}, '0'),
-	'an older session of the role is ended');
-$older->{run}->kill_kill;
+my $has_ended = $office->happens($sessions, '1');
+kill CONT => $manager;
+ok($has_ended, 'a session that notices before the manager ends itself');
+like(
+	slurp_file($office->server->logfile),
+	qr/FATAL: .* now belongs to branch "hull"/,
+	'and says why');
+ok($office->happens($sessions, '0'), 'an older session of the role is ended');
+$_->{run}->kill_kill for $older, $busy;
 $chain->login('hull')
   ->fails_ok(request('identify', '', 'hull'), '42501', qr/is not declared/, 'not undeclared');
 is($office->sql(q{SELECT subject FROM converge.diagnostics WHERE code = 'branch_undeclared'}),
