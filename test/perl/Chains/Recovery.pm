@@ -8,11 +8,11 @@ use File::Path qw(remove_tree);
 
 # --- an office that is restored -----------------------------------------------------------------
 
-# Sets for how long the branches keep tombstones.
+# Sets for how long tombstones are kept.  Branches go by the stable clock of their office.
 sub keep_tombstones
 {
 	my ($self, $interval) = @_;
-	for my $name ($self->branches)
+	for my $name ($self->offices, $self->branches)
 	{
 		$self->{$name}
 		  ->append_conf('postgresql.conf', "converge.tombstone_retention = '$interval'");
