@@ -51,7 +51,9 @@ cvg_restored_offset(CvgShareRange usable)
 bool
 cvg_restored_options(Oid relid, CvgRegistration *reg)
 {
-	List	   *rows = !cvg_installed(CVG_CAP_BRANCHES) ? NIL :
+	/* this is asked for each table, and a query of the catalogs may read all of them */
+	List	   *rows = !cvg_installed(CVG_CAP_BRANCHES) ||
+		cvg_trusted_sql("SELECT FROM converge.restored_options LIMIT 1", "") == 0 ? NIL :
 		cvg_trusted_rows("SELECT on_delete, granularity, coalesce((SELECT k.oid FROM pg_class k"
 						 "   JOIN pg_index i ON i.indexrelid = k.oid"
 						 "   WHERE i.indrelid = $1 AND k.relname = key_name::name), 0)"
