@@ -83,10 +83,11 @@ my @views = split /\n/,
 cmp_ok(scalar @views, '>', 50, 'there are views');
 is_deeply([ failures(@views) ], [], 'all views can be read in a parallel query');
 
+# branch_value() fails wherever there is no branch
 my @calls = split /\n/, $a->sql(
 	"SELECT format('SELECT %s.%I()', pronamespace::regnamespace, proname)
 	FROM pg_proc WHERE pronamespace = $ours AND prokind = 'f' AND proparallel <> 'u'
-	AND pronargs = pronargdefaults"
+	AND pronargs = pronargdefaults AND proname <> 'branch_value'"
 );
 cmp_ok(scalar @calls, '>', 20, 'there are functions');
 is_deeply([ failures(@calls) ],
