@@ -378,22 +378,6 @@ cvg_join_filled_tables(void)
 	return filled;
 }
 
-/*
- * Empty converge.branch_values, and return its OID.  It is not truncated, since the manager and all
- * sessions must be able to read it while the copy lasts.
- */
-static Oid
-empty_branch_values(void)
-{
-	cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, RowExclusiveLock)
-	{
-		cvg_rows_delete(&rows);
-		cvg_terms_announce();
-	}
-	CommandCounterIncrement();
-	return cvg_relation_named(CVG_SCHEMA, "branch_values");
-}
-
 void
 cvg_join_empty_tables(void)
 {
@@ -405,7 +389,7 @@ cvg_join_empty_tables(void)
 		relids = list_concat(relids, cvg_table_tree(root, NoLock));
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
-	relids = list_delete_oid(relids, empty_branch_values());
+	relids = list_delete_oid(relids, cvg_branches_clear());
 	cvg_lock_together(list_concat(cvg_shelves_tables(), relids), AccessExclusiveLock);
 	foreach_oid(relid, relids)
 	{

@@ -278,6 +278,18 @@ cvg_terms_announce(void)
 	cvg_arm(CVG_ON_DDL);
 }
 
+Oid
+cvg_branches_clear(void)
+{
+	cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, RowExclusiveLock)
+	{
+		cvg_rows_delete(&rows);
+		cvg_terms_announce();
+	}
+	CommandCounterIncrement();
+	return cvg_relation_named(CVG_SCHEMA, "branch_values");
+}
+
 /* Tell the processes that serve branches of new terms.  A step at the end of a transaction. */
 void
 cvg_terms_at_end(CvgXactEnd end)

@@ -109,6 +109,12 @@ extern void cvg_terms_refresh(void);
 /* Have all processes read the terms again, and this one from its next command on. */
 extern void cvg_terms_announce(void);
 
+/*
+ * Empty converge.branch_values for a join, and return its OID.  The table must not be truncated,
+ * since the manager and all sessions read it while the copy lasts.
+ */
+extern Oid	cvg_branches_clear(void);
+
 /* Return a number that changes whenever the answers of these functions may have changed. */
 extern uint64 cvg_terms_version(void);
 

@@ -25,7 +25,7 @@ for my $read (qw(all none all))
 	$open->quit;
 	my $began = time;
 	my $expected = $read eq 'all' ? 1 : 0;
-	$york->sql('INSERT INTO sale (shop) SELECT 8 FROM pg_sleep(0.05)')
+	$york->sql('INSERT INTO sale (shop) VALUES (8)')
 	  while $leeds->sql('SELECT count(*) FROM price') != $expected
 	  && time < $began + $Converge::timeout;
 	is($leeds->sql('SELECT count(*) FROM price'), $expected, "read => $read, while york sells");
