@@ -329,7 +329,7 @@ lacks_table(CvgDb *db, const char *name, Oid relid)
 								  created_here_at(db, relid));
 }
 
-/* Excuse the branches that are ahead of this node, or have never been members of its group. */
+/* Excuse the branches that are ahead, have an order, or have never been members of our group. */
 static void
 excuse_unserved_branches(CvgDb *db, Barrier *barrier)
 {
@@ -340,8 +340,9 @@ excuse_unserved_branches(CvgDb *db, Barrier *barrier)
 	for (const CvgMemberSlot *m = members; m < members + n; m++)
 	{
 		if (m->branch != 0 && !is_among(barrier->excused, m->node_name) &&
-			(m->expected || (cvg_peer_get(db, m->node_name).verdicts &
-							 (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0))
+			(m->expected || cvg_branch_has_order(cvg_branch_find(m->node_name)) ||
+			 (cvg_peer_get(db, m->node_name).verdicts &
+			  (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0))
 			barrier->excused = lappend(barrier->excused, makeString(pstrdup(m->node_name)));
 	}
 	MemoryContextSwitchTo(old);
