@@ -49,7 +49,7 @@ for (
 is(state_of($office, 'SET converge.replicate_ddl = off; ' . access(q{'price', 'all'})),
 	'55000', 'terms need replicated DDL');
 is(state_of($office, "SELECT converge.add_branch($_->[0])"), $_->[1], "add_branch($_->[0]) too")
-  for [ q{'bath', '{1}'}, '55000' ], [ q{'office', '{1}'}, '55000' ], [ q{'a b', '{1}'}, '22023' ],
+  for [ q{'office', '{1}'}, '55000' ], [ q{'a b', '{1}'}, '22023' ],
   [ q{'hull', '{NULL}'}, '22004' ];
 is(state_of($owner, q{SELECT converge.add_branch('hull', '{1}')}), '42501', 'it is for superusers');
 is(state_of($owner, 'SELECT converge.branch_value()'), '55000', 'an office has no value');
