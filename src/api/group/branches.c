@@ -177,7 +177,8 @@ CVG_FUNCTION(add_branch)
 				 errmsg("parameter \"owns\" must not contain nulls")));
 	is_full = check_name(cvg_db(), name);
 	is_new = cvg_branch_find(name) == NULL;
-	cvg_branch_declare(name, OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)));
+	cvg_branch_declare(name, OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)),
+					   cvg_stamp_draw(cvg_db()));
 	if (is_full)
 		give_orders(cvg_db(), list_make1(pstrdup(name)), (CvgBranchOrder) {.was_full = true});
 	if (is_new)
@@ -229,14 +230,19 @@ report_copied_rows(CvgDb *db, List *names, int elevel)
 }
 
 /*
- * converge.reinitialize_branches(names, ignore_commands): give these branches, or all, the order.
+ * converge.reinitialize_branches(names, ignore_commands, ignore_states): give these branches, or
+ * all, the order.
  */
 CVG_FUNCTION(reinitialize_branches)
 {
+	CvgBranchOrder order = {0};
 	List	   *names = NIL;
 	CvgDb	   *db;
 
 	cvg_check_argument(fcinfo, 1, "ignore_commands");
+	cvg_check_argument(fcinfo, 2, "ignore_states");
+	order.ignore_commands = PG_GETARG_BOOL(1);
+	order.ignore_states = PG_GETARG_BOOL(2);
 	cvg_check_sets_terms("converge.reinitialize_branches()");
 	db = cvg_db();
 	cvg_await_members(db);
@@ -247,8 +253,8 @@ CVG_FUNCTION(reinitialize_branches)
 		if (!was_removed(db, branch->name))
 			names = lappend(names, pstrdup(branch->name));
 	}
-	report_copied_rows(db, names, PG_GETARG_BOOL(1) ? WARNING : ERROR);
-	give_orders(db, names, (CvgBranchOrder) {.ignore_commands = PG_GETARG_BOOL(1)});
+	report_copied_rows(db, names, order.ignore_states ? WARNING : ERROR);
+	give_orders(db, names, order);
 	PG_RETURN_VOID();
 }
 

@@ -15,11 +15,11 @@ COMMENT ON FUNCTION converge.add_branch(text, text[]) IS
 REVOKE ALL ON FUNCTION converge.add_branch(text, text[]) FROM PUBLIC;
 
 CREATE FUNCTION converge.reinitialize_branches(names text[] DEFAULT NULL,
-    ignore_commands bool DEFAULT false) RETURNS void
+    ignore_commands bool DEFAULT false, ignore_states bool DEFAULT false) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'reinitialize_branches';
-COMMENT ON FUNCTION converge.reinitialize_branches(text[], bool) IS
+COMMENT ON FUNCTION converge.reinitialize_branches(text[], bool, bool) IS
     'have branches take the office''s rows anew, and hand in what it lacks';
-REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool) FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool, bool) FROM PUBLIC;
 
 CREATE FUNCTION converge.branch_value() RETURNS text
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';

@@ -17,6 +17,8 @@
 #include "node/catalog/notes.h"
 #include "node/catalog/record_keys.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
+#include "node/guc.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "parser/parser.h"
@@ -99,6 +101,24 @@ match_setting(CvgCommandMatch *match, List *others, const CvgTableSetting *ours,
 	return others;
 }
 
+/* Return the calls that would set the lost terms at the office. */
+static List *
+lost_terms(const char *answer)
+{
+	List	   *calls = NIL;
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT o.value ->> 'call' FROM jsonb_each($1::jsonb) o"
+								 "   JOIN jsonb_each($2::jsonb -> 'terms') t USING (key)"
+								 " WHERE o.value -> 'at' > t.value -> 'at'"
+								 "   AND o.value -> 'writes' = 'true'"
+								 "   AND o.value -> 'call' <> t.value -> 'call'"
+								 " ORDER BY o.value -> 'at'", "ss",
+								 cvg_terms_as_calls(cvg_node_name), answer))
+		calls = lappend(calls, row[0]);
+	return calls;
+}
+
 CvgCommandMatch
 cvg_match_commands(const char *answer)
 {
@@ -133,6 +153,7 @@ cvg_match_commands(const char *answer)
 		else
 			match.lost = lappend(match.lost, ours->id);
 	}
+	match.lost = list_concat(match.lost, lost_terms(answer));
 	foreach_ptr(Command, other, others)
 		match.missed = lappend(match.missed, other->id);
 	return match;

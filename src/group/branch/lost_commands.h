@@ -9,7 +9,8 @@
  * migrations.
  *
  * A note counts as lost if it has left a setting of a table (group/members/table_settings.h) that
- * differs at the office, and the office has no new note about that setting.
+ * differs at the office, and the office has no new note about that setting.  A term counts as lost
+ * if it allows writes, and the office has another and earlier one: taking that might remove sales.
  *
  * All functions need a transaction.  "answer" is the office's (group/members/branch_orders.h).
  *
@@ -22,7 +23,7 @@
 
 #include "nodes/pg_list.h"
 
-/* The result of the comparison.  The lists have ids, but a lost note is its setting's value. */
+/* The result of the comparison.  The lists have ids, but a lost note or term is its call. */
 typedef struct CvgCommandMatch
 {
 	List	   *lost;			/* ours that the office has not repeated, the oldest first */

@@ -117,18 +117,24 @@ ask(const CvgReceiver *r, const char *more)
 	end_step();
 	order.answer = call(r, request);
 	if (cvg_json_is(order.answer, "copied", "true"))
+	{
+		cvg_verdicts_set(r->db, r->name, CVG_VERDICT_LOST_COMMANDS, false);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 cvg_errcause(CVG_CAUSE_BRANCH_AHEAD),
 				 errmsg("peer \"%s\" has rows that were restored without their row states",
 						r->name),
 				 errhint("See converge.check() on that node.")));
+	}
 	ordered = cvg_json_get(order.answer, "ordered_at");
 	order.is_due = ordered != NULL && pg_strtoint64(ordered) > followed;
 	return order;
 }
 
-/* Ask with our commands, and record at both nodes whether the office has lost any. */
+/*
+ * Ask with our commands, and record at both nodes whether the office has lost any.  ERROR if that
+ * keeps us from following an order.
+ */
 static Order
 ask_with_commands(const CvgReceiver *r)
 {
@@ -146,10 +152,14 @@ ask_with_commands(const CvgReceiver *r)
 		!(order.is_due && cvg_json_is(order.answer, "ignore_commands", "true"));
 	cvg_lost_commands_write(order.commands.lost);
 	end_step();
-	if (!has_lost)
-		order.commands.lost = NIL;
 	cvg_verdicts_set(r->db, r->name, CVG_VERDICT_LOST_COMMANDS, has_lost);
 	(void) ask(r, has_lost ? ", \"lost\": true" : ", \"lost\": false");
+	if (has_lost && order.is_due)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("this branch has run commands that peer \"%s\" lacks", r->name),
+				 errdetail("It is not reinitialized until they have been repeated there."),
+				 errhint("See converge.check().")));
 	return order;
 }
 
@@ -191,8 +201,10 @@ cvg_order_is_due(CvgReceiver *r)
 	cvg_conn_prepare(r->conn, "converge.membership", CVG_ANSWER_MS);
 	r->has_membership = true;
 	is_due = ask(r, "").is_due;
-	if (!is_due && (is_ahead || is_of_other_group(r)))
-		(void) ask_with_commands(r);
+
+	/* we keep our group id until the office has its terms, so that it checks its rows by those */
+	if (is_of_other_group(r) || (is_ahead && !is_due))
+		is_due = ask_with_commands(r).is_due;
 	if (!is_of_other_group(r))
 		return is_due;
 	if (!is_due)
@@ -313,12 +325,6 @@ cvg_order_follow(CvgReceiver *r, CvgResync *rs)
 	order = ask_with_commands(r);
 	if (!order.is_due)
 		return;
-	if (order.commands.lost != NIL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this branch has run commands that peer \"%s\" lacks", r->name),
-				 errdetail("It is not reinitialized until they have been repeated there."),
-				 errhint("See converge.check().")));
 	reserve_offset(r);
 	begin_step();
 	cvg_align_commands(&order.commands);

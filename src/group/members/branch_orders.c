@@ -150,7 +150,7 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	cvg_branch_publish(db, branch);
 	if (cvg_json_is(request, "other_group", "true"))
 	{
-		bool		has_copies = !(cvg_branch_has_order(branch) && branch->order.ignore_commands) &&
+		bool		has_copies = !(cvg_branch_has_order(branch) && branch->order.ignore_states) &&
 			cvg_tables_with_copied_rows() != NULL;
 
 		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
@@ -160,7 +160,10 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 		if (strcmp(db->replica_id, db->node_name) == 0)
 			cvg_branch_note_claim(db, name, 1);
 		if (has_copies)
+		{
+			cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, false);
 			return "{\"copied\": true}";
+		}
 	}
 	if (cvg_json_get(request, "lost") != NULL)
 		cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, cvg_json_is(request, "lost", "true"));
@@ -171,8 +174,10 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	compared = ids != NULL ? compare_commands(ids) : "{}";
 	cvg_terms_refresh();
 	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
-							" 'was_full', $3, 'access', $4::jsonb, 'dumped', $5) || $6::jsonb",
-							"lbbsss", branch->order.ordered_at, branch->order.ignore_commands,
+							" 'was_full', $3, 'access', $4::jsonb, 'dumped', $5,"
+							" 'terms', $6::jsonb) || $7::jsonb",
+							"lbbssss", branch->order.ordered_at, branch->order.ignore_commands,
 							branch->order.was_full, ids != NULL ? describe_access() : NULL,
-							ids != NULL ? cvg_dumped_horizons() : NULL, compared);
+							ids != NULL ? cvg_dumped_horizons() : NULL,
+							ids != NULL ? cvg_terms_as_calls(name) : NULL, compared);
 }

@@ -21,6 +21,7 @@
  * texts        the text of each of those; for a note, the name of its setting, if any
  * settings     those of all its tables (table_settings.h), unless "unseen" is empty
  * access       for each table with an access: "schema", "table", "number" and the "record" in hex
+ * terms        the calls that set the branch's terms (cvg_terms_as_calls())
  *
  * A branch that is turned away because of copied rows (copied_rows.h) gets only the key "copied".
  *

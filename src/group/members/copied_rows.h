@@ -7,7 +7,7 @@
  * later values, and its counters would get the branch's contributions again.  So the branches of a
  * former group are turned away while a table that they may write has only rows that were inserted
  * in this group.  That leaves the branches as they are, ready for an office that is restored anew.
- * The rows may also be really new, so a person can overrule this with "ignore_commands".
+ * The rows may also be really new, so a person can overrule this with "ignore_states".
  *
  *-------------------------------------------------------------------------
  */

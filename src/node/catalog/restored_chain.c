@@ -103,11 +103,12 @@ cvg_restored_chain_take_over(CvgDb *db)
 										  " FROM converge.restored_branches"
 										  " WHERE owns IS NOT NULL AND number IS NOT NULL) r", ""));
 	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("DELETE FROM converge.restored_branches RETURNING *", ""))
+				cvg_trusted_rows("DELETE FROM converge.restored_branches"
+								 " RETURNING node_name, owns, coalesce(declared_at, 0)", ""))
 	{
 		/* the dump of a branch can create a group too, and that node is then its office */
 		if (row[1] != NULL && strcmp(row[0], cvg_node_name) != 0)
-			cvg_branch_declare(row[0], row[1]);
+			cvg_branch_declare(row[0], row[1], pg_strtoint64(row[2]));
 	}
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("DELETE FROM converge.restored_removals RETURNING *", ""))

@@ -4,7 +4,8 @@ CREATE TABLE converge.restored_branches (
     node_name text NOT NULL,
     owns text[],                -- null for a node that is no branch
     number int4,                -- its sequence offset, if that is known
-    total int4
+    total int4,
+    declared_at int8
 );
 ALTER TABLE converge.restored_branches REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_branches IS
@@ -48,7 +49,8 @@ GRANT SELECT (relid) ON converge.branch_access TO PUBLIC;
 
 -- The nodes that were not removed.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
-    'WHERE false UNION SELECT node_name, owns, number, total FROM converge.branch_values'
+    'WHERE false UNION SELECT node_name, owns, number, total, declared_at'
+    ' FROM converge.branch_values'
     ' FULL JOIN (SELECT node_name, number, total FROM converge.own_numbers UNION'
     '   SELECT node_name, number, total FROM converge.roster WHERE number IS NOT NULL) o'
     '   USING (node_name)'

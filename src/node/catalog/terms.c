@@ -42,11 +42,13 @@ enum
 {
 	VALUES_NODE_NAME = 1,
 	VALUES_OWNS,
+	VALUES_DECLARED_AT,
 	VALUES_ORDERED_AT,
 	VALUES_FOLLOWED_AT,
 	VALUES_IDS_BEFORE,
 	VALUES_IGNORE_COMMANDS,
-	VALUES_WAS_FULL
+	VALUES_WAS_FULL,
+	VALUES_IGNORE_STATES
 };
 enum
 {
@@ -143,7 +145,8 @@ read_branch(const CvgRows *rows)
 		DatumGetInt64(cvg_rows_get(rows, VALUES_FOLLOWED_AT)),
 		DatumGetInt32(cvg_rows_get(rows, VALUES_IDS_BEFORE)),
 		DatumGetBool(cvg_rows_get(rows, VALUES_IGNORE_COMMANDS)),
-		DatumGetBool(cvg_rows_get(rows, VALUES_WAS_FULL))
+		DatumGetBool(cvg_rows_get(rows, VALUES_WAS_FULL)),
+		DatumGetBool(cvg_rows_get(rows, VALUES_IGNORE_STATES))
 	};
 	deconstruct_array(DatumGetArrayTypeP(cvg_rows_get(rows, VALUES_OWNS)), TEXTOID, -1, false,
 					  TYPALIGN_INT, &values, &nulls, &n);
@@ -239,12 +242,13 @@ cvg_own_branch(void)
 }
 
 void
-cvg_branch_declare(const char *name, const char *owns)
+cvg_branch_declare(const char *name, const char *owns, CvgStamp at)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.branch_values AS b VALUES ($1, $2::text[])"
-						   " ON CONFLICT (node_name) DO UPDATE SET owns = excluded.owns"
+	(void) cvg_trusted_sql("INSERT INTO converge.branch_values AS b VALUES ($1, $2::text[], $3)"
+						   " ON CONFLICT (node_name) DO UPDATE SET owns = excluded.owns,"
+						   "   declared_at = greatest($3, b.declared_at + 1)"
 						   " WHERE NOT (b.owns @> excluded.owns AND b.owns <@ excluded.owns)",
-						   "ss", name, owns);
+						   "ssl", name, owns, at);
 	CommandCounterIncrement();
 }
 
@@ -252,9 +256,10 @@ void
 cvg_order_give(const char *name, const CvgBranchOrder *order)
 {
 	(void) cvg_trusted_sql("UPDATE converge.branch_values SET ordered_at = $2, ids_before = $3,"
-						   " ignore_commands = $4, was_full = was_full OR $5 WHERE node_name = $1",
-						   "slibb", name, order->ordered_at, order->ids_before,
-						   order->ignore_commands, order->was_full);
+						   " ignore_commands = $4, was_full = was_full OR $5, ignore_states = $6"
+						   " WHERE node_name = $1",
+						   "slibbb", name, order->ordered_at, order->ids_before,
+						   order->ignore_commands, order->was_full, order->ignore_states);
 	CommandCounterIncrement();
 }
 
@@ -497,4 +502,33 @@ cvg_branch_rule(const char *name, const CvgDescriptor *desc)
 		((CachedRule *) hash_search(cache.rules, &desc->hash, HASH_ENTER, NULL))->rule = rule;
 	rule.owned = branch->owned[rule.type];
 	return rule;
+}
+
+char *
+cvg_terms_as_calls(const char *branch)
+{
+	List	   *tables = NIL;
+	List	   *numbers = NIL;
+
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if (get_rel_name(relid) == NULL)
+			continue;
+		tables = lappend(tables, psprintf("%u", relid));
+		numbers = lappend(numbers, psprintf("%d", cvg_history_table_number(relid)));
+	}
+	return cvg_trusted_text("SELECT jsonb_object_agg(name, to_jsonb(c) - 'name') FROM ("
+							" SELECT t.\"table\" || ' ' || n.number, coalesce(a.set_at, 0),"
+							"   t.write <> 'none',"
+							"   format('SELECT converge.set_branch_access(%L, %L, %L, %L, %s)',"
+							"     t.\"table\", t.read, t.write, t.by, t.deletes::text)"
+							" FROM unnest($1::oid[], $2::int4[]) n (relid, number)"
+							"   JOIN converge.branch_tables t ON t.\"table\" = n.relid"
+							"   LEFT JOIN converge.branch_access a USING (relid)"
+							" UNION ALL SELECT '', declared_at, true,"
+							"   format('SELECT converge.add_branch(%L, %L)', node_name,"
+							"     ARRAY(SELECT DISTINCT unnest(owns) COLLATE \"C\" ORDER BY 1))"
+							" FROM converge.branch_values WHERE node_name = $3)"
+							" c (name, at, writes, call)",
+							"sss", cvg_array_text(tables), cvg_array_text(numbers), branch);
 }

@@ -29,6 +29,7 @@ typedef struct CvgBranchOrder
 	int			ids_before;		/* how many replica ids the branch had by then */
 	bool		ignore_commands;
 	bool		was_full;		/* the node had all rows before it was declared */
+	bool		ignore_states;	/* see group/members/copied_rows.h */
 } CvgBranchOrder;
 
 /* A declared branch. */
@@ -57,7 +58,7 @@ extern const CvgBranch *cvg_branch_find(const char *name);
 extern const CvgBranch *cvg_own_branch(void);
 
 /* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
-extern void cvg_branch_declare(const char *name, const char *owns);
+extern void cvg_branch_declare(const char *name, const char *owns, CvgStamp at);
 
 /* Store an order for a declared branch.  Its field followed_at is not used. */
 extern void cvg_order_give(const char *name, const CvgBranchOrder *order);
@@ -92,6 +93,13 @@ extern void cvg_table_access_forget(Oid rootid);
 
 /* Has anybody declared a branch, or set the access of a table? */
 extern bool cvg_has_terms(void);
+
+/*
+ * Return the terms of a branch as a JSON object, with a key for each replicated table and one for
+ * the branch's values.  Each has the timestamp "at", or 0; "writes", which is true if the term
+ * allows any; and the "call" that sets it.
+ */
+extern char *cvg_terms_as_calls(const char *branch);
 
 /*
  * Return what the named branch may do with rows that have this descriptor, which may be an earlier

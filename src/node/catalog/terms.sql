@@ -4,11 +4,13 @@
 CREATE TABLE converge.branch_values (
     node_name text PRIMARY KEY,
     owns text[] NOT NULL,
+    declared_at int8 NOT NULL DEFAULT 0,    -- the timestamp of "owns"
     ordered_at int8 NOT NULL DEFAULT 0,     -- this and the next columns: see orders.h
     followed_at int8 NOT NULL DEFAULT 0,
     ids_before int4 NOT NULL DEFAULT 0,
     ignore_commands bool NOT NULL DEFAULT false,
     was_full bool NOT NULL DEFAULT false,
+    ignore_states bool NOT NULL DEFAULT false,
     _converge converge.row_state
 );
 COMMENT ON TABLE converge.branch_values IS

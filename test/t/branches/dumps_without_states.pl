@@ -38,7 +38,7 @@ sub restore
 	}
 	run_command([ qw(pg_restore -d), $office->connstr, "$dir/$name" ]);
 	$office->wait_for('SELECT converge.ready()');
-	$office->sql("$terms; SELECT converge.add_branch('leeds', '{7}')") if $extension_first;
+	$office->sql("SELECT converge.add_branch('leeds', '{7}')") if $extension_first;
 	return;
 }
 
@@ -65,19 +65,23 @@ $chain->sync;
 # --- row security keeps the states out of a dump; the order is given while the shop is closed ---
 $leeds->server->stop;
 restore('secured');
-$office->sql('SELECT converge.reinitialize_branches()');
+$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
 $leeds->start;
 is_refused('public.stock', 'a dump under row security');
 ok($leeds->happens(q{SELECT last_error ~ 'without their row states' FROM converge.stat_peers}),
 	'the shop is told');
 
-# --- a restore into a group skips the states ---
+# --- a restore into a group skips the states, and the terms, which here follow the order ---
 restore('whole', 'extension first');
+$office->sql('SELECT converge.reinitialize_branches()');
+$chain->await_finding(office => 'branch_has_lost_commands');
+$office->sql($terms);
 is_refused('public.stock', 'the extension was created first');
 is($office->sql('SELECT n FROM stock'), 90, 'nothing was merged');
 $office->sql('TRUNCATE stock');
 is_refused('public.stock', 'emptying a table is no way out');
 restore('schema', 'extension first');
+$office->sql($terms);
 is_refused('public.stock', 'a dump of one schema');
 
 # --- the way out, where a repeated migration brings new rows ---
@@ -115,7 +119,7 @@ $chain->is_well_ok(qw(office leeds));
 restore('partial');
 $office->sql('INSERT INTO stock VALUES (8, 5)');
 is_refused('public.stock', 'a new row looks like a copy');
-$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
+$office->sql('SELECT converge.reinitialize_branches(ignore_states => true)');
 $chain->await_reinitialized;
 is($office->sql('SELECT n FROM stock ORDER BY shop'), "89\n5", 'a person can overrule that');
 

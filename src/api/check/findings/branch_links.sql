@@ -32,7 +32,8 @@ SELECT 'fail' AS level,
         'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
         'branches may write, which come back from there. 2. Repeat the lost calls of '
         'converge.replicate(), make_local(), change_key(), set_table_options(), set_strategy(), '
-        'set_branch_access() and add_branch(). 3. Repeat the lost removals of shops, with '
+        'set_branch_access() and add_branch(). Before replicate(), move the rows that branches '
+        'may write out of the table. 3. Repeat the lost removals of shops, with '
         'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
         v.office) AS hint,
     NULL AS command
@@ -47,8 +48,8 @@ SELECT 'fail' AS level,
     format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
         AS finding,
     format('Repeat the lost migrations on node "%s", and the lost calls of converge.replicate(), '
-        'make_local(), change_key(), set_table_options() and set_branch_access(). A table needs '
-        'the branch''s key and options in any case. If the rest was a mistake, call '
+        'make_local(), change_key(), set_table_options(), set_branch_access() and add_branch(). '
+        'A table needs the branch''s key and options in any case. If the rest was a mistake, call '
         'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
         'rows. If converge.stuck_entries then names a missing column, add it there for now. '
         'Rebuild each branch from an empty database, but only when converge.branches there shows '
@@ -72,10 +73,10 @@ SELECT 'fail' AS level,
         || 'the branches cannot be reinitialized' AS finding,
     'The error of converge.reinitialize_branches() names the tables. Do not delete their rows. '
         || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
-        || 'one, without creating the extension first. If there is no such dump, leave the rows '
-        || 'of those tables out of the restore: the branches hand in theirs. Insert those that '
-        || 'are still missing when all branches are active. If those rows are new, and no branch '
-        || 'has them, pass ignore_commands => true instead.' AS hint,
+        || 'one, without creating the extension first. If there is no such dump, or the tables '
+        || 'were local in it, leave their rows out of the restore: the branches hand in theirs. '
+        || 'Insert those that are still missing when all branches are active. If those rows are '
+        || 'new, and no branch has them, pass ignore_states => true instead.' AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'copied'
