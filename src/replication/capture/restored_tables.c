@@ -163,9 +163,10 @@ CVG_FUNCTION(written_detached)
 		cvg_report_not_trigger("written_detached");
 
 	/*
-	 * ignore writes that stay local because of session_replication_role, as our other triggers do
+	 * Ignore writes that stay local because of session_replication_role, as our other triggers do.
+	 * A former partition that is replicated by itself still has this trigger, but is captured.
 	 */
-	if (cvg_acts_as_replica() || cvg_passes_over(NULL))
+	if (cvg_acts_as_replica() || cvg_passes_over(NULL) || cvg_rel(trigdata->tg_relation) != NULL)
 		PG_RETURN_POINTER(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ? trigdata->tg_newtuple :
 						  trigdata->tg_trigtuple);
 	if (!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event))

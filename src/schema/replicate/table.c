@@ -42,6 +42,7 @@
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rights/owner_calls.h"
+#include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
@@ -477,7 +478,13 @@ take_down(Oid relid, List *tree, const CvgRegistration *reg)
 	cvg_drop_trigger(relid, CVG_TRIGGER_STAMP);
 	cvg_drop_trigger(relid, CVG_TRIGGER_CAPTURE);
 	foreach_oid(member, tree)
+	{
 		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
+
+		/* the rows of a former partition are no longer those of its former table */
+		if (reg != NULL)
+			cvg_drop_trigger(member, CVG_TRIGGER_FORMER);
+	}
 	if (reg != NULL && cvg_is_birth_index(reg->key_index))
 		cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg->key_index));
 }

@@ -67,4 +67,27 @@ for my $state (qw(column outside))
 		"$s: the writes of a dump's session have won on " . $_->name) for $g->nodes;
 }
 
+# A detached partition that is replicated by itself keeps the states of written rows.
+for my $state (qw(column outside))
+{
+	my $s = "alone_$state";
+	$g->all(
+		"CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text, w text)
+			PARTITION BY RANGE (id);
+		CREATE TABLE $s.part PARTITION OF $s.t $all;
+		SELECT converge.replicate('$s.t', state => '$state')");
+	$g->all("ALTER TABLE $s.t DETACH PARTITION $s.part; SELECT converge.replicate('$s.part')");
+	$a->sql("INSERT INTO $s.part VALUES (1, 'first', 'first')");
+	$a->wait_synced;
+	$a->pause('b');
+	$b->pause('a');
+	$b->sql("UPDATE $s.part SET w = 'b'");
+	$a->sql("UPDATE $s.part SET v = 'a'");
+	$a->resume('b');
+	$b->resume('a');
+	$_->wait_synced for $a, $b;
+	is($_->sql("SELECT v, w FROM $s.part"), 'a|b', "$s: both updates hold on " . $_->name)
+	  for $g->nodes;
+}
+
 done_testing();
