@@ -9,7 +9,10 @@
  */
 #include "node/compat.h"
 
+#include "catalog/objectaddress.h"
+#include "catalog/pg_class.h"
 #include "node/catalog/capabilities.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/members.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
@@ -115,6 +118,14 @@ cvg_restored_chain_take_over(CvgDb *db)
 	{
 		if (strcmp(row[0], cvg_node_name) != 0)
 			cvg_member_row_write(&(CvgMemberRow) {row[0], row[1], true});
+	}
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("DELETE FROM converge.restored_common"
+								 " RETURNING to_regclass(table_name)::oid", ""))
+	{
+		if (row[0] != NULL)
+			cvg_common_objects_add(list_make1(&((ObjectAddress) {RelationRelationId,
+												atooid(row[0])})), false);
 	}
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_blocks", "");

@@ -5,9 +5,8 @@
  *
  * An ordinary group is rebuilt from the database into which its dump was restored.  Branches are
  * not: they keep their tables and sequences, so the group that this database creates must fit them.
- * converge.restored_branches, restored_options and restored_blocks hold what that takes, until the
- * group is created.  They are empty in the dump of a group without terms.  All functions need a
- * transaction.
+ * The tables of restored_chain.sql hold what that takes, until the group is created.  They are
+ * empty in the dump of a group without terms.  All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */

@@ -35,11 +35,18 @@ ALTER TABLE converge.restored_blocks REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_blocks IS
     'internal: the sequences of a dump with blocks of ids, until this database creates a group';
 
+CREATE TABLE converge.restored_common (table_name text NOT NULL);
+ALTER TABLE converge.restored_common REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_common IS
+    'internal: the tables of a dump that all nodes have, until this database creates a group';
+
 -- All who may dump must be able to read what the queries below do.
 GRANT SELECT ON converge.restored_branches TO PUBLIC;
 GRANT SELECT ON converge.restored_removals TO PUBLIC;
 GRANT SELECT ON converge.restored_options TO PUBLIC;
 GRANT SELECT ON converge.restored_blocks TO PUBLIC;
+GRANT SELECT ON converge.restored_common TO PUBLIC;
+GRANT SELECT ON converge.common_objects TO PUBLIC;
 GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
 GRANT SELECT (node_name, replica_id, forgotten) ON converge.members TO PUBLIC;
 GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
@@ -84,3 +91,11 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_blocks',
     ' WHERE s.step NOT IN (1, -1)'
     '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
     '     SELECT FROM converge.branch_access)');
+
+-- Local tables and partitions, for which replicate() is sent only if all nodes have them.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_common',
+    'WHERE false UNION SELECT t.oid::pg_catalog.regclass::text'
+    ' FROM converge.common_objects o JOIN pg_catalog.pg_class t'
+    '   ON (t.tableoid, t.oid) = (o.classid, o.objid)'
+    ' WHERE t.relkind IN (''r'', ''p'') AND t.oid NOT IN (SELECT relid FROM converge.replicated)'
+    '   AND EXISTS (SELECT FROM converge.branch_values)');
