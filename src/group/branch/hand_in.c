@@ -30,6 +30,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/sql/sql.h"
 #include "schema/history/access_record.h"
+#include "schema/notes/replicated_again.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/rows/relog.h"
@@ -42,6 +43,8 @@ typedef struct HandIn
 	CvgResync  *rs;
 	const char *answer;
 	CvgHandIn	core;
+	List	   *skipped;		/* tables (OIDs) of which the office has skipped our changes */
+	CvgHandIn	core_of_skipped;
 	int64		handed_in;		/* rows */
 	int64		lost;
 } HandIn;
@@ -115,7 +118,8 @@ hands_in_row(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 	cvg_row_scan_ignore_old_values(scan);
 	desc = cvg_row_scan_descriptor(scan);
 	rule = cvg_branch_rule(h->rs->db->node_name, desc);
-	fate = cvg_row_fate(&h->core, &rule, cvg_row_scan_key(scan), row->state, desc->on_delete);
+	fate = cvg_row_fate(list_member_oid(h->skipped, row->info->rootid) ? &h->core_of_skipped :
+						&h->core, &rule, cvg_row_scan_key(scan), row->state, desc->on_delete);
 	if (fate == CVG_FATE_LOST)
 		record_loss(scan, row);
 	if (fate == CVG_FATE_HANDED_IN)
@@ -192,6 +196,21 @@ count_dumped_writes(HandIn *h)
 	h->core.horizons = cvg_buf_slice(&both);
 }
 
+/* Find the tables in which the office's horizons cover writes of ours that it may lack. */
+static void
+find_skipped(HandIn *h)
+{
+	foreach_oid(relid, registered_tables(false))
+	{
+		CvgSlice	horizons = cvg_horizons_less_skipped(relid, h->core.horizons);
+
+		if (cvg_slice_eq(horizons, h->core.horizons))
+			continue;
+		h->skipped = lappend_oid(h->skipped, relid);
+		h->core_of_skipped = (CvgHandIn) {h->core.name, horizons};
+	}
+}
+
 /* Do the work of cvg_hand_in().  A CvgReplaceFn for a HandIn. */
 static bool
 replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
@@ -221,6 +240,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	if (cvg_json_is(h->answer, "was_full", "true") && cvg_own_order().followed_at == 0)
 		forget_foreign_records();
 	count_dumped_writes(h);
+	find_skipped(h);
 	cvg_copy_replace(copy, promised_tables(rs->peer), false, hands_in_row, h);
 	cvg_stale_marks_delete(cvg_stale_marks());
 

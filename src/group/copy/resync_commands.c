@@ -44,6 +44,7 @@
 #include "parser/parse_type.h"
 #include "replication/apply/apply.h"
 #include "schema/history/former_key.h"
+#include "schema/notes/replicated_again.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "steps.h"
@@ -110,8 +111,9 @@ static bool
 copy_whole(Oid relid)
 {
 	(void) cvg_lock_table_tree(relid, AccessExclusiveLock);
-	return cvg_whole_replace(&current->whole, relid, seen_by_peer(), current->position.number,
-							 current->mcxt);
+	return cvg_whole_replace(&current->whole, relid,
+							 cvg_horizons_less_skipped(relid, seen_by_peer()),
+							 current->position.number, current->mcxt);
 }
 
 /*

@@ -239,9 +239,12 @@ cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member)
 	return horizon;
 }
 
-/* Does every member that passes a test have the writes that a clock of timestamps covers? */
+/*
+ * Does every member that passes a test, and has this replica id unless that is NULL, have the
+ * writes that a clock of timestamps covers?
+ */
 static bool
-is_at_members(CvgDb *db, CvgSlice clock, bool (*test) (const CvgMemberSlot *m))
+is_at_members(CvgDb *db, CvgSlice clock, bool (*test) (const CvgMemberSlot *m), const char *id)
 {
 	int64		last_own = cvg_committed_seq(db);
 	bool		everywhere = true;
@@ -254,7 +257,7 @@ is_at_members(CvgDb *db, CvgSlice clock, bool (*test) (const CvgMemberSlot *m))
 		/* a member's horizon may lag, so it is also enough to have all entries that we have */
 		cvg_foreach_member(m, db)
 		{
-			if (test(m))
+			if (test(m) && (id == NULL || strcmp(m->replica_id, id) == 0))
 				everywhere &= slot != NULL &&
 					(m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
 					 m->progress[cvg_origin_index(db, slot)] >=
@@ -268,11 +271,17 @@ is_at_members(CvgDb *db, CvgSlice clock, bool (*test) (const CvgMemberSlot *m))
 bool
 cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
 {
-	return is_at_members(db, clock, cvg_member_has_data);
+	return is_at_members(db, clock, cvg_member_has_data, NULL);
 }
 
 bool
 cvg_clock_is_at_offices(CvgDb *db, CvgSlice clock)
 {
-	return is_at_members(db, clock, cvg_member_counts);
+	return is_at_members(db, clock, cvg_member_counts, NULL);
+}
+
+bool
+cvg_clock_is_at(CvgDb *db, CvgSlice clock, const char *replica_id)
+{
+	return is_at_members(db, clock, cvg_member_has_data, replica_id);
 }

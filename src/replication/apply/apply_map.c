@@ -25,6 +25,7 @@
 #include "node/catalog/unchecked_tables.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/index_check.h"
+#include "replication/branch/gate.h"
 #include "replication/schema_calls.h"
 #include "storage/history/translate.h"
 #include "storage/merge/strategies.h"
@@ -319,6 +320,8 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	}
 	if (!ap->joining && cvg_is_former_key(relid, desc))
 	{
+		if (ap->branch != NULL)
+			cvg_gate_skip(ap->db, ap->branch, ap->peer, desc);
 		map = new_map(ap, desc, true);
 		map->gone = relid;
 		map->writer = cvg_slice(MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(writer)), writer.len);

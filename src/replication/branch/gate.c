@@ -8,7 +8,8 @@
  *
  * A branch that was restored or away may have written under a former key or former options.  Each
  * node skips such changes, and the branch sends its rows again (schema/history/former_key.c).  It
- * can do so only for its own rows, so the gate still wants proof that the row is its own.
+ * can do so only for its own rows, so the gate still wants proof that the row is its own.  Such a
+ * change waits until the branch has the new key (cvg_gate_skip()).
  *
  *-------------------------------------------------------------------------
  */
@@ -17,13 +18,17 @@
 #include "core/log/incarnation.h"
 #include "node/backend/error_causes.h"
 #include "node/catalog/branch_writes.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/notes.h"
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
 #include "replication/branch/gate.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
@@ -215,6 +220,27 @@ cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *
 	rule = cvg_branch_rule(branch, desc);
 	if (!has_own_value(&rule, desc, change->ncolumns, change->cols, change->values))
 		refuse_forged(branch, desc, "a row without its split column");
+}
+
+void
+cvg_gate_skip(CvgDb *db, const char *branch, const char *replica_id, const CvgDescriptor *desc)
+{
+	CvgMemberSlot member;
+	bool		has_keys = cvg_member_get(db, branch, &member) &&
+		strcmp(member.replica_id, replica_id) == 0 &&
+		(cvg_peer_get(db, branch).verdicts & CVG_VERDICT_AHEAD) == 0;
+
+	foreach_ptr(char, id, list_concat(cvg_note_ids("key_change"), cvg_note_ids("options")))
+	{
+		CvgClockEntry note = {cvg_slice(id, strcspn(id, ":")), cvg_command_stamp(id)};
+
+		has_keys = has_keys && cvg_clock_is_at(db, cvg_make_clock(&note, 1), replica_id);
+	}
+	if (!has_keys)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("transaction of branch \"%s\" waits until the branch has the new key or "
+						"options of table \"%s\"", branch, cvg_slice_string(desc->table))));
 }
 
 bool

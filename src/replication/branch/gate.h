@@ -45,4 +45,12 @@ extern bool cvg_gate_fetched(const char *branch, const CvgDescriptor *desc, cons
 /* Test that the branch may delete rows with this descriptor, as a merge is about to do. */
 extern void cvg_gate_delete(const char *branch, const CvgDescriptor *desc);
 
+/*
+ * Raise an ERROR, to be retried, unless a branch's changes under a former key may be skipped.  Our
+ * horizon would then cover writes that we lack.  A branch that got the new key only by a resync
+ * would remove their rows (group/copy/resync_whole.c), so it must have all changes of keys first.
+ */
+extern void cvg_gate_skip(CvgDb *db, const char *branch, const char *replica_id,
+						  const CvgDescriptor *desc);
+
 #endif							/* CVG_BRANCH_GATE_H */

@@ -35,6 +35,7 @@
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/read_repairs.h"
@@ -462,6 +463,11 @@ why_failed(CvgIntake *it, int sqlerrcode)
 		return CVG_FAIL_CONFLICT;	/* the next attempt shows which entry is the cause */
 	if (cvg_error_blames_data(sqlerrcode))
 		return CVG_FAIL_VALUE;
+
+	/* a branch whose entry waits at the gate may have been reinitialized, so we connect anew */
+	if (sqlerrcode == ERRCODE_T_R_SERIALIZATION_FAILURE && it->pass->retries >= TELL_RETRIES &&
+		cvg_member_is_branch(it->db, it->peer_name))
+		return CVG_FAIL_ERROR;
 	if (sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
 		sqlerrcode == ERRCODE_T_R_SERIALIZATION_FAILURE ||
 		sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||

@@ -90,6 +90,37 @@ replicated_by_name(const char *schema, const char *table)
 	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) ? relid : InvalidOid;
 }
 
+/* Is a note about skipped changes that this node has made, under any of its replica ids? */
+static bool
+is_about_us(const CvgNote *note)
+{
+	const char *skipped = note->replicated_again.skipped;
+
+	return skipped != NULL && cvg_is_incarnation(cvg_slice(skipped, strcspn(skipped, " ")),
+												 cvg_slice_cstring(cvg_db()->node_name));
+}
+
+CvgSlice
+cvg_horizons_less_skipped(Oid relid, CvgSlice horizons)
+{
+	CvgClockEntry *others;
+	bool		has_skipped = false;
+	int			n = 0;
+
+	foreach_ptr(CvgNote, note,
+				cvg_own_branch() != NULL ? cvg_notes_about(relid, CVG_NOTE_REPLICATED_AGAIN) : NIL)
+		has_skipped |= is_about_us(note);
+	if (!has_skipped)
+		return horizons;
+	others = palloc_array(CvgClockEntry, horizons.len);
+	cvg_vclock_foreach(entry, horizons)
+	{
+		if (!cvg_is_incarnation(entry.id, cvg_slice_cstring(cvg_db()->node_name)))
+			others[n++] = entry;
+	}
+	return cvg_make_clock(others, n);
+}
+
 const char *
 cvg_replicated_again_arrived(const CvgNote *note)
 {
@@ -113,8 +144,7 @@ cvg_replicated_again_arrived(const CvgNote *note)
 	 */
 	if (skipped != NULL && cvg_own_branch() != NULL)
 	{
-		if (cvg_is_incarnation(cvg_slice(skipped, strcspn(skipped, " ")),
-							   cvg_slice_cstring(cvg_db()->node_name)))
+		if (is_about_us(note))
 			cvg_stale_table_mark(cvg_registered_root(relid));
 	}
 	else if (skipped != NULL && strncmp(skipped, own, strlen(own)) == 0)

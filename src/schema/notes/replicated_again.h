@@ -29,6 +29,12 @@ extern bool cvg_note_replicated_again(Oid relid);
  */
 extern void cvg_send_rows_again(Oid relid);
 
+/*
+ * Return up to where a peer with these horizons surely has the writes to a table.  If this is a
+ * branch of which an office has skipped changes to it, that leaves out our own replica ids.
+ */
+extern CvgSlice cvg_horizons_less_skipped(Oid relid, CvgSlice horizons);
+
 /* Handle another node's request to send the rows of a table again.  Always returns NULL. */
 extern const char *cvg_replicated_again_arrived(const CvgNote *note);
 
