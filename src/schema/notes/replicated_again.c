@@ -19,6 +19,7 @@
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
 #include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
