@@ -6,7 +6,7 @@ use Branches;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-plan skip_all => 'PAGILA is not set' if !$ENV{PAGILA};
+plan skip_all => 'does not apply: PAGILA is not set' if !$ENV{PAGILA};
 
 my $chain = Branches->new;
 my $office = $chain->node('office');
