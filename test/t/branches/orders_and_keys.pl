@@ -85,6 +85,30 @@ for my $sales (0 .. 3)
 }
 has_all_ok('a shop that is open');
 
+# --- the office skips a shop's sales, and an order overtakes its request for them ---
+$leeds->pause('office');
+$office->pause('leeds');
+sell();
+
+# the right ends for a moment, so the key changes without the shop
+call(
+	q{set_branch_access('keyed', 'all')},
+	q{change_key('keyed', 'keyed_code_key')},
+	q{set_branch_access('keyed', 'all', 'all')});
+$leeds->resume('office');
+$leeds->wait_for(
+	q{SELECT key_index = 'keyed_code_key'::regclass FROM converge.replicated
+	WHERE relid = 'keyed'::regclass});
+$leeds->pause('office');
+$office->resume('leeds');
+$office->wait_for("SELECT max(id) = $sold FROM split");
+is($office->sql('SELECT max(id) FROM keyed'), $sold - 1, 'a sale under the former key is skipped');
+$leeds->server->stop;
+$office->sql($order);
+$leeds->start;
+$leeds->resume('office');
+has_all_ok('skipped sales');
+
 # --- a dump lacks that a local table and a former partition are replicated ---
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
