@@ -45,6 +45,36 @@ cvg_note_excused(Oid relid, const char *excused)
 	MemoryContextSwitchTo(old);
 }
 
+/*
+ * Give tombstones the values of columns that were added since.  A random default is derived from
+ * the key (storage/history/first_value.c), so this cannot wait until that has changed.
+ */
+static void
+complete_images(Oid relid, List *tombstones)
+{
+	Relation	relation = table_open(relid, NoLock);
+	CvgRel	   *rel = cvg_rel(relation);
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
+	int			nest = cvg_rel_codec_enter(rel);
+
+	cvg_descriptor_store(rel->desc_bytes);
+	foreach_ptr(CvgShelved, tombstone, tombstones)
+	{
+		CvgBuf		image;
+
+		CHECK_FOR_INTERRUPTS();
+		if (cvg_image_definition(rel, tombstone->image) == rel->desc ||
+			!cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
+			continue;
+		cvg_buf_init(&image);
+		cvg_rel_put_image(rel, slot, NULL, &image);
+		tombstone->image = cvg_buf_slice(&image);
+	}
+	cvg_codec_leave(nest);
+	ExecDropSingleTupleTableSlot(slot);
+	table_close(relation, NoLock);
+}
+
 List *
 cvg_own_deletes(Oid relid)
 {
@@ -67,6 +97,7 @@ cvg_own_deletes(Oid relid)
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
+	complete_images(relid, tombstones);
 	return tombstones;
 }
 

@@ -15,6 +15,11 @@ my %cases = (
 	keyless => [ $keyed, $drop ],
 	added_column =>
 	  [ $keyed, "ALTER TABLE T ADD zone int DEFAULT 1; $drop, ADD PRIMARY KEY (id, zone)" ],
+	random_key => [ $keyed, "$drop, ADD uid uuid PRIMARY KEY DEFAULT gen_random_uuid()" ],
+	random_before => [
+		$keyed,
+		"ALTER TABLE T ADD uid uuid DEFAULT gen_random_uuid(); $drop, ADD PRIMARY KEY (uid)"
+	],
 	one_birth =>
 	  [ "$keyed; SELECT converge.unreplicate('T'); SELECT converge.replicate('T')", $drop ],
 	options => [ $keyed, q{SELECT converge.set_table_options('T', 'row')} ]);
