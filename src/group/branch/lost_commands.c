@@ -101,6 +101,33 @@ match_setting(CvgCommandMatch *match, List *others, const CvgTableSetting *ours,
 	return others;
 }
 
+/*
+ * Take the office's notes about a table's key for repetitions, if they lead to the key that it has
+ * here.  To run them would only drop its tombstones.  Returns the other commands and notes.
+ */
+static List *
+match_detour(CvgCommandMatch *match, List *others, const CvgTableSetting *ours, const char *answer)
+{
+	char	   *theirs = cvg_json_get(cvg_json_part(answer, "settings"), ours->name);
+	bool		is_same = theirs != NULL && strcmp(theirs, ours->value) == 0;
+	List	   *rest = NIL;
+
+	foreach_ptr(Command, other, others)
+	{
+		/* a new command may need these notes */
+		if (other->statement != NULL)
+			return others;
+	}
+	foreach_ptr(Command, other, others)
+	{
+		if (is_same && strcmp(other->text, ours->name) == 0)
+			match->repetitions = lappend(match->repetitions, other->id);
+		else
+			rest = lappend(rest, other);
+	}
+	return rest;
+}
+
 /* Return the calls that would set the lost terms at the office. */
 static List *
 lost_terms(const char *answer)
@@ -126,6 +153,7 @@ cvg_match_commands(const char *answer)
 	List	   *ids = strings_of(answer, "others");
 	List	   *texts = strings_of(answer, "texts");
 	List	   *others = NIL;
+	List	   *keys = NIL;
 
 	for (int i = 0; i < Min(list_length(ids), list_length(texts)); i++)
 	{
@@ -141,6 +169,8 @@ cvg_match_commands(const char *answer)
 
 		if (setting != NULL)
 			others = match_setting(&match, others, setting, answer);
+		if (setting != NULL && setting->kind == CVG_NOTE_KEY_CHANGE)
+			keys = lappend(keys, setting);
 
 		/* these have left no definition behind */
 		if (ours->statement == NULL || IsA(ours->statement, RefreshMatViewStmt) ||
@@ -153,6 +183,8 @@ cvg_match_commands(const char *answer)
 		else
 			match.lost = lappend(match.lost, ours->id);
 	}
+	foreach_ptr(CvgTableSetting, key, keys)
+		others = match_detour(&match, others, key, answer);
 	match.lost = list_concat(match.lost, lost_terms(answer));
 	foreach_ptr(Command, other, others)
 		match.missed = lappend(match.missed, other->id);

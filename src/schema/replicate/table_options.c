@@ -19,7 +19,7 @@
  *   It is inserted again.
  * - With another granularity, a state no longer says which values its updates have written, and a
  *   node that is behind would keep its own values.  So rows that were ever updated are written
- *   again.
+ *   again, unless that could replace later values of a branch that was not stopped.
  *
  * The calling node does that writing, and the others get it as ordinary changes.
  *
@@ -37,7 +37,9 @@
 #include "commands/tablecmds.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/member_slots.h"
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/notes.h"
@@ -202,16 +204,39 @@ check_not_relied_on(Oid relid, bool new_granularity)
 	}
 }
 
+/* Has the table's barrier stopped all branches that may write to it? */
+static bool
+has_stopped_branches(Oid relid)
+{
+	if (cvg_table_is_private(relid) || !cvg_branches_write(relid))
+		return true;
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+	{
+		CvgMemberSlot member;
+
+		if (!cvg_member_get(cvg_db(), branch->name, &member) || member.expected ||
+			strstr(cvg_key_excused(relid), psprintf(" %s ", branch->name)) != NULL)
+			return false;
+	}
+	return true;
+}
+
+/* What a change of options asks of the rows. */
+typedef struct Conversion
+{
+	bool		new_granularity;
+	bool		writes_updated;	/* all rows that were ever updated are written again */
+} Conversion;
+
 /*
  * Write a row again, as a replicated change, if its state does not suit the table's new options.
- * arg points to a bool that says whether the granularity has changed.  Returns true, to continue
- * the scan; ERROR if the row cannot be converted.
+ * arg is a Conversion.  Returns true, to continue the scan; ERROR if the row cannot be converted.
  */
 static bool
 rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	bool		new_granularity = *(bool *) arg;
+	const Conversion *how = arg;
 	bool		is_alive = cvg_rowstate_alive(state, rel->desc->on_delete);
 	CvgKey		key;
 
@@ -219,7 +244,7 @@ rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 
 	/* "cells" are the values that a strategy keeps in the state */
-	if (new_granularity && cvg_rowstate_has_cells(state))
+	if (how->new_granularity && cvg_rowstate_has_cells(state))
 		refuse_options(rel->rootid,
 					   "Its rows have counts, concurrent values or paths that a "
 					   "strategy has recorded.",
@@ -231,7 +256,8 @@ rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	/* a row was updated if its latest write is not its insert */
 	if (!is_alive ||
-		(new_granularity && cvg_rowstate_last_write(state).stamp != cvg_rowstate_born_at(state)))
+		(how->writes_updated &&
+		 cvg_rowstate_last_write(state).stamp != cvg_rowstate_born_at(state)))
 	{
 		cvg_key_of_row(rel, slot, state, &key);
 		(void) cvg_write_anew(cvg_rel_by_oid(rel->rootid), key.bytes, cvg_slice(NULL, 0));
@@ -289,12 +315,13 @@ cvg_table_options_set(Oid relid, CvgGranularity granularity, CvgOnDelete on_dele
 {
 	CvgRegistration present;
 	CvgNote		note;
-	bool		new_granularity;
+	Conversion	how;
 
 	stop_all_writers(relid);
 	cvg_check_registered(relid, &present);
-	new_granularity = granularity != present.granularity;
-	check_not_relied_on(relid, new_granularity);
+	how.new_granularity = granularity != present.granularity;
+	how.writes_updated = how.new_granularity && has_stopped_branches(relid);
+	check_not_relied_on(relid, how.new_granularity);
 	note = numbered_note(CVG_NOTE_OPTIONS, relid);
 	note.options.granularity = granularity;
 	note.options.on_delete = on_delete;
@@ -302,7 +329,7 @@ cvg_table_options_set(Oid relid, CvgGranularity granularity, CvgOnDelete on_dele
 		cvg_note_write(&note);
 	switch_options(relid, granularity, on_delete);
 	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
-		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, rewrite_row_if_needed, &new_granularity);
+		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, rewrite_row_if_needed, &how);
 }
 
 /* converge.set_table_options(): change a table's granularity or on_delete on all nodes. */

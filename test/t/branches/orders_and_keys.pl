@@ -109,16 +109,39 @@ $leeds->start;
 $leeds->resume('office');
 has_all_ok('skipped sales');
 
-# --- a dump lacks that a local table and a former partition are replicated ---
+# --- the repetition of a call replaces no later value ---
+$office->as_owner->sql(
+	q{CREATE TABLE bill (id int PRIMARY KEY, shop int NOT NULL, state text);
+	INSERT INTO bill VALUES (1, 7), (2, 7); UPDATE bill SET state = 'open';
+	SELECT converge.set_branch_access('bill', 'all', 'all', deletes => true)});
+$chain->sync;
+$chain->back_up('office');
+$chain->sync;
+call(q{set_table_options('bill', 'row')});
+$chain->sync;
+$leeds->as_owner->sql(q{UPDATE bill SET state = 'paid' WHERE id = 1});
+$chain->sync;
+$chain->restore('office');
+$office->wait_for('SELECT converge.ready()');
+$office->sql($order);
+call(q{set_table_options('bill', 'row')});
+has_all_ok('a repeated granularity');
+is($_->sql('SELECT state FROM bill ORDER BY id'), "paid\nopen", 'a bill stays paid: ' . $_->name)
+  for $office, $leeds;
+
+# --- a dump lacks a new key, a delete under it, and that two more tables are replicated ---
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
 my $migrate = sub {
 	$office->as_owner->sql('ALTER TABLE visit DETACH PARTITION old_visit');
+	$office->as_owner->sql(
+		'ALTER TABLE bill DROP CONSTRAINT bill_pkey, ADD PRIMARY KEY (id, shop)');
 	call("replicate('$_')", "set_branch_access('$_', 'all', 'all')") for qw(cart old_visit);
 };
 $migrate->();
 $chain->sync;
-$leeds->as_owner->sql('INSERT INTO cart VALUES (1); INSERT INTO old_visit VALUES (2)');
+$leeds->as_owner->sql(
+	'INSERT INTO cart VALUES (1); INSERT INTO old_visit VALUES (2); DELETE FROM bill WHERE id = 2');
 $chain->sync;
 $chain->create_database('office');
 system_or_bail(qw(pg_restore -d), $office->connstr, $dump);
@@ -128,6 +151,7 @@ $office->sql($order);
 has_all_ok('repeated calls of replicate() count');
 is($_->sql('TABLE cart; TABLE old_visit'), "1\n2", 'and their tables have the rows: ' . $_->name)
   for $office, $leeds;
+is($office->sql('SELECT id FROM bill'), 1, 'a delete under a repeated key holds');
 $chain->is_well_ok(qw(office leeds));
 
 done_testing();
