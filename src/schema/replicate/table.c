@@ -190,8 +190,13 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 	cvg_invalidate_tree(relid);
 	cvg_strategies_revive(rel);
 
-	/* a table made with LIKE is new in spite of its states; a join gets the group's strategies */
-	if ((!had_states || rel->rd_createSubid != InvalidSubTransactionId) &&
+	/*
+	 * A table made with LIKE is new in spite of its states, and so is a detached partition.  A join
+	 * gets the group's strategies.
+	 */
+	if ((!had_states || rel->rd_createSubid != InvalidSubTransactionId ||
+		 (cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_DELETED) != NULL &&
+		  cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL)) &&
 		!cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
 		cvg_give_type_strategies(relid, NULL);
 

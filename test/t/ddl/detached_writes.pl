@@ -72,8 +72,8 @@ for my $state (qw(column outside))
 {
 	my $s = "alone_$state";
 	$g->all(
-		"CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text, w text)
-			PARTITION BY RANGE (id);
+		"CREATE SCHEMA $s; CREATE TABLE $s.t (id int PRIMARY KEY, v text, w text,
+			n converge.counter DEFAULT 100) PARTITION BY RANGE (id);
 		CREATE TABLE $s.part PARTITION OF $s.t $all;
 		SELECT converge.replicate('$s.t', state => '$state')");
 	$g->all("ALTER TABLE $s.t DETACH PARTITION $s.part; SELECT converge.replicate('$s.part')");
@@ -81,12 +81,12 @@ for my $state (qw(column outside))
 	$a->wait_synced;
 	$a->pause('b');
 	$b->pause('a');
-	$b->sql("UPDATE $s.part SET w = 'b'");
-	$a->sql("UPDATE $s.part SET v = 'a'");
+	$b->sql("UPDATE $s.part SET w = 'b', n = n - 1");
+	$a->sql("UPDATE $s.part SET v = 'a', n = n - 10");
 	$a->resume('b');
 	$b->resume('a');
 	$_->wait_synced for $a, $b;
-	is($_->sql("SELECT v, w FROM $s.part"), 'a|b', "$s: both updates hold on " . $_->name)
+	is($_->sql("SELECT v, w, n FROM $s.part"), 'a|b|89', "$s: both updates hold on " . $_->name)
 	  for $g->nodes;
 }
 
