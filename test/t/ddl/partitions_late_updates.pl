@@ -218,12 +218,13 @@ for my $case (grep { $_->{name} =~ /^(dropped|swapped|swapped_keyless|default)$/
 
 # a node that gets the repair before the drop does not bring the rows back
 make_table('repaired', {});
-$a->sql("INSERT INTO repaired VALUES (1, 'old', 'x')");
 $g->sync;
-$_->sql(
+$c->pause(qw(a b));    # as above
+$a->sql("INSERT INTO repaired VALUES (1, 'old', 'x')");
+$b->wait_for('SELECT count(*) FROM repaired', '1');
+$b->sql(
 	'SET converge.always_capture = off; SET session_replication_role = replica;
-	DELETE FROM repaired') for $b, $c;
-$c->pause(qw(a b));
+	DELETE FROM repaired');
 is($a->sql("SELECT converge.repair('repaired', 'b')"), '1', 'a sends the row');
 $b->wait_for('SELECT count(*) FROM repaired', '1');
 $g->pause;
