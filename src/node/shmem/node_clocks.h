@@ -102,7 +102,7 @@ extern bool cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock);
 /* Likewise, leaving out branches. */
 extern bool cvg_clock_is_at_offices(CvgDb *db, CvgSlice clock);
 
-/* Likewise for the member that has this replica id, if there is one. */
+/* Has the member with this replica id the writes that a clock covers?  True if there is none. */
 extern bool cvg_clock_is_at(CvgDb *db, CvgSlice clock, const char *replica_id);
 
 #endif							/* CVG_SHMEM_NODE_CLOCKS_H */

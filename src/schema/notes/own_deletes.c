@@ -45,34 +45,56 @@ cvg_note_excused(Oid relid, const char *excused)
 	MemoryContextSwitchTo(old);
 }
 
-/*
- * Give tombstones the values of columns that were added since.  A random default is derived from
- * the key (storage/history/first_value.c), so this cannot wait until that has changed.
- */
+/* A function that gets a tombstone of a table, and its row in a slot. */
+typedef void (*TombstoneFn) (Relation relation, CvgShelved *tombstone, TupleTableSlot *slot);
+
+/* Call fn for each of these tombstones that has values for the table's present key. */
 static void
-complete_images(Oid relid, List *tombstones)
+each_tombstone(Oid relid, List *tombstones, TombstoneFn fn)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = cvg_rel(relation);
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
 	int			nest = cvg_rel_codec_enter(rel);
 
+	/* what fn writes is read again after the next change of the key, in this transaction */
 	cvg_descriptor_store(rel->desc_bytes);
 	foreach_ptr(CvgShelved, tombstone, tombstones)
 	{
-		CvgBuf		image;
-
 		CHECK_FOR_INTERRUPTS();
-		if (cvg_image_definition(rel, tombstone->image) == rel->desc ||
-			!cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
-			continue;
-		cvg_buf_init(&image);
-		cvg_rel_put_image(rel, slot, NULL, &image);
-		tombstone->image = cvg_buf_slice(&image);
+		if (cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
+			fn(relation, tombstone, slot);
 	}
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);
 	table_close(relation, NoLock);
+}
+
+/*
+ * Give a tombstone the values of columns that were added since.  A random default is derived from
+ * the key (storage/history/first_value.c), so this must precede a change of that.  A TombstoneFn.
+ */
+static void
+complete_image(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	CvgBuf		image;
+
+	if (cvg_image_definition(rel, tombstone->image) == rel->desc)
+		return;
+	cvg_buf_init(&image);
+	cvg_rel_put_image(rel, slot, NULL, &image);
+	tombstone->image = cvg_buf_slice(&image);
+}
+
+/* Delete the row of a tombstone again, under the table's present key.  A TombstoneFn. */
+static void
+repeat_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
+{
+	CvgKey		key;
+
+	cvg_key_of_row(cvg_rel(relation), slot, tombstone->state, &key);
+	(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
 }
 
 List *
@@ -97,31 +119,12 @@ cvg_own_deletes(Oid relid)
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
-	complete_images(relid, tombstones);
+	each_tombstone(relid, tombstones, complete_image);
 	return tombstones;
 }
 
 void
 cvg_own_deletes_repeat(Oid relid, List *tombstones)
 {
-	Relation	relation = table_open(relid, NoLock);
-	CvgRel	   *rel = cvg_rel(relation);
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
-	int			nest = cvg_rel_codec_enter(rel);
-
-	/* a key is replaced in two steps, and the second reads the tombstones of the first */
-	cvg_descriptor_store(rel->desc_bytes);
-	foreach_ptr(CvgShelved, tombstone, tombstones)
-	{
-		CvgKey		key;
-
-		CHECK_FOR_INTERRUPTS();
-		if (!cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
-			continue;
-		cvg_key_of_row(rel, slot, tombstone->state, &key);
-		(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
-	}
-	cvg_codec_leave(nest);
-	ExecDropSingleTupleTableSlot(slot);
-	table_close(relation, NoLock);
+	each_tombstone(relid, tombstones, repeat_delete);
 }

@@ -91,7 +91,7 @@ replicated_by_name(const char *schema, const char *table)
 	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) ? relid : InvalidOid;
 }
 
-/* Is a note about skipped changes that this node has made, under any of its replica ids? */
+/* Does a note say that another node has skipped changes of ours, under any of our replica ids? */
 static bool
 is_about_us(const CvgNote *note)
 {
