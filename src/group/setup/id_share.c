@@ -213,6 +213,7 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 	int			total = survey->total;
 	CvgShareRange range = cvg_share_range();
 	CvgShareRange usable = cvg_share_range_usable(range, total);
+	char	   *missed = "";	/* who was absent when we last found no number */
 
 	if (wanted != 0 && !cvg_share_range_has(usable, wanted))
 		ereport(ERROR,
@@ -235,8 +236,17 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 			survey->former : cvg_share_choose(survey->holders, survey->n, usable);
 		bool		granted = number != 0 && reserve_everywhere(db, contacts, number, total);
 
+		/*
+		 * The answers are not of one moment.  A late one may name a node of unknown offset, which
+		 * was admitted after its member had answered.  Asked again, that member says it is joining.
+		 */
 		if (number == 0)
-			break;
+		{
+			if (strcmp(missed, absent_names(survey)) == 0 ||
+				cvg_contacts_ask(contacts, cvg_gossip_request(db)) == 0)
+				break;
+			missed = absent_names(survey);
+		}
 		*survey = read_answers(db, contacts, number);
 
 		/* safe: all members have answered, or the one that must grant this number to anybody */
