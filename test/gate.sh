@@ -35,7 +35,10 @@ for part in "${parts[@]}"; do
 			run_part long 'tap years' TIER=long HISTORIES=kept \
 				TESTS="$(sed -n 's,^gate \(.*\),/\1.pl,p' "$CVG_ROOT/test/tiers")"
 			;;
-		released) run_part released 'released judges' TIER=long ;;
+		released)
+			run_part released 'released judges' TIER=long \
+				CVG_GATE_RUNS_LONG="$(grep -ow long <<<"${parts[*]}")"
+			;;
 		package) run_part package package TIER=long ;;
 	esac
 done

@@ -356,6 +356,11 @@ run_released()
 		TESTS+=" $(sed -n 's,^gate \(.*\),test/t/\1.pl,p' test/tiers)"
 		# those of the harness never load the library
 		TESTS=$(xargs -n 1 <<<"$TESTS" | grep -v ^test/t/harness/)
+		if [ -n "${CVG_GATE_RUNS_LONG:-}" ]; then
+			repeated=$(bash "$CVG_ROOT/test/released/repeated.sh" "${CVG_RELEASES[$release]}") || exit 1
+			say "# left out: $(grep -cxF "$repeated" <(sort -u <<<"$TESTS")) TAP files that the part \"long\" runs unchanged"
+			TESTS=$(grep -vxF "$repeated" <<<"$TESTS")
+		fi
 	fi
 	# shellcheck disable=SC2046,SC2086
 	for older in $(releases_of $(perl test/choose.pl short $TESTS)); do install_release "$older" || rc=1; done

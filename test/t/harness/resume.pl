@@ -224,6 +224,17 @@ like(
 	qr/\A.*the gate has no .*\n\z/,
 	"$_ is refused before anything runs") for q{PARTS='short packages'}, q{PARTS=' '}, 'LEVELS=tap';
 
+# Of three files of the gate, one has changed, and another uses a module that has.
+put('test/released/repeated.sh', slurp("$source/test/released/repeated.sh"));
+put('test/tiers', join '', map { "gate g/$_\n" } qw(same edited helped));
+put("test/t/g/$_.pl", "use Common;\n") for qw(same edited);
+put('test/t/g/helped.pl', "use Common;\nuse Helper;\n");
+put("test/perl/$_.pm", "1;\n") for qw(Common Helper);
+run('git add -A && git -c user.name=test -c user.email=test@localhost commit -q -m release');
+put($_, "use Common;\n1;\n") for qw(test/t/g/edited.pl test/perl/Common.pm test/perl/Helper.pm);
+is(run('bash test/released/repeated.sh HEAD'),
+	"test/t/g/same.pl\n", 'only an unchanged test of the last release need not run twice');
+
 # --- lists that must be complete ----------------------------------------------------------
 # These say where things are, or are set by tests for the programs that they start.
 my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
