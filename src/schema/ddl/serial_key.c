@@ -11,6 +11,10 @@
  * timestamp and author of its insert, which is recorded in its replication metadata, the "row
  * state".
  *
+ * A node that was excused from the barrier may have deleted rows that the others have numbered.  It
+ * numbers their tombstones too, and then deletes them by these numbers
+ * (schema/notes/own_deletes.c).
+ *
  * To "restamp" a row is to store a new state or new values for it, without firing triggers or
  * logging a change.
  *
@@ -27,6 +31,9 @@
 #include "node/catalog/key_holds.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
+#include "schema/ids/ids.h"
+#include "schema/ids/sequence.h"
+#include "schema/notes/own_deletes.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/run_command.h"
@@ -45,12 +52,36 @@ typedef struct Numbering
 {
 	AttrNumber	attnum;
 	Oid			type;
-	Tuplesortstate *sort;		/* of each row's identity (birth and key) and TID */
+	List	   *deleted;		/* CvgShelved *: tombstones that count as rows */
+	Tuplesortstate *sort;		/* of each row's identity (birth and key), and its TID or else its
+								 * position in "deleted" */
 	TupleTableSlot *slot;		/* for the tuples of that sort */
 	int64		rows;			/* how many rows were found */
 	int64		min;			/* the range of the numbers that the server has assigned */
 	int64		max;
 } Numbering;
+
+/* Add a row or, if tid is NULL, a tombstone to the sort. */
+static void
+add_to_sort(Numbering *n, CvgSlice state, CvgSlice key_text, ItemPointer tid, int position)
+{
+	CvgBuf		identity;
+
+	n->rows++;
+	cvg_varlena_begin(&identity);
+	cvg_put_u64(&identity, cvg_rowstate_born_at(state));
+	cvg_rowstate_birth_bytes(state, &identity);
+	cvg_put_bytes(&identity, key_text.data, key_text.len);
+	ExecClearTuple(n->slot);
+	n->slot->tts_values[0] = cvg_varlena_finish(&identity);
+	n->slot->tts_values[1] = PointerGetDatum(tid);
+	n->slot->tts_values[2] = Int32GetDatum(position);
+	n->slot->tts_isnull[0] = false;
+	n->slot->tts_isnull[1] = tid == NULL;
+	n->slot->tts_isnull[2] = tid != NULL;
+	tuplesort_puttupleslot(n->sort, ExecStoreVirtualTuple(n->slot));
+	ExecClearTuple(n->slot);
+}
 
 /*
  * Add a row to the sort of the Numbering in arg, and include its number in the range.  Returns
@@ -65,8 +96,6 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 	Datum		datum = slot_getattr(row, n->attnum, &isnull);
 	int64		value = n->type == INT2OID ? DatumGetInt16(datum) :
 		n->type == INT4OID ? DatumGetInt32(datum) : DatumGetInt64(datum);
-	CvgSlice	text;
-	CvgBuf		identity;
 	CvgKey		key;
 
 	if (state.len == 0)
@@ -78,20 +107,35 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 						   "disabled.")));
 	n->min = Min(n->min, value);
 	n->max = Max(n->max, value);
-	n->rows++;
 	cvg_key_of_row(rel, row, state, &key);
-	text = cvg_rel_key_text(rel, key.bytes);
-	cvg_varlena_begin(&identity);
-	cvg_put_u64(&identity, cvg_rowstate_born_at(state));
-	cvg_rowstate_birth_bytes(state, &identity);
-	cvg_put_bytes(&identity, text.data, text.len);
-	ExecClearTuple(n->slot);
-	n->slot->tts_values[0] = cvg_varlena_finish(&identity);
-	n->slot->tts_values[1] = PointerGetDatum(&row->tts_tid);
-	n->slot->tts_isnull[0] = n->slot->tts_isnull[1] = false;
-	tuplesort_puttupleslot(n->sort, ExecStoreVirtualTuple(n->slot));
-	ExecClearTuple(n->slot);
+	add_to_sort(n, state, cvg_rel_key_text(rel, key.bytes), &row->tts_tid, 0);
 	return true;
+}
+
+/*
+ * After the rows, add the tombstones to the sort, and set the range to the numbers that the server
+ * would have given to both.
+ */
+static void
+sort_deleted(CvgRel *rel, Numbering *n)
+{
+	Oid			sequence = atooid(cvg_trusted_text("SELECT pg_get_serial_sequence($1, $2)"
+												   "::regclass::oid", "ss",
+												   cvg_qualified_name(rel->relid),
+												   get_attname(rel->relid, n->attnum, false)));
+	int64		step = cvg_sharing_read(sequence).step;
+	FormData_pg_sequence form;
+	int			position = 0;
+	int64		last;
+
+	foreach_ptr(CvgShelved, row, n->deleted)
+		add_to_sort(n, row->state, cvg_rel_key_text(rel, cvg_rel_ordinary_key(rel, row->key)), NULL,
+					position++);
+	if (!cvg_sequence_definition(sequence, &form))
+		elog(ERROR, "cache lookup failed for sequence %u", sequence);
+	last = form.seqstart + (n->rows - 1) * (step != 0 ? step : form.seqincrement);
+	n->min = Min(form.seqstart, last);
+	n->max = Max(form.seqstart, last);
 }
 
 /*
@@ -107,26 +151,34 @@ write_numbers(Relation relation, Numbering *n)
 	TupleTableSlot *row = table_slot_create(relation, NULL);
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge numbering",
 												  ALLOCSET_DEFAULT_SIZES);
-	uint64		step = ((uint64) n->max - (uint64) n->min) / (n->rows - 1);
-
-	Assert(n->rows > 1);
+	uint64		step = ((uint64) n->max - (uint64) n->min) / Max(n->rows - 1, 1);
 
 	cvg_restamp_skip_indexes(restamp);
 	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL); i++)
 	{
-		bool		isnull;
-		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &isnull));
+		bool		is_deleted;
+		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &is_deleted));
 		int64		value = (int64) ((uint64) n->min + i * step);
+		Datum		number = n->type == INT2OID ? Int16GetDatum(value) :
+			n->type == INT4OID ? Int32GetDatum(value) : Int64GetDatum(value);
 		MemoryContext caller = MemoryContextSwitchTo(scratch);
 		CvgReplaced replaced;
 
 		CHECK_FOR_INTERRUPTS();
-		if (!table_tuple_fetch_row_version(relation, tid, SnapshotAny, row))
+		if (is_deleted)
+		{
+			int			position = DatumGetInt32(slot_getattr(n->slot, 3, &(bool) {false}));
+
+			cvg_own_delete_set(relation, list_nth(n->deleted, position), n->attnum, number);
+		}
+		else if (table_tuple_fetch_row_version(relation, tid, SnapshotAny, row))
+		{
+			cvg_replaced_init(&replaced, rel);
+			cvg_replaced_add(&replaced, n->attnum, number, false);
+			cvg_restamp_row(restamp, row, cvg_rel_state(rel, row), &replaced);
+		}
+		else
 			elog(ERROR, "row of table \"%s\" has disappeared", RelationGetRelationName(relation));
-		cvg_replaced_init(&replaced, rel);
-		cvg_replaced_add(&replaced, n->attnum, n->type == INT2OID ? Int16GetDatum(value) :
-						 n->type == INT4OID ? Int32GetDatum(value) : Int64GetDatum(value), false);
-		cvg_restamp_row(restamp, row, cvg_rel_state(rel, row), &replaced);
 		MemoryContextSwitchTo(caller);
 		MemoryContextReset(scratch);
 	}
@@ -140,22 +192,28 @@ static void
 number_rows(Oid relid, AttrNumber attnum)
 {
 	Relation	relation = table_open(relid, NoLock);
-	TupleDesc	desc = CreateTemplateTupleDesc(2);
+	TupleDesc	desc = CreateTemplateTupleDesc(3);
 	Numbering	n = {attnum, get_atttype(relid, attnum),.min = PG_INT64_MAX,.max = PG_INT64_MIN};
 	int			nest = 0;
+	bool		rewrites;
 
 	Assert(CheckRelationLockedByMe(relation, AccessExclusiveLock, false));
 
 	cvg_lift_temp_file_limit(&nest);
 	TupleDescInitEntry(desc, 1, "identity", BYTEAOID, -1, 0);
 	TupleDescInitEntry(desc, 2, "tid", TIDOID, -1, 0);
+	TupleDescInitEntry(desc, 3, "position", INT4OID, -1, 0);
+	n.deleted = cvg_own_deletes_of_others(relid);
 	n.slot = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
 	n.sort = tuplesort_begin_heap(desc, 1, (AttrNumber[]) {1}, (Oid[]) {ByteaLessOperator},
 								  (Oid[]) {InvalidOid}, (bool[]) {false},
 								  maintenance_work_mem, NULL, TUPLESORT_NONE);
 	(void) cvg_rel_each_row(cvg_rel(relation), relation, sort_row, &n);
+	if (n.deleted != NIL)
+		sort_deleted(cvg_rel(relation), &n);
 	tuplesort_performsort(n.sort);
-	if (n.rows > 1)
+	rewrites = n.rows > 1 || n.deleted != NIL;
+	if (rewrites)
 		write_numbers(relation, &n);
 	ExecDropSingleTupleTableSlot(n.slot);
 	tuplesort_end(n.sort);
@@ -163,8 +221,12 @@ number_rows(Oid relid, AttrNumber attnum)
 	/* restore temp_file_limit */
 	cvg_codec_leave(nest);
 	table_close(relation, NoLock);
-	if (n.rows > 1)
+	if (rewrites)
 		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
+
+	/* the sequence has only passed the numbers that the server gave out */
+	if (n.deleted != NIL)
+		cvg_ids_follow(list_make1_oid(relid));
 }
 
 /*

@@ -8,7 +8,8 @@
  * The others skip its changes, and ask for its rows again.  Its tombstones cannot be sent along,
  * because a skipped delete becomes stable like any other, and is then ignored
  * (storage/rows/relog.h).  So it deletes these rows anew.  A tombstone has all values of its row,
- * and thus the new key.  Without a key it is named by the birth that the others have given its row.
+ * and thus the new key.  Without a key it is named by the birth that the others have given its row,
+ * and with a new serial key by the number that they have given it (schema/ddl/serial_key.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -127,4 +128,45 @@ void
 cvg_own_deletes_repeat(Oid relid, List *tombstones)
 {
 	each_tombstone(relid, tombstones, repeat_delete);
+}
+
+List *
+cvg_own_deletes_of_others(Oid relid)
+{
+	CvgSlice	own = cvg_slice_cstring(cvg_db()->replica_id);
+	List	   *tombstones = NIL;
+
+	foreach_ptr(CvgShelved, tombstone, cvg_own_deletes(relid))
+	{
+		CvgBuf		all = cvg_new_buf();
+		CvgBuf		others = cvg_new_buf();
+
+		cvg_rowstate_clock(tombstone->state, &all);
+		if (cvg_vclock_set(cvg_buf_slice(&all), own, 0, &others) == CVG_OK &&
+			!cvg_slice_eq(cvg_rowstate_birth(tombstone->state).replica, own) &&
+			!cvg_rowstate_deleted_by(tombstone->state, cvg_buf_slice(&others)))
+			tombstones = lappend(tombstones, tombstone);
+	}
+	return tombstones;
+}
+
+void
+cvg_own_delete_set(Relation relation, const CvgShelved *tombstone, AttrNumber attnum, Datum value)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
+	int			nest = cvg_rel_codec_enter(rel);
+	CvgBuf		image = cvg_new_buf();
+
+	if (cvg_image_to_slot(rel, tombstone->image, tombstone->state, slot))
+	{
+		slot->tts_values[attnum - 1] = value;
+		slot->tts_isnull[attnum - 1] = false;
+		cvg_rel_put_image(rel, slot, NULL, &image);
+		repeat_delete(relation,
+					  &(CvgShelved) {.state = tombstone->state,.image = cvg_buf_slice(&image)},
+					  slot);
+	}
+	cvg_codec_leave(nest);
+	ExecDropSingleTupleTableSlot(slot);
 }

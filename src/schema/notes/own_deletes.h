@@ -12,6 +12,8 @@
 
 #include "node/compat.h"
 
+#include "storage/tombstone/tombstone.h"
+
 /*
  * Remember, for this transaction, whether this node is among the "excused" members of a note about
  * the table.  Needs no lock.
@@ -29,5 +31,12 @@ extern List *cvg_own_deletes(Oid relid);
  * key, except where a row has that key here.
  */
 extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);
+
+/* Return those of cvg_own_deletes() whose rows the other nodes have, and have not deleted too. */
+extern List *cvg_own_deletes_of_others(Oid relid);
+
+/* Store one of those tombstones again, with a value for a column that is being added. */
+extern void cvg_own_delete_set(Relation relation, const CvgShelved *tombstone, AttrNumber attnum,
+							   Datum value);
 
 #endif							/* CVG_NOTES_OWN_DELETES_H */
