@@ -31,7 +31,6 @@
 #include "node/catalog/key_holds.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
-#include "schema/ids/ids.h"
 #include "schema/ids/sequence.h"
 #include "schema/notes/own_deletes.h"
 #include "schema/replicate/split_tables.h"
@@ -113,8 +112,8 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 }
 
 /*
- * After the rows, add the tombstones to the sort, and set the range to the numbers that the server
- * would have given to both.
+ * After the rows, add the tombstones to the sort.  Set the range to the numbers that the server
+ * would have given to both, and move the sequence past these.
  */
 static void
 sort_deleted(CvgRel *rel, Numbering *n)
@@ -124,6 +123,7 @@ sort_deleted(CvgRel *rel, Numbering *n)
 												   cvg_qualified_name(rel->relid),
 												   get_attname(rel->relid, n->attnum, false)));
 	int64		step = cvg_sharing_read(sequence).step;
+	CvgSequence *shared = cvg_sequence(sequence);
 	FormData_pg_sequence form;
 	int			position = 0;
 	int64		last;
@@ -136,6 +136,11 @@ sort_deleted(CvgRel *rel, Numbering *n)
 	last = form.seqstart + (n->rows - 1) * (step != 0 ? step : form.seqincrement);
 	n->min = Min(form.seqstart, last);
 	n->max = Max(form.seqstart, last);
+	if (shared != NULL)
+		(void) cvg_sequence_move(shared, cvg_id_after_row(&shared->share,
+														  cvg_upward(shared->descends, last)));
+	else
+		(void) cvg_trusted_sql("SELECT setval($1::regclass, $2)", "ol", sequence, last);
 }
 
 /*
@@ -223,10 +228,6 @@ number_rows(Oid relid, AttrNumber attnum)
 	table_close(relation, NoLock);
 	if (rewrites)
 		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
-
-	/* the sequence has only passed the numbers that the server gave out */
-	if (n.deleted != NIL)
-		cvg_ids_follow(list_make1_oid(relid));
 }
 
 /*
