@@ -427,6 +427,24 @@ sub damage_archive
 	return;
 }
 
+# Waits until a query is true on a node, which takes a round of its background comparison.  That
+# sleeps in proportion to its work, so the wait goes on for as long as the round gets further.
+sub await_comparison
+{
+	my ($self, $node, $query) = @_;
+	my $site = $self->{site};
+	my $began = time;
+	my $compared = 0;
+	until ($site->wait_for(2 * $self->{patience}, sub { $site->value($node, $query) }))
+	{
+		my ($tables) = $site->column($node,
+			"SELECT count(*) FROM converge.stat_compare WHERE compared_at > to_timestamp($began)");
+		return 0 if $tables <= $compared;
+		$compared = $tables;
+	}
+	return 1;
+}
+
 # The server refuses the damaged page, and the operator runs what check() prints.
 sub do_bad_page
 {
@@ -434,7 +452,7 @@ sub do_bad_page
 	my $site = $self->{site};
 	my $advice = q{SELECT command FROM converge.diagnostics WHERE code = 'rows_unreadable'};
 	if (my $why = $self->damage_archive($node, '--enable')) { return $why }
-	$site->wait_for(2 * $self->{patience}, sub { $site->value($node, $advice) })
+	$self->await_comparison($node, $advice)
 	  or die "the bad page of $node->{name} is not reported\n";
 	my $session = $site->connect($node);
 	for my $statement (split /\n/, $site->value($node, $advice))
@@ -456,7 +474,7 @@ sub do_rot
 	my $site = $self->{site};
 	if (my $why = $self->damage_archive($node, '--disable')) { return $why }
 	my $mended = q{SELECT count(*) FROM archive HAVING bool_and(word = 'intact')};
-	$site->wait_for(2 * $self->{patience}, sub { $site->value($node, $mended) })
+	$self->await_comparison($node, $mended)
 	  or die "the damage of $node->{name} stays\n";
 	return;
 }
