@@ -170,7 +170,7 @@ write_numbers(Relation relation, Numbering *n)
 		CvgReplaced replaced;
 
 		CHECK_FOR_INTERRUPTS();
-		if (is_deleted)
+		if (n->deleted != NIL && is_deleted)
 		{
 			int			position = DatumGetInt32(slot_getattr(n->slot, 3, &(bool) {false}));
 
