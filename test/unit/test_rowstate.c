@@ -532,6 +532,24 @@ check_reachable(const Pair *a, const Pair *b)
 	}
 }
 
+/* Taking a write out again tells whether the row was alive before, where the state can tell. */
+static void
+check_alive_until(const Model *before, CvgSlice after, char kind, int at)
+{
+	CvgDot		last = {ids[at], before->vc[at]};
+	bool		loses_update = kind != 'D' && before->w[at] != 0 &&
+		dot_cmp(before->birth, (Dot) {before->w[at], at}) != 0;
+
+	if (loses_update || (kind == 'D' ? before->d[at] != 0 : kind != 'U' && before->w[at] != 0))
+		return;
+	for (CvgOnDelete p = 0; p < 3; p++)
+	{
+		if (p == CVG_ON_DELETE_LWW || kind == 'U' || !is_deleted(before))
+			CHECK(cvg_rowstate_alive_until(after, p, last) == model_alive(before, p),
+				  "alive before %c, policy %d", kind, (int) p);
+	}
+}
+
 /* A world of nodes that write and merge; every state they reach. */
 static int
 reachable_states(Pair *pool)
@@ -562,6 +580,7 @@ reachable_states(Pair *pool)
 			last = Max(last, clock) + 1 + (int64) (unit_rand() % (uint64) step);
 			clock = unit_below(2) ? last - 1 : clock;
 			node->bytes = written(node->bytes, kind, ids[at], last, set);
+			check_alive_until(&node->m, node->bytes, kind, at);
 			model_write(&node->m, kind, at, last, set);
 			want = model_bytes(&node->m);
 			CHECK(cvg_slice_eq(node->bytes, want), "bytes after %c", kind);

@@ -149,6 +149,12 @@ extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);
 extern bool cvg_rowstate_ever_deleted(CvgSlice state);
 
+/*
+ * Would the row be alive without the writes that the replica of "last" has made after it?  What that replica's
+ * inserts and deletes have observed cannot be taken out, and neither can its earlier updates be restored.
+ */
+extern bool cvg_rowstate_alive_until(CvgSlice state, CvgOnDelete policy, CvgDot last);
+
 /* Does this clock cover a delete that no insert has followed? */
 extern bool cvg_rowstate_deleted_by(CvgSlice state, CvgSlice clock);
 

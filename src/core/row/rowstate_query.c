@@ -10,32 +10,68 @@
 #include "core/base/scan.h"
 #include "core/row/rowcell.h"
 
+/* Is a row alive that has been both written and deleted? */
+static bool
+outlives_deletes(const CvgRowParts *parts, CvgOnDelete policy)
+{
+	bool		alive = false;
+
+	switch (policy)
+	{
+		case CVG_ON_DELETE_LWW:
+			alive = cvg_row_dot_cmp(cvg_row_max_dot(parts, offsetof(CvgRowReplica, w)),
+									cvg_row_max_dot(parts, offsetof(CvgRowReplica, d))) > 0;
+			break;
+		case CVG_ON_DELETE_UPDATE_WINS:
+			for (int i = 0; i < parts->nreplicas; i++)
+				alive |= parts->replicas[i].w > parts->replicas[i].o;
+			break;
+		case CVG_ON_DELETE_DELETE_WINS:
+			alive = true;		/* a valid state has a write: its birth */
+			for (int i = 0; i < parts->nreplicas; i++)
+				alive &= parts->replicas[i].d <= parts->replicas[i].e;
+			break;
+	}
+	return alive;
+}
+
 bool
 cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 {
 	CvgRowParts parts;
-	bool		alive = false;
+	bool		alive;
 
 	if (!cvg_rowstate_ever_deleted(state))
 		return state.len > 0;	/* every write is later than no delete */
 	if (cvg_row_load(state, &parts) != CVG_OK)
 		return false;
-	switch (policy)
+	alive = outlives_deletes(&parts, policy);
+	cvg_row_free(&parts);
+	return alive;
+}
+
+bool
+cvg_rowstate_alive_until(CvgSlice state, CvgOnDelete policy, CvgDot last)
+{
+	CvgDot		birth = cvg_rowstate_birth(state);
+	bool		keeps_birth = birth.stamp <= last.stamp && cvg_slice_eq(birth.replica, last.replica);
+	bool		written = false;
+	bool		deleted = false;
+	bool		alive;
+	CvgRowParts parts;
+
+	if (cvg_row_load(state, &parts) != CVG_OK)
+		return false;
+	for (CvgRowReplica *r = parts.replicas; r < parts.replicas + parts.nreplicas; r++)
 	{
-		case CVG_ON_DELETE_LWW:
-			alive = cvg_row_dot_cmp(cvg_row_max_dot(&parts, offsetof(CvgRowReplica, w)),
-									cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))) > 0;
-			break;
-		case CVG_ON_DELETE_UPDATE_WINS:
-			for (int i = 0; i < parts.nreplicas; i++)
-				alive |= parts.replicas[i].w > parts.replicas[i].o;
-			break;
-		case CVG_ON_DELETE_DELETE_WINS:
-			alive = true;		/* a valid state has a write: its birth */
-			for (int i = 0; i < parts.nreplicas; i++)
-				alive &= parts.replicas[i].d <= parts.replicas[i].e;
-			break;
+		if (r->w > last.stamp && cvg_slice_eq(r->id, last.replica))
+			r->w = keeps_birth ? birth.stamp : 0;
+		if (r->d > last.stamp && cvg_slice_eq(r->id, last.replica))
+			r->d = 0;
+		written |= r->w != 0;
+		deleted |= r->d != 0;
 	}
+	alive = written && (!deleted || outlives_deletes(&parts, policy));
 	cvg_row_free(&parts);
 	return alive;
 }

@@ -13,7 +13,9 @@
  *
  * A node that was excused from the barrier may have deleted rows that the others have numbered.  It
  * numbers their tombstones too, and then deletes them by these numbers
- * (schema/notes/own_deletes.c).
+ * (schema/notes/own_deletes.c).  It may also have rows that the others lack, because it has
+ * inserted them, or updated them while another node deleted them.  These "late" rows get new values
+ * of the sequence, as if they were inserted after the command.
  *
  * To "restamp" a row is to store a new state or new values for it, without firing triggers or
  * logging a change.
@@ -29,6 +31,7 @@
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/ids/sequence.h"
@@ -51,14 +54,20 @@ typedef struct Numbering
 {
 	AttrNumber	attnum;
 	Oid			type;
+	Oid			sequence;
+	CvgDot		last_known;		/* the others lack our writes after this */
 	List	   *deleted;		/* CvgShelved *: tombstones that count as rows */
-	Tuplesortstate *sort;		/* of each row's identity (birth and key), and its TID or else its
-								 * position in "deleted" */
+	Tuplesortstate *sort;		/* of each row's identity (birth and key), its TID, and its position
+								 * in "deleted", or LIVE_ROW or LATE_ROW */
 	TupleTableSlot *slot;		/* for the tuples of that sort */
-	int64		rows;			/* how many rows were found */
+	int64		rows;			/* how many rows all nodes number */
+	int64		late_rows;
 	int64		min;			/* the range of the numbers that the server has assigned */
 	int64		max;
 } Numbering;
+
+#define LIVE_ROW	(-1)
+#define LATE_ROW	(-2)
 
 /* Add a row or, if tid is NULL, a tombstone to the sort. */
 static void
@@ -66,7 +75,10 @@ add_to_sort(Numbering *n, CvgSlice state, CvgSlice key_text, ItemPointer tid, in
 {
 	CvgBuf		identity;
 
-	n->rows++;
+	if (position == LATE_ROW)
+		n->late_rows++;
+	else
+		n->rows++;
 	cvg_varlena_begin(&identity);
 	cvg_put_u64(&identity, cvg_rowstate_born_at(state));
 	cvg_rowstate_birth_bytes(state, &identity);
@@ -75,9 +87,8 @@ add_to_sort(Numbering *n, CvgSlice state, CvgSlice key_text, ItemPointer tid, in
 	n->slot->tts_values[0] = cvg_varlena_finish(&identity);
 	n->slot->tts_values[1] = PointerGetDatum(tid);
 	n->slot->tts_values[2] = Int32GetDatum(position);
-	n->slot->tts_isnull[0] = false;
+	n->slot->tts_isnull[0] = n->slot->tts_isnull[2] = false;
 	n->slot->tts_isnull[1] = tid == NULL;
-	n->slot->tts_isnull[2] = tid != NULL;
 	tuplesort_puttupleslot(n->sort, ExecStoreVirtualTuple(n->slot));
 	ExecClearTuple(n->slot);
 }
@@ -95,6 +106,7 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 	Datum		datum = slot_getattr(row, n->attnum, &isnull);
 	int64		value = n->type == INT2OID ? DatumGetInt16(datum) :
 		n->type == INT4OID ? DatumGetInt32(datum) : DatumGetInt64(datum);
+	bool		is_late;
 	CvgKey		key;
 
 	if (state.len == 0)
@@ -107,21 +119,21 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 	n->min = Min(n->min, value);
 	n->max = Max(n->max, value);
 	cvg_key_of_row(rel, row, state, &key);
-	add_to_sort(n, state, cvg_rel_key_text(rel, key.bytes), &row->tts_tid, 0);
+	is_late = cvg_rowstate_latest(state, n->last_known.replica) > n->last_known.stamp &&
+		!cvg_rowstate_alive_until(state, rel->desc->on_delete, n->last_known);
+	add_to_sort(n, state, cvg_rel_key_text(rel, key.bytes), &row->tts_tid,
+				is_late ? LATE_ROW : LIVE_ROW);
 	return true;
 }
 
 /*
  * After the rows, add the tombstones to the sort.  Set the range to the numbers that the server
- * would have given to both, and move the sequence past these.
+ * has given on the other nodes, and move the sequence past these.
  */
 static void
 sort_deleted(CvgRel *rel, Numbering *n)
 {
-	Oid			sequence = atooid(cvg_trusted_text("SELECT pg_get_serial_sequence($1, $2)"
-												   "::regclass::oid", "ss",
-												   cvg_qualified_name(rel->relid),
-												   get_attname(rel->relid, n->attnum, false)));
+	Oid			sequence = n->sequence;
 	int64		step = cvg_sharing_read(sequence).step;
 	CvgSequence *shared = cvg_sequence(sequence);
 	FormData_pg_sequence form;
@@ -131,6 +143,8 @@ sort_deleted(CvgRel *rel, Numbering *n)
 	foreach_ptr(CvgShelved, row, n->deleted)
 		add_to_sort(n, row->state, cvg_rel_key_text(rel, cvg_rel_ordinary_key(rel, row->key)), NULL,
 					position++);
+	if (n->rows == 0)
+		return;
 	if (!cvg_sequence_definition(sequence, &form))
 		elog(ERROR, "cache lookup failed for sequence %u", sequence);
 	last = form.seqstart + (n->rows - 1) * (step != 0 ? step : form.seqincrement);
@@ -143,10 +157,18 @@ sort_deleted(CvgRel *rel, Numbering *n)
 		(void) cvg_trusted_sql("SELECT setval($1::regclass, $2)", "ol", sequence, last);
 }
 
+/* Return this node's next value of a sequence. */
+static int64
+next_value(Oid sequence)
+{
+	return pg_strtoint64(cvg_trusted_text("SELECT converge_internal.shared_nextval($1::regclass)",
+										  "o", sequence));
+}
+
 /*
- * Assign the numbers from n->min to n->max to the rows, in sorted order and in equal steps.  Some
- * numbers occur twice until the last row is done, so indexes are not updated: the caller must
- * rebuild them.
+ * Assign the numbers from n->min to n->max to the rows that are not late, in sorted order and in
+ * equal steps.  Some numbers occur twice until the last row is done, so indexes are not updated:
+ * the caller must rebuild them.
  */
 static void
 write_numbers(Relation relation, Numbering *n)
@@ -159,23 +181,21 @@ write_numbers(Relation relation, Numbering *n)
 	uint64		step = ((uint64) n->max - (uint64) n->min) / Max(n->rows - 1, 1);
 
 	cvg_restamp_skip_indexes(restamp);
-	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL); i++)
+	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL);)
 	{
-		bool		is_deleted;
-		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &is_deleted));
-		int64		value = (int64) ((uint64) n->min + i * step);
+		bool		isnull;
+		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &isnull));
+		int			position = DatumGetInt32(slot_getattr(n->slot, 3, &isnull));
+		MemoryContext caller = MemoryContextSwitchTo(scratch);
+		int64		value = position == LATE_ROW ? next_value(n->sequence) :
+			(int64) ((uint64) n->min + i++ * step);
 		Datum		number = n->type == INT2OID ? Int16GetDatum(value) :
 			n->type == INT4OID ? Int32GetDatum(value) : Int64GetDatum(value);
-		MemoryContext caller = MemoryContextSwitchTo(scratch);
 		CvgReplaced replaced;
 
 		CHECK_FOR_INTERRUPTS();
-		if (n->deleted != NIL && is_deleted)
-		{
-			int			position = DatumGetInt32(slot_getattr(n->slot, 3, &(bool) {false}));
-
+		if (n->deleted != NIL && position >= 0)
 			cvg_own_delete_set(relation, list_nth(n->deleted, position), n->attnum, number);
-		}
 		else if (table_tuple_fetch_row_version(relation, tid, SnapshotAny, row))
 		{
 			cvg_replaced_init(&replaced, rel);
@@ -194,11 +214,12 @@ write_numbers(Relation relation, Numbering *n)
 
 /* Renumber a new column in all rows of a table, without logging that, and rebuild its indexes. */
 static void
-number_rows(Oid relid, AttrNumber attnum)
+number_rows(Oid relid, AttrNumber attnum, Oid sequence)
 {
 	Relation	relation = table_open(relid, NoLock);
 	TupleDesc	desc = CreateTemplateTupleDesc(3);
-	Numbering	n = {attnum, get_atttype(relid, attnum),.min = PG_INT64_MAX,.max = PG_INT64_MIN};
+	Oid			type = get_atttype(relid, attnum);
+	Numbering	n = {attnum, type, sequence,.min = PG_INT64_MAX,.max = PG_INT64_MIN};
 	int			nest = 0;
 	bool		rewrites;
 
@@ -208,16 +229,21 @@ number_rows(Oid relid, AttrNumber attnum)
 	TupleDescInitEntry(desc, 1, "identity", BYTEAOID, -1, 0);
 	TupleDescInitEntry(desc, 2, "tid", TIDOID, -1, 0);
 	TupleDescInitEntry(desc, 3, "position", INT4OID, -1, 0);
+
+	/* a branch is excused for other reasons than a long absence, so its office may have its rows */
+	n.last_known.replica = cvg_slice_cstring(cvg_db()->replica_id);
+	n.last_known.stamp = cvg_command_is_foreign() && cvg_was_excused(relid) &&
+		cvg_own_branch() == NULL ? cvg_command_had_until() : PG_INT64_MAX;
 	n.deleted = cvg_own_deletes_of_others(relid);
 	n.slot = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
 	n.sort = tuplesort_begin_heap(desc, 1, (AttrNumber[]) {1}, (Oid[]) {ByteaLessOperator},
 								  (Oid[]) {InvalidOid}, (bool[]) {false},
 								  maintenance_work_mem, NULL, TUPLESORT_NONE);
 	(void) cvg_rel_each_row(cvg_rel(relation), relation, sort_row, &n);
-	if (n.deleted != NIL)
+	if (n.deleted != NIL || n.late_rows > 0)
 		sort_deleted(cvg_rel(relation), &n);
 	tuplesort_performsort(n.sort);
-	rewrites = n.rows > 1 || n.deleted != NIL;
+	rewrites = n.rows > 1 || n.deleted != NIL || n.late_rows > 0;
 	if (rewrites)
 		write_numbers(relation, &n);
 	ExecDropSingleTupleTableSlot(n.slot);
@@ -231,21 +257,23 @@ number_rows(Oid relid, AttrNumber attnum)
 }
 
 /*
- * Is this a serial or identity column in the primary key of a table that has no partitions,
- * children or parents?
+ * Return the sequence of a serial or identity column in the primary key of a table that has no
+ * partitions, children or parents.  Returns InvalidOid for any other column.
  */
-static bool
-is_serial_key(Oid relid, AttrNumber attnum)
+static Oid
+sequence_of_key(Oid relid, AttrNumber attnum)
 {
 	Relation	rel = table_open(relid, NoLock);
 	bool		fits = rel->rd_rel->relkind == RELKIND_RELATION && !has_superclass(relid) &&
 		list_length(cvg_inheritance_tree(relid)) == 1 &&
 		bms_is_member(attnum, cvg_index_columns(cvg_primary_key(rel)));
+	char	   *sequence = NULL;
 
 	table_close(rel, NoLock);
-	return fits &&
-		cvg_trusted_sql("SELECT WHERE pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
-						cvg_qualified_name(relid), get_attname(relid, attnum, false)) > 0;
+	if (fits)
+		sequence = cvg_trusted_text("SELECT pg_get_serial_sequence($1, $2)::regclass::oid", "ss",
+									cvg_qualified_name(relid), get_attname(relid, attnum, false));
+	return sequence != NULL ? atooid(sequence) : InvalidOid;
 }
 
 /*
@@ -261,16 +289,18 @@ cvg_number_new_keys(List *columns)
 	foreach_ptr(CvgNewColumn, column, columns)
 	{
 		AttrNumber	attnum = get_attnum(column->relid, column->name);
+		Oid			sequence = InvalidOid;
 
 		if (column->added && !cvg_command_is_foreign() && cvg_split_column(column->relid) != 0 &&
-			is_serial_key(column->relid, attnum))
+			OidIsValid(sequence_of_key(column->relid, attnum)))
 			cvg_refuse_if_split(column->relid, "Each node would number only the rows that it has.");
 
 		/* there must be a barrier, and the command be another node's, or sent to all others */
 		if (column->added && cvg_key_barrier_stamp(column->relid) != 0 &&
-			(cvg_command_is_foreign() || cvg_command_is_sent() || !cvg_has_other_nodes()) &&
-			is_serial_key(column->relid, attnum))
-			number_rows(column->relid, attnum);
+			(cvg_command_is_foreign() || cvg_command_is_sent() || !cvg_has_other_nodes()))
+			sequence = sequence_of_key(column->relid, attnum);
+		if (OidIsValid(sequence))
+			number_rows(column->relid, attnum, sequence);
 		else
 			others = lappend(others, column);
 	}

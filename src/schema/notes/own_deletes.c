@@ -46,6 +46,12 @@ cvg_note_excused(Oid relid, const char *excused)
 	MemoryContextSwitchTo(old);
 }
 
+bool
+cvg_was_excused(Oid relid)
+{
+	return excused_in == GetTopTransactionId() && list_member_oid(excused_tables, relid);
+}
+
 /* A function that gets a tombstone of a table, and its row in a slot. */
 typedef void (*TombstoneFn) (Relation relation, CvgShelved *tombstone, TupleTableSlot *slot);
 
@@ -106,7 +112,7 @@ cvg_own_deletes(Oid relid)
 	CvgShelved	row;
 	Snapshot	snapshot;
 
-	if (excused_in != GetTopTransactionId() || !list_member_oid(excused_tables, relid))
+	if (!cvg_was_excused(relid))
 		return NIL;
 	cvg_tombstones_write();
 	snapshot = RegisterSnapshot(GetLatestSnapshot());

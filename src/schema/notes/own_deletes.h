@@ -20,6 +20,9 @@
  */
 extern void cvg_note_excused(Oid relid, const char *excused);
 
+/* Was this node excused, according to a note that this transaction has applied? */
+extern bool cvg_was_excused(Oid relid);
+
 /*
  * Before the change: if this node was excused, return copies (CvgShelved) of the tombstones that it
  * has written.

@@ -38,10 +38,12 @@
 #include "parser/parse_type.h"
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
+#include "schema/notes/record.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/missing_parents.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
+#include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
@@ -56,6 +58,9 @@
 
 /* What the issuer did with its new table, for the received command that was started last. */
 static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
+
+/* The result of cvg_command_had_until(), for the same command. */
+static CvgStamp issuer_had_until = PG_INT64_MAX;
 
 /* ----------------------------------------------------------------
  *		Executing a statement
@@ -339,6 +344,15 @@ execute_at_its_time(void *arg)
 	PG_END_TRY();
 }
 
+/* Return the timestamp after which a migration's node had no write of this node. */
+static CvgStamp
+last_own_write_in(const CvgRecord *record)
+{
+	CvgSlice	own = cvg_slice_cstring(cvg_db()->replica_id);
+
+	return Max(cvg_vclock_get(record->seen, own), cvg_vclock_get(record->applied_at, own));
+}
+
 void
 cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int accept,
 						 CvgEditFn edit, void *arg)
@@ -358,6 +372,7 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		edited = CVG_EDITED_SOME;
 	}
 	new_table = cvg_command_new_table_setting(command);
+	issuer_had_until = record != NULL ? last_own_write_in(record) : PG_INT64_MAX;
 	if (edited != CVG_EDITED_AWAY)
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
@@ -463,6 +478,12 @@ CvgNewTable
 cvg_command_new_table(void)
 {
 	return new_table;
+}
+
+CvgStamp
+cvg_command_had_until(void)
+{
+	return issuer_had_until;
 }
 
 void

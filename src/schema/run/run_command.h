@@ -126,6 +126,12 @@ extern bool cvg_command_may_retry(const ErrorData *error);
 extern CvgNewTable cvg_command_new_table(void);
 
 /*
+ * Return the timestamp after which the issuer of the running received command had no write of this
+ * node.  It is PG_INT64_MAX unless the command has come with its migration's record.
+ */
+extern CvgStamp cvg_command_had_until(void);
+
+/*
  * Defer work(relid) until the rest of the running command's source transaction has been applied.  A
  * repeated request for the same work and table is ignored.
  */
