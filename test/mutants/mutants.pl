@@ -238,13 +238,13 @@ my @mutants = (
 	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate.c',
 		'cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A', 'cvg_row_dot_cmp(da, db) <= 0 ? CVG_SIDE_A', 'test_rowstate' ],
 	[ 'delete-lww-reversed', 'of equal or later deletes the row survives', 'src/core/row/rowstate_query.c',
-		'cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))) > 0;', 'cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))) != 0;', 'test_rowstate' ],
+		'cvg_row_max_dot(parts, offsetof(CvgRowReplica, d))) > 0;', 'cvg_row_max_dot(parts, offsetof(CvgRowReplica, d))) != 0;', 'test_rowstate' ],
 	[ 'delete-wins-forgets-seen', 'delete_wins: one insert that saw some delete revives', 'src/core/row/rowstate_query.c',
-		'alive &= parts.replicas[i].d <= parts.replicas[i].e;', 'alive &= parts.replicas[i].d <= parts.replicas[i].e || parts.replicas[i].w > 0;', 'test_rowstate' ],
+		'alive &= parts->replicas[i].d <= parts->replicas[i].e;', 'alive &= parts->replicas[i].d <= parts->replicas[i].e || parts->replicas[i].w > 0;', 'test_rowstate' ],
 	[ 'beaten-write-returns', 'delete_wins: what a delete has beaten goes into the row that was inserted after it', 'src/core/row/rowstate.c',
 		'if (!out->anew || a->nreplicas == 0 || b->nreplicas == 0)', 'if (out->nreplicas > 0)', 'test_rowstate' ],
 	[ 'update-wins-any-write', 'update_wins: a write that the delete saw brings the row back', 'src/core/row/rowstate_query.c',
-		'alive |= parts.replicas[i].w > parts.replicas[i].o;', 'alive |= parts.replicas[i].w >= parts.replicas[i].o;', 'test_rowstate' ],
+		'alive |= parts->replicas[i].w > parts->replicas[i].o;', 'alive |= parts->replicas[i].w >= parts->replicas[i].o;', 'test_rowstate' ],
 
 	# --- columns with a strategy, and of types that merge
 	[ 'share-of-the-older', 'of two states of a counter the older share counts', 'src/core/row/rowcell.c',

@@ -14,8 +14,9 @@
  * A node that was excused from the barrier may have deleted rows that the others have numbered.  It
  * numbers their tombstones too, and then deletes them by these numbers
  * (schema/notes/own_deletes.c).  It may also have rows that the others lack, because it has
- * inserted them, or updated them while another node deleted them.  These "late" rows get new values
- * of the sequence, as if they were inserted after the command.
+ * inserted them, or updated them while another node deleted them.  These "late" rows come last, so
+ * that they shift no other numbers.  Where possible they get this node's own values of the
+ * sequence, since the others may have used the next numbers by now.
  *
  * To "restamp" a row is to store a new state or new values for it, without firing triggers or
  * logging a change.
@@ -32,6 +33,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/ids/sequence.h"
@@ -43,9 +45,11 @@
 #include "schema/send/send_command.h"
 #include "storage/history/first_value.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
+#include "utils/builtins.h"
 #include "utils/memutils.h"
 #include "utils/tuplesort.h"
 
@@ -60,10 +64,12 @@ typedef struct Numbering
 	Tuplesortstate *sort;		/* of each row's identity (birth and key), its TID, and its position
 								 * in "deleted", or LIVE_ROW or LATE_ROW */
 	TupleTableSlot *slot;		/* for the tuples of that sort */
-	int64		rows;			/* how many rows all nodes number */
-	int64		late_rows;
+	int64		rows;			/* how many rows were found, and */
+	int64		late_rows;		/* how many of them are late */
 	int64		min;			/* the range of the numbers that the server has assigned */
 	int64		max;
+	int64		start;			/* of the sequence, if there are late rows, and */
+	int64		increment;		/* its declared increment */
 } Numbering;
 
 #define LIVE_ROW	(-1)
@@ -75,11 +81,10 @@ add_to_sort(Numbering *n, CvgSlice state, CvgSlice key_text, ItemPointer tid, in
 {
 	CvgBuf		identity;
 
-	if (position == LATE_ROW)
-		n->late_rows++;
-	else
-		n->rows++;
+	n->rows++;
+	n->late_rows += position == LATE_ROW;
 	cvg_varlena_begin(&identity);
+	cvg_put_u8(&identity, position == LATE_ROW);
 	cvg_put_u64(&identity, cvg_rowstate_born_at(state));
 	cvg_rowstate_birth_bytes(state, &identity);
 	cvg_put_bytes(&identity, key_text.data, key_text.len);
@@ -128,7 +133,7 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 
 /*
  * After the rows, add the tombstones to the sort.  Set the range to the numbers that the server
- * has given on the other nodes, and move the sequence past these.
+ * has given on the other nodes, and move the sequence past these and those of the late rows.
  */
 static void
 sort_deleted(CvgRel *rel, Numbering *n)
@@ -143,18 +148,39 @@ sort_deleted(CvgRel *rel, Numbering *n)
 	foreach_ptr(CvgShelved, row, n->deleted)
 		add_to_sort(n, row->state, cvg_rel_key_text(rel, cvg_rel_ordinary_key(rel, row->key)), NULL,
 					position++);
-	if (n->rows == 0)
-		return;
 	if (!cvg_sequence_definition(sequence, &form))
 		elog(ERROR, "cache lookup failed for sequence %u", sequence);
-	last = form.seqstart + (n->rows - 1) * (step != 0 ? step : form.seqincrement);
-	n->min = Min(form.seqstart, last);
-	n->max = Max(form.seqstart, last);
+	n->start = form.seqstart;
+	n->increment = step != 0 ? step : form.seqincrement;
+	last = n->start + Max(n->rows - n->late_rows - 1, 0) * n->increment;
+	n->min = Min(n->start, last);
+	n->max = Max(n->start, last);
+	last = n->start + (n->rows - 1) * n->increment;
 	if (shared != NULL)
 		(void) cvg_sequence_move(shared, cvg_id_after_row(&shared->share,
 														  cvg_upward(shared->descends, last)));
 	else
 		(void) cvg_trusted_sql("SELECT setval($1::regclass, $2)", "ol", sequence, last);
+}
+
+/*
+ * Can the late rows get this node's next values of the sequence?  There must be enough of these.
+ * And there must be no third node, which could have received the rows before the command, and would
+ * number them like any others.
+ */
+static bool
+has_own_values(const Numbering *n)
+{
+	CvgSequence *shared = n->late_rows > 0 ? cvg_sequence(n->sequence) : NULL;
+	int64		next;
+	int			nmembers;
+
+	if (shared == NULL)
+		return false;
+	next = cvg_sequence_next(shared, NULL);
+	pfree(cvg_members_get(cvg_db(), &nmembers));
+	return nmembers == 1 && next != CVG_ID_EXHAUSTED && next <= shared->share.high &&
+		((uint64) shared->share.high - (uint64) next) / shared->share.stride >= n->late_rows;
 }
 
 /* Return this node's next value of a sequence. */
@@ -166,9 +192,9 @@ next_value(Oid sequence)
 }
 
 /*
- * Assign the numbers from n->min to n->max to the rows that are not late, in sorted order and in
- * equal steps.  Some numbers occur twice until the last row is done, so indexes are not updated:
- * the caller must rebuild them.
+ * Assign the numbers from n->min to n->max to the rows, in sorted order and in equal steps.  Late
+ * rows get further ones.  Some numbers occur twice until the last row is done, so indexes are not
+ * updated: the caller must rebuild them.
  */
 static void
 write_numbers(Relation relation, Numbering *n)
@@ -178,17 +204,18 @@ write_numbers(Relation relation, Numbering *n)
 	TupleTableSlot *row = table_slot_create(relation, NULL);
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge numbering",
 												  ALLOCSET_DEFAULT_SIZES);
-	uint64		step = ((uint64) n->max - (uint64) n->min) / Max(n->rows - 1, 1);
+	uint64		step = ((uint64) n->max - (uint64) n->min) / Max(n->rows - n->late_rows - 1, 1);
+	bool		own_values = has_own_values(n);
 
 	cvg_restamp_skip_indexes(restamp);
-	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL);)
+	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL); i++)
 	{
 		bool		isnull;
 		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &isnull));
 		int			position = DatumGetInt32(slot_getattr(n->slot, 3, &isnull));
 		MemoryContext caller = MemoryContextSwitchTo(scratch);
-		int64		value = position == LATE_ROW ? next_value(n->sequence) :
-			(int64) ((uint64) n->min + i++ * step);
+		int64		value = position != LATE_ROW ? (int64) ((uint64) n->min + i * step) :
+			own_values ? next_value(n->sequence) : n->start + (int64) i * n->increment;
 		Datum		number = n->type == INT2OID ? Int16GetDatum(value) :
 			n->type == INT4OID ? Int32GetDatum(value) : Int64GetDatum(value);
 		CvgReplaced replaced;

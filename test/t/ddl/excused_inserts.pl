@@ -25,6 +25,7 @@ my %cases = (
 	  [ "$filled; $drop", 'ALTER TABLE T ADD nr serial PRIMARY KEY', $insert, '1,2,3,7,8,9' ],
 	wide_steps => [ $filled, "$identity (START 100 INCREMENT 10)", $insert, '1,2,3,7,8,9' ],
 	descending => [ $filled, "$identity (INCREMENT -1)", $insert, '1,2,3,7,8,9' ],
+	few_values => [ $filled, "$identity (MAXVALUE 20)", $insert, '1,2,3,7,8,9' ],
 	also_deleted => [ $filled, $serial, "$delete; $insert", '2,3,7,8,9' ],
 	updated => [ $filled, $serial, $update, '1,2,3' ],
 	revived => [ $filled, "$delete; $serial", $update, '1,2,3' ],
@@ -34,6 +35,7 @@ my %cases = (
 		$update, '1,2,3'
 	]);
 my @tables = sort keys %cases;
+my @roomy = grep { $_ ne 'few_values' } @tables;
 
 sub run_step
 {
@@ -50,7 +52,7 @@ $one->wait_for('SELECT last_error IS NOT NULL FROM converge.stat_peers', 't');
 run_step($one->as_owner, 0);
 $one->as_owner->sql('CREATE TABLE last (id int PRIMARY KEY); INSERT INTO gate VALUES (1)');
 run_step($one->as_owner, 1);
-$one->sql("INSERT INTO $_ SELECT generate_series(11, 13)") for @tables;
+$one->sql("INSERT INTO $_ SELECT generate_series(11, 13)") for @roomy;
 my $numbers = 'SELECT id, nr FROM inserted WHERE id NOT BETWEEN 7 AND 9 ORDER BY id';
 my $before = $one->sql($numbers);
 
@@ -65,7 +67,9 @@ $two->wait_for('SELECT count(*) FROM was_empty WHERE id > 10', '3');
 $g->converged_ok('both nodes number the rows alike', @tables);
 is($two->sql($numbers), $before, 'the numbers that were in use stay');
 
-for my $name (@tables)
+is($one->sql('SELECT count(*) FROM few_values'), '6', 'a short sequence is enough for all rows');
+
+for my $name (@roomy)
 {
 	$_->sql("INSERT INTO $name VALUES (20)") for $g->nodes;
 	$g->wait_converged($name);
