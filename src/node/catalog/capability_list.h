@@ -301,3 +301,8 @@ CVG_CAPABILITY(CVG_CAP_RULED_DUPLICATES, 1, 1, INTERNAL_VIEW("ruled_duplicates")
 
 /* members that hold and write only some rows (core/log/subset.h) */
 CVG_CAPABILITY(CVG_CAP_BRANCHES, 1, 1, EXTENSION_AND_TABLE(CVG_T_BRANCH_VALUES))
+
+/* ----------------------------------------------------------------
+ *		Release 2.0.0
+ * ----------------------------------------------------------------
+ */

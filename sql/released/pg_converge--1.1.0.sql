@@ -15873,7 +15873,8 @@ COMMENT ON VIEW converge.losses IS
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
-    'deleted, revived, doubled, united, column_dropped, or table_dropped';
+    'deleted, revived, doubled, united, strategy_changed, refused, column_dropped, or '
+    'table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';
@@ -15893,6 +15894,16 @@ CREATE TABLE converge.unchecked_tables (
 );
 COMMENT ON TABLE converge.unchecked_tables IS
     'internal: the tables in which this node has sent rows without knowing what its peers had';
+-- See resent_tables.h.
+
+CREATE TABLE converge.resent_tables (
+    relid oid NOT NULL,
+    sender text NOT NULL
+);
+CREATE INDEX resent_tables_relid_idx ON converge.resent_tables (relid);
+ALTER TABLE converge.resent_tables REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.resent_tables IS
+    'internal: the partitioned tables in which another node has replaced missing rows here';
 -- Which release every member runs.
 
 CREATE TABLE converge.member_versions (
@@ -16348,6 +16359,133 @@ COMMENT ON FUNCTION converge.settle_migration(text) IS
 REVOKE ALL ON FUNCTION converge.settle_migration(text) FROM PUBLIC;
 
 REVOKE ALL ON FUNCTION converge.execute_ddl(text), converge.run_ddl(text) FROM PUBLIC;
+-- The terms of branches; see src/node/catalog/terms.h.
+
+-- This table is replicated like any other, but the install script creates it.
+CREATE TABLE converge.branch_values (
+    node_name text PRIMARY KEY,
+    owns text[] NOT NULL,
+    declared_at int8 NOT NULL DEFAULT 0,    -- the timestamp of "owns"
+    ordered_at int8 NOT NULL DEFAULT 0,     -- this and the next columns: see orders.h
+    followed_at int8 NOT NULL DEFAULT 0,
+    ids_before int4 NOT NULL DEFAULT 0,
+    ignore_commands bool NOT NULL DEFAULT false,
+    was_full bool NOT NULL DEFAULT false,
+    ignore_states bool NOT NULL DEFAULT false,
+    _converge converge.row_state
+);
+COMMENT ON TABLE converge.branch_values IS
+    'internal: the branches and the values that they own; see converge.branches';
+CREATE FUNCTION converge_internal.branch_values_changed() RETURNS trigger
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'branch_values_changed';
+COMMENT ON FUNCTION converge_internal.branch_values_changed() IS
+    'internal: trigger that makes all sessions read the terms again';
+CREATE TRIGGER changed AFTER INSERT OR UPDATE OR DELETE ON converge.branch_values
+    FOR EACH ROW EXECUTE FUNCTION converge_internal.branch_values_changed();
+ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER changed;
+ALTER TABLE converge.branch_values ALTER COLUMN _converge SET STORAGE MAIN,
+	ALTER COLUMN _converge SET STATISTICS 0;
+CREATE OR REPLACE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.branch_values
+    FOR EACH ROW EXECUTE FUNCTION converge.stamp('except subscriptions');
+CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.branch_values
+    FOR EACH ROW EXECUTE FUNCTION converge.capture();
+CREATE TRIGGER "~~converge_truncate" BEFORE TRUNCATE ON converge.branch_values
+    FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate();
+ALTER TABLE converge.branch_values ENABLE ALWAYS TRIGGER "~~converge_stamp",
+    ENABLE ALWAYS TRIGGER "!converge_capture", ENABLE ALWAYS TRIGGER "~~converge_truncate";
+INSERT INTO converge.replicated (relid, key_index, on_delete, granularity, key_columns)
+    VALUES ('converge.branch_values'::pg_catalog.regclass, 'converge.branch_values_pkey'::pg_catalog.regclass,
+    	0, 1, '{1}');
+GRANT SELECT ON converge.branch_values TO PUBLIC;
+
+-- See orders.h.
+CREATE TABLE converge.own_order (
+    singleton bool PRIMARY KEY DEFAULT true CHECK (singleton),
+    followed_at int8 NOT NULL DEFAULT 0,
+    last_dropped int8 NOT NULL DEFAULT 0,
+    start bytea NOT NULL DEFAULT '',
+    lost_commands text[] NOT NULL DEFAULT '{}'
+);
+COMMENT ON TABLE converge.own_order IS
+    'internal: how far this branch is with the order to be reinitialized';
+
+CREATE TABLE converge.branch_access (
+    relid oid PRIMARY KEY,
+    read int2 NOT NULL,         -- a CvgReach
+    write int2 NOT NULL,
+    split_column int2 NOT NULL, -- its attribute number, or 0
+    deletes bool NOT NULL,
+    set_at int8 NOT NULL,
+    set_by text NOT NULL
+);
+COMMENT ON TABLE converge.branch_access IS
+    'internal: what branches may do in each table; see converge.branch_tables';
+
+CREATE TABLE converge.stale_tables (
+    relid oid NOT NULL,
+    marked_at int8 NOT NULL
+);
+CREATE INDEX stale_tables_relid_idx ON converge.stale_tables (relid);
+ALTER TABLE converge.stale_tables REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.stale_tables IS
+    'internal: the tables that this branch has to copy again, because its terms have changed';
+-- The commands in the dump of a chain.  A shop may have been closed when they ran, and no other
+-- shop can send them.  So the group that the dump creates has them again, as already run.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- Of the notes, those are needed that change how tables and rows are identified, merged or
+-- replicated, and the erasures, whose hashes not every role may see.  A command that the dumping
+-- role may not read is replaced by one that fails, so that a shop which lacks it says so.
+CREATE FUNCTION converge_internal.commands_to_dump(OUT id text, OUT fields jsonb)
+    RETURNS SETOF record
+    LANGUAGE sql STABLE SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
+    AS $$
+WITH who (caller) AS (SELECT COALESCE(NULLIF(current_setting('role'), 'none'), session_user)::name)
+SELECT * FROM (
+    SELECT c.id, jsonb_build_object('id', c.id, 'role', c.role, 'issued_at', c.issued_at)
+        || CASE WHEN pg_has_role(caller, 'pg_read_all_data', 'USAGE') OR c.role IN
+                (SELECT rolname FROM pg_roles WHERE pg_has_role(caller, oid, 'USAGE'))
+            THEN jsonb_build_object('command', c.command, 'settings', c.settings)
+            ELSE '{"command": "/* not in the dump of the office */", "settings": []}' END
+    FROM converge.commands c, who
+    WHERE NOT starts_with(c.command, '-- ')
+    UNION ALL
+    SELECT n.id, jsonb_build_object('id', n.id, 'kind', n.kind, 'facts', n.facts)
+    FROM converge.notes n, who
+    WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options', 'made_local')
+        OR n.kind = 'row_erasure' AND pg_has_role(caller, 'pg_read_all_data', 'USAGE')) a
+WHERE EXISTS (SELECT FROM converge.branch_values)
+    AND a.id NOT IN (SELECT r.id FROM converge.command_results r WHERE r.error IS NOT NULL)
+$$;
+COMMENT ON FUNCTION converge_internal.commands_to_dump() IS
+    'internal: the commands and notes that a branch may lack, for pg_dump';
+
+-- All who may dump must be able to read this table.  Commands may have secrets, so it stays empty.
+CREATE TABLE converge.dumped_commands (id text PRIMARY KEY, fields jsonb NOT NULL);
+COMMENT ON TABLE converge.dumped_commands IS
+    'internal: passes the commands of a dump on to converge.restored_commands';
+GRANT SELECT ON converge.dumped_commands TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.dumped_commands',
+    'WHERE false UNION ALL SELECT id, fields FROM converge_internal.commands_to_dump()');
+
+CREATE TABLE converge.restored_commands (id text PRIMARY KEY, fields jsonb NOT NULL);
+COMMENT ON TABLE converge.restored_commands IS
+    'internal: the commands and notes of a dump, until this database creates a group';
+
+CREATE FUNCTION converge_internal.restore_command() RETURNS trigger
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+BEGIN
+    INSERT INTO converge.restored_commands VALUES (NEW.id, NEW.fields) ON CONFLICT DO NOTHING;
+    RETURN NULL;
+END
+$$;
+COMMENT ON FUNCTION converge_internal.restore_command() IS
+    'internal: trigger that puts a command of a dump where only superusers can read it';
+CREATE TRIGGER pass_on BEFORE INSERT ON converge.dumped_commands
+    FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_command();
+ALTER TABLE converge.dumped_commands ENABLE ALWAYS TRIGGER pass_on;
 -- Replicated tables: administration.
 
 CREATE FUNCTION converge.replicate("table" regclass, key name DEFAULT NULL,
@@ -16444,7 +16582,7 @@ COMMENT ON FUNCTION converge_internal.initial_state() IS
 
 CREATE VIEW converge.tables AS
     SELECT r.relid::pg_catalog.regclass AS "table",
-        CASE WHEN i.keyless THEN NULL ELSE r.key_index::pg_catalog.regclass END AS key,
+        CASE WHEN i.keyless THEN NULL ELSE i.indexrelid::pg_catalog.regclass END AS key,
         i.keyless,
         CASE r.granularity WHEN 0 THEN 'column' ELSE 'row' END AS granularity,
         CASE r.on_delete WHEN 0 THEN 'lww' WHEN 1 THEN 'delete_wins' ELSE 'update_wins' END AS on_delete,
@@ -16462,8 +16600,15 @@ CREATE VIEW converge.tables AS
             AND s.keyhash OPERATOR(pg_catalog.=) pg_catalog.int8 '-9223372036854775808'
             AND s.key OPERATOR(pg_catalog.=) '') THEN 'outside' ELSE 'column' END AS state
     FROM converge.replicated r
-    LEFT JOIN LATERAL (SELECT x.indkey[0] OPERATOR(pg_catalog.=) 0 AS keyless
-        FROM pg_catalog.pg_index x WHERE x.indexrelid OPERATOR(pg_catalog.=) r.key_index) i ON true
+    -- the recorded index, or the one that REINDEX CONCURRENTLY has just put in its place
+    LEFT JOIN LATERAL (SELECT x.indexrelid, x.indkey[0] OPERATOR(pg_catalog.=) 0 AS keyless
+        FROM pg_catalog.pg_index x WHERE x.indrelid OPERATOR(pg_catalog.=) r.relid
+            AND (x.indexrelid OPERATOR(pg_catalog.=) r.key_index OR x.indpred IS NULL
+                AND (x.indisunique AND x.indimmediate OR x.indkey[0] OPERATOR(pg_catalog.=) 0)
+                AND (x.indkey::pg_catalog.int2[])[0:x.indnkeyatts OPERATOR(pg_catalog.-) 1]
+                    OPERATOR(pg_catalog.=) r.key_columns)
+        ORDER BY x.indisvalid DESC, x.indexrelid OPERATOR(pg_catalog.=) r.key_index DESC,
+            x.indexrelid DESC LIMIT 1) i ON true
     WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_class c WHERE c.oid OPERATOR(pg_catalog.=) r.relid
         AND c.relnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace);
 COMMENT ON VIEW converge.tables IS 'replicated tables of this node';
@@ -17482,7 +17627,7 @@ COMMENT ON COLUMN converge.stat_resync.state IS 'receiving, merging, done, or ca
 COMMENT ON COLUMN converge.stat_resync.active IS
     'whether a process is currently running the resync';
 COMMENT ON COLUMN converge.stat_resync.reason IS
-    'gap in the log, damaged log, requested, or join';
+    'gap in the log, damaged log, requested, join, changed terms, or reinitialization';
 COMMENT ON COLUMN converge.stat_resync.rows_total IS 'rows that the peer has found so far';
 COMMENT ON COLUMN converge.stat_resync.last_error IS 'latest error that interrupted the resync';
 GRANT SELECT ON converge.stat_resync TO PUBLIC;
@@ -17622,24 +17767,11 @@ COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
     'automatically discard rows that have been quarantined on this node for this long; null turns '
     'this off';
 
--- The quarantined rows that a rule removes now.  "columns" is the argument for converge.unite(), or
--- null if the row is to be discarded.
---
--- Only the node that wrote a row merges it, so that this is done once.  But each node discards for
--- itself, because on the writer the row may be visible, or may have been dropped with its
--- partition.  The rows for converge.unite_latest() are in converge_internal.due_duplicates.
-CREATE VIEW converge.ending_rows AS
-    SELECT c.oid AS relid, c.relowner, u.columns,
-        COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
-    FROM converge.quarantine_rules r
-        JOIN converge.quarantine q USING (relid)
-        JOIN pg_class c ON c.oid = relid,
-        LATERAL (SELECT CASE WHEN q.reason = 'unique' AND EXISTS (
-                SELECT FROM converge.node n WHERE n.replica_id = converge.writer(q.state))
-            THEN r.unite END AS columns) u
-    WHERE (u.columns IS NOT NULL OR q.since < (now() - r.discard_after))
-        AND NOT (r.takes_latest AND q.reason = 'unique');
-REVOKE ALL ON converge.ending_rows FROM PUBLIC;
+CREATE FUNCTION converge_internal.split_pairs(relid oid) RETURNS SETOF jsonb
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'split_pairs';
+COMMENT ON FUNCTION converge_internal.split_pairs(oid) IS
+    'internal: quarantined rows that rules leave alone, since they conflict with another shop''s';
+REVOKE ALL ON FUNCTION converge_internal.split_pairs(oid) FROM PUBLIC;
 
 CREATE FUNCTION converge.end_quarantined() RETURNS int4
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'end_quarantined';
@@ -18644,6 +18776,13 @@ CREATE VIEW converge_internal.filled_tables AS
         THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
 COMMENT ON VIEW converge_internal.filled_tables IS 'internal: local tables that may have rows';
 
+CREATE VIEW converge_internal.differing_at_branch AS
+    SELECT r.name FROM converge_internal.replicated_names r
+    WHERE r.relid IN (SELECT d.relid FROM converge.found_differences d)
+        AND EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name));
+COMMENT ON VIEW converge_internal.differing_at_branch IS
+    'internal: if this node is a branch, the tables that differ from those of its office';
+
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,
     heard_at timestamptz NOT NULL,
@@ -18714,7 +18853,9 @@ CREATE VIEW converge_internal.own_facts AS
                 JOIN pg_namespace n ON n.oid = s.relnamespace
             WHERE s.relpersistence = 'p' AND has_sequence_privilege(q.seqrelid, 'SELECT')
                 AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
-                    AND d.objid = s.oid AND d.deptype IN ('a', 'i')))) AS about;
+                    AND d.objid = s.oid AND d.deptype IN ('a', 'i'))))
+        || COALESCE((SELECT jsonb_build_object('differing', jsonb_agg(d.name))
+            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}') AS about;
 COMMENT ON VIEW converge_internal.own_facts IS
     'internal: what converge.facts() reports about this node';
 
@@ -18943,6 +19084,7 @@ CREATE FUNCTION converge_internal.tables_filled_twice() RETURNS SETOF text
             SELECT f.about FROM converge.stat_get_members() m
                 LEFT JOIN converge_internal.current_facts f USING (node_name)
             WHERE NOT m.forgotten
+                AND m.node_name NOT IN (SELECT b.node_name FROM converge.branch_values b)
                 AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness)),
         filled AS (SELECT t.name COLLATE "default" FROM converge_internal.filled_tables t
             UNION ALL SELECT jsonb_array_elements_text(p.about -> 'filled') FROM peers p)
@@ -19182,7 +19324,9 @@ CREATE VIEW converge_internal.group_description AS
             || ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.key_index = oid
                 ORDER BY 1)::text) COLLATE "default" AS schema_version,
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
-        ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
+        ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND (relispopulated
+            -- -2 is CVG_PENDING_POSTPONED
+            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2))) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge_internal.sequence_position(oid)), '{}')
             FROM relations WHERE relkind = 'S') AS sequences,
         -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser
@@ -19207,7 +19351,8 @@ CREATE VIEW converge_internal.group_description AS
                     'converge_internal'::regnamespace)) AS locks
     FROM pg_database d,
         (SELECT ARRAY(SELECT id FROM converge_internal.ddl_commands
-            EXCEPT SELECT id FROM converge.pending_commands ORDER BY id) AS commands) c
+            EXCEPT (SELECT id FROM converge.pending_commands
+                EXCEPT SELECT id FROM converge.command_results) ORDER BY id) AS commands) c
     WHERE d.datname = current_database();
 COMMENT ON VIEW converge_internal.group_description IS
     'internal: what a joining node is told about the group';
@@ -19251,6 +19396,107 @@ CREATE VIEW converge_internal.missed_commands AS
     ORDER BY substring(c.id, '[0-9]{1,18}$')::int8;
 COMMENT ON VIEW converge_internal.missed_commands IS
     'internal: replicated DDL that is newer than the dumped schema, and older than the copied rows';
+-- What the dump of a group with terms has besides them; see src/node/catalog/restored_chain.h.
+
+CREATE TABLE converge.restored_branches (
+    node_name text NOT NULL,
+    owns text[],                -- null for a node that is no branch
+    number int4,                -- its sequence offset, if that is known
+    total int4,
+    declared_at int8
+);
+ALTER TABLE converge.restored_branches REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_branches IS
+    'internal: the branches and sequence offsets of a dump, until this database creates a group';
+
+CREATE TABLE converge.restored_removals (node_name text NOT NULL, replica_id text NOT NULL);
+ALTER TABLE converge.restored_removals REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_removals IS
+    'internal: the removed branches of a dump, until this database creates a group';
+
+CREATE TABLE converge.restored_options (
+    schema_name text NOT NULL,
+    table_name text NOT NULL,
+    key_name text,              -- an index; this and the options are null for a local table
+    on_delete int2 CHECK (on_delete BETWEEN 0 AND 2),
+    granularity int2 CHECK (granularity BETWEEN 0 AND 1)
+);
+ALTER TABLE converge.restored_options REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_options IS
+    'internal: the keys and options of the tables of a dump, until this database creates a group';
+
+CREATE TABLE converge.restored_blocks (
+    schema_name text NOT NULL,
+    sequence_name text NOT NULL
+);
+ALTER TABLE converge.restored_blocks REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_blocks IS
+    'internal: the sequences of a dump with blocks of ids, until this database creates a group';
+
+CREATE TABLE converge.restored_common (table_name text NOT NULL);
+ALTER TABLE converge.restored_common REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_common IS
+    'internal: the tables of a dump that all nodes have, until this database creates a group';
+
+-- All who may dump must be able to read what the queries below do.
+GRANT SELECT ON converge.restored_branches TO PUBLIC;
+GRANT SELECT ON converge.restored_removals TO PUBLIC;
+GRANT SELECT ON converge.restored_options TO PUBLIC;
+GRANT SELECT ON converge.restored_blocks TO PUBLIC;
+GRANT SELECT ON converge.restored_common TO PUBLIC;
+GRANT SELECT ON converge.common_objects TO PUBLIC;
+GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
+GRANT SELECT (node_name, replica_id, forgotten) ON converge.members TO PUBLIC;
+GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
+GRANT SELECT (node_name, number, total) ON converge.roster TO PUBLIC;
+GRANT SELECT (relid, key_index, on_delete, granularity) ON converge.replicated TO PUBLIC;
+GRANT SELECT (relid) ON converge.branch_access TO PUBLIC;
+
+-- The nodes that were not removed.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
+    'WHERE false UNION SELECT node_name, owns, number, total, declared_at'
+    ' FROM converge.branch_values'
+    ' FULL JOIN (SELECT node_name, number, total FROM converge.own_numbers UNION'
+    '   SELECT node_name, number, total FROM converge.roster WHERE number IS NOT NULL) o'
+    '   USING (node_name)'
+    ' WHERE node_name NOT IN (SELECT node_name FROM converge.members WHERE forgotten)'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
+
+-- A closed shop may have yet to hear of these.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_removals',
+    'WHERE false UNION SELECT node_name, replica_id FROM converge.members'
+    ' JOIN converge.branch_values USING (node_name) WHERE forgotten');
+
+-- The tables that are local, or do not have their primary key and the default options.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
+    'WHERE false UNION SELECT n.nspname::text, t.relname::text, k.relname::text, r.on_delete,'
+    '   r.granularity'
+    ' FROM pg_catalog.pg_class t JOIN pg_catalog.pg_namespace n ON n.oid = t.relnamespace'
+    '   LEFT JOIN converge.replicated r ON r.relid = t.oid'
+    '   LEFT JOIN pg_catalog.pg_class k ON k.oid = r.key_index'
+    '   LEFT JOIN pg_catalog.pg_index i ON i.indexrelid = r.key_index'
+    ' WHERE n.nspname !~ ''^(pg_|converge(_internal)?$|information_schema$)'''
+    '   AND t.relkind IN (''r'', ''p'') AND t.relpersistence = ''p'' AND NOT t.relispartition'
+    '   AND (r.on_delete = 0 AND r.granularity = 0 AND i.indisprimary) IS NOT TRUE'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
+
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_blocks',
+    'WHERE false UNION SELECT n.nspname::text, q.relname::text'
+    ' FROM converge.shared_sequences s JOIN pg_catalog.pg_class q ON q.oid = s.sequence'
+    '   JOIN pg_catalog.pg_namespace n ON n.oid = q.relnamespace'
+    ' WHERE s.step NOT IN (1, -1)'
+    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '     SELECT FROM converge.branch_access)');
+
+-- Local tables and partitions, for which replicate() is sent only if all nodes have them.
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_common',
+    'WHERE false UNION SELECT t.oid::pg_catalog.regclass::text'
+    ' FROM converge.common_objects o JOIN pg_catalog.pg_class t'
+    '   ON (t.tableoid, t.oid) = (o.classid, o.objid)'
+    ' WHERE t.relkind IN (''r'', ''p'') AND t.oid NOT IN (SELECT relid FROM converge.replicated)'
+    '   AND EXISTS (SELECT FROM converge.branch_values)');
 -- What the findings about converge.auto_join need to know.  auto_join.c has the code.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
@@ -19278,6 +19524,104 @@ CREATE FUNCTION converge_internal.unmet_options()
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'unmet_options';
 COMMENT ON FUNCTION converge_internal.unmet_options() IS
     'internal: the parts of converge.auto_join_options that do not hold on this node';
+-- The state of each branch, as this node sees it.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office text,
+    OUT verdict text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
+COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
+    'internal: the links of this node on which a branch is refused, ahead, undeclared or denied';
+
+CREATE VIEW converge.branches AS
+    WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
+    SELECT b.node_name, b.owns,
+        CASE WHEN m.forgotten OR n.state = 'left' THEN 'removed'
+            WHEN b.ordered_at > b.followed_at THEN 'reinitializing'
+            WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'refused')
+                THEN 'refused'
+            WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'ahead') THEN 'ahead'
+            WHEN n.node_name IS NULL OR n.state = 'joining' THEN 'expected'
+            ELSE 'active' END AS state,
+        CASE WHEN n.is_local THEN now() ELSE GREATEST(m.reported_at, m.last_pull) END AS last_seen
+    FROM converge.branch_values b
+        LEFT JOIN converge.stat_get_members() m USING (node_name)
+        LEFT JOIN converge.nodes n USING (node_name);
+COMMENT ON VIEW converge.branches IS
+    'one row per declared branch, with the values that it owns and its state';
+COMMENT ON COLUMN converge.branches.state IS
+    'expected, active, refused, ahead, reinitializing, or removed';
+COMMENT ON COLUMN converge.branches.last_seen IS
+    'when the branch was last heard of; null if not since this server has started';
+GRANT SELECT ON converge.branches TO PUBLIC;
+-- Branches: members that hold and write only some rows.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge.set_branch_access("table" regclass, read text, write text DEFAULT 'none',
+    by name DEFAULT NULL, deletes bool DEFAULT NULL) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_branch_access';
+COMMENT ON FUNCTION converge.set_branch_access(regclass, text, text, name, bool) IS
+    'set which rows of a table the branches may read and write';
+
+CREATE FUNCTION converge.add_branch(name text, owns text[]) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_branch';
+COMMENT ON FUNCTION converge.add_branch(text, text[]) IS
+    'declare a branch, or replace the values that it owns';
+REVOKE ALL ON FUNCTION converge.add_branch(text, text[]) FROM PUBLIC;
+
+CREATE FUNCTION converge.reinitialize_branches(names text[] DEFAULT NULL,
+    ignore_commands bool DEFAULT false, ignore_states bool DEFAULT false) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'reinitialize_branches';
+COMMENT ON FUNCTION converge.reinitialize_branches(text[], bool, bool) IS
+    'have branches take the office''s rows anew, and hand in what it lacks';
+REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool, bool) FROM PUBLIC;
+
+CREATE FUNCTION converge.branch_value() RETURNS text
+    LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';
+COMMENT ON FUNCTION converge.branch_value() IS 'the one value that this branch owns';
+
+CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, OUT write text,
+    OUT split_column int2, OUT deletes bool, OUT is_set bool)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'table_access';
+COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
+    'internal: see the view converge.branch_tables';
+
+CREATE VIEW converge.branch_tables AS
+    SELECT c.oid::regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
+        a.is_set
+    FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
+        CROSS JOIN converge_internal.table_access(c.oid) a
+        LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
+    WHERE c.relnamespace <> 'converge'::regnamespace::oid;
+COMMENT ON VIEW converge.branch_tables IS
+    'what branches may read and write in each replicated table';
+GRANT SELECT ON converge.branch_tables TO PUBLIC;
+-- A dump gets the function's row in place of the table's; see dumped_horizons.h.
+CREATE TABLE converge.dumped_horizons (
+    horizons converge.vclock,   -- null if the dump may lack rows
+    filled text[] NOT NULL,     -- the tables and partitions with terms that may have had rows
+    adopted bool NOT NULL
+);
+ALTER TABLE converge.dumped_horizons REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.dumped_horizons IS
+    'internal: in the restored dump of an office, up to where that had each node''s writes';
+GRANT SELECT ON converge.dumped_horizons TO PUBLIC;
+
+CREATE FUNCTION converge_internal.horizons_for_dump() RETURNS converge.vclock
+    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'horizons_for_dump';
+COMMENT ON FUNCTION converge_internal.horizons_for_dump() IS
+    'internal: up to where the tables of an office show each node''s writes, for pg_dump';
+SELECT pg_catalog.pg_extension_config_dump('converge.dumped_horizons',
+    'WHERE false UNION ALL SELECT h, ARRAY(SELECT t.oid::pg_catalog.regclass::text'
+    '     FROM pg_catalog.pg_class t WHERE CASE WHEN t.relkind = ''r'''
+    '       AND COALESCE(pg_catalog.pg_partition_root(t.oid), t.oid)'
+    '         IN (SELECT relid FROM converge.branch_access)'
+    '       THEN pg_catalog.pg_relation_size(t.oid) > 0 END), false'
+    ' FROM converge_internal.horizons_for_dump() h'
+    ' WHERE EXISTS (SELECT FROM converge.branch_values)');
 -- The sequence offsets of the nodes (id_share in SQL), for the findings in findings/ids.sql.
 -- With offset 3 of 16 ("number" and "total"), the sequences of a node generate 3, 19, 35, and so
 -- on.
@@ -19429,23 +19773,77 @@ COMMENT ON FUNCTION converge.preview_unite_latest(regclass, jsonb, text[]) IS
 -- each member whose name comes first, and acts if those are away or lack the rule.  It also waits
 -- until it has exchanged with the row's writer what was written before the conflict, since the
 -- writer may have added references to the row.  And it waits for the writes of all other members,
--- which the repair would overwrite.
-CREATE VIEW converge_internal.due_duplicates AS
-    SELECT q.relid, q.key, q.image, r.unite
+-- which the repair would overwrite.  storage/quarantine/merge_turns.c puts the turn off further.
+CREATE VIEW converge_internal.ruled_duplicates AS
+    WITH members AS MATERIALIZED (
+        SELECT node_name, converge_internal.received_until(node_name) AS until,
+            node_name IN (SELECT node_name FROM converge.nodes_away()) AS is_away,
+            (SELECT min(lacks_since) FROM converge.stat_get_links() WHERE name = node_name)
+                AS lacks_since
+        FROM converge.nodes)
+    SELECT q.relid, q.key, q.image, r.unite, q.since, turn,
+        hashint8extended(q.keyhash, q.relid::int8)
+            # timestamp_hash_extended(q.since AT TIME ZONE 'UTC', 0) AS id,
+        ARRAY(SELECT m.node_name::text FROM members m
+            WHERE CASE WHEN m.node_name = split_part(converge.writer(q.state), '~', 1)
+                THEN m.lacks_since < q.since
+                    OR m.until < CASE WHEN turn <= now() THEN turn ELSE q.since END
+                ELSE m.until < q.since AND NOT m.is_away END) AS awaited
     FROM converge.quarantine_rules r JOIN converge.quarantine q USING (relid)
-        JOIN pg_class c ON c.oid = q.relid
-        CROSS JOIN split_part(converge.writer(q.state), '~', 1) writer
-        LEFT JOIN converge.stat_get_links() l ON l.name = writer
-    WHERE r.takes_latest AND q.reason = 'unique' AND (l.lacks_since < q.since) IS NOT TRUE
-        AND COALESCE(converge_internal.received_until(writer), now()) >= q.since + interval '10 s'
+        JOIN pg_class c ON c.oid = q.relid,
+        LATERAL (SELECT q.since + interval '10 s'
             * (SELECT count(*) FROM converge.nodes m, converge.node n
-                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C")
-        AND q.since <= (SELECT COALESCE(min(converge_internal.received_until(node_name)), now())
-            FROM converge.nodes
-            WHERE node_name NOT IN (SELECT node_name FROM converge.nodes_away()));
+                WHERE NOT m.witness AND m.node_name < n.node_name COLLATE "C"
+                    AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values))
+                AS turn) t
+    WHERE r.takes_latest AND q.reason = 'unique';
+COMMENT ON VIEW converge_internal.ruled_duplicates IS
+    'internal: the rows for the rule of converge.unite_latest_always(), and what each waits for';
+REVOKE ALL ON converge_internal.ruled_duplicates FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.awaited_nodes() RETURNS TABLE (relid oid, nodes text[])
+    LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT d.relid, array_agg(DISTINCT node ORDER BY node)
+    FROM converge_internal.ruled_duplicates d, unnest(d.awaited) node
+    GROUP BY d.relid
+    $$;
+COMMENT ON FUNCTION converge_internal.awaited_nodes() IS
+    'internal: the nodes for which the rule of converge.unite_latest_always() waits, by table';
+
+CREATE VIEW converge_internal.due_duplicates AS
+    SELECT relid, key, image, unite, id
+    FROM converge_internal.ruled_duplicates
+    WHERE turn <= now() AND awaited = '{}';
 COMMENT ON VIEW converge_internal.due_duplicates IS
-    'internal: the quarantined rows that the rule of converge.unite_latest_always() merges now';
+    'internal: the quarantined rows that the rule of converge.unite_latest_always() may merge now';
 REVOKE ALL ON converge_internal.due_duplicates FROM PUBLIC;
+
+-- The quarantined rows that a rule removes now.  "columns" is the argument for converge.unite(), or
+-- null if the row is to be discarded.
+--
+-- Only the node that wrote a row merges it, so that this is done once; the office with the first
+-- name does so for branches.  But each node discards for itself, because on the writer the row may
+-- be visible, or may have been dropped with its partition.  The rows for converge.unite_latest()
+-- are in converge_internal.due_duplicates.
+CREATE VIEW converge.ending_rows AS
+    SELECT c.oid AS relid, c.relowner, u.columns,
+        COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
+    FROM converge.quarantine_rules r
+        JOIN converge.quarantine q USING (relid)
+        JOIN pg_class c ON c.oid = relid,
+        LATERAL (SELECT CASE WHEN q.reason = 'unique' AND EXISTS (
+                SELECT FROM converge.node n WHERE n.replica_id = converge.writer(q.state)
+                    OR EXISTS (SELECT FROM converge.branch_values b
+                        WHERE b.node_name = split_part(converge.writer(q.state), '~', 1))
+                    AND NOT EXISTS (SELECT FROM converge.nodes m
+                        WHERE m.node_name < n.node_name COLLATE "C" AND NOT m.witness
+                            AND m.node_name NOT IN (SELECT node_name FROM converge.branch_values)))
+            THEN r.unite END AS columns) u
+    WHERE (u.columns IS NOT NULL OR q.since < (now() - r.discard_after))
+        AND NOT (r.takes_latest AND q.reason = 'unique');
+REVOKE ALL ON converge.ending_rows FROM PUBLIC;
 
 CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb DEFAULT '{}',
     columns text[] DEFAULT '{}')
@@ -19495,7 +19893,7 @@ CREATE VIEW converge_internal.number_losses AS
         l.was_here, l.was_raised, l.kind, l.key, l.column_name, l.lost, l.kept, l.texts, l.lost_by,
         l.clock, l.strategy, l.numbered_key, l.dropped_table
     FROM converge.loss_log l
-    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero')
+    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero', 'strategy_changed')
             AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge_internal.number_losses IS
@@ -20174,6 +20572,19 @@ CREATE VIEW converge_internal.current_advice AS
         WHERE abs(s.increment) = 1
             AND s.schema IN (SELECT j.relnamespace FROM converge_internal.judged_tables j)
             AND current_setting('converge.node_name', true) <> '') q
+    UNION ALL SELECT 'few_ids_per_node'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 2 AS severity, c.relid, c.name AS column_name,
+            'sequence offsets leave each node few ids' AS finding,
+            format('about %s for each of %s offsets', n.ids, o.total) AS detail,
+            'If a node may insert more rows than that, change the column and its sequence to bigint.'
+                AS hint,
+            NULL AS command
+        FROM converge_internal.judged_columns c
+            JOIN converge_internal.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
+            JOIN converge.own_numbers o ON o.total > 16,
+            LATERAL (SELECT least(greatest(s.max, -(s.min + 1)),
+                CASE c.typname WHEN 'int2' THEN 32767 WHEN 'int4' THEN 2147483647 END) / o.total) n (ids)
+        WHERE s.certain AND n.ids < 100000000) q
     UNION ALL SELECT 'rows_replaced'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 2 AS severity, j.relid, NULL AS column_name,
             'rows are deleted and inserted under new ids, so a row that two nodes replace is duplicated'
@@ -20601,6 +21012,7 @@ CREATE FUNCTION converge.advice_details(code text)
         , 'deferrable_key'
         , 'derived_by_trigger'
         , 'exclusion_constraint'
+        , 'few_ids_per_node'
         , 'foreign_key'
         , 'id_from_id_table'
         , 'id_from_local_state'
@@ -23774,6 +24186,189 @@ CREATE VIEW converge_internal.finding_auto_join_option_unmet AS
         FROM converge_internal.unmet_options() o) q;
 COMMENT ON VIEW converge_internal.finding_auto_join_option_unmet IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_auto_join_option_unmet TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_undeclared AS
+    SELECT 'branch_undeclared'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', v.branch) AS subject,
+            format('node "%s" lists this branch, but refuses it because it is not declared', v.office)
+                AS finding,
+            format('On node "%s", call converge.add_branch() with the values that it owns.', v.office)
+                AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'undeclared') q;
+COMMENT ON VIEW converge_internal.finding_branch_undeclared IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_undeclared TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_call_refused AS
+    SELECT 'branch_call_refused'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('branch %s', v.branch) AS subject,
+            'branch has lately tried a statement or a call that is not allowed' AS finding,
+            'Look for "permission denied for branch" in the server log. If other hands have its server '
+                || 'or its password, remove it with converge.expel_peer().' AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'denied') q;
+COMMENT ON VIEW converge_internal.finding_branch_call_refused IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_call_refused TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_ahead AS
+    SELECT 'branch_ahead'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', v.branch) AS subject,
+            format('branch is ahead of node "%s", which sends it no changes', v.office) AS finding,
+            format('This ends by itself if another office has the missing changes. If node "%s" has lost '
+                'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
+                'branches may write, which come back from there. 2. Repeat the lost calls of '
+                'converge.replicate(), make_local(), change_key(), set_table_options(), set_strategy(), '
+                'set_branch_access() and add_branch(). Before replicate(), move the rows that branches '
+                'may write out of the table. 3. Repeat the lost removals of shops, with '
+                'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
+                v.office) AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'ahead') q;
+COMMENT ON VIEW converge_internal.finding_branch_ahead IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_ahead TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_has_lost_commands AS
+    SELECT 'branch_has_lost_commands'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', v.branch) AS subject,
+            format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
+                AS finding,
+            format('Repeat the lost migrations on node "%s", and the lost calls of converge.replicate(), '
+                'make_local(), change_key(), set_table_options(), set_branch_access() and add_branch(). '
+                'A table needs the branch''s key and options in any case. If the rest was a mistake, call '
+                'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
+                'rows. If converge.stuck_entries then names a missing column, add it there for now. '
+                'Rebuild each branch from an empty database, but only when converge.branches there shows '
+                'it as active. ', v.office)
+                || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || COALESCE(c.command, l.id), ''
+                        ORDER BY l.n)
+                    FROM (SELECT u.id, max(u.n) FROM converge.own_order o,
+                            unnest(o.lost_commands) WITH ORDINALITY u (id, n) GROUP BY u.id) l (id, n)
+                        LEFT JOIN converge.commands c ON c.id = l.id
+                    WHERE pg_has_role(session_user, 'pg_read_all_data', 'USAGE')),
+                    'A superuser sees the commands in converge.check() at the branch.') AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'commands') q;
+COMMENT ON VIEW converge_internal.finding_branch_has_lost_commands IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_has_lost_commands TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_rows_without_states AS
+    SELECT 'branch_rows_without_states'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('node %s', v.office) AS subject,
+            'tables that branches may write have rows that were restored without their row states, so '
+                || 'the branches cannot be reinitialized' AS finding,
+            'The error of converge.reinitialize_branches() names the tables. Do not delete their rows. '
+                || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
+                || 'one, without creating the extension first. If there is no such dump, or the tables '
+                || 'were local in it, leave their rows out of the restore: the branches hand in theirs. '
+                || 'Insert those that are still missing when all branches are active. If those rows are '
+                || 'new, and no branch has them, pass ignore_states => true instead.' AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'copied'
+        GROUP BY v.office) q;
+COMMENT ON VIEW converge_internal.finding_branch_rows_without_states IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_rows_without_states TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_write_refused AS
+    SELECT 'branch_write_refused'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', v.branch) AS subject,
+            format('node "%s" refuses a write of this branch, and takes none of its later ones', v.office)
+                AS finding,
+            format('See converge.stuck_entries on node "%s". Give the branch the right that it lacks, or '
+                'remove it with converge.expel_peer(). Or call converge.reinitialize_branches(%L) there: '
+                'the branch then sends the writes that it may make, and keeps the others in its '
+                'converge.losses.', v.office, ARRAY[v.branch]) AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'refused') q;
+COMMENT ON VIEW converge_internal.finding_branch_write_refused IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_write_refused TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_table_unset AS
+    SELECT 'branch_table_unset'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('schema %s', c.relnamespace::regnamespace) AS subject,
+            format('branches have no rows of %s, since nobody has set the access',
+                converge_internal.some_of(array_agg(n.name ORDER BY n.name))) AS finding,
+            'Call converge.set_branch_access() for each table at an office, with read => ''none'' if '
+                || 'branches do not need it.' AS hint,
+            NULL AS command
+        FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table",
+            converge_internal.qualified(t."table") n (name)
+        WHERE NOT t.is_set AND t.read = 'none'
+            AND EXISTS (SELECT FROM converge.branch_values b
+                WHERE b.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten))
+        GROUP BY c.relnamespace) q;
+COMMENT ON VIEW converge_internal.finding_branch_table_unset IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_table_unset TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_copying AS
+    SELECT 'branch_copying'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('table %s', t."table") AS subject,
+            'the terms of this branch have changed, and the table has yet to be copied again' AS finding,
+            'The copy is made automatically once an office has all that this branch has written.' AS hint,
+            NULL AS command
+        FROM converge.branch_tables t
+        WHERE t."table" IN (SELECT s.relid FROM converge.stale_tables s)) q;
+COMMENT ON VIEW converge_internal.finding_branch_copying IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_copying TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_differs AS
+    SELECT 'branch_differs'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', d.node_name) AS subject,
+            format('rows of %s differ from those of the office',
+                converge_internal.some_of(array_agg(d.name ORDER BY d.name))) AS finding,
+            'converge.differences on the branch lists them. This command replaces the branch''s rows by '
+                || 'the office''s, except for writes that the office has never had. If the office is '
+                || 'wrong, first copy what you need from the branch.'
+                || CASE WHEN d.is_local THEN ' Run it at an office: ' || c.command ELSE '' END AS hint,
+            CASE WHEN NOT d.is_local THEN c.command END AS command
+        FROM (SELECT n.node_name, o.name, true AS is_local
+                FROM converge.node n, converge_internal.differing_at_branch o
+                UNION ALL
+                SELECT f.node_name, r.name, false
+                FROM converge.peer_facts f JOIN converge.branch_values b USING (node_name)
+                    JOIN converge.stat_get_peers() p ON p.name = f.node_name AND p.state <> 'unlinked'
+                    JOIN converge_internal.replicated_names r ON f.about -> 'differing' ? r.name) d,
+            format('SELECT converge.reinitialize_branches(%L);', ARRAY[d.node_name]) c (command)
+        GROUP BY d.node_name, d.is_local, c.command) q;
+COMMENT ON VIEW converge_internal.finding_branch_differs IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_differs TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_foreign_key AS
+    SELECT 'branch_foreign_key'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('table %s', k.conrelid::regclass) AS subject,
+            format(f.finding, k.conname, k.confrelid::regclass) AS finding,
+            'Let branches read all rows of the other table, or split both tables and include the split '
+                || 'column in the foreign key.' AS hint,
+            NULL AS command
+        FROM pg_constraint k
+            JOIN converge.branch_tables c ON c."table" = COALESCE(pg_partition_root(k.conrelid), k.conrelid)
+            JOIN converge.branch_tables p
+                ON p."table" = COALESCE(pg_partition_root(k.confrelid), k.confrelid),
+            LATERAL (SELECT COALESCE(bool_or(ca.attname = c.by AND pa.attname = p.by), false) AS is_paired,
+                    bool_and(pa.attname IN (SELECT a.attname
+                        FROM converge.replicated r
+                            JOIN pg_attribute a ON a.attrelid = r.relid AND a.attnum = ANY (r.key_columns)
+                        WHERE r.relid = p."table")) AS is_on_key
+                FROM unnest(k.conkey, k.confkey) u (child, parent)
+                    JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.child
+                    JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.parent) x,
+            LATERAL (SELECT 'branches can write rows whose parents they cannot read: foreign key "%s" '
+                    || 'refers to table %s' AS finding
+                WHERE c.write <> 'none' AND p.read <> 'all'
+                    AND NOT (x.is_paired AND p.read = 'own' AND c.write = 'own')
+                UNION ALL
+                SELECT 'branches cannot read all rows whose parents they can delete or change: foreign '
+                    || 'key "%s" refers to table %s'
+                WHERE p.write <> 'none' AND (p.deletes OR NOT x.is_on_key) AND c.read <> 'all'
+                    AND NOT (x.is_paired AND c.read = 'own' AND p.write = 'own')) f
+        WHERE k.contype = 'f' AND k.conparentid = 0) q;
+COMMENT ON VIEW converge_internal.finding_branch_foreign_key IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_foreign_key TO PUBLIC;
 CREATE VIEW converge_internal.finding_ddl_failed AS
     SELECT 'ddl_failed'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'fail' AS level,
@@ -23816,8 +24411,12 @@ CREATE VIEW converge_internal.finding_ddl_pending AS
                 THEN format('replicated command %s of role "%s" has not finished yet', c.id, c.role)
                 ELSE format('replicated command "%s" has not finished yet%s', q.beginning, ': ' || p.error)
                 END AS finding,
-            'The command runs in the background, and waits for older transactions; see pg_stat_activity. '
-                || 'Later commands on the same table wait until it has finished.' AS hint,
+            CASE WHEN p.seen = -2
+                THEN 'Correct the problem, or drop the materialized view. Its refresh is tried again by '
+                    || 'itself, and replication goes on meanwhile.'
+                ELSE 'The command runs in the background, and waits for older transactions; see '
+                    || 'pg_stat_activity. Later commands on the same table wait until it has finished.'
+                END AS hint,
             NULL AS command
         FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
             LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id) q;
@@ -23945,10 +24544,14 @@ CREATE VIEW converge_internal.finding_comparison_failed AS
             format('the comparison with peer "%s" has failed with SQLSTATE %s', c.peer, c.last_sqlstate)
                 AS finding,
             'Differences go unnoticed until a comparison succeeds. converge.stat_compare has the error, '
-                || 'which may be the peer''s. This command compares the table now.' AS hint,
-            format('SELECT converge.repair(%L, %L);', converge_internal.qualified(c.relid), c.peer)
+                || 'which may be the peer''s.'
+                || CASE WHEN b.node_name IS NULL THEN ' This command compares the table now.' ELSE '' END
+                AS hint,
+            CASE WHEN b.node_name IS NULL THEN
+                format('SELECT converge.repair(%L, %L);', converge_internal.qualified(c.relid), c.peer) END
                 AS command
         FROM converge.comparisons c JOIN pg_class t ON t.oid = c.relid
+            LEFT JOIN (converge.branch_values b JOIN converge.node n USING (node_name)) ON true
         WHERE c.last_error IS NOT NULL AND c.peer IS NOT NULL
             AND c.relid NOT IN (SELECT relid FROM converge.damage)
             AND (c.last_sqlstate !~ '^(08|40|55|57|42P01|42704)' OR c.tried_at > c.compared_at
@@ -24288,7 +24891,7 @@ CREATE VIEW converge_internal.finding_replica_ids_low AS
         SELECT 'warn' AS level,
             'replica ids' AS subject,
             format('%s of 1024 replica ids are in use', count(*)) AS finding,
-            'See "Replica ids" in docs/operations/monitoring.md.' AS hint,
+            'See "Replica ids" in docs/reference/limits.md.' AS hint,
             NULL AS command
         FROM converge.origins
         HAVING count(*) > 768) q;
@@ -24483,6 +25086,7 @@ CREATE VIEW converge_internal.finding_data_lost AS
             format('%s: %s', CASE WHEN bool_and(l.kind = 'overlapped')
                     THEN 'concurrent edits were merged, and need a review'
                     ELSE 'conflicts have probably lost data' END, string_agg(concat(
+                    CASE WHEN l.kind = 'strategy_changed' THEN 'at least ' END,
                     converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
                     ' (' || converge_internal.some_of(l.columns) || ')',
                     CASE l.kind WHEN 'revived' THEN ' (perhaps without the rows of ' || (
@@ -24518,7 +25122,8 @@ CREATE VIEW converge_internal.finding_data_lost AS
                         SELECT "table", column_name FROM converge.strategies
                         WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
                 FROM converge.loss_log
-                WHERE NOT acknowledged AND (column_name IS NULL OR (relid, column_name) NOT IN (
+                WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+                    OR (relid, column_name) NOT IN (
                     SELECT relid, column_name FROM converge_internal.raised_numbers
                     WHERE seems_to_count AND NOT has_strategy
                     UNION ALL
@@ -24559,6 +25164,11 @@ CREATE VIEW converge_internal.finding_data_lost AS
                     'Damage means that a disk or its file system has failed, so check them.'),
                 ('duplicate', 'deleted in quarantine, with the row that had the same unique value',
                     'converge.restore() inserts a lost row again.'),
+                ('strategy_changed', 'with a value that a new strategy has changed',
+                    'A change of strategy lists only its first rows. To get all values back, set the '
+                        || 'former strategy again before the rows are updated.'),
+                ('refused', 'that this branch had written, and could no longer send',
+                    'Write such a row again at an office, if it is still wanted.'),
                 ('column_dropped', 'with a value for a dropped column',
                     'If you need data of a dropped column or table, copy it from converge.losses.'),
                 ('table_dropped', 'written while the table was dropped',
@@ -24824,9 +25434,14 @@ CREATE VIEW converge_internal.finding_rows_quarantined AS
     SELECT 'rows_quarantined'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
             format('table %s', q.relid::regclass) AS subject,
-            converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
+            concat(converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined'),
+                ', and the rule of converge.unite_latest_always() waits for '
+                    || CASE cardinality(a.nodes) WHEN 1 THEN 'node ' ELSE 'nodes ' END
+                    || converge_internal.some_of(a.nodes)) AS finding,
             'This query lists the quarantined rows. Each violates a constraint, and returns to the table '
                 || 'automatically once it no longer does.'
+                || CASE WHEN a.nodes IS NULL THEN '' ELSE ' The rule goes on when this node is in sync '
+                    || 'with those that it waits for. A repair by hand may overwrite their updates.' END
                 || COALESCE(' converge.preview_unite() and preview_restore() show what a repair would '
                         || 'change. After a repair, restart applications that cache these rows. Choose:'
                         || p.lines,
@@ -24835,7 +25450,8 @@ CREATE VIEW converge_internal.finding_rows_quarantined AS
                         || 'converge.discard().') AS hint,
             format('SELECT key, "row", reason, detail FROM converge.quarantined_rows '
                 || 'WHERE "table" = %L::regclass;', converge_internal.qualified(q.relid)) AS command
-        FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
+        FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q
+            LEFT JOIN converge_internal.awaited_nodes() a USING (relid),
             converge_internal.printed_choices(q.relid, 'rows_quarantined') p) q;
 COMMENT ON VIEW converge_internal.finding_rows_quarantined IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_rows_quarantined TO PUBLIC;
@@ -24853,6 +25469,7 @@ CREATE VIEW converge_internal.finding_rows_differ AS
             format('SELECT converge.repair(%L, %L);', converge_internal.qualified(d.relid), d.peer)
                 AS command
         FROM converge.found_differences d
+        WHERE NOT EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name))
         GROUP BY d.relid, d.peer) q;
 COMMENT ON VIEW converge_internal.finding_rows_differ IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_rows_differ TO PUBLIC;
@@ -25177,7 +25794,10 @@ CREATE VIEW converge_internal.finding_table_missing_on_peer AS
             format('peer %s', f.node_name) AS subject,
             format('peer does not replicate %s, but this node does',
                 converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-            format('On node "%s", create what is missing and call converge.replicate(). ', f.node_name)
+            CASE WHEN f.node_name IN (SELECT b.node_name FROM converge.branch_values b)
+                THEN 'See converge.check() at that branch. '
+                ELSE format('On node "%s", create what is missing and call converge.replicate(). ',
+                    f.node_name) END
                 || 'Until then, a write to such a table stops replication.' AS hint,
             NULL AS command
         FROM converge_internal.current_facts f,
@@ -25193,14 +25813,21 @@ CREATE VIEW converge_internal.finding_table_missing_here AS
             format('peer %s', f.node_name) AS subject,
             format('peer replicates %s, but this node does not',
                 converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-            'Create what is missing and call converge.replicate(); a table that has different rows must '
-                || 'be emptied first. Until then, a write to such a table stops replication.' AS hint,
+            CASE WHEN bool_or(me.is_branch)
+                THEN 'Keep the rows of such a table, since no office may have them. Correct the command '
+                    || 'that has failed here, if any. If the table is meant to be local, call '
+                    || 'converge.make_local() at an office.'
+                ELSE 'Create what is missing and call converge.replicate(); a table that has different '
+                    || 'rows must be emptied first. Until then, a write to such a table stops replication.'
+                END AS hint,
             string_agg(format('SELECT converge.replicate(%L%s);', l.name,
                     (SELECT string_agg(format(', %I => %L', o.key, o.value), '' ORDER BY o.key)
                         FROM jsonb_each_text(f.about -> 'options' -> t.name) o WHERE o.value IS NOT NULL)),
                 ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice
-                    AND f.about ? 'options') AS command
+                    AND f.about ? 'options' AND NOT me.is_branch) AS command
         FROM converge_internal.current_facts f,
+            (SELECT EXISTS (SELECT FROM converge.node JOIN converge.branch_values USING (node_name)))
+                me (is_branch),
             LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
                 EXCEPT SELECT r.name FROM converge_internal.replicated_names r) t
             LEFT JOIN converge_internal.local_tables l ON l.name = t.name
@@ -25216,16 +25843,20 @@ CREATE VIEW converge_internal.finding_table_local AS
             format('schema %s', l.relnamespace::regnamespace) AS subject,
             format('%s not replicated: %s', converge_internal.counted(count(*), 'table is', 'tables are'),
                 converge_internal.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
+            CASE WHEN bool_or(me.is_branch) THEN 'A branch cannot begin to replicate a table. If they are '
+                || 'meant to be local, call converge.make_local() for each.' ELSE
             concat(CASE WHEN NOT bool_and(l.can_be_replicated)
                     THEN 'Some of these tables cannot be replicated; see converge.advise(). ' END,
                 CASE WHEN bool_or(l.is_filled_twice) THEN 'Some of these tables may have rows on several '
                     || 'nodes, and rows with equal keys would be merged: move the rows to one node '
                     || 'first. ' END,
                 'Replicate the tables on every node, or list them under "exclude" of '
-                    || 'converge.replicate_schema() with future => true.') AS hint,
+                    || 'converge.replicate_schema() with future => true.') END AS hint,
             string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
-                FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice) AS command
-        FROM converge_internal.local_tables l
+                FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice AND NOT me.is_branch) AS command
+        FROM converge_internal.local_tables l,
+            (SELECT EXISTS (SELECT FROM converge.node JOIN converge.branch_values USING (node_name)))
+                me (is_branch)
         WHERE l.name NOT IN (
             SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge_internal.current_facts f)
         GROUP BY l.relnamespace) q;
@@ -25378,6 +26009,16 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_auto_join_unfinished', NULL),
     ('converge_internal.finding_auto_join_lists_no_member', NULL),
     ('converge_internal.finding_auto_join_option_unmet', NULL),
+    ('converge_internal.finding_branch_undeclared', NULL),
+    ('converge_internal.finding_branch_call_refused', 'converge.branch_values'),
+    ('converge_internal.finding_branch_ahead', 'converge.branch_values'),
+    ('converge_internal.finding_branch_has_lost_commands', 'converge.branch_values'),
+    ('converge_internal.finding_branch_rows_without_states', 'converge.branch_values'),
+    ('converge_internal.finding_branch_write_refused', 'converge.branch_values'),
+    ('converge_internal.finding_branch_table_unset', 'converge.branch_values'),
+    ('converge_internal.finding_branch_copying', 'converge.stale_tables'),
+    ('converge_internal.finding_branch_differs', 'converge.branch_values'),
+    ('converge_internal.finding_branch_foreign_key', 'converge.branch_access'),
     ('converge_internal.finding_ddl_failed', 'converge.command_results WHERE error IS NOT NULL'),
     ('converge_internal.finding_migration_conflict', NULL),
     ('converge_internal.finding_ddl_pending', 'converge.pending_commands'),

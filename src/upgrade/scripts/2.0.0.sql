@@ -1,5 +1,5 @@
 --- begin
-\echo Use "ALTER EXTENSION pg_converge UPDATE TO '1.1.0'" to load this file. \quit
+\echo Use "ALTER EXTENSION pg_converge UPDATE TO '2.0.0'" to load this file. \quit
 
 -- Make sure that nobody else has put an object into the schema that we might call.
 CREATE FUNCTION converge.check_schema() RETURNS void
