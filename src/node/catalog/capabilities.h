@@ -20,6 +20,12 @@
 #include "core/log/wire.h"
 #include "node/catalog/meta.h"
 
+/*
+ * The *floor*: the oldest release whose nodes we talk to, and on whose SQL objects we run.
+ * "make release" moves it.
+ */
+#define CVG_FLOOR	CVG_RELEASE(1, 1, 0)
+
 /* The oldest release, which nodes report as 0. */
 #define CVG_FIRST_RELEASE	CVG_RELEASE(0, 1, 0)
 
