@@ -852,7 +852,7 @@ my @mutants = (
 	[ 'key-excuses-writer', 'a key changes without a silent member that has the table', 'src/core/schema/key_barrier.c',
 		' && heard_at < created_at', '', 'key_barrier -s 27' ],
 	[ 'rename-twin-by-text', 'a rename is a twin whatever had the new name before', 'src/core/schema/migrations.c',
-		'CVG_RENAMES && tracks_names', 'CVG_RENAMES && !tracks_names', 'migrations -s 4913' ],
+		'sum += look_up_id(known, name_key(touch)) - name_key(touch);', 'sum += 0;', 'migrations -s 4913' ],
 	[ 'batch-ignores-keys', 'a helper does not wait for the batch that writes its row', 'src/core/stream/batches.c',
 		'entry->batch, entry->after)', 'entry->batch, -1)', 'batches -s 3' ],
 	[ 'batch-out-of-turn', 'a helper does not wait for its turn to commit', 'src/core/stream/batches.c',

@@ -419,7 +419,7 @@ commit(int n, const Command *commands, int count)
 	CvgKnown   *all = all_known(node);
 
 	m->record = (CvgMigration) {cvg_slice_cstring(names[n]), ++now, node->index.latest, count,
-	m->steps, supersedes, true};
+	m->steps, supersedes};
 	memset(m->is_void, 0, sizeof(m->is_void));
 	memcpy(m->needs, node->applied, sizeof(m->needs));
 	for (int i = 0; i < count; i++)

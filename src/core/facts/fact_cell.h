@@ -126,7 +126,7 @@ typedef struct CvgFactWrite
 	CvgSlice	new;
 	CvgSlice	plan;			/* with which a cell begins that is converted (eras.h) */
 	CvgSlice	inserted;		/* all of the old content, if cvg_fact_cell_is_as_inserted() */
-	bool		is_unmarked;	/* some node may still run 0.9.0, and so knows no marks */
+	bool		is_unmarked;	/* it leaves no marks, as the writes of 0.9.0 did */
 } CvgFactWrite;
 
 /*

@@ -473,7 +473,7 @@ sum_series(CvgKnown *known, uint64 key, uint64 series)
  * defined its thing, or set the same property.
  */
 static uint64
-number_touch(CvgKnown *known, CvgTouch *touch, bool tracks_names)
+number_touch(CvgKnown *known, CvgTouch *touch)
 {
 	uint64		sum;
 
@@ -490,7 +490,7 @@ number_touch(CvgKnown *known, CvgTouch *touch, bool tracks_names)
 	/*
 	 * a rename after the name was used and freed is no twin of one that would clash with that use
 	 */
-	if (touch->kind == CVG_RENAMES && tracks_names)
+	if (touch->kind == CVG_RENAMES)
 		sum += look_up_id(known, name_key(touch)) - name_key(touch);
 	return hash_number(sum, thing_id(touch));
 }
@@ -503,7 +503,7 @@ cvg_step_number(CvgKnown *known, CvgStep *step)
 	if (step->ntouches > 0)
 		sum = sum_series(known, step->digest, step->digest);
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
-		sum += number_touch(known, touch, step->migration->tracks_names);
+		sum += number_touch(known, touch);
 	step->identity = hash_number(sum, step->digest);
 
 	/* what the step creates gets a new id, derived from the identity */

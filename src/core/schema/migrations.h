@@ -120,10 +120,8 @@ struct CvgMigration
 								 * related migration that its node had */
 	int			nsteps;
 	CvgStep    *steps;
-	bool		supersedes;		/* do its steps supersede earlier ones of a series?  False while a
-								 * member runs a release that counts every step */
-	bool		tracks_names;	/* does a rename's identity include what had the new name before?
-								 * False while a member runs a release without that.  Not sent. */
+	bool		supersedes;		/* do its steps supersede earlier ones of a series?  False if it
+								 * was written for a release that counts every step */
 };
 
 /*

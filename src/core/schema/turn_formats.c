@@ -3,7 +3,7 @@
  * turn_formats.c
  *	  Encoding a CvgTurn, a node's locks for migrations (turns.h), in its reports.
  *
- * turn_formats.h describes the two formats and the exported functions.
+ * turn_formats.h describes the format and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,11 +19,7 @@
 #define PIECE_HEAD_LEN	(PREFIX_LEN + 4)
 #define PIECE_BYTES		42		/* in base64, as many as fit into an id */
 
-/* The most tables that the format of 0.5.0 can name. */
-#define WHOLE_TABLES	32
-
-/* The server's ShareLock, the weakest lock mode that stops writers, and its strongest mode. */
-#define STOPS_WRITERS	5
+/* The server's strongest lock mode. */
 #define MAX_LOCK_MODE	8
 
 /* Received tickets are capped at this, which leaves room for higher ones. */
@@ -78,117 +74,6 @@ clear_turn(CvgTurn *turn)
 	memset(turn, 0, offsetof(CvgTurn, answers));
 }
 
-/* ----------------------------------------------------------------
- *		The format of release 0.5.0
- * ----------------------------------------------------------------
- */
-
-/*
- * Add entries for the tables that members are to hold, in the format of 0.5.0.
- *
- * That release knows no lock modes, and would keep a brief hold for as long as any other.  So we
- * name only the tables of lasting holds that stop writers.
- */
-static void
-put_whole_tables(const CvgTurn *turn, ClockBuilder *entries)
-{
-	int			first = entries->n;
-	bool		all = false;
-
-	for (const CvgTurnClaim *claim = turn->claims; claim < turn->claims + turn->nclaims; claim++)
-	{
-		if (!cvg_claim_needs_hold(turn, claim) || claim->is_brief ||
-			claim->lock_mode < STOPS_WRITERS)
-			continue;
-
-		/* a name is a hash, or CVG_ALL_TABLES if the migrator had no room to name its tables */
-		if (claim->name == CVG_ALL_TABLES || entries->n - first == WHOLE_TABLES)
-			all = true;
-		else
-			add_entry(entries, psprintf(PREFIX "t%02d", entries->n - first),
-					  (int64) claim->name + 1);
-	}
-	add_entry(entries, PREFIX "L", all);
-}
-
-/* Add the entries of a whole turn, in the format of 0.5.0. */
-static void
-put_whole(const CvgTurn *turn, ClockBuilder *entries)
-{
-	CvgStamp	asked = 0;
-
-	Assert(turn->is_whole);
-	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
-		asked = Max(asked, cvg_migrator_runs(&turn->migrators[i]) ? turn->migrators[i].asked : 0);
-	add_entry(entries, PREFIX "A", asked);
-	add_entry(entries, PREFIX "H", turn->heard);
-	add_entry(entries, PREFIX "M", cvg_turn_last_migration(turn));
-	add_entry(entries, PREFIX "R", turn->is_running);
-	add_entry(entries, PREFIX "T", turn->ticket);
-	put_whole_tables(turn, entries);
-
-	/*
-	 * The format has room for one answer, since only one other node can have the turn.  States that
-	 * 0.5.0 does not know are replaced by ones that make its migrator wait.
-	 */
-	for (const CvgHoldAnswer *answer = turn->answers; answer < turn->answers + turn->nanswers;
-		 answer++)
-	{
-		if (cvg_turn_find(turn, answer->migrator) != NULL)
-			continue;
-		add_entry(entries, PREFIX "S", answer->asked);
-		add_entry(entries, PREFIX "W", answer->state == CVG_HOLD_BUSY ? CVG_HOLD_DRAINING :
-				  answer->state == CVG_HOLD_READY ? CVG_HOLD_BEHIND : answer->state);
-		break;
-	}
-}
-
-/* Return the number under an id of the format of 0.5.0; 0 if it is absent. */
-static int64
-get_whole_number(CvgSlice clock, const char *id)
-{
-	return Min(cvg_vclock_get(clock, cvg_slice_cstring(id)), MAX_TICKET);
-}
-
-/*
- * Decode the format of 0.5.0 into an empty turn.  All sessions of the node become one migrator,
- * whose claims are granted and stop writers.
- */
-static void
-get_whole(CvgSlice clock, CvgTurn *turn)
-{
-	int64		ticket = get_whole_number(clock, PREFIX "T");
-
-	Assert(turn->nclaims == 0);
-	turn->is_whole = true;
-	turn->ticket = ticket;
-	turn->heard = get_whole_number(clock, PREFIX "H");
-	turn->migrated = get_whole_number(clock, PREFIX "M");
-	turn->is_running = get_whole_number(clock, PREFIX "R") != 0;
-	turn->answers[0] = (CvgHoldAnswer) {0, get_whole_number(clock, PREFIX "S"),
-	get_whole_number(clock, PREFIX "W")};
-	turn->nanswers = turn->answers[0].asked != 0;
-	if (ticket == 0)
-		return;
-	turn->migrators[0] = (CvgMigrator) {.id = ticket,.ticket = ticket,.granted = ticket,
-	.asked = get_whole_number(clock, PREFIX "A")};
-	cvg_vclock_foreach(entry, clock)
-	{
-		uint8		letter = belongs_to_turn(entry.id) ? entry.id.data[PREFIX_LEN] : 0;
-
-		if ((letter == 't' || letter == 'L') && turn->nclaims <= WHOLE_TABLES)
-			turn->claims[turn->nclaims++] = (CvgTurnClaim) {
-				ticket, letter == 't' ? (uint32) (entry.value - 1) : CVG_ALL_TABLES, 0,
-				CVG_CLAIM_CHANGES, STOPS_WRITERS
-			};
-	}
-}
-
-/* ----------------------------------------------------------------
- *		The present format
- * ----------------------------------------------------------------
- */
-
 /* Append a struct that has only int64 fields, after their count: a later release may add some. */
 static void
 put_numbers(CvgBuf *out, const void *numbers, size_t size)
@@ -216,8 +101,8 @@ get_numbers(CvgReader *r, void *numbers, size_t size)
 }
 
 /*
- * Append the bytes of a turn in the present format.  A claim's ticket is stored as its difference
- * from that of the previous claim.
+ * Append the bytes of a turn.  A claim's ticket is stored as its difference from that of the
+ * previous claim.
  */
 static void
 put_turn(CvgBuf *out, const CvgTurn *turn)
@@ -231,7 +116,7 @@ put_turn(CvgBuf *out, const CvgTurn *turn)
 	cvg_put_varint(out, (uint64) turn->heard);
 	cvg_put_varint(out, (uint64) turn->migrated);
 	cvg_put_varint(out, (uint64) turn->ticket);
-	cvg_put_u8(out, turn->is_running);
+	cvg_put_u8(out, 0);			/* unused */
 	cvg_put_varint(out, (uint64) nmigrators);
 	for (int i = 0; i < nmigrators; i++)
 		put_numbers(out, &turn->migrators[i], sizeof(CvgMigrator));
@@ -276,7 +161,7 @@ get_turn(CvgReader *r, CvgTurn *turn)
 	turn->heard = cvg_get_int64(r);
 	turn->migrated = cvg_get_int64(r);
 	turn->ticket = cvg_get_int64(r);
-	turn->is_running = cvg_get_u8(r) != 0;
+	(void) cvg_get_u8(r);
 	nmigrators = cvg_get_count(r, 1, CVG_MAX_MIGRATORS);
 	for (int i = 0; i < nmigrators; i++)
 	{
@@ -337,20 +222,13 @@ read_piece(CvgSlice id, CvgBuf *out)
 	}
 }
 
-/* ----------------------------------------------------------------
- *		Either format
- * ----------------------------------------------------------------
- */
-
 CvgSlice
 cvg_turn_encode(const CvgTurn *turn)
 {
 	ClockBuilder entries = {0};
 	CvgBuf		bytes;
 
-	if (turn->heard != 0 && turn->is_whole)
-		put_whole(turn, &entries);
-	else if (turn->heard != 0)
+	if (turn->heard != 0)
 	{
 		cvg_buf_init(&bytes);
 		put_turn(&bytes, turn);
@@ -394,11 +272,6 @@ cvg_turn_decode(CvgSlice clock, CvgTurn *turn)
 	CvgReader	r;
 
 	clear_turn(turn);
-	if (cvg_vclock_get(clock, cvg_slice_cstring(PREFIX "H")) != 0)
-	{
-		get_whole(clock, turn);
-		return;
-	}
 
 	/* a clock is sorted by id, so the pieces come in order */
 	cvg_buf_init(&bytes);

@@ -8,13 +8,8 @@
  * begins so.  That way, nodes that know nothing of turns can read the report too.
  * replication/reports/reports.c and node/shmem/turn_state.c call these functions.
  *
- * A "whole" turn has the format of release 0.5.0, with one clock entry for each number.  The letter
- * after "~~" is H for "heard", T for "ticket", R for is_running, M for the last migration, and A
- * for the latest question about holds.  S and W are the question and state of the node's own
- * answer.  t00 to t31 name the tables to hold, and L stands for all tables.
- *
- * Any other turn is a string of varints, which is cut into *pieces*.  Each piece is an id that
- * consists of "~~x", its number in three digits, and its bytes in base64url.
+ * A turn is a string of varints, which is cut into *pieces*.  Each piece is an id that consists of
+ * "~~x", its number in three digits, and its bytes in base64url.
  *
  *-------------------------------------------------------------------------
  */

@@ -85,7 +85,6 @@ cvg_turn_grant(CvgTurn *own, CvgMigrator *migrator)
 	Assert(cvg_migrator_runs(migrator));
 	migrator->granted = migrator->ticket;
 	migrator->attempt_ms = 0;
-	own->is_running = true;
 }
 
 void
@@ -118,14 +117,13 @@ cvg_turn_leave(CvgTurn *own, CvgMigrator *migrator, int64 seq)
 	if (seq == 0)
 		remove_migrator(own, migrator);
 
-	/* by the rule of 0.5.0, the node has the turn until its last migrator has ended */
+	/* the node keeps its ticket until its last migrator has ended */
 	foreach_migrator(const CvgMigrator, other, own)
 	{
 		if (cvg_migrator_runs(other))
 			return;
 	}
 	own->ticket = 0;
-	own->is_running = false;
 }
 
 bool
@@ -176,38 +174,11 @@ is_earlier(int64 theirs, int64 ours, bool before)
 	return theirs < ours || (theirs == ours && !before);
 }
 
-/*
- * Do the work of cvg_claims_wait() by the rule of release 0.5.0, under which all migrators of
- * different nodes conflict.
- */
-static CvgTurnWait
-whole_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before, int64 applied,
-				CvgTurnObstacle *obstacle)
-{
-	Assert(own->is_whole || member->is_whole);
-	if (own->is_running)
-		return CVG_TURN_CLEAR;
-	foreach_migrator(const CvgMigrator, rival, member)
-	{
-		if (!cvg_migrator_runs(rival) ||
-			!(member->is_running || is_earlier(member->ticket, own->ticket, before)))
-			continue;
-		*obstacle = (CvgTurnObstacle) {.pid = rival->pid,.migrator = rival->id};
-		return CVG_TURN_OTHER;
-	}
-	if (member->heard < own->ticket)
-		return CVG_TURN_ANSWER;
-	obstacle->seq = cvg_turn_last_migration(member);
-	return applied < obstacle->seq ? CVG_TURN_MIGRATION : CVG_TURN_CLEAR;
-}
-
 CvgTurnWait
 cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *member, bool before,
 				int64 applied, CvgTurnObstacle *obstacle)
 {
 	*obstacle = (CvgTurnObstacle) {0};
-	if (own->is_whole || member->is_whole)
-		return whole_turn_wait(own, member, before, applied, obstacle);
 	foreach_claim(ours, own)
 	{
 		if (!is_claim_of(own, ours, migrator) || cvg_claim_is_granted(own, ours))
@@ -240,18 +211,14 @@ cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *
 	return applied < member->migrated ? CVG_TURN_ARRIVAL : CVG_TURN_CLEAR;
 }
 
-/*
- * Return a node's answer to the migrator's latest question, or NULL.  A whole turn has one answer
- * for all migrators.
- */
+/* Return a node's answer to the migrator's latest question, or NULL. */
 static const CvgHoldAnswer *
 find_answer(const CvgMigrator *migrator, const CvgTurn *node)
 {
 	for (const CvgHoldAnswer *answer = node->answers; answer < node->answers + node->nanswers;
 		 answer++)
 	{
-		if (answer->migrator == 0 ? answer->asked >= migrator->asked :
-			answer->migrator == migrator->id && answer->asked == migrator->asked)
+		if (answer->migrator == migrator->id && answer->asked == migrator->asked)
 			return answer;
 	}
 	return NULL;
@@ -316,7 +283,7 @@ cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim,
 	if (*needed < 0 && owner != NULL && owner->committed != 0)
 		*needed = owner->committed;
 	else if (*needed < 0 && !is_wanted)
-		*needed = owner == NULL || node->is_whole ? node->migrated : 0;
+		*needed = owner == NULL ? node->migrated : 0;
 	return *needed >= 0 && applied >= *needed;
 }
 

@@ -38,9 +38,6 @@
  * which nodes identify a table's rows cannot allow that, so it adds a barrier that is stored and
  * has no time limit (key_barrier.h).
  *
- * Release 0.5.0 has one turn for all objects, which the sessions of a node share.  While a member
- * is known to run it, all nodes go by that rule, and their CvgTurn is "whole".
- *
  * test/sim/turns.c has a model of this; schema/turns/turn.c and holds.c are the server's side.
  *
  * A *locker* is a transaction that has a table locked.
@@ -99,10 +96,7 @@ typedef struct CvgMigrator
 	int64		awaited_pid;
 } CvgMigrator;
 
-/*
- * How far a member is with the holds that a migrator wants.  The values are sent; release 0.5.0 has
- * the first four.
- */
+/* How far a member is with the holds that a migrator wants.  The values are sent. */
 typedef enum CvgHoldState
 {
 	CVG_HOLD_BEHIND = 0,		/* the member has yet to apply earlier entries */
@@ -116,7 +110,7 @@ typedef enum CvgHoldState
 /* A node's answer to a migrator, which may be one of its own.  All fields must be int64. */
 typedef struct CvgHoldAnswer
 {
-	int64		migrator;		/* its id; 0 in a whole turn */
+	int64		migrator;		/* its id */
 	CvgStamp	asked;			/* the CvgMigrator.asked that it answers */
 	int64		state;			/* a CvgHoldState */
 
@@ -131,11 +125,7 @@ typedef struct CvgTurn
 {
 	int64		heard;			/* the highest ticket that it knows of */
 	int64		migrated;		/* the seq of its last migration that is no longer listed */
-
-	/* for the rule of release 0.5.0 */
 	int64		ticket;			/* drawn when its first running migrator began; 0 if none runs */
-	bool		is_running;		/* a claim has been granted since */
-	bool		is_whole;		/* the node goes by that rule */
 
 	int			nclaims;
 	int			nanswers;

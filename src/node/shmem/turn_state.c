@@ -114,8 +114,6 @@ cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const Cv
 		return changed;
 	if (turn->ticket != 0)
 		cvg_turn_note_migrator(db);
-	/* if the member migrates under the rule of 0.5.0, we have to follow that rule too */
-	state->own.is_whole |= turn->is_whole && turn->ticket != 0;
 	/* true if the turn has a higher ticket than any that we knew of, which we must report */
 	return cvg_turn_hear(&state->own, turn) || changed;
 }

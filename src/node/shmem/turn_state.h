@@ -75,7 +75,6 @@ typedef struct CvgHold
 	bool		is_child;		/* it is a partition, or inherits from a table */
 	uint8		member;			/* the slot of the migrator's node, or CVG_THIS_NODE */
 	uint8		stage;			/* a CvgHoldStage */
-	bool		is_whole;		/* the claim is from a whole turn, and its lock mode is a guess */
 	TimestampTz since;			/* when the hold began */
 	int64		needed;			/* the entry that must be applied first; see cvg_hold_is_over() */
 	TimestampTz committed_at;	/* when we learned that the migration has ended; 0 until then */

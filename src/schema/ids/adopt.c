@@ -36,7 +36,6 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/share_range.h"
@@ -116,6 +115,7 @@ find_sequences(const Adoption *a)
 {
 	List	   *uses = a->by_definition ?
 		cvg_uses_of_tables(a->tables, a->only) :
+		a->updating ? cvg_uses_during_update(a->tables, a->own.total) :
 		cvg_uses_in_database(a->tables, a->only,
 							 a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL,
 							 a->own.total);
@@ -157,23 +157,6 @@ magnitude(int64 value)
 	return cvg_upward(value < 0, value);
 }
 
-/* Is any node known to run a release that cannot share blocks? */
-static bool
-has_older_nodes(void)
-{
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	int			n = 0;
-	const CvgMemberSlot *members = db != NULL ? cvg_members_get(db, &n) : NULL;
-
-	for (int i = 0; i < n; i++)
-	{
-		if (cvg_member_has_data(&members[i]) && members[i].release > 0 &&
-			!cvg_release_has(members[i].release, CVG_CAP_SEQUENCE_MARKS))
-			return true;
-	}
-	return !cvg_installed(CVG_CAP_SHARED_SEQUENCES);
-}
-
 /* Are we running in create_group(), on the first node of a new group? */
 static bool
 is_founding(void)
@@ -198,7 +181,7 @@ has_blocks_of_total(const Adoption *a, const FoundSequence *found, CvgSharing wa
 		return false;
 	if (magnitude(was.step) == a->own.total || cvg_marks_say_blocks(found->relid))
 		return true;
-	if (was.step != 0 || has_older_nodes() ||
+	if (was.step != 0 ||
 		!(is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
 		return false;
 	if (is_founding() && cvg_has_restored_branches() && !cvg_restored_has_blocks(found->relid))
@@ -230,33 +213,7 @@ choose_step(const Adoption *a, const FoundSequence *found, const FormData_pg_seq
 	/* a cycle with fewer values than there are offsets is for round-robin, not for ids */
 	if (form->seqcycle && !found->certain && was.step == 0 && values < (uint64) a->own.total)
 		return 0;
-	if (increment == 1 || !has_older_nodes())
-		return increment;
-
-	/* older nodes cannot share blocks, so do as they do */
-	if (found->certain || a->all)
-		ereport(WARNING,
-				(found->certain ?
-				 errmsg("increment of sequence %s changes from " INT64_FORMAT " to %d",
-						cvg_qualified_name(found->relid), increment, a->own.total) :
-				 errmsg("other nodes can generate the same ids from sequence %s",
-						cvg_qualified_name(found->relid)),
-				 errdetail("Ids in blocks require pg_converge 0.5.0 or later on all nodes.")));
-	return found->certain ? 1 : cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? increment : 0;
-}
-
-/*
- * Reset START WITH to the first value of a sequence, if a release before 0.5.0 has set it to this
- * node's first value.  That made the dumps of the nodes differ.  Needs SPI.
- */
-static void
-restore_start(const CvgSequence *seq)
-{
-	if (seq->share.step == 1 && seq->start != seq->share.low &&
-		seq->start == cvg_id_next(&seq->share, CVG_ID_NO_BOUND))
-		(void) cvg_sql(psprintf("ALTER SEQUENCE %s START WITH " INT64_FORMAT,
-								cvg_qualified_name(seq->relid),
-								cvg_upward(seq->descends, seq->share.low)), "");
+	return increment;
 }
 
 /*
@@ -284,8 +241,7 @@ share_sequence(const Adoption *a, const FoundSequence *found, CvgSharing was)
 		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY %d",
 								cvg_qualified_name(found->relid),
 								down ? -a->own.total : a->own.total), "");
-	if (cvg_installed(CVG_CAP_SHARED_SEQUENCES) &&
-		(now.step != was.step || now.anchor != was.anchor))
+	if (now.step != was.step || now.anchor != was.anchor)
 	{
 		/* keep out another adoption; ALTER EXTENSION UPDATE has the table to itself */
 		if (!a->updating)
@@ -444,6 +400,16 @@ leave_old_values(const Adoption *a, CvgSequence *seq, bool has_rows)
 		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
 }
 
+/* Warn if a sequence has no more values for this node. */
+static void
+warn_if_exhausted(CvgSequence *seq)
+{
+	if (!seq->cycles && cvg_sequence_next(seq, NULL) == CVG_ID_EXHAUSTED)
+		ereport(WARNING,
+				(errmsg("sequence %s has no values left for this node",
+						cvg_qualified_name(seq->relid))));
+}
+
 /* Share one sequence, and move it past all values that are known to be, or may be, in use. */
 static void
 adopt_sequence(Adoption *a, const FoundSequence *found)
@@ -462,8 +428,6 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 	if (now.step != was.step || now.anchor != was.anchor || a->own.number != a->former.number ||
 		a->own.total != a->former.total)
 		cvg_gaps_forget(seq->relid);
-	if (a->updating && !now.undivided)
-		restore_start(seq);
 
 	/* in a sequence that cycles, the largest id is not the latest */
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND :
@@ -497,10 +461,8 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 	}
 	if (a->restored && !seq->cycles)
 		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
-	if (!seq->cycles && cvg_sequence_next(seq, NULL) == CVG_ID_EXHAUSTED && (is_new || a->all))
-		ereport(WARNING,
-				(errmsg("sequence %s has no values left for this node",
-						cvg_qualified_name(seq->relid))));
+	if (is_new || a->all)
+		warn_if_exhausted(seq);
 }
 
 /*
@@ -542,7 +504,7 @@ adopt(Adoption *a)
 			(cvg_sequence(found->relid) == NULL || a->own.number != a->former.number ||
 			 a->own.total != a->former.total);
 	}
-	if (ask && !a->unused && !a->updating && a->peers == NULL)
+	if (ask && !a->unused && a->peers == NULL)
 	{
 		a->peers = cvg_ask_about_peers("for the ids it has generated");
 		a->found = find_sequences(a);	/* asking may have taken long */
@@ -560,11 +522,10 @@ adopt(Adoption *a)
 static bool
 may_need_adoption(List *tables)
 {
-	return !cvg_installed(CVG_CAP_SHARED_SEQUENCES) ||
-		cvg_trusted_sql("SELECT FROM converge_internal.unshared_sequences UNION ALL"
-						" SELECT FROM pg_class c WHERE c.oid = ANY ($1)"
-						"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1",
-						"O", tables) > 0;
+	return cvg_trusted_sql("SELECT FROM converge_internal.unshared_sequences UNION ALL"
+						   " SELECT FROM pg_class c WHERE c.oid = ANY ($1)"
+						   "  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1",
+						   "O", tables) > 0;
 }
 
 void
@@ -581,17 +542,14 @@ static void
 adopt_for_table(Oid relid, bool thorough)
 {
 	Adoption	a = {list_make1_oid(relid),.own = cvg_own_numbers(),.thorough = thorough};
+	CvgSchemaContents schema;
 
 	if (a.own.number == 0)
 		return;
 
 	/* the first replicated table of a schema brings the sequences of no column with it */
-	if (cvg_installed(CVG_CAP_SHARED_SEQUENCES))
-	{
-		CvgSchemaContents schema = cvg_schema_around(relid);
-
-		a.by_definition = schema.has_replicated_table || !schema.has_free_sequence;
-	}
+	schema = cvg_schema_around(relid);
+	a.by_definition = schema.has_replicated_table || !schema.has_free_sequence;
 	adopt(&a);
 }
 
@@ -635,16 +593,14 @@ cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent)
 	}
 
 	/* only the code of triggers and functions can tell who uses the others */
-	a.by_definition = cvg_installed(CVG_CAP_SHARED_SEQUENCES) &&
-		(users != NIL || (is_new && is_shared_for_its_schema(sequence)));
+	a.by_definition = users != NIL || (is_new && is_shared_for_its_schema(sequence));
 	if (a.by_definition)
 	{
 		/* one that only local tables use is left alone */
 		if (users == NIL || a.tables != NIL || cvg_sharing_read(sequence).step != 0)
 			adopt(&a);
 	}
-	else if (!cvg_installed(CVG_CAP_SHARED_SEQUENCES) ||
-			 cvg_trusted_indexed_sql("SELECT FROM converge_internal.unshared_sequences"
+	else if (cvg_trusted_indexed_sql("SELECT FROM converge_internal.unshared_sequences"
 									 " WHERE sequence = $1", "o", sequence) > 0)
 	{
 		a.tables = cvg_registered_tables();
@@ -748,13 +704,55 @@ cvg_ids_joined(const char *positions)
 	cvg_mark_joined();
 }
 
-/* Fill converge.shared_sequences during the update from 0.4.0, which kept no such list. */
+/*
+ * Reset START WITH to the first value of a sequence, if a release before 0.5.0 has set it to this
+ * node's first value.  That made the dumps of the nodes differ.  Needs SPI.
+ */
+static void
+restore_start(const CvgSequence *seq)
+{
+	if (seq->share.step == 1 && seq->start != seq->share.low &&
+		seq->start == cvg_id_next(&seq->share, CVG_ID_NO_BOUND))
+		(void) cvg_sql(psprintf("ALTER SEQUENCE %s START WITH " INT64_FORMAT,
+								cvg_qualified_name(seq->relid),
+								cvg_upward(seq->descends, seq->share.low)), "");
+}
+
+/* Share the sequences in a->found for list_sequences().  arg is the Adoption.  Needs SPI. */
+static void
+list_found(void *arg)
+{
+	const Adoption *a = arg;
+
+	foreach_ptr(FoundSequence, found, a->found)
+	{
+		CvgSharing	now = share_sequence(a, found, (CvgSharing) {0});
+		CvgSequence seq = {found->relid};
+
+		if (!cvg_sequence_fill(&seq, now.step, a->own))
+			continue;
+		if (!now.undivided)
+			restore_start(&seq);
+		cvg_sequence_move(&seq, bound_after_use(&seq, found, false));
+		warn_if_exhausted(&seq);
+	}
+}
+
+/*
+ * Fill converge.shared_sequences during the update from 0.4.0, which kept no such list.
+ *
+ * The SQL objects are those of 0.5.0 then, on which cvg_sequence() finds nothing.
+ */
 CVG_FUNCTION(list_sequences)
 {
 	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.updating = true};
 
+	a.former = a.own;
 	if (a.own.number != 0)
-		adopt(&a);
+	{
+		a.found = find_sequences(&a);
+		cvg_run_trusted(list_found, &a);
+	}
 
 	/* this discards all plans, so that their calls of nextval() are rerouted */
 	CacheInvalidateCatalog(NamespaceRelationId);
@@ -764,7 +762,7 @@ CVG_FUNCTION(list_sequences)
 void
 cvg_ids_advise(List *tables)
 {
-	List	   *sequences = cvg_installed(CVG_CAP_OWN_NUMBERS) && cvg_own_numbers().number == 0 ?
+	List	   *sequences = cvg_own_numbers().number == 0 ?
 		find_sequences(&(Adoption) {tables}) : NIL;
 	List	   *columns = NIL;
 	List	   *warned = NIL;
@@ -798,7 +796,7 @@ cvg_ids_advise(List *tables)
 static void
 warn_if_taken(int number)
 {
-	char	   *holder = cvg_shared == NULL || !cvg_installed(CVG_CAP_ROSTER) ? NULL :
+	char	   *holder = cvg_shared == NULL ? NULL :
 		cvg_trusted_text("SELECT node_name FROM converge.nodes "
 						 "WHERE id_share = $1 AND NOT is_local",
 						 "i", number);

@@ -29,7 +29,6 @@
 #include "commands/defrem.h"
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/node.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
@@ -243,7 +242,7 @@ is_listed(Oid relid)
 	return get_rel_relkind(relid) == RELKIND_SEQUENCE &&
 		get_rel_persistence(relid) != RELPERSISTENCE_TEMP &&
 		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true) &&
-		cvg_installed(CVG_CAP_SHARED_SEQUENCES) && cvg_sharing_read(relid).step != 0;
+		cvg_extension_exists() && cvg_sharing_read(relid).step != 0;
 }
 
 /*
@@ -273,8 +272,7 @@ cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int su
 			cvg_gaps_forget(objectid);
 		}
 	}
-	else if (access == OAT_POST_ALTER && classid == NamespaceRelationId &&
-			 cvg_installed(CVG_CAP_SHARED_SEQUENCES))
+	else if (access == OAT_POST_ALTER && classid == NamespaceRelationId && cvg_extension_exists())
 	{
 		foreach_oid(relid, cvg_sharing_list())
 		{

@@ -21,7 +21,6 @@
 #include "access/xact.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
-#include "node/catalog/capabilities.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
@@ -196,7 +195,7 @@ cvg_ids_copy_utility(CvgUtility *u)
 	Relation	rel = NULL;
 
 	if (IsA(copy, CopyStmt) && copy->is_from && !XactReadOnly && !IsInParallelMode() &&
-		cvg_installed(CVG_CAP_SHARED_SEQUENCES))
+		cvg_extension_exists())
 		rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
 	if (rel != NULL)
 	{

@@ -14,15 +14,13 @@
  * and that the sequence must pass over when it gets there again after going back.
  *
  * Moving a sequence survives a rollback and the record of the gap does not, which errs on the safe
- * side.  So does the lack of the table before ALTER EXTENSION UPDATE.  Sequences with CYCLE and
- * unlogged sequences go back by themselves, and have no records.
+ * side.  Sequences with CYCLE and unlogged sequences go back by themselves, and have no records.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "schema/ids/gaps.h"
 
@@ -60,7 +58,7 @@ insert_stretch(const CvgSequence *seq, CvgIdStretch stretch)
 static bool
 keeps_gaps(const CvgSequence *seq)
 {
-	return !seq->cycles && !seq->unlogged && cvg_installed(CVG_CAP_SEQUENCE_GAPS);
+	return !seq->cycles && !seq->unlogged;
 }
 
 CvgIdStretches

@@ -69,7 +69,7 @@ extern void cvg_ids_joined(const char *positions);
 /*
  * Record the positions of sequences that were used while marks could not be written.  The manager
  * calls this in each round of its loop, outside a transaction.  It does something once after the
- * manager has started, and again whenever the last node of an older release has been updated.
+ * manager has started, and again whenever a node that was alone gets another member.
  */
 extern void cvg_ids_tend(CvgDb *db);
 

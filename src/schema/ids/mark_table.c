@@ -20,7 +20,6 @@
 
 #include "access/xact.h"
 #include "core/log/incarnation.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
@@ -53,7 +52,7 @@ enum
 bool
 cvg_is_marks_table(Oid relid)
 {
-	return cvg_installed(CVG_CAP_SEQUENCE_MARKS) && relid == cvg_table_oid(CVG_T_SEQUENCE_MARKS);
+	return relid == cvg_table_oid(CVG_T_SEQUENCE_MARKS);
 }
 
 char *
@@ -118,7 +117,7 @@ cvg_marks_named(const char *name)
 	List	   *marks = NIL;
 	CvgRows		rows;
 
-	if (name == NULL || !cvg_installed(CVG_CAP_SEQUENCE_MARKS))
+	if (name == NULL)
 		return NIL;
 	scan_marks(&rows, name, AccessShareLock);
 	while (cvg_rows_next(&rows))
@@ -170,9 +169,8 @@ cvg_mark_in_row(TupleTableSlot *row, CvgSequence **seq)
 bool
 cvg_marks_know_share(void)
 {
-	return cvg_installed(CVG_CAP_SEQUENCE_MARKS) &&
-		cvg_trusted_sql("SELECT FROM converge.sequence_marks WHERE share = $1 LIMIT 1", "i",
-						cvg_own_numbers().number) > 0;
+	return cvg_trusted_sql("SELECT FROM converge.sequence_marks WHERE share = $1 LIMIT 1", "i",
+						   cvg_own_numbers().number) > 0;
 }
 
 /* ----------------------------------------------------------------

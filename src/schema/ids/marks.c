@@ -19,8 +19,8 @@
  *
  * A "floor" makes all nodes continue at a value, as after setval().  A branch writes none.
  *
- * While a node runs 0.5.0, which ignores "reserved" and "day", runs are marked as "drawn" and days
- * are not counted.
+ * Runs of the kind "drawn" are only read.  Releases up to 1.1.0 wrote them, without counting days,
+ * while a node might run 0.5.0.
  *
  * The other files of this folder request marks, which are kept in memory and written just before
  * the transaction commits.  So whoever has a row has a mark that covers its id, whether from the
@@ -372,26 +372,16 @@ is_of_this_incarnation(const CvgIdMark *mark)
 		strcmp(mark->replica_id, cvg_db()->replica_id) == 0;
 }
 
-/* Return the kind by which runs are marked now: "reserved", or "drawn" while a node runs 0.5.0. */
-static const char *
-run_kind(CvgDb *db)
-{
-	char		laggard[CVG_NAME_LEN];
-
-	return cvg_known_nodes_have(db, CVG_CAP_RESERVED_MARKS, laggard) ? CVG_MARK_RESERVED :
-		CVG_MARK_DRAWN;
-}
-
 /*
- * Does one of our runs of this kind, among a sequence's marks, cover the pending values already?
- * If so, set seq->covered, so that this session requests no mark until the end of that run.
+ * Does one of our runs, among a sequence's marks, cover the pending values already?  If so, set
+ * seq->covered, so that this session requests no mark until the end of that run.
  */
 static bool
-is_covered(CvgSequence *seq, const PendingMark *p, List *marks, const char *kind)
+is_covered(CvgSequence *seq, const PendingMark *p, List *marks)
 {
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
-		if (cvg_mark_is(mark, kind) && is_of_this_incarnation(mark) &&
+		if (cvg_mark_is(mark, CVG_MARK_RESERVED) && is_of_this_incarnation(mark) &&
 			cvg_mark_values(seq, mark).first <= p->first && cvg_mark_reach(seq, mark) >= p->last)
 		{
 			seq->covered = cvg_mark_reach(seq, mark);
@@ -495,25 +485,19 @@ plan_day(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p, 
 static void
 plan_drawn(CvgMarkChanges *changes, CvgSequence *seq, const PendingMark *p, List *marks)
 {
-	const char *kind = run_kind(cvg_db());
 	int64		busiest = cvg_marks_busiest(seq, marks);
 	int64		reserved;
 	NewRun		run;
 
 	Assert(p->last != CVG_ID_NO_BOUND);
 
-	if (is_covered(seq, p, marks, kind))
+	if (is_covered(seq, p, marks))
 		return;
 	run = join_runs(changes, seq, p, marks, busiest);
-	if (strcmp(kind, CVG_MARK_DRAWN) == 0)
-	{
-		(void) add_mark(changes, seq, kind, run.values.first, run.values.last);
-		return;
-	}
 	busiest = Max(busiest, count_today(seq, p, marks, run));
 	reserved = cvg_id_reserve(&seq->share, p->last, cvg_sequence_margins(seq), busiest);
 	run.values.last = Max(run.values.last, reserved);
-	(void) add_mark(changes, seq, kind, run.values.first, run.values.last);
+	(void) add_mark(changes, seq, CVG_MARK_RESERVED, run.values.first, run.values.last);
 	plan_day(changes, seq, p, marks, count_today(seq, p, marks, run));
 }
 
@@ -611,20 +595,15 @@ has_other_members(CvgDb *db)
 	return found;
 }
 
-/*
- * May this node write marks now?  It must be neither joining nor leaving, and all nodes must run a
- * release that has the table.
- */
+/* May this node write marks now?  It must be neither joining nor leaving. */
 static bool
 may_write(CvgDb *db)
 {
 	CvgNodeState state = cvg_own_state();
-	char		laggard[CVG_NAME_LEN];
 
 	/* an "unlisted" node is one that was configured by hand */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) &&
-		cvg_join_state(db) == CVG_JOIN_NONE && !cvg_standing(db)->leaving &&
-		cvg_known_nodes_have(db, CVG_CAP_SEQUENCE_MARKS, laggard);
+		cvg_join_state(db) == CVG_JOIN_NONE && !cvg_standing(db)->leaving;
 }
 
 /* Change a setting until the end of the transaction, like SET LOCAL. */
@@ -661,8 +640,7 @@ write_pending(void)
 	Assert(IsTransactionState());
 
 	/* not for another node's changes, nor if session_replication_role keeps our writes local */
-	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() ||
-		!cvg_installed(CVG_CAP_SHARED_SEQUENCES) || cvg_own_numbers().number == 0)
+	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() || cvg_own_numbers().number == 0)
 		return;
 	db = cvg_db();
 	if (!may_write(db))
@@ -754,14 +732,14 @@ cvg_marks_at_end(CvgXactEnd end)
  */
 
 /*
- * Request a mark for a sequence's present position if our offset has no run of this kind, and a
+ * Request a mark for a sequence's present position if our offset has no "reserved" run, and a
  * floor if the sequence was used before it was shared.  Returns false if the sequence is locked.
  *
  * A sequence that is still near its start needs no mark, since any margin covers those values,
  * unless this incarnation has marked it in the form of 0.5.0.
  */
 static bool
-catch_up(CvgSequence *seq, const char *kind)
+catch_up(CvgSequence *seq)
 {
 	int64		unmarked_until = cvg_id_covered(&seq->share, seq->start,
 												cvg_sequence_margins(seq).least);
@@ -773,7 +751,7 @@ catch_up(CvgSequence *seq, const char *kind)
 	sharing = cvg_sharing_read(seq->relid);
 	foreach_ptr(CvgIdMark, mark, cvg_marks_of(seq->relid))
 	{
-		marked |= is_own(mark, kind);
+		marked |= is_own(mark, CVG_MARK_RESERVED);
 		if (cvg_mark_is(mark, CVG_MARK_DRAWN) && is_of_this_incarnation(mark))
 			unmarked_until = CVG_ID_NO_BOUND;
 	}
@@ -790,50 +768,32 @@ catch_up(CvgSequence *seq, const char *kind)
 	return true;
 }
 
-/* The forms in which a group can mark its runs, oldest first. */
-typedef enum MarkForm
+/* Call catch_up() for all shared sequences.  Returns false if it has to be tried again. */
+static bool
+catch_up_all(CvgDb *db)
 {
-	FORM_NONE,
-	FORM_DRAWN,
-	FORM_RESERVED
-} MarkForm;
+	bool		complete = true;
 
-/*
- * Call catch_up() for all shared sequences.  "done" is the form in which the marks are known to be
- * complete.  Returns its new value, which is unchanged if a sequence was locked.
- */
-static MarkForm
-catch_up_all(CvgDb *db, MarkForm done)
-{
-	const char *kind = run_kind(db);
-	MarkForm	form = strcmp(kind, CVG_MARK_DRAWN) == 0 ? FORM_DRAWN : FORM_RESERVED;
-	bool		complete = cvg_installed(CVG_CAP_SHARED_SEQUENCES);
-
-	if (complete && form > done && may_write(db))
-	{
-		foreach_ptr(CvgSequence, seq, cvg_sequences())
-			complete &= catch_up(seq, kind);
-	}
-	return complete ? form : done;
+	foreach_ptr(CvgSequence, seq, may_write(db) ? cvg_sequences() : NIL)
+		complete &= catch_up(seq);
+	return complete;
 }
 
 void
 cvg_ids_tend(CvgDb *db)
 {
-	static MarkForm done = FORM_NONE;
+	static bool done = false;
 	static TimestampTz tried_at = 0;
-	MarkForm	form = FORM_NONE;
 
 	Assert(!IsTransactionOrTransactionBlock());
 
-	if (has_other_members(db) && cvg_others_have(db, CVG_CAP_SEQUENCE_MARKS))
-		form = cvg_others_have(db, CVG_CAP_RESERVED_MARKS) ? FORM_RESERVED : FORM_DRAWN;
-	done = Min(done, form);
-	if (done < form && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
+	if (!cvg_members_known_soon(db) || !has_other_members(db))
+		done = false;
+	else if (!done && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
 	{
 		tried_at = GetCurrentTimestamp();
 		cvg_sql_begin();
-		done = catch_up_all(db, done);
+		done = catch_up_all(db);
 		cvg_sql_end();
 	}
 }

@@ -21,7 +21,6 @@
 #include "access/table.h"
 #include "catalog/pg_language.h"
 #include "catalog/pg_type.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "nodes/makefuncs.h"
@@ -68,7 +67,7 @@ replacement(Oid function)
 
 	for (Route *route = routes; route < routes + lengthof(routes); route++)
 	{
-		if (route->original != function || !cvg_installed(CVG_CAP_SHARED_SEQUENCES))
+		if (route->original != function || !cvg_extension_exists())
 			continue;
 		if (route->version != cvg_meta_version || !OidIsValid(route->ours))
 			route->ours =
@@ -173,8 +172,7 @@ cvg_reroute(Node *node)
 	bool		has_identity = false;
 
 	(void) reroute_walker(node, &has_identity);
-	return has_identity && cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? identity_mutator(node, NULL) :
-																	 node;
+	return has_identity && cvg_extension_exists() ? identity_mutator(node, NULL) : node;
 }
 
 /* Return the query with its calls of sequence functions rerouted.  A step of the planner hook. */
@@ -329,7 +327,7 @@ cvg_ids_watches_function(Oid function)
 		Form_pg_proc form = (Form_pg_proc) GETSTRUCT(tuple);
 
 		result = form->prolang == SQLlanguageId && form->provolatile == PROVOLATILE_VOLATILE &&
-			cvg_installed(CVG_CAP_SHARED_SEQUENCES) && may_use_sequences(tuple);
+			cvg_extension_exists() && may_use_sequences(tuple);
 		ReleaseSysCache(tuple);
 	}
 	return result;

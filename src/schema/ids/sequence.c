@@ -30,7 +30,6 @@
 #include "access/xloginsert.h"
 #include "commands/sequence.h"
 #include "node/backend/relcache_watch.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
@@ -168,26 +167,14 @@ group_window(const CvgIdShare *share, CvgOwnNumbers own)
 	return cvg_id_window(share, own.number - range.first, range.last - own.number);
 }
 
-/*
- * Fill in a cache entry from the catalogs, and return whether the sequence is shared.  Before ALTER
- * EXTENSION UPDATE has created our list, that is judged by the increment alone.
- */
-static bool
-load_sequence(CvgSequence *seq)
+bool
+cvg_sequence_fill(CvgSequence *seq, int64 step, CvgOwnNumbers own)
 {
 	FormData_pg_sequence form;
-	CvgOwnNumbers own;
-	int64		step;
 	bool		down;
 
-	if (IsBinaryUpgrade || !cvg_extension_exists() ||
-		!cvg_sequence_definition(seq->relid, &form) ||
-		get_rel_persistence(seq->relid) == RELPERSISTENCE_TEMP)
+	if (step == 0 || !cvg_sequence_definition(seq->relid, &form))
 		return false;
-	step = cvg_installed(CVG_CAP_SHARED_SEQUENCES) ? cvg_sharing_read(seq->relid).step : 1;
-	if (step == 0)
-		return false;
-	own = cvg_own_numbers();
 	seq->descends = down = form.seqincrement < 0;
 	seq->cycles = form.seqcycle;
 	seq->unlogged = get_rel_persistence(seq->relid) == RELPERSISTENCE_UNLOGGED;
@@ -199,8 +186,7 @@ load_sequence(CvgSequence *seq)
 	seq->end = down ? form.seqmin : form.seqmax;
 	seq->reached = seq->covered = seq->stale_before = seq->drawn_ahead = CVG_ID_NO_BOUND;
 	seq->margin_xid = InvalidTransactionId;
-	if (own.number == 0 ||
-		(!cvg_installed(CVG_CAP_SHARED_SEQUENCES) && seq->increment != own.total))
+	if (own.number == 0)
 		return false;
 	if (!cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
 						   cvg_upward(down, down ? form.seqmin : form.seqmax), seq->start,
@@ -208,6 +194,19 @@ load_sequence(CvgSequence *seq)
 		return false;
 	seq->window = group_window(&seq->share, own);
 	return true;
+}
+
+/* Fill in a cache entry from the catalogs, and return whether the sequence is shared. */
+static bool
+load_sequence(CvgSequence *seq)
+{
+	int64		step;
+
+	if (!cvg_extension_exists() || get_rel_relkind(seq->relid) != RELKIND_SEQUENCE ||
+		get_rel_persistence(seq->relid) == RELPERSISTENCE_TEMP)
+		return false;
+	step = cvg_sharing_read(seq->relid).step;
+	return step != 0 && cvg_sequence_fill(seq, step, cvg_own_numbers());
 }
 
 CvgSequence *

@@ -15,6 +15,7 @@
 
 #include "catalog/pg_sequence.h"
 #include "core/schema/id_values.h"
+#include "node/catalog/node.h"
 
 /* What a process knows of a sequence.  It stays at its address, but is loaded again after DDL. */
 typedef struct CvgSequence
@@ -63,6 +64,12 @@ extern uint64 cvg_sequences_version;
 
 /* Return the cache entry of a shared sequence, or NULL for any other OID.  Takes no lock on it. */
 extern CvgSequence *cvg_sequence(Oid relid);
+
+/*
+ * Fill in *seq, of which only the OID is set, as cvg_sequence() would for this step and sequence
+ * offset.  Returns false if the sequence is not shared then.
+ */
+extern bool cvg_sequence_fill(CvgSequence *seq, int64 step, CvgOwnNumbers own);
 
 /* Return all shared sequences (CvgSequence *). */
 extern List *cvg_sequences(void);

@@ -5,9 +5,8 @@
  *
  * From a shared sequence, each node must generate only the values of its own sequence offset (2 of
  * 16 has 2, 18, 34, ...), so that ids never collide.  So calls of setval() are normally rerouted to
- * our function (reroute.c), which keeps to that offset.  They are not until ALTER EXTENSION UPDATE
- * has created that function, and never if they come through the fast-path interface.  Such a call
- * may leave a sequence at a value of another node.
+ * our function (reroute.c), which keeps to that offset.  They are not if they come through the
+ * fast-path interface.  Such a call may leave a sequence at a value of another node.
  *
  * The object access hook (commands.c) tells us that there was a call, but not for which sequence.
  * So after the statement, all shared sequences are moved on to a value of this node.  calls.h

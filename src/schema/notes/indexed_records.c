@@ -20,7 +20,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/record_keys.h"
 #include "schema/notes/indexed_records.h"
 #include "utils/hsearch.h"
@@ -120,7 +119,7 @@ index_next_batches(CvgSlice latest)
 bool
 cvg_record_index_advance(void)
 {
-	return cvg_installed(CVG_CAP_RECORD_KEYS) && index_next_batches(cvg_latest_record_stamps());
+	return index_next_batches(cvg_latest_record_stamps());
 }
 
 /* ----------------------------------------------------------------
@@ -215,11 +214,8 @@ CvgRecordIndex *
 cvg_record_index(void)
 {
 	static CvgTwinMark marks[CVG_TWIN_MARKS];
-	StoredIndex *stored;
+	StoredIndex *stored = palloc_object(StoredIndex);
 
-	if (!cvg_installed(CVG_CAP_RECORD_KEYS))
-		return NULL;
-	stored = palloc_object(StoredIndex);
 	stored->index = (CvgRecordIndex) {cvg_latest_record_stamps(), find_records, marks};
 	stored->cache = CVG_HASH_CREATE("pg_converge records", RecordId, CachedRecord,
 									CurrentMemoryContext);

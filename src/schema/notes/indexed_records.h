@@ -17,8 +17,8 @@
 #include "schema/notes/record.h"
 
 /*
- * Bring the index up to date, and return it; NULL if its table is missing, before ALTER EXTENSION
- * UPDATE.  Each CvgMigration that the index finds is the first member of a CvgRecord.
+ * Bring the index up to date, and return it.  Each CvgMigration that the index finds is the first
+ * member of a CvgRecord.
  */
 extern CvgRecordIndex *cvg_record_index(void);
 

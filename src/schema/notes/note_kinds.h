@@ -40,10 +40,7 @@ typedef enum CvgNoteKind
 /* The value of converge.notes.kind for CVG_NOTE_MIGRATION. */
 #define CVG_MIGRATION_NOTE	"migration"
 
-/*
- * That for CVG_NOTE_ERASURE, and the one that 0.8.0 sends.  0.8.0 crashes on its own kind if the
- * row's tombstone is packed.  It passes over ours, and obeys it at ALTER EXTENSION UPDATE.
- */
+/* That for CVG_NOTE_ERASURE, and the one under which 0.8.0 has stored it. */
 #define CVG_ERASURE_NOTE		"row_erasure"
 #define CVG_OLD_ERASURE_NOTE	"erasure"
 

@@ -10,8 +10,7 @@
  * A row has an id (the writing node's replica id, which is roughly its name, and a timestamp), the
  * name of the kind, and the note's fields as a JSON object, such as {"schema": "public", "table":
  * "item", "number": 2}.  Empty fields are left out, and readers ignore the fields that they do not
- * know.  While a member runs a release without converge.notes, notes are sent in the older form of
- * upgrade/legacy/text_notes.c.
+ * know.  Notes that were stored in the older form of upgrade/legacy/text_notes.c are read too.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +22,6 @@
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/stamps.h"
 #include "schema/notes/notes.h"
 #include "storage/log/attach.h"
@@ -221,19 +219,17 @@ cvg_note_about(CvgNoteKind kind, Oid relid)
 	return note;
 }
 
-/* Insert the row for a note, in a form that all members can read. */
+/* Insert the row for a note. */
 static void
 write_row(const CvgNote *note)
 {
 	Assert(note->id != NULL);
 
-	/* the note that ends a migration comes with its JSON ready, and has no older form */
+	/* the note that ends a migration comes with its JSON ready */
 	if (note->kind == CVG_NOTE_MIGRATION)
 		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
-	else if (cvg_all_have(cvg_db(), CVG_CAP_MIGRATIONS, NULL))
-		cvg_note_row_add(note->id, formats[note->kind].name, encode_fields(note));
 	else
-		cvg_text_note_write(note);
+		cvg_note_row_add(note->id, formats[note->kind].name, encode_fields(note));
 
 	/* a node does not act on its own note, should the note come back from a peer */
 	cvg_command_mark_seen(note->id);

@@ -19,7 +19,7 @@
  *
  * A step's "digest" is a hash of its text.  Its "identity" is equal for "twins": steps that two
  * nodes have each run, with the same text on the same definitions.  "supersedes" says how
- * identities were computed: it is false while a member runs 0.5.0.
+ * identities were computed: it is false in records that were written for 0.5.0 to read.
  *
  *-------------------------------------------------------------------------
  */

@@ -32,7 +32,6 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "replication/schema_calls.h"
 #include "schema/notes/notes.h"
@@ -43,9 +42,9 @@
 #include "utils/hsearch.h"
 
 /*
- * Releases before 0.6.0 have 16 bits for a table's number, and keep some values for renamed tables.
- * Once this number is retired, they give every table of that name the number 1.  We do the same
- * until all members can read higher numbers, and then retire all numbers that fit into 16 bits.
+ * Releases before 0.6.0 had 16 bits for a table's number, and kept some values for renamed tables.
+ * Once this number was retired, they gave every table of that name the number 1.  So do we, until
+ * the next DROP has retired all numbers that fit into 16 bits.
  */
 #define LAST_SHORT_NUMBER	30000
 
@@ -90,11 +89,8 @@ void
 cvg_retire_table_numbers(Oid relid)
 {
 	CvgPastName *names;
-	int			n;
+	int			n = cvg_history_names(relid, &names);
 
-	if (!cvg_history_uses_numbers() || !cvg_all_have(cvg_db(), CVG_CAP_RECREATED_TABLES, NULL))
-		return;
-	n = cvg_history_names(relid, &names);
 	for (int i = 0; i < n; i++)
 	{
 		CvgNote		note = {CVG_NOTE_DROPPED,.schema = cvg_slice_string(names[i].schema),
@@ -104,8 +100,7 @@ cvg_retire_table_numbers(Oid relid)
 		note.number = abs(names[i].number);
 
 		/* see LAST_SHORT_NUMBER */
-		if (Max(retired, note.number) >= LAST_SHORT_NUMBER &&
-			cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL) && retired <= PG_INT16_MAX)
+		if (Max(retired, note.number) >= LAST_SHORT_NUMBER && retired <= PG_INT16_MAX)
 			note.number = Max(note.number, PG_INT16_MAX + 1);
 		cvg_note_write(&note);
 	}
@@ -115,9 +110,7 @@ int
 cvg_first_unretired_number(Oid relid)
 {
 	CvgNote		pattern = cvg_note_about(CVG_NOTE_DROPPED, relid);
-	int64		retired = cvg_history_uses_numbers() ?
-		highest_retired(cvg_highest_notes_like(&pattern)) :
-		0;
+	int64		retired = highest_retired(cvg_highest_notes_like(&pattern));
 
 	return retired < LAST_SHORT_NUMBER ||
 			(retired > PG_INT16_MAX && retired < CVG_MAX_TABLE_NUMBER) ?
@@ -131,13 +124,9 @@ cvg_repeat_retirement(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_DROPPED, relid);
 	List	   *notes;
 
-	/*
-	 * Do this only for a command of a user of this node, and only if all members run a release that
-	 * deletes old notes.
-	 */
+	/* do this only for a command of a user of this node */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
-		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) ||
-		!cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL))
+		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
 		return;
 	notes = cvg_highest_notes_like(&note);
 
@@ -184,8 +173,7 @@ cvg_note_if_recreated(Oid relid)
 
 	/* another node's command needs no note, because its DROP has retired the number */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
-		!cvg_history_predecessor(relid, &dropped) ||
-		!cvg_all_have(cvg_db(), CVG_CAP_RECREATED_TABLES, NULL))
+		!cvg_history_predecessor(relid, &dropped))
 		return;
 	note.recreated.round = choose_round(relid, &dropped);
 	note.recreated.relid = relid;
@@ -234,8 +222,7 @@ find_recreation(Oid relid)
 		return entry;
 	pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	pattern.recreated.relid = relid;
-	foreach_ptr(CvgNote, note,
-				cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_notes_like(&pattern) : NIL)
+	foreach_ptr(CvgNote, note, cvg_notes_like(&pattern))
 	{
 		if (!is_from(note, cvg_node_name))
 			continue;

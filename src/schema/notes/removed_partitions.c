@@ -6,8 +6,8 @@
  * Suppose that london drops a partition while paris writes a row to it.  The row reaches london
  * after the command, and lands there in a new partition, in the default partition, or in
  * quarantine.  To make the nodes equal, such a "late" write counts as later than the command
- * everywhere.  Paris keeps the row when it runs the command (schema/run/dropped_values.c), but not
- * if it runs an older release, and a third node may have dropped the row with its partition.  So:
+ * everywhere.  Paris keeps the row when it runs the command (schema/run/dropped_values.c), but a
+ * third node may have dropped the row with its partition.  So:
  *
  * - When paris has run the command, it sends a note (note_kinds.h).  The note follows all of its
  *   writes to the old partition.  It says up to which timestamp london had seen those writes, and
@@ -33,7 +33,6 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
 #include "schema/notes/notes.h"
@@ -92,8 +91,7 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	StringInfoData kept;
 	CvgNote		note;
 
-	if (!OidIsValid(root) || !cvg_all_have(cvg_db(), CVG_CAP_REMOVED_PARTITIONS, NULL) ||
-		(cvg_own_branch() != NULL && !cvg_branches_write(root)))
+	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !cvg_branches_write(root)))
 		return;
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))

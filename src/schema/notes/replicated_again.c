@@ -37,8 +37,7 @@ cvg_note_replicated_again(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
 
 	/* with session_replication_role = replica, nothing that we write reaches other nodes */
-	if (!cvg_all_have(cvg_db(), CVG_CAP_TEXT_NOTES, NULL) ||
-		cvg_acts_as_replica())
+	if (cvg_acts_as_replica())
 		return false;
 	note.replicated_again.root_schema = get_namespace_name(get_rel_namespace(root));
 	note.replicated_again.root = get_rel_name(root);

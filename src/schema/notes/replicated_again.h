@@ -18,8 +18,8 @@
  *
  * Call this when an unreplicated table is replicated again, or a partition is attached again after
  * it was written to.  Other nodes' writes were skipped meanwhile, and the rows have new row states
- * here that do not include those writes.  Returns false, and does nothing, while a member is too
- * old for notes, or if this session acts as a replica.
+ * here that do not include those writes.  Returns false, and does nothing, if this session acts
+ * as a replica.
  */
 extern bool cvg_note_replicated_again(Oid relid);
 

@@ -23,7 +23,6 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/capabilities.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "nodes/value.h"
@@ -70,11 +69,8 @@ cvg_may_need_advice(Oid relid)
 void
 cvg_advise_rows(List *tables)
 {
-	CvgTrusted	caller;
+	CvgTrusted	caller = cvg_trusted_begin();
 
-	if (!cvg_installed(CVG_CAP_ROW_ADVICE))
-		return;
-	caller = cvg_trusted_begin();
 	definitions_only = true;
 	PG_TRY();
 	{
@@ -103,8 +99,6 @@ cvg_advise_tables(List *tables)
 	List	   *with_column = NIL;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_TABLE_RISKS))
-		return;
 	foreach_oid(relid, tables)
 	{
 		if (cvg_has_state_column(relid))
@@ -167,12 +161,9 @@ CVG_FUNCTION(statements)
 void
 cvg_warn_of_subscriptions(List *tables)
 {
-	CvgTrusted	caller;
+	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_SUBSCRIBED_TABLES))
-		return;
-	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT \"table\", subscription FROM converge.subscribed_tables "
 				"WHERE NOT captured AND \"table\" IS NOT NULL AND ($1 = '{}' "
 				"OR \"table\"::oid = ANY ($1))", "O", tables);

@@ -35,7 +35,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
@@ -299,8 +298,7 @@ void
 cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 {
 	/* "missed" changes are those that the others made before the table was replicated here */
-	if (!is_preparing_join() && !cvg_table_is_private(relid) &&
-		cvg_all_have(cvg_db(), CVG_CAP_KEY_CHANGES, NULL) && !cvg_key_changes_were_missed(relid))
+	if (!is_preparing_join() && !cvg_table_is_private(relid) && !cvg_key_changes_were_missed(relid))
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
 }
 
@@ -335,7 +333,6 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 {
 	const char *columns = OidIsValid(index) ? cvg_key_names(index) : "";
 	const char *objection;
-	char		laggard[CVG_NAME_LEN] = "";
 
 	if (is_preparing_join())
 	{
@@ -343,8 +340,6 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 		return NULL;
 	}
 	cvg_check_split_key(relid, index);
-	if (!cvg_all_have(cvg_db(), CVG_CAP_KEY_CHANGES, laggard))
-		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
 
 	/* no other node has to change anything, so no barrier is needed */
 	if (cvg_table_is_private(relid) || cvg_key_change_was_missed(relid, columns))

@@ -47,8 +47,7 @@ begin_grouping(Relation rel, Oid key_index)
 	Grouping	g = {.rel = rel,.unit = palloc0_array(uint32, RelationGetNumberOfAttributes(rel) + 1)};
 	Bitmapset  *key = cvg_index_columns(key_index);
 	int			npast = 0;
-	bool		counts = cvg_history_uses_numbers() || cvg_history_has_numbers(RelationGetRelid(rel));
-	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(rel), &npast) : NULL;
+	CvgPastColumn *past = cvg_history_columns(RelationGetRelid(rel), &npast);
 
 	cvg_foreach_column(att, rel)
 	{

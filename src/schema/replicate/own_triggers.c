@@ -33,7 +33,6 @@
 #include "commands/tablecmds.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
@@ -50,12 +49,6 @@
  *		Creating the triggers
  * ----------------------------------------------------------------
  */
-
-char
-cvg_default_firing(void)
-{
-	return cvg_installed(CVG_CAP_LOCAL_WRITES) ? TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN;
-}
 
 /* Returns the parse tree of a CREATE TRIGGER command. */
 static CreateTrigStmt *
@@ -94,8 +87,7 @@ trigger_statement(const char *name, Oid relid, const char *arguments)
 CreateTrigStmt *
 cvg_default_trigger(const char *name, Oid relid)
 {
-	bool		is_marked = strcmp(name, CVG_TRIGGER_STAMP) == 0 &&
-		cvg_default_firing() == TRIGGER_FIRES_ALWAYS;
+	bool		is_marked = strcmp(name, CVG_TRIGGER_STAMP) == 0;
 
 	return trigger_statement(name, relid, is_marked ? "'except subscriptions'" : "");
 }
@@ -121,7 +113,7 @@ create_trigger(CreateTrigStmt *stmt, Oid relid, char firing)
 void
 cvg_create_trigger(const char *command, Oid relid)
 {
-	create_trigger(parse_trigger(command), relid, cvg_default_firing());
+	create_trigger(parse_trigger(command), relid, TRIGGER_FIRES_ALWAYS);
 }
 
 /* Create the capture trigger of a replicated table, with the columns of its key as arguments. */
@@ -145,12 +137,11 @@ static void
 create_triggers(List *tree, bool for_subscriptions)
 {
 	Oid			relid = linitial_oid(tree);
-	char		firing = for_subscriptions ? TRIGGER_FIRES_ALWAYS : cvg_default_firing();
 
 	create_trigger(for_subscriptions ? trigger_statement(CVG_TRIGGER_STAMP, relid, "") :
-				   cvg_default_trigger(CVG_TRIGGER_STAMP, relid), relid, firing);
-	create_capture_trigger(relid, firing);
-	create_truncate_triggers(tree, firing);
+				   cvg_default_trigger(CVG_TRIGGER_STAMP, relid), relid, TRIGGER_FIRES_ALWAYS);
+	create_capture_trigger(relid, TRIGGER_FIRES_ALWAYS);
+	create_truncate_triggers(tree, TRIGGER_FIRES_ALWAYS);
 }
 
 void

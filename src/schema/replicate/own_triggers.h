@@ -19,18 +19,12 @@
 #define CVG_OWN_TRIGGERS	list_make3(CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE)
 
 /*
- * Return the pg_trigger.tgenabled for the triggers of a newly replicated table.  That is ALWAYS,
- * except before ALTER EXTENSION UPDATE, when our views and an older library would misread it.
- */
-extern char cvg_default_firing(void);
-
-/*
  * Return the statement that creates our trigger of this name in the default form, for a table whose
  * key is its primary key.
  */
 extern CreateTrigStmt *cvg_default_trigger(const char *name, Oid relid);
 
-/* Run a CREATE TRIGGER command for a table, and enable the trigger as cvg_default_firing() says. */
+/* Run a CREATE TRIGGER command for a table, and make the trigger ENABLE ALWAYS. */
 extern void cvg_create_trigger(const char *command, Oid relid);
 
 /*

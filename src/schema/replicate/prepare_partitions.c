@@ -13,8 +13,7 @@
  * metadata of its rows.  So it does no harm that only some partitions have the triggers.
  *
  * A "tree" is a list of the OIDs of a table and of its partitions, its "members".
- * cvg_default_trigger() and cvg_default_firing() say how each of our triggers is to be defined and
- * enabled.
+ * cvg_default_trigger() says how each of our triggers is to be defined.
  *
  *-------------------------------------------------------------------------
  */
@@ -112,7 +111,7 @@ create_trigger(Oid relid, Oid parent, const char *name, bool exists)
 	Oid			original = is_clone ? get_trigger_oid(parent, name, false) : InvalidOid;
 	ObjectAddress trigger = CreateTriggerFiringOn(stmt, NULL, relid, InvalidOid, InvalidOid,
 												  InvalidOid, InvalidOid, original, NULL, internal,
-												  is_clone, cvg_default_firing());
+												  is_clone, TRIGGER_FIRES_ALWAYS);
 
 	CommandCounterIncrement();
 	if (internal)
@@ -134,7 +133,7 @@ cvg_prepare_member(Oid root, Oid member)
 		const Trigger *has = cvg_find_trigger(rel->trigdesc, name);
 		bool		is_cloned = ancestors != NIL && strcmp(name, CVG_TRIGGER_TRUNCATE) != 0;
 
-		if (has == NULL || has->tgenabled != cvg_default_firing() || has->tgisclone != is_cloned ||
+		if (has == NULL || has->tgenabled != TRIGGER_FIRES_ALWAYS || has->tgisclone != is_cloned ||
 			has->tgnargs != list_length(cvg_default_trigger(name, member)->args))
 			create_trigger(member, ancestors != NIL ? linitial_oid(ancestors) : InvalidOid, name,
 						   has != NULL);

@@ -15,7 +15,6 @@
 #include "catalog/pg_type.h"
 #include "node/catalog/branch_writes.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "parser/parse_type.h"
 #include "schema/replicate/split_tables.h"
@@ -57,7 +56,7 @@ compares_bytes(Oid collation)
 AttrNumber
 cvg_split_column(Oid relid)
 {
-	return cvg_installed(CVG_CAP_BRANCHES) ? cvg_table_access(relid).split_column : 0;
+	return cvg_extension_exists() ? cvg_table_access(relid).split_column : 0;
 }
 
 /* Return why a table cannot be split by a column, or NULL. */
@@ -165,5 +164,4 @@ cvg_check_sets_terms(const char *function)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot call %s while converge.replicate_ddl is off", function),
 				 errdetail("Branches get all their definitions from replicated commands.")));
-	cvg_require_of_all(cvg_db(), CVG_CAP_BRANCHES, "cannot set terms for branches");
 }

@@ -240,14 +240,11 @@ cvg_call_with_rows_of(Oid relid, const char *node)
 char *
 cvg_take_rows_hint(Oid relid, const char *peer)
 {
-	const char *update = cvg_installed(CVG_CAP_REPLICATE_FROM) ? "" :
-		"First run ALTER EXTENSION pg_converge UPDATE. ";
-
 	if (peer == NULL)
-		return psprintf("%sTo replace the rows here with a peer's, use converge.replicate_from() "
-						"instead.", update);
-	return psprintf("%sSave any rows that only this node has, to insert them afterwards. "
-					"Then replace the rows here with the peer's: %s", update,
+		return pstrdup("To replace the rows here with a peer's, use converge.replicate_from() "
+					   "instead.");
+	return psprintf("Save any rows that only this node has, to insert them afterwards. "
+					"Then replace the rows here with the peer's: %s",
 					cvg_call_with_rows_of(relid, peer));
 }
 
@@ -338,8 +335,7 @@ own_digest(CvgCopies *c, int table)
 }
 
 /*
- * Reserve a timestamp for each row of the tables, and return a later timestamp, for the request; 0
- * if some node is too old to take one.
+ * Reserve a timestamp for each row of the tables, and return a later timestamp, for the request.
  *
  * Each row takes one microsecond.  We wait until all of these have passed, so that the peer's clock
  * is not pushed ahead.
@@ -359,7 +355,7 @@ reserve_stamps(CvgCopies *c)
 	passed = GetCurrentTimestamp() + n;
 	while ((ms = TimestampDifferenceMilliseconds(GetCurrentTimestamp(), passed)) > 0)
 		cvg_conns_wait(NULL, 0, ms, CVG_WAIT_CONNECT);
-	return cvg_all_have(cvg_db(), CVG_CAP_RESERVED_STAMPS, NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
+	return cvg_xactlog_stamp(cvg_db());
 }
 
 /* Raise the error that a table has other rows than on a peer which already replicates it. */

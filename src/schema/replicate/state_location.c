@@ -25,7 +25,6 @@
 #include "catalog/pg_class.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/own_statements.h"
@@ -96,17 +95,11 @@ revoke_select(void *arg)
 /*
  * Make converge.states unreadable for PUBLIC, before a table starts to keep its states there: the
  * keys of rows are not public.  Until then everybody may read it, because whoever dumps the
- * database must.  ERROR if the installed extension is too old to have that table.
+ * database must.
  */
 static void
 hide_keys(void)
 {
-	if (!cvg_installed(CVG_CAP_STATES))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("installed extension version does not support storing row states outside "
-						"the table"),
-				 errhint("Use ALTER EXTENSION pg_converge UPDATE.")));
 	if (cvg_states_public())
 		cvg_run_trusted(revoke_select, NULL);
 }

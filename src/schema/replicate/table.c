@@ -437,8 +437,7 @@ CVG_FUNCTION(replicate)
 	const char *key = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
 	CvgGranularity granularity;
 	CvgOnDelete on_delete;
-	/* the function of 0.1.0 has four arguments */
-	const char *state = PG_NARGS() > 4 && !PG_ARGISNULL(4) ? text_to_cstring(PG_GETARG_TEXT_PP(4)) : NULL;
+	const char *state = PG_ARGISNULL(4) ? NULL : text_to_cstring(PG_GETARG_TEXT_PP(4));
 
 	cvg_check_argument(fcinfo, 0, "table");
 	cvg_check_argument(fcinfo, 2, "granularity");

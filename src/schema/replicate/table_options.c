@@ -295,10 +295,7 @@ stop_all_writers(Oid relid)
 	const char *objection = NULL;
 
 	if (!cvg_table_is_private(relid))
-	{
-		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS, "cannot change options");
 		cvg_raise_key_barrier(relid, false, false);
-	}
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_check_registered(relid, NULL);
 	if (!cvg_table_is_private(relid))
@@ -435,7 +432,6 @@ CVG_FUNCTION(make_local)
 	cvg_check_registered(relid, NULL);
 	if (!cvg_table_is_private(relid))
 	{
-		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS, "cannot make a table local");
 		note = numbered_note(CVG_NOTE_MADE_LOCAL, relid);
 		cvg_note_write(&note);
 	}

@@ -265,7 +265,7 @@ handle_command_or_note(CvgApply *ap, const char *id)
 		return;
 	is_command = cvg_command_find(id, &command);
 
-	/* releases before 0.5.0 send notes as rows of converge.commands */
+	/* a note in the form of releases before 0.5.0 is a row of converge.commands */
 	if (is_command ? cvg_text_note_read(&command, &note) : cvg_note_find(id, &note))
 		handle_note(ap, &note);
 	else if (is_command)

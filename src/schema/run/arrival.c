@@ -26,7 +26,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem.h"
@@ -132,7 +131,7 @@ fail_migration(const CvgArrivedStep *arrived, const char *error)
 }
 
 /*
- * Run the command of an Attempt.  A command without a record, as releases before 0.5.0 send it,
+ * Run the command of an Attempt.  A command without a record, as releases before 0.5.0 wrote it,
  * cannot be ruled on; it loses the parts that later commands have overridden.  A CvgAttemptFn.
  */
 static void
@@ -200,7 +199,7 @@ postpone_view(Attempt *attempt, ErrorData *error)
 	Attempt		again = {&empty, attempt->arrived, attempt->record};
 	ErrorData  *left;
 
-	if (!cvg_installed(CVG_CAP_VIEW_SOURCES) || (error != NULL && cvg_error_is_of_lock(error)))
+	if (error != NULL && cvg_error_is_of_lock(error))
 		return error;
 	cvg_rethrow_if_canceled(cvg_attempt(find_view, attempt));
 	if (error != NULL && attempt->fills_view && !attempt->is_refresh)

@@ -31,7 +31,6 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/pending_commands.h"
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
@@ -539,7 +538,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	Assert(IsTransactionState());
 	Assert(run != NULL);
 
-	if (cvg_accept_ddl == CVG_ACCEPT_OFF || !cvg_installed(CVG_CAP_PENDING_COMMANDS))
+	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
 		return false;
 	run_now = run;
 	error = cvg_attempt(read_command, &a);
@@ -547,8 +546,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
 
-	if (IsA(a.stmt, RefreshMatViewStmt) && !resyncing && cvg_pending_is_refresh(&a.pending) &&
-		cvg_installed(CVG_CAP_VIEW_SOURCES))
+	if (IsA(a.stmt, RefreshMatViewStmt) && !resyncing && cvg_pending_is_refresh(&a.pending))
 	{
 		if (cvg_refresh_is_replaced(command, cvg_pending_relation(&a.pending), has_rows))
 		{

@@ -6,8 +6,8 @@
  * A command's row carries the settings that decide what its names and constants mean, even if they
  * are the server's defaults, and the time of its transaction, which is what 'now' and 'today' mean.
  * The issuing node fills in CvgCommand.settings (schema/send), and the other nodes adopt them
- * (run_command.c).  Releases before 0.7.0 read only these, by their places.  All other settings are
- * left to session_settings.c, so the list below does not grow.
+ * (run_command.c).  They are read by their places.  All other settings are left to
+ * session_settings.c, so the list below does not grow.
  *
  * The functions are declared and described in run_command.h.
  *
@@ -39,7 +39,7 @@
 static const char *const setting_names[] = {
 	"search_path", "timezone", "datestyle", "intervalstyle", "standard_conforming_strings",
 	"converge.replicate_ddl",	/* which new tables are replicated: schema/ddl/schema_tables.c */
-	/* nodes before 0.4.0 ignore the rest */
+	/* commands from before 0.4.0 lack the rest */
 	"array_nulls", "backslash_quote", "bytea_output", "extra_float_digits",
 	"timezone_abbreviations", "transform_null_equals", "xmlbinary", "xmloption",
 	"default_table_access_method", "row_security"
@@ -54,8 +54,8 @@ static const char *const new_table_settings[] = {
 
 /*
  * The last two elements are the issuer's time, as a TimestampTz, and converge.legacy_literals,
- * which gives two literals of our own data types the meaning that they had before 0.6.0.  Nodes
- * before 0.6.0 send neither.
+ * which gives two literals of our own data types the meaning that they had before 0.6.0.  Commands
+ * from before 0.6.0 have neither.
  */
 #define TIME_SETTING	"now="
 #define TIME_INDEX		(lengthof(setting_names) + 1)

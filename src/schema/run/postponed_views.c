@@ -19,7 +19,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
@@ -93,8 +92,6 @@ cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 	bool		has_replaced = cvg_postponed_drop(view);
 	const char *why;
 
-	if (!cvg_installed(CVG_CAP_VIEW_SOURCES))
-		return false;
 	if (source == NULL)
 		source = cvg_postponed_source(&refresh);
 	if (!may_pass && source == NULL)

@@ -315,7 +315,7 @@ cvg_refresh_is_replaced(const CvgCommand *command, const char *view, bool has_ro
 	int64		lag = GetCurrentTimestamp() - cvg_apply_state()->header.stamp;
 
 	lag -= Min(cvg_view_waits_within(cvg_apply_state()->db, lag), MAX_VIEW_LAG_US);
-	if (cvg_installed(CVG_CAP_COMING_COMMANDS) && (!has_rows || lag > LATE_WITH_ROWS_US))
+	if (!has_rows || lag > LATE_WITH_ROWS_US)
 		cvg_rethrow_if_canceled(cvg_attempt(judge, &q));
 	if (!q.is_replaced)
 		readings = NIL;

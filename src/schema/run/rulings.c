@@ -150,14 +150,6 @@ rule_on_steps(const CvgRecord *record, CvgKnown *known)
 	return steps;
 }
 
-/* Return all steps that may affect a record's.  The index is NULL before the extension's update. */
-static CvgKnown *
-related_steps(CvgRecordIndex *index, const CvgRecord *record)
-{
-	return index != NULL ? cvg_known_related(index, &record->migration) :
-		cvg_records_known(cvg_records_related(record));
-}
-
 /* Return the records (CvgRecord *) of the migrations that are half applied, as in a resync. */
 static List *
 records_under_way(void)
@@ -193,7 +185,7 @@ rule_on_foreseen(ForeseenMigration *migration)
 	Assert(migration->steps == NULL);
 	cvg_records_lock();
 	index = cvg_record_index();
-	known = index == NULL || others != NIL ? related_steps(index, migration->record) :
+	known = others != NIL ? cvg_known_related(index, &migration->record->migration) :
 		cvg_known_for_ruling(index, &migration->record->migration);
 	foreach_ptr(CvgMigration, other, others)
 		(void) cvg_known_add_all(known, other);
@@ -251,5 +243,5 @@ cvg_ruling_again(const char *command)
 	if (at < 0)
 		return NULL;
 	cvg_records_lock();
-	return &rule_on_steps(record, related_steps(cvg_record_index(), record))[at];
+	return &rule_on_steps(record, cvg_known_related(cvg_record_index(), &record->migration))[at];
 }

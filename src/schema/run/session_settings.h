@@ -4,7 +4,7 @@
  *	  Carrying the settings that a command's session has changed to the other nodes.
  *
  * A list of settings consists of Strings of the form "name=value".  If the value is a default, a
- * String with only the name comes first, which 0.7.0 ignores.
+ * String with only the name comes first.
  *
  *-------------------------------------------------------------------------
  */

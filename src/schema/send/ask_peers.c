@@ -25,7 +25,6 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
@@ -97,9 +96,6 @@ table_number(Oid relid)
 {
 	CvgPastName *names;
 
-	/* tables have numbers only once all members run a release that can read them */
-	if (!cvg_history_uses_numbers())
-		return 1;
 	if (cvg_history_names(relid, &names) > 0)
 		return cvg_history_table_number(relid);
 
@@ -294,9 +290,8 @@ report_silent_peers(const Survey *survey)
  *		The key of a table without a primary key
  *
  * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the
- * same one.  0.2.0 chooses none, and a table that was replicated without a key stays that way.  So
- * we ask the peers.  They answer with one of these bytes, followed by the names of the key's
- * columns.
+ * same one, and a table that was replicated without a key stays that way.  So we ask the peers.
+ * They answer with one of these bytes, followed by the names of the key's columns.
  * ----------------------------------------------------------------
  */
 
@@ -383,21 +378,16 @@ Oid
 cvg_other_key(Relation rel, const CvgPeerKey *peers)
 {
 	Oid			index = cvg_unique_key(rel, peers->columns);
-	char		laggard[CVG_NAME_LEN] = "";
 
 	/* a table from a dump has our birth index if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
-	if (peers->keyless == NULL && cvg_known_nodes_have(cvg_db(), CVG_CAP_CHOSEN_KEYS, laggard))
+	if (peers->keyless == NULL)
 		return index;
 	ereport(
 		NOTICE,
 		(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
-		 peers->keyless != NULL ?
-			 errdetail("Node \"%s\" already replicates it without a key.", peers->keyless) :
-			 errdetail("Node \"%s\" runs an older release that chooses only a primary key "
-					   "automatically.",
-					   laggard),
+		 errdetail("Node \"%s\" already replicates it without a key.", peers->keyless),
 		 errhint("To use its unique index as the key, call converge.replicate(%s, "
 				 "key => %s) on all nodes, after converge.unreplicate() where the table is already "
 				 "replicated.",

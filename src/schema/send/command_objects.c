@@ -43,7 +43,6 @@
 #include "commands/extension.h"
 #include "commands/tablespace.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/terms.h"
 #include "node/sql/internal_schema.h"
@@ -682,10 +681,6 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 			getObjectIdentity(&entry->address, true) == NULL)
 			continue;
 
-		/*
-		 * Peers are asked only if converge.common_objects exists, which it may not before ALTER
-		 * EXTENSION UPDATE.
-		 */
 		if (cvg_object_is_temporary(&entry->address))
 			doubts = lappend(doubts, entry);
 		else if (is_table_of_branch(&entry->address))
@@ -693,7 +688,7 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 			entry->missing_on = "";
 			doubts = lappend(doubts, entry);
 		}
-		else if (cvg_installed(CVG_CAP_COMMON_OBJECTS))
+		else
 			sought = lappend(sought, entry);
 	}
 	cvg_peers_seek(sought);

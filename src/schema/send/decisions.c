@@ -28,7 +28,6 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
@@ -161,13 +160,10 @@ typedef struct Decision
 	const char *tag;
 	Handling	handling;
 	const char *why_local;		/* for KEEP_LOCAL */
-	CvgCapability needs;		/* for SEND: what all nodes must have, if anything */
 } Decision;
 
 /* Abbreviations for the fields of a Decision after its tag. */
 #define SENT			SEND, NULL
-#define SENT_GENERAL	SEND, NULL, CVG_CAP_GENERAL_DDL
-#define SENT_EXTENSION	SEND, NULL, CVG_CAP_EXTENSION_DDL
 #define PACKAGES		KEEP_LOCAL, "Extensions must be altered on each node."
 #define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
 #define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
@@ -186,24 +182,24 @@ typedef struct Decision
  * looked up again without its ALTER, CREATE or DROP.
  */
 static const Decision decisions[] = {
-	{"ACCESS METHOD", SENT_EXTENSION},
-	{"AGGREGATE", SENT_GENERAL},
+	{"ACCESS METHOD", SENT},
+	{"AGGREGATE", SENT},
 	{"ALTER EXTENSION", PACKAGES},
 	{"ANALYZE", MAINTENANCE},
 	{"BEGIN", SESSION},
 	{"CALL", CONTAINER},
-	{"CAST", SENT_GENERAL},
+	{"CAST", SENT},
 	{"CHECKPOINT", MAINTENANCE},
 	{"CLOSE", SESSION},
 	{"CLOSE CURSOR", SESSION},
 	{"CLOSE CURSOR ALL", SESSION},
 	{"CLUSTER", MAINTENANCE},
-	{"COLLATION", SENT_GENERAL},
-	{"COMMENT", SENT_GENERAL},
+	{"COLLATION", SENT},
+	{"COMMENT", SENT},
 	{"COMMIT", SESSION},
 	{"COMMIT PREPARED", TWO_PHASE},
-	{"CONSTRAINT", SENT_GENERAL},
-	{"CONVERSION", SENT_GENERAL},
+	{"CONSTRAINT", SENT},
+	{"CONVERSION", SENT},
 	{"COPY", ROWS},
 	{"COPY FROM", ROWS},
 	{"CREATE DOMAIN", SENT},
@@ -211,7 +207,7 @@ static const Decision decisions[] = {
 	{"DEALLOCATE", SESSION},
 	{"DEALLOCATE ALL", SESSION},
 	{"DECLARE CURSOR", CONTAINER},
-	{"DEFAULT PRIVILEGES", SENT_GENERAL},
+	{"DEFAULT PRIVILEGES", SENT},
 	{"DELETE", ROWS},
 	{"DISCARD", SESSION},
 	{"DISCARD ALL", SESSION},
@@ -219,53 +215,53 @@ static const Decision decisions[] = {
 	{"DISCARD SEQUENCES", SESSION},
 	{"DISCARD TEMP", SESSION},
 	{"DO", CONTAINER},
-	{"DOMAIN", SENT_GENERAL},
+	{"DOMAIN", SENT},
 	{"EVENT TRIGGER", EVENTS},
 	{"EXECUTE", CONTAINER},
 	{"EXPLAIN", CONTAINER},
-	{"EXTENSION", SENT_EXTENSION},
+	{"EXTENSION", SENT},
 	{"FETCH", CONTAINER},
 	{"FOREIGN DATA WRAPPER", LINKS},
 	{"FOREIGN TABLE", LINKS},
-	{"FUNCTION", SENT_GENERAL},
-	{"GRANT", SENT_GENERAL},
+	{"FUNCTION", SENT},
+	{"GRANT", SENT},
 	{"GRANT ROLE", ROLES},
 	{"IMPORT FOREIGN SCHEMA", LINKS},
 	{"INDEX", SENT},
 	{"INSERT", ROWS},
-	{"LANGUAGE", SENT_EXTENSION},
+	{"LANGUAGE", SENT},
 	{"LARGE OBJECT", LARGE_OBJECTS},
 	{"LISTEN", SESSION},
 	{"LOAD", SESSION},
 	{"LOCK TABLE", SESSION},
 	{"LOGIN", SESSION},
-	{"MATERIALIZED VIEW", SENT_GENERAL},
+	{"MATERIALIZED VIEW", SENT},
 	{"MERGE", ROWS},
 	{"MOVE", CONTAINER},
 	{"NOTIFY", SESSION},
-	{"OPERATOR", SENT_GENERAL},
-	{"OPERATOR CLASS", SENT_EXTENSION},
-	{"OPERATOR FAMILY", SENT_EXTENSION},
-	{"OWNED", SENT_GENERAL},
-	{"POLICY", SENT_GENERAL},
+	{"OPERATOR", SENT},
+	{"OPERATOR CLASS", SENT},
+	{"OPERATOR FAMILY", SENT},
+	{"OWNED", SENT},
+	{"POLICY", SENT},
 	{"PREPARE", SESSION},
 	{"PREPARE TRANSACTION", TWO_PHASE},
-	{"PROCEDURE", SENT_GENERAL},
+	{"PROCEDURE", SENT},
 	{"PUBLICATION", LINKS},
-	{"REASSIGN OWNED", SENT_GENERAL},
-	{"REFRESH MATERIALIZED VIEW", SENT_GENERAL},
+	{"REASSIGN OWNED", SENT},
+	{"REFRESH MATERIALIZED VIEW", SENT},
 	{"REINDEX", MAINTENANCE},
 	{"RELEASE", SESSION},
 	{"RESET", SESSION},
-	{"REVOKE", SENT_GENERAL},
+	{"REVOKE", SENT},
 	{"REVOKE ROLE", ROLES},
 	{"ROLE", ROLES},
 	{"ROLLBACK", SESSION},
 	{"ROLLBACK PREPARED", TWO_PHASE},
-	{"ROUTINE", SENT_GENERAL},
-	{"RULE", SENT_GENERAL},
+	{"ROUTINE", SENT},
+	{"RULE", SENT},
 	{"SAVEPOINT", SESSION},
-	{"SCHEMA", SENT_GENERAL},
+	{"SCHEMA", SENT},
 	{"SECURITY LABEL", LABELS},
 	{"SELECT", CONTAINER},
 	{"SELECT FOR KEY SHARE", CONTAINER},
@@ -279,25 +275,25 @@ static const Decision decisions[] = {
 	{"SET CONSTRAINTS", SESSION},
 	{"SHOW", SESSION},
 	{"START TRANSACTION", SESSION},
-	{"STATISTICS", SENT_GENERAL},
+	{"STATISTICS", SENT},
 	{"SUBSCRIPTION", LINKS},
 	{"SYSTEM", SERVER},
 	{"TABLE", SENT},
 	{"TABLE AS", SENT},
 	{"TABLESPACE", SERVER},
-	{"TEXT SEARCH CONFIGURATION", SENT_GENERAL},
-	{"TEXT SEARCH DICTIONARY", SENT_GENERAL},
-	{"TEXT SEARCH PARSER", SENT_EXTENSION},
-	{"TEXT SEARCH TEMPLATE", SENT_EXTENSION},
-	{"TRANSFORM", SENT_EXTENSION},
-	{"TRIGGER", SENT_GENERAL},
+	{"TEXT SEARCH CONFIGURATION", SENT},
+	{"TEXT SEARCH DICTIONARY", SENT},
+	{"TEXT SEARCH PARSER", SENT},
+	{"TEXT SEARCH TEMPLATE", SENT},
+	{"TRANSFORM", SENT},
+	{"TRIGGER", SENT},
 	{"TRUNCATE TABLE", ROWS},
 	{"TYPE", SENT},
 	{"UNLISTEN", SESSION},
 	{"UPDATE", ROWS},
 	{"USER MAPPING", LINKS},
 	{"VACUUM", MAINTENANCE},
-	{"VIEW", SENT_GENERAL},
+	{"VIEW", SENT},
 };
 
 /* bsearch() comparator: compare a command tag with that of a Decision. */
@@ -391,9 +387,6 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 		more |= strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0;
 	if (!more)
 		return NULL;
-	if (!cvg_all_have(cvg_db(), CVG_CAP_SEQUENCE_MARKS, NULL))
-		return "Such changes of a sequence are replicated only if all nodes run pg_converge 0.5.0 "
-			   "or later.";
 	return superuser() ? NULL : cvg_peers_objection(false, &hint);
 }
 
@@ -474,12 +467,7 @@ why_local(const Decision *decision, Node *stmt)
 	Assert(decision->handling != PASS);
 	if (why != NULL)
 		return why;
-	if (cvg_acts_as_replica())
-		return REPLICA_ROLE;
-	if (decision->needs != CVG_CAP_NONE && !cvg_all_have(cvg_db(), decision->needs, NULL))
-		return psprintf("Commands of this kind are replicated only if all nodes run pg_converge "
-						"%s or later.", cvg_release_name(cvg_release_with(decision->needs)));
-	return NULL;
+	return cvg_acts_as_replica() ? REPLICA_ROLE : NULL;
 }
 
 /* ----------------------------------------------------------------

@@ -19,7 +19,6 @@
 #include "access/xact.h"
 #include "commands/extension.h"
 #include "node/backend/scope.h"
-#include "node/catalog/versions.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/send/fixed_text.h"
@@ -145,25 +144,6 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 								!IsTransactionBlock() && cvg_command_is_concurrent(c->stmt));
 }
 
-/*
- * Call run_and_send().  While some node runs a release before 0.6.0, a command that is to be sent
- * reads the literals of our own data types (CRDTs) as that node will (types/crdt_io.c), so that all
- * get the same values.
- */
-static void
-run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
-{
-	char		laggard[CVG_NAME_LEN];
-	bool		has_older_node = c->why_local == NULL && cvg_has_other_nodes() &&
-		!cvg_known_nodes_have(cvg_db(), CVG_CAP_PLAIN_LITERALS, laggard);
-
-	CVG_SUSPEND(has_older_node ? CVG_PLAIN_LITERALS : 0);
-	{
-		run_and_send(c, u, raw);
-	}
-	CVG_END_SCOPE();
-}
-
 /* Return the offset of a statement's first nonblank character in the query string. */
 static int
 own_offset(const CvgUtility *u)
@@ -216,7 +196,7 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 	if (why_local == NULL)
 		fix_values(c, u);
 	MemoryContextSwitchTo(old);
-	run(c, u, NULL);
+	run_and_send(c, u, NULL);
 }
 
 const char *
@@ -226,7 +206,7 @@ cvg_send_explicit(const char *text, RawStmt *raw)
 
 	c.text = cvg_fix_values(c.stmt, text, 0);
 	c.effects.mcxt = CurrentMemoryContext;
-	run(&c, NULL, raw);
+	run_and_send(&c, NULL, raw);
 	return c.id;
 }
 

@@ -24,7 +24,6 @@
 #include "mb/pg_wchar.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
@@ -220,26 +219,20 @@ write_record(void)
 	/* of two migrations that commit here, the lock makes the second one see the first */
 	cvg_records_lock();
 	index = cvg_record_index();
-	migration->base = index != NULL ? index->latest : cvg_latest_record_stamps();
-
-	/* all members must compute identities in the same way */
-	migration->supersedes = cvg_all_have(cvg_db(), CVG_CAP_FORGETTING, NULL);
-	migration->tracks_names = cvg_all_have(cvg_db(), CVG_CAP_TRACKED_NAMES, NULL);
-	known = index != NULL ? cvg_known_by_index(index) :
-		cvg_records_known(cvg_records_related(&record));
+	migration->base = index->latest;
+	migration->supersedes = true;
+	known = cvg_known_by_index(index);
 	for (int i = 0; i < migration->nsteps; i++)
 		cvg_step_number(known, &migration->steps[i]);
 	cvg_record_write(&record);
 }
 
-/* Write the record if this transaction is a migration that sends anything, and all can read it. */
+/* Write the record if this transaction is a migration that sends anything. */
 void
 cvg_migration_before_commit(void)
 {
 	CVG_ASSERT_ARMED(steps != NIL || cvg_has_turn());
-	if ((steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
-		cvg_installed(CVG_CAP_MIGRATIONS) &&
-		cvg_all_have(cvg_db(), CVG_CAP_MIGRATIONS, NULL))
+	if (steps != NIL || (cvg_has_turn() && cvg_xactlog_pending()))
 		write_record();
 }
 

@@ -16,11 +16,11 @@
  * to run that command answers STATUS_UNKNOWN.  With SERVER_NEED, the name is something that the
  * command needs of PostgreSQL (older_servers.c).
  *
- * The answers are only advice.  A peer that is down, slow or of an older release gives none, and
- * DDL must not depend on its being up.  A peer that is known to be unreachable is not asked at all.
- * For a short time, a session remembers that a peer has accepted its role or has not answered, and
- * which objects all peers have, so that a long migration does not connect for each command.  A
- * refusal is never remembered.
+ * The answers are only advice.  A peer that is down or slow gives none, and DDL must not depend on
+ * its being up.  A peer that is known to be unreachable is not asked at all.  For a short time, a
+ * session remembers that a peer has accepted its role or has not answered, and which objects all
+ * peers have, so that a long migration does not connect for each command.  A refusal is never
+ * remembered.
  *
  *-------------------------------------------------------------------------
  */
@@ -93,12 +93,11 @@ static const struct
 		"   AND has_database_privilege($1, current_database(), 'CREATE')))"},
 	[CVG_CAN_DROP_EXTENSION] = {"ability to drop extension",
 		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"},
-	/* nodes before 0.6.0 cannot tell of the rest */
 	[CVG_CAN_ACT_AS_ROLE] = {"ability to act as role",
 		"SELECT pg_has_role($1, oid, 'MEMBER') FROM pg_roles WHERE rolname = $2"},
 	[CVG_CAN_FIND_EMPTY] = {"ability to find empty",
 		"SELECT pg_relation_size(to_regclass($2)) = 0"},
-	/* nor those before 0.8.0 of this; the name is that of a router, or of one of its columns */
+	/* the name is that of a router, or of one of its columns */
 	[CVG_CAN_DROP_FROM_ROUTER] = {"ability to drop from router",
 		"SELECT NOT EXISTS (SELECT FROM pg_depend d JOIN pg_partitioned_table"
 		"   ON d.refclassid = 'pg_class'::regclass AND d.refobjid = partrelid"

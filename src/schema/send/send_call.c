@@ -22,7 +22,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
@@ -75,8 +74,6 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
-	/* an older node would stop at the row: it does not have the table */
-	cvg_require_of_all(db, CVG_CAP_COMMANDS, "cannot replicate commands");
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
 

@@ -40,7 +40,6 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/split_tables.h"
@@ -284,7 +283,6 @@ cvg_outgoing_begin(CvgOutgoing *c)
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
 	{
 		/* CONCURRENTLY commits as it goes, so this is the last chance to refuse the command */
-		cvg_require_of_all(cvg_db(), CVG_CAP_COMMANDS, "cannot replicate commands");
 		c->objection = find_objection(c);
 	}
 }

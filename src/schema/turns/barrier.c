@@ -37,6 +37,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"
@@ -380,7 +381,7 @@ is_sure_to_fail(CvgDb *db, Oid relid)
 
 	while ((name = find_missing(db, &trial, true)) != NULL)
 	{
-		if (!cvg_installed(CVG_CAP_ROSTER) || !is_joining(name))
+		if (!is_joining(name))
 			return true;
 		trial.excused = lappend(trial.excused, makeString(pstrdup(name)));
 	}
@@ -561,6 +562,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 
 	Assert(IsTransactionState());
 	cvg_check_not_branch("change the key or the options of a replicated table");
+	(void) cvg_members_known_soon(cvg_db());
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		/* nobody is held for a barrier that is sure to fail */

@@ -27,7 +27,7 @@ cvg_claim_name(const char *schema, const char *object)
 	const char *name = schema != NULL ? psprintf("%s.%s", schema, object) : object;
 	uint32		hash = XXH32(name, strlen(name), 0);
 
-	/* 0 stands for all tables.  Release 0.5.0 computes the same names for tables. */
+	/* 0 stands for all tables */
 	return Max(hash, 1);
 }
 

@@ -125,24 +125,15 @@ note_wait(CvgDb *db, CvgTurn *own, int position, const CvgWaitChain *chain)
 	return true;
 }
 
-/*
- * Return an array of the turns of all nodes that have reported recently, and its length in *n.  A
- * whole turn does not say whom its migrator waits for, so we fill that in from our own answers.
- */
+/* Return an array of the turns of all nodes that have reported recently, and its length in *n. */
 static const CvgTurn **
 collect_turns(List *nodes, int *n)
 {
 	const CvgTurn **turns = palloc_array(const CvgTurn *, list_length(nodes));
-	const CvgTurn *own = &((CvgNodeTurn *) linitial(nodes))->turn;
 
 	*n = 0;
 	foreach_ptr(CvgNodeTurn, node, nodes)
 	{
-		for (int i = 0; node->turn.is_whole && &node->turn != own && i < own->nanswers; i++)
-		{
-			if (own->answers[i].migrator == node->turn.migrators[0].id)
-				node->turn.migrators[0].waits_for = own->answers[i].waits_for;
-		}
 		if (cvg_node_is_heard(node))
 			turns[(*n)++] = &node->turn;
 	}

@@ -123,9 +123,7 @@ is_held(Oid relid, Oid locked, LOCKMODE mode, BlockingHold *blocking)
 	if (blocking->stage == CVG_NOT_HELD || cvg_turn_holds(locked))
 		return false;
 	blocking->lock = (CvgRelationLock) {locked, mode};
-
-	/* a hold of a 0.5.0 migration ("whole") only guesses its lock mode, and admits readers */
-	blocking->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
+	blocking->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid};
 	if (hold.member != CVG_THIS_NODE)
 		cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
 	strlcpy(blocking->node, hold.member != CVG_THIS_NODE ? member.node_name :

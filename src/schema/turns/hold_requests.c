@@ -432,8 +432,7 @@ put_holds(CvgDb *db, Request *request, const CvgNodeTurn *node, List *relations)
 	{
 		state->holds[state->nholds] = (CvgHold) {
 			wanted->claim, request->migrator, wanted->relid, wanted->rootid, wanted->is_child,
-			(uint8) node->slot, CVG_NOT_HELD,
-			node->slot != CVG_THIS_NODE && node->turn.is_whole, request->began, -1
+			(uint8) node->slot, CVG_NOT_HELD, request->began, -1
 		};
 		state->nholds++;
 	}

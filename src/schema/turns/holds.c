@@ -21,7 +21,6 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "schema/turns/deadlocks.h"
 #include "schema/turns/hold_requests.h"
 #include "schema/turns/holds.h"
@@ -119,14 +118,12 @@ serve_migrators(const CvgHoldScene *scene, CvgTurn *own)
 }
 
 /*
- * Copy our answers into the shared turn, set whether the rule of release 0.5.0 applies, and stop
- * listing the migrations that all reachable members have applied.  Returns true if the answers or
- * the rule have changed.
+ * Copy our answers into the shared turn, and stop listing the migrations that all reachable members
+ * have applied.  Returns true if the answers have changed.
  */
 static bool
 update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 {
-	bool		is_whole = cvg_member_is_known_to_lack(scene->db, CVG_CAP_CLAIMS);
 	int64		everywhere = PG_INT64_MAX;
 	size_t		size = copy->nanswers * sizeof(CvgHoldAnswer);
 	CvgTurn    *own;
@@ -139,16 +136,10 @@ update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 
 		/* "has" is the seq of our last entry that the node has applied */
 		everywhere = Min(everywhere, node->has);
-		is_whole |= node->turn.is_whole && node->turn.ticket != 0;
 	}
 	LWLockAcquire(&scene->db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(scene->db)->own;
-
-	/* keep the old rule while a migrator of this node runs under it, and so has a ticket */
-	is_whole |= own->is_whole && own->ticket != 0;
-	changed = own->is_whole != is_whole || own->nanswers != copy->nanswers ||
-		memcmp(own->answers, copy->answers, size) != 0;
-	own->is_whole = is_whole;
+	changed = own->nanswers != copy->nanswers || memcmp(own->answers, copy->answers, size) != 0;
 	own->nanswers = copy->nanswers;
 	memcpy(own->answers, copy->answers, size);
 	(void) cvg_turn_retire(own, everywhere);

@@ -426,11 +426,7 @@ cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
 			cvg_is_migration_table(rootid) || cvg_claim_name_of_relation(rootid) == 0)
 			continue;
 		remember_table(&caught_up, rootid);
-
-		/* release 0.5.0 says how far it has written only when it holds a table */
-		if (cvg_turn_is_whole() && may_lock(rootid))
-			(void) cvg_turn_claim_lock(rootid, ShareLock, false);
-		any |= !cvg_turn_holds(rootid) || cvg_turn_is_whole();
+		any |= !cvg_turn_holds(rootid);
 	}
 	if (any)
 		(void) cvg_turn_await(CVG_AWAIT_ROWS);

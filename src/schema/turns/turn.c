@@ -93,7 +93,6 @@ note_seen(void)
 static void
 try_add_migrator(CvgDb *db)
 {
-	bool		is_whole = cvg_member_is_known_to_lack(db, CVG_CAP_CLAIMS);
 	CvgStamp	now = cvg_stamp_draw(db);
 	uint32		node = cvg_claim_name(NULL, db->node_name);
 	CvgTurn    *own;
@@ -102,7 +101,6 @@ try_add_migrator(CvgDb *db)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(db)->own;
 	cvg_turn_note_migrator(db);
-	own->is_whole |= is_whole;
 	mine.migrator = cvg_turn_enter(own, now, node);
 
 	/* make room by no longer listing the migrators that have committed */
@@ -119,7 +117,7 @@ try_add_migrator(CvgDb *db)
 
 /*
  * Give this transaction a migrator, unless it has one; waits if the node has too many.  Returns
- * false if a member runs a release before 0.5.0, which has no turns, and at a branch.
+ * false at a branch.
  */
 static bool
 ensure_migrator(void)
@@ -130,8 +128,11 @@ ensure_migrator(void)
 	if (mine.db != NULL)
 		return true;
 	db = cvg_db();
-	if (!cvg_all_have(db, CVG_CAP_MIGRATIONS, NULL) || cvg_own_branch() != NULL)
+	if (cvg_own_branch() != NULL)
 		return false;
+
+	/* until the members are loaded, there seems to be nobody to take turns with */
+	(void) cvg_members_known_soon(db);
 	for (try_add_migrator(db); mine.db == NULL; try_add_migrator(db))
 	{
 		if (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), LockTimeout))
@@ -150,11 +151,6 @@ cvg_turn_begin(void)
 {
 	if (mine.is_migration)
 		return false;
-
-	/* converge.ddl_consistency asks for more nodes than this one, which takes turns to enforce */
-	if (cvg_ddl_level != CVG_LEVEL_ONE)
-		cvg_require_of_all(cvg_db(), CVG_CAP_MIGRATIONS,
-							"cannot enforce converge.ddl_consistency");
 	mine.is_migration = ensure_migrator();
 	cvg_arm(CVG_ON_DDL);
 	return mine.is_migration;
@@ -164,12 +160,6 @@ bool
 cvg_has_turn(void)
 {
 	return mine.is_migration;
-}
-
-bool
-cvg_turn_is_whole(void)
-{
-	return mine.db != NULL && cvg_db_turn_unlocked(mine.db)->own.is_whole;
 }
 
 int64
@@ -292,10 +282,9 @@ cvg_turn_claim_lock(Oid relid, LOCKMODE mode, bool is_brief)
 	if (mine.db == NULL || is_covered_for(relid, claim))
 		return false;
 
-	/* release 0.5.0 holds no single partitions, and neither do we if there are very many */
+	/* hold no single partitions if there are very many */
 	root = cvg_partition_root(relid);
-	claim.name = cvg_claim_name_of_relation(cvg_turn_is_whole() ||
-											list_length(mine.claims) > MAX_OBJECTS ? root : relid);
+	claim.name = cvg_claim_name_of_relation(list_length(mine.claims) > MAX_OBJECTS ? root : relid);
 	if (claim.name == 0 || !add_claim(claim))
 		return false;
 

@@ -4,8 +4,7 @@
  *	  This transaction's claims: locks on the names of objects, which count on all reachable nodes.
  *
  * Claims last until the transaction ends, or until the subtransaction that made them is rolled
- * back, as locks do.  While a member runs a release before 0.5.0 there are no claims, and these
- * functions do nothing.
+ * back, as locks do.  At a branch there are no claims, and these functions do nothing.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,9 +21,6 @@ extern bool cvg_turn_begin(void);
 
 /* Is this transaction a migration? */
 extern bool cvg_has_turn(void);
-
-/* Does this transaction's migrator follow the rule of release 0.5.0, one turn for all objects? */
-extern bool cvg_turn_is_whole(void);
 
 /* Return the id of this transaction's migrator, or 0 if it has none. */
 extern int64 cvg_turn_migrator(void);

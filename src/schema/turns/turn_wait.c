@@ -298,11 +298,7 @@ claims_obstacle(const CvgNodeTurn *self, int64 migrator, const CvgNodeTurn *node
 static bool
 is_asked(const Wait *w, const CvgNodeTurn *self, const CvgNodeTurn *node)
 {
-	if (node == self)
-		return w->await->needs_holds && cvg_manager_pid(w->db) != 0;
-	if (self->turn.is_whole || node->turn.is_whole)
-		return w->attempt_ms != 0 && w->await->guards_rows;
-	return w->await->needs_holds;
+	return w->await->needs_holds && (node != self || cvg_manager_pid(w->db) != 0);
 }
 
 /* Update our wait for one node from its latest turn, and pass the node over if it is time to. */
@@ -346,18 +342,17 @@ awaits_unrelated(const Wait *w, const CvgNodeTurn *member)
 /*
  * Does our wait for a node make this attempt fail?  It does if the node has a conflicting migration
  * or has given up, or if it is late.  A node that is waiting for transactions will give up by
- * itself, unless its turn is whole and cannot say so.
+ * itself.
  */
 static bool
-spoils_attempt(const Wait *w, const NodeWait *a, const CvgNodeTurn *node)
+spoils_attempt(const Wait *w, const NodeWait *a)
 {
 	bool		is_late = cvg_has_passed(w->round_began, GetCurrentTimestamp(), w->attempt_ms +
 										 ROUND_TRIP_MS + 2 * w->await->pace->lag_ms);
 
 	Assert(w->attempt_ms != 0);
 	return a->what == CVG_TURN_OTHER || a->what == CVG_TURN_BUSY ||
-		(is_late && (a->what != CVG_TURN_LOCKERS ||
-					 (node->slot != CVG_THIS_NODE && node->turn.is_whole)));
+		(is_late && a->what != CVG_TURN_LOCKERS);
 }
 
 /* Has the apply of changes been waiting for one of our locks for a while? */
@@ -491,7 +486,7 @@ look_at_nodes(Wait *w)
 			continue;
 		check_timeout(w, a);
 		relevant = more_relevant(relevant, a);
-		if (w->attempt_ms != 0 && spoils_attempt(w, a, node))
+		if (w->attempt_ms != 0 && spoils_attempt(w, a))
 			outcome = ATTEMPT_FAILED;
 	}
 	w->looked_at = GetCurrentTimestamp();

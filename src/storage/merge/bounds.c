@@ -170,7 +170,6 @@ read_checks(BoundSearch *search, Oid relid, Oid domain)
 			!bms_is_member(search->attnum - FirstLowInvalidHeapAttributeNumber, used))
 			continue;
 		search->bounds.all = lappend(search->bounds.all, pstrdup(NameStr(check->conname)));
-		search->bounds.has_unvalidated |= !check->convalidated;
 		if (!cvg_is_countable(search->type) ||
 			(!check->convalidated && !search->with_unvalidated) ||
 			!read_condition(search, condition))

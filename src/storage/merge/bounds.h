@@ -23,13 +23,12 @@ typedef struct CvgBounds
 	NullableDatum high;
 	List	   *all;			/* names of the column's CHECK constraints */
 	List	   *others;			/* those of them that ask for more than these bounds */
-	bool		has_unvalidated;	/* one of them is NOT VALID */
 } CvgBounds;
 
 /*
  * Read the bounds of a column from its CHECK constraints, its domains and the precision of a
- * numeric.  This reads only catalogs, and takes no lock on the table.  with_unvalidated gives the
- * bounds that 0.7.0 uses.
+ * numeric.  This reads only catalogs, and takes no lock on the table.  A constraint that is NOT
+ * VALID is a bound only with with_unvalidated.
  */
 extern CvgBounds cvg_column_bounds(Oid relid, AttrNumber attnum, bool with_unvalidated);
 

@@ -12,7 +12,7 @@
  * value that the column can hold.
  *
  * Without a concurrent write, the column must show exactly what was assigned.  That takes two more
- * forms, which are written only when all nodes run 0.7.0:
+ * forms:
  *
  * - NULL is a whole write, whose base is two nulls in a row.  It hides concurrent contributions,
  *   as NULL + 1 is NULL.  A number that replaces it is a base of 0 and a contribution, so two of
@@ -31,7 +31,6 @@
 
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/versions.h"
 #include "storage/log/attach.h"
 #include "storage/merge/bounds.h"
 #include "storage/merge/counter.h"
@@ -316,11 +315,10 @@ meant_value(Oid type, const CvgCellView *view, Datum sum)
 
 /* Read the simple bounds of a column into the memory of its table. */
 static CvgBounds
-read_bounds(CvgRel *rel, int column, bool with_unvalidated)
+read_bounds(CvgRel *rel, int column)
 {
 	const char *name = cvg_slice_string(rel->desc->columns[column].name);
-	CvgBounds	read = cvg_column_bounds(rel->rootid, get_attnum(rel->rootid, name),
-										 with_unvalidated);
+	CvgBounds	read = cvg_column_bounds(rel->rootid, get_attnum(rel->rootid, name), false);
 	MemoryContext outer = MemoryContextSwitchTo(rel->mcxt);
 	bool		is_numeric = rel->columns[column].codec.base == NUMERICOID;
 
@@ -333,10 +331,7 @@ read_bounds(CvgRel *rel, int column, bool with_unvalidated)
 	return read;
 }
 
-/*
- * Return the simple bounds of a column, which are read at their first use.  All nodes must show the
- * same, so we use those of 0.7.0 while a member does.
- */
+/* Return the simple bounds of a column, which are read at their first use. */
 static const CvgBounds *
 bounds_of(CvgRel *rel, int column)
 {
@@ -344,14 +339,11 @@ bounds_of(CvgRel *rel, int column)
 
 	if (col->bounds == NULL)
 	{
-		CvgBounds	both[2] = {read_bounds(rel, column, false)};
+		CvgBounds	read = read_bounds(rel, column);
 
-		if (both[0].has_unvalidated)
-			both[1] = read_bounds(rel, column, true);
-		col->bounds = memcpy(MemoryContextAlloc(rel->mcxt, sizeof(both)), both, sizeof(both));
+		col->bounds = memcpy(MemoryContextAlloc(rel->mcxt, sizeof(read)), &read, sizeof(read));
 	}
-	return &col->bounds[col->bounds->has_unvalidated &&
-						cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_VALIDATED_BOUNDS)];
+	return col->bounds;
 }
 
 /* Return the simple bound that an amount is beyond, or NULL. */
@@ -402,9 +394,7 @@ cvg_counter_fold(CvgRel *rel, int column, const CvgCellView *view, NullableDatum
 		return base;
 	amount = meant_value(type, view, sum_of(type, view, base).amount);
 	bound = passed_bound(rel, column, amount);
-
-	/* an older node quarantines the row, so all do until it is upgraded */
-	if (bound != NULL && !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_COUNTER_BOUNDS))
+	if (bound != NULL)
 		amount = bound->value;
 	if (amount_type(type) == INT8OID)
 		amount = cvg_nearest_int(type, DatumGetInt64(amount));
@@ -531,7 +521,7 @@ cvg_counter_record(const CvgCounterWrite *write, CvgCellWrite *cells, bool *sets
 	*sets_base = false;
 	if (new.isnull && write->oldslot == NULL && !counted)
 		return 0;				/* the row needs no cell yet */
-	if (new.isnull && cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
+	if (new.isnull)
 	{
 		/* only a cell with a contribution stores its base */
 		if (!counted)
@@ -560,8 +550,7 @@ cvg_counter_base(CvgRel *rel, int unit, TupleTableSlot *slot)
 	int			first = rel->first_member[unit];
 
 	if (rel->first_member[unit + 1] == first + 1 &&
-		slot_attisnull(slot, rel->columns[rel->members[first]].attnum) &&
-		cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
+		slot_attisnull(slot, rel->columns[rel->members[first]].attnum))
 		return null_base();
 	return cvg_unit_value(rel, unit, slot);
 }
@@ -581,8 +570,7 @@ cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after, CvgCel
 		return false;
 	sum = amount_bytes(type,
 					   sum_of(type, after, latest_base(write->rel, write->column, after)).amount);
-	if (cvg_slice_eq(sum, amount_bytes(type, new.value)) ||
-		!cvg_all_have(cvg_db(), CVG_CAP_COUNTER_BOUNDS, NULL))
+	if (cvg_slice_eq(sum, amount_bytes(type, new.value)))
 		return false;
 	share.noted_sum = sum;
 	share.noted_value = amount_bytes(type, new.value);

@@ -13,7 +13,6 @@
 #include "access/detoast.h"
 #include "core/row/old_convert.h"
 #include "core/row/row_facts.h"
-#include "node/catalog/versions.h"
 #include "storage/log/attach.h"
 #include "storage/merge/contents.h"
 #include "storage/merge/fact_columns.h"
@@ -63,31 +62,6 @@ begin_write(const CvgColumnWrite *write, CvgFactOp op, CvgShape shape, CvgCellWr
 	return facts;
 }
 
-/* Can all members read marks?  That is asked for each value, so a yes holds for its transaction. */
-static bool
-all_know_marks(void)
-{
-	static TimestampTz known_in = 0;
-
-	if (known_in != GetCurrentTransactionStartTimestamp() &&
-		!cvg_all_have(cvg_db(), CVG_CAP_MARKED_FACTS, NULL))
-		return false;
-	known_in = GetCurrentTransactionStartTimestamp();
-	return true;
-}
-
-/*
- * May a write to this cell leave marks?  A node that has yet to state its release, as each new one
- * for a moment, is no reason to stop: if it were too old, it could not read the cell as it is.
- */
-static bool
-may_mark(CvgSlice cell)
-{
-	return all_know_marks() ||
-		(cell.len > 0 && (cell.data[0] & CVG_FORM_MARKED) &&
-		 !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_MARKED_FACTS));
-}
-
 bool
 cvg_fact_column_record(const CvgColumnWrite *write, const CvgStrategy *strategy, bool is_whole,
 					   CvgCellWrite *out)
@@ -96,17 +70,13 @@ cvg_fact_column_record(const CvgColumnWrite *write, const CvgStrategy *strategy,
 	CvgShape	shape = cvg_strategy_shape(strategy);
 	const CvgRelColumn *col = cvg_shaped_column(write->rel, write->unit, shape);
 	bool		is_insert = write->oldslot == NULL;
-	bool		marks = may_mark(view->facts.bytes);
 	NullableDatum values[2] = {{.isnull = true}};
 	CvgFactWrite *facts;
 
 	if (col == NULL || view->multi || view->counted ||
-		(view->facts.bytes.len == 0 && !marks &&
-		 !cvg_all_have(cvg_db(), CVG_CAP_FACT_CELLS, NULL)) ||
 		(!is_insert && !cvg_old_edits_can_convert(view->edits, write->seen)))
 		return false;
 	facts = begin_write(write, CVG_FACTS_WHOLE, shape, out);
-	facts->is_unmarked = !marks;
 	values[0] = is_insert ? values[0] : value_in(col, write->oldslot, true);
 	values[1] = value_in(col, write->newslot, !is_insert);
 	for (int i = 0; i < lengthof(values); i++)

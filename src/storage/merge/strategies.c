@@ -667,8 +667,6 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 
 	if (i >= 0 && rel->columns[i].strategy != NULL && still_fits(rel, i))
 	{
-		cvg_strategy_require(rel->columns[i].strategy->kind, false);
-
 		/* neither the default nor what the type brings is news */
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW &&
 			!cvg_slice_eq(row->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
@@ -734,9 +732,7 @@ static bool
 was_like(CvgRel *rel, int column, const CvgColumn *theirs)
 {
 	int			n = 0;
-	CvgPastColumn *past = cvg_installed(CVG_CAP_COLUMN_HISTORY) ?
-		cvg_history_columns(rel->rootid, &n) :
-		NULL;
+	CvgPastColumn *past = cvg_history_columns(rel->rootid, &n);
 
 	for (int i = 0; i < n; i++)
 	{

@@ -16,7 +16,6 @@
 
 #include "catalog/pg_collation.h"
 #include "miscadmin.h"
-#include "node/catalog/versions.h"
 #include "storage/log/attach.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/fact_columns.h"
@@ -167,8 +166,7 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 			whole = false;
 			out->ncells++;
 		}
-		else if (cvg_strategy_edits(s) && !view->counted &&
-				 !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_EDITS))
+		else if (cvg_strategy_edits(s) && !view->counted)
 		{
 			cell->edit = cvg_edited_write(&rel->columns[column],
 										  is_repair ? NULL : oldslot,

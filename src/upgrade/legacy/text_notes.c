@@ -1,11 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * text_notes.c
- *	  Reading and writing notes in the form of releases before 0.5.0.
+ *	  Reading notes in the form of releases before 0.5.0.
  *
  * A note (CvgNote) is a message to all nodes about a table, such as a request to stop writing to
- * it.  Since 0.5.0 it is a row of converge.notes.  While a member runs an older release,
- * schema/notes/notes.c uses the form in this file instead.
+ * it.  Since 0.5.0 it is a row of converge.notes.  Earlier notes remain in tables, dumps and unsent
+ * entries, and releases up to 1.1.0 wrote more of them while a node might be older.
  *
  * Such a note is a row of converge.commands whose text is an SQL comment, which begins with the
  * words for its kind and ends with the table's name.  The command's settings hold the schema, the
@@ -26,9 +26,8 @@
 #include "node/compat.h"
 
 #include "upgrade/legacy/text_notes.h"
-#include "utils/builtins.h"
 
-/* How the text begins, for each kind.  Other kinds are sent only when all have converge.notes. */
+/* How the text begins, for each kind.  Other kinds never had this form. */
 static const char *const words[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_REQUEST] = "-- key barrier: ",
 	[CVG_NOTE_KEY_ANSWER] = "-- answer to key barrier ",
@@ -40,113 +39,6 @@ static const char *const words[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_PARTITION_REMOVED] = "-- partition removed: ",
 	[CVG_NOTE_READDED] = "-- another column: ",
 };
-
-/* ----------------------------------------------------------------
- *		Writing
- * ----------------------------------------------------------------
- */
-
-/* Return the fact "name=value", or an empty one if value is NULL. */
-static char *
-text_fact(const char *name, const char *value)
-{
-	return value != NULL ? psprintf("%s=%s", name, value) : pstrdup("");
-}
-
-/* Return the fact "name=value" for a number. */
-static char *
-number_fact(const char *name, int64 value)
-{
-	return psprintf("%s=" INT64_FORMAT, name, value);
-}
-
-/* Fill in the three facts that most notes about a key have: the table's number, value and flag. */
-static void
-put_key_facts(const CvgNote *note, char **facts, char *value, bool flag)
-{
-	facts[0] = number_fact("number", note->number);
-	facts[1] = value;
-	facts[2] = number_fact("flag", flag);
-}
-
-/*
- * Fill in a note's three facts, and return the part of its text between the first words and the
- * table's name.  ERROR for a kind that older releases do not know.
- */
-static const char *
-put_facts(const CvgNote *note, char **facts)
-{
-	switch (note->kind)
-	{
-		case CVG_NOTE_KEY_REQUEST:
-			put_key_facts(note, facts, number_fact("value", note->key_request.barrier),
-						  note->key_request.if_ready);
-			return "";
-		case CVG_NOTE_KEY_ANSWER:
-			facts[0] = number_fact("answer", note->key_answer.answer);
-			facts[1] = text_fact("keys", note->key_answer.keys);
-			return psprintf("%s:" INT64_FORMAT ": ", note->key_answer.asker,
-							note->key_answer.barrier);
-		case CVG_NOTE_KEY_RELEASE:
-			put_key_facts(note, facts, number_fact("value", note->key_release.barrier),
-						  note->key_release.complete);
-			return "";
-		case CVG_NOTE_KEY_CHANGE:
-			put_key_facts(note, facts, text_fact("value", note->key_change.columns),
-						  note->key_change.named);
-			return "";
-		case CVG_NOTE_REPLICATED_AGAIN:
-			facts[0] = text_fact("root_schema", note->replicated_again.root_schema);
-			facts[1] = text_fact("root", note->replicated_again.root);
-			facts[2] = text_fact("skipped", note->replicated_again.skipped);
-			return "";
-		case CVG_NOTE_RECREATED:
-			facts[0] = number_fact("round", note->recreated.round);
-			facts[1] = number_fact("relid", note->recreated.relid);
-			facts[2] = psprintf("dropped=" INT64_FORMAT " " INT64_FORMAT, note->recreated.dropped,
-								note->recreated.predecessor);
-			return "";
-		case CVG_NOTE_DROPPED:
-			facts[0] = number_fact("number", note->number);
-			return "";
-		case CVG_NOTE_PARTITION_REMOVED:
-			facts[0] = number_fact("seen", note->partition_removed.seen);
-			facts[1] = text_fact("kept", note->partition_removed.kept);
-			return "";
-		case CVG_NOTE_READDED:
-			facts[0] = text_fact("column", note->readded.column);
-			facts[1] = number_fact("lives", note->readded.lives);
-			facts[2] = text_fact("former", note->readded.had_former ? "written" : "none");
-			return psprintf("%s of table ", quote_identifier(note->readded.column));
-		default:
-			ereport(ERROR,
-					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("a node with an older release of pg_converge has joined during this "
-							"migration"),
-					 errhint("Retry the transaction.")));
-	}
-}
-
-void
-cvg_text_note_write(const CvgNote *note)
-{
-	CvgCommand	command = {.id = note->id,
-						   .role = GetUserNameFromId(GetUserId(), false),
-						   .settings = {text_fact("schema", note->schema),
-										text_fact("table", note->table), "", "", "", ""}};
-	const char *middle = put_facts(note, &command.settings[2]);
-
-	Assert(note->id != NULL);
-	command.text = psprintf("%s%s%s", words[note->kind], middle,
-							quote_qualified_identifier(note->schema, note->table));
-	cvg_command_write(&command);
-	cvg_command_set_result(command.id, NULL);
-}
-
-/* ----------------------------------------------------------------
- *		Reading
- * ----------------------------------------------------------------
- */
 
 /* Return what follows the "=" in a command's i-th setting, or "". */
 static const char *

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * text_notes.h
- *	  Reading and writing notes in the form of releases before 0.5.0.
+ *	  Reading notes in the form of releases before 0.5.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,11 +12,6 @@
 
 #include "node/catalog/commands.h"
 #include "schema/notes/note_kinds.h"
-
-/*
- * Send a note, whose id is set, as a row of converge.commands.  ERROR if its kind has no such form.
- */
-extern void cvg_text_note_write(const CvgNote *note);
 
 /* Is this row of converge.commands a note?  If so, it is stored in *note. */
 extern bool cvg_text_note_read(const CvgCommand *command, CvgNote *note);
