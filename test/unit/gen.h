@@ -9,6 +9,7 @@
 
 #include "unit.h"
 #include "cell.h"
+#include "old_paths.h"
 #include "core/log/entry.h"
 #include "core/log/wire.h"
 
@@ -196,10 +197,10 @@ gen_marks(int *n)
 
 /*
  * What a write does to a unit, as any strategy would record it: true if that
- * takes a cell.
+ * takes a cell.  For a write by paths, *paths gets marks instead.
  */
 static inline bool
-gen_cell_write(CvgSlice state, uint32 unit, CvgCellWrite *cell)
+gen_cell_write(CvgSlice state, uint32 unit, CvgCellWrite *cell, PathWrite *paths)
 {
 	CvgCellView view;
 	bool		has_cell = cvg_rowstate_cell(state, unit, &view);
@@ -212,12 +213,11 @@ gen_cell_write(CvgSlice state, uint32 unit, CvgCellWrite *cell)
 	cell->unit = unit;
 	cell->count = way == 0;
 	cell->multi = way == 1;
-	cell->paths = way == 2 && can_paths;
 	cell->amount = gen_bytes(1 + unit_below(3));
 	cell->value = gen_bytes(1 + unit_below(3));
-	if (cell->paths)
-		cell->marks = gen_marks(&cell->nmarks);
-	return has_cell || way < 2 || cell->paths;
+	if (way == 2 && can_paths)
+		paths->marks = gen_marks(&paths->nmarks);
+	return has_cell || way < 2;
 }
 
 /*
@@ -239,18 +239,24 @@ gen_state(void)
 		CvgCellWrite cell;
 		CvgStatus	status;
 		int			kind = i == 0 ? 0 : unit_below(5);
-		bool		cells = kind != 1 && gen_cell_write(state, unit, &cell);
+		PathWrite	paths = {unit,.insert = kind == 0};
+		bool		cells = kind != 1 && gen_cell_write(state, unit, &cell, &paths);
 
 		cvg_buf_init(&buf);
 		stamp += 1 + unit_below(1000);
-		if (kind == 0)
+		if (paths.marks != NULL)
+		{
+			paths.anew = paths.insert && gen_chance(50);
+			status = write_by_paths(state, (CvgDot) {gen_member(), stamp}, &paths, &buf);
+		}
+		else if (kind == 0)
 			status = cvg_rowstate_insert_cells(state, gen_member(), stamp, gen_chance(50), &cell, cells,
 											   &buf);
 		else if (kind == 1)
 			status = cvg_rowstate_delete(state, gen_member(), stamp, &buf);
 		else
 			status = cvg_rowstate_update_cells(state, gen_member(), stamp, &unit,
-											   !(cells && (cell.count || cell.paths)), &cell, cells, &buf);
+											   !(cells && cell.count), &cell, cells, &buf);
 		if (status != CVG_OK)
 			abort();
 		state = gen_take(&buf);

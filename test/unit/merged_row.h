@@ -13,6 +13,7 @@
 #include "core/row/old_convert.h"
 #include "core/row/row_facts.h"
 #include "core/row/rowstate.h"
+#include "old_paths.h"
 
 static const uint32 the_unit = 7;
 static CvgArena row_memory;
@@ -60,7 +61,7 @@ cell_of(Row row)
 static inline Row
 row_after(Row row, CvgDot dot, CvgOp op, const CvgCellWrite *cell, CvgContent content)
 {
-	bool		moves_dot = cell != NULL && !cell->paths &&
+	bool		moves_dot = cell != NULL &&
 		(cell->facts == NULL || cell->facts->op != CVG_FACTS_FORGET);
 	CvgBuf		state = cvg_new_buf();
 
@@ -180,39 +181,47 @@ items_in(CvgSlice content)
 	return cvg_content_index(&(CvgOpenCell) {&row_memory, row_shape}, content);
 }
 
+/* Return a row after a write to its path cell. */
+static inline Row
+row_written_by_paths(Row row, CvgDot dot, CvgContent content)
+{
+	CvgLeaves	a = leaves_of(row.content.bytes);
+	CvgLeaves	b = leaves_of(content.bytes);
+	PathWrite	write = {the_unit,.insert = row.state.len == 0};
+	CvgMark    *marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, write.insert,
+										   &write.nmarks);
+	CvgBuf		state = cvg_new_buf();
+
+	write.marks = marks;
+	if (write_by_paths(row.state, dot, &write, &state) != CVG_OK)
+		abort();
+	pfree(marks);
+	return (Row) {kept_bytes(&state), content, true};
+}
+
 /* Return a row after a write to its old cell, which forgets what "seen" covers. */
 static inline Row
 row_written_as_before(Row row, CvgDot dot, CvgSlice seen, CvgContent content)
 {
 	CvgOp		op = row.state.len > 0 ? CVG_OP_UPDATE : CVG_OP_INSERT;
-	CvgCellWrite cell = {the_unit, .paths = !cvg_is_sequence(row_shape)};
 	CvgEditWrite edit = {op == CVG_OP_INSERT, row_shape == CVG_SHAPE_TEXT};
 	CvgDiff    *script = NULL;
+	CvgIndexedContent a;
+	CvgIndexedContent b;
 
-	if (cell.paths)
-	{
-		CvgLeaves	a = leaves_of(row.content.bytes);
-		CvgLeaves	b = leaves_of(content.bytes);
-
-		cell.marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, edit.whole, &cell.nmarks);
-	}
-	else
-	{
-		CvgIndexedContent a = items_in(row.content.bytes);
-		CvgIndexedContent b = items_in(content.bytes);
-
-		edit.old = (CvgItemSum) {a.length, cvg_content_hash(row_shape, row.content.bytes)};
-		edit.new = (CvgItemSum) {b.length, cvg_content_hash(row_shape, content.bytes)};
-		edit.n = edit.exclusive ? cvg_diff_text(a.bytes, b.bytes, &script) :
-			cvg_diff_items(&(CvgItems) {a.bytes.data, a.starts, (int) a.length},
-						   &(CvgItems) {b.bytes.data, b.starts, (int) b.length}, &script);
-		edit.script = script;
-		edit.hashes = CVG_ARENA_ARRAY(&row_memory, uint32, edit.n);
-		cell.edit = &edit;
-		cell.seen = seen;
-	}
-	row = row_after(row, dot, op, &cell, content);
-	pfree(cell.paths ? (void *) cell.marks : script);
+	if (!cvg_is_sequence(row_shape))
+		return row_written_by_paths(row, dot, content);
+	a = items_in(row.content.bytes);
+	b = items_in(content.bytes);
+	edit.old = (CvgItemSum) {a.length, cvg_content_hash(row_shape, row.content.bytes)};
+	edit.new = (CvgItemSum) {b.length, cvg_content_hash(row_shape, content.bytes)};
+	edit.n = edit.exclusive ? cvg_diff_text(a.bytes, b.bytes, &script) :
+		cvg_diff_items(&(CvgItems) {a.bytes.data, a.starts, (int) a.length},
+					   &(CvgItems) {b.bytes.data, b.starts, (int) b.length}, &script);
+	edit.script = script;
+	edit.hashes = CVG_ARENA_ARRAY(&row_memory, uint32, edit.n);
+	row = row_after(row, dot, op, &(CvgCellWrite) {the_unit,.edit = &edit,.seen = seen}, content);
+	pfree(script);
 	return row;
 }
 

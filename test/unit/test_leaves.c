@@ -16,6 +16,7 @@
  *
  *	CASES=n histories, SEED=first seed.
  */
+#include "old_paths.h"
 #include "recode.h"
 #include "core/row/old_cells.h"
 #include "core/row/old_leaves.h"
@@ -283,22 +284,18 @@ write_state(Row *row, const Change *c, How how, CvgBuf *out)
 	CvgLeaf		old[NNODES];
 	CvgLeaf		new[NNODES];
 	CvgSlice	id = cvg_slice_cstring(names[c->replica]);
-	CvgCellWrite cell = {UNIT,.paths = !c->whole};
-	CvgMark    *marks = NULL;
+	PathWrite	write = {UNIT,.insert = how != UPDATE,.anew = c->anew};
+	CvgMark    *marks;
 	CvgStatus	status;
 	int			n = row->ops == 0 ? 0 : to_leaves(&row->doc, old);
 
-	if (!c->whole)
-	{
-		marks = cvg_leaves_changed(old, n, new, to_leaves(&c->doc, new), how == INSERT, &cell.nmarks);
-		cell.marks = marks;
-		CHECK(cvg_rowstate_mark_count(row->state, UNIT, marks, cell.nmarks) >= 0, "no values");
-	}
-	if (how != UPDATE)
-		status = cvg_rowstate_insert_cells(row->state, id, c->stamp, c->anew, &cell, !c->whole, out);
-	else
-		status = cvg_rowstate_update_cells(row->state, id, c->stamp, units, c->whole, &cell,
-										   !c->whole, out);
+	if (c->whole && how != UPDATE)
+		return cvg_rowstate_insert(row->state, id, c->stamp, c->anew, out);
+	if (c->whole)
+		return cvg_rowstate_update(row->state, id, c->stamp, units, 1, out);
+	marks = cvg_leaves_changed(old, n, new, to_leaves(&c->doc, new), how == INSERT, &write.nmarks);
+	write.marks = marks;
+	status = write_by_paths(row->state, (CvgDot) {id, c->stamp}, &write, out);
 	if (marks != NULL)
 		pfree(marks);
 	return status;

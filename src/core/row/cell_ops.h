@@ -30,8 +30,6 @@ typedef CvgSlice (*CvgRecodeFn) (CvgSlice name);
  *
  * The others are for the cells of older releases (old_cells.h):
  *
- *	 paths	The unit is a document, neither multi nor counted, and these marks were written
- *			(cvg_leaves_changed()).  An update does not move the unit's dot.
  *	 edit	A write with the history of a text or list (old_edits.h).
  *	 seen	If this clock is not empty, the history forgets what it covers.  Without "edit", the
  *			unit is not written.
@@ -41,11 +39,8 @@ typedef struct CvgCellWrite
 	uint32		unit;
 	bool		count;
 	bool		multi;
-	bool		paths;
 	CvgSlice	amount;
 	CvgSlice	value;
-	const CvgMark *marks;		/* of paths */
-	int			nmarks;
 	const struct CvgEditWrite *edit;
 	CvgSlice	seen;
 	const CvgFactWrite *facts;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * old_cells.c
- *	  Writing and merging the cells of 0.8.0 and earlier in a row state.
+ *	  Merging the cells of 0.8.0 and earlier in a row state, and continuing their histories.
  *
  * old_cells.h says when that is needed.
  *
@@ -38,35 +38,6 @@ cvg_old_edits_write(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 	cvg_row_close_cell(parts, write->unit, cell);
 	cvg_buf_free(&written);
 	cvg_buf_free(&rest);
-}
-
-/*
- * Record in a document's cell which paths were written.  In an insert, derived marks get the new
- * birth as their dot, and earlier deletes count as a write of the whole document.
- */
-void
-cvg_old_paths_write(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
-		  const CvgCellWrite *write)
-{
-	CvgCell		cell;
-	CvgMark    *marks;
-
-	cvg_row_open_cell(seen, write->unit, &cell);
-	Assert(!cell.multi && cell.nshares == 0 && cell.edits.len == 0);
-	marks = palloc(sizeof(CvgMark) * (cell.nmarks + write->nmarks + 1));
-	cell.whole = cvg_row_whole_dot(seen, write->unit, &cell);
-	if (insert && seen->nended > 0)
-		cell.whole = cvg_dot_later(cell.whole,
-								   cvg_row_public_dot(seen, seen->ended[seen->nended - 1].dot));
-	cell.nmarks = cvg_marks_write(cell.marks, cell.nmarks, write->marks, write->nmarks,
-								  dot, cvg_row_unit_dot(seen, write->unit), cell.whole, marks);
-	if (cell.marks != NULL)
-		pfree(cell.marks);
-	cell.marks = marks;
-	cell.by_path |= insert;
-	if (!cell.by_path)
-		cell.whole.stamp = 0;
-	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
 void
@@ -220,28 +191,6 @@ cvg_old_edits_merge(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *m
 }
 
 /* --- questions --- */
-
-int
-cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int nmarks)
-{
-	CvgRowParts parts;
-	CvgCell		cell;
-	CvgMark    *all;
-	int			n;
-
-	if (cvg_row_load(state, &parts) != CVG_OK)
-		return -1;
-	cvg_row_open_cell(&parts, unit, &cell);
-	all = palloc(sizeof(CvgMark) * (cell.nmarks + nmarks + 1));
-	n = cell.multi || cell.nshares > 0 || cell.edits.len > 0 ?
-		-1 :
-		cvg_marks_write(cell.marks, cell.nmarks, marks, nmarks, CVG_NO_DOT, CVG_NO_DOT, CVG_NO_DOT,
-						all);
-	pfree(all);
-	cvg_cell_free(&cell);
-	cvg_row_free(&parts);
-	return n;
-}
 
 CvgLeafSide
 cvg_rowstate_document(CvgSlice state, uint32 unit)

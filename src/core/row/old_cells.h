@@ -3,9 +3,10 @@
  * old_cells.h
  *	  The cells by which 0.8.0 and earlier merge sets, documents, lists and texts.
  *
- * They have the marks of paths (old_leaves.h), or a history of edits (old_edits.h).  They are
- * written while such a node is a member, and read until their values are next written
- * (old_convert.h).  All that only they need is in the files named old_*, here and in storage/merge.
+ * They have the marks of paths (old_leaves.h), or a history of edits (old_edits.h).  They are read
+ * until their values are next written (old_convert.h).  Only a history is still added to, until all
+ * nodes have seen it.  All that only they need is in the files named old_*, here and in
+ * storage/merge.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,8 +24,6 @@ cvg_cell_is_old(const CvgCell *cell)
 }
 
 /* Record a write in the state "parts", which was "seen" before it. */
-extern void cvg_old_paths_write(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
-								bool insert, const CvgCellWrite *write);
 extern void cvg_old_edits_write(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 								const CvgCellWrite *write, CvgCell *cell);
 
@@ -36,12 +35,6 @@ extern CvgSide cvg_old_edits_merge(const CvgCellSide *sa, const CvgCellSide *sb,
 
 /* Is a history only a brief, which says too little to describe a value by itself? */
 extern bool cvg_old_edits_are_brief(CvgSlice history);
-
-/*
- * How many marks would a document store after these are written?  -1 if the unit has values or
- * counts.
- */
-extern int	cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int nmarks);
 
 /* Describe the writes to a document, without its leaves.  The marks are palloc'ed. */
 extern CvgLeafSide cvg_rowstate_document(CvgSlice state, uint32 unit);

@@ -147,37 +147,6 @@ cvg_marks_prune(CvgMark *marks, int n, CvgDot whole)
 	return kept;
 }
 
-int
-cvg_marks_write(const CvgMark *stored, int nstored, const CvgMark *written, int nwritten,
-				CvgDot dot, CvgDot unit, CvgDot whole, CvgMark *out)
-{
-	int			n = 0;
-	int			all;
-	int			i = 0;
-	int			j = 0;
-
-	while (i < nstored || j < nwritten)
-	{
-		int			c = i == nstored ? 1 : j == nwritten ? -1 :
-			cvg_mark_cmp(&stored[i], &written[j]);
-
-		out[n] = c < 0 ? stored[i] : written[j];
-		if (c >= 0)
-			out[n].dot = !written[j].kept ? dot : c == 0 ? stored[i].dot : unit;
-		n++;
-		i += c <= 0;
-		j += c >= 0;
-	}
-	all = cvg_marks_prune(out, n, whole);
-	for (i = n = 0; i < all; i++)
-	{
-		/* what a whole write has set needs no mark */
-		if (!out[i].derived && !(out[i].kept && cvg_dots_cmp(out[i].dot, whole) == 0))
-			out[n++] = out[i];
-	}
-	return n;
-}
-
 /* Sorted marks. */
 typedef struct Marks
 {

@@ -81,13 +81,6 @@ extern int	cvg_mark_cmp(const void *a, const void *b);
 extern CvgMark *cvg_leaves_changed(const CvgLeaf *old, int nold, const CvgLeaf *new,
 								   int nnew, bool insert, int *nmarks);
 
-/*
- * Add the marks of a write with this dot to the stored ones, and return how many are to be stored now.  out has
- * room for both.  unit is the dot that derived marks had before the write.
- */
-extern int	cvg_marks_write(const CvgMark *stored, int nstored, const CvgMark *written,
-							int nwritten, CvgDot dot, CvgDot unit, CvgDot whole, CvgMark *out);
-
 /* Drop marks without effect: those older than the whole write, and an empty(p) older than below(p). */
 extern int	cvg_marks_prune(CvgMark *marks, int n, CvgDot whole);
 

@@ -57,7 +57,7 @@ enter_replica(CvgRowParts *parts, CvgSlice id)
 	return at;
 }
 
-/* Decode a unit's cell for a write that is not by paths, and clear what it says about paths. */
+/* Decode a unit's cell for a write, and clear what it says about paths. */
 static void
 open_without_paths(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 {
@@ -180,8 +180,6 @@ write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLo
 
 		if (cell->count)
 			count_cell(parts, seen, dot, insert ? dot : cvg_row_unit_dot(seen, cell->unit), cell);
-		else if (cell->paths)
-			cvg_old_paths_write(parts, seen, dot, insert, cell);
 		else
 			write_cell(parts, seen, dot, cell);
 	}

@@ -29,13 +29,4 @@ extern bool cvg_paths_split(const CvgRelColumn *col, NullableDatum value, CvgLea
 /* Return the value that consists of these leaves. */
 extern NullableDatum cvg_paths_join(const CvgRelColumn *col, const CvgLeaves *leaves);
 
-/*
- * Record in *out which paths of a column an update has changed, or an insert if oldslot is NULL.
- * The other arguments are as for cvg_strategy_record().  Returns false if the write has to count as
- * one of the whole value.
- */
-extern bool cvg_paths_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state,
-							 CvgSlice image, TupleTableSlot *oldslot, TupleTableSlot *newslot,
-							 CvgCellWrite *out);
-
 #endif							/* CVG_MERGE_OLD_PATHS_H */

@@ -160,12 +160,6 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRe
 		}
 		else if (cvg_fact_column_record(&parts, s, is_repair, cell))
 			out->ncells++;
-		else if (cvg_strategy_marks_paths(s) && view->facts.bytes.len == 0 &&
-				 cvg_paths_record(rel, column, view, old_state, image, oldslot, newslot, cell))
-		{
-			whole = false;
-			out->ncells++;
-		}
 		else if (cvg_strategy_edits(s) && !view->counted)
 		{
 			cell->edit = cvg_edited_write(&rel->columns[column],
