@@ -3,7 +3,7 @@
  * log, and then catches up.  core/copy/newcomer.h decides; others come between all steps.
  *
  * That snapshot is the one of the resync that ends a copy in parts; bulk_copy.c shows that the rows
- * that were sent ahead add up to it.  Some sources are of an older release, and send the first.
+ * that were sent ahead add up to it.
  */
 #include "sim.h"
 
@@ -213,20 +213,6 @@ check_caught_up(Node *node)
 	}
 }
 
-/*
- * Do the rows show an entry that is lost with their source?  Only one of an older release sends
- * such rows.  The join cannot end then, and its node has never taken a write.
- */
-static bool
-is_stranded(const Node *node)
-{
-	bool		lost = w.quiet && w.cfg.older_source && w.nodes[w.ids[node->join_id].node].left;
-
-	for (const Node *other = w.nodes; other < w.nodes + MAX_NODES; other++)
-		lost &= !other->exists || other->left || other->mem.seq[node->join_id] < node->join_seq;
-	return lost;
-}
-
 /* The manager of the new node. */
 static void
 catch_up(void *arg)
@@ -234,12 +220,6 @@ catch_up(void *arg)
 	static const CvgCatchUpOps ops = {kick, has_source, covers_members};
 	Node	   *node = arg;
 
-	if (!node->left && is_stranded(node))
-	{
-		TRACE("the join of %s is given up", node->name);
-		remove_node(node);
-		return;
-	}
 	if (node->shm.join_kick == 0)
 		note_owed(node);
 	if (!node->running || !node->shm.ready ||
@@ -333,13 +313,10 @@ hand_over(void *arg)
 	cvg_handover_begin(&ops, j, &j->start);
 	if (j->from->flushed < j->lsn)
 		fail(-1, "%s sends rows that a crash could take back", j->from->name);
-	if (!w.cfg.older_source)
-	{
-		course_wait(1 + below(500 * MS));	/* the tables are sent ahead */
-		j->start = take_exact_snapshot(j->from, &j->rows);
-		j->from_id = j->rows.self;
-		j->start.last_seq = j->rows.seq[j->from_id];
-	}
+	course_wait(1 + below(500 * MS));	/* the tables are sent ahead */
+	j->start = take_exact_snapshot(j->from, &j->rows);
+	j->from_id = j->rows.self;
+	j->start.last_seq = j->rows.seq[j->from_id];
 	let_others_come();
 	take_log(j);
 	course_wait(1 + below(2 * SECOND));

@@ -65,13 +65,6 @@ reads_reset(void)
 
 /* ---- questions and answers: replication/reports/reports.c ---- */
 
-/* Runs a release without them. */
-bool
-is_old(const Node *node)
-{
-	return (w.cfg.older >> node->index & 1) != 0;
-}
-
 static bool
 pulls(const Member *m)
 {
@@ -85,8 +78,6 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 	int			i;
 
 	memset(echoes, 0, sizeof(CvgStamp) * MAX_NODES);
-	if (is_old(node))
-		return;
 	for (i = 0; i < MAX_NODES; i++)
 	{
 		const Member *m = &node->shm.members[i];
@@ -161,7 +152,7 @@ take_echoes(Node *node, int index, const CvgReport *report)
 	CvgStamp	now[MAX_NODES];
 	int			i;
 
-	if (is_old(node) || report->generation != m->generation)
+	if (report->generation != m->generation)
 		return;
 	for (i = 0; i < MAX_NODES; i++)
 		now[i] = cvg_echo_for(report->horizon, cvg_slice_cstring(w.nodes[i].name));
@@ -279,7 +270,7 @@ is_settled(void)
 	int			i;
 	int			id;
 
-	for (i = 0; i < w.cfg.nnodes && w.quiet && w.cfg.older == 0; i++)
+	for (i = 0; i < w.cfg.nnodes && w.quiet; i++)
 	{
 		/* its next entry would have to wait for the clocks of the others */
 		if (w.nodes[i].shm.hlc > w.now + w.cfg.max_skew)
@@ -291,7 +282,7 @@ is_settled(void)
 				return false;
 		}
 	}
-	return w.quiet && w.cfg.older == 0 && w.now > w.quiet_since + 4 * SECOND;
+	return w.quiet && w.now > w.quiet_since + 4 * SECOND;
 }
 
 /* What the session that was on another node takes along. */

@@ -53,7 +53,6 @@ struct Receiver
 	int			peer;
 	int			peer_id;
 	Conn	   *conn;
-	bool		follows;		/* both nodes know converge.follow() */
 	bool		streaming;
 	bool		admitted;		/* what comes may be applied */
 	int64		last_contact;
@@ -138,7 +137,7 @@ await_answer(Receiver *r)
 	}
 
 	/* of other requests the rest is what has come twice */
-	r->nearly = r->heard && r->follows ? r->nearly - 1 : 0;
+	r->nearly = r->heard ? r->nearly - 1 : 0;
 	memmove(r->early_body, r->early_body + 1, sizeof(CvgSlice) * r->nearly);
 	memmove(r->early_head, r->early_head + 1, sizeof(CvgSlice) * r->nearly);
 	go(r, PC_WAIT, r->heard ? 1 : HEARTBEAT + ANSWER);
@@ -251,7 +250,6 @@ begin(Receiver *r)
 	memset(&r->job, 0, sizeof(r->job));
 	cvg_receive_init(&r->loop, r->failures > 0);
 	memset(&r->lack, 0, sizeof(r->lack));
-	r->follows = ((w.cfg.older >> node->index | w.cfg.older >> r->peer) & 1) == 0;
 	r->loop.streams = w.cfg.streams;
 	r->stream = w.cfg.streams ? sim_alloc(sizeof(Stream)) : NULL;
 	r->loop.pass.units = r->units;
@@ -499,11 +497,8 @@ send_pull(Receiver *r)
 	if (r->loop.streams)
 		encode_for_stream(r, &req, &buf);
 	else
-		(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
-	send(r, sim_keep(cvg_buf_slice(&buf)),
-		 r->loop.streams ? CALL_STREAM :
-			 r->follows ? CALL_FOLLOW :
-						   CALL_PULL);
+		cvg_follow_encode(&req, &buf);
+	send(r, sim_keep(cvg_buf_slice(&buf)), r->loop.streams ? CALL_STREAM : CALL_FOLLOW);
 	cvg_buf_free(&buf);
 }
 

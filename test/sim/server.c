@@ -1,5 +1,5 @@
 /*
- * server.c: converge.hello(), pull(), follow() and stream(), as in src/replication/serve; and the
+ * server.c: converge.hello(), follow() and stream(), as in src/replication/serve; and the
  * network between receivers and them.
  */
 #include "sim.h"
@@ -34,7 +34,6 @@ typedef struct Server
 	int			nsent;
 	bool		more;
 	bool		may_wait;
-	bool		follows;
 	int			self;			/* replica id when the request came */
 	int64		since;			/* see cvg_follow() */
 	int64		sent[MAX_IDS];	/* the last entry of each */
@@ -706,7 +705,7 @@ send_head(Server *s)
 	Node	   *node = s->proc.node;
 	CvgReport	reports[MAX_NODES + 1];
 	CvgHead		head = {0};
-	bool		arrives = true;
+	bool		arrives;
 	CvgBuf		buf;
 	int64		delay;
 
@@ -724,7 +723,7 @@ send_head(Server *s)
 	reports[0] = report_message(node, &s->job);
 	head.now = wall_clock(node);
 	head.more = s->more;
-	head.goes_on = s->follows && !s->more && s->nsent > 0 && !is_urgent(s) && s->self == node->mem.self &&
+	head.goes_on = s->stream == NULL && !s->more && s->nsent > 0 && !is_urgent(s) && s->self == node->mem.self &&
 		cvg_follow(&s->since, w.cfg.busy ? w.now : s->conn->sent_at, w.now, cvg_answer_gap_us(w.cfg.nnodes - 1),
 				   &s->deadline);
 	if (s->stream != NULL)
@@ -745,10 +744,7 @@ send_head(Server *s)
 	cvg_buf_init(&buf);
 	cvg_head_encode(&head, &buf);
 	/* the receiver has looked at the tag when it decodes */
-	if (!s->follows && s->stream == NULL)
-		reply(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf)), NULL);
-	else
-		arrives = reply_in_order(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf)));
+	arrives = reply_in_order(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf)));
 	cvg_buf_free(&buf);
 	if (arrives && (head.goes_on || s->stream != NULL))
 		go_on(s);
@@ -858,16 +854,13 @@ server_hears(Conn *conn, int n, CvgSlice bytes, Call call)
 	s = (Server *) new_proc(node, sizeof(Server), server_step);
 	s->conn = conn;
 	s->n = n;
-	s->follows = call == CALL_FOLLOW;
 	cvg_buf_init(&s->out);
-	if (s->follows)
+	if (call == CALL_FOLLOW)
 		conn->nserved = n;
 	if (call == CALL_HELLO)
 		status = cvg_hello_decode(bytes, &s->hello, &err);
-	else if (s->follows)
-		status = cvg_follow_decode(bytes, &s->req, &err);
 	else
-		status = cvg_request_decode(bytes, &s->req, &err);
+		status = cvg_follow_decode(bytes, &s->req, &err);
 	if (status != CVG_OK)
 	{
 		fail(-1, "a request is not readable: %s", cvg_status_message(status));

@@ -146,7 +146,6 @@ static void
 let_join(Config *cfg)
 {
 	cfg->joins = true;
-	cfg->older_source |= cfg->seed % 4 == 3;
 	cfg->nspare = 1;
 	cfg->check_node = -1;
 	cfg->faults &= ~FROM_THE_PAST;
@@ -261,7 +260,6 @@ config_from_seed(Config *cfg, uint64 seed)
 	cfg->turn = chance(0.5) ? 60 * MS : (10 + below(1000)) * MS;
 	cfg->apply_pause = chance(0.6) ? 50 : 50 + below(3000);
 	cfg->redundant = chance(0.4);
-	cfg->older = seed % 4 == 0 ? ~0u : seed % 4 == 1 ? (uint32) (seed >> 2) : 0;
 	cfg->busy = seed % 4 != 3;
 	cfg->streams = seed % 4 >= 2;
 	cfg->line_delay = seed % 3 == 0 ? 40 * MS : 0;
@@ -576,11 +574,7 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	if (m == M_AGAIN_UNLOCKED)
 		let_say_again(cfg);
 	if (m == M_SENT_ONCE)
-	{
-		cfg->older = 0;
-		cfg->older_source = true;
 		cfg->streams = cfg->witness = false;
-	}
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
 	cfg->bare_deletes = m == M_SAME_WRITE_IGNORED;

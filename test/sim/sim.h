@@ -4,7 +4,7 @@
  * Nodes, each with a model of PostgreSQL (transactions, row locks, a log that
  * is flushed late, shared memory that a crash empties) and the processes of
  * pg_converge as state machines over it: client backends, receivers, servers
- * of converge.pull(), the manager.  What these decide, they decide by calling
+ * of converge.follow(), the manager.  What these decide, they decide by calling
  * src/core; what they store and send is in its formats.
  *
  * Time is virtual and everything random comes from one seed, so a seed is a
@@ -524,10 +524,10 @@ typedef struct ReportJob
 } ReportJob;
 
 /* One side of a connection: what was passed on over it. */
-/* converge.hello(), pull(), follow(), stream() */
+/* converge.hello(), follow(), stream() */
 typedef enum Call
 {
-	CALL_HELLO, CALL_PULL, CALL_FOLLOW, CALL_STREAM
+	CALL_HELLO, CALL_FOLLOW, CALL_STREAM
 } Call;
 
 typedef struct Conn
@@ -653,7 +653,6 @@ typedef struct Config
 	int64		active;			/* how long clients and faults go on */
 	uint32		faults;
 	bool		joins;			/* a node joins by a snapshot */
-	bool		older_source;	/* through a node of 0.4.0 */
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
 	bool		passive;		/* some updates are passive */
@@ -666,7 +665,6 @@ typedef struct Config
 	int64		turn;			/* of the managers */
 	int			apply_pause;	/* mean time between two steps of apply */
 	bool		redundant;		/* every origin is asked of every peer, always */
-	uint32		older;			/* nodes that have no follow(), as bits */
 	bool		streams;		/* all have stream() */
 	int64		line_delay;		/* of a stream, one way, besides the latency of all messages */
 	int64		bandwidth;		/* of a stream in bytes a second, 0: unlimited */
@@ -683,7 +681,7 @@ typedef struct Config
 	uint32		rivals;			/* rows that exclude each other, as bits */
 	int			claims;			/* so many values for them */
 	int			lossy_node;		/* loses rows, and does not write; -1: none */
-	bool		bare_deletes;	/* it fetches no values for a delete, like 0.4.0 */
+	bool		bare_deletes;	/* it stores tombstones without values, such as 0.4.0 has left */
 	bool		witness;		/* there is one: WITNESS */
 	int			check_node;		/* has a CHECK that the others do not have; -1: none */
 } Config;
@@ -1035,7 +1033,6 @@ extern void connect_to_all(Node *node);
 extern Node *spare_node(void);
 
 /* ---- reads.c ---- */
-extern bool is_old(const Node *node);
 extern void own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes);
 extern CvgSlice with_echoes(CvgSlice horizon, const CvgStamp *echoes);
 extern void take_echoes(Node *node, int index, const CvgReport *report);
