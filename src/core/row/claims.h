@@ -31,8 +31,6 @@
  * and when a visible row with its value changes.  In other cases, all rows that want each
  * other's values, directly or indirectly, are decided together.
  *
- * 0.2.0 always goes by rank, and so do all nodes while one of them runs it.
- *
  * A visible row that fails a constraint on its own (one added NOT VALID) stays.
  *
  * Concurrency.  cvg_visible_decide() runs before a transaction that may have changed the result commits, under

@@ -37,8 +37,8 @@ extern List *cvg_peers_to_ask(void);
 extern CvgSlice cvg_table_question(uint8 what, CvgStamp stamp, List *relids);
 
 /*
- * Call a function on a peer, and return its answer.  The answer is empty if the peer is too old to
- * have the function, or if the call fails; in the latter case *error is set.
+ * Call a function on a peer, and return its answer.  The answer is empty if the peer lacks the
+ * function, or if the call fails; in the latter case *error is set.
  */
 extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
 								  ErrorData **error);

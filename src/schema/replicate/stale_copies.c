@@ -276,8 +276,8 @@ static bool
 ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 {
 	const CvgPeerSpec *peer = list_nth(((Comparison *) c)->peers, i);
-	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS,
-											 c->stamp, ((Comparison *) c)->relids);
+	CvgSlice	request = cvg_table_question(CVG_ASK_ROWS_NOW, c->stamp,
+											 ((Comparison *) c)->relids);
 	ErrorData  *error;
 	CvgReader	reader = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 
@@ -297,7 +297,7 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 	(void) cvg_get_u8(&reader);
 	for (int k = 0; k < c->ntables; k++)
 		answers[k] = cvg_get_slice(&reader, reader.len);
-	if (c->stamp != 0 && cvg_get_u8(&reader) != 0)
+	if (cvg_get_u8(&reader) != 0)
 		c->strategies = true;
 	return cvg_reader_ok(&reader);
 }
