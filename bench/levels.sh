@@ -20,8 +20,6 @@ q 1 postgres "SET ROLE app; SELECT converge.replicate('names', on_delete => 'del
 q 1 postgres "INSERT INTO t SELECT i, 0, repeat('x', 100) FROM generate_series(1, 10000) i"
 for n in 1 2 3; do q $n postgres "SELECT converge.wait_for_sync('1min')" >/dev/null; done
 
-# nodes tell one another what they run
-until_q 1 postgres "SELECT converge.all_run('0.3.0')" t 30
 q 1 postgres "SELECT converge.set_voters('{n1,n2,n3}')" >/dev/null
 q 1 postgres "SELECT converge.unique_everywhere('names_guarded_key')" >/dev/null
 

@@ -11,7 +11,8 @@
 # { node => [nodes it pulls from] }), dbname, conf (text for postgresql.conf of
 # every node), proxied (links go through proxy.pl, and cut, hang, heal, reset,
 # delay, truncate, garble work), one_server (all nodes are databases of one
-# server), installs ({ node => installation of PostgreSQL }), version (of the SQL objects).
+# server), installs ({ node => installation of PostgreSQL }), version (of the SQL objects,
+# which can only be the last release).
 #
 # The group is the README's: create_group() and join_group() with ddl => true, peers that log in
 # as "replicator", and a database of the ordinary role "application".  Statements for one node run
@@ -789,12 +790,11 @@ sub wait_for
 	return 1;
 }
 
-# Until the node has tried a peer that never answers.  Among nodes by hand that may be an old one.
+# Until the node has tried a peer that never answers.
 sub wait_unanswered
 {
 	my ($self, $peer) = @_;
-	return $self->wait_for("SELECT converge.all_run('0.3.0') FROM converge.stat_peers WHERE name = '$peer' AND errors > 0",
-		Converge::by_hand() ? 'f' : 't');
+	return $self->wait_for("SELECT errors > 0 FROM converge.stat_peers WHERE name = '$peer'");
 }
 
 # Like wait_for(), for what need not happen: false on a timeout.

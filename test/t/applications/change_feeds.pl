@@ -128,8 +128,6 @@ $a->fails_ok(
 	qr/invalid value for parameter/,
 	'channels are a list of names');
 $_->wait_ready for $a, $b, $c;
-ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), $_->name . ' knows that all can read it')
-  for $a, $b, $c;
 
 # A manager listens only once it has restarted with the setting.
 for my $node ($a, $b, $c)

@@ -26,7 +26,6 @@ my %minion = map { $_->name => Minion->new(Pg => Mojo::Pg->new(url($_))) } $g->n
 $minion{ $_->name }->stats for $g->nodes;
 $g->all('CREATE TABLE ran (task text); ALTER TABLE minion_workers SET LOGGED');
 $g->replicate('minion_jobs', 'minion_workers');
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $paris->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 
 my @workers = map {

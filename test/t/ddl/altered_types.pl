@@ -98,8 +98,6 @@ $g->all('ALTER SYSTEM RESET converge.tombstone_retention; SELECT pg_reload_conf(
 $g->all(
 	'CREATE TYPE place AS (street text); CREATE TABLE p (id int PRIMARY KEY, v place, vs place[])');
 $g->replicate('p');
-ok( $_->wait_for(q{SELECT converge.all_run('0.3.0')}),
-	'all members are known to be new enough, says ' . $_->name) for $a, $b;
 $a->sql('ALTER TYPE place ADD ATTRIBUTE city text; ALTER TYPE place ADD ATTRIBUTE zip text');
 $b->sql('ALTER TYPE place ADD ATTRIBUTE zip text; ALTER TYPE place ADD ATTRIBUTE city text');
 $a->sql(
@@ -198,8 +196,6 @@ my $session = $a->server->background_psql('postgres');
 $session->query_safe(q{SELECT converge.digest('e')});
 $g->set_peers('a', 'b');
 ok($a->wait_for(q{SELECT count(*) FROM converge.stat_peers}, 1), 'the silent member leaves');
-ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all are new again, says ' . $_->name)
-  for $a, $b;
 is($session->query(q{SELECT count(*) FROM converge.compare('e', 'b')}),
 	'0', 'a session from the time of the silent member describes types as the others do');
 $session->quit;

@@ -14,7 +14,6 @@ $g->all(
 	GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO app;
 	CREATE TABLE news (id int PRIMARY KEY); ALTER TABLE news OWNER TO app;
 	SELECT converge.replicate_schema('public', future => true)});
-$_->wait_for(q{SELECT converge.all_run('0.3.0')}) for $g->nodes;
 
 my $on = 'SET converge.replicate_ddl = on;';
 my $app = "$on SET ROLE app;";

@@ -54,7 +54,7 @@ $g->all(
 	CREATE TABLE top (id int PRIMARY KEY)'
 );
 $g->replicate('t', 'top');
-$_->wait_for(q{SELECT converge.all_run('0.2.0')}) for $g->nodes;
+$_->wait_for('SELECT count(*) FROM converge.hints', 2) for $g->nodes;
 
 # --- a column and what needs it -------------------------------------------------
 accept_ddl('tables', $g->nodes);
@@ -269,7 +269,6 @@ result_ok(
 	'adding a column that exists with another type fails');
 
 # --- the later command holds ----------------------------------------------------------
-$_->wait_for(q{SELECT converge.all_run('0.3.0')}) for $g->nodes;
 execute($a, 'ALTER TABLE t ADD q int, ADD old int, ADD o int DEFAULT 1');
 execute($a, q{CREATE FUNCTION shop.f(int) RETURNS text LANGUAGE sql AS 'SELECT $$first$$::text'});
 $g->converged_ok('three columns and a function', 'converge.commands');

@@ -16,7 +16,6 @@ $g->all(
 	GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO app;
 	SELECT converge.replicate_schema('shop', future => true)}
 );
-$_->wait_for(q{SELECT converge.all_run('0.2.0')}) for $g->nodes;
 
 # As the migrating role, in one transaction.
 sub migrate
@@ -152,11 +151,7 @@ $c->sql(
 );
 $c->set('converge.peers',
 	'a=host=' . $a->server->host . ' port=' . $a->server->port . ' dbname=postgres');
-# no command is sent before it is known what the new node runs
-$a->wait_for(
-	q{SELECT EXISTS (SELECT FROM converge.hints WHERE node_name = 'c')
-	AND converge.all_run('0.2.0')}
-);
+$a->wait_for(q{SELECT EXISTS (SELECT FROM converge.hints WHERE node_name = 'c')});
 migrate($a, q{ALTER TABLE stock ADD after text; UPDATE stock SET after = 'dump' WHERE id = 1});
 ok( $c->wait_for('SELECT after FROM shop.stock WHERE id = 1', 'dump'),
 	'a node from a dump runs the commands that come after the dump');

@@ -13,8 +13,7 @@ my ($a, $b, $c) = $g->nodes;
 $g->all(
 	q{CREATE ROLE app; CREATE ROLE reader; GRANT CREATE ON SCHEMA public TO app;
 	SELECT converge.replicate_schema('public', future => true)});
-ok($_->wait_for(q{SELECT converge.all_run('0.4.0') AND count(*) = 3 FROM converge.nodes}),
-	$_->name . ' knows all members')
+ok($_->wait_for(q{SELECT count(*) = 3 FROM converge.nodes}), $_->name . ' knows all members')
   for $g->nodes;
 
 my $app = 'SET converge.replicate_ddl = on; SET ROLE app;';

@@ -11,7 +11,6 @@ my $g = Converge->new_group(
 	exclude => 'all',
 	conf => "converge.default_state = 'outside'");
 my ($a, $b) = $g->nodes;
-$_->wait_for(q{SELECT converge.all_run('0.4.0')}, 't') for $g->nodes;
 
 sub key_ok
 {
@@ -160,7 +159,6 @@ like(
 	qr/is not the key.*converge.change_key/s,
 	'while a node is down, a key can be added, but is not taken');
 $b->server->start;
-$b->wait_for(q{SELECT converge.all_run('0.4.0')}, 't');
 $g->wait_converged;
 said($b, 'ALTER TABLE away ADD PRIMARY KEY (name)');
 key_ok('away', 'away_pkey outside', 'after the missing node is back');

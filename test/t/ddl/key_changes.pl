@@ -17,7 +17,6 @@ $g->all(
 	q{GRANT CREATE ON SCHEMA public TO app;
 	SELECT converge.replicate_schema('public', future => true)}
 );
-$_->wait_for(q{SELECT converge.all_run('0.4.0')}, 't') for $g->nodes;
 
 my $as_app = 'SET converge.replicate_ddl = on; SET ROLE app; SET client_min_messages = warning;';
 sub migrate { return $a->sql("$as_app $_[0]") }

@@ -11,7 +11,6 @@ my $g = Converge->new_group(
 	one_server => 1,
 	conf => "wal_level = logical\nmax_prepared_transactions = 1");
 my ($a, $b) = $g->nodes;
-$a->wait_for(q{SELECT converge.all_run('0.4.0')}, 't');
 
 # --- all obstacles at once ------------------------------------------------------------------------
 $a->sql(

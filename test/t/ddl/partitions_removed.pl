@@ -15,7 +15,6 @@ $g->all(
 	DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO app', current_database()); END $$;
 	GRANT CREATE ON SCHEMA public TO app;
 	SELECT converge.replicate_schema('public', future => true)});
-$_->wait_for(q{SELECT converge.all_run('0.4.0')}) for $g->nodes;
 
 sub migrate
 {

@@ -19,7 +19,6 @@ sub rows_ok
 }
 
 $g->all($make);
-$_->wait_for(q{SELECT converge.all_run('0.4.0')}) for $g->nodes;
 
 $g->pause;
 $a->sql(q{INSERT INTO token VALUES (1, 'old')});

@@ -10,7 +10,6 @@ my $g = Converge->new_group(
 	local_ddl => 1,
 	conf => "converge.accept_ddl = all\nconverge.default_state = outside\n");
 my ($a, $b) = $g->nodes;
-ok($_->wait_for(q{SELECT converge.all_run('0.4.0')}), $_->name . ' knows the other') for $a, $b;
 $g->all(
 	q{CREATE ROLE app; CREATE TABLE t (id int PRIMARY KEY, v text); ALTER TABLE t OWNER TO app;
 	SELECT converge.replicate_schema('public', future => true)});

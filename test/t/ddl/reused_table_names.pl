@@ -19,8 +19,6 @@ $g->all('CREATE TABLE ord (id int PRIMARY KEY, v text)');
 $g->replicate('ord');
 $a->sql("INSERT INTO ord VALUES (1, 'first')");
 $g->converged_ok('with the first table', 'ord');
-ok( $_->wait_for(q{SELECT converge.all_run('0.3.0')}),
-	'all members are known to be new enough, says ' . $_->name) for $a, $b;
 
 my $migration =
 	q{ALTER TABLE ord RENAME TO ord_old; CREATE TABLE ord (id int PRIMARY KEY, v text); }
@@ -67,8 +65,7 @@ $_->sql($migration) for $a, $b;
 $g->converged_ok('a table is filled before it gets the name of another', 'ord', 'ord_old', 'older');
 
 # --- a node that reads the logs from their beginning: it knows of the past by a dump, or has to ask
-# A member that has never answered may be old, but the numbers that tables have are told all the
-# same.
+# A member that has never answered does not keep the numbers of tables from being told.
 $a->set('converge.peers',
 	'b=' . $g->conninfo('a', 'b') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
 ok($a->wait_unanswered('absent'), 'nothing is known of one member');

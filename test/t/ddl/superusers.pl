@@ -40,7 +40,6 @@ my %consent =
   map { $_ => $said{$_} =~ /(ALTER DATABASE $_ SET converge.accept_superuser_ddl = on;)/ }
   qw(paris london);
 is(scalar(grep { defined } values %consent), 2, 'both calls print the command to consent');
-$_->wait_for(q{SELECT converge.all_run('0.5.0')}) for $g->nodes;
 
 # --- without consent ----------------------------------------------------------------------------
 like(

@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Release;
 use Test::More;
 
 my $g =
@@ -10,7 +11,9 @@ my $g =
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY)');
 $g->replicate('t');
-ok($a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 3000', 1),
+my $all_new = "SELECT converge.all_run('${\ Release::today() }')";
+my $number = sprintf '%d%03d%03d', split /\./, Release::today();
+ok($a->wait_for("SELECT count(*) FROM converge.member_versions WHERE release = $number", 1),
 	'a has saved what b runs');
 
 # The lock outlives the restart, and holds the manager up.
@@ -23,13 +26,9 @@ $a->fails_ok(
 	'57014',
 	qr/Still waiting for the pg_converge manager/,
 	'a node without its manager is not in sync');
-is($a->sql(q{SELECT converge.all_run('0.3.0')}), 't', 'what members run is as it was saved');
-is( $a->sql(
-		q{BEGIN; UPDATE converge.member_versions SET release = 2000;
-		SELECT converge.all_run('0.3.0'); ROLLBACK}
-	),
-	'f',
-	'a saved older release of a member is known without the manager');
+is($a->sql($all_new), 't', 'what members run is as it was saved');
+is( $a->sql("BEGIN; UPDATE converge.member_versions SET release = release - 1; $all_new; ROLLBACK"),
+	'f', 'a saved older release of a member is known without the manager');
 is($a->sql('INSERT INTO t VALUES (1) RETURNING id'), 1, 'a node without its manager takes writes');
 $a->sql("COMMIT PREPARED 'hold'");
 is($a->wait_synced, 't', 'the writes are sent when the manager goes on');

@@ -117,7 +117,6 @@ SKIP:
 	written_ok('through a pooler');
 	$a->sql("UPDATE t SET v = 'again'") for 1 .. 5;
 	$g->converged_ok('after more writes through the pooler', 't');
-	$a->wait_for("SELECT converge.all_run('0.3.0')");
 	$a->sql("SELECT converge.set_voters('{a,b}')");
 	is($a->sql("SELECT converge.lease('pooled', '9 min')"), 't', 'votes go through the pooler');
 	is($b->sql("SELECT converge.lease('pooled', '9 min')"),

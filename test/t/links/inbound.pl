@@ -56,7 +56,6 @@ is($office->sql("SELECT count(*) FROM converge.compare('t', 'branch')"),
 	1, 'the office compares a table with the branch');
 $branch->sql("SELECT converge.repair('t', 'office', keep => 'here')");
 $g->converged_ok('the office gets the row that the branch repairs', 't');
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $office->sql("SELECT converge.set_voters('{office,branch}')");
 is($office->sql("SELECT converge.lease('job', '1 min')"), 't', 'the branch votes');
 is($branch->sql("SELECT converge.lease('job', '1 min')"),

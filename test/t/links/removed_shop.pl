@@ -3,6 +3,7 @@ use strict;
 use warnings;
 use PostgreSQL::Test::Utils;
 use Shops;
+use Release;
 use Test::More;
 
 my %role = (bath => 'own', hull => 'shared', york => 'shared');
@@ -31,7 +32,7 @@ sub greet_as
 	my ($name, $id) = @_;
 	my $greeting = unpack 'H*', pack 'N (C/a)2 x17 (C/a)3', 1, $name, $id // "$name~2",
 	  ("\1\0") x 2,
-	  '1.0.0';
+	  Release::today();
 	return "SET ROLE own; SELECT converge.hello(decode('$greeting', 'hex'))";
 }
 

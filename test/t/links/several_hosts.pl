@@ -17,7 +17,6 @@ my ($a, $b, $c) = $g->nodes;
 my ($host, $port) = ($a->server->host, $a->server->port);
 $g->all('CREATE TABLE t (id int PRIMARY KEY)');
 $g->replicate('t');
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $a->sql("SELECT converge.set_voters('{a,b,c}')");
 
 # A server that hangs: the kernel accepts connections, and nobody answers.

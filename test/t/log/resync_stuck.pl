@@ -15,7 +15,6 @@ CREATE TABLE users (id int PRIMARY KEY, name text UNIQUE);
 SQL
 $g->replicate('purchase');
 $g->all("SELECT converge.replicate('users', on_delete => 'delete_wins')");
-$b->wait_for("SELECT converge.all_run('0.3.0')");
 $b->sql("SELECT converge.set_voters('{b}'); SELECT converge.unique_everywhere('users_name_key')");
 $b->sql(
 	"SELECT converge.set_strategy('purchase', 'sold', 'counter');

@@ -15,7 +15,7 @@ for my $node ($paris, $london)
 {
 	$node->sql($table);
 	$node->sql("SELECT converge.replicate('users', on_delete => 'delete_wins')");
-	$node->wait_for("SELECT converge.all_run('0.3.0')");
+	$node->wait_for('SELECT count(*) FROM converge.hints', 1);
 }
 $paris->sql(
 	"SELECT converge.set_voters('{paris,london}');

@@ -48,7 +48,6 @@ $paris->fails_ok(
 	'22023',
 	qr/list of voters must not be empty/,
 	'an empty list of voters is refused');
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $london->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 is($tokyo->sql('SELECT string_agg(v, \',\' ORDER BY v) FROM converge.voters() v'),
 	'london,paris,tokyo', 'who votes is known everywhere');

@@ -19,7 +19,6 @@ $g->all(
 	CREATE FUNCTION do_task(text) RETURNS void LANGUAGE sql AS $$ INSERT INTO ran VALUES ($1) $$'
 );
 $g->all($queue);
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $g->converged_ok('there is a queue', 'job');
 $paris->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 

@@ -13,7 +13,6 @@ $g->all(
 	name text UNIQUE, guest bool)'
 );
 $_->sql("SELECT converge.replicate('users', on_delete => 'delete_wins')") for $g->nodes;
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $paris->sql(
 	"SELECT converge.set_voters('{paris,london,tokyo}');
 	SELECT converge.unique_everywhere('users_name_key')"

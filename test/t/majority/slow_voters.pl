@@ -14,7 +14,6 @@ my $g = Converge->new_group(
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, u int UNIQUE)');
 $g->all("SELECT converge.replicate('t', on_delete => 'delete_wins')");
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $b->sql("SELECT converge.set_voters('{a,b,c}'); SELECT converge.unique_everywhere('t_u_key')");
 
 sub delay { my ($ms) = @_; $g->fault('delay', 'a', $_, $ms) for qw(b c) }

@@ -93,7 +93,6 @@ $paris->fails_ok(
 	'42501',
 	qr/must be owner/,
 	'an index of somebody else is refused');
-$_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $paris->fails_ok(
 	"SELECT converge.unique_everywhere('users_name')",
 	'55000',

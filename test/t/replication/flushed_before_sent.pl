@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Release;
 use Test::More;
 
 plan skip_all => 'does not apply: manually configured nodes do not replicate DDL'
@@ -56,7 +57,7 @@ sub flushes_ok
 my $no_clock = "\2\1\0";
 my $seq = $origin->sql('SELECT max(seq) FROM converge.log');
 my $at_seq = pack 'C/a', "\1\1\1a" . varint($seq);
-my $greeting = pack 'N (C/a)2 x17 a3 a3 C/a', 1, 'c', 'c', $no_clock, $no_clock, '1.0.0';
+my $greeting = pack 'N (C/a)2 x17 a3 a3 C/a', 1, 'c', 'c', $no_clock, $no_clock, Release::today();
 
 # A command is applied in a transaction of its own.  The receiver lingers before it, and again after
 # it, so that it cannot acknowledge anything.

@@ -66,7 +66,6 @@ $g->all('CREATE TABLE w (id int PRIMARY KEY, v text, n converge.pncounter DEFAUL
 $g->replicate('w');
 $a->sql('INSERT INTO w SELECT i, 1, 10 FROM generate_series(1, 3) i');
 $g->converged_ok('a table of which', 'w');
-ok($b->wait_for(q{SELECT converge.all_run('0.2.0')}), 'all can be told');
 my $again = 'ALTER TABLE w DROP n; ALTER TABLE w ADD n converge.pncounter DEFAULT 0';
 $a->pause('b');				# it does not hear of it
 $b->sql("$again; SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM w WHERE id < 3");

@@ -155,7 +155,6 @@ $g->all('SET ROLE mallory; DROP TABLE m.numbered');
 # A guarded index is looked at by voters, after commands of others, and for quarantined rows.
 $g->all(q{SET ROLE mallory; CREATE DOMAIN m.number int CHECK (m.same(VALUE, 'domain') > 0); CREATE TABLE m.guarded (id int PRIMARY KEY, v m.number);
 	CREATE UNIQUE INDEX once ON m.guarded ((v + m.low('guarded'))); RESET ROLE; SELECT converge.replicate('m.guarded', on_delete => 'delete_wins')});
-ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}, 't'), 'all run this release') for $g->nodes;
 $a->sql("SELECT converge.set_voters('{a,b}')");
 only_owner_ok('unique_everywhere()', sub { $a->sql("SELECT converge.unique_everywhere('m.once')") });
 only_owner_ok('a command of another user', sub { $b->sql('CREATE TABLE elsewhere (); DROP TABLE elsewhere') });

@@ -75,7 +75,6 @@ is( $a->sql(
 	),
 	't',
 	'the second owner of a key is in another datacenter');
-ok($a->wait_for(q{SELECT converge.all_run('0.2.0')}, 't'), 'all run this release');
 $a->sql("SELECT converge.set_copies('cart', 1)");
 ok($_->wait_for('SELECT copies FROM converge.placement', '1'),
 	$_->name . ' knows how many copies there are')

@@ -34,7 +34,6 @@ $g->all(
 		FROM converge.store_get(\'cart\', key, level) s $$');
 $g->replicate('cart');
 my $a = $g->node('a');
-$a->wait_for(q{SELECT converge.all_run('0.2.0')}, 't');
 $a->sql("SELECT converge.set_copies('cart', 3)");
 $_->wait_for('SELECT copies FROM converge.placement', '3') for $g->nodes;
 my @keys = qw(ann bob eve);

@@ -40,7 +40,6 @@ ok( $paris->wait_for(
 
 my $report = $paris->sql('SELECT converge.report()');
 unlike($report, qr/Key owners/, 'the report has no ring where all nodes answer for all keys');
-$paris->wait_for(q{SELECT converge.all_run('0.2.0')});
 $g->all('CREATE TABLE "Carts & <co>" (key text PRIMARY KEY, value converge.mvreg)');
 $g->replicate('"Carts & <co>"');
 $paris->sql(q{SELECT converge.set_copies('"Carts & <co>"', 1)});
