@@ -326,7 +326,8 @@ run_settings()
 }
 
 # The last release's own tests on today's library: regress, isolation, the short TAP files, those of
-# its gate and of the manual, and all that it has added.  TESTS chooses any of its TAP files instead.
+# its gate and of the manual, and all that it has added, except those of test/released/left_out.txt.
+# TESTS chooses any of its TAP files instead.
 # They read the current version from the control file, and the released ones from sql/released/.
 run_released()
 (
@@ -356,6 +357,7 @@ run_released()
 		TESTS+=" $(sed -n 's,^gate \(.*\),test/t/\1.pl,p' test/tiers)"
 		# those of the harness never load the library
 		TESTS=$(xargs -n 1 <<<"$TESTS" | grep -v ^test/t/harness/)
+		TESTS=$(grep -vxFf <(sed '/^#/d; s,.*,test/t/&.pl,' "$today/test/released/left_out.txt") <<<"$TESTS")
 		if [ -n "${CVG_GATE_RUNS_LONG:-}" ]; then
 			repeated=$(bash "$CVG_ROOT/test/released/repeated.sh" "${CVG_RELEASES[$release]}") || exit 1
 			say "# left out: $(grep -cxF "$repeated" <(sort -u <<<"$TESTS")) TAP files that the part \"long\" runs unchanged"
