@@ -18,6 +18,7 @@
 # SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
 # REWRITE=1 has manual/tour and manual/tutorial write the real output of their commands into the page.
+# DUMP=1 has upgrade/direct_* write the dumps of their releases (tools/dump_release.sh).
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
 # behind (test/perl/Pace.pm).
 # MINUTES=n is how long torture lasts, or each target of fuzz; SEED=n what torture
@@ -292,6 +293,7 @@ run_tap()
 	wait $installing && [ $rc = 0 ] || return 1
 	# the tests have run on a copy of the tree
 	[ -z "${REWRITE:-}" ] || cp docs/start/{tour,tutorial}.md "$CVG_ROOT/docs/start/"
+	[ -z "${DUMP:-}" ] || cp test/dumps/*.sql "$CVG_ROOT/test/dumps/"
 }
 
 run_isolation()

@@ -308,6 +308,12 @@ cvg_releases()
 	printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V
 }
 
+# cvg_upgrade_test KIND RELEASE: the name of a release's TAP file, such as direct_1_1 or from_2_0_1.
+cvg_upgrade_test()
+{
+	say "$1_${2%.0}" | tr . _
+}
+
 # cvg_git ARGUMENT...: git in the tree, whoever owns it.
 cvg_git()
 {

@@ -268,10 +268,10 @@ my @mutants = (
 		'conflicts/merge_laws' ],
 	[ 'lost-path-unreported', 'a path that a merge has overwritten is not recorded',
 		'src/storage/merge/lost_writes.c', 'if (leaf->empty || !is_unseen(written, other) ||',
-		'if (true || !is_unseen(written, other) ||', 'upgrade/merges_before_update' ],
+		'if (true || !is_unseen(written, other) ||', 'upgrade/unsent_cells_of_0_8' ],
 	[ 'set-always-sorted', 'a set is sorted although one side has added nothing',
 		'src/replication/apply/apply_merge.c', 'if (w->sides[i] == CVG_SIDE_DOCUMENT)',
-		'if (w->sides[i] == CVG_SIDE_DOCUMENT && false)', 'upgrade/merges_before_update' ],
+		'if (w->sides[i] == CVG_SIDE_DOCUMENT && false)', 'upgrade/unsent_cells_of_0_8' ],
 
 	[ 'hidden-leaf-shown', 'jsonb_merge: what is within an object stays when the object was replaced by a value', 'src/core/row/old_leaves.c',
 		'return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;', 'return chosen;', 'test_leaves' ],

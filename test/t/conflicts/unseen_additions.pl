@@ -1,11 +1,11 @@
-# What a node adds to a merging column stays unless somebody has seen it, once all nodes have the
-# rules for that.  test/unit/test_sessions.c has many more cases.
+# What a node adds to a merging column stays unless somebody has seen it.
+# test/unit/test_sessions.c has many more cases.
 use strict;
 use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1, version => '0.9.0');
+my $g = Converge->new_group(names => [qw(a b)], one_server => 1, by_hand => 1);
 my ($p, $q) = $g->nodes;
 $g->all(<<'SQL');
 CREATE TABLE t (id int PRIMARY KEY, s converge.merged_set DEFAULT '{ads,news}',
@@ -32,21 +32,9 @@ sub merged
 	return $p->sql("SELECT s, j, l, replace(x, E'\\n', '/') FROM t WHERE id = $id");
 }
 
-$p->sql('ALTER EXTENSION pg_converge UPDATE');
-is( merged(1),
-	'{ads,news}|{}|{72,71,75}|York/Visits/Dose: 520/',
-	'while a node has 0.9.0, the rules of that release apply');
-
-$q->sql('ALTER EXTENSION pg_converge UPDATE');
-for my $node ($g->nodes)
-{
-	ok($node->happens('SELECT count(DISTINCT version) FROM converge.nodes', '1'),
-		$node->name . ' hears of the update');
-	$node->sql('SELECT converge.acknowledge()');
-}
 is( merged(2),
 	'{news}|{"p": {"b": 2}}|{72,71,70,75}|York, UK/Visits/Dose: 5/Dose: 20/',
-	'after the update, all additions stay, and an equal insert undoes nothing');
+	'all additions stay, and an equal insert undoes nothing');
 for my $node ($g->nodes)
 {
 	is( $node->sql(
@@ -60,7 +48,7 @@ my $check = $p->sql('SELECT c FROM converge.check() c');
 like($check, qr/need a review: 1 row with edits that may not/, 'check() asks for a review');
 unlike($check, qr/lost data|what was lost/, 'check() does not say that data was lost');
 
-# A new node has not stated its release yet.  A text that has used the new rules goes on with them.
+# A new node has not stated its release yet.  A text goes on with the same rules.
 for my $node ($g->nodes)
 {
 	$node->sql(q{SELECT converge.add_peer('c', 'inbound user=replicator')});

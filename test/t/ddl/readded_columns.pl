@@ -6,8 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils qw(command_ok);
 use Test::More;
 
-our $release;    # of the SQL objects, if they are old ones
-my $g = Converge->new_group(ddl => 0, exclude => 'all', version => $release, names => [qw(a b)]);
+my $g = Converge->new_group(ddl => 0, exclude => 'all', names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
 my @tables = qw(t u);
 
@@ -22,8 +21,6 @@ $g->all(
 $g->replicate(@tables);
 $a->sql("INSERT INTO $_ SELECT i, 'first', 1 FROM generate_series(1, 6) i") for @tables;
 $g->converged_ok('before the migration', @tables);
-ok( $_->wait_for("SELECT converge.all_run('" . ($release // '0.3.0') . "')"),
-	'all members are known to be new enough, says ' . $_->name) for $a, $b;
 
 my $migration =
   q{ALTER TABLE t DROP c; ALTER TABLE t ADD c text DEFAULT 'new'; ALTER TABLE u DROP c, ADD c text};
@@ -35,9 +32,7 @@ ok( $a->wait_for('SELECT count(*) FROM u WHERE id = 7', '1'),
 $a->sql("UPDATE $_ SET c = 'a' WHERE id = 2; INSERT INTO $_ (id, c) VALUES (8, 'a')") for @tables;
 ok( $b->wait_for(
 		'SELECT last_error FROM converge.stat_peers',
-		$release
-		? qr/column "c" of table "t" was dropped and added again on the origin node/
-		: qr/column "c" of table "public.t" is a different column on the origin node/),
+		qr/column "c" of table "public.t" is a different column on the origin node/),
 	'values of the new column wait for it');
 $b->sql($migration);
 $b->sql("UPDATE $_ SET c = 'b' WHERE id = 3") for @tables;
@@ -55,8 +50,7 @@ for my $n ($a, $b)
 
 # --- a column that takes the name of a renamed one is not an old one again -------------------
 $g->all('ALTER TABLE t RENAME v TO w; ALTER TABLE t ADD v int');
-is($a->sql("SELECT count(*) FROM converge.commands WHERE command LIKE '%another column: v %'"),
-	'0', 'a renamed column lives on');
+is($a->sql('SELECT count(w), count(v) FROM t'), '6|0', 'a renamed column lives on');
 
 # --- the default of such a column runs as the table's owner ------------------------------------
 $g->all(
@@ -72,13 +66,6 @@ $g->all(
 );
 $a->sql('INSERT INTO owned (id, c) VALUES (1, 1)');
 $g->converged_ok('a default that only the owner can compute', 'owned');
-
-# The rest is about columns that have numbers.
-if ($release)
-{
-	done_testing();
-	exit;
-}
 
 # --- rows that a restored table is replicated with are of its present columns ---------------------
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/t';

@@ -5,8 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-our $release;    # of the SQL objects, if they are old ones
-my $g = Converge->new_group(ddl => 0, exclude => 'all', version => $release, names => [qw(a b c)]);
+my $g = Converge->new_group(ddl => 0, exclude => 'all', names => [qw(a b c)]);
 my ($a, $b, $c) = $g->nodes;
 my $columns =
 	"n converge.pncounter DEFAULT 0, s converge.gset DEFAULT '{}', m converge.orset DEFAULT '{}', "
@@ -17,8 +16,6 @@ $g->replicate('t');
 $a->sql("SELECT converge.set_strategy('t', 'k', 'counter')");
 $a->sql("INSERT INTO t SELECT i, i, 0, 10, '{old}', '{old}', 10 FROM generate_series(1, 9) i");
 $g->converged_ok('before the migration', 't');
-ok( $_->wait_for(q{SELECT converge.all_run('0.2.0')}),
-	'all members are known to be new enough, says ' . $_->name) for $g->nodes;
 
 # --- a deleted row, and a quarantined one ------------------------------------------------
 $a->sql('DELETE FROM t WHERE id = 9');
@@ -184,11 +181,6 @@ $a->server->command_ok([ 'pg_dump', '--schema-only', '-t', 'met', '-f', $dump, '
 $c->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, '-d', $c->connstr ],
 	'the third node loads the dump');
 $c->sql((split /; /, $define)[1]);
-$c->fails_ok(
-	"SELECT converge.join('b')",
-	'55000',
-	qr/column "n" of table "met" was dropped and added again on this node, but not on peer "b"/,
-	'a node that has not been migrated has other rows') if $release;
 is($c->sql("SELECT converge.join('a')"), 't', 'the third node joins a node that has been migrated');
 $b->sql("UPDATE $_ SET n = n + 5, v = 'b' WHERE id = 1; INSERT INTO $_ VALUES (3, 5, 'b')")
   for @met;
@@ -224,10 +216,7 @@ $c->sql("SELECT converge.join('b', false)");
 ok( $c->wait_for('SELECT n::bigint, v FROM turn', '10|old'),
 	'a node joins one that has not been migrated');
 $b->resume('a');
-my $waits =
-  $release
-  ? qr/column "n" of table "turn" was dropped and added again/
-  : qr/column "n" of table "public.turn" is a different column on the origin node/;
+my $waits = qr/column "n" of table "public.turn" is a different column on the origin node/;
 ok($_->wait_for('SELECT last_error FROM converge.stat_peers', $waits),
 	'the migration is still awaited from ' . $_->name)
   for $b, $c;

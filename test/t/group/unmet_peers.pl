@@ -21,19 +21,18 @@ my $PROBLEMS = q{SELECT string_agg(DISTINCT code, ' ') FROM converge.diagnostics
 # Runs the script that sets a node up, and returns its messages.
 sub set_up
 {
-	my ($node, $rows, $version) = @_;
+	my ($node, $rows) = @_;
 	my $offset = $node == $paris ? 1 : 2;
 	$node->as_owner->sql(
 		qq{CREATE TABLE person (id int PRIMARY KEY, "Name" text); CREATE TABLE payment (amount int);
 		CREATE TABLE page (id int PRIMARY KEY, j jsonb, at timestamptz, note text);
 		CREATE TABLE color (name text PRIMARY KEY);
 		CREATE TABLE sale (id serial PRIMARY KEY, item text); $rows});
-	$node->sql('CREATE EXTENSION pg_converge' . ($version ? " VERSION '$version'" : ''));
+	$node->sql('CREATE EXTENSION pg_converge');
 	$node->sql("SELECT converge.grant_peer('replicator'), converge.own_sequences($offset, 16)");
-	my $counter = $version ? 'bigint' : 'converge.counter';
 	$node->as_owner->sql(
 		qq{CREATE TABLE hits (id int PRIMARY KEY, p converge.pncounter, g converge.gcounter,
-			c $counter, tags converge.orset);
+			c converge.counter, tags converge.orset);
 		INSERT INTO hits SELECT id, 10, 10, 10 FROM page});
 	return ($node->try(q{SELECT converge.replicate_schema('public')}))[2];
 }
@@ -161,15 +160,5 @@ ok( $_->happens(
 		"SELECT ($PEOPLE), ($SALES), (SELECT count(*) FROM color), sum(amount) FROM payment",
 		'Anne,Cy|new|0|30'),
 	'after a resync, the printed statements undo the copy in ' . $_->name) for $paris, $london;
-
-# --- before ALTER EXTENSION UPDATE ----------------------------------------------------------------
-
-$servers->create_database($_) for @both;
-set_up($paris, $ROWS);
-my @steps = set_up($london, q{INSERT INTO person VALUES (1, 'Old')}, '0.7.0') =~
-  /HINT: .*(ALTER EXTENSION pg_converge UPDATE).*(SELECT converge\.replicate_from.*;)/;
-is(scalar @steps, 2, 'with old SQL objects, the hint for different rows begins with their update');
-$london->sql($_) for @steps, q{SELECT converge.replicate_schema('public')};
-ok($london->happens($PEOPLE, 'Ann,Bob,Cy'), 'its steps bring the rows of the peer');
 
 done_testing();

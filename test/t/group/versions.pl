@@ -1,18 +1,19 @@
-# Who runs which version: it reaches nodes that are not connected, and whoever is
-# not known to run it counts as old.
+# Who runs which version: it reaches nodes that are not connected, and outlasts a restart.
 use strict;
 use warnings;
 use Converge;
+use Release;
 use Test::More;
 
+my ($last, $today) = ((Release::all())[-1], Release::today());
+my $all_new = "SELECT converge.all_run('$today')";
 my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, topology => 'none');
 my ($a, $b, $c) = $g->nodes;
 
 $c->sql('DROP EXTENSION pg_converge CASCADE');
-$c->sql(q{CREATE EXTENSION pg_converge VERSION '0.1.0'});
+$c->sql("CREATE EXTENSION pg_converge VERSION '$last'");
 $c->wait_ready;
-is($a->sql(q{SELECT converge.all_run('0.2.0')}),
-	't', 'all_run() of a single node asks only that node');
+is($a->sql($all_new), 't', 'all_run() of a single node asks only that node');
 $g->set_peers('a', 'b');
 $g->set_peers('b', 'a', 'c');
 $g->set_peers('c', 'b');
@@ -20,17 +21,10 @@ $g->set_peers('c', 'b');
 ok( $a->wait_for(
 		'SELECT string_agg(node_name, $$ $$ ORDER BY node_name) FROM converge.hints', 'b c'),
 	'all have heard of one another');
-ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'all nodes run at least version 0.0.0');
-is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one node has objects of an older version');
-my $too_early = qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0/;
-$a->fails_ok(
-	q{SET converge.accept_superuser_ddl = on; SELECT converge.execute_ddl('CREATE TABLE t ()')},
-	'55000',
-	qr/$too_early.*Node "c" runs an older release/s,
-	'nothing may be sent that the older node cannot read');
+ok($a->wait_for("SELECT converge.all_run('$last')"), 'all nodes run at least the last release');
+ok($a->happens($all_new, 'f'), 'one node has objects of an older version');
 $c->sql('ALTER EXTENSION pg_converge UPDATE');
-ok( $_->wait_for(q{SELECT converge.all_run('0.2.0')}),
-	'after the update all run this version, says ' . $_->name) for $g->nodes;
+ok($_->wait_for($all_new), 'after the update all run this version, says ' . $_->name) for $g->nodes;
 is($a->sql(q{SELECT converge.all_run('99.0.0')}), 'f', 'all_run() is false for a later version');
 
 $c->set('converge.accept_ddl', 'all');
@@ -41,17 +35,17 @@ $a->sql(
 ok($c->wait_for('SELECT count(*) FROM converge.command_results', '1'),
 	'a command reaches the updated node');
 
-$a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 2000', '2');
+my $number = sprintf '%d%03d%03d', split /\./, $today;
+$a->wait_for("SELECT count(*) FROM converge.member_versions WHERE release = $number", '2');
 $b->server->stop;
 $a->server->restart;
-ok($a->wait_for(q{SELECT converge.all_run('0.2.0')}),
-	'what others run is known after a restart, while they are away');
+ok($a->wait_for($all_new), 'what others run is known after a restart, while they are away');
 $b->server->start;
 
 # --- in a group with an id, a newcomer takes nobody back to older forms ---------------------------
 SKIP:
 {
-	skip 'does not apply: groups by hand have no id', 3 if Converge::by_hand();
+	skip 'does not apply: groups by hand have no id', 2 if Converge::by_hand();
 	my $group = Converge->new_group(names => [qw(p q)]);
 	my ($p, $q) = $group->nodes;
 	$group->all(
@@ -62,8 +56,6 @@ SKIP:
 		$p->server->host);
 	$p->wait_for(
 		"SELECT count(*) FROM converge.stat_peers WHERE name = 'later' AND state = 'failed'", '1');
-	is($p->sql("SELECT converge.all_run('0.5.0')"),
-		't', 'a peer that is not up yet counts as up to date');
 	$p->sql("INSERT INTO t VALUES (1, 'first', 'second'); UPDATE t SET v = 'third'");
 	$group->converged_ok('a column is added beside a peer that is not up yet', 't');
 	is($q->sql('TABLE t'), '1|first|third', 'the newcomer has the value of the new column');
@@ -92,7 +84,7 @@ $a->fails_ok(
 	'a damaged list of versions is refused');
 
 # --- the functions of the last release, between the restart and the update ------------------------
-my $before = Converge->new_group(names => [qw(x y)], by_hand => 1, version => '0.2.0');
+my $before = Converge->new_group(names => [qw(x y)], by_hand => 1, version => $last);
 my ($x, $y) = $before->nodes;
 $before->all(
 	'CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more;

@@ -1,5 +1,4 @@
-# A node fails over with the marks of sequences that 0.5.0 wrote, before, while and after the group
-# is updated.  And no node of 0.5.0 gets into a group that has a range of sequence offsets.
+# A node fails over with the marks of sequences that 0.5.0 wrote, at and after the upgrade.
 use strict;
 use warnings;
 use File::Path qw(rmtree);
@@ -10,7 +9,7 @@ use Test::More;
 
 my $built = Converge::built_release('0.5.0');
 my $g = bless { names => [], nodes => {} }, 'Group';
-for my $name (qw(paris london rome))
+for my $name (qw(paris london))
 {
 	$g->{server} = Converge::new_server(
 		$name,
@@ -20,22 +19,12 @@ for my $name (qw(paris london rome))
 	$g->server->safe_psql('postgres', 'CREATE ROLE replicator LOGIN');
 	$g->database($name);
 }
-my ($paris, $london, $rome) = map { $g->node($_) } qw(paris london rome);
+my ($paris, $london) = map { $g->node($_) } qw(paris london);
 my $server = $london->server;
 
 sub sync { $_->wait_synced for $g->nodes; return }
 
-sub update
-{
-	my ($node) = @_;
-	$node->server->stop;
-	Release::update($node);
-	$node->start;
-	$node->wait_ready;
-	return $node->sql('ALTER EXTENSION pg_converge UPDATE');
-}
-
-# London goes back to a backup, as a standby that is promoted.
+# London goes back to a backup, as a standby that is promoted, and updates its SQL objects.
 sub fail_over
 {
 	my ($backup) = @_;
@@ -45,7 +34,8 @@ sub fail_over
 	chmod 0700, $server->data_dir;
 	$server->set_standby_mode;
 	$server->start;
-	return $server->promote;
+	$server->promote;
+	return $london->sql('ALTER EXTENSION pg_converge UPDATE');
 }
 
 # Draws from all sequences in london, and returns those that have repeated a value.  No row has the
@@ -84,31 +74,23 @@ work(5000);
 sync();
 $server->stop;
 Release::update($london);
+Release::upgrade($paris);
 fail_over('of_0_5');
 sync();
 is(work(5000), '', 'a failover to the new library skips what a mark of 0.5.0 covers');
 
-# --- the other node still runs 0.5.0 ---
-$london->sql('ALTER EXTENSION pg_converge UPDATE');
-$london->fails_ok(
-	q{SELECT converge.set_id_share_range('1-8')},
-	'55000',
-	qr/until all nodes run pg_converge 0.6.0/,
-	'a range of offsets is refused beside 0.5.0');
+# --- all are updated ---
 sync();
-$server->backup('mixed');
+$server->backup('alone');
 work(9000);
 sync();
 $paris->server->stop;
-fail_over('mixed');
-is(work(9000), '', 'a failover in a group of both releases repeats no id, without a peer');
+fail_over('alone');
+is(work(9000), '', 'a failover without a peer repeats no id');
 $paris->start;
 sync();
-
-# --- all are updated ---
 $london->sql(q{SELECT nextval('invoice')});
-update($paris);
-ok($paris->wait_for($kinds, qr/reserved/), 'marks are written anew when the last node is updated');
+ok($paris->wait_for($kinds, qr/reserved/), 'marks are written anew after the update');
 my $before = $london->sql(q{SELECT nextval('invoice')});
 sync();
 $server->backup('updated');
@@ -124,15 +106,5 @@ is(work(500), '', 'a backup of 0.5.0 in an updated group repeats no id');
 sync();
 is($paris->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'reused'}),
 	'', 'check() has no complaint');
-
-# --- a range of sequence offsets ---
-$london->sql('ALTER EXTENSION pg_converge UPDATE');
-$_->wait_for(q{SELECT converge.all_run('0.6.0')}) for $g->nodes;
-$_->sql(q{SELECT converge.set_id_share_range('9-16')}) for $g->nodes;
-$rome->fails_ok(
-	$g->join_call('rome', 'paris'),
-	'0A000',
-	qr/needs pg_converge 0.6.0 or later.*limited to sequence offsets 9-16/s,
-	'a node of 0.5.0 cannot join a group with a range');
 
 done_testing();

@@ -1,4 +1,4 @@
-# A group of 0.4.0 without replicated DDL is updated node by node, and its sequences need no call.
+# A group of 0.4.0 without replicated DDL is upgraded, and its sequences need no call.
 use strict;
 use warnings;
 use Group;
@@ -17,15 +17,6 @@ for my $name (qw(paris london))
 }
 my ($paris, $london) = map { $g->node($_) } qw(paris london);
 
-sub new_library
-{
-	my ($node) = @_;
-	$node->server->stop;
-	Release::update($node);
-	$node->start;
-	return $node->wait_ready;
-}
-
 sub draw
 {
 	my ($name) = @_;
@@ -41,31 +32,30 @@ $g->join('london', 'paris');
 $london->sql(
 	"SELECT setval('invoice', 90000000), setval('pooled', 8001); SELECT nextval('invoice')");
 
-new_library($paris);
-is( $paris->sql(
-		"SELECT setval('orders_id_seq', 100); INSERT INTO orders DEFAULT VALUES RETURNING id"),
-	"100\n113",
-	'setval() works with the old SQL objects');
-my $session = $paris->server->background_psql('paris');
-$session->query_safe("PREPARE p AS SELECT nextval('pooled'::text); EXECUTE p");
-$paris->sql('ALTER EXTENSION pg_converge UPDATE');
-is($session->query_safe('EXECUTE p'), '801', 'a prepared statement follows the update');
-$session->quit;
 my $table = 'CREATE TABLE tens (id int GENERATED ALWAYS AS IDENTITY (INCREMENT 10) PRIMARY KEY)';
 like(
 	($_->try($table))[2],
-	qr/increment of sequence public.tens_id_seq changes from 10 to 16/,
-	$_->name . ' divides as 0.4.0 does') for $g->nodes;
-$g->all('INSERT INTO orders DEFAULT VALUES; INSERT INTO tens DEFAULT VALUES');
-$g->converged_ok('the releases work together', qw(orders tens));
+	qr/increment of .*tens_id_seq.* 10 to 16/,
+	'0.4.0 changes an increment on ' . $_->name) for $g->nodes;
+my $insert = 'INSERT INTO orders DEFAULT VALUES; INSERT INTO tens DEFAULT VALUES';
+$g->all($insert);
 
-new_library($london);
-$london->sql('ALTER EXTENSION pg_converge UPDATE');
+Release::install($g->nodes);
+my $session = $paris->server->background_psql('paris');
+$session->query_safe("PREPARE p AS SELECT nextval('pooled'::text)");
+$_->sql('ALTER EXTENSION pg_converge UPDATE') for $g->nodes;
+$_->wait_ready for $g->nodes;
+$g->all($insert);
+$g->converged_ok('after the upgrade', qw(orders tens));
+is($london->sql('SELECT count(*) FROM orders; SELECT count(*) FROM tens'),
+	"4\n4", 'no id is given out twice');
 ok( $paris->wait_for(
 		q{SELECT count(*) > 0 FROM converge.sequence_marks WHERE share = 2 AND sequence ~ 'invoice'}
 	),
 	'positions travel without a write');
-is(draw('pooled'), '8801 8051', 'blocks go on after those of all nodes');
+is($session->query_safe('EXECUTE p'), '8801', 'a prepared statement follows the update');
+$session->quit;
+is(draw('pooled'), '9601 8051', 'blocks go on after those of all nodes');
 is($london->sql("SELECT max(start_value) FROM pg_sequences"), '1', 'definitions are equal again');
 
 $paris->sql("CREATE SEQUENCE later; SELECT setval('later', 1000)");

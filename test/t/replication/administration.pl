@@ -1,6 +1,6 @@
 # What administrators do to every table of a database, they do to those of the
 # extension: REINDEX CONCURRENTLY, VACUUM FULL, an index of their own, a newer
-# release's columns.  Nothing gets lost by it, and what 0.1.0 lost is found.
+# release's columns.  Nothing gets lost by it.
 use strict;
 use warnings;
 use Converge;
@@ -162,54 +162,6 @@ $a->sql(
 );
 ok($a->wait_for('SELECT count(*) <= 100 FROM converge.conflict_log'),
 	'a burst of conflicts is trimmed at once');
-
-# --- a database that 0.1.0 has left damaged -------------------------------------------------------
-my $server = $a->server;
-$server->safe_psql('postgres', 'CREATE DATABASE old');
-$server->safe_psql('postgres', "ALTER DATABASE old SET converge.node_name = 'old'");
-my $old_node = Converge::Node->new('old', $server, 'old');
-$old_node->sql("CREATE EXTENSION pg_converge VERSION '0.1.0'");
-$old_node->wait_ready;
-$old_node->sql(
-	"CREATE TABLE t (id int PRIMARY KEY, v text); SET converge.default_state = 'column';
-	SELECT converge.replicate('t')"
-);
-$old_node->sql(
-	"DO \$\$ BEGIN FOR i IN 1..400 LOOP INSERT INTO t VALUES (i, repeat('x', 100));
-		COMMIT; END LOOP; END \$\$"
-);
-
-sub ready
-{
-	return "SET allow_system_table_mods = on; UPDATE pg_index SET indisready = $_[0] "
-	  . "WHERE indexrelid = 'converge.tombstones_key_idx'::regclass";
-}
-$old_node->sql(ready('false'));
-$old_node->sql('DELETE FROM t WHERE id <= 50');
-$old_node->sql(ready('true'));
-$old_node->sql('DELETE FROM t WHERE id BETWEEN 51 AND 60');
-isnt((counts($old_node, 'converge.tombstones', 'relid > 0'))[1], 60, 'an index lacks entries');
-my ($entries, $seq) = split /\|/, $old_node->sql('SELECT count(*), max(seq) FROM converge.own_0');
-$old_node->sql(
-	'CREATE TABLE kept AS SELECT * FROM converge.own_0; TRUNCATE converge.own_0;
-	INSERT INTO converge.own_0 SELECT * FROM kept WHERE seq > 200 ORDER BY seq;
-	INSERT INTO converge.own_0 SELECT * FROM kept WHERE seq <= 200 ORDER BY seq');
-$server->restart;
-$old_node->wait_ready;
-is($old_node->sql('SELECT last_seq FROM converge.node_info()'),
-	$seq, 'the last number is found in a log that is out of order');
-$old_node->sql('ALTER EXTENSION pg_converge UPDATE');
-is(join('|', counts($old_node, 'converge.tombstones', 'relid > 0')),
-	'60|60', 'the update makes the index whole');
-is( $old_node->sql(
-		'SELECT count(*), max(seq), count(*) FILTER (WHERE part = 0) FROM converge.log_0'),
-	"$entries|$seq|$entries",
-	'the update moves the entries to where they have an index');
-$server->restart;
-$old_node->wait_ready;
-is($old_node->sql('SELECT last_seq FROM converge.node_info()'), $seq,
-	'the moved entries are found');
-$server->safe_psql('postgres', 'DROP DATABASE old');
 
 # --- a library older than the tables: columns that it does not know -------------------------------
 for my $table (

@@ -1,4 +1,4 @@
-# Shards of 0.6.0 are updated node by node.  Routers and moves work at each stage.
+# Shards of 0.6.0 are stopped and upgraded.  Their rows, routers and moves work afterwards.
 use strict;
 use warnings;
 use Converge;
@@ -8,7 +8,7 @@ use Test::More;
 
 local $Shards::release = Converge::built_release('0.6.0');
 my $shards = Shards->new([ east => 'paris' ], [ west => qw(boston denver) ]);
-my ($paris, $boston, $denver) = $shards->nodes;
+my ($paris, undef, $denver) = $shards->nodes;
 $shards->migrate(<<'SQL');
 CREATE TABLE sale (id bigserial PRIMARY KEY, zone text, state text DEFAULT 'new');
 CREATE FUNCTION note_zone() RETURNS trigger LANGUAGE plpgsql
@@ -35,31 +35,18 @@ sub works_ok
 	return is($paris->sql('SELECT count(*) FROM router.sale'), $rows, "shards work with $stage");
 }
 
-sub update_library
+works_ok('0.6.0');
+$shards->wait_converged;
+Release::upgrade($shards->nodes);
+for my $node ($shards->nodes)
 {
-	my ($node) = @_;
-	$shards->wait_converged;
-	Release::update($node);
-	$node->server->stop;
-	$node->start;
-	return $node->wait_ready;
+	$node->wait_for('SELECT count(*) FROM converge_internal.router_server_changes()', '0');
+	$node->wait_for('SELECT count(*) FROM converge_internal.outdated_routers()', '0');
 }
-
-update_library($paris);
-works_ok('one new library');
-$paris->sql('ALTER EXTENSION pg_converge UPDATE');
-$paris->wait_for('SELECT count(*) FROM converge_internal.router_server_changes()', '0');
-works_ok('one updated shard');
-is($paris->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code ~ 'shard|bucket|router'}),
-	0, 'check() has no complaint about an older shard');
-update_library($boston);
-$boston->sql('ALTER EXTENSION pg_converge UPDATE');
-works_ok('a shard of two releases');
-update_library($denver);
-$denver->sql('ALTER EXTENSION pg_converge UPDATE');
 $denver->wait_for('SELECT NOT converge.is_shard_host()');
-$denver->wait_for('SELECT count(*) FROM converge_internal.outdated_routers()', '0');
 works_ok('all nodes updated');
+is($paris->sql(q{SELECT count(*) FROM converge.diagnostics WHERE code ~ 'shard|bucket|router'}),
+	0, 'check() has no complaint about the shards');
 is( $denver->as_owner->sql(
 		q{SET TimeZone = 'Asia/Tokyo'; WITH s AS (INSERT INTO router.sale (zone)
 			SELECT NULL FROM generate_series(1, 20) RETURNING zone) SELECT DISTINCT zone FROM s}),

@@ -1,4 +1,4 @@
-# erase() works while nodes are upgraded from 0.8.0, and finds the records that it has written.
+# erase() finds the records that 0.8.0 has written, and the update finishes its erasures.
 use strict;
 use warnings;
 use Converge;
@@ -8,20 +8,10 @@ use Test::More;
 
 my $built = Converge::built_release('0.8.0');
 my $g = Converge->new_group(
-	names => [qw(old new)],
+	names => [qw(a b)],
 	conf => "converge.tombstone_retention = '1d'\n",
-	installs => { map { $_ => Release::copy($built) } qw(old new) });
-my ($old, $new) = $g->nodes;
-
-sub install_library
-{
-	my ($node) = @_;
-	$node->server->stop;
-	Release::update($node);
-	$node->start;
-	$node->wait_ready;
-	return $g->wait_converged;
-}
+	installs => { map { $_ => Release::copy($built) } qw(a b) });
+my ($one, $two) = $g->nodes;
 
 sub erase
 {
@@ -36,7 +26,7 @@ $g->migrate(
 	'CREATE TABLE person (id int PRIMARY KEY, street text);
 	CREATE TABLE visit (id int, street text);
 	CREATE TABLE twice (id int PRIMARY KEY, mail text UNIQUE)');
-$old->sql(
+$one->sql(
 	q{INSERT INTO person SELECT i, 'Elm ' || i FROM generate_series(1, 4) i;
 	INSERT INTO visit VALUES (1, 'Oak 1'), (2, 'Oak 2')});
 apart(
@@ -46,33 +36,36 @@ apart(
 		INSERT INTO twice VALUES ($_, 'x')"
 	} 1,
 	2);
-$new->sql('DELETE FROM twice');
+$two->sql('DELETE FROM twice');
 
-install_library($new);
-erase($old, 'person', 'id', 1);
-is(holders($g, 'Elm 1'), '', 'the new library obeys an old node, with the old SQL objects');
-$new->sql('ALTER EXTENSION pg_converge UPDATE');
-is( $new->sql(
+erase($one, 'person', 'id', 1);
+$two->sql(
+	q{INSERT INTO person SELECT i, 'Ash ' || i || 'x' FROM generate_series(11, 2000) i;
+	DELETE FROM person WHERE id > 10});
+$g->wait_converged;
+
+# This one reaches the other node only after the upgrade.
+$g->pause;
+erase($one, 'person', 'id', 2);
+Release::upgrade($g->nodes);
+is( $two->sql(
 		q{SELECT count(*) FROM converge.pending_erasures JOIN converge.notes USING (id)
 		WHERE kind = 'erasure'}),
 	1,
 	'the update has the log cleared of earlier erasures');
-like(erase($new, 'person', 'id', 2), qr/may be left on node "old"/, 'erase() warns of an old node');
-$new->sql(
-	q{INSERT INTO person SELECT i, 'Ash ' || i || 'x' FROM generate_series(11, 2000) i;
-	DELETE FROM person WHERE id > 10});
-erase($new, 'person', 'id', 1500);
-$g->converged_ok('an old node survives the erasure of a packed tombstone', 'person');
-
-install_library($old);
-$old->sql('ALTER EXTENSION pg_converge UPDATE');
-ok($old->happens(holders_query($_), ''), "it erases $_ after its upgrade") for 'Elm 2', 'Ash 1500x';
+$g->resume;
+is(holders($g, 'Elm 1'), '', 'an erasure of 0.8.0 holds');
+is(holders($g, 'Elm 2'), '', 'an unsent erasure of 0.8.0 is obeyed');
+like(holders($g, 'Ash 1500x'), qr/tombstone_packs/, '0.8.0 has packed a tombstone');
+erase($two, 'person', 'id', 1500);
+ok($_->happens(holders_query('Ash 1500x'), ''), 'a packed tombstone is erased on ' . $_->name)
+  for $g->nodes;
 $g->migrate('ALTER TABLE person ALTER id TYPE int USING id + 1; ALTER TABLE person RENAME id TO k');
-erase($new, 'person', 'k', 4);
+erase($two, 'person', 'k', 4);
 is(holders($g, 'Elm 3'), '', 'old records are found after a migration');
-erase($new, 'visit', 'id', 1);
+erase($two, 'visit', 'id', 1);
 is(holders($g, 'Oak 1'), '', 'old losses of a table without a key are found by their conflicts');
 like(holders($g, $_), qr/loss_log.*loss_log/, "the losses of $_ stay") for 'Elm 4', 'Oak 2';
-like(erase($new, 'twice', 'id', 1), qr/may be left in 1 of/, 'erase() warns of an old duplicate');
+like(erase($two, 'twice', 'id', 1), qr/may be left in 1 of/, 'erase() warns of an old duplicate');
 
 done_testing();

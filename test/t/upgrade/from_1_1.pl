@@ -1,8 +1,7 @@
-# Two nodes of an older release with every kind of data are updated, one after the
-# other, while clients write on both and entries wait in their logs: all that was
-# there is there, equal on both, and goes on merging.  The release is the latest one, or
-# what the file that runs this one has set (from_0_1.pl and so on).  A release that has
-# create_group() is set up with it, and its group is migrated and joined on the way.
+# Two nodes of a release that we still talk to are updated, one after the other, while clients write
+# on both and entries wait in their logs: all that was there is there, equal on both, and goes on
+# merging.  The group is migrated and joined on the way.  The release is the latest one, or what the
+# file that runs this one has set.  There is such a file for each other release since the floor.
 use strict;
 use warnings;
 use Converge;
@@ -15,14 +14,13 @@ use Test::More;
 our $built;
 $built //= Converge::built_release('1.1.0');
 my $release = basename($built);
-my ($version) = slurp_file("$ENV{TESTDIR}/pg_converge.control") =~ /^default_version = '(.*)'/m;
+my $version = Release::today();
 my $dir = PostgreSQL::Test::Utils::tempdir();
 
 # --- every kind of data -----------------------------------------------------------------
-my $by_hand = version->parse($release) < '0.4.0' || Converge::by_hand();
+my $by_hand = Converge::by_hand();
 my $g = Converge->new_group(
 	names => [qw(a b)],
-	by_hand => $by_hand,
 	exclude => [qw(pooled gone stays)],
 	installs => { map { $_ => Release::copy($built) } qw(a b) },
 	conf => "converge.tombstone_retention = '1d'\n");
@@ -323,8 +321,7 @@ for my $node ($g->nodes)
 					"SET search_path = converge, converge_internal;
 					SELECT FROM converge.check() LIMIT 1; $differing",
 					qr/^differing: 0$/m),
-				'the definitions are equal, says ' . $_->name
-			) for version->parse($release) >= '0.5.0' ? $g->nodes : ();
+				'the definitions are equal, says ' . $_->name) for $g->nodes;
 			visit_ok('c', $b, "a new node joins through one of $release");
 			visit_ok(
 				'old', $a,
@@ -333,16 +330,13 @@ for my $node ($g->nodes)
 		}
 	}
 
-	# what 0.1.0 cannot read is not written while there is a node of it
-	my $with_old = $id == 2 && $release eq '0.1.0';
-	$node->wait_for(q{SELECT converge.all_run('0.2.0')}, 't') if !$with_old;
 	$node->sql(
 		'INSERT INTO gone VALUES (0); DELETE FROM gone WHERE id = 0; INSERT INTO gone VALUES (0)');
 	is( $node->sql(
 			q{SELECT converge.describe(converge.state(gone)) LIKE '% anew %' FROM gone WHERE id = 0}
 		),
-		$with_old ? 'f' : 't',
-		'how a key is inserted again with ' . ($with_old ? 'a node of 0.1.0' : 'none'));
+		't',
+		'a key that is inserted again begins a new row');
 	$node->sql('DELETE FROM gone WHERE id = 0');
 
 	is( $node->sql(

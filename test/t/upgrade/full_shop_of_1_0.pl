@@ -21,28 +21,16 @@ sub sell
 		UPDATE tally SET n = n + 1 WHERE shop = 7; COMMIT");
 }
 
-sub upgrade
-{
-	my ($node) = @_;
-	Release::update($node);
-	$node->server->restart;
-	$node->wait_ready;
-	return $node->sql('ALTER EXTENSION pg_converge UPDATE');
-}
-
 sell('sent');
 $chain->sync;
-upgrade($office);
-my $convert = q{SELECT converge.add_branch('leeds', '{7}')};
-$office->fails_ok($convert, '55000', qr/1\.1\.0/, 'a shop of 1.0.0 cannot be a branch');
 
 # The shop's log has entries of 1.0.0 that the office has yet to get.  The terms wait for them.
 $office->pause('leeds');
 sell('unsent');
 $leeds->sql(q{DELETE FROM sale WHERE item = 'void'});
-upgrade($leeds);
+Release::upgrade($office, $leeds);
 $office->resume('leeds');
-$office->wait_for(q{SELECT converge.all_run('1.1.0')});
+$office->wait_for('SELECT converge.all_run(version) FROM converge.node_info()');
 $office->as_owner->sql(
 	q{SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
 	FROM unnest('{sale,tally}'::regclass[]) t});
@@ -50,7 +38,7 @@ $chain->sync;
 
 $office->pause('leeds');
 sell('last');
-$office->sql($convert);
+$office->sql(q{SELECT converge.add_branch('leeds', '{7}')});
 $chain->list_shops(leeds => 'branch');
 $leeds->wait_for(q{SELECT replica_id <> 'leeds' FROM converge.node_info()});
 $office->resume('leeds');

@@ -25,17 +25,9 @@ $g->wait_converged(@tables);
 $one->sql("ALTER TABLE $_ ALTER id TYPE $types{$_}") for qw(as_text doubled);
 $g->wait_converged;
 
-for my $node ($g->nodes)
-{
-	$node->server->stop;
-	Release::update($node);
-	$node->start;
-	$node->wait_ready;
-}
-$g->wait_converged;
+Release::upgrade($g->nodes);
 $one->sql("ALTER TABLE later ALTER id TYPE $types{later}");
 $g->wait_converged;
-$_->sql('ALTER EXTENSION pg_converge UPDATE') for $g->nodes;
 
 for my $table (@tables)
 {

@@ -48,16 +48,6 @@ sub all_kept_ok
 	return;
 }
 
-# Restarts a node, and calls a function while it is stopped.
-sub restart
-{
-	my ($node, $meanwhile) = @_;
-	$node->server->stop;
-	$meanwhile->($node);
-	$node->start;
-	return $node->wait_ready;
-}
-
 # Only a short text is sent whole.
 $g->migrate(
 	'CREATE TABLE t (id int PRIMARY KEY, s converge.merged_set, j converge.merged_jsonb,
@@ -73,35 +63,28 @@ $g->wait_converged;
 write_on($shore, $ship);
 all_kept_ok('on 0.8.0');
 
-restart($ship, \&Release::update);
-$ship->sql('ALTER EXTENSION pg_converge UPDATE');
-$g->pause;
-write_on($shore, $ship);
-$g->resume;
-all_kept_ok('with one node upgraded');
-
-# A node stores its peers' releases only now and then, and this one must outlast a restart.
-$shore->wait_for(
-	q{SELECT release >= 1000000 FROM converge.member_versions WHERE node_name = 'ship'});
-
 my $data = $ship->server->data_dir;
-restart($ship, sub { system_or_bail('cp', '-a', $data, "$data.backup") });
+$ship->server->stop;
+system_or_bail('cp', '-a', $data, "$data.backup");
+$ship->start;
+$ship->wait_ready;
 
-# The ship does not hear of this upgrade, and goes on in the old format.
+# The ship is away during the upgrade, and goes on in the old format.
 $g->pause;
 $ship->sql(q{UPDATE note SET j = '{"k": "aboard"}'});
+$shore->write_after($ship);
 $ship->server->stop;
-restart($shore, \&Release::update);
-$shore->sql('ALTER EXTENSION pg_converge UPDATE');
+Release::upgrade($shore);
 write_on($shore, $shore);
 $shore->sql(q{UPDATE note SET j = '{"k": "ashore"}'});
 my $HAS_FACTS = q{SELECT bool_and(converge.describe(converge.state(t.*)) ~ 'facts') FROM t};
-is($shore->sql($HAS_FACTS), 't', 'a node that knows of all upgrades writes the new format');
+is($shore->sql($HAS_FACTS), 't', 'an upgraded node writes the new format');
 $shore->server->stop;
 $ship->start;
 $ship->wait_ready;
 write_on($ship, $ship);
 is($ship->sql($HAS_FACTS), 'f', 'the ship writes the old one');
+Release::upgrade($ship);
 $shore->start;
 $shore->wait_ready;
 $g->resume;
@@ -115,9 +98,12 @@ write_on($shore, $ship);
 $g->resume;
 all_kept_ok('with both nodes upgraded');
 
-$shore->server->stop;
-restart($ship,
-	sub { rename $data, "$data.lost" and rename "$data.backup", $data or die "$data: $!" });
+# The backup has the SQL objects and the cells of 0.8.0.
+$_->server->stop for $shore, $ship;
+rename $data, "$data.lost" and rename "$data.backup", $data or die "$data: $!";
+$ship->start;
+$ship->sql('ALTER EXTENSION pg_converge UPDATE');
+$ship->wait_ready;
 write_on($ship);
 $shore->start;
 $shore->wait_ready;

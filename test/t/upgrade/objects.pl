@@ -1,10 +1,11 @@
-# A database of an older version, updated, has the same objects as a new one:
+# A database of the last release, updated, has the same objects as a new one:
 # definitions, rights, comments, what pg_dump takes along.  And no released object loses a property
 # that the indexes, views and queries of users may depend on.
 use strict;
 use warnings;
 use Converge;
 use Objects;
+use Release;
 use Test::More;
 
 my $server = Converge::new_server('server');
@@ -23,16 +24,13 @@ is( $server->safe_psql(
 	  . 'unsent_writes',
 	'only tables that we change by heap functions lack a replica identity');
 
-# The update from the first release passes through all others; original_scripts.pl begins at each.
-my @releases = map { /converge--([\d.]+)\.sql$/ } glob "$ENV{TESTDIR}/sql/released/*";
-for my $old (@releases)
-{
-	my $updated = Objects::after(
-		$server, $old,
-		"CREATE EXTENSION pg_converge VERSION '$old'",
-		'ALTER EXTENSION pg_converge UPDATE');
-	Objects::same_ok($updated, $new, "an update from $old gives the objects of a new database");
-}
+# The tests direct_*.pl do this for each release, on a real server of it.
+my $last = (Release::all())[-1];
+my $updated = Objects::after(
+	$server, 'updated',
+	"CREATE EXTENSION pg_converge VERSION '$last'",
+	'ALTER EXTENSION pg_converge UPDATE');
+Objects::same_ok($updated, $new, "an update from $last gives the objects of a new database");
 
 # --- what the last release has promised --------------------------------------------------------
 # A line for each property.  An immutable function also counts as stable: to promise more is no
@@ -69,32 +67,14 @@ WHERE what IS NOT NULL
 SQL
 $server->safe_psql('postgres', 'CREATE DATABASE released');
 my @promised = split /\n/,
-  $server->safe_psql('released', "CREATE EXTENSION pg_converge VERSION '$releases[-1]'; $promises");
+  $server->safe_psql('released', "CREATE EXTENSION pg_converge VERSION '$last'; $promises");
 my %kept = map { $_ => 1 } split /\n/, $server->safe_psql('new', $promises);
 cmp_ok(scalar(grep { /: immutable$/ } @promised),
-	'>', 300, "many functions of $releases[-1] are immutable");
+	'>', 300, "many functions of $last are immutable");
 # where the plain type has ||, the operator that only merges has moved
 $kept{s/^operator converge_internal\.\|\|/operator converge.||/r} = 1 for keys %kept;
 is(join("\n", grep { !$kept{$_} } @promised),
 	'', 'functions, operators, casts and types keep what they have promised');
-
-# --- what somebody has made of our functions ---------------------------------------------------
-$server->safe_psql('postgres', 'CREATE ROLE guest');
-$server->safe_psql('postgres', 'CREATE DATABASE used');
-$server->safe_psql('used', $_)
-  for "CREATE EXTENSION pg_converge VERSION '0.1.0'",
-  'CREATE FUNCTION publish(t regclass) RETURNS void BEGIN ATOMIC SELECT converge.replicate(t); END',
-  q{CREATE VIEW all_tables AS SELECT * FROM converge.replicate_schema('public')},
-  'REVOKE EXECUTE ON FUNCTION converge.replicate FROM PUBLIC', 'ALTER EXTENSION pg_converge UPDATE';
-is( $server->safe_psql(
-		'used',
-		q{SELECT pg_get_function_arguments(p.oid) LIKE '%state text%',
-		has_function_privilege('guest', p.oid, 'EXECUTE'),
-		pg_get_functiondef('publish'::regproc) ~ 'converge.replicate\(',
-		pg_get_viewdef('all_tables') ~ 'replicate_schema' FROM pg_proc p
-		WHERE p.pronamespace = 'converge'::regnamespace AND p.proname = 'replicate'}),
-	't|f|t|t',
-	'functions with further arguments are those that users call, with the rights that were given');
 
 # --- the schema converge_internal --------------------------------------------------------------
 is( $server->safe_psql(
@@ -106,32 +86,6 @@ is( $server->safe_psql(
 	'has_objects',
 	'of the internal views and functions, converge has only the one that peers call');
 
-$server->safe_psql('postgres', 'CREATE DATABASE before_schema');
-$server->safe_psql(
-	'before_schema',
-	q{CREATE EXTENSION pg_converge VERSION '0.5.0'; GRANT CREATE ON DATABASE before_schema TO guest;
-	SET ROLE guest;
-	CREATE SCHEMA converge_internal;
-	CREATE VIEW converge_internal.publishable AS
-		SELECT true AS has_identity, 1 / (random() * 0)::int || '' AS name, '' AS columns}
-);
-like(
-	($server->psql('before_schema', "SELECT converge.publish('p')"))[2],
-	qr/there is no table to publish/,
-	'before the update, the library finds its view, '
-	  . 'and ignores one in a user\'s schema of that name');
-like(
-	($server->psql('before_schema', 'ALTER EXTENSION pg_converge UPDATE'))[2],
-	qr/schema "converge_internal" already exists/,
-	"the update does not adopt a user's schema converge_internal");
-$server->safe_psql('before_schema', $_)
-  for 'DROP SCHEMA converge_internal CASCADE',
-  'REVOKE SELECT ON converge.readable_states FROM PUBLIC', 'ALTER EXTENSION pg_converge UPDATE';
-is( $server->safe_psql(
-		'before_schema',
-		"SELECT has_table_privilege('guest', 'converge_internal.readable_states', 'SELECT')"),
-	'f',
-	'a view that has moved keeps its privileges');
 $server->safe_psql('new', 'DROP EXTENSION pg_converge');
 is($server->safe_psql('new', "SELECT to_regnamespace('converge_internal') IS NULL"),
 	't', 'the schema goes with the extension');

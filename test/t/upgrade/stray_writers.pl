@@ -2,10 +2,13 @@
 use strict;
 use warnings;
 use Converge;
+use Release;
 use Test::More;
 
-my ($node) = Converge->new_group(names => ['a'], ddl => 0, exclude => 'all')->nodes;
-$node->sql(q{CREATE DATABASE former TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C'});
+my $built = Converge::built_release('0.9.0');
+my $server = Converge::new_server('server', cluster => { install_path => Release::copy($built) });
+$server->start;
+my $node = Converge::Node->new('former', $server, 'postgres');
 
 # The stored bytes, the time of the lost write, the result, and the name of the check.
 my @cases = (
@@ -15,8 +18,8 @@ my @cases = (
 	[ '6e33', 5, 'n3', 'a readable name stays' ],
 	[ 'c3a978', 5, '\303\251x', 'a real name that is not ASCII stays' ]);
 my $values = join ', ', map { "('$_->[0]', $_->[1])" } @cases;
-my @names = split /\n/, $node->server->safe_psql('former', <<"SQL");
-CREATE EXTENSION pg_converge VERSION '0.9.0';
+$node->sql(<<"SQL");
+CREATE EXTENSION pg_converge;
 CREATE CAST (bytea AS text) WITHOUT FUNCTION;
 INSERT INTO converge.loss_log (at, written_at, stamp_here, relid, numbered_relid, acknowledged,
 		was_here, was_raised, kind, column_name, lost_by, clock)
@@ -25,6 +28,9 @@ INSERT INTO converge.loss_log (at, written_at, stamp_here, relid, numbered_relid
 		converge.vclock_from_jsonb('{"n1": 5, "n2": 9, "\\u00e9x": 1}')
 	FROM (VALUES $values) v (bytes, stamp);
 DROP CAST (bytea AS text);
+SQL
+Release::install($node);
+my @names = split /\n/, $node->sql(<<'SQL');
 ALTER EXTENSION pg_converge UPDATE;
 SELECT coalesce(encode(convert_to(lost_by, 'UTF8'), 'escape'), 'null')
 	FROM converge.losses ORDER BY id;

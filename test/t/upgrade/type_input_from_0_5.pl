@@ -1,5 +1,5 @@
 # What the types that merge accept has grown since 0.5.0, and nothing that worked then has changed:
-# its dumps and its peers keep their values, and its statements are resolved as they were.
+# its dumps and its unsent changes keep their values, and its statements are resolved as they were.
 use strict;
 use warnings;
 use Converge;
@@ -8,18 +8,15 @@ use Release;
 use Test::More;
 
 my $built = Converge::built_release('0.5.0');
-my $g = Converge->new_group(
-	names => [qw(old new)],
-	installs => { map { $_ => Release::copy($built) } qw(old new) });
-my ($old, $new) = $g->nodes;
-$new->server->stop;
-Release::update($new);
-$new->start;
-$new->wait_ready;
-$new->sql('ALTER EXTENSION pg_converge UPDATE');
+my $g = Converge->new_group(installs => { map { $_ => Release::copy($built) } qw(a b) });
+my ($new, $other) = $g->nodes;
+
+# A node of 0.5.0 that is in a group of its own, and stays as it is.
+my $former = Converge->new_group(names => ['old'], installs => { old => Release::copy($built) });
+my ($old) = $former->nodes;
 
 # --- states whose text in 0.5.0 is also a plain value -------------------------------------------
-$g->migrate(<<'SQL');
+$_->migrate(<<'SQL') for $g, $former;
 CREATE TABLE t (id int PRIMARY KEY, m converge.mvreg, s converge.gset, top converge.maxreg,
 	ms converge.mvreg[], ss converge.gset[]);
 CREATE INDEX ON t (id) WHERE top > '5';
@@ -31,19 +28,23 @@ SQL
 my $insert =
 	q{INSERT INTO t SELECT %d, m, s, 7, ARRAY[m], ARRAY[s] }
   . q{FROM converge.merge(converge.mvreg(), converge.mvreg()) m, converge.gset(ARRAY['NULL']) s};
-$old->sql(sprintf $insert, 1);
+$g->pause;
+$_->sql(sprintf $insert, 1) for $old, $other;
+$other->as_owner->sql(q{CREATE TABLE d (id int PRIMARY KEY, m converge.mvreg DEFAULT '[]')});
+$other->as_owner->sql(q{ALTER TABLE d ADD s converge.gset DEFAULT '{NULL}'});
+Release::upgrade($g->nodes);
+$g->resume;
 $new->sql(sprintf $insert, 2);
 $new->sql(q{INSERT INTO t VALUES (3, '[]', '{"NULL", New York}', '1e3', '{[]}', '{}')});
-$_->wait_synced for $old, $new;
+$g->sync;
 
 my $read = 'SELECT id, m::jsonb, s::text[], top::numeric, ms[1]::jsonb, ss[1]::text[]
 	FROM public.t ORDER BY id';
 my $rows = qq[1||{"NULL"}|7||{"NULL"}\n2||{"NULL"}|7||{"NULL"}\n3|[]|{"NULL","New York"}|1000|[]|];
-is($_->sql($read), $rows,
-	'ambiguous states travel both ways, also in arrays: on the ' . $_->name . ' node')
-  for $old, $new;
-is($new->sql(q{SELECT count(*) FROM converge.compare('t', 'old')}),
-	'0', 'compare() finds no difference between the releases');
+is($_->sql($read), $rows, 'ambiguous states have arrived, also in arrays, on ' . $_->name)
+  for $g->nodes;
+is($new->sql(q{SELECT count(*) FROM converge.compare('t', 'b')}),
+	'0', 'compare() finds no difference');
 is($old->sql('SELECT m, s FROM t WHERE id = 1'),
 	'[]|{NULL}', 'the old node prints ambiguous states as plain values');
 
@@ -51,7 +52,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $new, $old ])
 {
 	my ($from, $to, @options) = @$case;
-	my $what = join ' ', 'a dump of the', $from->name, 'node', @options, 'on the', $to->name, 'one';
+	my $what = join ' ', 'a dump of node', $from->name, @options, 'on node', $to->name;
 	system_or_bail('pg_dump', '-t', 't', '-t', 'texts', '--no-security-labels', '--no-owner', '-f',
 		$dump, @options, $from->connstr);
 	$to->sql($_)
@@ -60,29 +61,25 @@ for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $ne
 	$to->server->safe_psql('loaded',
 		"CREATE EXTENSION pg_converge;\n" . slurp_file($dump) =~
 		  s/^(CREATE|ALTER) .*TRIGGER .*//mgr);
-	is($to->server->safe_psql('loaded', $read), $rows, "$what has the same values");
+	is( $to->server->safe_psql('loaded', $read),
+		$from == $old ? $rows =~ s/\n.*//sr : $rows,
+		"$what has the same values");
 	is($to->server->safe_psql('loaded', 'SELECT top FROM texts'),
 		'2026-03-01T00:00:00Z',
 		"$what may cast a text to a maxreg in an index or generated column");
 }
 
-# --- a schema that is copied from the old node --------------------------------------------------
-$old->as_owner->sql(q{CREATE TABLE d (id int PRIMARY KEY, m converge.mvreg DEFAULT '[]')});
-$_->wait_synced for $old, $new;
-$new->as_owner->sql(
-	q{ALTER TABLE d ADD n converge.mvreg DEFAULT '[]', ADD s converge.gset DEFAULT '{NULL}'});
-$_->wait_synced for $new, $old;
-is( $_->sql('BEGIN; INSERT INTO d VALUES (0) RETURNING m::jsonb, n::jsonb, s::text[]; ROLLBACK'),
-	'||{"NULL"}',
-	'literals in the commands of both nodes mean the same on the ' . $_->name . ' node'
-) for $old, $new;
+# --- literals in unsent commands, and in a schema that is copied --------------------------------
+is($_->sql('BEGIN; INSERT INTO d VALUES (0) RETURNING m::jsonb, s::text[]; ROLLBACK'),
+	'|{"NULL"}', 'literals in commands of 0.5.0 keep their meaning on ' . $_->name)
+  for $g->nodes;
 $new->sql('CREATE DATABASE db_third');
 my $third = $g->{nodes}{third} = Converge::Node->new('third', $new->server, 'db_third');
 $third->sql('CREATE EXTENSION pg_converge');
 $third->runs_ok(
 	sprintf("SELECT converge.join_group('third', '%s', '%s')",
-		map { $g->conninfo('third', $_) } qw(third old)),
-	'a node joins through the old one');
+		map { $g->conninfo('third', $_) } qw(third b)),
+	'a node joins through an upgraded one');
 is($third->sql($read), $rows, 'the joined node has the same values');
 is($third->sql('INSERT INTO d VALUES (1) RETURNING m::jsonb IS NULL'),
 	't', 'the joined node has the same default');

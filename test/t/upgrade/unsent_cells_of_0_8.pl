@@ -1,21 +1,23 @@
-# Until the extension is updated on all nodes, values are merged by the cells of 0.8.0.
+# Two writes that 0.8.0 has left unsent are merged by the rules of their cells.
 use strict;
 use warnings;
 use Converge;
+use Release;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1, version => '0.8.0');
+my $built = Converge::built_release('0.8.0');
+my $g = Converge->new_group(installs => { map { $_ => Release::copy($built) } qw(a b) });
 my ($p, $q) = $g->nodes;
 $g->all(
 	'CREATE TABLE t (id int PRIMARY KEY, s converge.merged_set, j converge.merged_jsonb,
 	x converge.merged_text)');
-$g->replicate('t');
 $p->sql(q{INSERT INTO t VALUES (1, '{m}', '{"k": "old"}', 'one two three')});
 $g->wait_converged;
 $g->pause;
 $p->sql(q{UPDATE t SET s = '{z,m}', j = '{"k": "a", "a": true}', x = '1 zwei three'});
 $q->write_after($p);
 $q->sql(q{UPDATE t SET s = '{z,m}', j = '{"k": "b"}', x = 'one deux three four'});
+Release::upgrade($g->nodes);
 $g->resume;
 $g->converged_ok('after concurrent writes', 't');
 

@@ -1,7 +1,0 @@
-# from_1_1.pl, beginning with release 0.2.0.
-use strict;
-use warnings;
-use Converge;
-
-our $built = Converge::built_release('0.2.0');
-do "$ENV{TESTDIR}/test/t/upgrade/from_1_1.pl" or die $@ || $!;
