@@ -4,20 +4,24 @@
 #
 # It runs the gate, makes two commits, and pushes nothing.
 # The first gives the release its date, and gets a tag.
-# The second freezes the release's SQL scripts, and sets the next version everywhere.  Both are made
-# in a temporary worktree, so a failure leaves the tree as it was.
+# The second freezes the release's SQL scripts, sets the next version everywhere, moves the floor
+# unless NEXT is a patch release, and adds the release's upgrade tests and dump.  Both are made in a
+# temporary worktree, so a failure leaves the tree as it was.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
 next=${1:-}
 version=$(sed -n "s/^default_version = '\(.*\)'/\1/p" "$CVG_ROOT/pg_converge.control")
-first=$(cvg_releases | sed -n 1p)
 last=$(cvg_releases | tail -n 1)
+floor_file=src/node/catalog/capabilities.h
+floor=$(sed -n 's/^#define CVG_FLOOR\sCVG_RELEASE(\(.*\), \(.*\), \(.*\))$/\1.\2.\3/p' "$CVG_ROOT/$floor_file")
 number='(0|[1-9][0-9]{0,2})'
 
 [[ $next =~ ^$number\.$number\.$number$ ]] ||
 	die "name the version that follows $version: make release NEXT=major.minor.patch"
 printf '%s\n' "$version" "$next" | sort -CVu || die "$next does not come after $version"
+[[ $next = *.0 || $next = "${version%.*}".* ]] || die "$next is no patch release of ${version%.*}"
+[ -n "$floor" ] || die "$floor_file lacks CVG_FLOOR"
 tested=$(cvg_git rev-parse HEAD)
 changes=$(cvg_git status --porcelain)
 [ -z "$changes" ] || die "the tree has changes that are not committed"
@@ -40,7 +44,7 @@ freeze_scripts()
 
 	MAKEFLAGS='' make --no-print-directory -s "${scripts[@]}"
 	mv "${scripts[@]}" sql/released/
-	[ "$last" = "$first" ] || rm "sql/released/pg_converge--$last.sql"
+	rm "sql/released/pg_converge--$last.sql"
 	replace "LAST_RELEASE = $last" "LAST_RELEASE = $version" Makefile
 	replace "=${CVG_RELEASES[$last]})" "=${CVG_RELEASES[$last]} [$version]=$(git rev-parse --short=8 HEAD))" tools/lib.sh
 
@@ -63,27 +67,48 @@ set_version()
 		printf '\n/* %s\n *\t\tRelease %s\n * %s\n */\n' $rule "$next" $rule >>src/node/catalog/capability_list.h
 }
 
-# upgrade_test RELEASE: the name of the TAP file that updates nodes of this release.
-upgrade_test()
-{
-	say "from_${1%.0}" | tr . _
-}
-
-# The test of the latest release has the code, which those of the others run.
-move_tests_on()
+# Each release has a test of its direct upgrade, and since the floor also one of its upgrade node by
+# node.  Of the latter, the test of the latest release has the code, which the others run.
+add_upgrade_tests()
 {
 	local dir=test/t/upgrade old new
 
-	old=$(upgrade_test "$last") new=$(upgrade_test "$version")
+	old=$(cvg_upgrade_test direct "$last") new=$(cvg_upgrade_test direct "$version")
+	cp "$dir/$old.pl" "$dir/$new.pl"
+	replace "$last" "$version" "$dir/$new.pl"
+	say "long upgrade/$new" >>test/tiers
+
+	old=$(cvg_upgrade_test from "$last") new=$(cvg_upgrade_test from "$version")
 	mv "$dir/$old.pl" "$dir/$new.pl"
-	cp "$dir/$(upgrade_test "$first").pl" "$dir/$old.pl"
 	replace "built_release('$last')" "built_release('$version')" "$dir/$new.pl"
-	replace "$first" "$last" "$dir/$old.pl"
+	cat >"$dir/$old.pl" <<-PERL
+		# $new.pl, beginning with release $last.
+		use strict;
+		use warnings;
+		use Converge;
+
+		our \$built = Converge::built_release('$last');
+		do "\$ENV{TESTDIR}/$dir/$new.pl" or die \$@ || \$!;
+	PERL
 	sed -i "s/\b$old\.pl/$new.pl/" $dir/from_*.pl
-	replace "gate upgrade/$old" "gate upgrade/$new" test/tiers
-	say "long upgrade/$old" >>test/tiers
-	sed -i '/^#/!d' test/released/differences.txt
+	sed -i "/^gate upgrade\/$old\$/i gate upgrade/$new" test/tiers
+	sed -i '/^#/!d' test/released/{differences,left_out}.txt
 	rm -f test/released/*.patch
+}
+
+# The next release talks to this one and its patch releases, and no longer to those before.
+move_floor()
+{
+	local new=${version%.*}.0 release test
+
+	replace "CVG_FLOOR	CVG_RELEASE(${floor//./, })" "CVG_FLOOR	CVG_RELEASE(${new//./, })" $floor_file
+	sed -i "/^my \$older = /s/'.*'/'$floor'/; /^my \$floor = /s/'.*'/'$new'/" test/t/upgrade/through_floor.pl
+	for release in $(cvg_releases); do
+		[ "$release" != "$new" ] || break
+		test=upgrade/$(cvg_upgrade_test from "$release")
+		rm -f "test/t/$test.pl"
+		sed -i "\, $test\$,d" test/tiers
+	done
 }
 
 PARTS='' bash "$CVG_ROOT/test/gate.sh" || die "$version has not passed its gate"
@@ -98,7 +123,9 @@ replace "## $version (unreleased)" "## $version ($(date -u +%F))" CHANGELOG.md
 git commit -q -a -m "Release $version"
 freeze_scripts
 set_version
-move_tests_on
+add_upgrade_tests
+[[ $next != *.0 ]] || move_floor
+bash tools/dump_release.sh "$version" || die "could not make the dump of $version"
 git add -A
 git commit -q -m "Freeze $version and begin $next"
 
