@@ -178,6 +178,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_outdated_views_utility,			/* keeps a migration from reading an outdated view */
 	cvg_local_migrations_utility,		/* notes DDL that each node has to run */
 	cvg_fit_tables_utility,				/* replicates a table that becomes eligible */
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
@@ -257,6 +258,8 @@ static const CvgExecutorStep executor_start[] = {
 	{cvg_group_executor_start, CVG_ON_WRITE | CVG_ON_SETTINGS},
 	/* claims the table of a migration tool */
 	{cvg_statement_claims_executor_start, CVG_ALWAYS},
+	/* refuses a migration's read of an outdated view */
+	{cvg_outdated_views_executor_start, CVG_ON_DDL},
 	/* checks the use of routers and sharded tables */
 	{cvg_router_executor_start, CVG_ALWAYS},
 	/* keeps this node the host while a router writes */

@@ -129,6 +129,7 @@ extern void cvg_held_statements_utility(CvgUtility *u);
 extern void cvg_statement_claims_utility(CvgUtility *u);
 extern void cvg_maintenance_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_outdated_views_utility(CvgUtility *u);
 extern void cvg_fit_tables_utility(CvgUtility *u);
 extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_ids_utility(CvgUtility *u);
@@ -172,6 +173,7 @@ extern CVG_HOT void cvg_owner_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 
 /* around the phases of the executor */
 extern void cvg_clients_executor_start(CvgExecution *e);
+extern void cvg_outdated_views_executor_start(CvgExecution *e);
 extern void cvg_group_executor_start(CvgExecution *e);
 extern void cvg_local_migrations_executor_finish(CvgExecution *e);
 extern CVG_HOT void cvg_statement_claims_executor_start(CvgExecution *e);

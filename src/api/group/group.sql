@@ -200,7 +200,7 @@ COMMENT ON VIEW converge_internal.ddl_commands IS
 -- "views" lists the populated materialized views.
 CREATE VIEW converge_internal.group_description AS
     WITH relations AS (
-        SELECT c.oid, c.relkind, c.relispopulated, c.relowner,
+        SELECT c.oid, c.relkind, c.relispopulated, c.relfilenode, c.relowner,
             format('%I.%I', n.nspname, c.relname) AS name
         FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         WHERE n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)')
@@ -217,7 +217,8 @@ CREATE VIEW converge_internal.group_description AS
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
         ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND (relispopulated
             -- -2 is CVG_PENDING_POSTPONED
-            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2))) AS views,
+            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2)
+            OR (oid, relfilenode) IN (SELECT relid, index_file FROM converge.damage))) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge_internal.sequence_position(oid)), '{}')
             FROM relations WHERE relkind = 'S') AS sequences,
         -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser

@@ -438,7 +438,6 @@ fill_views(List *all)
 		foreach_ptr(PendingView, view, views)
 		{
 			view->error = cvg_attempt(fill_view, view);
-			cvg_rethrow_if_canceled(view->error);
 			if (view->error != NULL && cvg_error_is_of_lock(view->error))
 				ReThrowError(view->error);
 			if (view->error != NULL)

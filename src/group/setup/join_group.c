@@ -38,12 +38,14 @@
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/damage.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
@@ -428,7 +430,7 @@ copy_rows(CvgNewcomer *j, List *contacts)
 static void
 refresh_views(const CvgNewcomer *j)
 {
-	List	   *views = cvg_json_rows("SELECT c.oid::regclass, NULL FROM pg_class c"
+	List	   *views = cvg_json_rows("SELECT c.oid::regclass, NULL, c.oid FROM pg_class c"
 									  " WHERE c.relkind = 'm' AND c.oid IN (SELECT to_regclass(v)"
 									  "   FROM jsonb_array_elements_text($1::jsonb -> 'views') v)"
 									  " ORDER BY c.oid", j->group);
@@ -458,9 +460,13 @@ refresh_views(const CvgNewcomer *j)
 		views = failed;
 	}
 	foreach_ptr(CvgColumnText, row, views)
+	{
+		if (cvg_own_branch() == NULL)
+			cvg_damage_record(atooid(row[2]), CVG_DAMAGE_EMPTY_VIEW, atooid(row[2]), 0);
 		ereport(WARNING,
 				(errmsg("could not refresh materialized view %s: %s", row[0], row[1]),
 				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));
+	}
 }
 
 /*

@@ -608,11 +608,13 @@ attempt(CvgAttemptFn fn)
  * may succeed; otherwise it is recorded as failed.
  */
 static void
-handle_error(const ErrorData *error)
+handle_error(ErrorData *error)
 {
 	const char *text = error->detail == NULL ? error->message :
 		psprintf("%s: %s", error->message, error->detail);
-	bool		again = attempt(drop_invalid_index) != NULL || cvg_command_may_retry(error);
+	bool		is_postponed = job.seen == CVG_PENDING_POSTPONED;
+	bool		again = attempt(drop_invalid_index) != NULL ||
+		(is_postponed ? cvg_view_may_retry(error) : cvg_command_may_retry(error));
 
 	/* rows violate the new index, and only a single transaction can quarantine them */
 	if (job.concurrent &&
@@ -630,6 +632,8 @@ handle_error(const ErrorData *error)
 	else
 	{
 		cvg_pending_remove(job.id);
+		if (is_postponed && cvg_view_failed(job.id, job.relid, error) == NULL)
+			text = NULL;
 		cvg_command_set_result(job.id, text);
 	}
 	cvg_sql_end();

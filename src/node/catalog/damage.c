@@ -17,7 +17,8 @@ static const char *const kind_names[] = {
 	[CVG_DAMAGE_OUTVOTED] = "outvoted",
 	[CVG_DAMAGE_INDEX] = "index",
 	[CVG_DAMAGE_UNREADABLE] = "unreadable",
-	[CVG_DAMAGE_LATE_VIEW] = "late view"
+	[CVG_DAMAGE_LATE_VIEW] = "late view",
+	[CVG_DAMAGE_EMPTY_VIEW] = "empty view"
 };
 
 void
@@ -67,7 +68,7 @@ void
 cvg_damage_prune(List *tables)
 {
 	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("DELETE FROM converge.damage WHERE kind <> 'late view' "
-						"AND relid <> ALL ($1) OR kind IN ('index', 'late view')"
+		cvg_trusted_sql("DELETE FROM converge.damage WHERE kind NOT LIKE '% view' "
+						"AND relid <> ALL ($1) OR kind IN ('index', 'late view', 'empty view')"
 						"   AND index_file NOT IN (SELECT relfilenode FROM pg_class)", "O", tables);
 }

@@ -23,7 +23,8 @@ typedef enum CvgDamageKind
 	CVG_DAMAGE_OUTVOTED,		/* more rows are outvoted than may be replaced */
 	CVG_DAMAGE_INDEX,			/* an index cannot be read, or does not match its table */
 	CVG_DAMAGE_UNREADABLE,		/* rows cannot be read; lasts until they are back */
-	CVG_DAMAGE_LATE_VIEW		/* a view may have rows from after its REFRESH */
+	CVG_DAMAGE_LATE_VIEW,		/* a view may have rows from after its REFRESH */
+	CVG_DAMAGE_EMPTY_VIEW		/* a new view could not be computed */
 } CvgDamageKind;
 
 /* Record damage to a table or view.  "part" is the relation that has it, or InvalidOid. */

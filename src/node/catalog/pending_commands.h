@@ -63,7 +63,8 @@ extern bool cvg_pending_uses(const CvgPendingCommand *pending, CvgSlice name);
 
 /*
  * May a command compute values or check rows with a function that reads this materialized view?
- * In doubt the answer is true.
+ * Any word of the text counts as a call, so the answer only justifies waiting for something that
+ * ends.
  */
 extern bool cvg_command_may_read_view(Node *stmt, const char *text, Oid view);
 

@@ -10,8 +10,7 @@
  * run, we remember the migration and abort the transaction.  The retry then skips all its commands.
  *
  * A materialized view that this node cannot compute is no such failure (postponed_views.c), unless
- * a later command of the migration may compute with it.  A branch leaves a view unpopulated if its
- * query fails for good, as it may on a subset of the rows.
+ * a later command of the migration reads it (outdated_views.c).
  *
  * Neither is a command that converge.accept_ddl does not allow: the issuing node has been
  * told, and somebody may still approve the command here with converge.run_ddl().
@@ -26,7 +25,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem.h"
 #include "node/sql/sql.h"
@@ -35,6 +33,7 @@
 #include "schema/run/arrival.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/late_rows.h"
+#include "schema/run/outdated_views.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
@@ -59,10 +58,6 @@ static MemoryContext failed_mcxt = NULL;
 static List *failed_migrations = NIL;
 static int64 failed_at;			/* time of the latest failure, by cvg_boot_clock() */
 static TimestampTz last_read_in;	/* start of the last transaction that read the list */
-
-/* The views (OIDs) whose refresh has failed for good in a transaction, in that one's memory. */
-static List *failed_views = NIL;
-static LocalTransactionId views_failed_in = InvalidLocalTransactionId;
 
 /* The argument of attempt_command(). */
 typedef struct Attempt
@@ -180,14 +175,6 @@ find_view(void *arg)
 	AtEOXact_GUC(false, nest);
 }
 
-/* May this be the error of reading a view that is not populated, because it is postponed? */
-static bool
-may_lack_source(const ErrorData *error)
-{
-	return error->sqlerrcode == ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
-		cvg_pending_postponed() != NIL;
-}
-
 /*
  * If the command of an Attempt is about a materialized view, postpone its filling where that is
  * needed.  "error" is the command's, or NULL.  Returns the error that is left.
@@ -206,8 +193,6 @@ postpone_view(Attempt *attempt, ErrorData *error)
 	{
 		/* later commands need the view itself */
 		empty.without_data = true;
-		if (!cvg_command_may_retry(error) && !may_lack_source(error) && cvg_own_branch() == NULL)
-			return error;
 		if ((left = cvg_attempt(attempt_command, &again)) != NULL)
 			return left;
 		cvg_rethrow_if_canceled(cvg_attempt(find_view, attempt));
@@ -260,34 +245,6 @@ try_command(Attempt *attempt)
 	return cvg_command_describe_error(command, error);
 }
 
-/* Note that the refresh of a view has failed for good. */
-static void
-note_failed_view(Oid view)
-{
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-
-	failed_views = lappend_oid(views_failed_in == CVG_MY_LXID() ? failed_views : NIL, view);
-	views_failed_in = CVG_MY_LXID();
-	MemoryContextSwitchTo(old);
-}
-
-/* ERROR if the command of an Attempt may compute with such a view.  A CvgAttemptFn. */
-static void
-check_failed_views(void *arg)
-{
-	const CvgCommand *command = ((Attempt *) arg)->command;
-
-	(void) cvg_command_enter(command);
-	foreach_oid(view, failed_views)
-	{
-		if (cvg_command_may_read_view(cvg_command_parse(command->text)->stmt, command->text, view))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("it may read materialized view \"%s\", which could not be refreshed",
-							get_rel_name(view))));
-	}
-}
-
 /*
  * Run one step of a migration, unless the migration has failed before or the step has a conflict
  * that nobody has settled with converge.settle_migration().  Returns NULL on success, or else the
@@ -299,7 +256,6 @@ run_step(Attempt *attempt)
 	const CvgCommand *command = attempt->command;
 	const CvgArrivedStep *arrived = attempt->arrived;
 	const FailedMigration *migration = find_failed_migration(arrived->record);
-	ErrorData  *unmet = NULL;
 	const char *error;
 
 	Assert(!arrived->ruling.is_twin);
@@ -309,12 +265,9 @@ run_step(Attempt *attempt)
 					 migration->command, migration->error);
 	if (arrived->conflict != NULL)
 		return arrived->conflict;
-	if (views_failed_in == CVG_MY_LXID())
-		unmet = cvg_attempt_undone(check_failed_views, attempt);
-	cvg_rethrow_if_canceled(unmet);
-	error = unmet != NULL ? unmet->message : try_command(attempt);
+	error = try_command(attempt);
 	if (error != NULL && attempt->is_refresh)
-		note_failed_view(attempt->view);
+		cvg_outdated_add_failed(attempt->view);
 	else if (error != NULL && arrived->record->migration.nsteps > 1 &&
 			 cvg_command_is_accepted(command))
 		fail_migration(arrived, error);

@@ -102,9 +102,8 @@ only_validates(Node *stmt)
 	return true;
 }
 
-/* Is the statement of a kind that the background worker runs? */
-static bool
-belongs_in_background(Node *stmt)
+bool
+cvg_belongs_in_background(Node *stmt)
 {
 	return cvg_command_is_concurrent(stmt) || cvg_concurrent_detach(stmt) != NULL ||
 		only_validates(stmt) || IsA(stmt, RefreshMatViewStmt);
@@ -247,18 +246,6 @@ may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 	return false;
 }
 
-/* Return the first postponed refresh of a view that a statement may compute with, or NULL. */
-static const CvgPendingCommand *
-first_postponed(Node *stmt, const char *text)
-{
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_postponed())
-	{
-		if (cvg_command_may_read_view(stmt, text, pending->relid))
-			return pending;
-	}
-	return NULL;
-}
-
 /* Return the first pending command that a statement may depend on, or NULL. */
 static const CvgPendingCommand *
 first_dependency(Node *stmt, const char *text)
@@ -268,12 +255,11 @@ first_dependency(Node *stmt, const char *text)
 		if (may_depend_on(stmt, text, pending))
 			return pending;
 	}
-	return first_postponed(stmt, text);
+	return NULL;
 }
 
-/* Raise the ERROR that says that a pending command has not finished yet. */
-pg_noreturn static void
-report_pending(const CvgPendingCommand *pending)
+void
+cvg_background_report(const CvgPendingCommand *pending)
 {
 	CvgCommand	command = {.text = ""};
 
@@ -298,7 +284,7 @@ require_finished(const CvgPendingCommand *pending)
 	CvgCommand	command;
 
 	if (!pending->is_uncommitted || !cvg_command_find(pending->id, &command))
-		report_pending(pending);
+		cvg_background_report(pending);
 	require_dependencies(cvg_command_parse(command.text)->stmt, command.text, command.id);
 	cvg_pending_remove(command.id);
 	run_now(&command);
@@ -311,8 +297,6 @@ require_finished(const CvgPendingCommand *pending)
 static void
 require_dependencies(Node *stmt, const char *text, const char *own_id)
 {
-	const CvgPendingCommand *postponed;
-
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (strcmp(pending->id, own_id) == 0)
@@ -320,8 +304,6 @@ require_dependencies(Node *stmt, const char *text, const char *own_id)
 		if (may_depend_on(stmt, text, pending))
 			require_finished(pending);
 	}
-	if ((postponed = first_postponed(stmt, text)) != NULL)
-		report_pending(postponed);
 }
 
 void
@@ -379,7 +361,7 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 		if (has_locked_any() ||
 			(LockTimeout > 0 && TimestampDifferenceExceeds(began, GetCurrentTimestamp(),
 														   LockTimeout)))
-			report_pending(pending);
+			cvg_background_report(pending);
 		if (is_top_level)
 			ForgetPortalSnapshots();
 
@@ -387,7 +369,7 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 		if ((!is_top_level || may_be_in_the_way()) &&
 			(pending->concurrent ||
 			 TimestampDifferenceExceeds(began, GetCurrentTimestamp(), IN_THE_WAY_MS)))
-			report_pending(pending);
+			cvg_background_report(pending);
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 		if (is_top_level)
 			EnsurePortalSnapshotExists();
@@ -456,7 +438,7 @@ read_command(void *arg)
 	int			nest = cvg_command_enter(a->command);
 
 	a->stmt = cvg_command_parse(a->command->text)->stmt;
-	if (belongs_in_background(a->stmt))
+	if (cvg_belongs_in_background(a->stmt))
 		find_relations(&a->pending, a->stmt);
 	AtEOXact_GUC(false, nest);
 }
@@ -558,7 +540,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	}
 
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
-	else if (!belongs_in_background(a.stmt) || is_contested(command) ||
+	else if (!cvg_belongs_in_background(a.stmt) || is_contested(command) ||
 			 IsA(a.stmt, RefreshMatViewStmt) ||
 			 (resyncing && cvg_concurrent_detach(a.stmt) != NULL))
 	{

@@ -13,6 +13,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/commands.h"
+#include "node/catalog/pending_commands.h"
 
 /*
  * Return the subcommand of an ALTER TABLE ... DETACH PARTITION that says CONCURRENTLY or FINALIZE,
@@ -22,6 +23,12 @@ extern AlterTableCmd *cvg_concurrent_detach(Node *stmt);
 
 /* Has a partition of this table begun to be detached concurrently? */
 extern bool cvg_is_detaching(Oid relid);
+
+/* Is the statement of a kind that the background worker runs? */
+extern bool cvg_belongs_in_background(Node *stmt);
+
+/* Raise ERRCODE_LOCK_NOT_AVAILABLE, saying that a pending command has not finished yet. */
+pg_noreturn extern void cvg_background_report(const CvgPendingCommand *pending);
 
 /* Runs a pending command in the current transaction. */
 typedef void (*CvgRunFn) (const CvgCommand *command);

@@ -310,7 +310,8 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	Assert(error != NULL);
 
 	/* without a record nobody knows which rows are late; and no row gives way to a view */
-	if ((record == NULL && !ap->resyncing) || IsA(stmt, RefreshMatViewStmt))
+	if ((record == NULL && !ap->resyncing) || IsA(stmt, RefreshMatViewStmt) ||
+		IsA(stmt, CreateTableAsStmt))
 		return error;
 
 	/* a domain's constraint may fail on one table after another */

@@ -6,8 +6,11 @@
  * No row needs the contents of a view, so such a failure ends only the refresh.  If its
  * cause may pass, as with a missing file or a full disk, the refresh is *postponed*: it stays in
  * converge.pending_commands, and a worker tries it again on the rows of that time
- * (group/worker/command_runner.c).  It holds up only the rare command that computes with the view,
- * as a conversion may through a function (background.c).
+ * (group/worker/command_runner.c).  It holds up only the rare command that reads the view, as a
+ * conversion may through a function (outdated_views.c).
+ *
+ * A new view is created whatever the error, since later commands need it.  It stays unpopulated
+ * until an attempt succeeds, or until somebody follows the advice of converge.check().
  *
  * A view that may read such a view is computed at once, from the old contents, and is postponed
  * too, so that it is computed once more after its source.  A view has at most one postponed
@@ -19,6 +22,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/damage.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
@@ -84,11 +88,22 @@ move_readers_behind(const CvgPendingCommand *refresh)
 }
 
 bool
+cvg_view_may_retry(const ErrorData *error)
+{
+	int			category = ERRCODE_TO_CATEGORY(error->sqlerrcode);
+
+	/* a foreign server that shuts down or cancels a query sends the same codes as this one */
+	return cvg_command_may_retry(error) || category == ERRCODE_CONNECTION_EXCEPTION ||
+		category == ERRCODE_OPERATOR_INTERVENTION ||
+		error->sqlerrcode == ERRCODE_FDW_UNABLE_TO_ESTABLISH_CONNECTION;
+}
+
+bool
 cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 				   const CvgPendingCommand *source)
 {
 	CvgPendingCommand refresh = {id, view,.seen = CVG_PENDING_POSTPONED};
-	bool		may_pass = error != NULL && cvg_command_may_retry(error);
+	bool		may_pass = error != NULL && cvg_view_may_retry(error);
 	bool		has_replaced = cvg_postponed_drop(view);
 	const char *why;
 
@@ -143,18 +158,40 @@ unpopulate(void *arg)
 	refresh_with(refresh->id, refresh->relid, " WITH NO DATA");
 }
 
+/* Is the command with this id a CREATE MATERIALIZED VIEW? */
+static bool
+is_creation(const char *id)
+{
+	CvgCommand	command;
+	int			nest;
+	bool		creates;
+
+	if (!cvg_command_find(id, &command))
+		return false;
+	nest = cvg_command_enter(&command);
+	creates = IsA(cvg_command_parse(command.text)->stmt, CreateTableAsStmt);
+	AtEOXact_GUC(false, nest);
+	return creates;
+}
+
 ErrorData *
 cvg_view_failed(const char *id, Oid view, ErrorData *error)
 {
-	ErrorData  *left;
+	if (cvg_own_branch() != NULL)
+	{
+		ErrorData  *left = cvg_attempt(unpopulate, &(CvgPendingCommand) {id, view});
 
-	if (cvg_own_branch() == NULL)
+		cvg_rethrow_if_canceled(left);
+		if (left != NULL)
+			return left;
+	}
+	else if (is_creation(id))
+		cvg_damage_record(view, CVG_DAMAGE_EMPTY_VIEW, view, 0);
+	else
 		return error;
-	left = cvg_attempt(unpopulate, &(CvgPendingCommand) {id, view});
-	cvg_rethrow_if_canceled(left);
-	if (left == NULL)
-		ereport(LOG,
-				(errmsg("materialized view \"%s\" is left unpopulated at this branch: %s",
-						get_rel_name(view), error->message)));
-	return left;
+	ereport(LOG,
+			(errcode(error->sqlerrcode),
+			 errmsg("materialized view \"%s\" is left unpopulated on this node: %s",
+					get_rel_name(view), error->message)));
+	return NULL;
 }

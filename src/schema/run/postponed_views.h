@@ -20,6 +20,9 @@
  */
 extern const CvgPendingCommand *cvg_postponed_source(const CvgPendingCommand *refresh);
 
+/* May the cause of this error of a view's query pass, as when a foreign server is away? */
+extern bool cvg_view_may_retry(const ErrorData *error);
+
 /*
  * Act on the first attempt to fill a view for the command with this id; "error" is NULL if it has
  * succeeded.  Returns true if the refresh is now postponed.  Otherwise the caller records the
@@ -30,8 +33,9 @@ extern bool cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 							   const CvgPendingCommand *source);
 
 /*
- * Act on the error of a view's refresh that is not postponed.  A branch leaves the view
- * unpopulated, since its query may fail only on a subset.  Returns the error to record, or NULL.
+ * Act on the error of a view's filling that is not postponed.  A new view stays unpopulated, and
+ * converge.check() says so.  A branch leaves any view unpopulated, since its query may fail only on
+ * a subset.  Returns the error to record for the command, or NULL.
  */
 extern ErrorData *cvg_view_failed(const char *id, Oid view, ErrorData *error);
 

@@ -33,6 +33,7 @@
 #include "schema/notes/object_names.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/background.h"
+#include "schema/run/outdated_views.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_call.h"
@@ -384,6 +385,16 @@ cvg_statement_claims_utility(CvgUtility *u)
 	foreach_ptr(CvgRelationLock, lock, cvg_has_turn() ? NIL : locks)
 		remember_table(&locked_early, lock->relid);
 	cvg_utility_go_on(u);
+}
+
+/* Step of a utility statement: if it belongs to a migration, keep it off outdated views. */
+void
+cvg_outdated_views_utility(CvgUtility *u)
+{
+	if (cvg_has_turn() || cvg_command_is_foreign())
+		cvg_outdated_guard(u);
+	else
+		cvg_utility_go_on(u);
 }
 
 /* ----------------------------------------------------------------

@@ -53,7 +53,12 @@ sub sale_arrives_ok
 	return ok($two->happens($sales, $one->sql($sales)), $name);
 }
 
-for my $case ([ '58P01', $sell ], [ '53400', '' ], [ '40001', $sell ])
+for my $case (
+	[ '58P01', $sell ],
+	[ '53400', '' ],
+	[ '40001', $sell ],
+	[ '08001', '' ],
+	[ '57P01', $sell ])
 {
 	my ($code, $rows) = @$case;
 	my $name = $code . ($rows ? ' with rows' : ' alone');
@@ -134,6 +139,68 @@ $g->node('b')
   ->sql($two->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'ddl_failed'}));
 is($two->sql('TABLE base'), $one->sql($sales), 'the printed command refreshes it');
 
+my $unpopulated = q{SELECT string_agg(subject, ', ' ORDER BY subject) FROM converge.diagnostics
+	WHERE code = 'view_not_populated'};
+my $populate = q{SELECT command FROM converge.diagnostics
+	WHERE code = 'view_not_populated' ORDER BY subject};
+for my $code (qw(22012 42501))
+{
+	break_with($code);
+	$one->sql(
+		"BEGIN; CREATE TABLE quote_$code (id int);
+		CREATE MATERIALIZED VIEW new_1 AS SELECT fragile();
+		CREATE MATERIALIZED VIEW new_2 AS TABLE new_1; CREATE INDEX ON new_2 (fragile); COMMIT;
+		INSERT INTO quote_$code VALUES (1)");
+	sale_arrives_ok("$code: a new view that fails for good stops no rows");
+	is( $two->sql("SELECT id FROM quote_$code; $failures; $unpopulated"),
+		"1\n0\nmaterialized view new_1, materialized view new_2",
+		"$code: its migration runs, and the views are reported");
+	like($g->node('b')->sql('SELECT d::text FROM converge_internal.group_description d'),
+		qr/public\.new_1/, "$code: a node that joins is told to fill it");
+	mend();
+	$two->sql($two->sql($populate));
+	is($two->sql("TABLE new_2; $unpopulated"), "0\n", "$code: the printed commands fill them");
+	$g->migrate('DROP MATERIALIZED VIEW new_2, new_1');
+}
+
+break_with('08006');
+$one->sql('CREATE MATERIALIZED VIEW given_up AS SELECT fragile()');
+$two->wait_for($queue, 'given_up');
+$two->sql(q{UPDATE fault SET code = '22012'});
+ok( $two->happens($unpopulated, 'materialized view given_up'),
+	'a new view is reported if a later attempt fails for good');
+is($two->sql($failures), 0, 'its CREATE does not count as failed');
+mend();
+$g->migrate('DROP MATERIALIZED VIEW given_up');
+
+# Nobody can tell from its text what audit() reads.
+$g->migrate(
+	q{CREATE FUNCTION audit(query text = 'SELECT 1') RETURNS int IMMUTABLE LANGUAGE plpgsql AS
+	'DECLARE n int; BEGIN EXECUTE query INTO n; RETURN n;
+	EXCEPTION WHEN OTHERS THEN RETURN -1; END';
+	CREATE FUNCTION base_rate() RETURNS bigint LANGUAGE sql AS 'SELECT n FROM public.base'});
+my $harmless = q{ALTER TABLE sale ADD audit int DEFAULT audit(),
+		ADD CONSTRAINT base_rate CHECK (true);
+	ALTER TABLE sale ALTER audit SET DEFAULT base_rate(); CREATE INDEX ON sale (audit);
+	ALTER TABLE sale DROP audit, DROP CONSTRAINT base_rate};
+for my $code (qw(58P01 22012))
+{
+	break_with($code);
+	$one->sql("BEGIN; $refresh base; $harmless; COMMIT");
+	sale_arrives_ok("$code: commands that only name functions do not need the view");
+	$two->runs_ok("SET lock_timeout = '10s'; $harmless", "$code: nor do local ones");
+	$two->fails_ok(
+		q{ALTER TABLE sale ADD rate int DEFAULT audit('TABLE public.base')},
+		'55P03',
+		qr/has not finished/,
+		'a local command that reads it is refused, even if its function catches the error'
+	) if $code eq '58P01';
+	mend();
+}
+is($two->sql($failures), 1, 'only the refresh has failed');
+$g->node('b')
+  ->sql('SELECT converge.run_ddl(id) FROM converge.command_results WHERE error IS NOT NULL');
+
 # A conversion that reads the view must not go on without it.
 $g->migrate(
 	q{CREATE TABLE price (id int PRIMARY KEY, cents int); INSERT INTO price VALUES (1, 1);
@@ -166,7 +233,7 @@ like($g->node('b')->sql('SELECT d::text FROM converge_internal.group_description
 	qr/public\.fresh/, 'a node that joins is told to fill a view that is postponed');
 mend();
 
-break_with('58P01');
+break_with('57014');
 $g->pause;
 $one->sql("$sell; $refresh base; $refresh top; $refresh sound");
 cut_log($g->node('a'));

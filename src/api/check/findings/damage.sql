@@ -85,3 +85,14 @@ SELECT 'warn' AS level,
     format('REFRESH MATERIALIZED VIEW %s;', converge_internal.qualified(d.relid)) AS command
 FROM converge.damage d JOIN pg_class v ON (v.oid, v.relfilenode) = (d.relid, d.index_file)
 WHERE d.kind = 'late view';
+
+-- code: view_not_populated
+-- needs: converge.damage
+SELECT 'warn' AS level,
+    format('materialized view %s', d.relid::regclass) AS subject,
+    'its query has failed on this node, so it is not populated here' AS finding,
+    'This command shows the error, or populates the view once the problem is corrected. Begin '
+        || 'with views that read no other. Replication goes on meanwhile.' AS hint,
+    format('REFRESH MATERIALIZED VIEW %s;', converge_internal.qualified(d.relid)) AS command
+FROM converge.damage d JOIN pg_class v ON (v.oid, v.relfilenode) = (d.relid, d.index_file)
+WHERE d.kind = 'empty view';
