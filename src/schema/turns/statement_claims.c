@@ -26,6 +26,7 @@
 #include "catalog/pg_authid.h"
 #include "core/base/backoff.h"
 #include "node/backend/replica_role.h"
+#include "node/backend/scope.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parse_type.h"
