@@ -21,6 +21,8 @@
  * comes as late as it can, since peers get no later entry until this one has committed.
  */
 static const CvgFinishStep before_commit[] = {
+	/* converts stored data, if an update has stopped at the floor */
+	{cvg_conversions_before_commit, CVG_ON_DDL},
 	/* keeps a client that asks for a member off other databases */
 	{cvg_clients_before_commit, CVG_ON_MEMBERSHIP},
 	/* warns if a write level came too late */
@@ -68,6 +70,8 @@ static const CvgFinishStep before_commit[] = {
 
 /* Before PREPARE TRANSACTION, which is only allowed for transactions that write no entry. */
 static const CvgFinishStep before_prepare[] = {
+	/* converts stored data, if an update has stopped at the floor */
+	{cvg_conversions_before_commit, CVG_ON_DDL},
 	/* refuses to lose rows of a default partition */
 	{cvg_partitions_before_commit, CVG_ON_DDL},
 	/* writes the row states that wait in memory */
@@ -164,6 +168,7 @@ static const CvgSubxactStep subxact[] = {
 
 /* Around a utility statement.  The first step sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
+	cvg_outdated_utility,				/* refuses DDL until ALTER EXTENSION UPDATE */
 	cvg_literals_utility,				/* gives literals in definitions fixed dots */
 	cvg_restore_utility,				/* skips or refuses statements of a dump */
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */

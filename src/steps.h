@@ -35,6 +35,7 @@ extern void cvg_removal_before_commit(void);
 extern void cvg_router_before_commit(void);
 extern void cvg_router_tables_before_commit(void);
 extern void cvg_shard_session_before_commit(void);
+extern void cvg_conversions_before_commit(void);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_repack_before_commit(void);
@@ -118,6 +119,7 @@ extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 extern void cvg_clients_authenticated(const char *database, const char *options);
 
 /* around a utility statement */
+extern void cvg_outdated_utility(CvgUtility *u);
 extern void cvg_restore_utility(CvgUtility *u);
 extern void cvg_clients_utility(CvgUtility *u);
 extern void cvg_group_utility(CvgUtility *u);

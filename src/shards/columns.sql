@@ -69,8 +69,7 @@ BEGIN
     THEN
         PERFORM converge_internal.shard_query(link,
             format('SELECT converge_internal.note_shard_columns(%L)', heard))
-        FROM unnest(converge_internal.shard_links()) link
-        WHERE converge_internal.shard_has_function(link, 'note_shard_columns');
+        FROM unnest(converge_internal.shard_links()) link;
         PERFORM converge_internal.note_shard_columns(heard);
     END IF;
 END $$;

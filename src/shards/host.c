@@ -19,7 +19,6 @@
 #include "group/members/branch_requests.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
@@ -232,10 +231,8 @@ cvg_shard_host_tend(CvgDb *db, const char *conninfo)
 		cvg_sql_begin();
 		if (!cvg_shard_node_is_active(db))
 			verdict = CVG_HOST_ELSEWHERE;
-		else if (cvg_all_have(db, CVG_CAP_SHARD_HOSTS, NULL))
+		else
 			verdict = take_step(db, conninfo, &ticket);
-		else					/* older members cannot take part, so any node will do */
-			verdict = cvg_ready ? CVG_HOST_HERE : CVG_HOST_ELSEWHERE;
 		cvg_sql_end();
 	}
 	if (ticket != state->ticket)

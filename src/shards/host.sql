@@ -37,7 +37,7 @@ CREATE FUNCTION converge_internal.note_shard_place(conninfo text, place int4) RE
 DECLARE
     node text := current_setting('converge.node_name');
 BEGIN
-    IF place BETWEEN 1 AND 255 AND converge_internal.all_have('shard_hosts')
+    IF place BETWEEN 1 AND 255
         AND converge_internal.manages_shards(SESSION_USER)
         AND EXISTS (SELECT FROM converge.shards s
             WHERE s.is_local AND s.conninfo = note_shard_place.conninfo)

@@ -206,9 +206,6 @@ BEGIN
     PERFORM converge_internal.shard_write(writer,
         settings || 'SET LOCAL session_replication_role = replica; ' || command, everywhere);
 EXCEPTION WHEN check_violation THEN
-    IF NOT converge_internal.shard_has_function(writer, 'write_past_checks') THEN
-        RAISE;
-    END IF;
     PERFORM converge_internal.shard_write(writer,
         settings || format('SELECT converge_internal.write_past_checks(%L)', command), everywhere);
 END $$;
@@ -392,12 +389,11 @@ BEGIN
             HINT = 'Call converge.create_router() on that node.';
     END IF;
     SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
-        unnest(CASE WHEN converge_internal.shard_has_function(link, 'router_changes') THEN
-            converge_internal.shard_query(link, format(
-                'SELECT current_setting(''converge.node_name'') '
-                'FROM converge_internal.router_logins '
-                'HAVING bool_or(shard = %L) AND NOT bool_or(shard = %L)',
-                map.names[map.source], map.names[map.target])) END) node;
+        unnest(converge_internal.shard_query(link, format(
+            'SELECT current_setting(''converge.node_name'') '
+            'FROM converge_internal.router_logins '
+            'HAVING bool_or(shard = %L) AND NOT bool_or(shard = %L)',
+            map.names[map.source], map.names[map.target]))) node;
     IF FOUND THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = format('the router of node "%s" has no login for shard "%s"', problem,

@@ -37,15 +37,6 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_query(text, text) IS
     'internal: run statements on a link, and return the one column of the last';
 
-CREATE FUNCTION converge_internal.shard_has_function(link text, name text) RETURNS bool
-    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
-    AS $$
-    SELECT (converge_internal.shard_query(link,
-        format('SELECT to_regproc(%L) IS NOT NULL', 'converge_internal.' || name)))[1]::bool
-    $$;
-COMMENT ON FUNCTION converge_internal.shard_has_function(text, text) IS
-    'internal: whether the node of a link has an internal function';
-
 CREATE FUNCTION converge_internal.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -73,14 +64,11 @@ CREATE FUNCTION converge_internal.shard_link(shard int4, version int8 DEFAULT 0)
 COMMENT ON FUNCTION converge_internal.shard_link(int4, int8) IS
     'internal: the first link to a node of a shard that has this version of the map, or null';
 
--- In a shard of 0.6.0, any node takes routers.
 CREATE FUNCTION converge_internal.shard_host_link(shard int4) RETURNS text
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT link FROM unnest(converge_internal.shard_links(ARRAY[shard])) link
-    WHERE CASE WHEN converge_internal.shard_has_function(link, 'note_shard_place') THEN
-        (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
-        ELSE true END
+    WHERE (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
     LIMIT 1
     $$;
 COMMENT ON FUNCTION converge_internal.shard_host_link(int4) IS
@@ -188,6 +176,11 @@ BEGIN
             RETURN NEXT;
             CONTINUE;
         END;
+        PERFORM converge_internal.check_version(answer[1], answer[2])
+        FROM converge_internal.shard_query(link,
+            'SELECT pg_catalog.unnest(ARRAY[pg_catalog.current_setting(''converge.node_name''), '
+            'extversion]) FROM pg_catalog.pg_extension '
+            'WHERE extname OPERATOR(pg_catalog.=) ''pg_converge''') answer;
         node := (converge_internal.shard_query(link,
             format('SET search_path = pg_catalog, pg_temp; '
             'SELECT converge_internal.prepare_shard_session(%s, %L, %s)', shard, name,
@@ -244,7 +237,6 @@ CREATE FUNCTION converge_internal.shard_note_places(map converge.shard_map) RETU
         split_part(link, ':', 3))))
     FROM unnest(converge_internal.shard_numbers(map)) s,
         unnest(converge_internal.shard_links(ARRAY[s])) link
-    WHERE converge_internal.shard_has_function(link, 'note_shard_place')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_note_places(converge.shard_map) IS
     'internal: tell each linked node which of the hosts of its shard it is';

@@ -22,7 +22,6 @@
 #include "access/relation.h"
 #include "commands/trigger.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "storage/log/attach.h"
 #include "storage/table/relinfo.h"
@@ -84,8 +83,6 @@ CVG_FUNCTION(make_subscribed_copy)
 				 errmsg("table \"%s\" is a partition", RelationGetRelationName(rel)),
 				 errhint("Name the partitioned table instead.")));
 	relation_close(rel, AccessShareLock);
-	if (enable)
-		cvg_require_of_all(cvg_db(), CVG_CAP_SUBSCRIBED_COPIES, "cannot make a subscribed copy");
 
 	outer = cvg_as_role(owner);
 	SPI_connect();

@@ -23,7 +23,6 @@
 #include "access/xact.h"
 #include "commands/extension.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 #include "parser/parse_func.h"
@@ -177,7 +176,7 @@ cvg_router_ddl_utility(CvgUtility *u)
 	if (IsA(stmt, CreateTrigStmt) || !cvg_may_change_sharded_table(stmt) ||
 		MyBackendType != B_BACKEND || u->context == PROCESS_UTILITY_SUBCOMMAND ||
 		cvg_is_suspended(CVG_DDL_TRACKING) || cvg_command_is_foreign() || creating_extension ||
-		!cvg_shards_are_tended() || !cvg_installed(CVG_CAP_SHARD_COLUMNS))
+		!cvg_shards_are_tended())
 		cvg_utility_go_on(u);
 	else if (is_about_router(stmt))
 		run_on_router(u);

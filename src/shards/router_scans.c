@@ -134,66 +134,30 @@ connection_of(Oid server, Oid user)
  * ----------------------------------------------------------------
  */
 
-/* A call of a boolean function of session.c. */
-typedef struct Call
-{
-	Oid			server;
-	Oid			user;
-	const char *function;
-	const char *argument;
-	const char *type;
-	bool		result;
-} Call;
-
 /*
- * Make a call, as the condition of a scan of the shard's converge_internal.router_session.  The
- * argument may be a secret, and must not be in the text of a query.  postgres_fdw would write a
- * constant there, but it sends the result of a subquery as a parameter.
+ * Call a boolean function of session.c, as the condition of a scan of the shard's
+ * converge_internal.router_session.  The argument may be a secret, and must not be in the text of a
+ * query.  postgres_fdw would write a constant there, but it sends the result of a subquery as a
+ * parameter.
  */
-static void
-make_call(void *arg)
+static bool
+make_call(Oid server, Oid user, const char *function, const char *argument, const char *type)
 {
-	Call	   *call = arg;
-	const char *shard = GetForeignServer(call->server)->servername + strlen("converge_");
+	const char *shard = GetForeignServer(server)->servername + strlen("converge_");
 	CvgTrusted	caller = cvg_trusted_begin();
+	bool		result;
 
-	SetUserIdAndSecContext(call->user, caller.security | SECURITY_LOCAL_USERID_CHANGE);
-	call->result = cvg_sql(psprintf("SELECT FROM router.%s"
-									" WHERE converge_internal.%s(anything, (SELECT $1::%s))",
-									quote_identifier(psprintf("@%s", shard)), call->function,
-									call->type), "s", call->argument) > 0;
+	SetUserIdAndSecContext(user, caller.security | SECURITY_LOCAL_USERID_CHANGE);
+	result = cvg_sql(psprintf("SELECT FROM router.%s"
+							  " WHERE converge_internal.%s(anything, (SELECT $1::%s))",
+							  quote_identifier(psprintf("@%s", shard)), function, type),
+					 "s", argument) > 0;
 	cvg_trusted_end(&caller);
+	return result;
 }
 
-/*
- * Make a call, and return true.  Returns false if the shard or the router is of an earlier release.
- * Finding that out takes a subtransaction, so a session does it until it has succeeded once.
- */
-static bool
-try_call(Call *call)
-{
-	static List *capable = NIL; /* OIDs of servers */
-	ErrorData  *error;
-	MemoryContext old;
-
-	if (list_member_oid(capable, call->server))
-	{
-		make_call(call);
-		return true;
-	}
-	error = cvg_attempt(make_call, call);
-	if (error != NULL && error->sqlerrcode != ERRCODE_UNDEFINED_TABLE)
-		ReThrowError(error);
-	if (error != NULL)
-		return false;
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	capable = lappend_oid(capable, call->server);
-	MemoryContextSwitchTo(old);
-	return true;
-}
-
-/* Send the client's settings to a shard, unless it has them.  Returns false if it is too old. */
-static bool
+/* Send the client's settings to a shard, unless it has them.  */
+static void
 send_settings(Oid server, Oid user)
 {
 	Connection *connection = connection_of(server, user);
@@ -202,14 +166,12 @@ send_settings(Oid server, Oid user)
 
 	if (connection->settings != (Datum) 0 &&
 		datumIsEqual(connection->settings, settings, false, -1))
-		return true;
-	if (!try_call(&(Call) {server, user, "adopt_settings",
-				  OidOutputFunctionCall(F_ARRAY_OUT, settings), "text[]"}))
-		return false;
+		return;
+	(void) make_call(server, user, "adopt_settings", OidOutputFunctionCall(F_ARRAY_OUT, settings),
+					 "text[]");
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	connection->settings = datumCopy(settings, false, -1);
 	MemoryContextSwitchTo(old);
-	return true;
 }
 
 /* Return the role as which a user logs in to a shard, or InvalidOid if this node has none such. */
@@ -240,8 +202,8 @@ follow_row_security(Oid table, Oid server, Oid user)
 		problem = "The user mapping logs in to the shard as another role.";
 	else if (user != GetUserId())
 		problem = "The router is used by a view of another role.";
-	else if (!send_settings(server, user))
-		problem = "The shard runs an earlier release of pg_converge.";
+	else
+		send_settings(server, user);
 	if (problem != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -298,10 +260,8 @@ sees_later_writes(const ShardScan *scan)
 		return scan->is_behind;
 	foreach_ptr(CvgRouter, router, scan->routers)
 	{
-		Call		call = {scan->server, scan->user, "was_written_by_trigger",
-			cvg_qualified_name(router->table), "text"};
-
-		if (!try_call(&call) || call.result)
+		if (make_call(scan->server, scan->user, "was_written_by_trigger",
+					  cvg_qualified_name(router->table), "text"))
 			return true;
 	}
 	return false;
@@ -439,7 +399,7 @@ prepare_write(Relation partition)
 				 CVG_HINT_DIRECT()));
 	prepare_access(&writer->router, server, writer->user);
 	if (writer->router.has_side_effects)
-		(void) send_settings(server, writer->user);
+		send_settings(server, writer->user);
 	dlist_foreach(iter, &scans)
 	{
 		ShardScan  *scan = dlist_container(ShardScan, item.link, iter.cur);

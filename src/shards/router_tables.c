@@ -28,7 +28,6 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/shmem/manager_state.h"
 #include "node/sql/internal_schema.h"
@@ -216,8 +215,7 @@ is_outdated(Relation router, Relation table)
 	uint64		hash = add_definition(add_definition(0, router), table);
 	bool		result;
 
-	if (!cvg_installed(CVG_CAP_ROUTER_SESSIONS) ||
-		(routers != NULL && routers->matches[hash % NUM_MATCHES] == hash))
+	if (routers != NULL && routers->matches[hash % NUM_MATCHES] == hash)
 		return false;
 	PushActiveSnapshot(GetLatestSnapshot());
 	result = cvg_trusted_sql("SELECT FROM converge_internal.routers r,"
@@ -457,9 +455,8 @@ cvg_shards_are_tended(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	return db != NULL && db->ready && cvg_installed(CVG_CAP_ROUTER_SESSIONS) &&
-		!cvg_has_dump_settings() && cvg_shard_node_is_active(db) &&
-		cvg_shard_map_conninfo() != NULL;
+	return db != NULL && db->ready && cvg_extension_exists() && !cvg_has_dump_settings() &&
+		cvg_shard_node_is_active(db) && cvg_shard_map_conninfo() != NULL;
 }
 
 /* May this database be a node of a shard?  The answer is quick. */

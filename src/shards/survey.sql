@@ -1,6 +1,5 @@
 -- Comparing the shards with each other, through dblink connections ("links", nodes.sql): their
--- tables and sequences here, and their maps in disputes.sql.  A node of 0.6.0 cannot describe its
--- tables, and is left out.
+-- tables and sequences here, and their maps in disputes.sql.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -33,10 +32,9 @@ CREATE FUNCTION converge_internal.shard_definitions_of(link text) RETURNS jsonb
     AS $$
     SELECT (converge_internal.shard_query(link,
         'SELECT converge_internal.shard_definitions()'))[1]::jsonb
-    WHERE converge_internal.shard_has_function(link, 'shard_definitions')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_definitions_of(text) IS
-    'internal: converge_internal.shard_definitions() of a link, or null';
+    'internal: converge_internal.shard_definitions() of a link';
 
 -- Defaults and privileges are minor: rows behave as before when they move.
 CREATE FUNCTION converge_internal.shard_differences(one jsonb, other jsonb, OUT name text,
@@ -129,7 +127,6 @@ CREATE FUNCTION converge_internal.shard_ids_of(map converge.shard_map, n int4, o
     SELECT COALESCE(jsonb_agg((converge_internal.shard_query(link, format(
         'SELECT converge_internal.shard_last_ids(%s, %L)', n, only_indexed)))[1]::jsonb), '[]')
     FROM unnest(converge_internal.shard_numbers(map)) s, converge_internal.shard_link(s) link
-    WHERE converge_internal.shard_has_function(link, 'shard_last_ids')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_ids_of(converge.shard_map, int4, bool) IS
     'internal: converge_internal.shard_last_ids() of each shard that answers';
@@ -143,7 +140,6 @@ CREATE FUNCTION converge_internal.shard_advance_sequences(map converge.shard_map
         'FROM converge_internal.shard_ids_ahead(%L)', ids)))
     FROM converge_internal.shard_ids_of(map, 1, false) ids,
         unnest(converge_internal.shard_links(shards)) link
-    WHERE converge_internal.shard_has_function(link, 'shard_ids_ahead')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_advance_sequences(converge.shard_map, int4[]) IS
     'internal: move the sequences of these shards past the ids that any shard has';
@@ -240,9 +236,9 @@ BEGIN
     RETURN QUERY SELECT DISTINCT 'ids', map.names[s], (f::text[])[1], (f::text[])[2], false
     FROM unnest(converge_internal.shard_numbers(map)) s,
         unnest(converge_internal.shard_links(ARRAY[s])) link,
-        unnest(CASE WHEN converge_internal.shard_has_function(link, 'shard_ids_ahead') THEN
-            converge_internal.shard_query(link, format('SELECT ARRAY[sequence, "table"]::text[] '
-                'FROM converge_internal.shard_ids_ahead(%L) WHERE will_recur', ids)) END) f;
+        unnest(converge_internal.shard_query(link, format(
+            'SELECT ARRAY[sequence, "table"]::text[] '
+                'FROM converge_internal.shard_ids_ahead(%L) WHERE will_recur', ids))) f;
 END $$;
 COMMENT ON FUNCTION converge_internal.shard_problems() IS
     'internal: link to all shards, and return what is wrong between them';

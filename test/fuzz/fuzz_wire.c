@@ -8,7 +8,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const RecodeFn formats[] = {recode_hello, recode_request, recode_head,
 	recode_entries, recode_fetch_request, recode_fetch_answer, recode_versions,
-	recode_join_request, recode_join_start, recode_join_table,
+	recode_join_start, recode_join_table,
 	recode_follow, recode_facts};
 
 	if (size > 0)

@@ -313,8 +313,8 @@ check('our own statements are run by cvg_sql() or cvg_spi_execute()',
 # These files look for what a message quotes in every language: an address, a statement, an option.
 my $quoted = qr{/(connect|schema_dump|copy_checks)\.c$};
 my $message = qr/\b(?<!touch->)(?<!\b[ab]->)(message|problem|detail|hint|PQ\w*[eE]rrorMessage)\b/;
-check('only src/upgrade decides by the wording of a message',
-	(grep { !m{^src/upgrade/} && !/$quoted/ && $code{$_} =~ /\b(pg_)?strn?(case)?(str|cmp)\([^,;]*$message/ } @c),
+check('nothing decides by the wording of a message',
+	(grep { !/$quoted/ && $code{$_} =~ /\b(pg_)?strn?(case)?(str|cmp)\([^,;]*$message/ } @c),
 	grep { slurp($_) =~ s/--.*//gr =~ /(error|message|SQLERRM)\s+(!?~|(NOT )?I?LIKE)/ } files(qr/\.sql$/, 'src'));
 check('no message advises emptying a table, which can delete rows of others',
 	grep { $text{$_} =~ s/"\s+"//gr =~ /errhint\("(?:[^"\\]|\\.)*(?<!would )\b(empty|truncate) the table/i } @c);
@@ -334,7 +334,7 @@ check('what differs between server versions is called by its name in src/node/co
 # the text of a statement.  The others call its functions.
 my (%table, %known_to, @shared);
 $table{$_} = 1 for map { slurp($_) =~ /^CREATE TABLE converge\.(\w+)/mg } files(qr/\.sql$/, 'src');
-for my $file (grep { !m{^src/node/catalog/(meta|capability_list)\.} } @c)
+for my $file (grep { !m{^src/node/catalog/meta\.} } @c)
 {
 	my $code = $text{$file} =~ s{/\*.*?\*/}{}gsr;
 	my @names = map { lc } $code =~ /\bCVG_T_(\w+)/g;
@@ -499,18 +499,33 @@ check('CHANGELOG.md starts with the version of the control file',
 my (undef, @released_versions) = slurp('CHANGELOG.md') =~ /^## (.*)/mg;
 check('each released version has its date', grep { !/ \(\d{4}-\d\d-\d\d\)$/ } @released_versions);
 
-# All other code asks for a capability by its name.  converge.all_run() gets its release from a user,
-# and tools.c looks for a view whose name it computes.
-my $knows_releases = qr{^src/(upgrade/|node/catalog/(capabilit\w+|versions|meta)\.|core/log/wire\.)};
-my $release_test = qr/\bCVG_RELEASE\w*|\bcvg_all_run|\bcvg_release_parse|\brelease ([<>]=?|[=!]=) (?!0\b)/;
-my $object_probe = qr/\bcvg_table_exists|\bcvg_internal_view_exists|OidIsValid\(cvg_relation_named\(CVG_SCHEMA/;
+# All other code asks for a capability by its name.  api/node/node.c deals with releases that users
+# and other shards name.
+my $knows_releases = qr{^src/(node/catalog/(capabilit\w+|sql_objects|versions|meta)\.|core/log/wire\.)};
+my $release_test = qr/\bCVG_RELEASE\w*|\bcvg_(group|own)_release\([^()]*\) [<>=!]|\bcvg_release_parse|\brelease ([<>]=?|[=!]=) (?!0\b)/;
+my $object_probe = qr/\bcvg_table_exists|OidIsValid\(cvg_relation_named\(CVG_SCHEMA/;
 my @askers = grep { !/$knows_releases/ } @c;
 my @sql_askers = grep { !/$knows_releases/ } files(qr/\.sql$/, 'src');
 check('release numbers are tested only by way of src/node/catalog/capability_list.h',
 	(grep { $code{$_} =~ $release_test && $_ ne 'src/api/node/node.c' } @askers),
 	(grep { slurp($_) =~ /\ball_run\('|\b(release|extversion) [<>]=? ['1-9]/ } @askers, @sql_askers));
 check('objects of newer releases are looked for only by cvg_installed()',
-	grep { $code{$_} =~ $object_probe && !m{/(internal_schema|ddl/tools)\.c$} } @askers);
+	grep { $code{$_} =~ $object_probe && !m{/conversions\.c$} } @askers);
+
+# Every node has what the floor has, so the answer "no" would be dead code.
+my ($floor_major, $floor_minor) = $text{'src/node/catalog/capabilities.h'} =~ /^#define CVG_FLOOR\s+CVG_RELEASE\((\d+), (\d+), 0\)$/m
+  or die 'cannot find the floor';
+my (%is_capability, @at_floor);
+for ($code{'src/node/catalog/capability_list.h'} =~ /^\s*(CVG_CAPABILITY\b.*)/mg)
+{
+	my ($name, $major, $minor) = /^CVG_CAPABILITY\(\s*CVG_CAP_(\w+),\s*(\d+),\s*(\d+)\s*\)/ or die "cannot parse $_";
+	$is_capability{ lc $name } = 1;
+	push @at_floor, "CVG_CAP_$name: delete it, and the code for nodes without it"
+	  if ($major <=> $floor_major || $minor <=> $floor_minor) <= 0;
+}
+check("no capability is at or below the floor, $floor_major.$floor_minor.0", @at_floor);
+check('SQL asks only for capabilities that are listed',
+	grep { !$is_capability{$_} } map { slurp($_) =~ /\ball_have\('+(\w+)'+\)/g } @c, @sql_askers);
 
 # Users have these scripts, so none is ever edited.  Only an install script may go.
 check('the scripts in sql/released/ do not change',

@@ -263,7 +263,6 @@ recode_facts(CvgSlice in, CvgBuf *out)
 		return status; \
 	}
 
-RECODE_JOIN(request, CvgJoinRequest)
 RECODE_JOIN(start, CvgJoinStart)
 RECODE_JOIN(table, CvgJoinTable)
 

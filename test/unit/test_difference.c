@@ -117,14 +117,13 @@ test_mend(void)
 	CvgRowView	dead = absent;
 	CvgRowView	bare = absent;
 	CvgRowView	back;
-	CvgRowView	old = live;
 
 	if (cvg_rowstate_delete(first, cvg_slice_cstring("a"), 12, buf) != CVG_OK)
 		abort();
 	dead.state = cvg_buf_slice(buf);
 	dead.deleted = true;
 	back = dead;
-	back.by_hand = bare.by_hand = old.vague = true;
+	back.by_hand = bare.by_hand = true;
 
 	CHECK(cvg_row_difference(&back, &dead) == CVG_LOST_SECOND &&
 		  cvg_row_difference(&absent, &bare) == CVG_LOST_FIRST);
@@ -138,8 +137,6 @@ test_mend(void)
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_PROVEN) ==
 			  CVG_REPAIR_RELOG_HERE,
 		  "a delete was lost");
-	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0,
-		  "or the row was put back: an older release does not say");
 	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) == 0,
 		  "nothing automatic undoes a delete");
 	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_PROVEN) == 0);

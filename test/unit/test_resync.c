@@ -142,16 +142,12 @@ test_request(void)
 	CvgResyncRequest req = {clock_of("{a:7}"),.whole_known = clock_of("{a:2}"),
 	.whole_tables = cvg_slice(names, sizeof(names) - 1)};
 	CvgResyncRequest read;
-	CvgBuf		older = cvg_new_buf();
-	CvgBuf		newer = cvg_new_buf();
+	CvgBuf		buf = cvg_new_buf();
 	CvgSlice	bytes;
 
-	cvg_resync_request_encode(&req, &older);
-	CHECK(cvg_resync_request_decode(gen_take(&older), &read) == CVG_OK);
-	CHECK(!read.extended && !read.detached && read.whole_tables.len == 0, "as 0.4.0 asks");
-	req.extended = req.detached = true;
-	cvg_resync_request_encode(&req, &newer);
-	bytes = gen_take(&newer);
+	req.detached = true;
+	cvg_resync_request_encode(&req, &buf);
+	bytes = gen_take(&buf);
 	CHECK(cvg_resync_request_decode(bytes, &read) == CVG_OK, "the second table of its name");
 	CHECK(read.detached && cvg_slice_eq(read.whole_known, req.whole_known) &&
 		  cvg_slice_eq(read.whole_tables, req.whole_tables));

@@ -34,7 +34,6 @@ static const char *const names[NODES] = {"a", "b", "c", "d"};
 static Node nodes[NODES];
 static int64 now;
 static int	inherited = 0;
-static bool beats_deletes = false;
 
 static int64
 value_of(CvgSlice counter)
@@ -77,8 +76,7 @@ move_rights(int i, bool balances)
 	Node	   *node = &nodes[i];
 	CvgMember	members[NODES];
 	CvgShortage wishes[NODES];
-	CvgRightsView view = {node->id, members, 0, node->data.progress, true, balances, true, wishes,
-		.beats_deletes = beats_deletes};
+	CvgRightsView view = {node->id, members, 0, node->data.progress, true, balances, true, wishes};
 	CvgRightsMove move;
 
 	for (int k = 0; k < NODES; k++)
@@ -275,8 +273,7 @@ test_share(int sales)
 		sell(&nodes[0], 1);
 	settle(true);
 	CHECK(rights_of(1) == 1000 / NODES, "a wish for one right is served with a share");
-	CHECK(rights_of(2) == (beats_deletes ? 0 : 1000 / NODES),
-		  "others are filled up if that is harmless");
+	CHECK(rights_of(2) == 1000 / NODES, "others are filled up");
 	gen_reset();
 }
 
@@ -358,19 +355,6 @@ test_heir_waits(void)
 	gen_reset();
 }
 
-static void
-test_heir_beside_old_node(void)
-{
-	start_with_one_holder(1000);
-	remove_node(0, 1);
-	settle(false);
-	CHECK(rights_of(1) == 0, "the heir does not act unasked");
-	sell(&nodes[1], 1);
-	settle(false);
-	CHECK(rights_of(1) == 1000, "it inherits after a failed sale");
-	gen_reset();
-}
-
 int
 main(void)
 {
@@ -379,20 +363,15 @@ main(void)
 	for (int i = 0; i < cases; i++)
 	{
 		unit_start(unit_env_seed() + i);
-		beats_deletes = i % 8 == 7;
 		test_history();
 	}
 	CHECK(inherited >= cases, "rights were inherited %d times", inherited);
-	beats_deletes = false;
 	test_share(0);
 	test_new_witness();
 	test_one_heir();
 	test_heir_waits();
 	for (int i = 0; i < 2 * NODES; i++)
 		test_debt(i / 2, i % 2);
-	beats_deletes = true;
-	test_share(0);
 	test_share(2 * CVG_CRDT_RECENT);
-	test_heir_beside_old_node();
 	return unit_done();
 }

@@ -347,20 +347,18 @@ gen_join_start(void)
 static void
 test_join(void)
 {
-	CvgJoinRequest req = {gen_chance(50), gen_int64()};
-	CvgJoinRequest req2;
 	CvgJoinStart start = gen_join_start();
 	CvgJoinStart start2;
 	CvgJoinTable table = {gen_name(), gen_name(), gen_chance(50) ? gen_name() : cvg_slice(NULL, 0),
-	unit_below(2), unit_below(3), gen_bytes(20), gen_bytes(20)};
+	unit_below(2), unit_below(3), gen_bytes(20)};
 	CvgJoinTable table2;
 	CvgBuf		buf;
 	CvgError	err;
 
 	cvg_buf_init(&buf);
-	cvg_join_request_encode(&req, &buf);
-	CHECK(cvg_join_request_decode(gen_take(&buf), &req2, &err) == CVG_OK &&
-		  req2.tables == req.tables && req2.last_seq == req.last_seq);
+	cvg_join_request_encode(&buf);
+	CHECK(cvg_join_request_decode(gen_take(&buf), &err) == CVG_OK);
+	CHECK(cvg_join_request_decode(cvg_slice("\1\0\0", 3), &err) != CVG_OK, "nobody gets all rows");
 	cvg_buf_init(&buf);
 	cvg_join_start_encode(&start, &buf);
 	CHECK(cvg_join_start_decode(gen_take(&buf), &start2, &err) == CVG_OK &&
@@ -374,7 +372,7 @@ test_join(void)
 		  cvg_slice_eq(table2.schema, table.schema) && cvg_slice_eq(table2.table, table.table) &&
 		  cvg_slice_eq(table2.key_index, table.key_index) &&
 		  table2.granularity == table.granularity && table2.on_delete == table.on_delete &&
-		  cvg_slice_eq(table2.history, table.history) && cvg_slice_eq(table2.readded, table.readded));
+		  cvg_slice_eq(table2.history, table.history));
 }
 
 static void

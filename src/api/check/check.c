@@ -95,7 +95,7 @@ put_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 	uint64		row = 0;
 
 	SPI_connect();
-	plan = SPI_prepare(cvg_locate_internal_names(findings_query), 0, NULL);
+	plan = SPI_prepare(findings_query, 0, NULL);
 	if (plan == NULL ||
 		SPI_execute_snapshot(plan, NULL, NULL, GetLatestSnapshot(), InvalidSnapshot,
 							 false, true, 0) != SPI_OK_SELECT)

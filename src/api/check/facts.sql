@@ -220,7 +220,6 @@ COMMENT ON VIEW converge_internal.own_access IS
 -- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
 -- All but the first include the text of expressions, which depends on the server's version.
 -- Nodes of different releases compare these hashes, so the texts must stay as they are.
--- Releases before 0.6.0 neither send nor read "access".
 CREATE VIEW converge_internal.own_definitions AS
     SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
         'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge_internal.own_access a),

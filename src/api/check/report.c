@@ -26,7 +26,6 @@
 #include "api/check/report_links.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -177,7 +176,7 @@ enum
  * quarantined rows, and no choice is offered for missing parents.
  */
 static const char findings_query[] =
-	"WITH f AS MATERIALIZED (SELECT *, row_number() OVER () AS place FROM %s)"
+	"WITH f AS MATERIALIZED (SELECT *, row_number() OVER () AS place FROM converge.diagnostics)"
 	" SELECT level, subject, finding, concat(NULLIF(subject, 'sync') || ': ', finding), code,"
 	"  what_to_do, command, CASE WHEN cause IS NOT NULL THEN 'echo' END"
 	" FROM f e, LATERAL (SELECT min(c.place) AS cause FROM f c"
@@ -230,9 +229,7 @@ put_summary(StringInfo out, uint64 n)
 static char *
 put_verdict(StringInfo out)
 {
-	const char *source = cvg_installed(CVG_CAP_DIAGNOSTICS) ? "converge.diagnostics" :
-		"converge.check(), (VALUES ('none', NULL)) v (code, command)";
-	uint64		n = cvg_sql(psprintf(findings_query, source), "");
+	uint64		n = cvg_sql(findings_query, "");
 	StringInfoData list;
 
 	initStringInfo(&list);

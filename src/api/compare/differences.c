@@ -34,8 +34,8 @@
 #include "lib/qunique.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -88,7 +88,6 @@ typedef struct CompareState
 	instr_time	started;		/* when the lookups began; a wall clock could be set back */
 	HashedKeys	suspects;		/* undecided rows that may differ, with the hashes of their
 								 * retired dots, or 0 if those have changed */
-	bool		vague;			/* the peer may lack CVG_CAP_HIDDEN_TOMBSTONES */
 	CvgSlice	shape;			/* of the table here */
 	int			round;			/* how often all suspects have been looked up */
 	CvgSlice	fence;			/* what either node had applied in FENCE_ROUND, or empty */
@@ -544,11 +543,11 @@ lookups_have_lasted(const CompareState *c, int ms)
  * "found" is 1 for a row and 2 for a tombstone.
  */
 static CvgRowView
-sight_of(const Side *side, int i, bool vague)
+sight_of(const Side *side, int i)
 {
 	const CvgFetchAnswer *row = &side->rows[i];
 	bool		put_back = side->beside != NULL && side->beside[i].found != 0;
-	CvgRowView	sight = {.horizon = side->horizon,.vague = vague,.stable = side->stable};
+	CvgRowView	sight = {.horizon = side->horizon,.stable = side->stable};
 
 	sight.vouches = side->vouches;
 	sight.deleted = put_back || row->found == 2;
@@ -589,7 +588,7 @@ decide_row(CompareState *c, HashedKey *hashed, const Side *here, const Side *the
 	const CvgFetchAnswer *a = &here->rows[i];
 	const CvgFetchAnswer *b = &there->rows[i];
 	CvgDifferingRow row =
-		{hashed->key, CVG_ROWS_EQUAL, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
+		{hashed->key, CVG_ROWS_EQUAL, sight_of(here, i), sight_of(there, i), a, b};
 
 	row.here.by_default = a->found == 1 && cvg_slice_eq(a->state, c->out->info->first_state);
 	if (there->progress.len > 0)
@@ -780,12 +779,6 @@ compare_connected(CvgConn *conn, void *arg)
 	char	   *basis = c->out->at_branch ? cvg_branch_compare_basis(c->db, c->out->relid) : NULL;
 
 	c->conn = conn;
-	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", CVG_ANSWER_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older release that does not support comparing tables",
-						c->out->peer),
-				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	cvg_conn_prepare(c->conn, "converge.digests", CVG_ANSWER_MS);
 	if (c->out->keys == NULL)
 		find_suspects(c);
@@ -810,7 +803,6 @@ cvg_compare(void *comparison)
 {
 	CvgComparison *out = comparison;
 	CompareState c = {.out = out,.db = cvg_db(),.suspects = {CurrentMemoryContext}};
-	CvgMemberSlot member;
 
 	if (!out->at_branch)
 		cvg_check_has_all_rows(cvg_node_name, "compare rows at");
@@ -820,8 +812,6 @@ cvg_compare(void *comparison)
 	cvg_joining_refuse_compare(c.db);
 	out->rel = cvg_open_to_compare(out->relid);
 	out->info = cvg_rel(out->rel);
-	c.vague = !cvg_member_get(c.db, out->peer, &member) ||
-		!cvg_release_has(member.release, CVG_CAP_HIDDEN_TOMBSTONES);
 	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()",
 				 compare_connected, &c);
 	table_close(out->rel, NoLock);

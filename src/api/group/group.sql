@@ -208,7 +208,7 @@ CREATE VIEW converge_internal.group_description AS
             WHERE is_local) AS state,
         pg_get_userbyid(d.datdba) AS owner,
         current_setting('converge.replicate_ddl')::bool AS ddl,
-        converge_internal.all_have('witnesses') AS knows_witnesses,
+        true AS knows_witnesses,    -- a newcomer of 1.1.0 demands this key
         (SELECT jsonb_object_agg(name, value) FROM converge_internal.group_settings()) AS settings,
         c.commands,
         md5(c.commands::text || converge_internal.definitions()::text

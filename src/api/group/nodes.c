@@ -163,7 +163,7 @@ read_members(CvgDb *db, NodeRow *rows)
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 		strlcpy(row->name, m->node_name, CVG_NAME_LEN);
 		row->reachable = cvg_reported_lately(m->received_at);
-		row->release = m->release_at != 0 ? Max(m->release, CVG_FIRST_RELEASE) : -1;
+		row->release = m->release_at != 0 ? m->release : -1;
 
 		/*
 		 * The lag is unknown if either node is a witness, and 0 if we have applied the member's

@@ -260,7 +260,6 @@ CVG_FUNCTION(set_voters)
 
 	cvg_check_changes_group("set_voters");
 	read_voter_names(PG_GETARG_ARRAYTYPE_P(0), db, &question);
-	cvg_require_of_all(db, CVG_CAP_VOTES, "cannot set voters");
 	question.patience = Max(CHANGE_US, cvg_consistency_timeout_ms * INT64CONST(1000));
 	cvg_question(db, &question);
 	if (question.result != CVG_ASK_CHANGED)

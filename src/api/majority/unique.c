@@ -17,7 +17,6 @@
 #include "commands/trigger.h"
 #include "group/majority/vote.h"
 #include "node/backend/errors.h"
-#include "node/catalog/versions.h"
 #include "node/catalog/votes.h"
 #include "node/guc.h"
 #include "replication/session/vote_request.h"
@@ -64,7 +63,6 @@ CVG_FUNCTION(unique_everywhere)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
 				 errhint("Resolve the rows in converge.quarantined_rows first.")));
-	cvg_require_of_all(db, CVG_CAP_VOTES, "cannot enforce global uniqueness");
 	cvg_guard_put(table, get_rel_name(index), definition, &encoded);
 	if (encoded.len > CVG_GUARD_LEN)
 		ereport(ERROR,

@@ -41,7 +41,7 @@ enum
 
 /*
  * Selects the numeric columns of table $1 that have unacknowledged conflicts and may need a
- * strategy; only column $2 unless that is null.  The view of 0.6.0 lacks what to_jsonb() reads.
+ * strategy; only column $2 unless that is null.
  */
 static const char columns_query[] =
 "SELECT n.column_name, n.strategy, s.strategy, c.is_grouped,"
@@ -49,7 +49,7 @@ static const char columns_query[] =
 "   (SELECT min(t.oid::regclass::text) FROM converge_internal.number_sources u"
 "     JOIN pg_class t ON t.oid = u.numbered_relid"
 "     WHERE u.relid = n.relid AND u.column_name = n.column_name),"
-"   COALESCE(to_jsonb(n) ->> 'seems_to_count', 't'), COALESCE(to_jsonb(n) ->> 'rises', 'f'),"
+"   COALESCE(n.seems_to_count, true), COALESCE(n.rises, false),"
 "   c.base_type = ANY ('{int2,int4,int8}'::regtype[])"
 " FROM converge_internal.raised_numbers n"
 "   JOIN converge_internal.judged_columns c ON c.relid = n.relid AND c.name = n.column_name"

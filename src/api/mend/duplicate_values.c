@@ -25,7 +25,6 @@
 #include "core/row/rowstate.h"
 #include "executor/executor.h"
 #include "node/catalog/losses.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
 #include "rewrite/rewriteHandler.h"
@@ -598,8 +597,7 @@ name_duplicate(const RowMerge *m, const Bitmapset *key)
 	CvgUniting	uniting = {InvalidOid, (uint64) m->mend->born_at, m->mend->written_at,
 						   m->duplicate->earlier != NULL};
 
-	if (m->rel != NULL && m->mend->born_at != 0 &&
-		cvg_all_have(cvg_db(), CVG_CAP_UNITED_COUNTS, NULL))
+	if (m->rel != NULL && m->mend->born_at != 0)
 		uniting.rootid = m->rel->rootid;
 	key = key != NULL ? key : m->duplicate->index->columns;
 	for (int i = -1; (i = bms_next_member(key, i)) >= 0;)

@@ -15,7 +15,6 @@
 #include "node/backend/errors.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_erasures.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "schema/notes/erasures.h"
@@ -41,8 +40,6 @@ log_keeps(void)
 	int			minutes = (cvg_erasure_time() + SECS_PER_MINUTE - 1) / SECS_PER_MINUTE;
 	bool		in_hours = minutes % MINS_PER_HOUR == 0;
 
-	if (!cvg_all_have(cvg_db(), CVG_CAP_ROW_RECORDS, NULL))
-		return until;
 	return psprintf("%s or a further %d %s passed", until,
 					in_hours ? minutes / MINS_PER_HOUR : minutes, in_hours ? "h" : "min");
 }
@@ -51,8 +48,6 @@ log_keeps(void)
 static void
 report_rest(const char *table, const CvgErased *erased)
 {
-	char		laggard[CVG_NAME_LEN] = "";
-
 	if (erased->unrecognized > 0)
 		ereport(WARNING,
 				(errmsg("values of the row may be left in " INT64_FORMAT
@@ -75,13 +70,6 @@ report_rest(const char *table, const CvgErased *erased)
 						"aside", table),
 				 errdetail("The erasure is repeated when those have been applied."),
 				 errhint("Correct the errors in converge.quarantined_changes.")));
-	if (!cvg_all_have(cvg_db(), CVG_CAP_ROW_RECORDS, laggard))
-		ereport(WARNING,
-				(errmsg("values of the row may be left on node \"%s\", which is not known to be "
-						"upgraded", laggard),
-				 errdetail("A node erases the row when it is upgraded."),
-				 errhint("If you add a node before all are upgraded, "
-						 "call converge.erase() again.")));
 	if (erased->left_packed)
 		ereport(NOTICE,
 				(errmsg("tombstone of the row is erased in the background"),
@@ -127,7 +115,6 @@ CVG_FUNCTION(erase)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("key has no columns"),
 				 errhint("Specify the values that identify the rows as a JSON object.")));
-	cvg_require_of_all(cvg_db(), CVG_CAP_ERASURES, "cannot erase rows");
 	erased = cvg_erase(rel->rootid, key, &row);
 	report_rest(RelationGetRelationName(root), &erased);
 	values[0] = Int64GetDatum(erased.copies);

@@ -27,7 +27,6 @@
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "node/backend/json_fields.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/sql/sql.h"
 #include "storage/log/attach.h"
@@ -92,9 +91,9 @@ find_lost(Oid relid, Jsonb *key)
 	AbsentRow	found = {0};
 	bool		isnull;
 
-	if ((cvg_installed(CVG_CAP_CONFLICT_COUNTS) && JB_ROOT_IS_OBJECT(key) &&
+	if ((JB_ROOT_IS_OBJECT(key) &&
 		 select_lost(by_key, relid, JsonbPGetDatum(key))) ||
-		(cvg_installed(CVG_CAP_LOSSES) && select_lost(by_values, relid, JsonbPGetDatum(key))))
+		select_lost(by_values, relid, JsonbPGetDatum(key)))
 	{
 		MemoryContextSwitchTo(caller.mcxt);
 		found.loss_id = cvg_sql_int64(0, 1);

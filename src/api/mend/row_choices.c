@@ -31,7 +31,6 @@
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
 #include "node/backend/json_fields.h"
-#include "node/catalog/capabilities.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/quarantine/discard.h"
@@ -218,7 +217,7 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 			psprintf("SELECT converge.unite(%s, %s%s);", offer->table, quote_literal_cstr(c->key),
 					 columns_argument(c->loose))
 		});
-	if (kept != NULL && cvg_installed(CVG_CAP_UNITE_LATEST) && has_other_values(c->row, kept))
+	if (kept != NULL && has_other_values(c->row, kept))
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "unite_latest",
 			psprintf("If row %s is such a duplicate, and the later value of each column is right, "
@@ -382,7 +381,7 @@ static const char unconverted_query[] =
 static void
 offer_for_unconverted(CvgOffer *offer, void *arg)
 {
-	foreach_ptr(CvgColumnText, row, !cvg_installed(CVG_CAP_RETYPED_COLUMNS) ? NIL :
+	foreach_ptr(CvgColumnText, row,
 				cvg_catalog_rows(unconverted_query, RelationGetRelid(offer->relation), NULL))
 		cvg_offer(offer, (CvgChoice) {
 			NULL, "repair",

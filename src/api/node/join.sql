@@ -122,11 +122,6 @@ CREATE FUNCTION converge.snapshot(request bytea) RETURNS SETOF bytea
 COMMENT ON FUNCTION converge.snapshot(bytea) IS
     'peer protocol: snapshot of all replicated rows for a joining node';
 
-CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
-COMMENT ON FUNCTION converge.transfer(bytea) IS
-    'peer protocol: tells a joining node of release 0.4.0 to call snapshot()';
-
 CREATE FUNCTION converge.beside(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'beside';
 COMMENT ON FUNCTION converge.beside(bytea) IS

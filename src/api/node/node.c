@@ -12,6 +12,7 @@
 
 #include "access/xact.h"
 #include "core/log/wire.h"
+#include "funcapi.h"
 #include "group/majority/listing.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/varlena.h"
@@ -37,6 +38,7 @@
 #include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
+#include "upgrade/stored_formats/conversions.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -318,7 +320,39 @@ CVG_FUNCTION(all_run)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid version: \"%s\"", version),
 				 errhint("Specify a version in the form 0.2.0.")));
-	PG_RETURN_BOOL(cvg_all_run(cvg_db(), release, NULL));
+	PG_RETURN_BOOL(cvg_group_release(cvg_db(), NULL) >= release);
+}
+
+/* converge_internal.check_version(): raise an ERROR if a node's version is below the floor. */
+CVG_FUNCTION(check_version)
+{
+	cvg_check_release(text_to_cstring(PG_GETARG_TEXT_PP(0)),
+					  cvg_release_parse(text_to_cstring(PG_GETARG_TEXT_PP(1))));
+	PG_RETURN_VOID();
+}
+
+/* converge_internal.outdated_nodes(): list the nodes that are known to be below the floor. */
+CVG_FUNCTION(outdated_nodes)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgRuns		runs[CVG_MAX_MEMBERS];
+	int			n = 0;
+
+	InitMaterializedSRF(fcinfo, 0);
+	if (db == NULL)
+		return (Datum) 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		if (cvg_member_is_current(m) && m->release_at != 0 && m->release < CVG_FLOOR)
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release};
+	}
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < n; i++)
+		cvg_put_row(fcinfo, cvg_col_text(cvg_slice_string(runs[i].node_name)),
+					cvg_col_text(cvg_release_name(runs[i].release)),
+					cvg_col_text(cvg_release_name(CVG_FLOOR)));
+	return (Datum) 0;
 }
 
 /* Do all members have the capability of this name?  For our own SQL. */
@@ -427,6 +461,7 @@ CVG_FUNCTION(check_schema)
 				 errdetail_internal("%s", cvg_sql_text(0, 1)),
 				 errhint("%s", cvg_sql_text(0, 2))));
 	cvg_trusted_end(&caller);
+	cvg_conversions_begin_script();
 	PG_RETURN_VOID();
 }
 

@@ -31,7 +31,6 @@
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/history.h"
-#include "node/catalog/versions.h"
 #include "node/catalog/votes.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
@@ -163,8 +162,7 @@ get_store(Oid relid)
 	}
 	store->copies = cvg_placement_copies(cvg_placement_name(relid));
 
-	/* before ALTER EXTENSION UPDATE no trigger reports a change of the copies, so always check */
-	store->checked = OidIsValid(cvg_guards_oid()) ? now : 0;
+	store->checked = now;
 	return store;
 }
 
@@ -422,7 +420,6 @@ CVG_FUNCTION(set_copies)
 	(void) check_store(relid);
 	cvg_check_owner(relid);
 	copies = get_copies(fcinfo);
-	cvg_require_of_all(cvg_db(), CVG_CAP_COMMANDS, "cannot set the number of copies");
 	cvg_placement_set(cvg_placement_name(relid), copies);
 	PG_RETURN_VOID();
 }

@@ -111,7 +111,7 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 						   "constraint, a foreign key, or the partition key."),
 				 errhint("Available strategies: lww, siblings.")));
 	if (info != NULL)
-		cvg_strategy_check_nodes(s->kind, function);
+		cvg_strategy_check_nodes(function);
 	cvg_strategy_warn(rel, column, s->kind);
 	return OidIsValid(function) ? psprintf(FUNCTION_PREFIX "%s", cvg_function_name(function)) : strategy;
 }
@@ -192,7 +192,7 @@ CVG_FUNCTION(set_table_strategy)
 			cvg_future_merge_function(rel, name, rel->rd_rel->reltype);
 
 		if (cvg_rel(rel) != NULL)
-			cvg_strategy_check_nodes(CVG_STRATEGY_ROW_FUNCTION, function);
+			cvg_strategy_check_nodes(function);
 		cvg_strategy_warn(rel, NULL, CVG_STRATEGY_ROW_FUNCTION);
 		strategy = psprintf("row_" FUNCTION_PREFIX "%s", cvg_function_name(function));
 	}

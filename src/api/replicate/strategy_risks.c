@@ -12,7 +12,6 @@
 
 #include "api/replicate/strategy_risks.h"
 #include "catalog/pg_proc.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "schema/send/command_objects.h"
 #include "storage/log/attach.h"
@@ -44,13 +43,12 @@ static const char constraints_query[] =
 "     WHERE i.indisunique AND NOT c.relispartition AND c.relname !~ '_converge') k (name)";
 
 void
-cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function)
+cvg_strategy_check_nodes(Oid function)
 {
 	ObjectAddress address = {ProcedureRelationId, function};
 	List	   *doubts;
 	const CvgSought *doubt;
 
-	cvg_strategy_require(kind, true);
 	doubts = OidIsValid(function) ? cvg_objects_in_doubt(list_make1(&address), true) : NIL;
 	if (doubts == NIL)
 		return;
@@ -89,9 +87,7 @@ warn_of_old_rows(CvgRel *rel, const char *column, const CvgStrategy *new)
 						   "reported."),
 				 errhint("To change that, copy the values to a new column with the strategy "
 						 "\"set\".")));
-	else if (cvg_strategy_edits(new) ? cvg_strategy_keeps_values(old) :
-			 cvg_strategy_marks_paths(new) && cvg_strategy_edits(old) &&
-			 !cvg_all_have(cvg_db(), CVG_CAP_FACT_CELLS, NULL))
+	else if (cvg_strategy_edits(new) && cvg_strategy_keeps_values(old))
 		ereport(WARNING,
 				(errmsg("concurrent writes will not be combined in rows that were written under "
 						"the previous strategy of column \"%s\"", column),

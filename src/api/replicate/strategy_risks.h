@@ -13,10 +13,10 @@
 #include "storage/table/relinfo.h"
 
 /*
- * Raise an ERROR if some node is known to lack a strategy or its function, which may be InvalidOid.
+ * Raise an ERROR if some node is known to lack a strategy's function, which may be InvalidOid.
  * Warn if a node cannot be asked about the function.
  */
-extern void cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function);
+extern void cvg_strategy_check_nodes(Oid function);
 
 /*
  * Warn of the constraints that a strategy can violate by merging valid values of a column, or of

@@ -163,7 +163,7 @@ CVG_FUNCTION(stat_get_links)
 
 /*
  * What the log keeps for each member.  That excludes entries already dropped, and is nothing for a removed node.
- * The sizes take time to compute, and the function of 0.1.0 has no column for them.
+ * The sizes take time to compute, and stat_get_members() has no column for them.
  */
 static Datum
 put_hints(FunctionCallInfo fcinfo, bool sizes)

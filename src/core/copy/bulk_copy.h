@@ -92,8 +92,7 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  * converge.snapshot() (wire.h): 'S' for its clocks, 'D' for the definition of a table, 'R' for
  * rows, and 'Z' at the end.  These come after 'S':
  *	 'L' leaf	 CvgCopyLeaf, for each table or partition that may have rows
- *	 'B' basis	 u8 1 | CvgCopyBasis.  Only rows of schema converge follow.  For a small database
- *				 0.5.0 sends 0, and all that snapshot() does
+ *	 'B' basis	 u8 1 | CvgCopyBasis.  Only rows of schema converge follow.
  *
  * converge.copy_tables().  Request: u8 compress | CvgCopyBasis | CvgCopyPosition*.  The answer has
  * 'D', 'R' and 'Z' as above, and:
@@ -107,7 +106,7 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  */
 #define CVG_COPY_VERSION	1
 
-/* No table has this id, so 0.5.0 ignores it. */
+/* No table has this id. */
 #define CVG_COPY_LOG_ID		0
 
 #define CVG_MESSAGE_LEAF		'L'

@@ -61,8 +61,8 @@ cvg_copy_fate(CvgCopies *c, int table, CvgOnDelete policy)
 
 	Assert(table >= 0 && table < c->ntables);
 
-	/* log the rows if no peer has them, or if an older release could not send their states */
-	if (copy->peer < 0 || c->stamp == 0)
+	/* log the rows if no peer has them */
+	if (copy->peer < 0)
 		return CVG_COPY_LOG;
 
 	/* logging the copy is harmless unless one of the three cases in copies.h applies */

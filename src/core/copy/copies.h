@@ -62,10 +62,7 @@ typedef struct CvgCopies CvgCopies;
 /* Access to the peers and the local tables, implemented by the server and by the simulator. */
 typedef struct CvgCopiesOps
 {
-	/*
-	 * Reserve timestamps for all rows, and return a later one.  Returns 0 if some node runs a
-	 * release that accepts no timestamp in the request.
-	 */
+	/* Reserve timestamps for all rows, and return a later one. */
 	CvgStamp	(*reserve_stamps) (CvgCopies *c);
 
 	/* Ask a peer, and store its answer for each table.  Returns false if it cannot be asked. */

@@ -149,9 +149,6 @@ repair_without_choice(CvgDifference difference, const CvgRowView *here, const Cv
 	if (there->by_hand)
 		return 0;
 
-	/* an older peer may have a tombstone beside its row without reporting it */
-	if (here->deleted && is_live(there) && there->vague)
-		return 0;
 	switch (difference)
 	{
 		case CVG_LOST_FIRST:

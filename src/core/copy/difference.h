@@ -41,7 +41,6 @@ typedef struct CvgRowView
 	CvgSlice	horizon;		/* read before the row */
 	bool		deleted;		/* there is a tombstone, and "state" is its state */
 	bool		by_hand;		/* there is a row without a state */
-	bool		vague;			/* the node's release reports no tombstone beside a row */
 	CvgSlice	state;			/* empty if there is neither a tombstone nor a row with a state */
 	CvgSlice	stable;			/* read after the row */
 	bool		vouches;		/* only damage can make its table differ */

@@ -44,7 +44,7 @@ typedef struct CvgHandoverOps
 
 /*
  * Take the first snapshot of a join, and describe it in *start.  It is the basis of a copy in parts
- * (bulk_copy.h), and all that a node of 0.4.0 or earlier gets.
+ * (bulk_copy.h).
  */
 extern void cvg_handover_begin(const CvgHandoverOps *ops, void *arg, CvgJoinStart *start);
 

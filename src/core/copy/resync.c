@@ -220,8 +220,6 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_clock(out, req->known);
 	cvg_put_slice(out, req->census);
 	cvg_put_u8(out, req->compress);
-	if (!req->extended)
-		return;
 	cvg_put_u8(out,
 			   (req->detached ? WANTS_DETACHED : 0) | (req->only_whole ? WANTS_ONLY_WHOLE : 0));
 	cvg_put_clock(out, req->whole_known);
@@ -238,11 +236,10 @@ cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 	req->known = cvg_get_clock(&r);
 	req->census = cvg_get_slice(&r, bytes.len);
 	req->compress = cvg_get_u8(&r) != 0;
-	req->extended = cvg_reader_has_more(&r);
-	flags = req->extended ? cvg_get_u8(&r) : 0;
+	flags = cvg_get_u8(&r);
 	req->detached = (flags & WANTS_DETACHED) != 0;
 	req->only_whole = (flags & WANTS_ONLY_WHOLE) != 0;
-	req->whole_known = req->extended ? cvg_get_clock(&r) : req->known;
+	req->whole_known = cvg_get_clock(&r);
 	req->whole_tables = cvg_reader_rest(r);
 	while (cvg_reader_has_more(&r))
 	{

@@ -171,7 +171,7 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  *	 'K' keys		 the answer to the census (resync_census.h)
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
  *
- * A request to 0.5.0 or later goes on with: u8 flags | clock whole_known | (slice schema | slice
+ * The request goes on with: u8 flags | clock whole_known | (slice schema | slice
  * table)*.  For these tables that clock takes the place of "known".  They are sent *whole*, because
  * after a DDL command their rows cannot be matched with the earlier ones.  Its answer also has:
  *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
@@ -195,7 +195,6 @@ typedef struct CvgResyncRequest
 	CvgSlice	known;			/* send the rows that this clock does not cover */
 	CvgSlice	census;			/* empty: none */
 	bool		compress;		/* messages may be frames (core/base/compress.h) */
-	bool		extended;		/* the fields below are sent; only since 0.5.0 */
 	bool		detached;		/* rows of detached partitions are wanted */
 	bool		only_whole;		/* of the other tables, only commands and notes are wanted */
 	CvgSlice	whole_known;	/* takes the place of "known" for whole_tables */

@@ -534,21 +534,21 @@ cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, CvgError *err)
  */
 
 void
-cvg_join_request_encode(const CvgJoinRequest *req, CvgBuf *out)
+cvg_join_request_encode(CvgBuf *out)
 {
 	cvg_put_u8(out, JOIN_VERSION);
-	cvg_put_u8(out, req->tables ? 1 : 0);
-	cvg_put_varint(out, (uint64) req->last_seq);
+	cvg_put_u8(out, 1);
+	cvg_put_varint(out, 0);
 }
 
 CvgStatus
-cvg_join_request_decode(CvgSlice bytes, CvgJoinRequest *req, CvgError *err)
+cvg_join_request_decode(CvgSlice bytes, CvgError *err)
 {
 	CvgReader	r = cvg_reader(bytes);
 
 	cvg_get_version(&r, JOIN_VERSION);
-	req->tables = get_bool(&r);
-	req->last_seq = cvg_get_int64(&r);
+	cvg_reader_fail_if(&r, !get_bool(&r), CVG_E_MALFORMED);
+	(void) cvg_get_int64(&r);
 	return cvg_reader_finish(&r, err);
 }
 
@@ -591,7 +591,7 @@ cvg_join_table_encode(const CvgJoinTable *table, CvgBuf *out)
 	cvg_put_u8(out, (uint8) table->granularity);
 	cvg_put_u8(out, (uint8) table->on_delete);
 	cvg_put_slice(out, table->history);
-	cvg_put_slice(out, table->readded);
+	cvg_put_slice(out, table->unused);
 }
 
 CvgStatus
@@ -610,6 +610,6 @@ cvg_join_table_decode(CvgSlice bytes, CvgJoinTable *table, CvgError *err)
 	if (table->granularity > CVG_GRANULARITY_ROW || table->on_delete > CVG_ON_DELETE_UPDATE_WINS)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	table->history = cvg_get_slice(&r, bytes.len);
-	table->readded = cvg_get_slice(&r, bytes.len);
+	table->unused = cvg_get_slice(&r, bytes.len);
 	return cvg_reader_finish(&r, err);
 }

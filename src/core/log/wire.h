@@ -228,10 +228,10 @@ extern void cvg_versions_encode(const CvgRuns *runs, int n, CvgBuf *out);
 extern CvgStatus cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, CvgError *err);
 
 /*
- * snapshot: all replicated rows, for a node that joins.  Request: u8 version | u8 what |
- * varint last_seq.  Answer: messages, a letter first:
+ * snapshot: the replicated tables, for a node that joins.  Request: u8 version | u8 1 | varint 0.
+ * The answer has 'T' and 'Z' of these messages, which copies use too (core/copy/bulk_copy.h):
  *	  'T' table		   slice schema | slice table | slice key index | u8 granularity |
- *					   u8 on_delete; these and 'Z' only, if they are what is asked for
+ *					   u8 on_delete | slice history | slice unused
  *	  'S' start		   varint last_seq | u64 latest | clock progress | clock stamps |
  *					   clock horizon | clock floor | clock stable
  *	  'D' descriptor   as in pull
@@ -239,11 +239,6 @@ extern CvgStatus cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, Cvg
  *	  'E', 'P'		   entries that not all members have, as in pull
  *	  'Z' end		   varint messages before it
  */
-typedef struct CvgJoinRequest
-{
-	bool		tables;			/* list the tables, without rows */
-	int64		last_seq;		/* an entry of the asker that the peer must have */
-} CvgJoinRequest;
 
 typedef struct CvgJoinStart
 {
@@ -264,11 +259,11 @@ typedef struct CvgJoinTable
 	int			granularity;
 	int			on_delete;
 	CvgSlice	history;		/* what it was: schema/history/history.c */
-	CvgSlice	readded;			/* columns dropped and added again: upgrade/legacy/readded_columns.c */
+	CvgSlice	unused;			/* 1.1.0 expects this field; we send it empty */
 } CvgJoinTable;
 
-extern void cvg_join_request_encode(const CvgJoinRequest *req, CvgBuf *out);
-extern CvgStatus cvg_join_request_decode(CvgSlice bytes, CvgJoinRequest *req, CvgError *err);
+extern void cvg_join_request_encode(CvgBuf *out);
+extern CvgStatus cvg_join_request_decode(CvgSlice bytes, CvgError *err);
 extern void cvg_join_start_encode(const CvgJoinStart *start, CvgBuf *out);	/* with their letters */
 extern CvgStatus cvg_join_start_decode(CvgSlice bytes, CvgJoinStart *start, CvgError *err);
 extern void cvg_join_table_encode(const CvgJoinTable *table, CvgBuf *out);
@@ -281,7 +276,7 @@ extern CvgStatus cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, Cv
 
 /*
  * Questions to converge.holds(): the first byte of a request and of its answer.  The request goes on with the schema
- * and name of each table, and the answer with what there is to say of each.  The last three are new in 0.3.0.
+ * and name of each table, and the answer with what there is to say of each.
  */
 #define CVG_ASK_ROWS		1	/* which rows does it have? */
 #define CVG_ASK_PAST		2	/* what has it been? */

@@ -232,12 +232,9 @@ bool
 cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove *move)
 {
 	int			n;
-	CvgRights  *rights;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
 	bool		found = false;
 
-	if (view->beats_deletes && largest_wish(view, counter, false) == 0)
-		return false;
-	rights = cvg_bcounter_rights(counter, &n);
 	for (int i = 0; i < n && !found; i++)
 	{
 		*move = (CvgRightsMove) {rights[i].replica, view->self, cvg_clamp_int64(rights[i].held)};
@@ -246,7 +243,7 @@ cvg_rights_next_move(const CvgRightsView *view, CvgSlice counter, CvgRightsMove 
 	if (!found && view->balances)
 		found = pay_debt(view, counter, rights, n, move) ||
 			serve_wish(view, counter, rights, n, move) ||
-			(view->all_in_touch && !view->beats_deletes &&
+			(view->all_in_touch &&
 			 fill_up(view, rights, n, largest_wish(view, counter, true), move));
 	pfree(rights);
 	return found;

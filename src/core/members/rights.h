@@ -15,9 +15,7 @@
  * node fills up those that have less than half of an equal share.  Before either, a node hands over
  * all its rights that cover a debt, since a share would only pay off a part of that.
  *
- * A move is a passive update (core/row/rowstate.h), so it loses against a delete of its row.  While
- * a member cannot read those, a move may bring the row back.  Rights then move only for a wish,
- * that is, in place of a subtraction that would have done the same.
+ * A move is a passive update (core/row/rowstate.h), so it loses against a delete of its row.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,7 +45,6 @@ typedef struct CvgRightsView
 	bool		all_in_touch;
 	const CvgShortage *wishes;
 	int			nwishes;
-	bool		beats_deletes;	/* a move could bring a deleted row back */
 } CvgRightsView;
 
 /* Who can spend the rights of a replica id. */

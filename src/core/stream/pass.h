@@ -37,7 +37,7 @@
  *
  * Large entries.  A *spilled* entry is one so large that it is sent in parts.  It comes last in its
  * answer, and is only tried once all its parts are stored here (parts.h).  It has a transaction to
- * itself, which is repeated like any other.  An older peer first sends it without its parts; if it
+ * itself, which is repeated like any other.  follow() first sends it without its parts; if it
  * could be applied ("look"), they are requested.
  *
  * Concurrency.  Other receivers commit at any time, also entries of the same origins.

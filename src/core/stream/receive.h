@@ -20,7 +20,7 @@
  * earlier requests that are still in flight are then *stale*: their entries would not follow those
  * that we have, and are skipped.
  *
- * An older peer, or one behind a pooler, stops after an answer or a few.  If it has more than fits
+ * A peer behind a pooler stops after an answer or a few.  If it has more than fits
  * into an answer, we *ask ahead*: the next request is sent before this answer is applied.  The
  * request's position says where to continue, while its progress acknowledges only what is applied
  * and flushed here.  Otherwise the request is sent after applying, so that the acknowledgement is

@@ -28,7 +28,6 @@
 #include "core/base/backoff.h"
 #include "core/copy/newcomer.h"
 #include "group/copy/join.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/copy_positions.h"
 #include "node/catalog/node.h"
 #include "node/catalog/resyncs.h"
@@ -135,7 +134,7 @@ end_join(CvgDb *db, const char *error)
 	cvg_sql_begin();
 	if (error != NULL)
 		cvg_join_discard_copy(cvg_db_join_unlocked(db)->peer);
-	else if (cvg_installed(CVG_CAP_BULK_COPY))
+	else
 		cvg_copying_end();
 	cvg_joining_end(error);
 	cvg_sql_end();

@@ -28,7 +28,6 @@
 #include "group/copy/join_terms.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/orders.h"
@@ -39,7 +38,6 @@
 #include "storage/log/xactlog.h"
 #include "storage/rows/row_filter.h"
 #include "storage/table/invalid_value.h"
-#include "upgrade/legacy/whole_copy.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -175,7 +173,6 @@ receive_rest(CvgResync *rs, const CvgCopyingRow *copying)
 	}
 	commit_step(rs);
 	rs->sent_ahead = cvg_buf_slice(&ahead);
-	rs->prepared = true;
 	cvg_worker_activity("join: receiving later changes");
 	if (rs->row.stage == CVG_RESYNC_RECEIVING)
 	{
@@ -255,35 +252,22 @@ copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 	commit_step(rs);
 }
 
-/*
- * Begin or resume a copy, and finish it.  If either node's SQL objects are older than 0.5.0, the
- * peer sends one whole snapshot instead (upgrade/legacy/whole_copy.c).
- */
+/* Begin or resume a copy, and finish it. */
 static void
 copy_rows(CvgResync *rs, bool invalid)
 {
 	CvgCopyingRow	copying;
 	bool		found = read_copy(rs, &copying);
 	CvgSlice	beside = {0};
-	bool		updated;
 
 	begin_step(rs);
 	cvg_check_has_all_rows(rs->peer, "copy rows from");
-	updated = cvg_installed(CVG_CAP_BULK_COPY);
 	commit_step(rs);
-	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",
-													CVG_JOIN_ANSWER_MS)))
-	{
-		cvg_copy_whole(rs);
-		return;
-	}
 	if (!found || !can_resume(rs))
 	{
 		if (found)
-		{
 			undo_copy(rs, &copying);
-			cvg_conn_prepare(rs->conn, "converge.copy_start", CVG_JOIN_ANSWER_MS);
-		}
+		cvg_conn_prepare(rs->conn, "converge.copy_start", CVG_JOIN_ANSWER_MS);
 		beside = cvg_join_take_start(rs, found && copying.first);
 		(void) read_copy(rs, &copying);
 	}
@@ -300,13 +284,7 @@ cvg_join_copy(CvgResync *rs, bool invalid)
 	cvg_db_join(rs->db)->greeted_at = GetCurrentTimestamp();
 	LWLockRelease(&rs->db->lock);
 
-	if (!cvg_conn_try_prepare(rs->conn, "converge.snapshot", CVG_JOIN_ANSWER_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot copy data from peer \"%s\" because it runs an older release",
-						rs->peer),
-				 errhint("Upgrade the peer and run ALTER EXTENSION pg_converge UPDATE on it, "
-						 "or join through another peer.")));
+	cvg_conn_prepare(rs->conn, "converge.snapshot", CVG_JOIN_ANSWER_MS);
 	rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge join", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(rs->mcxt);
 	cvg_invalid_allowed = invalid;

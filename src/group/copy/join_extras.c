@@ -15,7 +15,7 @@
  *
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
  * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
- * of those to confirm.  Releases before 0.9.0 ask with one byte, and lack the last two parts.
+ * of those to confirm.
  *
  *-------------------------------------------------------------------------
  */
@@ -149,6 +149,7 @@ CVG_FUNCTION(beside)
 	int			nest = cvg_limit_lock_waits();
 	CvgTrusted	caller;
 	CvgBuf		out;
+	bool		votes;
 
 	cvg_check_peer("beside");
 	cvg_varlena_begin(&out);
@@ -156,13 +157,9 @@ CVG_FUNCTION(beside)
 	caller = cvg_trusted_begin();
 	put_schemas(&out);
 	put_tables(&out);
-	if (cvg_datum_slice(PG_GETARG_DATUM(0)).len > 1 && cvg_installed(CVG_CAP_DOUBTS))
-	{
-		bool		votes = cvg_caller_branch() == NULL;
-
-		put_names(&out, votes ? cvg_doubts_to_inherit() : NIL);
-		put_names(&out, votes ? cvg_tables_to_confirm() : NIL);
-	}
+	votes = cvg_caller_branch() == NULL;
+	put_names(&out, votes ? cvg_doubts_to_inherit() : NIL);
+	put_names(&out, votes ? cvg_tables_to_confirm() : NIL);
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -178,8 +175,7 @@ cvg_join_extras_ask(CvgConn *conn, int timeout_ms)
 {
 	static const char request[] = {FORMAT, 1};
 
-	if (!cvg_conn_try_prepare(conn, "converge.beside", timeout_ms))
-		return cvg_slice(NULL, 0);
+	cvg_conn_prepare(conn, "converge.beside", timeout_ms);
 	return cvg_conn_call(conn, "converge.beside", cvg_slice(request, sizeof(request)), timeout_ms);
 }
 
@@ -282,14 +278,12 @@ store_table(CvgReader *r, const char *peer)
 		fill_if_empty(relid, rows);
 }
 
-/* Read the tables of put_names().  If the peer has sent no such list, return all tables. */
+/* Read the tables of put_names(). */
 static List *
 get_names(CvgReader *r)
 {
 	List	   *tables = NIL;
 
-	if (!cvg_reader_has_more(r))
-		return cvg_registered_tables();
 	for (uint64 n = cvg_get_varint_max(r, r->len); n > 0 && cvg_reader_ok(r); n--)
 	{
 		char	   *schema = get_text(r);

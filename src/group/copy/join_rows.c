@@ -14,6 +14,10 @@
  * until all of the peer's are in the spool, and then replaces them.  The transaction that replaces
  * rows always also records that the join may go on to catching up.
  *
+ * A message begins with a letter for its type (core/log/wire.h).  'S' describes the snapshot, 'T'
+ * has the name, key and history (earlier names and columns) of a table, 'D' a descriptor, 'R' rows,
+ * and 'Z' ends the answer.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -22,14 +26,12 @@
 #include "core/base/compress.h"
 #include "core/log/entry.h"
 #include "group/copy/join.h"
-#include "group/copy/join_rows.h"
 #include "group/copy/join_steps.h"
 #include "group/copy/join_terms.h"
 #include "group/copy/log_tail.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/temp_file.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/dumped_schema.h"
@@ -50,10 +52,22 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
+/* The state of reading one snapshot of a peer. */
+typedef struct JoinReader
+{
+	CvgResync  *rs;
+	MemoryContext mcxt;			/* to be reset after each message */
+	List	   *tables;			/* CvgJoinTable: the peer's tables, sorted by name */
+	CvgSlice	beside;			/* the peer's data besides replicated rows (join_extras.c) */
+	CvgJoinStart start;			/* from the first message */
+	uint64		messages;		/* how many were handled */
+	bool		ended;			/* the 'Z' message has arrived */
+} JoinReader;
+
 /* What has been read so far of the answer of converge.copy_start(). */
 typedef struct FirstSnapshot
 {
-	CvgJoinReader	t;
+	JoinReader	t;
 	bool		again;			/* a first copy starts over, with the definitions that it has */
 	List	   *leaves;			/* CvgCopyLeaf */
 	bool		has_basis;		/* the 'B' message has arrived */
@@ -64,7 +78,7 @@ typedef struct FirstSnapshot
 /* A position in the answer of converge.copy_start(), for next_message(). */
 typedef struct AnswerReader
 {
-	const CvgJoinReader *taking;
+	const JoinReader *taking;
 	const char *path;			/* of the saved answer; NULL to read from the connection */
 	int64		size;			/* of the file */
 	int64		offset;			/* of the next message in the file */
@@ -81,7 +95,7 @@ typedef struct AnswerReader
  * timestamps.  Raises an error if those are too far in the future.
  */
 static void
-take_start(CvgJoinReader *t, CvgSlice message)
+take_start(JoinReader *t, CvgSlice message)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	CvgSlice	copy = cvg_slice_copy(message);
@@ -105,7 +119,7 @@ take_start(CvgJoinReader *t, CvgSlice message)
  * strategies of its columns.
  */
 static void
-take_descriptor(CvgJoinReader *t, CvgSlice message)
+take_descriptor(JoinReader *t, CvgSlice message)
 {
 	CvgSlice	bytes = cvg_slice(message.data + 1, message.len - 1);
 	uint32		seal = 0;
@@ -115,8 +129,12 @@ take_descriptor(CvgJoinReader *t, CvgSlice message)
 	cvg_strategies_adopt(cvg_descriptor_lookup(cvg_descriptor_hash(bytes)), CVG_COLUMNS_BY_NAME);
 }
 
-uint8
-cvg_reading_message(CvgJoinReader *t, CvgSlice message)
+/*
+ * Count a message, and handle it if it is 'S' (start), 'D' (descriptor) or 'Z' (end).  Returns 0 in
+ * that case, and otherwise the letter of the message, which the caller has to handle.
+ */
+static uint8
+reading_message(JoinReader *t, CvgSlice message)
 {
 	uint8		letter = message.len > 0 ? message.data[0] : 0;
 	uint64		before = t->messages++;
@@ -148,8 +166,9 @@ split_rows(CvgSlice message, CvgSlice *rows)
 	return descriptor;
 }
 
-void
-cvg_reading_apply_rows(CvgJoinReader *t, CvgSlice message, int64 bytes)
+/* Apply a message with rows.  "bytes" are added to those that converge.stat_join shows. */
+static void
+reading_apply_rows(JoinReader *t, CvgSlice message, int64 bytes)
 {
 	CvgDb	   *db = t->rs->db;
 	CvgSlice	changes;
@@ -167,8 +186,9 @@ cvg_reading_apply_rows(CvgJoinReader *t, CvgSlice message, int64 bytes)
 	LWLockRelease(&db->lock);
 }
 
-bool
-cvg_reading_is_listed(const CvgJoinReader *t, CvgSlice message, CvgJoinTable *table)
+/* Decode a 'T' message into *table.  Is that table in t->tables, with the same history? */
+static bool
+reading_is_listed(const JoinReader *t, CvgSlice message, CvgJoinTable *table)
 {
 	const CvgJoinTable *listed;
 
@@ -177,8 +197,9 @@ cvg_reading_is_listed(const CvgJoinReader *t, CvgSlice message, CvgJoinTable *ta
 	return listed != NULL && cvg_slice_eq(listed->history, table->history);
 }
 
-void
-cvg_reading_report_altered(const CvgJoinReader *t, const CvgJoinTable *table)
+/* Raise the error for a table that fails reading_is_listed().  The copy is then retried. */
+pg_noreturn static void
+reading_report_altered(const JoinReader *t, const CvgJoinTable *table)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -192,35 +213,38 @@ cvg_reading_report_altered(const CvgJoinReader *t, const CvgJoinTable *table)
  * ----------------------------------------------------------------
  */
 
-CvgJoinReader
-cvg_reading_begin(CvgResync *rs)
+/* Return the initial state, with a new memory context under rs->mcxt. */
+static JoinReader
+reading_begin(CvgResync *rs)
 {
-	return (CvgJoinReader) {rs, AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
+	return (JoinReader) {rs, AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
 												  ALLOCSET_DEFAULT_SIZES)};
 }
 
 /* Set t->tables from an encoded list, which must outlive them. */
 static void
-set_tables(CvgJoinReader *t, CvgSlice list)
+set_tables(JoinReader *t, CvgSlice list)
 {
 	t->tables = cvg_join_decode_tables(list, t->rs->peer);
 	cvg_join_sort_tables(t->tables);
 }
 
-void
-cvg_reading_prepare(CvgJoinReader *t)
+/* Ask the peer for its tables, replicate them here, and set t->tables and t->beside. */
+static void
+reading_prepare(JoinReader *t)
 {
 	CvgResync  *rs = t->rs;
 	CvgSlice	list = cvg_join_list_tables(rs->conn, rs->peer);
 
 	Assert(!IsTransactionState());
-	cvg_join_prepare_tables(rs->peer, rs->replica_id, cvg_join_decode_tables(list, rs->peer));
+	cvg_join_prepare_tables(rs->peer, cvg_join_decode_tables(list, rs->peer));
 	set_tables(t, list);
 	t->beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 }
 
-void
-cvg_reading_empty_tables(void)
+/* Remove all rows of the replicated tables, with their tombstones and quarantined rows. */
+static void
+reading_empty_tables(void)
 {
 	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_JOIN_SETUP);
@@ -232,7 +256,7 @@ cvg_reading_empty_tables(void)
 
 /* Raise an error if we have applied entries of other nodes that the snapshot lacks. */
 static void
-check_progress(CvgJoinReader *t)
+check_progress(JoinReader *t)
 {
 	cvg_vclock_foreach(entry, cvg_progress_clock(t->rs->db))
 	{
@@ -247,7 +271,7 @@ check_progress(CvgJoinReader *t)
 
 /* Take over the snapshot's stable clock, and its progress of all origins but our own. */
 static void
-take_progress(CvgJoinReader *t)
+take_progress(JoinReader *t)
 {
 	check_progress(t);
 	cvg_vclock_foreach(entry, t->start.progress)
@@ -267,10 +291,9 @@ take_progress(CvgJoinReader *t)
  * time.
  */
 static void
-check_schema(CvgJoinReader *t)
+check_schema(JoinReader *t)
 {
-	/* older SQL objects, which lack converge.roster, have no record of the dump either */
-	const char *id = cvg_installed(CVG_CAP_ROSTER) ? cvg_schema_surplus_command() : NULL;
+	const char *id = cvg_schema_surplus_command();
 
 	if (id == NULL)
 		return;
@@ -286,7 +309,7 @@ check_schema(CvgJoinReader *t)
  * Record that the commands among the rows have run, and store the answer of cvg_join_extras_ask().
  */
 static void
-take_extras(CvgJoinReader *t)
+take_extras(JoinReader *t)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 
@@ -296,8 +319,9 @@ take_extras(CvgJoinReader *t)
 	cvg_trusted_end(&caller);
 }
 
-void
-cvg_reading_commit(CvgJoinReader *t)
+/* Take over the peer's progress, record that the rows are copied, and commit. */
+static void
+reading_commit(JoinReader *t)
 {
 	CvgTrusted	caller;
 
@@ -386,35 +410,22 @@ take_basis(FirstSnapshot *s, CvgSlice message)
 		return;
 	s->emptied = s->copying.first;
 	if (s->emptied)
-		cvg_reading_empty_tables();
+		reading_empty_tables();
 	foreach_ptr(CvgCopyLeaf, leaf, s->leaves)
 		cvg_apply_check_table(leaf->descriptor);
 }
 
-/* Are the rows of a message from a table outside schema converge? */
-static bool
-has_users_rows(CvgSlice message)
-{
-	CvgSlice	rows;
-	const CvgDescriptor *desc = cvg_descriptor_lookup(split_rows(message, &rows));
-
-	return desc != NULL && !cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA));
-}
-
-/*
- * Handle one message of converge.copy_start().  A peer of 0.5.0 with a small database sends all its
- * rows and the tail of its log at once; these are dropped.
- */
+/* Handle one message of converge.copy_start(). */
 static void
 take_message(FirstSnapshot *s, CvgSlice message)
 {
 	CvgJoinTable table;
 
-	switch (cvg_reading_message(&s->t, message))
+	switch (reading_message(&s->t, message))
 	{
 		case CVG_MESSAGE_TABLE:
-			if (!cvg_reading_is_listed(&s->t, message, &table) && !s->again)
-				cvg_reading_report_altered(&s->t, &table);
+			if (!reading_is_listed(&s->t, message, &table) && !s->again)
+				reading_report_altered(&s->t, &table);
 			break;
 		case CVG_MESSAGE_LEAF:
 			take_leaf(s, message);
@@ -423,11 +434,9 @@ take_message(FirstSnapshot *s, CvgSlice message)
 			take_basis(s, message);
 			break;
 		case CVG_MESSAGE_ROWS:
-			if (s->emptied && !has_users_rows(message))
-				cvg_reading_apply_rows(&s->t, message, message.len);
+			if (s->emptied)
+				reading_apply_rows(&s->t, message, message.len);
 			break;
-		case CVG_MESSAGE_ENTRIES:
-		case CVG_MESSAGE_PART:
 		case 0:
 			break;
 		default:
@@ -453,7 +462,7 @@ ask_for_snapshot(CvgResync *rs)
  * from the connection if path is NULL.  t->mcxt is used for each message.
  */
 static AnswerReader
-begin_answer(const CvgJoinReader *t, const char *path)
+begin_answer(const JoinReader *t, const char *path)
 {
 	return (AnswerReader) {t, path,.size = path != NULL ? cvg_temp_file_size(path) : 0};
 }
@@ -501,7 +510,7 @@ next_message(AnswerReader *reader, CvgSlice *message)
 
 /* Receive the whole answer into a temporary file, each message after its length. */
 static void
-save_answer(const CvgJoinReader *t, const char *path)
+save_answer(const JoinReader *t, const char *path)
 {
 	AnswerReader reader = begin_answer(t, NULL);
 	int64		size = 0;
@@ -523,7 +532,7 @@ save_answer(const CvgJoinReader *t, const char *path)
 static CvgSlice
 take_commands(CvgResync *rs, const char *path)
 {
-	CvgJoinReader	t = cvg_reading_begin(rs);
+	JoinReader	t = reading_begin(rs);
 	AnswerReader reader = begin_answer(&t, path);
 	CvgBuf		tables;
 	CvgSlice	message;
@@ -534,12 +543,12 @@ take_commands(CvgResync *rs, const char *path)
 	cvg_apply_begin();
 	while (next_message(&reader, &message))
 	{
-		uint8		letter = cvg_reading_message(&t, message);
+		uint8		letter = reading_message(&t, message);
 
 		if (letter == CVG_MESSAGE_TABLE)
 			cvg_put_slice(&tables, message);
-		else if (letter == CVG_MESSAGE_ROWS && !has_users_rows(message))
-			cvg_reading_apply_rows(&t, message, 0);
+		else if (letter == CVG_MESSAGE_ROWS)
+			reading_apply_rows(&t, message, 0);
 	}
 	if (!t.ended)
 		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
@@ -554,10 +563,10 @@ take_commands(CvgResync *rs, const char *path)
 
 /*
  * Bring our schema to where it is in a saved answer, as if the dump had been made from that
- * snapshot, and replicate the tables that it lists.  This takes the place of cvg_reading_prepare().
+ * snapshot, and replicate the tables that it lists.  This takes the place of reading_prepare().
  */
 static void
-follow_snapshot(CvgJoinReader *t, const char *path)
+follow_snapshot(JoinReader *t, const char *path)
 {
 	Assert(!IsTransactionState());
 	set_tables(t, take_commands(t->rs, path));
@@ -576,7 +585,7 @@ follow_snapshot(CvgJoinReader *t, const char *path)
 	CVG_END_SCOPE();
 	cvg_sql_end();
 	MemoryContextSwitchTo(t->rs->mcxt);
-	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id, t->tables);
+	cvg_join_prepare_tables(t->rs->peer, t->tables);
 }
 
 /* Was our schema dumped from a member whose schema keeps changing?  Uses its own transaction. */
@@ -586,7 +595,7 @@ schema_is_moving(CvgResync *rs)
 	bool		is_moving;
 
 	cvg_sql_begin();
-	is_moving = cvg_installed(CVG_CAP_ROSTER) && cvg_schema_is_moving();
+	is_moving = cvg_schema_is_moving();
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
 	return is_moving;
@@ -665,14 +674,14 @@ take_answer_twice(FirstSnapshot *s)
 CvgSlice
 cvg_join_take_start(CvgResync *rs, bool again)
 {
-	FirstSnapshot s = {cvg_reading_begin(rs), again};
+	FirstSnapshot s = {reading_begin(rs), again};
 	bool		is_moving = !again && schema_is_moving(rs);
 
 	Assert(!IsTransactionOrTransactionBlock());
 	if (is_moving)
 		s.t.beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	else if (!again)
-		cvg_reading_prepare(&s.t);
+		reading_prepare(&s.t);
 	ask_for_snapshot(rs);
 	if (is_moving)
 		take_answer_twice(&s);
@@ -689,7 +698,7 @@ cvg_join_take_start(CvgResync *rs, bool again)
 
 /* Apply all messages of one pass of the spool. */
 static void
-apply_pass(CvgJoinReader *t, CvgSpoolPass pass)
+apply_pass(JoinReader *t, CvgSpoolPass pass)
 {
 	CvgSpoolCursor cursor = {t->rs->peer, pass};
 	CvgSlice	message;
@@ -711,7 +720,7 @@ apply_pass(CvgJoinReader *t, CvgSpoolPass pass)
 			/* a call without rows tells apply that the next rows are visible on the peer */
 			if (letter == CVG_MESSAGE_LIVE_ROWS)
 				(void) cvg_apply_rows(split_rows(message, &rows), cvg_slice(NULL, 0));
-			cvg_reading_apply_rows(t, message, 0);
+			reading_apply_rows(t, message, 0);
 		}
 		MemoryContextSwitchTo(t->mcxt);
 		MemoryContextReset(t->mcxt);
@@ -722,8 +731,6 @@ apply_pass(CvgJoinReader *t, CvgSpoolPass pass)
 static void
 take_terms(const CvgCopyBasis *basis)
 {
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return;
 	cvg_apply_close_tables(cvg_apply_state());
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_join_adopt_terms();
@@ -734,13 +741,13 @@ take_terms(const CvgCopyBasis *basis)
 void
 cvg_join_take_spool(CvgResync *rs, const CvgCopyBasis *basis, CvgSlice beside)
 {
-	CvgJoinReader	t = cvg_reading_begin(rs);
+	JoinReader	t = reading_begin(rs);
 
 	Assert(!IsTransactionOrTransactionBlock());
 	t.beside = beside;
 	cvg_apply_begin();
 	take_start(&t, rs->row.start);
-	cvg_reading_empty_tables();
+	reading_empty_tables();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 		cvg_join_take_first_state(cvg_join_leaf_here(&table->leaf), table->leaf.first_state);
 	apply_pass(&t, CVG_SPOOL_TABLES);
@@ -751,6 +758,6 @@ cvg_join_take_spool(CvgResync *rs, const CvgCopyBasis *basis, CvgSlice beside)
 	rs->row.stage = CVG_RESYNC_DONE;
 	rs->row.rows_merged = cvg_apply_counts().rows;
 	cvg_resync_write(&rs->row);
-	cvg_reading_commit(&t);
+	reading_commit(&t);
 	MemoryContextSwitchTo(rs->mcxt);
 }

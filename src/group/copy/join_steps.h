@@ -27,12 +27,6 @@
 extern bool cvg_join_receive(CvgConn *conn, const char *peer, CvgDecompressor *decompressor,
 							 CvgSlice *message);
 
-/*
- * Send a call of converge.snapshot().  With "tables" it only lists the tables.  Otherwise the peer
- * first waits until it has our change log entries up to last_seq.
- */
-extern void cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq);
-
 /* Ask the peer for its replicated tables, and return the encoded list. */
 extern CvgSlice cvg_join_list_tables(CvgConn *conn, const char *peer);
 
@@ -49,7 +43,7 @@ extern const CvgJoinTable *cvg_join_find_table(List *tables, CvgSlice schema, Cv
  * Replicate the tables of a peer's list as the peer does, in a transaction of its own.  Raises an
  * error if one is missing here, or if a replicated table that the list lacks has rows.
  */
-extern void cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables);
+extern void cvg_join_prepare_tables(const char *peer, List *tables);
 
 /*
  * Replicate those of the peer's tables that a user has created here during the join, and that are

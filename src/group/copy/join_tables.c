@@ -36,7 +36,7 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
-#include "upgrade/legacy/readded_columns.h"
+#include "upgrade/stored_formats/readded_columns.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -50,16 +50,6 @@ cvg_join_receive(CvgConn *conn, const char *peer, CvgDecompressor *decompressor,
 		cvg_check_message(cvg_decompress(decompressor, *message, message), peer,
 						  "compressed message");
 	return true;
-}
-
-void
-cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq)
-{
-	CvgBuf		buf = cvg_new_buf();
-
-	cvg_join_request_encode(&(CvgJoinRequest) {tables, last_seq}, &buf);
-	cvg_conn_send(conn, "converge.snapshot", cvg_buf_slice(&buf), CVG_JOIN_ANSWER_MS);
-	cvg_buf_free(&buf);
 }
 
 /* Lock the listed tables that are about to be replicated here, with their partitions. */
@@ -85,7 +75,7 @@ lock_new_tables(List *tables)
  * "missing".  Sets *any_fresh if the table was not replicated before.
  */
 static Oid
-prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing,
+prepare_table(const char *peer, const CvgJoinTable *t, StringInfo missing,
 			  bool *any_fresh)
 {
 	static const char *const granularities[] = {"column", "row"};
@@ -116,14 +106,8 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	if (fresh && !cvg_history_adopt_encoded(relid, t->history))
 		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
 
-	/*
-	 * Numbers tell apart the tables and columns that have had the same name.  A group with members
-	 * of 0.2.0 has no numbers, only a list of the columns that were dropped and added again.
-	 */
-	if (cvg_history_uses_numbers())
-		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
-	else
-		cvg_readded_told(relid, peer, replica_id, t->readded);
+	/* numbers tell apart the tables and columns that have had the same name */
+	cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	return relid;
 }
 
@@ -149,7 +133,7 @@ check_unlisted(const char *peer, Oid relid)
  * (CVG_KEY_CHOICE), so that a table without a key on the peer gets none here.
  */
 static bool
-prepare_tables(const char *peer, const char *replica_id, List *tables)
+prepare_tables(const char *peer, List *tables)
 {
 	StringInfoData missing;
 	List	   *listed = NIL;
@@ -159,7 +143,7 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 	lock_new_tables(tables);
 	initStringInfo(&missing);
 	foreach_ptr(CvgJoinTable, table, tables)
-		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing, &any_fresh));
+		listed = lappend_oid(listed, prepare_table(peer, table, &missing, &any_fresh));
 	if (missing.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
@@ -173,7 +157,7 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 }
 
 void
-cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
+cvg_join_prepare_tables(const char *peer, List *tables)
 {
 	MemoryContext old = CurrentMemoryContext;
 
@@ -181,7 +165,7 @@ cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
 	CVG_SUSPEND(CVG_JOIN_SETUP | CVG_KEY_CHOICE);
 	{
 		/* replicate() leaves the sequences to us, and tables stay replicated if the join fails */
-		if (prepare_tables(peer, replica_id, tables))
+		if (prepare_tables(peer, tables))
 			cvg_join_advance_sequences();
 	}
 	CVG_END_SCOPE();
@@ -191,12 +175,14 @@ cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
 CvgSlice
 cvg_join_list_tables(CvgConn *conn, const char *peer)
 {
+	CvgBuf		request = cvg_new_buf();
 	CvgBuf		list = cvg_new_buf();
 	uint64		n = 0;
 	CvgSlice	message;
 	bool		ended = false;
 
-	cvg_join_ask_snapshot(conn, true, 0);
+	cvg_join_request_encode(&request);
+	cvg_conn_send(conn, "converge.snapshot", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
 	while (cvg_conn_recv(conn, CVG_JOIN_ANSWER_MS, &message))
 	{
 		CvgJoinTable table;
@@ -356,7 +342,7 @@ cvg_join_prepare_late_tables(CvgResync *rs)
 
 			if (OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) &&
 				!tree_has_pages(relid))
-				(void) prepare_table(rs->peer, rs->replica_id, t, &missing, &any_fresh);
+				(void) prepare_table(rs->peer, t, &missing, &any_fresh);
 		}
 		cvg_sql_end();
 	}

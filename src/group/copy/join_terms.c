@@ -14,7 +14,6 @@
 #include "node/compat.h"
 
 #include "group/copy/join_terms.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
@@ -27,8 +26,6 @@
 void
 cvg_join_adopt_terms(void)
 {
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return;
 	foreach_ptr(CvgNote, note, cvg_notes_like(&(CvgNote) {.kind = CVG_NOTE_BRANCH_ACCESS}))
 		(void) cvg_branch_access_arrived(note);
 	cvg_stale_marks_delete(cvg_stale_marks());

@@ -29,7 +29,6 @@
 #include "group/copy/load_states.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/resyncs.h"
@@ -199,8 +198,7 @@ cvg_finish_filled_tables(void)
 {
 	List	   *loaded = NIL;
 
-	foreach_ptr(CvgCopiedTable, table,
-				cvg_installed(CVG_CAP_BULK_COPY) ? cvg_copied_tables(false) : NIL)
+	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 	{
 		if (!table->spooled)
 			loaded = lappend_oid(loaded, table->relid);

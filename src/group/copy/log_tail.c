@@ -44,17 +44,27 @@ typedef struct OriginRange
 	int64		until;			/* the last seq to send */
 } OriginRange;
 
-struct CvgTailReader
+/* The state of reading a tail. */
+typedef struct TailReader
 {
 	CvgDb	   *db;
 	Snapshot	snapshot;
 	List	   *ranges;			/* OriginRange *; the first is being sent */
-};
+} TailReader;
+
+/* The state of adding a tail to our log. */
+typedef struct TailWriter
+{
+	CvgDb	   *db;
+	const char *peer;
+	const CvgJoinStart *start;
+	bool		wants_parts;	/* the latest entry was added to our log */
+} TailWriter;
 
 /* The argument of read_all(): a reader, and the messages that it has produced. */
 typedef struct WholeTail
 {
-	CvgTailReader *reader;
+	TailReader *reader;
 	CvgMessages messages;
 } WholeTail;
 
@@ -63,10 +73,14 @@ typedef struct WholeTail
  * ----------------------------------------------------------------
  */
 
-CvgTailReader *
-cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start)
+/*
+ * Begin to read the entries between start->floor and start->progress.  Returns NULL if there are
+ * none.
+ */
+static TailReader *
+begin_tail(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start)
 {
-	CvgTailReader *reader;
+	TailReader *reader;
 	List	   *ranges = NIL;
 
 	cvg_vclock_foreach(entry, start->progress)
@@ -83,8 +97,8 @@ cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start)
 	}
 	if (ranges == NIL)
 		return NULL;
-	reader = palloc_object(CvgTailReader);
-	*reader = (CvgTailReader) {db, snapshot, ranges};
+	reader = palloc_object(TailReader);
+	*reader = (TailReader) {db, snapshot, ranges};
 	return reader;
 }
 
@@ -105,7 +119,7 @@ add_entry(OriginRange *range, const CvgLogRow *row, CvgBuf *message, CvgMessages
 
 /* Queue a message with the next entries of an origin.  Returns false if none are left. */
 static bool
-queue_entries(CvgTailReader *reader, OriginRange *range, CvgMessages *out)
+queue_entries(TailReader *reader, OriginRange *range, CvgMessages *out)
 {
 	int64		begin = range->after;
 	CvgBuf		message = cvg_message_begin(CVG_MESSAGE_ENTRIES);
@@ -130,8 +144,12 @@ queue_entries(CvgTailReader *reader, OriginRange *range, CvgMessages *out)
 	return more;
 }
 
-bool
-cvg_tail_queue(CvgTailReader *reader, CvgMessages *out)
+/*
+ * Queue the next message of the tail.  Returns false at the end, and raises an error if the log was
+ * truncated meanwhile.
+ */
+static bool
+queue_tail(TailReader *reader, CvgMessages *out)
 {
 	if (cvg_message_has_parts(out))
 		cvg_message_put_part(out, reader->snapshot);
@@ -148,14 +166,14 @@ read_all(void *arg)
 {
 	WholeTail  *tail = arg;
 
-	while (tail->messages.bytes <= MAX_TAIL_BYTES && cvg_tail_queue(tail->reader, &tail->messages))
+	while (tail->messages.bytes <= MAX_TAIL_BYTES && queue_tail(tail->reader, &tail->messages))
 		CHECK_FOR_INTERRUPTS();
 }
 
 void
 cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start, CvgMessages *out)
 {
-	WholeTail	tail = {cvg_tail_begin(db, snapshot, start), {out->mcxt}};
+	WholeTail	tail = {begin_tail(db, snapshot, start), {out->mcxt}};
 	CvgBuf		head;
 	ErrorData  *error;
 
@@ -186,7 +204,7 @@ cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start, CvgM
 
 /* Should an entry be added to our log?  A node that was a member before already has some. */
 static bool
-lacks_entry(const CvgTailWriter *writer, const CvgEntryHeader *header)
+lacks_entry(const TailWriter *writer, const CvgEntryHeader *header)
 {
 	CvgStamp	stamp;
 
@@ -195,8 +213,9 @@ lacks_entry(const CvgTailWriter *writer, const CvgEntryHeader *header)
 		!cvg_log_find(cvg_origin_id(writer->db, header->origin), header->seq, &stamp);
 }
 
-void
-cvg_tail_write(CvgTailWriter *writer, CvgSlice message)
+/* Add the entries of an 'E' message, or the part in a 'P' message, to our log if it lacks them. */
+static void
+write_tail(TailWriter *writer, CvgSlice message)
 {
 	CvgReader	r = cvg_reader(message);
 	CvgEntryHeader header;
@@ -225,7 +244,7 @@ cvg_tail_write(CvgTailWriter *writer, CvgSlice message)
 void
 cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
 {
-	CvgTailWriter writer = {db, peer, start};
+	TailWriter writer = {db, peer, start};
 	CvgSpoolCursor cursor = {peer, CVG_SPOOL_LOG};
 	MemoryContext old = CurrentMemoryContext;
 	MemoryContext mcxt;
@@ -253,7 +272,7 @@ cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
 	for (MemoryContextSwitchTo(mcxt); cvg_spool_next(&cursor, &message); MemoryContextReset(mcxt))
 	{
 		CHECK_FOR_INTERRUPTS();
-		cvg_tail_write(&writer, message);
+		write_tail(&writer, message);
 	}
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);

@@ -17,20 +17,6 @@
 
 /* ---- the node that sends ---- */
 
-typedef struct CvgTailReader CvgTailReader;
-
-/*
- * Begin to read the entries between start->floor and start->progress.  Returns NULL if there are
- * none.
- */
-extern CvgTailReader *cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start);
-
-/*
- * Queue the next message of the tail.  Returns false at the end, and raises an error if the log was
- * truncated meanwhile.
- */
-extern bool cvg_tail_queue(CvgTailReader *reader, CvgMessages *out);
-
 /*
  * Queue an 'F' message with the floor, and then the whole tail, in an empty queue.  The queue stays
  * empty if the tail is too long or cannot be read, since a join can do without it.
@@ -39,18 +25,6 @@ extern void cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart 
 							   CvgMessages *out);
 
 /* ---- the node that joins, in the transaction that takes over the snapshot's progress ---- */
-
-/* The state of adding a tail to our log.  The caller sets the first three fields. */
-typedef struct CvgTailWriter
-{
-	CvgDb	   *db;
-	const char *peer;
-	const CvgJoinStart *start;
-	bool		wants_parts;	/* the latest entry was added to our log */
-} CvgTailWriter;
-
-/* Add the entries of an 'E' message, or the part in a 'P' message, to our log if it lacks them. */
-extern void cvg_tail_write(CvgTailWriter *writer, CvgSlice message);
 
 /*
  * Add the tail in a peer's spool to our log, and set start->floor to where it begins, in the

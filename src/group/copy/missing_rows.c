@@ -338,12 +338,12 @@ was_sent_ahead(Answer *a, const CvgScannedRow *row)
 
 /*
  * Return the type of the message in which a row is sent: 'L' if it is visible here, 'A' if it is in
- * a detached partition, and otherwise 'R'.  Only 'R' is known before 0.5.0.
+ * a detached partition, and otherwise 'R'.
  */
 static int
-letter_of(const Answer *a, const CvgScannedRow *row)
+letter_of(const CvgScannedRow *row)
 {
-	if (!a->req.extended || row->location != CVG_ROW_LIVE)
+	if ( row->location != CVG_ROW_LIVE)
 		return CVG_MESSAGE_ROWS;
 	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
 }
@@ -380,7 +380,7 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 	memset(a->in->tts_isnull, 0, sizeof(bool) * ITEM_COLUMNS);
 	a->in->tts_values[ITEM_POSITION] = Int64GetDatum(position);
 	a->in->tts_values[ITEM_DESCRIPTOR] = UInt64GetDatum(row->descriptor);
-	a->in->tts_values[ITEM_LETTER] = Int64GetDatum(letter_of(a, row));
+	a->in->tts_values[ITEM_LETTER] = Int64GetDatum(letter_of(row));
 	a->in->tts_values[ITEM_CHANGE] = cvg_varlena_finish(&item);
 	CurrentResourceOwner = outer;
 	tuplesort_puttupleslot(a->sort, a->in);

@@ -25,9 +25,9 @@
 #include "core/base/backoff.h"
 #include "group/copy/join.h"
 #include "group/copy/resync.h"
+#include "node/backend/error_causes.h"
 #include "node/backend/errors.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/member_slots.h"
@@ -36,7 +36,6 @@
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
 #include "storage/log/identity.h"
-#include "upgrade/legacy/error_texts.h"
 #include "utils/memutils.h"
 
 /* After this many errors in a row, the cause is in the log and not on the way here. */
@@ -57,40 +56,29 @@ heartbeat_us(void)
  * ----------------------------------------------------------------
  */
 
-/*
- * Find out which functions for a resync the peer has, and prepare them.  Sets rs->prepared, or
- * rs->all_rows for a peer that only has converge.snapshot().
- */
+/* Prepare the functions for a resync, once. */
 static void
 prepare_calls(CvgResync *rs)
 {
-	if (rs->prepared || rs->all_rows)
-		return;
-	rs->prepared = cvg_conn_try_prepare(rs->conn, "converge.log_bounds", CVG_ANSWER_MS);
 	if (rs->prepared)
-		cvg_conn_prepare(rs->conn, "converge.missing_rows", CVG_ANSWER_MS);
-	else
-		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", CVG_ANSWER_MS);
+		return;
+	cvg_conn_prepare(rs->conn, "converge.log_bounds", CVG_ANSWER_MS);
+	cvg_conn_prepare(rs->conn, "converge.missing_rows", CVG_ANSWER_MS);
+	rs->prepared = true;
 }
 
-/*
- * Ask the peer which entries its log has.  An older release cannot say; the result then has only
- * "theirs", the peer's progress.
- */
+/* Ask the peer which entries its log has. */
 static CvgLogBounds
-ask_bounds(CvgResync *rs, CvgSlice theirs)
+ask_bounds(CvgResync *rs)
 {
 	static const uint8 request[] = {CVG_RESYNC_VERSION};
-	CvgLogBounds bounds = {theirs};
+	CvgLogBounds bounds;
+	CvgSlice	answer;
 
 	prepare_calls(rs);
-	if (rs->prepared)
-	{
-		CvgSlice	answer = cvg_conn_call(rs->conn, "converge.log_bounds",
-										   cvg_slice(request, sizeof(request)), CVG_ANSWER_MS);
-
-		cvg_check_message(cvg_log_bounds_decode(answer, &bounds), rs->peer, "bounds of its log");
-	}
+	answer = cvg_conn_call(rs->conn, "converge.log_bounds", cvg_slice(request, sizeof(request)),
+						   CVG_ANSWER_MS);
+	cvg_check_message(cvg_log_bounds_decode(answer, &bounds), rs->peer, "bounds of its log");
 	return bounds;
 }
 
@@ -127,8 +115,7 @@ find_gap(CvgResync *rs, CvgResyncState *state, CvgLogBounds bounds, bool broken,
 		gap = state->gap;
 		bounds.floor = bounds.progress;
 		(void) cvg_gap_update(&gap, &bounds, self, cvg_intake_progress, rs->db, now);
-		if (rs->prepared || (state->faults > 0 && !state->removed))
-			*reason = CVG_RESYNC_DAMAGE;
+		*reason = CVG_RESYNC_DAMAGE;
 	}
 	state->gap = gap;
 	return gap.origin[0] != '\0';
@@ -233,17 +220,14 @@ cvg_resync_drop(CvgResyncRow *row)
 /*
  * Read this peer's unfinished resync into rs->row, and set rs->has_spool.  Also drops the spools of
  * nodes that are no longer peers.  A copy that replaces a branch's rows counts only once it has
- * ended.  Returns false if the extension has not been updated yet.  Switches to rs->mcxt.
+ * ended.  Switches to rs->mcxt.
  */
-static bool
+static void
 load_spool(CvgResync *rs)
 {
-	bool		exists;
-
 	rs->has_spool = false;
 	cvg_sql_begin();
-	exists = cvg_installed(CVG_CAP_RESYNCS);
-	foreach_ptr(char, peer, exists ? cvg_resyncs_unfinished() : NIL)
+	foreach_ptr(char, peer, cvg_resyncs_unfinished())
 	{
 		CvgResyncRow other;
 
@@ -256,7 +240,6 @@ load_spool(CvgResync *rs)
 	}
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
-	return exists;
 }
 
 /* Drop this peer's spool, merged or not, in a transaction of its own.  Switches to rs->mcxt. */
@@ -355,14 +338,15 @@ cvg_resync_prepare(CvgResync *rs)
 		rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge resync",
 										 ALLOCSET_DEFAULT_SIZES);
 	prepare_calls(rs);
-	if (load_spool(rs) && rs->has_spool && !cvg_resync_can_go_on(rs))
+	load_spool(rs);
+	if (rs->has_spool && !cvg_resync_can_go_on(rs))
 		end_spool(rs);
 }
 
 void
 cvg_resync_now(CvgResync *rs, bool all_rows)
 {
-	CvgLogBounds bounds = ask_bounds(rs, cvg_slice(NULL, 0));
+	CvgLogBounds bounds = ask_bounds(rs);
 
 	if (all_rows && !rs->has_spool)
 	{
@@ -403,35 +387,33 @@ cvg_resync_finish(CvgResync *rs)
 }
 
 /*
- * Find out whether a resync is due, run it if so, and return whether it has run.  "theirs" is the
- * peer's progress.  "suspect" says that the peer's log may have a gap, and "broken" that it fails
- * to deliver entries.
+ * Find out whether a resync is due, run it if so, and return whether it has run.  "suspect" says
+ * that the peer's log may have a gap, and "broken" that it fails to deliver entries.
  */
 static bool
-resync_if_due(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool broken)
+resync_if_due(CvgResync *rs, CvgResyncState *state, bool suspect, bool broken)
 {
 	bool		requested = state->requested != state->answered;
 	CvgResyncReason reason;
 	CvgLogBounds bounds;
 	bool		gap;
 
-	if (cvg_member_is_branch(rs->db, rs->peer) || !load_spool(rs))
+	if (cvg_member_is_branch(rs->db, rs->peer))
 		return false;
+	load_spool(rs);
 	if (rs->has_spool && !cvg_resync_can_go_on(rs))
 		end_spool(rs);
 	if (!suspect && !requested && !rs->has_spool)
 		return try_become_runner(rs, &(CvgLogGap) {0}, false, false);
 
-	bounds = ask_bounds(rs, theirs);
+	bounds = ask_bounds(rs);
 
 	/* the errors that began this resync may have been forgotten since */
-	broken |= rs->has_spool && rs->row.rows_received > 0 &&
-		(rs->row.reason == CVG_RESYNC_DAMAGE || !rs->prepared);
+	broken |= rs->has_spool && rs->row.rows_received > 0 && rs->row.reason == CVG_RESYNC_DAMAGE;
 	gap = find_gap(rs, state, bounds, broken, &reason);
 	if (!gap && !requested && rs->has_spool)
 		end_spool(rs);
 	gap &= cvg_auto_resync || (rs->has_spool && rs->row.reason == CVG_RESYNC_REQUESTED);
-	gap &= rs->prepared || rs->all_rows;
 	if (!try_become_runner(rs, &state->gap, gap, requested))
 		return false;
 	run_resync(rs, reason, requested, &bounds);
@@ -439,7 +421,7 @@ resync_if_due(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspec
 }
 
 bool
-cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBlocks *blocks)
+cvg_resync_tend(CvgResync *rs, const CvgLack *lack, const CvgBlocks *blocks)
 {
 	int64		now = cvg_boot_clock();
 	CvgResyncState *shared;
@@ -481,7 +463,7 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 										 ALLOCSET_DEFAULT_SIZES);
 	MemoryContextReset(rs->mcxt);
 	old = MemoryContextSwitchTo(rs->mcxt);
-	ran = resync_if_due(rs, &state, theirs, suspect || state.gap.origin[0] != '\0', broken);
+	ran = resync_if_due(rs, &state, suspect || state.gap.origin[0] != '\0', broken);
 	MemoryContextSwitchTo(old);
 	return ran;
 }
@@ -491,20 +473,13 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
  * ----------------------------------------------------------------
  */
 
-/* Does an error say that the peer has removed entries that we need? */
-static bool
-says_removed(const ErrorData *error)
-{
-	return strcmp(cvg_cause_on_any_release(error), CVG_CAUSE_LOG_CUT) == 0;
-}
-
 /* Does an error mean that the peer cannot read an entry, or has sent one with a wrong checksum? */
 static bool
 says_damaged(const ErrorData *error)
 {
 	return error->sqlerrcode == ERRCODE_PROTOCOL_VIOLATION ||
 		(error->sqlerrcode == ERRCODE_DATA_CORRUPTED && cvg_error_is(error, CVG_CAUSE_AT_PEER)) ||
-		strcmp(cvg_cause_on_any_release(error), CVG_CAUSE_LOG_GAP) == 0;
+		cvg_error_is(error, CVG_CAUSE_LOG_GAP);
 }
 
 void
@@ -529,11 +504,11 @@ cvg_resync_failed(CvgResync *rs, const ErrorData *error)
 			state->faults = 0;
 		}
 	}
-	else if (says_removed(error) || says_damaged(error))
+	else if (cvg_error_is(error, CVG_CAUSE_LOG_CUT) || says_damaged(error))
 	{
 		state->faults = state->entries == slot->entries ? Min(state->faults + 1, DAMAGE_FAULTS) : 1;
 		state->entries = slot->entries;
-		state->removed = says_removed(error);
+		state->removed = cvg_error_is(error, CVG_CAUSE_LOG_CUT);
 		if (state->removed)
 			state->faults = DAMAGE_FAULTS;
 

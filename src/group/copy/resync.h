@@ -32,8 +32,7 @@ typedef struct CvgResync
 	MemoryContext mcxt;			/* reset with each look */
 	int			looks;			/* how often cvg_resync_tend() has looked at the link */
 	int64		looked_at;		/* by cvg_boot_clock() */
-	bool		prepared;		/* the peer has the functions of a resync */
-	bool		all_rows;		/* it is older, and can only send all its rows */
+	bool		prepared;		/* the functions of a resync are prepared */
 	bool		has_spool;		/* "row" is an unfinished resync with this peer */
 	bool		running;		/* this receiver is the one that runs a resync */
 	uint32		request;		/* the latest call of converge.resync() that this run answers */
@@ -45,11 +44,10 @@ typedef struct CvgResync
 
 /*
  * Run a resync if one is due, and then return true; the connection cannot be used after that.  Call
- * between an answer and the next request, outside a transaction.  "theirs" is the peer's latest
- * progress; lack and blocks say which entries the receiver is waiting for.  Takes CvgDb.lock.
+ * between an answer and the next request, outside a transaction.  lack and blocks say
+ * which entries the receiver is waiting for.  Takes CvgDb.lock.
  */
-extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
-							const CvgBlocks *blocks);
+extern bool cvg_resync_tend(CvgResync *rs, const CvgLack *lack, const CvgBlocks *blocks);
 
 /*
  * Record the error with which the receiver is about to exit, so that the next receiver considers a

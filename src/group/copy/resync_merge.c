@@ -55,7 +55,7 @@
 #include "storage/log/identity.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relrow.h"
-#include "upgrade/legacy/text_notes.h"
+#include "upgrade/stored_formats/text_notes.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 

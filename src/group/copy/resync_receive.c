@@ -9,9 +9,6 @@
  * answer, the spool is committed with the clock for the next request, so a transfer that is
  * interrupted goes on from there, with a later snapshot.
  *
- * A peer of an older release can only send all its rows, as for a join.  Those that we have are
- * dropped as they arrive, and there are no checkpoints.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -135,14 +132,12 @@ take_start(Transfer *t, CvgSlice message)
 						rs->peer)));
 	if (!t->census && needs_census(t, t->start.progress, t->start.stable))
 		ereport(ERROR,
-				(errcode(rs->prepared ? ERRCODE_T_R_SERIALIZATION_FAILURE :
-										ERRCODE_FEATURE_NOT_SUPPORTED),
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("peer \"%s\" has removed tombstones of deletes that this node has not "
 						"applied",
 						rs->peer),
 				 errdetail("This node was restored from a backup older than "
-						   "converge.tombstone_retention."),
-				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
+						   "converge.tombstone_retention.")));
 	replace_census(t);
 	cvg_spool_delete(rs->peer, CVG_SPOOL_PROMISES);
 	if (t->had_tail)
@@ -178,7 +173,7 @@ take_tail(Transfer *t, CvgSlice message)
 }
 
 /*
- * Spool the rows of a message that we lack.  Each command becomes a message of its own, in the pass
+ * Spool the rows of a message.  Each command becomes a message of its own, in the pass
  * of the commands, which is ordered by timestamp.
  */
 static void
@@ -199,9 +194,6 @@ take_rows(Transfer *t, CvgSlice message)
 	cvg_put_bytes(&kept, head.data, head.len);
 	while (cvg_resync_next_row(&r, &row))
 	{
-		/* a peer that can be asked has left these out, unless their table is wanted whole */
-		if (!t->rs->prepared && !row.discarded && cvg_rowstate_covered(row.state, t->known))
-			continue;
 		t->row->rows_received++;
 		cvg_put_bytes(&kept, row.bytes.data, row.bytes.len);
 		if (!commands)
@@ -284,13 +276,7 @@ take_message(Transfer *t, CvgSlice message)
 		case CVG_MESSAGE_FLOOR:
 		case CVG_MESSAGE_ENTRIES:
 		case CVG_MESSAGE_PART:
-			if (t->rs->prepared)
-				take_tail(t, message);
-			else
-				t->ended = true;	/* an older peer's log follows its rows, and is not needed */
-			break;
-		case CVG_MESSAGE_TABLE: /* only from an older peer */
-			cvg_check_message(t->rs->prepared ? CVG_E_MALFORMED : CVG_OK, peer, "message");
+			take_tail(t, message);
 			break;
 		default:
 			cvg_check_message(CVG_E_MALFORMED, peer, "message");
@@ -323,7 +309,7 @@ ask_for_rest(Transfer *t, CvgSlice request)
 	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), SCAN_MS);
 }
 
-/* Send the request for the rows that we lack, with the function that the peer's release has. */
+/* Send the request for the rows that we lack. */
 static void
 send_request(Transfer *t)
 {
@@ -332,32 +318,18 @@ send_request(Transfer *t)
 	CvgBuf		buf = cvg_new_buf();
 
 	Assert(IsTransactionState());
-	if (rs->prepared)
-	{
-		if (t->census)
-			req.census = cvg_census_request(rs->db);
+	if (t->census)
+		req.census = cvg_census_request(rs->db);
+	req.only_whole = t->row->reason == CVG_RESYNC_TERMS;
 
-		/* that function came with the same release; a join copies no local tables */
-		req.extended = rs->sent_ahead.len > 0 ||
-			cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)", SCAN_MS);
-		req.only_whole = t->row->reason == CVG_RESYNC_TERMS;
-		req.detached = req.extended && rs->sent_ahead.len == 0 &&
-			!cvg_resync_replaces(t->row->reason);
-		cvg_whole_put_request(&t->whole, &req);
-		cvg_resync_request_encode(&req, &buf);
-		if (rs->sent_ahead.len > 0)
-			ask_for_rest(t, cvg_buf_slice(&buf));
-		else
-			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), SCAN_MS);
-		return;
-	}
-	if (!rs->all_rows)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs a release that is too old for a resync", rs->peer),
-				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
-	cvg_join_request_encode(&(CvgJoinRequest) {0}, &buf);
-	cvg_conn_send(rs->conn, "converge.snapshot", cvg_buf_slice(&buf), SCAN_MS);
+	/* a join copies no local tables */
+	req.detached = rs->sent_ahead.len == 0 && !cvg_resync_replaces(t->row->reason);
+	cvg_whole_put_request(&t->whole, &req);
+	cvg_resync_request_encode(&req, &buf);
+	if (rs->sent_ahead.len > 0)
+		ask_for_rest(t, cvg_buf_slice(&buf));
+	else
+		cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), SCAN_MS);
 }
 
 void

@@ -14,7 +14,6 @@
 #include "funcapi.h"
 #include "group/copy/send.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/callers.h"
 #include "node/shmem/node_clocks.h"

@@ -7,9 +7,7 @@
  * basis (core/copy/bulk_copy.h), the list of tables, and the rows of schema converge.  Before that,
  * the node has snapshot() list the tables' definitions.
  *
- * A node of 0.4.0 or earlier has snapshot() send everything instead: rows, tombstones, the progress
- * of each origin, the stable clock, and the tail of the log.  core/copy/newcomer.h decides what
- * belongs to it.
+ * core/copy/newcomer.h decides what belongs to the snapshot.
  *
  * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
  * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
@@ -25,7 +23,6 @@
 #include "core/base/backoff.h"
 #include "core/copy/newcomer.h"
 #include "core/log/wire.h"
-#include "group/copy/log_tail.h"
 #include "group/copy/send.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
@@ -35,7 +32,6 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
-#include "node/peer/branch_calls.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/shmem/node_clocks.h"
@@ -53,7 +49,7 @@
 #include "storage/rows/rowscan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
-#include "upgrade/legacy/readded_columns.h"
+#include "upgrade/stored_formats/readded_columns.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
@@ -69,7 +65,6 @@
 typedef enum Phase
 {
 	SEND_ROWS,					/* live, deleted and quarantined */
-	SEND_LOG,
 	SEND_END,
 	SENT
 } Phase;
@@ -87,7 +82,6 @@ typedef struct Copy
 	CvgMessages ready;			/* messages that wait to be returned */
 
 	CvgRowScan *rows;
-	CvgTailReader *tail;		/* NULL: no entries come along */
 } Copy;
 
 /* Queue the 'T' message with the name, key, options and history of a table. */
@@ -120,8 +114,6 @@ list_tables(Copy *copy)
 			table.key_index = cvg_slice_cstring(named[i].key_index);
 		table.history = cvg_history_encode(named[i].relid);
 
-		/* for groups with members of 0.2.0: the columns that were dropped and added again */
-		table.readded = cvg_readded_tell(named[i].relid);
 		queue_table(copy, &table);
 	}
 	cvg_trusted_end(&caller);
@@ -310,7 +302,7 @@ end_rows(Copy *copy, CvgBuf *out)
 
 /*
  * Queue a message without rows, which says that the rows of the next message are visible here, and
- * neither deleted nor quarantined.  Older nodes ignore it.
+ * neither deleted nor quarantined.
  */
 static void
 announce_live_rows(Copy *copy, uint64 descriptor)
@@ -545,29 +537,17 @@ queue_start(Copy *copy, int64 last_seq)
 static void *
 begin_snapshot(CvgSlice request)
 {
-	CvgJoinRequest req;
-	CvgStatus	status = cvg_join_request_decode(request, &req, NULL);
+	CvgStatus	status = cvg_join_request_decode(request, NULL);
 	Copy	   *copy;
 
 	cvg_check_peer("snapshot");
 	if (status != CVG_OK)
-		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
+		cvg_report_bad_request("request for the list of tables", status, CVG_PROTOCOL_VERSION);
 	copy = begin_copy("snapshot");
-	if (req.tables)
-	{
-		cvg_row_scan_lock(cvg_registered_tables());
-		take_snapshot(copy);
-		list_tables(copy);
-		copy->phase = SEND_END;
-		return copy;
-	}
-	if (cvg_caller_branch() != NULL)
-		cvg_report_branch_denied(cvg_caller_branch(),
-								 "call converge.snapshot() for more than the list of tables");
-	(void) queue_start(copy, req.last_seq);
-	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, copy->filter,
-									begin_table, copy);
-	copy->tail = cvg_tail_begin(copy->db, copy->snapshot, &copy->start);
+	cvg_row_scan_lock(cvg_registered_tables());
+	take_snapshot(copy);
+	list_tables(copy);
+	copy->phase = SEND_END;
 	return copy;
 }
 
@@ -587,6 +567,7 @@ begin_copy_start(CvgSlice request)
 	last_seq = cvg_get_int64(&r);
 	copy->compress = cvg_get_u8(&r) != 0;
 	cvg_check_request(cvg_reader_finish(&r, NULL), "request for a copy");
+	cvg_readded_check_settled(copy->db);
 	horizon = queue_start(copy, last_seq);
 	if (cvg_vclock_join(horizon, copy->start.stable, &known) != CVG_OK)
 		cvg_report_stable_too_large();
@@ -621,8 +602,6 @@ queue_next(Copy *copy)
 	CHECK_FOR_INTERRUPTS();
 	if (copy->phase == SEND_ROWS)
 		more = queue_rows(copy);
-	else if (copy->phase == SEND_LOG)
-		more = copy->tail != NULL && cvg_tail_queue(copy->tail, &copy->ready);
 	else
 		queue_end(copy);
 	if (!more)
@@ -644,7 +623,7 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 	return message;
 }
 
-/* converge.snapshot(): return the list of replicated tables, or all rows for an older node. */
+/* converge.snapshot(): return the list of replicated tables. */
 CVG_FUNCTION(snapshot)
 {
 	return cvg_send_answer(fcinfo, begin_snapshot, next_message);

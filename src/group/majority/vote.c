@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "catalog/namespace.h"
+#include "core/log/incarnation.h"
 #include "group/majority/vote.h"
 #include "group/members/witness.h"
 #include "node/backend/errors.h"
@@ -259,7 +260,10 @@ CVG_FUNCTION(vote)
 
 	cvg_check_peer("vote");
 	if (cvg_vote_request_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &req) == CVG_OK)
+	{
 		cvg_check_caller_id(req.asker);
+		cvg_check_member_release(db, cvg_incarnation_node(cvg_slice_cstring(req.asker)));
+	}
 	cvg_smart_stop_mark();
 	if (!cvg_manager_wanted(db))
 		cvg_end_peer_session();
@@ -344,7 +348,7 @@ forget_bids(CvgDb *db)
 
 	Assert(cutoff.at != 0);
 	cvg_sql_begin();
-	n = cvg_installed(CVG_CAP_BIDS) ? cvg_bids_oldest(&oldest) : 0;
+	n = cvg_bids_oldest(&oldest);
 	if (n > 0)
 	{
 		cvg_votes_lock();

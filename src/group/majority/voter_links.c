@@ -20,10 +20,12 @@
 #include "access/xact.h"
 #include "group/majority/voter_links.h"
 #include "node/backend/error_causes.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/try_catch.h"
+#include "storage/log/attach.h"
 
 #define FUNCTION		"converge.vote"
 
@@ -197,10 +199,7 @@ connect_link(void *arg)
 	}
 	if (!cvg_conn_poll_start(link->conn, &has_function))
 		return;
-	if (!has_function)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older version of pg_converge", link->node_name)));
+	cvg_check_member_release(cvg_db(), cvg_slice_cstring(link->node_name));
 	link->state = LINK_IDLE;
 }
 

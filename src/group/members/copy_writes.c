@@ -13,7 +13,6 @@
 #include "group/members/membership_calls.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
@@ -199,8 +198,7 @@ CVG_FUNCTION(last_unsent_write)
 const char *
 cvg_dump_unsent_problem(const char *progress)
 {
-	if (!cvg_installed(CVG_CAP_UNSENT_WRITES) ||
-		cvg_trusted_sql("SELECT FROM converge.unsent_writes"
+	if (cvg_trusted_sql("SELECT FROM converge.unsent_writes"
 						" WHERE converge.vclock_le(clock, $1::converge.vclock) IS NOT TRUE", "s",
 						progress) == 0)
 		return NULL;

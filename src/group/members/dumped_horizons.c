@@ -11,7 +11,6 @@
 #include "group/members/dumped_horizons.h"
 #include "miscadmin.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -32,8 +31,6 @@
 void
 cvg_dumped_horizons_adopt(void)
 {
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return;
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT to_regclass(t)::oid"
 								 " FROM converge.dumped_horizons, unnest(filled) t", ""))

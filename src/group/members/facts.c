@@ -6,8 +6,7 @@
  *
  * The receiver, which pulls changes from one peer, calls cvg_ask_about_peer() between its requests.
  * The peer's side is at the end of this file.  *Facts* are a JSON object in which a node describes
- * its tables, settings and peers.  converge.versions() and converge.facts() are separate calls
- * because the messages of 0.1.0 have no room for more; a peer of 0.1.0 has neither.  Releases are
+ * its tables, settings and peers.  Releases are
  * kept by node/catalog/versions.c.  Facts go to converge.peer_facts, where converge.check()
  * compares them with ours, and clocks go to the members' slots.
  *
@@ -41,6 +40,7 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "replication/reports/remarks.h"
 #include "replication/reports/reports.h"
 #include "storage/condition_variable.h"
@@ -84,51 +84,42 @@ known_versions(CvgDb *db)
 	return known;
 }
 
-/* Record which release a branch says that it runs, and nothing that it says about others. */
+/* Take note of a peer's list of releases.  "branch" is its name if it is a branch, or else NULL. */
 static void
-absorb_own_version(CvgDb *db, const char *branch, const CvgRuns *runs, int n)
+take_versions(CvgDb *db, const char *branch, CvgRuns *runs, int n)
 {
-	for (int i = 0; i < n; i++)
-	{
-		if (cvg_slice_eq(runs[i].node_name, cvg_slice_cstring(branch)))
-			cvg_versions_absorb(db, &runs[i], 1);
-	}
+	/* a branch is believed only about itself */
+	if (branch != NULL && n > 0)
+		n = cvg_slice_eq(runs[0].node_name, cvg_slice_cstring(branch)) ? 1 : 0;
+	cvg_versions_take_list(db, runs, n);
 }
 
-/*
- * Exchange with the peer which release each node runs, if that is due.  It is due at every
- * heartbeat while some node runs an older or unknown release.
- */
+/* Prepare a function of the peer, unless *is_prepared says that this was done. */
 static void
-ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
+prepare_once(CvgConn *conn, const char *function, bool *is_prepared)
+{
+	if (!*is_prepared)
+		cvg_conn_prepare(conn, function, CVG_ANSWER_MS);
+	*is_prepared = true;
+}
+
+void
+cvg_ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
 	TimestampTz now = GetCurrentTimestamp();
 	bool		complete = cvg_versions_settled(db);
-	CvgRuns		old = {cvg_slice_cstring(peer_name)};
-	CvgRuns    *runs = &old;
-	int			n = 1;
+	CvgSlice	answer;
+	CvgRuns    *runs;
+	int			n;
 
 	if (!cvg_has_passed(asked->versions_at, now,
 						cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
 		return;
 	asked->versions_at = now;
-
-	/* a peer without converge.versions() is recorded with this entry, as running 0.1.0 */
-	old.stamp = cvg_stamp_now(db);
-	asked->has_versions = asked->has_versions ||
-		cvg_conn_try_prepare(conn, "converge.versions", CVG_ANSWER_MS);
-	if (asked->has_versions)
-	{
-		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", known_versions(db),
-										   CVG_ANSWER_MS);
-
-		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
-						  "list of versions");
-	}
-	if (cvg_member_is_branch(db, peer_name))
-		absorb_own_version(db, peer_name, runs, n);
-	else
-		cvg_versions_absorb(db, runs, n);
+	prepare_once(conn, "converge.versions", &asked->has_versions);
+	answer = cvg_conn_call(conn, "converge.versions", known_versions(db), CVG_ANSWER_MS);
+	cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name, "list of versions");
+	take_versions(db, cvg_member_is_branch(db, peer_name) ? peer_name : NULL, runs, n);
 }
 
 /*
@@ -151,17 +142,13 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
 	due = member != NULL && member->branch == 0 &&
-		cvg_release_has(member->release, CVG_CAP_INBOUND_PEERS) &&
 		(member->server_pid == 0 ||
 		 cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
 	LWLockRelease(&db->lock);
 	if (!due || cvg_dial_is_wanted(db, peer_name))
 		return;
 	asked->relay_at = now;
-	asked->has_relay = asked->has_relay ||
-		cvg_conn_try_prepare(conn, "converge.wants_relay", CVG_ANSWER_MS);
-	if (!asked->has_relay)
-		return;
+	prepare_once(conn, "converge.wants_relay", &asked->has_relay);
 	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)),
 								 CVG_ANSWER_MS));
 	cvg_get_version(&r, CVG_RELAY_VERSION);
@@ -233,6 +220,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	char	   *about;
 	bool		is_branch = cvg_member_is_branch(db, peer_name);
 
+	prepare_once(conn, "converge.facts", &asked->has_facts);
 	cvg_facts_request_encode(asked->facts, &request);
 	asked_at = GetCurrentTimestamp();
 	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), CVG_ANSWER_MS);
@@ -247,7 +235,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		facts.clocks[i].error += there.error;
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
-	if (asked->knows_briefs && facts.about.len > 0)
+	if ( facts.about.len > 0)
 		cvg_slice_keep(&asked->facts, facts.about);
 	about = cvg_slice_string(facts.about.len > 0 ? facts.about : asked->facts);
 
@@ -296,11 +284,10 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 	uint64		activity;
 
 	set_time(db, &peer->facts_at, now);
-	asked->has_roster = asked->has_roster ||
-		cvg_conn_try_prepare(conn, "converge.membership", CVG_ANSWER_MS);
+	prepare_once(conn, "converge.membership", &asked->has_roster);
 
-	/* a number that stays the same while both servers are idle; 0 if unknown */
-	activity = asked->has_roster ? cvg_roster_exchange(conn, db, peer->name, &asked->rosters) : 0;
+	/* a number that stays the same while both servers are idle */
+	activity = cvg_roster_exchange(conn, db, peer->name, &asked->rosters);
 	if (!wanted && activity != 0 && asked->activity != 0 &&
 		(activity == asked->activity || !has_turn(db, peer, asked)) &&
 		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))
@@ -312,10 +299,7 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 	}
 	asked->activity = activity;
 	asked->skipped_at = 0;
-	asked->has_facts = asked->has_facts ||
-		cvg_conn_try_prepare(conn, "converge.facts", CVG_ANSWER_MS);
-	if (asked->has_facts)
-		ask_facts(conn, db, pstrdup(peer->name), asked);
+	ask_facts(conn, db, pstrdup(peer->name), asked);
 	set_time(db, &peer->facts_heard, now);
 	ConditionVariableBroadcast(&db->changed);
 }
@@ -338,7 +322,7 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 
 	Assert(!IsTransactionOrTransactionBlock());
 	asked->looked_at = now;
-	ask_versions(conn, db, peer->name, asked);
+	cvg_ask_versions(conn, db, peer->name, asked);
 	ask_relay(conn, db, peer->name, asked);
 	if (wanted ? cvg_has_passed(peer->facts_at, now, WANTED_GAP_MS) :
 		cvg_has_passed(Max(peer->facts_at, asked->skipped_at), now,
@@ -346,6 +330,23 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 		ask_status(conn, db, peer, asked, now, wanted);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(scratch);
+}
+
+void
+cvg_check_release_of_member(const char *name, const char *conninfo)
+{
+	CvgBuf		request = cvg_new_buf();
+	ErrorData  *error;
+	CvgSlice	answer;
+	CvgRuns    *runs;
+	int			n;
+
+	cvg_versions_encode(NULL, 0, &request);
+	answer = cvg_ask_peer(name, conninfo, "pg_converge membership", "converge.versions",
+						  cvg_buf_slice(&request), CVG_ANSWER_MS, &error);
+	cvg_rethrow_if_canceled(error);
+	if (error == NULL && cvg_versions_decode(answer, &runs, &n, NULL) == CVG_OK && n > 0)
+		cvg_check_release(cvg_slice_string(runs[0].node_name), runs[0].release);
 }
 
 /* ----------------------------------------------------------------
@@ -421,9 +422,6 @@ CVG_FUNCTION(versions)
 	cvg_check_peer("versions");
 	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL),
 					  "list of versions");
-	if (cvg_caller_branch() != NULL)
-		absorb_own_version(db, cvg_caller_branch(), runs, n);
-	else
-		cvg_versions_absorb(db, runs, n);
+	take_versions(db, cvg_caller_branch(), runs, n);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_versions_known(db)));
 }

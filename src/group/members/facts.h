@@ -17,11 +17,10 @@
 /* What a receiver has asked over one connection; zero at its start. */
 typedef struct CvgAsked
 {
-	bool		has_versions;	/* the peer has the function, and it is prepared */
+	bool		has_versions;	/* the function is prepared */
 	bool		has_facts;
 	bool		has_roster;
-	bool		knows_briefs;	/* the peer can leave out facts that we have */
-	CvgSlice	facts;			/* then its last ones, in TopMemoryContext */
+	CvgSlice	facts;			/* the peer's last ones, in TopMemoryContext */
 	CvgRosters	rosters;
 	TimestampTz versions_at;
 	bool		has_relay;
@@ -38,7 +37,19 @@ typedef struct CvgAsked
 extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 							   MemoryContext scratch);
 
-/* Should that be done even while the peer has a backlog to send?  Takes no lock. */
+/*
+ * Do only the first part of that: exchange which release each node runs.  That is due at first, and
+ * at every heartbeat while a member runs an older or unknown one.  ERROR if the peer is too old.
+ */
+extern void cvg_ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked);
+
+/*
+ * Before joining through a member, raise an ERROR if it says that it runs a release below the
+ * floor.  Other errors are left to the calls that follow.
+ */
+extern void cvg_check_release_of_member(const char *name, const char *conninfo);
+
+/* Should the peer be asked even while it has a backlog to send?  Takes no lock. */
 extern bool cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked);
 
 #endif							/* CVG_MEMBERS_FACTS_H */

@@ -9,24 +9,23 @@
  *
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.  With "candidate", also says whether
- *           it has a group (candidacy.h).  Since 0.8.0.  With "write", says whether it has that
- *           transaction (copy_writes.h).  With "claim", my group has your name.  Since 0.9.0.
+ *           it has a group (candidacy.h).  With "write", says whether it has that
+ *           transaction (copy_writes.h).  With "claim", my group has your name.
  * describe  All that a newcomer needs to know: converge_internal.group_description.
- * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
- *           "describe" has "lists_commands".
- * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
+ * commands  The ids of the replicated commands that have run here.
+ * undumped  What a dump of the schema lacks (undumped.c).
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
  * reserve   Keep this sequence offset for me (core/members/id_shares.h).  It must be in the
  *           member's range of offsets, unless I am "moving" to a new range.
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
- *           asks for facts, so members that were down during a join catch up.  Since 0.8.0, a
- *           roster that has not changed is left out: the answer has a "digest", which the next
- *           request repeats as "known".
+ *           asks for facts, so members that were down during a join catch up.  A roster that has
+ *           not changed is left out: the answer has a "digest", which the next request repeats as
+ *           "known".
  * forget    I am leaving, and you have all my transactions.
  * hold      I am changing a key: do not finish joining before that (core/schema/key_barrier.h).
- * enlist    I am a witness, and cannot reach all members: make me a voter.  Since 0.8.0.
- * branch    Am I to be reinitialized (branch_orders.h)?  Since 1.1.0.
+ * enlist    I am a witness, and cannot reach all members: make me a voter.
+ * branch    Am I to be reinitialized (branch_orders.h)?
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
@@ -144,11 +143,7 @@ cvg_membership_call(CvgConn *conn, const char *peer, const char *request)
 				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
 						peer, encoding, GetDatabaseEncodingName()),
 				 errhint("Create the new database with the encoding of the group.")));
-	if (!cvg_conn_try_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", peer),
-				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+	cvg_conn_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS);
 	return cvg_peer_text(
 		cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 }
@@ -254,19 +249,16 @@ uint64
 cvg_roster_exchange(CvgConn *conn, CvgDb *db, const char *peer, CvgRosters *rosters)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
-	char	   *request = NULL;
+	char	   *request;
 	char	   *answer;
 	char	   *theirs;
 	uint64		activity = 0;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_sql_begin();
-	if (cvg_installed(CVG_CAP_ROSTER))
-		request = MemoryContextStrdup(mcxt, next_gossip(db, rosters));
+	request = MemoryContextStrdup(mcxt, next_gossip(db, rosters));
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
-	if (request == NULL)
-		return 0;
 	answer = cvg_peer_text(
 		cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), CVG_SLOW_ANSWER_MS));
 	cvg_sql_begin();
@@ -505,7 +497,8 @@ admit(CvgDb *db, const char *name, const char *request)
 	CvgAcquaintance known = cvg_acquaintance(db, name);
 
 	cvg_check_not_refused(name);
-	cvg_check_knows_branches(name, is_true(request, "knows_branches"));
+	if (known != CVG_NAME_OF_MEMBER)
+		cvg_check_newcomer_release(db, name, cvg_json_get(request, "release"));
 	if (cvg_caller_branch() != NULL && is_true(request, "witness"))
 		cvg_report_branch_denied(name, "be a witness");
 	if (cvg_caller_branch() != NULL && conninfo == NULL && known != CVG_NAME_FORGOTTEN)
@@ -513,14 +506,6 @@ admit(CvgDb *db, const char *name, const char *request)
 	if (known == CVG_NAME_FORGOTTEN ||
 		(known == CVG_NAME_OF_MEMBER && conninfo == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
-	if (enforced_range().first != 0 && !is_true(request, "knows_ranges") &&
-		!is_true(request, "witness"))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("node \"%s\" needs pg_converge 0.6.0 or later to join this group", name),
-				 errdetail("The group is limited to sequence offsets %s, "
-						   "which older releases ignore.",
-						   cvg_share_range_to_text(enforced_range()))));
 	if (known != CVG_NAME_OF_MEMBER)
 		cvg_check_group_may_grow(db, name);
 	if (conninfo == NULL && is_true(request, "inbound"))
@@ -708,6 +693,7 @@ describe_group(CvgDb *db)
 {
 	char	   *answer = with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db));
 
+	/* a newcomer of 1.1.0 looks for this */
 	answer = with_field(answer, "lists_commands", "true");
 	answer = with_field(answer, "inbound_roles", cvg_inbound_roles_export(cvg_role_is_confined));
 
@@ -755,7 +741,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return describe_group(db);
 	if (strcmp(action, "commands") == 0)
 		return cvg_commands_not_pending();
-	if (strcmp(action, "undumped") == 0 && cvg_installed(CVG_CAP_UNDUMPED))
+	if (strcmp(action, "undumped") == 0)
 		return cvg_undumped_describe();
 	if (strcmp(action, "branch") == 0)
 	{

@@ -48,7 +48,7 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
 
 /*
  * Return the JSON object that most answers consist of: our "name", the "roster", the "members", and
- * the locations of our "peers".  Since 0.5.0 also the "group_id", the peers to which our "links"
+ * the locations of our "peers".  Also the "group_id", the peers to which our "links"
  * work, and whether we have "quarantined" changes.
  */
 extern char *cvg_own_view(CvgDb *db);
@@ -72,8 +72,7 @@ typedef struct CvgRosters
 
 /*
  * Exchange rosters with a receiver's peer.  Call between two requests, outside a transaction.
- * Returns a number that stays the same while both servers are idle (node/shmem/activity.c), or 0 if
- * the peer runs a release before 0.6.0.
+ * Returns a number that stays the same while both servers are idle (node/shmem/activity.c).
  */
 extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db, const char *peer, CvgRosters *rosters);
 

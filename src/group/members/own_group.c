@@ -31,7 +31,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/same_group.h"
 #include "node/sql/db_settings.h"
@@ -89,7 +88,6 @@ next_id(const char *theirs, bool may_propose)
 static void
 update_id(const char *theirs, bool may_propose)
 {
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	const char *id = NULL;
 
 	Assert(IsTransactionState());
@@ -108,9 +106,6 @@ update_id(const char *theirs, bool may_propose)
 	if (id != NULL)
 		SetConfigOption("converge.group_id", id, PGC_SUSET, PGC_S_DATABASE);
 
-	/* shared memory has to know whether the id is final */
-	if (db != NULL)
-		cvg_versions_note_id(db);
 }
 
 /*
@@ -160,8 +155,7 @@ cvg_group_id_agree(const char *facts)
 	cvg_sql_begin();
 	theirs = cvg_json_get(facts, "group_id");
 	if (theirs != NULL)
-		update_id(theirs, cvg_own_state() == CVG_NODE_ACTIVE &&
-				  cvg_installed(CVG_CAP_GROUP_ID));
+		update_id(theirs, cvg_own_state() == CVG_NODE_ACTIVE);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 }

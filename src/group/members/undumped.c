@@ -198,17 +198,6 @@ cvg_undumped_take(const char *member, const char *answer)
 	uint64		n;
 
 	Assert(IsTransactionState());
-	if (answer == NULL)
-	{
-		if (cvg_trusted_sql("SELECT FROM converge_internal.extension_tables"
-							" UNION ALL SELECT FROM pg_user_mapping", "") > 0)
-			ereport(WARNING,
-					(errmsg("configuration of extensions and options of user mappings were not "
-							"copied"),
-					 errdetail("Node \"%s\" runs a release of pg_converge before 0.5.0.", member),
-					 errhint("Take them from a superuser's pg_dump of that node.")));
-		return;
-	}
 	caller = cvg_trusted_begin();
 	take_tables(member, answer);
 	n = cvg_sql("SELECT what, hint FROM json_to_recordset($1::json -> 'objects')"

@@ -28,7 +28,6 @@
 #include "group/setup/restored.h"
 #include "group/setup/setup.h"
 #include "group/setup/survey.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -374,7 +373,7 @@ attempt(void *arg)
 	bool		done;
 
 	cvg_step_begin();
-	a->wish = cvg_extension_exists() && cvg_installed(CVG_CAP_ROSTER) ? cvg_wish() : NULL;
+	a->wish = cvg_extension_exists() ? cvg_wish() : NULL;
 	done = a->wish == NULL || cvg_own_state() == CVG_NODE_LEFT || cvg_is_detached() ||
 		pursue_wish(a);
 	cvg_step_commit();

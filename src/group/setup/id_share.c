@@ -18,7 +18,6 @@
 #include "node/backend/result_rows.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
@@ -497,7 +496,6 @@ CVG_FUNCTION(set_id_share_range)
 							cvg_share_range_to_text(range), own.total),
 					 errhint("Call converge.own_sequences() on every node first, with a total of "
 							 "at least %d.", range.last)));
-		cvg_require_of_all(db, CVG_CAP_SHARE_RANGES, "cannot set a range of sequence offsets");
 		number = share_in_range(db, own, range);
 	}
 	cvg_share_range_store(range);

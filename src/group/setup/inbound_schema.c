@@ -46,11 +46,7 @@ request_dump(CvgConn *conn, void *arg)
 										   dump->lists_commands);
 	char	   *answer;
 
-	if (!cvg_conn_try_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" needs pg_converge 1.0.0 to send its schema", dump->peer),
-				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+	cvg_conn_prepare(conn, FUNCTION, CVG_SLOW_ANSWER_MS);
 	answer = cvg_peer_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), DUMP_MS));
 	dump->script = cvg_json_get(answer, "script");
 	dump->commands = cvg_json_get(answer, "commands");

@@ -123,8 +123,7 @@ load_dump(CvgNewcomer *j, const char *script, const char *group)
 static void
 copy_schema(CvgNewcomer *j, bool has_changed)
 {
-	bool		can_follow = cvg_json_get(j->answer, "lists_commands") != NULL &&
-		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
+	bool		can_follow = strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
 	MemoryContext caller = CurrentMemoryContext;
 	MemoryContext dump_mcxt = AllocSetContextCreate(caller, "pg_converge schema dump",
 													ALLOCSET_DEFAULT_SIZES);

@@ -29,15 +29,14 @@
 
 /*
  * A query for the members, with the fields of a CvgLinkedNode, from the JSON array of answers in
- * $1, of which ours is the first.  Each link is a digit, a CvgLinkReport.  Releases before 0.5.0
- * report only which peers are listed.
+ * $1, of which ours is the first.  Each link is a digit, a CvgLinkReport.
  */
 static const char nodes_query[] =
 "WITH nodes AS (SELECT n.*, a FROM converge.nodes n"
 "   LEFT JOIN jsonb_array_elements($1::jsonb) a ON a ->> 'name' = n.node_name)"
 " SELECT node_name, a IS NOT NULL, witness, is_local OR (a -> 'roster' @> jsonb_build_array("
 "     jsonb_build_object('node_name', node_name, 'state', 'leaving'))) IS TRUE,"
-"   (SELECT string_agg(CASE WHEN coalesce(n.a -> 'links', n.a -> 'peers') ? o.node_name THEN '2'"
+"   (SELECT string_agg(CASE WHEN n.a -> 'links' ? o.node_name THEN '2'"
 "       WHEN n.a -> 'peers' ? o.node_name THEN '1' ELSE '0' END, '' ORDER BY o.node_name)"
 "     FROM nodes o)"
 " FROM nodes n ORDER BY node_name";

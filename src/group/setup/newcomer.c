@@ -9,15 +9,16 @@
  */
 #include "node/compat.h"
 
+#include "group/members/facts.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
 #include "group/setup/restored.h"
 #include "node/backend/json_fields.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
@@ -29,11 +30,13 @@ cvg_newcomer_ask_description(CvgNewcomer *j)
 {
 	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
 	const char *const needed[] = {
-		"tables", "ddl", "commands", "sequences", "schema_version", "knows_witnesses"
+		"tables", "ddl", "commands", "sequences", "schema_version"
 	};
 	bool		is_complete;
 
 	Assert(IsTransactionState());
+	if (j->answer == NULL)
+		cvg_check_release_of_member(shown != NULL ? shown : "member", j->member_conninfo);
 	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
 								   cvg_membership_request("describe", j->node.name, NULL), NULL);
 	j->member = cvg_json_get(j->answer, "name");
@@ -49,17 +52,19 @@ void
 cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run)
 {
 	char		role[NAMEDATALEN];
+
+	/* a member of 1.1.0 looks for the last two keys */
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
 										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
-										  "'joining', $6, 'knows_ranges', true)",
-										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
+										  "'joining', $6, 'release', $7, 'knows_ranges', true, "
+										  "'knows_branches', true)",
+										  "ssbbbbs", cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run,
 										  cvg_conninfo_inbound_role(j->node.conninfo, role),
-										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
+										  j->resumed || cvg_own_state() == CVG_NODE_JOINING,
+										  cvg_release_name(cvg_own_release()));
 
 	Assert(j->member != NULL);
-	if (cvg_json_part(j->answer, "branches") != NULL && cvg_installed(CVG_CAP_BRANCHES))
-		fields = cvg_trusted_text("SELECT $1::jsonb || '{\"knows_branches\": true}'", "s", fields);
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
 }
@@ -191,8 +196,6 @@ check_requirements(CvgNewcomer *j)
 	if (twin != NULL)
 		cvg_obstacle(&j->node, "Node name \"%s\" differs only in case from that of node \"%s\".",
 					 j->node.name, twin);
-	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
-		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
 	if (j->is_copy)
 		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
 	if (j->witness || j->is_copy ||

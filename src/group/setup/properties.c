@@ -137,12 +137,6 @@ cvg_name_missing_properties(const char *member, const char *group)
 											"   AND (is_compared OR missing_role IS NULL)",
 											"s", group);
 
-	if (cvg_json_get(group, "properties") == NULL)
-		ereport(NOTICE,
-				(errmsg("settings and privileges of the database were not copied from node \"%s\"",
-						member),
-				 errdetail("That node runs a release before 0.5.0."),
-				 errhint("Take them from pg_dump --create, and compare the locales.")));
 	if (commands != NULL)
 		ereport(WARNING,
 				(errmsg("some settings or privileges of node \"%s\" were not copied", member),

@@ -34,7 +34,6 @@
 #include "mb/pg_wchar.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
@@ -294,16 +293,7 @@ cvg_load_schema(const char *peer, const char *script, const char *group)
 void
 cvg_copy_undumped(const char *peer, const char *conninfo)
 {
-	ErrorData  *error;
-	char	   *answer;
+	char	   *request = cvg_membership_request("undumped", cvg_node_name, NULL);
 
-	if (!cvg_installed(CVG_CAP_UNDUMPED))
-		return;
-	answer = cvg_membership_ask(peer, conninfo,
-								cvg_membership_request("undumped", cvg_node_name, NULL), &error);
-
-	/* an older release does not know the request */
-	if (error != NULL && error->sqlerrcode != ERRCODE_PROTOCOL_VIOLATION)
-		ReThrowError(error);
-	cvg_undumped_take(peer, answer);
+	cvg_undumped_take(peer, cvg_membership_ask(peer, conninfo, request, NULL));
 }

@@ -35,7 +35,6 @@
 #include "group/setup/auto_join.h"
 #include "group/setup/restoring.h"
 #include "group/setup/setup.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -332,6 +331,6 @@ cvg_group_utility(CvgUtility *u)
 		lock_for_peer(u);
 	else
 		cvg_utility_go_on(u);
-	if (restoring && cvg_installed(CVG_CAP_ROSTER))
+	if (restoring && cvg_extension_exists())
 		cvg_schema_note_restore();
 }

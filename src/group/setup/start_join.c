@@ -20,7 +20,6 @@
 #include "node/backend/error_causes.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -241,7 +240,7 @@ CVG_FUNCTION(join)
 
 	/* a dump brings the sequences of the peer, with its sequence offset */
 	if (cvg_exchange && peer_answers(peer, conninfo, PG_GETARG_BOOL(1)) &&
-		cvg_installed(CVG_CAP_ROSTER) && cvg_own_numbers().number == 0 &&
+		cvg_own_numbers().number == 0 &&
 		!TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		cvg_group_run(fcinfo, CVG_TASK_ID_SHARE);
 	cvg_join_request(db, peer);

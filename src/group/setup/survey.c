@@ -32,7 +32,6 @@ typedef struct Question
 	const char *request;
 	char	   *answer;
 	char	   *database;		/* cvg_database_identity() there */
-	bool		has_group_id;
 } Question;
 
 /* Report that a survey has no room for all nodes. */
@@ -125,7 +124,6 @@ put_question(CvgConn *conn, void *arg)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("role is not a peer role on node \"%s\"", q->name)));
 	answer = cvg_membership_call(conn, q->name, q->request);
-	q->has_group_id = cvg_conn_group_id(conn)[0] != '\0';
 	q->database = cvg_json_get(answer, "database");
 	q->answer = cvg_json_get(answer, "candidate");
 }
@@ -166,8 +164,8 @@ ask_node(CvgSurvey *s, int i, const char *request)
 		s->problems[i] = "A line of its configuration is not in effect.";
 		s->hint = "See converge.check() there.";
 	}
-	else if (q.answer == NULL)	/* a release before 0.8.0 */
-		node->state = q.has_group_id ? CVG_CANDIDACY_MEMBER : CVG_CANDIDACY_APART;
+	else if (q.answer == NULL)
+		s->problems[i] = "Its release of pg_converge is too old for this one.";
 	else
 		cvg_candidate_read(q.answer, node);
 	if (error != NULL && cvg_error_is(error, CVG_CAUSE_LOGIN_REFUSED))

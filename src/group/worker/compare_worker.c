@@ -39,7 +39,6 @@
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/damage.h"
 #include "node/catalog/node.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
@@ -80,7 +79,7 @@ static bool knows_copies = false;	/* see any_copy_is_due() */
  */
 
 /*
- * Choose a connected peer that has data and can compare tables: "wanted" if possible, and otherwise
+ * Choose a connected peer that has data: "wanted" if possible, and otherwise
  * a random one.  "wanted" may be NULL.  Copies the peer's name into "name", which must be empty on
  * entry.  Returns false if there is no such peer, or this node is joining.  No branch is chosen.
  */
@@ -99,10 +98,8 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
 		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
 
-		/* an older release does not ignore a resent delete that it has already forgotten */
 		if (!peer->in_use || peer->state != CVG_PEER_STREAMING || member == NULL ||
-			member->witness || member->branch != 0 ||
-			!cvg_release_has(member->release, CVG_CAP_RESENT_TOMBSTONES))
+			member->witness || member->branch != 0)
 			continue;
 
 		/* reservoir sampling: each candidate has the same chance */

@@ -16,7 +16,7 @@
  *   consent, and the outdated notes about tables.  Its own note says how far it has got.
  * - All members remove what they have recorded locally about the deleted rows.
  *
- * So nothing is forgotten while a member is disconnected, joins, or runs an earlier release.  A
+ * So nothing is forgotten while a member is disconnected or joins.  A
  * node writes no note unless there is something new to consent to.
  *
  *-------------------------------------------------------------------------
@@ -36,10 +36,10 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/join_state.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
@@ -402,8 +402,7 @@ trim_results(CvgDb *db, CvgStamp until)
 
 /*
  * May this node run a round?  It must be an active member that is neither joining nor leaving, and
- * have no replicated changes that were set aside after an error.  All members must run a release
- * that knows the protocol.
+ * have no replicated changes that were set aside after an error.  The members must be known.
  */
 static bool
 takes_part(CvgDb *db)
@@ -412,7 +411,7 @@ takes_part(CvgDb *db)
 
 	/* an unlisted node is a member that was configured manually */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) && !cvg_standing(db)->leaving &&
-		cvg_join_state(db) == CVG_JOIN_NONE && cvg_all_have(db, CVG_CAP_FORGETTING, NULL) &&
+		cvg_join_state(db) == CVG_JOIN_NONE && cvg_members_are_read(db) &&
 		!cvg_change_quarantine_any(db);
 }
 
@@ -460,9 +459,8 @@ cvg_forgetting_tend(CvgDb *db)
 	cvg_sql_begin();
 
 	/* try again at the next call if a migration has the lock, or records remain to be indexed */
-	more = cvg_installed(CVG_CAP_RECORD_KEYS) &&
-		(!cvg_lock(CVG_LOCK_MIGRATIONS, 0, false) || cvg_record_index_advance() ||
-		 (takes_part(db) && run_round(db, &done)));
+	more = !cvg_lock(CVG_LOCK_MIGRATIONS, 0, false) || cvg_record_index_advance() ||
+		(takes_part(db) && run_round(db, &done));
 	cvg_sql_end();
 	if (more)
 		return;

@@ -639,22 +639,18 @@ drop_row_states(CvgDb *db)
 	follow_relations(drop_state_batch, &settled);
 }
 
-/* Once all members can read numbers, make sessions describe their tables again (core/schema/columns.h). */
+/* Once after the start, number the names of tables that were recorded without one. */
 static void
-begin_to_count(CvgDb *db)
+number_tables(CvgDb *db)
 {
-	static bool counts = false;
+	static bool done = false;
 
-	if (counts)
+	if (done)
 		return;
 	cvg_worker_begin();
-	counts = cvg_history_uses_numbers();
-	if (counts)
-	{
-		cvg_history_count_tables();
-		CacheInvalidateRelcacheAll();
-	}
+	cvg_history_count_tables();
 	cvg_worker_commit();
+	done = true;
 }
 
 /* ----------------------------------------------------------------
@@ -668,7 +664,7 @@ static Task tasks[] = {
 	{"save the state of former members", cvg_formers_save, 1000},
 	{"advance the stable clock", advance_stable, 1000},
 	{"log the stable clock", cvg_stable_entries_tend, 1000},
-	{"describe tables with numbers", begin_to_count, 1000},
+	{"number the names of tables", number_tables, 1000},
 	{"remove old tombstones", drop_tombstones, 1000},
 	{"build the tombstone filter", cvg_graves_learn, 500},
 	{"build the filter of row states", cvg_singles_tend_filter, 500},

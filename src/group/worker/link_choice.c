@@ -20,7 +20,6 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "group/worker/workers.h"
-#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
 #include "node/shmem/join_state.h"
@@ -46,29 +45,13 @@ typedef struct GroupMap
 	uint8		remarks[(CVG_MAX_MEMBERS + 1) * (CVG_MAX_MEMBERS + 1)];
 } GroupMap;
 
-/*
- * Is a member known to run an older release?  It passes on reports without their remarks, so there
- * is no map to choose by.
- */
-static bool
-has_older_member(CvgDb *db)
-{
-	cvg_foreach_member(m, db)
-	{
-		if (cvg_member_has_data(m) && m->release_at != 0 &&
-			!cvg_release_has(m->release, CVG_CAP_LARGE_GROUPS))
-			return true;
-	}
-	return false;
-}
-
 /* Return the fan-out that is in effect.  Only peers that we can connect to count. */
 static int
 fanout_now(CvgDb *db)
 {
 	int			n = 0;
 
-	if (cvg_fanout == CVG_FANOUT_ALL || cvg_standing(db)->witness || has_older_member(db))
+	if (cvg_fanout == CVG_FANOUT_ALL || cvg_standing(db)->witness)
 		return CVG_FANOUT_ALL;
 	for (int i = 0; i < cvg_peer_slots_used(db); i++)
 	{

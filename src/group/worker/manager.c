@@ -35,10 +35,10 @@
 #include "group/setup/rename.h"
 #include "group/worker/workers.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/sql_objects.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
@@ -349,7 +349,7 @@ note_roles(Manager *m)
 	if (m->roles_noted)
 		return;
 	cvg_sql_begin();
-	m->roles_noted = cvg_installed(CVG_CAP_INBOUND_ROLES);
+	m->roles_noted = true;
 	cvg_peer_list_note_roles(NULL);
 	cvg_sql_end();
 }
@@ -648,6 +648,11 @@ look_around(Manager *m)
 				 errmsg("pg_converge is not running in database \"%s\"", get_database_name(MyDatabaseId)),
 				 errdetail("%s", cvg_name_dumped_detail()),
 				 errhint("%s", cvg_name_dumped_hint())));
+	if (has_node_name() && cvg_objects_are_outdated())
+		ereport(LOG,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("pg_converge is not running in database \"%s\"", get_database_name(MyDatabaseId)),
+				 errhint("Run ALTER EXTENSION pg_converge UPDATE.")));
 	cvg_worker_commit();
 	return exists && has_node_name() && !dumped;
 }

@@ -31,7 +31,6 @@
 #include "node/backend/errors.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
@@ -202,11 +201,11 @@ cvg_listener_run(CvgDb *db)
 		return;
 	collect_notifications();
 
-	/* they are dropped during a join, at a branch, or while a member's release lacks the table */
+	/* they are dropped during a join, and at a branch */
 	if (heard != NIL && cvg_join_state(db) == CVG_JOIN_NONE)
 	{
 		cvg_sql_begin();
-		if (cvg_all_have(db, CVG_CAP_NOTICES, NULL) && cvg_own_branch() == NULL)
+		if (cvg_own_branch() == NULL)
 		{
 			foreach_ptr(Channel, channel, heard)
 				send_notices(db->node_name, channel);

@@ -39,11 +39,13 @@ greet_member(CvgReceiver *r)
 	MemoryContext mcxt = CurrentMemoryContext;
 
 	cvg_receiver_greet(r, cvg_group_id_learn);
+
+	/* the greeting has only the release of the peer's library */
+	cvg_ask_versions(r->conn, r->db, r->name, &asked);
 	cvg_sql_begin();
 	cvg_refusals_end(r->db);
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
-	asked.knows_briefs = r->knows_briefs;
 	asked.has_roster = r->has_membership;
 }
 
@@ -69,7 +71,7 @@ between_requests(CvgReceiver *r)
 
 	/* each attempt at a branch's copy ends the receiver, so the log has its turn first */
 	return !cvg_order_has_arrived(r) &&
-		!cvg_resync_tend(&resync, theirs, &r->lack, &r->loop.pass.blocks) &&
+		!cvg_resync_tend(&resync, &r->lack, &r->loop.pass.blocks) &&
 		!(cvg_standing(r->db)->branch && r->head.nreports > 0 &&
 		  cvg_recopy_tend(&resync, theirs, r->loop.pass.backlog));
 }

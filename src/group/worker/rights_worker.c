@@ -26,7 +26,6 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
@@ -86,34 +85,14 @@ rows_version(CvgDb *db)
 	return cvg_committed_seq(db) + cvg_progress_version(db);
 }
 
-/* Return this node's view of the members, with beats_deletes set.  Call outside a transaction. */
-static CvgRightsView
-current_view(CvgDb *db)
-{
-	static bool all_have = false;
-	MemoryContext mcxt = CurrentMemoryContext;
-	CvgRightsView view = cvg_rights_view(db);
-
-	/* only this node's own release takes a transaction to find out */
-	if (all_have != cvg_others_have(db, CVG_CAP_PASSIVE_UPDATES))
-	{
-		cvg_sql_begin();
-		all_have = cvg_all_have(db, CVG_CAP_PASSIVE_UPDATES, NULL);
-		cvg_sql_end();
-		MemoryContextSwitchTo(mcxt);
-	}
-	view.beats_deletes = !all_have;
-	return view;
-}
-
 /*
- * Return a hash of who the members are, which of them have data, which removed ones are settled,
- * and whether all can read passive updates.
+ * Return a hash of who the members are, which of them have data, and which removed ones are
+ * settled.
  */
 static uint64
 hash_of_members(const CvgRightsView *view)
 {
-	uint64		hash = cvg_hash_string(cvg_slice_string(view->self)) + 2 * view->beats_deletes;
+	uint64		hash = cvg_hash_string(cvg_slice_string(view->self));
 
 	for (const CvgMember *m = view->members; m < view->members + view->nmembers; m++)
 		hash += cvg_hash_string(cvg_slice_string(m->report.replica_id)) *
@@ -149,13 +128,12 @@ typedef struct Work
 {
 	List	   *columns;		/* of CvgRightsColumn */
 	bool		takes_writes;
-	bool		heeds_wishes;	/* a column is balanced, or: */
-	bool		inherits_on_wish;	/* it is an heir that cannot make passive updates */
+	bool		heeds_wishes;	/* a column is balanced */
 } Work;
 
 /* Find out what there is to do, in the current memory context. */
 static Work
-find_work(CvgDb *db, const CvgRightsView *view)
+find_work(CvgDb *db)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	Work		work = {NIL};
@@ -163,10 +141,7 @@ find_work(CvgDb *db, const CvgRightsView *view)
 	cvg_sql_begin();
 	MemoryContextSwitchTo(mcxt);
 	work.takes_writes = cvg_join_state(db) == CVG_JOIN_NONE && cvg_takes_writes(db);
-	if (cvg_installed(CVG_CAP_MOVING_RIGHTS))
-		work.columns = cvg_rights_columns();
-	work.heeds_wishes = work.inherits_on_wish = work.columns != NIL && is_heir(view) &&
-		view->beats_deletes && cvg_all_have(db, CVG_CAP_MOVING_RIGHTS, NULL);
+	work.columns = cvg_rights_columns();
 	foreach_ptr(CvgRightsColumn, column, work.columns)
 		work.heeds_wishes |= column->is_balanced;
 	cvg_sql_end();
@@ -218,12 +193,12 @@ cvg_rights_tend(CvgDb *db)
 	if (relations == without_columns || cvg_standing(db)->branch ||
 		(worker != NULL && GetBackgroundWorkerPid(worker, &pid) != BGWH_STOPPED))
 		return;
-	view = current_view(db);
+	view = cvg_rights_view(db);
 	members = hash_of_members(&view) + all_are_in_touch(db);
 	is_due = members != members_seen || cvg_has_passed(ran_at, GetCurrentTimestamp(), pause_ms);
 	if (!is_due && rows_version(db) == rows_seen && !cvg_wishes_wait(db))
 		return;
-	work = find_work(db, &view);
+	work = find_work(db);
 	without_columns = work.columns == NIL ? relations : 0;
 	if (work.columns == NIL || !work.takes_writes)
 		return;
@@ -310,8 +285,7 @@ write_moves(Batch *batch, TupleTableSlot *row)
 	batch->pass->is_unfinished |= moves == CVG_CRDT_RECENT / 2;
 	if (type != batch->column.codec.base)
 		domain_check(cvg_varlena_copy(counter), false, type, NULL, NULL);
-	cvg_write_crdt_value(batch->relation, row, attnum, cvg_varlena_copy(counter),
-						 !batch->pass->view.beats_deletes);
+	cvg_write_crdt_value(batch->relation, row, attnum, cvg_varlena_copy(counter));
 }
 
 /* Raise the error that an UPDATE of the row would meet, without locking or writing it. */
@@ -465,9 +439,8 @@ prepare_batch(Batch *batch)
 	if (rel->has_holds)
 		(void) cvg_holds_check(rel->rootid);
 	batch->column = rel->columns[at];
-	batch->view.beats_deletes &= rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS;
-	return (!batch->view.beats_deletes || batch->view.nwishes > 0) &&
-		ItemPointerGetBlockNumber(&batch->pass->next) < RelationGetNumberOfBlocks(batch->relation);
+	return ItemPointerGetBlockNumber(&batch->pass->next) <
+		RelationGetNumberOfBlocks(batch->relation);
 }
 
 /* Run the next batch of a pass.  Returns false if there is none. */
@@ -490,7 +463,6 @@ run_batch(Pass *pass)
 
 	/* with other members, another node may be the heir */
 	now = batch.locked > 0 ? cvg_rights_view(pass->db) : pass->view;
-	now.beats_deletes = pass->view.beats_deletes;
 	if (hash_of_members(&now) != hash_of_members(&pass->view))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -618,7 +590,7 @@ move_in_columns(CvgDb *db, const CvgRightsView *view, List *columns, bool all, i
 static void
 run_round(CvgDb *db, Mover *mover)
 {
-	CvgRightsView view = current_view(db);
+	CvgRightsView view = cvg_rights_view(db);
 	int64		began = cvg_boot_clock();
 	uint64		rows = rows_version(db);
 	int64		waited_us = 0;
@@ -634,15 +606,14 @@ run_round(CvgDb *db, Mover *mover)
 	inherits = view.has_all && !mover->has_inherited;
 	if (began < mover->rests_until || (!inherits && rows == mover->rows && !cvg_wishes_wait(db)))
 		return;
-	work = find_work(db, &view);
+	work = find_work(db);
 	mover->rows = rows;
 	mover->heeds_wishes = work.heeds_wishes;
 	if (!work.takes_writes || (!inherits && !work.heeds_wishes))
 		return;
 	if (work.heeds_wishes)
 		exchange_wishes(db, &view);
-	if (move_in_columns(db, &view, work.columns,
-						inherits || (work.inherits_on_wish && view.nwishes > 0), &waited_us))
+	if (move_in_columns(db, &view, work.columns, inherits, &waited_us))
 		mover->has_inherited |= inherits;
 	else
 		mover->rows = 0;

@@ -13,7 +13,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
@@ -65,8 +64,7 @@ bool
 cvg_change_quarantine_concerns(Oid rootid)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = !cvg_installed(CVG_CAP_CHANGE_QUARANTINE) ? 0 :
-		cvg_sql("SELECT DISTINCT descriptor FROM converge.change_quarantine", "");
+	uint64		n = cvg_sql("SELECT DISTINCT descriptor FROM converge.change_quarantine", "");
 	bool		found = false;
 
 	for (uint64 i = 0; i < n && !found; i++)
@@ -177,8 +175,7 @@ cvg_change_quarantine_remove(int64 id)
 void
 cvg_change_quarantine_clear(void)
 {
-	if (cvg_installed(CVG_CAP_CHANGE_QUARANTINE))
-		(void) cvg_trusted_sql("DELETE FROM converge.change_quarantine", "");
+	(void) cvg_trusted_sql("DELETE FROM converge.change_quarantine", "");
 }
 
 void
@@ -189,8 +186,6 @@ cvg_change_quarantine_read_limits(CvgOriginSlot *slots, int nslots)
 
 	for (int i = 0; i < nslots; i++)
 		slots[i].horizon_limit = 0;
-	if (!cvg_installed(CVG_CAP_CHANGE_QUARANTINE))
-		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT origin, min(horizon) FROM converge.change_quarantine GROUP BY origin", "");
 	for (uint64 row = 0; row < n; row++)

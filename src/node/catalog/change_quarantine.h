@@ -24,7 +24,7 @@
  * limits the horizons of all other nodes to what they were before the resync.
  *
  * A limit is set before the row that needs it commits, and lifted after the row's removal has
- * committed.  The table is missing until ALTER EXTENSION UPDATE.
+ * committed.
  *
  * All functions need a transaction unless they say otherwise, and work for any role.
  *

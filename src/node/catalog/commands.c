@@ -15,7 +15,6 @@
 
 #include "access/xact.h"
 #include "catalog/pg_type.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
@@ -145,8 +144,6 @@ cvg_command_stamp(const char *id)
 bool
 cvg_command_was_seen(const char *id)
 {
-	if (!cvg_installed(CVG_CAP_FORGETTING))
-		return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
 	return cvg_trusted_indexed_sql("SELECT FROM converge.seen_commands WHERE id = $1"
 								   " UNION ALL SELECT FROM converge.seen_until"
 								   " WHERE origin = split_part($1, ':', 1) AND stamp >= $2 "
@@ -246,8 +243,8 @@ cvg_command_is_settled(const char *id)
 void
 cvg_commands_note_all(void)
 {
-	(void) cvg_sql(psprintf("INSERT INTO converge.seen_commands SELECT id FROM converge.commands "
-							"UNION ALL %s ON CONFLICT DO NOTHING", cvg_note_ids_query()), "");
+	(void) cvg_sql("INSERT INTO converge.seen_commands SELECT id FROM converge.commands "
+				   "UNION ALL " CVG_NOTE_IDS " ON CONFLICT DO NOTHING", "");
 	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() "
 				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
 }
@@ -255,9 +252,6 @@ cvg_commands_note_all(void)
 void
 cvg_commands_adopt_restored(void)
 {
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return;
-
 	/* a restore with --disable-triggers leaves them in the first table */
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("WITH d AS (DELETE FROM converge.dumped_commands RETURNING *),"
@@ -300,8 +294,6 @@ cvg_oldest_failed_command(void)
 CvgStamp
 cvg_latest_deleted_command(void)
 {
-	if (!cvg_installed(CVG_CAP_FORGETTING))
-		return 0;
 	return pg_strtoint64(cvg_trusted_text("SELECT coalesce(max(stamp), 0)"
 										  " FROM converge.seen_until", ""));
 }
@@ -339,8 +331,8 @@ cvg_command_results_trim(CvgStamp until)
 	foreach_ptr(char, table, list_make2("command_results", "settled_commands"))
 		(void) cvg_trusted_sql(psprintf("DELETE FROM converge.%s r WHERE NOT EXISTS"
 										"   (SELECT FROM (SELECT id FROM converge.commands"
-										"     UNION ALL %s) c WHERE c.id = r.id)"
-										" AND " STAMP_OF_ID " <= $1", table, cvg_note_ids_query()),
+										"     UNION ALL " CVG_NOTE_IDS ") c WHERE c.id = r.id)"
+										" AND " STAMP_OF_ID " <= $1", table),
 							   "l", until);
 }
 
@@ -352,15 +344,14 @@ cvg_command_results_trim(CvgStamp until)
 bool
 cvg_common_object_exists(Oid classid, Oid objid)
 {
-	return cvg_installed(CVG_CAP_COMMON_OBJECTS) &&
-		cvg_trusted_indexed_sql("SELECT FROM converge.common_objects "
+	return cvg_trusted_indexed_sql("SELECT FROM converge.common_objects "
 								"WHERE objid = $2 AND classid = $1",
 								"oo", classid, objid) > 0;
 }
 
 /*
  * Run a statement on converge.common_objects, with the objects' catalogs as the array $1, their
- * OIDs as the array $2, and a flag as $3.  Does nothing without objects, or without the table.
+ * OIDs as the array $2, and a flag as $3.  Does nothing without objects.
  */
 static void
 objects_sql(const char *query, List *objects, bool flag)
@@ -368,7 +359,7 @@ objects_sql(const char *query, List *objects, bool flag)
 	List	   *classes = NIL;
 	List	   *oids = NIL;
 
-	if (objects == NIL || !cvg_installed(CVG_CAP_COMMON_OBJECTS))
+	if (objects == NIL)
 		return;
 	foreach_ptr(ObjectAddress, object, objects)
 	{

@@ -141,10 +141,7 @@ extern bool cvg_command_was_written;
 /* Have commands been run here since this time, and has the node with this name issued them all? */
 extern bool cvg_commands_are_all_from(const char *node, TimestampTz since);
 
-/*
- * Is this object known to exist on all nodes?  Without CVG_CAP_COMMON_OBJECTS none is, and the
- * functions below change nothing.
- */
+/* Is this object known to exist on all nodes? */
 extern bool cvg_common_object_exists(Oid classid, Oid objid);
 
 /*

@@ -21,7 +21,6 @@
 #include "access/table.h"
 #include "catalog/namespace.h"
 #include "core/copy/difference.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/copied_tables.h"
@@ -62,8 +61,6 @@ cvg_local_write_record(Oid relid, bool as_replica)
 	bool		found = false;
 	Relation	rel;
 
-	if (!cvg_installed(CVG_CAP_LOCAL_WRITES))
-		return;
 	cvg_foreach_row(rows, CVG_T_LOCAL_WRITES, InvalidOid, RowExclusiveLock)
 		found |= DatumGetObjectId(cvg_rows_get(&rows, LOCAL_WRITES_RELID)) == relid &&
 			DatumGetBool(cvg_rows_get(&rows, LOCAL_WRITES_AS_REPLICA)) == as_replica;
@@ -87,9 +84,8 @@ cvg_local_write_record(Oid relid, bool as_replica)
 static void
 note_equal(Oid relid, const char *peer)
 {
-	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
-		cvg_trusted_sql("DELETE FROM converge.local_writes "
-						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
+	cvg_trusted_sql("DELETE FROM converge.local_writes "
+					"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
 	cvg_doubts_lessen(relid, peer);
 	cvg_copied_confirm(relid, peer);
 }
@@ -105,11 +101,10 @@ follow_findings(Oid relid)
 	bool		any = cvg_trusted_sql("SELECT FROM converge.found_differences WHERE relid = $1"
 									  " LIMIT 1", "o", relid) > 0;
 
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("UPDATE converge.comparisons"
-						" SET voters = CASE WHEN $2 THEN $3::text[] || $4 END"
-						" WHERE relid = $1 AND (voters IS NULL) = $2", "obss", relid, any,
-						cvg_members_literal(db, true), db->replica_id);
+	cvg_trusted_sql("UPDATE converge.comparisons"
+					" SET voters = CASE WHEN $2 THEN $3::text[] || $4 END"
+					" WHERE relid = $1 AND (voters IS NULL) = $2", "obss", relid, any,
+					cvg_members_literal(db, true), db->replica_id);
 	if (!any)
 		cvg_damage_forget(relid, CVG_DAMAGE_UNREADABLE);
 }
@@ -170,12 +165,9 @@ cvg_comparison_is_due(int interval_s)
 	List	   *tables = cvg_registered_tables();
 	List	   *compared = cvg_compared_tables();
 
-	if (!cvg_installed(CVG_CAP_COMPARISONS))
-		return false;
 	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", compared);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", compared);
-	if (cvg_installed(CVG_CAP_LOCAL_WRITES))
-		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
 	cvg_damage_prune(tables);
 	cvg_doubts_prune(tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
@@ -189,8 +181,6 @@ cvg_comparison_is_due(int interval_s)
 TimestampTz
 cvg_oldest_comparison(void)
 {
-	if (!cvg_installed(CVG_CAP_COMPARISONS))
-		return 0;
 	cvg_sql("SELECT coalesce(pg_catalog.min(compared_at), pg_catalog.now()) "
 			"FROM converge.comparisons", "");
 	return cvg_sql_int64(0, 1);
@@ -251,9 +241,8 @@ cvg_comparison_failed(Oid relid, const char *peer, const ErrorData *error)
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = pg_catalog.now(), "
 			"last_error = $3 WHERE relid = $1",
 			"oss", relid, peer, error->message);
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_sql("UPDATE converge.comparisons SET last_sqlstate = $2 WHERE relid = $1", "os", relid,
-				unpack_sql_state(error->sqlerrcode));
+	cvg_sql("UPDATE converge.comparisons SET last_sqlstate = $2 WHERE relid = $1", "os", relid,
+			unpack_sql_state(error->sqlerrcode));
 }
 
 /* Add to the number of a table's rows that have been repaired. */
@@ -296,8 +285,6 @@ cvg_comparison_lacks_rows(Oid relid, const char *peer)
 int64
 cvg_comparison_vote(Oid relid, const char *peer, int64 undecided)
 {
-	if (!cvg_installed(CVG_CAP_DOUBTS))
-		return 0;
 	cvg_sql("SELECT converge_internal.vote_on_rows($1::pg_catalog.regclass, "
 			"pg_catalog.array_agg(key), CASE WHEN pg_catalog.count(*) < $4 "
 			"THEN pg_catalog.count(*) ELSE $3 END) FROM (SELECT DISTINCT key "
@@ -350,8 +337,6 @@ cvg_comparison_settle(Oid relid, const char *peer, List *keys)
 {
 	int64		n = list_length(keys);
 
-	if (!cvg_installed(CVG_CAP_COMPARISONS))
-		return;
 	cvg_trusted_sql("DELETE FROM converge.found_differences "
 					"WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",
 					"oss", relid, peer, keys_literal(keys));

@@ -15,7 +15,6 @@
 #include "commands/sequence.h"
 #include "core/row/rowstate.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
@@ -148,7 +147,7 @@ cvg_conflict_log(const CvgConflict *conflict)
 	bool		isnull;
 
 	if (conflict->is_harmless && conflict->type == CVG_CT_UPDATE_ORIGIN_DIFFERS &&
-		cvg_installed(CVG_CAP_CONFLICT_COUNTS) && has_enough_records(rel, conflict))
+		has_enough_records(rel, conflict))
 	{
 		count_conflict(conflict);
 		table_close(rel, NoLock);
@@ -158,7 +157,7 @@ cvg_conflict_log(const CvgConflict *conflict)
 		table = cvg_slice_string(conflict->gone->table);
 	if (conflict->type == CVG_CT_COLUMN_DROPPED || conflict->type == CVG_CT_TABLE_DROPPED)
 		record_dropped(conflict, schema, table);
-	cvg_row_record_insert(rel,
+	cvg_meta_insert(rel,
 						 CVG_ROW(next_id(rel),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 ObjectIdGetDatum(conflict->relid),
@@ -194,14 +193,13 @@ cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
 bool
 cvg_conflicts_expire(TimestampTz oldest)
 {
-	if (cvg_installed(CVG_CAP_CONFLICT_COUNTS))
-		(void) cvg_indexed_sql(
-			"WITH old AS (DELETE FROM converge.conflict_counts WHERE hour < $1 AND last_at < $1),"
-			" new AS (DELETE FROM converge.conflict_counts WHERE hour >= date_trunc('hour', now())"
-			"   AND EXISTS (SELECT FROM converge.conflict_counts WHERE hour = 'infinity')"
-			"   RETURNING *)"
-			" INSERT INTO converge.conflict_counts SELECT date_trunc('hour', now()), max(last_at),"
-			"   sum(count), relid, decision FROM new GROUP BY relid, decision", "t", oldest);
+	(void) cvg_indexed_sql(
+		"WITH old AS (DELETE FROM converge.conflict_counts WHERE hour < $1 AND last_at < $1),"
+		" new AS (DELETE FROM converge.conflict_counts WHERE hour >= date_trunc('hour', now())"
+		"   AND EXISTS (SELECT FROM converge.conflict_counts WHERE hour = 'infinity')"
+		"   RETURNING *)"
+		" INSERT INTO converge.conflict_counts SELECT date_trunc('hour', now()), max(last_at),"
+		"   sum(count), relid, decision FROM new GROUP BY relid, decision", "t", oldest);
 	return cvg_indexed_sql("DELETE FROM converge.conflict_log WHERE at < $1 AND id = ANY (ARRAY("
 						   "   SELECT id FROM converge.conflict_log WHERE $1 > ANY (ARRAY("
 						   "     SELECT at FROM converge.conflict_log ORDER BY id LIMIT 10))"
@@ -214,15 +212,14 @@ cvg_conflicts_expire(TimestampTz oldest)
  * read those of inserts, and of rows that were set aside.
  */
 #define CONFLICT_ORDER \
-	"%1$s, conflict_type NOT LIKE 'insert%%' AND decision <> 'set_aside'," \
-	" row_number() OVER (PARTITION BY relid, conflict_type, %1$s ORDER BY id DESC)"
+	"is_harmless, conflict_type NOT LIKE 'insert%' AND decision <> 'set_aside'," \
+	" row_number() OVER (PARTITION BY relid, conflict_type, is_harmless ORDER BY id DESC)"
 
 bool
 cvg_conflicts_trim(int limit, bool recount)
 {
 	static CvgRecordCount count = {"converge.conflict_log", "true"};
-	const char *is_harmless = cvg_installed(CVG_CAP_CONFLICT_COUNTS) ? "is_harmless" : "decision = 'merge'";
-	const char *surplus = cvg_surplus_records(&count, psprintf(CONFLICT_ORDER, is_harmless), limit - limit / 10, limit, recount);
+	const char *surplus = cvg_surplus_records(&count, CONFLICT_ORDER, limit - limit / 10, limit, recount);
 
 	return surplus != NULL && cvg_sql(psprintf("DELETE FROM converge.conflict_log WHERE %s", surplus), "") > 0;
 }

@@ -9,7 +9,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/copied_tables.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/member_slots.h"
@@ -42,25 +41,22 @@ cvg_tables_to_confirm(void)
 void
 cvg_copied_add(Oid rootid, const char *peer)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("INSERT INTO converge.copied_tables VALUES ($1, ARRAY[$2], now(), now())"
-						" ON CONFLICT (relid) DO UPDATE SET equal_with = ARRAY[$2]", "os", rootid,
-						peer);
+	cvg_trusted_sql("INSERT INTO converge.copied_tables VALUES ($1, ARRAY[$2], now(), now())"
+					" ON CONFLICT (relid) DO UPDATE SET equal_with = ARRAY[$2]", "os", rootid,
+					peer);
 }
 
 void
 cvg_copied_confirm(Oid rootid, const char *peer)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("UPDATE converge.copied_tables SET equal_with = equal_with || $2"
-						" WHERE relid = $1 AND $2 <> ALL (equal_with)", "os", rootid, peer);
+	cvg_trusted_sql("UPDATE converge.copied_tables SET equal_with = equal_with || $2"
+					" WHERE relid = $1 AND $2 <> ALL (equal_with)", "os", rootid, peer);
 }
 
 bool
 cvg_is_unconfirmed(Oid rootid)
 {
-	return cvg_installed(CVG_CAP_DOUBTS) &&
-		cvg_trusted_sql("SELECT FROM converge.copied_tables"
+	return cvg_trusted_sql("SELECT FROM converge.copied_tables"
 						" WHERE relid = $1 AND NOT equal_with @> $2::text[]", "os", rootid,
 						all_peers()) > 0;
 }
@@ -71,8 +67,6 @@ cvg_copied_next(void)
 	CvgConfirmation next = {.due_at = DT_NOEND};
 	CvgTrusted	caller;
 
-	if (!cvg_installed(CVG_CAP_DOUBTS))
-		return next;
 	caller = cvg_trusted_begin();
 	cvg_sql("DELETE FROM converge.copied_tables WHERE relid IN (SELECT relid"
 			" FROM converge.copied_tables WHERE equal_with @> $1::text[] OR relid <> ALL ($2)"

@@ -13,7 +13,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/copy_positions.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -36,8 +35,7 @@ bool
 cvg_copying_read(CvgCopyingRow *copying)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	bool		found = cvg_installed(CVG_CAP_BULK_COPY) &&
-		cvg_sql("SELECT basis, first, placed FROM converge.copying", "") > 0;
+	bool		found = cvg_sql("SELECT basis, first, placed FROM converge.copying", "") > 0;
 
 	MemoryContextSwitchTo(caller.mcxt);
 	if (found)

@@ -3,13 +3,12 @@
  * damage.c
  *	  What has been found damaged on this node, and not mended yet: the table converge.damage.
  *
- * damage.h describes the functions.  Nothing is on record before ALTER EXTENSION UPDATE.
+ * damage.h describes the functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/damage.h"
 #include "node/sql/sql.h"
 
@@ -24,27 +23,24 @@ static const char *const kind_names[] = {
 void
 cvg_damage_record(Oid relid, CvgDamageKind kind, Oid part, int64 outvoted)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("WITH f (file) AS (SELECT COALESCE(pg_relation_filenode($3), 0)),"
-						" old AS (DELETE FROM converge.damage USING f"
-						"   WHERE (relid, kind, index_file) = ($1, $2, file))"
-						" INSERT INTO converge.damage SELECT $1, file, $4, $2 FROM f", "osol",
-						relid, kind_names[kind], part, outvoted);
+	cvg_trusted_sql("WITH f (file) AS (SELECT COALESCE(pg_relation_filenode($3), 0)),"
+					" old AS (DELETE FROM converge.damage USING f"
+					"   WHERE (relid, kind, index_file) = ($1, $2, file))"
+					" INSERT INTO converge.damage SELECT $1, file, $4, $2 FROM f", "osol",
+					relid, kind_names[kind], part, outvoted);
 }
 
 void
 cvg_damage_forget(Oid relid, CvgDamageKind kind)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND kind = $2", "os", relid,
-						kind_names[kind]);
+	cvg_trusted_sql("DELETE FROM converge.damage WHERE relid = $1 AND kind = $2", "os", relid,
+					kind_names[kind]);
 }
 
 bool
 cvg_has_damage(Oid relid, CvgDamageKind kind)
 {
-	return cvg_installed(CVG_CAP_DOUBTS) &&
-		cvg_trusted_sql("SELECT FROM converge.damage WHERE $1 IN (relid, 0) AND kind = $2"
+	return cvg_trusted_sql("SELECT FROM converge.damage WHERE $1 IN (relid, 0) AND kind = $2"
 						" AND relid IN (SELECT oid FROM pg_class)", "os", relid,
 						kind_names[kind]) > 0;
 }
@@ -67,8 +63,7 @@ cvg_damaged_indexes(Oid relid)
 void
 cvg_damage_prune(List *tables)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("DELETE FROM converge.damage WHERE kind NOT LIKE '% view' "
-						"AND relid <> ALL ($1) OR kind IN ('index', 'late view', 'empty view')"
-						"   AND index_file NOT IN (SELECT relfilenode FROM pg_class)", "O", tables);
+	cvg_trusted_sql("DELETE FROM converge.damage WHERE kind NOT LIKE '% view' "
+					"AND relid <> ALL ($1) OR kind IN ('index', 'late view', 'empty view')"
+					"   AND index_file NOT IN (SELECT relfilenode FROM pg_class)", "O", tables);
 }

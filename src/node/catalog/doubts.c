@@ -12,7 +12,6 @@
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -31,8 +30,6 @@ cvg_doubt(Oid rootid)
 {
 	bool		found = false;
 
-	if (!cvg_installed(CVG_CAP_DOUBTS))
-		return;
 	cvg_foreach_row(rows, CVG_T_DOUBTS, InvalidOid, RowExclusiveLock)
 		found |= DatumGetObjectId(cvg_rows_get(&rows, DOUBT_RELID)) == rootid &&
 			cvg_rows_get(&rows, DOUBT_EQUAL_WITH) == (Datum) 0;
@@ -51,7 +48,7 @@ roots_of(const char *query)
 {
 	List	   *roots = NIL;
 
-	if (!cvg_extension_exists() || !cvg_installed(CVG_CAP_DOUBTS))
+	if (!cvg_extension_exists())
 		return NIL;
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows(psprintf("SELECT DISTINCT COALESCE(pg_partition_root(oid)::oid, "
@@ -73,16 +70,12 @@ cvg_doubt_subscribed(void)
 bool
 cvg_is_in_doubt(Oid rootid)
 {
-	return !cvg_installed(CVG_CAP_DOUBTS) ||
-		cvg_trusted_sql("SELECT FROM converge.doubts WHERE relid = $1", "o", rootid) > 0;
+	return cvg_trusted_sql("SELECT FROM converge.doubts WHERE relid = $1", "o", rootid) > 0;
 }
 
 void
 cvg_doubts_lessen(Oid rootid, const char *peer)
 {
-	if (!cvg_installed(CVG_CAP_DOUBTS))
-		return;
-
 	/* the latest doubt has the fewest peers, and stands for all */
 	cvg_trusted_sql("WITH d AS (DELETE FROM converge.doubts WHERE relid = $1"
 					"   RETURNING array_remove(equal_with, $2) || $2 AS peers)"
@@ -100,6 +93,5 @@ cvg_doubts_to_inherit(void)
 void
 cvg_doubts_prune(List *tables)
 {
-	if (cvg_installed(CVG_CAP_DOUBTS))
-		cvg_trusted_sql("DELETE FROM converge.doubts WHERE relid <> ALL ($1)", "O", tables);
+	cvg_trusted_sql("DELETE FROM converge.doubts WHERE relid <> ALL ($1)", "O", tables);
 }

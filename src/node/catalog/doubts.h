@@ -28,7 +28,7 @@ extern void cvg_doubt(Oid rootid);
 /* Put the tables in doubt that subscriptions write to. */
 extern void cvg_doubt_subscribed(void);
 
-/* Is a table in doubt?  Before ALTER EXTENSION UPDATE, all are. */
+/* Is a table in doubt? */
 extern bool cvg_is_in_doubt(Oid rootid);
 
 /* Note that a table has been found equal with a peer's. */

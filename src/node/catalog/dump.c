@@ -33,6 +33,7 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/sql_objects.h"
 #include "steps.h"
 #include "utils/builtins.h"
 
@@ -166,7 +167,7 @@ cvg_dump_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) &&
-		IsTransactionState() && cvg_extension_exists();
+		IsTransactionState() && cvg_sql_objects().release >= 0;
 
 	register_provider(stmt);
 	/* run the statement */
@@ -174,7 +175,7 @@ cvg_dump_utility(CvgUtility *u)
 	if (!may_drop_us)
 		return;
 	CommandCounterIncrement();
-	if (!cvg_extension_exists())
+	if (cvg_sql_objects().release < 0)
 		forget_labels();
 }
 

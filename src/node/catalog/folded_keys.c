@@ -10,7 +10,6 @@
 #include "node/compat.h"
 
 #include "common/hashfn.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/folded_keys.h"
 #include "node/sql/sql.h"
 
@@ -32,12 +31,11 @@ void
 cvg_folded_key_add(CvgFoldedKey key, CvgSlice state, CvgStamp at)
 {
 	Assert(state.len > 0);
-	if (cvg_installed(CVG_CAP_FOLDED_KEYS))
-		(void) cvg_trusted_indexed_sql("INSERT INTO converge.folded_keys"
-									   " VALUES ($1, $2, $3, $4, $5)"
-									   " ON CONFLICT (relid, kind, hash)"
-									   " DO UPDATE SET noted_at = $4, state = $5", "oilly",
-									   key.rootid, key.kind, key.hash, at, &state);
+	(void) cvg_trusted_indexed_sql("INSERT INTO converge.folded_keys"
+								   " VALUES ($1, $2, $3, $4, $5)"
+								   " ON CONFLICT (relid, kind, hash)"
+								   " DO UPDATE SET noted_at = $4, state = $5", "oilly",
+								   key.rootid, key.kind, key.hash, at, &state);
 }
 
 CvgSlice
@@ -46,8 +44,6 @@ cvg_folded_key_find(CvgFoldedKey key)
 	CvgSlice	state = {NULL, 0};
 	CvgTrusted	caller;
 
-	if (!cvg_installed(CVG_CAP_FOLDED_KEYS))
-		return state;
 	caller = cvg_trusted_begin();
 	if (cvg_indexed_sql("SELECT state" OF_KEY, "oil", key.rootid, key.kind, key.hash) > 0)
 	{
@@ -67,7 +63,6 @@ cvg_folded_key_remove(CvgFoldedKey key)
 void
 cvg_folded_keys_trim(CvgStamp stable)
 {
-	if (cvg_installed(CVG_CAP_FOLDED_KEYS))
-		(void) cvg_indexed_sql("DELETE FROM converge.folded_keys WHERE noted_at <= $1", "l",
-							   stable);
+	(void) cvg_indexed_sql("DELETE FROM converge.folded_keys WHERE noted_at <= $1", "l",
+						   stable);
 }

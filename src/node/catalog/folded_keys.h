@@ -4,7 +4,7 @@
  *	  converge.folded_keys: the keys that a conversion such as lower(id) has made equal.
  *
  * replication/apply/late_keys.c says what they are needed for.  Only hashes of keys are stored, and
- * only for as long as a tombstone.  All functions do nothing until ALTER EXTENSION UPDATE.
+ * only for as long as a tombstone.
  *
  *-------------------------------------------------------------------------
  */

@@ -4,8 +4,8 @@
  *	  The former names and columns of replicated tables.
  *
  * This file owns converge.column_history (former names and types of columns), former_columns (see
- * upgrade/legacy/readded_columns.c), table_history (former names of tables) and gone_tables.  See
- * history.h for what each exported function does.
+ * upgrade/stored_formats/readded_columns.c), table_history (former names of tables) and
+ * gone_tables.  See history.h for what each exported function does.
  *
  * table_history refers to tables by OID, which means nothing in another database.  A node that is
  * restored from a dump reads gone_tables instead, which has only names, since its peers' logs may
@@ -28,7 +28,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
@@ -63,7 +62,7 @@ enum
 	COLUMN_SINCE,
 	COLUMN_FILL,
 	COLUMN_DERIVED,
-	COLUMN_NUMBER				/* since 0.3.0 */
+	COLUMN_NUMBER
 };
 
 CvgPastColumn *
@@ -141,37 +140,6 @@ cvg_history_complete_column(Oid rootid, const CvgPastColumn *column)
 						 cvg_name_datum(column->name), cvg_varlena_copy(column->type_name),
 						 Int64GetDatum(column->unit), Int64GetDatum(column->since), fill, derived,
 						 Int32GetDatum(column->number)));
-}
-
-bool
-cvg_history_uses_numbers(void)
-{
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-
-	return db != NULL && cvg_installed(CVG_CAP_COLUMN_HISTORY) &&
-		cvg_all_have(db, CVG_CAP_NUMBERS, NULL);
-}
-
-bool
-cvg_history_has_numbers(Oid rootid)
-{
-	CvgPastName *names;
-	CvgPastColumn *columns;
-	int			n;
-
-	if (!cvg_installed(CVG_CAP_COLUMN_HISTORY))
-		return false;
-	for (n = cvg_history_names(rootid, &names); n > 0; n--)
-	{
-		if (abs(names[n - 1].number) > 1)
-			return true;
-	}
-	for (columns = cvg_history_columns(rootid, &n); n > 0; n--)
-	{
-		if (columns[n - 1].number > 1)
-			return true;
-	}
-	return false;
 }
 
 void
@@ -279,16 +247,6 @@ enum
 };
 
 void
-cvg_former_add(Oid rootid, const CvgFormer *former)
-{
-	cvg_rows_add(CVG_T_FORMER_COLUMNS,
-				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(former->attnum),
-						 cvg_varlena_copy(former->replica), Int64GetDatum(former->since),
-						 BoolGetDatum(former->renewed)));
-	CacheInvalidateRelcacheByRelid(rootid);
-}
-
-void
 cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica)
 {
 	bool		deleted = false;
@@ -344,29 +302,25 @@ enum
 	TABLE_SINCE,
 	TABLE_GONE,
 	TABLE_PASSED,
-	TABLE_NUMBER				/* since 0.3.0 */
+	TABLE_NUMBER
 };
 
 #define GONE_NAME	"schema_name = $1::name AND table_name = $2::name"
 
 /*
  * Run a statement on converge.gone_tables, with a schema as $1, a table name as $2 and a timestamp
- * as $3.  Returns the first value of its result, or NULL.  Does nothing if the table is missing, as
- * it is before ALTER EXTENSION UPDATE.
+ * as $3.  Returns the first value of its result, or NULL.
  */
 static char *
 gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 {
-	if (!cvg_installed(CVG_CAP_GONE_TABLES))
-		return NULL;
 	return cvg_trusted_text(query, "ssl", cvg_slice_string(schema), cvg_slice_string(table), stamp);
 }
 
 bool
 cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
-	return cvg_installed(CVG_CAP_GONE_TABLES) &&
-		cvg_trusted_indexed_sql("SELECT FROM converge.gone_tables WHERE " GONE_NAME, "ss",
+	return cvg_trusted_indexed_sql("SELECT FROM converge.gone_tables WHERE " GONE_NAME, "ss",
 								cvg_slice_string(schema), cvg_slice_string(table)) > 0;
 }
 
@@ -436,8 +390,8 @@ typedef enum NameRecords
 } NameRecords;
 
 /*
- * Set *names to records of the tables that have had a name, and return how many there are.  The
- * index on names exists only since 0.6.0; without it the whole table is read, in no order.
+ * Set *names to records of the tables that have had a name, and return how many there are.  If the
+ * index on names was dropped, the whole table is read, in no order.
  */
 static int
 read_name_records(CvgSlice schema, CvgSlice table, NameRecords which, CvgPastName **names)
@@ -448,8 +402,6 @@ read_name_records(CvgSlice schema, CvgSlice table, NameRecords which, CvgPastNam
 	int			n = 0;
 
 	*names = NULL;
-	if (!cvg_installed(CVG_CAP_TABLE_HISTORY))
-		return 0;
 	ScanKeyInit(&keys[0], TABLE_SCHEMA_NAME, BTEqualStrategyNumber, F_NAMEEQ,
 				cvg_name_datum(schema));
 	ScanKeyInit(&keys[1], TABLE_TABLE_NAME, BTEqualStrategyNumber, F_NAMEEQ, cvg_name_datum(table));
@@ -526,7 +478,7 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 						name->table, 0);
 	if (noted)
 		return false;
-	now.number = cvg_history_uses_numbers() ? number_under(rootid, name->schema, name->table) : 0;
+	now.number = number_under(rootid, name->schema, name->table);
 	cvg_history_add_name(rootid, &now);
 	return true;
 }
@@ -554,8 +506,6 @@ cvg_history_count_tables(void)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_NUMBERS))
-		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT relid::int8, schema_name::text, table_name::text, counted "
 				"FROM (SELECT *, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY "
@@ -576,6 +526,8 @@ cvg_history_count_tables(void)
 		}
 		CommandCounterIncrement();
 	}
+	if (n > 0)
+		CacheInvalidateRelcacheAll();
 	cvg_trusted_end(&caller);
 }
 
@@ -618,8 +570,6 @@ cvg_history_end(Oid rootid)
 {
 	CvgStamp	stamp;
 
-	if (!cvg_installed(CVG_CAP_TABLE_HISTORY))
-		return;
 	stamp = cvg_history_now();
 	changes_recorded++;
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)

@@ -44,19 +44,6 @@ extern CvgStamp cvg_history_began(Oid rootid);
 extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
 
 /*
- * Does this node give numbers to tables and columns?  It does only once all members run a release
- * that can read them.
- */
-extern bool cvg_history_uses_numbers(void);
-
-/*
- * Does this table, or one of its columns, have a number above 1?  Then it is described to other
- * nodes with its numbers even while a new member may be too old for them, since without them it
- * would be taken for another table.
- */
-extern bool cvg_history_has_numbers(Oid rootid);
-
-/*
  * Raise the number of a column to the one that it has on a node that has had the table longer.
  * Does nothing if its number is that high already.
  */
@@ -88,7 +75,8 @@ extern void cvg_history_replace_default(Oid rootid, const CvgPastColumn *column)
 
 /*
  * A row of converge.former_columns.  A column was dropped, and a new one has taken its name; the
- * row names a replica id that may still write to the old column (upgrade/legacy/readded_columns.c).
+ * row names a replica id that may still write to the old column
+ * (upgrade/stored_formats/readded_columns.c).
  */
 typedef struct CvgFormer
 {
@@ -99,9 +87,6 @@ typedef struct CvgFormer
 	bool		renewed;		/* it has the new column, but its older changes are still in
 								 * transit */
 } CvgFormer;
-
-/* Add a CvgFormer record for a table, and invalidate the table's relcache entry. */
-extern void cvg_former_add(Oid rootid, const CvgFormer *former);
 
 /*
  * Delete a table's CvgFormer records for one column and replica id.  attnum 0 means all columns,
@@ -143,8 +128,8 @@ extern void cvg_history_set_table_number(Oid rootid, int number);
 extern void cvg_history_renumber_table(Oid rootid);
 
 /*
- * Store a number in each record of a table name that has none.  Called when this node begins to
- * send numbers to other nodes, after which they must not change.
+ * Store a number in each record of a table name that has none.  Earlier releases have left such
+ * records, and a number that was sent to other nodes must not change.
  */
 extern void cvg_history_count_tables(void);
 

@@ -11,7 +11,6 @@
 
 #include "core/base/buf.h"
 #include "miscadmin.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
@@ -20,19 +19,17 @@
 void
 cvg_inbound_role_note(const char *peer, const char *role)
 {
-	if (cvg_installed(CVG_CAP_INBOUND_ROLES))
-		(void) cvg_trusted_sql("INSERT INTO converge.inbound_roles"
-							   " SELECT $1, oid FROM pg_roles WHERE rolname = $2 EXCEPT"
-							   " SELECT peer, role FROM converge.inbound_roles WHERE peer = $1",
-							   "ss", peer, role);
+	(void) cvg_trusted_sql("INSERT INTO converge.inbound_roles"
+						   " SELECT $1, oid FROM pg_roles WHERE rolname = $2 EXCEPT"
+						   " SELECT peer, role FROM converge.inbound_roles WHERE peer = $1",
+						   "ss", peer, role);
 }
 
 void
 cvg_inbound_role_release(const char *role)
 {
-	if (cvg_installed(CVG_CAP_INBOUND_ROLES))
-		(void) cvg_trusted_sql("DELETE FROM converge.inbound_roles"
-							   " WHERE role_name = $1 AND NOT is_source", "s", role);
+	(void) cvg_trusted_sql("DELETE FROM converge.inbound_roles"
+						   " WHERE role_name = $1 AND NOT is_source", "s", role);
 }
 
 /* Columns of converge.inbound_roles. */
@@ -51,8 +48,6 @@ cvg_inbound_role_users(Oid role)
 	List	   *names = NIL;
 	CvgRows		rows;
 
-	if (!cvg_installed(CVG_CAP_INBOUND_ROLES))
-		return NIL;
 	cvg_rows_read(&rows, CVG_T_INBOUND_ROLES, NULL);
 	while (cvg_rows_next(&rows))
 	{
@@ -72,8 +67,6 @@ cvg_inbound_peer_roles(const char *peer)
 {
 	List	   *roles = NIL;
 
-	if (!cvg_installed(CVG_CAP_INBOUND_ROLES))
-		return NIL;
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT DISTINCT r.oid FROM converge.inbound_roles JOIN pg_roles r"
 								 " ON r.oid = role OR rolname = role_name WHERE peer = $1", "s",
@@ -87,8 +80,6 @@ cvg_inbound_roles_export(bool (*is_wanted) (Oid role))
 {
 	StringInfoData fields;
 
-	if (!cvg_installed(CVG_CAP_INBOUND_ROLES))
-		return pstrdup("{}");
 	initStringInfo(&fields);
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT r.oid, to_json(rolname), json_agg(DISTINCT peer)"
@@ -105,7 +96,7 @@ cvg_inbound_roles_export(bool (*is_wanted) (Oid role))
 void
 cvg_inbound_roles_import(const char *roles)
 {
-	if (roles != NULL && cvg_installed(CVG_CAP_INBOUND_ROLES))
+	if (roles != NULL)
 		(void) cvg_trusted_sql("INSERT INTO converge.inbound_roles (peer, role_name)"
 							   " SELECT jsonb_array_elements_text(value), rolname"
 							   " FROM jsonb_each($1::jsonb) JOIN pg_roles ON rolname = key EXCEPT"
@@ -122,6 +113,5 @@ cvg_trusted_source_write(const char *peer)
 char *
 cvg_trusted_source(void)
 {
-	return !cvg_installed(CVG_CAP_INBOUND_ROLES) ? NULL :
-		cvg_trusted_text("SELECT peer FROM converge.inbound_roles WHERE is_source", "");
+	return cvg_trusted_text("SELECT peer FROM converge.inbound_roles WHERE is_source", "");
 }

@@ -115,8 +115,7 @@ cvg_key_holds_refresh(CvgDb *db)
 	bool		any = false;
 
 	if (cvg_db_turn_unlocked(db)->no_key_holds ||
-		(cvg_installed(CVG_CAP_KEY_CHANGES) &&
-		 !ConditionalLockRelationOid(cvg_table_oid(CVG_T_KEY_HOLDS), ShareLock)))
+		(!ConditionalLockRelationOid(cvg_table_oid(CVG_T_KEY_HOLDS), ShareLock)))
 		return;
 	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, InvalidOid, AccessShareLock)
 		any |= !is_over(cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE)),
@@ -141,8 +140,7 @@ cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp)
 void
 cvg_key_holds_forget(Oid rootid)
 {
-	if (cvg_installed(CVG_CAP_KEY_CHANGES))
-		cvg_rows_delete_all(CVG_T_KEY_HOLDS, rootid);
+	cvg_rows_delete_all(CVG_T_KEY_HOLDS, rootid);
 }
 
 bool

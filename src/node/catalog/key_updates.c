@@ -10,7 +10,6 @@
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/key_updates.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -62,8 +61,7 @@ cvg_key_updates_trim(CvgStamp stable, int limit, int max)
 {
 	Oid			relid = InvalidOid;
 
-	while (cvg_installed(CVG_CAP_ROW_RECORDS) &&
-		   cvg_indexed_sql("SELECT k.relid::int8 FROM converge.key_updates k WHERE k.relid > $1"
+	while (cvg_indexed_sql("SELECT k.relid::int8 FROM converge.key_updates k WHERE k.relid > $1"
 						   " ORDER BY k.relid LIMIT 1", "o", relid) > 0)
 	{
 		relid = (Oid) cvg_sql_int64(0, 1);
@@ -79,8 +77,7 @@ cvg_key_updates_forgotten(Oid rootid)
 	CvgTrusted	caller = cvg_trusted_begin();
 	CvgStamp	before = 0;
 
-	if (cvg_installed(CVG_CAP_ROW_RECORDS) &&
-		cvg_indexed_sql("SELECT defined_at FROM converge.key_updates WHERE birth = 0 AND " OF_TABLE,
+	if (cvg_indexed_sql("SELECT defined_at FROM converge.key_updates WHERE birth = 0 AND " OF_TABLE,
 						"o", rootid) > 0)
 		before = cvg_sql_int64(0, 1) + 1;
 	cvg_trusted_end(&caller);

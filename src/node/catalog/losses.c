@@ -18,7 +18,6 @@
 #include "core/row/rowstate.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/record_limits.h"
@@ -104,13 +103,10 @@ cvg_loss_record(const CvgLoss *loss)
 	int64		id;
 
 	Assert((size_t) loss->kind < lengthof(kind_names));
-	if (!cvg_installed(CVG_CAP_LOSSES))
-		return 0;
-
 	/* avoid SPI: with hot rows, every other change can be a loss */
 	rel = table_open(cvg_relation_named(CVG_SCHEMA, "loss_log"), RowExclusiveLock);
 	id = nextval_internal(cvg_relation_named(CVG_SCHEMA, "loss_log_id_seq"), false);
-	cvg_row_record_insert(rel,
+	cvg_meta_insert(rel,
 						 CVG_ROW(Int64GetDatum(id),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 Int64GetDatum(loss->lost_write.stamp),
@@ -152,12 +148,9 @@ bool
 cvg_loss_is_recorded(const CvgLoss *loss)
 {
 	Assert(loss->lost != (Datum) 0);
-	return cvg_trusted_indexed_sql(psprintf("SELECT FROM (SELECT * FROM converge.loss_log"
-											" WHERE relid = $1 AND %s OFFSET 0) l"
-											" WHERE kind = $2 AND lost = $3::jsonb LIMIT 1",
-											cvg_installed(CVG_CAP_ROW_RECORDS) ?
-												"key_tag IN (0, $4)" :
-												"true"),
+	return cvg_trusted_indexed_sql("SELECT FROM (SELECT * FROM converge.loss_log"
+								   " WHERE relid = $1 AND key_tag IN (0, $4) OFFSET 0) l"
+								   " WHERE kind = $2 AND lost = $3::jsonb LIMIT 1",
 								   "ossl", loss->relid, kind_names[loss->kind],
 								   cvg_json_text(loss->lost), cvg_key_tag(loss->key)) > 0;
 }
@@ -165,8 +158,7 @@ cvg_loss_is_recorded(const CvgLoss *loss)
 bool
 cvg_column_was_miscounted(Oid relid, const char *column)
 {
-	return cvg_installed(CVG_CAP_LOSSES) &&
-		cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE relid = $1"
+	return cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE relid = $1"
 								" AND column_name = $2 AND kind = 'miscounted' AND lost <> '1'"
 								" LIMIT 1", "os", relid, column) > 0;
 }
@@ -179,8 +171,6 @@ cvg_returned_writes(Oid relid)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_LOSSES))
-		return set;
 	caller = cvg_trusted_begin_indexed();
 	n = cvg_sql("SELECT DISTINCT " WRITTEN_STAMP " FROM converge.loss_log"
 				" WHERE relid = $1 AND kind = 'returned'", "o", relid);
@@ -204,8 +194,6 @@ recorded_deletes(const char *where, Oid relid)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_LOSSES))
-		return NIL;
 	caller = cvg_trusted_begin_indexed();
 	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts, " WRITTEN_STAMP
 						 " FROM converge.loss_log WHERE %s", where), "o", relid);
@@ -281,13 +269,11 @@ cvg_united_changes_store(int64 loss_id, List *changes)
 	int32		place = 0;
 	Relation	rel;
 
-	if (!cvg_installed(CVG_CAP_UNITED_CHANGES))
-		return;
 	rel = table_open(cvg_relation_named(CVG_SCHEMA, "united_changes"), RowExclusiveLock);
 	foreach_ptr(CvgUnitedChange, change, changes)
 	{
 		place++;
-		cvg_row_record_insert(rel,
+		cvg_meta_insert(rel,
 							  CVG_ROW(Int64GetDatum(loss_id), Int64GetDatum(change->removed_as),
 									  Int32GetDatum(place), Int32GetDatum(change->step),
 									  ObjectIdGetDatum(change->relid), change->old_texts,
@@ -338,8 +324,7 @@ cvg_united_changes_delete(int64 loss_id)
 bool
 cvg_losses_are_open(void)
 {
-	return cvg_installed(CVG_CAP_LOSSES) &&
-		cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1",
+	return cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1",
 								"") > 0;
 }
 
@@ -376,18 +361,17 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 void
 cvg_losses_follow_peer(const char *facts)
 {
-	if (cvg_installed(CVG_CAP_LOSSES))
-		(void) cvg_indexed_sql(
-			"UPDATE converge.loss_log SET acknowledged = true WHERE id = ANY (ARRAY("
-			"  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
-			"      a (name text, subject text, clock converge.vclock)"
-			"    JOIN converge_internal.replicated_names r USING (name),"
-			"    LATERAL (SELECT id FROM converge.loss_log WHERE NOT acknowledged"
-			"      AND relid = r.relid AND a.subject = " SUBJECT
-			"      AND written_at <= (SELECT timestamptz '2000-01-01 00:00+00'"
-			"        + max(value::int8) * interval '1 us'"
-			"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
-			"      AND converge.vclock_le(clock, a.clock) FOR UPDATE SKIP LOCKED) l))", "s", facts);
+	(void) cvg_indexed_sql(
+		"UPDATE converge.loss_log SET acknowledged = true WHERE id = ANY (ARRAY("
+		"  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
+		"      a (name text, subject text, clock converge.vclock)"
+		"    JOIN converge_internal.replicated_names r USING (name),"
+		"    LATERAL (SELECT id FROM converge.loss_log WHERE NOT acknowledged"
+		"      AND relid = r.relid AND a.subject = " SUBJECT
+		"      AND written_at <= (SELECT timestamptz '2000-01-01 00:00+00'"
+		"        + max(value::int8) * interval '1 us'"
+		"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
+		"      AND converge.vclock_le(clock, a.clock) FOR UPDATE SKIP LOCKED) l))", "s", facts);
 }
 
 /*
@@ -397,21 +381,17 @@ cvg_losses_follow_peer(const char *facts)
 static char *
 delete_losses(const char *condition)
 {
-	const char *changes =
-		"DELETE FROM converge.united_changes WHERE loss_id = ANY (ARRAY(TABLE gone))";
-
 	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN ("
 					"  SELECT id FROM converge.loss_log WHERE %s FOR UPDATE SKIP LOCKED)"
-					"  RETURNING id) %s",
-					condition, cvg_installed(CVG_CAP_UNITED_CHANGES) ? changes : "SELECT");
+					"  RETURNING id) DELETE FROM converge.united_changes"
+					" WHERE loss_id = ANY (ARRAY(TABLE gone))", condition);
 }
 
 void
 cvg_losses_expire(TimestampTz oldest)
 {
-	if (cvg_installed(CVG_CAP_LOSSES))
-		(void) cvg_sql(delete_losses("at < $1 AND (acknowledged OR dropped_table IS NULL"
-									 " AND relid NOT IN (SELECT oid FROM pg_class))"), "t", oldest);
+	(void) cvg_sql(delete_losses("at < $1 AND (acknowledged OR dropped_table IS NULL"
+								 " AND relid NOT IN (SELECT oid FROM pg_class))"), "t", oldest);
 }
 
 /* Has a person seen a loss?  Deleted parents and duplicates are acknowledged from the start. */
@@ -435,7 +415,7 @@ cvg_losses_trim(int limit, bool recount)
 		{"converge.loss_log", "kind = 'strategy_changed'"}
 	};
 
-	for (int i = 0; cvg_installed(CVG_CAP_LOSSES) && i < lengthof(counts); i++)
+	for (int i = 0; i < lengthof(counts); i++)
 	{
 		const char *surplus = cvg_surplus_records(&counts[i], LOSS_ORDER, limit,
 												  (int64) limit + limit / 10, recount);

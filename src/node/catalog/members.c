@@ -16,7 +16,6 @@
 #include "core/base/buf.h"
 #include "core/base/vclock.h"
 #include "node/backend/relcache_watch.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/shmem/member_slots.h"
@@ -95,9 +94,7 @@ cvg_former_rows(uint64 *n)
 {
 	CvgFormerRow *rows;
 
-	*n = cvg_installed(CVG_CAP_FORMER_MEMBERS) ?
-		cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "") :
-		0;
+	*n = cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "");
 	rows = palloc(sizeof(CvgFormerRow) * (*n + 1));
 	for (uint64 i = 0; i < *n; i++)
 		rows[i] = (CvgFormerRow) {cvg_sql_text(i, 1), cvg_sql_text(i, 2), cvg_sql_bytes(i, 3),
@@ -108,8 +105,6 @@ cvg_former_rows(uint64 *n)
 void
 cvg_former_rows_write(const CvgFormerRow *rows, int n)
 {
-	if (!cvg_installed(CVG_CAP_FORMER_MEMBERS))
-		return;
 	cvg_sql("DELETE FROM converge.former_members", "");
 	for (int i = 0; i < n; i++)
 	{
@@ -175,8 +170,6 @@ cvg_own_definitions(void)
 	static bool registered = false;
 	uint64		now = changes;
 
-	if (!cvg_installed(CVG_CAP_DEFINITION_FACTS))
-		return "null";
 	if (!registered)
 	{
 		cvg_watch_relcache(forget_definitions_of_table);
@@ -203,38 +196,25 @@ cvg_own_definitions(void)
 void
 cvg_peer_facts_write(const char *node_name, const char *about)
 {
-	if (!cvg_installed(CVG_CAP_PEER_FACTS))
-		return;
-
 	/*
 	 * "settled" hashes the table definitions of both nodes; settled_since is when either last
 	 * changed
 	 */
-	if (cvg_installed(CVG_CAP_DEFINITION_FACTS))
-		(void)
-			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "
-					"settled_since) VALUES ($1, pg_catalog.clock_timestamp(), "
-					"$2::pg_catalog.jsonb, pg_catalog.md5(pg_catalog.concat($2::pg_catalog.jsonb "
-					"OPERATOR(pg_catalog.->) 'definitions', $3)), pg_catalog.clock_timestamp()) "
-					"ON CONFLICT (node_name) DO UPDATE "
-					"SET heard_at = excluded.heard_at, about = excluded.about, "
-					"settled = excluded.settled, settled_since = CASE WHEN f.settled "
-					"OPERATOR(pg_catalog.=) excluded.settled THEN f.settled_since ELSE "
-					"excluded.settled_since END",
-					"sss", node_name, about, cvg_own_definitions());
-	else
-		(void) cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about) "
-					   "VALUES ($1, pg_catalog.clock_timestamp(), $2::pg_catalog.jsonb) "
-					   "ON CONFLICT (node_name) DO UPDATE "
-					   "SET heard_at = excluded.heard_at, about = excluded.about",
-					   "ss", node_name, about);
+	(void) cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "
+				   "settled_since) VALUES ($1, pg_catalog.clock_timestamp(), "
+				   "$2::pg_catalog.jsonb, pg_catalog.md5(pg_catalog.concat($2::pg_catalog.jsonb "
+				   "OPERATOR(pg_catalog.->) 'definitions', $3)), pg_catalog.clock_timestamp()) "
+				   "ON CONFLICT (node_name) DO UPDATE "
+				   "SET heard_at = excluded.heard_at, about = excluded.about, "
+				   "settled = excluded.settled, settled_since = CASE WHEN f.settled "
+				   "OPERATOR(pg_catalog.=) excluded.settled THEN f.settled_since ELSE "
+				   "excluded.settled_since END",
+				   "sss", node_name, about, cvg_own_definitions());
 }
 
 char *
 cvg_peer_with_local_rows(Oid relid, List *except)
 {
-	if (!cvg_installed(CVG_CAP_PEER_FACTS))
-		return NULL;
 	return cvg_trusted_text("SELECT min(f.node_name) FROM converge.peer_facts f, pg_class c"
 							" WHERE c.oid = COALESCE(pg_partition_root($1), $1)"
 							"   AND f.about -> 'filled'"
@@ -249,8 +229,7 @@ cvg_peer_facts_have_table(const char *node_name, Oid relid)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	return cvg_installed(CVG_CAP_PEER_FACTS) &&
-		(db == NULL || !cvg_member_is_branch(db, node_name)) &&
+	return (db == NULL || !cvg_member_is_branch(db, node_name)) &&
 		cvg_trusted_sql("SELECT FROM converge.peer_facts f, pg_class c, pg_namespace n"
 						" WHERE f.node_name = $1 AND c.oid = $2 AND n.oid = c.relnamespace"
 						"   AND f.about -> 'tables' ? format('%I.%I', n.nspname, c.relname)"

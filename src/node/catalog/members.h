@@ -93,7 +93,6 @@ extern char *cvg_peer_with_local_rows(Oid relid, List *except);
 
 /*
  * Return the definitions of our replicated tables, as JSON text that is valid until the next call.
- * The text is "null" before ALTER EXTENSION UPDATE.
  */
 extern const char *cvg_own_definitions(void);
 

@@ -27,6 +27,7 @@
 #include "node/backend/snapshot.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/sql_objects.h"
 #include "nodes/execnodes.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
@@ -98,6 +99,10 @@ static Oid	row_state_oid = InvalidOid;
 
 uint64		cvg_meta_version = 1;
 
+/* When the extension was last found usable, and the transaction that could still undo that. */
+static uint64 usable_as_of = 0;
+static TransactionId usable_by = InvalidTransactionId;
+
 static const char *
 table_name(CvgTable table)
 {
@@ -144,12 +149,22 @@ lookup_table(CvgTable table)
 bool
 cvg_extension_exists(void)
 {
+	CvgSqlObjects objects;
+
+	/* every commit asks, so look at the cache first */
+	if (likely(usable_as_of == cvg_meta_version) && likely(!creating_extension) &&
+		(likely(!TransactionIdIsValid(usable_by)) || TransactionIdIsCurrentTransactionId(usable_by)))
+		return true;
+
 	/* pg_upgrade creates our tables one by one, in its own order */
 	if (IsBinaryUpgrade)
 		return false;
-	/* every commit asks, so look at the cache first */
-	return OidIsValid(table_oids[CVG_T_NODE]) ||
-		(OidIsValid(get_extension_oid("pg_converge", true)) && cvg_table_exists(CVG_T_NODE));
+	objects = cvg_sql_objects();
+	if (objects.release < CVG_FLOOR || !cvg_table_exists(CVG_T_NODE))
+		return false;
+	usable_as_of = cvg_meta_version;
+	usable_by = objects.changed_by;
+	return true;
 }
 
 bool
@@ -165,12 +180,13 @@ cvg_table_oid(CvgTable table)
 {
 	/* the lookup may need the catalogs */
 	Assert(IsTransactionState());
-	if (!cvg_table_exists(table))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("extension \"pg_converge\" is not installed in this database"),
-				 errhint("Use CREATE EXTENSION pg_converge.")));
-	return table_oids[table];
+	if (likely(cvg_table_exists(table)))
+		return table_oids[table];
+	cvg_check_objects();
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("extension \"pg_converge\" is not installed in this database"),
+			 errhint("Use CREATE EXTENSION pg_converge.")));
 }
 
 /* Is it a simple index on columns, like those that come with the extension? */
@@ -777,7 +793,7 @@ cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns)
 {
 	Relation	rel = table_open(cvg_table_oid(table), RowExclusiveLock);
 
-	cvg_meta_insert(rel, values, nulls, Min(ncolumns, RelationGetNumberOfAttributes(rel)));
+	cvg_meta_insert(rel, values, nulls, ncolumns);
 	table_close(rel, NoLock);
 	CommandCounterIncrement();
 }

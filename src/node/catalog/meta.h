@@ -77,10 +77,10 @@ typedef enum CvgTable
 	CVG_NUM_TABLES = CVG_T_OWN_0 + CVG_LOG_SEGMENTS
 } CvgTable;
 
-/* Is the extension installed in this database (as the transaction sees it)? */
+/* Is the extension installed, as the transaction sees it, and not outdated (sql_objects.h)? */
 extern bool cvg_extension_exists(void);
 
-/* Does the table exist?  Other files ask cvg_installed() (capabilities.h). */
+/* Does the table exist?  Other files ask cvg_installed() (versions.h). */
 extern bool cvg_table_exists(CvgTable table);
 
 /* The OID of a table, and of the index to search it by (lock the table first).  ERROR if the extension is gone. */
@@ -203,7 +203,7 @@ extern void cvg_rows_end(CvgRows *rows);
 
 /*
  * Loop over the rows that cvg_rows_begin() finds.  Do not leave the loop early: its
- * last step ends the scan.  A table that ALTER EXTENSION UPDATE has yet to create is empty.
+ * last step ends the scan.  A table that does not exist is empty.
  */
 #define cvg_foreach_row(rows, table, relid, lockmode) \
 	for (CvgRows rows = {NULL}; cvg_rows_step(&rows, table, relid, lockmode);)
@@ -235,7 +235,7 @@ extern Oid	cvg_rows_next_relid(CvgTable table, Oid after);
 /* A value for a column of type name. */
 extern Datum cvg_name_datum(CvgSlice name);
 
-/* Insert a row and make it visible.  Columns that the table does not have yet are left out. */
+/* Insert a row and make it visible. */
 extern void cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns);
 
 #endif							/* CVG_CATALOG_META_H */

@@ -17,7 +17,6 @@
 #include "core/base/vclock.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
@@ -208,7 +207,7 @@ cvg_own_numbers(void)
 	if (numbers_version == version)
 		return numbers;
 	memset(&numbers, 0, sizeof(numbers));
-	if (!cvg_extension_exists() || !cvg_installed(CVG_CAP_OWN_NUMBERS))
+	if (!cvg_extension_exists())
 		return numbers;
 	cvg_rows_read(&rows, CVG_T_OWN_NUMBERS, NULL);
 	while (cvg_rows_next(&rows))
@@ -259,8 +258,7 @@ cvg_own_numbers_write(CvgOwnNumbers own)
 bool
 cvg_joining_read(CvgJoiningRow *joining)
 {
-	if (!cvg_installed(CVG_CAP_JOINING) ||
-		cvg_sql("SELECT peer, state OPERATOR(pg_catalog.=) 'catching up', last_seq, replica_id "
+	if (cvg_sql("SELECT peer, state OPERATOR(pg_catalog.=) 'catching up', last_seq, replica_id "
 				"FROM converge.joining WHERE ended_at IS NULL", "") == 0)
 		return false;
 	joining->peer = cvg_sql_text(0, 1);
@@ -301,4 +299,10 @@ cvg_joining_refuse_compare(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot compare this node with others while it is joining"),
 				 errhint("Wait until converge.stat_join shows that the join has finished.")));
+}
+
+bool
+cvg_has_been_node(void)
+{
+	return cvg_rows_any(CVG_T_NODE, InvalidOid);
 }

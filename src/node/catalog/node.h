@@ -145,4 +145,7 @@ extern void cvg_joining_end(const char *error);
  */
 extern void cvg_joining_refuse_compare(CvgDb *db);
 
+/* Has this database ever run as a node?  This also works on outdated SQL objects. */
+extern bool cvg_has_been_node(void);
+
 #endif							/* CVG_CATALOG_NODE_H */

@@ -15,7 +15,6 @@
 #include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "core/base/vclock.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
@@ -59,8 +58,6 @@ read_rows(bool keep, const char *source, const char *first, const char *second)
 	List	   *rows = NIL;
 	CvgTrusted	caller;
 
-	if (!cvg_installed(CVG_CAP_MIGRATIONS))
-		return NIL;
 	caller = cvg_trusted_begin_indexed();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
@@ -239,13 +236,6 @@ cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
 							  "       AND " STAMP " <= " PADDED("$1") ") n"
 							  " WHERE old.kind = 'dropped') outdated", names_in_use),
 					 psprintf(INT64_FORMAT, until), "");
-}
-
-const char *
-cvg_note_ids_query(void)
-{
-	return cvg_installed(CVG_CAP_MIGRATIONS) ? "SELECT id FROM converge.notes" :
-											   "SELECT NULL WHERE false";
 }
 
 /* ----------------------------------------------------------------

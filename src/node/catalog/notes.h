@@ -9,8 +9,8 @@
  * has sent DDL commands to the other nodes, and lists those commands as its "steps".
  *
  * All functions that access the table need a transaction, and allocate in the current memory
- * context.  Readers see the latest committed rows, whatever the isolation level, and see no rows
- * before ALTER EXTENSION UPDATE has created the table.  Lists of notes contain CvgNoteRow pointers.
+ * context.  Readers see the latest committed rows, whatever the isolation level.  Lists of notes
+ * contain CvgNoteRow pointers.
  *
  * schema/notes/note_kinds.h lists the kinds and their facts.
  *
@@ -84,9 +84,6 @@ extern void cvg_note_row_delete(const char *id);
  */
 extern void cvg_record_row_keep_steps(const char *id, const char *commands);
 
-/* Return the text of a query for the ids of all notes, which also works if the table is missing. */
-extern const char *cvg_note_ids_query(void);
-
 /* Return an integer field of a JSON object, or 0 if it is missing or no number. */
 extern int64 cvg_facts_integer(JsonbContainer *facts, const char *name);
 
@@ -110,5 +107,8 @@ extern CvgSlice cvg_facts_stamps(JsonbContainer *facts, const char *name);
 
 /* Return the ids (char *) of the notes of a kind, or of all for NULL. */
 extern List *cvg_note_ids(const char *kind);
+
+/* A query for the ids of all notes. */
+#define CVG_NOTE_IDS	"SELECT id FROM converge.notes"
 
 #endif							/* CVG_CATALOG_NOTES_H */

@@ -8,7 +8,6 @@
 #include "node/compat.h"
 
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/orders.h"
 #include "node/shmem/manager_state.h"
@@ -32,8 +31,6 @@ cvg_own_order(void)
 	CvgOwnOrder order = {0};
 	CvgRows		rows;
 
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return order;
 	cvg_rows_read(&rows, CVG_T_OWN_ORDER, NULL);
 	if (cvg_rows_next(&rows))
 		order = (CvgOwnOrder) {DatumGetInt64(cvg_rows_get(&rows, OWN_FOLLOWED_AT)),

@@ -15,7 +15,6 @@
 
 #include "access/xact.h"
 #include "common/hashfn.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
@@ -42,8 +41,6 @@ read_queue(bool postponed)
 	CvgPendingCommand *last = NULL;
 	CvgTrusted	caller;
 
-	if (!cvg_installed(CVG_CAP_PENDING_COMMANDS))
-		return NIL;
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
@@ -125,13 +122,15 @@ cvg_command_may_read_view(Node *stmt, const char *text, Oid view)
 {
 	/* their expressions have no subqueries, so the relations that they name do not count */
 	return (IsA(stmt, AlterTableStmt) || IsA(stmt, AlterDomainStmt) || IsA(stmt, IndexStmt)) &&
-		get_rel_name(view) != NULL && cvg_installed(CVG_CAP_COMING_COMMANDS) &&
-		cvg_trusted_sql("SELECT FROM (SELECT converge_internal.sources(array_agg(classid),"
+		get_rel_name(view) != NULL &&
+		cvg_trusted_sql("SELECT FROM (SELECT "
+						"converge_internal.sources(array_agg(classid),"
 						"     array_agg(objid)) FROM converge_internal.objects_named_in($1)"
 						"   WHERE objid >= 16384 AND classid <> 'pg_class'::regclass"
 						"     AND (classid, objid) NOT IN (SELECT tableoid, oid FROM pg_type"
 						"       WHERE typtype <> 'd')) s (name)"
-						" WHERE name IS NULL OR name = $2", "ss", text, get_rel_name(view)) > 0;
+						" WHERE name IS NULL OR name = $2",
+						"ss", text, get_rel_name(view)) > 0;
 }
 
 const char *

@@ -8,8 +8,7 @@
  * order.  The id of a pending command is that of its row in converge.commands, the replicated table
  * by which DDL commands reach all nodes.
  *
- * All functions need a transaction, and allocate in the current memory context.  The table is
- * missing before ALTER EXTENSION UPDATE; cvg_pending_all() then treats it as empty.
+ * All functions need a transaction, and allocate in the current memory context.
  *
  *-------------------------------------------------------------------------
  */

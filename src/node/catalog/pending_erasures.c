@@ -9,7 +9,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_erasures.h"
 #include "node/guc.h"
@@ -28,17 +27,15 @@ cvg_erasure_time(void)
 void
 cvg_pending_erasure_set(const char *id, bool unfinished)
 {
-	if (cvg_installed(CVG_CAP_ROW_RECORDS))
-		(void) cvg_trusted_sql("INSERT INTO converge.pending_erasures VALUES ($1, $2)"
-							   " ON CONFLICT (id) DO UPDATE SET unfinished = $2, turns = 0,"
-							   " turned_at = now()", "sb", id, unfinished);
+	(void) cvg_trusted_sql("INSERT INTO converge.pending_erasures VALUES ($1, $2)"
+						   " ON CONFLICT (id) DO UPDATE SET unfinished = $2, turns = 0,"
+						   " turned_at = now()", "sb", id, unfinished);
 }
 
 List *
 cvg_unfinished_erasures(void)
 {
-	if (!cvg_installed(CVG_CAP_ROW_RECORDS) ||
-		cvg_trusted_indexed_sql("SELECT FROM converge.pending_erasures WHERE unfinished LIMIT 1",
+	if (cvg_trusted_indexed_sql("SELECT FROM converge.pending_erasures WHERE unfinished LIMIT 1",
 								"") == 0)
 		return NIL;
 
@@ -52,16 +49,13 @@ cvg_erasures_want_turn(void)
 {
 	int64		pause = (cvg_erasure_time() - SLACK_S) * USECS_PER_SEC / CVG_LOG_SEGMENTS;
 
-	return cvg_installed(CVG_CAP_ROW_RECORDS) &&
-		cvg_trusted_indexed_sql("SELECT FROM converge.pending_erasures WHERE turned_at <= $1"
+	return cvg_trusted_indexed_sql("SELECT FROM converge.pending_erasures WHERE turned_at <= $1"
 								" LIMIT 1", "t", GetCurrentTimestamp() - pause) > 0;
 }
 
 void
 cvg_erasures_count_turn(void)
 {
-	if (!cvg_installed(CVG_CAP_ROW_RECORDS))
-		return;
 	(void) cvg_trusted_sql("UPDATE converge.pending_erasures SET turns = turns + 1,"
 						   " turned_at = CASE WHEN turns + 1 < $1 THEN now() END"
 						   " WHERE turned_at IS NOT NULL", "i", CVG_LOG_SEGMENTS);

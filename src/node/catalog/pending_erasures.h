@@ -12,7 +12,7 @@
  * An erasure is *unfinished* if the manager has to look for its row again
  * (schema/notes/erasures.c).
  *
- * All functions need a transaction, and do nothing until ALTER EXTENSION UPDATE.
+ * All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */

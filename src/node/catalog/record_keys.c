@@ -70,8 +70,8 @@ cvg_record_keys_scan(const CvgRecordRange *range, CvgStampFn fn, void *arg)
 void
 cvg_record_keys_trim(CvgStamp until)
 {
-	(void) cvg_trusted_sql(psprintf("DELETE FROM converge.record_keys WHERE stamp <= $1"
-									" AND NOT EXISTS (SELECT FROM (%s) n"
-									"   WHERE n.id = (origin || ':' || stamp) COLLATE \"default\")",
-									cvg_note_ids_query()), "l", until);
+	(void) cvg_trusted_sql("DELETE FROM converge.record_keys WHERE stamp <= $1"
+						   " AND NOT EXISTS (SELECT FROM (" CVG_NOTE_IDS ") n"
+						   "   WHERE n.id = (origin || ':' || stamp) COLLATE \"default\")",
+						   "l", until);
 }

@@ -9,7 +9,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -36,8 +35,7 @@ enum
 void
 cvg_refusal_note(CvgDb *db, const char *peer, bool removed)
 {
-	if (cvg_installed(CVG_CAP_REFUSALS) &&
-		cvg_trusted_sql("INSERT INTO converge.refusals VALUES ($1, $2, $3) ON CONFLICT DO NOTHING",
+	if (cvg_trusted_sql("INSERT INTO converge.refusals VALUES ($1, $2, $3) ON CONFLICT DO NOTHING",
 						"ssb", peer, db->replica_id, removed) > 0)
 		CacheInvalidateRelcacheByRelid(cvg_node_table());
 }
@@ -45,7 +43,7 @@ cvg_refusal_note(CvgDb *db, const char *peer, bool removed)
 void
 cvg_refusals_end(CvgDb *db)
 {
-	if (cvg_installed(CVG_CAP_REFUSALS) && cvg_trusted_sql("SELECT" ENDED, "s", db->replica_id) > 0)
+	if (cvg_trusted_sql("SELECT" ENDED, "s", db->replica_id) > 0)
 		(void) cvg_trusted_sql("DELETE" ENDED, "s", db->replica_id);
 }
 
@@ -64,17 +62,14 @@ is_refused(bool removed)
 
 	if (likely(empty_version == version) || !cvg_extension_exists())
 		return false;
-	if (cvg_installed(CVG_CAP_REFUSALS))
+	cvg_rows_read(&rows, CVG_T_REFUSALS, NULL);
+	while (!found && cvg_rows_next(&rows))
 	{
-		cvg_rows_read(&rows, CVG_T_REFUSALS, NULL);
-		while (!found && cvg_rows_next(&rows))
-		{
-			empty = false;
-			found = DatumGetBool(cvg_rows_get(&rows, REFUSALS_REMOVED)) == removed &&
-				!cvg_member_row_is_forgotten(cvg_rows_get_text(&rows, REFUSALS_PEER));
-		}
-		cvg_rows_end(&rows);
+		empty = false;
+		found = DatumGetBool(cvg_rows_get(&rows, REFUSALS_REMOVED)) == removed &&
+			!cvg_member_row_is_forgotten(cvg_rows_get_text(&rows, REFUSALS_PEER));
 	}
+	cvg_rows_end(&rows);
 	if (empty)
 		empty_version = version;
 	return found;
@@ -95,16 +90,14 @@ cvg_is_refused_as_copy(void)
 bool
 cvg_was_refused_before(CvgDb *db)
 {
-	return cvg_installed(CVG_CAP_REFUSALS) &&
-		cvg_trusted_sql(REFUSERS " AND replica_id <> $1", "s", db->replica_id) > 0;
+	return cvg_trusted_sql(REFUSERS " AND replica_id <> $1", "s", db->replica_id) > 0;
 }
 
 void
 cvg_check_not_refused(const char *newcomer)
 {
 	/* after a failover, the only peer may have lost its disk before it could accept us */
-	char	   *peer = !cvg_installed(CVG_CAP_REFUSALS) ? NULL :
-		cvg_trusted_text(REFUSERS " AND (removed OR peer <> $1)", "s", newcomer);
+	char	   *peer = cvg_trusted_text(REFUSERS " AND (removed OR peer <> $1)", "s", newcomer);
 	bool		removed = peer != NULL && cvg_is_removed();
 
 	if (peer != NULL)

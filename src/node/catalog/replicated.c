@@ -26,7 +26,6 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
@@ -540,7 +539,7 @@ cvg_uncaptured_note(Oid root)
 {
 	Relation	notes;
 
-	if (!cvg_installed(CVG_CAP_UNCAPTURED) || find_or_delete_uncaptured(root, false))
+	if (find_or_delete_uncaptured(root, false))
 		return;
 
 	/*
@@ -571,7 +570,7 @@ cvg_schema_note(Oid schema)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_REPLICATED_SCHEMAS) || cvg_is_ordinary_copy())
+	if (cvg_is_ordinary_copy())
 		return note;
 	caller = cvg_trusted_begin();
 	n = cvg_indexed_sql("SELECT e FROM converge.replicated_schemas s"
@@ -593,9 +592,8 @@ List *
 cvg_schemas_noted(void)
 {
 	List	   *names = NIL;
-	uint64		n = !cvg_installed(CVG_CAP_REPLICATED_SCHEMAS) ?
-		0 :
-		cvg_sql("SELECT nspname FROM converge.replicated_schemas JOIN pg_namespace ON oid = schema",
+	uint64		n = cvg_sql("SELECT nspname FROM converge.replicated_schemas "
+							"JOIN pg_namespace ON oid = schema",
 				"");
 
 	for (uint64 i = 0; i < n; i++)
@@ -620,9 +618,8 @@ cvg_schema_note_write(Oid schema, List *exclude)
 void
 cvg_schema_note_delete(Oid schema)
 {
-	if (cvg_installed(CVG_CAP_REPLICATED_SCHEMAS))
-		(void) cvg_trusted_sql("DELETE FROM converge.replicated_schemas WHERE schema = $1", "o",
-							   schema);
+	(void) cvg_trusted_sql("DELETE FROM converge.replicated_schemas WHERE schema = $1", "o",
+						   schema);
 }
 
 /* ----------------------------------------------------------------

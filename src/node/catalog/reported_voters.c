@@ -13,7 +13,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/reported_voters.h"
@@ -55,8 +54,6 @@ cvg_own_voters(CvgElectorate *voters)
 char *
 cvg_reported_voters_read(CvgDb *db)
 {
-	if (!cvg_installed(CVG_CAP_REPORTED_VOTERS))
-		return NULL;
 	/* our own report is not stored; own_voters() is cvg_own_voters() in SQL */
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT * FROM converge.reported_voters"
 							" UNION ALL SELECT $1, $2, * FROM converge_internal.own_voters()) r",
@@ -67,7 +64,7 @@ void
 cvg_reported_voters_merge(CvgDb *db, const char *reports)
 {
 	/* usually nothing is new, and then no lock is needed */
-	if (reports == NULL || !cvg_installed(CVG_CAP_REPORTED_VOTERS) ||
+	if (reports == NULL ||
 		cvg_trusted_sql(NEWS, "ssl", reports, db->node_name, cvg_latest_stamp()) == 0)
 		return;
 	/* the roster's lock also serializes the writers of this table */

@@ -7,7 +7,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/resent_tables.h"
 #include "utils/builtins.h"
@@ -34,7 +33,7 @@ find_record(Oid rootid, CvgSlice sender, bool take)
 void
 cvg_resent_note(Oid rootid, CvgSlice sender)
 {
-	if (cvg_installed(CVG_CAP_RESENT_TABLES) && !find_record(rootid, sender, false))
+	if (!find_record(rootid, sender, false))
 		cvg_rows_add(CVG_T_RESENT_TABLES, CVG_ROW(ObjectIdGetDatum(rootid),
 												  CStringGetTextDatum(cvg_slice_string(sender))));
 }

@@ -11,7 +11,6 @@
 
 #include "catalog/objectaddress.h"
 #include "catalog/pg_class.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/members.h"
 #include "node/catalog/restored_chain.h"
@@ -25,8 +24,7 @@
 bool
 cvg_has_restored_branches(void)
 {
-	return cvg_installed(CVG_CAP_BRANCHES) &&
-		cvg_trusted_sql("SELECT FROM converge.restored_branches LIMIT 1", "") > 0;
+	return cvg_trusted_sql("SELECT FROM converge.restored_branches LIMIT 1", "") > 0;
 }
 
 int
@@ -55,15 +53,16 @@ bool
 cvg_restored_options(Oid relid, CvgRegistration *reg)
 {
 	/* this is asked for each table, and a query of the catalogs may read all of them */
-	List	   *rows = !cvg_installed(CVG_CAP_BRANCHES) ||
-		cvg_trusted_sql("SELECT FROM converge.restored_options LIMIT 1", "") == 0 ? NIL :
+	List	   *rows = cvg_trusted_sql("SELECT FROM converge.restored_options LIMIT 1", "") == 0 ?
+		NIL :
 		cvg_trusted_rows("SELECT on_delete, granularity, coalesce((SELECT k.oid FROM pg_class k"
 						 "   JOIN pg_index i ON i.indexrelid = k.oid"
 						 "   WHERE i.indrelid = $1 AND k.relname = key_name::name), 0)"
 						 " FROM converge.restored_options"
 						 " WHERE schema_name = $2 AND table_name = $3"
-						 "   AND (on_delete, granularity) IS NOT NULL", "oss", relid,
-						 get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
+						 "   AND (on_delete, granularity) IS NOT NULL",
+						 "oss", relid, get_namespace_name(get_rel_namespace(relid)),
+						 get_rel_name(relid));
 
 	foreach_ptr(CvgColumnText, row, rows)
 	{

@@ -14,7 +14,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -105,7 +104,7 @@ read_own_state(void)
 CvgNodeState
 cvg_node_state(const char *name)
 {
-	return cvg_installed(CVG_CAP_ROSTER) ? read_state(name, &(bool) {false}) : CVG_NODE_UNLISTED;
+	return read_state(name, &(bool) {false});
 }
 
 CvgNodeState
@@ -122,7 +121,7 @@ cvg_own_state(void)
 		return state;
 	if (!cvg_extension_exists())
 		return CVG_NODE_UNLISTED;
-	state = cvg_installed(CVG_CAP_ROSTER) ? read_own_state() : CVG_NODE_UNLISTED;
+	state = read_own_state();
 	state_version = version;
 	return state;
 }
@@ -255,8 +254,7 @@ cvg_writes_reach_group(CvgDb *db)
 void
 cvg_check_runs_command(const char *id)
 {
-	if (cvg_installed(CVG_CAP_ROSTER) &&
-		cvg_trusted_sql("SELECT FROM converge_internal.held_commands WHERE id = $1", "s", id) > 0)
+	if (cvg_trusted_sql("SELECT FROM converge_internal.held_commands WHERE id = $1", "s", id) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot run replicated DDL before this node has joined"),
@@ -343,8 +341,6 @@ cvg_roster_witnesses(void)
 	List	   *names = NIL;
 	CvgRows		rows;
 
-	if (!cvg_installed(CVG_CAP_ROSTER))
-		return NIL;
 	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
 	while (cvg_rows_next(&rows))
 	{

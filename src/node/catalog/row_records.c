@@ -25,19 +25,14 @@
 
 #define FETCH_ROWS	500
 
-/*
- * Return the query for a scan.  "d" has the columns that ALTER EXTENSION UPDATE may have yet to
- * add.
- */
+/* Return the query for a scan. */
 static char *
 scan_query(const CvgRecordSource *source, const char *where)
 {
 	return psprintf("SELECT id, place::int8, stamp, r.birth::int8, CASE WHEN r.birth = 0"
 					"     AND key IS NULL THEN hashtextextended(clock::text, 0) END,"
 					"   key, a, b, successor, successor_birth::int8, relid::int8"
-					" FROM (VALUES (0, 0, NULL::jsonb, 0, 0, 0, 0))"
-					"     d (birth, defined_at, belongs_to, key_tag, other_tag, old_tag, new_tag),"
-					"   LATERAL (%s) r (relid, id, place, at, defined_at, birth, clock, key, a, b,"
+					" FROM (%s) r (relid, id, place, at, defined_at, birth, clock, key, a, b,"
 					"     successor, successor_birth, tag_a, tag_b),"
 					"   LATERAL (SELECT COALESCE(NULLIF(r.defined_at, 0),"
 					"     (extract(epoch FROM at - '2000-01-01 00:00+00') * 1e6)::int8)) s (stamp)"
@@ -177,10 +172,4 @@ cvg_record_now(void)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
 	return db != NULL ? cvg_last_stamp(db) : GetCurrentTimestamp();
-}
-
-void
-cvg_row_record_insert(Relation rel, Datum *values, bool *nulls, int ncolumns)
-{
-	cvg_meta_insert(rel, values, nulls, Min(ncolumns, RelationGetNumberOfAttributes(rel)));
 }

@@ -6,7 +6,7 @@
  * A record has a row's key or values as JSON, with the names and types that the columns had then.
  * Its column "defined_at" says when that was, by the clock of the table's history.  Its column
  * "birth" has a hash of the row's birth, which identifies a row without a key.  Both are 0 in
- * records from before CVG_CAP_ROW_RECORDS.
+ * records from before 0.9.0.
  *
  * Records are found by the tags of their keys (key_tags.h), which their writers compute if they
  * have the present key.  The manager computes the others (storage/loss/record_tags.c), and all of a
@@ -96,8 +96,5 @@ extern int64 cvg_record_birth(CvgSlice a, CvgSlice b);
 
 /* Return the column "defined_at" for JSON with the present names and types. */
 extern CvgStamp cvg_record_now(void);
-
-/* Insert a CVG_ROW(), without the columns that its table lacks until ALTER EXTENSION UPDATE. */
-extern void cvg_row_record_insert(Relation rel, Datum *values, bool *nulls, int ncolumns);
 
 #endif							/* CVG_CATALOG_ROW_RECORDS_H */

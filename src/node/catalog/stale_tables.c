@@ -7,7 +7,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/stale_tables.h"
@@ -29,7 +28,7 @@ cvg_stale_table_mark(Oid rootid)
 bool
 cvg_has_stale_tables(void)
 {
-	return cvg_installed(CVG_CAP_BRANCHES) && cvg_rows_any(CVG_T_STALE_TABLES, InvalidOid);
+	return cvg_rows_any(CVG_T_STALE_TABLES, InvalidOid);
 }
 
 /* Order two marks by their timestamps, for list_sort(). */

@@ -18,7 +18,6 @@
 #include "mb/pg_wchar.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -190,7 +189,7 @@ load(void)
 	cache.own = NULL;
 	cache.rules = NULL;
 	cache.version++;
-	if (cvg_installed(CVG_CAP_BRANCHES) && cvg_rows_any(CVG_T_BRANCH_VALUES, InvalidOid))
+	if (cvg_extension_exists() && cvg_rows_any(CVG_T_BRANCH_VALUES, InvalidOid))
 	{
 		cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge terms",
 										   ALLOCSET_SMALL_SIZES);
@@ -394,7 +393,7 @@ cvg_table_access(Oid rootid)
 bool
 cvg_branches_write(Oid relid)
 {
-	return cvg_installed(CVG_CAP_BRANCHES) && cvg_table_access(relid).write != CVG_REACH_NONE;
+	return cvg_table_access(relid).write != CVG_REACH_NONE;
 }
 
 void
@@ -426,7 +425,7 @@ bool
 cvg_has_terms(void)
 {
 	return cvg_branches() != NIL ||
-		(cvg_installed(CVG_CAP_BRANCHES) && cvg_rows_any(CVG_T_BRANCH_ACCESS, InvalidOid));
+		(cvg_extension_exists() && cvg_rows_any(CVG_T_BRANCH_ACCESS, InvalidOid));
 }
 
 /*

@@ -8,7 +8,6 @@
 #include "node/compat.h"
 
 #include "node/backend/relcache_watch.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/unchecked_tables.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -24,18 +23,16 @@ typedef struct Unchecked
 void
 cvg_unchecked_add(Oid relid, CvgStamp sent_at)
 {
-	if (cvg_installed(CVG_CAP_UNCHECKED_TABLES))
-		(void) cvg_trusted_sql("INSERT INTO converge.unchecked_tables (relid, sent_at)"
-							   " VALUES ($1, $2) ON CONFLICT (relid)"
-							   " DO UPDATE SET sent_at = $2, peer = NULL", "ol", relid, sent_at);
+	(void) cvg_trusted_sql("INSERT INTO converge.unchecked_tables (relid, sent_at)"
+						   " VALUES ($1, $2) ON CONFLICT (relid)"
+						   " DO UPDATE SET sent_at = $2, peer = NULL", "ol", relid, sent_at);
 }
 
 /* Return a List of all Unchecked, in TopMemoryContext. */
 static List *
 read_all(void)
 {
-	List	   *rows = !cvg_installed(CVG_CAP_UNCHECKED_TABLES) ? NIL :
-		cvg_trusted_rows("SELECT relid, sent_at FROM converge.unchecked_tables", "");
+	List	   *rows = cvg_trusted_rows("SELECT relid, sent_at FROM converge.unchecked_tables", "");
 	MemoryContext outer = MemoryContextSwitchTo(TopMemoryContext);
 	List	   *all = NIL;
 

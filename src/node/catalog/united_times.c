@@ -9,7 +9,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/united_times.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -56,16 +55,14 @@ cvg_united_cell_store(Oid relid, int64 hash, CvgSlice cell)
 void
 cvg_united_cells_erase(Oid relid)
 {
-	if (cvg_installed(CVG_CAP_UNITE_LATEST))
-		(void) cvg_trusted_sql("DELETE FROM converge.united_times WHERE relid = $1"
-							   " AND starts_with(notes, '" CELL_PREFIX "')", "o", relid);
+	(void) cvg_trusted_sql("DELETE FROM converge.united_times WHERE relid = $1"
+						   " AND starts_with(notes, '" CELL_PREFIX "')", "o", relid);
 }
 
 void
 cvg_united_times_trim(TimestampTz oldest)
 {
-	if (cvg_installed(CVG_CAP_UNITE_LATEST))
-		(void) cvg_sql("DELETE FROM converge.united_times WHERE ctid = ANY (ARRAY("
-					   "  SELECT ctid FROM converge.united_times WHERE at < $1"
-					   "  FOR UPDATE SKIP LOCKED))", "t", oldest);
+	(void) cvg_sql("DELETE FROM converge.united_times WHERE ctid = ANY (ARRAY("
+				   "  SELECT ctid FROM converge.united_times WHERE at < $1"
+				   "  FOR UPDATE SKIP LOCKED))", "t", oldest);
 }

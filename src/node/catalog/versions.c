@@ -4,89 +4,40 @@
  *	  Which release of pg_converge each member runs, so that no node writes what another cannot
  *	  read.
  *
- * Changes pass unchanged through nodes of every release, so no node may write what a member cannot
- * read.  The workers that receive changes call converge.versions() on their peers, which answer for
- * themselves and for the nodes they know, so nodes that are connected only indirectly learn each
- * other's releases too.  A peer without that function is older than any release we ask about, and
- * that is passed on as well.
+ * Changes pass unchanged through all nodes, so no node may write what a member cannot read.  The
+ * workers that receive changes call converge.versions() on their peers, which answer for themselves
+ * and for the members they know, so nodes that are connected only indirectly learn each other's
+ * releases too.
  *
  * The releases are kept in shared memory, and in converge.member_versions across restarts, so an
- * unreachable node counts with its last known release.
+ * unreachable member counts with its last known release.  A saved release below the floor is
+ * ignored: that node may have been upgraded along with this one, and is refused if it has not.
  *
- * A node that has not stated its release counts as old, except in a group that has an id
- * (converge.group_id).  All members of such a group have run 0.5.0, and a new node is presumed to
- * run it too.  Otherwise each join, and each peer that is not up yet, would take the whole group
- * back to the formats and rules of 0.1.0.
+ * A member that has not stated its release is *presumed* to run the floor.  Once the rest of the
+ * group is known to run a later release, it is presumed to run that, since no older node can join.
+ * A presumed release is saved with the time 0.  A peer that has never joined does not count at all.
  *
- * A branch is not trusted to go back.  It counts with the highest release that it has stated, and
- * at least with the first that has branches.
+ * A branch is not trusted to go back.  It counts with the highest release that it has stated.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/htup_details.h"
-#include "access/table.h"
-#include "access/xact.h"
 #include "access/xlog.h"
-#include "catalog/objectaddress.h"
-#include "catalog/pg_extension.h"
-#include "catalog/pg_type.h"
-#include "commands/extension.h"
-#include "core/members/group_id.h"
 #include "miscadmin.h"
+#include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/node.h"
+#include "node/catalog/sql_objects.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/stamps.h"
-#include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
-#include "parser/parse_func.h"
-#include "utils/builtins.h"
 
 /* How long after a start sessions wait for the manager to load the members. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)
-
-/*
- * The OID of converge.node, once the SQL objects are known to be as new as the library; that spares
- * cvg_all_run() a catalog lookup.  A recreated extension has another OID.
- */
-static Oid	up_to_date = InvalidOid;
-
-/*
- * Return the release of this node: the older of the library and its SQL objects.  Also sets
- * up_to_date.  Needs a transaction.
- */
-static int
-own_release(void)
-{
-	int			library = cvg_release_parse(CVG_VERSION);
-	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
-	HeapTuple	tuple = get_catalog_object_by_oid(rel, Anum_pg_extension_oid,
-												  get_extension_oid("pg_converge", true));
-	int			release = 0;
-	bool		committed = false;
-
-	if (HeapTupleIsValid(tuple))
-	{
-		bool		isnull;
-		char	   *installed = TextDatumGetCString(
-			heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull));
-
-		release = Max(Min(library, cvg_release_parse(installed)), 0);
-		committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
-	}
-	table_close(rel, AccessShareLock);
-
-	/* do not remember an ALTER EXTENSION UPDATE that may still roll back */
-	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() :
-																			 InvalidOid;
-	return release;
-}
 
 bool
 cvg_members_known_soon(CvgDb *db)
@@ -104,41 +55,132 @@ cvg_members_known_soon(CvgDb *db)
 	return cvg_members_are_read(db);
 }
 
-/* Return the release that is presumed of a node that has not stated one. */
-static int
-presumed_release(bool has_id)
+bool
+cvg_is_only_member(CvgDb *db)
 {
-	return has_id ? cvg_release_with(CVG_CAP_GROUP_ID) : 0;
+	/* until the members are loaded, an empty table does not mean that there are none */
+	bool		alone = cvg_members_known_soon(db);
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		alone &= !cvg_member_is_current(m);
+	LWLockRelease(&db->lock);
+	return alone;
 }
 
-/* Does the group have a final id, according to the stored settings of the database? */
+/* ----------------------------------------------------------------
+ *		The release of the group
+ * ----------------------------------------------------------------
+ */
+
+int
+cvg_own_release(void)
+{
+	static uint64 current_as_of = 0;	/* cvg_meta_version when the objects were up to date */
+	static int	library = 0;
+	CvgSqlObjects objects;
+
+	if (likely(current_as_of == cvg_meta_version))
+		return library;
+	library = cvg_release_parse(CVG_VERSION);
+	objects = cvg_sql_objects();
+
+	/* do not remember an ALTER EXTENSION UPDATE that may still roll back */
+	if (objects.release >= library && !TransactionIdIsValid(objects.changed_by) &&
+		cvg_extension_exists())
+		current_as_of = cvg_meta_version;
+	return Max(Min(objects.release, library), 0);
+}
+
+bool
+cvg_installed(CvgCapability capability)
+{
+	return cvg_own_release() >= cvg_release_with(capability);
+}
+
+/* Return a release without its patch number, which changes nothing that nodes exchange. */
+static int
+without_patch(int release)
+{
+	return release - release % 1000;
+}
+
+/* Does this slot have a node that has joined, and was not removed? */
 static bool
-group_has_id(void)
+has_joined(const CvgMemberSlot *m)
 {
-	const char *id = cvg_db_setting("converge.group_id");
-
-	return id != NULL && cvg_group_id_is_final(id);
-}
-
-void
-cvg_versions_note_id(CvgDb *db)
-{
-	cvg_standing(db)->has_id = group_has_id();
-}
-
-/* Return the lowest release that we believe of a member. */
-static int
-lowest_release(const CvgMemberSlot *m)
-{
-	return m->branch != 0 ? Max(m->release, cvg_release_with(CVG_CAP_BRANCHES)) : 0;
+	return cvg_member_is_current(m) && !m->expected;
 }
 
 /* Return the release that a member has stated, or else the presumed one. */
 static int
 release_of(const CvgDb *db, const CvgMemberSlot *m)
 {
-	return Max(m->release_at != 0 ? m->release : presumed_release(cvg_standing(db)->has_id),
-			   lowest_release(m));
+	return m->release_at != 0 ? m->release : Max(cvg_standing(db)->presumed_release, CVG_FLOOR);
+}
+
+/*
+ * Return the lowest of "release" and the releases that the other members count with.  If it is a
+ * member's, set "laggard" (CVG_NAME_LEN bytes, or NULL) to its name.  The caller holds CvgDb.lock.
+ */
+static int
+lowest_release(CvgDb *db, int release, char *laggard)
+{
+	cvg_foreach_member(m, db)
+	{
+		if (!has_joined(m) || Max(release_of(db, m), CVG_FLOOR) >= release)
+			continue;
+		release = Max(release_of(db, m), CVG_FLOOR);
+		if (laggard != NULL)
+			strlcpy(laggard, m->node_name, CVG_NAME_LEN);
+	}
+	return release;
+}
+
+/* Likewise by the tables that the last manager has saved, for when no manager runs. */
+static int
+lowest_saved_release(int release, char *laggard)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+	const CvgMemberRow *members = cvg_member_rows(&n);
+
+	for (const CvgMemberRow *m = members; m < members + n; m++)
+	{
+		int			saved;
+
+		(void) cvg_sql("SELECT GREATEST(max(release), $2)::int8 FROM converge.member_versions "
+					   "WHERE node_name = $1", "si", m->node_name, CVG_FLOOR);
+		saved = (int) cvg_sql_int64(0, 1);
+		if (m->forgotten || saved >= release)
+			continue;
+		release = saved;
+		if (laggard != NULL)
+			strlcpy(laggard, m->node_name, CVG_NAME_LEN);
+	}
+	cvg_trusted_end(&caller);
+	return release;
+}
+
+int
+cvg_group_release(CvgDb *db, char *laggard)
+{
+	int			release = cvg_own_release();
+
+	if (laggard != NULL)
+		strlcpy(laggard, db->node_name, CVG_NAME_LEN);
+	if (!cvg_members_known_soon(db))
+		return lowest_saved_release(release, laggard);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	release = lowest_release(db, release, laggard);
+	LWLockRelease(&db->lock);
+	return release;
+}
+
+bool
+cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard)
+{
+	return cvg_group_release(db, laggard) >= cvg_release_with(capability);
 }
 
 bool
@@ -149,151 +191,162 @@ cvg_versions_settled(CvgDb *db)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
-		settled &= !cvg_member_is_current(m) || m->release >= library;
+		settled &= !has_joined(m) || m->release >= library;
 	LWLockRelease(&db->lock);
 	return settled;
 }
 
-/*
- * Does every member, apart from this node, run at least this release?  False while the members are
- * unknown.  "laggard" is set as by cvg_all_have().
- */
-static bool
-others_run(CvgDb *db, int release, char *laggard)
+/* Set the presumed release anew, given that some node runs this one.  Takes CvgDb.lock. */
+static void
+presume(CvgDb *db, int release)
 {
-	bool		found = false;
-
-	/* until the members are loaded, an empty table does not mean that there are none */
-	if (!cvg_members_known_soon(db))
-	{
-		if (laggard != NULL)
-			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
-		return false;
-	}
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
-	{
-		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
-
-		found = cvg_member_is_current(slot) && release_of(db, slot) < release;
-		if (found && laggard != NULL)
-			strlcpy(laggard, slot->node_name, CVG_NAME_LEN);
-	}
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if (cvg_members_are_read(db))
+		cvg_standing(db)->presumed_release = without_patch(lowest_release(db, release, NULL));
 	LWLockRelease(&db->lock);
-	return !found;
-}
-
-bool
-cvg_others_have(CvgDb *db, CvgCapability capability)
-{
-	return others_run(db, cvg_release_with(capability), NULL);
-}
-
-bool
-cvg_is_only_member(CvgDb *db)
-{
-	/* no member runs such a release */
-	return others_run(db, PG_INT32_MAX, NULL);
-}
-
-bool
-cvg_member_is_known_to_lack(CvgDb *db, CvgCapability capability)
-{
-	int			release = cvg_release_with(capability);
-	bool		found = false;
-
-	(void) cvg_members_known_soon(db);
-	LWLockAcquire(&db->lock, LW_SHARED);
-	cvg_foreach_member(m, db)
-		found |= cvg_member_is_current(m) && m->release_at != 0 && m->release < release;
-	LWLockRelease(&db->lock);
-	return found;
 }
 
 /*
- * Does every member run at least this release, according to the tables that the last manager has
- * saved?  This is for when no manager runs.  "laggard" is set as by cvg_all_have().
+ * Store n releases in the members' slots, where they are newer than what we know.  Nodes that have
+ * no slot here yet are skipped; we will hear of them again.  Takes CvgDb.lock.
  */
-static bool
-saved_members_run(int release, char *laggard)
+static void
+absorb(CvgDb *db, const CvgRuns *runs, int n)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n;
-	const CvgMemberRow *members = cvg_member_rows(&n);
-	int			presumed = presumed_release(group_has_id());
-	bool		all = true;
+	/* a timestamp beyond this is too far ahead of our clock to be believed */
+	CvgStamp	latest = cvg_latest_stamp();
 
-	for (uint64 i = 0; i < n && all; i++)
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < n; i++)
 	{
-		bool		said = cvg_sql("SELECT release::int8 FROM converge.member_versions "
-								   "WHERE node_name = $1", "s", members[i].node_name) > 0;
+		CvgMemberSlot *slot = cvg_member_slot(db, runs[i].node_name);
 
-		all = members[i].forgotten || (said ? cvg_sql_int64(0, 1) : presumed) >= release;
-		if (!all && laggard != NULL)
-			strlcpy(laggard, members[i].node_name, CVG_NAME_LEN);
-	}
-	cvg_trusted_end(&caller);
-	return all;
-}
-
-bool
-cvg_all_run(CvgDb *db, int release, char *laggard)
-{
-	bool		known = cvg_extension_exists() && cvg_node_table() == up_to_date;
-
-	if ((known ? cvg_release_parse(CVG_VERSION) : own_release()) < release)
-	{
-		if (laggard != NULL)
-			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
-		return false;
-	}
-	if (!cvg_members_known_soon(db) && db->ready && cvg_installed(CVG_CAP_MEMBER_VERSIONS))
-		return saved_members_run(release, laggard);
-	return others_run(db, release, laggard);
-}
-
-bool
-cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard)
-{
-	return cvg_all_run(db, cvg_release_with(capability), laggard);
-}
-
-bool
-cvg_known_nodes_have(CvgDb *db, CvgCapability capability, char *laggard)
-{
-	int			release = cvg_release_with(capability);
-	bool		all = cvg_all_run(db, release, laggard);
-
-	Assert(laggard != NULL);
-	if (all || !cvg_members_are_read(db) || strcmp(laggard, db->node_name) == 0)
-		return all;
-	all = true;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
-		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n && all; m++)
-	{
-		all = !cvg_member_has_data(m) || m->expected || release_of(db, m) >= release;
-		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
+		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
+			continue;
+		slot->release = slot->branch != 0 ? Max(runs[i].release, slot->release) : runs[i].release;
+		slot->release_at = runs[i].stamp;
 	}
 	LWLockRelease(&db->lock);
-	return all;
+}
+
+/* ----------------------------------------------------------------
+ *		Refusing older nodes
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_check_release(const char *name, int release)
+{
+	if (release < CVG_FLOOR)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("node \"%s\" runs pg_converge %s, but this node needs %s or later", name,
+						cvg_release_name(release), cvg_release_name(CVG_FLOOR)),
+				 errhint("Upgrade that node, and run ALTER EXTENSION pg_converge UPDATE on it. "
+						 "Its unsent changes are kept.")));
 }
 
 void
-cvg_require_of_all(CvgDb *db, CvgCapability capability, const char *what)
+cvg_check_member_release(CvgDb *db, CvgSlice name)
 {
-	int			release = cvg_release_with(capability);
-	char		laggard[CVG_NAME_LEN];
+	const CvgMemberSlot *m;
+	int			release;
 
-	if (!cvg_all_run(db, release, laggard))
+	LWLockAcquire(&db->lock, LW_SHARED);
+	m = cvg_member_slot(db, name);
+	release = m != NULL && cvg_member_is_current(m) ? release_of(db, m) : CVG_FLOOR;
+	LWLockRelease(&db->lock);
+	cvg_check_release(cvg_slice_string(name), release);
+}
+
+void
+cvg_check_newcomer_release(CvgDb *db, const char *name, const char *version)
+{
+	int			needed = without_patch(cvg_group_release(db, NULL));
+
+	if ((version != NULL ? cvg_release_parse(version) : CVG_FLOOR) < needed)
 		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("%s until all nodes run pg_converge %s or later", what,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("node \"%s\" needs pg_converge %s or later to join this group", name,
+						cvg_release_name(needed)),
+				 errdetail("All members run that release."),
+				 errhint("Upgrade that node, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+}
+
+bool
+cvg_version_is_earlier(CvgSlice version)
+{
+	return cvg_release_parse(cvg_slice_string(version)) <
+		without_patch(cvg_release_parse(CVG_VERSION));
+}
+
+void
+cvg_versions_take_greeting(CvgDb *db, const CvgHello *hello, bool is_newcomer)
+{
+	char	   *name = cvg_slice_string(hello->node_name);
+	char	   *version = cvg_slice_string(hello->version);
+	CvgRuns		runs = {hello->node_name,.release = Max(cvg_release_parse(version), 0),
+						.stamp = hello->now};
+
+	/* a greeting has the library's release, and the node's may be lower, but not higher */
+	if (runs.release < CVG_FLOOR)
+		absorb(db, &runs, 1);
+	cvg_check_release(name, runs.release);
+	if (is_newcomer)
+		cvg_check_newcomer_release(db, name, version);
+	presume(db, runs.release);
+}
+
+/* Record whether a member is known to pass our changes on to no node below the floor. */
+static void
+set_cleared(CvgDb *db, CvgSlice name, bool is_cleared)
+{
+	CvgMemberSlot *m;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	m = cvg_member_slot(db, name);
+	if (m != NULL)
+		m->is_cleared = is_cleared;
+	LWLockRelease(&db->lock);
+}
+
+/*
+ * Raise an ERROR if the sender of a list of releases is below the floor, or if its release is
+ * earlier than ours and the list has a member below the floor, which the sender would go on
+ * serving.
+ */
+static void
+check_list(CvgDb *db, const CvgRuns *runs, int n)
+{
+	bool		is_earlier = runs[0].release < without_patch(cvg_release_parse(CVG_VERSION));
+	char	   *old = NULL;
+	int			release = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 1; i < n && is_earlier && old == NULL; i++)
+	{
+		const CvgMemberSlot *m = cvg_member_slot(db, runs[i].node_name);
+
+		/* we may know better, as after all nodes were stopped for the upgrade */
+		if (m != NULL && has_joined(m) && (release = release_of(db, m)) < CVG_FLOOR)
+			old = pstrdup(m->node_name);
+	}
+	LWLockRelease(&db->lock);
+	set_cleared(db, runs[0].node_name, runs[0].release >= CVG_FLOOR && old == NULL);
+	cvg_check_release(cvg_slice_string(runs[0].node_name), runs[0].release);
+	if (old != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("node \"%.*s\" would pass changes on to node \"%s\", which runs "
+						"pg_converge %s",
+						CVG_SLICE_ARGS(runs[0].node_name), old,
 						cvg_release_name(release)),
-				 errdetail("Node \"%s\" runs an older release or has not been in contact.",
-						   laggard),
-				 errhint("Run ALTER EXTENSION pg_converge UPDATE on that node, "
-						 "or call converge.forget_peer() if it is permanently gone.")));
+				 errdetail("Node \"%s\" needs %s or later on all nodes that get its changes.",
+						   db->node_name, cvg_release_name(CVG_FLOOR)),
+				 errhint("Upgrade either of the two nodes. "
+						 "If node \"%s\" is permanently gone, "
+						 "call converge.forget_peer() for it on node \"%s\".",
+						 old, db->node_name)));
 }
 
 /* ----------------------------------------------------------------
@@ -302,8 +355,9 @@ cvg_require_of_all(CvgDb *db, CvgCapability capability, const char *what)
  */
 
 /*
- * Copy the members' known releases into an array of CVG_MAX_MEMBERS + 1 elements, and return how
- * many elements are used.  The first has only the name of this node.
+ * Copy the members' releases into an array of CVG_MAX_MEMBERS + 1 elements, and return how many
+ * elements are used.  The first has only the name of this node.  A presumed release has the stamp
+ * 0, so that nobody stores it.
  */
 static int
 copy_known(CvgDb *db, CvgRuns *runs)
@@ -314,9 +368,9 @@ copy_known(CvgDb *db, CvgRuns *runs)
 	runs[0] = (CvgRuns) {cvg_slice_cstring(pstrdup(db->node_name))};
 	cvg_foreach_member(m, db)
 	{
-		if (m->in_use && m->release_at != 0)
-			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,
-								  .stamp = m->release_at};
+		if (has_joined(m))
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),
+								   .release = release_of(db, m),.stamp = m->release_at};
 	}
 	LWLockRelease(&db->lock);
 	return n;
@@ -329,29 +383,24 @@ cvg_versions_known(CvgDb *db)
 	int			n = copy_known(db, runs);
 	CvgBuf		out = cvg_new_buf();
 
-	runs[0].release = own_release();
+	runs[0].release = cvg_own_release();
 	runs[0].stamp = cvg_stamp_now(db);
 	cvg_versions_encode(runs, n, &out);
 	return cvg_buf_slice(&out);
 }
 
 void
-cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
+cvg_versions_take_list(CvgDb *db, const CvgRuns *runs, int n)
 {
-	/* a timestamp beyond this is too far ahead of our clock to be believed */
-	CvgStamp	latest = cvg_latest_stamp();
+	int			lowest = PG_INT32_MAX;
 
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if (n == 0)
+		return;
+	absorb(db, runs, n);
 	for (int i = 0; i < n; i++)
-	{
-		CvgMemberSlot *slot = cvg_member_slot(db, runs[i].node_name);
-
-		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
-			continue;
-		slot->release = Max(runs[i].release, lowest_release(slot));
-		slot->release_at = runs[i].stamp;
-	}
-	LWLockRelease(&db->lock);
+		lowest = Min(lowest, runs[i].release);
+	presume(db, lowest);
+	check_list(db, runs, n);
 }
 
 /* ----------------------------------------------------------------
@@ -362,31 +411,38 @@ cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 void
 cvg_versions_load(CvgDb *db)
 {
-	uint64		n = !cvg_installed(CVG_CAP_MEMBER_VERSIONS) ? 0 :
-		cvg_sql("SELECT node_name, release::int8, heard_at FROM converge.member_versions", "");
+	uint64		n = cvg_sql("SELECT node_name, release::int8, heard_at "
+							"FROM converge.member_versions WHERE release >= $1", "i", CVG_FLOOR);
 
 	for (uint64 i = 0; i < n; i++)
 	{
 		CvgRuns		runs = {cvg_slice_cstring(cvg_sql_text(i, 1)),
 							.release = (int) cvg_sql_int64(i, 2),.stamp = cvg_sql_int64(i, 3)};
 
-		cvg_versions_absorb(db, &runs, 1);
+				absorb(db, &runs, 1);
 	}
-	cvg_versions_note_id(db);
+	if (!cvg_members_are_read(db))
+	{
+		int			saved = lowest_saved_release(cvg_own_release(), NULL);
+
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		cvg_standing(db)->presumed_release = without_patch(saved);
+		LWLockRelease(&db->lock);
+	}
 }
 
 void
 cvg_versions_save(CvgDb *db)
 {
 	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
-	int			n = cvg_installed(CVG_CAP_MEMBER_VERSIONS) ? copy_known(db, runs) : 0;
+	int			n = copy_known(db, runs);
 
-	for (int i = 1; i < n; i++)
-		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "
-					   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
+	for (const CvgRuns *r = runs + 1; r < runs + n; r++)
+		(void) cvg_sql("INSERT INTO converge.member_versions AS m VALUES ($1, $2, $3) "
+					   "ON CONFLICT (node_name) DO UPDATE SET "
 					   "release = excluded.release, heard_at = excluded.heard_at "
-					   "WHERE m.release <> excluded.release",
-					   "sil", cvg_slice_string(runs[i].node_name), runs[i].release, runs[i].stamp);
+					   "WHERE m.release <> excluded.release OR m.heard_at = 0",
+					   "sil", cvg_slice_string(r->node_name), r->release, r->stamp);
 }
 
 void

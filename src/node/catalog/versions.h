@@ -5,12 +5,11 @@
  *	  read.
  *
  * Nodes are upgraded one by one.  Before code uses a new format or protocol, it checks with
- * cvg_all_have() or one of its relatives that all nodes have that capability.  A release is
- * a number from CVG_RELEASE(); that of a node is the older of its library and its SQL objects.
+ * cvg_all_have() that all nodes have that capability.  A release is a number from CVG_RELEASE();
+ * that of a node is the older of its library and its SQL objects.  A node below the floor
+ * (capabilities.h) is refused when it speaks, and stays a member.
  *
- * This file also has three helpers for the SQL functions that peers call.
- *
- * The id of a group is *final* once it is no longer a mere proposal (core/members/group_id.h).
+ * This file also has two helpers for the SQL functions that peers call.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,24 +22,21 @@
 #include "node/catalog/capabilities.h"
 #include "node/shmem.h"
 
+/* Return the release of this node.  Needs a transaction. */
+extern int	cvg_own_release(void);
+
+/* Does this node have a capability?  Needs a transaction. */
+extern bool cvg_installed(CvgCapability capability);
+
 /*
- * Do this node and every member have a capability?  If not, "laggard" (CVG_NAME_LEN bytes,
- * or NULL) is set to the name of a node whose release is older or unknown.  Removed members do not
- * count; an unreachable member counts with its last known release.  Needs a transaction.
- *
- * Check this before writing anything that an older node cannot apply.
+ * Return the lowest release among this node and the members, and set "laggard" (CVG_NAME_LEN bytes,
+ * or NULL) to the name of a node that counts with it.  Removed members, and peers that have never
+ * joined, do not count.  Needs a transaction.
  */
+extern int	cvg_group_release(CvgDb *db, char *laggard);
+
+/* Does that release have a capability?  Ask before writing what an older node cannot apply. */
 extern bool cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard);
-
-/* Answer like cvg_all_have(), for a release that a user has named. */
-extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
-
-/*
- * Answer like cvg_all_have(), but leave out witnesses, which have no data, and configured peers
- * that have never answered, which may not exist yet.  "laggard" must not be NULL.  Takes
- * CvgDb.lock.
- */
-extern bool cvg_known_nodes_have(CvgDb *db, CvgCapability capability, char *laggard);
 
 /*
  * Has the manager loaded the members into shared memory?  In the first seconds after the start of
@@ -49,29 +45,32 @@ extern bool cvg_known_nodes_have(CvgDb *db, CvgCapability capability, char *lagg
  */
 extern bool cvg_members_known_soon(CvgDb *db);
 
-/*
- * Does every member, apart from this node, have a capability?  False while the members are
- * unknown.  Needs no transaction; takes CvgDb.lock.
- */
-extern bool cvg_others_have(CvgDb *db, CvgCapability capability);
-
-/* Is this node known to be the only member?  Takes CvgDb.lock. */
+/* Is this node known to be the only member, without even a listed peer?  Takes CvgDb.lock. */
 extern bool cvg_is_only_member(CvgDb *db);
-
-/*
- * Has any member said that it runs a release without a capability?  Unlike for cvg_others_have(),
- * one that has not said yet does not count.  Takes CvgDb.lock.
- */
-extern bool cvg_member_is_known_to_lack(CvgDb *db, CvgCapability capability);
 
 /* Has every member said that it runs this library's release, or a later one?  Takes CvgDb.lock. */
 extern bool cvg_versions_settled(CvgDb *db);
 
+/* Raise an ERROR if the release of the named node is below the floor. */
+extern void cvg_check_release(const char *name, int release);
+
+/* Likewise if the named member is known to run such a release.  Takes CvgDb.lock. */
+extern void cvg_check_member_release(CvgDb *db, CvgSlice name);
+
 /*
- * Copy to shared memory whether the group has a final id, which decides what release is presumed of
- * a node that has not stated one.  Needs a transaction.
+ * Raise an ERROR if a node that wants to join runs an earlier release than the group.  A node of
+ * 1.1.0 does not say its version, which is NULL then.  Needs a transaction.
  */
-extern void cvg_versions_note_id(CvgDb *db);
+extern void cvg_check_newcomer_release(CvgDb *db, const char *name, const char *version);
+
+/* Is a version such as "1.2.3" earlier than this library's, by more than the patch number? */
+extern bool cvg_version_is_earlier(CvgSlice version);
+
+/*
+ * Take note of the release in a peer's greeting, and raise an ERROR if it is too old.  With
+ * is_newcomer, this needs a transaction.  Takes CvgDb.lock.
+ */
+extern void cvg_versions_take_greeting(CvgDb *db, const CvgHello *hello, bool is_newcomer);
 
 /* Raise an ERROR if a peer's request could not be decoded; "what" names the request. */
 extern void cvg_check_request(CvgStatus status, const char *what);
@@ -81,12 +80,6 @@ extern void cvg_check_request(CvgStatus status, const char *what);
  * users would queue behind it.  Returns a GUC nest level; undo with AtEOXact_GUC(true, result).
  */
 extern int	cvg_limit_lock_waits(void);
-
-/*
- * Raise an ERROR unless cvg_all_have().  "what" starts the message, as in "commands cannot be
- * sent".
- */
-extern void cvg_require_of_all(CvgDb *db, CvgCapability capability, const char *what);
 
 /* Load converge.member_versions into shared memory.  For the manager, with SPI connected. */
 extern void cvg_versions_load(CvgDb *db);
@@ -101,9 +94,9 @@ extern void cvg_versions_save(CvgDb *db);
 extern CvgSlice cvg_versions_known(CvgDb *db);
 
 /*
- * Store n releases in the members' slots, where they are newer than what we know.  Nodes that are
- * not members here yet are skipped; we will hear of them again.  Takes CvgDb.lock.
+ * Take note of a peer's list of n releases, of which the first is its own.  Raise an ERROR if the
+ * peer is below the floor, or would pass our changes on to a member that is.  Takes CvgDb.lock.
  */
-extern void cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n);
+extern void cvg_versions_take_list(CvgDb *db, const CvgRuns *runs, int n);
 
 #endif							/* CVG_CATALOG_VERSIONS_H */

@@ -16,10 +16,20 @@ COMMENT ON FUNCTION converge.versions(bytea) IS
 CREATE FUNCTION converge.all_run(version text) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_run';
 COMMENT ON FUNCTION converge.all_run(text) IS
-    'whether all members run at least this version of pg_converge; an unknown version counts as '
-    'older';
+    'whether all members run at least this version of pg_converge';
 
 CREATE FUNCTION converge_internal.all_have(capability text) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_have';
 COMMENT ON FUNCTION converge_internal.all_have(text) IS
     'internal: whether all members run a release that has this capability';
+
+CREATE FUNCTION converge_internal.check_version(node_name text, version text) RETURNS void
+    LANGUAGE C STABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'check_version';
+COMMENT ON FUNCTION converge_internal.check_version(text, text) IS
+    'internal: raise an error if a node runs a release that this one does not talk to';
+
+CREATE FUNCTION converge_internal.outdated_nodes(OUT node_name text, OUT version text,
+    OUT needed text) RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'outdated_nodes';
+COMMENT ON FUNCTION converge_internal.outdated_nodes() IS
+    'internal: the nodes that have said that they run such a release';

@@ -15,7 +15,6 @@
 #include "node/compat.h"
 
 #include "catalog/pg_collation.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/votes.h"
 #include "node/sql/sql.h"
@@ -39,8 +38,6 @@ get_vote(void *arg, const char *name)
 {
 	ScanKeyData key;
 
-	if (!cvg_installed(CVG_CAP_VOTES))
-		return cvg_slice(NULL, 0);	/* before ALTER EXTENSION UPDATE */
 	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid,
 						   DEFAULT_COLLATION_OID, F_TEXTEQ, CStringGetTextDatum(name));
 	return cvg_rows_lookup(CVG_T_VOTES, &key, VOTES_VOTE);
@@ -271,5 +268,5 @@ cvg_guard_remove(const CvgGuardRow *row)
 Oid
 cvg_guards_oid(void)
 {
-	return cvg_installed(CVG_CAP_GUARDS) ? cvg_table_oid(CVG_T_GUARDS) : InvalidOid;
+	return cvg_table_oid(CVG_T_GUARDS);
 }

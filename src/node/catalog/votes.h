@@ -73,10 +73,7 @@ extern void cvg_guard_add(const char *table, const char *index, const char *defi
 /* Delete a guard, on all nodes. */
 extern void cvg_guard_remove(const CvgGuardRow *row);
 
-/*
- * Return the OID of converge.guards, whose relcache entry is invalidated when guards change.
- * Returns InvalidOid before ALTER EXTENSION UPDATE.
- */
+/* Return the OID of converge.guards, whose relcache entry is invalidated when guards change. */
 extern Oid	cvg_guards_oid(void);
 
 #endif							/* CVG_CATALOG_VOTES_H */

@@ -15,7 +15,6 @@
 #include "catalog/pg_type.h"
 #include "core/log/incarnation.h"
 #include "node/backend/error_causes.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/inbound_roles.h"
 #include "node/catalog/members.h"
 #include "node/guc.h"
@@ -122,8 +121,7 @@ read_users(Oid role)
 	bool		lists_self = false;
 	bool		lists_ordinary = false;
 
-	/* until ALTER EXTENSION UPDATE, we could not record who else uses the role */
-	if (superuser_arg(role) || !cvg_installed(CVG_CAP_INBOUND_ROLES))
+	if (superuser_arg(role))
 		return NIL;
 	foreach_ptr(CvgPeerSpec, item, cvg_peer_list_with_wish())
 	{

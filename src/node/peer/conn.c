@@ -492,15 +492,6 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 	pfree(query);
 }
 
-bool
-cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms)
-{
-	if (!cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", function), timeout_ms))
-		return false;
-	cvg_conn_prepare(conn, function, timeout_ms);
-	return true;
-}
-
 /* Queue the call, as a prepared statement unless we are behind a pooler; false if libpq fails. */
 static bool
 queue_call(CvgConn *conn, const char *function, CvgSlice arg)

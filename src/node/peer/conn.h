@@ -68,9 +68,6 @@ extern bool cvg_conn_has_function(CvgConn *conn, const char *signature, int time
 /* Prepare "SELECT function($1)", a function from bytea to bytea. */
 extern void cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms);
 
-/* Prepare it if the peer has it, which older releases may not. */
-extern bool cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms);
-
 /* The detail may be NULL. */
 pg_noreturn extern void cvg_report_bad_answer(const char *peer, const char *detail);
 

@@ -5,17 +5,19 @@ CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.hello(bytea) IS
     'peer protocol: handshake that identifies both nodes';
 
+-- No node calls this any more, but dumps grant it to the roles of peers.
 CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'pull';
 COMMENT ON FUNCTION converge.pull(bytea) IS
-    'peer protocol: acknowledge entries and fetch new ones from the change log';
+    'peer protocol: no longer in use';
 
 REVOKE ALL ON FUNCTION converge.hello(bytea), converge.pull(bytea) FROM PUBLIC;
 
 CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'follow';
 COMMENT ON FUNCTION converge.follow(bytea) IS
-    'peer protocol: like pull(), and also send entries that commit shortly afterwards';
+    'peer protocol: acknowledge entries and fetch new ones, also those that commit soon'
+    ' afterwards';
 
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'converge_stream';

@@ -77,6 +77,7 @@ typedef struct CvgMemberSlot
 	int			release;		/* the release that it runs (node/catalog/versions.h); 0 if old or
 								 * unknown */
 	CvgStamp	release_at;		/* when "release" was true; 0 if the release is unknown */
+	bool		is_cleared;		/* its latest list of releases had no member below the floor */
 	int64		clock_ahead;	/* its clock minus ours, in microseconds */
 	int64		clock_error;	/* the maximum error of clock_ahead */
 	TimestampTz clock_at;		/* when clock_ahead was measured; 0 if never */
@@ -141,7 +142,7 @@ typedef struct CvgStanding
 	volatile bool closed;		/* no receiver may run, because the node is leaving or has left */
 	volatile bool witness;		/* this node is a witness, according to converge.roster */
 	volatile bool branch;		/* this node is a declared branch */
-	volatile bool has_id;		/* the group has its final id; see node/catalog/versions.c */
+	int			presumed_release;	/* see node/catalog/versions.c; under CvgDb.lock */
 } CvgStanding;
 
 /*

@@ -77,8 +77,7 @@ int
 cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const char *nulls,
 				bool read_only, long count)
 {
-	/* before ALTER EXTENSION UPDATE, this rewrites converge_internal.x to converge.x */
-	OwnStatement statement = {cvg_locate_internal_names(text)};
+	OwnStatement statement = {text};
 	OwnStatement *outer = running;
 	volatile int result = 0;
 
@@ -101,7 +100,7 @@ cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const ch
 SPIPlanPtr
 cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
 {
-	OwnStatement statement = {cvg_locate_internal_names(text)};
+	OwnStatement statement = {text};
 	OwnStatement *outer = running;
 	volatile SPIPlanPtr plan = NULL;
 
@@ -159,7 +158,7 @@ cvg_spi_execute_indexed(const char *text, int nargs, Oid *types, Datum *values, 
 	static const char *const not_wanted[] = {
 		"enable_seqscan", "enable_hashjoin", "enable_mergejoin", "enable_material", "jit"
 	};
-	SPIPlanPtr	plan = kept_plan(cvg_locate_internal_names(text), nargs, types);
+	SPIPlanPtr	plan = kept_plan(text, nargs, types);
 	const CachedPlanSource *source = linitial(SPI_plan_get_plan_sources(plan));
 	OwnStatement statement = {source->query_string};
 	OwnStatement *outer = running;
@@ -298,7 +297,7 @@ static bool
 is_repeated_poll(const PlannedStmt *stmt)
 {
 	static const char *const polls[] = {
-		"stream", "follow", "pull", "facts", "versions", "wants_relay"
+		"stream", "follow", "facts", "versions", "wants_relay"
 	};
 	static TimestampTz audited_at[lengthof(polls)];
 	Oid			function = peer_function(stmt);

@@ -29,7 +29,6 @@
 #include "node/compat.h"
 
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
@@ -618,7 +617,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	bool		alive_here = w->at.location != CVG_ROW_TOMBSTONE;
 	bool		alive_there;
 
-	if (w->as_it_is || w->unreadable != NULL || !cvg_installed(CVG_CAP_LOSSES) ||
+	if (w->as_it_is || w->unreadable != NULL ||
 		strcmp(get_namespace_name(RelationGetNamespace(j.relation)), CVG_SCHEMA) == 0)
 		return;
 

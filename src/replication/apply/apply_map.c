@@ -30,7 +30,7 @@
 #include "storage/history/translate.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
-#include "upgrade/legacy/readded_columns.h"
+#include "upgrade/stored_formats/readded_columns.h"
 #include "utils/lsyscache.h"
 
 pg_noinline static void
@@ -190,7 +190,7 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, CvgTranslat
 
 /*
  * Make a map for what a replica has written in its entry seq.  If one description means different
- * columns to different replicas (upgrade/legacy/readded_columns.c), the map is for this replica alone.
+ * columns to different replicas (upgrade/stored_formats/readded_columns.c), the map is for this replica alone.
  */
 static CvgMap *
 find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writer, int64 seq, bool strict)
@@ -303,8 +303,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	relid = cvg_rel_named(desc->schema, desc->table);
 	/* unreplicate() may commit while we wait for the lock */
 	rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
-	/* our descriptions have numbers once all members can read them */
-	if (rel == NULL || !cvg_history_uses_numbers() || rel->desc->number != desc->number)
+	if (rel == NULL || rel->desc->number != desc->number)
 	{
 		bool		known = cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &past);
 

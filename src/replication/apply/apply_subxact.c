@@ -27,7 +27,6 @@
 
 #include "access/xact.h"
 #include "node/backend/error_causes.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/turn_state.h"
@@ -102,8 +101,7 @@ cvg_change_may_be_quarantined(CvgApply *ap)
 		cvg_descriptor_is_commands(desc))
 		return false;
 
-	/* if the mode asks for it, we only need our table, which ALTER EXTENSION UPDATE creates */
-	return ordered ? cvg_installed(CVG_CAP_CHANGE_QUARANTINE) : table_has_quarantined(ap, desc);
+	return ordered || table_has_quarantined(ap, desc);
 }
 
 /* Apply ap->change and close its table, within the subtransaction.  "arg" is a ChangeAttempt. */

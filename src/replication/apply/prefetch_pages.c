@@ -25,7 +25,6 @@
 #include "node/compat.h"
 
 #include "access/htup_details.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "replication/apply/prefetch_open.h"
@@ -498,8 +497,7 @@ static void
 search_state(CvgRel *rel, int64 keyhash)
 {
 	Datum		relid = ObjectIdGetDatum(rel->relid);
-	uint32		layers = cvg_installed(CVG_CAP_STATE_PACKS) ? cvg_state_packs_layers(rel, keyhash) :
-															  0;
+	uint32		layers = cvg_state_packs_layers(rel, keyhash);
 	CvgPrefetchRel *singles = search_own_table(cvg_singles_table(), cvg_singles_index(),
 											   (Datum[]) {relid, Int64GetDatum(keyhash)}, 2, false);
 

@@ -16,7 +16,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/shmem/manager_state.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
@@ -56,7 +55,7 @@ retry_some(void)
 	int64		enough = cvg_boot_clock() + BUDGET_US;
 	CvgApply   *ap = cvg_apply_state();
 	MemoryContext mcxt;
-	bool		more;
+	bool		more = true;
 
 	Assert(pass.under_way);
 	cvg_apply_begin();
@@ -66,7 +65,6 @@ retry_some(void)
 							 GUC_ACTION_LOCAL, true, 0, false);
 	mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge retry", ALLOCSET_DEFAULT_SIZES);
 
-	more = cvg_installed(CVG_CAP_CHANGE_QUARANTINE);
 	while (more && cvg_boot_clock() < enough)
 	{
 		CvgQuarantinedChange change;

@@ -9,7 +9,6 @@
 
 #include "core/log/incarnation.h"
 #include "node/catalog/unchecked_tables.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "replication/apply/unchecked_rows.h"
 #include "storage/loss/lost_row.h"
@@ -99,7 +98,7 @@ is_reborn_by(CvgSlice replica, CvgSlice earlier, CvgSlice later)
 
 /*
  * The log brings a node its former rows as they were inserted, whereas its peers have them as they
- * were last.  So it leaves the record to those, if they can make it.
+ * were last.  So it leaves the record to those.
  */
 bool
 cvg_is_reborn(const RowWork *w)
@@ -109,6 +108,6 @@ cvg_is_reborn(const RowWork *w)
 	if (!w->at.is_insert || w->at.found.state.len == 0)
 		return false;
 	if (is_reborn_by(cvg_slice_cstring(db->replica_id), w->change->state, w->at.found.state))
-		return w->ap->resyncing || cvg_member_is_known_to_lack(db, CVG_CAP_UNCHECKED_TABLES);
+		return w->ap->resyncing;
 	return !w->ap->resyncing && is_reborn_by(w->at.origin, w->at.found.state, w->change->state);
 }

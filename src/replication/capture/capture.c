@@ -122,7 +122,7 @@ write_over(CvgLocalInsert *i, CvgSlice old)
 	cvg_replaced_init(&replaced, in->w->rel);
 	if (in->w->rel->desc->merges)
 		cvg_crdt_insert_columns(in->w->rel, *in->slot, in->found.image, true, &replaced);
-	i->state = cvg_write_insert(in->w, old, in->found.image, *in->slot, &replaced);
+	i->state = cvg_write_insert(in->w, old, *in->slot, &replaced);
 	cvg_write_again(in->w, i->state, &replaced, in->slot);
 }
 

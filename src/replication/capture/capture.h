@@ -110,9 +110,9 @@ extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlic
 
 /*
  * Give a CRDT column a later value, and log that, without firing triggers.  The row is locked, and has a state.
- * A passive update (core/row/rowstate.h) needs CVG_CAP_PASSIVE_UPDATES on all nodes.
+ * The update is passive (core/row/rowstate.h).
  */
-extern void cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value, bool is_passive);
+extern void cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value);
 
 struct CvgRestamp;
 

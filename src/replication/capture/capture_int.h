@@ -73,7 +73,7 @@ extern CvgSlice cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b);
  * of its key, such as a deleted one, or empty.  If a strategy gives a column another value than
  * "slot" has, that is added to "replaced".
  */
-extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image,
+extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old,
 								 TupleTableSlot *slot, CvgReplaced *replaced);
 
 /*

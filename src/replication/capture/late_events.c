@@ -127,7 +127,7 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	if (!find_own_tombstone(w->rel, &key, last, &grave))
 		return;
 	cvg_replaced_init(&replaced, w->rel);
-	state = oldslot == NULL ? cvg_write_insert(w, grave.state, grave.image, last, &replaced) :
+	state = oldslot == NULL ? cvg_write_insert(w, grave.state, last, &replaced) :
 		cvg_write_update(w, grave.state, oldslot, cvg_counts_as_assigned(w, oldslot, newslot), last,
 						 &replaced);
 	last = cvg_with_values(w->relation, last, &replaced);

@@ -124,7 +124,7 @@ try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
 	/* a transaction that has written many states buffers them, and then a search costs little */
 	if (w->rel->has_strategies || !cvg_states_few())
 		return none;
-	state = cvg_write_insert(w, none, none, slot, NULL);
+	state = cvg_write_insert(w, none, slot, NULL);
 	return cvg_state_add(w->rel, key, state) ? state : none;
 }
 
@@ -142,7 +142,6 @@ capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 	CvgStateLookup lookup;
 	CvgShelved	other;
 	CvgSlice	old = {NULL, 0};
-	CvgSlice	image = {NULL, 0};
 	CvgReplaced replaced;
 	CvgKey		key;
 	CvgSlice	state = {NULL, 0};
@@ -152,15 +151,13 @@ capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 	if (take_tombstone(w, &key, &other, &seen))
 	{
 		old = other.state;
-		image = other.image;
 		if (!seen)
-			inherit_crdt_values(w, image, slot);
+			inherit_crdt_values(w, other.image, slot);
 	}
 	if (cvg_find_quarantined(w, &key, &other))
 	{
 		old = cvg_join_states(w->rel, old, other.state);
-		image = other.image;
-		inherit_crdt_values(w, image, slot);
+		inherit_crdt_values(w, other.image, slot);
 	}
 	if (old.len == 0)
 		state = try_first_state(w, &key, *slot);
@@ -170,7 +167,7 @@ capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 		if (lookup.exists)
 			old = cvg_join_states(w->rel, lookup.state, old);
 		cvg_replaced_init(&replaced, w->rel);
-		state = cvg_write_insert(w, old, image, *slot, &replaced);
+		state = cvg_write_insert(w, old, *slot, &replaced);
 		replace_values(w, &replaced, slot);
 		cvg_state_write(w->rel, &key, &lookup, state);
 	}

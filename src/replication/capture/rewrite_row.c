@@ -102,7 +102,7 @@ write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSli
 			state = cvg_slice(NULL, 0);
 		if (rel->desc->merges)
 			cvg_crdt_insert_columns(rel, slot, dead.image, false, &replaced);
-		state = cvg_write_insert(w, state, dead.image, slot, &replaced);
+		state = cvg_write_insert(w, state, slot, &replaced);
 	}
 	written = cvg_with_values(w->relation, slot, &replaced);
 	cvg_rel_set_state(rel, written, cvg_varlena_copy(state));
@@ -167,7 +167,7 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 		over = cvg_join_states(w.rel, over, cvg_take_tombstones(&w, &decoded).state);
 		cvg_replaced_init(&replaced, w.rel);
 		(void) cvg_bury(&w, slot, over.len > 0 ? over :
-								  cvg_write_insert(&w, over, cvg_slice(NULL, 0), slot, &replaced));
+								  cvg_write_insert(&w, over, slot, &replaced));
 	}
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);

@@ -69,7 +69,7 @@ state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 		grave.state = grave.image = cvg_slice(NULL, 0);
 	if (w->rel->desc->merges)
 		cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);
-	state = cvg_write_insert(w, grave.state, grave.image, slot, replaced);
+	state = cvg_write_insert(w, grave.state, slot, replaced);
 
 	/* tell the second look which tombstone the row builds on */
 	if (found)
@@ -92,7 +92,7 @@ state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *new
 
 	/* a row that was written with our triggers disabled has no state, and counts as new */
 	if (old.len == 0)
-		return cvg_write_insert(w, old, cvg_slice(NULL, 0), newslot, replaced);
+		return cvg_write_insert(w, old, newslot, replaced);
 	return cvg_write_update(w, old, oldslot, newslot, newslot, replaced);
 }
 

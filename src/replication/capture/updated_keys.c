@@ -13,7 +13,6 @@
 #include "access/htup_details.h"
 #include "access/transam.h"
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/key_updates.h"
 #include "replication/capture/capture_int.h"
 #include "storage/loss/rowjson.h"
@@ -72,7 +71,7 @@ cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 
 	is_update |= w->rel->relid != w->rel->rootid &&
 		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data);
-	if (!is_update || !cvg_installed(CVG_CAP_ROW_RECORDS))
+	if (!is_update)
 		return;
 	name = name_of(w, slot, cvg_rel_state(w->rel, slot));
 	old = MemoryContextSwitchTo(TopMemoryContext);

@@ -156,7 +156,7 @@ seen_by_all(bool at_once)
 {
 	CvgSlice	seen = cvg_stable_clock(cvg_db());
 
-	if (at_once && cvg_others_have(cvg_db(), CVG_CAP_EDITS))
+	if (at_once && cvg_members_known_soon(cvg_db()))
 		(void) cvg_members_stable(cvg_db(), PG_INT64_MAX, &seen);
 	return seen;
 }
@@ -167,7 +167,7 @@ seen_by_all(bool at_once)
  * must then show another value than they have in "shown" are added to "replaced".
  */
 static CvgSlice
-write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice image,
+write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old,
 			   TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *shown,
 			   CvgReplaced *replaced)
 {
@@ -176,7 +176,7 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	CvgRecorded rec;
 	CvgSlice	state;
 
-	cvg_strategy_record(w->rel, old, image, &(CvgRecorder) {cvg_writer_id(w), seen_by_all, shown},
+	cvg_strategy_record(w->rel, old, &(CvgRecorder) {cvg_writer_id(w), seen_by_all, shown},
 						oldslot, newslot, write->units, write->nunits, &rec);
 	write->units = rec.units;
 	write->nunits = rec.nunits;
@@ -196,11 +196,11 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 }
 
 /*
- * Return the state for a row that is inserted now.  "old" and "image" are those of an earlier row
- * of its key, or empty.
+ * Return the state for a row that is inserted now.  "old" is that of an earlier row of its key, or
+ * empty.
  */
 CvgSlice
-cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
+cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 				 CvgReplaced *replaced)
 {
 	CvgLocalWrite write = {CVG_OP_INSERT};
@@ -210,9 +210,9 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlo
 	 * delete are then kept out of the new row, too.
 	 */
 	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
-		cvg_rowstate_ever_deleted(old) && cvg_all_have(w->db, CVG_CAP_REINSERTED_ROWS, NULL);
+		cvg_rowstate_ever_deleted(old);
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
-		return write_state_with_strategies(w, &write, old, image, NULL, slot, slot, replaced);
+		return write_state_with_strategies(w, &write, old, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
 }
 
@@ -258,7 +258,7 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
 	if (cvg_rewriting.mode != CVG_REWRITE_NONE)
 		write.nunits = cvg_strategy_add_kept(w->rel, old, units, write.nunits);
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
-		return write_state_with_strategies(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot,
+		return write_state_with_strategies(w, &write, old, oldslot, newslot,
 										   shown, replaced);
 	return write_state(w, &write, old);
 }
@@ -468,13 +468,12 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 }
 
 void
-cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value,
-					 bool is_passive)
+cvg_write_crdt_value(Relation leaf, TupleTableSlot *slot, AttrNumber attnum, Datum value)
 {
 	CvgWriter	w = {cvg_db(), leaf, cvg_rel(leaf)};
 	int			nest = cvg_rel_codec_enter(w.rel);
 	CvgSlice	old = cvg_slice_copy(cvg_rel_state(w.rel, slot));
-	CvgSlice	state = write_state(&w, &(CvgLocalWrite) {CVG_OP_UPDATE, is_passive}, old);
+	CvgSlice	state = write_state(&w, &(CvgLocalWrite) {CVG_OP_UPDATE, true}, old);
 	CvgRestamp *restamp = cvg_restamp_begin(leaf, w.rel->state_attnum, false);
 	CvgReplaced replaced;
 
@@ -592,10 +591,9 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	 * the merged values that this delete has seen must not show in a row that another node inserts
 	 * without knowing of the delete
 	 */
-	write.marked = (rel->has_strategies || rel->desc->merges) &&
-		cvg_all_have(w->db, CVG_CAP_DELETE_LISTS, NULL);
+	write.marked = rel->has_strategies || rel->desc->merges;
 	absorb_tombstones(w, key, &old, &slot);
-	if (write.marked && rel->desc->merges)
+	if (rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);
 	state = write_state(w, &write, old);
 

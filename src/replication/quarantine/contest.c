@@ -22,7 +22,6 @@
 #include "node/compat.h"
 
 #include "lib/qunique.h"
-#include "node/catalog/capabilities.h"
 #include "nodes/nodeFuncs.h"
 #include "replication/quarantine/rows_int.h"
 #include "storage/quarantine/quarantine.h"
@@ -254,8 +253,7 @@ add_neighbours(CvgVisible *v, int at)
 	if (!v->rows[at].visible)
 	{
 		/* record before searching, so that we see a concurrent writer or it sees us */
-		if (cvg_installed(CVG_CAP_REASONS))
-			note_wants(c, row->key);
+		note_wants(c, row->key);
 		for (int i = 0; i < c->target->nrivals; i++)
 		{
 			(void) cvg_rival_find(c->target, &c->target->rivals[i], NULL, add_visible, c);
@@ -441,7 +439,7 @@ begin_contest(CvgVisible *v, CvgSlice bytes)
 	if ((target = cvg_load_contender(c->ap, store, &row)) == NULL)
 		return false;
 	c->target = target;
-	v->by_column = cvg_ranks_differ(c->ap->db, target);
+	v->by_column = cvg_ranks_differ(target);
 	v->nconstraints = target->nrivals;
 	c->seen = (CvgHashes) {0};
 	cvg_hashes_add(keyhash, &c->seen);

@@ -39,7 +39,6 @@
 #include "node/backend/json_fields.h"
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -403,15 +402,11 @@ cvg_delete_quarantined(const CvgWriter *w, const CvgShelved *row, TupleTableSlot
  * ----------------------------------------------------------------
  */
 
-/*
- * May quarantined rows wait for values of this table?  To find them needs converge.reasons, and a
- * release on all nodes that knows about going ahead.
- */
+/* May quarantined rows wait for values of this table? */
 static bool
 rows_may_wait(CvgRel *rel)
 {
-	return cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) &&
-		cvg_installed(CVG_CAP_REASONS) && cvg_all_have(cvg_db(), CVG_CAP_UNIQUE_AGES, NULL);
+	return cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined);
 }
 
 /* Prepare a TakenValue for next_index().  It is large, and so is not cleared for each row. */

@@ -11,7 +11,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/versions.h"
 #include "replication/quarantine/rows_int.h"
 #include "storage/quarantine/quarantine.h"
 
@@ -56,10 +55,10 @@ cvg_rank_in(const CvgTarget *target, int rival, CvgSlice state)
 
 /*
  * Must a row's ranks be compared for each constraint separately?  That is so if the
- * constraints depend on different units, and all nodes run a release that compares them that way.
+ * constraints depend on different units.
  */
 bool
-cvg_ranks_differ(CvgDb *db, const CvgTarget *target)
+cvg_ranks_differ(const CvgTarget *target)
 {
 	uint32		all[CVG_MAX_UNITS];
 	uint32		units[CVG_MAX_UNITS];
@@ -70,7 +69,7 @@ cvg_ranks_differ(CvgDb *db, const CvgTarget *target)
 		/* both arrays are in the order of the columns, so equal sets are equal bytes */
 		if (ranking_units(target, i, units) != nall ||
 			memcmp(all, units, nall * sizeof(uint32)) != 0)
-			return cvg_all_have(db, CVG_CAP_UNIQUE_AGES, NULL);
+			return true;
 	}
 	return false;
 }

@@ -26,7 +26,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "replication/apply/apply_int.h"
 #include "replication/quarantine/rows_int.h"
@@ -133,7 +132,7 @@ wake_wanting(CvgTarget *target, TupleTableSlot *row)
 {
 	CvgStore   *store = target->store;
 
-	if (cvg_installed(CVG_CAP_REASONS) && store->recheck.n < NOTED_MAX)
+	if (store->recheck.n < NOTED_MAX)
 		cvg_each_wanting(target, row, note_row, store);
 	else
 		store->recheck_all = true;
@@ -150,7 +149,7 @@ cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before
 		wake_wanting(target, target->found);
 
 	/* rows that 0.2.0 quarantined are noted by the key of the row in their way, until they are looked at */
-	if (before != NULL && after == NULL && cvg_installed(CVG_CAP_REASONS))
+	if (before != NULL && after == NULL)
 		cvg_reason_each(store->relid, cvg_key_hash(store->info, key), note_row, store);
 	if (after != NULL)
 		wake_wanting(target, target->fresh);

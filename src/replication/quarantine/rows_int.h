@@ -48,6 +48,6 @@ extern Snapshot cvg_begin_shelf_scan(CvgShelfScan *scan, CvgStore *store, CvgShe
  * constraints depend on different columns, and all members run a release that compares them that
  * way.
  */
-extern bool cvg_ranks_differ(CvgDb *db, const CvgTarget *target);
+extern bool cvg_ranks_differ(const CvgTarget *target);
 
 #endif							/* CVG_QUARANTINE_ROWS_INT_H */

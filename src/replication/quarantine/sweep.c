@@ -23,7 +23,6 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/damage.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/activity.h"
 #include "replication/apply/apply_int.h"
 #include "storage/log/attach.h"
@@ -58,9 +57,6 @@ static struct
 	uint64		activity;		/* cvg_activity_version() before the last pass over both shelves; it
 								 * stays the same while the server is idle */
 	bool		defined;		/* no definition has changed since the pass began */
-	bool		by_column;		/* all nodes ran a release with the present rule for which row keeps
-								 * a unique value (core/row/claims.h) */
-	bool		bounded;		/* no node was too old to show a counter at its bound */
 }			sweep;
 
 /*
@@ -103,7 +99,7 @@ next_table(Oid after)
 		result = cvg_shelf_next_table(sweep.shelf, result);
 	while (sweep.shelf == CVG_TOMBSTONES && OidIsValid(result) &&
 		   !cvg_shelf_has(CVG_TOMBSTONES, result, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL));
-	if (sweep.shelf == CVG_QUARANTINE && cvg_installed(CVG_CAP_REASONS))
+	if (sweep.shelf == CVG_QUARANTINE)
 		other = cvg_reasons_next_table(after);
 	cvg_worker_commit();
 	return !OidIsValid(result) || (OidIsValid(other) && other < result) ? other : result;
@@ -142,7 +138,7 @@ sweep_table(Oid relid)
 			CvgStore   *store = cvg_store_open(relid);
 
 			more = cvg_quarantine_note_rows(store, sweep.shelf, SWEEP_ROWS, &sweep.keyhash);
-			if (!more && cvg_installed(CVG_CAP_REASONS))
+			if (!more)
 			{
 				cvg_shelf_lock_quarantined(store->relid);
 				cvg_reasons_purge(relid);
@@ -167,15 +163,13 @@ sweep_table(Oid relid)
 /*
  * Prepare a pass and return true, if one is due.  The pass covers both shelves after DDL or an
  * error, and periodically unless the server is idle.  It covers only quarantined rows after local
- * writes, in the other periodic passes, and when the rule for unique values or counters changes.
+ * writes, and in the other periodic passes.
  */
 static bool
 begin_sweep(void)
 {
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
-	bool		by_column = cvg_all_have(cvg_db(), CVG_CAP_UNIQUE_AGES, NULL);
-	bool		bounded = !cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_COUNTER_BOUNDS);
 	uint64		activity = cvg_activity_version();
 	bool		periodic = cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 	bool		both = !sweep.defined || sweep.failed || (periodic && activity != sweep.activity);
@@ -185,13 +179,10 @@ begin_sweep(void)
 		cvg_watch_relcache(table_changed);
 	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
 		CacheRegisterSyscacheCallback(caches[i], object_changed, (Datum) 0);
-	if (!both && !periodic && sweep.written == written && sweep.by_column == by_column &&
-		sweep.bounded == bounded)
+	if (!both && !periodic && sweep.written == written)
 		return false;
 	sweep.shelf = both ? CVG_TOMBSTONES : CVG_QUARANTINE;
 	sweep.defined = true;
-	sweep.by_column = by_column;
-	sweep.bounded = bounded;
 	sweep.failed = false;
 	sweep.relid = InvalidOid;
 	sweep.written = written;

@@ -8,17 +8,13 @@
  * version that it builds on is missing here, apply fetches the whole row, over a second connection.
  *
  * The peer returns its current row, which may be newer than the entries (transactions) that we have
- * applied.  Meanwhile the peer may have dropped a column and added another under the same name
- * (upgrade/legacy/readded_columns.h).  We must neither take a value of the old column for one of
- * the new, nor skip a value of the new column, since the row's vector clock would claim that we
- * have it.  So for a table that has lost a column here (has_former), we ask for the peer's columns
- * before and after the fetch, and fetch again if they have changed in between.
+ * applied.
  *
- * Rows of other tables are fetched in *batches*: along with the row that is needed, we ask for
- * those of the coming changes (core/stream/fetch_ahead.h).  The requests are calls in a pipeline,
- * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
- * of the transaction.  It has rows only of tables for which a row was really needed a moment ago.
- * A request for a table that the peer has dropped would fail, although apply never needed it.
+ * Rows are fetched in *batches*: along with the row that is needed, we ask for
+ * those of the coming changes (core/stream/fetch_ahead.h).  The requests are calls in a pipeline.
+ * A batch is kept until the next one, also across a retry of the transaction.  It has rows only of
+ * tables for which a row was really needed a moment ago.  A request for a table that the peer has
+ * dropped would fail, although apply never needed it.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +35,6 @@
 #include "replication/receive/fetching.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
-#include "upgrade/legacy/readded_columns.h"
 
 /* The timeout for the question whether a table is replicated. */
 #define LIFE_MS		3000
@@ -70,25 +65,10 @@ typedef struct Batch
 
 static Batch batch;
 
-/*
- * Can we call converge.holds(), which answers questions about tables?  A peer of 0.1.0 lacks it,
- * and a branch may not even prepare the call.
- */
-static bool
-peer_has_holds(CvgConn *conn)
-{
-	const CvgDb *db = cvg_db_find(MyDatabaseId);
-
-	return (db == NULL || !cvg_standing(db)->branch) &&
-		cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", CVG_ANSWER_MS);
-}
-
 void
 cvg_fetching_begin(CvgConn *conn)
 {
 	cvg_conn_prepare(conn, "converge.fetch", CVG_ANSWER_MS);
-	if (peer_has_holds(conn))
-		cvg_conn_prepare(conn, "converge.holds", CVG_ANSWER_MS);
 }
 
 /* Return the argument for converge.fetch(), palloc'ed. */
@@ -270,57 +250,16 @@ fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 	return cvg_slice_copy(row->answer);
 }
 
-/*
- * Ask the peer about the history (CVG_ASK_PAST) and columns of the table that "req" names, and
- * record the answer.  Returns true if it shows that the peer has replaced a column, and we did not
- * know.
- */
-static bool
-learn_peer_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
-			const CvgFetchRequest *req)
-{
-	CvgBuf		buf;
-	CvgReader	r;
-	CvgSlice	summary;
-
-	if (!peer_has_holds(conn))
-		return false;
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_ASK_PAST);
-	cvg_put_slice(&buf, req->schema);
-	cvg_put_slice(&buf, req->table);
-	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), CVG_ANSWER_MS));
-
-	/* skip the type of the answer, and the history of the table */
-	(void) cvg_get_u8(&r);
-	(void) cvg_get_slice(&r, r.len);
-	summary = cvg_get_slice(&r, r.len);
-	if (cvg_reader_finish(&r, NULL) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid list of columns", peer)));
-	return cvg_readded_seen(relid, peer, replica, summary);
-}
-
 CvgSlice
-cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const CvgFetchRequest *req)
+cvg_fetch_row(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 {
 	Oid			relid = cvg_history_oid(req->schema, req->table);
 	CvgRel	   *rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
-	CvgSlice	replica = cvg_slice_cstring(replica_id);
-	CvgSlice	answer;
 
 	/* batches need an entry to look ahead from, and a pipeline, which a pooler does not allow */
-	if (rel != NULL && !rel->has_former && cvg_lookahead_current() != NULL &&
-		cvg_conn_can_queue(conn))
+	if (rel != NULL && cvg_lookahead_current() != NULL && cvg_conn_can_queue(conn))
 		return fetch_in_batch(conn, peer, req);
-	if (rel == NULL || !rel->has_former)
-		return fetch_single(conn, req);
-	(void) learn_peer_columns(conn, peer, replica, relid, req);
-	do
-		answer = fetch_single(conn, req);
-	while (learn_peer_columns(conn, peer, replica, relid, req));
-	return answer;
+	return fetch_single(conn, req);
 }
 
 /* ----------------------------------------------------------------
@@ -338,7 +277,7 @@ is_paused(CvgDb *db, const char *peer)
 /*
  * Ask a peer, over a temporary connection, whether it replicates a table.  Returns the time at
  * which it stopped, or CVG_LIFE_REPLICATED.  Returns CVG_LIFE_UNKNOWN if the peer does not know, is
- * paused or is unreachable, or fails, as 0.2.0 does for this question.
+ * paused or is unreachable, or fails.
  */
 static CvgStamp
 ask_table_status(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)

@@ -21,7 +21,7 @@ extern void cvg_fetching_begin(CvgConn *conn);
  * Fetch the current version of a row from a peer, which has this name and replica id (the name that
  * marks its writes).  Returns an encoded CvgFetchAnswer, palloc'ed.  Call during apply.
  */
-extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id,
+extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer,
 							  const CvgFetchRequest *req);
 
 /*

@@ -772,7 +772,7 @@ add_entries(CvgIntake *it, CvgReader *r)
 	cvg_check_message(r->status, it->peer_name, "entry");
 }
 
-/* From an older peer, the parts follow their entry, and always from the first one on. */
+/* From follow(), the parts follow their entry, and always from the first one on. */
 static void
 add_part(CvgIntake *it, CvgReader *r)
 {

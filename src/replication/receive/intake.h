@@ -32,7 +32,7 @@ typedef struct CvgIntake
 	CvgStamp	sent_at;		/* this response, by the peer's clock; 0 before its head */
 	List	   *applied;		/* numbers of the units that are applied in the open transaction */
 	CvgPartStore parts;			/* of large entries */
-	int64		next_part;		/* that an older peer is to send; 0 after the last */
+	int64		next_part;		/* that follow() is to send; 0 after the last */
 	TimestampTz worked_at;		/* as last shown in the peer's slot */
 	TimestampTz clock_warned_at;
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */

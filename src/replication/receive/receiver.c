@@ -30,7 +30,6 @@
 #include "node/backend/error_causes.h"
 #include "node/backend/varlena.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
@@ -50,6 +49,7 @@
 #include "replication/receive/link_states.h"
 #include "replication/receive/receiver.h"
 #include "replication/receive/stream.h"
+#include "replication/reports/admission.h"
 #include "replication/reports/branch_reports.h"
 #include "replication/reports/reports.h"
 #include "storage/ipc.h"
@@ -329,6 +329,10 @@ check_hello(CvgReceiver *r, CvgHello *hello)
 	}
 	check_claim(r, hello->progress);
 	cvg_member_check_admission(r->db, hello);
+	cvg_worker_begin();
+	cvg_check_greeting_release(r->db, hello);
+	cvg_worker_commit();
+	MemoryContextSwitchTo(r->request_mcxt);
 }
 
 /* The argument of converge.hello(), as of now. */
@@ -368,7 +372,6 @@ say_hello(CvgReceiver *r, CvgGreetedFn greeted)
 		greeted(r->name, cvg_conn_group_id(r->conn));
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
-	r->knows_briefs = cvg_version_has(hello.version, CVG_CAP_BRIEF_MESSAGES);
 	cvg_slice_keep(&r->past, hello.past);
 	cvg_slice_keep(&r->greeted_with, hello.progress);
 	clock = cvg_facts_clock(&(CvgFacts) {.received = hello.now,.sent = hello.now}, asked_at, heard_at);
@@ -425,13 +428,10 @@ cvg_receiver_greet(CvgReceiver *r, CvgGreetedFn greeted)
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 
 	say_hello(r, greeted);
-	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", CVG_ANSWER_MS);
+	r->loop.streams = cvg_conn_can_queue(r->conn);
 	if (cvg_standing(r->db)->branch)
 		offer_entries(r);
-	r->stream = (CvgStream) {r->conn, r->name, r->loop.streams && r->knows_briefs};
-	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", CVG_ANSWER_MS);
-	if (!r->follows)
-		cvg_conn_prepare(r->conn, "converge.pull", CVG_ANSWER_MS);
+	r->stream = (CvgStream) {r->conn, r->name, r->loop.streams};
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 
@@ -457,7 +457,7 @@ fetch_row(const CvgFetchRequest *req, void *arg)
 		r->fetch = cvg_conn_open(r->name, r->conninfo, r->application_name, cvg_connect_timeout_s * 1000);
 		cvg_fetching_begin(r->fetch);
 	}
-	answer = cvg_fetch_row(r->fetch, r->name, r->replica_id, req);
+	answer = cvg_fetch_row(r->fetch, r->name, req);
 	r->intake.fetching = false;
 	return answer;
 }
@@ -517,16 +517,15 @@ send_to_stream(CvgReceiver *r, CvgRequest *req)
 }
 
 static void
-send_to_older(CvgReceiver *r, CvgRequest *req)
+send_to_follow(CvgReceiver *r, CvgRequest *req)
 {
 	CvgBuf		buf = cvg_new_buf();
 
 	if (r->loop.ahead)
 		req->position = cvg_intake_position(&r->intake);
 	req->parts = cvg_intake_parts(&r->intake);
-	(r->follows ? cvg_follow_encode : cvg_request_encode) (req, &buf);
-	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
-				  cvg_buf_slice(&buf), CVG_ANSWER_MS);
+	cvg_follow_encode(req, &buf);
+	cvg_conn_send(r->conn, "converge.follow", cvg_buf_slice(&buf), CVG_ANSWER_MS);
 }
 
 static void
@@ -551,7 +550,7 @@ send_request(CvgReceiver *r)
 	req.progress = req.reports[0].progress;
 	req.anchor_stamp = anchor_stamp(r, req.progress);
 	list_exceptions(r, &req);
-	(r->loop.streams ? send_to_stream : send_to_older) (r, &req);
+	(r->loop.streams ? send_to_stream : send_to_follow) (r, &req);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 }
@@ -581,7 +580,7 @@ check_peer(CvgReceiver *r)
 					 r->head.progress, r->past, NULL);
 }
 
-/* Wait for the next message; false at the end of an older peer's response. */
+/* Wait for the next message; false at the end of a response of follow(). */
 static bool
 next_message(CvgReceiver *r, CvgIncoming *arrival)
 {
@@ -612,7 +611,7 @@ receive_answer(CvgReceiver *r, CvgIncoming *arrival, bool any, int64 *bytes)
 		if (cvg_is_head(message))
 			break;
 
-		/* a peer must not fill our memory; an entry says how many parts an older peer may send */
+		/* a peer must not fill our memory; an entry says how many parts follow() may send */
 		*bytes += message.data[0] == CVG_MESSAGE_PART ? 0 : message.len;
 		if (*bytes > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
 			cvg_report_bad_answer(r->name, psprintf("The response is much longer than the requested %d kB.", cvg_pull_size_kb));
@@ -629,9 +628,9 @@ receive_answer(CvgReceiver *r, CvgIncoming *arrival, bool any, int64 *bytes)
 	r->head = h->head;
 }
 
-/* An older peer's answer has come. */
+/* An answer of follow() has come. */
 static void
-end_older_answer(CvgReceiver *r)
+end_followed_answer(CvgReceiver *r)
 {
 	int64		timeout_us = (cvg_heartbeat_interval_ms + CVG_ANSWER_MS) * INT64CONST(1000);
 	CvgIncoming extra;
@@ -640,7 +639,7 @@ end_older_answer(CvgReceiver *r)
 		cvg_report_bad_answer(r->name, NULL);
 
 	/* a peer that never ends its answers would never hear how far we are */
-	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->request.at > timeout_us))
+	if (r->head.goes_on && cvg_boot_clock() - r->request.at > timeout_us)
 		cvg_report_bad_answer(r->name, "The response is longer than requested.");
 	if (r->intake.next_part > 1)
 		cvg_report_bad_answer(r->name, "Parts of a large transaction are missing.");
@@ -660,7 +659,7 @@ receive_response(CvgReceiver *r)
 	receive_answer(r, &arrival, next_message(r, &arrival), &bytes);
 	goes_on = r->head.goes_on;
 	if (!r->loop.streams)
-		end_older_answer(r);
+		end_followed_answer(r);
 	while (r->loop.streams && bytes < cvg_pull_size_kb * INT64CONST(1024) &&
 		   !cvg_pass_ends_large(&r->loop.pass) && cvg_stream_next(&r->stream, 0, &arrival))
 	{
@@ -752,6 +751,7 @@ note_input(void *arg)
 void
 cvg_receiver_prepare(CvgReceiver *r)
 {
+	cvg_conn_prepare(r->conn, r->loop.streams ? "converge.stream" : "converge.follow", CVG_ANSWER_MS);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
 	r->loop.pass.rules.is_brought = is_brought;
 	r->loop.pass.rules.receiver = r;

@@ -27,7 +27,6 @@ typedef struct CvgReceiver
 	char	   *conninfo;
 	char	   *application_name;
 	char		replica_id[CVG_NAME_LEN];	/* the peer's */
-	bool		knows_briefs;	/* it knows the brief form, by its greeting */
 	CvgSlice	past;			/* what it brings along, as it greeted */
 	CvgConn    *conn;
 	bool		has_membership; /* converge.membership() was prepared before the greeting */
@@ -37,7 +36,6 @@ typedef struct CvgReceiver
 	bool		failed;			/* the last exchange ended with an error */
 	bool		invalid;		/* and a value was to blame */
 	CvgReceive	loop;			/* what is next */
-	bool		follows;		/* the peer has converge.follow() */
 	CvgIntake	intake;
 	CvgPassedOn passed;
 	MemoryContext request_mcxt; /* one request */

@@ -58,7 +58,7 @@ typedef struct CvgStream
 extern void cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent,
 							   int timeout_ms);
 
-/* A message that has arrived, in a stream or in the answer of an older peer. */
+/* A message that has arrived, in a stream or in the answer of follow(). */
 typedef struct CvgIncoming
 {
 	CvgSlice	message;		/* decompressed, and palloc'ed in the current context */

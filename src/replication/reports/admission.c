@@ -8,9 +8,10 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/refusals.h"
-#include "node/catalog/terms.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
@@ -67,9 +68,6 @@ cvg_check_admitted(CvgDb *db, const char *name)
 	}
 }
 
-/* Older releases have slots for so many members, and would ignore the reports of further ones. */
-#define OLD_MAX_MEMBERS		64
-
 /* Return how many members this node has, apart from one with this name.  Takes CvgDb.lock. */
 static int
 other_members(CvgDb *db, const char *name)
@@ -86,39 +84,32 @@ other_members(CvgDb *db, const char *name)
 void
 cvg_check_group_may_grow(CvgDb *db, const char *name)
 {
-	int			n = other_members(db, name);
-
-	if (n >= CVG_MAX_MEMBERS)
+	if (other_members(db, name) >= CVG_MAX_MEMBERS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("cannot have more than %d nodes in a group", CVG_MAX_MEMBERS + 1)));
-	if (n >= OLD_MAX_MEMBERS)
-		cvg_require_of_all(db, CVG_CAP_LARGE_GROUPS,
-						   psprintf("cannot have more than %d nodes", OLD_MAX_MEMBERS + 1));
+}
+
+/* Is the node that greets us new to all groups, while this node is in one?  Needs a transaction. */
+static bool
+is_newcomer(CvgDb *db, const CvgHello *hello)
+{
+	char	   *name = cvg_slice_string(hello->node_name);
+
+	/* a restored or rebuilt node may not know a member, but that has the changes of others */
+	cvg_vclock_foreach(origin, hello->progress)
+	{
+		if (!cvg_is_incarnation(origin.id, hello->node_name))
+			return false;
+	}
+	return cvg_members_known_soon(db) && cvg_acquaintance(db, name) == CVG_NAME_UNKNOWN &&
+		cvg_node_state(name) != CVG_NODE_ACTIVE && cvg_own_state() != CVG_NODE_JOINING &&
+		(cvg_own_state() == CVG_NODE_ACTIVE || other_members(db, name) > 0);
 }
 
 void
-cvg_check_knows_branches(const char *name, bool knows)
+cvg_check_greeting_release(CvgDb *db, const CvgHello *hello)
 {
-	if (!knows && cvg_has_terms())
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("node \"%s\" needs pg_converge %s or later to be in this group", name,
-						cvg_release_name(cvg_release_with(CVG_CAP_BRANCHES))),
-				 errdetail("The group has terms for branches, which older releases ignore."),
-				 errhint("Upgrade that node.")));
-}
-
-void
-cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version)
-{
-	cvg_check_knows_branches(name, cvg_version_has(version, CVG_CAP_BRANCHES));
-	if (!cvg_version_has(version, CVG_CAP_LARGE_GROUPS) &&
-		other_members(db, name) >= OLD_MAX_MEMBERS)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("node \"%s\" cannot be in a group of more than %d nodes", name,
-						OLD_MAX_MEMBERS + 1),
-				 errdetail("It runs pg_converge %s.", cvg_slice_string(version)),
-				 errhint("Upgrade that node.")));
+	cvg_versions_take_greeting(db, hello,
+							   cvg_version_is_earlier(hello->version) && is_newcomer(db, hello));
 }

@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+#include "core/log/wire.h"
 #include "node/shmem.h"
 
 /* What this node knows of a node name. */
@@ -30,16 +31,13 @@ extern CvgAcquaintance cvg_acquaintance(CvgDb *db, const char *name);
  */
 extern void cvg_check_admitted(CvgDb *db, const char *name);
 
-/*
- * ERROR if the group has no room for a new node, or a member's release has none.  Needs a
- * transaction.
- */
+/* ERROR if the group has no room for a new node.  Takes CvgDb.lock. */
 extern void cvg_check_group_may_grow(CvgDb *db, const char *name);
 
-/* ERROR if a node that greets us with this version cannot keep track of all members. */
-extern void cvg_check_group_fits(CvgDb *db, const char *name, CvgSlice version);
-
-/* Raise an ERROR if the group has terms for branches, and this node does not know of those. */
-extern void cvg_check_knows_branches(const char *name, bool knows);
+/*
+ * ERROR if a greeting is from a release below the floor, or from a newcomer with an earlier release
+ * than the group's.  Needs a transaction.
+ */
+extern void cvg_check_greeting_release(CvgDb *db, const CvgHello *hello);
 
 #endif							/* CVG_REPORTS_ADMISSION_H */

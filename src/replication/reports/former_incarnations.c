@@ -14,8 +14,7 @@
  * Only the log is kept.  The stable clock advances without the former self;
  * converge.tombstone_retention protects nodes that return from the past.
  *
- * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of
- * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
+ * Former ids are kept in shared memory, and in a table that survives a restart.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,7 +15,6 @@
 #include "core/log/incarnation.h"
 #include "core/members/gossip.h"
 #include "core/schema/turn_formats.h"
-#include "node/catalog/capabilities.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "replication/reports/obituaries.h"
@@ -90,7 +89,7 @@ look_at_occasion(CvgDb *db, const CvgCarrier *carrier, CvgPassedOn *passed)
 	o.served = carrier->is_request && passed->at != 0 && to != NULL && to->server_pid != 0 &&
 		!cvg_has_passed(to->pulled_at, GetCurrentTimestamp(),
 						cvg_heartbeat_interval_ms * INT64CONST(3) / 2);
-	if (to != NULL && cvg_release_has(to->release, CVG_CAP_SLOW_GOSSIP))
+	if (to != NULL)
 	{
 		o.links = cvg_count_links(db, NULL);
 		o.their_links = cvg_count_links(db, to);

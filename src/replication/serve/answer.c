@@ -199,10 +199,14 @@ find_ranges(CvgAnswer *a, int64 watermark)
 {
 	CvgDb	   *db = a->db;
 	XLogRecPtr	lsn = InvalidXLogRecPtr;
+	bool		may_send;
 
 	a->nranges = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+
+	/* a peer of an earlier release first has to tell us that it serves no node below the floor */
+	may_send = !cvg_serving.is_earlier || cvg_db_members(db)->slots[cvg_serving.member].is_cleared;
+	for (int i = 0; may_send && i < cvg_db_origins(db)->n; i++)
 	{
 		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 		int64		position;

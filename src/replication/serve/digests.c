@@ -143,7 +143,7 @@ hide_unless_readable(const CvgRel *root, CvgSlice key, CvgFetchAnswer *row)
  * Answer a request for the state and values of the rows with some keys.
  *
  * The first message says whether rows may be quarantined, which writes were visible before we read
- * the rows, and the table's shape (storage/rows/shape.h), which older releases ignore.  In a group
+ * the rows, and the table's shape (storage/rows/shape.h).  In a group
  * with terms, our progress follows.  The last message has the stable clock after we read the rows,
  * so it covers each tombstone that counted as absent.
  */

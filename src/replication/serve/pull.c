@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * pull.c
- *	  converge.pull() and follow(): a peer acknowledges, and gets what it does
+ *	  converge.follow(): a peer acknowledges, and gets what it does
  *	  not have.
  *
- * They serve older releases, and peers that connect through a pooler; others use stream.c.
+ * It serves peers that connect through a pooler; others use stream.c.
  *
  * Following.  A request costs more than an answer, because of its flush and its reports.  So under steady load
  * follow() gives several answers to one request.  Each ends with a head, and the requester applies it while we
@@ -20,7 +20,6 @@
 #include "core/stream/pace.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/versions.h"
 #include "node/peer/callers.h"
 #include "node/sql/release_snapshot.h"
 #include "replication/serve/answer.h"
@@ -38,8 +37,6 @@ typedef struct Response
 	CvgAnswer	answer;
 	bool		finished;
 
-	/* follow() */
-	bool		follows;
 	bool		goes_on;		/* the answer that was made last is not the last one */
 	TimestampTz since;			/* see cvg_follow() */
 	TimestampTz deadline;		/* to wait for more */
@@ -61,7 +58,7 @@ may_go_on(Response *rs)
 {
 	CvgAnswer  *a = &rs->answer;
 
-	return rs->follows && a->db->origin == a->own_origin && !cvg_answer_is_urgent(a, true) &&
+	return a->db->origin == a->own_origin && !cvg_answer_is_urgent(a, true) &&
 		cvg_follow(&rs->since, cvg_serving.sent_at, GetCurrentTimestamp(), cvg_serving.gap_us, &rs->deadline);
 }
 
@@ -105,16 +102,15 @@ wait_for_news(Response *rs)
 }
 
 static Response *
-begin_response(FunctionCallInfo call, bool follows)
+begin_response(FunctionCallInfo call)
 {
 	Response   *rs = palloc0(sizeof(Response));
 	CvgAnswer  *a = &rs->answer;
 
-	cvg_answer_begin(a, call, follows ? cvg_follow_decode : cvg_request_decode);
+	cvg_answer_begin(a, call, cvg_follow_decode);
 	cvg_answer_restart(a);
 	cvg_serving.streaming = false;
 	cvg_request_record(a->db, &a->req, a->wants, cvg_serving.kick, cvg_serving.head_at);
-	rs->follows = follows;
 	rs->deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
 											   Min(a->req.wait_ms, MAX_WAIT_MS));
 	wait_for_news(rs);
@@ -141,8 +137,7 @@ go_on(Response *rs)
 		queue_head(rs);
 }
 
-static Datum
-answer(FunctionCallInfo fcinfo, bool follows)
+CVG_FUNCTION(follow)
 {
 	FuncCallContext *funcctx;
 	Response   *rs;
@@ -152,9 +147,10 @@ answer(FunctionCallInfo fcinfo, bool follows)
 	{
 		MemoryContext old;
 
+		cvg_check_peer("follow");
 		funcctx = SRF_FIRSTCALL_INIT();
 		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
-		funcctx->user_fctx = begin_response(fcinfo, follows);
+		funcctx->user_fctx = begin_response(fcinfo);
 		MemoryContextSwitchTo(old);
 	}
 	funcctx = SRF_PERCALL_SETUP();
@@ -175,18 +171,4 @@ answer(FunctionCallInfo fcinfo, bool follows)
 		SRF_RETURN_DONE(funcctx);
 	}
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
-}
-
-CVG_FUNCTION(pull)
-{
-	if (SRF_IS_FIRSTCALL())
-		cvg_check_peer("pull");
-	return answer(fcinfo, false);
-}
-
-CVG_FUNCTION(follow)
-{
-	if (SRF_IS_FIRSTCALL())
-		cvg_check_peer("follow");
-	return answer(fcinfo, true);
 }

@@ -3,7 +3,7 @@
  * request.c
  *	  Checking a peer's request for change log entries, and recording what it reports.
  *
- * This runs at the start of each call of converge.pull(), follow() and stream().  A request says
+ * This runs at the start of each call of converge.follow() and stream().  A request says
  * who the peer is and which entries it has, which also acknowledges them.
  *
  * The last entry that the peer has of ours must be in our history.  Otherwise this node was

@@ -27,7 +27,6 @@
 #include "core/stream/relay.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/error_causes.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn_duplex.h"
@@ -315,7 +314,7 @@ send_error(void *arg)
 	Assert(s->error != NULL);
 	for (int i = 0; i < lengthof(texts); i++)
 		cvg_put_slice(&buf, cvg_slice_cstring(texts[i] != NULL ? texts[i] : ""));
-	if (cvg_error_cause(s->error)[0] != '\0' && cvg_others_have(s->db, CVG_CAP_ERROR_CAUSES))
+	if (cvg_error_cause(s->error)[0] != '\0')
 		cvg_put_slice(&buf, cvg_slice_cstring(cvg_error_cause(s->error)));
 	send_message(s, CVG_PACKET_ERROR, cvg_buf_slice(&buf));
 	while (cvg_boot_clock() < until)

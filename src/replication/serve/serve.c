@@ -23,6 +23,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_calls.h"
 #include "node/peer/branch_peers.h"
@@ -283,6 +284,7 @@ begin_serving(CvgDb *db, const CvgHello *hello)
 	memcpy(s->node_name, hello->node_name.data, hello->node_name.len);
 	memcpy(s->replica_id, hello->replica_id.data, hello->replica_id.len);
 	s->boot_id = hello->boot_id;
+	s->is_earlier = cvg_version_is_earlier(hello->version);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	slot = cvg_member_slot(db, hello->node_name);
@@ -319,7 +321,7 @@ CVG_FUNCTION(hello)
 	}
 	if (!cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		cvg_check_admitted(db, cvg_slice_string(hello.node_name));
-	cvg_check_group_fits(db, cvg_slice_string(hello.node_name), hello.version);
+	cvg_check_greeting_release(db, &hello);
 	check_duplicate(db, &hello);
 	cvg_duplicate_check_greeting(db, hello.node_name, hello.replica_id);
 	cvg_check_claim(db, hello.progress);

@@ -37,6 +37,7 @@ typedef struct CvgServing
 	char		node_name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
 	uint64		boot_id;
+	bool		is_earlier;		/* its release also serves nodes that we refuse */
 	CvgSlice	past;			/* as it greeted; lives as long as we do */
 	int			member;			/* index of its slot */
 	CvgPassedOn passed;

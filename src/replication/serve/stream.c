@@ -27,7 +27,6 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/callers.h"
 #include "node/shmem/latency_stats.h"

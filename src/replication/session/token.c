@@ -32,7 +32,6 @@
 #include "access/xact.h"
 #include "init.h"
 #include "miscadmin.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
@@ -51,7 +50,6 @@ static CvgBuf ddl;				/* those of their entries that ran DDL, which a node may l
 static bool using = false;		/* this transaction uses the token */
 static bool changing = false;	/* we are changing the setting ourselves */
 static bool moved = false;		/* the clocks may lack what was read or written here */
-static bool all_read_ddl = false;	/* all nodes have CVG_CAP_TOKEN_DDL */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 
 /*
@@ -153,7 +151,7 @@ trim_ddl(CvgDb *db)
 	cvg_foreach_member(m, db)
 		everywhere &= !cvg_member_has_data(m) || cvg_token_is_at(db, m, cvg_buf_slice(&ddl));
 	LWLockRelease(&db->lock);
-	if (everywhere || !all_read_ddl)
+	if (everywhere)
 		keep(&ddl, cvg_slice(NULL, 0));
 }
 
@@ -317,14 +315,8 @@ cvg_token_at_end(CvgXactEnd end)
 void
 cvg_token_use(void)
 {
-	CvgDb	   *db;
-	char		laggard[CVG_NAME_LEN];
-
 	if (using || cvg_guarantees == 0)
 		return;
-	db = cvg_db_find(MyDatabaseId);
-	all_read_ddl = db != NULL && db->ready &&
-		cvg_known_nodes_have(db, CVG_CAP_TOKEN_DDL, laggard);
 	report_to_client();
 	using = moved = true;
 }

@@ -31,8 +31,8 @@
 #include "commands/extension.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/history.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "parser/parse_type.h"
@@ -53,7 +53,6 @@
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
 #include "storage/value/typeform.h"
-#include "upgrade/legacy/readded_columns.h"
 #include "utils/inval.h"
 #include "utils/syscache.h"
 
@@ -242,9 +241,8 @@ triggers_enabled(Oid relid)
 	table_close(rel, NoLock);
 }
 
-/* Record the current definitions of the replicated tables among these (history/history.h). */
-static void
-note_definitions_of(List *relids)
+void
+cvg_note_definitions_of(List *relids)
 {
 	foreach_oid(relid, relids)
 	{
@@ -259,13 +257,6 @@ note_definitions_of(List *relids)
 		cvg_history_note(rel);
 		relation_close(rel, NoLock);
 	}
-}
-
-/* For the update from 0.1.0, which recorded no definitions. */
-CVG_FUNCTION(note_definitions)
-{
-	note_definitions_of(cvg_registered_tables());
-	PG_RETURN_VOID();
 }
 
 /*
@@ -307,7 +298,7 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt),
 								cvg_command_may_be_sent());
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
-		note_definitions_of(cvg_relations_built_on(TypeRelationId, get_rel_type_id(relid)));
+		cvg_note_definitions_of(cvg_relations_built_on(TypeRelationId, get_rel_type_id(relid)));
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
 		return;					/* our update script */
 	else if (OidIsValid(root))
@@ -411,7 +402,7 @@ CVG_FUNCTION(ddl_end)
 			cvg_schema_made((Oid) cvg_sql_int64(i, 2));
 		else if (classid == TypeRelationId ||
 				 (classid == NamespaceRelationId && IsA(stmt, RenameStmt)))
-			note_definitions_of(cvg_relations_built_on(classid, (Oid) cvg_sql_int64(i, 2)));
+			cvg_note_definitions_of(cvg_relations_built_on(classid, (Oid) cvg_sql_int64(i, 2)));
 	}
 	SPI_finish();
 	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
@@ -421,11 +412,6 @@ CVG_FUNCTION(ddl_end)
 	foreach_ptr(CvgNewColumn, column, wanted)
 		cvg_give_type_strategies(column->relid, column->name);
 	cvg_first_values_give(cvg_number_new_keys(wanted));
-	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_uses_numbers() ? NIL : wanted)
-	{
-		if (column->added)
-			cvg_readded_added(column->relid, column->name);
-	}
 	if (altered != NULL && adds_column(altered))
 		cvg_order_children(RangeVarGetRelid(altered->relation, NoLock, true));
 	PG_RETURN_NULL();
@@ -444,8 +430,7 @@ relation_dropped(Oid relid, AttrNumber attnum)
 	if (attnum != 0)
 		return relid;
 	cvg_strategies_delete(relid, NULL); /* they outlive unreplicate() */
-	if (cvg_installed(CVG_CAP_BRANCHES))
-		cvg_table_access_forget(relid);
+	cvg_table_access_forget(relid);
 	cvg_states_end(relid);
 	if (!cvg_registration_find(relid, NULL))
 		return cvg_registration_by_key(relid);

@@ -45,4 +45,7 @@ extern void cvg_stores_follow(void);
 /* Return the name under which converge.placement lists a table. */
 extern char *cvg_placement_name(Oid relid);
 
+/* Record the current definitions of the replicated tables among these (history/history.h). */
+extern void cvg_note_definitions_of(List *relids);
+
 #endif							/* CVG_API_DDL_DDL_H */

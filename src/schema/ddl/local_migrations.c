@@ -31,7 +31,6 @@
 #include "commands/extension.h"
 #include "common/hashfn.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
@@ -331,8 +330,7 @@ cvg_local_migrations_before_commit(void)
 
 	CVG_ASSERT_ARMED(ddl_hash != 0 || OidIsValid(tool_table));
 	if (written == NULL || (!OidIsValid(tool_table) && (ddl_hash == 0 || !cvg_xactlog_pending())) ||
-		!cvg_extension_exists() || !cvg_installed(CVG_CAP_LOCAL_MIGRATIONS) ||
-		!cvg_has_own_name() || cvg_peers_now(&peers) == 0)
+		!cvg_extension_exists() || !cvg_has_own_name() || cvg_peers_now(&peers) == 0)
 		return;
 	versions = OidIsValid(tool_table) ? written_versions() : NULL;
 	hash_seq_init(&scan, written);

@@ -33,7 +33,6 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
-#include "node/catalog/versions.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -252,9 +251,8 @@ schema_error_context(void *arg)
 static List *
 apply_schema_arguments(FunctionCallInfo fcinfo, Oid schema)
 {
-	/* the function of 0.1.0 has one argument */
-	bool		given = PG_NARGS() > 1 && !PG_ARGISNULL(1);
-	bool		decided = PG_NARGS() > 2 && !PG_ARGISNULL(2);
+	bool		given = !PG_ARGISNULL(1);
+	bool		decided = !PG_ARGISNULL(2);
 	CvgSchemaNote note = cvg_schema_note(schema);
 	bool		future = decided ? PG_GETARG_BOOL(2) : note.found;
 
@@ -328,7 +326,7 @@ CVG_FUNCTION(replicate_schema)
 	cvg_replicate_finish(done);
 
 	/* have the other nodes treat future tables in the same way */
-	if (PG_NARGS() > 2 && !(PG_ARGISNULL(1) && PG_ARGISNULL(2)))
+	if (!PG_ARGISNULL(1) || !PG_ARGISNULL(2))
 		cvg_send_schema_call(schema);
 	return (Datum) 0;
 }
@@ -415,15 +413,11 @@ replicate_new_table(void *arg)
 		cvg_replicate_finish_new(*(Oid *) arg);
 }
 
-/*
- * Is a table whose CREATE TABLE comes from a dump new on all nodes?  Releases before 0.7.0 leave
- * such a table local, so we do not replicate it while one of them is a member.
- */
+/* Is a table whose CREATE TABLE comes from a dump new on all nodes? */
 static bool
 is_new_everywhere(void)
 {
-	return cvg_command_is_foreign() ||
-		(cvg_command_is_sent() && cvg_all_have(cvg_db(), CVG_CAP_DUMPED_TABLES, NULL));
+	return cvg_command_is_foreign() || cvg_command_is_sent();
 }
 
 /* Is a dump bringing back a table that was replicated, on this node alone? */

@@ -175,6 +175,7 @@ needs_wakeup(Node *stmt, Oid *dboid)
 	{
 		case T_CreateExtensionStmt:
 			return strcmp(((CreateExtensionStmt *) stmt)->extname, "pg_converge") == 0;
+		case T_AlterExtensionStmt:
 		case T_DropStmt:
 			return changes_extension(stmt);
 		case T_AlterDatabaseSetStmt:

@@ -29,6 +29,7 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/sql_objects.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
@@ -36,7 +37,6 @@
 #include "parser/parse_type.h"
 #include "schema/replicate/own_triggers.h"
 #include "steps.h"
-#include "storage/state/states.h"
 #include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
@@ -45,36 +45,41 @@
 /* The server's setting with which pg_dump forbids the use of views. */
 #define RESTRICT_VIEWS_SETTING	"restrict_nonsystem_relation_kind"
 
-/* Return the name of the view that stands in for one of our tables of row states. */
-static char *
-view_of(const char *table)
-{
-	return psprintf("readable_%s", table);
-}
-
 /*
- * Is this a table of row states that the user may not read, and does its view exist?  The views
- * come with release 0.5.0.
+ * Return the name of the view that stands in for a table of row states which the user may not read,
+ * or NULL.  Outdated SQL objects can be dumped too: they may have it in schema converge, or lack
+ * it.
  */
-static bool
-needs_view(Oid relid)
+static RangeVar *
+view_for(Oid relid)
 {
-	return cvg_extension_exists() && cvg_is_states_table(relid) &&
-		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
-		cvg_internal_view_exists(view_of(get_rel_name(relid)));
+	char	   *schemas[] = {CVG_INTERNAL_SCHEMA, CVG_SCHEMA};
+
+	if (!cvg_is_own_schema(get_rel_namespace(relid)) || cvg_sql_objects().release < 0 ||
+		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) == ACLCHECK_OK)
+		return NULL;
+	for (int i = 0; i < lengthof(schemas); i++)
+	{
+		Oid			schema = get_namespace_oid(schemas[i], true);
+		char	   *name = psprintf("readable_%s", get_rel_name(relid));
+
+		if (cvg_is_own_schema(schema) && OidIsValid(get_relname_relid(name, schema)))
+			return makeRangeVar(schemas[i], name, -1);
+	}
+	return NULL;
 }
 
-/* Is this name, which may be NULL, the qualified name of a table for which needs_view() holds? */
-static bool
-name_needs_view(const RangeVar *name)
+/* Likewise for a qualified name, which may be NULL. */
+static RangeVar *
+view_for_name(const RangeVar *name)
 {
-	return name != NULL && name->schemaname != NULL && strcmp(name->schemaname, CVG_SCHEMA) == 0 &&
-		needs_view(RangeVarGetRelid(name, NoLock, true));
+	return name != NULL && name->schemaname != NULL && strcmp(name->schemaname, CVG_SCHEMA) == 0 ?
+		view_for(RangeVarGetRelid(name, NoLock, true)) : NULL;
 }
 
-/* Return a raw SELECT of these columns (String), or of all if NIL, from the view for a table. */
+/* Return a raw SELECT of these columns (String), or of all if NIL, from one of those views. */
 static RawStmt *
-select_from_view(const char *table, List *columns)
+select_from_view(const RangeVar *view, List *columns)
 {
 	const char *list = NULL;
 
@@ -85,7 +90,7 @@ select_from_view(const char *table, List *columns)
 		list = list != NULL ? psprintf("%s, %s", list, name) : name;
 	}
 	return linitial(pg_parse_query(psprintf("SELECT %s FROM %s.%s", list != NULL ? list : "*",
-											cvg_internal_schema(), view_of(table))));
+											view->schemaname, view->relname)));
 }
 
 /*
@@ -102,10 +107,12 @@ copy_statement(CvgUtility *u)
 static void
 redirect_copy(CvgUtility *u, CopyStmt *stmt)
 {
-	if (stmt->is_from || !name_needs_view(stmt->relation))
+	RangeVar   *view = stmt->is_from ? NULL : view_for_name(stmt->relation);
+
+	if (view == NULL)
 		return;
 	stmt = copy_statement(u);
-	stmt->query = select_from_view(stmt->relation->relname, stmt->attlist)->stmt;
+	stmt->query = select_from_view(view, stmt->attlist)->stmt;
 	stmt->relation = NULL;
 	stmt->attlist = NIL;
 }
@@ -115,13 +122,14 @@ static void
 redirect_cursor(CvgUtility *u, DeclareCursorStmt *stmt)
 {
 	List	   *tables = castNode(Query, stmt->query)->rtable;
+	RangeVar   *view;
 	RawStmt    *query;
 
 	if (strcmp(stmt->portalname, "_pg_dump_cursor") != 0 || list_length(tables) != 1 ||
-		!needs_view(linitial_node(RangeTblEntry, tables)->relid))
+		(view = view_for(linitial_node(RangeTblEntry, tables)->relid)) == NULL)
 		return;
 	stmt = copy_statement(u);
-	query = select_from_view(get_rel_name(linitial_node(RangeTblEntry, tables)->relid), NIL);
+	query = select_from_view(view, NIL);
 	stmt->query = (Node *) parse_analyze_fixedparams(query, u->text, NULL, 0, NULL);
 }
 
@@ -131,14 +139,12 @@ redirect_cursor(CvgUtility *u, DeclareCursorStmt *stmt)
 static void
 redirect_lock(CvgUtility *u, LockStmt *stmt)
 {
-	RangeVar   *name;
+	RangeVar   *view = view_for_name(linitial(stmt->relations));
 
-	if (stmt->mode != AccessShareLock || !name_needs_view(linitial(stmt->relations)))
+	if (stmt->mode != AccessShareLock || view == NULL)
 		return;
 	stmt = copy_statement(u);
-	name = linitial_node(RangeVar, stmt->relations);
-	name->schemaname = pstrdup(cvg_internal_schema());
-	name->relname = view_of(name->relname);
+	linitial(stmt->relations) = view;
 }
 
 /* Is the named relation a replicated table, or a partition of one? */

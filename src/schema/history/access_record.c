@@ -15,7 +15,6 @@
 
 #include "access/genam.h"
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/terms.h"
@@ -44,13 +43,11 @@ put_column(CvgBuf *out, Oid relid, AttrNumber attnum)
 CvgSlice
 cvg_access_record(Oid relid)
 {
-	CvgAccess	access = {CVG_REACH_NONE};
+	CvgAccess	access = cvg_table_access(relid);
 	CvgRegistration reg;
 	CvgBuf		out;
 	Relation	index;
 
-	if (cvg_installed(CVG_CAP_BRANCHES))
-		access = cvg_table_access(relid);
 	if (access.set.stamp == 0 || !cvg_registration_find(relid, &reg))
 		return cvg_slice(NULL, 0);
 	out = cvg_new_buf();
@@ -95,8 +92,6 @@ cvg_access_record_adopt(Oid relid, CvgSlice record)
 {
 	AccessRecord decoded;
 
-	if (!cvg_installed(CVG_CAP_BRANCHES))
-		return true;
 	cvg_table_access_forget(relid);
 	CommandCounterIncrement();
 	if (record.len == 0 || !decode_record(relid, record, &decoded))
@@ -109,7 +104,7 @@ bool
 cvg_dumped_access_counts(void)
 {
 	/* a dump has no commands or notes, and restoring a table on a member sends a command */
-	return cvg_installed(CVG_CAP_BRANCHES) && cvg_commands_from(0, 1) == NIL &&
+	return cvg_commands_from(0, 1) == NIL &&
 		!cvg_note_kind_exists("branch_access");
 }
 

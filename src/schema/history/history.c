@@ -10,10 +10,9 @@
  * reuses, and a table by its OID; both are local to this node.
  *
  * The "number" of a table or column counts those that have had its name: the first is 1, the next
- * 2.  It is the same on all nodes (core/schema/tables.h, columns.h).  Numbers are used only once
- * all members can read them (cvg_history_uses_numbers()).  When all nodes drop a table, its number
- * is "retired" (schema/notes/recreated.c).  A "story" (CvgTableStory) is what one peer has told us
- * of a table's history.
+ * 2.  It is the same on all nodes (core/schema/tables.h, columns.h).  When all nodes drop a table,
+ *     its number
+ * is "retired" (schema/notes/recreated.c).
  *
  * Whoever changes a table's definition calls cvg_history_note() under that command's lock.  The
  * first record is written by replicate(), or by the update from a release without a history.
@@ -46,6 +45,7 @@
 #include "rewrite/rewriteHandler.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
+#include "schema/history/moved_states.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
@@ -121,7 +121,6 @@ record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *
 	/* get_fill() may run a default */
 	CvgAsOwner	outer = cvg_as_owner(rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_codec_enter();
-	bool		counts = cvg_history_uses_numbers();
 
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
@@ -135,9 +134,8 @@ record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *
 							 .type_name = column->type_name,
 							 .unit = column->unit,
 							 .since = since,
-							 .number = counts ?
-								 cvg_past_next_number(past, npast, attnum, column->name, anew) :
-								 0};
+							 .number = cvg_past_next_number(past, npast, attnum, column->name,
+															anew)};
 		bool		is_same = last != NULL && derived == NULL &&
 			cvg_slice_eq(last->name, column->name) &&
 			cvg_slice_eq(last->type_name, column->type_name);
@@ -189,9 +187,6 @@ record_dropped_columns(Relation root, CvgStamp since, const CvgPastColumn *past,
  * Next come the table's names, each preceded by 1, or by 3 if the table's number follows.  Then
  * comes 0, or 2 if the columns have numbers.  The rest are the records of the columns.  Each
  * includes the column's latest name, by which the reader finds the column in its own table.
- *
- * Numbers are sent even while a member may be too old to read them: they exist only where all
- * members have run 0.3.0, and without them entries would go to the wrong table or column.
  * ----------------------------------------------------------------
  */
 
@@ -285,8 +280,7 @@ decode_history(CvgSlice bytes)
 		name.schema = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.since = (CvgStamp) cvg_get_u64(&r);
-		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, CVG_MAX_TABLE_NUMBER) :
-									cvg_history_uses_numbers();
+		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, CVG_MAX_TABLE_NUMBER) : 1;
 		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
 		if (cvg_reader_ok(&r))
 			h.names[h.nnames++] = name;
@@ -398,11 +392,7 @@ cvg_history_dumped_access(Oid relid)
 void
 cvg_history_label(Oid relid)
 {
-	CvgSlice	bytes = cvg_history_encode(relid);
-
-	/* where names have no numbers, it takes the times to tell their holders apart */
-	cvg_dump_label_history(RelationRelationId, relid,
-						   cvg_history_uses_numbers() ? without_times(bytes) : bytes);
+	cvg_dump_label_history(RelationRelationId, relid, without_times(cvg_history_encode(relid)));
 }
 
 /* Does a table's history say more than its present definition?  Only then do dumps need it. */
@@ -590,7 +580,7 @@ cvg_history_note(Relation root)
 {
 	CvgPastName name = {0};
 	CvgPastColumn *past;
-	CvgRel	   *rel = cvg_installed(CVG_CAP_COLUMN_HISTORY) ? cvg_rel(root) : NULL;
+	CvgRel	   *rel = cvg_rel(root);
 	int			npast;
 	bool		renamed;
 
@@ -679,34 +669,30 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 }
 
 bool
-cvg_history_adopt_longest(Oid relid, const CvgTableStory *heard, int nheard)
+cvg_history_adopt_longest(Oid relid, const CvgSlice *heard, int nheard)
 {
 	CvgStamp	began = cvg_history_began(relid);
-	CvgTableStory *stories = palloc(sizeof(CvgTableStory) * Max(nheard, 1));
-	const CvgTableStory *longest = NULL;
+	CvgSlice   *histories = palloc(sizeof(CvgSlice) * Max(nheard, 1));
+	CvgSlice	longest = {0};
 	int			number = cvg_history_table_number(relid);
 	int			n = 0;
 
 	for (int i = 0; i < nheard; i++)
-		number = Max(number, encoded_table_number(relid, heard[i].history));
+		number = Max(number, encoded_table_number(relid, heard[i]));
 	if (number > cvg_history_table_number(relid))
 		cvg_history_set_table_number(relid, number);
 	for (int i = 0; i < nheard; i++)
 	{
 		/* a table that has yet to be renamed there is a different one */
-		if (heard[i].history.len == 0 || encoded_table_number(relid, heard[i].history) < number)
+		if (heard[i].len == 0 || encoded_table_number(relid, heard[i]) < number)
 			continue;
-		stories[n++] = heard[i];
-		if (longest == NULL || heard[i].history.len > longest->history.len)
-			longest = &heard[i];
+		histories[n++] = heard[i];
+		if (heard[i].len > longest.len)
+			longest = heard[i];
 	}
-	if (longest != NULL && !cvg_history_adopt_encoded(relid, longest->history))
+	if (n > 0 && !cvg_history_adopt_encoded(relid, longest))
 		return false;
-	for (int i = 0; i < n && cvg_history_uses_numbers(); i++)
-		cvg_history_take_numbers(relid, began, stories[i].history);
-
-	/* without numbers, learn in the older way which columns were dropped and added again */
-	if (!cvg_history_uses_numbers())
-		cvg_readded_hear(relid, began, stories, n);
+	for (int i = 0; i < n; i++)
+		cvg_history_take_numbers(relid, began, histories[i]);
 	return true;
 }

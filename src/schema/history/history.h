@@ -13,7 +13,6 @@
 
 #include "core/base/buf.h"
 #include "schema/notes/note_kinds.h"
-#include "upgrade/legacy/readded_columns.h"
 #include "utils/relcache.h"
 
 /*
@@ -59,10 +58,10 @@ extern bool cvg_history_adopt_encoded(Oid relid, CvgSlice bytes);
 extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
 
 /*
- * Give a newly replicated table, whose rows will come from the change logs, the longest of the
- * histories that the peers have sent, and their highest numbers.  Returns false if that history is
- * damaged.
+ * Give a newly replicated table, whose rows will come from the change logs, the longest of the n
+ * encoded histories that the peers have sent, and their highest numbers.  Returns false if that
+ * history is damaged.
  */
-extern bool cvg_history_adopt_longest(Oid relid, const CvgTableStory *heard, int nheard);
+extern bool cvg_history_adopt_longest(Oid relid, const CvgSlice *heard, int nheard);
 
 #endif							/* CVG_PAST_HISTORY_H */

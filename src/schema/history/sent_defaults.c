@@ -30,7 +30,6 @@
 #include "catalog/pg_type.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
@@ -205,7 +204,7 @@ cvg_defaults_compute(Node *stmt)
 			if (cvg_registration_find(relid, NULL) && gets_column(relid, stmt, def->colname))
 				tables = lappend_oid(tables, relid);
 		}
-		if (tables == NIL || !cvg_all_have(cvg_db(), CVG_CAP_SENT_DEFAULTS, NULL))
+		if (tables == NIL)
 			continue;
 
 		/* if this fails, so will the command, and the server has the better message */

@@ -115,7 +115,6 @@ find_sequences(const Adoption *a)
 {
 	List	   *uses = a->by_definition ?
 		cvg_uses_of_tables(a->tables, a->only) :
-		a->updating ? cvg_uses_during_update(a->tables, a->own.total) :
 		cvg_uses_in_database(a->tables, a->only,
 							 a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL,
 							 a->own.total);
@@ -718,7 +717,7 @@ restore_start(const CvgSequence *seq)
 								cvg_upward(seq->descends, seq->share.low)), "");
 }
 
-/* Share the sequences in a->found for list_sequences().  arg is the Adoption.  Needs SPI. */
+/* Share the sequences in a->found for the update from 0.4.0.  arg is the Adoption.  Needs SPI. */
 static void
 list_found(void *arg)
 {
@@ -738,12 +737,8 @@ list_found(void *arg)
 	}
 }
 
-/*
- * Fill converge.shared_sequences during the update from 0.4.0, which kept no such list.
- *
- * The SQL objects are those of 0.5.0 then, on which cvg_sequence() finds nothing.
- */
-CVG_FUNCTION(list_sequences)
+void
+cvg_ids_list_sequences(void)
 {
 	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.updating = true};
 
@@ -756,7 +751,6 @@ CVG_FUNCTION(list_sequences)
 
 	/* this discards all plans, so that their calls of nextval() are rerouted */
 	CacheInvalidateCatalog(NamespaceRelationId);
-	PG_RETURN_VOID();
 }
 
 void

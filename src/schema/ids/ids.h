@@ -73,4 +73,7 @@ extern void cvg_ids_joined(const char *positions);
  */
 extern void cvg_ids_tend(CvgDb *db);
 
+/* Fill converge.shared_sequences during the update from 0.4.0, which kept no such list. */
+extern void cvg_ids_list_sequences(void);
+
 #endif							/* CVG_IDS_IDS_H */

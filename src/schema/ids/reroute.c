@@ -74,7 +74,7 @@ replacement(Oid function)
 				GetSysCacheOid3(PROCNAMEARGSNSP, Anum_pg_proc_oid,
 								CStringGetDatum(psprintf("shared_%s", route->name)),
 								PointerGetDatum(buildoidvector(types, route->nargs)),
-								ObjectIdGetDatum(get_namespace_oid(cvg_internal_schema(), false)));
+								ObjectIdGetDatum(get_namespace_oid(CVG_INTERNAL_SCHEMA, false)));
 		route->version = cvg_meta_version;
 		return OidIsValid(route->ours) ? route->ours : function;
 	}
@@ -91,6 +91,7 @@ identity_call(NextValueExpr *next)
 	Oid			function = replacement(F_NEXTVAL);
 	FuncExpr   *call;
 
+	cvg_sequence_check_objects(next->seqid);
 	if (function == F_NEXTVAL)
 		return (Expr *) next;
 
@@ -120,6 +121,20 @@ cvg_all_arguments(const FuncExpr *call)
 	return args;
 }
 
+/* Raise an ERROR if a call may move a shared sequence, and outdated SQL objects cannot follow. */
+static void
+check_objects(const FuncExpr *call)
+{
+	const Const *named;
+
+	if (call->funcid != F_NEXTVAL && call->funcid != F_SETVAL_REGCLASS_INT8 &&
+		call->funcid != F_SETVAL_REGCLASS_INT8_BOOL)
+		return;
+	named = linitial(call->args);
+	cvg_sequence_check_objects(IsA(named, Const) ? DatumGetObjectId(named->constvalue) :
+												   InvalidOid);
+}
+
 /*
  * Reroute the calls in a tree in place, and fill in the defaults of arguments.  The default of an
  * identity column can be replaced in place only directly below a TargetEntry.  If one is found
@@ -137,11 +152,15 @@ reroute_walker(Node *node, void *has_identity)
 	{
 		FuncExpr   *call = (FuncExpr *) node;
 
+		check_objects(call);
 		call->funcid = replacement(call->funcid);
 		call->args = cvg_all_arguments(call);
 	}
 	else if (IsA(node, NextValueExpr))
+	{
+		cvg_sequence_check_objects(((NextValueExpr *) node)->seqid);
 		*(bool *) has_identity = true;
+	}
 	else if (IsA(node, TargetEntry))
 	{
 		TargetEntry *target = (TargetEntry *) node;
@@ -197,7 +216,7 @@ rename_walker(Node *node, void *unused)
 				 strcmp(strVal(linitial(call->funcname)), "pg_catalog") == 0) &&
 				list_length(call->args) == route->nargs &&
 				replacement(route->original) != route->original)
-				call->funcname = list_make2(makeString(pstrdup(cvg_internal_schema())),
+				call->funcname = list_make2(makeString(pstrdup(CVG_INTERNAL_SCHEMA)),
 											makeString(psprintf("shared_%s", route->name)));
 		}
 	}

@@ -32,6 +32,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
+#include "node/catalog/sql_objects.h"
 #include "node/guc.h"
 #include "node/sql/share_range.h"
 #include "schema/ids/sequence.h"
@@ -194,6 +195,14 @@ cvg_sequence_fill(CvgSequence *seq, int64 step, CvgOwnNumbers own)
 		return false;
 	seq->window = group_window(&seq->share, own);
 	return true;
+}
+
+void
+cvg_sequence_check_objects(Oid relid)
+{
+	if (!cvg_extension_exists() && cvg_objects_are_outdated() &&
+		cvg_rows_any(CVG_T_SHARED_SEQUENCES, relid))
+		cvg_check_objects();
 }
 
 /* Fill in a cache entry from the catalogs, and return whether the sequence is shared. */

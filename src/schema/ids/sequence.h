@@ -71,6 +71,9 @@ extern CvgSequence *cvg_sequence(Oid relid);
  */
 extern bool cvg_sequence_fill(CvgSequence *seq, int64 step, CvgOwnNumbers own);
 
+/* Raise an ERROR if the SQL objects are outdated, and share this sequence, or any if InvalidOid. */
+extern void cvg_sequence_check_objects(Oid relid);
+
 /* Return all shared sequences (CvgSequence *). */
 extern List *cvg_sequences(void);
 

@@ -32,17 +32,17 @@
 #include "schema/replicate/value_code.h"
 #include "storage/table/user_tables.h"
 
-/* The parameters are those of cvg_uses_in_database().  "views" is the schema of our views. */
-#define DATABASE_QUERY(views) \
-	"SELECT sequence::int8, relid::int8, attnum::int8, certain" \
-	"  FROM (SELECT sequence, relid, attnum, certain FROM " views ".drawn_sequences" \
-	"         WHERE relid = ANY ($1)" \
-	"        UNION ALL SELECT sequence, NULL, NULL, false FROM " views ".loose_sequences" \
-	"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))" \
-	"            OR schema NOT IN (SELECT relnamespace FROM pg_class WHERE relkind IN ('r', 'p'))" \
-	"            OR $4 > 1 AND increment IN ($4, -$4)" \
-	"        UNION ALL SELECT unnest($3), NULL, NULL, false) x" \
-	" WHERE $2 IN (0::oid, sequence) ORDER BY sequence"
+/* The parameters are those of cvg_uses_in_database(). */
+static const char database_query[] =
+"SELECT sequence::int8, relid::int8, attnum::int8, certain"
+"  FROM (SELECT sequence, relid, attnum, certain FROM converge_internal.drawn_sequences"
+"         WHERE relid = ANY ($1)"
+"        UNION ALL SELECT sequence, NULL, NULL, false FROM converge_internal.loose_sequences"
+"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))"
+"            OR schema NOT IN (SELECT relnamespace FROM pg_class WHERE relkind IN ('r', 'p'))"
+"            OR $4 > 1 AND increment IN ($4, -$4)"
+"        UNION ALL SELECT unnest($3), NULL, NULL, false) x"
+" WHERE $2 IN (0::oid, sequence) ORDER BY sequence";
 
 /* Append a use to a list, unless it ends with that use. */
 static List *
@@ -75,16 +75,7 @@ cvg_uses_in_database(List *tables, Oid only, List *shared, int offsets)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 
-	(void) cvg_sql(DATABASE_QUERY(CVG_INTERNAL_SCHEMA), "OoOi", tables, only, shared, offsets);
-	return add_result(NIL, &caller);
-}
-
-List *
-cvg_uses_during_update(List *tables, int offsets)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-
-	(void) cvg_sql(DATABASE_QUERY(CVG_SCHEMA), "OoOi", tables, InvalidOid, NIL, offsets);
+	(void) cvg_sql(database_query, "OoOi", tables, only, shared, offsets);
 	return add_result(NIL, &caller);
 }
 

@@ -31,12 +31,6 @@ typedef struct CvgSequenceUse
 extern List *cvg_uses_in_database(List *tables, Oid only, List *shared, int offsets);
 
 /*
- * Do the work of cvg_uses_in_database() within the update script to 0.5.0, which has our internal
- * views in schema converge.
- */
-extern List *cvg_uses_during_update(List *tables, int offsets);
-
-/*
  * Return the uses that the definitions of these tables show, in the order of the sequences.  If
  * "only" is valid, that sequence is always in the result, and no other.
  */

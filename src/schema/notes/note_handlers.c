@@ -18,7 +18,7 @@
 #include "schema/notes/removed_partitions.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/notes/won_columns.h"
-#include "upgrade/legacy/readded_columns.h"
+#include "upgrade/stored_formats/readded_columns.h"
 
 #include "schema/notes/key_handlers.h"
 #include "schema/replicate/table_options.h"

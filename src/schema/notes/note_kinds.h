@@ -29,7 +29,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_PARTITION_REMOVED, /* removed_partitions.c */
 	CVG_NOTE_OPTIONS,			/* schema/replicate/table_options.c */
 	CVG_NOTE_MADE_LOCAL,
-	CVG_NOTE_READDED,			/* upgrade/legacy/readded_columns.c */
+	CVG_NOTE_READDED,			/* upgrade/stored_formats/readded_columns.c */
 	CVG_NOTE_MIGRATION,			/* record.c */
 	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
 	CVG_NOTE_ERASURE,			/* erasures.c */
@@ -85,7 +85,8 @@ typedef struct CvgNote
 {
 	CvgNoteKind kind;
 	const char *id;				/* replica id, ":" and timestamp; set when it is written */
-	bool		is_text;		/* it came in the older form of upgrade/legacy/text_notes.c */
+	bool		is_text;		/* it came in the older form of
+								 * upgrade/stored_formats/text_notes.c */
 
 	/* the table that it is about */
 	const char *schema;

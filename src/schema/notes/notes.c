@@ -10,7 +10,8 @@
  * A row has an id (the writing node's replica id, which is roughly its name, and a timestamp), the
  * name of the kind, and the note's fields as a JSON object, such as {"schema": "public", "table":
  * "item", "number": 2}.  Empty fields are left out, and readers ignore the fields that they do not
- * know.  Notes that were stored in the older form of upgrade/legacy/text_notes.c are read too.
+ * know.  Notes that were stored in the older form of upgrade/stored_formats/text_notes.c are read
+ * too.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +27,7 @@
 #include "schema/notes/notes.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-#include "upgrade/legacy/text_notes.h"
+#include "upgrade/stored_formats/text_notes.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
 #include "utils/json.h"

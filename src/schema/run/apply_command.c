@@ -47,7 +47,7 @@
 #include "storage/log/changelog.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
-#include "upgrade/legacy/text_notes.h"
+#include "upgrade/stored_formats/text_notes.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 

@@ -38,7 +38,7 @@
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
 #include "schema/run/twin_defaults.h"
-#include "upgrade/legacy/overtaken_commands.h"
+#include "upgrade/stored_formats/overtaken_commands.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 

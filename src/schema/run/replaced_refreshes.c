@@ -27,7 +27,6 @@
 #include "miscadmin.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/callers.h"

@@ -40,7 +40,6 @@
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/table/user_tables.h"
-#include "upgrade/legacy/readded_columns.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
@@ -401,12 +400,11 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  *
  * A node that does not join, but reads the change logs from their start, gets entries for
  * definitions that its table never had: a column had another name then, or was dropped and its name
- * reused.  So it asks the peers for their history of the table (schema/history/history.c), and for
- * which nodes still have a former column of a reused name (upgrade/legacy/readded_columns.c).  If
- * no peer answers, a new node cannot tell whether it is the first, and says so.
+ * reused.  So it asks the peers for their history of the table (schema/history/history.c).  If no
+ * peer answers, a new node cannot tell whether it is the first, and says so.
  *
- * The answer has these two parts for each table.  They are empty if the table is missing or has
- * never changed.
+ * The answer has two parts for each table.  The first is the history, which is empty if the table
+ * is missing or has never changed.  The second is unused.
  * ----------------------------------------------------------------
  */
 
@@ -415,7 +413,7 @@ struct CvgPasts
 {
 	List	   *relids;			/* the tables that were asked about */
 	int			n;				/* peers that have answered */
-	CvgTableStory **stories;	/* by table, then by peer */
+	CvgSlice  **histories;		/* by table, then by peer */
 };
 
 /* Append this node's answer to cvg_past_ask() for one table; relid may be InvalidOid. */
@@ -432,7 +430,7 @@ cvg_past_put_answer(Oid relid, CvgBuf *out)
 	for (int i = 1; i < n; i++)
 		changed |= past[i].since != past[0].since;
 	cvg_put_slice(out, changed ? cvg_history_encode(relid) : cvg_slice(NULL, 0));
-	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
+	cvg_put_slice(out, cvg_slice(NULL, 0));
 }
 
 /*
@@ -468,14 +466,14 @@ cvg_past_ask(List *relids)
 
 	if (peers == NIL || cvg_join_state(cvg_db()) != CVG_JOIN_NONE)
 		return pasts;			/* a joining node gets the history with the rows */
-	pasts->stories = palloc(sizeof(CvgTableStory *) * list_length(relids));
+	pasts->histories = palloc(sizeof(CvgSlice *) * list_length(relids));
 	foreach_oid(relid, relids)
 	{
 		(void) cvg_history_columns(relid, &npast);
 		if (npast > 0 || get_rel_name(relid) == NULL)
 			continue;
-		pasts->stories[list_length(pasts->relids)] =
-			palloc0(sizeof(CvgTableStory) * list_length(peers));
+		pasts->histories[list_length(pasts->relids)] =
+			palloc0(sizeof(CvgSlice) * list_length(peers));
 		pasts->relids = lappend_oid(pasts->relids, relid);
 	}
 	if (pasts->relids == NIL)
@@ -490,11 +488,8 @@ cvg_past_ask(List *relids)
 			continue;
 		for (int i = 0; i < list_length(pasts->relids); i++)
 		{
-			CvgTableStory *story = &pasts->stories[i][pasts->n];
-
-			story->peer = peer->name;
-			story->history = cvg_get_slice(&r, r.len);
-			story->readded = cvg_get_slice(&r, r.len);
+			pasts->histories[i][pasts->n] = cvg_get_slice(&r, r.len);
+			(void) cvg_get_slice(&r, r.len);
 		}
 		if (cvg_reader_finish(&r, NULL) == CVG_OK)
 			pasts->n++;
@@ -517,7 +512,7 @@ cvg_past_take(const CvgPasts *pasts, Oid relid)
 	for (int i = 0; pasts != NULL && i < list_length(pasts->relids); i++)
 	{
 		if (list_nth_oid(pasts->relids, i) == relid &&
-			!cvg_history_adopt_longest(relid, pasts->stories[i], pasts->n))
+			!cvg_history_adopt_longest(relid, pasts->histories[i], pasts->n))
 			ereport(ERROR,
 					(errcode(ERRCODE_PROTOCOL_VIOLATION),
 					 errmsg("peer sent an invalid history of table \"%s\"",

@@ -71,7 +71,10 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	Assert(IsTransactionState());
 	cvg_check_not_branch("issue a replicated command");
 
-	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
+	/*
+	 * a text that starts with a comment would be taken for a note
+	 * (upgrade/stored_formats/text_notes.c)
+	 */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));

@@ -31,7 +31,6 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/json_fields.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"

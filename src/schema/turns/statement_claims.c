@@ -218,12 +218,8 @@ is_temporary(const RangeVar *name)
 		(name->schemaname != NULL && strcmp(name->schemaname, "pg_temp") == 0);
 }
 
-/*
- * Is the command one that applications run all day, and that changes no shared definition?  Such a
- * command is about temporary or other private objects, or has nothing to do.  It needs no claims.
- */
-static bool
-needs_no_claims(Node *stmt)
+bool
+cvg_command_is_private(Node *stmt)
 {
 	bool		named;
 	List	   *targets;
@@ -316,10 +312,10 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 	Assert(IsTransactionState());
 
 	/* wait for background commands; one of them may be building an index that is missing */
-	if (!needs_no_claims(stmt) ||
+	if (!cvg_command_is_private(stmt) ||
 		(IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX))
 		cvg_background_await(stmt, text, !nested);
-	if (needs_no_claims(stmt))
+	if (cvg_command_is_private(stmt))
 		return;
 	is_own_transaction = !nested && !IsTransactionBlock();
 	digest = cvg_command_digest(text);

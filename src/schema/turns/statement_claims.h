@@ -17,6 +17,12 @@
  */
 extern void cvg_migration_prepare(Node *stmt, const char *text, bool nested);
 
+/*
+ * Is the command one that applications run all day, and that changes no shared definition?  Such a
+ * command is about temporary or other private objects, or has nothing to do.  It needs no claims.
+ */
+extern bool cvg_command_is_private(Node *stmt);
+
 /* After a command that was sent, claim whatever else it has affected (CvgTouch *) or locked. */
 extern void cvg_migration_touched(List *touches);
 

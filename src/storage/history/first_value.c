@@ -23,8 +23,8 @@
  * its key and the column's name, which all nodes know.  Such a "derived" default is stored as SQL
  * in converge.column_history, because a migration may drop the default again at once.  The time and
  * the like have normally become constants before we see the default (sent_defaults.c).  They have
- * not if each node runs the command by itself, or if an older release takes part.  Then the only
- * time that all nodes know is that of the row's birth, and dates are in UTC.
+ * not if each node runs the command by itself, or if it is from a release before 0.7.0.  Then the
+ * only time that all nodes know is that of the row's birth, and dates are in UTC.
  *
  * When a row arrives from a node without the column, its value is computed in the same way, and
  * that node will compute the same value when it adds the column.  That is why the computation uses
@@ -55,7 +55,6 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/try_catch.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
@@ -613,9 +612,6 @@ give_values_in_relation(Oid relid, const char *column, const char *text)
 			InSecurityRestrictedOperation();
 		CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_NO_SETTINGS);
 
-		if (rel->columns[rewrite.column].crdt != NULL && !is_received &&
-			cvg_member_is_known_to_lack(cvg_db(), CVG_CAP_DERIVED_CRDTS))
-			report_differing_default(cvg_slice_cstring(column), text);
 		rewrite.derived = derived_prepare(derived_new(cvg_slice_cstring(column), is_received), text,
 										  &rel->columns[rewrite.column].codec, false);
 		cvg_as_owner_end(&outer);

@@ -458,7 +458,10 @@ map_columns(CvgTranslation *t, const Bitmapset *foreign, bool strict, const CvgP
 		if (then[i] == NULL && strict)
 			raise_unknown_column(t->theirs, there);
 		t->to[i] = then[i] != NULL ? present_column(t->ours, then[i]->attnum) : -1;
-		if (t->to[i] >= 0 && bms_is_member(t->ours->columns[t->to[i]].attnum, foreign))
+
+		/* a column with a number is never taken for another */
+		if (t->to[i] >= 0 && there->number <= 1 &&
+			bms_is_member(t->ours->columns[t->to[i]].attnum, foreign))
 			t->to[i] = FOREIGN;
 		t->drops |= t->to[i] < 0;
 		if (t->to[i] < 0)

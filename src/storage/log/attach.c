@@ -16,8 +16,10 @@
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/sql_objects.h"
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/own_past.h"
@@ -119,6 +121,8 @@ cvg_db(void)
 		return my_db;
 
 	cvg_require_preload();
+	if (!cvg_extension_exists())
+		cvg_check_objects();
 	if (cvg_node_name == NULL || cvg_node_name[0] == '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -14,8 +14,7 @@
  *
  *	  u8 version | (varint seq | varint (seq - prev_seq) | varint stamp | slice sealed body)*
  *
- * where seq and stamp are differences from the previous entry, modulo 2^64.  Batches are written
- * only once all nodes run release 0.3.0 or later.
+ * where seq and stamp are differences from the previous entry, modulo 2^64.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +26,6 @@
 #include "node/backend/arming.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/log_tables.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/own_commits.h"
 #include "storage/log/batch.h"
 #include "utils/memutils.h"
@@ -45,7 +43,6 @@ static struct
 	MemoryContext mcxt;			/* child of TopTransactionContext */
 	MemoryContextCallback forget;	/* resets this struct when the transaction ends */
 	Relation	rel;			/* the log table; open while n > 0 */
-	bool		batches;		/* may entries share a row? */
 	int			n;
 	Size		bytes;			/* total length of the bodies */
 	int32		origins[WAITING_ENTRIES];	/* of each entry; 0 once form_row() has used it */
@@ -61,7 +58,7 @@ forget_waiting(void *arg)
 }
 
 /*
- * Build a row of the log from buffered entry "first" and, if batches are allowed, from the later
+ * Build a row of the log from buffered entry "first" and from the later
  * entries of the same origin.  Marks those entries as used.
  */
 static HeapTuple
@@ -75,7 +72,7 @@ form_row(int first)
 	Assert(first < waiting.n && waiting.origins[first] != 0);
 	cvg_varlena_begin(&body);
 	cvg_put_u8(&body, BATCH_VERSION);
-	for (int i = first; i < (waiting.batches ? waiting.n : first + 1); i++)
+	for (int i = first; i < waiting.n; i++)
 	{
 		const CvgLogRow *entry = &waiting.entries[i];
 
@@ -132,7 +129,6 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 											 ALLOCSET_DEFAULT_SIZES);
 		waiting.forget.func = forget_waiting;
 		MemoryContextRegisterResetCallback(TopTransactionContext, &waiting.forget);
-		waiting.batches = cvg_all_have(db, CVG_CAP_LOG_BATCHES, NULL);
 	}
 	if (waiting.n == 0)
 	{

@@ -23,7 +23,6 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "node/backend/scope.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/losses.h"
 #include "node/sql/own_statements.h"
@@ -196,8 +195,7 @@ expiring_table(CvgExpiringTombstones *expiring, Oid relid)
 	if (table != NULL && table->relid == relid)
 		return table;
 	table = palloc_object(ExpiringTable);
-	*table = (ExpiringTable) {relid,
-							 cvg_installed(CVG_CAP_LOSSES) ? cvg_foreign_keys_to(relid) : NIL};
+	*table = (ExpiringTable) {relid, cvg_foreign_keys_to(relid)};
 	table->revived = cvg_revived_rows(relid, true);
 	if (table->revived != NIL)
 		table->room = MAX_CHILDREN - list_length(cvg_expired_children(relid));

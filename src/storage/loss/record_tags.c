@@ -9,7 +9,6 @@
  */
 #include "node/compat.h"
 
-#include "node/catalog/capabilities.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/key_updates.h"
 #include "node/catalog/losses.h"
@@ -44,18 +43,14 @@ typedef struct Tagging
 List *
 cvg_record_sources(void)
 {
-	List	   *sources = list_make4((void *) &cvg_conflict_records, (void *) &cvg_loss_records,
-									 (void *) &cvg_numbered_records, (void *) &cvg_united_records);
-
-	return cvg_installed(CVG_CAP_ROW_RECORDS) ? lappend(sources, (void *) &cvg_key_update_records) :
-		sources;
+	return list_make5((void *) &cvg_conflict_records, (void *) &cvg_loss_records,
+					  (void *) &cvg_numbered_records, (void *) &cvg_united_records,
+					  (void *) &cvg_key_update_records);
 }
 
 void
 cvg_record_tags_reset(Oid rootid)
 {
-	if (!cvg_installed(CVG_CAP_ROW_RECORDS))
-		return;
 	foreach_ptr(const CvgRecordSource, source, cvg_record_sources())
 		cvg_row_records_reset_tags(source, cvg_table_tree(rootid, NoLock));
 }
@@ -137,7 +132,7 @@ cvg_record_tags_tend(CvgDb *db)
 
 		cvg_sql_begin();
 		activity = cvg_activity_version();
-		if (activity != done_with && (!cvg_installed(CVG_CAP_ROW_RECORDS) || tag_batch(&t) == 0))
+		if (activity != done_with && tag_batch(&t) == 0)
 			done_with = activity;
 		cvg_sql_end();
 		more = activity != done_with && !t.is_blocked;

@@ -34,7 +34,6 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/try_catch.h"
 #include "storage/history/stored_rows.h"
@@ -132,31 +131,6 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 						"ordering",
 						text, column, format_type_be(type))));
 	return s;
-}
-
-void
-cvg_strategy_require(CvgStrategyKind kind, bool of_silent_nodes)
-{
-	static const struct
-	{
-		CvgStrategyKind kind;
-		const char *name;
-		CvgCapability needed;
-	}			newer[] = {
-		{CVG_STRATEGY_SET, "set", CVG_CAP_SET_STRATEGY},
-		{CVG_STRATEGY_TEXT, "text", CVG_CAP_EDITS},
-		{CVG_STRATEGY_LIST, "list", CVG_CAP_EDITS},
-		{CVG_STRATEGY_BALANCED, "balanced", CVG_CAP_MOVING_RIGHTS},
-		{CVG_STRATEGY_MANUAL, "manual", CVG_CAP_MOVING_RIGHTS}
-	};
-
-	for (int i = 0; i < lengthof(newer); i++)
-	{
-		if (newer[i].kind == kind &&
-			(of_silent_nodes || cvg_member_is_known_to_lack(cvg_db(), newer[i].needed)))
-			cvg_require_of_all(cvg_db(), newer[i].needed,
-							   psprintf("strategy \"%s\" cannot be used", newer[i].name));
-	}
 }
 
 /* Like cvg_strategy_parse(), but raises no errors, and looks for the function. */

@@ -27,12 +27,6 @@
  */
 extern CvgStrategy *cvg_strategy_parse(const char *text, Oid type, const char *column);
 
-/*
- * Raise an ERROR if a member's release is too old for a strategy.  One that has not stated its
- * release counts only with "of_silent_nodes".
- */
-extern void cvg_strategy_require(CvgStrategyKind kind, bool of_silent_nodes);
-
 /* Raise the error for a text that names no strategy. */
 pg_noreturn extern void cvg_strategy_unknown(const char *text);
 

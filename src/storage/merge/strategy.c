@@ -116,7 +116,7 @@ cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 }
 
 void
-cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, const CvgRecorder *by,
+cvg_strategy_record(CvgRel *rel, CvgSlice old_state, const CvgRecorder *by,
 					TupleTableSlot *oldslot, TupleTableSlot *newslot,
 					const uint32 *units, int nunits, CvgRecorded *out)
 {

@@ -52,8 +52,7 @@ typedef struct CvgRecorder
 	TupleTableSlot *shown;		/* the row's current version, whose values the change will have */
 } CvgRecorder;
 
-extern void cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image,
-								const CvgRecorder *by, TupleTableSlot *oldslot,
+extern void cvg_strategy_record(CvgRel *rel, CvgSlice old_state, const CvgRecorder *by, TupleTableSlot *oldslot,
 								TupleTableSlot *newslot, const uint32 *units, int nunits, CvgRecorded *out);
 extern void cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot,
 									 struct CvgReplaced *replaced);

@@ -22,7 +22,6 @@
 #include "access/relation.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -134,7 +133,6 @@ cvg_quarantined_rows_lock(Relation relation, Datum key)
 
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 
-	cvg_require_of_all(cvg_db(), CVG_CAP_UNIQUE_AGES, "cannot discard rows");
 	cvg_shelf_lock_quarantined(rel->rootid);
 	return cvg_quarantined_rows(relation, key, INT_MAX);
 }

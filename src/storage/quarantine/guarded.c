@@ -16,6 +16,7 @@
 #include "common/hashfn.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/votes.h"
 #include "node/sql/sql.h"
@@ -308,10 +309,10 @@ cvg_guards_of(Relation relation)
 	if (!registered)
 		cvg_watch_relcache(guards_inval);
 	registered = true;
-	table_oid = cvg_guards_oid();
-	if (!cvg_guards_exist())
+	table_oid = cvg_extension_exists() ? cvg_guards_oid() : InvalidOid;
+	if (!OidIsValid(table_oid) || !cvg_guards_exist())
 	{
-		/* before ALTER EXTENSION UPDATE there is no table whose invalidation would tell us */
+		/* without the extension there is no table whose invalidation would tell us */
 		cvg_guards_none = before == changes && OidIsValid(table_oid);
 		return NULL;
 	}

@@ -6,7 +6,7 @@
  * converge.reasons lists the values that quarantined rows want in unique indexes and exclusion
  * constraints (wanted_values.c).  In each *reason*, relid is the root table, keyhash is the hash of
  * the value, and quarantined is the hash of the row's key, as in converge.quarantine.  The table is
- * indexed on (relid, keyhash), and may be missing before ALTER EXTENSION UPDATE.
+ * indexed on (relid, keyhash).
  *
  * When a visible row changes, replication/quarantine looks up the rows that wanted its old values,
  * and checks whether they can become visible.  A stale reason only costs a lookup, and
@@ -24,7 +24,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
@@ -153,9 +152,8 @@ cvg_quarantine_rule_unite(Oid relid, const char *columns)
 	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, unite) VALUES ($1, $2::text[])"
 				   " ON CONFLICT (relid) DO UPDATE SET unite = excluded.unite",
 				   "os", relid, columns);
-	if (cvg_installed(CVG_CAP_UNITE_LATEST))
-		(void) cvg_sql("UPDATE converge.quarantine_rules SET takes_latest = false WHERE relid = $1",
-					   "o", relid);
+	(void) cvg_sql("UPDATE converge.quarantine_rules SET takes_latest = false WHERE relid = $1",
+				   "o", relid);
 	drop_empty(relid);
 }
 
@@ -180,9 +178,8 @@ cvg_quarantine_rule_discard(Oid relid, const char *after)
 void
 cvg_quarantine_rules_forget(Oid relid)
 {
-	if (cvg_installed(CVG_CAP_QUARANTINE_RULES))
-		(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o",
-							   relid);
+	(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o",
+						   relid);
 }
 
 bool
@@ -198,16 +195,12 @@ cvg_quarantine_rules_any(void)
 static const char *
 latest_rows_query(const char *filter)
 {
-	if (!cvg_installed(CVG_CAP_UNITE_LATEST))
-		return "";
 	return psprintf(" UNION ALL SELECT * FROM (SELECT relid,"
 					" COALESCE(converge.show_key(relid, key), converge.show_row(relid, "
 					"image)) AS key, unite, true FROM (SELECT * "
-					"FROM converge_internal.due_duplicates %s "
+					"FROM converge_internal.due_duplicates WHERE id = ANY ('{%s}') "
 					"ORDER BY random() LIMIT %d) due) shown %s",
-					cvg_installed(CVG_CAP_RULED_DUPLICATES) ?
-					psprintf("WHERE id = ANY ('{%s}')", cvg_duplicates_in_turn(MAX_ROWS)) : "",
-					MAX_ROWS, filter);
+					cvg_duplicates_in_turn(MAX_ROWS), MAX_ROWS, filter);
 }
 
 /* Set *rows to a batch of quarantined rows to which a rule applies, and return their number. */

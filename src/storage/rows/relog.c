@@ -12,7 +12,6 @@
 #include "access/table.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/rows/lookup.h"
@@ -70,9 +69,7 @@ log_shelved_row(CvgRel *root, CvgSlice key)
 		cvg_shelf_lock_quarantined(root->rootid);
 	cvg_row_lookup(root, key, &row);
 
-	/* found == 2 means a tombstone */
-	if (row.state.len == 0 || row.descriptor.len == 0 ||
-		(row.found == 2 && !cvg_all_have(cvg_db(), CVG_CAP_RESENT_TOMBSTONES, NULL)))
+	if (row.state.len == 0 || row.descriptor.len == 0)
 		return false;
 	(void) cvg_descriptor_decode(row.descriptor, &desc, NULL);
 	log_row(root, desc.hash, row.descriptor, row.state, cvg_key_of_image(row.image, &desc, key),

@@ -14,8 +14,7 @@
  * - We take a timestamp first, which holds our horizon back, then lock the row, and then read it.
  *   Otherwise the row could be deleted meanwhile, all nodes could remove its tombstone, and the row
  *   would come back.
- * - A node that has already removed a tombstone skips it when it is logged again.  Older releases
- *   do not, so tombstones are logged only once all nodes have CVG_CAP_RESENT_TOMBSTONES.
+ * - A node that has already removed a tombstone skips it when it is logged again.
  *
  *-------------------------------------------------------------------------
  */

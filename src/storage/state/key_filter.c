@@ -308,11 +308,8 @@ static bool
 read_table(CvgDb *db, CvgFilterBuild *build, int64 deadline)
 {
 	Relation	rel = build->open_table(build->table);
-	BufferAccessStrategy strategy;
+	BufferAccessStrategy strategy = GetAccessStrategy(BAS_BULKREAD);
 
-	if (rel == NULL)
-		return true;
-	strategy = GetAccessStrategy(BAS_BULKREAD);
 	if (build->file != CVG_FILE_NUMBER(rel))
 	{
 		build->file = CVG_FILE_NUMBER(rel);

@@ -26,7 +26,7 @@ typedef enum CvgKeyFilter
 	CVG_NUM_FILTERS
 } CvgKeyFilter;
 
-/* Opens one of the tables with AccessShareLock.  NULL if ALTER EXTENSION has not made it yet. */
+/* Opens one of the tables with AccessShareLock. */
 typedef Relation (*CvgFilterOpenFn) (int table);
 
 /* Adds the keys in one block of a table, uncommitted ones included, and returns their number. */

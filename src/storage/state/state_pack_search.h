@@ -3,8 +3,8 @@
  * state_pack_search.h
  *	  Finding the row state of a key in the packs of its table.
  *
- * states.c calls this when a key has no row in converge.states.  The searches may be called only if
- * cvg_installed(CVG_CAP_STATE_PACKS).  The functions are described in state_pack_search.c.
+ * states.c calls this when a key has no row in converge.states.  The functions are described in
+ * state_pack_search.c.
  *
  *-------------------------------------------------------------------------
  */

@@ -35,7 +35,6 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
@@ -411,17 +410,15 @@ static void
 begin_sweep(Sweep *sweep, int64 now)
 {
 	TransactionId oldest;
-	bool		possible;
 
 	Assert(!sweep->running);
 	cvg_worker_begin();
 	oldest = GetTransactionSnapshot()->xmin;
-	possible = cvg_installed(CVG_CAP_STATE_PACKS);
 	cvg_worker_commit();
 	sweep->cold = sweep->store == CVG_SINGLE_STATES ? sweep->next_xid : InvalidTransactionId;
 	sweep->next_xid = ReadNextTransactionId();
 	sweep->began = now;
-	if (!possible || (sweep->store == CVG_SINGLE_STATES && !TransactionIdIsValid(sweep->cold)))
+	if (sweep->store == CVG_SINGLE_STATES && !TransactionIdIsValid(sweep->cold))
 		return;
 	for (int i = 0; i < CVG_STATE_WATCHES; i++)
 	{
@@ -459,8 +456,7 @@ continue_sweep(Sweep *sweep)
 {
 	Assert(sweep->running);
 	cvg_sql_begin();
-	sweep->running = cvg_installed(CVG_CAP_STATE_PACKS) &&
-		(!sweep->finished || next_relation(sweep));
+	sweep->running = !sweep->finished || next_relation(sweep);
 	if (sweep->running)
 	{
 		WatchStatus    *w = &sweep->watched[cvg_state_watch_of(sweep->relid)];

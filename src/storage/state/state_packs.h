@@ -3,8 +3,7 @@
  * state_packs.h
  *	  Access to converge.state_packs, which stores row states many to a row.
  *
- * This header is for the other files about row states; the rest of the code uses states.h.  Before
- * ALTER EXTENSION UPDATE has created the table, nothing here may be called.
+ * This header is for the other files about row states; the rest of the code uses states.h.
  * Functions without a comment here are described in state_packs.c.
  *
  *-------------------------------------------------------------------------

@@ -36,7 +36,6 @@
 #include "node/backend/arming.h"
 #include "node/backend/cache_check.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/sql/sql.h"
 #include "storage/state/key_filter.h"
@@ -49,7 +48,7 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-/* The columns, in an order that needs no padding.  The last comes with release 0.5.0. */
+/* The columns, in an order that needs no padding. */
 enum
 {
 	STATE_KEYHASH = 1,
@@ -121,14 +120,13 @@ get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 	return copy ? cvg_datum_slice_copy(value) : cvg_datum_slice(value);
 }
 
-/* Does a single mark a deleted row?  Before release 0.5.0 the table has no column for that. */
+/* Does a single mark a deleted row? */
 static bool
 is_deleted(HeapTuple tuple, TupleDesc desc)
 {
 	bool		isnull;
 
-	return desc->natts >= STATE_DELETED &&
-		DatumGetBool(heap_getattr(tuple, STATE_DELETED, desc, &isnull));
+	return DatumGetBool(heap_getattr(tuple, STATE_DELETED, desc, &isnull));
 }
 
 /* Start a scan of the index for a relation's singles from a hash on. */
@@ -584,11 +582,11 @@ add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
 	return true;
 }
 
-/* Open converge.states for a build of the filter, or return NULL if it does not exist. */
+/* Open converge.states for a build of the filter. */
 static Relation
 open_for_filter(int table)
 {
-	return cvg_installed(CVG_CAP_STATES) ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
+	return table_open(cvg_singles_table(), AccessShareLock);
 }
 
 /* Add the singles in a block to the filter, including uncommitted ones, and return their number. */
@@ -697,15 +695,11 @@ cvg_singles_hide(void)
 bool
 cvg_singles_any_new(Oid relid)
 {
-	bool		has_column = cvg_installed(CVG_CAP_DELETED_STATES);
-
-	return cvg_trusted_sql(psprintf("SELECT FROM converge.states s "
-									"WHERE s.key OPERATOR(pg_catalog.<>) '' AND s.state IS NULL %s"
-									"AND (s.relid OPERATOR(pg_catalog.=) $1 "
-									"OR s.relid OPERATOR(pg_catalog.=) ANY (SELECT relid "
-									"FROM pg_catalog.pg_partition_tree($1))) LIMIT 1",
-									has_column ? "AND NOT s.deleted " : ""),
-						   "o", relid) > 0;
+	return cvg_trusted_sql("SELECT FROM converge.states s "
+						   "WHERE s.key OPERATOR(pg_catalog.<>) '' AND s.state IS NULL "
+						   "AND NOT s.deleted AND (s.relid OPERATOR(pg_catalog.=) $1 "
+						   "OR s.relid OPERATOR(pg_catalog.=) ANY (SELECT relid "
+						   "FROM pg_catalog.pg_partition_tree($1))) LIMIT 1", "o", relid) > 0;
 }
 
 /* The condition that a relation is gone, or does not keep its states here. */

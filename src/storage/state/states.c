@@ -44,7 +44,6 @@
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
@@ -195,7 +194,7 @@ buffer_state(const CvgStateKey *key, CvgSlice state)
 	CvgSlice	image = cvg_slice(&command, sizeof(command));
 
 	if (own.writes <= FEW_WRITES || own.committing || cvg_shared == NULL ||
-		key->bytes.len + state.len > CVG_MAX_PACKED_BYTES || !cvg_installed(CVG_CAP_STATE_PACKS))
+		key->bytes.len + state.len > CVG_MAX_PACKED_BYTES)
 		return false;
 	if (!cvg_waiting_any(&waiting))
 		own.first_command = command;
@@ -280,7 +279,7 @@ find_stored(const CvgStateKey *key, Snapshot snapshot, bool others, LOCKMODE loc
 {
 	/* in this order, because the packer moves states from the first to the second */
 	return cvg_single_find(key, snapshot, lockmode, out) ||
-		(cvg_installed(CVG_CAP_STATE_PACKS) && cvg_packed_state_find(key, snapshot, others, out));
+		cvg_packed_state_find(key, snapshot, others, out);
 }
 
 /* Find the latest state of a key in the buffer or the tables, and return whether there is one. */
@@ -444,8 +443,7 @@ cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state)
 
 	/* in the order of find_stored() */
 	if (cvg_single_add(&wanted, state, &added) &&
-		!(cvg_installed(CVG_CAP_STATE_PACKS) &&
-		  cvg_packed_state_find(&wanted, NULL, false, &packed) && !packed.deleted))
+		!(cvg_packed_state_find(&wanted, NULL, false, &packed) && !packed.deleted))
 		return true;
 	(void) cvg_single_delete(&added);
 	return false;
@@ -460,9 +458,7 @@ remove_state(const CvgStateKey *key, CvgStoredState *at)
 {
 	CvgStoredState below = *at;
 
-	if ((at->packed ||
-		 (cvg_installed(CVG_CAP_STATE_PACKS) && cvg_packed_state_find(key, NULL, false, &below))) &&
-		!below.deleted)
+	if ((at->packed || cvg_packed_state_find(key, NULL, false, &below)) && !below.deleted)
 		return store_state(key, at, cvg_slice(NULL, 0), true);
 	if (!ItemPointerIsValid(&at->tid))
 		drop_waiting(key);
@@ -542,7 +538,7 @@ find_default(Oid relid, CvgStoredState *out)
 {
 	CvgStateKey key = {relid, CVG_DEFAULT_KEYHASH};
 
-	return cvg_installed(CVG_CAP_STATES) && cvg_single_find(&key, NULL, AccessShareLock, out);
+	return cvg_single_find(&key, NULL, AccessShareLock, out);
 }
 
 bool
@@ -575,8 +571,7 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	/* stored states may be left from an earlier time */
 	make_states_visible();
 	cvg_singles_delete_all(relid);
-	if (cvg_installed(CVG_CAP_STATE_PACKS))
-		cvg_state_packs_delete(relid);
+	cvg_state_packs_delete(relid);
 	(void) cvg_single_put(&key, &at, first, false);
 	generation++;
 	CommandCounterIncrement();
@@ -595,7 +590,7 @@ cvg_states_end(Oid relid)
 	make_states_visible();
 	if (get_rel_name(relid) != NULL)
 		CacheInvalidateRelcacheByRelid(relid);	/* has the manager delete the other states */
-	if (cvg_installed(CVG_CAP_STATE_PACKS) && get_rel_name(relid) != NULL)
+	if (get_rel_name(relid) != NULL)
 		cvg_state_packs_delete(relid);
 	CommandCounterIncrement();
 }
@@ -641,8 +636,7 @@ visit_singles(Oid relid, Snapshot snapshot, Visitor visit)
 static bool
 visit_packs(Oid relid, Snapshot snapshot, Visitor visit)
 {
-	return !cvg_installed(CVG_CAP_STATE_PACKS) ||
-		cvg_packed_states_each(relid, snapshot, visit_packed, &visit);
+	return cvg_packed_states_each(relid, snapshot, visit_packed, &visit);
 }
 
 /* The callback of cvg_states_each(), with its argument. */
@@ -790,8 +784,7 @@ cvg_states_hash_again(CvgRel *rel, bool all)
 bool
 cvg_is_states_table(Oid relid)
 {
-	return (cvg_installed(CVG_CAP_STATES) && relid == cvg_singles_table()) ||
-		(cvg_installed(CVG_CAP_STATE_PACKS) && relid == cvg_state_packs_table());
+	return relid == cvg_singles_table() || relid == cvg_state_packs_table();
 }
 
 /*
@@ -802,7 +795,7 @@ cvg_is_states_table(Oid relid)
 void
 cvg_states_written_by_sql(Oid relid)
 {
-	if (cvg_extension_exists() && cvg_installed(CVG_CAP_STATES) && relid == cvg_singles_table())
+	if (cvg_extension_exists() && relid == cvg_singles_table())
 		cvg_state_filter_distrust();
 }
 
@@ -816,25 +809,21 @@ is_public(Oid relid)
 bool
 cvg_states_public(void)
 {
-	return is_public(cvg_singles_table()) ||
-		(cvg_installed(CVG_CAP_STATE_PACKS) && is_public(cvg_state_packs_table()));
+	return is_public(cvg_singles_table()) || is_public(cvg_state_packs_table());
 }
 
 void
 cvg_states_hide(void)
 {
 	cvg_singles_hide();
-	if (cvg_installed(CVG_CAP_STATE_PACKS))
-		cvg_state_packs_hide();
+	cvg_state_packs_hide();
 }
 
 void
 cvg_states_drop_leftovers(int max)
 {
-	if (cvg_installed(CVG_CAP_STATES))
-		cvg_singles_drop_leftovers(max);
-	if (cvg_installed(CVG_CAP_STATE_PACKS))
-		cvg_state_packs_drop_leftovers(max / LEFT_PER_PACK);
+	cvg_singles_drop_leftovers(max);
+	cvg_state_packs_drop_leftovers(max / LEFT_PER_PACK);
 }
 
 /*

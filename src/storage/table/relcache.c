@@ -29,7 +29,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
+#include "node/catalog/sql_objects.h"
 #include "node/shmem/turn_state.h"
 #include "steps.h"
 #include "storage/merge/crdt_column.h"
@@ -77,7 +77,6 @@ static HTAB *rel_cache = NULL;
 static HTAB *sources = NULL;
 static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
-static bool waits_for_members = false;	/* some descriptor has an older release's format */
 static uint64 changes_heard = 0;	/* counts invalidations */
 
 /* Record that a CvgRel depends on the catalog row with this OID, by the row's syscache hash. */
@@ -117,19 +116,6 @@ note_sources(CvgRel *rel, Relation root)
 	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
 	for (int i = 0; i < tupdesc->natts; i++)
 		note_type(rel, TupleDescAttr(tupdesc, i)->atttypid);	/* 0 if the column is dropped */
-}
-
-/*
- * Do all nodes run a release that understands descriptors with numbers, which tell apart tables or
- * columns that have had the same name?  Among manually configured nodes, this is also false while a
- * new node has not reported its release.
- */
-static bool
-members_read_numbers(void)
-{
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-
-	return db != NULL && cvg_others_have(db, CVG_CAP_NUMBERS);
 }
 
 /* Remove an entry from the cache.  Its CvgRel is freed only at the end of the transaction. */
@@ -369,19 +355,12 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
 	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
-	bool		members = members_read_numbers();
-	bool		counts = (members && cvg_history_uses_numbers()) ||
-		cvg_history_has_numbers(RelationGetRelid(root));
 
-	/* "counts": use the format that numbers reused names and describes types by their members */
-	if (!counts)
-		npast = 0;
-	waits_for_members |= !members;
 	desc->on_delete = reg->on_delete;
 	desc->granularity = reg->granularity;
 	desc->schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(root)));
 	desc->table = cvg_slice_cstring(pstrdup(RelationGetRelationName(root)));
-	desc->number = counts ? cvg_history_table_number(RelationGetRelid(root)) : 1;
+	desc->number = cvg_history_table_number(RelationGetRelid(root));
 	desc->columns = palloc0(sizeof(CvgColumn) * Max(tupdesc->natts, 1));
 	for (int i = 0; i < tupdesc->natts; i++)
 	{
@@ -391,7 +370,7 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 		if (att->attisdropped || strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
 			continue;
 		col->name = cvg_slice_cstring(pstrdup(NameStr(att->attname)));
-		col->type_name = counts ? cvg_type_form(att->atttypid) : cvg_type_name(att->atttypid);
+		col->type_name = cvg_type_form(att->atttypid);
 		col->number = cvg_past_next_number(past, npast, i + 1, col->name, false);
 		if (cvg_crdt_of_type(att->atttypid) != NULL && !att->attgenerated)
 			col->flags |= CVG_COL_MERGED;
@@ -619,19 +598,17 @@ cvg_rel(Relation relation)
 	Oid			relid = RelationGetRelid(relation);
 	CvgRegistration reg;
 
-	/* once all nodes have been upgraded, descriptors are rebuilt in the newer format */
-	if (unlikely(waits_for_members) && members_read_numbers())
+	/* all writers come here, and must not take a replicated table for a local one */
+	if (unlikely(!cvg_extension_exists()))
 	{
-		waits_for_members = false;
-		drop_all();
+		if (cvg_objects_are_outdated() && OidIsValid(cvg_registered_root(relid)))
+			cvg_check_objects();
+		return NULL;
 	}
 	if (last_entry == NULL || last_entry->relid != relid)
 		last_entry = find_entry(relid);
 	if (likely(last_entry != NULL))
 		return last_entry->restored ? NULL : last_entry->rel;
-
-	if (!cvg_extension_exists())
-		return NULL;
 	return add_entry(relation, cvg_registration_of(relid, &reg), &reg, false);
 }
 

@@ -16,7 +16,6 @@
 #include "miscadmin.h"
 #include "node/backend/arming.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/capabilities.h"
 #include "node/catalog/meta.h"
 #include "node/shmem.h"
 #include "storage/lmgr.h"
@@ -304,21 +303,15 @@ next_row(CvgPackScan *s)
 Relation
 cvg_packs_open(void)
 {
-	return cvg_installed(CVG_CAP_TOMBSTONE_PACKS) ?
-		table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock) :
-		NULL;
+	return table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock);
 }
 
 CvgPackScan *
 cvg_packs_begin(Oid relid, int64 first, int64 last, Snapshot snapshot)
 {
-	Relation	rel = cvg_packs_open();
-	CvgPackScan *s;
+	CvgPackScan *s = palloc(sizeof(CvgPackScan));
 
-	if (rel == NULL)
-		return NULL;
-	s = palloc(sizeof(CvgPackScan));
-	s->rel = rel;
+	s->rel = cvg_packs_open();
 	s->index = index_open(cvg_index_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock);
 	s->scan = cvg_index_beginscan(s->rel, s->index, snapshot != NULL ? snapshot : SnapshotSelf,
 								  NULL, OidIsValid(relid) ? 4 : 0, 0);
@@ -708,7 +701,7 @@ cvg_packs_commit(void)
 	}
 	foreach_ptr(KnownPack, pack, own.numbered)
 	{
-		if (pack->taken != 0 && cvg_installed(CVG_CAP_TOMBSTONE_PACKS))
+		if (pack->taken != 0)
 			insert_row(&pack->name, pack->taken, 0, 0, cvg_slice(NULL, 0));
 	}
 }
@@ -729,9 +722,9 @@ choose_layer(PackName *name, int64 first)
 		own.written = *name;
 		return true;
 	}
-	if (!cvg_lock(CVG_LOCK_PACKS, name->relid, false) ||
-		(s = cvg_packs_begin(name->relid, first, PG_INT64_MAX, NULL)) == NULL)
+	if (!cvg_lock(CVG_LOCK_PACKS, name->relid, false))
 		return false;
+	s = cvg_packs_begin(name->relid, first, PG_INT64_MAX, NULL);
 	for (name->layer = 0; name->layer < LAYERS; name->layer++)
 	{
 		bool		more;
@@ -846,9 +839,7 @@ cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped)
 	CvgPackScan *s;
 	bool		more = true;
 
-	if (!cvg_installed(CVG_CAP_TOMBSTONE_PACKS))
-		at.relid = InvalidOid;	/* it may have gone since the last call */
-	else if (!OidIsValid(at.relid))
+	if (!OidIsValid(at.relid))
 		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0,
 						 PG_INT64_MIN};
 	if (!OidIsValid(at.relid))

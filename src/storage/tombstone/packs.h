@@ -5,8 +5,7 @@
  *
  * A *tombstone* has the key, the replication metadata and the values of a deleted row.  It is
  * *taken* when a transaction uses it up, as by inserting the key again.  Other files find and take
- * tombstones through storage.h, which hides where they are.  Before ALTER EXTENSION UPDATE has
- * created the table, there are no packs.
+ * tombstones through storage.h, which hides where they are.
  *
  * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
  * *pack* holds up to 64 tombstones of one table, sorted by the hashes of their keys (relkey.h).  It
@@ -160,7 +159,7 @@ extern bool cvg_packs_shorten(CvgPackScan *scan, CvgImageFn fn, CvgKeyedRowFn wr
  */
 extern bool cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped);
 
-/* Open converge.tombstone_packs with AccessShareLock, or return NULL if it does not exist. */
+/* Open converge.tombstone_packs with AccessShareLock. */
 extern Relation cvg_packs_open(void);
 
 /* Delete the packs of a table, or with InvalidOid all. */

@@ -663,8 +663,6 @@ cvg_tombstones_none(void)
 	{
 		Relation	rel = cvg_tombstones_open(packs);
 
-		if (rel == NULL)
-			continue;
 		none = RelationGetNumberOfBlocks(rel) == 0;
 		table_close(rel, AccessShareLock);
 	}

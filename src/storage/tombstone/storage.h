@@ -176,10 +176,7 @@ extern void cvg_shelves_forget(Oid relid);
 
 /* ---- by page: to learn of all tombstones in pieces (storage/tombstone/filter.c) ---- */
 
-/*
- * Open the table of single tombstones, or that of packs, with AccessShareLock.  Returns NULL if
- * ALTER EXTENSION UPDATE has not created the latter yet.
- */
+/* Open the table of single tombstones, or that of packs, with AccessShareLock. */
 extern Relation cvg_tombstones_open(bool packs);
 
 /* Pass the table and hash of each tombstone in one block to fn, including uncommitted ones. */

@@ -6,3 +6,6 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+--- end
+DROP FUNCTION converge.transfer(bytea);
+DROP FUNCTION converge_internal.shard_has_function(text, text);

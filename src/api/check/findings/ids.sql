@@ -49,8 +49,8 @@ SELECT 'fail' AS level,
         CASE WHEN s.is_local THEN 'this node' ELSE 'peer' END, s.number, s.total, r.range)
         AS finding,
     CASE WHEN s.is_local THEN 'After this command, look for ids that also exist in another group.'
-        ELSE format('Call converge.set_id_share_range(%L) on node "%s". That node needs '
-            || 'pg_converge 0.6.0 or later.', r.range, s.node_name) END AS hint,
+        ELSE format('Call converge.set_id_share_range(%L) on node "%s".', r.range,
+            s.node_name) END AS hint,
     CASE WHEN s.is_local THEN format('SELECT converge.set_id_share_range(%L);', r.range) END
         AS command
 FROM converge_internal.id_shares s,

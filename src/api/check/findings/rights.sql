@@ -11,8 +11,6 @@ SELECT 'warn' AS level,
             || 'node only.'
         ELSE format('They pass to node "%s" once it has heard from all other nodes. If a node is '
             || 'lost for good, call converge.forget_peer() for it.', s.heir)
-            || CASE WHEN converge_internal.all_have('passive_updates') THEN '' ELSE
-                ' Until all nodes are upgraded, they pass only after a subtraction has failed.' END
         END AS hint,
     CASE WHEN s.heir IS NULL
         THEN format('UPDATE %1$s SET %2$I = converge.take_rights(%2$I, %3$L) WHERE EXISTS '

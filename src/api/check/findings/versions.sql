@@ -10,7 +10,17 @@ SELECT 'warn' AS level,
 FROM pg_available_extensions() a JOIN pg_extension x ON x.extname = a.name
 WHERE a.name = 'pg_converge' AND x.extversion <> a.default_version;
 
--- Release 1.2.3 is stored as 1002003, and 0.1.0, which does not report its version, as 0.
+-- code: node_too_old
+SELECT 'fail' AS level,
+    format('node %s', o.node_name) AS subject,
+    format('node "%s" runs pg_converge %s, but this node needs %s or later', o.node_name,
+        o.version, o.needed) AS finding,
+    'Upgrade that node, and run ALTER EXTENSION pg_converge UPDATE on it. '
+        || 'Its unsent changes are kept.' AS hint,
+    NULL AS command
+FROM converge_internal.outdated_nodes() o;
+
+-- Release 1.2.3 is stored as 1002003.  One that is only presumed has the time 0.
 -- code: version_differs
 SELECT 'warn' AS level,
     format('node %s', v.node_name) AS subject,
@@ -21,7 +31,7 @@ SELECT 'warn' AS level,
 FROM converge.member_versions v
     JOIN converge.members m ON m.node_name = v.node_name AND NOT m.forgotten
     JOIN pg_extension x ON x.extname = 'pg_converge',
-    LATERAL (SELECT CASE WHEN v.release = 0 THEN '0.1' ELSE
-        concat_ws('.', v.release / 1000000, v.release / 1000 % 1000, v.release % 1000) END
+    LATERAL (SELECT concat_ws('.', v.release / 1000000, v.release / 1000 % 1000, v.release % 1000)
         AS version) r
-WHERE r.version <> substring(x.extversion, '^\d+\.\d+\.\d+');
+WHERE v.heard_at <> 0 AND r.version <> substring(x.extversion, '^\d+\.\d+\.\d+')
+    AND v.node_name NOT IN (SELECT o.node_name FROM converge_internal.outdated_nodes() o);

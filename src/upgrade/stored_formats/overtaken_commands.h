@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_LEGACY_OVERTAKEN_COMMANDS_H
-#define CVG_LEGACY_OVERTAKEN_COMMANDS_H
+#ifndef CVG_STORED_FORMATS_OVERTAKEN_COMMANDS_H
+#define CVG_STORED_FORMATS_OVERTAKEN_COMMANDS_H
 
 #include "node/compat.h"
 
@@ -18,4 +18,4 @@
  */
 extern CvgEdited cvg_leave_out_overtaken(RawStmt *raw, void *command);
 
-#endif							/* CVG_LEGACY_OVERTAKEN_COMMANDS_H */
+#endif							/* CVG_STORED_FORMATS_OVERTAKEN_COMMANDS_H */

@@ -23,7 +23,7 @@
 #include "catalog/namespace.h"
 #include "node/catalog/history.h"
 #include "parser/parse_type.h"
-#include "upgrade/legacy/overtaken_commands.h"
+#include "upgrade/stored_formats/overtaken_commands.h"
 #include "utils/lsyscache.h"
 
 /*

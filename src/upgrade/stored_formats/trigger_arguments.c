@@ -7,7 +7,7 @@
  * the unique index that identifies its rows on all nodes, is not its primary key, the trigger's
  * arguments name the key's columns.  A table that is restored from a dump needs them to find the
  * metadata of its rows (replication/capture/restored_tables.c).  The triggers that 0.2.0 has
- * created lack these arguments, so an update script calls the function here.
+ * created lack these arguments, so an update script asks for this conversion (conversions.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -17,12 +17,14 @@
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
+#include "upgrade/stored_formats/conversions.h"
 
 /*
  * Add the names of the key's columns to each capture trigger that needs them and has no arguments.
  * Only the tables whose trigger changes are locked against writers.
  */
-CVG_FUNCTION(name_key_columns)
+void
+cvg_name_key_columns(void)
 {
 	foreach_oid(relid, cvg_registered_tables())
 	{
@@ -48,5 +50,4 @@ CVG_FUNCTION(name_key_columns)
 			cvg_key_columns_changed(relid);
 		}
 	}
-	PG_RETURN_VOID();
 }

@@ -21,6 +21,7 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
+#include "upgrade/stored_formats/conversions.h"
 #include "utils/inval.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -118,7 +119,8 @@ convert_table(void *arg)
 }
 
 /* Convert the old keys of all tables.  A table for which that fails does not stop the update. */
-CVG_FUNCTION(convert_old_keys)
+void
+cvg_convert_old_keys(void)
 {
 	foreach_oid(relid, cvg_registered_tables())
 	{
@@ -135,5 +137,4 @@ CVG_FUNCTION(convert_old_keys)
 							"table \"%s\": %s", RelationGetRelationName(rel), error->message)));
 		relation_close(rel, AccessShareLock);
 	}
-	PG_RETURN_VOID();
 }

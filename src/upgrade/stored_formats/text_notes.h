@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_LEGACY_TEXT_NOTES_H
-#define CVG_LEGACY_TEXT_NOTES_H
+#ifndef CVG_STORED_FORMATS_TEXT_NOTES_H
+#define CVG_STORED_FORMATS_TEXT_NOTES_H
 
 #include "node/compat.h"
 
@@ -19,4 +19,4 @@ extern bool cvg_text_note_read(const CvgCommand *command, CvgNote *note);
 /* Return all notes (CvgNote *) of a kind that are stored in converge.commands. */
 extern List *cvg_text_notes(CvgNoteKind kind);
 
-#endif							/* CVG_LEGACY_TEXT_NOTES_H */
+#endif							/* CVG_STORED_FORMATS_TEXT_NOTES_H */

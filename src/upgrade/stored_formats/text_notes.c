@@ -25,7 +25,7 @@
  */
 #include "node/compat.h"
 
-#include "upgrade/legacy/text_notes.h"
+#include "upgrade/stored_formats/text_notes.h"
 
 /* How the text begins, for each kind.  Other kinds never had this form. */
 static const char *const words[CVG_NUM_NOTE_KINDS] = {
