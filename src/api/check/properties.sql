@@ -249,8 +249,6 @@ CREATE FUNCTION converge_internal.property_differences(properties jsonb, OUT kin
             AS is_equal) c
     WHERE CASE WHEN t.place IS NULL THEN kind NOT IN ('membership', 'server-wide setting')
         ELSE o.place IS NULL OR NOT c.is_equal OR (t.is_copied AND NOT o.is_copied) END
-        -- older peers report some of these
-        AND NOT (kind ~ 'setting' AND converge_internal.is_node_setting(name, role <> ''))
     $$;
 COMMENT ON FUNCTION converge_internal.property_differences(jsonb) IS
     'internal: how this database differs from the converge_internal.properties() of a peer';

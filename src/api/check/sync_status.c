@@ -65,7 +65,7 @@
  */
 #define TRAVEL_MS(bytes)	((int) Min((bytes) / 16, 60000))
 
-/* Facts normally take one round trip, but a busy or older peer may need this long. */
+/* Facts normally take one round trip, but a busy peer may need this long. */
 #define FACTS_MS	3000
 
 /* What the members are asked to confirm. */

@@ -110,8 +110,8 @@ COMMENT ON FUNCTION converge_internal.stat_get_nodes() IS
     'internal: node status from shared memory; see the view converge.nodes';
 
 -- The status of each node: first this node's present one, then what the others have reported.
--- "number" of "total" is the node's sequence offset.  Releases before 0.4.0 report their offset
--- only among their facts (converge.peer_facts).
+-- "number" of "total" is the node's sequence offset.  Where the roster lacks it, it is taken from
+-- the node's facts (converge.peer_facts).
 CREATE VIEW converge_internal.roster_now AS
     WITH own AS (SELECT * FROM converge_internal.stat_get_nodes() WHERE is_local)
     SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
@@ -143,9 +143,9 @@ CREATE FUNCTION converge_internal.own_voters(OUT recency int8, OUT voters text[]
 COMMENT ON FUNCTION converge_internal.own_voters() IS
     'internal: the latest set of voters that this node knows from its own votes';
 
--- The column "voter" comes from the latest set of voters that any member knows.  A node that does
--- not report its set of voters runs a release before 0.6.0, and may be the only one to know that it
--- votes.  So unless this node is a voter, we take its word for that.
+-- The column "voter" comes from the latest set of voters that any member knows.  A node whose
+-- set of voters has not arrived yet may be the only one to know that it votes.  So unless this node
+-- is a voter, we take its word for that.
 CREATE VIEW converge.nodes AS
     WITH members AS (SELECT * FROM converge_internal.stat_get_nodes()),
         latest AS (

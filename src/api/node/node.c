@@ -319,7 +319,7 @@ CVG_FUNCTION(all_run)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid version: \"%s\"", version),
-				 errhint("Specify a version in the form 0.2.0.")));
+				 errhint("Specify a version in the form 1.1.0.")));
 	PG_RETURN_BOOL(cvg_group_release(cvg_db(), NULL) >= release);
 }
 

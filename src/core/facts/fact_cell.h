@@ -14,8 +14,7 @@
  * later write.  A row that was only inserted stores one byte.
  *
  * That function never changes for a stored cell.  A rule that 0.9.0 lacks applies only where a
- * write has left a *mark* for it, and writes leave none until all nodes know the rule.  A node of
- * 0.9.0 that joins later rejects the row state of such a cell (core/row/rowcell.h).
+ * write has left a *mark* for it (core/row/rowcell.h).
  *
  * A *whole write* replaces the value without regard to its parts.  It overrides all earlier writes,
  * and also the later edits of a list or text that have not seen it.

@@ -20,7 +20,7 @@
  *
  * *Remarks* are entries in the horizon clock of a report, under "~", a node's name, and "~".  The
  * remark about another node describes the links with it, and the one about the reporter is its
- * *status*.  Releases before 0.8.0 leave remarks out, so a status of 0 means that nothing is known.
+ * *status*.  A status of 0 means that no report has arrived.
  *
  *-------------------------------------------------------------------------
  */

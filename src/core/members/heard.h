@@ -16,10 +16,9 @@
  * polls and their answers are passed on at once.
  *
  * Echoes are entries in the horizon clock of a report, under "~" and the node's name; no replica id
- * begins with "~".  An older release takes them for unknown origins and leaves them out.  That
- * node's horizon for our replica id serves as an echo too, but it does not advance while we have
- * quarantined rows (which violate a constraint, and wait outside of their table) or have never
- * written.
+ * begins with "~".  A node's horizon for our replica id serves as an echo too, but it does not
+ * advance while we have quarantined rows (which violate a constraint, and wait outside of their
+ * table) or have never written.
  *
  * An echo answers a poll when it has reached the poll's number.  A horizon must also have reached a
  * timestamp that was generated for that poll.  The reason is that reports and polls are numbered

@@ -13,7 +13,7 @@
  * nodes the session has used.
  *
  * A third clock, as in "1;{a:5};{a:5,b:9};ddl{a:4}", has those of these transactions that ran DDL,
- * for as long as some node may lack them.  Releases before 0.7.0 do not read it.
+ * for as long as some node may lack them.
  *
  *-------------------------------------------------------------------------
  */

@@ -25,7 +25,6 @@
 #include "node/peer/conn.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/try_catch.h"
-#include "storage/log/attach.h"
 
 #define FUNCTION		"converge.vote"
 
@@ -199,7 +198,7 @@ connect_link(void *arg)
 	}
 	if (!cvg_conn_poll_start(link->conn, &has_function))
 		return;
-	cvg_check_member_release(cvg_db(), cvg_slice_cstring(link->node_name));
+	cvg_check_member_release(link->set->db, cvg_slice_cstring(link->node_name));
 	link->state = LINK_IDLE;
 }
 

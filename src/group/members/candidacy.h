@@ -7,9 +7,9 @@
  * converge.membership() with the key "candidate".  That key, in the request and in the answer, is a
  * JSON object in which a node describes itself: "name", "state", "has_tables", "all_local",
  * "witness" and "peers".  The last is an array with the "name" of each node in its list, and either
- * its "location", or "inbound" with what that node has reported.  Since 0.9.0 there are also
- * "join_only", "called", and "misconfigured", with which the state is "silent".  1.1.0 has
- * added "all_local", and with it the names of those "tables".
+ * its "location", or "inbound" with what that node has reported.  There are also "join_only",
+ * "called", and "misconfigured", with which the state is "silent".  With "all_local" come the names
+ * of those "tables".
  *
  * A member that finds a node of its group without the group's id sends it a *claim*: "identify"
  * with that node's name as "claim", and with its own "group_id" and "location".

@@ -188,7 +188,7 @@ log_in(void *arg)
 	cvg_conn_close(cvg_conn_open(login->peer, login->conninfo, "pg_converge join()",
 								 cvg_connect_timeout_s * 1000));
 
-	/* other errors, such as that of an old release, are the link's to report */
+	/* other errors are the link's to report */
 	(void) cvg_membership_ask(login->peer, login->conninfo, request, &error);
 	if (error != NULL && error->sqlerrcode == ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION)
 		ReThrowError(error);

@@ -6,7 +6,7 @@ CREATE TABLE converge.member_versions (
     heard_at int8 NOT NULL
 );
 COMMENT ON TABLE converge.member_versions IS
-    'last reported version of each other node; 0.2.0 is stored as 2000, older versions as 0';
+    'last known version of each other node; 1.2.3 is stored as 1002003';
 
 CREATE FUNCTION converge.versions(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'versions';

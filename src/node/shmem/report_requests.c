@@ -72,8 +72,8 @@ cvg_ask(CvgDb *db)
 	CvgPoll		poll;
 
 	/*
-	 * Older releases have no echoes, and answer by our horizon, which has to pass the question
-	 * soon.  Generating a timestamp causes the ceiling to be moved ahead, which allows that.
+	 * A member can also answer by our horizon, which then has to pass the question soon.
+	 * Generating a timestamp causes the ceiling to be moved ahead, which allows that.
 	 */
 	poll.drawn = cvg_stamp_draw(db);
 	poll.stamp = cvg_report_number(db);

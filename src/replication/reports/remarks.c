@@ -324,9 +324,7 @@ cvg_reports_are_awaited(CvgDb *db)
 {
 	cvg_foreach_member(m, db)
 	{
-		/* a node of an older release cannot say that it waits */
-		if (cvg_member_has_data(m) &&
-			(m->status == 0 || (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0) &&
+		if (cvg_member_has_data(m) && (m->status & (CVG_STATUS_WAITS | CVG_STATUS_WATCHES)) != 0 &&
 			cvg_reported_lately(m->received_at))
 			return true;
 	}

@@ -508,7 +508,6 @@ cvg_member_own_report(CvgDb *db, CvgReport *report)
 	CvgSlice	turn;
 	XLogRecPtr	lsn;
 	int			nodes = 1;
-	bool		exact = false;
 
 	memset(report, 0, sizeof(*report));
 	LWLockAcquire(&db->report_lock, LW_EXCLUSIVE);
@@ -522,13 +521,10 @@ cvg_member_own_report(CvgDb *db, CvgReport *report)
 		if (m->in_use && is_forgotten(m))
 			report->obituaries += cvg_obituary(cvg_slice_cstring(m->replica_id), m->flags,
 											   takes_from(db, m));
-
-		/* a node of an old release may take our horizon for the answer to its poll */
-		exact |= cvg_member_counts(m) && m->status == 0 && m->received_at != 0;
 		nodes += cvg_member_has_data(m);
 	}
 	LWLockRelease(&db->lock);
-	report->horizon = cvg_reported_horizon(db, exact ? 0 : nodes, &report->last_seq);
+	report->horizon = cvg_reported_horizon(db, nodes, &report->last_seq);
 	report->progress = cvg_progress_clock(db);
 	remarks = cvg_remarks_on_views(db, remarks);
 	report->horizon = cvg_horizon_with(cvg_horizon_with(report->horizon, remarks), turn);

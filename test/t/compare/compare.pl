@@ -189,21 +189,12 @@ $b->sql(
 );
 is(differences($a, 'b', 'floats'), '', 'NaN with a sign equals the NaN that is read from its text');
 
-# --- an older peer, and another definition --------------------------------------------------------
+# --- another definition ---------------------------------------------------------------------------
 $b->sql('ALTER TABLE u ADD COLUMN more int');
 $a->fails_ok(
 	"SELECT * FROM converge.compare('u', 'b')",
 	'55000',
 	qr/has different columns on peer "b"/,
 	'tables must have the same columns');
-$b->sql(
-	'ALTER EXTENSION pg_converge DROP FUNCTION converge.digests(bytea);
-	DROP FUNCTION converge.digests(bytea)'
-);
-$a->fails_ok(
-	"SELECT * FROM converge.compare('t', 'b')",
-	'0A000',
-	qr/peer "b" runs an older release/,
-	'an older peer is named');
 
 done_testing();
