@@ -5,7 +5,12 @@ CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.hello(bytea) IS
     'peer protocol: handshake that identifies both nodes';
 
--- No node calls this any more, but dumps grant it to the roles of peers.
+-- No node calls these two any more, but dumps have privileges on them.
+CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
+COMMENT ON FUNCTION converge.transfer(bytea) IS
+    'peer protocol: no longer in use';
+
 CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'pull';
 COMMENT ON FUNCTION converge.pull(bytea) IS

@@ -21,7 +21,7 @@
 		PG_RETURN_NULL(); \
 	}
 
-/* converge.pull() remains, because dumps grant it to the roles of peers */
+/* the first two remain in the schema, because dumps have privileges on them */
 RETIRED(pull)
 RETIRED(transfer)
 RETIRED(unite_commands)
