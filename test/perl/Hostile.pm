@@ -5,11 +5,15 @@
 # A group of three, a, b and c.  b writes something that a and c do not have;
 # a's link to b is bent to the hostile peer, which gets a's requests, and the
 # real b answers those once, for the record.
+#
+# It passes for a server behind a pooler, so a calls follow(), whose answers
+# are ordinary rows.  After be_direct(), a calls stream().
 package Hostile;
 
 use strict;
 use warnings;
 use Converge;
+use PostgreSQL::Test::Utils qw(slurp_file);
 use Test::More;
 
 # new(conf => "...", tables => "CREATE TABLE ...", replicate => [...], write => "..."):
@@ -17,7 +21,7 @@ use Test::More;
 sub new
 {
 	my ($class, %opt) = @_;
-	my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.connect_timeout = '2s'\n" . ($opt{conf} // ''));
+	my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.connect_timeout = '2s'\nconverge.auto_resync = off\n" . ($opt{conf} // ''));
 	my $self = bless { g => $g, %opt, next => 5000 }, $class;
 	my ($a, $b, $c) = @$self{qw(a b c)} = $g->nodes;
 	$g->all('CREATE TABLE t (id int PRIMARY KEY, v text);' . ($opt{tables} // ''));
@@ -40,21 +44,50 @@ CREATE TABLE converge.requests (n serial, kind text, body bytea, at timestamptz 
 CREATE TABLE converge.greeting (body bytea);
 CREATE TABLE converge.answers (n int, part int, body bytea);
 CREATE SEQUENCE converge.served;
+-- a pooler is known by a process id that is not the session's
+ALTER FUNCTION pg_catalog.pg_backend_pid() RENAME TO real_pid;
+CREATE FUNCTION pg_catalog.pg_backend_pid() RETURNS int RETURN 0;
+-- a call that fails leaves no row, so requests for the record go to the log
 CREATE FUNCTION converge.hello(request bytea) RETURNS bytea LANGUAGE plpgsql AS $$
 BEGIN
-	INSERT INTO converge.requests (kind, body) VALUES ('hello', request);
+	IF NOT EXISTS (TABLE converge.greeting) THEN
+		RAISE LOG 'asked: hello %', encode(request, 'hex');
+	END IF;
 	RETURN (SELECT body FROM converge.greeting);
 END $$;
+-- for a resync, which is turned off
+CREATE FUNCTION converge.missing_rows(bytea) RETURNS SETOF bytea LANGUAGE sql AS 'SELECT $1 WHERE false';
 -- each call gives the next answer, and in the end always the last
-CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea LANGUAGE plpgsql AS $$
+CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea LANGUAGE plpgsql AS $$
 DECLARE
 	which int := least(nextval('converge.served'), (SELECT max(n) FROM converge.answers));
 BEGIN
-	INSERT INTO converge.requests (kind, body) VALUES ('pull', request);
+	IF NOT EXISTS (TABLE converge.answers) THEN
+		RAISE LOG 'asked: follow %', encode(request, 'hex');
+	END IF;
+	INSERT INTO converge.requests (kind, body) VALUES ('follow', request);
 	RETURN QUERY SELECT body FROM converge.answers WHERE n = which ORDER BY part;
 END $$;
 CREATE FUNCTION converge.fetch(request bytea) RETURNS bytea LANGUAGE sql AS $$ SELECT '\x'::bytea $$;
 SQL
+}
+
+# The first request of this kind, as hex, once it has come.
+sub _asked
+{
+	my ($self, $kind) = @_;
+	my $request;
+	Converge::wait_until("a calls $kind()",
+		sub { ($request) = slurp_file($self->{c}->server->logfile) =~ /LOG:  asked: $kind (\w*)\n/ });
+	return $request;
+}
+
+# No longer pass for a server behind a pooler.  That holds from a's next connection on.
+sub be_direct
+{
+	my ($self) = @_;
+	return $self->{hostile}->sql(
+		'CREATE OR REPLACE FUNCTION pg_catalog.pg_backend_pid() RETURNS int RETURN real_pid()');
 }
 
 # Sets greeting (a's), hello (b's answer), request (a's), answer [...] with
@@ -66,15 +99,23 @@ sub _record
 	$self->{real} = join ', ', map { "$_=" . $g->conninfo('a', $_) } qw(b c);
 	$c->pause('b');
 	$a->set('converge.peers', 'b=host=' . $c->server->host . ' port=' . $c->server->port . ' dbname=hostile, c=' . $g->conninfo('a', 'c'));
-	ok($hostile->wait_for("SELECT count(*) > 0 FROM converge.requests WHERE kind = 'hello'"), 'a greets');
+	my $greeting = $self->{greeting} = $self->_asked('hello');
 	$b->sql($self->{write});
-	my $last = "SELECT encode(body, 'hex') FROM converge.requests WHERE kind = '%s' ORDER BY n DESC LIMIT 1";
-	my $greeting = $self->{greeting} = $hostile->sql(sprintf $last, 'hello');
-	my $hello = $self->{hello} = $b->sql("SELECT encode(converge.hello('\\x$greeting'), 'hex')");
+	my $greet = "SELECT encode(converge.hello('\\x$greeting'), 'hex')";
+	my $hello = $self->{hello} = $b->sql($greet);
+
+	# the other questions always get the answer that b gives now
+	my %questions = (versions => "\1\0", facts => "\1", log_bounds => "\1", wants_relay => "\1",
+		membership => '{"action": "identify", "name": "a"}');
+	for my $function (sort keys %questions)
+	{
+		my $question = unpack 'H*', $questions{$function};
+		my (undef, $reply) = split /\n/, $b->sql("$greet; SELECT encode(converge.$function('\\x$question'), 'hex')");
+		$hostile->sql("CREATE FUNCTION converge.$function(bytea) RETURNS bytea RETURN decode('$reply', 'hex')");
+	}
 	$hostile->sql("INSERT INTO converge.greeting VALUES ('\\x$hello')");
-	ok($hostile->wait_for("SELECT count(*) > 0 FROM converge.requests WHERE kind = 'pull'"), 'and pulls, when the answer is right');
-	my $request = $self->{request} = $hostile->sql(sprintf $last, 'pull');
-	my (undef, @answer) = split /\n/, $b->sql("SELECT encode(converge.hello('\\x$greeting'), 'hex'); SELECT encode(p, 'hex') FROM converge.pull('\\x$request') p");
+	my $request = $self->{request} = $self->_asked('follow');
+	my (undef, @answer) = split /\n/, $b->sql("$greet; SELECT encode(p, 'hex') FROM converge.follow('\\x$request') p");
 	cmp_ok(scalar @answer, '>=', 2, 'the real answer has ' . @answer . ' messages');
 	$self->{answer} = \@answer;
 	($self->{entries}) = grep { /^45/ } @answer;

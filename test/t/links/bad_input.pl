@@ -136,7 +136,7 @@ for my $what (sort keys %damages)
 }
 
 # --- garbage as arguments -----------------------------------------------------------------------------
-for my $f (qw(hello pull fetch))
+for my $f (qw(hello follow fetch))
 {
 	for my $arg ('NULL', q{'\x'}, q{'\x00'}, q{'\xffffffffffffffffffffffff'}, "decode(repeat('01', 5000), 'hex')")
 	{

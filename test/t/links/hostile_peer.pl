@@ -30,7 +30,6 @@ refused('no head', qr/incomplete response/, [ @before, $entries ]);
 refused('nothing at all', qr/incomplete response/, []);
 refused('a message behind the head', qr/invalid response/, [ @before, $head, $entries ]);
 refused('two heads', qr/invalid response/, [ $head, $head ]);
-refused('an answer that goes on unasked', qr/invalid response: The response is longer than requested/, [ @before, $entries, '47' . substr($head, 2), $entries, $head ]);
 refused('an empty message', qr/invalid response/, [ '', $head ]);
 refused('an unknown message', qr/invalid message/, [ '58' . $entries, $head ]);
 refused('a request instead of an answer', qr/invalid/, [ $request ]);
@@ -53,7 +52,7 @@ refused('bytes behind the last entry', qr/invalid/, [ @before, $entries . 'ffff'
 # The same entries again and again: too much to keep.
 {
 	my $times = int(30 * 1024 * 1024 / $length) + 1;
-	$hostile->sql("CREATE OR REPLACE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea LANGUAGE sql ROWS 1000000 AS \$\$
+	$hostile->sql("CREATE OR REPLACE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea LANGUAGE sql ROWS 1000000 AS \$\$
 		SELECT body FROM converge.answers, generate_series(1, $times) \$\$;
 		DELETE FROM converge.answers; INSERT INTO converge.answers VALUES (1, 0, '\\x$entries')");
 	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/much longer than/), 'an answer without end is not kept');
@@ -75,13 +74,19 @@ refused('bytes behind the last entry', qr/invalid/, [ @before, $entries . 'ffff'
 	cmp_ok($most, '<', 300 * 1024, 'and takes no more memory than that');
 }
 
+# Heads that all say that the answer goes on, so that the peer never hears how far we are.
+$hostile->sql("CREATE OR REPLACE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea LANGUAGE sql AS \$\$
+	SELECT '\\x47" . substr($head, 2) . "'::bytea FROM (SELECT generate_series(1, 2000000000)) s \$\$");
+ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/invalid response: The response is longer than requested/),
+	'an answer that always goes on is refused');
+
 # --- answers of another type ----------------------------------------------------------------------
 for my $case ([ 'text', "SELECT 'x'::text" ], [ 'int8', 'SELECT 1::int8' ], [ 'bytea that is NULL', 'SELECT NULL::bytea' ])
 {
 	my ($type, $sql) = @$case;
 	my ($returns) = $type =~ /^(\w+)/;
-	$hostile->sql("DROP FUNCTION converge.pull(bytea);
-		CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF $returns LANGUAGE sql AS \$\$ $sql \$\$");
+	$hostile->sql("DROP FUNCTION converge.follow(bytea);
+		CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF $returns LANGUAGE sql AS \$\$ $sql \$\$");
 	$h->others_go_on("an answer of type $type");
 	ok($a->wait_for("SELECT last_error <> '' FROM converge.stat_peers WHERE name = 'b'"), "an answer of type $type: an error");
 }

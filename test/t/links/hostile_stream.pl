@@ -6,19 +6,19 @@ use Hostile;
 use Test::More;
 
 my $h = Hostile->new(write => "INSERT INTO t VALUES (1000, 'of b')");
-my ($a, $entries, $head) = @$h{qw(a entries head)};
+my ($a, $entries) = @$h{qw(a entries)};
 my @before = @{ $h->{before} };
 
-# Its recorded head is not in the brief form, so the false peer greets as a release that lacks that.
-$h->{hostile}->sql("DELETE FROM converge.greeting; INSERT INTO converge.greeting VALUES ('\\x"
-	  . ($h->{hello} =~ s/.{10}\z/unpack 'H*', '0.7.0'/er)
-	  . "')");
+# Heads in the brief form (core/log/brief.h), with an empty report of b: the first one of a stream,
+# and one that says the same again.
+my ($head, $same_head) = qw(480001000162800102 4800010200);
+$h->be_direct;
 
 # The receiver finds this function when it connects again, after the first error.
 # It cannot flush its answer, so empty ones follow until the server's buffer is full.
 $h->{hostile}->sql(<<"SQL");
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea LANGUAGE sql AS \$\$
-	SELECT converge.pull(request) UNION ALL SELECT '\\x$head'::bytea FROM generate_series(1, 400)
+	SELECT converge.follow(request) UNION ALL SELECT '\\x$same_head'::bytea FROM generate_series(1, 2000)
 \$\$
 SQL
 $h->refused('an unknown message', qr/invalid message/, [ '58', $head ]);

@@ -109,11 +109,11 @@ for my $case (
 	my $until = 22 + $times;
 	$h->serve(@answer);
 	$hostile->sql('DELETE FROM converge.requests');
-	ok($hostile->wait_for("SELECT count(*) >= $until FROM converge.requests WHERE kind = 'pull'"), "$what for ever: we go on asking");
+	ok($hostile->wait_for("SELECT count(*) >= $until FROM converge.requests WHERE kind = 'follow'"), "$what for ever: we go on asking");
 	$h->others_go_on("$what for ever");
 	# over many of them: one that comes late is closer to the next
 	my $seconds = $hostile->sql("SELECT extract(epoch FROM max(at) - min(at)) / $times FROM (SELECT at, row_number() OVER (ORDER BY n) AS i
-		FROM converge.requests WHERE kind = 'pull') x WHERE i BETWEEN 22 AND $until");
+		FROM converge.requests WHERE kind = 'follow') x WHERE i BETWEEN 22 AND $until");
 	cmp_ok($seconds, '>=', $pause, "$what for ever: but not all the time");
 	is($a->sql("SELECT state FROM converge.stat_peers WHERE name = 'b'"), 'streaming', "$what for ever: that is no error");
 }
@@ -121,8 +121,8 @@ is($a->sql("SELECT count(*) FROM t WHERE v = 'of b'"), '1', 'entries that came a
 
 # Nothing but notices.
 {
-	my $was = $hostile->sql("SELECT pg_get_functiondef('converge.pull(bytea)'::regprocedure)");
-	$hostile->sql('CREATE OR REPLACE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea LANGUAGE plpgsql AS $$
+	my $was = $hostile->sql("SELECT pg_get_functiondef('converge.follow(bytea)'::regprocedure)");
+	$hostile->sql('CREATE OR REPLACE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea LANGUAGE plpgsql AS $$
 		BEGIN LOOP RAISE NOTICE \'and another thing\'; END LOOP; END $$');
 	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/invalid response: The response contains more than 1000 notices/),
 		'notices for ever: refused');

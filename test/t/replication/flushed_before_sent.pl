@@ -75,16 +75,16 @@ my @frozen = map { $relay->freeze($_) } split /\n/,
 $peer->query_safe('SELECT pg_advisory_unlock(1)');
 $relay->wait_for($gate, 'at gate 2');
 
-# The fields are those of cvg_report_decode() and cvg_request_decode().
+# The fields are those of cvg_report_decode() and cvg_follow_decode().
 my $report = pack '(C/a)2 C x a* a3 x9', 'c', 'c', 1, $at_seq, $no_clock;
-my $pull = pack 'N C/a x8 C x a* x a* a* a3 x C a*', 1, 'c', 1, varint(1 << 20), $at_seq, $at_seq,
+my $request = pack 'C N C/a x8 C x a* x a* a* a3 x C a*', 1, 1, 'c', 1, varint(1 << 20), $at_seq, $at_seq,
   $no_clock, 1, $report;
 my $applied = $relay->sql('SELECT pg_current_wal_flush_lsn()');
-flushes_ok($applied, first_message('pull', $pull), 'an entry is flushed before it is relayed');
+flushes_ok($applied, first_message('follow', $request), 'an entry is flushed before it is relayed');
 
 my %requests = (
 	copy_tables => pack('C x x8 a3 a3', 1, $no_clock, $no_clock),
-	missing_rows => pack('C a3 x2', 1, $no_clock));
+	missing_rows => pack('C a3 x3 a3', 1, $no_clock, $no_clock));
 for my $function (sort keys %requests)
 {
 	my $lsn = $peer->query_safe('SELECT pg_logical_emit_message(false, $$test$$, $$$$) - 1');

@@ -233,7 +233,7 @@ denied($a, 'alice', "SELECT converge.unreplicate('m.t')", 'nor stop that');
 denied($a, 'alice', "SELECT converge.set_strategy('m.t', 'v', 'lww')", 'nor change how it merges');
 denied($a, 'alice', "SELECT converge.peer_pause('b')", 'nor pause a peer');
 denied($a, 'alice', "SELECT converge.grant_peer('alice')", 'nor make himself a peer');
-denied($a, 'alice', "SELECT converge.pull('\\x00')", 'nor read the log through pull()');
+denied($a, 'alice', "SELECT converge.follow('\\x00')", 'nor read the log through follow()');
 denied($a, 'alice', "SELECT converge.fetch('\\x00')", 'nor rows through fetch()');
 denied($a, 'alice', 'SELECT * FROM converge.log', 'nor read the log');
 denied($a, 'alice', 'SELECT * FROM converge.tombstones', 'nor deleted rows');

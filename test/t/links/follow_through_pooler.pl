@@ -1,43 +1,30 @@
-# A node without converge.stream() goes on after an answer while entries come one after the other;
-# it is acknowledged all the same, and a node without converge.follow() is asked for each.
+# Behind a pooler, a node is asked with converge.follow().  It goes on after an answer while entries
+# come one after the other, and is acknowledged all the same.
 use strict;
 use warnings;
 use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1);
+plan skip_all => 'no pgbouncer here' if system('command -v pgbouncer >/dev/null 2>&1') != 0;
+
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1);
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
 $a->sql("INSERT INTO t VALUES (0, 'first')");
 $g->converged_ok('three nodes', 't');
 
-# What b is asked by a: the query of its session.
-sub asked
+my ($pooler, $through) = $g->start_pooler;
+for my $node ($g->nodes)
 {
-	my ($node, $function) = @_;
-	return "SELECT count(*) > 0 FROM pg_stat_activity "
-	  . "WHERE query LIKE '%converge.$function(%' AND pid <> pg_backend_pid()";
+	$node->set('converge.peers', join ', ', map { "$_=$through dbname=$_" } $g->linked($node));
 }
-
-sub take_away
-{
-	my ($node, $function) = @_;
-	$node->sql(
-		"ALTER EXTENSION pg_converge DROP FUNCTION converge.$function(bytea);
-		DROP FUNCTION converge.$function(bytea)"
-	);
-	for my $other (grep { $_ != $node } $g->nodes)
-	{
-		$other->pause($node->name);
-		$other->resume($node->name);
-	}
-	return;
-}
-take_away($_, 'stream') for $a, $b;
-ok($b->wait_for(asked($b, 'follow'), 't'), 'peers follow b');
-is($b->sql(asked($b, 'pull')), 'f', 'peers that follow do not call pull()');
+ok( $_->wait_for(
+		q{SELECT count(*) FILTER (WHERE query LIKE '%converge.follow(%') > 0,
+			count(*) FILTER (WHERE query LIKE '%converge.stream(%')
+		FROM pg_stat_activity WHERE pid <> pg_backend_pid()}, 't|0'),
+	'peers follow ' . $_->name) for $g->nodes;
 $b->sql("INSERT INTO t SELECT i, repeat('x', 1000) FROM generate_series(1, 3000) i");
 $g->converged_ok('a large transaction arrives by follow()', 't');
 
@@ -60,13 +47,6 @@ is($a->sql("SELECT converge.wait_for_sync('100s')"),
 ok($a->stop_load($load), 'the load stops');
 $g->converged_ok('after the load', 't');
 
-# --- a node that does not have it --------------------------------------------------------
-take_away($b, 'follow');
-ok($b->wait_for(asked($b, 'pull'), 't'), 'without follow(), b is asked for each answer');
-$b->sql("INSERT INTO t VALUES (-1, 'of b')");
-$a->sql("INSERT INTO t VALUES (-2, 'of a')");
-$g->converged_ok('with follow() and pull() side by side', 't');
-
 # --- rights ------------------------------------------------------------------------------------
 $a->sql('CREATE ROLE stranger; GRANT USAGE ON SCHEMA converge TO stranger');
 $a->fails_ok(
@@ -80,4 +60,5 @@ $a->fails_ok(
 	qr/invalid request/,
 	'follow() refuses an unknown version');
 
+$pooler->kill_kill;
 done_testing();
