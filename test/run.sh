@@ -208,29 +208,11 @@ run_regress()
 	no_crash_in "$CVG_SRC/$2" && return $rc
 }
 
-# Give today's library an installation with the original install script of each release, as the
-# release "originals".  Those that the tree no longer has come from its history.
-install_originals()
-(
-	dir=$CVG_WORK/releases/originals
-	[ ! -d "$dir" ] && cvg_has_commit "${CVG_RELEASES[0.1.0]}" || exit 0
-	mkdir -p "${dir%/*}"
-	cp -al "$CVG_PG" "$dir" && ln -sr "$dir$(dirname "${CVG_BIN#"$CVG_PG"}")" "$dir/server" &&
-		ln -sr "$("$dir/server/bin/pg_config" --sharedir)/extension" "$dir/scripts" || exit 1
-	for release in $(cvg_releases); do
-		script=pg_converge--$release.sql
-		[ ! -e "$dir/scripts/$script" ] || continue
-		commit=$(cvg_git log -1 --format=%H --diff-filter=A -- "sql/released/$script")
-		cvg_git show "$commit:sql/released/$script" >"$dir/scripts/$script" || exit 1
-	done
-)
-
 # install_release RELEASE: give an earlier release an installation of its own, for test/perl/Release.pm.
 # Releases fail assertions that can no longer be mended, so their server is one without any.  It is
 # of the same minor release: an older one may not understand the catalogs that a newer one has written.
 install_release()
 (
-	[ "$1" != originals ] || { install_originals; exit; }
 	dir=$CVG_WORK/releases/$1 server=$pc
 	[ ! -d "$dir" ] && cvg_has_commit "${CVG_RELEASES[$1]}" || exit 0
 	if [[ $("$pc" --configure) = *--enable-cassert* ]]; then
@@ -243,7 +225,7 @@ install_release()
 # releases_of FILE...: the releases that these TAP files need.
 releases_of()
 {
-	sed -n "s/.*built_release('\([0-9.a-z]*\)').*/\1/p" "$@" | sort -ruV
+	sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" "$@" | sort -ruV
 }
 
 # install_releases RELEASE...: install them one by one.  Each holds the lock of its folder from

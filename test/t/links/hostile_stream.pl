@@ -18,7 +18,8 @@ $h->be_direct;
 # It cannot flush its answer, so empty ones follow until the server's buffer is full.
 $h->{hostile}->sql(<<"SQL");
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea LANGUAGE sql AS \$\$
-	SELECT converge.follow(request) UNION ALL SELECT '\\x$same_head'::bytea FROM generate_series(1, 2000)
+	SELECT converge.follow(request)
+	UNION ALL SELECT '\\x$same_head'::bytea FROM generate_series(1, 2000)
 \$\$
 SQL
 $h->refused('an unknown message', qr/invalid message/, [ '58', $head ]);

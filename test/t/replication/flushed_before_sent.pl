@@ -77,7 +77,8 @@ $relay->wait_for($gate, 'at gate 2');
 
 # The fields are those of cvg_report_decode() and cvg_follow_decode().
 my $report = pack '(C/a)2 C x a* a3 x9', 'c', 'c', 1, $at_seq, $no_clock;
-my $request = pack 'C N C/a x8 C x a* x a* a* a3 x C a*', 1, 1, 'c', 1, varint(1 << 20), $at_seq, $at_seq,
+my $request = pack 'C N C/a x8 C x a* x a* a* a3 x C a*', 1, 1, 'c', 1, varint(1 << 20), $at_seq,
+  $at_seq,
   $no_clock, 1, $report;
 my $applied = $relay->sql('SELECT pg_current_wal_flush_lsn()');
 flushes_ok($applied, first_message('follow', $request), 'an entry is flushed before it is relayed');
