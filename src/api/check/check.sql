@@ -57,7 +57,14 @@ CREATE FUNCTION converge_internal.tables_with_orphans(OUT "table" regclass, OUT 
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'tables_with_orphans';
 COMMENT ON FUNCTION converge_internal.tables_with_orphans() IS
-    'internal: small replicated tables that have rows without a parent';
+    'internal: replicated tables that have rows without a parent';
+
+CREATE FUNCTION converge_internal.unexamined_keys(OUT "table" regclass, OUT foreign_key name,
+    OUT obstacle text, OUT error_code text, OUT searched_at timestamptz)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'unexamined_keys';
+COMMENT ON FUNCTION converge_internal.unexamined_keys() IS
+    'internal: foreign keys of replicated tables that may have orphans which are not reported';
 
 CREATE FUNCTION converge_internal.is_application_table("table" regclass) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_application_table';

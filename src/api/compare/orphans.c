@@ -1,141 +1,37 @@
 /*-------------------------------------------------------------------------
  *
  * orphans.c
- *	  Finding orphans: rows whose foreign key refers to a parent that does not exist.
+ *	  Showing orphans: rows whose foreign key refers to a parent that does not exist.
  *
- * A foreign key is checked only on the node where a statement runs.  While one node inserts a row,
- * another may delete its parent, or the parent may be quarantined (set aside because it violates a
- * constraint).  The nodes then agree, and all have a row without a parent.  converge.orphans()
- * lists such rows, and converge.check() reports the tables that have them.  A branch looks only
- * where it reads all parents.
+ * converge.orphans() lists such rows, and converge.check() reports the tables that have them.
  *
- * A table is read as its owner, because the query casts its values to the type of the parent's key
- * and to json, and a cast may run a user's function.  The search for converge.check() reveals no
- * rows, so anybody may call it.  It waits for no lock, and reads only small tables whose owners may
- * read the parents.
+ * The functions for converge.check() reveal no rows, so anybody may call them.  They wait for no
+ * lock, and read only small tables.  For the others they go by what group/worker/orphan_worker.c
+ * has recorded, and look only whether the orphans that it has found are still there.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "api/compare/orphans.h"
+#include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
-#include "node/catalog/terms.h"
-#include "node/sql/own_statements.h"
+#include "node/catalog/orphan_searches.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
-#include "storage/bufmgr.h"
-#include "storage/lmgr.h"
 #include "storage/loss/foreign_keys.h"
-#include "storage/table/guarantees.h"
-#include "storage/table/relinfo.h"
-#include "storage/table/relrow.h"
+#include "storage/loss/orphan_keys.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
-#include "utils/relcache.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
 
 #define FETCH_ROWS	1000
 
-/*
- * Selects the fields of a CvgOrphanKey for each foreign key of table $1 and its partitions, or of
- * all tables if $1 is 0.  The server copies a key for each partition on either side, and we skip
- * the copies of keys that are in the result.  The last pair of a temporal key is matched by
- * overlap.
- */
-static const char keys_query[] =
-"WITH RECURSIVE tree (relid) AS (SELECT $1 UNION ALL SELECT i.inhrelid FROM tree"
-"     JOIN pg_inherits i ON i.inhparent = tree.relid"
-"     JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),"
-"   keys AS (SELECT *, " CVG_SQL_IS_TEMPORAL("k") " AS temporal FROM pg_constraint k"
-"     WHERE contype = 'f' AND " CVG_SQL_IS_ENFORCED("k")
-"       AND ($1 = 0::oid OR conrelid IN (TABLE tree)))"
-" SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
-"   string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
-"   string_agg(format('p.%I OPERATOR(%I.%s) c.%I', pa.attname, n.nspname, o.oprname, ca.attname),"
-"     ' AND ' ORDER BY u.i),"
-"   string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i),"
-"   min(format('pg_catalog.range_agg(p.%I) OPERATOR(pg_catalog.@>) c.%I', pa.attname, ca.attname))"
-"     FILTER (WHERE k.temporal AND u.i = cardinality(k.conkey))"
-" FROM keys k CROSS JOIN unnest(k.conkey, k.confkey, k.conpfeqop) WITH ORDINALITY u (c, p, op, i)"
-"   JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
-"   JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
-"   JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
-" WHERE k.conparentid NOT IN (SELECT oid FROM keys)"
-" GROUP BY k.oid, k.conname, k.conrelid, k.confrelid"
-" ORDER BY k.conname, k.conrelid";
-
-/* Is this node a branch that does not read all rows of a table or partition? */
-static bool
-lacks_rows(Oid relid)
-{
-	Oid			root = cvg_own_branch() != NULL ? cvg_registered_root(relid) : InvalidOid;
-
-	return OidIsValid(root) && cvg_table_access(root).read != CVG_REACH_ALL;
-}
-
-List *
-cvg_orphan_keys(Oid relid)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(keys_query, "o", relid);
-	List	   *result = NIL;
-
-	MemoryContextSwitchTo(caller.mcxt);
-	for (uint64 i = 0; i < n; i++)
-	{
-		CvgOrphanKey *key = palloc_object(CvgOrphanKey);
-
-		*key = (CvgOrphanKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
-							   (Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
-							   cvg_sql_text(i, 5), cvg_sql_text(i, 6), cvg_sql_text(i, 7)};
-		if (!lacks_rows(key->parent))
-			result = lappend(result, key);
-	}
-	cvg_trusted_end(&caller);
-	return result;
-}
-
-/* Return the FROM and WHERE clauses for the rows "c" that violate a key. */
-static char *
-orphan_clauses(const CvgOrphanKey *key)
-{
-	return psprintf("FROM %s c WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s%s%s)",
-					cvg_own_rows(key->table), key->given, cvg_own_rows(key->parent), key->matches,
-					key->covers != NULL ? " HAVING " : "", key->covers != NULL ? key->covers : "");
-}
-
-/*
- * Connect to SPI, and open a cursor as the owner of a key's table; $1 is the text "arg".  The
- * caller ends with close_as_owner().  The query fails if a policy hides rows from the owner, since
- * a hidden parent would look like a missing one.
- */
-static Portal
-open_as_owner(const CvgOrphanKey *key, const char *query, Datum arg, CvgAsOwner *outer)
-{
-	SPIPlanPtr	plan;
-
-	/* the first plan computes the constants of the parent's indexes, so let its owner make one */
-	if (cvg_table_runs_code(key->parent))
-		(void) cvg_has_rows(key->parent, "true");
-	SPI_connect();
-	*outer = cvg_as_owner(key->table, CVG_NO_SETTINGS);
-	plan = cvg_spi_prepare(query, 1, (Oid[]) {TEXTOID}, CURSOR_OPT_GENERIC_PLAN);
-	cvg_as_owner_end(outer);
-	*outer = cvg_as_owner_to_run(key->table, plan);
-	return SPI_cursor_open(NULL, plan, &arg, NULL, true);
-}
-
-/* End what open_as_owner() has begun. */
-static void
-close_as_owner(Portal portal, const CvgAsOwner *outer)
-{
-	SPI_cursor_close(portal);
-	cvg_as_owner_end(outer);
-	SPI_finish();
-}
+/* A daily search is overdue after this time. */
+#define OVERDUE_US	(2 * USECS_PER_DAY)
 
 /* ----------------------------------------------------------------
  *		converge.orphans()
@@ -150,23 +46,13 @@ close_as_owner(Portal portal, const CvgAsOwner *outer)
 static const char *
 row_key_sql(Oid relid)
 {
-	CvgRegistration reg = {.key_index = InvalidOid};
-	char	   *columns;
+	const char *columns = "";
 
-	(void) cvg_registration_find(relid, &reg);
-	columns = cvg_trusted_text("SELECT string_agg(format('%L, c.%I', a.attname, a.attname), ', ' "
-							   "ORDER BY u.i)"
-							   "  FROM pg_index x CROSS JOIN LATERAL unnest(x.indkey::int2[]) WITH "
-							   "ORDINALITY u(n, i)"
-							   "  JOIN pg_attribute a ON a.attrelid = x.indrelid AND a.attnum = u.n"
-							   " WHERE x.indrelid = $1 AND u.i <= x.indnkeyatts "
-							   "AND x.indexrelid = coalesce("
-							   "       nullif($2, 0::oid),"
-							   "       (SELECT indexrelid FROM pg_index "
-							   "WHERE indrelid = $1 AND indisprimary))",
-							   "oo", relid, reg.key_index);
-	return columns == NULL ? "NULL::pg_catalog.jsonb" :
-							 psprintf("pg_catalog.jsonb_build_object(%s)", columns);
+	foreach_ptr(char, name, cvg_key_column_names(relid))
+		columns = psprintf("%s%s%s, c.%s", columns, *columns ? ", " : "", quote_literal_cstr(name),
+						   quote_identifier(name));
+	return *columns ? psprintf("pg_catalog.jsonb_build_object(%s)", columns) :
+		"NULL::pg_catalog.jsonb";
 }
 
 /* Return the quarantined rows of a table or of its root, as the text of a JSON array. */
@@ -197,8 +83,9 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 								 "WHERE q OPERATOR(pg_catalog.@>) "
 								 "pg_catalog.jsonb_build_object(%s)) THEN 'quarantined' ELSE "
 								 "'missing' END %s",
-								 own_key, key->parent_key, key->parent_key, orphan_clauses(key));
-	Portal		portal = open_as_owner(key, query, arg, &outer);
+								 own_key, key->parent_key, key->parent_key,
+								 cvg_orphan_clauses(key));
+	Portal		portal = cvg_orphan_cursor(key, query, 1, (Oid[]) {TEXTOID}, &arg, &outer);
 
 	do
 	{
@@ -216,7 +103,7 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 		}
 		SPI_freetuptable(SPI_tuptable);
 	} while (SPI_processed > 0);
-	close_as_owner(portal, &outer);
+	cvg_orphan_cursor_close(portal, &outer);
 }
 
 /* converge.orphans(table): list the orphans of a table and its partitions. */
@@ -236,95 +123,145 @@ CVG_FUNCTION(orphans)
  * ----------------------------------------------------------------
  */
 
-int64
-cvg_try_lock_count_pages(Oid relid)
-{
-	Relation	rel;
-	int64		pages = 0;
-
-	if (!ConditionalLockRelationOid(relid, AccessShareLock))
-		return -1;
-	rel = RelationIdGetRelation(relid);
-	if (!RelationIsValid(rel))
-		return -1;
-	if (RELKIND_HAS_STORAGE(rel->rd_rel->relkind))
-		pages = RelationGetNumberOfBlocks(rel);
-	RelationClose(rel);
-	if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
-		return pages;
-
-	/* a large table may have thousands of partitions, which need not all be locked */
-	foreach_oid(partition, find_inheritance_children(relid, NoLock))
-	{
-		int64		more = pages > CVG_SMALL_PAGES ? 0 : cvg_try_lock_count_pages(partition);
-
-		if (more < 0)
-			return -1;
-		pages += more;
-	}
-	return pages;
-}
-
-/* The argument and result of search_as_owner(). */
-typedef struct OrphanSearch
+/* What converge.check() has to say about a foreign key. */
+typedef struct KeyFinding
 {
 	const CvgOrphanKey *key;
-	bool		found;
-} OrphanSearch;
+	bool		has_orphans;
+	const char *obstacle;		/* why that is not known, as findings/rows.sql names it; or NULL */
+	const char *sqlstate;		/* of a search that has failed */
+	TimestampTz searched_at;	/* of a large table; 0 for never */
+} KeyFinding;
 
-/*
- * Find out whether a foreign key has an orphan; arg is an OrphanSearch.  Run this in a
- * subtransaction, since the owner may lack the right to read the parent, and casts may fail.
- */
+/* Two findings share one examination.  The first leaves it here, in the transaction's memory. */
+static List *left_findings = NIL;
+static LocalTransactionId left_in = InvalidLocalTransactionId;
+static TimestampTz left_by_statement = 0;
+
+/* Examine a key whose tables are too large to be read now. */
 static void
-search_as_owner(void *arg)
+examine_large(KeyFinding *f, const CvgOrphanRecord *record)
 {
-	OrphanSearch *search = arg;
-	CvgAsOwner	outer;
-	char	   *query = psprintf("SELECT %s LIMIT 1", orphan_clauses(search->key));
-	Portal		portal = open_as_owner(search->key, query, CStringGetTextDatum(""), &outer);
+	ErrorData  *error = NULL;
 
-	SPI_cursor_fetch(portal, true, 1);
-	search->found = SPI_processed > 0;
-	close_as_owner(portal, &outer);
+	f->searched_at = record->searched_at;
+	f->has_orphans = record->found != NULL && cvg_orphans_remain(f->key, record->found, &error);
+	if (f->has_orphans)
+		return;
+	f->sqlstate = record->sqlstate;
+	if (error != NULL && cvg_error_is_of_lock(error))
+		f->obstacle = "locked";
+	else if (record->sqlstate != NULL)
+		f->obstacle = "failed";
+	else if (record->searched_at != 0 && GetCurrentTimestamp() - record->searched_at > OVERDUE_US)
+		f->obstacle = "overdue";
+	else if (record->found != NULL || cvg_orphan_record_in_doubt(record))
+		f->obstacle = "pending";
+	else if (!record->can_probe)
+		f->obstacle = "no index";
 }
 
-bool
-cvg_has_orphans(const CvgOrphanKey *key)
+/* Return a KeyFinding for each foreign key of the replicated tables. */
+static List *
+examine_keys(void)
 {
-	OrphanSearch search = {key};
+	int			nest = cvg_codec_enter();	/* not under the caller's search_path */
+	List	   *records = cvg_orphan_records();
+	List	   *findings = NIL;
 
-	cvg_rethrow_if_canceled(cvg_attempt(search_as_owner, &search));
-	return search.found;
+	foreach_ptr(CvgOrphanKey, key, cvg_sized_orphan_keys())
+	{
+		KeyFinding *f = palloc0_object(KeyFinding);
+		ErrorData  *error = NULL;
+
+		f->key = key;
+		if (key->size == CVG_KEY_LOCKED)
+			f->obstacle = "locked";
+		else if (key->size == CVG_KEY_LARGE)
+			examine_large(f, cvg_orphan_record_of(records, key->id));
+		else
+			f->has_orphans = cvg_has_orphans(key, &error);
+		if (error != NULL)
+		{
+			f->obstacle = "failed";
+			f->sqlstate = pstrdup(unpack_sql_state(error->sqlerrcode));
+		}
+		findings = lappend(findings, f);
+	}
+	cvg_codec_leave(nest);
+	return findings;
+}
+
+/* Return the result of examine_keys() that was left in this statement, or else a new one. */
+static List *
+take_findings(void)
+{
+	bool		is_left = left_in == CVG_MY_LXID() &&
+		left_by_statement == GetCurrentStatementStartTimestamp();
+
+	left_in = InvalidLocalTransactionId;
+	return is_left ? left_findings : examine_keys();
+}
+
+/* Leave a copy of the findings that have an obstacle for take_findings(). */
+static void
+leave_findings(List *findings)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	left_findings = NIL;
+	foreach_ptr(KeyFinding, f, findings)
+	{
+		KeyFinding *copy;
+		CvgOrphanKey *key;
+
+		if (f->obstacle == NULL)
+			continue;
+		key = palloc_object(CvgOrphanKey);
+		*key = (CvgOrphanKey) {pstrdup(f->key->name), f->key->table, f->key->parent};
+		copy = palloc_object(KeyFinding);
+		*copy = (KeyFinding) {key, false, f->obstacle,
+		f->sqlstate != NULL ? pstrdup(f->sqlstate) : NULL, f->searched_at};
+		left_findings = lappend(left_findings, copy);
+	}
+	left_in = CVG_MY_LXID();
+	left_by_statement = GetCurrentStatementStartTimestamp();
+	MemoryContextSwitchTo(old);
 }
 
 /*
- * converge_internal.tables_with_orphans(): list the violated foreign keys of small replicated
- * tables.  Those of a partition are listed under its root.
+ * converge_internal.tables_with_orphans(): list the foreign keys of replicated tables that are
+ * known to be violated.  Those of a partition are listed under its root.
  */
 CVG_FUNCTION(tables_with_orphans)
 {
-	int64		pages_left = CVG_ALL_PAGES;
-	int			nest;
+	List	   *findings = examine_keys();
 
 	InitMaterializedSRF(fcinfo, 0);
-	nest = cvg_codec_enter();	/* not under the caller's search_path */
-	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(InvalidOid))
+	foreach_ptr(KeyFinding, f, findings)
 	{
-		Oid			root = cvg_root_table(key->table);
-		int64		pages = cvg_registration_find(root, NULL) ?
-			cvg_try_lock_count_pages(key->table) :
-			-1;
-		int64		parents = pages < 0 ? -1 : cvg_try_lock_count_pages(key->parent);
-
-		if (parents < 0 || pages + parents > Min(CVG_SMALL_PAGES, pages_left))
-			continue;			/* locked, too large, or not replicated */
-		pages_left -= pages + parents;
-		if (cvg_has_orphans(key))
-			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(root)),
-						cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
-						cvg_col(ObjectIdGetDatum(key->parent)));
+		if (f->has_orphans)
+			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(cvg_root_table(f->key->table))),
+						cvg_col(DirectFunctionCall1(namein, CStringGetDatum(f->key->name))),
+						cvg_col(ObjectIdGetDatum(f->key->parent)));
 	}
-	cvg_codec_leave(nest);
+	leave_findings(findings);
+	return (Datum) 0;
+}
+
+/* converge_internal.unexamined_keys(): list those that may be violated without our knowing it. */
+CVG_FUNCTION(unexamined_keys)
+{
+	List	   *findings = take_findings();
+
+	InitMaterializedSRF(fcinfo, 0);
+	foreach_ptr(KeyFinding, f, findings)
+	{
+		if (f->obstacle != NULL)
+			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(cvg_root_table(f->key->table))),
+						cvg_col(DirectFunctionCall1(namein, CStringGetDatum(f->key->name))),
+						cvg_col_text(f->obstacle), cvg_col_text(f->sqlstate),
+						cvg_col_time(f->searched_at));
+	}
 	return (Datum) 0;
 }

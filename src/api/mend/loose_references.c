@@ -17,12 +17,12 @@
  */
 #include "node/compat.h"
 
-#include "api/compare/orphans.h"
 #include "api/mend/loose_references.h"
 #include "api/mend/named_keys.h"
 #include "api/mend/row_sql.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "storage/loss/orphan_keys.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 

@@ -23,7 +23,6 @@
  */
 #include "node/compat.h"
 
-#include "api/compare/orphans.h"
 #include "api/mend/choices.h"
 #include "api/mend/free_values.h"
 #include "api/mend/loose_references.h"
@@ -33,6 +32,7 @@
 #include "node/backend/json_fields.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
+#include "storage/loss/orphan_keys.h"
 #include "storage/quarantine/discard.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
@@ -447,15 +447,20 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(RelationGetRelid(offer->relation)))
 	{
 		Oid			parent = cvg_root_table(key->parent);
+		ErrorData  *error;
 		const char *missing = psprintf("SELECT DISTINCT parent_key FROM converge.orphans(%s) WHERE "
 									   "foreign_key = %s AND finding = 'missing'",
 									   quote_literal_cstr(cvg_qualified_name(key->table)),
 									   quote_literal_cstr(key->name));
 
 		/* a subject comes from check(), which has already found that key violated */
-		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 : !cvg_has_orphans(key))
+		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 :
+			!cvg_has_orphans(key, &error))
 			continue;
+
+		/* check() reads no large table, and the commands do nothing if no parent is missing */
 		if (cvg_shelf_maybe_quarantined(parent, NULL) &&
+			(offer->subject == NULL || cvg_orphan_key_is_small(key)) &&
 			cvg_sql(psprintf("%s LIMIT 1", missing), "") == 0)
 			continue;
 		if (cvg_registration_find(parent, NULL))

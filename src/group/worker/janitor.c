@@ -675,6 +675,7 @@ static Task tasks[] = {
 	{"finish erasures", cvg_erasures_finish, 2000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
 	{"compare tables with peers", cvg_comparer_tend, 250},
+	{"look for orphans", cvg_orphan_worker_tend, 250},
 	{"run pending commands", cvg_command_runner_tend, 0},
 	{"remove old commands", cvg_forgetting_tend, 1000},
 	{"record new key indexes", note_key_indexes, 5000},

@@ -208,6 +208,7 @@ manager_exit(int code, Datum arg)
 		cvg_dialer_stop(i);
 	}
 	cvg_comparer_stop();
+	cvg_orphan_worker_stop();
 	cvg_command_runner_stop();
 
 	/* a released slot may belong to another database by now */

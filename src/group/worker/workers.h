@@ -46,6 +46,12 @@ extern void cvg_comparer_tend(CvgDb *db);
 /* Tell the worker that compares tables to stop, without waiting for it. */
 extern void cvg_comparer_stop(void);
 
+/* Start the worker that looks for orphans in large tables, if it is not running and has work. */
+extern void cvg_orphan_worker_tend(CvgDb *db);
+
+/* Tell that worker to stop, without waiting for it. */
+extern void cvg_orphan_worker_stop(void);
+
 /* Start the worker that moves the rights of bounded counters, if it may have work. */
 extern void cvg_rights_tend(CvgDb *db);
 

@@ -17,3 +17,6 @@
  *		Release 2.0.0
  * ----------------------------------------------------------------
  */
+
+/* the table converge.orphan_searches */
+CVG_CAPABILITY(CVG_CAP_ORPHAN_SEARCHES, 2, 0)

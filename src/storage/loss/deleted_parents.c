@@ -11,7 +11,8 @@
  * orphans are here.  The manager looks for them then, and records their parents as losses.  That
  * takes only one query for each foreign key and batch of tombstones, whereas the foreign key checks
  * of the deletes took one for each row.  A large table without an index on the foreign key is not
- * searched, since that would keep the manager from its other tasks.
+ * searched, since that would keep the manager from its other tasks; group/worker/orphan_worker.c
+ * records its parents.
  *
  * The children of a row that has come back after a delete are kept in the same way, for
  * api/mend/revived_choices.c.  After a long network partition their tombstones expire at once.
@@ -25,6 +26,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/losses.h"
+#include "node/catalog/orphan_searches.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -243,9 +245,8 @@ cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tomb
 	add_tombstone(table, copy, is_child);
 }
 
-/* Can the referring table of a foreign key be searched quickly, because it is small or indexed? */
-static bool
-is_searchable(const CvgForeignKey *key)
+bool
+cvg_is_searchable(const CvgForeignKey *key)
 {
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
 	{
@@ -256,20 +257,12 @@ is_searchable(const CvgForeignKey *key)
 	return false;
 }
 
-/* Parameters of a query, each an array with one column of some shelved rows. */
-typedef struct ColumnArrays
-{
-	int			n;
-	Oid			types[2 * INDEX_MAX_KEYS];
-	Datum		values[2 * INDEX_MAX_KEYS];
-} ColumnArrays;
-
 /*
  * Return a FROM item for a list of shelved rows, and add its parameters.  It is called "p" for rows
  * of a foreign key's parent, and otherwise "c".  Its columns are named like the referring ones.
  */
 static char *
-shelved_rows_sql(const CvgForeignKey *key, bool of_parent, List *rows, ColumnArrays *arrays)
+shelved_rows_sql(const CvgForeignKey *key, bool of_parent, List *rows, CvgColumnArrays *arrays)
 {
 	Relation	relation = relation_open(of_parent ? key->parent : key->child, AccessShareLock);
 	const char *columns = "";
@@ -290,6 +283,28 @@ shelved_rows_sql(const CvgForeignKey *key, bool of_parent, List *rows, ColumnArr
 					of_parent ? "p" : "c", names);
 }
 
+/* Return the condition that the shelved row "p" is the parent of "c". */
+static const char *
+match_sql(const CvgForeignKey *key)
+{
+	const char *match = "true";
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		const char *name = quote_identifier(get_attname(key->child, pair->referring, false));
+
+		match = psprintf("%s AND p.%s %s c.%s", match, name, pair->equals, name);
+	}
+	return match;
+}
+
+char *
+cvg_refers_to_shelved(const CvgForeignKey *key, List *parents, CvgColumnArrays *arrays)
+{
+	return psprintf("EXISTS (SELECT FROM %s WHERE %s)",
+					shelved_rows_sql(key, true, parents, arrays), match_sql(key));
+}
+
 /*
  * Find the shelved rows in a list that a foreign key refers to: from its table, or from the shelved
  * rows "children" if there are any.  Their positions in the list, counted from 1, are left in
@@ -298,19 +313,13 @@ shelved_rows_sql(const CvgForeignKey *key, bool of_parent, List *rows, ColumnArr
 static void
 find_referenced(const CvgForeignKey *key, List *parents, List *children)
 {
-	ColumnArrays arrays = {0};
+	CvgColumnArrays arrays = {0};
 	const char *referred = shelved_rows_sql(key, true, parents, &arrays);
 	const char *referring = children != NIL ? shelved_rows_sql(key, false, children, &arrays) :
 		psprintf("%s c", cvg_own_rows(key->declared_on));
-	const char *match = "true";
+	const char *match = match_sql(key);
 	CvgAsOwner	outer;
 
-	foreach_ptr(CvgKeyPair, pair, key->pairs)
-	{
-		const char *name = quote_identifier(get_attname(key->child, pair->referring, false));
-
-		match = psprintf("%s AND p.%s %s c.%s", match, name, pair->equals, name);
-	}
 	LockRelationOid(key->declared_on, AccessShareLock);
 	outer = cvg_as_owner(key->declared_on, CVG_ALL_SETTINGS);
 	cvg_pin_setting(&outer.nest, false, "jit", "off");
@@ -395,28 +404,39 @@ keep_children(void *arg)
 	relation_close(relation, NoLock);
 }
 
-/* Record the deleted parents of one foreign key as losses.  "arg" is an OrphanSearch. */
+bool
+cvg_keep_parents(const CvgForeignKey *key, List *tombstones)
+{
+	Relation	relation = relation_open(key->parent, AccessShareLock);
+	List	   *parents = NIL;
+	bool		any;
+
+	SPI_connect();
+	if (cvg_rel(relation) != NULL)
+	{
+		find_referenced(key, tombstones, NIL);
+		for (uint64 i = 0; i < SPI_processed; i++)
+			parents = lappend(parents, list_nth(tombstones, (int) cvg_sql_int64(i, 1) - 1));
+	}
+	foreach_ptr(CvgShelved, tombstone, parents)
+		record_parent(relation, tombstone);
+	any = parents != NIL;
+	SPI_finish();
+	relation_close(relation, NoLock);
+	return any;
+}
+
+/*
+ * Record the deleted parents of one foreign key as losses.  No probe can find their orphans once
+ * the tombstones are gone, so ask for a search.  "arg" is an OrphanSearch.
+ */
 static void
 keep_parents_of_key(void *arg)
 {
 	const OrphanSearch *search = arg;
-	Relation	relation = relation_open(search->table->relid, AccessShareLock);
-	CvgRel	   *rel = cvg_rel(relation);
 
-	SPI_connect();
-	if (rel != NULL && is_searchable(search->key))
-	{
-		List	   *parents = NIL;
-
-		find_referenced(search->key, search->table->tombstones, NIL);
-		for (uint64 i = 0; i < SPI_processed; i++)
-			parents = lappend(parents,
-							  list_nth(search->table->tombstones, (int) cvg_sql_int64(i, 1) - 1));
-		foreach_ptr(CvgShelved, tombstone, parents)
-			record_parent(relation, tombstone);
-	}
-	SPI_finish();
-	relation_close(relation, NoLock);
+	if (cvg_is_searchable(search->key) && cvg_keep_parents(search->key, search->table->tombstones))
+		cvg_orphan_record_doubt(search->key->id);
 }
 
 /*

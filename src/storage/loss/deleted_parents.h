@@ -13,6 +13,7 @@
 
 #include "node/compat.h"
 
+#include "storage/loss/foreign_keys.h"
 #include "storage/rows/row_texts.h"
 #include "storage/tombstone/tombstone.h"
 
@@ -33,6 +34,24 @@ extern void cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKe
  * tables is locked this raises an error, so that the tombstones stay until the next attempt.
  */
 extern void cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring);
+
+/* Record a loss for each tombstone (CvgShelved *) that a foreign key refers to.  Is there any? */
+extern bool cvg_keep_parents(const CvgForeignKey *key, List *tombstones);
+
+/* Can the referring table of a foreign key be searched quickly, because it is small or indexed? */
+extern bool cvg_is_searchable(const CvgForeignKey *key);
+
+/* Parameters of a query, each an array with one column of some shelved rows. */
+typedef struct CvgColumnArrays
+{
+	int			n;
+	Oid			types[2 * INDEX_MAX_KEYS];
+	Datum		values[2 * INDEX_MAX_KEYS];
+} CvgColumnArrays;
+
+/* Return the condition that "c" refers to one of these shelved rows, and add its parameters. */
+extern char *cvg_refers_to_shelved(const CvgForeignKey *key, List *parents,
+								   CvgColumnArrays *arrays);
 
 /*
  * Return the values of the deleted row that matches the known columns of "wanted", or NULL if there

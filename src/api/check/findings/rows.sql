@@ -54,6 +54,28 @@ SELECT 'warn' AS level,
 FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
     converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
 
+-- code: foreign_key_unexamined
+SELECT CASE WHEN u.obstacle IN ('failed', 'overdue') THEN 'warn' ELSE 'ok' END AS level,
+    format('table %s', u."table") AS subject,
+    format('foreign key "%s" %s', u.foreign_key, CASE u.obstacle
+        WHEN 'failed' THEN format('could not be examined for orphans (SQLSTATE %s)', u.error_code)
+        WHEN 'locked' THEN 'was not examined for orphans, because a table is locked'
+        WHEN 'pending' THEN 'is yet to be examined for orphans'
+        ELSE format('was last examined for orphans at %s', date_trunc('second', u.searched_at))
+        END) AS finding,
+    CASE u.obstacle
+        WHEN 'failed' THEN 'This query shows the error. The table''s owner must be able to read '
+            || 'all rows of both tables.'
+        WHEN 'locked' THEN 'This query waits for the lock, and lists any orphans.'
+        WHEN 'no index' THEN 'The tables are large, so they are read only now and then. With an '
+            || 'index on the foreign key, the orphans of a replicated parent are found sooner. '
+            || 'This query lists any orphans now.'
+        ELSE 'The tables are large, so a background worker reads them. It needs a free slot of '
+            || 'max_worker_processes. This query lists any orphans now.' END AS hint,
+    format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(u."table")) AS command
+FROM (SELECT "table", foreign_key, obstacle, error_code, min(searched_at) AS searched_at
+    FROM converge_internal.unexamined_keys() GROUP BY 1, 2, 3, 4) u;
+
 -- code: changes_quarantined
 SELECT 'fail' AS level,
     format('table %s', q.table_name) AS subject,
