@@ -271,6 +271,8 @@ remove_member(const char *name, bool by_force)
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name, by_force), true});
 	cvg_peer_list_note_roles(name);
+	foreach_oid(role, cvg_inbound_peer_roles(name))
+		cvg_inbound_role_note(CVG_EXPELLED_MARK, GetUserNameFromId(role, false));
 	warn_of_loss(db, name);
 	wake_manager = true;
 	cvg_arm(CVG_ON_PEERS);
@@ -294,7 +296,6 @@ CVG_FUNCTION(expel_peer)
 	roles = cvg_inbound_peer_roles(name);
 	foreach_oid(role, roles)
 	{
-		cvg_inbound_role_note(CVG_EXPELLED_MARK, GetUserNameFromId(role, false));
 		if (!cvg_role_is_shut_out(role))
 			continue;
 		(void) cvg_trusted_sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"

@@ -16,7 +16,10 @@
 
 #include "nodes/pg_list.h"
 
-/* Stands for a peer in a row which says that a user of the role was expelled.  No node has it. */
+/*
+ * Stands for a peer in a row which says that a user of the role was removed.  No node has it.  The
+ * row tells a restored dump or a new node, which may not know of the removal.
+ */
 #define CVG_EXPELLED_MARK	"~expelled"
 
 /* Record that a peer logs in as this role of inbound peers, if the role exists. */

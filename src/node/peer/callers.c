@@ -270,16 +270,19 @@ is_member_itself(const char *name, const char *replica_id)
 		strcmp(member.replica_id, replica_id) == 0;
 }
 
-/* Are these the users of a role that gains no other, because one was expelled? */
+/* Are these the users of a role that gains no other, because one was removed? */
 static bool
 is_closed(List *users)
 {
+	bool		has_lost_user = false;
+
 	foreach_ptr(RoleUser, user, users)
 	{
 		if (user->is_listed && is_welcome(user))
 			return false;
+		has_lost_user |= is_removed(user) || strcmp(user->name, CVG_EXPELLED_MARK) == 0;
 	}
-	return find_user(users, CVG_EXPELLED_MARK) != NULL;
+	return has_lost_user;
 }
 
 /* Raise the error for a node that wants to use the role of removed nodes. */

@@ -8,9 +8,9 @@
  * *users* are those inbound peers, and all nodes that have greeted or voted with it.  A confined
  * role speaks only while a user is a member, or is listed and yet to join, and never as a removed
  * user or as the inbound peer of another role.  A member can become a user at any time, under its
- * known replica id.  That is no secret, so once converge.expel_peer() has removed a user, the role
- * gains no other unless a node that was not removed is listed with it.  Superusers are never
- * confined, nor are the calls that a hub makes over our connection.
+ * known replica id.  That is no secret, so once a user was removed, the role gains no other unless
+ * a node that was not removed is listed with it.  Superusers are never confined, nor are the calls
+ * that a hub makes over our connection.
  *
  * These functions also apply the rules for branches (branch_calls.h).
  *

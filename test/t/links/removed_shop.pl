@@ -119,27 +119,19 @@ $office->sql('INSERT INTO sale VALUES (8008)');
 ok( $spare->happens('SELECT count(*) FROM sale WHERE id = 8008', '1'),
 	'an ordinary node that logs in with the role of a shop outlasts that shop');
 
-# as at a hub whose shop was removed before the upgrade to 1.0.0
+# The replica id of a member is no secret, so it does not open the role of a removed shop.  This hub
+# has only heard of the removal, as if another one had made it.
 $spare->server->stop;
 $office->sql(q{DELETE FROM converge.inbound_roles WHERE peer IN ('spare', '~expelled')});
 $office->fails_ok(
 	greet_as('spare'), '42501',
 	qr/inbound peer/,
 	"a removed shop cannot take a member's name");
-$spare->server->start;
-$office->sql('INSERT INTO sale VALUES (9009)');
-ok( $spare->happens('SELECT count(*) FROM sale WHERE id = 9009', '1'),
-	'that member is let in, although the hub has no record of its role');
-
-# The replica id of a member is no secret, so after expel_peer() it opens the role no more.
-$spare->server->stop;
-$office->sql(q{DELETE FROM converge.inbound_roles WHERE peer = 'spare'});
-$office->sql(q{SELECT converge.expel_peer('bath')});
 $office->fails_ok(
 	greet_as('spare', 'spare'),
 	'42501',
 	qr/role that the other members use/,
-	"an expelled shop cannot take a stopped member's name and replica id");
+	"nor a stopped member's name and replica id");
 $office->fails_ok(
 	q{SET ROLE own; SELECT converge.fetch('')},
 	'28000',
@@ -154,6 +146,10 @@ $spare->sql("SELECT converge.add_peer('office', \$\$$usual\$\$)");
 $office->sql('INSERT INTO sale VALUES (9119)');
 ok($spare->happens('SELECT count(*) FROM sale WHERE id = 9119', '1'),
 	'it goes on with another role');
+
+$office->sql(q{SELECT converge.forget_peer('bath')});
+is($office->sql(q{SELECT role_name FROM converge.inbound_roles WHERE peer = '~expelled'}),
+	'own', 'forget_peer() records that the role is closed, for dumps and new nodes');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
