@@ -34,7 +34,7 @@ say "Starting an office and $BRANCHES branches ..."
 office="host=$CVG_WORK port=10 dbname=postgres"
 {
 	start 0
-	sql 0 "SELECT converge.create_group('office', '$office user=replicator', ddl => true)"
+	sql 0 "SELECT converge.create_group('office', '$office user=replicator')"
 	app 0 "CREATE TABLE price (item text PRIMARY KEY, cents int NOT NULL);
 		CREATE TABLE sale (id bigserial PRIMARY KEY, item text REFERENCES price, cents int,
 			shop_id int NOT NULL DEFAULT converge.branch_value()::int);
@@ -46,8 +46,7 @@ office="host=$CVG_WORK port=10 dbname=postgres"
 		start "$n"
 		sql 0 "SELECT converge.add_branch('$name', owns => '{$n}'), converge.grant_peer('$name'),
 			converge.add_peer('$name', 'branch user=$name')"
-		sql "$n" "SELECT converge.join_group('$name', 'inbound user=$name', '$office user=$name',
-			ddl => true)"
+		sql "$n" "SELECT converge.join_group('$name', 'inbound user=$name', '$office user=$name')"
 	done
 } >/dev/null
 

@@ -76,9 +76,8 @@ for node in paris london; do
 	q "${port[$node]}" postgres "CREATE DATABASE $db OWNER shop"
 	on $node "CREATE EXTENSION pg_converge"
 done
-on paris "SELECT converge.create_group('paris', '$(address paris)', ddl => true)" >/dev/null
-on london "SELECT converge.join_group('london', '$(address london)', '$(address paris)',
-	ddl => true)" >/dev/null
+on paris "SELECT converge.create_group('paris', '$(address paris)')" >/dev/null
+on london "SELECT converge.join_group('london', '$(address london)', '$(address paris)')" >/dev/null
 manage paris migrate --verbosity 0
 manage paris story open
 sync_nodes

@@ -21,8 +21,8 @@ for port in 1 2 3; do
 	cvg_start "$dir"
 	q $port postgres "CREATE DATABASE shop OWNER app"
 	q $port shop "CREATE EXTENSION pg_converge"
-	call="join_group('${names[port]}', '$address=$port', '$address=1', ddl => true)"
-	[ $port != 1 ] || call="create_group('paris', '$address=1', ddl => true)"
+	call="join_group('${names[port]}', '$address=$port', '$address=1')"
+	[ $port != 1 ] || call="create_group('paris', '$address=1')"
 	PGOPTIONS='-c client_min_messages=warning' q $port shop "SELECT converge.$call" >/dev/null
 done
 sync() { for port in 1 2 3; do q $port shop "SELECT converge.wait_for_sync()" >/dev/null; done; }

@@ -30,7 +30,7 @@ for i in 0 1 2; do
 	q "${ports[i]}" shop "CREATE EXTENSION pg_converge"
 	call="join_group('${names[i]}', '$(address "${ports[i]}")', '$(address "${ports[0]}")'"
 	[ $i != 0 ] || call="create_group('${names[0]}', '$(address "${ports[0]}")'"
-	q "${ports[i]}" shop "SELECT converge.$call, ddl => true)" >"$CVG_WORK/call.out" 2>&1 ||
+	q "${ports[i]}" shop "SELECT converge.$call)" >"$CVG_WORK/call.out" 2>&1 ||
 		die "$(cat "$CVG_WORK/call.out")"
 done
 

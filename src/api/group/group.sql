@@ -45,7 +45,7 @@ COMMENT ON FUNCTION converge_internal.last_unsent_write() IS
 SELECT pg_catalog.pg_extension_config_dump('converge.unsent_writes',
     'WHERE false UNION SELECT w FROM converge_internal.last_unsent_write() w WHERE w IS NOT NULL');
 
-CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
+CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT true,
     schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
     accept_peers text DEFAULT 'caller') RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'create_group';
@@ -53,7 +53,7 @@ COMMENT ON FUNCTION converge.create_group(text, text, boolean, text[], text[], i
     'make this database, with its data, the first node of a group';
 
 CREATE FUNCTION converge.join_group(name text, conninfo text, member_conninfo text,
-    ddl boolean DEFAULT false, witness boolean DEFAULT false, id_share int4 DEFAULT NULL,
+    ddl boolean DEFAULT NULL, witness boolean DEFAULT false, id_share int4 DEFAULT NULL,
     accept_peers text DEFAULT 'caller') RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'join_group';
 COMMENT ON FUNCTION converge.join_group(text, text, text, boolean, boolean, int4, text) IS

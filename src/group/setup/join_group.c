@@ -673,6 +673,15 @@ join_again(const CvgNewcomer *j)
 			(errmsg("node \"%s\" has already joined, and now replicates DDL", j->node.name)));
 }
 
+/* Have the node send and accept DDL as the member does.  It accepts what the member sends. */
+static void
+follow_ddl_of_member(CvgNewcomer *j)
+{
+	j->node.ddl = cvg_argument_is_true(j->group, "ddl");
+	j->node.accept_ddl = cvg_trusted_text("SELECT nullif($1::jsonb #>> "
+										  "'{settings,converge.accept_ddl}', 'off')", "s", j->group);
+}
+
 void
 cvg_join_group(const char *args)
 {
@@ -696,6 +705,9 @@ cvg_join_group(const char *args)
 	is_new = cvg_newcomer_check(&j);
 	if (is_new)
 	{
+		if (cvg_json_get(args, "ddl") == NULL && !j.witness)
+			follow_ddl_of_member(&j);
+
 		/* the member calls back before our own item can show that its role is for all */
 		cvg_inbound_role_release(j.node.role);
 		(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", j.node.role);

@@ -211,6 +211,8 @@ cvg_new_node_configure(const CvgNewNode *node)
 	cvg_peer_list_set(node->name, node->conninfo);
 	if (node->ddl)
 		cvg_new_node_replicate_ddl();
+	if (node->accept_ddl != NULL)
+		cvg_db_setting_store("converge.accept_ddl", node->accept_ddl);
 	cvg_db_settings_announce();
 }
 

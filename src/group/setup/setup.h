@@ -109,6 +109,7 @@ typedef struct CvgNewNode
 	char	   *role;			/* the role that other nodes log in as */
 	char	   *accept_peers;	/* the value for converge.accept_peers */
 	bool		ddl;			/* replicate DDL, and accept it from other nodes */
+	char	   *accept_ddl;		/* if not NULL, the value for converge.accept_ddl instead */
 	List	   *obstacles;		/* sentences (char *) */
 } CvgNewNode;
 

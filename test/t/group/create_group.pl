@@ -119,7 +119,7 @@ $paris->fails_ok(
 
 # --- the second node ------------------------------------------------------------------------------
 my $london = $g->database('london');
-$err = $g->join('london', 'paris', 'ddl => true');
+$err = $g->join('london', 'paris');
 my $steps = qr/copying the schema.*sequence offset 2 of 16.*copied \d+ rows.*refreshed/s;
 like($err, qr/$steps.*has joined the group/s, 'a node joins, and says what it does');
 unlike($err, qr/WARNING/, 'a join gives no warning');
@@ -155,9 +155,9 @@ like(
 # --- the third joins through the second -----------------------------------------------------------
 my $tokyo = $g->database('tokyo');
 like(
-	$g->join('tokyo', 'london'),
+	$g->join('tokyo', 'london', 'ddl => false'),
 	qr/WARNING:  node "london" replicates DDL, but this node does not accept it/,
-	'consent to DDL is not inherited');
+	'a node can decline the DDL of its group');
 is($tokyo->sql('SHOW converge.accept_ddl'), 'off', 'a node that has not consented accepts no DDL');
 for my $node ($g->nodes)
 {

@@ -30,12 +30,12 @@ sub works_ok
 	return $g->count_out($node->name);
 }
 
-# --- ddl => true was forgotten --------------------------------------------------------------------
+# --- DDL was declined at first --------------------------------------------------------------------
 my $london = $g->database('london', 'OWNER shop');
 like(
-	$g->join('london', 'paris'),
+	$g->join('london', 'paris', 'ddl => false'),
 	qr/HINT:  Call converge.join_group\(\) again, with ddl => true/,
-	'a join without ddl => true says what to do');
+	'a join with ddl => false says what to do');
 like(
 	($london->try($g->join_call('london', 'paris', 'ddl => true')))[2],
 	qr/now replicates DDL/,
