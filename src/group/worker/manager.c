@@ -639,6 +639,11 @@ look_around(Manager *m)
 	bool		exists;
 	bool		dumped;
 
+	/* the transaction of an update may be using the slot that we would release */
+	cvg_worker_begin();
+	cvg_await_update();
+	cvg_worker_commit();
+
 	cvg_worker_begin();
 	m->settings = read_settings(true);
 	exists = cvg_extension_exists();

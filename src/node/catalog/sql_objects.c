@@ -17,6 +17,7 @@
 #include "commands/extension.h"
 #include "miscadmin.h"
 #include "node/catalog/sql_objects.h"
+#include "storage/lmgr.h"
 #include "utils/builtins.h"
 
 /* The extension that the latest script of ours in this session has created, if it was that one. */
@@ -47,6 +48,8 @@ cvg_sql_objects(void)
 			heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull)));
 		if (TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data)))
 			objects.changed_by = HeapTupleHeaderGetXmin(tuple->t_data);
+		if (!(tuple->t_data->t_infomask & (HEAP_XMAX_INVALID | HEAP_XMAX_IS_MULTI)))
+			objects.replaced_by = HeapTupleHeaderGetRawXmax(tuple->t_data);
 	}
 	table_close(rel, AccessShareLock);
 
@@ -62,6 +65,15 @@ cvg_objects_are_outdated(void)
 	int			release = IsBinaryUpgrade ? -1 : cvg_sql_objects().release;
 
 	return release >= 0 && release < CVG_FLOOR;
+}
+
+void
+cvg_await_update(void)
+{
+	TransactionId xid = cvg_sql_objects().replaced_by;
+
+	if (TransactionIdIsValid(xid) && cvg_objects_are_outdated())
+		XactLockTableWait(xid, NULL, NULL, XLTW_None);
 }
 
 void

@@ -24,6 +24,7 @@ typedef struct CvgSqlObjects
 {
 	int			release;		/* of the complete objects; -1 if there are none yet */
 	TransactionId changed_by;	/* the current transaction, if it has made or updated them */
+	TransactionId replaced_by;	/* another one that has begun to update or drop them, if any */
 } CvgSqlObjects;
 
 /* Read the release of the SQL objects. */
@@ -35,7 +36,10 @@ extern void cvg_script_begins(bool is_update);
 /* Does this database have the extension, with outdated objects? */
 extern bool cvg_objects_are_outdated(void);
 
-/* Raise an ERROR if so, with the hint to run ALTER EXTENSION UPDATE. */
+/* If so, and another transaction is updating them, wait for its end. */
+extern void cvg_await_update(void);
+
+/* Raise an ERROR if they are outdated, with the hint to run ALTER EXTENSION UPDATE. */
 extern void cvg_check_objects(void);
 
 #endif							/* CVG_CATALOG_SQL_OBJECTS_H */

@@ -31,6 +31,7 @@ $leeds->sql(q{DELETE FROM sale WHERE item = 'void'});
 Release::upgrade($office, $leeds);
 $office->resume('leeds');
 $office->wait_for('SELECT converge.all_run(version) FROM converge.node_info()');
+$office->wait_for(q{SELECT state FROM converge.stat_peers WHERE name = 'leeds'}, 'streaming');
 $office->as_owner->sql(
 	q{SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
 	FROM unnest('{sale,tally}'::regclass[]) t});

@@ -67,7 +67,8 @@ for my $release (sort keys %built)
 	}
 
 	$node->sql(
-		"BEGIN; ALTER EXTENSION pg_converge UPDATE; INSERT INTO item (name) VALUES ('nut'); COMMIT"
+		"BEGIN; ALTER EXTENSION pg_converge UPDATE; INSERT INTO item (name) VALUES ('nut');
+		SELECT pg_sleep(1); COMMIT"
 	);
 	ok( $node->happens(
 			q{SELECT last_error ~ 'has not been updated' FROM converge.stat_peers},
