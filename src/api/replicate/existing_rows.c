@@ -344,15 +344,12 @@ CVG_FUNCTION(replicate_checked)
 	PG_RETURN_VOID();
 }
 
-/*
- * Return the tables (OIDs) that a call of replicate_schema() may replicate.  Without the argument
- * "exclude", the names that are recorded for the schema count.
- */
+/* Return the tables (OIDs) that a call of replicate_schema() may replicate. */
 static List *
 schema_tables(FunctionCallInfo fcinfo)
 {
 	Oid			schema = get_namespace_oid(NameStr(*PG_GETARG_NAME(0)), false);
-	List	   *recorded = PG_ARGISNULL(1) ? cvg_schema_note(schema).exclude : NIL;
+	List	   *recorded = cvg_schema_note(schema).exclude;
 	char	   *given = PG_ARGISNULL(1) ? NULL :
 		OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1));
 	List	   *relids = NIL;

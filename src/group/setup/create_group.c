@@ -92,18 +92,20 @@ static struct
  * ----------------------------------------------------------------
  */
 
-/* Return the arguments, with the tables that were local in the dump of a chain under "exclude". */
+/* Return the arguments, with the tables that were local in a restored dump under "exclude". */
 static const char *
 exclude_dumped_local_tables(const char *args)
 {
-	if (!cvg_has_restored_branches())
+	char	   *local = cvg_restored_local_tables();
+
+	if (strcmp(local, "{}") == 0)
 		return args;
 	return cvg_trusted_text("SELECT $1::jsonb || jsonb_strip_nulls(jsonb_build_object('exclude',"
 							"   (($1::jsonb ->> 'exclude')::text[] ||"
 							"    array_agg(name COLLATE \"default\"))::text))"
 							" FROM (" TABLES ") t, concat(nspname, '.', relname) name"
 							" WHERE name = ANY ($2::text[]) AND excluded_by IS NULL", "ss", args,
-							cvg_restored_local_tables());
+							local);
 }
 
 /* Return the tables (Table *) that are still to be replicated.  Those without a key come first. */

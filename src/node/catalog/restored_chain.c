@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * restored_chain.c
- *	  The branches, sequence offsets and table options in the dump of a group with terms.
+ *	  The table options, local tables, branches and sequence offsets in a dump.
  *
  * See restored_chain.h for what each exported function does.
  *
@@ -80,7 +80,7 @@ char *
 cvg_restored_local_tables(void)
 {
 	return cvg_trusted_text("SELECT ARRAY(SELECT schema_name || '.' || table_name"
-							" FROM converge.restored_options WHERE key_name IS NULL)", "");
+							" FROM converge.restored_options WHERE on_delete IS NULL)", "");
 }
 
 bool
@@ -95,6 +95,7 @@ cvg_restored_has_blocks(Oid sequence)
 void
 cvg_restored_chain_take_over(CvgDb *db)
 {
+	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	if (!cvg_has_restored_branches())
 		return;
 
@@ -126,6 +127,5 @@ cvg_restored_chain_take_over(CvgDb *db)
 			cvg_common_objects_add(list_make1(&((ObjectAddress) {RelationRelationId,
 												atooid(row[0])})), false);
 	}
-	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_blocks", "");
 }

@@ -1,12 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * restored_chain.h
- *	  The branches, sequence offsets and table options in the dump of a group with terms.
+ *	  The table options, local tables, branches and sequence offsets in a dump.
  *
- * An ordinary group is rebuilt from the database into which its dump was restored.  Branches are
- * not: they keep their tables and sequences, so the group that this database creates must fit them.
- * The tables of restored_chain.sql hold what that takes, until the group is created.  They are
- * empty in the dump of a group without terms.  All functions need a transaction.
+ * A group is rebuilt from the database into which its dump was restored, and treats each table as
+ * before.  Branches are not rebuilt: they keep their tables and sequences, so the group that this
+ * database creates must fit them.  The tables of restored_chain.sql hold what that takes, until the
+ * group is created.  In the dump of a group without terms, only converge.restored_options has rows.
+ * All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +20,7 @@
 #include "node/catalog/replicated.h"
 #include "node/shmem.h"
 
-/* Has such a dump been restored here, and no group been created since? */
+/* Has the dump of a group with terms been restored here, and no group been created since? */
 extern bool cvg_has_restored_branches(void);
 
 /* Return the number of sequence offsets in the dump, or "otherwise" if it has none. */
@@ -40,7 +41,7 @@ extern char *cvg_restored_local_tables(void);
 /* Did a sequence give blocks of ids?  Its increment does not tell, if that is the total. */
 extern bool cvg_restored_has_blocks(Oid sequence);
 
-/* Declare the branches of the dump, reserve their offsets, and empty the three tables. */
+/* Declare the branches of the dump, reserve their offsets, and empty those tables. */
 extern void cvg_restored_chain_take_over(CvgDb *db);
 
 #endif							/* CVG_CATALOG_RESTORED_CHAIN_H */

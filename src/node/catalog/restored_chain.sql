@@ -1,4 +1,4 @@
--- What the dump of a group with terms has besides them; see src/node/catalog/restored_chain.h.
+-- What a dump has for the group that is created from it; see src/node/catalog/restored_chain.h.
 
 CREATE TABLE converge.restored_branches (
     node_name text NOT NULL,
@@ -53,6 +53,7 @@ GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
 GRANT SELECT (node_name, number, total) ON converge.roster TO PUBLIC;
 GRANT SELECT (relid, key_index, on_delete, granularity) ON converge.replicated TO PUBLIC;
 GRANT SELECT (relid) ON converge.branch_access TO PUBLIC;
+GRANT SELECT ON converge.replicated_schemas TO PUBLIC;
 
 -- The nodes that were not removed.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
@@ -70,7 +71,8 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_removals',
     'WHERE false UNION SELECT node_name, replica_id FROM converge.members'
     ' JOIN converge.branch_values USING (node_name) WHERE forgotten');
 
--- The tables that are local, or do not have their primary key and the default options.
+-- The tables that do not have their primary key and the default options, and the local ones.  In a
+-- group without terms, those are the excluded tables, and all of a schema that is not replicated.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
     'WHERE false UNION SELECT n.nspname::text, t.relname::text, k.relname::text, r.on_delete,'
     '   r.granularity'
@@ -81,8 +83,11 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
     ' WHERE n.nspname !~ ''^(pg_|converge(_internal)?$|information_schema$)'''
     '   AND t.relkind IN (''r'', ''p'') AND t.relpersistence = ''p'' AND NOT t.relispartition'
     '   AND (r.on_delete = 0 AND r.granularity = 0 AND i.indisprimary) IS NOT TRUE'
-    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
-    '     SELECT FROM converge.branch_access)');
+    '   AND (r.relid IS NOT NULL OR EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '       SELECT FROM converge.branch_access)'
+    '     OR EXISTS (SELECT FROM converge.roster) AND NOT EXISTS (SELECT'
+    '       FROM converge.replicated_schemas s WHERE s.schema = n.oid AND NOT EXISTS (SELECT'
+    '         FROM pg_catalog.unnest(s.exclude) x WHERE t.relname IN (x, pg_catalog.lower(x)))))');
 
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_blocks',
     'WHERE false UNION SELECT n.nspname::text, q.relname::text'

@@ -245,8 +245,9 @@ schema_error_context(void *arg)
 
 /*
  * Act on the arguments "exclude" and "future" of replicate_schema(): check the names, and update
- * converge.replicated_schemas.  An argument that is null leaves what is recorded as it is.  Returns
- * the names (char *) to exclude.
+ * converge.replicated_schemas.  An argument that is null leaves what is recorded as it is.  A local
+ * table stays excluded, so that its rows are not given away by an omission.  Returns the names
+ * (char *) to exclude.
  */
 static List *
 apply_schema_arguments(FunctionCallInfo fcinfo, Oid schema)
@@ -255,6 +256,7 @@ apply_schema_arguments(FunctionCallInfo fcinfo, Oid schema)
 	bool		decided = !PG_ARGISNULL(2);
 	CvgSchemaNote note = cvg_schema_note(schema);
 	bool		future = decided ? PG_GETARG_BOOL(2) : note.found;
+	List	   *recorded = note.exclude;
 
 	if (given)
 		note.exclude = names_of_array(PG_GETARG_ARRAYTYPE_P(1));
@@ -268,6 +270,14 @@ apply_schema_arguments(FunctionCallInfo fcinfo, Oid schema)
 					 future ? errdetail("A table that gets this name later will stay local.") : 0,
 					 errhint("Parameter \"exclude\" takes unqualified names, "
 							 "as in '{audit,\"Old Orders\"}'.")));
+	}
+	foreach_ptr(char, name, recorded)
+	{
+		Oid			relid = excluded_table(name, schema);
+
+		if (given && OidIsValid(relid) && !cvg_registration_find(relid, NULL) &&
+			!is_excluded(relid, note.exclude))
+			note.exclude = lappend(note.exclude, name);
 	}
 	if (!given && !decided)
 		return note.exclude;

@@ -156,9 +156,8 @@ magnitude(int64 value)
 	return cvg_upward(value < 0, value);
 }
 
-/* Are we running in create_group(), on the first node of a new group? */
-static bool
-is_founding(void)
+bool
+cvg_is_founding(void)
 {
 	return cvg_own_state() == CVG_NODE_UNLISTED && MyBackendType == B_BG_WORKER &&
 		!cvg_has_other_nodes();
@@ -181,9 +180,9 @@ has_blocks_of_total(const Adoption *a, const FoundSequence *found, CvgSharing wa
 	if (magnitude(was.step) == a->own.total || cvg_marks_say_blocks(found->relid))
 		return true;
 	if (was.step != 0 ||
-		!(is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
+		!(cvg_is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
 		return false;
-	if (is_founding() && cvg_has_restored_branches() && !cvg_restored_has_blocks(found->relid))
+	if (cvg_is_founding() && cvg_has_restored_branches() && !cvg_restored_has_blocks(found->relid))
 		return false;
 	cvg_mark_blocks(found->relid);
 	return true;
@@ -430,7 +429,7 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 
 	/* in a sequence that cycles, the largest id is not the latest */
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND :
-		bound_after_use(seq, found, is_founding() ||
+		bound_after_use(seq, found, cvg_is_founding() ||
 						(a->by_definition && !a->thorough && !is_new && !OidIsValid(a->only)));
 	cvg_sequence_move(seq, bound);
 

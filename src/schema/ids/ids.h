@@ -73,6 +73,9 @@ extern void cvg_ids_joined(const char *positions);
  */
 extern void cvg_ids_tend(CvgDb *db);
 
+/* Are we running in create_group(), on the first node of a new group? */
+extern bool cvg_is_founding(void);
+
 /* Fill converge.shared_sequences during the update from 0.4.0, which kept no such list. */
 extern void cvg_ids_list_sequences(void);
 

@@ -330,9 +330,9 @@ check_empty(List *tree, const char *peer)
 }
 
 /*
- * Take a table's key and options from the dump of a chain, or else its key and on_delete from the
- * access in its label, if those terms will hold.  Returns the name of the key's index if the key is
- * to count as named, and otherwise NULL.
+ * Take a table's key and options from the dump that a group or chain is rebuilt from, or else its
+ * key and on_delete from the access in its label, if those terms will hold.  Returns the name of
+ * the key's index if the key is to count as named, and otherwise NULL.
  */
 static const char *
 take_dumped_options(Relation rel, CvgRegistration *reg)
@@ -341,7 +341,8 @@ take_dumped_options(Relation rel, CvgRegistration *reg)
 	CvgSlice	record = cvg_history_dumped_access(relid);
 	CvgRegistration dumped = *reg;
 
-	if (cvg_restored_options(relid, &dumped) && cvg_dumped_access_counts())
+	if (cvg_restored_options(relid, &dumped) && cvg_dumped_access_counts() &&
+		(cvg_is_founding() || cvg_has_restored_branches()))
 	{
 		bool		is_named = cvg_key_is_named(relid) ||
 			(OidIsValid(reg->key_index) && reg->key_index != dumped.key_index);
