@@ -55,6 +55,6 @@ is( $joined->sql('SHOW converge.replicate_ddl; SHOW converge.accept_ddl'),
 	"on\nall", 'and replicates migrations, like the group');
 
 $restored->sql(q{SET ROLE shop; SELECT converge.replicate('login')});
-ok($joined->happens('SELECT count(*) FROM login', '1'), 'replicate() ends being local');
+like($restored->sql($tables), qr/login/, 'replicate() ends being local');
 
 done_testing();

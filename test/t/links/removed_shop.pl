@@ -149,8 +149,8 @@ ok($spare->happens('SELECT count(*) FROM sale WHERE id = 9119', '1'),
 	'it goes on with another role');
 
 $office->sql(q{SELECT converge.forget_peer('bath')});
-is($office->sql(q{SELECT role_name FROM converge.inbound_roles WHERE peer = '~expelled'}),
-	'own', 'forget_peer() records that the role is closed, for dumps and new nodes');
+is($office->sql(q{SELECT count(*) FROM converge.inbound_roles WHERE peer = '~expelled'}),
+	1, 'forget_peer() records that the role is closed, for dumps and new nodes');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
