@@ -15,7 +15,7 @@
  *
  * A member that has not stated its release is *presumed* to run the floor.  Once the rest of the
  * group is known to run a later release, it is presumed to run that, since no older node can join.
- * A presumed release is saved with the time 0.  A peer that has never joined does not count at all.
+ * A peer that has never joined does not count at all.
  *
  * A branch is not trusted to go back.  It counts with the highest release that it has stated.
  *
@@ -38,6 +38,12 @@
 
 /* How long after a start sessions wait for the manager to load the members. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)
+
+/*
+ * The time of a release that was not stated.  We store no such release from a peer, but 1.1.0 does.
+ * It would otherwise take a silent node for a very old one, and write what we cannot match up.
+ */
+#define PRESUMED_AT			1
 
 bool
 cvg_members_known_soon(CvgDb *db)
@@ -221,7 +227,8 @@ absorb(CvgDb *db, const CvgRuns *runs, int n)
 	{
 		CvgMemberSlot *slot = cvg_member_slot(db, runs[i].node_name);
 
-		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
+		if (slot == NULL || runs[i].stamp <= Max(slot->release_at, PRESUMED_AT) ||
+			runs[i].stamp > latest)
 			continue;
 		slot->release = slot->branch != 0 ? Max(runs[i].release, slot->release) : runs[i].release;
 		slot->release_at = runs[i].stamp;
@@ -356,11 +363,11 @@ check_list(CvgDb *db, const CvgRuns *runs, int n)
 
 /*
  * Copy the members' releases into an array of CVG_MAX_MEMBERS + 1 elements, and return how many
- * elements are used.  The first has only the name of this node.  A presumed release has the stamp
- * 0, so that nobody stores it.
+ * elements are used.  The first has only the name of this node.  Peers that have yet to join are
+ * included, with the release "of_expected", unless that is 0.
  */
 static int
-copy_known(CvgDb *db, CvgRuns *runs)
+copy_known(CvgDb *db, CvgRuns *runs, int of_expected)
 {
 	int			n = 1;
 
@@ -370,7 +377,11 @@ copy_known(CvgDb *db, CvgRuns *runs)
 	{
 		if (has_joined(m))
 			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),
-								   .release = release_of(db, m),.stamp = m->release_at};
+								   .release = release_of(db, m),
+								   .stamp = Max(m->release_at, PRESUMED_AT)};
+		else if (cvg_member_is_current(m) && of_expected != 0)
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),
+								   .release = of_expected,.stamp = PRESUMED_AT};
 	}
 	LWLockRelease(&db->lock);
 	return n;
@@ -380,10 +391,11 @@ CvgSlice
 cvg_versions_known(CvgDb *db)
 {
 	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
-	int			n = copy_known(db, runs);
+	int			own = cvg_own_release();
+	int			n = copy_known(db, runs, own);
 	CvgBuf		out = cvg_new_buf();
 
-	runs[0].release = cvg_own_release();
+	runs[0].release = own;
 	runs[0].stamp = cvg_stamp_now(db);
 	cvg_versions_encode(runs, n, &out);
 	return cvg_buf_slice(&out);
@@ -435,14 +447,14 @@ void
 cvg_versions_save(CvgDb *db)
 {
 	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
-	int			n = copy_known(db, runs);
+	int			n = copy_known(db, runs, 0);
 
 	for (const CvgRuns *r = runs + 1; r < runs + n; r++)
 		(void) cvg_sql("INSERT INTO converge.member_versions AS m VALUES ($1, $2, $3) "
 					   "ON CONFLICT (node_name) DO UPDATE SET "
 					   "release = excluded.release, heard_at = excluded.heard_at "
-					   "WHERE m.release <> excluded.release OR m.heard_at = 0",
-					   "sil", cvg_slice_string(r->node_name), r->release, r->stamp);
+					   "WHERE m.release <> excluded.release OR m.heard_at = $4",
+					   "sili", cvg_slice_string(r->node_name), r->release, r->stamp, PRESUMED_AT);
 }
 
 void

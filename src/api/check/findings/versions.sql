@@ -20,7 +20,7 @@ SELECT 'fail' AS level,
     NULL AS command
 FROM converge_internal.outdated_nodes() o;
 
--- Release 1.2.3 is stored as 1002003.  One that is only presumed has the time 0.
+-- Release 1.2.3 is stored as 1002003.  One that is only presumed has the time 1.
 -- code: version_differs
 SELECT 'warn' AS level,
     format('node %s', v.node_name) AS subject,
@@ -33,5 +33,5 @@ FROM converge.member_versions v
     JOIN pg_extension x ON x.extname = 'pg_converge',
     LATERAL (SELECT concat_ws('.', v.release / 1000000, v.release / 1000 % 1000, v.release % 1000)
         AS version) r
-WHERE v.heard_at <> 0 AND r.version <> substring(x.extversion, '^\d+\.\d+\.\d+')
+WHERE v.heard_at > 1 AND r.version <> substring(x.extversion, '^\d+\.\d+\.\d+')
     AND v.node_name NOT IN (SELECT o.node_name FROM converge_internal.outdated_nodes() o);
