@@ -7,7 +7,7 @@ use Test::More;
 my $g = Group->new(roles => 'CREATE ROLE shop');
 my $a = $g->database('a');
 $a->sql('CREATE TABLE t (id serial PRIMARY KEY, v text); ALTER TABLE t OWNER TO shop');
-$g->create('a', "accept_peers => '.example.com, 10.0.0.0/8'");
+$g->create('a', "accept_peers => '.example.com, 10.0.0.0/8', ddl => false");
 
 my $b = $g->database('b');
 $b->fails_ok(

@@ -310,8 +310,8 @@ well_ok('the limit of the log is higher');
 
 # --- versions -------------------------------------------------------------------------------------
 my ($version) = $a->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
-$b->sql("UPDATE pg_extension SET extversion = '0.1.9' WHERE extname = 'pg_converge'");
-my $still_old = qr/this database still has version 0\.1\.9/;
+$b->sql("UPDATE pg_extension SET extversion = '1.1.0' WHERE extname = 'pg_converge'");
+my $still_old = qr/this database still has version 1\.1\.0/;
 found_ok(
 	$b,
 	'SQL objects of another version',
@@ -319,7 +319,7 @@ found_ok(
 found_ok(
 	$a,
 	'a node of another version',
-	qr/^warn node b: node runs pg_converge 0\.1\.9, but this node runs \Q$version\E$/m);
+	qr/^warn node b: node runs pg_converge 1\.1\.0, but this node runs \Q$version\E$/m);
 $b->sql("UPDATE pg_extension SET extversion = '$version' WHERE extname = 'pg_converge'");
 well_ok('all nodes have the same version');
 
