@@ -358,6 +358,13 @@ cvg_roster_was_listed(const char *name)
 						   "s", name) > 0;
 }
 
+bool
+cvg_roster_has_joined(const char *name)
+{
+	return cvg_trusted_sql("SELECT FROM converge.roster WHERE node_name = $1"
+						   " AND state = 'active' AND stamp > 0", "s", name) > 0;
+}
+
 void
 cvg_roster_note_listed(const char *name)
 {

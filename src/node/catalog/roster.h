@@ -39,6 +39,9 @@ typedef enum CvgNodeState
 /* Return the state that the roster has for a name. */
 extern CvgNodeState cvg_node_state(const char *name);
 
+/* Has a node itself reported that it is active?  One that was only listed has that state too. */
+extern bool cvg_roster_has_joined(const char *name);
+
 /* Return the state of the node with the current converge.node_name.  It is cached. */
 extern CvgNodeState cvg_own_state(void);
 

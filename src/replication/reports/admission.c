@@ -103,7 +103,7 @@ is_newcomer(CvgDb *db, const CvgHello *hello)
 			return false;
 	}
 	return cvg_members_known_soon(db) && cvg_acquaintance(db, name) == CVG_NAME_UNKNOWN &&
-		cvg_node_state(name) != CVG_NODE_ACTIVE && cvg_own_state() != CVG_NODE_JOINING &&
+		!cvg_roster_has_joined(name) && cvg_own_state() != CVG_NODE_JOINING &&
 		(cvg_own_state() == CVG_NODE_ACTIVE || other_members(db, name) > 0);
 }
 
