@@ -7,4 +7,3 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 --- end
-DROP FUNCTION converge_internal.shard_has_function(text, text);
