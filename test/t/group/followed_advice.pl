@@ -44,7 +44,7 @@ paste($london, 'SELECT suggestion FROM converge.advise()');
 works_ok($london, 'after the hint of join_group(), and the commands of advise()');
 
 my $tokyo = $g->database('tokyo', 'OWNER shop');
-$g->join('tokyo', 'paris');
+$g->join('tokyo', 'paris', 'ddl => false');
 my $differs = "FROM converge.diagnostics WHERE code = 'setting_differs'";
 $tokyo->wait_for("SELECT count(*) $differs", '2');
 paste($tokyo, "SELECT command $differs");

@@ -87,7 +87,7 @@ $a->sql('SET ROLE shop; CREATE INDEX t_n ON t (n)');
 unlike($finish->(), qr/WARNING|ERROR/, 'a node joins while an index is created');
 definitions_ok('c', 'the joined node has the new index');
 
-$finish = held_join('d');
+$finish = held_join('d', 'ddl => false');
 $a->sql('SET ROLE shop; CREATE INDEX t_v ON t (v)');
 like(
 	$finish->(),

@@ -48,7 +48,7 @@ sub join_beside
 }
 
 # --- migrations that are run on each node ---------------------------------------------------------
-my $first = first_node('third');
+my $first = first_node('third', 'ddl => false');
 my @migration = ('ALTER TABLE item ADD note text', 'CREATE TABLE late (id int PRIMARY KEY)');
 like(
 	join_beside(
