@@ -326,6 +326,7 @@ static const object_access_hook_type object_access[] = {
 
 /* Instead of those, when an expression is about to call a function. */
 static const object_access_hook_type function_access[] = {
+	cvg_outdated_object_access,			/* refuses our functions until ALTER EXTENSION UPDATE */
 	cvg_branch_object_access,			/* refuses a branch's fast-path calls */
 	cvg_ids_object_access,				/* notices setval() */
 	cvg_held_statements_object_access,	/* waits for holds before an SQL-standard body */

@@ -212,6 +212,8 @@ extern CVG_HOT void cvg_held_statements_object_access(ObjectAccessType access, O
 													  Oid objid, int subid, void *arg);
 extern CVG_HOT void cvg_branch_object_access(ObjectAccessType access, Oid classid, Oid objid,
 											 int subid, void *arg);
+extern CVG_HOT void cvg_outdated_object_access(ObjectAccessType access, Oid classid, Oid objid,
+											   int subid, void *arg);
 extern CVG_HOT void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid,
 											int subid, void *arg);
 

@@ -157,10 +157,10 @@ cvg_extension_exists(void)
 		return true;
 
 	/* pg_upgrade creates our tables one by one, in its own order */
-	if (IsBinaryUpgrade)
+	if (IsBinaryUpgrade || !cvg_table_exists(CVG_T_NODE))
 		return false;
 	objects = cvg_sql_objects();
-	if (objects.release < CVG_FLOOR || !cvg_table_exists(CVG_T_NODE))
+	if (objects.release < CVG_FLOOR)
 		return false;
 	usable_as_of = cvg_meta_version;
 	usable_by = objects.changed_by;

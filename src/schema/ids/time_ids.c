@@ -12,6 +12,7 @@
 #include "core/members/id_shares.h"
 #include "node/backend/errors.h"
 #include "node/catalog/node.h"
+#include "node/catalog/sql_objects.h"
 #include "node/shmem/stamps.h"
 #include "schema/ids/adopt.h"
 #include "storage/log/attach.h"
@@ -29,10 +30,13 @@ CVG_FUNCTION(next_id)
 	CvgOwnNumbers own = cvg_own_numbers();
 
 	if (own.number == 0)
+	{
+		cvg_check_objects();
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has no sequence offset"),
 				 errhint(CVG_SHARE_HINT)));
+	}
 	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS |
 					own.number);
 }

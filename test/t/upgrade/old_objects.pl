@@ -48,7 +48,10 @@ for my $release (sort keys %built)
 	  for "SET converge.fast_capture = off; INSERT INTO item VALUES (7, 'nut')",
 	  "SET session_replication_role = replica; INSERT INTO item VALUES (7, 'nut')",
 	  "BEGIN; ALTER EXTENSION pg_converge UPDATE; UPDATE item SET name = 'x'; ROLLBACK;
-		DELETE FROM item", "SELECT converge.hello('')", "SELECT converge.replicate('draft')";
+		DELETE FROM item", "SELECT converge.hello('')", "SELECT converge.replicate('draft')",
+	  'SELECT converge.next_id()', 'SELECT converge.own_sequences(1, 16)',
+	  "SELECT converge.unreplicate('item')", 'SELECT * FROM converge.check()';
+	is($app->sql('SELECT converge.ready()'), 'f', "$release: the node is not ready");
 	is($app->sql('SELECT name, page FROM named, visit'), 'bolt|home', "$release: reads go on");
 	$app->runs_ok(
 		'INSERT INTO draft VALUES (1); CREATE TEMP TABLE t AS SELECT name FROM item;
