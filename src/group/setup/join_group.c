@@ -679,7 +679,8 @@ follow_ddl_of_member(CvgNewcomer *j)
 {
 	j->node.ddl = cvg_argument_is_true(j->group, "ddl");
 	j->node.accept_ddl = cvg_trusted_text("SELECT nullif($1::jsonb #>> "
-										  "'{settings,converge.accept_ddl}', 'off')", "s", j->group);
+										  "'{settings,converge.accept_ddl}', 'off')",
+										  "s", j->group);
 }
 
 void

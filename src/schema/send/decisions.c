@@ -475,9 +475,8 @@ why_local(const Decision *decision, Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Return the CREATE TABLE AS or CREATE MATERIALIZED VIEW inside an EXPLAIN, or else stmt. */
-static Node *
-effective_statement(Node *stmt)
+Node *
+cvg_effective_statement(Node *stmt)
 {
 	Node	   *inner = IsA(stmt, ExplainStmt) ? ((ExplainStmt *) stmt)->query : NULL;
 
@@ -525,7 +524,7 @@ decision_for(Node *stmt)
 void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
-	Node	   *stmt = effective_statement(u->statement->utilityStmt);
+	Node	   *stmt = cvg_effective_statement(u->statement->utilityStmt);
 	bool		is_whole_statement = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
 

@@ -84,4 +84,7 @@ extern bool cvg_command_is_sent(void);
  */
 extern bool cvg_command_made_table(Oid relid, bool wanted);
 
+/* Return the CREATE TABLE AS or CREATE MATERIALIZED VIEW inside an EXPLAIN, or else stmt. */
+extern Node *cvg_effective_statement(Node *stmt);
+
 #endif							/* CVG_SCHEMA_SEND_SEND_COMMAND_H */

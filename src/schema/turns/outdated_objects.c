@@ -18,6 +18,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/sql_objects.h"
 #include "node/sql/internal_schema.h"
+#include "schema/send/send_command.h"
 #include "schema/turns/statement_claims.h"
 #include "steps.h"
 #include "tcop/utility.h"
@@ -27,8 +28,8 @@
 static bool
 awaits_update(void)
 {
-	return !creating_extension && !cvg_extension_exists() && cvg_table_exists(CVG_T_NODE) &&
-		cvg_objects_are_outdated() && cvg_has_been_node();
+	return !creating_extension && !cvg_extension_exists() && cvg_objects_are_outdated() &&
+		cvg_has_been_node();
 }
 
 /* Does a statement define objects of this database, other than by updating an extension? */
@@ -43,7 +44,7 @@ is_ddl(Node *stmt)
 void
 cvg_outdated_utility(CvgUtility *u)
 {
-	Node	   *stmt = u->statement->utilityStmt;
+	Node	   *stmt = cvg_effective_statement(u->statement->utilityStmt);
 
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && is_ddl(stmt) && awaits_update() &&
 		!cvg_command_is_private(stmt))
@@ -58,8 +59,8 @@ cvg_outdated_utility(CvgUtility *u)
 void
 cvg_outdated_object_access(ObjectAccessType access, Oid classid, Oid function, int subid, void *arg)
 {
-	if (function >= FirstNormalObjectId && !XactReadOnly && awaits_update() &&
-		cvg_is_own_schema(get_func_namespace(function)) &&
+	if (function >= FirstNormalObjectId && !XactReadOnly && !cvg_extension_exists() &&
+		cvg_is_own_schema(get_func_namespace(function)) && awaits_update() &&
 		func_volatile(function) == PROVOLATILE_VOLATILE &&
 		func_parallel(function) == PROPARALLEL_UNSAFE &&
 		strcmp(get_func_name(function), "ready") != 0)

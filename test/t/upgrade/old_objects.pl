@@ -43,7 +43,8 @@ for my $release (sort keys %built)
 	  'DELETE FROM visit',
 	  "SELECT nextval('item_id_seq')", "SELECT nextval('item_id' || '_seq')",
 	  'INSERT INTO line DEFAULT VALUES', 'ALTER TABLE item ADD price int', 'DROP TABLE item',
-	  'CREATE TABLE later (id int PRIMARY KEY)', 'GRANT SELECT ON item TO PUBLIC';
+	  'CREATE TABLE later (id int PRIMARY KEY)', 'GRANT SELECT ON item TO PUBLIC',
+	  'EXPLAIN ANALYZE CREATE TABLE later AS SELECT 1 AS id';
 	$node->fails_ok($_, '55000', $refusal, "$release: refused to a superuser: $_")
 	  for "SET converge.fast_capture = off; INSERT INTO item VALUES (7, 'nut')",
 	  "SET session_replication_role = replica; INSERT INTO item VALUES (7, 'nut')",
@@ -69,10 +70,15 @@ for my $release (sort keys %built)
 		like($dump, qr/\tbolt\n.*dump complete/s, "$release: that dump has the rows");
 	}
 
-	$node->sql(
-		"BEGIN; ALTER EXTENSION pg_converge UPDATE; INSERT INTO item (name) VALUES ('nut');
-		SELECT pg_sleep(1); COMMIT"
-	);
+	my $update = $node->server->background_psql($node->dbname);
+	$update->query_safe('BEGIN; SET LOCAL client_min_messages = error');
+	$update->query_safe(
+		"ALTER EXTENSION pg_converge UPDATE; INSERT INTO item (name) VALUES ('nut')");
+	ok( $node->happens(
+			q{SELECT count(*) > 0 FROM pg_locks WHERE locktype = 'transactionid' AND NOT granted}),
+		"$release: the manager waits for the update");
+	$update->query_safe('COMMIT');
+	$update->quit;
 	ok( $node->happens(
 			q{SELECT last_error ~ 'has not been updated' FROM converge.stat_peers},
 			't'),
