@@ -42,6 +42,7 @@
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
 #include "schema/turns/statement_claims.h"
 #include "steps.h"
 #include "storage/log/attach.h"

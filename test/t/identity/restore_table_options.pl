@@ -51,7 +51,7 @@ my $joined = $g->database('joined', 'OWNER shop');
 $g->join('joined', 'restored');
 is($joined->sql($tables), $before, 'and so has a node that joins it');
 is($joined->sql('SELECT count(*) FROM login'), 0, 'which gets no rows of the local table');
-is( $joined->sql('SHOW converge.replicate_ddl; SHOW converge.accept_ddl'),
+is($joined->sql('SHOW converge.replicate_ddl; SHOW converge.accept_ddl'),
 	"on\nall", 'and replicates migrations, like the group');
 
 $restored->sql(q{SET ROLE shop; SELECT converge.replicate('login')});

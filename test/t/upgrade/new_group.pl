@@ -33,7 +33,8 @@ is($first->sql(q{SELECT converge_internal.all_have('witnesses')}),
 	't', 'the SQL objects of the floor may ask for a capability that is no longer listed');
 $first->fails_ok(
 	q{SELECT converge_internal.check_version('east', '1.0.0')},
-	'0A000', qr/node "east" runs pg_converge 1.0.0, but this node needs/,
+	'0A000',
+	qr/node "east" runs pg_converge 1.0.0, but this node needs/,
 	'a link to a shard of an older release is refused');
 
 done_testing();

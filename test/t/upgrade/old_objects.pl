@@ -79,9 +79,7 @@ for my $release (sort keys %built)
 		"$release: the manager waits for the update");
 	$update->query_safe('COMMIT');
 	$update->quit;
-	ok( $node->happens(
-			q{SELECT last_error ~ 'has not been updated' FROM converge.stat_peers},
-			't'),
+	ok( $node->happens(q{SELECT last_error ~ 'has not been updated' FROM converge.stat_peers}, 't'),
 		"$release: a peer is told why the other node does not serve it");
 	$peer->sql('ALTER EXTENSION pg_converge UPDATE');
 	ok($peer->happens('SELECT string_agg(name, \' \' ORDER BY name) FROM item', 'bolt nut'),

@@ -136,7 +136,8 @@ sub join_call
 	my $newcomer = loner('newcomer');
 	$newcomer->fails_ok(
 		join_call($newcomer, $g->node('old_a')),
-		'0A000', qr/node "old_a" runs pg_converge 1.0.0, but this node needs 1.1.0/,
+		'0A000',
+		qr/node "old_a" runs pg_converge 1.0.0, but this node needs 1.1.0/,
 		'a new node does not join an old group');
 	$_->server->stop for $g->nodes, $newcomer;
 }
@@ -150,7 +151,8 @@ sub join_call
 	$member->wait_for('SELECT count(*) FROM converge.member_versions', '1');
 	$late->fails_ok(
 		join_call($late, $member),
-		'0A000', qr/node "late" needs pg_converge \S+ or later to join this group/,
+		'0A000',
+		qr/node "late" needs pg_converge \S+ or later to join this group/,
 		'a node of the floor does not join a group that is ahead of it');
 
 	$late->sql(

@@ -29,7 +29,7 @@ ok($old->happens(q{SELECT converge.all_run('1.1.0')}, 't'), 'it presumes an old 
 $_->sql('ALTER TABLE item DROP note; ALTER TABLE item ADD note text') for $new, $old;
 $new->sql(q{INSERT INTO item (id, note) VALUES (2, 'a')});
 $old->sql(q{INSERT INTO item (id, note) VALUES (3, 'b')});
-ok( $_->happens(q{SELECT string_agg(concat(id, note), ' ' ORDER BY id) FROM item}, '1 2a 3b'),
+ok($_->happens(q{SELECT string_agg(concat(id, note), ' ' ORDER BY id) FROM item}, '1 2a 3b'),
 	'a column that was added again has both values on ' . $_->name)
   for $new, $old;
 
