@@ -150,7 +150,7 @@ $a->fails_ok(
 
 # --- a group that has no tables or sequences yet ---
 $g->database($_) for qw(e f);
-$g->create('e');
+$g->create('e', 'ddl => false');
 unlike($g->join('f', 'e'), qr/WARNING/, 'a node joins an empty group');
 
 done_testing();
