@@ -55,6 +55,7 @@ static const Call functions[] = {
 	{"relay", BRANCH},
 	{"snapshot", BRANCH},
 	{"stream", BOTH},
+	{"transfer", NEITHER},
 	{"versions", BOTH},
 	{"vote", NEITHER},
 	{"wants_relay", BRANCH},

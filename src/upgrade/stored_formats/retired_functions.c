@@ -11,22 +11,25 @@
 #include "node/compat.h"
 
 #include "funcapi.h"
+#include "node/peer/callers.h"
 
-/* Define a function that does nothing. */
-#define RETIRED(name) \
+/* Define a function that does nothing.  One that was for peers still refuses others. */
+#define RETIRED(name, is_for_peers) \
 	CVG_FUNCTION(name) \
 	{ \
+		if (is_for_peers) \
+			cvg_check_peer(#name); \
 		if (fcinfo->flinfo->fn_retset && fcinfo->resultinfo != NULL) \
 			((ReturnSetInfo *) fcinfo->resultinfo)->isDone = ExprEndResult; \
 		PG_RETURN_NULL(); \
 	}
 
 /* the first two remain in the schema, because dumps have privileges on them */
-RETIRED(pull)
-RETIRED(transfer)
-RETIRED(unite_commands)
-RETIRED(quarantine_commands)
-RETIRED(restore_commands)
-RETIRED(number_commands)
-RETIRED(has_rights_to_move)
-RETIRED(move_rights)
+RETIRED(pull, true)
+RETIRED(transfer, true)
+RETIRED(unite_commands, false)
+RETIRED(quarantine_commands, false)
+RETIRED(restore_commands, false)
+RETIRED(number_commands, false)
+RETIRED(has_rights_to_move, false)
+RETIRED(move_rights, false)

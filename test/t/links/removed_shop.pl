@@ -63,8 +63,7 @@ is(($office->try(q{SELECT converge.expel_peer('bath')}))[2],
 my @calls = split /\n/, $office->sql(
 	q{SELECT format('%s converge.%s', CASE prokind WHEN 'p' THEN 'CALL' ELSE 'SELECT' END, proname)
 	FROM pg_proc WHERE pronamespace = 'converge'::regnamespace AND proargnames = '{request}'
-		AND proname NOT IN ('hello', 'membership')
-		AND obj_description(oid) !~ 'no longer in use' ORDER BY 1});
+		AND proname NOT IN ('hello', 'membership') ORDER BY 1});
 cmp_ok(scalar @calls, '>', 20, 'the functions of the protocol are found');
 $office->fails_ok("SET ROLE own; $_('')", '28000', qr/were removed/, "$_ is refused") for @calls;
 $office->fails_ok(describe_as('own', 'bath'), '55000', qr/was removed/, 'membership() is refused');
