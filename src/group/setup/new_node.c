@@ -221,8 +221,6 @@ cvg_new_node_activate(const CvgNewNode *node, bool all_schemas)
 {
 	cvg_db_setting_store("converge.default_state", "outside");
 	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
-	if (cvg_find_option("converge.always_capture")->source == PGC_S_DEFAULT)
-		cvg_db_setting_store("converge.always_capture", "on");
 	if (cvg_find_option("converge.fanout")->source == PGC_S_DEFAULT)
 		cvg_db_setting_store("converge.fanout", "-1");
 	cvg_new_node_configure(node);

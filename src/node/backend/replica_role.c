@@ -24,7 +24,7 @@
 #include "replication/logicalworker.h"
 #include "replication/origin.h"
 
-bool		cvg_always_capture = false;
+bool		cvg_always_capture = true;
 
 bool
 cvg_is_subscriber(void)

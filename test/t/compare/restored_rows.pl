@@ -50,7 +50,7 @@ my %before = map { $_ => $a->plain_content($_) } @tables;
 sub past
 {
 	my ($node, $sql) = @_;
-	$node->sql("SET session_replication_role = replica; $sql");
+	$node->sql("SET converge.always_capture = off; SET session_replication_role = replica; $sql");
 	return;
 }
 

@@ -113,7 +113,8 @@ $a->fails_ok(
 	qr/permission denied/,
 	'execute_ddl() needs a privilege');
 $a->fails_ok(
-	q{SET session_replication_role = replica; SELECT converge.execute_ddl('CREATE TABLE x ()')},
+	q{SET converge.always_capture = off; SET session_replication_role = replica;
+	SELECT converge.execute_ddl('CREATE TABLE x ()')},
 	'55000',
 	qr/cannot replicate a command in this context/,
 	'execute_ddl() is refused while nothing is captured');

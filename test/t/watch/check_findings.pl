@@ -69,6 +69,7 @@ for ([ 'converge.exchange', 'off' ], [ 'full_page_writes', 'off' ])
 	server_set($_->[0]);
 	well_ok("$_->[0] is on");
 }
+$_->set('converge.always_capture', 'off') for $g->nodes;
 $a->set('session_replication_role', 'replica');
 found_ok(
 	$a,
