@@ -41,6 +41,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_runner_before_commit, CVG_ON_DDL},
 	/* refuses to lose rows of a default partition */
 	{cvg_partitions_before_commit, CVG_ON_DDL},
+	/* refuses random values of added columns that others can compute */
+	{cvg_secret_values_before_commit, CVG_ON_DDL},
 	/* tells pg_repack of rows that we have rewritten */
 	{cvg_repack_before_commit, CVG_ON_DDL},
 	/* sends an index that has become valid */
@@ -74,6 +76,8 @@ static const CvgFinishStep before_prepare[] = {
 	{cvg_conversions_before_commit, CVG_ON_DDL},
 	/* refuses to lose rows of a default partition */
 	{cvg_partitions_before_commit, CVG_ON_DDL},
+	/* refuses random values of added columns that others can compute */
+	{cvg_secret_values_before_commit, CVG_ON_DDL},
 	/* writes the row states that wait in memory */
 	{cvg_states_before_commit, CVG_ON_ROWS},
 	/* forgets truncated rows */
@@ -128,6 +132,7 @@ static const CvgEndStep at_end[] = {
 	{cvg_repack_at_end, CVG_ON_DDL},
 	{cvg_router_at_end, CVG_ON_SHARDS},
 	{cvg_router_scans_at_end, CVG_ON_SHARDS},
+	{cvg_secret_values_at_end, CVG_ON_DDL},
 	{cvg_router_tables_at_end, CVG_ON_SHARDS},
 	{cvg_runner_at_end, CVG_ON_DDL},
 	{cvg_scope_at_end, CVG_ON_ROWS},

@@ -52,6 +52,16 @@ cvg_rule_owns(const CvgRule *rule, CvgValue value)
 	return at < rule->owned.n && cvg_slice_eq(rule->owned.values[at], bytes);
 }
 
+/* Is the note whose key is at the reader only for offices?  True if the reader fails. */
+static bool
+is_withheld(CvgReader *key)
+{
+	CvgSlice	id = cvg_get_value(key).bytes;
+	const uint8 *colon = id.len > 1 ? memchr(id.data, CVG_WITHHELD_MARK[0], id.len - 1) : NULL;
+
+	return !cvg_reader_ok(key) || (colon != NULL && colon[1] == CVG_WITHHELD_MARK[1]);
+}
+
 /* Does a right cover the row whose key is at the reader?  False if the reader fails. */
 static bool
 reaches(const CvgRule *rule, CvgReach reach, CvgReader *key)
@@ -59,7 +69,7 @@ reaches(const CvgRule *rule, CvgReach reach, CvgReader *key)
 	CvgValue	value = {CVG_VALUE_NULL};
 
 	if (reach != CVG_REACH_OWN)
-		return reach == CVG_REACH_ALL;
+		return reach == CVG_REACH_ALL && !(rule->withholds && is_withheld(key));
 	for (int i = 0; i < rule->keypos; i++)
 		value = cvg_get_value(key);
 	return cvg_reader_ok(key) && cvg_rule_owns(rule, value);

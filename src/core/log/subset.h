@@ -59,7 +59,21 @@ typedef struct CvgRule
 	CvgSplitType type;			/* of that column */
 	CvgOwned	owned;
 	int			column;			/* its place among all columns, from 1; 0 if it is not there */
+	bool		withholds;		/* these are notes, and it reads none with CVG_WITHHELD_MARK */
 } CvgRule;
+
+/*
+ * The key of a note is a replica id, ":" and a timestamp.  A zero before the timestamp marks a note
+ * that only offices get.
+ */
+#define CVG_WITHHELD_MARK	":0"
+
+/* Is every row in the subset, whatever its key? */
+static inline bool
+cvg_rule_reads_all(const CvgRule *rule)
+{
+	return rule->read == CVG_REACH_ALL && !rule->withholds;
+}
 
 /* Does the branch own this value of the split column? */
 extern bool cvg_rule_owns(const CvgRule *rule, CvgValue value);

@@ -51,8 +51,14 @@ describe_access(void)
 char *
 cvg_own_command_ids(void)
 {
-	List	   *ids = cvg_note_ids(NULL);
+	List	   *ids = NIL;
 
+	/* branches lack some notes on purpose */
+	foreach_ptr(char, id, cvg_note_ids(NULL))
+	{
+		if (strstr(id, CVG_WITHHELD_MARK) == NULL)
+			ids = lappend(ids, id);
+	}
 	foreach_ptr(CvgColumnText, row, cvg_commands_from(0, PG_INT32_MAX))
 		ids = lappend(ids, row[0]);
 	return cvg_trusted_text("SELECT to_jsonb($1::text[])", "s", cvg_array_text(ids));

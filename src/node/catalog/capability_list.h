@@ -20,3 +20,6 @@
 
 /* the table converge.orphan_searches */
 CVG_CAPABILITY(CVG_CAP_ORPHAN_SEARCHES, 2, 0)
+
+/* the note "secret", and random values of added columns that are derived from it */
+CVG_CAPABILITY(CVG_CAP_SECRET_DEFAULTS, 2, 0)

@@ -213,8 +213,8 @@ cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
 	/*
 	 * The notes 'dropped' and 'recreated' count the tables that have had a name.  The highest old
 	 * one stays while the name is in use, since a node that is restored from a backup counts on
-	 * from there.  The notes about the key, options and access of a dropped table go with
-	 * it.
+	 * from there.  The notes about the key, options, access and secrets of a dropped table go
+	 * with it.
 	 */
 	return find_rows(psprintf("(WITH old AS (SELECT id, kind, facts AS its, row_number() OVER"
 							  "     (PARTITION BY kind, facts ->> 'schema', facts ->> 'table'"
@@ -231,7 +231,7 @@ cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
 							  " UNION SELECT n.* FROM old, LATERAL (SELECT id, kind, facts"
 							  "     FROM converge.notes WHERE " IS_ABOUT("its")
 							  "       AND kind IN ('key_request', 'key_release', 'key_change',"
-							  "         'options', 'branch_access')"
+							  "         'options', 'branch_access', 'secret')"
 							  "       AND " RANK " = its -> 'number'"
 							  "       AND " STAMP " <= " PADDED("$1") ") n"
 							  " WHERE old.kind = 'dropped') outdated", names_in_use),

@@ -473,7 +473,8 @@ make_rule(const CvgDescriptor *desc)
 	CvgRule		rule = {CVG_REACH_NONE};
 
 	if (cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
-		return (CvgRule) {reach_of_our_table(desc->table)};
+		return (CvgRule) {.read = reach_of_our_table(desc->table),
+						  .withholds = cvg_slice_eq(desc->table, cvg_slice_cstring("notes"))};
 	if (!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
 		return rule;
 	access = cvg_table_access(table.relid);

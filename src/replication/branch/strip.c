@@ -200,7 +200,7 @@ strip_entry(const char *branch, CvgServedEntry *entry)
 	int			n = entry->body.ndescriptors;
 	const CvgDescriptor **descs = palloc_array(const CvgDescriptor *, n + 1);
 	CvgRule    *rules = palloc0_array(CvgRule, n + 1);
-	CvgReach	least = CVG_REACH_ALL;
+	bool		reads_all = true;
 	CvgReach	most = CVG_REACH_NONE;
 	CvgBody		body = entry->body;
 	CvgBuf		out = cvg_new_buf();
@@ -210,10 +210,10 @@ strip_entry(const char *branch, CvgServedEntry *entry)
 		descs[i] = cvg_descriptor_lookup(cvg_body_hash(&body, i));
 		if (descs[i] != NULL)
 			rules[i] = cvg_branch_rule(branch, descs[i]);
-		least = Min(least, rules[i].read);
+		reads_all &= cvg_rule_reads_all(&rules[i]);
 		most = Max(most, rules[i].read);
 	}
-	if (least == CVG_REACH_ALL)
+	if (reads_all)
 		return true;
 	if (body.nparts > 0 && most != CVG_REACH_NONE)
 	{

@@ -411,6 +411,7 @@ CVG_FUNCTION(ddl_end)
 	cvg_using_forget();
 	foreach_ptr(CvgNewColumn, column, wanted)
 		cvg_give_type_strategies(column->relid, column->name);
+	cvg_keep_secrets(wanted);
 	cvg_first_values_give(cvg_number_new_keys(wanted));
 	if (altered != NULL && adds_column(altered))
 		cvg_order_children(RangeVarGetRelid(altered->relation, NoLock, true));

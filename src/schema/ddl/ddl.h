@@ -28,6 +28,9 @@ extern bool cvg_session_restores_dump(void);
 /* child_columns.c */
 extern void cvg_order_children(Oid parent);
 
+/* secret_values.c */
+extern void cvg_keep_secrets(List *columns);
+
 /* serial_key.c */
 extern List *cvg_number_new_keys(List *columns);
 

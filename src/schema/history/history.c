@@ -26,7 +26,9 @@
  *
  * A dump carries the history in a security label of the table.  The label has only the order of the
  * records, and not their times, so that the dumps of equal nodes are equal.  When it is restored,
- * columns that were already dropped get attribute numbers that no real column can have.
+ * columns that were already dropped get attribute numbers that no real column can have.  Everybody
+ * can read a label, so it only says which columns have a secret (storage/history/secret.h).  A node
+ * that has loaded a dump learns the secrets from its peers.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,7 +42,9 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
+#include "node/peer/branch_peers.h"
 #include "optimizer/optimizer.h"
 #include "rewrite/rewriteHandler.h"
 #include "schema/history/access_record.h"
@@ -51,6 +55,7 @@
 #include "schema/notes/recreated.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
+#include "storage/history/secret.h"
 #include "storage/history/translate.h"
 #include "storage/lmgr.h"
 #include "storage/loss/record_tags.h"
@@ -249,12 +254,25 @@ encode_history(const History *h)
 	return cvg_buf_slice(&out);
 }
 
+/* Make all secrets of a history unknown. */
+static void
+hide_secrets(History *h)
+{
+	for (CvgPastColumn *column = h->columns; column < h->columns + h->ncolumns; column++)
+	{
+		if (cvg_derived_secret(column->derived) != NULL)
+			column->derived = cvg_derived_with_secret(column->derived, CVG_UNKNOWN_SECRET);
+	}
+}
+
 CvgSlice
 cvg_history_encode(Oid relid)
 {
 	History		h = {true};
 
 	h.columns = cvg_history_columns(relid, &h.ncolumns);
+	if (cvg_caller_branch() != NULL && cvg_table_access(relid).read != CVG_REACH_ALL)
+		hide_secrets(&h);
 	h.nnames = cvg_history_names(relid, &h.names);
 	h.access = cvg_access_record(relid);
 	return encode_history(&h);
@@ -332,17 +350,18 @@ compare_columns(const void *a, const void *b)
 }
 
 /*
- * Return an encoded history without what is each node's own: its times and attribute numbers are
- * replaced with 1, 2, 3 and so on.
+ * Return an encoded history without secrets, and without what is each node's own: its times and
+ * attribute numbers are replaced with 1, 2, 3 and so on.
  */
 static CvgSlice
-without_times(CvgSlice bytes)
+public_form(CvgSlice bytes)
 {
 	History		h = decode_history(bytes);
 	List	   *attnums = NIL;
 	CvgStamp	last = 0;
 	int			rank = 0;
 
+	hide_secrets(&h);
 	if (h.nnames > 1)
 		qsort(h.names, h.nnames, sizeof(CvgPastName), compare_names);
 	if (h.ncolumns > 1)
@@ -377,7 +396,7 @@ without_access(CvgSlice bytes)
 bool
 cvg_histories_agree(CvgSlice a, CvgSlice b)
 {
-	return cvg_slice_eq(without_times(without_access(a)), without_times(without_access(b)));
+	return cvg_slice_eq(public_form(without_access(a)), public_form(without_access(b)));
 }
 
 CvgSlice
@@ -392,7 +411,20 @@ cvg_history_dumped_access(Oid relid)
 void
 cvg_history_label(Oid relid)
 {
-	cvg_dump_label_history(RelationRelationId, relid, without_times(cvg_history_encode(relid)));
+	cvg_dump_label_history(RelationRelationId, relid, public_form(cvg_history_encode(relid)));
+}
+
+void
+cvg_history_set_default(Oid relid, const CvgPastColumn *first, const char *expression,
+						const char *secret)
+{
+	CvgPastColumn changed = *first;
+
+	changed.derived = cvg_derived_with_secret(expression, secret);
+	cvg_history_replace_default(relid, &changed);
+	cvg_history_label(relid);
+	CacheInvalidateRelcacheByRelid(relid);
+	CommandCounterIncrement();
 }
 
 /* Does a table's history say more than its present definition?  Only then do dumps need it. */
@@ -457,6 +489,21 @@ encoded_table_number(Oid relid, CvgSlice bytes)
 }
 
 /*
+ * Return the derived default of a peer's record, if it is safe to evaluate.  Otherwise return that
+ * of our own column with the peer's secret, or NULL.  "exists" is false for a dropped column.
+ */
+static char *
+trusted_default(Relation root, const CvgPastColumn *past, bool exists)
+{
+	char	   *own;
+
+	if (cvg_derived_is_safe(cvg_derived_expression(past->derived)))
+		return past->derived;
+	own = exists ? cvg_derived_text(root, past->attnum) : NULL;
+	return own != NULL ? cvg_derived_with_secret(own, cvg_derived_secret(past->derived)) : NULL;
+}
+
+/*
  * Store the encoded history of the table from which ours was copied, as the history of ours.
  * Columns are matched by their latest names.  Returns false if the bytes are damaged.
  *
@@ -492,8 +539,8 @@ store_history(Relation root, CvgSlice bytes, bool of_peer)
 			continue;			/* the dump was changed: the column is still to come */
 		if (of_peer && column->derived != NULL && !is_first)
 			column->derived = cvg_using_of_peer(column->derived);
-		else if (of_peer && column->derived != NULL && !cvg_derived_is_safe(column->derived))
-			column->derived = exists ? cvg_derived_text(root, column->attnum) : NULL;
+		else if (of_peer && column->derived != NULL)
+			column->derived = trusted_default(root, column, exists);
 		if (of_peer && !is_valid_fill(root, column))
 			return false;
 		cvg_history_add_column(relid, column);
@@ -650,6 +697,20 @@ cvg_history_adopt_encoded(Oid relid, CvgSlice bytes)
 	return ok;
 }
 
+/* If we do not know the secret of a column, take the one in a peer's first record of it. */
+static void
+take_secret(Oid relid, const char *column, const CvgPastColumn *theirs)
+{
+	const char *secret = cvg_derived_secret(theirs->derived);
+	const CvgPastColumn *ours = secret != NULL && secret[0] != '\0' ?
+		cvg_history_first(relid, get_attnum(relid, column)) : NULL;
+	const char *known = ours != NULL ? cvg_derived_secret(ours->derived) : NULL;
+
+	if (known != NULL && known[0] == '\0' && ours->number == theirs->number &&
+		cvg_slice_eq(ours->name, theirs->name))
+		cvg_history_set_default(relid, ours, ours->derived, secret);
+}
+
 void
 cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 {
@@ -660,8 +721,10 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 		const CvgPastColumn *past = &h.columns[i];
 
 		/* look only at the first record of each column that still exists */
-		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past &&
-			began > past->since)
+		if (h.latest[i].len == 0 || cvg_past_first(h.columns, h.ncolumns, past->attnum) != past)
+			continue;
+		take_secret(relid, cvg_slice_string(h.latest[i]), past);
+		if (began > past->since)
 			cvg_history_raise_number(relid, cvg_slice_string(h.latest[i]),
 									 cvg_past_next_number(h.columns, h.ncolumns, past->attnum,
 														  h.latest[i], false));

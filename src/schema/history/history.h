@@ -12,6 +12,7 @@
 #include "node/compat.h"
 
 #include "core/base/buf.h"
+#include "core/schema/columns.h"
 #include "schema/notes/note_kinds.h"
 #include "utils/relcache.h"
 
@@ -31,8 +32,15 @@ extern const char *cvg_dropped_arrived(const CvgNote *note);
 /* Handle another node's note of a table's access for branches, which the label has too. */
 extern const char *cvg_branch_access_arrived(const CvgNote *note);
 
-/* Return a table's history in encoded form, for a dump or for another node. */
+/*
+ * Return a table's history in encoded form, for the node that has called us.  A branch gets the
+ * secrets of the columns only if it may read all rows.
+ */
 extern CvgSlice cvg_history_encode(Oid relid);
+
+/* Overwrite the derived default and the secret (storage/history/secret.h) of a first record. */
+extern void cvg_history_set_default(Oid relid, const CvgPastColumn *first, const char *expression,
+									const char *secret);
 
 /* Store a table's history in its security label, for dumps. */
 extern void cvg_history_label(Oid relid);
@@ -53,7 +61,7 @@ extern bool cvg_history_adopt_encoded(Oid relid, CvgSlice bytes);
 /*
  * Raise the numbers of our columns to those in a peer's encoded history, for the columns that the
  * peer added before "began", the start of our history.  The peer may know of earlier columns of the
- * same names, which we have never had.
+ * same names, which we have never had.  Also take the secrets that we lack.
  */
 extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
 

@@ -13,6 +13,10 @@
  * A volatile default gives each row its own value.  We then compute and send what is the same for
  * all rows, such as the time in now() + random() * interval '1 day'.  first_value.c does the rest.
  *
+ * For its random values we draw a secret.  That travels in a note of its own, which precedes the
+ * command, and the record has only the note's id.  All branches get the record, but the note is
+ * withheld from them, also from later ones, unless they have rows of the table.
+ *
  * A command that comes without values, as those of releases before 0.7.0 do, is left to
  * first_value.c altogether.  schema/run/twin_defaults.c deals with a command that two nodes have
  * each run, with different values.
@@ -28,8 +32,11 @@
 #include "catalog/pg_attrdef.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
+#include "lib/ilist.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
@@ -40,12 +47,15 @@
 #include "parser/parse_collate.h"
 #include "parser/parse_type.h"
 #include "schema/history/sent_defaults.h"
+#include "schema/notes/notes.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
+#include "storage/history/secret.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
+#include "utils/memutils.h"
 #include "utils/ruleutils.h"
 #include "utils/timestamp.h"
 
@@ -149,6 +159,7 @@ typedef struct Computation
 {
 	const ColumnDef *def;
 	char	   *text;			/* stays NULL if there is nothing to send */
+	bool		needs_secret;	/* it is random, and all nodes can use a secret */
 } Computation;
 
 /* Compute the default to send for a column.  A CvgAttemptFn. */
@@ -173,7 +184,9 @@ compute_default(void *arg)
 	if (!cvg_default_is_mutable(expr))
 		return;
 	computed = compute_plain_parts(expr, NULL);
-	if (equal(computed, expr))
+	c->needs_secret = cvg_default_chance(computed) != CVG_NO_CHANCE &&
+		cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, NULL);
+	if (equal(computed, expr) && !c->needs_secret)
 		return;
 	nest = cvg_codec_enter();
 	c->text = deparse_expression(computed, NIL, false, true);
@@ -188,6 +201,27 @@ may_have_default(const ColumnDef *def)
 		get_typtype(LookupTypeNameOid(NULL, def->typeName, true)) == TYPTYPE_DOMAIN;
 }
 
+/* Draw a secret for a column of these tables, send it, and return the id of its note. */
+static const char *
+send_secret(List *tables)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_SECRET, linitial_oid(tables));
+	CvgReach	least = CVG_REACH_ALL;
+	CvgReach	most = CVG_REACH_NONE;
+
+	foreach_oid(relid, tables)
+	{
+		least = Min(least, cvg_table_access(relid).read);
+		most = Max(most, cvg_table_access(relid).read);
+	}
+	note.number = cvg_history_table_number(linitial_oid(tables));
+	note.secret.value = cvg_secret_draw();
+	note.is_withheld = most == CVG_REACH_NONE || (least != CVG_REACH_ALL && cvg_branches() == NIL);
+	note.secret.tells_branches = !note.is_withheld && least != CVG_REACH_ALL;
+	cvg_note_write(&note);
+	return note.id;
+}
+
 List *
 cvg_defaults_compute(Node *stmt)
 {
@@ -198,6 +232,7 @@ cvg_defaults_compute(Node *stmt)
 	{
 		Computation c = {def};
 		List	   *tables = NIL;
+		const char *secret_note;
 
 		foreach_oid(relid, may_have_default(def) ? cvg_inheritance_tree(named) : NIL)
 		{
@@ -209,13 +244,14 @@ cvg_defaults_compute(Node *stmt)
 
 		/* if this fails, so will the command, and the server has the better message */
 		cvg_rethrow_if_canceled(cvg_attempt(compute_default, &c));
+		secret_note = c.text != NULL && c.needs_secret ? send_secret(tables) : "";
 		foreach_oid(relid, c.text != NULL ? tables : NIL)
 		{
 			CvgSentDefault *sent = palloc_object(CvgSentDefault);
 
 			*sent = (CvgSentDefault) {
 				get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid),
-				cvg_history_table_number(relid), def->colname, c.text
+				cvg_history_table_number(relid), def->colname, c.text, secret_note
 			};
 			defaults = lappend(defaults, sent);
 		}
@@ -234,7 +270,57 @@ typedef struct Substitution
 	const char *column;
 	Node	   *written;		/* the user's default, not analyzed; NULL if the type has it */
 	List	   *relids;			/* the tables and partitions on which to restore it */
+	CvgSentSecret sent;
+	dlist_node	link;			/* in "running" */
+	MemoryContextCallback on_abort;
 } Substitution;
+
+/* The substitutions of the running statements, the innermost first; in CurTransactionContext. */
+static dlist_head running = DLIST_STATIC_INIT(running);
+
+/* Take a Substitution out of the running ones, unless that has been done. */
+static void
+end_substitution(void *arg)
+{
+	Substitution *s = arg;
+
+	dlist_delete(&s->link);
+	s->link.prev = s->link.next = &s->link;
+}
+
+/* Return what the note of a sent default says.  The secret is unknown if it was withheld. */
+static CvgSentSecret
+read_secret(const CvgSentDefault *sent)
+{
+	CvgNote		note;
+
+	if (sent->secret_note[0] == '\0')
+		return (CvgSentSecret) {NULL};
+	if (!cvg_note_find(sent->secret_note, &note) || note.kind != CVG_NOTE_SECRET)
+		return (CvgSentSecret) {CVG_UNKNOWN_SECRET};
+	return (CvgSentSecret) {note.secret.value, note.secret.tells_branches};
+}
+
+const char *
+cvg_default_secret(const CvgSentDefault *sent)
+{
+	return read_secret(sent).secret;
+}
+
+const CvgSentSecret *
+cvg_sent_secret(const char *column)
+{
+	dlist_iter	iter;
+
+	dlist_foreach(iter, &running)
+	{
+		Substitution *s = dlist_container(Substitution, link, iter.cur);
+
+		if (strcmp(s->column, column) == 0)
+			return s->sent.secret != NULL ? &s->sent : NULL;
+	}
+	return NULL;
+}
 
 /*
  * Parse a default that was sent, for the server to analyze in this session.  Of the settings that
@@ -256,9 +342,9 @@ parse_for_session(const char *text)
 
 /* Replace the default in a column definition of a statement about the table relid. */
 static Substitution *
-substitute(Node *stmt, Oid relid, ColumnDef *def, const char *text)
+substitute(Node *stmt, Oid relid, ColumnDef *def, const CvgSentDefault *sent)
 {
-	Substitution *s = palloc0_object(Substitution);
+	Substitution *s = MemoryContextAllocZero(CurTransactionContext, sizeof(Substitution));
 	Constraint *clause = default_clause(def);
 
 	if (clause == NULL)
@@ -270,7 +356,11 @@ substitute(Node *stmt, Oid relid, ColumnDef *def, const char *text)
 	}
 	s->column = def->colname;
 	s->written = clause->raw_expr;
-	clause->raw_expr = parse_for_session(text);
+	clause->raw_expr = parse_for_session(sent->text);
+	s->sent = read_secret(sent);
+	s->on_abort = (MemoryContextCallback) {end_substitution, s};
+	dlist_push_head(&running, &s->link);
+	MemoryContextRegisterResetCallback(CurTransactionContext, &s->on_abort);
 
 	/* the statement may go on to set another default by itself */
 	foreach_oid(member, has_subcommand(stmt, AT_ColumnDefault, s->column) ? NIL :
@@ -290,16 +380,16 @@ cvg_defaults_substitute(Node *stmt, List *defaults)
 
 	foreach_node(ColumnDef, def, defaults != NIL ? added_columns(stmt, &relid) : NIL)
 	{
-		const char *text = NULL;
+		const CvgSentDefault *found = NULL;
 
 		foreach_ptr(CvgSentDefault, sent, defaults)
-			text = strcmp(sent->column, def->colname) == 0 ? sent->text : text;
-		if (text == NULL || !gets_column(relid, stmt, def->colname))
+			found = strcmp(sent->column, def->colname) == 0 ? sent : found;
+		if (found == NULL || !gets_column(relid, stmt, def->colname))
 			continue;
 
 		/* no partition or child may be added between now and the command */
 		LockRelationOid(relid, AccessExclusiveLock);
-		substituted = lappend(substituted, substitute(stmt, relid, def, text));
+		substituted = lappend(substituted, substitute(stmt, relid, def, found));
 	}
 	return substituted;
 }
@@ -331,6 +421,7 @@ cvg_defaults_restore(List *substituted)
 		CommandCounterIncrement();
 	foreach_ptr(Substitution, s, substituted)
 	{
+		end_substitution(s);
 		foreach_oid(relid, s->relids)
 			restore_default(relid, s);
 	}

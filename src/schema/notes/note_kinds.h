@@ -34,6 +34,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
 	CVG_NOTE_ERASURE,			/* erasures.c */
 	CVG_NOTE_BRANCH_ACCESS,		/* access_notes.c */
+	CVG_NOTE_SECRET,			/* schema/history/sent_defaults.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -61,6 +62,13 @@ typedef struct CvgAccessNote
 	bool		deletes;
 } CvgAccessNote;
 
+/* The next command derives the random values of a new column from this secret. */
+typedef struct CvgSecretNote
+{
+	const char *value;
+	bool		tells_branches; /* they get it, though they may not read all those rows */
+} CvgSecretNote;
+
 /* Remove the copies of a row's old values. */
 typedef struct CvgErasureNote
 {
@@ -87,6 +95,7 @@ typedef struct CvgNote
 	const char *id;				/* replica id, ":" and timestamp; set when it is written */
 	bool		is_text;		/* it came in the older form of
 								 * upgrade/stored_formats/text_notes.c */
+	bool		is_withheld;	/* no branch is to get it; set only for writing */
 
 	/* the table that it is about */
 	const char *schema;
@@ -178,6 +187,7 @@ typedef struct CvgNote
 		CvgForgettingNote forgetting;
 		CvgErasureNote erasure;
 		CvgAccessNote branch_access;
+		CvgSecretNote secret;
 	};
 } CvgNote;
 

@@ -103,6 +103,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(branch_access, read, INTEGER), FIELD(branch_access, write, INTEGER),
 		FIELD(branch_access, by, STRING), FIELD(branch_access, by_number, INTEGER),
 		FIELD(branch_access, deletes, BOOLEAN)}},
+	[CVG_NOTE_SECRET] = {"secret", {
+		FIELD(secret, value, STRING), FIELD(secret, tells_branches, BOOLEAN)}},
 };
 
 /* The fields that notes of all kinds have. */
@@ -253,7 +255,8 @@ cvg_note_write(CvgNote *note)
 	Assert(IsTransactionState());
 	Assert(note->kind < CVG_NUM_NOTE_KINDS);
 
-	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
+	note->id = psprintf("%s%s" INT64_FORMAT, db->replica_id,
+						note->is_withheld ? CVG_WITHHELD_MARK : ":", cvg_stamp_draw(db));
 
 	/* a branch leaves such automatic notes to the offices; a user's fails as a forbidden write */
 	if (cvg_is_worker() && !is_for_branches(note->kind) && cvg_own_branch() != NULL)

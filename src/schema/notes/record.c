@@ -159,6 +159,7 @@ put_defaults(StringInfo json, List *defaults)
 		put_string(json, "table", sent->table);
 		put_string(json, "column", sent->column);
 		put_string(json, "text", sent->text);
+		put_string(json, "secret_note", sent->secret_note);
 		appendStringInfoChar(json, '}');
 	}
 	appendStringInfoString(json, defaults != NIL ? "]" : "");
@@ -329,7 +330,7 @@ get_defaults(JsonbContainer *step)
 		*sent = (CvgSentDefault) {
 			cvg_facts_string(facts, "schema"), cvg_facts_string(facts, "table"),
 			(int) cvg_facts_integer(facts, "number"), cvg_facts_string(facts, "column"),
-			cvg_facts_string(facts, "text")
+			cvg_facts_string(facts, "text"), cvg_facts_string(facts, "secret_note")
 		};
 		if (sent->text[0] != '\0')
 			defaults = lappend(defaults, sent);

@@ -33,6 +33,7 @@ typedef struct CvgSentDefault
 	int			number;			/* of the table (core/schema/tables.h) */
 	const char *column;
 	const char *text;			/* an SQL expression; mostly a constant */
+	const char *secret_note;	/* id of the note with the secret of its random values, or "" */
 } CvgSentDefault;
 
 /* What other nodes need besides a command's row, in order to get the same result. */

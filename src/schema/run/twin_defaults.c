@@ -5,9 +5,10 @@
  *
  * Disconnected nodes that both run ADD COLUMN ... DEFAULT now() compute two values
  * (schema/history/sent_defaults.c), and neither runs the other's command, which is a twin.  The
- * value whose text sorts last wins, which for a time is the later one.  A node that has used the
- * other value records the winner in the table's history, for rows that are yet to arrive, and looks
- * at each row that still has the losing value:
+ * value whose text sorts last wins, which for a time is the later one.  Random values differ by
+ * their secrets; any secret wins over none, and the ids of their notes decide a tie.  A node that
+ * has used the other value records the winner in the table's history, for rows that are yet to
+ * arrive, and looks at each row that still has the losing value:
  *
  * - If the twin's node had the row's value of that column when it migrated, that was no value of
  *   the column at all, and the twin's node has filled in the winner.  We do the same, as no write
@@ -27,9 +28,11 @@
 #include "node/catalog/history.h"
 #include "replication/capture/capture.h"
 #include "schema/history/history.h"
+#include "schema/history/sent_defaults.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/twin_defaults.h"
 #include "storage/history/first_value.h"
+#include "storage/history/secret.h"
 #include "storage/log/attach.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
@@ -214,14 +217,14 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 										cvg_numbered_name(cvg_slice_cstring(sent->table),
 														  sent->number));
 	List	   *tree = OidIsValid(relid) ? cvg_lock_for_migration(relid) : NIL;
+	const char *secret = cvg_default_secret(sent);
 	Merge		m = {twin};
 
 	if (tree == NIL || !find_column(&m, relid, sent->column, added))
 		return;
 	m.winner = m.loser;
-	m.winner.derived = pstrdup(sent->text);
-	cvg_history_replace_default(relid, &m.winner);
-	cvg_history_label(relid);
+	m.winner.derived = cvg_derived_with_secret(sent->text, secret);
+	cvg_history_set_default(relid, &m.loser, sent->text, secret);
 	cvg_invalidate_tree(relid);
 	CommandCounterIncrement();
 	cvg_foreach_leaf(leaf, tree, NoLock)
@@ -236,6 +239,17 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 		return;
 	cvg_shelf_change_rows(CVG_TOMBSTONES, relid, merge_image, &m);
 	cvg_shelf_change_rows(CVG_QUARANTINE, relid, merge_image, &m);
+}
+
+/* Does one default of a column win over another? */
+static bool
+wins_over(const CvgSentDefault *a, const CvgSentDefault *b)
+{
+	int			order = (a->secret_note[0] != '\0') - (b->secret_note[0] != '\0');
+
+	if (order == 0)
+		order = strcmp(a->text, b->text);
+	return (order != 0 ? order : strcmp(a->secret_note, b->secret_note)) > 0;
 }
 
 /*
@@ -256,8 +270,7 @@ time_of_loser(const CvgStep *twin, const CvgSentDefault *sent, List *records)
 			earliest = Min(earliest, cvg_command_stamp(record->migration.steps[i].command));
 			foreach_ptr(CvgSentDefault, other, record->details[i].defaults)
 			{
-				if (strcmp(other->column, sent->column) == 0 &&
-					strcmp(other->text, sent->text) >= 0)
+				if (strcmp(other->column, sent->column) == 0 && !wins_over(sent, other))
 					return 0;
 			}
 		}

@@ -113,10 +113,11 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	 * other nodes must stop writing before it is sent.
 	 */
 	if (cvg_outgoing_examine(c))
+	{
 		cvg_keys_foresee(c->stmt);
-	cvg_outgoing_begin(c);
-	if (c->id != NULL)
 		c->details.defaults = cvg_defaults_compute(c->stmt);
+	}
+	cvg_outgoing_begin(c);
 	MemoryContextSwitchTo(old);
 
 	cvg_outgoing = c;

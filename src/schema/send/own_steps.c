@@ -117,7 +117,8 @@ cvg_step_add_details(const char *id, const CvgStepDetails *details)
 		CvgSentDefault *copy = palloc_object(CvgSentDefault);
 
 		*copy = (CvgSentDefault) {pstrdup(sent->schema), pstrdup(sent->table), sent->number,
-								  pstrdup(sent->column), pstrdup(sent->text)};
+								  pstrdup(sent->column), pstrdup(sent->text),
+								  pstrdup(sent->secret_note)};
 		own->defaults = lappend(own->defaults, copy);
 	}
 	foreach_ptr(CvgChosenName, chosen, details->names)

@@ -19,12 +19,14 @@
  * are with one node.  To every version of the extension, the results are ordinary values.  The
  * plain values of which a default makes its CRDT are treated like any other default.
  *
- * Defaults such as random() and gen_random_uuid().  Random values are a hash of the row's birth,
- * its key and the column's name, which all nodes know.  Such a "derived" default is stored as SQL
- * in converge.column_history, because a migration may drop the default again at once.  The time and
- * the like have normally become constants before we see the default (sent_defaults.c).  They have
- * not if each node runs the command by itself, or if it is from a release before 0.7.0.  Then the
- * only time that all nodes know is that of the row's birth, and dates are in UTC.
+ * Defaults such as random() and gen_random_uuid().  Random values are a hash of the row's birth and
+ * its key, keyed with a secret of the column (secret.h).  For a column without one, such as those
+ * of releases before 2.0.0, the hash has the column's name instead, and anybody can compute it.
+ * Such a "derived" default is stored as SQL in converge.column_history, together with the secret,
+ * because a migration may drop the default again at once.  The time and the like have normally
+ * become constants before we see the default (sent_defaults.c).  They have not if each node runs
+ * the command by itself, or if it is from a release before 0.7.0.  Then the only time that all
+ * nodes know is that of the row's birth, and dates are in UTC.
  *
  * When a row arrives from a node without the column, its value is computed in the same way, and
  * that node will compute the same value when it adds the column.  That is why the computation uses
@@ -60,9 +62,11 @@
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
 #include "parser/parse_collate.h"
+#include "port/pg_bswap.h"
 #include "rewrite/rewriteHandler.h"
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
+#include "storage/history/secret.h"
 #include "storage/log/attach.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
@@ -93,7 +97,8 @@
 /* A derived default, prepared for evaluation on any number of rows. */
 typedef struct CvgDerived
 {
-	CvgSlice	name;			/* of the column; it goes into the hashes */
+	CvgSlice	name;			/* of the column; it goes into the hashes, unless there is */
+	const char *secret;			/* a key for them */
 	ParamListInfo params;		/* one for each call whose result differs between nodes */
 	bool		timed[MAX_PARAMETERS]; /* that parameter is a UUID of version 7, rather than 4 */
 	bool		any_uuid_function;	/* see generates_uuid() */
@@ -189,7 +194,7 @@ add_parameter(CvgDerived *derived, Oid type)
  * before 0.7.0 took those for generators too, and their commands and histories still do.
  */
 static bool
-generates_uuid(const FuncExpr *call, const CvgDerived *derived)
+generates_uuid(const FuncExpr *call, bool any_uuid_function)
 {
 	Oid			language;
 
@@ -197,7 +202,47 @@ generates_uuid(const FuncExpr *call, const CvgDerived *derived)
 		func_volatile(call->funcid) != PROVOLATILE_VOLATILE)
 		return false;
 	language = GetSysCacheOid1(PROCOID, Anum_pg_proc_prolang, ObjectIdGetDatum(call->funcid));
-	return derived->any_uuid_function || language == ClanguageId || language == INTERNALlanguageId;
+	return any_uuid_function || language == ClanguageId || language == INTERNALlanguageId;
+}
+
+/* Does a generator make UUIDs of version 7?  Only its name shows that. */
+static bool
+generates_timed_uuid(const FuncExpr *call)
+{
+	return strchr(get_func_name(call->funcid), '7') != NULL;
+}
+
+/* Raise the CvgChance in arg to that of the calls in an expression.  A tree walker. */
+static bool
+find_chance(Node *node, void *arg)
+{
+	CvgChance  *chance = arg;
+	const FuncExpr *call = node != NULL && IsA(node, FuncExpr) ? (FuncExpr *) node : NULL;
+
+	if (call != NULL && call->funcid == F_RANDOM)
+		*chance = CVG_RANDOM;
+	else if (call != NULL && generates_uuid(call, false))
+		*chance = Max(*chance, generates_timed_uuid(call) ? CVG_TIMED_UUID : CVG_RANDOM);
+	return expression_tree_walker(node, find_chance, arg);
+}
+
+CvgChance
+cvg_default_chance(Node *expr)
+{
+	CvgChance	chance = CVG_NO_CHANCE;
+
+	(void) find_chance(expr, &chance);
+	return chance;
+}
+
+CvgChance
+cvg_column_chance(Oid relid, AttrNumber attnum)
+{
+	Relation	rel = table_open(relid, NoLock);
+	CvgChance	chance = cvg_default_chance(build_column_default(rel, attnum));
+
+	table_close(rel, NoLock);
+	return chance;
 }
 
 /*
@@ -220,12 +265,10 @@ replace_unstable_calls(Node *node, void *arg)
 			call->funcid == F_STATEMENT_TIMESTAMP || call->funcid == F_CLOCK_TIMESTAMP ||
 			call->funcid == F_RANDOM)
 			fresh = add_parameter(derived, call->funcresulttype);
-		else if (generates_uuid(call, derived))
+		else if (generates_uuid(call, derived->any_uuid_function))
 		{
-			/* only the name shows the version */
 			fresh = add_parameter(derived, UUIDOID);
-			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid),
-																	'7') != NULL;
+			derived->timed[derived->params->numParams - 1] = generates_timed_uuid(call);
 		}
 	}
 	else if (IsA(node, SQLValueFunction) &&
@@ -239,13 +282,17 @@ replace_unstable_calls(Node *node, void *arg)
 	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_unstable_calls, derived);
 }
 
-/* Return a CvgDerived that has no parameters yet. */
+/*
+ * Return a CvgDerived that has no parameters yet.  If the column's secret is not known here, its
+ * values cannot be those of the other nodes, but they can still be secret.
+ */
 static CvgDerived *
-derived_new(CvgSlice name, bool any_uuid_function)
+derived_new(CvgSlice name, const char *secret, bool any_uuid_function)
 {
 	CvgDerived *derived = palloc0(sizeof(CvgDerived));
 
 	derived->name = name;
+	derived->secret = secret != NULL && secret[0] == '\0' ? cvg_secret_draw() : secret;
 	derived->any_uuid_function = any_uuid_function;
 	derived->params = makeParamList(MAX_PARAMETERS);
 	derived->params->numParams = 0;
@@ -261,7 +308,7 @@ forget_if_unsafe(void *arg)
 	Node	   *expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(*text), InvalidOid,
 								   -1, NULL, '\0');
 
-	expr = replace_unstable_calls(expr, derived_new(cvg_slice_cstring(""), true));
+	expr = replace_unstable_calls(expr, derived_new(cvg_slice_cstring(""), NULL, true));
 	if (cvg_calls_unsafe_function(expr, NULL))
 		*text = NULL;
 	cvg_codec_leave(nest);
@@ -324,11 +371,25 @@ derived_prepare(CvgDerived *derived, const char *text, const CvgCodec *codec, bo
 	return derived;
 }
 
-/* Return a hash of a row's identity and the column's name, in place of 64 random bits. */
-static uint64
-row_hash(const CvgDerived *derived, CvgSlice row, uint64 seed)
+/* Compute the 128 bits that a row's identity gives to parameter i, in place of random ones. */
+static void
+hash_row(const CvgDerived *derived, int i, CvgSlice row, uint64 halves[2])
 {
-	return XXH64(row.data, row.len, XXH64(derived->name.data, derived->name.len, seed));
+	uint8		hash[PG_SHA256_DIGEST_LENGTH];
+	CvgBuf		message;
+
+	if (derived->secret == NULL)
+	{
+		for (int k = 0; k < 2; k++)
+			halves[k] = XXH64(row.data, row.len,
+							  XXH64(derived->name.data, derived->name.len, 2 * i + k));
+		return;
+	}
+	message = cvg_new_buf();
+	cvg_put_u8(&message, (uint8) i);
+	cvg_put_bytes(&message, row.data, row.len);
+	cvg_secret_hash(derived->secret, cvg_buf_slice(&message), hash);
+	memcpy(halves, hash, 2 * sizeof(uint64));
 }
 
 /*
@@ -338,7 +399,7 @@ row_hash(const CvgDerived *derived, CvgSlice row, uint64 seed)
 static Datum
 parameter_value(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 {
-	uint64		halves[2] = {row_hash(derived, row, 2 * i), row_hash(derived, row, 2 * i + 1)};
+	uint64		halves[2];
 	int64		milliseconds = time / 1000 +
 		(int64) (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * SECS_PER_DAY * 1000;
 	pg_uuid_t  *uuid;
@@ -347,8 +408,14 @@ parameter_value(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time
 
 	if (derived->params->params[i].ptype == TIMESTAMPTZOID)
 		return TimestampTzGetDatum(time);
+	hash_row(derived, i, row, halves);
 	if (derived->params->params[i].ptype == FLOAT8OID)
-		return Float8GetDatum((double) (halves[0] >> 11) / ((uint64) 1 << 53));
+	{
+		/* a keyed hash is a string of bytes, and the other kind a number */
+		uint64		bits = derived->secret != NULL ? pg_ntoh64(halves[0]) : halves[0];
+
+		return Float8GetDatum((double) (bits >> 11) / ((uint64) 1 << 53));
+	}
 
 	/* a UUID of RFC 9562: version 7 begins with the time; then set the version and the variant */
 	uuid = palloc(sizeof(pg_uuid_t));
@@ -452,8 +519,9 @@ cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *fi
 	/* the value is null if the record has no fill */
 	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};
 	if (first->derived != NULL)
-		fill->derived = derived_prepare(derived_new(first->name, true), first->derived, codec,
-										true);
+		fill->derived = derived_prepare(derived_new(first->name, cvg_derived_secret(first->derived),
+													true),
+										cvg_derived_expression(first->derived), codec, true);
 	return first->derived == NULL || fill->derived != NULL;
 }
 
@@ -593,10 +661,11 @@ stop_at_first_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 /*
  * Give all rows of one table or partition their values of a column, unless the server's values are
- * already the same on all nodes.  "text" is the derived default, or NULL if there is none.
+ * already the same on all nodes.  "text" is the derived default, or NULL if there is none,
+ * and "secret" is that of the column.
  */
 static void
-give_values_in_relation(Oid relid, const char *column, const char *text)
+give_values_in_relation(Oid relid, const char *column, const char *text, const char *secret)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
@@ -612,16 +681,10 @@ give_values_in_relation(Oid relid, const char *column, const char *text)
 			InSecurityRestrictedOperation();
 		CvgAsOwner	outer = cvg_as_owner_of(relation, CVG_NO_SETTINGS);
 
-		rewrite.derived = derived_prepare(derived_new(cvg_slice_cstring(column), is_received), text,
-										  &rel->columns[rewrite.column].codec, false);
+		rewrite.derived =
+			derived_prepare(derived_new(cvg_slice_cstring(column), secret, is_received), text,
+							&rel->columns[rewrite.column].codec, false);
 		cvg_as_owner_end(&outer);
-		ereport(NOTICE,
-				(errmsg("existing rows of table \"%s\" get values for column \"%s\" that are "
-						"derived from their insertion time and node",
-						RelationGetRelationName(relation), column),
-				 errdetail("The values are the same on all nodes but are not secret: "
-						   "anyone who can read the rows can compute them. The default is %s.",
-						   text)));
 	}
 	if (rewrite.derived != NULL ||
 		(rewrite.column >= 0 && rel->columns[rewrite.column].crdt != NULL &&
@@ -645,14 +708,17 @@ give_values_in_tree(Oid relid, const char *column, bool added)
 	CvgRel	   *rel = cvg_rel(root);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	char	   *text = NULL;
+	const CvgPastColumn *first;
 
 	if (added && i >= 0)
 		text = cvg_derived_text(root, rel->columns[i].attnum);
 	table_close(root, NoLock);
 	if (i < 0)
 		return;
+	first = text != NULL ? cvg_history_first(relid, get_attnum(relid, column)) : NULL;
 	foreach_oid(child, cvg_table_tree(relid, NoLock))
-		give_values_in_relation(child, column, text);
+		give_values_in_relation(child, column, text,
+								first != NULL ? cvg_derived_secret(first->derived) : NULL);
 }
 
 /*

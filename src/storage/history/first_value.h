@@ -20,6 +20,20 @@
  */
 extern char *cvg_derived_text(Relation rel, AttrNumber attnum);
 
+/* What a default leaves to chance, of the things that we derive. */
+typedef enum CvgChance
+{
+	CVG_NO_CHANCE,
+	CVG_TIMED_UUID,				/* only the random part of UUIDs of version 7 */
+	CVG_RANDOM					/* random() or another UUID */
+} CvgChance;
+
+/* Return the CvgChance of an expression, which may be NULL. */
+extern CvgChance cvg_default_chance(Node *expr);
+
+/* Return the CvgChance of the default of a locked table's column. */
+extern CvgChance cvg_column_chance(Oid relid, AttrNumber attnum);
+
 /* May we evaluate a derived default that a peer has recorded?  Not if it runs users' code. */
 extern bool cvg_derived_is_safe(const char *text);
 

@@ -203,7 +203,7 @@ read_live(CvgRowScan *scan)
 	}
 	MemoryContextSwitchTo(scan->row_mcxt);
 
-	scan->is_hidden = scan->rule.read != CVG_REACH_ALL &&
+	scan->is_hidden = !cvg_rule_reads_all(&scan->rule) &&
 		!cvg_rule_reads(&scan->rule, cvg_row_scan_key(scan));
 	if (scan->is_hidden)
 		return true;

@@ -1,5 +1,6 @@
 # A column is added on each node at another time, with a default that depends on
-# time or chance: the rows that are there get the same values everywhere.
+# time or chance: the rows that are there get the same values everywhere.  These nodes have no secret
+# in common, so values that are meant to be unpredictable are refused.
 use strict;
 use warnings;
 use Converge;
@@ -9,8 +10,7 @@ my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => [qw(p1)]);
 my ($a, $b) = $g->nodes;
 my $columns =
 	'ADD created timestamptz NOT NULL DEFAULT now(), ADD day date DEFAULT CURRENT_DATE, '
-  . 'ADD token uuid DEFAULT gen_random_uuid(), ADD ordered uuid DEFAULT converge.uuid7(), '
-  . 'ADD dice int DEFAULT 1 + random() * 5';
+  . 'ADD token uuid DEFAULT converge.uuid7(), ADD ordered uuid DEFAULT converge.uuid7()';
 
 $g->all(
 	'CREATE TABLE t (id int PRIMARY KEY, v text);
@@ -33,13 +33,13 @@ is( $a->sql(
 	'20 20 20',
 	'each row has its own derived value');
 is( $a->sql(
-		q{SELECT count(*) FROM t WHERE day = (created AT TIME ZONE 'UTC')::date AND dice BETWEEN 1
-		AND 6 AND created <= now()}
+		q{SELECT count(*) FROM t WHERE day = (created AT TIME ZONE 'UTC')::date
+		AND created <= now()}
 	),
 	'20',
 	'derived values are what the default says');
 is($a->sql(q{SELECT substr(token::text, 15, 1) || substr(ordered::text, 15, 1) FROM t LIMIT 1}),
-	'47', 'uuids have the version that was asked for');
+	'77', 'uuids have the version that was asked for');
 $b->sql("INSERT INTO $_ VALUES (30, 'later'); UPDATE $_ SET v = 'changed' WHERE id = 3")
   for qw(t p);
 ok( $a->wait_for('SELECT count(*) FROM p WHERE id = 30', '1'),
@@ -57,7 +57,7 @@ $b->sql("ALTER TABLE $_ $columns; ALTER TABLE $_ ALTER created DROP DEFAULT") fo
 $g->converged_ok('after the migration', 't', 'p');
 for my $t (qw(t p))
 {
-	my $rows = "SELECT id, v, created, day, token, ordered, dice FROM $t ORDER BY id";
+	my $rows = "SELECT id, v, created, day, token, ordered FROM $t ORDER BY id";
 	is($b->sql($rows), $a->sql($rows), "the values of $t are equal");
 }
 is($b->sql("SELECT created = '2000-01-01' AND token IS NULL FROM t WHERE id = 4"),
@@ -68,6 +68,18 @@ my $before = $a->sql('SELECT id, created, token FROM t ORDER BY id');
 $a->sql('ALTER TABLE t ADD COLUMN IF NOT EXISTS token uuid DEFAULT gen_random_uuid()');
 is($a->sql('SELECT id, created, token FROM t ORDER BY id'),
 	$before, 'IF NOT EXISTS does not touch a column that is there');
+
+# --- chance ----------------------------------------------------------------------------------
+my $random = 'uuid DEFAULT gen_random_uuid()';
+$a->fails_ok($_, '0A000', qr/predictable values.*not replicated.*UPDATE/s, "refused: $_")
+  for "ALTER TABLE t ADD n $random UNIQUE", 'ALTER TABLE p ADD n text DEFAULT md5(random()::text)',
+  "BEGIN; ALTER TABLE t ADD n $random; ALTER TABLE t RENAME n TO m; COMMIT";
+$a->runs_ok("BEGIN; SAVEPOINT s; ALTER TABLE t ADD n $random; $_; COMMIT", "not refused after $_")
+  for 'ROLLBACK TO s', 'ALTER TABLE t DROP n';
+$_->sql('ALTER TABLE t ADD reset uuid; ALTER TABLE t ALTER reset SET DEFAULT gen_random_uuid()')
+  for $g->nodes;
+$a->sql('UPDATE t SET reset = DEFAULT WHERE reset IS NULL');
+$g->converged_ok('the steps of the hint fill the column', 't');
 
 # --- numbers ---------------------------------------------------------------------------------
 for my $type ('serial', 'int GENERATED ALWAYS AS IDENTITY')
@@ -99,14 +111,13 @@ is( $b->sql('SELECT id, year, hour, said FROM t ORDER BY id'),
 
 # --- the column is renamed or converted before a row comes from the node without it ---------------
 my %then = (
-	renamed => 'ADD n uuid DEFAULT gen_random_uuid(); ALTER TABLE T RENAME n TO c',
+	renamed => 'ADD n uuid DEFAULT converge.uuid7(); ALTER TABLE T RENAME n TO c',
 	renamed_count => 'ADD n converge.pncounter DEFAULT 5; ALTER TABLE T RENAME n TO c',
 	recomputed => 'ADD c int DEFAULT 5; ALTER TABLE T ALTER c TYPE int USING c * 100',
-	dice => 'ADD c int DEFAULT 1 + random() * 1000; ALTER TABLE T ALTER c TYPE int USING c * 100',
 	zoned => q{ADD c timestamp DEFAULT now(); SET LOCAL TimeZone = 'Asia/Tokyo'; }
 	  . q{ALTER TABLE T ALTER c TYPE timestamptz},
 	rounded => 'ADD c timestamp(0) DEFAULT now(); ALTER TABLE T ALTER c TYPE timestamptz',
-	spelled => 'ADD c uuid DEFAULT gen_random_uuid(); ALTER TABLE T ALTER c TYPE text');
+	spelled => 'ADD c uuid DEFAULT converge.uuid7(); ALTER TABLE T ALTER c TYPE text');
 my @changed = sort keys %then;
 my $migration = join ';', 'BEGIN', (map { "ALTER TABLE T $then{$_}" =~ s/\bT\b/$_/gr } @changed),
   'COMMIT';
@@ -127,7 +138,7 @@ for my $t (@changed)
 
 $g->all('CREATE TABLE empty (id int PRIMARY KEY)');
 $g->replicate('empty');
-$g->all('ALTER TABLE empty ADD n serial');
+$g->all("ALTER TABLE empty ADD n serial, ADD token $random");
 $a->sql('INSERT INTO empty VALUES (1)');
 $g->converged_ok('a table without rows may have any default', 'empty');
 

@@ -67,7 +67,7 @@ for my $case (
 	# a command for the parent changes the children, on one node first
 	my $migration = "SET client_min_messages = warning; ALTER TABLE ${p}_car RENAME v TO w;
 		ALTER TABLE ${p}_car ALTER w TYPE text USING upper(w),
-		ADD token uuid DEFAULT gen_random_uuid()";
+		ADD token uuid DEFAULT converge.uuid7()";
 	$g->pause;
 	$a->sql($migration);
 	$b->sql("INSERT INTO ${p}_truck (id, v) VALUES (3, 'late')");

@@ -39,7 +39,7 @@ sub acknowledge
 
 # --- what is no such migration --------------------------------------------------------------------
 for my $sql (
-	q{BEGIN; ALTER TABLE item ADD code uuid DEFAULT gen_random_uuid();
+	q{BEGIN; ALTER TABLE item ADD code uuid DEFAULT converge.uuid7();
 		INSERT INTO schema_migrations VALUES ('1'); COMMIT},
 	q{BEGIN; UPDATE item SET price = 0 WHERE false;
 		INSERT INTO schema_migrations VALUES ('2'); COMMIT},

@@ -281,7 +281,7 @@ entries_ok(
 	  . '; COMMIT');
 
 # --- a default that differs for each row -------------------------------------------------------
-$g->all('ALTER TABLE t ADD u uuid DEFAULT gen_random_uuid()');
+$g->all('ALTER TABLE t ADD u uuid DEFAULT converge.uuid7()');
 $g->converged_ok('a default by chance is the same on both', 't');
 is($a->sql('SELECT count(*) - count(DISTINCT u) FROM t'),
 	'0', 'a random default differs for each row, old ones too');

@@ -129,7 +129,7 @@ $g->all('SET ROLE mallory; CREATE TABLE m.late (id int PRIMARY KEY, v int)');
 $g->replicate('m.late');
 for (
 	[ 'USING', q{ALTER v TYPE int USING v + m.low('using')}, 1 ],
-	[ 'a derived default', q{ADD dice int DEFAULT random() * 6 + m.low('derived')}, 2 ])
+	[ 'a derived default', q{ADD dice int DEFAULT length(converge.uuid7()::text) + m.low('derived')}, 2 ])
 {
 	my ($what, $migration, $id) = @$_;
 	only_owner_ok("$what for a row of a node that is not migrated", sub {

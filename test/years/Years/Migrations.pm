@@ -12,6 +12,7 @@ my %CLASSES = (
 		add_column => 'ALTER TABLE item ADD extra# int DEFAULT #',
 		add_time => q{SET LOCAL timezone = 'Asia/Tokyo';
 			ALTER TABLE item ADD since# timestamp NOT NULL DEFAULT now() + '30 days'},
+		add_token => 'ALTER TABLE item ADD reset# uuid NOT NULL DEFAULT gen_random_uuid()',
 		renew_column => 'ALTER TABLE item RENAME spare TO spare#; ALTER TABLE item ADD spare text',
 		add_index => 'CREATE INDEX orders_# ON orders (invoice)',
 		add_table => q{CREATE SCHEMA side#; CREATE EXTENSION IF NOT EXISTS citext;

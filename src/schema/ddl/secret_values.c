@@ -1,0 +1,163 @@
+/*-------------------------------------------------------------------------
+ *
+ * secret_values.c
+ *	  Making sure that nobody can compute the random values which ADD COLUMN gives to existing rows.
+ *
+ * All nodes derive these values from a secret (storage/history/first_value.c).  After the command,
+ * we put it into the table's history.  It is the one that was sent with the command
+ * (schema/history/sent_defaults.c); a node without peers draws its own.
+ *
+ * The values are not safe if the nodes have no secret in common, or if a branch that lacks some of
+ * the rows needs the secret for its own.  Such a column is refused, unless it gives away nothing:
+ * the table has no rows, the values are UUIDs of version 7, which are made to be ids, or the column
+ * is part of the key.  A later command of the transaction may make it so, and therefore the refusal
+ * comes at the commit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/backend/arming.h"
+#include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "schema/ddl/ddl.h"
+#include "schema/history/history.h"
+#include "schema/history/sent_defaults.h"
+#include "schema/replicate/table_check.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_command.h"
+#include "steps.h"
+#include "storage/history/first_value.h"
+#include "storage/history/secret.h"
+#include "storage/log/attach.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
+#include "utils/memutils.h"
+
+/* A column in which this transaction has given rows values that others can compute. */
+typedef struct Exposed
+{
+	Oid			relid;
+	AttrNumber	attnum;
+	CvgStamp	since;			/* of its first record; another one if it was rolled back */
+	const char *why;			/* a sentence */
+} Exposed;
+
+static List *exposed = NIL;		/* in TopTransactionContext */
+
+/* Return why the values of a column that this node's user has added have no safe secret. */
+static const char *
+why_exposed(const CvgSentSecret *sent)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (sent != NULL)
+		return "Branches would learn the secret from which they are derived, "
+			"and so the values of rows that they may not read.";
+	if (cvg_command_is_sent() && !cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, laggard))
+		return psprintf("They would be derived without a secret, because node \"%s\" has not "
+						"been upgraded.", laggard);
+	return "They would be derived without a secret, because the command is not replicated.";
+}
+
+/* Have the commit look at a column whose values are not safe. */
+static void
+note_exposed(Oid relid, const CvgPastColumn *first, const char *why)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	Exposed    *column = palloc_object(Exposed);
+
+	*column = (Exposed) {relid, first->attnum, first->since, pstrdup(why)};
+	exposed = lappend(exposed, column);
+	MemoryContextSwitchTo(old);
+	cvg_arm(CVG_ON_DDL);
+}
+
+/* Record the secret of a column that was just added to a replicated table, if it needs one. */
+static void
+keep_secret(Oid relid, const char *name)
+{
+	AttrNumber	attnum = get_attnum(relid, name);
+	const CvgPastColumn *first = cvg_history_first(relid, attnum);
+	const CvgSentSecret *sent = cvg_sent_secret(name);
+	bool		is_own = !cvg_command_is_foreign();
+	CvgChance	chance;
+	bool		is_alone;
+
+	if (first == NULL || first->derived == NULL ||
+		(chance = cvg_column_chance(relid, attnum)) == CVG_NO_CHANCE)
+		return;
+	is_alone = is_own && !cvg_has_other_nodes();
+	if (sent != NULL || is_alone)
+		cvg_history_set_default(relid, first, first->derived,
+								sent != NULL ? sent->secret : cvg_secret_draw());
+	if (is_own && !is_alone && chance == CVG_RANDOM && (sent == NULL || sent->tells_branches) &&
+		cvg_has_rows(relid, "true"))
+		note_exposed(relid, first, why_exposed(sent));
+}
+
+/*
+ * Record the secrets of the columns (CvgNewColumn *) that an ALTER TABLE has added, before their
+ * rows get values.
+ */
+void
+cvg_keep_secrets(List *columns)
+{
+	foreach_ptr(CvgNewColumn, column, columns)
+	{
+		if (column->added && cvg_registration_find(column->relid, NULL))
+			keep_secret(column->relid, column->name);
+	}
+}
+
+/* Is an exposed column still there, in a replicated table, and not part of the key? */
+static bool
+stays_exposed(const Exposed *column)
+{
+	const CvgPastColumn *first = cvg_history_first(column->relid, column->attnum);
+	CvgRegistration reg;
+	Relation	root;
+	bool		stays;
+
+	if (first == NULL || first->since != column->since ||
+		!cvg_registration_find(column->relid, &reg))
+		return false;
+	root = table_open(column->relid, NoLock);
+	stays = !TupleDescAttr(RelationGetDescr(root), column->attnum - 1)->attisdropped &&
+		!bms_is_member(column->attnum, cvg_index_columns(reg.key_index)) &&
+		!bms_is_member(column->attnum, cvg_index_columns(cvg_primary_key(root)));
+	table_close(root, NoLock);
+	return stays;
+}
+
+/* Refuse to commit random values that others can compute. */
+void
+cvg_secret_values_before_commit(void)
+{
+	CVG_ASSERT_ARMED(exposed != NIL);
+	if (exposed == NIL || !cvg_extension_exists())
+		return;
+	foreach_ptr(Exposed, column, exposed)
+	{
+		if (stays_exposed(column))
+			ereport(ERROR,
+					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+					 errmsg("default of column \"%s\" would give the existing rows of table \"%s\" "
+							"predictable values", get_attname(column->relid, column->attnum, false),
+							get_rel_name(column->relid)),
+					 errdetail_internal("%s", column->why),
+					 errhint("Add the column without a default, set the default with ALTER COLUMN, "
+							 "and then fill the existing rows with an UPDATE on one node.")));
+	}
+}
+
+/* Forget the columns of the transaction. */
+void
+cvg_secret_values_at_end(CvgXactEnd end)
+{
+	CVG_ASSERT_ARMED(exposed != NIL);
+	exposed = NIL;
+}

@@ -1,0 +1,127 @@
+# The random values that ADD COLUMN gives to existing rows are equal on all nodes, and nobody can
+# compute them: they come from a secret that the migration draws.
+use strict;
+use warnings;
+use Group;
+use Test::More;
+
+my $g = Group->new(roles => 'CREATE ROLE shop; CREATE ROLE guest');
+my ($a, $b, $c) = map { $g->database($_, 'OWNER shop') } qw(a b c);
+my $token = 'ADD token uuid NOT NULL DEFAULT gen_random_uuid()';
+
+sub shop { my ($node, $sql) = @_; return $node->sql("SET ROLE shop; $sql") }
+
+sub tokens { my ($node, $table) = @_; return split /\n/, $node->sql("SELECT token FROM $table") }
+
+sub distinct { my %seen = map { $_ => 1 } @_; return scalar keys %seen }
+
+sub secrets
+{
+	return split /\n/, $_[0]->sql(
+		q{SELECT substring(derived, '[0-9a-f]{64}') FROM converge.column_history
+		WHERE derived ~ '[0-9a-f]{64}' ORDER BY 1});
+}
+
+sub dump_of
+{
+	my ($node, @options) = @_;
+	return (PostgreSQL::Test::Utils::run_command([ 'pg_dump', @options, '-d', $node->connstr ]))[0];
+}
+
+# --- a node without peers, and a copy of it -------------------------------------------------------
+shop($a, 'CREATE TABLE person (id int PRIMARY KEY); INSERT INTO person SELECT generate_series(1, 9)');
+$g->create('a', 'ddl => true');
+$g->server->safe_psql('postgres', 'CREATE DATABASE staging OWNER shop');
+$g->server->safe_psql('staging', dump_of($a));
+my $staging = Converge::Node->new('staging', $g->server, 'staging');
+$staging->sql(
+	sprintf q{SELECT converge.create_group('staging', '%s', ddl => false)},
+	$staging->conninfo . ' user=replicator');
+my (undef, undef, $said) = $a->try("SET ROLE shop; ALTER TABLE person $token");
+is($said, '', 'the migration needs no notice');
+shop($staging, "ALTER TABLE person $token");
+my @first = (tokens($a, 'person'), tokens($staging, 'person'));
+is(distinct(@first), 18, 'a group that was made from a dump gives other values');
+shop($_, "ALTER TABLE person DROP token; ALTER TABLE person $token") for $a, $staging;
+is(distinct(@first, tokens($a, 'person'), tokens($staging, 'person')),
+	36, 'a column that is added again gets other values');
+
+# --- while a node is away -------------------------------------------------------------------------
+$g->join('b', 'a', 'ddl => true');
+my %shapes = (
+	keyed => 'CREATE TABLE T (id int PRIMARY KEY, v text)',
+	keyless => 'CREATE TABLE T (id int, v text)',
+	parted => 'CREATE TABLE T (id int PRIMARY KEY, v text) PARTITION BY HASH (id);
+		CREATE TABLE T_0 PARTITION OF T FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+		CREATE TABLE T_1 PARTITION OF T FOR VALUES WITH (MODULUS 2, REMAINDER 1)');
+my @tables = map { ("late_$_", "twin_$_") } sort keys %shapes;
+my @late = grep { /late/ } @tables;
+my @twins = grep { /twin/ } @tables;
+my $columns = "$token, ADD ordered uuid DEFAULT converge.uuid7(), "
+  . 'ADD pin float8 DEFAULT random(), ADD code text DEFAULT md5(random()::text || now())';
+my %then = (
+	renamed => 'ADD n uuid DEFAULT gen_random_uuid(); ALTER TABLE T RENAME n TO c',
+	dice => 'ADD c int DEFAULT 1 + random() * 1000; ALTER TABLE T ALTER c TYPE int USING c * 100',
+	spelled => 'ADD c uuid DEFAULT gen_random_uuid(); ALTER TABLE T ALTER c TYPE text',
+	bare => 'ADD c uuid NOT NULL DEFAULT gen_random_uuid(); ALTER TABLE T ALTER c DROP DEFAULT');
+my @changed = sort keys %then;
+shop($a,
+	($shapes{s/.*_//r} // $shapes{keyed}) =~ s/\bT(?=\b|_)/$_/gr
+	  . "; INSERT INTO $_ SELECT generate_series(1, 9)")
+  for @tables, @changed;
+$g->wait_converged(@tables, @changed);
+$g->pause;
+shop($b, "INSERT INTO $_ VALUES (20)") for @tables, @changed;
+shop($a, "INSERT INTO $_ VALUES (10); ALTER TABLE $_ $columns") for @tables;
+shop($a, "ALTER TABLE T $then{$_}" =~ s/\bT\b/$_/gr) for @changed;
+shop($b, "ALTER TABLE $_ $columns") for @twins;
+
+for my $table (@twins)
+{
+	shop($a, "INSERT INTO $table VALUES (11); DELETE FROM $table WHERE id = 3");
+	shop($b, "INSERT INTO $table VALUES (21); UPDATE $table SET pin = 7 WHERE id = 2");
+	shop($_, "UPDATE $table SET v = 'kept' WHERE id = 4") for $a, $b;
+}
+$g->resume;
+$g->converged_ok('late rows get the same values everywhere', @late, @changed);
+$g->converged_ok('two nodes have each run the migration', @twins);
+is( $b->sql(
+		"SELECT count(DISTINCT token), count(DISTINCT ordered), count(DISTINCT code),
+			count(DISTINCT pin) FILTER (WHERE pin >= 0 AND pin < 1),
+			min(substr(token::text, 15, 1) || substr(ordered::text, 15, 1)) FROM $_"),
+	/twin/ ? '12|12|12|11|47' : '11|11|11|11|47',
+	"each row of $_ has values of its own") for @tables;
+
+# --- a node that joins later ----------------------------------------------------------------------
+$g->join('c', 'a', 'ddl => true');
+my @secrets = secrets($a);
+is(join(' ', secrets($_)), "@secrets", $_->name . ' has the same secrets') for $b, $c;
+$g->converged_ok('after the join', 'person', @tables);
+
+# --- who can see a secret -------------------------------------------------------------------------
+my $any = join '|', map { ($_, unpack 'H*', $_) } @secrets;
+for my $role (qw(guest shop))
+{
+	my $readable = $a->sql(
+		qq{SELECT string_agg(format('SELECT t::text FROM %s t;', oid::regclass), '') FROM pg_class
+		WHERE relkind IN ('r', 'v') AND has_table_privilege('$role', oid, 'SELECT')
+			AND (relnamespace::regnamespace::text ~ '^converge'
+				OR relname IN ('pg_seclabel', 'pg_attrdef', 'pg_description', 'pg_attribute'))});
+	my (undef, $seen) = $g->server->psql('a', "SET ROLE $role; $readable", on_error_stop => 0);
+	ok($seen =~ /pg_converge/ && $seen !~ $any, "role $role can read no secret");
+}
+my $dump = dump_of($a);
+ok($dump =~ /SECURITY LABEL/ && $dump !~ $any, 'a dump has no secret');
+ok(PostgreSQL::Test::Utils::slurp_file($g->server->logfile) !~ $any, 'the log has no secret');
+my $labels = q{SELECT label FROM pg_seclabel WHERE objoid = 'twin_keyed'::regclass ORDER BY 1};
+is($c->sql($labels), $a->sql($labels), 'the labels of all nodes are equal');
+
+# --- a failed migration leaves no secret behind for the next --------------------------------------
+shop(
+	$a, q{DO $$ BEGIN
+		BEGIN ALTER TABLE person ADD pin float8 DEFAULT random() CHECK (pin > 1);
+		EXCEPTION WHEN check_violation THEN NULL; END;
+		ALTER TABLE person ADD pin float8 DEFAULT random(); END $$});
+$g->converged_ok('a migration that has caught an error', 'person');
+
+done_testing();
