@@ -24,6 +24,7 @@ SELECT merge('10 >= 0 {a +10@1}'::bcounter, '8 >= 0 {a +10@1 -2@2}'),
        delta('10 >= 0 {a +10@1}'::bcounter, '8 >= 0 {a +10@1 -2@2}');
 -- of two bounds the higher
 SELECT merge(bcounter(1), bcounter(7));
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
 WITH c(c) AS (VALUES (bcounter()), (bcounter(3)), ('10 >= 0 {a +10@1}'), ('8 >= 0 {a +10@1 -2@2}'),
                      ('10 >= 0 {a +10@1 >b 4@3}'), ('8 >= 0 {a total +10 -2 @2}'), ('2 {b +2@1}'))
 SELECT bool_and(merge(x.c, y.c) = merge(y.c, x.c)) AS commutative,
@@ -35,6 +36,7 @@ SELECT bool_and(merge(x.c, y.c) = merge(y.c, x.c)) AS commutative,
        bool_and(bcounter_hash(x.c) = bcounter_hash(x.c::text::bcounter)
                 AND bcounter_hash_extended(x.c, 7) = bcounter_hash_extended(x.c::text::bcounter, 7)) AS hash
 FROM c x, c y, c z;
+SET search_path = public, converge;
 SELECT merge(c) FROM (VALUES ('10 >= 0 {a +10@1}'::bcounter), (NULL), ('8 >= 0 {a +10@1 -2@2}')) v(c);
 SELECT v, '5 {a +5@1}'::bcounter = v AS "=", '5 {a +5@1}'::bcounter <> v AS "<>",
        '5 {a +5@1}'::bcounter < v AS "<", '5 {a +5@1}'::bcounter <= v AS "<=",

@@ -39,7 +39,8 @@ SELECT merge('8 {a 5@1 3@2}'::pncounter, '9 {a 5@1 4@3}');
 SELECT merge('0 {a reset 5@1 5@1!}'::pncounter, '8 {a 5@1 3@2}');
 SELECT delta('5 {a 5@1}'::pncounter, '8 {a 5@1 3@4}'), delta('5 {a 5@1}'::gcounter, '5 {a 5@1}'),
        delta(pncounter(), '8 {a 5@1 3@4}'), delta('5 {a 5@1}'::pncounter, '0 {a reset 5@1 5@1!}');
-WITH c(c) AS (VALUES (pncounter()), ('5 {a 5@1}'), ('8 {a 5@1 3@2}'), ('9 {a 5@1 4@3}'),
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH c(c) AS (VALUES (merge(pncounter(), pncounter())), ('5 {a 5@1}'), ('8 {a 5@1 3@2}'), ('9 {a 5@1 4@3}'),
                      ('0 {a reset 5@1 5@1!}'), ('4 {a sum 3@2 1@9}'), ('2 {b 2@1}'))
 SELECT bool_and(merge(x.c, y.c) = merge(y.c, x.c)) AS commutative,
        bool_and(merge(merge(x.c, y.c), z.c) = merge(x.c, merge(y.c, z.c))) AS associative,
@@ -49,8 +50,9 @@ SELECT bool_and(merge(x.c, y.c) = merge(y.c, x.c)) AS commutative,
        bool_and(x.c::text::pncounter = x.c AND (x.c = y.c) <> (x.c <> y.c)) AS text,
        count(*) FILTER (WHERE x.c <= y.c) AS ordered
 FROM c x, c y, c z;
+SET search_path = public, converge;
 SELECT '5 {a 5@1}'::gcounter <= '8 {a 5@1 3@4}'::gcounter, '5 {a 5@1}'::gcounter >= '8 {a 5@1 3@4}'::gcounter,
-       '5 {a 5@1}'::gcounter = '5 {a 5@1}'::gcounter, '5 {a 5@1}'::gcounter <> '5 {a 5@2}'::gcounter,
+       '5 {a 5@1}'::gcounter = '5 {a 5@1}'::gcounter, '5 {a 5@1}'::gcounter OPERATOR(converge.<>) '5 {a 5@2}'::gcounter,
        '5 {a 5@1}'::gcounter <= '5 {b 5@1}'::gcounter;
 SELECT merge(c) FROM (VALUES ('5 {a 5@1}'::pncounter), (NULL), ('3 {b 3@1}'), ('8 {a 5@1 3@4}')) v(c);
 SELECT merge(c) FROM (VALUES ('5 {a 5@1}'::gcounter), ('3 {b 3@1}')) v(c);

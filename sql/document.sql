@@ -26,7 +26,8 @@ SELECT value('document "" {b@7 after a@5:1 "x"}'::document) = '' AS waits,
 SELECT merge('document "ab" {a@5 start "ab"}'::document, 'document "axb" {a@5 start "ab", b@7 before a@5:1 "x"}');
 SELECT merge('document "axb" {a@5 start "ab", b@7 before a@5:1 "x"}'::document, 'document "" {a@5 start -2}');
 SELECT delta('document "ab" {a@5 start "ab"}'::document, 'document "ax" {a@5 start "a" -1, b@7 before a@5:1 "x"}');
-WITH d(d) AS (VALUES (document()), ('document "ab" {a@5 start "ab"}'), ('document "axb" {a@5 start "ab", b@7 before a@5:1 "x"}'),
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH d(d) AS (VALUES (merge(document(), document())), ('document "ab" {a@5 start "ab"}'), ('document "axb" {a@5 start "ab", b@7 before a@5:1 "x"}'),
                      ('document "b" {a@5 start -1 "b"}'), ('document "" {b@7 before a@5:1 "x"}'), ('document "" {a@5 deleted 0-9}'))
 SELECT bool_and(merge(x.d, y.d) = merge(y.d, x.d)) AS commutative,
        bool_and(merge(merge(x.d, y.d), z.d) = merge(x.d, merge(y.d, z.d))) AS associative,
@@ -36,8 +37,9 @@ SELECT bool_and(merge(x.d, y.d) = merge(y.d, x.d)) AS commutative,
        bool_and(document_hash(x.d) = document_hash(document_in(document_out(x.d)))
                 AND document_hash_extended(x.d, 7) = document_hash_extended(document_in(document_out(x.d)), 7)) AS hash
 FROM d x, d y, d z;
+SET search_path = public, converge;
 SELECT merge(d) FROM (VALUES ('document "ab" {a@5 start "ab"}'::document), (NULL), ('document "" {a@5 start -2}')) v(d);
-SELECT d, count(*) FROM (VALUES (document()), ('document "" {a@5 start -2}'), (document())) v(d) GROUP BY d ORDER BY 2;
+SELECT min(d::text), count(*) FROM (VALUES (document()), ('document "" {a@5 start -2}'), (document())) v(d) GROUP BY d ORDER BY 2;
 SELECT bool_and(n IS NULL) FROM (VALUES
     (merge(NULL::document, document())::text), (delta(document(), NULL)::text), (insert(NULL::document, 1, 'x')::text),
     (insert(document(), 1, NULL)::text), (delete(document(), NULL, 1)::text), (edit(document(), NULL)::text),

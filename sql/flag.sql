@@ -22,7 +22,8 @@ SELECT merge('true [a@5]'::ewflag, 'false [] seen {a 1}'), merge('true [a@5]'::d
 -- b has seen it
 SELECT merge('true [a@5]'::ewflag, 'false [] seen {a 5}'), merge('true [a@5]'::dwflag, 'false [b@6 -] seen {a 5}');
 SELECT delta('true [a@5]'::ewflag, 'true [a@6] seen {a 5}'), delta('true [a@5]'::dwflag, 'false [a@6 -] seen {a 5}');
-WITH f(f) AS (VALUES (ewflag()), ('true [a@5]'), ('false [] seen {a 5}'), ('true [b@7] seen {a 5}'),
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH f(f) AS (VALUES (merge(ewflag(), ewflag())), ('true [a@5]'), ('false [] seen {a 5}'), ('true [b@7] seen {a 5}'),
                      ('true [a@5, b@7]'), ('true [a@9] seen {a 1-5}'))
 SELECT bool_and(merge(x.f, y.f) = merge(y.f, x.f)) AS commutative,
        bool_and(merge(merge(x.f, y.f), z.f) = merge(x.f, merge(y.f, z.f))) AS associative,
@@ -32,7 +33,7 @@ SELECT bool_and(merge(x.f, y.f) = merge(y.f, x.f)) AS commutative,
        bool_and(ewflag_hash(x.f) = ewflag_hash(x.f::text::ewflag)
                 AND ewflag_hash_extended(x.f, 7) = ewflag_hash_extended(x.f::text::ewflag, 7)) AS hash
 FROM f x, f y, f z;
-WITH f(f) AS (VALUES (dwflag()), ('true [a@5]'), ('false [b@6 -] seen {a 5}'), ('true [b@7] seen {a 5}'),
+WITH f(f) AS (VALUES (merge(dwflag(), dwflag())), ('true [a@5]'), ('false [b@6 -] seen {a 5}'), ('true [b@7] seen {a 5}'),
                      ('false [a@5, b@7 -]'), ('true [a@9] seen {a 1-5}'))
 SELECT bool_and(merge(x.f, y.f) = merge(y.f, x.f)) AS commutative,
        bool_and(merge(merge(x.f, y.f), z.f) = merge(x.f, merge(y.f, z.f))) AS associative,
@@ -42,6 +43,7 @@ SELECT bool_and(merge(x.f, y.f) = merge(y.f, x.f)) AS commutative,
        bool_and(dwflag_hash(x.f) = dwflag_hash(x.f::text::dwflag)
                 AND dwflag_hash_extended(x.f, 7) = dwflag_hash_extended(x.f::text::dwflag, 7)) AS hash
 FROM f x, f y, f z;
+SET search_path = public, converge;
 SELECT merge(f) FROM (VALUES ('true [a@5]'::ewflag), (NULL), ('false [] seen {a 5}')) v(f);
 SELECT merge(f) FROM (VALUES ('true [a@5]'::dwflag), (NULL), ('false [b@9 -]')) v(f);
 SELECT 'true [a@5]'::ewflag = true AS t, 'true [a@5]'::ewflag <> true AS f, false = ewflag() AS t,

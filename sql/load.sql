@@ -109,7 +109,7 @@ SELECT converge.replicate('load_many');
 \set file :abs_builddir '/results/load.data'
 COPY (SELECT 'key ' || i, i FROM generate_series(1, 2500) i) TO :'file';
 COPY load_many FROM :'file';
-SELECT count(*), sum(n), count(DISTINCT _converge) FROM load_many;
+SELECT count(*), sum(n), count(DISTINCT _converge::text) FROM load_many;
 SELECT converge.unreplicate('load'), converge.unreplicate('load_many'), converge.unreplicate('load_parent');
 DROP TABLE load, load_many, load_parent;
 DROP FUNCTION load_seen;

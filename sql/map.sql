@@ -47,20 +47,22 @@ SELECT merge('{"k": pncounter 3 {a 3@7} at [a@7]}'::ormap, '{"k": ormap {} at [b
 SELECT merge('{"apple": 3 {a 3@7} at [a@7]}'::cart, '{"apple": 2 {b 2@8} at [b@8]}')::jsonb AS added,
        merge('{"apple": 3 {a 3@7} at [a@7]}'::cart, '{"apple": 0 {a reset 3@7 3@7!}} seen {a 7}')::jsonb AS removed,
        delta('{"apple": 3 {a 3@7} at [a@7]}'::cart, '{"apple": 4 {a 3@7 1@8} at [a@8]} seen {a 7}');
-WITH m(m) AS (VALUES (ormap()), ('{"n": pncounter 3 {a 3@7} at [a@7]}'), ('{"n": pncounter 0 {a reset 3@7 3@7!}} seen {a 7}'), ('{} seen {a 7}'),
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH m(m) AS (VALUES (merge(ormap(), ormap())), ('{"n": pncounter 3 {a 3@7} at [a@7]}'), ('{"n": pncounter 0 {a reset 3@7 3@7!}} seen {a 7}'), ('{} seen {a 7}'),
                      ('{"n": lwwreg [b@9 1 at b@9]}'), ('{"n": lwwreg [b@9 1 at b@9, c@9 2 at c@9], "o": ormap {"x": orset {e a@8} at [a@8]} at [a@8]}'))
 SELECT bool_and(merge(x.m, y.m) = merge(y.m, x.m)) AS commutative, bool_and(merge(merge(x.m, y.m), z.m) = merge(x.m, merge(y.m, z.m))) AS associative,
        bool_and(merge(x.m, delta(x.m, y.m)) = merge(x.m, y.m)) AS delta, bool_and((x.m <= y.m) = (merge(x.m, y.m) = y.m)) AS le,
        bool_and((x.m >= y.m) = (y.m <= x.m)) AS ge, bool_and(x.m::text::ormap = x.m) AS text, bool_and((x.m = y.m) <> (x.m <> y.m)) AS ne,
        bool_and(ormap_hash(x.m) = ormap_hash(x.m::text::ormap) AND ormap_hash_extended(x.m, 1) = ormap_hash_extended(x.m::text::ormap, 1)) AS hash
 FROM m x, m y, m z;
-WITH c(c) AS (VALUES (cart()), ('{"a": 3 {a 3@7} at [a@7]}'), ('{"a": 0 {a reset 3@7 3@7!}} seen {a 7}'), ('{"a": -1 {b -1@9} at [b@9]}'),
+WITH c(c) AS (VALUES (merge(cart(), cart())), ('{"a": 3 {a 3@7} at [a@7]}'), ('{"a": 0 {a reset 3@7 3@7!}} seen {a 7}'), ('{"a": -1 {b -1@9} at [b@9]}'),
                      ('{"a": 4 {c 4@5} at [c@5], "b": 1 {c 1@6} at [c@6]}'))
 SELECT bool_and(merge(x.c, y.c) = merge(y.c, x.c)) AS commutative, bool_and(merge(merge(x.c, y.c), z.c) = merge(x.c, merge(y.c, z.c))) AS associative,
        bool_and(merge(x.c, delta(x.c, y.c)) = merge(x.c, y.c)) AS delta, bool_and((x.c <= y.c) = (merge(x.c, y.c) = y.c)) AS le,
        bool_and((x.c >= y.c) = (y.c <= x.c)) AS ge, bool_and(x.c::text::cart = x.c) AS text, bool_and((x.c = y.c) <> (x.c <> y.c)) AS ne,
        bool_and(cart_hash(x.c) = cart_hash(x.c::text::cart) AND cart_hash_extended(x.c, 1) = cart_hash_extended(x.c::text::cart, 1)) AS hash
 FROM c x, c y, c z;
+SET search_path = public, converge;
 SELECT merge(m) FROM (VALUES ('{"a": lwwreg [a@5 1 at a@5]}'::ormap), (NULL), ('{"b": lwwreg [b@5 2 at b@5]}')) v(m);
 SELECT merge(c)::jsonb FROM (VALUES ('{"a": 1 {a 1@5} at [a@5]}'::cart), (NULL), ('{"a": 2 {b 2@5} at [b@5]}')) v(c);
 SELECT bool_and(n IS NULL) FROM (VALUES

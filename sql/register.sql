@@ -39,14 +39,15 @@ SELECT merge('[a@5 1]'::mvreg, '[b@6 2]'), merge('[a@5 1]'::mvreg, '[b@6 2] seen
 SELECT merge('1.5'::maxreg, '-3'), merge('1.5'::minreg, '-3'), '2'::maxreg || '10', '2'::minreg || '10',
        merge(maxreg(), '1'), merge('2024-01-01T00:00:00Z'::minreg, '2023-12-31T23:59:59Z'),
        delta('1'::maxreg, '2'), delta('2'::maxreg, '1'), merge('Infinity'::maxreg, 'NaN');
-WITH r(r) AS (VALUES (lwwreg()), ('a@5 1'), ('b@5 2'), ('a@6 {}'))
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH r(r) AS (VALUES (merge(lwwreg(), lwwreg())), ('a@5 1'), ('b@5 2'), ('a@6 {}'))
 SELECT bool_and(merge(x.r, y.r) = merge(y.r, x.r) AND merge(merge(x.r, y.r), z.r) = merge(x.r, merge(y.r, z.r))
                 AND merge(x.r, delta(x.r, y.r)) = merge(x.r, y.r) AND (x.r <= y.r) = (merge(x.r, y.r) = y.r)
                 AND (x.r >= y.r) = (y.r <= x.r) AND x.r::text::lwwreg = x.r AND (x.r = y.r) <> (x.r <> y.r)
                 AND lwwreg_hash(x.r) = lwwreg_hash(x.r::text::lwwreg)
                 AND lwwreg_hash_extended(x.r, 1) = lwwreg_hash_extended(x.r::text::lwwreg, 1)) AS laws
 FROM r x, r y, r z;
-WITH r(r) AS (VALUES (mvreg()), ('[a@5 1]'), ('[b@5 2]'), ('[a@6 {}] seen {a 5}'), ('[] seen {a 1-6}'))
+WITH r(r) AS (VALUES (merge(mvreg(), mvreg())), ('[a@5 1]'), ('[b@5 2]'), ('[a@6 {}] seen {a 5}'), ('[] seen {a 1-6}'))
 SELECT bool_and(merge(x.r, y.r) = merge(y.r, x.r) AND merge(merge(x.r, y.r), z.r) = merge(x.r, merge(y.r, z.r))
                 AND merge(x.r, delta(x.r, y.r)) = merge(x.r, y.r) AND (x.r <= y.r) = (merge(x.r, y.r) = y.r)
                 AND (x.r >= y.r) = (y.r <= x.r) AND x.r::text::mvreg = x.r AND (x.r = y.r) <> (x.r <> y.r)
@@ -67,6 +68,7 @@ SELECT bool_and(merge(x.r, y.r) = merge(y.r, x.r) AND merge(merge(x.r, y.r), z.r
                 AND minreg_hash(x.r) = minreg_hash(x.r::text::minreg)
                 AND minreg_hash_extended(x.r, 1) = minreg_hash_extended(x.r::text::minreg, 1)) AS laws
 FROM r x, r y, r z;
+SET search_path = public, converge;
 SELECT merge(r) FROM (VALUES ('a@5 1'::lwwreg), (NULL), ('b@6 2')) v(r);
 SELECT merge(r) FROM (VALUES ('[a@5 1]'::mvreg), (NULL), ('[b@6 2]')) v(r);
 SELECT merge(r), merge(r::text::minreg) FROM (VALUES ('5'::maxreg), (NULL), ('7')) v(r);

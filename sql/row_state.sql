@@ -30,22 +30,23 @@ SELECT name FROM states t WHERE t._converge::converge.vclock >= '{london:1}' ORD
 --
 -- Text form: hex in either case, given back in lower case
 --
-SELECT name, _converge::text::row_state = _converge AS same, length(_converge::text) FROM states;
+SELECT name, _converge::text::row_version = _converge AS same, length(_converge::text) FROM states;
 SELECT '\x2000008080C89E88F3B501057061726973'::row_state;
 
 --
 -- Equality, hash
 --
-SELECT x.name, y.name, x._converge = y._converge AS "=", x._converge <> y._converge AS "<>"
+SELECT x.name, y.name, x._converge = y._converge AS "=", x._converge <> y._converge AS "<>",
+       x._converge OPERATOR(converge.=) y._converge AS state, x._converge::row_version = y._converge AS version
 FROM states x, states y WHERE x.name = 'inserted' ORDER BY y.name;
 SELECT count(*), count(DISTINCT row_state_hash(_converge)),
        count(DISTINCT row_state_hash_extended(_converge, 1))
 FROM (SELECT _converge FROM states UNION ALL SELECT _converge FROM states) s;
 SET enable_seqscan = off;
 SET enable_bitmapscan = off;
-CREATE INDEX states_hash ON states USING hash (_converge);
+CREATE INDEX states_hash ON states USING hash (_converge row_state_ops);
 EXPLAIN (COSTS OFF)
-SELECT name FROM states WHERE _converge = '\x2000008080c89e88f3b501057061726973';
+SELECT name FROM states WHERE _converge OPERATOR(converge.=) '\x2000008080c89e88f3b501057061726973';
 SELECT name FROM states WHERE _converge = '\x2000008080c89e88f3b501057061726973';
 
 --
@@ -65,7 +66,7 @@ SELECT row_state_send(_converge)::text = _converge::text AS same_bytes FROM stat
 \copy states (name, _converge) TO 'results/row_state.bin' (FORMAT binary)
 CREATE TABLE copied (LIKE states);
 \copy copied (name, _converge) FROM 'results/row_state.bin' (FORMAT binary)
-SELECT count(*), count(*) FILTER (WHERE x._converge = y._converge) AS same
+SELECT count(*), count(*) FILTER (WHERE x._converge OPERATOR(converge.=) y._converge) AS same
 FROM states x FULL JOIN copied y USING (name);
 
 --

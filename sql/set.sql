@@ -67,34 +67,36 @@ SELECT merge('{a}'::gset, '{b}'), '{a} removed {b}'::twopset || '{b, c} removed 
 -- b was removed by somebody who had seen the first add of it, but not the second
 SELECT merge('{a x@1, b x@2 y@3}'::orset, '{a x@1} seen {x 2}'), merge('{a x@1, b x@2 y@3}'::rwset, '{a x@1} removed {b z@4 -} seen {x 2}'),
        delta('{a x@1}'::orset, '{b x@2} seen {x 1}'), delta('{a x@1, b x@2}'::rwset, '{b x@2} removed {a y@3 -} seen {x 1}');
-WITH s(s) AS (VALUES (gset()), ('{a}'), ('{a, b}'), ('{c}'))
+SET search_path = public, converge, pg_catalog;  -- so that = compares states
+WITH s(s) AS (VALUES (merge(gset(), gset())), ('{a}'), ('{a, b}'), ('{c}'))
 SELECT bool_and(merge(x.s, y.s) = merge(y.s, x.s) AND merge(merge(x.s, y.s), z.s) = merge(x.s, merge(y.s, z.s))
                 AND merge(x.s, delta(x.s, y.s)) = merge(x.s, y.s) AND (x.s <= y.s) = (merge(x.s, y.s) = y.s)
                 AND (x.s >= y.s) = (y.s <= x.s) AND x.s::text::gset = x.s AND (x.s = y.s) <> (x.s <> y.s)
                 AND gset_hash(x.s) = gset_hash(x.s::text::gset)
                 AND gset_hash_extended(x.s, 1) = gset_hash_extended(x.s::text::gset, 1)) AS laws
 FROM s x, s y, s z;
-WITH s(s) AS (VALUES (twopset()), ('{a} removed {b}'), ('{a, b} removed {}'), ('{b, c} removed {a}'), ('{} removed {a}'))
+WITH s(s) AS (VALUES (merge(twopset(), twopset())), ('{a} removed {b}'), ('{a, b} removed {}'), ('{b, c} removed {a}'), ('{} removed {a}'))
 SELECT bool_and(merge(x.s, y.s) = merge(y.s, x.s) AND merge(merge(x.s, y.s), z.s) = merge(x.s, merge(y.s, z.s))
                 AND merge(x.s, delta(x.s, y.s)) = merge(x.s, y.s) AND (x.s <= y.s) = (merge(x.s, y.s) = y.s)
                 AND (x.s >= y.s) = (y.s <= x.s) AND x.s::text::twopset = x.s AND (x.s = y.s) <> (x.s <> y.s)
                 AND twopset_hash(x.s) = twopset_hash(x.s::text::twopset)
                 AND twopset_hash_extended(x.s, 1) = twopset_hash_extended(x.s::text::twopset, 1)) AS laws
 FROM s x, s y, s z;
-WITH s(s) AS (VALUES (orset()), ('{a x@1}'), ('{a y@1, b x@7}'), ('{b x@1, c x@2} seen {y 1}'), ('{} seen {x 1-2}'))
+WITH s(s) AS (VALUES (merge(orset(), orset())), ('{a x@1}'), ('{a y@1, b x@7}'), ('{b x@1, c x@2} seen {y 1}'), ('{} seen {x 1-2}'))
 SELECT bool_and(merge(x.s, y.s) = merge(y.s, x.s) AND merge(merge(x.s, y.s), z.s) = merge(x.s, merge(y.s, z.s))
                 AND merge(x.s, delta(x.s, y.s)) = merge(x.s, y.s) AND (x.s <= y.s) = (merge(x.s, y.s) = y.s)
                 AND (x.s >= y.s) = (y.s <= x.s) AND x.s::text::orset = x.s AND (x.s = y.s) <> (x.s <> y.s)
                 AND orset_hash(x.s) = orset_hash(x.s::text::orset)
                 AND orset_hash_extended(x.s, 1) = orset_hash_extended(x.s::text::orset, 1)) AS laws
 FROM s x, s y, s z;
-WITH s(s) AS (VALUES (rwset()), ('{a x@1}'), ('{b x@7} removed {a y@1 -}'), ('{b x@1, c x@2} seen {y 1}'), ('{} removed {a x@1 y@1 -}'))
+WITH s(s) AS (VALUES (merge(rwset(), rwset())), ('{a x@1}'), ('{b x@7} removed {a y@1 -}'), ('{b x@1, c x@2} seen {y 1}'), ('{} removed {a x@1 y@1 -}'))
 SELECT bool_and(merge(x.s, y.s) = merge(y.s, x.s) AND merge(merge(x.s, y.s), z.s) = merge(x.s, merge(y.s, z.s))
                 AND merge(x.s, delta(x.s, y.s)) = merge(x.s, y.s) AND (x.s <= y.s) = (merge(x.s, y.s) = y.s)
                 AND (x.s >= y.s) = (y.s <= x.s) AND x.s::text::rwset = x.s AND (x.s = y.s) <> (x.s <> y.s)
                 AND rwset_hash(x.s) = rwset_hash(x.s::text::rwset)
                 AND rwset_hash_extended(x.s, 1) = rwset_hash_extended(x.s::text::rwset, 1)) AS laws
 FROM s x, s y, s z;
+SET search_path = public, converge;
 SELECT merge(s) FROM (VALUES ('{a}'::gset), (NULL), ('{b}')) v(s);
 SELECT merge(s) FROM (VALUES ('{a} removed {c}'::twopset), (NULL), ('{b, c} removed {}')) v(s);
 SELECT merge(s) FROM (VALUES ('{a x@1}'::orset), (NULL), ('{b y@1} seen {x 1}')) v(s);

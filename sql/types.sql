@@ -38,7 +38,7 @@ FROM types t, LATERAL (VALUES
     ('||', has_operator('||', t.oid, 0, false) OR to_regproc(format('converge_internal.%s_concat', typname)) IS NOT NULL),
     ('<=', has_operator('<=', t.oid, 'contsel', false)),
     ('>=', has_operator('>=', t.oid, 'contsel', false)),
-    ('=', has_operator('=', t.oid, 'eqsel', true)),
+    ('=', has_operator('=', t.oid, 'eqsel', false)),
     ('<>', has_operator('<>', t.oid, 'neqsel', false)),
     ('hash', EXISTS (SELECT FROM pg_opclass o JOIN pg_am m ON m.oid = o.opcmethod WHERE m.amname = 'hash' AND o.opcintype = t.oid AND o.opcdefault
                             AND obj_description(o.oid, 'pg_opclass') IS NOT NULL AND amvalidate(o.oid))),

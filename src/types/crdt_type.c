@@ -4,7 +4,7 @@
  *	  What the SQL functions of all CRDT types share.
  *
  * A value is the bytes of core in a varlena.  Input makes sure that they are
- * valid and canonical, so equality and hashing need only look at bytes.
+ * valid and canonical, so comparing and hashing states need only look at bytes.
  *
  * Text inside a value (replica ids, strings, jsonb) is in the database
  * encoding.  The payload of a register is a jsonb as the server prints it,
@@ -17,7 +17,6 @@
 #include "access/htup_details.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
-#include "common/hashfn.h"
 #include "mb/pg_wchar.h"
 #include "utils/syscache.h"
 #include "utils/tuplestore.h"
@@ -95,7 +94,8 @@ cvg_crdt_check_status(CvgStatus status, CvgSlice value)
 				 errdetail("Two of its parts claim to come from the same write."),
 				 errhint("Create a new value from its content.")));
 	if (status != CVG_OK)
-		elog(ERROR, "unexpected status %d of an operation on type %s", (int) status, cvg_crdt_type_name(value));
+		elog(ERROR, "unexpected status %d of an operation on type %s", (int) status,
+			 cvg_crdt_type_name(value));
 }
 
 Datum
@@ -220,16 +220,6 @@ cvg_crdt_reset_arg(FunctionCallInfo fcinfo)
 	CvgBuf		buf = cvg_new_varlena();
 
 	return cvg_crdt_result(cvg_crdt_reset(value, &buf), value, &buf);
-}
-
-/* Hashes tag and body; flags do not count. */
-uint64
-cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed)
-{
-	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-
-	return DatumGetUInt64(hash_any_extended(value.data + CVG_CRDT_HEADER, (int) (value.len - CVG_CRDT_HEADER),
-											seed + value.data[1]));
 }
 
 bool

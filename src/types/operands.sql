@@ -24,3 +24,12 @@
 @operand_with_fraction p=float8 op=<= name=le returns=boolean
 @operand_with_fraction p=float8 op=> name=gt returns=boolean
 @operand_with_fraction p=float8 op=>= name=ge returns=boolean
+
+-- Two counters.
+
+@plain_operator function=counter_operand_eq op== left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean
+@plain_operator function=counter_operand_ne op=<> left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean
+@plain_operator function=counter_operand_lt op=< left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean
+@plain_operator function=counter_operand_le op=<= left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean
+@plain_operator function=counter_operand_gt op=> left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean
+@plain_operator function=counter_operand_ge op=>= left=converge.counter_operand right=converge.counter_operand first=int8 second=int8 returns=boolean

@@ -7,13 +7,14 @@
  * application, such as the number of a counter.  A value is *plain* if it was made from a reading,
  * as a literal is, and has no history of its own.  An *extremum* is a maxreg or minreg.
  *
- * Between two values with a history, operators compare states: they are equal if they contain the
- * same updates.  But in "stock >= '3'", or with a parameter whose type the server infers, the 3
- * becomes a plain value of the column's type.  So if one side is plain, readings are compared, as
- * their built-in types would be; sets are compared by containment.
+ * The operator =, and the default operator classes, go by readings.  The operators in the schema
+ * converge compare states, as do the classes that indexes of earlier releases have.  But in
+ * "stock OPERATOR(converge.>=) '3'" the 3 becomes a plain value of the column's type.  So if one
+ * side is plain, <= and >= compare readings, as their built-in types would; sets are compared by
+ * containment.
  *
- * Sorting and btree need a total order.  It goes by readings and then by states, so that its
- * equality is that of states.
+ * The order of states goes by readings first, and that must stay so.  A dump cannot name the class
+ * of a unique constraint, so pg_upgrade gives such an index the default one without rebuilding it.
  *
  * States are only partly ordered: cvg_crdt_compare() returns CVG_BEFORE if the second has all
  * updates of the first, and more.  The second byte of a value is its type.
@@ -28,6 +29,7 @@
 
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
+#include "common/hashfn.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "nodes/pathnodes.h"
@@ -38,6 +40,7 @@
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
 
+#include "core/crdt/counter.h"
 #include "core/crdt/document.h"
 #include "core/crdt/extremum.h"
 #include "types/crdt_type.h"
@@ -121,7 +124,10 @@ cvg_crdt_eq_args(FunctionCallInfo fcinfo)
 	return cvg_compare_args(fcinfo, states_differ) == 0;
 }
 
-/* Are the two arguments equal, by their states or, if either is plain, by their readings? */
+/*
+ * Are the two arguments equal, by their states or, if either is plain, by their readings?  This is
+ * the operator = until the SQL objects of 1.1.0 are updated.
+ */
 static bool
 equal_args(FunctionCallInfo fcinfo)
 {
@@ -212,7 +218,7 @@ CVG_FUNCTION(concat_support)
 }
 
 /*
- * Planner support for the equality of row states and of vector clocks: always replace the call by
+ * Planner support for the equality of row versions and of vector clocks: always replace the call by
  * OPERATOR(converge.=), since they are never plain.
  */
 CVG_FUNCTION(row_state_eq_support)
@@ -303,28 +309,115 @@ CVG_FUNCTION(extremum_text_support)
 	PG_RETURN_POINTER(call);
 }
 
-/* --- one order of all values ---------------------------------------------------- */
+/* --- operator classes ----------------------------------------------------------- */
 
-/*
- * Compare two values in the total order for sorting and btree: by readings, and then by the bytes
- * of their states.
- */
+/* Compare two values with a function that allocates.  Sorts and indexes free nothing meanwhile. */
 static int
-sort_order(CvgSlice a, CvgSlice b)
+compare_in_scratch(CvgSlice a, CvgSlice b, int (*compare) (CvgSlice a, CvgSlice b))
 {
-	/* use a scratch context, since sorts and indexes free nothing between comparisons */
-	if (!cvg_crdt_eq(a, b))
-	{
-		MemoryContext scratch = cvg_scratch_context();
-		MemoryContext old = MemoryContextSwitchTo(scratch);
-		int			c = compare_readings(a, b);
+	MemoryContext scratch = cvg_scratch_context();
+	MemoryContext old = MemoryContextSwitchTo(scratch);
+	int			c = compare(a, b);
 
-		MemoryContextSwitchTo(old);
-		MemoryContextDelete(scratch);
-		if (c != 0)
-			return c;
-	}
-	return cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(scratch);
+	return c;
 }
 
-CVG_SORT_FUNCTIONS(crdt, sort_order);
+/* Compare two values in the total order of states: by readings, and then by their bytes. */
+static int
+state_order(CvgSlice a, CvgSlice b)
+{
+	int			c = cvg_crdt_eq(a, b) ? 0 : compare_in_scratch(a, b, compare_readings);
+
+	return c != 0 ? c :
+		cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
+}
+
+CVG_SORT_FUNCTIONS(crdt, state_order);
+
+/* Is the value a maxreg or minreg that holds NaN? */
+static bool
+is_nan(CvgSlice value)
+{
+	return cvg_is_extremum(value) && cvg_extremum_get(value).kind == CVG_EXTREMUM_NUMBER &&
+		cvg_slice_eq(cvg_extremum_get(value).number, cvg_slice_cstring("NaN"));
+}
+
+/* Compare two values in the total order of readings. */
+static int
+reading_order(CvgSlice a, CvgSlice b)
+{
+	if (cvg_crdt_ops_of(a)->counter != NULL)
+	{
+		int128		x = cvg_counter_sum(cvg_crdt_body(a));
+		int128		y = cvg_counter_sum(cvg_crdt_body(b));
+
+		return (x > y) - (x < y);
+	}
+
+	/* NaN is above infinity, and so has to be above all times too */
+	if (is_nan(a) != is_nan(b) && !is_empty_extremum(a) && !is_empty_extremum(b))
+		return is_nan(a) ? 1 : -1;
+	return cvg_crdt_eq(a, b) ? 0 : compare_in_scratch(a, b, compare_with_plain);
+}
+
+CVG_SORT_FUNCTIONS(reading, reading_order);
+CVG_PREDICATE(reading_eq, cvg_compare_args(fcinfo, reading_order) == 0);
+CVG_PREDICATE(reading_ne, cvg_compare_args(fcinfo, reading_order) != 0);
+
+/* Hash the type and the state of a value; its flags do not count. */
+static uint64
+hash_state(CvgSlice value, uint64 seed)
+{
+	return hash_bytes_extended(value.data + CVG_CRDT_HEADER, (int) (value.len - CVG_CRDT_HEADER),
+							   seed + value.data[1]);
+}
+
+uint64
+cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed)
+{
+	return hash_state(PG_GETARG_CVG_SLICE(0), seed);
+}
+
+/*
+ * Hash the reading of a value.  Types without a history hash as their states do, so that the rows
+ * in a dump of an earlier release still belong to their hash partitions.
+ */
+static uint64
+hash_reading(CvgSlice value, int64 seed)
+{
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(value);
+
+	if (cvg_is_extremum(value))
+	{
+		CvgBuf		number = cvg_new_buf();
+
+		/* an infinite time is equal to the infinite number */
+		(void) cvg_extremum_see_number(ops->bottom, cvg_slice_cstring("0"), &number);
+		return hash_state(cvg_extremum_like(value, cvg_buf_slice(&number)), seed);
+	}
+	if (ops->tag == CVG_CRDT_GSET)
+		return hash_state(value, seed);
+	return DatumGetUInt64(ops->counter != NULL ?
+		DirectFunctionCall2(hashint8extended,
+							Int64GetDatum(cvg_clamp_int64(cvg_counter_sum(cvg_crdt_body(value)))),
+							Int64GetDatum(seed)) :
+		DirectFunctionCall2(jsonb_hash_extended, cvg_value_jsonb(value), Int64GetDatum(seed)));
+}
+
+/* Hash the reading of the first argument, and leave no memory allocated. */
+static uint64
+hash_reading_arg(FunctionCallInfo fcinfo, int64 seed)
+{
+	MemoryContext scratch = cvg_scratch_context();
+	MemoryContext old = MemoryContextSwitchTo(scratch);
+	uint64		hash = hash_reading(PG_GETARG_CVG_SLICE(0), seed);
+
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(scratch);
+	return hash;
+}
+
+CVG_EXPRESSION(reading_hash, Int32GetDatum((int32) hash_reading_arg(fcinfo, 0)));
+CVG_EXPRESSION(reading_hash_extended, UInt64GetDatum(hash_reading_arg(fcinfo, PG_GETARG_INT64(1))));

@@ -1,14 +1,35 @@
 /*
  * Type converge.row_state: metadata of one replicated row, the type of the
- * column _converge.
+ * column _converge.  Its values count as equal, so that the column has no effect on DISTINCT,
+ * EXCEPT, NATURAL JOIN and comparisons of whole rows.
+ *
+ * Type converge.row_version: the same bytes, which are compared.  converge.state() returns it.
  *
  * All functions are strict: NULL in, NULL out.
  */
 
 @type type=row_state storage=main in="IMMUTABLE STRICT PARALLEL SAFE"
-@equality type=row_state equal="equal" options=HASHES equality="equality of row states"
-@sorting type=row_state sort=row_state order="some total order, without a meaning"
-@same_value type=row_state c=row_state support=row_state_eq
+@equality type=row_state default="" equal="equal" options=MERGES equality="equality of row states"
+@sorting type=row_state default="" sort=row_state order="some total order, without a meaning"
+
+@value_function type=row_state name=alike op== symbol=alike_sort_le
+@value_function type=row_state name=unlike op=<> symbol=alike_sort_lt
+@default_classes type=row_state c=alike schema=converge_internal equal=alike by="under which all row states are equal"
+@operator schema=converge_internal op=<> function=row_state_value_unlike left=converge.row_state right=converge.row_state commutator=<> negator== sel=neq as="not equal"
+
+-- These two are in no class, because they do compare a column with a given state (rowstate_type.c).
+
+@value_function type=row_state name=eq op== symbol=state_columns_eq
+@value_function type=row_state name=ne op=<> symbol=state_columns_ne
+@operator schema=pg_catalog op== function=row_state_value_eq left=converge.row_state right=converge.row_state commutator== negator=<> sel=eq as="equal"
+@operator schema=pg_catalog op=<> function=row_state_value_ne left=converge.row_state right=converge.row_state commutator=<> negator== sel=neq as="not equal"
+
+CREATE OPERATOR FAMILY converge_internal.row_state_columns USING btree;
+ALTER OPERATOR FAMILY converge_internal.row_state_columns USING btree
+	ADD OPERATOR 3 pg_catalog.= (converge.row_state, converge.row_state);
+COMMENT ON OPERATOR FAMILY converge_internal.row_state_columns USING btree IS
+	'internal: lets ROW(a.*) = ROW(b.*) recognize the operator as an equality';
+
 COMMENT ON TYPE converge.row_state IS
 	'replication metadata of a row: which node wrote each part, and when';
 
@@ -59,3 +80,26 @@ CREATE CAST (timestamp AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (timestamptz AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (uuid AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (varchar AS converge.row_state) WITH INOUT AS ASSIGNMENT;
+
+-- Row versions
+
+@type type=row_version storage=main in="IMMUTABLE STRICT PARALLEL SAFE"
+@equality type=row_version default="DEFAULT " equal="equal" options="HASHES, MERGES" equality="equality of row states"
+@sorting type=row_version default="DEFAULT " sort=row_state order="some total order, without a meaning"
+@same_value type=row_version c=row_state
+@equal_to_plain comparison=comparison type=row_version c=row_version plain=converge.row_state p=row_state how=""
+COMMENT ON TYPE converge.row_version IS
+	'row state that is equal only to the same state';
+
+CREATE CAST (converge.row_version AS converge.row_state) WITHOUT FUNCTION AS IMPLICIT;
+COMMENT ON CAST (converge.row_version AS converge.row_state) IS
+	'the same state';
+
+CREATE CAST (converge.row_state AS converge.row_version) WITHOUT FUNCTION AS ASSIGNMENT;
+COMMENT ON CAST (converge.row_state AS converge.row_version) IS
+	'the same state';
+
+CREATE CAST (converge.row_version AS converge.vclock)
+	WITH FUNCTION converge.clock(converge.row_state);
+COMMENT ON CAST (converge.row_version AS converge.vclock) IS
+	'row clock';

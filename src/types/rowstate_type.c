@@ -5,6 +5,7 @@
  *
  * Nobody writes a row state by hand: the text form is the bytes in hex, so
  * that a dump can be restored, and converge.describe() is what people read.
+ * converge.row_version has the same bytes; row_state.sql says how the two compare.
  * All functions are strict: NULL in, NULL out.
  *
  *-------------------------------------------------------------------------
@@ -12,6 +13,7 @@
 #include "node/compat.h"
 
 #include "mb/pg_wchar.h"
+#include "nodes/nodeFuncs.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
@@ -140,5 +142,71 @@ CVG_FUNCTION(row_state_changed_at)
 CVG_PREDICATE(row_state_eq, cvg_compare_args(fcinfo, cvg_slice_cmp) == 0);
 CVG_PREDICATE(row_state_ne, cvg_compare_args(fcinfo, cvg_slice_cmp) != 0);
 
-/* Any order will do; one is needed where whole rows are sorted. */
+/* Any order will do for telling states apart. */
 CVG_SORT_FUNCTIONS(row_state, cvg_slice_cmp);
+
+/* The default operator classes of row_state, under which all values are equal. */
+CVG_EXPRESSION(alike_sort_cmp, Int32GetDatum(0));
+CVG_PREDICATE(alike_sort_lt, false);
+CVG_PREDICATE(alike_sort_le, true);
+CVG_PREDICATE(alike_sort_gt, false);
+CVG_PREDICATE(alike_sort_ge, true);
+CVG_EXPRESSION(alike_hash, Int32GetDatum(0));
+CVG_EXPRESSION(alike_hash_extended, Int64GetDatum(0));
+
+/* Does an expression read a column?  One of an outer query has become an internal parameter. */
+static bool
+reads_column(Node *node, void *context)
+{
+	if (node == NULL)
+		return false;
+	if (IsA(node, Var) || (IsA(node, Param) && ((Param *) node)->paramkind != PARAM_EXTERN))
+		return true;
+	return expression_tree_walker(node, reads_column, context);
+}
+
+/* Does an operator have a column on one side, and a literal or parameter on the other? */
+static bool
+seeks_given_state(Node *call)
+{
+	List	   *args;
+
+	if (call == NULL)
+		return false;
+	if (IsA(call, ScalarArrayOpExpr))
+		args = ((ScalarArrayOpExpr *) call)->args;
+	else if (IsA(call, OpExpr) || IsA(call, DistinctExpr) || IsA(call, NullIfExpr))
+		args = ((OpExpr *) call)->args;
+	else
+		return false;
+	return reads_column(linitial(args), NULL) != reads_column(lsecond(args), NULL);
+}
+
+/*
+ * The operator = of row_state.  NATURAL JOIN and ROW(a.*) = ROW(b.*) use it, so the states of two
+ * rows are equal.  But DELETE ... WHERE _converge = $1 must not take every row.
+ */
+static bool
+columns_are_equal(FunctionCallInfo fcinfo)
+{
+	return !seeks_given_state(fcinfo->flinfo->fn_expr) ||
+		cvg_compare_args(fcinfo, cvg_slice_cmp) == 0;
+}
+
+CVG_PREDICATE(state_columns_eq, columns_are_equal(fcinfo));
+CVG_PREDICATE(state_columns_ne, !columns_are_equal(fcinfo));
+
+/* Compare a row_version with a row_state. */
+static int
+compare_version(CvgSlice version, Datum state, bool *isnull)
+{
+	return cvg_slice_cmp(version, cvg_datum_slice(state));
+}
+
+CVG_EXPRESSION(row_version_in, row_state_in(fcinfo));
+CVG_EXPRESSION(row_version_out, row_state_out(fcinfo));
+CVG_EXPRESSION(row_version_recv, row_state_recv(fcinfo));
+CVG_EXPRESSION(row_version_eq, row_state_eq(fcinfo));
+CVG_EXPRESSION(row_version_ne, row_state_ne(fcinfo));
+CVG_BYTES_FUNCTIONS(row_version);
+CVG_EQUALITY(row_version, row_state, compare_version);

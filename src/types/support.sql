@@ -11,12 +11,7 @@
  * Those of sets and maps are weaker than others of their name: templates/everywhere.sql.
  */
 
--- Two values of a type: plain ones by what they read as, others by their states
-
-CREATE FUNCTION converge.value_eq_support(internal) RETURNS internal
-	AS 'MODULE_PATHNAME', 'value_eq_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.value_eq_support(internal) IS
-	'support for the planner: lets indexes and joins use equality of states';
+-- Two vector clocks, or two row versions
 
 CREATE FUNCTION converge.row_state_eq_support(internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'row_state_eq_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

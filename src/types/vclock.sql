@@ -5,8 +5,8 @@
  */
 
 @type type=vclock storage=extended in="IMMUTABLE STRICT PARALLEL SAFE"
-@equality type=vclock equal="equal" options="HASHES, MERGES" equality="equality of vector clocks"
-@sorting type=vclock sort=vclock order="total order of vector clocks, unrelated to causality"
+@equality type=vclock default="DEFAULT " equal="equal" options="HASHES, MERGES" equality="equality of vector clocks"
+@sorting type=vclock default="DEFAULT " sort=vclock order="total order of vector clocks, unrelated to causality"
 COMMENT ON TYPE converge.vclock IS
 	'vector clock: replica id -> bigint, as in {london:5,paris:3}';
 
@@ -163,7 +163,7 @@ COMMENT ON CAST (jsonb AS converge.vclock) IS
 
 -- Operators for any search_path
 
-@same_value type=vclock c=vclock support=row_state_eq
+@same_value type=vclock c=vclock
 @clock_operator op=< commutator=> function=vclock_lt
 @clock_operator op=<= commutator=>= function=vclock_le
 @clock_operator op=> commutator=< function=vclock_gt

@@ -47,10 +47,15 @@ CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
 COMMENT ON FUNCTION converge.move_state(regclass, text) IS
     'move the row states of a replicated table on this node to a column or outside the table';
 
-CREATE FUNCTION converge.state("row" anyelement) RETURNS converge.row_state
+CREATE FUNCTION converge.state("row" anyelement) RETURNS converge.row_version
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'state';
 COMMENT ON FUNCTION converge.state(anyelement) IS
-    'row state of a row of a replicated table, as in SELECT converge.state(t) FROM t';
+    'state of a row of a replicated table, as in SELECT converge.state(t) FROM t';
+
+CREATE FUNCTION converge_internal.state("row" anyelement) RETURNS converge.row_state
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'state';
+COMMENT ON FUNCTION converge_internal.state(anyelement) IS
+    'internal: converge.state() for the views that were created before release 2.0.0';
 
 CREATE TABLE converge.replicated_schemas (
     schema oid PRIMARY KEY,

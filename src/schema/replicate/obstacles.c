@@ -93,8 +93,7 @@ keyless_limit(Oid relid)
 		.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
 		.message = psprintf("table \"%s\" has no key, so its row states are stored in a column",
 							get_rel_name(relid)),
-		.detail = "Column \"" CVG_STATE_COLUMN "\" shows in SELECT *, and changes the results of "
-			"DISTINCT *, EXCEPT and NATURAL JOIN.",
+		.detail = "Column \"" CVG_STATE_COLUMN "\" shows in SELECT *.",
 		.hint = get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ?
 			"Add a primary key that includes the partition key." :
 			psprintf("Give it a key: %s.", key_command(relid))

@@ -68,8 +68,11 @@ CREATE OPERATOR converge.>= (
 COMMENT ON OPERATOR converge.>= (converge.{type}, converge.{type}) IS
 	'the first value contains every update in the second';
 
-@equality equal="equal states, which is more than equal {what}" options=HASHES equality="equality of states"
+@equality default="" equal="equal states, which is more than equal {what}" options=MERGES equality="equality of states"
 
-@sorting sort=crdt order="by value, and of equal values by state"
+@sorting default="" sort=crdt order="by value, and of equal values by state"
 
-@same_value c=crdt_value support=value_eq
+@value_function name=eq op== symbol=reading_eq
+@value_function name=ne op=<> symbol=reading_ne
+@default_classes c=reading schema=pg_catalog equal=eq by="by plain value"
+@operator schema=pg_catalog op=<> function={type}_value_ne left=converge.{type} right=converge.{type} commutator=<> negator== sel=neq as="not equal"

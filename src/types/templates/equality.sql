@@ -1,5 +1,6 @@
 -- Equality of the bytes of a type: {equal} and {equality} say of what, {options} are those of the
--- operator.
+-- operator, and {default} is "DEFAULT " if that holds for its class.  If it does not, the operator
+-- must not have HASHES: the server would memoize its joins by the default equality.
 
 CREATE FUNCTION converge.{type}_eq(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{type}_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
@@ -46,7 +47,7 @@ CREATE FUNCTION converge.{type}_hash_extended(converge.{type}, bigint) RETURNS b
 COMMENT ON FUNCTION converge.{type}_hash_extended(converge.{type}, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.{type}_ops DEFAULT FOR TYPE converge.{type} USING hash AS
+CREATE OPERATOR CLASS converge.{type}_ops {default}FOR TYPE converge.{type} USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.{type}_hash(converge.{type}),
 	FUNCTION 2 converge.{type}_hash_extended(converge.{type}, bigint);

@@ -1,9 +1,9 @@
--- Do two values of a type read the same?  {c}: of the C functions, {support}: the planner's support
--- function.
+-- The operators = and <> in pg_catalog, for a type whose values are equal if their bytes are.
+-- {c}: what the names of the C functions begin with.
 
 CREATE FUNCTION converge.{type}_value_eq(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{c}_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.{support}_support;
+	SUPPORT converge.row_state_eq_support;
 COMMENT ON FUNCTION converge.{type}_value_eq(converge.{type}, converge.{type}) IS
 	'implementation of operator =';
 

@@ -1,5 +1,5 @@
 -- A total order for btree; {sort}: what the names of its C functions begin with, {order}: its
--- meaning.
+-- meaning, {default}: as in equality.sql.
 
 CREATE FUNCTION converge.{type}_sort_lt(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{sort}_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
@@ -74,7 +74,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.{type}, converge.{type}) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.{type}_ops DEFAULT FOR TYPE converge.{type} USING btree AS
+CREATE OPERATOR CLASS converge.{type}_ops {default}FOR TYPE converge.{type} USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,

@@ -6,4 +6,51 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+--- before CREATE FUNCTION converge.row_state_value_alike(
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- The classes that go by states remain for the indexes, partitions and views that use them.
+UPDATE pg_catalog.pg_opclass c SET opcdefault = false
+FROM pg_catalog.pg_type t
+WHERE t.oid = c.opcintype AND t.typnamespace = 'converge'::pg_catalog.regnamespace
+    AND c.opcnamespace = t.typnamespace AND c.opcname = t.typname || '_ops'
+    AND t.typname <> 'vclock';
+
+-- The operator = joins by the new classes, and that of states by merging (templates/equality.sql).
+UPDATE pg_catalog.pg_operator o SET oprcanhash = true, oprcanmerge = true
+FROM pg_catalog.pg_proc p
+WHERE p.oid = o.oprcode AND o.oprname = '='
+    AND p.prosupport = 'converge.value_eq_support'::pg_catalog.regproc;
+UPDATE pg_catalog.pg_operator o SET oprcanhash = false, oprcanmerge = true
+FROM pg_catalog.pg_opclass c
+WHERE c.opcintype = o.oprleft AND c.opcintype = o.oprright AND o.oprname = '=' AND NOT c.opcdefault
+    AND c.opcnamespace = o.oprnamespace AND o.oprnamespace = 'converge'::pg_catalog.regnamespace;
+--- before CREATE FUNCTION converge.state(
+-- A function cannot change its result type, and views may depend on this one.
+ALTER FUNCTION converge.state(anyelement) SET SCHEMA converge_internal;
 --- end
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+DROP FUNCTION converge.value_eq_support(internal);
+
+-- The operators = and <> now ignore states.  Rebuild the indexes whose expressions use them.
+DO $$
+DECLARE
+    index pg_catalog.regclass;
+BEGIN
+    FOR index IN
+        SELECT DISTINCT i.indexrelid
+        FROM pg_catalog.pg_proc p
+            JOIN pg_catalog.pg_operator o ON o.oprcode = p.oid
+            JOIN pg_catalog.pg_depend d
+                ON (d.refclassid, d.refobjid) IN ((o.tableoid, o.oid), (p.tableoid, p.oid))
+            JOIN pg_catalog.pg_class c ON (c.tableoid, c.oid) = (d.classid, d.objid)
+            JOIN pg_catalog.pg_index i ON i.indexrelid = c.oid
+        WHERE p.pronamespace = 'converge'::pg_catalog.regnamespace
+            AND p.prosrc ~ '^(reading|state_columns)_(eq|ne)$'
+            AND c.relkind = 'i' AND c.relpersistence <> 't' AND i.indisvalid
+    LOOP
+        EXECUTE pg_catalog.format('REINDEX INDEX %s', index);
+    END LOOP;
+END
+$$;

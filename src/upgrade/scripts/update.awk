@@ -46,6 +46,9 @@ FILENAME == ARGV[1] {
 	# An object that has moved keeps the privileges that an administrator has set.
 	if (text ~ /^(GRANT|REVOKE) /)
 		gsub(/converge_internal\./, "converge.", text)
+	# No command changes these properties of operators and their classes, so BY-HAND.sql does.
+	if (text ~ /^CREATE OPERATOR /)
+		gsub(/ DEFAULT|, HASHES|, MERGES/, "", text)
 	if (FILENAME == ARGV[2])
 	{
 		old[text]

@@ -53,7 +53,8 @@ promise AS MATERIALIZED (
 		WHEN provolatile <> 'v' THEN 'stable' END]) what
 	FROM pg_proc WHERE oid >= 16384 AND 'internal'::regtype <> ALL (proargtypes)
 	AND obj_description(oid, 'pg_proc') !~ '^internal'
-	UNION ALL SELECT tableoid, oid, concat_ws(' ', oprcode::regprocedure, oprcanhash, oprcanmerge)
+	UNION ALL SELECT tableoid, oid, unnest(ARRAY[oprcode::regprocedure::text,
+		CASE WHEN oprcanhash OR oprcanmerge THEN 'joins by hashing or merging' END])
 	FROM pg_operator
 	UNION ALL SELECT tableoid, oid, concat_ws(' ', castfunc::regprocedure, castcontext, castmethod)
 	FROM pg_cast
@@ -73,6 +74,8 @@ cmp_ok(scalar(grep { /: immutable$/ } @promised),
 	'>', 300, "many functions of $last are immutable");
 # where the plain type has ||, the operator that only merges has moved
 $kept{s/^operator converge_internal\.\|\|/operator converge.||/r} = 1 for keys %kept;
+# so has the converge.state() that views of 1.1.0 call
+$kept{s/^function converge\.state\(.*: returns \K.*/converge.row_state/r} = 1 for keys %kept;
 is(join("\n", grep { !$kept{$_} } @promised),
 	'', 'functions, operators, casts and types keep what they have promised');
 

@@ -28,8 +28,7 @@ WHERE NOT EXISTS (SELECT FROM pg_constraint k
 SELECT 1 AS severity, j.relid, NULL AS column_name,
     'table has no key, so it needs a column "_converge", which SELECT * shows' AS finding,
     NULL AS detail,
-    'The column also changes the results of DISTINCT *, EXCEPT and NATURAL JOIN. '
-        || 'Give the table a primary key on every node.' AS hint,
+    'Give the table a primary key on every node.' AS hint,
     CASE WHEN j.relkind = 'r' THEN
         format('ALTER TABLE %s ADD COLUMN %I uuid PRIMARY KEY DEFAULT gen_random_uuid();',
             j."table", (SELECT n FROM unnest('{id,row_id,row_key,row_uuid}'::name[]) n
