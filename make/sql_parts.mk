@@ -72,6 +72,7 @@ SQL_PARTS += src/api/check/facts.sql
 SQL_PARTS += src/api/check/repeated_migrations.sql
 SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/node/catalog/restored_chain.sql
+SQL_PARTS += src/node/catalog/dumped_losses.sql
 SQL_PARTS += src/api/group/auto_join.sql
 SQL_PARTS += src/api/group/branch_states.sql
 SQL_PARTS += src/api/group/branches.sql

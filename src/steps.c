@@ -178,6 +178,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_restore_utility,				/* skips or refuses statements of a dump */
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_clients_utility,				/* enforces converge.require_membership */
+	cvg_dump_scope_utility,				/* notes the tables that pg_dump locks */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
 	cvg_unknown_names_utility,			/* warns of node names that match no node */
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
@@ -231,6 +232,7 @@ static const CvgAnalysisStep replace_query[] = {
 /* After parse analysis, when the query is final. */
 static const CvgAnalysisStep examine_query[] = {
 	cvg_restore_analyzed,				/* refuses rows of a dump */
+	cvg_dump_scope_analyzed,			/* notes the tables that pg_dump leaves out */
 	cvg_column_lists_analyzed,			/* refuses a value that would land in _converge */
 	cvg_statement_claims_analyzed,		/* waits for the rows that a migration reads */
 	NULL

@@ -127,6 +127,7 @@ extern void cvg_clients_utility(CvgUtility *u);
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_local_migrations_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
+extern void cvg_dump_scope_utility(CvgUtility *u);
 extern void cvg_unknown_names_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);
@@ -161,6 +162,7 @@ extern CVG_HOT void cvg_held_statements_analyzed(ParseState *pstate, Query *quer
 extern CVG_HOT void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_repack_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_restore_analyzed(ParseState *pstate, Query *query);
+extern CVG_HOT void cvg_dump_scope_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_group_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);

@@ -42,6 +42,13 @@ CVG_FUNCTION(acknowledge)
 		if (PG_ARGISNULL(0) || PG_GETARG_OID(0) == (Oid) cvg_sql_int64(i, 1))
 			relids = lappend_oid(relids, (Oid) cvg_sql_int64(i, 1));
 	}
+	foreach_oid(relid, cvg_tables_with_dropped_losses())
+	{
+		if ((PG_ARGISNULL(0) || PG_GETARG_OID(0) == relid) &&
+			(get_rel_name(relid) == NULL ? superuser() :
+			 cvg_class_ownercheck(relid, GetUserId()) && !cvg_rows_are_hidden(relid)))
+			relids = lappend_oid(relids, relid);
+	}
 	caller = cvg_trusted_begin();
 	n = cvg_losses_acknowledge(cvg_db(), relids, 0,
 							   PG_ARGISNULL(1) ? PG_INT64_MAX : PG_GETARG_INT64(1));

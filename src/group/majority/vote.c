@@ -65,6 +65,38 @@ cvg_is_voter(const char *node_name)
 	return cvg_electorate_find(&voters, node_name) != NULL;
 }
 
+bool
+cvg_become_only_voter(CvgDb *db)
+{
+	CvgVoteStore store = cvg_votes();
+	CvgVoterSelf self = voter_self(db);
+	CvgVoteRequest req = {CVG_VOTE_OPEN};
+	CvgElectorate voters;
+	CvgBuf		set = cvg_new_buf();
+	CvgBuf		answer = cvg_new_buf();
+	CvgTrusted	caller;
+	bool		is_voter;
+
+	cvg_votes_lock();
+	if (cvg_own_voters(&voters) != 0)
+		return false;
+	voters = (CvgElectorate) {.number = 1,.n = 1};
+	strlcpy(voters.electors[0].node_name, db->node_name, sizeof(voters.electors[0].node_name));
+	strlcpy(voters.electors[0].replica_id, self.replica_id, sizeof(req.voter));
+	strlcpy(req.voter, self.replica_id, sizeof(req.voter));
+	cvg_electorate_encode(&voters, &set);
+	req.value = cvg_buf_slice(&set);
+
+	/* as an asker does: hand over the set, and then address its voter */
+	caller = cvg_trusted_begin();
+	(void) cvg_vote(&self, &store, &req, &answer);
+	req.kind = CVG_VOTE_LIST;
+	req.set = voters.number;
+	is_voter = cvg_vote(&self, &store, &req, &answer) == CVG_VOTE_YES;
+	cvg_trusted_end(&caller);
+	return is_voter;
+}
+
 /* ----------------------------------------------------------------
  *		Starting to guard an index
  *

@@ -22,6 +22,12 @@ extern bool cvg_is_voter(const char *node_name);
  */
 extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 
+/*
+ * Make this node the only voter, unless it knows of voters; returns whether it did.  The first
+ * voters need the consent of all members, so there must be no others until this has committed.
+ */
+extern bool cvg_become_only_voter(CvgDb *db);
+
 /* Encode the request to guard an index, that is, to enforce its uniqueness across all nodes. */
 extern void cvg_guard_put(const char *table, const char *index, const char *definition,
 						  CvgBuf *out);

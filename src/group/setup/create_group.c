@@ -30,6 +30,7 @@
 #include "group/members/dumped_horizons.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
+#include "group/setup/restored_guards.h"
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/commands.h"
@@ -619,6 +620,7 @@ open_group(const char *args, bool all_schemas)
 	cvg_restored_chain_take_over(cvg_db());
 	cvg_commands_adopt_restored();
 	cvg_dumped_horizons_adopt();
+	cvg_restored_guards_adopt();
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);

@@ -23,3 +23,9 @@ CVG_CAPABILITY(CVG_CAP_ORPHAN_SEARCHES, 2, 0)
 
 /* the note "secret", and random values of added columns that are derived from it */
 CVG_CAPABILITY(CVG_CAP_SECRET_DEFAULTS, 2, 0)
+
+/* the tables converge.dumped_losses, converge.restored_losses and converge.restored_guards */
+CVG_CAPABILITY(CVG_CAP_DUMPED_LOSSES, 2, 0)
+
+/* the table converge.dropped_losses */
+CVG_CAPABILITY(CVG_CAP_DROPPED_LOSSES, 2, 0)

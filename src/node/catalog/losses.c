@@ -22,6 +22,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/record_limits.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -328,6 +329,30 @@ cvg_losses_are_open(void)
 								"") > 0;
 }
 
+List *
+cvg_tables_with_dropped_losses(void)
+{
+	List	   *relids = NIL;
+
+	if (!cvg_installed(CVG_CAP_DROPPED_LOSSES))
+		return NIL;
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT DISTINCT relid FROM converge.dropped_losses", ""))
+		relids = lappend_oid(relids, atooid(row[0]));
+	return relids;
+}
+
+/* Delete the counts of dropped losses, "d", that meet a condition on $1, unless they are locked. */
+static void
+forget_dropped(const char *condition, const char *argument)
+{
+	if (cvg_installed(CVG_CAP_DROPPED_LOSSES))
+		(void) cvg_sql(psprintf("DELETE FROM converge.dropped_losses WHERE ctid = ANY (ARRAY("
+								"  SELECT ctid FROM converge.dropped_losses d WHERE %s"
+								"  FOR UPDATE SKIP LOCKED))", condition),
+					   argument != NULL ? "s" : "", argument);
+}
+
 uint64
 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 {
@@ -341,6 +366,10 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 
 	getTypeOutputInfo(get_atttype(cvg_relation_named(CVG_SCHEMA, "acknowledgments"), 3), &output,
 					  &is_varlena);
+	if (cvg_installed(CVG_CAP_DROPPED_LOSSES))
+		(void) cvg_sql("DELETE FROM converge.dropped_losses"
+					   " WHERE relid = ANY ($1) AND first_id >= $2 AND last_id <= $3", "Oll",
+					   relids, first, last);
 	return cvg_sql("WITH seen AS (UPDATE converge.loss_log SET acknowledged = true"
 				   "     WHERE relid = ANY ($1) AND id BETWEEN $2 AND $3 AND NOT acknowledged"
 				   "     RETURNING *, " SUBJECT " AS subject),"
@@ -372,27 +401,47 @@ cvg_losses_follow_peer(const char *facts)
 		"        + max(value::int8) * interval '1 us'"
 		"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
 		"      AND converge.vclock_le(clock, a.clock) FOR UPDATE SKIP LOCKED) l))", "s", facts);
+	if (cvg_tables_with_dropped_losses() != NIL)
+		forget_dropped("EXISTS (SELECT FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
+					   "     a (name text, subject text, clock converge.vclock)"
+					   "   JOIN converge_internal.replicated_names r USING (name)"
+					   "   WHERE (r.relid, a.subject) = (d.relid, d.subject)"
+					   "     AND converge.vclock_le(d.clock, a.clock))", facts);
 }
 
 /*
  * Return the statement that deletes the losses that meet a condition, together with what
- * converge.unite() has stored for them.
+ * converge.unite() has stored for them.  "more" has further items for its WITH clause.
  */
 static char *
-delete_losses(const char *condition)
+delete_losses(const char *condition, const char *more)
 {
 	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN ("
 					"  SELECT id FROM converge.loss_log WHERE %s FOR UPDATE SKIP LOCKED)"
-					"  RETURNING id) DELETE FROM converge.united_changes"
-					" WHERE loss_id = ANY (ARRAY(TABLE gone))", condition);
+					"  RETURNING id, relid, acknowledged, dropped_table, clock,"
+					"    " SUBJECT " AS subject)%s DELETE FROM converge.united_changes"
+					" WHERE loss_id = ANY (ARRAY(SELECT id FROM gone))", condition, more);
 }
 
 void
 cvg_losses_expire(TimestampTz oldest)
 {
 	(void) cvg_sql(delete_losses("at < $1 AND (acknowledged OR dropped_table IS NULL"
-								 " AND relid NOT IN (SELECT oid FROM pg_class))"), "t", oldest);
+								 " AND relid NOT IN (SELECT oid FROM pg_class))", ""), "t", oldest);
+	forget_dropped("dropped_table IS NULL AND relid NOT IN (SELECT oid FROM pg_class)", NULL);
 }
+
+/* For delete_losses(): add the unacknowledged ones to their counts. */
+#define COUNT_DROPPED \
+	", earlier AS (DELETE FROM converge.dropped_losses WHERE ctid = ANY (ARRAY(" \
+	"    SELECT ctid FROM converge.dropped_losses WHERE (relid, subject) IN" \
+	"      (SELECT relid, subject FROM gone WHERE NOT acknowledged) FOR UPDATE SKIP LOCKED))" \
+	"  RETURNING *)," \
+	" counted AS (INSERT INTO converge.dropped_losses" \
+	"  SELECT relid, subject, dropped_table, sum(losses), min(first_id), max(last_id)," \
+	"    CASE WHEN count(clock) = count(*) THEN converge.merge(clock) END" \
+	"  FROM (TABLE earlier UNION ALL SELECT relid, subject, dropped_table, 1, id, id, clock" \
+	"    FROM gone WHERE NOT acknowledged) d GROUP BY 1, 2, 3)"
 
 /* Has a person seen a loss?  Deleted parents and duplicates are acknowledged from the start. */
 #define IS_REVIEWED \
@@ -411,7 +460,8 @@ void
 cvg_losses_trim(int limit, bool recount)
 {
 	static CvgRecordCount counts[] = {
-		{"converge.loss_log", "kind NOT IN ('repaired', 'refused', 'strategy_changed')"},
+		{"converge.loss_log",
+		 "kind NOT IN ('repaired', 'refused', 'quarantined', 'set_aside', 'strategy_changed')"},
 		{"converge.loss_log", "kind = 'strategy_changed'"}
 	};
 
@@ -421,7 +471,8 @@ cvg_losses_trim(int limit, bool recount)
 												  (int64) limit + limit / 10, recount);
 
 		if (surplus != NULL)
-			(void) cvg_sql(delete_losses(surplus), "");
+			(void) cvg_sql(delete_losses(surplus, cvg_installed(CVG_CAP_DROPPED_LOSSES) ?
+										 COUNT_DROPPED : ""), "");
 	}
 }
 

@@ -165,11 +165,15 @@ extern const CvgRecordSource cvg_united_records;
 /* Is there a record that nobody has acknowledged? */
 extern bool cvg_losses_are_open(void);
 
+/* Return the tables (OIDs) of which the limit has dropped losses that are not acknowledged yet. */
+extern List *cvg_tables_with_dropped_losses(void);
+
 /* ---- call the following as the superuser, with SPI connected ---- */
 
 /*
  * Acknowledge the open records of these tables whose ids are between first and last, and publish
- * that for peers.  Returns their number; SPI_tuptable has them as converge.acknowledge() returns
+ * that for peers.  That ends their counts in converge.dropped_losses too.  Returns their number;
+ * SPI_tuptable has them as converge.acknowledge() returns
  * them.
  */
 extern uint64 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last);
@@ -188,9 +192,10 @@ extern void cvg_losses_follow_peer(const char *facts);
 extern void cvg_losses_expire(TimestampTz oldest);
 
 /*
- * Delete a batch of those beyond a limit (record_limits.h), except those of repairs and refused
- * writes, which may be the only copies of their rows.  Those of new strategies have a limit of
- * their own.
+ * Delete a batch of those beyond a limit (record_limits.h), except those of repairs, refused
+ * writes and a dump's quarantine, which may be the only copies of their rows.  Those of new
+ * strategies have a limit of their own.  The unacknowledged ones are counted in
+ * converge.dropped_losses.
  */
 extern void cvg_losses_trim(int limit, bool recount);
 

@@ -137,6 +137,20 @@ CREATE TABLE converge.acknowledgments (
 COMMENT ON TABLE converge.acknowledgments IS
     'for each column or kind of loss, a clock that covers what was acknowledged on this node';
 
+-- A table and subject may have several rows, so that the manager need not wait for a user.
+CREATE TABLE converge.dropped_losses (
+    relid oid NOT NULL,
+    subject text NOT NULL,
+    dropped_table text,
+    losses int8 NOT NULL,
+    first_id int8 NOT NULL,
+    last_id int8 NOT NULL,
+    clock converge.vclock       -- null unless all of them had one
+);
+ALTER TABLE converge.dropped_losses REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.dropped_losses IS
+    'how many unreviewed losses were deleted at converge.conflict_limit, by column or kind';
+
 CREATE VIEW converge.losses WITH (security_barrier) AS
     SELECT l.id, l.at, l.relid::regclass AS "table", l.kind, l.key, l.column_name, l.lost, l.kept,
         l.lost_by, l.acknowledged, l.dropped_table
@@ -148,8 +162,8 @@ COMMENT ON VIEW converge.losses IS
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
-    'deleted, revived, doubled, united, strategy_changed, refused, column_dropped, or '
-    'table_dropped';
+    'deleted, revived, doubled, united, strategy_changed, refused, quarantined, set_aside, '
+    'column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';

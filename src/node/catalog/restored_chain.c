@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * restored_chain.c
- *	  The table options, local tables, branches and sequence offsets in a dump.
+ *	  The table options, local tables, guards, losses, branches and sequence offsets in a dump.
  *
  * See restored_chain.h for what each exported function does.
  *
@@ -9,6 +9,7 @@
  */
 #include "node/compat.h"
 
+#include "catalog/index.h"
 #include "catalog/objectaddress.h"
 #include "catalog/pg_class.h"
 #include "node/catalog/commands.h"
@@ -16,6 +17,7 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -92,9 +94,44 @@ cvg_restored_has_blocks(Oid sequence)
 						   get_rel_name(sequence)) > 0;
 }
 
+List *
+cvg_restored_guards_take(void)
+{
+	List	   *indexes = NIL;
+
+	if (!cvg_installed(CVG_CAP_DUMPED_LOSSES))
+		return NIL;
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("WITH g AS (DELETE FROM converge.restored_guards RETURNING *)"
+								 " SELECT DISTINCT k.oid FROM g"
+								 "   JOIN pg_index i ON i.indrelid = to_regclass(table_name)"
+								 "   JOIN pg_class k ON k.oid = i.indexrelid"
+								 " WHERE k.relname = index_name::name ORDER BY 1", ""))
+	{
+		if (cvg_registration_find(IndexGetRelation(atooid(row[0]), false), NULL))
+			indexes = lappend_oid(indexes, atooid(row[0]));
+	}
+	return indexes;
+}
+
+void
+cvg_restored_losses_take(Oid relid, bool keep)
+{
+	if (!cvg_installed(CVG_CAP_DUMPED_LOSSES) ||
+		cvg_trusted_indexed_sql("SELECT FROM converge.restored_losses WHERE relid = $1 LIMIT 1",
+								"o", relid) == 0)
+		return;
+	if (keep)
+		(void) cvg_trusted_sql("SELECT converge_internal.adopt_losses($1)", "o", relid);
+	(void) cvg_trusted_sql("DELETE FROM converge.restored_losses WHERE relid = $1", "o", relid);
+}
+
 void
 cvg_restored_chain_take_over(CvgDb *db)
 {
+	/* those of the tables that stay local */
+	if (cvg_installed(CVG_CAP_DUMPED_LOSSES))
+		(void) cvg_trusted_sql("DELETE FROM converge.restored_losses", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	if (!cvg_has_restored_branches())
 		return;

@@ -1,13 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * restored_chain.h
- *	  The table options, local tables, branches and sequence offsets in a dump.
+ *	  The table options, local tables, guards, losses, branches and sequence offsets in a dump.
  *
  * A group is rebuilt from the database into which its dump was restored, and treats each table as
  * before.  Branches are not rebuilt: they keep their tables and sequences, so the group that this
  * database creates must fit them.  The tables of restored_chain.sql hold what that takes, until the
- * group is created.  In the dump of a group without terms, only converge.restored_options has rows.
- * All functions need a transaction.
+ * group is created.  In the dump of a group without terms, only converge.restored_options and
+ * converge.restored_guards have rows.  The losses of a dump wait in converge.restored_losses
+ * (dumped_losses.sql).  All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,6 +41,15 @@ extern char *cvg_restored_local_tables(void);
 
 /* Did a sequence give blocks of ids?  Its increment does not tell, if that is the total. */
 extern bool cvg_restored_has_blocks(Oid sequence);
+
+/* Return the dump's globally unique indexes (OIDs) on replicated tables, and forget them all. */
+extern List *cvg_restored_guards_take(void);
+
+/*
+ * Record the dump's losses of a table that becomes replicated, or else forget them.  A group that
+ * exists already has its own quarantined rows, and may have erased values since the dump.
+ */
+extern void cvg_restored_losses_take(Oid relid, bool keep);
 
 /* Declare the branches of the dump, reserve their offsets, and empty those tables. */
 extern void cvg_restored_chain_take_over(CvgDb *db);

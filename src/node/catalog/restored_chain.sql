@@ -40,12 +40,18 @@ ALTER TABLE converge.restored_common REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_common IS
     'internal: the tables of a dump that all nodes have, until this database creates a group';
 
+CREATE TABLE converge.restored_guards (table_name text NOT NULL, index_name text NOT NULL);
+ALTER TABLE converge.restored_guards REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_guards IS
+    'internal: the globally unique indexes of a dump, until this database creates a group';
+
 -- All who may dump must be able to read what the queries below do.
 GRANT SELECT ON converge.restored_branches TO PUBLIC;
 GRANT SELECT ON converge.restored_removals TO PUBLIC;
 GRANT SELECT ON converge.restored_options TO PUBLIC;
 GRANT SELECT ON converge.restored_blocks TO PUBLIC;
 GRANT SELECT ON converge.restored_common TO PUBLIC;
+GRANT SELECT ON converge.restored_guards TO PUBLIC;
 GRANT SELECT ON converge.common_objects TO PUBLIC;
 GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
 GRANT SELECT (node_name, replica_id, forgotten) ON converge.members TO PUBLIC;
@@ -104,3 +110,6 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_common',
     '   ON (t.tableoid, t.oid) = (o.classid, o.objid)'
     ' WHERE t.relkind IN (''r'', ''p'') AND t.oid NOT IN (SELECT relid FROM converge.replicated)'
     '   AND EXISTS (SELECT FROM converge.branch_values)');
+
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_guards',
+    'WHERE false UNION SELECT table_name, index_name FROM converge.guards');

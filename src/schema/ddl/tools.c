@@ -9,6 +9,9 @@
  * privilege we redirect pg_dump's statements to a view for each of the two tables.  Any role may
  * query those views, so this gives nobody a new right.
  *
+ * pg_restore --disable-triggers would also disable the trigger that takes the private rows of a
+ * dump out of a public table of ours.  We skip that.
+ *
  * Tools such as pg_partman copy all indexes of one table to another.  A replicated table without a
  * key has our "birth index", on converge.birth(_converge), which identifies a row by the time and
  * node of its insert.  If the other table lacks the column _converge, we skip the CREATE INDEX
@@ -192,6 +195,21 @@ is_second_trigger(const CreateTrigStmt *stmt)
 	return false;
 }
 
+/* Does the statement only switch all triggers of one of our tables that pass their rows on? */
+static bool
+switches_passing_on(const AlterTableStmt *stmt)
+{
+	AlterTableCmd *cmd = linitial_node(AlterTableCmd, stmt->cmds);
+	Oid			relid;
+
+	if (list_length(stmt->cmds) != 1 ||
+		(cmd->subtype != AT_DisableTrigAll && cmd->subtype != AT_EnableTrigAll) || !superuser())
+		return false;
+	relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	return OidIsValid(relid) && cvg_is_own_schema(get_rel_namespace(relid)) &&
+		OidIsValid(get_trigger_oid(relid, "pass_on", true));
+}
+
 /*
  * If a dump sets a label of ours on an object that is on all nodes, return true, and do what is to
  * be done instead.  The history in a label is that of another table or type.
@@ -252,6 +270,7 @@ cvg_tools_utility(CvgUtility *u)
 		return;
 	}
 	else if ((IsA(stmt, CreateTrigStmt) && is_second_trigger((CreateTrigStmt *) stmt)) ||
+			 (IsA(stmt, AlterTableStmt) && switches_passing_on((AlterTableStmt *) stmt)) ||
 			 (IsA(stmt, SecLabelStmt) && takes_dumped_label((SecLabelStmt *) stmt)))
 		return;
 

@@ -211,6 +211,7 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 				 errhint("Call converge.repair() for this table and a peer.")));
 	/* do this first: rows are logged with a descriptor that has their columns' numbers */
 	cvg_history_note(rel);
+	cvg_restored_losses_take(relid, !cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP));
 	table_close(rel, NoLock);
 }
 

@@ -51,4 +51,14 @@ ok( $one->happens(
 $one->sql(q{SELECT converge.restore('customer', '{"id": 1}')});
 is($one->sql('SELECT name FROM customer'), 'Ann', 'the parent of an orphan can still be restored');
 
+my $dropped = q{SELECT subject, finding FROM converge.diagnostics WHERE code = 'losses_dropped'};
+my $count = qr/^table page\|272 unreviewed losses were deleted at .*limit \(status\)$/;
+like($one->sql($dropped), $count, 'check() says how many unreviewed losses were dropped');
+ok($two->happens("SELECT count(*) FROM ($dropped) d", 1), 'each node counts its own');
+$one->sql(q{SELECT FROM converge.acknowledge('orders')});
+like($one->sql($dropped), $count, 'the count outlasts the review of another table');
+$one->as_owner->sql(q{SELECT FROM converge.acknowledge('page')});
+is($one->sql($dropped), '', 'acknowledge() ends it');
+ok($two->happens($dropped, ''), 'and does so on the peer');
+
 done_testing();

@@ -96,6 +96,11 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 || 'former strategy again before the rows are updated.'),
         ('refused', 'that this branch had written, and could no longer send',
             'Write such a row again at an office, if it is still wanted.'),
+        ('quarantined', 'in quarantine when the dump was taken',
+            'converge.restore() inserts a lost row again.'),
+        ('set_aside', 'with a change that was set aside when the dump was taken',
+            'converge.restore() repeats an insert that was set aside. Repeat an update by hand, '
+                || 'and likewise a delete, for which "lost" is null.'),
         ('column_dropped', 'with a value for a dropped column',
             'If you need data of a dropped column or table, copy it from converge.losses.'),
         ('table_dropped', 'written while the table was dropped',
@@ -126,6 +131,22 @@ FROM (SELECT * FROM converge_internal.raised_numbers
         WHERE is_open AND seems_to_count OFFSET 0) n,
     converge_internal.printed_choices(n.relid, 'number_lost', n.column_name) p
 WHERE NOT n.has_strategy OR p.lines IS NOT NULL;
+
+-- code: losses_dropped
+-- needs: converge.dropped_losses
+SELECT 'warn' AS level,
+    format('table %s', COALESCE(max(d.dropped_table), d.relid::regclass::text)) AS subject,
+    format('%s deleted at converge.conflict_limit (%s)',
+        converge_internal.counted(sum(d.losses)::int8, 'unreviewed loss was',
+            'unreviewed losses were'),
+        converge_internal.some_of(array_agg(DISTINCT d.subject))) AS finding,
+    'Another node may still list them in converge.losses. To keep more in future, raise the limit. '
+        || 'converge.acknowledge() ends this warning, and marks the table''s other losses as '
+        || 'reviewed.' AS hint,
+    NULL AS command
+FROM converge.dropped_losses d
+WHERE d.dropped_table IS NOT NULL OR d.relid IN (SELECT c.oid FROM pg_class c)
+GROUP BY d.relid;
 
 -- code: erasure_incomplete
 -- needs: converge.command_results WHERE error IS NOT NULL
