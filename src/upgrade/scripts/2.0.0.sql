@@ -7,24 +7,22 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 --- before CREATE FUNCTION converge.row_state_value_alike(
-SET LOCAL search_path = pg_catalog, pg_temp;
-
--- The classes that go by states remain for the indexes, partitions and views that use them.
-UPDATE pg_catalog.pg_opclass c SET opcdefault = false
-FROM pg_catalog.pg_type t
-WHERE t.oid = c.opcintype AND t.typnamespace = 'converge'::pg_catalog.regnamespace
-    AND c.opcnamespace = t.typnamespace AND c.opcname = t.typname || '_ops'
-    AND t.typname <> 'vclock';
-
--- The operator = joins by the new classes, and that of states by merging (templates/equality.sql).
+-- The classes that go by states remain for the indexes, partitions and views that use them.  Their
+-- equality now joins by merging (types/templates/equality.sql), and the plain = by the new classes.
+WITH former AS (
+    UPDATE pg_catalog.pg_opclass c SET opcdefault = false
+    FROM pg_catalog.pg_type t
+    WHERE t.oid OPERATOR(pg_catalog.=) c.opcintype AND t.typname OPERATOR(pg_catalog.<>) 'vclock'
+        AND c.opcnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace
+        AND c.opcname OPERATOR(pg_catalog.=) pg_catalog.concat(t.typname, '_ops')
+    RETURNING c.opcfamily)
+UPDATE pg_catalog.pg_operator o SET oprcanhash = false, oprcanmerge = true
+FROM former f JOIN pg_catalog.pg_amop m ON m.amopfamily OPERATOR(pg_catalog.=) f.opcfamily
+WHERE o.oid OPERATOR(pg_catalog.=) m.amopopr AND o.oprcanhash;
 UPDATE pg_catalog.pg_operator o SET oprcanhash = true, oprcanmerge = true
 FROM pg_catalog.pg_proc p
-WHERE p.oid = o.oprcode AND o.oprname = '='
-    AND p.prosupport = 'converge.value_eq_support'::pg_catalog.regproc;
-UPDATE pg_catalog.pg_operator o SET oprcanhash = false, oprcanmerge = true
-FROM pg_catalog.pg_opclass c
-WHERE c.opcintype = o.oprleft AND c.opcintype = o.oprright AND o.oprname = '=' AND NOT c.opcdefault
-    AND c.opcnamespace = o.oprnamespace AND o.oprnamespace = 'converge'::pg_catalog.regnamespace;
+WHERE p.oid OPERATOR(pg_catalog.=) o.oprcode
+    AND p.prosupport OPERATOR(pg_catalog.=) 'converge.value_eq_support'::pg_catalog.regproc;
 --- before CREATE FUNCTION converge.state(
 -- A function cannot change its result type, and views may depend on this one.
 ALTER FUNCTION converge.state(anyelement) SET SCHEMA converge_internal;
