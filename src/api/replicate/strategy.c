@@ -12,6 +12,7 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
+#include "api/mend/acting.h"
 #include "api/replicate/strategy_risks.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
@@ -217,20 +218,57 @@ CVG_FUNCTION(set_table_strategy)
  * ----------------------------------------------------------------
  */
 
-/* Run an UPDATE that the triggers are to treat specially. */
+/* An UPDATE of a table, with one parameter. */
+typedef struct Update
+{
+	Oid			relid;
+	const char *sql;
+	Oid			argtype;
+	Datum		arg;
+	uint64		rows;			/* how many it has changed */
+	CvgActor	caller;			/* set for update_as_owner() */
+} Update;
+
+/* Run an Update as the current user.  Needs SPI. */
+static void
+run_update(Update *u)
+{
+	if (cvg_spi_execute(u->sql, 1, &u->argtype, &u->arg, NULL, false, 0) != SPI_OK_UPDATE)
+		elog(ERROR, "could not run \"%s\"", u->sql);
+	u->rows = SPI_processed;
+}
+
+/* Run the Update in arg as the table's owner.  A CvgAttemptFn. */
+static void
+update_as_owner(void *arg)
+{
+	Update	   *u = arg;
+	CvgAsOwner	outer = cvg_act_on(&u->caller, u->relid);
+	int			nest = cvg_pin_callers_times(&u->caller, u->relid, NULL);
+
+	run_update(u);
+	cvg_codec_leave(nest);
+	cvg_act_end(&outer);
+}
+
+/* Run an UPDATE that the triggers are to treat specially.  A superuser runs it as the owner. */
 static uint64
-run_rewrite(CvgRewriting rewriting, const char *sql, Oid argtype, Datum arg)
+run_rewrite(CvgRewriting rewriting, Oid relid, const char *sql, Oid argtype, Datum arg)
 {
 	CvgRewriting outer = cvg_rewriting;
-	uint64		rows = 0;
+	Update		u = {relid, sql, argtype, arg};
 
 	SPI_connect();
 	cvg_rewriting = rewriting;
 	PG_TRY();
 	{
-		if (cvg_spi_execute(sql, 1, &argtype, &arg, NULL, false, 0) != SPI_OK_UPDATE)
-			elog(ERROR, "could not run \"%s\"", sql);
-		rows = SPI_processed;
+		if (superuser() && GetUserId() != cvg_table_owner(relid))
+		{
+			u.caller = cvg_actor_begin();
+			cvg_actor_run(&u.caller, relid, update_as_owner, &u);
+		}
+		else
+			run_update(&u);
 	}
 	PG_FINALLY();
 	{
@@ -238,7 +276,7 @@ run_rewrite(CvgRewriting rewriting, const char *sql, Oid argtype, Datum arg)
 	}
 	PG_END_TRY();
 	SPI_finish();
-	return rows;
+	return u.rows;
 }
 
 CVG_FUNCTION(reset_counter)
@@ -258,7 +296,7 @@ CVG_FUNCTION(reset_counter)
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("column \"%s\" does not have strategy \"counter\"", column),
 				 errhint("To reset a column of a counter type, use UPDATE ... SET c = converge.reset(c).")));
-	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, info->rootid, column},
+	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, info->rootid, column}, relid,
 					   psprintf("UPDATE %s AS t SET %s = 0 WHERE pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1",
 								cvg_own_rows(relid), quote_identifier(column)),
 					   JSONBOID, PG_GETARG_DATUM(2));
@@ -301,7 +339,8 @@ CVG_FUNCTION(resolve)
 	char	   *command = resolve_command(info);
 
 	relation_close(rel, NoLock);
-	if (run_rewrite((CvgRewriting) {CVG_REWRITE_RESOLVE, info->rootid}, command, type, PG_GETARG_DATUM(0)) == 0)
+	if (run_rewrite((CvgRewriting) {CVG_REWRITE_RESOLVE, info->rootid}, info->relid, command,
+					type, PG_GETARG_DATUM(0)) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_NO_DATA_FOUND),
 				 errmsg("table \"%s\" has no row with this key", get_rel_name(info->relid))));

@@ -143,11 +143,17 @@ partition_columns(Oid root)
 
 	cvg_foreach_relation(rel, cvg_table_tree(root, AccessShareLock), NoLock)
 	{
-		PartitionKey key = RelationGetPartitionKey(rel);
+		CvgAsOwner	outer;
+		PartitionKey key;
 		Bitmapset  *here;
 
-		if (key == NULL)
+		if (rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE)
 			continue;
+
+		/* loading the key computes its constant parts */
+		outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
+		key = RelationGetPartitionKey(rel);
+		cvg_as_owner_end(&outer);
 		here = add_expression(NULL, rel, (Node *) key->partexprs);
 		for (int i = 0; i < key->partnatts; i++)
 			here = bms_add_member(here, key->partattrs[i]); /* 0 for an expression */

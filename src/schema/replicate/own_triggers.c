@@ -42,6 +42,7 @@
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/lmgr.h"
+#include "storage/rights/owner_calls.h"
 #include "storage/table/repack_log.h"
 #include "tcop/utility.h"
 
@@ -92,6 +93,24 @@ cvg_default_trigger(const char *name, Oid relid)
 	return trigger_statement(name, relid, is_marked ? "'except subscriptions'" : "");
 }
 
+/* The arguments of create_trigger(). */
+typedef struct NewTrigger
+{
+	CreateTrigStmt *stmt;
+	Oid			relid;
+	char		firing;
+} NewTrigger;
+
+/* Have the server create the NewTrigger in arg. */
+static void
+define_trigger(void *arg)
+{
+	const NewTrigger *t = arg;
+
+	(void) CreateTriggerFiringOn(t->stmt, NULL, t->relid, InvalidOid, InvalidOid, InvalidOid,
+								 InvalidOid, InvalidOid, NULL, false, false, t->firing);
+}
+
 /*
  * Create a trigger with the given pg_trigger.tgenabled.  The server clones a row trigger to the
  * partitions.  We call the server directly because SQL would need a second command, ALTER TABLE ...
@@ -103,8 +122,7 @@ create_trigger(CreateTrigStmt *stmt, Oid relid, char firing)
 	PreventCommandIfReadOnly("CREATE TRIGGER");
 	CVG_SUSPEND(CVG_DDL_TRACKING);
 	{
-		(void) CreateTriggerFiringOn(stmt, NULL, relid, InvalidOid, InvalidOid, InvalidOid,
-									 InvalidOid, InvalidOid, NULL, false, false, firing);
+		cvg_alter_for_owner(relid, define_trigger, &(NewTrigger) {stmt, relid, firing});
 	}
 	CVG_END_SCOPE();
 	CommandCounterIncrement();

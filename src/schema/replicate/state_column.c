@@ -123,8 +123,10 @@ cvg_add_state_column(Oid relid, bool filled)
 	char	   *name = cvg_qualified_name(relid);
 
 	if (!cvg_has_state_column(relid))
-		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
-						filled ? " DEFAULT converge_internal.initial_state()" : "");
+		cvg_run_command_on(relid,
+						   psprintf("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name,
+									CVG_STATE_COLUMN,
+									filled ? " DEFAULT converge_internal.initial_state()" : ""));
 
 	/* values are nearly unique and never searched for */
 	cvg_run_command("ALTER TABLE %1$s ALTER COLUMN %2$s DROP DEFAULT, "
@@ -170,7 +172,8 @@ cvg_drop_state_column(Oid relid)
 		cvg_clear_state_column(relid);
 		return;
 	}
-	cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_own_rows(relid), CVG_STATE_COLUMN);
+	cvg_run_command_on(relid, psprintf("ALTER TABLE %s DROP COLUMN %s", cvg_own_rows(relid),
+									   CVG_STATE_COLUMN));
 	children = get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ? NIL :
 		find_inheritance_children(relid, AccessExclusiveLock);
 	foreach_oid(child, children)

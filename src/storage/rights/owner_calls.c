@@ -3,8 +3,9 @@
  * owner_calls.c
  *	  Running DDL on users' objects as a superuser, without running their code as one.
  *
- * Our workers load a dump and alter tables as a superuser, since an owner need not have the
- * privileges to create what it owns.  But the server evaluates constants while it defines: the
+ * Our workers load a dump and alter tables as a superuser, and functions such as replicate() alter
+ * them as their caller, since an owner need not have the privileges to create what it owns, nor own
+ * all partitions.  But the server evaluates constants while it defines: the
  * immutable parts of generated columns, constraints and partition keys, and the checks of a domain
  * in a literal.  Whoever can create a table chooses that code.
  *
@@ -13,16 +14,19 @@
  * a dump, functions in C, which include the built-in ones, are refused unless they are of no more
  * use to a superuser than to anybody else.
  *
- * Index expressions that are loaded meanwhile are not inlined, and so match no query.  Therefore
- * this is not for the sessions of users.
+ * Index expressions and partition keys that are loaded meanwhile are not inlined, and so match no
+ * query.  A user's session must therefore load them again.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/htup_details.h"
+#include "access/relation.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "catalog/objectaccess.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/pg_language.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
@@ -32,6 +36,7 @@
 #include "storage/rights/owner_calls.h"
 #include "storage/table/relinfo.h"
 #include "utils/fmgroids.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
@@ -75,6 +80,10 @@ cvg_owner_watches_function(Oid function)
 	if (object_owner == NULL)
 		return false;
 	row = function_row(function);
+
+	/* our own statements keep their plans, in which these should be inlined */
+	if (!from_dump && (function < FirstNormalObjectId || cvg_is_own_schema(row.pronamespace)))
+		return false;
 	return is_hooked(&row);
 }
 
@@ -184,31 +193,48 @@ cvg_define_for_owner(const char *owner, void (*fn) (void *), void *arg)
 	run_with_hooks(owner, true, fn, arg);
 }
 
+/* Have the partition keys and index expressions of a table and its children loaded anew. */
+static void
+forget_expressions(Oid relid)
+{
+	foreach_oid(member, find_all_inheritors(relid, NoLock, NULL))
+	{
+		Relation	rel = try_relation_open(member, AccessShareLock);
+
+		if (rel == NULL)
+			continue;
+		CacheInvalidateRelcache(rel);
+		foreach_oid(index, RelationGetIndexList(rel))
+			CacheInvalidateRelcacheByRelid(index);
+		relation_close(rel, NoLock);
+	}
+	CommandCounterIncrement();
+}
+
 void
 cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg)
 {
-	Relation	rel;
+	Oid			owner = cvg_table_owner(relid);
 	CvgAsOwner	outer;
-	char	   *owner;
 
-	/*
-	 * needed only while a worker runs as a superuser with our own restricted search_path, and if
-	 * the table has expressions or triggers with code of users
-	 */
-	if (MyBackendType != B_BG_WORKER || object_owner != NULL || !superuser() ||
-		!cvg_path_is_pinned() || !cvg_table_runs_code(relid))
+	/* with our own search path, even the functions in a superuser's table need their owners' */
+	if (object_owner != NULL || (GetUserId() == owner && !(superuser() && cvg_path_is_pinned())) ||
+		!cvg_table_runs_code(relid))
 	{
 		fn(arg);
 		return;
 	}
-
-	/* keep the owner's time zone and formats for indexes that are rebuilt, but not the path */
-	rel = table_open(relid, NoLock);
-	outer = cvg_as_owner_of(rel, CVG_SETTINGS_IF_CODE);
-	owner = GetUserNameFromId(GetUserId(), false);
-	table_close(rel, NoLock);
-	cvg_pin_path(&outer.nest);
-	SetUserIdAndSecContext(outer.user, outer.security);
-	run_with_hooks(owner, false, fn, arg);
-	cvg_as_owner_end(&outer);
+	if (cvg_path_is_pinned())
+	{
+		/* use the owner's time zone and formats for indexes that are rebuilt, but keep our path */
+		outer = cvg_as_owner(relid, CVG_SETTINGS_IF_CODE);
+		cvg_pin_path(&outer.nest);
+		SetUserIdAndSecContext(outer.user, outer.security);
+		run_with_hooks(GetUserNameFromId(owner, false), false, fn, arg);
+		cvg_as_owner_end(&outer);
+	}
+	else
+		run_with_hooks(GetUserNameFromId(owner, false), false, fn, arg);
+	if (MyBackendType != B_BG_WORKER)
+		forget_expressions(relid);
 }

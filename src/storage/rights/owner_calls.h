@@ -3,8 +3,8 @@
  * owner_calls.h
  *	  Running DDL on users' objects as a superuser, without running their code as one.
  *
- * Our workers call these functions when they load a dump of another node's schema, as on joining a
- * group, or alter a user's table.
+ * We call these functions to load a dump of another node's schema, as on joining a group, or to
+ * alter a user's table.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,8 +20,8 @@
 extern void cvg_define_for_owner(const char *owner, void (*fn) (void *), void *arg);
 
 /*
- * Call fn(arg), which alters a table that the caller has locked.  In our workers, the functions in
- * the table's expressions run as its owner meanwhile.  In other processes this only calls fn.
+ * Call fn(arg), which alters a table that the caller has locked.  The functions in the table's
+ * expressions run as its owner meanwhile.
  */
 extern void cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg);
 

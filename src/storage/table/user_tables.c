@@ -16,6 +16,7 @@
 #include "node/backend/scope.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
+#include "storage/rights/owner_calls.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
@@ -45,6 +46,19 @@ cvg_run_command(const char *format,...)
 	CVG_END_SCOPE();
 	SPI_finish();
 	pfree(command.data);
+}
+
+/* Run the command whose text is arg. */
+static void
+run_text(void *arg)
+{
+	cvg_run_command("%s", (const char *) arg);
+}
+
+void
+cvg_run_command_on(Oid relid, const char *command)
+{
+	cvg_alter_for_owner(relid, run_text, unconstify(char *, command));
 }
 
 void

@@ -48,6 +48,9 @@ extern List *cvg_live_columns(Relation rel);
  */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
 
+/* Likewise run a command that alters a locked table, whose code gets only its owner's rights. */
+extern void cvg_run_command_on(Oid relid, const char *command);
+
 /*
  * Call work(arg) as the superuser with SPI connected (cvg_trusted_begin()), and with our own event
  * triggers and hooks for DDL suspended.

@@ -36,9 +36,9 @@ migrate_alone($a, $b, 10);
 migrate_alone($b, $a, 20);
 $a->start;
 $g->converged_ok('both nodes have added the key', @tables);
-is($a->sql("SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM $_"),
-	'10x 12 20x 22', "table $_ has each row once")
-  for @tables;
+is( $a->sql("SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM $_"),
+	'10x 12 20x 22',
+	"table $_ has each row once") for @tables;
 $a->sql("UPDATE $_ SET v = 'a' WHERE id > 11") for @tables;
 $g->converged_ok('the rows are found by their keys', @tables);
 

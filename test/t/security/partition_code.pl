@@ -41,8 +41,7 @@ sub only_owner_ok
 	return $ran;
 }
 
-# Functions that alter the table compute the key as their caller, as any ALTER TABLE does.
-only_owner_ok('replicate()', undef, "SET ROLE clerk; SELECT converge.replicate('shop.visit')");
+only_owner_ok('replicate()', undef, "SELECT converge.replicate('shop.visit')");
 only_owner_ok('own_sequences()', $a, 'SELECT converge.own_sequences(1, 16)');
 my $changes =
 	'INSERT INTO shop.visit VALUES (2, 2); UPDATE shop.visit SET id = 102 WHERE id = 1; '
@@ -57,9 +56,9 @@ only_owner_ok('ALTER SCHEMA', undef,
 	'ALTER SCHEMA shop RENAME TO store; ALTER SCHEMA store RENAME TO shop');
 only_owner_ok('join()', $b, "SELECT converge.join('a')");
 $g->converged_ok('after all calls', 'shop.visit');
-only_owner_ok('unreplicate()', undef, "SET ROLE clerk; SELECT converge.unreplicate('shop.visit')");
+only_owner_ok('unreplicate()', undef, "SELECT converge.unreplicate('shop.visit')");
 $g->all('TRUNCATE shop.visit');
 only_owner_ok('replicate() with own sequences',
-	undef, "SET ROLE clerk; SELECT converge.replicate('shop.visit')");
+	undef, "SELECT converge.replicate('shop.visit')");
 
 done_testing();
