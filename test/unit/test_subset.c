@@ -28,7 +28,7 @@ put_note(CvgBuf *out, const char *id)
 	CvgSlice	key = key_of(id);
 
 	cvg_put_varint(out, 2 + key.len);
-	cvg_put_varint(out, CVG_OP_INSERT);
+	cvg_put_varint(out, 0);
 	cvg_put_varint(out, 0);
 	cvg_put_bytes(out, key.data, key.len);
 }
