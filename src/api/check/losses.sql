@@ -20,7 +20,8 @@ CREATE VIEW converge_internal.number_losses AS
         l.was_here, l.was_raised, l.kind, l.key, l.column_name, l.lost, l.kept, l.texts, l.lost_by,
         l.clock, l.strategy, l.numbered_key, l.dropped_table
     FROM converge.loss_log l
-    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero', 'strategy_changed')
+    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero', 'counted_twice',
+                'strategy_changed')
             AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge_internal.number_losses IS

@@ -24,15 +24,16 @@
 
 /*
  * The findings that have choices, in the order in which they are best decided: a number that two
- * nodes have changed concurrently; rows that are kept outside their table because they violate a
- * constraint; rows without a parent; and last the *losses*, values or rows that conflicts have
- * overwritten, whose warning the user may acknowledge.
+ * nodes have inserted or changed concurrently; rows that are kept outside their table because they
+ * violate a constraint; rows without a parent; and last the *losses*, values or rows that conflicts
+ * have overwritten, whose warning the user may acknowledge.
  */
 static const struct
 {
 	const char *code;
 	CvgOfferFn	fn;
 }			findings[] = {
+	{"counted_twice", cvg_offer_for_seeds},
 	{"number_lost", cvg_offer_for_numbers},
 	{"rows_quarantined", cvg_offer_for_quarantined},
 	{"rows_orphaned", cvg_offer_for_orphans},

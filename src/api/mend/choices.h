@@ -26,6 +26,9 @@ extern void cvg_offer_for_numbers(CvgOffer *offer, void *arg);
 extern void cvg_offer_for_other_numbers(CvgOffer *offer, void *arg);
 extern void cvg_offer_for_collections(CvgOffer *offer, void *arg);
 
+/* count_once.c: for the finding counted_twice */
+extern void cvg_offer_for_seeds(CvgOffer *offer, void *arg);
+
 /* revived_choices.c: for the finding data_lost */
 extern void cvg_offer_for_revived(CvgOffer *offer, void *arg);
 

@@ -42,6 +42,12 @@ CREATE FUNCTION converge.preview_unite("table" regclass, key jsonb, columns text
 COMMENT ON FUNCTION converge.preview_unite(regclass, jsonb, text[]) IS
     'list the rows that converge.unite() would change';
 
+CREATE FUNCTION converge.count_once("table" regclass, key jsonb DEFAULT '{}') RETURNS bigint
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'count_once';
+COMMENT ON FUNCTION converge.count_once(regclass, jsonb) IS
+    'take back the initial counts that concurrent inserts of one key have added to the first, in '
+    'all rows or in those with this key; returns the number of those counts';
+
 -- See write_times.h.
 CREATE TABLE converge.united_times (
     row_hash int8,

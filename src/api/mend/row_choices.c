@@ -421,7 +421,8 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);
 	is_proven = candidates == NIL && list_length(offer->choices) == nchoices &&
-		cvg_would_offer(offer, cvg_offer_for_numbers) == NIL;
+		cvg_would_offer(offer, cvg_offer_for_numbers) == NIL &&
+		cvg_would_offer(offer, cvg_offer_for_seeds) == NIL;
 	cvg_try_offer(offer, cvg_offer_for_collections, NULL);
 	cvg_offer(offer, (CvgChoice) {
 		NULL, "acknowledge",

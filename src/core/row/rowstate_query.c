@@ -9,6 +9,7 @@
 
 #include "core/base/scan.h"
 #include "core/row/rowcell.h"
+#include "core/row/share_stamps.h"
 
 /* Is a row alive that has been both written and deleted? */
 static bool
@@ -413,6 +414,23 @@ cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits)
 		view_cell(&parts, units[i], &views[i]);
 	cvg_row_free(&parts);
 	return views;
+}
+
+CvgShareStamps *
+cvg_rowstate_share_stamps(CvgSlice state, uint32 unit)
+{
+	CvgShareStamps *stamps;
+	CvgRowParts parts;
+	CvgCell		cell;
+
+	(void) cvg_row_load(state, &parts);
+	cvg_row_open_cell(&parts, unit, &cell);
+	stamps = palloc(sizeof(CvgShareStamps) * (cell.nshares + 1));
+	for (int i = 0; i < cell.nshares; i++)
+		stamps[i] = (CvgShareStamps) {cell.shares[i].start, cell.shares[i].last};
+	cvg_cell_free(&cell);
+	cvg_row_free(&parts);
+	return stamps;
 }
 
 bool

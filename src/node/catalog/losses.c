@@ -42,6 +42,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_NUMBER_REUSED] = "number_reused",
 	[CVG_LOSS_OUT_OF_RANGE] = "out_of_range",
 	[CVG_LOSS_BELOW_ZERO] = "below_zero",
+	[CVG_LOSS_COUNTED_TWICE] = "counted_twice",
 	[CVG_LOSS_REPLACED] = "replaced",
 	[CVG_LOSS_DELETED] = "deleted",
 	[CVG_LOSS_REVIVED] = "revived",

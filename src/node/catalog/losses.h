@@ -38,6 +38,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_NUMBER_REUSED,		/* two nodes have generated the same number from this column */
 	CVG_LOSS_OUT_OF_RANGE,		/* the sum of a counter, which shows the nearest valid value */
 	CVG_LOSS_BELOW_ZERO,		/* a counter that is negative, and was so on neither node */
+	CVG_LOSS_COUNTED_TWICE,		/* an initial count, which was added to that of another insert */
 	CVG_LOSS_REPLACED,			/* a new row, to another new row with the same key */
 	CVG_LOSS_DELETED,			/* a write, to a concurrent delete; or the parent of an orphan */
 	CVG_LOSS_REVIVED,			/* a delete, to a concurrent write */

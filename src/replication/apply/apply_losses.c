@@ -631,6 +631,8 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	if (!alive_here && cvg_rowstate_alive(j.here.state, policy))
 		return;
 	alive_there = cvg_rowstate_alive(j.there.state, policy);
+	if (w->at.alive)
+		cvg_judge_seeds(&j);
 	if (alive_here && alive_there)
 		judge_writes(&j);
 	else if (!alive_here && !alive_there)

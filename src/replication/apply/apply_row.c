@@ -30,6 +30,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/merge_losses.h"
 #include "replication/apply/index_check.h"
 #include "replication/apply/unchecked_rows.h"
 #include "replication/branch/gate.h"
@@ -357,6 +358,10 @@ conflict_type(RowWork *w)
 	if (op == CVG_OP_INSERT && w->at.location == CVG_ROW_ABSENT && w->at.alive && w->ap->twin_entry &&
 		!cvg_slice_eq(w->map->theirs->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return CVG_CT_INSERTED_TWICE;
+
+	/* a delete that has not seen our insert has hidden it, but its counts return with the row */
+	if (op == CVG_OP_INSERT && concurrent && w->at.alive && cvg_seeds_meet(w))
+		return CVG_CT_INSERT_EXISTS;
 	if (op == CVG_OP_INSERT)
 		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
 	if (w->at.location == CVG_ROW_ABSENT)

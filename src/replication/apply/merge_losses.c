@@ -28,6 +28,7 @@
 #include "replication/apply/merge_losses.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter.h"
+#include "storage/merge/counter_seeds.h"
 #include "storage/merge/lost_writes.h"
 #include "utils/builtins.h"
 #include "utils/jsonb.h"
@@ -163,6 +164,48 @@ judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
 	loss.kept = json_of(j, column, merged->value);
 	loss.lost_write = cvg_rowstate_last_write(j->there.state);
 	(void) cvg_loss_record(&loss);
+}
+
+/* Return the seed that a change has made one too many in a column, or NULL. */
+static const CvgSeed *
+surplus_seed(RowWork *w, int column)
+{
+	if (!cvg_column_is_counter(&w->rel->columns[column]))
+		return NULL;
+	return cvg_surplus_seed(w->rel, column, w->at.found.state, w->change->state, w->state);
+}
+
+bool
+cvg_seeds_meet(RowWork *w)
+{
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
+	{
+		if (surplus_seed(w, i) != NULL)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_judge_seeds(const ConflictContext *j)
+{
+	for (int i = 0; i < j->rel->desc->ncolumns; i++)
+	{
+		const CvgSeed *seed = surplus_seed(j->w, i);
+		CvgFold		fold = {.rel = j->rel,.state = j->w->state};
+		CvgLoss		loss = j->loss;
+		NullableDatum sum;
+
+		if (seed == NULL)
+			continue;
+		sum.value = cvg_strategy_fold(&fold, i, &sum.isnull);
+		loss.kind = CVG_LOSS_COUNTED_TWICE;
+		loss.column = NameStr(cvg_conflict_attribute(j, i)->attname);
+		loss.lost = DirectFunctionCall1(jsonb_in, CStringGetDatum(seed->amount));
+		loss.kept = json_of(j, i, sum);
+		loss.lost_write = seed->start;
+		(void) cvg_loss_record(&loss);
+	}
 }
 
 /*

@@ -63,6 +63,12 @@ extern void cvg_judge_clashes(const ConflictContext *j, int column);
  */
 extern void cvg_judge_merged_column(const ConflictContext *j, int column, bool is_in_change);
 
+/* Has a change brought a second initial count for a counter (storage/merge/counter_seeds.h)? */
+extern bool cvg_seeds_meet(RowWork *w);
+
+/* Record each such count. */
+extern void cvg_judge_seeds(const ConflictContext *j);
+
 /* Record a negative pncounter, hidden values of an ormap, and edits of a document that overlap. */
 extern void cvg_judge_crdt_column(const ConflictContext *j, int column, bool inserted);
 

@@ -117,12 +117,13 @@ static void
 write_over(CvgLocalInsert *i, CvgSlice old)
 {
 	Inserted   *in = (Inserted *) i;
+	CvgWriter	plain = {in->w->db, in->w->relation, in->w->rel};	/* moved counts come later */
 	CvgReplaced replaced;
 
 	cvg_replaced_init(&replaced, in->w->rel);
 	if (in->w->rel->desc->merges)
 		cvg_crdt_insert_columns(in->w->rel, *in->slot, in->found.image, true, &replaced);
-	i->state = cvg_write_insert(in->w, old, *in->slot, &replaced);
+	i->state = cvg_write_insert(&plain, old, *in->slot, &replaced);
 	cvg_write_again(in->w, i->state, &replaced, in->slot);
 }
 
@@ -134,6 +135,19 @@ static const CvgLocalInsertOps inserted_ops = {
 	.is_there = is_there,
 	.write_over = write_over,
 };
+
+/* Give a row the counts that it had under its former key, which its stamp has not known of. */
+static CvgSlice
+take_moved_counts(const CvgWriter *w, CvgSlice state, TupleTableSlot **slot)
+{
+	CvgReplaced replaced;
+
+	(void) cvg_find_current(w, slot);
+	cvg_replaced_init(&replaced, w->rel);
+	state = cvg_write_insert(w, state, *slot, &replaced);
+	cvg_write_again(w, state, &replaced, slot);
+	return state;
+}
 
 /* Returns the row's state.  If the row had to be written again, *slot becomes its new version. */
 static CvgSlice
@@ -150,6 +164,8 @@ capture_insert(const CvgWriter *w, TupleTableSlot **slot)
 	{
 		cvg_key_of_row(w->rel, *slot, in.at.state, &in.key);
 		cvg_check_state(cvg_inserted_settle(&in.at), w->rel);
+		if (w->moved.len > 0)
+			in.at.state = take_moved_counts(w, in.at.state, slot);
 	}
 	cvg_log_inserted(w, *slot, in.at.state);
 	return in.at.state;
@@ -249,7 +265,10 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	if (oldslot != NULL)
 		(void) capture_written(&w, oldslot, newslot);
 	else if (newslot != NULL)
+	{
+		w.moved = cvg_key_moved_counts(&w);
 		cvg_key_taken(&w, newslot, capture_written(&w, NULL, newslot));
+	}
 	cvg_codec_leave(nestlevel);
 }
 

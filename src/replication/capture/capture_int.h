@@ -34,6 +34,7 @@ typedef struct CvgWriter
 	CvgRel	   *rel;			/* what we know about "relation" */
 	bool		loading;		/* a COPY has more rows to write (copy_from.c) */
 	TupleTableSlot *deleted;	/* the row whose twins are being deleted, or NULL */
+	CvgSlice	moved;			/* the counts of a row that is inserted under its new key */
 } CvgWriter;
 
 /* Return the replica id under which this node writes. */
@@ -160,6 +161,14 @@ extern bool cvg_has_counters(const CvgRel *rel);
 /* Return the new row of an update with the values that were assigned to those counters. */
 extern TupleTableSlot *cvg_counts_as_assigned(const CvgWriter *w, TupleTableSlot *oldslot,
 											  TupleTableSlot *newslot);
+
+/* --- upserts.c --- */
+
+/* Call this when the executor has started a statement that writes. */
+extern void cvg_note_upsert(ModifyTableState *mtstate);
+
+/* Is a statement running that would update a row of this table rather than insert it twice? */
+extern bool cvg_is_upserted(const CvgRel *rel);
 
 /* --- put_back.c --- */
 
@@ -403,6 +412,9 @@ extern Datum cvg_identifying_json(const CvgWriter *w, TupleTableSlot *slot);
 
 /* Call this before the delete of a row is captured; is_update says that its key was changed. */
 extern void cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update);
+
+/* If the next insert into a table gives a row a new key, return its counts (counter_moves.h). */
+extern CvgSlice cvg_key_moved_counts(const CvgWriter *w);
 
 /* Call this after the insert of a row was captured, with its state if that is known. */
 extern void cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);

@@ -145,6 +145,7 @@ take_over_node(PlanState *node)
 
 	if (node == NULL || !IsA(node, ModifyTableState))
 		return;
+	cvg_note_upsert(mtstate);
 	for (int i = 0; i < mtstate->mt_nrels; i++)
 	{
 		ResultRelInfo *rri = &mtstate->resultRelInfo[i];

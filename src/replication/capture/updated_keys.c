@@ -5,6 +5,7 @@
  *
  * The server itself moves a row to another partition by a delete and an insert, which are captured
  * one after the other.  So the deleted row is remembered until the next insert into its table.
+ * So are its counts, which that insert takes over.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +17,7 @@
 #include "node/catalog/key_updates.h"
 #include "replication/capture/capture_int.h"
 #include "storage/loss/rowjson.h"
+#include "storage/merge/counter_moves.h"
 #include "utils/datum.h"
 #include "utils/memutils.h"
 
@@ -25,6 +27,7 @@ static struct
 	Oid			rootid;			/* invalid if there is none */
 	TransactionId xid;
 	CvgRowName	name;			/* in TopMemoryContext */
+	CvgSlice	counts;			/* in TopMemoryContext, unless they are empty */
 }			former;
 
 Datum
@@ -67,22 +70,40 @@ void
 cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 {
 	CvgRowName	name;
+	CvgSlice	state;
+	CvgSlice	counts;
 	MemoryContext old;
 
 	is_update |= w->rel->relid != w->rel->rootid &&
 		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data);
 	if (!is_update)
 		return;
-	name = name_of(w, slot, cvg_rel_state(w->rel, slot));
+	state = cvg_rel_state(w->rel, slot);
+	name = name_of(w, slot, state);
+	counts = cvg_has_counters(w->rel) ? cvg_counts_to_move(w->rel, slot, state) : (CvgSlice) {0};
 	old = MemoryContextSwitchTo(TopMemoryContext);
 	if (name.key != (Datum) 0)
 		name.key = datumCopy(name.key, false, -1);
+	if (counts.len > 0)
+		counts = cvg_slice_copy(counts);
 	MemoryContextSwitchTo(old);
+	if (former.counts.len > 0)
+		pfree(unconstify(uint8 *, former.counts.data));
+	former.counts = counts;
 	if (former.name.key != (Datum) 0)
 		pfree(DatumGetPointer(former.name.key));
 	former.name = name;
 	former.rootid = w->rel->rootid;
 	former.xid = GetCurrentTransactionId();
+}
+
+CvgSlice
+cvg_key_moved_counts(const CvgWriter *w)
+{
+	if (likely(former.rootid != w->rel->rootid) || former.counts.len == 0 ||
+		!TransactionIdIsCurrentTransactionId(former.xid))
+		return (CvgSlice) {0};
+	return cvg_slice_copy(former.counts);
 }
 
 void

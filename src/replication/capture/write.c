@@ -173,11 +173,12 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 {
 	int			nestlevel = cvg_rel_codec_enter(w->rel);
 	int			nreplaced = replaced->n;
+	CvgRecorder by = {cvg_writer_id(w), seen_by_all, shown,
+					  oldslot == NULL && !cvg_is_upserted(w->rel), w->moved};
 	CvgRecorded rec;
 	CvgSlice	state;
 
-	cvg_strategy_record(w->rel, old, &(CvgRecorder) {cvg_writer_id(w), seen_by_all, shown},
-						oldslot, newslot, write->units, write->nunits, &rec);
+	cvg_strategy_record(w->rel, old, &by, oldslot, newslot, write->units, write->nunits, &rec);
 	write->units = rec.units;
 	write->nunits = rec.nunits;
 	write->cells = rec.cells;

@@ -18,10 +18,10 @@
  *   as NULL + 1 is NULL.  A number that replaces it is a base of 0 and a contribution, so two of
  *   them add up.  A base of one null counts as 0.
  * - A sum can differ from the assigned value by the rounding of float8, or by the scale of a
- *   numeric.  The amount is then followed by a *note*: slice sum | slice value.  The note of the
+ *   numeric.  The amount is then followed by a *note* of the sum and that value.  The note of the
  *   latest contribution applies as long as the sum is the same.
  *
- * The counts of duplicates (united_counts.h) come last, after a note that may be empty.
+ * counter_share.h has the bytes.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,146 +34,14 @@
 #include "storage/log/attach.h"
 #include "storage/merge/bounds.h"
 #include "storage/merge/counter.h"
+#include "storage/merge/counter_seeds.h"
+#include "storage/merge/counter_share.h"
 #include "storage/merge/unit_value.h"
 #include "storage/merge/united_counts.h"
-#include "storage/value/typeform.h"
 #include "utils/datum.h"
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"
 #include "utils/numeric.h"
-
-/* ----------------------------------------------------------------
- *		Amounts
- * ----------------------------------------------------------------
- */
-
-/* Return the type in which a column's contributions are kept. */
-static Oid
-amount_type(Oid column_type)
-{
-	return column_type == NUMERICOID || column_type == FLOAT8OID ? column_type : INT8OID;
-}
-
-/* A column's value as an amount. */
-static Datum
-to_amount(Oid type, Datum value, bool isnull)
-{
-	switch (type)
-	{
-		case INT2OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt16(value));
-		case INT4OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt32(value));
-		case INT8OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt64(value));
-		case FLOAT8OID:
-			return Float8GetDatum(isnull ? 0 : DatumGetFloat8(value));
-		default:
-			return isnull ? NumericGetDatum(int64_to_numeric(0)) : value;
-	}
-}
-
-/* Encode an amount for a column of this type. */
-static CvgSlice
-amount_bytes(Oid type, Datum amount)
-{
-	CvgBuf		out;
-
-	if (amount_type(type) != INT8OID)
-		return cvg_datum_slice(DirectFunctionCall1(type == FLOAT8OID ? float8send : numeric_send,
-												   amount));
-	cvg_buf_init(&out);
-	cvg_put_signed(&out, DatumGetInt64(amount));
-	return cvg_buf_slice(&out);
-}
-
-/* The bytes of a replica's amount or floor, taken apart.  Any part may be empty. */
-typedef struct Share
-{
-	CvgSlice	total;
-	CvgSlice	noted_sum;
-	CvgSlice	noted_value;
-	CvgSlice	united;
-} Share;
-
-/* Take the bytes of an amount apart.  ERROR if they are damaged. */
-static Share
-split_share(Oid type, CvgSlice bytes)
-{
-	CvgReader	r = cvg_reader(bytes);
-	Share		share = {bytes};
-
-	if (bytes.len == 0)
-		return share;
-
-	/* a numeric has eight bytes that begin with the number of its two-byte digits */
-	if (amount_type(type) == INT8OID)
-		(void) cvg_get_signed(&r);
-	else if (cvg_get_bytes(&r, sizeof(int64)).len > 0 && type == NUMERICOID)
-		(void) cvg_get_bytes(&r, sizeof(int16) * (bytes.data[0] << 8 | bytes.data[1]));
-	share.total.len = r.pos;
-	if (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
-	{
-		share.noted_sum = cvg_get_slice(&r, r.len);
-		share.noted_value = cvg_get_slice(&r, r.len);
-		share.united = cvg_reader_rest(r);
-	}
-	if (!cvg_reader_ok(&r))
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("counter amount in a row state is damaged")));
-	return share;
-}
-
-/* The reverse of split_share(). */
-static CvgSlice
-join_share(const Share *share)
-{
-	CvgBuf		out;
-
-	if (share->noted_sum.len == 0 && share->united.len == 0)
-		return share->total;
-	cvg_buf_init(&out);
-	cvg_put_bytes(&out, share->total.data, share->total.len);
-	cvg_put_slice(&out, share->noted_sum);
-	cvg_put_slice(&out, share->noted_value);
-	cvg_put_bytes(&out, share->united.data, share->united.len);
-	return cvg_buf_slice(&out);
-}
-
-/* Decode an amount, and ignore what follows it.  Empty bytes are zero. */
-static Datum
-bytes_amount(Oid type, CvgSlice bytes)
-{
-	StringInfoData buf;
-
-	if (bytes.len == 0)
-		return to_amount(type, (Datum) 0, true);
-	if (amount_type(type) == INT8OID)
-	{
-		CvgReader	r = cvg_reader(split_share(type, bytes).total);
-
-		return Int64GetDatum(cvg_get_signed(&r));
-	}
-	initStringInfo(&buf);
-	appendBinaryStringInfo(&buf, (const char *) bytes.data, (int) bytes.len);
-	if (type == FLOAT8OID)
-		return DirectFunctionCall1(float8recv, PointerGetDatum(&buf));
-	return DirectFunctionCall3(numeric_recv, PointerGetDatum(&buf),
-							   ObjectIdGetDatum(InvalidOid), Int32GetDatum(-1));
-}
-
-/* a + b, or a - b */
-static Datum
-add_amounts(Oid type, Datum a, Datum b, bool subtract)
-{
-	if (type == FLOAT8OID)
-		return Float8GetDatum(subtract ? DatumGetFloat8(a) - DatumGetFloat8(b) :
-							  DatumGetFloat8(a) + DatumGetFloat8(b));
-	if (type == NUMERICOID)
-		return DirectFunctionCall2(subtract ? numeric_sub : numeric_add, a, b);
-	return DirectFunctionCall2(subtract ? int8mi : int8pl, a, b);
-}
 
 /* Infinity and NaN could never be subtracted again. */
 static void
@@ -191,10 +59,10 @@ check_amount(Oid type, Datum amount, CvgSlice column)
 char *
 cvg_counter_share_text(Oid type, const CvgCellView *view, int share)
 {
-	Datum		amount = add_amounts(type, bytes_amount(type, view->amounts[share]),
-									 bytes_amount(type, view->floors[share]), true);
+	Datum		amount = cvg_add_amounts(type, cvg_bytes_amount(type, view->amounts[share]),
+									 cvg_bytes_amount(type, view->floors[share]), true);
 
-	return OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput, amount);
+	return cvg_amount_text(type, amount);
 }
 
 /* Return the encoding of a base that hides all contributions. */
@@ -220,28 +88,17 @@ typedef struct Sum
 	Datum		amount;			/* the nearest value of the type of the amounts */
 } Sum;
 
-/* Return the counts of duplicates (CvgUnitedCount *) in the amounts or the floors of a cell. */
-static List *
-united_counts(Oid type, const CvgCellView *view, const CvgSlice *shares)
-{
-	List	   *counts = NIL;
-
-	for (int i = 0; i < view->nshares; i++)
-		counts = cvg_united_counts_add(counts, split_share(type, shares[i]).united);
-	return counts;
-}
-
 char *
 cvg_counter_united_text(Oid type, const CvgCellView *view)
 {
 	char	   *text = "";
 
-	foreach_ptr(CvgUnitedCount, count, united_counts(type, view, view->amounts))
+	foreach_ptr(CvgUnitedCount, count, cvg_share_items(type, view, view->amounts))
 	{
-		if (cvg_united_count_of(united_counts(type, view, view->floors), count->duplicate) == NULL)
-			text = psprintf("%s, a united row (%s)", text,
-							OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput,
-												  bytes_amount(type, count->amount)));
+		if (cvg_united_count_of(cvg_share_items(type, view, view->floors), count->duplicate) ==
+			NULL)
+			text = psprintf("%s, carried over (%s)", text,
+							cvg_amount_text(type, cvg_bytes_amount(type, count->amount)));
 	}
 	return text;
 }
@@ -250,27 +107,28 @@ cvg_counter_united_text(Oid type, const CvgCellView *view)
 static void
 add_to_sum(Oid type, Sum *sum, CvgSlice amount_bytes, CvgSlice floor_bytes)
 {
-	Datum		amount = bytes_amount(type, amount_bytes);
-	Datum		floor = bytes_amount(type, floor_bytes);
+	Datum		amount = cvg_bytes_amount(type, amount_bytes);
+	Datum		floor = cvg_bytes_amount(type, floor_bytes);
 
-	if (amount_type(type) == INT8OID)
+	if (cvg_amount_type(type) == INT8OID)
 		sum->exact += (int128) DatumGetInt64(amount) - DatumGetInt64(floor);
 	else if (amount_bytes.len > 0)
-		sum->amount = add_amounts(type, sum->amount, add_amounts(type, amount, floor, true), false);
+		sum->amount = cvg_add_amounts(type, sum->amount, cvg_add_amounts(type, amount, floor, true),
+									  false);
 }
 
 /* Add all contributions to a base. */
 static Sum
 sum_of(Oid type, const CvgCellView *view, NullableDatum base)
 {
-	bool		is_integer = amount_type(type) == INT8OID;
-	Sum			sum = {0, to_amount(type, base.value, base.isnull)};
-	List	   *reset = united_counts(type, view, view->floors);
+	bool		is_integer = cvg_amount_type(type) == INT8OID;
+	Sum			sum = {0, cvg_to_amount(type, base.value, base.isnull)};
+	List	   *reset = cvg_share_items(type, view, view->floors);
 
 	sum.exact = is_integer ? DatumGetInt64(sum.amount) : 0;
 	for (int i = 0; i < view->nshares; i++)
 		add_to_sum(type, &sum, view->amounts[i], view->floors[i]);
-	foreach_ptr(CvgUnitedCount, count, united_counts(type, view, view->amounts))
+	foreach_ptr(CvgUnitedCount, count, cvg_share_items(type, view, view->amounts))
 	{
 		const CvgUnitedCount *floor = cvg_united_count_of(reset, count->duplicate);
 
@@ -281,9 +139,8 @@ sum_of(Oid type, const CvgCellView *view, NullableDatum base)
 	return sum;
 }
 
-/* Return the latest base of a cell, which is the one that the strategy "counter" builds on. */
-static NullableDatum
-latest_base(CvgRel *rel, int column, const CvgCellView *view)
+NullableDatum
+cvg_counter_latest_base(CvgRel *rel, int column, const CvgCellView *view)
 {
 	NullableDatum base = {.isnull = true};
 
@@ -304,13 +161,13 @@ is_nulled(const CvgCellView *view, NullableDatum base)
 static Datum
 meant_value(Oid type, const CvgCellView *view, Datum sum)
 {
-	Share		latest;
+	CvgShare	latest;
 
-	if (amount_type(type) == INT8OID || view->latest_share < 0)
+	if (cvg_amount_type(type) == INT8OID || view->latest_share < 0)
 		return sum;
-	latest = split_share(type, view->amounts[view->latest_share]);
-	return latest.noted_sum.len > 0 && cvg_slice_eq(latest.noted_sum, amount_bytes(type, sum)) ?
-		bytes_amount(type, latest.noted_value) : sum;
+	latest = cvg_split_share(type, view->amounts[view->latest_share]);
+	return latest.noted_sum.len > 0 && cvg_slice_eq(latest.noted_sum, cvg_amount_bytes(type, sum)) ?
+		cvg_bytes_amount(type, latest.noted_value) : sum;
 }
 
 /* Read the simple bounds of a column into the memory of its table. */
@@ -365,7 +222,7 @@ cvg_counter_refuses(CvgRel *rel, int column, Datum value)
 {
 	Oid			type = rel->columns[column].codec.base;
 
-	return passed_bound(rel, column, to_amount(type, value, false)) != NULL;
+	return passed_bound(rel, column, cvg_to_amount(type, value, false)) != NULL;
 }
 
 bool
@@ -373,12 +230,12 @@ cvg_counter_is_at_limit(CvgRel *rel, int column, Datum value)
 {
 	const CvgBounds *bounds = bounds_of(rel, column);
 	Oid			type = rel->columns[column].codec.base;
-	Datum		amount = to_amount(type, value, false);
+	Datum		amount = cvg_to_amount(type, value, false);
 
 	return (!bounds->low.isnull && cvg_bound_cmp(type, amount, bounds->low.value) == 0) ||
 		(!bounds->high.isnull && cvg_bound_cmp(type, amount, bounds->high.value) == 0) ||
-		(amount_type(type) == INT8OID && DatumGetInt64(amount) != 0 &&
-		 amount == to_amount(type, cvg_nearest_int(type, DatumGetInt64(amount) > 0 ?
+		(cvg_amount_type(type) == INT8OID && DatumGetInt64(amount) != 0 &&
+		 amount == cvg_to_amount(type, cvg_nearest_int(type, DatumGetInt64(amount) > 0 ?
 												   PG_INT64_MAX : PG_INT64_MIN), false));
 }
 
@@ -396,7 +253,7 @@ cvg_counter_fold(CvgRel *rel, int column, const CvgCellView *view, NullableDatum
 	bound = passed_bound(rel, column, amount);
 	if (bound != NULL)
 		amount = bound->value;
-	if (amount_type(type) == INT8OID)
+	if (cvg_amount_type(type) == INT8OID)
 		amount = cvg_nearest_int(type, DatumGetInt64(amount));
 	return (NullableDatum) {amount};
 }
@@ -421,14 +278,16 @@ cvg_counter_excess(CvgRel *rel, int column, const CvgCellView *view)
 	NullableDatum base;
 	Sum			sum;
 
-	if (!view->counted || is_nulled(view, base = latest_base(rel, column, view)))
+	if (!view->counted || is_nulled(view, base = cvg_counter_latest_base(rel, column, view)))
 		return (Datum) 0;
 	sum = sum_of(type, view, base);
 	sum.amount = meant_value(type, view, sum.amount);
-	if (amount_type(type) == INT8OID)
+	if (cvg_amount_type(type) == INT8OID)
 		return passed_bound(rel, column, sum.amount) != NULL ||
-			DatumGetInt64(to_amount(type, cvg_nearest_int(type, sum.exact), false)) != sum.exact ?
-			exact_numeric(sum.exact) : (Datum) 0;
+				DatumGetInt64(cvg_to_amount(type, cvg_nearest_int(type, sum.exact), false)) !=
+					sum.exact ?
+			exact_numeric(sum.exact) :
+			(Datum) 0;
 	if (passed_bound(rel, column, sum.amount) == NULL)
 		return (Datum) 0;
 	return type == FLOAT8OID ? DirectFunctionCall1(float8_numeric, sum.amount) : sum.amount;
@@ -468,13 +327,13 @@ add_united(const CvgCounterWrite *write, Oid type, CvgSlice items, Datum amount)
 {
 	CvgUnitedCount count = {cvg_uniting.duplicate, cvg_uniting.version};
 	const CvgUnitedCount *earlier =
-		cvg_united_count_of(united_counts(type, write->view, write->view->amounts),
+		cvg_united_count_of(cvg_share_items(type, write->view, write->view->amounts),
 							count.duplicate);
 	CvgBuf		out = cvg_new_buf();
 
 	if (earlier != NULL && cvg_uniting.continues)
-		amount = add_amounts(type, bytes_amount(type, earlier->amount), amount, false);
-	count.amount = amount_bytes(type, amount);
+		amount = cvg_add_amounts(type, cvg_bytes_amount(type, earlier->amount), amount, false);
+	count.amount = cvg_amount_bytes(type, amount);
 	cvg_united_counts_put(items, &count, &out);
 	return cvg_buf_slice(&out);
 }
@@ -487,22 +346,30 @@ contribution(const CvgCounterWrite *write, NullableDatum from, NullableDatum to)
 	CvgSlice	name = write->rel->desc->columns[write->column].name;
 	Oid			type = col->codec.base;
 	CvgCellWrite cell = {.unit = write->rel->units[col->unit], .count = true};
-	Datum		amount = to_amount(type, to.value, to.isnull);
-	CvgSlice	own = own_total(write->view, write->self);
-	Share		share = {.united = split_share(type, own).united};
+	Datum		amount = cvg_to_amount(type, to.value, to.isnull);
+	CvgShare	own = cvg_split_share(type, own_total(write->view, write->self));
+	CvgShare	share = {.seed = own.seed, .united = own.united};
 
 	check_amount(type, amount, name);
 	if (!from.isnull)
-		amount = add_amounts(type, amount, to_amount(type, from.value, false), true);
+		amount = cvg_add_amounts(type, amount, cvg_to_amount(type, from.value, false), true);
+	if (write->moved.shown.len > 0)
+	{
+		/* the writer's earlier items are those of a deleted row, and count no more */
+		amount = cvg_add_amounts(type, amount, cvg_bytes_amount(type, write->moved.shown), true);
+		share.united = write->moved.items;
+	}
+	else if (write->may_seed)
+		share.seed = cvg_seed_after(type, own.seed, amount);
 	if (cvg_uniting.rootid == write->rel->rootid && write->oldslot != NULL)
 	{
 		share.united = add_united(write, type, share.united, amount);
-		amount = to_amount(type, (Datum) 0, true);
+		amount = cvg_to_amount(type, (Datum) 0, true);
 	}
-	amount = add_amounts(type, bytes_amount(type, own), amount, false);
+	amount = cvg_add_amounts(type, cvg_bytes_amount(type, own.total), amount, false);
 	check_amount(type, amount, name);
-	share.total = amount_bytes(type, amount);
-	cell.amount = join_share(&share);
+	share.total = cvg_amount_bytes(type, amount);
+	cell.amount = cvg_join_share(&share);
 	if (write->oldslot != NULL && !write->view->counted)
 		cell.value = cvg_unit_value(write->rel, col->unit, write->oldslot);
 	return cell;
@@ -535,7 +402,7 @@ cvg_counter_record(const CvgCounterWrite *write, CvgCellWrite *cells, bool *sets
 	{
 		CvgBuf		zero = cvg_new_buf();
 
-		cvg_codec_put(&col->codec, to_amount(col->codec.base, (Datum) 0, true), false, &zero);
+		cvg_codec_put(&col->codec, cvg_to_amount(col->codec.base, (Datum) 0, true), false, &zero);
 		whole.value = cvg_buf_slice(&zero);
 		cells[n++] = whole;
 		*sets_base = true;
@@ -560,20 +427,23 @@ cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after, CvgCel
 {
 	Oid			type = write->rel->columns[write->column].codec.base;
 	NullableDatum new = value_in(write, write->newslot);
-	Share		share = split_share(type, cell->amount);
+	CvgShare	share = cvg_split_share(type, cell->amount);
 	CvgSlice	sum;
 
 	/* a column that has shown a bound goes on from the exact sum, and a duplicate counts once */
-	if (amount_type(type) == INT8OID || new.isnull || cvg_uniting.rootid == write->rel->rootid ||
+	if (cvg_amount_type(type) == INT8OID || new.isnull ||
+		cvg_uniting.rootid == write->rel->rootid ||
 		(write->oldslot != NULL &&
 		 cvg_counter_excess(write->rel, write->column, write->view) != (Datum) 0))
 		return false;
-	sum = amount_bytes(type,
-					   sum_of(type, after, latest_base(write->rel, write->column, after)).amount);
-	if (cvg_slice_eq(sum, amount_bytes(type, new.value)))
+	sum = cvg_amount_bytes(type,
+						   sum_of(type, after,
+								  cvg_counter_latest_base(write->rel, write->column, after))
+							   .amount);
+	if (cvg_slice_eq(sum, cvg_amount_bytes(type, new.value)))
 		return false;
 	share.noted_sum = sum;
-	share.noted_value = amount_bytes(type, new.value);
-	cell->amount = join_share(&share);
+	share.noted_value = cvg_amount_bytes(type, new.value);
+	cell->amount = cvg_join_share(&share);
 	return true;
 }

@@ -13,6 +13,13 @@
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
+/* What a row brings along in one column when it changes its key (counter_moves.h). */
+typedef struct CvgMovedCount
+{
+	CvgSlice	shown;			/* the column's value as an amount; empty if nothing is brought */
+	CvgSlice	items;			/* the contributions to it (united_counts.h) */
+} CvgMovedCount;
+
 /* One write to a column with the strategy "counter". */
 typedef struct CvgCounterWrite
 {
@@ -22,6 +29,8 @@ typedef struct CvgCounterWrite
 	CvgSlice	self;			/* the writer's replica id */
 	TupleTableSlot *oldslot;	/* NULL for an insert */
 	TupleTableSlot *newslot;
+	bool		may_seed;		/* it is an insert, and no upsert (counter_seeds.h) */
+	CvgMovedCount moved;
 } CvgCounterWrite;
 
 /*
@@ -39,6 +48,9 @@ extern CvgSlice cvg_counter_base(CvgRel *rel, int unit, TupleTableSlot *slot);
  */
 extern bool cvg_counter_amend(const CvgCounterWrite *write, const CvgCellView *after,
 							  CvgCellWrite *cell);
+
+/* Return the latest base of a cell, which is the one that the strategy "counter" builds on. */
+extern NullableDatum cvg_counter_latest_base(CvgRel *rel, int column, const CvgCellView *view);
 
 /* Return what a column shows whose cell has counts.  "base" is the merge of the cell's values. */
 extern NullableDatum cvg_counter_fold(CvgRel *rel, int column, const CvgCellView *view,
@@ -63,7 +75,7 @@ cvg_column_is_counter(const CvgRelColumn *col)
 /* Return what one replica has contributed to a count, as text. */
 extern char *cvg_counter_share_text(Oid type, const CvgCellView *view, int share);
 
-/* Return what duplicates have contributed, as text that continues a list; or an empty one. */
+/* Return what the items have contributed, as text that continues a list; or an empty one. */
 extern char *cvg_counter_united_text(Oid type, const CvgCellView *view);
 
 #endif							/* CVG_MERGE_COUNTER_H */

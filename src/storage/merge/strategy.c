@@ -18,6 +18,7 @@
 #include "miscadmin.h"
 #include "storage/log/attach.h"
 #include "storage/merge/counter.h"
+#include "storage/merge/counter_moves.h"
 #include "storage/merge/fact_columns.h"
 #include "storage/merge/merge_function.h"
 #include "storage/merge/old_edited.h"
@@ -154,8 +155,10 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, const CvgRecorder *by,
 		s = column < 0 ? NULL : rel->columns[column].strategy;
 		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
 		{
-			CvgCounterWrite write = {rel, column, view, by->self, oldslot, newslot};
+			CvgCounterWrite write = {rel, column, view, by->self, oldslot, newslot, by->may_seed};
 
+			if (by->moved.len > 0)
+				write.moved = cvg_moved_count(&write, by->moved);
 			out->ncells += cvg_counter_record(&write, cell, &whole);
 		}
 		else if (cvg_fact_column_record(&parts, s, is_repair, cell))

@@ -8,6 +8,8 @@
  * of all items for one duplicate only the latest counts.  A reset copies a replica's bytes into its
  * floor, and so takes back the items too.
  *
+ * Other amounts that must count once are items as well: see counter_moves.h and counter_seeds.h.
+ *
  *	 items: (u64 duplicate | varint version | slice amount)*
  *
  *-------------------------------------------------------------------------

@@ -52,6 +52,7 @@ CREATE TABLE page (id int PRIMARY KEY, hits converge.counter, seen converge.merg
 	tags converge.merged_set, steps converge.merged_list, meta converge.merged_jsonb,
 	body converge.merged_text, title text, items jsonb, likes converge.pncounter);
 CREATE TABLE stock (id int PRIMARY KEY, n converge.bcounter);
+CREATE TABLE shelf (id int PRIMARY KEY, n converge.counter);
 CREATE TABLE cart (key text PRIMARY KEY, value converge.mvreg);
 SELECT converge.set_strategy('page', 'title', 'text'),
 	converge.set_strategy('page', 'items', 'list'), converge.set_strategy('stock', 'n', 'balanced');
@@ -73,6 +74,9 @@ both_ok(
 	'SELECT title, items FROM page',
 	'x a b y|[0, 1, 2]',
 	'the strategies text and list keep both edits');
+apart(('INSERT INTO shelf VALUES (1, 100)') x 2);
+$paris->sql("SELECT converge.count_once('shelf')");
+both_ok('SELECT n FROM shelf', '100', 'count_once() takes back the second of two initial counts');
 is($paris->sql(q{SELECT converge.plain_json(page) -> 'likes' FROM page}),
 	4, 'plain_json() has the plain value of a CRDT');
 ok( $london->happens('UPDATE stock SET n = n - 70 RETURNING n::bigint', '20'),

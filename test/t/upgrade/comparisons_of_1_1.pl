@@ -1,5 +1,6 @@
 # What was built on the operator classes of 1.1.0, which go by the history of a value, stays valid
-# through the update, a dump and pg_upgrade.  Tables without a key replicate all the while.
+# through the update, a dump and pg_upgrade.  Tables without a key replicate all the while, and
+# a node of 1.1.0 reads counts that were seeded or have changed their key.
 use strict;
 use warnings;
 use Converge;
@@ -20,6 +21,8 @@ CREATE INDEX post_order ON post (likes DESC);
 CREATE INDEX post_hash ON post USING hash (likes);
 CREATE INDEX post_tied ON post (id) WHERE likes = dislikes;
 CREATE TABLE link (post int, tag int);
+CREATE TABLE stock (id int PRIMARY KEY, n converge.counter, cost numeric);
+SELECT converge.set_strategy('stock', 'cost', 'counter');
 CREATE VIEW popular WITH (security_barrier) AS
 	SELECT likes::int8 AS n, count(*) FROM post GROUP BY likes ORDER BY likes DESC;
 CREATE VIEW tied AS SELECT id FROM post WHERE likes = dislikes;
@@ -64,7 +67,13 @@ sub replicates
 	my ($when) = @_;
 	$step++;
 	$_->sql("INSERT INTO link VALUES ($step, 1), ($step, 1), ($step, 2)") for $g->nodes;
+	$first->sql(
+		"INSERT INTO stock VALUES ($step, 70, 1.25);
+		UPDATE stock SET cost = 2.5 WHERE id = $step; UPDATE stock SET id = -id WHERE id = $step;
+		INSERT INTO stock VALUES ($step, 5, 1.25); UPDATE stock SET cost = 1 WHERE id = $step");
 	$g->sync;
+	my $counts = "SELECT n, cost FROM stock WHERE abs(id) = $step ORDER BY id";
+	is($second->sql($counts), "70|2.5\n5|1", "the peer shows the same counts $when");
 	$first->sql("UPDATE link SET tag = 3 WHERE post = $step AND tag = 2");
 	$second->sql("DELETE FROM link WHERE post = $step AND tag = 1");
 	$g->sync;

@@ -49,7 +49,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 SELECT "table", column_name FROM converge.strategies
                 WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
         FROM converge.loss_log
-        WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+        WHERE NOT acknowledged AND kind <> 'counted_twice'
+            AND (column_name IS NULL OR kind = 'strategy_changed'
             OR (relid, column_name) NOT IN (
             SELECT relid, column_name FROM converge_internal.raised_numbers
             WHERE seems_to_count AND NOT has_strategy
@@ -111,6 +112,22 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             converge_internal.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
 WHERE l.dropped IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c)
 GROUP BY l.relid, p.proven, p.lines;
+
+-- code: counted_twice
+-- needs: converge.loss_log WHERE NOT acknowledged
+SELECT 'warn' AS level,
+    format('table %s', l.relid::regclass) AS subject,
+    format('several nodes have inserted the same key, and their initial counts were added up: '
+            || '%s (%s)', converge_internal.counted(count(DISTINCT l.key), 'row', 'rows'),
+        converge_internal.some_of(array_agg(DISTINCT quote_ident(l.column_name)))) AS finding,
+    'This command takes back the counts of all inserts but the first, and keeps later changes. '
+        || 'converge.losses lists those counts. If they should add up, or if the row is gone or '
+        || 'you have corrected it yourself, end this warning with converge.acknowledge() instead. '
+        || 'Inserts with ON CONFLICT DO UPDATE add up without a warning.' AS hint,
+    format('SELECT converge.count_once(%L);', converge_internal.qualified(l.relid)) AS command
+FROM converge.loss_log l
+WHERE NOT l.acknowledged AND l.kind = 'counted_twice' AND l.relid IN (SELECT c.oid FROM pg_class c)
+GROUP BY l.relid;
 
 -- code: number_lost
 -- needs: converge.loss_log WHERE NOT acknowledged

@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * counter_moves.h
+ *	  Keeping the contributions to a counter when its row changes its key.
+ *
+ * A change of the key is a delete and an insert.  If the whole count were the inserter's
+ * contribution, two nodes that make the same change would double it.  So the base, each share and
+ * each item of the old row become items (united_counts.h) of the new one.  Their ids follow from
+ * the old row alone, and of two items with one id only the later version counts.
+ *
+ * Each move gives the items new ids.  Otherwise a row that returns to a key would find them taken
+ * back by its own delete.  The low bits of an id count the moves, and items that have made eight
+ * are added up into one, which bounds the state of a row that keeps moving.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MERGE_COUNTER_MOVES_H
+#define CVG_MERGE_COUNTER_MOVES_H
+
+#include "node/compat.h"
+
+#include "storage/merge/counter.h"
+
+/*
+ * Return what all counters of a row with this state bring along to a new key; empty if nothing.
+ * The bytes are never stored.
+ */
+extern CvgSlice cvg_counts_to_move(CvgRel *rel, TupleTableSlot *slot, CvgSlice state);
+
+/* Return the part of such bytes that is for the insert of one column, if it can take them. */
+extern CvgMovedCount cvg_moved_count(const CvgCounterWrite *write, CvgSlice moved);
+
+#endif							/* CVG_MERGE_COUNTER_MOVES_H */
