@@ -17,6 +17,10 @@
  * - Otherwise we cannot tell which value other nodes have or will have.  So we write ours again, as
  *   an UPDATE would.  The same goes for all rows if the column has been converted meanwhile.
  *
+ * A CRDT value that we write does not replace the winner on other nodes, but is merged with it, and
+ * an update has sent only its difference.  So unless the twin's node had the whole row, we merge
+ * the winner into each value that contains the loser, and write the result again.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -34,6 +38,7 @@
 #include "storage/history/first_value.h"
 #include "storage/history/secret.h"
 #include "storage/log/attach.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
@@ -143,6 +148,101 @@ merge_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return false;
 }
 
+/* Return what a default gives to a row, in a CRDT column. */
+static CvgCrdtValue
+crdt_fill(const CvgFill *fill, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgKey		key;
+	Datum		value;
+	bool		isnull;
+
+	cvg_key_of_row(fill->rel, slot, state, &key);
+	value = cvg_codec_get(fill->codec, cvg_fill_value(fill, state, key.bytes), &isnull);
+	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(value);
+}
+
+/* Was a row inserted without the CRDT column, and has it got the losing value?  A CvgRowFn. */
+static bool
+contains_loser(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	const Merge *m = arg;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgCrdtValue value = cvg_crdt_slot_value(&rel->columns[m->position], slot);
+	CvgCrdtValue losing;
+
+	if (state.len == 0 || value.len == 0 || has_column(m, cvg_rowstate_birth(state)))
+		return false;
+	losing = crdt_fill(&m->losing, slot, state);
+	return losing.len > 0 && cvg_crdt_eq(cvg_crdt_merge_values(value, losing), value);
+}
+
+/* Did the twin's node have all writes to a row, and is its CRDT value just this default's? */
+static bool
+is_untouched(const Merge *m, const CvgFill *fill, TupleTableSlot *slot)
+{
+	CvgSlice	state = cvg_rel_state(fill->rel, slot);
+	CvgBuf		clock = cvg_new_buf();
+
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(write, cvg_buf_slice(&clock))
+	{
+		if (!precedes_twin(m, (CvgDot) {.replica = write.id,.stamp = write.value}))
+			return false;
+	}
+	return cvg_slice_eq(cvg_crdt_slot_value(&fill->rel->columns[m->position], slot),
+						cvg_crdt_kept(crdt_fill(fill, slot, state)));
+}
+
+/* Is a row to be written again after merge_crdt_row()?  A CvgRowFn. */
+static bool
+was_merged(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	const Merge *m = arg;
+
+	return contains_loser(rel, slot, arg) && !is_untouched(m, &m->winning, slot);
+}
+
+/* Put the winner into a CRDT value that contains the loser.  A CvgRowFn that goes on. */
+static bool
+merge_crdt_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	const Merge *m = arg;
+	const CvgRelColumn *column = &rel->columns[m->position];
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgCrdtValue value = cvg_crdt_slot_value(column, slot);
+	CvgCrdtValue winning;
+	CvgReplaced replaced;
+	Datum		datum;
+	bool		isnull;
+
+	if (!contains_loser(rel, slot, arg))
+		return true;
+	winning = crdt_fill(&m->winning, slot, state);
+	if (!is_untouched(m, &m->losing, slot))
+		winning = cvg_crdt_merge_values(value, winning);
+	datum = cvg_crdt_datum(cvg_crdt_kept(winning), &isnull);
+	cvg_replaced_init(&replaced, rel);
+	cvg_replaced_add(&replaced, column->attnum, datum, isnull);
+	cvg_restamp_row(m->restamp, slot, state, &replaced);
+	return true;
+}
+
+/* Deal with the rows of one table or partition. */
+static void
+merge_rows(Merge *m, Relation leaf)
+{
+	CvgRel	   *rel = cvg_rel(leaf);
+	bool		is_crdt;
+
+	prepare_for(m, rel);
+	is_crdt = m->is_unchanged && rel->columns[m->position].crdt != NULL;
+	m->restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
+	if (is_crdt)
+		(void) cvg_rel_each_row(rel, leaf, merge_crdt_row, m);
+	cvg_write_column_where(leaf, m->restamp, m->column, is_crdt ? was_merged : merge_row, m);
+	cvg_restamp_end(m->restamp);
+}
+
 /*
  * Give a deleted or quarantined row the winning value, if it has the losing one from no write with
  * the column.  Such a row may come back.  A CvgShelvedFn; arg is the Merge.
@@ -228,12 +328,7 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 	cvg_invalidate_tree(relid);
 	CommandCounterIncrement();
 	cvg_foreach_leaf(leaf, tree, NoLock)
-	{
-		prepare_for(&m, cvg_rel(leaf));
-		m.restamp = cvg_restamp_begin(leaf, cvg_rel(leaf)->state_attnum, false);
-		cvg_write_column_where(leaf, m.restamp, m.column, merge_row, &m);
-		cvg_restamp_end(m.restamp);
-	}
+		merge_rows(&m, leaf);
 	prepare_for(&m, cvg_rel_by_oid(relid));
 	if (!m.is_unchanged)
 		return;

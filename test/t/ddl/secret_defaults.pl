@@ -13,7 +13,11 @@ sub shop { my ($node, $sql) = @_; return $node->sql("SET ROLE shop; $sql") }
 
 sub tokens { my ($node, $table) = @_; return split /\n/, $node->sql("SELECT token FROM $table") }
 
-sub distinct { my %seen = map { $_ => 1 } @_; return scalar keys %seen }
+sub distinct
+{
+	my %seen = map { $_ => 1 } @_;
+	return scalar keys %seen;
+}
 
 sub secrets
 {
@@ -29,13 +33,13 @@ sub dump_of
 }
 
 # --- a node without peers, and a copy of it -------------------------------------------------------
-shop($a, 'CREATE TABLE person (id int PRIMARY KEY); INSERT INTO person SELECT generate_series(1, 9)');
+shop($a,
+	'CREATE TABLE person (id int PRIMARY KEY); INSERT INTO person SELECT generate_series(1, 9)');
 $g->create('a', 'ddl => true');
 $g->server->safe_psql('postgres', 'CREATE DATABASE staging OWNER shop');
 $g->server->safe_psql('staging', dump_of($a));
 my $staging = Converge::Node->new('staging', $g->server, 'staging');
-$staging->sql(
-	sprintf q{SELECT converge.create_group('staging', '%s', ddl => false)},
+$staging->sql(sprintf q{SELECT converge.create_group('staging', '%s', ddl => false)},
 	$staging->conninfo . ' user=replicator');
 my (undef, undef, $said) = $a->try("SET ROLE shop; ALTER TABLE person $token");
 is($said, '', 'the migration needs no notice');
@@ -66,8 +70,8 @@ my %then = (
 	bare => 'ADD c uuid NOT NULL DEFAULT gen_random_uuid(); ALTER TABLE T ALTER c DROP DEFAULT');
 my @changed = sort keys %then;
 shop($a,
-	($shapes{s/.*_//r} // $shapes{keyed}) =~ s/\bT(?=\b|_)/$_/gr
-	  . "; INSERT INTO $_ SELECT generate_series(1, 9)")
+	($shapes{s/.*_//r} // $shapes{keyed}) =~
+	  s/\bT(?=\b|_)/$_/gr . "; INSERT INTO $_ SELECT generate_series(1, 9)")
   for @tables, @changed;
 $g->wait_converged(@tables, @changed);
 $g->pause;
@@ -97,6 +101,31 @@ $g->join('c', 'a', 'ddl => true');
 my @secrets = secrets($a);
 is(join(' ', secrets($_)), "@secrets", $_->name . ' has the same secrets') for $b, $c;
 $g->converged_ok('after the join', 'person', @tables);
+
+# --- three twins, with values that merge ----------------------------------------------------------
+shop($a, 'CREATE TABLE lucky (id int PRIMARY KEY); INSERT INTO lucky SELECT generate_series(1, 9)');
+$g->wait_converged('lucky');
+$g->pause;
+my $n = 0;
+for my $node ($a, $b, $c)
+{
+	$n++;
+	shop(
+		$node, "INSERT INTO lucky SELECT generate_series(${n}0, ${n}9);
+		ALTER TABLE lucky $token UNIQUE, ADD luck converge.pncounter DEFAULT (random() * 1e9)::int8,
+			ADD tag converge.lwwreg DEFAULT to_jsonb(gen_random_uuid()),
+			ADD seen converge.maxreg DEFAULT now()");
+	shop(
+		$node, "UPDATE lucky SET luck = luck + 10000000000 WHERE id IN ($n, 4, ${n}0);
+		INSERT INTO lucky (id, luck, seen) VALUES (${n}00, 0, NULL)");
+}
+$g->resume;
+$g->converged_ok('three nodes have each added CRDT columns', 'lucky');
+is( $a->sql(
+		'SELECT sum(luck::int8 / 10000000000), count(DISTINCT tag::jsonb), count(seen),
+			sum(luck::int8) FILTER (WHERE id >= 100) FROM lucky'),
+	'9|42|39|0',
+	'each row has one first value, and what was written since');
 
 # --- who can see a secret -------------------------------------------------------------------------
 my $any = join '|', map { ($_, unpack 'H*', $_) } @secrets;
