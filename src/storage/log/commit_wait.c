@@ -5,7 +5,8 @@
  *
  * With converge.write_consistency above "one", COMMIT returns once that many nodes have applied and
  * flushed the transaction, or after converge.consistency_timeout.  The transaction is already
- * committed here, and is replicated whatever the outcome of the wait.
+ * committed here, and is replicated whatever the outcome of the wait.  So if too many nodes are
+ * known to be down, it fails before it commits.
  *
  * We wait in a resource release callback, after the locks are released.  The rows are visible by
  * then and nobody waits for us, so the wait cannot block the application of changes, here or on
@@ -29,8 +30,10 @@
 #include "node/catalog/commands.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
+#include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "port/pg_bitutils.h"
 #include "steps.h"
@@ -239,6 +242,91 @@ cvg_reach_undone(int64 changes)
 	while (put.more == 0 && put.n > 0 && put.puts[put.n - 1].until > changes)
 		put.n--;
 	put.adaptive &= put.n > 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Just before the commit
+ * ----------------------------------------------------------------
+ */
+
+/* Is this node connected to any member that counts, which might pass on the news of others? */
+static bool
+has_any_contact(CvgDb *db)
+{
+	cvg_foreach_member(m, db)
+	{
+		const CvgPeerSlot *link = cvg_peer_slot(db, m->node_name);
+
+		if (cvg_member_counts(m) && (m->server_pid != 0 || (link != NULL && link->greeted)))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Could a member confirm a commit, for all we know?  Silence alone proves nothing.  It cannot if it
+ * fetches nothing from us, our last attempt to connect has failed, and no other node has recent
+ * news of it.  A CvgHasFn.
+ */
+static bool
+may_confirm(CvgDb *db, const CvgMemberSlot *member, const void *arg)
+{
+	const CvgPeerSlot *link = cvg_peer_slot(db, member->node_name);
+
+	if (member->server_pid != 0 || link == NULL || link->paused || link->unlinked || link->back ||
+		link->failures == 0 || link->greeted)
+		return true;
+	return cvg_reported_lately(member->received_at) &&
+		(member->received_at > link->last_error_at || has_any_contact(db));
+}
+
+/* Return a level of the transaction that these voters cannot reach, or CVG_LEVEL_ANY. */
+static CvgLevel
+hopeless_level(CvgDb *db, int64 changes, const CvgVoter *voters, const CvgMemberSlot **members,
+			   int nvoters)
+{
+	for (Put *p = put.puts; p < put.puts + put.n; p++)
+	{
+		changes -= p->until - p->from;
+		if (!put.adaptive &&
+			!cvg_owners_reached(db, p->level, &p->owners, voters, members, nvoters))
+			return p->level;
+	}
+	if ((put.n > 0 && put.more == 0 && changes <= 0) || cvg_write_level == CVG_LEVEL_ADAPTIVE ||
+		cvg_level_reached(cvg_write_level, voters, nvoters))
+		return CVG_LEVEL_ANY;
+	return cvg_write_level;
+}
+
+void
+cvg_reach_check_nodes(CvgDb *db, int64 changes)
+{
+	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
+	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
+	StringInfoData down;
+	CvgLevel	level;
+	int			nvoters;
+
+	if (likely(cvg_write_level <= CVG_LEVEL_ONE && put.n == 0))
+		return;
+	initStringInfo(&down);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	nvoters = cvg_voters(db, may_confirm, NULL, voters, members);
+	for (int i = 1; i < nvoters; i++)
+	{
+		if (!voters[i].has)
+			appendStringInfo(&down, "%s\"%s\"", down.len > 0 ? ", " : "", members[i]->node_name);
+	}
+	LWLockRelease(&db->lock);
+	level = down.len > 0 ? hopeless_level(db, changes, voters, members, nvoters) : CVG_LEVEL_ANY;
+	if (level != CVG_LEVEL_ANY)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("too few nodes are up for consistency level \"%s\"", cvg_level_name(level)),
+				 errdetail("These nodes cannot be reached: %s.", down.data),
+				 errhint("The transaction was rolled back. Try again when they are up, or with a "
+						 "lower level.")));
+	pfree(down.data);
 }
 
 /* ----------------------------------------------------------------

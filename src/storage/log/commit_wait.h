@@ -76,6 +76,12 @@ extern CvgAdaptive cvg_adaptive_get(CvgDb *db);
 extern void cvg_reach_check(CvgDb *db);
 
 /*
+ * At the commit of this many changed rows, raise an ERROR if so many nodes are known to be down
+ * that it cannot reach its levels.  Takes CvgDb.lock.
+ */
+extern void cvg_reach_check_nodes(CvgDb *db, int64 changes);
+
+/*
  * Record that the transaction has committed as this entry, with this many changed rows.  The wait
  * itself comes later, after the transaction's locks are released.  Raises no error.
  */

@@ -723,6 +723,7 @@ log_transaction(void)
 
 	/* the session may have changed its mind */
 	cvg_reach_check(db);
+	cvg_reach_check_nodes(db, xl.nchanges);
 	cvg_throttle_commit(db);
 	for (int i = 0; i < xl.ndescriptors; i++)
 	{

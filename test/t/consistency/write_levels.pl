@@ -186,6 +186,32 @@ $b->resume('a', 'c');
 $c->resume('a', 'b');
 $g->converged_ok('after the interrupted waits', 't');
 
+# --- nodes that are known to be down --------------------------------------------------------------
+my $try = "SET converge.consistency_timeout = '50ms'; UPDATE t SET v = 'tried' WHERE id = 200";
+$c->server->stop;
+Converge::wait_until('c counts as down', sub { ($a->try(at('all') . $try))[0] != 0 });
+$a->fails_ok(
+	at('all') . 'INSERT INTO t VALUES (500)',
+	'40001',
+	qr/too few nodes are up .*"all".*reached: "c"\./s,
+	'level all fails without one node');
+is( $a->sql(at('quorum') . 'INSERT INTO t VALUES (501); SELECT reached FROM converge.last_write()'),
+	't',
+	'a quorum does without it');
+$b->server->stop;
+Converge::wait_until('b counts as down', sub { ($a->try(at('quorum') . $try))[0] != 0 });
+$a->fails_ok(
+	at('quorum') . 'INSERT INTO t VALUES (502)',
+	'40001',
+	qr/too few nodes are up/,
+	'a commit fails while no quorum is up');
+$a->runs_ok(at('adaptive') . $try, 'adaptive commits all the same');
+is($a->sql('SELECT id FROM t WHERE id >= 500'), 501,
+	'the commits that failed have written nothing');
+$_->start for $b, $c;
+$g->converged_ok('after the nodes are back', 't');
+$a->runs_ok(at('all') . $try, 'level all commits again');
+
 # --- right after a start --------------------------------------------------------------------------
 # A node that has not read yet which others there are must not take itself for all of them.
 # It has no other way to learn of them: they are not its peers, and do not call.

@@ -58,7 +58,7 @@ is( $c->sql(
 	'a peer is waited for once its address is corrected');
 
 # A commit that waits for all nodes counts them again when one is forgotten.
-$c->server->stop;
+$c->pause('a', 'b');
 my $commit = IPC::Run::start(
 	[
 		'psql', '-Xq', '-d', $a->connstr, '-c',
@@ -67,8 +67,8 @@ my $commit = IPC::Run::start(
 	],
 	'<',
 	\undef);
-ok($b->wait_for('SELECT count(*) FROM t', 3), 'a commit waits for a node that is gone');
-$b->server->stop;
+ok($b->wait_for('SELECT count(*) FROM t', 3), 'a commit waits for a node that lacks it');
+$_->server->stop for $b, $c;
 ok($a->wait_for("SELECT converge.forget_peer('$_')", qr/^/), "$_ is forgotten") for qw(b c);
 ok( $a->wait_for(
 		q{SELECT count(*) FROM pg_stat_activity WHERE query = 'INSERT INTO t VALUES (2)'}, 0),
