@@ -124,6 +124,7 @@ sub fill_in
 	$sql =~ s/host=($names)(\.example(\.com)?)? /"host=$host port=" . $server{$1}->port . ' '/ge;
 	$sql =~
 	  s{host '/var/run/postgresql', dbname 'common'}{host '$host', port '$port', dbname 'shop'};
+	$sql =~ s/ sslmode=require channel_binding=require//g;    # the sockets have no TLS
 	$sql =~ s/DATABASE app /DATABASE shop /;
 	$sql =~ s/ROLE shop;/ROLE $owner;/;
 	$sql =~ s/(run_ddl\(|run_job\(|session_token = )'.*?'/$1'$printed'/;

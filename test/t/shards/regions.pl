@@ -52,7 +52,7 @@ sub type
 {
 	my ($example, $node, $publisher) = @_;
 	$example =~ s/'paris'/"'" . $node->name . "'"/ge;
-	$example =~ s/host=paris\.example dbname=common/$publisher->conninfo/e;
+	$example =~ s/host=paris\.example dbname=common[^']*/$publisher->conninfo/e;
 	for my $part (split /^(?=-- )/m, $example)
 	{
 		my ($place) = $part =~ /^-- (.*)/;

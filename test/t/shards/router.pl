@@ -44,6 +44,7 @@ $paris->fails_ok(
 	qr/"dblink" is needed/,
 	'shards need dblink');
 
+$setup =~ s/ sslmode=require channel_binding=require//g;    # the sockets have no TLS
 $setup =~ s/'host=paris,london dbname=shop'/"'" . Shards::conninfo($paris, $london) . "'"/e
   or die 'the hosts have changed';
 $setup =~ s/'host=boston,denver dbname=shop'/"'" . Shards::conninfo($boston) . "'"/e
