@@ -65,6 +65,7 @@ SQL_PARTS += src/api/stats/figures.sql
 SQL_PARTS += src/api/check/verdict.sql
 SQL_PARTS += src/api/check/properties.sql
 SQL_PARTS += src/schema/ids/ids.sql
+SQL_PARTS += src/schema/ids/colliding_keys.sql
 SQL_PARTS += src/group/members/undumped.sql
 SQL_PARTS += src/shards/regions.sql
 SQL_PARTS += src/api/ddl/local_migrations.sql

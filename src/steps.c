@@ -194,6 +194,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_fit_tables_utility,				/* replicates a table that becomes eligible */
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,					/* follows commands that move a sequence */
+	cvg_colliding_keys_utility,			/* refuses a key that all nodes would number alike */
 	cvg_reasons_utility,				/* notes the values that quarantined rows want now */
 	cvg_keys_utility,					/* follows commands that change a key */
 	cvg_bounds_utility,					/* recomputes counters whose bounds change */

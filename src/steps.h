@@ -128,6 +128,7 @@ extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_local_migrations_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_dump_scope_utility(CvgUtility *u);
+extern void cvg_colliding_keys_utility(CvgUtility *u);
 extern void cvg_unknown_names_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);

@@ -472,8 +472,24 @@ sub replicate
 {
 	my ($self, @tables) = @_;
 	my $local = $self->{ddl} ? 'SET converge.replicate_ddl = off; ' : '';
-	$_->sql($local . join '; ', map { "SELECT converge.replicate('$_')" } @tables) for $self->nodes;
+	my $calls = $local . join '; ', map { "SELECT converge.replicate('$_')" } @tables;
+	for my $node ($self->nodes)
+	{
+		next if $self->{by_hand} && ($node->try($calls))[0] == 0;
+		$node->sql($self->{by_hand} ? undivided($calls) : $calls);
+	}
 	return;
+}
+
+# The SQL that gets a call past the refusal of serial keys, on a node without a sequence offset.  The
+# tables end up as if an earlier release had replicated them: all nodes generate the same ids.
+sub undivided
+{
+	my ($call) = @_;
+	my $move = q{DO $$DECLARE s record; BEGIN FOR s IN SELECT * FROM pg_sequence WHERE seqrelid::regclass::text !~ '^converge' LOOP
+		EXECUTE format('ALTER SEQUENCE %s MAXVALUE %s', s.seqrelid::regclass, s.seqmax CHANGE);
+		END LOOP; END$$};
+	return join '; ', 'BEGIN', $move =~ s/CHANGE/- 1/r, $call, $move =~ s/CHANGE/+ 1/r, 'COMMIT';
 }
 
 # The names of the nodes that a node has links to.

@@ -115,6 +115,7 @@ CREATE VIEW converge_internal.own_facts AS
             WHERE c.state NOT IN ('streaming', 'loading')),
         'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
             FROM converge_internal.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
+        'custom_sequences', converge_internal.custom_sequences(),
         -- the last values of sequences that belong to no column, which no rows can tell
         'sequences', (SELECT jsonb_object_agg(format('%I.%I', n.nspname, s.relname),
                 pg_sequence_last_value(s.oid))

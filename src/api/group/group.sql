@@ -183,12 +183,6 @@ CREATE VIEW converge_internal.group_ids AS
 COMMENT ON VIEW converge_internal.group_ids IS
     'internal: the converge.group_id that each other member with data has reported';
 
-CREATE FUNCTION converge_internal.sequence_position(sequence oid) RETURNS int8
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
-COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
-    'internal: the last value of a sequence, or its next one if it was set to that';
-REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;
-
 -- Rows of converge.commands that begin with "-- " are notes in their old text form, and no DDL.
 CREATE VIEW converge_internal.ddl_commands AS
     SELECT c.id, c.issued_at FROM converge.commands c WHERE NOT starts_with(c.command, '-- ');

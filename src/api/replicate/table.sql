@@ -23,7 +23,7 @@ COMMENT ON FUNCTION converge.obstacles(regclass[]) IS
     'nothing';
 
 CREATE FUNCTION converge.change_key("table" regclass, key name DEFAULT NULL) RETURNS void
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key';
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key_checked';
 COMMENT ON FUNCTION converge.change_key(regclass, name) IS
     'change the key of a replicated table on all nodes to another unique index, by default the '
     'primary key';

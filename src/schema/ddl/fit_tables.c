@@ -22,6 +22,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/ddl/ddl.h"
+#include "schema/ids/colliding_keys.h"
 #include "schema/replicate/table_check.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
@@ -82,7 +83,8 @@ replicate_with_rows(void *arg)
 
 /*
  * Replicate a table that has just become eligible, and tell the user whether that has worked.  If
- * the other nodes will not run the same command, only warn.  A failure does not fail the command.
+ * the other nodes will not run the same command, only warn.  Only a key that would collide fails
+ * it.
  */
 static void
 replicate_eligible_table(Oid relid)
@@ -98,6 +100,7 @@ replicate_eligible_table(Oid relid)
 				 errhint("Call converge.replicate() on every node, once all have the table.")));
 		return;
 	}
+	cvg_ids_check_keys(list_make1_oid(relid));
 	error = cvg_attempt(replicate_with_rows, &(ObjectAddress) {RelationRelationId, relid});
 	cvg_rethrow_if_canceled(error);
 	if (error == NULL)

@@ -38,6 +38,7 @@
 #include "node/sql/try_catch.h"
 #include "parser/scansup.h"
 #include "schema/ddl/ddl.h"
+#include "schema/ids/colliding_keys.h"
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
@@ -457,7 +458,8 @@ cvg_schema_wants_table(Oid relid)
  * Replicate a new table if its schema asks for that or, in another node's command, if that node
  * did.  "dumped" says that CREATE TABLE has spelled out the column _converge, as a dump does.
  *
- * A failure only causes a WARNING, except for a transient error in another node's command.
+ * A failure only causes a WARNING, except for a transient error in another node's command, and for
+ * a key that would collide.
  */
 void
 cvg_schema_table_made(Oid relid, bool dumped)
@@ -498,6 +500,9 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	/* states that were copied from another table describe that table's rows */
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);
+
+	/* this fails the command, or the table would quietly stay on this node */
+	cvg_ids_check_keys(list_make1_oid(relid));
 	error = cvg_attempt(replicate_new_table, &relid);
 	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))

@@ -42,6 +42,7 @@
 #include "node/sql/sql.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
+#include "schema/ids/colliding_keys.h"
 #include "schema/ids/gaps.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/leaps.h"
@@ -761,6 +762,8 @@ cvg_ids_advise(List *tables)
 	List	   *warned = NIL;
 	StringInfoData loose;
 
+	if (sequences != NIL)
+		cvg_ids_check_keys(tables);
 	initStringInfo(&loose);
 	foreach_ptr(FoundSequence, found, sequences)
 	{

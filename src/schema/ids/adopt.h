@@ -10,11 +10,6 @@
 
 #include "schema/ids/sequence.h"
 
-/* The hint for a node that has no sequence offset. */
-#define CVG_SHARE_HINT \
-	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, " \
-	"and so on."
-
 /* Move a sequence past the ids in all replicated tables that use it. */
 extern void cvg_ids_pass_rows(Oid sequence);
 

@@ -57,7 +57,10 @@ extern void cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent);
  */
 extern void cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequences));
 
-/* If this node has no sequence offset, warn of each of these tables (OIDs) that uses a sequence. */
+/*
+ * If this node has no sequence offset, refuse those of these newly replicated tables (OIDs) whose
+ * keys would collide (colliding_keys.h), and warn of the others that use a sequence.
+ */
 extern void cvg_ids_advise(List *tables);
 
 /*

@@ -154,3 +154,9 @@ CREATE FUNCTION converge_internal.scarce_sequences(OUT sequence regclass, OUT pe
         WHERE u.percent >= 75 $$;
 COMMENT ON FUNCTION converge_internal.scarce_sequences() IS
     'internal: sequences that will soon run out';
+
+CREATE FUNCTION converge_internal.sequence_position(sequence oid) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
+COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
+    'internal: the last value of a sequence, or its next one if it was set to that';
+REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;

@@ -14,7 +14,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/sql_objects.h"
 #include "node/shmem/stamps.h"
-#include "schema/ids/adopt.h"
+#include "schema/ids/colliding_keys.h"
 #include "storage/log/attach.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"

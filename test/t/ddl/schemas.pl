@@ -80,7 +80,7 @@ $g->all(
 	q{CREATE SCHEMA later; CREATE TABLE later.there (id int PRIMARY KEY);
 	SELECT converge.replicate_schema('later', exclude => '{notes}', future => true)});
 $g->all('CREATE TABLE later.notes (id int PRIMARY KEY); '
-	  . 'CREATE TABLE later.orders (id serial PRIMARY KEY, v text);'
+	  . 'CREATE TABLE later.orders (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), v text);'
 	  . 'CREATE UNLOGGED TABLE later.cache (id int PRIMARY KEY); '
 	  . 'CREATE TABLE later.schema_migrations (version text);'
 	  . 'CREATE TABLE later.chosen AS SELECT 1 AS id; SELECT 1 AS id INTO later.selected;'
@@ -150,7 +150,7 @@ sub queries_for
 	$a->sql(
 		join ';',
 		"CREATE SCHEMA many$n",
-		map { "CREATE TABLE many$n.t$_ (id serial PRIMARY KEY, picture oid)" } 1 .. $n);
+		map { "CREATE TABLE many$n.t$_ (k int PRIMARY KEY, id serial, picture oid)" } 1 .. $n);
 	my $said = (
 		$a->try(
 			"SET debug_print_rewritten = on; SET debug_pretty_print = off;

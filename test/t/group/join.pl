@@ -23,9 +23,9 @@ CREATE TABLE parted_us PARTITION OF parted FOR VALUES IN ('us');
 SQL
 	$node->sql(
 		"SELECT converge.replicate('t'), converge.replicate('u', on_delete => 'update_wins'),
-		converge.replicate('keyless'), converge.replicate('numbered'),
-		converge.replicate('parted')"
+		converge.replicate('keyless'), converge.replicate('parted')"
 	);
+	$node->sql(Converge::undivided("SELECT converge.replicate('numbered')"));
 }
 $a->sql("INSERT INTO t SELECT i, 'v' || i FROM generate_series(1, 3000) i");
 $a->sql(

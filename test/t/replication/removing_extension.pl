@@ -34,11 +34,11 @@ my $rows =
   . q{INSERT INTO outside VALUES (1, 'a@b'); INSERT INTO part VALUES (1, 1), (2, 2)};
 for my $node ($a, $b)
 {
+	$node->sql('SELECT converge.own_sequences(' . ($node == $a ? 1 : 2) . ', 2)');
 	$node->sql(
 		q{SELECT converge.replicate(t::regclass) FROM unnest('{t,keyless,part}'::text[]) t;
 		SELECT converge.replicate('outside', state => 'outside')}
 	);
-	$node->sql('SELECT converge.own_sequences(' . ($node == $a ? 1 : 2) . ', 2)');
 	$node->sql(q{SELECT converge.set_strategy('t', 'n', 'counter')});
 }
 $a->sql($rows);

@@ -173,7 +173,7 @@ for my $node ($p, $q)
 		CREATE TABLE person (id serial PRIMARY KEY, name text);
 		CREATE TABLE "Account's" (id int PRIMARY KEY, email text UNIQUE)});
 	like(
-		($node->try("SELECT converge.replicate_schema('public')"))[2],
+		($node->try(Converge::undivided("SELECT converge.replicate_schema('public')")))[2],
 		qr/WARNING:  column id .* sequence/,
 		'a serial key is warned of');
 	$g->count_in($node->name);

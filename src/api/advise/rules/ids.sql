@@ -26,6 +26,10 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     NULL AS detail,
     CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
         THEN 'Once the table is replicated, each node generates different values.'
+        WHEN c.in_key AND c.relid IN (SELECT j.relid FROM converge_internal.judged_tables j
+                WHERE NOT j.replicated)
+            THEN 'A manually configured node with peers refuses such a key. Give each node a '
+                || 'sequence offset first, with converge.own_sequences().'
         ELSE 'Rows with equal keys are merged. converge.create_group() gives each node a '
             || 'sequence offset; for manually configured nodes, converge.check() prints the '
             || 'command.'
