@@ -48,11 +48,14 @@ put_loss(void *arg)
 	FunctionCallInfo fcinfo = row->fcinfo;
 	Relation	root = table_open(PG_GETARG_OID(0), AccessShareLock);
 	CvgSlice	none = cvg_slice(NULL, 0);
-	CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_REFUSED, row->key, row->state, row->image, none);
+	CvgLoss		loss;
+	CvgDot		write;
+
+	(void) cvg_check_replicated(root);	/* it may have been made local since the dump began */
+	loss = cvg_lost_row(root, CVG_LOSS_REFUSED, row->key, row->state, row->image, none);
 
 	/* converge.restore() looks for the references that were written since this */
-	CvgDot		write = row->is_whole ? cvg_rowstate_birth(row->state) : loss.lost_write;
-
+	write = row->is_whole ? cvg_rowstate_birth(row->state) : loss.lost_write;
 	cvg_put_row(fcinfo, cvg_col_pointer(loss.key), cvg_col_pointer(loss.lost),
 				cvg_col_pointer(row->is_whole ? loss.texts : (Datum) 0),
 				cvg_col_text(cvg_slice_string(write.replica)), cvg_col_int8(write.stamp),
@@ -116,7 +119,7 @@ put_change(void *arg)
 {
 	FunctionCallInfo fcinfo = ((StoredRow *) arg)->fcinfo;
 	const CvgDescriptor *desc = cvg_descriptor_lookup((uint64) PG_GETARG_INT64(1));
-	int			n = PG_GETARG_INT32(2) + 1;
+	int			n = Min(Max(PG_GETARG_INT32(2), 0), PG_UINT16_MAX) + 1;
 	const CvgDescriptor **descs = palloc_array(const CvgDescriptor *, n);
 	CvgReader	reader = cvg_reader(PG_GETARG_CVG_SLICE(3));
 	CvgChange  *change = palloc_object(CvgChange);

@@ -80,7 +80,7 @@ $g->all(
 	q{CREATE SCHEMA later; CREATE TABLE later.there (id int PRIMARY KEY);
 	SELECT converge.replicate_schema('later', exclude => '{notes}', future => true)});
 $g->all('CREATE TABLE later.notes (id int PRIMARY KEY); '
-	  . 'CREATE TABLE later.orders (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), v text);'
+	  . 'CREATE TABLE later.orders (id int PRIMARY KEY DEFAULT 1, v text);'
 	  . 'CREATE UNLOGGED TABLE later.cache (id int PRIMARY KEY); '
 	  . 'CREATE TABLE later.schema_migrations (version text);'
 	  . 'CREATE TABLE later.chosen AS SELECT 1 AS id; SELECT 1 AS id INTO later.selected;'

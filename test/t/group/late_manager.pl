@@ -58,7 +58,7 @@ is( $c->sql(
 	'a peer is waited for once its address is corrected');
 
 # A commit that waits for all nodes counts them again when one is forgotten.
-$c->pause('a', 'b');
+$c->pause('a');
 my $commit = IPC::Run::start(
 	[
 		'psql', '-Xq', '-d', $a->connstr, '-c',
