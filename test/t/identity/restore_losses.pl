@@ -173,7 +173,7 @@ $g->join('oslo', 'tokyo');
 is($oslo->sql('SELECT * FROM converge.voters()'), 'tokyo', 'the restored node is the only voter');
 $tokyo->pause('oslo');
 $oslo->sql(q{INSERT INTO users VALUES (1, 'ann')});
-$tokyo->fails_ok(q{INSERT INTO users VALUES (2, 'ann')},
+$tokyo->fails_ok(q{SET converge.consistency_timeout = '1s'; INSERT INTO users VALUES (2, 'ann')},
 	'40001', qr/./, 'a value that another node has taken is refused');
 $tokyo->resume('oslo');
 $oslo->sql(q{SELECT converge.set_voters('{oslo}')});
