@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "catalog/pg_authid.h"
 #include "core/log/entry.h"
 #include "core/schema/tables.h"
 #include "funcapi.h"

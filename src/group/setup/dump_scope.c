@@ -133,7 +133,7 @@ mark_whole_tables(void)
 static bool
 is_pattern_query(const Query *query, const char *text)
 {
-	return query->commandType == CMD_SELECT && query->stmt_location == 0 && query->stmt_len == 0 &&
+	return query->commandType == CMD_SELECT && query->stmt_location == 0 &&
 		list_length(query->targetList) == 1 &&
 		exprType((Node *) linitial_node(TargetEntry, query->targetList)->expr) == OIDOID &&
 		strstr(text, "FROM pg_catalog.pg_class c") != NULL;
@@ -141,12 +141,12 @@ is_pattern_query(const Query *query, const char *text)
 
 /* Run such a query as the client will, and note its result. */
 static void
-note_pattern(const char *text)
+note_pattern(const Query *query, const char *text)
 {
 	uint64		n;
 
 	SPI_connect();
-	n = cvg_sql(pstrdup(text), "");
+	n = cvg_sql(query->stmt_len > 0 ? pnstrdup(text, query->stmt_len) : pstrdup(text), "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		char	   *relid = cvg_sql_text(i, 1);
@@ -186,7 +186,7 @@ cvg_dump_scope_analyzed(ParseState *pstate, Query *query)
 	if (scope != NULL && scope->locked != NIL)
 		mark_whole_tables();
 	else if (is_pattern_query(query, pstate->p_sourcetext))
-		note_pattern(pstate->p_sourcetext);
+		note_pattern(query, pstate->p_sourcetext);
 }
 
 List *

@@ -10,7 +10,8 @@
  * On a member of a group, each statement runs as if it were typed, with these exceptions:
  *
  * - The extension, its tables, triggers and settings are the node's own, so the dump's are skipped.
- * - A table that the script has not created keeps its strategies, and a local table stays local.
+ * - A table that the script has not created keeps its strategies and losses, and a local table
+ *   stays local.
  * - No role becomes a peer.
  * - A script that has rows to replace those of the tables, but has not dropped them, *spares* the
  *   filled tables that have no key, and sets no sequence back.
@@ -667,7 +668,8 @@ member_runs(CvgUtility *u)
 		meet_own_rows();
 
 		/* tables that are restored on this node alone need their row states */
-		return (cvg_is_states_table(copied) && superuser() && !cvg_sends_commands()) || skip_own();
+		return (cvg_is_states_table(copied) && superuser() && !cvg_sends_commands()) ||
+			cvg_spared_takes_losses(stmt) || skip_own();
 	}
 	if (OidIsValid(copied))
 		check_may_fill(copied, stmt);
@@ -785,6 +787,8 @@ cvg_restore_utility(CvgUtility *u)
 		if (script.target != TARGET_NONE &&
 			!(script.target == TARGET_MEMBER ? member_runs(u) : candidate_runs(stmt)))
 			cvg_dump_discard_rows(stmt);
+		else if (script.target == TARGET_MEMBER && cvg_spared_takes_losses(stmt))
+			cvg_spared_load_losses(u);
 		else if (script.target != TARGET_MEMBER || !cvg_dump_loads_row_types(u))
 			go_on(u, is_leading);
 		if (script.target == TARGET_MEMBER && table != NULL)

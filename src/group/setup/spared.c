@@ -9,6 +9,7 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "commands/trigger.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/spared.h"
@@ -16,7 +17,9 @@
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
@@ -67,6 +70,37 @@ void
 cvg_spared_note_created(Oid relid)
 {
 	remember(&script.created, relid);
+}
+
+bool
+cvg_spared_takes_losses(Node *stmt)
+{
+	Oid			target = cvg_dump_copy_target(stmt);
+
+	/* the superuser has mostly taken the role of the tables' owner */
+	return OidIsValid(target) && script.created != NIL &&
+		((CopyStmt *) stmt)->whereClause == NULL && superuser_arg(GetSessionUserId()) &&
+		cvg_installed(CVG_CAP_DUMPED_LOSSES) &&
+		target == cvg_relation_named(CVG_SCHEMA, "dumped_losses");
+}
+
+void
+cvg_spared_load_losses(CvgUtility *u)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+
+	MemoryContextSwitchTo(caller.mcxt);
+	cvg_utility_go_on(u);
+	cvg_trusted_end(&caller);
+	CommandCounterIncrement();
+	foreach_oid(relid, cvg_tables_with_restored_losses())
+	{
+		bool		is_created = list_member_oid(script.created, relid);
+
+		/* otherwise they wait for converge.replicate() */
+		if (!is_created || cvg_registration_find(relid, NULL))
+			cvg_restored_losses_take(relid, is_created);
+	}
 }
 
 const char *

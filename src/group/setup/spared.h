@@ -12,6 +12,7 @@
 
 #include "node/compat.h"
 
+#include "node/backend/utility.h"
 #include "nodes/parsenodes.h"
 
 /* Forget all about the script, as it ends. */
@@ -19,6 +20,12 @@ extern void cvg_spared_forget(void);
 
 /* Note a table that the script has created. */
 extern void cvg_spared_note_created(Oid relid);
+
+/* Is this the COPY of a dump's losses, in a superuser's script that has created tables? */
+extern bool cvg_spared_takes_losses(Node *stmt);
+
+/* Run such a COPY.  Only the tables that the script has created get their losses. */
+extern void cvg_spared_load_losses(CvgUtility *u);
 
 /*
  * Return a node that has rows of its own in a table, or NULL.  What the peers have reported can be

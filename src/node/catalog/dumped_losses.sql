@@ -41,14 +41,13 @@ CREATE FUNCTION converge_internal.restore_loss() RETURNS trigger
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
-    INSERT INTO converge.restored_losses SELECT NEW.*
-    WHERE NEW.relid::oid <> 0 AND NEW.relid::oid NOT IN (SELECT r.relid FROM converge.replicated r)
+    INSERT INTO converge.restored_losses SELECT NEW.* WHERE NEW.relid::oid <> 0
     ON CONFLICT DO NOTHING;
     RETURN NULL;
 END
 $$;
 COMMENT ON FUNCTION converge_internal.restore_loss() IS
-    'internal: trigger that keeps a loss of a dump, if its table exists and is not replicated yet';
+    'internal: trigger that keeps a loss of a dump, if its table exists';
 CREATE TRIGGER pass_on BEFORE INSERT ON converge.dumped_losses
     FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_loss();
 ALTER TABLE converge.dumped_losses ENABLE ALWAYS TRIGGER pass_on;

@@ -126,6 +126,17 @@ cvg_restored_losses_take(Oid relid, bool keep)
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_losses WHERE relid = $1", "o", relid);
 }
 
+List *
+cvg_tables_with_restored_losses(void)
+{
+	List	   *relids = NIL;
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT DISTINCT relid::oid FROM converge.restored_losses", ""))
+		relids = lappend_oid(relids, atooid(row[0]));
+	return relids;
+}
+
 void
 cvg_restored_chain_take_over(CvgDb *db)
 {

@@ -51,6 +51,9 @@ extern List *cvg_restored_guards_take(void);
  */
 extern void cvg_restored_losses_take(Oid relid, bool keep);
 
+/* Return the tables (OIDs) for which losses of a dump are waiting. */
+extern List *cvg_tables_with_restored_losses(void);
+
 /* Declare the branches of the dump, reserve their offsets, and empty those tables. */
 extern void cvg_restored_chain_take_over(CvgDb *db);
 

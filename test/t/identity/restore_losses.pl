@@ -99,7 +99,8 @@ for my $jobs ([], ['--jobs=3'])
 	  [qw(--exclude-table-data=part_low draft)], [qw(--exclude-schema=hr junior)];
 }
 is(dumped($paris, @$_), '', "none are dumped with options '@$_'")
-  for ['--schema-only'], [qw(-t users)], [qw(-t users -e pg_converge)], [qw(-n public)],
+  for ['--schema-only'], ['--exclude-table=converge.dumped_losses'], [qw(-t users)],
+  [qw(-t users -e pg_converge)], [qw(-n public)],
   [ '--exclude-table-data=public.*', '--exclude-table-data=hr.*' ];
 is(dumped($paris, qw(-n hr -n converge)), 'junior', 'a schema is dumped with its own');
 
@@ -183,6 +184,15 @@ my $before = $tokyo->sql($losses);
 IPC::Run::run([ qw(pg_restore -a -n converge -d), $tokyo->connstr, "$dir/all" ], '2>', \$err);
 is($tokyo->sql("$losses; SELECT FROM converge.restored_losses"),
 	$before, 'a restore on a member doubles no losses');
+
+$tokyo->sql(q{SELECT converge.unique_here('users_name')});
+$g->count_out($_) for qw(paris london);
+command_ok([ qw(pg_dump -Fc -f), "$dir/later", '-d', $tokyo->connstr ], 'the new group is dumped');
+$tokyo->sql(q{SELECT converge.acknowledge()});
+command_ok([ qw(pg_restore --clean --if-exists -1 --role=shop -d), $tokyo->connstr, "$dir/later" ],
+	'it is set back to that dump');
+is($tokyo->sql("$losses; SELECT FROM converge.restored_losses"),
+	$before, 'the tables that a restore on a member creates get their losses');
 
 my ($list) = run_command([ qw(pg_restore -l), "$dir/all" ]);
 append_to_file("$dir/list", $list =~ s/^.* (orders|users) .*$//mgr);
