@@ -419,4 +419,10 @@ extern CvgSlice cvg_key_moved_counts(const CvgWriter *w);
 /* Call this after the insert of a row was captured, with its state if that is known. */
 extern void cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
+/* ---- large_objects.c ---- */
+
+/* ERROR if a write gives a row the number of a large object.  Either slot may be NULL. */
+extern void cvg_check_large_objects(const CvgRel *rel, TupleTableSlot *oldslot,
+									TupleTableSlot *newslot);
+
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */

@@ -503,6 +503,23 @@ index_of_partition(Relation partition, Oid rootid, Oid index)
 	return OidIsValid(index) ? index_get_partition(partition, index) : InvalidOid;
 }
 
+/* Return the attnums of the columns whose type is oid or an array of it, also through domains. */
+static List *
+find_oid_columns(Relation relation)
+{
+	List	   *columns = NIL;
+
+	cvg_foreach_column(att, relation)
+	{
+		Oid			element = get_base_element_type(att->atttypid);
+
+		if (!att->attgenerated &&
+			getBaseType(OidIsValid(element) ? element : att->atttypid) == OIDOID)
+			columns = lappend_int(columns, att->attnum);
+	}
+	return columns;
+}
+
 /* Build the CvgRel of a table or partition in the current memory context, which becomes its own. */
 static CvgRel *
 build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
@@ -536,6 +553,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	desc->hash = cvg_descriptor_hash(rel->desc_bytes);
 	rel->desc = desc;
 	map_columns(rel, relation);
+	rel->oid_columns = find_oid_columns(relation);
 	set_units(rel);
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);

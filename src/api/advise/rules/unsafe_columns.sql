@@ -50,7 +50,7 @@ WHERE EXISTS (SELECT FROM converge_internal.value_code v
 
 -- code: large_object_column
 SELECT 0 AS severity, c.relid, c.name AS column_name,
-    'column refers to large objects, which are not replicated' AS finding,
+    'column may refer to large objects, and writes that store one in it are refused' AS finding,
     NULL AS detail,
     concat('Check whether the values are OIDs of large objects. If so, convert the column to bytea '
             || 'on every node, while the table is not replicated.',
