@@ -317,6 +317,10 @@ found_ok(
 	$b,
 	'SQL objects of another version',
 	qr/^warn extension pg_converge: version \Q$version\E is installed, but $still_old$/m);
+
+# a process does not expect its objects to get older, so only new ones notice that
+$b->sql('SELECT pg_terminate_backend(pid) FROM pg_stat_activity '
+	  . 'WHERE datname = current_database() AND pid <> pg_backend_pid()');
 found_ok(
 	$a,
 	'a node of another version',
