@@ -203,7 +203,7 @@ DROP MATERIALIZED VIEW matview;
 -- Keys that cannot identify rows
 --
 CREATE TABLE k (id int PRIMARY KEY DEFERRABLE, a int NOT NULL, b int, g int GENERATED ALWAYS AS (1) STORED NOT NULL);
-SELECT * FROM refused($$SELECT converge.replicate('k')$$);
+SELECT * FROM refused($$SELECT converge.replicate('k', key => 'k_pkey')$$);
 CREATE INDEX k_plain ON k (a);
 CREATE UNIQUE INDEX k_null ON k (b);
 CREATE UNIQUE INDEX k_partial ON k (a) WHERE a > 0;
@@ -324,7 +324,7 @@ CREATE UNLOGGED TABLE many.c (id int);
 CREATE VIEW many.d AS SELECT 1;
 SELECT * FROM converge.replicate_schema('many') r ORDER BY r::text;
 SELECT * FROM converge.replicate_schema('many');
-CREATE TABLE many.e (id int PRIMARY KEY DEFERRABLE);
+CREATE TABLE many.e (id int PRIMARY KEY, _converge int);
 SELECT * FROM refused($$SELECT converge.replicate_schema('many')$$);
 SELECT * FROM refused($$SELECT converge.replicate_schema('none')$$);
 SELECT t FROM registered() WHERE t::text ~ 'many';

@@ -47,6 +47,10 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_repack_before_commit, CVG_ON_DDL},
 	/* sends an index that has become valid */
 	{cvg_maintenance_before_commit, CVG_ON_DDL},
+	/* sends which triggers were enabled and disabled */
+	{cvg_triggers_before_commit, CVG_ON_DDL},
+	/* refuses a superuser's change that would stay on this node */
+	{cvg_unchanged_before_commit, CVG_ON_DDL},
 	/* waits for a migration's unconfirmed claims */
 	{cvg_turn_before_commit, CVG_ON_DDL},
 	/* writes the record of a migration, a replicated row */
@@ -78,6 +82,10 @@ static const CvgFinishStep before_prepare[] = {
 	{cvg_partitions_before_commit, CVG_ON_DDL},
 	/* refuses random values of added columns that others can compute */
 	{cvg_secret_values_before_commit, CVG_ON_DDL},
+	/* sends which triggers were enabled and disabled, which is then refused below */
+	{cvg_triggers_before_commit, CVG_ON_DDL},
+	/* refuses a superuser's change that would stay on this node */
+	{cvg_unchanged_before_commit, CVG_ON_DDL},
 	/* writes the row states that wait in memory */
 	{cvg_states_before_commit, CVG_ON_ROWS},
 	/* forgets truncated rows */
@@ -141,6 +149,8 @@ static const CvgEndStep at_end[] = {
 	{cvg_statement_claims_at_end, CVG_ON_DDL},
 	{cvg_states_at_end, CVG_ON_ROWS},
 	{cvg_token_at_end, CVG_ON_LEVELS},
+	{cvg_triggers_at_end, CVG_ON_DDL},
+	{cvg_unchanged_at_end, CVG_ON_DDL},
 	{NULL}
 };
 

@@ -41,6 +41,8 @@ extern void cvg_partitions_before_commit(void);
 extern void cvg_secret_values_before_commit(void);
 extern void cvg_repack_before_commit(void);
 extern void cvg_maintenance_before_commit(void);
+extern void cvg_triggers_before_commit(void);
+extern void cvg_unchanged_before_commit(void);
 extern void cvg_turn_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_local_migrations_before_commit(void);
@@ -91,6 +93,8 @@ extern void cvg_statement_claims_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
 extern void cvg_terms_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
+extern void cvg_triggers_at_end(CvgXactEnd end);
+extern void cvg_unchanged_at_end(CvgXactEnd end);
 
 /* after its locks are released */
 extern void cvg_throttle_after_locks(bool committed);

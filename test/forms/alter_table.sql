@@ -117,6 +117,7 @@ ALTER TABLE t OF pair;
 -- given: pair typed
 -- only: new
 INSERT INTO typed VALUES (1, 'x');
+ALTER TABLE typed SET LOGGED;
 ALTER TABLE typed NOT OF;
 
 -- form: OWNER TO

@@ -97,4 +97,4 @@ CREATE INDEX y_large ON twins (n) WHERE n > 10;
 CREATE INDEX x_large ON twins (n) WHERE n > 10;
 
 -- fixture: typed
-CREATE TABLE typed OF pair (id PRIMARY KEY);
+CREATE UNLOGGED TABLE typed OF pair (id PRIMARY KEY);

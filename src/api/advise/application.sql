@@ -78,11 +78,11 @@ CREATE VIEW converge_internal.judged_tables AS
     SELECT c.oid AS relid, c.relname, c.relnamespace, r."table" IS NOT NULL AS replicated,
         CASE WHEN r."table" IS NOT NULL THEN r.key::oid ELSE (
             SELECT i.indexrelid FROM pg_index i
-            WHERE i.indrelid = c.oid AND (i.indisprimary
-                OR i.indisunique AND i.indimmediate AND i.indisvalid AND i.indpred IS NULL
-                    AND i.indnkeyatts = (SELECT count(*) FROM converge_internal.guaranteed_columns a
-                        WHERE a.attrelid = c.oid AND a.attgenerated = ''
-                            AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])))
+            WHERE i.indrelid = c.oid
+                AND i.indisunique AND i.indimmediate AND i.indisvalid AND i.indpred IS NULL
+                AND i.indnkeyatts = (SELECT count(*) FROM converge_internal.guaranteed_columns a
+                    WHERE a.attrelid = c.oid AND a.attgenerated = ''
+                        AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1]))
             ORDER BY i.indisprimary DESC, i.indisreplident DESC, i.indnkeyatts, i.indkey::int2[],
                 i.indexrelid
             LIMIT 1) END AS key,

@@ -100,11 +100,11 @@ GRANT SELECT ON converge.subscribed_tables TO PUBLIC;
 CREATE FUNCTION converge.ddl_subscription() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_subscription';
 COMMENT ON FUNCTION converge.ddl_subscription() IS
-    'event trigger: warns about subscriptions that write to replicated tables';
+    'event trigger: has the rows of new subscriptions replicated';
 
 CREATE EVENT TRIGGER converge_ddl_subscription ON ddl_command_end
     WHEN TAG IN ('CREATE SUBSCRIPTION', 'ALTER SUBSCRIPTION')
     EXECUTE FUNCTION converge.ddl_subscription();
 COMMENT ON EVENT TRIGGER converge_ddl_subscription IS
-    'warns about subscriptions that write to replicated tables';
+    'has the rows of new subscriptions replicated';
 ALTER EVENT TRIGGER converge_ddl_subscription ENABLE ALWAYS;

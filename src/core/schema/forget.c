@@ -94,7 +94,8 @@ is_repeatable(const CvgStep *step)
 
 		/* CVG_PROPERTY_ALL is what CREATE OR REPLACE sets: the whole definition */
 		if (touch->kind != CVG_SETS || (strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 &&
-										strcmp(touch->detail, CVG_PROPERTY_COMMENT) != 0))
+										strcmp(touch->detail, CVG_PROPERTY_COMMENT) != 0 &&
+										strcmp(touch->detail, CVG_PROPERTY_ENABLED) != 0))
 			return false;
 		replaces = true;
 	}

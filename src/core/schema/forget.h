@@ -15,8 +15,8 @@
  *   was in conflict.
  * - Steps about what the server has created along with such an object, like the sequence of a
  *   column.
- * - A step that replaces a definition or a comment, between two steps with the same text; and a
- *   REFRESH that was repeated.
+ * - A step that replaces a definition, a comment or the state of a trigger, between two steps with
+ *   the same text; and a REFRESH that was repeated.
  *
  * A step must also be *old*: every member has had it, and all that was concurrent with it, for
  * longer than the log is kept, and has run it.  Each member reports up to which timestamp that is

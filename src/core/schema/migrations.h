@@ -67,6 +67,9 @@ typedef enum CvgTouchKind
 
 #define CVG_PROPERTY_COMMENT	"comment"
 
+/* The property of a trigger that ENABLE and DISABLE set. */
+#define CVG_PROPERTY_ENABLED	"enabled"
+
 /* The property that ATTACH and DETACH PARTITION set of the partition. */
 #define CVG_PROPERTY_PARENT	"parent"
 

@@ -61,9 +61,10 @@
 /* The tables that are to be replicated, each with whether it lacks a key. */
 #define WANTED_TABLES \
 	"SELECT t.oid, NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = t.oid" \
-	"     AND (i.indisprimary OR i.indisunique AND i.indimmediate AND i.indpred IS NULL" \
+	"     AND i.indisunique AND i.indimmediate AND NOT i.indisexclusion AND i.indpred IS NULL" \
 	"       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute a" \
-	"         WHERE attrelid = t.oid AND " CVG_SQL_HAS_NO_NULLS("a") "))) AS keyless" \
+	"         WHERE attrelid = t.oid AND attgenerated = '' AND " CVG_SQL_HAS_NO_NULLS("a") "))" \
+	"   AS keyless" \
 	FROM_WANTED_TABLES
 
 /* Each of those as "t", with itself and its partitions as "m". */

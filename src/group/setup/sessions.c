@@ -149,7 +149,7 @@ extension_is_new(void)
 static bool
 replaces_unused_function(const Node *stmt)
 {
-	ObjectAddress *function = cvg_replaced_function(stmt);
+	ObjectAddress *function = superuser() ? cvg_replaced_function(stmt) : NULL;
 	List	   *tables = NIL;
 
 	if (function == NULL || !cvg_is_for_administration(function))

@@ -581,7 +581,7 @@ run_refresh(void *arg)
 {
 	cvg_worker_activity(command.text);
 	if (job.seen == CVG_PENDING_POSTPONED)
-		cvg_run_postponed_refresh(&job);
+		cvg_run_postponed_refresh(&job, &command);
 	else
 		cvg_run_queued_refresh(&job, &command);
 }

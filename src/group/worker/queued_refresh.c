@@ -5,7 +5,8 @@
  *
  * Apply waits until we have a snapshot, so we take it first, and keep it through all waits.  With
  * REPEATABLE READ it also holds for the queries of volatile functions.  It does not hide what an
- * earlier refresh puts into another view, because the server writes those rows frozen.
+ * earlier plain refresh puts into another view, because the server writes those rows frozen.  After
+ * a concurrent one, we may need a new snapshot (schema/run/concurrent_refresh.c).
  *
  * A snapshot may also come from snapshot_keeper.c.
  *
@@ -29,6 +30,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/run/arrival.h"
+#include "schema/run/concurrent_refresh.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
@@ -42,6 +44,9 @@
 
 /* The server sees no deadlock with a refresh that waits, so its locks give way after this time. */
 #define GUARD_MS		30000
+
+/* The tables (OIDs) that cvg_guard_sources() has locked; in TopMemoryContext. */
+static List *held = NIL;
 
 /* Return the OIDs of the tables that have one of these names, and that we could lock at once. */
 static List *
@@ -64,7 +69,6 @@ lock_tables(List *names)
 void
 cvg_guard_sources(List *refreshes)
 {
-	static List *held = NIL;
 	static TimestampTz looked_at = 0;
 	static TimestampTz unwanted_at = 0;
 	List	   *names = NIL;
@@ -126,16 +130,23 @@ typedef struct Refresh
 	const CvgCommand *command;
 	const CvgPendingCommand *source;	/* see cvg_view_attempted() */
 	ErrorData  *error;
+	bool		is_overtaken;	/* it has found that it needs a new snapshot */
 } Refresh;
 
-/* Run the command of a Refresh.  A CvgAttemptFn. */
+/* Run the command of a Refresh, unless that is overtaken or covered.  A CvgAttemptFn. */
 static void
 run_command(void *arg)
 {
-	const Refresh *r = arg;
+	Refresh    *r = arg;
+	int			nest = cvg_command_enter(r->command);	/* for its lock_timeout */
 
 	cvg_pending_announce_computing(r->job);
-	cvg_command_run(r->command, cvg_accept_ddl);
+	LockRelationOid(r->job->relid, cvg_refresh_lock_mode(r->command));
+	AtEOXact_GUC(false, nest);
+	if (!r->is_overtaken && cvg_refresh_is_overtaken(r->job, r->command))
+		r->is_overtaken = true;
+	else if (!r->is_overtaken || !cvg_refresh_is_covered(r->job, r->command))
+		cvg_command_run(r->command, cvg_accept_ddl);
 }
 
 /* Try to run the refresh.  Returns 0 if it has succeeded or failed, or else how long to wait. */
@@ -187,6 +198,25 @@ await_and_refresh(Refresh *r)
 		check_sources(job);
 }
 
+/* Run an overtaken refresh in a new transaction.  Its view stays locked in between. */
+static void
+refresh_anew(Refresh *r)
+{
+	LockRelId	view = {r->job->relid, MyDatabaseId};
+	LOCKMODE	mode = cvg_refresh_lock_mode(r->command);
+
+	LockRelationIdForSession(&view, mode);
+	PopActiveSnapshot();
+	cvg_worker_commit();
+	held = NIL;
+
+	cvg_worker_begin();
+	LockRelationOid(view.relId, mode);
+	UnlockRelationIdForSession(&view, mode);
+	take_snapshot(&(CvgKeptSnapshot) {0});
+	await_and_refresh(r);
+}
+
 void
 cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 {
@@ -204,6 +234,8 @@ cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 	cvg_worker_begin();
 	take_snapshot(&kept);
 	await_and_refresh(&r);
+	if (r.is_overtaken)
+		refresh_anew(&r);
 	if (is_late && r.error == NULL)
 		cvg_damage_record(job->relid, CVG_DAMAGE_LATE_VIEW, job->relid, 0);
 	PopActiveSnapshot();
@@ -217,11 +249,11 @@ cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command)
 }
 
 void
-cvg_run_postponed_refresh(const CvgPendingCommand *job)
+cvg_run_postponed_refresh(const CvgPendingCommand *job, const CvgCommand *command)
 {
 	/* lock first, so that the snapshot shows the view's present owner */
 	cvg_worker_begin();
-	LockRelationOid(job->relid, AccessExclusiveLock);
+	LockRelationOid(job->relid, cvg_refresh_lock_mode(command));
 	take_snapshot(&(CvgKeptSnapshot) {0});
 
 	/* a later refresh may have replaced this one */

@@ -17,7 +17,7 @@
 extern void cvg_run_queued_refresh(CvgPendingCommand *job, const CvgCommand *command);
 
 /* Likewise for a postponed refresh (schema/run/postponed_views.c).  ERROR if it fails. */
-extern void cvg_run_postponed_refresh(const CvgPendingCommand *job);
+extern void cvg_run_postponed_refresh(const CvgPendingCommand *job, const CvgCommand *command);
 
 /*
  * Lock the tables that a list of refreshes (CvgPendingCommand *) read, and no others, so that a

@@ -32,3 +32,9 @@ CVG_CAPABILITY(CVG_CAP_DROPPED_LOSSES, 2, 0)
 
 /* the functions of schema/ids/colliding_keys.sql */
 CVG_CAPABILITY(CVG_CAP_COLLIDING_KEYS, 2, 0)
+
+/* a node can run another's REFRESH MATERIALIZED VIEW CONCURRENTLY */
+CVG_CAPABILITY(CVG_CAP_CONCURRENT_REFRESH, 2, 0)
+
+/* a table is replicated although its primary key is deferrable, or has a generated column */
+CVG_CAPABILITY(CVG_CAP_UNSTABLE_KEYS, 2, 0)

@@ -120,6 +120,19 @@ cvg_commands_after(CvgStamp stamp)
 }
 
 List *
+cvg_commands_of(const char *replica_id, CvgStamp after, const char *text)
+{
+	char	   *first = psprintf("%s:" INT64_FORMAT, replica_id, after);
+	char	   *last = psprintf("%s:9999999999999999", replica_id);
+
+	/* the timestamps of one epoch have the same length, so the index finds a range of them */
+	return find_commands("id > ($1::text[])[1] AND id < ($1::text[])[2]"
+						 " AND starts_with(id, split_part(($1::text[])[1], ':', 1) || ':')"
+						 " AND command = ($1::text[])[3]",
+						 cvg_array_text(list_make3(first, last, pstrdup(text))));
+}
+
+List *
 cvg_commands_from(CvgStamp first, int limit)
 {
 	return cvg_trusted_rows("SELECT id, command, role || settings[:1] FROM converge.commands,"

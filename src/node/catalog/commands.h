@@ -51,6 +51,9 @@ extern void cvg_command_write(const CvgCommand *command);
 /* Read the command with this id.  Returns false if there is none. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
+/* Return the commands (CvgCommand *) with this text that a replica id has issued after a time. */
+extern List *cvg_commands_of(const char *replica_id, CvgStamp after, const char *text);
+
 /* Return the next commands from a timestamp on, as rows of id, text, and role and path. */
 extern List *cvg_commands_from(CvgStamp first, int limit);
 

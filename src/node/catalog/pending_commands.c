@@ -33,9 +33,9 @@ typedef enum Announcement
 	IS_COMPUTING
 } Announcement;
 
-/* Return either the postponed commands or the others. */
+/* Return either the postponed commands or the others, in a snapshot or else the latest one. */
 static List *
-read_queue(bool postponed)
+read_queue(bool postponed, Snapshot snapshot)
 {
 	List	   *all = NIL;
 	CvgPendingCommand *last = NULL;
@@ -43,7 +43,7 @@ read_queue(bool postponed)
 
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
-	PushActiveSnapshot(GetLatestSnapshot());
+	PushActiveSnapshot(snapshot != NULL ? snapshot : GetLatestSnapshot());
 	if (cvg_spi_execute_indexed("SELECT id, relid, seen, concurrent, new_index,"
 								" p.xmin::text::int8, name, detaches FROM converge.pending_commands"
 								" p LEFT JOIN unnest(names) name ON true ORDER BY place, id",
@@ -82,13 +82,21 @@ read_queue(bool postponed)
 List *
 cvg_pending_all(void)
 {
-	return read_queue(false);
+	return read_queue(false, NULL);
 }
 
 List *
 cvg_pending_postponed(void)
 {
-	return read_queue(true);
+	return read_queue(true, NULL);
+}
+
+List *
+cvg_pending_in_snapshot(void)
+{
+	Assert(IsolationUsesXactSnapshot());
+	return list_concat(read_queue(true, GetTransactionSnapshot()),
+					   read_queue(false, GetTransactionSnapshot()));
 }
 
 void

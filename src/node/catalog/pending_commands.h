@@ -51,6 +51,9 @@ extern List *cvg_pending_all(void);
 /* Likewise, return the postponed refreshes. */
 extern List *cvg_pending_postponed(void);
 
+/* Return the postponed refreshes and then the others, as this transaction's snapshot shows them. */
+extern List *cvg_pending_in_snapshot(void);
+
 /* Add what the view of a refresh may read to its names. */
 extern void cvg_pending_add_sources(CvgPendingCommand *refresh);
 

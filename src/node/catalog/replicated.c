@@ -175,19 +175,48 @@ cvg_key_named(Oid relid, char *const *names, int n)
 						 construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
 }
 
-Oid
-cvg_primary_key(Relation rel)
+/* Return the open index of a table's primary key, whatever that is like, or NULL. */
+static Relation
+open_primary_key(Relation rel)
 {
-	Oid			result = InvalidOid;
-
 	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
 
 		if (index->rd_index->indisprimary)
-			result = indexid;
+			return index;
 		index_close(index, AccessShareLock);
 	}
+	return NULL;
+}
+
+bool
+cvg_has_unstable_key(Relation rel)
+{
+	Relation	index = open_primary_key(rel);
+	bool		unstable;
+
+	if (index == NULL)
+		return false;
+	unstable = !index->rd_index->indimmediate;
+	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
+		unstable |= TupleDescAttr(RelationGetDescr(rel),
+								  index->rd_index->indkey.values[i] - 1)->attgenerated != '\0';
+	unstable &= !index->rd_index->indisexclusion;
+	index_close(index, AccessShareLock);
+	return unstable;
+}
+
+Oid
+cvg_primary_key(Relation rel)
+{
+	Relation	index = cvg_has_unstable_key(rel) ? NULL : open_primary_key(rel);
+	Oid			result;
+
+	if (index == NULL)
+		return InvalidOid;
+	result = index->rd_index->indisexclusion ? InvalidOid : RelationGetRelid(index);
+	index_close(index, AccessShareLock);
 	return result;
 }
 

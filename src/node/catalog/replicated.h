@@ -46,9 +46,13 @@ extern Oid	cvg_birth_index(Oid relid);
  */
 extern Oid	cvg_key_named(Oid relid, char *const *names, int n);
 
+/* Does a table have a primary key that is deferrable, or has a generated column? */
+extern bool cvg_has_unstable_key(Relation rel);
+
 /*
- * Return the index of a table's primary key, or InvalidOid if it has none.  Unlike
- * RelationGetPrimaryKeyIndex(), this also finds a deferrable key.
+ * Return the index of a table's primary key, or InvalidOid if it has none that can identify rows.
+ * An unstable one cannot.  Nor can one WITHOUT OVERLAPS, which says only which rows exclude each
+ * other: two nodes can insert rows whose keys differ and overlap.
  */
 extern Oid	cvg_primary_key(Relation rel);
 

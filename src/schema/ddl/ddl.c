@@ -482,7 +482,10 @@ CVG_FUNCTION(ddl_drop)
 /* For CREATE and ALTER SUBSCRIPTION. */
 CVG_FUNCTION(ddl_subscription)
 {
-	(void) event_command(fcinfo, "ddl_subscription");
+	Node	   *stmt = event_command(fcinfo, "ddl_subscription");
+
+	if (stmt != NULL)
+		cvg_subscription_changed(stmt);
 	cvg_warn_of_subscriptions(NIL);
 	PG_RETURN_NULL();
 }

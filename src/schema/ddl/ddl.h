@@ -51,4 +51,9 @@ extern char *cvg_placement_name(Oid relid);
 /* Record the current definitions of the replicated tables among these (history/history.h). */
 extern void cvg_note_definitions_of(List *relids);
 
+/* ---- subscriptions.c ---- */
+
+/* After CREATE or ALTER SUBSCRIPTION, have the rows of its new tables passed on, or refuse it. */
+extern void cvg_subscription_changed(Node *stmt);
+
 #endif							/* CVG_API_DDL_DDL_H */

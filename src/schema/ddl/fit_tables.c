@@ -20,9 +20,7 @@
 #include "node/backend/scope.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
-#include "node/sql/try_catch.h"
 #include "schema/ddl/ddl.h"
-#include "schema/ids/colliding_keys.h"
 #include "schema/replicate/table_check.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
@@ -60,36 +58,20 @@ check_empty_on_peers(const ObjectAddress *table)
 	if (node != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("it has no key and is not empty on node \"%s\"", node),
-				 errdetail("Give it a key, or truncate it on that node.")));
-}
-
-/* Call converge.replicate() for the table whose ObjectAddress is in arg. */
-static void
-replicate_with_rows(void *arg)
-{
-	ObjectAddress *table = arg;
-
-	/* all nodes run the command, so record that they all have the table */
-	if (cvg_command_is_sent())
-	{
-		check_empty_on_peers(table);
-		cvg_common_objects_add(list_make1(table), false);
-	}
-	SPI_connect();
-	(void) cvg_sql("SELECT converge.replicate($1::pg_catalog.regclass)", "o", table->objectId);
-	SPI_finish();
+				 errmsg("cannot replicate table \"%s\"", get_rel_name(table->objectId)),
+				 errdetail("It has no key, and is not empty on node \"%s\".", node),
+				 errhint("Give it a key, or truncate it on that node. To keep it local, exclude it "
+						 "with converge.replicate_schema().")));
 }
 
 /*
- * Replicate a table that has just become eligible, and tell the user whether that has worked.  If
- * the other nodes will not run the same command, only warn.  Only a key that would collide fails
- * it.
+ * Replicate a table that has just become eligible; ERROR if that fails.  If the other nodes will
+ * not run the same command, only warn.
  */
 static void
 replicate_eligible_table(Oid relid)
 {
-	ErrorData  *error;
+	ObjectAddress table = {RelationRelationId, relid};
 
 	/* cvg_sends_commands(): will our call of converge.replicate() be sent as well? */
 	if (cvg_command_is_issued() ? !cvg_command_is_sent() || !cvg_sends_commands() :
@@ -100,18 +82,17 @@ replicate_eligible_table(Oid relid)
 				 errhint("Call converge.replicate() on every node, once all have the table.")));
 		return;
 	}
-	cvg_ids_check_keys(list_make1_oid(relid));
-	error = cvg_attempt(replicate_with_rows, &(ObjectAddress) {RelationRelationId, relid});
-	cvg_rethrow_if_canceled(error);
-	if (error == NULL)
-		ereport(NOTICE,
-				(errmsg("table \"%s\" is now replicated", get_rel_name(relid))));
-	else
-		ereport(WARNING,
-				(errcode(error->sqlerrcode),
-				 errmsg("table \"%s\" is not replicated: %s", get_rel_name(relid), error->message),
-				 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
-				 errhint("Correct the problem, then call converge.replicate().")));
+
+	/* all nodes run the command, so record that they all have the table */
+	if (cvg_command_is_sent())
+	{
+		check_empty_on_peers(&table);
+		cvg_common_objects_add(list_make1(&table), false);
+	}
+	SPI_connect();
+	(void) cvg_sql("SELECT converge.replicate($1::pg_catalog.regclass)", "o", relid);
+	SPI_finish();
+	ereport(NOTICE, (errmsg("table \"%s\" is now replicated", get_rel_name(relid))));
 }
 
 /* Run a statement, and replicate its table if that has become eligible.  A utility hook step. */

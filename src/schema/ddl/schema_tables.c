@@ -11,8 +11,8 @@
  *
  * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names
  * to exclude; a CvgSchemaNote is a row of that table.  An event trigger (ddl.c) reports each new
- * table and schema to this file.  A table that cannot be replicated is still created, with a
- * WARNING.  A new schema is added to the list if converge.new_schemas says so.
+ * table and schema to this file.  A table that should be replicated and cannot be is refused.  A
+ * new schema is added to the list if converge.new_schemas says so.
  *
  * CVG_DDL_SENDING is suspended inside a replicated command, whose nested commands run on every node
  * anyway.
@@ -22,6 +22,7 @@
 #include "node/compat.h"
 
 #include "access/htup_details.h"
+#include "access/relation.h"
 #include "access/twophase.h"
 #include "catalog/dependency.h"
 #include "catalog/namespace.h"
@@ -177,9 +178,31 @@ schema_relations(Oid schema)
 	return relids;
 }
 
-/* Return the sorted OIDs of the tables in a schema that are to be replicated and are not yet. */
+/*
+ * In a schema whose new tables are replicated, has a table stayed local because of its unstable
+ * key, as with release 1.1.0?  Each node may have rows of its own there.  Tells the user if so.
+ */
+static bool
+has_stayed_local(Oid relid)
+{
+	Relation	rel = try_relation_open(relid, AccessShareLock);
+	bool		is_unstable = rel != NULL && cvg_has_unstable_key(rel);
+
+	if (rel != NULL)
+		relation_close(rel, AccessShareLock);
+	if (is_unstable)
+		ereport(NOTICE,
+				(errmsg("table \"%s\" stays local", get_rel_name(relid)),
+				 errhint("Call converge.replicate() to replicate it.")));
+	return is_unstable;
+}
+
+/*
+ * Return the sorted OIDs of the tables in a schema that are to be replicated and are not yet.
+ * was_listed says that the schema's new tables have been replicated before this call.
+ */
 static List *
-schema_tables(Oid schema, List *exclude)
+schema_tables(Oid schema, List *exclude, bool was_listed)
 {
 	List	   *result = NIL;
 	List	   *wanted = NIL;
@@ -200,7 +223,8 @@ schema_tables(Oid schema, List *exclude)
 	list_deduplicate_oid(result);
 	foreach_oid(relid, result)
 	{
-		if (get_rel_name(relid) != NULL && !report_if_left_out(relid, exclude, &peers))
+		if (get_rel_name(relid) != NULL && !report_if_left_out(relid, exclude, &peers) &&
+			!(was_listed && has_stayed_local(relid)))
 			wanted = lappend_oid(wanted, relid);
 	}
 	return wanted;
@@ -301,12 +325,14 @@ CVG_FUNCTION(replicate_schema)
 	List	   *tables;
 	List	   *done = NIL;
 	CvgPasts   *pasts;
+	bool		was_listed;
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	if (PG_ARGISNULL(0))
 		return (Datum) 0;
 	schema = get_namespace_oid(NameStr(*PG_GETARG_NAME(0)), false);
-	tables = schema_tables(schema, apply_schema_arguments(fcinfo, schema));
+	was_listed = cvg_schema_note(schema).found;
+	tables = schema_tables(schema, apply_schema_arguments(fcinfo, schema), was_listed);
 
 	/* run all checks, and ask the peers, before any table is locked for good */
 	check_lock_space(schema, tables);
@@ -424,6 +450,23 @@ replicate_new_table(void *arg)
 		cvg_replicate_finish_new(*(Oid *) arg);
 }
 
+/* Raise the error for which a new table cannot be replicated, and say how to keep it local. */
+pg_noreturn static void
+refuse_new_table(Oid relid, ErrorData *error)
+{
+	Oid			schema = get_rel_namespace(relid);
+	List	   *names = lappend(cvg_schema_note(schema).exclude, get_rel_name(relid));
+
+	if (!cvg_command_may_retry(error))
+		error->hint = psprintf("%s%sTo keep the table local, first call "
+							   "converge.replicate_schema(%s, exclude => %s).",
+							   error->hint != NULL ? error->hint : "",
+							   error->hint != NULL ? " " : "",
+							   quote_literal_cstr(get_namespace_name(schema)),
+							   quote_literal_cstr(cvg_array_text(names)));
+	ReThrowError(error);
+}
+
 /* Is a table whose CREATE TABLE comes from a dump new on all nodes? */
 static bool
 is_new_everywhere(void)
@@ -458,8 +501,8 @@ cvg_schema_wants_table(Oid relid)
  * Replicate a new table if its schema asks for that or, in another node's command, if that node
  * did.  "dumped" says that CREATE TABLE has spelled out the column _converge, as a dump does.
  *
- * A failure only causes a WARNING, except for a transient error in another node's command, and for
- * a key that would collide.
+ * A failure is an ERROR.  In a restore it is only a WARNING, and so it is in another node's command
+ * unless it is transient.
  */
 void
 cvg_schema_table_made(Oid relid, bool dumped)
@@ -507,6 +550,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
 		ReThrowError(error);	/* the table's rows follow, so the command is tried again */
+	if (error != NULL && !cvg_command_is_foreign() && !cvg_session_restores_dump())
+		refuse_new_table(relid, error);
 	if (error != NULL)
 		ereport(WARNING,
 				(errcode(error->sqlerrcode),

@@ -62,16 +62,20 @@ check_table(void *arg)
 	relation_close(rel, NoLock);
 }
 
-/* Return a command that gives a table a primary key with the same values on every node. */
+/* Return a command that gives a table a key with the same values on every node. */
 static char *
 key_command(Oid relid)
 {
 	const char *name = "id";
+	bool		has_primary_key =
+		cvg_trusted_sql("SELECT FROM pg_index WHERE indrelid = $1 AND indisprimary", "o", relid) >
+		0;
 
 	for (int i = 1; get_attnum(relid, name) != InvalidAttrNumber; i++)
 		name = i == 1 ? "row_id" : psprintf("row_id%d", i);
-	return psprintf("ALTER TABLE %s ADD COLUMN %s uuid PRIMARY KEY DEFAULT gen_random_uuid()",
-					cvg_qualified_name(relid), name);
+	return psprintf("ALTER TABLE %s ADD COLUMN %s uuid %s DEFAULT gen_random_uuid()",
+					cvg_qualified_name(relid), name,
+					has_primary_key ? "NOT NULL UNIQUE" : "PRIMARY KEY");
 }
 
 /* Append a copy of an obstacle to a list, and return the list. */

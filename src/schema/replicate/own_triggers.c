@@ -15,12 +15,13 @@
  *
  * 	form                        enabled   argument of stamp()      captures under that role
  * 	default                     ALWAYS    'except subscriptions'   as converge.always_capture says
- * 	capture_subscriptions()     ALWAYS    none                     everything
+ * 	for subscriptions           ALWAYS    none                     everything
  * 	made before release 0.6.0   ordinary  none                     nothing
  *
  * The argument marks the default form (cvg_excepts_subscriptions() tests for it), because the other
  * two are in existing databases and dumps.  ALTER EXTENSION UPDATE leaves the old form alone, since
- * it would have to lock every table.
+ * it would have to lock every table.  A second argument says that a user has chosen the default
+ * form, so that a new subscription keeps it (schema/ddl/subscriptions.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -150,14 +151,13 @@ create_truncate_triggers(List *tree, char firing)
 		create_trigger(trigger_statement(CVG_TRIGGER_TRUNCATE, member, ""), member, firing);
 }
 
-/* Create all triggers of a replicated table, in the form for subscriptions or the default one. */
+/* Create all triggers of a replicated table, with this statement for the stamp trigger. */
 static void
-create_triggers(List *tree, bool for_subscriptions)
+create_triggers(List *tree, CreateTrigStmt *stamp)
 {
 	Oid			relid = linitial_oid(tree);
 
-	create_trigger(for_subscriptions ? trigger_statement(CVG_TRIGGER_STAMP, relid, "") :
-				   cvg_default_trigger(CVG_TRIGGER_STAMP, relid), relid, TRIGGER_FIRES_ALWAYS);
+	create_trigger(stamp, relid, TRIGGER_FIRES_ALWAYS);
 	create_capture_trigger(relid, TRIGGER_FIRES_ALWAYS);
 	create_truncate_triggers(tree, TRIGGER_FIRES_ALWAYS);
 }
@@ -165,7 +165,7 @@ create_triggers(List *tree, bool for_subscriptions)
 void
 cvg_create_own_triggers(List *tree)
 {
-	create_triggers(tree, false);
+	create_triggers(tree, cvg_default_trigger(CVG_TRIGGER_STAMP, linitial_oid(tree)));
 }
 
 /* Returns pg_trigger.tgenabled of a table's capture trigger; TRIGGER_DISABLED if there is none. */
@@ -215,14 +215,13 @@ lock_own_tree(Oid relid)
 	return cvg_table_tree(relid, ShareRowExclusiveLock);
 }
 
-/*
- * converge.capture_subscriptions(): set whether the rows that subscriptions write to a table are
- * captured.  This is optional because, if every node subscribes to the same publisher, each of them
- * would write every row.
- */
+/* converge.capture_subscriptions(): set whether the rows that subscriptions write are captured. */
 CVG_FUNCTION(capture_subscriptions)
 {
-	create_triggers(lock_own_tree(PG_GETARG_OID(0)), PG_GETARG_BOOL(1));
+	List	   *tree = lock_own_tree(PG_GETARG_OID(0));
+
+	create_triggers(tree, trigger_statement(CVG_TRIGGER_STAMP, PG_GETARG_OID(0), PG_GETARG_BOOL(1) ?
+											"" : "'except subscriptions', 'by choice'"));
 	PG_RETURN_VOID();
 }
 

@@ -33,25 +33,6 @@
 #include "utils/builtins.h"
 #include "utils/inval.h"
 
-/*
- * Does a table have a primary key without WITHOUT OVERLAPS?  A key with that clause cannot identify
- * rows.
- */
-static bool
-has_plain_primary_key(Relation rel)
-{
-	Oid			key = cvg_primary_key(rel);
-	Relation	index;
-	bool		plain;
-
-	if (!OidIsValid(key))
-		return false;
-	index = index_open(key, AccessShareLock);
-	plain = !index->rd_index->indisexclusion;
-	index_close(index, AccessShareLock);
-	return plain;
-}
-
 bool
 cvg_can_prepare(List *tree)
 {
@@ -61,7 +42,7 @@ cvg_can_prepare(List *tree)
 	if (root == NULL)
 		return false;
 	can = root->rd_rel->relkind == RELKIND_PARTITIONED_TABLE && !root->rd_rel->relispartition &&
-		has_plain_primary_key(root) && !cvg_has_state_column(RelationGetRelid(root));
+		OidIsValid(cvg_primary_key(root)) && !cvg_has_state_column(RelationGetRelid(root));
 
 	/* no column may have a CRDT type, whose values would have to be read while nobody writes */
 	cvg_foreach_column(att, root)

@@ -24,6 +24,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/restored_chain.h"
+#include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
@@ -37,6 +38,7 @@
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
+#include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/record_tags.h"
 #include "storage/merge/strategies.h"
@@ -357,7 +359,25 @@ take_dumped_options(Relation rel, CvgRegistration *reg)
 	return reg->key_index != cvg_primary_key(rel) ? get_rel_name(reg->key_index) : NULL;
 }
 
-/* key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table(). */
+/* ERROR if some member would not replicate a table, whose primary key is unstable. */
+static void
+check_all_take_unstable_keys(Relation rel)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (!cvg_is_founding() && cvg_has_own_name() &&
+		!cvg_all_have(cvg_db(), CVG_CAP_UNSTABLE_KEYS, laggard))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("node \"%s\" cannot replicate table \"%s\"", laggard,
+						RelationGetRelationName(rel)),
+				 errdetail("Its primary key is deferrable, or has a generated column."),
+				 errhint("Upgrade that node first.")));
+}
+
+/*
+ * key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table().
+ */
 static bool
 replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
 				const char *state, const CvgPasts *pasts, bool is_sent)
@@ -388,6 +408,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		relation_close(rel, NoLock);
 		return false;
 	}
+	if (key == NULL && !keyless && cvg_has_unstable_key(rel) && !cvg_command_is_foreign())
+		check_all_take_unstable_keys(rel);
 	if (key == NULL && !keyless)
 		key = take_dumped_options(rel, &reg);
 	if (!OidIsValid(reg.key_index) && !keyless)

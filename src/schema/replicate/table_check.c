@@ -211,11 +211,6 @@ cvg_check_key_index(Relation rel, Oid indexoid)
 	index_close(index, AccessShareLock);
 }
 
-/*
- * A key WITHOUT OVERLAPS says which rows exclude each other, not which are the
- * same: two nodes can insert rows whose keys differ and overlap.  So rows of a
- * table that has no other key are known by their birth.
- */
 Oid
 cvg_choose_key(Relation rel, const char *index_name)
 {
@@ -229,14 +224,10 @@ cvg_choose_key(Relation rel, const char *index_name)
 	if (!OidIsValid(result))
 		return InvalidOid;
 	index = index_open(result, AccessShareLock);
-	if (index->rd_index->indisunique && index->rd_index->indisexclusion)
-	{
-		if (index_name != NULL)
-			check_key(rel, index, "It belongs to a constraint that uses WITHOUT OVERLAPS.");
-		result = InvalidOid;
-	}
-	else
-		check_key(rel, index, find_key_fault(rel, index));
+	check_key(rel, index,
+			  index->rd_index->indisunique && index->rd_index->indisexclusion ?
+				  "It belongs to a constraint that uses WITHOUT OVERLAPS." :
+				  find_key_fault(rel, index));
 	index_close(index, AccessShareLock);
 	return result;
 }

@@ -528,6 +528,12 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
 
+	/* the issuer of a concurrent refresh has not asked whether other nodes have the view */
+	if (cvg_is_concurrent_refresh(a.stmt) && !cvg_pending_is_refresh(&a.pending))
+	{
+		cvg_command_set_result(command->id, NULL);
+		return true;
+	}
 	if (IsA(a.stmt, RefreshMatViewStmt) && !resyncing && cvg_pending_is_refresh(&a.pending))
 	{
 		if (cvg_refresh_is_replaced(command, cvg_pending_relation(&a.pending), has_rows))

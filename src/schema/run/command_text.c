@@ -49,7 +49,8 @@ static const char *const setting_names[] = {
 static const char *const new_table_settings[] = {
 	[CVG_NEW_TABLE_UNSAID] = "",
 	[CVG_NEW_TABLE_REPLICATED] = "new_table=replicated",
-	[CVG_NEW_TABLE_LOCAL] = "new_table=local"
+	[CVG_NEW_TABLE_LOCAL] = "new_table=local",
+	[CVG_NEW_TABLE_UNSTABLE] = "new_table=replicated with an unstable key"
 };
 
 /*

@@ -28,6 +28,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "schema/run/background.h"
+#include "schema/run/concurrent_refresh.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/run_command.h"
 #include "storage/lmgr.h"
@@ -127,17 +128,24 @@ cvg_view_attempted(const char *id, Oid view, const ErrorData *error,
 	return true;
 }
 
-/* Do what cvg_view_fill() does, with these words at the end of the statement. */
+/* Do what cvg_view_fill() does, or else empty the view. */
 static void
-refresh_with(const char *id, Oid view, const char *words)
+refresh_with(const char *id, Oid view, bool data)
 {
 	CvgCommand	command;
+	LOCKMODE	mode;
+
+	if (!cvg_command_find(id, &command))
+		return;
 
 	/* the lock keeps the name from changing */
-	LockRelationOid(view, AccessExclusiveLock);
-	if (get_rel_name(view) == NULL || !cvg_command_find(id, &command))
+	mode = data ? cvg_refresh_lock_mode(&command) : AccessExclusiveLock;
+	LockRelationOid(view, mode);
+	if (get_rel_name(view) == NULL)
 		return;
-	command.text = psprintf("REFRESH MATERIALIZED VIEW %s%s", cvg_qualified_name(view), words);
+	command.text = mode == ExclusiveLock ? cvg_concurrent_refresh_text(view) :
+		psprintf("REFRESH MATERIALIZED VIEW %s%s", cvg_qualified_name(view),
+				 data ? "" : " WITH NO DATA");
 	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",
 									"o", view);
 	cvg_command_run(&command, cvg_accept_ddl);
@@ -146,7 +154,7 @@ refresh_with(const char *id, Oid view, const char *words)
 void
 cvg_view_fill(const char *id, Oid view)
 {
-	refresh_with(id, view, "");
+	refresh_with(id, view, true);
 }
 
 /* Empty the view of a CvgPendingCommand.  A CvgAttemptFn. */
@@ -155,7 +163,7 @@ unpopulate(void *arg)
 {
 	const CvgPendingCommand *refresh = arg;
 
-	refresh_with(refresh->id, refresh->relid, " WITH NO DATA");
+	refresh_with(refresh->id, refresh->relid, false);
 }
 
 /* Is the command with this id a CREATE MATERIALIZED VIEW? */

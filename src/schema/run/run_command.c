@@ -3,7 +3,7 @@
  * run_command.c
  *	  Executing a replicated DDL command, and recording its result.
  *
- * A received command is text from another node, which may be hostile.  It always runs
+ * A received command is text from another node, which may be hostile.  It runs
  * security-restricted, as the role that rights.c chooses, and under the issuing session's settings,
  * which are rolled back afterwards.  The main callers are arrival.c, run_step.c and
  * converge.run_ddl().
@@ -32,6 +32,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
+#include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "parser/analyze.h"
 #include "parser/parse_node.h"
@@ -43,6 +44,7 @@
 #include "schema/run/missing_parents.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
+#include "schema/run/trigger_roles.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
@@ -91,6 +93,12 @@ cvg_command_is_concurrent(Node *stmt)
 	const bool *concurrent = concurrent_flag(stmt);
 
 	return concurrent != NULL && *concurrent;
+}
+
+bool
+cvg_is_concurrent_refresh(const Node *stmt)
+{
+	return IsA(stmt, RefreshMatViewStmt) && ((const RefreshMatViewStmt *) stmt)->concurrent;
 }
 
 /*
@@ -312,6 +320,24 @@ skip_foreign_key_checks(Node *stmt)
 	return any;
 }
 
+/*
+ * Prepare a concurrent refresh, and return whether its statement was changed.  It needs a temporary
+ * table, so we end our security restriction; the server has its own for all that the view runs.  A
+ * view that is not populated here has no readers, and is filled in the plain way.
+ */
+static bool
+prepare_concurrent_refresh(RefreshMatViewStmt *stmt)
+{
+	Oid			role;
+	int			security;
+
+	GetUserIdAndSecContext(&role, &security);
+	SetUserIdAndSecContext(role, security & ~SECURITY_RESTRICTED_OPERATION);
+	stmt->concurrent = cvg_trusted_sql("SELECT FROM pg_class WHERE oid = $1 AND relispopulated",
+									   "o", RangeVarGetRelid(stmt->relation, NoLock, false)) > 0;
+	return !stmt->concurrent;
+}
+
 /* A received command that is parsed and ready to be run. */
 typedef struct ParsedCommand
 {
@@ -362,6 +388,7 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
 	CvgAsOwner	outer = cvg_as_role(cvg_command_role(command, raw->stmt, accept));
+	List	   *triggers = NIL;
 	CvgEdited	edited;
 
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
@@ -371,6 +398,11 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		castNode(CreateTableAsStmt, raw->stmt)->into->skipData = true;
 		edited = CVG_EDITED_SOME;
 	}
+	if (edited != CVG_EDITED_AWAY && cvg_keeps_trigger_roles(raw->stmt, command->text))
+	{
+		triggers = cvg_trigger_roles_note((AlterTableStmt *) raw->stmt);
+		edited = ((AlterTableStmt *) raw->stmt)->cmds != NIL ? CVG_EDITED_SOME : CVG_EDITED_AWAY;
+	}
 	new_table = cvg_command_new_table_setting(command);
 	issuer_had_until = record != NULL ? last_own_write_in(record) : PG_INT64_MAX;
 	if (edited != CVG_EDITED_AWAY)
@@ -378,9 +410,13 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
 		List	   *suspended = cvg_validations_suspend(raw->stmt);
 
+		if (cvg_is_concurrent_refresh(raw->stmt))
+			changed |= prepare_concurrent_refresh((RefreshMatViewStmt *) raw->stmt);
+
 		/* afterwards, generated names such as those of indexes are made equal to the issuer's */
 		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
 						   &(ParsedCommand) {command, raw, changed, details.defaults});
+		cvg_trigger_roles_restore(triggers);
 		cvg_validations_resume(suspended);
 	}
 	cvg_as_owner_end(&outer);

@@ -22,7 +22,8 @@ typedef enum CvgNewTable
 {
 	CVG_NEW_TABLE_UNSAID,		/* each node follows its own converge.replicate_schema() */
 	CVG_NEW_TABLE_REPLICATED,
-	CVG_NEW_TABLE_LOCAL
+	CVG_NEW_TABLE_LOCAL,
+	CVG_NEW_TABLE_UNSTABLE		/* replicated, in spite of cvg_has_unstable_key() */
 } CvgNewTable;
 
 /*
@@ -79,6 +80,9 @@ typedef CvgEdited (*CvgEditFn) (RawStmt *raw, void *arg);
 
 /* Is the statement a CREATE INDEX, DROP INDEX or DETACH PARTITION with CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
+
+/* Is the statement a REFRESH MATERIALIZED VIEW CONCURRENTLY?  That one has a single transaction. */
+extern bool cvg_is_concurrent_refresh(const Node *stmt);
 
 /*
  * Run a command as the current role, in this transaction, without sending it or what it runs in

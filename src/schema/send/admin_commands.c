@@ -1,21 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * admin_commands.c
- *	  Replicating a superuser's changes of privileges and owners as commands of ordinary roles.
+ *	  Replicating a superuser's commands as those of ordinary roles, or refusing them.
  *
- * Unless converge.accept_superuser_ddl is on ("consent"), other nodes run no DDL as a superuser,
- * and most commands of a superuser stay on this node (send_command.c, which calls this file).  But
- * a privilege that is revoked on one node only is a security hole, and a table whose owner differs
- * between nodes cannot be migrated.  So these commands reach all nodes, or are refused:
+ * Unless converge.accept_superuser_ddl is on ("consent"), other nodes run no DDL as a superuser.
+ * But a privilege that is revoked on one node only is a security hole, and a table whose owner
+ * differs between nodes cannot be migrated.  So these commands reach all nodes, or are refused:
  *
  * - GRANT and REVOKE are sent as commands of each object's owner, which is how the server records
  *   them anyway.  ALTER DEFAULT PRIVILEGES is sent as a command of each role that it is for.
  * - OWNER TO is sent as a command of the old owner or the new one, if either could run it.
+ * - REFRESH MATERIALIZED VIEW is sent as a command of the view's owner.
  * - REASSIGN OWNED and DROP OWNED are refused if they would change an object of all nodes.
+ *
+ * Any other command of a superuser stays on this node (send_command.c, which calls this file), and
+ * so is refused if it changes an object of the application that other nodes have.
  *
  * Some objects are managed on each node separately: those of the server and of extensions, and
  * those that this session has created on this node only.  They are changed here, with a NOTICE.  So
- * are the privileges on the objects of the server's administration (superuser_objects.c).
+ * are the objects of the server's administration (superuser_objects.c), except for the privileges
+ * of a role that runs migrations: with those, a migration could succeed here and fail elsewhere.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,12 +32,15 @@
 #include "catalog/pg_language.h"
 #include "catalog/pg_user_mapping.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "schema/run/rights.h"
+#include "schema/run/run_command.h"
 #include "schema/send/admin_commands.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_as.h"
 #include "schema/send/superuser_objects.h"
+#include "schema/send/unchanged_objects.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
@@ -57,7 +64,8 @@ cvg_is_admin_command(Node *stmt)
 
 	if (!superuser() ||
 		!(changes_owner || IsA(stmt, GrantStmt) || IsA(stmt, AlterDefaultPrivilegesStmt) ||
-		  IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt)))
+		  IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt) ||
+		  IsA(stmt, RefreshMatViewStmt)))
 		return false;
 
 	/* the owner of a replicated table can run the other subcommands, too */
@@ -306,9 +314,10 @@ send_grant(GrantStmt *stmt)
 	{
 		if (!superuser_arg(cvg_object_owner(object)))
 			owners = list_append_unique_oid(owners, cvg_object_owner(object));
-		else if (cvg_is_for_administration(object))
+		else if (cvg_is_for_administration(object) && !cvg_is_of_application(object) &&
+				 !cvg_concerns_migrators(stmt))
 			why = cvg_describe_administration(object);
-		else
+		else if (!cvg_require_unchanged(object, (Node *) stmt))
 			refuse_without_consent(psprintf("A superuser owns %s.",
 											getObjectDescription(object, false)));
 	}
@@ -454,6 +463,51 @@ check_owned(List *roles, const char *kinds)
 	return why;
 }
 
+/* ----------------------------------------------------------------
+ *		Other commands
+ * ----------------------------------------------------------------
+ */
+
+/* Send a REFRESH as a command of the view's owner. */
+static const char *
+send_refresh(Node *stmt, const char *text)
+{
+	const char *why = "";
+	bool		named;
+
+	foreach_ptr(ObjectAddress, view, shared_objects(cvg_statement_targets(stmt, &named), &why))
+	{
+		if (!superuser_arg(cvg_object_owner(view)))
+			send_or_refuse(cvg_object_owner(view), text);
+		else if (cvg_is_of_application(view))
+			cvg_refuse_local_change(getObjectDescription(view, false));
+		else
+			why = cvg_describe_administration(view);
+	}
+	return why;
+}
+
+const char *
+cvg_changes_application(Node *stmt, List *objects)
+{
+	const char *ignored;
+	const char *changed = NULL;
+
+	/* comments and indexes change no results; CONCURRENTLY cannot be refused in the end */
+	if (IsA(stmt, CommentStmt) || (IsA(stmt, IndexStmt) && !((IndexStmt *) stmt)->unique) ||
+		cvg_command_is_concurrent(stmt) || cvg_own_branch() != NULL || !cvg_has_other_nodes())
+		return NULL;
+	foreach_ptr(ObjectAddress, object, shared_objects(objects, &ignored))
+	{
+		if (!cvg_is_of_application(object))
+			continue;
+		if (!cvg_require_unchanged(object, stmt))
+			return getObjectDescription(object, false);
+		changed = "";
+	}
+	return changed;
+}
+
 const char *
 cvg_send_admin_command(Node *stmt, const char *text)
 {
@@ -464,6 +518,8 @@ cvg_send_admin_command(Node *stmt, const char *text)
 			return send_grant((GrantStmt *) stmt);
 		case T_AlterDefaultPrivilegesStmt:
 			return send_default_privileges((AlterDefaultPrivilegesStmt *) stmt);
+		case T_RefreshMatViewStmt:
+			return send_refresh(stmt, text);
 		case T_DropOwnedStmt:
 			return check_owned(((DropOwnedStmt *) stmt)->roles, "oar");
 		case T_ReassignOwnedStmt:

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * admin_commands.h
- *	  Replicating a superuser's changes of privileges and owners as commands of ordinary roles.
+ *	  Replicating a superuser's commands as those of ordinary roles, or refusing them.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -13,8 +13,8 @@
 #include "node/compat.h"
 
 /*
- * Is the statement a change of privileges or owners by a superuser, on a node that has other nodes
- * and where converge.accept_superuser_ddl is off?
+ * Is the statement a superuser's refresh or change of privileges or owners, on a node that has
+ * other nodes and where converge.accept_superuser_ddl is off?
  */
 extern bool cvg_is_admin_command(Node *stmt);
 
@@ -24,6 +24,13 @@ extern bool cvg_is_admin_command(Node *stmt);
  * node only, or an empty string.
  */
 extern const char *cvg_send_admin_command(Node *stmt, const char *text);
+
+/*
+ * For a superuser's statement that stays on this node, and changes these objects (ObjectAddress *):
+ * return the description of one for which it has to be refused.  Returns "" if the commit decides
+ * that (unchanged_objects.h), and NULL if it changes nothing of the application on other nodes.
+ */
+extern const char *cvg_changes_application(Node *stmt, List *objects);
 
 /*
  * Remember objects (ObjectAddress *) that a superuser has created on this node only, so that the

@@ -308,6 +308,9 @@ cvg_statement_targets(Node *stmt, bool *named)
 			return grant_targets((GrantStmt *) stmt);
 		case T_RenameStmt:
 			return rename_target((RenameStmt *) stmt);
+		case T_SecLabelStmt:
+			return add_named(NIL, ((SecLabelStmt *) stmt)->objtype,
+							 ((SecLabelStmt *) stmt)->object);
 		default:
 			*named = target_relation(stmt) != NULL;
 			return *named ? add_relation(NIL, target_relation(stmt)) : NIL;

@@ -4,9 +4,9 @@
  *	  Deciding which kinds of DDL are replicated; execute_ddl(), run_ddl() and settle_migration().
  *
  * With converge.replicate_ddl on, our utility hook passes each statement to cvg_auto_ddl_utility().
- * A statement that succeeds here must neither stop replication nor leave the nodes different
- * without a message.  So the table in this file has a decision for every command tag of the server:
- * send the command to the other nodes, keep it local with a NOTICE, or ignore it.  Some forms of
+ * A statement that succeeds here must neither stop replication nor change the application on this
+ * node only.  So the table in this file has a decision for every command tag of the server: send
+ * the command to the other nodes, keep it local with a NOTICE, or ignore it.  Some forms of
  * commands that are otherwise sent stay local, too.
  *
  * Whether a particular command of a kind that is sent can run on the other nodes is decided in
@@ -43,6 +43,7 @@
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
+#include "schema/send/trigger_states.h"
 #include "schema/turns/statement_claims.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -167,7 +168,6 @@ typedef struct Decision
 #define SENT			SEND, NULL
 #define PACKAGES		KEEP_LOCAL, "Extensions must be altered on each node."
 #define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
-#define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
 #define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
 #define LINKS			KEEP_LOCAL, "Connections to foreign servers are specific to each node."
 #define ROLES			KEEP_LOCAL, "Roles belong to a server and must be managed on each node."
@@ -179,8 +179,8 @@ typedef struct Decision
 #define TWO_PHASE		PASS, NULL	/* xactlog.c refuses to prepare replicated changes */
 
 /*
- * Every command tag, sorted; test/t/ddl/command_tags.pl checks that.  A tag that is not listed is
- * looked up again without its ALTER, CREATE or DROP.
+ * Every command tag, sorted, as in docs/reference/commands.md; test/t/ddl/command_tags.pl checks
+ * that.  A tag that is not listed is looked up again without its ALTER, CREATE or DROP.
  */
 static const Decision decisions[] = {
 	{"ACCESS METHOD", SENT},
@@ -203,7 +203,6 @@ static const Decision decisions[] = {
 	{"CONVERSION", SENT},
 	{"COPY", ROWS},
 	{"COPY FROM", ROWS},
-	{"CREATE DOMAIN", SENT},
 	{"DATABASE", SERVER},
 	{"DEALLOCATE", SESSION},
 	{"DEALLOCATE ALL", SESSION},
@@ -263,7 +262,7 @@ static const Decision decisions[] = {
 	{"RULE", SENT},
 	{"SAVEPOINT", SESSION},
 	{"SCHEMA", SENT},
-	{"SECURITY LABEL", LABELS},
+	{"SECURITY LABEL", SENT},
 	{"SELECT", CONTAINER},
 	{"SELECT FOR KEY SHARE", CONTAINER},
 	{"SELECT FOR NO KEY UPDATE", CONTAINER},
@@ -335,7 +334,8 @@ find_decision(Node *stmt)
 
 /*
  * Return why an ALTER TABLE stays local, or NULL.  It does if all its subcommands enable or disable
- * triggers, set the tablespace, or are an ADD COLUMN IF NOT EXISTS that has nothing to do.
+ * triggers, set the tablespace, or are an ADD COLUMN IF NOT EXISTS that has nothing to do.  What it
+ * has done to triggers is sent later (trigger_states.c).
  */
 static const char *
 why_table_stays(const AlterTableStmt *stmt)
@@ -345,30 +345,18 @@ why_table_stays(const AlterTableStmt *stmt)
 
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		switch (cmd->subtype)
+		if (cvg_sets_trigger_role(cmd))
+			why = "Each node has its own ALWAYS and REPLICA for triggers.";
+		else if (cvg_switches_triggers(cmd))
+			why = cvg_own_branch() != NULL ? "A branch switches triggers for itself." : why;
+		else if (cmd->subtype == AT_SetTableSpace)
 		{
-			case AT_EnableTrig:
-			case AT_EnableAlwaysTrig:
-			case AT_EnableReplicaTrig:
-			case AT_DisableTrig:
-			case AT_EnableTrigAll:
-			case AT_DisableTrigAll:
-			case AT_EnableTrigUser:
-			case AT_DisableTrigUser:
-				why = "Triggers must be enabled and disabled on each node.";
-				break;
-			case AT_SetTableSpace:
-				if (OidIsValid(relid) && get_rel_persistence(relid) != RELPERSISTENCE_TEMP)
-					why = TABLESPACES;
-				break;
-			case AT_AddColumn:
-				if (!cmd->missing_ok ||
-					get_attnum(relid, castNode(ColumnDef, cmd->def)->colname) == InvalidAttrNumber)
-					return NULL;
-				break;
-			default:
-				return NULL;
+			if (OidIsValid(relid) && get_rel_persistence(relid) != RELPERSISTENCE_TEMP)
+				why = TABLESPACES;
 		}
+		else if (cmd->subtype != AT_AddColumn || !cmd->missing_ok ||
+				 get_attnum(relid, castNode(ColumnDef, cmd->def)->colname) == InvalidAttrNumber)
+			return NULL;
 	}
 	return why;
 }
@@ -431,6 +419,11 @@ why_form_stays(Node *stmt)
 		case T_CommentStmt:
 			/* on a node that has joined, a superuser owns the extension */
 			return ((CommentStmt *) stmt)->objtype == OBJECT_EXTENSION ? "" : NULL;
+		case T_SecLabelStmt:
+			/* the provider can be left out only if ours is the only one */
+			return ((SecLabelStmt *) stmt)->provider == NULL ||
+				strcmp(((SecLabelStmt *) stmt)->provider, "pg_converge") == 0 ?
+				"Each node has its own security labels for pg_converge." : NULL;
 		case T_CreateStmt:
 			{
 				const CreateStmt *create = (CreateStmt *) stmt;
@@ -448,12 +441,7 @@ why_form_stays(Node *stmt)
 					"" : NULL;
 			}
 		case T_RefreshMatViewStmt:
-			if (cvg_own_branch() != NULL)
-				return "";
-
-			/* this is recurring maintenance, and each run would add a row to converge.commands */
-			return ((RefreshMatViewStmt *) stmt)->concurrent ?
-				"Materialized views must be refreshed concurrently on each node." : NULL;
+			return cvg_own_branch() != NULL ? "" : NULL;
 		default:
 			return NULL;
 	}
@@ -528,6 +516,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	Node	   *stmt = cvg_effective_statement(u->statement->utilityStmt);
 	bool		is_whole_statement = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
+	const char *why;
 
 	/* our own triggers must go on firing, whichever triggers the command enables or disables */
 	if (is_whole_statement && IsA(stmt, AlterTableStmt) && !cvg_is_suspended(CVG_DDL_TRACKING))
@@ -546,6 +535,12 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		cvg_utility_go_on(u);
 		return;
 	}
+	if (cvg_is_concurrent_refresh(stmt) && why_local(decision, stmt) == NULL)
+	{
+		cvg_send_concurrent_refresh(u);
+		return;
+	}
+
 	/*
 	 * Wait for conflicting migrations of other nodes.  These may change the answer of why_local(),
 	 * so it is asked again afterwards.
@@ -553,5 +548,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	if (why_local(decision, stmt) == NULL && cvg_own_branch() == NULL &&
 		(!cvg_command_is_barred(stmt) || cvg_is_admin_command(stmt)))
 		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
-	cvg_send_statement(u, stmt, why_local(decision, stmt));
+	if ((why = why_local(decision, stmt)) != NULL)
+		cvg_triggers_watch(stmt);
+	cvg_send_statement(u, stmt, why);
 }

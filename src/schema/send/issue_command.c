@@ -25,6 +25,7 @@
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
+#include "schema/send/trigger_states.h"
 #include "schema/send/unreturned_rows.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
@@ -195,7 +196,10 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 	c->why_local = why_local;
 	c->effects.mcxt = CurrentMemoryContext;
 	if (why_local == NULL)
+	{
 		fix_values(c, u);
+		c->text = cvg_text_keeping_trigger_roles(stmt, c->text);
+	}
 	MemoryContextSwitchTo(old);
 	run_and_send(c, u, NULL);
 }

@@ -30,6 +30,11 @@ extern void cvg_command_before_trigger(void);
 /* Run a statement of another node's command, and record the objects that it creates. */
 extern void cvg_run_received(CvgUtility *u);
 
+/*
+ * Run a REFRESH MATERIALIZED VIEW CONCURRENTLY, and send it if that can be done (send_refresh.c).
+ */
+extern void cvg_send_concurrent_refresh(CvgUtility *u);
+
 /* Return a copy of a statement's own part of the query string, which may contain several. */
 extern char *cvg_own_text(const CvgUtility *u);
 

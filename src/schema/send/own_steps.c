@@ -93,6 +93,16 @@ cvg_step_sent(const char *id, const char *text)
 	MemoryContextSwitchTo(old);
 }
 
+void
+cvg_step_began_with(CvgSlice seen)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	if (list_length(steps) == 1)
+		seen_at_first = cvg_slice_copy(seen);
+	MemoryContextSwitchTo(old);
+}
+
 /* Return the step with this command id, which must exist. */
 static OwnStep *
 find_step(const char *id)

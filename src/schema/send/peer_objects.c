@@ -97,6 +97,12 @@ static const struct
 		"SELECT pg_has_role($1, oid, 'MEMBER') FROM pg_roles WHERE rolname = $2"},
 	[CVG_CAN_FIND_EMPTY] = {"ability to find empty",
 		"SELECT pg_relation_size(to_regclass($2)) = 0"},
+	[CVG_CAN_FIND_UNSUBSCRIBED] = {"ability to find unsubscribed",
+		"SELECT NOT EXISTS (SELECT FROM converge.subscribed_tables "
+		"WHERE \"table\" = to_regclass($2))"},
+	[CVG_CAN_FIND_UNCAPTURED] = {"ability to find uncaptured",
+		"SELECT NOT EXISTS (SELECT FROM converge.subscribed_tables"
+		" WHERE \"table\" = to_regclass($2) AND captured)"},
 	/* the name is that of a router, or of one of its columns */
 	[CVG_CAN_DROP_FROM_ROUTER] = {"ability to drop from router",
 		"SELECT NOT EXISTS (SELECT FROM pg_depend d JOIN pg_partitioned_table"
@@ -502,6 +508,17 @@ cvg_peers_objection(bool as_owner, const char **hint)
 		found = objection(answer, as_owner, hint);
 	}
 	return found;
+}
+
+bool
+cvg_peers_accept_all(void)
+{
+	for (int i = list_length(cvg_peers_with_branches()) - 1; i >= 0; i--)
+	{
+		if (answers[i].answered && answers[i].accept != CVG_ACCEPT_ALL)
+			return false;
+	}
+	return true;
 }
 
 /* Encode a request about these needs (char *) of the server. */

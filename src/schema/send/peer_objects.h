@@ -21,6 +21,8 @@ typedef enum CvgAbility
 	CVG_CAN_DROP_EXTENSION,
 	CVG_CAN_ACT_AS_ROLE,
 	CVG_CAN_FIND_EMPTY,			/* the table has no rows there */
+	CVG_CAN_FIND_UNSUBSCRIBED,	/* no subscription writes to the table there */
+	CVG_CAN_FIND_UNCAPTURED,	/* nor one whose rows are passed on */
 	CVG_CAN_DROP_FROM_ROUTER	/* nothing depends on this router, or this column of one */
 } CvgAbility;
 
@@ -49,6 +51,9 @@ extern CvgSought *cvg_peers_can(CvgAbility ability, const ObjectAddress *object)
  * owner of a replicated table.
  */
 extern char *cvg_peers_objection(bool as_owner, const char **hint);
+
+/* After cvg_peers_objection(): is converge.accept_ddl "all" on each peer that has answered? */
+extern bool cvg_peers_accept_all(void);
 
 /* Return why a peer with an older PostgreSQL cannot run a command, as a sentence, or NULL. */
 extern char *cvg_peers_too_old(const char *command);

@@ -31,6 +31,15 @@ typedef struct SendRequest
 } SendRequest;
 
 void
+cvg_report_local(const char *why, const char *hint)
+{
+	ereport(NOTICE,
+			(errmsg("command was run on this node only"),
+			 errdetail("%s", why),
+			 hint != NULL ? errhint("%s", hint) : 0));
+}
+
+void
 cvg_refuse_command(const char *detail, const char *hint)
 {
 	ereport(ERROR,

@@ -26,6 +26,9 @@ typedef struct CvgUnsent
  */
 extern CvgUnsent *cvg_send_as(Oid role, const char *text, List *created);
 
+/* Tell the user why a command has run on this node only.  The hint may be NULL. */
+extern void cvg_report_local(const char *why, const char *hint);
+
 /* Raise the ERROR "cannot replicate this command", with this detail.  The hint may be NULL. */
 pg_noreturn extern void cvg_refuse_command(const char *detail, const char *hint);
 

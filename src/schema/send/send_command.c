@@ -11,8 +11,8 @@
  *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
  * - It stays on this node, because it concerns or uses objects that the others lack, or because it
  *   is a superuser's and the node has not consented to those (rights.c).  The user is told, unless
- *   the command concerns only temporary objects.  Changes of privileges and owners are an exception
- *   (admin_commands.c).
+ *   the command concerns only temporary objects.  A superuser's changes to the application are an
+ *   exception (admin_commands.c).
  * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
  *   creates a table that is to be replicated.
  *
@@ -39,6 +39,7 @@
 #include "commands/extension.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
@@ -53,7 +54,9 @@
 #include "schema/send/send_as.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
+#include "schema/send/superuser_objects.h"
 #include "schema/send/touches.h"
+#include "schema/send/unchanged_objects.h"
 #include "schema/turns/statement_claims.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
@@ -71,7 +74,8 @@ const char *cvg_barred_refusal_hint = NULL;
 
 /*
  * Return why some node will not run the command, and set c->hint; or return NULL.  If the command
- * would need a superuser there, or a later PostgreSQL, this is usually an ERROR instead.
+ * would need a superuser there, or a later PostgreSQL, this is usually an ERROR instead.  So it is
+ * if the command changes an object of that node, unless the node has chosen not to accept it.
  */
 static const char *
 find_objection(CvgOutgoing *c)
@@ -89,7 +93,8 @@ find_objection(CvgOutgoing *c)
 	if ((objection = cvg_peers_too_old(c->text)) != NULL)
 		cvg_refuse_command(objection, "Upgrade that node first.");
 	objection = cvg_peers_objection(c->as_owner, &c->hint);
-	if (objection != NULL && needs_consent && !c->is_explicit)
+	if (objection != NULL && !c->is_explicit &&
+		(needs_consent || ((c->replaces || c->targets != NIL) && cvg_peers_accept_all())))
 		cvg_refuse_command(objection, c->hint);
 	return objection;
 }
@@ -170,6 +175,7 @@ static void
 examine_targets(CvgOutgoing *c)
 {
 	List	   *all = cvg_statement_targets(c->stmt, &c->named);
+	List	   *replaced = cvg_replaced_objects(c->stmt);
 	const char *why = "";
 
 	/* it cannot be sent anyway; the user is told unless its targets concern no other node */
@@ -181,8 +187,10 @@ examine_targets(CvgOutgoing *c)
 			if (!cvg_object_is_private(target))
 				keep_superusers_command(c);
 		}
+		c->shared_change = cvg_changes_application(c->stmt, c->named ? all : replaced);
 		return;
 	}
+	c->replaces = replaced != NIL && cvg_why_only_here(linitial(replaced), true) == NULL;
 	foreach_ptr(ObjectAddress, target, all)
 	{
 		const char *why_here = cvg_why_only_here(target, !cvg_command_is_concurrent(c->stmt));
@@ -351,7 +359,7 @@ handle_lack(CvgOutgoing *c, const CvgSought *lack)
 {
 	bool		per_node = lack->address.classId == ExtensionRelationId ||
 		(lack->address.classId == AuthIdRelationId && !is_for_local_roles(c->stmt));
-	bool		alters = c->targets != NIL && !only_adds(c->stmt);
+	bool		alters = c->replaces || (c->targets != NIL && !only_adds(c->stmt));
 
 	if (lack->missing_on != NULL)
 		c->hint = "Create it on that node first.";
@@ -456,7 +464,8 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 		examine_extension(c, (CreateExtensionStmt *) c->stmt);
 	if (c->why_local != NULL)
 		return;
-	if (new_table == CVG_NEW_TABLE_REPLICATED && !c->is_explicit)
+	if ((new_table == CVG_NEW_TABLE_REPLICATED || new_table == CVG_NEW_TABLE_UNSTABLE) &&
+		!c->is_explicit)
 		check_may_create(relid);
 
 	/* if the text cannot be sent as it is, the new table's definition may be sent instead */
@@ -516,19 +525,34 @@ cvg_command_is_sent(void)
 bool
 cvg_command_made_table(Oid relid, bool wanted)
 {
+	Relation	rel = table_open(relid, AccessShareLock);
+
+	/* release 1.1.0 says "replicated" of a table with an unstable key, and then keeps it local */
+	CvgNewTable replicated = cvg_has_unstable_key(rel) ? CVG_NEW_TABLE_UNSTABLE :
+		CVG_NEW_TABLE_REPLICATED;
+
+	table_close(rel, NoLock);
 	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
-		return cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
+		return cvg_command_new_table() == replicated;
 
 	/* no other node would take the rows of a table that a branch has created for itself */
 	if (cvg_outgoing == NULL)
 		return wanted && (cvg_command_is_foreign() || cvg_own_branch() == NULL);
 	if (IsA(cvg_outgoing->stmt, CreateStmt) || cvg_copies_rows(cvg_outgoing->stmt))
-		decide_once(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
+		decide_once(cvg_outgoing, relid, wanted ? replicated : CVG_NEW_TABLE_LOCAL);
 	else
 		decide_once(cvg_outgoing, InvalidOid, CVG_NEW_TABLE_UNSAID);
 	if (wanted)
 		require_everywhere(cvg_outgoing);
 	return wanted;
+}
+
+/* Return what a statement that names no target has altered, unless it has only created objects. */
+static List *
+altered_objects(const CvgOutgoing *c)
+{
+	return strncmp(GetCommandTagName(CreateCommandTag(c->stmt)), "ALTER ", 6) == 0 ?
+		c->effects.altered : NIL;
 }
 
 /* Record what a command that all nodes run has created and dropped. */
@@ -571,7 +595,12 @@ cvg_outgoing_finish(CvgOutgoing *c)
 	{
 		if (cvg_barred_refusal_hint != NULL && !cvg_command_is_concurrent(c->stmt))
 			cvg_refuse_command(CVG_NO_CONSENT, cvg_barred_refusal_hint);
-		cvg_admin_made_locally(c->effects.created);
+		if (c->shared_change == NULL && !c->named)
+			c->shared_change = cvg_changes_application(c->stmt, altered_objects(c));
+		if (c->shared_change == NULL)
+			cvg_admin_made_locally(c->effects.created);
+		else if (c->shared_change[0] != '\0')
+			cvg_refuse_local_change(c->shared_change);
 	}
 	if (c->id != NULL && c->objection == NULL)
 		share_effects(c);
@@ -591,8 +620,5 @@ cvg_outgoing_finish(CvgOutgoing *c)
 				 errdetail("%s", c->objection),
 				 errhint("%s", c->hint)));
 	else if (c->why_local != NULL && c->why_local[0] != '\0')
-		ereport(NOTICE,
-				(errmsg("command was run on this node only"),
-				 errdetail("%s", c->why_local),
-				 c->hint != NULL ? errhint("%s", c->hint) : 0));
+		cvg_report_local(c->why_local, c->hint);
 }

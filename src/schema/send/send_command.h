@@ -24,9 +24,11 @@ typedef struct CvgOutgoing
 	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
 	bool		barred;			/* other nodes would have to run it as a superuser, and
 								 * converge.accept_superuser_ddl is off */
+	const char *shared_change;	/* if barred, the result of cvg_changes_application() */
 	bool		gives_table;	/* a replicated table gets another owner */
 	bool		named;			/* statements of its kind name their targets */
 	List	   *targets;		/* the objects it names that other nodes may have, too */
+	bool		replaces;		/* it is the CREATE OR REPLACE of such an object */
 	List	   *sources;		/* see cvg_statement_sources() */
 	CvgEffects	effects;		/* what it has created, altered and dropped so far */
 	List	   *touches;		/* CvgTouch *, for the record of its migration */

@@ -26,14 +26,29 @@ extern Oid	cvg_table_that_uses(const ObjectAddress *object, List *tables);
 /* Is the object a superuser's schema, function or view that no replicated table uses? */
 extern bool cvg_is_for_administration(const ObjectAddress *object);
 
+/*
+ * Does an ordinary role own the object, does a replicated table use it, or does it use one?  For a
+ * schema, the objects in it count too.
+ */
+extern bool cvg_is_of_application(const ObjectAddress *object);
+
+/*
+ * Does a GRANT or REVOKE name a role that may run migrations?  That is one which owns the database
+ * or a replicated table, or shares privileges with such a role; and in a GRANT also PUBLIC.
+ */
+extern bool cvg_concerns_migrators(const GrantStmt *stmt);
+
 /* Return the existing function with this name and these parameters, or InvalidOid. */
 extern Oid	cvg_function_with(List *name, List *parameters);
 
 /*
- * Return the function that a superuser's CREATE OR REPLACE is about to replace.  Returns NULL if
+ * Return the function that a CREATE OR REPLACE is about to replace.  Returns NULL if
  * there is none, and for any other statement.
  */
 extern ObjectAddress *cvg_replaced_function(const Node *stmt);
+
+/* Return that function, or likewise a view, as a list of ObjectAddress *. */
+extern List *cvg_replaced_objects(const Node *stmt);
 
 /* Return the sentence that says why a command about such an object stays on this node. */
 extern char *cvg_describe_administration(const ObjectAddress *object);

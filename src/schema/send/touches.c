@@ -132,6 +132,9 @@ add_subcommand(List *touches, Oid relid, const char *object, const AlterTableCmd
 		return add_touch(touches, CVG_SETS, whole, "owner", element);
 	if (name == NULL)
 		return add_touch(touches, CVG_USES, whole, "", element);
+	if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_DisableTrig)
+		return add_touch(touches, CVG_SETS, (CvgThing) {object, cvg_thing_part("trigger", name)},
+						 CVG_PROPERTY_ENABLED, element);
 	if (cmd->subtype == AT_AddColumn || cmd->subtype == AT_AddConstraint)
 		return add_touch(touches, cmd->missing_ok && exists ? CVG_USES : CVG_MAKES, part, "",
 						 element);

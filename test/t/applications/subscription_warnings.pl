@@ -1,5 +1,5 @@
-# What a subscription of the server writes into a replicated table stays on its node: people are
-# told, and repair() sends it.
+# The rows of a new subscription are passed on, unless another node subscribes too.  Those that stay
+# on their node cause a warning, and repair() sends them.
 use strict;
 use warnings;
 use Converge;
@@ -8,48 +8,65 @@ use Test::More;
 my $g = Converge->new_group(
 	names => [qw(a b)],
 	exclude => [qw(other)],
-	conf => "wal_level = logical\nmax_wal_senders = 4\nmax_replication_slots = 4\n"
+	conf => "wal_level = logical\nmax_wal_senders = 10\nmax_replication_slots = 10\n"
 	  . "max_worker_processes = 24\n");
-my ($a, $b) = $g->nodes;
-my $shop = $b->server;
-$shop->safe_psql('postgres', 'CREATE DATABASE shop');
+my ($one, $two) = $g->nodes;
+my $shop = Converge::new_server('shop', conf => "wal_level = logical\nmax_wal_senders = 10\n");
+$shop->start;
+my @tables = qw(price stock tax fee other);
+my $tables = join '', map { "CREATE TABLE $_ (id int PRIMARY KEY);" } @tables;
 $shop->safe_psql(
-	'shop',
-	q{CREATE TABLE price (sku text PRIMARY KEY, cents int); CREATE TABLE other (id int PRIMARY KEY);
-	INSERT INTO price VALUES ('tea', 300); CREATE PUBLICATION prices FOR ALL TABLES});
-$g->all(
-	'CREATE TABLE price (sku text PRIMARY KEY, cents int); CREATE TABLE other (id int PRIMARY KEY)'
-);
-$g->replicate('price');
+	'postgres',
+	$tables . join '',
+	map { "INSERT INTO $_ VALUES (1); CREATE PUBLICATION $_ FOR TABLE $_;" } @tables);
+$g->all($tables);
+$g->replicate(qw(price stock tax fee));
 
-# the log may have lines of an earlier run
-my $from = -s $a->server->logfile;
+my $conninfo = $shop->connstr('postgres') =~ s/'/''/gr;
+my $slots = q{SELECT string_agg(slot_name, ' ') FROM pg_replication_slots WHERE slot_name !~ '^pg'};
 
-sub warned
+sub subscription
 {
-	my @lines = PostgreSQL::Test::Utils::slurp_file($a->server->logfile, $from) =~
-	  /WARNING:  (rows that subscription .*)/g;
-	return join "\n", @lines;
+	my ($name, $publications) = @_;
+	return "CREATE SUBSCRIPTION $name CONNECTION '$conninfo' PUBLICATION $publications";
 }
-my $expected =
-  'rows that subscription "of ""shop""" writes to table "public.price" are not replicated' =~
-  s/""/"/gr;
 
-my $conninfo = $shop->connstr('shop') =~ s/'/''/gr;
-$a->sql(
-	qq{CREATE SUBSCRIPTION "of ""shop""" CONNECTION '$conninfo' PUBLICATION prices WITH
-	(slot_name = prices)}
-);
-is(warned(), $expected, 'who makes a subscription is told of replicated tables, and of no others');
-$a->wait_for('SELECT cents FROM price', '300');
-$shop->safe_psql('shop', q{INSERT INTO price VALUES ('milk', 120)});
-$a->wait_for('SELECT count(*) FROM price', '2');
-is($b->sql('SELECT count(*) FROM price'), '0', 'rows of a subscription stay on its node');
-is($a->sql(q{SELECT converge.repair('price', 'b')}),
-	'2', 'repair() sends the rows of the subscription');
-$g->converged_ok('after repair()', 'price');
-$a->sql('ALTER SUBSCRIPTION "of ""shop""" REFRESH PUBLICATION');
-is(warned(), "$expected\n$expected", 'ALTER SUBSCRIPTION warns of replicated tables');
-$a->sql('DROP SUBSCRIPTION "of ""shop"""');
+unlike(($one->try(subscription('first', 'price, other')))[2],
+	qr/WARNING|ERROR/, 'a subscription needs no call');
+ok($two->happens('TABLE price', '1'), 'and its rows reach the other node');
+$one->sql('ALTER SUBSCRIPTION first ADD PUBLICATION stock');
+ok($two->happens('TABLE stock', '1'), 'so do those of a further table');
+
+$two->fails_ok(
+	subscription('second', 'price'),
+	'55000',
+	qr/Node "a" subscribes to it.*capture_subscriptions/s,
+	'a second subscription to those rows is refused');
+is($shop->safe_psql('postgres', $slots), 'first', 'and leaves no slot');
+
+$two->server->stop;
+$one->fails_ok(
+	subscription('third', 'tax'),
+	'55000',
+	qr/Node "b" could not say/,
+	'so is one while a node is away');
+
+# --- a subscription that keeps its rows -----------------------------------------------------------
+$one->sql(q{SELECT converge.capture_subscriptions('tax', false)});
+my $warning = qr/WARNING: .*subscription "third" writes to table "public.(\w+)" are not replicated/;
+is(join(' ', ($one->try(subscription('third', 'tax')))[2] =~ /$warning/g),
+	'tax', "the user's choice holds, with a warning");
+$two->start;
+is( join(' ', sort +($one->try('ALTER SUBSCRIPTION third ADD PUBLICATION fee'))[2] =~ /$warning/g),
+	'fee tax',
+	'and holds for further tables of the subscription');
+$one->wait_for('SELECT count(*) FROM tax, fee', '1');
+$g->sync;
+is($two->sql('SELECT count(*) FROM tax'), '0', 'the rows stay on their node');
+is($one->sql(q{SELECT converge.repair('tax', 'b')}), '1', 'repair() sends them');
+
+$two->sql(subscription('fourth', 'fee'));
+is($two->sql('SELECT captured FROM converge.subscribed_tables'),
+	'f', 'a node that subscribes too passes nothing on');
 
 done_testing();

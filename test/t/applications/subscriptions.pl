@@ -22,6 +22,7 @@ $shop->safe_psql(
 );
 $g->all($define);
 $g->replicate('item', '"Sale"');
+$a->sql(q{SELECT converge.capture_subscriptions(t, false) FROM converge.tables t (t)});
 
 my $subscription =
   sprintf q{CREATE SUBSCRIPTION s CONNECTION 'host=%s port=%s dbname=shop' PUBLICATION p},

@@ -89,6 +89,7 @@ my $old = Converge::Node->new('old', $nodes[2]->server, 'old');
 $old->sql(
 	q{CREATE TABLE fed (id int PRIMARY KEY, v text); INSERT INTO fed VALUES (-1), (-2);
 	CREATE PUBLICATION old FOR TABLE fed});
+$nodes[0]->sql(q{SELECT converge.capture_subscriptions('fed', false)});
 $nodes[0]
   ->sql(sprintf q{CREATE SUBSCRIPTION old CONNECTION '%s' PUBLICATION old WITH (copy_data = off)},
 	$old->conninfo);

@@ -154,10 +154,11 @@ catch_up();
 $_->sql(q{INSERT INTO town (name) VALUES ('new')}) for $second, $first;
 on_both_is('SELECT count(*) FROM town',
 	'3003', 'SET LOGGED keeps the rows of both nodes, and no id is given out twice');
-like(
-	said($first, 'ALTER TABLE heap SET LOGGED'),
-	qr/WARNING:  table "heap" is not replicated: it has no key and is not empty on node "b"/,
-	'SET LOGGED does not replicate a table whose rows the other node would refuse');
+$first->fails_ok(
+	'ALTER TABLE heap SET LOGGED',
+	'55000',
+	qr/no key, and is not empty on node "b"/,
+	'SET LOGGED is refused for a table whose rows the other node would refuse');
 like(
 	said($admin, 'CREATE UNLOGGED TABLE mine (id int PRIMARY KEY); ALTER TABLE mine SET LOGGED'),
 	qr/WARNING:  table "mine" is not replicated/,

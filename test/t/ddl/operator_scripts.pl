@@ -1,5 +1,5 @@
-# An operator runs its script as a superuser on each node, again and again.  Its grants stay local,
-# unless a replicated table uses the object.
+# An operator runs its script as a superuser on each node, again and again.  Its commands stay
+# local, unless they change something of the application.
 use strict;
 use warnings;
 use Converge;
@@ -21,6 +21,15 @@ SET ROLE shop;
 CREATE TABLE orders (id int PRIMARY KEY, n int DEFAULT tools.seven()) PARTITION BY RANGE (id);
 CREATE TABLE orders_0 PARTITION OF orders DEFAULT;
 CREATE TRIGGER stamp BEFORE INSERT ON orders_0 FOR EACH ROW EXECUTE FUNCTION tools.stamp();
+CREATE VIEW latest AS SELECT 1 AS id;
+CREATE MATERIALIZED VIEW latest_count AS SELECT count(*) FROM orders;
+CREATE TYPE mood AS ENUM ('glad');
+RESET ROLE;
+CREATE SCHEMA spare;
+CREATE VIEW tools.uptime AS SELECT 1 AS days;
+CREATE MATERIALIZED VIEW tools.counted AS SELECT count(*) FROM orders;
+CREATE FUNCTION tools.takings() RETURNS bigint LANGUAGE sql SECURITY DEFINER
+  AS 'SELECT count(*) FROM public.orders';
 SQL
 $g->create('paris', q{ddl => true, schemas => '{public}'});
 $g->join('london', 'paris', 'ddl => true');
@@ -49,17 +58,47 @@ for my $run (1 .. 3)
 }
 
 my $local = qr/NOTICE:  command was run on this node only.*no replicated table uses it/s;
-like(said($paris, 'REVOKE SELECT ON pool.sales FROM pooler'),
+like(said($paris, 'REVOKE EXECUTE ON FUNCTION pool.known FROM pooler'),
 	$local, 'a notice says that a REVOKE stays local');
-$paris->sql('GRANT INSERT ON pool.sales, orders TO pooler');
+$paris->sql('GRANT INSERT ON tools.uptime, orders TO pooler');
 ok( $london->happens(
-		q{SELECT has_table_privilege('pooler', 'pool.sales', 'SELECT'),
-		has_table_privilege('pooler', 'pool.sales', 'INSERT'),
+		q{SELECT has_function_privilege('pooler', 'pool.known(text)', 'EXECUTE'),
+		has_table_privilege('pooler', 'tools.uptime', 'INSERT'),
 		has_table_privilege('pooler', 'orders', 'INSERT')},
 		't|f|t'),
 	"of a mixed GRANT, only the part for the application's table is sent");
 
-$paris->fails_ok("GRANT ALL ON $_ TO pooler", '55000', qr/A superuser owns/, "is still refused: $_")
+# --- changes to the application -------------------------------------------------------------------
+my $only_here = qr/It would change .* on this node only.*accept_superuser_ddl/s;
+like(said($paris, $_), $only_here, "is refused: $_")
+  for 'REVOKE SELECT ON pool.sales FROM pooler', 'REVOKE ALL ON SCHEMA pool FROM pooler',
+  'REVOKE ALL ON ALL TABLES IN SCHEMA pool FROM pooler',
+  'GRANT SELECT (count) ON pool.sales TO shop',
+  'REVOKE EXECUTE ON FUNCTION tools.takings FROM PUBLIC', 'DROP FUNCTION tools.takings',
+  'ALTER FUNCTION tools.takings SECURITY INVOKER', 'ALTER VIEW pool.sales RENAME TO sold',
+  q{CREATE OR REPLACE FUNCTION tools.takings() RETURNS bigint LANGUAGE sql AS 'SELECT 0'},
+  'CREATE OR REPLACE VIEW pool.sales AS SELECT count(*) FROM orders WHERE id > 0',
+  'GRANT USAGE ON SCHEMA spare TO shop', 'GRANT USAGE ON SCHEMA spare TO PUBLIC',
+  'DROP VIEW latest', 'DROP TRIGGER stamp ON orders_0', q{ALTER TYPE mood ADD VALUE 'sad'},
+  'CREATE TRIGGER again BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION tools.stamp()',
+  'REFRESH MATERIALIZED VIEW tools.counted';
+unlike(said($paris, $_), qr/ERROR/, "changes nothing of the application: $_")
+  for 'GRANT USAGE ON SCHEMA spare TO pooler', 'GRANT USAGE ON SCHEMA tools TO shop',
+  'REVOKE ALL ON SCHEMA spare FROM PUBLIC', q{COMMENT ON VIEW latest IS 'new'},
+  'CREATE VIEW tools.more AS TABLE orders; REVOKE ALL ON tools.more FROM PUBLIC',
+  'CREATE OR REPLACE VIEW tools.uptime AS SELECT 2 AS days',
+  'BEGIN; DROP VIEW pool.sales; CREATE VIEW pool.sales AS SELECT count(*) FROM orders;'
+  . ' GRANT SELECT ON pool.sales TO pooler; COMMIT';
+like(
+	$paris->sql(q{SELECT * FROM converge.advise('orders')}),
+	qr/a superuser owns objects.*tools.takings.*pool.sales/s,
+	'advise() names such objects');
+
+$paris->sql('INSERT INTO orders VALUES (1)');
+$paris->sql('REFRESH MATERIALIZED VIEW latest_count');
+ok($london->happens('TABLE latest_count', '1'), "a refresh is sent as the view's owner");
+
+$paris->fails_ok("GRANT ALL ON $_ TO pooler", '55000', qr/superuser_ddl/, "is refused for: $_")
   for 'FUNCTION tools.seven', 'FUNCTION tools.stamp', 'FUNCTION tools."A (b)"', 'tools.rates',
   'SCHEMA tools', 'tools.pulse';
 

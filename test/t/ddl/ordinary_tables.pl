@@ -15,19 +15,19 @@ my ($a, $b) = $g->nodes;
 # --- all obstacles at once ------------------------------------------------------------------------
 $a->sql(
 	'CREATE SCHEMA s; CREATE TABLE s.good (id int PRIMARY KEY); CREATE TABLE s.bare (id int);
-	CREATE TABLE s.seat (id int PRIMARY KEY DEFERRABLE); CREATE TYPE s.kind AS (id int);
+	CREATE TABLE s.seat (id int PRIMARY KEY, _converge int); CREATE TYPE s.kind AS (id int);
 	CREATE TABLE s.typed OF s.kind'
 );
 is( $a->sql(
 		q{SELECT "table", refused, sqlstate
 		FROM converge.obstacles('{s.good,s.bare,s.seat,NULL,s.typed}')}
 	),
-	"s.bare|f|00000\ns.seat|t|55000\ns.typed|t|0A000\n|f|00000",
+	"s.bare|f|00000\ns.seat|t|42701\ns.typed|t|0A000\n|f|00000",
 	'obstacles() lists refusals and limits');
 $a->fails_ok(
 	q{SELECT converge.replicate_schema('s')},
-	'55000',
-	qr/2 tables cannot be replicated.*s\.seat: .*deferrable.*s\.typed: /s,
+	'42701',
+	qr/2 tables cannot be replicated.*s\.seat: .*_converge.*s\.typed: /s,
 	'replicate_schema() names all tables that it refuses');
 $b->sql('CREATE SCHEMA s; CREATE TABLE s.good (id int PRIMARY KEY); CREATE TABLE s.bare (id int)');
 my $replicate =

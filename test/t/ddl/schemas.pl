@@ -112,20 +112,16 @@ $g->converged_ok('a new table is attached to another', 'later.ranged');
 is($b->sql('SELECT id FROM later.ranged ORDER BY id'),
 	"10\n11", 'an attached table is replicated as a part of its parent');
 
-($rc, undef, $notices) =
-  $a->try('CREATE TABLE later.child (x int PRIMARY KEY DEFERRABLE) INHERITS (later.notes)');
-is($rc, 0, 'a table that cannot be replicated is made');
-like(
-	$notices,
-	qr/WARNING:.*"child" is not replicated: /,
-	'a warning says why a new table is not replicated');
-is($a->sql(q{SELECT count(*) FROM later.child}), '0',
-	'a table that cannot be replicated is usable');
+$a->fails_ok(
+	'CREATE TYPE later.kind AS (id int); CREATE TABLE later.typed OF later.kind',
+	'0A000',
+	qr/cannot replicate typed table.*To keep the table local/s,
+	'a new table that cannot be replicated is refused');
 
 $a->sql('ALTER SCHEMA later RENAME TO now');
 $a->sql('CREATE TABLE now.renamed (id int PRIMARY KEY)');
 like(replicated($a, 'now'), qr/renamed/, 'the schema may be renamed');
-$a->sql(q{SELECT converge.replicate_schema('now', exclude => '{notes,child}', future => false)});
+$a->sql(q{SELECT converge.replicate_schema('now', exclude => '{notes}', future => false)});
 $a->sql('CREATE TABLE now.too_late (id int PRIMARY KEY)');
 unlike(replicated($a, 'now'),
 	qr/too_late/, 'new tables stay local once their schema is switched off');

@@ -29,7 +29,7 @@ my $settings = "SELECT count(*) FROM pg_db_role_setting s JOIN pg_database d ON 
 
 # --- all obstacles at once ---------------------------------------------------------------------
 $paris->sql(
-	'CREATE TABLE bad1 (id int PRIMARY KEY DEFERRABLE);
+	'CREATE TABLE bad1 (id int PRIMARY KEY, _converge int);
 	CREATE TABLE bad2 (id int PRIMARY KEY, _converge text)'
 );
 my ($rc, $out, $err) = $paris->try(

@@ -35,7 +35,6 @@ my $rows = q{SELECT string_agg(concat(id, '=', stock), ' ' ORDER BY id) FROM ite
 # --- in -----------------------------------------------------------------------------------------
 my $load = $shop->start_counting;
 $g->replicate('item');
-$a->sql("SELECT converge.capture_subscriptions('item')");
 $a->sql("CREATE SUBSCRIPTION moving CONNECTION '" . $shop->conninfo . "' PUBLICATION out");
 ok($b->wait_for('SELECT count(*) FROM item', '20'), 'rows that were there come to all nodes');
 my $seen = $shop->sql('SELECT sum(stock) FROM item');

@@ -281,7 +281,8 @@ isnt($rc, 0, 'a deferred constraint fails at commit');
 $g->converged_ok('deferred constraints', 'd1', 'd2');
 is($b->sql('SELECT count(*) FROM d1'), '1', 'what failed at commit never leaves');
 $g->all('CREATE TABLE dpk (id int PRIMARY KEY DEFERRABLE, v int)');
-$a->fails_ok("SELECT converge.replicate('dpk')", '55000', qr/deferrable/i, 'a deferrable primary key is refused');
+$a->fails_ok("SELECT converge.replicate('dpk', key => 'dpk_pkey')",
+	'55000', qr/deferrable/i, 'a deferrable primary key cannot be the key');
 
 # --- two-phase commit ------------------------------------------------------------------------------------------------
 $a->server->append_conf('postgresql.conf', 'max_prepared_transactions = 5');

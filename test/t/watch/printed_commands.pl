@@ -104,14 +104,11 @@ sub assess
 	return $page;
 }
 my $page = assess();
-my @limits = (qr/seat.*primary key is deferrable/, qr/"Log".*has no key/, qr/two-phase commit/);
+my @limits = (qr/"Log".*has no key.*seat/, qr/two-phase commit/);
 like($page, $_, "assess.sh says $_") for @limits;
 cmp_ok(paste($plain, 'assess.sh', map { s/^ +//r } split /\n/, $page),
 	'>=', 5, 'assess.sh prints commands');
-unlike(
-	assess(),
-	qr/deferrable|has no key|\(plan\)|AS IDENTITY|notifies/,
-	'what was followed is gone');
+unlike(assess(), qr/has no key|\(plan\)|AS IDENTITY|notifies/, 'what was followed is gone');
 
 # --- advise(), before and after create_group() ----------------------------------------------------
 my $a = $g->database('a', 'OWNER shop');
@@ -271,7 +268,7 @@ followed_ok('settings',
 $p->set('converge.topology', 'q = WEST,p=east');
 is($p->sql($codes), 'ok in_sync', 'the same value in another spelling is no difference');
 
-$p->sql('CREATE SCHEMA scratch; CREATE TABLE scratch.t (id int PRIMARY KEY DEFERRABLE)');
+$p->sql('CREATE SCHEMA scratch; CREATE TABLE scratch.t (id int, _converge int)');
 is($p->sql("SELECT level, command IS NULL FROM converge.diagnostics WHERE code = 'table_local'"),
 	'ok|t', 'a local schema is no warning, and a table that would be refused gets no command');
 

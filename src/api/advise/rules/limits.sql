@@ -1,17 +1,6 @@
 -- Advice on what cannot be replicated, or only with a limit.  ../rules.sql lists the columns of
 -- these queries.
 
--- code: deferrable_key
-SELECT 0 AS severity, j.relid, NULL AS column_name,
-    'table cannot be replicated because its primary key is deferrable' AS finding,
-    NULL AS detail,
-    'Make the key NOT DEFERRABLE, or keep the table local.' AS hint,
-    format('ALTER TABLE %s DROP CONSTRAINT %2$I, ADD CONSTRAINT %2$I %3$s;', j."table", k.conname,
-        regexp_replace(pg_get_constraintdef(k.oid), ' DEFERRABLE( INITIALLY DEFERRED)?$', ''))
-        AS command
-FROM converge_internal.judged_tables j JOIN pg_constraint k ON k.conrelid = j.relid
-WHERE k.contype = 'p' AND k.condeferrable AND NOT j.replicated;
-
 -- code: table_refused
 SELECT 0 AS severity, r.relid, NULL AS column_name,
     'table cannot be replicated' AS finding,
@@ -19,24 +8,24 @@ SELECT 0 AS severity, r.relid, NULL AS column_name,
     translate(concat_ws(' ', NULLIF(r.hint, ''), 'Change the table, or keep it local.'),
         E'\r\n', '  ') AS hint,
     NULL AS command
-FROM converge_internal.refused_tables r
-WHERE NOT EXISTS (SELECT FROM pg_constraint k
-    WHERE k.conrelid = r.relid AND k.contype = 'p' AND k.condeferrable);
+FROM converge_internal.refused_tables r;
 
 -- The key of a partitioned table must include its partition key, so there is no general command.
 -- code: no_key
 SELECT 1 AS severity, j.relid, NULL AS column_name,
-    'table has no key, so it needs a column "_converge", which SELECT * shows' AS finding,
+    'table has no key, so it needs a column "_converge", which queries of all columns show'
+        AS finding,
     NULL AS detail,
-    'Give the table a primary key on every node.' AS hint,
+    'Give the table a key on every node.' AS hint,
     CASE WHEN j.relkind = 'r' THEN
-        format('ALTER TABLE %s ADD COLUMN %I uuid PRIMARY KEY DEFAULT gen_random_uuid();',
+        format('ALTER TABLE %s ADD COLUMN %I uuid %s DEFAULT gen_random_uuid();',
             j."table", (SELECT n FROM unnest('{id,row_id,row_key,row_uuid}'::name[]) n
                 WHERE n NOT IN (SELECT a.attname FROM pg_attribute a WHERE a.attrelid = j.relid)
-                UNION ALL SELECT 'converge_row_id' LIMIT 1)) END AS command
+                UNION ALL SELECT 'converge_row_id' LIMIT 1),
+            CASE WHEN EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary)
+                THEN 'NOT NULL UNIQUE' ELSE 'PRIMARY KEY' END) END AS command
 FROM converge_internal.judged_tables j
-WHERE j.key IS NULL
-    AND NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary);
+WHERE j.key IS NULL;
 
 -- code: inheritance
 SELECT 2 AS severity, j.relid, NULL AS column_name,
@@ -48,6 +37,33 @@ SELECT 2 AS severity, j.relid, NULL AS column_name,
 FROM converge_internal.judged_tables j JOIN pg_inherits i ON i.inhparent = j.relid
 WHERE j.relkind = 'r' AND j.is_meant
     AND NOT EXISTS (SELECT FROM converge.tables c WHERE c."table" = i.inhrelid)
+GROUP BY j.relid;
+
+-- code: superusers_objects
+SELECT 2 AS severity, j.relid, NULL AS column_name,
+    'a superuser owns objects that use the table, so commands that change them are refused'
+        AS finding,
+    string_agg(DISTINCT o.name, ', ' ORDER BY o.name) AS detail,
+    'Give them to an ordinary role, or turn on converge.accept_superuser_ddl on every node.'
+        AS hint,
+    NULL AS command
+FROM converge_internal.judged_tables j JOIN (
+        SELECT d.refobjid, v.relowner, pg_describe_object(v.tableoid, v.oid, 0)
+        FROM pg_depend d JOIN pg_rewrite w ON d.classid = w.tableoid AND d.objid = w.oid
+            JOIN pg_class v ON v.oid = w.ev_class AND v.oid <> d.refobjid
+        WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid >= 16384
+    UNION ALL
+        SELECT c.oid, p.proowner, pg_describe_object(p.tableoid, p.oid, 0)
+        FROM pg_proc p CROSS JOIN LATERAL
+                regexp_split_to_table(lower(coalesce(pg_get_function_sqlbody(p.oid), p.prosrc)),
+                    '[^\w$]+') word
+            JOIN pg_class c ON lower(c.relname) = word
+        WHERE p.oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend d
+            WHERE d.classid = p.tableoid AND d.objid = p.oid AND d.deptype = 'e')
+    ) o (relid, owner, name) ON o.relid = j.relid
+    JOIN pg_roles r ON r.oid = o.owner AND r.rolsuper
+WHERE j.replicated AND current_setting('converge.replicate_ddl', true) = 'on'
+    AND current_setting('converge.accept_superuser_ddl', true) = 'off'
 GROUP BY j.relid;
 
 -- code: two_phase_commit

@@ -10,7 +10,9 @@ SELECT 'warn' AS level,
 FROM converge.tables t
 WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
     WHERE i.indrelid = t."table" AND i.indisprimary AND i.indimmediate AND i.indisvalid
-        AND NOT i.indisexclusion);
+        AND NOT i.indisexclusion AND NOT EXISTS (SELECT FROM pg_attribute a
+            WHERE a.attrelid = i.indrelid AND a.attgenerated <> ''
+                AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])));
 
 -- code: key_changing
 -- needs: converge.key_holds

@@ -1,0 +1,76 @@
+/*-------------------------------------------------------------------------
+ *
+ * send_refresh.c
+ *	  Running a user's REFRESH MATERIALIZED VIEW CONCURRENTLY, and sending it to the other nodes.
+ *
+ * Applications run this command all day, so it is never refused, and waits for no node.  It takes
+ * no claims, and no peer is asked whether it could run there: a node that lacks the view passes
+ * over it.  It is sent in the name of the view's owner, whom every node with the view has.
+ *
+ * It is sent when it has ended.  Until then the transaction may have written nothing, and so does
+ * not hold back this node's horizon.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/namespace.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "schema/run/concurrent_refresh.h"
+#include "schema/run/rights.h"
+#include "schema/run/session_settings.h"
+#include "schema/send/issue_command.h"
+#include "schema/send/own_steps.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_as.h"
+#include "schema/send/send_call.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+
+/* Return why the other nodes cannot refresh a view of this owner; its "why" is NULL if they can. */
+static CvgUnsent
+find_obstacle(Oid owner)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (superuser_arg(owner) && !cvg_accepts_superusers())
+		return (CvgUnsent) {CVG_NO_CONSENT, cvg_superuser_hint()};
+	if (!cvg_all_have(cvg_db(), CVG_CAP_CONCURRENT_REFRESH, laggard))
+		return (CvgUnsent) {psprintf("Node \"%s\" has yet to be upgraded.", laggard)};
+	return (CvgUnsent) {0};
+}
+
+void
+cvg_send_concurrent_refresh(CvgUtility *u)
+{
+	const RefreshMatViewStmt *stmt = castNode(RefreshMatViewStmt, u->statement->utilityStmt);
+	CvgSlice	seen = cvg_visible_clock(cvg_db());
+	ObjectAddress view = {RelationRelationId};
+	CvgUnsent	unsent;
+	const char *id;
+
+	Assert(stmt->concurrent && cvg_sends_commands());
+
+	/*
+	 * Our commit will lock the records.  A peer's refresh that comes with rows does that before it
+	 * locks the view, so where a trigger refreshes on all nodes, we must keep the same order.
+	 */
+	if (cvg_xactlog_pending())
+		cvg_records_lock();
+	cvg_utility_go_on(u);
+	if (!cvg_has_other_nodes() || !cvg_takes_writes(cvg_db()))
+		return;
+	view.objectId = RangeVarGetRelid(stmt->relation, NoLock, false);
+	unsent = find_obstacle(cvg_object_owner(&view));
+	if (unsent.why != NULL)
+	{
+		cvg_report_local(unsent.why, unsent.hint);
+		return;
+	}
+	id = cvg_send_text(cvg_concurrent_refresh_text(view.objectId), cvg_object_owner(&view),
+					   CVG_NEW_TABLE_UNSAID);
+	cvg_step_add_details(id, &(CvgStepDetails) {.settings = cvg_changed_settings(true)});
+	cvg_step_began_with(seen);
+}
