@@ -66,6 +66,24 @@ my %KINDS = (
 			'REFRESH MATERIALIZED VIEW @_top; INSERT INTO @_done VALUES (#)'
 		]
 	},
+	dashboard => {
+		uses => ['person'],
+		first => 'CREATE MATERIALIZED VIEW @ AS SELECT 1 AS id, count(*) FROM person;
+			CREATE UNIQUE INDEX ON @ (id);
+			CREATE MATERIALIZED VIEW @_top AS TABLE @; CREATE UNIQUE INDEX ON @_top (id)',
+		parts => [ map { "REFRESH MATERIALIZED VIEW CONCURRENTLY $_" } '@', '@_top' ]
+	},
+	load => {
+		uses => [],
+		first => 'CREATE TABLE @ (run int, place int, PRIMARY KEY (run, place) DEFERRABLE);
+			CREATE TRIGGER quiet BEFORE UPDATE ON @
+				FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()',
+		parts => [
+			'ALTER TABLE @ DISABLE TRIGGER quiet',
+			'INSERT INTO @ VALUES (#, 1), (#, 2); UPDATE @ SET place = 3 - place WHERE run = #',
+			'ALTER TABLE @ ENABLE TRIGGER quiet'
+		]
+	},
 	tenant => {
 		uses => [],
 		parts => [
