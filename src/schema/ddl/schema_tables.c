@@ -39,7 +39,6 @@
 #include "node/sql/try_catch.h"
 #include "parser/scansup.h"
 #include "schema/ddl/ddl.h"
-#include "schema/ids/colliding_keys.h"
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
@@ -543,9 +542,6 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	/* states that were copied from another table describe that table's rows */
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);
-
-	/* this fails the command, or the table would quietly stay on this node */
-	cvg_ids_check_keys(list_make1_oid(relid));
 	error = cvg_attempt(replicate_new_table, &relid);
 	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
