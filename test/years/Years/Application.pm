@@ -50,6 +50,7 @@ CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
 CREATE TABLE seat (name text PRIMARY KEY, token text NOT NULL);
 CREATE TABLE guest (login text PRIMARY KEY, street text);
+CREATE TABLE patron (mail text PRIMARY KEY, points bigint);
 CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 CREATE TABLE archive (id int PRIMARY KEY, word text);
 INSERT INTO archive SELECT i, 'intact' FROM generate_series(1, 20) i;
@@ -58,6 +59,8 @@ INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL
 our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter');
 	INSERT INTO tally VALUES (1, 0, 0);
+	SELECT converge.set_strategy('patron', 'points', 'counter');
+	INSERT INTO patron VALUES ('Ann', 70);
 	SELECT converge.set_strategy('shelf', 'stock', 'counter'),
 	converge.set_strategy('shelf', 'tags', 'set');
 	INSERT INTO shelf VALUES (1, 3, '{}'); INSERT INTO board VALUES (1, '{}', '', '{}', '{}');

@@ -258,7 +258,7 @@ UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l
 	LEFT JOIN orders o ON o.id = order_id
 UNION ALL SELECT concat_ws(' ', 'item', token, to_jsonb(i) ->> 'price') FROM item i
 UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tally
-UNION ALL SELECT 'offer ' || token FROM offer
+UNION ALL SELECT 'offer ' || token FROM offer UNION ALL SELECT 'patron ' || points FROM patron
 UNION ALL SELECT 'note ' || unnest(notes) FROM board
 UNION ALL SELECT 'words ' || substr(string_to_table(rtrim(body, E'\n'), E'\n'), 3) FROM board
 UNION ALL SELECT 'reader ' || unnest(readers) FROM board
@@ -279,7 +279,7 @@ sub ledger
 	my %surplus;
 	$surplus{$_}++ for $site->column($node, $ROWS);
 	$surplus{$_}--
-	  for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2',
+	  for expected_rows(\%about, @there), 'patron 70', 'rate 1 1', 'rate 2 2',
 	  map { "migration $_" } 1 .. $self->{version};
 	my %late;
 

@@ -252,6 +252,15 @@ sub do_erase
 	return eval { $site->sql($node, $sql, user => 'app'); 1 } ? () : $@;
 }
 
+# A job changes the key of a row that has a counter.
+sub do_lower_case
+{
+	my ($self, $node) = @_;
+	return 'not at work' if !at_work($node) || !has_tables($node);
+	my $sql = "SET statement_timeout = '20s'; UPDATE patron SET mail = lower(mail)";
+	return eval { $self->{site}->sql($node, $sql, user => 'app'); 1 } ? () : $@;
+}
+
 # Nodes that join later copy the setting, and a backup keeps the one that it was taken with.
 sub do_fanout
 {
