@@ -68,6 +68,7 @@ static struct
 	int			busy;
 	bool		office_was_lost;
 	bool		has_standbys;
+	bool		has_repairs;
 	Node		standbys[NOFFICES];
 	int			certain[NOFFICES];	/* up to this seq, a standby keeps the numbers of the entries */
 	Node		nodes[NNODES];
@@ -298,6 +299,7 @@ gate(Node *office, const Node *branch, const Entry *entry)
 	static CvgChange change;
 	CvgBody		body;
 	CvgReader	reader;
+	int			discarded = -1;
 
 	if (!is_next(office, entry))
 		return;
@@ -306,15 +308,27 @@ gate(Node *office, const Node *branch, const Entry *entry)
 		!cvg_gate_is_open(&body, encode_clock(&office->stable), id_name(office->id),
 						  office->progress.of[office->id]))
 		return;
-	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
+	reader = cvg_reader(body.changes);
+	for (size_t at = 0; next_change(&reader, &change); at = reader.pos)
 	{
 		CvgRule		rule = rule_of(office, branch->number, change.descriptor);
+		CvgSlice	bytes = cvg_slice(body.changes.data + at, reader.pos - at);
+		CvgOffence	offence = cvg_gate_test_change(&rule, bytes, POLICY);
 
-		if (cvg_gate_test(&rule, change.op, change.key, change.state, POLICY) != CVG_NO_OFFENCE)
+		if (offence == CVG_OFFENCE_DISCARD)
+			discarded = decode_key(&change);
+		else if (offence != CVG_NO_OFFENCE)
 			return;
 	}
 	w.peer = branch;
 	apply(office, entry, fetch_from_branch);
+	if (discarded >= 0 && is_alive(&office->rows[discarded]))
+	{
+		CvgBuf		changes = cvg_new_buf();
+
+		keep_row(office, discarded, &changes);
+		commit(office, &changes);
+	}
 	check_office(office);
 }
 
@@ -638,6 +652,20 @@ write_rows(Node *node)
 		cvg_buf_free(&changes);
 }
 
+/* A branch of 1.1.0 repairs a customer, although it may not delete those. */
+static void
+repair_customer(Node *branch)
+{
+	int			key = KEY(CUSTOMER, below(NSHOPS), below(ROWS_PER_SHOP));
+	CvgBuf		changes;
+
+	if (!is_alive(&branch->rows[key]))
+		return;
+	changes = cvg_new_buf();
+	discard_row(branch, key, &changes);
+	commit(branch, &changes);
+}
+
 static void
 set_term(Node *office, int table, int shop, int setting)
 {
@@ -768,6 +796,8 @@ step(void)
 		w.standbys[office->number] = *office;
 	if (w.has_standbys && nids <= MAX_IDS / 2 && below(50) == 0)
 		fail_over(office);
+	else if (r < 4 && w.has_repairs)
+		repair_customer(branch);
 	else if (r < w.busy)
 		write_rows(node);
 	else if (r < 75)
@@ -854,6 +884,8 @@ check_rows(const Node *node, const Node *office)
 			fail("node %d %s row %d", node->number, is_alive(row) ? "has" : "lacks", key);
 		if (!is_alive(row) || has_failed())
 			continue;
+		if (row->is_discarded)
+			fail("a branch without the right has removed row %d on node %d", key, node->number);
 		if (cvg_dots_cmp(cvg_rowstate_last_dot(row->state), cvg_rowstate_last_dot(wanted->state)) ||
 			row->setting != wanted->setting)
 			fail("node %d has another version of row %d", node->number, key);
@@ -905,6 +937,7 @@ run_history(void)
 	for (int i = 0; i < NNODES; i++)
 		w.backups[i] = w.nodes[i] = (Node) {i, new_id(i)};
 	w.has_standbys = w.weather < RIGHTS_END && history_seed / NWEATHERS / NOFFICES % 2 == 1;
+	w.has_repairs = w.weather < RIGHTS_END && history_seed % 3 == 0;
 	memcpy(w.standbys, w.nodes, sizeof(w.standbys));
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 		step();

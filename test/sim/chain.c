@@ -210,7 +210,30 @@ write_row(Node *node, int key, CvgOp op, int setting, CvgBuf *changes)
 	row->state = keep(&out);
 	row->counter.of[node->id] = (int16) now;
 	row->setting = setting;
+	row->is_discarded = false;
 	put_change(key, op, row, previous, changes);
+}
+
+void
+discard_row(Node *node, int key, CvgBuf *changes)
+{
+	node->rows[key].is_discarded = true;
+	now++;
+	put_change(key, CVG_OP_DELETE, &node->rows[key], 0, changes);
+}
+
+void
+keep_row(Node *office, int key, CvgBuf *changes)
+{
+	Row		   *row = &office->rows[key];
+	CvgBuf		out = cvg_new_buf();
+
+	if (cvg_gate_keep(row->state, id_name(office->id), ++now, &out) != CVG_OK)
+		abort();
+	row->state = keep(&out);
+	row->counter.of[office->id] = (int16) now;
+	row->is_discarded = false;
+	put_change(key, CVG_OP_INSERT, row, 0, changes);
 }
 
 Entry
@@ -296,6 +319,7 @@ merge_row(Node *node, int key, const Row *row)
 		(void) cvg_rowstate_merge(before, row->state, &out);
 		here->state = keep(&out);
 		join_clock(&here->counter, &row->counter);
+		here->is_discarded &= cvg_slice_eq(before, here->state);
 	}
 	if (TABLE_OF(key) >= NDATA_TABLES && !cvg_slice_eq(before, here->state))
 		terms_changed(node, key);
@@ -359,6 +383,14 @@ apply_change(Node *node, int origin, const CvgChange *change, FetchFn fetch)
 	if (change->ncolumns > 0)
 		memcpy(&row, change->values[0].bytes.data, sizeof(row));
 	row.state = change->state;
+	if (change->op == CVG_OP_DELETE && is_alive(&row))
+	{
+		Clock		seen = clock_of_row(&row);
+		Clock		ours = clock_of_row(here);
+
+		here->is_discarded |= is_alive(here) && covers(&seen, &ours);
+		return;
+	}
 	if (change->op != CVG_OP_INSERT)
 	{
 		row.counter.of[origin] = (int16) cvg_rowstate_latest(row.state, id_name(origin));

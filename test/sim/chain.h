@@ -49,6 +49,7 @@ typedef struct Row
 	Clock		counter;
 	int			setting;
 	bool		is_quarantined; /* on this node; that only hides it from writers */
+	bool		is_discarded;	/* on this node, until a later write arrives */
 } Row;
 
 typedef struct Entry
@@ -110,6 +111,12 @@ extern bool is_alive(const Row *row);
 
 /* Write a row on a node, and append the change.  Without "op", only log the row again. */
 extern void write_row(Node *node, int key, CvgOp op, int setting, CvgBuf *changes);
+
+/* Discard a quarantined row, and append the change. */
+extern void discard_row(Node *node, int key, CvgBuf *changes);
+
+/* Keep a row that a branch has discarded without the right, and append the change. */
+extern void keep_row(Node *office, int key, CvgBuf *changes);
 
 /* Make an entry of changes, which are freed; and add one to the log of its writer. */
 extern Entry make_entry(int origin, int prev, const Clock *deps, const Clock *stable,

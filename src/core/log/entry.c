@@ -170,7 +170,7 @@ cvg_change_head(CvgReader *r, CvgOp *op, CvgSlice *state)
 	both = cvg_get_varint_max(r, (uint64) CVG_MAX_DESCRIPTORS * 4);
 	bytes = get_slice(r);
 	if (op != NULL)
-		*op = (CvgOp) (both % 4);
+		*op = (CvgOp) op_codes[both % 4];
 	if (state != NULL)
 		*state = bytes;
 	return (int) (both / 4);

@@ -98,9 +98,27 @@ cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state, CvgOn
 		return CVG_OFFENCE_TABLE;
 	if (!cvg_rule_writes(rule, key))
 		return CVG_OFFENCE_ROW;
-	if (!rule->deletes && (op == CVG_OP_DELETE || !cvg_rowstate_alive(state, on_delete)))
+	if (!rule->deletes && !cvg_rowstate_alive(state, on_delete))
 		return CVG_OFFENCE_DELETE;
-	return CVG_NO_OFFENCE;
+	return !rule->deletes && op == CVG_OP_DELETE ? CVG_OFFENCE_DISCARD : CVG_NO_OFFENCE;
+}
+
+CvgOffence
+cvg_gate_test_change(const CvgRule *rule, CvgSlice change, CvgOnDelete on_delete)
+{
+	CvgReader	r = cvg_reader(change);
+	CvgSlice	state;
+	CvgOp		op;
+
+	(void) cvg_change_head(&r, &op, &state);
+	return cvg_gate_test(rule, op, cvg_reader_rest(r), state, on_delete);
+}
+
+CvgStatus
+cvg_gate_keep(CvgSlice state, CvgSlice office, CvgStamp stamp, CvgBuf *out)
+{
+	/* a passive update loses to every delete, and conflicts with nothing */
+	return cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_UPDATE, true}, state, office, stamp, out);
 }
 
 bool

@@ -90,12 +90,25 @@ typedef enum CvgOffence
 	CVG_NO_OFFENCE,
 	CVG_OFFENCE_TABLE,			/* the branch may not write the table */
 	CVG_OFFENCE_ROW,			/* the row is not its own */
-	CVG_OFFENCE_DELETE			/* it may not delete rows of the table */
+	CVG_OFFENCE_DELETE,			/* it may not delete rows of the table */
+	CVG_OFFENCE_DISCARD			/* nor discard quarantined ones; see cvg_gate_keep() */
 } CvgOffence;
 
 /* Test a change or a row, whose state is valid.  A state that is not alive counts as a delete. */
 extern CvgOffence cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state,
 								CvgOnDelete on_delete);
+
+/* Likewise for an encoded change, which is valid. */
+extern CvgOffence cvg_gate_test_change(const CvgRule *rule, CvgSlice change, CvgOnDelete on_delete);
+
+/*
+ * Append the state with which an office keeps a row that a branch has discarded without the right.
+ *
+ * Release 1.1.0 let branches do that, so refusing the entry would stop honest shops.  It is taken
+ * and relayed as it is, and the office writes the row without changing it.  A discard yields to any
+ * write that it has not seen, so all nodes keep the row, in whichever order the two arrive.
+ */
+extern CvgStatus cvg_gate_keep(CvgSlice state, CvgSlice office, CvgStamp stamp, CvgBuf *out);
 
 /* Are an entry's origin, and all that it had before it was moved, replica ids of this node? */
 extern bool cvg_gate_is_author(CvgSlice node_name, CvgSlice origin, const CvgBody *body);

@@ -116,9 +116,7 @@ const char *
 cvg_branch_forbids(const char *name, const CvgDescriptor *desc, CvgSlice change)
 {
 	CvgReader	r = cvg_reader(change);
-	CvgSlice	state;
-	CvgOp		op;
-	int			index = cvg_change_head(&r, &op, &state);
+	int			index = cvg_change_head(&r, NULL, NULL);
 	CvgOffence	offence;
 	CvgRule		rule;
 
@@ -127,7 +125,7 @@ cvg_branch_forbids(const char *name, const CvgDescriptor *desc, CvgSlice change)
 			psprintf("Branch \"%s\" may not make this change to table \"converge.%s\".", name,
 					 cvg_slice_string(desc->table));
 	rule = cvg_branch_rule(name, desc);
-	offence = cvg_gate_test(&rule, op, cvg_reader_rest(r), state, desc->on_delete);
+	offence = cvg_gate_test_change(&rule, change, desc->on_delete);
 
 	/* honest late writes have such changes, and no node stores them */
 	if (offence != CVG_NO_OFFENCE && is_dropped(desc))

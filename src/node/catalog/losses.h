@@ -50,7 +50,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_REPAIRED,			/* a row, to the version that the caller of repair() chose */
 	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
 	CVG_LOSS_STRATEGY_CHANGED,	/* a shown value, to the column's new strategy */
-	CVG_LOSS_REFUSED,			/* a branch's unsent write, to the end of its right */
+	CVG_LOSS_REFUSED,			/* a branch's write or repair, to its terms */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 

@@ -35,8 +35,10 @@
 #include "replication/apply/unchecked_rows.h"
 #include "replication/branch/gate.h"
 #include "storage/history/translate.h"
+#include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
@@ -753,6 +755,50 @@ cvg_row_settle_grave(CvgApply *ap, CvgStore *store, CvgShelved *grave)
 	pfree(w);
 }
 
+/* Do nothing with a row that has been locked.  A CvgLockedRowFn. */
+static void
+leave_locked(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+}
+
+/*
+ * Answer a discard that a branch had no right to make: record it as a loss, and write the row, which
+ * is then logged, so that the other nodes keep it too.
+ */
+static void
+keep_discarded(RowWork *w)
+{
+	CvgApply   *ap = w->ap;
+	CvgChange  *write = palloc0_object(CvgChange);
+	CvgBuf		state = cvg_new_buf();
+	CvgFetchAnswer row = {0};
+	CvgLoss		loss;
+
+	/* in the order of storage/rows/relog.h */
+	cvg_owner_pause(ap);
+	CommandCounterIncrement();
+	(void) cvg_xactlog_stamp(ap->db);
+	if (w->unreadable != NULL || !cvg_row_lock(w->rel, w->key.bytes, leave_locked, NULL))
+		cvg_shelf_lock_quarantined(w->rel->rootid);
+	cvg_row_lookup(w->rel, w->key.bytes, &row);
+	cvg_owner_resume(ap);
+	if (row.found != 1 || row.state.len == 0)
+		return;
+	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REFUSED, w->key.bytes, row.state,
+						cvg_slice(NULL, 0), row.image);
+	loss.lost_write = (CvgDot) {ap->header.origin, ap->header.stamp};
+	(void) cvg_loss_record(&loss);
+
+	cvg_stamp_observe(ap->db, cvg_rowstate_last_dot(row.state).stamp);
+	if (cvg_gate_keep(row.state, cvg_slice_cstring(ap->db->replica_id), cvg_xactlog_stamp(ap->db), &state) != CVG_OK)
+		elog(ERROR, "could not write the state of a discarded row");
+	*write = (CvgChange) {.op = CVG_OP_UPDATE,.state = cvg_buf_slice(&state),.key = w->change->key};
+	begin_work(w, ap, w->map, write);
+	w->at.dot = 0;
+	cvg_change_apply(&w->at);
+	w->is_irregular = true;
+}
+
 void
 cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 {
@@ -766,7 +812,10 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	nest = cvg_store_codec_enter(map->store);
 	begin_work(w, ap, map, change);
 	w->is_irregular = false;
-	cvg_change_apply(&w->at);
+	if (unlikely(ap->branch != NULL) && is_arriving(w) && cvg_gate_keeps_row(ap->branch, map->theirs, &ap->change))
+		keep_discarded(w);
+	else
+		cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
 	if (w->at.location == CVG_ROW_ABSENT && cvg_is_resent_to_partitions(ap, map, change) && w->at.alive)
 	{

@@ -200,6 +200,18 @@ is_insert_before_split(const char *branch, const CvgDescriptor *desc, const CvgC
 	return true;
 }
 
+bool
+cvg_gate_keeps_row(const char *branch, const CvgDescriptor *desc, const CvgChange *change)
+{
+	CvgRule		rule;
+
+	if (change->op != CVG_OP_DELETE)
+		return false;
+	rule = cvg_branch_rule(branch, desc);
+	return cvg_gate_test(&rule, change->op, change->key, change->state, desc->on_delete) ==
+		CVG_OFFENCE_DISCARD;
+}
+
 void
 cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 				CvgSlice bytes, bool is_first)
@@ -207,7 +219,7 @@ cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *
 	const char *reason = cvg_branch_forbids(branch, desc, bytes);
 	CvgRule		rule;
 
-	if (reason != NULL)
+	if (reason != NULL && !cvg_gate_keeps_row(branch, desc, change))
 	{
 		if (is_insert_before_split(branch, desc, change))
 			return;

@@ -35,6 +35,10 @@ extern void cvg_gate_entry(CvgDb *db, const char *branch, const CvgBody *body,
 extern void cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 							CvgSlice bytes, bool is_first);
 
+/* Is a change a discard that passes, but must not remove its row (cvg_gate_keep())? */
+extern bool cvg_gate_keeps_row(const char *branch, const CvgDescriptor *desc,
+							   const CvgChange *change);
+
 /*
  * Test a row of a user's table that was fetched for a change that has passed.  Returns false if it
  * is deleted, and the branch may not delete it; it then counts as absent.

@@ -95,8 +95,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('strategy_changed', 'with a value that a new strategy has changed',
             'A change of strategy lists only its first rows. To get all values back, set the '
                 || 'former strategy again before the rows are updated.'),
-        ('refused', 'that this branch had written, and could no longer send',
-            'Write such a row again at an office, if it is still wanted.'),
+        ('refused', 'that a branch has written or removed without the right to do so',
+            'Repeat such a write or repair at an office, if it is still wanted.'),
         ('quarantined', 'in quarantine when the dump was taken',
             'converge.restore() inserts a lost row again.'),
         ('set_aside', 'with a change that was set aside when the dump was taken',
