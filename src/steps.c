@@ -346,6 +346,7 @@ static const object_access_hook_type object_access[] = {
 static const object_access_hook_type function_access[] = {
 	cvg_outdated_object_access,			/* refuses our functions until ALTER EXTENSION UPDATE */
 	cvg_branch_object_access,			/* refuses a branch's fast-path calls */
+	cvg_branch_users_object_access,		/* refuses what a branch's users may not call */
 	cvg_ids_object_access,				/* notices setval() */
 	cvg_held_statements_object_access,	/* waits for holds before an SQL-standard body */
 	cvg_owner_object_access,			/* refuses functions that such a dump may not call */

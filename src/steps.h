@@ -219,6 +219,8 @@ extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, 
 										  int subid, void *arg);
 extern CVG_HOT void cvg_held_statements_object_access(ObjectAccessType access, Oid classid,
 													  Oid objid, int subid, void *arg);
+extern CVG_HOT void cvg_branch_users_object_access(ObjectAccessType access, Oid classid,
+												   Oid function, int subid, void *arg);
 extern CVG_HOT void cvg_branch_object_access(ObjectAccessType access, Oid classid, Oid objid,
 											 int subid, void *arg);
 extern CVG_HOT void cvg_outdated_object_access(ObjectAccessType access, Oid classid, Oid objid,

@@ -24,7 +24,6 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
-#include "node/peer/branch_peers.h"
 #include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "shards/guard.h"
@@ -107,7 +106,6 @@ CVG_FUNCTION(lock_shard_key)
 	int			bucket = cvg_shard_argument_bucket(fcinfo);
 	CvgShardMap map;
 
-	cvg_check_branch_can_use("shards");
 	cvg_shard_map_await(bucket, !has_locks && !TransactionIdIsValid(GetTopTransactionIdIfAny()),
 						&map);
 	lock_bucket(bucket, false);

@@ -34,8 +34,8 @@
 #include "common/hashfn.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/branch_users.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/pathnode.h"
@@ -120,7 +120,7 @@ CVG_FUNCTION(route_key)
 	int			ntypes;
 	int			bucket;
 
-	cvg_check_branch_can_use("shards");
+	cvg_check_office(CVG_TASK_SHARDS);
 	if (types == NULL)
 	{
 		MemoryContext old = MemoryContextSwitchTo(fcinfo->flinfo->fn_mcxt);

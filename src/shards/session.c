@@ -22,7 +22,7 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
-#include "node/peer/branch_peers.h"
+#include "node/catalog/branch_users.h"
 #include "node/sql/sql.h"
 #include "shards/host.h"
 #include "shards/router.h"
@@ -120,7 +120,7 @@ CVG_FUNCTION(adopt_settings)
 	Datum	   *texts;
 	int			n;
 
-	cvg_check_branch_can_use("shards");
+	cvg_check_office(CVG_TASK_SHARDS);
 	require_router_session();
 	deconstruct_array(PG_GETARG_ARRAYTYPE_P(1), TEXTOID, -1, false, TYPALIGN_INT, &texts, NULL, &n);
 	for (int i = 0; i + 1 < n; i += 2)

@@ -488,6 +488,24 @@ for my $path (files(qr/\.sql$/, 'src'))
 }
 check('functions and operators in views, defaults and SQL functions have their schema', @unqualified);
 
+# --- calls at a branch --------------------------------------------------
+my ($calls) = slurp('src/node/catalog/branch_users.c') =~ /calls\[\] = \{(.*?)^\};/ms;
+my (%classified, %declared);
+$classified{$_}++ for map { split ' ' } $calls =~ /"(.*?)"/g;
+for my $part (grep { !m{^src/types/} } slurp('make/sql_parts.mk') =~ /^SQL_PARTS \+= (\S+)/mg)
+{
+	my $sql = slurp($part);
+	while ($sql =~ /^CREATE (?:OR REPLACE )?(?:FUNCTION|PROCEDURE) converge\.(\w+)(.*?)\bAS\b/msg)
+	{
+		my ($name, $head) = ($1, $2);
+		$declared{$name} = 1 if $head !~ /\bIMMUTABLE\b/;
+	}
+}
+check(
+	'branch_users.c says once for each function of the install script what it does at a branch',
+	(map { "$_ is missing" } grep { !$classified{$_} } sort keys %declared),
+	(map { "$_ is one too many" } grep { $classified{$_} > ($declared{$_} // 0) } sort keys %classified));
+
 # --- versions -----------------------------------------------------------
 my ($extversion) = slurp('pg_converge.control') =~ /^default_version\s*=\s*'(.+)'/m;
 my ($meta)       = slurp('META.json') =~ /"version"\s*:\s*"([^"]+)"/;

@@ -30,6 +30,7 @@
 #include "group/setup/peer_logins.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/internal_schema.h"
@@ -51,11 +52,15 @@
 /* When the running diagnose() began to ask the peers; 0 outside of it. */
 static TimestampTz asked_at = 0;
 
-/* Columns of findings_query. */
+/* Columns of findings_query, and of the view of each finding. */
 enum
 {
 	FINDING_CODE = 1,
-	FINDING_LEVEL
+	FINDING_LEVEL,
+	FINDING_SUBJECT,
+	FINDING_TEXT,
+	FINDING_HINT,
+	FINDING_COMMAND
 };
 
 /*
@@ -73,7 +78,8 @@ static void
 put_sync(FunctionCallInfo fcinfo, const CvgSyncFinding *sync)
 {
 	cvg_put_row(fcinfo, cvg_col_text(sync->code), cvg_col_text(sync->level), cvg_col_text("sync"),
-				cvg_col_text(sync->finding), cvg_col_text(sync->hint), cvg_col_text(NULL));
+				cvg_col_text(sync->finding),
+				cvg_col_text(cvg_remedy_here((CvgRemedy) {sync->hint}).hint), cvg_col_text(NULL));
 }
 
 /* Does a finding of this level come before the row "sync"?  Lag is the mildest of all warnings. */
@@ -234,6 +240,24 @@ views_to_read(void)
 }
 
 /*
+ * Add a row of a finding's view to the result, with a remedy that this node may follow.  Findings
+ * about branches say themselves what is to be done where.
+ */
+static void
+put_finding(FunctionCallInfo fcinfo, uint64 row)
+{
+	const char *code = cvg_sql_text(row, FINDING_CODE);
+	CvgRemedy	remedy = {cvg_sql_text(row, FINDING_HINT), cvg_sql_text(row, FINDING_COMMAND)};
+
+	if (strncmp(code, "branch_", strlen("branch_")) != 0)
+		remedy = cvg_remedy_here(remedy);
+	cvg_put_row(fcinfo, cvg_col_text(code), cvg_col_text(cvg_sql_text(row, FINDING_LEVEL)),
+				cvg_col_text(cvg_sql_text(row, FINDING_SUBJECT)),
+				cvg_col_text(cvg_sql_text(row, FINDING_TEXT)), cvg_col_text(remedy.hint),
+				cvg_col_text(remedy.command));
+}
+
+/*
  * converge_internal.run_findings(): list the rows of each finding's view, as the calling user.  One
  * plan for all of them would take hundreds of megabytes.
  */
@@ -248,8 +272,7 @@ CVG_FUNCTION(run_findings)
 		uint64		n = run_query(psprintf("SELECT * FROM %s", view));
 
 		for (uint64 row = 0; row < n; row++)
-			tuplestore_puttuple(((ReturnSetInfo *) fcinfo->resultinfo)->setResult,
-								SPI_tuptable->vals[row]);
+			put_finding(fcinfo, row);
 		SPI_freetuptable(SPI_tuptable);
 	}
 	SPI_finish();

@@ -9,6 +9,9 @@
 --   hint      like the hint of an error, or NULL; a command in it must end its line
 --   command   SQL that runs on this node as printed, or NULL
 --
+-- At a branch, a hint or command that names a function which needs an office is changed to say so
+-- (node/catalog/branch_users.h).
+--
 -- Planning costs more than running most of them.  So a line "-- needs: TABLE [WHERE ...]" after the
 -- code has the query skipped unless the superuser finds such a row.
 --

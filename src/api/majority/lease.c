@@ -20,7 +20,6 @@
 #include "node/backend/result_rows.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "node/sql/sql.h"
 #include "replication/session/vote_request.h"
 #include "storage/log/attach.h"
@@ -96,7 +95,6 @@ CVG_FUNCTION(lease)
 	CvgDb	   *db;
 	CvgTenure	held;
 
-	cvg_check_branch_can_use("leases");
 	if (question.length < USECS_PER_SEC || question.length > USECS_PER_DAY)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
@@ -130,7 +128,6 @@ CVG_FUNCTION(fence)
 	char	   *name = lease_name_argument(fcinfo);
 	CvgTenure	held;
 
-	cvg_check_branch_can_use("leases");
 	(void) cvg_db();
 	held = cvg_own_lease(name);
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
@@ -149,7 +146,6 @@ CVG_FUNCTION(end_lease)
 	CvgDb	   *db = cvg_db();
 	CvgTenure	held = cvg_own_lease(name);
 
-	cvg_check_branch_can_use("leases");
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		PG_RETURN_BOOL(false);
 	cvg_own_lease_drop(name, held.number);	/* even if the voters cannot be told */
@@ -166,7 +162,6 @@ CVG_FUNCTION(revoke_lease)
 	char	   *name = lease_name_argument(fcinfo);
 	CvgQuestion question = {.wish = CVG_ASK_END};
 
-	cvg_check_branch_can_use("leases");
 	ask_about_lease(cvg_db(), &question, name);
 	if (question.lease.holder.node_name[0] != '\0')
 		PG_RETURN_TEXT_P(cstring_to_text(question.lease.holder.node_name));
@@ -185,7 +180,6 @@ CVG_FUNCTION(leases)
 {
 	const CvgAsk *found = list_votes_or_error(cvg_db());
 
-	cvg_check_branch_can_use("leases");
 	InitMaterializedSRF(fcinfo, 0);
 	for (int i = 0; i < found->nlisted; i++)
 	{
@@ -258,7 +252,6 @@ CVG_FUNCTION(set_voters)
 	CvgDb	   *db = cvg_db();
 	CvgQuestion question = {.wish = CVG_ASK_VOTERS};
 
-	cvg_check_changes_group("set_voters");
 	read_voter_names(PG_GETARG_ARRAYTYPE_P(0), db, &question);
 	question.patience = Max(CHANGE_US, cvg_consistency_timeout_ms * INT64CONST(1000));
 	cvg_question(db, &question);

@@ -16,7 +16,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_erasures.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "schema/notes/erasures.h"
 #include "storage/log/attach.h"
 #include "storage/loss/rowjson.h"
@@ -93,7 +92,6 @@ CVG_FUNCTION(erase)
 	TupleDesc	result;
 	Datum		values[2];
 
-	cvg_check_branch_can_use("converge.erase()");
 	cvg_check_owner_of_all_rows(RelationGetRelid(root));
 	if (rel->rootid != RelationGetRelid(root))
 		cvg_report_not_replicated(RelationGetRelationName(root),

@@ -248,7 +248,6 @@ remove_member(const char *name, bool by_force)
 {
 	CvgDb	   *db = cvg_db();
 
-	cvg_check_changes_group(by_force ? "expel_peer" : "forget_peer");
 	if (strcmp(name, db->node_name) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),

@@ -19,7 +19,6 @@
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/shmem/auto_join_state.h"
 #include "node/shmem/stamps.h"
@@ -484,7 +483,6 @@ CVG_FUNCTION(set_id_share_range)
 	int			number = own.number;
 
 	PreventCommandIfReadOnly("converge.set_id_share_range()");
-	cvg_check_changes_group("set_id_share_range");
 	if (range.first != 0)
 	{
 		cvg_check_takes_writes(db);

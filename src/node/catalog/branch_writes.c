@@ -13,6 +13,7 @@
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/branch_writes.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
@@ -133,15 +134,6 @@ cvg_branch_forbids(const char *name, const CvgDescriptor *desc, CvgSlice change)
 	return cvg_offence_text(offence, name, desc);
 }
 
-void
-cvg_refuse_at_branch(const char *what)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-			 errmsg("permission denied to %s at a branch", what),
-			 errhint("Do this at an office.")));
-}
-
 bool
 cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice change)
 {
@@ -152,7 +144,7 @@ cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice chang
 		is_our_table(desc, "notices"))
 		return reason == NULL;
 	if (is_our_table(desc, NULL))
-		cvg_refuse_at_branch("change the group or its schema");
+		cvg_check_office(CVG_TASK_OUR_TABLES);
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 			 errmsg("permission denied for table %.*s at this branch", CVG_SLICE_ARGS(desc->table)),

@@ -28,7 +28,4 @@ extern const char *cvg_offence_text(CvgOffence offence, const char *name,
  */
 extern bool cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice change);
 
-/* Raise the error for something that a user has tried at this node, which is a branch. */
-pg_noreturn extern void cvg_refuse_at_branch(const char *what);
-
 #endif							/* CVG_CATALOG_BRANCH_WRITES_H */

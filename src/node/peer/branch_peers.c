@@ -341,24 +341,3 @@ cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id)
 						   "reinitializations.", MAX_NEW_IDS),
 				 errhint("Call converge.reinitialize_branches() for it at an office.")));
 }
-
-void
-cvg_check_branch_can_use(const char *feature)
-{
-	if (cvg_own_branch() != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot use %s on a branch", feature),
-				 errhint("Do this at an office.")));
-}
-
-void
-cvg_check_changes_group(const char *function)
-{
-	if (cvg_own_branch() != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("permission denied for function %s", function),
-				 errdetail("A branch cannot change its group."),
-				 errhint("Call it at an office.")));
-}

@@ -53,10 +53,4 @@ extern void cvg_branch_note_denied(const char *name);
  */
 extern void cvg_branch_check_id(CvgDb *db, const char *name, CvgSlice replica_id);
 
-/* Raise an ERROR if this node is a branch, which cannot use this feature, such as "leases". */
-extern void cvg_check_branch_can_use(const char *feature);
-
-/* Raise an ERROR if this node is a branch, since the named function changes the group. */
-extern void cvg_check_changes_group(const char *function);
-
 #endif							/* CVG_PEER_BRANCH_PEERS_H */

@@ -42,8 +42,8 @@
 #include "catalog/pg_depend.h"
 #include "catalog/pg_extension.h"
 #include "commands/extension.h"
+#include "node/catalog/branch_users.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -312,7 +312,7 @@ cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed
 	volatile bool reached = false;
 
 	if (asked > CVG_LEVEL_ONE)
-		cvg_check_branch_can_use("consistency levels above \"one\"");
+		cvg_check_office(CVG_TASK_LEVELS);
 	PG_TRY();
 	{
 		cvg_wants_await(db, wants, fixed);

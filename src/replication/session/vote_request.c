@@ -20,8 +20,8 @@
 
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/branch_users.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/member_slots.h"
 #include "replication/session/vote_request.h"
@@ -165,7 +165,7 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 	ConditionVariable *answered = &cvg_shared->majority.answered;
 	CvgQuestion *slot;
 
-	cvg_check_branch_can_use("leases or globally unique values");
+	cvg_check_office(CVG_TASK_VOTES);
 	Assert(!LWLockHeldByMe(&cvg_shared->majority.lock));
 	cvg_await_members(db);
 	while ((slot = put_question(question)) == NULL)

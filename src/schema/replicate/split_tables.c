@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * split_tables.c
- *	  What a table that is split among branches must be like, and what a branch cannot change.
+ *	  What a table that is split among branches must be like.
  *
  * The key of a change or tombstone must show whose row it is (core/log/subset.h).  So the split
  * column stays in the key, and its values keep their meaning.  Only the node that issues a command
@@ -13,7 +13,6 @@
 
 #include "access/htup_details.h"
 #include "catalog/pg_type.h"
-#include "node/catalog/branch_writes.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "parser/parse_type.h"
@@ -57,6 +56,12 @@ AttrNumber
 cvg_split_column(Oid relid)
 {
 	return cvg_extension_exists() ? cvg_table_access(relid).split_column : 0;
+}
+
+CvgSplitType
+cvg_split_type_of(Oid relid)
+{
+	return range_of(get_atttype(relid, cvg_split_column(relid)), -1).type;
 }
 
 /* Return why a table cannot be split by a column, or NULL. */
@@ -148,17 +153,9 @@ cvg_check_split_type(Oid relid, const AlterTableCmd *cmd)
 }
 
 void
-cvg_check_not_branch(const char *what)
-{
-	if (cvg_own_branch() != NULL)
-		cvg_refuse_at_branch(what);
-}
-
-void
 cvg_check_sets_terms(const char *function)
 {
 	PreventCommandIfReadOnly(function);
-	cvg_check_not_branch(psprintf("call %s", function));
 	if (!cvg_replicate_ddl)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * split_tables.h
- *	  What a table that is split among branches must be like, and what a branch cannot change.
+ *	  What a table that is split among branches must be like.
  *
  * All functions need a transaction.  "relid" is a replicated table, never a partition.
  *
@@ -12,6 +12,7 @@
 
 #include "node/compat.h"
 
+#include "core/log/subset.h"
 #include "nodes/parsenodes.h"
 
 /* The names of the values of CvgReach, up to a NULL. */
@@ -19,6 +20,9 @@ extern const char *const cvg_reaches[];
 
 /* Return a table's split column, or 0 if it is not split. */
 extern AttrNumber cvg_split_column(Oid relid);
+
+/* Return the type of that column, which the table must have. */
+extern CvgSplitType cvg_split_type_of(Oid relid);
 
 /* Return the named column of a locked table.  ERROR unless the table can be split by it. */
 extern AttrNumber cvg_check_split_column(Oid relid, const char *name);
@@ -34,9 +38,6 @@ extern void cvg_check_split_type(Oid relid, const AlterTableCmd *cmd);
 
 /* If the table is split, raise the ERROR that its terms forbid a change, with this detail. */
 extern void cvg_refuse_if_split(Oid relid, const char *detail);
-
-/* ERROR if this node is a branch.  "what" completes "permission denied to". */
-extern void cvg_check_not_branch(const char *what);
 
 /* ERROR unless terms can be set on this node now.  "function" is the name of the caller. */
 extern void cvg_check_sets_terms(const char *function);

@@ -35,6 +35,7 @@
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
 #include "commands/tablecmds.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
@@ -419,7 +420,7 @@ CVG_FUNCTION(make_local)
 
 	PreventCommandIfReadOnly("converge.make_local()");
 	if (OidIsValid(cvg_registered_root(relid)) && !cvg_table_is_private(relid))
-		cvg_check_not_branch("make a replicated table local");
+		cvg_check_office(CVG_TASK_UNREPLICATE);
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
 	if (!OidIsValid(cvg_registered_root(relid)))
 	{

@@ -33,7 +33,6 @@
 #include "node/sql/sql.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -62,7 +61,6 @@ CVG_FUNCTION(execute_ddl)
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
 
-	cvg_check_not_branch("issue a replicated command");
 	if (cvg_is_applying() || cvg_acts_as_replica())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -19,6 +19,7 @@
 #include "commands/extension.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/history.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
@@ -29,7 +30,6 @@
 #include "schema/notes/object_names.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/replicate.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/rights.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/peer_objects.h"
@@ -69,7 +69,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
 	Assert(IsTransactionState());
-	cvg_check_not_branch("issue a replicated command");
+	cvg_check_office(CVG_TASK_COMMAND);
 
 	/*
 	 * a text that starts with a comment would be taken for a note
@@ -171,7 +171,7 @@ cvg_announce_unreplicate(Oid relid)
 	if (cvg_own_branch() != NULL && cvg_takes_writes(cvg_db()) &&
 		(cvg_common_object_exists(RelationRelationId, relid) ||
 		 cvg_table_access(relid).read != CVG_REACH_NONE))
-		cvg_check_not_branch("stop replicating a table");
+		cvg_check_office(CVG_TASK_UNREPLICATE);
 
 	/* for an older table the call concerns one node, as when that node is restored or leaves */
 	if (!cvg_table_is_new(relid) ||

@@ -38,12 +38,12 @@
 #include "commands/defrem.h"
 #include "commands/extension.h"
 #include "node/backend/scope.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -135,7 +135,7 @@ require_everywhere(const CvgOutgoing *c)
 {
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
-	cvg_check_not_branch("issue a replicated command");
+	cvg_check_office(CVG_TASK_COMMAND);
 	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
 		cvg_refuse_command(psprintf("It creates or changes a replicated table, "
 									"but would not run on all nodes.%s%s",
@@ -277,7 +277,7 @@ cvg_outgoing_examine(CvgOutgoing *c)
 
 	/* a command without targets is refused when it is sent; it may yet prove to be local */
 	if (c->why_local == NULL && c->targets != NIL)
-		cvg_check_not_branch("issue a replicated command");
+		cvg_check_office(CVG_TASK_COMMAND);
 	check_new_owner(c);
 	c->touches = cvg_touches_before(c->stmt, c->targets);
 	return c->why_local == NULL && is_sent_first(c);

@@ -31,6 +31,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
@@ -49,7 +50,6 @@
 #include "replication/session/read_wait.h"
 #include "schema/notes/key_notes.h"
 #include "schema/replicate/replicate.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/send/peer_objects.h"
 #include "schema/turns/turn.h"
 #include "storage/log/attach.h"
@@ -560,7 +560,7 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	Barrier    *barrier = find_barrier(relid);
 
 	Assert(IsTransactionState());
-	cvg_check_not_branch("change the key or the options of a replicated table");
+	cvg_check_office(CVG_TASK_KEY_CHANGE);
 	(void) cvg_members_known_soon(cvg_db());
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{

@@ -27,9 +27,9 @@
 #include "core/base/backoff.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/commands.h"
 #include "node/guc.h"
-#include "node/peer/branch_peers.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -177,7 +177,7 @@ cvg_reach_check(CvgDb *db)
 	/* cvg_write_level is converge.write_consistency; this node alone satisfies "any" and "one" */
 	if (likely(cvg_write_level <= CVG_LEVEL_ONE))
 		return;
-	cvg_check_branch_can_use("consistency levels above \"one\"");
+	cvg_check_office(CVG_TASK_LEVELS);
 
 	/* registering a wait event can fail, so do it before the commit */
 	(void) cvg_wait_event(CVG_WAIT_COMMIT);

@@ -46,6 +46,7 @@
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/branch_writes.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/log_tables.h"
@@ -380,8 +381,8 @@ cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 void
 cvg_xactlog_announce(uint64 hash, CvgSlice descriptor)
 {
-	if (cvg_own_branch() != NULL && !cvg_is_worker())
-		cvg_refuse_at_branch("set a strategy");
+	if (!cvg_is_worker())
+		cvg_check_office(CVG_TASK_STRATEGY);
 	prepare_change();
 	if (descriptor.len > 0)
 		(void) descriptor_index(hash, descriptor);

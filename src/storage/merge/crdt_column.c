@@ -39,9 +39,9 @@
 #include "core/crdt/bcounter.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/catalog/branch_users.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
-#include "node/peer/branch_peers.h"
 #include "node/shmem.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/stamps.h"
@@ -406,7 +406,7 @@ assign_column(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue give
 	if (ops->tag == CVG_CRDT_BCOUNTER && value.len > 0 && !cvg_is_applying())
 	{
 		if (!cvg_slice_eq(old, value))
-			cvg_check_branch_can_use("bounded counters");
+			cvg_check_office(CVG_TASK_RIGHTS);
 		check_receivers(value);
 	}
 	if (is_dropped(ops, old, given, value))

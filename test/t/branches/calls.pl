@@ -184,4 +184,19 @@ $york->fails_ok("SELECT converge.$_", '42501', qr/cannot change its group/, "nor
   for q{forget_peer('leeds')}, q{expel_peer('office')}, q{set_voters('{york}')},
   q{set_id_share_range('1-4')};
 
+# The planner would drop a call with constant nulls, and a procedure takes no subquery.
+my $call_of = q{SELECT format('%s converge.%s(%s)',
+		CASE prokind WHEN 'p' THEN 'CALL' ELSE 'SELECT' END, proname,
+		(SELECT string_agg(format(CASE prokind WHEN 'p' THEN '%s' ELSE '(SELECT %s)' END,
+			'NULL::' || replace(t::regtype::text, '"any"', 'int')), ', ')
+		FROM unnest(proargtypes) t))
+	FROM pg_proc WHERE pronamespace = 'converge'::regnamespace AND proname = };
+my ($refused) = slurp_file('src/node/catalog/branch_users.c') =~ /\[GOVERNS\] =(.*?)^\};/ms;
+for my $name ($refused =~ /\b([a-z_]+)\b/g)
+{
+	my (undef, undef, $error) =
+	  $york->server->psql($york->dbname, $york->sql("$call_of '$name' LIMIT 1"));
+	like($error, qr/converge\.$name\(\) (at|on) a branch/, "the table refuses $name()");
+}
+
 done_testing();

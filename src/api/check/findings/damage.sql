@@ -37,9 +37,11 @@ SELECT 'fail' AS level,
         WHEN p.name IS NULL THEN 'It has no peer, so restore it from a backup.'
         WHEN d.is_metadata THEN 'Its replication metadata cannot be repaired: call '
             || 'converge.leave_group(), and join again with an empty database.'
+        WHEN b.node_name IS NOT NULL THEN 'Once an office has all that this branch has written, '
+            || 'replace it by a new branch with an empty database.'
         ELSE 'Then run this as a superuser, one statement at a time. It gives up what cannot be '
             || 'read, and copies those rows from a peer. VACUUM FULL locks its table.' END AS hint,
-    CASE WHEN p.name IS NOT NULL AND NOT d.is_metadata THEN concat(
+    CASE WHEN p.name IS NOT NULL AND NOT d.is_metadata AND b.node_name IS NULL THEN concat(
         E'SET zero_damaged_pages = on;\nVACUUM FULL ' || d.parts
             || E';\nRESET zero_damaged_pages;\n',
         format('SELECT converge.refill(%L, %L);', converge_internal.qualified(d.relid), p.name))
@@ -51,7 +53,8 @@ FROM (SELECT d.relid, string_agg(converge_internal.qualified(c.oid), ', ' ORDER 
         FROM converge.damage d JOIN pg_class t ON t.oid = d.relid
             LEFT JOIN pg_class c ON c.relfilenode = d.index_file AND d.index_file <> 0
         WHERE d.kind = 'unreadable' GROUP BY d.relid) d
-    LEFT JOIN converge_internal.peer_to_compare p ON true;
+    LEFT JOIN converge_internal.peer_to_compare p ON true
+    LEFT JOIN (converge.branch_values b JOIN converge.node n USING (node_name)) ON true;
 
 -- code: comparison_failed
 -- needs: converge.comparisons WHERE last_error IS NOT NULL
