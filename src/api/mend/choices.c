@@ -16,9 +16,11 @@
 #include "api/mend/choices.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "node/sql/user_settings.h"
 #include "storage/lmgr.h"
+#include "storage/quarantine/branch_repairs.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
@@ -67,6 +69,7 @@ collect_choices(Relation relation, const char *code, const char *subject)
 	for (int i = 0; i < lengthof(findings); i++)
 	{
 		offer.code = findings[i].code;
+		offer.row = NULL;
 		if (code == NULL || strcmp(code, offer.code) == 0)
 			cvg_try_offer(&offer, findings[i].fn, NULL);
 	}
@@ -128,6 +131,7 @@ CVG_FUNCTION(printed_choices)
 	Oid			relid = PG_GETARG_OID(0);
 	char	   *subject = text_to_cstring(PG_GETARG_TEXT_PP(2));
 	List	   *choices = NIL;
+	CvgChoice	office;
 	StringInfoData proven;
 	StringInfoData lines;
 
@@ -139,6 +143,12 @@ CVG_FUNCTION(printed_choices)
 		choices = collect_choices(relation, text_to_cstring(PG_GETARG_TEXT_PP(1)),
 								  subject[0] != '\0' ? subject : NULL);
 		relation_close(relation, NoLock);
+	}
+	else if (cvg_own_branch() != NULL && get_rel_name(relid) != NULL && !cvg_may_remove_rows(relid))
+	{
+		/* without lines, the finding would name the functions for all repairs */
+		office = cvg_office_choice(quote_literal_cstr(cvg_qualified_name(relid)));
+		choices = list_make1(&office);
 	}
 	initStringInfo(&proven);
 	initStringInfo(&lines);

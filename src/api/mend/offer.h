@@ -16,6 +16,7 @@
 
 #include "node/compat.h"
 
+#include "storage/rows/row_texts.h"
 #include "utils/relcache.h"
 
 /* check() works out the choices for at most this many rows of a finding. */
@@ -30,6 +31,8 @@ typedef struct CvgChoice
 	const char *command;		/* SQL */
 	bool		is_proven;
 	const char *code;			/* of the finding; set by cvg_offer() */
+	bool		removes;		/* it removes a row, or changes a value that rows may refer to */
+	List	   *tables;			/* the OIDs of those that it writes; NIL: the table of the offer */
 } CvgChoice;
 
 /* The choices that are being collected for one table. */
@@ -39,6 +42,7 @@ typedef struct CvgOffer
 	const char *table;			/* its qualified name, as a string constant */
 	const char *code;			/* of the finding that is being worked on */
 	const char *subject;		/* the only subject that is wanted, or NULL for all */
+	const CvgRowTexts *row;		/* the row that is being worked on, if there is one */
 	bool		is_brief;		/* for check(), which needs no more than CVG_BRIEF_ROWS rows */
 	MemoryContext mcxt;			/* of the list */
 	List	   *choices;		/* of CvgChoice */
@@ -47,8 +51,14 @@ typedef struct CvgOffer
 /* Adds choices with cvg_offer().  It runs as the table's owner, with SPI connected. */
 typedef void (*CvgOfferFn) (CvgOffer *offer, void *arg);
 
-/* Append a copy of a choice to offer->choices. */
+/*
+ * Append a copy of a choice to offer->choices.  If this node is a branch that may not follow it,
+ * append the choice "office" instead, once for each finding.
+ */
 extern void cvg_offer(CvgOffer *offer, CvgChoice choice);
+
+/* Return the choice "office", which says to choose there.  "table" is a string constant. */
+extern CvgChoice cvg_office_choice(const char *table);
 
 /*
  * Call fn in a subtransaction.  If it fails, as for lack of a privilege on another table, the error

@@ -32,6 +32,7 @@
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
+#include "storage/quarantine/branch_repairs.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -346,6 +347,7 @@ static void
 check_move(const Move *move)
 {
 	cvg_mend_check_table(move->relid);
+	cvg_check_reads_references(move->key);
 	check_none_quarantined(move);
 	if (move->gets_null && has_rows(move))
 		ereport(ERROR,

@@ -145,7 +145,7 @@ offer_for_family(CvgOffer *offer, const Family *family)
 		family->key, "restore",
 		psprintf("If row %s is to stay, bring back the rows of %s that were deleted with it:",
 				 family->key, tables),
-		commands.data
+		commands.data, .tables = family->tables
 	});
 }
 

@@ -30,6 +30,7 @@
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/orphan_keys.h"
@@ -135,7 +136,8 @@ offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const ch
 		psprintf("%sSELECT converge.restore%s(%s, %s, %s%s);", found.updates,
 				 has_loose ? "_with_references" : "", offer->table, quote_literal_cstr(c->key),
 				 quote_literal_cstr(found.changes), has_loose ? columns_argument(loose) : ""),
-		c->has_collided && found.only_draws_key && !has_loose && loose->is_complete
+		c->has_collided && found.only_draws_key && !has_loose && loose->is_complete,
+		.removes = true
 	});
 }
 
@@ -175,7 +177,8 @@ offer_valid_values(CvgOffer *offer, const Candidate *c)
 				 ", such as those that it had on this node before" :
 				 ", which you have to put into the last argument"),
 		psprintf("SELECT converge.restore(%s, %s, %s);", offer->table, quote_literal_cstr(c->key),
-				 quote_literal_cstr(found[0]))
+				 quote_literal_cstr(found[0])),
+		.removes = true
 	});
 }
 
@@ -203,10 +206,15 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 	const Candidate *c = arg;
 	List	   *blockers = cvg_find_blockers(c->row, c->values->indexes);
 	CvgRowTexts *kept = cvg_sole_blocker(blockers);
+	AttrNumber	split_column = cvg_table_access(c->row->relid).split_column;
 
 	/* a blocker with the row's own key is a newer version of it, and the two will be merged */
 	if (blockers == NIL || cvg_is_superseded(c->row, blockers))
 		return;
+
+	/* the rows of two shops never describe the same thing */
+	if (kept != NULL && split_column != 0 && !cvg_texts_agree(c->row, kept, split_column))
+		kept = NULL;
 	if (kept != NULL)
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "unite",
@@ -215,7 +223,8 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 					 cvg_json_text(cvg_row_jsonb(kept, cvg_identifying_columns(kept->relid))),
 					 loose_reference_notes(c->loose)),
 			psprintf("SELECT converge.unite(%s, %s%s);", offer->table, quote_literal_cstr(c->key),
-					 columns_argument(c->loose))
+					 columns_argument(c->loose)),
+			.removes = true
 		});
 	if (kept != NULL && has_other_values(c->row, kept))
 		cvg_offer(offer, (CvgChoice) {
@@ -223,7 +232,8 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 			psprintf("If row %s is such a duplicate, and the later value of each column is right, "
 					 "as after an upsert:", c->key),
 			psprintf("SELECT converge.unite_latest(%s, %s%s);", offer->table,
-					 quote_literal_cstr(c->key), columns_argument(c->loose))
+					 quote_literal_cstr(c->key), columns_argument(c->loose)),
+			.removes = true
 		});
 	offer_other_values(offer, c, blockers,
 					   psprintf("If row %s describes something else and is needed too", c->key));
@@ -309,13 +319,15 @@ cvg_offer_for_quarantined(CvgOffer *offer, void *arg)
 	prepare_candidates(offer, candidates, first_written);
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
 	{
+		offer->row = c->row;
 		cvg_try_offer(offer, offer_for_duplicate, c);
 		cvg_try_offer(offer, offer_way_back, c);
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "discard",
 			psprintf("If nobody needs row %s, remove it permanently. No copy is kept in "
 					 "converge.losses, and rows that refer to it become orphans:", c->key),
-			psprintf("SELECT converge.discard(%s, %s);", offer->table, quote_literal_cstr(c->key))
+			psprintf("SELECT converge.discard(%s, %s);", offer->table, quote_literal_cstr(c->key)),
+			.removes = true
 		});
 	}
 }
@@ -416,7 +428,11 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	if (cvg_registration_find(relid, NULL) && !cvg_is_migration_table(relid))
 		candidates = lost_candidates(offer);
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
+	{
+		offer->row = c->row;
 		cvg_try_offer(offer, offer_for_lost_row, c);
+	}
+	offer->row = NULL;
 	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
 	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);
@@ -469,13 +485,15 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 				key->name, "restore",
 				"If the parents should not have been deleted, bring them back as they were:",
 				psprintf("SELECT converge.restore(%s, parent_key) FROM (%s) o;",
-						 quote_literal_cstr(cvg_qualified_name(parent)), missing)
+						 quote_literal_cstr(cvg_qualified_name(parent)), missing),
+				.tables = list_make1_oid(parent)
 			});
 		cvg_offer(offer, (CvgChoice) {
 			key->name, "delete",
 			"If the orphans should have been deleted with their parents, delete them permanently:",
 			psprintf("DELETE FROM %s c WHERE jsonb_build_object(%s) IN (%s);",
-					 cvg_own_rows(key->table), key->parent_key, missing)
+					 cvg_own_rows(key->table), key->parent_key, missing),
+			.removes = true
 		});
 	}
 }

@@ -129,6 +129,24 @@ read_uuid(const char *value)
 		cvg_slice(NULL, 0);
 }
 
+CvgSlice
+cvg_split_value(CvgSplitType type, const char *value)
+{
+	return type == CVG_SPLIT_INTEGER ? read_integer(value) :
+		type == CVG_SPLIT_UUID ? read_uuid(value) :
+		cvg_slice_cstring(pg_server_to_any(value, (int) strlen(value), PG_UTF8));
+}
+
+bool
+cvg_branch_owns(const CvgBranch *branch, CvgSplitType type, const char *value)
+{
+	CvgSlice	bytes = cvg_split_value(type, value);
+
+	return type != CVG_SPLIT_UNFIT && bytes.data != NULL &&
+		cvg_rule_owns(&(CvgRule) {.type = type,.owned = branch->owned[type]},
+					  (CvgValue) {CVG_VALUE_BINARY, bytes});
+}
+
 /* Return the branch in the current row of converge.branch_values. */
 static CvgBranch *
 read_branch(const CvgRows *rows)
@@ -161,9 +179,7 @@ read_branch(const CvgRows *rows)
 		owned->values = palloc_array(CvgSlice, n + 1);
 		foreach_ptr(char, value, branch->owns)
 		{
-			CvgSlice	bytes = type == CVG_SPLIT_INTEGER ? read_integer(value) :
-				type == CVG_SPLIT_UUID ? read_uuid(value) :
-				cvg_slice_cstring(pg_server_to_any(value, (int) strlen(value), PG_UTF8));
+			CvgSlice	bytes = cvg_split_value(type, value);
 
 			if (bytes.data != NULL)
 				owned->values[owned->n++] = bytes;

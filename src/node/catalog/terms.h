@@ -57,6 +57,12 @@ extern const CvgBranch *cvg_branch_find(const char *name);
 /* Return this node if it is a declared branch, or NULL.  This is cheap enough for every row. */
 extern const CvgBranch *cvg_own_branch(void);
 
+/* Return the form that a value has in a CvgOwned.  Its "data" is NULL if it is not of this type. */
+extern CvgSlice cvg_split_value(CvgSplitType type, const char *value);
+
+/* Does a branch own the value that has this text, in a split column of this type? */
+extern bool cvg_branch_owns(const CvgBranch *branch, CvgSplitType type, const char *value);
+
 /* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
 extern void cvg_branch_declare(const char *name, const char *owns, CvgStamp at);
 

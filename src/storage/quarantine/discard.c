@@ -31,6 +31,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/rowjson.h"
+#include "storage/quarantine/branch_repairs.h"
 #include "storage/quarantine/discard.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/key_names.h"
@@ -69,6 +70,7 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	CvgBuf	   *change;
 	CvgKey		key;
 
+	cvg_check_may_discard(rel->rootid);
 	cvg_key_of_bytes(rel, row->key, &key);
 
 	/* the timestamp is not used, but a transaction must take one before it logs a change */
