@@ -109,8 +109,12 @@ for my $reports ([ $own, report('york', 'york', 1), report('ghost', 'ghost', 0) 
 }
 $shop->sql(call('versions', numbers(1, 1) . text('york') . numbers(1, $now)));
 is($office->sql($members), $before, 'what it says about others is ignored');
-$shop->sql(call('versions', numbers(1, 1) . text('leeds') . numbers(100, $now + 999_999)));
-is($office->sql($members), $before, 'so is a claim to run the first release');
+$shop->fails_ok(
+	call('versions', numbers(1, 1) . text('leeds') . numbers(100, $now + 999_999)),
+	'0A000',
+	qr/runs pg_converge 0.1.0/,
+	'a claim to run the first release is refused');
+is($office->sql($members), $before, 'and is not recorded');
 $office->as_owner->runs_ok(q{CREATE TABLE later (id int PRIMARY KEY)}, 'which stops no migration');
 
 my $huge = 9_223_372_036_854_775_807;
