@@ -16,9 +16,9 @@
  * the twin (3, member).  The references to the row are redirected to its twin, recursively, and the
  * row is deleted, and its values are merged into the twin (duplicate_values.c).
  *
- * No reference may be left behind.  So we refuse the work if a referring row could be out of reach:
- * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
- * changing by a trigger.
+ * No reference may be left behind.  Quarantined rows are taken along (quarantined_children.c).  We
+ * refuse the work if a referring row could be out of reach: hidden by row-level security or by the
+ * terms of a branch, newer than the transaction's snapshot, or kept from changing by a trigger.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,6 +26,7 @@
 
 #include "access/xact.h"
 #include "api/mend/duplicate_values.h"
+#include "api/mend/quarantined_children.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "api/mend/write_times.h"
@@ -48,6 +49,7 @@ typedef struct Move
 	char	  **values;			/* expressions by attribute number; NULL where a column stays */
 	bool		gets_null;		/* one of them is null, so the rows would refer to nothing */
 	List	   *path;			/* ids of the foreign keys that lead here */
+	const char *means_from;		/* that of the CvgRedirect, if "condition" needs it */
 } Move;
 
 /* All moves of one table.  A row may refer to the same row by several columns. */
@@ -64,6 +66,7 @@ typedef struct TableMove
 typedef struct RedirectState
 {
 	CvgMend    *mend;
+	const char *means_from;		/* that of the call */
 	int64		references;		/* how many have been changed or removed */
 	List	   *uniting;		/* CvgRowTexts that are being merged into their twins, further up in
 								 * the recursion */
@@ -200,7 +203,9 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	/* the rows of a local table do not record when they were written, so they keep their parent */
 	if (!cvg_registration_find(key->child, NULL))
 		return NULL;
-	move->condition = psprintf("(%s AND %s)", move->condition, redirect->means_from);
+	move->means_from = redirect->means_from;
+	move->condition = psprintf("(%s AND (SELECT %s FROM (SELECT converge.state(COALESCE(c.*)))"
+							   " written (state)))", move->condition, redirect->means_from);
 	return move;
 }
 
@@ -293,9 +298,20 @@ plan_tables(List *moves)
  * ----------------------------------------------------------------
  */
 
-/* ERROR if a quarantined row is among those of a move, since an UPDATE cannot reach it. */
+/* Return why the quarantined rows of a move could not be taken along, or NULL. */
+static const char *
+why_quarantined_stay(const Move *move)
+{
+	if (!cvg_class_ownercheck(move->relid, GetUserId()))
+		return "Only the owner of its table can change a quarantined row.";
+	if (move->key->declared_on != move->relid)
+		return "Its foreign key is that of a partition, and it is in none.";
+	return move->gets_null ? "The row that stays has a null in a referenced column." : NULL;
+}
+
+/* ERROR, for this reason, if a quarantined row is among those of a move. */
 static void
-check_none_quarantined(const Move *move)
+check_none_quarantined(const Move *move, const char *reason)
 {
 	Bitmapset  *referring = NULL;
 	const char *columns = "";
@@ -317,14 +333,7 @@ check_none_quarantined(const Move *move)
 						   cvg_column_name(move->relid, i), cvg_base_type_name(move->relid, i));
 	if (cvg_sql(psprintf("SELECT FROM pg_catalog.jsonb_to_recordset($1::pg_catalog.jsonb) c (%s)"
 						 " WHERE %s LIMIT 1", columns, move->refers), "s", rows) > 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("a quarantined row of table \"%s\" refers to the row of table \"%s\"",
-						get_rel_name(move->relid), get_rel_name(move->key->parent)),
-				 errdetail("The referring row cannot be updated while it is quarantined."),
-				 errhint("Repair the referring row first, with converge.unite(), with "
-						 "converge.discard(), or with converge.restore() and the key of its new "
-						 "parent.")));
+		cvg_report_child_stays(move->relid, move->key->parent, reason);
 }
 
 /* Does any row match a move?  This uses the latest snapshot, whatever the isolation level. */
@@ -348,7 +357,6 @@ check_move(const Move *move)
 {
 	cvg_mend_check_table(move->relid);
 	cvg_check_reads_references(move->key);
-	check_none_quarantined(move);
 	if (move->gets_null && has_rows(move))
 		ereport(ERROR,
 				(errcode(ERRCODE_FOREIGN_KEY_VIOLATION),
@@ -356,6 +364,8 @@ check_move(const Move *move)
 						get_rel_name(move->relid), get_rel_name(move->key->parent)),
 				 errdetail("The row that stays has a null in a referenced column."),
 				 errhint("Set that column to a value first.")));
+	if (why_quarantined_stay(move) != NULL)
+		check_none_quarantined(move, why_quarantined_stay(move));
 }
 
 /* ERROR if rows still refer to the redirected row after the UPDATE. */
@@ -490,12 +500,41 @@ make_update(const TableMove *table)
 	return update;
 }
 
-/* Check a list of Moves, and carry them out with one statement. */
+/* Return the CvgChilds of a list of Moves.  Call before the UPDATE, which changes their parents. */
+static List *
+quarantined_children(List *moves)
+{
+	List	   *children = NIL;
+
+	foreach_ptr(Move, move, moves)
+	{
+		if (cvg_shelf_maybe_quarantined(move->relid, NULL) && why_quarantined_stay(move) == NULL &&
+			cvg_registration_find(move->relid, NULL))
+			children = cvg_find_children(children, move->key, move->refers, move->means_from,
+										 move->values);
+	}
+	return children;
+}
+
+/* Change a quarantined row, and then the references to it. */
+static void
+take_along(RedirectState *work, const CvgChild *child)
+{
+	const CvgMendChange *change = cvg_take_along(work->mend, child);
+
+	if (change == NULL)
+		return;
+	work->references++;
+	redirect_rows(work, &(CvgRedirect) {change->old_row, change->new_row, work->means_from});
+}
+
+/* Check a list of Moves, and carry them out: with one statement, and then in the quarantine. */
 static void
 move_rows(RedirectState *work, List *moves)
 {
 	List	   *tables = plan_tables(moves);
 	List	   *updates = NIL;
+	List	   *children;
 
 	foreach_ptr(Move, move, moves)
 		check_move(move);
@@ -509,6 +548,7 @@ move_rows(RedirectState *work, List *moves)
 		if (references > 0)
 			updates = lappend(updates, make_update(table));
 	}
+	children = quarantined_children(moves);
 	cvg_mend_update(work->mend, updates);
 
 	/*
@@ -520,6 +560,8 @@ move_rows(RedirectState *work, List *moves)
 		if (list_length(move->path) == 1)
 			check_none_left(move);
 	}
+	foreach_ptr(CvgChild, child, children)
+		take_along(work, child);
 }
 
 /*
@@ -553,7 +595,7 @@ redirect_rows(RedirectState *work, const CvgRedirect *redirect)
 int64
 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect)
 {
-	RedirectState work = {mend};
+	RedirectState work = {mend, redirect->means_from};
 
 	redirect_rows(&work, redirect);
 	return work.references;

@@ -23,8 +23,8 @@ typedef struct CvgRedirect
 
 	/*
 	 * A visible row may have the referenced values of "from" too, so that a reference could mean
-	 * either.  This SQL condition on the referring row "c" is then true if it means "from".  NULL
-	 * takes all referring rows.
+	 * either.  This SQL condition on "written.state", the row state of a referring row, is then
+	 * true if that means "from".  NULL takes all referring rows.
 	 */
 	const char *means_from;
 } CvgRedirect;

@@ -37,13 +37,13 @@
 
 /*
  * An SQL expression that builds the text of CvgRedirect.means_from: the condition that the given
- * replica id wrote row "c" between the two times.
+ * replica id wrote the referring row between the two times.
  */
 #define WRITTEN_BY(replica, since, until) \
 	"format('converge.writer(%1$s) OPERATOR(pg_catalog.=) %2$L" \
 	" AND converge.changed_at(%1$s) OPERATOR(pg_catalog.>=) %3$L" \
 	" AND converge.changed_at(%1$s) OPERATOR(pg_catalog.<=) %4$L'," \
-	" 'converge.state(COALESCE(c.*))', " replica ", " since ", " until ")"
+	" 'written.state', " replica ", " since ", " until ")"
 
 /*
  * Selects the loss of table $1 that matches the key $2.  Of several losses of one row we take the

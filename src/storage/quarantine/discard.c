@@ -93,16 +93,24 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	cvg_xactlog_end();
 }
 
-/* Return a palloc'ed copy of the scan's current row.  Its key is 0 if that cannot be shown. */
+Datum
+cvg_quarantined_key(Relation relation, const CvgShelved *row)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+
+	return rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->key) :
+		show_image(relation, rel, row->image);
+}
+
+/* Return a palloc'ed copy of the scan's current row. */
 static CvgQuarantinedRow *
-read_row(Relation relation, CvgRel *rel, CvgShelfScan *scan)
+read_row(Relation relation, CvgShelfScan *scan)
 {
 	CvgQuarantinedRow *row = palloc_object(CvgQuarantinedRow);
 
 	row->relation = relation;
 	cvg_shelf_row(scan, &row->shelved);
-	row->key = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->shelved.key) :
-		show_image(relation, rel, row->shelved.image);
+	row->key = cvg_quarantined_key(relation, &row->shelved);
 	return row;
 }
 
@@ -117,7 +125,7 @@ cvg_quarantined_rows(Relation relation, Datum key, int max)
 	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	while (list_length(rows) < max && cvg_shelf_next(&scan))
 	{
-		CvgQuarantinedRow *row = read_row(relation, rel, &scan);
+		CvgQuarantinedRow *row = read_row(relation, &scan);
 
 		if (row->key != (Datum) 0 &&
 			(key == (Datum) 0 || DatumGetBool(DirectFunctionCall2(jsonb_contains, row->key, key))))

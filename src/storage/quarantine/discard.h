@@ -36,6 +36,9 @@ extern List *cvg_quarantined_rows(Relation relation, Datum key, int max);
  */
 extern List *cvg_quarantined_rows_lock(Relation relation, Datum key);
 
+/* Return the field "key" for a quarantined row, or 0 if that cannot be shown. */
+extern Datum cvg_quarantined_key(Relation relation, const CvgShelved *row);
+
 /* Return the values of a quarantined row as texts. */
 extern CvgRowTexts *cvg_quarantined_texts(const CvgQuarantinedRow *row);
 

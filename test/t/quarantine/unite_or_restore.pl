@@ -361,10 +361,6 @@ $p->fails_ok(
   for $unite, $unite =~ s/unite/preview_unite/r,
   q{SELECT converge.restore('person', '{"id": 2}', '{"id": 3, "email": "bob"}')};
 $g->migrate('ALTER TABLE secret NO FORCE ROW LEVEL SECURITY');
-$p->fails_ok(
-	$unite, '55000',
-	qr/a quarantined row of table "profile" refers/,
-	'a mend is refused if a child is quarantined itself');
 $p->sql(q{SELECT converge.restore('profile', '{"id": 2}', '{"person": 1, "url": "work"}')});
 $p->fails_ok(
 	$unite, '23503',
