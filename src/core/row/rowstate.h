@@ -149,6 +149,9 @@ extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);
 extern bool cvg_rowstate_ever_deleted(CvgSlice state);
 
+/* Does a merged state have only the clocks of one of its sides, because the row was inserted anew? */
+extern bool cvg_rowstate_cancels(CvgSlice merged, CvgSlice side);
+
 /*
  * Would the row be alive without the writes that the replica of "last" has made after it?  What that replica's
  * inserts and deletes have observed cannot be taken out, and neither can its earlier updates be restored.

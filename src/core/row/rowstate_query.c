@@ -52,6 +52,13 @@ cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 }
 
 bool
+cvg_rowstate_cancels(CvgSlice merged, CvgSlice side)
+{
+	return merged.len > 0 && side.len > 0 && (merged.data[0] & ROW_FLAG_ANEW) != 0 &&
+		cvg_dots_cmp(cvg_rowstate_birth(merged), cvg_rowstate_birth(side)) != 0;
+}
+
+bool
 cvg_rowstate_alive_until(CvgSlice state, CvgOnDelete policy, CvgDot last)
 {
 	CvgDot		birth = cvg_rowstate_birth(state);

@@ -488,9 +488,62 @@ judge_column(const ConflictContext *j, int column, bool inserted)
 	return false;
 }
 
+/* Does a column combine concurrent writes, by its strategy or its type? */
+static bool
+merges(const ConflictContext *j, int column)
+{
+	const CvgRelColumn *col = &j->rel->columns[column];
+
+	return col->crdt != NULL || (col->strategy != NULL && col->strategy->kind != CVG_STRATEGY_LWW);
+}
+
+/* Return the version of which nothing counts, since the other was inserted anew; or NULL. */
+static const RowVersion *
+canceled_version(const ConflictContext *j)
+{
+	return cvg_rowstate_cancels(j->w->state, j->here.state) ? &j->here :
+		cvg_rowstate_cancels(j->w->state, j->there.state) ? &j->there : NULL;
+}
+
+/*
+ * Has the canceled version a write to a merging column that the other has not seen, and another
+ * value there?  The row's state does not say whether a CRDT type was written, so we assume it.
+ */
+static bool
+misses_merge(const ConflictContext *j, int column, const RowVersion *canceled)
+{
+	const RowVersion *other = canceled == &j->here ? &j->there : &j->here;
+	int			unit = j->rel->columns[column].unit;
+	Datum		lost = cvg_conflict_value(j, canceled, column).json;
+	Datum		kept = cvg_conflict_value(j, other, column).json;
+
+	if (unit >= 0 ? cvg_rowstate_knows_unit(other->state, canceled->state, j->rel->units[unit]) :
+		lost == (Datum) 0)
+		return false;
+	return lost == (Datum) 0 || kept == (Datum) 0 ||
+		!DatumGetBool(DirectFunctionCall2(jsonb_eq, lost, kept));
+}
+
+/* Return the loss of what one version has written, to a delete that has not seen it. */
+static CvgLoss
+loss_to_delete(const ConflictContext *j, bool written_here)
+{
+	const RowVersion *writer = written_here ? &j->here : &j->there;
+	CvgLoss		loss = j->loss;
+
+	loss.kind = CVG_LOSS_DELETED;
+	loss.lost = writer->row;
+	loss.lost_write = cvg_rowstate_last_write(writer->state);
+	loss.texts = cvg_texts_to_array(texts_of(j->w, true, !written_here));
+	return loss;
+}
+
 /*
  * Record the losses of a conflict in which the row is alive in both versions: one for each column,
  * or one for the whole row if both nodes have inserted it.
+ *
+ * If one node has deleted the row and inserted it again, nothing is merged.  A write to a merging
+ * column is then lost to that delete, which is also what its writer records.
  */
 static void
 judge_writes(const ConflictContext *j)
@@ -499,16 +552,26 @@ judge_writes(const ConflictContext *j)
 		(j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
 		 !has_seen(&j->here, birth_of(&j->there)));
 	bool		differ = j->w->is_reborn && (j->rel->has_strategies || j->rel->desc->merges);
+	const RowVersion *canceled = canceled_version(j);
+	bool		is_missed = false;
 	CvgLoss		loss = j->loss;
 
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
-		if (j->rel->columns[i].unit >= 0)
+		if (canceled != NULL && merges(j, i))
+			is_missed |= misses_merge(j, i, canceled);
+		else if (j->rel->columns[i].unit >= 0)
 			differ |= judge_column(j, i, inserted);
 		else if (j->rel->columns[i].crdt != NULL && !j->w->incomplete)
 			cvg_judge_crdt_column(j, i, inserted);
 	}
-	if (!inserted || !differ)
+	if (is_missed && !inserted)
+	{
+		loss = loss_to_delete(j, canceled == &j->here);
+		loss.kept = canceled == &j->here ? j->there.row : j->here.row;
+		(void) cvg_loss_record(&loss);
+	}
+	if (!inserted || !(differ || is_missed))
 		return;
 	loss.kind = CVG_LOSS_REPLACED;
 	loss.was_here = cvg_dots_cmp(cvg_rowstate_birth(j->w->state), birth_of(&j->here)) != 0;
@@ -574,10 +637,7 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 	}
 	if (!has_unseen_data(j, writer, deleter))
 		return;
-	loss.kind = CVG_LOSS_DELETED;
-	loss.lost = writer->row;
-	loss.lost_write = cvg_rowstate_last_write(writer->state);
-	loss.texts = cvg_texts_to_array(texts_of(j->w, true, !written_here));
+	loss = loss_to_delete(j, written_here);
 	id = cvg_loss_record(&loss);
 	if (written_here)
 		trace_delete(j, &loss, id);

@@ -81,7 +81,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('replaced', 'replaced by another insert of the same key',
             'converge.restore() inserts a lost row again.'),
         ('deleted', 'deleted while being written',
-            'converge.restore() inserts a lost row again.'),
+            'converge.restore() inserts a lost row again. If the row exists again, repeat the '
+                || 'lost change with UPDATE.'),
         ('revived', 'brought back after a delete',
             'If a row should have stayed deleted, delete it again.'),
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
