@@ -256,7 +256,8 @@ check_peer(const CvgPeerSpec *peer)
 		case CVG_CONNINFO_BAD_INBOUND:
 			GUC_check_errmsg("invalid inbound peer in converge.peers");
 			GUC_check_errdetail("The entry for peer \"%s\" must specify a role and nothing else.", peer->name);
-			GUC_check_errhint("Write %s=inbound user=ROLE, with the role that this peer connects as.", peer->name);
+			GUC_check_errhint("Write %s=%s user=ROLE, with the role that this peer connects as.", peer->name,
+							  cvg_conninfo_is_branch(peer->conninfo) ? "branch" : "inbound");
 			return false;
 		case CVG_CONNINFO_INVALID:
 			break;

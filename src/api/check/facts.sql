@@ -53,6 +53,23 @@ CREATE VIEW converge_internal.differing_at_branch AS
 COMMENT ON VIEW converge_internal.differing_at_branch IS
     'internal: if this node is a branch, the tables that differ from those of its office';
 
+-- These are the losses of which check() warns at the branch itself, so a column whose strategy is
+-- "lww" is left out.  "name" is null for a dropped table.
+CREATE VIEW converge_internal.losses_at_branch AS
+    SELECT r.name, l.losses
+    FROM (SELECT relid, dropped_table, count(*) AS losses FROM converge.loss_log
+            WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+                OR (relid, column_name) NOT IN (
+                    SELECT "table", column_name FROM converge.strategies WHERE strategy = 'lww'))
+            GROUP BY relid, dropped_table
+            UNION ALL
+            SELECT relid, dropped_table, losses FROM converge.dropped_losses) l
+        LEFT JOIN converge_internal.replicated_names r USING (relid)
+    WHERE (l.dropped_table IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c))
+        AND EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name));
+COMMENT ON VIEW converge_internal.losses_at_branch IS
+    'internal: if this node is a branch, how many losses of each table nobody has reviewed';
+
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,
     heard_at timestamptz NOT NULL,
@@ -126,7 +143,9 @@ CREATE VIEW converge_internal.own_facts AS
                 AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
                     AND d.objid = s.oid AND d.deptype IN ('a', 'i'))))
         || COALESCE((SELECT jsonb_build_object('differing', jsonb_agg(d.name))
-            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}') AS about;
+            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}')
+        || COALESCE((SELECT jsonb_build_object('losses', sum(l.losses), 'losing', jsonb_agg(l.name))
+            FROM converge_internal.losses_at_branch l HAVING count(*) > 0), '{}') AS about;
 COMMENT ON VIEW converge_internal.own_facts IS
     'internal: what converge.facts() reports about this node';
 

@@ -33,7 +33,9 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/node.h"
+#include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/absence.h"
@@ -283,6 +285,9 @@ describe_verdict(const Verdict *v)
 	if (v->members == 0)
 		return (CvgSyncFinding) {
 			"no_peers", "fail", "partitioned", "no other node is known, so nothing is replicated",
+			cvg_branches() != NIL || cvg_has_restored_branches() ?
+			"No branch has connected yet. Those that are running call by themselves; see "
+			"converge.branches, and converge.check() at a branch." :
 			cvg_wish() != NULL ?
 			"Start another server with converge.auto_join and with this node in converge.peers, "
 			"and run CREATE EXTENSION pg_converge in its database." :

@@ -10,12 +10,14 @@
 #include "core/base/backoff.h"
 #include "core/members/gossip.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/peer_slots.h"
+#include "schema/replicate/split_tables.h"
 #include "utils/timestamp.h"
 
 /* For so many heartbeats after a branch has tried what it may not, that is reported. */
@@ -53,7 +55,10 @@ reported_verdicts(CvgDb *db, const char *office)
 		((remark & CVG_REMARK_AHEAD) != 0 ? CVG_VERDICT_AHEAD : 0);
 }
 
-/* converge_internal.branch_verdicts(): list the verdicts on the links of this node. */
+/*
+ * converge_internal.branch_verdicts(): list the verdicts on the links of this node.  The branches
+ * of a dump are declared when the group is created, so none counts as undeclared until then.
+ */
 CVG_FUNCTION(branch_verdicts)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -77,8 +82,29 @@ CVG_FUNCTION(branch_verdicts)
 						 verdicts | reported_verdicts(db, item->name));
 		else if (cvg_branch_find(item->name) != NULL)
 			put_verdicts(fcinfo, item->name, db->node_name, verdicts);
-		else if (cvg_conninfo_is_branch(item->conninfo))
+		else if (cvg_conninfo_is_branch(item->conninfo) && !cvg_has_restored_branches())
 			put_verdicts(fcinfo, item->name, db->node_name, CVG_VERDICT_UNDECLARED);
+	}
+	return (Datum) 0;
+}
+
+/*
+ * converge_internal.unfit_values(): list the values of branches that no split column can hold, if
+ * there is such a column.
+ */
+CVG_FUNCTION(unfit_values)
+{
+	List	   *ranges = cvg_split_ranges();
+
+	InitMaterializedSRF(fcinfo, 0);
+	foreach_ptr(CvgBranch, branch, ranges != NIL ? cvg_branches() : NIL)
+	{
+		foreach_ptr(char, value, branch->owns)
+		{
+			CHECK_FOR_INTERRUPTS();
+			if (!cvg_ranges_hold(ranges, value))
+				cvg_put_row(fcinfo, cvg_col_text(branch->name), cvg_col_text(value));
+		}
 	}
 	return (Datum) 0;
 }

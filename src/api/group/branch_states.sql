@@ -9,6 +9,12 @@ CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office te
 COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
     'internal: the links of this node on which a branch is refused, ahead, undeclared or denied';
 
+CREATE FUNCTION converge_internal.unfit_values(OUT branch text, OUT value text)
+    RETURNS SETOF record
+    LANGUAGE C STABLE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'unfit_values';
+COMMENT ON FUNCTION converge_internal.unfit_values() IS
+    'internal: the values of branches that no split column can hold';
+
 CREATE VIEW converge.branches AS
     WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
     SELECT b.node_name, b.owns,

@@ -7,6 +7,7 @@
  */
 #include "node/compat.h"
 
+#include "catalog/pg_type.h"
 #include "core/members/peers.h"
 #include "group/majority/vote.h"
 #include "group/members/copied_rows.h"
@@ -17,6 +18,7 @@
 #include "node/catalog/orders.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
@@ -160,10 +162,94 @@ check_name(CvgDb *db, const char *name)
 	return is_full;
 }
 
+/* ERROR if the group would have too many nodes once all declared branches and this one join. */
+static void
+check_has_room(CvgDb *db, const char *name)
+{
+	int			others = cvg_count_other_members(db, name);
+
+	foreach_ptr(CvgBranch, branch, cvg_branches())
+		others += !cvg_is_met_member(db, branch->name) && !was_removed(db, branch->name);
+	if (others >= CVG_MAX_MEMBERS)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("cannot have more than %d nodes in a group", CVG_MAX_MEMBERS + 1),
+				 errdetail("Declared branches count, even if they have yet to join."),
+				 errhint("Remove a branch that is not needed with converge.expel_peer().")));
+}
+
+/* Return the values (char *) in a text[] without nulls. */
+static List *
+values_in(ArrayType *array)
+{
+	List	   *values = NIL;
+	Datum	   *texts;
+	int			n;
+
+	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &texts, NULL, &n);
+	for (int i = 0; i < n; i++)
+		values = lappend(values, TextDatumGetCString(texts[i]));
+	return values;
+}
+
+/* ERROR if a branch is to get a value that no split column can hold, although there is one. */
+static void
+check_values(const char *name, List *values)
+{
+	List	   *ranges = cvg_split_ranges();
+
+	foreach_ptr(char, value, ranges != NIL ? values : NIL)
+	{
+		const CvgBranch *branch = cvg_branch_find(name);
+
+		CHECK_FOR_INTERRUPTS();
+		if (!cvg_ranges_hold(ranges, value) &&
+			(branch == NULL || !cvg_branch_owns(branch, CVG_SPLIT_TEXT, value)))
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+					 errmsg("no column by which a table is split can hold the value \"%s\"", value),
+					 errhint("Separate values by commas, as in '{7,8}'. If the value is for "
+							 "another table, split that first.")));
+	}
+}
+
+/* ERROR if a branch may run a release whose branch_value() fails with several values. */
+static void
+check_may_own_several(CvgDb *db, const char *name)
+{
+	if (!cvg_member_has(db, name, CVG_CAP_MAIN_VALUE) &&
+		cvg_trusted_sql("SELECT FROM pg_depend WHERE classid = 'pg_attrdef'::regclass"
+						" AND refclassid = 'pg_proc'::regclass"
+						" AND refobjid = 'converge.branch_value()'::regprocedure LIMIT 1", "") > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot give branch \"%s\" a second value yet", name),
+				 errdetail("A default calls converge.branch_value(), which would fail with the "
+						   "release of that branch."),
+				 errhint("Upgrade the branch first.")));
+}
+
+/* Return values (char *) with the present main value of a branch, which may be NULL, in front. */
+static List *
+keep_main_value(const CvgBranch *branch, List *values)
+{
+	foreach_ptr(char, value, branch != NULL && branch->owns != NIL ? values : NIL)
+	{
+		CvgSlice	number = cvg_split_value(CVG_SPLIT_INTEGER, value);
+
+		if (strcmp(value, linitial(branch->owns)) == 0 ||
+			(number.len > 0 &&
+			 cvg_slice_eq(number, cvg_split_value(CVG_SPLIT_INTEGER, linitial(branch->owns)))))
+			return lcons(value, list_delete_ptr(values, value));
+	}
+	return values;
+}
+
 /* converge.add_branch(name, owns): declare a branch, or replace its values. */
 CVG_FUNCTION(add_branch)
 {
 	const char *name;
+	List	   *values;
 	bool		is_new;
 	bool		is_full;
 
@@ -177,7 +263,13 @@ CVG_FUNCTION(add_branch)
 				 errmsg("parameter \"owns\" must not contain nulls")));
 	is_full = check_name(cvg_db(), name);
 	is_new = cvg_branch_find(name) == NULL;
-	cvg_branch_declare(name, OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)),
+	values = values_in(PG_GETARG_ARRAYTYPE_P(1));
+	check_values(name, values);
+	if (is_new && !is_full)
+		check_has_room(cvg_db(), name);
+	if (list_length(values) > 1 && !is_new && list_length(cvg_branch_find(name)->owns) == 1)
+		check_may_own_several(cvg_db(), name);
+	cvg_branch_declare(name, cvg_array_text(keep_main_value(cvg_branch_find(name), values)),
 					   cvg_stamp_draw(cvg_db()));
 	if (is_full)
 		give_orders(cvg_db(), list_make1(pstrdup(name)), (CvgBranchOrder) {.was_full = true});
@@ -258,16 +350,16 @@ CVG_FUNCTION(reinitialize_branches)
 	PG_RETURN_VOID();
 }
 
-/* converge.branch_value(): return the one value that this branch owns. */
+/* converge.branch_value(): return the main value of this branch, which is its first. */
 CVG_FUNCTION(branch_value)
 {
 	const CvgBranch *own = cvg_own_branch();
 
-	if (own == NULL || own->owned[CVG_SPLIT_TEXT].n != 1)
+	if (own == NULL || own->owns == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 own == NULL ? errmsg("this node is not a branch") :
-				 errmsg("this branch does not own exactly one value"),
+				 errmsg("this branch owns no value"),
 				 errhint("Give the split column a value explicitly.")));
 	PG_RETURN_TEXT_P(cstring_to_text(linitial(own->owns)));
 }

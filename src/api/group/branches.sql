@@ -23,7 +23,7 @@ REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool, bool) FROM P
 
 CREATE FUNCTION converge.branch_value() RETURNS text
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';
-COMMENT ON FUNCTION converge.branch_value() IS 'the one value that this branch owns';
+COMMENT ON FUNCTION converge.branch_value() IS 'the main value of this branch';
 
 CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, OUT write text,
     OUT split_column int2, OUT deletes bool, OUT is_set bool)

@@ -29,6 +29,7 @@
 #include "node/catalog/losses.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
@@ -166,9 +167,9 @@ facts_error_context(void *arg)
 }
 
 /*
- * Return the part of a branch's facts that we store: the names of its peers, its tables, and those
- * that differ.  The other keys cause actions, or are read by findings that would print them in a
- * command, or fail on a value of the wrong type.
+ * Return the part of a branch's facts that we store: the names of its peers, its tables, those that
+ * differ and those that have losses, and the number of its losses.  The other keys cause actions,
+ * or are read by findings that would print them in a command, or fail on a value of the wrong type.
  */
 static char *
 believed_facts(const char *branch, const char *about)
@@ -177,8 +178,10 @@ believed_facts(const char *branch, const char *about)
 							"     $2::jsonb -> k, '$[*] ? (@.type() == \"string\")'), '[]'))"
 							"   || jsonb_build_object('group_id', $3, 'numbers',"
 							"     (SELECT jsonb_build_array(id_share, id_shares)"
-							"       FROM converge.nodes WHERE node_name = $1))"
-							" FROM unnest('{peers,tables,differing}'::text[]) k",
+							"       FROM converge.nodes WHERE node_name = $1),"
+							"     'losses', jsonb_path_query_first($2::jsonb -> 'losses',"
+							"       '$ ? (@ >= 1 && @ < 1000000000000000)'))"
+							" FROM unnest('{peers,tables,differing,losing}'::text[]) k",
 							"sss", branch, about, pstrdup(cvg_group_id));
 }
 
@@ -196,10 +199,10 @@ store_facts(const char *peer_name, const char *about)
 	if (cvg_member_is_branch(cvg_db(), peer_name))
 		about = believed_facts(peer_name, about);
 	cvg_peer_facts_write(peer_name, about);
-	cvg_losses_follow_peer(about);
 
-	/* this commit must not count as activity, or no server would ever seem idle */
-	cvg_commit_is_routine(cvg_db());
+	/* unless it changes our facts, this must not count as activity, or no server would seem idle */
+	if (!cvg_losses_follow_peer(about) || cvg_own_branch() == NULL)
+		cvg_commit_is_routine(cvg_db());
 	cvg_sql_end();
 	error_context_stack = callback.previous;
 }

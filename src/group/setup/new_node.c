@@ -104,7 +104,10 @@ cvg_address_problem(const char *conninfo)
 	if (lookalike != NULL)
 		return psprintf("has %s at byte %zu.", lookalike, offset + 1);
 	if (cvg_conninfo_check(conninfo) == CVG_CONNINFO_BAD_INBOUND)
-		return "is invalid: \"inbound\" must be followed by a role, and nothing else. "
+		return cvg_conninfo_is_branch(conninfo) ?
+			"is invalid: \"branch\" must be followed by a role, and nothing else. "
+			"Example: 'branch user=leeds'." :
+			"is invalid: \"inbound\" must be followed by a role, and nothing else. "
 			"Example: 'inbound user=replicator'.";
 	problem = cvg_conninfo_inbound_role(conninfo, role) ? NULL : cvg_conninfo_problem(conninfo);
 	if (problem != NULL)

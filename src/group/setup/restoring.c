@@ -39,6 +39,7 @@
 #include "group/setup/dump_row_types.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored.h"
+#include "group/setup/restored_access.h"
 #include "group/setup/restoring.h"
 #include "group/setup/spared.h"
 #include "node/backend/wait_event.h"
@@ -54,6 +55,7 @@
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
 #include "parser/parsetree.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/peer_objects.h"
@@ -131,6 +133,7 @@ reset_script(Target target)
 	cvg_drops_forget();
 	cvg_read_only_forget();
 	cvg_spared_forget();
+	cvg_restored_access_forget();
 	if (script.edited_path != NULL)
 		pfree(script.edited_path);
 	list_free(script.fillable);
@@ -437,7 +440,7 @@ copies_own_table(Node *stmt)
 	return OidIsValid(relid) && cvg_is_own_schema(get_rel_namespace(relid));
 }
 
-/* Note the options of a table that the script drops.  ERROR if the table is kept. */
+/* Note the options and access of a table that the script drops.  ERROR if the table is kept. */
 static void
 prepare_drop(ObjectAddress *table)
 {
@@ -455,6 +458,7 @@ prepare_drop(ObjectAddress *table)
 				 errdetail("The table is not replicated, but would be dropped on all nodes."),
 				 errhint("Without --single-transaction, the other tables are restored. "
 						 "If those rows may go, drop the table first.")));
+	cvg_restored_access_keep(relid);
 	foreach_ptr(CvgColumnText, row, rows)
 	{
 		char	   *name = cvg_qualified_name(relid);
@@ -516,12 +520,14 @@ has_large_table(Oid index)
 
 /*
  * Run or defer the drop of a key whose table the script is likely to drop too.  If the group cannot
- * drop the key now, as when a node is away, only warn: it can still drop the whole table.
+ * drop the key now, as when a node is away, only warn: it can still drop the whole table.  That is
+ * the only way to drop the key of a split table.
  */
 static void
 drop_key(CvgUtility *u, Oid key)
 {
-	bool		goes_on = script.defers_all || (is_pg_restore() && IsTransactionBlock());
+	bool		goes_on = script.defers_all || (is_pg_restore() && IsTransactionBlock()) ||
+		cvg_split_column(IndexGetRelation(key, false)) != 0;
 	ErrorData  *error;
 
 	if (goes_on || has_large_table(key))
@@ -793,6 +799,8 @@ cvg_restore_utility(CvgUtility *u)
 			go_on(u, is_leading);
 		if (script.target == TARGET_MEMBER && table != NULL)
 			note_created(RangeVarGetRelid(table, NoLock, false));
+		if (script.target == TARGET_MEMBER && cvg_sends_commands())
+			cvg_restored_access_follow(stmt);
 	}
 	PG_FINALLY();
 	{

@@ -111,6 +111,9 @@ follow_list(CvgSurvey *s, int i, const char *answer)
 	}
 }
 
+/* The cause of the error that our role may not call the node's functions. */
+#define NO_PEER_ROLE	"converge_no_peer_role"
+
 /* Send the request of the Question "arg" over a connection. */
 static void
 put_question(CvgConn *conn, void *arg)
@@ -122,6 +125,7 @@ put_question(CvgConn *conn, void *arg)
 	if (strcmp(cvg_conn_query(conn, CVG_QUERY_IS_PEER_ROLE, CVG_SLOW_ANSWER_MS), "t") != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 cvg_errcause(NO_PEER_ROLE),
 				 errmsg("role is not a peer role on node \"%s\"", q->name)));
 	answer = cvg_membership_call(conn, q->name, q->request);
 	q->database = cvg_json_get(answer, "database");
@@ -146,7 +150,7 @@ ask_node(CvgSurvey *s, int i, const char *request)
 	ErrorData  *error = cvg_attempt(connect_and_ask, &q);
 	char	   *name = q.answer != NULL ? cvg_json_get(q.answer, "name") : NULL;
 
-	if (error != NULL && error->sqlerrcode == ERRCODE_INSUFFICIENT_PRIVILEGE)
+	if (error != NULL && cvg_error_is(error, NO_PEER_ROLE))
 		s->problems[i] = "Its database does not have converge.auto_join, "
 			"or expects another role than that of this address.";
 	else if (error != NULL)

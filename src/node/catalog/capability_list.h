@@ -38,3 +38,6 @@ CVG_CAPABILITY(CVG_CAP_CONCURRENT_REFRESH, 2, 0)
 
 /* a table is replicated although its primary key is deferrable, or has a generated column */
 CVG_CAPABILITY(CVG_CAP_UNSTABLE_KEYS, 2, 0)
+
+/* converge.branch_value() works at a branch that has several values */
+CVG_CAPABILITY(CVG_CAP_MAIN_VALUE, 2, 0)

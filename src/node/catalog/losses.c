@@ -388,10 +388,11 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 				   OidOutputFunctionCall(output, visible));
 }
 
-void
+bool
 cvg_losses_follow_peer(const char *facts)
 {
-	(void) cvg_indexed_sql(
+	int			ndropped = list_length(cvg_tables_with_dropped_losses());
+	uint64		n = cvg_indexed_sql(
 		"UPDATE converge.loss_log SET acknowledged = true WHERE id = ANY (ARRAY("
 		"  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
 		"      a (name text, subject text, clock converge.vclock)"
@@ -402,12 +403,14 @@ cvg_losses_follow_peer(const char *facts)
 		"        + max(value::int8) * interval '1 us'"
 		"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
 		"      AND converge.vclock_le(clock, a.clock) FOR UPDATE SKIP LOCKED) l))", "s", facts);
-	if (cvg_tables_with_dropped_losses() != NIL)
+
+	if (ndropped > 0)
 		forget_dropped("EXISTS (SELECT FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
 					   "     a (name text, subject text, clock converge.vclock)"
 					   "   JOIN converge_internal.replicated_names r USING (name)"
 					   "   WHERE (r.relid, a.subject) = (d.relid, d.subject)"
 					   "     AND converge.vclock_le(d.clock, a.clock))", facts);
+	return n > 0 || (ndropped > 0 && list_length(cvg_tables_with_dropped_losses()) < ndropped);
 }
 
 /*

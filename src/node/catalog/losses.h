@@ -182,9 +182,9 @@ extern uint64 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64
 /*
  * Acknowledge the records that a peer's acknowledgments cover; "facts" is the JSON in which the
  * peer describes itself (converge.facts()).  Locked records are skipped, since the caller applies
- * the peer's changes and must not wait for a user.
+ * the peer's changes and must not wait for a user.  Returns true if any has ended.
  */
-extern void cvg_losses_follow_peer(const char *facts);
+extern bool cvg_losses_follow_peer(const char *facts);
 
 /*
  * Delete the records from before "oldest" that are acknowledged, or whose table no longer exists

@@ -190,6 +190,21 @@ cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard)
 }
 
 bool
+cvg_member_has(CvgDb *db, const char *name, CvgCapability capability)
+{
+	const CvgMemberSlot *m;
+	bool		has;
+
+	if (!cvg_members_known_soon(db))
+		return cvg_all_have(db, capability, NULL);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	m = cvg_member_slot(db, cvg_slice_cstring(name));
+	has = m == NULL || !has_joined(m) || release_of(db, m) >= cvg_release_with(capability);
+	LWLockRelease(&db->lock);
+	return has;
+}
+
+bool
 cvg_versions_settled(CvgDb *db)
 {
 	int			library = cvg_release_parse(CVG_VERSION);

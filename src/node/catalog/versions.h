@@ -38,6 +38,9 @@ extern int	cvg_group_release(CvgDb *db, char *laggard);
 /* Does that release have a capability?  Ask before writing what an older node cannot apply. */
 extern bool cvg_all_have(CvgDb *db, CvgCapability capability, char *laggard);
 
+/* Does one member have a capability?  True for a node that has not joined.  Takes CvgDb.lock. */
+extern bool cvg_member_has(CvgDb *db, const char *name, CvgCapability capability);
+
 /*
  * Has the manager loaded the members into shared memory?  In the first seconds after the start of
  * the server, this waits for it to do so.  Unlike cvg_await_members() it raises no error, since

@@ -80,8 +80,9 @@ static const Call actions[] = {
 };
 
 /*
- * The settings that connect.c and libpq send, each with its only value, or NULL for any.  Others
- * could change how our code runs, or show the client what is written to the server's log.
+ * The settings that connect.c and libpq send, and those of the socket, each with its only value, or
+ * NULL for any.  Others could change how our code runs, or show the client what is written to the
+ * server's log.
  */
 static const char *const settings[][2] = {
 	{"application_name"},
@@ -96,6 +97,10 @@ static const char *const settings[][2] = {
 	{"role", "none"},
 	{"search_path", ""},
 	{"statement_timeout"},
+	{"tcp_keepalives_count"},
+	{"tcp_keepalives_idle"},
+	{"tcp_keepalives_interval"},
+	{"tcp_user_timeout"},
 	{"timezone"},
 	{"transaction_timeout"}
 };

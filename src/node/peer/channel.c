@@ -297,7 +297,8 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
 				 errmsg("could not connect to peer \"%s\"", c->name),
 				 errdetail("It is an inbound peer and has no idle connection to this node."),
-				 errhint("It must have this node in converge.peers, and connect as role \"%s\". "
+				 errhint("That is normal while it is switched off or offline. Otherwise it must "
+						 "have this node in converge.peers, and connect as role \"%s\". "
 						 "See its server log.",
 						 c->role)));
 	return false;

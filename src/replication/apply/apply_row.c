@@ -430,6 +430,11 @@ applied(CvgArrival *a, bool refused)
 	if (w->ap->resyncing && cvg_standing(w->ap->db)->branch &&
 		cvg_slice_eq(w->rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return;
+
+	/* these conflicts are the offices', and a reinitialization takes their row whichever wins */
+	if (type != CVG_CT_NONE && !refused && w->ap->resyncing && cvg_standing(w->ap->db)->branch &&
+		!cvg_branches_write(w->rel->rootid))
+		type = CVG_CT_NONE;
 	w->ap->counts.conflicts += type != CVG_CT_NONE;
 	if (type != CVG_CT_NONE && cvg_log_conflicts)
 		cvg_values_log_conflict(w, type, refused ? CVG_CD_SET_ASIDE : conflict_decision(w));

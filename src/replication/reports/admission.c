@@ -68,9 +68,8 @@ cvg_check_admitted(CvgDb *db, const char *name)
 	}
 }
 
-/* Return how many members this node has, apart from one with this name.  Takes CvgDb.lock. */
-static int
-other_members(CvgDb *db, const char *name)
+int
+cvg_count_other_members(CvgDb *db, const char *name)
 {
 	int			n = 0;
 
@@ -81,10 +80,16 @@ other_members(CvgDb *db, const char *name)
 	return n;
 }
 
+bool
+cvg_is_met_member(CvgDb *db, const char *name)
+{
+	return cvg_count_other_members(db, name) < cvg_count_other_members(db, "");
+}
+
 void
 cvg_check_group_may_grow(CvgDb *db, const char *name)
 {
-	if (other_members(db, name) >= CVG_MAX_MEMBERS)
+	if (cvg_count_other_members(db, name) >= CVG_MAX_MEMBERS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("cannot have more than %d nodes in a group", CVG_MAX_MEMBERS + 1)));
@@ -104,7 +109,8 @@ is_newcomer(CvgDb *db, const CvgHello *hello)
 	}
 	return cvg_members_known_soon(db) && cvg_acquaintance(db, name) == CVG_NAME_UNKNOWN &&
 		!cvg_roster_has_joined(name) && cvg_own_state() != CVG_NODE_JOINING &&
-		(cvg_own_state() == CVG_NODE_ACTIVE || other_members(db, name) > 0);
+		(cvg_own_state() == CVG_NODE_ACTIVE ||
+		 cvg_count_other_members(db, name) > 0);
 }
 
 void

@@ -34,6 +34,12 @@ extern void cvg_check_admitted(CvgDb *db, const char *name);
 /* ERROR if the group has no room for a new node.  Takes CvgDb.lock. */
 extern void cvg_check_group_may_grow(CvgDb *db, const char *name);
 
+/* Return how many members this node has met, apart from one with this name.  Takes CvgDb.lock. */
+extern int	cvg_count_other_members(CvgDb *db, const char *name);
+
+/* Is the node with this name among those? */
+extern bool cvg_is_met_member(CvgDb *db, const char *name);
+
 /*
  * ERROR if a greeting is from a release below the floor, or from a newcomer with an earlier release
  * than the group's.  Needs a transaction.

@@ -88,6 +88,16 @@ decode_record(Oid relid, CvgSlice bytes, AccessRecord *record)
 }
 
 bool
+cvg_access_record_read(Oid relid, CvgSlice record, CvgAccess *access)
+{
+	AccessRecord decoded;
+	bool		is_valid = decode_record(relid, record, &decoded);
+
+	*access = decoded.access;
+	return is_valid;
+}
+
+bool
 cvg_access_record_adopt(Oid relid, CvgSlice record)
 {
 	AccessRecord decoded;

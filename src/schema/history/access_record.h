@@ -13,9 +13,13 @@
 #include "node/compat.h"
 
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 
 /* Return the record for a replicated table.  It is empty if nobody has set the table's access. */
 extern CvgSlice cvg_access_record(Oid relid);
+
+/* Read the access in a record for a table.  Returns false if it is empty or damaged. */
+extern bool cvg_access_record_read(Oid relid, CvgSlice record, CvgAccess *access);
 
 /* Replace a table's access with that in a record, which may be empty.  False if it is damaged. */
 extern bool cvg_access_record_adopt(Oid relid, CvgSlice record);

@@ -27,9 +27,11 @@
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "commands/defrem.h"
+#include "commands/sequence.h"
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
 #include "node/catalog/node.h"
+#include "node/catalog/terms.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/gaps.h"
@@ -39,6 +41,7 @@
 #include "schema/run/run_command.h"
 #include "schema/send/send_command.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
@@ -172,16 +175,39 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 		cvg_ids_pass_rows(seq->relid);
 }
 
+/* Restart a sequence of a table that a branch has truncated, unless it is shared. */
+static void
+restart_at_branch(Oid relid)
+{
+	if (cvg_sequence(relid) != NULL)
+	{
+		ereport(NOTICE,
+				(errmsg("sequence \"%s\" is not restarted at a branch", get_rel_name(relid)),
+				 errdetail("Rows that this branch cannot see may have its earlier values.")));
+		return;
+	}
+	if (!cvg_class_ownercheck(relid, GetUserId()))
+		aclcheck_error(ACLCHECK_NOT_OWNER, OBJECT_SEQUENCE, get_rel_name(relid));
+	LockRelationOid(relid, AccessExclusiveLock);
+	ResetSequence(relid);
+}
+
 /*
  * Run a TRUNCATE ... RESTART IDENTITY, and move each restarted sequence that is shared to this
- * node's first value.
+ * node's first value.  At a branch, those sequences stay where they are.
  */
 static void
 truncate_and_restart(CvgUtility *u)
 {
 	List	  **outer = truncated_sequences;
 	List	  **relids = palloc0_object(List *);
+	bool		at_branch = cvg_own_branch() != NULL;
 
+	if (at_branch)
+	{
+		u->statement = copyObject(u->statement);
+		((TruncateStmt *) u->statement->utilityStmt)->restart_seqs = false;
+	}
 	if (cvg_own_numbers().number != 0)
 		(void) cvg_db();		/* wait for a pending leap, which needs the locks */
 	truncated_sequences = relids;
@@ -195,11 +221,13 @@ truncate_and_restart(CvgUtility *u)
 	}
 	PG_END_TRY();
 	CommandCounterIncrement();
-	foreach_oid(relid, *relids)
+	foreach_oid(relid, list_concat_unique_oid(NIL, *relids))
 	{
 		CvgSequence *seq = cvg_sequence(relid);
 
-		if (seq == NULL)
+		if (at_branch)
+			restart_at_branch(relid);
+		if (seq == NULL || at_branch)
 			continue;
 		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 		record_fresh_start(seq, false);

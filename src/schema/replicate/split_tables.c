@@ -13,6 +13,8 @@
 
 #include "access/htup_details.h"
 #include "catalog/pg_type.h"
+#include "mb/pg_wchar.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "parser/parse_type.h"
@@ -64,6 +66,49 @@ cvg_split_type_of(Oid relid)
 	return range_of(get_atttype(relid, cvg_split_column(relid)), -1).type;
 }
 
+List *
+cvg_split_ranges(void)
+{
+	Range	   *widest = palloc0_array(Range, CVG_SPLIT_UNFIT);
+	List	   *ranges = NIL;
+
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		AttrNumber	column = get_rel_name(relid) != NULL ? cvg_split_column(relid) : 0;
+		Oid			type;
+		int32		typmod;
+		Oid			collation;
+		Range		range;
+
+		if (column == 0)
+			continue;
+		get_atttypetypmodcoll(relid, column, &type, &typmod, &collation);
+		range = range_of(type, typmod);
+		if (range.type == CVG_SPLIT_UNFIT || range.width < widest[range.type].width)
+			continue;
+		widest[range.type] = range;
+		ranges = list_append_unique_ptr(ranges, &widest[range.type]);
+	}
+	return ranges;
+}
+
+bool
+cvg_ranges_hold(List *ranges, const char *value)
+{
+	foreach_ptr(Range, range, ranges)
+	{
+		int64		number = strtoll(value, NULL, 10);
+
+		if (cvg_split_value(range->type, value).data == NULL)
+			continue;
+		if (range->type == CVG_SPLIT_TEXT ? pg_mbstrlen(value) <= range->width - VARHDRSZ :
+			range->width == sizeof(int16) ? number == (int16) number :
+			range->width != sizeof(int32) || number == (int32) number)
+			return true;
+	}
+	return false;
+}
+
 /* Return why a table cannot be split by a column, or NULL. */
 static const char *
 find_fault(Oid relid, Form_pg_attribute att)
@@ -111,7 +156,9 @@ cvg_refuse_if_split(Oid relid, const char *detail)
 				 errmsg("cannot change table \"%s\" this way because it is split by column \"%s\"",
 						get_rel_name(relid), get_attname(relid, column, false)),
 				 errdetail("%s", detail),
-				 errhint("End the split with converge.set_branch_access() first.")));
+				 errhint("End the split with converge.set_branch_access() first. If the column is "
+						 "to leave the key or become nullable, then give the table a key without "
+						 "it, with converge.change_key().")));
 }
 
 bool

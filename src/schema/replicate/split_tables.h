@@ -24,6 +24,12 @@ extern AttrNumber cvg_split_column(Oid relid);
 /* Return the type of that column, which the table must have. */
 extern CvgSplitType cvg_split_type_of(Oid relid);
 
+/* Return what the split columns of all tables can hold, for cvg_ranges_hold(); NIL without any. */
+extern List *cvg_split_ranges(void);
+
+/* Can one of those columns hold a branch's value? */
+extern bool cvg_ranges_hold(List *ranges, const char *value);
+
 /* Return the named column of a locked table.  ERROR unless the table can be split by it. */
 extern AttrNumber cvg_check_split_column(Oid relid, const char *name);
 

@@ -151,9 +151,9 @@ cvg_check_state_column(Relation rel)
 	return attnum;
 }
 
-/* ERROR unless fault is NULL. */
+/* ERROR unless fault is NULL.  is_key: the index is the key already, and a command has changed it. */
 static void
-check_key(Relation rel, Relation index, const char *fault)
+check_key(Relation rel, Relation index, const char *fault, bool is_key)
 {
 	if (fault != NULL)
 		ereport(ERROR,
@@ -161,6 +161,9 @@ check_key(Relation rel, Relation index, const char *fault)
 				 errmsg("index \"%s\" cannot be the key of table \"%s\"",
 						RelationGetRelationName(index), RelationGetRelationName(rel)),
 				 errdetail("%s", fault),
+				 is_key && OidIsValid(cvg_primary_key(rel)) && !index->rd_index->indisprimary ?
+				 errhint("First make the primary key the key, with converge.change_key(%s).",
+						 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel)))) :
 				 errhint("A key must be a valid unique index that is not deferrable or "
 						 "partial, has no expressions, and covers only columns that are NOT "
 						 "NULL and not generated.")));
@@ -207,7 +210,7 @@ cvg_check_key_index(Relation rel, Oid indexoid)
 	if (cvg_is_birth_index(indexoid))
 		return;
 	index = index_open(indexoid, AccessShareLock);
-	check_key(rel, index, find_key_fault(rel, index));
+	check_key(rel, index, find_key_fault(rel, index), true);
 	index_close(index, AccessShareLock);
 }
 
@@ -227,7 +230,7 @@ cvg_choose_key(Relation rel, const char *index_name)
 	check_key(rel, index,
 			  index->rd_index->indisunique && index->rd_index->indisexclusion ?
 				  "It belongs to a constraint that uses WITHOUT OVERLAPS." :
-				  find_key_fault(rel, index));
+				  find_key_fault(rel, index), false);
 	index_close(index, AccessShareLock);
 	return result;
 }

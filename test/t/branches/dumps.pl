@@ -1,4 +1,4 @@
-# A dump has the terms.  They hold in an empty database, and not on a running member.
+# A dump has the terms.  They hold in an empty database, and a running member keeps its own.
 use strict;
 use warnings;
 use Branches;

@@ -48,6 +48,9 @@ SELECT 'warn' AS level,
     'This query lists the orphans, and says whether each parent row is quarantined or missing. '
         || 'Repair a quarantined parent like any other quarantined row. A missing parent has '
         || 'usually been deleted on one node while another node added a child row.'
+        || CASE WHEN EXISTS (SELECT FROM converge.branch_values b WHERE b.ordered_at <> 0)
+            THEN ' But if an office was restored, the parent may be newer than its backup. Then '
+                || 'insert it at an office again, with its old key.' ELSE '' END
         || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring the parent back with '
             || 'converge.restore(), or delete the orphans.') AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
