@@ -14,7 +14,7 @@ package Chains;
 
 use strict;
 use warnings;
-use parent qw(Configured Chains::Recovery);
+use parent qw(Configured Chains::Recovery Chains::Reshaping);
 use Chains::Judge;
 use Chains::Schema;
 use Chains::Secrets;
@@ -311,7 +311,7 @@ sub access_call
 	$self->terms->set_access($table, $read, $write, $deletes);
 	return
 		"SELECT converge.set_branch_access('$table', '$read', '$write'"
-	  . ($self->terms->is_split($table) ? q{, by => 'shop'} : '')
+	  . ($self->terms->is_split($table) ? ", by => '${\ $self->terms->column($table) }'" : '')
 	  . ($deletes ? ', deletes => true)' : ')');
 }
 
@@ -334,13 +334,23 @@ sub do_values
 	return $self->sync_offices;
 }
 
+# Returns a statement of Chains::Schema for this step, and for the present columns of a table.
+sub fill_in
+{
+	my ($self, $sql, $table, $columns_of) = @_;
+	my $column = $self->terms->column($columns_of // $table);
+	return $sql =~ s/@/$table/gr =~ s/#/$self->{number}/gr =~ s/\bshop\b/$column/gr;
+}
+
+# A new table that is "closed" gets no access.
 sub do_migrate
 {
-	my ($self, $office, $kind, $table) = @_;
+	my ($self, $office, $kind, $table, $closed) = @_;
 	my $action = $Chains::Schema::INSERTS{$kind} ? 'insert' : 'migrate';
 	my $entry = $self->new_entry($office, $action, $table, 7);
-	my $sql = $Chains::Schema::MIGRATIONS{$kind} =~ s/@/$table/gr =~ s/#/$self->{number}/gr;
-	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table';
+	my $sql = $self->fill_in($Chains::Schema::MIGRATIONS{$kind}, $table);
+	$self->terms->set_access($table, 'none', 'none') if $closed;
+	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table' && !$closed;
 	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}", $entry) ];
 	push @{ $self->{ledger} }, $entry;
 	$self->{counts}{migrations}++;
@@ -376,7 +386,21 @@ sub outcomes
 		return all { $terms->allow($name, $action, $table, $_) } @shops;
 	};
 	return (map { $allow->($_) ? 'written' : '42501' } $self->terms, $known),
-	  $known->has_table($table) ? () : '42P01';
+	  (all { $_->has_table($table) } $self->terms, $known) ? () : '42P01';
+}
+
+# Runs a write with its receipt, and returns its outcome, its error, and the lines that it prints.
+sub try_write
+{
+	my ($self, $entry, $sql) = @_;
+
+	# the variable has the SQLSTATE of the write, and a failed transaction ends with a rollback
+	my (undef, $out, $error) = $self->node($entry->{node})->as_owner->try(
+		"BEGIN; SET LOCAL statement_timeout = '${Converge::timeout}s'; $entry->{receipt}; $sql;
+		COMMIT; SELECT 'state', :'LAST_ERROR_SQLSTATE'", on_error_stop => 0);
+	my @rows = split /\n/, $out;
+	my ($state) = (pop @rows // '') =~ /^state\|(\w+)/ or die "no answer: $error\n";
+	return $error =~ /ERROR: / ? $state : 'written', $error, @rows;
 }
 
 sub do_write
@@ -390,13 +414,16 @@ sub do_write
 	$sql =~ s/secret\(/concat(/g
 	  if $self->terms->owned($name) && !$self->terms->allow($name, 'read', $table, $shops[0]);
 
-	# the variable has the SQLSTATE of the write, and a failed transaction ends with a rollback
-	my (undef, $out, $error) = $self->node($name)->as_owner->try(
-		"BEGIN; SET LOCAL statement_timeout = '${Converge::timeout}s'; $entry->{receipt}; $sql;
-		COMMIT; SELECT 'state', :'LAST_ERROR_SQLSTATE'", on_error_stop => 0);
-	my @rows = split /\n/, $out;
-	my ($state) = (pop @rows // '') =~ /^state\|(\w+)/ or die "no answer: $error\n";
-	my $outcome = $error =~ /ERROR: / ? $state : 'written';
+	# a branch that is behind may have the other name of the split column, or be about to change it
+	my @columns = $self->terms->column($table);
+	push @columns, qw(shop outlet shop outlet)
+	  if $self->{was_renamed}{$table} && !any { $_ eq $name } $self->offices;
+	my ($outcome, $error, @rows);
+	for my $column (@columns)
+	{
+		($outcome, $error, @rows) = $self->try_write($entry, $sql =~ s/\bshop\b/$column/gr);
+		last if $outcome ne '42703';
+	}
 	$self->judge_markers($name, 'an error', Chains::Secrets::in_text($error))
 	  if $self->is_branch($name);
 	push @{ $self->{ledger} }, { %$entry, rows => \@rows } if $outcome eq 'written';
@@ -462,6 +489,22 @@ sub do_restore
 	return $self->do_sync;
 }
 
+# No horizon covers a row that was handed in, so the office "may lack" such a row of a dump.
+# Follows the advice to delete those until the branch has joined.  The judge wants them all back.
+sub clear_handed_in
+{
+	my ($self, $name) = @_;
+	my ($node, $deadline, $pause) = ($self->node($name), time + $Converge::timeout);
+	while (time < $deadline && $node->sql('SELECT converge.ready()') ne 't')
+	{
+		my (undef, $said) = $node->try(q{SELECT finding FROM converge.check()});
+		my @commands = $said =~ /and run: (SET session_replication_role .* IS NOT TRUE;)/g;
+		$node->sql("@commands SELECT pg_reload_conf()") if @commands;
+		Pace::rest($pause);
+	}
+	return;
+}
+
 # Gives a branch a new database, which the function fills, and waits until it has joined again.
 sub join_again
 {
@@ -471,6 +514,7 @@ sub join_again
 	$self->create_database($name);
 	$fill->($self->node($name));
 	$self->do_mend;
+	$self->clear_handed_in($name) if $self->{has_handed_in};
 	$self->node($name)->wait_joined;
 	return $self->do_sync;
 }

@@ -17,8 +17,8 @@ sub rows
 	my ($node, $table) = @_;
 	my $values = $table eq 'card' ? q{r -> 'name', r -> 'code'} : q{r - '{_converge,note}'::text[]};
 	return lines(
-		$node, qq{SELECT concat_ws(' ', '$table', r ->> 'shop', r ->> 'token',
-			$values, left(r ->> 'note', 24), md5(r ->> 'note'))
+		$node, qq{SELECT concat_ws(' ', '$table', COALESCE(r ->> 'shop', r ->> 'outlet'),
+			r ->> 'token', $values, left(r ->> 'note', 24), md5(r ->> 'note'))
 		FROM (SELECT to_jsonb(t) FROM $table t UNION ALL SELECT "row"::jsonb
 			FROM converge.quarantined_rows WHERE "table" = '$table'::regclass) x (r)});
 }
@@ -89,7 +89,7 @@ sub ledger
 	{
 		my $action = $entry->{in_doubt} ? 'in_doubt' : $entry->{action};
 		my @tables = ($entry->{table}, $entry->{table} eq 'sale' ? 'line' : ());
-		for my $table (@tables)
+		for my $table (grep { $chain->terms->has_table($_) } @tables)
 		{
 			$did{"$table $_"}{$action} = 1 for @{ $entry->{rows} };
 		}
@@ -99,12 +99,7 @@ sub ledger
 	for my $row (grep { !/ fixed$/ } sort keys %{ { %did, %count } })
 	{
 		my ($table, $have) = ($row =~ s/ .*//r, $count{$row} // 0);
-
-		# the rows of "wage" may be older than its split
-		my $want =
-		  $did{$row}
-		  ? is_expected($did{$row}, $table ne 'wage' && $chain->terms->is_split($table))
-		  : 0;
+		my $want = $did{$row} ? is_expected($did{$row}, $chain->terms->deletes_win($table)) : 0;
 		push @wrong, "the office has $row $have times, after: @{[ sort keys %{ $did{$row} } ]}"
 		  if $have > 1 || $have != ($want // $have);
 	}

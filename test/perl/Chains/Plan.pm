@@ -71,8 +71,9 @@ sub migration
 		truncate => pick(qw(visit customer), @{ $self->{added} }),
 		widen_shop => pick(qw(visit card stock)),
 		backfill => pick(qw(sale visit card wage)),
-		add_table => 'added' . @{ $self->{added} },
-		map { $_ => 'visit' } qw(add_partition attach_partition drop_partition add_view));
+		add_table => 'added' . $self->{tables}++,
+		add_view => 'receipt',
+		map { $_ . '_partition' => 'visit' } qw(add attach detach drop));
 	my $table = $table{$kind} // $self->table;
 	push @{ $self->{added} }, $table if $kind eq 'add_table';
 	return "migrate ${\ $self->office } $kind $table";
@@ -139,6 +140,7 @@ sub less_access
 	my ($branch, $office) = (branch(), $self->office);
 	my $value = pick(10, 11);
 	my @steps = (
+		'sync',    # the next step may take a value away too
 		"values $office $branch $FIRST_VALUE{$branch} $value",
 		"access $office customer all all deletes",
 		'sync',
@@ -170,6 +172,76 @@ sub conversion
 
 sub comparison { return 'spoil ' . branch() }
 
+# Returns steps that reshape a table while a branch has unsent writes to it.
+sub behind
+{
+	my ($self, $table, @steps) = @_;
+	my $branch = branch();
+	my @unsent = map { "write $branch $_ $table $FIRST_VALUE{$branch}" } qw(insert insert update);
+	return 'sync', "cut $branch", @unsent, @steps, @unsent, pick('mend', 'age');
+}
+
+# Returns a new name for a table, and the step that creates it.
+sub new_table
+{
+	my ($self, @closed) = @_;
+	my $table = 'added' . $self->{tables}++;
+	return $table, join ' ', 'migrate', $self->office, 'add_table', $table, @closed;
+}
+
+sub rename_split
+{
+	my ($self) = @_;
+	my $table = pick(qw(visit card wage), @{ $self->{added} });
+	return $self->behind($table, "rename_split ${\ $self->office } $table");
+}
+
+sub partitioning
+{
+	my ($self) = @_;
+	my ($table, $create) = $self->new_table;
+	my $when = pick(qw(before after later));
+	my @steps = $self->behind($table, "partition ${\ $self->office } $table $when");
+	push @{ $self->{added} }, $table;
+
+	# a branch that passes the moment without access may refuse a write
+	return $create, @steps, $when eq 'later' ? 'sync' : ();
+}
+
+sub attaching
+{
+	my ($self) = @_;
+	my ($table, $office) = ('spare' . $self->{tables}++, $self->office);
+	return "add_spare $office $table " . pick(qw(none own all)), 'sync',
+	  $self->behind('visit', "attach $office $table");
+}
+
+sub detaching
+{
+	my ($self) = @_;
+	return $self->behind('visit',
+		"migrate ${\ $self->office } ${\ pick(qw(detach drop)) }_partition visit");
+}
+
+sub dropping
+{
+	my ($self) = @_;
+	my ($table, $create) = $self->new_table;
+	return $create, $self->behind($table, "drop ${\ $self->office } $table"), "find_dropped $table";
+}
+
+# A table is written at the offices for a while, and only then opened.
+sub late_access
+{
+	my ($self) = @_;
+	my ($table, $create) = $self->new_table('closed');
+	my @writes =
+	  map { "write ${\ $self->office } $_ $table ${\ shop() }" } qw(insert update delete);
+	push @{ $self->{added} }, $table;
+	return $self->outage, $create, @writes, $self->writes,
+	  "access ${\ $self->office } $table ${\ pick('own', 'all') } own";
+}
+
 # A weight, and a function that returns steps.
 my @EPISODES = (
 	[ 4, \&outage ],
@@ -183,7 +255,13 @@ my @EPISODES = (
 	[ 6, \&migration ],
 	[ 3, \&more_access ],
 	[ 2, \&more_values ],
-	[ 2, \&restore ]);
+	[ 2, \&restore ],
+	map { [ 2, $_ ] } \&rename_split,
+	\&partitioning,
+	\&attaching,
+	\&detaching,
+	\&dropping,
+	\&late_access);
 my @RECOVERIES = (\&lost_office, \&less_access, \&failover, \&conversion, \&comparison);
 
 # Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an

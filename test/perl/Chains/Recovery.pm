@@ -86,11 +86,13 @@ sub await_orders
 {
 	my ($self) = @_;
 	my @refused = $self->refuse_unsent;
+	$self->{has_handed_in} = 1;
 	$self->do_mend;
 	$self->node('office')->wait_for(q{SELECT bool_and(state = 'active') FROM converge.branches});
 	$self->do_sync;
 	$self->keep_tombstones(0);
 	my %last;
+
 	for my $entry (@refused)
 	{
 		$last{"$entry->{node} $entry->{table} $_"} = $entry for @{ $entry->{rows} };

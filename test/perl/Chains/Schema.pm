@@ -132,6 +132,13 @@ our %MIGRATIONS = (
 	  . q{; DO $$ BEGIN EXECUTE 'DROP TABLE visit_' || }
 	  . month('min')
 	  . q{; END $$; CREATE TABLE visit_# PARTITION OF visit FOR VALUES IN (#)},
+	detach_partition => q{LOCK visit; SELECT token FROM visit WHERE month = }
+	  . month('min')
+	  . q{; DO $$ DECLARE old text := 'visit_' || }
+	  . month('min') . q{;
+		BEGIN EXECUTE 'ALTER TABLE visit DETACH PARTITION ' || old;
+			EXECUTE 'ALTER TABLE ' || old || ' RENAME TO detached#'; END $$;
+		CREATE TABLE visit_# PARTITION OF visit FOR VALUES IN (#)},
 	add_view => 'CREATE MATERIALIZED VIEW share# AS
 		SELECT 1 / count(*) AS part, max(note) FROM receipt WHERE shop = 7;
 		REFRESH MATERIALIZED VIEW share#',
@@ -144,6 +151,14 @@ our %MIGRATIONS = (
 
 	# branches have no access to the copy
 	copy_table => 'CREATE TABLE archive# AS SELECT token, note FROM @');
+
+# The beginnings of the steps of Reshaping.pm.
+our %RESHAPINGS = (
+	add_parent => 'ALTER TABLE @ RENAME TO former#;
+		CREATE TABLE @ (LIKE former# INCLUDING ALL) PARTITION BY RANGE (token)',
+	add_spare => "CREATE TABLE @ (LIKE visit INCLUDING ALL);
+		INSERT INTO @ (token, shop, note, month)
+		SELECT 'spare#.' || s, s, secret('\@', s), # FROM $EACH_SHOP RETURNING token");
 our %INSERTS = map { $_ => 1 } qw(add_table attach_partition);
 
 1;

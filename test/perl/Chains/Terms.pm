@@ -2,6 +2,7 @@
 #
 # "access" has the read, write and deletes of each table, and "owns" the values of each branch.
 # Every table of a history has a column with a shop's number, which splits it if a right is "own".
+# That is named "shop", or "outlet" after a rename.
 package Chains::Terms;
 
 use strict;
@@ -26,9 +27,29 @@ sub set_values
 sub set_access
 {
 	my ($self, $table, $read, $write, $deletes) = @_;
+	$self->{was_unsplit}{$table} = 1 if $self->has_table($table) && !$self->is_split($table);
 	$self->{access}{$table} =
 	  { read => $read, write => $write, deletes => $deletes || $write eq 'own' };
 	return;
+}
+
+sub column { my ($self, $table) = @_; return $self->{renamed}{$table} ? 'outlet' : 'shop' }
+sub rename_column { my ($self, $table) = @_; return $self->{renamed}{$table} ^= 1 }
+
+# The table is dropped, or becomes a partition of $parent.
+sub remove_table
+{
+	my ($self, $table, $parent) = @_;
+	$self->{parents}{$table} = $parent;
+	$self->{removed}{$table} = delete $self->{access}{$table};
+	return;
+}
+
+# Has a delete always won in this table?
+sub deletes_win
+{
+	my ($self, $table) = @_;
+	return $self->is_split($table) && !$self->{was_unsplit}{$table};
 }
 
 sub is_split
@@ -47,12 +68,13 @@ sub allow
 	return $reach eq 'all' || $reach eq 'own' && any { $_ == $shop } $self->owned($branch);
 }
 
-# May a branch read a row of this shop, or could it before it lost a value?
+# May a branch read a row of this shop, or could it before it lost a value or the table?
 sub could_read
 {
 	my ($self, $branch, $table, $shop) = @_;
 	local $self->{owns}{$branch} = [ keys %{ $self->{has_owned}{$branch} } ];
-	return $self->allow($branch, 'read', $table, $shop);
+	local $self->{access} = { %{ $self->{removed} // {} }, %{ $self->{access} } };
+	return any { $self->allow($branch, 'read', $_, $shop) } $table, $self->{parents}{$table} // ();
 }
 
 1;

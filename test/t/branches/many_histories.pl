@@ -11,6 +11,10 @@ Chains::Run::histories_ok(
 	shows => [
 		'own markers of floods in its traffic',
 		'own markers in its records',
+		'renamed split columns',
+		'partitioned tables',
+		'attached tables',
+		'rows of dropped tables',
 		map { "rows of $_ at the office" } qw(quarantine conflicts)
 	]);
 
