@@ -32,4 +32,7 @@ extern void cvg_offer_for_seeds(CvgOffer *offer, void *arg);
 /* revived_choices.c: for the finding data_lost */
 extern void cvg_offer_for_revived(CvgOffer *offer, void *arg);
 
+/* branch_choices.c: for the finding data_lost, at a branch */
+extern void cvg_offer_for_office(CvgOffer *offer, void *arg);
+
 #endif							/* CVG_MEND_CHOICES_H */

@@ -45,7 +45,8 @@ may_write(Oid relid, const CvgRowTexts *row)
 static bool
 may_follow(const CvgOffer *offer, const CvgChoice *choice)
 {
-	if (cvg_own_branch() == NULL || strcmp(choice->name, "acknowledge") == 0)
+	if (cvg_own_branch() == NULL || strcmp(choice->name, "acknowledge") == 0 ||
+		strcmp(choice->name, "office") == 0)
 		return true;
 	foreach_oid(relid, choice->tables != NIL ? choice->tables :
 				list_make1_oid(RelationGetRelid(offer->relation)))

@@ -433,6 +433,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 		cvg_try_offer(offer, offer_for_lost_row, c);
 	}
 	offer->row = NULL;
+	cvg_try_offer(offer, cvg_offer_for_office, NULL);
 	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
 	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);

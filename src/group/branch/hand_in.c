@@ -3,7 +3,7 @@
  * hand_in.c
  *	  The transaction in which a reinitialized branch takes the office's rows.
  *
- * core/copy/hand_in.h decides what becomes of each row.  The terms come first, since that depends
+ * fates.c hands in or records each row that differs.  The terms come first, since that depends
  * on them.  All replicated tables are locked against writers.  So each write of ours is either in
  * the rows, or in an entry that moves to the new replica id (storage/log/fresh_start.h).
  *
@@ -11,11 +11,9 @@
  */
 #include "node/compat.h"
 
-#include "access/table.h"
 #include "access/xact.h"
-#include "core/copy/hand_in.h"
+#include "group/branch/fates.h"
 #include "group/branch/hand_in.h"
-#include "group/branch/replace.h"
 #include "group/copy/join_terms.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/json_fields.h"
@@ -30,9 +28,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/sql/sql.h"
 #include "schema/history/access_record.h"
-#include "schema/notes/replicated_again.h"
 #include "storage/log/xactlog.h"
-#include "storage/loss/lost_row.h"
 #include "storage/rows/relog.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -42,11 +38,7 @@ typedef struct HandIn
 {
 	CvgResync  *rs;
 	const char *answer;
-	CvgHandIn	core;
-	List	   *skipped;		/* tables (OIDs) of which the office has skipped our changes */
-	CvgHandIn	core_of_skipped;
-	int64		handed_in;		/* rows */
-	int64		lost;
+	CvgFates	fates;
 } HandIn;
 
 /* Give all tables the access that they have at the office. */
@@ -81,7 +73,7 @@ hands_in_mark(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 	CvgBuf		change = cvg_new_buf();
 
 	if (!cvg_slice_eq(row->info->desc->table, cvg_slice_cstring("sequence_marks")) ||
-		cvg_rowstate_covered(row->state, h->core.horizons))
+		cvg_rowstate_covered(row->state, h->fates.core.horizons))
 		return false;
 	cvg_row_scan_put_insert(scan, &change);
 	if (cvg_branch_forbids(h->rs->db->node_name, cvg_row_scan_descriptor(scan),
@@ -89,44 +81,6 @@ hands_in_mark(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 		return false;
 	cvg_relog_scanned(scan, row);
 	return true;
-}
-
-/* Record the current row of a scan as a loss.  A lost delete has only its key. */
-static void
-record_loss(CvgRowScan *scan, const CvgScannedRow *row)
-{
-	Relation	root = table_open(row->info->rootid, NoLock);
-	CvgSlice	none = cvg_slice(NULL, 0);
-	CvgLoss		loss = cvg_lost_row(root, CVG_LOSS_REFUSED, cvg_row_scan_key(scan), row->state,
-									row->location != CVG_ROW_TOMBSTONE ? cvg_row_scan_image(scan) :
-									none, none);
-
-	(void) cvg_loss_record(&loss);
-	table_close(root, NoLock);
-}
-
-/* Carry out the fate of a row that differs from the office's.  A CvgStaysFn for users' tables. */
-static bool
-hands_in_row(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
-{
-	HandIn	   *h = arg;
-	const CvgDescriptor *desc;
-	CvgRule		rule;
-	CvgRowFate	fate;
-
-	/* a new office may never have had the columns of an old tombstone */
-	cvg_row_scan_ignore_old_values(scan);
-	desc = cvg_row_scan_descriptor(scan);
-	rule = cvg_branch_rule(h->rs->db->node_name, desc);
-	fate = cvg_row_fate(list_member_oid(h->skipped, row->info->rootid) ? &h->core_of_skipped :
-						&h->core, &rule, cvg_row_scan_key(scan), row->state, desc->on_delete);
-	if (fate == CVG_FATE_LOST)
-		record_loss(scan, row);
-	if (fate == CVG_FATE_HANDED_IN)
-		cvg_relog_scanned(scan, row);
-	h->lost += fate == CVG_FATE_LOST;
-	h->handed_in += fate == CVG_FATE_HANDED_IN;
-	return fate == CVG_FATE_HANDED_IN;
 }
 
 /* Delete what a shop that had all rows has on record about those that it may no longer read. */
@@ -178,37 +132,26 @@ promised_tables(const char *peer)
 	return tables;
 }
 
-/*
- * Raise the horizons to those of the dump from which the office comes (dumped_horizons.h), if any.
- */
-static void
-count_dumped_writes(HandIn *h)
+/* Return a clock of the dump from which the office comes (dumped_horizons.h); empty if none. */
+static CvgSlice
+dumped_clock(const HandIn *h, const char *key)
 {
-	char	   *text = cvg_json_get(h->answer, "dumped");
-	CvgBuf		dumped = cvg_new_buf();
-	CvgBuf		both = cvg_new_buf();
+	char	   *text = cvg_json_get(h->answer, key);
+	CvgBuf		clock = cvg_new_buf();
 
-	if (text == NULL)
-		return;
-	cvg_check_message(cvg_vclock_parse(text, &dumped, NULL), h->rs->peer, "horizon");
-	cvg_check_message(cvg_vclock_join(h->core.horizons, cvg_buf_slice(&dumped), &both), h->rs->peer,
-					  "horizon");
-	h->core.horizons = cvg_buf_slice(&both);
+	if (text != NULL)
+		cvg_check_message(cvg_vclock_parse(text, &clock, NULL), h->rs->peer, "horizon");
+	return cvg_buf_slice(&clock);
 }
 
-/* Find the tables in which the office's horizons cover writes of ours that it may lack. */
-static void
-find_skipped(HandIn *h)
+/* Return the join of two clocks that a peer has sent. */
+static CvgSlice
+joined_clock(const char *peer, CvgSlice a, CvgSlice b)
 {
-	foreach_oid(relid, registered_tables(false))
-	{
-		CvgSlice	horizons = cvg_horizons_less_skipped(relid, h->core.horizons);
+	CvgBuf		both = cvg_new_buf();
 
-		if (cvg_slice_eq(horizons, h->core.horizons))
-			continue;
-		h->skipped = lappend_oid(h->skipped, relid);
-		h->core_of_skipped = (CvgHandIn) {h->core.name, horizons};
-	}
+	cvg_check_message(cvg_vclock_join(a, b, &both), peer, "horizon");
+	return cvg_buf_slice(&both);
 }
 
 /* Do the work of cvg_hand_in().  A CvgReplaceFn for a HandIn. */
@@ -229,6 +172,9 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		return false;
 	}
 	copy = cvg_copy_read(m, rs->peer);
+	h->fates.core.is_ahead = cvg_is_ahead_of(rs->db, start);
+	if (h->fates.core.is_ahead)
+		cvg_record_revived_rows(copy, &h->fates);
 	cvg_lock_for_copy(cvg_registered_tables());
 	order.last_dropped = cvg_last_seq(rs->db);
 	cvg_xactlog_hold_back();
@@ -239,9 +185,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
 	if (cvg_json_is(h->answer, "was_full", "true") && cvg_own_order().followed_at == 0)
 		forget_foreign_records();
-	count_dumped_writes(h);
-	find_skipped(h);
-	cvg_copy_replace(copy, promised_tables(rs->peer), false, hands_in_row, h);
+	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
 	cvg_stale_marks_delete(cvg_stale_marks());
 
 	/* the rows of an earlier snapshot may have been filtered by earlier terms */
@@ -249,8 +193,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_join_mark_later_terms(first.horizon);
 	cvg_lost_commands_write(NIL);
 	cvg_own_order_write(&order);
-	done->handed_in = h->handed_in;
-	done->lost = h->lost;
+	done->fates = h->fates;
 	return true;
 }
 
@@ -276,14 +219,16 @@ lower_stable(CvgDb *db, CvgSlice stable)
 bool
 cvg_hand_in(CvgResync *rs, const char *answer)
 {
-	HandIn		h = {rs, answer, {cvg_slice_cstring(rs->db->node_name)}};
-	CvgBuf		horizons = cvg_new_buf();
+	HandIn		h = {rs, answer, {{cvg_slice_cstring(rs->db->node_name)}}};
+	CvgSlice	dumped = dumped_clock(&h, "dumped");
 	CvgJoinStart start;
 
 	cvg_check_message(cvg_join_start_decode(rs->row.start, &start, NULL), rs->peer,
 					  "start of its rows");
-	cvg_check_message(cvg_vclock_join(start.horizon, start.stable, &horizons), rs->peer, "horizon");
-	h.core.horizons = cvg_buf_slice(&horizons);
+	h.fates.core.horizons = joined_clock(rs->peer, start.horizon, start.stable);
+	if (dumped.len > 0)
+		h.fates.core.horizons = joined_clock(rs->peer, h.fates.core.horizons, dumped);
+	h.fates.core.dumped_stable = dumped_clock(&h, "dumped_stable");
 	lower_stable(rs->db, start.stable);
 	if (!cvg_resync_replace(rs, replace_all, &h))
 		return false;
@@ -291,6 +236,6 @@ cvg_hand_in(CvgResync *rs, const char *answer)
 			(errmsg("pg_converge: branch \"%s\" was reinitialized from peer \"%s\"",
 					rs->db->node_name, rs->peer),
 			 errdetail("Rows handed in: " INT64_FORMAT ". Rows recorded in converge.losses: "
-					   INT64_FORMAT ".", h.handed_in, h.lost)));
+					   INT64_FORMAT ".", h.fates.handed_in, h.fates.recorded)));
 	return true;
 }

@@ -11,8 +11,8 @@
  * 2. Ask for the marked tables whole, and for the commands and notes that we may lack.
  * 3. If the snapshot has one that we lack, its rows may not fit our tables.  Go on with the log,
  *    and start over when that has arrived.  Likewise if its stable clock is ahead of ours.
- * 4. In one transaction, remove the tables' rows, except those with later writes of ours; merge
- *    the copy; and delete the marks.  Writers wait for it, and readers see the old rows.
+ * 4. In one transaction, replace the tables' rows, except those with later writes of ours
+ *    (fates.c), and delete the marks.  Writers wait for it, and readers see the old rows.
  *
  * The snapshot has all entries that we have applied, so no change of another node is lost.  It may
  * have more.  Our progress stays as it is, and those entries change nothing when they come.
@@ -26,9 +26,8 @@
 
 #include "access/table.h"
 #include "core/base/backoff.h"
-#include "core/log/incarnation.h"
+#include "group/branch/fates.h"
 #include "group/branch/recopy.h"
-#include "group/branch/replace.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/meta.h"
@@ -231,24 +230,8 @@ has_all_of_ours(const Recopy *c, const CvgJoinStart *start)
 {
 	CvgDb	   *db = c->rs->db;
 
-	/* what the office lacks of our former replica ids has moved to the present one */
-	cvg_vclock_foreach(entry, cvg_progress_clock(db))
-	{
-		if (entry.value > cvg_vclock_get(start->progress, entry.id) &&
-			!cvg_is_incarnation(entry.id, cvg_slice_cstring(db->node_name)))
-			return false;
-	}
-	return cvg_vclock_get(start->progress, cvg_slice_cstring(db->replica_id)) >= c->sent.seq;
-}
-
-/* May a row have a write of ours that the office lacks?  A CvgStaysFn for a Recopy. */
-static bool
-is_unsent(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
-{
-	const Recopy *c = arg;
-
-	return cvg_rowstate_latest(row->state, cvg_slice_cstring(c->rs->db->replica_id)) >
-		c->sent.until;
+	return !cvg_is_ahead_of(db, start) &&
+		cvg_vclock_get(start->progress, cvg_slice_cstring(db->replica_id)) >= c->sent.seq;
 }
 
 /* Replace the rows of the marked tables, and delete the marks.  A CvgReplaceFn for a Recopy. */
@@ -260,6 +243,8 @@ replace_tables(struct Merge *m, const CvgJoinStart *start, void *arg)
 	CvgWholeTables whole = cvg_whole_read(peer);
 	List	   *tables = NIL;
 	CvgCopy    *copy;
+	CvgClockEntry sent = {cvg_slice_cstring(c->rs->db->replica_id), c->sent.until};
+	CvgFates	fates = {{cvg_slice_cstring(c->rs->db->node_name),.trusts_others = true}, sent.value};
 
 	if (!cvg_spool_segments_fit(peer, start))
 	{
@@ -281,7 +266,8 @@ replace_tables(struct Merge *m, const CvgJoinStart *start, void *arg)
 		if (cvg_whole_is_promised(&whole, relid))
 			tables = lappend_oid(tables, relid);
 	}
-	cvg_copy_replace(copy, tables, false, is_unsent, c);
+	fates.core.horizons = cvg_make_clock(&sent, 1);
+	cvg_replace_users_rows(copy, tables, &fates);
 	cvg_stale_marks_delete(c->marks);
 	return true;
 }

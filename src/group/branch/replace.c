@@ -12,11 +12,13 @@
 
 #include "access/xact.h"
 #include "common/hashfn.h"
+#include "core/log/incarnation.h"
 #include "group/branch/replace.h"
 #include "miscadmin.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply.h"
 #include "storage/rows/lookup.h"
@@ -40,6 +42,8 @@ struct CvgCopy
 	Size		n;
 	Size		room;
 	bool		ours;			/* the tables that are being merged are our own */
+	CvgCopiedRowFn visit;		/* the arguments of cvg_copy_each_row() */
+	void	   *visit_arg;
 };
 
 /* Is called for a message with rows, with the reader at the first of them. */
@@ -83,6 +87,19 @@ cvg_spool_segments_fit(const char *peer, const CvgJoinStart *last)
 
 	return cvg_vclock_join(first.horizon, first.stable, &known) == CVG_OK &&
 		cvg_vclock_covered(last->stable, cvg_buf_slice(&known));
+}
+
+bool
+cvg_is_ahead_of(CvgDb *db, const CvgJoinStart *start)
+{
+	/* what the office lacks of our former replica ids has moved to the present one */
+	cvg_vclock_foreach(entry, cvg_progress_clock(db))
+	{
+		if (entry.value > cvg_vclock_get(start->progress, entry.id) &&
+			!cvg_is_incarnation(entry.id, cvg_slice_cstring(db->node_name)))
+			return true;
+	}
+	return false;
 }
 
 /* Call fn for each message with rows in a pass of the spool. */
@@ -165,6 +182,24 @@ cvg_copy_read(struct Merge *m, const char *peer)
 	return copy;
 }
 
+/* Pass some rows to copy->visit.  A MessageFn. */
+static void
+visit_rows(CvgCopy *copy, CvgSlice head, uint64 descriptor, CvgReader *rows)
+{
+	CvgSpooledRow row;
+
+	while (cvg_resync_next_row(rows, &row))
+		copy->visit(cvg_descriptor_lookup(descriptor), &row, copy->visit_arg);
+}
+
+void
+cvg_copy_each_row(CvgCopy *copy, CvgCopiedRowFn fn, void *arg)
+{
+	copy->visit = fn;
+	copy->visit_arg = arg;
+	each_message(copy, CVG_SPOOL_ROWS, visit_rows);
+}
+
 void
 cvg_lock_for_copy(List *tables)
 {
@@ -230,6 +265,8 @@ cvg_copy_replace(CvgCopy *copy, List *tables, bool ours, CvgStaysFn stays, void 
 
 	PushCopiedSnapshot(GetLatestSnapshot());
 	scan = cvg_row_scan_begin(tables, GetActiveSnapshot(), CVG_ALL_ROWS, NULL, NULL);
+	if (!ours)
+		cvg_row_scan_add_stateless(scan);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{
 		MemoryContextSwitchTo(copy->scratch);

@@ -30,11 +30,20 @@ extern CvgJoinStart cvg_spool_first_start(const char *peer);
  */
 extern bool cvg_spool_segments_fit(const char *peer, const CvgJoinStart *last);
 
+/* Have we applied an entry of another node that a snapshot lacks? */
+extern bool cvg_is_ahead_of(CvgDb *db, const CvgJoinStart *start);
+
 /* The rows of a spool. */
 typedef struct CvgCopy CvgCopy;
 
 /* Read the rows of a spool, for cvg_copy_replace().  That takes 8 bytes for each. */
 extern CvgCopy *cvg_copy_read(struct Merge *m, const char *peer);
+
+/* Is called for a row of a copy, in a memory context that is reset now and then. */
+typedef void (*CvgCopiedRowFn) (const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg);
+
+/* Call fn for each row, tombstone and quarantined row of a copy. */
+extern void cvg_copy_each_row(CvgCopy *copy, CvgCopiedRowFn fn, void *arg);
 
 /* Lock tables (OIDs) and their partitions against writers. */
 extern void cvg_lock_for_copy(List *tables);
@@ -45,7 +54,7 @@ typedef bool (*CvgStaysFn) (CvgRowScan *scan, const CvgScannedRow *row, void *ar
 /*
  * Remove the rows, tombstones and quarantined rows of locked tables (OIDs) that differ from the
  * copy's, unless they stay.  Then merge the copy's rows of our own tables if "ours", and else those
- * of users' tables.
+ * of users' tables.  Of those, "stays" is also asked about the rows without a state.
  */
 extern void cvg_copy_replace(CvgCopy *copy, List *tables, bool ours, CvgStaysFn stays, void *arg);
 

@@ -117,6 +117,26 @@ copy_whole(Oid relid)
 }
 
 /*
+ * Have a table copied whole that is attached as a partition.  The peer has skipped our writes that
+ * the command's issuer lacked, so their rows stay (schema/ddl/attached_writes.c).
+ */
+static void
+copy_attached(Oid relid)
+{
+	CvgSlice	self = cvg_slice_cstring(current->db->replica_id);
+	CvgSlice	seen;
+	CvgBuf		less = cvg_new_buf();
+
+	(void) cvg_lock_table_tree(relid, AccessExclusiveLock);
+	seen = seen_by_peer();
+	if (cvg_vclock_set(seen, self, Min(cvg_vclock_get(seen, self), cvg_command_had_until()),
+					   &less) != CVG_OK)
+		cvg_report_stable_too_large();
+	(void) cvg_whole_replace(&current->whole, relid, cvg_buf_slice(&less),
+							 current->position.number, current->mcxt);
+}
+
+/*
  * Have a table copied whole, because a command discards its tombstones (cvg_tombstones_end_hook).
  */
 static void
@@ -288,7 +308,7 @@ alter_table(CvgUtility *u, AlterTableStmt *stmt)
 			leaving = list_make1_oid(partition);
 		if (cmd->subtype == AT_AttachPartition && OidIsValid(partition) &&
 			OidIsValid(replicated_root(relid)) && has_states(partition))
-			(void) copy_whole(partition);
+			copy_attached(partition);
 		foreach_oid(member, cvg_inheritance_tree(relid))
 		{
 			if (OidIsValid(replicated_root(member)))

@@ -89,31 +89,6 @@ CVG_FUNCTION(quarantined_loss)
 	return (Datum) 0;
 }
 
-/* Return the key and the values of an insert or update as an image. */
-static CvgSlice
-image_of_change(const CvgDescriptor *desc, const CvgChange *change)
-{
-	const CvgValue **values = palloc0_array(const CvgValue *, desc->ncolumns);
-	CvgBuf		image = cvg_new_buf();
-	int			n = 0;
-
-	for (int i = 0; i < desc->nkeys; i++)
-		values[desc->keycols[i]] = &change->keys[i];
-	for (int i = 0; i < change->ncolumns; i++)
-		values[change->cols[i]] = &change->values[i];
-	for (int i = 0; i < desc->ncolumns; i++)
-		n += values[i] != NULL;
-	cvg_image_start(&image, desc->hash, n);
-	for (int i = 0; i < desc->ncolumns; i++)
-	{
-		if (values[i] == NULL)
-			continue;
-		cvg_put_varint(&image, i);
-		cvg_put_value(&image, values[i]->kind, values[i]->bytes.data, values[i]->bytes.len);
-	}
-	return cvg_buf_slice(&image);
-}
-
 /* Decode the change in the arguments of a StoredRow's call, and add it to the result. */
 static void
 put_change(void *arg)
@@ -132,7 +107,7 @@ put_change(void *arg)
 		ereport(ERROR, (errcode(ERRCODE_DATA_CORRUPTED), errmsg("change is damaged")));
 	put_loss(&(StoredRow) {fcinfo, change->key, change->state,
 						   change->op == CVG_OP_DELETE ? cvg_slice(NULL, 0) :
-						   image_of_change(desc, change), change->op == CVG_OP_INSERT});
+						   cvg_image_of_change(desc, change), change->op == CVG_OP_INSERT});
 }
 
 /* converge_internal.set_aside_loss(table, descriptor, index, change): return it as a loss. */

@@ -55,6 +55,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_DUPLICATE] = "duplicate",
 	[CVG_LOSS_STRATEGY_CHANGED] = "strategy_changed",
 	[CVG_LOSS_REFUSED] = "refused",
+	[CVG_LOSS_UNRECOVERED] = "unrecovered",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 
@@ -465,7 +466,8 @@ cvg_losses_trim(int limit, bool recount)
 {
 	static CvgRecordCount counts[] = {
 		{"converge.loss_log",
-		 "kind NOT IN ('repaired', 'refused', 'quarantined', 'set_aside', 'strategy_changed')"},
+		 "kind NOT IN ('repaired', 'refused', 'unrecovered', 'quarantined', 'set_aside',"
+		 " 'strategy_changed')"},
 		{"converge.loss_log", "kind = 'strategy_changed'"}
 	};
 

@@ -51,6 +51,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_DUPLICATE,			/* a quarantined row, to the delete of its visible duplicate */
 	CVG_LOSS_STRATEGY_CHANGED,	/* a shown value, to the column's new strategy */
 	CVG_LOSS_REFUSED,			/* a branch's write or repair, to its terms */
+	CVG_LOSS_UNRECOVERED,		/* a write that the office has lost and the branch may not send */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 

@@ -29,6 +29,7 @@
 #include "nodes/makefuncs.h"
 #include "parser/parse_utilcmd.h"
 #include "partitioning/partbounds.h"
+#include "schema/ddl/attached_writes.h"
 #include "schema/ddl/ddl.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/replicate/own_triggers.h"
@@ -189,6 +190,7 @@ cvg_check_before_attach(Oid parent, Oid partition)
 
 	if (!OidIsValid(cvg_registered_root(parent)))
 		return;
+	cvg_before_attach(partition, cvg_registered_root(parent));
 	outside = cvg_states_outside(parent, NULL);
 	if (!outside && cvg_has_state_column(partition))
 		warn_of_copies(parent, partition);
@@ -234,6 +236,7 @@ cvg_partition_attached(Oid partition)
 
 	/* create our triggers, give the rows states, and log them */
 	cvg_adopt_partition(partition);
+	cvg_after_attach(partition);
 }
 
 /*

@@ -13,6 +13,7 @@
 #include "common/string.h"
 #include "node/backend/errors.h"
 #include "node/backend/json_fields.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "schema/notes/erased_row.h"
@@ -245,4 +246,37 @@ cvg_is_erased_row(const CvgErasedRow *erased, CvgJsonReader *reader, CvgJsonRow 
 		strcmp(cvg_values_digest(reader, erased->columns, values), note->folded) == 0)
 		return CVG_MATCH_YES;
 	return CVG_MATCH_NO;
+}
+
+/* An entry of the result of cvg_erased_keys(). */
+typedef struct ErasedKey
+{
+	int64		keyhash;
+	CvgStamp	at;
+} ErasedKey;
+
+HTAB *
+cvg_erased_keys(Oid rootid)
+{
+	HTAB	   *keys = NULL;
+
+	foreach_ptr(CvgNote, note, cvg_notes_about(rootid, CVG_NOTE_ERASURE))
+	{
+		if (note->erasure.deleted == 0 || note->erasure.repeated)
+			continue;
+		if (keys == NULL)
+			keys = CVG_HASH_CREATE("pg_converge erased keys", int64, ErasedKey,
+								   CurrentMemoryContext);
+		((ErasedKey *) hash_search(keys, &note->erasure.keyhash, HASH_ENTER, NULL))->at =
+			cvg_command_stamp(note->id);
+	}
+	return keys;
+}
+
+CvgStamp
+cvg_erased_at(HTAB *keys, int64 keyhash)
+{
+	const ErasedKey *found = hash_search(keys, &keyhash, HASH_FIND, NULL);
+
+	return found != NULL ? found->at : 0;
 }

@@ -105,15 +105,13 @@ repeat_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
 }
 
 List *
-cvg_own_deletes(Oid relid)
+cvg_own_deletes_after(Oid relid, CvgStamp after)
 {
 	List	   *tombstones = NIL;
 	CvgShelfScan scan;
 	CvgShelved	row;
 	Snapshot	snapshot;
 
-	if (!cvg_was_excused(relid))
-		return NIL;
 	cvg_tombstones_write();
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	cvg_shelf_begin(&scan, CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
@@ -121,13 +119,19 @@ cvg_own_deletes(Oid relid)
 	{
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
-		if (cvg_rowstate_latest(row.state, cvg_slice_cstring(cvg_db()->replica_id)) != 0)
+		if (cvg_rowstate_latest(row.state, cvg_slice_cstring(cvg_db()->replica_id)) > after)
 			tombstones = lappend(tombstones, memcpy(palloc_object(CvgShelved), &row, sizeof(row)));
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
 	each_tombstone(relid, tombstones, complete_image);
 	return tombstones;
+}
+
+List *
+cvg_own_deletes(Oid relid)
+{
+	return cvg_was_excused(relid) ? cvg_own_deletes_after(relid, 0) : NIL;
 }
 
 void

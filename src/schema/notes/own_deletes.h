@@ -29,6 +29,9 @@ extern bool cvg_was_excused(Oid relid);
  */
 extern List *cvg_own_deletes(Oid relid);
 
+/* Likewise, excused or not, for the tombstones that it has written after a timestamp. */
+extern List *cvg_own_deletes_after(Oid relid, CvgStamp after);
+
 /*
  * After the change: delete the rows of these tombstones again on all nodes, under the new
  * key, except where a row has that key here.

@@ -54,3 +54,27 @@ cvg_keep_removed(CvgRel *leaf, TupleTableSlot *row)
 	cvg_rel_put_image(leaf, row, NULL, &image);
 	cvg_keep_repaired(leaf->rootid, key.bytes, cvg_buf_slice(&image), cvg_slice(NULL, 0));
 }
+
+CvgSlice
+cvg_image_of_change(const CvgDescriptor *desc, const CvgChange *change)
+{
+	const CvgValue **values = palloc0_array(const CvgValue *, desc->ncolumns);
+	CvgBuf		image = cvg_new_buf();
+	int			n = 0;
+
+	for (int i = 0; i < desc->nkeys; i++)
+		values[desc->keycols[i]] = &change->keys[i];
+	for (int i = 0; i < change->ncolumns; i++)
+		values[change->cols[i]] = &change->values[i];
+	for (int i = 0; i < desc->ncolumns; i++)
+		n += values[i] != NULL;
+	cvg_image_start(&image, desc->hash, n);
+	for (int i = 0; i < desc->ncolumns; i++)
+	{
+		if (values[i] == NULL)
+			continue;
+		cvg_put_varint(&image, i);
+		cvg_put_value(&image, values[i]->kind, values[i]->bytes.data, values[i]->bytes.len);
+	}
+	return cvg_buf_slice(&image);
+}

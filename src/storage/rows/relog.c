@@ -110,15 +110,19 @@ cvg_relog_rows(Oid root, List *keys)
 }
 
 void
+cvg_relog_image(const CvgRel *rel, uint64 descriptor, CvgSlice state, CvgSlice key, CvgSlice image)
+{
+	(void) cvg_xactlog_stamp(cvg_db());
+	log_row(rel, descriptor,
+			descriptor == rel->desc->hash ? rel->desc_bytes : cvg_descriptor_bytes(descriptor),
+			state, key, image);
+}
+
+void
 cvg_relog_scanned(CvgRowScan *scan, const CvgScannedRow *row)
 {
-	const CvgRel *rel = row->info;
-
-	(void) cvg_xactlog_stamp(cvg_db());
-	log_row(rel, row->descriptor,
-			row->descriptor == rel->desc->hash ? rel->desc_bytes :
-			cvg_descriptor_bytes(row->descriptor),
-			row->state, cvg_row_scan_key(scan), cvg_row_scan_image(scan));
+	cvg_relog_image(row->info, row->descriptor, row->state, cvg_row_scan_key(scan),
+					cvg_row_scan_image(scan));
 }
 
 /* Log one row of a table scan, and let the scan continue. */

@@ -39,6 +39,10 @@ extern void cvg_relog_rows(Oid root, List *keys);
 /* Log the current row of a scan.  The caller holds a lock that keeps writers out. */
 extern void cvg_relog_scanned(CvgRowScan *scan, const CvgScannedRow *row);
 
+/* Likewise for a row that such a scan has read earlier. */
+extern void cvg_relog_image(const CvgRel *rel, uint64 descriptor, CvgSlice state, CvgSlice key,
+							CvgSlice image);
+
 /*
  * Log all rows of a table and its partitions: live, quarantined and deleted.  The caller holds a
  * lock that keeps writers out.

@@ -41,6 +41,7 @@ struct CvgRowScan
 	int			ntables;
 	Oid		   *tables;			/* ascending */
 	int			next_table;		/* index in tables[] */
+	bool		stateless;		/* rows without a state are returned too */
 	List	   *detached;		/* OIDs of detached partitions that are read too */
 	List	   *leaves;			/* OIDs of the current table's partitions that are still to be
 								 * read */
@@ -105,6 +106,12 @@ cvg_row_scan_add_detached(CvgRowScan *scan, List *tables)
 	Assert(scan->next_table == 0 && scan->rel == NULL);
 	scan->detached = tables;
 	scan->leaves = list_copy(tables);
+}
+
+void
+cvg_row_scan_add_stateless(CvgRowScan *scan)
+{
+	scan->stateless = true;
 }
 
 /* Advance to the next table, and list its partitions unless it is no longer replicated. */
@@ -215,7 +222,7 @@ read_live(CvgRowScan *scan)
 	else
 		row->state = cvg_rel_state_as_of(row->info, scan->slot, scan->snapshot);
 	row->descriptor = row->info->desc->hash;
-	return row->state.len > 0;
+	return row->state.len > 0 || scan->stateless;
 }
 
 /*

@@ -58,6 +58,9 @@ extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, CvgRowFil
 /* Have a new scan also read these detached partitions, which cvg_detached_tables() has locked. */
 extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
 
+/* Have a new scan also return the rows that were written while triggers were off. */
+extern void cvg_row_scan_add_stateless(CvgRowScan *scan);
+
 /*
  * Return the next row, or NULL after the last; by then all relations are closed, but stay locked.
  * Rows that were written while triggers were off have no state, and are skipped.

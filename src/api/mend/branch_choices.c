@@ -1,0 +1,87 @@
+/*-------------------------------------------------------------------------
+ *
+ * branch_choices.c
+ *	  The statements with which an office can repeat what a copy has taken from a branch.
+ *
+ * group/branch/fates.c records these losses.  The branch may not write most of their rows, so the
+ * statements are for a person to carry over.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/mend/choices.h"
+#include "api/mend/row_sql.h"
+#include "catalog/pg_type.h"
+#include "node/catalog/terms.h"
+#include "storage/table/user_tables.h"
+#include "utils/fmgroids.h"
+#include "utils/rel.h"
+
+/* The key, the texts, and the condition on the key of each such loss of table $1, up to $2. */
+static const char losses_query[] =
+"SELECT COALESCE(key, lost, kept), texts, converge_internal.key_condition(key)"
+" FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
+"   AND (kind IN ('unrecovered', 'refused', 'repaired') OR kind = 'revived' AND clock IS NULL)"
+" ORDER BY id LIMIT $2::int4";
+
+/* Return the statement that gives a row these values, whether or not it exists. */
+static char *
+upsert_statement(Relation relation, const CvgRowTexts *row)
+{
+	Bitmapset  *key = cvg_identifying_columns(row->relid);
+	StringInfo	names = makeStringInfo();
+	StringInfo	values = makeStringInfo();
+	StringInfo	keys = makeStringInfo();
+	StringInfo	updates = makeStringInfo();
+
+	for (int i = 1; i <= row->natts; i++)
+	{
+		const char *name = row->known[i] ? cvg_column_name(row->relid, i) : NULL;
+
+		if (name == NULL)
+			continue;
+		appendStringInfo(names, "%s%s", names->len > 0 ? ", " : "", name);
+		appendStringInfo(values, "%s%s", values->len > 0 ? ", " : "", cvg_value_constant(row, i));
+		if (bms_is_member(i, key))
+			appendStringInfo(keys, "%s%s", keys->len > 0 ? ", " : "", name);
+		else if (TupleDescAttr(RelationGetDescr(relation), i - 1)->attidentity !=
+				 ATTRIBUTE_IDENTITY_ALWAYS)
+			appendStringInfo(updates, "%s%s = excluded.%s", updates->len > 0 ? ", " : "", name,
+							 name);
+	}
+	return psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)%s;",
+					cvg_qualified_name(row->relid), names->data, values->data,
+					keys->len == 0 ? "" : updates->len == 0 ? " ON CONFLICT DO NOTHING" :
+					psprintf(" ON CONFLICT (%s) DO UPDATE SET %s", keys->data, updates->data));
+}
+
+void
+cvg_offer_for_office(CvgOffer *offer, void *arg)
+{
+	Oid			relid = RelationGetRelid(offer->relation);
+
+	if (cvg_own_branch() == NULL)
+		return;
+	foreach_ptr(CvgColumnText, loss,
+				cvg_catalog_rows(losses_query, relid,
+								 offer->is_brief ? CppAsString2(CVG_BRIEF_ROWS) : NULL))
+	{
+		if (loss[1] != NULL)
+			cvg_offer(offer, (CvgChoice) {
+				loss[0], "office",
+				psprintf("If row %s is needed as this branch had it, run this at an office:",
+						 loss[0]),
+				upsert_statement(offer->relation,
+								 cvg_texts_from_array(relid,
+													  OidInputFunctionCall(F_ARRAY_IN, loss[1],
+																		   TEXTOID, -1)))
+			});
+		else if (loss[2] != NULL)
+			cvg_offer(offer, (CvgChoice) {
+				loss[0], "office",
+				psprintf("If row %s should stay deleted, run this at an office:", loss[0]),
+				psprintf("DELETE FROM %s WHERE %s;", cvg_qualified_name(relid), loss[2])
+			});
+	}
+}

@@ -1,0 +1,142 @@
+/*-------------------------------------------------------------------------
+ *
+ * attached_writes.c
+ *	  Keeping this node's writes to a table that another node has attached as a partition.
+ *
+ * A replicated table ends when it becomes a partition, and all nodes skip the changes that still
+ * name it.  Our writes that the command's issuer lacked are therefore *unseen*.  Attaching logs all
+ * rows of the partition again, which brings the unseen inserts and updates, and own_deletes.c repeats
+ * the deletes.
+ *
+ * But a branch logs only what it may write, and the parent may get its access later in the same
+ * migration.  So a branch looks again when that has ended.  It then logs its unseen writes, or
+ * records them as losses.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/stale_tables.h"
+#include "node/catalog/terms.h"
+#include "schema/ddl/attached_writes.h"
+#include "schema/notes/own_deletes.h"
+#include "schema/run/run_command.h"
+#include "storage/log/attach.h"
+#include "storage/loss/lost_row.h"
+#include "storage/rows/relog.h"
+#include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+
+/* What this transaction has found before it attached replicated tables. */
+static struct
+{
+	TransactionId xid;
+	CvgStamp	seen;			/* their issuers had our writes up to this */
+	Oid			relid;			/* the table that is being attached */
+	List	   *deletes;		/* its unseen ones */
+}			attached;
+
+/* Does a branch read the same rows of a table that is replicated, once it is part of another? */
+static bool
+reads_alike(Oid relid, Oid rootid)
+{
+	CvgAccess	before = cvg_table_access(relid);
+	CvgAccess	after = cvg_table_access(rootid);
+
+	return cvg_registration_find(relid, NULL) && before.read == after.read &&
+		(after.read != CVG_REACH_OWN ||
+		 strcmp(get_attname(relid, before.split_column, false),
+				get_attname(rootid, after.split_column, false)) == 0);
+}
+
+void
+cvg_before_attach(Oid relid, Oid rootid)
+{
+	MemoryContext old;
+
+	if (!cvg_command_is_foreign())
+		return;
+	if (cvg_own_branch() != NULL && cvg_table_access(rootid).read != CVG_REACH_ALL &&
+		!reads_alike(relid, rootid) && cvg_has_rows(relid, "true"))
+		cvg_stale_table_mark(rootid);
+	if (!cvg_registration_find(relid, NULL) || cvg_command_had_until() == PG_INT64_MAX)
+		return;
+	if (attached.xid != GetTopTransactionId())
+		attached.seen = PG_INT64_MAX;
+	attached.xid = GetTopTransactionId();
+	attached.seen = Min(attached.seen, cvg_command_had_until());
+	attached.relid = relid;
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	attached.deletes = cvg_own_deletes_after(relid, cvg_command_had_until());
+	MemoryContextSwitchTo(old);
+}
+
+/* At a branch, log the current row of a scan again, or record it and return false. */
+static bool
+send_or_record(CvgRowScan *scan, const CvgScannedRow *row)
+{
+	const CvgDescriptor *desc = cvg_row_scan_descriptor(scan);
+	CvgRule		rule = cvg_branch_rule(cvg_db()->node_name, desc);
+	CvgSlice	key = cvg_row_scan_key(scan);
+	CvgSlice	none = cvg_slice(NULL, 0);
+	Relation	root;
+	CvgLoss		loss;
+
+	if (cvg_gate_test(&rule, CVG_OP_INSERT, key, row->state, desc->on_delete) == CVG_NO_OFFENCE)
+	{
+		cvg_relog_scanned(scan, row);
+		return true;
+	}
+	root = table_open(row->info->rootid, NoLock);
+	loss = cvg_lost_row(root, CVG_LOSS_REFUSED, key, row->state,
+						row->location != CVG_ROW_TOMBSTONE ? cvg_row_scan_image(scan) : none, none);
+	(void) cvg_loss_record(&loss);
+	table_close(root, NoLock);
+	return false;
+}
+
+/* Call send_or_record() for each row of a table that has an unseen write. */
+static void
+send_unseen(Oid rootid)
+{
+	CvgSlice	self = cvg_slice_cstring(cvg_db()->replica_id);
+	Snapshot	snapshot;
+	CvgRowScan *scan;
+	CvgScannedRow *row;
+	bool		all_sent = true;
+	int			nest;
+
+	if (!cvg_registration_find(rootid, NULL))
+		return;
+	(void) cvg_lock_table_tree(rootid, ShareRowExclusiveLock);
+	cvg_tombstones_write();
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	nest = cvg_codec_enter();
+	scan = cvg_row_scan_begin(list_make1_oid(rootid), snapshot, CVG_ALL_ROWS, NULL, NULL);
+	while ((row = cvg_row_scan_next(scan)) != NULL)
+	{
+		if (cvg_rowstate_latest(row->state, self) > attached.seen)
+			all_sent &= send_or_record(scan, row);
+	}
+	cvg_codec_leave(nest);
+	UnregisterSnapshot(snapshot);
+	if (!all_sent)
+		cvg_stale_table_mark(rootid);
+}
+
+void
+cvg_after_attach(Oid relid)
+{
+	if (attached.xid != GetTopTransactionId() || attached.relid != relid)
+		return;
+	attached.relid = InvalidOid;
+	cvg_own_deletes_repeat(cvg_registered_root(relid), attached.deletes);
+	if (cvg_own_branch() != NULL)
+		cvg_command_defer(send_unseen, cvg_registered_root(relid));
+}
