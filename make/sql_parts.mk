@@ -78,6 +78,7 @@ SQL_PARTS += src/api/group/auto_join.sql
 SQL_PARTS += src/api/group/branch_states.sql
 SQL_PARTS += src/api/group/branches.sql
 SQL_PARTS += src/group/members/dumped_horizons.sql
+SQL_PARTS += src/group/setup/dump_tombstones.sql
 SQL_PARTS += src/api/check/id_shares.sql
 SQL_PARTS += src/api/mend/mend.sql
 SQL_PARTS += src/api/check/losses.sql

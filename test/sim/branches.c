@@ -3,8 +3,9 @@
  *
  * Links break, logs are cut, terms change, processes crash, and branches send forgeries.  The seed
  * also says how bad a history gets; see Weather.  Stripping, the gate and the fate of rows are the
- * code of core/log/subset.c and core/copy/hand_in.c.  The judge has its own idea of the terms, and
- * a plain record of all writes.  In some histories, offices fail over to synchronous standbys.
+ * code of core/log/subset.c, stripper.c and core/copy/hand_in.c.  The judge has its own idea of the
+ * terms, and a plain record of all writes.  In some histories, offices fail over to synchronous
+ * standbys.
  */
 #include "chain.h"
 
@@ -58,6 +59,7 @@ typedef struct Write
 	CvgStamp	birth;			/* of the row that it has written */
 	bool		deletes;
 	bool		is_owed;		/* it has to survive */
+	bool		is_replaced;	/* by its own transaction, so its version never committed */
 	Clock		seen;			/* its node's progress */
 } Write;
 
@@ -406,39 +408,71 @@ forge(Node *office, const Node *branch)
 
 /* ---- down ---- */
 
-/* Strip an entry for a branch.  The changes come in pieces, as those of a large entry do. */
+/* Is this the change of an insert or update that its own transaction has replaced? */
+static bool
+never_committed(const CvgChange *change)
+{
+	CvgStamp	stamp = cvg_rowstate_last_dot(change->state).stamp;
+
+	for (const Write *x = w.writes; x < w.writes + w.nwrites; x++)
+	{
+		if (x->stamp == stamp)
+			return x->is_replaced && !x->deletes;
+	}
+	return false;
+}
+
+/*
+ * Survey an entry's changes, or with "out" strip them.  They come in pieces, as if it were large.
+ */
+static void
+pass_in_pieces(CvgStripper *stripper, CvgSlice changes, CvgBuf *out)
+{
+	for (size_t at = 0, len; at < changes.len; at += len)
+	{
+		len = 1 + below(below(2) ? 20 : 2000);
+		len = Min(len, changes.len - at);
+		if (out == NULL)
+			cvg_survey_changes(stripper, cvg_slice(changes.data + at, len));
+		else
+			cvg_strip(stripper, cvg_slice(changes.data + at, len), out);
+	}
+}
+
+/* Strip an entry for a branch. */
 static Entry
 strip(const Node *office, int branch, Entry entry)
 {
 	static CvgChange change;
 	CvgRule		rules[NTABLES];
-	CvgStripper stripper = {rules, NTABLES};
+	CvgStripper stripper = {rules, descriptors, NTABLES};
 	CvgBody		body = body_of(&entry);
 	CvgBuf		changes = cvg_new_buf();
 	CvgBuf		out = cvg_new_buf();
-	uint64		expected = 0;
+	bool		is_due[NKEYS] = {0};
 	CvgReader	reader;
 
 	for (int table = 0; table < NTABLES; table++)
 		rules[table] = rule_of(office, branch, table);
 	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
-		expected += may(office, branch, decode_key(&change), 0);
-	for (size_t at = 0, len; at < body.changes.len; at += len)
-	{
-		len = 1 + below(below(2) ? 20 : 2000);
-		len = Min(len, body.changes.len - at);
-		cvg_strip(&stripper, cvg_slice(body.changes.data + at, len), &changes);
-	}
-	if (stripper.head.data != NULL)
-		cvg_buf_free(&stripper.head);
+		is_due[decode_key(&change)] = may(office, branch, decode_key(&change), 0);
+	pass_in_pieces(&stripper, body.changes, NULL);
+	cvg_survey_changes_end(&stripper);
+	pass_in_pieces(&stripper, body.changes, &changes);
+	cvg_stripper_free(&stripper);
 	body.nchanges = stripper.kept;
 	body.changes = keep(&changes);
 	for (reader = cvg_reader(body.changes); next_change(&reader, &change);)
 	{
 		if (!may(office, branch, decode_key(&change), 0))
 			fail("a branch is sent a row outside its subset");
+		if (never_committed(&change))
+			fail("a branch is sent a version that never committed");
+		if (change.ncolumns > 0 && !cvg_rowstate_alive(change.state, POLICY))
+			fail("a branch is sent the values of a deleted row");
+		is_due[decode_key(&change)] = false;
 	}
-	if (stripper.kept != expected)
+	if (memchr(is_due, true, sizeof(is_due)) != NULL)
 		fail("a change of the subset is stripped");
 	cvg_stripped_body(&entry.header, body, descriptors, &out);
 	entry.sealed = keep(&out);
@@ -553,7 +587,8 @@ copy_tables(Node *branch, const Node *copy)
 static void
 reinitialize(Node *branch, const Node *copy)
 {
-	CvgHandIn	hand_in = {node_name(branch->number), encode_clock(&copy->progress)};
+	CvgHandIn	hand_in = {node_name(branch->number), encode_clock(&copy->progress),
+	.is_ahead = is_ahead(branch, copy)};
 	CvgBuf		changes = cvg_new_buf();
 
 	for (int key = 0; key < NKEYS; key++)
@@ -561,13 +596,19 @@ reinitialize(Node *branch, const Node *copy)
 		CvgRule		rule = rule_of(copy, branch->number, TABLE_OF(key));
 		Row		   *row = &branch->rows[key];
 		Clock		clock = clock_of_row(row);
-		CvgRowFate	fate = cvg_row_fate(&hand_in, &rule, encode_key(key), row->state, POLICY);
+		CvgDifferingRow differing = {encode_key(key), row->state, copy->rows[key].state, false,
+		POLICY};
+		CvgRowFate	fate = row->state.len == 0 ? CVG_FATE_REPLACED :
+			cvg_row_fate(&hand_in, &rule, &differing);
 		bool		may_keep = may(copy, branch->number, key,
 								   is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
 
 		if (!may_keep && clock.of[branch->id] > copy->progress.of[branch->id] &&
-			fate != CVG_FATE_LOST)
+			fate != CVG_FATE_REFUSED && !cvg_rowstate_knows(differing.theirs, row->state))
 			fail("a write vanishes without a record");
+		if (fate == CVG_FATE_REPLACED && is_alive(row) && may(copy, branch->number, key, 0) &&
+			!cvg_rowstate_knows(differing.theirs, row->state))
+			fail("a row that the office lacks vanishes without a record");
 		if (fate == CVG_FATE_HANDED_IN)
 			write_row(branch, key, 0, 0, &changes);
 		else
@@ -626,6 +667,7 @@ static void
 write_rows(Node *node)
 {
 	CvgBuf		changes = cvg_new_buf();
+	int			first = w.nwrites;
 
 	for (int n = 1 + below(3); n > 0 && !node->is_handing_in && w.nwrites < MAX_WRITES; n--)
 	{
@@ -642,9 +684,15 @@ write_rows(Node *node)
 		if (row->state.len == 0 && node->marked_at[TABLE_OF(key)] != 0 && w.was_deleted[key])
 			continue;
 		write_row(node, key, op, 0, &changes);
+		for (Write *x = w.writes + first; x < w.writes + w.nwrites; x++)
+		{
+			if (x->key == key && !x->is_replaced)
+				write_row(node, key, 0, 0, &changes);
+			x->is_replaced |= x->key == key;
+		}
 		w.was_deleted[key] |= op == CVG_OP_DELETE;
 		w.writes[w.nwrites++] = (Write) {key, node->id, now, cvg_rowstate_birth(row->state).stamp,
-		op == CVG_OP_DELETE, true, node->progress};
+		op == CVG_OP_DELETE, true, false, node->progress};
 	}
 	if (changes.len > 0)
 		commit(node, &changes);

@@ -26,11 +26,16 @@ begin_history(void)
 	static CvgColumn columns[] = {{.keypos = 1}, {.keypos = 2}, {.unit = UNIT}};
 	static const CvgDescriptor desc = {.on_delete = POLICY,.merges = true,.ncolumns = 3,
 	.columns = columns,.nkeys = 2,.keycols = {0, 1}};
+	static CvgDescriptor tables[NTABLES];
 
 	if (arena == NULL)
 		arena = palloc(ARENA_BYTES);
 	for (int i = 0; i < NTABLES; i++)
-		descriptors[i] = &desc;
+	{
+		tables[i] = desc;
+		tables[i].number = i + 1;
+		descriptors[i] = &tables[i];
+	}
 	arena_used = now = nids = 0;
 }
 
@@ -383,6 +388,10 @@ apply_change(Node *node, int origin, const CvgChange *change, FetchFn fetch)
 	if (change->ncolumns > 0)
 		memcpy(&row, change->values[0].bytes.data, sizeof(row));
 	row.state = change->state;
+
+	/* a bare tombstone has no counts, but all that its delete has seen are void anyway */
+	if (change->op == CVG_OP_INSERT && change->ncolumns == 0)
+		row.counter = clock_of_row(&row);
 	if (change->op == CVG_OP_DELETE && is_alive(&row))
 	{
 		Clock		seen = clock_of_row(&row);

@@ -11,7 +11,7 @@
 
 #include "seeds.h"
 
-#include "core/log/subset.h"
+#include "core/log/stripper.h"
 
 #define NOFFICES	2
 #define NNODES		5			/* the offices come first */

@@ -2,7 +2,7 @@
  * Notes that only offices get are removed from what a branch is sent.
  */
 #include "unit.h"
-#include "core/log/subset.h"
+#include "core/log/stripper.h"
 
 /* Buffers belong to a memory context in the server. */
 const char *__asan_default_options(void);
@@ -50,6 +50,7 @@ static void
 test_strip(void)
 {
 	CvgRule		notes = {.read = CVG_REACH_ALL,.withholds = true};
+	CvgDescriptor desc = {.nkeys = 1};
 	CvgBuf		all = cvg_new_buf();
 	CvgBuf		kept = cvg_new_buf();
 
@@ -60,7 +61,7 @@ test_strip(void)
 	put_note(&kept, "n:102");
 	for (size_t cut = 0; cut <= all.len; cut++)
 	{
-		CvgStripper stripper = {&notes, 1};
+		CvgStripper stripper = {&notes, (const CvgDescriptor *[]) {&desc}, 1};
 		CvgBuf		out = cvg_new_buf();
 
 		cvg_strip(&stripper, cvg_slice(all.data, cut), &out);

@@ -29,6 +29,7 @@
 #include "node/sql/sql.h"
 #include "replication/reports/admission.h"
 #include "replication/reports/branch_reports.h"
+#include "schema/notes/access_notes.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/log/attach.h"
 #include "storage/table/relrow.h"
@@ -269,6 +270,7 @@ CVG_FUNCTION(add_branch)
 		check_has_room(cvg_db(), name);
 	if (list_length(values) > 1 && !is_new && list_length(cvg_branch_find(name)->owns) == 1)
 		check_may_own_several(cvg_db(), name);
+	cvg_values_open(name, cvg_array_text(values));
 	cvg_branch_declare(name, cvg_array_text(keep_main_value(cvg_branch_find(name), values)),
 					   cvg_stamp_draw(cvg_db()));
 	if (is_full)

@@ -13,17 +13,11 @@
 #include "api/mend/choices.h"
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 #include "utils/rel.h"
-
-/* The key, the texts, and the condition on the key of each such loss of table $1, up to $2. */
-static const char losses_query[] =
-"SELECT COALESCE(key, lost, kept), texts, converge_internal.key_condition(key)"
-" FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
-"   AND (kind IN ('unrecovered', 'refused', 'repaired') OR kind = 'revived' AND clock IS NULL)"
-" ORDER BY id LIMIT $2::int4";
 
 /* Return the statement that gives a row these values, whether or not it exists. */
 static char *
@@ -60,12 +54,18 @@ void
 cvg_offer_for_office(CvgOffer *offer, void *arg)
 {
 	Oid			relid = RelationGetRelid(offer->relation);
+	List	   *losses = cvg_own_branch() == NULL ? NIL :
+		cvg_losses_to_copies(relid, offer->is_brief ? 1 : PG_INT32_MAX);
 
-	if (cvg_own_branch() == NULL)
-		return;
-	foreach_ptr(CvgColumnText, loss,
-				cvg_catalog_rows(losses_query, relid,
-								 offer->is_brief ? CppAsString2(CVG_BRIEF_ROWS) : NULL))
+	/* whole rows are too long for a finding */
+	if (offer->is_brief && losses != NIL)
+		cvg_offer(offer, (CvgChoice) {
+			NULL, "office",
+			"If a lost write is needed, run its statement at an office. This query lists them:",
+			psprintf("SELECT command FROM converge.choices(%s) WHERE choice = 'office';",
+					 offer->table)
+		});
+	foreach_ptr(CvgColumnText, loss, offer->is_brief ? NIL : losses)
 	{
 		if (loss[1] != NULL)
 			cvg_offer(offer, (CvgChoice) {

@@ -1,9 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * subset.c
- *	  Which rows a branch may read and write, and removing the others from an entry.
- *
- * An office strips each change once for each branch, so only the start of a change is decoded.
+ *	  Which rows a branch may read and write.
  *
  *-------------------------------------------------------------------------
  */
@@ -144,87 +142,4 @@ cvg_gate_is_open(const CvgBody *body, CvgSlice stable, CvgSlice self, int64 comm
 {
 	return (body->stable.len == 0 || cvg_vclock_covered(body->stable, stable)) &&
 		cvg_vclock_get(body->deps, self) <= committed;
-}
-
-/*
- * Decide on the change with which the bytes begin: set s->keeps_last, and s->left to its size.
- * Returns false if that needs more of its bytes.
- */
-static bool
-decide(CvgStripper *s, CvgSlice bytes)
-{
-	size_t		size = cvg_change_size(bytes);
-	CvgReader	r = cvg_reader(cvg_slice(bytes.data, Min(size, bytes.len)));
-	int			descriptor;
-
-	if (size == 0)
-		return false;
-	descriptor = cvg_change_head(&r, NULL, NULL);
-	s->keeps_last = cvg_reader_ok(&r) && descriptor < s->nrules &&
-		reaches(&s->rules[descriptor], s->rules[descriptor].read, &r);
-	if (!cvg_reader_ok(&r) && size > bytes.len)
-		return false;
-	s->kept += s->keeps_last;
-	s->left = size;
-	return true;
-}
-
-/* Strip as many of the bytes as can be decided on, and return the rest. */
-static CvgSlice
-strip_decided(CvgStripper *s, CvgSlice bytes, CvgBuf *out)
-{
-	while (bytes.len > 0 && (s->left > 0 || decide(s, bytes)))
-	{
-		size_t		len = Min(s->left, bytes.len);
-
-		if (s->keeps_last)
-			cvg_put_bytes(out, bytes.data, len);
-		s->left -= len;
-		bytes = cvg_slice(bytes.data + len, bytes.len - len);
-	}
-	return bytes;
-}
-
-void
-cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out)
-{
-	if (s->head.len > 0)
-	{
-		cvg_put_bytes(&s->head, bytes.data, bytes.len);
-		bytes = strip_decided(s, cvg_buf_slice(&s->head), out);
-		memmove(s->head.data, bytes.data, bytes.len);
-		s->head.len = bytes.len;
-		return;
-	}
-	bytes = strip_decided(s, bytes, out);
-	if (bytes.len == 0)
-		return;
-	if (s->head.data == NULL)
-		cvg_buf_init(&s->head);
-	cvg_put_bytes(&s->head, bytes.data, bytes.len);
-}
-
-void
-cvg_stripped_body(const CvgEntryHeader *header, CvgBody body, const CvgDescriptor *const *descs,
-				  CvgBuf *out)
-{
-	uint64	   *hashes = NULL;
-	int			n = 0;
-
-	Assert(out->len == 0);
-	if (body.nchanges == 0)
-	{
-		for (int i = 0; i < body.ndescriptors; i++)
-		{
-			if (descs[i] == NULL || !descs[i]->has_strategies)
-				continue;
-			hashes = cvg_grow(hashes, n, sizeof(uint64));
-			hashes[n++] = cvg_body_hash(&body, i);
-		}
-		body.ndescriptors = n;
-	}
-	cvg_body_encode(&body, hashes, out);
-	cvg_body_seal(out, header);
-	if (hashes != NULL)
-		pfree(hashes);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * subset.h
- *	  Which rows a branch may read and write, and removing the others from an entry.
+ *	  Which rows a branch may read and write.
  *
  * A *branch* is a member that holds only some rows, and is not trusted; every other member with
  * data is an *office*.  The *terms* say which values each branch *owns*, such as its shop number,
@@ -9,8 +9,8 @@
  * has one of those values.  That column is part of the key, so the key of a change or tombstone
  * is enough to tell.  The rows that a branch may read are its *subset*.
  *
- * To *strip* an entry is to remove the changes outside a subset.  The *gate* is the test of a
- * change that a branch has made.  Whatever cannot be classified is removed or refused.
+ * To *strip* an entry is to remove the changes outside a subset (stripper.h).  The *gate* is the
+ * test of a change that a branch has made.  Whatever cannot be classified is removed or refused.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,6 +60,7 @@ typedef struct CvgRule
 	CvgOwned	owned;
 	int			column;			/* its place among all columns, from 1; 0 if it is not there */
 	bool		withholds;		/* these are notes, and it reads none with CVG_WITHHELD_MARK */
+	CvgStamp	since;			/* when the terms behind the rule were last set */
 } CvgRule;
 
 /*
@@ -125,30 +126,5 @@ extern bool cvg_seqs_are_possible(int64 seq, CvgSlice clock);
  * first, and "committed", the highest seq that the office has committed as "self", the second.
  */
 extern bool cvg_gate_is_open(const CvgBody *body, CvgSlice stable, CvgSlice self, int64 committed);
-
-/* The stripping of one entry.  The caller sets the first two fields, and zeroes the others. */
-typedef struct CvgStripper
-{
-	const CvgRule *rules;		/* for each of the entry's descriptors */
-	int			nrules;
-	uint64		kept;			/* number of changes so far */
-	size_t		left;			/* bytes that are still to come of the last change */
-	bool		keeps_last;
-	CvgBuf		head;			/* the start of a change whose key has not come yet */
-} CvgStripper;
-
-/*
- * Append to "out" what is in the subset of the next bytes of an entry's changes.  These may begin
- * and end within a change.
- */
-extern void cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out);
-
-/*
- * Write the sealed body of a stripped entry into an empty buffer.  "body" is the original, with the
- * caller's changes or parts in place of its own.  If no change is left, neither are the
- * descriptors, except those that bring strategies.  descs[i] may be NULL.
- */
-extern void cvg_stripped_body(const CvgEntryHeader *header, CvgBody body,
-							  const CvgDescriptor *const *descs, CvgBuf *out);
 
 #endif							/* CVG_CORE_LOG_SUBSET_H */

@@ -351,11 +351,15 @@ try_change(CvgArrival *a)
 	 * row ourselves and then found a tombstone, or if its node has had other replica ids; merging a
 	 * change twice is harmless.
 	 */
-	if ((!a->dug_up && is_applied_already(a) && !a->ops->had_other_ids(a)) ||
+	if ((!a->dug_up && is_applied_already(a) &&
+		 (cvg_slice_eq(a->change, a->found.state) || !a->ops->had_other_ids(a))) ||
 		is_forgotten_delete(a))
 		return true;
 	take_quarantined(a);
 	a->ops->merge(a);
+	if (a->alive && !a->quarantined_taken && a->ops->copies_instead != NULL &&
+		a->ops->copies_instead(a))
+		return true;
 	if (a->lacks && !a->fetched)
 	{
 		/*

@@ -173,6 +173,12 @@ typedef struct CvgArrivalOps
 	bool		(*discards_live) (CvgArrival *a);
 
 	/*
+	 * After a merge whose result is alive: is the change left out, since it is a tombstone without
+	 * values, and the row will be copied instead?  That is so at a branch.  May be NULL.
+	 */
+	bool		(*copies_instead) (CvgArrival *a);
+
+	/*
 	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
 	 */
 	void		(*applied) (CvgArrival *a, bool refused);

@@ -233,6 +233,18 @@ extern CvgStatus cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *move
 #define CVG_MAX_BIRTH_SHIFT		((CvgStamp) 1 << 36)
 extern CvgStatus cvg_rowstate_shift_birth(CvgSlice state, uint64 hash, CvgBuf *out);
 
+/*
+ * Append the *bare* form of a tombstone's state, which has none of the row's values: neither cells
+ * nor what its deletes have undone.  It compares equal to the state.
+ */
+extern void cvg_rowstate_bare(CvgSlice state, CvgBuf *out);
+
+/*
+ * Is this a bare state that has lost something?  An insert over it cannot take back what it does
+ * not know, and has to begin the row anew.
+ */
+extern bool cvg_rowstate_is_bare(CvgSlice state);
+
 /* Append the birth dot as slice id | u64 stamp.  It identifies a row in a table without a key. */
 extern void cvg_rowstate_birth_bytes(CvgSlice state, CvgBuf *out);
 

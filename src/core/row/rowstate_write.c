@@ -477,3 +477,35 @@ cvg_rowstate_shift_birth(CvgSlice state, uint64 hash, CvgBuf *out)
 	cvg_row_free(&parts);
 	return status;
 }
+
+void
+cvg_rowstate_bare(CvgSlice state, CvgBuf *out)
+{
+	CvgRowParts parts;
+
+	if (cvg_row_parse(state, &parts, NULL) != CVG_OK)
+		return;
+	parts.ends |= parts.ncells > 0 && parts.deleted;
+	parts.nended = 0;
+	while (parts.ncells > 0)
+		cvg_row_set_cell(&parts, parts.cells[parts.ncells - 1].unit, NULL);
+	cvg_row_encode(&parts, out);
+	cvg_row_free(&parts);
+}
+
+bool
+cvg_rowstate_is_bare(CvgSlice state)
+{
+	CvgRowParts parts;
+	bool		is_bare;
+
+	if (state.len == 0 || !(state.data[0] & ROW_FLAG_ENDS) ||
+		cvg_row_parse(state, &parts, NULL) != CVG_OK)
+		return false;
+
+	/* otherwise a delete that ends the row is listed until a row is born after it */
+	is_bare = parts.nended == 0 && parts.ncells == 0 &&
+		cvg_row_dot_cmp(cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d)), parts.birth) > 0;
+	cvg_row_free(&parts);
+	return is_bare;
+}

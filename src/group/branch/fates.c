@@ -4,8 +4,8 @@
  *	  Handing in or recording the rows of a branch that a copy replaces.
  *
  * core/copy/hand_in.h decides, by comparing each row with the office's version.  But the copy has
- * no index.  So a row whose fate depends on that version is *put aside*, and removed.  Once the copy
- * is merged, the table's own index finds the version.
+ * no index.  So a row whose fate depends on that version is *put aside*, and removed.  Once the
+ * copy is merged, the table's own index finds the version.
  *
  *-------------------------------------------------------------------------
  */
@@ -131,7 +131,8 @@ fate_of(Replacing *r, const OwnRow *row, const CvgFetchAnswer *theirs)
 
 	differing.other_values = row->location == CVG_ROW_LIVE && theirs->found == 1 &&
 		!cvg_slice_eq(row->image, theirs->image);
-	return is_erased(table, row) ? CVG_FATE_REPLACED : cvg_row_fate(&table->core, &rule, &differing);
+	return is_erased(table, row) ? CVG_FATE_REPLACED :
+								   cvg_row_fate(&table->core, &rule, &differing);
 }
 
 /* Record a row as a loss, unless nothing is lost.  "kept" is the image that takes its place. */
@@ -252,7 +253,8 @@ decide_aside(Replacing *r)
 					   &theirs);
 		fate = fate_of(r, &row, &theirs);
 		if (fate != CVG_FATE_HANDED_IN)
-			record_fate(r->fates, fate, &row, theirs.found == 1 ? theirs.image : cvg_slice(NULL, 0));
+			record_fate(r->fates, fate, &row,
+						theirs.found == 1 ? theirs.image : cvg_slice(NULL, 0));
 		MemoryContextSwitchTo(r->mcxt);
 		if (fate == CVG_FATE_HANDED_IN)
 			handed_in = lappend(handed_in, DatumGetPointer(cvg_varlena_copy(bytes)));
@@ -312,7 +314,8 @@ record_if_revived(const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg
 {
 	Reviving   *r = arg;
 	CvgDot		birth = cvg_rowstate_birth(row->state);
-	Oid			rootid = cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number));
+	Oid			rootid = cvg_history_oid(desc->schema,
+										 cvg_numbered_name(desc->table, desc->number));
 	CvgRel	   *root = OidIsValid(rootid) ? cvg_rel_by_oid(rootid) : NULL;
 	CvgRule		rule = cvg_branch_rule(cvg_db()->node_name, desc);
 	CvgReader	reader = cvg_reader(row->bytes);

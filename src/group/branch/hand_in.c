@@ -13,6 +13,7 @@
 
 #include "access/xact.h"
 #include "group/branch/fates.h"
+#include "group/branch/former_shop.h"
 #include "group/branch/hand_in.h"
 #include "group/copy/join_terms.h"
 #include "group/copy/resync_whole.h"
@@ -83,26 +84,6 @@ hands_in_mark(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 	return true;
 }
 
-/* Delete what a shop that had all rows has on record about those that it may no longer read. */
-static void
-forget_foreign_records(void)
-{
-	static const char *const records[][2] = {
-		{"conflict_log", "coalesce(r.key -> t.by, r.local_row -> t.by, r.remote_row -> t.by)"},
-		{"loss_log", "coalesce(r.key -> t.by, r.lost -> t.by, r.belongs_to -> t.by)"},
-		{"key_updates", "NULL::jsonb"},
-		{"united_changes", "NULL::jsonb"}
-	};
-
-	for (int i = 0; i < lengthof(records); i++)
-		(void) cvg_trusted_sql(psprintf("DELETE FROM converge.%s r WHERE NOT EXISTS (SELECT"
-										" FROM converge.branch_tables t WHERE t.\"table\" = r.relid"
-										" AND (t.read = 'all' OR t.read = 'own'"
-										"   AND %s #>> '{}' = ANY ($1::text[])))",
-										records[i][0], records[i][1]),
-							   "s", cvg_array_text(cvg_own_branch()->owns));
-}
-
 /* Return those of the registered tables that are our own, or else the others. */
 static List *
 registered_tables(bool ours)
@@ -164,6 +145,8 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	CvgResync  *rs = h->rs;
 	CvgJoinStart first = cvg_spool_first_start(rs->peer);
 	CvgOwnOrder order = {pg_strtoint64(cvg_json_get(h->answer, "ordered_at")), 0, rs->row.start};
+	bool		was_full = cvg_json_is(h->answer, "was_full", "true") &&
+		cvg_own_order().followed_at == 0;
 	CvgCopy    *copy;
 
 	if (!cvg_spool_segments_fit(rs->peer, start) || cvg_spool_has_new_command(rs->peer))
@@ -183,9 +166,11 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	adopt_access(h, registered_tables(false));
 	if (cvg_own_branch() == NULL)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
-	if (cvg_json_is(h->answer, "was_full", "true") && cvg_own_order().followed_at == 0)
-		forget_foreign_records();
+	if (was_full)
+		cvg_forget_foreign_records();
 	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
+	if (was_full)
+		cvg_forget_foreign_figures();
 	cvg_stale_marks_delete(cvg_stale_marks());
 
 	/* the rows of an earlier snapshot may have been filtered by earlier terms */

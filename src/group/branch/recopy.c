@@ -244,7 +244,8 @@ replace_tables(struct Merge *m, const CvgJoinStart *start, void *arg)
 	List	   *tables = NIL;
 	CvgCopy    *copy;
 	CvgClockEntry sent = {cvg_slice_cstring(c->rs->db->replica_id), c->sent.until};
-	CvgFates	fates = {{cvg_slice_cstring(c->rs->db->node_name),.trusts_others = true}, sent.value};
+	CvgFates	fates = {{cvg_slice_cstring(c->rs->db->node_name),.trusts_others = true},
+						 sent.value};
 
 	if (!cvg_spool_segments_fit(peer, start))
 	{

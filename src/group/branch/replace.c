@@ -212,6 +212,21 @@ cvg_lock_for_copy(List *tables)
 		(void) cvg_table_tree(relid, ExclusiveLock);
 }
 
+/* Return the copy's hash of the tombstone of a scan, in the form that an office sends; or NULL. */
+static uint64 *
+find_bare(const CvgCopy *copy, CvgRowScan *scan, const CvgScannedRow *row)
+{
+	CvgBuf		state = cvg_new_buf();
+	CvgBuf		change = cvg_new_buf();
+	size_t		start;
+
+	cvg_rowstate_bare(row->state, &state);
+	start = cvg_change_start(&change, CVG_OP_INSERT, 0, cvg_buf_slice(&state));
+	cvg_change_whole_row(&change, cvg_row_scan_key(scan), cvg_slice(NULL, 0));
+	cvg_change_finish(&change, start);
+	return find_hash(copy, row->info->desc->hash, cvg_buf_slice(&change));
+}
+
 /* Decide whether the current row of a scan is kept. */
 static bool
 keeps_row(CvgCopy *copy, CvgRowScan *scan, const CvgScannedRow *row, CvgStaysFn stays, void *arg)
@@ -225,6 +240,8 @@ keeps_row(CvgCopy *copy, CvgRowScan *scan, const CvgScannedRow *row, CvgStaysFn 
 		return false;
 	cvg_row_scan_put_insert(scan, &change);
 	hash = find_hash(copy, row->descriptor, cvg_buf_slice(&change));
+	if (hash == NULL && row->location == CVG_ROW_TOMBSTONE)
+		hash = find_bare(copy, scan, row);
 	if (hash == NULL)
 		return stays(scan, row, arg);
 

@@ -181,9 +181,10 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	cvg_terms_refresh();
 	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
 							" 'was_full', $3, 'access', $4::jsonb, 'dumped', $5,"
-							" 'terms', $6::jsonb) || $7::jsonb",
-							"lbbssss", branch->order.ordered_at, branch->order.ignore_commands,
+							" 'terms', $6::jsonb, 'dumped_stable', $8) || $7::jsonb",
+							"lbbsssss", branch->order.ordered_at, branch->order.ignore_commands,
 							branch->order.was_full, ids != NULL ? describe_access() : NULL,
 							ids != NULL ? cvg_dumped_horizons() : NULL,
-							ids != NULL ? cvg_terms_as_calls(name) : NULL, compared);
+							ids != NULL ? cvg_terms_as_calls(name) : NULL, compared,
+							ids != NULL ? cvg_dumped_stable() : NULL);
 }

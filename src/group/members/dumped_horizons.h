@@ -3,14 +3,13 @@
  * dumped_horizons.h
  *	  What an office had when it was dumped.
  *
- * A dump has neither tombstones nor progress.  So a branch that was closed while the office deleted
- * a row would take that row for one that the restored office has lost, and hand it in.  To prevent
- * that, the dump of an office says up to where its tables show each origin's writes, and the answer
- * to an order passes that on (branch_orders.h).
+ * The dump of a chain has the office's tombstones (group/setup/dump_tombstones.c), and its stable
+ * clock.  The answer to an order passes that on (branch_orders.h), so that a branch hands in no
+ * delete that the office had forgotten.
  *
- * A branch removes the rows that these horizons cover and the office lacks.  So there are none if
- * rows may be missing for another reason: if any was quarantined, which keeps it out of a dump, if
- * row security applied to the dump, or if a table that had rows is empty after the restore.
+ * A dump of 1.1.0 has no tombstones, but says up to where its tables show each origin's writes.  A
+ * branch removes the rows that these horizons cover and the office lacks.  So they do not count if
+ * a table that had rows is empty after the restore.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,6 +23,9 @@ extern void cvg_dumped_horizons_adopt(void);
 
 /* Return those horizons as the text of a vector clock, or NULL. */
 extern char *cvg_dumped_horizons(void);
+
+/* Likewise for the stable clock of the dump. */
+extern char *cvg_dumped_stable(void);
 
 /* Is this the restored dump of a chain, in which a table or partition had no rows or no terms? */
 extern bool cvg_dump_had_no_rows(Oid relid);

@@ -28,6 +28,7 @@
 #include "core/members/id_shares.h"
 #include "group/members/chosen_tables.h"
 #include "group/members/dumped_horizons.h"
+#include "group/setup/dump_tombstones.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "group/setup/restored_guards.h"
@@ -621,6 +622,7 @@ open_group(const char *args, bool all_schemas)
 	cvg_restored_chain_take_over(cvg_db());
 	cvg_commands_adopt_restored();
 	cvg_dumped_horizons_adopt();
+	cvg_restored_tombstones_adopt();
 	cvg_restored_guards_adopt();
 
 	/* last, because it locks the settings of all databases */

@@ -15,7 +15,6 @@
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "catalog/pg_authid.h"
 #include "core/log/entry.h"
 #include "core/schema/tables.h"
 #include "funcapi.h"
@@ -28,7 +27,6 @@
 #include "storage/loss/lost_row.h"
 #include "storage/table/user_tables.h"
 #include "types/types.h"
-#include "utils/acl.h"
 #include "utils/lsyscache.h"
 
 /* A stored row or change, and the call that is to return it as a loss. */
@@ -126,22 +124,6 @@ CVG_FUNCTION(described_table)
 				  cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number)));
 }
 
-/* May the user read all rows of a table? */
-static bool
-may_read(Oid relid)
-{
-	return get_rel_name(relid) != NULL && !cvg_rows_are_hidden(relid) &&
-		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) == ACLCHECK_OK;
-}
-
-/* May such a user see its former values too, in converge.losses or by reading all our tables? */
-static bool
-may_see_losses(Oid relid)
-{
-	return cvg_class_ownercheck(relid, GetUserId()) ||
-		has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_DATA);
-}
-
 /*
  * Return the tables (OIDs) whose quarantined rows and changes the dump gets, and set *with_losses
  * to those whose losses it gets too.  Warns of what it lacks without having asked for that.
@@ -155,10 +137,10 @@ choose_tables(List **with_losses)
 	*with_losses = NIL;
 	foreach_oid(relid, cvg_dumped_tables(&is_known))
 	{
-		if (!may_read(relid))
+		if (!cvg_dumper_reads(relid))
 			continue;
 		chosen = lappend_oid(chosen, relid);
-		if (may_see_losses(relid))
+		if (cvg_dumper_sees_past(relid))
 			*with_losses = lappend_oid(*with_losses, relid);
 		else if (cvg_trusted_sql("SELECT FROM converge_internal.open_losses('{}', ARRAY[$1])"
 								 " LIMIT 1", "o", relid) > 0)

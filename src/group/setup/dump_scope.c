@@ -22,16 +22,23 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/namespace.h"
+#include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "group/setup/dump_scope.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "nodes/nodeFuncs.h"
 #include "steps.h"
 #include "storage/lock.h"
+#include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
 #include "tcop/tcopprot.h"
+#include "utils/acl.h"
+#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
@@ -108,24 +115,40 @@ mark(Oid relid)
 	(void) LockAcquire(&tag, ShareLock, false, false);
 }
 
-/* Mark the whole tables that have losses. */
+bool
+cvg_dumps_tombstones(Oid relid)
+{
+	return cvg_branches() != NIL && cvg_table_access(relid).read != CVG_REACH_NONE &&
+		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, false) &&
+		cvg_shelf_has(CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, GetTransactionSnapshot());
+}
+
+/* Mark the whole tables that have losses, or tombstones that belong in a dump. */
 static void
 mark_whole_tables(void)
 {
+	List	   *with_tombstones = NIL;
+
 	scope->has_marked = true;
 	if (!cvg_extension_exists() || !cvg_installed(CVG_CAP_DUMPED_LOSSES))
 		return;
 	mark(InvalidOid);
+	foreach_oid(relid, cvg_branches() != NIL ? cvg_registered_tables() : NIL)
+	{
+		if (get_rel_name(relid) != NULL && cvg_dumps_tombstones(relid))
+			with_tombstones = lappend_oid(with_tombstones, relid);
+	}
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("WITH RECURSIVE tree (root, member) AS ("
 								 "   SELECT t, t FROM converge_internal.tables_with_losses() t"
+								 "   UNION SELECT t, t FROM unnest($3) t"
 								 "   UNION SELECT root, inhrelid FROM tree"
 								 "     JOIN pg_inherits ON inhparent = member"
 								 "     JOIN pg_class c ON c.oid = inhrelid AND relispartition)"
 								 " SELECT root FROM tree LEFT JOIN (SELECT unnest($1)"
 								 "   EXCEPT SELECT unnest($2)) w (whole) ON whole = member"
-								 " GROUP BY root HAVING count(whole) = count(*)", "OO",
-								 scope->locked, scope->named))
+								 " GROUP BY root HAVING count(whole) = count(*)", "OOO",
+								 scope->locked, scope->named, with_tombstones))
 		mark(atooid(row[0]));
 }
 
@@ -217,4 +240,18 @@ cvg_dumped_tables(bool *is_known)
 			*is_known = false;
 	}
 	return tables;
+}
+
+bool
+cvg_dumper_reads(Oid relid)
+{
+	return get_rel_name(relid) != NULL && !cvg_rows_are_hidden(relid) &&
+		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) == ACLCHECK_OK;
+}
+
+bool
+cvg_dumper_sees_past(Oid relid)
+{
+	return cvg_class_ownercheck(relid, GetUserId()) ||
+		has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_DATA);
 }

@@ -13,9 +13,18 @@
 #include "nodes/pg_list.h"
 
 /*
- * Return the tables with losses (OIDs) of which this session's dump is sure to have all rows.  Sets
- * *is_known to false if it may have those of further ones.
+ * Return the tables with losses or tombstones (OIDs) of which this session's dump is sure to have
+ * all rows.  Sets *is_known to false if it may have those of further ones.
  */
 extern List *cvg_dumped_tables(bool *is_known);
+
+/* Has a table tombstones that belong in a dump (dump_tombstones.c)? */
+extern bool cvg_dumps_tombstones(Oid relid);
+
+/* May the user read all rows of a table? */
+extern bool cvg_dumper_reads(Oid relid);
+
+/* May such a user see its former values too, in converge.losses or by reading all our tables? */
+extern bool cvg_dumper_sees_past(Oid relid);
 
 #endif							/* CVG_SETUP_DUMP_SCOPE_H */

@@ -21,6 +21,7 @@
 #include "group/setup/setup.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/dump.h"
 #include "node/catalog/meta.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
@@ -29,6 +30,7 @@
 #include "node/peer/conninfo.h"
 #include "node/sql/sql.h"
 #include "replication/reports/reports.h"
+#include "schema/history/history.h"
 #include "utils/varlena.h"
 
 #define FUNCTION	"converge.own_schema"
@@ -137,6 +139,8 @@ CVG_FUNCTION(own_schema)
 	dump.role = GetUserNameFromId(GetUserId(), false);
 	dump.conninfo = own_login(dump.role);
 	cvg_dump_schema(&dump);
+	if (cvg_caller_branch() != NULL)
+		dump.script = cvg_dump_edit_histories(dump.script, cvg_history_for_branch);
 	answer = cvg_trusted_text("SELECT json_build_object('script', $1, 'commands', $2)", "ss",
 							  dump.script, dump.commands);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(answer)));

@@ -41,3 +41,9 @@ CVG_CAPABILITY(CVG_CAP_UNSTABLE_KEYS, 2, 0)
 
 /* converge.branch_value() works at a branch that has several values */
 CVG_CAPABILITY(CVG_CAP_MAIN_VALUE, 2, 0)
+
+/* the tables converge.dumped_tombstones and restored_tombstones; a dump's stable clock */
+CVG_CAPABILITY(CVG_CAP_DUMPED_TOMBSTONES, 2, 0)
+
+/* a branch can take restatements in place of changes, and tombstones with bare states */
+CVG_CAPABILITY(CVG_CAP_BARE_TOMBSTONES, 2, 0)

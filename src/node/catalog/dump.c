@@ -235,3 +235,32 @@ cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes)
 
 	return label != NULL && parse_history(label, bytes);
 }
+
+char *
+cvg_dump_edit_histories(const char *script, CvgSlice (*fn) (CvgSlice bytes))
+{
+	static const char statement[] = "\nSECURITY LABEL FOR " PROVIDER " ON ";
+	static const char label[] = " IS '" HISTORY;
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (const char *at; (at = strstr(script, statement)) != NULL;)
+	{
+		bool		is_table = strncmp(at + strlen(statement), "TABLE ", strlen("TABLE ")) == 0;
+		const char *digits = is_table ? strstr(at, label) : NULL;
+		const char *end = digits != NULL ? digits + strlen(label) : at + 1;
+		size_t		len = digits != NULL ? strspn(end, "0123456789abcdef") : 0;
+		CvgSlice	bytes;
+
+		appendBinaryStringInfo(&out, script, (int) (end - script));
+		script = end;
+		if (len == 0 || !parse_history(psprintf(HISTORY "%.*s", (int) len, end), &bytes))
+			continue;
+		bytes = fn(bytes);
+		enlargeStringInfo(&out, (int) (2 * bytes.len));
+		out.len += (int) hex_encode((const char *) bytes.data, bytes.len, out.data + out.len);
+		script += len;
+	}
+	appendStringInfoString(&out, script);
+	return out.data;
+}

@@ -44,4 +44,7 @@ extern bool cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes);
  */
 extern char *cvg_dump_label_strategy(const char *label);
 
+/* Return a script of pg_dump in which each table's history is replaced by what fn makes of it. */
+extern char *cvg_dump_edit_histories(const char *script, CvgSlice (*fn) (CvgSlice bytes));
+
 #endif							/* CVG_CATALOG_DUMP_H */

@@ -4,8 +4,9 @@
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- Of the notes, those are needed that change how tables and rows are identified, merged or
--- replicated, and the erasures, whose hashes not every role may see.  A command that the dumping
--- role may not read is replaced by one that fails, so that a shop which lacks it says so.
+-- replicated, the records of migrations, and the erasures, whose hashes not every role may see.  A
+-- command that the dumping role may not read is replaced by one that fails, so that a shop which
+-- lacks it says so.
 CREATE FUNCTION converge_internal.commands_to_dump(OUT id text, OUT fields jsonb)
     RETURNS SETOF record
     LANGUAGE sql STABLE SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
@@ -22,7 +23,7 @@ SELECT * FROM (
     UNION ALL
     SELECT n.id, jsonb_build_object('id', n.id, 'kind', n.kind, 'facts', n.facts)
     FROM converge.notes n, who
-    WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options', 'made_local')
+    WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options', 'made_local', 'migration')
         OR n.kind = 'row_erasure' AND pg_has_role(caller, 'pg_read_all_data', 'USAGE')) a
 WHERE EXISTS (SELECT FROM converge.branch_values)
     AND a.id NOT IN (SELECT r.id FROM converge.command_results r WHERE r.error IS NOT NULL)

@@ -241,6 +241,17 @@ cvg_expired_children(Oid relid)
 							" AND lost_by IS NOT NULL", relid);
 }
 
+List *
+cvg_losses_to_copies(Oid relid, int limit)
+{
+	return cvg_trusted_rows("SELECT COALESCE(key, lost, kept), texts,"
+							"   converge_internal.key_condition(key)"
+							" FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
+							"   AND (kind IN ('unrecovered', 'refused', 'repaired')"
+							"     OR kind = 'revived' AND clock IS NULL)"
+							" ORDER BY id LIMIT $2", "oi", relid, limit);
+}
+
 Datum
 cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
 {

@@ -125,6 +125,12 @@ extern List *cvg_revived_rows(Oid relid, bool of_ancestors);
 /* Return the CvgRecordedDeletes of a table that were kept as possible children of such rows. */
 extern List *cvg_expired_children(Oid relid);
 
+/*
+ * Return the first open losses that copies have caused in a table of a branch, as CvgColumnText:
+ * the key or row in JSON, the texts, and a condition on the key.  The last two may be NULL.
+ */
+extern List *cvg_losses_to_copies(Oid relid, int limit);
+
 /* Return the texts with which converge.unite() has last removed the row with this birth, or 0. */
 extern Datum cvg_united_before(Oid relid, const char *key, CvgStamp born_at);
 

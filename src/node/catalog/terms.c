@@ -157,6 +157,7 @@ read_branch(const CvgRows *rows)
 	int			n;
 
 	branch->name = TextDatumGetCString(cvg_rows_get(rows, VALUES_NODE_NAME));
+	branch->declared_at = DatumGetInt64(cvg_rows_get(rows, VALUES_DECLARED_AT));
 	branch->order = (CvgBranchOrder) {
 		DatumGetInt64(cvg_rows_get(rows, VALUES_ORDERED_AT)),
 		DatumGetInt64(cvg_rows_get(rows, VALUES_FOLLOWED_AT)),
@@ -494,7 +495,7 @@ make_rule(const CvgDescriptor *desc)
 	if (!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
 		return rule;
 	access = cvg_table_access(table.relid);
-	rule = (CvgRule) {access.read, access.write, access.deletes};
+	rule = (CvgRule) {access.read, access.write, access.deletes,.since = access.set.stamp};
 	if (access.split_column != 0)
 		find_split_column(&rule, table.relid, access.split_column, desc);
 	return rule;
@@ -517,6 +518,7 @@ cvg_branch_rule(const char *name, const CvgDescriptor *desc)
 	if (cached == NULL && version == cache.version)
 		((CachedRule *) hash_search(cache.rules, &desc->hash, HASH_ENTER, NULL))->rule = rule;
 	rule.owned = branch->owned[rule.type];
+	rule.since = Max(rule.since, branch->declared_at);
 	return rule;
 }
 

@@ -38,6 +38,7 @@ typedef struct CvgBranch
 	const char *name;
 	List	   *owns;			/* its values (char *), as the user has given them */
 	CvgOwned	owned[CVG_SPLIT_UNFIT];
+	CvgStamp	declared_at;	/* when those were last set */
 	CvgBranchOrder order;
 } CvgBranch;
 

@@ -22,6 +22,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/resent_tables.h"
+#include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
@@ -178,6 +179,31 @@ is_arriving(const RowWork *w)
 	return w->change == &w->ap->change || w->change == &w->ap->translated;
 }
 
+/* Was a tombstone found that lacks more than its image tells, and that the change does not replace? */
+static bool
+found_bare(const RowWork *w)
+{
+	const CvgArrival *a = &w->at;
+
+	return a->location == CVG_ROW_TOMBSTONE && w->shelved[CVG_ROW_TOMBSTONE].image.len == 0 &&
+		(cvg_own_branch() != NULL || cvg_rowstate_is_bare(a->found.state)) &&
+		!(a->is_insert && cvg_rowstate_knows(a->change, a->found.state));
+}
+
+static bool
+copies_instead(CvgArrival *a)
+{
+	RowWork    *w = work_of(a);
+
+	if (!a->is_insert || w->change->ncolumns > 0 || a->location == CVG_ROW_ABSENT ||
+		!(a->lacks || cvg_rowstate_is_bare(a->change)) || cvg_own_branch() == NULL)
+		return false;
+	cvg_owner_pause(w->ap);
+	cvg_stale_table_mark(w->rel->rootid);
+	cvg_owner_resume(w->ap);
+	return true;
+}
+
 static void
 merge(CvgArrival *a)
 {
@@ -196,7 +222,8 @@ merge(CvgArrival *a)
 	w->is_reborn = cvg_is_reborn(w);
 	if (w->is_reborn)
 		w->order = CVG_CONCURRENT;
-	a->lacks = w->incomplete && cvg_needs_values(a, w->merged_unknown);
+	a->lacks = (w->incomplete && cvg_needs_values(a, w->merged_unknown)) ||
+		(a->alive && !a->fetched && found_bare(w));
 
 	/* the peer may have quarantined the same change as we have */
 	if (a->lacks && a->alive && a->fetched && w->ap->isolated)
@@ -240,6 +267,16 @@ nothing_fetched(RowWork *w)
 	return false;
 }
 
+/* Does the change come from the log of a branch? */
+static bool
+is_of_branch(const RowWork *w)
+{
+	CvgSlice	origin = w->ap->header.origin;
+
+	return origin.len > 0 && cvg_branches() != NIL &&
+		cvg_branch_find(cvg_slice_string(cvg_incarnation_node(origin))) != NULL;
+}
+
 /* Ask the peer for the whole row; false when it has none. */
 static bool
 fetch(CvgArrival *a)
@@ -257,6 +294,10 @@ fetch(CvgArrival *a)
 	CvgMap	   *map;
 	CvgBuf		joined;
 
+	/* nobody has the values of a tombstone from a dump, so a branch's row that outlives it counts alone */
+	if (a->alive && a->is_insert && a->location == CVG_ROW_TOMBSTONE && w->shelved[a->location].image.len == 0 &&
+		cvg_own_branch() == NULL && is_of_branch(w))
+		return take_shelved(w, CVG_ROW_TOMBSTONE);
 	if (ap->fetch == NULL)		/* the manager has no peer */
 		return nothing_fetched(w);
 
@@ -313,6 +354,8 @@ fetch(CvgArrival *a)
 		cvg_report_stable_too_large();
 	w->at.stable = cvg_buf_slice(&joined);
 	cvg_values_add_image(w, answer.state, answer.image, true);
+	if (found_bare(w) && cvg_rowstate_knows(answer.state, a->found.state))
+		(void) take_shelved(w, CVG_ROW_TOMBSTONE);
 	return true;
 }
 
@@ -321,24 +364,18 @@ fetch(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/* Is the change a row that a reinitialized branch hands in (core/copy/hand_in.h)? */
-static bool
-is_handed_in(const RowWork *w)
-{
-	CvgSlice	origin = w->ap->header.origin;
-
-	return origin.len > 0 && cvg_branches() != NIL && cvg_rowstate_latest(w->change->state, origin) == 0 &&
-		cvg_branch_find(cvg_slice_string(cvg_incarnation_node(origin))) != NULL;
-}
-
-/* What the peer did to the row.  A resync brings every row as an insert, and so does a hand-in. */
+/*
+ * What the peer did to the row.  A resync brings every row as an insert.  So does a hand-in
+ * (core/copy/hand_in.h), and a branch gets restatements (core/log/stripper.h).
+ */
 static CvgOp
 remote_op(RowWork *w)
 {
 	CvgSlice	state = w->change->state;
 	CvgDot		birth;
 
-	if (!w->at.is_insert || w->at.found.state.len == 0 || !(w->ap->resyncing || is_handed_in(w)))
+	if (!w->at.is_insert || w->at.found.state.len == 0 ||
+		!(w->ap->resyncing || cvg_own_branch() != NULL || is_of_branch(w)))
 		return w->change->op;
 	if (!cvg_rowstate_alive(state, w->at.policy))
 		return CVG_OP_DELETE;
@@ -514,11 +551,31 @@ remove_row(CvgArrival *a)
 	return cvg_row_delete(work_of(a)->target);
 }
 
+/* Was a bare state merged?  The result then lacks the same values. */
+static bool
+has_bare_input(RowWork *w)
+{
+	bool		is_bare = cvg_rowstate_is_bare(w->at.found.state);
+
+	for (int i = 0; i < w->ninputs; i++)
+		is_bare |= cvg_rowstate_is_bare(w->inputs[i].state);
+	return is_bare;
+}
+
 static void
 bury(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 	CvgSlice	image = w->as_it_is ? w->shelved[a->location].image : cvg_values_dead_image(w);
+
+	if (unlikely(has_bare_input(w)))
+	{
+		CvgBuf		bare = cvg_new_buf();
+
+		cvg_rowstate_bare(w->state, &bare);
+		w->state = cvg_buf_slice(&bare);
+		image = cvg_slice(NULL, 0);
+	}
 
 	/* without the lock of a live row, others must see the tombstone at once */
 	if (a->location == CVG_ROW_LIVE)
@@ -615,6 +672,7 @@ static const CvgArrivalOps ops = {
 	.stable = stable,
 	.had_other_ids = had_other_ids,
 	.discards_live = discards_live,
+	.copies_instead = copies_instead,
 	.applied = applied,
 };
 

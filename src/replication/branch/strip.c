@@ -4,9 +4,9 @@
  *	  Removing the changes outside its subset from the entries that a branch is sent.
  *
  * The body of a large entry has the number and the last seal of its parts, and those travel first.
- * So its parts are stripped into a temporary file, as new parts of one size.  That is done a little
- * at a time, since the branch must get answers meanwhile.  The same terms always give the same
- * bytes, so a broken transfer can resume.
+ * So its parts are surveyed, and then stripped into a temporary file, as new parts of one size.
+ * That is done a little at a time, since the branch must get answers meanwhile.  The same terms
+ * always give the same bytes, so a broken transfer can resume.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,9 +17,12 @@
 #include "node/backend/errors.h"
 #include "node/backend/temp_file.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/openings.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "replication/branch/strip.h"
 #include "storage/ipc.h"
+#include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -38,6 +41,7 @@ static struct
 	int32		origin;
 	int64		seq;			/* 0: there is none, or an error has interrupted it */
 	CvgStripper stripper;
+	bool		is_surveyed;
 	int64		nread;			/* how many of the original parts are done */
 	uint32		read_seal;
 	CvgBuf		tail;			/* changes that are not in the file */
@@ -90,7 +94,8 @@ begin_large(const CvgServedEntry *entry)
 	cvg_stripped_release();
 	old = MemoryContextSwitchTo(large.mcxt);
 	large.origin = entry->origin;
-	large.stripper = (CvgStripper) {.head = cvg_new_buf()};
+	large.stripper = (CvgStripper) {0};
+	large.is_surveyed = false;
 	large.tail = cvg_new_buf();
 	large.nread = large.total_bytes = 0;
 	large.read_seal = large.seal = 0;
@@ -120,10 +125,11 @@ write_parts(bool at_end)
 	large.tail.len -= done;
 }
 
-/* Strip the next part of the original. */
+/* Survey or strip the next part of the original. */
 static void
 strip_part(const CvgServedEntry *entry, Snapshot snapshot)
 {
+	MemoryContext old;
 	CvgSlice	bytes;
 
 	CHECK_FOR_INTERRUPTS();
@@ -139,39 +145,66 @@ strip_part(const CvgServedEntry *entry, Snapshot snapshot)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("a part of entry " INT64_FORMAT " of replica id \"%.*s\" in the log is "
 						"damaged", entry->header.seq, CVG_SLICE_ARGS(entry->header.origin))));
-	cvg_strip(&large.stripper, bytes, &large.tail);
+	old = MemoryContextSwitchTo(large.mcxt);
+	if (large.is_surveyed)
+		cvg_strip(&large.stripper, bytes, &large.tail);
+	else
+		cvg_survey_changes(&large.stripper, bytes);
+	MemoryContextSwitchTo(old);
 
 	/* the bytes are the contents of a palloc'ed bytea */
 	pfree((char *) bytes.data - VARHDRSZ);
 	write_parts(large.nread == entry->body.nparts);
 }
 
-/*
- * Go on with a large entry for a while.  If that completes it, put the result into *body and return
- * true.
- */
+/* Go on with the present pass over a large entry for a while, and return whether it has ended. */
 static bool
-strip_large(const CvgServedEntry *entry, const CvgRule *rules, CvgBody *body)
+pass_over_parts(const CvgServedEntry *entry)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	int64		until = cvg_boot_clock() + STEP_US;
 
-	if (large.seq != entry->header.seq || large.origin != entry->origin)
-		begin_large(entry);
 	large.seq = 0;
-	large.stripper.rules = rules;
-	large.stripper.nrules = entry->body.ndescriptors;
 	while (large.nread < entry->body.nparts && cvg_boot_clock() < until)
 		strip_part(entry, snapshot);
 	UnregisterSnapshot(snapshot);
 	large.seq = entry->header.seq;
+	return large.nread == entry->body.nparts;
+}
+
+/* Go on with the survey of a large entry.  Returns its stripper once that is done, or else NULL. */
+static CvgStripper *
+survey_large(const CvgServedEntry *entry, const CvgStripper *fresh)
+{
+	if (large.seq != entry->header.seq || large.origin != entry->origin)
+		begin_large(entry);
+	large.stripper.rules = fresh->rules;
+	large.stripper.descs = fresh->descs;
+	large.stripper.nrules = fresh->nrules;
+	large.stripper.all_versions = fresh->all_versions;
+	if (large.is_surveyed)
+		return &large.stripper;
+	if (!pass_over_parts(entry))
+		return NULL;
+	cvg_survey_changes_end(&large.stripper);
+	large.is_surveyed = true;
+	large.nread = large.read_seal = 0;
+	return &large.stripper;
+}
+
+/* Go on stripping a large entry.  If that ends it, put the result into *body and return true. */
+static bool
+strip_large(const CvgServedEntry *entry, CvgBody *body)
+{
+	if (!pass_over_parts(entry))
+		return false;
 	body->nchanges = large.stripper.kept;
 	body->changes = cvg_buf_slice(&large.tail);
 	body->nparts = large.nparts;
 	body->total_bytes = large.total_bytes;
 	body->parts_seal = large.seal;
 	body->flags = large.nparts > 0 ? CVG_BODY_SPILLED : 0;
-	return large.nread == entry->body.nparts;
+	return true;
 }
 
 CvgSlice
@@ -193,6 +226,21 @@ cvg_stripped_part(int64 part)
  * ----------------------------------------------------------------
  */
 
+/* Return the furthest reach of a stripper's rules, and set *reads_all if they leave nothing out. */
+static CvgReach
+furthest_reach(const CvgStripper *s, bool *reads_all)
+{
+	CvgReach	most = CVG_REACH_NONE;
+
+	*reads_all = true;
+	for (int i = 0; i < s->nrules; i++)
+	{
+		*reads_all &= cvg_rule_reads_all(&s->rules[i]);
+		most = Max(most, s->rules[i].read);
+	}
+	return most;
+}
+
 /* Do the work of cvg_strip_entry() in the current memory context. */
 static bool
 strip_entry(const char *branch, CvgServedEntry *entry)
@@ -200,8 +248,11 @@ strip_entry(const char *branch, CvgServedEntry *entry)
 	int			n = entry->body.ndescriptors;
 	const CvgDescriptor **descs = palloc_array(const CvgDescriptor *, n + 1);
 	CvgRule    *rules = palloc0_array(CvgRule, n + 1);
-	bool		reads_all = true;
-	CvgReach	most = CVG_REACH_NONE;
+	CvgStripper small = {rules, descs, n,
+						 !cvg_member_has(cvg_db(), branch, CVG_CAP_BARE_TOMBSTONES)};
+	CvgStripper *stripper = &small;
+	bool		reads_all;
+	CvgReach	most;
 	CvgBody		body = entry->body;
 	CvgBuf		out = cvg_new_buf();
 
@@ -210,24 +261,30 @@ strip_entry(const char *branch, CvgServedEntry *entry)
 		descs[i] = cvg_descriptor_lookup(cvg_body_hash(&body, i));
 		if (descs[i] != NULL)
 			rules[i] = cvg_branch_rule(branch, descs[i]);
-		reads_all &= cvg_rule_reads_all(&rules[i]);
-		most = Max(most, rules[i].read);
 	}
-	if (reads_all)
+	if (furthest_reach(&small, &reads_all) != CVG_REACH_NONE)
+	{
+		cvg_survey_changes(&small, body.changes);
+		cvg_survey_changes_end(&small);
+		if (body.nparts > 0 && (stripper = survey_large(entry, &small)) == NULL)
+			return false;
+		cvg_narrow_to_past(branch, &entry->header, stripper, rules);
+	}
+	most = furthest_reach(stripper, &reads_all);
+	if (reads_all && !stripper->alters)
 		return true;
 	if (body.nparts > 0 && most != CVG_REACH_NONE)
 	{
-		if (!strip_large(entry, rules, &body))
+		if (!strip_large(entry, &body))
 			return false;
 	}
 	else
 	{
-		CvgStripper stripper = {rules, n};
 		CvgBuf		changes = cvg_new_buf();
 
-		cvg_strip(&stripper, body.changes, &changes);
+		cvg_strip(&small, body.changes, &changes);
 		body.flags = 0;
-		body.nchanges = stripper.kept;
+		body.nchanges = small.kept;
 		body.changes = cvg_buf_slice(&changes);
 	}
 	cvg_stripped_body(&entry->header, body, descs, &out);

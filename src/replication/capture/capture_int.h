@@ -109,6 +109,7 @@ extern void cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice 
  * sent with the change; it differs from "written" if the row was deleted since.  oldslot is NULL if
  * the earlier values are not known.
  */
+extern bool cvg_needs_restatement(const CvgWriter *w, CvgSlice old);
 extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
 							TupleTableSlot *slot, CvgSlice written, CvgSlice state);
 

@@ -79,6 +79,8 @@ cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 
 	/* store the tombstone and log the delete; its timestamp identifies the row from now on */
 	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
+	if (cvg_needs_restatement(w, old))
+		return false;
 	hash = is_keyless(w->rel) ? hash_of_values(w->rel, slot) : 0;
 	cvg_truncated_add(w->rel->rootid, stamp, old, is_keyless(w->rel) ? &hash : NULL);
 	return true;

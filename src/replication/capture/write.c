@@ -18,6 +18,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/node_clocks.h"
@@ -208,10 +209,10 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 
 	/*
 	 * Under delete_wins, mark an insert that follows a delete.  The writes that lose against the
-	 * delete are then kept out of the new row, too.
+	 * delete are then kept out of the new row, too.  So are the values that a bare tombstone lacks.
 	 */
-	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
-		cvg_rowstate_ever_deleted(old);
+	write.marked = cvg_rowstate_ever_deleted(old) &&
+		(w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS || cvg_rowstate_is_bare(old));
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
 		return write_state_with_strategies(w, &write, old, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
@@ -445,6 +446,26 @@ cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 }
 
 /*
+ * Must a write to a row with the state "old" be followed by a *restatement*, an insert with the
+ * row's new state?  That lets an office strip the versions that never commit (core/log/stripper.h).
+ */
+bool
+cvg_needs_restatement(const CvgWriter *w, CvgSlice old)
+{
+	return unlikely(cvg_branches() != NIL) &&
+		cvg_xactlog_is_own(cvg_rowstate_latest(old, cvg_writer_id(w))) &&
+		!cvg_slice_eq(w->rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA));
+}
+
+/* Log the restatement of a deleted row, which has no columns. */
+static void
+restate_deleted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, const CvgKey *key)
+{
+	cvg_change_columns(begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, key), 0);
+	cvg_xactlog_end();
+}
+
+/*
  * Log an update from the state "old" to "written", with the values in "slot".  The change carries
  * "state", which differs from "written" if the row was deleted since.
  */
@@ -454,9 +475,10 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 {
 	bool		take[CVG_MAX_UNITS];
 	Datum	   *inserted = NULL;
+	bool		is_deleted = written.data != state.data;
 
 	(void) cvg_rowstate_written(written, cvg_writer_id(w), w->rel->units, w->rel->nunits, take);
-	if (w->rel->has_shapes && written.data == state.data)
+	if (w->rel->has_shapes && !is_deleted)
 	{
 		inserted = palloc0_array(Datum, w->rel->nunits);
 		state = cvg_fact_columns_brief(&(CvgLoggedUpdate) {w->rel, {oldslot, slot}, take, inserted},
@@ -466,6 +488,10 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL),
 				take, inserted);
 	cvg_xactlog_end();
+	if (is_deleted && cvg_needs_restatement(w, written))
+		restate_deleted(w, slot, state, NULL);
+	else if (!is_deleted && cvg_needs_restatement(w, old))
+		cvg_log_inserted(w, slot, written);
 }
 
 void
@@ -621,5 +647,7 @@ cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
 	state = cvg_entomb(w, slot, old, &key);
 	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, state, slot, &key), 0);
 	cvg_xactlog_end();
+	if (cvg_needs_restatement(w, old))
+		restate_deleted(w, slot, state, &key);
 	return state;
 }

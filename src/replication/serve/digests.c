@@ -131,12 +131,18 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 	send_message(answer);
 }
 
-/* Make the row that was just looked up by a key absent, unless the caller may read it. */
+/* Take from the row that was just looked up by a key all that the caller may not read. */
 static void
 hide_unless_readable(const CvgRel *root, CvgSlice key, CvgFetchAnswer *row)
 {
-	if (!cvg_filter_passes(cvg_caller_filter(), root->desc, key))
+	CvgRowFilter filter = cvg_caller_filter();
+
+	if (!cvg_filter_passes(filter, root->desc, key))
 		*row = (CvgFetchAnswer) {0};
+	else if (row->found == 2 && filter.bares)
+		*row = (CvgFetchAnswer) {row->found, cvg_filter_tombstone(filter, row->state)};
+	else
+		row->image = cvg_filter_image(filter, root, row->image);
 }
 
 /*

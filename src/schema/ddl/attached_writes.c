@@ -5,8 +5,8 @@
  *
  * A replicated table ends when it becomes a partition, and all nodes skip the changes that still
  * name it.  Our writes that the command's issuer lacked are therefore *unseen*.  Attaching logs all
- * rows of the partition again, which brings the unseen inserts and updates, and own_deletes.c repeats
- * the deletes.
+ * rows of the partition again, which brings the unseen inserts and updates, and own_deletes.c
+ * repeats the deletes.
  *
  * But a branch logs only what it may write, and the parent may get its access later in the same
  * migration.  So a branch looks again when that has ended.  It then logs its unseen writes, or
@@ -33,14 +33,17 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-/* What this transaction has found before it attached replicated tables. */
-static struct
+/* A replicated table that this transaction has attached. */
+typedef struct Attached
 {
-	TransactionId xid;
-	CvgStamp	seen;			/* their issuers had our writes up to this */
-	Oid			relid;			/* the table that is being attached */
+	Oid			relid;
+	Oid			rootid;
+	CvgStamp	seen;			/* the issuer had our writes up to this */
 	List	   *deletes;		/* its unseen ones */
-}			attached;
+} Attached;
+
+static List *attached = NIL;	/* in TopTransactionContext, the latest first */
+static TransactionId attached_in = InvalidTransactionId;
 
 /* Does a branch read the same rows of a table that is replicated, once it is part of another? */
 static bool
@@ -59,6 +62,7 @@ void
 cvg_before_attach(Oid relid, Oid rootid)
 {
 	MemoryContext old;
+	Attached   *table;
 
 	if (!cvg_command_is_foreign())
 		return;
@@ -67,13 +71,14 @@ cvg_before_attach(Oid relid, Oid rootid)
 		cvg_stale_table_mark(rootid);
 	if (!cvg_registration_find(relid, NULL) || cvg_command_had_until() == PG_INT64_MAX)
 		return;
-	if (attached.xid != GetTopTransactionId())
-		attached.seen = PG_INT64_MAX;
-	attached.xid = GetTopTransactionId();
-	attached.seen = Min(attached.seen, cvg_command_had_until());
-	attached.relid = relid;
+	if (attached_in != GetTopTransactionId())
+		attached = NIL;
+	attached_in = GetTopTransactionId();
 	old = MemoryContextSwitchTo(TopTransactionContext);
-	attached.deletes = cvg_own_deletes_after(relid, cvg_command_had_until());
+	table = palloc_object(Attached);
+	*table = (Attached) {relid, rootid, cvg_command_had_until(),
+		cvg_own_deletes_after(relid, cvg_command_had_until())};
+	attached = lcons(table, attached);
 	MemoryContextSwitchTo(old);
 }
 
@@ -106,6 +111,7 @@ static void
 send_unseen(Oid rootid)
 {
 	CvgSlice	self = cvg_slice_cstring(cvg_db()->replica_id);
+	CvgStamp	seen = PG_INT64_MAX;
 	Snapshot	snapshot;
 	CvgRowScan *scan;
 	CvgScannedRow *row;
@@ -115,13 +121,22 @@ send_unseen(Oid rootid)
 	if (!cvg_registration_find(rootid, NULL))
 		return;
 	(void) cvg_lock_table_tree(rootid, ShareRowExclusiveLock);
+	foreach_ptr(Attached, table, attached)
+	{
+		if (table->rootid != rootid)
+			continue;
+
+		/* splitting the parent has dropped its tombstones */
+		cvg_own_deletes_repeat(rootid, table->deletes);
+		seen = Min(seen, table->seen);
+	}
 	cvg_tombstones_write();
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	nest = cvg_codec_enter();
 	scan = cvg_row_scan_begin(list_make1_oid(rootid), snapshot, CVG_ALL_ROWS, NULL, NULL);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{
-		if (cvg_rowstate_latest(row->state, self) > attached.seen)
+		if (cvg_rowstate_latest(row->state, self) > seen)
 			all_sent &= send_or_record(scan, row);
 	}
 	cvg_codec_leave(nest);
@@ -133,10 +148,12 @@ send_unseen(Oid rootid)
 void
 cvg_after_attach(Oid relid)
 {
-	if (attached.xid != GetTopTransactionId() || attached.relid != relid)
+	const Attached *table = attached_in == GetTopTransactionId() && attached != NIL ?
+		linitial(attached) : NULL;
+
+	if (table == NULL || table->relid != relid)
 		return;
-	attached.relid = InvalidOid;
-	cvg_own_deletes_repeat(cvg_registered_root(relid), attached.deletes);
+	cvg_own_deletes_repeat(table->rootid, table->deletes);
 	if (cvg_own_branch() != NULL)
-		cvg_command_defer(send_unseen, cvg_registered_root(relid));
+		cvg_command_defer(send_unseen, table->rootid);
 }

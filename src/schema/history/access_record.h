@@ -30,4 +30,11 @@ extern bool cvg_dumped_access_counts(void);
 /* Set the key and on_delete in *reg to those in a record, if the table has such a key. */
 extern void cvg_access_record_options(Oid relid, CvgSlice record, CvgRegistration *reg);
 
+/* Does a record, which may be empty, let branches read any rows? */
+static inline bool
+cvg_access_record_reads(CvgSlice record)
+{
+	return record.len > 0 && record.data[0] != CVG_REACH_NONE;
+}
+
 #endif							/* CVG_SCHEMA_HISTORY_ACCESS_RECORD_H */

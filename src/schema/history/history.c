@@ -265,6 +265,20 @@ hide_secrets(History *h)
 	}
 }
 
+/* Take the defaults that rows have got out of a history, unless branches read its table. */
+static void
+hide_defaults(History *h)
+{
+	if (cvg_access_record_reads(h->access))
+		return;
+	for (CvgPastColumn *column = h->columns; column < h->columns + h->ncolumns; column++)
+	{
+		column->fill.len = 0;
+		if (column == cvg_past_first(h->columns, h->ncolumns, column->attnum))
+			column->derived = NULL;
+	}
+}
+
 CvgSlice
 cvg_history_encode(Oid relid)
 {
@@ -275,6 +289,8 @@ cvg_history_encode(Oid relid)
 		hide_secrets(&h);
 	h.nnames = cvg_history_names(relid, &h.names);
 	h.access = cvg_access_record(relid);
+	if (cvg_caller_branch() != NULL)
+		hide_defaults(&h);
 	return encode_history(&h);
 }
 
@@ -324,6 +340,15 @@ decode_history(CvgSlice bytes)
 	}
 	h.ok = cvg_reader_ok(&r);
 	return h;
+}
+
+CvgSlice
+cvg_history_for_branch(CvgSlice bytes)
+{
+	History		h = decode_history(bytes);
+
+	hide_defaults(&h);
+	return encode_history(&h);
 }
 
 /* qsort() comparator: order the records of names by time. */

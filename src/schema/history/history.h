@@ -72,4 +72,7 @@ extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
  */
 extern bool cvg_history_adopt_longest(Oid relid, const CvgSlice *heard, int nheard);
 
+/* Return the history in a table's label as a branch may have it. */
+extern CvgSlice cvg_history_for_branch(CvgSlice bytes);
+
 #endif							/* CVG_PAST_HISTORY_H */

@@ -15,7 +15,9 @@
  *
  * For its random values we draw a secret.  That travels in a note of its own, which precedes the
  * command, and the record has only the note's id.  All branches get the record, but the note is
- * withheld from them, also from later ones, unless they have rows of the table.
+ * withheld from them, also from later ones, unless they have rows of the table.  If they have
+ * none, the note also takes a value that may have been read from the database, and the record has a
+ * null in its place.
  *
  * A command that comes without values, as those of releases before 0.7.0 do, is left to
  * first_value.c altogether.  schema/run/twin_defaults.c deals with a command that two nodes have
@@ -27,6 +29,7 @@
  */
 #include "node/compat.h"
 
+#include "access/transam.h"
 #include "access/xact.h"
 #include "catalog/heap.h"
 #include "catalog/pg_attrdef.h"
@@ -55,6 +58,7 @@
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/ruleutils.h"
 #include "utils/timestamp.h"
@@ -160,7 +164,25 @@ typedef struct Computation
 	const ColumnDef *def;
 	char	   *text;			/* stays NULL if there is nothing to send */
 	bool		needs_secret;	/* it is random, and all nodes can use a secret */
+	char	   *null;			/* the text of a null of its type, if it may have read data */
 } Computation;
+
+/* May a function tell what is in the database or its session?  A check_function_callback. */
+static bool
+function_reads_data(Oid function, void *arg)
+{
+	return func_volatile(function) != PROVOLATILE_IMMUTABLE &&
+		(function >= FirstNormalObjectId || strstr(get_func_name(function), "xml") != NULL ||
+		 strcmp(get_func_name(function), "current_setting") == 0);
+}
+
+/* Does an expression call such a function?  A tree walker. */
+static bool
+reads_data(Node *node, void *arg)
+{
+	return node != NULL && (check_functions_in_node(node, function_reads_data, NULL) ||
+							expression_tree_walker(node, reads_data, NULL));
+}
 
 /* Compute the default to send for a column.  A CvgAttemptFn. */
 static void
@@ -190,6 +212,9 @@ compute_default(void *arg)
 		return;
 	nest = cvg_codec_enter();
 	c->text = deparse_expression(computed, NIL, false, true);
+	if (!equal(computed, expr) && reads_data(expr, NULL))
+		c->null = deparse_expression((Node *) makeNullConst(base, -1, InvalidOid), NIL, false,
+									 true);
 	cvg_codec_leave(nest);
 }
 
@@ -201,9 +226,32 @@ may_have_default(const ColumnDef *def)
 		get_typtype(LookupTypeNameOid(NULL, def->typeName, true)) == TYPTYPE_DOMAIN;
 }
 
-/* Draw a secret for a column of these tables, send it, and return the id of its note. */
+/* Can the value of a default be kept from branches?  ERROR if it has to be, and cannot. */
+static bool
+can_withhold(const Computation *c)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, laggard))
+		return true;
+	if (cvg_branches() != NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("branches would learn the value of the default of column \"%s\"",
+						c->def->colname),
+				 errdetail("It cannot be withheld, because node \"%s\" has not been upgraded.",
+						   laggard),
+				 errhint("Add the column without a default, set the default with ALTER COLUMN, "
+						 "and then fill the existing rows with an UPDATE.")));
+	return false;
+}
+
+/*
+ * Send the secrets of a column of these tables, and return the id of their note; "" if there are
+ * none.  This may replace c->text by a null.
+ */
 static const char *
-send_secret(List *tables)
+send_secret(List *tables, Computation *c)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_SECRET, linitial_oid(tables));
 	CvgReach	least = CVG_REACH_ALL;
@@ -215,7 +263,15 @@ send_secret(List *tables)
 		most = Max(most, cvg_table_access(relid).read);
 	}
 	note.number = cvg_history_table_number(linitial_oid(tables));
-	note.secret.value = cvg_secret_draw();
+	if (c->null != NULL && most == CVG_REACH_NONE && can_withhold(c))
+	{
+		note.secret.text = c->text;
+		c->text = c->null;
+	}
+	if (c->needs_secret)
+		note.secret.value = cvg_secret_draw();
+	else if (note.secret.text == NULL)
+		return "";
 	note.is_withheld = most == CVG_REACH_NONE || (least != CVG_REACH_ALL && cvg_branches() == NIL);
 	note.secret.tells_branches = !note.is_withheld && least != CVG_REACH_ALL;
 	cvg_note_write(&note);
@@ -244,7 +300,7 @@ cvg_defaults_compute(Node *stmt)
 
 		/* if this fails, so will the command, and the server has the better message */
 		cvg_rethrow_if_canceled(cvg_attempt(compute_default, &c));
-		secret_note = c.text != NULL && c.needs_secret ? send_secret(tables) : "";
+		secret_note = c.text != NULL ? send_secret(tables, &c) : "";
 		foreach_oid(relid, c.text != NULL ? tables : NIL)
 		{
 			CvgSentDefault *sent = palloc_object(CvgSentDefault);
@@ -298,7 +354,17 @@ read_secret(const CvgSentDefault *sent)
 		return (CvgSentSecret) {NULL};
 	if (!cvg_note_find(sent->secret_note, &note) || note.kind != CVG_NOTE_SECRET)
 		return (CvgSentSecret) {CVG_UNKNOWN_SECRET};
-	return (CvgSentSecret) {note.secret.value, note.secret.tells_branches};
+	return (CvgSentSecret) {note.secret.value[0] != '\0' ? note.secret.value : NULL,
+		note.secret.tells_branches};
+}
+
+const char *
+cvg_default_text(const CvgSentDefault *sent)
+{
+	CvgNote		note;
+
+	return sent->secret_note[0] != '\0' && cvg_note_find(sent->secret_note, &note) &&
+		note.kind == CVG_NOTE_SECRET && note.secret.text[0] != '\0' ? note.secret.text : sent->text;
 }
 
 const char *
@@ -356,7 +422,7 @@ substitute(Node *stmt, Oid relid, ColumnDef *def, const CvgSentDefault *sent)
 	}
 	s->column = def->colname;
 	s->written = clause->raw_expr;
-	clause->raw_expr = parse_for_session(sent->text);
+	clause->raw_expr = parse_for_session(cvg_default_text(sent));
 	s->sent = read_secret(sent);
 	s->on_abort = (MemoryContextCallback) {end_substitution, s};
 	dlist_push_head(&running, &s->link);

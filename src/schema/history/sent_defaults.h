@@ -32,6 +32,9 @@ typedef struct CvgSentSecret
 	bool		tells_branches; /* it reaches branches that may not read all rows that it is for */
 } CvgSentSecret;
 
+/* Return the expression of a sent default.  At a branch, that may be a null in its place. */
+extern const char *cvg_default_text(const CvgSentDefault *sent);
+
 /* Return the secret of a sent default, or NULL if it has none. */
 extern const char *cvg_default_secret(const CvgSentDefault *sent);
 

@@ -17,9 +17,13 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "node/sql/sql.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
 /* Return the column that has or had the name and number in a note, or 0. */
@@ -53,7 +57,7 @@ store_access(Oid relid, const CvgNote *note)
 
 	cvg_table_access_store(relid, &access);
 	CommandCounterIncrement();
-	return access.read != old.read || access.split_column != old.split_column ||
+	return given->opens || access.read != old.read || access.split_column != old.split_column ||
 		cvg_dots_cmp(set, old.set) <= 0;
 }
 
@@ -86,6 +90,55 @@ cvg_access_adopt(const CvgNote *note)
 	return table.relid;
 }
 
+/* Write an opening, with our present progress. */
+static void
+write_opening(CvgNote note)
+{
+	CvgBuf		past = cvg_new_buf();
+
+	cvg_vclock_print(cvg_progress_clock(cvg_db()), &past);
+	note.opening.past = cvg_slice_string(cvg_buf_slice(&past));
+	note.is_withheld = true;
+	cvg_note_write(&note);
+}
+
+/* Write the opening of a table if branches are to read more of it, and return whether they are. */
+static bool
+open_table(Oid relid, const CvgAccess *access)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_OPENING, relid);
+	CvgAccess	old = cvg_table_access(relid);
+
+	/* the rules of the past use the present split column */
+	note.opening.had = old.read == CVG_REACH_OWN && old.split_column != access->split_column ?
+		CVG_REACH_NONE : old.read;
+	note.number = cvg_history_table_number(relid);
+	if (note.opening.had >= access->read || cvg_branches() == NIL)
+		return false;
+
+	/* what commits from now on must be later than the opening */
+	(void) cvg_lock_table_tree(relid, ShareLock);
+	write_opening(note);
+	return true;
+}
+
+void
+cvg_values_open(const char *name, const char *owns)
+{
+	const CvgBranch *branch = cvg_branch_find(name);
+	CvgNote		note = {CVG_NOTE_OPENING,.opening = {.branch = name}};
+
+	if (branch != NULL)
+	{
+		note.opening.had = CVG_REACH_OWN;
+		note.opening.added = cvg_trusted_text("SELECT array_agg(v) FROM (SELECT unnest($1::text[])"
+											  " EXCEPT SELECT unnest($2::text[])) a (v)", "ss",
+											  owns, cvg_array_text(branch->owns));
+	}
+	if (branch == NULL || note.opening.added != NULL)
+		write_opening(note);
+}
+
 void
 cvg_access_set(Oid relid, const CvgAccess *access)
 {
@@ -97,6 +150,7 @@ cvg_access_set(Oid relid, const CvgAccess *access)
 	note.number = cvg_history_table_number(relid);
 	note.branch_access = (CvgAccessNote) {access->read, access->write,
 		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes};
+	note.branch_access.opens = open_table(relid, access);
 	cvg_note_write(&note);
 	(void) store_access(relid, &note);
 }

@@ -22,4 +22,7 @@ extern void cvg_access_set(Oid relid, const CvgAccess *access);
  */
 extern Oid	cvg_access_adopt(const CvgNote *note);
 
+/* Write the opening for the values that a branch gains.  Call before cvg_branch_declare(). */
+extern void cvg_values_open(const char *name, const char *owns);
+
 #endif							/* CVG_NOTES_ACCESS_NOTES_H */

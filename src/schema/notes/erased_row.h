@@ -51,10 +51,12 @@ extern CvgErasedRow cvg_erased_row(const CvgJsonReader *reader, const CvgNote *n
 extern CvgRowMatch cvg_is_erased_row(const CvgErasedRow *erased, CvgJsonReader *reader,
 									 CvgJsonRow row, int64 birth);
 
-/* Return the hashes of a table's keys whose rows were deleted and erased; NULL if there are none. */
+/*
+ * Return the hashes of a table's keys whose rows were deleted and erased; NULL if there are none.
+ */
 extern HTAB *cvg_erased_keys(Oid rootid);
 
-/* Return when the key with this hash was last erased, or 0.  The hash 0 stands for unknown ones. */
+/* Return when the key with this hash was last erased, or 0. */
 extern CvgStamp cvg_erased_at(HTAB *keys, int64 keyhash);
 
 #endif							/* CVG_NOTES_ERASED_ROW_H */

@@ -34,6 +34,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
 	CVG_NOTE_ERASURE,			/* erasures.c */
 	CVG_NOTE_BRANCH_ACCESS,		/* access_notes.c */
+	CVG_NOTE_OPENING,
 	CVG_NOTE_SECRET,			/* schema/history/sent_defaults.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
@@ -60,12 +61,23 @@ typedef struct CvgAccessNote
 	const char *by;				/* name of the split column, or "" */
 	int64		by_number;		/* among the columns of that name */
 	bool		deletes;
+	bool		opens;			/* an opening comes with it, so branches have to copy the table */
 } CvgAccessNote;
 
-/* The next command derives the random values of a new column from this secret. */
+/* Branches may read more from now on (node/catalog/openings.h). */
+typedef struct CvgOpeningNote
+{
+	const char *past;			/* the progress of the note's node, as text */
+	int64		had;			/* the CvgReach until now; with "branch", none if that is new */
+	const char *branch;			/* the one that gains values; "" if a table is opened */
+	const char *added;			/* those values, as the literal of a text[] */
+} CvgOpeningNote;
+
+/* What the next command needs for the default of a new column, and branches may not know. */
 typedef struct CvgSecretNote
 {
-	const char *value;
+	const char *value;			/* the secret from which it derives random values, or "" */
+	const char *text;			/* the computed default, unless the record has it */
 	bool		tells_branches; /* they get it, though they may not read all those rows */
 } CvgSecretNote;
 
@@ -93,8 +105,7 @@ typedef struct CvgNote
 {
 	CvgNoteKind kind;
 	const char *id;				/* replica id, ":" and timestamp; set when it is written */
-	bool		is_text;		/* it came in the older form of
-								 * upgrade/stored_formats/text_notes.c */
+	bool		is_text;		/* it came in the older form of stored_formats/text_notes.c */
 	bool		is_withheld;	/* no branch is to get it; set only for writing */
 
 	/* the table that it is about */
@@ -187,6 +198,7 @@ typedef struct CvgNote
 		CvgForgettingNote forgetting;
 		CvgErasureNote erasure;
 		CvgAccessNote branch_access;
+		CvgOpeningNote opening;
 		CvgSecretNote secret;
 	};
 } CvgNote;

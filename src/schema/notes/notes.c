@@ -21,6 +21,7 @@
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/openings.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/stamps.h"
@@ -102,9 +103,13 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_BRANCH_ACCESS] = {"branch_access", {
 		FIELD(branch_access, read, INTEGER), FIELD(branch_access, write, INTEGER),
 		FIELD(branch_access, by, STRING), FIELD(branch_access, by_number, INTEGER),
-		FIELD(branch_access, deletes, BOOLEAN)}},
+		FIELD(branch_access, deletes, BOOLEAN), FIELD(branch_access, opens, BOOLEAN)}},
+	[CVG_NOTE_OPENING] = {CVG_OPENING_NOTE, {
+		FIELD(opening, past, STRING), FIELD(opening, had, INTEGER), FIELD(opening, branch, STRING),
+		FIELD(opening, added, STRING)}},
 	[CVG_NOTE_SECRET] = {"secret", {
-		FIELD(secret, value, STRING), FIELD(secret, tells_branches, BOOLEAN)}},
+		FIELD(secret, value, STRING), FIELD(secret, tells_branches, BOOLEAN),
+		FIELD(secret, text, STRING)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -323,8 +323,8 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 	if (tree == NIL || !find_column(&m, relid, sent->column, added))
 		return;
 	m.winner = m.loser;
-	m.winner.derived = cvg_derived_with_secret(sent->text, secret);
-	cvg_history_set_default(relid, &m.loser, sent->text, secret);
+	m.winner.derived = cvg_derived_with_secret(cvg_default_text(sent), secret);
+	cvg_history_set_default(relid, &m.loser, cvg_default_text(sent), secret);
 	cvg_invalidate_tree(relid);
 	CommandCounterIncrement();
 	cvg_foreach_leaf(leaf, tree, NoLock)

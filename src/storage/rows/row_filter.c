@@ -8,11 +8,16 @@
 #include "node/compat.h"
 
 #include "core/schema/columns.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
+#include "storage/log/attach.h"
 #include "storage/rows/row_filter.h"
 #include "storage/state/detached.h"
 #include "storage/table/relcache.h"
+#include "utils/lsyscache.h"
 
 CvgRowFilter
 cvg_caller_filter(void)
@@ -22,7 +27,8 @@ cvg_caller_filter(void)
 	if (branch == NULL)
 		return CVG_ALL_ROWS;
 	cvg_terms_refresh();
-	return (CvgRowFilter) {pstrdup(branch)};
+	return (CvgRowFilter) {pstrdup(branch),
+						  cvg_member_has(cvg_db(), branch, CVG_CAP_BARE_TOMBSTONES)};
 }
 
 CvgRule
@@ -70,6 +76,52 @@ cvg_filter_passes(CvgRowFilter filter, const CvgDescriptor *desc, CvgSlice key)
 	CvgRule		rule = cvg_filter_rule(filter, desc);
 
 	return cvg_rule_reads(&rule, key);
+}
+
+CvgSlice
+cvg_filter_tombstone(CvgRowFilter filter, CvgSlice state)
+{
+	CvgBuf		bare;
+
+	if (!filter.bares)
+		return state;
+	cvg_buf_init(&bare);
+	cvg_rowstate_bare(state, &bare);
+	return cvg_buf_slice(&bare);
+}
+
+CvgSlice
+cvg_filter_image(CvgRowFilter filter, const CvgRel *rel, CvgSlice bytes)
+{
+	const CvgDescriptor *desc = filter.branch != NULL ? cvg_descriptor_of_image(bytes) : NULL;
+	const CvgPastColumn **then;
+	const CvgPastColumn *past;
+	CvgImage   *image;
+	CvgBuf		out;
+	int			npast;
+
+	if (desc == NULL || desc->hash == rel->desc->hash)
+		return bytes;
+	image = palloc_object(CvgImage);
+	if (cvg_image_decode(bytes, image, NULL) != CVG_OK)
+		return bytes;
+	past = cvg_history_columns(rel->rootid, &npast);
+	then = palloc_array(const CvgPastColumn *, desc->ncolumns);
+	cvg_past_find(past, npast, desc, then);
+	cvg_buf_init(&out);
+	cvg_image_start(&out, desc->hash, image->ncolumns);
+	for (int i = 0; i < image->ncolumns; i++)
+	{
+		int			at = image->cols[i];
+		CvgValue	value = image->values[i];
+
+		if (at < desc->ncolumns && desc->columns[at].keypos == 0 && then[at] != NULL &&
+			get_atttype(rel->rootid, then[at]->attnum) == InvalidOid)
+			value = (CvgValue) {CVG_VALUE_NULL};
+		cvg_put_varint(&out, at);
+		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
+	}
+	return cvg_buf_slice(&out);
 }
 
 bool

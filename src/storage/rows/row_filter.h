@@ -19,6 +19,7 @@
 typedef struct CvgRowFilter
 {
 	const char *branch;			/* whose subset passes; NULL: all rows do */
+	bool		bares;			/* it gets tombstones with bare states, and without images */
 } CvgRowFilter;
 
 /* The filter for rows that stay on this node. */
@@ -38,6 +39,12 @@ extern CvgRule cvg_filter_detached_rule(CvgRowFilter filter, Relation relation, 
 
 /* Does a filter let the row with this key through?  The key is encoded as in a change. */
 extern bool cvg_filter_passes(CvgRowFilter filter, const CvgDescriptor *desc, CvgSlice key);
+
+/* Return the state of a tombstone as a filter shows it. */
+extern CvgSlice cvg_filter_tombstone(CvgRowFilter filter, CvgSlice state);
+
+/* Return the image of a quarantined row as a filter shows it: a branch gets no dropped columns. */
+extern CvgSlice cvg_filter_image(CvgRowFilter filter, const CvgRel *rel, CvgSlice image);
 
 /* Does a filter hide all rows of a replicated table? */
 extern bool cvg_filter_hides_table(CvgRowFilter filter, const CvgRel *rel);

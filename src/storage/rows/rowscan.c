@@ -254,7 +254,11 @@ read_shelved(CvgRowScan *scan)
 		get_rel_name(relid) == NULL || (row->info = cvg_rel_by_oid(relid)) == NULL)
 		return false;
 	cvg_shelf_row(&scan->shelf, &scan->shelved);
-	row->state = scan->shelved.state;
+	row->state = dead ? cvg_filter_tombstone(scan->filter, scan->shelved.state) :
+		scan->shelved.state;
+	if (scan->filter.branch != NULL)
+		scan->shelved.image = dead && scan->filter.bares ? cvg_slice(NULL, 0) :
+			cvg_filter_image(scan->filter, row->info, scan->shelved.image);
 
 	/* a tombstone without an image says only that the row was deleted */
 	image = cvg_reader(scan->shelved.image);

@@ -28,8 +28,8 @@ sub dump_office
 
 unlike(
 	slurp_file(dump_office()),
-	qr/^COPY converge\.restored_.*\n(?!\\\.)/m,
-	'the dump of a group without terms has no offsets or options');
+	qr/^COPY converge\.restored_branches.*\n(?!\\\.)/m,
+	'the dump of a group without terms has no offsets');
 
 # The office has other offsets than its settings would give it.
 $office->sql('SELECT converge.own_sequences(3, 32)');

@@ -1,0 +1,69 @@
+/*-------------------------------------------------------------------------
+ *
+ * stripper.h
+ *	  Removing from an entry all that a branch could not have read.
+ *
+ * That is first of all the changes outside its subset (subset.h).  But it is also the versions of a
+ * row that the transaction has itself replaced, and which thus never committed.  In a group with
+ * branches, a writer follows each further change of a row by a *restatement*: an insert of the row
+ * as it is now, which other nodes find applied already.  A branch gets only the last one.  A
+ * command may depend on the rows before it, so the last restatement before each command stays too,
+ * unless the row ends up deleted.  Of a deleted row, a branch gets only the key and the bare state.
+ *
+ * So an entry is read twice.  The *survey* finds the restatements, and the second pass strips.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CORE_LOG_STRIPPER_H
+#define CVG_CORE_LOG_STRIPPER_H
+
+#include "core/log/subset.h"
+
+/* The stripping of one entry.  The caller sets the first four fields, and zeroes the others. */
+typedef struct CvgStripper
+{
+	const CvgRule *rules;		/* for each descriptor; they may be narrowed after the survey */
+	const CvgDescriptor *const *descs;	/* NULL for one that is unknown */
+	int			nrules;
+	bool		all_versions;	/* the branch needs each change of its subset as it is */
+
+	/* the results of the survey */
+	bool		alters;			/* more is to be done than the rules say */
+	CvgBuf		notes;			/* the ids of the entry's notes, as slices */
+	struct CvgRestated *restated;
+	int			nrestated;
+	int			max_restated;
+
+	/* the present pass */
+	uint64		kept;			/* number of changes so far */
+	size_t		left;			/* bytes that are still to come of the last change */
+	bool		keeps_last;
+	CvgBuf		head;			/* the start of a change whose key has not come yet */
+	uint32		commands;		/* how many there have been */
+	uint64		last_row[2];	/* the hash of the last change's row, unless that was an insert */
+} CvgStripper;
+
+/* Survey the next bytes of an entry's changes.  These may begin and end within a change. */
+extern void cvg_survey_changes(CvgStripper *s, CvgSlice bytes);
+
+/* End the survey. */
+extern void cvg_survey_changes_end(CvgStripper *s);
+
+/* Has the survey found the note with this id? */
+extern bool cvg_survey_has_note(const CvgStripper *s, CvgSlice id);
+
+/* After the survey, append to "out" what a branch gets of the next bytes of the changes. */
+extern void cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out);
+
+/* Free what a stripper has allocated. */
+extern void cvg_stripper_free(CvgStripper *s);
+
+/*
+ * Write the sealed body of a stripped entry into an empty buffer.  "body" is the original, with the
+ * caller's changes or parts in place of its own.  If no change is left, neither are the
+ * descriptors, except those that bring strategies.  descs[i] may be NULL.
+ */
+extern void cvg_stripped_body(const CvgEntryHeader *header, CvgBody body,
+							  const CvgDescriptor *const *descs, CvgBuf *out);
+
+#endif							/* CVG_CORE_LOG_STRIPPER_H */
