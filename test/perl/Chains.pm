@@ -315,9 +315,24 @@ sub access_call
 	  . ($deletes ? ', deletes => true)' : ')');
 }
 
+# Writes and deletes a row of this shop, whose marker is only for the branches that read it now.
+sub leave_past
+{
+	my ($self, $office, $table, $shop) = @_;
+	return if !$Chains::Schema::ACCESS{$table} || $table =~ /^(?:sale|line|card)$/;
+	my $name = "past$self->{number}";
+	my $sql = Chains::Schema::past($table, $shop, $name);
+	$self->{readers}{"$name $shop"}{$_} = $self->terms->allow($_, 'read', $table, $shop)
+	  for $self->branches;
+	my $column = $self->terms->column($table);
+	$self->node($office)->as_owner->sql($sql =~ s/\bshop\b/$column/gr);
+	return;
+}
+
 sub do_access
 {
 	my ($self, $office, @access) = @_;
+	$self->leave_past($office, $access[0], 7);
 	$self->search_wire($_) for $self->branches;
 	return $self->migrate($office, $self->access_call(@access));
 }
@@ -326,6 +341,7 @@ sub do_values
 {
 	my ($self, $office, $branch, @values) = @_;
 	$self->search_wire($branch) if $self->is_branch($branch);
+	$self->leave_past($office, 'receipt', $_) for @values;
 	$self->terms->set_values($branch, @values);
 	$self->sync_offices;
 	my $sql = "SELECT converge.add_branch('$branch', '{${\ join ',', @values }}')";
@@ -413,6 +429,10 @@ sub do_write
 	# a write that is refused would leave its marker on the branch's disk
 	$sql =~ s/secret\(/concat(/g
 	  if $self->terms->owned($name) && !$self->terms->allow($name, 'read', $table, $shops[0]);
+
+	# for a moment, the rows that an office writes have a value that never commits
+	$sql .= Chains::Schema::draft($table)
+	  if $action ne 'flood' && any { $_ eq $name } $self->offices;
 
 	# a branch that is behind may have the other name of the split column, or be about to change it
 	my @columns = $self->terms->column($table);
@@ -543,7 +563,8 @@ sub judge_markers
 	for my $marker (@markers)
 	{
 		my ($table, $shop, $flood) = split ' ', $marker;
-		next if $self->{seen}{$name}{$place}{$marker}++;
+		next if $self->{seen}{$name}{$place}{$marker}++ || $self->{readers}{$marker}{$name};
+		next if exists $self->{full}{$name} && $table =~ /^(?:draft|past)/;
 		$self->{counts}{ ($flood ? 'own markers of floods' : 'own markers') . " in $place" }++,
 		  next
 		  if $self->terms->could_read($name, $table, $shop);

@@ -81,6 +81,24 @@ sub insert
 		SELECT '$token', $shop, secret('line', $shop), id FROM s RETURNING token";
 }
 
+# Returns statements that mark the notes which a transaction has written, and take that back.
+sub draft
+{
+	my ($table) = @_;
+	return "; UPDATE $table SET note = secret('draft', 0) || note
+		WHERE xmin = pg_current_xact_id()::xid AND note IS NOT NULL;
+		UPDATE $table SET note = substr(note, 16) WHERE starts_with(note, secret('draft', 0))";
+}
+
+# Returns two transactions that insert and delete a row, whose note has the marker of $name.
+sub past
+{
+	my ($table, $shop, $name) = @_;
+	my $insert =
+	  insert($table, $shop, $name) =~ s/secret\('$table', $shop\)(?! \|\|)/secret('$name', $shop)/r;
+	return "$insert; DELETE FROM $table WHERE token = '$name'";
+}
+
 # Each returns a statement, which prints the tokens of the rows that it has written.  It is given
 # the table, the shop, the token of the transaction, and for a move the other shop.
 our %WRITES = (

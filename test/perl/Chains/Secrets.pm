@@ -2,6 +2,8 @@
 #
 # A marker is SECRET_table_shop_, and may be written in hex.  The functions return those that they
 # find, each as "table shop".  One of a large transaction is also returned as "visit shop flood".
+# Some mark a value and not a row: in place of the table, a version that never commits has "draft",
+# and a row that is deleted before the terms change has "past" and a number.
 package Chains::Secrets;
 
 use strict;
