@@ -58,7 +58,7 @@ my @mutants = (
 	[ 'hand-in-nothing', 'a reinitialized branch drops its unsent writes', 'src/core/copy/hand_in.c',
 		'if (!is_same_row(row) && !beyond.any)', 'if (true)', 'branches -s 2' ],
 	[ 'hand-in-known', 'a branch hands in rows that the office has deleted and forgotten', 'src/core/copy/hand_in.c',
-		'if (!is_same_row(row) && !beyond.any)', 'if (false)', 'branches -s 546' ],
+		'if (!is_same_row(row) && !beyond.any)', 'if (false)', 'branches -s 2' ],
 	[ 'hand-in-forbidden', 'a branch hands in rows that it may not write', 'src/core/copy/hand_in.c',
 		'== CVG_NO_OFFENCE)', '!= CVG_OFFENCE_DELETE)', 'branches -s 2' ],
 	[ 'hand-in-silent', 'a write that cannot be handed in is not recorded', 'src/core/copy/hand_in.c',

@@ -609,6 +609,9 @@ reinitialize(Node *branch, const Node *copy)
 		if (fate == CVG_FATE_REPLACED && is_alive(row) && may(copy, branch->number, key, 0) &&
 			!cvg_rowstate_knows(differing.theirs, row->state))
 			fail("a row that the office lacks vanishes without a record");
+		if (fate == CVG_FATE_HANDED_IN && differing.theirs.len == 0 &&
+			covers(&copy->stable, &clock))
+			fail("a row is handed in that the office has deleted and forgotten");
 		if (fate == CVG_FATE_HANDED_IN)
 			write_row(branch, key, 0, 0, &changes);
 		else

@@ -16,10 +16,10 @@
 
 #include "access/xact.h"
 #include "catalog/namespace.h"
-#include "commands/seclabel.h"
 #include "group/setup/dump_statements.h"
 #include "group/setup/restored_access.h"
 #include "group/setup/spared.h"
+#include "node/catalog/dump.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -89,23 +89,14 @@ cvg_restored_access_keep(Oid relid)
 		(void) add_pending(relid, &access);
 }
 
-/*
- * Return the record of the access in a statement's label.  A replicated table keeps its own label
- * (schema/ddl/tools.c), so it has the dump's only while we read that.
- */
+/* Return the record of the access in a statement's label. */
 static CvgSlice
-record_in_label(Oid relid, const SecLabelStmt *stmt)
+record_in_label(const SecLabelStmt *stmt)
 {
-	ObjectAddress table = {RelationRelationId, relid, 0};
-	char	   *own = GetSecurityLabel(&table, stmt->provider);
-	CvgSlice	record;
+	CvgSlice	bytes;
 
-	SetSecurityLabel(&table, stmt->provider, stmt->label);
-	CommandCounterIncrement();
-	record = cvg_history_dumped_access(relid);
-	SetSecurityLabel(&table, stmt->provider, own);
-	CommandCounterIncrement();
-	return record;
+	return stmt->label != NULL && cvg_dump_parse_history(stmt->label, &bytes) ?
+		cvg_history_access(bytes) : cvg_slice(NULL, 0);
 }
 
 /* Run the call of the Pending "arg". */
@@ -154,7 +145,7 @@ cvg_restored_access_follow(Node *stmt)
 	if (OidIsValid(relid) && ((SecLabelStmt *) stmt)->objtype == OBJECT_TABLE &&
 		!cvg_spares_table_from(stmt) && find_pending(relid) == NULL &&
 		cvg_table_access(relid).set.stamp == 0 &&
-		cvg_access_record_read(relid, record_in_label(relid, (SecLabelStmt *) stmt), &access))
+		cvg_access_record_read(relid, record_in_label((SecLabelStmt *) stmt), &access))
 		add_pending(relid, &access)->is_created = true;
 
 	relid = cvg_dump_triggered_table(stmt);

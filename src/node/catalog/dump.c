@@ -63,8 +63,8 @@ parse_label(const char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *s
  * Parse the label of a table or type, which is "history " followed by hexadecimal digits, into
  * palloc'ed bytes.  Returns false if it is malformed.
  */
-static bool
-parse_history(const char *label, CvgSlice *bytes)
+bool
+cvg_dump_parse_history(const char *label, CvgSlice *bytes)
 {
 	size_t		skip = strlen(HISTORY);
 	size_t		len = strlen(label);
@@ -90,7 +90,7 @@ check_label(const ObjectAddress *object, const char *label)
 	CvgSlice	set_by;
 	CvgStamp	set_at;
 	bool		valid = label == NULL ||
-		(object->objectSubId == 0 ? parse_history(label, &bytes) :
+		(object->objectSubId == 0 ? cvg_dump_parse_history(label, &bytes) :
 									parse_label(label, &bytes, &set_by, &set_at));
 
 	if (creating_extension || (object->classId == TypeRelationId && valid))
@@ -233,7 +233,7 @@ cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes)
 	ObjectAddress address = {catalog, object, 0};
 	char	   *label = GetSecurityLabel(&address, PROVIDER);
 
-	return label != NULL && parse_history(label, bytes);
+	return label != NULL && cvg_dump_parse_history(label, bytes);
 }
 
 char *
@@ -254,7 +254,7 @@ cvg_dump_edit_histories(const char *script, CvgSlice (*fn) (CvgSlice bytes))
 
 		appendBinaryStringInfo(&out, script, (int) (end - script));
 		script = end;
-		if (len == 0 || !parse_history(psprintf(HISTORY "%.*s", (int) len, end), &bytes))
+		if (len == 0 || !cvg_dump_parse_history(psprintf(HISTORY "%.*s", (int) len, end), &bytes))
 			continue;
 		bytes = fn(bytes);
 		enlargeStringInfo(&out, (int) (2 * bytes.len));

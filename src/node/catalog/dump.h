@@ -44,6 +44,9 @@ extern bool cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes);
  */
 extern char *cvg_dump_label_strategy(const char *label);
 
+/* Decode the text of such a label.  Returns false if it is malformed. */
+extern bool cvg_dump_parse_history(const char *label, CvgSlice *bytes);
+
 /* Return a script of pg_dump in which each table's history is replaced by what fn makes of it. */
 extern char *cvg_dump_edit_histories(const char *script, CvgSlice (*fn) (CvgSlice bytes));
 

@@ -252,6 +252,14 @@ cvg_losses_to_copies(Oid relid, int limit)
 							" ORDER BY id LIMIT $2", "oi", relid, limit);
 }
 
+List *
+cvg_refused_writes(Oid relid)
+{
+	return cvg_trusted_rows("SELECT id, key, " WRITTEN_STAMP " FROM converge.loss_log"
+							" WHERE relid = $1 AND kind = 'refused' AND NOT acknowledged"
+							"   AND key IS NOT NULL", "o", relid);
+}
+
 Datum
 cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
 {

@@ -425,6 +425,12 @@ cvg_histories_agree(CvgSlice a, CvgSlice b)
 }
 
 CvgSlice
+cvg_history_access(CvgSlice bytes)
+{
+	return decode_history(bytes).access;
+}
+
+CvgSlice
 cvg_history_dumped_access(Oid relid)
 {
 	CvgSlice	label;

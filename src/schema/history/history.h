@@ -72,6 +72,9 @@ extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
  */
 extern bool cvg_history_adopt_longest(Oid relid, const CvgSlice *heard, int nheard);
 
+/* Return the record of the access in an encoded history. */
+extern CvgSlice cvg_history_access(CvgSlice bytes);
+
 /* Return the history in a table's label as a branch may have it. */
 extern CvgSlice cvg_history_for_branch(CvgSlice bytes);
 

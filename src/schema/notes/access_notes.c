@@ -11,19 +11,27 @@
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "access/xact.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
+#include "storage/table/key_names.h"
+#include "storage/table/relcache.h"
 #include "storage/table/user_tables.h"
+#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
 /* Return the column that has or had the name and number in a note, or 0. */
@@ -61,6 +69,49 @@ store_access(Oid relid, const CvgNote *note)
 		cvg_dots_cmp(set, old.set) <= 0;
 }
 
+/* The argument of send_refused(). */
+typedef struct Refused
+{
+	Relation	root;
+	CvgColumnText *loss;		/* see cvg_refused_writes() */
+} Refused;
+
+/* If the row of a refused write is still here, and may be sent now, do that.  A CvgAttemptFn. */
+static void
+send_refused(void *arg)
+{
+	const Refused *r = arg;
+	CvgRel	   *rel = cvg_rel(r->root);
+	CvgRule		rule = cvg_branch_rule(cvg_db()->node_name, rel->desc);
+	CvgSlice	key = cvg_key_from_json(r->root, rel,
+										DirectFunctionCall1(jsonb_in, CStringGetDatum(r->loss[1])));
+	int			nest = cvg_rel_codec_enter(rel);
+	CvgFetchAnswer row = {0};
+
+	cvg_row_lookup(rel, key, &row);
+	cvg_codec_leave(nest);
+	if (row.state.len > 0 &&
+		cvg_rowstate_last_write(row.state).stamp == pg_strtoint64(r->loss[2]) &&
+		cvg_gate_test(&rule, CVG_OP_INSERT, key, row.state, rel->desc->on_delete) ==
+			CVG_NO_OFFENCE &&
+		cvg_relog_row(rel, key))
+		cvg_loss_retract(pg_strtoint64(r->loss[0]));
+}
+
+/*
+ * At a branch that has got the right to write a table, send the writes that it had to record for
+ * lack of that (schema/ddl/attached_writes.c).  One that fails stays on record.
+ */
+static void
+send_refused_writes(Oid relid)
+{
+	Relation	root = table_open(relid, NoLock);
+
+	foreach_ptr(CvgColumnText, loss, cvg_refused_writes(relid))
+		cvg_rethrow_if_canceled(cvg_attempt(send_refused, &(Refused) {root, loss}));
+	table_close(root, NoLock);
+}
+
 Oid
 cvg_access_adopt(const CvgNote *note)
 {
@@ -87,6 +138,8 @@ cvg_access_adopt(const CvgNote *note)
 		return InvalidOid;
 	if (is_stale && cvg_own_branch() != NULL)
 		cvg_stale_table_mark(table.relid);
+	if (is_stale && cvg_own_branch() != NULL && cvg_branches_write(table.relid))
+		send_refused_writes(table.relid);
 	return table.relid;
 }
 

@@ -5,7 +5,7 @@ use Branches;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my @tables = qw(same late never);
+my @tables = qw(same late later never);
 my $chain = Branches->new(
 	join(
 		'', 'BEGIN;',
@@ -55,7 +55,8 @@ for my $table (@tables)
 		  . ($table eq 'same' ? $access : '')
 		  . "ALTER TABLE $table ATTACH PARTITION ${table}_old FOR VALUES FROM (1) TO (9);"
 		  . ($table eq 'late' ? $access : '')
-		  . 'COMMIT');
+		  . 'COMMIT;'
+		  . ($table eq 'later' ? $access : ''));
 }
 $leeds->resume('office');
 $office->resume('leeds');
@@ -63,6 +64,9 @@ $chain->sync;
 is( notes($office, $_) . '|' . notes($leeds, $_) . '|' . losses($_),
 	'paid unsent|paid unsent|',
 	"the insert, update and delete in table $_ arrive") for qw(same late);
+is( notes($office, 'later') . '|' . losses('later'),
+	'paid void unsent|refused:2',
+	'if a later migration splits the parent, only the delete ends up on record');
 is(losses('never'), 'refused:1:paid refused:2 refused:4:unsent',
 	'without access they are recorded');
 is(notes($leeds, 'never'), '', 'and the shop keeps no row that it may not read');
