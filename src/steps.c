@@ -37,6 +37,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_delete_truncated_duplicates, CVG_ON_ROWS},
 	/* drops deletes of reinserted truncated rows */
 	{cvg_truncated_before_commit, CVG_ON_ROWS},
+	/* refuses the number of a large object in a replicated row */
+	{cvg_large_objects_before_commit, CVG_ON_ROWS},
 	/* records the index that is built CONCURRENTLY */
 	{cvg_runner_before_commit, CVG_ON_DDL},
 	/* refuses to lose rows of a default partition */
@@ -170,6 +172,7 @@ static const CvgSubxactStep subxact[] = {
 	cvg_deferred_checks_subxact,
 	cvg_descriptors_subxact,
 	cvg_graves_subxact,
+	cvg_large_objects_subxact,
 	cvg_levels_subxact,
 	cvg_migration_subxact,
 	cvg_partitions_subxact,

@@ -36,6 +36,7 @@ extern void cvg_router_before_commit(void);
 extern void cvg_router_tables_before_commit(void);
 extern void cvg_shard_session_before_commit(void);
 extern void cvg_conversions_before_commit(void);
+extern void cvg_large_objects_before_commit(void);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_secret_values_before_commit(void);
@@ -107,6 +108,8 @@ extern void cvg_deferred_checks_subxact(SubXactEvent event, SubTransactionId sub
 extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
 									SubTransactionId parent);
 extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_large_objects_subxact(SubXactEvent event, SubTransactionId subid,
+									  SubTransactionId parent);
 extern void cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
 extern void cvg_migration_subxact(SubXactEvent event, SubTransactionId subid,
 								  SubTransactionId parent);

@@ -245,7 +245,7 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 			return;
 	}
 	if (unlikely(w.rel->oid_columns != NIL))
-		cvg_check_large_objects(w.rel, oldslot, newslot);
+		cvg_note_large_objects(w.rel, oldslot, newslot);
 	nestlevel = cvg_rel_codec_enter(w.rel);
 	if (newslot == NULL && unlikely(cvg_is_suspended(CVG_PLAIN_DELETES)))
 		cvg_keep_removed(w.rel, oldslot);

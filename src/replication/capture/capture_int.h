@@ -422,8 +422,8 @@ extern void cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice sta
 
 /* ---- large_objects.c ---- */
 
-/* ERROR if a write gives a row the number of a large object.  Either slot may be NULL. */
-extern void cvg_check_large_objects(const CvgRel *rel, TupleTableSlot *oldslot,
-									TupleTableSlot *newslot);
+/* Note the OIDs in a write, for the commit to refuse large objects.  Either slot may be NULL. */
+extern void cvg_note_large_objects(const CvgRel *rel, TupleTableSlot *oldslot,
+								   TupleTableSlot *newslot);
 
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */
