@@ -762,7 +762,7 @@ cvg_ids_advise(List *tables)
 	List	   *warned = NIL;
 	StringInfoData loose;
 
-	if (sequences != NIL)
+	if (sequences != NIL || cvg_own_numbers().number != 0)
 		cvg_ids_check_keys(tables);
 	initStringInfo(&loose);
 	foreach_ptr(FoundSequence, found, sequences)

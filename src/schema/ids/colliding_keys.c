@@ -4,9 +4,9 @@
  *	  Refusing a key for which the sequence of another node can generate the same numbers.
  *
  * Two rows with one key are the same row, so one would replace the other.  That can happen on a
- * manually configured node that has other nodes, but no sequence offset.  It cannot if the key has
- * a column that tells the nodes apart, or if users have set the sequences apart themselves; we ask
- * the peers about theirs.  colliding_keys.sql has both tests.
+ * manually configured node that has other nodes, but no sequence offset or that of a peer.  It
+ * cannot if the key has a column that tells the nodes apart, or if users have set the sequences
+ * apart themselves; we ask the peers about theirs.  colliding_keys.sql has both tests.
  *
  * We check when a table is replicated, and when a command brings a sequence into its key
  * (schema/ddl/numbered_keys.c).  A key that has one already stays, and so does what another node's
@@ -46,7 +46,8 @@ cvg_keys_may_collide(void)
 	/* creating or joining a group gives the node an offset before it takes writes */
 	return cvg_shared != NULL && !cvg_is_worker() && !cvg_command_is_foreign() &&
 		!cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) && cvg_extension_exists() &&
-		cvg_has_own_name() && cvg_own_numbers().number == 0 &&
+		cvg_has_own_name() &&
+		(cvg_own_numbers().number == 0 || cvg_own_state() == CVG_NODE_UNLISTED) &&
 		cvg_installed(CVG_CAP_COLLIDING_KEYS) && cvg_has_other_nodes();
 }
 
@@ -95,6 +96,25 @@ has_sequence(List *sequences, Oid sequence)
 	return false;
 }
 
+/* ERROR if one of the peers, whose facts are given, has this node's sequence offset. */
+static void
+refuse_taken_offset(const KeySequence *key, const char *peers)
+{
+	int			number = cvg_own_numbers().number;
+	char	   *peer = cvg_trusted_text("SELECT p ->> 'peer' FROM jsonb_array_elements($1::jsonb) p"
+										" WHERE p #> '{numbers,0}' = to_jsonb($2)", "si", peers,
+										number);
+
+	if (peer != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("key of table \"%s\" can get the same values on other nodes",
+						get_rel_name(key->use.relid)),
+				 errdetail("Node \"%s\" has sequence offset %d too. Rows with equal keys would "
+						   "replace each other.", peer, number),
+				 errhint("Call converge.own_sequences() with a number that no other node has.")));
+}
+
 void
 cvg_refuse_collisions(List *sequences, List *before)
 {
@@ -108,8 +128,10 @@ cvg_refuse_collisions(List *sequences, List *before)
 			continue;
 		if (peers == NULL)
 			peers = cvg_ask_about_peers("about its sequences");
-		if (cvg_trusted_sql("SELECT WHERE converge_internal.sequence_is_apart($1, $2::jsonb)", "os",
-							key->use.sequence, peers) == 0)
+		if (cvg_own_numbers().number != 0)
+			refuse_taken_offset(key, peers);
+		else if (cvg_trusted_sql("SELECT WHERE converge_internal.sequence_is_apart($1, $2::jsonb)",
+								 "os", key->use.sequence, peers) == 0)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("key of table \"%s\" can get the same values on other nodes",

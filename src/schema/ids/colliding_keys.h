@@ -17,7 +17,7 @@
 	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, " \
 	"and so on."
 
-/* Is a user acting on a node whose sequences we do not keep apart from those of its peers? */
+/* Is a user acting on a node whose sequences may not be apart from those of its peers? */
 extern bool cvg_keys_may_collide(void);
 
 /* Return the index that would be a table's key if nobody named one, or InvalidOid. */

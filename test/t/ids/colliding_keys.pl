@@ -84,7 +84,11 @@ $one->runs_ok(
 	SELECT converge.replicate('odd')},
 	'a table that is replicated already goes on');
 
-$one->sql('SELECT converge.own_sequences(1, 16)');
+$g->all('SELECT converge.own_sequences(1, 16)');
+refused_ok($_, q{SELECT converge.replicate('shop.customer')}, 'the offset of a peer')
+  for $one, $two;
+refused_ok($one, 'CREATE TABLE later.t (id bigserial PRIMARY KEY)', 'a future table with it');
+refused_ok($one, 'ALTER TABLE loose ADD id serial PRIMARY KEY', 'a new key with it');
 $two->sql('SELECT converge.own_sequences(2, 16)');
 $g->all(q{SELECT converge.replicate('shop.customer')});
 $one->sql(
