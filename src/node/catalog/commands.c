@@ -393,9 +393,26 @@ cvg_common_objects_add(List *objects, bool with_dependents)
 				"WHERE c.objid = o.objid AND c.classid = o.classid)", objects, with_dependents);
 }
 
+/* A local object is listed without its catalog. */
+bool
+cvg_local_object_exists(Oid objid)
+{
+	return cvg_common_object_exists(InvalidOid, objid);
+}
+
+void
+cvg_local_objects_add(List *objects)
+{
+	objects_sql("INSERT INTO converge.common_objects SELECT 0, id FROM unnest($2) id "
+				"WHERE NOT EXISTS (SELECT FROM converge.common_objects "
+				"WHERE objid = id AND classid = 0)", objects,
+				false);
+}
+
 void
 cvg_common_objects_remove(List *objects)
 {
 	objects_sql("DELETE FROM converge.common_objects WHERE objid = ANY ($2) "
-				"AND (classid, objid) IN (SELECT * FROM unnest($1, $2))", objects, false);
+				"AND (classid = 0 OR (classid, objid) IN (SELECT * FROM unnest($1, $2)))", objects,
+				false);
 }

@@ -153,7 +153,13 @@ extern bool cvg_common_object_exists(Oid classid, Oid objid);
  */
 extern void cvg_common_objects_add(List *objects, bool with_dependents);
 
-/* Delete the records of objects (ObjectAddress *). */
+/* Is this object known to have been made on this node only, or to be missing on another? */
+extern bool cvg_local_object_exists(Oid objid);
+
+/* Record that of objects (ObjectAddress *).  A record that they are common counts for more. */
+extern void cvg_local_objects_add(List *objects);
+
+/* Delete both kinds of records of objects (ObjectAddress *). */
 extern void cvg_common_objects_remove(List *objects);
 
 #endif							/* CVG_CATALOG_COMMANDS_H */

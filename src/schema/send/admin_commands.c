@@ -55,6 +55,7 @@ cvg_admin_made_locally(List *created)
 	foreach_ptr(ObjectAddress, object, created)
 		made_locally = lappend_oid(made_locally, object->objectId);
 	MemoryContextSwitchTo(old);
+	cvg_local_objects_add(created);
 }
 
 bool

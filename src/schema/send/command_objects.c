@@ -13,7 +13,8 @@
  * converge.common_objects.  A peer that lacks it has merely not caught up yet, so peers are not
  * asked about it.  They are asked (peer_objects.c) about any other object, such as an extension, a
  * role, or what was created with converge.replicate_ddl off.  Once all peers have such an object,
- * it is common too, except that roles and extensions never are.
+ * it is common too, except that roles and extensions never are.  That table also lists what a
+ * superuser without consent has created, or has found missing on a peer, for when no peer answers.
  *
  * A *doubt* is an object that is not known to be on all nodes.  Its CvgSought says whether any peer
  * has it, and names one that lacks it or cannot tell.
@@ -729,6 +730,8 @@ const char *
 cvg_why_only_here(ObjectAddress *target, bool may_write)
 {
 	List	   *doubts;
+	CvgSought  *doubt;
+	bool		is_unsent;
 
 	if (cvg_object_is_private(target))
 		return "";
@@ -740,10 +743,19 @@ cvg_why_only_here(ObjectAddress *target, bool may_write)
 			return psprintf("On node \"%s\", another role owns the extension.", node);
 	}
 	doubts = cvg_objects_in_doubt(list_make1(target), may_write);
-	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found ||
-		!cvg_is_lacking(linitial(doubts)))
+	doubt = doubts != NIL ? linitial(doubts) : NULL;
+	if (doubt == NULL || doubt->found)
 		return NULL;
-	return cvg_describe_lack(linitial(doubts));
+
+	/* a superuser's command that cannot be sent would be refused while no peer can tell */
+	is_unsent = superuser() && !cvg_accepts_superusers();
+	if (!cvg_is_lacking(doubt))
+		return is_unsent && cvg_local_object_exists(doubt->address.objectId) ?
+			psprintf("No other node is known to have %s.",
+					 getObjectDescription(&doubt->address, false)) : NULL;
+	if (is_unsent && may_write)
+		cvg_local_objects_add(list_make1(&doubt->address));
+	return cvg_describe_lack(doubt);
 }
 
 bool

@@ -102,6 +102,22 @@ $paris->fails_ok("GRANT ALL ON $_ TO pooler", '55000', qr/superuser_ddl/, "is re
   for 'FUNCTION tools.seven', 'FUNCTION tools.stamp', 'FUNCTION tools."A (b)"', 'tools.rates',
   'SCHEMA tools', 'tools.pulse';
 
+# --- while the other node is away -----------------------------------------------------------------
+said($paris, 'CREATE MATERIALIZED VIEW tools.report AS SELECT count(*) FROM orders');
+$paris->sql(
+	q{SET converge.replicate_ddl = off; CREATE VIEW tools.older AS TABLE orders;
+	RESET converge.replicate_ddl; GRANT SELECT ON tools.older TO pooler});
+$paris->sql('ALTER DATABASE london ALLOW_CONNECTIONS false');
+like(
+	said($paris, $_),
+	qr/\A[^\n]*NOTICE: .*on this node only(?!.*ERROR)/s,
+	"stays local without a peer's answer: $_")
+  for 'REFRESH MATERIALIZED VIEW tools.report', 'GRANT SELECT ON tools.report TO pooler',
+  'REVOKE SELECT ON tools.older FROM pooler', 'DROP MATERIALIZED VIEW tools.report';
+like(said($paris, 'REFRESH MATERIALIZED VIEW tools.counted'),
+	$only_here, 'what that node has is still refused');
+$paris->sql('ALTER DATABASE london ALLOW_CONNECTIONS true');
+
 # --- only one node consents to the commands of superusers -----------------------------------------
 $paris->sql('ALTER DATABASE paris SET converge.accept_superuser_ddl = on');
 $paris->fails_ok(
