@@ -46,6 +46,7 @@
 #include "node/sql/sql.h"
 #include "schema/ids/ids.h"
 #include "schema/replicate/replicate.h"
+#include "schema/send/send_call.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/state/states.h"
@@ -549,7 +550,7 @@ begin_sequences(List *sequences)
  * ----------------------------------------------------------------
  */
 
-/* Warn of what may go wrong in replicating these tables (Table *), as converge.replicate() does. */
+/* Follow up on these tables (Table *) with the advice and the choices of converge.replicate(). */
 static void
 give_advice(List *tables)
 {
@@ -563,6 +564,7 @@ give_advice(List *tables)
 	if (relids == NIL)
 		return;
 	cvg_advise_rows(relids);
+	cvg_pass_on_subscriptions(relids);
 	cvg_warn_of_subscriptions(relids);
 	cvg_advise_tables(relids);
 }

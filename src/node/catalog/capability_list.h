@@ -36,6 +36,12 @@ CVG_CAPABILITY(CVG_CAP_COLLIDING_KEYS, 2, 0)
 /* a node can run another's REFRESH MATERIALIZED VIEW CONCURRENTLY */
 CVG_CAPABILITY(CVG_CAP_CONCURRENT_REFRESH, 2, 0)
 
+/* another node's SECURITY LABEL finds the providers that sessions have, and may fail by itself */
+CVG_CAPABILITY(CVG_CAP_SECURITY_LABELS, 2, 0)
+
+/* a peer that is asked whether a table is empty goes by its rows, and not by its size */
+CVG_CAPABILITY(CVG_CAP_EXACT_EMPTINESS, 2, 0)
+
 /* a table is replicated although its primary key is deferrable, or has a generated column */
 CVG_CAPABILITY(CVG_CAP_UNSTABLE_KEYS, 2, 0)
 

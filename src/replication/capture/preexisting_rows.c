@@ -16,7 +16,7 @@
  * deleted its rows.  So our rows get no state at first.  The entry that has the command has the
  * other node's rows, too.  They replace our rows with the same keys, and later writes to them
  * follow in the log.  The rows that are *left over*, without a state, exist only on this node, and
- * are logged as new.
+ * are logged as new.  In a table without a key, each of them gets a birth of its own.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,6 +28,7 @@
 #include "replication/capture/capture_int.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
+#include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
@@ -63,6 +64,7 @@ typedef struct LeftOverScan
 	CvgWriter	w;
 	CvgRestamp *restamp;		/* writes the states */
 	CvgSlice	state;			/* the state that all such rows get */
+	bool		is_keyless;		/* then each gets another one instead */
 	bool		any;			/* was such a row found? */
 } LeftOverScan;
 
@@ -75,15 +77,20 @@ give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	LeftOverScan   *l = arg;
 	CvgReplaced replaced;
+	CvgBuf		own = cvg_new_buf();
 
 	if (cvg_rel_state(rel, slot).len > 0)
 		return true;
+	if (l->is_keyless &&
+		cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(cvg_db()->replica_id),
+							cvg_xactlog_stamp(cvg_db()), false, &own) != CVG_OK)
+		elog(ERROR, "could not form the state of a new row");
 	l->any = true;
 	cvg_replaced_init(&replaced, rel);
 
 	/* values of CRDT types may have flags that replicated rows must not have; clear them */
 	cvg_crdt_keep_columns(rel, slot, &replaced);
-	cvg_restamp_row(l->restamp, slot, l->state, &replaced);
+	cvg_restamp_row(l->restamp, slot, l->is_keyless ? cvg_buf_slice(&own) : l->state, &replaced);
 	return true;
 }
 
@@ -94,10 +101,11 @@ give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 static bool
 capture_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const LeftOverScan *l = arg;
+	LeftOverScan *l = arg;
+	CvgSlice	state = cvg_rel_state(rel, slot);
 
-	if (cvg_slice_eq(cvg_rel_state(rel, slot), l->state))
-		cvg_log_inserted(&l->w, slot, l->state);
+	if (l->is_keyless ? cvg_is_own_state(&l->w, state) : cvg_slice_eq(state, l->state))
+		cvg_log_inserted(&l->w, slot, state);
 	return true;
 }
 
@@ -111,7 +119,7 @@ capture_relation(Relation relation, CvgRel *rel, CvgSlice state)
 	LeftOverScan	l = {{cvg_db(), relation, rel},
 					 cvg_restamp_begin(relation, rel->state_attnum, false),
 					 state,
-					 false};
+					 cvg_is_birth_index(rel->key_index)};
 
 	Assert(relation->rd_rel->relkind == RELKIND_RELATION);
 	(void) cvg_rel_each_row(rel, relation, give_state, &l);

@@ -43,27 +43,6 @@ changed_table(Node *stmt)
 	return NULL;
 }
 
-/* ERROR if the table has no key and has rows on a peer, which could not match them with ours. */
-static void
-check_empty_on_peers(const ObjectAddress *table)
-{
-	Relation	rel = table_open(table->objectId, AccessShareLock);
-	bool		has_key = OidIsValid(cvg_best_key(rel));
-	const char *node;
-
-	table_close(rel, NoLock);
-
-	/* "missing_on" names a peer that does not have the table, or has rows in it */
-	node = has_key ? NULL : cvg_peers_can(CVG_CAN_FIND_EMPTY, table)->missing_on;
-	if (node != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot replicate table \"%s\"", get_rel_name(table->objectId)),
-				 errdetail("It has no key, and is not empty on node \"%s\".", node),
-				 errhint("Give it a key, or truncate it on that node. To keep it local, exclude it "
-						 "with converge.replicate_schema().")));
-}
-
 /*
  * Replicate a table that has just become eligible; ERROR if that fails.  If the other nodes will
  * not run the same command, only warn.
@@ -86,7 +65,7 @@ replicate_eligible_table(Oid relid)
 	/* all nodes run the command, so record that they all have the table */
 	if (cvg_command_is_sent())
 	{
-		check_empty_on_peers(&table);
+		cvg_check_empty_on_peers(relid);
 		cvg_common_objects_add(list_make1(&table), false);
 	}
 	SPI_connect();

@@ -12,6 +12,9 @@
  * nor for one that a subscription of this node already writes to.  A subscription that keeps its
  * rows on this node does the same with its further tables.
  *
+ * If the subscription comes first, cvg_pass_on_subscriptions() decides when its table is
+ * replicated.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

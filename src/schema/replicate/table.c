@@ -300,6 +300,7 @@ cvg_replicate_finish(List *tables)
 	cvg_advise_rows(tables);
 	cvg_ids_follow(tables);
 	cvg_ids_advise(tables);
+	cvg_pass_on_subscriptions(tables);
 	cvg_warn_of_subscriptions(tables);
 	cvg_advise_tables(tables);
 }
@@ -390,6 +391,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	CvgRegistration old;
 	List	   *tree;
 	bool		forced_column = false;
+	bool		has_unstable_key;
 
 	/* a join names the member's key; its table may have none in spite of a primary key */
 	bool		keyless = cvg_is_suspended(CVG_KEY_CHOICE) && key == NULL;
@@ -408,7 +410,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		relation_close(rel, NoLock);
 		return false;
 	}
-	if (key == NULL && !keyless && cvg_has_unstable_key(rel) && !cvg_command_is_foreign())
+	has_unstable_key = cvg_has_unstable_key(rel);
+	if (key == NULL && !keyless && has_unstable_key && !cvg_command_is_foreign())
 		check_all_take_unstable_keys(rel);
 	if (key == NULL && !keyless)
 		key = take_dumped_options(rel, &reg);
@@ -432,12 +435,17 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	relation_close(rel, NoLock);
 	if (!OidIsValid(reg.key_index))
 	{
-		if (cvg_command_is_foreign() || (peers.has_rows && pasts != NULL))
+		/* an unstable key puts a row that two nodes have into the quarantine */
+		if (cvg_command_is_foreign() ? !has_unstable_key : peers.has_rows && pasts != NULL)
 			check_empty(tree, peers.keyless);
 		foreach_oid(member, tree)
 			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}
 	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, location, pasts});
+
+	/* no row of the other node is one of ours, so ours need not wait for those */
+	if (has_unstable_key && cvg_is_birth_index(reg.key_index) && cvg_command_is_foreign())
+		capture_left_over(relid);
 	if (forced_column)
 		cvg_mark_state_column(relid, false);
 	if (key != NULL && !cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))	/* join() names every key */

@@ -30,6 +30,7 @@
 #include "core/base/backoff.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/callers.h"
@@ -47,6 +48,8 @@
 #include "schema/send/peer_objects.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
+#include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
@@ -95,11 +98,13 @@ static const struct
 		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"},
 	[CVG_CAN_ACT_AS_ROLE] = {"ability to act as role",
 		"SELECT pg_has_role($1, oid, 'MEMBER') FROM pg_roles WHERE rolname = $2"},
+	/* this one returns the table, and find_ability() looks into it */
 	[CVG_CAN_FIND_EMPTY] = {"ability to find empty",
-		"SELECT pg_relation_size(to_regclass($2)) = 0"},
+		"SELECT oid FROM pg_class WHERE oid = to_regclass($2) AND relkind IN ('r', 'p')"},
 	[CVG_CAN_FIND_UNSUBSCRIBED] = {"ability to find unsubscribed",
 		"SELECT NOT EXISTS (SELECT FROM converge.subscribed_tables "
-		"WHERE \"table\" = to_regclass($2))"},
+		"WHERE \"table\" = to_regclass($2) UNION ALL SELECT FROM pg_subscription_rel"
+		" WHERE coalesce(pg_partition_root(srrelid)::oid, srrelid) = to_regclass($2))"},
 	[CVG_CAN_FIND_UNCAPTURED] = {"ability to find uncaptured",
 		"SELECT NOT EXISTS (SELECT FROM converge.subscribed_tables"
 		" WHERE \"table\" = to_regclass($2) AND captured)"},
@@ -129,6 +134,14 @@ look_up_object(void *arg)
 						   name[0], name[1], name[2]);
 }
 
+/* Is a table without a key not replicated, and has rows that have no state from a dump? */
+static bool
+has_unreplicated_rows(Oid relid)
+{
+	return !cvg_registration_find(relid, NULL) &&
+		cvg_has_rows(relid, cvg_has_state_column(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
+}
+
 /*
  * Answer whether a role has an ability for the named object.  granted_by is the id of a command
  * that we must have seen to know that, or "".
@@ -144,6 +157,8 @@ find_ability(CvgAbility ability, Oid role, const char *name, const char *granted
 	can = cvg_trusted_text(abilities[ability].query, "os", role, name);
 	if (can == NULL)
 		return STATUS_UNKNOWN;
+	if (ability == CVG_CAN_FIND_EMPTY)
+		return has_unreplicated_rows(atooid(can)) ? STATUS_MISSING : STATUS_FOUND;
 	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
 }
 

@@ -20,7 +20,7 @@ typedef enum CvgAbility
 	CVG_CAN_CREATE_EXTENSION,
 	CVG_CAN_DROP_EXTENSION,
 	CVG_CAN_ACT_AS_ROLE,
-	CVG_CAN_FIND_EMPTY,			/* the table has no rows there */
+	CVG_CAN_FIND_EMPTY,			/* the table has no unreplicated rows there */
 	CVG_CAN_FIND_UNSUBSCRIBED,	/* no subscription writes to the table there */
 	CVG_CAN_FIND_UNCAPTURED,	/* nor one whose rows are passed on */
 	CVG_CAN_DROP_FROM_ROUTER	/* nothing depends on this router, or this column of one */

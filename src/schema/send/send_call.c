@@ -23,6 +23,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
@@ -30,6 +31,7 @@
 #include "schema/notes/object_names.h"
 #include "schema/notes/recreated.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/run/rights.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/peer_objects.h"
@@ -142,21 +144,64 @@ cvg_announce_new_table(Oid relid)
 }
 
 void
+cvg_check_empty_on_peers(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		has_key = OidIsValid(cvg_best_key(rel)) || cvg_has_unstable_key(rel);
+	const char *node;
+
+	table_close(rel, AccessShareLock);
+	node = has_key || cvg_table_is_new(relid) ? NULL :
+		cvg_peers_can(CVG_CAN_FIND_EMPTY, &(ObjectAddress) {RelationRelationId, relid})->missing_on;
+	if (node != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot replicate table \"%s\"", get_rel_name(relid)),
+				 errdetail("It has no key, and is not empty on node \"%s\".", node),
+				 errhint("Give it a key, or truncate it on that node. To keep it local, exclude it "
+						 "with converge.replicate_schema().")));
+}
+
+void
 cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 					   const char *on_delete, const char *state)
 {
 	char		kind = get_rel_relkind(relid);
+	char		laggard[CVG_NAME_LEN];
+	char	   *call;
 
 	/* the caller reports what is wrong */
 	if ((kind != RELKIND_RELATION && kind != RELKIND_PARTITIONED_TABLE) ||
 		!cvg_class_ownercheck(relid, GetUserId()) || cvg_registration_find(relid, NULL))
 		return;
 	cvg_announce_new_table(relid);
-	send_table_call(relid,
-			  psprintf("SELECT converge.replicate(%s%s%s%s%s)",
-					   quote_literal_cstr(cvg_qualified_name(relid)), named_argument("key", key),
-					   named_argument("granularity", granularity),
-					   named_argument("on_delete", on_delete), named_argument("state", state)));
+	call = psprintf("SELECT converge.replicate(%s%s%s%s%s)",
+					quote_literal_cstr(cvg_qualified_name(relid)), named_argument("key", key),
+					named_argument("granularity", granularity),
+					named_argument("on_delete", on_delete), named_argument("state", state));
+	if (send_table_call(relid, call) && key == NULL &&
+		cvg_all_have(cvg_db(), CVG_CAP_EXACT_EMPTINESS, laggard))
+		cvg_check_empty_on_peers(relid);
+}
+
+void
+cvg_pass_on_subscriptions(List *tables)
+{
+	/* a manually configured node that lists no peer yet may be one of several subscribers */
+	if (cvg_command_is_foreign() || cvg_own_branch() != NULL ||
+		(cvg_own_state() != CVG_NODE_ACTIVE && !cvg_has_other_nodes()))
+		return;
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT DISTINCT \"table\"::oid FROM converge.subscribed_tables"
+								 " WHERE NOT captured AND \"table\"::oid = ANY ($1)", "O", tables))
+	{
+		ObjectAddress table = {RelationRelationId, atooid(row[0])};
+		CvgSought  *answer = cvg_peers_can(CVG_CAN_FIND_UNSUBSCRIBED, &table);
+
+		if (answer->missing_on == NULL && answer->unknown_on == NULL)
+			(void) cvg_trusted_sql("SELECT converge.capture_subscriptions($1)", "o",
+								   table.objectId);
+	}
 }
 
 void

@@ -31,12 +31,24 @@ extern const char *cvg_send_text_at(const char *text, Oid role, CvgNewTable new_
 extern void cvg_announce_new_table(Oid relid);
 
 /*
+ * ERROR if a table that is to be replicated on all nodes has no key, and has rows on a peer, which
+ * could not match them with ours.
+ */
+extern void cvg_check_empty_on_peers(Oid relid);
+
+/*
  * For converge.replicate(): call cvg_announce_new_table(), and send the same call to the other
  * nodes if they all have the table (converge.common_objects).  Call before the table's rows are
  * logged.  The options may be NULL.
  */
 extern void cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 								   const char *on_delete, const char *state);
+
+/*
+ * Have the rows that a subscription writes to these tables (OIDs), which have just been replicated,
+ * passed on if no other node subscribes to them (schema/ddl/subscriptions.c).
+ */
+extern void cvg_pass_on_subscriptions(List *tables);
 
 /*
  * For converge.unreplicate(): send the same call to the other nodes if this transaction has created

@@ -7,13 +7,13 @@ use Test::More;
 
 my $g = Converge->new_group(
 	names => [qw(a b)],
-	exclude => [qw(other)],
+	exclude => [qw(other late twice)],
 	conf => "wal_level = logical\nmax_wal_senders = 10\nmax_replication_slots = 10\n"
 	  . "max_worker_processes = 24\n");
 my ($one, $two) = $g->nodes;
 my $shop = Converge::new_server('shop', conf => "wal_level = logical\nmax_wal_senders = 10\n");
 $shop->start;
-my @tables = qw(price stock tax fee other);
+my @tables = qw(price stock tax fee other late twice);
 my $tables = join '', map { "CREATE TABLE $_ (id int PRIMARY KEY);" } @tables;
 $shop->safe_psql(
 	'postgres',
@@ -68,5 +68,29 @@ is($one->sql(q{SELECT converge.repair('tax', 'b')}), '1', 'repair() sends them')
 $two->sql(subscription('fourth', 'fee'));
 is($two->sql('SELECT captured FROM converge.subscribed_tables'),
 	'f', 'a node that subscribes too passes nothing on');
+
+# --- the subscription comes first -----------------------------------------------------------------
+$one->sql($_) for 'DROP SUBSCRIPTION third', subscription('fifth', 'late, twice');
+$two->sql($_) for 'DROP SUBSCRIPTION fourth', subscription('sixth', 'twice');
+$_->wait_for('SELECT count(*) FROM twice', '1') for $one, $two;
+$one->wait_for('SELECT count(*) FROM late', '1');
+$_->sql(q{SELECT converge.replicate('late'), converge.replicate('twice')}) for $one, $two;
+$shop->safe_psql('postgres', 'INSERT INTO late VALUES (2)');
+ok($two->happens('SELECT count(*) FROM late', '2'), 'replicate() has the rows passed on');
+is($_->sql(q{SELECT captured FROM converge.subscribed_tables WHERE "table"::text = 'twice'}),
+	'f', 'unless another node subscribes too')
+  for $one, $two;
+
+$_->sql('DROP SUBSCRIPTION ' . ($_ == $one ? 'fifth' : 'sixth')) for $one, $two;
+$one->sql('CREATE DATABASE fresh TEMPLATE template0');
+my $address = $one->server->connstr('fresh') =~ s/'/''/gr;
+is( $one->server->safe_psql(
+		'fresh',
+		'CREATE EXTENSION pg_converge; CREATE TABLE late (id int PRIMARY KEY);'
+		  . subscription('seventh', 'late')
+		  . "; SELECT converge.create_group('c', '$address') \\gset\n"
+		  . 'SELECT captured FROM converge.subscribed_tables'),
+	't',
+	'so does create_group()');
 
 done_testing();

@@ -58,6 +58,29 @@ like(
 	qr/table "mail" stays local/,
 	'one that is local stays so');
 
+$one->sql(q{INSERT INTO mail VALUES ('Cy')});
+$two->sql(q{INSERT INTO mail VALUES ('Di'), ('Ed')});
+$one->sql(q{SELECT converge.replicate('mail')});
+$g->converged_ok('replicate() takes it with the rows of each node', 'mail');
+is( $two->sql(
+		q{SELECT string_agg(address, ' ' ORDER BY address),
+		(SELECT count(*) FROM converge.quarantined_rows) FROM mail}),
+	'Bob Cy Di Ed|2',
+	'and a key that both had is quarantined once');
+
+# nothing would catch the duplicates in a table without any key
+$g->migrate('CREATE TABLE loose (v int)');
+$_->sql(q{SET converge.replicate_ddl = off; SELECT converge.unreplicate('loose')}) for $g->nodes;
+$two->sql('INSERT INTO loose VALUES (1)');
+$one->fails_ok(
+	q{SELECT converge.replicate('loose')},
+	'55000',
+	qr/not empty on node "b"/,
+	'a table without a key is refused if a peer has rows');
+$two->sql('DELETE FROM loose');
+$one->sql(q{SELECT converge.replicate('loose'); INSERT INTO loose VALUES (2)});
+ok($two->happens('SELECT v FROM loose', '2'), 'until those are deleted');
+
 $g->migrate('CREATE TYPE pair AS (a int, b int)');
 my (undef, undef, $error) = $one->try('CREATE TABLE typed OF pair');
 my ($call) = $error =~ /ERROR: .*cannot replicate typed table.*first call (.*\))\./s;
