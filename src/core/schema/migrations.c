@@ -673,6 +673,13 @@ sets_type(const CvgTouch *touch)
 	return touch->kind == CVG_CONVERTS || (touch->kind == CVG_SETS && defines(touch));
 }
 
+/* Does the touch set this property? */
+static bool
+sets(const CvgTouch *touch, const char *property)
+{
+	return touch->kind == CVG_SETS && strcmp(touch->detail, property) == 0;
+}
+
 /*
  * Compare a touch of "step" with a rival's touch of the same object, and update the fate and the
  * ruling.  The thing of "touch" must still exist.
@@ -684,7 +691,8 @@ rule_on_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, Cvg
 	const CvgTouch *other = rival->touch;
 
 	Assert(touch->object_id == other->object_id);
-	if (touch->kind == CVG_DROPS && covers(touch, other) && other->kind != CVG_DROPS)
+	if (touch->kind == CVG_DROPS && covers(touch, other) && other->kind != CVG_DROPS &&
+		!sets(other, CVG_PROPERTY_ENABLED))
 	{
 		note_conflict(ruling, rival, touch);
 		fate->cascade = true;
@@ -693,6 +701,8 @@ rule_on_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, Cvg
 		return;
 	else if (sets_same(touch, other))
 		fate->skip |= cvg_step_is_later(rival->step, step);
+	else if (sets(touch, CVG_PROPERTY_ENABLED))
+		fate->skip |= sets(other, CVG_PROPERTY_ALL);
 	else if (sets_type(touch) && sets_type(other))
 	{
 		note_conflict(ruling, rival, touch);
@@ -741,7 +751,7 @@ rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch,
 	bool		is_gone = drop != NULL ||
 		(strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 && is_lost(known, touch, 0));
 
-	if (drop != NULL && touch->kind != CVG_DROPS)
+	if (drop != NULL && touch->kind != CVG_DROPS && !sets(touch, CVG_PROPERTY_ENABLED))
 		note_conflict(ruling, drop, touch);
 	if (gives_name(touch))
 		rule_on_namesakes(known, &(Link) {0, step, touch}, &fate, ruling);

@@ -27,6 +27,7 @@
  *
  * - It runs if they touch other things.  It then uses the names that its things have by now.
  * - If both set the same property, or rename the same thing, the later one wins.
+ * - Enabling or disabling a trigger gives way to a rival that drops or replaces the trigger.
  * - Anything else is a conflict, which waits for a person's consent.  Then a DROP wins over what
  *   was done to the thing meanwhile.  Of two things with one name, one is *ousted*, that is,
  *   dropped: the one that got the name earlier, unless it was renamed and the other was created.

@@ -561,7 +561,7 @@ run_concurrently(void *arg)
 
 /*
  * Run the pending command in a single transaction, as a receiver does, and remove it from the
- * pending ones.
+ * pending ones.  A session may have done that already (schema/send/trigger_states.c).
  */
 static void
 run_in_one_transaction(void *arg)
@@ -569,8 +569,8 @@ run_in_one_transaction(void *arg)
 	cvg_worker_activity(command.text);
 	cvg_apply_begin();
 	PushActiveSnapshot(GetTransactionSnapshot());
-	cvg_apply_pending(&command);
-	cvg_pending_remove(job.id);
+	if (cvg_pending_remove(job.id))
+		cvg_apply_pending(&command);
 	PopActiveSnapshot();
 	(void) cvg_apply_commit();
 }

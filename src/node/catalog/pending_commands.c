@@ -246,10 +246,10 @@ cvg_pending_move_to_end(const char *id)
 						   "s", id);
 }
 
-void
+bool
 cvg_pending_remove(const char *id)
 {
-	(void) cvg_trusted_sql("DELETE FROM converge.pending_commands WHERE id = $1", "s", id);
+	return cvg_trusted_sql("DELETE FROM converge.pending_commands WHERE id = $1", "s", id) > 0;
 }
 
 char *

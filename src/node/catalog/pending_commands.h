@@ -100,8 +100,8 @@ extern void cvg_pending_update(const CvgPendingCommand *pending, const char *err
 /* Put a command behind all others. */
 extern void cvg_pending_move_to_end(const char *id);
 
-/* Remove a command from the queue. */
-extern void cvg_pending_remove(const char *id);
+/* Remove a command from the queue, and return whether it was there. */
+extern bool cvg_pending_remove(const char *id);
 
 /* Return the ids of the replicated commands that are here and not pending, as a JSON array. */
 extern char *cvg_commands_not_pending(void);

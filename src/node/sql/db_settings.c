@@ -99,7 +99,7 @@ cvg_stored_settings(Oid database, Oid role, const char *prefix)
 char *
 cvg_db_setting(const char *name)
 {
-	foreach_node(DefElem, setting, cvg_stored_settings(MyDatabaseId, InvalidOid, "converge."))
+	foreach_node(DefElem, setting, cvg_stored_settings(MyDatabaseId, InvalidOid, ""))
 	{
 		if (pg_strcasecmp(setting->defname, name) == 0)
 			return strVal(setting->arg);

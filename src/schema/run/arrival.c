@@ -12,6 +12,8 @@
  * A materialized view that this node cannot compute is no such failure (postponed_views.c), unless
  * a later command of the migration reads it (outdated_views.c).
  *
+ * Nor is a security label, whose provider this node may lack.  No row depends on it.
+ *
  * Neither is a command that converge.accept_ddl does not allow: the issuing node has been
  * told, and somebody may still approve the command here with converge.run_ddl().
  *
@@ -72,6 +74,7 @@ typedef struct Attempt
 	bool		is_refresh;
 	bool		if_not_exists;
 	bool		fills_view;		/* it is a REFRESH or a CREATE, with data */
+	bool		is_label;		/* it is a SECURITY LABEL */
 
 	bool		is_postponed;	/* it is a REFRESH, and has no result yet */
 } Attempt;
@@ -145,7 +148,9 @@ attempt_command(void *arg)
 	}
 }
 
-/* Note in an Attempt whether its command is about a materialized view.  A CvgAttemptFn. */
+/*
+ * Note in an Attempt whether its command is about a materialized view or a label.  A CvgAttemptFn.
+ */
 static void
 find_view(void *arg)
 {
@@ -154,6 +159,7 @@ find_view(void *arg)
 	Node	   *stmt = cvg_command_parse(attempt->command->text)->stmt;
 	RangeVar   *name = NULL;
 
+	attempt->is_label = IsA(stmt, SecLabelStmt);
 	if (IsA(stmt, RefreshMatViewStmt))
 	{
 		name = ((RefreshMatViewStmt *) stmt)->relation;
@@ -268,7 +274,7 @@ run_step(Attempt *attempt)
 	error = try_command(attempt);
 	if (error != NULL && attempt->is_refresh)
 		cvg_outdated_add_failed(attempt->view);
-	else if (error != NULL && arrived->record->migration.nsteps > 1 &&
+	else if (error != NULL && !attempt->is_label && arrived->record->migration.nsteps > 1 &&
 			 cvg_command_is_accepted(command))
 		fail_migration(arrived, error);
 	return error;

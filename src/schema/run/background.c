@@ -13,7 +13,11 @@
  * A view must get the rows of its command's place in the log.  So the names of a pending REFRESH
  * include all that the view may read, and changes of those tables wait until a worker has taken a
  * snapshot for it (replication/apply/apply_entry.c).  A REFRESH is queued only if its
- * transaction has nothing but refreshes: its rows must not show before the view does.
+ * transaction has nothing but refreshes: its rows must not show before the view does.  A concurrent
+ * one is queued in any case, since jobs run it all day and note that in a table.
+ *
+ * A command that enables or disables a trigger is queued if its table is in use.  Its issuer has
+ * not waited for the writers of other nodes, as a migration does, and no row depends on it either.
  *
  * A later command may need the result of a pending one, or remove what it needs.  So the later
  * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
@@ -43,6 +47,7 @@
 #include "schema/run/replaced_refreshes.h"
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
+#include "schema/run/trigger_roles.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
@@ -438,7 +443,7 @@ read_command(void *arg)
 	int			nest = cvg_command_enter(a->command);
 
 	a->stmt = cvg_command_parse(a->command->text)->stmt;
-	if (cvg_belongs_in_background(a->stmt))
+	if (cvg_belongs_in_background(a->stmt) || cvg_is_trigger_switch(a->stmt, a->command->text))
 		find_relations(&a->pending, a->stmt);
 	AtEOXact_GUC(false, nest);
 }
@@ -453,6 +458,39 @@ is_contested(const CvgCommand *command)
 	const CvgArrivedStep *arrived = cvg_ruling_on(command->id);
 
 	return arrived != NULL && (arrived->ruling.is_twin || arrived->ruling.has_rivals);
+}
+
+/* Does its ruling leave nothing to do of a command that switches a trigger? */
+static bool
+is_overruled(const CvgCommand *command)
+{
+	const CvgArrivedStep *arrived = cvg_ruling_on(command->id);
+
+	return arrived != NULL && arrived->step->ntouches > 0 &&
+		(arrived->ruling.is_twin || arrived->ruling.fates[0].skip);
+}
+
+/*
+ * Would the command of an Arrival, which switches a trigger and is not overruled, have to wait for
+ * a lock or a pending command?  False if a rival has renamed its table or trigger, since the worker
+ * cannot follow that.
+ */
+static bool
+switch_has_to_wait(const Arrival *a)
+{
+	const CvgArrivedStep *arrived = cvg_ruling_on(a->command->id);
+
+	if (!OidIsValid(a->pending.relid) ||
+		(arrived != NULL && arrived->step->ntouches > 0 &&
+		 !cvg_things_equal(arrived->step->touches[0].thing, arrived->ruling.fates[0].now)))
+		return false;
+	foreach_oid(member, cvg_table_tree(a->pending.relid, NoLock))
+	{
+		if (!ConditionalLockRelationOid(member, ShareRowExclusiveLock))
+			return true;
+		UnlockRelationOid(member, ShareRowExclusiveLock);
+	}
+	return first_dependency(a->stmt, a->command->text) != NULL;
 }
 
 /* Does the migration of a command define nothing, as when it only refreshes views? */
@@ -477,8 +515,8 @@ defines_nothing(const char *id)
 static bool
 prepare_refresh(Arrival *a, bool has_rows)
 {
-	bool		may_queue = !has_rows && defines_nothing(a->command->id) &&
-		!is_contested(a->command);
+	bool		may_queue = cvg_is_concurrent_refresh(a->stmt) ||
+		(!has_rows && defines_nothing(a->command->id) && !is_contested(a->command));
 	bool		is_computing = false;
 
 	cvg_pending_add_sources(&a->pending);
@@ -516,6 +554,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	Arrival		a = {command,.pending = {command->id}};
 	CvgDb	   *db = cvg_db();
 	ErrorData  *error;
+	bool		is_switch;
 
 	Assert(IsTransactionState());
 	Assert(run != NULL);
@@ -534,9 +573,13 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 		cvg_command_set_result(command->id, NULL);
 		return true;
 	}
+	is_switch = cvg_is_trigger_switch(a.stmt, command->text);
+	if (is_switch && is_overruled(command))
+		return false;
 	if (IsA(a.stmt, RefreshMatViewStmt) && !resyncing && cvg_pending_is_refresh(&a.pending))
 	{
-		if (cvg_refresh_is_replaced(command, cvg_pending_relation(&a.pending), has_rows))
+		if (cvg_refresh_is_replaced(command, cvg_pending_relation(&a.pending),
+									has_rows && !cvg_is_concurrent_refresh(a.stmt)))
 		{
 			cvg_command_set_result(command->id, NULL);
 			return true;
@@ -546,14 +589,16 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 	}
 
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
-	else if (!cvg_belongs_in_background(a.stmt) || is_contested(command) ||
+	else if (is_switch ? !switch_has_to_wait(&a) :
+			 !cvg_belongs_in_background(a.stmt) || is_contested(command) ||
 			 IsA(a.stmt, RefreshMatViewStmt) ||
 			 (resyncing && cvg_concurrent_detach(a.stmt) != NULL))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;
 	}
-	a.pending.concurrent = !only_validates(a.stmt) && !IsA(a.stmt, RefreshMatViewStmt);
+	a.pending.concurrent = cvg_command_is_concurrent(a.stmt) ||
+		cvg_concurrent_detach(a.stmt) != NULL;
 	a.pending.detaches = cvg_concurrent_detach(a.stmt) != NULL;
 
 	/* up to this timestamp all nodes have our writes; after a DETACH, later ones are sent again */

@@ -14,12 +14,14 @@
  * cost by the number of nodes.  So a command is *covered*, and is not run, if this node has run its
  * own refresh at the same time, on nearly the same rows.  "Nearly" is measured by how long that
  * took, since its result was so old when it appeared.  A view that is quickly computed is covered
- * only if no row can be missing.
+ * only if no row can be missing.  A refresh that is to show the rows of its own transaction, as
+ * from a trigger, is never covered.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "common/string.h"
 #include "node/guc.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
@@ -31,10 +33,14 @@
 /* A refresh that takes less is quick. */
 #define QUICK_US	(USECS_PER_SEC / 5)
 
+/* The end of a command that is to show the rows of its own transaction. */
+#define AFTER_WRITES	" /* after writes */"
+
 char *
-cvg_concurrent_refresh_text(Oid view)
+cvg_concurrent_refresh_text(Oid view, bool after_writes)
 {
-	return psprintf("REFRESH MATERIALIZED VIEW CONCURRENTLY %s", cvg_qualified_name(view));
+	return psprintf("REFRESH MATERIALIZED VIEW CONCURRENTLY %s%s", cvg_qualified_name(view),
+					after_writes ? AFTER_WRITES : "");
 }
 
 /* Is a command a concurrent refresh? */
@@ -60,11 +66,13 @@ own_rivals(const CvgCommand *command, Oid view)
 {
 	const CvgRecord *record = is_concurrent(command) ? cvg_record_of_command(command->id) : NULL;
 	const char *own = cvg_db()->replica_id;
+	CvgStamp	seen;
 
 	if (record == NULL || get_rel_name(view) == NULL)
 		return NIL;
-	return cvg_commands_of(own, cvg_vclock_get(record->seen, cvg_slice_cstring(own)),
-						   cvg_concurrent_refresh_text(view));
+	seen = cvg_vclock_get(record->seen, cvg_slice_cstring(own));
+	return list_concat(cvg_commands_of(own, seen, cvg_concurrent_refresh_text(view, false)),
+					   cvg_commands_of(own, seen, cvg_concurrent_refresh_text(view, true)));
 }
 
 bool
@@ -102,7 +110,7 @@ covers(const CvgCommand *ours, const CvgCommand *theirs)
 	int64		took;
 	CvgClockEntry had;
 
-	if (here == NULL || there == NULL)
+	if (here == NULL || there == NULL || pg_str_endswith(theirs->text, AFTER_WRITES))
 		return false;
 
 	/* a refresh is sent when it has ended; the clock of an idle peer moves with its heartbeats */

@@ -16,8 +16,11 @@
 #include "node/catalog/pending_commands.h"
 #include "storage/lockdefs.h"
 
-/* Return the text that a node sends for its concurrent refresh of a view. */
-extern char *cvg_concurrent_refresh_text(Oid view);
+/*
+ * Return the text that a node sends for its concurrent refresh of a view.  after_writes says that
+ * its transaction has written rows which the view may read.
+ */
+extern char *cvg_concurrent_refresh_text(Oid view, bool after_writes);
 
 /* Return the lock that a command which fills a view takes on it. */
 extern LOCKMODE cvg_refresh_lock_mode(const CvgCommand *command);

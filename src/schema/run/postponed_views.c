@@ -143,7 +143,7 @@ refresh_with(const char *id, Oid view, bool data)
 	LockRelationOid(view, mode);
 	if (get_rel_name(view) == NULL)
 		return;
-	command.text = mode == ExclusiveLock ? cvg_concurrent_refresh_text(view) :
+	command.text = mode == ExclusiveLock ? cvg_concurrent_refresh_text(view, false) :
 		psprintf("REFRESH MATERIALIZED VIEW %s%s", cvg_qualified_name(view),
 				 data ? "" : " WITH NO DATA");
 	command.role = cvg_trusted_text("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = $1",

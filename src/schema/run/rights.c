@@ -264,6 +264,16 @@ cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
 	Oid			table;
 
 	Assert(IsTransactionState());
+
+	/* a concurrent refresh takes no claims, so a migration may have given its view another owner */
+	if (IsA(stmt, RefreshMatViewStmt) && ((RefreshMatViewStmt *) stmt)->concurrent)
+	{
+		Oid			owner =
+			owner_of(RangeVarGetRelid(((RefreshMatViewStmt *) stmt)->relation, NoLock, true));
+
+		if (OidIsValid(owner) && !superuser_arg(owner))
+			role = owner;
+	}
 	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) &&
 		(!superuser_arg(role) || cvg_accepts_superusers()))
 		return role;

@@ -28,10 +28,12 @@
 #include "executor/spi.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
+#include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "parser/analyze.h"
@@ -57,6 +59,7 @@
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/syscache.h"
+#include "utils/varlena.h"
 
 /* What the issuer did with its new table, for the received command that was started last. */
 static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
@@ -323,7 +326,8 @@ skip_foreign_key_checks(Node *stmt)
 /*
  * Prepare a concurrent refresh, and return whether its statement was changed.  It needs a temporary
  * table, so we end our security restriction; the server has its own for all that the view runs.  A
- * view that is not populated here has no readers, and is filled in the plain way.
+ * view that is not populated here, or that a concurrent migration has left without a suitable
+ * index, is filled in the plain way.
  */
 static bool
 prepare_concurrent_refresh(RefreshMatViewStmt *stmt)
@@ -333,9 +337,27 @@ prepare_concurrent_refresh(RefreshMatViewStmt *stmt)
 
 	GetUserIdAndSecContext(&role, &security);
 	SetUserIdAndSecContext(role, security & ~SECURITY_RESTRICTED_OPERATION);
-	stmt->concurrent = cvg_trusted_sql("SELECT FROM pg_class WHERE oid = $1 AND relispopulated",
+	stmt->concurrent = cvg_trusted_sql("SELECT FROM pg_class c JOIN pg_index ON indrelid = c.oid"
+									   " WHERE c.oid = $1 AND relispopulated AND indisunique"
+									   "   AND indisvalid AND indpred IS NULL AND indexprs IS NULL",
 									   "o", RangeVarGetRelid(stmt->relation, NoLock, false)) > 0;
 	return !stmt->concurrent;
+}
+
+/*
+ * Load the libraries that a session of this database has, and a worker lacks.  One of them may
+ * provide security labels.
+ */
+static void
+load_session_libraries(void)
+{
+	const char *setting = cvg_latest_setting("session_preload_libraries");
+	List	   *libraries = NIL;
+
+	if (!SplitDirectoriesString(pstrdup(setting), ',', &libraries))
+		return;
+	foreach_ptr(char, library, libraries)
+		load_file(library, false);
 }
 
 /* A received command that is parsed and ready to be run. */
@@ -387,10 +409,14 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	const CvgCommand *command = cvg_command_with(row, details.settings);
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
-	CvgAsOwner	outer = cvg_as_role(cvg_command_role(command, raw->stmt, accept));
+	Oid			role = cvg_command_role(command, raw->stmt, accept);
+	CvgAsOwner	outer;
 	List	   *triggers = NIL;
 	CvgEdited	edited;
 
+	if (IsA(raw->stmt, SecLabelStmt) && cvg_is_worker())
+		load_session_libraries();
+	outer = cvg_as_role(role);
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
 	if (command->without_data && edited != CVG_EDITED_AWAY)

@@ -24,13 +24,13 @@ cvg_users_triggers(Oid relid)
 	List	   *triggers = NIL;
 
 	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(
-		"SELECT t.oid, tgenabled FROM pg_trigger t"
+		"SELECT t.oid, tgname, tgenabled FROM pg_trigger t"
 		"   JOIN (SELECT $1 UNION SELECT relid FROM pg_partition_tree($1)) m (id) ON tgrelid = id"
 		" WHERE NOT tgisinternal AND tgname !~ '^[~!]+converge_'", "o", relid))
 	{
 		CvgTriggerState *trigger = palloc_object(CvgTriggerState);
 
-		*trigger = (CvgTriggerState) {atooid(row[0]), row[1][0]};
+		*trigger = (CvgTriggerState) {atooid(row[0]), row[1], row[2][0]};
 		triggers = lappend(triggers, trigger);
 	}
 	return triggers;
@@ -40,6 +40,15 @@ bool
 cvg_keeps_trigger_roles(const Node *stmt, const char *text)
 {
 	return IsA(stmt, AlterTableStmt) && pg_str_endswith(text, CVG_KEEPS_TRIGGER_ROLES);
+}
+
+bool
+cvg_is_trigger_switch(const Node *stmt, const char *text)
+{
+	List	   *cmds = cvg_keeps_trigger_roles(stmt, text) ? ((AlterTableStmt *) stmt)->cmds : NIL;
+	AlterTableCmd *cmd = list_length(cmds) == 1 ? linitial(cmds) : NULL;
+
+	return cmd != NULL && (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_DisableTrig);
 }
 
 List *

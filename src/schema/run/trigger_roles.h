@@ -21,6 +21,7 @@
 typedef struct CvgTriggerState
 {
 	Oid			oid;
+	const char *name;
 	char		enabled;		/* as pg_trigger.tgenabled */
 } CvgTriggerState;
 
@@ -29,6 +30,9 @@ extern List *cvg_users_triggers(Oid relid);
 
 /* Is a received statement an ALTER TABLE whose text ends with that? */
 extern bool cvg_keeps_trigger_roles(const Node *stmt, const char *text);
+
+/* Is it one that does nothing but enable or disable a single trigger? */
+extern bool cvg_is_trigger_switch(const Node *stmt, const char *text);
 
 /*
  * Return the triggers (CvgTriggerState *) that such a statement must leave as they are.  Its

@@ -28,6 +28,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
@@ -391,6 +392,20 @@ why_grant_stays(const GrantStmt *stmt)
 		"large objects must be managed on each node.";
 }
 
+/* Return why a SECURITY LABEL stays local, or NULL. */
+static const char *
+why_label_stays(const SecLabelStmt *stmt)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	/* the provider can be left out only if ours is the only one */
+	if (stmt->provider == NULL || strcmp(stmt->provider, "pg_converge") == 0)
+		return "Each node has its own security labels for pg_converge.";
+	if (!cvg_all_have(cvg_db(), CVG_CAP_SECURITY_LABELS, laggard))
+		return psprintf("Node \"%s\" has yet to be upgraded.", laggard);
+	return NULL;
+}
+
 /* Is there a relation of this name in the schema of the given table? */
 static bool
 name_is_taken(const char *name, const RangeVar *table)
@@ -418,10 +433,7 @@ why_form_stays(Node *stmt)
 			/* on a node that has joined, a superuser owns the extension */
 			return ((CommentStmt *) stmt)->objtype == OBJECT_EXTENSION ? "" : NULL;
 		case T_SecLabelStmt:
-			/* the provider can be left out only if ours is the only one */
-			return ((SecLabelStmt *) stmt)->provider == NULL ||
-				strcmp(((SecLabelStmt *) stmt)->provider, "pg_converge") == 0 ?
-				"Each node has its own security labels for pg_converge." : NULL;
+			return why_label_stays((SecLabelStmt *) stmt);
 		case T_CreateStmt:
 			{
 				const CreateStmt *create = (CreateStmt *) stmt;

@@ -141,9 +141,11 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	if (!cvg_extension_exists())
 		return;
 	cvg_outgoing_finish(c);
-	if (c->id != NULL)
-		cvg_log_unreturned_rows(c, u != NULL && u->context == PROCESS_UTILITY_TOPLEVEL &&
-								!IsTransactionBlock() && cvg_command_is_concurrent(c->stmt));
+	if (c->id == NULL)
+		return;
+	cvg_triggers_note_sent(c->stmt);
+	cvg_log_unreturned_rows(c, u != NULL && u->context == PROCESS_UTILITY_TOPLEVEL &&
+							!IsTransactionBlock() && cvg_command_is_concurrent(c->stmt));
 }
 
 /* Return the offset of a statement's first nonblank character in the query string. */

@@ -48,6 +48,7 @@ typedef struct OwnStep
 	CvgStep		step;
 	CvgStepDetails details;
 	SubTransactionId subxact;	/* the subtransaction that has sent it */
+	bool		is_concurrent_refresh;
 } OwnStep;
 
 /* This transaction's steps (OwnStep *), in TopTransactionContext. */
@@ -94,10 +95,11 @@ cvg_step_sent(const char *id, const char *text)
 }
 
 void
-cvg_step_began_with(CvgSlice seen)
+cvg_step_is_concurrent_refresh(CvgSlice seen)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
+	((OwnStep *) llast(steps))->is_concurrent_refresh = true;
 	if (list_length(steps) == 1)
 		seen_at_first = cvg_slice_copy(seen);
 	MemoryContextSwitchTo(old);
@@ -238,11 +240,32 @@ write_record(void)
 	cvg_record_write(&record);
 }
 
+/* Has this transaction sent concurrent refreshes, and no other change? */
+static bool
+only_refreshes_concurrently(void)
+{
+	foreach_ptr(OwnStep, own, steps)
+	{
+		if (!own->is_concurrent_refresh)
+			return false;
+	}
+	return steps != NIL && cvg_xactlog_changes() == list_length(steps);
+}
+
 /* Write the record if this transaction is a migration that sends anything. */
 void
 cvg_migration_before_commit(void)
 {
 	CVG_ASSERT_ARMED(steps != NIL || cvg_has_turn());
+
+	/* those are never refused, and wait for no node */
+	if (only_refreshes_concurrently())
+	{
+		(void) set_config_option("converge.write_consistency", "one", PGC_USERSET, PGC_S_SESSION,
+								 GUC_ACTION_LOCAL, true, 0, false);
+		(void) set_config_option("converge.max_lag", "0", PGC_USERSET, PGC_S_SESSION,
+								 GUC_ACTION_LOCAL, true, 0, false);
+	}
 	if (steps != NIL || (cvg_has_turn() && cvg_xactlog_pending()))
 		write_record();
 }

@@ -15,8 +15,8 @@
 /* Add a command that was sent under this id to the transaction's steps. */
 extern void cvg_step_sent(const char *id, const char *text);
 
-/* Say which writes were visible when the last step began, if that was before it was sent. */
-extern void cvg_step_began_with(CvgSlice seen);
+/* Say that the last step is a concurrent refresh, and which writes were visible when it began. */
+extern void cvg_step_is_concurrent_refresh(CvgSlice seen);
 
 /* Set the touches (CvgTouch *) of the step that was added with this id.  The list is copied. */
 extern void cvg_step_touched(const char *id, List *touches);

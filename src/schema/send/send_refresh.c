@@ -8,7 +8,8 @@
  * over it.  It is sent in the name of the view's owner, whom every node with the view has.
  *
  * It is sent when it has ended.  Until then the transaction may have written nothing, and so does
- * not hold back this node's horizon.
+ * not hold back this node's horizon.  If it still has no other change at the commit, it is exempt
+ * from converge.write_consistency and converge.max_lag (own_steps.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -18,6 +19,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
+#include "node/sql/sql.h"
 #include "schema/run/concurrent_refresh.h"
 #include "schema/run/rights.h"
 #include "schema/run/session_settings.h"
@@ -42,6 +44,19 @@ find_obstacle(Oid owner)
 	return (CvgUnsent) {0};
 }
 
+/* May this transaction have written to a table that a view reads? */
+static bool
+follows_own_writes(Oid view)
+{
+	return cvg_xactlog_pending() && OidIsValid(view) &&
+		cvg_trusted_sql("SELECT FROM converge_internal.view_sources($1) s, pg_locks l"
+						"   JOIN pg_class c ON c.oid = l.relation"
+						" WHERE l.pid = pg_backend_pid() AND c.relkind IN ('r', 'p')"
+						"   AND l.mode IN ('RowExclusiveLock', 'AccessExclusiveLock')"
+						"   AND c.relnamespace <> 'converge'::regnamespace"
+						"   AND (s IS NULL OR s = c.relname)", "o", view) > 0;
+}
+
 void
 cvg_send_concurrent_refresh(CvgUtility *u)
 {
@@ -50,15 +65,11 @@ cvg_send_concurrent_refresh(CvgUtility *u)
 	ObjectAddress view = {RelationRelationId};
 	CvgUnsent	unsent;
 	const char *id;
+	bool		after_writes = follows_own_writes(RangeVarGetRelid(stmt->relation, NoLock, true));
+	int			nest = 0;
 
 	Assert(stmt->concurrent && cvg_sends_commands());
 
-	/*
-	 * Our commit will lock the records.  A peer's refresh that comes with rows does that before it
-	 * locks the view, so where a trigger refreshes on all nodes, we must keep the same order.
-	 */
-	if (cvg_xactlog_pending())
-		cvg_records_lock();
 	cvg_utility_go_on(u);
 	if (!cvg_has_other_nodes() || !cvg_takes_writes(cvg_db()))
 		return;
@@ -69,8 +80,12 @@ cvg_send_concurrent_refresh(CvgUtility *u)
 		cvg_report_local(unsent.why, unsent.hint);
 		return;
 	}
-	id = cvg_send_text(cvg_concurrent_refresh_text(view.objectId), cvg_object_owner(&view),
-					   CVG_NEW_TABLE_UNSAID);
+
+	/* a transaction's first change is refused if the group is too small for its level */
+	cvg_pin_setting(&nest, false, "converge.write_consistency", "one");
+	id = cvg_send_text(cvg_concurrent_refresh_text(view.objectId, after_writes),
+					   cvg_object_owner(&view), CVG_NEW_TABLE_UNSAID);
+	AtEOXact_GUC(true, nest);
 	cvg_step_add_details(id, &(CvgStepDetails) {.settings = cvg_changed_settings(true)});
-	cvg_step_began_with(seen);
+	cvg_step_is_concurrent_refresh(seen);
 }

@@ -22,6 +22,7 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "node/backend/replica_role.h"
+#include "node/catalog/pending_commands.h"
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "schema/run/rights.h"
@@ -41,9 +42,13 @@
 static List *watched = NIL;
 static List *were_disabled = NIL;
 
+/* The triggers whose state a command has set that was sent itself.  Likewise. */
+static List *set_elsewhere = NIL;
+
 /*
- * Of the triggers in $1, with those in $2 disabled at first, a command for each that has changed,
- * and its table.  One command stands for the partitions too, if they all have the same state.
+ * Of the triggers in $1, with those in $2 disabled at first, a command for each that has changed or
+ * is in $3, its table, and the opposite command.  One command stands for the partitions too, if
+ * they all have the same state.
  */
 static const char changes_query[] =
 "WITH changed AS MATERIALIZED (SELECT t.oid, tgrelid, tgname, tgparentid, "
@@ -51,10 +56,13 @@ static const char changes_query[] =
 "     NOT EXISTS (SELECT FROM pg_partition_tree(t.tgrelid) JOIN pg_trigger p ON p.tgrelid = relid"
 "       WHERE p.tgname = t.tgname AND (p.tgenabled = 'D') <> (t.tgenabled = 'D')) AS is_uniform"
 "   FROM pg_trigger t WHERE t.oid = ANY ($1) AND tgenabled <> 'R'"
-"     AND (tgenabled = 'D') <> (t.oid = ANY ($2)))"
-" SELECT format('ALTER TABLE %s%s %s TRIGGER %I', CASE WHEN NOT is_uniform THEN 'ONLY ' END,"
-"     tgrelid::regclass, CASE WHEN is_off THEN 'DISABLE' ELSE 'ENABLE' END, tgname), tgrelid"
-"   FROM changed WHERE tgparentid NOT IN (SELECT oid FROM changed WHERE is_uniform) ORDER BY oid";
+"     AND ((tgenabled = 'D') <> (t.oid = ANY ($2)) OR t.oid = ANY ($3)))"
+" SELECT concat(head, CASE WHEN is_off THEN 'DISABLE' ELSE 'ENABLE' END, tail), tgrelid,"
+"     concat(head, CASE WHEN is_off THEN 'ENABLE' ELSE 'DISABLE' END, tail)"
+"   FROM changed, format(' TRIGGER %I " CVG_KEEPS_TRIGGER_ROLES "', tgname) tail,"
+"     format('ALTER TABLE %s%s ', CASE WHEN NOT is_uniform THEN 'ONLY ' END, tgrelid::regclass)"
+"       head"
+"   WHERE tgparentid NOT IN (SELECT oid FROM changed WHERE is_uniform) ORDER BY oid";
 
 bool
 cvg_switches_triggers(const AlterTableCmd *cmd)
@@ -129,6 +137,53 @@ cvg_triggers_watch(Node *stmt)
 	cvg_arm(CVG_ON_DDL);
 }
 
+/* Add the trigger of a table with this name to set_elsewhere, or all for NULL. */
+static void
+note_set_elsewhere(const RangeVar *table, const char *name)
+{
+	foreach_ptr(CvgTriggerState, trigger, cvg_users_triggers(RangeVarGetRelid(table, NoLock, true)))
+	{
+		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+		if (name == NULL || strcmp(name, trigger->name) == 0)
+			set_elsewhere = lappend_oid(set_elsewhere, trigger->oid);
+		MemoryContextSwitchTo(old);
+		cvg_arm(CVG_ON_DDL);
+	}
+}
+
+void
+cvg_triggers_note_sent(Node *stmt)
+{
+	if (IsA(stmt, CreateTrigStmt) && ((CreateTrigStmt *) stmt)->replace)
+		note_set_elsewhere(((CreateTrigStmt *) stmt)->relation,
+						   ((CreateTrigStmt *) stmt)->trigname);
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cvg_switches_triggers(cmd) || cvg_sets_trigger_role(cmd))
+			note_set_elsewhere(((AlterTableStmt *) stmt)->relation, cmd->name);
+	}
+}
+
+/*
+ * Count the queued commands of other nodes with one of these texts as done.  Ours comes after them
+ * on all other nodes (schema/run/background.c).
+ */
+static void
+supersede_pending(const char *text, const char *opposite)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		CvgCommand	command;
+
+		if (cvg_command_find(pending->id, &command) &&
+			(strcmp(command.text, text) == 0 || strcmp(command.text, opposite) == 0) &&
+			cvg_pending_remove(pending->id))
+			cvg_command_set_result(pending->id, NULL);
+	}
+}
+
 /*
  * Send a command about a trigger of a table, unless only this node has that.  ERROR if we cannot.
  */
@@ -140,8 +195,7 @@ send_change(const char *text, Oid relid)
 
 	if (cvg_why_only_here(&table, true) != NULL)
 		return;
-	unsent = cvg_send_as(cvg_object_owner(&table), psprintf("%s %s", text, CVG_KEEPS_TRIGGER_ROLES),
-						 NIL);
+	unsent = cvg_send_as(cvg_object_owner(&table), text, NIL);
 	if (unsent == NULL || !cvg_has_other_nodes())
 		return;
 	if (cvg_has_dump_settings())
@@ -160,8 +214,12 @@ cvg_triggers_before_commit(void)
 		return;
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetTransactionSnapshot());
-	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(changes_query, "OO", watched, were_disabled))
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows(changes_query, "OOO", watched, were_disabled, set_elsewhere))
+	{
+		supersede_pending(row[0], row[2]);
 		send_change(row[0], atooid(row[1]));
+	}
 	PopActiveSnapshot();
 }
 
@@ -169,6 +227,6 @@ cvg_triggers_before_commit(void)
 void
 cvg_triggers_at_end(CvgXactEnd end)
 {
-	CVG_ASSERT_ARMED(watched != NIL);
-	watched = were_disabled = NIL;
+	CVG_ASSERT_ARMED(watched != NIL || set_elsewhere != NIL);
+	watched = were_disabled = set_elsewhere = NIL;
 }

@@ -25,6 +25,12 @@ extern bool cvg_sets_trigger_role(const AlterTableCmd *cmd);
 extern void cvg_triggers_watch(Node *stmt);
 
 /*
+ * After a statement that was sent, note the triggers whose state it sets.  The other nodes no
+ * longer have their first state, so the last one is sent even if it is the same.
+ */
+extern void cvg_triggers_note_sent(Node *stmt);
+
+/*
  * Return the text to send for a statement, such that it leaves a peer's ALWAYS and REPLICA alone.
  */
 extern const char *cvg_text_keeping_trigger_roles(Node *stmt, const char *text);

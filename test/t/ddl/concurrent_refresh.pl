@@ -75,6 +75,26 @@ like(
 $one->sql($_) for "$refresh takings", 'REFRESH MATERIALIZED VIEW best';
 is(on_each('SELECT max FROM best'), '50 50 50', 'so does one with a plain refresh');
 
+$g->migrate('CREATE TABLE job_log (at timestamptz PRIMARY KEY DEFAULT clock_timestamp())');
+my $note = 'INSERT INTO job_log DEFAULT VALUES';
+$held = hold_up($two);
+$one->sql($_) for "BEGIN; $refresh takings; $note; COMMIT", $note;
+ok($two->happens('SELECT count(*) FROM job_log', '2'), 'rows do not wait for a job that logs');
+$held->quit;
+on_each($total);
+
+# --- while this node computes, after a write ------------------------------------------------------
+$held = hold_up($one);
+my $job = session($one);
+$job->query_until(qr/begun/, "\\echo begun\nBEGIN; $note; $refresh takings; COMMIT;\n");
+$one->wait_for($computing, '1');
+$one->runs_ok("BEGIN; SET LOCAL lock_timeout = '5s'; $refresh best; COMMIT",
+	'another view can be refreshed');
+$two->sql($_) for "$refresh best", $note;
+ok($one->happens('SELECT count(*) FROM job_log', '3'), "rows pass another node's refresh");
+$_->quit for $held, $job;
+on_each($total);
+
 # --- a job on each node ---------------------------------------------------------------------------
 $_->sql('TRUNCATE runs') for @nodes;
 my @held = map { hold_up($_) } @nodes;
@@ -101,6 +121,27 @@ cmp_ok(time - $began, '<', 4, 'and does not wait for its answer');
 $g->heal('c');
 is(on_each($total), '70 70 70', 'that node catches up');
 
+$three->server->stop;
+my $all = q{BEGIN; SET LOCAL converge.write_consistency = 'all'};
+Converge::wait_until(
+	'c is known to be down',
+	sub {
+		($one->try("$all; SET LOCAL converge.consistency_timeout = 100; $note; COMMIT"))[2] =~
+		  /too few/;
+	});
+is(($one->try("$all; $refresh takings; $refresh best; COMMIT"))[2],
+	'', 'a level of consistency does not apply to refreshes');
+$one->fails_ok("$all; $refresh best; $note; COMMIT", '40001', qr/too few/, 'but to their rows');
+$three->start;
+
+$g->migrate('CREATE MATERIALIZED VIEW v AS SELECT 1 AS id; CREATE UNIQUE INDEX ON v (id)');
+$g->pause;
+$one->sql("$refresh v");
+$two->sql('DROP MATERIALIZED VIEW v; CREATE MATERIALIZED VIEW v AS SELECT 2 AS id');
+$g->resume;
+is(on_each('SELECT id, (SELECT count(error) FROM converge.command_results) FROM v'),
+	'2|0 2|0 2|0', 'a refresh that crosses a migration does not need the unique index');
+
 $g->node('b')->sql('SET converge.replicate_ddl = off; REFRESH MATERIALIZED VIEW best WITH NO DATA');
 $g->node('c')->sql('SET converge.replicate_ddl = off; DROP MATERIALIZED VIEW best');
 $g->node('a')->sql("$refresh best");
@@ -126,5 +167,12 @@ SQL
 $_->query_until(qr/begun/, "\\echo begun\n" . "$sell;\n" x 15) for @jobs;
 $_->quit for @jobs;
 is(on_each($total), '370 370 370', 'no write is refused, and the view ends with all of them');
+
+@held = map { hold_up($_) } $one, $two;
+@jobs = map { session($_) } $one, $two;
+$_->query_until(qr/begun/, "\\echo begun\n$sell;\n") for @jobs;
+$_->wait_for(q{SELECT max(now() - waitstart) > '1s' FROM pg_locks}, 't') for $one, $two;
+$_->quit for @held, @jobs;
+is(on_each($total), '390 390 390', 'so does a slow view');
 
 done_testing();

@@ -29,6 +29,7 @@ sub states_are
 {
 	my ($expected, $name) = @_;
 	$g->sync;
+	$_->wait_for('SELECT count(*) FROM converge.pending_commands', '0') for $g->nodes;
 	my $query = q{SELECT string_agg(tgenabled::text, '' ORDER BY tgrelid) FROM pg_trigger
 		WHERE tgname = 'The fee'};
 	return is(join(' ', map { $_->sql($query) } $g->nodes), $expected, $name);
@@ -83,6 +84,46 @@ $one->sql("ALTER TABLE payment $_ $fee") for qw(DISABLE ENABLE);
 $two->sql("ALTER TABLE payment DISABLE $fee");
 $g->resume;
 states_are('OOO OOO', 'the same command on two nodes that are apart counts once');
+
+$one->sql(
+	"BEGIN; ALTER TABLE payment DISABLE $fee; ALTER TABLE payment ADD c int, DISABLE TRIGGER USER;
+	ALTER TABLE payment ENABLE TRIGGER USER; COMMIT");
+states_are('OOO OOO', 'a DISABLE that was sent with its command is undone, without a net change');
+
+# --- a transaction on the other node has written the table ----------------------------------------
+my $writer = $two->server->background_psql($two->dbname);
+$writer->query_safe('BEGIN; INSERT INTO payment VALUES (3, NULL, 100)');
+$one->sql($_) for "ALTER TABLE payment DISABLE $fee", 'INSERT INTO shop VALUES (1)';
+ok($two->happens('TABLE shop', '1'), 'replication does not wait for a writer of the table');
+$writer->query_safe('COMMIT');
+states_are('DDD DDD', 'the trigger is disabled when that has ended');
+
+$writer->query_safe('BEGIN; INSERT INTO payment VALUES (4, NULL, 100)');
+$one->sql("ALTER TABLE payment $_ $fee") for qw(ENABLE DISABLE);
+$peer_admin->wait_for('SELECT count(*) FROM converge.pending_commands', '2');
+$writer->query_safe("ALTER TABLE payment ENABLE $fee; COMMIT");
+$writer->quit;
+states_are('OOO OOO', "the writer's own command comes after those that it has kept waiting");
+
+# --- a migration of the other node crosses the command --------------------------------------------
+my $definition = "$fee BEFORE INSERT ON payment FOR EACH ROW EXECUTE FUNCTION fee()";
+for my $migration ("DROP $fee ON payment; CREATE $definition", "CREATE OR REPLACE $definition")
+{
+	$g->pause;
+	$one->sql("ALTER TABLE payment DISABLE $fee");
+	$two->sql("BEGIN; $migration; COMMIT");
+	$g->resume;
+	states_are('OOO OOO', 'there is no conflict with ' . substr($migration, 0, 17));
+}
+$g->migrate(
+	"CREATE TABLE spare (id int PRIMARY KEY); CREATE TRIGGER t BEFORE INSERT ON spare
+	FOR EACH ROW EXECUTE FUNCTION fee()");
+$g->pause;
+$one->sql('ALTER TABLE spare DISABLE TRIGGER t');
+$two->sql('DROP TABLE spare');
+$g->resume;
+$g->sync;
+is($one->sql(q{SELECT to_regclass('spare')}), '', 'nor with DROP TABLE');
 
 $admin->sql(
 	q{SET converge.replicate_ddl = off;
