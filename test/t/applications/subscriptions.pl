@@ -44,10 +44,9 @@ is( $a->sql(
 	'check() says that rows of a subscription stay local');
 $a->sql(q{SELECT converge.unreplicate('item')});
 $said = ($a->try(q{SELECT converge.replicate('item')}))[2];
-is( scalar(
-		() = $said =~ /WARNING:  rows that subscription "s" writes to table "(?:public\.)?item"/g),
-	1,
-	'replicate() tells of the subscription, once');
+unlike($said, $subscribed_rows, 'replicate() has no reason to warn');
+is($a->sql(q{SELECT captured FROM converge.subscribed_tables WHERE "table"::text = 'item'}),
+	't', 'since it has the rows of the only subscription passed on');
 $g->converged_ok('turning capture on sends the existing rows', 'item');
 
 $a->sql(q{SELECT converge.capture_subscriptions(t) FROM unnest('{item,"\"Sale\""}'::regclass[]) t});
