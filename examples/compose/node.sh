@@ -32,11 +32,16 @@ variable()
 	fi
 }
 
-superuser=$(variable POSTGRES_USER)
-: "${superuser:=postgres}"
-database=$(variable POSTGRES_DB)
-: "${database:=$superuser}"
-superuser_password=$(variable POSTGRES_PASSWORD)
+# The entrypoint unsets its own variables before it starts the server, so we pass them on as ours.
+if [ "${0##*/}" != postgres ]; then
+	CONVERGE_POSTGRES_USER=$(variable POSTGRES_USER)
+	CONVERGE_POSTGRES_DB=$(variable POSTGRES_DB)
+	CONVERGE_POSTGRES_PASSWORD=$(variable POSTGRES_PASSWORD)
+	export "${!CONVERGE_POSTGRES_@}"
+fi
+superuser=${CONVERGE_POSTGRES_USER:-postgres}
+database=${CONVERGE_POSTGRES_DB:-$superuser}
+superuser_password=$CONVERGE_POSTGRES_PASSWORD
 
 # Runs psql on this container's server.  PGHOST and the like may be meant for an application.
 sql()
@@ -165,7 +170,7 @@ fi
 export PGPASSFILE=${TMPDIR:-/tmp}/pg_converge.pgpass
 rm -f "$PGPASSFILE"
 (umask 077 && sed 's/[\\:]/\\&/g; s/^/*:*:*:replicator:/' <<<"$CONVERGE_PASSWORD" >"$PGPASSFILE")
-unset CONVERGE_PASSWORD CONVERGE_OWNER_PASSWORD
+unset CONVERGE_PASSWORD CONVERGE_OWNER_PASSWORD "${!CONVERGE_POSTGRES_@}"
 # These would apply to the server's connections to its peers.
 unset PGHOST PGHOSTADDR PGSERVICE PGPASSWORD
 

@@ -28,6 +28,7 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
 	pg_ctl -w stop
 	unset PGUSER PGDATABASE
 fi
+unset "${!POSTGRES_@}"
 exec postgres "$@"
 END
 chmod 0755, "$dir/docker-entrypoint.sh";
