@@ -168,6 +168,7 @@ extern void cvg_load_utility(CvgUtility *u);
 extern CVG_HOT void cvg_branch_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
+extern CVG_HOT void cvg_whole_rows_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_repack_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_restore_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_dump_scope_analyzed(ParseState *pstate, Query *query);

@@ -1,7 +1,7 @@
 /*
  * Type converge.row_state: metadata of one replicated row, the type of the
- * column _converge.  Its values count as equal, so that the column has no effect on DISTINCT,
- * EXCEPT, NATURAL JOIN and comparisons of whole rows.
+ * column _converge.  Its values are equal under its default operator classes, so that the column
+ * has no effect on DISTINCT, EXCEPT and comparisons of whole rows.  See also whole_rows.c.
  *
  * Type converge.row_version: the same bytes, which are compared.  converge.state() returns it.
  *
@@ -17,12 +17,8 @@
 @default_classes type=row_state c=alike schema=converge_internal equal=alike by="under which all row states are equal"
 @operator schema=converge_internal op=<> function=row_state_value_unlike left=converge.row_state right=converge.row_state commutator=<> negator== sel=neq as="not equal"
 
--- These two are in no class, because they do compare a column with a given state (rowstate_type.c).
-
-@value_function type=row_state name=eq op== symbol=state_columns_eq
-@value_function type=row_state name=ne op=<> symbol=state_columns_ne
-@operator schema=pg_catalog op== function=row_state_value_eq left=converge.row_state right=converge.row_state commutator== negator=<> sel=eq as="equal"
-@operator schema=pg_catalog op=<> function=row_state_value_ne left=converge.row_state right=converge.row_state commutator=<> negator== sel=neq as="not equal"
+-- The operators that users write do compare the states.
+@same_value type=row_state c=row_state
 
 CREATE OPERATOR FAMILY converge_internal.row_state_columns USING btree;
 ALTER OPERATOR FAMILY converge_internal.row_state_columns USING btree

@@ -13,7 +13,6 @@
 #include "node/compat.h"
 
 #include "mb/pg_wchar.h"
-#include "nodes/nodeFuncs.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
@@ -153,48 +152,6 @@ CVG_PREDICATE(alike_sort_gt, false);
 CVG_PREDICATE(alike_sort_ge, true);
 CVG_EXPRESSION(alike_hash, Int32GetDatum(0));
 CVG_EXPRESSION(alike_hash_extended, Int64GetDatum(0));
-
-/* Does an expression read a column?  One of an outer query has become an internal parameter. */
-static bool
-reads_column(Node *node, void *context)
-{
-	if (node == NULL)
-		return false;
-	if (IsA(node, Var) || (IsA(node, Param) && ((Param *) node)->paramkind != PARAM_EXTERN))
-		return true;
-	return expression_tree_walker(node, reads_column, context);
-}
-
-/* Does an operator have a column on one side, and a literal or parameter on the other? */
-static bool
-seeks_given_state(Node *call)
-{
-	List	   *args;
-
-	if (call == NULL)
-		return false;
-	if (IsA(call, ScalarArrayOpExpr))
-		args = ((ScalarArrayOpExpr *) call)->args;
-	else if (IsA(call, OpExpr) || IsA(call, DistinctExpr) || IsA(call, NullIfExpr))
-		args = ((OpExpr *) call)->args;
-	else
-		return false;
-	return reads_column(linitial(args), NULL) != reads_column(lsecond(args), NULL);
-}
-
-/*
- * The operator = of row_state.  NATURAL JOIN and ROW(a.*) = ROW(b.*) use it, so the states of two
- * rows are equal.  But DELETE ... WHERE _converge = $1 must not take every row.
- */
-static bool
-columns_are_equal(FunctionCallInfo fcinfo)
-{
-	return !seeks_given_state(fcinfo->flinfo->fn_expr) ||
-		cvg_compare_args(fcinfo, cvg_slice_cmp) == 0;
-}
-
-CVG_PREDICATE(state_columns_eq, columns_are_equal(fcinfo));
-CVG_PREDICATE(state_columns_ne, !columns_are_equal(fcinfo));
 
 /* Compare a row_version with a row_state. */
 static int

@@ -46,7 +46,7 @@ BEGIN
             JOIN pg_catalog.pg_class c ON (c.tableoid, c.oid) = (d.classid, d.objid)
             JOIN pg_catalog.pg_index i ON i.indexrelid = c.oid
         WHERE p.pronamespace = 'converge'::pg_catalog.regnamespace
-            AND p.prosrc ~ '^(reading|state_columns)_(eq|ne)$'
+            AND p.prosrc ~ '^reading_(eq|ne)$'
             AND c.relkind = 'i' AND c.relpersistence <> 't' AND i.indisvalid
     LOOP
         EXECUTE pg_catalog.format('REINDEX INDEX %s', index);

@@ -111,6 +111,7 @@ SELECT count(*) FROM link NATURAL FULL JOIN other;
 SELECT count(DISTINCT l) FROM link l;
 SELECT count(*) FROM link x JOIN link y ON x = y;
 SELECT count(*) FROM link x, other y WHERE ROW(x.*) IS DISTINCT FROM ROW(y.*);
+SELECT count(*) FROM link x, other y WHERE ROW(x.*) <> ROW(y.*);
 SELECT count(*) FROM link x WHERE ROW(x.*) NOT IN (SELECT * FROM other);
 SELECT count(*) FROM link x WHERE (SELECT count(*) FROM link y WHERE ROW(y.*) = ROW(x.*)) > 1;
 SQL
@@ -118,6 +119,36 @@ my $without_column = join ', ', map { "$_ AS (SELECT post, tag FROM public.$_)" 
 is( with_all_plans($whole_rows),
 	with_all_plans($whole_rows =~ s/^SELECT/WITH $without_column SELECT/gmr),
 	'the column _converge has no effect on comparisons of whole rows');
+
+my @queries = split /;\n/, $whole_rows;
+for my $i (0 .. $#queries)
+{
+	$p->sql("CREATE VIEW v$i AS $queries[$i]");
+	$p->sql("CREATE OR REPLACE VIEW v$i AS " . $p->sql("SELECT pg_get_viewdef('v$i')"));
+}
+is( $p->sql(join ';', map { "TABLE v$_" } 0 .. $#queries),
+	$p->sql($whole_rows),
+	'nor has it in views that were dumped');
+
+is($p->sql(<<'SQL'), join("\n", 1, 2, 1, 1, 1, 4, 4, 4, 4, 4, 1), 'a query can name the column');
+SELECT count(*) FROM link WHERE _converge = (SELECT _converge FROM link LIMIT 1);
+SELECT count(*) FROM link WHERE _converge IN (SELECT _converge FROM link LIMIT 2);
+SELECT count(*) FROM link WHERE _converge NOT IN (SELECT _converge FROM link LIMIT 3);
+SELECT count(*) FROM link WHERE _converge = ANY (ARRAY(SELECT _converge FROM link LIMIT 1));
+SELECT count(*) FROM link WHERE (post, _converge) IN (SELECT post, _converge FROM link LIMIT 1);
+SELECT count(*) FROM link x JOIN link y USING (post, _converge);
+SELECT count(DISTINCT _converge) FROM link;
+SELECT count(*) FROM (SELECT FROM link GROUP BY _converge ORDER BY _converge DESC) s;
+SELECT count(*) FROM (SELECT DISTINCT _converge FROM link) s;
+SELECT count(*) FROM link WHERE _converge IN (SELECT _converge FROM link UNION SELECT NULL);
+SELECT max(n) FROM (SELECT count(*) OVER (PARTITION BY _converge) n FROM link) s;
+SQL
+is( $p->sql(
+		'BEGIN; CREATE FUNCTION take() RETURNS void BEGIN ATOMIC
+			DELETE FROM link WHERE _converge = (SELECT _converge FROM link LIMIT 1); END;
+		SELECT FROM take(); SELECT count(*) FROM link; ROLLBACK') =~ s/^\n//r,
+	'3',
+	'a delete by the state of one row leaves the others');
 
 my $state = $p->sql('SELECT _converge FROM link LIMIT 1');
 is( $p->sql(

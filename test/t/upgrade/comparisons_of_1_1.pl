@@ -30,6 +30,9 @@ CREATE VIEW links AS SELECT count(*) FROM (SELECT DISTINCT * FROM link) s;
 CREATE VIEW states AS SELECT converge.state(p) FROM post p;
 INSERT INTO post SELECT i, i % 3, 1 FROM generate_series(1, 900) i;
 INSERT INTO link VALUES (1, 1), (1, 1);
+CREATE VIEW pairs AS SELECT count(*) FROM link x NATURAL JOIN link y WHERE post = 1;
+CREATE VIEW differing AS SELECT count(*) FROM link x, link y
+	WHERE x.post = 1 AND y.post = 1 AND converge.state(x) <> converge.state(y);
 SQL
 $first->sql(<<'SQL');
 CREATE UNLOGGED TABLE chat (members converge.gset UNIQUE, n converge.pncounter UNIQUE);
@@ -106,8 +109,9 @@ sub valid_ok
 				WHERE x.likes > 0;
 			SELECT count(*) FROM (SELECT FROM post GROUP BY likes) s;
 			SELECT count(*) FROM (SELECT DISTINCT * FROM link WHERE post = 1) s;
+			TABLE differing;
 			SELECT sum(count), (SELECT count(*) FROM states) FROM popular}),
-		"4\n300\n600\n3\n1\n900|900",
+		"4\n300\n600\n3\n1\n2\n900|900",
 		"indexes and views are valid, and queries go by value, $when");
 	return;
 }
@@ -130,14 +134,19 @@ $spare->stop;
 # --- advice ---------------------------------------------------------------------------------------
 my $advice = "FROM converge_internal.current_advice WHERE code = 'compares_history'";
 is( $second->sql("SELECT string_agg(detail, ', ' ORDER BY detail) $advice"),
-	'index post_hash, index post_order, view links, view popular',
+	'index post_hash, index post_order, view links, view pairs, view popular',
 	'advise() names what still goes by history');
 $second->as_owner->sql($second->sql("SELECT string_agg(command, ' ') $advice"));
 is( $second->sql(
-		"SELECT count(*) $advice; TABLE popular; TABLE links;
+		"SELECT count(*) $advice; TABLE popular; TABLE links; TABLE pairs;
 		SELECT reloptions FROM pg_class WHERE relname = 'popular'"),
-	"0\n2|300\n1|300\n0|300\n5\n{security_barrier=true}",
+	"0\n2|300\n1|300\n0|300\n5\n4\n{security_barrier=true}",
 	'its commands make them go by value');
+is( $second->sql(
+		"SELECT string_agg(detail, ', ' ORDER BY detail) FROM converge_internal.current_advice
+		WHERE code = 'former_state_function'"),
+	'view differing, view states',
+	'it also names the views that call the former converge.state()');
 $g->sync;
 
 # --- pg_upgrade -----------------------------------------------------------------------------------

@@ -30,9 +30,29 @@ FROM (SELECT d.classid, d.objid, string_agg(DISTINCT k.opcname, '|') AS classes
                 WHERE p.oprname IN ('*<', '*>') AND p.oprleft = t.oid) used (classid, objid)
             JOIN pg_depend d ON (d.refclassid, d.refobjid) = (used.classid, used.objid)
         WHERE NOT k.opcdefault AND d.deptype = 'n' AND d.classid <> 'pg_amop'::regclass
-        GROUP BY d.classid, d.objid) o
+        GROUP BY d.classid, d.objid
+        UNION
+        SELECT w.tableoid, w.oid, 'row_state_ops'
+        FROM pg_depend d JOIN pg_rewrite w ON (w.tableoid, w.oid) = (d.classid, d.objid)
+        WHERE d.refclassid = 'pg_operator'::regclass
+            AND d.refobjid IN (SELECT p.oid FROM pg_operator p
+                WHERE p.oprcode::oid = to_regproc('converge.row_state_value_eq')::oid)
+            AND w.ev_action::text ~ ':isNatural true') o
     LEFT JOIN pg_rewrite r ON (r.tableoid, r.oid) = (o.classid, o.objid)
     LEFT JOIN pg_class c
         ON c.oid = CASE WHEN o.classid = 'pg_class'::regclass THEN o.objid ELSE r.ev_class END
     LEFT JOIN pg_index i ON i.indexrelid = c.oid
 WHERE c.relispartition IS NOT TRUE;
+
+-- code: former_state_function
+SELECT 1 AS severity, w.ev_class AS relid, NULL AS column_name,
+    'view calls converge.state() as it was before release 2.0.0' AS finding,
+    pg_describe_object('pg_class'::regclass, w.ev_class, 0) AS detail,
+    'It works as before. But if it sorts by the state, or groups by it and other columns, it '
+        || 'ignores the state once it is restored from a dump. Drop it and create it again when '
+        || 'all nodes are upgraded.' AS hint,
+    NULL AS command
+FROM pg_rewrite w
+WHERE (w.tableoid, w.oid) IN (SELECT d.classid, d.objid FROM pg_depend d
+    WHERE d.refclassid = 'pg_proc'::regclass
+        AND d.refobjid = to_regprocedure('converge_internal.state(anyelement)'));
