@@ -21,11 +21,15 @@
  * server refuses GetLatestSnapshot() in parallel mode, even in the leader.  The server does allow a
  * catalog snapshot there, and takes a new one for any relation that has no syscache, which is true
  * of InvalidOid.
+ *
+ * A catalog snapshot also serves before the transaction's first query.  Any other would count as
+ * that query, and make SET TRANSACTION fail.
  */
 static inline Snapshot
 cvg_latest_snapshot(void)
 {
-	return IsInParallelMode() ? GetCatalogSnapshot(InvalidOid) : GetLatestSnapshot();
+	return IsInParallelMode() || !FirstSnapshotSet ? GetCatalogSnapshot(InvalidOid) :
+		GetLatestSnapshot();
 }
 
 #endif							/* CVG_BACKEND_SNAPSHOT_H */
