@@ -10,6 +10,7 @@
  *
  * If only the state changes, the constraints still hold, since none of them mentions it.  If other columns
  * change too, we compute generated columns, check constraints, and refuse a move to another partition.
+ * A constraint that is NOT VALID counts only for the row of a user's write, as stored rows need not meet it.
  *
  * The server checks foreign keys and deferrable unique constraints in its own triggers, perhaps at commit.
  * These skip a row version that has been replaced, because whoever replaced it has queued a check of the new
@@ -25,6 +26,7 @@
 #include "access/xact.h"
 #include "executor/nodeModifyTable.h"
 #include "storage/rows/restamp.h"
+#include "storage/table/guarantees.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/repack_log.h"
@@ -41,6 +43,7 @@ struct CvgRestamp
 	TupleTableSlot *slot;		/* the new version */
 	bool		in_trigger;		/* checks are queued with those of the statement */
 	bool		checks_pending; /* the server may have yet to check the rows that we replace */
+	List	   *valid_checks;	/* ExprStates of the valid CHECK constraints, once they are needed */
 };
 
 /* Reduce our copy of the triggers to those with which the server checks an updated row. */
@@ -122,6 +125,41 @@ form_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state, CvgReplaced 
 	restamp->slot->tts_tableOid = RelationGetRelid(restamp->rel);	/* expressions may read it */
 }
 
+/* Does the new version meet the CHECK and NOT NULL constraints that all stored rows meet? */
+static bool
+meets_valid_constraints(CvgRestamp *restamp)
+{
+	TupleDesc	desc = RelationGetDescr(restamp->rel);
+	ExprContext *context = GetPerTupleExprContext(restamp->estate);
+
+	for (int i = 0; i < desc->natts; i++)
+	{
+		if (cvg_column_has_no_nulls(desc, i) && slot_attisnull(restamp->slot, i + 1))
+			return false;
+	}
+	if (restamp->valid_checks == NIL)
+	{
+		MemoryContext old = MemoryContextSwitchTo(restamp->estate->es_query_cxt);
+
+		for (int i = 0; i < desc->constr->num_check; i++)
+		{
+			ConstrCheck *check = &desc->constr->check[i];
+			Expr	   *expr = check->ccvalid ? cvg_check_expression(restamp->rel, check) : NULL;
+
+			restamp->valid_checks = lappend(restamp->valid_checks,
+											ExecPrepareExpr(expr, restamp->estate));
+		}
+		MemoryContextSwitchTo(old);
+	}
+	context->ecxt_scantuple = restamp->slot;
+	foreach_ptr(ExprState, check, restamp->valid_checks)
+	{
+		if (!ExecCheck(check, context))
+			return false;
+	}
+	return true;
+}
+
 /* Other columns than the state have changed: compute generated columns, and check constraints. */
 static void
 complete_row(CvgRestamp *restamp)
@@ -130,7 +168,7 @@ complete_row(CvgRestamp *restamp)
 
 	if (constr != NULL && constr->has_generated_stored)
 		ExecComputeStoredGenerated(restamp->rri, restamp->estate, restamp->slot, CMD_INSERT);
-	if (constr != NULL)
+	if (constr != NULL && (restamp->in_trigger || !meets_valid_constraints(restamp)))
 		ExecConstraints(restamp->rri, restamp->slot, restamp->estate);
 	if (restamp->rel->rd_rel->relispartition &&
 		!ExecPartitionCheck(restamp->rri, restamp->slot, restamp->estate, false))

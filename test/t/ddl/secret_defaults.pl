@@ -153,4 +153,13 @@ shop(
 		ALTER TABLE person ADD pin float8 DEFAULT random(); END $$});
 $g->converged_ok('a migration that has caught an error', 'person');
 
+# --- constraints ----------------------------------------------------------------------------------
+shop(
+	$a,
+	'CREATE TABLE price (id int PRIMARY KEY, n int CHECK (n < 9)); INSERT INTO price VALUES (1, 0);
+	ALTER TABLE price ADD CHECK (n > 0) NOT VALID');
+shop($a, "ALTER TABLE price $token");
+ok($b->happens("SELECT to_jsonb(p) ->> 'token' FROM price p", tokens($a, 'price')),
+	'a row that violates a NOT VALID constraint gets its value');
+
 done_testing();
