@@ -59,6 +59,7 @@ free_view(CvgCellView *view)
 	pfree(view->replicas);
 	pfree(view->amounts);
 	pfree(view->floors);
+	pfree(view->over);
 }
 
 /* What is counted, by all replicas. */

@@ -75,6 +75,7 @@ head_of(CvgSlice state)
 	pfree(view.replicas);
 	pfree(view.amounts);
 	pfree(view.floors);
+	pfree(view.over);
 	r = cvg_reader(view.edits);
 	return cvg_edits_head(&r);
 }

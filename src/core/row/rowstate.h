@@ -128,6 +128,7 @@ typedef struct CvgCellView
 	CvgSlice   *replicas;
 	CvgSlice   *amounts;		/* empty: none */
 	CvgSlice   *floors;			/* to be taken away from it; empty: none */
+	bool	   *over;			/* a delete has ended the share, so its floor is its amount */
 	int			latest_share;	/* of the last contribution that still counts, or -1 */
 	int			nmarks;			/* of paths of a document, with dots of their own */
 	CvgDot		latest_mark;	/* the largest of these */

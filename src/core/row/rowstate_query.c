@@ -353,13 +353,15 @@ view_shares(const CvgRowParts *parts, const CvgCell *cell, CvgCellView *view)
 	view->replicas = palloc(sizeof(CvgSlice) * (cell->nshares + 1));
 	view->amounts = palloc(sizeof(CvgSlice) * (cell->nshares + 1));
 	view->floors = palloc0(sizeof(CvgSlice) * (cell->nshares + 1));
+	view->over = palloc(sizeof(bool) * (cell->nshares + 1));
 	for (int i = 0; i < cell->nshares; i++)
 	{
 		const CvgCellShare *share = &cell->shares[i];
 
 		view->replicas[i] = share->id;
 		view->amounts[i] = share->amount;
-		if (cvg_row_is_over(parts, (CvgDot) {share->id, share->last}))
+		view->over[i] = cvg_row_is_over(parts, (CvgDot) {share->id, share->last});
+		if (view->over[i])
 		{
 			view->floors[i] = share->amount;
 			continue;

@@ -53,3 +53,6 @@ CVG_CAPABILITY(CVG_CAP_DUMPED_TOMBSTONES, 2, 0)
 
 /* a branch can take restatements in place of changes, and tombstones with bare states */
 CVG_CAPABILITY(CVG_CAP_BARE_TOMBSTONES, 2, 0)
+
+/* a node adds up the counts of a row that has changed its key as counter_moves.h says */
+CVG_CAPABILITY(CVG_CAP_MOVED_COUNTS, 2, 0)

@@ -183,6 +183,33 @@ cvg_returned_writes(Oid relid)
 	return set;
 }
 
+List *
+cvg_seed_losses(Oid relid, const char *key)
+{
+	List	   *losses = NIL;
+
+	/* only the losses from a dump have no clock */
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT id, key, column_name, defined_at, lost_by,"
+								 " (extract(epoch FROM written_at - '2000-01-01 "
+								 "00:00+00'::timestamptz)"
+								 "  * 1000000)::int8,"
+								 " lost #>> '{}', CASE WHEN clock IS NULL THEN kept #>> '{}' END"
+								 " FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
+								 " AND kind = 'counted_twice' AND key @> $2::jsonb"
+								 " AND (column_name, lost_by, lost #>> '{}') IS NOT NULL"
+								 " ORDER BY key, id DESC", "os", relid, key))
+	{
+		CvgSeedLoss *loss = palloc_object(CvgSeedLoss);
+		CvgDot		start = {cvg_slice_cstring(row[4]), strtoi64(row[5], NULL, 10)};
+
+		*loss = (CvgSeedLoss) {strtoi64(row[0], NULL, 10), row[1], row[2],
+							   strtoi64(row[3], NULL, 10), start, row[6], row[7]};
+		losses = lappend(losses, loss);
+	}
+	return losses;
+}
+
 void
 cvg_loss_retract(int64 id)
 {

@@ -107,6 +107,21 @@ extern HTAB *cvg_returned_writes(Oid relid);
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
 
+/* An unreviewed loss of the kind "counted_twice". */
+typedef struct CvgSeedLoss
+{
+	int64		id;
+	const char *key;			/* JSON */
+	const char *column;			/* its name at the time "defined_at" */
+	CvgStamp	defined_at;
+	CvgDot		start;			/* of the share that has the surplus count */
+	const char *amount;			/* that count */
+	const char *dumped_sum;		/* if the loss is from a dump: what the column showed; else NULL */
+} CvgSeedLoss;
+
+/* Return a table's CvgSeedLosses whose keys contain this JSON, by key, and the latest first. */
+extern List *cvg_seed_losses(Oid relid, const char *key);
+
 /* A delete that is on record. */
 typedef struct CvgRecordedDelete
 {

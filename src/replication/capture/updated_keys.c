@@ -15,6 +15,7 @@
 #include "access/transam.h"
 #include "access/xact.h"
 #include "node/catalog/key_updates.h"
+#include "node/catalog/versions.h"
 #include "replication/capture/capture_int.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter_moves.h"
@@ -71,7 +72,7 @@ cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 {
 	CvgRowName	name;
 	CvgSlice	state;
-	CvgSlice	counts;
+	CvgSlice	counts = {0};
 	MemoryContext old;
 
 	is_update |= w->rel->relid != w->rel->rootid &&
@@ -80,7 +81,8 @@ cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 		return;
 	state = cvg_rel_state(w->rel, slot);
 	name = name_of(w, slot, state);
-	counts = cvg_has_counters(w->rel) ? cvg_counts_to_move(w->rel, slot, state) : (CvgSlice) {0};
+	if (cvg_has_counters(w->rel) && cvg_all_have(w->db, CVG_CAP_MOVED_COUNTS, NULL))
+		counts = cvg_counts_to_move(w->rel, slot, state, cvg_key_tag(name.key));
 	old = MemoryContextSwitchTo(TopMemoryContext);
 	if (name.key != (Datum) 0)
 		name.key = datumCopy(name.key, false, -1);

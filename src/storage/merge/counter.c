@@ -95,8 +95,8 @@ cvg_counter_united_text(Oid type, const CvgCellView *view)
 
 	foreach_ptr(CvgUnitedCount, count, cvg_share_items(type, view, view->amounts))
 	{
-		if (cvg_united_count_of(cvg_share_items(type, view, view->floors), count->duplicate) ==
-			NULL)
+		if (cvg_split_share(type, count->amount).seed.len == 0 &&
+			!cvg_united_count_of(cvg_share_items(type, view, view->floors), count->duplicate))
 			text = psprintf("%s, carried over (%s)", text,
 							cvg_amount_text(type, cvg_bytes_amount(type, count->amount)));
 	}
@@ -298,16 +298,25 @@ cvg_counter_excess(CvgRel *rel, int column, const CvgCellView *view)
  * ----------------------------------------------------------------
  */
 
-/* Return the amount of a replica, which is empty if it has not contributed. */
-static CvgSlice
-own_total(const CvgCellView *view, CvgSlice self)
+/*
+ * Return the share of the writer, which is empty if it has not contributed.  Moved items that a
+ * delete has ended are left out (counter_moves.h).
+ */
+static CvgShare
+own_share(const CvgCounterWrite *write, Oid type)
 {
+	const CvgCellView *view = write->view;
+	CvgShare	own = {0};
+
 	for (int i = 0; i < view->nshares; i++)
 	{
-		if (cvg_slice_eq(view->replicas[i], self))
-			return view->amounts[i];
+		if (!cvg_slice_eq(view->replicas[i], write->self))
+			continue;
+		own = cvg_split_share(type, view->amounts[i]);
+		if (view->over[i] || write->oldslot == NULL)
+			own.united = cvg_unmoved_items(type, own.united);
 	}
-	return cvg_slice(NULL, 0);
+	return own;
 }
 
 /* Return the value of the written column in a row; null if there is no row. */
@@ -347,7 +356,7 @@ contribution(const CvgCounterWrite *write, NullableDatum from, NullableDatum to)
 	Oid			type = col->codec.base;
 	CvgCellWrite cell = {.unit = write->rel->units[col->unit], .count = true};
 	Datum		amount = cvg_to_amount(type, to.value, to.isnull);
-	CvgShare	own = cvg_split_share(type, own_total(write->view, write->self));
+	CvgShare	own = own_share(write, type);
 	CvgShare	share = {.seed = own.seed, .united = own.united};
 
 	check_amount(type, amount, name);

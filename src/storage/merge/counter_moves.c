@@ -13,12 +13,10 @@
 
 #include "core/row/share_stamps.h"
 #include "storage/merge/counter_moves.h"
+#include "storage/merge/counter_seeds.h"
 #include "storage/merge/counter_share.h"
 #include "storage/merge/united_counts.h"
 #include "storage/table/relkey.h"
-
-/* The bits of an id that count its moves. */
-#define AGE_MASK	UINT64CONST(7)
 
 /* One column of the old row, and the items that were made of it so far. */
 typedef struct Move
@@ -34,17 +32,17 @@ typedef struct Move
 static uint64
 make_id(CvgSlice bytes, uint64 number, uint64 age)
 {
-	return (XXH64(bytes.data, bytes.len, number) & ~AGE_MASK) | age;
+	return (XXH64(bytes.data, bytes.len, number) & ~CVG_AGE_MASK) | age;
 }
 
 /* Add an item to the move. */
 static void
-add_item(Move *m, uint64 id, CvgStamp version, Datum amount)
+add_item(Move *m, uint64 id, CvgStamp version, Datum amount, CvgSlice seed)
 {
+	CvgUnitedCount item = {id, version, cvg_moved_amount(m->type, amount, seed)};
 	CvgBuf		out = cvg_new_buf();
 
-	cvg_united_counts_put(m->items,
-						  &(CvgUnitedCount) {id, version, cvg_amount_bytes(m->type, amount)}, &out);
+	cvg_united_counts_put(m->items, &item, &out);
 	m->items = cvg_buf_slice(&out);
 }
 
@@ -67,7 +65,7 @@ move_base(Move *m, CvgRel *rel, TupleTableSlot *slot, NullableDatum base)
 	cvg_rel_put_key(rel, slot, &key);
 	add_item(m, make_id(cvg_buf_slice(&key), cvg_rowstate_born_at(m->state), 0),
 			 cvg_rowstate_unit_dot(m->state, m->unit).stamp,
-			 cvg_to_amount(m->type, base.value, false));
+			 cvg_to_amount(m->type, base.value, false), (CvgSlice) {0});
 }
 
 /*
@@ -86,11 +84,11 @@ move_shares(Move *m)
 		if (stamps[i].last != 0)
 			add_item(m, make_id(m->view.replicas[i], stamps[i].start + birth, 0),
 					 stamps[i].last + (m->view.floors[i].len > 0),
-					 net_amount(m, m->view.amounts[i], m->view.floors[i]));
+					 net_amount(m, m->view.amounts[i], m->view.floors[i]), (CvgSlice) {0});
 	}
 }
 
-/* Add the items, except for those of deleted rows, and one for the sum of the oldest. */
+/* Add the items, except for seeds and those of deleted rows, and one for the sum of the oldest. */
 static void
 move_items(Move *m)
 {
@@ -102,15 +100,17 @@ move_items(Move *m)
 	{
 		const CvgUnitedCount *floor = cvg_united_count_of(floors, item->duplicate);
 		Datum		amount = net_amount(m, item->amount, floor ? floor->amount : (CvgSlice) {0});
-		uint64		age = item->duplicate & AGE_MASK;
+		uint64		age = item->duplicate & CVG_AGE_MASK;
 
+		if (cvg_split_share(m->type, item->amount).seed.len > 0)
+			continue;
 		if (floor != NULL && cvg_slice_eq(floor->amount, item->amount) &&
 			cvg_rowstate_ever_deleted(m->state))
 			continue;
-		if (age < AGE_MASK)
+		if (age < CVG_AGE_MASK)
 		{
 			add_item(m, make_id((CvgSlice) {0}, item->duplicate, age + 1),
-					 item->version + (floor != NULL), amount);
+					 item->version + (floor != NULL), amount, (CvgSlice) {0});
 			continue;
 		}
 		sum = cvg_add_amounts(m->type, sum, amount, false);
@@ -118,12 +118,31 @@ move_items(Move *m)
 			oldest = item;
 	}
 	if (oldest != NULL)
-		add_item(m, make_id((CvgSlice) {0}, oldest->duplicate, AGE_MASK), oldest->version, sum);
+		add_item(m, make_id((CvgSlice) {0}, oldest->duplicate, CVG_AGE_MASK), oldest->version, sum,
+				 (CvgSlice) {0});
+}
+
+/*
+ * Add an item without an amount for each of the CvgSeeds.  It gets the id that an item would get
+ * which cancels the seed, and an earlier version.
+ */
+static void
+move_seeds(Move *m, List *seeds, int64 key_tag)
+{
+	foreach_ptr(CvgSeed, seed, seeds)
+	{
+		uint64		age = seed->id & CVG_AGE_MASK;
+
+		if (age < CVG_AGE_MASK)
+			add_item(m, make_id((CvgSlice) {0}, seed->id, age + 1), seed->start.stamp - 1,
+					 cvg_to_amount(m->type, (Datum) 0, true), cvg_moved_seed(seed, key_tag));
+	}
 }
 
 /* Append what one column brings along, unless it is null: u32 unit | slice shown | slice items. */
 static void
-move_column(CvgRel *rel, int column, TupleTableSlot *slot, CvgSlice state, CvgBuf *out)
+move_column(CvgRel *rel, int column, TupleTableSlot *slot, CvgSlice state, int64 key_tag,
+			CvgBuf *out)
 {
 	const CvgRelColumn *col = &rel->columns[column];
 	Move		m = {col->codec.base, state, rel->units[col->unit]};
@@ -142,13 +161,14 @@ move_column(CvgRel *rel, int column, TupleTableSlot *slot, CvgSlice state, CvgBu
 	move_base(&m, rel, slot, base);
 	move_shares(&m);
 	move_items(&m);
+	move_seeds(&m, cvg_counter_seeds(rel, column, state), key_tag);
 	cvg_put_u32(out, m.unit);
 	cvg_put_slice(out, cvg_amount_bytes(m.type, cvg_to_amount(m.type, shown.value, false)));
 	cvg_put_slice(out, m.items);
 }
 
 CvgSlice
-cvg_counts_to_move(CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
+cvg_counts_to_move(CvgRel *rel, TupleTableSlot *slot, CvgSlice state, int64 key_tag)
 {
 	CvgBuf		out = cvg_new_buf();
 
@@ -156,7 +176,7 @@ cvg_counts_to_move(CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
 	for (int i = 0; state.len > 0 && rel->desc->nkeys > 0 && i < rel->desc->ncolumns; i++)
 	{
 		if (cvg_column_is_counter(&rel->columns[i]))
-			move_column(rel, i, slot, state, &out);
+			move_column(rel, i, slot, state, key_tag, &out);
 	}
 	return cvg_buf_slice(&out);
 }
@@ -166,9 +186,10 @@ static bool
 were_taken_back(const CvgCounterWrite *write, CvgSlice items)
 {
 	Oid			type = write->rel->columns[write->column].codec.base;
-	List	   *known = list_concat(cvg_share_items(type, write->view, write->view->amounts),
-									cvg_share_items(type, write->view, write->view->floors));
+	List	   *known = NIL;
 
+	for (int i = 0; i < write->view->nshares; i++)
+		known = cvg_united_counts_add(known, cvg_split_share(type, write->view->amounts[i]).united);
 	foreach_ptr(CvgUnitedCount, item, cvg_united_counts_add(NIL, items))
 	{
 		if (cvg_united_count_of(known, item->duplicate) != NULL)

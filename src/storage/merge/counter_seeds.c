@@ -40,6 +40,59 @@ cvg_seed_after(Oid type, CvgSlice earlier, Datum amount)
 	return cvg_buf_slice(&out);
 }
 
+CvgSlice
+cvg_moved_seed(const CvgSeed *seed, int64 key_tag)
+{
+	CvgBuf		out = cvg_new_buf();
+
+	cvg_put_slice(&out, seed->start.replica);
+	cvg_put_varint(&out, (uint64) seed->start.stamp);
+	cvg_put_slice(&out, cvg_slice_cstring(seed->amount));
+	cvg_put_bytes(&out, seed->former_keys.data, seed->former_keys.len);
+	cvg_put_u32(&out, (uint32) key_tag);
+	return cvg_buf_slice(&out);
+}
+
+bool
+cvg_seed_had_key(const CvgSeed *seed, int64 key_tag)
+{
+	CvgReader	r = cvg_reader(seed->former_keys);
+
+	while (cvg_reader_has_more(&r))
+	{
+		if (cvg_get_u32(&r) == (uint32) key_tag)
+			return true;
+	}
+	return false;
+}
+
+/* Return the CvgSeeds that count among the items of a cell. */
+static List *
+moved_seeds(Oid type, const CvgCellView *view)
+{
+	List	   *floors = cvg_share_items(type, view, view->floors);
+	List	   *seeds = NIL;
+
+	foreach_ptr(CvgUnitedCount, item, cvg_share_items(type, view, view->amounts))
+	{
+		CvgReader	r = cvg_reader(cvg_split_share(type, item->amount).seed);
+		CvgSeed		seed = {.id = item->duplicate};
+		CvgSlice	amount;
+
+		if (r.len == 0 || cvg_united_count_of(floors, item->duplicate) != NULL)
+			continue;
+		seed.start.replica = cvg_get_slice(&r, r.len);
+		seed.start.stamp = cvg_get_int64(&r);
+		amount = cvg_get_slice(&r, r.len);
+		if (!cvg_reader_ok(&r))
+			continue;
+		seed.amount = pnstrdup((const char *) amount.data, amount.len);
+		seed.former_keys = cvg_reader_rest(r);
+		seeds = lappend(seeds, memcpy(palloc_object(CvgSeed), &seed, sizeof(seed)));
+	}
+	return seeds;
+}
+
 /* Order two CvgSeeds by time, for list_sort(). */
 static int
 compare_seeds(const ListCell *a, const ListCell *b)
@@ -52,10 +105,11 @@ cvg_counter_seeds(CvgRel *rel, int column, CvgSlice state)
 {
 	Oid			type = rel->columns[column].codec.base;
 	uint32		unit = rel->units[rel->columns[column].unit];
-	List	   *seeds = NIL;
+	List	   *seeds;
 	CvgCellView view;
 
 	(void) cvg_rowstate_cell(state, unit, &view);
+	seeds = moved_seeds(type, &view);
 	for (int i = 0; i < view.nshares; i++)
 	{
 		CvgSlice	bytes = cvg_split_share(type, view.amounts[i]).seed;
@@ -64,10 +118,11 @@ cvg_counter_seeds(CvgRel *rel, int column, CvgSlice state)
 
 		if (bytes.len == 0 || cvg_slice_eq(bytes, cvg_split_share(type, view.floors[i]).seed))
 			continue;
-		seed = palloc_object(CvgSeed);
+		seed = palloc0_object(CvgSeed);
 		seed->start = (CvgDot) {view.replicas[i], cvg_rowstate_share_stamps(state, unit)[i].start};
 		seed->id = XXH64(bytes.data, bytes.len,
 						 XXH64(view.replicas[i].data, view.replicas[i].len, seed->start.stamp));
+		seed->id &= ~CVG_AGE_MASK;
 		(void) cvg_get_varint(&r);
 		seed->amount = cvg_amount_text(type, cvg_bytes_amount(type, cvg_reader_rest(r)));
 		if (cvg_united_count_of(cvg_share_items(type, &view, view.amounts), seed->id) == NULL)

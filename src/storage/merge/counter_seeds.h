@@ -9,6 +9,11 @@
  * its seeds under this key, and the amount.  A seed *counts* until a reset or a delete takes it
  * back, or an item (united_counts.h) with its id cancels it.
  *
+ * Through up to seven changes of the key, a seed goes along in an item (counter_moves.h).  That
+ * also names the former keys, since the seed's loss may be recorded under one of them:
+ *
+ *	 slice replica | varint start | slice amount as text | u32 key tag*
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MERGE_COUNTER_SEEDS_H
@@ -24,10 +29,17 @@ typedef struct CvgSeed
 	CvgDot		start;			/* the first contribution of its share */
 	uint64		id;				/* the same on all nodes */
 	char	   *amount;			/* as text */
+	CvgSlice	former_keys;	/* their encoded tags */
 } CvgSeed;
 
 /* Return the bytes of a share's seed after an insert of this amount, given the earlier ones. */
 extern CvgSlice cvg_seed_after(Oid type, CvgSlice earlier, Datum amount);
+
+/* Return the bytes of a seed whose row gives up the key with this tag. */
+extern CvgSlice cvg_moved_seed(const CvgSeed *seed, int64 key_tag);
+
+/* Has the row of a seed given up a key with this tag? */
+extern bool cvg_seed_had_key(const CvgSeed *seed, int64 key_tag);
 
 /* Return the CvgSeeds of a column in a row state, the first one first. */
 extern List *cvg_counter_seeds(CvgRel *rel, int column, CvgSlice state);

@@ -145,12 +145,59 @@ cvg_join_share(const CvgShare *share)
 	return cvg_buf_slice(&out);
 }
 
+CvgSlice
+cvg_moved_amount(Oid type, Datum amount, CvgSlice seed)
+{
+	CvgShare	share = {cvg_amount_bytes(type, amount)};
+
+	share.seed = seed;
+	share.united = cvg_slice_cstring("\1");
+	return cvg_join_share(&share);
+}
+
+/* Has an item come with a change of the key? */
+static bool
+is_moved(Oid type, const CvgUnitedCount *item)
+{
+	return cvg_split_share(type, item->amount).united.len > 0;
+}
+
+CvgSlice
+cvg_unmoved_items(Oid type, CvgSlice items)
+{
+	CvgBuf		out = cvg_new_buf();
+
+	foreach_ptr(CvgUnitedCount, item, cvg_united_counts_add(NIL, items))
+	{
+		if (!is_moved(type, item))
+			cvg_united_counts_put((CvgSlice) {0}, item, &out);
+	}
+	return cvg_buf_slice(&out);
+}
+
+/* Return the items in the bytes of one share. */
+static List *
+items_in(Oid type, CvgSlice share)
+{
+	return cvg_united_counts_add(NIL, cvg_split_share(type, share).united);
+}
+
 List *
 cvg_share_items(Oid type, const CvgCellView *view, const CvgSlice *shares)
 {
 	List	   *counts = NIL;
 
 	for (int i = 0; i < view->nshares; i++)
-		counts = cvg_united_counts_add(counts, cvg_split_share(type, shares[i]).united);
+	{
+		List	   *items = items_in(type, shares[i]);
+		List	   *kept = items == NIL || view->over[i] ? NIL :
+			shares == view->amounts ? items : items_in(type, view->amounts[i]);
+
+		foreach_ptr(CvgUnitedCount, item, items)
+		{
+			if (!is_moved(type, item) || cvg_united_count_of(kept, item->duplicate) != NULL)
+				counts = cvg_united_count_add(counts, item);
+		}
+	}
 	return counts;
 }

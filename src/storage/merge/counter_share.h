@@ -9,6 +9,9 @@
  * there or neither.  The number and amount after them are a seed (counter_seeds.h), which releases
  * before 2.0.0 pass on unread.  united_counts.h describes the items.
  *
+ * The amount of an item has the form of a share too.  If the item has come with a change of the key
+ * (counter_moves.h), it has a byte 1 in place of the items, and may have a seed (counter_seeds.h).
+ *
  * "type" is always the base type of the column.
  *
  *-------------------------------------------------------------------------
@@ -36,7 +39,16 @@ extern CvgShare cvg_split_share(Oid type, CvgSlice bytes);
 /* The reverse of cvg_split_share(). */
 extern CvgSlice cvg_join_share(const CvgShare *share);
 
-/* Return the items (CvgUnitedCount *) in the amounts or the floors of a cell. */
+/* Return the amount of an item that comes with a change of the key.  "seed" may be empty. */
+extern CvgSlice cvg_moved_amount(Oid type, Datum amount, CvgSlice seed);
+
+/* Return encoded items without those that have come with a change of the key. */
+extern CvgSlice cvg_unmoved_items(Oid type, CvgSlice items);
+
+/*
+ * Return the items (CvgUnitedCount *) in the amounts or the floors of a cell.  Moved items that a
+ * delete has ended are in neither.
+ */
 extern List *cvg_share_items(Oid type, const CvgCellView *view, const CvgSlice *shares);
 
 /* Return the type in which a column's contributions are kept. */

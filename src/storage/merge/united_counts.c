@@ -48,22 +48,26 @@ cvg_united_count_of(List *counts, uint64 duplicate)
 }
 
 List *
+cvg_united_count_add(List *counts, const CvgUnitedCount *count)
+{
+	CvgUnitedCount *known = cvg_united_count_of(counts, count->duplicate);
+
+	if (known == NULL)
+		return lappend(counts, memcpy(palloc_object(CvgUnitedCount), count, sizeof(*count)));
+	if (count->version > known->version ||
+		(count->version == known->version && cvg_slice_cmp(count->amount, known->amount) > 0))
+		*known = *count;
+	return counts;
+}
+
+List *
 cvg_united_counts_add(List *counts, CvgSlice items)
 {
 	CvgReader	r = cvg_reader(items);
 	CvgUnitedCount count;
 
 	while (next_item(&r, &count))
-	{
-		CvgUnitedCount *known = cvg_united_count_of(counts, count.duplicate);
-
-		if (known == NULL)
-			counts = lappend(counts, memcpy(palloc_object(CvgUnitedCount), &count, sizeof(count)));
-		else if (count.version > known->version ||
-				 (count.version == known->version &&
-				  cvg_slice_cmp(count.amount, known->amount) > 0))
-			*known = count;
-	}
+		counts = cvg_united_count_add(counts, &count);
 	return counts;
 }
 

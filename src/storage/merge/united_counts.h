@@ -21,6 +21,9 @@
 
 #include "core/base/buf.h"
 
+/* The bits of an id that count how often its item has moved to another key. */
+#define CVG_AGE_MASK	UINT64CONST(7)
+
 /* The count that a duplicate had. */
 typedef struct CvgUnitedCount
 {
@@ -42,6 +45,9 @@ extern CvgUniting cvg_uniting;
 
 /* Add encoded items to a list of CvgUnitedCount *, which keeps the latest for each duplicate. */
 extern List *cvg_united_counts_add(List *counts, CvgSlice items);
+
+/* Add a copy of one item likewise. */
+extern List *cvg_united_count_add(List *counts, const CvgUnitedCount *count);
 
 /* Return the item of a duplicate in such a list, or NULL. */
 extern CvgUnitedCount *cvg_united_count_of(List *counts, uint64 duplicate);

@@ -86,6 +86,19 @@ shows('rob', '4', 'a new row can take the way of a deleted one');
 run($p, "UPDATE @ SET k = 'tom', n = 9, cost = 2.0, weight = 0.3 WHERE k = 'c'");
 shows('tom', '9 2.0 0.3', 'values that are assigned together with the key are shown as they are');
 
+run($p, "INSERT INTO @ VALUES ('u', 10), ('x', 10)");
+apart(move('u', 'v') . move('v', 'u') . move('x', 'y') . "DELETE FROM @ WHERE k = 'y'",
+	move('u', 'v') . move('x', 'y'));
+shows('v', '10', 'a row keeps its count if another node has made the same change and undone it');
+shows('y', '10', 'or has made it and deleted the row');
+apart(add('y', 1), add('y', 2));
+shows('y', '13', 'that node can add to the count');
+apart(move('y', 'z'));
+shows('z', '13', 'and both can change the key again');
+apart(move('z', 'w') . q{SELECT converge.reset('@', 'n', '{"k": "w"}');} . add('w', 1),
+	move('z', 'w'));
+shows('w', '1', 'a reset under the new key takes back what both nodes have brought');
+
 my $wander = join '', map { add('tom', 1) . move('tom', 'TOM') . move('TOM', 'tom') } 1 .. 20;
 my $size = "SELECT pg_column_size(converge.state(t)) FROM outside t WHERE k = 'tom'";
 run($p, $wander);

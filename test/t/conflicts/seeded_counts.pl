@@ -82,4 +82,36 @@ apart(("DELETE FROM stock; INSERT INTO stock VALUES ('tea', 100)") x 2);
 $nodes[0]->sql($nodes[0]->sql($command));
 all_show('SELECT n FROM stock', '100', 'so are seeds that replace a deleted row');
 
+# --- rows and columns that have other names by now ------------------------------------------------
+my $pages = "SELECT string_agg(hits::text, ',' ORDER BY url) FROM page";
+$open .= " AND kind = 'counted_twice'";
+my $shift = 'UPDATE page SET url = url || 1;';
+$nodes[0]->sql('DELETE FROM page');
+apart(("INSERT INTO page VALUES ('k', 10); $shift") x 2);
+all_show(
+	"SELECT hits, ($open AND key ->> 'url' = 'k1') FROM page",
+	'20|1',
+	'seeds that meet under a new key are reported');
+apart(
+	"$shift SELECT converge.count_once('page'); $shift",
+	"SELECT converge.count_once('page'); $shift $shift",
+	"$shift $shift");
+all_show($pages, '10', 'two nodes correct them once, before and after a change of the key');
+
+apart(("DELETE FROM page; INSERT INTO page VALUES ('m', 5), ('n', 6), ('o', 7)") x 2);
+apart(
+	"UPDATE page SET url = 'p' WHERE url = 'o'; UPDATE page SET url = 'o' WHERE url = 'n';
+	UPDATE page SET url = 'q' WHERE url = 'm'");
+$nodes[1]->sql(q{SELECT converge.count_once('page', '{"url": "m"}')});
+all_show($pages, '12,14,5', 'the key of a loss leads to the row that had it');
+$nodes[1]->sql("SELECT converge.count_once('page')");
+all_show($pages, '6,7,5', 'also if another row has taken it');
+ok($_->happens($open, '0'), 'the warnings end on ' . $_->name) for @nodes;
+
+apart(("INSERT INTO stock VALUES ('rum', 8)") x 2);
+$g->all('ALTER TABLE stock RENAME n TO amount; ALTER TABLE stock RENAME item TO name');
+is( $nodes[0]
+	  ->sql("SELECT converge.count_once('stock'); SELECT amount FROM stock WHERE name = 'rum'"),
+	"1\n8", 'renamed columns are corrected');
+
 done_testing();

@@ -128,6 +128,7 @@ SELECT 'warn' AS level,
     'This command takes back the counts of all inserts but the first, and keeps later changes. '
         || 'converge.losses lists those counts. If they should add up, or if the row is gone or '
         || 'you have corrected it yourself, end this warning with converge.acknowledge() instead. '
+        || 'Correct a row yourself if the command leaves it. '
         || 'Inserts with ON CONFLICT DO UPDATE add up without a warning.' AS hint,
     format('SELECT converge.count_once(%L);', converge_internal.qualified(l.relid)) AS command
 FROM converge.loss_log l
