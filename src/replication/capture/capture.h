@@ -126,6 +126,13 @@ extern void cvg_write_column_anew(Oid rootid, AttrNumber attnum);
 extern void cvg_write_column_where(Relation leaf, struct CvgRestamp *restamp, const char *column,
 								   bool (*wanted) (CvgRel *, TupleTableSlot *, void *), void *arg);
 
+/*
+ * Write another value into a column of one such row.  The column must be no part of the key, and
+ * have neither a strategy nor a CRDT type.
+ */
+extern void cvg_write_value(Relation leaf, struct CvgRestamp *restamp, TupleTableSlot *slot,
+							AttrNumber attnum, Datum value);
+
 /* Record again which unique values the quarantined rows of a table want, after a migration. */
 extern void cvg_renew_reasons(Oid relid);
 

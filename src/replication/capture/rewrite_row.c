@@ -77,11 +77,11 @@ write_units(const CvgWriter *w, const char *column, CvgSlice *state, TupleTableS
 /*
  * Give a locked row a state that comes after its own, its tombstones' and "over", and log the whole
  * row.  "over" may be empty.  If "column" is not NULL and the row is alive, only that column counts
- * as written.
+ * as written.  It gets "value", unless that is NULL.
  */
 static void
 write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over,
-		   const char *column)
+		   const char *column, const Datum *value)
 {
 	CvgRel	   *rel = w->rel;
 	CvgSlice	state = cvg_rel_state(rel, slot);
@@ -94,6 +94,8 @@ write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSli
 	dead = cvg_take_tombstones(w, &key);
 	state = cvg_join_states(rel, cvg_join_states(rel, state, dead.state), over);
 	cvg_replaced_init(&replaced, rel);
+	if (value != NULL)
+		cvg_replaced_add(&replaced, get_attnum(rel->relid, column), *value, false);
 	if (state.len > 0 && dead.state.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
 		write_units(w, column, &state, slot, &replaced);
 	else
@@ -114,7 +116,7 @@ write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSli
 void
 cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
 {
-	write_anew(w, restamp, slot, over, NULL);
+	write_anew(w, restamp, slot, over, NULL, NULL);
 }
 
 /* Write the row that cvg_row_lock() has locked again.  "arg" points to its state on a peer. */
@@ -175,6 +177,15 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 	return is_absent;
 }
 
+void
+cvg_write_value(Relation leaf, CvgRestamp *restamp, TupleTableSlot *slot, AttrNumber attnum,
+				Datum value)
+{
+	(void) cvg_xactlog_stamp(cvg_db());
+	write_anew(&(CvgWriter) {cvg_db(), leaf, cvg_rel(leaf)}, restamp, slot, cvg_slice(NULL, 0),
+			   get_attname(RelationGetRelid(leaf), attnum, false), &value);
+}
+
 /* The argument of write_column(). */
 typedef struct ColumnWriter
 {
@@ -195,7 +206,7 @@ write_column(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	const ColumnWriter *w = arg;
 
 	if (cvg_rel_state(rel, slot).len > 0 && (w->wanted == NULL || w->wanted(rel, slot, w->arg)))
-		write_anew(&w->writer, w->restamp, slot, cvg_slice(NULL, 0), w->column);
+		write_anew(&w->writer, w->restamp, slot, cvg_slice(NULL, 0), w->column, NULL);
 	return true;
 }
 

@@ -13,6 +13,7 @@
  * - If the twin's node had the row's value of that column when it migrated, that was no value of
  *   the column at all, and the twin's node has filled in the winner.  We do the same, as no write
  *   of ours, so that whatever users write to the column on any node prevails.
+ *   twin_references.c deals with what has used the losing value.
  * - If we have written the value since we have the column, the other nodes get it from our log.
  * - Otherwise we cannot tell which value other nodes have or will have.  So we write ours again, as
  *   an UPDATE would.  The same goes for all rows if the column has been converted meanwhile.
@@ -35,6 +36,7 @@
 #include "schema/history/sent_defaults.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/twin_defaults.h"
+#include "schema/run/twin_references.h"
 #include "storage/history/first_value.h"
 #include "storage/history/secret.h"
 #include "storage/log/attach.h"
@@ -54,6 +56,7 @@ typedef struct Merge
 	CvgPastColumn loser;		/* its first record in the history, as it was */
 	CvgPastColumn winner;		/* and as it is now */
 	bool		is_unchanged;	/* its rows hold those values as they were given */
+	CvgNewValues *new_values;
 
 	/* for the relation at hand */
 	int			position;		/* of the column in CvgRel.columns */
@@ -142,6 +145,7 @@ merge_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (!precedes_twin(m, last_write(m, rel, state)))
 		return true;
 	value = cvg_codec_get(&column->codec, cvg_fill_value(&m->winning, state, key.bytes), &isnull);
+	cvg_new_value(m->new_values, rel, slot, value, isnull);
 	cvg_replaced_init(&replaced, rel);
 	cvg_replaced_add(&replaced, column->attnum, value, isnull);
 	cvg_restamp_row(m->restamp, slot, state, &replaced);
@@ -327,8 +331,10 @@ replace_default(const CvgArrivedStep *twin, const CvgSentDefault *sent, CvgStamp
 	cvg_history_set_default(relid, &m.loser, cvg_default_text(sent), secret);
 	cvg_invalidate_tree(relid);
 	CommandCounterIncrement();
+	m.new_values = cvg_new_values_begin(relid, m.column, secret != NULL);
 	cvg_foreach_leaf(leaf, tree, NoLock)
 		merge_rows(&m, leaf);
+	cvg_new_values_end(m.new_values);
 	prepare_for(&m, cvg_rel_by_oid(relid));
 	if (!m.is_unchanged)
 		return;

@@ -127,6 +127,36 @@ is( $a->sql(
 	'9|42|39|0',
 	'each row has one first value, and what was written since');
 
+# --- what refers to the values of twins -----------------------------------------------------------
+shop(
+	$a, 'CREATE TABLE buyer (id int PRIMARY KEY); INSERT INTO buyer VALUES (1), (2);
+	CREATE TABLE sale (id serial PRIMARY KEY, meant int, buyer uuid);
+	CREATE TABLE visit (meant int, buyer uuid) PARTITION BY LIST (meant);
+	CREATE TABLE visits PARTITION OF visit DEFAULT');
+$g->wait_converged(qw(buyer sale visit));
+$g->pause;
+for my $node ($a, $b, $c)
+{
+	shop(
+		$node, "ALTER TABLE buyer $token UNIQUE, ADD UNIQUE (id, token);
+		ALTER TABLE sale ADD FOREIGN KEY (buyer) REFERENCES buyer (token);
+		ALTER TABLE visit ADD FOREIGN KEY (meant, buyer) REFERENCES buyer (id, token)");
+	shop($node, "INSERT INTO $_ (meant, buyer) SELECT id, token FROM buyer") for qw(sale visit);
+}
+my %handed_out = map { $_->name => $_->sql('SELECT token FROM buyer WHERE id = 1') } $a, $b, $c;
+$g->resume;
+$g->converged_ok('three nodes have each referred to their own values', qw(buyer sale visit));
+is($a->sql("SELECT count(*) FROM $_ JOIN buyer b ON (b.id, token) = (meant, buyer)"),
+	'6', "each row of $_ still refers to its buyer")
+  for qw(sale visit);
+is( $_->sql(
+		sprintf q{SELECT id FROM buyer WHERE token = '%1$s' UNION
+		SELECT (key ->> 'id')::int FROM converge.losses
+		WHERE lost = '"%1$s"' AND column_name = 'token'},
+		$handed_out{ $_->name }),
+	'1',
+	$_->name . ' can tell whose value it has handed out') for $a, $b, $c;
+
 # --- who can see a secret -------------------------------------------------------------------------
 my $any = join '|', map { ($_, unpack 'H*', $_) } @secrets;
 for my $role (qw(guest shop))
