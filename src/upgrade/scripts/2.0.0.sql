@@ -31,6 +31,7 @@ ALTER FUNCTION converge.state(anyelement) SET SCHEMA converge_internal;
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 DROP FUNCTION converge.value_eq_support(internal);
+DROP FUNCTION converge_internal.horizons_for_dump();
 
 -- The operators = and <> now ignore states.  Rebuild the indexes whose expressions use them.
 DO $$

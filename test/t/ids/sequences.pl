@@ -212,13 +212,16 @@ is(marks('"numbers"."a.""b"') . ' ' . draw('numbers."a.""b"'),
 
 like(
 	($paris->try('ALTER SEQUENCE used INCREMENT 20'))[2],
-	qr/NOTICE: .*only with converge.accept_superuser_ddl/s,
-	"a superuser's change stays local");
+	qr/ERROR: .*only with converge.accept_superuser_ddl/s,
+	"a superuser's change is refused");
+my $locally =
+  'BEGIN; SET LOCAL converge.replicate_ddl = off; ALTER SEQUENCE used INCREMENT 20; COMMIT';
+$paris->sql($locally);
 like(
 	$london->sql("SELECT level, finding FROM converge.diagnostics WHERE code = 'sequence_differs'"),
 	qr/^fail.*"paris", where the increment is 20$/,
 	'check() finds a sequence that differs');
-$london->sql('ALTER SEQUENCE used INCREMENT 20');
+$london->sql($locally);
 
 my $scarce = "FROM converge.diagnostics WHERE code = 'ids_running_out'";
 migrate(
