@@ -67,7 +67,7 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_states_before_commit, CVG_ON_ROWS},
 	/* announces that new packs of states are arriving */
 	{cvg_state_watch_before_commit, CVG_ON_ROWS},
-	/* warns if the entry will reach no other node */
+	/* refuses an entry that would reach no other node */
 	{cvg_removal_before_commit, CVG_ON_ROWS},
 	/* takes a seq, and writes the entry to the log */
 	{cvg_xactlog_before_commit, CVG_ON_ROWS},
@@ -283,6 +283,8 @@ static const CvgExecutorStep executor_start[] = {
 	{cvg_clients_executor_start, CVG_ON_MEMBERSHIP},
 	/* picks up settings, early so that all see them */
 	{cvg_group_executor_start, CVG_ON_WRITE | CVG_ON_SETTINGS},
+	/* refuses a read on a joining node */
+	{cvg_joining_executor_start, CVG_ALWAYS},
 	/* claims the table of a migration tool */
 	{cvg_statement_claims_executor_start, CVG_ALWAYS},
 	/* refuses a migration's read of an outdated view */
@@ -295,8 +297,8 @@ static const CvgExecutorStep executor_start[] = {
 	{cvg_held_partitions_executor_start, CVG_ON_WRITE},
 	/* makes the plan set row states and capture rows */
 	{cvg_stamp_executor_start, CVG_ON_WRITE},
-	/* waits for the read consistency level */
-	{cvg_levels_executor_start, CVG_ON_LEVELS},
+	/* waits for the read consistency level, and for a restored node to catch up */
+	{cvg_levels_executor_start, CVG_ON_LEVELS | CVG_ON_WRITE},
 	/* keeps bookkeeping out of the audit log */
 	{cvg_own_statements_executor_start, CVG_ON_OWN_SQL | CVG_ON_NO_TABLE},
 	{NULL}

@@ -190,6 +190,7 @@ extern CVG_HOT void cvg_owner_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 extern void cvg_clients_executor_start(CvgExecution *e);
 extern void cvg_outdated_views_executor_start(CvgExecution *e);
 extern void cvg_group_executor_start(CvgExecution *e);
+extern void cvg_joining_executor_start(CvgExecution *e);
 extern void cvg_local_migrations_executor_finish(CvgExecution *e);
 extern CVG_HOT void cvg_statement_claims_executor_start(CvgExecution *e);
 extern CVG_HOT void cvg_router_executor_start(CvgExecution *e);

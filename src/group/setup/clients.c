@@ -11,7 +11,8 @@
  * member.  They are ended when they use a table, or commit a write.  After a mere error, a pool
  * would keep the connection.
  *
- * Sessions that do not ask run none of this, but are warned if they write on a removed node.
+ * Sessions that do not ask run none of this.  But they too get no answer from the tables of a
+ * joining node, which are incomplete, and can commit no write on a removed one.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,7 +26,9 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_database.h"
 #include "group/setup/setup.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/refusals.h"
+#include "node/catalog/roster.h"
 #include "node/guc.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/internal_schema.h"
@@ -158,18 +161,59 @@ release_session(void)
 		XactReadOnly = DefaultXactReadOnly;
 }
 
-/* Does a plan use a relation that is neither the server's, nor ours, nor temporary? */
+/* Is a relation neither the server's, nor ours, nor temporary? */
+static bool
+is_of_application(Oid relid)
+{
+	Oid			schema = relid >= FirstNormalObjectId ? get_rel_namespace(relid) : InvalidOid;
+
+	return OidIsValid(schema) && !isTempNamespace(schema) && !cvg_is_own_schema(schema);
+}
+
+/* Does a plan use such a relation? */
 static bool
 uses_application_table(const PlannedStmt *plan)
 {
 	foreach_oid(relid, plan->relationOids)
 	{
-		Oid			schema = relid >= FirstNormalObjectId ? get_rel_namespace(relid) : InvalidOid;
-
-		if (OidIsValid(schema) && !isTempNamespace(schema) && !cvg_is_own_schema(schema))
+		if (is_of_application(relid))
 			return true;
 	}
 	return false;
+}
+
+/*
+ * On a joining node, raise an error if a relation has rows of the application.  Those who are
+ * needed to make the node a member are spared.
+ */
+static void
+check_joined(Oid relid)
+{
+	Oid			login = GetSessionUserId();
+	char		kind = is_of_application(relid) ? get_rel_relkind(relid) : '\0';
+
+	if ((kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE ||
+		 kind == RELKIND_MATVIEW) &&
+		!cvg_is_worker() && !superuser_arg(login) && !cvg_is_peer_role(login) &&
+		!InSecurityRestrictedOperation())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot read \"%s\" on node \"%s\" before it has joined its group",
+						get_rel_name(relid), cvg_node_name),
+				 errdetail("Its rows may be incomplete."),
+				 errhint("Use another node until converge.ready() is true here.")));
+}
+
+/* Refuse a query on the tables of a joining node. */
+void
+cvg_joining_executor_start(CvgExecution *e)
+{
+	if (unlikely(cvg_own_state() == CVG_NODE_JOINING) && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
+	{
+		foreach_oid(relid, e->query->plannedstmt->relationOids)
+			check_joined(relid);
+	}
+	cvg_executor_go_on(e);
 }
 
 /* Check the state before a query on the application's tables, which cvg_db_state() never runs. */
@@ -196,6 +240,9 @@ cvg_clients_utility(CvgUtility *u)
 
 	if (asks() && IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL)
 		check_state(cvg_db_state());
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL &&
+		cvg_own_state() == CVG_NODE_JOINING)
+		check_joined(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, true));
 	if (IsA(stmt, TransactionStmt) || (IsTransactionBlock() && !IsA(stmt, VariableShowStmt)))
 		release_block();
 
@@ -235,21 +282,19 @@ cvg_clients_before_commit(void)
 		check_state(state);
 }
 
-/* Warn of the session's first replicated write on a removed node. */
+/* Refuse to commit a user's replicated write on a removed node. */
 void
 cvg_removal_before_commit(void)
 {
-	static bool has_warned = false;
-
 	CVG_ASSERT_ARMED(cvg_xactlog_pending());
-	if (has_warned || MyBackendType != B_BACKEND || !cvg_xactlog_pending() || !cvg_is_removed())
-		return;
-	has_warned = true;
-	ereport(WARNING,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("node \"%s\" was removed from its group, and its writes reach no member",
-					cvg_node_name),
-			 errhint("Connect to another node. With %s, clients avoid this one.", SETTING)));
+	if (!cvg_is_worker() && cvg_xactlog_pending() && cvg_is_removed())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot write on node \"%s\" because it was removed from its group",
+						cvg_node_name),
+				 errdetail("The changes would reach no member."),
+				 errhint("Write on another node. To use this database by itself, run SELECT "
+						 "converge.detach_copy();")));
 }
 
 /* Do the "options" of a connection turn the setting on?  The server has not parsed them yet. */

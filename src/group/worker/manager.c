@@ -32,6 +32,7 @@
 #include "core/base/backoff.h"
 #include "core/members/peers.h"
 #include "group/copy/join.h"
+#include "group/members/catch_up.h"
 #include "group/setup/rename.h"
 #include "group/worker/workers.h"
 #include "node/backend/worker_xact.h"
@@ -595,6 +596,7 @@ turn(Manager *m, bool reloaded)
 {
 	TimestampTz now;
 	bool		wanted;
+	bool		is_behind;
 	int			holds_ms;
 
 	if (reloaded && (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0))
@@ -611,7 +613,8 @@ turn(Manager *m, bool reloaded)
 	check_foundations(m);
 	cvg_identity_extend_ceiling(m->db);
 	check_claims(m);
-	if (cvg_join_tend(m->db))
+	is_behind = cvg_catch_up_tend(m->db);
+	if (cvg_join_tend(m->db) || is_behind)
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), JOIN_TURN_MS));
 	now = GetCurrentTimestamp();
 	holds_ms = cvg_holds_tend(m->db, cvg_command_runner_pid());

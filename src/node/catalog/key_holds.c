@@ -13,6 +13,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/versions.h"
@@ -23,6 +24,7 @@
 #include "node/shmem/turn_state.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
@@ -76,6 +78,20 @@ cvg_key_barrier_stamp(Oid rootid)
 	return 0;
 }
 
+/* Are an origin's entries applied up to "end", or is no member or link left to bring them? */
+static bool
+backlog_is_over(CvgDb *db, const char *replica_id, int64 end)
+{
+	bool		is_member = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		is_member |= cvg_member_is_current(m) && strcmp(m->replica_id, replica_id) == 0;
+	LWLockRelease(&db->lock);
+	return cvg_origin_get_by_name(db, cvg_slice_cstring(replica_id)).seq >= end ||
+		(!is_member && cvg_backlog_end(db, replica_id) == 0);
+}
+
 /*
  * Is the hold of a node's barrier over, without the change of key?  Returns false while the members
  * are unknown.  The node may have had several replica ids since; the highest horizon counts.
@@ -90,6 +106,8 @@ is_over(const char *node, CvgStamp stamp)
 	/* just after a start, this waits a little for the manager to load the members */
 	if (db == NULL || !cvg_members_known_soon(db))
 		return false;
+	if (stamp < 0)
+		return backlog_is_over(db, node, -stamp);
 	horizon = cvg_horizon_of_node(db, node, &is_member);
 	return cvg_key_hold_is_over(stamp, horizon, is_member);
 }
@@ -110,6 +128,15 @@ cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
 }
 
 void
+cvg_backlog_hold_add(Oid rootid, const char *replica_id)
+{
+	int64		end = cvg_backlog_end(cvg_db_find(MyDatabaseId), replica_id);
+
+	if (end > 0)
+		cvg_key_hold_add(rootid, replica_id, -end);
+}
+
+void
 cvg_key_holds_refresh(CvgDb *db)
 {
 	bool		any = false;
@@ -117,9 +144,22 @@ cvg_key_holds_refresh(CvgDb *db)
 	if (cvg_db_turn_unlocked(db)->no_key_holds ||
 		(!ConditionalLockRelationOid(cvg_table_oid(CVG_T_KEY_HOLDS), ShareLock)))
 		return;
-	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, InvalidOid, AccessShareLock)
-		any |= !is_over(cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE)),
-						DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP)));
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, InvalidOid, RowExclusiveLock)
+	{
+		CvgStamp	since = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+		Oid			relid = DatumGetObjectId(cvg_rows_get(&rows, HOLD_RELID));
+
+		if (!is_over(cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE)), since))
+			any = true;
+		else if (since < 0)
+		{
+			cvg_rows_delete(&rows);
+
+			/* so that its writers stop looking for holds */
+			if (ConditionalLockRelationOid(relid, AccessShareLock) && get_rel_name(relid) != NULL)
+				CacheInvalidateRelcacheByRelid(relid);
+		}
+	}
 	cvg_db_turn_unlocked(db)->no_key_holds = !any;
 }
 
@@ -163,6 +203,10 @@ cvg_key_holder(Oid rootid, bool *any)
 		if (is_over(holder, since))
 			continue;
 		*any = true;
+		if (since < 0 &&
+			(cvg_is_worker() || cvg_backlog_end(cvg_db_find(MyDatabaseId), holder) == 0))
+			continue;
+
 		/* any hold stops us, unless our own completed barrier is earlier and so goes first */
 		if (cvg_key_hold_binds(since, cvg_key_barrier_stamp(rootid)))
 			found = holder;

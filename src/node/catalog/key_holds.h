@@ -12,6 +12,12 @@
  * other node's writes up to the barrier's timestamp, or once that node is no longer a member.
  * core/schema/key_barrier.h has the protocol.
  *
+ * A node that was absent when a table was created is left out of its barriers.  So it stores a
+ * "backlog hold" by itself as it creates the table, which is over once it has applied all that the
+ * creator is then known to have written.  Such a hold stops writers only while a link delivers
+ * these entries.  Its row has the creator's replica id, and the last entry's seq as a negative
+ * timestamp.
+ *
  * All functions need a transaction, and allocate in the current memory context.  "rootid" is the
  * OID of a replicated table, not of a partition.
  *
@@ -37,9 +43,13 @@
  */
 extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
 
+/* Store a backlog hold on a new table, if a link is about to deliver entries of its creator. */
+extern void cvg_backlog_hold_add(Oid rootid, const char *replica_id);
+
 /*
- * If all stored holds are over, set a flag in shared memory that spares statements the lookup.  The
- * manager calls this.  Does nothing while another transaction is writing to converge.key_holds.
+ * Remove the backlog holds that are over.  If all stored holds are, set a flag in shared memory
+ * that spares statements the lookup.  The manager calls this.  Does nothing while another
+ * transaction is writing to converge.key_holds.
  */
 extern void cvg_key_holds_refresh(CvgDb *db);
 

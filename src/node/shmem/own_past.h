@@ -25,6 +25,7 @@ typedef struct CvgOwnPast
 								 * no loss is known */
 	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
 	bool		renewing;		/* the manager is switching to a new replica id */
+	volatile bool is_behind;	/* writers wait; see group/members/catch_up.c */
 	bool		out_of_ids;		/* no replica id is left for this node */
 } CvgOwnPast;
 

@@ -252,6 +252,41 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 	return linked;
 }
 
+int64
+cvg_backlog_end(CvgDb *db, const char *replica_id)
+{
+	int64		end = 0;
+
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot link = cvg_peer_get_at(db, i);
+		CvgStuckEntry stuck;
+		bool		is_stuck;
+		const CvgMemberSlot *member;
+		const CvgOriginSlot *origin;
+
+		if (!link.in_use || link.paused)
+			continue;
+		is_stuck = cvg_stuck_get(db, i, &stuck);
+		if (is_stuck && !waits_for_locks(&stuck))
+			return 0;
+		LWLockAcquire(&db->lock, LW_SHARED);
+		member = cvg_member_slot(db, cvg_slice_cstring(link.name));
+		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(replica_id));
+		if (member != NULL && (is_stuck ? link.greeted : cvg_link_works(&link, member)))
+		{
+			int64		has = Max(origin != NULL ? member->progress[cvg_origin_index(db, origin)] :
+												   0,
+								  strcmp(link.replica_id, replica_id) == 0 ? link.head_seq : 0);
+
+			if (origin == NULL || has > origin->seq)
+				end = Max(end, has);
+		}
+		LWLockRelease(&db->lock);
+	}
+	return end;
+}
+
 /*
  * Is the direct link to a member working, with no entry that fails or waits for the entries of
  * another origin?

@@ -214,6 +214,12 @@ extern void cvg_turn_announce(CvgDb *db);
 extern bool cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member);
 
 /*
+ * Return the last entry of an origin that a working link is about to deliver, or 0 if none is.  A
+ * link whose receiver only waits for locks counts as working.  Takes CvgDb.lock.
+ */
+extern int64 cvg_backlog_end(CvgDb *db, const char *replica_id);
+
+/*
  * Return since when a lock on this node has kept a member's entries from being applied, or 0 if no
  * lock does.
  */

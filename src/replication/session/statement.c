@@ -28,7 +28,8 @@
  * STABLE function uses the snapshot of its caller.  A renewed snapshot is marked, and so are its
  * copies, so a statement with a marked snapshot knows that the wait is over.
  *
- * In a session that asks for nothing, a statement only tests the three settings.
+ * In a session that asks for nothing, a statement only tests the three settings.  But a write
+ * always waits while a restored node is catching up (group/members/catch_up.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -42,8 +43,11 @@
 #include "catalog/pg_depend.h"
 #include "catalog/pg_extension.h"
 #include "commands/extension.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/branch_users.h"
 #include "node/guc.h"
+#include "node/shmem/own_past.h"
+#include "node/sql/internal_schema.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -51,6 +55,7 @@
 #include "storage/table/relcache.h"
 #include "tcop/pquery.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 #include "utils/portal.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
@@ -241,6 +246,15 @@ renew_active_snapshot(void)
 	GetActiveSnapshot()->speculativeToken = FRESH;
 }
 
+/* Give a statement a new snapshot, in place of the active one. */
+static void
+renew_query_snapshot(QueryDesc *query)
+{
+	UnregisterSnapshot(query->snapshot);
+	renew_active_snapshot();
+	query->snapshot = RegisterSnapshot(GetActiveSnapshot());
+}
+
 /*
  * Does the transaction use a single snapshot, and has it waited already for this level and the
  * session's other settings?
@@ -416,10 +430,49 @@ before_statement(QueryDesc *query)
 	if (cvg_read_level > CVG_LEVEL_ONE || cvg_vclock_count(cvg_session_needs(true, false)) > 0)
 		cvg_refreshes_require(stmt->relationOids, !fixed);
 	if (!fixed)
+		renew_query_snapshot(query);
+}
+
+/* Might this node be catching up after a restore?  That is not known before its identity is. */
+static inline bool
+may_be_behind(void)
+{
+	CvgDb	   *db = cvg_db_peek();
+
+	return db != NULL ? !db->ready || cvg_db_past_unlocked(db)->is_behind :
+						cvg_node_name[0] != '\0';
+}
+
+/* Wait until the node has caught up if this is a user's replicated table, and say if it has. */
+static bool
+await_catch_up(Oid relid)
+{
+	bool		was_ready = cvg_db_peek() != NULL && cvg_db_peek()->ready;
+
+	if (cvg_shared == NULL || cvg_is_worker() || RecoveryInProgress() || IsInParallelMode() ||
+		!OidIsValid(relid) || cvg_is_own_schema(get_rel_namespace(relid)) || !cvg_has_own_name() ||
+		!is_replicated(relid))
+		return false;
+	return cvg_await_catch_up(cvg_db()) || !was_ready;
+}
+
+/* Before a statement that writes, wait until the node has caught up. */
+static void
+before_write(QueryDesc *query)
+{
+	bool		waited = false;
+
+	foreach_node(RangeTblEntry, rte, query->plannedstmt->rtable)
 	{
-		UnregisterSnapshot(query->snapshot);
-		renew_active_snapshot();
-		query->snapshot = RegisterSnapshot(GetActiveSnapshot());
+		if (rte->rtekind == RTE_RELATION && rte->rellockmode == RowExclusiveLock)
+			waited |= await_catch_up(rte->relid);
+	}
+
+	/* with its old snapshot, it meets the arrived changes as those of concurrent transactions */
+	if (waited && !IsolationUsesXactSnapshot() && !snapshot_is_shared(query))
+	{
+		renew_query_snapshot(query);
+		query->snapshot->speculativeToken = 0;
 	}
 }
 
@@ -428,11 +481,14 @@ before_statement(QueryDesc *query)
  * ----------------------------------------------------------------
  */
 
-/* Our step in ExecutorStart(): wait if the session's settings ask for it, and go on. */
+/* Our step in ExecutorStart(): wait if the node or the session's settings need it, and go on. */
 void
 cvg_levels_executor_start(CvgExecution *e)
 {
 	CVG_ASSERT_ARMED(may_wait());
+	if (unlikely(may_be_behind()) && cvg_plan_writes(e->query->plannedstmt) &&
+		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
+		before_write(e->query);
 	if (unlikely(may_wait()) && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 		before_statement(e->query);
 	cvg_executor_go_on(e);
@@ -510,6 +566,18 @@ before_command(Node *stmt)
 	}
 }
 
+/* Before COPY FROM or TRUNCATE, wait until the node has caught up. */
+static void
+before_writing_command(Node *stmt)
+{
+	List	   *tables = IsA(stmt, TruncateStmt) ? ((TruncateStmt *) stmt)->relations :
+		IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from ?
+		list_make1(((CopyStmt *) stmt)->relation) : NIL;
+
+	foreach_node(RangeVar, table, tables)
+		(void) await_catch_up(RangeVarGetRelid(table, NoLock, true));
+}
+
 /* Is this BEGIN, or a SET, which may change the isolation level or our settings? */
 static bool
 may_begin(const Node *stmt)
@@ -543,6 +611,8 @@ cvg_statement_utility(CvgUtility *u)
 {
 	bool		begins = may_begin(u->statement->utilityStmt);
 
+	if (unlikely(may_be_behind()) && IsTransactionState())
+		before_writing_command(u->statement->utilityStmt);
 	if (unlikely(may_wait()) && IsTransactionState())
 		before_command(u->statement->utilityStmt);
 	cvg_utility_go_on(u);

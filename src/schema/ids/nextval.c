@@ -73,7 +73,7 @@ remember_setval(Oid relid, int64 value)
 /*
  * Return the shared sequence that a call is about to change, or NULL if the server can handle the
  * call alone: it will refuse it, the sequence is not shared, or there is only one offset.  After a
- * restore or failover, this waits until the sequences have leapt.
+ * restore or failover, this waits until the sequences have leapt, and the node has caught up.
  */
 static CvgSequence *
 sequence_to_write(Oid relid)
@@ -82,7 +82,7 @@ sequence_to_write(Oid relid)
 
 	if (seq == NULL || seq->share.stride == seq->share.step)
 		return NULL;
-	(void) cvg_db();
+	(void) cvg_await_catch_up(cvg_db());
 	return seq;
 }
 

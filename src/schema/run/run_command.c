@@ -29,6 +29,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
@@ -51,6 +52,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
+#include "storage/table/user_tables.h"
 #include "tcop/dest.h"
 #include "tcop/utility.h"
 #include "utils/acl.h"
@@ -401,6 +403,19 @@ last_own_write_in(const CvgRecord *record)
 	return Max(cvg_vclock_get(record->seen, own), cvg_vclock_get(record->applied_at, own));
 }
 
+/* If a migration that did not wait for this node creates a table but no partition, return that. */
+static RangeVar *
+table_made_in_absence(const Node *stmt, const CvgRecord *record)
+{
+	RangeVar   *table = IsA(stmt, CreateTableAsStmt) ? ((CreateTableAsStmt *) stmt)->into->rel :
+		IsA(stmt, CreateStmt) && ((CreateStmt *) stmt)->partbound == NULL ?
+		((CreateStmt *) stmt)->relation : NULL;
+
+	return table != NULL && record != NULL &&
+		list_member(record->absent, makeString(cvg_db()->node_name)) &&
+		!OidIsValid(RangeVarGetRelid(table, NoLock, true)) ? copyObject(table) : NULL;
+}
+
 void
 cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int accept,
 						 CvgEditFn edit, void *arg)
@@ -435,6 +450,8 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
 		List	   *suspended = cvg_validations_suspend(raw->stmt);
+		RangeVar   *table = table_made_in_absence(raw->stmt, record);
+		Oid			relid;
 
 		if (cvg_is_concurrent_refresh(raw->stmt))
 			changed |= prepare_concurrent_refresh((RefreshMatViewStmt *) raw->stmt);
@@ -444,6 +461,11 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 						   &(ParsedCommand) {command, raw, changed, details.defaults});
 		cvg_trigger_roles_restore(triggers);
 		cvg_validations_resume(suspended);
+		if (table != NULL && OidIsValid(relid = RangeVarGetRelid(table, NoLock, true)))
+		{
+			cvg_backlog_hold_add(relid, cvg_slice_string(record->migration.origin));
+			cvg_invalidate_tree(relid);
+		}
 	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);

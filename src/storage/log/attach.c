@@ -165,3 +165,15 @@ cvg_await_members(CvgDb *db)
 	if (!cvg_members_are_read(db))
 		report_no_manager("read the list of members");
 }
+
+bool
+cvg_await_catch_up(CvgDb *db)
+{
+	if (likely(!cvg_db_past_unlocked(db)->is_behind) || cvg_is_worker())
+		return false;
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (cvg_db_past_unlocked(db)->is_behind && cvg_manager_pid(db) != 0)
+		ConditionVariableTimedSleep(&db->changed, 1000, cvg_wait_event(CVG_WAIT_ATTACH));
+	ConditionVariableCancelSleep();
+	return true;
+}

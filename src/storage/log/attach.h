@@ -30,4 +30,7 @@ extern CvgDb *cvg_db(void);
  */
 extern void cvg_await_members(CvgDb *db);
 
+/* Wait while a restored or promoted node is catching up.  Returns false if there was no need. */
+extern bool cvg_await_catch_up(CvgDb *db);
+
 #endif							/* CVG_LOG_ATTACH_H */

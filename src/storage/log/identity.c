@@ -489,6 +489,10 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	if (have_node)
 		cvg_new_life_hook();
 
+	/* a reinitialized branch has just copied its rows, and a renamed node has lost nothing */
+	cvg_db_past_unlocked(db)->is_behind = have_node && order.start.len == 0 &&
+		strcmp(l->node.node_name, cvg_node_name) == 0;
+
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
 	get_fingerprint(&next.where);
 	next.stamp_ceiling = Max(highest_stamp(l, l->node.stamp_ceiling), GetCurrentTimestamp());

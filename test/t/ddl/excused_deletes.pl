@@ -1,5 +1,5 @@
 # A node is down while tables are created, and get other keys or options.  When it catches up, it
-# has their rows before those changes.  What it deletes in between stays deleted.
+# has their rows before those changes.  If the link breaks in between, its deletes stay.
 use strict;
 use warnings;
 use Converge;
@@ -60,9 +60,11 @@ my $gate = $two->server->background_psql($two->dbname);
 $gate->query_safe('BEGIN; LOCK TABLE gate');
 $two->sql(q{SELECT converge.peer_resume('a')});
 $two->wait_for(q{SELECT to_regclass('last')}, 'last');
+$two->sql(q{SELECT converge.peer_pause('a')});
 $two->sql("DELETE FROM $_ WHERE id <> 2") for @tables;
 $two->sql('INSERT INTO serial_key VALUES (5, 1); DELETE FROM serial_key WHERE id = 5');
 $gate->quit;
+$two->sql(q{SELECT converge.peer_resume('a')});
 $g->wait_converged(@tables);
 
 for my $table (@tables)

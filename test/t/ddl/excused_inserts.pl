@@ -1,5 +1,6 @@
 # A node is down while tables are created, and get a serial key.  When it catches up, it has their
-# rows before that change.  What it writes in between takes no number from another row.
+# rows before that change.  Its writers wait.  If the link breaks in between they go on, and take no
+# number from another row.
 use strict;
 use warnings;
 use Converge;
@@ -44,12 +45,16 @@ sub run_step
 	return;
 }
 
-$one->as_owner->sql('CREATE TABLE gate (id int PRIMARY KEY)');
+$one->as_owner->sql(
+	'CREATE TABLE older (id int PRIMARY KEY);
+	CREATE TABLE parted (id int PRIMARY KEY) PARTITION BY LIST (id);
+	CREATE TABLE gate (id int PRIMARY KEY)');
 $g->wait_converged('gate');
 $two->sql(q{SELECT converge.peer_pause('a')});
 $two->server->stop;
 $one->wait_for('SELECT last_error IS NOT NULL FROM converge.stat_peers', 't');
 run_step($one->as_owner, 0);
+$one->as_owner->sql('CREATE TABLE part PARTITION OF parted DEFAULT');
 $one->as_owner->sql('CREATE TABLE last (id int PRIMARY KEY); INSERT INTO gate VALUES (1)');
 run_step($one->as_owner, 1);
 $one->sql("INSERT INTO $_ SELECT generate_series(11, 13)") for @roomy;
@@ -61,8 +66,18 @@ my $gate = $two->server->background_psql($two->dbname);
 $gate->query_safe('BEGIN; LOCK TABLE gate');
 $two->sql(q{SELECT converge.peer_resume('a')});
 $two->wait_for(q{SELECT to_regclass('last')}, 'last');
+$two->fails_ok(
+	q{SET lock_timeout = '200ms'; INSERT INTO inserted VALUES (6)},
+	'55P03',
+	qr/lock timeout/,
+	'writers wait while the backlog is coming');
+is($two->sql('SELECT count(*) FROM inserted'), '3', 'readers do not');
+$two->runs_ok('INSERT INTO older VALUES (1)', 'nor do the writers of an older table');
+$two->runs_ok('INSERT INTO parted VALUES (1)', 'or of its new partition');
+$two->sql(q{SELECT converge.peer_pause('a')});
 run_step($two, 2);
 $gate->quit;
+$two->sql(q{SELECT converge.peer_resume('a')});
 $two->wait_for('SELECT count(*) FROM was_empty WHERE id > 10', '3');
 $g->converged_ok('both nodes number the rows alike', @tables);
 is($two->sql($numbers), $before, 'the numbers that were in use stay');
@@ -77,5 +92,7 @@ for my $name (@roomy)
 		"$cases{$name}[3],11,12,13,20,20",
 		"$name: each row is there once");
 }
+ok($two->happens('SELECT count(*) FROM converge.key_holds WHERE stamp < 0', '0'),
+	'no hold is left');
 
 done_testing();

@@ -70,7 +70,7 @@ leaves($c, 1, qw(a b));
 # --- c comes back ------------------------------------------------------------------------------
 $g->heal('a', 'c');
 $c->start;
-$c->sql("INSERT INTO t VALUES (100, 'of a ghost')");
+$c->try("INSERT INTO t VALUES (100, 'of a ghost')");    # it may not have heard of its removal yet
 for my $peer ($a, $b)
 {
 	ok($c->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = '" . $peer->name . "'", qr/node "c" was removed by converge\.forget_peer\(\)/),

@@ -27,13 +27,15 @@ ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name IN
 $c->sql("INSERT INTO t VALUES (100, 'last words')");
 ok($b->wait_for('SELECT count(*) FROM t WHERE id = 100', '1'), 'b is');
 ok($a->wait_for('SELECT count(*) FROM t WHERE id = 100', '1'), 'and a has what c wrote from b');
+$c->pause('b');
 $a->sql(q{SELECT converge.forget_peer('c')});
 ok($b->wait_for("${error}'c'", $removed), 'the connection of b ends when it hears of it');
-ok($c->wait_for("${error}'b'", $removed), 'c is told so');
 
 # --- c goes on alone ---------------------------------------------------------------
 $c->sql("UPDATE t SET v = 'too late' WHERE id <= 10");
 $c->sql("INSERT INTO t VALUES (101, 'too late')");
+$c->resume('b');
+ok($c->wait_for("${error}'b'", $removed), 'c is told so');
 $a->sql('DELETE FROM t WHERE id <= 10');
 ok($g->wait_converged('t', { nodes => [qw(a b)] }), 'the others are equal');
 ok($_->wait_for('SELECT count(*) FROM converge.tombstones', '0'), 'what they delete is forgotten on ' . $_->name) for $a, $b;
@@ -62,7 +64,7 @@ like($c->sql('SELECT replica_id FROM converge.node_info()'), qr/^c~\w+$/, 'c has
 my $peers = join ', ', map { $_->name . '=host=' . $_->server->host . ' port=' . $_->server->port . ' dbname=postgres application_name=c' } $a, $b;
 $c->set('converge.peers', $peers);
 ok($c->wait_for("${error}'$_'", qr/$removed.*former replica id "c"/), "$_ does not take what nobody else has") for qw(a b);
-$c->sql("INSERT INTO t VALUES (102, 'too late')");
+$c->fails_ok("INSERT INTO t VALUES (102, 'too late')", '55000', qr/was removed/, 'c takes no more writes');
 $a->sql("INSERT INTO t VALUES (200, 'going on')");
 ok($g->wait_converged('t', { nodes => [qw(a b)] }), 'the others are equal');
 is($_->sql("SELECT count(*) FROM t WHERE v = 'too late'"), '0', 'nothing of it on ' . $_->name) for $a, $b;

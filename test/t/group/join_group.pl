@@ -68,6 +68,11 @@ my $b = $g->node('b');
 $b->fails_ok("SET ROLE shop; $_", '55000', qr/before it has joined/, "no write is accepted yet: $_")
   for "INSERT INTO t (v) VALUES ('early')", 'COPY t (v) FROM STDIN',
   'WITH d AS (DELETE FROM t) SELECT';
+$b->fails_ok(
+	"SET SESSION AUTHORIZATION shop; $_",
+	'55000',
+	qr/cannot read "t"/,
+	"no answer is given yet: $_") for 'SELECT count(*) FROM t', 'TABLE counted', 'COPY t TO STDOUT';
 is($b->sql('SELECT converge.ready()'), 'f', 'a joining node is not ready');
 is($b->sql("SELECT level FROM converge.diagnostics WHERE code = 'join_unfinished'"),
 	'fail', 'check() says that the join is unfinished');

@@ -124,6 +124,11 @@ $new->fails_ok(
 	'nobody joins through a node that has not heard of its removal');
 $london->sql(q{SELECT converge.peer_resume('paris')});
 $london->wait_for('SELECT bool_or(removed) FROM converge.refusals');
+$london->fails_ok(
+	q{UPDATE t SET v = 'lost'},
+	'55000',
+	qr/was removed/,
+	'a node that has heard of its removal confirms no write');
 $servers->create_database('new');
 $new->sql('CREATE EXTENSION pg_converge');
 $new->fails_ok(

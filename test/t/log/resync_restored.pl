@@ -43,7 +43,7 @@ ok( $a->wait_for('SELECT count(*) FROM converge.tombstones', 0),
 	'the tombstones of the deleted rows are forgotten');
 $a->sql(
 	"INSERT INTO t VALUES (2, 'another row', 1); UPDATE t SET v = 'changed' WHERE id = 4;
-	DROP TABLE parted_old"
+	SET converge.replicate_ddl = off; DROP TABLE parted_old"
 );
 $b->server->stop;
 cut_log($a);

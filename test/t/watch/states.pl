@@ -165,11 +165,11 @@ $london->server->stop;
 $paris->server->restart;
 is($paris->sql("$state, code FROM converge.diagnostics LIMIT 1"),
 	'removed|node_removed', 'after a restart its first finding says so, with nobody to ask');
-my @warnings = output($paris->conninfo, map { "INSERT INTO t VALUES ($_)" } 3, 4) =~
-  /WARNING:  55000: node "paris" was removed/g;
-is(scalar @warnings, 1, 'a session that does not ask is warned once');
+my @errors = output($paris->conninfo, map { "INSERT INTO t VALUES ($_)" } 3, 4) =~
+  /ERROR:  55000: cannot write on node "paris" because it was removed/g;
+is(scalar @errors, 2, 'a session that does not ask gets errors');
 is($paris->sql('SELECT array_agg(id ORDER BY id), converge.ready() FROM t'),
-	'{1,3,4}|f', 'the node takes its writes, and is not ready');
+	'{1}|f', 'the node has taken no write, and is not ready');
 like(
 	output($paris->conninfo, q{BEGIN; SELECT converge.forget_peer('london'); ROLLBACK}),
 	qr/WARNING: .* was itself removed/,

@@ -302,8 +302,7 @@ sub await_call
 	my $site = $self->{site};
 	$site->pursue($node);
 	return $node->{owes} eq 'join' ? $self->hold_copy($node) : () if $self->{overlaps};
-	$site->wait_for($self->seconds,
-		sub { !$node->{owes} || $node->{owes} ne 'sync' && $node->{refusal} });
+	$site->wait_for($self->seconds, sub { !$node->{owes} || $node->{refusal} });
 	return;
 }
 
@@ -382,9 +381,8 @@ sub do_restore
 	return 'no backup' if !-d "$node->{dir}/backup";
 	if (my $why = $self->destroy($node)) { return $why }
 	$self->{site}->run_root('cp', '-a', "$node->{dir}/backup", $node->{data});
-	$node->{owes} = 'sync';
 	$self->{site}->start($node);
-	return $self->await_call($node);
+	return;
 }
 
 # A standby that has missed the last writes takes over, and the application goes on at once.

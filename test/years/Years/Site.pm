@@ -10,7 +10,7 @@
 #	gone      it has left, or is lost for good
 #	kind      full, witness, inbound or branch; the last two have an office
 #	owns      the values of a branch; full: it has yet to become one
-#	owes      the call that it has yet to finish: join, leave, or sync after a restore
+#	owes      the call that it has yet to finish: join or leave
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
 #	listed    the nodes in its converge.peers, if the group is set up by converge.auto_join
@@ -78,7 +78,7 @@ sub with_tables
 sub writable
 {
 	my ($self) = @_;
-	return grep { $_->{up} && !$_->{frozen} && $_->{owes} ne 'sync' } $self->with_tables;
+	return grep { $_->{up} && !$_->{frozen} } $self->with_tables;
 }
 sub is_idle { my ($self) = @_; return !$self->{clients}->running && !$self->{obstacles}->count }
 
@@ -240,7 +240,6 @@ sub heal_network
 sub owed_call
 {
 	my ($self, $node) = @_;
-	return q{SELECT converge.wait_for_sync('5s')} if $node->{owes} eq 'sync';
 	return 'SELECT converge.leave_group()' if $node->{owes} eq 'leave';
 	return $self->has_joined($node) if $node->{listed};
 	return $self->join_call($node, $node->{member},

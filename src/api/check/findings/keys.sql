@@ -23,7 +23,7 @@ SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
         THEN 'Start that node, or call converge.forget_peer() if it is permanently lost.'
         ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,
     NULL AS command
-FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
+FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0 AND k.stamp > 0) h
     JOIN converge.nodes n ON n.node_name = converge_internal.key_holder(h.relid);
 
 -- code: key_change_missed

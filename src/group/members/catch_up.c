@@ -1,0 +1,133 @@
+/*-------------------------------------------------------------------------
+ *
+ * catch_up.c
+ *	  Deciding how long the writers of a restored or promoted node wait.
+ *
+ * Such a node knows that it has lost part of its past, so a write might revive a deleted row, or
+ * get an id again.  It is therefore *behind* from the moment that it takes a new replica id, and
+ * its writers wait (replication/session/statement.c).  The first report of each peer that has all
+ * rows adds that peer's progress to a *target*, and the wait ends when this node has reached that.
+ *
+ * It also ends after five seconds without an answer or progress, since a node that is alone has to
+ * take writes.  Other traffic is no progress, or one stuck entry would stop the writers for good.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "group/members/catch_up.h"
+#include "node/guc.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_past.h"
+#include "node/shmem/peer_slots.h"
+
+#define PATIENCE_MS		5000
+
+/* What the manager sees at one time. */
+typedef struct Look
+{
+	int			silent;			/* peers whose progress is not in the target yet */
+	int64		missing;		/* entries up to the target */
+	int64		applied;		/* entries of all origins */
+	int64		work;			/* changes while a receiver is busy with a large entry or a
+								 * resync */
+} Look;
+
+/* The present wait. */
+static struct
+{
+	int32		origin;			/* ours, or 0 if there has been no wait */
+	TimestampTz began_at;
+	int64		advanced_at;	/* by cvg_boot_clock() */
+	Look		then;			/* at that time */
+	bool		has_answered[CVG_MAX_PEERS];
+	int64		target[CVG_MAX_ORIGINS];	/* indexed like the origin slots */
+}			catching_up;
+
+/* Add a peer's progress to the target, unless it counts already.  False if it is not known yet. */
+static bool
+take_answer(CvgDb *db, int peer, const CvgMemberSlot *member)
+{
+	if (catching_up.has_answered[peer])
+		return true;
+	if (member == NULL || member->received_at < catching_up.began_at)
+		return false;
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		catching_up.target[i] = Max(catching_up.target[i], member->progress[i]);
+
+	/* we learn of a new origin by its first entry, and then take the next report */
+	catching_up.has_answered[peer] = !member->lacks_origins;
+	return catching_up.has_answered[peer];
+}
+
+/* Bring the target up to date, and see how far we are. */
+static Look
+look(CvgDb *db)
+{
+	Look		now = {0};
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; cvg_exchange && i < cvg_db_peers(db)->n; i++)
+	{
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
+		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
+
+		if (!peer->in_use || peer->paused || (member != NULL && !cvg_member_counts(member)))
+			continue;
+		now.silent += !take_answer(db, i, member);
+		now.work += peer->worked_at % PG_INT32_MAX + peer->bytes + peer->resync.rows_merged;
+	}
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
+
+		if (origin->id == db->origin)
+			continue;
+		now.missing += Max(catching_up.target[i] - origin->seq, 0);
+		now.applied += origin->seq;
+	}
+	LWLockRelease(&db->lock);
+	return now;
+}
+
+bool
+cvg_catch_up_tend(CvgDb *db)
+{
+	bool		is_new = catching_up.origin != db->origin;
+	const Look *then = &catching_up.then;
+	bool		is_overdue;
+	Look		now;
+
+	if (likely(!cvg_db_past_unlocked(db)->is_behind))
+		return false;
+	if (is_new)
+	{
+		memset(&catching_up, 0, sizeof(catching_up));
+		catching_up.origin = db->origin;
+		catching_up.began_at = GetCurrentTimestamp();
+	}
+	now = look(db);
+	is_overdue = cvg_has_passed(catching_up.advanced_at, cvg_boot_clock(), PATIENCE_MS);
+	if (is_new || now.silent < then->silent || now.missing != then->missing ||
+		(is_overdue && now.missing > 0 && now.applied == then->applied && now.work != then->work))
+	{
+		catching_up.advanced_at = cvg_boot_clock();
+		catching_up.then = now;
+		is_overdue = false;
+	}
+	if (now.silent + now.missing > 0 && !is_overdue)
+		return true;
+	if (now.silent + now.missing > 0)
+		ereport(LOG,
+				(errmsg("pg_converge: node \"%s\" takes writes before it has caught up",
+						db->node_name),
+				 now.missing > 0 ?
+					 errdetail("No missing change has been applied for %d seconds.",
+							   PATIENCE_MS / 1000) :
+					 errdetail_plural("%d peer has not answered.", "%d peers have not answered.",
+									  now.silent, now.silent)));
+	cvg_db_past_unlocked(db)->is_behind = false;
+	cvg_tell_all(db);
+	return false;
+}

@@ -1,0 +1,62 @@
+# A restored node lets its writers wait until it has what its peers have.  A node that is alone, or
+# merely restarted, takes writes.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(init => { allows_streaming => 1 });
+my ($first, $peer) = $g->nodes;
+$g->migrate(
+	q{CREATE TABLE customer (id serial PRIMARY KEY, name text); CREATE TABLE stock (n int);
+	INSERT INTO customer VALUES (-1, 'Ann'), (-2, 'Bob'); INSERT INTO stock VALUES (1)});
+$g->wait_converged(qw(customer stock));
+$first->server->backup('early');
+$first->sql('UPDATE stock SET n = 2');
+$first->sql('DELETE FROM customer WHERE id = -1');
+$g->wait_converged(qw(customer stock));
+$first->server->stop;
+
+my $restores = 0;
+my $alone = qr/takes writes before it has caught up/;
+
+# Starts the backup in place of node a.
+sub restore
+{
+	my $server = PostgreSQL::Test::Cluster->new('restored' . ++$restores);
+	$server->init_from_backup($first->server, 'early');
+	$server->start;
+	return $g->{nodes}{a} = Converge::Node->new('a', $server, 'postgres');
+}
+
+my $node = restore();
+$g->set_peers('b', 'a');
+is($node->sql(q{UPDATE customer SET name = upper(name) RETURNING name}),
+	'BOB', 'the first write meets the rows that the peers have');
+is($node->sql('SELECT n FROM stock'), '2', 'the node has its own later writes by then');
+$g->converged_ok('after the restore', qw(customer stock));
+ok(!$node->server->log_contains($alone), 'it has not given up');
+
+$peer->server->stop;
+$node->server->restart;
+$node->runs_ok(q{SET statement_timeout = '3s'; INSERT INTO customer (name) VALUES ('Cy')},
+	'a node that was merely restarted writes at once');
+$node->server->stop;
+
+$node = restore();
+$node->wait_for(q{SELECT count(*) FROM converge.origins WHERE replica_id LIKE 'a~%'}, '1');
+for my $write (
+	'DELETE FROM customer',
+	'TRUNCATE stock',
+	q{COPY stock (n) FROM PROGRAM 'true'},
+	q{SELECT nextval('customer_id_seq')})
+{
+	$node->fails_ok("SET statement_timeout = '100ms'; $write", '57014', qr/timeout/,
+		"$write waits");
+}
+is($node->sql(q{SET statement_timeout = '1s'; SELECT count(*) FROM customer}),
+	'2', 'queries do not wait');
+$node->runs_ok(q{INSERT INTO customer (name) VALUES ('Di')}, 'without an answer, it goes on alone');
+ok($node->server->log_contains($alone), 'and says so');
+
+done_testing();
