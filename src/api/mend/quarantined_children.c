@@ -71,7 +71,7 @@ rows_as_values(const CvgForeignKey *key, List *rows)
 	foreach_ptr(CvgQuarantinedRow, row, rows)
 	{
 		CvgRowTexts *texts = cvg_quarantined_texts(row);
-		Datum		state = PointerGetDatum(cvg_varlena_copy(row->shelved.state));
+		Datum		state = cvg_varlena_copy(row->shelved.state);
 
 		CHECK_FOR_INTERRUPTS();
 		appendStringInfo(&sql, "%s (%d, %s", place == 0 ? "(VALUES" : ",", place,
