@@ -32,7 +32,7 @@ PG_CPPFLAGS := -Isrc -I$(shell $(PG_CONFIG) --includedir) -DCVG_VERSION='"$(EXTV
 # across files, which takes a tenth off a large DELETE.  "make WHOLE_PROGRAM=" does without.
 WHOLE_PROGRAM := $(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'int i;' | \
 	$(CC) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out")
-PG_CFLAGS = -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+PG_CFLAGS = -std=gnu23 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
 SHLIB_LINK = -lpq -lxxhash -lzstd $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)
 

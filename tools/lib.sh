@@ -339,12 +339,16 @@ cvg_install_commit()
 
 cvg_build_commit()
 {
+	local old=
+
 	if [ ! -d "$2" ]; then
 		rm -rf "$2.new" && mkdir "$2.new" &&
 			cvg_git archive "$1" | tar -x -C "$2.new" &&
 			mv "$2.new" "$2" || return 1
 	fi
-	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}"
+	# releases before 2.0.0 name no standard, and are not C23
+	grep -q -e -std= "$2/Makefile" || old=-std=gnu17
+	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}" "COPT=$old"
 }
 
 # cvg_run_levels NAME LEVELS [VARIABLE=VALUE...]: a run of test/run.sh within a level of another.

@@ -45,6 +45,7 @@
 #include "executor/executor.h"
 #include "fmgr.h"
 #include "miscadmin.h"
+#include "nodes/nodeFuncs.h"
 #include "nodes/parsenodes.h"
 #include "nodes/pg_list.h"
 #include "nodes/readfuncs.h"
@@ -150,6 +151,18 @@ cvg_all_options(int *n)
 #else
 #define cvg_entry_user(stmt, rte)			((rte)->checkAsUser)
 #define cvg_scan_user(scan, rte)			((rte)->checkAsUser)
+#endif
+
+/* 16: the callbacks of tree walkers have parameters.  15 declares "()", which is none in C23. */
+#if PG_VERSION_NUM < 160000
+#define CVG_WALKER(f)						((bool (*) (void)) (pg_funcptr_t) (f))
+#define CVG_MUTATOR(f)						((Node *(*) (void)) (pg_funcptr_t) (f))
+#define expression_tree_walker(n, f, c)		expression_tree_walker(n, CVG_WALKER(f), c)
+#define expression_tree_mutator(n, f, c)	expression_tree_mutator(n, CVG_MUTATOR(f), c)
+#define query_tree_walker(q, f, c, flags)	query_tree_walker(q, CVG_WALKER(f), c, flags)
+#define query_tree_mutator(q, f, c, flags)	query_tree_mutator(q, CVG_MUTATOR(f), c, flags)
+#define raw_expression_tree_walker(n, f, c) raw_expression_tree_walker(n, CVG_WALKER(f), c)
+#define planstate_tree_walker(s, f, c)		planstate_tree_walker(s, CVG_WALKER(f), c)
 #endif
 
 /* 18: a NOT NULL constraint can be NOT VALID. */

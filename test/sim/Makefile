@@ -5,7 +5,7 @@ CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c witness.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c sim.c
 OPT ?= -O2
-CFLAGS := -std=gnu99 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS := -std=gnu23 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
 LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lzstd -lm -lpthread

@@ -8,7 +8,7 @@ CORE = $(sort $(wildcard ../../src/core/*/*.c))
 TESTS = $(patsubst %.c,%,$(sort $(wildcard test_*.c)))
 OPT ?= -O1
 SAN ?= -fsanitize=address,undefined -fno-sanitize-recover=undefined
-CFLAGS := -std=gnu99 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS := -std=gnu23 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing $(SAN) -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
 LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lzstd -lm -lpthread

@@ -330,11 +330,12 @@ options_text(FunctionCallInfo fcinfo)
 CVG_FUNCTION(replicate_checked)
 {
 	const char *outer = cvg_replicate_options;
+	List	   *volatile tables = PG_ARGISNULL(0) ? NIL : list_make1_oid(PG_GETARG_OID(0));
 
 	cvg_replicate_options = options_text(fcinfo);
 	PG_TRY();
 	{
-		call_checked(replicate, fcinfo, PG_ARGISNULL(0) ? NIL : list_make1_oid(PG_GETARG_OID(0)));
+		call_checked(replicate, fcinfo, tables);
 	}
 	PG_FINALLY();
 	{
