@@ -9,6 +9,7 @@
 
 #include "core/base/backoff.h"
 #include "core/members/gossip.h"
+#include "funcapi.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
