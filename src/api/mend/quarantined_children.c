@@ -28,6 +28,7 @@
 #include "storage/quarantine/branch_repairs.h"
 #include "storage/quarantine/discard.h"
 #include "storage/rows/relog.h"
+#include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"

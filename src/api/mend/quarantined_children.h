@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "api/mend/mend.h"
+#include "core/base/base.h"
 #include "storage/loss/foreign_keys.h"
 
 /* A quarantined row that is to get new values. */

@@ -22,6 +22,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "schema/ids/colliding_keys.h"

@@ -43,6 +43,7 @@
 #include "node/shmem/view_waits.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/background.h"
 #include "schema/run/replaced_refreshes.h"
 #include "schema/run/rulings.h"

@@ -29,6 +29,7 @@
 #include "schema/run/concurrent_refresh.h"
 #include "schema/run/run_command.h"
 #include "storage/log/attach.h"
+#include "utils/lsyscache.h"
 
 /* A refresh that takes less is quick. */
 #define QUICK_US	(USECS_PER_SEC / 5)

@@ -28,6 +28,7 @@
 
 #include "access/xact.h"
 #include "core/row/rowstate.h"
+#include "node/backend/varlena.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"

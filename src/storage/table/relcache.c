@@ -509,12 +509,15 @@ find_oid_columns(Relation relation)
 {
 	List	   *columns = NIL;
 
-	cvg_foreach_column(att, relation)
+	for (int i = 0; i < RelationGetNumberOfAttributes(relation); i++)
 	{
-		Oid			element = get_base_element_type(att->atttypid);
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(relation), i);
+		Oid			element;
 
-		if (!att->attgenerated &&
-			getBaseType(OidIsValid(element) ? element : att->atttypid) == OIDOID)
+		if (att->attisdropped || att->attgenerated)
+			continue;
+		element = get_base_element_type(att->atttypid);
+		if (getBaseType(OidIsValid(element) ? element : att->atttypid) == OIDOID)
 			columns = lappend_int(columns, att->attnum);
 	}
 	return columns;
