@@ -44,7 +44,7 @@ is($leeds->sql($rows), $office->sql($rows), 'a branch has the values of the offi
 
 for my $name (qw(leeds york))
 {
-	ok($chain->has_in_files($name, secret_of('price', 'token')),
+	ok( $chain->has_in_files($name, secret_of('price', 'token')),
 		"$name has the secret of a table that it may read");
 	ok(!$chain->has_in_files($name, secret_of(@$_)), "$name lacks the secret of @$_")
 	  for [qw(staff token)], [qw(sale early)];
@@ -52,7 +52,7 @@ for my $name (qw(leeds york))
 
 $office->sql(q{SELECT converge.reinitialize_branches('{leeds}')});
 $chain->await_reinitialized;
-ok(!$chain->has_in_files('leeds', secret_of('staff', 'token')),
+ok( !$chain->has_in_files('leeds', secret_of('staff', 'token')),
 	'a branch is reinitialized without the secrets that it lacks');
 $chain->is_well_ok(qw(office leeds york));
 

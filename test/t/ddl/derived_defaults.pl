@@ -1,6 +1,6 @@
 # A column is added on each node at another time, with a default that depends on
-# time or chance: the rows that are there get the same values everywhere.  These nodes have no secret
-# in common, so values that are meant to be unpredictable are refused.
+# time or chance: the rows that are there get the same values everywhere.  These nodes have no
+# secret in common, so values that are meant to be unpredictable are refused.
 use strict;
 use warnings;
 use Converge;

@@ -48,7 +48,8 @@ ok( $office->wait_for(
 	'one connection stays in use, and does not hold back VACUUM');
 
 # --- what else the office asks -----------------------------------------------------------------
-$office->sql('SET converge.always_capture = off; SET session_replication_role = replica;
+$office->sql(
+	'SET converge.always_capture = off; SET session_replication_role = replica;
 	DELETE FROM t WHERE id IN (1, 2)');
 $branch->sql('UPDATE t SET n = n + 1 WHERE id = 2');
 ok($office->wait_for('SELECT v FROM t WHERE id = 2', 'branch'),

@@ -58,7 +58,6 @@ only_owner_ok('join()', $b, "SELECT converge.join('a')");
 $g->converged_ok('after all calls', 'shop.visit');
 only_owner_ok('unreplicate()', undef, "SELECT converge.unreplicate('shop.visit')");
 $g->all('TRUNCATE shop.visit');
-only_owner_ok('replicate() with own sequences',
-	undef, "SELECT converge.replicate('shop.visit')");
+only_owner_ok('replicate() with own sequences', undef, "SELECT converge.replicate('shop.visit')");
 
 done_testing();

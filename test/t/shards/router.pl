@@ -52,6 +52,7 @@ $setup =~ s/'host=boston,denver dbname=shop'/"'" . Shards::conninfo($boston) . "
 $setup =~ s/\bshop\b/$owner/g;
 $setup =~ s/'secret'/'$password'/g;
 my (undef, @parts) = split /^-- (on .*)\n/m, $setup;
+
 while (my ($place, $sql) = splice @parts, 0, 2)
 {
 	$_->sql($sql) for $place =~ /every/ ? $shards->nodes : $paris;
