@@ -131,7 +131,7 @@ await_read(int fd, off_t offset)
 
 /* The function of the C library that one of ours replaces. */
 #define ORIGINAL(name) \
-	static __typeof__(name) *original; \
+	static typeof(name) *original; \
 	if (original == NULL) \
 		original = dlsym(RTLD_NEXT, #name)
 

@@ -682,7 +682,7 @@ cvg_request_deadlock_check(PGPROC *proc, pid_t pid)
 		for (ForEachState var##_at = {(list), 0}; \
 			 var##_at.i < list_length(var##_at.l) && (var = value(list_nth_cell(var##_at.l, var##_at.i)), true); \
 			 var##_at.i++)
-#define foreach_ptr(type, var, list)	CVG_FOREACH(__typeof__(type *), var, list, lfirst)
+#define foreach_ptr(type, var, list)	CVG_FOREACH(typeof(type *), var, list, lfirst)
 #define foreach_node(type, var, list)	foreach_ptr(type, var, list)
 #define foreach_oid(var, list)			CVG_FOREACH(Oid, var, list, lfirst_oid)
 #define foreach_int(var, list)			CVG_FOREACH(int, var, list, lfirst_int)
