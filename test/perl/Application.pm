@@ -28,8 +28,8 @@ sub knex_project
 	  if system 'node --version >/dev/null 2>&1 && npm --version >/dev/null 2>&1';
 	my $dir = PostgreSQL::Test::Utils::tempdir();
 	system('cp', '-r', dirname(__FILE__) . '/../apps/knex/.', $dir) == 0 or die;
-	return (undef, 'npm does not get Knex and pg, see npm.log')
-	  if system "cd '$dir' && npm ci --no-audit --no-fund --cache '$dir/cache' "
+	return (undef, 'npm does not get Knex and pg for Node.js 26, see npm.log')
+	  if system "cd '$dir' && npm ci --engine-strict --no-audit --no-fund --cache '$dir/cache' "
 	  . ">'$PostgreSQL::Test::Utils::log_path/npm.log' 2>&1";
 	return $dir;
 }
