@@ -25,13 +25,15 @@ DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
 EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build tmp_check tmp_check_regress \
 	$(wildcard src/*/*.gcno src/*/*/*.gcno src/*/*.gcda src/*/*/*.gcda) dist
 
+include make/compiler.mk
+
 PG_CONFIG ?= pg_config
 PG_CPPFLAGS := -Isrc -I$(shell $(PG_CONFIG) --includedir) -DCVG_VERSION='"$(EXTVERSION)"'
 
 # A row passes through many small functions in different files.  Where the compiler and the linker can, they optimize
 # across files, which takes a tenth off a large DELETE.  "make WHOLE_PROGRAM=" does without.
-WHOLE_PROGRAM := $(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'int i;' | \
-	$(CC) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out")
+WHOLE_PROGRAM := $(if $(OLD_GCC),,$(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'int i;' | \
+	$(CC) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out"))
 PG_CFLAGS = -std=gnu23 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
 SHLIB_LINK = -lpq -lxxhash -lzstd $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)

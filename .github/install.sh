@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # .github/install.sh VERSION...: install these versions of PostgreSQL on a runner of GitHub, from
-# the PostgreSQL project's apt repository.  Later steps use the first one.  What the tests need
-# besides, they install themselves.
+# the PostgreSQL project's apt repository, and GCC 16 with micromamba.  Later steps use the first
+# version.  What the tests need besides, they install themselves.
 set -euo pipefail
 
 apt_get() { sudo DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 -o Acquire::Retries=3 "$@"; }
@@ -15,4 +15,5 @@ echo 'create_main_cluster = false' | sudo tee /etc/postgresql-common/createclust
 for version in "$@"; do
 	apt_get install --no-install-recommends "postgresql-$version" "postgresql-server-dev-$version" libpq-dev
 done
+sudo env PATH="$PATH" tools/gcc.sh
 echo "PG_CONFIG=/usr/lib/postgresql/$1/bin/pg_config" >>"$GITHUB_ENV"

@@ -14,10 +14,10 @@ sub new
 	my ($class, $dir, $name) = @_;
 	my $self = bless { library => "$dir/slow_disk.so", file => "$dir/$name.disk" }, $class;
 	my $source = dirname(__FILE__) . '/slow_disk.c';
+	chomp(my $cc = `command -v gcc-16 || echo gcc`);
+	my @flags = qw(-std=gnu23 -O2 -Wall -U_FORTIFY_SOURCE -shared -fPIC);
 	-e $self->{library}
-	  or
-	  system(qw(cc -O2 -Wall -U_FORTIFY_SOURCE -shared -fPIC -o), $self->{library}, $source, '-ldl')
-	  == 0
+	  or system($cc, @flags, '-o', $self->{library}, $source, '-ldl') == 0
 	  or die "could not build $source\n";
 	open my $out, '>', $self->{file} or die "$self->{file}: $!\n";
 	print $out pack 'q*', (0) x @fields;

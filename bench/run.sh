@@ -16,7 +16,7 @@ set -euo pipefail
 PEER=${PEER:-}
 case $PEER in "" | pglogical) ;; *) die "PEER may be pglogical" ;; esac
 cvg_begin_built ${PEER:+--peer "$PEER"}
-as_user gcc -O2 -Wall -I"$("$pc" --includedir)" -L"$("$pc" --libdir)" \
+as_user "$(cvg_cc)" -std=gnu23 -O2 -Wall -I"$("$pc" --includedir)" -L"$("$pc" --libdir)" \
 	-o "$CVG_WORK/latency" "$CVG_SRC/bench/latency.c" -lpq || die "could not build bench/latency.c"
 
 # as many files as it takes to have 1,000 sessions

@@ -8,6 +8,9 @@
 
 %global sname pg_converge
 
+# "--with own_gcc" takes a GCC 16 from the PATH, where the package gcc is older.
+%bcond_with own_gcc
+
 %{!?pgmajorversion:%{error:define pgmajorversion, the major version of PostgreSQL}}
 %{!?extversion:%{error:define extversion, the default_version of pg_converge.control}}
 %{!?pginstdir:%global pginstdir /usr/pgsql-%{pgmajorversion}}
@@ -24,7 +27,10 @@ Summary:	Asynchronous multi-master replication for PostgreSQL %{pgmajorversion}
 License:	PostgreSQL
 Source0:	%{sname}-%{version}.tar.gz
 
-BuildRequires:	gawk gcc make
+BuildRequires:	gawk make
+%if %{without own_gcc}
+BuildRequires:	gcc >= 16
+%endif
 BuildRequires:	libzstd-devel xxhash-devel
 BuildRequires:	postgresql%{pgmajorversion}-devel
 Requires:	postgresql%{pgmajorversion}-server

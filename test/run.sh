@@ -167,16 +167,14 @@ run_sim()
 
 run_fuzz()
 {
-	local cc
-
-	cc=$(find_fuzzer) || {
-		say "# skipped: there is no clang with libFuzzer"
+	have_fuzzer || {
+		say "# skipped: there is no clang-22 with libFuzzer"
 		say "0 passed, 0 failed"
 		return 0
 	}
 	# as torture: in the tiers always the same
 	[ -n "${MINUTES:-}" ] || : "${SEED:=1}"
-	as_user make --no-print-directory -s -C "$CVG_SRC/test/fuzz" -j "$(nproc)" CC="$cc" PG_CONFIG="$pc" \
+	as_user make --no-print-directory -s -C "$CVG_SRC/test/fuzz" -j "$(nproc)" PG_CONFIG="$pc" \
 		${MINUTES:+SECONDS_EACH=$((MINUTES * 60))} SEED="${SEED:-0}" check
 }
 

@@ -36,7 +36,7 @@ pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	>"$CVG_WORK/tap.out" 2>&1 || say "  some failed: $(tail -n 1 "$CVG_WORK/tap.out")"
 
 cd "$CVG_SRC"
-as_user lcov -q -c -d src -d test/unit/build -o all.info >"$CVG_WORK/lcov.out" 2>&1 ||
+as_user lcov -q --gcov-tool "$(cvg_cc | sed s/gcc/gcov/)" -c -d src -d test/unit/build -o all.info >"$CVG_WORK/lcov.out" 2>&1 ||
 	{ tail "$CVG_WORK/lcov.out" >&2; die "lcov failed"; }
 as_user lcov -q -e all.info "$CVG_SRC/src/*" -o src.info >>"$CVG_WORK/lcov.out" 2>&1
 if command -v genhtml >/dev/null; then

@@ -37,8 +37,11 @@ as_user tee debian/changelog >/dev/null <<-CHANGELOG
 CHANGELOG
 as_user pg_buildext updatecontrol
 log=$CVG_WORK/deb.log
+# setup.sh has found a GCC 16, which need not be a package.
+profiles=pkg.pg-converge.own-gcc
 say "building $(grep -c '^Package: ' debian/control) package(s) of pg_converge $version ..."
-as_user env DEB_BUILD_OPTIONS="noautodbgsym parallel=$(nproc)" dpkg-buildpackage -b -us -uc 2>&1 | tee "$log" | show_progress ||
+as_user env DEB_BUILD_OPTIONS="noautodbgsym parallel=$(nproc)" dpkg-buildpackage -b -us -uc -P$profiles 2>&1 |
+	tee "$log" | show_progress ||
 	{ tail -n 30 "$log" >&2; die "the package could not be built"; }
 mkdir -p "$CVG_ROOT/dist"
 for deb in "$CVG_WORK"/*.deb; do

@@ -188,8 +188,8 @@ sub wrap_statements
 	my $copy = File::Temp->new(SUFFIX => '.c');
 	print $copy $text;
 	close $copy;
-	my $xml = `clang-format --assume-filename=any.c --output-replacements-xml @ranges <$copy`;
-	die "clang-format has failed; tools/setup.sh --short-tests installs it\n" if $?;
+	my $xml = `clang-format-22 --assume-filename=any.c --output-replacements-xml @ranges <$copy`;
+	die "clang-format-22 has failed; tools/setup.sh --short-tests installs it\n" if $?;
 	for (reverse $xml =~ m{<replacement (.*?)</replacement>}g)
 	{
 		my ($offset, $length, $new) = /^offset='(\d+)' length='(\d+)'>(.*)/;

@@ -14,6 +14,9 @@ CVG_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 CVG_WORK=${CVG_WORK:-}
 CVG_USER=${CVG_USER:-}
 
+# The compiler, as make/compiler.mk chooses it.
+cvg_cc() { command -v gcc-16 >/dev/null && echo gcc-16 || echo gcc; }
+
 # The releases, each with its commit.
 declare -A CVG_RELEASES=([0.1.0]=0ebfed9 [0.2.0]=c9bcc8f [0.3.0]=0566e7d1 [0.4.0]=d5b8151f [0.5.0]=03976269 [0.6.0]=269cb729 [0.7.0]=7461de1d [0.8.0]=ff3f1ead [0.9.0]=5d91dcae [1.0.0]=29530263 [1.1.0]=fa22861a)
 
@@ -199,7 +202,7 @@ cvg_make_install()
 	if ! command -v "$cc" >/dev/null; then
 		mkdir -p "$stubs"
 		[ -e "$stubs/xlocale.h" ] || touch "$stubs/xlocale.h"
-		set -- CC=gcc CPPFLAGS=-D_GNU_SOURCE "CFLAGS=-O2 -fPIC -fno-strict-aliasing -fwrapv -fexcess-precision=standard -idirafter '$stubs'" "$@"
+		set -- CC="$(cvg_cc)" CPPFLAGS=-D_GNU_SOURCE "CFLAGS=-O2 -fPIC -fno-strict-aliasing -fwrapv -fexcess-precision=standard -idirafter '$stubs'" "$@"
 	fi
 	log=$(mktemp)
 	MAKEFLAGS='' make --no-print-directory -s -C "$dir" -j "$(nproc)" with_llvm=no \
@@ -430,28 +433,9 @@ until_q()
 	until_says "$5" "$4" q "$1" "$2" "$3"
 }
 
-# Which clang, empty if none.
-newest_clang()
+# Is clang-22 here, with libFuzzer?
+have_fuzzer()
 {
-	local v
-
-	for v in 21 20 19 18 17 16 15 14; do
-		command -v "clang-$v" >/dev/null && { echo "clang-$v"; return 0; }
-	done
-	return 0
-}
-
-# A clang that has libFuzzer.
-find_fuzzer()
-{
-	local c
-
-	for c in $(newest_clang) clang; do
-		if command -v "$c" >/dev/null && echo 'int LLVMFuzzerTestOneInput(const char *d, long n) { return 0; }' |
-			"$c" -fsanitize=fuzzer,address -x c - -o /dev/null 2>/dev/null; then
-			echo "$c"
-			return 0
-		fi
-	done
-	return 1
+	echo 'int LLVMFuzzerTestOneInput(const char *d, long n) { return 0; }' |
+		clang-22 -fsanitize=fuzzer,address -x c - -o /dev/null 2>/dev/null
 }

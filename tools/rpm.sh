@@ -29,7 +29,7 @@ top=$CVG_WORK/rpmbuild log=$CVG_WORK/rpm.log
 as_user mkdir -p "$top/SOURCES"
 as_user tar -cf "$top/SOURCES/pg_converge-$version.tar.gz" -I 'gzip -1' --transform "s|^\.|pg_converge-$version|" .
 say "building pg_converge $version for PostgreSQL $major ..."
-as_user rpmbuild -bb "${options[@]}" --define "_topdir $top" --define "extversion $version" \
+as_user rpmbuild -bb --with own_gcc "${options[@]}" --define "_topdir $top" --define "extversion $version" \
 	--define "pgmajorversion $major" --define "pg_config $pc" rpm/pg_converge.spec >"$log" 2>&1 ||
 	{ tail -n 30 "$log" >&2; die "the package could not be built"; }
 mkdir -p "$CVG_ROOT/dist"

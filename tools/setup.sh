@@ -12,10 +12,11 @@
 #   --peer NAME       another extension that replicates, for a benchmark
 #   --packages LIST   these packages
 #
-# Debian 12 and 13, Ubuntu 23.10 and later; with apt, when run as root or
+# Debian 12 and later, Ubuntu 23.10 and later; with apt, when run as root or
 # where sudo works without a question.  Does nothing when all is there.
-# Everything asked for is in the distribution; PostgreSQL 15 to 18, whichever
-# it has.  No server is left running and no cluster is made by the installation.
+# It installs PostgreSQL 15 to 18, whichever the distribution has.  Where that has
+# no GCC 16, run tools/gcc.sh first.  The linters and tests in JavaScript need
+# Node.js 26.  No server is left running and no cluster is made by the installation.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -49,14 +50,16 @@ done
 # Packages that come with a service, of which the tests want only the program.
 services='haproxy pgbouncer'
 
-have_header() { printf '#include <%s>\n' "$1" | gcc ${2:+-I"$2"} -E -x c - >/dev/null 2>&1; }
+have_header() { printf '#include <%s>\n' "$1" | "$(cvg_cc)" ${2:+-I"$2"} -E -x c - >/dev/null 2>&1; }
+have_gcc() { [ "$("$(cvg_cc)" -dumpversion 2>/dev/null | cut -d. -f1)" -ge 16 ] 2>/dev/null; }
+is_offered() { [ -n "$(apt-cache policy "$1" 2>/dev/null | grep -E 'Candidate: *[0-9]')" ]; }
 
 # Names of packages that are missing, given a server version number.
 missing_packages()
 {
 	local v=${1:-15} pc=$2
 
-	command -v gcc >/dev/null || echo gcc
+	have_gcc || echo gcc-16
 	command -v make >/dev/null || echo make
 	command -v perl >/dev/null || echo perl
 	command -v prove >/dev/null || echo perl
@@ -65,7 +68,7 @@ missing_packages()
 	if [ -z "$pc" ]; then
 		echo "postgresql-$v" "postgresql-server-dev-$v" libpq-dev
 	fi
-	if command -v gcc >/dev/null; then
+	if command -v "$(cvg_cc)" >/dev/null; then
 		have_header xxhash.h || echo libxxhash-dev
 		have_header zstd.h || echo libzstd-dev
 		have_header stdio.h || echo libc6-dev
@@ -124,11 +127,11 @@ not_installed()
 # are skipped, which fails the long tier.
 optional_packages()
 {
-	local c v
+	local v
 
 	if [ -n "$want_lint$want_long" ]; then
 		command -v npm >/dev/null || echo npm
-		command -v clang-tidy >/dev/null || echo clang-tidy
+		command -v clang-tidy-22 >/dev/null || echo clang-tidy-22
 		command -v perlcritic >/dev/null || echo libperl-critic-perl
 		command -v perltidy >/dev/null || echo perltidy
 		command -v mypy >/dev/null || echo mypy
@@ -137,7 +140,7 @@ optional_packages()
 		command -v shellcheck >/dev/null || echo shellcheck
 	fi
 	[ -n "$want_short" ] || return 0
-	command -v clang-format >/dev/null || echo clang-format
+	command -v clang-format-22 >/dev/null || echo clang-format-22
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
 	[ -n "$want_long" ] || return 0
 	packaging
@@ -156,10 +159,7 @@ optional_packages()
 	/usr/bin/python3 -c 'import alembic, psycopg2' 2>/dev/null || echo python3-alembic python3-psycopg2
 	/usr/bin/python3 -c 'import psycopg' 2>/dev/null || echo python3-psycopg
 	ruby -e 'require "active_record"; require "pg"' 2>/dev/null || echo ruby-activerecord ruby-pg
-	c=$(find_fuzzer) || {
-		c=$(newest_clang)
-		echo "${c:-clang}" "libclang-rt-${c:+${c#clang-}-}dev"
-	}
+	have_fuzzer || echo clang-22 libclang-rt-22-dev
 }
 
 # Newest supported server version the distribution offers.
@@ -168,7 +168,7 @@ offered_version()
 	local v
 
 	for v in 18 17 16 15; do
-		if [ -n "$(apt-cache policy "postgresql-server-dev-$v" 2>/dev/null | grep -E 'Candidate: *[0-9]')" ]; then
+		if is_offered "postgresql-server-dev-$v"; then
 			echo "$v"
 			return 0
 		fi
@@ -193,7 +193,7 @@ Run tools/setup.sh as root once, or install them yourself."
 fi
 command -v apt-get >/dev/null || {
 	[ -n "$need" ] || exit 0
-	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, libzstd, gcc, make, rsync, perl with IPC::Run"
+	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, libzstd, GCC 16, make, rsync, perl with IPC::Run"
 }
 
 export DEBIAN_FRONTEND=noninteractive
@@ -212,6 +212,8 @@ fail()
 
 say "pg_converge: installing packages (log: $log)"
 apt_get update || true
+have_gcc || is_offered gcc-16 || die "pg_converge needs GCC 16, and this release has no package gcc-16.
+Run tools/gcc.sh as root to get it from conda-forge, or put another build on the PATH as gcc-16."
 if [ -z "$pc" ]; then
 	v=$(offered_version) || fail "this release offers no PostgreSQL 15 to 18 (see https://wiki.postgresql.org/wiki/Apt)"
 else

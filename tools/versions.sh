@@ -92,7 +92,7 @@ in_root()
 		mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
 		mount --bind "$meeting" "$root/meeting"
 		exec chroot "$root" env -i HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
-			PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"' bash "$root" "$meeting" "$@"
+			PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"' bash "$root" "$meeting" "$@"
 }
 
 # A chroot with what is needed, unless it is there already.  Returns 2 if the
@@ -124,6 +124,8 @@ prepare()
 		in_root "$v" apt-get -q -y install --no-install-recommends "postgresql-$v" \
 			"postgresql-server-dev-$v" libpq-dev libxxhash-dev libzstd-dev make gcc libc6-dev perl \
 			libipc-run-perl pgbouncer || return 1
+		in_root "$v" apt-get -q -y install --no-install-recommends gcc-16 ||
+			"$CVG_ROOT/tools/gcc.sh" "$root/usr/local" || return 1
 		touch "$root/ready"
 	fi
 	rm -rf "$root/tree"

@@ -24,7 +24,7 @@ concurrency:
 jobs:
   short:
     name: make test on PostgreSQL ${{ matrix.version }}
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
@@ -35,6 +35,7 @@ jobs:
         with:
           fetch-depth: 0 # the upgrade tests build the commits of earlier releases
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
       - run: .github/install.sh ${{ matrix.version }}
       - run: make test
         timeout-minutes: 75
@@ -49,15 +50,18 @@ jobs:
 
   lint:
     name: make lint
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
       - run: .github/install.sh 15
-      - run: .github/micromamba.sh
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - name: Install the version of perltidy that tools/format_perl.pl asks for
         run: |
           sudo apt-get -q -y install cpanminus
@@ -68,7 +72,7 @@ jobs:
   long:
     name: make test-long LEVELS=${{ matrix.level }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
@@ -81,10 +85,11 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
       - run: .github/install.sh ${{ matrix.level == 'servers' && '15 16 17 18' || '15' }}
-      - name: Install micromamba, for the applications from conda-forge
-        if: matrix.level == 'tap'
-        run: .github/micromamba.sh
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - name: Install podman
         if: matrix.level == 'containers'
         run: sudo apt-get -q -y install podman podman-compose runc

@@ -3,12 +3,12 @@
 # build/<target>-crash-*.   make -C test/fuzz check [SECONDS_EACH=n] [SEED=n]
 # The same inputs each time, as far as the time goes; SEED=0 takes others.
 PG_CONFIG ?= pg_config
-CC := $(firstword $(foreach v,-21 -20 -19 -18 -17 -16 -15 -14,$(notdir $(wildcard /usr/bin/clang$(v)))) clang)
+CC = clang-22
 SECONDS_EACH ?= 15
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 TARGETS = $(patsubst fuzz_%.c,%,$(sort $(wildcard fuzz_*.c)))
 SAN = -fsanitize=address,undefined -fno-sanitize-recover=undefined
-CFLAGS = -std=gnu99 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS = -std=gnu23 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -Wno-unused-function -Wno-ignored-attributes -fno-strict-aliasing $(SAN) \
 	-DFRONTEND -I../../src -I$(shell $(PG_CONFIG) --includedir-server) \
 	-I$(shell $(PG_CONFIG) --includedir)

@@ -49,16 +49,16 @@ tidy()
 	local flags rc=0 version file text key found
 
 	set -o pipefail
-	version=$(clang-tidy --version) || return 1
+	version=$(clang-tidy-22 --version) || return 1
 	for file in "${@:4}"; do
-		flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""')
+		flags=(-std=gnu23 -Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""')
 		[[ $file = src/* ]] || flags+=(-DFRONTEND)
-		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
+		text=$("$(cvg_cc)" -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
 		key=$(printf '%s\n' "$version" "$1 $text" | sha1sum)
 		key=build/tidy/${key%% *}
 		if [ -z "${ANEW:-}" ] && [ -e "$key" ]; then
 			touch "$key"	# passes that have not been used for a month are deleted
-		elif found=$(clang-tidy --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
+		elif found=$(clang-tidy-22 --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
 			[ -z "$text" ] || touch "$key"
 		else
 			echo "${found:-clang-tidy has failed on $file}"
@@ -72,8 +72,8 @@ tidy()
 if pc=$(cvg_find_pg_config); then
 	mkdir -p build/tidy
 	find build/tidy -type f -mtime +30 -delete
-	export -f tidy
-	check clang-tidy "$(newer '\.c$')" bash -c 'tidy "$@"' tidy \
+	export -f tidy cvg_cc
+	check clang-tidy-22 "$(newer '\.c$')" bash -c 'tidy "$@"' tidy \
 		'-*,clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable' \
 		"$("$pc" --includedir)" "$("$pc" --includedir-server)"
 else
@@ -104,8 +104,8 @@ js=tmp_check_lint
 if ! command -v npm >/dev/null; then
 	say "# skipped: there is no npm for eslint and tsc"
 elif ! { mkdir -p $js && cp test/lint/js/* $js/ && { cmp -s $js/package-lock.json $js/installed ||
-	{ npm ci --prefix $js --no-audit --no-fund >$js/npm.log 2>&1 && cp $js/package-lock.json $js/installed; }; }; }; then
-	say "# skipped: npm does not get eslint and tsc, see $js/npm.log"
+	{ npm ci --engine-strict --prefix $js --no-audit --no-fund >$js/npm.log 2>&1 && cp $js/package-lock.json $js/installed; }; }; }; then
+	say "# skipped: npm does not get eslint and tsc, which need Node.js 26; see $js/npm.log"
 else
 	rm -f $js/*.page.js
 	while IFS= read -r page; do

@@ -1,7 +1,7 @@
 # The simulator: src/core compiled alone (FRONTEND), a model of the rest.
 #	make -C test/sim check | seeds SEEDS=n SEED=n | scale
 PG_CONFIG ?= pg_config
-CC = gcc
+include ../../make/compiler.mk
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c witness.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c sim.c
 OPT ?= -O2

@@ -14,8 +14,9 @@ user=${CVG_USER:-}
 
 rm -rf "$work"
 mkdir -p "$work"
-gcc -O2 -Wall -Wextra -o "$work/netswitch" "$here/netswitch.c" || exit 1
-gcc -O2 -Wall -Wextra -shared -fPIC -o "$work/shim.so" "$here/shim.c" -ldl || exit 1
+cc=$(command -v gcc-16 || echo gcc)
+"$cc" -std=gnu23 -O2 -Wall -Wextra -o "$work/netswitch" "$here/netswitch.c" || exit 1
+"$cc" -std=gnu23 -O2 -Wall -Wextra -shared -fPIC -o "$work/shim.so" "$here/shim.c" -ldl || exit 1
 chmod 755 "$work"
 [ -z "$user" ] || chown "$user:" "$work"
 

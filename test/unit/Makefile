@@ -3,7 +3,7 @@
 # signed overflow is seen.  One program per test_*.c; each prints
 # "N passed, N failed" last.   make -C test/unit check [CASES=n] [SEED=n]
 PG_CONFIG ?= pg_config
-CC = gcc
+include ../../make/compiler.mk
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 TESTS = $(patsubst %.c,%,$(sort $(wildcard test_*.c)))
 OPT ?= -O1
