@@ -55,6 +55,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_unchanged_before_commit, CVG_ON_DDL},
 	/* waits for a migration's unconfirmed claims */
 	{cvg_turn_before_commit, CVG_ON_DDL},
+	/* refuses a migration whose rows other nodes might write too */
+	{cvg_sides_before_commit, CVG_ON_DDL},
 	/* writes the record of a migration, a replicated row */
 	{cvg_migration_before_commit, CVG_ON_DDL},
 	/* records how far sequences have advanced */
@@ -153,6 +155,7 @@ static const CvgEndStep at_end[] = {
 	{cvg_token_at_end, CVG_ON_LEVELS},
 	{cvg_triggers_at_end, CVG_ON_DDL},
 	{cvg_unchanged_at_end, CVG_ON_DDL},
+	{cvg_written_at_end, CVG_ON_ROWS},
 	{NULL}
 };
 
@@ -180,6 +183,7 @@ static const CvgSubxactStep subxact[] = {
 	cvg_shelves_subxact,
 	cvg_states_subxact,
 	cvg_turn_subxact,
+	cvg_written_subxact,
 	cvg_xactlog_subxact,
 	NULL
 };

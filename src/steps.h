@@ -45,6 +45,7 @@ extern void cvg_maintenance_before_commit(void);
 extern void cvg_triggers_before_commit(void);
 extern void cvg_unchanged_before_commit(void);
 extern void cvg_turn_before_commit(void);
+extern void cvg_sides_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_local_migrations_before_commit(void);
 extern void cvg_marks_before_commit(void);
@@ -67,6 +68,7 @@ extern void cvg_state_watch_at_end(CvgXactEnd end);
 extern void cvg_deleters_at_end(CvgXactEnd end);
 extern void cvg_orders_at_end(CvgXactEnd end);
 extern void cvg_xactlog_at_end(CvgXactEnd end);
+extern void cvg_written_at_end(CvgXactEnd end);
 extern void cvg_turn_at_end(CvgXactEnd end);
 extern void cvg_bids_at_end(CvgXactEnd end);
 extern void cvg_peer_orders_at_end(CvgXactEnd end);
@@ -121,6 +123,7 @@ extern void cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 extern void cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
 extern void cvg_turn_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_written_subxact(SubXactEvent event, SubTransactionId own, SubTransactionId parent);
 extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 

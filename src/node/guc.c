@@ -51,7 +51,7 @@ char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 char	   *cvg_accept_peers = NULL;
 char	   *cvg_group_id = NULL;
-int			cvg_ddl_level = CVG_LEVEL_ONE;
+int			cvg_ddl_level = CVG_DDL_AUTO;
 int			cvg_fanout = CVG_FANOUT_ALL;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
@@ -366,6 +366,7 @@ check_channels(char **newval, void **extra, GucSource source)
  */
 
 static const struct config_enum_entry ddl_levels[] = {
+	{"auto", CVG_DDL_AUTO, false},
 	{"one", CVG_LEVEL_ONE, false},
 	{"quorum", CVG_LEVEL_QUORUM, false},
 	{"majority", CVG_LEVEL_QUORUM, true},
@@ -704,8 +705,9 @@ define_schema_settings(void)
 							 &new_schemas, 0, schemas, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.ddl_consistency",
 							 "Sets the number of nodes that must take part in a migration.",
-							 "With \"one\", a migration goes on without the nodes that do not answer.",
-							 &cvg_ddl_level, CVG_LEVEL_ONE, ddl_levels, PGC_USERSET, 0,
+							 "With \"one\", a migration goes on without the nodes that do not answer. "
+							 "With \"auto\" it does too, unless their rows could go wrong.",
+							 &cvg_ddl_level, CVG_DDL_AUTO, ddl_levels, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.default_state",
 							 "Sets where converge.replicate() stores row states by default.",

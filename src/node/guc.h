@@ -80,6 +80,9 @@ typedef enum CvgStalenessAction
 extern int	cvg_write_level;	/* CvgLevel */
 extern int	cvg_read_level;		/* CvgLevel */
 extern int	cvg_ddl_level;
+
+/* The default of converge.ddl_consistency, which asks for more than one node only where needed. */
+#define CVG_DDL_AUTO	(-1)
 extern int	cvg_consistency_timeout_ms;
 extern int	cvg_guarantees;		/* CvgGuarantee */
 extern int	cvg_id_margin;

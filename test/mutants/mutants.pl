@@ -575,6 +575,12 @@ my @mutants = (
 	# --- how much consistency sessions ask for
 	[ 'half-is-quorum', 'half of the nodes count as a quorum', 'src/core/members/quorum.c',
 		'return have * 2 > there;', 'return have * 2 >= there;', 'test_quorum' ],
+	[ 'both-halves-migrate', 'both halves of a split network may migrate rows', 'src/core/members/quorum.c',
+		'(lead == 0 && missed != first)', 'lead == 0', 'test_quorum' ],
+	[ 'closed-shops-count', 'a hub cannot migrate rows while its shops are closed', 'src/core/members/quorum.c',
+		'if (any_counts && !node->counts)', 'if (false)', 'test_quorum' ],
+	[ 'old-side-trusted', 'rows are migrated without a node that would migrate them too', 'src/core/members/quorum.c',
+		'if (!node->is_present && !node->is_bound)', 'if (false)', 'test_quorum' ],
 	[ 'put-back-ignored', 'a row that somebody has put back over its tombstone is not told to the others', 'src/core/copy/difference.c',
 		'if (here->deleted)', 'if (false)', 'test_difference' ],
 	[ 'put-back-by-clock', 'a row that somebody has put back counts as what its tombstone says', 'src/core/copy/difference.c',

@@ -48,6 +48,7 @@
 #define CVG_STATUS_FIT		0x40	/* it is ready for clients, and not outvoted */
 #define CVG_STATUS_STUCK	0x80	/* lately it could not apply what it got (fanout.h) */
 #define CVG_STATUS_BRANCH	0x100	/* it is a branch; whoever passes on its report adds this */
+#define CVG_STATUS_ASIDE	0x200	/* it counts for no side of a split network (quorum.h) */
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -53,6 +53,20 @@ cvg_past_last(const CvgPastColumn *past, int npast, int attnum)
 	return last;
 }
 
+const CvgPastColumn *
+cvg_past_next(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
+{
+	const CvgPastColumn *next = NULL;
+
+	for (int i = 0; i < npast; i++)
+	{
+		if (past[i].attnum == after->attnum && past[i].since > after->since &&
+			(next == NULL || past[i].since < next->since))
+			next = &past[i];
+	}
+	return next;
+}
+
 CvgStamp
 cvg_past_began(const CvgPastColumn *past, int npast)
 {
@@ -450,6 +464,16 @@ cvg_past_had_key(const CvgPastColumn *past, int npast, const CvgDescriptor *thei
 	return had;
 }
 
+/* Is a stored conversion no more than a cast? */
+static bool
+is_only_cast(const char *derived)
+{
+	size_t		len = strlen(derived);
+
+	return len >= strlen(CVG_ONLY_CAST) &&
+		strcmp(derived + len - strlen(CVG_ONLY_CAST), CVG_ONLY_CAST) == 0;
+}
+
 int
 cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 			   const CvgPastColumn **steps)
@@ -462,6 +486,8 @@ cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 
 		if (past[i].attnum != then->attnum || past[i].derived == NULL ||
 			past[i].since <= then->since)
+			continue;
+		if (is_only_cast(past[i].derived))
 			continue;
 
 		/* insertion sort by time */

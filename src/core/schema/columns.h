@@ -11,7 +11,9 @@
  * Columns that have had the same name are told apart by a *number*: the first to have the name is
  * 1, and one that gets it later, by being added or renamed, is 2.  A column whose values were
  * recomputed, as by ALTER COLUMN TYPE ... USING price * 100, counts as a new one that continues the
- * old one's values.  Nodes that run the same commands on a table arrive at the same numbers.
+ * old one's values.  So does one that was cast in a way that its type would not show, such as back
+ * to a type that it has had (storage/history/alter_type_using.h).  Nodes that run the same commands
+ * on a table arrive at the same numbers.
  *
  * In all functions, "past" has the npast records of one table, in any order.
  *
@@ -39,11 +41,18 @@ typedef struct CvgPastColumn
 	char	   *derived;		/* or else the expression that computed each row's value; or NULL */
 } CvgPastColumn;
 
+/* How "derived" ends in a later record of a column if its values were only cast. */
+#define CVG_ONLY_CAST	" /* cast */"
+
 /* Return the earliest record of a column, or NULL. */
 extern const CvgPastColumn *cvg_past_first(const CvgPastColumn *past, int npast, int attnum);
 
 /* Return the latest record of a column, or NULL. */
 extern const CvgPastColumn *cvg_past_last(const CvgPastColumn *past, int npast, int attnum);
+
+/* Return the record of the same column that follows "after", or NULL. */
+extern const CvgPastColumn *cvg_past_next(const CvgPastColumn *past, int npast,
+										  const CvgPastColumn *after);
 
 /* Return the time of the table's earliest record, or PG_INT64_MAX if there is none. */
 extern CvgStamp cvg_past_began(const CvgPastColumn *past, int npast);
@@ -82,7 +91,8 @@ extern bool cvg_past_had_key(const CvgPastColumn *past, int npast, const CvgDesc
 
 /*
  * Store in "steps" the records after "then" that have recomputed the values of its column, oldest
- * first, and return their number.  "steps" must have room for npast elements.
+ * first, and return their number.  Mere casts are left out.  "steps" must have room for npast
+ * elements.
  */
 extern int	cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 						   const CvgPastColumn **steps);

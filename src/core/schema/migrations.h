@@ -74,6 +74,9 @@ typedef enum CvgTouchKind
 /* The property that ATTACH and DETACH PARTITION set of the partition. */
 #define CVG_PROPERTY_PARENT	"parent"
 
+/* The detail of CVG_CONVERTS if the column gets its next number, whatever the command. */
+#define CVG_ANEW			"anew"
+
 /* The detail of CVG_USES for a subcommand that has found nothing to drop. */
 #define CVG_NOTHING			"nothing"
 

@@ -44,6 +44,7 @@
 #include "node/sql/try_catch.h"
 #include "replication/reports/remarks.h"
 #include "replication/reports/reports.h"
+#include "schema/turns/sides.h"
 #include "storage/condition_variable.h"
 #include "storage/log/attach.h"
 #include "types/types.h"
@@ -401,9 +402,10 @@ CVG_FUNCTION(facts)
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
 	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
-				   "pg_catalog.jsonb_build_object('definitions', "
-				   "$1::pg_catalog.jsonb))::pg_catalog.text FROM converge_internal.own_facts",
-				   "s", cvg_own_definitions());
+				   "pg_catalog.jsonb_build_object('definitions', $1::pg_catalog.jsonb, "
+				   "'inbound', $2::pg_catalog.jsonb, 'aside', $3))::pg_catalog.text "
+				   "FROM converge_internal.own_facts",
+				   "ssb", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db));
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);

@@ -59,6 +59,7 @@
 #include "replication/reports/reports.h"
 #include "schema/ids/ids.h"
 #include "schema/turns/holds.h"
+#include "schema/turns/sides.h"
 #include "storage/ipc.h"
 #include "storage/log/identity.h"
 #include "utils/array.h"
@@ -562,6 +563,7 @@ check_foundations(Manager *m)
 	cvg_worker_begin();
 	gone = !cvg_extension_exists() || is_left_over(m->db);
 	changed = read_settings(false) != m->settings;
+	cvg_node_set_aside(m->db, !gone && cvg_stands_aside(m->db));
 	cvg_worker_commit();
 	if (gone)
 		end_for_good(m);

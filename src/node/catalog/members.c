@@ -212,6 +212,14 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 				   "sss", node_name, about, cvg_own_definitions());
 }
 
+bool
+cvg_peer_facts_say_aside(const char *node_name, bool or_its_own)
+{
+	return cvg_trusted_sql("SELECT FROM converge.peer_facts WHERE about -> 'inbound' ? $1"
+						   " OR ($2 AND node_name = $1 AND about -> 'aside' = 'true')",
+						   "sb", node_name, or_its_own) > 0;
+}
+
 char *
 cvg_peer_with_local_rows(Oid relid, List *except)
 {

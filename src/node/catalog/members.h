@@ -80,6 +80,12 @@ extern void cvg_peer_state_write(const char *peer, bool paused);
 extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
 /*
+ * Do a peer's facts say that a node is behind NAT?  With or_its_own, it is enough that the node's
+ * own facts say that it counts for no side of a split network.
+ */
+extern bool cvg_peer_facts_say_aside(const char *node_name, bool or_its_own);
+
+/*
  * Do the stored facts of a peer list a replicated table with this table's name?  False for a
  * branch or a forgotten peer.  Any session may call this.
  */

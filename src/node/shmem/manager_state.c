@@ -23,6 +23,7 @@ typedef struct ManagerState
 	bool		unwanted;		/* see cvg_manager_set_wanted() */
 	bool		members_read;	/* see cvg_members_are_read() */
 	bool		is_fit;			/* see cvg_node_is_fit() */
+	bool		stands_aside;	/* see cvg_node_stands_aside() */
 	int64		reset_at;		/* see cvg_db_reset_at() */
 	TimestampTz restart_asked_at;
 } ManagerState;
@@ -222,4 +223,16 @@ void
 cvg_node_set_fit(CvgDb *db, bool is_fit)
 {
 	state_unlocked(db)->is_fit = is_fit;
+}
+
+bool
+cvg_node_stands_aside(const CvgDb *db)
+{
+	return state_unlocked(db)->stands_aside;
+}
+
+void
+cvg_node_set_aside(CvgDb *db, bool stands_aside)
+{
+	state_unlocked(db)->stands_aside = stands_aside;
 }

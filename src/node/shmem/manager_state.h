@@ -102,4 +102,8 @@ extern bool cvg_db_has_processes(CvgDb *db);
 extern bool cvg_node_is_fit(const CvgDb *db);
 extern void cvg_node_set_fit(CvgDb *db, bool is_fit);
 
+/* Likewise whether they say that it counts for no side of a split (schema/turns/sides.c). */
+extern bool cvg_node_stands_aside(const CvgDb *db);
+extern void cvg_node_set_aside(CvgDb *db, bool stands_aside);
+
 #endif							/* CVG_SHMEM_MANAGER_STATE_H */

@@ -35,6 +35,7 @@ typedef struct CvgWriter
 	bool		loading;		/* a COPY has more rows to write (copy_from.c) */
 	TupleTableSlot *deleted;	/* the row whose twins are being deleted, or NULL */
 	CvgSlice	moved;			/* the counts of a row that is inserted under its new key */
+	bool		is_wholesale;	/* all rows of the table are captured, as by TRUNCATE */
 } CvgWriter;
 
 /* Return the replica id under which this node writes. */

@@ -174,7 +174,7 @@ void
 cvg_capture_table(Relation relation, bool attached)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	TableScanState	existing = {{cvg_db(), relation, rel}};
+	TableScanState	existing = {{cvg_db(), relation, rel,.is_wholesale = true}};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)
@@ -239,7 +239,7 @@ CVG_FUNCTION(capture_truncate)
 			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
 		(void) cvg_rel_each_row(rel, relation, capture_truncated,
-								&(CvgWriter) {cvg_db(), relation, rel});
+								&(CvgWriter) {cvg_db(), relation, rel,.is_wholesale = true});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
 

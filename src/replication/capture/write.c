@@ -26,6 +26,7 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
+#include "replication/capture/written_tables.h"
 #include "replication/reports/reports.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
@@ -365,6 +366,8 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	if (unlikely(rel->has_holds) && !cvg_is_applying())
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
+	cvg_written_note(rel->rootid,
+					 !w->is_wholesale && w->deleted == NULL && !cvg_is_suspended(CVG_DDL_SENDING));
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_rel_put_key(rel, slot, out);
 	else

@@ -136,7 +136,8 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	status |= (cvg_db_peers(db)->fanout != CVG_FANOUT_ALL ? CVG_STATUS_CHOOSES : 0) |
 		(cvg_db_peers(db)->is_stuck ? CVG_STATUS_STUCK : 0) |
-		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0);
+		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0) |
+		(cvg_node_stands_aside(db) ? CVG_STATUS_ASIDE : 0);
 	waits = sessions_wait(db);
 	wants = cvg_db_asking(db)->loud_until > at;
 	cvg_foreach_member(m, db)

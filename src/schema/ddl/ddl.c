@@ -34,6 +34,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "parser/parse_type.h"
 #include "schema/ddl/ddl.h"
@@ -49,6 +50,7 @@
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
@@ -142,9 +144,23 @@ is_table(Oid relid)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Is an ALTER COLUMN TYPE of this table to give the column its next number, whatever its USING
+ * clause?  The node that issues it decides for all, and says so in the record (send/touches.c).
+ * A command that stays here gives none: it may be taken back, and never run on other nodes.
+ */
+static bool
+numbers_anew(Oid relid, const AlterTableCmd *cmd)
+{
+	if (cvg_command_is_foreign())
+		return cmd->num == CVG_NUMBERS_ANEW;
+	return cvg_command_may_be_sent() && cvg_conversion_is_hidden(relid, cmd) &&
+		cvg_all_have(cvg_db(), CVG_CAP_HIDDEN_CASTS, NULL);
+}
+
 /* A column's strategy has to fit the type that it gets. */
 static void
-check_before_retype(Oid relid, const AlterTableCmd *cmd)
+check_before_retype(Oid relid, const AlterTableCmd *cmd, bool anew)
 {
 	const ColumnDef *def = castNode(ColumnDef, cmd->def);
 	Type		type;
@@ -159,7 +175,7 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
 	cvg_check_key_type(relid, cmd);
-	cvg_using_examine(relid, cmd);
+	cvg_using_examine(relid, cmd, anew);
 	ReleaseSysCache(type);
 }
 
@@ -201,8 +217,11 @@ CVG_FUNCTION(ddl_start)
 	parent = RangeVarGetRelid(stmt->relation, NoLock, true);
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		foreach_oid(member, cmd->subtype == AT_AlterColumnType ? cvg_inheritance_tree(parent) : NIL)
-			check_before_retype(member, cmd);
+		bool		retypes = cmd->subtype == AT_AlterColumnType;
+		bool		anew = retypes && numbers_anew(parent, cmd);
+
+		foreach_oid(member, retypes ? cvg_inheritance_tree(parent) : NIL)
+			check_before_retype(member, cmd, anew);
 		if (cmd->subtype == AT_AddColumn)
 			prepare_to_add_column(parent);
 		if (cmd->subtype == AT_AddInherit)

@@ -155,12 +155,13 @@ run_alone(const Oid dboid, CvgUtility *u)
  * ----------------------------------------------------------------
  */
 
-/* Does this SET or RESET clause affect a setting of ours? */
+/* Does this SET or RESET clause affect a setting of ours, or whether a node is read-only? */
 static bool
 may_change_our_settings(const VariableSetStmt *set)
 {
 	return set->kind == VAR_RESET_ALL ||
-		(set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
+		(set->name != NULL && (pg_strncasecmp(set->name, "converge.", 9) == 0 ||
+							   pg_strcasecmp(set->name, "default_transaction_read_only") == 0));
 }
 
 /*

@@ -16,7 +16,8 @@
  *
  * If the command is another node's, our late changes reach that node under the converted key
  * (replication/apply/late_keys.c).  Only we know which of two rows they meant, so we send the row
- * that has the key now.  If our delete of the other one ends it there, we write it anew.
+ * that has the key now.  If our delete of the other one ends it there, we write it anew.  So we do
+ * if it is our late insert, which would meet the other one's tombstone there.
  *
  *-------------------------------------------------------------------------
  */
@@ -62,20 +63,22 @@ typedef struct Collision
 	CvgSlice	state;
 	bool		was_displaced;	/* it was a tombstone, and is noted as CVG_KEY_DISPLACED */
 	bool		needs_write;	/* other nodes would not get our row by merging */
+	CvgStamp	inserted_at;	/* when this node has inserted the row that displaces it; or 0 */
 } Collision;
 
 /* Those of another node's command, in TopTransactionContext, and that transaction. */
 static List *collisions = NIL;
 static TransactionId collided_in = InvalidTransactionId;
 
-/* Keep a collision for cvg_collisions_send(), if this node has written to its row. */
+/* Keep a collision for cvg_collisions_send(), if this node has a part in it. */
 static void
 remember(Collision collision)
 {
 	MemoryContext old;
 
 	if (!cvg_command_is_foreign() || collision.state.len == 0 ||
-		cvg_rowstate_latest(collision.state, cvg_slice_cstring(cvg_db()->replica_id)) == 0)
+		(collision.inserted_at == 0 &&
+		 cvg_rowstate_latest(collision.state, cvg_slice_cstring(cvg_db()->replica_id)) == 0))
 		return;
 	if (!TransactionIdIsCurrentTransactionId(collided_in))
 		collisions = NIL;
@@ -99,14 +102,29 @@ cvg_collisions_send(CvgSlice seen)
 	{
 		CvgAsOwner	outer;
 
-		if (cvg_rowstate_latest(c->state, self) <= cvg_vclock_get(seen, self) ||
-			(c->was_displaced && cvg_rowstate_deleted_by(c->state, seen)))
+		if (c->inserted_at <= cvg_vclock_get(seen, self) &&
+			(cvg_rowstate_latest(c->state, self) <= cvg_vclock_get(seen, self) ||
+			 (c->was_displaced && cvg_rowstate_deleted_by(c->state, seen))))
 			continue;
 		outer = cvg_as_owner(c->rootid, CVG_SETTINGS_IF_CODE);
 		if (!c->needs_write || !cvg_write_anew(cvg_rel_by_oid(c->rootid), c->key, c->state))
 			(void) cvg_relog_row(cvg_rel_by_oid(c->rootid), c->key);
 		cvg_as_owner_end(&outer);
 	}
+}
+
+/* Return when this node has inserted the visible row with a key; 0 if it has not. */
+static CvgStamp
+inserted_here_at(CvgRel *root, CvgSlice key)
+{
+	CvgFetchAnswer visible = {0};
+	CvgDot		birth;
+
+	cvg_row_lookup(root, key, &visible);
+	if (visible.found != 1 || visible.state.len == 0)
+		return 0;
+	birth = cvg_rowstate_birth(visible.state);
+	return cvg_slice_eq(birth.replica, cvg_slice_cstring(cvg_db()->replica_id)) ? birth.stamp : 0;
 }
 
 /* Drop a tombstone, which had the key "former", because another row has its converted key. */
@@ -128,7 +146,7 @@ displace(const KeyConversion *c, CvgShelved *row, CvgSlice former, int64 keyhash
 		cvg_folded_key_add((CvgFoldedKey) {rootid, CVG_KEY_SHARED, keyhash}, row->state, at);
 	}
 	remember((Collision) {rootid, row->key, cvg_rel_present_state(c->root, row->state), is_noted,
-						  .needs_write = true});
+						  .needs_write = true, inserted_here_at(c->root, row->key)});
 }
 
 /* Does a visible row have this key? */

@@ -402,7 +402,12 @@ cvg_step_details(const CvgRecord *record, const char *command_id)
 	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
 	{
 		if (strcmp(record->migration.steps[i].command, command_id) == 0)
-			return record->details[i];
+		{
+			CvgStepDetails details = record->details[i];
+
+			details.step = &record->migration.steps[i];
+			return details;
+		}
 	}
 	return (CvgStepDetails) {NIL};
 }

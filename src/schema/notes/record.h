@@ -42,6 +42,7 @@ typedef struct CvgStepDetails
 	List	   *names;			/* of CvgChosenName */
 	List	   *settings;		/* see schema/run/session_settings.h */
 	List	   *defaults;		/* of CvgSentDefault */
+	const CvgStep *step;		/* set only by cvg_step_details(); may be NULL */
 } CvgStepDetails;
 
 /* The record of a migration. */

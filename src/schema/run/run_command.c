@@ -42,12 +42,14 @@
 #include "parser/parse_type.h"
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
+#include "schema/notes/object_names.h"
 #include "schema/notes/record.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/missing_parents.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "schema/run/trigger_roles.h"
+#include "storage/history/alter_type_using.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
@@ -416,6 +418,32 @@ table_made_in_absence(const Node *stmt, const CvgRecord *record)
 		!OidIsValid(RangeVarGetRelid(table, NoLock, true)) ? copyObject(table) : NULL;
 }
 
+/*
+ * Mark the subcommands that have given their column its next number on the issuing node, and return
+ * whether there are any.  "step" may be NULL.
+ */
+static bool
+mark_conversions(Node *stmt, const CvgStep *step)
+{
+	List	   *cmds = IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL;
+	bool		any = false;
+
+	for (int i = 0; step != NULL && i < step->ntouches; i++)
+	{
+		const CvgTouch *touch = &step->touches[i];
+
+		foreach_node(AlterTableCmd, cmd, strcmp(touch->detail, CVG_ANEW) == 0 ? cmds : NIL)
+		{
+			if (cmd->subtype != AT_AlterColumnType ||
+				strcmp(touch->thing.part, cvg_thing_part("column", cmd->name)) != 0)
+				continue;
+			cmd->num = CVG_NUMBERS_ANEW;
+			any = true;
+		}
+	}
+	return any;
+}
+
 void
 cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int accept,
 						 CvgEditFn edit, void *arg)
@@ -428,12 +456,16 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 	CvgAsOwner	outer;
 	List	   *triggers = NIL;
 	CvgEdited	edited;
+	bool		is_marked;
 
 	if (IsA(raw->stmt, SecLabelStmt) && cvg_is_worker())
 		load_session_libraries();
 	outer = cvg_as_role(role);
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
+	is_marked = mark_conversions(raw->stmt, details.step);
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
+	if (is_marked && edited == CVG_EDITED_NOTHING)
+		edited = CVG_EDITED_SOME;
 	if (command->without_data && edited != CVG_EDITED_AWAY)
 	{
 		castNode(CreateTableAsStmt, raw->stmt)->into->skipData = true;

@@ -230,6 +230,7 @@ edit_subcommand(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *f
 		cast->typeName = copyObject(def->typeName);
 		column->location = cast->location = -1;
 		def->raw_default = (Node *) cast;
+		cmd->num = 0;			/* nor does it get another number */
 	}
 	return true;
 }

@@ -29,6 +29,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "schema/notes/indexed_records.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
 #include "schema/run/session_settings.h"
@@ -49,6 +50,7 @@ typedef struct OwnStep
 	CvgStepDetails details;
 	SubTransactionId subxact;	/* the subtransaction that has sent it */
 	bool		is_concurrent_refresh;
+	List	   *altered;		/* OIDs of the tables whose columns it has changed */
 } OwnStep;
 
 /* This transaction's steps (OwnStep *), in TopTransactionContext. */
@@ -147,7 +149,8 @@ void
 cvg_step_touched(const char *id, List *touches)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	CvgStep    *step = &find_step(id)->step;
+	OwnStep    *own = find_step(id);
+	CvgStep    *step = &own->step;
 
 	step->touches = palloc_array(CvgTouch, list_length(touches));
 	foreach_ptr(CvgTouch, touch, touches)
@@ -157,8 +160,42 @@ cvg_step_touched(const char *id, List *touches)
 		*copy = *touch;
 		copy->thing = (CvgThing) {pstrdup(touch->thing.object), pstrdup(touch->thing.part)};
 		copy->detail = pstrdup(touch->detail);
+		if (touch->kind != CVG_USES && cvg_thing_has_values(touch->thing) &&
+			cvg_thing_column(touch->thing) != NULL)
+			own->altered = list_append_unique_oid(own->altered, cvg_thing_table(touch->thing));
 	}
 	MemoryContextSwitchTo(old);
+}
+
+bool
+cvg_steps_add_column(Oid relid, const char *column)
+{
+	const char *part = cvg_thing_part("column", column);
+
+	foreach_ptr(OwnStep, own, steps)
+	{
+		for (int t = 0; t < own->step.ntouches && list_member_oid(own->altered, relid); t++)
+		{
+			if (own->step.touches[t].kind == CVG_MAKES &&
+				strcmp(own->step.touches[t].thing.part, part) == 0)
+				return true;
+		}
+	}
+	return false;
+}
+
+bool
+cvg_steps_alter_columns(Oid relid)
+{
+	foreach_ptr(OwnStep, own, steps)
+	{
+		foreach_oid(table, own->altered)
+		{
+			if (list_member_oid(cvg_inheritance_tree(table), relid))
+				return true;
+		}
+	}
+	return false;
 }
 
 /* May a step of this transaction drop anything, or detach a partition? */

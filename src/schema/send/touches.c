@@ -32,6 +32,14 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
+/* Is this the touch of an ALTER COLUMN TYPE? */
+static bool
+changes_type(const CvgTouch *touch)
+{
+	return touch->kind == CVG_CONVERTS ||
+		(touch->kind == CVG_SETS && strcmp(touch->detail, CVG_PROPERTY_TYPE) == 0);
+}
+
 /*
  * Append a touch.  A use by the whole command, or an implicit drop, is left out if the thing has a
  * touch already.
@@ -50,7 +58,7 @@ add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, 
 	*touch = (CvgTouch) {kind, thing, detail, element};
 
 	/* the number tells a replicated table or column from earlier ones of its name */
-	if (element != CVG_BY_DEPENDENCY && (kind == CVG_DROPS || kind == CVG_CONVERTS))
+	if (element != CVG_BY_DEPENDENCY && (kind == CVG_DROPS || changes_type(touch)))
 		touch->number = cvg_thing_number(thing);
 	return lappend(touches, touch);
 }
@@ -405,6 +413,16 @@ cvg_touches_after(List *touches, Node *stmt, List *targets, const CvgEffects *ef
 		if (touch->kind == CVG_RENAMES && touch->detail[0] == '\0')
 			touch->detail = cvg_thing_of(linitial(targets), &thing) ? thing.object :
 				touch->thing.object;
+
+		/* a column that has got its next number here gets it on all nodes */
+		if (changes_type(touch) && touch->number > 0 &&
+			cvg_thing_number(touch->thing) > touch->number)
+		{
+			touch->kind = CVG_CONVERTS;
+			touch->detail = CVG_ANEW;
+		}
+		else if (touch->kind == CVG_SETS)
+			touch->number = 0;
 	}
 	made = created_object(stmt, effects->created);
 	if (effects->created != NIL || replaces(stmt))

@@ -27,6 +27,8 @@
 #include "core/base/backoff.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
+#include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parse_type.h"
@@ -37,6 +39,7 @@
 #include "schema/run/outdated_views.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
+#include "schema/send/own_steps.h"
 #include "schema/send/send_call.h"
 #include "schema/turns/claim_names.h"
 #include "schema/turns/object_claims.h"
@@ -45,6 +48,7 @@
 #include "schema/turns/statement_locks.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
+#include "storage/history/alter_type_using.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
@@ -262,42 +266,76 @@ claim_for_command(Node *stmt, List **claims)
 	return any;
 }
 
-/* Does a subcommand give an ordinary type to a CRDT column that other nodes can write? */
+/* Does a subcommand convert a CRDT column, whose late updates would arrive as deltas? */
 static bool
-ends_crdt_column(Oid relid, const AlterTableCmd *cmd)
+converts_crdt(Oid relid, const AlterTableCmd *cmd)
 {
-	AttrNumber	attnum;
-	Oid			type;
+	const ColumnDef *def = castNode(ColumnDef, cmd->def);
+	const CvgCrdtOps *ops = cvg_crdt_of_type(get_atttype(relid, get_attnum(relid, cmd->name)));
+	Oid			type = LookupTypeNameOid(NULL, def->typeName, true);
 
-	if (cmd->subtype != AT_AlterColumnType || !cvg_registration_find(relid, NULL))
-		return false;
-	attnum = get_attnum(relid, cmd->name);
-	type = LookupTypeNameOid(NULL, castNode(ColumnDef, cmd->def)->typeName, true);
-	return attnum > 0 && cvg_crdt_of_type(get_atttype(relid, attnum)) != NULL && OidIsValid(type) &&
-		cvg_crdt_of_type(type) == NULL && !cvg_table_is_new(relid);
+	return ops != NULL && OidIsValid(type) &&
+		(cvg_crdt_of_type(type) != ops || def->raw_default != NULL);
+}
+
+/* Return a node that can write to a table, and for which the migration has not waited; or NULL. */
+static const char *
+absent_writer(Oid relid)
+{
+	int			n;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &n);
+
+	for (const CvgMemberSlot *m = members; m < members + n; m++)
+	{
+		if (cvg_member_has_data(m) && m->branch != 0 && cvg_branches_write(relid))
+			return m->node_name;
+	}
+	return cvg_turn_absent() != NIL ? strVal(linitial(cvg_turn_absent())) : NULL;
 }
 
 /*
- * Warn if a command that goes on without a member gives a CRDT column an ordinary type.  That
- * member's updates would arrive as deltas, which cannot be converted.
+ * ERROR if an ALTER COLUMN TYPE of a replicated table goes on without a node whose late writes
+ * could not be converted.  Those of a CRDT column are reported when they arrive, so there the user
+ * may overrule.
  */
 static void
-check_absent_writers(const AlterTableStmt *stmt, const char *member)
+check_absent_writers(Oid relid, const AlterTableCmd *cmd)
+{
+	const char *absent = absent_writer(relid);
+	char		laggard[CVG_NAME_LEN];
+
+	if (absent != NULL && converts_crdt(relid, cmd))
+		ereport(cvg_ddl_level == CVG_LEVEL_ONE ? WARNING : ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("changing the type of column \"%s\" without node \"%s\" can lose updates",
+						cmd->name, absent),
+				 errdetail("Updates of a CRDT value that arrive later cannot be converted."),
+				 errhint("If that node does not write to the column, converge.ddl_consistency = "
+						 "\"one\" allows the command.")));
+	if (absent != NULL && cvg_conversion_is_hidden(relid, cmd) &&
+		!cvg_all_have(cvg_db(), CVG_CAP_HIDDEN_CASTS, laggard))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot change the type of column \"%s\" without node \"%s\"",
+						cmd->name, absent),
+				 errdetail("Node \"%s\" runs an earlier release, which would not convert late "
+						   "values in the same way.", laggard),
+				 errhint("Run the command when all nodes take part, or are upgraded.")));
+}
+
+/* Call check_absent_writers() for each column that a command converts. */
+static void
+check_conversions(const AlterTableStmt *stmt)
 {
 	Oid			table = RangeVarGetRelid(stmt->relation, NoLock, true);
 
-	foreach_oid(relid, OidIsValid(table) ? cvg_inheritance_tree(table) : NIL)
+	foreach_node(AlterTableCmd, cmd, OidIsValid(table) ? stmt->cmds : NIL)
 	{
-		foreach_node(AlterTableCmd, cmd, stmt->cmds)
+		foreach_oid(relid, cmd->subtype == AT_AlterColumnType ? cvg_inheritance_tree(table) : NIL)
 		{
-			if (ends_crdt_column(relid, cmd))
-				ereport(WARNING,
-						(errcode(ERRCODE_WARNING),
-						 errmsg("changing the type of column \"%s\" without node \"%s\"",
-								cmd->name, member),
-						 errdetail("If that node updates the column meanwhile, the other nodes "
-								   "cannot convert those updates."),
-						 errhint("See converge.check() when that node is back.")));
+			if (get_attnum(relid, cmd->name) > 0 && cvg_registration_find(relid, NULL) &&
+				!cvg_table_is_new(relid) && !cvg_steps_add_column(table, cmd->name))
+				check_absent_writers(relid, cmd);
 		}
 	}
 }
@@ -333,8 +371,8 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 		await_claims(CVG_AWAIT_MIGRATIONS);
 		AcceptInvalidationMessages();
 	} while (claim_for_command(stmt, &claims));
-	if (IsA(stmt, AlterTableStmt) && cvg_turn_absent() != NIL)
-		check_absent_writers((AlterTableStmt *) stmt, strVal(linitial(cvg_turn_absent())));
+	if (IsA(stmt, AlterTableStmt))
+		check_conversions((AlterTableStmt *) stmt);
 
 	/* ERROR if a migration that has arrived makes what this session has read outdated */
 	if (!is_refresh)

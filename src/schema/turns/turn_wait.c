@@ -674,7 +674,7 @@ cvg_await_nodes(CvgAwait *await)
 		await->missed = strVal(llast(await->absent));
 		await->why_missed = a->why_absent;
 	}
-	if (first != NULL && (await->options & CVG_AWAIT_QUIETLY) == 0)
+	if (first != NULL && cvg_ddl_level != CVG_DDL_AUTO && (await->options & CVG_AWAIT_QUIETLY) == 0)
 		check_consistency(w, first);
 	MemoryContextDelete(scratch);
 	pfree(w);

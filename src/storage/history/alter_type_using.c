@@ -8,10 +8,12 @@
  * (schema/ddl/ddl.c) examines each conversion before it runs, history.c stores it, and translate.c
  * repeats it on incoming values.
  *
- * A single cast need not be stored, unless it depends on settings such as the time zone.  Any other
- * conversion is stored in converge.column_history.derived as five lines of text: the old type (its
- * "form", a name that is alike on all nodes), the session's values of the three settings below, and
- * the USING expression, in which $1 stands for the old value.
+ * A single cast need not be stored, unless it is hidden or depends on settings such as the time
+ * zone.  Any other conversion is stored in converge.column_history.derived as five lines of text:
+ * the old type (its "form", a name that is alike on all nodes), the session's values of the three
+ * settings below, and the USING expression, in which $1 stands for the old value.  The expression
+ * rounds as the new type does, but sets no limit on the size: a late value that is too large may
+ * fit once the column is wider again.
  *
  * cvg_codec_enter() pins the settings that affect the text of values, such as DateStyle, so that it
  * is the same on all nodes; cvg_codec_leave() restores them.
@@ -24,6 +26,7 @@
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
@@ -43,6 +46,7 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
+#include "utils/numeric.h"
 #include "utils/rel.h"
 #include "utils/ruleutils.h"
 
@@ -89,6 +93,80 @@ cvg_using_text(Oid relid, AttrNumber attnum, bool *anew)
  *		Examining a command
  * ----------------------------------------------------------------
  */
+
+/*
+ * Return a modifier for the base type that rounds as a type and its modifier do, but refuses
+ * nothing; -1 if they do not round.
+ */
+static int32
+rounding_of(Oid type, int32 typmod)
+{
+	Oid			base = getBaseTypeAndTypmod(type, &typmod);
+	Oid			element = type_is_array(base) ? get_element_type(base) : base;
+
+	if (typmod < 0)
+		return -1;
+
+	/* as in numeric.c, the precision is in the upper half */
+	if (element == NUMERICOID)
+		return ((NUMERIC_MAX_PRECISION << 16) | ((typmod - VARHDRSZ) & 0xffff)) + VARHDRSZ;
+	return TypeCategory(element) == TYPCATEGORY_DATETIME || element == INTERVALOID ? typmod : -1;
+}
+
+bool
+cvg_cast_keeps_text(Oid from, Oid to)
+{
+	if (to == TEXTOID || to == VARCHAROID)
+		return cvg_is_integer_type(from) || from == UUIDOID || from == TEXTOID ||
+			from == VARCHAROID;
+	return cvg_is_integer_type(from) && cvg_is_integer_type(to);
+}
+
+bool
+cvg_conversion_is_hidden(Oid relid, const AlterTableCmd *cmd)
+{
+	const ColumnDef *def = castNode(ColumnDef, cmd->def);
+	AttrNumber	attnum = get_attnum(relid, cmd->name);
+	int			npast;
+	CvgPastColumn *past;
+	CvgStamp	had_since = PG_INT64_MAX;
+	Oid			type,
+				old_type,
+				collation;
+	int32		typmod,
+				old_typmod;
+
+	if (attnum <= 0 || get_attgenerated(relid, attnum) || !cvg_registration_find(relid, NULL) ||
+		!OidIsValid(LookupTypeNameOid(NULL, def->typeName, true)))
+		return false;
+	typenameTypeIdAndMod(NULL, def->typeName, &type, &typmod);
+	get_atttypetypmodcoll(relid, attnum, &old_type, &old_typmod, &collation);
+	if (rounding_of(type, typmod) >= 0 &&
+		(getBaseType(type) != getBaseType(old_type) ||
+		 rounding_of(type, typmod) != rounding_of(old_type, old_typmod)))
+		return true;
+	for (Node *n = def->raw_default; n != NULL && IsA(n, TypeCast); n = ((TypeCast *) n)->arg)
+	{
+		if (((TypeCast *) n)->typeName->typmods != NIL)
+			return true;
+	}
+
+	past = cvg_history_columns(relid, &npast);
+	for (const CvgPastColumn *p = past; p < past + npast; p++)
+	{
+		if (p->attnum == attnum && cvg_type_same(p->type_name, cvg_type_form(type)))
+			had_since = Min(had_since, p->since);
+	}
+	for (const CvgPastColumn *p = past; type != old_type && p < past + npast; p++)
+	{
+		Oid			between = p->attnum == attnum && p->since > had_since ?
+			cvg_type_of_form(p->type_name) : getBaseType(type);
+
+		if (between != getBaseType(type) && !cvg_cast_keeps_text(getBaseType(type), between))
+			return true;
+	}
+	return false;
+}
 
 /*
  * Might a function return different results on different nodes, given the same settings?  A
@@ -260,7 +338,7 @@ encode_conversion(Relation rel, AttrNumber attnum, Node *expr)
 
 /* Check the conversion of an existing column, and add it to "conversions" if it must be stored. */
 static void
-examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
+examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd, bool anew)
 {
 	const ColumnDef *def = castNode(ColumnDef, cmd->def);
 	ParseState *pstate = make_parsestate(NULL);
@@ -271,6 +349,7 @@ examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	int32		typmod;
 	Oid			type;
 	int			casts;
+	bool		is_one_cast;
 
 	typenameTypeIdAndMod(pstate, def->typeName, &type, &typmod);
 	converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod,
@@ -291,9 +370,13 @@ examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	}
 
 	/* one immutable cast needs no record, and the use of other columns cannot be repeated */
-	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) ||
-		uses_other_columns(expr, attnum))
+	is_one_cast = (casts == 0 || casts == 1) && !contain_mutable_functions(converted);
+	if ((is_one_cast && !anew) || uses_other_columns(expr, attnum))
 		return;
+	if (rounding_of(type, typmod) >= 0)
+		expr = coerce_to_target_type(pstate, expr, exprType(expr), getBaseType(type),
+									 rounding_of(type, typmod), COERCION_EXPLICIT,
+									 COERCE_EXPLICIT_CAST, -1);
 	if (conversions_mcxt == NULL)
 		conversions_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING",
 												 ALLOCSET_SMALL_SIZES);
@@ -302,14 +385,16 @@ examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	item->relid = RelationGetRelid(rel);
 	item->attnum = attnum;
 	/* casts that end at the original type may change values, and nothing else would show it */
-	item->anew = casts < 0 || (casts > 1 && type == get_atttype(RelationGetRelid(rel), attnum));
-	item->text = encode_conversion(rel, attnum, expr);
+	item->anew = anew || casts < 0 ||
+		(casts > 1 && type == get_atttype(RelationGetRelid(rel), attnum));
+	item->text = psprintf("%s%s", encode_conversion(rel, attnum, expr),
+						  is_one_cast ? CVG_ONLY_CAST : "");
 	conversions = lappend(conversions, item);
 	MemoryContextSwitchTo(old);
 }
 
 void
-cvg_using_examine(Oid relid, const AlterTableCmd *cmd)
+cvg_using_examine(Oid relid, const AlterTableCmd *cmd, bool anew)
 {
 	Relation	rel = table_open(relid, NoLock);
 	AttrNumber	attnum = get_attnum(relid, cmd->name);
@@ -318,7 +403,7 @@ cvg_using_examine(Oid relid, const AlterTableCmd *cmd)
 	Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
 
 	if (attnum > 0)
-		examine_conversion(rel, attnum, cmd);
+		examine_conversion(rel, attnum, cmd, anew);
 	table_close(rel, NoLock);
 }
 

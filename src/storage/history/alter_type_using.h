@@ -19,14 +19,29 @@
 /* Forget the conversions that cvg_using_examine() has kept, whose command has ended or failed. */
 extern void cvg_using_forget(void);
 
+/* Does a cast between these base types leave the text of each value as it is? */
+extern bool cvg_cast_keeps_text(Oid from, Oid to);
+
+/*
+ * Can an ALTER COLUMN TYPE change values in a way that descriptors would not show?  They have only
+ * the name of a type.  So it can if it rounds or truncates by a type modifier, or goes back to a
+ * type that the column has had.  Such a conversion is *hidden*, and has to give the column its next
+ * number.  False unless the table is replicated.  Needs no lock.
+ */
+extern bool cvg_conversion_is_hidden(Oid relid, const AlterTableCmd *cmd);
+
+/* AlterTableCmd.num in another node's ALTER COLUMN TYPE that has given a new number there. */
+#define CVG_NUMBERS_ANEW	1
+
 /*
  * Examine an ALTER COLUMN TYPE on a replicated table before it runs, and keep its conversion for
- * cvg_using_text().  The caller holds AccessExclusiveLock.
+ * cvg_using_text().  With "anew", the column gets its next number in any case.  The caller holds
+ * AccessExclusiveLock.
  *
  * ERROR if there are other members, and values from nodes that still have the old type could not be
  * converted in the same way.
  */
-extern void cvg_using_examine(Oid relid, const AlterTableCmd *cmd);
+extern void cvg_using_examine(Oid relid, const AlterTableCmd *cmd, bool anew);
 
 /*
  * Return the text to store in the history for the current command's conversion of a column, or NULL

@@ -45,6 +45,13 @@
  */
 #define FOREIGN		(-2)
 
+/* A part of a conversion, which runs under the settings of one session. */
+typedef struct Stage
+{
+	ExprState  *cast;			/* converts the value in econtext->caseValue_datum */
+	const char *settings;		/* of the session that converted the rows here, or NULL */
+} Stage;
+
 /* How to convert values of a former type to the present one. */
 typedef struct Retype
 {
@@ -52,10 +59,9 @@ typedef struct Retype
 								 * empty, and the other fields apply */
 	CvgCodec	from;			/* decodes the former type */
 	CvgSlice	dropped;		/* that type, if it no longer exists and is read as text */
-	ExprState  *cast;			/* converts the value in econtext->caseValue_datum */
+	List	   *stages;			/* of Stage, in order */
 	ExprContext *econtext;
-	const char *settings;		/* of the session that converted the rows here, or NULL */
-	bool		nulls;			/* the cast may turn NULL into something else */
+	bool		is_stored;		/* it repeats a stored conversion, which may replace NULL too */
 	bool		computes;		/* it gives other values, and not just another type */
 	bool		of_key;			/* the column is in the key */
 } Retype;
@@ -198,19 +204,36 @@ convert_to(Node *value, Oid type, int32 typmod)
 								 COERCE_IMPLICIT_CAST, -1);
 }
 
-/* Return the record of the same column that follows "after" in the history, or NULL. */
-static const CvgPastColumn *
-next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
+/* Return an expression for the value that a stage starts with. */
+static Node *
+stage_input(Oid type)
 {
-	const CvgPastColumn *next = NULL;
+	CaseTestExpr *value = makeNode(CaseTestExpr);
 
-	for (int i = 0; i < npast; i++)
-	{
-		if (past[i].attnum == after->attnum && past[i].since > after->since &&
-			(next == NULL || past[i].since < next->since))
-			next = &past[i];
-	}
-	return next;
+	value->typeId = type;
+	value->typeMod = -1;
+	value->collation = get_typcollation(type);
+	return (Node *) value;
+}
+
+/* Append a stage that computes an expression, and return the input of the next one. */
+static Node *
+add_stage(Retype *retype, Node *cast, const char *settings)
+{
+	Stage	   *stage = palloc_object(Stage);
+
+	*stage = (Stage) {ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL), settings};
+	retype->stages = lappend(retype->stages, stage);
+	return stage_input(exprType(cast));
+}
+
+/* Has a conversion of a column been stored since its record "then"? */
+static bool
+has_stored_step(const CvgPastColumn *past, int npast, const CvgPastColumn *then)
+{
+	while ((then = cvg_past_next(past, npast, then)) != NULL && then->derived == NULL)
+		;
+	return then != NULL;
 }
 
 /*
@@ -227,28 +250,27 @@ make_retype(CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColu
 	const CvgCodec *codec = &t->ours->columns[column].codec;
 	Retype	   *retype = palloc0(sizeof(Retype));
 	Oid			type = cvg_former_type(type_name);
-	CaseTestExpr *value = makeNode(CaseTestExpr);
-	Node	   *cast = (Node *) value;
+	Node	   *cast = stage_input(type);
+	const char *settings = NULL;
 	const CvgPastColumn *step;
 	bool		reached = false;	/* have we got to their type in the history? */
 
 	if (!OidIsValid(cvg_type_of_form(type_name)))
 		retype->dropped = type_name;
-	value->typeId = type;
-	value->typeMod = -1;
-	value->collation = get_typcollation(type);
-	for (; cast != NULL && (step = next_record(past, npast, then)) != NULL; then = step)
+	retype->is_stored = has_stored_step(past, npast, then);
+	for (; cast != NULL && (step = cvg_past_next(past, npast, then)) != NULL; then = step)
 	{
 		Oid			between = cvg_type_same(step->type_name, then->type_name) ?
 			InvalidOid :
 			cvg_type_of_form(step->type_name);
 
 		reached |= cvg_type_same(then->type_name, type_name);
-		retype->nulls |= step->derived != NULL;
+		if (step->derived != NULL && settings != NULL)
+			cast = add_stage(retype, cast, settings);
 
 		/* "derived" is the USING expression of that step */
 		if (step->derived != NULL)
-			cast = cvg_using_apply(step, cast, &retype->settings);
+			cast = cvg_using_apply(step, cast, &settings);
 		else if (reached && OidIsValid(between))
 			cast = convert_to(cast, between, -1);
 	}
@@ -259,7 +281,7 @@ make_retype(CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColu
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
 	retype->of_key = t->ours->desc->columns[column].keypos != 0;
 	retype->from.table = codec->table;
-	retype->cast = ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL);
+	(void) add_stage(retype, cast, settings);
 	retype->econtext = GetPerTupleExprContext(t->estate);
 	return retype;
 }
@@ -281,7 +303,6 @@ convert_value(void *arg)
 	CvgBuf		buf;
 	bool		isnull;
 	Datum		datum;
-	int			nest;
 
 	Assert(c->retype != NULL);
 	if (c->retype->form.len > 0)
@@ -290,13 +311,17 @@ convert_value(void *arg)
 		return;
 	}
 	datum = cvg_codec_get(&c->retype->from, c->value, &isnull);
-	if (isnull && !c->retype->nulls)
+	if (isnull && !c->retype->is_stored)
 		return;
-	c->retype->econtext->caseValue_datum = datum;
-	c->retype->econtext->caseValue_isNull = isnull;
-	nest = cvg_using_enter(c->retype->settings);
-	datum = cvg_run_expression(c->retype->cast, c->retype->econtext, &isnull);
-	cvg_codec_leave(nest);
+	foreach_ptr(Stage, stage, c->retype->stages)
+	{
+		int			nest = cvg_using_enter(stage->settings);
+
+		c->retype->econtext->caseValue_datum = datum;
+		c->retype->econtext->caseValue_isNull = isnull;
+		datum = cvg_run_expression(stage->cast, c->retype->econtext, &isnull);
+		cvg_codec_leave(nest);
+	}
 	if (isnull && c->retype->of_key)
 		ereport(ERROR,
 				(errcode(ERRCODE_NOT_NULL_VIOLATION),
@@ -413,17 +438,16 @@ find_retype(CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastCo
 	const CvgColumn *here = &t->ours->desc->columns[t->to[i]];
 	const CvgRelColumn *column = &t->ours->columns[t->to[i]];
 	const CvgPastColumn **steps = palloc(sizeof(CvgPastColumn *) * npast);
-	int			nsteps = cvg_past_steps(past, npast, then, steps);
+	bool		is_stored = has_stored_step(past, npast, then);
 	bool		known;
 
 	Assert(t->to[i] >= 0 && then != NULL);
 
-	/* nsteps: how often ALTER TABLE has recomputed the column's values here since "then" */
-	if (nsteps == 0 && cvg_type_same(here->type_name, there->type_name))
+	if (!is_stored && cvg_type_same(here->type_name, there->type_name))
 		return true;
 
 	/* the same enum or composite type, but with other members */
-	if (nsteps == 0 && cvg_form_is_other(column->codec.base, there->type_name, &known))
+	if (!is_stored && cvg_form_is_other(column->codec.base, there->type_name, &known))
 	{
 		t->retype[i] = palloc0(sizeof(Retype));
 		t->retype[i]->form = there->type_name;
@@ -435,7 +459,7 @@ find_retype(CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastCo
 	t->retype[i] = make_retype(t, there->type_name, t->to[i], then, past, npast);
 	if (t->retype[i] == NULL)
 		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
-	t->retype[i]->computes = nsteps > 0;
+	t->retype[i]->computes = cvg_past_steps(past, npast, then, steps) > 0;
 	return true;
 }
 
@@ -505,7 +529,7 @@ prepare_fill(CvgTranslation *t, int i, const CvgPastColumn *past, int npast)
 		(first->since == cvg_past_began(past, npast) || column->crdt != NULL ||
 		 get_typdefault(codec->type) != NULL))
 		return false;
-	for (const CvgPastColumn *step = first; (step = next_record(past, npast, step)) != NULL;)
+	for (const CvgPastColumn *step = first; (step = cvg_past_next(past, npast, step)) != NULL;)
 		retyped |= step->derived != NULL || !cvg_slice_eq(step->type_name, first->type_name);
 
 	/* a CRDT value cannot be converted, since it would get writes of this node */
@@ -817,15 +841,6 @@ cvg_translation_converts(const CvgTranslation *t)
 }
 
 bool
-cvg_cast_keeps_text(Oid from, Oid to)
-{
-	if (to == TEXTOID || to == VARCHAROID)
-		return cvg_is_integer_type(from) || from == UUIDOID || from == TEXTOID ||
-			from == VARCHAROID;
-	return cvg_is_integer_type(from) && cvg_is_integer_type(to);
-}
-
-bool
 cvg_translation_may_fold_keys(const CvgTranslation *t)
 {
 	for (int i = 0; i < t->theirs->nkeys; i++)
@@ -834,7 +849,7 @@ cvg_translation_may_fold_keys(const CvgTranslation *t)
 		const Retype *retype = t->retype[column];
 
 		if (retype != NULL && retype->form.len == 0 &&
-			(retype->computes ||
+			(retype->is_stored ||
 			 !cvg_cast_keeps_text(retype->from.base, t->ours->columns[t->to[column]].codec.base)))
 			return true;
 	}

@@ -68,9 +68,6 @@ extern CvgSlice cvg_translate_key(CvgTranslation *t, CvgSlice key);
 /* Does any of their columns have another type here, or recomputed values? */
 extern bool cvg_translation_converts(const CvgTranslation *t);
 
-/* Does a cast between these base types leave the text of each value as it is? */
-extern bool cvg_cast_keeps_text(Oid from, Oid to);
-
 /* May two of their keys become equal here? */
 extern bool cvg_translation_may_fold_keys(const CvgTranslation *t);
 

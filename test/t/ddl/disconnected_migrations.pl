@@ -6,6 +6,7 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1);
 my ($one, $two) = $g->nodes;
+$g->all('ALTER ROLE application SET converge.ddl_consistency = one');
 
 # Runs a migration that must succeed, whatever it says.
 sub migrate

@@ -132,7 +132,8 @@ $a->fails_ok(
 	qr/Node "[bc]" (is not reachable|did not answer)/,
 	'changing options needs all nodes');
 $a->as_owner->sql(
-	q{BEGIN; CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh VALUES (1);
+	q{BEGIN; SET LOCAL converge.ddl_consistency = one;
+	CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh VALUES (1);
 	SELECT converge.set_table_options('fresh', 'row'); INSERT INTO fresh VALUES (2); COMMIT}
 );
 $b->sql('INSERT INTO cache VALUES (2)');

@@ -19,6 +19,7 @@ for my $owner (@owners)
 	$owner->sql("INSERT INTO tax (label) VALUES ('before')");
 	$migration->query(<<'SQL');
 BEGIN;
+SET LOCAL converge.ddl_consistency = one;
 INSERT INTO unit (label) VALUES ('seed');
 ALTER TABLE tax ADD rate int;
 INSERT INTO tax (label) VALUES ('seed'), ('seed'), ('deleted');

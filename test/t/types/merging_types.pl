@@ -98,9 +98,9 @@ if ($g->{by_hand})
 else
 {
 	like(
-		($one->as_owner->try($RETYPE))[2],
+		($one->as_owner->try("SET converge.ddl_consistency = one; $RETYPE"))[2],
 		qr/WARNING: .*changing the type of column "n" without node "b"/,
-		'a migration warns if it changes a CRDT column without all nodes');
+		'a migration warns if it is told to change a CRDT column without all nodes');
 }
 $g->resume;
 ok( $one->happens(

@@ -51,7 +51,9 @@ sub add_column
 
 # New types for a kind of column: the new kind, and the end of the command.
 my %RETYPED = (
-	numeric => [ [ int => 'int USING %s * 100' ], [ money => 'numeric(12,2)' ] ],
+	numeric => [ [ int => 'int USING %s * 100' ], [ int => 'int' ], [ money => 'numeric(12,2)' ] ],
+	money => [ [ numeric => 'numeric' ], [ int => 'int' ] ],
+	date => [ [ time => 'timestamp' ] ],
 	int => [
 		[ bigint => 'bigint USING %s + 1' ],
 		[ bigint => 'bigint' ],

@@ -1,0 +1,61 @@
+/*-------------------------------------------------------------------------
+ *
+ * written_tables.c
+ *	  The tables whose rows this transaction has captured.
+ *
+ * A transaction may turn out to be a migration only after it has written rows, so all keep this
+ * list.  schema/turns/sides.c reads it before the commit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "replication/capture/written_tables.h"
+#include "steps.h"
+#include "utils/memutils.h"
+
+/* Of CvgWrittenTable, in the order of their first writes; in TopTransactionContext. */
+static List *written = NIL;
+
+void
+cvg_written_note(Oid rootid, bool by_statement)
+{
+	CvgWrittenTable *table;
+	MemoryContext old;
+
+	for (int i = list_length(written) - 1; i >= 0; i--)
+	{
+		table = list_nth(written, i);
+		if (table->rootid == rootid && table->by_statement == by_statement)
+			return;
+	}
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	table = palloc_object(CvgWrittenTable);
+	*table = (CvgWrittenTable) {rootid, by_statement, GetCurrentSubTransactionId()};
+	written = lappend(written, table);
+	MemoryContextSwitchTo(old);
+}
+
+List *
+cvg_written_tables(void)
+{
+	return written;
+}
+
+/* Forget the tables, whose memory goes with the transaction. */
+void
+cvg_written_at_end(CvgXactEnd end)
+{
+	CVG_ASSERT_ARMED(written != NIL);
+	written = NIL;
+}
+
+/* Forget the tables that only a subtransaction has written which is rolled back. */
+void
+cvg_written_subxact(SubXactEvent event, SubTransactionId own, SubTransactionId parent)
+{
+	while (event == SUBXACT_EVENT_ABORT_SUB && written != NIL &&
+		   ((CvgWrittenTable *) llast(written))->subxact >= own)
+		written = list_delete_last(written);
+}

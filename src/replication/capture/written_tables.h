@@ -1,0 +1,29 @@
+/*-------------------------------------------------------------------------
+ *
+ * written_tables.h
+ *	  The tables whose rows this transaction has captured.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CAPTURE_WRITTEN_TABLES_H
+#define CVG_CAPTURE_WRITTEN_TABLES_H
+
+#include "node/compat.h"
+
+#include "nodes/pg_list.h"
+
+/* A table, and one way in which its rows were written. */
+typedef struct CvgWrittenTable
+{
+	Oid			rootid;
+	bool		by_statement;	/* false: by DDL or TRUNCATE */
+	SubTransactionId subxact;	/* that of the first such write */
+} CvgWrittenTable;
+
+/* Note that a change of a table is being captured. */
+extern void cvg_written_note(Oid rootid, bool by_statement);
+
+/* Return what was noted (CvgWrittenTable *), and has not been rolled back. */
+extern List *cvg_written_tables(void);
+
+#endif							/* CVG_CAPTURE_WRITTEN_TABLES_H */

@@ -1,0 +1,131 @@
+# Only one side of a split network may run a migration that writes rows.
+use strict;
+use warnings;
+use Group;
+use Test::More;
+
+my $g = Group->new(
+	roles => 'CREATE ROLE shop LOGIN; CREATE ROLE courier LOGIN',
+	conf => "converge.max_retry_interval = '1s'\nconverge.heartbeat_interval = '200ms'\n");
+my ($london, $paris, $bath) = map { $g->database($_, 'OWNER shop') } qw(london paris bath);
+$london->sql(
+	q{SET ROLE shop; CREATE TABLE schema_migrations (version int PRIMARY KEY);
+	CREATE TABLE item (id int PRIMARY KEY, n int); INSERT INTO item VALUES (1, 40);
+	CREATE TABLE cache (id int PRIMARY KEY); INSERT INTO cache VALUES (1);
+	CREATE TABLE old (id int PRIMARY KEY); INSERT INTO old VALUES (1);
+	CREATE TABLE sale (id int PRIMARY KEY) PARTITION BY RANGE (id);
+	CREATE MATERIALIZED VIEW total AS SELECT sum(n) FROM item;
+	CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+	CREATE TRIGGER keep BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION keep()});
+$g->create('london');
+$g->join('paris', 'london');
+$g->wait_converged;
+
+sub migration { return "SET ROLE shop; BEGIN; $_[0]; COMMIT" }
+
+sub refused_ok
+{
+	my ($node, $sql, $missed, $what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	return $node->fails_ok(migration($sql), '55000',
+		qr/writes rows of table .* without node "$missed".*ddl_consistency to "one"/s, $what);
+}
+
+sub allowed_ok
+{
+	my ($node, $sql, $what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my ($rc, undef, $said) = $node->try(migration($sql));
+	return is($rc, 0, $what) || diag $said;
+}
+
+# --- two nodes: the first name may ----------------------------------------------------------------
+my $stock = 'CREATE TABLE stock (id int PRIMARY KEY, n converge.counter);
+	INSERT INTO stock SELECT id, n FROM item';
+my $version = 'INSERT INTO schema_migrations VALUES';
+$g->pause;
+my %refused = (
+	'filling a new table' => $stock,
+	'filling a table that is then renamed' => "$stock; ALTER TABLE stock RENAME TO stock2",
+	'CREATE TABLE AS' => 'CREATE TABLE copied AS SELECT id, n FROM item',
+	'filling a new column' => 'ALTER TABLE item ADD m int; UPDATE item SET m = n',
+	'filling a column before it is altered' =>
+	  'UPDATE item SET n = n + 1; ALTER TABLE item ALTER n SET NOT NULL',
+	'an update that a tool records' => "UPDATE item SET n = n * 100; $version (1)",
+	'a delete that a tool has recorded' => "$version (1); DELETE FROM item");
+refused_ok($paris, $refused{$_}, 'london', "$_ is refused on one side") for sort keys %refused;
+
+my @allowed = (
+	'DDL that a tool records' => "CREATE TABLE empty (id int PRIMARY KEY); $version (2)",
+	'a column with a default' =>
+	  "ALTER TABLE old ADD t uuid DEFAULT gen_random_uuid(); $version (3)",
+	'a new table beside an ordinary write' =>
+	  'CREATE TABLE tenant (id int PRIMARY KEY); INSERT INTO item VALUES (2, 0)',
+	'a table that exists' => 'CREATE TABLE IF NOT EXISTS item (); INSERT INTO item VALUES (3, 0)',
+	'a new partition' => 'CREATE TABLE sale1 PARTITION OF sale FOR VALUES FROM (0) TO (9);
+		INSERT INTO sale VALUES (1)',
+	'a partition that is filled first' =>
+	  'CREATE TABLE sale2 (id int PRIMARY KEY); INSERT INTO sale2 VALUES (10);
+		ALTER TABLE sale ATTACH PARTITION sale2 FOR VALUES FROM (9) TO (19)',
+	'a refresh' => 'INSERT INTO item VALUES (4, 0); REFRESH MATERIALIZED VIEW total',
+	'a load without triggers' =>
+	  'ALTER TABLE item DISABLE TRIGGER keep; INSERT INTO item VALUES (5, 0)',
+	'reloading a table' => 'TRUNCATE cache; INSERT INTO cache VALUES (2)',
+	'a TRUNCATE that a tool records' => "TRUNCATE cache; $version (4)",
+	'a write that is rolled back' =>
+	  "$version (5); SAVEPOINT s; UPDATE item SET n = 0; ROLLBACK TO s",
+	'an update of no rows' => "$version (6); UPDATE item SET n = 0 WHERE id < 0",
+	'overruling' => "SET LOCAL converge.ddl_consistency = one; $version (7); DELETE FROM old");
+while (my ($what, $sql) = splice @allowed, 0, 2)
+{
+	allowed_ok($paris, $sql, "$what is allowed on that side");
+}
+allowed_ok($london, $stock, 'the other side fills a new table');
+$g->resume;
+$g->converged_ok('the nodes meet again', qw(item stock sale cache old schema_migrations));
+is($paris->sql('SELECT n FROM stock'), '40', 'the stock counts once');
+
+my $next = 10;
+sub backfill { return "UPDATE item SET n = n + 1 WHERE id = 1; $version (" . $next++ . ')' }
+
+allowed_ok($paris, backfill(), 'any node migrates rows while all take part');
+$g->wait_converged;
+
+# --- the network splits during the migration ------------------------------------------------------
+my $session = $g->server->background_psql('paris', on_error_stop => 0);
+$session->query('SET ROLE shop; BEGIN; ' . backfill());
+$g->pause;
+$session->query('COMMIT');
+is(($session->query('\echo :LAST_ERROR_SQLSTATE'))[0], '55000', 'a later split is noticed too');
+$session->quit;
+$g->resume;
+
+# --- a node behind NAT has the first name ---------------------------------------------------------
+$_->sql("SELECT converge.grant_peer('courier')") for $london, $paris;
+$london->sql("SELECT converge.add_peer('bath', 'inbound user=courier')");
+my $hub = $london->conninfo . ' user=courier';
+$bath->sql("SELECT converge.join_group('bath', 'inbound user=courier', '$hub')");
+$g->count_in('bath');
+$g->wait_converged;
+$bath->pause('london');
+$g->take_down($_) for qw(bath paris);
+allowed_ok($london, backfill(), 'a shop does not count against its hub');
+$g->take_down('london');
+$g->bring_up('bath');
+refused_ok($bath, backfill(), 'london', 'nor does it count for itself');
+$g->bring_up($_) for qw(london paris);
+$bath->resume('london');
+$g->wait_converged;
+
+# --- a read-only node has the first name ----------------------------------------------------------
+$london->sql('ALTER DATABASE london SET default_transaction_read_only = on');
+$paris->wait_for(
+	q{SELECT about ->> 'aside' FROM converge.peer_facts
+	WHERE node_name = 'london' AND (SELECT count(*) FROM converge.check()) > 0}, 'true');
+$g->take_down($_) for qw(london bath);
+allowed_ok($paris, backfill(), 'a read-only node does not count');
+$g->server->restart;
+$paris->wait_ready;
+allowed_ok($paris, backfill(), 'a restart does not forget who counts');
+
+done_testing();
