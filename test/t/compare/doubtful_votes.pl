@@ -47,7 +47,7 @@ $healthy->sql('INSERT INTO late VALUES (1, 100)');
 $_->wait_synced for @nodes;
 $_->pause('c'), $copy->pause($_->name) for $g->nodes;
 $copy->sql('UPDATE late SET n = n + 5');
-$healthy->try('ALTER TABLE late ALTER n TYPE bigint');
+$healthy->try('SET converge.ddl_consistency = one; ALTER TABLE late ALTER n TYPE bigint');
 $damaged->wait_for('SELECT pg_typeof(n) FROM late', 'bigint');
 $_->resume('c'), $copy->resume($_->name) for $g->nodes;
 $_->wait_synced for @nodes;

@@ -16,7 +16,7 @@ $g->all(
 ok($_->wait_for(q{SELECT count(*) = 3 FROM converge.nodes}), $_->name . ' knows all members')
   for $g->nodes;
 
-my $app = 'SET converge.replicate_ddl = on; SET ROLE app;';
+my $app = 'SET converge.replicate_ddl = on; SET converge.ddl_consistency = one; SET ROLE app;';
 
 # Runs a migration that must succeed, and returns its messages.
 sub migrate
