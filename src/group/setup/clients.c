@@ -208,9 +208,11 @@ check_joined(Oid relid)
 void
 cvg_joining_executor_start(CvgExecution *e)
 {
-	if (unlikely(cvg_own_state() == CVG_NODE_JOINING) && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
+	foreach_oid(relid, e->query->plannedstmt->relationOids)
 	{
-		foreach_oid(relid, e->query->plannedstmt->relationOids)
+		/* a query on the server's own views must not wait for a lock on the roster */
+		if (relid >= FirstNormalObjectId && unlikely(cvg_own_state() == CVG_NODE_JOINING) &&
+			(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 			check_joined(relid);
 	}
 	cvg_executor_go_on(e);
