@@ -217,7 +217,8 @@ sub migrate_both
 	{
 		my $table = $node->name . "_$stages";
 		$node->as_owner->sql(
-			"BEGIN; CREATE TABLE $table (id serial PRIMARY KEY); INSERT INTO $table DEFAULT VALUES;
+			"BEGIN; SET LOCAL converge.ddl_consistency = one;
+			CREATE TABLE $table (id serial PRIMARY KEY); INSERT INTO $table DEFAULT VALUES;
 			ALTER TABLE $table ADD v text; UPDATE $table SET v = 'filled'; COMMIT;
 			INSERT INTO ticket (v) SELECT generate_series(1, 5)"
 		);
