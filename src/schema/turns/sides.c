@@ -38,6 +38,7 @@
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "utils/builtins.h"
 #include "utils/json.h"
 #include "utils/lsyscache.h"
 
