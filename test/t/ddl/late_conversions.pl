@@ -31,9 +31,7 @@ my @cases = (
 	[ 'timestamp', '2020-01-01 10:00:00.6', 'date', 'timestamp' ],
 	[ 'timestamp', '2020-01-01 10:00:00.6', 'timestamp(0)', 'timestamp' ],
 	[ 'interval', '1 day 10:00', 'interval day', 'interval' ],
-	[
-		'timestamp', '2020-01-01 10:00', "timestamptz; SET timezone = 'Asia/Tokyo'", 'timestamp'
-	]);
+	[ 'timestamp', '2020-01-01 10:00', "timestamptz; SET timezone = 'Asia/Tokyo'", 'timestamp' ]);
 
 sub change
 {
@@ -53,18 +51,21 @@ sub all_ok
 $g->migrate(
 	join '',
 	'CREATE DOMAIN whole AS numeric(10,0);',
-	(
-		map { "CREATE TABLE t$_ (id int PRIMARY KEY, v $cases[$_][0]); INSERT INTO t$_ VALUES (1);" }
-		  0 .. $#cases),
+	(   map {
+			"CREATE TABLE t$_ (id int PRIMARY KEY, v $cases[$_][0]); INSERT INTO t$_ VALUES (1);"
+		} 0 .. $#cases),
 	q{CREATE TABLE narrow (id int PRIMARY KEY, v varchar(20), n numeric(10,2));
-	CREATE TABLE keyed (id numeric(10,2) PRIMARY KEY, v text); INSERT INTO keyed VALUES (1.25, 'old');
-	CREATE TABLE parent (id int PRIMARY KEY, v numeric); CREATE TABLE child (PRIMARY KEY (id)) INHERITS (parent);
+	CREATE TABLE keyed (id numeric(10,2) PRIMARY KEY, v text);
+	INSERT INTO keyed VALUES (1.25, 'old');
+	CREATE TABLE parent (id int PRIMARY KEY, v numeric);
+	CREATE TABLE child (PRIMARY KEY (id)) INHERITS (parent);
 	CREATE TABLE folded (id text PRIMARY KEY, v text); INSERT INTO folded VALUES ('07', 'old');
 	CREATE TABLE twin (id int PRIMARY KEY, v numeric);
 	CREATE TABLE added (id int PRIMARY KEY);
 	CREATE TABLE sums (id int PRIMARY KEY, v numeric(10,2)); INSERT INTO sums VALUES (1, 1.25);
 	SELECT converge.set_strategy('sums', 'v', 'counter');
-	CREATE TABLE likes (id int PRIMARY KEY, v converge.pncounter); INSERT INTO likes VALUES (1, 10)});
+	CREATE TABLE likes (id int PRIMARY KEY, v converge.pncounter);
+	INSERT INTO likes VALUES (1, 10)});
 $g->wait_converged;
 $g->pause;
 
@@ -82,13 +83,13 @@ $three->sql(
 $two->sql('INSERT INTO twin VALUES (2, 4.75)');
 $_->sql(change('twin', 'int', 'numeric')) for $one, $three;
 $one->sql(
-	change('narrow', 'varchar(3)', 'text')
+		change('narrow', 'varchar(3)', 'text')
 	  . change('parent', 'int', 'numeric')
-	  . 'ALTER TABLE narrow ALTER n TYPE numeric(3,2); ALTER TABLE narrow ALTER n TYPE numeric(10,2);
+	  . 'ALTER TABLE narrow ALTER n TYPE numeric(3,2);
+	ALTER TABLE narrow ALTER n TYPE numeric(10,2);
 	ALTER TABLE keyed ALTER id TYPE int; ALTER TABLE keyed ALTER id TYPE numeric(10,2);
 	ALTER TABLE added ADD v numeric DEFAULT 2.75; UPDATE sums SET v = v + 4;'
-	  . change('added', 'numeric(5,0)', 'numeric')
-	  . change('sums', 'numeric(12,3)'));
+	  . change('added', 'numeric(5,0)', 'numeric') . change('sums', 'numeric(12,3)'));
 for my $type ('bigint', 'converge.counter', 'converge.pncounter USING v::bigint * 2')
 {
 	$one->fails_ok(
@@ -98,7 +99,8 @@ for my $type ('bigint', 'converge.counter', 'converge.pncounter USING v::bigint 
 		"a CRDT column does not become $type while a node is away");
 }
 $one->runs_ok(
-	'BEGIN; ALTER TABLE likes ADD w converge.pncounter; ALTER TABLE likes ALTER w TYPE bigint; COMMIT',
+	'BEGIN; ALTER TABLE likes ADD w converge.pncounter;
+	ALTER TABLE likes ALTER w TYPE bigint; COMMIT',
 	'one that nobody else has had does');
 $three->sql(q{INSERT INTO folded VALUES ('7', 'late')});
 $one->sql('DELETE FROM folded; ALTER TABLE folded ALTER id TYPE int USING id::int');
@@ -109,17 +111,20 @@ for my $i (0 .. $#cases)
 {
 	my ($first, $value, @types) = @{ $cases[$i] };
 	my $want = $one->sql(
-		"CREATE TEMP TABLE p$i (id int, v $first); INSERT INTO p$i VALUES (1, '$value'), (2, '$value');"
-		  . change("p$i", @types)
-		  . values_of("p$i"));
+		"CREATE TEMP TABLE p$i (id int, v $first);
+		INSERT INTO p$i VALUES (1, '$value'), (2, '$value');"
+		  . change("p$i", @types) . values_of("p$i"));
 	all_ok(values_of("t$i"), $want, join(' to ', $first, @types) . " gives $want");
 }
 $_->wait_for('SELECT count(*) FROM narrow', 1) for $g->nodes;
 all_ok('SELECT v, n FROM narrow', 'abcdefgh|12345.67', 'a value fits again once its column does');
-all_ok(q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM keyed},
-	'1.00updated 3.00new', 'keys are converted as often');
+all_ok(
+	q{SELECT string_agg(id || v, ' ' ORDER BY id) FROM keyed},
+	'1.00updated 3.00new',
+	'keys are converted as often');
 $g->wait_converged('folded');
-all_ok(values_of('folded'), 'late', 'a late row stays if its converted key is that of a deleted one');
+all_ok(values_of('folded'), 'late',
+	'a late row stays if its converted key is that of a deleted one');
 all_ok(values_of('child'), '3', 'and so are the rows of an inheritance child');
 all_ok(values_of('twin'), '3 5', 'twins convert a value once');
 all_ok(values_of('added'), '3', 'the default of a late row is rounded too');
