@@ -223,5 +223,5 @@ cvg_whole_rows_analyzed(ParseState *pstate, Query *query)
 	if (query->commandType == CMD_UTILITY)
 		query = UtilityContainsQuery(query->utilityStmt);
 	if (query != NULL && OidIsValid(cvg_row_state_oid()))
-		(void) adapt((Node *) query, NULL);
+		(void) adapt((Node *) query, query);
 }

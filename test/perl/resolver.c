@@ -27,7 +27,10 @@ getaddrinfo(const char *restrict name, const char *restrict service,
 		name = "127.0.0.1";
 	if (name != NULL && !numeric && strcmp(name, "silent.test") == 0)
 	{
-		(void) close(open(getenv("ASKED"), O_CREAT | O_WRONLY, 0600));
+		const char *asked = getenv("ASKED");
+
+		if (asked != NULL)
+			(void) close(open(asked, O_CREAT | O_WRONLY, 0600));
 		for (;;)
 			pause();
 	}

@@ -129,6 +129,7 @@ parse(CvgSlice content, Value *v)
 {
 	CvgReader	r = cvg_reader(
 		cvg_slice(content.data, content.len - (row_shape == CVG_SHAPE_TEXT && content.len > 0)));
+	bool		is_sequence = cvg_is_sequence(row_shape);
 
 	for (v->n = 0; cvg_reader_has_more(&r) && v->n < MAX_TOKENS;)
 	{
@@ -137,11 +138,11 @@ parse(CvgSlice content, Value *v)
 		CvgSlice	value = {0};
 		size_t		len = 1;
 
-		if (!cvg_is_sequence(row_shape))
+		if (!is_sequence)
 			p.depth = cvg_get_member(&r, &name, &value);
 		for (; len < name.len && isdigit(name.data[len]); len++)
 			p.token = 10 * (p.token % 100000) + name.data[len] - '0';
-		if (cvg_is_sequence(row_shape))
+		if (is_sequence)
 		{
 			while (len + value.len < name.len && name.data[len + value.len] != 't')
 				value.len++;

@@ -159,7 +159,7 @@ push(Event e)
 	if (nheap > max_heap)
 	{
 		max_heap = Max(1024, max_heap * 2);
-		heap = realloc(heap, sizeof(Event) * max_heap);
+		heap = pg_realloc(heap, sizeof(Event) * max_heap);
 	}
 	e.number = next_number++;
 	while (i > 0 && earlier(&e, &heap[(i - 1) / 2]))

@@ -23,7 +23,7 @@ gen_alloc(size_t size)
 	if (gen_used == gen_size)
 	{
 		gen_size = gen_size ? gen_size * 2 : 1024;
-		gen_arena = realloc(gen_arena, sizeof(void *) * gen_size);
+		gen_arena = pg_realloc(gen_arena, sizeof(void *) * gen_size);
 	}
 	return gen_arena[gen_used++] = malloc(size ? size : 1);
 }

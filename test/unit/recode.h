@@ -334,7 +334,7 @@ check_damage(RecodeFn recode, CvgSlice sample, const char *what)
 		/* a copy of its own: the byte behind it is out of bounds */
 		copy = malloc(i + 1);
 		memcpy(copy, sample.data, i);
-		copy = realloc(copy, i ? i : 1);
+		copy = pg_realloc(copy, i ? i : 1);
 		CHECK(recode_holds(recode, cvg_slice(copy, i)), "%s: cut at %zu", what, i);
 		free(copy);
 	}

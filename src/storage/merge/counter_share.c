@@ -117,7 +117,7 @@ cvg_split_share(Oid type, CvgSlice bytes)
 		note = cvg_reader(cvg_get_slice(&r, r.len));
 		if (share.noted_sum.len > 0)
 			share.noted_value = get_amount(type, &note);
-		if (cvg_reader_has_more(&note))
+		if (note.data != NULL && cvg_reader_has_more(&note))
 			share.seed = cvg_reader_rest(note);
 		share.united = cvg_reader_rest(r);
 	}

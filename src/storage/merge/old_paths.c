@@ -44,6 +44,8 @@ array_leaves(const CvgRelColumn *col, NullableDatum array)
 		CvgSlice	name;
 
 		(void) cvg_get_member(&r, &name, &leaf.value);
+		if (name.data == NULL)
+			elog(ERROR, "could not read an element of an array");
 		leaf.path = cvg_slice(name.data - cvg_varint_size(name.len),
 							  name.len + cvg_varint_size(name.len));
 		*CVG_PUSH(out.leaves, out.n, max) = leaf;
