@@ -347,6 +347,7 @@ static const object_access_hook_type object_access[] = {
 	cvg_names_object_access,			/* notices what a peer's command creates */
 	cvg_partitions_object_access,		/* notices what a peer's command drops */
 	cvg_unreturned_object_access,		/* notices the partitions that our command removes */
+	cvg_detach_object_access,			/* notes the bounds of a partition that is detached */
 	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
 	cvg_schema_dump_object_access,			/* records what a member's schema dump creates */
 	NULL

@@ -221,6 +221,8 @@ extern void cvg_partitions_object_access(ObjectAccessType access, Oid classid, O
 										 void *arg);
 extern void cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 										 void *arg);
+extern void cvg_detach_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+									 void *arg);
 extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									 void *arg);
 extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid,

@@ -145,11 +145,11 @@ test_request(void)
 	CvgBuf		buf = cvg_new_buf();
 	CvgSlice	bytes;
 
-	req.detached = true;
+	req.only_whole = true;
 	cvg_resync_request_encode(&req, &buf);
 	bytes = gen_take(&buf);
 	CHECK(cvg_resync_request_decode(bytes, &read) == CVG_OK, "the second table of its name");
-	CHECK(read.detached && cvg_slice_eq(read.whole_known, req.whole_known) &&
+	CHECK(read.only_whole && cvg_slice_eq(read.whole_known, req.whole_known) &&
 		  cvg_slice_eq(read.whole_tables, req.whole_tables));
 	CHECK(cvg_resync_request_decode(cvg_slice(bytes.data, bytes.len - 1), &read) != CVG_OK);
 }

@@ -189,7 +189,6 @@ cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgSlice self,
  */
 
 /* The flags of a request for missing rows. */
-#define WANTS_DETACHED		1
 #define WANTS_ONLY_WHOLE	2
 
 void
@@ -221,7 +220,7 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_slice(out, req->census);
 	cvg_put_u8(out, req->compress);
 	cvg_put_u8(out,
-			   (req->detached ? WANTS_DETACHED : 0) | (req->only_whole ? WANTS_ONLY_WHOLE : 0));
+			   req->only_whole ? WANTS_ONLY_WHOLE : 0);
 	cvg_put_clock(out, req->whole_known);
 	cvg_put_bytes(out, req->whole_tables.data, req->whole_tables.len);
 }
@@ -237,7 +236,6 @@ cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 	req->census = cvg_get_slice(&r, bytes.len);
 	req->compress = cvg_get_u8(&r) != 0;
 	flags = cvg_get_u8(&r);
-	req->detached = (flags & WANTS_DETACHED) != 0;
 	req->only_whole = (flags & WANTS_ONLY_WHOLE) != 0;
 	req->whole_known = cvg_get_clock(&r);
 	req->whole_tables = cvg_reader_rest(r);

@@ -176,8 +176,9 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  * after a DDL command their rows cannot be matched with the earlier ones.  Its answer also has:
  *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
  *	 'L' live rows	 as 'R', with rows that are visible at the peer
- *	 'A' detached	 as 'R', with rows of a partition that was detached, under its own name
- * The flags are 1 for "detached" and 2 for "only_whole", which only a branch sets.
+ * The flag 2 is "only_whole", which only a branch sets.  With the flag 1, which is ignored, release
+ * 1.1.0 asks for the rows of local tables that were partitions.  It may have stored such messages,
+ * with the letter 'A'.
  */
 #define CVG_MESSAGE_WORKING		'W'
 #define CVG_MESSAGE_CHECKPOINT	'C'
@@ -195,7 +196,6 @@ typedef struct CvgResyncRequest
 	CvgSlice	known;			/* send the rows that this clock does not cover */
 	CvgSlice	census;			/* empty: none */
 	bool		compress;		/* messages may be frames (core/base/compress.h) */
-	bool		detached;		/* rows of detached partitions are wanted */
 	bool		only_whole;		/* of the other tables, only commands and notes are wanted */
 	CvgSlice	whole_known;	/* takes the place of "known" for whole_tables */
 	CvgSlice	whole_tables;	/* (slice schema | slice table)*, validated when decoded */

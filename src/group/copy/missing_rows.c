@@ -47,7 +47,6 @@
 #include "replication/serve/serve.h"
 #include "storage/log/changelog.h"
 #include "storage/rows/rowscan.h"
-#include "storage/state/detached.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"
 #include "utils/resowner.h"
@@ -337,18 +336,6 @@ was_sent_ahead(Answer *a, const CvgScannedRow *row)
 }
 
 /*
- * Return the type of the message in which a row is sent: 'L' if it is visible here, 'A' if it is in
- * a detached partition, and otherwise 'R'.
- */
-static int
-letter_of(const CvgScannedRow *row)
-{
-	if ( row->location != CVG_ROW_LIVE)
-		return CVG_MESSAGE_ROWS;
-	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
-}
-
-/*
  * Add the current row of the scan to the sort, if the peer needs it.  "outer" is the resource owner
  * for the sort's files, which must outlive a->reading.
  */
@@ -380,7 +367,8 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 	memset(a->in->tts_isnull, 0, sizeof(bool) * ITEM_COLUMNS);
 	a->in->tts_values[ITEM_POSITION] = Int64GetDatum(position);
 	a->in->tts_values[ITEM_DESCRIPTOR] = UInt64GetDatum(row->descriptor);
-	a->in->tts_values[ITEM_LETTER] = Int64GetDatum(letter_of(row));
+	a->in->tts_values[ITEM_LETTER] =
+		Int64GetDatum(row->location == CVG_ROW_LIVE ? CVG_MESSAGE_LIVE_ROWS : CVG_MESSAGE_ROWS);
 	a->in->tts_values[ITEM_CHANGE] = cvg_varlena_finish(&item);
 	CurrentResourceOwner = outer;
 	tuplesort_puttupleslot(a->sort, a->in);
@@ -567,7 +555,6 @@ begin_answer(Answer *a, CvgSlice request)
 {
 	ResourceOwner outer = CurrentResourceOwner;
 	CvgStatus	status = cvg_resync_request_decode(request, &a->req);
-	List	   *detached;
 	int			nest;
 
 	if (status != CVG_OK)
@@ -580,9 +567,6 @@ begin_answer(Answer *a, CvgSlice request)
 	CurrentResourceOwner = a->reading = ResourceOwnerCreate(outer, "pg_converge missing rows");
 	nest = cvg_limit_lock_waits();
 	cvg_row_scan_lock(requested_tables(&a->req));
-
-	/* partitions that have left a replicated table may have writes that the peer lacks */
-	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
 	a->filter = cvg_caller_filter();
@@ -596,7 +580,6 @@ begin_answer(Answer *a, CvgSlice request)
 	if (a->req.census.len > 0)
 		a->census = cvg_census_begin(a->req.census, queue_keys, a);
 	a->scan = cvg_row_scan_begin(requested_tables(&a->req), a->snapshot, a->filter, begin_table, a);
-	cvg_row_scan_add_detached(a->scan, detached);
 	CurrentResourceOwner = outer;
 	return a;
 }

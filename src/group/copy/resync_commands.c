@@ -12,7 +12,7 @@
  * - A materialized view is filled after the rows.
  * - A table is copied whole if a command gives it another key or other options, brings rows into
  *   it, or fixes values that were computed from other columns (resync_whole.c).
- * - A partition that leaves its table gets its rows afterwards (resync_detached.c).
+ * - A partition that leaves its table leaves our late rows behind (resync_partitions.c).
  *
  * The server lets no transaction use a label that it has added to an enum, because an index could
  * keep the label after a rollback.  So such labels are committed ahead, and the merge is repeated.
@@ -29,7 +29,7 @@
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "group/copy/resync_commands.h"
-#include "group/copy/resync_detached.h"
+#include "group/copy/resync_partitions.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/damage.h"
@@ -73,14 +73,6 @@ remember(const CvgReplay *replay, List **list, const void *item, size_t size)
  *		Rows that move
  * ----------------------------------------------------------------
  */
-
-/* A partition that a command has detached or dropped from the table "root". */
-typedef struct DetachedPartition
-{
-	Oid			leaf;
-	Oid			root;
-	CvgStamp	stamp;			/* of the command */
-} DetachedPartition;
 
 /* A table in which a command has changed the type of a key column. */
 typedef struct ConvertedKey
@@ -256,7 +248,7 @@ cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state)
 
 /*
  * Run a statement that may detach or drop these relations (OIDs).  For each that is a partition of
- * a replicated table, first keep the rows that the peer has not seen (resync_detached.c).
+ * a replicated table, first keep the rows that the peer has not seen (resync_partitions.c).
  */
 static void
 remove_partitions(CvgUtility *u, List *partitions)
@@ -271,13 +263,7 @@ remove_partitions(CvgUtility *u, List *partitions)
 			continue;
 		roots = list_append_unique_oid(roots, root);
 		LockRelationOid(get_partition_parent(partition, true), AccessExclusiveLock);
-		foreach_oid(member, cvg_lock_table_tree(partition, AccessExclusiveLock))
-		{
-			if (get_rel_relkind(member) == RELKIND_RELATION)
-				remember(current, &current->detached,
-						 &(DetachedPartition) {member, root, current->position.stamp},
-						 sizeof(DetachedPartition));
-		}
+		(void) cvg_lock_table_tree(partition, AccessExclusiveLock);
 		cvg_keep_late_rows(partition, seen_by_peer());
 	}
 	cvg_utility_go_on(u);
@@ -681,14 +667,12 @@ void
 cvg_replay_finish(CvgReplay *replay)
 {
 	Assert(!cvg_replay_may_roll_back(replay));
-	if (replay->detached == NIL && replay->views == NIL)
+	if (replay->views == NIL)
 		return;
 
 	/* do what commands have put off, decide about quarantined rows, and close the tables */
 	cvg_apply_settle(true);
 	PushActiveSnapshot(GetTransactionSnapshot());
-	foreach_ptr(DetachedPartition, detached, replay->detached)
-		cvg_detached_follow_deletes(detached->leaf, detached->root, detached->stamp);
 	fill_views(views_in_order(replay->views));
 	PopActiveSnapshot();
 }
@@ -700,13 +684,13 @@ cvg_replay_finish(CvgReplay *replay)
 
 /* Append an item about a relation, unless that is gone. */
 static void
-put_item(CvgBuf *out, char letter, Oid relid, Oid root, CvgStamp stamp, const char *id)
+put_item(CvgBuf *out, char letter, Oid relid, CvgStamp stamp, const char *id)
 {
 	if (get_rel_name(relid) == NULL)
 		return;
 	cvg_put_u8(out, letter);
 	cvg_put_u32(out, relid);
-	cvg_put_u32(out, root);
+	cvg_put_u32(out, InvalidOid);	/* release 1.1.0 has used this, with the letter 'd' */
 	cvg_put_varint(out, stamp);
 	cvg_put_slice(out, cvg_slice_cstring(id));
 }
@@ -716,11 +700,9 @@ cvg_replay_encode(const CvgReplay *replay, CvgBuf *out)
 {
 	Assert(!cvg_replay_may_roll_back(replay));
 	foreach_ptr(PendingView, view, replay->views)
-		put_item(out, 'v', view->relid, InvalidOid, 0, view->command_id);
-	foreach_ptr(DetachedPartition, detached, replay->detached)
-		put_item(out, 'd', detached->leaf, detached->root, detached->stamp, "");
+		put_item(out, 'v', view->relid, 0, view->command_id);
 	foreach_ptr(ConvertedKey, converted, replay->converted)
-		put_item(out, 'c', converted->root, InvalidOid, converted->stamp, "");
+		put_item(out, 'c', converted->root, converted->stamp, "");
 	cvg_put_u8(out, 0);
 }
 
@@ -730,17 +712,14 @@ cvg_replay_decode(CvgReplay *replay, CvgReader *r)
 	for (uint8 letter; (letter = cvg_get_u8(r)) != 0;)
 	{
 		Oid			relid = cvg_get_u32(r);
-		Oid			root = cvg_get_u32(r);
+		[[maybe_unused]] Oid unused = cvg_get_u32(r);
 		CvgStamp	stamp = cvg_get_int64(r);
 		char	   *id = MemoryContextStrdup(replay->mcxt,
 											 cvg_slice_string(cvg_get_slice(r, r->len)));
 
 		if (letter == 'v')
 			remember(replay, &replay->views, &(PendingView) {relid, id}, sizeof(PendingView));
-		else if (letter == 'd')
-			remember(replay, &replay->detached, &(DetachedPartition) {relid, root, stamp},
-					 sizeof(DetachedPartition));
-		else
+		else if (letter == 'c')
 			remember(replay, &replay->converted, &(ConvertedKey) {relid, stamp},
 					 sizeof(ConvertedKey));
 	}

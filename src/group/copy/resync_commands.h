@@ -31,7 +31,6 @@ typedef struct CvgReplay
 	List	   *old_enums;		/* OIDs of the enums that are older than the transaction */
 	List	   *labels;			/* enum labels that have to be committed ahead */
 	List	   *views;			/* materialized views that are to be filled */
-	List	   *detached;		/* partitions that have left their tables */
 	List	   *converted;		/* tables whose keys were converted */
 } CvgReplay;
 
@@ -65,10 +64,7 @@ extern bool cvg_replay_needs_rollback(CvgReplay *replay);
  */
 extern bool cvg_replay_provide(CvgReplay *replay, CvgResyncRow *row);
 
-/*
- * After the rows, if there is no rollback: apply the deletes to detached partitions, and fill the
- * materialized views.
- */
+/* After the rows, if there is no rollback: fill the materialized views. */
 extern void cvg_replay_finish(CvgReplay *replay);
 
 /* Append what the commands so far have left for the rows; and add that to another replay. */

@@ -31,7 +31,6 @@
 #include "group/copy/resync_bystanders.h"
 #include "group/copy/resync_census.h"
 #include "group/copy/resync_commands.h"
-#include "group/copy/resync_detached.h"
 #include "group/copy/resync_forgotten.h"
 #include "group/copy/resync_retry.h"
 #include "group/copy/resync_steps.h"
@@ -91,7 +90,7 @@ apply_message(Merge *m, CvgSlice message)
 	uint8		letter = cvg_get_u8(&r);
 	uint64		descriptor = cvg_get_u64(&r);
 
-	if (letter == CVG_MESSAGE_DETACHED && !cvg_detached_open(descriptor, m->rs->peer, &m->detached))
+	if (letter == CVG_MESSAGE_DETACHED)
 		return cvg_apply_counts().rows;
 
 	/* a call without rows says that the peer shows the next ones: skip NOT VALID constraints */
@@ -169,7 +168,6 @@ run_commands(Merge *m, CvgStamp until)
 		m->is_full = !cvg_steps_make_room(m);
 		if (m->is_full)
 			return;
-		cvg_detached_close(&m->detached);
 		cvg_replay_command(&m->replay, id, &next);
 		(void) apply_message(m, message);
 		cvg_replay_command(&m->replay, NULL, NULL);
@@ -628,7 +626,6 @@ merge_spool(Merge *m)
 	m->again |= cvg_replay_needs_rollback(&m->replay) || m->is_step || m->is_full;
 	if (m->again)
 		return false;
-	cvg_detached_close(&m->detached);
 	cvg_replay_finish(&m->replay);
 	return true;
 }
@@ -703,7 +700,6 @@ attempt_merge(void *arg)
 	m->ncommands = 0;
 	m->ahead = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_ROWS};
 	m->all_run = m->again = m->is_full = false;
-	m->detached = NIL;
 	PG_TRY();
 	{
 		merge_all(m);

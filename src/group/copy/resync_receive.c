@@ -263,7 +263,6 @@ take_message(Transfer *t, CvgSlice message)
 			break;
 		case CVG_MESSAGE_ROWS:
 		case CVG_MESSAGE_LIVE_ROWS:
-		case CVG_MESSAGE_DETACHED:
 			take_rows(t, message);
 			break;
 		case CVG_MESSAGE_CHECKPOINT:
@@ -323,7 +322,6 @@ send_request(Transfer *t)
 	req.only_whole = t->row->reason == CVG_RESYNC_TERMS;
 
 	/* a join copies no local tables */
-	req.detached = rs->sent_ahead.len == 0 && !cvg_resync_replaces(t->row->reason);
 	cvg_whole_put_request(&t->whole, &req);
 	cvg_resync_request_encode(&req, &buf);
 	if (rs->sent_ahead.len > 0)

@@ -32,7 +32,6 @@ typedef struct Merge
 	CvgSpoolCursor commands;	/* after the last command that this attempt has run */
 	bool		all_run;		/* no commands are left */
 	CvgSpoolCursor ahead;		/* in the rows that a join has spooled before the first snapshot */
-	List	   *detached;		/* see cvg_detached_open() */
 	bool		again;			/* the attempt is to be rolled back and repeated */
 	bool		has_looked;		/* an attempt has looked for bystanders */
 	List	   *bystanders;		/* their rows of the first snapshot precede the commands */

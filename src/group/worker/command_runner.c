@@ -539,6 +539,7 @@ run_concurrently(void *arg)
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
 		partition = RangeVarGetRelid(castNode(PartitionCmd, detach->def)->name, NoLock, true);
 	}
+	cvg_command_begins(&command, NULL);
 	run_as(role, &s);
 
 	PushActiveSnapshot(GetTransactionSnapshot());
@@ -546,6 +547,7 @@ run_concurrently(void *arg)
 	{
 		CommandCounterIncrement();
 		cvg_keep_detached_rows(job.relid, partition, cvg_record_of_command(job.id));
+		cvg_send_unseen_of_detached(partition, job.relid, cvg_record_of_command(job.id), true);
 		cvg_partition_removed_since(job.relid, job.seen);
 	}
 	cvg_pending_remove(job.id);

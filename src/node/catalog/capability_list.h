@@ -18,6 +18,9 @@
  * ----------------------------------------------------------------
  */
 
+/* a partition stays replicated when it is detached */
+CVG_CAPABILITY(CVG_CAP_DETACHED_TABLES, 2, 0)
+
 /* the table converge.orphan_searches */
 CVG_CAPABILITY(CVG_CAP_ORPHAN_SEARCHES, 2, 0)
 

@@ -220,6 +220,12 @@ cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes)
 }
 
 void
+cvg_dump_forget_label(Oid relid, AttrNumber attnum)
+{
+	SetSecurityLabel(&(ObjectAddress) {RelationRelationId, relid, attnum}, PROVIDER, NULL);
+}
+
+void
 cvg_dump_forget_history(Oid catalog, Oid object)
 {
 	ObjectAddress address = {catalog, object, 0};

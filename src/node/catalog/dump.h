@@ -23,6 +23,9 @@
 extern void cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,
 						   CvgStamp set_at);
 
+/* Remove what cvg_dump_label() has stored. */
+extern void cvg_dump_forget_label(Oid relid, AttrNumber attnum);
+
 /* Read what cvg_dump_label() has stored.  Returns false if the column has no valid label. */
 extern bool cvg_dump_read_label(Oid relid, AttrNumber attnum, CvgSlice *strategy,
 								CvgSlice *set_by, CvgStamp *set_at);

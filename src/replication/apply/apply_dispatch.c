@@ -14,6 +14,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/attached_tables.h"
 #include "replication/apply/late_keys.h"
 #include "replication/apply/unchecked_rows.h"
 #include "replication/schema_calls.h"
@@ -57,6 +58,16 @@ apply_translated(CvgApply *ap, CvgMap *map)
 		cvg_apply_with_folded_key(ap, map, change);
 	else
 		cvg_apply_change(ap, map, change);
+}
+
+/* Apply the current change, whose table has become a partition, if its row belongs there. */
+static void
+apply_to_parent(CvgApply *ap, CvgMap *map)
+{
+	cvg_bulk_flush(ap);
+	cvg_owner_enter(ap, map->store);
+	if (cvg_change_fits_partition(ap, map))
+		cvg_apply_change(ap, map, &ap->change);
 }
 
 /*
@@ -110,7 +121,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	if (*map == NULL)
 	{
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
-		cvg_refuse_ahead(ap->ahead && (OidIsValid((*map)->gone) || (*map)->translation != NULL ||
+		cvg_refuse_ahead(ap->ahead && (OidIsValid((*map)->gone) || OidIsValid((*map)->partition) ||
+									   (*map)->translation != NULL ||
 									   cvg_quarantine_any((*map)->store)),
 						 "a table has changed, or has quarantined rows");
 	}
@@ -124,6 +136,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	/* a new node only stores the commands that it copies; otherwise they are run */
 	if (OidIsValid((*map)->gone))
 		pass_over_change(ap, *map);
+	else if (unlikely(OidIsValid((*map)->partition)))
+		apply_to_parent(ap, *map);
 	else if ((*map)->translation != NULL)
 		apply_translated(ap, *map);
 	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&

@@ -41,6 +41,7 @@ typedef struct CvgMap
 	const CvgDescriptor *theirs;	/* the foreign one */
 	Oid			gone;			/* the table is not replicated any more: changes are passed over */
 	int64		passed;
+	Oid			partition;		/* the table has become this partition of store's: attached_tables.c */
 	CvgStore   *store;
 	int		   *local;			/* column there -> column here, or -1 */
 	bool	   *has_unit;		/* by unit here: is it known there? */

@@ -24,6 +24,7 @@
 #include "node/catalog/terms.h"
 #include "node/catalog/unchecked_tables.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/attached_tables.h"
 #include "replication/apply/index_check.h"
 #include "replication/branch/gate.h"
 #include "replication/schema_calls.h"
@@ -309,6 +310,12 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 
 		if (!known || (!past.replicated && !is_gone(desc, &past)))
 			await_table(ap, desc, &past);
+		if (!past.replicated && OidIsValid(relid = cvg_attached_to(ap, past.relid, desc)))
+		{
+			map = find_map(ap, desc, cvg_store_open(relid), writer, CVG_PRESENT, true);
+			map->partition = past.relid;
+			return map;
+		}
 		if (!past.replicated)
 		{
 			map = new_map(ap, desc, true);

@@ -75,9 +75,9 @@ extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSl
 
 /*
  * Log every row of a table as an insert.  attached: as a partition, whose rows may
- * have been deleted elsewhere since it was detached.
+ * have been deleted elsewhere since it was detached.  False: call again after the command's entry.
  */
-extern void cvg_capture_table(Relation rel, bool attached);
+extern bool cvg_capture_table(Relation rel, bool attached, CvgSlice known);
 
 /* --- restored_tables.c --- */
 

@@ -17,6 +17,7 @@
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/trigger.h"
+#include "core/row/arrival.h"
 #include "node/backend/scope.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -35,6 +36,8 @@ typedef struct TableScanState
 	CvgWriter	w;
 	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
 	bool		replaces;		/* see replaces_rows() */
+	CvgSlice	known;			/* the rows that this clock covers are not logged */
+	bool		has_put_off;	/* a row waits for the version of the command's issuer */
 } TableScanState;
 
 /*
@@ -68,20 +71,23 @@ capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 }
 
 /*
- * If the key of a row of an attached partition has a tombstone, log the row and return true.
- * Otherwise do nothing.
+ * If the key of a row of an attached partition has a tombstone, deal with the row and return true.
+ * Otherwise it is still to be logged.
  *
- * A row that is newer than the tombstone, or has only now got its state, is written over the
- * tombstone.  Otherwise another node has deleted the row while we had no partition for it.  We then
- * quarantine the row, and the next check of quarantined rows merges it with the tombstone.
+ * A row that has only now got its state is written over the tombstone.  So is a row that is not the
+ * deleted one, as when rows were copied to a new table and then deleted from the default partition.
+ * A row that knows of the tombstone replaces it.  Otherwise another node has deleted the row while
+ * we had no partition for it.  We then quarantine the row, and the next check of quarantined rows
+ * merges it with the tombstone.
  */
 static bool
-capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
-					   CvgSlice state)
+capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice state)
 {
+	const CvgWriter *w = &scan->w;
 	CvgRel	   *rel = w->rel;
 	CvgShelved	grave;
 	CvgKey		key;
+	bool		is_other;
 
 	cvg_key_of_row(rel, slot, state, &key);
 
@@ -89,8 +95,21 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE || cvg_is_own_state(w, state))
-		cvg_write_row_anew(w, restamp, slot, cvg_slice(NULL, 0));
+	if (cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
+		cvg_rowstate_ever_deleted(state))
+	{
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+		return false;
+	}
+
+	/* the rows of a partition that was local may be older than those that were deleted */
+	is_other = cvg_rowstate_compare(grave.state, state) == CVG_BEFORE ||
+		(cvg_dots_cmp(cvg_rowstate_birth(state), cvg_rowstate_birth(grave.state)) != 0 &&
+		 cvg_find_trigger(w->relation->trigdesc, CVG_TRIGGER_DELETED) == NULL);
+	if (is_other && cvg_command_is_foreign())
+		scan->has_put_off = true;
+	else if (is_other || cvg_is_own_state(w, state))
+		cvg_write_row_anew(w, scan->restamp, slot, cvg_slice(NULL, 0));
 	else
 	{
 		cvg_log_inserted(w, slot, state);
@@ -129,7 +148,7 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 static bool
 capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const TableScanState *existing = arg;
+	TableScanState *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
 	/* under another node's DDL, that node's rows come first; preexisting_rows.c logs the rest */
@@ -140,8 +159,8 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
 	if (existing->replaces && cvg_is_own_state(&existing->w, state))
 		capture_replacing(&existing->w, existing->restamp, slot, state);
-	else if (existing->restamp == NULL ||
-			 !capture_over_tombstone(&existing->w, existing->restamp, slot, state))
+	else if ((existing->restamp == NULL || !capture_over_tombstone(existing, slot, state)) &&
+			 (existing->known.len == 0 || !cvg_rowstate_covered(state, existing->known)))
 		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
@@ -168,13 +187,14 @@ normalize_crdt_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
 /*
  * Log every row of a replicated plain table or leaf partition as an insert.  "attached" says that
  * it was just attached as a partition, so that other nodes may have deleted its rows while it was
- * detached.
+ * detached.  Rows that the clock "known" covers are left out.  Returns false if some rows have to
+ * wait for the rest of another node's transaction.
  */
-void
-cvg_capture_table(Relation relation, bool attached)
+bool
+cvg_capture_table(Relation relation, bool attached, CvgSlice known)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	TableScanState	existing = {{cvg_db(), relation, rel,.is_wholesale = true}};
+	TableScanState	existing = {{cvg_db(), relation, rel},.known = known};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)
@@ -190,13 +210,14 @@ cvg_capture_table(Relation relation, bool attached)
 
 	/* the first node of a group logs nothing, since later nodes copy its rows */
 	if (cvg_rows_stay_unlogged(rel))
-		return;
+		return true;
 	if (attached)
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 	existing.replaces = attached && replaces_rows(relation, rel);
 	(void) cvg_rel_each_row(rel, relation, capture_existing_row, &existing);
 	if (attached)
 		cvg_restamp_end(existing.restamp);
+	return !existing.has_put_off;
 }
 
 /*

@@ -3,10 +3,10 @@
  * attached_writes.c
  *	  Keeping this node's writes to a table that another node has attached as a partition.
  *
- * A replicated table ends when it becomes a partition, and all nodes skip the changes that still
- * name it.  Our writes that the command's issuer lacked are therefore *unseen*.  Attaching logs all
- * rows of the partition again, which brings the unseen inserts and updates, and own_deletes.c
- * repeats the deletes.
+ * A replicated table ends when it becomes a partition.  Our writes that the command's issuer lacked
+ * are *unseen*, and not all nodes can apply them to the parent
+ * (replication/apply/attached_tables.c).  Attaching logs the rows again that have unseen
+ * inserts and updates, and own_deletes.c repeats the deletes.
  *
  * But a branch logs only what it may write, and the parent may get its access later in the same
  * migration.  So a branch looks again when that has ended.  It then logs its unseen writes, or

@@ -9,7 +9,7 @@
  * command, not at the command, so there is no list of commands to keep complete.  Disabled triggers only
  * draw a warning, because restoring a dump needs them off.
  *
- * A partition that is detached or dropped takes its rows along without logging anything: other nodes keep
+ * A partition that is detached or dropped takes its rows along without logging them: other nodes keep
  * theirs until they run the same command.
  *
  * The triggers fire in every database that has the extension, whether the library is preloaded or not.  So
@@ -227,7 +227,7 @@ CVG_FUNCTION(ddl_start)
 		if (cmd->subtype == AT_AddInherit)
 			prepare_to_inherit(parent, RangeVarGetRelid(castNode(RangeVar, cmd->def), NoLock, true));
 		if (cmd->subtype == AT_AttachPartition && OidIsValid(parent) && is_table(cvg_partition_named(cmd)))
-			cvg_check_before_attach(parent, cvg_partition_named(cmd));
+			cvg_check_before_attach(parent, cvg_partition_named(cmd), castNode(PartitionCmd, cmd->def)->bound);
 	}
 	PG_RETURN_NULL();
 }
@@ -392,7 +392,7 @@ CVG_FUNCTION(ddl_end)
 			cvg_partition_attached(partition);
 		else if (is_table(partition))
 		{
-			cvg_partition_detached(partition);
+			cvg_partition_detached(partition, RangeVarGetRelid(altered->relation, NoLock, true));
 			cvg_partition_removed(RangeVarGetRelid(altered->relation, NoLock, true));
 		}
 	}

@@ -16,9 +16,9 @@
 
 /* partitions.c */
 extern Oid	cvg_partition_named(const AlterTableCmd *cmd);
-extern void cvg_check_before_attach(Oid parent, Oid partition);
+extern void cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound);
 extern void cvg_partition_attached(Oid partition);
-extern void cvg_partition_detached(Oid partition);
+extern void cvg_partition_detached(Oid partition, Oid parent);
 extern void cvg_widen_default_partitions(void);
 
 /* keys.c */

@@ -39,6 +39,7 @@
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/converted_key.h"
+#include "schema/replicate/moved_tables.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
@@ -343,6 +344,16 @@ find_targets(Node *stmt)
 		target->relid = root;
 		if (!read_keys(target, &reg, &best))
 			continue;
+		if (removes_key(stmt, root, reg.key_index) && !adds_primary_key(stmt) &&
+			cvg_key_barrier_stamp(root) == 0 && cvg_release_detached(root))
+		{
+			/* pg_partman drops the indexes of an archive, which a state column would rewrite */
+			ereport(NOTICE,
+					(errmsg("table \"%s\" is no longer replicated", get_rel_name(root)),
+					 errdetail("It loses its key in the transaction that has detached it."),
+					 errhint("To keep it replicated, drop the key in a later transaction.")));
+			continue;
+		}
 		check_keeps_split(stmt, root, reg.key_index);
 		target->has_key = !cvg_is_birth_index(reg.key_index);
 		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&

@@ -3,8 +3,8 @@
  * partitions.c
  *	  Partitions that are added to a replicated table, or leave it.
  *
- * This file has two jobs, which the sections below explain.  It tracks what is written to a
- * partition while it is detached.  And it moves rows out of the default partition when they belong
+ * This file has two jobs, which the sections below explain.  It follows the commands that attach
+ * and detach partitions.  And it moves rows out of the default partition when they belong
  * in a new partition.  It is called by the event triggers in ddl.c, and has two event triggers of
  * its own, partition_start() and partition_end().
  *
@@ -17,12 +17,12 @@
 
 #include "access/xact.h"
 #include "catalog/namespace.h"
+#include "catalog/objectaccess.h"
 #include "catalog/partition.h"
 #include "catalog/pg_class.h"
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
-#include "node/catalog/terms.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -32,9 +32,12 @@
 #include "schema/ddl/attached_writes.h"
 #include "schema/ddl/ddl.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/replicate/moved_tables.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
+#include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
@@ -46,13 +49,16 @@
 #include "utils/builtins.h"
 #include "utils/datum.h"
 #include "utils/memutils.h"
+#include "utils/partcache.h"
 #include "utils/ruleutils.h"
 #include "utils/snapmgr.h"
 
 /* ----------------------------------------------------------------
  *		Attaching and detaching
  *
- * The rows of a detached partition keep their states, so a row that is modified while detached
+ * A partition that all nodes detach stays replicated (schema/replicate/moved_tables.c).
+ *
+ * One that a single node detaches is local.  Its rows keep their states, so a row that is modified
  * would look like the row that all nodes have.  A trigger therefore clears the row's state, as in a
  * table from a dump (replication/capture/restored_tables.c), and the row counts as a new write when
  * the partition is attached again.  A deleted row leaves no trace, so a second trigger only records
@@ -96,7 +102,8 @@ update_detached_triggers(AlterTableStmt *stmt)
 	const AlterTableCmd *cmd = linitial_node(AlterTableCmd, stmt->cmds);
 	Oid			partition = cvg_partition_named(cmd);
 
-	if (!OidIsValid(parent) || !OidIsValid(partition) || !OidIsValid(cvg_registered_root(parent)))
+	if (!OidIsValid(parent) || !OidIsValid(partition) || !OidIsValid(cvg_registered_root(parent)) ||
+		cvg_registration_find(partition, NULL))
 		return;
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
 	{
@@ -112,9 +119,6 @@ update_detached_triggers(AlterTableStmt *stmt)
 			/* a statement trigger fires only on the table that is named, so each level needs one */
 			create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE",
 									"STATEMENT", cvg_key_arguments(parent));
-			if (cvg_has_terms())
-				create_detached_trigger(relid, CVG_TRIGGER_FORMER, "AFTER TRUNCATE", "STATEMENT",
-										cvg_former_table_arguments(cvg_registered_root(parent)));
 		}
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
@@ -178,13 +182,42 @@ warn_of_copies(Oid parent, Oid partition)
 						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
 }
 
+/* Return the constraint of a partition with this bound, without those of its ancestors. */
+static List *
+bound_qual(Relation parent, PartitionBoundSpec *bound)
+{
+	ParseState *pstate = make_parsestate(NULL);
+	PartitionBoundSpec *spec = transformPartitionBound(pstate, parent, copyObject(bound));
+
+	free_parsestate(pstate);
+	return get_qual_from_partbound(parent, spec);
+}
+
+/* Hand a replicated table over to the partitioned table to which it is about to be attached. */
+static void
+hand_over(Oid parent, Oid partition, PartitionBoundSpec *bound)
+{
+	Relation	relation;
+
+	/* otherwise the server refuses the command */
+	if (get_rel_relkind(parent) != RELKIND_PARTITIONED_TABLE ||
+		!cvg_class_ownercheck(parent, GetUserId()))
+		return;
+	relation = table_open(parent, ShareUpdateExclusiveLock);
+	cvg_table_becomes_partition(partition, cvg_registered_root(parent),
+								&(CvgPartitionBounds) {RelationGetDescr(relation),
+									list_concat(bound_qual(relation, bound),
+												RelationGetPartitionQual(relation))});
+	table_close(relation, NoLock);
+}
+
 /*
  * Prepare for attaching a table to a parent, if the parent is replicated.  A partition must store
  * its row states where its parent does.  A table that is replicated itself is converted.  For any
  * other table that does not match, raise a helpful error before the server complains of the column.
  */
 void
-cvg_check_before_attach(Oid parent, Oid partition)
+cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound)
 {
 	bool		outside;
 
@@ -194,8 +227,10 @@ cvg_check_before_attach(Oid parent, Oid partition)
 	outside = cvg_states_outside(parent, NULL);
 	if (!outside && cvg_has_state_column(partition))
 		warn_of_copies(parent, partition);
-	if (cvg_has_state_column(partition) != outside || cvg_registration_find(partition, NULL))
-		cvg_table_becomes_partition(partition, cvg_registered_root(parent));
+	if (cvg_registration_find(partition, NULL))
+		hand_over(parent, partition, bound);
+	else if (cvg_has_state_column(partition) != outside)
+		return;
 	else if (outside)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
@@ -264,19 +299,59 @@ cvg_widen_default_partitions(void)
 	SPI_finish();
 }
 
+/* Is the running command one after which a detached partition stays replicated? */
+static bool
+keeps_partition(void)
+{
+	return cvg_outgoing != NULL ? cvg_outgoing->keeps_partition :
+		cvg_is_suspended(CVG_DDL_SENDING) && cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
+}
+
+/* The bounds of the partition that a transaction has detached last, in its memory. */
+static CvgPartitionBounds *detached_bounds = NULL;
+static Oid	detached_table = InvalidOid;
+
+/* Note the bounds of a partition while it is being detached.  A step of the object access hook. */
+void
+cvg_detach_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	MemoryContext old;
+
+	if (access != OAT_POST_ALTER || classid != InheritsRelationId || !keeps_partition() ||
+		(get_rel_relkind(objid) != RELKIND_RELATION &&
+		 get_rel_relkind(objid) != RELKIND_PARTITIONED_TABLE) ||
+		!get_rel_relispartition(objid) || !has_superclass(objid))
+		return;
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	detached_bounds = cvg_partition_bounds(objid);
+	detached_table = objid;
+	MemoryContextSwitchTo(old);
+}
+
 /*
- * Clean up after DETACH PARTITION.  The server removes the row triggers that it had cloned, but we
- * have to drop our TRUNCATE trigger.  Does nothing while the partition still belongs to the table.
+ * Follow DETACH PARTITION.  The server removes the row triggers that it had cloned, but we have to
+ * drop our TRUNCATE trigger.  Does nothing while the partition still belongs to the table.
  */
 void
-cvg_partition_detached(Oid partition)
+cvg_partition_detached(Oid partition, Oid parent)
 {
+	Oid			root = cvg_registered_root(parent);
+	CvgRunning	running = cvg_command_running();
+	bool		stays = partition == detached_table && keeps_partition() && OidIsValid(root);
+
+	detached_table = InvalidOid;
 	if (OidIsValid(cvg_registered_root(partition)))
 		return;
 	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
 		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
 	cvg_invalidate_tree(partition);
 	cvg_widen_default_partitions();
+	if (!stays)
+		return;
+	cvg_partition_becomes_table(partition, root, detached_bounds);
+	if (cvg_outgoing == NULL && running.id != NULL)
+		cvg_send_unseen_of_detached(partition, parent, running.record != NULL ? running.record :
+									cvg_record_of_command(running.id), running.is_concurrent);
 }
 
 /* ----------------------------------------------------------------
@@ -381,12 +456,7 @@ without_capture(void (*work) (NewPartition *m), NewPartition *m)
 static char *
 deparse_bound(Relation parent, PartitionBoundSpec *bound)
 {
-	ParseState *pstate = make_parsestate(NULL);
-	PartitionBoundSpec *spec = transformPartitionBound(pstate, parent, copyObject(bound));
-	Expr	   *qual = make_ands_explicit(get_qual_from_partbound(parent, spec));
-
-	free_parsestate(pstate);
-	return deparse_expression((Node *) qual,
+	return deparse_expression((Node *) make_ands_explicit(bound_qual(parent, bound)),
 							  deparse_context_for(RelationGetRelationName(parent),
 												  RelationGetRelid(parent)),
 							  false, false);
@@ -590,6 +660,21 @@ quarantine_if_duplicate(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, cons
 }
 
 /*
+ * Remove the tombstone that the attached table has brought for the key of a saved row, which has
+ * taken the place of the deleted one.  Always returns true, to keep the row.
+ */
+static bool
+remove_tombstone(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
+				 CvgSlice state)
+{
+	CvgShelved	grave;
+
+	if (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+	return true;
+}
+
+/*
  * Insert the saved rows through the parent, which routes them to the new partition.  Call this
  * through without_capture().
  */
@@ -619,7 +704,10 @@ put_back(NewPartition *m)
 									   1, &type);
 
 		if (m->attached)
+		{
 			filter_moved_rows(m, taken, quarantine_if_duplicate);
+			filter_moved_rows(m, taken, remove_tombstone);
+		}
 		if (plan == NULL)
 			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent),
 				 SPI_result_code_string(SPI_result));

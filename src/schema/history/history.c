@@ -606,6 +606,18 @@ restore_dumped_history(Relation root)
 	invalidate_descriptor(root);
 }
 
+void
+cvg_history_inherit(Relation root, Oid from)
+{
+	History		h = {true};
+
+	h.columns = cvg_history_columns(from, &h.ncolumns);
+	cvg_history_forget(RelationGetRelid(root));
+	cvg_dump_forget_history(RelationRelationId, RelationGetRelid(root));
+	(void) store_history(root, encode_history(&h), false);
+	invalidate_descriptor(root);
+}
+
 /*
  * Raise a table's number above those of the dropped tables that had its name.  Returns whether the
  * number has changed.

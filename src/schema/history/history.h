@@ -22,6 +22,9 @@
  */
 extern void cvg_history_note(Relation root);
 
+/* Replace the history of a former partition with that of the columns of its former table. */
+extern void cvg_history_inherit(Relation root, Oid from);
+
 /*
  * Handle another node's note that a table's number is retired.  If the note is a repetition
  * (cvg_repeat_retirement()), and our table of that name still has such a number, lock the table

@@ -105,9 +105,8 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	cvg_note_write(&note);
 }
 
-/* Send the note for a replicated table, with this node's current entry in the stable clock. */
-static void
-write_note(Oid root)
+void
+cvg_note_partition_removed(Oid root)
 {
 	CvgDb	   *db = cvg_db();
 
@@ -121,7 +120,7 @@ cvg_partition_removed(Oid relid)
 	Oid			root = cvg_command_is_foreign() ? cvg_registered_root(relid) : InvalidOid;
 
 	if (OidIsValid(root))
-		cvg_command_defer(write_note, root);
+		cvg_command_defer(cvg_note_partition_removed, root);
 }
 
 /* Notice each partition that another node's command drops.  A step of the object access hook. */

@@ -28,6 +28,9 @@ extern void cvg_partition_removed(Oid relid);
  */
 extern void cvg_partition_removed_since(Oid table, CvgStamp seen);
 
+/* Likewise for a replicated table, with this node's present entry in the stable clock. */
+extern void cvg_note_partition_removed(Oid root);
+
 /*
  * Handle another node's note that it has removed a partition: log those rows again that it wrote
  * after the command was issued.  Always returns NULL.

@@ -102,12 +102,6 @@ extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
 #define CVG_LOCKS_PER_TABLE	11
 
 /*
- * Prepare a table that is about to be attached to the replicated table "root".  If it is replicated
- * itself, it ceases to be a table of its own, and its states move to where the root has them.
- */
-extern void cvg_table_becomes_partition(Oid relid, Oid root);
-
-/*
  * Replicate a table with default options.  Returns false if it was replicated already.  pasts is
  * NULL for a table that was just created, whose rows cannot be a copy of another node's.  is_sent
  * says that the other nodes will create it by the same command, so they are not asked about its
@@ -155,6 +149,12 @@ extern const char *const cvg_delete_policies[];
  * cvg_announce_unreplicate(), which tells the other nodes or warns that they go on.
  */
 extern void cvg_unreplicate(Oid relid, bool announce);
+
+/*
+ * Remove what replicate() has added to a tree, except the row states.  reg is its registration, or
+ * NULL for a table from a dump.
+ */
+extern void cvg_take_down(List *tree, const CvgRegistration *reg);
 
 /* Delete all that is recorded about a replicated table, except its strategies and its history. */
 extern void cvg_registration_delete(Oid relid);

@@ -26,9 +26,11 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
+#include "node/shmem/node_clocks.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
+#include "schema/notes/record.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
@@ -105,16 +107,36 @@ cvg_has_rows_to_capture(void)
 	return false;
 }
 
+/* Deal with the rows of an attached leaf that have waited for those of the command's issuer. */
+static void
+capture_again(Oid relid)
+{
+	cvg_foreach_leaf(leaf, get_rel_name(relid) != NULL ? list_make1_oid(relid) : NIL, NoLock)
+	{
+		if (cvg_rel(leaf) != NULL)
+			(void) cvg_capture_table(leaf, true, cvg_progress_clock(cvg_db()));
+	}
+}
+
 /* Log the rows of a table or of its leaf partitions. */
 static void
 capture_rows(List *tree, bool attached)
 {
+	const CvgRecord *record = cvg_command_is_foreign() ? cvg_command_running().record : NULL;
+	CvgSlice	known = cvg_slice(NULL, 0);
+	int64		missed;
+
+	/* the issuer logs all that it had; our copies might cross a later removal of the partition */
+	if (attached && record != NULL && cvg_history_left(linitial_oid(tree), &missed) &&
+		!OidIsValid(get_trigger_oid(linitial_oid(tree), CVG_TRIGGER_DELETED, true)))
+		known = record->seen;
 	if (cvg_command_is_foreign())
 		cvg_command_defer(capture_left_over, linitial_oid(tree));
 	cvg_foreach_leaf(rel, tree, NoLock)
 	{
 		cvg_states_hash_again(cvg_rel(rel), true);
-		cvg_capture_table(rel, attached);
+		if (!cvg_capture_table(rel, attached, known))
+			cvg_command_defer(capture_again, RelationGetRelid(rel));
 	}
 }
 
@@ -130,6 +152,10 @@ cvg_adopt_partition(Oid relid)
 		cvg_keep_outside(tree, false);
 	cvg_invalidate_tree(relid);
 	cvg_accept_states(tree);
+
+	/* the table may have had other strategies, and not the same on all nodes */
+	if (cvg_rel_by_oid(relid)->has_strategies)
+		cvg_strategies_refold(relid);
 	capture_rows(tree, true);
 }
 
@@ -505,55 +531,19 @@ cvg_registration_delete(Oid relid)
 	CommandCounterIncrement();
 }
 
-/* Remove all that replicate() has added, except the state column. */
-static void
-take_down(Oid relid, List *tree, const CvgRegistration *reg)
+void
+cvg_take_down(List *tree, const CvgRegistration *reg)
 {
+	Oid			relid = linitial_oid(tree);
+
 	if (reg != NULL)
 		cvg_registration_delete(relid);
 	cvg_drop_trigger(relid, CVG_TRIGGER_STAMP);
 	cvg_drop_trigger(relid, CVG_TRIGGER_CAPTURE);
 	foreach_oid(member, tree)
-	{
 		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
-
-		/* the rows of a former partition are no longer those of its former table */
-		if (reg != NULL)
-			cvg_drop_trigger(member, CVG_TRIGGER_FORMER);
-	}
-	if (reg != NULL && cvg_is_birth_index(reg->key_index))
+	if (reg != NULL && OidIsValid(reg->key_index) && cvg_is_birth_index(reg->key_index))
 		cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg->key_index));
-}
-
-void
-cvg_table_becomes_partition(Oid relid, Oid root)
-{
-	CvgRegistration reg;
-	CvgRegistration root_reg;
-	List	   *tree;
-	bool		outside = cvg_state_location_of(root) == CVG_STATES_OUTSIDE;
-	bool		keeps_states;
-
-	if (!cvg_registration_find(relid, &reg) || relid == root)
-		return;
-	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
-	tree = cvg_table_tree(relid, AccessExclusiveLock);
-	cvg_check_registered(root, &root_reg);
-	if (outside && cvg_has_state_column(relid))
-		cvg_check_no_dependents(relid, reg.key_index, "attach");
-
-	/* states that are outside are found by the key, so with another key the rows count as new */
-	keeps_states = cvg_is_same_key(reg.key_index, root_reg.key_index) || (!outside && cvg_state_location_of(relid) == CVG_STATES_IN_COLUMN);
-	if (keeps_states && cvg_state_location_of(relid) != cvg_state_location_of(root))
-		(outside ? cvg_move_states_out : cvg_move_states_in) (relid, tree);
-	take_down(relid, tree, &reg);
-	foreach_oid(member, keeps_states ? NIL : tree)
-		cvg_states_end(member);
-	if (outside && cvg_has_state_column(relid))
-		cvg_drop_state_column(relid);
-	else if (!outside && !cvg_has_state_column(relid))
-		cvg_add_state_column(relid, false);
-	cvg_invalidate_tree(relid);
 }
 
 void
@@ -573,7 +563,7 @@ cvg_unreplicate(Oid relid, bool announce)
 
 	if (registered && announce)
 		cvg_announce_unreplicate(relid);
-	take_down(relid, tree, registered ? &reg : NULL);
+	cvg_take_down(tree, registered ? &reg : NULL);
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);
 	foreach_oid(member, tree)

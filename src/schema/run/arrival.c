@@ -305,6 +305,7 @@ cvg_command_arrived(const CvgCommand *command)
 	if (arrived != NULL && arrived->ruling.is_twin)
 	{
 		cvg_twin_defaults_merge(arrived);
+		cvg_send_unseen_after_twin(arrived->step, arrived->record);
 		cvg_command_record(command, NULL);
 		return false;
 	}

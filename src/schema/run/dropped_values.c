@@ -12,6 +12,9 @@
  * returns if another partition takes it.  It is also logged again, whole: an update carries only
  * the columns that it has changed, and the migrating node no longer has the others.
  *
+ * A detached partition is still replicated, and its issuer has it without such writes.  So a row
+ * that is new to the issuer leaves it, and the other writes are sent again under its own name.
+ *
  * If we cannot tell whether the migration had seen a write (unseen_writes.c), its value is saved.
  * But its row is not quarantined, since that could bring back a row that was meant to go.
  *
@@ -27,14 +30,19 @@
 #include "node/backend/scope.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
+#include "replication/capture/capture.h"
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/unseen_writes.h"
 #include "storage/lmgr.h"
+#include "storage/log/xactlog.h"
 #include "storage/loss/rowjson.h"
+#include "storage/merge/strategies.h"
+#include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/state/detached.h"
 #include "storage/table/relcache.h"
@@ -72,6 +80,7 @@ typedef struct DropScan
 	Relation	root;			/* its table */
 	TupleConversionMap *map;	/* from the leaf to the root; NULL if their rows are alike */
 	TupleTableSlot *row;		/* of the root */
+	bool		is_dropped;		/* and not detached */
 } DropScan;
 
 /*
@@ -79,7 +88,7 @@ typedef struct DropScan
  * commit does not count: an earlier one had ended in between.
  */
 static DropScan
-begin_scan(Oid relid, const CvgRecord *dropper, bool in_doubt)
+begin_scan(Oid relid, const CvgRecord *dropper)
 {
 	bool		was_held = dropper != NULL && cvg_was_held_at(relid, dropper->migration.stamp);
 
@@ -89,7 +98,7 @@ begin_scan(Oid relid, const CvgRecord *dropper, bool in_doubt)
 		relid = get_partition_parent(relid, true);
 		was_held = cvg_was_held_at(relid, dropper->migration.stamp);
 	}
-	return (DropScan) {{dropper, was_held, in_doubt},.column = -1};
+	return (DropScan) {{dropper, was_held, true},.column = -1};
 }
 
 /*
@@ -178,7 +187,7 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 
 	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL))
 		return;
-	k = begin_scan(relid, dropper, true);
+	k = begin_scan(relid, dropper);
 	tree = cvg_lock_for_migration(relid);
 	if (!cvg_may_have_unseen(&k.unseen))
 		return;
@@ -199,9 +208,22 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
  * ----------------------------------------------------------------
  */
 
+/* Has a row a write of which we can tell that the migration had not seen it? */
+static bool
+is_surely_unseen(DropScan *k, CvgRel *rel, CvgSlice state)
+{
+	CvgDot		dot;
+	bool		is_unseen;
+
+	k->unseen.in_doubt = false;
+	is_unseen = find_unseen_write(k, rel, state, &dot);
+	k->unseen.in_doubt = true;
+	return is_unseen;
+}
+
 /*
  * Copy a row into the quarantine of its table and log it again, if it has a write that the
- * migration had not seen.  Always returns true, to continue the scan.  A CvgRowFn.
+ * migration had not seen; in doubt, record it.  Always returns true, to go on.  A CvgRowFn.
  */
 static bool
 quarantine_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
@@ -209,11 +231,12 @@ quarantine_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	DropScan   *k = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgRel	   *root;
-	CvgDot		dot;
 	CvgKey		key;
 
-	if (state.len == 0 || !find_unseen_write(k, rel, state, &dot))
+	if (state.len == 0)
 		return true;
+	if (!is_surely_unseen(k, rel, state))
+		return !k->is_dropped || keep_row(rel, slot, k);
 
 	/* a partition that is detached already has another descriptor, and no history */
 	root = cvg_rel(k->root);
@@ -242,6 +265,7 @@ keep_rows_of_partition(Oid rootid, Oid partition, DropScan k)
 	{
 		CvgRel	   *rel = cvg_rel_or_detached(leaf);
 
+		k.leaf = leaf;
 		k.map = convert_tuples_by_name(RelationGetDescr(leaf), RelationGetDescr(k.root));
 		if (rel != NULL)
 			(void) cvg_rel_each_row(rel, leaf, quarantine_if_unseen, &k);
@@ -278,12 +302,13 @@ cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover, List *dropped)
 	DropScan	k;
 	int			nest;
 
-	/* a resync knows better what its peer has seen (group/copy/resync_detached.c) */
+	/* a resync knows better what its peer has seen (group/copy/resync_partitions.c) */
 	if (!OidIsValid(root) || root == relid || (cvg_is_applying() && cvg_apply_state()->resyncing))
 		return;
 	if (has_ancestor_in(relid, dropped))
 		return;
-	k = begin_scan(relid, remover, false);
+	k = begin_scan(relid, remover);
+	k.is_dropped = dropped != NIL;
 
 	/* take the locks of the command, in its order */
 	nest = cvg_limit_lock_waits();
@@ -299,7 +324,132 @@ cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover)
 	Oid			root = cvg_registered_root(parent);
 
 	if (OidIsValid(root) && remover != NULL)
-		keep_rows_of_partition(root, partition, (DropScan) {{remover},.column = -1});
+		keep_rows_of_partition(root, partition,
+							   (DropScan) {{remover,.held_nobody = true},.column = -1});
+}
+
+/*
+ * Is a row one of which the migration had seen nothing, not even an earlier row of its key?  All
+ * nodes must agree, so it does not count that our own hold has ended early.
+ */
+static bool
+is_new_row(DropScan *k, CvgSlice state)
+{
+	CvgBuf		clock = cvg_new_buf();
+	bool		was_held = k->unseen.was_held;
+	bool		is_new;
+
+	k->unseen.was_held = true;
+	k->unseen.in_doubt = false;
+	is_new = k->unseen.record != NULL && !cvg_rowstate_ever_deleted(state) &&
+		cvg_is_unseen(&k->unseen, cvg_rowstate_birth(state));
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+		is_new &= cvg_is_unseen(&k->unseen, (CvgDot) {entry.id, entry.value});
+	k->unseen.was_held = was_held;
+	k->unseen.in_doubt = true;
+	return is_new;
+}
+
+/*
+ * Log a row of a detached table again if it has an unseen write, or remove it if it is new, and its
+ * former table has quarantined it.  Always returns true, to continue the scan.  A CvgRowFn.
+ */
+static bool
+send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	DropScan   *k = arg;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgShelved	kept;
+	CvgDot		dot;
+	CvgKey		key;
+
+	if (state.len == 0 || !find_unseen_write(k, rel, state, &dot))
+		return true;
+	cvg_key_of_row(rel, slot, state, &key);
+	if (k->root != NULL && is_new_row(k, state) &&
+		cvg_shelf_find(CVG_QUARANTINE, cvg_rel(k->root), &key, NULL, &kept) &&
+		cvg_rowstate_knows(kept.state, state))
+		cvg_remove_row(k->leaf, rel, slot);
+	else
+		(void) cvg_relog_row(cvg_rel_by_oid(rel->rootid), key.bytes);
+	return true;
+}
+
+/* Delete the row of a tombstone again, if the migration had not seen it.  A CvgShelvedRowFn. */
+static void
+delete_if_unseen(CvgRel *rel, const CvgShelved *tombstone, void *arg)
+{
+	DropScan   *k = arg;
+	CvgDot		dot;
+
+	if (find_unseen_write(k, rel, tombstone->state, &dot) &&
+		!cvg_rowstate_alive(tombstone->state, rel->desc->on_delete))
+		(void) cvg_delete_anew(k->leaf, cvg_rel_ordinary_key(rel, tombstone->key), tombstone->image,
+							   tombstone->state);
+}
+
+/* Announce the strategies of a detached table, if the migration may have lacked one of them. */
+static void
+send_unseen_strategies(const CvgRel *rel, const CvgRecord *remover)
+{
+	for (const CvgColumn *column = rel->desc->columns;
+		 column < rel->desc->columns + rel->desc->ncolumns; column++)
+	{
+		if ((column->flags & CVG_COL_STRATEGY) &&
+			!cvg_slice_eq(column->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)) &&
+			(remover == NULL || column->set_at > cvg_vclock_get(remover->seen, column->set_by)))
+		{
+			(void) cvg_xactlog_stamp(cvg_db());
+			cvg_xactlog_announce(rel->desc->hash, rel->desc_bytes);
+		}
+	}
+}
+
+void
+cvg_send_unseen_of_detached(Oid relid, Oid parent, const CvgRecord *remover, bool held_nobody)
+{
+	Oid			root = OidIsValid(parent) ? cvg_registered_root(parent) : InvalidOid;
+	DropScan	k = begin_scan(relid, remover);
+	List	   *tree;
+
+	if (!cvg_registration_find(relid, NULL) ||
+		(cvg_own_branch() != NULL && !cvg_branches_write(relid)))
+		return;
+	k.unseen.was_held |= OidIsValid(parent) && begin_scan(parent, remover).unseen.was_held;
+	k.unseen.held_nobody = held_nobody;
+	tree = cvg_lock_for_migration(relid);
+	if (cvg_own_branch() == NULL)
+		send_unseen_strategies(cvg_rel_by_oid(relid), remover);
+	if (!cvg_may_have_unseen(&k.unseen))
+		return;
+	k.root = OidIsValid(root) ? table_open(root, AccessShareLock) : NULL;
+	cvg_foreach_leaf(leaf, tree, NoLock)
+	{
+		k.leaf = leaf;
+		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, send_if_unseen, &k);
+	}
+	if (k.root != NULL)
+		table_close(k.root, NoLock);
+
+	/* a tombstone that is merely logged again may count as forgotten (storage/rows/relog.h) */
+	k.leaf = table_open(relid, NoLock);
+	cvg_each_shelved_within(CVG_TOMBSTONES, relid, &(CvgPartitionBounds) {}, delete_if_unseen, &k);
+	table_close(k.leaf, NoLock);
+	CommandCounterIncrement();
+}
+
+void
+cvg_send_unseen_after_twin(const CvgStep *step, const CvgRecord *record)
+{
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		Oid			relid = touch->kind == CVG_SETS && cvg_may_remove_partition(touch) ?
+			cvg_thing_table(touch->thing) : InvalidOid;
+
+		if (OidIsValid(relid))
+			cvg_send_unseen_of_detached(relid, InvalidOid, record, true);
+	}
 }
 
 bool

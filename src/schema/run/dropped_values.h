@@ -43,6 +43,17 @@ extern List *cvg_add_dropped_table(List *dropped, const CvgTouch *touch, CvgThin
 extern void cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover);
 
 /*
+ * After a table was detached from "parent", and if it is still replicated, make it equal on all
+ * nodes in spite of the writes that the migration had not seen.  If remover is NULL, all rows are
+ * sent.  held_nobody: the command was CONCURRENTLY.  Locks the table exclusively.
+ */
+extern void cvg_send_unseen_of_detached(Oid relid, Oid parent, const CvgRecord *remover,
+										bool held_nobody);
+
+/* Likewise for a table that a step detaches, which this node has run too. */
+extern void cvg_send_unseen_after_twin(const CvgStep *step, const CvgRecord *record);
+
+/*
  * Save what the command with this id is about to remove, if it runs without a ruling.  Does nothing
  * if record is NULL.
  */

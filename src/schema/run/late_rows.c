@@ -282,19 +282,6 @@ bring_back(CvgApply *ap, List *tables)
 	PG_END_TRY();
 }
 
-/* Does a statement attach this table as a partition, which ends its quarantine? */
-static bool
-attaches(Node *stmt, Oid relid)
-{
-	foreach_node(AlterTableCmd, cmd,
-				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
-	{
-		if (cmd->subtype == AT_AttachPartition)
-			return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true) == relid;
-	}
-	return false;
-}
-
 ErrorData *
 cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error, CvgAttemptFn fn,
 						  void *arg)
@@ -302,6 +289,7 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	CvgApply   *ap = cvg_apply_state();
 	List	   *sifted = NIL;	/* tables whose late rows were moved */
 	List	   *emptied = NIL;	/* tables of which all rows were moved */
+	List	   *roots = NIL;
 	bool		at_branch = cvg_own_branch() != NULL;
 	int64		moved = 0;
 	Oid			rootid;
@@ -319,8 +307,6 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	{
 		bool		again = list_member_oid(sifted, rootid);
 
-		if (at_branch && attaches(stmt, rootid))
-			break;
 		if (again &&
 			((!ap->resyncing && !at_branch && moved == 0) || list_member_oid(emptied, rootid)))
 			break;
@@ -337,12 +323,16 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 			error = cvg_attempt(fn, arg);
 		}
 	}
-	if (sifted != NIL)
-		bring_back(ap, sifted);
+
+	/* the command may have attached such a table, with its quarantined rows */
+	foreach_oid(relid, sifted)
+		roots = list_append_unique_oid(roots, cvg_registered_root(relid));
+	if (roots != NIL)
+		bring_back(ap, roots);
 	if (at_branch && !ap->resyncing && error == NULL)
 	{
 		foreach_oid(relid, emptied)
-			remove_outdated(relid, record->seen);
+			remove_outdated(cvg_registered_root(relid), record->seen);
 	}
 	return error;
 }

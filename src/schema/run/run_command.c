@@ -71,6 +71,9 @@ static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
 /* The result of cvg_command_had_until(), for the same command. */
 static CvgStamp issuer_had_until = PG_INT64_MAX;
 
+/* Likewise of cvg_command_running(). */
+static CvgRunning running;
+
 /* ----------------------------------------------------------------
  *		Executing a statement
  * ----------------------------------------------------------------
@@ -100,6 +103,18 @@ cvg_command_is_concurrent(Node *stmt)
 	const bool *concurrent = concurrent_flag(stmt);
 
 	return concurrent != NULL && *concurrent;
+}
+
+Oid
+cvg_detached_by(const Node *stmt)
+{
+	const AlterTableCmd *cmd = IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->cmds != NIL ?
+		linitial(((AlterTableStmt *) stmt)->cmds) : NULL;
+
+	if (cmd == NULL ||
+		(cmd->subtype != AT_DetachPartition && cmd->subtype != AT_DetachPartitionFinalize))
+		return InvalidOid;
+	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
 
 bool
@@ -405,6 +420,14 @@ last_own_write_in(const CvgRecord *record)
 	return Max(cvg_vclock_get(record->seen, own), cvg_vclock_get(record->applied_at, own));
 }
 
+void
+cvg_command_begins(const CvgCommand *command, const CvgRecord *record)
+{
+	running = (CvgRunning) {};
+	new_table = cvg_command_new_table_setting(command);
+	issuer_had_until = record != NULL ? last_own_write_in(record) : PG_INT64_MAX;
+}
+
 /* If a migration that did not wait for this node creates a table but no partition, return that. */
 static RangeVar *
 table_made_in_absence(const Node *stmt, const CvgRecord *record)
@@ -476,8 +499,8 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		triggers = cvg_trigger_roles_note((AlterTableStmt *) raw->stmt);
 		edited = ((AlterTableStmt *) raw->stmt)->cmds != NIL ? CVG_EDITED_SOME : CVG_EDITED_AWAY;
 	}
-	new_table = cvg_command_new_table_setting(command);
-	issuer_had_until = record != NULL ? last_own_write_in(record) : PG_INT64_MAX;
+	cvg_command_begins(command, record);
+	running = (CvgRunning) {row->id, record, cvg_command_is_concurrent(raw->stmt)};
 	if (edited != CVG_EDITED_AWAY)
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
@@ -594,6 +617,12 @@ CvgNewTable
 cvg_command_new_table(void)
 {
 	return new_table;
+}
+
+CvgRunning
+cvg_command_running(void)
+{
+	return running;
 }
 
 CvgStamp

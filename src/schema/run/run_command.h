@@ -81,6 +81,9 @@ typedef CvgEdited (*CvgEditFn) (RawStmt *raw, void *arg);
 /* Is the statement a CREATE INDEX, DROP INDEX or DETACH PARTITION with CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 
+/* Return the partition that a statement detaches, or InvalidOid.  Takes no lock. */
+extern Oid	cvg_detached_by(const Node *stmt);
+
 /* Is the statement a REFRESH MATERIALIZED VIEW CONCURRENTLY?  That one has a single transaction. */
 extern bool cvg_is_concurrent_refresh(const Node *stmt);
 
@@ -126,7 +129,21 @@ extern void cvg_command_record(const CvgCommand *command, const char *error);
 /* Is the error transient, such as a lock conflict or a full disk? */
 extern bool cvg_command_may_retry(const ErrorData *error);
 
-/* Return what the issuer of the running received command did with the table that it creates. */
+/* Make a received command the running one, for the next functions.  record may be NULL. */
+extern void cvg_command_begins(const CvgCommand *command, const struct CvgRecord *record);
+
+/* A received command that is being run. */
+typedef struct CvgRunning
+{
+	const char *id;				/* NULL if it runs in the background, and commits as it goes */
+	const struct CvgRecord *record; /* of its migration; NULL to look that up */
+	bool		is_concurrent;	/* it was issued with CONCURRENTLY */
+} CvgRunning;
+
+/* Return the running one. */
+extern CvgRunning cvg_command_running(void);
+
+/* Return what the issuer of the running command did with the table that it creates or detaches. */
 extern CvgNewTable cvg_command_new_table(void);
 
 /*

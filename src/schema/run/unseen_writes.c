@@ -208,7 +208,7 @@ wrote_freely(const CvgUnseen *unseen, CvgSlice replica)
 {
 	char	   *node = cvg_command_author(cvg_slice_string(replica));
 
-	return list_member(unseen->record->absent, makeString(node)) ||
+	return unseen->held_nobody || list_member(unseen->record->absent, makeString(node)) ||
 		(!unseen->was_held && strcmp(node, cvg_db()->node_name) == 0);
 }
 

@@ -15,12 +15,13 @@
 #include "core/row/rowstate.h"
 #include "schema/notes/record.h"
 
-/* The questions about one migration and one relation.  The caller sets the first three fields. */
+/* The questions about one migration and one relation.  The caller sets the first four fields. */
 typedef struct CvgUnseen
 {
 	const CvgRecord *record;	/* of the migration; if NULL, all writes are unseen */
 	bool		was_held;		/* our writers have been held since before that committed */
 	bool		in_doubt;		/* the answer for a write of which we cannot tell */
+	bool		held_nobody;	/* it has stopped no writers, as with CONCURRENTLY */
 	MemoryContext mcxt;			/* for "origins" */
 	List	   *origins;		/* what we have read from the change log */
 } CvgUnseen;

@@ -323,3 +323,9 @@ cvg_migration_subxact(SubXactEvent event, SubTransactionId own, SubTransactionId
 		   ((OwnStep *) llast(steps))->subxact >= own)
 		steps = list_delete_last(steps);
 }
+
+const char *
+cvg_steps_passed_over(void)
+{
+	return cvg_turn_absent() != NIL ? strVal(linitial(cvg_turn_absent())) : NULL;
+}

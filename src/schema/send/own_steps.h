@@ -30,4 +30,7 @@ extern bool cvg_steps_alter_columns(Oid relid);
 /* Add details to a step, besides the server's settings, which it has.  They are copied. */
 extern void cvg_step_add_details(const char *id, const CvgStepDetails *details);
 
+/* Return the name of a member without which this transaction's migration goes on, or NULL. */
+extern const char *cvg_steps_passed_over(void);
+
 #endif							/* CVG_SCHEMA_SEND_OWN_STEPS_H */

@@ -42,6 +42,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
 #include "schema/run/chosen_names.h"
@@ -110,6 +111,9 @@ send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 	/* for CONCURRENTLY, cvg_outgoing_begin() has asked the peers while it could still fail */
 	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
 		c->objection = find_objection(c);
+	c->keeps_partition &= c->objection == NULL;
+	if (c->keeps_partition)
+		new_table = CVG_NEW_TABLE_REPLICATED;
 
 	/* with CONCURRENTLY, this is not the transaction that has read the command's literals */
 	c->id = cvg_send_text_at(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table,
@@ -255,6 +259,34 @@ is_sent_first(const CvgOutgoing *c)
 	return c->named && !only_adds(c->stmt);
 }
 
+/*
+ * Does a command detach a partition that is to stay replicated?  Release 1.1.0 would make it local,
+ * and then so do we.  A node that is away would not get the rows that it lacks there by a resync.
+ */
+static bool
+keeps_partition(const CvgOutgoing *c)
+{
+	Oid			partition = cvg_detached_by(c->stmt);
+	char		laggard[CVG_NAME_LEN];
+
+	if (c->why_local != NULL || !OidIsValid(partition) ||
+		!OidIsValid(cvg_registered_root(RangeVarGetRelid(((AlterTableStmt *) c->stmt)->relation,
+														 NoLock, true))))
+		return false;
+	if (cvg_all_have(cvg_db(), CVG_CAP_DETACHED_TABLES, laggard))
+		return true;
+	if (cvg_steps_passed_over() != NULL)
+		cvg_refuse_command(psprintf("Node \"%s\" has not been upgraded, and node \"%s\" takes no "
+									"part.", laggard, cvg_steps_passed_over()),
+						   "Upgrade all nodes first, or wait until all are connected.");
+	ereport(WARNING,
+			(errmsg("table \"%s\" will no longer be replicated", get_rel_name(partition)),
+			 errdetail("Node \"%s\" has not been upgraded.", laggard),
+			 errhint("Call converge.replicate(%s) before you write to it.",
+					 quote_literal_cstr(cvg_qualified_name(partition)))));
+	return false;
+}
+
 bool
 cvg_outgoing_examine(CvgOutgoing *c)
 {
@@ -286,12 +318,14 @@ cvg_outgoing_examine(CvgOutgoing *c)
 void
 cvg_outgoing_begin(CvgOutgoing *c)
 {
+	c->keeps_partition = keeps_partition(c);
 	if (c->why_local == NULL && is_sent_first(c))
 		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
 	{
 		/* CONCURRENTLY commits as it goes, so this is the last chance to refuse the command */
 		c->objection = find_objection(c);
+		c->keeps_partition &= c->objection == NULL;
 	}
 }
 

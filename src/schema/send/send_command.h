@@ -26,6 +26,7 @@ typedef struct CvgOutgoing
 								 * converge.accept_superuser_ddl is off */
 	const char *shared_change;	/* if barred, the result of cvg_changes_application() */
 	bool		gives_table;	/* a replicated table gets another owner */
+	bool		keeps_partition;	/* it detaches a partition, which stays replicated */
 	bool		named;			/* statements of its kind name their targets */
 	List	   *targets;		/* the objects it names that other nodes may have, too */
 	bool		replaces;		/* it is the CREATE OR REPLACE of such an object */

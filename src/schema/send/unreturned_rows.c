@@ -10,6 +10,9 @@
  *
  * Only rows that belong in the partition are logged, and the partition itself is not read.
  *
+ * A node that takes no part may remove the same partition, and then gets our writes to it too late.
+ * So we send the note of a node that runs another's command (schema/notes/removed_partitions.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -19,34 +22,27 @@
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
 #include "catalog/pg_inherits.h"
-#include "executor/executor.h"
-#include "node/catalog/descriptors.h"
 #include "node/catalog/replicated.h"
-#include "node/sql/sql.h"
-#include "node/sql/try_catch.h"
-#include "optimizer/optimizer.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/send/own_steps.h"
 #include "schema/send/unreturned_rows.h"
 #include "steps.h"
-#include "storage/history/stored_rows.h"
-#include "storage/rights/as_owner.h"
+#include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
-#include "storage/tombstone/tombstone.h"
 #include "utils/lsyscache.h"
-#include "utils/partcache.h"
 #include "utils/snapmgr.h"
 
 /* A partition that the command has removed. */
 typedef struct RemovedPartition
 {
 	Oid			root;
-	List	   *bounds;			/* its constraint, in terms of the root's columns */
+	CvgPartitionBounds *bounds; /* NULL if the table has no quarantined rows */
 } RemovedPartition;
 
 /*
- * Note the bounds of a partition that is being dropped or detached, if its table has quarantined
- * rows.  A step of the object access hook; the catalogs still show the partition in its place.
+ * Note a partition that is being dropped or detached.  A step of the object access hook; the
+ * catalogs still show the partition in its place.
  */
 void
 cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
@@ -54,8 +50,6 @@ cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 	bool		drops = access == OAT_DROP && classid == RelationRelationId && subid == 0;
 	bool		detaches = access == OAT_POST_ALTER && classid == InheritsRelationId;
 	RemovedPartition *removed;
-	Relation	partition;
-	Relation	table;
 	MemoryContext old;
 	Oid			root;
 
@@ -70,108 +64,21 @@ cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 
 	/* during a DETACH CONCURRENTLY, only the parent leads to the root */
 	root = cvg_registered_root(get_partition_parent(objid, true));
-	if (!OidIsValid(root) || !cvg_shelf_maybe_quarantined(root, NULL))
+	if (!OidIsValid(root))
 		return;
-	partition = table_open(objid, AccessShareLock);
-	table = table_open(root, AccessShareLock);
 	old = MemoryContextSwitchTo(cvg_outgoing->effects.mcxt);
 	removed = palloc_object(RemovedPartition);
 	removed->root = root;
-	removed->bounds =
-		map_partition_varattnos(RelationGetPartitionQual(partition), 1, table, partition);
+	removed->bounds = cvg_shelf_maybe_quarantined(root, NULL) ? cvg_partition_bounds(objid) : NULL;
 	cvg_outgoing->removed_partitions = lappend(cvg_outgoing->removed_partitions, removed);
 	MemoryContextSwitchTo(old);
-	table_close(table, NoLock);
-	table_close(partition, NoLock);
 }
 
-/* A search for the quarantined rows within the bounds of a partition. */
-typedef struct BoundsSearch
-{
-	Relation	table;
-	List	   *bounds;
-	CvgSlice	image;			/* of the current row */
-	bool		is_within;		/* the result for it */
-} BoundsSearch;
-
-/* Check the current row of a BoundsSearch.  Only the bounds' columns are read.  A CvgAttemptFn. */
+/* Log a quarantined row again.  A CvgShelvedRowFn. */
 static void
-check_bounds(void *arg)
+log_again(CvgRel *rel, const CvgShelved *row, void *arg)
 {
-	BoundsSearch *search = arg;
-	CvgRel	   *rel = cvg_rel(search->table);
-	const CvgDescriptor *desc = cvg_descriptor_of_image(search->image);
-	const CvgValue **values;
-	Bitmapset  *columns = NULL;
-	ExprContext *context;
-	ExprState  *check;
-	TupleTableSlot *slot;
-	int			nest;
-
-	if (desc == NULL)
-		return;
-	values = cvg_image_values(rel, search->image, desc, cvg_slice(NULL, 0));
-	pull_varattnos((Node *) search->bounds, 1, &columns);
-	slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(search->table)),
-									&TTSOpsVirtual);
-	ExecStoreAllNullTuple(slot);
-	nest = cvg_rel_codec_enter(rel);
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		AttrNumber	attnum = rel->columns[i].attnum;
-
-		if (values[i] != NULL &&
-			bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber, columns))
-			slot->tts_values[attnum - 1] =
-				cvg_codec_get(&rel->columns[i].codec, *values[i], &slot->tts_isnull[attnum - 1]);
-	}
-	cvg_codec_leave(nest);
-	context = CreateStandaloneExprContext();
-	context->ecxt_scantuple = slot;
-	check = ExecInitCheck((List *) expression_planner((Expr *) search->bounds), NULL);
-	search->is_within = ExecCheck(check, context);
-	FreeExprContext(context, true);
-}
-
-/*
- * Return the keys (CvgSlice *) of the quarantined rows within the bounds of a partition, and of any
- * that cannot be checked.
- */
-static List *
-keys_within(Relation table, List *bounds)
-{
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge unreturned row",
-											   ALLOCSET_DEFAULT_SIZES);
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgAsOwner	outer = cvg_as_owner(RelationGetRelid(table), CVG_ALL_SETTINGS);
-	List	   *keys = NIL;
-	CvgShelfScan scan;
-
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, RelationGetRelid(table), PG_INT64_MIN, PG_INT64_MAX,
-					snapshot);
-	while (cvg_shelf_next(&scan))
-	{
-		MemoryContext old = MemoryContextSwitchTo(mcxt);
-		BoundsSearch search = {table, bounds,.is_within = true};
-		CvgShelved	row;
-
-		CHECK_FOR_INTERRUPTS();
-		cvg_shelf_row(&scan, &row);
-		search.image = row.image;
-		(void) cvg_attempt(check_bounds, &search);
-		MemoryContextSwitchTo(old);
-		if (search.is_within)
-		{
-			keys = lappend(keys, palloc_object(CvgSlice));
-			*(CvgSlice *) llast(keys) = cvg_slice_copy(row.key);
-		}
-		MemoryContextReset(mcxt);
-	}
-	cvg_shelf_end(&scan);
-	cvg_as_owner_end(&outer);
-	UnregisterSnapshot(snapshot);
-	MemoryContextDelete(mcxt);
-	return keys;
+	(void) cvg_relog_row(rel, row->key);
 }
 
 /* Lock a table, and return it if it still exists and is replicated, or else NULL. */
@@ -189,37 +96,30 @@ open_if_replicated(Oid relid)
 void
 cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 {
+	List	   *noted = NIL;
+
+	/* other nodes detach in the background; a note in a later transaction waits for that */
+	if (is_concurrent && c->removed_partitions != NIL)
+	{
+		while (ActiveSnapshotSet())
+			PopActiveSnapshot();
+		CommitTransactionCommand();
+		StartTransactionCommand();
+	}
 	foreach_ptr(RemovedPartition, removed, c->removed_partitions)
 	{
 		Relation	table = open_if_replicated(removed->root);
-		MemoryContext old;
-		List	   *keys;
 
 		if (table == NULL)
 			continue;
 		PushActiveSnapshot(GetTransactionSnapshot());
-		old = MemoryContextSwitchTo(c->effects.mcxt);
-		keys = keys_within(table, removed->bounds);
-		MemoryContextSwitchTo(old);
-		PopActiveSnapshot();
-		table_close(table, NoLock);
-		if (keys == NIL)
-			continue;
-
-		/* other nodes detach in the background; a note in a later transaction waits for that */
-		if (is_concurrent)
-		{
-			while (ActiveSnapshotSet())
-				PopActiveSnapshot();
-			CommitTransactionCommand();
-			StartTransactionCommand();
-		}
-		if ((table = open_if_replicated(removed->root)) == NULL)
-			continue;
-		PushActiveSnapshot(GetTransactionSnapshot());
-		if (is_concurrent)
-			cvg_partition_removed_since(removed->root, PG_INT64_MAX);
-		cvg_relog_rows(removed->root, keys);
+		if ((is_concurrent || cvg_steps_passed_over() != NULL) &&
+			!list_member_oid(noted, removed->root))
+			cvg_note_partition_removed(removed->root);
+		noted = lappend_oid(noted, removed->root);
+		if (removed->bounds != NULL)
+			cvg_each_shelved_within(CVG_QUARANTINE, removed->root, removed->bounds, log_again,
+									NULL);
 		PopActiveSnapshot();
 		table_close(table, NoLock);
 	}

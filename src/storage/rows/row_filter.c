@@ -15,7 +15,6 @@
 #include "node/peer/branch_peers.h"
 #include "storage/log/attach.h"
 #include "storage/rows/row_filter.h"
-#include "storage/state/detached.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
 
@@ -35,39 +34,6 @@ CvgRule
 cvg_filter_rule(CvgRowFilter filter, const CvgDescriptor *desc)
 {
 	return filter.branch != NULL ? cvg_branch_rule(filter.branch, desc) : (CvgRule) {CVG_REACH_ALL};
-}
-
-/* Return the place in one key, from 1, of the column that another key has at "keypos"; or 0. */
-static int
-same_key_column(const CvgDescriptor *desc, const CvgDescriptor *other, int keypos)
-{
-	const CvgColumn *wanted = &other->columns[other->keycols[keypos - 1]];
-
-	for (int i = 0; i < desc->nkeys; i++)
-	{
-		const CvgColumn *column = &desc->columns[desc->keycols[i]];
-
-		if (cvg_slice_eq(column->name, wanted->name) &&
-			cvg_split_type(cvg_type_base(column->type_name)) ==
-			cvg_split_type(cvg_type_base(wanted->type_name)))
-			return i + 1;
-	}
-	return 0;
-}
-
-CvgRule
-cvg_filter_detached_rule(CvgRowFilter filter, Relation relation, const CvgRel *rel)
-{
-	Oid			former = filter.branch != NULL ? cvg_detached_from(relation) : InvalidOid;
-	const CvgRel *root = OidIsValid(former) ? cvg_rel_by_oid(former) : NULL;
-	CvgRule		rule;
-
-	if (root == NULL)
-		return (CvgRule) {filter.branch != NULL ? CVG_REACH_NONE : CVG_REACH_ALL};
-	rule = cvg_filter_rule(filter, root->desc);
-	if (rule.keypos > 0)
-		rule.keypos = same_key_column(rel->desc, root->desc, rule.keypos);
-	return rule;
 }
 
 bool

@@ -34,9 +34,6 @@ extern CvgRowFilter cvg_caller_filter(void);
 /* Return the rule by which a filter treats the rows with this descriptor. */
 extern CvgRule cvg_filter_rule(CvgRowFilter filter, const CvgDescriptor *desc);
 
-/* Likewise for the rows of a detached partition, which have the terms of their former table. */
-extern CvgRule cvg_filter_detached_rule(CvgRowFilter filter, Relation relation, const CvgRel *rel);
-
 /* Does a filter let the row with this key through?  The key is encoded as in a change. */
 extern bool cvg_filter_passes(CvgRowFilter filter, const CvgDescriptor *desc, CvgSlice key);
 

@@ -18,7 +18,6 @@
 #include "node/catalog/replicated.h"
 #include "storage/lmgr.h"
 #include "storage/rows/rowscan.h"
-#include "storage/state/detached.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
@@ -42,7 +41,6 @@ struct CvgRowScan
 	Oid		   *tables;			/* ascending */
 	int			next_table;		/* index in tables[] */
 	bool		stateless;		/* rows without a state are returned too */
-	List	   *detached;		/* OIDs of detached partitions that are read too */
 	List	   *leaves;			/* OIDs of the current table's partitions that are still to be
 								 * read */
 
@@ -101,14 +99,6 @@ cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgRowFilter filter, CvgTabl
 }
 
 void
-cvg_row_scan_add_detached(CvgRowScan *scan, List *tables)
-{
-	Assert(scan->next_table == 0 && scan->rel == NULL);
-	scan->detached = tables;
-	scan->leaves = list_copy(tables);
-}
-
-void
 cvg_row_scan_add_stateless(CvgRowScan *scan)
 {
 	scan->stateless = true;
@@ -137,11 +127,8 @@ open_rows(CvgRowScan *scan, Oid relid)
 {
 	scan->rel = table_open(relid, NoLock);
 	scan->slot = table_slot_create(scan->rel, NULL);
-	scan->row.info = cvg_rel_or_detached(scan->rel);
-	scan->row.detached = cvg_rel(scan->rel) == NULL;
-	scan->rule = scan->row.detached ?
-		cvg_filter_detached_rule(scan->filter, scan->rel, scan->row.info) :
-		cvg_filter_rule(scan->filter, scan->row.info->desc);
+	scan->row.info = cvg_rel(scan->rel);
+	scan->rule = cvg_filter_rule(scan->filter, scan->row.info->desc);
 	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
 }
 
@@ -173,8 +160,7 @@ open_relation(CvgRowScan *scan)
 			return false;
 		relid = linitial_oid(scan->leaves);
 		scan->leaves = list_delete_first(scan->leaves);
-		if (get_rel_relkind(relid) == RELKIND_RELATION &&
-			(cvg_rel_by_oid(relid) != NULL || list_member_oid(scan->detached, relid)))
+		if (get_rel_relkind(relid) == RELKIND_RELATION && cvg_rel_by_oid(relid) != NULL)
 		{
 			open_rows(scan, relid);
 			scan->heap = cvg_table_beginscan(scan->rel, scan->snapshot);
@@ -197,7 +183,6 @@ read_live(CvgRowScan *scan)
 	if (scan->rel == NULL && !open_relation(scan))
 	{
 		row->location = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
-		row->detached = false;
 		return false;
 	}
 	if (!table_scan_getnextslot(scan->heap, ForwardScanDirection, scan->slot))

@@ -27,7 +27,6 @@ typedef struct CvgRowScan CvgRowScan;
 typedef struct CvgScannedRow
 {
 	CvgRowLocation location;	/* is it live, a tombstone, or quarantined? */
-	bool		detached;		/* it is live, but in a detached partition (detached.h) */
 	CvgRel	   *info;			/* its partition if it is live, otherwise its table */
 	CvgSlice	state;
 	uint64		descriptor;		/* hash of the descriptor under which its values are encoded */
@@ -54,9 +53,6 @@ extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgRowFil
  */
 extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, CvgRowFilter filter,
 										 BlockNumber block);
-
-/* Have a new scan also read these detached partitions, which cvg_detached_tables() has locked. */
-extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
 
 /* Have a new scan also return the rows that were written while triggers were off. */
 extern void cvg_row_scan_add_stateless(CvgRowScan *scan);

@@ -370,21 +370,23 @@ sub staging
 		restore => \@runs);
 }
 
-# A partition is corrected while it is on its own.  What is deleted there stays elsewhere, and
-# values that merge are merged with the old ones, as the manual says.
+# A partition is corrected while it is on its own.  If only one node detaches it, what is deleted
+# there stays elsewhere, and values that merge are merged with the old ones, as the manual says.
 sub detaching
 {
 	my ($self, $node, $t) = @_;
-	return if !$t->{partitioned} || $t->{merging} || grep { merges($_) } @{ $t->{columns} };
+	return if !$t->{partitioned};
+	my $travels = $self->travels;
+	return if !$travels && ($t->{merging} || grep { merges($_) } @{ $t->{columns} });
 	my $part = "$t->{name}_0";
 	my @do = map { s/\b$t->{name}\b/$part/r } $self->update($t, undef, 1), $self->update($t),
 	  $self->insert($t, undef, { %{ $self->new_key($t) }, part => 1 }) =~ s/ ON CONFLICT.*//r;
+	push @do, "DELETE FROM $part WHERE part = 0" if $travels && chance(0.5);
+	@do = (
+		"ALTER TABLE $t->{name} DETACH PARTITION $part",
+		@do, "ALTER TABLE $t->{name} ATTACH PARTITION $part FOR VALUES IN (0, 1)");
 	return $self->item(
-		on => $node,
-		do => [
-			"ALTER TABLE $t->{name} DETACH PARTITION $part",
-			@do, "ALTER TABLE $t->{name} ATTACH PARTITION $part FOR VALUES IN (0, 1)"
-		]);
+		$travels ? (first => $node, migrate => \@do, travels => 1) : (on => $node, do => \@do));
 }
 
 sub tending

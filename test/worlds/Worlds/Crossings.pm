@@ -1,7 +1,7 @@
-# Makes the rounds in which writes cross the work of an administrator: partitions are dropped and
-# detached, strategies and types change, and rows are repaired.  A plain server cannot say what is
-# right here, so the rounds have tables of their own, and Ledger.pm judges them.  No value is
-# written twice.
+# Makes the rounds in which writes cross the work of an administrator: partitions are dropped,
+# detached and attached again, strategies and types change, and rows are repaired.  A plain server
+# cannot say what is right here, so the rounds have tables of their own, and Ledger.pm judges them.
+# No value is written twice.  An *archive* is a partition that was detached in an earlier round.
 package Worlds::Crossings;
 
 use strict;
@@ -35,11 +35,11 @@ sub fresh_row
 	my @columns = @{ $self->{crossing}{columns} };
 	return
 		"INSERT INTO $table ("
-	  . join(', ', 'id', $table eq 'booking' ? 'part' : 'tag', @columns)
+	  . join(', ', 'id', $table eq 'account' ? 'tag' : 'part', @columns)
 	  . ') VALUES ('
 	  . join(', ',
 		$id,
-		$table eq 'booking' ? $id % 3 : $id % 8,
+		$table eq 'account' ? $id % 8 : $id % 3,
 		map { $self->fresh_value($_) } @columns)
 	  . ')';
 }
@@ -48,7 +48,14 @@ sub crossing_write
 {
 	my ($self) = @_;
 	my ($table, $id) = (pick('booking', @TABLES), 1 + int rand 6);
-	return $self->fresh_row($table, pick($id, 7, 15, 8, 16)) if chance(0.2);
+	my $archives = $self->{crossing}{archives};
+	my $new = pick($id, 7, 15, 8, 16);
+	if (%$archives && chance(0.4))
+	{
+		$table = pick(sort keys %$archives);
+		($id, $new) = map { $archives->{$table} + 3 * pick(@$_) } [ 1, 1, 0, 2 ], [ 0 .. 5 ];
+	}
+	return $self->fresh_row($table, $new) if chance(0.2);
 	return "DELETE FROM $table WHERE id = $id" if chance(0.1);
 	my @columns = grep { chance(0.4) } @{ $self->{crossing}{columns} };
 	return
@@ -58,15 +65,30 @@ sub crossing_write
 	  . pick('=', '=', '<=') . " $id";
 }
 
+# Fills the place of a missing partition with an archive, or else with a new one.
+sub attachment
+{
+	my ($self, $part) = @_;
+	my $state = $self->{crossing};
+	my ($name) = grep { $state->{archives}{$_} == $part && exists $state->{detached}{$_} }
+	  sort keys %{ $state->{archives} };
+	return $self->partition($part) if !$name || chance(0.2);
+	delete $state->{detached}{$name};
+	$state->{parts}{$part} = $name;
+	return "ALTER TABLE booking ATTACH PARTITION $name FOR VALUES IN ($part)";
+}
+
 # Removes a partition, or makes one that is missing.
 sub partition_change
 {
 	my ($self) = @_;
 	my $part = int rand 3;
-	my $name = delete $self->{crossing}{parts}{$part} or return $self->partition($part);
+	my $state = $self->{crossing};
+	my $name = delete $state->{parts}{$part} or return $self->attachment($part);
 	my $detach = "ALTER TABLE booking DETACH PARTITION $name";
-	return "$detach CONCURRENTLY" if !$self->{crossing}{default} && chance(0.2);
-	my $remove = pick("DROP TABLE $name", "DROP TABLE $name", $detach);
+	my $remove = pick("DROP TABLE $name", $detach);
+	$state->{detached}{$name} = $part if $remove eq $detach;
+	return "$detach CONCURRENTLY" if $remove eq $detach && !$state->{default} && chance(0.3);
 	return chance(0.4) ? ('BEGIN', $remove, $self->partition($part), 'COMMIT') : $remove;
 }
 
@@ -74,11 +96,12 @@ sub column_change
 {
 	my ($self) = @_;
 	my $state = $self->{crossing};
-	return map { "ALTER TABLE $_ ALTER amount TYPE $state->{type}" } @TABLES
+	my @tables = (@TABLES, sort keys %{ $state->{detached} });
+	return map { "ALTER TABLE $_ ALTER amount TYPE $state->{type}" } @tables
 	  if !$state->{retyped}++;
 	return $self->partition_change if $state->{columns}[-1] ne 'extra';
 	pop @{ $state->{columns} };
-	return map { "ALTER TABLE $_ DROP extra" } @TABLES;
+	return map { "ALTER TABLE $_ DROP extra" } @tables;
 }
 
 sub strategy_change
@@ -93,7 +116,7 @@ sub crossing_step
 	my ($self, $migrator) = @_;
 	my ($node, $table) = (pick(@{ $self->{nodes} }), pick(@TABLES));
 	my $peer = pick(grep { $_ ne $node } @{ $self->{nodes} });
-	return (on => $migrator, migrate => [ $self->partition_change ]) if chance(0.12);
+	return (on => $migrator, migrate => [ $self->partition_change ]) if chance(0.16);
 	return (on => $migrator, migrate => [ $self->column_change ]) if chance(0.04);
 	return (on => $node, care => 'hear', from => $peer) if chance(0.05);
 	return (on => $node, do => [ $self->crossing_write ]) if chance(0.8);
@@ -137,6 +160,7 @@ sub crossing_tables
 	my ($self) = @_;
 	$self->{crossing} = {
 		value => 0,
+		detached => {},
 		columns => [ $COLUMNS =~ /(\w+) \w+/g ],
 		default => chance(0.2),
 		type => pick(qw(bigint numeric text))
@@ -170,6 +194,7 @@ sub crossings
 	for (1 .. 3 + int rand 4)
 	{
 		my ($migrator, $together) = (pick(@nodes), chance(0.15));
+		$self->{crossing}{archives} = { %{ $self->{crossing}{detached} } };
 		my @items = map { $self->item($self->crossing_step($migrator)) } 1 .. 6 + int rand 12;
 		push @items, $self->contest if chance(0.5);
 		unshift @items, $self->crossing_repair if chance(0.4);

@@ -14,6 +14,9 @@ use Test::More;
 use Worlds::Crossings;
 use Worlds::Servers;
 
+# A session that repeats another node's command without having looked since is taken for its twin.
+my $SENDS_COMMANDS = 'SET converge.replicate_ddl = on; SELECT FROM pg_catalog.pg_class LIMIT 0';
+
 # Large values are shown by their beginnings.
 sub wrong
 {
@@ -212,10 +215,14 @@ sub crossing
 {
 	my ($self, $round) = @_;
 	my $servers = $self->{servers};
-	my @tables = @Worlds::Crossings::TABLES;
 	$self->reach(@{ $round->{items} });
 	return $self->migrate_alone($round->{items}[0]) if $round->{begins};
-	$self->open_ledger(@tables);
+
+	# the ledger cannot follow rows from one table into another
+	my %attached = map {
+		"@{ $_->{migrate} // [] }" =~ /TABLE (\w+) ATTACH PARTITION (\w+)/ ? ($1, 1, $2, 1) : ()
+	} @{ $round->{items} };
+	$self->open_ledger(grep { !$attached{$_} } $self->crossing_tables);
 	$servers->pause($_) for $round->{together} ? () : $servers->nodes;
 	for my $item (@{ $round->{items} })
 	{
@@ -226,7 +233,7 @@ sub crossing
 	}
 	$servers->resume($_) for $servers->nodes;
 	$self->settle;
-	for my $table (@tables)
+	for my $table ($self->crossing_tables)
 	{
 		$self->check_equal(
 			$table, $_,
@@ -235,6 +242,15 @@ sub crossing
 			WHERE "table" = '$table'::regclass}) for $servers->others('a');
 	}
 	return $self->check_ledger;
+}
+
+# The tables of such rounds, with the partitions that have been detached.
+sub crossing_tables
+{
+	my ($self) = @_;
+	return @Worlds::Crossings::TABLES, $self->{servers}->column(
+		'a', q{SELECT relname FROM pg_class
+		WHERE relname ~ '^booking_\d+$' AND NOT relispartition ORDER BY 1});
 }
 
 # Waits for sync, also of what the commands in the background write.
@@ -251,7 +267,7 @@ sub migrate_alone
 {
 	my ($self, $item) = @_;
 	my ($servers, $name) = ($self->{servers}, $self->node($item));
-	$servers->run($name, 'SET converge.replicate_ddl = on');
+	$servers->run($name, $SENDS_COMMANDS);
 	for my $sql (transactions(@{ $item->{migrate} }))
 	{
 		my ($bad) = grep { $_->[0] } $servers->run_as('app', $name, @$sql);
@@ -338,11 +354,7 @@ sub migrate
 {
 	my ($self, $item) = @_;
 	my ($servers, $first) = ($self->{servers}, $self->present($item->{first}));
-	# a session that repeats another node's command without having looked since is taken for its
-	# twin
-	$servers->run($first,
-		'SET converge.replicate_ddl = on; SELECT FROM pg_catalog.pg_class LIMIT 0')
-	  if $item->{travels};
+	$servers->run($first, $SENDS_COMMANDS) if $item->{travels};
 	my @sql = $self->statements($item, $first);
 	my @came = $self->run_there($first, $item);
 	$servers->run($first, 'SET converge.replicate_ddl = off') if $item->{travels};

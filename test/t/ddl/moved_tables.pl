@@ -1,0 +1,233 @@
+# A table stays replicated when it leaves or joins a partitioned table.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)]);
+my ($a, $b, $c) = $g->nodes;
+my $low = 'FOR VALUES FROM (0) TO (100)';
+my $detach = 'ALTER TABLE T DETACH PARTITION T_1';
+my $attach = "ALTER TABLE T ATTACH PARTITION T_1 $low";
+my $t;
+
+# In each text, T stands for the table of the present scene.
+sub text_for { my ($text) = @_; return $text =~ s/(?<![A-Z])T(?![A-Z])/$t/gr }
+
+sub run
+{
+	my ($node, @texts) = @_;
+	$node->as_owner->sql(text_for($_)) for @texts;
+	return;
+}
+
+# Makes T with the rows 1 to 4 in T_1.  Its column n is the second of that name.
+sub scene
+{
+	my ($name, %with) = @_;
+	$t = $name;
+	run($a,
+		'CREATE TABLE T (n int, id int '
+		  . ($with{key} // 'PRIMARY KEY')
+		  . ', v text, top int) PARTITION BY RANGE (id)',
+		'ALTER TABLE T DROP n',
+		'ALTER TABLE T ADD n converge.counter DEFAULT 0',
+		"SELECT converge.set_strategy('T', 'top', 'max')",
+		$with{nested}
+		? "CREATE TABLE T_1 PARTITION OF T $low PARTITION BY RANGE (id);
+			CREATE TABLE T_1a PARTITION OF T_1 $low"
+		: "CREATE TABLE T_1 PARTITION OF T $low",
+		$with{first} // (),
+		"INSERT INTO T (id, v, top) SELECT generate_series(1, 4), 'old', 0");
+	$g->sync;
+	return;
+}
+
+# Each node has these rows in a table, and these ids in its quarantine.
+sub rows_ok
+{
+	my ($table, $rows, $quarantined, $what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	$table = text_for($table);
+	my $query = qq{SELECT (SELECT string_agg(concat(id, v, nullif(n, 0), nullif(-top, 0)), ' '
+			ORDER BY id) FROM $table),
+		(SELECT string_agg("row" ->> 'id', ' ' ORDER BY "row" ->> 'id')
+			FROM converge.quarantined_rows WHERE "table" = '$table'::regclass)};
+	for my $node ($g->nodes)
+	{
+		ok($node->happens($query, "$rows|$quarantined"), "$table on " . $node->name . ": $what")
+		  or diag $node->sql($query);
+	}
+	return;
+}
+
+sub reunite { $g->resume; $g->sync; return $g->sync }
+
+# Lets a node take all that a peer has, and no more afterwards.
+sub hear
+{
+	my ($node, $peer) = @_;
+	my $has = $peer->sql('SELECT progress FROM converge.node_info()');
+	$node->resume($peer->name);
+	$node->wait_for("SELECT converge.vclock_le('$has', progress) FROM converge.node_info()");
+	return $node->pause($peer->name);
+}
+
+my %forms = (
+	plain => {},
+	keyless => { key => '' },
+	nested => { nested => 1 },
+	background => { how => ' CONCURRENTLY' },
+	in_column => { first => "SELECT converge.move_state('T', 'column')" });
+for my $form (sort keys %forms)
+{
+	my $leave = $detach . ($forms{$form}{how} // '');
+	my $is_keyless = defined $forms{$form}{key};
+
+	scene($form, %{ $forms{$form} });
+	run($b, 'UPDATE T SET n = n + 100 WHERE id = 1', 'DELETE FROM T WHERE id = 4');
+	$g->sync;
+	run($a, $leave, "UPDATE T_1 SET v = 'new' WHERE id = 2");
+	$g->sync;
+	$g->pause;
+	run($a, 'UPDATE T_1 SET n = n + 1, top = 7 WHERE id = 1');
+	run($b, 'UPDATE T_1 SET n = n + 10, top = 5 WHERE id = 1', 'DELETE FROM T_1 WHERE id = 3');
+	run($c, "INSERT INTO T_1 (id, v) VALUES (4, 'again')");
+	reunite();
+	rows_ok('T_1', '1old111-7 2new 4again', '', 'it is replicated, with its strategies');
+	$g->pause;
+	run($b, 'UPDATE T_1 SET n = n + 1000 WHERE id = 1', 'DELETE FROM T_1 WHERE id = 2');
+	run($a, $attach);
+	hear($c, $a);
+	hear($c, $b);
+	is($c->sql(text_for("SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM T")),
+		'1:1111 4:0', "$form: writes that cross the ATTACH count before their author has run it");
+	reunite();
+	rows_ok('T', '1old1111-7 4again', '', 'it is attached again');
+
+	# an insert stays with the partitioned table, and the other writes also go with their rows
+	scene("crossed_$form", %{ $forms{$form} });
+	$g->pause;
+	run($b,
+		"INSERT INTO T (id, v) VALUES (5, 'late')",
+		'UPDATE T SET n = n + 10 WHERE id = 1',
+		'DELETE FROM T WHERE id = 2');
+	run($a, $leave, 'UPDATE T_1 SET n = n + 1 WHERE id = 1');
+	reunite();
+	rows_ok('T_1', '1old11 3old 4old', '', 'writes have crossed the DETACH');
+	rows_ok('T', '', '1 5', 'their rows are kept');
+	run($c, $attach);
+	reunite();
+	rows_ok('T', '1old11 3old 4old 5late', '', 'each counts once');
+	$g->converged_ok("$form: the nodes are equal", $form, "crossed_$form");
+}
+
+scene('there_and_back');
+$g->pause;
+run($a, $detach, $attach, $detach);
+reunite();
+rows_ok('T', '', '', 'nodes that were away bring no rows back');
+
+scene('new_strategy');
+$g->pause;
+run($b, "SELECT converge.set_strategy('T', 'top', 'min')");
+run($a, $detach);
+reunite();
+is( $_->sql(
+		text_for(
+			q{SELECT strategy FROM converge.strategies
+			WHERE "table" = 'T_1'::regclass AND column_name = 'top'})),
+	'min',
+	'a strategy that crosses a DETACH reaches the detached table on ' . $_->name) for $g->nodes;
+
+scene('twins', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+$g->pause;
+run($b, "INSERT INTO T (id, v) VALUES (5, 'late')", 'DELETE FROM T WHERE id < 4');
+run($_, $detach) for $a, $b;
+reunite();
+rows_ok('T_1', '4old 5late', '', 'two nodes have detached it');
+$g->converged_ok('so is their table', 'twins');
+
+scene('dropped_twice', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+$g->pause;
+run($b, "INSERT INTO T (id, v) VALUES (5, 'late')");
+run($_, 'DROP TABLE T_1') for $a, $b;
+reunite();
+rows_ok('T', '5late', '', 'two nodes have dropped its partition');
+
+# --- the usual ways to split a default partition, while another node writes to it ---------------
+my %recipes = (
+	by_detaching => [
+		'ALTER TABLE T DETACH PARTITION T_rest',
+		'CREATE TABLE T_2 PARTITION OF T FOR VALUES FROM (100) TO (200)',
+		'INSERT INTO T SELECT * FROM T_rest WHERE id < 200',
+		'DELETE FROM T_rest WHERE id < 200',
+		'ALTER TABLE T ATTACH PARTITION T_rest DEFAULT'
+	],
+	by_attaching => [
+		'CREATE TABLE T_2 (LIKE T INCLUDING ALL)',
+		'INSERT INTO T_2 SELECT * FROM T_rest WHERE id < 200',
+		'DELETE FROM T_rest WHERE id < 200',
+		'ALTER TABLE T ATTACH PARTITION T_2 FOR VALUES FROM (100) TO (200)'
+	]);
+for my $recipe (sort keys %recipes)
+{
+	for my $how (qw(steps whole apart))
+	{
+		scene("${recipe}_$how", first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+		run($a, "INSERT INTO T (id, v, n) VALUES (101, 'moved', 5), (201, 'stays', 5)");
+		run($a, 'DELETE FROM T WHERE id < 100');
+		$g->sync;
+		$g->pause if $how eq 'apart';
+		run($b, "INSERT INTO T (id, v) VALUES (102, 'b'), (202, 'b')");
+		$g->sync if $how ne 'apart';
+		my @steps = @{ $recipes{$recipe} };
+		run($a, $how eq 'whole' ? join('; ', 'BEGIN', @steps, 'COMMIT') : @steps);
+		reunite();
+		rows_ok('T', '101moved5 102b 201stays5 202b', '', 'the default partition is split');
+		$g->converged_ok("$t: the nodes are equal", $t);
+	}
+}
+
+# b has seen only the DETACH, and writes rows that the default partition will not take
+scene('half_seen', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+run($a, "INSERT INTO T (id, v) VALUES (101, 'moved')", 'DELETE FROM T WHERE id < 100');
+my ($first, @rest) = @{ $recipes{by_detaching} };
+run($a, $first);
+$g->sync;
+$g->pause;
+run($b, "INSERT INTO T_rest (id, v) VALUES (102, 'b'), (202, 'b')");
+run($a, @rest);
+reunite();
+rows_ok('T', '101moved 102b 202b', '', 'a row outside the bounds finds its partition');
+
+# --- what a retention job does ------------------------------------------------------------------
+for my $key ('PRIMARY KEY', '')
+{
+	scene($key ? 'archive' : 'archive_keyless', key => $key);
+	my $index = $a->sql(
+		text_for("SELECT indexrelid::regclass FROM pg_index WHERE indrelid = 'T_1'::regclass"));
+	my $file = text_for("SELECT pg_relation_filenode('T_1')");
+	my @files = map { $_->sql($file) } $g->nodes;
+	$g->pause;
+	run($a,
+			"BEGIN; $detach; "
+		  . ($key ? "ALTER TABLE T_1 DROP CONSTRAINT $index" : "DROP INDEX $index")
+		  . '; COMMIT');
+	reunite();
+	is_deeply([ map { $_->sql($file) } $g->nodes ],
+		\@files, "$t: its indexes are dropped while nodes are away, and it is not rewritten");
+	is($_->sql(text_for('SELECT count(*) FROM T_1')), '4', 'it has its rows') for $g->nodes;
+}
+scene('expired');
+$g->pause;
+run($b, "UPDATE T SET v = 'late' WHERE id = 1");
+run($a, "BEGIN; $detach; DROP TABLE T_1; COMMIT");
+reunite();
+rows_ok('T', '', '1', 'a late row is kept when its partition is detached and dropped');
+
+is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
+	'', 'no command has failed on ' . $_->name)
+  for $g->nodes;
+
+done_testing();
