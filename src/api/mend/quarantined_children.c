@@ -19,6 +19,8 @@
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/terms.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
@@ -53,13 +55,14 @@ cvg_report_child_stays(Oid child, Oid parent, const char *detail)
  */
 
 /*
- * Return CvgQuarantinedRows as an item "c" of a FROM clause.  It has the columns of a key, the
- * place in the list as "~place", and the row state as "~state".
+ * Return CvgQuarantinedRows as an item "c" of a FROM clause.  It has the columns of a key, any
+ * split column, the place in the list as "~place", and the row state as "~state".
  */
 static char *
 rows_as_values(const CvgForeignKey *key, List *rows)
 {
-	Bitmapset  *columns = NULL;
+	AttrNumber	split_column = cvg_table_access(key->child).split_column;
+	Bitmapset  *columns = split_column != 0 ? bms_make_singleton(split_column) : NULL;
 	StringInfoData sql;
 	Oid			output;
 	bool		is_varlena;
@@ -147,6 +150,36 @@ cvg_find_children(List *children, const CvgForeignKey *key, const char *refers, 
 	}
 	table_close(relation, NoLock);
 	return children;
+}
+
+CvgChild *
+cvg_find_changed_child(const CvgMendChange *change, Bitmapset *columns, Oid parent)
+{
+	const CvgRowTexts *wanted = change->new_row;
+	CvgChild   *child = NULL;
+	Relation	relation;
+
+	if (!cvg_shelf_maybe_quarantined(wanted->relid, NULL) ||
+		!cvg_class_ownercheck(wanted->relid, GetUserId()) ||
+		!cvg_registration_find(wanted->relid, NULL))
+		return NULL;
+	relation = table_open(wanted->relid, RowExclusiveLock);
+	foreach_ptr(CvgQuarantinedRow, row, cvg_quarantined_rows_lock(relation, (Datum) 0))
+	{
+		CvgRowTexts *texts = cvg_quarantined_texts(row);
+		bool		same = true;
+
+		CHECK_FOR_INTERRUPTS();
+		for (int i = 1; i <= wanted->natts && same; i++)
+			same = !wanted->known[i] || cvg_texts_agree(wanted, texts, i);
+		if (!same)
+			continue;
+		child = palloc_object(CvgChild);
+		*child = (CvgChild) {row->shelved.key, parent, cvg_texts_copy(change->old_row), columns};
+		break;
+	}
+	table_close(relation, NoLock);
+	return child;
 }
 
 /* ----------------------------------------------------------------

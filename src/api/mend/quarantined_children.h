@@ -35,6 +35,13 @@ extern List *cvg_find_children(List *children, const CvgForeignKey *key, const c
 							   const char *means, char *const *values);
 
 /*
+ * Return the quarantined row that is as a change has left it, as a child that is to get its old
+ * values back in these columns.  Returns NULL if there is none, or if the user may not change it.
+ */
+extern CvgChild *cvg_find_changed_child(const CvgMendChange *change, Bitmapset *columns,
+										Oid parent);
+
+/*
  * Give a child its new values on all nodes, once its new parent exists.  If it then violates no
  * constraint, it is inserted into its table.  Returns the change, which is also added to the mend,
  * or NULL if the row is no longer quarantined.

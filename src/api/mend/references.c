@@ -30,6 +30,7 @@
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "api/mend/write_times.h"
+#include "node/catalog/terms.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
@@ -50,6 +51,7 @@ typedef struct Move
 	bool		gets_null;		/* one of them is null, so the rows would refer to nothing */
 	List	   *path;			/* ids of the foreign keys that lead here */
 	const char *means_from;		/* that of the CvgRedirect, if "condition" needs it */
+	const char *may_mean_from;	/* likewise */
 } Move;
 
 /* All moves of one table.  A row may refer to the same row by several columns. */
@@ -66,7 +68,7 @@ typedef struct TableMove
 typedef struct RedirectState
 {
 	CvgMend    *mend;
-	const char *means_from;		/* that of the call */
+	const CvgRedirect *call;	/* its argument */
 	int64		references;		/* how many have been changed or removed */
 	List	   *uniting;		/* CvgRowTexts that are being merged into their twins, further up in
 								 * the recursion */
@@ -157,16 +159,38 @@ equality_sql(const CvgForeignKey *key, const CvgKeyPair *pair)
 					cvg_equals_operator(get_atttype(key->parent, pair->referred)), column);
 }
 
-/* Does a visible row of the key's parent have the same referenced values as the subquery "row"? */
+/*
+ * Does a visible row "b" of the key's parent have the same referenced values as the subquery "row",
+ * and meet the condition "match"?
+ */
 static bool
-visible_row_has_key(const CvgForeignKey *key, const char *row)
+visible_row_has_key(const CvgForeignKey *key, const char *row, const char *match)
 {
-	const char *match = "true";
-
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
 		match = psprintf("%s AND %s", match, equality_sql(key, pair));
 	return cvg_sql(psprintf("SELECT FROM %s a, %s b WHERE %s LIMIT 1", row,
 							cvg_own_rows(key->declared_to), match), "") > 0;
+}
+
+/*
+ * If the subquery "row" and the visible row with its referenced values are of two shops that do not
+ * see each other's, return the condition that a referring row "c" is of the first.  Otherwise NULL.
+ */
+static char *
+of_same_shop(const CvgForeignKey *key, const char *row)
+{
+	CvgAccess	parent = cvg_table_access(key->parent);
+	AttrNumber	child = cvg_table_access(key->child).split_column;
+	const char *by;
+
+	if (parent.read != CVG_REACH_OWN || child == InvalidAttrNumber ||
+		visible_row_has_key(key, row,
+							equality_sql(key, &(CvgKeyPair) {.referred = parent.split_column})))
+		return NULL;
+	by = cvg_column_name(key->parent, parent.split_column);
+	return psprintf("c.%s::pg_catalog.text OPERATOR(pg_catalog.=)"
+					" (SELECT a.%s::pg_catalog.text FROM %s a)"
+					" COLLATE pg_catalog.\"C\"", cvg_column_name(key->child, child), by, row);
 }
 
 /*
@@ -181,6 +205,7 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	const char *to = cvg_row_constant(redirect->to);
 	Move		start = {.values = palloc0(sizeof(char *) * (redirect->from->natts + 1))};
 	bool		gets_null = false;
+	const char *same_shop;
 	Move	   *move;
 
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
@@ -197,15 +222,17 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	if (move == NULL)
 		return NULL;
 	move->gets_null = gets_null;
-	if (redirect->means_from == NULL || !visible_row_has_key(key, from))
+	if (redirect->means_from == NULL || !visible_row_has_key(key, from, "true"))
 		return move;
 
 	/* the rows of a local table do not record when they were written, so they keep their parent */
 	if (!cvg_registration_find(key->child, NULL))
 		return NULL;
-	move->means_from = redirect->means_from;
+	same_shop = of_same_shop(key, from);
+	move->means_from = same_shop != NULL ? same_shop : redirect->means_from;
+	move->may_mean_from = same_shop != NULL ? NULL : redirect->may_mean_from;
 	move->condition = psprintf("(%s AND (SELECT %s FROM (SELECT converge.state(COALESCE(c.*)))"
-							   " written (state)))", move->condition, redirect->means_from);
+							   " written (state)))", move->condition, move->means_from);
 	return move;
 }
 
@@ -508,10 +535,18 @@ quarantined_children(List *moves)
 
 	foreach_ptr(Move, move, moves)
 	{
-		if (cvg_shelf_maybe_quarantined(move->relid, NULL) && why_quarantined_stay(move) == NULL &&
-			cvg_registration_find(move->relid, NULL))
-			children = cvg_find_children(children, move->key, move->refers, move->means_from,
-										 move->values);
+		if (!cvg_shelf_maybe_quarantined(move->relid, NULL) || why_quarantined_stay(move) != NULL ||
+			!cvg_registration_find(move->relid, NULL))
+			continue;
+		if (move->may_mean_from != NULL &&
+			cvg_find_children(NIL, move->key, move->refers,
+							  psprintf("%s AND NOT (%s)", move->may_mean_from, move->means_from),
+							  move->values) != NIL)
+			cvg_report_child_stays(move->relid, move->key->parent,
+								   "It was written after the conflict, "
+								   "so it could mean either row.");
+		children = cvg_find_children(children, move->key, move->refers, move->means_from,
+									 move->values);
 	}
 	return children;
 }
@@ -525,7 +560,8 @@ take_along(RedirectState *work, const CvgChild *child)
 	if (change == NULL)
 		return;
 	work->references++;
-	redirect_rows(work, &(CvgRedirect) {change->old_row, change->new_row, work->means_from});
+	redirect_rows(work, &(CvgRedirect) {change->old_row, change->new_row, work->call->means_from,
+										work->call->may_mean_from});
 }
 
 /* Check a list of Moves, and carry them out: with one statement, and then in the quarantine. */
@@ -595,7 +631,7 @@ redirect_rows(RedirectState *work, const CvgRedirect *redirect)
 int64
 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect)
 {
-	RedirectState work = {mend, redirect->means_from};
+	RedirectState work = {mend, redirect};
 
 	redirect_rows(&work, redirect);
 	return work.references;

@@ -27,6 +27,9 @@ typedef struct CvgRedirect
 	 * true if that means "from".  NULL takes all referring rows.
 	 */
 	const char *means_from;
+
+	/* Likewise, or NULL: if only this holds, a quarantined row could mean either. */
+	const char *may_mean_from;
 } CvgRedirect;
 
 /*

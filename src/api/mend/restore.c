@@ -15,7 +15,7 @@
  *
  * The row that has won the conflict has that old key or value too, so a reference alone does not
  * say which of the two rows it means.  We update the referring rows that the losing node wrote
- * between its write of the row and the conflict.
+ * between its write of the row and the conflict.  Between split tables, the split columns decide.
  *
  * A *mend* is one call of this function, with the list of its changes.
  *
@@ -70,6 +70,7 @@ typedef struct AbsentRow
 	bool		is_acknowledged;	/* that loss is no longer reported */
 	bool		is_one_of_several;	/* the key matches other rows as well */
 	const char *means_row;		/* which referring rows mean it: CvgRedirect.means_from */
+	const char *may_mean_row;	/* CvgRedirect.may_mean_from */
 } AbsentRow;
 
 /* Run lost_row_query with a condition, and return whether it has found a row. */
@@ -152,16 +153,17 @@ check_found(Relation relation, const AbsentRow *found, Datum key)
 }
 
 /*
- * Return the CvgRedirect.means_from for a quarantined row that is to get the values of "changed".
+ * Say which references mean a quarantined row that is to get the values of "changed".
  * The losing node is the one that wrote the first of the columns that get another value, or else
  * the one that inserted the row.
  */
-static const char *
-quarantined_means_row(const AbsentRow *found, const CvgRowTexts *changed)
+static void
+set_meaning(AbsentRow *found, const CvgRowTexts *changed)
 {
 	const CvgQuarantinedRow *quarantined = found->quarantined;
 	CvgRel	   *rel = cvg_rel(quarantined->relation);
 	CvgDot		write = cvg_rowstate_birth(quarantined->shelved.state);
+	CvgColumnText *texts;
 
 	for (int i = rel->desc->ncolumns - 1; i >= 0; i--)
 	{
@@ -170,11 +172,17 @@ quarantined_means_row(const AbsentRow *found, const CvgRowTexts *changed)
 		if (column->unit >= 0 && !cvg_texts_agree(found->row, changed, column->attnum))
 			write = cvg_rowstate_unit_dot(quarantined->shelved.state, rel->units[column->unit]);
 	}
-	return cvg_trusted_text("SELECT " WRITTEN_BY("$3", "$4", "min(since)")
-							" FROM converge.quarantined_rows"
-							" WHERE \"table\" = $1 AND COALESCE(key, \"row\") = $2::jsonb", "osst",
-							rel->rootid, cvg_json_text(quarantined->key),
-							cvg_slice_string(write.replica), (TimestampTz) write.stamp);
+	texts = linitial(cvg_trusted_rows("SELECT " WRITTEN_BY("$3", "$4", "min(since)") ","
+									  WRITTEN_BY("$3", "$4", "'infinity'")
+									  " FROM converge.quarantined_rows"
+									  " WHERE \"table\" = $1 AND COALESCE(key, "
+									  "\"row\") = $2::jsonb",
+									  "osst", rel->rootid, cvg_json_text(quarantined->key),
+									  cvg_slice_string(write.replica), (TimestampTz) write.stamp));
+	found->means_row = texts[0];
+
+	/* the losing node may have heard of the conflict later than we did, or never */
+	found->may_mean_row = texts[1];
 }
 
 /*
@@ -239,11 +247,12 @@ restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 		mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
 	changed = cvg_row_with_values(mend, found.row, PG_GETARG_JSONB_P(2), "changes");
 	if (found.quarantined != NULL)
-		found.means_row = quarantined_means_row(&found, changed);
+		set_meaning(&found, changed);
 	stored = cvg_insert_row(changed);
 	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
 	mark_restored(&found, stored, key);
-	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_row});
+	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_row,
+											 found.may_mean_row});
 	nest = cvg_pin_callers_times(&mend->caller, stored->relid, key);
 	result = SPI_datumTransfer(cvg_row_jsonb(stored, key), false, -1);
 	cvg_codec_leave(nest);

@@ -13,6 +13,7 @@
  * Then each UPDATE is reversed, as one statement again, and the duplicates that were deleted are
  * inserted.
  *
+ * An updated row that is quarantined is set back there (quarantined_children.c).
  * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
  *
  * The *named keys* are the references that the caller has listed in the parameter "columns".  A
@@ -25,6 +26,7 @@
 
 #include "api/mend/mend.h"
 #include "api/mend/named_keys.h"
+#include "api/mend/quarantined_children.h"
 #include "api/mend/row_sql.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/losses.h"
@@ -40,6 +42,7 @@ typedef struct Batch
 	Bitmapset  *compared;		/* the key and the changed columns; without a key, all columns */
 	Bitmapset  *changed;		/* the columns that are set back */
 	List	   *changes;		/* of CvgMendChange */
+	List	   *missed;			/* those whose rows are not in the table */
 } Batch;
 
 /* ----------------------------------------------------------------
@@ -251,10 +254,10 @@ locate_rows(const Batch *batch, const char *condition)
 
 /*
  * Lock the rows of a batch, and return the UPDATE that gives them their old values; NULL if all
- * have changed since.  Rows that have changed are added to mend->changes as skipped.
+ * have changed since.  The changes whose rows are not found go into batch->missed.
  */
 static CvgUpdate *
-make_reverse_update(CvgMend *mend, const Batch *batch)
+make_reverse_update(Batch *batch)
 {
 	CvgUpdate  *update = palloc_object(CvgUpdate);
 	const char *aliases = "relid, tid";
@@ -272,12 +275,11 @@ make_reverse_update(CvgMend *mend, const Batch *batch)
 	initStringInfo(&rows);
 	for (int n = 0; n < list_length(batch->changes); n++)
 	{
-		const CvgMendChange *change = list_nth(batch->changes, n);
+		CvgMendChange *change = list_nth(batch->changes, n);
 
 		if (cvg_sql_text(n, 1) == NULL)
 		{
-			cvg_mend_add_change(mend,
-								(CvgMendChange) {CVG_MEND_SKIP, change->new_row, change->old_row});
+			batch->missed = lappend(batch->missed, change);
 			continue;
 		}
 		appendStringInfo(&rows, "%s('%s'::pg_catalog.oid, '%s'::pg_catalog.tid",
@@ -293,9 +295,26 @@ make_reverse_update(CvgMend *mend, const Batch *batch)
 	return rows.len > 0 ? update : NULL;
 }
 
-/* Reverse the updates of one step, given as a list of Batch, with a single statement. */
+/* Set the missed rows of a batch back in the quarantine, or else list them as skipped. */
 static void
-undo_updates(CvgMend *mend, List *batches)
+undo_missed(CvgMend *mend, const Batch *batch, Oid parent)
+{
+	foreach_ptr(CvgMendChange, change, batch->missed)
+	{
+		CvgChild   *child = cvg_find_changed_child(change, columns_to_undo(mend, change), parent);
+
+		if (child == NULL || cvg_take_along(mend, child) == NULL)
+			cvg_mend_add_change(mend,
+								(CvgMendChange) {CVG_MEND_SKIP, change->new_row, change->old_row});
+	}
+}
+
+/*
+ * Reverse the updates of one step, given as a list of Batch, with a single statement.  "parent" is
+ * the table of the call.
+ */
+static void
+undo_updates(CvgMend *mend, List *batches, Oid parent)
 {
 	List	   *updates = NIL;
 	CvgAsOwner	outer;
@@ -310,10 +329,12 @@ undo_updates(CvgMend *mend, List *batches)
 		CvgUpdate  *update;
 
 		cvg_mend_check_table(batch->relid);
-		update = make_reverse_update(mend, batch);
+		update = make_reverse_update(batch);
 		updates = update != NULL ? lappend(updates, update) : updates;
 	}
 	cvg_mend_update(mend, updates);
+	foreach_ptr(Batch, batch, batches)
+		undo_missed(mend, batch, parent);
 	cvg_act_end(&outer);
 }
 
@@ -426,7 +447,7 @@ undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 
 		if (change->step != step)
 		{
-			undo_updates(mend, batches);
+			undo_updates(mend, batches, RelationGetRelid(relation));
 			batches = NIL;
 			step = change->step;
 		}
@@ -437,7 +458,7 @@ undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 		else if (change->action == CVG_MEND_UPDATE && columns != NULL)
 			batches = add_to_batch(batches, change, columns);
 	}
-	undo_updates(mend, batches);
+	undo_updates(mend, batches, RelationGetRelid(relation));
 	warn_of_skipped(mend);
 	if (mend->named_keys == NIL)
 	{

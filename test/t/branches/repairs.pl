@@ -92,6 +92,28 @@ $chain->sync;
 is($office->sql($quarantined), 4, 'the office takes that repair');
 is(choices($office, 'card'), 'restore discard', 'rows of two shops are not offered to be united');
 
+# Two shops load the same ids, and each its lines only after the office has had the sale.
+$office->as_owner->sql(
+	q{CREATE TABLE bill (id int PRIMARY KEY, shop int NOT NULL);
+	CREATE TABLE part (bill int REFERENCES bill, place int, shop int NOT NULL,
+		PRIMARY KEY (bill, place));
+	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
+		FROM unnest('{bill,part}'::regclass[]) t});
+$chain->sync;
+for my $shop (7, 8)
+{
+	for my $rows ("bill VALUES (1, $shop)", "part VALUES (1, 1, $shop), (1, $shop, $shop)")
+	{
+		($shop == 7 ? $leeds : $york)->sql("INSERT INTO $rows");
+		$chain->sync;
+	}
+}
+$office->sql(q{SELECT converge.restore('bill', '{"id": 1, "shop": 8}', '{"id": 2}')});
+$chain->sync;
+is($office->sql('SELECT shop, bill, place FROM part ORDER BY 1, 3'),
+	"7|1|1\n7|1|7\n8|2|1\n8|2|8",
+	'a restored sale takes the lines of its shop along, whenever they were written');
+
 # Remedies that need an office say so.
 $leeds->sql(
 	q{SET converge.always_capture = off; SET session_replication_role = replica;

@@ -97,6 +97,12 @@ both_ok(
 	"1|1|silver\n1|2|gold",
 	'but can if it returns');
 both_ok($quarantined, 'profile 1', 'unite() takes a quarantined child along');
+is( $p->sql(
+		q{BEGIN; SELECT count(*) FROM converge.undo_unite('person', '{"id": 2}', '{"email": "x"}')
+		WHERE action = 'skip'; COMMIT}),
+	0,
+	'undo_unite() skips no row');
+both_ok($quarantined, 'profile 2', 'and gives the quarantined child its parent back');
 $q->sql(q{SELECT converge.unite('profile', '{"id": 2}')});
 both_ok($quarantined, '', 'which is then repaired');
 
@@ -113,5 +119,14 @@ $p->sql(qq{SELECT converge.restore('$_', '{"shop": 8}', '{"id": 2}')}) for qw(bi
 both_ok('SELECT shop, p.id, b.id FROM part p JOIN bill b USING (shop) WHERE b.id = bill ORDER BY 1',
 	"7|1|1\n8|2|2", 'both are restored with new ids, the parent first');
 both_ok($quarantined, '', 'nothing is left in quarantine');
+
+# --- a child that was written after the conflict --------------------------------------------------
+apart(map { "INSERT INTO sale VALUES ($_, 9, '')" } 11, 12);
+apart(map { "INSERT INTO line VALUES ($_, 9, 1, '')" } 11, 12);
+$p->fails_ok(
+	q{SELECT converge.restore('sale', '{"id": 12}', '{"number": 10}')},
+	'55000',
+	qr/could mean either row/,
+	'a quarantined child is not left behind on a guess');
 
 done_testing();
