@@ -35,6 +35,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_local_migrations_before_commit, CVG_ON_DDL},
 	/* deletes the quarantined duplicates of truncated rows */
 	{cvg_delete_truncated_duplicates, CVG_ON_ROWS},
+	/* logs the last version of large rows that were updated often */
+	{cvg_restatements_before_commit, CVG_ON_ROWS},
 	/* drops deletes of reinserted truncated rows */
 	{cvg_truncated_before_commit, CVG_ON_ROWS},
 	/* refuses the number of a large object in a replicated row */
@@ -59,6 +61,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_sides_before_commit, CVG_ON_DDL},
 	/* writes the record of a migration, a replicated row */
 	{cvg_migration_before_commit, CVG_ON_DDL},
+	/* completes the past that new terms hide from branches */
+	{cvg_openings_before_commit, CVG_ON_DDL},
 	/* records how far sequences have advanced */
 	{cvg_marks_before_commit, CVG_ON_MARKS},
 	/* announces that a peer's migration is arriving */

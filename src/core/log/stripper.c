@@ -11,7 +11,7 @@
 
 #include <xxhash.h>
 
-/* Stands for the number of commands before the restatement of a deleted row. */
+/* Stands for the number of commands before a restatement that replaces all earlier versions. */
 #define ANY_COMMANDS	PG_UINT32_MAX
 
 /* The latest restatement of a row between two commands. */
@@ -85,7 +85,7 @@ static bool
 survey_change(CvgStripper *s, const Head *head, CvgBuf *out)
 {
 	CvgRestated found = {0};
-	bool		follows_write = (s->last_row[0] | s->last_row[1]) != 0;
+	bool		repeats_row;
 
 	if (is_of(head, "notes"))
 	{
@@ -98,20 +98,17 @@ survey_change(CvgStripper *s, const Head *head, CvgBuf *out)
 	if (s->all_versions)
 		return false;
 	s->alters |= head->op != CVG_OP_DELETE && is_dead(head);
-	if (head->op != CVG_OP_INSERT)
+	found.stamp = hash_row(head, found.row);
+	repeats_row = head->op == CVG_OP_INSERT &&
+		memcmp(found.row, s->last_row, sizeof(found.row)) == 0;
+	if (repeats_row)
 	{
-		(void) hash_row(head, s->last_row);
-		return false;
-	}
-	if (follows_write)
-		found.stamp = hash_row(head, found.row);
-	if (follows_write && memcmp(found.row, s->last_row, sizeof(found.row)) == 0)
-	{
-		found.commands = is_dead(head) ? ANY_COMMANDS : s->commands;
+		found.commands = is_dead(head) || s->last_is_insert ? ANY_COMMANDS : s->commands;
 		*CVG_PUSH(s->restated, s->nrestated, s->max_restated) = found;
 		s->alters = true;
 	}
-	s->last_row[0] = s->last_row[1] = 0;
+	memcpy(s->last_row, found.row, sizeof(found.row));
+	s->last_is_insert = head->op == CVG_OP_INSERT;
 	return false;
 }
 
@@ -159,6 +156,20 @@ strip_change(CvgStripper *s, const Head *head, CvgBuf *out)
 	return false;
 }
 
+/* Does a change pass as one to a new row of a table that the entry has opened? */
+static bool
+is_opened(const CvgStripper *s, const Head *head)
+{
+	const CvgOpened *opened = s->opened != NULL ? &s->opened[head->index] : NULL;
+	CvgDot		birth;
+
+	if (opened == NULL || s->notes_passed < opened->note ||
+		!cvg_rule_reads(&opened->rule, head->key))
+		return false;
+	birth = cvg_rowstate_birth(head->state);
+	return birth.stamp >= opened->since.stamp && cvg_slice_eq(birth.replica, opened->since.replica);
+}
+
 /*
  * Decide on the change with which the bytes begin: set s->keeps_last, and s->left to its size.
  * Returns false if that needs more of its bytes.
@@ -186,9 +197,11 @@ decide(CvgStripper *s, CvgSlice bytes, ChangeFn fn, CvgBuf *out)
 	if (!cvg_reader_ok(&r) || head.desc == NULL)
 		return true;
 	s->commands += is_of(&head, "commands");
+	s->notes_passed += is_of(&head, "notes");
 
 	/* the survey has to see the withheld notes too */
-	if (cvg_rule_reads(&s->rules[head.index], head.key) || (out == NULL && is_of(&head, "notes")))
+	if (cvg_rule_reads(&s->rules[head.index], head.key) || is_opened(s, &head) ||
+		(out == NULL && is_of(&head, "notes")))
 		s->keeps_last = fn(s, &head, out);
 	return true;
 }
@@ -250,20 +263,20 @@ cvg_survey_changes_end(CvgStripper *s)
 			s->restated[n++] = s->restated[i];
 	}
 	s->nrestated = n;
-	s->left = s->head.len = s->commands = 0;
+	s->left = s->head.len = s->commands = s->notes_passed = 0;
 }
 
-bool
-cvg_survey_has_note(const CvgStripper *s, CvgSlice id)
+uint32
+cvg_survey_find_note(const CvgStripper *s, CvgSlice id)
 {
 	CvgReader	r = cvg_reader(cvg_buf_slice(&s->notes));
 
-	while (cvg_reader_has_more(&r))
+	for (uint32 place = 1; cvg_reader_has_more(&r); place++)
 	{
 		if (cvg_slice_eq(cvg_get_slice(&r, r.len), id))
-			return true;
+			return place;
 	}
-	return false;
+	return 0;
 }
 
 void

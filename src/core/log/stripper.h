@@ -10,6 +10,9 @@
  * command may depend on the rows before it, so the last restatement before each command stays too,
  * unless the row ends up deleted.  Of a deleted row, a branch gets only the key and the bare state.
  *
+ * A restatement can also be *late*: the row is inserted twice in succession, anywhere in the entry.
+ * That replaces all its earlier versions, whatever commands lie between.
+ *
  * So an entry is read twice.  The *survey* finds the restatements, and the second pass strips.
  *
  *-------------------------------------------------------------------------
@@ -19,6 +22,17 @@
 
 #include "core/log/subset.h"
 
+/*
+ * What a branch gets beyond the rule of a table that the entry itself opens: the changes after the
+ * note that says so, to rows that the same transaction has inserted.  These have no hidden past.
+ */
+typedef struct CvgOpened
+{
+	CvgRule		rule;
+	uint32		note;			/* the result of cvg_survey_find_note() */
+	CvgDot		since;			/* such a row was born on this replica, and no earlier */
+} CvgOpened;
+
 /* The stripping of one entry.  The caller sets the first four fields, and zeroes the others. */
 typedef struct CvgStripper
 {
@@ -26,6 +40,7 @@ typedef struct CvgStripper
 	const CvgDescriptor *const *descs;	/* NULL for one that is unknown */
 	int			nrules;
 	bool		all_versions;	/* the branch needs each change of its subset as it is */
+	const CvgOpened *opened;	/* NULL; after the survey it may be set, for each descriptor */
 
 	/* the results of the survey */
 	bool		alters;			/* more is to be done than the rules say */
@@ -40,7 +55,9 @@ typedef struct CvgStripper
 	bool		keeps_last;
 	CvgBuf		head;			/* the start of a change whose key has not come yet */
 	uint32		commands;		/* how many there have been */
-	uint64		last_row[2];	/* the hash of the last change's row, unless that was an insert */
+	uint32		notes_passed;
+	uint64		last_row[2];	/* the hash of the last change's row */
+	bool		last_is_insert;
 } CvgStripper;
 
 /* Survey the next bytes of an entry's changes.  These may begin and end within a change. */
@@ -49,8 +66,8 @@ extern void cvg_survey_changes(CvgStripper *s, CvgSlice bytes);
 /* End the survey. */
 extern void cvg_survey_changes_end(CvgStripper *s);
 
-/* Has the survey found the note with this id? */
-extern bool cvg_survey_has_note(const CvgStripper *s, CvgSlice id);
+/* Return the place of a note among those that the survey has found, from 1; or else 0. */
+extern uint32 cvg_survey_find_note(const CvgStripper *s, CvgSlice id);
 
 /* After the survey, append to "out" what a branch gets of the next bytes of the changes. */
 extern void cvg_strip(CvgStripper *s, CvgSlice bytes, CvgBuf *out);

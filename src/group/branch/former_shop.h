@@ -15,9 +15,4 @@
  */
 extern void cvg_forget_foreign_records(void);
 
-/*
- * Compute the materialized views again that may show them, or else empty those.  Call afterwards.
- */
-extern void cvg_forget_foreign_figures(void);
-
 #endif							/* CVG_BRANCH_FORMER_SHOP_H */

@@ -15,6 +15,7 @@
 #include "group/branch/fates.h"
 #include "group/branch/former_shop.h"
 #include "group/branch/hand_in.h"
+#include "group/branch/stale_views.h"
 #include "group/copy/join_terms.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/json_fields.h"
@@ -171,7 +172,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
 	if (was_full)
 		cvg_forget_foreign_figures();
-	cvg_stale_marks_delete(cvg_stale_marks());
+	cvg_pass_marks_to_views(cvg_stale_marks());
 
 	/* the rows of an earlier snapshot may have been filtered by earlier terms */
 	if (first.latest != start->latest)

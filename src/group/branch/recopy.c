@@ -13,6 +13,7 @@
  *    and start over when that has arrived.  Likewise if its stable clock is ahead of ours.
  * 4. In one transaction, replace the tables' rows, except those with later writes of ours
  *    (fates.c), and delete the marks.  Writers wait for it, and readers see the old rows.
+ * 5. Refresh the materialized views of those tables (stale_views.c).
  *
  * The snapshot has all entries that we have applied, so no change of another node is lost.  It may
  * have more.  Our progress stays as it is, and those entries change nothing when they come.
@@ -28,6 +29,7 @@
 #include "core/base/backoff.h"
 #include "group/branch/fates.h"
 #include "group/branch/recopy.h"
+#include "group/branch/stale_views.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/meta.h"
@@ -269,7 +271,7 @@ replace_tables(struct Merge *m, const CvgJoinStart *start, void *arg)
 	}
 	fates.core.horizons = cvg_make_clock(&sent, 1);
 	cvg_replace_users_rows(copy, tables, &fates);
-	cvg_stale_marks_delete(c->marks);
+	cvg_pass_marks_to_views(c->marks);
 	return true;
 }
 
@@ -289,6 +291,8 @@ cvg_recopy_tend(CvgResync *rs, CvgSlice theirs, bool backlog)
 	cvg_sql_begin();
 	MemoryContextSwitchTo(rs->mcxt);
 	is_due = prepare_request(&c, theirs);
+	if (!is_due)
+		cvg_refresh_stale_view();
 	cvg_sql_end();
 	if (is_due)
 	{

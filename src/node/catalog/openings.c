@@ -3,8 +3,8 @@
  * openings.c
  *	  What branches could read before their terms were widened.
  *
- * Most entries are later than the terms of their tables.  The openings are read only for the
- * others, and cached like the terms.
+ * The openings are cached like the terms.  Most entries are later than all of them, which one clock
+ * tells.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +16,7 @@
 #include "node/catalog/notes.h"
 #include "node/catalog/openings.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "utils/memutils.h"
 
@@ -25,6 +26,7 @@ typedef struct Opening
 	CvgSlice	id;
 	CvgSlice	past;			/* the progress */
 	CvgReach	had;			/* of the table; for values, CVG_REACH_NONE if the branch is new */
+	CvgStamp	began;			/* no row that its transaction has inserted is older; or 0 */
 	List	   *added;			/* the values (char *) */
 } Opening;
 
@@ -38,9 +40,11 @@ typedef struct Openings
 static struct
 {
 	uint64		version;		/* cvg_terms_version() when it was read */
+	CvgStamp	since;			/* the latest CvgRule.since that was known by then */
 	const char *branch;
 	MemoryContext mcxt;
 	HTAB	   *tables;
+	CvgSlice	past;			/* the join of their clocks */
 }			cache;
 
 /* Add a note to the cache if it concerns the branch. */
@@ -51,6 +55,7 @@ add_opening(const CvgNoteRow *row)
 	const char *branch = cvg_facts_string(facts, "branch");
 	CvgPastTable table = {InvalidOid};
 	CvgBuf		past = cvg_new_buf();
+	CvgBuf		joined = cvg_new_buf();
 	Opening    *opening = palloc_object(Opening);
 	Openings   *entry;
 	bool		found;
@@ -62,7 +67,10 @@ add_opening(const CvgNoteRow *row)
 		return;
 	(void) cvg_vclock_parse(cvg_facts_string(facts, "past"), &past, NULL);
 	*opening = (Opening) {cvg_slice_cstring(row->id), cvg_buf_slice(&past),
-		(CvgReach) cvg_facts_integer(facts, "had")};
+		(CvgReach) cvg_facts_integer(facts, "had"), cvg_facts_integer(facts, "began")};
+	if (cvg_vclock_join(cache.past, opening->past, &joined) != CVG_OK)
+		elog(ERROR, "could not join the clocks of openings");
+	cache.past = cvg_buf_slice(&joined);
 	if (branch[0] != '\0' && opening->had != CVG_REACH_NONE)
 	{
 		foreach_ptr(CvgColumnText, value,
@@ -74,40 +82,48 @@ add_opening(const CvgNoteRow *row)
 	entry->list = lappend(found ? entry->list : NIL, opening);
 }
 
-/* Return the Openings of a table, or with InvalidOid those of a branch's values. */
-static List *
-openings_of(const char *branch, Oid relid)
+/*
+ * Make the cache valid for a branch.  A rule can show new terms a moment before the version does,
+ * so "since" says when those of the rules at hand were set.
+ */
+static void
+validate(const char *branch, CvgStamp since)
 {
 	uint64		version = cvg_terms_version();
-	const Openings *entry;
+	MemoryContext old;
 
-	if (cache.version != version || strcmp(cache.branch, branch) != 0)
-	{
-		MemoryContext old;
+	if (cache.version == version && since <= cache.since && strcmp(cache.branch, branch) == 0)
+		return;
+	if (cache.mcxt == NULL)
+		cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge openings",
+										   ALLOCSET_SMALL_SIZES);
+	cache.version = 0;
+	MemoryContextReset(cache.mcxt);
+	old = MemoryContextSwitchTo(cache.mcxt);
+	cache.branch = pstrdup(branch);
+	cache.tables = CVG_HASH_CREATE("pg_converge openings", Oid, Openings, cache.mcxt);
+	cache.past = cvg_make_clock(NULL, 0);
+	foreach_ptr(CvgNoteRow, row, cvg_note_rows(CVG_OPENING_NOTE, "[{}]"))
+		add_opening(row);
+	MemoryContextSwitchTo(old);
+	cache.version = version;
+	cache.since = Max(cache.since, since);
+}
 
-		if (cache.mcxt == NULL)
-			cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge openings",
-											   ALLOCSET_SMALL_SIZES);
-		cache.version = 0;
-		MemoryContextReset(cache.mcxt);
-		old = MemoryContextSwitchTo(cache.mcxt);
-		cache.branch = pstrdup(branch);
-		cache.tables = CVG_HASH_CREATE("pg_converge openings", Oid, Openings, cache.mcxt);
-		foreach_ptr(CvgNoteRow, row, cvg_note_rows(CVG_OPENING_NOTE, "[{}]"))
-			add_opening(row);
-		MemoryContextSwitchTo(old);
-		cache.version = version;
-	}
-	entry = hash_search(cache.tables, &relid, HASH_FIND, NULL);
+/* Return the cached Openings of a table, or with InvalidOid those of the branch's values. */
+static List *
+openings_of(Oid relid)
+{
+	const Openings *entry = hash_search(cache.tables, &relid, HASH_FIND, NULL);
+
 	return entry != NULL ? entry->list : NIL;
 }
 
-/* Is an entry from before an opening, or the one that has it? */
+/* Is an entry among those of a progress? */
 static bool
-is_past(const Opening *opening, const CvgEntryHeader *header, const CvgStripper *surveyed)
+is_within(CvgSlice progress, const CvgEntryHeader *header)
 {
-	return header->seq <= cvg_vclock_get(opening->past, header->origin) ||
-		cvg_survey_has_note(surveyed, opening->id);
+	return header->seq <= cvg_vclock_get(progress, header->origin);
 }
 
 /* Take some values (char *) from those that a rule owns. */
@@ -132,33 +148,60 @@ disown(CvgRule *rule, List *values)
 	rule->owned = left;
 }
 
+/* Narrow the rule of a table for one entry, and fill *opened if that opens the table. */
+static void
+narrow_rule(Oid relid, const CvgEntryHeader *header, const CvgStripper *surveyed, CvgRule *rule,
+			CvgOpened *opened)
+{
+	CvgReach	had = CVG_REACH_ALL;
+
+	foreach_ptr(Opening, opening, openings_of(relid))
+	{
+		uint32		note = cvg_survey_find_note(surveyed, opening->id);
+
+		if (note > opened->note && opening->began != 0)
+			*opened = (CvgOpened) {.note = note,.since = {header->origin, opening->began}};
+		if (note > 0)
+			had = Min(had, opening->had);
+		else if (is_within(opening->past, header))
+			rule->read = Min(rule->read, opening->had);
+	}
+	foreach_ptr(Opening, opening, openings_of(InvalidOid))
+	{
+		if (!is_within(opening->past, header) && cvg_survey_find_note(surveyed, opening->id) == 0)
+			continue;
+		if (opening->had == CVG_REACH_NONE)
+			rule->read = CVG_REACH_NONE;
+		else if (rule->read == CVG_REACH_OWN || had == CVG_REACH_OWN)
+			disown(rule, opening->added);
+	}
+	if (opened->note > 0)
+		opened->rule = *rule;
+	rule->read = Min(rule->read, had);
+}
+
 void
-cvg_narrow_to_past(const char *branch, const CvgEntryHeader *header, const CvgStripper *surveyed,
+cvg_narrow_to_past(const char *branch, const CvgEntryHeader *header, CvgStripper *surveyed,
 				   CvgRule *rules)
 {
+	CvgStamp	since = 0;
+	CvgOpened  *opened;
+
+	for (int i = 0; i < surveyed->nrules; i++)
+		since = Max(since, rules[i].since);
+	validate(branch, since);
+	surveyed->opened = NULL;
+	if (surveyed->notes.len == 0 && !is_within(cache.past, header))
+		return;
+	surveyed->opened = opened = palloc0_array(CvgOpened, surveyed->nrules);
 	for (int i = 0; i < surveyed->nrules; i++)
 	{
 		const CvgDescriptor *desc = surveyed->descs[i];
 		CvgPastTable table;
 
-		if (rules[i].read == CVG_REACH_NONE ||
-			(header->stamp > rules[i].since && surveyed->notes.len == 0) ||
-			cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) ||
-			!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
-			continue;
-		foreach_ptr(Opening, opening, openings_of(branch, table.relid))
-		{
-			if (is_past(opening, header, surveyed))
-				rules[i].read = Min(rules[i].read, opening->had);
-		}
-		foreach_ptr(Opening, opening, openings_of(branch, InvalidOid))
-		{
-			if (!is_past(opening, header, surveyed))
-				continue;
-			if (opening->had == CVG_REACH_NONE)
-				rules[i].read = CVG_REACH_NONE;
-			else if (rules[i].read == CVG_REACH_OWN)
-				disown(&rules[i], opening->added);
-		}
+		if (rules[i].read != CVG_REACH_NONE &&
+			!cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
+			cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
+			narrow_rule(table.relid, header, surveyed, &rules[i], &opened[i]);
 	}
 }

@@ -7,9 +7,11 @@
  */
 #include "node/compat.h"
 
+#include "catalog/pg_class.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/stale_tables.h"
+#include "utils/lsyscache.h"
 
 /* Columns of converge.stale_tables. */
 enum
@@ -41,8 +43,9 @@ compare_marks(const ListCell *a, const ListCell *b)
 	return (first > second) - (first < second);
 }
 
-List *
-cvg_stale_marks(void)
+/* Return the marks of materialized views, or else the others. */
+static List *
+read_marks(bool of_views)
 {
 	List	   *marks = NIL;
 
@@ -52,10 +55,23 @@ cvg_stale_marks(void)
 
 		mark->relid = DatumGetObjectId(cvg_rows_get(&rows, STALE_RELID));
 		mark->marked_at = DatumGetInt64(cvg_rows_get(&rows, STALE_MARKED_AT));
-		marks = lappend(marks, mark);
+		if ((get_rel_relkind(mark->relid) == RELKIND_MATVIEW) == of_views)
+			marks = lappend(marks, mark);
 	}
 	list_sort(marks, compare_marks);
 	return marks;
+}
+
+List *
+cvg_stale_marks(void)
+{
+	return read_marks(false);
+}
+
+List *
+cvg_stale_view_marks(void)
+{
+	return read_marks(true);
 }
 
 void

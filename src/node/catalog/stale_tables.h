@@ -5,7 +5,9 @@
  *
  * A branch *marks* a table when its terms for the table change (terms.h), and group/branch/recopy.c
  * deletes the marks with which it began a copy.  A table can have several, so no two transactions
- * write the same row.  All functions need a transaction.
+ * write the same row.  The copy in turn marks the table's materialized views.
+ *
+ * All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,16 +26,19 @@ typedef struct CvgStaleMark
 	CvgStamp	marked_at;
 } CvgStaleMark;
 
-/* Mark a replicated table, as of now. */
+/* Mark a replicated table or a materialized view, as of now. */
 extern void cvg_stale_table_mark(Oid rootid);
 
-/* Is any table marked? */
+/* Is any table or view marked? */
 extern bool cvg_has_stale_tables(void);
 
-/* Return all marks (CvgStaleMark *), the oldest first. */
+/* Return the marks (CvgStaleMark *) of tables and of dropped relations, the oldest first. */
 extern List *cvg_stale_marks(void);
 
-/* Delete marks that cvg_stale_marks() has returned. */
+/* Likewise, return those of materialized views. */
+extern List *cvg_stale_view_marks(void);
+
+/* Delete marks that these functions have returned. */
 extern void cvg_stale_marks_delete(List *marks);
 
 #endif							/* CVG_CATALOG_STALE_TABLES_H */

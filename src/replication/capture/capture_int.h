@@ -111,6 +111,9 @@ extern void cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice 
  * the earlier values are not known.
  */
 extern bool cvg_needs_restatement(const CvgWriter *w, CvgSlice old);
+
+/* Return true if the restatement of a live row is left to the commit (late_restatements.c). */
+extern bool cvg_restate_late(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
 							TupleTableSlot *slot, CvgSlice written, CvgSlice state);
 

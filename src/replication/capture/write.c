@@ -493,7 +493,7 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 	cvg_xactlog_end();
 	if (is_deleted && cvg_needs_restatement(w, written))
 		restate_deleted(w, slot, state, NULL);
-	else if (!is_deleted && cvg_needs_restatement(w, old))
+	else if (!is_deleted && cvg_needs_restatement(w, old) && !cvg_restate_late(w, slot, written))
 		cvg_log_inserted(w, slot, written);
 }
 

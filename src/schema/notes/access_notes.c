@@ -11,28 +11,29 @@
  */
 #include "node/compat.h"
 
-#include "access/table.h"
 #include "access/xact.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
-#include "node/catalog/losses.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
-#include "node/sql/try_catch.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/rows/lookup.h"
+#include "storage/log/xactlog.h"
 #include "storage/rows/relog.h"
-#include "storage/table/key_names.h"
 #include "storage/table/relcache.h"
-#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+
+/* The ids of the openings that a transaction has written, in its memory. */
+static List *openings = NIL;
+static TransactionId opened_in = InvalidTransactionId;
 
 /* Return the column that has or had the name and number in a note, or 0. */
 static AttrNumber
@@ -69,49 +70,6 @@ store_access(Oid relid, const CvgNote *note)
 		cvg_dots_cmp(set, old.set) <= 0;
 }
 
-/* The argument of send_refused(). */
-typedef struct Refused
-{
-	Relation	root;
-	CvgColumnText *loss;		/* see cvg_refused_writes() */
-} Refused;
-
-/* If the row of a refused write is still here, and may be sent now, do that.  A CvgAttemptFn. */
-static void
-send_refused(void *arg)
-{
-	const Refused *r = arg;
-	CvgRel	   *rel = cvg_rel(r->root);
-	CvgRule		rule = cvg_branch_rule(cvg_db()->node_name, rel->desc);
-	CvgSlice	key = cvg_key_from_json(r->root, rel,
-										DirectFunctionCall1(jsonb_in, CStringGetDatum(r->loss[1])));
-	int			nest = cvg_rel_codec_enter(rel);
-	CvgFetchAnswer row = {0};
-
-	cvg_row_lookup(rel, key, &row);
-	cvg_codec_leave(nest);
-	if (row.state.len > 0 &&
-		cvg_rowstate_last_write(row.state).stamp == pg_strtoint64(r->loss[2]) &&
-		cvg_gate_test(&rule, CVG_OP_INSERT, key, row.state, rel->desc->on_delete) ==
-			CVG_NO_OFFENCE &&
-		cvg_relog_row(rel, key))
-		cvg_loss_retract(pg_strtoint64(r->loss[0]));
-}
-
-/*
- * At a branch that has got the right to write a table, send the writes that it had to record for
- * lack of that (schema/ddl/attached_writes.c).  One that fails stays on record.
- */
-static void
-send_refused_writes(Oid relid)
-{
-	Relation	root = table_open(relid, NoLock);
-
-	foreach_ptr(CvgColumnText, loss, cvg_refused_writes(relid))
-		cvg_rethrow_if_canceled(cvg_attempt(send_refused, &(Refused) {root, loss}));
-	table_close(root, NoLock);
-}
-
 Oid
 cvg_access_adopt(const CvgNote *note)
 {
@@ -138,26 +96,97 @@ cvg_access_adopt(const CvgNote *note)
 		return InvalidOid;
 	if (is_stale && cvg_own_branch() != NULL)
 		cvg_stale_table_mark(table.relid);
-	if (is_stale && cvg_own_branch() != NULL && cvg_branches_write(table.relid))
-		send_refused_writes(table.relid);
 	return table.relid;
+}
+
+/* Return our present progress as text. */
+static char *
+progress_text(void)
+{
+	CvgBuf		past = cvg_new_buf();
+
+	cvg_vclock_print(cvg_progress_clock(cvg_db()), &past);
+	return cvg_slice_string(cvg_buf_slice(&past));
 }
 
 /* Write an opening, with our present progress. */
 static void
 write_opening(CvgNote note)
 {
-	CvgBuf		past = cvg_new_buf();
+	MemoryContext old;
 
-	cvg_vclock_print(cvg_progress_clock(cvg_db()), &past);
-	note.opening.past = cvg_slice_string(cvg_buf_slice(&past));
+	note.opening.past = progress_text();
 	note.is_withheld = true;
 	cvg_note_write(&note);
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	openings = lappend(opened_in == GetTopTransactionId() ? openings : NIL, pstrdup(note.id));
+	opened_in = GetTopTransactionId();
+	MemoryContextSwitchTo(old);
+	cvg_arm(CVG_ON_DDL);
 }
 
-/* Write the opening of a table if branches are to read more of it, and return whether they are. */
+/* Step before a commit: repeat our openings if other transactions have committed since. */
+void
+cvg_openings_before_commit(void)
+{
+	List	   *ids = openings != NIL && opened_in == GetTopTransactionIdIfAny() ? openings : NIL;
+	CvgNote		note;
+
+	CVG_ASSERT_ARMED(ids != NIL);
+	openings = NIL;
+	foreach_ptr(char, id, ids)
+	{
+		if (!cvg_note_find(id, &note) || strcmp(note.opening.past, progress_text()) == 0)
+			continue;
+		note.opening.began = 0;
+		write_opening(note);
+	}
+	openings = NIL;
+}
+
+/* Return the timestamp of this transaction's first insert into a table, or 0 if there is none. */
+static CvgStamp
+first_insert(Oid relid)
+{
+	CvgStamp	first = 0;
+
+	foreach_ptr(CvgInsertedRows, rows, cvg_xactlog_inserts())
+	{
+		CvgSlice	name = cvg_numbered_name(cvg_slice_cstring(rows->table), rows->number);
+
+		if ((first == 0 || rows->first < first) &&
+			cvg_history_oid(cvg_slice_cstring(rows->schema), name) == relid)
+			first = rows->first;
+	}
+	return first;
+}
+
+/* Log the rows again that this transaction has inserted into a table, as they are now. */
+static void
+relog_inserted(Oid relid)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	int			nest = cvg_codec_enter();
+	CvgRowScan *scan = cvg_row_scan_begin(list_make1_oid(relid), snapshot, CVG_ALL_ROWS, NULL,
+										  NULL);
+	CvgScannedRow *row;
+
+	while ((row = cvg_row_scan_next(scan)) != NULL)
+	{
+		/* another transaction's row may pass this test, and logging it again does no harm */
+		if (row->location == CVG_ROW_LIVE && cvg_xactlog_is_own(cvg_rowstate_born_at(row->state)))
+			cvg_relog_scanned(scan, row);
+	}
+	cvg_codec_leave(nest);
+	UnregisterSnapshot(snapshot);
+}
+
+/*
+ * Write the opening of a table if branches are to read more of it, and return whether they are.
+ * "inserted" is the result of first_insert().
+ */
 static bool
-open_table(Oid relid, const CvgAccess *access)
+open_table(Oid relid, const CvgAccess *access, CvgStamp inserted)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_OPENING, relid);
 	CvgAccess	old = cvg_table_access(relid);
@@ -168,9 +197,7 @@ open_table(Oid relid, const CvgAccess *access)
 	note.number = cvg_history_table_number(relid);
 	if (note.opening.had >= access->read || cvg_branches() == NIL)
 		return false;
-
-	/* what commits from now on must be later than the opening */
-	(void) cvg_lock_table_tree(relid, ShareLock);
+	note.opening.began = inserted != 0 ? inserted : cvg_xactlog_stamp(cvg_db());
 	write_opening(note);
 	return true;
 }
@@ -199,11 +226,16 @@ cvg_access_set(Oid relid, const CvgAccess *access)
 	int			npast;
 	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
 	const CvgPastColumn *by = cvg_past_last(past, npast, access->split_column);
+	CvgStamp	inserted = first_insert(relid);
 
 	note.number = cvg_history_table_number(relid);
 	note.branch_access = (CvgAccessNote) {access->read, access->write,
 		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes};
-	note.branch_access.opens = open_table(relid, access);
+	note.branch_access.opens = open_table(relid, access, inserted);
 	cvg_note_write(&note);
 	(void) store_access(relid, &note);
+
+	/* branches get none of the changes before an opening */
+	if (note.branch_access.opens && inserted != 0)
+		relog_inserted(relid);
 }

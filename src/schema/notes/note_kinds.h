@@ -71,6 +71,8 @@ typedef struct CvgOpeningNote
 	int64		had;			/* the CvgReach until now; with "branch", none if that is new */
 	const char *branch;			/* the one that gains values; "" if a table is opened */
 	const char *added;			/* those values, as the literal of a text[] */
+	CvgStamp	began;			/* no row that its transaction inserts is older; 0 in a
+								 * repetition */
 } CvgOpeningNote;
 
 /* What the next command needs for the default of a new column, and branches may not know. */

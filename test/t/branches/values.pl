@@ -121,6 +121,56 @@ agree('SELECT count(*) FROM line', 4, 'so does one that is opened further');
 is($york->sql('SELECT note FROM sale WHERE shop = 9'), 'z', 'and the rows of a new value');
 none_has($_, "no shop has $_") for qw(HID7COST HID7ROW HID7NAME HID7VALUE HID7SPLIT);
 
+# A migration that creates, opens and fills a table brings its rows.  A view that calls an immutable
+# function is not refreshed after the copy, so it shows what a shop had during the migration.
+my %swaps = (
+	opened_first => 'CREATE TABLE @ (id int PRIMARY KEY, note text); OPEN; FILL',
+	filled_first => 'CREATE TABLE @ (id int PRIMARY KEY, note text); FILL; OPEN',
+	selected => q{CREATE TABLE @ AS SELECT 1 AS id, 'HID7FRESH' AS note, 'HID7FRESH' AS more;
+		ALTER TABLE @ ADD PRIMARY KEY (id), DROP more; UPDATE @ SET note = 'new'; OPEN});
+for my $table (sort keys %swaps)
+{
+	my $sql = $swaps{$table};
+	$sql =~ s/OPEN/SELECT converge.set_branch_access('\@', 'all')/;
+	$sql =~ s/FILL/INSERT INTO \@ VALUES (1, 'HID7FRESH'), (2, 'HID7FRESH');
+		DELETE FROM \@ WHERE id = 2; UPDATE \@ SET note = 'new'/;
+	$sql =~ s/\@/$table/g;
+	$owner->sql(
+		"BEGIN; $sql; CREATE FUNCTION ${table}_note() RETURNS text IMMUTABLE LANGUAGE sql
+			AS 'SELECT note FROM public.$table';
+		CREATE MATERIALIZED VIEW ${table}_then AS SELECT ${table}_note(); COMMIT");
+	agree("TABLE ${table}_then", 'new', "shops run the migration of $table with its rows");
+}
+none_has('HID7FRESH', 'but without their drafts');
+
+# a table is opened while others write to it
+$owner->sql(
+	q{CREATE TABLE job (id int PRIMARY KEY, step text, body text);
+	INSERT INTO job SELECT 1, '', string_agg(md5(i::text), '') FROM generate_series(1, 6000) i;
+	CREATE MATERIALIZED VIEW jobs AS SELECT count(*) FROM job;
+	CREATE MATERIALIZED VIEW more_jobs AS TABLE jobs});
+$chain->sync;
+$york->pause('office');
+my $lsn = $office->sql('SELECT pg_current_wal_lsn()');
+my ($job, $opener) = map { $office->server->background_psql($office->dbname) } 1, 2;
+$_->query_safe('SET ROLE ' . $owner->sql('SELECT current_user')) for $job, $opener;
+$job->query_safe(
+	q{BEGIN; DO $$ BEGIN FOR i IN 1..200 LOOP UPDATE job SET step = 'HID7STEP' || i; END LOOP;
+	END $$; CREATE TABLE report (id int PRIMARY KEY); UPDATE job SET step = 'done'});
+$opener->query_safe(
+	q{BEGIN; SET lock_timeout = '10s'; SELECT converge.set_branch_access('job', 'all')});
+$owner->runs_ok(q{SET lock_timeout = '10s'; INSERT INTO job VALUES (2, 'HID7MEANWHILE')},
+	'opening a table stops none of its writers');
+$owner->sql('DELETE FROM job WHERE id = 2');
+$_->query_safe('COMMIT') for $opener, $job;
+$_->quit for $opener, $job;
+cmp_ok($office->sql("SELECT pg_current_wal_lsn() - '$lsn'"),
+	'<', 5e6, 'a large row of a closed table is not logged with each update');
+$york->resume('office');
+agree('SELECT step, length(body) FROM job', 'done|192000', 'shops get the write of the long job');
+none_has($_, "but not $_") for qw(HID7STEP HID7MEANWHILE);
+agree('TABLE more_jobs', 1, 'views are computed again after the copy');
+
 # defaults of hidden tables, before and after a shop has joined
 my $full = $chain->open_full_shop('full');
 $owner->sql('ALTER TABLE payout ADD late text NOT NULL DEFAULT account()');

@@ -1,0 +1,27 @@
+/*-------------------------------------------------------------------------
+ *
+ * stale_views.h
+ *	  Computing a branch's materialized views again after it has copied their tables.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_BRANCH_STALE_VIEWS_H
+#define CVG_BRANCH_STALE_VIEWS_H
+
+#include "node/compat.h"
+
+#include "nodes/pg_list.h"
+
+/* Delete the marks (CvgStaleMark *) of tables that have been copied, and mark their views. */
+extern void cvg_pass_marks_to_views(List *marks);
+
+/* Refresh the marked view that is due, if any, and delete its mark.  Needs a transaction. */
+extern void cvg_refresh_stale_view(void);
+
+/*
+ * At a shop that had all rows, and has just removed those of other shops: compute the views again
+ * that may show them, or else empty those.
+ */
+extern void cvg_forget_foreign_figures(void);
+
+#endif							/* CVG_BRANCH_STALE_VIEWS_H */
