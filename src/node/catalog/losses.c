@@ -279,12 +279,26 @@ cvg_losses_to_copies(Oid relid, int limit)
 							" ORDER BY id LIMIT $2", "oi", relid, limit);
 }
 
-List *
+HTAB *
 cvg_refused_writes(Oid relid)
 {
-	return cvg_trusted_rows("SELECT id, key, " WRITTEN_STAMP " FROM converge.loss_log"
-							" WHERE relid = $1 AND kind = 'refused' AND NOT acknowledged"
-							"   AND key IS NOT NULL", "o", relid);
+	List	   *rows = cvg_trusted_rows("SELECT id, key, " WRITTEN_STAMP " FROM converge.loss_log"
+										" WHERE relid = $1 AND kind = 'refused'"
+										"   AND NOT acknowledged AND key IS NOT NULL"
+										"   AND written_at IS NOT NULL ORDER BY id", "o", relid);
+	HTAB	   *all = rows == NIL ? NULL :
+		CVG_HASH_CREATE("pg_converge refused writes", CvgStamp, CvgRefusedWrites,
+						CurrentMemoryContext);
+
+	foreach_ptr(CvgColumnText, row, rows)
+	{
+		CvgStamp	at = pg_strtoint64(row[2]);
+		bool		found;
+		CvgRefusedWrites *writes = hash_search(all, &at, HASH_ENTER, &found);
+
+		writes->losses = lappend(found ? writes->losses : NIL, row);
+	}
+	return all;
 }
 
 Datum

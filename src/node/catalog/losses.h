@@ -146,8 +146,15 @@ extern List *cvg_expired_children(Oid relid);
  */
 extern List *cvg_losses_to_copies(Oid relid, int limit);
 
-/* Return the id, key and timestamp (CvgColumnText) of each open loss "refused" in a table. */
-extern List *cvg_refused_writes(Oid relid);
+/* The open losses of the kind "refused" whose writes have one timestamp. */
+typedef struct CvgRefusedWrites
+{
+	CvgStamp	written_at;
+	List	   *losses;			/* the id and key (CvgColumnText) of each, the oldest first */
+} CvgRefusedWrites;
+
+/* Return a hash table of a table's CvgRefusedWrites, or NULL if there are none. */
+extern struct HTAB *cvg_refused_writes(Oid relid);
 
 /* Return the texts with which converge.unite() has last removed the row with this birth, or 0. */
 extern Datum cvg_united_before(Oid relid, const char *key, CvgStamp born_at);

@@ -11,7 +11,7 @@
  * But a branch logs only what it may write, and the parent may get its access later in the same
  * migration.  So a branch looks again when that has ended.  It then logs its unseen writes, or
  * records them as losses.  If the access comes in a later migration, but before the table is
- * copied, schema/notes/access_notes.c sends them after all.
+ * copied, schema/notes/refused_writes.c sends them after all.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,6 +15,7 @@
 #include "schema/notes/erasures.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
+#include "schema/notes/refused_writes.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/notes/won_columns.h"
@@ -22,6 +23,16 @@
 
 #include "schema/notes/key_handlers.h"
 #include "schema/replicate/table_options.h"
+
+/* Adopt a table's access for branches, and send the writes that it allows.  A CvgNoteHandler. */
+static const char *
+access_arrived(const CvgNote *note)
+{
+	const char *problem = cvg_branch_access_arrived(note);
+
+	cvg_send_refused_writes(note);
+	return problem;
+}
 
 /* A kind without a handler needs no action when it arrives: such notes are looked up later. */
 static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
@@ -37,7 +48,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_READDED] = cvg_readded_arrived,
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 	[CVG_NOTE_ERASURE] = cvg_erasure_arrived,
-	[CVG_NOTE_BRANCH_ACCESS] = cvg_branch_access_arrived,
+	[CVG_NOTE_BRANCH_ACCESS] = access_arrived,
 };
 
 /* Publish the table of handlers.  Called once, when the library is loaded. */

@@ -11,6 +11,9 @@
  * and thus the new key.  Without a key it is named by the birth that the others have given its row,
  * and with a new serial key by the number that they have given it (schema/ddl/serial_key.c).
  *
+ * Nor does it hold for a branch with deletes that it may not send yet, and has recorded as refused
+ * (schema/ddl/attached_writes.c).  It keeps these tombstones as they are.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -18,6 +21,8 @@
 #include "access/xact.h"
 #include "core/row/rowstate.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/terms.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/own_deletes.h"
 #include "storage/history/stored_rows.h"
@@ -104,6 +109,40 @@ repeat_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
 	(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
 }
 
+/* Store a tombstone again as it is, under the table's present key.  A TombstoneFn. */
+static void
+keep_tombstone(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
+{
+	CvgKey		key;
+
+	cvg_key_of_row(cvg_rel(relation), slot, tombstone->state, &key);
+	cvg_shelf_insert(CVG_TOMBSTONES, cvg_rel(relation), &key, tombstone->state, tombstone->image,
+					 NULL, NULL);
+}
+
+/* Return those of some tombstones whose deletes are among the refused writes, or else the rest. */
+static List *
+select_refused(List *tombstones, HTAB *refused, bool wanted)
+{
+	List	   *selected = NIL;
+
+	foreach_ptr(CvgShelved, tombstone, tombstones)
+	{
+		CvgStamp	at = cvg_rowstate_last_write(tombstone->state).stamp;
+
+		if ((refused != NULL && hash_search(refused, &at, HASH_FIND, NULL) != NULL) == wanted)
+			selected = lappend(selected, tombstone);
+	}
+	return selected;
+}
+
+/* At a branch, return the refused writes of a table.  NULL if there are none. */
+static HTAB *
+refused_here(Oid relid)
+{
+	return cvg_own_branch() != NULL ? cvg_refused_writes(relid) : NULL;
+}
+
 List *
 cvg_own_deletes_after(Oid relid, CvgStamp after)
 {
@@ -131,13 +170,20 @@ cvg_own_deletes_after(Oid relid, CvgStamp after)
 List *
 cvg_own_deletes(Oid relid)
 {
-	return cvg_was_excused(relid) ? cvg_own_deletes_after(relid, 0) : NIL;
+	HTAB	   *refused = refused_here(relid);
+
+	if (cvg_was_excused(relid))
+		return cvg_own_deletes_after(relid, 0);
+	return refused != NULL ? select_refused(cvg_own_deletes_after(relid, 0), refused, true) : NIL;
 }
 
 void
 cvg_own_deletes_repeat(Oid relid, List *tombstones)
 {
-	each_tombstone(relid, tombstones, repeat_delete);
+	HTAB	   *refused = refused_here(relid);
+
+	each_tombstone(relid, select_refused(tombstones, refused, true), keep_tombstone);
+	each_tombstone(relid, select_refused(tombstones, refused, false), repeat_delete);
 }
 
 List *

@@ -25,7 +25,7 @@ extern bool cvg_was_excused(Oid relid);
 
 /*
  * Before the change: if this node was excused, return copies (CvgShelved) of the tombstones that it
- * has written.
+ * has written.  Otherwise return those that a branch has recorded as refused.
  */
 extern List *cvg_own_deletes(Oid relid);
 
@@ -34,7 +34,7 @@ extern List *cvg_own_deletes_after(Oid relid, CvgStamp after);
 
 /*
  * After the change: delete the rows of these tombstones again on all nodes, under the new
- * key, except where a row has that key here.
+ * key, except where a row has that key here.  Those that were refused are only stored again.
  */
 extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);
 

@@ -5,12 +5,13 @@ use Branches;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my @tables = qw(same late later never);
+my @tables = qw(same late later keyed never);
 my $chain = Branches->new(
 	join(
 		'', 'BEGIN;',
 		map({
-				"CREATE TABLE $_ (id int, shop int, note text, PRIMARY KEY (id, shop));
+				my $key = $_ eq 'keyed' ? 'id' : 'id, shop';
+				"CREATE TABLE $_ (id int, shop int NOT NULL, note text, PRIMARY KEY ($key));
 			INSERT INTO $_ VALUES (1, 7, 'open'), (2, 7, 'void'), (3, 8, 'foreign');
 			SELECT converge.set_branch_access('$_', 'own', 'own', 'shop');"
 			} @tables,
@@ -46,27 +47,25 @@ $office->pause('leeds');
 for my $table (@tables)
 {
 	my $access = "SELECT converge.set_branch_access('$table', 'own', 'own', 'shop');";
+	my $key = $table eq 'keyed' ? 'id' : 'id, shop';
 	$leeds->as_owner->sql(
 		"UPDATE $table SET note = 'paid' WHERE id = 1; DELETE FROM $table WHERE id = 2;
 		INSERT INTO $table VALUES (4, 7, 'unsent')");
 	$owner->sql(
 		"BEGIN; ALTER TABLE $table RENAME TO ${table}_old;
-		CREATE TABLE $table (LIKE ${table}_old INCLUDING ALL) PARTITION BY RANGE (id);"
+		CREATE TABLE $table (LIKE ${table}_old, PRIMARY KEY ($key)) PARTITION BY RANGE (id);"
 		  . ($table eq 'same' ? $access : '')
 		  . "ALTER TABLE $table ATTACH PARTITION ${table}_old FOR VALUES FROM (1) TO (9);"
 		  . ($table eq 'late' ? $access : '')
 		  . 'COMMIT;'
-		  . ($table eq 'later' ? $access : ''));
+		  . ($table =~ /later|keyed/ ? $access : ''));
 }
 $leeds->resume('office');
 $office->resume('leeds');
 $chain->sync;
 is( notes($office, $_) . '|' . notes($leeds, $_) . '|' . losses($_),
 	'paid unsent|paid unsent|',
-	"the insert, update and delete in table $_ arrive") for qw(same late);
-is( notes($office, 'later') . '|' . losses('later'),
-	'paid void unsent|refused:2',
-	'if a later migration splits the parent, only the delete ends up on record');
+	"the insert, update and delete in table $_ arrive") for qw(same late later keyed);
 is(losses('never'), 'refused:1:paid refused:2 refused:4:unsent',
 	'without access they are recorded');
 is(notes($leeds, 'never'), '', 'and the shop keeps no row that it may not read');
