@@ -95,6 +95,7 @@ my $terms =
   q{SELECT string_agg(b::text, ' ' ORDER BY b."table"::text) FROM converge.branch_tables b};
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump';
 $leeds->sql('INSERT INTO stock VALUES (1, 7)');
+$owner->sql('CREATE MATERIALIZED VIEW menu AS TABLE price');
 $chain->sync;
 command_ok([ qw(pg_dump -Fc -f), $dump, '-d', $office->connstr ], 'the office is dumped');
 $owner->sql(q{SELECT converge.set_branch_access('price', 'all')});
@@ -117,7 +118,36 @@ for my $tool ([ @restore, '-1' ], \@restore, [ qw(psql -Xq -v ON_ERROR_STOP=1 -f
 		'the shop has its rows');
 	is($leeds->sql("$sell shop"), 7, 'and sells');
 	$chain->sync;
+	is($leeds->sql('SELECT cents FROM menu'), 1, 'its view has the rows too');
 }
+
+my @tables = qw(closed unset widened dropped renamed);
+$owner->sql(
+	"CREATE TABLE $_ (id int, shop int2, salary text, PRIMARY KEY (id, shop));
+	INSERT INTO $_ VALUES (1, 7, 'own'), (2, 8, 'SALARY7')") for @tables;
+$owner->sql(
+	q{SELECT converge.set_branch_access('closed', 'none');
+	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
+		FROM unnest('{widened,dropped,renamed}'::regclass[]) t});
+system_or_bail(qw(pg_dump -Fc -f), $dump, '-d', $office->connstr);
+$owner->sql("ALTER TABLE $_ DROP salary; SELECT converge.set_branch_access('$_', 'all', 'all')")
+  for qw(closed unset widened);
+$owner->sql(
+	q{SELECT converge.set_branch_access(t, 'none') FROM unnest('{dropped,renamed}'::regclass[]) t;
+	DROP TABLE dropped;
+	ALTER INDEX renamed_pkey RENAME TO aside_pkey; ALTER TABLE renamed RENAME TO aside});
+command_checks_all(
+	[ @restore, '-1', '-v', '-d', $office->connstr ],
+	0,
+	[],
+	[ map { qr/branches read less of table public.$_ / } qw(closed unset widened) ],
+	'a restore warns of the tables that were opened after the dump');
+$chain->sync;
+my $access = 'SELECT read, write FROM converge.branch_tables WHERE "table"::text =';
+is( join("\n", map { $office->sql("$access '$_'") } @tables),
+	"none|none\nnone|none\nown|own\nnone|none\nnone|none",
+	'those get the narrower access, and an ended one stays so if the table was put aside');
+ok(!$chain->has_in_files(leeds => 'SALARY7'), 'the shop gets no column that was dropped for it');
 
 # --- ending a split -----------------------------------------------------------------------------
 my $migration = 'ALTER TABLE line ALTER shop DROP NOT NULL';
