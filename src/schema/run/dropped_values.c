@@ -39,6 +39,7 @@
 #include "schema/run/dropped_values.h"
 #include "schema/run/unseen_writes.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/strategies.h"

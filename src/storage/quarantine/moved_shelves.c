@@ -17,6 +17,7 @@
 #include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
+#include "storage/quarantine/quarantine.h"
 #include "storage/rights/as_owner.h"
 #include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
