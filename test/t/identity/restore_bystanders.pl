@@ -78,6 +78,7 @@ restore($owner);
 is($paris->sql('SELECT capturing FROM converge.tables'), 't', 'a dump disables no trigger of ours');
 
 # --- a typed table, which is local ----------------------------------------------------------------
+$paris->sql(q{SELECT converge.replicate_schema('public', exclude => '{typed}')});
 $owner->sql(
 	'CREATE TYPE item AS (id int); CREATE TABLE typed OF item (PRIMARY KEY (id));
 	INSERT INTO typed VALUES (1)');
