@@ -520,7 +520,7 @@ run_concurrently(void *arg)
 {
 	Statement	s = {command.text};
 	AlterTableCmd *detach;
-	Oid			partition = InvalidOid;
+	CvgDetaching table = {};
 	Oid			role;
 
 	begin_transaction();
@@ -537,7 +537,7 @@ run_concurrently(void *arg)
 		/* an earlier attempt may have left the partition half detached */
 		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
-		partition = RangeVarGetRelid(castNode(PartitionCmd, detach->def)->name, NoLock, true);
+		table = cvg_detaching(cvg_detached_by(s.stmt), job.relid, true);
 	}
 	cvg_command_begins(&command, NULL);
 	run_as(role, &s);
@@ -546,8 +546,8 @@ run_concurrently(void *arg)
 	if (detach != NULL)
 	{
 		CommandCounterIncrement();
-		cvg_keep_detached_rows(job.relid, partition, cvg_record_of_command(job.id));
-		cvg_send_unseen_of_detached(partition, job.relid, cvg_record_of_command(job.id), true);
+		cvg_keep_detached_rows(job.relid, table.relid, cvg_record_of_command(job.id));
+		cvg_send_unseen_of_detached(table, cvg_record_of_command(job.id));
 		cvg_partition_removed_since(job.relid, job.seen);
 	}
 	cvg_pending_remove(job.id);

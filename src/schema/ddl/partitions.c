@@ -336,6 +336,7 @@ void
 cvg_partition_detached(Oid partition, Oid parent)
 {
 	Oid			root = cvg_registered_root(parent);
+	CvgDetaching table;
 	CvgRunning	running = cvg_command_running();
 	bool		stays = partition == detached_table && keeps_partition() && OidIsValid(root);
 
@@ -348,10 +349,11 @@ cvg_partition_detached(Oid partition, Oid parent)
 	cvg_widen_default_partitions();
 	if (!stays)
 		return;
+	table = cvg_detaching(partition, parent, running.is_concurrent);
 	cvg_partition_becomes_table(partition, root, detached_bounds);
 	if (cvg_outgoing == NULL && running.id != NULL)
-		cvg_send_unseen_of_detached(partition, parent, running.record != NULL ? running.record :
-									cvg_record_of_command(running.id), running.is_concurrent);
+		cvg_send_unseen_of_detached(table, running.record != NULL ? running.record :
+									cvg_record_of_command(running.id));
 }
 
 /* ----------------------------------------------------------------

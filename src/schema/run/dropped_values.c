@@ -29,6 +29,7 @@
 #include "catalog/pg_authid.h"
 #include "node/backend/scope.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
@@ -81,6 +82,7 @@ typedef struct DropScan
 	Relation	root;			/* its table */
 	TupleConversionMap *map;	/* from the leaf to the root; NULL if their rows are alike */
 	TupleTableSlot *row;		/* of the root */
+	CvgStamp	attached_at;	/* see CvgDetaching */
 	bool		is_dropped;		/* and not detached */
 } DropScan;
 
@@ -331,7 +333,8 @@ cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover)
 
 /*
  * Is a row one of which the migration had seen nothing, not even an earlier row of its key?  All
- * nodes must agree, so it does not count that our own hold has ended early.
+ * nodes must agree, so it does not count that our own hold has ended early.  Nor does a row that
+ * was inserted under the table's own name, since that is where the others put it.
  */
 static bool
 is_new_row(DropScan *k, CvgSlice state)
@@ -343,6 +346,7 @@ is_new_row(DropScan *k, CvgSlice state)
 	k->unseen.was_held = true;
 	k->unseen.in_doubt = false;
 	is_new = k->unseen.record != NULL && !cvg_rowstate_ever_deleted(state) &&
+		cvg_rowstate_born_at(state) > k->attached_at &&
 		cvg_is_unseen(&k->unseen, cvg_rowstate_birth(state));
 	cvg_rowstate_clock(state, &clock);
 	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
@@ -407,9 +411,20 @@ send_unseen_strategies(const CvgRel *rel, const CvgRecord *remover)
 	}
 }
 
-void
-cvg_send_unseen_of_detached(Oid relid, Oid parent, const CvgRecord *remover, bool held_nobody)
+CvgDetaching
+cvg_detaching(Oid relid, Oid parent, bool held_nobody)
 {
+	CvgPastName *names;
+
+	return (CvgDetaching) {relid, parent, cvg_history_names(relid, &names) > 0 ? names->gone : 0,
+		held_nobody};
+}
+
+void
+cvg_send_unseen_of_detached(CvgDetaching table, const CvgRecord *remover)
+{
+	Oid			relid = table.relid;
+	Oid			parent = table.parent;
 	Oid			root = OidIsValid(parent) ? cvg_registered_root(parent) : InvalidOid;
 	DropScan	k = begin_scan(relid, remover);
 	List	   *tree;
@@ -418,7 +433,8 @@ cvg_send_unseen_of_detached(Oid relid, Oid parent, const CvgRecord *remover, boo
 		(cvg_own_branch() != NULL && !cvg_branches_write(relid)))
 		return;
 	k.unseen.was_held |= OidIsValid(parent) && begin_scan(parent, remover).unseen.was_held;
-	k.unseen.held_nobody = held_nobody;
+	k.unseen.held_nobody = table.held_nobody;
+	k.attached_at = table.attached_at;
 	tree = cvg_lock_for_migration(relid);
 	if (cvg_own_branch() == NULL)
 		send_unseen_strategies(cvg_rel_by_oid(relid), remover);
@@ -449,7 +465,7 @@ cvg_send_unseen_after_twin(const CvgStep *step, const CvgRecord *record)
 			cvg_thing_table(touch->thing) : InvalidOid;
 
 		if (OidIsValid(relid))
-			cvg_send_unseen_of_detached(relid, InvalidOid, record, true);
+			cvg_send_unseen_of_detached(cvg_detaching(relid, InvalidOid, true), record);
 	}
 }
 

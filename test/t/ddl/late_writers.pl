@@ -76,6 +76,7 @@ $session->query_safe('BEGIN; LOCK orders');    # keeps the node between the rows
 $g->node('b')->resume('a');
 $two->wait_for(q{SELECT to_regclass('stock') IS NOT NULL});
 $two->wait_for('SELECT count(*) FROM stock', '9');
+$g->node('b')->pause('a');                     # or else the table is closed to writers
 $two->sql(
 	'DELETE FROM stock WHERE id < 3; INSERT INTO stock VALUES (2, 20);
 	UPDATE stock SET n = 0 WHERE id = 3; UPDATE stock SET id = 10 WHERE id = 9');
@@ -86,6 +87,7 @@ $g->node('a')
 	  . $two->sql('SELECT converge.clock(_converge) FROM stock WHERE id = 10')
 	  . "' FROM converge.node");
 $session->quit;
+$g->node('b')->resume('a');
 $g->converged_ok('writes before the key', 'stock');
 is($one->sql(q{SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM stock WHERE id < 5}),
 	'2:20 3:0 4:4', 'a delete on the returning node is kept, like its other changes');

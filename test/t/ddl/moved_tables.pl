@@ -127,6 +127,11 @@ $g->pause;
 run($a, $detach, $attach, $detach);
 reunite();
 rows_ok('T', '', '', 'nodes that were away bring no rows back');
+$g->pause;
+run($b, "INSERT INTO T_1 (id, v) VALUES (5, 'late')");
+run($a, $attach, $detach);
+reunite();
+rows_ok('T_1', '1old 2old 3old 4old 5late', '', 'a row that was written to it stays there');
 
 scene('new_strategy');
 $g->pause;
