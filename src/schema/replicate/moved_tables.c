@@ -19,6 +19,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "node/backend/scope.h"
+#include "node/backend/scope.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
