@@ -443,17 +443,34 @@ may_be_behind(void)
 						cvg_node_name[0] != '\0';
 }
 
+/* Is this a user's replicated table, whose writers in this process wait while we catch up? */
+static bool
+is_closed_when_behind(Oid relid)
+{
+	return cvg_shared != NULL && !cvg_is_worker() && !RecoveryInProgress() && !IsInParallelMode() &&
+		OidIsValid(relid) && !cvg_is_own_schema(get_rel_namespace(relid)) && cvg_has_own_name() &&
+		is_replicated(relid);
+}
+
 /* Wait until the node has caught up if this is a user's replicated table, and say if it has. */
 static bool
 await_catch_up(Oid relid)
 {
 	bool		was_ready = cvg_db_peek() != NULL && cvg_db_peek()->ready;
 
-	if (cvg_shared == NULL || cvg_is_worker() || RecoveryInProgress() || IsInParallelMode() ||
-		!OidIsValid(relid) || cvg_is_own_schema(get_rel_namespace(relid)) || !cvg_has_own_name() ||
-		!is_replicated(relid))
-		return false;
-	return cvg_await_catch_up(cvg_db()) || !was_ready;
+	return is_closed_when_behind(relid) && (cvg_await_catch_up(cvg_db()) || !was_ready);
+}
+
+bool
+cvg_query_awaits_catch_up(const Query *query)
+{
+	foreach_node(RangeTblEntry, rte, unlikely(may_be_behind()) ? query->rtable : NIL)
+	{
+		if (rte->rtekind == RTE_RELATION && rte->rellockmode > AccessShareLock &&
+			is_closed_when_behind(rte->relid))
+			return cvg_db_past_unlocked(cvg_db())->is_behind;
+	}
+	return false;
 }
 
 /* Before a statement that writes, wait until the node has caught up. */

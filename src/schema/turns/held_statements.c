@@ -52,6 +52,7 @@
 #include "schema/turns/statement_locks.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
+#include "storage/log/attach.h"
 #include "storage/lmgr.h"
 #include "storage/proc.h"
 #include "storage/table/user_tables.h"
@@ -572,6 +573,18 @@ await_refreshes(ParseState *pstate, Query *query)
 	*query = *analyze_again(&analysis);
 }
 
+/* Wait until a restored node has caught up, without the locks that its backlog may need. */
+static void
+await_catch_up(ParseState *pstate, Query *query)
+{
+	Analysis	analysis = {pstate, query};
+
+	if (InNoForceRLSOperation() || !release_analysis(&analysis))
+		return;
+	(void) cvg_await_catch_up(cvg_db());
+	*query = *analyze_again(&analysis);
+}
+
 /*
  * Is this the query of a foreign key's trigger, and has the trigger got past a hold?  The trigger
  * locks the other table before it prepares its one query, in the same mode, and keeps it open
@@ -599,6 +612,8 @@ cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 		return;
 	if (query->utilityStmt != NULL && IsA(query->utilityStmt, CreateTableAsStmt))
 		await_refreshes(pstate, query);
+	if (cvg_query_awaits_catch_up(query))
+		await_catch_up(pstate, query);
 	if (!cvg_obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE))
 		return;
 	while (has_waited &&

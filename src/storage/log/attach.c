@@ -24,6 +24,7 @@
 #include "node/shmem/manager_state.h"
 #include "node/shmem/own_past.h"
 #include "storage/condition_variable.h"
+#include "node/sql/giving_way.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/syscache.h"
@@ -171,9 +172,22 @@ cvg_await_catch_up(CvgDb *db)
 {
 	if (likely(!cvg_db_past_unlocked(db)->is_behind) || cvg_is_worker())
 		return false;
-	ConditionVariablePrepareToSleep(&db->changed);
-	while (cvg_db_past_unlocked(db)->is_behind && cvg_manager_pid(db) != 0)
-		ConditionVariableTimedSleep(&db->changed, 1000, cvg_wait_event(CVG_WAIT_ATTACH));
+	for (TimestampTz looked = GetCurrentTimestamp();
+		 cvg_db_past_unlocked(db)->is_behind && cvg_manager_pid(db) != 0;)
+	{
+		ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_ATTACH));
+		if (!TimestampDifferenceExceeds(looked, GetCurrentTimestamp(), 500))
+			continue;
+		looked = GetCurrentTimestamp();
+
+		/* otherwise the node would give up because of us, and we would write to outdated rows */
+		if (cvg_is_in_the_way(MyProcPid))
+			ereport(ERROR,
+					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+					 errmsg("could not wait until this node has caught up"),
+					 errdetail("Another process is waiting for a lock of this transaction."),
+					 errhint("Retry the transaction.")));
+	}
 	ConditionVariableCancelSleep();
 	return true;
 }

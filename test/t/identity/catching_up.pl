@@ -13,6 +13,7 @@ $g->migrate(
 $g->wait_converged(qw(customer stock));
 $first->server->backup('early');
 $first->sql('UPDATE stock SET n = 2');
+$first->as_owner->sql('ALTER TABLE customer ADD note text');
 $first->sql('DELETE FROM customer WHERE id = -1');
 $g->wait_converged(qw(customer stock));
 $first->server->stop;
@@ -47,6 +48,7 @@ $node = restore();
 $node->wait_for(q{SELECT count(*) FROM converge.origins WHERE replica_id LIKE 'a~%'}, '1');
 for my $write (
 	'DELETE FROM customer',
+	'SELECT FROM customer FOR UPDATE',
 	'TRUNCATE stock',
 	q{COPY stock (n) FROM PROGRAM 'true'},
 	q{SELECT nextval('customer_id_seq')})
@@ -56,6 +58,14 @@ for my $write (
 }
 is($node->sql(q{SET statement_timeout = '1s'; SELECT count(*) FROM customer}),
 	'2', 'queries do not wait');
+my $other = $node->server->background_psql('postgres');
+$other->query_until(qr/begun/, "\\echo begun\nSELECT pg_sleep(0.5); BEGIN; LOCK stock; COMMIT;\n");
+$node->fails_ok(
+	'BEGIN; TABLE stock; DELETE FROM customer',
+	'40001',
+	qr/until this node has caught up/,
+	'a writer whose locks are in the way does not wait');
+$other->quit;
 $node->runs_ok(q{INSERT INTO customer (name) VALUES ('Di')}, 'without an answer, it goes on alone');
 ok($node->server->log_contains($alone), 'and says so');
 
