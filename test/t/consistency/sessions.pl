@@ -314,7 +314,7 @@ is( $a->sql(
 		"SELECT string_agg(boot_val, ',' ORDER BY name) FROM pg_settings
 		WHERE name ~ '^converge.*(consistency|guarantees|session_token|stale|topology)'"
 	),
-	'1000,one,-1,one,,,wait,,one',
+	'1000,auto,-1,one,,,wait,,one',
 	'by default nobody waits for anything');
 is($a->sql(q{SET converge.session_guarantees = "Read_Your_Writes", monotonic_reads; SELECT 1}),
 	'1', 'guarantees may be a list, in upper or lower case');

@@ -59,7 +59,16 @@ for my $write (
 is($node->sql(q{SET statement_timeout = '1s'; SELECT count(*) FROM customer}),
 	'2', 'queries do not wait');
 my $other = $node->server->background_psql('postgres');
-$other->query_until(qr/begun/, "\\echo begun\nSELECT pg_sleep(0.5); BEGIN; LOCK stock; COMMIT;\n");
+$other->query_until(
+	qr/begun/, q{\echo begun
+	DO $$ BEGIN
+		WHILE NOT EXISTS (SELECT FROM pg_locks
+			WHERE relation = 'stock'::regclass AND pid <> pg_backend_pid()) LOOP
+			PERFORM pg_sleep(0.05);
+		END LOOP;
+		LOCK stock;
+	END $$;
+});
 $node->fails_ok(
 	'BEGIN; TABLE stock; DELETE FROM customer',
 	'40001',

@@ -77,6 +77,7 @@ sub is_expected
 	return 1 if $task->{status} eq 'ok';
 	return $task->{stopped} if $task->{status} eq 'lost';
 	return $task->{leaving} if $task->{message} =~ /\b(is leaving|has left)\b/;
+	return $task->{node}{restored} if $task->{message} =~ /until this node has caught up/;
 	return suits_migration($task, @migrations) if $task->{role} eq 'migration';
 	return any { can_deadlock($task, $_) } @migrations if $task->{sqlstate} eq '40P01';
 	return 0

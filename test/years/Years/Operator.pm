@@ -381,6 +381,7 @@ sub do_restore
 	return 'no backup' if !-d "$node->{dir}/backup";
 	if (my $why = $self->destroy($node)) { return $why }
 	$self->{site}->run_root('cp', '-a', "$node->{dir}/backup", $node->{data});
+	$node->{restored} = 1;
 	$self->{site}->start($node);
 	return;
 }
@@ -404,6 +405,7 @@ sub do_failover
 	my $site = $self->{site};
 	$site->stop($node, 'immediate');
 	$site->run_root('touch', "$node->{data}/standby.signal");
+	$node->{restored} = 1;
 	$site->start($node);
 	$site->sql($node, 'SELECT pg_promote()');
 	return;

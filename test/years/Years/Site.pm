@@ -11,6 +11,7 @@
 #	kind      full, witness, inbound or branch; the last two have an office
 #	owns      the values of a branch; full: it has yet to become one
 #	owes      the call that it has yet to finish: join or leave
+#	restored  it has been restored or promoted
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
 #	listed    the nodes in its converge.peers, if the group is set up by converge.auto_join
