@@ -73,11 +73,18 @@ extern void cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot
 /* What the AFTER ROW trigger does.  oldslot is NULL for an insert, and newslot for a delete. */
 extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
+/* A table that has just been attached as a partition. */
+typedef struct CvgAttachedRows
+{
+	CvgSlice	known;			/* the rows that this clock covers need not be logged */
+	bool		are_converted;	/* other nodes may have other values for the states of the rest */
+} CvgAttachedRows;
+
 /*
- * Log every row of a table as an insert.  attached: as a partition, whose rows may
+ * Log every row of a table as an insert.  attached is NULL, unless it is a partition whose rows may
  * have been deleted elsewhere since it was detached.  False: call again after the command's entry.
  */
-extern bool cvg_capture_table(Relation rel, bool attached, CvgSlice known);
+extern bool cvg_capture_table(Relation rel, const CvgAttachedRows *attached);
 
 /* --- restored_tables.c --- */
 

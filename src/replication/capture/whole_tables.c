@@ -36,7 +36,7 @@ typedef struct TableScanState
 	CvgWriter	w;
 	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
 	bool		replaces;		/* see replaces_rows() */
-	CvgSlice	known;			/* the rows that this clock covers are not logged */
+	CvgAttachedRows attached;
 	bool		has_put_off;	/* a row waits for the version of the command's issuer */
 } TableScanState;
 
@@ -159,8 +159,13 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
 	if (existing->replaces && cvg_is_own_state(&existing->w, state))
 		capture_replacing(&existing->w, existing->restamp, slot, state);
-	else if ((existing->restamp == NULL || !capture_over_tombstone(existing, slot, state)) &&
-			 (existing->known.len == 0 || !cvg_rowstate_covered(state, existing->known)))
+	else if ((existing->restamp != NULL && capture_over_tombstone(existing, slot, state)) ||
+			 (existing->attached.known.len > 0 &&
+			  cvg_rowstate_covered(state, existing->attached.known)))
+		return true;
+	else if (existing->attached.are_converted)
+		cvg_write_row_anew(&existing->w, existing->restamp, slot, cvg_slice(NULL, 0));
+	else
 		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
@@ -185,16 +190,14 @@ normalize_crdt_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Log every row of a replicated plain table or leaf partition as an insert.  "attached" says that
- * it was just attached as a partition, so that other nodes may have deleted its rows while it was
- * detached.  Rows that the clock "known" covers are left out.  Returns false if some rows have to
- * wait for the rest of another node's transaction.
+ * Log every row of a replicated plain table or leaf partition as an insert.  Returns false if some
+ * rows have to wait for the rest of another node's transaction.
  */
 bool
-cvg_capture_table(Relation relation, bool attached, CvgSlice known)
+cvg_capture_table(Relation relation, const CvgAttachedRows *attached)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	TableScanState	existing = {{cvg_db(), relation, rel},.known = known};
+	TableScanState	existing = {{cvg_db(), relation, rel}};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)
@@ -211,11 +214,14 @@ cvg_capture_table(Relation relation, bool attached, CvgSlice known)
 	/* the first node of a group logs nothing, since later nodes copy its rows */
 	if (cvg_rows_stay_unlogged(rel))
 		return true;
-	if (attached)
+	if (attached != NULL)
+	{
+		existing.attached = *attached;
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
-	existing.replaces = attached && replaces_rows(relation, rel);
+		existing.replaces = replaces_rows(relation, rel);
+	}
 	(void) cvg_rel_each_row(rel, relation, capture_existing_row, &existing);
-	if (attached)
+	if (attached != NULL)
 		cvg_restamp_end(existing.restamp);
 	return !existing.has_put_off;
 }

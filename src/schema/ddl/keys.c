@@ -332,6 +332,8 @@ find_targets(Node *stmt)
 	{
 		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 
+		if (adds_primary_key(stmt) || IsA(stmt, IndexStmt))
+			cvg_check_not_released(relid);
 		if (OidIsValid(root) && cvg_class_ownercheck(root, GetUserId()))
 			roots = list_append_unique_oid(roots, root);
 	}

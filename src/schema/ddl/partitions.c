@@ -223,6 +223,7 @@ cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound)
 
 	if (!OidIsValid(cvg_registered_root(parent)))
 		return;
+	cvg_check_not_released(partition);
 	cvg_before_attach(partition, cvg_registered_root(parent));
 	outside = cvg_states_outside(parent, NULL);
 	if (!outside && cvg_has_state_column(partition))
@@ -257,7 +258,12 @@ void
 cvg_partition_attached(Oid partition)
 {
 	if (cvg_registration_find(partition, NULL))
-		cvg_refuse_change(partition, "It cannot become a partition.");
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("table \"%s\" is replicated", get_rel_name(partition)),
+				 errdetail("It cannot become a partition."),
+				 errhint("Use converge.%s() first.",
+						 cvg_command_is_sent() ? "make_local" : "unreplicate")));
 	if (!OidIsValid(cvg_registered_root(partition)))
 		return;
 

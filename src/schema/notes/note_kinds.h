@@ -99,6 +99,18 @@ typedef struct CvgErasureNote
 	bool		repeated;		/* sent again, after the last write of the note's node */
 } CvgErasureNote;
 
+/* The fields of a note that a partition was dropped or detached (removed_partitions.c). */
+typedef struct CvgRemovalNote
+{
+	CvgStamp	seen;			/* the issuer had the writes of the note's node up to this */
+	const char *kept;			/* hashes of the partitions that cannot hold later writes */
+
+	/* if not NULL or empty, this detached table has taken the late rows instead */
+	const char *taker_schema;
+	const char *taker;
+	int64		taker_number;
+} CvgRemovalNote;
+
 /*
  * A note of any kind.  "kind" says which member of the union is valid; a CVG_NOTE_MADE_LOCAL needs
  * none.  In a note that was read, no string is NULL.
@@ -176,11 +188,7 @@ typedef struct CvgNote
 		}			dropped;
 
 		/* the note's node has run another node's command that removes a partition */
-		struct
-		{
-			CvgStamp	seen;	/* the issuer had the writes of the note's node up to this */
-			const char *kept;	/* hashes of the partitions that cannot hold later writes */
-		}			partition_removed;
+		CvgRemovalNote partition_removed;
 
 		/* the table has these options from now on */
 		struct

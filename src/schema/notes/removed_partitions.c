@@ -19,6 +19,12 @@
  * - If paris has replaced missing rows of the table, those may have crossed the command too.  They
  *   look like any other, so all rows in those places are logged again.
  *
+ * A partition that was detached is still replicated, and its rows get their late updates there.
+ * The copy that such an update has made in the partitioned table is then one too many.  So paris
+ * sends another note, on which all nodes remove the rows that the detached table has too.  That
+ * leaves no tombstone, which would delete the row when the table is attached again.  A node may
+ * have logged a copy again before, so one that removes any sends that note itself.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -30,6 +36,7 @@
 #include "catalog/partition.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
 #include "node/catalog/terms.h"
@@ -40,6 +47,7 @@
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
@@ -84,8 +92,9 @@ may_take_late_rows(Oid relid)
 	return false;
 }
 
-void
-cvg_partition_removed_since(Oid table, CvgStamp seen)
+/* Send the note for the tree that contains "table".  "taker" may be InvalidOid. */
+static void
+write_note(Oid table, CvgStamp seen, Oid taker)
 {
 	Oid			root = cvg_registered_root(table);
 	StringInfoData kept;
@@ -102,7 +111,19 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	note.partition_removed.seen = seen;
 	note.partition_removed.kept = kept.data;
+	if (OidIsValid(taker))
+	{
+		note.partition_removed.taker_schema = get_namespace_name(get_rel_namespace(taker));
+		note.partition_removed.taker = get_rel_name(taker);
+		note.partition_removed.taker_number = cvg_history_table_number(taker);
+	}
 	cvg_note_write(&note);
+}
+
+void
+cvg_partition_removed_since(Oid table, CvgStamp seen)
+{
+	write_note(table, seen, InvalidOid);
 }
 
 void
@@ -202,18 +223,110 @@ collect_from_quarantine(LateRows *late, Oid root)
 	UnregisterSnapshot(snapshot);
 }
 
+/* The row of a detached table, and whether a copy of it was removed. */
+typedef struct TakenRow
+{
+	CvgSlice	state;
+	bool		was_copied;
+} TakenRow;
+
+/* Is the row with this state a copy of the TakenRow, which nobody has written to since? */
+static bool
+is_copy(const TakenRow *taken, CvgSlice state)
+{
+	return state.len > 0 && cvg_rowstate_knows(taken->state, state) &&
+		cvg_dots_cmp(cvg_rowstate_birth(taken->state), cvg_rowstate_birth(state)) == 0;
+}
+
+/* Remove a row if it is a copy of the TakenRow.  A CvgLockedRowFn. */
+static void
+remove_if_copy(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+	TakenRow   *taken = arg;
+
+	taken->was_copied = is_copy(taken, cvg_rel_state(info, slot));
+	if (taken->was_copied)
+		cvg_remove_row(leaf, info, slot);
+}
+
+bool
+cvg_remove_late_copy(Oid root, CvgSlice bytes, CvgSlice state)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(root);
+	TakenRow	taken = {state};
+	CvgShelved	row;
+	CvgKey		key;
+
+	cvg_key_of_bytes(rel, bytes, &key);
+	cvg_shelf_lock_quarantined(root);
+	if (cvg_shelf_find(CVG_QUARANTINE, rel, &key, NULL, &row) && is_copy(&taken, row.state))
+		taken.was_copied = cvg_shelf_delete(CVG_QUARANTINE, &row.tid);
+	else
+		(void) cvg_row_lock(rel, bytes, remove_if_copy, &taken);
+	CommandCounterIncrement();
+	return taken.was_copied;
+}
+
+void
+cvg_note_rows_taken(Oid root, Oid taker)
+{
+	write_note(root, PG_INT64_MAX, taker);
+}
+
+/* Remove the rows with these keys from a table, as far as the table in a note has them too. */
+static void
+remove_late_copies(Oid root, List *keys, const CvgNote *note)
+{
+	Oid			taker =
+		cvg_history_oid(cvg_slice_cstring(note->partition_removed.taker_schema),
+						cvg_numbered_name(cvg_slice_cstring(note->partition_removed.taker),
+										  (int) note->partition_removed.taker_number));
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late copy",
+											   ALLOCSET_DEFAULT_SIZES);
+	bool		any = false;
+
+	if (!OidIsValid(taker) || taker == root ||
+		(cvg_node_is_branch(cvg_command_author(note->id)) && !cvg_branches_write(taker)))
+		return;
+	foreach_ptr(CvgSlice, key, keys)
+	{
+		MemoryContext old = MemoryContextSwitchTo(mcxt);
+		CvgRel	   *rel = cvg_rel_by_oid(taker);
+		int			nest = cvg_rel_codec_enter(rel);
+		Datum		values[CVG_MAX_KEY_COLUMNS];
+		CvgFetchAnswer row = {0};
+
+		CHECK_FOR_INTERRUPTS();
+
+		/* either table may have got another key since */
+		if (rel->desc->nkeys == cvg_rel_by_oid(root)->desc->nkeys &&
+			(rel->desc->nkeys == 0 || cvg_rel_try_key(rel, *key, values) == NULL))
+			cvg_row_lookup(rel, *key, &row);
+		if (row.state.len > 0)
+			any |= cvg_remove_late_copy(root, *key, row.state);
+		cvg_codec_leave(nest);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(mcxt);
+	}
+	MemoryContextDelete(mcxt);
+	if (any && cvg_own_branch() == NULL)
+		cvg_note_rows_taken(root, taker);
+}
+
 const char *
 cvg_partition_removed_arrived(const CvgNote *note)
 {
 	Oid			root = cvg_note_table(note);
 	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
 		note->partition_removed.seen, CurrentMemoryContext};
+	bool		are_taken = note->partition_removed.taker != NULL &&
+		note->partition_removed.taker[0] != '\0' && note->partition_removed.taker_schema != NULL;
 	List	   *tree;
 
 	Assert(note->kind == CVG_NOTE_PARTITION_REMOVED);
 
 	/* the offices have all rows that a branch could send back */
-	if (!OidIsValid(root) || cvg_own_branch() != NULL)
+	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !are_taken))
 		return NULL;
 
 	/* a branch can ask only for rows that it has written, in a table that it may write */
@@ -230,7 +343,7 @@ cvg_partition_removed_arrived(const CvgNote *note)
 	if (cvg_rel_by_oid(root) == NULL)
 		return NULL;
 
-	if (cvg_resent_take(root, late.writer))
+	if (are_taken || cvg_resent_take(root, late.writer))
 		late.seen = -1;
 
 	/* in this order, a row that leaves the quarantine meanwhile is not missed */
@@ -242,6 +355,9 @@ cvg_partition_removed_arrived(const CvgNote *note)
 				NULL)
 			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, collect_late_row, &late);
 	}
-	cvg_relog_rows(root, late.keys);
+	if (are_taken)
+		remove_late_copies(root, late.keys, note);
+	else
+		cvg_relog_rows(root, late.keys);
 	return NULL;
 }

@@ -32,6 +32,15 @@ extern void cvg_partition_removed_since(Oid table, CvgStamp seen);
 extern void cvg_note_partition_removed(Oid root);
 
 /*
+ * Remove the row with this key from a table, without a tombstone, if it is a copy of the row that
+ * has this state in a detached partition.  Returns whether it was.  Call inside cvg_codec_enter().
+ */
+extern bool cvg_remove_late_copy(Oid root, CvgSlice key, CvgSlice state);
+
+/* Have the other nodes do that for all rows of the detached table "taker". */
+extern void cvg_note_rows_taken(Oid root, Oid taker);
+
+/*
  * Handle another node's note that it has removed a partition: log those rows again that it wrote
  * after the command was issued.  Always returns NULL.
  */

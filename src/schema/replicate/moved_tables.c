@@ -32,6 +32,7 @@
 #include "schema/replicate/table_check.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
+#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
 /* The tables that a transaction has detached, in its memory. */
@@ -136,13 +137,34 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	MemoryContextSwitchTo(old);
 }
 
+/* Has this transaction detached a table? */
+static bool
+was_just_detached(Oid relid)
+{
+	return TransactionIdIsValid(detached_in) && detached_in == GetTopTransactionIdIfAny() &&
+		list_member_oid(detached, relid);
+}
+
+void
+cvg_check_not_released(Oid relid)
+{
+	if (was_just_detached(relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
+		!OidIsValid(cvg_registered_root(relid)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has stopped being replicated in this transaction",
+						get_rel_name(relid)),
+				 errdetail("Its key was dropped right after it was detached."),
+				 errhint("Commit the DETACH PARTITION first, or replace the key in one ALTER "
+						 "TABLE.")));
+}
+
 bool
 cvg_release_detached(Oid relid)
 {
 	List	   *tree;
 
-	if (!TransactionIdIsValid(detached_in) || detached_in != GetTopTransactionIdIfAny() ||
-		!list_member_oid(detached, relid))
+	if (!was_just_detached(relid))
 		return false;
 	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);
 	cvg_take_down(tree, &(CvgRegistration) {});

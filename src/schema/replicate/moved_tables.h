@@ -29,4 +29,7 @@ extern void cvg_table_becomes_partition(Oid relid, Oid root, const CvgPartitionB
  */
 extern bool cvg_release_detached(Oid relid);
 
+/* ERROR if that was done.  Call before a table gets a key or a parent, so is no mere archive. */
+extern void cvg_check_not_released(Oid relid);
+
 #endif							/* CVG_REPLICATE_MOVED_TABLES_H */

@@ -24,6 +24,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/restored_chain.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/node_clocks.h"
@@ -114,8 +115,29 @@ capture_again(Oid relid)
 	cvg_foreach_leaf(leaf, get_rel_name(relid) != NULL ? list_make1_oid(relid) : NIL, NoLock)
 	{
 		if (cvg_rel(leaf) != NULL)
-			(void) cvg_capture_table(leaf, true, cvg_progress_clock(cvg_db()));
+			(void) cvg_capture_table(leaf, &(CvgAttachedRows) {cvg_progress_clock(cvg_db())});
 	}
+}
+
+/*
+ * Had a column of a new partition another number, while that was a table of its own?  If it was
+ * converted there, the nodes that got a write afterwards have not converted that.
+ */
+static bool
+has_other_numbers(Oid relid)
+{
+	const CvgRel *rel = cvg_rel_by_oid(relid);
+	int			npast;
+	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		const CvgPastColumn *last = cvg_past_last(past, npast, rel->columns[i].attnum);
+
+		if (last != NULL && last->number > Max(rel->desc->columns[i].number, 1))
+			return true;
+	}
+	return false;
 }
 
 /* Log the rows of a table or of its leaf partitions. */
@@ -123,19 +145,19 @@ static void
 capture_rows(List *tree, bool attached)
 {
 	const CvgRecord *record = cvg_command_is_foreign() ? cvg_command_running().record : NULL;
-	CvgSlice	known = cvg_slice(NULL, 0);
+	CvgAttachedRows rows = {};
 	int64		missed;
 
 	/* the issuer logs all that it had; our copies might cross a later removal of the partition */
 	if (attached && record != NULL && cvg_history_left(linitial_oid(tree), &missed) &&
 		!OidIsValid(get_trigger_oid(linitial_oid(tree), CVG_TRIGGER_DELETED, true)))
-		known = record->seen;
+		rows = (CvgAttachedRows) {record->seen, cvg_own_branch() == NULL && has_other_numbers(linitial_oid(tree))};
 	if (cvg_command_is_foreign())
 		cvg_command_defer(capture_left_over, linitial_oid(tree));
 	cvg_foreach_leaf(rel, tree, NoLock)
 	{
 		cvg_states_hash_again(cvg_rel(rel), true);
-		if (!cvg_capture_table(rel, attached, known))
+		if (!cvg_capture_table(rel, attached ? &rows : NULL))
 			cvg_command_defer(capture_again, RelationGetRelid(rel));
 	}
 }

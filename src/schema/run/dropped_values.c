@@ -13,7 +13,8 @@
  * the columns that it has changed, and the migrating node no longer has the others.
  *
  * A detached partition is still replicated, and its issuer has it without such writes.  So a row
- * that is new to the issuer leaves it, and the other writes are sent again under its own name.
+ * that is new to the issuer leaves it.  The other rows are sent again under its own name, and their
+ * copies are removed (schema/notes/removed_partitions.c).
  *
  * If we cannot tell whether the migration had seen a write (unseen_writes.c), its value is saved.
  * But its row is not quarantined, since that could bring back a row that was meant to go.
@@ -37,6 +38,7 @@
 #include "replication/apply/apply_int.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/object_names.h"
+#include "schema/notes/removed_partitions.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/unseen_writes.h"
 #include "storage/lmgr.h"
@@ -83,6 +85,7 @@ typedef struct DropScan
 	TupleConversionMap *map;	/* from the leaf to the root; NULL if their rows are alike */
 	TupleTableSlot *row;		/* of the root */
 	CvgStamp	attached_at;	/* see CvgDetaching */
+	bool		has_unseen;		/* such a row was found */
 	bool		is_dropped;		/* and not detached */
 } DropScan;
 
@@ -377,7 +380,12 @@ send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		cvg_rowstate_knows(kept.state, state))
 		cvg_remove_row(k->leaf, rel, slot);
 	else
+	{
 		(void) cvg_relog_row(cvg_rel_by_oid(rel->rootid), key.bytes);
+		if (k->root != NULL)
+			(void) cvg_remove_late_copy(RelationGetRelid(k->root), key.bytes, state);
+	}
+	k->has_unseen = true;
 	return true;
 }
 
@@ -411,6 +419,23 @@ send_unseen_strategies(const CvgRel *rel, const CvgRecord *remover)
 	}
 }
 
+/* Does a migration that detaches a table attach it too?  Then all its rows stay in it. */
+static bool
+attaches_again(const CvgRecord *record, Oid relid)
+{
+	int			n = 0;
+
+	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
+	{
+		const CvgStep *step = &record->migration.steps[i];
+
+		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+			n += touch->kind == CVG_SETS && cvg_may_remove_partition(touch) &&
+				cvg_thing_table(touch->thing) == relid;
+	}
+	return n > 1;
+}
+
 CvgDetaching
 cvg_detaching(Oid relid, Oid parent, bool held_nobody)
 {
@@ -434,7 +459,7 @@ cvg_send_unseen_of_detached(CvgDetaching table, const CvgRecord *remover)
 		return;
 	k.unseen.was_held |= OidIsValid(parent) && begin_scan(parent, remover).unseen.was_held;
 	k.unseen.held_nobody = table.held_nobody;
-	k.attached_at = table.attached_at;
+	k.attached_at = attaches_again(remover, relid) ? PG_INT64_MAX : table.attached_at;
 	tree = cvg_lock_for_migration(relid);
 	if (cvg_own_branch() == NULL)
 		send_unseen_strategies(cvg_rel_by_oid(relid), remover);
@@ -448,6 +473,8 @@ cvg_send_unseen_of_detached(CvgDetaching table, const CvgRecord *remover)
 	}
 	if (k.root != NULL)
 		table_close(k.root, NoLock);
+	if (k.root != NULL && k.has_unseen)
+		cvg_note_rows_taken(root, relid);
 
 	/* a tombstone that is merely logged again may count as forgotten (storage/rows/relog.h) */
 	k.leaf = table_open(relid, NoLock);

@@ -151,6 +151,18 @@ cvg_each_shelved_within(CvgShelf shelf, Oid rootid, const CvgPartitionBounds *bo
  * ----------------------------------------------------------------
  */
 
+/* Do two descriptors have columns of the same names and types, in the same order? */
+static bool
+have_same_order(const CvgDescriptor *a, const CvgDescriptor *b)
+{
+	bool		same = a->ncolumns == b->ncolumns;
+
+	for (int i = 0; same && i < a->ncolumns; i++)
+		same = cvg_slice_eq(a->columns[i].name, b->columns[i].name) &&
+			cvg_slice_eq(a->columns[i].type_name, b->columns[i].type_name);
+	return same;
+}
+
 /*
  * Make *copy the row of one table as a row of another, and *key its key there.  Returns false if
  * the key cannot be read.
@@ -159,13 +171,19 @@ static bool
 convert_row(CvgRel *from, CvgRel *to, const CvgShelved *row, CvgShelved *copy, CvgKey *key)
 {
 	const CvgDescriptor *desc = cvg_image_definition(from, row->image);
+	bool		only_renames = desc == from->desc && have_same_order(desc, to->desc);
 	const CvgValue **values =
-		desc != NULL ? cvg_image_values(from, row->image, desc, row->state) : NULL;
+		desc != NULL && !only_renames ? cvg_image_values(from, row->image, desc, row->state) : NULL;
 	CvgBuf		columns = cvg_new_buf();
 	CvgBuf		image = cvg_new_buf();
 	int			n = 0;
 
 	*copy = (CvgShelved) {.key = row->key,.state = cvg_rel_present_state(from, row->state)};
+	if (only_renames)
+	{
+		cvg_put_u64(&image, to->desc->hash);
+		cvg_put_bytes(&image, row->image.data + sizeof(uint64), row->image.len - sizeof(uint64));
+	}
 	if (desc != NULL && desc != from->desc && from->desc->nkeys > 0 &&
 		!cvg_rel_key_is_unreadable(from, row->key))
 	{
@@ -209,11 +227,20 @@ convert_row(CvgRel *from, CvgRel *to, const CvgShelved *row, CvgShelved *copy, C
 	return true;
 }
 
-/* Copy a tombstone to the table whose OID is at "arg", and merge it with one that is there. */
+/* The table that gets tombstones. */
+typedef struct Heir
+{
+	Oid			relid;
+	bool		had_any;
+	int64		n;				/* it has got so many */
+} Heir;
+
+/* Copy a tombstone to the Heir, and merge it with one that is there.  A CvgShelvedRowFn. */
 static void
 copy_tombstone(CvgRel *from, const CvgShelved *row, void *arg)
 {
-	CvgRel	   *to = cvg_rel_by_oid(*(Oid *) arg);
+	Heir	   *heir = arg;
+	CvgRel	   *to = cvg_rel_by_oid(heir->relid);
 	CvgBuf		merged = cvg_new_buf();
 	CvgShelved	copy;
 	CvgShelved	there;
@@ -221,7 +248,7 @@ copy_tombstone(CvgRel *from, const CvgShelved *row, void *arg)
 
 	if (!convert_row(from, to, row, &copy, &key))
 		return;
-	if (cvg_shelf_find(CVG_TOMBSTONES, to, &key, NULL, &there))
+	if (heir->had_any && cvg_shelf_find(CVG_TOMBSTONES, to, &key, NULL, &there))
 	{
 		there.state = cvg_rel_present_state(to, there.state);
 		if (cvg_rowstate_knows(there.state, copy.state) ||
@@ -230,8 +257,8 @@ copy_tombstone(CvgRel *from, const CvgShelved *row, void *arg)
 		copy.state = cvg_buf_slice(&merged);
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &there.tid);
 	}
-	cvg_deleters_join(cvg_db(), to->rootid);
-	cvg_shelf_insert(CVG_TOMBSTONES, to, &key, copy.state, copy.image, NULL, NULL);
+	cvg_tombstone_insert(to, &key, copy.state, copy.image,
+						 cvg_rel_key_is_unreadable(to, key.bytes) ? 0 : heir->n++);
 }
 
 void
@@ -240,7 +267,11 @@ cvg_copy_tombstones(Oid from, Oid to, const CvgPartitionBounds *bounds)
 	if (!cvg_shelf_has(CVG_TOMBSTONES, from, PG_INT64_MIN, PG_INT64_MAX, NULL))
 		return;
 	cvg_descriptor_store(cvg_rel_by_oid(to)->desc_bytes);
-	cvg_each_shelved_within(CVG_TOMBSTONES, from, bounds, copy_tombstone, &to);
+	cvg_deleters_join(cvg_db(), to);
+	cvg_each_shelved_within(CVG_TOMBSTONES, from, bounds, copy_tombstone,
+							&(Heir) {to, cvg_shelf_has(CVG_TOMBSTONES, to, PG_INT64_MIN,
+													   PG_INT64_MAX, NULL)});
+	cvg_tombstones_write();
 }
 
 /* Record a quarantined row as lost with its table.  A CvgShelvedRowFn. */

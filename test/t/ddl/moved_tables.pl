@@ -105,7 +105,7 @@ for my $form (sort keys %forms)
 	reunite();
 	rows_ok('T', '1old1111-7 4again', '', 'it is attached again');
 
-	# an insert stays with the partitioned table, and the other writes also go with their rows
+	# an insert stays with the partitioned table, and the other writes go with their rows
 	scene("crossed_$form", %{ $forms{$form} });
 	$g->pause;
 	run($b,
@@ -115,7 +115,7 @@ for my $form (sort keys %forms)
 	run($a, $leave, 'UPDATE T_1 SET n = n + 1 WHERE id = 1');
 	reunite();
 	rows_ok('T_1', '1old11 3old 4old', '', 'writes have crossed the DETACH');
-	rows_ok('T', '', '1 5', 'their rows are kept');
+	rows_ok('T', '', '5', 'the new row is kept');
 	run($c, $attach);
 	reunite();
 	rows_ok('T', '1old11 3old 4old 5late', '', 'each counts once');
@@ -132,6 +132,53 @@ run($b, "INSERT INTO T_1 (id, v) VALUES (5, 'late')");
 run($a, $attach, $detach);
 reunite();
 rows_ok('T_1', '1old 2old 3old 4old 5late', '', 'a row that was written to it stays there');
+
+scene('counted_once', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+run($c, 'UPDATE T SET n = n + 1 WHERE id = 1');
+$g->sync;
+$g->pause;
+run($b, 'UPDATE T SET n = n + 10 WHERE id = 1');
+run($a, $detach);
+hear(@$_) for [ $c, $a ], [ $a, $b ], [ $a, $c ], [ $b, $c ];
+reunite();
+rows_ok('T_1', '1old11 2old 3old 4old', '', 'a late update is in the detached table');
+rows_ok('T', '', '', 'and not in the default partition too');
+
+scene('converted');
+$g->pause;
+run($b, "UPDATE T SET v = 'late' WHERE id = 1");
+run($a, $detach, 'ALTER TABLE T_1 ALTER v TYPE text USING upper(v)', $attach);
+reunite();
+rows_ok('T', '1LATE 2OLD 3OLD 4OLD', '', 'a late update is converted with its partition');
+
+scene('new_parent');
+$g->pause;
+run($b, "INSERT INTO T (id, v) VALUES (5, 'late')");
+run($a,
+	"BEGIN; $detach; CREATE TABLE T_new (LIKE T INCLUDING ALL) PARTITION BY RANGE (id);
+	ALTER TABLE T_new ATTACH PARTITION T_1 $low; DROP TABLE T; COMMIT");
+reunite();
+rows_ok('T_new', '1old 2old 3old 4old 5late', '', 'a late row moves with its partition');
+
+scene('many_deletes');
+run($a,
+	'CREATE TABLE T_2 PARTITION OF T FOR VALUES FROM (100) TO (9000)',
+	'INSERT INTO T (id) SELECT generate_series(100, 5000)',
+	'DELETE FROM T WHERE id > 3',
+	'ALTER TABLE T DETACH PARTITION T_2',
+	'INSERT INTO T_2 (id) SELECT generate_series(100, 5000)');
+$g->sync;
+is($_->sql(text_for(q{SELECT count(*) FROM T_2 t WHERE converge.state(t)::text ~ ' d '})),
+	'4901', 'rows are inserted over the tombstones that the table has taken along')
+  for $g->nodes;
+for my $next ('ALTER TABLE T_1 ADD PRIMARY KEY (id)', $attach)
+{
+	$a->as_owner->fails_ok(
+		text_for("BEGIN; $detach; ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey; $next"),
+		'55000',
+		qr/has stopped being replicated/,
+		'an archive that has lost its key is not used again in silence');
+}
 
 scene('new_strategy');
 $g->pause;

@@ -111,6 +111,13 @@ for my $order (sort keys %orders)
 	for my $table (@tables)
 	{
 		my $late = $cases{$table}{stays} ? '1newx 2oldx 3newy' : '1newx 3newy';
+		if ($cases{$table}{run}[0] =~ /^\Q$detach/)
+		{
+			$late = '3newy';
+			is($_->sql("SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM ${table}_1"),
+				'1new 2old', "$table: the update is in the detached table")
+			  for $g->nodes;
+		}
 		kept_ok($_, $table, $cases{$table}{shown} ? ("$late 101oldx", '') : ('101oldx', $late))
 		  for $g->nodes;
 	}

@@ -267,7 +267,7 @@ if ($ENV{CASES})
 	}
 }
 
-my $g = Converge->new_group(names => [qw(first away)]);
+my $g = Converge->new_group(names => [qw(first away)], conf => "converge.ddl_consistency = one\n");
 my ($first, $away) = $g->nodes;
 
 # Run transactions of some cases, each in the schema for this round.
