@@ -197,7 +197,7 @@ bool
 cvg_capture_table(Relation relation, const CvgAttachedRows *attached)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	TableScanState	existing = {{cvg_db(), relation, rel}};
+	TableScanState	existing = {{cvg_db(), relation, rel,.is_wholesale = true}};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)

@@ -273,14 +273,23 @@ cvg_note_rows_taken(Oid root, Oid taker)
 	write_note(root, PG_INT64_MAX, taker);
 }
 
+/* Return the replicated table that the taker in a note is, or is a partition of; or InvalidOid. */
+static Oid
+find_taker(const CvgRemovalNote *note)
+{
+	CvgPastTable table;
+
+	return cvg_history_table(cvg_slice_cstring(note->taker_schema),
+							 cvg_numbered_name(cvg_slice_cstring(note->taker),
+											   (int) note->taker_number), &table) &&
+		get_rel_name(table.relid) != NULL ? cvg_registered_root(table.relid) : InvalidOid;
+}
+
 /* Remove the rows with these keys from a table, as far as the table in a note has them too. */
 static void
 remove_late_copies(Oid root, List *keys, const CvgNote *note)
 {
-	Oid			taker =
-		cvg_history_oid(cvg_slice_cstring(note->partition_removed.taker_schema),
-						cvg_numbered_name(cvg_slice_cstring(note->partition_removed.taker),
-										  (int) note->partition_removed.taker_number));
+	Oid			taker = find_taker(&note->partition_removed);
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late copy",
 											   ALLOCSET_DEFAULT_SIZES);
 	bool		any = false;

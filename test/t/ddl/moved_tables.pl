@@ -160,17 +160,18 @@ run($a,
 reunite();
 rows_ok('T_new', '1old 2old 3old 4old 5late', '', 'a late row moves with its partition');
 
-scene('many_deletes');
+scene('many_deletes', first => 'CREATE TABLE T_2 PARTITION OF T FOR VALUES FROM (100) TO (9000)');
+$g->pause;
 run($a,
-	'CREATE TABLE T_2 PARTITION OF T FOR VALUES FROM (100) TO (9000)',
 	'INSERT INTO T (id) SELECT generate_series(100, 5000)',
 	'DELETE FROM T WHERE id > 3',
-	'ALTER TABLE T DETACH PARTITION T_2',
-	'INSERT INTO T_2 (id) SELECT generate_series(100, 5000)');
-$g->sync;
-is($_->sql(text_for(q{SELECT count(*) FROM T_2 t WHERE converge.state(t)::text ~ ' d '})),
-	'4901', 'rows are inserted over the tombstones that the table has taken along')
-  for $g->nodes;
+	'ALTER TABLE T DETACH PARTITION T_2');
+is($a->tombstones(text_for('T_2')), '4901', 'a partition takes the tombstones within its bounds');
+run($a, "INSERT INTO T_2 (id, v) VALUES (4000, 'again')");
+is($a->tombstones(text_for('T_2')), '4900', 'and finds them');
+reunite();
+rows_ok('T_2', '4000again', '', 'a key is used again');
+
 for my $next ('ALTER TABLE T_1 ADD PRIMARY KEY (id)', $attach)
 {
 	$a->as_owner->fails_ok(
