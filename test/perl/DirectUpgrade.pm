@@ -254,12 +254,12 @@ sub join_ok
 	{
 		$_->sql(sprintf "SELECT converge.form_group('%s user=replicator')", $_->conninfo)
 		  for $g->nodes;
-
-		# a group captures all writes, and check() asks for this call where triggers cannot do that
-		$g->all(
-			q{SELECT converge.upgrade_triggers(oid) FROM pg_class
-			WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'});
 	}
+
+	# a group captures all writes, and check() asks for this call where triggers cannot do that
+	$g->all(
+		q{SELECT converge.upgrade_triggers(oid) FROM pg_class
+		WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'}) if !$rows->has('0.6.0');
 	$third->runs_ok(
 		sprintf(
 			"SELECT converge.join_group('c', '%s user=replicator', '%s user=replicator',
