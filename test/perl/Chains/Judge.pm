@@ -80,6 +80,29 @@ sub is_expected
 	return $did->{move} || $did->{update} && !($delete_wins && $did->{delete}) ? undef : 0;
 }
 
+# Returns the rows that a branch has inserted before the office, which lacked them, detached their
+# partition, and that are in the detached table, as they would be on one server.
+sub detached_late
+{
+	my ($chain) = @_;
+	my $office = $chain->node('office');
+	my %is_office = map { $_ => 1 } $chain->offices;
+	my %inserted;
+	for my $entry (grep { $_->{action} eq 'insert' && !$is_office{ $_->{node} } } $chain->ledger)
+	{
+		$inserted{$_} = $entry->{number} for @{ $entry->{rows} };
+	}
+	my @rows;
+	for my $number (
+		lines($office, q{SELECT substr(relname, 9) FROM pg_class WHERE relname ~ '^detached\d+$'}))
+	{
+		push @rows,
+		  grep { ($inserted{$_} // $number) < $number }
+		  lines($office, "SELECT token FROM detached$number");
+	}
+	return map { "visit $_" } @rows;
+}
+
 # The office has the rows that were inserted and not deleted, each once, and no others.
 sub ledger
 {
@@ -96,6 +119,7 @@ sub ledger
 	}
 	$count{ join ' ', (split)[ 0, 2 ] }++
 	  for map { rows($chain->node('office'), $_) } grep { $_ ne 'receipt' } $chain->terms->tables;
+	$count{$_}++ for grep { !$did{$_}{migrate} } detached_late($chain);
 	for my $row (grep { !/ fixed$/ } sort keys %{ { %did, %count } })
 	{
 		my ($table, $have) = ($row =~ s/ .*//r, $count{$row} // 0);
