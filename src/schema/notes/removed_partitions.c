@@ -92,25 +92,37 @@ may_take_late_rows(Oid relid)
 	return false;
 }
 
-/* Send the note for the tree that contains "table".  "taker" may be InvalidOid. */
-static void
-write_note(Oid table, CvgStamp seen, Oid taker)
+/* List the partitions of a table that cannot have taken rows of the one just removed. */
+static char *
+kept_partitions(Oid root)
 {
-	Oid			root = cvg_registered_root(table);
 	StringInfoData kept;
-	CvgNote		note;
 
-	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !cvg_branches_write(root)))
-		return;
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
 			appendStringInfoString(&kept, partition_hash_text(relid));
 	}
+	return kept.data;
+}
+
+/*
+ * Send the note for the tree that contains "table".  "taker" may be InvalidOid.  "kept" is the list
+ * of the note that this one answers, or NULL: only the transaction that removes a partition can
+ * tell which others are new.
+ */
+static void
+write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
+{
+	Oid			root = cvg_registered_root(table);
+	CvgNote		note;
+
+	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !cvg_branches_write(root)))
+		return;
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	note.partition_removed.seen = seen;
-	note.partition_removed.kept = kept.data;
+	note.partition_removed.kept = kept != NULL ? kept : kept_partitions(root);
 	if (OidIsValid(taker))
 	{
 		note.partition_removed.taker_schema = get_namespace_name(get_rel_namespace(taker));
@@ -123,7 +135,7 @@ write_note(Oid table, CvgStamp seen, Oid taker)
 void
 cvg_partition_removed_since(Oid table, CvgStamp seen)
 {
-	write_note(table, seen, InvalidOid);
+	write_note(table, seen, InvalidOid, NULL);
 }
 
 void
@@ -270,7 +282,7 @@ cvg_remove_late_copy(Oid root, CvgSlice bytes, CvgSlice state)
 void
 cvg_note_rows_taken(Oid root, Oid taker)
 {
-	write_note(root, PG_INT64_MAX, taker);
+	write_note(root, PG_INT64_MAX, taker, NULL);
 }
 
 /* Return the replicated table that the taker in a note is, or is a partition of; or InvalidOid. */
@@ -319,7 +331,7 @@ remove_late_copies(Oid root, List *keys, const CvgNote *note)
 	}
 	MemoryContextDelete(mcxt);
 	if (any && cvg_own_branch() == NULL)
-		cvg_note_rows_taken(root, taker);
+		write_note(root, PG_INT64_MAX, taker, note->partition_removed.kept);
 }
 
 const char *
