@@ -215,6 +215,25 @@ sub fate
 	return;
 }
 
+# Returns what the nodes have of a row in the partitions that were detached from its table, which
+# take the updates that cross the DETACH.
+sub in_detached
+{
+	my ($self, $table, $id) = @_;
+	my @found;
+	for my $detached (
+		$self->{servers}->column(
+			'a',
+			q{SELECT relname::text FROM pg_class
+			WHERE relkind = 'r' AND NOT relispartition AND relname ~ ('^' || $1 || '_[0-9]+$')}, $table))
+	{
+		local $self->{ledger}{query}{$detached} = $self->ledger_query($detached);
+		push @found, grep { ($_->{id} // '') eq $id }
+		  map { $self->holdings($_, $detached, 1) } $self->{servers}->nodes;
+	}
+	return \@found;
+}
+
 # Dies if a write has vanished.  The nodes are in sync again.
 sub check_ledger
 {
@@ -237,7 +256,11 @@ sub check_ledger
 			  ($ledger->{rows}{$table}{$id}, map { @{ $found{$_} // [] } } $id, '');
 			for my $write (grep { !$_->{removes} } @$writes)
 			{
-				my $fate = fate($write, $writes, \@found, $ledger->{merged}{$table})
+				my $merged = $ledger->{merged}{$table};
+				my $fate =
+				  fate($write, $writes, \@found, $merged)
+				  || $write->{column}
+				  && fate($write, $writes, $self->in_detached($table, $id), $merged)
 				  or Worlds::Judge::wrong("vanished write to $table",
 					account($write, $writes, \@found));
 				$self->count("writes $fate") if $write->{by};
