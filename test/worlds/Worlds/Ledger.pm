@@ -225,7 +225,8 @@ sub in_detached
 		$self->{servers}->column(
 			'a',
 			q{SELECT relname::text FROM pg_class
-			WHERE relkind = 'r' AND NOT relispartition AND relname ~ ('^' || $1 || '_[0-9]+$')}, $table))
+			WHERE relkind = 'r' AND NOT relispartition
+			AND relname ~ ('^' || $1 || '_[0-9]+$')}, $table))
 	{
 		local $self->{ledger}{query}{$detached} = $self->ledger_query($detached);
 		push @found, grep { ($_->{id} // '') eq $id }
