@@ -219,8 +219,7 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_clock(out, req->known);
 	cvg_put_slice(out, req->census);
 	cvg_put_u8(out, req->compress);
-	cvg_put_u8(out,
-			   req->only_whole ? WANTS_ONLY_WHOLE : 0);
+	cvg_put_u8(out, req->only_whole ? WANTS_ONLY_WHOLE : 0);
 	cvg_put_clock(out, req->whole_known);
 	cvg_put_bytes(out, req->whole_tables.data, req->whole_tables.len);
 }

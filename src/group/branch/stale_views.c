@@ -37,21 +37,18 @@ static const char views_query[] =
 "     JOIN pg_rewrite r ON r.ev_class = reads.objid AND reads.classid = 'pg_class'::regclass"
 "     JOIN pg_depend d ON d.classid = r.tableoid AND d.objid = r.oid)"
 " SELECT top FROM reads GROUP BY top HAVING bool_or(CASE classid"
-"   WHEN 'pg_class'::regclass THEN COALESCE(pg_partition_root(objid), objid) = ANY ($1::oid[])"
+"   WHEN 'pg_class'::regclass THEN COALESCE(pg_partition_root(objid), objid) = ANY ($1)"
 "   WHEN 'pg_proc'::regclass THEN (SELECT provolatile <> 'i' FROM pg_proc WHERE oid = objid) END)"
 " ORDER BY count(*), top";
 
-/* Return the OIDs of those views for a list of tables. */
+/* Return the materialized views that may read any of these tables, as views_query finds them. */
 static List *
 views_of(List *tables)
 {
-	List	   *texts = NIL;
 	List	   *views = NIL;
 
-	foreach_oid(relid, tables)
-		texts = lappend(texts, psprintf("%u", relid));
 	foreach_ptr(CvgColumnText, row,
-				tables != NIL ? cvg_trusted_rows(views_query, "s", cvg_array_text(texts)) : NIL)
+				tables != NIL ? cvg_trusted_rows(views_query, "O", tables) : NIL)
 		views = lappend_oid(views, atooid(row[0]));
 	return views;
 }

@@ -321,7 +321,6 @@ send_request(Transfer *t)
 		req.census = cvg_census_request(rs->db);
 	req.only_whole = t->row->reason == CVG_RESYNC_TERMS;
 
-	/* a join copies no local tables */
 	cvg_whole_put_request(&t->whole, &req);
 	cvg_resync_request_encode(&req, &buf);
 	if (rs->sent_ahead.len > 0)

@@ -260,7 +260,8 @@ cvg_restored_access_follow(Node *stmt)
 		!cvg_spares_table_from(stmt) && cvg_table_access(relid).set.stamp == 0 &&
 		cvg_access_record_read(relid, record_in_label((SecLabelStmt *) stmt), &access))
 	{
-		p = find_pending(relid) != NULL ? find_pending(relid) : add_pending(relid);
+		if ((p = find_pending(relid)) == NULL)
+			p = add_pending(relid);
 		p->dumped = named_access(relid, access);
 		p->is_created = true;
 	}

@@ -302,13 +302,14 @@ static void
 remove_late_copies(Oid root, List *keys, const CvgNote *note)
 {
 	Oid			taker = find_taker(&note->partition_removed);
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late copy",
-											   ALLOCSET_DEFAULT_SIZES);
+	MemoryContext mcxt;
 	bool		any = false;
 
 	if (!OidIsValid(taker) || taker == root ||
 		(cvg_node_is_branch(cvg_command_author(note->id)) && !cvg_branches_write(taker)))
 		return;
+	mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late copy",
+								 ALLOCSET_DEFAULT_SIZES);
 	foreach_ptr(CvgSlice, key, keys)
 	{
 		MemoryContext old = MemoryContextSwitchTo(mcxt);

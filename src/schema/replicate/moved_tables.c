@@ -19,7 +19,6 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "node/backend/scope.h"
-#include "node/backend/scope.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"

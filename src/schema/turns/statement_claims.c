@@ -290,7 +290,7 @@ absent_writer(Oid relid)
 		if (cvg_member_has_data(m) && m->branch != 0 && cvg_branches_write(relid))
 			return m->node_name;
 	}
-	return cvg_turn_absent() != NIL ? strVal(linitial(cvg_turn_absent())) : NULL;
+	return cvg_steps_passed_over();
 }
 
 /*
