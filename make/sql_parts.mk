@@ -39,6 +39,7 @@ SQL_PARTS += src/api/node/node.sql
 SQL_PARTS += src/schema/run/view_sources.sql
 SQL_PARTS += src/api/ddl/commands.sql
 SQL_PARTS += src/node/catalog/terms.sql
+SQL_PARTS += src/node/catalog/recovery.sql
 SQL_PARTS += src/node/catalog/dumped_commands.sql
 SQL_PARTS += src/api/replicate/table.sql
 SQL_PARTS += src/api/replicate/numbers.sql
