@@ -34,6 +34,7 @@ sub name_of
 	return qq{[/'"](\Q$1\E|\\*)\\.md} if m{^(?|docs/.*?([^/]+)|(README))\.md$};
 	return quotemeta if /\.md$/;
 	return "(\\b(use|require)\\b.*\\b|-M)$1\\b" if m{^test/perl/(\w+)\.pm$};
+	return "\\b${1}::$2\\b" if m{^test/perl/(\w+)/(\w+)\.pm$};
 	return "\\b\Q$1\E"
 	  if m{^(?|test/((?:containers|count|package|servers)\.sh)|tools/(?!lib|server|setup)(.*))$};
 	return "\\b\Q$1\E" if m{^(?:test/t|test/perl|docs)/.*?([^/]+)$};
