@@ -31,6 +31,7 @@
 #include "access/xact.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/catalog/descriptors.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
@@ -459,20 +460,56 @@ fold_relation(Relation rel, FoldRows *rows)
 	cvg_restamp_end(rows->restamp);
 }
 
-/* A quarantined row, for report_quarantined_row(). */
+/* A quarantined row, for fold_quarantined_row(). */
 typedef struct QuarantinedFold
 {
 	FoldRows   *rows;
 	CvgShelved	shelved;
 } QuarantinedFold;
 
-/* Report the values that a QuarantinedFold's row will lose when it returns.  A CvgAttemptFn. */
+/* Store the values in rows->replaced in a quarantined row, unless some of its own are unknown. */
 static void
-report_quarantined_row(void *arg)
+replace_quarantined(FoldRows *rows, const CvgShelved *row)
+{
+	CvgRel	   *rel = rows->rel;
+	const CvgValue **values = cvg_image_values(rel, row->image,
+											   cvg_image_definition(rel, row->image), row->state);
+	CvgBuf		columns = cvg_new_buf();
+	CvgBuf		image = cvg_new_buf();
+	int			n = 0;
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		int			at = rows->replaced.n - 1;
+
+		if (rel->desc->columns[i].flags & CVG_COL_GENERATED)
+			continue;
+		if (values[i] == NULL)
+			return;
+		while (at >= 0 && rows->replaced.attnums[at] != rel->columns[i].attnum)
+			at--;
+		cvg_put_varint(&columns, i);
+		if (at >= 0)
+			cvg_codec_put(&rel->columns[i].codec, rows->replaced.values[at],
+						  rows->replaced.nulls[at], &columns);
+		else
+			cvg_put_value(&columns, values[i]->kind, values[i]->bytes.data, values[i]->bytes.len);
+		n++;
+	}
+	cvg_image_start(&image, rel->desc->hash, n);
+	cvg_put_bytes(&image, columns.data, columns.len);
+	cvg_descriptor_store(rel->desc_bytes);
+	cvg_quarantine_set_image(&row->tid, cvg_buf_slice(&image));
+}
+
+/* Fold a QuarantinedFold's row, and report the values that it loses.  A CvgAttemptFn. */
+static void
+fold_quarantined_row(void *arg)
 {
 	QuarantinedFold *q = arg;
 	FoldRows   *rows = q->rows;
 	CvgAsOwner	outer = cvg_as_owner(rows->rel->rootid, CVG_SETTINGS_IF_CODE);
+	int			nest = cvg_rel_codec_enter(rows->rel);
 
 	rows->state = q->shelved.state;
 	cvg_replaced_init(&rows->replaced, rows->rel);
@@ -481,21 +518,22 @@ report_quarantined_row(void *arg)
 	if (rows->replaced.n > 0 && ++rows->nchanged <= CVG_LISTED_ROWS)
 		cvg_record_changed_values(rows->relation, rows->rel, rows->slot, rows->state,
 								  &rows->replaced);
+	if (rows->replaced.n > 0)
+		replace_quarantined(rows, &q->shelved);
+	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
 }
 
-/*
- * Report what a new strategy takes from the quarantined rows of a table, which are folded only when
- * they return.  A row that cannot be folded now stays as it is.
- */
+/* Fold the quarantined rows of a table.  One that cannot be folded now stays as it is. */
 static void
-report_quarantined(Oid rootid, FoldRows *rows)
+fold_quarantined(Oid rootid, FoldRows *rows)
 {
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge fold",
 												  ALLOCSET_DEFAULT_SIZES);
 	QuarantinedFold q = {rows};
 	CvgShelfScan scan;
 
+	cvg_shelf_lock_quarantined(rootid);
 	rows->relation = table_open(rootid, NoLock);
 	rows->rel = cvg_rel(rows->relation);
 	rows->slot = MakeSingleTupleTableSlot(RelationGetDescr(rows->relation), &TTSOpsVirtual);
@@ -506,7 +544,7 @@ report_quarantined(Oid rootid, FoldRows *rows)
 
 		cvg_shelf_row(&scan, &q.shelved);
 		if (cvg_rowstate_has_cells(q.shelved.state))
-			cvg_rethrow_if_canceled(cvg_attempt(report_quarantined_row, &q));
+			cvg_rethrow_if_canceled(cvg_attempt(fold_quarantined_row, &q));
 		ExecClearTuple(rows->slot);
 		MemoryContextSwitchTo(caller);
 		MemoryContextReset(scratch);
@@ -536,7 +574,7 @@ fold_tree(List *tree, FoldCause cause)
 	if (cause != FOLD_NEW_BOUNDS &&
 		cvg_shelf_has(CVG_QUARANTINE, linitial_oid(tree), PG_INT64_MIN, PG_INT64_MAX,
 					  GetActiveSnapshot()))
-		report_quarantined(linitial_oid(tree), &rows);
+		fold_quarantined(linitial_oid(tree), &rows);
 	PopActiveSnapshot();
 	if (rows.nchanged > 0)
 		cvg_warn_of_changed_values(linitial_oid(tree), rows.nchanged);

@@ -514,6 +514,22 @@ get_relid_and_hash(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
 	return DatumGetObjectId(heap_getattr(tuple, SHELF_RELID, desc, &isnull));
 }
 
+void
+cvg_quarantine_set_image(const ItemPointerData *tid, CvgSlice image)
+{
+	(void) cvg_trusted_sql("UPDATE converge.quarantine SET image = $1 WHERE ctid = $2::tid", "ys",
+						   &image, psprintf("(%u,%u)", ItemPointerGetBlockNumber(tid),
+											ItemPointerGetOffsetNumber(tid)));
+}
+
+bool
+cvg_quarantine_has_detail(Oid relid, const char *detail)
+{
+	return cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL) &&
+		cvg_trusted_sql("SELECT FROM converge.quarantine WHERE relid = $1 AND detail = $2 LIMIT 1",
+						"os", relid, detail) > 0;
+}
+
 bool
 cvg_quarantined_by_this_transaction(const ItemPointerData *tid)
 {
@@ -876,22 +892,4 @@ cvg_quarantine_shows_key(Oid relid, const char *key)
 	return cvg_trusted_sql("SELECT FROM converge.quarantine q WHERE q.relid = $1 "
 						   "AND converge.show_key(q.relid, q.key) @> $2::pg_catalog.jsonb",
 						   "os", relid, key) > 0;
-}
-
-List *
-cvg_list_quarantined(Oid relid, int64 first, int64 last, int max)
-{
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	List	   *rows = NIL;
-	CvgShelfScan scan;
-
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, relid, first, last, snapshot);
-	while (list_length(rows) < max && cvg_shelf_next(&scan))
-	{
-		rows = lappend(rows, palloc_object(CvgShelved));
-		cvg_shelf_row(&scan, llast(rows));
-	}
-	cvg_shelf_end(&scan);
-	UnregisterSnapshot(snapshot);
-	return rows;
 }

@@ -104,6 +104,12 @@ extern bool cvg_shelf_delete(CvgShelf shelf, ItemPointer tid);
 /* Has this transaction inserted the row of converge.quarantine that was found at this tid? */
 extern bool cvg_quarantined_by_this_transaction(const ItemPointerData *tid);
 
+/* Replace the image of a quarantined row, which keeps its reason.  Lock the quarantine first. */
+extern void cvg_quarantine_set_image(const ItemPointerData *tid, CvgSlice image);
+
+/* Has a table a quarantined row that was stored with this detail? */
+extern bool cvg_quarantine_has_detail(Oid relid, const char *detail);
+
 /* ---- many ---- */
 
 /* A scan of a shelf.  It returns the single rows and then the packed ones, but none that wait. */
@@ -125,9 +131,6 @@ extern void cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapsh
 /* Begin a scan of one table's rows whose keys have hashes from "first" to "last". */
 extern void cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 last,
 							Snapshot snapshot);
-
-/* Return up to "max" of such rows (CvgShelved) of the quarantine, with the latest snapshot. */
-extern List *cvg_list_quarantined(Oid relid, int64 first, int64 last, int max);
 
 /* Advance to the next row.  Returns false at the end. */
 extern bool cvg_shelf_next(CvgShelfScan *s);

@@ -313,6 +313,24 @@ quarantine_copy(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice s
 	cvg_quarantine_version_bump(cvg_db());
 }
 
+List *
+cvg_list_quarantined(Oid relid, int64 first, int64 last, int max)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	List	   *rows = NIL;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, relid, first, last, snapshot);
+	while (list_length(rows) < max && cvg_shelf_next(&scan))
+	{
+		rows = lappend(rows, palloc_object(CvgShelved));
+		cvg_shelf_row(&scan, llast(rows));
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	return rows;
+}
+
 void
 cvg_quarantine_late_row(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {

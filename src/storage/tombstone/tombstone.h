@@ -84,6 +84,9 @@ extern void cvg_quarantine_row(Relation relation, CvgRel *rel, TupleTableSlot *s
 extern void cvg_quarantine_late_row(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
 									CvgSlice state);
 
+/* Return up to "max" quarantined rows (CvgShelved) within a range of key hashes, as of now. */
+extern List *cvg_list_quarantined(Oid relid, int64 first, int64 last, int max);
+
 /* One that is in no table any more. */
 extern void cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
 								  const char *reason, const char *detail);

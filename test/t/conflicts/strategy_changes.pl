@@ -136,6 +136,9 @@ like(change(q{'seat', 'best', 'lww'}), qr/changes 1 row/, 'a quarantined row cou
 $g->sync;
 is(losses($_, 'seat'), 'strategy_changed|{"id": 1}|best|32|7', 'it is on record on ' . $_->name)
   for $g->nodes;
+is($_->sql(q{SELECT "row" ->> 'best' FROM converge.quarantined_rows}),
+	'7', 'the row shows its new value on ' . $_->name)
+  for $g->nodes;
 
 # --- many rows ----------------------------------------------------------------------------------
 my $count = q{SELECT count(*) FILTER (WHERE kind = 'strategy_changed'),
