@@ -367,9 +367,9 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
 	/* the rows that a partition brings along are not new */
-	if (!w->is_wholesale || rel->relid == rel->rootid)
+	if (!w->is_wholesale || rel->relid == rel->rootid || op == CVG_OP_UPDATE)
 		cvg_written_note(rel->rootid, !w->is_wholesale && w->deleted == NULL &&
-						 !cvg_is_suspended(CVG_DDL_SENDING));
+						 !cvg_is_suspended(CVG_DDL_SENDING), op);
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_rel_put_key(rel, slot, out);
 	else
@@ -421,6 +421,8 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 		if (change_has_column(rel, i, slot, oldslot, take_unit))
 			taken[n++] = i;
 	}
+	if (take_unit != NULL)
+		cvg_written_update(rel->desc, taken, n);
 	cvg_change_columns(out, n);
 	for (int i = 0; i < n; i++)
 	{

@@ -11,6 +11,8 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/varlena.h"
+#include "nodes/value.h"
 #include "replication/capture/written_tables.h"
 #include "steps.h"
 #include "utils/memutils.h"
@@ -18,8 +20,12 @@
 /* Of CvgWrittenTable, in the order of their first writes; in TopTransactionContext. */
 static List *written = NIL;
 
-void
-cvg_written_note(Oid rootid, bool by_statement)
+/* The one that was noted last; valid only until its change is logged. */
+static CvgWrittenTable *last = NULL;
+
+/* Return the entry of a table, which is added if there is none. */
+static CvgWrittenTable *
+entry_for(Oid rootid, bool by_statement)
 {
 	CvgWrittenTable *table;
 	MemoryContext old;
@@ -28,12 +34,52 @@ cvg_written_note(Oid rootid, bool by_statement)
 	{
 		table = list_nth(written, i);
 		if (table->rootid == rootid && table->by_statement == by_statement)
-			return;
+			return table;
 	}
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	table = palloc_object(CvgWrittenTable);
 	*table = (CvgWrittenTable) {rootid, by_statement, GetCurrentSubTransactionId()};
 	written = lappend(written, table);
+	MemoryContextSwitchTo(old);
+	return table;
+}
+
+void
+cvg_written_note(Oid rootid, bool by_statement, CvgOp op)
+{
+	last = entry_for(rootid, by_statement);
+	last->has_inserted |= op == CVG_OP_INSERT;
+	last->has_deleted |= op == CVG_OP_DELETE;
+}
+
+void
+cvg_written_update(const CvgDescriptor *desc, const int *columns, int n)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	Assert(list_member_ptr(written, last));
+	if (last->descriptor != desc->hash)
+	{
+		bms_free(last->listed);
+		last->listed = NULL;
+		last->descriptor = desc->hash;
+	}
+	for (int i = 0; i < n; i++)
+	{
+		String	   *name;
+
+		if (bms_is_member(columns[i], last->listed))
+			continue;
+		last->listed = bms_add_member(last->listed, columns[i]);
+		name = makeString(cvg_slice_string(desc->columns[columns[i]].name));
+		if (!list_member(last->updated, name))
+			last->updated = lappend(last->updated, name);
+		else
+		{
+			pfree(name->sval);
+			pfree(name);
+		}
+	}
 	MemoryContextSwitchTo(old);
 }
 

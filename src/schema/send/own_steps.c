@@ -184,14 +184,35 @@ cvg_steps_add_column(Oid relid, const char *column)
 	return false;
 }
 
+/* Has a step added or altered one of these columns (String; NIL for any), or dropped any? */
+static bool
+alters_one_of(const CvgStep *step, List *columns)
+{
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		char	   *column = touch->kind != CVG_USES ? cvg_thing_column(touch->thing) : NULL;
+
+		/* a new name may be that of a column which was added for it */
+		if (column != NULL &&
+			(columns == NIL || touch->kind == CVG_DROPS ||
+			 list_member(columns, makeString(column)) ||
+			 (touch->kind == CVG_RENAMES &&
+			  list_member(columns, makeString(cvg_thing_column((CvgThing) {touch->thing.object,
+																touch->detail}))))))
+			return true;
+	}
+	return false;
+}
+
 bool
-cvg_steps_alter_columns(Oid relid)
+cvg_steps_alter_columns(Oid relid, List *columns)
 {
 	foreach_ptr(OwnStep, own, steps)
 	{
 		foreach_oid(table, own->altered)
 		{
-			if (list_member_oid(cvg_inheritance_tree(table), relid))
+			if (list_member_oid(cvg_inheritance_tree(table), relid) &&
+				alters_one_of(&own->step, columns))
 				return true;
 		}
 	}

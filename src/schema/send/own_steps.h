@@ -24,8 +24,11 @@ extern void cvg_step_touched(const char *id, List *touches);
 /* Has a step of this transaction added a column of this name to the table? */
 extern bool cvg_steps_add_column(Oid relid, const char *column);
 
-/* Has a step of this transaction added, changed or dropped a column of the table? */
-extern bool cvg_steps_alter_columns(Oid relid);
+/*
+ * Has a step of this transaction added or changed one of these columns (String) of the table, or
+ * dropped any?  NIL stands for all columns.
+ */
+extern bool cvg_steps_alter_columns(Oid relid, List *columns);
 
 /* Add details to a step, besides the server's settings, which it has.  They are copied. */
 extern void cvg_step_add_details(const char *id, const CvgStepDetails *details);

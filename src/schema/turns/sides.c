@@ -7,8 +7,8 @@
  * twice, since no merge can tell a repeated backfill from new writes.  So the commit is refused
  * unless the nodes that take part are the one side that may (core/members/quorum.h).
  *
- * This concerns a migration that fills a table which it has created, or whose columns it has
- * changed.  It also concerns one that writes other rows while a migration tool records it.
+ * This concerns a migration that fills a table which it has created, or a column which it adds or
+ * changes.  It also concerns one that writes other rows while a migration tool records it.
  * Applications create partitions, refresh views, disable triggers and truncate tables along with
  * their ordinary writes, and have to go on with that on a node that is cut off.
  *
@@ -91,6 +91,18 @@ counts(const char *name, int64 status)
 }
 
 /*
+ * Have statements filled a column that this migration alters?  That takes an update of it, or rows
+ * that are deleted and inserted again.  Any update may move the values of a column that is dropped.
+ */
+static bool
+fills_column(const CvgWrittenTable *table)
+{
+	if (table->has_deleted && table->has_inserted)
+		return cvg_steps_alter_columns(table->rootid, NIL);
+	return table->updated != NIL && cvg_steps_alter_columns(table->rootid, table->updated);
+}
+
+/*
  * Return a table whose rows make this migration one that only one side may commit; or InvalidOid.
  */
 static Oid
@@ -108,7 +120,7 @@ filled_table(void)
 			continue;
 		if (cvg_is_migration_table(relid))
 			is_recorded = true;
-		else if (cvg_table_is_new(relid) || (table->by_statement && cvg_steps_alter_columns(relid)))
+		else if (cvg_table_is_new(relid) || (table->by_statement && fills_column(table)))
 			return relid;
 		else if (table->by_statement)
 			other = relid;

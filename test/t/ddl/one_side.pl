@@ -11,6 +11,7 @@ my ($london, $paris, $bath) = map { $g->database($_, 'OWNER shop') } qw(london p
 $london->sql(
 	q{SET ROLE shop; CREATE TABLE schema_migrations (version int PRIMARY KEY);
 	CREATE TABLE item (id int PRIMARY KEY, n int); INSERT INTO item VALUES (1, 40);
+	CREATE TABLE pair (id int PRIMARY KEY, x int, y int); INSERT INTO pair VALUES (1, 1, 1);
 	CREATE TABLE cache (id int PRIMARY KEY); INSERT INTO cache VALUES (1);
 	CREATE TABLE old (id int PRIMARY KEY); INSERT INTO old VALUES (1);
 	CREATE TABLE sale (id int PRIMARY KEY) PARTITION BY RANGE (id);
@@ -51,6 +52,12 @@ my %refused = (
 	'filling a new column' => 'ALTER TABLE item ADD m int; UPDATE item SET m = n',
 	'filling a column before it is altered' =>
 	  'UPDATE item SET n = n + 1; ALTER TABLE item ALTER n SET NOT NULL',
+	'filling a new column under another name' =>
+	  'ALTER TABLE item ADD m int; ALTER TABLE item RENAME m TO k; UPDATE item SET k = n',
+	'filling a new column with new rows' => 'ALTER TABLE item ADD m int;
+		WITH o AS (DELETE FROM item RETURNING *) INSERT INTO item SELECT id + 100, n, n FROM o',
+	'keeping the values of a dropped column' =>
+	  'UPDATE pair SET x = x + y; ALTER TABLE pair DROP y',
 	'an update that a tool records' => "UPDATE item SET n = n * 100; $version (1)",
 	'a delete that a tool has recorded' => "$version (1); DELETE FROM item");
 refused_ok($paris, $refused{$_}, 'london', "$_ is refused on one side") for sort keys %refused;
@@ -61,6 +68,11 @@ my @allowed = (
 	  "ALTER TABLE old ADD t uuid DEFAULT gen_random_uuid(); $version (3)",
 	'a new table beside an ordinary write' =>
 	  'CREATE TABLE tenant (id int PRIMARY KEY); INSERT INTO item VALUES (2, 0)',
+	'a new column beside an update of another' =>
+	  'ALTER TABLE pair ADD z int; UPDATE pair SET x = 2',
+	'a changed column beside an insert' =>
+	  'ALTER TABLE pair ALTER y SET DEFAULT 0; INSERT INTO pair VALUES (2)',
+	'a dropped column beside a delete' => 'DELETE FROM pair WHERE id = 2; ALTER TABLE pair DROP z',
 	'a table that exists' => 'CREATE TABLE IF NOT EXISTS item (); INSERT INTO item VALUES (3, 0)',
 	'a new partition' => 'CREATE TABLE sale1 PARTITION OF sale FOR VALUES FROM (0) TO (9);
 		INSERT INTO sale VALUES (1)',
@@ -82,7 +94,7 @@ while (my ($what, $sql) = splice @allowed, 0, 2)
 }
 allowed_ok($london, $stock, 'the other side fills a new table');
 $g->resume;
-$g->converged_ok('the nodes meet again', qw(item stock sale cache old schema_migrations));
+$g->converged_ok('the nodes meet again', qw(item pair stock sale cache old schema_migrations));
 is($paris->sql('SELECT n FROM stock'), '40', 'the stock counts once');
 
 my $next = 10;
