@@ -613,6 +613,20 @@ has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVer
 	return false;
 }
 
+bool
+cvg_may_be_moved(const RowWork *w)
+{
+	return w->rel->partitioned && w->at.location == CVG_ROW_TOMBSTONE && !w->ap->resyncing;
+}
+
+/* Is a new row the deleted one, moved?  We assume so if all values are the same. */
+static bool
+was_moved(const ConflictContext *j, const RowVersion *writer, const RowVersion *deleter)
+{
+	return cvg_may_be_moved(j->w) && writer->row != (Datum) 0 && deleter->row != (Datum) 0 &&
+		DatumGetBool(DirectFunctionCall2(jsonb_eq, writer->row, deleter->row));
+}
+
 /*
  * Record the loss from a write and a concurrent delete: the delete if the row survives, and
  * otherwise the written data.  written_here says which of the two is local.
@@ -631,7 +645,8 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 		loss.kind = CVG_LOSS_REVIVED;
 		loss.kept = writer->row;
 		loss.lost_write = cvg_rowstate_last_write(deleter->state);
-		if (has_seen(deleter, cvg_rowstate_birth(j->w->state)) || cvg_is_unchecked(j->w))
+		if (has_seen(deleter, cvg_rowstate_birth(j->w->state)) || cvg_is_unchecked(j->w) ||
+			was_moved(j, writer, deleter))
 			(void) cvg_loss_record(&loss);
 		return;
 	}

@@ -402,7 +402,7 @@ conflict_type(RowWork *w)
 	if (op == CVG_OP_INSERT && concurrent && w->at.alive && cvg_seeds_meet(w))
 		return CVG_CT_INSERT_EXISTS;
 	if (op == CVG_OP_INSERT)
-		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
+		return concurrent && (!w->at.alive || cvg_may_be_moved(w)) ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
 	if (w->at.location == CVG_ROW_ABSENT)
 		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_MISSING;
 	if (!concurrent)

@@ -152,4 +152,7 @@ extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflic
 extern void cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict);
 extern void cvg_losses_note_change(RowWork *w, bool refused);
 
+/* May an insert over a tombstone bring the deleted row, moved to another partition? */
+extern bool cvg_may_be_moved(const RowWork *w);
+
 #endif							/* CVG_APPLY_APPLY_VALUES_H */

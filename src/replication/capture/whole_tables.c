@@ -14,19 +14,24 @@
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/trigger.h"
 #include "core/row/arrival.h"
 #include "node/backend/scope.h"
+#include "node/catalog/descriptors.h"
+#include "node/shmem/node_clocks.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/loss/lost_row.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/rel.h"
 
@@ -70,6 +75,29 @@ capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 	cvg_write_row_anew(w, restamp, slot, cvg_buf_slice(&dead));
 }
 
+/* Record our delete of a row as lost, if the issuer of the ATTACH has moved the row without it. */
+static void
+record_if_undone(const TableScanState *scan, TupleTableSlot *slot, const CvgShelved *grave)
+{
+	CvgSlice	self = cvg_writer_id(&scan->w);
+	CvgClockEntry last = {self, cvg_rowstate_latest(grave->state, self)};
+	CvgBuf		image = cvg_new_buf();
+	Relation	root;
+	CvgLoss		loss;
+
+	if (scan->attached.known.len == 0 || last.value <= cvg_vclock_get(scan->attached.known, self) ||
+		!cvg_rowstate_deleted_by(grave->state, cvg_make_clock(&last, 1)))
+		return;
+	cvg_rel_put_image(scan->w.rel, slot, NULL, &image);
+	cvg_descriptor_store(scan->w.rel->desc_bytes);
+	root = table_open(scan->w.rel->rootid, AccessShareLock);
+	loss = cvg_lost_row(root, CVG_LOSS_REVIVED, grave->key, grave->state, cvg_slice(NULL, 0),
+						cvg_buf_slice(&image));
+	loss.lost_write = (CvgDot) {self, last.value};
+	(void) cvg_loss_record(&loss);
+	table_close(root, NoLock);
+}
+
 /*
  * If the key of a row of an attached partition has a tombstone, deal with the row and return true.
  * Otherwise it is still to be logged.
@@ -107,7 +135,10 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 		(cvg_dots_cmp(cvg_rowstate_birth(state), cvg_rowstate_birth(grave.state)) != 0 &&
 		 cvg_find_trigger(w->relation->trigdesc, CVG_TRIGGER_DELETED) == NULL);
 	if (is_other && cvg_command_is_foreign())
+	{
 		scan->has_put_off = true;
+		record_if_undone(scan, slot, &grave);
+	}
 	else if (is_other || cvg_is_own_state(w, state))
 		cvg_write_row_anew(w, scan->restamp, slot, cvg_slice(NULL, 0));
 	else
