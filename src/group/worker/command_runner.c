@@ -42,10 +42,12 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/apply/apply.h"
+#include "schema/ddl/ddl.h"
 #include "schema/notes/record.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
 #include "schema/run/chosen_names.h"
+#include "schema/run/detached_rows.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/postponed_views.h"
 #include "schema/run/rights.h"
@@ -547,7 +549,7 @@ run_concurrently(void *arg)
 	{
 		CommandCounterIncrement();
 		cvg_keep_detached_rows(job.relid, table.relid, cvg_record_of_command(job.id));
-		cvg_send_unseen_of_detached(table, cvg_record_of_command(job.id));
+		cvg_complete_detached(table, cvg_detached_bounds(), cvg_record_of_command(job.id));
 		cvg_partition_removed_since(job.relid, job.seen);
 	}
 	cvg_pending_remove(job.id);

@@ -19,6 +19,7 @@ extern Oid	cvg_partition_named(const AlterTableCmd *cmd);
 extern void cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound);
 extern void cvg_partition_attached(Oid partition);
 extern void cvg_partition_detached(Oid partition, Oid parent);
+extern const struct CvgPartitionBounds *cvg_detached_bounds(void);
 extern void cvg_widen_default_partitions(void);
 
 /* keys.c */

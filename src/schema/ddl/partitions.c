@@ -35,7 +35,7 @@
 #include "schema/replicate/moved_tables.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
-#include "schema/run/dropped_values.h"
+#include "schema/run/detached_rows.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_command.h"
 #include "steps.h"
@@ -358,8 +358,15 @@ cvg_partition_detached(Oid partition, Oid parent)
 	table = cvg_detaching(partition, parent, running.is_concurrent);
 	cvg_partition_becomes_table(partition, root, detached_bounds);
 	if (cvg_outgoing == NULL && running.id != NULL)
-		cvg_send_unseen_of_detached(table, running.record != NULL ? running.record :
-									cvg_record_of_command(running.id));
+		cvg_complete_detached(table, detached_bounds, running.record != NULL ? running.record :
+							  cvg_record_of_command(running.id));
+}
+
+/* Return the former bounds of the partition that this transaction has just kept replicated. */
+const CvgPartitionBounds *
+cvg_detached_bounds(void)
+{
+	return detached_bounds;
 }
 
 /* ----------------------------------------------------------------

@@ -34,6 +34,7 @@
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
+#include "commands/trigger.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
@@ -42,6 +43,7 @@
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
+#include "replication/capture/capture.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
@@ -74,11 +76,16 @@ partition_hash_text(Oid relid)
 
 /*
  * Could rows of the removed partition land in this partition?  They could if it, or a partition
- * above it, is a default partition or may have been added by this transaction.
+ * above it, is a default partition or may have been added by this transaction.  If "taker" is a
+ * detached table, they also could if it was added since that was detached: at both events we create
+ * a trigger, and OIDs grow.
  */
 static bool
-may_take_late_rows(Oid relid)
+may_take_late_rows(Oid relid, Oid taker)
 {
+	if (OidIsValid(taker) && (int32) (get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true) -
+									  get_trigger_oid(taker, CVG_TRIGGER_TRUNCATE, true)) > 0)
+		return true;
 	for (; get_rel_relispartition(relid); relid = get_partition_parent(relid, true))
 	{
 		HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
@@ -94,14 +101,14 @@ may_take_late_rows(Oid relid)
 
 /* List the partitions of a table that cannot have taken rows of the one just removed. */
 static char *
-kept_partitions(Oid root)
+kept_partitions(Oid root, Oid taker)
 {
 	StringInfoData kept;
 
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
 	{
-		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
+		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid, taker))
 			appendStringInfoString(&kept, partition_hash_text(relid));
 	}
 	return kept.data;
@@ -122,7 +129,7 @@ write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
 		return;
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	note.partition_removed.seen = seen;
-	note.partition_removed.kept = kept != NULL ? kept : kept_partitions(root);
+	note.partition_removed.kept = kept != NULL ? kept : kept_partitions(root, taker);
 	if (OidIsValid(taker))
 	{
 		note.partition_removed.taker_schema = get_namespace_name(get_rel_namespace(taker));

@@ -7,7 +7,8 @@
  * So a partition that is detached gets a copy of what its root has: the key and options, the
  * history of the columns, their strategies, the access for branches, and the tombstones within its
  * bounds.  Each node does that when it runs the command, and no row is read or sent.  The root
- * keeps its tombstones, for the writes that cross the command (schema/run/dropped_values.c).
+ * keeps its tombstones, for the writes that cross the command.  schema/run/detached_rows.c deals
+ * with those, and with quarantined rows.
  *
  * A table that is attached hands its tombstones and quarantined rows to the root, and takes all
  * else from it.
@@ -166,6 +167,7 @@ cvg_release_detached(Oid relid)
 	if (!was_just_detached(relid))
 		return false;
 	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);
+	cvg_record_moved_rows(relid);
 	cvg_take_down(tree, &(CvgRegistration) {});
 	foreach_oid(member, tree)
 		cvg_states_end(member);

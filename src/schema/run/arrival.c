@@ -33,6 +33,7 @@
 #include "nodes/makefuncs.h"
 #include "schema/history/converted_key.h"
 #include "schema/run/arrival.h"
+#include "schema/run/detached_rows.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/outdated_views.h"
@@ -305,7 +306,7 @@ cvg_command_arrived(const CvgCommand *command)
 	if (arrived != NULL && arrived->ruling.is_twin)
 	{
 		cvg_twin_defaults_merge(arrived);
-		cvg_send_unseen_after_twin(arrived->step, arrived->record);
+		cvg_complete_after_twin(arrived->step, arrived->record);
 		cvg_command_record(command, NULL);
 		return false;
 	}

@@ -12,9 +12,7 @@
  * returns if another partition takes it.  It is also logged again, whole: an update carries only
  * the columns that it has changed, and the migrating node no longer has the others.
  *
- * A detached partition is still replicated, and its issuer has it without such writes.  So a row
- * that is new to the issuer leaves it.  The other rows are sent again under its own name, and their
- * copies are removed (schema/notes/removed_partitions.c).
+ * A detached partition is still replicated, and takes some of these rows back (detached_rows.c).
  *
  * If we cannot tell whether the migration had seen a write (unseen_writes.c), its value is saved.
  * But its row is not quarantined, since that could bring back a row that was meant to go.
@@ -30,23 +28,15 @@
 #include "catalog/pg_authid.h"
 #include "node/backend/scope.h"
 #include "node/catalog/conflictlog.h"
-#include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
-#include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
-#include "replication/capture/capture.h"
 #include "schema/notes/object_names.h"
-#include "schema/notes/removed_partitions.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/unseen_writes.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/log/xactlog.h"
 #include "storage/loss/rowjson.h"
-#include "storage/merge/strategies.h"
-#include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/state/detached.h"
 #include "storage/table/relcache.h"
@@ -84,28 +74,8 @@ typedef struct DropScan
 	Relation	root;			/* its table */
 	TupleConversionMap *map;	/* from the leaf to the root; NULL if their rows are alike */
 	TupleTableSlot *row;		/* of the root */
-	CvgStamp	attached_at;	/* see CvgDetaching */
-	bool		has_unseen;		/* such a row was found */
 	bool		is_dropped;		/* and not detached */
 } DropScan;
-
-/*
- * Return a scan for a relation that a migration removes.  A hold that began after the migration's
- * commit does not count: an earlier one had ended in between.
- */
-static DropScan
-begin_scan(Oid relid, const CvgRecord *dropper)
-{
-	bool		was_held = dropper != NULL && cvg_was_held_at(relid, dropper->migration.stamp);
-
-	/* a hold on a table covers its partitions */
-	while (dropper != NULL && !was_held && get_rel_relispartition(relid))
-	{
-		relid = get_partition_parent(relid, true);
-		was_held = cvg_was_held_at(relid, dropper->migration.stamp);
-	}
-	return (DropScan) {{dropper, was_held, true},.column = -1};
-}
 
 /*
  * Did a write that the migration had not seen set any of the row's values that are to be dropped?
@@ -114,27 +84,17 @@ begin_scan(Oid relid, const CvgRecord *dropper)
 static bool
 find_unseen_write(DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 {
-	CvgBuf		clock;
-
 	if (k->column >= 0)
 	{
 		*dot = cvg_rowstate_unit_dot(state, rel->desc->columns[k->column].unit);
-		if (cvg_is_unseen(&k->unseen, *dot))
+		if (cvg_is_unseen(&k->unseen, *dot, true))
 			return true;
 		if (rel->columns[k->column].crdt == NULL)
 			return false;
 	}
 
 	/* a CRDT column has no dot of its own, so go by each node's last write to the row */
-	clock = cvg_new_buf();
-	cvg_rowstate_clock(state, &clock);
-	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
-	{
-		*dot = (CvgDot) {entry.id, entry.value};
-		if (cvg_is_unseen(&k->unseen, *dot))
-			return true;
-	}
-	return false;
+	return cvg_has_unseen_write(&k->unseen, state, true, dot);
 }
 
 /* ----------------------------------------------------------------
@@ -193,7 +153,7 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 
 	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL))
 		return;
-	k = begin_scan(relid, dropper);
+	k = (DropScan) {cvg_unseen_of(relid, dropper),.column = -1};
 	tree = cvg_lock_for_migration(relid);
 	if (!cvg_may_have_unseen(&k.unseen))
 		return;
@@ -214,19 +174,6 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
  * ----------------------------------------------------------------
  */
 
-/* Has a row a write of which we can tell that the migration had not seen it? */
-static bool
-is_surely_unseen(DropScan *k, CvgRel *rel, CvgSlice state)
-{
-	CvgDot		dot;
-	bool		is_unseen;
-
-	k->unseen.in_doubt = false;
-	is_unseen = find_unseen_write(k, rel, state, &dot);
-	k->unseen.in_doubt = true;
-	return is_unseen;
-}
-
 /*
  * Copy a row into the quarantine of its table and log it again, if it has a write that the
  * migration had not seen; in doubt, record it.  Always returns true, to go on.  A CvgRowFn.
@@ -237,11 +184,12 @@ quarantine_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	DropScan   *k = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgRel	   *root;
+	CvgDot		dot;
 	CvgKey		key;
 
 	if (state.len == 0)
 		return true;
-	if (!is_surely_unseen(k, rel, state))
+	if (!cvg_has_unseen_write(&k->unseen, state, false, &dot))
 		return !k->is_dropped || keep_row(rel, slot, k);
 
 	/* a partition that is detached already has another descriptor, and no history */
@@ -313,8 +261,7 @@ cvg_keep_partition_rows(CvgThing thing, const CvgRecord *remover, List *dropped)
 		return;
 	if (has_ancestor_in(relid, dropped))
 		return;
-	k = begin_scan(relid, remover);
-	k.is_dropped = dropped != NIL;
+	k = (DropScan) {cvg_unseen_of(relid, remover),.column = -1,.is_dropped = dropped != NIL};
 
 	/* take the locks of the command, in its order */
 	nest = cvg_limit_lock_waits();
@@ -332,168 +279,6 @@ cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover)
 	if (OidIsValid(root) && remover != NULL)
 		keep_rows_of_partition(root, partition,
 							   (DropScan) {{remover,.held_nobody = true},.column = -1});
-}
-
-/*
- * Is a row one of which the migration had seen nothing, not even an earlier row of its key?  All
- * nodes must agree, so it does not count that our own hold has ended early.  Nor does a row that
- * was inserted under the table's own name, since that is where the others put it.
- */
-static bool
-is_new_row(DropScan *k, CvgSlice state)
-{
-	CvgBuf		clock = cvg_new_buf();
-	bool		was_held = k->unseen.was_held;
-	bool		is_new;
-
-	k->unseen.was_held = true;
-	k->unseen.in_doubt = false;
-	is_new = k->unseen.record != NULL && !cvg_rowstate_ever_deleted(state) &&
-		cvg_rowstate_born_at(state) > k->attached_at &&
-		cvg_is_unseen(&k->unseen, cvg_rowstate_birth(state));
-	cvg_rowstate_clock(state, &clock);
-	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
-		is_new &= cvg_is_unseen(&k->unseen, (CvgDot) {entry.id, entry.value});
-	k->unseen.was_held = was_held;
-	k->unseen.in_doubt = true;
-	return is_new;
-}
-
-/*
- * Log a row of a detached table again if it has an unseen write, or remove it if it is new, and its
- * former table has quarantined it.  Always returns true, to continue the scan.  A CvgRowFn.
- */
-static bool
-send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
-{
-	DropScan   *k = arg;
-	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgShelved	kept;
-	CvgDot		dot;
-	CvgKey		key;
-
-	if (state.len == 0 || !find_unseen_write(k, rel, state, &dot))
-		return true;
-	cvg_key_of_row(rel, slot, state, &key);
-	if (k->root != NULL && is_new_row(k, state) &&
-		cvg_shelf_find(CVG_QUARANTINE, cvg_rel(k->root), &key, NULL, &kept) &&
-		cvg_rowstate_knows(kept.state, state))
-		cvg_remove_row(k->leaf, rel, slot);
-	else
-	{
-		(void) cvg_relog_row(cvg_rel_by_oid(rel->rootid), key.bytes);
-		if (k->root != NULL)
-			(void) cvg_remove_late_copy(RelationGetRelid(k->root), key.bytes, state);
-	}
-	k->has_unseen = true;
-	return true;
-}
-
-/* Delete the row of a tombstone again, if the migration had not seen it.  A CvgShelvedRowFn. */
-static void
-delete_if_unseen(CvgRel *rel, const CvgShelved *tombstone, void *arg)
-{
-	DropScan   *k = arg;
-	CvgDot		dot;
-
-	if (find_unseen_write(k, rel, tombstone->state, &dot) &&
-		!cvg_rowstate_alive(tombstone->state, rel->desc->on_delete))
-		(void) cvg_delete_anew(k->leaf, cvg_rel_ordinary_key(rel, tombstone->key), tombstone->image,
-							   tombstone->state);
-}
-
-/* Announce the strategies of a detached table, if the migration may have lacked one of them. */
-static void
-send_unseen_strategies(const CvgRel *rel, const CvgRecord *remover)
-{
-	for (const CvgColumn *column = rel->desc->columns;
-		 column < rel->desc->columns + rel->desc->ncolumns; column++)
-	{
-		if ((column->flags & CVG_COL_STRATEGY) &&
-			!cvg_slice_eq(column->set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)) &&
-			(remover == NULL || column->set_at > cvg_vclock_get(remover->seen, column->set_by)))
-		{
-			(void) cvg_xactlog_stamp(cvg_db());
-			cvg_xactlog_announce(rel->desc->hash, rel->desc_bytes);
-		}
-	}
-}
-
-/* Does a migration that detaches a table attach it too?  Then all its rows stay in it. */
-static bool
-attaches_again(const CvgRecord *record, Oid relid)
-{
-	int			n = 0;
-
-	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
-	{
-		const CvgStep *step = &record->migration.steps[i];
-
-		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
-			n += touch->kind == CVG_SETS && cvg_may_remove_partition(touch) &&
-				cvg_thing_table(touch->thing) == relid;
-	}
-	return n > 1;
-}
-
-CvgDetaching
-cvg_detaching(Oid relid, Oid parent, bool held_nobody)
-{
-	CvgPastName *names;
-
-	return (CvgDetaching) {relid, parent, cvg_history_names(relid, &names) > 0 ? names->gone : 0,
-		held_nobody};
-}
-
-void
-cvg_send_unseen_of_detached(CvgDetaching table, const CvgRecord *remover)
-{
-	Oid			relid = table.relid;
-	Oid			parent = table.parent;
-	Oid			root = OidIsValid(parent) ? cvg_registered_root(parent) : InvalidOid;
-	DropScan	k = begin_scan(relid, remover);
-	List	   *tree;
-
-	if (!cvg_registration_find(relid, NULL) ||
-		(cvg_own_branch() != NULL && !cvg_branches_write(relid)))
-		return;
-	k.unseen.was_held |= OidIsValid(parent) && begin_scan(parent, remover).unseen.was_held;
-	k.unseen.held_nobody = table.held_nobody;
-	k.attached_at = attaches_again(remover, relid) ? PG_INT64_MAX : table.attached_at;
-	tree = cvg_lock_for_migration(relid);
-	if (cvg_own_branch() == NULL)
-		send_unseen_strategies(cvg_rel_by_oid(relid), remover);
-	if (!cvg_may_have_unseen(&k.unseen))
-		return;
-	k.root = OidIsValid(root) ? table_open(root, AccessShareLock) : NULL;
-	cvg_foreach_leaf(leaf, tree, NoLock)
-	{
-		k.leaf = leaf;
-		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, send_if_unseen, &k);
-	}
-	if (k.root != NULL)
-		table_close(k.root, NoLock);
-	if (k.root != NULL && k.has_unseen)
-		cvg_note_rows_taken(root, relid);
-
-	/* a tombstone that is merely logged again may count as forgotten (storage/rows/relog.h) */
-	k.leaf = table_open(relid, NoLock);
-	cvg_each_shelved_within(CVG_TOMBSTONES, relid, &(CvgPartitionBounds) {}, delete_if_unseen, &k);
-	table_close(k.leaf, NoLock);
-	CommandCounterIncrement();
-}
-
-void
-cvg_send_unseen_after_twin(const CvgStep *step, const CvgRecord *record)
-{
-	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
-	{
-		Oid			relid = touch->kind == CVG_SETS && cvg_may_remove_partition(touch) ?
-			cvg_thing_table(touch->thing) : InvalidOid;
-
-		if (OidIsValid(relid))
-			cvg_send_unseen_of_detached(cvg_detaching(relid, InvalidOid, true), record);
-	}
 }
 
 bool

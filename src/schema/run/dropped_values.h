@@ -42,27 +42,6 @@ extern List *cvg_add_dropped_table(List *dropped, const CvgTouch *touch, CvgThin
  */
 extern void cvg_keep_detached_rows(Oid parent, Oid partition, const CvgRecord *remover);
 
-/* A partition that a received command detaches. */
-typedef struct CvgDetaching
-{
-	Oid			relid;
-	Oid			parent;			/* InvalidOid if this node has detached it by itself */
-	CvgStamp	attached_at;	/* when it last was a replicated table of its own here, or 0 */
-	bool		held_nobody;	/* the command has stopped no writers */
-} CvgDetaching;
-
-/* Describe such a partition.  Call this before it is replicated as a table of its own. */
-extern CvgDetaching cvg_detaching(Oid relid, Oid parent, bool held_nobody);
-
-/*
- * Afterwards, if it is replicated, make it equal on all nodes in spite of the writes that the
- * migration had not seen.  If remover is NULL, all rows are sent.  Locks the table exclusively.
- */
-extern void cvg_send_unseen_of_detached(CvgDetaching table, const CvgRecord *remover);
-
-/* Likewise for a table that a step detaches, which this node has run too. */
-extern void cvg_send_unseen_after_twin(const CvgStep *step, const CvgRecord *record);
-
 /*
  * Save what the command with this id is about to remove, if it runs without a ruling.  Does nothing
  * if record is NULL.

@@ -15,11 +15,14 @@
  */
 #include "node/compat.h"
 
+#include "catalog/partition.h"
 #include "node/catalog/commands.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/turn_state.h"
 #include "schema/run/unseen_writes.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
 /* Consecutive timestamps, such as those of the rows of one statement. */
@@ -217,7 +220,7 @@ wrote_freely(const CvgUnseen *unseen, CvgSlice replica)
  * *ask_log.
  */
 static bool
-is_unseen_by_record(const CvgUnseen *unseen, CvgDot dot, bool *ask_log)
+is_unseen_by_record(const CvgUnseen *unseen, CvgDot dot, bool in_doubt, bool *ask_log)
 {
 	const CvgRecord *record = unseen->record;
 
@@ -228,25 +231,55 @@ is_unseen_by_record(const CvgUnseen *unseen, CvgDot dot, bool *ask_log)
 		!wrote_freely(unseen, dot.replica))
 		return false;
 	if (record->applied_at.len == 0)
-		return unseen->in_doubt;
+		return in_doubt;
 	*ask_log = dot.stamp <= cvg_vclock_get(record->applied_at, dot.replica);
 	return !*ask_log;
 }
 
+CvgUnseen
+cvg_unseen_of(Oid relid, const CvgRecord *record)
+{
+	/* a hold that began after the migration's commit does not count: an earlier one had ended */
+	bool		was_held = record != NULL && cvg_was_held_at(relid, record->migration.stamp);
+
+	/* a hold on a table covers its partitions */
+	while (record != NULL && !was_held && get_rel_relispartition(relid))
+	{
+		relid = get_partition_parent(relid, true);
+		was_held = cvg_was_held_at(relid, record->migration.stamp);
+	}
+	return (CvgUnseen) {record, was_held};
+}
+
 bool
-cvg_is_unseen(CvgUnseen *unseen, CvgDot dot)
+cvg_is_unseen(CvgUnseen *unseen, CvgDot dot, bool in_doubt)
 {
 	bool		ask_log;
-	bool		is_unseen = is_unseen_by_record(unseen, dot, &ask_log);
+	bool		is_unseen = is_unseen_by_record(unseen, dot, in_doubt, &ask_log);
 	const LateWrites *late;
 
 	Assert(unseen->mcxt != NULL);
 	if (!ask_log)
 		return is_unseen;
 	late = late_writes_of(unseen, dot.replica);
-	return (late->is_cut && unseen->in_doubt) ||
+	return (late->is_cut && in_doubt) ||
 		(late->n > 0 &&
 		 bsearch(&dot.stamp, late->ranges, late->n, sizeof(StampRange), compare_with_range));
+}
+
+bool
+cvg_has_unseen_write(CvgUnseen *unseen, CvgSlice state, bool in_doubt, CvgDot *dot)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+	{
+		*dot = (CvgDot) {entry.id, entry.value};
+		if (cvg_is_unseen(unseen, *dot, in_doubt))
+			return true;
+	}
+	return false;
 }
 
 bool
@@ -271,7 +304,7 @@ cvg_may_have_unseen(CvgUnseen *unseen)
 		/* our own last entry is known only from the log, which may have been cut */
 		if (slots[i].id == db->origin && cvg_log_last_now(db->origin, &last.stamp) == 0)
 			last.stamp = cvg_log_own_watermark(db) > 0 ? PG_INT64_MAX : 0;
-		if (is_unseen_by_record(unseen, last, &ask_log))
+		if (is_unseen_by_record(unseen, last, true, &ask_log))
 			return true;
 	}
 	return false;

@@ -119,6 +119,7 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 		c->details.defaults = cvg_defaults_compute(c->stmt);
 	}
 	cvg_outgoing_begin(c);
+	cvg_record_unreturned_rows(c);
 	MemoryContextSwitchTo(old);
 
 	cvg_outgoing = c;

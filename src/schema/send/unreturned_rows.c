@@ -6,7 +6,8 @@
  * After a local command or write, quarantined rows return to their table only in the background
  * (replication/quarantine/sweep.c), but other nodes return them as they apply it.  If the partition
  * of such a row is removed in between, the row stays here and goes with the partition there.  The
- * user has never seen it in the partition, so it is kept: we log it again after the command.
+ * user has never seen it in the partition, so it is kept: we log it again after the command.  A
+ * partition that stays replicated takes the row along instead (schema/run/detached_rows.c).
  *
  * Only rows that belong in the partition are logged, and the partition itself is not read.
  *
@@ -24,6 +25,7 @@
 #include "catalog/pg_inherits.h"
 #include "node/catalog/replicated.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/run/detached_rows.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/unreturned_rows.h"
 #include "steps.h"
@@ -36,6 +38,7 @@
 /* A partition that the command has removed. */
 typedef struct RemovedPartition
 {
+	Oid			relid;
 	Oid			root;
 	CvgPartitionBounds *bounds; /* NULL if the table has no quarantined rows */
 } RemovedPartition;
@@ -68,6 +71,7 @@ cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 		return;
 	old = MemoryContextSwitchTo(cvg_outgoing->effects.mcxt);
 	removed = palloc_object(RemovedPartition);
+	removed->relid = objid;
 	removed->root = root;
 	removed->bounds = cvg_shelf_maybe_quarantined(root, NULL) ? cvg_partition_bounds(objid) : NULL;
 	cvg_outgoing->removed_partitions = lappend(cvg_outgoing->removed_partitions, removed);
@@ -94,6 +98,17 @@ open_if_replicated(Oid relid)
 }
 
 void
+cvg_record_unreturned_rows(const CvgOutgoing *c)
+{
+	foreach_ptr(ObjectAddress, target, IsA(c->stmt, DropStmt) ? c->targets : NIL)
+	{
+		if (target->classId == RelationRelationId &&
+			cvg_class_ownercheck(target->objectId, GetUserId()))
+			cvg_record_moved_rows(target->objectId);
+	}
+}
+
+void
 cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 {
 	List	   *noted = NIL;
@@ -109,6 +124,7 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 	foreach_ptr(RemovedPartition, removed, c->removed_partitions)
 	{
 		Relation	table = open_if_replicated(removed->root);
+		Relation	detached;
 
 		if (table == NULL)
 			continue;
@@ -117,7 +133,13 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 			!list_member_oid(noted, removed->root))
 			cvg_note_partition_removed(removed->root);
 		noted = lappend_oid(noted, removed->root);
-		if (removed->bounds != NULL)
+		if (removed->bounds != NULL && c->keeps_partition &&
+			(detached = open_if_replicated(removed->relid)) != NULL)
+		{
+			cvg_complete_own_detached(removed->relid, removed->root, removed->bounds);
+			table_close(detached, NoLock);
+		}
+		else if (removed->bounds != NULL)
 			cvg_each_shelved_within(CVG_QUARANTINE, removed->root, removed->bounds, log_again,
 									NULL);
 		PopActiveSnapshot();

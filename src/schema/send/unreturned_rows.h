@@ -12,6 +12,9 @@
 
 #include "schema/send/send_command.h"
 
+/* Before a DROP, record the rows that have not returned to a detached table that it names. */
+extern void cvg_record_unreturned_rows(const CvgOutgoing *c);
+
 /*
  * Log the quarantined rows of the partitions that a command has removed again.  Call this once it
  * has run and has been sent.  After a DETACH that has run CONCURRENTLY, this may commit the

@@ -12,6 +12,7 @@
 
 #include "access/table.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/replicated.h"
 #include "node/sql/try_catch.h"
 #include "optimizer/optimizer.h"
 #include "storage/history/stored_rows.h"
@@ -23,6 +24,7 @@
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "utils/partcache.h"
 #include "utils/snapmgr.h"
 
@@ -88,11 +90,11 @@ test_bounds(void *arg)
 	test->is_outside = !ExecCheck(test->qual, test->context);
 }
 
-/* Is the row of a BoundsTest known to lie outside?  Only a key of today can surely be read. */
+/* Does the row of a BoundsTest lie outside?  Only a key of today can surely be read. */
 static bool
-is_outside(BoundsTest *test)
+is_outside(BoundsTest *test, bool in_doubt)
 {
-	test->is_outside = false;
+	test->is_outside = in_doubt;
 	if (test->rel->desc->nkeys > 0 && !cvg_rel_key_is_unreadable(test->rel, test->row.key) &&
 		cvg_image_definition(test->rel, test->row.image) == test->rel->desc)
 		test_bounds(test);
@@ -131,7 +133,7 @@ cvg_each_shelved_within(CvgShelf shelf, Oid rootid, const CvgPartitionBounds *bo
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &test.row);
 		test.rel = cvg_rel_by_oid(rootid);
-		if (test.qual == NULL || !is_outside(&test))
+		if (test.qual == NULL || !is_outside(&test, shelf == CVG_QUARANTINE))
 			fn(test.rel, &test.row, arg);
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(mcxt);
@@ -286,16 +288,21 @@ record_row(CvgRel *from, const CvgShelved *row, void *arg)
 	table_close(relation, NoLock);
 }
 
-/* Copy a quarantined row to the table whose OID is at "arg", or else record it. */
+/*
+ * Copy a quarantined row to another table, and log it again there if "logs".  If it does not fit,
+ * record it instead.
+ */
 static void
-copy_quarantined(CvgRel *from, const CvgShelved *row, void *arg)
+copy_quarantined(CvgRel *from, const CvgShelved *row, Oid relid, const char *detail, bool logs)
 {
-	CvgRel	   *to = cvg_rel_by_oid(*(Oid *) arg);
+	CvgRel	   *to = cvg_rel_by_oid(relid);
 	CvgShelved	copy;
 	CvgShelved	there;
 	CvgKey		key;
 	bool		fits = convert_row(from, to, row, &copy, &key);
 
+	cvg_shelf_lock_quarantined(relid);
+	cvg_descriptor_store(to->desc_bytes);
 	if (fits && cvg_shelf_find(CVG_QUARANTINE, to, &key, NULL, &there))
 	{
 		if (cvg_rowstate_knows(there.state, copy.state))
@@ -308,19 +315,44 @@ copy_quarantined(CvgRel *from, const CvgShelved *row, void *arg)
 		record_row(from, row, NULL);
 		return;
 	}
-	cvg_shelf_insert(CVG_QUARANTINE, to, &key, copy.state, copy.image, "partition",
-					 "quarantined when its table was attached");
+	cvg_shelf_insert(CVG_QUARANTINE, to, &key, copy.state, copy.image, "partition", detail);
 	cvg_quarantine_version_bump(cvg_db());
-	cvg_relog_image(to, to->desc->hash, copy.state, cvg_rel_ordinary_key(to, copy.key), copy.image);
+	if (logs)
+		cvg_relog_image(to, to->desc->hash, copy.state, cvg_rel_ordinary_key(to, copy.key),
+						copy.image);
+}
+
+/* Copy a quarantined row to the table whose OID is at "arg".  A CvgShelvedRowFn. */
+static void
+copy_to_parent(CvgRel *from, const CvgShelved *row, void *arg)
+{
+	copy_quarantined(from, row, *(Oid *) arg, "quarantined when its table was attached", true);
 }
 
 void
 cvg_copy_quarantined(Oid from, Oid to, bool has_same_key)
 {
-	if (!cvg_shelf_has(CVG_QUARANTINE, from, PG_INT64_MIN, PG_INT64_MAX, NULL))
+	if (cvg_shelf_has(CVG_QUARANTINE, from, PG_INT64_MIN, PG_INT64_MAX, NULL))
+		cvg_each_shelved_within(CVG_QUARANTINE, from, &(CvgPartitionBounds) {},
+								has_same_key ? copy_to_parent : record_row, &to);
+}
+
+#define DETAIL_DETACHED "quarantined when its partition was detached"
+
+void
+cvg_move_quarantined(CvgRel *root, const CvgShelved *row, Oid detached, bool logs)
+{
+	ItemPointerData tid = row->tid;
+
+	if (cvg_shelf_delete(CVG_QUARANTINE, &tid))
+		copy_quarantined(root, row, detached, DETAIL_DETACHED, logs);
+}
+
+void
+cvg_record_moved_rows(Oid relid)
+{
+	if (!cvg_quarantine_has_detail(relid, DETAIL_DETACHED))
 		return;
-	cvg_shelf_lock_quarantined(to);
-	cvg_descriptor_store(cvg_rel_by_oid(to)->desc_bytes);
-	cvg_each_shelved_within(CVG_QUARANTINE, from, &(CvgPartitionBounds) {},
-							has_same_key ? copy_quarantined : record_row, &to);
+	(void) cvg_lock_table_tree(relid, AccessExclusiveLock);
+	cvg_each_shelved_within(CVG_QUARANTINE, relid, &(CvgPartitionBounds) {}, record_row, NULL);
 }

@@ -29,8 +29,9 @@ extern CvgPartitionBounds *cvg_partition_bounds(Oid partition);
 typedef void (*CvgShelvedRowFn) (CvgRel *rel, const CvgShelved *row, void *arg);
 
 /*
- * Call fn for each row that a replicated table has on a shelf, unless it is known to lie outside
- * the bounds.  Columns are matched by name.  fn runs as the table's owner.
+ * Call fn for each row within the bounds that a replicated table has on a shelf.  In doubt, a
+ * tombstone is within them, and a quarantined row is not.  Columns are matched by name.  fn runs as
+ * the table's owner.
  */
 extern void cvg_each_shelved_within(CvgShelf shelf, Oid rootid, const CvgPartitionBounds *bounds,
 									CvgShelvedRowFn fn, void *arg);
@@ -43,5 +44,17 @@ extern void cvg_copy_tombstones(Oid from, Oid to, const CvgPartitionBounds *boun
  * that cannot be, as when the tables have different keys, are recorded as losses.
  */
 extern void cvg_copy_quarantined(Oid from, Oid to, bool has_same_key);
+
+/*
+ * Move a quarantined row of a partitioned table to the table that was its partition, and log it
+ * again there if "logs".  Call this from a CvgShelvedRowFn.
+ */
+extern void cvg_move_quarantined(CvgRel *root, const CvgShelved *row, Oid detached, bool logs);
+
+/*
+ * Before a table is dropped or becomes local: if such a row has not returned to it, record its
+ * quarantined rows as losses.  Whoever has looked at the partition has not seen them.
+ */
+extern void cvg_record_moved_rows(Oid relid);
 
 #endif							/* CVG_QUARANTINE_MOVED_SHELVES_H */

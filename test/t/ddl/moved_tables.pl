@@ -199,7 +199,26 @@ run($b, "INSERT INTO T (id, v) VALUES (5, 'late')", 'DELETE FROM T WHERE id < 4'
 run($_, $detach) for $a, $b;
 reunite();
 rows_ok('T_1', '4old 5late', '', 'two nodes have detached it');
-$g->converged_ok('so is their table', 'twins');
+rows_ok('T', '', '', 'the late row is not in the partitioned table too');
+
+scene('twins_with_successor');
+$g->pause;
+run($b, "INSERT INTO T (id, v) VALUES (5, 'late')");
+run($_, $detach, "CREATE TABLE T_2 PARTITION OF T $low") for $a, $b;
+reunite();
+rows_ok('T_1', '1old 2old 3old 4old 5late', '', 'two nodes have replaced it');
+rows_ok('T', '', '', 'the late row is not in the new partition too');
+
+# Row 1 is quarantined on b only, where c's earlier row has displaced it.
+scene('displaced', first => 'CREATE UNIQUE INDEX ON T_1 (v) WHERE v <> $$old$$');
+$g->pause;
+run($c, "UPDATE T SET v = 'same' WHERE id = 2");
+run($a, "UPDATE T SET v = 'same' WHERE id = 1");
+hear($b, $_) for $a, $c;
+run($a, $detach);
+reunite();
+rows_ok('T_1', '2same 3old 4old', '1', 'a quarantined row goes with its partition');
+rows_ok('T', '', '', 'and leaves the partitioned table');
 
 scene('dropped_twice', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
 $g->pause;
@@ -240,6 +259,26 @@ for my $recipe (sort keys %recipes)
 		rows_ok('T', '101moved5 102b 201stays5 202b', '', 'the default partition is split');
 		$g->converged_ok("$t: the nodes are equal", $t);
 	}
+}
+
+# b's writes to the rows that are moved lose to the copies, which are new rows
+for my $recipe (sort keys %recipes)
+{
+	scene("${recipe}_crossed", first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+	run($a, "INSERT INTO T (id, v) VALUES (101, 'moved'), (102, 'moved')");
+	run($a, 'DELETE FROM T WHERE id < 100');
+	$g->sync;
+	$g->pause;
+	run($b, "UPDATE T SET v = 'late' WHERE id = 101", 'DELETE FROM T WHERE id = 102');
+	run($a, @{ $recipes{$recipe} });
+	reunite();
+	rows_ok('T', '101moved 102moved', '', 'writes have crossed the split');
+	my $losses = join ' ', map {
+		$_->sql(text_for(q{SELECT kind, key, lost FROM converge.losses WHERE "table"::text ~ '^T'}))
+	} $g->nodes;
+	note $losses;
+	like($losses, qr/101\}.*late/, "$t: the update is on record");
+	like($losses, qr/revived\|\{"id": 102\}/, "$t: the delete is on record");
 }
 
 # b has seen only the DETACH, and writes rows that the default partition will not take

@@ -1,5 +1,6 @@
 # A partition is removed while a quarantined row of it has returned on one node, and still waits for
-# the sweep on the other.  Both nodes keep the row, unless the removing node had shown it.
+# the sweep on the other.  Both nodes keep the row, unless the removing node had shown it.  A
+# detached partition takes it along.
 use strict;
 use warnings;
 use Converge;
@@ -20,6 +21,7 @@ my %cases = (
 		more => ' PARTITION BY HASH (id);'
 		  . 'CREATE TABLE T_1a PARTITION OF T_1 FOR VALUES WITH (MODULUS 1, REMAINDER 0)'
 	},
+	expired => { run => "BEGIN; LOCK T; $detach; DROP TABLE T_1; COMMIT" },
 	shown => { run => $drop, on => $b });
 my @tables = sort keys %cases;
 
@@ -59,8 +61,22 @@ for my $table (@tables)
 	$g->sync;
 	$_->wait_for('SELECT count(*) FROM converge.pending_commands', '0') for $g->nodes;
 	$g->sync;
-	is($_->sql(quarantined($table)), $was_shown ? '2' : '1 2', "$table: kept on " . $_->name)
-	  for $g->nodes;
+	my $is_dropped = $case->{run} eq $drop;
+	is( $_->sql(quarantined($table)),
+		$was_shown || !$is_dropped ? '2' : '1 2',
+		"$table: kept on " . $_->name) for $g->nodes;
+
+	if ($table eq 'expired')
+	{
+		is( $a->sql(q{SELECT count(*) FROM converge.losses WHERE kind = 'table_dropped'}),
+			1 - $was_shown,
+			'a row that the dropped table has never shown is on record');
+	}
+	elsif (!$is_dropped)
+	{
+		ok( $_->happens("SELECT day FROM ${table}_1", '1'),
+			"$table: detached with it on " . $_->name) for $g->nodes;
+	}
 }
 
 done_testing();
