@@ -485,7 +485,9 @@ sub world
 			]) if $way eq 'rivals' && chance(0.5);
 	}
 	push @rounds, $self->new_schemas if grep({ $_ eq 'in turn' } @ways) && chance(0.5);
-	push @rounds, $self->crossings if $self->{group} && @mixed < @ways;
+	my @crossings = $self->{group} && @mixed < @ways ? $self->crossings : ();
+	push @rounds, $self->failover if grep({ $_ eq 'in turn' } @ways) && chance(0.25);
+	push @rounds, @crossings;
 	my @rest = (@{ $self->{late} }, @rounds);
 	# types and functions that nothing uses only take time
 	for my $item (reverse @{ $self->{setup} })

@@ -451,7 +451,25 @@ sub newcomer
 	my ($self) = @_;
 	return if @{ $self->{nodes} } > 2;
 	push @{ $self->{nodes} }, 'c';
-	return $self->item(on => 'c', care => 'join');
+	return $self->item(on => 'c', care => 'join'), $self->transaction('c');
+}
+
+# A server is replaced by a backup that lacks some transactions, and is written to at once.
+sub failover
+{
+	my ($self) = @_;
+	my ($node, $t) = (pick(@{ $self->{nodes} }), pick(@{ $self->{tables} }));
+	return $self->item(
+		way => 'in turn',
+		items => [
+			$self->item(on => $node, care => 'backup'),
+			(map { $self->transaction(pick(@{ $self->{nodes} }), undef, $t) } 1 .. 4),
+			$self->item(on => $node, care => pick('start backup', 'promote')),
+			$self->item(
+				on => $node,
+				do => [ chance(0.7) ? $self->update($t, undef, 1) : $self->insert($t) ]),
+			$self->transaction($node)
+		]);
 }
 
 # A server goes down while nodes are apart, or one of them hears of the others already.

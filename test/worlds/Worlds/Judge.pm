@@ -49,7 +49,8 @@ sub run
 {
 	my ($self, $world) = @_;
 	my $servers = $self->{servers};
-	@$self{qw(world seen reached quarantined ended had_rivals)} = ($world, {}, {}, 0, 0, 0);
+	@$self{qw(world seen reached quarantined ended had_rivals is_fresh)} =
+	  ($world, {}, {}, 0, 0, 0, 0);
 	my $failure;
 	eval {
 		my @nodes = @{ $world->{nodes} };
@@ -62,6 +63,7 @@ sub run
 			$item->{way} ? $self->round($item) : $self->define($item);
 		}
 		$self->count('ended early') if $self->{ended};
+		$self->sync if $self->{is_fresh};
 		$self->check_links;
 		$self->check_comparison if !$self->{ended};
 		1;
@@ -91,6 +93,7 @@ sub define
 sub sync
 {
 	my ($self) = @_;
+	$self->{servers}->await_links if delete $self->{is_fresh};
 	my $why = $self->{servers}->sync;
 	wrong('sync', $why) if $why;
 	return;
@@ -104,7 +107,7 @@ sub round
 	my $servers = $self->{servers};
 	my @items = @{ $round->{items} };
 	$self->reach($round);
-	$self->sync;
+	$self->sync if !$self->{is_fresh} || $round->{way} ne 'in turn';
 	return $self->crossing($round) if $round->{way} eq 'crossing';
 	if ($round->{way} eq 'in turn')
 	{
@@ -305,15 +308,22 @@ sub cross
 
 # --- with a plain server ----------------------------------------------------------------
 
+# A node that has just joined or was restored is *fresh*: a write that follows waits for nothing.
 sub one_in_turn
 {
 	my ($self, $item) = @_;
 	my $care = $item->{care} // '';
+	$self->sync if $self->{is_fresh} && !$item->{do};
+	$self->count('write at the first moment') if $self->{is_fresh};
+	return $self->join_group($item->{on}) if $care eq 'join';
+	return $self->{servers}->take_backup($self->node($item)) if $care eq 'backup';
+	return $self->replace_server($item) if $care =~ /^(start backup|promote)$/;
 	my @strategy =
 		$self->{had_rivals} && $item->{tend}
 	  ? $item->{tend}[0] =~ /set_strategy\('(\w+)', '(\w+)'/
 	  : ();
 	$self->open_ledger($strategy[0]) if @strategy;
+
 	if ($item->{do})
 	{
 		my $name = $self->node($item);
@@ -322,7 +332,6 @@ sub one_in_turn
 	elsif ($item->{migrate}) { $self->migrate($item) }
 	elsif ($item->{tend}) { $self->tend($item) }
 	elsif ($item->{all}) { $self->define($item) }
-	elsif ($care eq 'join') { $self->join_group($item->{on}) }
 	elsif ($care =~ /^(restore|stage)$/) { $self->$care($item) }
 	else { $self->disturb($item) }
 	$self->{servers}->await_links if $item->{tend} || $care;
@@ -409,6 +418,17 @@ sub join_group
 	my ($self, $name) = @_;
 	my $came = $self->{servers}->add($name, 'a');
 	wrong("joining $came->[0]", $came->[2]) if $came->[0];
+	$self->{is_fresh} = 1;
+	return;
+}
+
+# A server is lost, and its base backup takes its place.
+sub replace_server
+{
+	my ($self, $item) = @_;
+	$self->{servers}->start_backup($self->node($item), $item->{care} eq 'promote') or return;
+	$self->count($item->{care});
+	$self->{is_fresh} = 1;
 	return;
 }
 

@@ -46,7 +46,8 @@ sub start
 		  $name eq 'plain'
 		  ? "shared_preload_libraries = ''\n"
 		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\n"
-		  . "converge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n";
+		  . "converge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n"
+		  . "wal_level = replica\nmax_wal_senders = 4\n";
 		$self->{server}{$name} = Converge::new_server($name,
 				conf => $conf
 			  . fast_capture($name)
@@ -230,6 +231,41 @@ sub restart
 	$self->until($name, 'SELECT replica_id IS NOT NULL FROM converge.node_info()', 1)
 	  or die "$name does not come up\n";
 	return;
+}
+
+sub backup_folder
+{
+	my ($self, $name) = @_;
+	return $self->{server}{$name}->backup_dir . "/$self->{dbname}";
+}
+
+sub take_backup
+{
+	my ($self, $name) = @_;
+	my $error = $self->client(
+		$name,
+		qw(pg_basebackup -c fast --no-sync --no-manifest -D),
+		$self->backup_folder($name));
+	die "pg_basebackup on $name: $error\n" if $error;
+	return;
+}
+
+# Replaces a server with its backup, perhaps as a standby that is promoted, and waits only until it
+# takes connections.  Returns false if there is no backup.
+sub start_backup
+{
+	my ($self, $name, $promotes) = @_;
+	my ($server, $folder) = ($self->{server}{$name}, $self->backup_folder($name));
+	return 0 if !-d $folder;
+	$server->stop('immediate');
+	File::Path::remove_tree($server->data_dir);
+	rename $folder, $server->data_dir or die "$folder: $!\n";
+	$server->set_standby_mode if $promotes;
+	$server->start;
+	$server->promote if $promotes;
+	$self->{admin}{$name} = $self->open_session($name, 'postgres');
+	$self->reconnect($name);
+	return 1;
 }
 
 # The node loses its connections to its peers, and they lose theirs to it.
