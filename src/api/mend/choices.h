@@ -32,6 +32,9 @@ extern void cvg_offer_for_seeds(CvgOffer *offer, void *arg);
 /* revived_choices.c: for the finding data_lost */
 extern void cvg_offer_for_revived(CvgOffer *offer, void *arg);
 
+/* moved_rows.c: for the finding data_lost */
+extern void cvg_offer_for_moved(CvgOffer *offer, void *arg);
+
 /* branch_choices.c: for the finding data_lost, at a branch */
 extern void cvg_offer_for_office(CvgOffer *offer, void *arg);
 

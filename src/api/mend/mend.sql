@@ -170,6 +170,11 @@ COMMENT ON FUNCTION converge_internal.inserted_by(converge.row_state, text, time
     timestamptz) IS
     'internal: whether a node has inserted a row between two times';
 
+CREATE FUNCTION converge_internal.move_tag(state converge.row_state) RETURNS text
+    LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'move_tag';
+COMMENT ON FUNCTION converge_internal.move_tag(converge.row_state) IS
+    'internal: what identifies a row of a split table across changes of its key; null without any';
+
 CREATE FUNCTION converge_internal.replaced_row("row" anyelement, loss int8, unchanged bool)
     RETURNS anyelement
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replaced_row';

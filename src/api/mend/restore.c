@@ -23,6 +23,7 @@
  */
 #include "node/compat.h"
 
+#include "api/mend/moved_rows.h"
 #include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
@@ -53,7 +54,7 @@
 static const char lost_row_query[] =
 "SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
 "   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged"
-" FROM converge_internal.lost_rows r WHERE relid = $1 AND ";
+" FROM converge_internal.lost_rows r WHERE relid = $1 AND kind <> 'moved' AND ";
 
 /* The conditions for that: a whole key as it was recorded, which an index finds; and any values. */
 static const char by_key[] = "key_tag IN (0, $3) AND key = $2::jsonb";
@@ -111,14 +112,16 @@ find_lost(Oid relid, Jsonb *key)
 /*
  * Return the row that matches a key.  We look in the quarantine, among the unacknowledged losses,
  * in the tombstones, and among the acknowledged losses, in that order.  A quarantined row is
- * locked.
+ * locked.  ERROR if the row has only moved.
  */
 static AbsentRow
 find_row(const CvgMend *mend, Relation relation, Jsonb *key)
 {
 	Oid			relid = RelationGetRelid(relation);
 	List	   *rows = cvg_quarantined_rows_lock(relation, JsonbPGetDatum(key));
+	CvgRowTexts *wanted;
 	CvgRowTexts *deleted;
+	CvgSlice	state;
 	AbsentRow	found;
 
 	if (rows != NIL)
@@ -127,8 +130,16 @@ find_row(const CvgMend *mend, Relation relation, Jsonb *key)
 	found = find_lost(relid, key);
 	if (found.row != NULL && !found.is_acknowledged)
 		return found;
-	deleted = cvg_deleted_row(relation,
-							  cvg_row_with_values(mend, cvg_texts_new(relid), key, "key"));
+	wanted = cvg_row_with_values(mend, cvg_texts_new(relid), key, "key");
+	deleted = cvg_deleted_row(relation, wanted, &state);
+	if (cvg_tag_of_moved(wanted, state) != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot restore row %s of table \"%s\" because it has moved",
+						cvg_json_text(JsonbPGetDatum(key)), RelationGetRelationName(relation)),
+				 errdetail("The row has got another key, and would then exist twice."),
+				 errhint("At an office, converge.choices() finds the row, and prints the "
+						 "statements that repeat a lost write there.")));
 	return deleted != NULL ? (AbsentRow) {deleted, .means_row = "false"} : found;
 }
 

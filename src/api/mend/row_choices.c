@@ -26,6 +26,7 @@
 #include "api/mend/choices.h"
 #include "api/mend/free_values.h"
 #include "api/mend/loose_references.h"
+#include "api/mend/moved_rows.h"
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
 #include "core/row/rowstate.h"
@@ -434,6 +435,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	}
 	offer->row = NULL;
 	cvg_try_offer(offer, cvg_offer_for_office, NULL);
+	cvg_try_offer(offer, cvg_offer_for_moved, NULL);
 	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
 	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);
@@ -457,7 +459,8 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 /*
  * Offer the choices for the finding rows_orphaned: for each violated foreign key, restore the
  * parents or delete the orphans.  Both commands leave out the rows whose parent is only
- * quarantined, and are not offered if there are no others.
+ * quarantined, and are not offered if there are no others.  A parent that has moved is not
+ * restored, but followed.
  */
 void
 cvg_offer_for_orphans(CvgOffer *offer, void *arg)
@@ -470,6 +473,8 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 									   "foreign_key = %s AND finding = 'missing'",
 									   quote_literal_cstr(cvg_qualified_name(key->table)),
 									   quote_literal_cstr(key->name));
+		const char *deleted = missing;
+		List	   *moved;
 
 		/* a subject comes from check(), which has already found that key violated */
 		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 :
@@ -481,12 +486,18 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 			(offer->subject == NULL || cvg_orphan_key_is_small(key)) &&
 			cvg_sql(psprintf("%s LIMIT 1", missing), "") == 0)
 			continue;
-		if (cvg_registration_find(parent, NULL))
+		moved = cvg_offer_to_follow(offer, key);
+		if (moved != NIL)
+			deleted = psprintf("%s AND parent_key <> ALL (%s)", missing,
+							   quote_literal_cstr(cvg_array_text(moved)));
+		if (cvg_registration_find(parent, NULL) &&
+			(moved == NIL || !cvg_orphan_key_is_small(key) ||
+			 cvg_sql(psprintf("%s LIMIT 1", deleted), "") > 0))
 			cvg_offer(offer, (CvgChoice) {
 				key->name, "restore",
 				"If the parents should not have been deleted, bring them back as they were:",
 				psprintf("SELECT converge.restore(%s, parent_key) FROM (%s) o;",
-						 quote_literal_cstr(cvg_qualified_name(parent)), missing),
+						 quote_literal_cstr(cvg_qualified_name(parent)), deleted),
 				.tables = list_make1_oid(parent)
 			});
 		cvg_offer(offer, (CvgChoice) {

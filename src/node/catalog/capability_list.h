@@ -33,6 +33,9 @@ CVG_CAPABILITY(CVG_CAP_DUMPED_LOSSES, 2, 0)
 /* the table converge.dropped_losses */
 CVG_CAPABILITY(CVG_CAP_DROPPED_LOSSES, 2, 0)
 
+/* the table converge.move_notes */
+CVG_CAPABILITY(CVG_CAP_MOVE_NOTES, 2, 0)
+
 /* the functions of schema/ids/colliding_keys.sql */
 CVG_CAPABILITY(CVG_CAP_COLLIDING_KEYS, 2, 0)
 

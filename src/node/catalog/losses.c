@@ -56,6 +56,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_STRATEGY_CHANGED] = "strategy_changed",
 	[CVG_LOSS_REFUSED] = "refused",
 	[CVG_LOSS_UNRECOVERED] = "unrecovered",
+	[CVG_LOSS_MOVED] = "moved",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 
@@ -139,6 +140,59 @@ cvg_loss_record(const CvgLoss *loss)
 	table_close(rel, NoLock);
 	nrecorded++;
 	return id;
+}
+
+void
+cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag *tag)
+{
+	loss->kind = CVG_LOSS_MOVED;
+	loss->strategy = psprintf("%c%s", event, cvg_move_tag_text(tag, (char[CVG_MOVE_TAG_TEXT]) {0}));
+}
+
+void
+cvg_stand_in_has_gone(Oid relid, Datum key)
+{
+	/* the caller applies a peer's changes, and must not wait for a user */
+	if (key != (Datum) 0)
+		(void) cvg_trusted_indexed_sql("UPDATE converge.loss_log SET acknowledged = true"
+									   " WHERE id = ANY (ARRAY(SELECT id FROM (SELECT *"
+									   "     FROM converge.loss_log"
+									   "     WHERE relid = $1 AND key_tag IN (0, $3)"
+									   "     FOR UPDATE SKIP LOCKED) l WHERE kind = 'moved'"
+									   "   AND strategy ~ '^[sa]' AND key = $2::jsonb))",
+									   "osl", relid, cvg_json_text(key), cvg_key_tag(key));
+}
+
+List *
+cvg_move_losses(Oid relid, int rows)
+{
+	List	   *losses = NIL;
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("WITH l AS (SELECT id, strategy, key, texts FROM converge.loss_log"
+								 "   WHERE relid = $1 AND kind = 'moved' AND NOT acknowledged"
+								 "     AND length(strategy) > 1)"
+								 " SELECT strategy, key, texts FROM l JOIN (SELECT key, min(id)"
+								 "   FROM l GROUP BY key ORDER BY 2 LIMIT $2) f USING (key)"
+								 " ORDER BY f.min, l.id", "oi", relid, rows))
+	{
+		CvgMoveLoss *loss = palloc_object(CvgMoveLoss);
+
+		*loss = (CvgMoveLoss) {row[0][0], row[0] + 1, row[1], row[2]};
+		losses = lappend(losses, loss);
+	}
+	return losses;
+}
+
+char *
+cvg_recorded_move(Oid relid, const char *values)
+{
+	/* a later loss of the key is that of another row */
+	return cvg_trusted_text("SELECT CASE WHEN kind = 'moved' AND strategy !~ '^[sa]'"
+							"   THEN substr(strategy, 2) END FROM converge.loss_log"
+							" WHERE relid = $1 AND kind = ANY ('{moved, deleted}')"
+							"   AND (key @> $2::jsonb OR lost @> $2::jsonb)"
+							" ORDER BY id DESC LIMIT 1", "os", relid, values);
 }
 
 uint64
@@ -511,7 +565,7 @@ cvg_losses_expire(TimestampTz oldest)
 /* Has a person seen a loss?  Deleted parents and duplicates are acknowledged from the start. */
 #define IS_REVIEWED \
 	"(acknowledged AND kind NOT IN ('duplicate', 'united')" \
-	" AND (kind <> 'deleted' OR clock IS NOT NULL))"
+	" AND (kind NOT IN ('deleted', 'moved') OR clock IS NOT NULL))"
 
 #define PLACE_IN_KIND \
 	"row_number() OVER (PARTITION BY relid, kind, column_name, " IS_REVIEWED " ORDER BY id DESC)"
@@ -527,7 +581,7 @@ cvg_losses_trim(int limit, bool recount)
 	static CvgRecordCount counts[] = {
 		{"converge.loss_log",
 		 "kind NOT IN ('repaired', 'refused', 'unrecovered', 'quarantined', 'set_aside',"
-		 " 'strategy_changed')"},
+		 " 'strategy_changed') AND (kind <> 'moved' OR strategy !~ '^r')"},
 		{"converge.loss_log", "kind = 'strategy_changed'"}
 	};
 

@@ -25,6 +25,7 @@
 
 #include "node/compat.h"
 
+#include "core/row/move_marks.h"
 #include "node/catalog/row_records.h"
 #include "node/shmem.h"
 #include "utils/hsearch.h"
@@ -52,8 +53,21 @@ typedef enum CvgLossKind
 	CVG_LOSS_STRATEGY_CHANGED,	/* a shown value, to the column's new strategy */
 	CVG_LOSS_REFUSED,			/* a branch's write or repair, to its terms */
 	CVG_LOSS_UNRECOVERED,		/* a write that the office has lost and the branch may not send */
+	CVG_LOSS_MOVED,				/* a write, to a concurrent move of its row; or such a move */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
+
+/* What a loss of the kind "moved" is about.  These letters are stored. */
+typedef enum CvgMoveEvent
+{
+	CVG_MOVE_LATE_UPDATE = 'u', /* "texts" has its values; for a counter, "+" and its amount */
+	CVG_MOVE_LATE_DELETE = 'd',
+	CVG_MOVE_TWICE = 't',		/* two nodes have moved the row */
+	CVG_MOVE_PARENT = 'p',		/* rows still refer to the old key */
+	CVG_MOVE_DOUBLE = 'r',		/* a restored office has removed one of two versions */
+	CVG_MOVE_STAND_IN = 's',	/* it has undone a move ... */
+	CVG_MOVE_UNARCHIVED = 'a'	/* ... or what may be an archival */
+} CvgMoveEvent;
 
 /*
  * A row of converge.loss_log.  Only relid and kind are required; null pointers and zero Datums are
@@ -88,6 +102,30 @@ typedef struct CvgLoss
 
 /* Insert the record of a loss, and return its id.  Returns 0 if the table does not exist. */
 extern int64 cvg_loss_record(const CvgLoss *loss);
+
+/*
+ * Give a loss the kind "moved".  The event and the row's tag are stored in the column "strategy",
+ * which a loss of a whole row has no other use for.
+ */
+extern void cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag *tag);
+
+/* Acknowledge the record of the stand-in with this key, which is being removed. */
+extern void cvg_stand_in_has_gone(Oid relid, Datum key);
+
+/* A loss of the kind "moved". */
+typedef struct CvgMoveLoss
+{
+	CvgMoveEvent event;
+	const char *tag;			/* its text */
+	const char *key;			/* JSON */
+	const char *texts;			/* the literal of an array, or NULL */
+} CvgMoveLoss;
+
+/* Return the open CvgMoveLosses of a table's first rows that have any, by key and then by age. */
+extern List *cvg_move_losses(Oid relid, int rows);
+
+/* Return the tag's text if a row with these values (JSON) is on record as moved; else NULL. */
+extern char *cvg_recorded_move(Oid relid, const char *values);
 
 /* Return how many records this process has inserted. */
 extern uint64 cvg_losses_recorded(void);
@@ -226,8 +264,8 @@ extern void cvg_losses_expire(TimestampTz oldest);
 
 /*
  * Delete a batch of those beyond a limit (record_limits.h), except those of repairs, refused
- * writes and a dump's quarantine, which may be the only copies of their rows.  Those of new
- * strategies have a limit of their own.  The unacknowledged ones are counted in
+ * writes, removed versions and a dump's quarantine, which may be the only copies of their rows.
+ * Those of new strategies have a limit of their own.  The unacknowledged ones are counted in
  * converge.dropped_losses.
  */
 extern void cvg_losses_trim(int limit, bool recount);

@@ -50,7 +50,7 @@ COMMENT ON COLUMN converge.loss_log.was_here IS
 COMMENT ON COLUMN converge.loss_log.stamp_here IS
     'timestamp of the local value; several writes of a peer can conflict with the same local value';
 COMMENT ON COLUMN converge.loss_log.strategy IS
-    'max if the column was seen to give out numbers';
+    'max if the column was seen to give out numbers; for a moved row, what happened and its tag';
 COMMENT ON COLUMN converge.loss_log.was_raised IS
     'whether both nodes have probably added to a counter';
 COMMENT ON COLUMN converge.loss_log.numbered_relid IS
@@ -116,6 +116,22 @@ CREATE INDEX key_updates_tag_idx ON converge.key_updates (key_tag);
 COMMENT ON TABLE converge.key_updates IS
     'internal: the keys that rows had before an UPDATE on this node, for converge.erase()';
 
+-- See move_notes.h.  This table is dumped, so it must be readable by all who may dump the database.
+-- It has no key, since a dump may be restored where its rows exist.
+CREATE TABLE converge.move_notes (
+    noted_at timestamptz NOT NULL,
+    deleted_at int8 NOT NULL,
+    leaving int2 NOT NULL,
+    is_lost bool NOT NULL,
+    is_renamed bool NOT NULL,
+    tag bytea NOT NULL
+);
+ALTER TABLE converge.move_notes REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.move_notes IS
+    'internal: the halves of moves that branches have handed in to a restored office';
+GRANT SELECT ON converge.move_notes TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.move_notes', '');
+
 -- See pending_erasures.h.
 CREATE TABLE converge.pending_erasures (
     id text PRIMARY KEY,
@@ -163,7 +179,7 @@ COMMENT ON VIEW converge.losses IS
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
     'deleted, revived, doubled, united, strategy_changed, refused, quarantined, set_aside, '
-    'counted_twice, repaired, unrecovered, column_dropped, or table_dropped';
+    'counted_twice, repaired, unrecovered, moved, column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';

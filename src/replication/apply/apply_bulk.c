@@ -26,7 +26,7 @@
 
 #include "core/row/arrival.h"
 #include "node/backend/varlena.h"
-#include "replication/apply/apply_int.h"
+#include "replication/apply/handed_rows.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
 #include "storage/table/relrow.h"
@@ -60,6 +60,7 @@ typedef struct Bulk
 	MemoryContext slots_mcxt;	/* in here */
 	const CvgMap *run_map;		/* the last changes of the transaction were inserts with this map, */
 	int			run_length;		/* this many of them */
+	bool		is_handed_in;	/* the batch has rows that a branch hands in (handed_rows.h) */
 	bool		shared;			/* the batch has rows of an entry that has ended */
 	bool		writing_shared; /* such a batch is being written; stays set after an error */
 	int			unshared;		/* transactions to come that make no such batch */
@@ -199,6 +200,17 @@ any_buried(void *ap)
 	return false;
 }
 
+/* Take note of the rows of a batch that a branch has handed in. */
+static void
+note_handed_rows(CvgApply *ap)
+{
+	int			nest = cvg_rel_codec_enter(bulk.target->info);
+
+	for (int i = 0; i < bulk.n; i++)
+		cvg_note_handed_row(ap, bulk.target->info, bulk.slots[i], bulk.states[i]);
+	cvg_codec_leave(nest);
+}
+
 void
 cvg_bulk_flush(CvgApply *ap)
 {
@@ -215,6 +227,8 @@ cvg_bulk_flush(CvgApply *ap)
 	cvg_read_sample_begin(&sample, bulk.n);
 	ok = cvg_rows_insert(bulk.target, bulk.slots, bulk.states, bulk.n, any_buried, ap);
 	cvg_read_sample_end(&sample);
+	if (ok && unlikely(bulk.is_handed_in))
+		note_handed_rows(ap);
 	MemoryContextSwitchTo(old);
 	if (ok)
 		ap->counts.rows += bulk.n;
@@ -234,7 +248,7 @@ cvg_bulk_flush(CvgApply *ap)
 void
 cvg_bulk_end_changes(CvgApply *ap)
 {
-	if (bulk.n > 0 && may_share(ap))
+	if (bulk.n > 0 && !bulk.is_handed_in && may_share(ap))
 		bulk.shared = true;
 	else
 		cvg_bulk_flush(ap);
@@ -290,6 +304,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		bulk.target = target;
 		bulk.map = map;
 		bulk.bytes = 0;
+		bulk.is_handed_in = false;
 	}
 	if (!bulk.shelf_empty && !clear_key(map, change, &key))
 		return false;
@@ -298,6 +313,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	bulk.states[bulk.n] = change->state;
 	bulk.changes[bulk.n++] = bytes;
 	bulk.bytes += bytes.len;
+	bulk.is_handed_in |= cvg_is_handed_in(ap, change);
 	return true;
 }
 

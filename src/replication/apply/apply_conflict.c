@@ -81,7 +81,8 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 		conflict.local_row = cvg_conflict_row(w->target->rel, slot, in_local);
 	}
 	ExecDropSingleTupleTableSlot(slot);
-	cvg_losses_of_conflict(w, &conflict);
+	if (!cvg_losses_of_move(w, &conflict))
+		cvg_losses_of_conflict(w, &conflict);
 	conflict.is_harmless = cvg_losses_recorded() == losses && decision != CVG_CD_SET_ASIDE &&
 		type != CVG_CT_INSERTED_TWICE;
 	cvg_codec_leave(nest);

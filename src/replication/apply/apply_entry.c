@@ -39,7 +39,7 @@
 #include "node/shmem/renumbering.h"
 #include "node/shmem/stamps.h"
 #include "port/pg_bswap.h"
-#include "replication/apply/apply_int.h"
+#include "replication/apply/handed_moves.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
 #include "replication/branch/gate.h"
@@ -249,6 +249,8 @@ finish_entry(CvgApply *ap)
 					   ap->changes_done, ap->body.nchanges);
 	if (ap->parts_seal != ap->body.parts_seal)
 		protocol_error("parts of a peer's entry belong to a different entry");
+	if (unlikely(ap->handed != NULL))
+		cvg_mend_handed_moves(ap);
 	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body,
 					  cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;

@@ -76,6 +76,8 @@ typedef struct CvgApply
 	bool		pending_set;	/* pending_seq is ahead in shared memory */
 	CvgMap	   *maps;
 	struct CvgTraces *traces;	/* private to apply_losses.c */
+	struct CvgHanded *handed;	/* handed_rows.h; NULL if the entry has brought nothing */
+	bool		is_mending;		/* the change is our own: version_writes.c */
 	bool		ahead;			/* earlier entries may not have committed: apply_ahead.c */
 	bool		bulk_off;		/* an insert met a row: no more batches */
 	bool		incomplete;		/* parts of the current entry are still to come */

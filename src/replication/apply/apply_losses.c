@@ -31,7 +31,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
-#include "replication/apply/apply_values.h"
+#include "replication/apply/handed_rows.h"
 #include "replication/apply/merge_losses.h"
 #include "replication/apply/unchecked_rows.h"
 #include "storage/loss/column_roles.h"
@@ -346,6 +346,8 @@ cvg_losses_note_change(RowWork *w, bool refused)
 
 	if (t == NULL)
 		return;
+	if (cvg_is_handed_in(w->ap, w->change))
+		cvg_note_handed_change(w);
 
 	/*
 	 * a row with a duplicate number will be renumbered, whereas another duplicate will be removed

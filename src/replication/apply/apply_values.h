@@ -148,6 +148,9 @@ extern void cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *includ
 
 extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);
 
+/* If a conflict is with a move of the row, record what it has lost and return true; late_writes.c. */
+extern bool cvg_losses_of_move(RowWork *w, const CvgConflict *conflict);
+
 /* Record what a conflict has lost, and afterwards take note of any change; apply_losses.c. */
 extern void cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict);
 extern void cvg_losses_note_change(RowWork *w, bool refused);

@@ -136,15 +136,16 @@ static const CvgLocalInsertOps inserted_ops = {
 	.write_over = write_over,
 };
 
-/* Give a row the counts that it had under its former key, which its stamp has not known of. */
+/* Give a row the counts and the lineage of its former key, which its stamp has not known of. */
 static CvgSlice
-take_moved_counts(const CvgWriter *w, CvgSlice state, TupleTableSlot **slot)
+take_along(const CvgWriter *w, CvgSlice state, TupleTableSlot **slot)
 {
 	CvgReplaced replaced;
 
 	(void) cvg_find_current(w, slot);
 	cvg_replaced_init(&replaced, w->rel);
-	state = cvg_write_insert(w, state, *slot, &replaced);
+	state = w->moved.len > 0 ? cvg_write_insert(w, state, *slot, &replaced) :
+		cvg_write_marks(w, state);
 	cvg_write_again(w, state, &replaced, slot);
 	return state;
 }
@@ -164,8 +165,8 @@ capture_insert(const CvgWriter *w, TupleTableSlot **slot)
 	{
 		cvg_key_of_row(w->rel, *slot, in.at.state, &in.key);
 		cvg_check_state(cvg_inserted_settle(&in.at), w->rel);
-		if (w->moved.len > 0)
-			in.at.state = take_moved_counts(w, in.at.state, slot);
+		if (w->moved.len > 0 || w->lineage != NULL)
+			in.at.state = take_along(w, in.at.state, slot);
 	}
 	cvg_log_inserted(w, *slot, in.at.state);
 	return in.at.state;
@@ -258,6 +259,8 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 
 		cvg_key_given_up(&w, oldslot, newslot != NULL);
 		again = w.rel->state_attnum == 0 ? cvg_outside_deleted(&w, oldslot) : cvg_captured_delete(&w, oldslot);
+		w.lineage = NULL;
+		w.leaving = CVG_LEAVING_NONE;
 		if (again != NULL)
 			(void) capture_written(&w, NULL, again);
 		w.deleted = oldslot;
@@ -268,7 +271,7 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 		(void) capture_written(&w, oldslot, newslot);
 	else if (newslot != NULL)
 	{
-		w.moved = cvg_key_moved_counts(&w);
+		cvg_key_arrives(&w, newslot);
 		cvg_key_taken(&w, newslot, capture_written(&w, NULL, newslot));
 	}
 	cvg_codec_leave(nestlevel);

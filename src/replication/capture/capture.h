@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "commands/trigger.h"
+#include "core/row/move_marks.h"
 #include "node/shmem.h"
 #include "storage/state/detached.h"
 #include "storage/table/relinfo.h"
@@ -114,6 +115,13 @@ extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 
 /* Log a delete of a peer's row, which has this image and state.  False if the row is here. */
 extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over);
+
+/*
+ * Return an encoded change of ours to the row with this state and image, with the marks of a move.
+ * An update writes only those.  Nothing is stored or logged.  It is empty if the key is not valid.
+ */
+extern CvgSlice cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old,
+								  CvgSlice image);
 
 /*
  * Give a CRDT column a later value, and log that, without firing triggers.  The row is locked, and has a state.

@@ -18,6 +18,7 @@
 #include "node/compat.h"
 
 #include "commands/trigger.h"
+#include "core/row/move_marks.h"
 #include "lib/ilist.h"
 #include "node/shmem.h"
 #include "storage/log/xactlog.h"
@@ -36,6 +37,8 @@ typedef struct CvgWriter
 	TupleTableSlot *deleted;	/* the row whose twins are being deleted, or NULL */
 	CvgSlice	moved;			/* the counts of a row that is inserted under its new key */
 	bool		is_wholesale;	/* all rows of the table are captured, as by TRUNCATE */
+	const CvgLineage *lineage;	/* of the row, if this delete or insert is half of a move */
+	CvgLeaving	leaving;		/* why the row is deleted */
 } CvgWriter;
 
 /* Return the replica id under which this node writes. */
@@ -86,6 +89,12 @@ extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old,
 extern CvgSlice cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
 								 TupleTableSlot *newslot, TupleTableSlot *shown,
 								 CvgReplaced *replaced);
+
+/* Return the state for the row in "slot", which has the state "old", and is deleted now. */
+extern CvgSlice cvg_write_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot);
+
+/* Return a state with the marks of a move that the writer has, if any (core/row/move_marks.h). */
+extern CvgSlice cvg_write_marks(const CvgWriter *w, CvgSlice state);
 
 /* Put the replaced values into a virtual slot.  The table is not written. */
 extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
@@ -150,6 +159,14 @@ extern CvgSlice cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
  * outside, and it has neither CRDT columns nor indexes that are kept unique across nodes.
  */
 extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
+
+/* --- archivals.c --- */
+
+/* Call this for a statement that inserts into a relation. */
+extern void cvg_note_insert_into(Relation relation);
+
+/* Is a delete from this table presumably half of an archival? */
+extern bool cvg_is_archived(const CvgRel *rel);
 
 /* --- assigned_counts.c --- */
 
@@ -415,11 +432,17 @@ extern int	cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units
 /* Return the key of a row as jsonb, or all its values if it has none. */
 extern Datum cvg_identifying_json(const CvgWriter *w, TupleTableSlot *slot);
 
-/* Call this before the delete of a row is captured; is_update says that its key was changed. */
-extern void cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update);
+/*
+ * Call this before the delete of a row is captured; is_update says that its key was changed.  It
+ * sets the marks that the delete is to get.
+ */
+extern void cvg_key_given_up(CvgWriter *w, TupleTableSlot *slot, bool is_update);
 
-/* If the next insert into a table gives a row a new key, return its counts (counter_moves.h). */
-extern CvgSlice cvg_key_moved_counts(const CvgWriter *w);
+/*
+ * Call this before the insert of a row is captured.  If that gives a row a new key, it sets what
+ * the row brings along: its counts (counter_moves.h) and its lineage.
+ */
+extern void cvg_key_arrives(CvgWriter *w, TupleTableSlot *slot);
 
 /* Call this after the insert of a row was captured, with its state if that is known. */
 extern void cvg_key_taken(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);

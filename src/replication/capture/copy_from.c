@@ -37,11 +37,13 @@
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "node/backend/scope.h"
+#include "node/catalog/meta.h"
 #include "node/guc.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_node.h"
 #include "parser/parse_relation.h"
 #include "replication/capture/capture.h"
+#include "replication/capture/capture_int.h"
 #include "rewrite/rewriteHandler.h"
 #include "steps.h"
 #include "storage/lmgr.h"
@@ -430,6 +432,13 @@ cvg_load_utility(CvgUtility *u)
 	if (copy == NULL)
 		return;
 	cvg_states_statement_ends(command);
+	if (copy->is_from && cvg_extension_exists())
+	{
+		Relation	relation = table_openrv(copy->relation, NoLock);
+
+		cvg_note_insert_into(relation);
+		table_close(relation, NoLock);
+	}
 
 	/*
 	 * a dump is being restored into converge.states itself, so the filter of its keys is outdated

@@ -146,6 +146,8 @@ take_over_node(PlanState *node)
 	if (node == NULL || !IsA(node, ModifyTableState))
 		return;
 	cvg_note_upsert(mtstate);
+	if (mtstate->operation == CMD_INSERT || (mtstate->mt_merge_subcommands & MERGE_INSERT) != 0)
+		cvg_note_insert_into(mtstate->rootResultRelInfo->ri_RelationDesc);
 	for (int i = 0; i < mtstate->mt_nrels; i++)
 	{
 		ResultRelInfo *rri = &mtstate->resultRelInfo[i];

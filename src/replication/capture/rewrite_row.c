@@ -177,6 +177,67 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 	return is_absent;
 }
 
+/* Append the key and the values of an insert over a tombstone, and return its state. */
+static CvgSlice
+put_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot, CvgBuf *out)
+{
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		values = cvg_new_buf();
+	CvgReplaced replaced;
+	CvgSlice	state;
+
+	cvg_replaced_init(&replaced, w->rel);
+	if (w->rel->desc->merges)
+		cvg_crdt_insert_columns(w->rel, slot, image, false, &replaced);
+	state = cvg_write_insert(w, old, slot, &replaced);
+	cvg_set_values(slot, &replaced);
+	cvg_rel_put_key(w->rel, slot, &key);
+	cvg_rel_put_image(w->rel, slot, NULL, &values);
+	cvg_change_whole_row(out, cvg_buf_slice(&key), cvg_buf_slice(&values));
+	return state;
+}
+
+/* Append what follows the state in a change without values, and return that state. */
+static CvgSlice
+put_update_or_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot, CvgBuf *out)
+{
+	CvgSlice	state = w->leaving != CVG_LEAVING_NONE ? cvg_write_delete(w, old, slot) :
+		cvg_write_marks(w, old);
+
+	cvg_rel_put_key(w->rel, slot, out);
+	if (w->rel->desc->merges)
+		cvg_change_back(out, cvg_rowstate_latest(state, cvg_writer_id(w)),
+						cvg_rowstate_latest(old, cvg_writer_id(w)));
+	cvg_change_columns(out, 0);
+	return state;
+}
+
+CvgSlice
+cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old, CvgSlice image)
+{
+	CvgWriter	w = {cvg_db(), root, cvg_rel(root), .lineage = lineage,
+					 .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_MOVED : CVG_LEAVING_NONE};
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
+	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
+	int			nest = cvg_rel_codec_enter(w.rel);
+	CvgBuf		change = cvg_new_buf();
+	CvgBuf		rest = cvg_new_buf();
+
+	if (cvg_image_to_slot(w.rel, image, old, slot))
+	{
+		CvgSlice	state = op == CVG_OP_INSERT ? put_insert(&w, old, image, slot, &rest) :
+			put_update_or_delete(&w, old, slot, &rest);
+		size_t		start = cvg_change_start(&change, op, 0, state);
+
+		cvg_put_bytes(&change, rest.data, rest.len);
+		cvg_change_finish(&change, start);
+	}
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+	ExecDropSingleTupleTableSlot(slot);
+	return cvg_buf_slice(&change);
+}
+
 void
 cvg_write_value(Relation leaf, CvgRestamp *restamp, TupleTableSlot *slot, AttrNumber attnum,
 				Datum value)

@@ -5,11 +5,13 @@
  *
  * The server itself moves a row to another partition by a delete and an insert, which are captured
  * one after the other.  So the deleted row is remembered until the next insert into its table.
- * So are its counts, which that insert takes over.
+ * So are its counts and its lineage (core/row/move_marks.h), which that insert takes over.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
+
+#include <xxhash.h>
 
 #include "access/htup_details.h"
 #include "access/transam.h"
@@ -19,6 +21,7 @@
 #include "replication/capture/capture_int.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter_moves.h"
+#include "storage/rows/lineage.h"
 #include "utils/datum.h"
 #include "utils/memutils.h"
 
@@ -29,6 +32,9 @@ static struct
 	TransactionId xid;
 	CvgRowName	name;			/* in TopMemoryContext */
 	CvgSlice	counts;			/* in TopMemoryContext, unless they are empty */
+	bool		has_lineage;
+	CvgLineage	lineage;
+	uint64		rest;			/* the hash of its key without the split column */
 }			former;
 
 Datum
@@ -67,8 +73,47 @@ name_of(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 						 cvg_record_birth(state, cvg_slice(NULL, 0))};
 }
 
+/* Return the key of a row, encoded as in a change. */
+static CvgSlice
+key_of(const CvgWriter *w, TupleTableSlot *slot)
+{
+	CvgBuf		key = cvg_new_buf();
+
+	cvg_rel_put_key(w->rel, slot, &key);
+	return cvg_buf_slice(&key);
+}
+
+/* Return the hash of a key of a split table, without its split column. */
+static uint64
+hash_of_rest(const CvgWriter *w, CvgSlice key)
+{
+	CvgSlice	rest = cvg_key_with_part(key, cvg_split_place(w->rel), cvg_slice("", 0));
+
+	return XXH3_64bits(rest.data, rest.len);
+}
+
+/* If a row that gets another key is in a split table, have both halves of that move marked. */
+static void
+remember_lineage(CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgLineage *lineage;
+	CvgSlice	key;
+
+	former.has_lineage = state.len > 0 && cvg_split_place(w->rel) >= 0;
+	if (!former.has_lineage)
+		return;
+	key = key_of(w, slot);
+	lineage = palloc_object(CvgLineage);
+	*lineage = cvg_row_lineage(w->rel, key, state);
+	lineage->is_stand_in = false;
+	former.lineage = *lineage;
+	former.rest = hash_of_rest(w, key);
+	w->lineage = lineage;
+	w->leaving = CVG_LEAVING_MOVED;
+}
+
 void
-cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
+cvg_key_given_up(CvgWriter *w, TupleTableSlot *slot, bool is_update)
 {
 	CvgRowName	name;
 	CvgSlice	state;
@@ -78,8 +123,12 @@ cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 	is_update |= w->rel->relid != w->rel->rootid &&
 		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data);
 	if (!is_update)
+	{
+		w->leaving = cvg_is_archived(w->rel) ? CVG_LEAVING_ARCHIVED : CVG_LEAVING_NONE;
 		return;
+	}
 	state = cvg_rel_state(w->rel, slot);
+	remember_lineage(w, slot, state);
 	name = name_of(w, slot, state);
 	if (cvg_has_counters(w->rel) && cvg_all_have(w->db, CVG_CAP_MOVED_COUNTS, NULL))
 		counts = cvg_counts_to_move(w->rel, slot, state, cvg_key_tag(name.key));
@@ -99,13 +148,21 @@ cvg_key_given_up(const CvgWriter *w, TupleTableSlot *slot, bool is_update)
 	former.xid = GetCurrentTransactionId();
 }
 
-CvgSlice
-cvg_key_moved_counts(const CvgWriter *w)
+void
+cvg_key_arrives(CvgWriter *w, TupleTableSlot *slot)
 {
-	if (likely(former.rootid != w->rel->rootid) || former.counts.len == 0 ||
-		!TransactionIdIsCurrentTransactionId(former.xid))
-		return (CvgSlice) {0};
-	return cvg_slice_copy(former.counts);
+	CvgLineage *lineage;
+
+	if (likely(former.rootid != w->rel->rootid) || !TransactionIdIsCurrentTransactionId(former.xid))
+		return;
+	if (former.counts.len > 0)
+		w->moved = cvg_slice_copy(former.counts);
+	if (!former.has_lineage || cvg_split_place(w->rel) < 0)
+		return;
+	lineage = palloc_object(CvgLineage);
+	*lineage = former.lineage;
+	lineage->is_renamed |= hash_of_rest(w, key_of(w, slot)) != former.rest;
+	w->lineage = lineage;
 }
 
 void

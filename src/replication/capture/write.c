@@ -152,6 +152,15 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 	return cvg_buf_slice(&state);
 }
 
+CvgSlice
+cvg_write_marks(const CvgWriter *w, CvgSlice state)
+{
+	if (likely(w->lineage == NULL && w->leaving == CVG_LEAVING_NONE))
+		return state;
+	return cvg_mark_move(state, w->lineage, w->leaving,
+						 &(CvgStamper) {cvg_writer_id(w), next_stamp, observe_stamp, w->db});
+}
+
 /* Return the clock up to which a cell may forget.  A CvgSeenFn. */
 static CvgSlice
 seen_by_all(bool at_once)
@@ -215,8 +224,23 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 	write.marked = cvg_rowstate_ever_deleted(old) &&
 		(w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS || cvg_rowstate_is_bare(old));
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
-		return write_state_with_strategies(w, &write, old, NULL, slot, slot, replaced);
-	return write_state(w, &write, old);
+		return cvg_write_marks(w, write_state_with_strategies(w, &write, old, NULL, slot, slot,
+															  replaced));
+	return cvg_write_marks(w, write_state(w, &write, old));
+}
+
+CvgSlice
+cvg_write_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot)
+{
+	/*
+	 * the merged values that this delete has seen must not show in a row that another node inserts
+	 * without knowing of the delete
+	 */
+	CvgLocalWrite write = {CVG_OP_DELETE, w->rel->has_strategies || w->rel->desc->merges};
+
+	if (w->rel->desc->merges)
+		write.undone = cvg_crdt_undone(w->rel, slot);
+	return write_state(w, &write, cvg_write_marks(w, old));
 }
 
 /*
@@ -617,19 +641,11 @@ CvgSlice
 cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key)
 {
 	CvgRel	   *rel = w->rel;
-	CvgLocalWrite write = {CVG_OP_DELETE};
 	CvgSlice	state;
 	CvgBuf		image = cvg_new_buf();
 
-	/*
-	 * the merged values that this delete has seen must not show in a row that another node inserts
-	 * without knowing of the delete
-	 */
-	write.marked = rel->has_strategies || rel->desc->merges;
 	absorb_tombstones(w, key, &old, &slot);
-	if (rel->desc->merges)
-		write.undone = cvg_crdt_undone(rel, slot);
-	state = write_state(w, &write, old);
+	state = cvg_write_delete(w, old, slot);
 
 	/* tell concurrent inserts that they have to look for tombstones again */
 	cvg_deleters_join(w->db, rel->rootid);

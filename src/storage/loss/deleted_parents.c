@@ -64,10 +64,10 @@ typedef struct ExpiringTable
 {
 	Oid			relid;
 	List	   *foreign_keys;	/* those that refer to it */
-	List	   *tombstones;		/* of CvgShelved, with only key and image */
+	List	   *tombstones;		/* of CvgShelved */
 	List	   *revived;		/* CvgRecordedDeletes of its ancestors */
 	int			room;			/* for more children */
-	List	   *children;		/* of CvgShelved, with key, state and image */
+	List	   *children;		/* of CvgShelved */
 } ExpiringTable;
 
 /* The search for the orphans of one foreign key. */
@@ -239,9 +239,8 @@ cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tomb
 		return;
 	copy = palloc_object(CvgShelved);
 	*copy = (CvgShelved) {.key = cvg_slice_copy(cvg_keyed_key(tombstone)),
+						  .state = cvg_slice_copy(cvg_keyed_state(tombstone)),
 						  .image = cvg_slice_copy(cvg_keyed_image(tombstone))};
-	if (is_child)
-		copy->state = cvg_slice_copy(cvg_keyed_state(tombstone));
 	add_tombstone(table, copy, is_child);
 }
 
@@ -376,12 +375,19 @@ loss_of(Relation relation, const CvgShelved *tombstone)
 	return loss;
 }
 
-/* Record a deleted parent as a loss, unless it is on record already. */
+/* Record a deleted or moved parent as a loss, unless it is on record already. */
 static void
 record_parent(Relation relation, const CvgShelved *tombstone)
 {
 	CvgLoss		loss = loss_of(relation, tombstone);
+	CvgLineage	lineage;
 
+	if (cvg_has_moved_away(tombstone->state, cvg_slice(NULL, 0)) &&
+		cvg_stored_lineage(tombstone->state, &lineage))
+	{
+		cvg_loss_of_move(&loss, CVG_MOVE_PARENT, &lineage.tag);
+		loss.lost = loss.lost != (Datum) 0 ? loss.lost : loss.key;
+	}
 	if (loss.lost != (Datum) 0 && !cvg_loss_is_recorded(&loss))
 		(void) cvg_loss_record(&loss);
 }
@@ -496,13 +502,12 @@ cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring)
 
 /* Return the row whose tombstone has the key of "wanted", or NULL. */
 static CvgRowTexts *
-find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
+find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot, CvgSlice *state)
 {
 	CvgRel	   *rel = cvg_rel(relation);
 	CvgBuf		bytes = cvg_new_buf();
 	CvgShelved	tombstone;
 	CvgKey		key;
-	bool		found;
 
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
@@ -512,8 +517,10 @@ find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
 		cvg_codec_put(&column->codec, key.values[i], false, &bytes);
 	}
 	key.bytes = cvg_buf_slice(&bytes);
-	found = cvg_shelf_find(CVG_TOMBSTONES, rel, &key, snapshot, &tombstone);
-	return found ? row_of(relation, &tombstone) : NULL;
+	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, snapshot, &tombstone))
+		return NULL;
+	*state = tombstone.state;
+	return row_of(relation, &tombstone);
 }
 
 /*
@@ -522,7 +529,7 @@ find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
  */
 static CvgRowTexts *
 find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *columns,
-			 Snapshot snapshot)
+			 Snapshot snapshot, CvgSlice *state)
 {
 	MemoryContext per_row = AllocSetContextCreate(CurrentMemoryContext, "pg_converge deleted row",
 												  ALLOCSET_DEFAULT_SIZES);
@@ -547,6 +554,7 @@ find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *colu
 		{
 			deleted_at = cvg_rowstate_last_write(tombstone.state).stamp;
 			found = row_of(relation, &tombstone);
+			*state = cvg_slice_copy(tombstone.state);
 		}
 		MemoryContextReset(per_row);
 	}
@@ -606,7 +614,7 @@ are_referenced(Oid relid, const Bitmapset *columns)
 }
 
 CvgRowTexts *
-cvg_deleted_row(Relation relation, const CvgRowTexts *wanted)
+cvg_deleted_row(Relation relation, const CvgRowTexts *wanted, CvgSlice *state)
 {
 	CvgRel	   *rel = cvg_rel(relation);
 	Bitmapset  *given = NULL;
@@ -619,11 +627,12 @@ cvg_deleted_row(Relation relation, const CvgRowTexts *wanted)
 		given = wanted->values[i] != NULL ? bms_add_member(given, i) : given;
 	for (int i = 0; i < rel->desc->nkeys; i++)
 		key = bms_add_member(key, rel->columns[rel->desc->keycols[i]].attnum);
+	*state = cvg_slice(NULL, 0);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	if (key != NULL && bms_equal(given, key))
-		row = find_by_key(relation, wanted, snapshot);
+		row = find_by_key(relation, wanted, snapshot, state);
 	else if (are_referenced(wanted->relid, given))
-		row = find_by_scan(relation, wanted, given, snapshot);
+		row = find_by_scan(relation, wanted, given, snapshot, state);
 	UnregisterSnapshot(snapshot);
 	return row;
 }

@@ -56,9 +56,10 @@ extern char *cvg_refers_to_shelved(const CvgForeignKey *key, List *parents,
 /*
  * Return the values of the deleted row that matches the known columns of "wanted", or NULL if there
  * is no such tombstone or it lacks the values.  The known columns must be the table's key, or those
- * that a foreign key refers to; for any others the result is NULL.
+ * that a foreign key refers to; for any others the result is NULL.  *state becomes the state of the
+ * tombstone, or empty.
  */
-extern CvgRowTexts *cvg_deleted_row(Relation relation, const CvgRowTexts *wanted);
+extern CvgRowTexts *cvg_deleted_row(Relation relation, const CvgRowTexts *wanted, CvgSlice *state);
 
 /*
  * Does a row, visible or quarantined, refer to this shelved row by a foreign key?  Also true if too

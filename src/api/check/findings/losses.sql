@@ -83,6 +83,9 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('deleted', 'deleted while being written',
             'converge.restore() inserts a lost row again. If the row exists again, repeat the '
                 || 'lost change with UPDATE.'),
+        ('moved', 'whose move to another key has crossed a write, or was lost in a restore',
+            'Such a row must not be restored, since it would exist twice. converge.choices() at an '
+                || 'office finds it, and prints the statements that repeat a lost write.'),
         ('revived', 'brought back after a delete',
             'If a row should have stayed deleted, delete it again.'),
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice',

@@ -1,0 +1,150 @@
+/*-------------------------------------------------------------------------
+ *
+ * handed_rows.c
+ *	  Collecting what the rows of split tables bring that a branch hands in.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "replication/apply/handed_rows.h"
+#include "storage/rows/lineage.h"
+#include "storage/table/relrow.h"
+#include "utils/memutils.h"
+
+/* The size from which a buffer of new rows is not enlarged. */
+#define CHUNK_BYTES		(1024 * 1024)
+
+/* Return the CvgHandedTable for a table, and create it if there is none yet. */
+static CvgHandedTable *
+table_of(CvgApply *ap, Oid rootid)
+{
+	MemoryContext old;
+	CvgHandedTable *table;
+
+	if (ap->handed == NULL)
+	{
+		MemoryContext mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge hand-in",
+												   ALLOCSET_DEFAULT_SIZES);
+
+		ap->handed = MemoryContextAllocZero(mcxt, sizeof(CvgHanded));
+		ap->handed->mcxt = mcxt;
+	}
+	foreach_ptr(CvgHandedTable, known, ap->handed->tables)
+	{
+		if (known->rootid == rootid)
+			return known;
+	}
+	old = MemoryContextSwitchTo(ap->handed->mcxt);
+	table = palloc_object(CvgHandedTable);
+	*table = (CvgHandedTable) {rootid, ap->handed->mcxt,
+		CVG_HASH_CREATE("pg_converge handed rows", CvgMoveTag, CvgHandedRow, ap->handed->mcxt)};
+	ap->handed->tables = lappend(ap->handed->tables, table);
+	MemoryContextSwitchTo(old);
+	return table;
+}
+
+CvgHandedRow *
+cvg_handed_version_add(CvgHandedTable *table, const CvgLineage *lineage, CvgVersionKey key)
+{
+	bool		found;
+	CvgHandedRow  *row = hash_search(table->rows, &lineage->tag, HASH_ENTER, &found);
+	CvgVersionKey *copy = palloc_object(CvgVersionKey);
+
+	if (!found)
+		*row = (CvgHandedRow) {*lineage};
+	row->lineage.is_renamed |= lineage->is_renamed;
+	*copy = key;
+	copy->key = cvg_slice_copy(key.key);
+	copy->image = key.image.len > 0 ? cvg_slice_copy(key.image) : key.image;
+	row->keys = lappend(row->keys, copy);
+	return row;
+}
+
+/* Remember a new row without news.  Call in the table's memory context. */
+static void
+add_born(CvgHandedTable *table, const CvgMoveTag *tag, CvgSlice key)
+{
+	CvgBuf	   *chunk = table->born != NIL ? llast(table->born) : NULL;
+
+	if (chunk == NULL || chunk->len + sizeof(*tag) + CVG_MAX_VARINT_SIZE + key.len > CHUNK_BYTES)
+	{
+		chunk = palloc_object(CvgBuf);
+		cvg_buf_init(chunk);
+		table->born = lappend(table->born, chunk);
+	}
+	cvg_put_bytes(chunk, tag->bytes, sizeof(*tag));
+	cvg_put_slice(chunk, key);
+}
+
+/* Collect what a key brings.  "image" has values that the merge has dropped, or is empty. */
+static void
+note_key(CvgApply *ap, CvgRel *rel, CvgSlice key, CvgHandedKey states, CvgSlice image)
+{
+	CvgLineage	lineage = cvg_row_lineage(rel, key, states.handed_in);
+	CvgMoveNews news;
+	CvgHandedTable *table;
+	MemoryContext old;
+
+	if (states.had.len > 0)
+	{
+		CvgLineage	ours = cvg_row_lineage(rel, key, states.had);
+
+		states.had_other_row = !cvg_move_tags_equal(&ours.tag, &lineage.tag);
+	}
+	news = cvg_move_news(&states);
+	if (news.nnotes == 0 && !news.is_born)
+		return;
+	cvg_refuse_ahead(ap->ahead, "a branch hands in rows");
+	table = table_of(ap, rel->rootid);
+	old = MemoryContextSwitchTo(table->mcxt);
+	if (news.nnotes == 0)
+		add_born(table, &lineage.tag, key);
+	else
+	{
+		CvgHandedRow  *row =
+			cvg_handed_version_add(table, &lineage,
+						(CvgVersionKey) {key, news.is_born, news.was_live,
+										 states.had_other_row ? (CvgSlice) {0} : image});
+
+		/* each half of a move has a tag, so this is an archival */
+		row->is_alone = list_length(row->keys) == 1 && !cvg_stored_lineage(states.merged, &lineage);
+		for (int i = 0; i < news.nnotes; i++)
+			row->notes = lappend(row->notes, memcpy(palloc_object(CvgMoveNote), &news.notes[i],
+													sizeof(CvgMoveNote)));
+	}
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_note_handed_change(RowWork *w)
+{
+	CvgHandedKey states = {.handed_in = w->change->state, .merged = w->state};
+	CvgBuf		image = cvg_new_buf();
+
+	if (w->as_it_is || w->ap->is_mending || cvg_split_place(w->rel) < 0)
+		return;
+	if (w->at.location != CVG_ROW_ABSENT)
+		states.had = w->at.found.state;
+
+	/* a merge with a bare tombstone drops the values, which a stand-in needs */
+	if (cvg_rowstate_is_bare(states.handed_in) && w->at.location == CVG_ROW_LIVE)
+		cvg_rel_put_image(w->target->info, w->target->found, NULL, &image);
+	else if (cvg_rowstate_is_bare(states.handed_in) && w->at.location == CVG_ROW_QUARANTINED)
+		cvg_put_bytes(&image, w->shelved[CVG_ROW_QUARANTINED].image.data,
+					  w->shelved[CVG_ROW_QUARANTINED].image.len);
+	note_key(w->ap, w->rel, w->change->key, states, cvg_buf_slice(&image));
+}
+
+void
+cvg_note_handed_row(CvgApply *ap, CvgRel *leaf, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgBuf		key;
+
+	if (cvg_split_place(leaf) < 0)
+		return;
+	cvg_buf_init(&key);
+	cvg_rel_put_key(leaf, slot, &key);
+	note_key(ap, leaf, cvg_buf_slice(&key), (CvgHandedKey) {.handed_in = state, .merged = state},
+			 cvg_slice(NULL, 0));
+}

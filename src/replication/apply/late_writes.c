@@ -1,0 +1,174 @@
+/*-------------------------------------------------------------------------
+ *
+ * late_writes.c
+ *	  Recording the writes that have crossed a move of their row (core/row/move_marks.h).
+ *
+ * Such a write is *late*: it meets the tombstone of the old key, and loses, since deletes win in a
+ * split table.  It does not follow the row, or a branch could write another's row for ever.  So it
+ * is recorded with the row's tag, and a person can repeat it (api/mend/moved_rows.c).
+ *
+ * This runs as the owner of the table, in the memory context of the row.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "replication/apply/merge_losses.h"
+#include "storage/merge/counter.h"
+#include "storage/merge/counter_share.h"
+#include "storage/rows/row_texts.h"
+
+/* Return what a replica has contributed to a counter in a state, as an amount. */
+static Datum
+contribution(Oid type, const CvgCellView *view, CvgSlice replica)
+{
+	for (int i = 0; i < view->nshares; i++)
+	{
+		if (cvg_slice_eq(view->replicas[i], replica))
+			return cvg_add_amounts(type, cvg_bytes_amount(type, view->amounts[i]),
+								   cvg_bytes_amount(type, view->floors[i]), true);
+	}
+	return cvg_bytes_amount(type, cvg_slice(NULL, 0));
+}
+
+/*
+ * Return "+" and what the late writer has added to a counter.  Returns NULL if it has set the
+ * counter instead, or if the tombstone does not tell.
+ */
+static char *
+late_addition(const CvgRelColumn *col, uint32 unit, CvgSlice late, CvgSlice moved)
+{
+	CvgDot		base = cvg_rowstate_unit_dot(late, unit);
+	Oid			type = col->codec.base;
+	Datum		sum = cvg_bytes_amount(type, cvg_slice(NULL, 0));
+	CvgCellView after;
+	CvgCellView before;
+
+	if (base.stamp > cvg_rowstate_latest(moved, base.replica) || cvg_rowstate_is_bare(moved) ||
+		!cvg_rowstate_cell(late, unit, &after))
+		return NULL;
+	(void) cvg_rowstate_cell(moved, unit, &before);
+	for (int i = 0; i < after.nshares; i++)
+	{
+		CvgSlice	replica = after.replicas[i];
+
+		if (cvg_rowstate_latest(late, replica) <= cvg_rowstate_latest(moved, replica))
+			continue;
+		sum = cvg_add_amounts(type, sum, contribution(type, &after, replica), false);
+		sum = cvg_add_amounts(type, sum, contribution(type, &before, replica), true);
+	}
+	return psprintf("+%s", cvg_amount_text(type, sum));
+}
+
+/*
+ * Return the key and the columns that the late version has written, or NULL if it has written none
+ * but the times of its writes.  The state does not say whether a column of a CRDT type was written,
+ * so we assume it.
+ */
+static CvgRowTexts *
+late_columns(const ConflictContext *j, const RowVersion *late, const RowVersion *moved)
+{
+	CvgRowTexts *row = cvg_texts_new(j->rel->rootid);
+	const CvgRel *root = j->w->rel;
+	bool	   *include;
+	TupleTableSlot *slot = cvg_conflict_slot(j->w, true, late == &j->there, &include);
+	bool		has_data = false;
+
+	cvg_texts_set_slot(row, slot, include);
+	ExecDropSingleTupleTableSlot(slot);
+	for (int i = 0; i < j->rel->desc->ncolumns; i++)
+	{
+		const CvgRelColumn *col = &j->rel->columns[i];
+		ColumnValue value = cvg_conflict_value(j, late, i);
+		AttrNumber	attnum = root->columns[i].attnum;
+		char	   *added;
+
+		if (j->rel->desc->columns[i].keypos != 0)
+			continue;
+		if (value.json == (Datum) 0 ||
+			(col->crdt == NULL &&
+			 (col->unit < 0 ||
+			  cvg_rowstate_knows_unit(moved->state, late->state, j->rel->units[col->unit]))))
+		{
+			row->known[attnum] = false;
+			continue;
+		}
+		has_data |= !cvg_values_follow_clock(col->codec.base, value.written, (CvgTimedValue) {0});
+		added = !cvg_column_is_counter(col) ? NULL :
+			late_addition(col, j->rel->units[col->unit], late->state, moved->state);
+		row->values[attnum] = added != NULL ? added : row->values[attnum];
+	}
+	return has_data ? row : NULL;
+}
+
+/*
+ * Return the latest delete in a state that "other" has not seen; its stamp is 0 if there is none.
+ */
+static CvgDeparture
+unseen_delete(CvgSlice state, CvgSlice other)
+{
+	CvgDeparture found = {CVG_NO_DOT};
+	int			n;
+	CvgDeparture *all = cvg_departures(state, &n);
+
+	for (int i = 0; i < n; i++)
+	{
+		if (all[i].dot.stamp > Max(cvg_rowstate_latest(other, all[i].dot.replica), found.dot.stamp))
+			found = all[i];
+	}
+	return found;
+}
+
+/* Record what the version "late" has lost to the move in the version "moved". */
+static void
+judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVersion *moved,
+				 const CvgMoveTag *tag)
+{
+	CvgDeparture deleted = unseen_delete(late->state, moved->state);
+	CvgLoss		loss = j->loss;
+	CvgRowTexts *written;
+
+	if (deleted.dot.stamp != 0)
+	{
+		cvg_loss_of_move(&loss, deleted.leaving == CVG_LEAVING_MOVED ? CVG_MOVE_TWICE :
+						 CVG_MOVE_LATE_DELETE, tag);
+		loss.lost_write = deleted.dot;
+	}
+	else if ((written = late_columns(j, late, moved)) != NULL)
+	{
+		cvg_loss_of_move(&loss, CVG_MOVE_LATE_UPDATE, tag);
+		loss.lost = late->row;
+		loss.lost_write = cvg_rowstate_last_write(late->state);
+		loss.texts = cvg_texts_to_array(written);
+	}
+	else
+		return;
+	(void) cvg_loss_record(&loss);
+}
+
+bool
+cvg_losses_of_move(RowWork *w, const CvgConflict *conflict)
+{
+	ConflictContext j = {
+		w, w->target->info, w->target->rel,
+		{conflict->local_state, conflict->local_row},
+		{conflict->remote_state, conflict->remote_row},
+		{.relid = conflict->relid, .key = conflict->key, .local_state = conflict->local_state,
+		 .remote_state = conflict->remote_state}
+	};
+	const RowVersion *moved;
+	CvgLineage	lineage;
+
+	if (w->as_it_is || w->unreadable != NULL || w->at.alive || j.here.state.len == 0 ||
+		w->at.location == CVG_ROW_ABSENT || w->order != CVG_CONCURRENT)
+		return false;
+	moved = cvg_has_moved_away(j.here.state, j.there.state) ? &j.here :
+		cvg_has_moved_away(j.there.state, j.here.state) ? &j.there : NULL;
+
+	/* another row of that key was really deleted */
+	if (moved == NULL || !cvg_stored_lineage(moved->state, &lineage) ||
+		cvg_dots_cmp(cvg_rowstate_birth(j.here.state), cvg_rowstate_birth(j.there.state)) != 0)
+		return false;
+	judge_late_write(&j, moved == &j.here ? &j.there : &j.here, moved, &lineage.tag);
+	return true;
+}

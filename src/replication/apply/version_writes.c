@@ -1,0 +1,247 @@
+/*-------------------------------------------------------------------------
+ *
+ * version_writes.c
+ *	  Carrying out and recording what core/copy/lost_moves.h decides for the versions of a row.
+ *
+ * The office makes each write as a change of its own, applies that, and logs the row again.  So it
+ * is treated like the hand-in itself: no foreign key and no ordinary trigger acts, and a row goes
+ * into the quarantine, or leaves it, as the constraints demand.  Children that have moved with the
+ * row have marks of their own.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "replication/apply/version_writes.h"
+#include "replication/capture/capture.h"
+#include "storage/history/stored_rows.h"
+#include "storage/log/xactlog.h"
+#include "storage/loss/lost_row.h"
+#include "storage/rows/lineage.h"
+#include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
+
+/* What else is known of a CvgRowVersion. */
+typedef struct Version
+{
+	CvgSlice	key;
+	CvgSlice	state;
+	CvgSlice	image;
+	CvgLineage	lineage;
+} Version;
+
+/* The row that is being mended. */
+typedef struct Mending
+{
+	CvgApply   *ap;
+	CvgStore   *store;
+	HTAB	   *notes;
+	const Version *kept;		/* NULL if no version is live */
+} Mending;
+
+/* Do nothing with a row that has been locked.  A CvgLockedRowFn. */
+static void
+leave_locked(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+}
+
+/* Has an image all columns of its definition?  That of an erased row has only the key. */
+static bool
+is_whole(const CvgRel *rel, CvgSlice bytes)
+{
+	const CvgDescriptor *desc = cvg_image_definition(rel, bytes);
+	CvgImage   *image = palloc_object(CvgImage);
+	int			missing = 0;
+
+	if (desc == NULL || cvg_image_decode(bytes, image, NULL) != CVG_OK)
+		return false;
+	for (int i = 0; i < desc->ncolumns; i++)
+		missing += (desc->columns[i].flags & CVG_COL_GENERATED) == 0;
+	for (int i = 0; i < image->ncolumns; i++)
+		missing -= image->cols[i] < desc->ncolumns &&
+			(desc->columns[image->cols[i]].flags & CVG_COL_GENERATED) == 0;
+	return missing == 0;
+}
+
+/* Lock and read the version under a key.  Returns false if that has none with this tag. */
+static bool
+read_version(CvgRel *root, const CvgVersionKey *key, const CvgMoveTag *tag, Version *version)
+{
+	CvgFetchAnswer row = {0};
+
+	(void) cvg_row_lock(root, key->key, leave_locked, NULL);
+	cvg_row_lookup(root, key->key, &row);
+
+	/* a tombstone whose state is alive belongs to a row that a user has discarded */
+	if (row.found == 0 || row.state.len == 0 ||
+		(row.found == 2 && cvg_rowstate_alive(row.state, root->desc->on_delete)))
+		return false;
+	*version = (Version) {key->key, row.state,
+						  row.found == 1 || is_whole(root, row.image) ? row.image : key->image,
+						  cvg_row_lineage(root, key->key, row.state)};
+	return cvg_move_tags_equal(&version->lineage.tag, tag);
+}
+
+/* Write a version, and log it.  Returns its new state, which is empty if it cannot be written. */
+static CvgSlice
+write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_in)
+{
+	CvgApply   *ap = m->ap;
+	CvgRel	   *root = m->store->info;
+	CvgSlice	origin = ap->header.origin;
+	CvgLineage	lineage = version->lineage;
+	CvgChange  *change = palloc0_object(CvgChange);
+	const CvgDescriptor *desc = root->desc;
+	CvgReader	reader;
+
+	lineage.is_stand_in = is_stand_in;
+	reader = cvg_reader(cvg_marked_change(m->store->rel, op, &lineage, version->state,
+										  version->image));
+	if (cvg_change_decode(&reader, &desc, 1, change, NULL) != CVG_OK)
+		return cvg_slice(NULL, 0);
+	ap->header.origin = cvg_slice_cstring(ap->db->replica_id);
+	ap->is_mending = true;
+	cvg_apply_change(ap, cvg_map_loose(ap, desc, m->store, false), change);
+	cvg_owner_leave(ap);
+	cvg_apply_context(NULL, NULL);
+	ap->is_mending = false;
+	ap->header.origin = origin;
+	CommandCounterIncrement();
+	(void) cvg_relog_row(root, change->key);
+	return change->state;
+}
+
+/* Return the record of a step, with the images that it shows as lost and kept. */
+static CvgLoss
+loss_of(const Mending *m, const Version *version, CvgMoveEvent event, CvgSlice lost, CvgSlice kept)
+{
+	CvgLoss		loss;
+
+	cvg_owner_enter(m->ap, m->store);
+	loss = cvg_lost_row(m->store->rel, CVG_LOSS_MOVED, version->key, version->state, lost, kept);
+	cvg_owner_leave(m->ap);
+	cvg_loss_of_move(&loss, event, &version->lineage.tag);
+	return loss;
+}
+
+/* Has a version the values of the one that is kept, apart from the key? */
+static bool
+has_kept_values(const Mending *m, const Version *version)
+{
+	CvgRel	   *root = m->store->info;
+	const CvgValue **a = cvg_image_values(root, version->image,
+										  cvg_image_definition(root, version->image),
+										  version->state);
+	const CvgValue **b = cvg_image_values(root, m->kept->image,
+										  cvg_image_definition(root, m->kept->image),
+										  m->kept->state);
+
+	for (int i = 0; i < root->desc->ncolumns; i++)
+	{
+		if (root->desc->columns[i].keypos == 0 && a[i] != NULL && b[i] != NULL &&
+			(a[i]->kind != b[i]->kind || !cvg_slice_eq(a[i]->bytes, b[i]->bytes)))
+			return false;
+	}
+	return true;
+}
+
+/*
+ * Does the removal of a version only complete a move?  It does if that is a stand-in that nobody
+ * has written, or an earlier version with the same values.
+ */
+static bool
+completes_move(const Mending *m, const Version *version)
+{
+	if (m->kept == NULL)
+		return false;
+	if (version->lineage.is_stand_in)
+		return cvg_rowstate_last_write(version->state).stamp == version->lineage.marked_at;
+	return cvg_rowstate_born_at(m->kept->state) > cvg_rowstate_born_at(version->state) &&
+		has_kept_values(m, version);
+}
+
+/* Delete a double.  Its record takes the place of that of a stand-in. */
+static void
+remove_version(const Mending *m, const Version *version)
+{
+	CvgLoss		loss = loss_of(m, version, CVG_MOVE_DOUBLE, version->image,
+							   m->kept != NULL ? m->kept->image : cvg_slice(NULL, 0));
+	CvgSlice	state = write_version(m, version, CVG_OP_DELETE, false);
+
+	/* its key is not valid here, so it waits in the quarantine, which is reported */
+	if (state.len == 0)
+		return;
+	loss.acknowledged = completes_move(m, version);
+	if (version->lineage.is_stand_in)
+		cvg_stand_in_has_gone(loss.relid, loss.key);
+	(void) cvg_loss_record(&loss);
+	cvg_move_note_add(m->notes, &version->lineage,
+					  (CvgMoveNote) {cvg_rowstate_last_write(state).stamp, CVG_LEAVING_MOVED, true},
+					  true);
+}
+
+/* Carry out the fate of a version, and record it. */
+static void
+follow_fate(const Mending *m, const Version *version, const CvgRowVersion *decided)
+{
+	CvgSlice	none = {0};
+	CvgLoss		loss;
+
+	if (decided->fate == CVG_VERSION_STAYS)
+		return;
+	if (decided->fate == CVG_VERSION_REMOVED)
+	{
+		remove_version(m, version);
+		return;
+	}
+	if (decided->fate == CVG_VERSION_MISSED)
+		loss = loss_of(m, version, CVG_MOVE_LATE_DELETE, none, m->kept->image);
+	else if (decided->fate == CVG_VERSION_VOIDED)
+	{
+		loss = loss_of(m, version, CVG_MOVE_DOUBLE, version->image, none);
+		loss.acknowledged = true;
+	}
+	else if (decided->fate == CVG_VERSION_STANDS_IN &&
+			 write_version(m, version, CVG_OP_INSERT, true).len > 0)
+		loss = loss_of(m, version, decided->leaving == CVG_LEAVING_ARCHIVED ?
+					   CVG_MOVE_UNARCHIVED : CVG_MOVE_STAND_IN, none, version->image);
+	else
+	{
+		loss = loss_of(m, version, CVG_MOVE_STAND_IN, version->image, none);
+		loss.kind = CVG_LOSS_UNRECOVERED;
+		loss.strategy = NULL;
+	}
+	(void) cvg_loss_record(&loss);
+}
+
+void
+cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys, HTAB *notes,
+			 bool is_named)
+{
+	const CvgRowNotes *known = hash_search(notes, tag, HASH_FIND, NULL);
+	Version    *versions = palloc_array(Version, list_length(keys));
+	CvgMovedRow row = {palloc_array(CvgRowVersion, list_length(keys)), 0, known->notes, known->n,
+					   is_named};
+	Mending		m = {ap, store, notes};
+	const CvgRowVersion *kept;
+
+	/* in the order of storage/rows/relog.h */
+	(void) cvg_xactlog_stamp(ap->db);
+	foreach_ptr(CvgVersionKey, key, keys)
+	{
+		Version    *version = &versions[row.nversions];
+
+		if (read_version(store->info, key, tag, version))
+			row.versions[row.nversions++] = (CvgRowVersion) {version->state, key->is_born,
+															 key->was_live, version->image.len > 0};
+	}
+	kept = cvg_mend_versions(&row);
+	m.kept = kept != NULL ? &versions[kept - row.versions] : NULL;
+	for (int i = 0; i < row.nversions; i++)
+		follow_fate(&m, &versions[i], &row.versions[i]);
+
+	/* the writes and children of the other versions must be able to find the one that stays */
+	if (m.kept != NULL && row.nversions > 1 && m.kept->lineage.marked_at == 0)
+		(void) write_version(&m, m.kept, CVG_OP_UPDATE, false);
+}

@@ -1,0 +1,24 @@
+/*-------------------------------------------------------------------------
+ *
+ * version_writes.h
+ *	  Carrying out and recording what core/copy/lost_moves.h decides for the versions of a row.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_APPLY_VERSION_WRITES_H
+#define CVG_APPLY_VERSION_WRITES_H
+
+#include "node/compat.h"
+
+#include "node/catalog/move_notes.h"
+#include "replication/apply/handed_rows.h"
+
+/*
+ * Lock and mend the versions of the row with this tag, which are under some CvgVersionKeys.
+ * "notes" is from cvg_move_notes_read().  Call this while an entry of a branch is applied, with a
+ * snapshot, and not as a table's owner.
+ */
+extern void cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
+						 HTAB *notes, bool is_named);
+
+#endif							/* CVG_APPLY_VERSION_WRITES_H */
