@@ -205,6 +205,8 @@ scene('twins_with_successor');
 $g->pause;
 run($b, "INSERT INTO T (id, v) VALUES (5, 'late')");
 run($_, $detach, "CREATE TABLE T_2 PARTITION OF T $low") for $a, $b;
+hear(@$_) for [ $a, $b ], [ $b, $a ], [ $a, $b ];
+is($a->sql(text_for('SELECT count(*) FROM T')), '0', 'the copy goes without a third node');
 reunite();
 rows_ok('T_1', '1old 2old 3old 4old 5late', '', 'two nodes have replaced it');
 rows_ok('T', '', '', 'the late row is not in the new partition too');
@@ -311,6 +313,20 @@ for my $key ('PRIMARY KEY', '')
 		\@files, "$t: its indexes are dropped while nodes are away, and it is not rewritten");
 	is($_->sql(text_for('SELECT count(*) FROM T_1')), '4', 'it has its rows') for $g->nodes;
 }
+scene('archive_with_duplicate', first => 'CREATE UNIQUE INDEX ON T_1 (v) WHERE v <> $$old$$');
+$g->pause;
+run($a, "UPDATE T SET v = 'same' WHERE id = 1");
+run($b, "UPDATE T SET v = 'same' WHERE id = 2");
+reunite();
+run($a, "BEGIN; $detach; ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey; COMMIT");
+reunite();
+is( $a->sql(
+		text_for(
+			q{SELECT key FROM converge.losses
+			WHERE kind = 'table_dropped' AND "table" = 'T_1'::regclass})),
+	'{"id": 2}',
+	'a quarantined row does not stop the job, and is on record');
+
 scene('expired');
 $g->pause;
 run($b, "UPDATE T SET v = 'late' WHERE id = 1");
