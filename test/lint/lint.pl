@@ -98,7 +98,7 @@ my @folders = qw(
   replication/quarantine replication/receive
   schema/notes schema/history schema/run schema/replicate schema/send schema/ids schema/ddl
   schema/turns
-  group/members group/copy group/branch group/majority group/setup group/worker
+  group/members group/copy group/branch group/majority group/setup group/recovery group/worker
   api/check api/compare api/group api/majority api/mend api/node api/replicate api/stats
   shards);
 

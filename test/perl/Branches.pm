@@ -121,6 +121,27 @@ sub restore
 	return;
 }
 
+# Takes a dump of the office, in place of a base backup.
+sub dump_office
+{
+	my ($self) = @_;
+	$self->{_dump} = PostgreSQL::Test::Utils::tempdir() . '/dump';
+	PostgreSQL::Test::Utils::system_or_bail(qw(pg_dump -Fc -f),
+		$self->{_dump}, '-d', $self->node('office')->connstr);
+	return;
+}
+
+# Replaces the office's database by that dump.
+sub restore_dump
+{
+	my ($self) = @_;
+	my $office = $self->node('office');
+	$self->create_database('office');
+	PostgreSQL::Test::Utils::system_or_bail(qw(pg_restore -d), $office->connstr, $self->{_dump});
+	$office->wait_for('SELECT converge.ready()');
+	return;
+}
+
 # Waits until check() has this finding on a node, and returns its hints.
 sub await_finding
 {

@@ -7,7 +7,7 @@ CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office te
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
 COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
-    'internal: the links of this node on which a branch is refused, ahead, undeclared or denied';
+    'internal: the links of this node on which a branch is refused, ahead, outdated and so on';
 
 CREATE FUNCTION converge_internal.unfit_values(OUT branch text, OUT value text)
     RETURNS SETOF record
@@ -19,7 +19,9 @@ CREATE VIEW converge.branches AS
     WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
     SELECT b.node_name, b.owns,
         CASE WHEN m.forgotten OR n.state = 'left' THEN 'removed'
-            WHEN b.ordered_at > b.followed_at THEN 'reinitializing'
+            WHEN b.ordered_at > b.followed_at
+                OR b.node_name IN (SELECT r.node_name FROM converge.recoveries r)
+                THEN 'reinitializing'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'refused')
                 THEN 'refused'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'ahead') THEN 'ahead'

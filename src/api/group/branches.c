@@ -7,15 +7,15 @@
  */
 #include "node/compat.h"
 
+#include "api/group/branch_names.h"
 #include "catalog/pg_type.h"
 #include "core/members/peers.h"
 #include "group/majority/vote.h"
-#include "group/members/copied_rows.h"
+#include "group/members/give_orders.h"
 #include "group/members/rights_view.h"
 #include "node/backend/errors.h"
 #include "node/backend/result_rows.h"
-#include "node/backend/wait_event.h"
-#include "node/catalog/orders.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
@@ -23,12 +23,9 @@
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/member_slots.h"
-#include "node/shmem/origin_slots.h"
-#include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "replication/reports/admission.h"
-#include "replication/reports/branch_reports.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/log/attach.h"
@@ -36,63 +33,30 @@
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
 
-/* How long a call waits for the office's new replica id. */
-#define RENEWAL_MS		30000
-
-/* Has the node with this name been removed from the group? */
-static bool
-was_removed(CvgDb *db, const char *name)
-{
-	return cvg_node_state(name) == CVG_NODE_LEFT ||
-		cvg_acquaintance(db, name) == CVG_NAME_FORGOTTEN;
-}
-
-/* Wait until the manager has given this node another replica id than that of "origin". */
-static void
-await_new_id(CvgDb *db, int32 origin)
-{
-	for (int waited = 0; !db->ready || db->origin == origin; waited += 20)
-	{
-		if (waited > RENEWAL_MS)
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("this node has not switched to a new replica id yet"),
-					 errhint("Repeat the call in a transaction of its own.")));
-		(void) cvg_wait_latch(20, CVG_WAIT_SYNC);
-	}
-}
-
-/* Order these branches (char *) to be reinitialized.  Each needs a replica id, and so may we. */
+/*
+ * Order these branches (char *) to be reinitialized.  That ends a recovery from them, unless the
+ * order only overrules the check of row states.
+ */
 static void
 give_orders(CvgDb *db, List *names, CvgBranchOrder order)
 {
-	int32		origin = db->origin;
-	int			needed = list_length(names) + cvg_branches_believe_claims(db, names, true);
-	int			left = CVG_MAX_ORIGINS - cvg_db_origins_unlocked(db)->n;
+	int			left = cvg_ids_left_after_orders(db, names);
 
-	if (needed > left)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("too few replica ids are left to reinitialize these branches"),
-				 errdetail("That takes %d of the group's %d replica ids, and %d are left.", needed,
-						   CVG_MAX_ORIGINS, left),
-				 errhint("Name fewer branches, or rebuild the group; "
-						 "see \"Replica ids\" in docs/reference/limits.md.")));
-	if (cvg_branches_believe_claims(db, names, false))
-		await_new_id(db, origin);
+	cvg_renew_for_branches(db, names);
 	foreach_ptr(char, name, names)
 	{
-		order.ordered_at = Max(cvg_stamp_draw(db), cvg_branch_find(name)->order.ordered_at + 1);
-		order.ids_before = cvg_branch_count_ids(db, name);
-		cvg_order_give(name, &order);
+		bool		stays_named = order.ignore_states && cvg_branch_is_named(name);
+
+		if (!stays_named)
+			cvg_recovery_end(name, 0);
+		cvg_give_order(db, name, order, stays_named);
 	}
 	ereport(NOTICE,
 			(errmsg_plural("%d branch will be reinitialized when it next connects",
 						   "%d branches will be reinitialized when they next connect",
 						   list_length(names), list_length(names)),
-			 errdetail("After that, %d of the group's %d replica ids are left.", left - needed,
+			 errdetail("After that, %d of the group's %d replica ids are left.", left,
 					   CVG_MAX_ORIGINS),
 			 errhint("See converge.branches for the progress.")));
 }
@@ -153,8 +117,10 @@ check_name(CvgDb *db, const char *name)
 	is_full = cvg_branch_find(name) == NULL &&
 		(cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER ||
 		 cvg_node_state(name) == CVG_NODE_ACTIVE || strcmp(name, db->node_name) == 0);
-	problem = was_removed(db, name) ? "A node of this name has been removed from the group." :
-		is_full ? find_objection(db, name) : NULL;
+	problem = cvg_node_was_removed(db, name) ?
+		"A node of this name has been removed from the group." :
+		is_full ? find_objection(db, name) :
+				  NULL;
 	if (problem != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -170,7 +136,7 @@ check_has_room(CvgDb *db, const char *name)
 	int			others = cvg_count_other_members(db, name);
 
 	foreach_ptr(CvgBranch, branch, cvg_branches())
-		others += !cvg_is_met_member(db, branch->name) && !was_removed(db, branch->name);
+		others += !cvg_is_met_member(db, branch->name) && !cvg_node_was_removed(db, branch->name);
 	if (others >= CVG_MAX_MEMBERS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
@@ -280,49 +246,6 @@ CVG_FUNCTION(add_branch)
 	PG_RETURN_VOID();
 }
 
-/* Return the different names in an array.  ERROR unless each is that of a branch. */
-static List *
-named_branches(CvgDb *db, Datum array)
-{
-	List	   *names = NIL;
-
-	foreach_ptr(CvgColumnText, row,
-				cvg_trusted_rows("SELECT DISTINCT unnest($1::text[]) ORDER BY 1", "s",
-								 OidOutputFunctionCall(F_ARRAY_OUT, array)))
-	{
-		if (row[0] == NULL)
-			ereport(ERROR,
-					(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
-					 errmsg("parameter \"names\" must not contain nulls")));
-		if (cvg_branch_find(row[0]) == NULL || was_removed(db, row[0]))
-			ereport(ERROR,
-					(errcode(ERRCODE_UNDEFINED_OBJECT),
-					 errmsg("branch \"%s\" does not exist", row[0]),
-					 errhint("See converge.branches.")));
-		names = lappend(names, row[0]);
-	}
-	return names;
-}
-
-/* Report if one of these branches (char *) is being turned away because of copied rows. */
-static void
-report_copied_rows(CvgDb *db, List *names, int elevel)
-{
-	int			verdicts = 0;
-	char	   *tables;
-
-	foreach_ptr(char, name, names)
-		verdicts |= cvg_peer_get(db, name).verdicts;
-	tables = (verdicts & CVG_VERDICT_COPIED_ROWS) != 0 ? cvg_tables_with_copied_rows() : NULL;
-	if (tables != NULL)
-		ereport(elevel,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this node has rows that were restored without their row states"),
-				 errdetail("Merging them would count the branches' writes twice, or undo them. "
-						   "The tables are: %s.", tables),
-				 errhint("See converge.check().")));
-}
-
 /*
  * converge.reinitialize_branches(names, ignore_commands, ignore_states): give these branches, or
  * all, the order.
@@ -330,7 +253,7 @@ report_copied_rows(CvgDb *db, List *names, int elevel)
 CVG_FUNCTION(reinitialize_branches)
 {
 	CvgBranchOrder order = {0};
-	List	   *names = NIL;
+	List	   *names;
 	CvgDb	   *db;
 
 	cvg_check_argument(fcinfo, 1, "ignore_commands");
@@ -340,14 +263,9 @@ CVG_FUNCTION(reinitialize_branches)
 	cvg_check_sets_terms("converge.reinitialize_branches()");
 	db = cvg_db();
 	cvg_await_members(db);
-	if (!PG_ARGISNULL(0))
-		names = named_branches(db, PG_GETARG_DATUM(0));
-	foreach_ptr(CvgBranch, branch, PG_ARGISNULL(0) ? cvg_branches() : NIL)
-	{
-		if (!was_removed(db, branch->name))
-			names = lappend(names, pstrdup(branch->name));
-	}
-	report_copied_rows(db, names, order.ignore_states ? WARNING : ERROR);
+	names = PG_ARGISNULL(0) ? cvg_current_branches(db) : cvg_names_in(PG_GETARG_DATUM(0));
+	foreach_ptr(char, name, names)
+		cvg_check_is_branch(db, name);
 	give_orders(db, names, order);
 	PG_RETURN_VOID();
 }

@@ -268,10 +268,7 @@ remove_member(const char *name, bool by_force)
 				 errhint("Unless you want that, set converge.ready = off here, "
 						 "and take this server out of the clients' lists.")));
 	cvg_member_rows_lock();
-	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name, by_force), true});
-	cvg_peer_list_note_roles(name);
-	foreach_oid(role, cvg_inbound_peer_roles(name))
-		cvg_inbound_role_note(CVG_EXPELLED_MARK, GetUserNameFromId(role, false));
+	cvg_member_expel(name, id_of_departed(db, name, by_force));
 	warn_of_loss(db, name);
 	wake_manager = true;
 	cvg_arm(CVG_ON_PEERS);

@@ -89,6 +89,14 @@ cvg_rule_writes(const CvgRule *rule, CvgSlice key)
 	return reaches(rule, rule->write, &r);
 }
 
+CvgRule
+cvg_rule_trusting(CvgRule rule)
+{
+	rule.write = rule.read;
+	rule.deletes = true;
+	return rule;
+}
+
 CvgOffence
 cvg_gate_test(const CvgRule *rule, CvgOp op, CvgSlice key, CvgSlice state, CvgOnDelete on_delete)
 {

@@ -76,6 +76,9 @@ cvg_rule_reads_all(const CvgRule *rule)
 	return rule->read == CVG_REACH_ALL && !rule->withholds;
 }
 
+/* Return the rule for the one entry in which a trusted branch hands in all that it reads. */
+extern CvgRule cvg_rule_trusting(CvgRule rule);
+
 /* Does the branch own this value of the split column? */
 extern bool cvg_rule_owns(const CvgRule *rule, CvgValue value);
 

@@ -342,7 +342,7 @@ record_if_revived(const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg
 }
 
 void
-cvg_record_revived_rows(CvgCopy *copy, CvgFates *fates)
+cvg_record_revived_rows(const char *peer, CvgFates *fates)
 {
 	Reviving   *r = palloc0_object(Reviving);
 	int			nest = cvg_codec_enter();
@@ -351,6 +351,6 @@ cvg_record_revived_rows(CvgCopy *copy, CvgFates *fates)
 	r->horizons = cvg_visible_clock(cvg_db());
 	foreach_ptr(CvgStaleMark, mark, cvg_stale_marks())
 		r->stale = lappend_oid(r->stale, mark->relid);
-	cvg_copy_each_row(copy, record_if_revived, r);
+	cvg_spool_each_row(peer, record_if_revived, r);
 	cvg_codec_leave(nest);
 }

@@ -32,6 +32,6 @@ extern void cvg_replace_users_rows(CvgCopy *copy, List *tables, CvgFates *fates)
  * Record the rows that a restored office brings back, although they were deleted here so long ago
  * that the delete is forgotten.  Call while the terms are still the branch's own.
  */
-extern void cvg_record_revived_rows(CvgCopy *copy, CvgFates *fates);
+extern void cvg_record_revived_rows(const char *peer, CvgFates *fates);
 
 #endif							/* CVG_BRANCH_FATES_H */

@@ -7,6 +7,8 @@
  * on them.  All replicated tables are locked against writers.  So each write of ours is either in
  * the rows, or in an entry that moves to the new replica id (storage/log/fresh_start.h).
  *
+ * A named branch (node/catalog/recovery.h) may hand in all that it reads.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -19,6 +21,7 @@
 #include "group/copy/join_terms.h"
 #include "group/copy/resync_whole.h"
 #include "node/backend/json_fields.h"
+#include "node/backend/scope.h"
 #include "node/catalog/branch_writes.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/history.h"
@@ -158,7 +161,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	copy = cvg_copy_read(m, rs->peer);
 	h->fates.core.is_ahead = cvg_is_ahead_of(rs->db, start);
 	if (h->fates.core.is_ahead)
-		cvg_record_revived_rows(copy, &h->fates);
+		cvg_record_revived_rows(rs->peer, &h->fates);
 	cvg_lock_for_copy(cvg_registered_tables());
 	order.last_dropped = cvg_last_seq(rs->db);
 	cvg_xactlog_hold_back();
@@ -169,6 +172,7 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
 	if (was_full)
 		cvg_forget_foreign_records();
+	cvg_suspend_in_transaction(CVG_WRITE_TERMS, cvg_json_is(h->answer, "named", "true"));
 	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
 	if (was_full)
 		cvg_forget_foreign_figures();

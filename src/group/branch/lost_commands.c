@@ -21,7 +21,7 @@
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
-#include "parser/parser.h"
+#include "schema/run/run_command.h"
 #include "utils/snapmgr.h"
 
 /* A command that only one of the two nodes has. */
@@ -29,27 +29,28 @@ typedef struct Command
 {
 	char	   *id;
 	const char *text;
-	Node	   *statement;		/* NULL for a note */
+	uint64		digest;			/* 0 for a note */
+	bool		is_refresh;
 } Command;
 
-/* Set the statement of a Command.  A CvgAttemptFn. */
+/* Fill in a Command.  ERROR for a note, whose text has no statement.  A CvgAttemptFn. */
 static void
-parse_command(void *arg)
+digest_command(void *arg)
 {
 	Command    *command = arg;
-	List	   *statements = raw_parser(command->text, RAW_PARSE_DEFAULT);
 
-	command->statement = statements != NIL ? linitial_node(RawStmt, statements)->stmt : NULL;
+	command->is_refresh = IsA(cvg_command_parse(command->text)->stmt, RefreshMatViewStmt);
+	command->digest = cvg_command_digest(command->text);
 }
 
-/* Return a parsed Command. */
+/* Return a Command for a command or note. */
 static Command *
 make_command(char *id, const char *text)
 {
 	Command    *command = palloc_object(Command);
 
 	*command = (Command) {id, text};
-	cvg_rethrow_if_canceled(cvg_attempt(parse_command, command));
+	cvg_rethrow_if_canceled(cvg_attempt(digest_command, command));
 	return command;
 }
 
@@ -64,13 +65,13 @@ strings_of(const char *answer, const char *key)
 	return strings;
 }
 
-/* Return the first of these commands whose statement equals this one's, however typed; or NULL. */
+/* Return the first of these commands that has the words of this one, however typed; or NULL. */
 static Command *
 find_equal(List *commands, const Command *command)
 {
 	foreach_ptr(Command, other, commands)
 	{
-		if (equal(other->statement, command->statement))
+		if (other->digest == command->digest)
 			return other;
 	}
 	return NULL;
@@ -115,7 +116,7 @@ match_detour(CvgCommandMatch *match, List *others, const CvgTableSetting *ours, 
 	foreach_ptr(Command, other, others)
 	{
 		/* a new command may need these notes */
-		if (other->statement != NULL)
+		if (other->digest != 0)
 			return others;
 	}
 	foreach_ptr(Command, other, others)
@@ -153,6 +154,7 @@ cvg_match_commands(const char *answer)
 	List	   *ids = strings_of(answer, "others");
 	List	   *texts = strings_of(answer, "texts");
 	List	   *others = NIL;
+	List	   *all;
 	List	   *keys = NIL;
 
 	for (int i = 0; i < Min(list_length(ids), list_length(texts)); i++)
@@ -160,6 +162,7 @@ cvg_match_commands(const char *answer)
 		if (!cvg_command_was_seen(list_nth(ids, i)))
 			others = lappend(others, make_command(list_nth(ids, i), list_nth(texts, i)));
 	}
+	all = list_copy(others);
 	foreach_ptr(char, id, strings_of(answer, "unseen"))
 	{
 		CvgCommand	stored;
@@ -173,14 +176,13 @@ cvg_match_commands(const char *answer)
 			keys = lappend(keys, setting);
 
 		/* these have left no definition behind */
-		if (ours->statement == NULL || IsA(ours->statement, RefreshMatViewStmt) ||
-			cvg_command_has_failed(id))
+		if (ours->digest == 0 || ours->is_refresh || cvg_command_has_failed(id))
 			continue;
 		again = find_equal(others, ours);
 		others = list_delete_ptr(others, again);
 		if (again != NULL)
 			match.repetitions = lappend(match.repetitions, again->id);
-		else
+		else if (find_equal(all, ours) == NULL)
 			match.lost = lappend(match.lost, ours->id);
 	}
 	foreach_ptr(CvgTableSetting, key, keys)

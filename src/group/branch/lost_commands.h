@@ -4,9 +4,9 @@
  *	  Comparing a branch's commands with those of an office that may have lost some.
  *
  * A command is *lost* if it has run here, and the office has never had it.  It is *repeated* if the
- * office has an equal one that has not come here; that one then counts as run.  The rules for twins
- * (core/schema/migrations.h) cannot do that, since an office from a dump has no records of
- * migrations.
+ * office has one with the same digest that has not come here, however often ours has run.  That one
+ * then counts as run.  The rules for twins (core/schema/migrations.h) cannot do that, since a dump
+ * may lack the records of migrations.  After converge.recover_from(), no command is lost.
  *
  * A note counts as lost if it has left a setting of a table (group/members/table_settings.h) that
  * differs at the office, and the office has no new note about that setting.  A term counts as lost

@@ -12,6 +12,8 @@
  *    checkpoint.
  * 4. In one transaction, replace the terms and the rows, and log what the office lacks (hand_in.c).
  *
+ * Before each merge, it stops if the office's rows have come without their states (copied_rows.h).
+ *
  * The manager then takes a new replica id (storage/log/fresh_start.h).  Writers wait from step 4
  * until then.  Each step can be repeated after a crash, and none before step 4 removes a user's row
  * that the office lacks.
@@ -22,8 +24,10 @@
 
 #include "core/base/backoff.h"
 #include "core/members/group_id.h"
+#include "group/branch/copied_rows.h"
 #include "group/branch/hand_in.h"
 #include "group/branch/lost_commands.h"
+#include "group/branch/offer.h"
 #include "group/branch/reinitialize.h"
 #include "group/copy/resync_whole.h"
 #include "group/members/branch_orders.h"
@@ -61,26 +65,6 @@ typedef struct Order
 	CvgCommandMatch commands;
 } Order;
 
-/* Begin a transaction, without leaving the current memory context. */
-static void
-begin_step(void)
-{
-	MemoryContext mcxt = CurrentMemoryContext;
-
-	cvg_sql_begin();
-	MemoryContextSwitchTo(mcxt);
-}
-
-/* Commit the transaction of begin_step(). */
-static void
-end_step(void)
-{
-	MemoryContext mcxt = CurrentMemoryContext;
-
-	cvg_sql_end();
-	MemoryContextSwitchTo(mcxt);
-}
-
 /* Does the peer belong to another group? */
 static bool
 is_of_other_group(const CvgReceiver *r)
@@ -107,28 +91,54 @@ ask(const CvgReceiver *r, const char *more)
 	char	   *ordered;
 	Order		order = {0};
 
-	begin_step();
+	cvg_sql_step_begin();
 	followed = cvg_own_order().followed_at;
-	request = cvg_membership_request("branch", r->db->node_name,
-									 psprintf("{\"followed\": " INT64_FORMAT ", \"replica_id\": "
-											  "\"%s\", \"other_group\": %s%s}", followed,
-											  r->db->replica_id,
-											  is_of_other_group(r) ? "true" : "false", more));
-	end_step();
+	request =
+		cvg_trusted_text("SELECT jsonb_build_object('followed', $1, 'replica_id', $2,"
+						 " 'other_group', $3, 'copied', $4, 'recovers', true) || $5::jsonb",
+						 "lsbbs", followed, r->db->replica_id, is_of_other_group(r),
+						 !is_of_other_group(r) &&
+							 (cvg_peer_get_at(r->db, r->index).verdicts & CVG_VERDICT_COPIED_ROWS),
+						 psprintf("{%s}", more));
+	request = cvg_membership_request("branch", r->db->node_name, request);
+	cvg_sql_step_end();
 	order.answer = call(r, request);
-	if (cvg_json_is(order.answer, "copied", "true"))
-	{
-		cvg_verdicts_set(r->db, r->name, CVG_VERDICT_LOST_COMMANDS, false);
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 cvg_errcause(CVG_CAUSE_BRANCH_AHEAD),
-				 errmsg("peer \"%s\" has rows that were restored without their row states",
-						r->name),
-				 errhint("See converge.check() on that node.")));
-	}
 	ordered = cvg_json_get(order.answer, "ordered_at");
 	order.is_due = ordered != NULL && pg_strtoint64(ordered) > followed;
 	return order;
+}
+
+/* Ask with the ids of our commands and notes. */
+static Order
+ask_with_ids(const CvgReceiver *r)
+{
+	char	   *ids;
+
+	cvg_sql_step_begin();
+	ids = cvg_own_command_ids();
+	cvg_sql_step_end();
+	return ask(r, psprintf("\"commands\": %s", ids));
+}
+
+/* Ask, and make our offer if the office is recovering from this branch, or plans to. */
+static Order
+ask_and_offer(const CvgReceiver *r)
+{
+	Order		order = ask(r, "");
+	char	   *offer;
+
+	if (!cvg_json_is(order.answer, "wants_offer", "true"))
+		return order;
+	order = ask_with_ids(r);
+	cvg_sql_step_begin();
+	offer = cvg_offer_make(order.answer);
+	cvg_sql_step_end();
+
+	/* our order may follow soon, however long we have been turned away */
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	r->slot->failures = 0;
+	LWLockRelease(&r->db->lock);
+	return ask(r, psprintf("\"offer\": %s", offer));
 }
 
 /*
@@ -138,27 +148,22 @@ ask(const CvgReceiver *r, const char *more)
 static Order
 ask_with_commands(const CvgReceiver *r)
 {
-	char	   *ids;
-	Order		order;
+	Order		order = ask_with_ids(r);
 	bool		has_lost;
 
-	begin_step();
-	ids = cvg_own_command_ids();
-	end_step();
-	order = ask(r, psprintf(", \"commands\": %s", ids));
-	begin_step();
+	cvg_sql_step_begin();
 	order.commands = cvg_match_commands(order.answer);
 	has_lost = order.commands.lost != NIL &&
 		!(order.is_due && cvg_json_is(order.answer, "ignore_commands", "true"));
 	cvg_lost_commands_write(order.commands.lost);
-	end_step();
+	cvg_sql_step_end();
 	cvg_verdicts_set(r->db, r->name, CVG_VERDICT_LOST_COMMANDS, has_lost);
-	(void) ask(r, has_lost ? ", \"lost\": true" : ", \"lost\": false");
+	(void) ask(r, has_lost ? "\"lost\": true" : "\"lost\": false");
 	if (has_lost && order.is_due)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this branch has run commands that peer \"%s\" lacks", r->name),
-				 errdetail("It is not reinitialized until they have been repeated there."),
+				 errdetail("It is not reinitialized until that node has them."),
 				 errhint("See converge.check().")));
 	return order;
 }
@@ -167,10 +172,15 @@ ask_with_commands(const CvgReceiver *r)
 static void
 change_group(const CvgReceiver *r)
 {
-	begin_step();
+	CvgResyncRow spool;
+
+	cvg_verdicts_set(r->db, r->name, CVG_VERDICT_COPIED_ROWS, false);
+	cvg_sql_step_begin();
+	if (cvg_resync_read(r->name, CurrentMemoryContext, &spool))
+		cvg_resync_drop(&spool);
 	cvg_db_setting_store("converge.group_id", cvg_conn_group_id(r->conn));
 	cvg_db_settings_announce();
-	end_step();
+	cvg_sql_step_end();
 	SetConfigOption("converge.group_id", cvg_conn_group_id(r->conn), PGC_SUSET, PGC_S_DATABASE);
 }
 
@@ -190,9 +200,9 @@ cvg_order_is_due(CvgReceiver *r)
 	bool		is_due;
 
 	/* a shop that is being turned into a branch may not have heard of that */
-	begin_step();
+	cvg_sql_step_begin();
 	asks = (cvg_own_branch() != NULL || is_ahead) && !is_joining(r->db);
-	end_step();
+	cvg_sql_step_end();
 	cvg_other_group_is_checked_later = asks;
 	cvg_receiver_open(r);
 	cvg_other_group_is_checked_later = false;
@@ -200,7 +210,7 @@ cvg_order_is_due(CvgReceiver *r)
 		return false;
 	cvg_conn_prepare(r->conn, "converge.membership", CVG_ANSWER_MS);
 	r->has_membership = true;
-	is_due = ask(r, "").is_due;
+	is_due = ask_and_offer(r).is_due;
 
 	/* we keep our group id until the office has its terms, so that it checks its rows by those */
 	if (is_of_other_group(r) || (is_ahead && !is_due))
@@ -231,9 +241,9 @@ cvg_order_has_arrived(CvgReceiver *r)
 		return false;
 	looked_at = cvg_boot_clock();
 	old = MemoryContextSwitchTo(r->request_mcxt);
-	begin_step();
+	cvg_sql_step_begin();
 	is_due = cvg_branch_has_order(cvg_own_branch()) && !is_joining(r->db);
-	end_step();
+	cvg_sql_step_end();
 
 	/* a fixed number, since a busy shop always has later entries that the office lacks */
 	if (is_due && origin != r->db->origin)
@@ -245,7 +255,7 @@ cvg_order_has_arrived(CvgReceiver *r)
 	/* if we have followed it, this tells the office so */
 	r->asking = true;
 	is_due = is_due && (!r->has_membership ||
-						ask(r, psprintf(", \"last_seq\": " INT64_FORMAT, last_seq)).is_due);
+						ask(r, psprintf("\"last_seq\": " INT64_FORMAT, last_seq)).is_due);
 	r->asking = false;
 	MemoryContextSwitchTo(old);
 	return is_due;
@@ -258,12 +268,12 @@ reserve_offset(const CvgReceiver *r)
 	CvgOwnNumbers own;
 	char	   *request;
 
-	begin_step();
+	cvg_sql_step_begin();
 	own = cvg_own_numbers();
 	request = cvg_membership_request("reserve", r->db->node_name,
 									 psprintf("{\"number\": %d, \"total\": %d, \"stamp\": 1}",
 											  own.number, own.total));
-	end_step();
+	cvg_sql_step_end();
 	if (own.number != 0 &&
 		!cvg_json_is(call(r, request), "granted", "true"))
 		ereport(WARNING,
@@ -295,7 +305,7 @@ seems_known(CvgDb *db, List *ids)
 static void
 prepare_copy(CvgResync *rs)
 {
-	begin_step();
+	cvg_sql_step_begin();
 	if (!cvg_resync_read(rs->peer, rs->mcxt, &rs->row) || rs->row.reason != CVG_RESYNC_ORDER ||
 		!cvg_resync_can_go_on(rs))
 	{
@@ -312,7 +322,36 @@ prepare_copy(CvgResync *rs)
 	/* even a complete spool needs another snapshot, which is no older than the terms */
 	rs->row.stage = CVG_RESYNC_RECEIVING;
 	cvg_resync_write(&rs->row);
-	end_step();
+	cvg_sql_step_end();
+}
+
+/*
+ * Prepare to merge the complete spool.  ERROR if it has rows that would count twice.  The office
+ * learns of that with our next request.
+ */
+static void
+prepare_merge(const CvgReceiver *r, const Order *order)
+{
+	Oid			relid;
+	char	   *table = NULL;
+
+	cvg_sql_step_begin();
+	relid = cvg_table_with_copied_rows(r->name, order->answer);
+	if (OidIsValid(relid))
+		table = cvg_qualified_name(relid);
+	else
+		cvg_align_commands(&order->commands);
+	cvg_sql_step_end();
+	cvg_verdicts_set(r->db, r->name, CVG_VERDICT_COPIED_ROWS, table != NULL);
+	if (table != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 cvg_errcause(CVG_CAUSE_BRANCH_AHEAD),
+				 errmsg("peer \"%s\" has rows of table %s that were restored without their row "
+						"states", r->name, table),
+				 errdetail("Merging them would count the writes of this branch twice, "
+						   "or undo them."),
+				 errhint("See converge.check() on that node.")));
 }
 
 void
@@ -326,18 +365,19 @@ cvg_order_follow(CvgReceiver *r, CvgResync *rs)
 	if (!order.is_due)
 		return;
 	reserve_offset(r);
-	begin_step();
-	cvg_align_commands(&order.commands);
-	end_step();
 	if (order.commands.missed != NIL || rs->has_spool)
 	{
-		cvg_resync_now(rs, seems_known(rs->db, order.commands.missed));
+		cvg_resync_receive_now(rs, seems_known(rs->db, order.commands.missed));
+		prepare_merge(r, &order);
+		cvg_resync_merge(rs);
+		cvg_resync_finish(rs);
 		return;
 	}
 	prepare_copy(rs);
 	cvg_worker_activity("reinitializing: receiving");
 	cvg_resync_receive(rs, &(CvgLogBounds) {0});
 	cvg_worker_activity("reinitializing: merging");
+	prepare_merge(r, &order);
 	if (cvg_hand_in(rs, order.answer))
 		cvg_resync_finish(rs);
 }

@@ -42,7 +42,7 @@ struct CvgCopy
 	Size		n;
 	Size		room;
 	bool		ours;			/* the tables that are being merged are our own */
-	CvgCopiedRowFn visit;		/* the arguments of cvg_copy_each_row() */
+	CvgCopiedRowFn visit;		/* the arguments of cvg_spool_each_row() */
 	void	   *visit_arg;
 };
 
@@ -193,11 +193,14 @@ visit_rows(CvgCopy *copy, CvgSlice head, uint64 descriptor, CvgReader *rows)
 }
 
 void
-cvg_copy_each_row(CvgCopy *copy, CvgCopiedRowFn fn, void *arg)
+cvg_spool_each_row(const char *peer, CvgCopiedRowFn fn, void *arg)
 {
-	copy->visit = fn;
-	copy->visit_arg = arg;
-	each_message(copy, CVG_SPOOL_ROWS, visit_rows);
+	CvgCopy		copy = {.peer = peer,.visit = fn,.visit_arg = arg};
+
+	copy.scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge spooled rows",
+										 ALLOCSET_DEFAULT_SIZES);
+	each_message(&copy, CVG_SPOOL_ROWS, visit_rows);
+	MemoryContextDelete(copy.scratch);
 }
 
 void

@@ -42,8 +42,8 @@ extern CvgCopy *cvg_copy_read(struct Merge *m, const char *peer);
 /* Is called for a row of a copy, in a memory context that is reset now and then. */
 typedef void (*CvgCopiedRowFn) (const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg);
 
-/* Call fn for each row, tombstone and quarantined row of a copy. */
-extern void cvg_copy_each_row(CvgCopy *copy, CvgCopiedRowFn fn, void *arg);
+/* Call fn for each row, tombstone and quarantined row in the spool of a peer. */
+extern void cvg_spool_each_row(const char *peer, CvgCopiedRowFn fn, void *arg);
 
 /* Lock tables (OIDs) and their partitions against writers. */
 extern void cvg_lock_for_copy(List *tables);

@@ -300,11 +300,11 @@ cvg_resync_begin(CvgResync *rs, CvgResyncReason reason)
  */
 
 /*
- * Run or resume a resync: receive the rows, merge them, and reset the link's errors.  "requested"
- * says that a call of converge.resync() is waiting.
+ * Receive the rows of a new or unfinished resync.  "requested" says that a call of
+ * converge.resync() is waiting.
  */
 static void
-run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
+fill_spool(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
 {
 	Assert(rs->running);
 	if (!rs->has_spool)
@@ -323,8 +323,6 @@ run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBo
 	if (rs->row.stage == CVG_RESYNC_RECEIVING)
 		cvg_resync_receive(rs, bounds);
 	cvg_worker_activity("resync: merging");
-	cvg_resync_merge(rs);
-	cvg_resync_finish(rs);
 }
 
 void
@@ -344,7 +342,7 @@ cvg_resync_prepare(CvgResync *rs)
 }
 
 void
-cvg_resync_now(CvgResync *rs, bool all_rows)
+cvg_resync_receive_now(CvgResync *rs, bool all_rows)
 {
 	CvgLogBounds bounds = ask_bounds(rs);
 
@@ -355,7 +353,7 @@ cvg_resync_now(CvgResync *rs, bool all_rows)
 		rs->row.known = cvg_make_clock(NULL, 0);
 		rs->has_spool = true;
 	}
-	run_resync(rs, CVG_RESYNC_REQUESTED, true, &bounds);
+	fill_spool(rs, CVG_RESYNC_REQUESTED, true, &bounds);
 }
 
 void
@@ -416,7 +414,9 @@ resync_if_due(CvgResync *rs, CvgResyncState *state, bool suspect, bool broken)
 	gap &= cvg_auto_resync || (rs->has_spool && rs->row.reason == CVG_RESYNC_REQUESTED);
 	if (!try_become_runner(rs, &state->gap, gap, requested))
 		return false;
-	run_resync(rs, reason, requested, &bounds);
+	fill_spool(rs, reason, requested, &bounds);
+	cvg_resync_merge(rs);
+	cvg_resync_finish(rs);
 	return true;
 }
 

@@ -67,8 +67,11 @@ extern bool cvg_resync_claim(CvgResync *rs);
  */
 extern void cvg_resync_prepare(CvgResync *rs);
 
-/* After that, run or resume a resync.  With all_rows, ask for those that we seem to have too. */
-extern void cvg_resync_now(CvgResync *rs, bool all_rows);
+/*
+ * After that, receive the rows of a new or unfinished resync, for cvg_resync_merge().  With
+ * all_rows, ask for those that we seem to have too.
+ */
+extern void cvg_resync_receive_now(CvgResync *rs, bool all_rows);
 
 /* Set up rs->row for a new resync, with the clock of the writes that we have.  Stores nothing. */
 extern void cvg_resync_begin(CvgResync *rs, CvgResyncReason reason);

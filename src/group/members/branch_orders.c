@@ -7,19 +7,22 @@
  */
 #include "node/compat.h"
 
+#include "group/members/backup_time.h"
 #include "group/members/branch_orders.h"
-#include "group/members/copied_rows.h"
 #include "group/members/dumped_horizons.h"
 #include "group/members/table_settings.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "replication/reports/branch_reports.h"
 #include "schema/history/access_record.h"
@@ -143,48 +146,101 @@ note_followed(CvgDb *db, const CvgBranch *branch, const char *request)
 					 CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICTS_OF_SERVING, false);
 }
 
+/* Take note of what a request says about its branch. */
+static void
+note_request(CvgDb *db, const char *name, const char *request)
+{
+	char	   *offer = cvg_json_part(request, "offer");
+
+	cvg_branch_note_asked(db, name);
+	cvg_verdicts_set(db, name, CVG_VERDICT_OUTDATED, !cvg_json_is(request, "recovers", "true"));
+	if (cvg_json_is(request, "other_group", "true"))
+	{
+		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
+
+		/* a replica id without a suffix may have had another meaning in that group */
+		if (strcmp(db->replica_id, db->node_name) == 0)
+			cvg_branch_note_claim(db, name, 1);
+	}
+	if (cvg_json_get(request, "lost") != NULL)
+		cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, cvg_json_is(request, "lost", "true"));
+	cvg_verdicts_set(db, name, CVG_VERDICT_COPIED_ROWS, cvg_json_is(request, "copied", "true"));
+	if (offer != NULL && (cvg_peer_get(db, name).verdicts & CVG_VERDICT_OWES_OFFER) != 0)
+	{
+		cvg_offer_store(name, offer, cvg_stamp_draw(db));
+		cvg_verdicts_set(db, name, CVG_VERDICT_OWES_OFFER | CVG_VERDICT_OWES_COUNTS, false);
+	}
+}
+
+/*
+ * Is a branch not to follow its order yet?  A named one waits for the order that says so.  One of
+ * 1.1.0 would discard what we have lost, so it has to show first that it is not ahead.
+ */
+static bool
+withholds_order(CvgDb *db, const CvgBranch *branch)
+{
+	CvgPeerSlot link = cvg_peer_get(db, branch->name);
+
+	if ((link.verdicts & CVG_VERDICT_OUTDATED) == 0 || branch->order.was_full)
+		return cvg_branch_has_order(branch) && cvg_recovery_precedes_order(branch->name);
+	return (link.verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0 || !link.was_served;
+}
+
+/* Return the key "had" of an answer. */
+static char *
+describe_horizons(CvgDb *db, CvgStamp backup_at)
+{
+	CvgBuf		had = cvg_new_buf();
+	CvgBuf		text = cvg_new_buf();
+
+	/* a restored office may still have its former replica id */
+	(void) cvg_vclock_set(cvg_visible_clock(db), cvg_slice_cstring(db->replica_id),
+						  backup_at != 0 ? backup_at : cvg_last_stamp(db), &had);
+	cvg_vclock_print(cvg_buf_slice(&had), &text);
+	return cvg_slice_string(cvg_buf_slice(&text));
+}
+
+/* Return the keys of an answer that come only with "commands", which is this JSON array. */
+static char *
+describe_office(CvgDb *db, const char *name, const char *ids)
+{
+	/* the access is read later, so it is no older than the notes that the branch is told of */
+	char	   *compared = compare_commands(ids);
+	bool		wants_counts = (cvg_peer_get(db, name).verdicts & CVG_VERDICT_OWES_COUNTS) != 0;
+	CvgStamp	backup_at = wants_counts ? cvg_backup_time(db, name) : 0;
+
+	cvg_terms_refresh();
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('access', $2::jsonb,"
+							" 'terms', $3::jsonb, 'dumped', $4, 'dumped_stable', $5,"
+							" 'dumped_at', nullif($6, 0), 'backup_at', $7, 'had', $8)", "ssssslss",
+							compared, describe_access(), cvg_terms_as_calls(name),
+							cvg_dumped_horizons(), cvg_dumped_stable(),
+							cvg_note_kind_exists(CVG_NAMED_ORDER_NOTE) ? cvg_dumped_at() : 0,
+							wants_counts ? psprintf(INT64_FORMAT, backup_at) : NULL,
+							wants_counts ? describe_horizons(db, backup_at) : NULL);
+}
+
 char *
 cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 {
 	const CvgBranch *branch = cvg_branch_find(name);
 	char	   *followed = cvg_json_get(request, "followed");
 	char	   *ids = cvg_json_part(request, "commands");
-	char	   *compared;
+	bool		is_named;
 
 	if (branch == NULL || followed == NULL)
 		return "{}";
 	cvg_branch_publish(db, branch);
-	if (cvg_json_is(request, "other_group", "true"))
-	{
-		bool		has_copies = !(cvg_branch_has_order(branch) && branch->order.ignore_states) &&
-			cvg_tables_with_copied_rows() != NULL;
-
-		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
-		cvg_verdicts_set(db, name, CVG_VERDICT_COPIED_ROWS, has_copies);
-
-		/* a replica id without a suffix may have had another meaning in that group */
-		if (strcmp(db->replica_id, db->node_name) == 0)
-			cvg_branch_note_claim(db, name, 1);
-		if (has_copies)
-		{
-			cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, false);
-			return "{\"copied\": true}";
-		}
-	}
-	if (cvg_json_get(request, "lost") != NULL)
-		cvg_verdicts_set(db, name, CVG_VERDICT_LOST_COMMANDS, cvg_json_is(request, "lost", "true"));
+	note_request(db, name, request);
+	is_named = cvg_branch_is_named(name);
 	if (cvg_branch_has_order(branch) && pg_strtoint64(followed) >= branch->order.ordered_at)
 		note_followed(db, branch, request);
-
-	/* the access is read later, so it is no older than the notes that the branch is told of */
-	compared = ids != NULL ? compare_commands(ids) : "{}";
-	cvg_terms_refresh();
 	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
-							" 'was_full', $3, 'access', $4::jsonb, 'dumped', $5,"
-							" 'terms', $6::jsonb, 'dumped_stable', $8) || $7::jsonb",
-							"lbbsssss", branch->order.ordered_at, branch->order.ignore_commands,
-							branch->order.was_full, ids != NULL ? describe_access() : NULL,
-							ids != NULL ? cvg_dumped_horizons() : NULL,
-							ids != NULL ? cvg_terms_as_calls(name) : NULL, compared,
-							ids != NULL ? cvg_dumped_stable() : NULL);
+							" 'ignore_states', $3, 'was_full', $4, 'named', $5, 'wants_offer', $6)"
+							" || $7::jsonb", "lbbbbbs",
+							withholds_order(db, branch) ? 0 : branch->order.ordered_at,
+							branch->order.ignore_commands, branch->order.ignore_states,
+							branch->order.was_full, is_named,
+							(cvg_peer_get(db, name).verdicts & CVG_VERDICT_OWES_OFFER) != 0,
+							ids != NULL ? describe_office(db, name, ids) : "{}");
 }

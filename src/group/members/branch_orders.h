@@ -10,10 +10,14 @@
  * replica_id   its present one
  * last_seq     an entry under that id which is no earlier than those that it hands in.  Optional.
  * other_group  true if it has another group id, as after the office was restored from a dump
+ * recovers     true; a branch of 1.1.0 lacks this key
  * lost         true or false: has it run commands that the office lacks?  Optional.
+ * copied       true if it has stopped at copied rows (group/branch/copied_rows.h)
+ * offer        see group/branch/offer.h.  Only if the answer before had "wants_offer".
  * commands     the ids of its commands and notes.  Optional.
  *
- * The answer has "ordered_at", "ignore_commands" and "was_full".  With "commands", it also has:
+ * The answer has "ordered_at", "ignore_commands", "ignore_states", "was_full", "wants_offer", and
+ * "named" (node/catalog/recovery.h).  With "commands", it also has:
  *
  * absent       those of the ids that the office has no row of
  * unseen       those of them that it has never processed either
@@ -22,8 +26,12 @@
  * settings     those of all its tables (table_settings.h), unless "unseen" is empty
  * access       for each table with an access: "schema", "table", "number" and the "record" in hex
  * terms        the calls that set the branch's terms (cvg_terms_as_calls())
+ * dumped       this and "dumped_stable" are the clocks of dumped_horizons.h
+ * dumped_at    in a recovery, when the office was dumped; or null
+ * backup_at    if the offer is to have counts, the result of cvg_backup_time(); else null
+ * had          likewise, the office's horizons
  *
- * A branch that is turned away because of copied rows (copied_rows.h) gets only the key "copied".
+ * No table of a user is locked for the answer, since the office may be repeating a migration.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,6 +11,7 @@
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "storage/table/relrow.h"
+#include "utils/builtins.h"
 
 void
 cvg_dumped_horizons_adopt(void)
@@ -41,10 +42,10 @@ cvg_dumped_stable(void)
 						 " HAVING count(stable) > 0", "");
 }
 
-bool
-cvg_dump_had_no_rows(Oid relid)
+CvgStamp
+cvg_dumped_at(void)
 {
-	return cvg_trusted_sql("SELECT FROM converge.dumped_horizons WHERE NOT EXISTS"
-						   " (SELECT FROM unnest(filled) t WHERE to_regclass(t)::oid = $1)", "o",
-						   relid) > 0;
+	return !cvg_installed(CVG_CAP_DUMPED_TOMBSTONES) ? 0 :
+		pg_strtoint64(cvg_trusted_text("SELECT coalesce(max(dumped_at), 0)"
+									   " FROM converge.dumped_horizons", ""));
 }

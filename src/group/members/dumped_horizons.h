@@ -18,6 +18,8 @@
 
 #include "node/compat.h"
 
+#include "core/base/base.h"
+
 /* Let the horizons of a restored dump count, since its database is creating a group. */
 extern void cvg_dumped_horizons_adopt(void);
 
@@ -27,7 +29,7 @@ extern char *cvg_dumped_horizons(void);
 /* Likewise for the stable clock of the dump. */
 extern char *cvg_dumped_stable(void);
 
-/* Is this the restored dump of a chain, in which a table or partition had no rows or no terms? */
-extern bool cvg_dump_had_no_rows(Oid relid);
+/* Return the time at which the dump was taken, or 0 if that is unknown. */
+extern CvgStamp cvg_dumped_at(void);
 
 #endif							/* CVG_MEMBERS_DUMPED_HORIZONS_H */

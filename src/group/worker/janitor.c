@@ -677,6 +677,7 @@ static Task tasks[] = {
 	{"compare tables with peers", cvg_comparer_tend, 250},
 	{"look for orphans", cvg_orphan_worker_tend, 250},
 	{"run pending commands", cvg_command_runner_tend, 0},
+	{"recover from branches", cvg_recovery_worker_tend, 500},
 	{"remove old commands", cvg_forgetting_tend, 1000},
 	{"record new key indexes", note_key_indexes, 5000},
 	{"recheck quarantined rows", sweep_quarantine, 5000},

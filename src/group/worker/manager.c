@@ -211,6 +211,7 @@ manager_exit(int code, Datum arg)
 	}
 	cvg_comparer_stop();
 	cvg_orphan_worker_stop();
+	cvg_recovery_worker_stop();
 	cvg_command_runner_stop();
 
 	/* a released slot may belong to another database by now */

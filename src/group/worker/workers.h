@@ -52,6 +52,12 @@ extern void cvg_orphan_worker_tend(CvgDb *db);
 /* Tell that worker to stop, without waiting for it. */
 extern void cvg_orphan_worker_stop(void);
 
+/* Start the worker that recovers from branches, if it is not running and a branch is named. */
+extern void cvg_recovery_worker_tend(CvgDb *db);
+
+/* Tell that worker to stop, without waiting for it. */
+extern void cvg_recovery_worker_stop(void);
+
 /* Start the worker that moves the rights of bounded counters, if it may have work. */
 extern void cvg_rights_tend(CvgDb *db);
 

@@ -102,7 +102,19 @@ typedef enum CvgSuspendable
 	/*
 	 * A deleted row leaves only a tombstone.  If suspended, for repair(), it also becomes a loss.
 	 */
-	CVG_PLAIN_DELETES = 1 << 14
+	CVG_PLAIN_DELETES = 1 << 14,
+
+	/*
+	 * A branch may write only what its terms allow.  Suspended at both ends while a named branch
+	 * hands in (node/catalog/recovery.h), which may write and delete all that it reads.
+	 */
+	CVG_WRITE_TERMS = 1 << 15,
+
+	/*
+	 * A received migration runs whole or not at all, and leaves slow commands to the background.
+	 * Suspended while an office takes lost commands back, which may stop after any of them.
+	 */
+	CVG_WHOLE_MIGRATIONS = 1 << 16
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

@@ -47,6 +47,14 @@ cvg_command_write(const CvgCommand *command)
 								   settings_text(command));
 }
 
+void
+cvg_command_write_json(const char *fields)
+{
+	cvg_command_was_written = true;
+	(void) cvg_trusted_sql("INSERT INTO converge.commands SELECT * FROM jsonb_populate_record("
+						   "NULL::converge.commands, $1::jsonb - '_converge')", "s", fields);
+}
+
 /*
  * Return the commands (CvgCommand *) that satisfy an SQL condition, which refers to arg as $1.
  * Sees the latest committed rows, whatever the isolation level.
@@ -276,9 +284,7 @@ cvg_commands_adopt_restored(void)
 	{
 		if (row[2] == NULL)
 		{
-			(void) cvg_trusted_sql("INSERT INTO converge.commands SELECT * FROM"
-								   " jsonb_populate_record(NULL::converge.commands, $1::jsonb)",
-								   "s", row[1]);
+			cvg_command_write_json(row[1]);
 			cvg_command_set_result(row[0], NULL);
 		}
 		else if (cvg_note_row_find(row[0]) == NULL)

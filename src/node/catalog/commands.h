@@ -48,6 +48,9 @@ typedef struct CvgCommand
 /* Insert a command into converge.commands.  The table is replicated, so this sends the command. */
 extern void cvg_command_write(const CvgCommand *command);
 
+/* Likewise for a command that was issued earlier, given its row as a JSON object. */
+extern void cvg_command_write_json(const char *fields);
+
 /* Read the command with this id.  Returns false if there is none. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 

@@ -9,6 +9,7 @@
 
 #include "catalog/pg_type.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/recovery.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
@@ -75,11 +76,22 @@ void
 cvg_recovery_set_delay(const char *name, CvgDelay delay)
 {
 	(void) cvg_trusted_sql("UPDATE converge.recoveries"
-						   " SET (problem, remedy, details, item) = ($2, $3, $4, $5)"
-						   " WHERE node_name = $1"
-						   "   AND (problem, remedy, details, item) IS DISTINCT "
-						   "FROM ($2, $3, $4, $5)",
-						   "sssss", name, delay.problem, delay.remedy, delay.details, delay.item);
+						   " SET (problem, remedy, query, details, item) = ($2, $3, $4, $5, $6)"
+						   " WHERE node_name = $1 AND (problem, remedy, query, details, item)"
+						   "   IS DISTINCT FROM ($2, $3, $4, $5, $6)", "ssssss", name,
+						   delay.problem, delay.remedy, delay.query, delay.details, delay.item);
+}
+
+bool
+cvg_recovery_has_news(CvgStamp after)
+{
+	foreach_ptr(CvgColumnText, row, cvg_trusted_rows("SELECT named_at, item"
+													 " FROM converge.recoveries", ""))
+	{
+		if (pg_strtoint64(row[0]) > after || (row[1] != NULL && cvg_command_is_settled(row[1])))
+			return true;
+	}
+	return false;
 }
 
 bool

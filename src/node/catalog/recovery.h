@@ -38,6 +38,7 @@ typedef struct CvgDelay
 {
 	const char *problem;		/* like the primary message of an error; NULL if there is none */
 	const char *remedy;
+	const char *query;			/* shows the rows that it is about; or NULL */
 	const char *details;		/* commands and errors, which not all users may see; or NULL */
 	const char *item;			/* the id that converge.settle_migration() would get, or NULL */
 } CvgDelay;
@@ -59,6 +60,9 @@ extern bool cvg_recovery_precedes_order(const char *name);
 
 /* Record what the recovery from a named branch is waiting for. */
 extern void cvg_recovery_set_delay(const char *name, CvgDelay delay);
+
+/* Has somebody named a branch after a timestamp, or settled an item that a recovery waits at? */
+extern bool cvg_recovery_has_news(CvgStamp after);
 
 /* Does the finding of a recovery mention the id of this command? */
 extern bool cvg_recovery_mentions(const char *id);

@@ -6,6 +6,7 @@ CREATE TABLE converge.recoveries (
     is_ordered bool NOT NULL DEFAULT false,
     problem text,               -- this and the next columns are a CvgDelay
     remedy text,
+    query text,
     details text,
     item text
 );

@@ -18,6 +18,7 @@
 #include "mb/pg_wchar.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -519,7 +520,7 @@ cvg_branch_rule(const char *name, const CvgDescriptor *desc)
 		((CachedRule *) hash_search(cache.rules, &desc->hash, HASH_ENTER, NULL))->rule = rule;
 	rule.owned = branch->owned[rule.type];
 	rule.since = Max(rule.since, branch->declared_at);
-	return rule;
+	return cvg_is_suspended(CVG_WRITE_TERMS) ? cvg_rule_trusting(rule) : rule;
 }
 
 char *

@@ -29,7 +29,7 @@ typedef struct CvgBranchOrder
 	int			ids_before;		/* how many replica ids the branch had by then */
 	bool		ignore_commands;
 	bool		was_full;		/* the node had all rows before it was declared */
-	bool		ignore_states;	/* see group/members/copied_rows.h */
+	bool		ignore_states;	/* see group/branch/copied_rows.h */
 } CvgBranchOrder;
 
 /* A declared branch. */
@@ -110,7 +110,8 @@ extern char *cvg_terms_as_calls(const char *branch);
 
 /*
  * Return what the named branch may do with rows that have this descriptor, which may be an earlier
- * one.  A branch that is not declared may do nothing.  Locks no table of a user.
+ * one.  A branch that is not declared may do nothing.  While CVG_WRITE_TERMS is suspended, it may
+ * write all that it reads.  Locks no table of a user.
  */
 extern CvgRule cvg_branch_rule(const char *name, const CvgDescriptor *desc);
 

@@ -24,6 +24,7 @@
 #include "common/ip.h"
 #include "libpq/pqcomm.h"
 #include "node/catalog/inbound_roles.h"
+#include "node/catalog/members.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/host_list.h"
@@ -329,4 +330,13 @@ cvg_peer_list_admits(const char *name)
 	if (cvg_accept_peers[0] == '\0' && cvg_db_setting("converge.accept_peers") == NULL)
 		return true;
 	return cvg_peer_list_find(name) != NULL || accepts_host(caller_address(), true);
+}
+
+void
+cvg_member_expel(const char *name, const char *replica_id)
+{
+	cvg_member_row_write(&(CvgMemberRow) {name, replica_id, true});
+	cvg_peer_list_note_roles(name);
+	foreach_oid(role, cvg_inbound_peer_roles(name))
+		cvg_inbound_role_note(CVG_EXPELLED_MARK, GetUserNameFromId(role, false));
 }

@@ -23,6 +23,9 @@ extern List *cvg_peer_list_with_wish(void);
 /* Remember the role of this peer, or with NULL of each, if it is inbound in one of those lists. */
 extern void cvg_peer_list_note_roles(const char *name);
 
+/* Store a member as removed, and shut its roles out.  Call after cvg_member_rows_lock(). */
+extern void cvg_member_expel(const char *name, const char *replica_id);
+
 /* Return the connection string of the named node, or NULL if it is not listed. */
 extern char *cvg_peer_list_find(const char *name);
 

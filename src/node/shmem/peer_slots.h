@@ -34,10 +34,15 @@ typedef enum CvgPeerState
 #define CVG_VERDICT_AHEAD		0x02	/* the branch has entries that the office lacks */
 #define CVG_VERDICT_DISCARDED	0x04	/* it no longer has entries that the office needs */
 #define CVG_VERDICT_UNDECLARED	0x08	/* only known at the branch */
-#define CVG_VERDICT_COPIED_ROWS	0x10	/* see group/members/copied_rows.h */
+#define CVG_VERDICT_COPIED_ROWS	0x10	/* see group/branch/copied_rows.h */
+#define CVG_VERDICT_OUTDATED	0x20	/* it runs 1.1.0, and cannot take part in a recovery */
+#define CVG_VERDICT_OWES_OFFER	0x40	/* see group/branch/offer.h */
 #define CVG_VERDICT_LOST_COMMANDS 0x80	/* it has run commands that the office lacks */
+#define CVG_VERDICT_OWES_COUNTS	0x100	/* the offer is for a plan */
 
-/* Those that end when the branch is served, and not when its entries are applied. */
+/* Those that end when the branch's entries are applied, and those that end when it is served. */
+#define CVG_VERDICTS_OF_APPLYING \
+	(CVG_VERDICT_REFUSED | CVG_VERDICT_DISCARDED | CVG_VERDICT_UNDECLARED)
 #define CVG_VERDICTS_OF_SERVING \
 	(CVG_VERDICT_AHEAD | CVG_VERDICT_COPIED_ROWS | CVG_VERDICT_LOST_COMMANDS)
 
@@ -69,8 +74,10 @@ typedef struct CvgPeerSlot
 	bool		refused;		/* that attempt has met a refusal; see cvg_refusal_reason() */
 	bool		admitted;		/* the receiver may apply what the peer sends; see
 								 * cvg_member_admit() */
-	uint8		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */
+	uint16		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */
 	TimestampTz denied_at;		/* when the peer, a branch, last tried what it may not */
+	TimestampTz asked_at;		/* when it last asked whether it has an order */
+	bool		was_served;		/* it has asked for entries, and was not ahead */
 	int32		claimed_origin; /* the branch has an entry of ours that we lack: our origin, */
 	int64		claimed_seq;	/* and the smallest such seq that it has shown */
 	int			failures;		/* consecutive failures of the link */

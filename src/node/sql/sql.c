@@ -144,6 +144,24 @@ cvg_sql_end(void)
 	cvg_worker_commit();
 }
 
+void
+cvg_sql_step_begin(void)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	cvg_sql_begin();
+	MemoryContextSwitchTo(mcxt);
+}
+
+void
+cvg_sql_step_end(void)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}
+
 static Oid
 get_arg(char type, va_list *ap, Datum *value, char *null)
 {

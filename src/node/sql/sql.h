@@ -44,6 +44,10 @@ extern bool cvg_has_dump_settings(void);
 extern void cvg_sql_begin(void);
 extern void cvg_sql_end(void);
 
+/* Begin and end such a transaction without leaving the current memory context. */
+extern void cvg_sql_step_begin(void);
+extern void cvg_sql_step_end(void);
+
 /*
  * Run one statement and return how many rows it processed.  types has one
  * letter per argument that follows:

@@ -11,28 +11,36 @@
  * can do so only for its own rows, so the gate still wants proof that the row is its own.  Such a
  * change waits until the branch has the new key (cvg_gate_skip()).
  *
+ * For one entry, a named branch (node/catalog/recovery.h) may write all that it reads.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "core/log/incarnation.h"
 #include "node/backend/error_causes.h"
+#include "node/backend/scope.h"
 #include "node/catalog/branch_writes.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/terms.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
 #include "replication/branch/gate.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
+#include "storage/loss/lost_row.h"
 #include "storage/merge/strategies.h"
+#include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
 
 /* A descriptor that has passed, and cvg_terms_version() at that time. */
@@ -83,6 +91,14 @@ cvg_gated_peer(const char *replica_id)
 	return is_branch ? name : NULL;
 }
 
+/* Is this the entry in which a named branch hands in: the first of a new replica id? */
+static bool
+is_named_hand_in(const char *branch, const CvgEntryHeader *header)
+{
+	return header->prev_seq == 0 && header->stamp > cvg_branch_find(branch)->order.ordered_at &&
+		cvg_branch_is_named(branch);
+}
+
 void
 cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header, const CvgBody *body)
 {
@@ -93,6 +109,7 @@ cvg_gate_origin(CvgDb *db, const char *branch, const CvgEntryHeader *header, con
 	if (cvg_branch_find(branch) == NULL)
 		refuse(branch, "converge.add_branch() has not declared the branch.");
 	cvg_branch_check_id(db, branch, header->origin);
+	cvg_suspend_in_transaction(CVG_WRITE_TERMS, is_named_hand_in(branch, header));
 }
 
 /* Return the table of a descriptor, or refuse the entry if this node has never had it. */
@@ -212,6 +229,41 @@ cvg_gate_keeps_row(const char *branch, const CvgDescriptor *desc, const CvgChang
 		CVG_OFFENCE_DISCARD;
 }
 
+/*
+ * Record the row that a tombstone of a named branch is about to remove.  The write that went with
+ * that delete, such as a copy into an archive, may be lost.
+ */
+static void
+record_deleted_row(const CvgDescriptor *desc, const CvgChange *change)
+{
+	Oid			relid = cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number));
+	CvgRel	   *root = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
+	CvgFetchAnswer ours = {0};
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		merged = cvg_new_buf();
+	Relation	table;
+	CvgLoss		loss;
+	int			nest;
+
+	if (root == NULL || root->desc->hash != desc->hash)
+		return;
+	if (desc->nkeys == 0)
+		cvg_rowstate_birth_bytes(change->state, &key);
+	nest = cvg_rel_codec_enter(root);
+	cvg_row_lookup(root, desc->nkeys == 0 ? cvg_buf_slice(&key) : change->key, &ours);
+	if (ours.found == 1 && cvg_rowstate_merge(ours.state, change->state, &merged) == CVG_OK &&
+		!cvg_rowstate_alive(cvg_buf_slice(&merged), desc->on_delete))
+	{
+		table = table_open(relid, AccessShareLock);
+		loss = cvg_lost_row(table, CVG_LOSS_DELETED, change->key, ours.state, ours.image,
+							cvg_slice(NULL, 0));
+		loss.acknowledged = true;
+		(void) cvg_loss_record(&loss);
+		table_close(table, NoLock);
+	}
+	cvg_codec_leave(nest);
+}
+
 void
 cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *change,
 				CvgSlice bytes, bool is_first)
@@ -227,6 +279,8 @@ cvg_gate_change(const char *branch, const CvgDescriptor *desc, const CvgChange *
 	}
 	if (is_first)
 		test_descriptor(branch, desc, true);
+	if (cvg_is_suspended(CVG_WRITE_TERMS) && !cvg_rowstate_alive(change->state, desc->on_delete))
+		record_deleted_row(desc, change);
 	if (change->op != CVG_OP_INSERT || !cvg_rowstate_alive(change->state, desc->on_delete))
 		return;
 	rule = cvg_branch_rule(branch, desc);

@@ -728,7 +728,7 @@ take_head(CvgReceiver *r)
 
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
-	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : CVG_VERDICTS_OF_SERVING;
+	r->slot->verdicts &= cvg_standing(r->db)->branch ? 0 : ~CVG_VERDICTS_OF_APPLYING;
 	if (is_branch)
 		cvg_stuck_forget(r->db, r->name);
 	r->slot->failures = 0;

@@ -21,6 +21,7 @@
 #include "node/shmem/stamps.h"
 #include "replication/reports/branch_reports.h"
 #include "replication/reports/passing_on.h"
+#include "utils/timestamp.h"
 
 void
 cvg_branch_check_seqs(const char *branch, int64 seq, CvgSlice clock)
@@ -153,6 +154,19 @@ cvg_verdicts_set(CvgDb *db, const char *peer, int verdicts, bool hold)
 }
 
 void
+cvg_branch_note_asked(CvgDb *db, const char *branch)
+{
+	TimestampTz now = GetCurrentTimestamp();
+	CvgPeerSlot *link;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	link = cvg_peer_slot(db, branch);
+	if (link != NULL)
+		link->asked_at = now;
+	LWLockRelease(&db->lock);
+}
+
+void
 cvg_branch_note_claim(CvgDb *db, const char *branch, int64 seq)
 {
 	CvgPeerSlot *link;
@@ -222,7 +236,7 @@ void
 cvg_branch_check_progress(CvgDb *db, const char *branch, CvgSlice progress)
 {
 	CvgClockEntry excess = find_excess(db, branch, progress);
-	const CvgPeerSlot *link;
+	CvgPeerSlot *link;
 	int			verdicts;
 
 	if (excess.value != 0)
@@ -238,6 +252,10 @@ cvg_branch_check_progress(CvgDb *db, const char *branch, CvgSlice progress)
 		report_ahead(db, branch, "It has discarded entries of its own which that node lacks.");
 	if ((verdicts & CVG_VERDICTS_OF_SERVING) != 0)
 		cvg_verdicts_set(db, branch, CVG_VERDICTS_OF_SERVING, false);
+
+	/* it only ever becomes true, so it needs no lock */
+	if (link != NULL)
+		link->was_served = true;
 }
 
 void

@@ -38,6 +38,9 @@ extern void cvg_peer_reports_absorb(CvgDb *db, const char *peer, const CvgReport
 /* Raise an ERROR if a branch that has this progress is ahead, and so must not be served. */
 extern void cvg_branch_check_progress(CvgDb *db, const char *branch, CvgSlice progress);
 
+/* Record that a branch has just asked for its order. */
+extern void cvg_branch_note_asked(CvgDb *db, const char *branch);
+
 /* Record that a branch has this entry of our present replica id, and that we lack it. */
 extern void cvg_branch_note_claim(CvgDb *db, const char *branch, int64 seq);
 

@@ -237,3 +237,12 @@ cvg_mark_changes_write(void *arg)
 					   mark->stamp, mark->kind, mark->share, mark->first, mark->last);
 	cvg_codec_leave(nest);
 }
+
+void
+cvg_marks_add_json(const char *rows)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.sequence_marks"
+						   " SELECT sequence, replica_id, stamp, kind, share, first, last"
+						   " FROM jsonb_populate_recordset(NULL::converge.sequence_marks, "
+						   "$1::jsonb) ON CONFLICT DO NOTHING", "s", rows);
+}

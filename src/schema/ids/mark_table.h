@@ -99,4 +99,7 @@ extern bool cvg_marks_know_share(void);
  */
 extern void cvg_mark_changes_write(void *arg);
 
+/* Insert those marks of a JSON array of rows that are missing, as replicated changes. */
+extern void cvg_marks_add_json(const char *rows);
+
 #endif							/* CVG_IDS_MARK_TABLE_H */

@@ -70,6 +70,17 @@ store_access(Oid relid, const CvgNote *note)
 		cvg_dots_cmp(set, old.set) <= 0;
 }
 
+/* Find the table of a note.  Returns false if it is unknown, or the note is invalid. */
+static bool
+find_table(const CvgNote *note, CvgPastTable *table)
+{
+	return (uint64) note->branch_access.read <= CVG_REACH_ALL &&
+		(uint64) note->branch_access.write <= (uint64) note->branch_access.read &&
+		cvg_history_table(cvg_slice_cstring(note->schema),
+						  cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number),
+						  table);
+}
+
 Oid
 cvg_access_adopt(const CvgNote *note)
 {
@@ -77,12 +88,7 @@ cvg_access_adopt(const CvgNote *note)
 	bool		is_stale;
 	int			nest;
 
-	if ((uint64) note->branch_access.read > CVG_REACH_ALL ||
-		(uint64) note->branch_access.write > (uint64) note->branch_access.read)
-		return InvalidOid;
-	if (!cvg_history_table(cvg_slice_cstring(note->schema),
-						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number),
-						   &table))
+	if (!find_table(note, &table))
 		return InvalidOid;
 	nest = cvg_limit_lock_waits();
 	LockRelationOid(table.relid, ShareUpdateExclusiveLock);
@@ -181,6 +187,17 @@ relog_inserted(Oid relid)
 	UnregisterSnapshot(snapshot);
 }
 
+/* Return what branches have read of a table that they would read with another split column. */
+static CvgReach
+reach_so_far(Oid relid, AttrNumber split_column)
+{
+	CvgAccess	old = cvg_table_access(relid);
+
+	/* the rules of the past use the present split column */
+	return old.read == CVG_REACH_OWN && old.split_column != split_column ? CVG_REACH_NONE :
+																		   old.read;
+}
+
 /*
  * Write the opening of a table if branches are to read more of it, and return whether they are.
  * "inserted" is the result of first_insert().
@@ -189,17 +206,37 @@ static bool
 open_table(Oid relid, const CvgAccess *access, CvgStamp inserted)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_OPENING, relid);
-	CvgAccess	old = cvg_table_access(relid);
 
-	/* the rules of the past use the present split column */
-	note.opening.had = old.read == CVG_REACH_OWN && old.split_column != access->split_column ?
-		CVG_REACH_NONE : old.read;
+	note.opening.had = reach_so_far(relid, access->split_column);
 	note.number = cvg_history_table_number(relid);
 	if (note.opening.had >= access->read || cvg_branches() == NIL)
 		return false;
 	note.opening.began = inserted != 0 ? inserted : cvg_xactlog_stamp(cvg_db());
 	write_opening(note);
 	return true;
+}
+
+Oid
+cvg_table_opened_by(const CvgNote *note)
+{
+	const CvgAccessNote *given = &note->branch_access;
+	CvgPastTable table;
+
+	return find_table(note, &table) && table.replicated &&
+		cvg_table_access(table.relid).set.stamp < cvg_command_stamp(note->id) &&
+		reach_so_far(table.relid, find_split_column(table.relid, given)) < given->read ?
+		table.relid : InvalidOid;
+}
+
+void
+cvg_access_open_for(const CvgNote *note)
+{
+	const CvgAccessNote *given = &note->branch_access;
+	Oid			relid = cvg_table_opened_by(note);
+
+	if (OidIsValid(relid))
+		(void) open_table(relid, &(CvgAccess) {given->read,
+						  .split_column = find_split_column(relid, given)}, 0);
 }
 
 void

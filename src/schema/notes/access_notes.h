@@ -22,6 +22,12 @@ extern void cvg_access_set(Oid relid, const CvgAccess *access);
  */
 extern Oid	cvg_access_adopt(const CvgNote *note);
 
+/* Return the table of which branches would read more if a note were adopted, or InvalidOid. */
+extern Oid	cvg_table_opened_by(const CvgNote *note);
+
+/* Write the opening of that table, for a note whose own opening is lost.  Call before adopting. */
+extern void cvg_access_open_for(const CvgNote *note);
+
 /* Write the opening for the values that a branch gains.  Call before cvg_branch_declare(). */
 extern void cvg_values_open(const char *name, const char *owns);
 

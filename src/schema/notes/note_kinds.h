@@ -36,6 +36,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_BRANCH_ACCESS,		/* access_notes.c */
 	CVG_NOTE_OPENING,
 	CVG_NOTE_SECRET,			/* schema/history/sent_defaults.c */
+	CVG_NOTE_NAMED_ORDER,		/* group/members/give_orders.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -110,6 +111,13 @@ typedef struct CvgRemovalNote
 	const char *taker;
 	int64		taker_number;
 } CvgRemovalNote;
+
+/* With this order, a branch may hand in all that it reads (node/catalog/recovery.h). */
+typedef struct CvgNamedOrderNote
+{
+	const char *branch;
+	CvgStamp	ordered_at;
+} CvgNamedOrderNote;
 
 /*
  * A note of any kind.  "kind" says which member of the union is valid; a CVG_NOTE_MADE_LOCAL needs
@@ -205,6 +213,7 @@ typedef struct CvgNote
 			bool		had_former;
 		}			readded;
 
+		CvgNamedOrderNote named_order;
 		CvgForgettingNote forgetting;
 		CvgErasureNote erasure;
 		CvgAccessNote branch_access;

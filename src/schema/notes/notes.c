@@ -22,6 +22,7 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/openings.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/stamps.h"
@@ -112,6 +113,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_SECRET] = {"secret", {
 		FIELD(secret, value, STRING), FIELD(secret, tells_branches, BOOLEAN),
 		FIELD(secret, text, STRING)}},
+	[CVG_NOTE_NAMED_ORDER] = {CVG_NAMED_ORDER_NOTE, {
+		FIELD(named_order, branch, STRING), FIELD(named_order, ordered_at, INTEGER)}},
 };
 
 /* The fields that notes of all kinds have. */
@@ -193,9 +196,8 @@ decode_field(CvgNote *note, const NoteField *field, Jsonb *facts)
 		*(const char **) address = cvg_facts_string(&facts->root, field->name);
 }
 
-/* Fill in a note from a row of converge.notes.  Returns false if its kind is unknown. */
-static bool
-decode_note(const CvgNoteRow *row, CvgNote *note)
+bool
+cvg_note_decode(const CvgNoteRow *row, CvgNote *note)
 {
 	const char *kind = strcmp(row->kind, CVG_OLD_ERASURE_NOTE) == 0 ? CVG_ERASURE_NOTE : row->kind;
 	const NoteField *field;
@@ -229,10 +231,31 @@ cvg_note_about(CvgNoteKind kind, Oid relid)
 	return note;
 }
 
-/* Insert the row for a note. */
-static void
-write_row(const CvgNote *note)
+void
+cvg_write_as_origin(void (*write) (void *arg), void *arg)
 {
+	int			nest = NewGUCNestLevel();
+
+	/* workers that apply peers' changes run as replicas, whose writes are not replicated */
+	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
+								 GUC_ACTION_SAVE, true, 0, false);
+
+	/* suspend the ban on writes of a joining node; resume logging writes, which is off in apply */
+	CVG_SCOPE(CVG_WRITE_FENCE, CVG_CAPTURE);
+	{
+		write(arg);
+	}
+	CVG_END_SCOPE();
+	AtEOXact_GUC(true, nest);
+}
+
+/* Insert the row for the CvgNote "arg". */
+static void
+write_row(void *arg)
+{
+	const CvgNote *note = arg;
+
 	Assert(note->id != NULL);
 
 	/* the note that ends a migration comes with its JSON ready */
@@ -257,7 +280,6 @@ void
 cvg_note_write(CvgNote *note)
 {
 	CvgDb	   *db = cvg_db();
-	int			nest;
 
 	Assert(IsTransactionState());
 	Assert(note->kind < CVG_NUM_NOTE_KINDS);
@@ -266,22 +288,8 @@ cvg_note_write(CvgNote *note)
 						note->is_withheld ? CVG_WITHHELD_MARK : ":", cvg_stamp_draw(db));
 
 	/* a branch leaves such automatic notes to the offices; a user's fails as a forbidden write */
-	if (cvg_is_worker() && !is_for_branches(note->kind) && cvg_own_branch() != NULL)
-		return;
-	nest = NewGUCNestLevel();
-
-	/* workers that apply peers' changes run as replicas, whose writes are not replicated */
-	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
-		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
-								 GUC_ACTION_SAVE, true, 0, false);
-
-	/* suspend the ban on writes of a joining node; resume logging writes, which is off in apply */
-	CVG_SCOPE(CVG_WRITE_FENCE, CVG_CAPTURE);
-	{
-		write_row(note);
-	}
-	CVG_END_SCOPE();
-	AtEOXact_GUC(true, nest);
+	if (!cvg_is_worker() || is_for_branches(note->kind) || cvg_own_branch() == NULL)
+		cvg_write_as_origin(write_row, note);
 }
 
 /* ----------------------------------------------------------------
@@ -294,7 +302,7 @@ cvg_note_find(const char *id, CvgNote *note)
 {
 	CvgNoteRow *row = cvg_note_row_find(id);
 
-	return row != NULL && decode_note(row, note);
+	return row != NULL && cvg_note_decode(row, note);
 }
 
 /* Does a note equal a pattern of its kind in each field that is not empty in the pattern? */
@@ -341,7 +349,7 @@ collect_notes(const CvgNote *pattern, List *rows)
 	foreach_ptr(CvgNoteRow, row, rows)
 	{
 		notes = lappend(notes, palloc_object(CvgNote));
-		(void) decode_note(row, llast(notes));
+		(void) cvg_note_decode(row, llast(notes));
 	}
 	list_sort(notes, compare_notes);
 	return notes;

@@ -12,6 +12,7 @@
 
 #include "node/compat.h"
 
+#include "node/catalog/notes.h"
 #include "schema/notes/note_kinds.h"
 
 /* Return a note of a kind with the schema and name of a table.  Its other fields are empty. */
@@ -22,6 +23,12 @@ extern CvgNote cvg_note_about(CvgNoteKind kind, Oid relid);
  * joining, or is applying another node's changes.
  */
 extern void cvg_note_write(CvgNote *note);
+
+/* Call write(arg), whose writes to our own tables are then sent in the same cases as a note. */
+extern void cvg_write_as_origin(void (*write) (void *arg), void *arg);
+
+/* Fill in a note from a row of converge.notes.  Returns false if its kind is unknown. */
+extern bool cvg_note_decode(const CvgNoteRow *row, CvgNote *note);
 
 /* Read the row of converge.notes with this id; false if there is none, or its kind is unknown. */
 extern bool cvg_note_find(const char *id, CvgNote *note);

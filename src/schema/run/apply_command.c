@@ -28,6 +28,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -38,6 +39,7 @@
 #include "schema/notes/notes.h"
 #include "schema/notes/object_names.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/run/apply_command.h"
 #include "schema/run/arrival.h"
 #include "schema/run/background.h"
 #include "schema/run/dropped_values.h"
@@ -238,8 +240,8 @@ handle_command(CvgApply *ap, const CvgCommand *command)
 	cvg_check_runs_command(command->id);
 
 	/* if this fails because an earlier refresh is running, the wait goes on until the retry */
-	is_taken = cvg_background_take(command, cvg_command_run_pending, ap->resyncing,
-								   entry_has_rows(ap));
+	is_taken = !cvg_is_suspended(CVG_WHOLE_MIGRATIONS) &&
+		cvg_background_take(command, cvg_command_run_pending, ap->resyncing, entry_has_rows(ap));
 	PG_TRY();
 	{
 		if (!is_taken)
@@ -270,6 +272,24 @@ handle_command_or_note(CvgApply *ap, const char *id)
 		handle_note(ap, &note);
 	else if (is_command)
 		handle_command(ap, &command);
+}
+
+void
+cvg_apply_stored(const char *id)
+{
+	CvgApply   *ap = cvg_apply_state();
+	MemoryContext old;
+
+	close_tables(ap);
+	CommandCounterIncrement();
+	UpdateActiveSnapshotCommandId();
+
+	old = MemoryContextSwitchTo(ap->xact_mcxt);
+	handle_command_or_note(ap, id);
+	CommandCounterIncrement();
+	UpdateActiveSnapshotCommandId();
+	MemoryContextSwitchTo(old);
+	ap->alone = true;
 }
 
 /*
@@ -321,19 +341,12 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	id = MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(change->keys[0].bytes));
 	cvg_apply_change(ap, map, change);
 	cvg_apply_context(NULL, NULL);
-	close_tables(ap);
-	CommandCounterIncrement();
-	UpdateActiveSnapshotCommandId();
-
-	old = MemoryContextSwitchTo(ap->xact_mcxt);
-	handle_command_or_note(ap, id);
-	CommandCounterIncrement();
-	UpdateActiveSnapshotCommandId();
+	cvg_apply_stored(id);
 
 	/* take over newer rules for merging columns from the entry's descriptors */
+	old = MemoryContextSwitchTo(ap->xact_mcxt);
 	cvg_entry_adopt_strategies(ap);
 	MemoryContextSwitchTo(old);
-	ap->alone = true;
 }
 
 /*

@@ -27,6 +27,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/scope.h"
 #include "node/guc.h"
 #include "node/shmem.h"
 #include "node/sql/sql.h"
@@ -276,7 +277,7 @@ run_step(Attempt *attempt)
 	if (error != NULL && attempt->is_refresh)
 		cvg_outdated_add_failed(attempt->view);
 	else if (error != NULL && !attempt->is_label && arrived->record->migration.nsteps > 1 &&
-			 cvg_command_is_accepted(command))
+			 !cvg_is_suspended(CVG_WHOLE_MIGRATIONS) && cvg_command_is_accepted(command))
 		fail_migration(arrived, error);
 	return error;
 }
@@ -303,6 +304,10 @@ cvg_command_arrived(const CvgCommand *command)
 		return true;
 	}
 	arrived = cvg_ruling_on(command->id);
+
+	/* a recovery that has stopped in a migration has sent its record ahead (group/recovery) */
+	if (arrived == NULL)
+		arrived = cvg_ruling_again(command->id);
 	if (arrived != NULL && arrived->ruling.is_twin)
 	{
 		cvg_twin_defaults_merge(arrived);

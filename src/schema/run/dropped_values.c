@@ -34,9 +34,11 @@
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/unseen_writes.h"
+#include "storage/history/stored_rows.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/loss/rowjson.h"
+#include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/state/detached.h"
 #include "storage/table/relcache.h"
@@ -69,6 +71,8 @@ typedef struct DropScan
 	CvgUnseen	unseen;
 	Relation	leaf;
 	int			column;			/* index in the table's descriptor; -1 for whole rows */
+	CvgKeyTestFn is_chosen;		/* if not NULL, only the rows that pass this are kept */
+	const void *arg;
 
 	/* for a partition */
 	Relation	root;			/* its table */
@@ -110,24 +114,28 @@ row_json(Relation leaf, TupleTableSlot *slot, const bool *include)
 		cvg_careful_row(leaf, slot, include);
 }
 
-/*
- * Log a conflict with the row's key and the values to be dropped, if the migration had not seen
- * them.  Always returns true, to continue the scan.  A CvgRowFn.
- */
-static bool
-keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+/* Log a conflict with the row's key and the values to be dropped, if they were not seen. */
+static void
+keep_row_with_state(DropScan *k, CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
 {
-	DropScan   *k = arg;
 	bool	   *include = palloc0_array(bool, slot->tts_tupleDescriptor->natts);
 	CvgConflict conflict = {rel->rootid,
 							k->column < 0 ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
-							CVG_CD_APPLY_REMOTE,.local_state = cvg_rel_state(rel, slot)};
+							CVG_CD_APPLY_REMOTE,.local_state = state};
 	CvgAsOwner	outer;
 	CvgDot		dot;
 
 	if (conflict.local_state.len == 0 || !find_unseen_write(k, rel, conflict.local_state, &dot) ||
 		(k->column >= 0 && slot_attisnull(slot, rel->columns[k->column].attnum)))
-		return true;
+		return;
+	if (k->is_chosen != NULL)
+	{
+		CvgKey		key;
+
+		cvg_key_of_row(rel, slot, conflict.local_state, &key);
+		if (!k->is_chosen(key.bytes, k->arg))
+			return;
+	}
 	for (int i = 0; i < rel->desc->nkeys; i++)
 		include[rel->columns[rel->desc->keycols[i]].attnum - 1] = true;
 	conflict.key = row_json(k->leaf, slot, include);
@@ -140,21 +148,32 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	outer = cvg_as_role(BOOTSTRAP_SUPERUSERID);
 	cvg_conflict_log(&conflict);
 	cvg_as_owner_end(&outer);
+}
+
+/* Likewise for a row of a table.  Always returns true, to continue the scan.  A CvgRowFn. */
+static bool
+keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	keep_row_with_state(arg, rel, slot, cvg_rel_state(rel, slot));
 	return true;
 }
 
-void
-cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
+/* Likewise for a quarantined row.  A CvgShelvedRowFn. */
+static void
+keep_quarantined_row(CvgRel *rel, const CvgShelved *row, void *arg)
 {
-	Oid			relid = cvg_thing_has_values(thing) ? cvg_thing_table(thing) : InvalidOid;
-	const char *column = cvg_thing_column(thing);
-	DropScan	k;
-	List	   *tree;
+	DropScan   *k = arg;
 
-	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL))
-		return;
-	k = (DropScan) {cvg_unseen_of(relid, dropper),.column = -1};
-	tree = cvg_lock_for_migration(relid);
+	if (cvg_image_to_slot(rel, row->image, row->state, k->row))
+		keep_row_with_state(k, rel, k->row, cvg_rel_present_state(rel, row->state));
+}
+
+/* Lock a table or partition, and keep the values of a column, or for NULL the whole rows. */
+static void
+keep_values(Oid relid, const char *column, DropScan k)
+{
+	List	   *tree = cvg_lock_for_migration(relid);
+
 	if (!cvg_may_have_unseen(&k.unseen))
 		return;
 	cvg_foreach_leaf(leaf, tree, NoLock)
@@ -167,6 +186,39 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 		if (rel != NULL && (column == NULL || k.column >= 0))
 			(void) cvg_rel_each_row(rel, leaf, keep_row, &k);
 	}
+}
+
+void
+cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
+{
+	Oid			relid = cvg_thing_has_values(thing) ? cvg_thing_table(thing) : InvalidOid;
+
+	if (OidIsValid(relid) && cvg_registration_find(relid, NULL))
+		keep_values(relid, cvg_thing_column(thing),
+					(DropScan) {cvg_unseen_of(relid, dropper),.column = -1});
+}
+
+void
+cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg)
+{
+	Oid			relid = cvg_thing_table(thing);
+	const char *column = cvg_thing_column(thing);
+	DropScan	k = {cvg_unseen_of(relid, NULL),.column = -1,.is_chosen = is_chosen,.arg = arg};
+
+	keep_values(relid, column, k);
+
+	/* the quarantine outlives a partition */
+	if (cvg_registered_root(relid) != relid || !cvg_may_have_unseen(&k.unseen))
+		return;
+	if (column != NULL)
+		k.column = cvg_descriptor_column(cvg_rel_by_oid(relid)->desc, cvg_slice_cstring(column));
+	k.leaf = table_open(relid, NoLock);
+	k.row = MakeSingleTupleTableSlot(RelationGetDescr(k.leaf), &TTSOpsVirtual);
+	if (column == NULL || k.column >= 0)
+		cvg_each_shelved_within(CVG_QUARANTINE, relid, &(CvgPartitionBounds) {},
+								keep_quarantined_row, &k);
+	ExecDropSingleTupleTableSlot(k.row);
+	table_close(k.leaf, NoLock);
 }
 
 /* ----------------------------------------------------------------

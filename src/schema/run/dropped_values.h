@@ -22,6 +22,14 @@
  */
 extern void cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper);
 
+/* Tests the key of a row, which is encoded as in a change. */
+typedef bool (*CvgKeyTestFn) (CvgSlice key, const void *arg);
+
+/*
+ * Save all values of a column, table or partition that is replicated, in the rows that are chosen.
+ */
+extern void cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg);
+
 /* Is this the touch of a command that drops or detaches its thing, if that is a partition? */
 extern bool cvg_may_remove_partition(const CvgTouch *touch);
 

@@ -16,8 +16,9 @@
  * it, but may have run the command before the row returned there.
  *
  * If the command still fails, all rows are moved, for two reasons.  In a resync, rows that the
- * issuing node had seen may be outdated here.  And an index build also reads the rows that its own
- * transaction has deleted, which we can only discard from an empty table.
+ * issuing node had seen may be outdated here; so they may if the command comes in the entry of
+ * another replica id, which has recovered it without its writes.  And an index build also reads the
+ * rows that its own transaction has deleted, which we can only discard from an empty table.
  *
  * Rows may be outdated at a branch too: the office strips old entries under its present terms, so
  * the branch can miss the UPDATE that prepared its rows for the command.  If such a row does not
@@ -291,6 +292,9 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	List	   *emptied = NIL;	/* tables of which all rows were moved */
 	List	   *roots = NIL;
 	bool		at_branch = cvg_own_branch() != NULL;
+	bool		may_be_outdated = ap->resyncing || at_branch ||
+		(record != NULL && ap->header.origin.len > 0 &&
+		 !cvg_slice_eq(ap->header.origin, record->migration.origin));
 	int64		moved = 0;
 	Oid			rootid;
 
@@ -307,8 +311,7 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	{
 		bool		again = list_member_oid(sifted, rootid);
 
-		if (again &&
-			((!ap->resyncing && !at_branch && moved == 0) || list_member_oid(emptied, rootid)))
+		if (again && ((!may_be_outdated && moved == 0) || list_member_oid(emptied, rootid)))
 			break;
 		if (again)
 			emptied = lappend_oid(emptied, rootid);

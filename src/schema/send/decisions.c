@@ -27,6 +27,7 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -116,7 +117,7 @@ CVG_FUNCTION(settle_migration)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid id of a replicated command: \"%s\"", id),
 				 errhint("See converge.check() for the conflicts, and the call for each.")));
-	if (!cvg_command_find(id, &command) &&
+	if (!cvg_command_find(id, &command) && !cvg_recovery_mentions(id) &&
 		cvg_trusted_sql("SELECT FROM converge.stuck_entries WHERE strpos(error, $1) > 0",
 						"s", psprintf("\"%s\"", id)) == 0)
 		ereport(WARNING,

@@ -422,8 +422,10 @@ choose_replica_id(Loaded *l, char *id)
 		size_t		len = strlen(cvg_node_name);
 		bool		taken = id[len] == '\0' && cvg_has_restored_branches();
 
+		/* the bare name is for the first life only; a dump may have no trace of that one */
 		for (int i = 0; i < l->norigins && !taken; i++)
-			taken = strcmp(l->origins[i].replica_id, id) == 0;
+			taken = cvg_is_incarnation(cvg_slice_cstring(l->origins[i].replica_id),
+									   cvg_slice_cstring(id));
 		if (!taken)
 			return;
 		cvg_strong_random(random, sizeof(random));

@@ -6,7 +6,7 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
-ALTER TABLE converge.dumped_horizons ADD stable converge.vclock;
+ALTER TABLE converge.dumped_horizons ADD stable converge.vclock, ADD dumped_at int8;
 --- before CREATE FUNCTION converge.row_state_value_alike(
 -- The classes that go by states remain for the indexes, partitions and views that use them.  Their
 -- equality now joins by merging (types/templates/equality.sql), and the plain = by the new classes.

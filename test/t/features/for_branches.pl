@@ -20,5 +20,10 @@ is($office->sql('SELECT node_name, owns FROM converge.branches'), 'leeds|{7,8}',
 $office->sql('SELECT converge.reinitialize_branches()');
 $chain->await_reinitialized;
 is($leeds->sql('SELECT count(*) FROM sale'), 2, 'a reinitialized branch has its rows');
+is($office->sql(q{SELECT count(*) FROM converge.recovery_plan('leeds')}),
+	0, 'an office that has lost nothing has nothing to recover');
+$office->sql(q{SELECT converge.recover_from('leeds')});
+$chain->await_reinitialized;
+is($office->sql('SELECT count(*) FROM sale'), 2, 'and a recovery leaves its rows alone');
 
 done_testing();

@@ -29,16 +29,38 @@ SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('branch is ahead of node "%s", which sends it no changes', v.office) AS finding,
     format('This ends by itself if another office has the missing changes. If node "%s" has lost '
-        'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
-        'branches may write, which come back from there. 2. Repeat the lost calls of '
-        'converge.replicate(), make_local(), change_key(), set_table_options(), set_strategy(), '
-        'set_branch_access() and add_branch(). Before replicate(), move the rows that branches '
-        'may write out of the table. 3. Repeat the lost removals of shops, with '
-        'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
-        v.office) AS hint,
+        'data, the call below brings back its migrations, terms and rows, and reinitializes all '
+        'branches. Name all that you trust in it. converge.recovery_plan(%L) shows what it would '
+        'take from this one. Run it there:%sSELECT converge.recover_from(%2$L);',
+        v.office, v.branch, E'\n') AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
-WHERE v.verdict = 'ahead';
+WHERE v.verdict = 'ahead' AND NOT EXISTS (SELECT FROM converge.recoveries);
+
+-- code: branch_outdated
+-- needs: converge.branch_values
+SELECT 'fail' AS level,
+    format('branch %s', v.branch) AS subject,
+    'branch runs pg_converge 1.1.0, which would discard rows that this node has lost, so it is '
+        || 'not reinitialized' AS finding,
+    'Upgrade the branch. It keeps its rows and takes writes meanwhile, and then follows its '
+        || 'order.' AS hint,
+    NULL AS command
+FROM converge_internal.branch_verdicts() v
+WHERE v.verdict = 'outdated';
+
+-- code: recovery_waiting
+-- needs: converge.recoveries
+SELECT 'fail' AS level,
+    'recovery from ' || converge_internal.some_of(array_agg(r.node_name ORDER BY r.node_name))
+        AS subject,
+    r.problem AS finding,
+    concat_ws(E'\n', r.remedy, CASE WHEN pg_has_role(session_user, 'pg_read_all_data', 'USAGE')
+        THEN r.details END) AS hint,
+    r.query AS command
+FROM converge.recoveries r
+WHERE r.problem IS NOT NULL
+GROUP BY r.problem, r.remedy, r.query, r.details;
 
 -- An office does not print what a branch says.
 -- code: branch_has_lost_commands
@@ -47,13 +69,13 @@ SELECT 'fail' AS level,
     format('branch %s', v.branch) AS subject,
     format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
         AS finding,
-    format('Repeat the lost migrations on node "%s", and the lost calls of converge.replicate(), '
-        'make_local(), change_key(), set_table_options(), set_branch_access() and add_branch(). '
-        'A table needs the branch''s key and options in any case. If the rest was a mistake, call '
-        'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
-        'rows. If converge.stuck_entries then names a missing column, add it there for now. '
+    format('If you trust the branch, this call on node "%s" takes them back:%sSELECT '
+        'converge.recover_from(%L);%2$sIf one was a mistake, repeat the others there, and call '
+        'converge.reinitialize_branches(ignore_commands => true) to collect the branches'' rows. '
+        'A table needs the branch''s key and options in any case. '
+        'If converge.stuck_entries then names a missing column, add it there for now. '
         'Rebuild each branch from an empty database, but only when converge.branches there shows '
-        'it as active. ', v.office)
+        'it as active. ', v.office, E'\n', v.branch)
         || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || COALESCE(c.command, l.id), ''
                 ORDER BY l.n)
             FROM (SELECT u.id, max(u.n) FROM converge.own_order o,
@@ -63,20 +85,23 @@ SELECT 'fail' AS level,
             'A superuser sees the commands in converge.check() at the branch.') AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
-WHERE v.verdict = 'commands';
+WHERE v.verdict = 'commands' AND NOT EXISTS (SELECT FROM converge.recoveries);
 
 -- code: branch_rows_without_states
 -- needs: converge.branch_values
 SELECT 'fail' AS level,
     format('node %s', v.office) AS subject,
-    'tables that branches may write have rows that were restored without their row states, so '
-        || 'the branches cannot be reinitialized' AS finding,
-    'The error of converge.reinitialize_branches() names the tables. Do not delete their rows. '
-        || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
-        || 'one, without creating the extension first. If there is no such dump, or the tables '
-        || 'were local in it, leave their rows out of the restore: the branches hand in theirs. '
-        || 'Insert those that are still missing when all branches are active. If those rows are '
-        || 'new, and no branch has them, pass ignore_states => true instead.' AS hint,
+    format('a table has rows that were restored without their row states, so %s cannot be '
+        'reinitialized', converge_internal.some_of(array_agg('branch ' || v.branch
+            ORDER BY v.branch))) AS finding,
+    'The error in converge.stat_peers at such a branch names the table. Do not delete its rows. '
+        || 'Drop the office''s database, and restore a superuser''s dump of the whole database '
+        || 'into a new one, without creating the extension first. If there is no such dump, or '
+        || 'the table was local in it, leave its rows out of the restore: the branches hand in '
+        || 'theirs. Insert those that are still missing when all branches are active. If the '
+        || 'rows are really new, this call at the office merges them with those of the branches:'
+        || format(E'\nSELECT converge.reinitialize_branches(%L, ignore_states => true);',
+            array_agg(v.branch ORDER BY v.branch)) AS hint,
     NULL AS command
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'copied'
