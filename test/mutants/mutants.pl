@@ -100,7 +100,7 @@ my @mutants = (
 	[ 'move-void-unreported', 'a voided sale comes back without a record', 'src/core/copy/lost_moves.c',
 		'v->fate = CVG_VERSION_MISSED;', 'v->fate = CVG_VERSION_STAYS;', 'moves -s 1' ],
 	[ 'move-archival-unmarked', 'an archival is taken for a delete', 'src/core/row/move_marks.c',
-		'CVG_LEAVING_ARCHIVED : CVG_LEAVING_NONE;', 'CVG_LEAVING_NONE : CVG_LEAVING_NONE;', 'moves -s 3' ],
+		'return leaving;', 'return leaving == CVG_LEAVING_ARCHIVED ? CVG_LEAVING_NONE : leaving;', 'moves -s 3' ],
 	[ 'model-branch-not-awaited', 'tombstones do not wait for branches', 'test/sim/branches.c',
 		'm == office->number || !exists(m)', 'm == office->number || m >= w.noffices', 'branches -s 25' ],
 	[ 'model-stable-unlogged', 'an office does not log its stable clock', 'test/sim/branches.c',

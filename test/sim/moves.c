@@ -201,10 +201,7 @@ follow_fate(Sale *sale, Truth *truth, int place, CvgVersionFate fate)
 
 	lineage.is_stand_in = fate == CVG_VERSION_STANDS_IN;
 	if (fate == CVG_VERSION_REMOVED)
-	{
-		write_slot(office, &sale->at[place], CVG_OP_DELETE, &lineage, CVG_LEAVING_MOVED);
-		add_note(sale, (CvgMoveNote) {now, CVG_LEAVING_MOVED, true});
-	}
+		write_slot(office, &sale->at[place], CVG_OP_DELETE, &lineage, CVG_LEAVING_REMOVED);
 	else if (fate == CVG_VERSION_STANDS_IN)
 		write_slot(office, &sale->at[place], CVG_OP_INSERT, &lineage, CVG_LEAVING_NONE);
 	truth->is_unrecovered |= fate == CVG_VERSION_UNRECOVERED;
@@ -266,7 +263,7 @@ forge(int shop)
 	lineage = lineage_at(&sale, victim);
 	write_slot(&nodes[shop], &forged, CVG_OP_INSERT, &lineage, CVG_LEAVING_NONE);
 	if (below(2) == 0)
-		write_slot(&nodes[shop], &forged, CVG_OP_DELETE, &lineage, below(3));
+		write_slot(&nodes[shop], &forged, CVG_OP_DELETE, &lineage, below(4));
 	take_in(&sale, &(Truth) {0}, shop, forged);
 	if (!is_live(&sale.at[victim]))
 		fail("a shop removes the sale of another");

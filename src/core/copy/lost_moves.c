@@ -131,7 +131,7 @@ ending_of(const CvgMovedRow *row, const CvgRowVersion *version)
 		}
 		else if (leaving == CVG_LEAVING_NONE)
 			ending.is_void = true;
-		else if (note != NULL && note->is_lost)
+		else if (leaving == CVG_LEAVING_REMOVED || (note != NULL && note->is_lost))
 			ending.lost = leaving;
 		else
 			ending.own_left = Max(ending.own_left, departures[i].dot.stamp);

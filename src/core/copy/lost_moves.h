@@ -65,7 +65,7 @@ extern CvgMoveNews cvg_move_news(const CvgHandedKey *key);
 typedef enum CvgVersionFate
 {
 	CVG_VERSION_STAYS,
-	CVG_VERSION_REMOVED,		/* delete it, as half of a move, and note that as lost */
+	CVG_VERSION_REMOVED,		/* delete it, with the mark CVG_LEAVING_REMOVED */
 	CVG_VERSION_STANDS_IN,		/* insert it again */
 	CVG_VERSION_UNRECOVERED,	/* it would stand in, but nobody has its values */
 	CVG_VERSION_VOIDED,			/* it would stand in, but another version was really deleted */

@@ -141,10 +141,12 @@ cvg_mark_move(CvgSlice state, const CvgLineage *lineage, CvgLeaving leaving,
 static CvgLeaving
 leaving_of(const CvgRowParts *parts, CvgSlice replica)
 {
-	if (cvg_row_unit(parts, leaving_unit(replica, CVG_LEAVING_MOVED)) != NULL)
-		return CVG_LEAVING_MOVED;
-	return cvg_row_unit(parts, leaving_unit(replica, CVG_LEAVING_ARCHIVED)) != NULL ?
-		CVG_LEAVING_ARCHIVED : CVG_LEAVING_NONE;
+	for (CvgLeaving leaving = CVG_LEAVING_MOVED; leaving <= CVG_LEAVING_REMOVED; leaving++)
+	{
+		if (cvg_row_unit(parts, leaving_unit(replica, leaving)) != NULL)
+			return leaving;
+	}
+	return CVG_LEAVING_NONE;
 }
 
 CvgDeparture *
@@ -178,7 +180,8 @@ cvg_has_moved_away(CvgSlice state, CvgSlice other)
 	bool		found = false;
 
 	for (int i = 0; i < n; i++)
-		found |= departures[i].leaving == CVG_LEAVING_MOVED &&
+		found |= (departures[i].leaving == CVG_LEAVING_MOVED ||
+				  departures[i].leaving == CVG_LEAVING_REMOVED) &&
 			departures[i].dot.stamp > cvg_rowstate_latest(other, departures[i].dot.replica);
 	if (departures != NULL)
 		pfree(departures);

@@ -33,12 +33,13 @@ typedef struct CvgMoveTag
 /* The size of a tag's hexadecimal text, with its terminator. */
 #define CVG_MOVE_TAG_TEXT	33
 
-/* Why a row was deleted. */
+/* Why a row was deleted.  These numbers are stored. */
 typedef enum CvgLeaving
 {
 	CVG_LEAVING_NONE,			/* it is an ordinary delete */
 	CVG_LEAVING_MOVED,
-	CVG_LEAVING_ARCHIVED
+	CVG_LEAVING_ARCHIVED,
+	CVG_LEAVING_REMOVED			/* an office has kept another version (core/copy/lost_moves.h) */
 } CvgLeaving;
 
 /* What a version says about its row. */
@@ -87,7 +88,7 @@ extern CvgSlice cvg_mark_move(CvgSlice state, const CvgLineage *lineage, CvgLeav
  */
 extern CvgDeparture *cvg_departures(CvgSlice state, int *n);
 
-/* Is one of them half of a move, and unknown to the state "other", which may be empty? */
+/* Has one of them left the row under another key, unknown to "other", a state that may be empty? */
 extern bool cvg_has_moved_away(CvgSlice state, CvgSlice other);
 
 #endif							/* CVG_CORE_ROW_MOVE_MARKS_H */

@@ -128,6 +128,11 @@ judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVers
 	CvgLoss		loss = j->loss;
 	CvgRowTexts *written;
 
+	/* an office has anticipated a move that it had lost */
+	if (deleted.leaving != CVG_LEAVING_NONE &&
+		(deleted.leaving == CVG_LEAVING_REMOVED ||
+		 unseen_delete(moved->state, late->state).leaving == CVG_LEAVING_REMOVED))
+		return;
 	if (deleted.dot.stamp != 0)
 	{
 		cvg_loss_of_move(&loss, deleted.leaving == CVG_LEAVING_MOVED ? CVG_MOVE_TWICE :

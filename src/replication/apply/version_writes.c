@@ -13,11 +13,13 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/key_updates.h"
 #include "replication/apply/version_writes.h"
 #include "replication/capture/capture.h"
 #include "storage/history/stored_rows.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
+#include "storage/loss/rowjson.h"
 #include "storage/rows/lineage.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
@@ -36,7 +38,6 @@ typedef struct Mending
 {
 	CvgApply   *ap;
 	CvgStore   *store;
-	HTAB	   *notes;
 	const Version *kept;		/* NULL if no version is live */
 } Mending;
 
@@ -83,8 +84,8 @@ read_version(CvgRel *root, const CvgVersionKey *key, const CvgMoveTag *tag, Vers
 	return cvg_move_tags_equal(&version->lineage.tag, tag);
 }
 
-/* Write a version, and log it.  Returns its new state, which is empty if it cannot be written. */
-static CvgSlice
+/* Write a version, and log it.  Returns false if its key is not valid here. */
+static bool
 write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_in)
 {
 	CvgApply   *ap = m->ap;
@@ -99,7 +100,7 @@ write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_
 	reader = cvg_reader(cvg_marked_change(m->store->rel, op, &lineage, version->state,
 										  version->image));
 	if (cvg_change_decode(&reader, &desc, 1, change, NULL) != CVG_OK)
-		return cvg_slice(NULL, 0);
+		return false;
 	ap->header.origin = cvg_slice_cstring(ap->db->replica_id);
 	ap->is_mending = true;
 	cvg_apply_change(ap, cvg_map_loose(ap, desc, m->store, false), change);
@@ -109,7 +110,7 @@ write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_
 	ap->header.origin = origin;
 	CommandCounterIncrement();
 	(void) cvg_relog_row(root, change->key);
-	return change->state;
+	return true;
 }
 
 /* Return the record of a step, with the images that it shows as lost and kept. */
@@ -161,24 +162,32 @@ completes_move(const Mending *m, const Version *version)
 		has_kept_values(m, version);
 }
 
+/* Return the key and the birth of a version. */
+static CvgRowName
+name_of(const Mending *m, const Version *version)
+{
+	return (CvgRowName) {cvg_key_json(m->store->rel, m->store->info, version->key),
+						 cvg_record_birth(version->state, cvg_slice(NULL, 0))};
+}
+
 /* Delete a double.  Its record takes the place of that of a stand-in. */
 static void
 remove_version(const Mending *m, const Version *version)
 {
 	CvgLoss		loss = loss_of(m, version, CVG_MOVE_DOUBLE, version->image,
 							   m->kept != NULL ? m->kept->image : cvg_slice(NULL, 0));
-	CvgSlice	state = write_version(m, version, CVG_OP_DELETE, false);
 
-	/* its key is not valid here, so it waits in the quarantine, which is reported */
-	if (state.len == 0)
+	/* otherwise it waits in the quarantine, which is reported */
+	if (!write_version(m, version, CVG_OP_DELETE, false))
 		return;
 	loss.acknowledged = completes_move(m, version);
 	if (version->lineage.is_stand_in)
 		cvg_stand_in_has_gone(loss.relid, loss.key);
 	(void) cvg_loss_record(&loss);
-	cvg_move_note_add(m->notes, &version->lineage,
-					  (CvgMoveNote) {cvg_rowstate_last_write(state).stamp, CVG_LEAVING_MOVED, true},
-					  true);
+
+	/* so that erase() of the row reaches this record and the tombstone */
+	if (m->kept != NULL)
+		cvg_key_update_add(loss.relid, name_of(m, version), name_of(m, m->kept));
 }
 
 /* Carry out the fate of a version, and record it. */
@@ -196,14 +205,14 @@ follow_fate(const Mending *m, const Version *version, const CvgRowVersion *decid
 		return;
 	}
 	if (decided->fate == CVG_VERSION_MISSED)
-		loss = loss_of(m, version, CVG_MOVE_LATE_DELETE, none, m->kept->image);
+		loss = loss_of(m, version, CVG_MOVE_LATE_DELETE, none, none);
 	else if (decided->fate == CVG_VERSION_VOIDED)
 	{
 		loss = loss_of(m, version, CVG_MOVE_DOUBLE, version->image, none);
 		loss.acknowledged = true;
 	}
 	else if (decided->fate == CVG_VERSION_STANDS_IN &&
-			 write_version(m, version, CVG_OP_INSERT, true).len > 0)
+			 write_version(m, version, CVG_OP_INSERT, true))
 		loss = loss_of(m, version, decided->leaving == CVG_LEAVING_ARCHIVED ?
 					   CVG_MOVE_UNARCHIVED : CVG_MOVE_STAND_IN, none, version->image);
 	else
@@ -223,7 +232,7 @@ cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys, H
 	Version    *versions = palloc_array(Version, list_length(keys));
 	CvgMovedRow row = {palloc_array(CvgRowVersion, list_length(keys)), 0, known->notes, known->n,
 					   is_named};
-	Mending		m = {ap, store, notes};
+	Mending		m = {ap, store};
 	const CvgRowVersion *kept;
 
 	/* in the order of storage/rows/relog.h */

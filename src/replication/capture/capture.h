@@ -118,7 +118,8 @@ extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlic
 
 /*
  * Return an encoded change of ours to the row with this state and image, with the marks of a move.
- * An update writes only those.  Nothing is stored or logged.  It is empty if the key is not valid.
+ * A delete removes a version, and an update writes only the marks.  Nothing is stored or logged.
+ * The change is empty if the key is not valid.
  */
 extern CvgSlice cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old,
 								  CvgSlice image);

@@ -426,18 +426,18 @@ cvg_load_utility(CvgUtility *u)
 	Node	   *stmt = u->statement->utilityStmt;
 	const CopyStmt *copy = IsA(stmt, CopyStmt) ? (const CopyStmt *) stmt : NULL;
 	CommandId	command = GetCurrentCommandId(false);
+	Relation	relation;
 
 	if (!cvg_utility_is_last() || !try_load(stmt, u->text, u->completion))
 		cvg_utility_go_on(u);
 	if (copy == NULL)
 		return;
 	cvg_states_statement_ends(command);
-	if (copy->is_from && cvg_extension_exists())
+	if (copy->is_from && cvg_extension_exists() &&
+		(relation = table_openrv_extended(copy->relation, AccessShareLock, true)) != NULL)
 	{
-		Relation	relation = table_openrv(copy->relation, NoLock);
-
 		cvg_note_insert_into(relation);
-		table_close(relation, NoLock);
+		table_close(relation, AccessShareLock);
 	}
 
 	/*

@@ -216,7 +216,7 @@ CvgSlice
 cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old, CvgSlice image)
 {
 	CvgWriter	w = {cvg_db(), root, cvg_rel(root), .lineage = lineage,
-					 .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_MOVED : CVG_LEAVING_NONE};
+					 .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_REMOVED : CVG_LEAVING_NONE};
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
 	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
 	int			nest = cvg_rel_codec_enter(w.rel);

@@ -138,6 +138,32 @@ $office->sql('SELECT converge.reinitialize_branches()');
 $chain->await_reinitialized;
 is(join(' ', map { places($office, $_) } @tables), $all, 'a second hand-in changes no row');
 is($office->sql('SELECT count(*) FROM converge.losses'), $recorded, 'and records nothing');
+
+# the later version of a named shop displaces the one that the office has
+$owner->sql('SELECT count(*) FROM converge.acknowledge()');
+$chain->sync;
+$chain->back_up('office');
+for_all($office, 'UPDATE T SET shop = 8 WHERE id IN (9, 11)');
+$chain->sync;
+$all = join ' ', map { places($office, $_) } @tables, 'line';
+$shops{leeds}->server->stop;
+$chain->restore('office');
+$office->sql(q{SELECT converge.recover_from('york')});
+$office->wait_for(q{SELECT state = 'active' FROM converge.branches WHERE node_name = 'york'});
+$office->wait_for('SELECT count(*) FROM sale WHERE shop = 8 AND id IN (9, 11)', 2);
+is(join(' ', map { places($office, $_) } @tables, 'line'), $all, 'a named shop completes a move');
+$shops{leeds}->server->start;
+$chain->await_reinitialized;
+is(join(' ', map { places($office, $_) } @tables, 'line'), $all, 'the other half changes nothing');
+is( $office->sql(q{SELECT count(*) FROM converge.losses WHERE kind = 'moved' AND NOT acknowledged}),
+	0, 'and nobody has to review such a move');
+
+$office->sql(
+	q{DELETE FROM sale WHERE id = 9; SELECT converge.erase('sale', '{"id": 9, "shop": 8}')});
+ok( $office->happens(
+		q{SELECT count(*) FROM converge.losses WHERE "table" = 'sale'::regclass
+		AND lost @> '{"id": 9}'}, 0),
+	'erase() reaches the records of the removed versions');
 $chain->is_well_ok(qw(office leeds york hull));
 
 done_testing();

@@ -39,4 +39,20 @@ $office->sql(q{SELECT converge.add_branch('york', '{18,8}')});
 $chain->sync;
 is($york->sql('INSERT INTO sale VALUES (2) RETURNING shop'), 8, 'an upgraded one does');
 
+# The old shop knows nothing of moves, but carries their marks along.
+my $tag = 'SELECT converge_internal.move_tag(converge_internal.state(s)) FROM sale s WHERE id = 2';
+$office->sql('ALTER TABLE sale ADD note text; UPDATE sale SET shop = 7 WHERE id = 2');
+my $moved = $office->sql($tag);
+$chain->sync;
+$leeds->sql(q{UPDATE sale SET note = 'paid' WHERE id = 2});
+$chain->sync;
+like($office->sql("$tag AND note = 'paid'"), qr/^(?=\w{32}$)$moved/, 'a tag survives its update');
+$leeds->pause('office');
+$office->sql('UPDATE sale SET shop = 8 WHERE id = 2');
+$leeds->sql(q{UPDATE sale SET note = 'late' WHERE id = 2});
+$leeds->resume('office');
+$chain->sync;
+$office->sql(q{SELECT command FROM converge.choices('sale') WHERE choice = 'repeat' \gexec});
+ok($york->happens('SELECT note FROM sale WHERE id = 2', 'late'), 'its late update can be repeated');
+
 done_testing();
