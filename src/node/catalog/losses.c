@@ -35,6 +35,13 @@
 /* The SQL expression for what is acknowledged separately within a table: a column, or a kind. */
 #define SUBJECT		"COALESCE(column_name, kind)"
 
+/*
+ * The subjects that a published one stands for.  Where one node sees a move, another may see a
+ * delete: it runs 1.1.0, or the row has come back to its key.  So both are published as "deleted".
+ */
+#define SUBJECTS_OF(published) \
+	"ANY (CASE " published " WHEN 'deleted' THEN '{deleted, moved}' ELSE ARRAY[" published "] END)"
+
 static const char *const kind_names[] = {
 	[CVG_LOSS_OVERWRITTEN] = "overwritten",
 	[CVG_LOSS_OVERLAPPED] = "overlapped",
@@ -488,11 +495,13 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 					   relids, first, last);
 	return cvg_sql("WITH seen AS (UPDATE converge.loss_log SET acknowledged = true"
 				   "     WHERE relid = ANY ($1) AND id BETWEEN $2 AND $3 AND NOT acknowledged"
-				   "     RETURNING *, " SUBJECT " AS subject),"
+				   "     RETURNING *, CASE kind WHEN 'moved' THEN 'deleted' ELSE " SUBJECT " END"
+				   "       AS subject),"
 				   "   told AS (INSERT INTO converge.acknowledgments AS a"
 				   "     SELECT relid, subject, converge.merge(converge.merge(clock),"
 				   "       CASE WHEN EXISTS (SELECT FROM converge.loss_log o WHERE NOT acknowledged"
-				   "           AND o.relid = seen.relid AND seen.subject = " SUBJECT
+				   "           AND o.relid = seen.relid"
+				   "           AND " SUBJECT " = " SUBJECTS_OF("seen.subject")
 				   "           AND id NOT BETWEEN $2 AND $3 OFFSET 0)"
 				   "         THEN converge.merge(clock) ELSE $4::converge.vclock END)"
 				   "     FROM seen WHERE clock IS NOT NULL GROUP BY relid, subject"
@@ -513,7 +522,8 @@ cvg_losses_follow_peer(const char *facts)
 		"      a (name text, subject text, clock converge.vclock)"
 		"    JOIN converge_internal.replicated_names r USING (name),"
 		"    LATERAL (SELECT id FROM converge.loss_log WHERE NOT acknowledged"
-		"      AND relid = r.relid AND a.subject = " SUBJECT
+		"      AND relid = r.relid AND " SUBJECT " = " SUBJECTS_OF("a.subject")
+		"      AND (kind <> 'moved' OR strategy !~ '^[rsa]')"	/* no peer has these */
 		"      AND written_at <= (SELECT timestamptz '2000-01-01 00:00+00'"
 		"        + max(value::int8) * interval '1 us'"
 		"        FROM jsonb_each_text(converge.vclock_to_jsonb(a.clock)))"
@@ -523,7 +533,7 @@ cvg_losses_follow_peer(const char *facts)
 		forget_dropped("EXISTS (SELECT FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
 					   "     a (name text, subject text, clock converge.vclock)"
 					   "   JOIN converge_internal.replicated_names r USING (name)"
-					   "   WHERE (r.relid, a.subject) = (d.relid, d.subject)"
+					   "   WHERE r.relid = d.relid AND d.subject = " SUBJECTS_OF("a.subject")
 					   "     AND converge.vclock_le(d.clock, a.clock))", facts);
 	return n > 0 || (ndropped > 0 && list_length(cvg_tables_with_dropped_losses()) < ndropped);
 }

@@ -127,6 +127,12 @@ is( $office->sql(
 	't',
 	'a row of a table that is not split gets no tag');
 
+$owner->sql(q{SELECT count(*) FROM converge.acknowledge('inline')});
+ok( $leeds->happens(
+		q{SELECT count(*) FROM converge.losses WHERE "table" = 'inline'::regclass
+		AND NOT acknowledged}, 0),
+	'acknowledging them at the office ends the records of the shop');
+
 # children
 is(losses($office, 'remark'), '1:moved', 'a child that a cascade has moved counts as moved');
 
