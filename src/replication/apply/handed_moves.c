@@ -39,8 +39,8 @@ add_noted_rows(CvgHandedTable *table, HTAB *notes)
 			CvgLineage	lineage = {0};
 			CvgSlice	key;
 
-			memcpy(&lineage.tag, cvg_get_bytes(&reader, sizeof(CvgMoveTag)).data,
-				   sizeof(CvgMoveTag));
+			for (size_t i = 0; i < sizeof(lineage.tag.bytes); i++)
+				lineage.tag.bytes[i] = cvg_get_u8(&reader);
 			key = cvg_get_slice(&reader, chunk->len);
 			if (hash_search(notes, &lineage.tag, HASH_FIND, NULL) != NULL)
 				(void) cvg_handed_version_add(table, &lineage, (CvgVersionKey) {key, true});

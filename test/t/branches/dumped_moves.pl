@@ -14,6 +14,7 @@ my $chain = Branches->new(
 	INSERT INTO sale SELECT i, 7, i FROM generate_series(1, 6) i});
 my $office = $chain->node('office');
 my $owner = $office->as_owner;
+$office->sql(q{ALTER SYSTEM SET converge.tombstone_retention = '1d'; SELECT pg_reload_conf()});
 my ($leeds, $york, $hull) = map { $chain->open_branch(@$_) } [ leeds => 7 ], [ york => 8 ],
   [ hull => 9 ];
 my $file = PostgreSQL::Test::Utils::tempdir() . '/dump';

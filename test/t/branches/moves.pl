@@ -23,6 +23,7 @@ my $chain = Branches->new(
 	COMMIT});
 my $office = $chain->node('office');
 my $owner = $office->as_owner;
+$office->sql(q{ALTER SYSTEM SET converge.tombstone_retention = '1d'; SELECT pg_reload_conf()});
 $owner->sql(q{SELECT converge.move_state('inline', 'column')});
 $owner->sql("SELECT converge.set_branch_access('$_', 'own', 'own', 'shop')")
   for @tables, qw(asset remark);
