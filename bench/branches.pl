@@ -12,10 +12,12 @@ use Time::HiRes qw(sleep time);
 
 my $seconds = $ENV{SECONDS_EACH} || 20;
 my $SALES_A_SECOND = 80;    # in the whole chain
-my $LARGE = 1_000_000;
-my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize';
-die "ONLY may have numbers of shops from 2 to 60, \"large\" and \"reinitialize\"\n"
-  if grep { !/^(?:large|reinitialize)$/ && !(/^\d+$/ && $_ >= 2 && $_ <= 60) } @parts;
+my $LARGE = $ENV{ROWS} || 1_000_000;
+my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize recover=40 backfill';
+die "ONLY may have N, large, reinitialize, recover=N and backfill, with N shops from 2 to 60\n"
+  if
+  grep { !/^(?:large|reinitialize|backfill)$/ && !(/^(?:recover=)?(\d+)$/ && $1 >= 2 && $1 <= 60) }
+  @parts;
 
 my $SCHEMA = q{
 	CREATE TABLE sale (id bigserial, shop int, at timestamptz DEFAULT now(), card uuid,
@@ -239,24 +241,54 @@ sub add_lines
 	return;
 }
 
-# Start a client that sells at the first shop until a file exists.  It then prints the seconds of
-# its slowest transaction.
-sub start_slow_seller
+# Start a client at each of the first shops.  Each sells up to 20 times a second, and all together
+# at most as often as the chain does otherwise.
+sub start_sellers
 {
-	my ($chain, $file) = @_;
-	return start_session(
-		$chain->{shops}[0], qq{
-		DO \$\$ DECLARE began timestamptz; longest float8 = 0; BEGIN
-			WHILE (pg_stat_file('$file', true)).size IS NULL LOOP
-				began = clock_timestamp();
-				INSERT INTO sale (shop) VALUES (1);
-				COMMIT;
-				longest = greatest(longest, extract(epoch FROM clock_timestamp() - began));
-				PERFORM pg_sleep(0.05);
-				COMMIT;
-			END LOOP;
-			PERFORM set_config('bench.longest', longest::text, false);
-		END \$\$}, 'SHOW bench.longest');
+	my ($chain, $shops) = @_;
+	my $pause = max(0.05, $shops / $SALES_A_SECOND);
+	return map {
+		start_session(
+			$chain->{shops}[ $_ - 1 ], qq{
+			DO \$\$ DECLARE began timestamptz; longest float8 = 0; sales int = 0; BEGIN
+				WHILE (pg_stat_file('$work/stop.sql', true)).size IS NULL LOOP
+					began = clock_timestamp();
+					INSERT INTO sale (shop) VALUES ($_);
+					COMMIT;
+					longest = greatest(longest, extract(epoch FROM clock_timestamp() - began));
+					sales = sales + 1;
+					PERFORM pg_sleep($pause);
+					COMMIT;
+				END LOOP;
+				PERFORM set_config('bench.result', longest || ' ' || sales, false);
+			END \$\$}, 'SHOW bench.result')
+	} 1 .. $shops;
+}
+
+# End those clients.  Return the seconds of their slowest transaction, and their number of sales.
+sub stop_sellers
+{
+	my (@sellers) = @_;
+	my $stop = script(stop => '');
+	my @results = map { [ split ' ', readline($_) // '' ] } @sellers;
+	close $_ or die "a seller has failed\n" for @sellers;
+	unlink $stop;
+	return max(map { $_->[0] } @results), sum(map { $_->[1] } @results);
+}
+
+# Wait until all branches are active and in sync.
+sub await_branches
+{
+	my ($office) = @_;
+	my $deadline = time + 3600;
+	while (q1($office, "SELECT count(*) FROM converge.branches WHERE state <> 'active'"))
+	{
+		die "the branches are not reinitialized\n" if time > $deadline;
+		sleep 0.2;
+	}
+	q1($office, "SELECT converge.wait_for_sync('10min')") eq 't'
+	  or die "the chain is not in sync\n";
+	return;
 }
 
 # Reinitialize the first shops of a chain, each of which first writes so many unsent lines.
@@ -268,23 +300,13 @@ sub reinitialize
 	my $expected = q1($office, 'SELECT count(*) FROM line') + $shops * $unsent;
 	q1($office, "SELECT converge.peer_pause(n) FROM unnest($names) n");
 	add_lines($chain, $shops, $unsent);
-	my $seller = start_slow_seller($chain, "$work/stop.sql");
+	my @sellers = start_sellers($chain, 1);
 	my $began = time;
 	q1($office, "SELECT converge.reinitialize_branches($names)");
 	q1($office, "SELECT converge.peer_resume(n) FROM unnest($names) n");
-
-	while (q1($office, "SELECT count(*) FROM converge.branches WHERE state <> 'active'"))
-	{
-		die "the branches are not reinitialized\n" if time > $began + 600;
-		sleep 0.2;
-	}
-	q1($office, "SELECT converge.wait_for_sync('10min')") eq 't'
-	  or die "the chain is not in sync\n";
+	await_branches($office);
 	my $took = time - $began;
-	my $stop = script(stop => '');
-	my $longest = <$seller>;
-	close $seller or die "the seller has failed\n";
-	unlink $stop;
+	my ($longest) = stop_sellers(@sellers);
 	die "lines are missing\n" if q1($office, 'SELECT count(*) FROM line') != $expected;
 	printf "| %s | %.1f | %.1f |\n", $title, $took, $longest;
 	return;
@@ -308,8 +330,107 @@ sub time_reinitializations
 	return;
 }
 
+# Copy the files of the office's server, which is stopped meanwhile.
+sub copy_office
+{
+	my ($chain, $from, $to) = @_;
+	my $server = $chain->{server};
+	ctl($server, 'stop');
+	system('rm', '-rf', "$work/$to");
+	system('cp', '-a', "$work/$from", "$work/$to") == 0 or die "cannot copy the office\n";
+	ctl($server, '-o', "-p $port{$server}", 'start');
+	return until_is($chain->{office}, 'SELECT converge.ready()', 't');
+}
+
+# Back the office up, have it run a migration, have each shop write so many lines, and restore it.
+# Return the number of the sales and lines that the office had.
+sub lose_work
+{
+	my ($chain, $migration, $lines) = @_;
+	copy_office($chain, $chain->{server}, 'backup');
+	as_app($chain->{office}, $migration);
+	add_lines($chain, scalar @{ $chain->{shops} }, $lines);
+	until_is($_, "SELECT converge.wait_for_sync('1h')", 't') for @{ $chain->{shops} };
+	my $rows = sales_and_lines($chain);
+	copy_office($chain, 'backup', $chain->{server});
+	until_is($chain->{office}, "SELECT bool_and(state = 'ahead') FROM converge.branches", 't');
+	return $rows;
+}
+
+sub sales_and_lines
+{
+	my ($chain) = @_;
+	return q1($chain->{office}, 'SELECT (SELECT count(*) FROM sale) + count(*) FROM line');
+}
+
+# Print how long a function takes to get all branches active, while all shops sell.  The office must
+# then have so many rows, and the new sales.
+sub time_way
+{
+	my ($title, $chain, $rows, $way) = @_;
+	my @sellers = start_sellers($chain, scalar @{ $chain->{shops} });
+	my $began = time;
+	$way->();
+	await_branches($chain->{office});
+	my $took = time - $began;
+	my ($longest, $sales) = stop_sellers(@sellers);
+	settle($chain);
+	my $missing = $rows + $sales - sales_and_lines($chain);
+	die "$title: $missing rows are missing\n" if $missing;
+	printf "| %s | %.1f | %.1f |\n", $title, $took, $longest;
+	return;
+}
+
+# Reinitialize a chain that has lost nothing.  Then recover it twice from the loss of a migration,
+# in which # stands for a number: by one call, and by repeating that.
+sub time_recoveries
+{
+	my ($title, $chain, $migration, $lines) = @_;
+	my $office = $chain->{office};
+	my ($first, $second) = map { $migration =~ s/#/$_/gr } 1, 2;
+	my $order = sub { q1($office, 'SELECT converge.reinitialize_branches()') };
+	settle($chain);
+	time_way("$title: only reinitialized", $chain, sales_and_lines($chain), $order);
+	time_way(
+		"$title: recover_from()",
+		$chain,
+		lose_work($chain, $first, $lines),
+		sub { q1($office, "SELECT converge.recover_from('$chain->{shops}[0]')") });
+	time_way(
+		"$title: migration repeated, and reinitialized",
+		$chain,
+		lose_work($chain, $second, $lines),
+		sub { as_app($office, $second); $order->() });
+	return drop_chains();
+}
+
+sub recover_many
+{
+	my ($size) = @_;
+	my $chain = make_chain('branch', $size);
+	as_app($chain->{office}, $PRICES);
+	add_lines($chain, $size, 9000);
+	return time_recoveries(
+		"$size branches", $chain,
+		'ALTER TABLE sale ADD remark# text;
+		INSERT INTO price SELECT # * 10000 + i, i FROM generate_series(1, 200) i', 1000);
+}
+
+sub recover_backfill
+{
+	my $chain = make_chain('branch', 2);
+	as_app($chain->{shops}[0], "INSERT INTO sale (shop) SELECT 1 FROM generate_series(1, $LARGE)");
+	return time_recoveries(
+		"$LARGE sales", $chain,
+		q{ALTER TABLE sale ADD status# text; UPDATE sale SET status# = 'open';
+		ALTER TABLE sale ALTER status# SET NOT NULL, ALTER status# SET DEFAULT 'new'}, 1000);
+}
+
 local $| = 1;
-my @comparisons = grep { $_ ne 'reinitialize' } @parts;
+my @comparisons = grep { /^(?:\d+|large)$/ } @parts;
+my @recoveries = grep { /^(?:recover|backfill)/ } @parts;
 print "| figure | full shops | branches | ratio |\n| --- | ---: | ---: | ---: |\n" if @comparisons;
 $_ eq 'large' ? compare_large() : compare_sales($_) for @comparisons;
-time_reinitializations() if @comparisons < @parts;
+time_reinitializations() if grep { $_ eq 'reinitialize' } @parts;
+print "\n| recovery | seconds | a writer's longest wait |\n| --- | ---: | ---: |\n" if @recoveries;
+/(\d+)/ ? recover_many($1) : recover_backfill() for @recoveries;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # bench/branches.sh: what branches cost, beside shops that hold all rows; see branches.pl.
-#   make -s bench-branches [ONLY="10 40 large reinitialize"] [SECONDS=n] [BUILD=quick]
+#   make -s bench-branches [ONLY="10 40 large reinitialize recover=40 backfill"] [SECONDS=n] [ROWS=n]
+#       [BUILD=quick]
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
@@ -16,5 +17,5 @@ as_user tee -a "$CVG_WORK/model/postgresql.conf" >/dev/null <<-CONF
 	autovacuum = off
 	client_min_messages = error
 CONF
-as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" ONLY="${ONLY:-}" \
+as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" ONLY="${ONLY:-}" ROWS="${ROWS:-}" \
 	SECONDS_EACH="${SECONDS_EACH:-}" perl "$CVG_SRC/bench/branches.pl"
