@@ -48,7 +48,7 @@ while [ $# -gt 0 ]; do
 done
 
 # Packages that come with a service, of which the tests want only the program.
-services='haproxy pgbouncer'
+services='haproxy pgbouncer tryton-server'
 
 have_header() { printf '#include <%s>\n' "$1" | "$(cvg_cc)" ${2:+-I"$2"} -E -x c - >/dev/null 2>&1; }
 have_gcc() { [ "$("$(cvg_cc)" -dumpversion 2>/dev/null | cut -d. -f1)" -ge 16 ] 2>/dev/null; }
@@ -159,6 +159,7 @@ optional_packages()
 	/usr/bin/python3 -c 'import alembic, psycopg2' 2>/dev/null || echo python3-alembic python3-psycopg2
 	/usr/bin/python3 -c 'import psycopg' 2>/dev/null || echo python3-psycopg
 	ruby -e 'require "active_record"; require "pg"' 2>/dev/null || echo ruby-activerecord ruby-pg
+	not_installed tryton-modules-sale tryton-modules-party-relationship tryton-proteus
 	have_fuzzer || echo clang-22 libclang-rt-22-dev
 }
 
