@@ -12,6 +12,18 @@ our $TERMS = q{CREATE TABLE purchase (id bigserial PRIMARY KEY, shop int NOT NUL
 	SELECT converge.set_branch_access('purchase', 'own', 'own', by => 'shop');
 	SELECT converge.set_branch_access(t, 'all') FROM unnest('{item,event,tally}'::regclass[]) t};
 
+# Two transactions, since an office that is cut off may not write rows in a migration.
+our @TARIFF = (
+	q{CREATE TABLE tariff (id serial PRIMARY KEY, cents int);
+	SELECT converge.set_branch_access('tariff', 'all')},
+	'INSERT INTO tariff (cents) VALUES (1), (2)');
+
+sub has_tariff
+{
+	my ($site, $node) = @_;
+	return ($site->value($node, 'SELECT sum(cents) FROM tariff') // 0) == 3;
+}
+
 sub branches
 {
 	my ($site) = @_;
@@ -73,6 +85,8 @@ sub faults
 		  grep { $surplus{$_} } sort keys %surplus;
 		push @faults, map { "$name has rows of $_" }
 		  grep { $site->value($branch, "SELECT count(*) FROM $_") } qw(mark orders person);
+		push @faults, map { "$_->{name} lacks the tariff" }
+		  grep { $branch->{has_tariff} && !has_tariff($site, $_) } $branch, $site->with_tables;
 
 		my %there = map { $_ => 1 } $site->column($office, 'SELECT token FROM purchase');
 		$there{$_} = 1 for $site->column(

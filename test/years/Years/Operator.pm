@@ -645,6 +645,42 @@ sub do_reinitialize
 	return $self->await_reinitialized($branch);
 }
 
+# The application stops at an office until "recover", apart from the purchases.  A branch would
+# bring its transactions back only in part, which the ledger does not allow for.
+sub do_quiet
+{
+	my ($self, $office) = @_;
+	my $site = $self->{site};
+	$office->{quiet} = 1;
+	local $site->{open} = 0;
+	return $site->wait_for($self->{patience}, sub { $site->is_idle }) ? () : 'it is still busy';
+}
+
+# An office creates and fills a table that its branch may only read.
+sub do_tariff
+{
+	my ($self, $branch) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !at_work($branch, $branch->{office});
+	$site->sql($branch->{office}, $_, user => 'app') for @Years::Branch::TARIFF;
+	$branch->{has_tariff} = 1;
+	$site->wait_for($self->{patience}, sub { Years::Branch::has_tariff($site, $branch) })
+	  or die "$branch->{name} does not get the tariff\n";
+	return;
+}
+
+# The restored office takes back what it has lost from its branch.
+sub do_recover
+{
+	my ($self, $branch) = @_;
+	return 'not at work' if !at_work($branch) || !$branch->{office}{up};
+	my $refusal = $self->try($branch->{office}, "SELECT converge.recover_from('$branch->{name}')");
+	return $refusal if $refusal;
+	$self->await_reinitialized($branch);
+	delete $branch->{office}{quiet};
+	return;
+}
+
 sub do_convert
 {
 	my ($self, $shop) = @_;

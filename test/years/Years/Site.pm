@@ -337,7 +337,8 @@ sub pause
 	my ($self, $seconds, $busy) = @_;
 	my $writes = $self->{open} && ($busy || $self->{pauses}++ % 4 == 0);
 	$self->carry_on;
-	$_->work($self, $self->writable) for $writes ? @$self{qw(application jobs)} : ();
+	$_->work($self, grep { !$_->{quiet} } $self->writable)
+	  for $writes ? @$self{qw(application jobs)} : ();
 	Years::Branch::work($self) if $writes;
 	$self->pursue($_) for grep { $_->{owes} } $self->present;
 	return $self->SUPER::pause($seconds);
