@@ -32,6 +32,7 @@ SQL_PARTS += src/node/catalog/losses.sql
 SQL_PARTS += src/node/catalog/unchecked_tables.sql
 SQL_PARTS += src/node/catalog/resent_tables.sql
 SQL_PARTS += src/node/catalog/orphan_searches.sql
+SQL_PARTS += src/node/catalog/behind.sql
 SQL_PARTS += src/node/catalog/versions.sql
 SQL_PARTS += src/node/peer/peer.sql
 SQL_PARTS += src/replication/serve/fetch.sql

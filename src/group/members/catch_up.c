@@ -9,7 +9,8 @@
  * rows adds that peer's progress to a *target*, and the wait ends when this node has reached that.
  *
  * It also ends after five seconds without an answer or progress, since a node that is alone has to
- * take writes.  Other traffic is no progress, or one stuck entry would stop the writers for good.
+ * take writes.  A long command is progress.  Other traffic is none, or one stuck entry would stop
+ * the writers for good.  A restart does not end the wait.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,10 +18,12 @@
 
 #include "core/base/backoff.h"
 #include "group/members/catch_up.h"
+#include "node/catalog/behind.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
+#include "node/sql/sql.h"
 
 #define PATIENCE_MS		5000
 
@@ -91,6 +94,22 @@ look(CvgDb *db)
 	return now;
 }
 
+/* Is a receiver busy with one long transaction, such as the build of an index? */
+static bool
+runs_long_transaction(void)
+{
+	bool		runs;
+
+	cvg_sql_begin();
+	runs = cvg_trusted_sql("SELECT FROM pg_stat_activity WHERE datname = current_database()"
+						   " AND backend_type = 'pg_converge receiver' AND backend_xid IS NOT NULL"
+						   " AND xact_start < clock_timestamp() - interval '2s'"
+						   " AND coalesce(wait_event_type, '') NOT IN ('Lock', 'Extension')",
+						   "") > 0;
+	cvg_sql_end();
+	return runs;
+}
+
 bool
 cvg_catch_up_tend(CvgDb *db)
 {
@@ -110,7 +129,8 @@ cvg_catch_up_tend(CvgDb *db)
 	now = look(db);
 	is_overdue = cvg_has_passed(catching_up.advanced_at, cvg_boot_clock(), PATIENCE_MS);
 	if (is_new || now.silent < then->silent || now.missing != then->missing ||
-		(is_overdue && now.missing > 0 && now.applied == then->applied && now.work != then->work))
+		(is_overdue && now.missing > 0 &&
+		 ((now.applied == then->applied && now.work != then->work) || runs_long_transaction())))
 	{
 		catching_up.advanced_at = cvg_boot_clock();
 		catching_up.then = now;
@@ -127,6 +147,9 @@ cvg_catch_up_tend(CvgDb *db)
 							   PATIENCE_MS / 1000) :
 					 errdetail_plural("%d peer has not answered.", "%d peers have not answered.",
 									  now.silent, now.silent)));
+	cvg_sql_begin();
+	cvg_behind_write(false);
+	cvg_sql_end();
 	cvg_db_past_unlocked(db)->is_behind = false;
 	cvg_tell_all(db);
 	return false;

@@ -184,7 +184,7 @@ uses_application_table(const PlannedStmt *plan)
 
 /*
  * On a joining node, raise an error if a relation has rows of the application.  Those who are
- * needed to make the node a member are spared.
+ * needed to make the node a member are spared, which pg_dump is not.
  */
 static void
 check_joined(Oid relid)
@@ -194,8 +194,9 @@ check_joined(Oid relid)
 
 	if ((kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE ||
 		 kind == RELKIND_MATVIEW) &&
-		!cvg_is_worker() && !superuser_arg(login) && !cvg_is_peer_role(login) &&
-		!InSecurityRestrictedOperation())
+		!cvg_is_worker() && !InSecurityRestrictedOperation() &&
+		(strcmp(application_name, "pg_dump") == 0 ||
+		 (!superuser_arg(login) && !cvg_is_peer_role(login))))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot read \"%s\" on node \"%s\" before it has joined its group",

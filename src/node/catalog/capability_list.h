@@ -69,5 +69,5 @@ CVG_CAPABILITY(CVG_CAP_ONE_SIDE, 2, 0)
 /* a cast that no descriptor would show gives its column the next number */
 CVG_CAPABILITY(CVG_CAP_HIDDEN_CASTS, 2, 0)
 
-/* the tables converge.recoveries and converge.offers */
+/* the tables converge.recoveries, converge.offers and converge.behind */
 CVG_CAPABILITY(CVG_CAP_RECOVERY, 2, 0)

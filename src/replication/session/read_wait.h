@@ -121,4 +121,10 @@ extern CvgSlice cvg_session_ddl(void);
 /* Does a query write or lock rows, while a restored or promoted node is catching up? */
 extern bool cvg_query_awaits_catch_up(const Query *query);
 
+/*
+ * After such a wait, which began at this cvg_progress_version(): ERROR if changes have arrived, and
+ * the transaction had read a table that the statement writes.  It would count as having seen them.
+ */
+extern void cvg_refuse_outdated_reads(List *rtable, uint64 progress_version);
+
 #endif							/* CVG_READ_WAIT_H */

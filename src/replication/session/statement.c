@@ -46,10 +46,12 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/branch_users.h"
 #include "node/guc.h"
+#include "node/shmem/origin_slots.h"
 #include "node/shmem/own_past.h"
 #include "node/sql/internal_schema.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/table/relcache.h"
@@ -473,10 +475,51 @@ cvg_query_awaits_catch_up(const Query *query)
 	return false;
 }
 
+/* Has an earlier statement of this transaction read a table that a range table writes? */
+static bool
+was_read_before(const RangeTblEntry *written, List *rtable)
+{
+	Relation	rel;
+	bool		was_read;
+
+	foreach_node(RangeTblEntry, rte, rtable)
+	{
+		if (rte->relid == written->relid && rte->rellockmode == AccessShareLock)
+			return false;
+	}
+	rel = try_relation_open(written->relid, RowExclusiveLock);
+	if (rel == NULL)
+		return false;
+	was_read = CheckRelationLockedByMe(rel, AccessShareLock, false);
+	relation_close(rel, RowExclusiveLock);
+	return was_read;
+}
+
+void
+cvg_refuse_outdated_reads(List *rtable, uint64 progress_version)
+{
+	if (cvg_progress_version(cvg_db()) == progress_version)
+		return;
+	foreach_node(RangeTblEntry, rte, rtable)
+	{
+		if (rte->rtekind == RTE_RELATION && rte->rellockmode == RowExclusiveLock &&
+			was_read_before(rte, rtable))
+			ereport(ERROR,
+					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+					 errmsg("could not write table \"%s\", which was read before this node had "
+							"caught up", get_rel_name(rte->relid)),
+					 errdetail("The write could replace newer values that have arrived since."),
+					 errhint("Retry the transaction.")));
+	}
+}
+
 /* Before a statement that writes, wait until the node has caught up. */
 static void
 before_write(QueryDesc *query)
 {
+	CvgDb	   *db = cvg_db_peek();
+	uint64		version = db != NULL ? cvg_progress_version(db) : 0;
+	bool		was_behind = db != NULL && cvg_db_past_unlocked(db)->is_behind;
 	bool		waited = false;
 
 	foreach_node(RangeTblEntry, rte, query->plannedstmt->rtable)
@@ -484,6 +527,9 @@ before_write(QueryDesc *query)
 		if (rte->rtekind == RTE_RELATION && rte->rellockmode == RowExclusiveLock)
 			waited |= await_catch_up(rte->relid);
 	}
+
+	if (waited && was_behind)
+		cvg_refuse_outdated_reads(query->plannedstmt->rtable, version);
 
 	/* with its old snapshot, it meets the arrived changes as those of concurrent transactions */
 	if (waited && !IsolationUsesXactSnapshot() && !snapshot_is_shared(query))

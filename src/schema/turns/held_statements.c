@@ -39,6 +39,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/migration_waiters.h"
+#include "node/shmem/origin_slots.h"
 #include "node/shmem/turn_state.h"
 #include "node/sql/try_catch.h"
 #include "nodes/nodeFuncs.h"
@@ -578,10 +579,12 @@ static void
 await_catch_up(ParseState *pstate, Query *query)
 {
 	Analysis	analysis = {pstate, query};
+	uint64		version = cvg_progress_version(cvg_db());
 
 	if (InNoForceRLSOperation() || !release_analysis(&analysis))
 		return;
 	(void) cvg_await_catch_up(cvg_db());
+	cvg_refuse_outdated_reads(query->rtable, version);
 	*query = *analyze_again(&analysis);
 }
 

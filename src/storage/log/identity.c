@@ -58,6 +58,7 @@
 #include "node/backend/snapshot.h"
 #include "node/backend/wait_event.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/behind.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -119,6 +120,7 @@ typedef struct Loaded
 	CvgStamp	stored_stamp;
 	uint64		boot_id;
 	CvgJoin		join;			/* that was under way when the server stopped */
+	bool		is_behind;		/* see group/members/catch_up.c */
 } Loaded;
 
 /* ----------------------------------------------------------------
@@ -256,6 +258,7 @@ read_all(Loaded *l)
 		l->last_seq = Max(l->last_seq, own->floor);
 		l->stored_stamp = highest_stamp(l, last_stamp);
 		read_join(&l->join);
+		l->is_behind = cvg_behind_read();
 	}
 	UnregisterSnapshot(snapshot);
 	return fits;
@@ -326,6 +329,7 @@ publish(CvgDb *db, const Loaded *l)
 		cvg_ownlog_forget_segment(db);
 		cvg_db_past(db)->lost_seq = 0;
 		cvg_db_past(db)->confirmed_seq = l->confirmed_seq;
+		cvg_db_past(db)->is_behind |= l->is_behind;
 		resume_stamps(db, l);
 		/* sessions that see "ready" must also see that they may not write */
 		if (cvg_join_state(db) == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
@@ -494,6 +498,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	/* a reinitialized branch has just copied its rows, and a renamed node has lost nothing */
 	cvg_db_past_unlocked(db)->is_behind = have_node && order.start.len == 0 &&
 		strcmp(l->node.node_name, cvg_node_name) == 0;
+	cvg_behind_write(cvg_db_past_unlocked(db)->is_behind);
 
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
 	get_fingerprint(&next.where);

@@ -78,4 +78,52 @@ $other->quit;
 $node->runs_ok(q{INSERT INTO customer (name) VALUES ('Di')}, 'without an answer, it goes on alone');
 ok($node->server->log_contains($alone), 'and says so');
 
+$node->server->stop;
+
+# Returns a restored node that has taken its new replica id, and has not reached its peer.
+sub restore_alone
+{
+	my $restored = restore();
+	$restored->wait_for(q{SELECT count(*) FROM converge.origins WHERE replica_id LIKE 'a~%'}, '1');
+	return $restored;
+}
+
+$node = restore_alone();
+$node->server->restart;
+$node->fails_ok(
+	q{SET statement_timeout = '1s'; DELETE FROM customer}, '57014',
+	qr/timeout/, 'a restart does not end the wait');
+$node->server->stop;
+
+# The backlog has a command that runs at the restored node until it sees an advisory lock.
+$peer->server->start;
+$peer->as_owner->sql(
+	q{CREATE FUNCTION slow(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN
+		WHILE current_setting('converge.node_name') = 'a' AND NOT EXISTS (SELECT FROM pg_locks
+			WHERE locktype = 'advisory' AND objid = 7 AND classid = 0) LOOP
+			PERFORM pg_sleep(0.05);
+		END LOOP;
+		RETURN 1;
+	END $$});
+$peer->as_owner->sql('CREATE INDEX ON stock (slow(n))');
+$peer->sql(q{UPDATE customer SET name = 'Bobby' WHERE id = -2});
+$node = restore_alone();
+$g->set_peers('b', 'a');
+$node->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'}, '1');
+$node->fails_ok(
+	q{SET statement_timeout = '7s'; DELETE FROM customer}, '57014',
+	qr/timeout/, 'a long command counts as progress');
+$node->fails_ok(
+	q{BEGIN; SELECT name FROM customer; SELECT pg_advisory_lock(7);
+	UPDATE customer SET name = 'Bob Jr'},
+	'40001',
+	qr/read before this node had caught up|until this node has caught up/,
+	'a value that was read too early is not written back');
+my $go = $node->server->background_psql('postgres');
+$go->query_safe('SELECT pg_advisory_lock(7)');
+is($node->sql(q{UPDATE customer SET name = upper(name) RETURNING name}),
+	'BOBBY', 'the repeated transaction has the newer value');
+$go->quit;
+ok(!$node->server->log_contains($alone), 'the node has not given up');
+
 done_testing();
