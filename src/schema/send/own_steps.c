@@ -192,6 +192,11 @@ alters_one_of(const CvgStep *step, List *columns)
 	{
 		char	   *column = touch->kind != CVG_USES ? cvg_thing_column(touch->thing) : NULL;
 
+		/* a comment or a default needs no rows to be written; a NOT NULL may */
+		if (touch->kind == CVG_SETS && strcmp(touch->detail, CVG_PROPERTY_TYPE) != 0 &&
+			strcmp(touch->detail, "not null") != 0)
+			continue;
+
 		/* a new name may be that of a column which was added for it */
 		if (column != NULL &&
 			(columns == NIL || touch->kind == CVG_DROPS ||

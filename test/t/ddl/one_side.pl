@@ -72,6 +72,9 @@ my @allowed = (
 	  'ALTER TABLE pair ADD z int; UPDATE pair SET x = 2',
 	'a changed column beside an insert' =>
 	  'ALTER TABLE pair ALTER y SET DEFAULT 0; INSERT INTO pair VALUES (2)',
+	'a reload beside a comment' =>
+	  q{DELETE FROM pair WHERE id = 2; INSERT INTO pair VALUES (2); COMMENT ON COLUMN pair.x IS 'x';
+		ALTER TABLE pair ALTER x SET STATISTICS 500},
 	'a dropped column beside a delete' => 'DELETE FROM pair WHERE id = 2; ALTER TABLE pair DROP z',
 	'a table that exists' => 'CREATE TABLE IF NOT EXISTS item (); INSERT INTO item VALUES (3, 0)',
 	'a new partition' => 'CREATE TABLE sale1 PARTITION OF sale FOR VALUES FROM (0) TO (9);
