@@ -117,6 +117,12 @@ extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 extern bool cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over);
 
 /*
+ * Store and log a tombstone again, unless its row is here.  Unlike a new delete, it does not beat
+ * the writes that are later than the old one.  The caller's lock keeps writers out.
+ */
+extern void cvg_delete_again(Relation root, CvgSlice image, CvgSlice state);
+
+/*
  * Return an encoded change of ours to the row with this state and image, with the marks of a move.
  * A delete removes a version, and an update writes only the marks.  Nothing is stored or logged.
  * The change is empty if the key is not valid.

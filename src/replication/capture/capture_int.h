@@ -96,6 +96,9 @@ extern CvgSlice cvg_write_delete(const CvgWriter *w, CvgSlice old, TupleTableSlo
 /* Return a state with the marks of a move that the writer has, if any (core/row/move_marks.h). */
 extern CvgSlice cvg_write_marks(const CvgWriter *w, CvgSlice state);
 
+/* Return a state after a passive update (core/row/rowstate.h). */
+extern CvgSlice cvg_write_passively(const CvgWriter *w, CvgSlice state);
+
 /* Put the replaced values into a virtual slot.  The table is not written. */
 extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
 

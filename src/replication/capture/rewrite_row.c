@@ -19,6 +19,7 @@
 #include "node/compat.h"
 
 #include "node/backend/varlena.h"
+#include "node/catalog/descriptors.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "storage/history/stored_rows.h"
@@ -27,6 +28,7 @@
 #include "storage/merge/crdt_column.h"
 #include "storage/merge/strategy.h"
 #include "storage/rows/lookup.h"
+#include "storage/rows/relog.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
@@ -175,6 +177,49 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 	cvg_as_owner_end(&outer);
 	ExecDropSingleTupleTableSlot(slot);
 	return is_absent;
+}
+
+/* Store and log the tombstone of the row in a slot, unless that is here. */
+static void
+bury_again(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgFetchAnswer here = {0};
+	CvgBuf		image = cvg_new_buf();
+	CvgShelved	grave;
+	CvgKey		key;
+
+	cvg_key_of_row(w->rel, slot, state, &key);
+	cvg_row_lookup(w->rel, key.bytes, &here);
+	if (here.found == 1)
+		return;
+	while (cvg_find_tombstone(w, &key, &grave))
+	{
+		state = cvg_join_states(w->rel, state, grave.state);
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+	}
+	cvg_deleters_join(w->db, w->rel->rootid);
+	cvg_descriptor_store(w->rel->desc_bytes);
+	cvg_rel_put_image(w->rel, slot, NULL, &image);
+
+	/* without a new dot it might count as forgotten (storage/rows/relog.h) */
+	state = cvg_write_passively(w, state);
+	cvg_tombstone_insert(w->rel, &key, state, cvg_buf_slice(&image), 0);
+	cvg_relog_image(w->rel, w->rel->desc->hash, state, key.bytes, cvg_buf_slice(&image));
+}
+
+void
+cvg_delete_again(Relation root, CvgSlice image, CvgSlice state)
+{
+	CvgWriter	w = {cvg_db(), root, cvg_rel(root)};
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
+	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
+	int			nest = cvg_rel_codec_enter(w.rel);
+
+	if (cvg_image_to_slot(w.rel, image, state, slot))
+		bury_again(&w, slot, state);
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+	ExecDropSingleTupleTableSlot(slot);
 }
 
 /* Append the key and the values of an insert over a tombstone, and return its state. */

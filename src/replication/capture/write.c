@@ -153,6 +153,12 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 }
 
 CvgSlice
+cvg_write_passively(const CvgWriter *w, CvgSlice state)
+{
+	return write_state(w, &(CvgLocalWrite) {CVG_OP_UPDATE, true}, state);
+}
+
+CvgSlice
 cvg_write_marks(const CvgWriter *w, CvgSlice state)
 {
 	if (likely(w->lineage == NULL && w->leaving == CVG_LEAVING_NONE))

@@ -109,6 +109,13 @@ repeat_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
 	(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
 }
 
+/* Send a tombstone again, with the time of its delete.  A TombstoneFn. */
+static void
+resend_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
+{
+	cvg_delete_again(relation, tombstone->image, tombstone->state);
+}
+
 /* Store a tombstone again as it is, under the table's present key.  A TombstoneFn. */
 static void
 keep_tombstone(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
@@ -184,6 +191,15 @@ cvg_own_deletes_repeat(Oid relid, List *tombstones)
 
 	each_tombstone(relid, select_refused(tombstones, refused, true), keep_tombstone);
 	each_tombstone(relid, select_refused(tombstones, refused, false), repeat_delete);
+}
+
+void
+cvg_own_deletes_resend(Oid relid, List *tombstones)
+{
+	HTAB	   *refused = refused_here(relid);
+
+	each_tombstone(relid, select_refused(tombstones, refused, true), keep_tombstone);
+	each_tombstone(relid, select_refused(tombstones, refused, false), resend_delete);
 }
 
 List *

@@ -249,11 +249,15 @@ typedef struct TakenRow
 	bool		was_copied;
 } TakenRow;
 
-/* Is the row with this state a copy of the TakenRow, which nobody has written to since? */
+/*
+ * Is the row with this state a copy of the TakenRow, which nobody has written to since?  Equal
+ * clocks show that even if a column of either table has been renamed or converted.
+ */
 static bool
 is_copy(const TakenRow *taken, CvgSlice state)
 {
-	return state.len > 0 && cvg_rowstate_knows(taken->state, state) &&
+	return state.len > 0 && (cvg_rowstate_compare(taken->state, state) == CVG_EQUAL ||
+							 cvg_rowstate_knows(taken->state, state)) &&
 		cvg_dots_cmp(cvg_rowstate_birth(taken->state), cvg_rowstate_birth(state)) == 0;
 }
 

@@ -110,8 +110,7 @@ delete_if_unseen(CvgRel *rel, const CvgShelved *tombstone, void *arg)
 
 	if (cvg_has_unseen_write(&d->unseen, tombstone->state, true, &dot) &&
 		!cvg_rowstate_alive(tombstone->state, rel->desc->on_delete))
-		(void) cvg_delete_anew(d->leaf, cvg_rel_ordinary_key(rel, tombstone->key), tombstone->image,
-							   tombstone->state);
+		cvg_delete_again(d->leaf, tombstone->image, tombstone->state);
 }
 
 /* Deal with the rows and tombstones of a locked table that have unseen writes. */
@@ -123,8 +122,6 @@ send_unseen_rows(Detached *d, List *tree)
 		d->leaf = leaf;
 		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, send_if_unseen, d);
 	}
-
-	/* a tombstone that is merely logged again may count as forgotten (storage/rows/relog.h) */
 	d->leaf = table_open(d->relid, NoLock);
 	cvg_each_shelved_within(CVG_TOMBSTONES, d->relid, &(CvgPartitionBounds) {}, delete_if_unseen,
 							d);

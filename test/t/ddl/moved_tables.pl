@@ -122,6 +122,25 @@ for my $form (sort keys %forms)
 	$g->converged_ok("$form: the nodes are equal", $form, "crossed_$form");
 }
 
+scene('old_delete');
+$g->pause;
+run($b, 'DELETE FROM T WHERE id IN (1, 2, 3)');
+run($a, $detach, $attach,
+	'DELETE FROM T WHERE id = 2',
+	"INSERT INTO T (id, v) VALUES (2, 'new')",
+	"UPDATE T SET v = 'new' WHERE id = 3");
+reunite();
+rows_ok('T', '2new 3new 4old', '', 'a delete that crosses the DETACH does not beat later writes');
+
+scene('altered_archive', first => 'CREATE TABLE T_0 PARTITION OF T DEFAULT');
+$g->pause;
+run($b, "UPDATE T SET v = 'late' WHERE id = 1");
+run($a, $detach, 'ALTER TABLE T_1 RENAME v TO w', 'ALTER TABLE T_1 ADD v text');
+reunite();
+rows_ok('T', '', '', 'a late update leaves no copy, although the archive was altered');
+is($_->sql(text_for('SELECT w FROM T_1 WHERE id = 1')), 'late', 'it is in the archive')
+  for $g->nodes;
+
 scene('there_and_back');
 $g->pause;
 run($a, $detach, $attach, $detach);
