@@ -28,9 +28,11 @@ cvg_row_locate(CvgArrival *a)
 		/*
 		 * A tombstone that the stable clock covers counts as absent, unless a row of its key is
 		 * quarantined, or just was.  Then a local transaction has used the key again, and the two
-		 * must be merged.
+		 * must be merged.  Nor does it if a restored node sends the very row again.
 		 */
 		if (cvg_rowstate_covered(a->found.state, a->stable) && !a->quarantined_taken &&
+			!(a->may_be_restored && cvg_dots_cmp(cvg_rowstate_birth(a->change),
+												 cvg_rowstate_birth(a->found.state)) == 0) &&
 			!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined))
 			(void) a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found);
 		else

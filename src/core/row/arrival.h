@@ -193,6 +193,7 @@ struct CvgArrival
 	bool		is_insert;
 	bool		is_delete;
 	CvgSlice	change;			/* its row state */
+	bool		may_be_restored;	/* it may be a row whose delete its sender has lost */
 	CvgSlice	origin;			/* the replica id from whose log it comes */
 	CvgStamp	dot;			/* the origin's timestamp in that state; 0 if the change was written
 								 * under another replica id, or comes from a dump */

@@ -105,6 +105,7 @@ is_erased(const Table *table, const OwnRow *row)
 	int64		keyhash;
 
 	return table->erased != NULL && root->desc->nkeys > 0 && row->state.len > 0 &&
+		row->location != CVG_ROW_TOMBSTONE &&
 		row->descriptor == root->desc->hash && cvg_key_hash_again(root, row->key, &keyhash) &&
 		cvg_erased_at(table->erased, keyhash) > cvg_rowstate_last_dot(row->state).stamp;
 }
@@ -336,7 +337,8 @@ record_if_revived(const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg
 	relation = table_open(rootid, AccessShareLock);
 	loss = cvg_lost_row(relation, CVG_LOSS_REVIVED, r->change.key, cvg_slice(NULL, 0),
 						cvg_slice(NULL, 0), cvg_image_of_change(desc, &r->change));
-	(void) cvg_loss_record(&loss);
+	if (loss.kept == 0 || !cvg_loss_is_recorded(&loss))
+		(void) cvg_loss_record(&loss);
 	table_close(relation, NoLock);
 	r->fates->recorded++;
 }

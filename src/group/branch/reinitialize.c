@@ -25,10 +25,12 @@
 #include "core/base/backoff.h"
 #include "core/members/group_id.h"
 #include "group/branch/copied_rows.h"
+#include "group/branch/fates.h"
 #include "group/branch/hand_in.h"
 #include "group/branch/lost_commands.h"
 #include "group/branch/offer.h"
 #include "group/branch/reinitialize.h"
+#include "group/branch/replace.h"
 #include "group/copy/resync_whole.h"
 #include "group/members/branch_orders.h"
 #include "group/members/membership_calls.h"
@@ -354,6 +356,19 @@ prepare_merge(const CvgReceiver *r, const Order *order)
 				 errhint("See converge.check() on that node.")));
 }
 
+/* Record the rows that a resync with a restored office is about to bring back. */
+static void
+record_revived(const CvgResync *rs)
+{
+	CvgJoinStart start;
+
+	cvg_sql_step_begin();
+	start = cvg_spool_first_start(rs->peer);
+	if (cvg_is_ahead_of(rs->db, &start))
+		cvg_record_revived_rows(rs->peer, &(CvgFates) {0});
+	cvg_sql_step_end();
+}
+
 void
 cvg_order_follow(CvgReceiver *r, CvgResync *rs)
 {
@@ -369,6 +384,7 @@ cvg_order_follow(CvgReceiver *r, CvgResync *rs)
 	{
 		cvg_resync_receive_now(rs, seems_known(rs->db, order.commands.missed));
 		prepare_merge(r, &order);
+		record_revived(rs);
 		cvg_resync_merge(rs);
 		cvg_resync_finish(rs);
 		return;

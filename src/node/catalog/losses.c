@@ -211,12 +211,14 @@ cvg_losses_recorded(void)
 bool
 cvg_loss_is_recorded(const CvgLoss *loss)
 {
-	Assert(loss->lost != (Datum) 0);
 	return cvg_trusted_indexed_sql("SELECT FROM (SELECT * FROM converge.loss_log"
 								   " WHERE relid = $1 AND key_tag IN (0, $4) OFFSET 0) l"
-								   " WHERE kind = $2 AND lost = $3::jsonb LIMIT 1",
-								   "ossl", loss->relid, kind_names[loss->kind],
-								   cvg_json_text(loss->lost), cvg_key_tag(loss->key)) > 0;
+								   " WHERE kind = $2 AND (lost = $3::jsonb"
+								   "   OR kept = $5::jsonb AND NOT acknowledged) LIMIT 1",
+								   "ossls", loss->relid, kind_names[loss->kind],
+								   loss->lost != 0 ? cvg_json_text(loss->lost) : NULL,
+								   cvg_key_tag(loss->key),
+								   loss->lost == 0 ? cvg_json_text(loss->kept) : NULL) > 0;
 }
 
 bool
@@ -337,7 +339,8 @@ cvg_losses_to_copies(Oid relid, int limit)
 							" FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
 							"   AND (kind IN ('unrecovered', 'refused', 'repaired')"
 							"     OR kind = 'revived' AND clock IS NULL)"
-							" ORDER BY id LIMIT $2", "oi", relid, limit);
+							"   AND (kind <> 'unrecovered' OR key IS NOT NULL "
+							"OR lost_by IS NOT NULL) ORDER BY id LIMIT $2", "oi", relid, limit);
 }
 
 HTAB *

@@ -130,7 +130,10 @@ extern char *cvg_recorded_move(Oid relid, const char *values);
 /* Return how many records this process has inserted. */
 extern uint64 cvg_losses_recorded(void);
 
-/* Is there a record with the same relid, kind, key and "lost" as this loss? */
+/*
+ * Is there a record with the same relid, kind, key and "lost" as this loss?  Without "lost", it
+ * takes an unacknowledged one with the same "kept".
+ */
 extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
 /* Have two nodes ever changed a column to the same number, other than 1, as far as is recorded? */

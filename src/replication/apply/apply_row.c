@@ -468,9 +468,9 @@ applied(CvgArrival *a, bool refused)
 		cvg_slice_eq(w->rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return;
 
-	/* these conflicts are the offices', and a reinitialization takes their row whichever wins */
+	/* these conflicts are the offices', except that a restored one undoes a delete unawares */
 	if (type != CVG_CT_NONE && !refused && w->ap->resyncing && cvg_standing(w->ap->db)->branch &&
-		!cvg_branches_write(w->rel->rootid))
+		!cvg_branches_write(w->rel->rootid) && !(type == CVG_CT_UPDATE_DELETED && a->alive))
 		type = CVG_CT_NONE;
 	w->ap->counts.conflicts += type != CVG_CT_NONE;
 	if (type != CVG_CT_NONE && cvg_log_conflicts)
@@ -694,6 +694,7 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 		.is_insert = change->op == CVG_OP_INSERT,
 		.is_delete = change->op == CVG_OP_DELETE,
 		.change = change->state,
+		.may_be_restored = ap->resyncing && cvg_standing(ap->db)->branch,
 		.origin = ap->header.origin,
 		.dot = cvg_rowstate_latest(change->state, ap->header.origin),
 		.policy = w->rel->desc->on_delete,

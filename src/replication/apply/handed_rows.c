@@ -121,16 +121,18 @@ cvg_note_handed_change(RowWork *w)
 {
 	CvgHandedKey states = {.handed_in = w->change->state, .merged = w->state};
 	CvgBuf		image = cvg_new_buf();
+	bool		is_tombstone;
 
 	if (w->as_it_is || w->ap->is_mending || cvg_split_place(w->rel) < 0)
 		return;
 	if (w->at.location != CVG_ROW_ABSENT)
 		states.had = w->at.found.state;
 
-	/* a merge with a bare tombstone drops the values, which a stand-in needs */
-	if (cvg_rowstate_is_bare(states.handed_in) && w->at.location == CVG_ROW_LIVE)
+	/* a branch's tombstone has no values, so the merge may drop those that a stand-in needs */
+	is_tombstone = !cvg_rowstate_alive(states.handed_in, w->rel->desc->on_delete);
+	if (is_tombstone && w->at.location == CVG_ROW_LIVE)
 		cvg_rel_put_image(w->target->info, w->target->found, NULL, &image);
-	else if (cvg_rowstate_is_bare(states.handed_in) && w->at.location == CVG_ROW_QUARANTINED)
+	else if (is_tombstone && w->at.location == CVG_ROW_QUARANTINED)
 		cvg_put_bytes(&image, w->shelved[CVG_ROW_QUARANTINED].image.data,
 					  w->shelved[CVG_ROW_QUARANTINED].image.len);
 	note_key(w->ap, w->rel, w->change->key, states, cvg_buf_slice(&image));

@@ -19,6 +19,7 @@
 
 #include "access/table.h"
 #include "core/log/incarnation.h"
+#include "core/row/move_marks.h"
 #include "node/backend/error_causes.h"
 #include "node/backend/scope.h"
 #include "node/catalog/branch_writes.h"
@@ -231,7 +232,7 @@ cvg_gate_keeps_row(const char *branch, const CvgDescriptor *desc, const CvgChang
 
 /*
  * Record the row that a tombstone of a named branch is about to remove.  The write that went with
- * that delete, such as a copy into an archive, may be lost.
+ * that delete, such as a copy into an archive, may be lost.  A move has its own records.
  */
 static void
 record_deleted_row(const CvgDescriptor *desc, const CvgChange *change)
@@ -245,14 +246,16 @@ record_deleted_row(const CvgDescriptor *desc, const CvgChange *change)
 	CvgLoss		loss;
 	int			nest;
 
-	if (root == NULL || root->desc->hash != desc->hash)
+	if (root == NULL || root->desc->hash != desc->hash ||
+		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return;
 	if (desc->nkeys == 0)
 		cvg_rowstate_birth_bytes(change->state, &key);
 	nest = cvg_rel_codec_enter(root);
 	cvg_row_lookup(root, desc->nkeys == 0 ? cvg_buf_slice(&key) : change->key, &ours);
 	if (ours.found == 1 && cvg_rowstate_merge(ours.state, change->state, &merged) == CVG_OK &&
-		!cvg_rowstate_alive(cvg_buf_slice(&merged), desc->on_delete))
+		!cvg_rowstate_alive(cvg_buf_slice(&merged), desc->on_delete) &&
+		!cvg_has_moved_away(change->state, ours.state))
 	{
 		table = table_open(relid, AccessShareLock);
 		loss = cvg_lost_row(table, CVG_LOSS_DELETED, change->key, ours.state, ours.image,

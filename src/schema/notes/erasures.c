@@ -28,6 +28,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "common/hashfn.h"
+#include "node/backend/scope.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/conflictlog.h"
@@ -37,6 +38,7 @@
 #include "node/catalog/united_times.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
+#include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "schema/notes/erased_row.h"
 #include "schema/notes/erasures.h"
@@ -46,6 +48,7 @@
 #include "storage/log/attach.h"
 #include "storage/loss/record_tags.h"
 #include "storage/loss/rowjson.h"
+#include "storage/rows/rowscan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
@@ -393,6 +396,60 @@ delete_quarantined(Erasure *e)
 	CommandCounterIncrement();
 }
 
+/* A search for the row of an erasure whose delete this node has lost. */
+typedef struct LostDelete
+{
+	Erasure    *e;
+	CvgStamp	erased_at;
+	Relation	leaf;
+} LostDelete;
+
+/* Delete a row on all nodes if it is the erased one.  A CvgRowFn; "arg" is the LostDelete. */
+static bool
+delete_if_erased(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	LostDelete *d = arg;
+	Erasure    *e = d->e;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgBuf		image;
+	CvgKey		key;
+	int64		hash;
+
+	if (state.len == 0 || cvg_rowstate_born_at(state) > d->erased_at)
+		return true;
+	cvg_key_of_row(rel, slot, state, &key);
+	hash = cvg_key_hash(rel, &key);
+	if (hash < e->row.first_hash || hash > e->row.last_hash ||
+		cvg_is_erased_row(&e->row, &e->reader,
+						  CVG_PRESENT_JSON(cvg_key_json(e->root, e->rel, key.bytes)),
+						  cvg_record_birth(state, cvg_slice(NULL, 0))) != CVG_MATCH_YES)
+		return true;
+	cvg_buf_init(&image);
+	cvg_rel_put_image(rel, slot, NULL, &image);
+	state = cvg_slice_copy(state);
+	cvg_remove_row(d->leaf, rel, slot);
+	CommandCounterIncrement();
+	(void) cvg_delete_anew(e->root, key.bytes, cvg_buf_slice(&image), state);
+	return false;
+}
+
+/* At a restored office, delete the row of a lost erasure if no branch has brought that delete. */
+static void
+delete_restored(Erasure *e, CvgStamp erased_at)
+{
+	LostDelete	d = {e, erased_at};
+
+	cvg_tombstones_write();
+	if (find_erased(e, CVG_TOMBSTONES) != NIL)
+		return;
+	cvg_foreach_leaf(leaf, cvg_lock_table_tree(e->rel->rootid, ShareRowExclusiveLock), NoLock)
+	{
+		d.leaf = leaf;
+		if (cvg_rel(leaf) != NULL)
+			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, delete_if_erased, &d);
+	}
+}
+
 /* ----------------------------------------------------------------
  *		Records
  * ----------------------------------------------------------------
@@ -694,6 +751,8 @@ obey(const CvgNote *note, bool is_manager)
 	begin_note(&e, note);
 	if (!e.row.has_our_types && e.rel->desc->nkeys > 0 && note->erasure.deleted != 0)
 		name_by_tombstone(&e);
+	if (cvg_is_suspended(CVG_WHOLE_MIGRATIONS) && e.row.is_key && note->erasure.deleted != 0)
+		delete_restored(&e, cvg_command_stamp(note->id));
 	known = e.births->len;
 	is_understood = e.row.has_our_types || (e.rel->desc->nkeys == 0 && known > 0);
 	erase_here(&e);

@@ -23,6 +23,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/scope.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
@@ -54,12 +55,14 @@ table_of(const CvgNote *note)
  * Does a note apply to our table relid, which may be InvalidOid?  It does if a replicated command
  * has created the table, or if the table was already replicated here when the note was written.  A
  * table that was set up manually after that, as on a new node that reads the change log from its
- * start, may have a much later definition.
+ * start, may have a much later definition.  That is not so at an office that takes lost notes back:
+ * its tables are as in its backup, whenever that was restored.
  */
 static bool
 applies_to_our_table(const CvgNote *note, Oid relid)
 {
-	return OidIsValid(relid) && (cvg_common_object_exists(RelationRelationId, relid) ||
+	return OidIsValid(relid) && (cvg_is_suspended(CVG_WHOLE_MIGRATIONS) ||
+								 cvg_common_object_exists(RelationRelationId, relid) ||
 								 cvg_registered_since(relid) <= cvg_command_stamp(note->id));
 }
 

@@ -187,7 +187,8 @@ $york->fails_ok("SELECT converge.$_", '42501', qr/cannot change its group/, "nor
 # The planner would drop a call with constant nulls, and a procedure takes no subquery.
 my $call_of = q{SELECT format('%s converge.%s(%s)',
 		CASE prokind WHEN 'p' THEN 'CALL' ELSE 'SELECT' END, proname,
-		(SELECT string_agg(format(CASE prokind WHEN 'p' THEN '%s' ELSE '(SELECT %s)' END,
+		(SELECT string_agg(format(CASE WHEN prokind = 'p' THEN '%s'
+				WHEN provariadic <> 0 THEN 'VARIADIC (SELECT %s)' ELSE '(SELECT %s)' END,
 			'NULL::' || replace(t::regtype::text, '"any"', 'int')), ', ')
 		FROM unnest(proargtypes) t))
 	FROM pg_proc WHERE pronamespace = 'converge'::regnamespace AND proname = };

@@ -1,4 +1,4 @@
-# An office whose rows have come without their states turns the branches away before any damage.
+# If an office's rows have come without their states, its branches stop before any damage.
 use strict;
 use warnings;
 use Branches;
@@ -15,6 +15,7 @@ my $chain = Branches->new(
 	INSERT INTO stock VALUES (7, 100); GRANT SELECT ON stock, sale, refund TO PUBLIC;
 	ALTER TABLE stock ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON stock USING (true)});
 my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
+$office->set('converge.tombstone_retention', '1h');
 my $dir = PostgreSQL::Test::Utils::tempdir();
 my @as_reader = ('--enable-row-security', '-d', $chain->login('reader')->connstr);
 my $all = q{SELECT n FROM stock; SELECT item FROM sale ORDER BY 1};
@@ -42,14 +43,13 @@ sub restore
 	return;
 }
 
-# Tests that the office says why it reinitializes no branch, and names these tables.
+# Tests that the shop, which has an order, stops at the stock, and that the office says so.
 sub is_refused
 {
-	my ($tables, $name) = @_;
+	my ($name) = @_;
 	$chain->await_finding(office => 'branch_rows_without_states');
-	return $office->fails_ok(
-		'SELECT converge.reinitialize_branches()', '55000',
-		qr/without their row states.*tables are: \Q$tables\E\.$/ms, $name);
+	return ok($leeds->happens('SELECT last_error FROM converge.stat_peers', qr/stock.*row states/s),
+		$name);
 }
 
 $office->sql('CREATE ROLE reader LOGIN');
@@ -67,22 +67,24 @@ $leeds->server->stop;
 restore('secured');
 $office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
 $leeds->start;
-is_refused('public.stock', 'a dump under row security');
-ok($leeds->happens(q{SELECT last_error ~ 'without their row states' FROM converge.stat_peers}),
-	'the shop is told');
+is_refused('a dump under row security');
 
 # --- a restore into a group skips the states, and the terms, which here follow the order ---
 restore('whole', 'extension first');
 $office->sql('SELECT converge.reinitialize_branches()');
 $chain->await_finding(office => 'branch_has_lost_commands');
 $office->sql($terms);
-is_refused('public.stock', 'the extension was created first');
+$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
+is_refused('the extension was created first');
 is($office->sql('SELECT n FROM stock'), 90, 'nothing was merged');
-$office->sql('TRUNCATE stock');
-is_refused('public.stock', 'emptying a table is no way out');
+restore('whole', 'extension first');
+$office->sql($_) for $terms, 'TRUNCATE stock';
+$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
+is_refused('emptying a table is no way out');
 restore('schema', 'extension first');
 $office->sql($terms);
-is_refused('public.stock', 'a dump of one schema');
+$office->sql('SELECT converge.reinitialize_branches(ignore_commands => true)');
+is_refused('a dump of one schema');
 
 # --- the way out, where a repeated migration brings new rows ---
 restore('whole');
@@ -118,9 +120,15 @@ $chain->is_well_ok(qw(office leeds));
 # --- rows that are really new ---
 restore('partial');
 $office->sql('INSERT INTO stock VALUES (8, 5)');
-is_refused('public.stock', 'a new row looks like a copy');
+$office->sql('SELECT converge.reinitialize_branches()');
+$chain->await_reinitialized;
+is($office->sql('SELECT n FROM stock ORDER BY shop'), "89\n5", 'a row of another key is no copy');
+restore('partial');
+$office->sql('INSERT INTO stock VALUES (7, 5)');
+$office->sql('SELECT converge.reinitialize_branches()');
+is_refused('a new row of the same key looks like one');
 $office->sql('SELECT converge.reinitialize_branches(ignore_states => true)');
 $chain->await_reinitialized;
-is($office->sql('SELECT n FROM stock ORDER BY shop'), "89\n5", 'a person can overrule that');
+is($office->sql('SELECT n FROM stock'), 5, 'a person can overrule that');
 
 done_testing();

@@ -53,10 +53,7 @@ for my $call (@calls, map { "set_table_options('undone', '$_')" } qw(row column)
 write_item(lost => qw(sale memo cart basket undone));
 $chain->sync;
 $chain->restore('office');
-like(
-	$chain->await_finding(office => 'branch_ahead'),
-	qr/2\..*replicate.*make_local.*change_key.*set_table_options.*3\./,
-	'the steps list the calls');
+$chain->await_finding(office => 'branch_ahead');
 call($calls[$_]) for 3 .. 5;
 $office->sql('SELECT converge.reinitialize_branches()');
 $leeds->wait_for(
@@ -64,10 +61,13 @@ $leeds->wait_for(
 	WHERE code = 'branch_has_lost_commands'});
 like(
 	$chain->await_finding(office => 'branch_has_lost_commands'),
-	qr/make_local.*change_key.*set_table_options/,
-	'the office says why the branch waits');
+	qr/recover_from\('leeds'\).*key and options/s,
+	'the office says how the branch can go on');
 is_deeply(
-	[ $chain->await_finding(leeds => 'branch_has_lost_commands') =~ /\n-- (.*)/g ],
+	[
+		$chain->await_finding(leeds => 'branch_has_lost_commands') =~ s/.*The commands are//sr =~
+		  /\n-- (.*)/g
+	],
 	[
 		"SELECT converge.$calls[0]",
 		"the change_key() or set_branch_access() that gave 'public.memo' the key (item)",

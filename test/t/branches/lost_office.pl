@@ -84,8 +84,8 @@ $chain->restore('office');
 sell();
 like(
 	$chain->await_finding($_, 'branch_ahead'),
-	qr/1\. Repeat the lost migrations.*2\..*set_branch_access.*3\..*expel_peer.*4\..*reinitialize/,
-	"check() has the steps on $_") for qw(office leeds);
+	qr/SELECT converge\.recover_from\('leeds'\);/,
+	"check() has the call on $_") for qw(office leeds);
 like(
 	$chain->await_finding(leeds => 'branch_has_lost_commands'),
 	qr/ALTER TABLE sale ADD paid/,

@@ -114,6 +114,11 @@ is( $office->sql(
 is( losses($office),
 	"article|deleted|t|f|jam\nsalary|unrecovered|f|t|",
 	'the office records the lost delete, and the table that no shop has');
+is( $office->sql(
+		q{SELECT code, subject FROM converge.diagnostics WHERE level = 'warn'
+		AND subject ~ 'salary|article' AND code ~ 'lost|unrecovered'}),
+	'writes_unrecovered|table salary',
+	'check() warns of that table');
 is(losses($_), '', 'nothing is lost at ' . $_->name) for $leeds, $york;
 $app->sql(q{INSERT INTO article (name) VALUES ('pot'); INSERT INTO clerk (name) VALUES ('bob')});
 $chain->sync;
@@ -167,13 +172,14 @@ sell($hull, 'tea');
 $chain->sync;
 $office->sql(q{SELECT converge.expel_peer('york')});
 $york->server->stop;
-$app->sql($_) for 'ALTER TABLE clerk ADD pin int', 'ALTER TABLE clerk ADD badge int';
+$app->sql($_)
+  for 'ALTER TABLE clerk ADD pin int', 'ALTER TABLE clerk ADD badge int', 'DELETE FROM clerk';
 $chain->sync;
 $leeds->wait_for(q{SELECT forgotten FROM converge.members WHERE node_name = 'york'});
 $chain->restore('office');
 $office->sql('CREATE ROLE hull LOGIN');
 $chain->list_shops;
-$app->sql('ALTER TABLE clerk ADD pin int');
+$app->sql(q{ALTER TABLE clerk ADD pin int; UPDATE clerk SET name = 'Ann' WHERE name = 'ann'});
 $office->fails_ok(
 	q{SELECT converge.recover_from('hull')},
 	'42704',
@@ -188,6 +194,9 @@ $chain->list_shops(york => undef);
 $chain->sync;
 is( $office->sql('SELECT count(*) FROM sale WHERE shop = 5; SELECT count(pin + badge) FROM clerk'),
 	"1\n0", 'the new shop is back, and the repeated migration has run once');
+is($office->sql('SELECT name FROM clerk'), 'Ann', 'a lost delete holds, but for a later write');
+is($leeds->sql(q{SELECT kept ->> 'name' FROM converge.losses WHERE kind = 'revived'}),
+	'Ann', 'which is on record');
 $chain->is_well_ok(qw(office leeds hull));
 
 done_testing();

@@ -50,6 +50,7 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
         FROM converge.loss_log
         WHERE NOT acknowledged AND kind <> 'counted_twice'
+            AND (kind <> 'unrecovered' OR key IS NOT NULL OR lost_by IS NOT NULL)
             AND (column_name IS NULL OR kind = 'strategy_changed'
             OR (relid, column_name) NOT IN (
             SELECT relid, column_name FROM converge_internal.raised_numbers
@@ -101,7 +102,7 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 || 'former strategy again before the rows are updated.'),
         ('refused', 'that a branch has written or removed without the right to do so',
             'Repeat such a write or repair at an office, if it is still wanted.'),
-        ('unrecovered', 'that the office has lost, and that this branch may not hand in',
+        ('unrecovered', 'that a restored office has lost, and that no branch could hand in',
             'This may be the last copy of such a row. Write it again at an office.'),
         ('repaired', 'written at this branch while changes were not captured',
             'Repeat such a write, if it is still wanted.'),
@@ -136,6 +137,21 @@ SELECT 'warn' AS level,
     format('SELECT converge.count_once(%L);', converge_internal.qualified(l.relid)) AS command
 FROM converge.loss_log l
 WHERE NOT l.acknowledged AND l.kind = 'counted_twice' AND l.relid IN (SELECT c.oid FROM pg_class c)
+GROUP BY l.relid;
+
+-- code: writes_unrecovered
+-- needs: converge.loss_log WHERE NOT acknowledged
+SELECT 'warn' AS level,
+    format('table %s', l.relid::regclass) AS subject,
+    format('table has rows that no branch holds, so their writes between %s and %s are lost',
+        min((l.lost ->> 'from')::timestamptz), max((l.lost ->> 'until')::timestamptz)) AS finding,
+    'This node was restored, and there may have been no such write. Enter those again that there '
+        || 'were, and repeat the backfills of lost migrations for these rows. Then end this '
+        || 'warning with converge.acknowledge().' AS hint,
+    NULL AS command
+FROM converge.loss_log l
+WHERE NOT l.acknowledged AND l.kind = 'unrecovered' AND l.key IS NULL AND l.lost_by IS NULL
+    AND l.relid IN (SELECT c.oid FROM pg_class c)
 GROUP BY l.relid;
 
 -- code: number_lost
