@@ -14,7 +14,7 @@ package Chains;
 
 use strict;
 use warnings;
-use parent qw(Configured Chains::Recovery Chains::Reshaping);
+use parent qw(Configured Chains::Recovery Chains::Reshaping Chains::WorkingOffice);
 use Chains::Judge;
 use Chains::Schema;
 use Chains::Secrets;
@@ -40,7 +40,7 @@ sub new
 		number => 0,
 		terms => Chains::Terms->new,
 		(map { $_ => [] } qw(offices branches ledger wrong)),
-		map { $_ => {} } qw(known full backups seen counts)
+		map { $_ => {} } qw(known full backups seen counts away)
 	}, $class;
 }
 
@@ -315,18 +315,23 @@ sub access_call
 	  . ($deletes ? ', deletes => true)' : ')');
 }
 
-# Writes and deletes a row of this shop, whose marker is only for the branches that read it now.
+# Returns statements that write and delete a row of this shop, whose marker is only for the branches
+# that read it now.
+sub confidential_row
+{
+	my ($self, $table, $shop) = @_;
+	my $name = "past$self->{number}";
+	$self->{readers}{"$name $shop"}{$_} = $self->terms->allow($_, 'read', $table, $shop)
+	  for $self->branches;
+	my $column = $self->terms->column($table);
+	return map { s/\bshop\b/$column/gr } Chains::Schema::past($table, $shop, $name);
+}
+
 sub leave_past
 {
 	my ($self, $office, $table, $shop) = @_;
 	return if !$Chains::Schema::ACCESS{$table} || $table =~ /^(?:sale|line|card)$/;
-	my $name = "past$self->{number}";
-	my $sql = Chains::Schema::past($table, $shop, $name);
-	$self->{readers}{"$name $shop"}{$_} = $self->terms->allow($_, 'read', $table, $shop)
-	  for $self->branches;
-	my $column = $self->terms->column($table);
-	$self->node($office)->as_owner->sql($sql =~ s/\bshop\b/$column/gr);
-	return;
+	return $self->node($office)->as_owner->sql(join ';', $self->confidential_row($table, $shop));
 }
 
 sub do_access
@@ -364,7 +369,11 @@ sub do_migrate
 	my ($self, $office, $kind, $table, $closed) = @_;
 	my $action = $Chains::Schema::INSERTS{$kind} ? 'insert' : 'migrate';
 	my $entry = $self->new_entry($office, $action, $table, 7);
-	my $sql = $self->fill_in($Chains::Schema::MIGRATIONS{$kind}, $table);
+	my $sql = $self->fill_in(
+		  $kind eq 'require_status'
+		? $Chains::Schema::REQUIRE_STATUS
+		: $Chains::Schema::MIGRATIONS{$kind},
+		$table);
 	$self->terms->set_access($table, 'none', 'none') if $closed;
 	$sql .= ';' . $self->access_call($table, 'own', 'own') if $kind eq 'add_table' && !$closed;
 	$entry->{rows} = [ $self->migrate($office, "$sql; $entry->{receipt}", $entry) ];
@@ -388,6 +397,9 @@ sub new_entry
 		table => $table,
 		shop => $shop,
 		token => $token,
+		readers => [
+			grep { $self->{known}{$_}->allow($_, 'read', $table, $shop) } keys %{ $self->{known} }
+		],
 		receipt => "INSERT INTO receipt VALUES ('$token', $own, secret('receipt', $own))"
 	};
 }
@@ -444,9 +456,11 @@ sub do_write
 		($outcome, $error, @rows) = $self->try_write($entry, $sql =~ s/\bshop\b/$column/gr);
 		last if $outcome ne '42703';
 	}
+	return if $action eq 'pay' && $error =~ /column "status"/;    # the node lacks that migration
 	$self->judge_markers($name, 'an error', Chains::Secrets::in_text($error))
 	  if $self->is_branch($name);
 	push @{ $self->{ledger} }, { %$entry, rows => \@rows } if $outcome eq 'written';
+	note "it has written @rows" if @rows == 1;
 	return if $outcome eq 'written' && !@rows;
 	$self->{counts}{ $self->is_branch($name) ? "$outcome at branches" : "$outcome at offices" }++;
 	my @right = $self->outcomes($name, $action, $table, @shops);
@@ -606,20 +620,26 @@ sub search_secrets
 	return;
 }
 
-# The checks get time, since what one branch has sent has yet to reach the others.
+# Reports what a function returns, unless that ends soon: what one branch has sent has yet to reach
+# the others.
+sub expect_nothing_from
+{
+	my ($self, $check) = @_;
+	my ($deadline, $pause, @wrong) = (time + $Converge::timeout / 2);
+	Pace::rest($pause) while (@wrong = $check->()) && time < $deadline;
+	return $self->fault(@wrong);
+}
+
 sub do_judge
 {
 	my ($self) = @_;
-	my ($deadline, $pause, @wrong) = (time + $Converge::timeout / 2);
+	my @checks = map { Chains::Judge->can($_) } qw(subsets transactions ledger counters health);
 	$self->do_sync;
-	while (1)
-	{
-		@wrong =
-		  map { Chains::Judge->can($_)->($self) } qw(subsets transactions ledger counters health);
-		last if !@wrong || time > $deadline;
-		Pace::rest($pause);
-	}
-	$self->fault(@wrong, Chains::Judge::crashes($self));
+	$self->expect_nothing_from(
+		sub {
+			map { $_->($self) } @checks;
+		});
+	$self->fault(Chains::Judge::crashes($self));
 	$self->{counts}{"rows of $_ at the office"} +=
 	  $self->node('office')->sql("SELECT count(*) FROM converge.$_")
 	  for qw(quarantine conflicts);

@@ -70,14 +70,15 @@ sub transactions
 }
 
 # Is a row with this past there?  Returns undef if that depends on what was concurrent: a move
-# undoes a delete, and so may an update, unless the delete wins.  A restored office gets back only
-# some of its own writes.
+# or an archival undoes a delete, and so may an update, unless the delete wins.  A restored office
+# gets back only some of its own writes, which Census.pm judges.
 sub is_expected
 {
 	my ($did, $delete_wins) = @_;
 	return if $did->{in_doubt};
 	return 1 if !$did->{delete} && !$did->{migrate};
-	return $did->{move} || $did->{update} && !($delete_wins && $did->{delete}) ? undef : 0;
+	return if $did->{move} || $did->{archive};
+	return ($did->{update} || $did->{pay}) && !($delete_wins && $did->{delete}) ? undef : 0;
 }
 
 # Returns the rows that a branch has inserted before the office, which lacked them, detached their
@@ -103,7 +104,8 @@ sub detached_late
 	return map { "visit $_" } @rows;
 }
 
-# The office has the rows that were inserted and not deleted, each once, and no others.
+# The office has the rows that were inserted and not deleted, each once, and no others.  A sale in
+# the archive counts as a sale, but has no line.
 sub ledger
 {
 	my ($chain) = @_;
@@ -114,10 +116,11 @@ sub ledger
 		my @tables = ($entry->{table}, $entry->{table} eq 'sale' ? 'line' : ());
 		for my $table (grep { $chain->terms->has_table($_) } @tables)
 		{
-			$did{"$table $_"}{$action} = 1 for @{ $entry->{rows} };
+			my $effect = "$action $table" eq 'archive line' ? 'in_doubt' : $action;
+			$did{"$table $_"}{$effect} = 1 for @{ $entry->{rows} };
 		}
 	}
-	$count{ join ' ', (split)[ 0, 2 ] }++
+	$count{ join(' ', (split)[ 0, 2 ]) =~ s/^archive /sale /r }++
 	  for map { rows($chain->node('office'), $_) } grep { $_ ne 'receipt' } $chain->terms->tables;
 	$count{$_}++ for grep { !$did{$_}{migrate} } detached_late($chain);
 	for my $row (grep { !/ fixed$/ } sort keys %{ { %did, %count } })
@@ -130,13 +133,16 @@ sub ledger
 	return head 12, @wrong;
 }
 
-# Each counter and set has all that was added to it.
+# Each counter and set has all that was added to it.  Of an office's lost writes, a census knows
+# better than the receipts which have survived.
 sub counters
 {
 	my ($chain) = @_;
 	my %added = map { $_ => [] } @Chains::Schema::SHOPS;
+	my %arrived = map { $_->{token} => !$_->{refused} } arrived($chain);
 	push @{ $added{ $_->{shop} } }, $_->{token}
-	  for grep { $_->{action} eq 'count' && @{ $_->{rows} } && !$_->{refused} } arrived($chain);
+	  for grep { $_->{survives} // $arrived{ $_->{token} } }
+	  grep { $_->{action} eq 'count' && @{ $_->{rows} } } $chain->ledger;
 	my @have = lines(
 		$chain->node('office'), q{SELECT shop, n,
 		array_to_string(ARRAY(SELECT unnest(tags) ORDER BY 1), ' ')
@@ -147,6 +153,18 @@ sub counters
 			map { join '|', $_, scalar @{ $added{$_} }, join ' ', sort @{ $added{$_} } }
 			  keys %added
 		]);
+}
+
+# Each sale has its product, and its line at the same shop.  No line is without its sale.
+sub families
+{
+	my ($chain) = @_;
+	return lines(
+		$chain->node('office'), q{SELECT concat_ws(' ', 'sale', s.token, 'at', s.shop,
+			'has the line', l.token, 'at', l.shop, 'and the product', p.token)
+		FROM sale s FULL JOIN line l ON (l.sale, l.shop) = (s.id, s.shop)
+		LEFT JOIN product p ON p.id = s.product
+		WHERE s.id IS NULL OR l.id IS NULL OR s.product IS NOT NULL AND p.id IS NULL LIMIT 12});
 }
 
 # No branch is refused or ahead, no command has failed, and only duplicate cards are quarantined.

@@ -4,6 +4,7 @@ package Chains::Plan;
 
 use strict;
 use warnings;
+use parent 'Chains::OfficePlan';
 use Chains::Schema;
 use List::Util qw(shuffle);
 
@@ -120,7 +121,7 @@ sub restore
 # migrations, it cannot be restored from a dump.
 sub lost_office
 {
-	my ($self) = @_;
+	my ($self, @way) = @_;
 	my $is_alone = @{ $self->{offices} } == 1;
 	my $sales = sub {
 		return $self->writes_at(@BRANCHES), map {
@@ -130,7 +131,17 @@ sub lost_office
 	};
 	return 'save_office ' . ($is_alone ? pick(qw(backup dump)) : 'backup'), $sales->(),
 	  $is_alone ? $self->change : 'part', $sales->(), pick('sync', $self->outage), $sales->(),
-	  'restore_office', $self->writes_at(@BRANCHES), 'repeat', 'reinitialize';
+	  'restore_office', $self->writes_at(@BRANCHES), @way ? @way : ('repeat', 'reinitialize');
+}
+
+# The office does all that an office does.  A second one would have its writes, and leave
+# little to recover.
+sub busy_office
+{
+	my ($self) = @_;
+	return @{ $self->{offices} } == 1
+	  ? $self->working_office
+	  : $self->lost_office('recover_from leeds');
 }
 
 # A value, or the right to write a table, is taken away while the branches are cut off.
@@ -265,22 +276,25 @@ my @EPISODES = (
 my @RECOVERIES = (\&lost_office, \&less_access, \&failover, \&conversion, \&comparison);
 
 # Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an
-# even seed has two offices.
+# even seed has two offices.  With $restores, it has one, which is restored in every second episode.
 sub steps
 {
-	my ($seed, $length) = @_;
+	my ($seed, $length, $restores) = @_;
 	srand $seed;
 	my $self = bless {
-		offices => [ 'office', $seed % 2 ? () : 'depot' ],
+		offices => [ 'office', $seed % 2 || $restores ? () : 'depot' ],
 		owns => { map { $_ => [ $FIRST_VALUE{$_} ] } @BRANCHES },
 		added => []
 	  },
 	  __PACKAGE__;
 	my @episodes = map { ($_->[1]) x $_->[0] } @EPISODES;
-	my @recoveries = map { shuffle(@RECOVERIES, \&lost_office) } 1 .. $length;
+	my @recoveries =
+	  map { $restores ? \&busy_office : shuffle(@RECOVERIES, \&busy_office) } 1 .. $length;
+	my $period = $restores ? 2 : 4;
 	return "found @{ $self->{offices} }", (map { $self->writes } 1 .. 3),
 	  join(' ', 'open', %FIRST_VALUE{@BRANCHES}), (map { $self->writes } 1 .. 3),
-	  map { (($_ % 4 ? pick(@episodes) : shift @recoveries)->($self), $self->writes) } 1 .. $length;
+	  map { (($_ % $period ? pick(@episodes) : shift @recoveries)->($self), $self->writes) }
+	  1 .. $length;
 }
 
 1;

@@ -51,14 +51,16 @@ sub do_restore_office
 	return $self->start('office');
 }
 
-# Repeats the migrations and terms that a single office has lost.
+# Repeats the migrations and terms that a single office has lost, or only the "migrations".
 sub do_repeat
 {
-	my ($self) = @_;
+	my ($self, $only_migrations) = @_;
 	my $office = $self->node('office');
-	for my $call (@{ (delete $self->{saved})->{calls} })
+	$self->{saved}{is_repeated} = 1;
+	for my $call (@{ $self->{saved}{calls} })
 	{
 		my ($sql, $entry, $as_superuser) = @$call;
+		next if $only_migrations && !$entry;
 		my $printed = ($as_superuser ? $office : $office->as_owner)->sql($sql);
 		push @{ $entry->{rows} }, split /\n/, $printed if $entry;
 	}
@@ -113,6 +115,15 @@ sub do_reinitialize
 {
 	my ($self) = @_;
 	$self->node('office')->sql('SELECT converge.reinitialize_branches()');
+	$self->sync_offices;
+	return $self->await_orders;
+}
+
+sub do_recover_from
+{
+	my ($self, $name) = @_;
+	$self->node('office')->sql("SELECT converge.recover_from('$name')");
+	$self->{counts}{'recoveries beside a second office'}++;
 	$self->sync_offices;
 	return $self->await_orders;
 }

@@ -18,8 +18,10 @@ CREATE FUNCTION secret(text, int8) RETURNS text IMMUTABLE
 	RETURN 'SECRET_' || \$1 || '_' || \$2::text || '_';
 CREATE TABLE receipt ($COMMON, PRIMARY KEY (token, shop));
 CREATE TABLE price ($COMMON, id serial PRIMARY KEY);
+CREATE TABLE product ($COMMON, id serial PRIMARY KEY, UNIQUE (token));
 CREATE TABLE sale ($COMMON, id bigserial PRIMARY KEY, price int DEFAULT 1 REFERENCES price,
-	UNIQUE (id, shop));
+	product int REFERENCES product, UNIQUE (id, shop));
+CREATE TABLE archive ($COMMON, id bigserial PRIMARY KEY);
 CREATE TABLE line ($COMMON, id serial PRIMARY KEY, sale int8,
 	FOREIGN KEY (sale, shop) REFERENCES sale (id, shop) ON UPDATE CASCADE ON DELETE CASCADE);
 CREATE TABLE visit ($COMMON, month int, PRIMARY KEY (token, month)) PARTITION BY LIST (month);
@@ -40,7 +42,8 @@ SQL
 # The access of each table: the first is that of the beginning, and each later one gives more.
 our %ACCESS = (
 	(map { $_ => ['own own'] } qw(receipt sale line card)),
-	price => ['all none'],
+	(map { $_ => ['all none'] } qw(price product)),
+	archive => ['none none'],
 	visit => [ 'own own', 'all own' ],
 	stock => [ 'own own', 'all own' ],
 	wage => [ 'none none', 'own none', 'own own' ],
@@ -62,12 +65,13 @@ sub one_row
 		WHERE shop = $shop AND token <> 'fixed' ORDER BY md5(token || '$token') LIMIT 1)";
 }
 
-# Cards have few codes, so that those of different shops collide.
+# A sale is of the newest product.  Cards have few codes, so that those of different shops collide.
 sub insert
 {
 	my ($table, $shop, $token) = @_;
 	my ($secret, $number) = ("secret('$table', $shop)", $token =~ /(\d+)/);
 	my %more = (
+		sale => { product => '(SELECT max(id) FROM product)' },
 		visit => { month => month($number % 3 ? 'max' : 'min') },
 		wage => { name => "$secret || '$token'" },
 		card => { name => "$secret || '$token'", code => $number % 5 });
@@ -90,13 +94,13 @@ sub draft
 		UPDATE $table SET note = substr(note, 16) WHERE starts_with(note, secret('draft', 0))";
 }
 
-# Returns two transactions that insert and delete a row, whose note has the marker of $name.
+# Returns a statement that inserts a row with the marker of $name, and one that deletes it.
 sub past
 {
 	my ($table, $shop, $name) = @_;
 	my $insert =
 	  insert($table, $shop, $name) =~ s/secret\('$table', $shop\)(?! \|\|)/secret('$name', $shop)/r;
-	return "$insert; DELETE FROM $table WHERE token = '$name'";
+	return $insert, "DELETE FROM $table WHERE token = '$name'";
 }
 
 # Each returns a statement, which prints the tokens of the rows that it has written.  It is given
@@ -108,6 +112,11 @@ our %WRITES = (
 		"UPDATE $table SET note = secret('$table', $shop) || '$token', amount = amount + 1
 		WHERE ${\ one_row(@_) } RETURNING token";
 	},
+	pay => sub { "UPDATE $_[0] SET status = 'paid $_[2]' WHERE ${\ one_row(@_) } RETURNING token" },
+	archive => sub {
+		"WITH old AS (DELETE FROM sale WHERE ${\ one_row(@_) } RETURNING token, shop, note)
+		INSERT INTO archive TABLE old RETURNING token";
+	},
 	delete => sub { "DELETE FROM $_[0] WHERE ${\ one_row(@_) } RETURNING token" },
 	move => sub {
 		my ($table, $shop, $token, $to) = @_;
@@ -115,7 +124,7 @@ our %WRITES = (
 
 		# lines follow their sale by a cascade, which would take their marker along
 		my $lines = $table ne 'sale' ? '' : "UPDATE line SET note = NULL WHERE ${\ one_row(@_) };";
-		"$lines UPDATE $table SET shop = $to, note = secret('$table', $to) $name
+		"$lines UPDATE $table SET shop = $to, note = secret('$table', $to) || '$token' $name
 		WHERE ${\ one_row(@_) } RETURNING token";
 	},
 	count => sub {
@@ -169,6 +178,10 @@ our %MIGRATIONS = (
 
 	# branches have no access to the copy
 	copy_table => 'CREATE TABLE archive# AS SELECT token, note FROM @');
+
+# A migration that a table can have only once.  The write "pay" needs it.
+our $REQUIRE_STATUS = q{ALTER TABLE @ ADD status text; UPDATE @ SET status = 'open t#';
+	ALTER TABLE @ ALTER status SET NOT NULL, ALTER status SET DEFAULT 'new'};
 
 # The beginnings of the steps of Reshaping.pm.
 our %RESHAPINGS = (
