@@ -62,6 +62,7 @@ cvg_smart_stop_mark(void)
 {
 	static bool registered = false;
 
+	cvg_require_preload();
 	if (!registered)
 		before_shmem_exit(unmark, (Datum) 0);
 	registered = called = marked = true;

@@ -30,6 +30,18 @@ my $defaults = 'SELECT defaclobjtype, defaclacl FROM pg_default_acl ORDER BY 1';
 my $before = $one->sql($defaults);
 $one->sql('CREATE EXTENSION pg_converge');
 is($one->sql($defaults), $before, 'CREATE EXTENSION leaves the default privileges as they were');
+
+# The peers of a restored server may call before it preloads the library.
+for my $call (
+	split /\n/,
+	$one->sql(
+		q{SELECT format('%s converge.%s(%L)', CASE prokind WHEN 'p' THEN 'CALL' ELSE 'SELECT' END,
+			proname, '\x01')
+		FROM pg_proc WHERE pronamespace = 'converge'::regnamespace AND pronargs = 1
+			AND proargtypes[0] = 'bytea'::regtype ORDER BY 1}))
+{
+	unlike(($one->try($call))[2], qr/closed the connection/, "$call does not crash");
+}
 is($one->sql(<<'SQL'), 't|t|f|f', 'the objects of the extension have their own privileges');
 SELECT has_function_privilege(r, 'converge.cart()', 'EXECUTE'),
 	has_type_privilege(r, 'converge.cart', 'USAGE'),
