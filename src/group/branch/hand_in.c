@@ -31,6 +31,7 @@
 #include "node/catalog/stale_tables.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
 #include "schema/history/access_record.h"
 #include "storage/log/xactlog.h"
@@ -222,6 +223,11 @@ cvg_hand_in(CvgResync *rs, const char *answer)
 	lower_stable(rs->db, start.stable);
 	if (!cvg_resync_replace(rs, replace_all, &h))
 		return false;
+
+	/* an entry that was applied in the end would seem stuck again, now that our progress is less */
+	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+	cvg_stuck_forget(rs->db, rs->peer);
+	LWLockRelease(&rs->db->lock);
 	ereport(LOG,
 			(errmsg("pg_converge: branch \"%s\" was reinitialized from peer \"%s\"",
 					rs->db->node_name, rs->peer),

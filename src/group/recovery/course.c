@@ -242,10 +242,15 @@ static bool
 finish(CvgDb *db, const Party *party)
 {
 	List	   *others = NIL;
+	List	   *offered;
 	CvgStamp	backup_at;
 
+	cvg_sql_step_begin();
+	offered = cvg_offered_items(party->offers);
+	cvg_sql_step_end();
 	if (!take_items_of(party, true))
 		return false;
+	cvg_refresh_created_views(offered);
 	cvg_sql_step_begin();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);

@@ -13,6 +13,7 @@
 #include "group/recovery/harm.h"
 #include "miscadmin.h"
 #include "node/catalog/replicated.h"
+#include "node/guc.h"
 #include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/access_notes.h"
@@ -53,8 +54,8 @@ static const struct
 	[REPLICATES] = {"a lost command would replicate rows of", "as new writes",
 		"They would replace the later values of the branches, or count twice. Move the rows that "
 	"branches have out of the table, since those come back from there. To go on with the rest:"},
-	[OPENS] = {"a lost call would let branches read rows of", "that are in the backup",
-		"This query shows them. If you had deleted confidential rows or values before that call, "
+	[OPENS] = {"a lost command or call would let branches read rows of", "that are in the backup",
+		"This query shows them. If you had deleted confidential rows or values before it, "
 	"do so again. To go on:"}
 };
 
@@ -232,6 +233,23 @@ adds_empty_column(List *items, const RangeVar *table, const char *column)
 	return false;
 }
 
+/* Would branches read more of a table as a partition of "root", which may be InvalidOid? */
+static bool
+attaching_opens(Oid relid, Oid root)
+{
+	CvgAccess	before;
+	CvgAccess	after;
+
+	if (!OidIsValid(root))
+		return false;
+	before = cvg_table_access(cvg_registered_root(relid));
+	after = cvg_table_access(root);
+	return after.read > before.read ||
+		(after.read == CVG_REACH_OWN && before.read == CVG_REACH_OWN &&
+		 strcmp(get_attname(cvg_registered_root(relid), before.split_column, false),
+				get_attname(root, after.split_column, false)) != 0);
+}
+
 /* Look at the subcommands of an ALTER TABLE. */
 static void
 look_at_alter(CvgDelay *delay, const CvgLostItem *item, List *earlier)
@@ -252,6 +270,8 @@ look_at_alter(CvgDelay *delay, const CvgLostItem *item, List *earlier)
 		if (OidIsValid(attached) && OidIsValid(cvg_registered_root(relid)) &&
 			!OidIsValid(cvg_registered_root(attached)))
 			look_for(delay, REPLICATES, item, attached, "true");
+		else if (OidIsValid(attached) && attaching_opens(attached, cvg_registered_root(relid)))
+			look_for(delay, OPENS, item, attached, "true");
 	}
 }
 
@@ -310,6 +330,24 @@ table_emptied_by(const CvgTouch *touch)
 	return column == NULL || get_attnum(relid, column) > 0 ? relid : InvalidOid;
 }
 
+/*
+ * Look at the values that a touch drops.  Those of rows that come back are lost too, if they were
+ * copied to rows that do not.  They are recorded, unless there are too many for that.
+ */
+static void
+look_at_drop(CvgDelay *delay, const CvgLostItem *item, const CvgTouch *touch)
+{
+	Oid			relid = table_emptied_by(touch);
+	const char *column = cvg_thing_column(touch->thing);
+	char	   *condition = column == NULL ? "true" :
+		psprintf("%s IS DISTINCT FROM NULL", quote_identifier(column));
+
+	look_for_stranded(delay, DROPS, item, relid, column, "IS DISTINCT FROM NULL");
+	if (delay->problem == NULL && OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) &&
+		cvg_has_rows(relid, psprintf("%s OFFSET %d", condition, cvg_conflict_limit)))
+		*delay = delay_for(DROPS, item, relid, condition);
+}
+
 /* Look at the rows that a branch would gain with the values of an item. */
 static void
 look_at_values(CvgDelay *delay, const CvgLostItem *item)
@@ -349,25 +387,26 @@ cvg_foresee_harm(const CvgLostItem *item, List *earlier)
 				 ((TruncateStmt *) item->stmt)->relations : NIL)
 		look_for_stranded(&delay, DROPS, item, relation_in(item, name), NULL, NULL);
 	for (int i = 0; item->step != NULL && i < item->step->ntouches; i++)
-		look_for_stranded(&delay, DROPS, item, table_emptied_by(&item->step->touches[i]),
-						  cvg_thing_column(item->step->touches[i].thing), "IS DISTINCT FROM NULL");
+		look_at_drop(&delay, item, &item->step->touches[i]);
 	return delay;
 }
 
 void
-cvg_keep_writable_values(const CvgLostItem *item)
+cvg_keep_values_of_drop(const CvgLostItem *item)
 {
 	for (int i = 0; item->step != NULL && i < item->step->ntouches; i++)
 	{
 		Oid			relid = table_emptied_by(&item->step->touches[i]);
 		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
+		bool		is_settled = cvg_command_is_settled(item->id);
 		Readers		holders;
 
-		if (!OidIsValid(root) || !cvg_branches_write(root) ||
-			cvg_rows_unread_by(root, item->holders) == NULL)
+		/* a person cannot have seen to the rows that other branches may write */
+		if (!OidIsValid(root) || (is_settled && (!cvg_branches_write(root) ||
+												 cvg_rows_unread_by(root, item->holders) == NULL)))
 			continue;
 		holders = readers_of(root, item->holders);
-		cvg_keep_chosen_values(item->step->touches[i].thing, is_unread, &holders);
+		cvg_keep_chosen_values(item->step->touches[i].thing, is_unread, &holders, !is_settled);
 	}
 }
 

@@ -7,7 +7,7 @@
  * (lost_items.h) hand those in for the rows that they read, and other branches for the rows that
  * they may write.  The rest of a table is *stranded*.  A recovery stops at an item that would
  *
- * - reject stranded rows, or drop their values;
+ * - reject stranded rows, or drop their values, or more values than can be recorded;
  * - replicate a table that has rows, which would count as new writes and replace the branches' own;
  * - let a branch read rows, since the office may have deleted confidential ones first.
  *
@@ -33,8 +33,11 @@ extern CvgDelay cvg_foresee_harm(const CvgLostItem *item, List *earlier);
 /* Likewise for a command that has run, if it has quarantined stranded rows since a snapshot. */
 extern CvgDelay cvg_harm_done(const CvgLostItem *item, Snapshot before);
 
-/* Record the values that a command is about to drop in rows that only other branches may write. */
-extern void cvg_keep_writable_values(const CvgLostItem *item);
+/*
+ * Record the values that a command is about to drop.  If a person has settled it, record only those
+ * in rows that other branches may write.
+ */
+extern void cvg_keep_values_of_drop(const CvgLostItem *item);
 
 /* Return an SQL condition for the rows of a table that none of these branches reads, or NULL. */
 extern char *cvg_rows_unread_by(Oid relid, List *branches);

@@ -182,11 +182,9 @@ link_commands(List *items, const CvgLostItem *migration)
 }
 
 List *
-cvg_lost_items(const char *offers)
+cvg_offered_items(const char *offers)
 {
 	List	   *all = NIL;
-	List	   *lost = NIL;
-	List	   *refreshes = NIL;
 
 	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(items_query, "ss", offers, cvg_node_name))
 	{
@@ -195,6 +193,15 @@ cvg_lost_items(const char *offers)
 		if (item->record == NULL || link_commands(all, item))
 			all = lappend(all, item);
 	}
+	return all;
+}
+
+List *
+cvg_lost_items(const char *offers)
+{
+	List	   *all = cvg_offered_items(offers);
+	List	   *lost = NIL;
+	List	   *refreshes = NIL;
 
 	/* of the refreshes of a view, the last one is enough */
 	for (int i = list_length(all) - 1; i >= 0; i--)

@@ -64,6 +64,9 @@ extern void cvg_ask_for_offer(CvgDb *db, const char *name, bool with_counts);
 extern char *cvg_offers_add(const char *offers, const char *name, const char *offer);
 
 /* Return the items (CvgLostItem *) in such an object, the oldest first. */
+extern List *cvg_offered_items(const char *offers);
+
+/* Return those of them that are yet to be taken. */
 extern List *cvg_lost_items(const char *offers);
 
 /* Has an item yet to be taken? */

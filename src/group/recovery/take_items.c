@@ -76,7 +76,8 @@ delay_of_failure(const CvgLostItem *item, const char *error, bool can_be_skipped
 	return (CvgDelay) {
 		"a lost command or call fails on this node",
 		psprintf(
-			"Correct the cause, such as a missing role, and the recovery goes on by itself. "
+			"Correct the cause, and the recovery goes on by itself. A role may be missing, or a "
+			"lost write that the command needs, such as the delete of duplicates before a new key. "
 			"A superuser sees the error here.%s",
 			!can_be_skipped ?
 				"" :
@@ -252,7 +253,7 @@ take_item(Taking *t, const CvgLostItem *item)
 			t->open = open;
 			return false;
 		}
-		cvg_keep_writable_values(item);
+		cvg_keep_values_of_drop(item);
 	}
 	if (item->kind == CVG_ITEM_COMMAND)
 		take_command(t, item);
@@ -321,4 +322,48 @@ cvg_take_items(List *items)
 			proc_exit(0);
 	}
 	return t.delay;
+}
+
+/* Refresh the view that the command of the CvgLostItem "arg" has created.  A CvgAttemptFn. */
+static void
+refresh_view(void *arg)
+{
+	const CvgLostItem *item = arg;
+	const RangeVar *name = castNode(CreateTableAsStmt, item->stmt)->into->rel;
+	CvgCommand	command = item->command;
+
+	command.text = psprintf("REFRESH MATERIALIZED VIEW %s",
+							quote_qualified_identifier(name->schemaname, name->relname));
+	cvg_apply_begin();
+	PushCopiedSnapshot(GetTransactionSnapshot());
+	cvg_command_run(&command, cvg_accept_ddl);
+	PopActiveSnapshot();
+	(void) cvg_apply_commit();
+}
+
+void
+cvg_refresh_created_views(List *items)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	foreach_ptr(CvgLostItem, item, items)
+	{
+		const CreateTableAsStmt *stmt = (CreateTableAsStmt *) item->stmt;
+		ErrorData  *error;
+
+		if (stmt == NULL || !IsA(stmt, CreateTableAsStmt) || stmt->objtype != OBJECT_MATVIEW ||
+			stmt->into->skipData)
+			continue;
+		error = cvg_worker_attempt(refresh_view, item);
+		MemoryContextSwitchTo(mcxt);
+		if (error != NULL && cvg_command_may_retry(error))
+			ReThrowError(error);
+
+		/* a later command may have dropped or renamed it */
+		if (error != NULL)
+			ereport(LOG,
+					(errcode(error->sqlerrcode),
+					 errmsg("could not refresh materialized view \"%s\" after the recovery: %s",
+							stmt->into->rel->relname, error->message)));
+	}
 }

@@ -96,6 +96,7 @@ record_dropped(const CvgConflict *conflict, const char *schema, const char *tabl
 		.lost_write = {conflict->origin},
 		.local_state = conflict->local_state,
 		.remote_state = conflict->remote_state,
+		.acknowledged = conflict->is_harmless,
 		.defined_at = conflict->defined_at
 	});
 }

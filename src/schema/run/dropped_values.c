@@ -73,6 +73,7 @@ typedef struct DropScan
 	int			column;			/* index in the table's descriptor; -1 for whole rows */
 	CvgKeyTestFn is_chosen;		/* if not NULL, only the rows that pass this are kept */
 	const void *arg;
+	bool		keeps_others;	/* or the others are, as reviewed */
 
 	/* for a partition */
 	Relation	root;			/* its table */
@@ -133,7 +134,8 @@ keep_row_with_state(DropScan *k, CvgRel *rel, TupleTableSlot *slot, CvgSlice sta
 		CvgKey		key;
 
 		cvg_key_of_row(rel, slot, conflict.local_state, &key);
-		if (!k->is_chosen(key.bytes, k->arg))
+		conflict.is_harmless = !k->is_chosen(key.bytes, k->arg);
+		if (conflict.is_harmless && !k->keeps_others)
 			return;
 	}
 	for (int i = 0; i < rel->desc->nkeys; i++)
@@ -199,11 +201,12 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 }
 
 void
-cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg)
+cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg, bool keeps_others)
 {
 	Oid			relid = cvg_thing_table(thing);
 	const char *column = cvg_thing_column(thing);
-	DropScan	k = {cvg_unseen_of(relid, NULL),.column = -1,.is_chosen = is_chosen,.arg = arg};
+	DropScan	k = {cvg_unseen_of(relid, NULL),.column = -1,.is_chosen = is_chosen,.arg = arg,
+		.keeps_others = keeps_others};
 
 	keep_values(relid, column, k);
 

@@ -27,8 +27,10 @@ typedef bool (*CvgKeyTestFn) (CvgSlice key, const void *arg);
 
 /*
  * Save all values of a column, table or partition that is replicated, in the rows that are chosen.
+ * With "keeps_others", save those of the other rows too, as losses that need no review.
  */
-extern void cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg);
+extern void cvg_keep_chosen_values(CvgThing thing, CvgKeyTestFn is_chosen, const void *arg,
+								   bool keeps_others);
 
 /* Is this the touch of a command that drops or detaches its thing, if that is a partition? */
 extern bool cvg_may_remove_partition(const CvgTouch *touch);

@@ -6,11 +6,13 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $chain = Branches->new(
-	q{CREATE TABLE person (id int PRIMARY KEY, name text);
+	q{CREATE TABLE person (id int PRIMARY KEY, name text, old text);
 	CREATE TABLE stock (shop int PRIMARY KEY, n converge.counter);
 	CREATE TABLE memo (id int PRIMARY KEY, code text NOT NULL, said text);
 	CREATE UNIQUE INDEX memo_code ON memo (code);
 	CREATE TABLE cart (id int PRIMARY KEY);
+	CREATE TABLE sale_3 (shop int, day int, PRIMARY KEY (shop, day));
+	INSERT INTO sale_3 VALUES (7, 21), (7, 22);
 	CREATE TABLE patient (name text PRIMARY KEY, note text);
 	CREATE TABLE sale (shop int, day int, PRIMARY KEY (shop, day)) PARTITION BY RANGE (day);
 	CREATE TABLE sale_1 PARTITION OF sale FOR VALUES FROM (0) TO (10);
@@ -18,7 +20,8 @@ my $chain = Branches->new(
 	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
 	FROM unnest('{stock,sale}'::regclass[]) t;
 	CREATE MATERIALIZED VIEW people AS SELECT count(*) FROM person;
-	INSERT INTO person VALUES (1, 'private'); INSERT INTO stock VALUES (7, 100);
+	INSERT INTO person VALUES (1, 'private', NULL), (4, 'di', 'kept');
+	INSERT INTO stock VALUES (7, 100);
 	INSERT INTO patient VALUES ('ann', 'private'), ('bob', 'well');
 	INSERT INTO memo VALUES (1, 'a', 'old')});
 my $office = $chain->node('office');
@@ -38,6 +41,11 @@ for my $command (
 	q{SELECT converge.set_table_options('memo', on_delete => 'delete_wins')},
 	q{SELECT converge.make_local('cart')},
 	'CREATE TABLE sale_2 PARTITION OF sale FOR VALUES FROM (10) TO (20)',
+	'ALTER TABLE person DROP old; DELETE FROM person WHERE id = 4',
+	'CREATE MATERIALIZED VIEW names AS SELECT max(name) FROM person',
+	'CREATE INDEX CONCURRENTLY ON person (name)',
+	'DELETE FROM sale_3 WHERE day = 22',
+	'ALTER TABLE sale ATTACH PARTITION sale_3 FOR VALUES FROM (20) TO (30)',
 	('REFRESH MATERIALIZED VIEW people') x 3)
 {
 	$app->sql($command);
@@ -54,10 +62,19 @@ $office->sql(q{SELECT converge.recover_from('leeds')});
 $office->wait_for(q{SELECT count(*) > 0 FROM pg_locks WHERE NOT granted});
 $leeds->runs_ok('INSERT INTO sale VALUES (7, 12)', 'a shop sells while the recovery waits');
 $report->quit;
+my $stop = q{SELECT what_to_do FROM converge.diagnostics WHERE finding ~ 'read rows of.*sale_3'};
+ok($office->happens($stop, qr/settle_migration/), 'it stops before a hidden table is attached');
+$app->sql('DELETE FROM sale_3 WHERE day = 22');
+$office->sql($office->sql($stop) =~ /(SELECT converge.settle.*;)/);
 $chain->await_reinitialized;
 is( $_->sql('TABLE person ORDER BY 1; TABLE memo; TABLE sale_2 ORDER BY 2; TABLE people'),
 	"2|bob\n3|eve\n1|a|new\n7|11\n7|12\n2",
 	'all is back on ' . $_->name) for $office, $leeds;
+is($office->sql('TABLE names'), 'eve', 'a new view has the rows that came back');
+is( $office->sql(
+		q{SELECT lost ->> 'old', acknowledged FROM converge.losses WHERE kind = 'column_dropped'}),
+	'kept|t',
+	'a dropped value is on record, although the shop reads its row');
 is($office->sql('SELECT name FROM patient'), 'bob', 'a row that no shop had is erased again');
 is($leeds->sql($tables), $before, "the shop's tables are replicated as they were");
 is($office->sql(q{SELECT count(*) FROM converge.losses l WHERE l::text ~ 'private'}),

@@ -146,8 +146,9 @@ SELECT 'warn' AS level,
     format('table has rows that no branch holds, so their writes between %s and %s are lost',
         min((l.lost ->> 'from')::timestamptz), max((l.lost ->> 'until')::timestamptz)) AS finding,
     'This node was restored, and there may have been no such write. Enter those again that there '
-        || 'were, and repeat the backfills of lost migrations for these rows. Then end this '
-        || 'warning with converge.acknowledge().' AS hint,
+        || 'were, and repeat the backfills of lost migrations for these rows. converge.losses has '
+        || 'the values that those have dropped. Then end this warning with '
+        || 'converge.acknowledge().' AS hint,
     NULL AS command
 FROM converge.loss_log l
 WHERE NOT l.acknowledged AND l.kind = 'unrecovered' AND l.key IS NULL AND l.lost_by IS NULL
