@@ -18,6 +18,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/erased_deletes.h"
 #include "node/catalog/recovery.h"
 #include "node/sql/sql.h"
 #include "replication/apply/handed_moves.h"
@@ -124,25 +125,24 @@ add_notes(CvgHandedTable *table, HTAB *notes)
 
 /* Mend the rows of a table. */
 static void
-mend_table(CvgApply *ap, CvgHandedTable *table, HTAB *notes)
+mend_table(CvgApply *ap, CvgHandedTable *table, const CvgMoveFacts *facts)
 {
 	MemoryContext per_row = AllocSetContextCreate(table->mcxt, "pg_converge moved row",
 												  ALLOCSET_DEFAULT_SIZES);
-	bool		is_named = cvg_branch_is_named(ap->branch);
 	HASH_SEQ_STATUS scan;
 	CvgHandedRow  *row;
 	CvgStore   *store;
 
-	add_notes(table, notes);
-	add_noted_rows(table, notes);
-	find_versions(ap, table, notes);
+	add_notes(table, facts->notes);
+	add_noted_rows(table, facts->notes);
+	find_versions(ap, table, facts->notes);
 	store = cvg_store_open(table->rootid);
 	hash_seq_init(&scan, table->rows);
 	while ((row = hash_seq_search(&scan)) != NULL)
 	{
 		CHECK_FOR_INTERRUPTS();
 		MemoryContextSwitchTo(per_row);
-		cvg_mend_row(ap, store, &row->lineage.tag, row->keys, notes, is_named);
+		cvg_mend_row(ap, store, &row->lineage.tag, row->keys, facts);
 		MemoryContextSwitchTo(table->mcxt);
 		MemoryContextReset(per_row);
 	}
@@ -164,7 +164,7 @@ cvg_mend_handed_moves(CvgApply *ap)
 	CvgHanded  *handed = ap->handed;
 	MemoryContext old = MemoryContextSwitchTo(handed->mcxt);
 	int			nest = cvg_codec_enter();
-	HTAB	   *notes;
+	CvgMoveFacts facts;
 
 	Assert(ap->branch != NULL && ap->owner_of == NULL);
 	list_sort(handed->tables, table_cmp);
@@ -172,9 +172,10 @@ cvg_mend_handed_moves(CvgApply *ap)
 		cvg_shelf_lock_quarantined(table->rootid);
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetTransactionSnapshot());
-	notes = cvg_move_notes_read();
+	facts = (CvgMoveFacts) {cvg_move_notes_read(), cvg_erased_deletes_read(),
+							cvg_branch_is_named(ap->branch)};
 	foreach_ptr(CvgHandedTable, table, handed->tables)
-		mend_table(ap, table, notes);
+		mend_table(ap, table, &facts);
 	PopActiveSnapshot();
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);

@@ -13,6 +13,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/catalog/erased_deletes.h"
 #include "node/catalog/key_updates.h"
 #include "replication/apply/version_writes.h"
 #include "replication/capture/capture.h"
@@ -225,15 +226,16 @@ follow_fate(const Mending *m, const Version *version, const CvgRowVersion *decid
 }
 
 void
-cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys, HTAB *notes,
-			 bool is_named)
+cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
+			 const CvgMoveFacts *facts)
 {
-	const CvgRowNotes *known = hash_search(notes, tag, HASH_FIND, NULL);
+	const CvgRowNotes *known = hash_search(facts->notes, tag, HASH_FIND, NULL);
 	Version    *versions = palloc_array(Version, list_length(keys));
 	CvgMovedRow row = {palloc_array(CvgRowVersion, list_length(keys)), 0, known->notes, known->n,
-					   is_named};
+					   facts->is_named};
 	Mending		m = {ap, store};
 	const CvgRowVersion *kept;
+	bool		is_erased = false;
 
 	/* in the order of storage/rows/relog.h */
 	(void) cvg_xactlog_stamp(ap->db);
@@ -247,8 +249,15 @@ cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys, H
 	}
 	kept = cvg_mend_versions(&row);
 	m.kept = kept != NULL ? &versions[kept - row.versions] : NULL;
+	for (int i = 0; i < row.nversions && kept == NULL; i++)
+		is_erased |= cvg_has_erased_delete(facts->erased, versions[i].state);
+
+	/* the backup still has the values of an erased row, but neither a row nor a record gets them */
 	for (int i = 0; i < row.nversions; i++)
-		follow_fate(&m, &versions[i], &row.versions[i]);
+	{
+		if (!is_erased || row.versions[i].fate == CVG_VERSION_REMOVED)
+			follow_fate(&m, &versions[i], &row.versions[i]);
+	}
 
 	/* the writes and children of the other versions must be able to find the one that stays */
 	if (m.kept != NULL && row.nversions > 1 && m.kept->lineage.marked_at == 0)

@@ -13,12 +13,19 @@
 #include "node/catalog/move_notes.h"
 #include "replication/apply/handed_rows.h"
 
+/* What the office knows at the end of a hand-in. */
+typedef struct CvgMoveFacts
+{
+	HTAB	   *notes;			/* from cvg_move_notes_read() */
+	HTAB	   *erased;			/* from cvg_erased_deletes_read() */
+	bool		is_named;		/* a person has named the branch */
+} CvgMoveFacts;
+
 /*
- * Lock and mend the versions of the row with this tag, which are under some CvgVersionKeys.
- * "notes" is from cvg_move_notes_read().  Call this while an entry of a branch is applied, with a
- * snapshot, and not as a table's owner.
+ * Lock and mend the versions of the row with this tag, which are under some CvgVersionKeys.  Call
+ * this while an entry of a branch is applied, with a snapshot, and not as a table's owner.
  */
 extern void cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
-						 HTAB *notes, bool is_named);
+						 const CvgMoveFacts *facts);
 
 #endif							/* CVG_APPLY_VERSION_WRITES_H */
