@@ -8,6 +8,10 @@
  * before it inserts it.  An insert into an audit table looks the same, so the mark decides nothing
  * but that a restored office keeps the row, and reports it (core/copy/lost_moves.h).
  *
+ * An insert comes too late if the transaction has deleted from a split table already.  Otherwise
+ * one that logs each delete afterwards would come back with all its rows but the first.  Only a
+ * statement that writes in a WITH query, and so may move rows by itself, counts even then.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -20,31 +24,39 @@
 #include "storage/table/relcache.h"
 #include "utils/rel.h"
 
-/* The last transaction or subtransaction that has begun such an insert. */
+/* The last transactions or subtransactions that have begun such an insert, and deleted without. */
 static TransactionId archiving_xid = InvalidTransactionId;
+static TransactionId deleting_xid = InvalidTransactionId;
 
-/* Has this transaction begun such an insert, and not rolled it back? */
+/* Has this transaction set one of those, and not rolled that back? */
 static bool
-is_archiving(void)
+is_ours(TransactionId *xid)
 {
-	if (TransactionIdIsValid(archiving_xid) && !TransactionIdIsCurrentTransactionId(archiving_xid))
-		archiving_xid = InvalidTransactionId;
-	return TransactionIdIsValid(archiving_xid);
+	if (TransactionIdIsValid(*xid) && !TransactionIdIsCurrentTransactionId(*xid))
+		*xid = InvalidTransactionId;
+	return TransactionIdIsValid(*xid);
 }
 
 void
-cvg_note_insert_into(Relation relation)
+cvg_note_insert_into(Relation relation, bool has_writing_cte)
 {
 	const CvgRel *rel = relation->trigdesc != NULL ? cvg_rel(relation) : NULL;
 
 	if (rel != NULL && unlikely(cvg_branches() != NIL) && cvg_own_branch() == NULL &&
-		!is_archiving() && !cvg_slice_eq(rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
+		!is_ours(&archiving_xid) && (has_writing_cte || !is_ours(&deleting_xid)) &&
+		!cvg_slice_eq(rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
 		cvg_table_access(rel->rootid).read == CVG_REACH_NONE)
 		archiving_xid = GetCurrentTransactionId();
 }
 
-bool
-cvg_is_archived(const CvgRel *rel)
+CvgLeaving
+cvg_note_delete_from(const CvgRel *rel)
 {
-	return unlikely(is_archiving()) && cvg_split_place(rel) >= 0;
+	if (likely(cvg_split_place(rel) < 0))
+		return CVG_LEAVING_NONE;
+	if (is_ours(&archiving_xid))
+		return CVG_LEAVING_ARCHIVED;
+	if (!is_ours(&deleting_xid))
+		deleting_xid = GetCurrentTransactionId();
+	return CVG_LEAVING_NONE;
 }

@@ -166,10 +166,10 @@ extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
 /* --- archivals.c --- */
 
 /* Call this for a statement that inserts into a relation. */
-extern void cvg_note_insert_into(Relation relation);
+extern void cvg_note_insert_into(Relation relation, bool has_writing_cte);
 
-/* Is a delete from this table presumably half of an archival? */
-extern bool cvg_is_archived(const CvgRel *rel);
+/* Call this for a row that is deleted or truncated.  Returns why it presumably leaves. */
+extern CvgLeaving cvg_note_delete_from(const CvgRel *rel);
 
 /* --- assigned_counts.c --- */
 

@@ -436,7 +436,7 @@ cvg_load_utility(CvgUtility *u)
 	if (copy->is_from && cvg_extension_exists() &&
 		(relation = table_openrv_extended(copy->relation, AccessShareLock, true)) != NULL)
 	{
-		cvg_note_insert_into(relation);
+		cvg_note_insert_into(relation, false);
 		table_close(relation, AccessShareLock);
 	}
 

@@ -147,7 +147,8 @@ take_over_node(PlanState *node)
 		return;
 	cvg_note_upsert(mtstate);
 	if (mtstate->operation == CMD_INSERT || (mtstate->mt_merge_subcommands & MERGE_INSERT) != 0)
-		cvg_note_insert_into(mtstate->rootResultRelInfo->ri_RelationDesc);
+		cvg_note_insert_into(mtstate->rootResultRelInfo->ri_RelationDesc,
+							 node->state->es_plannedstmt->hasModifyingCTE);
 	for (int i = 0; i < mtstate->mt_nrels; i++)
 	{
 		ResultRelInfo *rri = &mtstate->resultRelInfo[i];

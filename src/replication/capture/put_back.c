@@ -71,6 +71,7 @@ bool
 cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgSlice	old = cvg_rel_state(w->rel, slot);
+	CvgWriter	marking = *w;
 	CvgStamp	stamp;
 	uint64		hash;
 
@@ -78,7 +79,8 @@ cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 		return false;
 
 	/* store the tombstone and log the delete; its timestamp identifies the row from now on */
-	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
+	marking.leaving = cvg_note_delete_from(w->rel);
+	stamp = cvg_rowstate_latest(cvg_bury(&marking, slot, old), cvg_writer_id(w));
 	if (cvg_needs_restatement(w, old))
 		return false;
 	hash = is_keyless(w->rel) ? hash_of_values(w->rel, slot) : 0;

@@ -124,7 +124,7 @@ cvg_key_given_up(CvgWriter *w, TupleTableSlot *slot, bool is_update)
 		HeapTupleHeaderIndicatesMovedPartitions(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data);
 	if (!is_update)
 	{
-		w->leaving = cvg_is_archived(w->rel) ? CVG_LEAVING_ARCHIVED : CVG_LEAVING_NONE;
+		w->leaving = cvg_note_delete_from(w->rel);
 		return;
 	}
 	state = cvg_rel_state(w->rel, slot);
