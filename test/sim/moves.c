@@ -12,7 +12,8 @@
  * - a sale that a node had at the restore is there in the end, unless somebody has voided it;
  * - a voided sale is back only with a record;
  * - a sale is where its shop has it, if no other shop still had it, or if its shop is named;
- * - a forged tag removes no row but a stand-in.
+ * - a forged tag removes no row but a stand-in;
+ * - another row that takes a sale's key neither displaces it unnoticed, nor goes with its double.
  */
 #include "seeds.h"
 
@@ -269,6 +270,49 @@ forge(int shop)
 		fail("a shop removes the sale of another");
 }
 
+/*
+ * Have other rows take the key of a sale in turn, after a move or a delete that the office has
+ * lost, and see what the office would make of the last one.  This changes no node.
+ */
+static void
+reuse_key(int shop, const Sale *sale)
+{
+	CvgStamper	stamper = {cvg_slice_cstring(nodes[shop].id), draw, observe};
+	Slot		had = sale->at[shop];
+	Slot		next = had;
+	CvgLeaving	leaving = below(3);
+	bool		is_removed = below(2) == 0;
+	Sale		merged = *sale;
+	CvgLineage	lineage;
+	CvgMoveNews news;
+
+	if (!is_live(&had))
+		return;
+	lineage = lineage_at(sale, shop);
+	for (int i = below(3), first = i; i >= 0; i--)
+	{
+		CvgSlice	tombstone;
+		CvgSlice	marked;
+
+		write_slot(&nodes[shop], &next, CVG_OP_DELETE, NULL,
+				   i == first ? leaving : CVG_LEAVING_NONE);
+		tombstone = next.state;
+		write_slot(&nodes[shop], &next, CVG_OP_INSERT, NULL, CVG_LEAVING_NONE);
+		marked = cvg_mark_successor(next.state, tombstone, &stamper);
+		next.state = marked.data != next.state.data ? keep(marked) : marked;
+	}
+	if (is_removed)
+		write_slot(office, &had, CVG_OP_DELETE, &lineage, CVG_LEAVING_REMOVED);
+	merged.at[shop] = had;
+	merge_slot(&merged, shop, next);
+	news = cvg_move_news(&(CvgHandedKey) {had.state, next.state, merged.at[shop].state, true});
+	free(news.notes);
+	if (news.is_struck == is_live(&merged.at[shop]))
+		fail("a row goes with the double whose key it has taken, or is inserted twice");
+	if (news.displaces != (!is_removed && leaving != CVG_LEAVING_NONE))
+		fail("a sale whose key was reused goes without a record, or a deleted one gets one");
+}
+
 /* Return how often the office has a sale. */
 static int
 count_of(int s)
@@ -517,6 +561,8 @@ run_history(void)
 	}
 	for (int s = 0; s < SALES; s++)
 		judge(s);
+	for (int s = 0; s < SALES; s++)
+		reuse_key(1 + below(SHOPS), &office->sales[s]);
 	while (nblocks > 0)
 		free(blocks[--nblocks]);
 }

@@ -77,6 +77,27 @@ keeps_birth(CvgSlice merged, CvgSlice side)
 	return side.len > 0 && cvg_dots_cmp(cvg_rowstate_birth(merged), cvg_rowstate_birth(side)) == 0;
 }
 
+bool
+cvg_removal_strikes(CvgSlice removed, CvgSlice later)
+{
+	int			n;
+	CvgDeparture *departures = cvg_departures(removed, &n);
+	bool		strikes = false;
+	bool		has_other_cause = false;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (departures[i].dot.stamp <= cvg_rowstate_latest(later, departures[i].dot.replica))
+			continue;
+		strikes = true;
+		has_other_cause |= departures[i].leaving != CVG_LEAVING_REMOVED;
+	}
+	if (departures != NULL)
+		pfree(departures);
+	return strikes && !has_other_cause && cvg_rowstate_alive(later, CVG_ON_DELETE_DELETE_WINS) &&
+		is_younger(later, removed);
+}
+
 CvgMoveNews
 cvg_move_news(const CvgHandedKey *key)
 {
@@ -87,6 +108,9 @@ cvg_move_news(const CvgHandedKey *key)
 
 	news.was_live = !key->had_other_row && cvg_rowstate_alive(key->had, CVG_ON_DELETE_DELETE_WINS);
 	news.is_born = is_reborn && !news.was_live;
+	news.is_struck = key->had_other_row && cvg_removal_strikes(key->had, key->handed_in);
+	news.displaces = key->had_other_row && is_reborn && cvg_is_successor(key->handed_in) &&
+		cvg_rowstate_alive(key->had, CVG_ON_DELETE_DELETE_WINS);
 	note_departures(&news, key->handed_in, key->had, true,
 					has_moved && !keeps_birth(key->merged, key->handed_in));
 	if (is_reborn)

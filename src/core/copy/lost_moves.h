@@ -18,6 +18,13 @@
  * - A row that somebody has really deleted gets no stand-in either.  But such a delete does not
  *   follow a move, so it is only reported if another version is live.
  *
+ * Another row may have taken the key that a row has left:
+ *
+ * - Its hand-in *displaces* the version that the office has there.  That cannot stand in, so it
+ *   goes on record, until another version is live.
+ * - If the office has removed that version already, the delete *strikes* the other row too, since
+ *   deletes win.  That row counts as live all the same, and is inserted again if it is to stay.
+ *
  * A state does not say whether its delete was lost, and the next birth of its key ends its marks.
  * Nor does a row that has never moved say whether other versions exist.  So the office keeps
  * *notes* of what hand-ins have brought.
@@ -28,6 +35,9 @@
 #define CVG_CORE_COPY_LOST_MOVES_H
 
 #include "core/row/move_marks.h"
+
+/* CvgMoveNote.deleted_at if a version was displaced.  This number is stored. */
+#define CVG_DISPLACED	INT64CONST(-1)
 
 /* What the office remembers about a row.  Of two notes about one delete, the first counts. */
 typedef struct CvgMoveNote
@@ -42,6 +52,8 @@ typedef struct CvgMoveNews
 {
 	bool		is_born;		/* a version that the office did not have */
 	bool		was_live;		/* the office had a live version under this key */
+	bool		is_struck;		/* it is live, but for the removal of another row */
+	bool		displaces;		/* it has replaced another row, which may have left the key */
 	int			nnotes;
 	CvgMoveNote *notes;			/* palloc'ed, or NULL */
 } CvgMoveNews;
@@ -54,6 +66,9 @@ typedef struct CvgHandedKey
 	CvgSlice	merged;
 	bool		had_other_row;	/* "had" has another tag */
 } CvgHandedKey;
+
+/* Would the removal of a double, in the state "removed", strike a later row of its key? */
+extern bool cvg_removal_strikes(CvgSlice removed, CvgSlice later);
 
 /*
  * Return what a key brings.  The row's versions have to be mended if there are notes, or if it is
@@ -75,7 +90,7 @@ typedef enum CvgVersionFate
 /* A row, quarantined row or tombstone of the office. */
 typedef struct CvgRowVersion
 {
-	CvgSlice	state;
+	CvgSlice	state;			/* if it is struck, that of the hand-in */
 	bool		is_born;		/* these two are from the CvgMoveNews of this hand-in, if any */
 	bool		was_live;
 	bool		has_values;

@@ -17,6 +17,7 @@
 #define TAGGED_UNIT		0x4d6f7654
 #define RENAMED_UNIT	0x4d6f7652
 #define STAND_IN_UNIT	0x4d6f7653
+#define SUCCESSOR_UNIT	0x4d6f764e
 
 #define TAG_BITS		128
 #define PIECES			5
@@ -133,6 +134,40 @@ cvg_mark_move(CvgSlice state, const CvgLineage *lineage, CvgLeaving leaving,
 	if (leaving != CVG_LEAVING_NONE)
 		units[write.nunits++] = leaving_unit(stamper->replica, leaving);
 	qsort(units, write.nunits, sizeof(uint32), cvg_uint32_cmp);
+	return cvg_rowstate_write(&write, state, stamper, &marked) == CVG_OK ? cvg_buf_slice(&marked) :
+		state;
+}
+
+bool
+cvg_is_successor(CvgSlice state)
+{
+	CvgRowParts parts;
+	bool		found;
+
+	if (!cvg_rowstate_ever_deleted(state))
+		return false;
+	cvg_row_load_clock(state, &parts);
+	found = cvg_row_unit(&parts, SUCCESSOR_UNIT) != NULL;
+	cvg_row_free(&parts);
+	return found;
+}
+
+CvgSlice
+cvg_mark_successor(CvgSlice state, CvgSlice old, const CvgStamper *stamper)
+{
+	CvgLocalWrite write = {.op = CVG_OP_UPDATE, .units = (uint32[]) {SUCCESSOR_UNIT}, .nunits = 1};
+	bool		succeeds = cvg_is_successor(old);
+	int			n;
+	CvgDeparture *departures = cvg_departures(old, &n);
+	CvgBuf		marked;
+
+	for (int i = 0; i < n; i++)
+		succeeds |= departures[i].leaving != CVG_LEAVING_NONE;
+	if (departures != NULL)
+		pfree(departures);
+	if (!succeeds)
+		return state;
+	cvg_buf_init(&marked);
 	return cvg_rowstate_write(&write, state, stamper, &marked) == CVG_OK ? cvg_buf_slice(&marked) :
 		state;
 }

@@ -12,6 +12,9 @@
  * The delete is also marked as having *left*.  So is, with another mark, a delete that is presumed
  * to be half of an *archival*: a move into a table that no branch reads.
  *
+ * A row that takes the key of one that has left is marked as a *successor*, and so are all later
+ * rows of that key.  That is all that remains of the tombstone's marks.
+ *
  * A mark is an update of units that no column has, as in claims.h, just before the delete or just
  * after the insert.  So any release merges and stores it, it stays in a bare state, and it ends
  * with the next insert of the key.  The tag is in the ids of five units, which share their dot with
@@ -81,6 +84,12 @@ extern CvgLineage cvg_first_lineage(CvgSlice key, CvgSlice state);
  */
 extern CvgSlice cvg_mark_move(CvgSlice state, const CvgLineage *lineage, CvgLeaving leaving,
 							  const CvgStamper *stamper);
+
+/* Return the state of an insert over "old", marked as a successor's if it is one; else "state". */
+extern CvgSlice cvg_mark_successor(CvgSlice state, CvgSlice old, const CvgStamper *stamper);
+
+/* Does a state have that mark? */
+extern bool cvg_is_successor(CvgSlice state);
 
 /*
  * Return the deletes of a state that no insert has followed, at most one for each replica, and set

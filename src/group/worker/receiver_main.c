@@ -25,6 +25,7 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/sql/sql.h"
+#include "replication/apply/struck_rows.h"
 #include "replication/receive/receiver.h"
 #include "storage/ipc.h"
 #include "utils/memutils.h"
@@ -92,7 +93,10 @@ run(CvgReceiver *r)
 	if (joins)
 		cvg_join_copy(&resync, r->invalid);
 	else if (has_order)
+	{
+		cvg_spare_struck_rows();
 		cvg_order_follow(r, &resync);
+	}
 	if (cvg_worker_is_spent || has_order)
 		return;
 	if (r->witness)

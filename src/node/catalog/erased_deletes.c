@@ -9,19 +9,16 @@
 
 #include "core/row/rowstate.h"
 #include "node/catalog/erased_deletes.h"
+#include "node/catalog/notes.h"
+#include "node/catalog/recovery.h"
 #include "node/catalog/row_records.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 
-/* Add the cvg_dot_hash() values that a query returns to a set. */
+/* Add the cvg_dot_hash() of a delete to a set. */
 static void
-add_deletes(HTAB *erased, const char *query)
+add_delete(HTAB *erased, int64 hash)
 {
-	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(query, ""))
-	{
-		if (row[0] != NULL)
-			(void) hash_search(erased, &(int64) {strtoi64(row[0], NULL, 10)}, HASH_ENTER, NULL);
-	}
+	(void) hash_search(erased, &hash, HASH_ENTER, NULL);
 }
 
 HTAB *
@@ -30,12 +27,17 @@ cvg_erased_deletes_read(void)
 	HTAB	   *erased = CVG_HASH_CREATE("pg_converge erased deletes", int64, int64,
 										 CurrentMemoryContext);
 
-	add_deletes(erased, "SELECT facts ->> 'deleted' FROM converge.notes"
-				" WHERE kind = 'row_erasure'");
-	if (cvg_installed(CVG_CAP_RECOVERY))
-		add_deletes(erased, "SELECT jsonb_path_query(offer,"
-					"   '$.items[*] ? (@.kind == \"row_erasure\").facts.deleted') #>> '{}'"
-					" FROM converge.offers");
+	/* the offers first, since each is deleted after its notes were taken */
+	foreach_ptr(CvgNamedBranch, branch, cvg_named_branches())
+	{
+		foreach_ptr(CvgColumnText, row,
+					cvg_trusted_rows("SELECT jsonb_path_query($1::jsonb,"
+									 " '$.items[*] ? (@.kind == \"row_erasure\").facts.deleted')",
+									 "s", cvg_offer_read(branch->name, 0)))
+			add_delete(erased, strtoi64(row[0], NULL, 10));
+	}
+	foreach_ptr(CvgNoteRow, note, cvg_note_rows("row_erasure", "[{}]"))
+		add_delete(erased, cvg_facts_integer(&note->facts->root, "deleted"));
 	return erased;
 }
 

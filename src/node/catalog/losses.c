@@ -170,6 +170,18 @@ cvg_stand_in_has_gone(Oid relid, Datum key)
 									   "osl", relid, cvg_json_text(key), cvg_key_tag(key));
 }
 
+void
+cvg_displaced_rows_are_back(Oid relid, List *tags)
+{
+	/* as above, do not wait for a user */
+	if (tags != NIL)
+		(void) cvg_trusted_sql("UPDATE converge.loss_log SET acknowledged = true"
+							   " WHERE id = ANY (ARRAY(SELECT id FROM converge.loss_log"
+							   "   WHERE relid = $1 AND kind = 'moved' AND NOT acknowledged"
+							   "     AND strategy IN (SELECT 'k' || unnest($2::text[]))"
+							   "   FOR UPDATE SKIP LOCKED))", "os", relid, cvg_array_text(tags));
+}
+
 List *
 cvg_move_losses(Oid relid, int rows)
 {
@@ -195,7 +207,7 @@ char *
 cvg_recorded_move(Oid relid, const char *values)
 {
 	/* a later loss of the key is that of another row */
-	return cvg_trusted_text("SELECT CASE WHEN kind = 'moved' AND strategy !~ '^[sa]'"
+	return cvg_trusted_text("SELECT CASE WHEN kind = 'moved' AND strategy !~ '^[sak]'"
 							"   THEN substr(strategy, 2) END FROM converge.loss_log"
 							" WHERE relid = $1 AND kind = ANY ('{moved, deleted}')"
 							"   AND (key @> $2::jsonb OR lost @> $2::jsonb)"

@@ -65,6 +65,7 @@ typedef enum CvgMoveEvent
 	CVG_MOVE_TWICE = 't',		/* two nodes have moved the row */
 	CVG_MOVE_PARENT = 'p',		/* rows still refer to the old key */
 	CVG_MOVE_DOUBLE = 'r',		/* a restored office has removed one of two versions */
+	CVG_MOVE_DISPLACED = 'k',	/* it has got another row for the key, which this one had left */
 	CVG_MOVE_STAND_IN = 's',	/* it has undone a move ... */
 	CVG_MOVE_UNARCHIVED = 'a'	/* ... or what may be an archival */
 } CvgMoveEvent;
@@ -111,6 +112,9 @@ extern void cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag
 
 /* Acknowledge the record of the stand-in with this key, which is being removed. */
 extern void cvg_stand_in_has_gone(Oid relid, Datum key);
+
+/* Acknowledge the records of the displaced rows with these tags, a list of their texts. */
+extern void cvg_displaced_rows_are_back(Oid relid, List *tags);
 
 /* A loss of the kind "moved". */
 typedef struct CvgMoveLoss

@@ -33,6 +33,7 @@
 #include "replication/apply/apply_values.h"
 #include "replication/apply/merge_losses.h"
 #include "replication/apply/index_check.h"
+#include "replication/apply/struck_rows.h"
 #include "replication/apply/unchecked_rows.h"
 #include "replication/branch/gate.h"
 #include "storage/history/translate.h"
@@ -701,8 +702,7 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 		.stable = ap->stable.clock,
 	};
 	w->unreadable = NULL;
-	w->unreadable_taken = false;
-	w->is_reborn = false;
+	w->unreadable_taken = w->is_reborn = false;
 	w->target = NULL;
 	w->key.bytes = change->key;
 	if (w->keyless)
@@ -878,7 +878,7 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->is_irregular = false;
 	if (unlikely(ap->branch != NULL) && is_arriving(w) && cvg_gate_keeps_row(ap->branch, map->theirs, &ap->change))
 		keep_discarded(w);
-	else
+	else if (!ap->resyncing || !cvg_change_is_spared(w))
 		cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
 	if (w->at.location == CVG_ROW_ABSENT && cvg_is_resent_to_partitions(ap, map, change) && w->at.alive)

@@ -19,6 +19,7 @@
 
 #include "access/xact.h"
 #include "node/catalog/erased_deletes.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/recovery.h"
 #include "node/sql/sql.h"
 #include "replication/apply/handed_moves.h"
@@ -132,6 +133,7 @@ mend_table(CvgApply *ap, CvgHandedTable *table, const CvgMoveFacts *facts)
 	HASH_SEQ_STATUS scan;
 	CvgHandedRow  *row;
 	CvgStore   *store;
+	List	   *settled = NIL;
 
 	add_notes(table, facts->notes);
 	add_noted_rows(table, facts->notes);
@@ -140,12 +142,18 @@ mend_table(CvgApply *ap, CvgHandedTable *table, const CvgMoveFacts *facts)
 	hash_seq_init(&scan, table->rows);
 	while ((row = hash_seq_search(&scan)) != NULL)
 	{
+		bool		is_settled;
+
 		CHECK_FOR_INTERRUPTS();
 		MemoryContextSwitchTo(per_row);
-		cvg_mend_row(ap, store, &row->lineage.tag, row->keys, facts);
+		is_settled = cvg_mend_row(ap, store, &row->lineage.tag, row->keys, facts);
 		MemoryContextSwitchTo(table->mcxt);
 		MemoryContextReset(per_row);
+		if (is_settled)
+			settled = lappend(settled,
+							  cvg_move_tag_text(&row->lineage.tag, palloc(CVG_MOVE_TAG_TEXT)));
 	}
+	cvg_displaced_rows_are_back(table->rootid, settled);
 }
 
 /* Order CvgHandedTables by OID, as all processes lock them. */

@@ -22,6 +22,8 @@ typedef struct CvgVersionKey
 	bool		is_born;		/* these two are from its CvgMoveNews, if it was handed in */
 	bool		was_live;
 	CvgSlice	image;			/* the values that it had before the hand-in, or empty */
+	CvgSlice	struck;			/* the state that was handed in, if it is struck; else empty */
+	CvgSlice	displaced;		/* the state that it had, if it is displaced; else empty */
 } CvgVersionKey;
 
 /* A row that has news. */

@@ -14,6 +14,7 @@
 #include "node/compat.h"
 
 #include "replication/apply/merge_losses.h"
+#include "replication/apply/struck_rows.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/counter_share.h"
 #include "storage/rows/row_texts.h"
@@ -169,6 +170,9 @@ cvg_losses_of_move(RowWork *w, const CvgConflict *conflict)
 		return false;
 	moved = cvg_has_moved_away(j.here.state, j.there.state) ? &j.here :
 		cvg_has_moved_away(j.there.state, j.here.state) ? &j.there : NULL;
+	if (moved != NULL &&
+		cvg_strike_is_undone(w, moved->state, moved == &j.here ? j.there.state : j.here.state))
+		return true;
 
 	/* another row of that key was really deleted */
 	if (moved == NULL || !cvg_stored_lineage(moved->state, &lineage) ||

@@ -32,6 +32,7 @@ typedef struct Version
 	CvgSlice	state;
 	CvgSlice	image;
 	CvgLineage	lineage;
+	bool		is_struck;
 } Version;
 
 /* The row that is being mended. */
@@ -81,7 +82,8 @@ read_version(CvgRel *root, const CvgVersionKey *key, const CvgMoveTag *tag, Vers
 		return false;
 	*version = (Version) {key->key, row.state,
 						  row.found == 1 || is_whole(root, row.image) ? row.image : key->image,
-						  cvg_row_lineage(root, key->key, row.state)};
+						  cvg_row_lineage(root, key->key, row.state),
+						  key->struck.len > 0 && row.found == 2};
 	return cvg_move_tags_equal(&version->lineage.tag, tag);
 }
 
@@ -198,7 +200,9 @@ follow_fate(const Mending *m, const Version *version, const CvgRowVersion *decid
 	CvgSlice	none = {0};
 	CvgLoss		loss;
 
-	if (decided->fate == CVG_VERSION_STAYS)
+	if (decided->fate == CVG_VERSION_STAYS &&
+		(!version->is_struck ||
+		 write_version(m, version, CVG_OP_INSERT, version->lineage.is_stand_in)))
 		return;
 	if (decided->fate == CVG_VERSION_REMOVED)
 	{
@@ -225,7 +229,32 @@ follow_fate(const Mending *m, const Version *version, const CvgRowVersion *decid
 	(void) cvg_loss_record(&loss);
 }
 
-void
+/* Record the version under a key if it is displaced. */
+static void
+record_displaced(const Mending *m, const CvgMoveTag *tag, const CvgVersionKey *key)
+{
+	Version		version = {key->key, key->displaced, key->image, {*tag}};
+	CvgLoss		loss;
+
+	if (key->displaced.len == 0)
+		return;
+	loss = loss_of(m, &version, CVG_MOVE_DISPLACED, key->image, cvg_slice(NULL, 0));
+	(void) cvg_loss_record(&loss);
+}
+
+/* Has a version of a row ever been displaced? */
+static bool
+was_displaced(const CvgMovedRow *row)
+{
+	for (int i = 0; i < row->nnotes; i++)
+	{
+		if (row->notes[i].deleted_at == CVG_DISPLACED)
+			return true;
+	}
+	return false;
+}
+
+bool
 cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 			 const CvgMoveFacts *facts)
 {
@@ -236,6 +265,7 @@ cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 	Mending		m = {ap, store};
 	const CvgRowVersion *kept;
 	bool		is_erased = false;
+	bool		is_settled;
 
 	/* in the order of storage/rows/relog.h */
 	(void) cvg_xactlog_stamp(ap->db);
@@ -243,12 +273,15 @@ cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 	{
 		Version    *version = &versions[row.nversions];
 
+		record_displaced(&m, tag, key);
 		if (read_version(store->info, key, tag, version))
-			row.versions[row.nversions++] = (CvgRowVersion) {version->state, key->is_born,
-															 key->was_live, version->image.len > 0};
+			row.versions[row.nversions++] =
+				(CvgRowVersion) {version->is_struck ? key->struck : version->state, key->is_born,
+								 key->was_live, version->image.len > 0};
 	}
 	kept = cvg_mend_versions(&row);
 	m.kept = kept != NULL ? &versions[kept - row.versions] : NULL;
+	is_settled = kept != NULL;
 	for (int i = 0; i < row.nversions && kept == NULL; i++)
 		is_erased |= cvg_has_erased_delete(facts->erased, versions[i].state);
 
@@ -257,9 +290,12 @@ cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 	{
 		if (!is_erased || row.versions[i].fate == CVG_VERSION_REMOVED)
 			follow_fate(&m, &versions[i], &row.versions[i]);
+		is_settled |= row.versions[i].fate == CVG_VERSION_STANDS_IN ||
+			row.versions[i].fate == CVG_VERSION_VOIDED;
 	}
 
 	/* the writes and children of the other versions must be able to find the one that stays */
-	if (m.kept != NULL && row.nversions > 1 && m.kept->lineage.marked_at == 0)
+	if (m.kept != NULL && row.nversions > 1 && m.kept->lineage.marked_at == 0 && !m.kept->is_struck)
 		(void) write_version(&m, m.kept, CVG_OP_UPDATE, false);
+	return is_settled && was_displaced(&row);
 }

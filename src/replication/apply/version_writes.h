@@ -23,9 +23,10 @@ typedef struct CvgMoveFacts
 
 /*
  * Lock and mend the versions of the row with this tag, which are under some CvgVersionKeys.  Call
- * this while an entry of a branch is applied, with a snapshot, and not as a table's owner.
+ * this while an entry of a branch is applied, with a snapshot, and not as a table's owner.  Returns
+ * true if a version was ever displaced, and its record needs no review any more.
  */
-extern void cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
+extern bool cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 						 const CvgMoveFacts *facts);
 
 #endif							/* CVG_APPLY_VERSION_WRITES_H */

@@ -37,6 +37,7 @@
 #include "storage/merge/old_edited.h"
 #include "storage/merge/strategy.h"
 #include "storage/quarantine/guarded.h"
+#include "storage/rows/lineage.h"
 #include "storage/rows/restamp.h"
 #include "storage/table/relcache.h"
 #include "storage/tombstone/tombstone.h"
@@ -222,6 +223,7 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 				 CvgReplaced *replaced)
 {
 	CvgLocalWrite write = {CVG_OP_INSERT};
+	CvgSlice	state;
 
 	/*
 	 * Under delete_wins, mark an insert that follows a delete.  The writes that lose against the
@@ -230,9 +232,13 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 	write.marked = cvg_rowstate_ever_deleted(old) &&
 		(w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS || cvg_rowstate_is_bare(old));
 	if (w->rel->has_strategies || cvg_rowstate_has_cells(old))
-		return cvg_write_marks(w, write_state_with_strategies(w, &write, old, NULL, slot, slot,
-															  replaced));
-	return cvg_write_marks(w, write_state(w, &write, old));
+		state = write_state_with_strategies(w, &write, old, NULL, slot, slot, replaced);
+	else
+		state = write_state(w, &write, old);
+	if (unlikely(write.marked) && cvg_split_place(w->rel) >= 0)
+		state = cvg_mark_successor(state, old, &(CvgStamper) {cvg_writer_id(w), next_stamp,
+															  observe_stamp, w->db});
+	return cvg_write_marks(w, state);
 }
 
 CvgSlice

@@ -164,6 +164,137 @@ ok( $office->happens(
 		q{SELECT count(*) FROM converge.losses WHERE "table" = 'sale'::regclass
 		AND lost @> '{"id": 9}'}, 0),
 	'erase() reaches the records of the removed versions');
+
+# --- moves and archivals that meet an erasure, an audit, TRUNCATE or a reused key ---
+my @keyed = qw(till tallied);
+$owner->sql(
+	q{CREATE TABLE journal (id serial PRIMARY KEY, what text);
+	CREATE TABLE till (shop int, no int, what text, n int DEFAULT 3, PRIMARY KEY (shop, no));
+	CREATE TABLE tallied (LIKE till INCLUDING ALL);
+	CREATE TABLE erased (shop int, no int, what text, PRIMARY KEY (shop, no));
+	CREATE TABLE voided (LIKE erased INCLUDING ALL);
+	CREATE TABLE logged (LIKE erased INCLUDING ALL);
+	CREATE TABLE truncated (LIKE erased INCLUDING ALL);
+	CREATE TABLE migrated (LIKE erased INCLUDING ALL);
+	CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql
+		AS 'BEGIN INSERT INTO journal (what) VALUES (OLD.what); RETURN NULL; END';
+	CREATE TRIGGER audit AFTER DELETE ON voided FOR EACH ROW EXECUTE FUNCTION audit();
+	SELECT converge.set_strategy('tallied', 'n', 'counter');
+	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
+	FROM unnest('{till,tallied,erased,voided,logged,truncated,migrated}'::regclass[]) t});
+$chain->sync;
+my ($leeds, $york) = @shops{qw(leeds york)};
+$_->set('converge.tombstone_retention', '1h') for $office, $leeds, $york;
+
+sub rows
+{
+	my ($node, $table) = @_;
+	return $node->sql(
+		"SELECT string_agg(concat(what, '\@', shop), ' ' ORDER BY what, shop) FROM $table");
+}
+
+sub losses_to_review
+{
+	my ($node, $table) = @_;
+	return $node->sql(
+		"SELECT string_agg(concat(kind, ':', lost ->> 'what', '/', kept ->> 'what'), ' '
+			ORDER BY key -> 'no') FROM converge.losses
+		WHERE \"table\" = '$table'::regclass AND NOT acknowledged AND key IS NOT NULL");
+}
+
+# Restores the office, and has york hand in before leeds.
+sub recover
+{
+	my ($call) = @_;
+	$chain->sync;
+	$_->server->stop for $leeds, $york;
+	$chain->restore('office');
+	$york->server->start;
+	$office->sql("SELECT converge.$call");
+	$office->wait_for(q{SELECT count(*) FROM till WHERE shop = 8 AND no = 1 AND what = 'B'}, 0);
+	$leeds->server->start;
+	$chain->await_reinitialized;
+	return;
+}
+
+# Swaps the rows with the number 1.  Moves rows 2 and 3 away, deletes 4, and reuses their keys.
+sub change_places
+{
+	for my $table (@keyed)
+	{
+		$owner->sql(
+			"UPDATE $table SET shop = 0 WHERE shop = 7 AND no IN (1, 2);
+			UPDATE $table SET shop = 7 WHERE shop = 8 AND no = 1;
+			UPDATE $table SET shop = 8 WHERE no = 3 OR no = 1 AND shop = 0;
+			UPDATE $table SET shop = 8 WHERE no = 5;
+			DELETE FROM $table WHERE no = 4");
+	}
+	$chain->sync;
+	$leeds->sql(
+		"INSERT INTO $_ VALUES (7, 2, 'x'), (7, 3, 'y'), (7, 4, 'z');
+		DELETE FROM $_ WHERE no = 2; INSERT INTO $_ VALUES (7, 2, 'x')") for @keyed;
+	return;
+}
+
+my $tills = q{VALUES (7, 1, 'A'), (8, 1, 'B'), (7, 2, 'C'), (7, 3, 'D'), (7, 4, 'E'), (7, 5, 'F')};
+$owner->sql("INSERT INTO $_ $tills") for @keyed;
+$leeds->sql("INSERT INTO $_ VALUES (7, 1, 'a'), (7, 2, 'b'), (7, 3, 'c')")
+  for qw(voided logged truncated migrated);
+$leeds->sql(q{INSERT INTO erased VALUES (7, 1, 'secret'), (7, 2, 'secret'), (7, 3, 'c')});
+$chain->sync;
+$chain->back_up('office');
+
+change_places();
+my $note = q{INSERT INTO journal (what) VALUES ('note')};
+$owner->sql($_)
+  for "BEGIN; $note; DELETE FROM erased WHERE no IN (1, 3); COMMIT",
+  'UPDATE erased SET shop = 0; DELETE FROM erased',
+  q{SELECT converge.erase('erased', '{"shop": 7, "no": 1}')},
+  q{SELECT converge.erase('erased', '{"shop": 0, "no": 2}')},
+  'DELETE FROM voided',
+  "BEGIN; DELETE FROM logged WHERE no = 1; $note; DELETE FROM logged WHERE no = 2; $note;
+	WITH gone AS (DELETE FROM logged RETURNING what) INSERT INTO journal (what) TABLE gone; COMMIT",
+  'BEGIN; INSERT INTO journal (what) SELECT what FROM truncated; TRUNCATE truncated; COMMIT',
+  'UPDATE migrated SET shop = 0 WHERE no = 1; DELETE FROM migrated WHERE shop = 0',
+  'ALTER TABLE migrated ADD name text; UPDATE migrated SET name = what',
+  'ALTER TABLE migrated DROP what';
+recover(q{recover_from('leeds', 'york')});
+
+is(rows($_, 'erased'), 'c@7', 'no erased row stands in on ' . $_->name) for $office, $leeds;
+is($office->sql(q{SELECT count(*) FROM converge.losses l WHERE l::text ~ 'secret'}),
+	0, 'no loss has the erased values');
+is(rows($office, 'voided'), '', 'deletes that a trigger logs afterwards all stay');
+is(rows($office, 'logged'), 'c@7', 'so do those that the application logs, but not an archival');
+is(rows($office, 'truncated'), 'a@7 b@7 c@7', 'an archival with TRUNCATE is undone');
+is( $office->sql(
+		q{SELECT lost ->> 'what' FROM migrated JOIN converge.losses ON key ->> 'no' = no::text
+		WHERE "table" = 'migrated'::regclass AND kind = 'column_dropped' AND name IS NULL}),
+	'a',
+	'the value that a lost migration has dropped from a stand-in is on record');
+for my $table (@keyed)
+{
+	is(rows($office, $table), 'A@8 B@7 D@8 F@8 x@7 y@7 z@7', "$table: reused keys keep their rows");
+	is(rows($leeds, $table), 'B@7 x@7 y@7 z@7', "$table: the shop has them too");
+	is($office->sql("SELECT min(n), max(n) FROM $table"), '3|3', "$table: they have their counts");
+	is(losses_to_review($office, $table),
+		'moved:C/', "$table: only the displaced row needs a review");
+	is(losses_to_review($leeds, $table), '', "$table: the shop has nothing to review");
+}
+
+# --- the same moves, and no shop is named ---
+$owner->sql("DELETE FROM $_; INSERT INTO $_ $tills") for @keyed;
+$owner->sql('SELECT count(*) FROM converge.acknowledge()');
+$chain->sync;
+$chain->back_up('office');
+change_places();
+recover('reinitialize_branches()');
+for my $table (@keyed)
+{
+	is( rows($office, $table),
+		'A@8 B@7 D@8 F@8 x@7 y@7 z@7',
+		"$table: shops that are not named lose no row to a reused key");
+	like(losses_to_review($office, $table), qr{moved:C/}, "$table: the displaced row is on record");
+}
 $chain->is_well_ok(qw(office leeds york hull));
 
 done_testing();
