@@ -22,6 +22,7 @@
 #include "access/transam.h"
 #include "access/xact.h"
 #include "catalog/partition.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "lib/ilist.h"
 #include "node/backend/relcache_watch.h"
@@ -32,6 +33,7 @@
 #include "node/catalog/sql_objects.h"
 #include "node/shmem/turn_state.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
@@ -70,6 +72,7 @@ typedef struct RelEntry
 	Oid			relid;			/* hash key */
 	CvgRel	   *rel;			/* NULL: not replicated */
 	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
+	Oid			leaves;			/* the table that it is being detached from concurrently, if any */
 	Use		   *uses;
 } RelEntry;
 
@@ -579,7 +582,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
  * the relation is not replicated, and return NULL.
  */
 static CvgRel *
-add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
+add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored, Oid leaves)
 {
 	Oid			relid = RelationGetRelid(relation);
 	uint64		changes = changes_heard;
@@ -607,10 +610,48 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	if (entry != NULL)
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
-	*entry = (RelEntry) {relid, rel, restored};
+	*entry = (RelEntry) {relid, rel, restored, leaves};
 	if (rel != NULL)
 		watch_sources(entry);
 	return rel;
+}
+
+/*
+ * Is this transaction among the writers of a table?  While DETACH PARTITION CONCURRENTLY waits for
+ * these, they still reach the partition, although the server no longer names its ancestors.
+ */
+static bool
+writes_through(Oid parent)
+{
+	Relation	table = table_open(parent, AccessShareLock);
+	bool		writes = CheckRelationLockedByMe(table, RowExclusiveLock, false);
+
+	table_close(table, AccessShareLock);
+	return writes;
+}
+
+/* Return the CvgRel of an entry, if its relation is replicated for this transaction. */
+static inline CvgRel *
+rel_of_entry(const RelEntry *entry)
+{
+	CvgRel	   *rel = entry->restored ? NULL : entry->rel;
+
+	/* taking a lock may drop the entry */
+	return likely(!OidIsValid(entry->leaves)) || writes_through(entry->leaves) ? rel : NULL;
+}
+
+/* Return the table from which a relation, or one above it, is being detached; or InvalidOid. */
+static Oid
+table_being_left(Relation relation)
+{
+	Oid			top = RelationGetRelid(relation);
+
+	if (!relation->rd_rel->relispartition)
+		return InvalidOid;
+	foreach_oid(ancestor, get_partition_ancestors(top))
+		top = ancestor;
+	return get_rel_relispartition(top) && has_superclass(top) ? get_partition_parent(top, true) :
+		InvalidOid;
 }
 
 CvgRel *
@@ -618,6 +659,9 @@ cvg_rel(Relation relation)
 {
 	Oid			relid = RelationGetRelid(relation);
 	CvgRegistration reg;
+	Oid			rootid;
+	Oid			leaves = InvalidOid;
+	CvgRel	   *rel;
 
 	/* all writers come here, and must not take a replicated table for a local one */
 	if (unlikely(!cvg_extension_exists()))
@@ -629,8 +673,12 @@ cvg_rel(Relation relation)
 	if (last_entry == NULL || last_entry->relid != relid)
 		last_entry = find_entry(relid);
 	if (likely(last_entry != NULL))
-		return last_entry->restored ? NULL : last_entry->rel;
-	return add_entry(relation, cvg_registration_of(relid, &reg), &reg, false);
+		return rel_of_entry(last_entry);
+	rootid = cvg_registration_of(relid, &reg);
+	if (!OidIsValid(rootid) && OidIsValid(leaves = table_being_left(relation)))
+		rootid = cvg_registration_of(leaves, &reg);
+	rel = add_entry(relation, rootid, &reg, false, leaves);
+	return rel_of_entry(&(RelEntry) {relid, rel,.leaves = leaves});
 }
 
 CvgRel *
@@ -638,7 +686,7 @@ cvg_rel_if_cached(Oid relid)
 {
 	RelEntry   *entry = rel_cache != NULL ? hash_search(rel_cache, &relid, HASH_FIND, NULL) : NULL;
 
-	return entry != NULL && !entry->restored ? entry->rel : NULL;
+	return entry != NULL && !entry->restored && !OidIsValid(entry->leaves) ? entry->rel : NULL;
 }
 
 CvgRel *
@@ -662,7 +710,7 @@ cvg_rel_restored(Relation relation, const Trigger *trigger)
 	table_close(root, NoLock);
 	if (!OidIsValid(reg.key_index) && !cvg_states_outside(relid, NULL))
 		reg.key_index = cvg_birth_index(rootid);
-	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
+	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true, InvalidOid) : NULL;
 }
 
 Oid
