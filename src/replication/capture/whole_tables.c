@@ -29,6 +29,7 @@
 #include "storage/loss/lost_row.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/restamp.h"
+#include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
@@ -53,14 +54,19 @@ typedef struct TableScanState
  * after a delete.  Such a row beats every write that has not seen it, except a later insert after a
  * delete.  So we make our row one of those.  We do not if the table has CRDT columns or strategies,
  * since that would discard what other nodes have added to them meanwhile.
+ *
+ * If the table was local on all nodes, our rows are always meant to replace theirs.  Otherwise a
+ * counter would have their earlier additions twice.
  */
 static bool
 replaces_rows(Relation relation, const CvgRel *rel)
 {
 	/* only a partition that was detached has this trigger */
 	return cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DELETED) != NULL &&
-		rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
-		!(rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges && !rel->has_strategies;
+		!(rel->desc->flags & CVG_DESC_KEYLESS) &&
+		(cvg_is_former_partition(rel->relid, CVG_TRIGGER_DELETED) ||
+		 (rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS && !rel->desc->merges &&
+		  !rel->has_strategies));
 }
 
 /* Log a row as inserted after a delete of the row that has this state. */
@@ -68,11 +74,18 @@ static void
 capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgBuf		dead = cvg_new_buf();
+	CvgBuf		born = cvg_new_buf();
 
 	cvg_check_state(cvg_rowstate_write_at(&(CvgLocalWrite) {.op = CVG_OP_DELETE}, state,
 										  cvg_writer_id(w), cvg_xactlog_stamp(w->db), &dead),
 					w->rel);
-	cvg_write_row_anew(w, restamp, slot, cvg_buf_slice(&dead));
+
+	/* only under delete_wins does every insert after a delete keep the earlier row's writes out */
+	if (w->rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS)
+		cvg_check_state(cvg_rowstate_insert(cvg_buf_slice(&dead), cvg_writer_id(w),
+											cvg_xactlog_stamp(w->db), true, &born),
+						w->rel);
+	cvg_write_row_anew(w, restamp, slot, cvg_buf_slice(born.len > 0 ? &born : &dead));
 }
 
 /* Record our delete of a row as lost, if the issuer of the ATTACH has moved the row without it. */

@@ -107,7 +107,8 @@ verify_relation(Oid relid)
 				 errmsg("column \"%s\" of replicated table \"%s\" is required for replication",
 						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
 				 errdetail("It stores the row state that is used to resolve conflicts."),
-				 errhint("Exclude the column from the application's model; see docs/operations/row_states.md. To stop replicating the table, use converge.unreplicate().")));
+				 errhint("Exclude the column from the application's model; see docs/operations/row_states.md. To stop replicating the table, use converge.%s().",
+						 cvg_command_is_sent() ? "make_local" : "unreplicate")));
 	verify_triggers(rel);
 	cvg_check_member(rel);
 	if (cvg_registration_find(relid, &reg))

@@ -28,12 +28,14 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "access/table.h"
 #include "access/xact.h"
 #include "catalog/dependency.h"
 #include "catalog/index.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_constraint.h"
 #include "commands/extension.h"
+#include "commands/trigger.h"
 #include "node/backend/scope.h"
 #include "node/catalog/key_holds.h"
 #include "node/sql/sql.h"
@@ -49,6 +51,8 @@
 #include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/state/detached.h"
+#include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
@@ -316,6 +320,35 @@ check_keeps_split(Node *stmt, Oid relid, Oid key)
 		cvg_check_split_key(relid, InvalidOid);
 }
 
+/*
+ * If a command removes or converts the key of a local table that was detached, end the row states
+ * that this has kept outside.  They are found by that key.
+ */
+static void
+end_states_with_key(Node *stmt, Oid relid)
+{
+	Relation	relation;
+	const CvgRel *rel;
+	bool		ends;
+
+	if (!OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)) ||
+		!cvg_class_ownercheck(relid, GetUserId()))
+		return;
+	relation = table_open(relid, AccessShareLock);
+	rel = cvg_rel_or_detached(relation);
+	ends = rel != NULL && removes_key(stmt, relid, rel->key_index);
+	foreach_node(AlterTableCmd, cmd, rel != NULL ? subcommands(stmt) : NIL)
+	{
+		int			i = cmd->subtype == AT_AlterColumnType ?
+			cvg_descriptor_column(rel->desc, cvg_slice_cstring(cmd->name)) : -1;
+
+		ends |= i >= 0 && rel->desc->columns[i].keypos != 0;
+	}
+	table_close(relation, AccessShareLock);
+	foreach_oid(member, ends ? cvg_table_tree(relid, NoLock) : NIL)
+		cvg_states_end(member);
+}
+
 /* Return the replicated tables (AffectedTable *) of the current user that a command concerns. */
 static List *
 find_targets(Node *stmt)
@@ -334,6 +367,8 @@ find_targets(Node *stmt)
 
 		if (adds_primary_key(stmt) || IsA(stmt, IndexStmt))
 			cvg_check_not_released(relid);
+		if (OidIsValid(relid) && !OidIsValid(root))
+			end_states_with_key(stmt, relid);
 		if (OidIsValid(root) && cvg_class_ownercheck(root, GetUserId()))
 			roots = list_append_unique_oid(roots, root);
 	}

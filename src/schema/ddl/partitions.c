@@ -44,6 +44,7 @@
 #include "storage/rows/lookup.h"
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
+#include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -58,15 +59,14 @@
  *
  * A partition that all nodes detach stays replicated (schema/replicate/moved_tables.c).
  *
- * One that a single node detaches is local.  Its rows keep their states, so a row that is modified
- * would look like the row that all nodes have.  A trigger therefore clears the row's state, as in a
- * table from a dump (replication/capture/restored_tables.c), and the row counts as a new write when
- * the partition is attached again.  A deleted row leaves no trace, so a second trigger only records
- * that there was a delete, and we warn of it when the partition is attached.
+ * One that a single node detaches is local, and so is one for which make_local() is then called.
+ * Its rows keep their states, so a row that is modified would look like the row that all nodes
+ * have.  A trigger therefore clears the row's state, as in a table from a dump
+ * (replication/capture/restored_tables.c), and the row counts as a new write when the partition is
+ * attached again.  A deleted row leaves no trace, so a second trigger only records that there was a
+ * delete, and we warn of it when the partition is attached.
  * ----------------------------------------------------------------
  */
-
-#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before a row gets its state */
 
 /* Return the partition that a subcommand attaches or detaches; otherwise InvalidOid. */
 Oid
@@ -76,19 +76,6 @@ cvg_partition_named(const AlterTableCmd *cmd)
 		cmd->subtype != AT_DetachPartitionFinalize)
 		return InvalidOid;
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
-}
-
-/*
- * Create a trigger that records writes to a detached partition.  "events", "level" and "arguments"
- * are fragments of CREATE TRIGGER.
- */
-static void
-create_detached_trigger(Oid relid, const char *name, const char *events, const char *level,
-						const char *arguments)
-{
-	cvg_create_trigger(psprintf("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH %s "
-								"EXECUTE FUNCTION converge.written_detached(%s)",
-								name, events, cvg_qualified_name(relid), level, arguments), relid);
 }
 
 /*
@@ -108,21 +95,10 @@ update_detached_triggers(AlterTableStmt *stmt)
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
 	{
 		if (cmd->subtype != AT_AttachPartition)
-		{
-			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				create_detached_trigger(relid, TRIGGER_WRITTEN,
-										cvg_states_outside(relid, NULL) ?
-											"AFTER INSERT OR UPDATE OR DELETE" :
-											"BEFORE INSERT OR UPDATE",
-										"ROW", "");
-
-			/* a statement trigger fires only on the table that is named, so each level needs one */
-			create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE",
-									"STATEMENT", cvg_key_arguments(parent));
-		}
+			cvg_watch_detached(relid, cvg_key_arguments(parent));
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
-			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
+			cvg_drop_trigger(relid, CVG_TRIGGER_WRITTEN);
 			cvg_drop_trigger(relid, CVG_TRIGGER_DELETED);
 			cvg_drop_trigger(relid, CVG_TRIGGER_FORMER);
 
@@ -148,7 +124,7 @@ was_detached(Oid partition)
 	bool		watched = false;
 
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
-		watched |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
+		watched |= OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_WRITTEN, true));
 	return watched;
 }
 
@@ -193,6 +169,26 @@ bound_qual(Relation parent, PartitionBoundSpec *bound)
 	return get_qual_from_partbound(parent, spec);
 }
 
+/*
+ * ERROR if a replicated table has a key and rows, and the root has no key.  That tells rows apart
+ * by their births, which these may share.  Only a change of key separates them alike on all nodes.
+ */
+static void
+check_rows_can_be_matched(Oid relid, Oid root)
+{
+	if (cvg_command_is_sent() && cvg_rel_by_oid(root)->desc->nkeys == 0 &&
+		cvg_registration_find(relid, NULL) && cvg_rel_by_oid(relid)->desc->nkeys > 0 &&
+		!cvg_table_is_private(relid) && cvg_has_rows(relid, "true"))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot attach replicated table \"%s\", which has a key, to table \"%s\", "
+						"which has none",
+						get_rel_name(relid), get_rel_name(root)),
+				 errdetail("The nodes could not match their copies of its rows."),
+				 errhint("Give both tables the same key, or drop the key in a transaction of its "
+						 "own first.")));
+}
+
 /* Hand a replicated table over to the partitioned table to which it is about to be attached. */
 static void
 hand_over(Oid parent, Oid partition, PartitionBoundSpec *bound)
@@ -204,6 +200,11 @@ hand_over(Oid parent, Oid partition, PartitionBoundSpec *bound)
 		!cvg_class_ownercheck(parent, GetUserId()))
 		return;
 	relation = table_open(parent, ShareUpdateExclusiveLock);
+	if (cvg_class_ownercheck(partition, GetUserId()))
+	{
+		LockRelationOid(partition, AccessExclusiveLock);
+		check_rows_can_be_matched(partition, cvg_registered_root(parent));
+	}
 	cvg_table_becomes_partition(partition, cvg_registered_root(parent),
 								&(CvgPartitionBounds) {RelationGetDescr(relation),
 									list_concat(bound_qual(relation, bound),

@@ -119,9 +119,15 @@ typedef struct CvgNamedOrderNote
 	CvgStamp	ordered_at;
 } CvgNamedOrderNote;
 
+/* All nodes stop replicating the table. */
+typedef struct CvgLocalNote
+{
+	bool		was_partition;	/* then its rows keep their states */
+} CvgLocalNote;
+
 /*
- * A note of any kind.  "kind" says which member of the union is valid; a CVG_NOTE_MADE_LOCAL needs
- * none.  In a note that was read, no string is NULL.
+ * A note of any kind.  "kind" says which member of the union is valid.  In a note that was read, no
+ * string is NULL.
  */
 typedef struct CvgNote
 {
@@ -145,6 +151,8 @@ typedef struct CvgNote
 			CvgStamp	barrier;	/* identifies the request */
 			bool		if_ready;	/* only for members with an index that could be the key */
 		}			key_request;
+
+		CvgLocalNote made_local;
 
 		/* a member's answer to such a request */
 		struct

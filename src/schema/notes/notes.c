@@ -89,7 +89,7 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(partition_removed, taker_number, INTEGER)}},
 	[CVG_NOTE_OPTIONS] = {"options", {
 		FIELD(options, granularity, INTEGER), FIELD(options, on_delete, INTEGER)}},
-	[CVG_NOTE_MADE_LOCAL] = {"made_local"},
+	[CVG_NOTE_MADE_LOCAL] = {"made_local", {FIELD(made_local, was_partition, BOOLEAN)}},
 	[CVG_NOTE_READDED] = {"readded", {
 		FIELD(readded, column, STRING), FIELD(readded, lives, INTEGER),
 		FIELD(readded, had_former, BOOLEAN)}},

@@ -13,6 +13,9 @@
  * A table that is attached hands its tombstones and quarantined rows to the root, and takes all
  * else from it.
  *
+ * Writes that have crossed the DETACH may still be on their way to the root.  So a former partition
+ * keeps its row states when it is made local: if it is attached again, they find their rows.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -23,6 +26,7 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
+#include "replication/capture/capture.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/notes/access_notes.h"
@@ -30,6 +34,7 @@
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
+#include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
@@ -37,6 +42,7 @@
 
 /* The tables that a transaction has detached, in its memory. */
 static List *detached = NIL;
+static List *released = NIL;	/* those of them that have become local by losing their keys */
 static TransactionId detached_in = InvalidTransactionId;
 
 /* Forget the strategies of a table, also in the labels that a dump would have. */
@@ -124,48 +130,60 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	cvg_history_note(relation);
 	table_close(relation, NoLock);
 	cvg_create_own_triggers(tree);
+	cvg_mark_former_partition(relid, CVG_TRIGGER_TRUNCATE);
 	if (cvg_key_is_named(root))
 		cvg_mark_key_named(relid, true);
 	cvg_invalidate_tree(relid);
 	cvg_copy_tombstones(root, relid, bounds);
 
 	if (detached_in != GetTopTransactionId())
-		detached = NIL;
+		detached = released = NIL;
 	detached_in = GetTopTransactionId();
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	detached = lappend_oid(detached, relid);
 	MemoryContextSwitchTo(old);
 }
 
-/* Has this transaction detached a table? */
+/* Has this transaction detached any table?  Otherwise our two lists are of an earlier one. */
 static bool
-was_just_detached(Oid relid)
+has_detached(void)
 {
-	return TransactionIdIsValid(detached_in) && detached_in == GetTopTransactionIdIfAny() &&
-		list_member_oid(detached, relid);
+	return TransactionIdIsValid(detached_in) && detached_in == GetTopTransactionIdIfAny();
+}
+
+void
+cvg_meant_to_be_local(Oid relid)
+{
+	if (has_detached())
+		released = list_delete_oid(released, relid);
 }
 
 void
 cvg_check_not_released(Oid relid)
 {
-	if (was_just_detached(relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
+	if (has_detached() && list_member_oid(released, relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
 		!OidIsValid(cvg_registered_root(relid)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" has stopped being replicated in this transaction",
 						get_rel_name(relid)),
 				 errdetail("Its key was dropped right after it was detached."),
-				 errhint("Commit the DETACH PARTITION first, or replace the key in one ALTER "
-						 "TABLE.")));
+				 errhint("To keep it replicated, commit the DETACH PARTITION before you drop the "
+						 "key. To go on with a local table, call converge.make_local() after the "
+						 "DETACH PARTITION.")));
 }
 
 bool
 cvg_release_detached(Oid relid)
 {
+	MemoryContext old;
 	List	   *tree;
 
-	if (!was_just_detached(relid))
+	if (!has_detached() || !list_member_oid(detached, relid))
 		return false;
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	released = list_append_unique_oid(released, relid);
+	MemoryContextSwitchTo(old);
 	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);
 	cvg_record_moved_rows(relid);
 	cvg_take_down(tree, &(CvgRegistration) {});
@@ -173,6 +191,49 @@ cvg_release_detached(Oid relid)
 		cvg_states_end(member);
 	cvg_invalidate_tree(relid);
 	return true;
+}
+
+/*
+ * Create a trigger that records writes to a detached partition.  "events", "level" and "arguments"
+ * are fragments of CREATE TRIGGER.
+ */
+static void
+create_detached_trigger(Oid relid, const char *name, const char *events, const char *level,
+						const char *arguments)
+{
+	cvg_create_trigger(psprintf("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH %s "
+								"EXECUTE FUNCTION converge.written_detached(%s)",
+								name, events, cvg_qualified_name(relid), level, arguments), relid);
+}
+
+void
+cvg_watch_detached(Oid relid, const char *key)
+{
+	if (get_rel_relkind(relid) == RELKIND_RELATION)
+		create_detached_trigger(relid, CVG_TRIGGER_WRITTEN,
+								cvg_states_outside(relid, NULL) ?
+									"AFTER INSERT OR UPDATE OR DELETE" :
+									"BEFORE INSERT OR UPDATE",
+								"ROW", "");
+
+	/* a statement trigger fires only on the table that is named, so each level needs one */
+	create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE", "STATEMENT",
+							key);
+}
+
+void
+cvg_make_partition_local(Oid relid)
+{
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+	const char *key = cvg_key_arguments(relid);
+
+	cvg_take_down(tree, &(CvgRegistration) {});
+	foreach_oid(member, tree)
+	{
+		cvg_watch_detached(member, key);
+		cvg_mark_former_partition(member, CVG_TRIGGER_DELETED);
+	}
+	cvg_invalidate_tree(relid);
 }
 
 void

@@ -32,4 +32,16 @@ extern bool cvg_release_detached(Oid relid);
 /* ERROR if that was done.  Call before a table gets a key or a parent, so is no mere archive. */
 extern void cvg_check_not_released(Oid relid);
 
+/* Lift that refusal, since the user has asked for a local table. */
+extern void cvg_meant_to_be_local(Oid relid);
+
+/*
+ * Create the triggers that record writes to one table of a detached partition that is local
+ * (schema/ddl/partitions.c).  "key" is what cvg_key_arguments() has returned.
+ */
+extern void cvg_watch_detached(Oid relid, const char *key);
+
+/* Stop replicating a locked former partition, and leave it as if this node had detached it. */
+extern void cvg_make_partition_local(Oid relid);
+
 #endif							/* CVG_REPLICATE_MOVED_TABLES_H */

@@ -41,10 +41,12 @@
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/member_slots.h"
+#include "replication/capture/capture.h"
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/own_deletes.h"
+#include "schema/replicate/moved_tables.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_options.h"
@@ -52,6 +54,7 @@
 #include "storage/log/attach.h"
 #include "storage/merge/strategy.h"
 #include "storage/quarantine/guarded.h"
+#include "storage/state/detached.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
@@ -380,12 +383,16 @@ exclude_table(Oid schema, const char *table)
 
 /*
  * Stop replicating a table on this node, and exclude it from its schema's automatic replication.
- * is_common says that all nodes have the table, so that later DDL on it is still sent to them.
+ * is_common says that all nodes have the table, so that later DDL on it is still sent to them.  A
+ * former partition keeps its row states (moved_tables.c).
  */
 static void
-make_local_here(Oid relid, bool is_common)
+make_local_here(Oid relid, bool is_common, bool was_partition)
 {
-	cvg_unreplicate(relid, false);
+	if (was_partition)
+		cvg_make_partition_local(relid);
+	else
+		cvg_unreplicate(relid, false);
 	exclude_table(get_rel_namespace(relid), get_rel_name(relid));
 	if (is_common)
 		cvg_common_objects_add(list_make1(&((ObjectAddress) {RelationRelationId, relid})), false);
@@ -405,7 +412,7 @@ cvg_made_local_arrived(const CvgNote *note)
 		return NULL;
 	}
 	outer = become_owner(relid);
-	make_local_here(relid, true);
+	make_local_here(relid, true, note->made_local.was_partition);
 	cvg_as_owner_end(&outer);
 	return NULL;
 }
@@ -416,7 +423,7 @@ cvg_made_local_arrived(const CvgNote *note)
 CVG_FUNCTION(make_local)
 {
 	Oid			relid = PG_GETARG_OID(0);
-	CvgNote		note;
+	CvgNote		note = {};
 
 	PreventCommandIfReadOnly("converge.make_local()");
 	if (OidIsValid(cvg_registered_root(relid)) && !cvg_table_is_private(relid))
@@ -425,6 +432,7 @@ CVG_FUNCTION(make_local)
 	if (!OidIsValid(cvg_registered_root(relid)))
 	{
 		exclude_table(get_rel_namespace(relid), get_rel_name(relid));
+		cvg_meant_to_be_local(relid);
 		ereport(NOTICE,
 				(errmsg("table \"%s\" is not replicated on this node, skipping",
 						get_rel_name(relid))));
@@ -434,8 +442,9 @@ CVG_FUNCTION(make_local)
 	if (!cvg_table_is_private(relid))
 	{
 		note = numbered_note(CVG_NOTE_MADE_LOCAL, relid);
+		note.made_local.was_partition = cvg_is_former_partition(relid, CVG_TRIGGER_TRUNCATE);
 		cvg_note_write(&note);
 	}
-	make_local_here(relid, !cvg_table_is_private(relid));
+	make_local_here(relid, !cvg_table_is_private(relid), note.made_local.was_partition);
 	PG_RETURN_VOID();
 }

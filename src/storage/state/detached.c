@@ -9,6 +9,10 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
+#include "catalog/pg_trigger.h"
+#include "commands/comment.h"
+#include "commands/trigger.h"
 #include "node/catalog/meta.h"
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
@@ -24,6 +28,23 @@ has_states(Oid relid)
 {
 	return cvg_states_outside(relid, NULL) ||
 		get_atttype(relid, get_attnum(relid, CVG_STATE_COLUMN)) == cvg_row_state_oid();
+}
+
+#define FORMER_PARTITION	"all nodes have detached this table"
+
+void
+cvg_mark_former_partition(Oid relid, const char *trigger)
+{
+	CreateComments(get_trigger_oid(relid, trigger, false), TriggerRelationId, 0, FORMER_PARTITION);
+	CommandCounterIncrement();
+}
+
+bool
+cvg_is_former_partition(Oid relid, const char *trigger)
+{
+	char	   *comment = GetComment(get_trigger_oid(relid, trigger, true), TriggerRelationId, 0);
+
+	return comment != NULL && strcmp(comment, FORMER_PARTITION) == 0;
 }
 
 CvgRel *

@@ -141,6 +141,57 @@ rows_ok('T', '', '', 'a late update leaves no copy, although the archive was alt
 is($_->sql(text_for('SELECT w FROM T_1 WHERE id = 1')), 'late', 'it is in the archive')
   for $g->nodes;
 
+for my $form (qw(plain keyless nested))
+{
+	scene("made_local_$form", %{ $forms{$form} });
+	run($c, 'UPDATE T SET n = n + 100 WHERE id IN (1, 3)');
+	$g->sync;
+	$g->pause;
+	run($b, "UPDATE T SET v = 'late', n = n + 5 WHERE id = 1", 'DELETE FROM T WHERE id = 2');
+	run($a, $detach,
+		"SELECT converge.make_local('T_1')",
+		$form ne 'keyless' ? 'UPDATE T_1 SET n = n + 1 WHERE id = 3' : (), $attach);
+	reunite();
+	rows_ok(
+		'T', '1late105 3old' . ($form ne 'keyless' ? 101 : 100) . ' 4old',
+		'', 'late writes hold, although it was local in between');
+	$g->converged_ok("$t: the nodes are equal", $t);
+}
+
+scene('history');
+run($a, 'CREATE TABLE T_all (LIKE T) PARTITION BY RANGE (id)', $detach);
+my $to_history = "ALTER TABLE T_all ATTACH PARTITION T_1 $low";
+$a->as_owner->fails_ok(
+	text_for($to_history), '55000',
+	qr/which has a key, to table .* which has none/,
+	'rows with a key cannot go to a table without one');
+$g->sync;
+run($a, 'ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey', $to_history);
+reunite();
+rows_ok('T_all', '1old 2old 3old 4old', '', 'without the key, each row is there once');
+
+for my $form (qw(plain nested))
+{
+	scene("still_writing_$form", %{ $forms{$form} });
+	my ($writer, $migration) = map { $a->server->background_psql($a->dbname) } 1, 2;
+	$writer->query_safe(text_for('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM T'));
+	$migration->query_until(qr/begun/, text_for("\\echo begun\n$detach CONCURRENTLY;\n"));
+	$a->wait_for('SELECT count(*) FROM pg_inherits WHERE inhdetachpending', '1');
+	$writer->query_safe(
+		text_for("UPDATE T SET n = 7 WHERE id = 1; INSERT INTO T (id, v) VALUES (5, 'new')"));
+	$a->fails_ok(
+		text_for('DELETE FROM T_1 WHERE id = 2'),
+		'55000',
+		qr/is not replicated/,
+		'a write under its own name comes too early');
+	$writer->query_safe('COMMIT');
+	$migration->query_safe('SELECT');
+	$_->quit for $writer, $migration;
+	reunite();
+	rows_ok('T_1', '1old7 2old 3old 4old 5new',
+		'', 'CONCURRENTLY lets writers of the parent finish');
+}
+
 scene('there_and_back');
 $g->pause;
 run($a, $detach, $attach, $detach);
@@ -198,6 +249,26 @@ for my $next ('ALTER TABLE T_1 ADD PRIMARY KEY (id)', $attach)
 		'55000',
 		qr/has stopped being replicated/,
 		'an archive that has lost its key is not used again in silence');
+}
+
+my @new_key =
+  ('ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey', 'ALTER TABLE T_1 ADD PRIMARY KEY (id, v)');
+my $make_local = "SELECT converge.make_local('T_1')";
+my %rekeyings = (
+	local_first => [ 0, join '; ', 'BEGIN', $detach, $make_local, @new_key, 'COMMIT' ],
+	local_between =>
+	  [ 0, join '; ', 'BEGIN', $detach, $new_key[0], $make_local, $new_key[1], 'COMMIT' ],
+	local_new_type =>
+	  [ 0, $detach, $make_local, q{ALTER TABLE T_1 ALTER id TYPE numeric USING id * 1.0} ],
+	local_and_back => [ 1, join '; ', 'BEGIN', $detach, $make_local, $attach, 'COMMIT' ],
+	committed_first => [ 1, $detach, join '; ', 'BEGIN', @new_key, 'COMMIT' ]);
+for my $name (sort keys %rekeyings)
+{
+	my ($is_replicated, @steps) = @{ $rekeyings{$name} };
+	scene($name);
+	run($a, @steps, 'DELETE FROM T_1 WHERE id = 4');
+	$g->sync;
+	is($b->sql(text_for('SELECT count(*) FROM T_1')), 4 - $is_replicated, "$t: the hint leads on");
 }
 
 scene('new_strategy');
