@@ -23,7 +23,8 @@
  * The copy that such an update has made in the partitioned table is then one too many.  So paris
  * sends another note, on which all nodes remove the rows that the detached table has too.  That
  * leaves no tombstone, which would delete the row when the table is attached again.  A node may
- * have logged a copy again before, so one that removes any sends that note itself.
+ * have logged a copy again before, so one that removes any sends that note itself.  If
+ * the update has met another row of its key instead, that merge can only be recorded.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,12 +32,14 @@
 
 #include <xxhash.h>
 
+#include "access/table.h"
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
@@ -49,6 +52,7 @@
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/loss/lost_row.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
@@ -261,6 +265,47 @@ is_copy(const TakenRow *taken, CvgSlice state)
 		cvg_dots_cmp(cvg_rowstate_birth(taken->state), cvg_rowstate_birth(state)) == 0;
 }
 
+/* Return a write that two rows of different births both have; its stamp is 0 if there is none. */
+static CvgDot
+common_write(CvgSlice a, CvgSlice b)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	if (b.len == 0 || cvg_dots_cmp(cvg_rowstate_birth(a), cvg_rowstate_birth(b)) == 0)
+		return (CvgDot) {};
+	cvg_rowstate_clock(a, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+	{
+		if (cvg_rowstate_latest(b, entry.id) == entry.value)
+			return (CvgDot) {entry.id, entry.value};
+	}
+	return (CvgDot) {};
+}
+
+/* Record a loss if a row has been merged with a write to the TakenRow, which is another row. */
+static void
+record_if_merged(const TakenRow *taken, CvgRel *info, TupleTableSlot *slot)
+{
+	CvgSlice	state = cvg_rel_state(info, slot);
+	CvgDot		write = common_write(taken->state, state);
+	CvgBuf		image = cvg_new_buf();
+	Relation	root;
+	CvgLoss		loss;
+	CvgKey		key;
+
+	if (write.stamp == 0 || !cvg_rowstate_alive(taken->state, info->desc->on_delete))
+		return;
+	cvg_key_of_row(info, slot, state, &key);
+	cvg_rel_put_image(info, slot, NULL, &image);
+	cvg_descriptor_store(info->desc_bytes);
+	root = table_open(info->rootid, NoLock);
+	loss = cvg_lost_row(root, CVG_LOSS_WRITTEN_TWICE, key.bytes, state, cvg_slice(NULL, 0),
+						cvg_buf_slice(&image));
+	loss.lost_write = write;
+	(void) cvg_loss_record(&loss);
+	table_close(root, NoLock);
+}
+
 /* Remove a row if it is a copy of the TakenRow.  A CvgLockedRowFn. */
 static void
 remove_if_copy(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
@@ -270,6 +315,8 @@ remove_if_copy(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 	taken->was_copied = is_copy(taken, cvg_rel_state(info, slot));
 	if (taken->was_copied)
 		cvg_remove_row(leaf, info, slot);
+	else
+		record_if_merged(taken, info, slot);
 }
 
 bool

@@ -192,6 +192,30 @@ for my $form (qw(plain nested))
 		'', 'CONCURRENTLY lets writers of the parent finish');
 }
 
+scene('swapped');
+run($a,
+	'CREATE TABLE T_2 (LIKE T INCLUDING ALL)',
+	"INSERT INTO T_2 (id, v) VALUES (1, 'new'), (2, 'new')");
+$g->sync;
+$g->pause;
+run($b, 'UPDATE T SET n = n + 5 WHERE id = 1');
+run($a, "BEGIN; $detach; ALTER TABLE T ATTACH PARTITION T_2 $low; COMMIT");
+hear($_, $b) for $a, $c;
+reunite();
+rows_ok('T_1', '1old5 2old 3old 4old', '', 'a late count goes with its row');
+is( $a->sql(
+		text_for(
+			q{SELECT DISTINCT kind, key, kept ->> 'n' FROM converge.losses
+			WHERE "table" = 'T'::regclass}
+		)),
+	'written_twice|{"id": 1}|5',
+	'it is on record that the new row of its key has it too');
+like(
+	$a->sql(q{SELECT finding FROM converge.diagnostics WHERE subject ~ 'swapped'}),
+	qr/1 row changed by a late write/,
+	'and check() says so');
+$g->converged_ok("$t: the nodes are equal", $t);
+
 scene('there_and_back');
 $g->pause;
 run($a, $detach, $attach, $detach);
@@ -427,5 +451,11 @@ rows_ok('T', '', '1', 'a late row is kept when its partition is detached and dro
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
 	'', 'no command has failed on ' . $_->name)
   for $g->nodes;
+
+is( $_->sql(
+		q{SELECT count(*) FROM converge.losses
+		WHERE kind = 'written_twice' AND "table" <> 'swapped'::regclass}),
+	'0',
+	'no other write counts as doubled on ' . $_->name) for $g->nodes;
 
 done_testing();
