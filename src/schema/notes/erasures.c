@@ -28,6 +28,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "common/hashfn.h"
+#include "core/row/move_marks.h"
 #include "node/backend/scope.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
@@ -414,8 +415,11 @@ delete_if_erased(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	CvgBuf		image;
 	CvgKey		key;
 	int64		hash;
+	CvgLineage	lineage;
 
-	if (state.len == 0 || cvg_rowstate_born_at(state) > d->erased_at)
+	/* a later row of that key is another one, unless the office has put it back */
+	if (state.len == 0 || (cvg_rowstate_born_at(state) > d->erased_at &&
+						   !(cvg_stored_lineage(state, &lineage) && lineage.is_stand_in)))
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
 	hash = cvg_key_hash(rel, &key);
