@@ -161,11 +161,8 @@ $office->fails_ok(
 	'54000',
 	qr/takes 2 of the group's 1024 replica ids, and 1 are left/,
 	'two branches need two ids');
-$office->fails_ok(
-	q{SELECT converge.recover_from('bath')},
-	'54000',
-	qr/1 are left/,
-	'a recovery needs one for each branch, named or not');
+$office->fails_ok(q{SELECT converge.recover_from('bath')},
+	'54000', qr/1 are left/, 'a recovery needs one for each branch, named or not');
 $office->runs_ok(q{SELECT converge.reinitialize_branches('{bath}')}, 'one branch needs one');
 
 done_testing();

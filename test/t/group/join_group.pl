@@ -73,8 +73,11 @@ $b->fails_ok(
 	'55000',
 	qr/cannot read "t"/,
 	"no answer is given yet: $_") for 'SELECT count(*) FROM t', 'TABLE counted', 'COPY t TO STDOUT';
-$b->fails_ok('SET application_name = pg_dump; COPY t TO STDOUT',
-	'55000', qr/cannot read "t"/, "nor to a superuser's dump");
+$b->fails_ok(
+	'SET application_name = pg_dump; COPY t TO STDOUT',
+	'55000',
+	qr/cannot read "t"/,
+	"nor to a superuser's dump");
 is($b->sql('SELECT converge.ready()'), 'f', 'a joining node is not ready');
 is($b->sql("SELECT level FROM converge.diagnostics WHERE code = 'join_unfinished'"),
 	'fail', 'check() says that the join is unfinished');
