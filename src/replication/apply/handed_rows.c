@@ -120,16 +120,17 @@ note_key(CvgApply *ap, CvgRel *rel, CvgSlice key, CvgHandedKey states, RowWork *
 		return;
 	version.is_born = news.is_born;
 	version.was_live = news.was_live;
-	if (news.is_struck)
+	if (w != NULL && news.is_struck)
 	{
 		version.struck = states.handed_in;
 		version.image = cvg_image_of_change(w->map->desc, w->change);
 	}
-	else if (news.displaces)
+	else if (w != NULL && news.displaces)
 		displaced.image = image_before(w);
 
 	/* a branch's tombstone has no values, so the merge may drop those that a stand-in needs */
-	else if (news.was_live && !cvg_rowstate_alive(states.handed_in, rel->desc->on_delete))
+	else if (w != NULL && news.was_live &&
+			 !cvg_rowstate_alive(states.handed_in, rel->desc->on_delete))
 		version.image = image_before(w);
 	cvg_refuse_ahead(ap->ahead, "a branch hands in rows");
 	table = table_of(ap, rel->rootid);
