@@ -15,7 +15,7 @@ my $chain = Branches->new(
 	INSERT INTO stock VALUES (7, 100); GRANT SELECT ON stock, sale, refund TO PUBLIC;
 	ALTER TABLE stock ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON stock USING (true)});
 my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
-$office->set('converge.tombstone_retention', '1h');
+$office->sql(q{ALTER SYSTEM SET converge.tombstone_retention = '1h'; SELECT pg_reload_conf()});
 my $dir = PostgreSQL::Test::Utils::tempdir();
 my @as_reader = ('--enable-row-security', '-d', $chain->login('reader')->connstr);
 my $all = q{SELECT n FROM stock; SELECT item FROM sale ORDER BY 1};
