@@ -148,19 +148,45 @@ cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 	return written;
 }
 
+/* What it takes to read the image of a row and to write it, as the owner of its table. */
+typedef struct ImageScope
+{
+	TupleTableSlot *slot;		/* of the root */
+	CvgAsOwner	outer;
+	int			nest;
+} ImageScope;
+
+/* Open an ImageScope for the root that a writer has. */
+static ImageScope
+enter_image(const CvgWriter *w)
+{
+	ImageScope	scope = {MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual)};
+
+	scope.outer = cvg_as_owner(w->rel->rootid, CVG_SETTINGS_IF_CODE);
+	scope.nest = cvg_rel_codec_enter(w->rel);
+	return scope;
+}
+
+/* Close an ImageScope. */
+static void
+leave_image(ImageScope *scope)
+{
+	cvg_codec_leave(scope->nest);
+	cvg_as_owner_end(&scope->outer);
+	ExecDropSingleTupleTableSlot(scope->slot);
+}
+
 /* The caller's lock keeps writers out. */
 bool
 cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 {
 	CvgWriter	w = {cvg_db(), root, cvg_rel(root)};
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
-	int			nest = cvg_rel_codec_enter(w.rel);
+	ImageScope	scope = enter_image(&w);
 	CvgFetchAnswer here = {0};
 	bool		is_absent;
 
 	cvg_row_lookup(w.rel, key, &here);
-	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, over, slot);
+	is_absent = here.found != 1 && cvg_image_to_slot(w.rel, image, over, scope.slot);
 	if (is_absent)
 	{
 		CvgReplaced replaced;
@@ -170,12 +196,11 @@ cvg_delete_anew(Relation root, CvgSlice key, CvgSlice image, CvgSlice over)
 		cvg_key_of_bytes(w.rel, key, &decoded);
 		over = cvg_join_states(w.rel, over, cvg_take_tombstones(&w, &decoded).state);
 		cvg_replaced_init(&replaced, w.rel);
-		(void) cvg_bury(&w, slot, over.len > 0 ? over :
-								  cvg_write_insert(&w, over, slot, &replaced));
+		if (over.len == 0)
+			over = cvg_write_insert(&w, over, scope.slot, &replaced);
+		(void) cvg_bury(&w, scope.slot, over);
 	}
-	cvg_codec_leave(nest);
-	cvg_as_owner_end(&outer);
-	ExecDropSingleTupleTableSlot(slot);
+	leave_image(&scope);
 	return is_absent;
 }
 
@@ -211,15 +236,11 @@ void
 cvg_delete_again(Relation root, CvgSlice image, CvgSlice state)
 {
 	CvgWriter	w = {cvg_db(), root, cvg_rel(root)};
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
-	int			nest = cvg_rel_codec_enter(w.rel);
+	ImageScope	scope = enter_image(&w);
 
-	if (cvg_image_to_slot(w.rel, image, state, slot))
-		bury_again(&w, slot, state);
-	cvg_codec_leave(nest);
-	cvg_as_owner_end(&outer);
-	ExecDropSingleTupleTableSlot(slot);
+	if (cvg_image_to_slot(w.rel, image, state, scope.slot))
+		bury_again(&w, scope.slot, state);
+	leave_image(&scope);
 }
 
 /* Append the key and the values of an insert over a tombstone, and return its state. */
@@ -262,24 +283,20 @@ cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice o
 {
 	CvgWriter	w = {cvg_db(), root, cvg_rel(root), .lineage = lineage,
 					 .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_REMOVED : CVG_LEAVING_NONE};
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(root), &TTSOpsVirtual);
-	CvgAsOwner	outer = cvg_as_owner(w.rel->rootid, CVG_SETTINGS_IF_CODE);
-	int			nest = cvg_rel_codec_enter(w.rel);
+	ImageScope	scope = enter_image(&w);
 	CvgBuf		change = cvg_new_buf();
 	CvgBuf		rest = cvg_new_buf();
 
-	if (cvg_image_to_slot(w.rel, image, old, slot))
+	if (cvg_image_to_slot(w.rel, image, old, scope.slot))
 	{
-		CvgSlice	state = op == CVG_OP_INSERT ? put_insert(&w, old, image, slot, &rest) :
-			put_update_or_delete(&w, old, slot, &rest);
+		CvgSlice	state = op == CVG_OP_INSERT ? put_insert(&w, old, image, scope.slot, &rest) :
+			put_update_or_delete(&w, old, scope.slot, &rest);
 		size_t		start = cvg_change_start(&change, op, 0, state);
 
 		cvg_put_bytes(&change, rest.data, rest.len);
 		cvg_change_finish(&change, start);
 	}
-	cvg_codec_leave(nest);
-	cvg_as_owner_end(&outer);
-	ExecDropSingleTupleTableSlot(slot);
+	leave_image(&scope);
 	return cvg_buf_slice(&change);
 }
 

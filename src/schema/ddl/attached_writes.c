@@ -154,7 +154,7 @@ cvg_after_attach(Oid relid)
 
 	if (table == NULL || table->relid != relid)
 		return;
-	cvg_own_deletes_resend(table->rootid, table->deletes);
+	cvg_own_deletes_repeat(table->rootid, table->deletes);
 	if (cvg_own_branch() != NULL)
 		cvg_command_defer(send_unseen, table->rootid);
 }

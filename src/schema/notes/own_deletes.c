@@ -7,9 +7,10 @@
  * other's deletes.  That does not hold for a node that was excused (core/schema/key_barrier.h).
  * The others skip its changes, and ask for its rows again.  Its tombstones cannot be sent along,
  * because a skipped delete becomes stable like any other, and is then ignored
- * (storage/rows/relog.h).  So it deletes these rows anew.  A tombstone has all values of its row,
- * and thus the new key.  Without a key it is named by the birth that the others have given its row,
- * and with a new serial key by the number that they have given it (schema/ddl/serial_key.c).
+ * (storage/rows/relog.h).  So it repeats these deletes, which keep their times, so that a later
+ * write still wins.  A tombstone has all values of its row, and thus the new key.  Without a key it
+ * is named by the birth that the others have given its row, and with a new serial key by the number
+ * that they have given it (schema/ddl/serial_key.c).
  *
  * Nor does it hold for a branch with deletes that it may not send yet, and has recorded as refused
  * (schema/ddl/attached_writes.c).  It keeps these tombstones as they are.
@@ -99,19 +100,9 @@ complete_image(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
 	tombstone->image = cvg_buf_slice(&image);
 }
 
-/* Delete the row of a tombstone again, under the table's present key.  A TombstoneFn. */
+/* Send a tombstone again, under the table's present key.  A TombstoneFn. */
 static void
 repeat_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
-{
-	CvgKey		key;
-
-	cvg_key_of_row(cvg_rel(relation), slot, tombstone->state, &key);
-	(void) cvg_delete_anew(relation, key.bytes, tombstone->image, tombstone->state);
-}
-
-/* Send a tombstone again, with the time of its delete.  A TombstoneFn. */
-static void
-resend_delete(Relation relation, CvgShelved *tombstone, TupleTableSlot *slot)
 {
 	cvg_delete_again(relation, tombstone->image, tombstone->state);
 }
@@ -193,15 +184,6 @@ cvg_own_deletes_repeat(Oid relid, List *tombstones)
 	each_tombstone(relid, select_refused(tombstones, refused, false), repeat_delete);
 }
 
-void
-cvg_own_deletes_resend(Oid relid, List *tombstones)
-{
-	HTAB	   *refused = refused_here(relid);
-
-	each_tombstone(relid, select_refused(tombstones, refused, true), keep_tombstone);
-	each_tombstone(relid, select_refused(tombstones, refused, false), resend_delete);
-}
-
 List *
 cvg_own_deletes_of_others(Oid relid)
 {
@@ -235,9 +217,7 @@ cvg_own_delete_set(Relation relation, const CvgShelved *tombstone, AttrNumber at
 		slot->tts_values[attnum - 1] = value;
 		slot->tts_isnull[attnum - 1] = false;
 		cvg_rel_put_image(rel, slot, NULL, &image);
-		repeat_delete(relation,
-					  &(CvgShelved) {.state = tombstone->state,.image = cvg_buf_slice(&image)},
-					  slot);
+		cvg_delete_again(relation, cvg_buf_slice(&image), tombstone->state);
 	}
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);

@@ -38,9 +38,6 @@ extern List *cvg_own_deletes_after(Oid relid, CvgStamp after);
  */
 extern void cvg_own_deletes_repeat(Oid relid, List *tombstones);
 
-/* Likewise if the rows have kept their states, so that the deletes can keep their times. */
-extern void cvg_own_deletes_resend(Oid relid, List *tombstones);
-
 /* Return those of cvg_own_deletes() whose rows the other nodes have, and have not deleted too. */
 extern List *cvg_own_deletes_of_others(Oid relid);
 

@@ -1,5 +1,6 @@
 # A node is down while tables are created, and get other keys or options.  When it catches up, it
-# has their rows before those changes.  If the link breaks in between, its deletes stay.
+# has their rows before those changes.  If the link breaks in between, its deletes stay, but do not
+# beat later writes.
 use strict;
 use warnings;
 use Converge;
@@ -8,7 +9,7 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(a b)]);
 my ($one, $two) = $g->nodes;
 my $rows = 'SELECT i AS id, 1 AS shop FROM generate_series(1, 4) i';
-my $keyed = "CREATE TABLE T (id int PRIMARY KEY, shop int NOT NULL); INSERT INTO T $rows";
+my $keyed = "CREATE TABLE T (id int PRIMARY KEY, shop int NOT NULL, note text); INSERT INTO T $rows";
 my $drop = 'ALTER TABLE T DROP CONSTRAINT T_pkey';
 my $serial = 'ADD nr serial PRIMARY KEY';
 my %cases = (
@@ -63,19 +64,22 @@ $two->wait_for(q{SELECT to_regclass('last')}, 'last');
 $two->sql(q{SELECT converge.peer_pause('a')});
 $two->sql("DELETE FROM $_ WHERE id <> 2") for @tables;
 $two->sql('INSERT INTO serial_key VALUES (5, 1); DELETE FROM serial_key WHERE id = 5');
+$one->sql("UPDATE $_ SET note = 'later' WHERE id = 3") for @tables;
 $gate->quit;
 $two->sql(q{SELECT converge.peer_resume('a')});
 $g->wait_converged(@tables);
 
 for my $table (@tables)
 {
-	is(join(' ', map { $_->sql("SELECT id FROM $table") } $g->nodes),
-		'2 2', "$table: the rows stay deleted");
+	my $left = "SELECT string_agg(concat(id, note), ',' ORDER BY id) FROM $table";
+	is( join(' ', map { $_->sql($left) } $g->nodes),
+		'2,3later 2,3later',
+		"$table: the rows stay deleted, unless they were written later");
 }
 $_->sql("INSERT INTO identity_key VALUES (6, 1); INSERT INTO serial_key VALUES (6, 1)")
   for $g->nodes;
 $g->wait_converged(qw(identity_key serial_key));
-is($one->sql("SELECT count(*) FROM $_"), '3', "$_: new rows get free numbers")
+is($one->sql("SELECT count(*) FROM $_"), '4', "$_: new rows get free numbers")
   for qw(identity_key serial_key);
 $one->as_owner->sql('UPDATE one_birth SET shop = 2');
 $g->converged_ok('both nodes identify the last row alike', 'one_birth');
