@@ -13,6 +13,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/transaction_list.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
@@ -41,28 +42,18 @@ typedef struct CompletedBarrier
 {
 	Oid			rootid;
 	CvgStamp	stamp;
-	MemoryContextCallback forget;
 } CompletedBarrier;
 
 /* The completed barriers of this transaction, in TopTransactionContext. */
 static List *completed = NIL;
 
-/* Reset the list of completed barriers.  This is a reset callback of TopTransactionContext. */
-static void
-forget_completed(void *arg)
-{
-	completed = NIL;
-}
-
 void
 cvg_key_barrier_completed(Oid rootid, CvgStamp stamp)
 {
-	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
+	MemoryContext caller = cvg_enter_transaction_list(&completed);
 	CompletedBarrier *barrier = palloc_object(CompletedBarrier);
 
-	Assert(IsTransactionState());
-	*barrier = (CompletedBarrier) {rootid, stamp, {.func = forget_completed}};
-	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
+	*barrier = (CompletedBarrier) {rootid, stamp};
 	completed = lappend(completed, barrier);
 	MemoryContextSwitchTo(caller);
 }

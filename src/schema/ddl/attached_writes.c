@@ -18,8 +18,8 @@
 #include "node/compat.h"
 
 #include "access/table.h"
-#include "access/xact.h"
 #include "node/backend/scope.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
@@ -44,7 +44,6 @@ typedef struct Attached
 } Attached;
 
 static List *attached = NIL;	/* in TopTransactionContext, the latest first */
-static TransactionId attached_in = InvalidTransactionId;
 
 /* Does a branch read the same rows of a table that is replicated, once it is part of another? */
 static bool
@@ -72,10 +71,7 @@ cvg_before_attach(Oid relid, Oid rootid)
 		cvg_stale_table_mark(rootid);
 	if (!cvg_registration_find(relid, NULL) || cvg_command_had_until() == PG_INT64_MAX)
 		return;
-	if (attached_in != GetTopTransactionId())
-		attached = NIL;
-	attached_in = GetTopTransactionId();
-	old = MemoryContextSwitchTo(TopTransactionContext);
+	old = cvg_enter_transaction_list(&attached);
 	table = palloc_object(Attached);
 	*table = (Attached) {relid, rootid, cvg_command_had_until(),
 		cvg_own_deletes_after(relid, cvg_command_had_until())};
@@ -149,8 +145,7 @@ send_unseen(Oid rootid)
 void
 cvg_after_attach(Oid relid)
 {
-	const Attached *table = attached_in == GetTopTransactionId() && attached != NIL ?
-		linitial(attached) : NULL;
+	const Attached *table = attached != NIL ? linitial(attached) : NULL;
 
 	if (table == NULL || table->relid != relid)
 		return;

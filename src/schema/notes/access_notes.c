@@ -12,6 +12,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
@@ -33,7 +34,6 @@
 
 /* The ids of the openings that a transaction has written, in its memory. */
 static List *openings = NIL;
-static TransactionId opened_in = InvalidTransactionId;
 
 /* Return the column that has or had the name and number in a note, or 0. */
 static AttrNumber
@@ -124,9 +124,8 @@ write_opening(CvgNote note)
 	note.opening.past = progress_text();
 	note.is_withheld = true;
 	cvg_note_write(&note);
-	old = MemoryContextSwitchTo(TopTransactionContext);
-	openings = lappend(opened_in == GetTopTransactionId() ? openings : NIL, pstrdup(note.id));
-	opened_in = GetTopTransactionId();
+	old = cvg_enter_transaction_list(&openings);
+	openings = lappend(openings, pstrdup(note.id));
 	MemoryContextSwitchTo(old);
 	cvg_arm(CVG_ON_DDL);
 }
@@ -135,7 +134,7 @@ write_opening(CvgNote note)
 void
 cvg_openings_before_commit(void)
 {
-	List	   *ids = openings != NIL && opened_in == GetTopTransactionIdIfAny() ? openings : NIL;
+	List	   *ids = openings;
 	CvgNote		note;
 
 	CVG_ASSERT_ARMED(ids != NIL);

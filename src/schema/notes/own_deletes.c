@@ -19,8 +19,8 @@
  */
 #include "node/compat.h"
 
-#include "access/xact.h"
 #include "core/row/rowstate.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
@@ -31,21 +31,16 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
-#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-/* The tables from whose barriers this node was excused, and the transaction that applies these. */
+/* The tables from whose barriers this node was excused, if this transaction applies these. */
 static List *excused_tables = NIL;
-static TransactionId excused_in = InvalidTransactionId;
 
 void
 cvg_note_excused(Oid relid, const char *excused)
 {
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	MemoryContext old = cvg_enter_transaction_list(&excused_tables);
 
-	if (excused_in != GetTopTransactionId())
-		excused_tables = NIL;
-	excused_in = GetTopTransactionId();
 	excused_tables = list_delete_oid(excused_tables, relid);
 	if (excused != NULL && strstr(excused, psprintf(" %s ", cvg_db()->node_name)) != NULL)
 		excused_tables = lappend_oid(excused_tables, relid);
@@ -55,7 +50,7 @@ cvg_note_excused(Oid relid, const char *excused)
 bool
 cvg_was_excused(Oid relid)
 {
-	return excused_in == GetTopTransactionId() && list_member_oid(excused_tables, relid);
+	return list_member_oid(excused_tables, relid);
 }
 
 /* A function that gets a tombstone of a table, and its row in a slot. */

@@ -23,6 +23,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "node/backend/scope.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
@@ -38,12 +39,10 @@
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
 
 /* The tables that a transaction has detached, in its memory. */
 static List *detached = NIL;
 static List *released = NIL;	/* those of them that have become local by losing their keys */
-static TransactionId detached_in = InvalidTransactionId;
 
 /* Forget the strategies of a table, also in the labels that a dump would have. */
 static void
@@ -136,32 +135,21 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	cvg_invalidate_tree(relid);
 	cvg_copy_tombstones(root, relid, bounds);
 
-	if (detached_in != GetTopTransactionId())
-		detached = released = NIL;
-	detached_in = GetTopTransactionId();
-	old = MemoryContextSwitchTo(TopTransactionContext);
+	old = cvg_enter_transaction_list(&detached);
 	detached = lappend_oid(detached, relid);
 	MemoryContextSwitchTo(old);
-}
-
-/* Has this transaction detached any table?  Otherwise our two lists are of an earlier one. */
-static bool
-has_detached(void)
-{
-	return TransactionIdIsValid(detached_in) && detached_in == GetTopTransactionIdIfAny();
 }
 
 void
 cvg_meant_to_be_local(Oid relid)
 {
-	if (has_detached())
-		released = list_delete_oid(released, relid);
+	released = list_delete_oid(released, relid);
 }
 
 void
 cvg_check_not_released(Oid relid)
 {
-	if (has_detached() && list_member_oid(released, relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
+	if (list_member_oid(released, relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
 		!OidIsValid(cvg_registered_root(relid)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -179,9 +167,9 @@ cvg_release_detached(Oid relid)
 	MemoryContext old;
 	List	   *tree;
 
-	if (!has_detached() || !list_member_oid(detached, relid))
+	if (!list_member_oid(detached, relid))
 		return false;
-	old = MemoryContextSwitchTo(TopTransactionContext);
+	old = cvg_enter_transaction_list(&released);
 	released = list_append_unique_oid(released, relid);
 	MemoryContextSwitchTo(old);
 	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);

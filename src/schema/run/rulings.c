@@ -19,6 +19,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/commands.h"
 #include "schema/notes/indexed_records.h"
 #include "schema/notes/object_names.h"
@@ -37,27 +38,16 @@ typedef struct ForeseenMigration
 /* The announced migrations (ForeseenMigration *), in TopTransactionContext. */
 static List *foreseen = NIL;
 
-/* Clear the list of announced migrations when the transaction's memory is reset. */
-static void
-forget_foreseen(void *arg)
-{
-	foreseen = NIL;
-}
-
 void
 cvg_foresee_note(const CvgNoteRow *row)
 {
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	MemoryContext old = cvg_enter_transaction_list(&foreseen);
 	CvgRecord  *record = cvg_record_decode(row);
 
-	Assert(IsTransactionState());
 	if (record != NULL)
 	{
-		MemoryContextCallback *callback = palloc0_object(MemoryContextCallback);
 		ForeseenMigration *migration = palloc0_object(ForeseenMigration);
 
-		callback->func = forget_foreseen;
-		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 		migration->record = record;
 		foreseen = lappend(foreseen, migration);
 	}

@@ -28,6 +28,7 @@
 #include "executor/spi.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/backend/transaction_list.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
@@ -591,28 +592,6 @@ typedef struct DeferredWork
 /* The DeferredWork of this transaction, in TopTransactionContext. */
 static List *deferred = NIL;
 
-/* Clear the deferred work when the transaction's memory is reset. */
-static void
-forget_transaction_state(void *arg)
-{
-	deferred = NIL;
-}
-
-/* Return TopTransactionContext, after making sure that its reset clears our pointers into it. */
-static MemoryContext
-transaction_memory(void)
-{
-	if (deferred == NIL)
-	{
-		MemoryContextCallback *callback = MemoryContextAllocZero(TopTransactionContext,
-																 sizeof(MemoryContextCallback));
-
-		callback->func = forget_transaction_state;
-		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
-	}
-	return TopTransactionContext;
-}
-
 CvgNewTable
 cvg_command_new_table(void)
 {
@@ -642,7 +621,7 @@ cvg_command_defer(void (*work) (Oid relid), Oid relid)
 		if (other->work == work && other->relid == relid)
 			return;
 	}
-	old = MemoryContextSwitchTo(transaction_memory());
+	old = cvg_enter_transaction_list(&deferred);
 	item = palloc(sizeof(DeferredWork));
 	*item = (DeferredWork) {work, relid};
 	deferred = lappend(deferred, item);

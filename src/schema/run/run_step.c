@@ -25,6 +25,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "nodes/makefuncs.h"
@@ -76,13 +77,6 @@ run_text(const StepRun *run, const char *text)
  * ----------------------------------------------------------------
  */
 
-/* Clear the list of won columns when the transaction's memory is reset. */
-static void
-forget_won_columns(void *arg)
-{
-	won = NIL;
-}
-
 List *
 cvg_columns_won(void)
 {
@@ -100,16 +94,12 @@ static void
 note_won(const StepRun *run, Oid relid, AttrNumber attnum)
 {
 	MemoryContext old;
-	MemoryContextCallback *callback;
 	CvgWonColumn *column;
 
 	if (attnum <= 0 || run->ruling->rival == NULL ||
 		strcmp(cvg_command_author(run->ruling->rival->command), cvg_db()->node_name) != 0)
 		return;
-	old = MemoryContextSwitchTo(TopTransactionContext);
-	callback = palloc0_object(MemoryContextCallback);
-	callback->func = forget_won_columns;
-	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
+	old = cvg_enter_transaction_list(&won);
 	column = palloc_object(CvgWonColumn);
 	*column = (CvgWonColumn) {relid, attnum};
 	won = lappend(won, column);

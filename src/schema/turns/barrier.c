@@ -31,6 +31,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/json_fields.h"
+#include "node/backend/transaction_list.h"
 #include "node/catalog/branch_users.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
@@ -83,7 +84,6 @@ typedef struct Barrier
 	List	   *replies;		/* CvgKeyReply *, one for each other member */
 	const char *failure;		/* why not all have answered, as a sentence; or NULL */
 	SubTransactionId released_in;	/* where the note that ends it was last written */
-	MemoryContextCallback forget;	/* clears "barriers" at the end of the transaction */
 } Barrier;
 
 /* The worker's argument. */
@@ -465,13 +465,6 @@ ask_members(CvgDb *db, Barrier *barrier, bool patient, MemoryContext scratch)
  * ----------------------------------------------------------------
  */
 
-/* Clear the list of barriers when the transaction's memory is reset. */
-static void
-forget_barriers(void *arg)
-{
-	barriers = NIL;
-}
-
 /* Return this transaction's latest barrier for a table, or NULL. */
 static Barrier *
 find_barrier(Oid relid)
@@ -506,7 +499,7 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	CvgDb	   *db = cvg_db();
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge key barrier",
 												  ALLOCSET_DEFAULT_SIZES);
-	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
+	MemoryContext caller = cvg_enter_transaction_list(&barriers);
 	Barrier		b = {relid, cvg_xactlog_stamp(db), if_ready, cvg_table_is_new(relid)};
 	bool		asks = !b.is_new && cvg_has_other_nodes();
 	const char *failure;
@@ -524,9 +517,7 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	/* it is complete only if every member replicates the table and has stopped its writers */
 	foreach_ptr(CvgKeyReply, reply, b.replies)
 		b.complete &= cvg_key_answer_allows(reply->answer, true);
-	b.forget.func = forget_barriers;
 	barrier = memcpy(palloc_object(Barrier), &b, sizeof(b));
-	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
 	barriers = lcons(barrier, barriers);
 	MemoryContextSwitchTo(caller);
 	MemoryContextDelete(scratch);
