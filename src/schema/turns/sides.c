@@ -23,6 +23,7 @@
 #include "core/members/gossip.h"
 #include "core/members/quorum.h"
 #include "node/catalog/members.h"
+#include "node/catalog/refusals.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -183,6 +184,8 @@ cvg_sides_before_commit(void)
 							  .is_bound = cvg_member_has(db, m->node_name, CVG_CAP_ONE_SIDE),
 							  .counts = counts(m->node_name, m->status)};
 	}
-	if ((missed = cvg_side_misses(nodes, n)) != NULL)
+
+	/* a removed node is on no side, and gets a better error from cvg_removal_before_commit() */
+	if ((missed = cvg_side_misses(nodes, n)) != NULL && !cvg_is_removed())
 		refuse(relid, missed);
 }

@@ -168,6 +168,10 @@ is($paris->sql("$state, code FROM converge.diagnostics LIMIT 1"),
 my @errors = output($paris->conninfo, map { "INSERT INTO t VALUES ($_)" } 3, 4) =~
   /ERROR:  55000: cannot write on node "paris" because it was removed/g;
 is(scalar @errors, 2, 'a session that does not ask gets errors');
+like(
+	output($paris->conninfo, "SET ROLE $Converge::owner", 'CREATE TABLE copy AS TABLE t'),
+	qr/ERROR: .* because it was removed/,
+	'so does a migration that writes rows');
 is($paris->sql('SELECT array_agg(id ORDER BY id), converge.ready() FROM t'),
 	'{1}|f', 'the node has taken no write, and is not ready');
 like(
