@@ -33,6 +33,9 @@
 /* How long a backend waits for the manager to make the node's identity. */
 #define ATTACH_TIMEOUT_MS	30000
 
+/* How long writers of a node that is behind wait for its manager to start again. */
+#define RESTART_MS			5000
+
 /* This backend's database, once attached. */
 static CvgDb *my_db = NULL;
 
@@ -167,13 +170,30 @@ cvg_await_members(CvgDb *db)
 		report_no_manager("read the list of members");
 }
 
+/*
+ * Is a manager running, or likely to come back?  It restarts when its peers change, as they often
+ * do after a restore.
+ */
+static bool
+expects_manager(CvgDb *db)
+{
+	static TimestampTz missed_since = 0;
+
+	if (cvg_manager_pid(db) != 0)
+		missed_since = 0;
+	else if (missed_since == 0)
+		missed_since = GetCurrentTimestamp();
+	return missed_since == 0 ||
+		!TimestampDifferenceExceeds(missed_since, GetCurrentTimestamp(), RESTART_MS);
+}
+
 bool
 cvg_await_catch_up(CvgDb *db)
 {
 	if (likely(!cvg_db_past_unlocked(db)->is_behind) || cvg_is_worker())
 		return false;
 	for (TimestampTz looked = GetCurrentTimestamp();
-		 cvg_db_past_unlocked(db)->is_behind && cvg_manager_pid(db) != 0;)
+		 cvg_db_past_unlocked(db)->is_behind && expects_manager(db);)
 	{
 		ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_ATTACH));
 		if (!TimestampDifferenceExceeds(looked, GetCurrentTimestamp(), 500))

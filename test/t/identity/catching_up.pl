@@ -93,6 +93,13 @@ $node->server->restart;
 $node->fails_ok(
 	q{SET statement_timeout = '1s'; DELETE FROM customer}, '57014',
 	qr/timeout/, 'a restart does not end the wait');
+$node->fails_ok(
+	q{SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
+		WHERE backend_type = 'pg_converge manager' AND datname = current_database();
+	SET statement_timeout = '1s'; DELETE FROM customer},
+	'57014',
+	qr/timeout/,
+	'nor does one of the manager');
 $node->server->stop;
 
 # The backlog has a command that runs at the restored node until it sees an advisory lock.
