@@ -13,10 +13,12 @@
  *   (node/catalog/unchecked_tables.h).
  * - A manually configured node may be a new database with an old name.  If a peer shows that, it
  *   has to wait before it writes (group/members/old_name.h).
+ * - A partition that this node has detached by itself keeps its row states, which stand in for a
+ *   comparison.  That is wrong after a write: deletes would be undone, and counters count twice.
  * - If the rows differ, the table must be emptied.  DELETE or TRUNCATE CASCADE would reach other
  *   tables through foreign keys and triggers, and those may be replicated.
  *
- * replicate_from() is the way out of all three: it says whose rows count.
+ * replicate_from() is the way out of all these: it says whose rows count.
  *
  *-------------------------------------------------------------------------
  */
@@ -51,6 +53,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
+#include "storage/state/detached.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
@@ -218,6 +221,37 @@ check_compared(Oid relid, List *peers)
 	return false;
 }
 
+/* Forget that rows were deleted from a local table that was detached, and return if any were. */
+static bool
+forget_deletes(Oid relid)
+{
+	bool		any = false;
+
+	foreach_oid(member, cvg_lock_table_tree(relid, AccessExclusiveLock))
+		any |= cvg_uncaptured_forget(member);
+	return any;
+}
+
+/* Raise the error for a detached partition that has been written to while it was local. */
+static void
+refuse_written(Oid relid, List *peers)
+{
+	const char *source = NULL;
+
+	foreach_ptr(Peer, peer, peers)
+	{
+		if (replicates(peer, relid, false))
+			source = peer->spec->name;
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("table \"%s\" has been written to since it was detached", get_rel_name(relid)),
+			 errdetail("Those writes cannot be merged with the rows of other nodes."),
+			 source != NULL ? errhint("%s", cvg_take_rows_hint(relid, source)) :
+			 errhint("To keep the rows of this node, run this on each node, first here: %s",
+					 cvg_call_with_rows_of(relid, cvg_node_name))));
+}
+
 /*
  * Is this manually configured node a new database with an old name?  It is if a peer has entries
  * of that name which it lacks.  If a peer is silent, a node that has never met another cannot know.
@@ -258,6 +292,7 @@ static bool
 check_peers(List *relids, List **unchecked)
 {
 	bool		is_manual;
+	Oid			written = InvalidOid;
 	List	   *filled = NIL;
 	List	   *peers = NIL;
 
@@ -273,18 +308,24 @@ check_peers(List *relids, List **unchecked)
 	{
 		char		kind = get_rel_relkind(relid);
 
-		if ((kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
-			!OidIsValid(cvg_registered_root(relid)) && cvg_class_ownercheck(relid, GetUserId()) &&
-			cvg_has_new_rows(relid))
+		if ((kind != RELKIND_RELATION && kind != RELKIND_PARTITIONED_TABLE) ||
+			OidIsValid(cvg_registered_root(relid)) || !cvg_class_ownercheck(relid, GetUserId()))
+			continue;
+		if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)) &&
+			(forget_deletes(relid) || cvg_has_new_rows(relid)))
+			written = relid;
+		else if (cvg_has_new_rows(relid))
 			filled = lappend_oid(filled, relid);
 	}
 
 	/* a new database has no replicated table, or else waits already */
 	is_manual = is_manual && cvg_trusted_sql("SELECT FROM converge.tables LIMIT 1", "") == 0;
-	if (filled == NIL && !is_manual)
+	if (filled == NIL && !is_manual && !OidIsValid(written))
 		return false;
 	foreach_ptr(CvgPeerSpec, spec, cvg_peers_to_ask())
 		peers = lappend(peers, ask_peer(spec));
+	if (OidIsValid(written))
+		refuse_written(written, peers);
 	foreach_oid(relid, filled)
 	{
 		if (!check_compared(relid, peers))
@@ -450,6 +491,7 @@ give_up_rows(Oid relid, const char *name)
 	/* a table from a dump has our triggers, and the states of the rows that go */
 	if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)))
 		cvg_unreplicate(relid, false);
+	(void) forget_deletes(relid);
 	n = delete_rows(cvg_table_tree(relid, AccessExclusiveLock));
 	ereport(NOTICE,
 			(errmsg_plural("removed %lld row of table \"%s\" on this node only",

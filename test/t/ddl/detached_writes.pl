@@ -90,4 +90,38 @@ for my $state (qw(column outside))
 	  for $g->nodes;
 }
 
+# Writes from before that call cannot be merged.  It is refused, and its hint gives equal rows.
+my %writes = (
+	update => [ 'UPDATE part SET n = n + 1 WHERE id = 1', '1:101 2:100' ],
+	delete => [ 'DELETE FROM part WHERE id = 2', '1:100' ]);
+for my $state (qw(column outside))
+{
+	for my $case ([ update => $a, $b ], [ delete => $b, $a ], [ delete => $a, $b, 'late' ])
+	{
+		my ($kind, $writer, $other, $is_late) = @$case;
+		my $s = join '_', 'early', $state, $kind, $is_late // ();
+		my ($write, $rows) = @{ $writes{$kind} };
+		my $replicate = "SELECT converge.replicate('$s.part')";
+		$g->all(
+			"CREATE SCHEMA $s;
+			CREATE TABLE $s.t (id int PRIMARY KEY, n converge.counter) PARTITION BY RANGE (id);
+			CREATE TABLE $s.part PARTITION OF $s.t $all;
+			SELECT converge.replicate('$s.t', state => '$state')");
+		$a->sql("INSERT INTO $s.t VALUES (1, 100), (2, 100)");
+		$a->wait_synced;
+		$g->all("ALTER TABLE $s.t DETACH PARTITION $s.part");
+		$writer->sql($write =~ s/part/$s.part/r);
+		$other->sql($replicate) if $is_late;
+		my (undef, undef, $error) = $writer->try($replicate);
+		my ($hint) = $error =~ /written to since it was detached.*HINT: .*(SELECT .*\);)$/ms;
+		ok($hint, "$s: replicate() is refused") or next;
+		$_->sql($hint) for $writer, $is_late ? () : $other;
+		$_->wait_synced for $a, $b;
+		is( $_->sql("SELECT string_agg(id || ':' || n, ' ' ORDER BY id) FROM $s.part"),
+			$is_late ? '1:100 2:100' : $rows,
+			"$s: the hint gives the chosen rows to " . $_->name) for $g->nodes;
+		$g->converged_ok("$s: their states are equal too", "$s.part");
+	}
+}
+
 done_testing();
