@@ -9,7 +9,8 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(a b)]);
 my ($one, $two) = $g->nodes;
 my $rows = 'SELECT i AS id, 1 AS shop FROM generate_series(1, 4) i';
-my $keyed = "CREATE TABLE T (id int PRIMARY KEY, shop int NOT NULL, note text); INSERT INTO T $rows";
+my $keyed =
+  "CREATE TABLE T (id int PRIMARY KEY, shop int NOT NULL, note text); INSERT INTO T $rows";
 my $drop = 'ALTER TABLE T DROP CONSTRAINT T_pkey';
 my $serial = 'ADD nr serial PRIMARY KEY';
 my %cases = (

@@ -42,6 +42,16 @@ $a->wait_synced;
 $b->sql($again);
 rows_ok('rows of the new table that went into the old one are sent again', '5new');
 
+$g->pause;
+$b->sql(q{INSERT INTO token VALUES (7, 'before')});
+$a->write_after($b);
+$a->sql($again);
+$b->write_after($a);
+$b->sql(q{INSERT INTO token VALUES (8, 'after')});
+$b->sql($again);
+$g->resume;
+rows_ok('writers need not stop: as on one server, the first DROP divides their rows', '8after');
+
 $b->sql($again);
 $a->write_after($b);
 $a->sql(q{DELETE FROM token; INSERT INTO token VALUES (6, 'on')});

@@ -112,6 +112,26 @@ merged_ok(4, 'an equal value passes its time on');
 $p->fails_ok(unite(51), '23514', qr/call_tags_check/,
 	'a result that violates a constraint is refused');
 
+
+# A merge that does not wait is an ordinary concurrent write.
+$g->pause;
+upsert($_, seconds => $_) for 120, 121, 130, 131;
+$g->resume;
+$g->wait_converged;
+$g->pause;
+$nodes[1]->sql('UPDATE call SET seconds = 777 WHERE id = 120');
+$p->write_after($nodes[1]);
+$p->sql(unite(121));
+$_->sql(unite(131)) for @nodes[ 0, 1 ];
+$g->resume;
+$g->converged_ok('nodes that merge while they are apart agree', 'call');
+is( $p->sql(
+		q{SELECT seconds, kind, lost FROM call, converge.losses
+		WHERE call.id = 120 AND key = '{"id": 120}' AND NOT acknowledged}),
+	'121|overwritten|777',
+	'an update that had not arrived is on record');
+merged_ok(13, 'two nodes can merge the same rows');
+
 $_->sql(q{SELECT converge.unite_latest_always('call')}) for @nodes;
 ok($p->wait_for('SELECT key FROM converge.quarantined_rows', '{"id": 51}'),
 	'the rule merges all duplicates that it can');
