@@ -281,7 +281,7 @@ take_some(void *arg)
 
 	/* as in a resync, any row may be older than the command, and wait for its later version */
 	cvg_apply_resyncing(NULL);
-	cvg_suspend_in_transaction(CVG_WHOLE_MIGRATIONS, true);
+	cvg_suspend_in_transaction(CVG_ORDINARY_ARRIVAL, true);
 	PushCopiedSnapshot(GetTransactionSnapshot());
 	for (; next < t->limit && !has_ended; next++)
 	{

@@ -111,10 +111,10 @@ typedef enum CvgSuspendable
 	CVG_WRITE_TERMS = 1 << 15,
 
 	/*
-	 * A received migration runs whole or not at all, and leaves slow commands to the background.
-	 * Suspended while an office takes lost commands back, which may stop after any of them.
+	 * Commands and notes arrive from a peer, together with their writes.  Suspended while a restored
+	 * office takes lost ones back (group/recovery/take_items.h).
 	 */
-	CVG_WHOLE_MIGRATIONS = 1 << 16
+	CVG_ORDINARY_ARRIVAL = 1 << 16
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */
@@ -150,6 +150,13 @@ static inline bool
 cvg_command_is_foreign(void)
 {
 	return cvg_is_applying() && cvg_is_suspended(CVG_DDL_SENDING);
+}
+
+/* Is this process taking back the commands and notes that a restored office has lost? */
+static inline bool
+cvg_takes_lost_items(void)
+{
+	return cvg_is_suspended(CVG_ORDINARY_ARRIVAL);
 }
 
 /* Open a scope.  CVG_SCOPE() can also resume what an outer scope or the transaction suspends. */

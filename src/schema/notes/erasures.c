@@ -755,7 +755,7 @@ obey(const CvgNote *note, bool is_manager)
 	begin_note(&e, note);
 	if (!e.row.has_our_types && e.rel->desc->nkeys > 0 && note->erasure.deleted != 0)
 		name_by_tombstone(&e);
-	if (cvg_is_suspended(CVG_WHOLE_MIGRATIONS) && e.row.is_key && note->erasure.deleted != 0)
+	if (cvg_takes_lost_items() && e.row.is_key && note->erasure.deleted != 0)
 		delete_restored(&e, cvg_command_stamp(note->id));
 	known = e.births->len;
 	is_understood = e.row.has_our_types || (e.rel->desc->nkeys == 0 && known > 0);

@@ -61,7 +61,7 @@ table_of(const CvgNote *note)
 static bool
 applies_to_our_table(const CvgNote *note, Oid relid)
 {
-	return OidIsValid(relid) && (cvg_is_suspended(CVG_WHOLE_MIGRATIONS) ||
+	return OidIsValid(relid) && (cvg_takes_lost_items() ||
 								 cvg_common_object_exists(RelationRelationId, relid) ||
 								 cvg_registered_since(relid) <= cvg_command_stamp(note->id));
 }

@@ -240,7 +240,7 @@ handle_command(CvgApply *ap, const CvgCommand *command)
 	cvg_check_runs_command(command->id);
 
 	/* if this fails because an earlier refresh is running, the wait goes on until the retry */
-	is_taken = !cvg_is_suspended(CVG_WHOLE_MIGRATIONS) &&
+	is_taken = !cvg_takes_lost_items() &&
 		cvg_background_take(command, cvg_command_run_pending, ap->resyncing, entry_has_rows(ap));
 	PG_TRY();
 	{

@@ -277,7 +277,7 @@ run_step(Attempt *attempt)
 	if (error != NULL && attempt->is_refresh)
 		cvg_outdated_add_failed(attempt->view);
 	else if (error != NULL && !attempt->is_label && arrived->record->migration.nsteps > 1 &&
-			 !cvg_is_suspended(CVG_WHOLE_MIGRATIONS) && cvg_command_is_accepted(command))
+			 !cvg_takes_lost_items() && cvg_command_is_accepted(command))
 		fail_migration(arrived, error);
 	return error;
 }
