@@ -5,7 +5,7 @@
  * also says how bad a history gets; see Weather.  Stripping, the gate and the fate of rows are the
  * code of core/log/subset.c, stripper.c and core/copy/hand_in.c.  The judge has its own idea of the
  * terms, and a plain record of all writes.  In some histories, offices fail over to synchronous
- * standbys.
+ * standbys.  In others, orders name branches, which may then hand in all that they read, once.
  */
 #include "chain.h"
 
@@ -71,6 +71,7 @@ static struct
 	bool		office_was_lost;
 	bool		has_standbys;
 	bool		has_repairs;
+	bool		has_names;
 	Node		standbys[NOFFICES];
 	int			certain[NOFFICES];	/* up to this seq, a standby keeps the numbers of the entries */
 	Node		nodes[NNODES];
@@ -148,13 +149,39 @@ may(const Node *node, int branch, int key, CvgOp op)
 		 (reach == CVG_REACH_OWN && (owns_of(node, branch) & 1 << SHOP_OF(key)) != 0));
 }
 
+/* Has a branch an order that names it, and that it is not known to have followed? */
+static bool
+is_named(const Node *node, int branch)
+{
+	int			order = setting_of(node, ORDER, branch - NOFFICES, 0);
+
+	return node->rows[NAMED_KEY(branch)].setting == order &&
+		node->rows[FOLLOWED_KEY(branch)].setting < order;
+}
+
+/* Return the rule for a branch's changes.  The terms are never handed in. */
+static CvgRule
+rule_for_changes(const Node *node, int branch, int table, bool is_trusted)
+{
+	CvgRule		rule = rule_of(node, branch, table);
+
+	return is_trusted && table < NDATA_TABLES ? cvg_rule_trusting(rule) : rule;
+}
+
+/* The judge's own answer: may a branch hand in this change of a row? */
+static bool
+may_hand_in(const Node *node, int branch, int key, CvgOp op)
+{
+	return may(node, branch, key, is_named(node, branch) && TABLE_OF(key) < NDATA_TABLES ? 0 : op);
+}
+
 void
 terms_changed(Node *node, int key)
 {
 	int			table = TABLE_OF(key) == ACCESS ? SHOP_OF(key) : SALE;
 
 	if (!IS_BRANCH(node) || TABLE_OF(key) == ORDER ||
-		(TABLE_OF(key) == OWNS && SHOP_OF(key) != node->number - NOFFICES))
+		(TABLE_OF(key) == OWNS && key != KEY(OWNS, node->number - NOFFICES, 0)))
 		return;
 	node->marked_at[table] = ++now;
 	node->before_mark = node->progress;
@@ -281,6 +308,15 @@ await_standby(const Node *office)
 	w.standbys[office->number] = *office;
 }
 
+static void
+set_row(Node *office, int key, int setting)
+{
+	CvgBuf		changes = cvg_new_buf();
+
+	write_row(office, key, CVG_OP_INSERT, setting, &changes);
+	commit(office, &changes);
+}
+
 /* ---- up ---- */
 
 static bool
@@ -302,6 +338,7 @@ gate(Node *office, const Node *branch, const Entry *entry)
 	CvgBody		body;
 	CvgReader	reader;
 	int			discarded = -1;
+	bool		is_trusted = entry->header.prev_seq == 0 && is_named(office, branch->number);
 
 	if (!is_next(office, entry))
 		return;
@@ -313,7 +350,7 @@ gate(Node *office, const Node *branch, const Entry *entry)
 	reader = cvg_reader(body.changes);
 	for (size_t at = 0; next_change(&reader, &change); at = reader.pos)
 	{
-		CvgRule		rule = rule_of(office, branch->number, change.descriptor);
+		CvgRule		rule = rule_for_changes(office, branch->number, change.descriptor, is_trusted);
 		CvgSlice	bytes = cvg_slice(body.changes.data + at, reader.pos - at);
 		CvgOffence	offence = cvg_gate_test_change(&rule, bytes, POLICY);
 
@@ -363,13 +400,20 @@ upload(Node *branch, Node *office, int most)
 		gate(office, branch, entry);
 		most--;
 	}
+	if (is_named(office, branch->number) &&
+		branch->reinitialized == office->rows[NAMED_KEY(branch->number)].setting &&
+		office->progress.of[branch->id] >= branch->progress.of[branch->id])
+		set_row(office, FOLLOWED_KEY(branch->number), branch->reinitialized);
 	memory->reports[branch->number] = branch->progress;
 	memory->reported_at[branch->number] = ++now;
 	await_standby(office);
 	join_clock(&branch->acknowledged, &office->progress);
 }
 
-/* A branch sends an entry that it must not, under a new replica id. */
+/*
+ * A branch sends an entry that it must not, under a new replica id.  If it is named, and may hand
+ * that row in, it sends it as a later entry instead.
+ */
 static void
 forge(Node *office, const Node *branch)
 {
@@ -380,6 +424,7 @@ forge(Node *office, const Node *branch)
 	Clock		deps = {0};
 	CvgBuf		changes = cvg_new_buf();
 	Entry		entry;
+	int			prev = 0;
 
 	forger.id = new_id(how == 0 ? (branch->number + 1) % NNODES : branch->number);
 	forger.rows[key] = office->rows[key];
@@ -393,16 +438,23 @@ forge(Node *office, const Node *branch)
 		cvg_buf_reset(&changes);
 		write_row(&forger, key, 0, 0, &changes);
 	}
+	if (how != 0 && changes.len > 0 && may_hand_in(office, branch->number, key, CVG_OP_DELETE))
+	{
+		forger.id = branch->id;
+		prev = office->progress.of[branch->id];
+		if (prev == 0)
+			cvg_buf_reset(&changes);
+	}
 	deps.of[office->id] = how == 3 ? PG_INT16_MAX : 0;
 	if (changes.len == 0 && how != 3 && (how != 4 || covers(&office->stable, &office->progress)))
 	{
 		cvg_buf_free(&changes);
 		return;
 	}
-	entry = make_entry(forger.id, 0, &deps, how == 4 ? &office->progress : &none, &changes);
+	entry = make_entry(forger.id, prev, &deps, how == 4 ? &office->progress : &none, &changes);
 	forger.number = branch->number;
 	gate(office, &forger, &entry);
-	if (office->progress.of[forger.id] != 0)
+	if (office->progress.of[forger.id] != prev)
 		fail("an office has taken a forged entry");
 }
 
@@ -593,15 +645,16 @@ reinitialize(Node *branch, const Node *copy)
 
 	for (int key = 0; key < NKEYS; key++)
 	{
-		CvgRule		rule = rule_of(copy, branch->number, TABLE_OF(key));
+		CvgRule		rule = rule_for_changes(copy, branch->number, TABLE_OF(key),
+											is_named(copy, branch->number));
 		Row		   *row = &branch->rows[key];
 		Clock		clock = clock_of_row(row);
 		CvgDifferingRow differing = {encode_key(key), row->state, copy->rows[key].state, false,
 		POLICY};
 		CvgRowFate	fate = row->state.len == 0 ? CVG_FATE_REPLACED :
 			cvg_row_fate(&hand_in, &rule, &differing);
-		bool		may_keep = may(copy, branch->number, key,
-								   is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
+		bool		may_keep = may_hand_in(copy, branch->number, key,
+										   is_alive(row) ? CVG_OP_INSERT : CVG_OP_DELETE);
 
 		if (!may_keep && clock.of[branch->id] > copy->progress.of[branch->id] &&
 			fate != CVG_FATE_REFUSED && !cvg_rowstate_knows(differing.theirs, row->state))
@@ -720,10 +773,17 @@ repair_customer(Node *branch)
 static void
 set_term(Node *office, int table, int shop, int setting)
 {
-	CvgBuf		changes = cvg_new_buf();
+	set_row(office, KEY(table, shop, 0), setting);
+}
 
-	write_row(office, KEY(table, shop, 0), CVG_OP_INSERT, setting, &changes);
-	commit(office, &changes);
+static void
+give_order(Node *office, int branch)
+{
+	int			order = now + 1;
+
+	if (w.has_names && below(2))
+		set_row(office, NAMED_KEY(branch), order);
+	set_term(office, ORDER, branch - NOFFICES, order);
 }
 
 static void
@@ -876,7 +936,7 @@ step(void)
 	else if (r < 194)
 		forge(office, branch);
 	else if (r < 197 && w.weather >= RIGHTS_END)
-		set_term(office, ORDER, branch->number - NOFFICES, now + 1);
+		give_order(office, branch->number);
 	else if (r >= 197 && w.weather >= SHOPS_RESTORED)
 		restore(w.weather == OFFICES_RESTORED ? node : branch);
 }
@@ -989,6 +1049,7 @@ run_history(void)
 		w.backups[i] = w.nodes[i] = (Node) {i, new_id(i)};
 	w.has_standbys = w.weather < RIGHTS_END && history_seed / NWEATHERS / NOFFICES % 2 == 1;
 	w.has_repairs = w.weather < RIGHTS_END && history_seed % 3 == 0;
+	w.has_names = w.weather >= RIGHTS_END && history_seed / 16 % 2 == 1;
 	memcpy(w.standbys, w.nodes, sizeof(w.standbys));
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 		step();
@@ -1000,7 +1061,7 @@ run_history(void)
 		foreach_branch(branch)
 		{
 			if (w.office_was_lost || !is_in_sync(branch, w.nodes))
-				set_term(w.nodes, ORDER, branch->number - NOFFICES, now + 1);
+				give_order(w.nodes, branch->number);
 		}
 		in_sync = settle();
 	}

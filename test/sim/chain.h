@@ -29,6 +29,13 @@ enum
 	NTABLES
 };
 
+/*
+ * Beside a branch's rows of ORDER and OWNS are two more, each with the setting of an order: the
+ * last that has named the branch for a recovery, and the last of those that it has followed.
+ */
+#define NAMED_KEY(branch)		KEY(ORDER, (branch) - NOFFICES, 1)
+#define FOLLOWED_KEY(branch)	KEY(OWNS, (branch) - NOFFICES, 1)
+
 #define ROWS_PER_SHOP	2
 #define NKEYS		(NTABLES * NSHOPS * ROWS_PER_SHOP)
 #define KEY(table, shop, id)	((((table) * NSHOPS) + (shop)) * ROWS_PER_SHOP + (id))
