@@ -5,7 +5,8 @@
  *
  * A loss of the kind "moved", or the tombstone of the old key, has the row's tag.  Only an office
  * has all rows, so only there do we look for the row that has this tag now.  Most moves change only
- * the split column, so we first look among the rows that have the rest of the old key.
+ * the split column, so we first look among the rows that have the rest of the old key.  But that
+ * may read the table each time, so many rows are all found in one scan.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,8 +30,15 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
-/* One call lists the choices for at most this many rows, or parents. */
+/* At most this many rows, or parents, are looked for one by one. */
 #define MAX_ROWS	100
+
+/* The rows (CvgRowTexts) that have a tag. */
+typedef struct Tagged
+{
+	CvgMoveTag	tag;
+	List	   *rows;
+} Tagged;
 
 /* What the open losses of one key say. */
 typedef struct LateWrites
@@ -40,6 +48,7 @@ typedef struct LateWrites
 	List	   *updates;		/* of CvgRowTexts, the oldest first */
 	bool		is_removed;		/* one of those is a whole version, which an office has removed */
 	CvgMoveEvent last;			/* the latest event other than an update, or 0 */
+	HTAB	   *found;			/* see find_many() */
 } LateWrites;
 
 /* converge_internal.move_tag(state): return the tag that a row state has stored. */
@@ -100,21 +109,64 @@ select_tagged(Oid relid, const char *condition, const char *tag)
 	return rows;
 }
 
+/* Return the entry for the text of a tag in the result of find_many(), and add it if need be. */
+static Tagged *
+entry_of(HTAB *found, const char *text)
+{
+	CvgMoveTag	tag = {0};
+	bool		exists;
+	Tagged	   *entry;
+
+	(void) hex_decode(text, Min(strlen(text), 2 * sizeof(tag.bytes)), (char *) tag.bytes);
+	entry = hash_search(found, &tag, HASH_ENTER, &exists);
+	if (!exists)
+		entry->rows = NIL;
+	return entry;
+}
+
+/* Return a table of Tagged for these tags (char *), or NULL if they are few. */
+static HTAB *
+find_many(Oid relid, List *tags)
+{
+	HTAB	   *found;
+	SPITupleTable *result;
+	uint64		n;
+
+	if (list_length(tags) <= MAX_ROWS)
+		return NULL;
+	found = CVG_HASH_CREATE("pg_converge moved rows", CvgMoveTag, Tagged, CurrentMemoryContext);
+	n = cvg_sql(psprintf("SELECT * FROM (SELECT COALESCE(c.*),"
+						 " converge_internal.move_tag(converge_internal.state(c.*)) FROM %s c)"
+						 " t (r, tag) WHERE tag OPERATOR(pg_catalog.=)"
+						 " ANY (SELECT pg_catalog.unnest($1::pg_catalog.text[]))",
+						 cvg_own_rows(relid)), "s", cvg_array_text(tags));
+	result = SPI_tuptable;
+	for (uint64 i = 0; i < n; i++)
+	{
+		Tagged	   *entry = entry_of(found, SPI_getvalue(result->vals[i], result->tupdesc, 2));
+
+		entry->rows = lappend(entry->rows, cvg_result_row(relid, result, i, 1));
+	}
+	return found;
+}
+
 /*
- * Return the rows (CvgRowTexts) with a tag.  "old_key" is JSON.  Unless "all" is set, the search
- * ends with those that have the rest of that key.
+ * Return the rows (CvgRowTexts) with a tag.  "found" is from find_many(), and "old_key" is JSON.
+ * Unless "all" is set, the search may end with the rows that have the rest of that key.
  */
 static List *
-rows_with_tag(Oid relid, const char *tag, const char *old_key, bool all)
+rows_with_tag(Oid relid, HTAB *found, const char *tag, const char *old_key, bool all)
 {
 	AttrNumber	split_column = cvg_table_access(relid).split_column;
-	char	   *rest = split_column == 0 ? NULL :
-		cvg_trusted_text("SELECT converge_internal.key_condition($1::jsonb - $2)", "ss", old_key,
-						 get_attname(relid, split_column, false));
 	List	   *rows = NIL;
 
-	if (rest != NULL && !all)
-		rows = select_tagged(relid, rest, tag);
+	if (found != NULL)
+		return entry_of(found, tag)->rows;
+	if (split_column != 0 && !all)
+		rows = select_tagged(relid,
+							 cvg_trusted_text("SELECT converge_internal.key_condition("
+											  "$1::jsonb - $2)", "ss", old_key,
+											  get_attname(relid, split_column, false)), tag);
 	return rows != NIL ? rows : select_tagged(relid, "true", tag);
 }
 
@@ -241,8 +293,8 @@ static void
 offer_for_key(CvgOffer *offer, void *arg)
 {
 	const LateWrites *late = arg;
-	List	   *rows = rows_with_tag(RelationGetRelid(offer->relation), late->tag, late->key,
-									 late->last == CVG_MOVE_TWICE);
+	List	   *rows = rows_with_tag(RelationGetRelid(offer->relation), late->found, late->tag,
+									 late->key, late->last == CVG_MOVE_TWICE);
 
 	foreach_ptr(CvgRowTexts, row, rows)
 	{
@@ -269,8 +321,10 @@ void
 cvg_offer_for_moved(CvgOffer *offer, void *arg)
 {
 	Oid			relid = RelationGetRelid(offer->relation);
-	List	   *losses = cvg_move_losses(relid, offer->is_brief ? CVG_BRIEF_ROWS : MAX_ROWS);
+	List	   *losses = cvg_move_losses(relid, offer->is_brief ? CVG_BRIEF_ROWS : PG_INT32_MAX);
 	List	   *keys = NIL;
+	List	   *tags = NIL;
+	HTAB	   *found;
 
 	if (losses != NIL && cannot_look(offer, relid))
 	{
@@ -286,6 +340,7 @@ cvg_offer_for_moved(CvgOffer *offer, void *arg)
 			late = palloc_object(LateWrites);
 			*late = (LateWrites) {loss->key, loss->tag};
 			keys = lappend(keys, late);
+			tags = lappend(tags, unconstify(char *, loss->tag));
 		}
 		late->is_removed |= loss->event == CVG_MOVE_DOUBLE;
 		if (loss->event != CVG_MOVE_LATE_UPDATE && loss->event != CVG_MOVE_DOUBLE)
@@ -294,8 +349,12 @@ cvg_offer_for_moved(CvgOffer *offer, void *arg)
 			late->updates = lappend(late->updates, cvg_texts_from_array(
 				relid, OidInputFunctionCall(F_ARRAY_IN, pstrdup(loss->texts), TEXTOID, -1)));
 	}
+	found = find_many(relid, tags);
 	foreach_ptr(LateWrites, late, keys)
+	{
+		late->found = found;
 		cvg_try_offer(offer, offer_for_key, late);
+	}
 }
 
 /* ----------------------------------------------------------------
@@ -331,9 +390,9 @@ offer_to_point(CvgOffer *offer, const CvgOrphanKey *key, const CvgForeignKey *fo
 		});
 }
 
-/* Return the missing parents (CvgRowTexts) of a key's first orphans, with the referred columns. */
+/* Return the first missing parents (CvgRowTexts) of a key's orphans, with the referred columns. */
 static List *
-missing_parents(const CvgOrphanKey *key, const CvgForeignKey *foreign_key)
+missing_parents(const CvgOrphanKey *key, const CvgForeignKey *foreign_key, int limit)
 {
 	StringInfo	columns = makeStringInfo();
 	List	   *parents = NIL;
@@ -344,7 +403,7 @@ missing_parents(const CvgOrphanKey *key, const CvgForeignKey *foreign_key)
 		appendStringInfo(columns, "%sc.%s", columns->len > 0 ? ", " : "",
 						 cvg_column_name(foreign_key->child, pair->referring));
 	n = cvg_sql(psprintf("SELECT DISTINCT %s %s LIMIT %d", columns->data, cvg_orphan_clauses(key),
-						 MAX_ROWS), "");
+						 limit), "");
 	result = SPI_tuptable;
 	for (uint64 i = 0; i < n; i++)
 	{
@@ -367,7 +426,10 @@ cvg_offer_to_follow(CvgOffer *offer, const CvgOrphanKey *key)
 {
 	Oid			relid = cvg_root_table(key->parent);
 	const CvgForeignKey *foreign_key = NULL;
+	List	   *olds = NIL;
+	List	   *tags = NIL;
 	List	   *moved = NIL;
+	HTAB	   *found;
 	Relation	relation;
 
 	if (cvg_table_access(relid).split_column == 0 || !cvg_registration_find(relid, NULL) ||
@@ -376,7 +438,8 @@ cvg_offer_to_follow(CvgOffer *offer, const CvgOrphanKey *key)
 	foreach_ptr(CvgForeignKey, candidate, cvg_foreign_keys_to(relid))
 		foreign_key = candidate->id == key->id ? candidate : foreign_key;
 	relation = table_open(relid, AccessShareLock);
-	foreach_ptr(CvgRowTexts, old, foreign_key != NULL ? missing_parents(key, foreign_key) : NIL)
+	foreach_ptr(CvgRowTexts, old, foreign_key == NULL ? NIL :
+				missing_parents(key, foreign_key, offer->is_brief ? MAX_ROWS : PG_INT32_MAX))
 	{
 		CvgSlice	state;
 		char	   *tag;
@@ -385,13 +448,22 @@ cvg_offer_to_follow(CvgOffer *offer, const CvgOrphanKey *key)
 		tag = cvg_tag_of_moved(old, state);
 		if (tag == NULL)
 			continue;
+		olds = lappend(olds, old);
+		tags = lappend(tags, tag);
 		moved = lappend(moved, cvg_json_text(cvg_row_jsonb(old, NULL)));
-		foreach_ptr(CvgRowTexts, parent, cannot_look(offer, relid) ? NIL :
-					rows_with_tag(relid, tag, llast(moved), false))
-			offer_to_point(offer, key, foreign_key, old, parent);
 	}
-	if (moved != NIL && cannot_look(offer, relid))
-		offer_to_look(offer);
 	table_close(relation, NoLock);
+	if (moved != NIL && cannot_look(offer, relid))
+	{
+		offer_to_look(offer);
+		return moved;
+	}
+	found = find_many(relid, tags);
+	for (int i = 0; i < list_length(moved); i++)
+	{
+		foreach_ptr(CvgRowTexts, parent,
+					rows_with_tag(relid, found, list_nth(tags, i), list_nth(moved, i), false))
+			offer_to_point(offer, key, foreign_key, list_nth(olds, i), parent);
+	}
 	return moved;
 }

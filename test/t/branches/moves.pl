@@ -157,4 +157,25 @@ $office->wait_for(q{SELECT count(*) = 0 FROM converge.tombstones WHERE relid = '
 is(mended_children(), '1:8:used 2:8:broken 3:7:rusty', 'also after the tombstones have expired');
 is(restoring($office, 'asset', 1), '55000', 'and restore() still refuses the moved parent');
 
+# more rows than are looked for one by one
+$office->sql(q{ALTER SYSTEM SET converge.tombstone_retention = '1d'; SELECT pg_reload_conf()});
+$owner->sql(
+	q{SELECT count(*) FROM converge.acknowledge(); DELETE FROM remark;
+	INSERT INTO plain SELECT i, 7, 'open', 100, 5 FROM generate_series(101, 250) i;
+	INSERT INTO asset SELECT i, 7 FROM generate_series(101, 250) i});
+$chain->sync;
+$leeds->pause('office');
+$office->pause('leeds');
+$owner->sql("UPDATE $_ SET shop = 8 WHERE id > 100") for qw(plain asset);
+$till->sql(
+	q{UPDATE plain SET sold = sold + id WHERE id > 100;
+	INSERT INTO remark SELECT id, 7, id, 'late' FROM asset WHERE id > 100});
+$leeds->resume('office');
+$office->resume('leeds');
+$chain->sync;
+$owner->sql(commands($office, 'plain', 'repeat') . commands($office, 'remark', 'follow'));
+is($office->sql('SELECT count(*) FROM plain WHERE shop = 8 AND sold = 5 + id AND id > 100'),
+	150, 'one call of choices() repeats the late updates of many rows');
+is($office->sql('SELECT count(*) FROM remark WHERE shop = 8'), 150, 'and moves all late children');
+
 done_testing();
