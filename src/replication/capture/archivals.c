@@ -3,10 +3,11 @@
  * archivals.c
  *	  Presuming that a delete from a split table is half of an archival (core/row/move_marks.h).
  *
- * It is if the transaction has begun to insert into a replicated table that no branch reads.  The
- * start of a statement is noted, and not its rows, since WITH ... DELETE ... INSERT deletes a row
- * before it inserts it.  An insert into an audit table looks the same, so the mark decides nothing
- * but that a restored office keeps the row, and reports it (core/copy/lost_moves.h).
+ * It is if the transaction has begun to insert into a replicated table that no branch reads, or to
+ * fill a new one with CREATE TABLE AS.  The start of a statement is noted, and not its rows, since
+ * WITH ... DELETE ... INSERT deletes a row before it inserts it.  An insert into an audit table
+ * looks the same, so the mark decides nothing but that a restored office keeps the row, and reports
+ * it (core/copy/lost_moves.h).
  *
  * An insert comes too late if the transaction has deleted from a split table already.  Otherwise
  * one that logs each delete afterwards would come back with all its rows but the first.  Only a
@@ -17,6 +18,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/namespace.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/terms.h"
 #include "replication/capture/capture_int.h"
@@ -37,15 +39,33 @@ is_ours(TransactionId *xid)
 	return TransactionIdIsValid(*xid);
 }
 
+/* Could a statement that inserts now be the first half of an archival? */
+static bool
+may_begin_archival(bool has_writing_cte)
+{
+	return unlikely(cvg_branches() != NIL) && cvg_own_branch() == NULL &&
+		!is_ours(&archiving_xid) && (has_writing_cte || !is_ours(&deleting_xid));
+}
+
 void
 cvg_note_insert_into(Relation relation, bool has_writing_cte)
 {
 	const CvgRel *rel = relation->trigdesc != NULL ? cvg_rel(relation) : NULL;
 
-	if (rel != NULL && unlikely(cvg_branches() != NIL) && cvg_own_branch() == NULL &&
-		!is_ours(&archiving_xid) && (has_writing_cte || !is_ours(&deleting_xid)) &&
+	if (rel != NULL && may_begin_archival(has_writing_cte) &&
 		!cvg_slice_eq(rel->desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
 		cvg_table_access(rel->rootid).read == CVG_REACH_NONE)
+		archiving_xid = GetCurrentTransactionId();
+}
+
+void
+cvg_note_create_table_as(const CreateTableAsStmt *stmt)
+{
+	const RangeVar *name = stmt->into->rel;
+
+	if (!stmt->into->skipData && name->relpersistence == RELPERSISTENCE_PERMANENT &&
+		may_begin_archival(IsA(stmt->query, Query) && ((Query *) stmt->query)->hasModifyingCTE) &&
+		!isTempNamespace(RangeVarGetCreationNamespace(name)))
 		archiving_xid = GetCurrentTransactionId();
 }
 

@@ -168,6 +168,9 @@ extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
 /* Call this for a statement that inserts into a relation. */
 extern void cvg_note_insert_into(Relation relation, bool has_writing_cte);
 
+/* Call this before a statement that creates a table from a query. */
+extern void cvg_note_create_table_as(const CreateTableAsStmt *stmt);
+
 /* Call this for a row that is deleted or truncated.  Returns why it presumably leaves. */
 extern CvgLeaving cvg_note_delete_from(const CvgRel *rel);
 

@@ -19,6 +19,7 @@
 #include "access/xact.h"
 #include "commands/extension.h"
 #include "node/backend/scope.h"
+#include "replication/capture/capture_int.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/send/fixed_text.h"
@@ -120,6 +121,8 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	}
 	cvg_outgoing_begin(c);
 	cvg_record_unreturned_rows(c);
+	if (cvg_copies_rows(c->stmt))
+		cvg_note_create_table_as((CreateTableAsStmt *) c->stmt);
 	MemoryContextSwitchTo(old);
 
 	cvg_outgoing = c;
