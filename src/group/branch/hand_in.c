@@ -71,14 +71,17 @@ adopt_access(const HandIn *h, List *tables)
 	CommandCounterIncrement();
 }
 
-/* Keep, and log again, only our own marks of sequences.  A CvgStaysFn for our own tables. */
+/*
+ * Keep, and log again, the rows of our own tables that the office lacks and would take from us,
+ * such as our marks of sequences.  Notes are not handed in.  A CvgStaysFn.
+ */
 static bool
-hands_in_mark(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
+hands_in_own_row(CvgRowScan *scan, const CvgScannedRow *row, void *arg)
 {
 	const HandIn *h = arg;
 	CvgBuf		change = cvg_new_buf();
 
-	if (!cvg_slice_eq(row->info->desc->table, cvg_slice_cstring("sequence_marks")) ||
+	if (cvg_slice_eq(row->info->desc->table, cvg_slice_cstring("notes")) ||
 		cvg_rowstate_covered(row->state, h->fates.core.horizons))
 		return false;
 	cvg_row_scan_put_insert(scan, &change);
@@ -167,13 +170,13 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	order.last_dropped = cvg_last_seq(rs->db);
 	cvg_xactlog_hold_back();
 	cvg_change_quarantine_clear();
-	cvg_copy_replace(copy, registered_tables(true), true, hands_in_mark, h);
+	cvg_suspend_in_transaction(CVG_WRITE_TERMS, cvg_json_is(h->answer, "named", "true"));
+	cvg_copy_replace(copy, registered_tables(true), true, hands_in_own_row, h);
 	adopt_access(h, registered_tables(false));
 	if (cvg_own_branch() == NULL)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
 	if (was_full)
 		cvg_forget_foreign_records();
-	cvg_suspend_in_transaction(CVG_WRITE_TERMS, cvg_json_is(h->answer, "named", "true"));
 	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
 	if (was_full)
 		cvg_forget_foreign_figures();

@@ -12,6 +12,7 @@
 
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/branch_users.h"
 #include "node/catalog/branch_writes.h"
@@ -70,6 +71,10 @@ may_write_ours(const char *name, const CvgDescriptor *desc, int index, CvgSlice 
 	const CvgDescriptor **descs = palloc_array(const CvgDescriptor *, index + 1);
 	CvgReader	r = cvg_reader(bytes);
 
+	/* a named branch hands in what unique_everywhere(), unique_here() and set_copies() wrote */
+	if (cvg_is_suspended(CVG_WRITE_TERMS) &&
+		(is_our_table(desc, "guards") || is_our_table(desc, "placement")))
+		return true;
 	descs[index] = desc;
 	if (cvg_change_decode(&r, descs, index + 1, &change, NULL) != CVG_OK)
 		return false;

@@ -16,6 +16,7 @@
 #include "common/hashfn.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/votes.h"
@@ -332,7 +333,8 @@ cvg_guards_of(Relation relation)
 void
 cvg_guards_verify(const char *renamed)
 {
-	if (cvg_guards_none)
+	/* a lost unique_here() comes back only after the lost commands, with the rows */
+	if (cvg_guards_none || cvg_takes_lost_items())
 		return;
 	/* renaming an index does not invalidate its table */
 	guards_inval((Datum) 0, InvalidOid);
