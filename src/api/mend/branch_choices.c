@@ -16,6 +16,7 @@
 #include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
 #include "storage/table/user_tables.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/rel.h"
 
@@ -50,6 +51,37 @@ upsert_statement(Relation relation, const CvgRowTexts *row)
 					psprintf(" ON CONFLICT (%s) DO UPDATE SET %s", keys->data, updates->data));
 }
 
+/*
+ * Return the statement that moves the office's version of a row to this row's key, followed by a
+ * space.  That is "" unless "about" has a tag; see cvg_loss_of_copied_row().
+ */
+static char *
+move_statement(const CvgRowTexts *row, const char *about)
+{
+	Bitmapset  *key = cvg_identifying_columns(row->relid);
+	AttrNumber	split_column = cvg_table_access(row->relid).split_column;
+	StringInfo	sets = makeStringInfo();
+	StringInfo	terms = makeStringInfo();
+
+	if (about == NULL || (about[0] != CVG_COPIED_MOVED && about[0] != CVG_COPIED_RENAMED))
+		return "";
+	for (int i = 1; i <= row->natts; i++)
+	{
+		char	   *pair = !bms_is_member(i, key) || !row->known[i] ? NULL :
+			psprintf("%s = %s", cvg_column_name(row->relid, i), cvg_value_constant(row, i));
+
+		if (pair != NULL && (i == split_column || about[0] == CVG_COPIED_RENAMED))
+			appendStringInfo(sets, "%s%s", sets->len > 0 ? ", " : "", pair);
+		else if (pair != NULL)
+			appendStringInfo(terms, "%s AND ", pair);
+	}
+	return sets->len == 0 ? "" :
+		psprintf("UPDATE %s c SET %s WHERE %s"
+				 "converge_internal.move_tag(converge_internal.state(c.*)) = %s; ",
+				 cvg_qualified_name(row->relid), sets->data, terms->data,
+				 quote_literal_cstr(about + 1));
+}
+
 void
 cvg_offer_for_office(CvgOffer *offer, void *arg)
 {
@@ -67,15 +99,25 @@ cvg_offer_for_office(CvgOffer *offer, void *arg)
 		});
 	foreach_ptr(CvgColumnText, loss, offer->is_brief ? NIL : losses)
 	{
-		if (loss[1] != NULL)
+		CvgRowTexts *row = loss[1] == NULL ? NULL :
+			cvg_texts_from_array(relid, OidInputFunctionCall(F_ARRAY_IN, loss[1], TEXTOID, -1));
+
+		if (row != NULL)
 			cvg_offer(offer, (CvgChoice) {
 				loss[0], "office",
 				psprintf("If row %s is needed as this branch had it, run this at an office:",
 						 loss[0]),
-				upsert_statement(offer->relation,
-								 cvg_texts_from_array(relid,
-													  OidInputFunctionCall(F_ARRAY_IN, loss[1],
-																		   TEXTOID, -1)))
+				psprintf("%s%s", move_statement(row, loss[3]),
+						 upsert_statement(offer->relation, row))
+			});
+		else if (loss[2] != NULL && loss[3] != NULL && loss[3][0] == CVG_COPIED_ERASED)
+			cvg_offer(offer, (CvgChoice) {
+				loss[0], "office",
+				psprintf("Row %s had been erased. To erase it again, run this at an office:",
+						 loss[0]),
+				psprintf("DELETE FROM %s WHERE %s; SELECT converge.erase(%s, %s);",
+						 cvg_qualified_name(relid), loss[2],
+						 quote_literal_cstr(cvg_qualified_name(relid)), quote_literal_cstr(loss[0]))
 			});
 		else if (loss[2] != NULL)
 			cvg_offer(offer, (CvgChoice) {

@@ -259,7 +259,7 @@ CVG_FUNCTION(wait_for_sync)
 			cvg_snapshot_renew(fcinfo);
 			if (OidIsValid(cvg_refreshes_await(NIL, 0)) || cvg_pending_postponed() != NIL)
 				appendStringInfoString(&behind, "this node to refresh a materialized view");
-			else if (reachable && cvg_has_stale_tables())
+			else if (reachable && cvg_own_branch() != NULL && cvg_has_stale_tables())
 				appendStringInfoString(&behind,
 									   "this branch to copy tables whose terms have changed");
 			else if (reachable && (ordered = find_order(db)) != NULL)

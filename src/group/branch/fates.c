@@ -17,6 +17,7 @@
 #include "group/branch/fates.h"
 #include "miscadmin.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
@@ -25,6 +26,7 @@
 #include "node/shmem/node_clocks.h"
 #include "replication/apply/apply.h"
 #include "schema/notes/erased_row.h"
+#include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
 #include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
@@ -59,9 +61,32 @@ typedef struct Replacing
 	CvgFates   *fates;
 	MemoryContext mcxt;
 	HTAB	   *tables;
+	List	   *rekeyed;		/* see tables_with_recovered_keys() */
 	Tuplestorestate *aside;		/* encoded OwnRows */
 	TupleDesc	aside_desc;
 } Replacing;
+
+/*
+ * Return the tables (OIDs) whose change of key the office has lost, and has taken back.  It has the
+ * note then, but not the entry.  It may have removed any of their rows (recovery/key_changes.h).
+ */
+static List *
+tables_with_recovered_keys(const CvgFates *fates)
+{
+	List	   *tables = NIL;
+
+	foreach_ptr(CvgNote, note, fates->core.is_ahead && fates->sent_until == 0 ?
+				cvg_notes_like(&(CvgNote) {CVG_NOTE_KEY_CHANGE}) : NIL)
+	{
+		if (cvg_command_stamp(note->id) >
+			cvg_vclock_get(fates->core.horizons, cvg_slice(note->id, strcspn(note->id, ":"))))
+			tables = lappend_oid(tables,
+								 cvg_history_oid(cvg_slice_cstring(note->schema),
+												 cvg_numbered_name(cvg_slice_cstring(note->table),
+																   (int) note->number)));
+	}
+	return tables;
+}
 
 /* Return the Table for a root. */
 static const Table *
@@ -80,6 +105,8 @@ table_of(Replacing *r, Oid rootid)
 	/* otherwise we have sent the skipped rows again before we asked for the copy */
 	if (r->fates->sent_until == 0)
 		table->core.horizons = cvg_horizons_less_skipped(rootid, table->core.horizons);
+	if (list_member_oid(r->rekeyed, rootid))
+		table->core.horizons = cvg_make_clock(NULL, 0);
 	MemoryContextSwitchTo(old);
 	return table;
 }
@@ -142,6 +169,7 @@ record_fate(CvgFates *fates, CvgRowFate fate, const OwnRow *row, CvgSlice kept)
 {
 	Relation	root;
 	CvgLoss		loss;
+	CvgLineage	lineage;
 
 	Assert(fate != CVG_FATE_HANDED_IN);
 	if (fate == CVG_FATE_REPLACED)
@@ -157,6 +185,9 @@ record_fate(CvgFates *fates, CvgRowFate fate, const OwnRow *row, CvgSlice kept)
 						row->key, row->state,
 						row->location != CVG_ROW_TOMBSTONE ? row->image : cvg_slice(NULL, 0), kept);
 	loss.acknowledged = fate == CVG_FATE_FORGOTTEN;
+	if (row->state.len > 0 && cvg_stored_lineage(row->state, &lineage))
+		cvg_loss_of_copied_row(&loss, lineage.is_renamed ? CVG_COPIED_RENAMED : CVG_COPIED_MOVED,
+						   &lineage.tag);
 	(void) cvg_loss_record(&loss);
 	table_close(root, NoLock);
 	fates->recorded++;
@@ -286,6 +317,7 @@ cvg_replace_users_rows(CvgCopy *copy, List *tables, CvgFates *fates)
 {
 	Replacing	r = {fates, CurrentMemoryContext,
 		CVG_HASH_CREATE("pg_converge replaced tables", Oid, Table, CurrentMemoryContext),
+		tables_with_recovered_keys(fates),
 		tuplestore_begin_heap(false, false, work_mem), CreateTemplateTupleDesc(1)};
 
 	TupleDescInitEntry(r.aside_desc, 1, "row", BYTEAOID, -1, 0);

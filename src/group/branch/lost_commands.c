@@ -21,6 +21,8 @@
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "schema/notes/lost_erasures.h"
+#include "schema/notes/notes.h"
 #include "schema/run/run_command.h"
 #include "utils/snapmgr.h"
 
@@ -233,6 +235,14 @@ cvg_align_commands(const CvgCommandMatch *match)
 		cvg_command_set_result(id, NULL);
 	if (match->absent == NIL)
 		return;
+
+	foreach_ptr(char, id, match->absent)
+	{
+		CvgNote		note;
+
+		if (cvg_note_find(id, &note) && note.kind == CVG_NOTE_ERASURE)
+			cvg_record_lost_erasure(&note);
+	}
 
 	/* a lost access is taken back, so its note has to count if another office still has it */
 	access_notes = cvg_note_ids("branch_access");

@@ -292,7 +292,7 @@ cvg_recopy_tend(CvgResync *rs, CvgSlice theirs, bool backlog)
 	MemoryContextSwitchTo(rs->mcxt);
 	is_due = prepare_request(&c, theirs);
 	if (!is_due)
-		cvg_refresh_stale_view();
+		(void) cvg_refresh_stale_view();
 	cvg_sql_end();
 	if (is_due)
 	{

@@ -7,6 +7,8 @@
  * been computed without the rows.  The copy therefore marks the views, as their table was marked
  * (node/catalog/stale_tables.h).  They are refreshed afterwards, since writers wait for the copy.
  *
+ * A restored office marks views too, since it runs lost commands before their rows are back.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -113,7 +115,7 @@ is_refresh_queued(void)
 	return false;
 }
 
-void
+bool
 cvg_refresh_stale_view(void)
 {
 	List	   *marks = cvg_stale_view_marks();
@@ -122,20 +124,21 @@ cvg_refresh_stale_view(void)
 	int			nest;
 
 	if (mark == NULL)
-		return;
+		return false;
 	nest = cvg_limit_lock_waits();
 	if (is_populated(mark->relid))
 		error = cvg_attempt(fill, &mark->relid);
 	AtEOXact_GUC(true, nest);
 	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_error_is_of_lock(error))
-		return;
+		return false;
 	if (error != NULL)
 		ereport(WARNING,
 				(errcode(error->sqlerrcode),
 				 errmsg("could not refresh materialized view %s after copying its tables: %s",
 						cvg_qualified_name(mark->relid), error->message)));
 	cvg_stale_marks_delete(list_make1(mark));
+	return true;
 }
 
 void

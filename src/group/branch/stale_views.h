@@ -15,8 +15,11 @@
 /* Delete the marks (CvgStaleMark *) of tables that have been copied, and mark their views. */
 extern void cvg_pass_marks_to_views(List *marks);
 
-/* Refresh the marked view that is due, if any, and delete its mark.  Needs a transaction. */
-extern void cvg_refresh_stale_view(void);
+/*
+ * Refresh the marked view that is due, and delete its mark.  Returns false if there is none, or it
+ * has to wait.  Needs a transaction.
+ */
+extern bool cvg_refresh_stale_view(void);
 
 /*
  * At a shop that had all rows, and has just removed those of other shops: compute the views again

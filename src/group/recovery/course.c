@@ -9,6 +9,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "group/branch/stale_views.h"
 #include "group/members/backup_time.h"
 #include "group/members/give_orders.h"
 #include "group/recovery/course.h"
@@ -21,6 +22,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/stale_tables.h"
 #include "node/guc.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/manager_state.h"
@@ -237,20 +239,36 @@ branches_to_order(CvgDb *db)
 	return names;
 }
 
+/* Refresh the views that lost commands have filled too early.  False if one has to wait. */
+static bool
+refresh_views(void)
+{
+	bool		goes_on = true;
+	bool		is_done = false;
+
+	while (goes_on)
+	{
+		cvg_sql_step_begin();
+		is_done = cvg_stale_view_marks() == NIL;
+		goes_on = cvg_refresh_stale_view();
+		cvg_sql_step_end();
+	}
+	return is_done;
+}
+
 /* End the recovery from a party that has handed in.  False if that needs a person. */
 static bool
 finish(CvgDb *db, const Party *party)
 {
 	List	   *others = NIL;
-	List	   *offered;
 	CvgStamp	backup_at;
 
-	cvg_sql_step_begin();
-	offered = cvg_offered_items(party->offers);
-	cvg_sql_step_end();
 	if (!take_items_of(party, true))
 		return false;
-	cvg_refresh_created_views(offered);
+
+	/* the next round tries again */
+	if (!refresh_views())
+		return true;
 	cvg_sql_step_begin();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);
@@ -347,5 +365,7 @@ cvg_recovery_advance(CvgDb *db)
 	if ((offering.names != NIL && !expects_offer && !prepare_hand_in(db, &offering)) ||
 		(done.names != NIL && !finish(db, &done)))
 		return CVG_RECOVERY_STOPPED;
-	return named != NIL ? CVG_RECOVERY_UNDER_WAY : CVG_RECOVERY_OVER;
+
+	/* a person may have ended the recovery after some of its commands */
+	return named != NIL || !refresh_views() ? CVG_RECOVERY_UNDER_WAY : CVG_RECOVERY_OVER;
 }

@@ -7,7 +7,6 @@
  */
 #include "node/compat.h"
 
-#include "catalog/namespace.h"
 #include "core/schema/columns.h"
 #include "group/members/give_orders.h"
 #include "group/recovery/harm.h"
@@ -15,7 +14,6 @@
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
-#include "nodes/makefuncs.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
@@ -108,9 +106,8 @@ cvg_rows_unread_by(Oid relid, List *branches)
 	return value_condition(root, values, true);
 }
 
-/* Return the branches that can bring back an item's writes to their rows of a table. */
-static List *
-restorers(Oid relid, const CvgLostItem *item)
+List *
+cvg_restorers(Oid relid, const CvgLostItem *item)
 {
 	Oid			root = cvg_registered_root(relid);
 
@@ -187,7 +184,8 @@ static void
 look_for_stranded(CvgDelay *delay, Harm harm, const CvgLostItem *item, Oid relid,
 				  const char *column, const char *test)
 {
-	char	   *stranded = OidIsValid(relid) ? cvg_rows_unread_by(relid, restorers(relid, item)) :
+	char	   *stranded = OidIsValid(relid) ?
+		cvg_rows_unread_by(relid, cvg_restorers(relid, item)) :
 		NULL;
 
 	if (stranded != NULL && column != NULL)
@@ -195,18 +193,6 @@ look_for_stranded(CvgDelay *delay, Harm harm, const CvgLostItem *item, Oid relid
 			psprintf("%s %s", quote_identifier(column), test) :
 			psprintf("%s %s AND %s", quote_identifier(column), test, stranded);
 	look_for(delay, harm, item, relid, stranded);
-}
-
-/* Return the relation that a name means in the command of an item, or InvalidOid. */
-static Oid
-relation_in(const CvgLostItem *item, const RangeVar *name)
-{
-	int			nest = cvg_command_enter(&item->command);
-	Oid			relid = RangeVarGetRelid(makeRangeVar(name->schemaname, name->relname, -1), NoLock,
-										 true);
-
-	AtEOXact_GUC(false, nest);
-	return relid;
 }
 
 /* Does one of these items add a column to a table, and leave it null in the existing rows? */
@@ -255,12 +241,12 @@ static void
 look_at_alter(CvgDelay *delay, const CvgLostItem *item, List *earlier)
 {
 	const AlterTableStmt *alter = castNode(AlterTableStmt, item->stmt);
-	Oid			relid = relation_in(item, alter->relation);
+	Oid			relid = cvg_item_relation(item, alter->relation);
 
 	foreach_node(AlterTableCmd, cmd, OidIsValid(relid) ? alter->cmds : NIL)
 	{
 		Oid			attached = cmd->subtype == AT_AttachPartition ?
-			relation_in(item, castNode(PartitionCmd, cmd->def)->name) : InvalidOid;
+			cvg_item_relation(item, castNode(PartitionCmd, cmd->def)->name) : InvalidOid;
 
 		if (cmd->subtype == AT_SetNotNull && get_attnum(relid, cmd->name) > 0)
 			look_for_stranded(delay, REJECTS, item, relid, cmd->name, "IS NULL");
@@ -385,7 +371,7 @@ cvg_foresee_harm(const CvgLostItem *item, List *earlier)
 		look_at_call(&delay, item);
 	foreach_node(RangeVar, name, item->stmt != NULL && IsA(item->stmt, TruncateStmt) ?
 				 ((TruncateStmt *) item->stmt)->relations : NIL)
-		look_for_stranded(&delay, DROPS, item, relation_in(item, name), NULL, NULL);
+		look_for_stranded(&delay, DROPS, item, cvg_item_relation(item, name), NULL, NULL);
 	for (int i = 0; item->step != NULL && i < item->step->ntouches; i++)
 		look_at_drop(&delay, item, &item->step->touches[i]);
 	return delay;
@@ -405,7 +391,11 @@ cvg_keep_values_of_drop(const CvgLostItem *item)
 		if (!OidIsValid(root) || (is_settled && (!cvg_branches_write(root) ||
 												 cvg_rows_unread_by(root, item->holders) == NULL)))
 			continue;
-		holders = readers_of(root, item->holders);
+
+		/* whole rows of a split table may have been archived, so all of them need a review */
+		holders = readers_of(root, !is_settled && cvg_table_access(root).split_column != 0 &&
+							 cvg_thing_column(item->step->touches[i].thing) == NULL ? NIL :
+							 item->holders);
 		cvg_keep_chosen_values(item->step->touches[i].thing, is_unread, &holders, !is_settled);
 	}
 }
@@ -451,13 +441,13 @@ cvg_harm_done(const CvgLostItem *item, Snapshot before)
 	{
 		char	   *stranded = cvg_shelf_has(CVG_QUARANTINE, root, PG_INT64_MIN, PG_INT64_MAX,
 											 now) ?
-			cvg_rows_unread_by(root, restorers(root, item)) :
+			cvg_rows_unread_by(root, cvg_restorers(root, item)) :
 			NULL;
 		Readers		readers;
 
 		if (stranded == NULL)
 			continue;
-		readers = readers_of(root, restorers(root, item));
+		readers = readers_of(root, cvg_restorers(root, item));
 		if (count_unread(root, &readers, now) > count_unread(root, &readers, before))
 			delay = delay_for(REJECTS, item, root, stranded);
 	}

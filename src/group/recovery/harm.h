@@ -39,6 +39,9 @@ extern CvgDelay cvg_harm_done(const CvgLostItem *item, Snapshot before);
  */
 extern void cvg_keep_values_of_drop(const CvgLostItem *item);
 
+/* Return the branches (names) that can bring back an item's writes to their rows of a table. */
+extern List *cvg_restorers(Oid relid, const CvgLostItem *item);
+
 /* Return an SQL condition for the rows of a table that none of these branches reads, or NULL. */
 extern char *cvg_rows_unread_by(Oid relid, List *branches);
 

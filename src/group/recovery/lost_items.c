@@ -12,6 +12,7 @@
 
 #include <signal.h>
 
+#include "catalog/namespace.h"
 #include "group/members/give_orders.h"
 #include "group/recovery/lost_items.h"
 #include "node/backend/errors.h"
@@ -24,6 +25,7 @@
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "nodes/makefuncs.h"
 #include "replication/reports/branch_reports.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/replicate.h"
@@ -181,8 +183,21 @@ link_commands(List *items, const CvgLostItem *migration)
 	return !only_refreshes;
 }
 
-List *
-cvg_offered_items(const char *offers)
+/*
+ * Is this the note that the last of these items, a command, has dropped a table's key?  It is taken
+ * first, since a table cannot give up its key while the command has its rows quarantined.
+ */
+static bool
+is_dropped_key(List *items, const CvgLostItem *item)
+{
+	return item->kind == CVG_ITEM_NOTE && item->note.kind == CVG_NOTE_KEY_CHANGE &&
+		item->note.key_change.columns[0] == '\0' && items != NIL &&
+		((CvgLostItem *) llast(items))->kind == CVG_ITEM_COMMAND;
+}
+
+/* Return the items (CvgLostItem *) in an object of offers, the oldest first. */
+static List *
+offered_items(const char *offers)
 {
 	List	   *all = NIL;
 
@@ -190,7 +205,9 @@ cvg_offered_items(const char *offers)
 	{
 		CvgLostItem *item = read_item(row);
 
-		if (item->record == NULL || link_commands(all, item))
+		if (is_dropped_key(all, item))
+			all = list_insert_nth(all, list_length(all) - 1, item);
+		else if (item->record == NULL || link_commands(all, item))
 			all = lappend(all, item);
 	}
 	return all;
@@ -199,7 +216,7 @@ cvg_offered_items(const char *offers)
 List *
 cvg_lost_items(const char *offers)
 {
-	List	   *all = cvg_offered_items(offers);
+	List	   *all = offered_items(offers);
 	List	   *lost = NIL;
 	List	   *refreshes = NIL;
 
@@ -235,6 +252,17 @@ cvg_item_is_lost(const CvgLostItem *item)
 							 cvg_array_text(cvg_branch_find(item->branch)->owns)) == 0);
 	return !cvg_command_was_seen(item->id) && cvg_note_row_find(item->id) == NULL &&
 		!cvg_command_find(item->id, &command);
+}
+
+Oid
+cvg_item_relation(const CvgLostItem *item, const RangeVar *name)
+{
+	int			nest = cvg_command_enter(&item->command);
+	Oid			relid = RangeVarGetRelid(makeRangeVar(name->schemaname, name->relname, -1), NoLock,
+										 true);
+
+	AtEOXact_GUC(false, nest);
+	return relid;
 }
 
 /* Return the call that has written a note, or NULL if it was part of another. */

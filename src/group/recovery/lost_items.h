@@ -63,14 +63,14 @@ extern void cvg_ask_for_offer(CvgDb *db, const char *name, bool with_counts);
  */
 extern char *cvg_offers_add(const char *offers, const char *name, const char *offer);
 
-/* Return the items (CvgLostItem *) in such an object, the oldest first. */
-extern List *cvg_offered_items(const char *offers);
-
-/* Return those of them that are yet to be taken. */
+/* Return the items (CvgLostItem *) in such an object that are yet to be taken, the oldest first. */
 extern List *cvg_lost_items(const char *offers);
 
 /* Has an item yet to be taken? */
 extern bool cvg_item_is_lost(const CvgLostItem *item);
+
+/* Return the relation that a name means in the command of an item, or InvalidOid. */
+extern Oid	cvg_item_relation(const CvgLostItem *item, const RangeVar *name);
 
 /* Return the text of a command, or the call that has led to another item; NULL if there is none. */
 extern const char *cvg_item_text(const CvgLostItem *item);

@@ -17,8 +17,10 @@
 
 #include "access/xact.h"
 #include "group/recovery/harm.h"
+#include "group/recovery/key_changes.h"
 #include "group/recovery/take_items.h"
 #include "node/backend/scope.h"
+#include "node/catalog/stale_tables.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/worker_main.h"
@@ -28,12 +30,14 @@
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/notes/access_notes.h"
+#include "schema/notes/lost_erasures.h"
 #include "schema/run/apply_command.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
 #include "storage/ipc.h"
 #include "utils/builtins.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
 /* The state of cvg_take_items(). */
@@ -77,8 +81,7 @@ delay_of_failure(const CvgLostItem *item, const char *error, bool can_be_skipped
 		"a lost command or call fails on this node",
 		psprintf(
 			"Correct the cause, and the recovery goes on by itself. A role may be missing, or a "
-			"lost write that the command needs, such as the delete of duplicates before a new key. "
-			"A superuser sees the error here.%s",
+			"lost write that the command needs. A superuser sees the error here.%s",
 			!can_be_skipped ?
 				"" :
 				psprintf(" To go on without the command:\nSELECT converge.settle_migration(%s);",
@@ -129,15 +132,21 @@ is_overruled(const CvgNote *note)
 
 /* Take a note. */
 static void
-take_note(const CvgLostItem *item)
+take_note(const Taking *t, const CvgLostItem *item)
 {
 	if (item->note.kind == CVG_NOTE_BRANCH_ACCESS)
 		cvg_access_open_for(&item->note);
 	if (is_overruled(&item->note))
+	{
 		cvg_command_mark_seen(item->id);
+		cvg_apply_stored(item->id);
+		return;
+	}
+	cvg_write_as_origin(store_item, unconstify(CvgLostItem *, item));
+	if (item->note.kind == CVG_NOTE_KEY_CHANGE)
+		cvg_take_key_change(item, list_copy_tail(t->items, t->at + 1));
 	else
-		cvg_write_as_origin(store_item, unconstify(CvgLostItem *, item));
-	cvg_apply_stored(item->id);
+		cvg_apply_stored(item->id);
 }
 
 /* The sent defaults of a command, and those that were computed for it here. */
@@ -205,6 +214,21 @@ open_migration(Taking *t, const CvgLostItem *migration)
 	t->open = lappend(t->open, unconstify(CvgLostItem *, migration));
 }
 
+/* Mark the materialized view that a command has filled, if any, since the rows are yet to come. */
+static void
+mark_filled_view(const CvgLostItem *item)
+{
+	const CreateTableAsStmt *create = (CreateTableAsStmt *) item->stmt;
+	const RefreshMatViewStmt *refresh = (RefreshMatViewStmt *) item->stmt;
+	const RangeVar *name = item->stmt == NULL || item->follows_rows ? NULL :
+		IsA(create, CreateTableAsStmt) ? create->into->rel :
+		IsA(refresh, RefreshMatViewStmt) ? refresh->relation : NULL;
+	Oid			relid = name != NULL ? cvg_item_relation(item, name) : InvalidOid;
+
+	if (OidIsValid(relid) && get_rel_relkind(relid) == RELKIND_MATVIEW)
+		cvg_stale_table_mark(relid);
+}
+
 /* Take a command.  If that turns out to need a person, raise an ERROR that undoes it. */
 static void
 take_command(Taking *t, const CvgLostItem *item)
@@ -227,6 +251,7 @@ take_command(Taking *t, const CvgLostItem *item)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg_internal("%s", delay.problem)));
+	mark_filled_view(item);
 }
 
 /* Has a command been repeated here, so that it will not run? */
@@ -258,11 +283,25 @@ take_item(Taking *t, const CvgLostItem *item)
 	if (item->kind == CVG_ITEM_COMMAND)
 		take_command(t, item);
 	else if (item->kind == CVG_ITEM_NOTE)
-		take_note(item);
+		take_note(t, item);
 	else
 		cvg_write_as_origin(declare_branch, unconstify(CvgLostItem *, item));
 	t->open = list_delete_ptr(t->open, unconstify(CvgLostItem *, item));
 	return true;
+}
+
+/* Delete the rows that the erasures among these items have erased. */
+static void
+delete_erased_rows(List *items)
+{
+	List	   *notes = NIL;
+
+	foreach_ptr(CvgLostItem, item, items)
+	{
+		if (item->kind == CVG_ITEM_NOTE && item->note.kind == CVG_NOTE_ERASURE)
+			notes = lappend(notes, &item->note);
+	}
+	cvg_delete_erased_rows(notes);
 }
 
 /* Take the next items in one transaction, up to the end of a migration.  "arg" is the Taking. */
@@ -283,6 +322,8 @@ take_some(void *arg)
 	cvg_apply_resyncing(NULL);
 	cvg_suspend_in_transaction(CVG_ORDINARY_ARRIVAL, true);
 	PushCopiedSnapshot(GetTransactionSnapshot());
+	if (next == 0)
+		delete_erased_rows(t->items);
 	for (; next < t->limit && !has_ended; next++)
 	{
 		const CvgLostItem *item = list_nth(t->items, next);
@@ -293,7 +334,7 @@ take_some(void *arg)
 		has_ended = (item->record != NULL || item->follows_rows) && t->open == NIL;
 	}
 	foreach_ptr(CvgLostItem, migration, t->open)
-		take_note(migration);
+		take_note(t, migration);
 	PopActiveSnapshot();
 	(void) cvg_apply_commit();
 	t->done = next;
@@ -322,48 +363,4 @@ cvg_take_items(List *items)
 			proc_exit(0);
 	}
 	return t.delay;
-}
-
-/* Refresh the view that the command of the CvgLostItem "arg" has created.  A CvgAttemptFn. */
-static void
-refresh_view(void *arg)
-{
-	const CvgLostItem *item = arg;
-	const RangeVar *name = castNode(CreateTableAsStmt, item->stmt)->into->rel;
-	CvgCommand	command = item->command;
-
-	command.text = psprintf("REFRESH MATERIALIZED VIEW %s",
-							quote_qualified_identifier(name->schemaname, name->relname));
-	cvg_apply_begin();
-	PushCopiedSnapshot(GetTransactionSnapshot());
-	cvg_command_run(&command, cvg_accept_ddl);
-	PopActiveSnapshot();
-	(void) cvg_apply_commit();
-}
-
-void
-cvg_refresh_created_views(List *items)
-{
-	MemoryContext mcxt = CurrentMemoryContext;
-
-	foreach_ptr(CvgLostItem, item, items)
-	{
-		const CreateTableAsStmt *stmt = (CreateTableAsStmt *) item->stmt;
-		ErrorData  *error;
-
-		if (stmt == NULL || !IsA(stmt, CreateTableAsStmt) || stmt->objtype != OBJECT_MATVIEW ||
-			stmt->into->skipData)
-			continue;
-		error = cvg_worker_attempt(refresh_view, item);
-		MemoryContextSwitchTo(mcxt);
-		if (error != NULL && cvg_command_may_retry(error))
-			ReThrowError(error);
-
-		/* a later command may have dropped or renamed it */
-		if (error != NULL)
-			ereport(LOG,
-					(errcode(error->sqlerrcode),
-					 errmsg("could not refresh materialized view \"%s\" after the recovery: %s",
-							stmt->into->rel->relname, error->message)));
-	}
 }

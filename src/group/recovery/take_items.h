@@ -19,7 +19,4 @@
  */
 extern CvgDelay cvg_take_items(List *items);
 
-/* Refresh the materialized views that these items have filled before the rows were back. */
-extern void cvg_refresh_created_views(List *items);
-
 #endif							/* CVG_RECOVERY_TAKE_ITEMS_H */

@@ -111,8 +111,8 @@ typedef enum CvgSuspendable
 	CVG_WRITE_TERMS = 1 << 15,
 
 	/*
-	 * Commands and notes arrive from a peer, together with their writes.  Suspended while a restored
-	 * office takes lost ones back (group/recovery/take_items.h).
+	 * Commands and notes arrive from a peer, together with their writes.  Suspended while a
+	 * restored office takes lost ones back (group/recovery/take_items.h).
 	 */
 	CVG_ORDINARY_ARRIVAL = 1 << 16
 } CvgSuspendable;

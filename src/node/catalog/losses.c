@@ -158,6 +158,20 @@ cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag *tag)
 }
 
 void
+cvg_loss_of_copied_row(CvgLoss *loss, CvgCopiedRow what, const CvgMoveTag *tag)
+{
+	loss->strategy = psprintf("%c%s", what, tag == NULL ? "" :
+							  cvg_move_tag_text(tag, (char[CVG_MOVE_TAG_TEXT]) {0}));
+}
+
+bool
+cvg_loss_is_of_stand_in(int64 id)
+{
+	return cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE id = $1"
+								   " AND kind = 'moved' AND strategy ~ '^[sa]'", "l", id) > 0;
+}
+
+void
 cvg_stand_in_has_gone(Oid relid, Datum key)
 {
 	/* the caller applies a peer's changes, and must not wait for a user */
@@ -348,7 +362,7 @@ List *
 cvg_losses_to_copies(Oid relid, int limit)
 {
 	return cvg_trusted_rows("SELECT COALESCE(key, lost, kept), texts,"
-							"   converge_internal.key_condition(key)"
+							"   converge_internal.key_condition(key), strategy"
 							" FROM converge.loss_log WHERE relid = $1 AND NOT acknowledged"
 							"   AND (kind IN ('unrecovered', 'refused', 'repaired')"
 							"     OR kind = 'revived' AND clock IS NULL)"

@@ -71,6 +71,14 @@ typedef enum CvgMoveEvent
 	CVG_MOVE_UNARCHIVED = 'a'	/* ... or what may be an archival */
 } CvgMoveEvent;
 
+/* What else is known of a row that a copy has taken from a branch.  These letters are stored. */
+typedef enum CvgCopiedRow
+{
+	CVG_COPIED_MOVED = 'v',		/* it has moved, so the office may have another version */
+	CVG_COPIED_RENAMED = 'n',	/* likewise, and more than the split column has changed */
+	CVG_COPIED_ERASED = 'e'		/* the office has lost its erasure */
+} CvgCopiedRow;
+
 /*
  * A row of converge.loss_log.  Only relid and kind are required; null pointers and zero Datums are
  * stored as NULL.
@@ -110,6 +118,12 @@ extern int64 cvg_loss_record(const CvgLoss *loss);
  * which a loss of a whole row has no other use for.
  */
 extern void cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag *tag);
+
+/* Likewise store a letter and a tag, which may be NULL, in a loss that a copy has caused. */
+extern void cvg_loss_of_copied_row(CvgLoss *loss, CvgCopiedRow what, const CvgMoveTag *tag);
+
+/* Is the loss with this id the record of a stand-in? */
+extern bool cvg_loss_is_of_stand_in(int64 id);
 
 /* Acknowledge the record of the stand-in with this key, which is being removed. */
 extern void cvg_stand_in_has_gone(Oid relid, Datum key);
@@ -188,7 +202,8 @@ extern List *cvg_expired_children(Oid relid);
 
 /*
  * Return the first open losses that copies have caused in a table of a branch, as CvgColumnText:
- * the key or row in JSON, the texts, and a condition on the key.  The last two may be NULL.
+ * the key or row in JSON, the texts, a condition on the key, and what cvg_loss_of_copied_row() has
+ * stored.  All but the first may be NULL.
  */
 extern List *cvg_losses_to_copies(Oid relid, int limit);
 

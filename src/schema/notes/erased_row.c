@@ -280,3 +280,31 @@ cvg_erased_at(HTAB *keys, int64 keyhash)
 
 	return found != NULL ? found->at : 0;
 }
+
+Oid
+cvg_erasure_table(const CvgNote *note)
+{
+	Oid			relid = note->number == 0 ? cvg_note_table(note) : InvalidOid;
+
+	return OidIsValid(relid) ? relid :
+		cvg_history_oid(cvg_slice_cstring(note->schema),
+						cvg_numbered_name(cvg_slice_cstring(note->table),
+										  (int) Max(note->number, 1)));
+}
+
+bool
+cvg_has_the_delete(CvgSlice state, const CvgNote *note)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	/* a passive update may have taken its place in the clock */
+	if (cvg_dot_hash(cvg_rowstate_last_write(state)) == note->erasure.deleted)
+		return true;
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+	{
+		if (cvg_dot_hash((CvgDot) {entry.id, entry.value}) == note->erasure.deleted)
+			return true;
+	}
+	return false;
+}

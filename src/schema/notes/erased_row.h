@@ -44,6 +44,12 @@ extern bool cvg_columns_are_key(const CvgRel *rel, List *columns);
 /* Return a note for the rows that have the values of "row", or NULL if those cannot be read. */
 extern CvgNote *cvg_erasure_note(Relation root, CvgJsonReader *reader, CvgJsonRow row);
 
+/* Return the table of a note, even if it was renamed since; or InvalidOid. */
+extern Oid	cvg_erasure_table(const CvgNote *note);
+
+/* Does a row state have the delete that a note names? */
+extern bool cvg_has_the_delete(CvgSlice state, const CvgNote *note);
+
 /* Find the columns of a note in our table. */
 extern CvgErasedRow cvg_erased_row(const CvgJsonReader *reader, const CvgNote *note);
 

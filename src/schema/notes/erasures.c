@@ -28,14 +28,13 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "common/hashfn.h"
-#include "core/row/move_marks.h"
-#include "node/backend/scope.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/conflictlog.h"
-#include "node/catalog/history.h"
 #include "node/catalog/key_updates.h"
+#include "node/catalog/losses.h"
 #include "node/catalog/pending_erasures.h"
+#include "node/catalog/terms.h"
 #include "node/catalog/united_times.h"
 #include "node/sql/sql.h"
 #include "replication/apply/apply_int.h"
@@ -43,13 +42,13 @@
 #include "replication/capture/capture_int.h"
 #include "schema/notes/erased_row.h"
 #include "schema/notes/erasures.h"
+#include "schema/notes/lost_erasures.h"
 #include "schema/notes/notes.h"
 #include "storage/history/stored_rows.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/loss/record_tags.h"
 #include "storage/loss/rowjson.h"
-#include "storage/rows/rowscan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
@@ -78,6 +77,7 @@ typedef struct Erasure
 	StringInfo	births;			/* those of the tags, as in a note */
 	List	   *versions;		/* the CvgJsonRows that were found */
 	List	   *former_keys;	/* the lists of columns that records have as their keys */
+	List	   *stand_ins;		/* the keys (Jsonb *) under which an office has put the row back */
 	CvgStamp	born_at;		/* 0 if the row was not found */
 	int64		unrecognized;	/* in the latest pass */
 	bool		wrote;			/* this node has written to the row */
@@ -223,22 +223,11 @@ is_erased(Erasure *e, const CvgShelved *row)
 	return true;
 }
 
-/* Does this row have the delete that the note names? */
+/* Does this row have the delete that the current note names? */
 static bool
 has_the_delete(Erasure *e, const CvgShelved *row)
 {
-	CvgBuf		clock = cvg_new_buf();
-
-	/* a passive update may have taken its place in the clock */
-	if (cvg_dot_hash(cvg_rowstate_last_write(row->state)) == e->row.note.erasure.deleted)
-		return true;
-	cvg_rowstate_clock(row->state, &clock);
-	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
-	{
-		if (cvg_dot_hash((CvgDot) {entry.id, entry.value}) == e->row.note.erasure.deleted)
-			return true;
-	}
-	return false;
+	return cvg_has_the_delete(row->state, &e->row.note);
 }
 
 /* Count a row whose key has no value in the table.  Returns false. */
@@ -397,63 +386,6 @@ delete_quarantined(Erasure *e)
 	CommandCounterIncrement();
 }
 
-/* A search for the row of an erasure whose delete this node has lost. */
-typedef struct LostDelete
-{
-	Erasure    *e;
-	CvgStamp	erased_at;
-	Relation	leaf;
-} LostDelete;
-
-/* Delete a row on all nodes if it is the erased one.  A CvgRowFn; "arg" is the LostDelete. */
-static bool
-delete_if_erased(CvgRel *rel, TupleTableSlot *slot, void *arg)
-{
-	LostDelete *d = arg;
-	Erasure    *e = d->e;
-	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgBuf		image;
-	CvgKey		key;
-	int64		hash;
-	CvgLineage	lineage;
-
-	/* a later row of that key is another one, unless the office has put it back */
-	if (state.len == 0 || (cvg_rowstate_born_at(state) > d->erased_at &&
-						   !(cvg_stored_lineage(state, &lineage) && lineage.is_stand_in)))
-		return true;
-	cvg_key_of_row(rel, slot, state, &key);
-	hash = cvg_key_hash(rel, &key);
-	if (hash < e->row.first_hash || hash > e->row.last_hash ||
-		cvg_is_erased_row(&e->row, &e->reader,
-						  CVG_PRESENT_JSON(cvg_key_json(e->root, e->rel, key.bytes)),
-						  cvg_record_birth(state, cvg_slice(NULL, 0))) != CVG_MATCH_YES)
-		return true;
-	cvg_buf_init(&image);
-	cvg_rel_put_image(rel, slot, NULL, &image);
-	state = cvg_slice_copy(state);
-	cvg_remove_row(d->leaf, rel, slot);
-	CommandCounterIncrement();
-	(void) cvg_delete_anew(e->root, key.bytes, cvg_buf_slice(&image), state);
-	return false;
-}
-
-/* At a restored office, delete the row of a lost erasure if no branch has brought that delete. */
-static void
-delete_restored(Erasure *e, CvgStamp erased_at)
-{
-	LostDelete	d = {e, erased_at};
-
-	cvg_tombstones_write();
-	if (find_erased(e, CVG_TOMBSTONES) != NIL)
-		return;
-	cvg_foreach_leaf(leaf, cvg_lock_table_tree(e->rel->rootid, ShareRowExclusiveLock), NoLock)
-	{
-		d.leaf = leaf;
-		if (cvg_rel(leaf) != NULL)
-			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, delete_if_erased, &d);
-	}
-}
-
 /* ----------------------------------------------------------------
  *		Records
  * ----------------------------------------------------------------
@@ -543,6 +475,22 @@ follow(Erasure *e, const CvgRowRecord *record)
 	MemoryContextSwitchTo(old);
 }
 
+/* Remember the key of a record of the erased row, if that says that it was put back. */
+static void
+note_stand_in(Erasure *e, const CvgRowRecord *record)
+{
+	MemoryContext old;
+
+	if (record->source != &cvg_loss_records || record->key == NULL || !e->row.is_key ||
+		!e->row.has_our_types || cvg_table_access(e->rel->rootid).split_column == 0 ||
+		!cvg_columns_are_key(e->rel, cvg_json_columns(&e->reader, part_of(record, record->key))) ||
+		!cvg_loss_is_of_stand_in(record->id))
+		return;
+	old = MemoryContextSwitchTo(e->mcxt);
+	e->stand_ins = lappend(e->stand_ins, DatumGetJsonbPCopy(JsonbPGetDatum(record->key)));
+	MemoryContextSwitchTo(old);
+}
+
 /* Erase a record if it is about the row.  A CvgRowRecordFn; "arg" is the Erasure. */
 static void
 erase_record(const CvgRowRecord *record, void *arg)
@@ -556,6 +504,7 @@ erase_record(const CvgRowRecord *record, void *arg)
 	{
 		add_birth(e, record->key == NULL ? record->birth : 0);
 		(void) add_tag(e, record->conflict);
+		note_stand_in(e, record);
 		for (int i = 0; i < lengthof(record->rows) && !record->source->by_number; i++)
 			add_version(e, part_of(record, record->rows[i]));
 	}
@@ -623,7 +572,7 @@ begin_note(Erasure *e, const CvgNote *note)
 		hash_destroy(e->tags);
 	e->tags = CVG_HASH_CREATE("pg_converge tags", int64, int64, e->mcxt);
 	e->births = makeStringInfo();
-	e->versions = e->former_keys = NIL;
+	e->versions = e->former_keys = e->stand_ins = NIL;
 	e->wrote = false;
 	e->born_at = 0;
 
@@ -724,23 +673,11 @@ name_by_tombstone(Erasure *e)
 	}
 }
 
-/* Return the table of a note, even if it was renamed since; or InvalidOid. */
-static Oid
-table_of(const CvgNote *note)
-{
-	Oid			relid = note->number == 0 ? cvg_note_table(note) : InvalidOid;
-
-	return OidIsValid(relid) ? relid :
-		cvg_history_oid(cvg_slice_cstring(note->schema),
-						cvg_numbered_name(cvg_slice_cstring(note->table),
-										  (int) Max(note->number, 1)));
-}
-
 /* Act on a stored note.  Returns NULL, or a message that says what may be left. */
 static const char *
 obey(const CvgNote *note, bool is_manager)
 {
-	Oid			relid = table_of(note);
+	Oid			relid = cvg_erasure_table(note);
 	bool		is_understood;
 	int			known;
 	Erasure		e;
@@ -755,11 +692,11 @@ obey(const CvgNote *note, bool is_manager)
 	begin_note(&e, note);
 	if (!e.row.has_our_types && e.rel->desc->nkeys > 0 && note->erasure.deleted != 0)
 		name_by_tombstone(&e);
-	if (cvg_takes_lost_items() && e.row.is_key && note->erasure.deleted != 0)
-		delete_restored(&e, cvg_command_stamp(note->id));
 	known = e.births->len;
 	is_understood = e.row.has_our_types || (e.rel->desc->nkeys == 0 && known > 0);
 	erase_here(&e);
+	foreach_ptr(Jsonb, key, e.stand_ins)
+		e.further = list_concat(e.further, cvg_delete_stand_in(e.root, note, key));
 	cvg_pending_erasure_set(note->id,
 							e.unfinished || (!is_manager && cvg_apply_state()->resyncing));
 	if ((e.wrote && !note->erasure.repeated && (!is_manager || e.result.copies > 0)) ||
@@ -800,7 +737,8 @@ cvg_erasures_finish(CvgDb *db)
 		(void) cvg_sql("SET LOCAL lock_timeout = '" FINISH_LOCK_TIMEOUT "'", "");
 		if (!cvg_note_find(row[0], &note))
 			cvg_pending_erasure_set(row[0], false);
-		else if (!cvg_change_quarantine_any(db) || !cvg_change_quarantine_concerns(table_of(&note)))
+		else if (!cvg_change_quarantine_any(db) ||
+				 !cvg_change_quarantine_concerns(cvg_erasure_table(&note)))
 		{
 			const char *left = obey(&note, true);
 

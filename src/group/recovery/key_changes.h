@@ -1,0 +1,29 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_changes.h
+ *	  Taking a lost change of a table's key, although rows are quarantined.
+ *
+ * Rows wait in the quarantine for the writes that went with a lost command, such as the delete of
+ * duplicates before ADD PRIMARY KEY.  They cannot wait there across a change of the key, and that
+ * delete will never come, since the branches have dropped their tombstones with the old key.  So
+ * the office records these rows and removes them, together with the rows that have their new keys.
+ * After such a change a branch hands in each row that the office lacks (group/branch/fates.c).
+ *
+ * Stranded rows (harm.h) stay, so the change fails until a person has seen to them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_RECOVERY_KEY_CHANGES_H
+#define CVG_RECOVERY_KEY_CHANGES_H
+
+#include "node/compat.h"
+
+#include "group/recovery/lost_items.h"
+
+/*
+ * Act on the stored note of an item that changes a key, as cvg_apply_stored() would.  "later" has
+ * the items that are yet to be taken.
+ */
+extern void cvg_take_key_change(const CvgLostItem *item, List *later);
+
+#endif							/* CVG_RECOVERY_KEY_CHANGES_H */
