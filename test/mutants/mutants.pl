@@ -124,7 +124,7 @@ my @mutants = (
 	[ 'model-stripped-passed-on', 'a restored branch sends its own entries as it has got them back', 'test/sim/chain.c',
 		'if (IS_BRANCH(node))
 		cut_log', 'if (false)
-		cut_log', 'branches -s 1374' ],
+		cut_log', 'branches -s 2079' ],
 	[ 'model-two-links', 'a branch takes entries of one office and a copy of another', 'test/sim/branches.c',
 		'if (memory->office != office->number)', 'if (false)', 'branches -s 581' ],
 	[ 'model-ahead-served', 'a branch that is ahead is served', 'test/sim/branches.c',
@@ -140,17 +140,17 @@ my @mutants = (
 	[ 'model-progress-kept', 'a reinitialized branch keeps its progress', 'test/sim/branches.c',
 		'branch->progress = copy->progress;', 'join_clock(&branch->progress, &copy->progress);', 'branches -s 2' ],
 	[ 'model-stable-kept', 'a reinitialized branch keeps its stable clock', 'test/sim/branches.c',
-		'branch->stable = copy->stable;', 'join_clock(&branch->stable, &copy->stable);', 'branches -s 251' ],
+		'branch->stable = copy->stable;', 'join_clock(&branch->stable, &copy->stable);', 'branches -s 339' ],
 	[ 'model-id-kept', 'a reinitialized branch keeps its replica id', 'test/sim/branches.c',
 		'branch->id = new_id(branch->number);', '', 'branches -s 54' ],
 	[ 'model-hand-in-unflagged', 'a crash makes a branch forget to hand in', 'test/sim/branches.c',
 		'	memory->nin_flight = memory->has_copy = 0;
 	memset(memory->reported_at', '	memory->nin_flight = memory->has_copy = w.nodes[node->number].is_handing_in = 0;
-	memset(memory->reported_at', 'branches -s 218' ],
+	memset(memory->reported_at', 'branches -s 371' ],
 	[ 'model-hand-in-visible', 'a branch does not hand in quarantined rows', 'test/sim/branches.c',
 		'if (fate == CVG_FATE_HANDED_IN)', 'if (fate == CVG_FATE_HANDED_IN && !row->is_quarantined)', 'branches -s 18' ],
 	[ 'model-only-stuck-reinitialized', 'after an office has lost data, only the branches that are stuck are reinitialized', 'test/sim/branches.c',
-		'if (w.office_was_lost || !is_in_sync', 'if (!is_in_sync', 'branches -s 4275' ],
+		'if (w.office_was_lost || !is_in_sync', 'if (!is_in_sync', 'branches -s 17227' ],
 	[ 'model-standby-lacks-sent', 'a branch is sent entries that the standby lacks', 'test/sim/branches.c',
 		'await_standby(office); if (setting_of', 'if (setting_of', 'branches -s 8' ],
 	[ 'model-standby-lacks-acknowledged', 'a branch discards entries that the standby lacks', 'test/sim/branches.c',
