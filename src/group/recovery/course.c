@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/namespace.h"
 #include "core/base/backoff.h"
 #include "group/branch/stale_views.h"
 #include "group/members/backup_time.h"
@@ -23,6 +24,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/stale_tables.h"
+#include "node/catalog/votes.h"
 #include "node/guc.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/manager_state.h"
@@ -221,6 +223,23 @@ record_gaps(CvgDb *db, CvgStamp backup_at)
 	}
 }
 
+/*
+ * Remove the guards of indexes that lost commands have dropped.  Those of a dump are new writes, so
+ * they outlive the unique_here() that a branch hands in.
+ */
+static void
+remove_outdated_guards(void)
+{
+	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(NULL))
+	{
+		RangeVar   *table = makeRangeVarFromNameList(cvg_name_list(row->table));
+
+		if (OidIsValid(cvg_relation_named(table->schemaname, table->relname)) &&
+			!OidIsValid(cvg_relation_named(table->schemaname, row->index)))
+			cvg_guard_remove(row);
+	}
+}
+
 /* Return the branches that have had no order since the restore, or are ahead in spite of it. */
 static List *
 branches_to_order(CvgDb *db)
@@ -270,6 +289,7 @@ finish(CvgDb *db, const Party *party)
 	if (!refresh_views())
 		return true;
 	cvg_sql_step_begin();
+	remove_outdated_guards();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);
 	foreach_ptr(char, name, party->names)

@@ -116,4 +116,20 @@ is($office->sql('TABLE renamed; TABLE refreshed; TABLE untouched'),
 	"7\n7\n0", 'the views that lost commands have filled are refreshed, and no others');
 $chain->is_well_ok(qw(office leeds york));
 
+# the guards of a dump are later than the lost calls
+$chain->dump_office;
+$app->sql(
+	q{SELECT converge.unique_here('login_mail'); DROP INDEX login_mail;
+	INSERT INTO numbered VALUES (1, 1, 1);
+	DELETE FROM numbered WHERE y NOT IN (3, 6) AND id > 1;
+	ALTER TABLE numbered DROP CONSTRAINT numbered_pkey, ADD PRIMARY KEY (x)});
+$chain->sync;
+%before = map { $_->name => $_->sql($rekeyed) } $office, $leeds, $york;
+$chain->restore_dump;
+$office->sql(q{SELECT converge.recover_from('leeds')});
+$chain->await_reinitialized;
+is($_->sql($rekeyed), $before{ $_->name }, 'a dump takes a new key too on ' . $_->name)
+  for $office, $leeds, $york;
+$app->runs_ok(q{INSERT INTO login VALUES (2, 'a@', 'a')}, 'a dropped index has no guard');
+
 done_testing();
