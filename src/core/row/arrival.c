@@ -345,6 +345,8 @@ static bool
 try_change(CvgArrival *a)
 {
 	cvg_row_locate(a);
+	if (a->ops->is_taken != NULL && a->ops->is_taken(a))
+		return true;
 	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
 

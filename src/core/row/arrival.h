@@ -179,6 +179,12 @@ typedef struct CvgArrivalOps
 	bool		(*copies_instead) (CvgArrival *a);
 
 	/*
+	 * After locating the row: is the change left out, since its row has gone to another table with
+	 * a partition?  This may locate the row again.  May be NULL.
+	 */
+	bool		(*is_taken) (CvgArrival *a);
+
+	/*
 	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
 	 */
 	void		(*applied) (CvgArrival *a, bool refused);

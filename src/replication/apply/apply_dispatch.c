@@ -70,6 +70,18 @@ apply_to_parent(CvgApply *ap, CvgMap *map)
 		cvg_apply_change(ap, map, &ap->change);
 }
 
+/* Apply the current change to the detached table that has its row (detached_tables.c). */
+static void
+apply_to_taker(CvgApply *ap, const CvgDescriptor *theirs)
+{
+	CvgMap	   *map;
+
+	cvg_owner_leave(ap);
+	map = cvg_map_loose(ap, theirs, cvg_store_open(ap->taker), false);
+	cvg_apply_change(ap, map, map->translation != NULL ? translate_change(ap, map) : &ap->change);
+	ap->taker = InvalidOid;
+}
+
 /*
  * Skip the current change, whose table is not replicated any more.  If the table was dropped, its
  * values are saved as a loss.
@@ -127,6 +139,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 						 "a table has changed, or has quarantined rows");
 	}
 	ap->at_change = singly;
+	ap->taker = InvalidOid;		/* a change that was quarantined may have left it set */
 	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
 		notice_repeated_insert(ap, *map);
 	if (unlikely((*map)->unchecked_until != 0) && !(*map)->peer_was_first &&
@@ -145,6 +158,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 		cvg_apply_command(ap, *map, &ap->change);
 	else if (singly || ap->twin_entry || !cvg_bulk_add(ap, *map, &ap->change, bytes))
 		cvg_apply_change(ap, *map, &ap->change);
+	if (unlikely(OidIsValid(ap->taker)))
+		apply_to_taker(ap, (*map)->theirs);
 	if (singly)
 		cvg_owner_leave(ap);
 	ap->at_change = ap->isolated;

@@ -42,6 +42,7 @@ typedef struct CvgMap
 	Oid			gone;			/* the table is not replicated any more: changes are passed over */
 	int64		passed;
 	Oid			partition;		/* the table has become this partition of store's: attached_tables.c */
+	struct CvgTakers *takers;	/* of store's table, or NULL if not known: detached_tables.c */
 	CvgStore   *store;
 	int		   *local;			/* column there -> column here, or -1 */
 	bool	   *has_unit;		/* by unit here: is it known there? */
@@ -105,6 +106,7 @@ typedef struct CvgApply
 	bool		at_change;		/* any error now is due to "change" */
 	bool		merging;		/* values are being merged */
 	bool		fetching;		/* the peer is being asked for a row */
+	Oid			taker;			/* the row of "change" is in this table: detached_tables.c */
 	CvgSlice	unread;			/* changes of the entry or part that come next: lookahead.c */
 	CvgStore   *owner_of;		/* the table as whose owner we run at the moment */
 	CvgAsOwner	outer;

@@ -31,6 +31,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/detached_tables.h"
 #include "replication/apply/merge_losses.h"
 #include "replication/apply/index_check.h"
 #include "replication/apply/struck_rows.h"
@@ -40,6 +41,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/quarantine/takers.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/tombstone/tombstone.h"
@@ -173,13 +175,6 @@ report_base_quarantined(void)
 			 errmsg("change depends on an earlier change to the row that is quarantined")));
 }
 
-/* Is the work on the change that has arrived, and not on a row that was stored here? */
-static bool
-is_arriving(const RowWork *w)
-{
-	return w->change == &w->ap->change || w->change == &w->ap->translated;
-}
-
 /* Was a tombstone found that lacks more than its image tells, and that the change does not replace? */
 static bool
 found_bare(const RowWork *w)
@@ -217,8 +212,9 @@ merge(CvgArrival *a)
 	w->ap->merging = true;
 	cvg_values_merge(w);
 	w->ap->merging = false;
+	w->is_irregular |= w->is_disputed && cvg_own_branch() == NULL && !cvg_slice_eq(w->state, a->found.state);
 	if (unlikely(w->ap->branch != NULL) && !a->alive && a->found.state.len > 0 &&
-		is_arriving(w) && cvg_rowstate_alive(a->found.state, a->policy))
+		cvg_is_arriving(w) && cvg_rowstate_alive(a->found.state, a->policy))
 		cvg_gate_delete(w->ap->branch, w->map->theirs);
 	w->is_reborn = cvg_is_reborn(w);
 	if (w->is_reborn)
@@ -303,7 +299,7 @@ fetch(CvgArrival *a)
 		return nothing_fetched(w);
 
 	/* a branch is asked only for a row of a user's table that it has itself changed */
-	if (ap->branch != NULL && (!is_arriving(w) || cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA))))
+	if (ap->branch != NULL && (!cvg_is_arriving(w) || cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA))))
 		return nothing_fetched(w);
 	ap->counts.fetches++;
 	cvg_owner_pause(ap);
@@ -319,7 +315,9 @@ fetch(CvgArrival *a)
 	if (answer.found != 0 && answer.descriptor.len > 0)
 		cvg_descriptor_store(answer.descriptor);
 	cvg_owner_resume(ap);
-	if (answer.found == 0)
+
+	/* the peer may have given the key of a detached row to another */
+	if (answer.found == 0 || (OidIsValid(ap->taker) && !cvg_have_same_birth(answer.state, a->change)))
 		return nothing_fetched(w);
 
 	if (ap->branch != NULL && !cvg_gate_fetched(ap->branch, desc, &ap->change, &answer))
@@ -674,6 +672,7 @@ static const CvgArrivalOps ops = {
 	.had_other_ids = had_other_ids,
 	.discards_live = discards_live,
 	.copies_instead = copies_instead,
+	.is_taken = cvg_is_taken,
 	.applied = applied,
 };
 
@@ -702,7 +701,7 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 		.stable = ap->stable.clock,
 	};
 	w->unreadable = NULL;
-	w->unreadable_taken = w->is_reborn = false;
+	w->unreadable_taken = w->is_reborn = w->is_disputed = false;
 	w->target = NULL;
 	w->key.bytes = change->key;
 	if (w->keyless)
@@ -876,7 +875,7 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	nest = cvg_store_codec_enter(map->store);
 	begin_work(w, ap, map, change);
 	w->is_irregular = false;
-	if (unlikely(ap->branch != NULL) && is_arriving(w) && cvg_gate_keeps_row(ap->branch, map->theirs, &ap->change))
+	if (unlikely(ap->branch != NULL) && cvg_is_arriving(w) && cvg_gate_keeps_row(ap->branch, map->theirs, &ap->change))
 		keep_discarded(w);
 	else if (!ap->resyncing || !cvg_change_is_spared(w))
 		cvg_change_apply(&w->at);
@@ -886,7 +885,7 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		cvg_refuse_ahead(ap->ahead, "a missing row is replaced");
 		cvg_resent_note(w->rel->rootid, ap->header.origin);
 	}
-	if (unlikely(w->is_irregular) && !ap->resyncing)
+	if (unlikely(w->is_irregular) && (!ap->resyncing || w->is_disputed))
 	{
 		cvg_owner_pause(ap);
 		CommandCounterIncrement();

@@ -88,6 +88,7 @@ typedef struct RowWork
 	bool		paths_merged;	/* some unit is a document, text or list made of both sides' */
 	struct UnitClash *clashes;	/* by unit; NULL if no fact cell has had any */
 	bool		is_irregular;	/* other nodes may merge a fact cell otherwise, and need our row */
+	bool		is_disputed;	/* likewise if they may put it into another table: detached_tables.c */
 	RowMerged  *merged;			/* by our columns; NULL if none merges by type */
 	bool		merged_unknown; /* the value of some such column is not known */
 	CvgColumnValue *shown;		/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
@@ -101,6 +102,13 @@ typedef struct UnitClash
 	CvgDot		dots[2];
 	NullableDatum theirs;		/* their value, as far as it is known */
 } UnitClash;
+
+/* Is the work on the change that has arrived, and not on a row that was stored here? */
+static inline bool
+cvg_is_arriving(const RowWork *w)
+{
+	return w->change == &w->ap->change || w->change == &w->ap->translated;
+}
 
 /* An input by its number, or the local image for FROM_LOCAL. */
 static inline RowInput *

@@ -28,6 +28,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/merge/crdt_column.h"
+#include "storage/quarantine/takers.h"
 #include "storage/rows/restamp.h"
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
@@ -44,6 +45,7 @@ typedef struct TableScanState
 	bool		replaces;		/* see replaces_rows() */
 	CvgAttachedRows attached;
 	bool		has_put_off;	/* a row waits for the version of the command's issuer */
+	CvgTakers  *takers;			/* of the root, under another node's ATTACH; or NULL */
 } TableScanState;
 
 /*
@@ -111,15 +113,28 @@ record_if_undone(const TableScanState *scan, TupleTableSlot *slot, const CvgShel
 	table_close(root, NoLock);
 }
 
+/* Does the tombstone of another row give way to the one in a slot? */
+static bool
+gives_way(const TableScanState *scan, TupleTableSlot *slot, const CvgShelved *grave)
+{
+	CvgBuf		image = cvg_new_buf();
+
+	if (scan->takers == NULL)
+		return false;
+	cvg_rel_put_image(scan->w.rel, slot, NULL, &image);
+	return cvg_tombstone_gives_way(scan->takers, scan->w.rel->rootid, grave, cvg_buf_slice(&image));
+}
+
 /*
  * If the key of a row of an attached partition has a tombstone, deal with the row and return true.
  * Otherwise it is still to be logged.
  *
  * A row that has only now got its state is written over the tombstone.  So is a row that is not the
  * deleted one, as when rows were copied to a new table and then deleted from the default partition.
- * A row that knows of the tombstone replaces it.  Otherwise another node has deleted the row while
- * we had no partition for it.  We then quarantine the row, and the next check of quarantined rows
- * merges it with the tombstone.
+ * A row that knows of the tombstone replaces it.  So does a row that another node attaches, if the
+ * deleted one has left with its partition (replication/apply/detached_tables.c).  Otherwise another
+ * node has deleted the row while we had no partition for it.  We then quarantine the row, and the
+ * next check of quarantined rows merges it with the tombstone.
  */
 static bool
 capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice state)
@@ -136,8 +151,9 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if (cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
-		cvg_rowstate_ever_deleted(state))
+	if ((cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
+		 cvg_rowstate_ever_deleted(state)) ||
+		(!cvg_have_same_birth(state, grave.state) && gives_way(scan, slot, &grave)))
 	{
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 		return false;
@@ -263,6 +279,7 @@ cvg_capture_table(Relation relation, const CvgAttachedRows *attached)
 		existing.attached = *attached;
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 		existing.replaces = replaces_rows(relation, rel);
+		existing.takers = cvg_command_is_foreign() ? cvg_takers(rel->rootid) : NULL;
 	}
 	(void) cvg_rel_each_row(rel, relation, capture_existing_row, &existing);
 	if (attached != NULL)

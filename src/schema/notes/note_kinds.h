@@ -110,6 +110,7 @@ typedef struct CvgRemovalNote
 	const char *taker_schema;
 	const char *taker;
 	int64		taker_number;
+	const char *had;			/* only from the issuer of a DETACH: a clock of what it had */
 } CvgRemovalNote;
 
 /* With this order, a branch may hand in all that it reads (node/catalog/recovery.h). */

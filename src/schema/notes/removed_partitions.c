@@ -19,12 +19,13 @@
  * - If paris has replaced missing rows of the table, those may have crossed the command too.  They
  *   look like any other, so all rows in those places are logged again.
  *
- * A partition that was detached is still replicated, and its rows get their late updates there.
- * The copy that such an update has made in the partitioned table is then one too many.  So paris
- * sends another note, on which all nodes remove the rows that the detached table has too.  That
- * leaves no tombstone, which would delete the row when the table is attached again.  A node may
- * have logged a copy again before, so one that removes any sends that note itself.  If
- * the update has met another row of its key instead, that merge can only be recorded.
+ * A partition that was detached is still replicated, and its rows get their late writes there
+ * (replication/apply/detached_tables.c).  It can also take a row that another node has not found in
+ * it, such as one that paris has deleted and inserted again.  The copy that this has made in the
+ * partitioned table is then one too many.  So paris sends another note, on which all nodes remove
+ * the rows that the detached table has too.  That leaves no tombstone, which would delete the row
+ * when the table is attached again.  A node may have logged a copy again before, so one that
+ * removes any sends that note itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,14 +33,13 @@
 
 #include <xxhash.h>
 
-#include "access/table.h"
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
 #include "commands/trigger.h"
+#include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
-#include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
@@ -52,7 +52,8 @@
 #include "schema/run/background.h"
 #include "steps.h"
 #include "storage/log/attach.h"
-#include "storage/loss/lost_row.h"
+#include "storage/log/xactlog.h"
+#include "storage/quarantine/takers.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
@@ -118,6 +119,15 @@ kept_partitions(Oid root, Oid taker)
 	return kept.data;
 }
 
+/* Name a detached table in a note. */
+static void
+name_taker(CvgRemovalNote *note, Oid taker)
+{
+	note->taker_schema = get_namespace_name(get_rel_namespace(taker));
+	note->taker = get_rel_name(taker);
+	note->taker_number = cvg_history_table_number(taker);
+}
+
 /*
  * Send the note for the tree that contains "table".  "taker" may be InvalidOid.  "kept" is the list
  * of the note that this one answers, or NULL: only the transaction that removes a partition can
@@ -135,11 +145,25 @@ write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
 	note.partition_removed.seen = seen;
 	note.partition_removed.kept = kept != NULL ? kept : kept_partitions(root, taker);
 	if (OidIsValid(taker))
-	{
-		note.partition_removed.taker_schema = get_namespace_name(get_rel_namespace(taker));
-		note.partition_removed.taker = get_rel_name(taker);
-		note.partition_removed.taker_number = cvg_history_table_number(taker);
-	}
+		name_taker(&note.partition_removed, taker);
+	cvg_note_write(&note);
+}
+
+void
+cvg_note_detached(Oid root, Oid taker)
+{
+	CvgDb	   *db = cvg_db();
+	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
+	CvgBuf		had = cvg_new_buf();
+	CvgBuf		text = cvg_new_buf();
+
+	/* our own writers of the partition have ended, whatever other transactions are open */
+	if (cvg_vclock_set(cvg_visible_clock(db), cvg_slice_cstring(db->replica_id),
+					   cvg_xactlog_stamp(db), &had) != CVG_OK)
+		cvg_report_stable_too_large();
+	cvg_vclock_print(cvg_buf_slice(&had), &text);
+	note.partition_removed.had = cvg_slice_string(cvg_buf_slice(&text));
+	name_taker(&note.partition_removed, taker);
 	cvg_note_write(&note);
 }
 
@@ -262,48 +286,7 @@ is_copy(const TakenRow *taken, CvgSlice state)
 {
 	return state.len > 0 && (cvg_rowstate_compare(taken->state, state) == CVG_EQUAL ||
 							 cvg_rowstate_knows(taken->state, state)) &&
-		cvg_dots_cmp(cvg_rowstate_birth(taken->state), cvg_rowstate_birth(state)) == 0;
-}
-
-/* Return a write that two rows of different births both have; its stamp is 0 if there is none. */
-static CvgDot
-common_write(CvgSlice a, CvgSlice b)
-{
-	CvgBuf		clock = cvg_new_buf();
-
-	if (b.len == 0 || cvg_dots_cmp(cvg_rowstate_birth(a), cvg_rowstate_birth(b)) == 0)
-		return (CvgDot) {};
-	cvg_rowstate_clock(a, &clock);
-	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
-	{
-		if (cvg_rowstate_latest(b, entry.id) == entry.value)
-			return (CvgDot) {entry.id, entry.value};
-	}
-	return (CvgDot) {};
-}
-
-/* Record a loss if a row has been merged with a write to the TakenRow, which is another row. */
-static void
-record_if_merged(const TakenRow *taken, CvgRel *info, TupleTableSlot *slot)
-{
-	CvgSlice	state = cvg_rel_state(info, slot);
-	CvgDot		write = common_write(taken->state, state);
-	CvgBuf		image = cvg_new_buf();
-	Relation	root;
-	CvgLoss		loss;
-	CvgKey		key;
-
-	if (write.stamp == 0 || !cvg_rowstate_alive(taken->state, info->desc->on_delete))
-		return;
-	cvg_key_of_row(info, slot, state, &key);
-	cvg_rel_put_image(info, slot, NULL, &image);
-	cvg_descriptor_store(info->desc_bytes);
-	root = table_open(info->rootid, NoLock);
-	loss = cvg_lost_row(root, CVG_LOSS_WRITTEN_TWICE, key.bytes, state, cvg_slice(NULL, 0),
-						cvg_buf_slice(&image));
-	loss.lost_write = write;
-	(void) cvg_loss_record(&loss);
-	table_close(root, NoLock);
+		cvg_have_same_birth(taken->state, state);
 }
 
 /* Remove a row if it is a copy of the TakenRow.  A CvgLockedRowFn. */
@@ -315,8 +298,6 @@ remove_if_copy(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 	taken->was_copied = is_copy(taken, cvg_rel_state(info, slot));
 	if (taken->was_copied)
 		cvg_remove_row(leaf, info, slot);
-	else
-		record_if_merged(taken, info, slot);
 }
 
 bool
@@ -343,23 +324,13 @@ cvg_note_rows_taken(Oid root, Oid taker)
 	write_note(root, PG_INT64_MAX, taker, NULL);
 }
 
-/* Return the replicated table that the taker in a note is, or is a partition of; or InvalidOid. */
-static Oid
-find_taker(const CvgRemovalNote *note)
-{
-	CvgPastTable table;
-
-	return cvg_history_table(cvg_slice_cstring(note->taker_schema),
-							 cvg_numbered_name(cvg_slice_cstring(note->taker),
-											   (int) note->taker_number), &table) &&
-		get_rel_name(table.relid) != NULL ? cvg_registered_root(table.relid) : InvalidOid;
-}
-
 /* Remove the rows with these keys from a table, as far as the table in a note has them too. */
 static void
 remove_late_copies(Oid root, List *keys, const CvgNote *note)
 {
-	Oid			taker = find_taker(&note->partition_removed);
+	Oid			taker = cvg_taker_named(note->partition_removed.taker_schema,
+										note->partition_removed.taker,
+										note->partition_removed.taker_number);
 	MemoryContext mcxt;
 	bool		any = false;
 
@@ -407,6 +378,10 @@ cvg_partition_removed_arrived(const CvgNote *note)
 
 	/* the offices have all rows that a branch could send back */
 	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !are_taken))
+		return NULL;
+
+	/* the note of cvg_note_detached() asks for nothing */
+	if (are_taken && note->partition_removed.had[0] != '\0')
 		return NULL;
 
 	/* a branch can ask only for rows that it has written, in a table that it may write */

@@ -133,9 +133,9 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 			!list_member_oid(noted, removed->root))
 			cvg_note_partition_removed(removed->root);
 		noted = lappend_oid(noted, removed->root);
-		if (removed->bounds != NULL && c->keeps_partition &&
-			(detached = open_if_replicated(removed->relid)) != NULL)
+		if (c->keeps_partition && (detached = open_if_replicated(removed->relid)) != NULL)
 		{
+			cvg_note_detached(removed->root, removed->relid);
 			cvg_complete_own_detached(removed->relid, removed->root, removed->bounds);
 			table_close(detached, NoLock);
 		}

@@ -192,28 +192,18 @@ for my $form (qw(plain nested))
 		'', 'CONCURRENTLY lets writers of the parent finish');
 }
 
+# swapped_partitions.pl has the late updates and deletes
 scene('swapped');
-run($a,
-	'CREATE TABLE T_2 (LIKE T INCLUDING ALL)',
-	"INSERT INTO T_2 (id, v) VALUES (1, 'new'), (2, 'new')");
+run($a, 'CREATE TABLE T_2 (LIKE T INCLUDING ALL)', "INSERT INTO T_2 (id, v) VALUES (1, 'new')");
 $g->sync;
 $g->pause;
-run($b, 'UPDATE T SET n = n + 5 WHERE id = 1');
+run($b, 'DELETE FROM T WHERE id = 1', "INSERT INTO T (id, v) VALUES (1, 'again')");
 run($a, "BEGIN; $detach; ALTER TABLE T ATTACH PARTITION T_2 $low; COMMIT");
-hear($_, $b) for $a, $c;
 reunite();
-rows_ok('T_1', '1old5 2old 3old 4old', '', 'a late count goes with its row');
-is( $a->sql(
-		text_for(
-			q{SELECT DISTINCT kind, key, kept ->> 'n' FROM converge.losses
-			WHERE "table" = 'T'::regclass}
-		)),
-	'written_twice|{"id": 1}|5',
-	'it is on record that the new row of its key has it too');
-like(
-	$a->sql(q{SELECT finding FROM converge.diagnostics WHERE subject ~ 'swapped'}),
-	qr/1 row changed by a late write/,
-	'and check() says so');
+rows_ok('T_1', '1again 2old 3old 4old', '',
+	'a row that was inserted again goes with its partition');
+like($a->sql(text_for(q{SELECT kind, lost FROM converge.losses WHERE "table" = 'T'::regclass})),
+	qr/new/, 'it is on record that it has replaced the new row of its key too');
 $g->converged_ok("$t: the nodes are equal", $t);
 
 scene('there_and_back');
@@ -314,6 +304,16 @@ run($_, $detach) for $a, $b;
 reunite();
 rows_ok('T_1', '4old 5late', '', 'two nodes have detached it');
 rows_ok('T', '', '', 'the late row is not in the partitioned table too');
+
+scene('written_copy', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+$g->pause;
+run($b, "INSERT INTO T (id, v) VALUES (5, 'late')");
+run($_, $detach) for $a, $b;
+hear($a, $b);
+run($a, 'UPDATE T SET n = n + 1 WHERE id = 5');
+reunite();
+rows_ok('T_1', '1old 2old 3old 4old 5late', '', 'a row stays where its writer has detached it');
+rows_ok('T', '5late1', '', 'and so does a copy that was written to');
 
 scene('twins_with_successor');
 $g->pause;
@@ -451,11 +451,5 @@ rows_ok('T', '', '1', 'a late row is kept when its partition is detached and dro
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
 	'', 'no command has failed on ' . $_->name)
   for $g->nodes;
-
-is( $_->sql(
-		q{SELECT count(*) FROM converge.losses
-		WHERE kind = 'written_twice' AND "table" <> 'swapped'::regclass}),
-	'0',
-	'no other write counts as doubled on ' . $_->name) for $g->nodes;
 
 done_testing();

@@ -1,0 +1,24 @@
+/*-------------------------------------------------------------------------
+ *
+ * detached_tables.h
+ *	  Changes to a row whose partition has been detached here since they were written.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_APPLY_DETACHED_TABLES_H
+#define CVG_APPLY_DETACHED_TABLES_H
+
+#include "node/compat.h"
+
+#include "replication/apply/apply_values.h"
+
+/* Could a change be for a row that is in a detached table now?  Then it must be applied singly. */
+extern bool cvg_may_be_taken(CvgApply *ap, CvgMap *map, const CvgChange *change);
+
+/*
+ * Set ap->taker if the row of the arriving change is in a detached table, and return whether the
+ * change is to be left out of the partitioned one.  This is CvgArrivalOps.is_taken.
+ */
+extern bool cvg_is_taken(CvgArrival *a);
+
+#endif							/* CVG_APPLY_DETACHED_TABLES_H */

@@ -1,0 +1,138 @@
+# Node a replaces a partition by one with the same keys, while b is away and writes to the old one.
+# In any order of arrival, only the detached table gets those writes.
+use strict;
+use warnings;
+use Converge;
+use Gaps;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)]);
+my ($a, $b, $c) = $g->nodes;
+my $low = 'FOR VALUES FROM (0) TO (100)';
+my $detach = 'ALTER TABLE T DETACH PARTITION T_1';
+my $attach = "ALTER TABLE T ATTACH PARTITION T_2 $low";
+my $fill = "INSERT INTO T_2 (id, v) SELECT generate_series(1, 5), 'new'";
+
+# In each text, T stands for the table.  The rows of T_2 are younger than those of T_1, unless they
+# are "older".  Where T_1 is "dropped", b's rows stay with T, and conflict with the new ones.
+my %swaps = (
+	at_once => { run => ["BEGIN; $detach; $attach; COMMIT"] },
+	in_steps => { run => [ $detach, $attach ] },
+	older => { run => [ $detach, $attach ], older => 1 },
+	background => { run => [ "$detach CONCURRENTLY", $attach ] },
+	altered => { run => [ $detach, $attach, 'ALTER TABLE T_1 RENAME v TO w' ] },
+	renamed => { run => [ $detach, $attach, 'ALTER TABLE T RENAME v TO w' ] },
+	copied => {
+		run => [
+			$detach,
+			"CREATE TABLE T_3 PARTITION OF T $low",
+			"INSERT INTO T (id, v) SELECT id, 'new' FROM T_1"
+		]
+	},
+	dropped => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1 },
+	dropped_older => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1, older => 1 },
+	retired => { run => [ $detach, $attach, 'DROP TABLE T_1' ], dropped => 1 });
+
+sub run
+{
+	my ($node, $table, @texts) = @_;
+	$node->as_owner->sql(s/(?<![A-Z])T(?![A-Z])/$table/gr) for @texts;
+	return;
+}
+
+# Lets a node take all that a peer has, and no more afterwards.
+sub hear
+{
+	my ($node, $peer) = @_;
+	my $has = $peer->sql('SELECT progress FROM converge.node_info()');
+	$node->resume($peer->name);
+	$node->wait_for("SELECT converge.vclock_le('$has', progress) FROM converge.node_info()");
+	$node->wait_for('SELECT count(*) FROM converge.pending_commands', '0');
+	return $node->pause($peer->name);
+}
+
+sub rows_of
+{
+	my ($table) = @_;
+	return "(SELECT string_agg(concat(id, v, nullif(n, 0)), ' ' ORDER BY id)
+		FROM $table AS t (id, v, n))";
+}
+
+sub swapped_ok
+{
+	my ($table, @nodes) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my $query = 'SELECT ' . rows_of("${table}_1") . ', ' . rows_of($table) . ",
+		(SELECT count(*) FROM converge.quarantined_rows WHERE \"table\" = '$table'::regclass),
+		(SELECT string_agg(kind, ' ') FROM converge.losses WHERE \"table\" = '$table'::regclass)";
+	return is_deeply(
+		[ map { $_->sql($query) } @nodes ],
+		[ ('1old105 2late 4late 5old|1new 2new 3new 5new|0|') x @nodes ],
+		"$table: only the detached table has the writes on " . join ' ',
+		map { $_->name } @nodes);
+}
+
+# Who hears whom before all links are back.  "halfway": c has only the first command when it hears
+# b.  "cut": that node's log is gone, so it is heard by a resync.  "lost": a and c have to be right
+# without b, too.
+my %orders = (
+	writer => { hears => [ [ $b, $a ], [ $c, $a ] ] },
+	issuer => { hears => [ [ $a, $b ], [ $c, $a ], [ $a, $c ] ], lost => 1 },
+	before => { hears => [ [ $c, $b ], [ $c, $a ], [ $a, $c ], [ $c, $a ] ], lost => 1 },
+	after => { hears => [ [ $c, $a ], [ $c, $b ], [ $a, $c ], [ $c, $a ] ], lost => 1 },
+	halfway => { hears => [ [ $c, $a ], [ $a, $c ], [ $c, $a ] ], lost => 1, halfway => 1 },
+	issuer_cut => { hears => [ [ $b, $a ] ], cut => $a },
+	writer_cut => { hears => [ [ $a, $b ] ], cut => $b });
+for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
+{
+	my $order = $orders{$name};
+	my %tables = map { ("${name}_$_" => $swaps{$_}) } keys %swaps;
+	my @tables = sort keys %tables;
+	my @exact = grep { !$tables{$_}{dropped} } @tables;
+	for my $table (@tables)
+	{
+		my @fills = ("INSERT INTO T (id, v) SELECT generate_series(1, 5), 'old'", $fill);
+		run($a, $table,
+			"CREATE TABLE T (id int PRIMARY KEY, v text, n converge.counter DEFAULT 0)
+				PARTITION BY RANGE (id);
+			CREATE TABLE T_1 PARTITION OF T $low; CREATE TABLE T_2 (LIKE T INCLUDING ALL)",
+			$tables{$table}{older} ? reverse @fills : @fills);
+	}
+	$g->sync;
+	run($c, $_, 'UPDATE T SET n = n + 100 WHERE id = 1') for @tables;
+	$g->sync;
+	$g->pause;
+	run($a, $_, $tables{$_}{run}[0]) for @tables;
+	run($b, $_,
+		'UPDATE T SET n = n + 5 WHERE id = 1',
+		"UPDATE T SET v = 'late' WHERE id IN (2, 4)",
+		'DELETE FROM T WHERE id = 3') for @tables;
+	hear($c, $_) for $order->{halfway} ? ($a, $b) : ();
+
+	for my $table (@tables)
+	{
+		my (undef, @rest) = @{ $tables{$table}{run} };
+		run($a, $table, @rest, 'DELETE FROM T WHERE id = 4');
+	}
+	cut_log($order->{cut}) if $order->{cut};
+	hear(@$_) for @{ $order->{hears} };
+	swapped_ok($_, $a, $c) for $order->{lost} ? @exact : ();
+	$g->resume;
+	$g->sync for 1, 2;
+	swapped_ok($_, $g->nodes) for @exact;
+	$g->converged_ok($_, $_, $tables{$_}{dropped} ? () : "${_}_1") for @tables;
+
+	for my $table (grep { $tables{$_}{dropped} } @tables)
+	{
+		my $query = qq{SELECT kind FROM converge.losses
+			WHERE "table" = '$table'::regclass AND key ->> 'id' = '1' AND lost ->> 'v' = 'new'};
+		like(join(' ', map { $_->sql($query) } $g->nodes),
+			qr/replaced/, "$table: the row that has got the old one's counts is on record");
+	}
+}
+
+is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
+	'', 'no command has failed on ' . $_->name)
+  for $g->nodes;
+
+done_testing();
