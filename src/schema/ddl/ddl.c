@@ -37,6 +37,7 @@
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "parser/parse_type.h"
+#include "schema/ddl/copied_rows.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
@@ -390,7 +391,10 @@ CVG_FUNCTION(ddl_end)
 		else if (cmd->subtype == AT_DropInherit)
 			cvg_release_state_column(RangeVarGetRelid(altered->relation, NoLock, true));
 		else if (is_table(partition) && cmd->subtype == AT_AttachPartition)
+		{
 			cvg_partition_attached(partition);
+			cvg_record_copied_rows(cvg_registered_root(partition));
+		}
 		else if (is_table(partition))
 		{
 			cvg_partition_detached(partition, RangeVarGetRelid(altered->relation, NoLock, true));

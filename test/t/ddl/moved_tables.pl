@@ -397,6 +397,26 @@ for my $recipe (sort keys %recipes)
 	like($losses, qr/revived\|\{"id": 102\}/, "$t: the delete is on record");
 }
 
+# without a key, b's delete misses the copy; a row that only a has deleted is no loss
+for my $recipe (sort keys %recipes)
+{
+	scene("${recipe}_keyless", key => '', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
+	run($a, "INSERT INTO T (id, v, n) VALUES (101, 'moved', 0), (102, 'moved', 5), (201, 'x', 0)");
+	$g->sync;
+	$g->pause;
+	run($b, 'DELETE FROM T WHERE id > 101');
+	run($a,
+		'DELETE FROM T WHERE id NOT IN (101, 102)',
+		map { s/SELECT \*/(id, v, n) SELECT id, v, n/r } @{ $recipes{$recipe} });
+	reunite();
+	rows_ok('T', '101moved 102moved5', '', 'a delete has crossed the split');
+	is( $b->sql(
+			text_for(
+				q{SELECT kind, kept ->> 'id' FROM converge.losses WHERE "table" = 'T'::regclass})),
+		'revived|102',
+		"$t: the delete is on record");
+}
+
 # b has seen only the DETACH, and writes rows that the default partition will not take
 scene('half_seen', first => 'CREATE TABLE T_rest PARTITION OF T DEFAULT');
 run($a, "INSERT INTO T (id, v) VALUES (101, 'moved')", 'DELETE FROM T WHERE id < 100');
