@@ -64,7 +64,6 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_REFUSED] = "refused",
 	[CVG_LOSS_UNRECOVERED] = "unrecovered",
 	[CVG_LOSS_MOVED] = "moved",
-	[CVG_LOSS_WRITTEN_TWICE] = "written_twice",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 

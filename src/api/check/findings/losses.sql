@@ -87,8 +87,6 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('moved', 'whose move to another key has crossed a write, or was lost in a restore',
             'Such a row must not be restored, since it would exist twice. converge.choices() at an '
                 || 'office finds it, and prints the statements that repeat a lost write.'),
-        ('written_twice', 'changed by a late write to a partition that was detached',
-            'The detached table has such a write too. Take it back in one of the two tables.'),
         ('revived', 'brought back after a delete',
             'If a row should have stayed deleted, delete it again.'),
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
