@@ -39,6 +39,7 @@
 typedef struct RemovedPartition
 {
 	Oid			relid;
+	Oid			parent;
 	Oid			root;
 	CvgPartitionBounds *bounds; /* NULL if the table has no quarantined rows */
 } RemovedPartition;
@@ -59,9 +60,8 @@ cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 	if (cvg_outgoing == NULL || !(drops || detaches) || !get_rel_relispartition(objid))
 		return;
 
-	/* a drop reports each leaf; CREATE TABLE also reports pg_inherits, before its row is visible */
-	if (drops ? get_rel_relkind(objid) != RELKIND_RELATION :
-		get_rel_relkind(objid) == RELKIND_INDEX ||
+	/* CREATE TABLE also reports pg_inherits, before its row is visible */
+	if (get_rel_relkind(objid) == RELKIND_INDEX ||
 		get_rel_relkind(objid) == RELKIND_PARTITIONED_INDEX || !has_superclass(objid))
 		return;
 
@@ -72,6 +72,7 @@ cvg_unreturned_object_access(ObjectAccessType access, Oid classid, Oid objid, in
 	old = MemoryContextSwitchTo(cvg_outgoing->effects.mcxt);
 	removed = palloc_object(RemovedPartition);
 	removed->relid = objid;
+	removed->parent = get_partition_parent(objid, true);
 	removed->root = root;
 	removed->bounds = cvg_shelf_maybe_quarantined(root, NULL) ? cvg_partition_bounds(objid) : NULL;
 	cvg_outgoing->removed_partitions = lappend(cvg_outgoing->removed_partitions, removed);
@@ -123,10 +124,12 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 	}
 	foreach_ptr(RemovedPartition, removed, c->removed_partitions)
 	{
-		Relation	table = open_if_replicated(removed->root);
+		Relation	table;
 		Relation	detached;
 
-		if (table == NULL)
+		/* a dropped parent stands for its partitions, whose bounds may need it to be tested */
+		if (get_rel_name(removed->parent) == NULL ||
+			(table = open_if_replicated(removed->root)) == NULL)
 			continue;
 		PushActiveSnapshot(GetTransactionSnapshot());
 		if ((is_concurrent || cvg_steps_passed_over() != NULL) &&

@@ -11,16 +11,16 @@ my ($a, $b) = $g->nodes;
 my $create = 'CREATE TABLE T_1 PARTITION OF T FOR VALUES IN (1)';
 my $drop = 'BEGIN; LOCK T; SELECT count(*) FROM T_1; DROP TABLE T_1; COMMIT';
 my $detach = 'ALTER TABLE T DETACH PARTITION T_1; SELECT count(*) FROM T_1';
+my $hashed = ' PARTITION BY HASH (id);'
+  . 'CREATE TABLE T_1a PARTITION OF T_1 FOR VALUES WITH (MODULUS 1, REMAINDER 0)';
 my %cases = (
 	dropped => { run => $drop },
 	detached => { run => $detach },
 	background => { run => $detach =~ s/;/ CONCURRENTLY;/r },
 	keyless => { run => $drop, key => '' },
-	nested => {
-		run => $detach,
-		more => ' PARTITION BY HASH (id);'
-		  . 'CREATE TABLE T_1a PARTITION OF T_1 FOR VALUES WITH (MODULUS 1, REMAINDER 0)'
-	},
+	nested => { run => $detach, more => $hashed },
+	nested_dropped => { run => $drop, more => $hashed },
+	nested_altered => { run => $drop, more => "$hashed; ALTER TABLE T ADD note text" },
 	expired => { run => "BEGIN; LOCK T; $detach; DROP TABLE T_1; COMMIT" },
 	shown => { run => $drop, on => $b });
 my @tables = sort keys %cases;
