@@ -298,9 +298,12 @@ sub cross
 	}
 	for my $sql ($self->statements($item, $name))
 	{
+		my $repairs = $sql =~ /converge\.repair\(/;
+		$self->look_at($name) if $repairs;
 		my $came = $servers->run($name, $sql);
 		wrong("crossing $came->[0]", "$name: $sql\n$came->[2]")
 		  if $came->[0] && !($item->{do} && $came->[0] =~ /^23/);
+		$self->enter_restored($name) if $repairs;
 		$self->count("$1()") if $sql =~ /converge\.(\w+)\(/;
 	}
 	return $item->{do} ? $self->enter_writes($name) : $self->enter_shown($name);

@@ -175,6 +175,26 @@ sub enter_shown
 	return;
 }
 
+# Enters the rows that a repair has just brought back.  It writes all their columns, and has no loss
+# to record.
+sub enter_restored
+{
+	my ($self, $name) = @_;
+	my $ledger = $self->{ledger};
+	my $had = $ledger->{has}{$name};
+	$self->enter_shown($name);
+	for my $table (sort keys %$had)
+	{
+		my $rows = $ledger->{has}{$name}{$table};
+		for my $id (grep { !$had->{$table}{$_} } sort keys %$rows)
+		{
+			$self->enter($name, $table, $id, column => $_, value => $rows->{$id}{values}{$_})
+			  for sort keys %{ $rows->{$id}{values} };
+		}
+	}
+	return;
+}
+
 sub has_value
 {
 	my ($row, $write) = @_;
@@ -225,7 +245,7 @@ sub in_detached
 		$self->{servers}->column(
 			'a',
 			q{SELECT relname::text FROM pg_class
-			WHERE relkind = 'r' AND NOT relispartition
+			WHERE relkind IN ('r', 'p') AND NOT relispartition
 			AND relname ~ ('^' || $1 || '_[0-9]+$')}, $table))
 	{
 		local $self->{ledger}{query}{$detached} = $self->ledger_query($detached);
