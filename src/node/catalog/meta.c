@@ -798,11 +798,23 @@ cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns)
 	CommandCounterIncrement();
 }
 
-bool
-cvg_lock(CvgLock lock, uint32 object, bool wait)
+static bool
+lock_in_mode(CvgLock lock, uint32 object, LOCKMODE mode, bool wait)
 {
 	LOCKTAG		tag;
 
 	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, lock, object, 3);	/* users' locks have class 1 or 2 */
-	return LockAcquire(&tag, ExclusiveLock, false, !wait) != LOCKACQUIRE_NOT_AVAIL;
+	return LockAcquire(&tag, mode, false, !wait) != LOCKACQUIRE_NOT_AVAIL;
+}
+
+bool
+cvg_lock(CvgLock lock, uint32 object, bool wait)
+{
+	return lock_in_mode(lock, object, ExclusiveLock, wait);
+}
+
+void
+cvg_lock_shared(CvgLock lock, uint32 object)
+{
+	(void) lock_in_mode(lock, object, ShareLock, true);
 }

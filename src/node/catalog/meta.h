@@ -152,11 +152,15 @@ typedef enum CvgLock
 	CVG_LOCK_MEMBERS,
 	CVG_LOCK_MIGRATIONS,		/* writing a migration's record, or ruling on one */
 	CVG_LOCK_STATE_PACKS,		/* storage/state/state_watch.h */
-	CVG_LOCK_BRANCH_DUMP		/* running pg_dump for a branch */
+	CVG_LOCK_BRANCH_DUMP,		/* running pg_dump for a branch */
+	CVG_LOCK_ATTACH				/* adding a partition; shared: deleting a row that none has */
 } CvgLock;
 
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */
 extern bool cvg_lock(CvgLock lock, uint32 object, bool wait);
+
+/* Wait for one in shared mode, and keep it until the end of the transaction. */
+extern void cvg_lock_shared(CvgLock lock, uint32 object);
 
 /*
  * Reading our tables without predicate locks, which would make the application's serializable

@@ -31,6 +31,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply_values.h"
+#include "replication/apply/attached_tables.h"
 #include "replication/apply/detached_tables.h"
 #include "replication/apply/merge_losses.h"
 #include "replication/apply/index_check.h"
@@ -632,15 +633,14 @@ note_key(CvgArrival *a)
 static void
 note_delete(CvgArrival *a)
 {
+	cvg_wait_for_attach(a);
 	cvg_deleters_join(work_of(a)->ap->db, work_of(a)->rel->rootid);
 }
 
 static bool
 buried_since(CvgArrival *a)
 {
-	RowWork    *w = work_of(a);
-
-	return !cvg_deleters_still_calm(w->ap->db, w->rel->rootid, w->calm);
+	return !cvg_deleters_still_calm(work_of(a)->ap->db, work_of(a)->rel->rootid, work_of(a)->calm);
 }
 
 static bool

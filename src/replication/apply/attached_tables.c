@@ -8,16 +8,24 @@
  * copied to the parent, and then deleted from the table.  Any other change is skipped, and sent
  * again by the nodes that have it when they attach the table (schema/ddl/attached_writes.c).
  *
+ * While a table is being attached, a change to the parent does not wait for it, and finds no
+ * partition.  A live row is then quarantined, and merged later.  But a tombstone must not appear
+ * after the command has compared the table's rows with the tombstones
+ * (replication/capture/whole_tables.c), so a lock keeps the two apart.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "catalog/partition.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "replication/apply/apply_values.h"
 #include "replication/apply/attached_tables.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relcache.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 
 /* Do two tables have the same options, and the same columns in any order? */
@@ -77,4 +85,17 @@ cvg_change_fits_partition(CvgApply *ap, CvgMap *map)
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);
 	return fits;
+}
+
+void
+cvg_wait_for_attach(CvgArrival *a)
+{
+	RowWork    *w = (RowWork *) a;
+
+	/* the command finds a tombstone that is there already, and waits for whoever replaces it */
+	if (a->alive || a->location == CVG_ROW_LIVE || a->location == CVG_ROW_TOMBSTONE ||
+		w->map->store->plain != NULL || (!w->keyless && w->target->no_partition == NULL))
+		return;
+	cvg_lock_shared(CVG_LOCK_ATTACH, w->rel->rootid);
+	AcceptInvalidationMessages();
 }

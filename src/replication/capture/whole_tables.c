@@ -21,6 +21,7 @@
 #include "core/row/arrival.h"
 #include "node/backend/scope.h"
 #include "node/catalog/descriptors.h"
+#include "node/catalog/meta.h"
 #include "node/shmem/node_clocks.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -44,6 +45,7 @@ typedef struct TableScanState
 	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
 	bool		replaces;		/* see replaces_rows() */
 	CvgAttachedRows attached;
+	bool		has_lock;		/* CVG_LOCK_ATTACH, which a table without rows does not need */
 	bool		has_put_off;	/* a row waits for the version of the command's issuer */
 	CvgTakers  *takers;			/* of the root, under another node's ATTACH; or NULL */
 } TableScanState;
@@ -210,6 +212,10 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	TableScanState *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
+
+	/* from now on, a delete that finds no partition waits (replication/apply/attached_tables.c) */
+	if (existing->restamp != NULL && !existing->has_lock)
+		existing->has_lock = cvg_lock(CVG_LOCK_ATTACH, rel->rootid, true);
 
 	/* under another node's DDL, that node's rows come first; preexisting_rows.c logs the rest */
 	if (state.len == 0 && cvg_command_is_foreign())
