@@ -365,8 +365,6 @@ find_targets(Node *stmt)
 	{
 		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 
-		if (adds_primary_key(stmt) || IsA(stmt, IndexStmt))
-			cvg_check_not_released(relid);
 		if (OidIsValid(relid) && !OidIsValid(root))
 			end_states_with_key(stmt, relid);
 		if (OidIsValid(root) && cvg_class_ownercheck(root, GetUserId()))

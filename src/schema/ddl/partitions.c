@@ -224,7 +224,6 @@ cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound)
 
 	if (!OidIsValid(cvg_registered_root(parent)))
 		return;
-	cvg_check_not_released(partition);
 	cvg_before_attach(partition, cvg_registered_root(parent));
 	outside = cvg_states_outside(parent, NULL);
 	if (!outside && cvg_has_state_column(partition))

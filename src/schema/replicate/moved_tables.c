@@ -42,7 +42,6 @@
 
 /* The tables that a transaction has detached, in its memory. */
 static List *detached = NIL;
-static List *released = NIL;	/* those of them that have become local by losing their keys */
 
 /* Forget the strategies of a table, also in the labels that a dump would have. */
 static void
@@ -140,38 +139,13 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	MemoryContextSwitchTo(old);
 }
 
-void
-cvg_meant_to_be_local(Oid relid)
-{
-	released = list_delete_oid(released, relid);
-}
-
-void
-cvg_check_not_released(Oid relid)
-{
-	if (list_member_oid(released, relid) && !cvg_is_suspended(CVG_DDL_SENDING) &&
-		!OidIsValid(cvg_registered_root(relid)))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has stopped being replicated in this transaction",
-						get_rel_name(relid)),
-				 errdetail("Its key was dropped right after it was detached."),
-				 errhint("To keep it replicated, commit the DETACH PARTITION before you drop the "
-						 "key. To go on with a local table, call converge.make_local() after the "
-						 "DETACH PARTITION.")));
-}
-
 bool
 cvg_release_detached(Oid relid)
 {
-	MemoryContext old;
 	List	   *tree;
 
 	if (!list_member_oid(detached, relid))
 		return false;
-	old = cvg_enter_transaction_list(&released);
-	released = list_append_unique_oid(released, relid);
-	MemoryContextSwitchTo(old);
 	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);
 	cvg_record_moved_rows(relid);
 	cvg_take_down(tree, &(CvgRegistration) {});

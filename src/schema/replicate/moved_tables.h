@@ -29,12 +29,6 @@ extern void cvg_table_becomes_partition(Oid relid, Oid root, const CvgPartitionB
  */
 extern bool cvg_release_detached(Oid relid);
 
-/* ERROR if that was done.  Call before a table gets a key or a parent, so is no mere archive. */
-extern void cvg_check_not_released(Oid relid);
-
-/* Lift that refusal, since the user has asked for a local table. */
-extern void cvg_meant_to_be_local(Oid relid);
-
 /*
  * Create the triggers that record writes to one table of a detached partition that is local
  * (schema/ddl/partitions.c).  "key" is what cvg_key_arguments() has returned.

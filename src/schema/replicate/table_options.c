@@ -432,7 +432,6 @@ CVG_FUNCTION(make_local)
 	if (!OidIsValid(cvg_registered_root(relid)))
 	{
 		exclude_table(get_rel_namespace(relid), get_rel_name(relid));
-		cvg_meant_to_be_local(relid);
 		ereport(NOTICE,
 				(errmsg("table \"%s\" is not replicated on this node, skipping",
 						get_rel_name(relid))));

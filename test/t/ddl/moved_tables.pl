@@ -256,15 +256,6 @@ is($a->tombstones(text_for('T_2')), '4900', 'and finds them');
 reunite();
 rows_ok('T_2', '4000again', '', 'a key is used again');
 
-for my $next ('ALTER TABLE T_1 ADD PRIMARY KEY (id)', $attach)
-{
-	$a->as_owner->fails_ok(
-		text_for("BEGIN; $detach; ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey; $next"),
-		'55000',
-		qr/has stopped being replicated/,
-		'an archive that has lost its key is not used again in silence');
-}
-
 my @new_key =
   ('ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey', 'ALTER TABLE T_1 ADD PRIMARY KEY (id, v)');
 my $make_local = "SELECT converge.make_local('T_1')";
