@@ -18,9 +18,11 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "replication/apply/apply_int.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/object_names.h"
 #include "schema/notes/removed_partitions.h"
@@ -73,7 +75,8 @@ is_new_row(Detached *d, CvgSlice state)
 
 /*
  * Log a row of a detached table again if it has an unseen write, or remove it if it is new, and its
- * former table has quarantined it.  Always returns true, to continue the scan.  A CvgRowFn.
+ * former table has quarantined it.  A resync leaves that out for rows that its peer has, which come
+ * back from there.  Always returns true, to continue the scan.  A CvgRowFn.
  */
 static bool
 send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
@@ -88,8 +91,9 @@ send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
 	if (OidIsValid(d->root) && is_new_row(d, state) &&
-		cvg_shelf_find(CVG_QUARANTINE, cvg_rel_by_oid(d->root), &key, NULL, &kept) &&
-		cvg_rowstate_knows(kept.state, state))
+		((cvg_is_applying() && cvg_apply_state()->resyncing) ||
+		 (cvg_shelf_find(CVG_QUARANTINE, cvg_rel_by_oid(d->root), &key, NULL, &kept) &&
+		  cvg_rowstate_knows(kept.state, state))))
 		cvg_remove_row(d->leaf, rel, slot);
 	else
 	{
