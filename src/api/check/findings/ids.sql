@@ -82,7 +82,8 @@ GROUP BY l.relid;
 
 -- The conflicting inserts come from two replica ids of one node, or of one sequence offset.  Or a
 -- node that was restored or promoted has generated a key from an import that it had missed.  The
--- keys are shown only to a role that may read the table.
+-- keys are shown only to a role that may read the table.  An insert that is merely quarantined has
+-- this type of conflict too, but has seen the earlier row of its key.
 -- code: ids_reused
 -- needs: converge.conflict_log
 SELECT 'fail' AS level,
@@ -96,7 +97,7 @@ SELECT 'fail' AS level,
         || 'converge.id_margin.' AS hint,
     NULL AS command
 FROM converge.conflict_log l
-WHERE l.conflict_type = 'insert_exists'
+WHERE l.conflict_type = 'insert_exists' AND NOT converge.vclock_le(l.local_clock, l.remote_clock)
     AND l.relid IN (SELECT c.relid FROM converge_internal.sequence_columns c WHERE c.in_key)
     AND NOT EXISTS (SELECT FROM converge_internal.lost_rows r
         WHERE r.relid = l.relid AND r.key = l.key AND r.acknowledged)
