@@ -169,14 +169,15 @@ sub enter_shown
 		for my $row (values %{ $ledger->{has}{$name}{$table} })
 		{
 			$ledger->{seen}{$name}{ $_->{number} } = 1
-			  for grep { has_value($row, $_) } @{ $ledger->{rows}{$table}{ $row->{id} } };
+			  for grep { !$_->{repeats} && has_value($row, $_) }
+			  @{ $ledger->{rows}{$table}{ $row->{id} } };
 		}
 	}
 	return;
 }
 
 # Enters the rows that a repair has just brought back.  It writes all their columns, and has no loss
-# to record.
+# to record.  The values are repeated, so a node that shows one need not have seen that write.
 sub enter_restored
 {
 	my ($self, $name) = @_;
@@ -188,8 +189,9 @@ sub enter_restored
 		my $rows = $ledger->{has}{$name}{$table};
 		for my $id (grep { !$had->{$table}{$_} } sort keys %$rows)
 		{
-			$self->enter($name, $table, $id, column => $_, value => $rows->{$id}{values}{$_})
-			  for sort keys %{ $rows->{$id}{values} };
+			my $values = $rows->{$id}{values};
+			$self->enter($name, $table, $id, column => $_, value => $values->{$_}, repeats => 1)
+			  for sort keys %$values;
 		}
 	}
 	return;
