@@ -226,6 +226,7 @@ sub crossing
 		"@{ $_->{migrate} // [] }" =~ /TABLE (\w+) ATTACH PARTITION (\w+)/ ? ($1, 1, $2, 1) : ()
 	} @{ $round->{items} };
 	$self->open_ledger(grep { !$attached{$_} } $self->crossing_tables);
+	local $self->{dropped} = {};
 	$servers->pause($_) for $round->{together} ? () : $servers->nodes;
 	for my $item (@{ $round->{items} })
 	{
@@ -280,7 +281,7 @@ sub migrate_alone
 	return;
 }
 
-# One item of such a round.  A write may find no partition, or its key taken.
+# One item of such a round.  A write may find no partition, its key taken, or its table dropped.
 sub cross
 {
 	my ($self, $item) = @_;
@@ -294,6 +295,7 @@ sub cross
 	if ($item->{migrate})
 	{
 		$self->migrate_alone($item);
+		$self->{dropped}{$_} = 1 for "@{ $item->{migrate} }" =~ /DROP TABLE (\w+)/g;
 		return $self->enter_writes($name, 1);
 	}
 	for my $sql ($self->statements($item, $name))
@@ -301,6 +303,7 @@ sub cross
 		my $repairs = $sql =~ /converge\.repair\(/;
 		$self->look_at($name) if $repairs;
 		my $came = $servers->run($name, $sql);
+		next if $came->[0] eq '42P01' && grep { $self->{dropped}{$_} } $sql =~ /\w+/g;
 		wrong("crossing $came->[0]", "$name: $sql\n$came->[2]")
 		  if $came->[0] && !($item->{do} && $came->[0] =~ /^23/);
 		$self->enter_restored($name) if $repairs;
