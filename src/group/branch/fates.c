@@ -17,7 +17,6 @@
 #include "group/branch/fates.h"
 #include "miscadmin.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
@@ -26,7 +25,6 @@
 #include "node/shmem/node_clocks.h"
 #include "replication/apply/apply.h"
 #include "schema/notes/erased_row.h"
-#include "schema/notes/notes.h"
 #include "schema/notes/replicated_again.h"
 #include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
@@ -61,32 +59,9 @@ typedef struct Replacing
 	CvgFates   *fates;
 	MemoryContext mcxt;
 	HTAB	   *tables;
-	List	   *rekeyed;		/* see tables_with_recovered_keys() */
 	Tuplestorestate *aside;		/* encoded OwnRows */
 	TupleDesc	aside_desc;
 } Replacing;
-
-/*
- * Return the tables (OIDs) whose change of key the office has lost, and has taken back.  It has the
- * note then, but not the entry.  It may have removed any of their rows (recovery/key_changes.h).
- */
-static List *
-tables_with_recovered_keys(const CvgFates *fates)
-{
-	List	   *tables = NIL;
-
-	foreach_ptr(CvgNote, note, fates->core.is_ahead && fates->sent_until == 0 ?
-				cvg_notes_like(&(CvgNote) {CVG_NOTE_KEY_CHANGE}) : NIL)
-	{
-		if (cvg_command_stamp(note->id) >
-			cvg_vclock_get(fates->core.horizons, cvg_slice(note->id, strcspn(note->id, ":"))))
-			tables = lappend_oid(tables,
-								 cvg_history_oid(cvg_slice_cstring(note->schema),
-												 cvg_numbered_name(cvg_slice_cstring(note->table),
-																   (int) note->number)));
-	}
-	return tables;
-}
 
 /* Return the Table for a root. */
 static const Table *
@@ -105,7 +80,9 @@ table_of(Replacing *r, Oid rootid)
 	/* otherwise we have sent the skipped rows again before we asked for the copy */
 	if (r->fates->sent_until == 0)
 		table->core.horizons = cvg_horizons_less_skipped(rootid, table->core.horizons);
-	if (list_member_oid(r->rekeyed, rootid))
+
+	/* the office may have removed any of these rows (recovery/key_changes.h) */
+	if (cvg_is_rekeyed(r->fates->rekeyed, rootid))
 		table->core.horizons = cvg_make_clock(NULL, 0);
 	MemoryContextSwitchTo(old);
 	return table;
@@ -317,7 +294,6 @@ cvg_replace_users_rows(CvgCopy *copy, List *tables, CvgFates *fates)
 {
 	Replacing	r = {fates, CurrentMemoryContext,
 		CVG_HASH_CREATE("pg_converge replaced tables", Oid, Table, CurrentMemoryContext),
-		tables_with_recovered_keys(fates),
 		tuplestore_begin_heap(false, false, work_mem), CreateTemplateTupleDesc(1)};
 
 	TupleDescInitEntry(r.aside_desc, 1, "row", BYTEAOID, -1, 0);
@@ -364,7 +340,7 @@ record_if_revived(const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg
 		!cvg_rule_reads(&rule, r->change.key))
 		return;
 	cvg_row_lookup(root, lookup_key(root, r->change.key, row->state), &ours);
-	if (ours.found != 0)
+	if (ours.found != 0 || cvg_is_misplaced(r->fates->rekeyed, rootid, row->state))
 		return;
 	relation = table_open(rootid, AccessShareLock);
 	loss = cvg_lost_row(relation, CVG_LOSS_REVIVED, r->change.key, cvg_slice(NULL, 0),

@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "core/copy/hand_in.h"
+#include "group/branch/rekeyed_rows.h"
 #include "group/branch/replace.h"
 
 /* What is known about a copy, and what has become of the rows. */
@@ -20,6 +21,7 @@ typedef struct CvgFates
 	CvgStamp	sent_until;		/* if not 0, our later writes are on their way, and stay */
 	int64		handed_in;		/* rows */
 	int64		recorded;
+	const CvgRekeyed *rekeyed;	/* or NULL */
 } CvgFates;
 
 /*

@@ -165,7 +165,10 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 	copy = cvg_copy_read(m, rs->peer);
 	h->fates.core.is_ahead = cvg_is_ahead_of(rs->db, start);
 	if (h->fates.core.is_ahead)
+	{
+		h->fates.rekeyed = cvg_rekeyed_read(h->fates.core.horizons);
 		cvg_record_revived_rows(rs->peer, &h->fates);
+	}
 	cvg_lock_for_copy(cvg_registered_tables());
 	order.last_dropped = cvg_last_seq(rs->db);
 	cvg_xactlog_hold_back();
@@ -177,6 +180,8 @@ replace_all(struct Merge *m, const CvgJoinStart *start, void *arg)
 		cvg_check_message(CVG_E_MALFORMED, rs->peer, "list of branches");
 	if (was_full)
 		cvg_forget_foreign_records();
+	if (h->fates.rekeyed != NULL)
+		cvg_overrule_misplaced(h->fates.rekeyed, rs->peer);
 	cvg_replace_users_rows(copy, promised_tables(rs->peer), &h->fates);
 	if (was_full)
 		cvg_forget_foreign_figures();

@@ -9,10 +9,10 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "group/branch/rekeyed_rows.h"
 #include "group/recovery/harm.h"
 #include "group/recovery/key_changes.h"
 #include "miscadmin.h"
-#include "node/catalog/history.h"
 #include "node/catalog/terms.h"
 #include "replication/apply/apply.h"
 #include "schema/replicate/table_check.h"
@@ -164,11 +164,8 @@ void
 cvg_take_key_change(const CvgLostItem *item, List *later)
 {
 	const CvgNote *note = &item->note;
-	KeyChange	k = {item, cvg_history_oid(cvg_slice_cstring(note->schema),
-										   cvg_numbered_name(cvg_slice_cstring(note->table),
-															 (int) note->number))};
+	KeyChange	k = {item, cvg_rekeyed_table(note)};
 
-	Assert(note->kind == CVG_NOTE_KEY_CHANGE);
 	foreach_ptr(CvgLostItem, other, later)
 		k.terms_change |= other->kind == CVG_ITEM_VALUES ||
 			(other->kind == CVG_ITEM_NOTE && other->note.kind == CVG_NOTE_BRANCH_ACCESS);

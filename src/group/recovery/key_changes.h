@@ -7,7 +7,8 @@
  * duplicates before ADD PRIMARY KEY.  They cannot wait there across a change of the key, and that
  * delete will never come, since the branches have dropped their tombstones with the old key.  So
  * the office records these rows and removes them, together with the rows that have their new keys.
- * After such a change a branch hands in each row that the office lacks (group/branch/fates.c).
+ * After such a change a branch hands in each row that the office lacks (group/branch/fates.c), and
+ * corrects those that have got the wrong key (group/branch/rekeyed_rows.h).
  *
  * Stranded rows (harm.h) stay, so the change fails until a person has seen to them.
  *
