@@ -31,10 +31,12 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "schema/ids/leaps.h"
 #include "schema/ids/mark_table.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"
+#include "storage/quarantine/guarded.h"
 #include "storage/table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
@@ -224,19 +226,41 @@ record_gaps(CvgDb *db, CvgStamp backup_at)
 }
 
 /*
- * Remove the guards of indexes that lost commands have dropped.  Those of a dump are new writes, so
- * they outlive the unique_here() that a branch hands in.
+ * Give the CvgGuardRow "arg" the present definition of its index.  ERROR if it cannot be guarded.
  */
 static void
-remove_outdated_guards(void)
+renew_guard(void *arg)
+{
+	const CvgGuardRow *row = arg;
+	RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(row->table));
+	Oid			index = cvg_relation_named(name->schemaname, row->index);
+	char	   *table = "";
+	char	   *definition = OidIsValid(index) ? cvg_guarded_check(index, &table) : NULL;
+
+	if (strcmp(table, row->table) != 0)
+		cvg_guard_remove(row);
+	else if (strcmp(definition, row->definition) != 0)
+		cvg_guard_add(row->table, row->index, definition);
+}
+
+/*
+ * Make the guards follow what lost commands have done to their indexes and tables.  Those of a dump
+ * are new writes, so they outlive the unique_here() and unique_everywhere() that a branch hands in.
+ */
+static void
+renew_guards(void)
 {
 	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(NULL))
 	{
-		RangeVar   *table = makeRangeVarFromNameList(cvg_name_list(row->table));
+		ErrorData  *error = cvg_attempt(renew_guard, row);
 
-		if (OidIsValid(cvg_relation_named(table->schemaname, table->relname)) &&
-			!OidIsValid(cvg_relation_named(table->schemaname, row->index)))
-			cvg_guard_remove(row);
+		if (error == NULL)
+			continue;
+		if (error->sqlerrcode != ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
+			error->sqlerrcode != ERRCODE_WRONG_OBJECT_TYPE &&
+			error->sqlerrcode != ERRCODE_FEATURE_NOT_SUPPORTED)
+			ReThrowError(error);
+		cvg_guard_remove(row);
 	}
 }
 
@@ -289,7 +313,7 @@ finish(CvgDb *db, const Party *party)
 	if (!refresh_views())
 		return true;
 	cvg_sql_step_begin();
-	remove_outdated_guards();
+	renew_guards();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);
 	foreach_ptr(char, name, party->names)

@@ -21,6 +21,14 @@ my $chain = Branches->new(
 	SELECT converge.set_table_options('login', 'column', 'delete_wins');
 	CREATE UNIQUE INDEX login_mail ON login (mail);
 	CREATE UNIQUE INDEX login_nick ON login (nick);
+	CREATE TABLE widened (id int PRIMARY KEY, mail varchar(9));
+	CREATE TABLE dropped (LIKE widened INCLUDING ALL);
+	CREATE TABLE loosened (LIKE widened INCLUDING ALL);
+	CREATE UNIQUE INDEX widened_mail ON widened (mail);
+	CREATE UNIQUE INDEX dropped_mail ON dropped (mail);
+	CREATE UNIQUE INDEX loosened_mail ON loosened (mail);
+	SELECT converge.set_table_options(t, 'column', 'delete_wins')
+	FROM unnest('{widened,dropped,loosened}'::regclass[]) t;
 	CREATE TABLE cart (key text PRIMARY KEY, value converge.mvreg);
 	SELECT converge.set_branch_access(t, 'own', 'own', 'shop')
 	FROM unnest('{copied,piped,doomed,parted,visit}'::regclass[]) t;
@@ -117,7 +125,13 @@ is($office->sql('TABLE renamed; TABLE refreshed; TABLE untouched'),
 $chain->is_well_ok(qw(office leeds york));
 
 # the guards of a dump are later than the lost calls
+$app->sql("SELECT converge.unique_everywhere('${_}_mail')") for qw(widened dropped loosened);
+$chain->sync;
 $chain->dump_office;
+$app->sql("SELECT converge.unique_here('${_}_mail')") for qw(widened dropped loosened);
+$app->sql(
+	q{ALTER TABLE widened ALTER mail TYPE text; SELECT converge.unique_everywhere('widened_mail');
+	DROP TABLE dropped; DROP INDEX loosened_mail; CREATE INDEX loosened_mail ON loosened (mail)});
 $app->sql(
 	q{SELECT converge.unique_here('login_mail'); DROP INDEX login_mail;
 	INSERT INTO numbered VALUES (1, 1, 1);
@@ -131,5 +145,9 @@ $chain->await_reinitialized;
 is($_->sql($rekeyed), $before{ $_->name }, 'a dump takes a new key too on ' . $_->name)
   for $office, $leeds, $york;
 $app->runs_ok(q{INSERT INTO login VALUES (2, 'a@', 'a')}, 'a dropped index has no guard');
+is( $office->sql('SELECT index_name, definition FROM converge.guards'),
+	'widened_mail|text USING btree (mail)',
+	'a guard follows its index, and goes if that is gone or no longer unique');
+$app->runs_ok(q{INSERT INTO widened VALUES (1, 'a@')}, 'and its table takes writes');
 
 done_testing();
