@@ -15,6 +15,7 @@
 #include "group/members/give_orders.h"
 #include "group/recovery/course.h"
 #include "group/recovery/harm.h"
+#include "group/recovery/key_changes.h"
 #include "group/recovery/take_items.h"
 #include "node/catalog/history.h"
 #include "node/catalog/inbound_roles.h"
@@ -313,6 +314,7 @@ finish(CvgDb *db, const Party *party)
 	if (!refresh_views())
 		return true;
 	cvg_sql_step_begin();
+	cvg_delete_unfilled_rows(party->names);
 	renew_guards();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);

@@ -9,22 +9,28 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "common/hashfn.h"
 #include "group/branch/rekeyed_rows.h"
 #include "group/recovery/harm.h"
 #include "group/recovery/key_changes.h"
 #include "miscadmin.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/node_clocks.h"
 #include "replication/apply/apply.h"
+#include "replication/capture/capture.h"
 #include "schema/replicate/table_check.h"
 #include "schema/run/apply_command.h"
 #include "schema/run/dropped_values.h"
 #include "storage/history/stored_rows.h"
+#include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
 #include "storage/rights/as_owner.h"
+#include "storage/rows/lineage.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/rowscan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -177,4 +183,93 @@ cvg_take_key_change(const CvgLostItem *item, List *later)
 	cvg_apply_stored(item->id);
 	if (k.removed != NIL && note->key_change.columns[0] != '\0')
 		as_owner(remove_duplicates, &k);
+}
+
+/* ----------------------------------------------------------------
+ *		After the hand-in
+ * ----------------------------------------------------------------
+ */
+
+/* A row that a named branch reads. */
+typedef struct ReadRow
+{
+	uint64		hash;			/* of its birth, and of its key without the split column */
+	CvgSlice	state;
+} ReadRow;
+
+/* Return ReadRow.hash for the row with this key and state. */
+static uint64
+hash_of_row(const CvgRel *root, CvgSlice key, CvgSlice state)
+{
+	CvgSlice	rest = cvg_key_with_part(key, cvg_split_place(root), cvg_slice("", 0));
+
+	return hash_bytes_extended(rest.data, (int) rest.len, (uint64) cvg_rowstate_born_at(state));
+}
+
+/* Scan a table, and add the rows that the branches read to "read", or else delete by that. */
+static void
+scan_for_unfilled(Relation root, List *names, HTAB *read, bool deletes)
+{
+	MemoryContext outer = CurrentMemoryContext;
+	MemoryContext scratch = AllocSetContextCreate(outer, "pg_converge removed row",
+												  ALLOCSET_DEFAULT_SIZES);
+	CvgRowScan *scan = cvg_row_scan_begin(list_make1_oid(RelationGetRelid(root)),
+										  GetActiveSnapshot(), CVG_ALL_ROWS, NULL, NULL);
+	CvgScannedRow *row;
+
+	while ((row = cvg_row_scan_next(scan)) != NULL)
+	{
+		CvgSlice	key;
+		ReadRow    *twin = NULL;
+
+		CHECK_FOR_INTERRUPTS();
+		if (row->location == CVG_ROW_TOMBSTONE &&
+			(deletes || row->descriptor != cvg_rel(root)->desc->hash))
+			continue;
+		MemoryContextSwitchTo(scratch);
+		key = cvg_row_scan_key(scan);
+		if (is_read_by(names, cvg_rel(root), key) != deletes)
+			twin = hash_search(read, &(uint64) {hash_of_row(cvg_rel(root), key, row->state)},
+							   deletes ? HASH_FIND : HASH_ENTER, NULL);
+		if (twin != NULL && deletes && cvg_rowstate_knows(twin->state, row->state) &&
+			!cvg_rowstate_knows(row->state, twin->state))
+		{
+			CvgSlice	image = cvg_row_scan_image(scan);
+
+			cvg_row_scan_remove(scan);
+			CommandCounterIncrement();
+			(void) cvg_delete_anew(root, key, image, row->state);
+		}
+		MemoryContextSwitchTo(outer);
+		if (twin != NULL && !deletes)
+			twin->state = cvg_slice_copy(row->state);
+		MemoryContextReset(scratch);
+	}
+	MemoryContextDelete(scratch);
+}
+
+void
+cvg_delete_unfilled_rows(List *names)
+{
+	foreach_oid(rootid, cvg_rekeyed_tables(cvg_visible_clock(cvg_db())))
+	{
+		HTAB	   *read;
+		Relation	root;
+		int			nest;
+
+		if (cvg_table_access(rootid).read != CVG_REACH_OWN ||
+			!cvg_has_rows(rootid, cvg_rows_unread_by(rootid, names)))
+			continue;
+		read = CVG_HASH_CREATE("pg_converge read rows", uint64, ReadRow, CurrentMemoryContext);
+		(void) cvg_lock_table_tree(rootid, ShareRowExclusiveLock);
+		root = table_open(rootid, NoLock);
+		nest = cvg_codec_enter();
+		PushCopiedSnapshot(GetLatestSnapshot());
+		scan_for_unfilled(root, names, read, false);
+		scan_for_unfilled(root, names, read, true);
+		PopActiveSnapshot();
+		cvg_codec_leave(nest);
+		table_close(root, NoLock);
+		hash_destroy(read);
+	}
 }

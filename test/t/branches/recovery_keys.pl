@@ -4,7 +4,7 @@ use warnings;
 use Branches;
 use Test::More;
 
-my @read = qw(filled fixed named swapped person twice);
+my @read = qw(filled fixed named swapped person twice split paired);
 my $chain = Branches->new(
 	q{CREATE TABLE filled (id int PRIMARY KEY, code text NOT NULL, cents int);
 	CREATE TABLE fixed (LIKE filled INCLUDING ALL);
@@ -14,6 +14,8 @@ my $chain = Branches->new(
 	SELECT converge.set_strategy('swapped', 'n', 'counter');
 	CREATE TABLE person (LIKE filled INCLUDING ALL);
 	CREATE TABLE twice (LIKE filled INCLUDING ALL);
+	CREATE TABLE split (LIKE filled INCLUDING ALL);
+	CREATE TABLE paired (LIKE filled INCLUDING ALL);
 	CREATE TABLE sale (shop int, id int, code int NOT NULL, PRIMARY KEY (shop, id));
 	SELECT converge.set_branch_access('sale', 'own', 'own', 'shop');
 	INSERT INTO sale VALUES (0, 1, 1)});
@@ -54,7 +56,12 @@ for my $command (
 	new_key(twice => 'cents'),
 	'UPDATE sale SET code = CASE code WHEN 3 THEN 9 ELSE 3 - code END WHERE shop > 0',
 	q{CREATE UNIQUE INDEX sale_code ON sale (shop, code);
-		SELECT converge.change_key('sale', 'sale_code')})
+		SELECT converge.change_key('sale', 'sale_code')},
+	'ALTER TABLE split ADD shop int NOT NULL DEFAULT 0; UPDATE split SET shop = 7 WHERE id < 3',
+	q{SELECT converge.set_branch_access('split', 'own', 'own', 'shop')},
+	'ALTER TABLE paired ADD shop int NOT NULL DEFAULT 0; UPDATE paired SET shop = 7 WHERE id < 3',
+	new_key(paired => 'shop, id'),
+	q{SELECT converge.set_branch_access('paired', 'own', 'own', 'shop')})
 {
 	$app->sql($command);
 	$chain->sync;
