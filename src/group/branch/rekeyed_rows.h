@@ -26,7 +26,9 @@
 /* Return the table whose key a note changes, even if it was renamed since; or InvalidOid. */
 extern Oid	cvg_rekeyed_table(const CvgNote *note);
 
-/* Return the tables (OIDs) whose lost change of key an office with these horizons has taken back. */
+/*
+ * Return the tables (OIDs) whose lost change of key an office with these horizons has taken back.
+ */
 extern List *cvg_rekeyed_tables(CvgSlice horizons);
 
 /* Those tables, and the rows that this branch has in them. */
