@@ -47,7 +47,7 @@ typedef struct TableScanState
 	CvgAttachedRows attached;
 	bool		has_lock;		/* CVG_LOCK_ATTACH, which a table without rows does not need */
 	bool		has_put_off;	/* a row waits for the version of the command's issuer */
-	CvgTakers  *takers;			/* of the root, under another node's ATTACH; or NULL */
+	CvgTakers  *takers;			/* of the root; NULL like "restamp" */
 } TableScanState;
 
 /*
@@ -84,8 +84,11 @@ capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 										  cvg_writer_id(w), cvg_xactlog_stamp(w->db), &dead),
 					w->rel);
 
-	/* only under delete_wins does every insert after a delete keep the earlier row's writes out */
-	if (w->rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS)
+	/*
+	 * Only under delete_wins does every insert after a delete keep the earlier row's writes out.
+	 * But a birth without values would set the counters of a copied state to zero.
+	 */
+	if (w->rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS && cvg_is_own_state(w, state))
 		cvg_check_state(cvg_rowstate_insert(cvg_buf_slice(&dead), cvg_writer_id(w),
 											cvg_xactlog_stamp(w->db), true, &born),
 						w->rel);
@@ -121,7 +124,7 @@ gives_way(const TableScanState *scan, TupleTableSlot *slot, const CvgShelved *gr
 {
 	CvgBuf		image = cvg_new_buf();
 
-	if (scan->takers == NULL)
+	if (!cvg_command_is_foreign())
 		return false;
 	cvg_rel_put_image(scan->w.rel, slot, NULL, &image);
 	return cvg_tombstone_gives_way(scan->takers, scan->w.rel->rootid, grave, cvg_buf_slice(&image));
@@ -181,6 +184,22 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	return true;
 }
 
+/*
+ * Has a row the state of one that has left with a detached partition?  SELECT * copies the column
+ * _converge into a local table.  Logged as it is, the copy would be taken for a late write to the
+ * original (replication/apply/detached_tables.c).
+ */
+static bool
+is_copy_of_taken(const TableScanState *scan, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgKey		key;
+
+	if (scan->takers == NULL || scan->takers->present == NIL || scan->w.rel->state_attnum == 0)
+		return false;
+	cvg_key_of_row(scan->w.rel, slot, state, &key);
+	return OidIsValid(cvg_taker_of(scan->takers, key.bytes, state));
+}
+
 /* Give a row without a state that of a new insert, store that outside the table, and return it. */
 static CvgSlice
 begin_state(CvgRel *rel, TupleTableSlot *slot)
@@ -212,6 +231,7 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	TableScanState *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
+	bool		is_copy;
 
 	/* from now on, a delete that finds no partition waits (replication/apply/attached_tables.c) */
 	if (existing->restamp != NULL && !existing->has_lock)
@@ -223,7 +243,10 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	if (existing->replaces && cvg_is_own_state(&existing->w, state))
+	is_copy = is_copy_of_taken(existing, slot, state);
+	if (is_copy && cvg_command_is_foreign())
+		existing->has_put_off = true;
+	else if (is_copy || (existing->replaces && cvg_is_own_state(&existing->w, state)))
 		capture_replacing(&existing->w, existing->restamp, slot, state);
 	else if ((existing->restamp != NULL && capture_over_tombstone(existing, slot, state)) ||
 			 (existing->attached.known.len > 0 &&
@@ -285,7 +308,7 @@ cvg_capture_table(Relation relation, const CvgAttachedRows *attached)
 		existing.attached = *attached;
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 		existing.replaces = replaces_rows(relation, rel);
-		existing.takers = cvg_command_is_foreign() ? cvg_takers(rel->rootid) : NULL;
+		existing.takers = cvg_takers(rel->rootid);
 	}
 	(void) cvg_rel_each_row(rel, relation, capture_existing_row, &existing);
 	if (attached != NULL)

@@ -131,6 +131,31 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 	}
 }
 
+# A copy in a local table has the states of the rows that are detached.
+for my $copiers ([$a], [ $a, $b ])
+{
+	my $table = 'staged' . @$copiers;
+	run($a, $table,
+		'CREATE TABLE T (id int PRIMARY KEY, n converge.counter) PARTITION BY RANGE (id)',
+		"CREATE TABLE T_1 PARTITION OF T $low",
+		'INSERT INTO T VALUES (1, 10), (2, 20)');
+	$g->sync;
+	run($_, $table, "SELECT converge.move_state('T', 'column')") for $g->nodes;
+	run($a, $table,
+		'CREATE TABLE T_2 (id int PRIMARY KEY, n converge.counter)',
+		"SELECT converge.make_local('T_2')",
+		'ALTER TABLE T_2 ADD IF NOT EXISTS _converge converge.row_state');
+	$g->sync;
+	run($_, $table, 'INSERT INTO T_2 SELECT * FROM T_1') for @$copiers;
+	run($a, $table, "BEGIN; $detach; $attach; COMMIT");
+	$g->sync for 1, 2;
+	run($c, $table, 'UPDATE T SET n = n + 1');
+	$g->sync;
+	is($_->sql("SELECT sum(n) FROM $table; SELECT sum(n) FROM ${table}_1"),
+		"32\n30", "$table: the copies are rows of their own on " . $_->name)
+	  for $g->nodes;
+}
+
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'),
 	'', 'no command has failed on ' . $_->name)
   for $g->nodes;
