@@ -82,6 +82,17 @@ may_write(const CvgApply *ap, Oid taker)
 						 desc->on_delete) == CVG_NO_OFFENCE;
 }
 
+/* Record a change of a branch whose row has gone to a table that the branch may not write. */
+static void
+record_refused(RowWork *w, const CvgChange *sent)
+{
+	CvgLoss		loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REFUSED, w->key.bytes, sent->state,
+									cvg_image_of_change(w->map->theirs, sent), cvg_slice(NULL, 0));
+
+	loss.lost_write = cvg_rowstate_last_write(sent->state);
+	(void) cvg_loss_record(&loss);
+}
+
 /*
  * Record the live row as it is, if it is about to get the counts of another row of its key, whose
  * partition is gone.  That conflict of two inserts would not show, since only one has come here.
@@ -117,6 +128,7 @@ cvg_is_taken(CvgArrival *a)
 	const CvgTakers *takers;
 	bool		meets_other;
 	bool		gives_way;
+	bool		is_refused;
 	Oid			taker;
 
 	if (!may_have_takers(ap, w->map) || !(cvg_is_arriving(w) || a->is_insert))
@@ -139,10 +151,18 @@ cvg_is_taken(CvgArrival *a)
 	gives_way = !OidIsValid(taker) && meets_other && a->location == CVG_ROW_TOMBSTONE &&
 		cvg_tombstone_gives_way(takers, w->rel->rootid, &w->shelved[CVG_ROW_TOMBSTONE],
 								cvg_image_of_change(w->map->theirs, sent));
+	if (!OidIsValid(taker) && meets_other && cvg_is_arriving(w))
+		taker = cvg_taker_of(&(CvgTakers) {takers->unlike}, sent->key, a->change);
+	is_refused = meets_other && OidIsValid(taker) && !may_write(ap, taker);
 	cvg_owner_resume(ap);
 
 	if (OidIsValid(ap->taker))
 		return meets_other || cvg_rowstate_alive(a->change, a->policy);
+	if (is_refused)
+	{
+		record_refused(w, sent);
+		return true;
+	}
 	if (gives_way && a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found))
 	{
 		cvg_row_locate(a);

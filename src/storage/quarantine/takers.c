@@ -66,15 +66,23 @@ removal_notes(Oid root)
 	return cvg_note_rows("partition_removed", psprintf("[%s]", patterns.data));
 }
 
-/* Does a change to one table mean the same for another? */
+/* Add a taker to its list, and return whether a change to the root means the same for it. */
 static bool
-merges_alike(Oid root, Oid taker)
+add_taker(CvgTakers *takers, Oid root, Taker *taker)
 {
 	CvgDescriptor ours = *cvg_rel_by_oid(root)->desc;
-	const CvgRel *rel = cvg_rel_by_oid(taker);
+	const CvgRel *rel = OidIsValid(taker->relid) && taker->relid != root ?
+		cvg_rel_by_oid(taker->relid) : NULL;
+	bool		is_alike;
 
-	return rel != NULL && rel->desc->nkeys == ours.nkeys &&
-		rel->desc->on_delete == ours.on_delete && rel->desc->granularity == ours.granularity;
+	if (rel == NULL || rel->desc->nkeys != ours.nkeys)
+		return false;
+	is_alike = rel->desc->on_delete == ours.on_delete && rel->desc->granularity == ours.granularity;
+	if (is_alike)
+		takers->present = lappend(takers->present, taker);
+	else
+		takers->unlike = lappend(takers->unlike, taker);
+	return is_alike;
 }
 
 CvgTakers *
@@ -101,10 +109,7 @@ cvg_takers(Oid root)
 		taker->relid = cvg_taker_named(cvg_facts_string(facts, "taker_schema"),
 									   cvg_facts_string(facts, "taker"),
 									   cvg_facts_integer(facts, "taker_number"));
-		if (OidIsValid(taker->relid) && taker->relid != root && merges_alike(root, taker->relid))
-			takers->present = lappend(takers->present, taker);
-		else
-			takers->lacks_any = true;
+		takers->lacks_any |= !add_taker(takers, root, taker);
 	}
 	return takers;
 }

@@ -19,6 +19,7 @@
 typedef struct CvgTakers
 {
 	List	   *present;		/* those whose rows are still in another replicated table */
+	List	   *unlike;			/* likewise, but that has other options, and can take no change */
 	bool		lacks_any;		/* one is dropped, local, attached again, or has another key */
 	bool		has_removals;	/* any partition was detached or dropped */
 } CvgTakers;

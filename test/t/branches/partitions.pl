@@ -56,4 +56,30 @@ $leeds->as_owner->sql('TRUNCATE sale');
 $chain->sync;
 is($office->sql("$ids sale"), '21', 'TRUNCATE at a branch deletes only its rows');
 
+# The old partition of a swap goes where the branch may not write.
+$office->as_owner->sql(
+	q{CREATE TABLE stock (id int, shop int, n converge.counter, PRIMARY KEY (shop, id))
+		PARTITION BY LIST (shop);
+	CREATE TABLE history (LIKE stock INCLUDING ALL) PARTITION BY LIST (shop);
+	CREATE TABLE stock_1 PARTITION OF stock FOR VALUES IN (7);
+	SELECT converge.set_branch_access('stock', 'own', 'own', 'shop');
+	INSERT INTO stock VALUES (1, 7, 100), (2, 7, 5)});
+$chain->sync;
+$leeds->pause('office');
+$office->pause('leeds');
+$leeds->sql('UPDATE stock SET n = n + 1 WHERE id = 1; DELETE FROM stock WHERE id = 2');
+$office->as_owner->sql(
+	q{ALTER TABLE stock DETACH PARTITION stock_1;
+	CREATE TABLE stock_2 PARTITION OF stock FOR VALUES IN (7);
+	INSERT INTO stock VALUES (1, 7, 1000), (2, 7, 5000);
+	ALTER TABLE history ATTACH PARTITION stock_1 FOR VALUES IN (7)});
+$leeds->resume('office');
+$office->resume('leeds');
+$chain->sync;
+is($office->sql(q{SELECT count(DISTINCT key) FROM converge.losses WHERE kind = 'refused'}),
+	2, 'late writes to a partition that is hidden by now are on record');
+is($_->sql('SELECT n::int8 FROM stock ORDER BY id'),
+	"1000\n5000", 'and do not reach its replacement on ' . $_->name)
+  for $office, $leeds;
+
 done_testing();
