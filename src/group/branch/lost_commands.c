@@ -152,7 +152,8 @@ lost_terms(const char *answer)
 CvgCommandMatch
 cvg_match_commands(const char *answer)
 {
-	CvgCommandMatch match = {.absent = strings_of(answer, "absent")};
+	CvgCommandMatch match = {.absent = strings_of(answer, "absent"),
+							 .is_named = cvg_json_is(answer, "named", "true")};
 	List	   *ids = strings_of(answer, "others");
 	List	   *texts = strings_of(answer, "texts");
 	List	   *others = NIL;
@@ -236,7 +237,8 @@ cvg_align_commands(const CvgCommandMatch *match)
 	if (match->absent == NIL)
 		return;
 
-	foreach_ptr(char, id, match->absent)
+	/* the erasures of a named branch are in its offer, and are taken after its rows */
+	foreach_ptr(char, id, match->is_named ? NIL : match->absent)
 	{
 		CvgNote		note;
 

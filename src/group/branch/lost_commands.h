@@ -30,6 +30,7 @@ typedef struct CvgCommandMatch
 	List	   *repetitions;	/* the office's */
 	List	   *missed;			/* the office's other commands and notes that are new here */
 	List	   *absent;			/* our commands and notes of which the office has no row */
+	bool		is_named;		/* the office is recovering from us */
 } CvgCommandMatch;
 
 /* Compare our commands with the office's. */

@@ -13,7 +13,6 @@
 #include <signal.h>
 
 #include "catalog/namespace.h"
-#include "group/branch/rekeyed_rows.h"
 #include "group/members/give_orders.h"
 #include "group/recovery/lost_items.h"
 #include "node/backend/errors.h"
@@ -29,7 +28,6 @@
 #include "nodes/makefuncs.h"
 #include "replication/reports/branch_reports.h"
 #include "schema/notes/access_notes.h"
-#include "schema/notes/erased_row.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/run/run_command.h"
@@ -197,24 +195,6 @@ is_dropped_key(List *items, const CvgLostItem *item)
 		((CvgLostItem *) llast(items))->kind == CVG_ITEM_COMMAND;
 }
 
-/*
- * Have the erasures among these items taken in their turn, if they are of the table whose key a
- * later item changes.  They name rows by the old key, of which no hand-in brings anything.
- */
-static void
-erase_before_key_change(List *items, const CvgLostItem *later)
-{
-	Oid			relid = later->kind == CVG_ITEM_NOTE && later->note.kind == CVG_NOTE_KEY_CHANGE ?
-		cvg_rekeyed_table(&later->note) : InvalidOid;
-
-	foreach_ptr(CvgLostItem, item, OidIsValid(relid) ? items : NIL)
-	{
-		if (item->kind == CVG_ITEM_NOTE && item->note.kind == CVG_NOTE_ERASURE &&
-			cvg_erasure_table(&item->note) == relid)
-			item->follows_rows = false;
-	}
-}
-
 /* Return the items (CvgLostItem *) in an object of offers, the oldest first. */
 static List *
 offered_items(const char *offers)
@@ -225,7 +205,6 @@ offered_items(const char *offers)
 	{
 		CvgLostItem *item = read_item(row);
 
-		erase_before_key_change(all, item);
 		if (is_dropped_key(all, item))
 			all = list_insert_nth(all, list_length(all) - 1, item);
 		else if (item->record == NULL || link_commands(all, item))
@@ -240,6 +219,7 @@ cvg_lost_items(const char *offers)
 	List	   *all = offered_items(offers);
 	List	   *lost = NIL;
 	List	   *refreshes = NIL;
+	CvgLostItem *next = NULL;
 
 	/* of the refreshes of a view, the last one is enough */
 	for (int i = list_length(all) - 1; i >= 0; i--)
@@ -254,8 +234,13 @@ cvg_lost_items(const char *offers)
 				continue;
 			refreshes = lappend(refreshes, text);
 		}
-		if (cvg_item_is_lost(item))
-			lost = lcons(item, lost);
+		if (!cvg_item_is_lost(item))
+			continue;
+		lost = lcons(item, lost);
+		if (!item->follows_rows)
+			next = item;
+		else if (item->kind == CVG_ITEM_NOTE && next != NULL)
+			next->erasures = lcons(&item->note, next->erasures);
 	}
 	return lost;
 }

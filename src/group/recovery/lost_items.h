@@ -35,6 +35,7 @@ typedef struct CvgLostItem
 	const char *fields;			/* its row, as a JSON object */
 	List	   *holders;		/* their names (char *) */
 	bool		follows_rows;	/* it is to be taken only once its holders have handed in */
+	List	   *erasures;		/* the lost ones (CvgNote *) between the last item and this one */
 
 	/* of a command */
 	CvgCommand	command;

@@ -30,7 +30,7 @@
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/notes/access_notes.h"
-#include "schema/notes/lost_erasures.h"
+#include "schema/notes/erasures.h"
 #include "schema/run/apply_command.h"
 #include "schema/run/late_rows.h"
 #include "schema/run/rulings.h"
@@ -130,26 +130,10 @@ is_overruled(const CvgNote *note)
 		cvg_command_stamp(((CvgNote *) llast(alike))->id) > cvg_command_stamp(note->id);
 }
 
-/* Delete the rows that the erasures among these items have erased. */
-static void
-delete_erased_rows(List *items)
-{
-	List	   *notes = NIL;
-
-	foreach_ptr(CvgLostItem, item, items)
-	{
-		if (item->kind == CVG_ITEM_NOTE && item->note.kind == CVG_NOTE_ERASURE)
-			notes = lappend(notes, &item->note);
-	}
-	cvg_delete_erased_rows(notes);
-}
-
 /* Take a note. */
 static void
 take_note(const Taking *t, const CvgLostItem *item)
 {
-	List	   *later;
-
 	if (item->note.kind == CVG_NOTE_BRANCH_ACCESS)
 		cvg_access_open_for(&item->note);
 	if (is_overruled(&item->note))
@@ -159,16 +143,10 @@ take_note(const Taking *t, const CvgLostItem *item)
 		return;
 	}
 	cvg_write_as_origin(store_item, unconstify(CvgLostItem *, item));
-	if (item->note.kind != CVG_NOTE_KEY_CHANGE)
-	{
+	if (item->note.kind == CVG_NOTE_KEY_CHANGE)
+		cvg_take_key_change(item, list_copy_tail(t->items, t->at + 1));
+	else
 		cvg_apply_stored(item->id);
-		return;
-	}
-	later = list_copy_tail(t->items, t->at + 1);
-	cvg_take_key_change(item, later);
-
-	/* later erasures name their rows by this key */
-	delete_erased_rows(later);
 }
 
 /* The sent defaults of a command, and those that were computed for it here. */
@@ -292,6 +270,8 @@ take_item(Taking *t, const CvgLostItem *item)
 {
 	List	   *open = list_copy(t->open);
 
+	/* the item may give their rows another key or table, record them, or show them to branches */
+	cvg_erase_restored_rows(item->erasures);
 	open_migration(t, item->migration);
 	if (!is_twin(item))
 	{
@@ -310,6 +290,20 @@ take_item(Taking *t, const CvgLostItem *item)
 		cvg_write_as_origin(declare_branch, unconstify(CvgLostItem *, item));
 	t->open = list_delete_ptr(t->open, unconstify(CvgLostItem *, item));
 	return true;
+}
+
+/* Delete the rows that the erasures among these items have erased. */
+static void
+delete_erased_rows(List *items)
+{
+	List	   *notes = NIL;
+
+	foreach_ptr(CvgLostItem, item, items)
+	{
+		if (item->kind == CVG_ITEM_NOTE && item->note.kind == CVG_NOTE_ERASURE)
+			notes = lappend(notes, &item->note);
+	}
+	cvg_erase_restored_rows(notes);
 }
 
 /* Take the next items in one transaction, up to the end of a migration.  "arg" is the Taking. */

@@ -651,6 +651,18 @@ cvg_erase(Oid rootid, Datum key, const CvgFetchAnswer *row)
 	return end_erasure(&e);
 }
 
+void
+cvg_erase_restored_rows(List *notes)
+{
+	foreach_ptr(CvgNote, note, cvg_delete_erased_rows(notes))
+	{
+		Erasure		e = begin_erasure(cvg_erasure_table(note));
+
+		e.further = list_make1(note);
+		(void) end_erasure(&e);
+	}
+}
+
 /*
  * Name the row of the current note by the key of its tombstone, if there is one.  That is needed if
  * only one of the two nodes has converted the key, since a digest cannot be converted.

@@ -31,6 +31,13 @@ typedef struct CvgErased
  */
 extern CvgErased cvg_erase(Oid rootid, Datum key, const CvgFetchAnswer *row);
 
+/*
+ * Delete and erase the rows that a restored office has of these lost erasures (CvgNote *).  The
+ * lost notes would not do: a command may yet hide the tombstones from them, and branches have seen
+ * them.
+ */
+extern void cvg_erase_restored_rows(List *notes);
+
 /* The CvgNoteHandler for a CVG_NOTE_ERASURE. */
 extern const char *cvg_erasure_arrived(const CvgNote *note);
 

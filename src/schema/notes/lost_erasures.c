@@ -11,6 +11,7 @@
 #include "access/xact.h"
 #include "core/row/move_marks.h"
 #include "node/catalog/commands.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/erased_row.h"
@@ -18,6 +19,7 @@
 #include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
 #include "storage/loss/rowjson.h"
+#include "storage/merge/crdt_column.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/rowscan.h"
 #include "storage/table/key_names.h"
@@ -25,6 +27,7 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
+#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
 /* A search for erased rows in one table. */
@@ -33,6 +36,7 @@ typedef struct Search
 	Relation	root;
 	CvgRel	   *rel;
 	CvgJsonReader reader;
+	List	   *further;		/* the notes (CvgNote *) that erase the rows which were deleted */
 
 	/* for the rows of the backup */
 	HTAB	   *by_hash;		/* of Alike */
@@ -41,7 +45,6 @@ typedef struct Search
 
 	/* for a stand-in */
 	const CvgNote *note;
-	List	   *further;
 } Search;
 
 /* The erased rows (CvgErasedRow *) whose keys have one hash. */
@@ -91,23 +94,57 @@ find_tombstone(Search *s, const CvgErasedRow *erased, CvgShelved *row)
 	return found;
 }
 
-/* Delete the locked row with this key on all nodes. */
+/*
+ * Delete the locked row with this key on all nodes.  If "lost" is later than the row's writes, the
+ * delete gets that dot.  A new one would beat a row that has been inserted under the key since.
+ */
 static void
-delete_row(const Search *s, Relation leaf, CvgRel *rel, TupleTableSlot *slot, CvgSlice key)
+delete_row(const Search *s, Relation leaf, CvgRel *rel, TupleTableSlot *slot, CvgSlice key,
+		   CvgDot lost)
 {
 	CvgSlice	state = cvg_slice_copy(cvg_rel_state(rel, slot));
+	CvgLocalWrite write = {CVG_OP_DELETE, rel->has_strategies || rel->desc->merges};
 	CvgBuf		image = cvg_new_buf();
+	CvgBuf		deleted = cvg_new_buf();
 
+	if (rel->desc->merges)
+		write.undone = cvg_crdt_undone(rel, slot);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_remove_row(leaf, rel, slot);
 	CommandCounterIncrement();
-	(void) cvg_delete_anew(s->root, key, cvg_buf_slice(&image), state);
+	if (lost.stamp > cvg_rowstate_last_dot(state).stamp &&
+		cvg_rowstate_write_at(&write, state, lost.replica, lost.stamp, &deleted) == CVG_OK)
+		cvg_delete_again(s->root, cvg_buf_slice(&image), cvg_buf_slice(&deleted));
+	else
+		(void) cvg_delete_anew(s->root, key, cvg_buf_slice(&image), state);
 }
 
 /* ----------------------------------------------------------------
  *		Rows of the backup
  * ----------------------------------------------------------------
  */
+
+/*
+ * Return the dot of the delete that a note names, of a row with this state.  The note has only its
+ * hash, which tells the timestamp for each replica.  If none fits, return the note's own dot.
+ */
+static CvgDot
+dot_of_delete(const CvgNote *note, CvgSlice state)
+{
+	CvgDot		own = {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)};
+	CvgBuf		replicas = cvg_new_buf();
+
+	(void) cvg_vclock_set(cvg_visible_clock(cvg_db()), own.replica, own.stamp, &replicas);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&replicas))
+	{
+		CvgStamp	stamp = (CvgStamp) ((uint64) note->erasure.deleted -
+										(uint64) cvg_dot_hash((CvgDot) {entry.id, 0}));
+
+		if (stamp > cvg_rowstate_born_at(state) && stamp <= own.stamp)
+			return (CvgDot) {cvg_slice_copy(entry.id), stamp};
+	}
+	return own;
+}
 
 /* Delete a row if it is one of those that are sought.  A CvgRowFn; "arg" is the Search. */
 static bool
@@ -129,7 +166,15 @@ delete_if_erased(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		if (cvg_rowstate_born_at(state) <= cvg_command_stamp(erased->note.id) &&
 			is_erased(s, erased, key.bytes, state))
 		{
-			delete_row(s, s->leaf, rel, slot, key.bytes);
+			MemoryContext old = MemoryContextSwitchTo(GetMemoryChunkContext(erased));
+			CvgNote    *again = palloc_object(CvgNote);
+
+			*again = erased->note;
+			again->erasure.only_birth = cvg_record_birth(state, cvg_slice(NULL, 0));
+			again->erasure.repeated = true;
+			s->further = lappend(s->further, again);
+			MemoryContextSwitchTo(old);
+			delete_row(s, s->leaf, rel, slot, key.bytes, dot_of_delete(&erased->note, state));
 			break;
 		}
 	}
@@ -158,7 +203,7 @@ seek_row(Search *s, const CvgNote *note)
 }
 
 /* Do the work of cvg_delete_erased_rows() for one table. */
-static void
+static List *
 delete_rows_of(Oid rootid, List *notes)
 {
 	Search		s = search_of(table_open(rootid, RowExclusiveLock));
@@ -180,17 +225,20 @@ delete_rows_of(Oid rootid, List *notes)
 		}
 	}
 	table_close(s.root, NoLock);
+	return s.further;
 }
 
-void
+List *
 cvg_delete_erased_rows(List *notes)
 {
 	List	   *tables = NIL;
+	List	   *further = NIL;
 
 	foreach_ptr(CvgNote, note, notes)
 		tables = list_append_unique_oid(tables, cvg_erasure_table(note));
 	foreach_oid(rootid, list_delete_oid(tables, InvalidOid))
-		delete_rows_of(rootid, notes);
+		further = list_concat(further, delete_rows_of(rootid, notes));
+	return further;
 }
 
 /* ----------------------------------------------------------------
@@ -219,7 +267,7 @@ delete_if_stand_in(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 		note->erasure.only_birth = cvg_record_birth(state, cvg_slice(NULL, 0));
 		s->further = list_make1(note);
 	}
-	delete_row(s, leaf, rel, slot, key.bytes);
+	delete_row(s, leaf, rel, slot, key.bytes, (CvgDot) {0});
 }
 
 List *

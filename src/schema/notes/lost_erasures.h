@@ -20,9 +20,9 @@
 
 /*
  * Delete the rows of these lost erasures (CvgNote *) on all nodes, unless a branch has brought that
- * delete.  Scans each table at most once.
+ * delete.  Returns a further note for each, which erases it.  Scans each table at most once.
  */
-extern void cvg_delete_erased_rows(List *notes);
+extern List *cvg_delete_erased_rows(List *notes);
 
 /*
  * Delete the row with this key on all nodes, if it stands in for that of an erasure.  It has a
