@@ -26,7 +26,8 @@
 typedef struct Search
 {
 	CvgStamp	created_at;		/* the office's group */
-	CvgStamp	dumped_at;		/* no later row of ours can have been in the dump */
+	CvgStamp	dumped_at;		/* or created_at, if that is unknown */
+	CvgStamp	until;			/* no later row of ours can have been in the dump */
 	CvgStamp	ordered_at;
 	bool		is_named;
 	MemoryContext mcxt;
@@ -50,7 +51,19 @@ may_be_copy(const Search *s, CvgSlice state)
 static bool
 may_be_original(const Search *s, CvgSlice state)
 {
-	return state.len > 0 && cvg_rowstate_born_at(state) < s->dumped_at;
+	return state.len > 0 && cvg_rowstate_born_at(state) < s->until;
+}
+
+/*
+ * Is the office's row in s->change the repetition of a lost insert, which a merge leaves as it is?
+ * Ours is younger than the dump then, and has the same values, none of which would count twice.
+ */
+static bool
+is_repeated(const Search *s, const CvgDescriptor *desc, const CvgFetchAnswer *ours)
+{
+	return ours->found == 1 && cvg_rowstate_born_at(ours->state) >= s->dumped_at &&
+		!desc->merges && !desc->has_strategies &&
+		cvg_slice_eq(ours->image, cvg_image_of_change(desc, &s->change));
 }
 
 /* Has the office had our row, deleted it, and inserted one of its own? */
@@ -117,7 +130,8 @@ compare_row(const CvgDescriptor *desc, const CvgSpooledRow *row, void *arg)
 		cvg_rel_try_key(root, s->change.key, (Datum[INDEX_MAX_KEYS]) {0}) != NULL)
 		return;
 	cvg_row_lookup(root, s->change.key, &ours);
-	if (may_be_original(s, ours.state) && !has_replaced(row->state, ours.state, desc->on_delete))
+	if (may_be_original(s, ours.state) && !has_replaced(row->state, ours.state, desc->on_delete) &&
+		!is_repeated(s, desc, &ours))
 		s->found = rootid;
 }
 
@@ -152,6 +166,9 @@ cvg_table_with_copied_rows(const char *peer, const char *answer)
 	if (cvg_json_is(answer, "ignore_states", "true") || cvg_own_order().followed_at > s->created_at)
 		return InvalidOid;
 	s->dumped_at = dumped_at != NULL ? Min(pg_strtoint64(dumped_at), s->created_at) : s->created_at;
+
+	/* a table that was local in the dump has later births; a recovery stops at that by itself */
+	s->until = cvg_json_is(answer, "has_recovered", "true") ? s->dumped_at : s->created_at;
 	s->ordered_at = pg_strtoint64(cvg_json_get(answer, "ordered_at"));
 	s->is_named = cvg_json_is(answer, "named", "true");
 	s->mcxt = CurrentMemoryContext;

@@ -212,10 +212,11 @@ describe_office(CvgDb *db, const char *name, const char *ids)
 	cvg_terms_refresh();
 	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object('access', $2::jsonb,"
 							" 'terms', $3::jsonb, 'dumped', $4, 'dumped_stable', $5,"
-							" 'dumped_at', nullif($6, 0), 'backup_at', $7, 'had', $8)", "ssssslss",
+							" 'dumped_at', nullif($6, 0), 'has_recovered', $7, 'backup_at', $8,"
+							" 'had', $9)", "ssssslbss",
 							compared, describe_access(), cvg_terms_as_calls(name),
 							cvg_dumped_horizons(), cvg_dumped_stable(),
-							cvg_note_kind_exists(CVG_NAMED_ORDER_NOTE) ? cvg_dumped_at() : 0,
+							cvg_dumped_at(), cvg_note_kind_exists(CVG_NAMED_ORDER_NOTE),
 							wants_counts ? psprintf(INT64_FORMAT, backup_at) : NULL,
 							wants_counts ? describe_horizons(db, backup_at) : NULL);
 }

@@ -27,7 +27,7 @@
  * access       for each table with an access: "schema", "table", "number" and the "record" in hex
  * terms        the calls that set the branch's terms (cvg_terms_as_calls())
  * dumped       this and "dumped_stable" are the clocks of dumped_horizons.h
- * dumped_at    in a recovery, when the office was dumped; or null
+ * dumped_at    when the office was dumped, or null; "has_recovered" says if it has named a branch
  * backup_at    if the offer is to have counts, the result of cvg_backup_time(); else null
  * had          likewise, the office's horizons
  *

@@ -131,4 +131,19 @@ $office->sql('SELECT converge.reinitialize_branches(ignore_states => true)');
 $chain->await_reinitialized;
 is($office->sql('SELECT n FROM stock'), 5, 'a person can overrule that');
 
+# --- a lost insert that a person has repeated ---
+$office->as_owner->sql(
+	q{CREATE TABLE till (id int PRIMARY KEY);
+	SELECT converge.set_branch_access('till', 'all', 'all')});
+$chain->sync;
+dump_to(earlier => '-d', $office->connstr);
+my $seed = 'INSERT INTO till VALUES (1)';
+$office->as_owner->sql($seed);
+$chain->sync;
+restore('earlier');
+$office->as_owner->sql($seed);
+$office->sql('SELECT converge.reinitialize_branches()');
+$chain->await_reinitialized;
+is($leeds->sql('TABLE till'), 1, 'a repeated insert is no copy');
+
 done_testing();
