@@ -16,6 +16,7 @@
 #include "access/xact.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem/auto_join_state.h"
 #include "node/shmem/latency_stats.h"
@@ -38,12 +39,17 @@ enum
 /*
  * The query for the rows in $1 that are newer than ours and differ from them.  $2 is the name of
  * this node, and $3 the latest timestamp that we accept.
+ *
+ * $4 says that this node is a branch.  Then an older row also ends the state "joining": a restored
+ * office dates its rows before what a branch has heard, and takes no row from a branch but its own,
+ * so nothing would ever renew them.
  */
 #define NEWS \
 	"SELECT n.* FROM jsonb_to_recordset($1::jsonb) n (node_name text, state text, witness bool," \
 	"     voter bool, number int4, total int4, stamp int8)" \
 	"   LEFT JOIN converge.roster r USING (node_name)" \
-	" WHERE n.node_name <> $2 AND n.stamp > coalesce(r.stamp, 0) AND n.stamp <= $3" \
+	" WHERE n.node_name <> $2 AND n.stamp <= $3" \
+	"   AND n.stamp > CASE WHEN $4 AND r.state = 'joining' THEN 0 ELSE coalesce(r.stamp, 0) END" \
 	"   AND n.state IS NOT NULL AND n.witness IS NOT NULL" \
 	"   AND (n.state, n.witness, n.voter, coalesce(n.number, r.number), coalesce(n.total, " \
 	"r.total))" \
@@ -279,8 +285,10 @@ cvg_roster_read(CvgDb *db)
 void
 cvg_roster_merge(CvgDb *db, const char *rows)
 {
+	bool		is_branch = cvg_own_branch() != NULL;
+
 	/* usually nothing is new, and then no lock is needed */
-	if (cvg_trusted_sql(NEWS, "ssl", rows, db->node_name, cvg_latest_stamp()) == 0)
+	if (cvg_trusted_sql(NEWS, "sslb", rows, db->node_name, cvg_latest_stamp(), is_branch) == 0)
 		return;
 	cvg_roster_lock();
 
@@ -291,7 +299,7 @@ cvg_roster_merge(CvgDb *db, const char *rows)
 						   " witness = excluded.witness, voter = excluded.voter,"
 						   " number = coalesce(excluded.number, o.number),"
 						   " total = coalesce(excluded.total, o.total), stamp = excluded.stamp",
-						   "ssl", rows, db->node_name, cvg_latest_stamp());
+						   "sslb", rows, db->node_name, cvg_latest_stamp(), is_branch);
 }
 
 bool

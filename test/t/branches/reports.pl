@@ -12,6 +12,15 @@ my $chain = Branches->new(
 my $office = $chain->node('office');
 my ($leeds, $york) = ($chain->open_branch(leeds => 7), $chain->open_branch(york => 8));
 $chain->sync;
+
+# A restored office may date a shop's state earlier than what another shop has last heard of it.
+$leeds->sql(
+	q{DELETE FROM converge.roster WHERE node_name = 'york';
+	INSERT INTO converge.roster (node_name, state, stamp) VALUES ('york', 'joining', 2 ^ 62)});
+$leeds->server->restart;
+ok( $leeds->happens(q{SELECT state FROM converge.roster WHERE node_name = 'york'}, 'active'),
+	'a shop takes from its office that a join is over');
+
 $leeds->server->stop;
 my $shop = $chain->login('leeds');
 my $now = $office->sql('SELECT ((extract(epoch FROM now()) - 946684799) * 1e6)::int8');
