@@ -18,7 +18,7 @@ $leeds->sql(
 	q{DELETE FROM converge.roster WHERE node_name = 'york';
 	INSERT INTO converge.roster (node_name, state, stamp) VALUES ('york', 'joining', 2 ^ 62)});
 $leeds->server->restart;
-ok( $leeds->happens(q{SELECT state FROM converge.roster WHERE node_name = 'york'}, 'active'),
+ok($leeds->happens(q{SELECT state FROM converge.roster WHERE node_name = 'york'}, 'active'),
 	'a shop takes from its office that a join is over');
 
 $leeds->server->stop;

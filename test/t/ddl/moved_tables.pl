@@ -267,6 +267,7 @@ my %rekeyings = (
 	  [ 0, $detach, $make_local, q{ALTER TABLE T_1 ALTER id TYPE numeric USING id * 1.0} ],
 	local_and_back => [ 1, join '; ', 'BEGIN', $detach, $make_local, $attach, 'COMMIT' ],
 	committed_first => [ 1, $detach, join '; ', 'BEGIN', @new_key, 'COMMIT' ]);
+
 for my $name (sort keys %rekeyings)
 {
 	my ($is_replicated, @steps) = @{ $rekeyings{$name} };
