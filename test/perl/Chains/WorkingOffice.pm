@@ -225,7 +225,12 @@ sub adopt_products
 			WHERE command ~ '^INSERT'});
 		for my $command (split /\n/, $commands)
 		{
-			my ($failed, undef, $error) = $self->node('office')->as_owner->try($command);
+			my $office = $self->node('office')->as_owner;
+			my ($failed, undef, $error) = $office->try($command);
+
+			# The shop may have missed the backfill, and then a person has to give the status.
+			($failed, undef, $error) = $office->try($command =~ s/NULL(?=::\S*text)/'filled'/gr)
+			  if $failed && $error =~ /null value in column "status"/;
 			die "$command: $error\n" if $failed && $error !~ /duplicate key/;
 			$self->{counts}{'adopted products'}++ if !$failed;
 		}
