@@ -16,7 +16,6 @@
 #include "access/xact.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/terms.h"
 #include "node/guc.h"
 #include "node/shmem/auto_join_state.h"
 #include "node/shmem/latency_stats.h"
@@ -285,7 +284,11 @@ cvg_roster_read(CvgDb *db)
 void
 cvg_roster_merge(CvgDb *db, const char *rows)
 {
-	bool		is_branch = cvg_own_branch() != NULL;
+	bool		is_branch;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	is_branch = cvg_member_is_declared(db, db->node_name);
+	LWLockRelease(&db->lock);
 
 	/* usually nothing is new, and then no lock is needed */
 	if (cvg_trusted_sql(NEWS, "sslb", rows, db->node_name, cvg_latest_stamp(), is_branch) == 0)
