@@ -311,9 +311,11 @@ check_peers(List *relids, List **unchecked)
 		if ((kind != RELKIND_RELATION && kind != RELKIND_PARTITIONED_TABLE) ||
 			OidIsValid(cvg_registered_root(relid)) || !cvg_class_ownercheck(relid, GetUserId()))
 			continue;
-		if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)) &&
-			(forget_deletes(relid) || cvg_has_new_rows(relid)))
-			written = relid;
+		if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
+		{
+			if (forget_deletes(relid) || cvg_has_new_rows(relid))
+				written = relid;
+		}
 		else if (cvg_has_new_rows(relid))
 			filled = lappend_oid(filled, relid);
 	}
