@@ -25,6 +25,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
+#include "storage/quarantine/takers.h"
 #include "storage/rights/as_owner.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
@@ -139,7 +140,7 @@ cvg_is_misplaced(const CvgRekeyed *rekeyed, Oid rootid, CvgSlice state)
 static bool
 continues(CvgSlice ours, CvgSlice theirs)
 {
-	return cvg_dots_cmp(cvg_rowstate_birth(ours), cvg_rowstate_birth(theirs)) == 0 ||
+	return cvg_have_same_birth(ours, theirs) ||
 		(cvg_rowstate_ever_deleted(ours) && cvg_rowstate_knows(ours, theirs) &&
 		 cvg_rowstate_born_at(ours) > cvg_rowstate_last_dot(theirs).stamp);
 }
