@@ -292,5 +292,7 @@ CVG_FUNCTION(table_access)
 	return cvg_return_row(fcinfo, cvg_col_text(cvg_reaches[access.read]),
 						  cvg_col_text(cvg_reaches[access.write]),
 						  cvg_col(Int16GetDatum(access.split_column)), cvg_col_bool(access.deletes),
-						  cvg_col_bool(access.set.stamp != 0));
+						  cvg_col_bool(access.set.stamp != 0), cvg_col_bool(access.is_label),
+						  cvg_col_text(access.is_label ? cvg_nulls_names[access.nulls] : NULL),
+						  cvg_col_bool(access.has_reader), cvg_col_bool(access.by_rule));
 }

@@ -26,7 +26,8 @@ CREATE FUNCTION converge.branch_value() RETURNS text
 COMMENT ON FUNCTION converge.branch_value() IS 'the main value of this branch';
 
 CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, OUT write text,
-    OUT split_column int2, OUT deletes bool, OUT is_set bool)
+    OUT split_column int2, OUT deletes bool, OUT is_set bool, OUT is_label bool, OUT nulls text,
+    OUT has_reader bool, OUT by_rule bool)
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'table_access';
 COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
     'internal: see the view converge.branch_tables';
@@ -35,7 +36,7 @@ CREATE VIEW converge.branch_tables AS
     SELECT c.oid::regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
         a.is_set
     FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
-        CROSS JOIN converge_internal.table_access(c.oid) a
+        CROSS JOIN converge_internal.table_access(c.oid) AS a
         LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
     WHERE c.relnamespace <> 'converge'::regnamespace::oid;
 COMMENT ON VIEW converge.branch_tables IS

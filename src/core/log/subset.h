@@ -27,6 +27,15 @@ typedef enum CvgReach
 	CVG_REACH_ALL = 2
 } CvgReach;
 
+/* What branches may do with rows whose label is {NULL}.  These numbers are stored and sent. */
+typedef enum CvgNulls
+{
+	CVG_NULLS_NONE = 0,
+	CVG_NULLS_READ = 1,			/* all read them */
+	CVG_NULLS_WRITE = 2,		/* all also write them, if they may write their own rows */
+	CVG_NULLS_OWN = 3			/* nothing: such rows get the label of the node that inserts them */
+} CvgNulls;
+
 /* The types that a split column can have. */
 typedef enum CvgSplitType
 {

@@ -71,3 +71,6 @@ CVG_CAPABILITY(CVG_CAP_HIDDEN_CASTS, 2, 0)
 
 /* the tables converge.recoveries, converge.offers and converge.behind */
 CVG_CAPABILITY(CVG_CAP_RECOVERY, 2, 0)
+
+/* tables that are split by a label, and the column "flags" of converge.branch_access */
+CVG_CAPABILITY(CVG_CAP_LABELS, 2, 0)

@@ -24,6 +24,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
@@ -57,8 +58,20 @@ enum
 	ACCESS_SPLIT_COLUMN,
 	ACCESS_DELETES,
 	ACCESS_SET_AT,
-	ACCESS_SET_BY
+	ACCESS_SET_BY,
+	ACCESS_FLAGS
 };
+
+/* The bits of cvg_access_flags().  The lowest two are a CvgNulls. */
+enum
+{
+	FLAG_NULLS = 0x03,
+	FLAG_LABEL = 0x04,
+	FLAG_READER = 0x08,
+	FLAG_BY_RULE = 0x10
+};
+
+const char *const cvg_nulls_names[] = {"none", "read", "write", "own", NULL};
 
 /*
  * Our replicated tables that branches get.  branch_writes.c has the few rows of them that a branch
@@ -384,6 +397,30 @@ reach_of_our_table(CvgSlice name)
 	return CVG_REACH_NONE;
 }
 
+int
+cvg_access_flags(const CvgAccess *access)
+{
+	return access->nulls | (access->is_label ? FLAG_LABEL : 0) |
+		(access->has_reader ? FLAG_READER : 0) | (access->by_rule ? FLAG_BY_RULE : 0);
+}
+
+bool
+cvg_access_take_flags(CvgAccess *access, int64 flags)
+{
+	access->is_label = (flags & FLAG_LABEL) != 0;
+	access->nulls = access->is_label ? flags & FLAG_NULLS : CVG_NULLS_NONE;
+	access->has_reader = access->is_label && (flags & FLAG_READER) != 0;
+	access->by_rule = (flags & FLAG_BY_RULE) != 0;
+	return cvg_access_flags(access) == flags;
+}
+
+bool
+cvg_access_equal(const CvgAccess *a, const CvgAccess *b)
+{
+	return a->read == b->read && a->write == b->write && a->split_column == b->split_column &&
+		a->deletes == b->deletes && cvg_access_flags(a) == cvg_access_flags(b);
+}
+
 CvgAccess
 cvg_table_access(Oid rootid)
 {
@@ -402,6 +439,7 @@ cvg_table_access(Oid rootid)
 			{cvg_rows_get_text(&rows, ACCESS_SET_BY),
 			DatumGetInt64(cvg_rows_get(&rows, ACCESS_SET_AT))}
 		};
+		(void) cvg_access_take_flags(&access, DatumGetInt16(cvg_rows_get(&rows, ACCESS_FLAGS)));
 	}
 	if (access.set.stamp == 0 && cvg_is_migration_table(rootid))
 		access.read = CVG_REACH_ALL;
@@ -426,8 +464,10 @@ cvg_table_access_store(Oid rootid, const CvgAccess *access)
 				 (Datum[]) {ObjectIdGetDatum(rootid), Int16GetDatum(access->read),
 				 Int16GetDatum(access->write), Int16GetDatum(access->split_column),
 				 BoolGetDatum(access->deletes), Int64GetDatum(access->set.stamp),
-				 CStringGetTextDatum(cvg_slice_string(access->set.replica))},
-				 (bool[ACCESS_SET_BY]) {false}, ACCESS_SET_BY);
+				 CStringGetTextDatum(cvg_slice_string(access->set.replica)),
+				 Int16GetDatum(cvg_access_flags(access))},
+				 (bool[ACCESS_FLAGS]) {false},
+				 cvg_installed(CVG_CAP_LABELS) ? ACCESS_FLAGS : ACCESS_SET_BY);
 }
 
 void

@@ -81,7 +81,23 @@ typedef struct CvgAccess
 	AttrNumber	split_column;	/* of the root; 0 unless one of the rights is CVG_REACH_OWN */
 	bool		deletes;
 	CvgDot		set;			/* when and by whom it was set; CVG_NO_DOT if never */
+	bool		is_label;		/* does the split column hold labels (core/log/label.h)? */
+	CvgNulls	nulls;			/* only with labels */
+	bool		has_reader;		/* may they name a reader? */
+	bool		by_rule;		/* has set_schema_access() chosen the access? */
 } CvgAccess;
+
+/* The names of the values of CvgNulls, up to a NULL. */
+extern const char *const cvg_nulls_names[];
+
+/* Are two accesses of one table the same, whenever they were set? */
+extern bool cvg_access_equal(const CvgAccess *a, const CvgAccess *b);
+
+/* Return the last four fields as they are stored and sent.  All but 0 need CVG_CAP_LABELS. */
+extern int	cvg_access_flags(const CvgAccess *access);
+
+/* Set those fields.  Returns false if the number is invalid. */
+extern bool cvg_access_take_flags(CvgAccess *access, int64 flags);
 
 /*
  * Return the access of a table that is or was replicated, which must not be a partition.  If nobody

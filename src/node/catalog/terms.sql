@@ -43,7 +43,8 @@ CREATE TABLE converge.branch_access (
     split_column int2 NOT NULL, -- its attribute number, or 0
     deletes bool NOT NULL,
     set_at int8 NOT NULL,
-    set_by text NOT NULL
+    set_by text NOT NULL,
+    flags int2 NOT NULL DEFAULT 0   -- see cvg_access_flags()
 );
 COMMENT ON TABLE converge.branch_access IS
     'internal: what branches may do in each table; see converge.branch_tables';

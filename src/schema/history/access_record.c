@@ -9,6 +9,9 @@
  *   u8 read | u8 write | u8 deletes | slice split column | u64 set at | slice set by |
  *   u8 on_delete | for each key column: slice name
  *
+ * The byte "write" has cvg_access_flags() above its lowest two bits.  A release that knows no flags
+ * finds such a record damaged, and does not take a label for a plain value.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -21,6 +24,8 @@
 #include "schema/history/access_record.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
+
+#define WRITE_BITS	2
 
 /* A decoded record. */
 typedef struct AccessRecord
@@ -52,7 +57,7 @@ cvg_access_record(Oid relid)
 		return cvg_slice(NULL, 0);
 	out = cvg_new_buf();
 	cvg_put_u8(&out, access.read);
-	cvg_put_u8(&out, access.write);
+	cvg_put_u8(&out, access.write | cvg_access_flags(&access) << WRITE_BITS);
 	cvg_put_u8(&out, access.deletes);
 	put_column(&out, relid, access.split_column);
 	cvg_put_u64(&out, access.set.stamp);
@@ -71,9 +76,12 @@ decode_record(Oid relid, CvgSlice bytes, AccessRecord *record)
 {
 	CvgReader	r = cvg_reader(bytes);
 	CvgAccess  *access = &record->access;
+	uint8		write;
 
 	access->read = cvg_get_u8(&r);
-	access->write = cvg_get_u8(&r);
+	write = cvg_get_u8(&r);
+	access->write = write % (1 << WRITE_BITS);
+	cvg_reader_fail_if(&r, !cvg_access_take_flags(access, write >> WRITE_BITS), CVG_E_LIMIT);
 	access->deletes = cvg_get_u8(&r) != 0;
 	access->split_column = get_attnum(relid, cvg_slice_string(cvg_get_slice(&r, NAMEDATALEN - 1)));
 	access->set.stamp = (CvgStamp) cvg_get_u64(&r);

@@ -64,6 +64,7 @@ store_access(Oid relid, const CvgNote *note)
 	CvgAccess	access = {given->read, given->write, find_split_column(relid, given),
 		given->deletes, set};
 
+	(void) cvg_access_take_flags(&access, given->flags);
 	cvg_table_access_store(relid, &access);
 	CommandCounterIncrement();
 	return given->opens || access.read != old.read || access.split_column != old.split_column ||
@@ -266,7 +267,8 @@ cvg_access_set(Oid relid, const CvgAccess *access)
 
 	note.number = cvg_history_table_number(relid);
 	note.branch_access = (CvgAccessNote) {access->read, access->write,
-		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes};
+		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes,
+		.flags = cvg_access_flags(access)};
 	note.branch_access.opens = open_table(relid, access, inserted);
 	cvg_note_write(&note);
 	(void) store_access(relid, &note);

@@ -63,6 +63,7 @@ typedef struct CvgAccessNote
 	int64		by_number;		/* among the columns of that name */
 	bool		deletes;
 	bool		opens;			/* an opening comes with it, so branches have to copy the table */
+	int64		flags;			/* cvg_access_flags() */
 } CvgAccessNote;
 
 /* Branches may read more from now on (node/catalog/openings.h). */

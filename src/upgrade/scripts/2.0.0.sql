@@ -7,6 +7,12 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 ALTER TABLE converge.dumped_horizons ADD stable converge.vclock, ADD dumped_at int8;
+ALTER TABLE converge.branch_access ADD flags int2 NOT NULL DEFAULT 0;
+-- This function gets more columns.  The view that calls it is replaced before it is dropped.
+ALTER FUNCTION converge_internal.table_access(pg_catalog.regclass) RENAME TO former_table_access;
+--- before CREATE VIEW converge.branch_tables
+COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
+    'internal: see the view converge.branch_tables';
 --- before CREATE FUNCTION converge.row_state_value_alike(
 -- The classes that go by states remain for the indexes, partitions and views that use them.  Their
 -- equality now joins by merging (types/templates/equality.sql), and the plain = by the new classes.
@@ -32,6 +38,7 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 
 DROP FUNCTION converge.value_eq_support(internal);
 DROP FUNCTION converge_internal.horizons_for_dump();
+DROP FUNCTION converge_internal.former_table_access(regclass);
 
 -- The operators = and <> now ignore states.  Rebuild the indexes whose expressions use them.
 DO $$
