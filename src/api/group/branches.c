@@ -171,7 +171,8 @@ check_values(const char *name, List *values)
 
 		CHECK_FOR_INTERRUPTS();
 		if (!cvg_ranges_hold(ranges, value) &&
-			(branch == NULL || !cvg_branch_owns(branch, CVG_SPLIT_TEXT, value)))
+			(branch == NULL ||
+			 !cvg_is_owned(branch->owned[CVG_SPLIT_TEXT], cvg_split_value(CVG_SPLIT_TEXT, value))))
 			ereport(ERROR,
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("no column by which a table is split can hold the value \"%s\"", value),

@@ -36,9 +36,10 @@ may_write(Oid relid, const CvgRowTexts *row)
 
 	if (access.write == CVG_REACH_OWN && row != NULL && row->relid == relid &&
 		row->values[access.split_column] != NULL)
-		return cvg_branch_owns(cvg_own_branch(), cvg_split_type_of(relid),
+		return cvg_branch_owns(cvg_own_branch(), &access, cvg_split_type_of(relid),
 							   row->values[access.split_column]);
-	return access.write != CVG_REACH_NONE && access.write == access.read;
+	return access.write != CVG_REACH_NONE && access.write == access.read && !access.has_reader &&
+		access.nulls != CVG_NULLS_READ;
 }
 
 /* May this node run the command of a choice? */

@@ -8,6 +8,7 @@
 #include "core/log/subset.h"
 
 #include "core/log/incarnation.h"
+#include "core/log/label.h"
 
 CvgSplitType
 cvg_split_type(CvgSlice type_name)
@@ -30,14 +31,41 @@ cvg_split_type(CvgSlice type_name)
 }
 
 bool
-cvg_rule_owns(const CvgRule *rule, CvgValue value)
+cvg_is_owned(CvgOwned owned, CvgSlice value)
+{
+	int			at = cvg_slices_find(owned.values, owned.n, value);
+
+	return at < owned.n && cvg_slice_eq(owned.values[at], value);
+}
+
+/*
+ * Does the right CVG_REACH_OWN cover a label?  The owner reads its row whatever the reader is, so
+ * that it gets the delete when the table loses its readers.
+ */
+static bool
+covers_label(const CvgRule *rule, CvgLabel label, bool writes)
+{
+	bool		has_reader = label.reader.len > 0;
+
+	if (label.kind == CVG_LABEL_NULL)
+		return writes ? rule->nulls == CVG_NULLS_WRITE : cvg_nulls_are_read(rule->nulls);
+	if (label.kind != CVG_LABEL_OWNED || (writes && has_reader && !rule->has_reader))
+		return false;
+	return cvg_is_owned(rule->owned, label.owner) ||
+		(!writes && has_reader && rule->has_reader && cvg_is_owned(rule->owned, label.reader));
+}
+
+/* Likewise for any value of the split column. */
+static bool
+covers_value(const CvgRule *rule, CvgValue value, bool writes)
 {
 	uint8		wide[sizeof(int64)];
 	CvgSlice	bytes = value.bytes;
-	int			at;
 
 	if (value.kind != CVG_VALUE_BINARY)
 		return false;
+	if (rule->type == CVG_SPLIT_LABEL)
+		return covers_label(rule, cvg_label_parse(bytes), writes && !rule->is_trusting);
 	if (rule->type == CVG_SPLIT_INTEGER)
 	{
 		if (bytes.len != sizeof(int16) && bytes.len != sizeof(int32) && bytes.len != sizeof(int64))
@@ -46,8 +74,13 @@ cvg_rule_owns(const CvgRule *rule, CvgValue value)
 		memcpy(wide + sizeof(wide) - bytes.len, bytes.data, bytes.len);
 		bytes = cvg_slice(wide, sizeof(wide));
 	}
-	at = cvg_slices_find(rule->owned.values, rule->owned.n, bytes);
-	return at < rule->owned.n && cvg_slice_eq(rule->owned.values[at], bytes);
+	return cvg_is_owned(rule->owned, bytes);
+}
+
+bool
+cvg_rule_owns(const CvgRule *rule, CvgValue value)
+{
+	return covers_value(rule, value, true);
 }
 
 /* Is the note whose key is at the reader only for offices?  True if the reader fails. */
@@ -60,17 +93,18 @@ is_withheld(CvgReader *key)
 	return !cvg_reader_ok(key) || (colon != NULL && colon[1] == CVG_WITHHELD_MARK[1]);
 }
 
-/* Does a right cover the row whose key is at the reader?  False if the reader fails. */
+/* May the branch read, or write, the row whose key is at the reader?  False if that fails. */
 static bool
-reaches(const CvgRule *rule, CvgReach reach, CvgReader *key)
+reaches(const CvgRule *rule, bool writes, CvgReader *key)
 {
+	CvgReach	reach = writes ? rule->write : rule->read;
 	CvgValue	value = {CVG_VALUE_NULL};
 
 	if (reach != CVG_REACH_OWN)
 		return reach == CVG_REACH_ALL && !(rule->withholds && is_withheld(key));
 	for (int i = 0; i < rule->keypos; i++)
 		value = cvg_get_value(key);
-	return cvg_reader_ok(key) && cvg_rule_owns(rule, value);
+	return cvg_reader_ok(key) && covers_value(rule, value, writes);
 }
 
 bool
@@ -78,7 +112,7 @@ cvg_rule_reads(const CvgRule *rule, CvgSlice key)
 {
 	CvgReader	r = cvg_reader(key);
 
-	return reaches(rule, rule->read, &r);
+	return reaches(rule, false, &r);
 }
 
 bool
@@ -86,7 +120,7 @@ cvg_rule_writes(const CvgRule *rule, CvgSlice key)
 {
 	CvgReader	r = cvg_reader(key);
 
-	return reaches(rule, rule->write, &r);
+	return reaches(rule, true, &r);
 }
 
 CvgRule
@@ -94,6 +128,7 @@ cvg_rule_trusting(CvgRule rule)
 {
 	rule.write = rule.read;
 	rule.deletes = true;
+	rule.is_trusting = true;
 	return rule;
 }
 

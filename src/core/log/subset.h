@@ -7,7 +7,8 @@
  * data is an *office*.  The *terms* say which values each branch *owns*, such as its shop number,
  * and what branches may do in each table.  A row is a branch's own if the table's *split column*
  * has one of those values.  That column is part of the key, so the key of a change or tombstone
- * is enough to tell.  The rows that a branch may read are its *subset*.
+ * is enough to tell.  The rows that a branch may read are its *subset*.  The column may also hold
+ * labels (label.h), which can give a row a reader, or give it to all branches.
  *
  * To *strip* an entry is to remove the changes outside a subset (stripper.h).  The *gate* is the
  * test of a change that a branch has made.  Whatever cannot be classified is removed or refused.
@@ -42,6 +43,7 @@ typedef enum CvgSplitType
 	CVG_SPLIT_INTEGER,
 	CVG_SPLIT_TEXT,
 	CVG_SPLIT_UUID,
+	CVG_SPLIT_LABEL,			/* text, where the access says that it is a label */
 	CVG_SPLIT_UNFIT				/* any other type; also the number of those above */
 } CvgSplitType;
 
@@ -50,13 +52,16 @@ extern CvgSplitType cvg_split_type(CvgSlice type_name);
 
 /*
  * The values of a branch, as read for one CvgSplitType, and sorted by cvg_slices_sort().  They have
- * the binary form of a change; an integer is an int8.
+ * the binary form of a change; an integer is an int8.  For a label they are its elements.
  */
 typedef struct CvgOwned
 {
 	int			n;
 	CvgSlice   *values;
 } CvgOwned;
+
+/* Is a value, in the form that they have, among them? */
+extern bool cvg_is_owned(CvgOwned owned, CvgSlice value);
 
 /* What one branch may do with the rows that one descriptor describes.  All zeros allow nothing. */
 typedef struct CvgRule
@@ -70,7 +75,17 @@ typedef struct CvgRule
 	int			column;			/* its place among all columns, from 1; 0 if it is not there */
 	bool		withholds;		/* these are notes, and it reads none with CVG_WITHHELD_MARK */
 	CvgStamp	since;			/* when the terms behind the rule were last set */
+	CvgNulls	nulls;			/* these two are only for labels */
+	bool		has_reader;
+	bool		is_trusting;	/* see cvg_rule_trusting() */
 } CvgRule;
+
+/* Do all branches read the rows whose label is {NULL}? */
+static inline bool
+cvg_nulls_are_read(CvgNulls nulls)
+{
+	return nulls == CVG_NULLS_READ || nulls == CVG_NULLS_WRITE;
+}
 
 /*
  * The key of a note is a replica id, ":" and a timestamp.  A zero before the timestamp marks a note
@@ -88,7 +103,7 @@ cvg_rule_reads_all(const CvgRule *rule)
 /* Return the rule for the one entry in which a trusted branch hands in all that it reads. */
 extern CvgRule cvg_rule_trusting(CvgRule rule);
 
-/* Does the branch own this value of the split column? */
+/* Does a right to write its own rows cover this value of the split column? */
 extern bool cvg_rule_owns(const CvgRule *rule, CvgValue value);
 
 /* Is a row in the subset?  "key" begins with its key values, encoded as in a change. */

@@ -16,6 +16,7 @@
 #include "node/sql/sql.h"
 #include "schema/notes/access_notes.h"
 #include "schema/notes/object_names.h"
+#include "schema/replicate/split_tables.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
 #include "storage/log/attach.h"
@@ -63,20 +64,23 @@ static const struct
  */
 
 /*
- * Return an SQL condition for the rows of a split table that have one of these values (char *), or
- * with "is_not" for the others.
+ * Return an SQL condition for the rows of a split table that a branch reads for having one of these
+ * values (char *), or with "is_not" for those that it does not read.
  */
 static char *
 value_condition(Oid root, List *values, bool is_not)
 {
-	AttrNumber	column = cvg_table_access(root).split_column;
-	const CvgRel *rel = cvg_rel_by_oid(root);
-	const char *name = get_attname(root, column, false);
-	const CvgColumn *described =
-		&rel->desc->columns[cvg_descriptor_column(rel->desc, cvg_slice_cstring(name))];
-	CvgSplitType type = cvg_split_type(cvg_type_base(described->type_name));
+	CvgAccess	access = cvg_table_access(root);
+	const char *name = get_attname(root, access.split_column, false);
+	CvgSplitType type = cvg_split_type_of(root);
 	StringInfo	list = makeStringInfo();
 
+	if (type == CVG_SPLIT_LABEL)
+		return psprintf("%sconverge_internal.reads_label(%s, %s, nulls => %s, has_reader => %s)",
+						is_not ? "NOT " : "", quote_identifier(name),
+						quote_literal_cstr(cvg_array_text(values)),
+						is_not && cvg_nulls_are_read(access.nulls) ? "true" : "false",
+						access.has_reader ? "true" : "false");
 	foreach_ptr(char, value, values)
 	{
 		if (cvg_split_value(type, value).data != NULL)
@@ -230,7 +234,7 @@ attaching_opens(Oid relid, Oid root)
 		return false;
 	before = cvg_table_access(cvg_registered_root(relid));
 	after = cvg_table_access(root);
-	return after.read > before.read ||
+	return after.read > before.read || cvg_labels_open_more(&before, &after) ||
 		(after.read == CVG_REACH_OWN && before.read == CVG_REACH_OWN &&
 		 strcmp(get_attname(cvg_registered_root(relid), before.split_column, false),
 				get_attname(root, after.split_column, false)) != 0);

@@ -28,6 +28,7 @@ typedef struct Opening
 	CvgReach	had;			/* of the table; for values, CVG_REACH_NONE if the branch is new */
 	CvgStamp	began;			/* no row that its transaction has inserted is older; or 0 */
 	List	   *added;			/* the values (char *) */
+	CvgAccess	labels;			/* the former flags, if "had" is CVG_REACH_OWN */
 } Opening;
 
 /* The openings of a table, or with InvalidOid those of the branch's values. */
@@ -68,6 +69,7 @@ add_opening(const CvgNoteRow *row)
 	(void) cvg_vclock_parse(cvg_facts_string(facts, "past"), &past, NULL);
 	*opening = (Opening) {cvg_slice_cstring(row->id), cvg_buf_slice(&past),
 		(CvgReach) cvg_facts_integer(facts, "had"), cvg_facts_integer(facts, "began")};
+	(void) cvg_access_take_flags(&opening->labels, cvg_facts_integer(facts, "flags"));
 	if (cvg_vclock_join(cache.past, opening->past, &joined) != CVG_OK)
 		elog(ERROR, "could not join the clocks of openings");
 	cache.past = cvg_buf_slice(&joined);
@@ -130,22 +132,27 @@ is_within(CvgSlice progress, const CvgEntryHeader *header)
 static void
 disown(CvgRule *rule, List *values)
 {
-	CvgOwned	gone = {0, palloc_array(CvgSlice, list_length(values) + 1)};
+	CvgOwned	gone = cvg_owned_of(rule->type, values);
 	CvgOwned	left = {0, palloc_array(CvgSlice, rule->owned.n + 1)};
 
-	foreach_ptr(char, value, values)
-	{
-		gone.values[gone.n] = cvg_split_value(rule->type, value);
-		gone.n += gone.values[gone.n].data != NULL;
-	}
-	gone.n = cvg_slices_sort(gone.values, gone.n);
 	for (int i = 0; i < rule->owned.n; i++)
 	{
-		if (!cvg_rule_owns(&(CvgRule) {.type = rule->type,.owned = gone},
-						   (CvgValue) {CVG_VALUE_BINARY, rule->owned.values[i]}))
+		if (!cvg_is_owned(gone, rule->owned.values[i]))
 			left.values[left.n++] = rule->owned.values[i];
 	}
 	rule->owned = left;
+}
+
+/* Narrow a rule to what branches could read before the opening of its table. */
+static void
+close_table(CvgRule *rule, const Opening *opening)
+{
+	rule->read = Min(rule->read, opening->had);
+	if (opening->had != CVG_REACH_OWN)
+		return;
+	rule->has_reader &= opening->labels.has_reader;
+	if (!cvg_nulls_are_read(opening->labels.nulls))
+		rule->nulls = CVG_NULLS_NONE;
 }
 
 /* Narrow the rule of a table for one entry, and fill *opened if that opens the table. */
@@ -154,6 +161,7 @@ narrow_rule(Oid relid, const CvgEntryHeader *header, const CvgStripper *surveyed
 			CvgOpened *opened)
 {
 	CvgReach	had = CVG_REACH_ALL;
+	List	   *own = NIL;		/* the entry's own openings */
 
 	foreach_ptr(Opening, opening, openings_of(relid))
 	{
@@ -162,9 +170,12 @@ narrow_rule(Oid relid, const CvgEntryHeader *header, const CvgStripper *surveyed
 		if (note > opened->note && opening->began != 0)
 			*opened = (CvgOpened) {.note = note,.since = {header->origin, opening->began}};
 		if (note > 0)
+		{
 			had = Min(had, opening->had);
+			own = lappend(own, opening);
+		}
 		else if (is_within(opening->past, header))
-			rule->read = Min(rule->read, opening->had);
+			close_table(rule, opening);
 	}
 	foreach_ptr(Opening, opening, openings_of(InvalidOid))
 	{
@@ -177,7 +188,8 @@ narrow_rule(Oid relid, const CvgEntryHeader *header, const CvgStripper *surveyed
 	}
 	if (opened->note > 0)
 		opened->rule = *rule;
-	rule->read = Min(rule->read, had);
+	foreach_ptr(Opening, opening, own)
+		close_table(rule, opening);
 }
 
 void

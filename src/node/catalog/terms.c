@@ -15,6 +15,7 @@
 #include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
+#include "core/log/label.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
@@ -143,22 +144,82 @@ read_uuid(const char *value)
 		cvg_slice(NULL, 0);
 }
 
+/* Return a text as it is in a change. */
+static CvgSlice
+read_text(const char *value)
+{
+	return cvg_slice_cstring(pg_server_to_any(value, (int) strlen(value), PG_UTF8));
+}
+
 CvgSlice
 cvg_split_value(CvgSplitType type, const char *value)
 {
-	return type == CVG_SPLIT_INTEGER ? read_integer(value) :
-		type == CVG_SPLIT_UUID ? read_uuid(value) :
-		cvg_slice_cstring(pg_server_to_any(value, (int) strlen(value), PG_UTF8));
+	CvgBuf		element;
+
+	if (type != CVG_SPLIT_LABEL)
+		return type == CVG_SPLIT_INTEGER ? read_integer(value) :
+			type == CVG_SPLIT_UUID ? read_uuid(value) : read_text(value);
+	element = cvg_new_buf();
+	cvg_label_put_element(&element, read_text(value));
+	return cvg_buf_slice(&element);
 }
 
 bool
-cvg_branch_owns(const CvgBranch *branch, CvgSplitType type, const char *value)
+cvg_branch_owns(const CvgBranch *branch, const CvgAccess *access, CvgSplitType type,
+				const char *value)
 {
-	CvgSlice	bytes = cvg_split_value(type, value);
+	CvgSlice	bytes = type == CVG_SPLIT_LABEL ? read_text(value) : cvg_split_value(type, value);
 
 	return type != CVG_SPLIT_UNFIT && bytes.data != NULL &&
-		cvg_rule_owns(&(CvgRule) {.type = type,.owned = branch->owned[type]},
+		cvg_rule_owns(&(CvgRule) {.type = type,.owned = branch->owned[type],
+					  .nulls = access->nulls,.has_reader = access->has_reader},
 					  (CvgValue) {CVG_VALUE_BINARY, bytes});
+}
+
+/* Return the texts (char *) of a text[], without its nulls. */
+static List *
+texts_in(Datum array)
+{
+	List	   *texts = NIL;
+	Datum	   *values;
+	bool	   *nulls;
+	int			n;
+
+	deconstruct_array(DatumGetArrayTypeP(array), TEXTOID, -1, false, TYPALIGN_INT, &values, &nulls,
+					  &n);
+	for (int i = 0; i < n; i++)
+	{
+		if (!nulls[i])
+			texts = lappend(texts, TextDatumGetCString(values[i]));
+	}
+	return texts;
+}
+
+CvgOwned
+cvg_owned_of(CvgSplitType type, List *values)
+{
+	CvgOwned	owned = {0, palloc_array(CvgSlice, list_length(values) + 1)};
+
+	foreach_ptr(char, value, values)
+	{
+		owned.values[owned.n] = cvg_split_value(type, value);
+		owned.n += owned.values[owned.n].data != NULL;
+	}
+	owned.n = cvg_slices_sort(owned.values, owned.n);
+	return owned;
+}
+
+/* converge_internal.reads_label(label, owns, nulls, has_reader) */
+CVG_FUNCTION(reads_label)
+{
+	CvgRule		rule = {.type = CVG_SPLIT_LABEL,
+		.owned = cvg_owned_of(CVG_SPLIT_LABEL, texts_in(PG_GETARG_DATUM(1))),
+		.nulls = PG_GETARG_BOOL(2) ? CVG_NULLS_READ : CVG_NULLS_NONE,
+		.has_reader = PG_GETARG_BOOL(3)};
+	CvgSlice	label = read_text(TextDatumGetCString(PG_GETARG_DATUM(0)));
+
+	rule = cvg_rule_trusting(rule);
+	PG_RETURN_BOOL(cvg_rule_owns(&rule, (CvgValue) {CVG_VALUE_BINARY, label}));
 }
 
 /* Return the branch in the current row of converge.branch_values. */
@@ -166,9 +227,6 @@ static CvgBranch *
 read_branch(const CvgRows *rows)
 {
 	CvgBranch  *branch = palloc0_object(CvgBranch);
-	Datum	   *values;
-	bool	   *nulls;
-	int			n;
 
 	branch->name = TextDatumGetCString(cvg_rows_get(rows, VALUES_NODE_NAME));
 	branch->declared_at = DatumGetInt64(cvg_rows_get(rows, VALUES_DECLARED_AT));
@@ -180,27 +238,9 @@ read_branch(const CvgRows *rows)
 		DatumGetBool(cvg_rows_get(rows, VALUES_WAS_FULL)),
 		DatumGetBool(cvg_rows_get(rows, VALUES_IGNORE_STATES))
 	};
-	deconstruct_array(DatumGetArrayTypeP(cvg_rows_get(rows, VALUES_OWNS)), TEXTOID, -1, false,
-					  TYPALIGN_INT, &values, &nulls, &n);
-	for (int i = 0; i < n; i++)
-	{
-		if (!nulls[i])
-			branch->owns = lappend(branch->owns, TextDatumGetCString(values[i]));
-	}
+	branch->owns = texts_in(cvg_rows_get(rows, VALUES_OWNS));
 	for (CvgSplitType type = 0; type < CVG_SPLIT_UNFIT; type++)
-	{
-		CvgOwned   *owned = &branch->owned[type];
-
-		owned->values = palloc_array(CvgSlice, n + 1);
-		foreach_ptr(char, value, branch->owns)
-		{
-			CvgSlice	bytes = cvg_split_value(type, value);
-
-			if (bytes.data != NULL)
-				owned->values[owned->n++] = bytes;
-		}
-		owned->n = cvg_slices_sort(owned->values, owned->n);
-	}
+		branch->owned[type] = cvg_owned_of(type, branch->owns);
 	return branch;
 }
 
@@ -421,6 +461,21 @@ cvg_access_equal(const CvgAccess *a, const CvgAccess *b)
 		a->deletes == b->deletes && cvg_access_flags(a) == cvg_access_flags(b);
 }
 
+bool
+cvg_labels_open_more(const CvgAccess *before, const CvgAccess *after)
+{
+	return before->read == CVG_REACH_OWN && after->read == CVG_REACH_OWN &&
+		(after->has_reader > before->has_reader ||
+		 cvg_nulls_are_read(after->nulls) > cvg_nulls_are_read(before->nulls));
+}
+
+bool
+cvg_access_reads_alike(const CvgAccess *a, const CvgAccess *b)
+{
+	return a->read == b->read && (a->read != CVG_REACH_OWN || a->is_label == b->is_label) &&
+		!cvg_labels_open_more(a, b) && !cvg_labels_open_more(b, a);
+}
+
 CvgAccess
 cvg_table_access(Oid rootid)
 {
@@ -491,8 +546,9 @@ cvg_has_terms(void)
  * before its values were converted, and keypos does if it is from before the column was in the key.
  */
 static void
-find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescriptor *desc)
+find_split_column(CvgRule *rule, Oid rootid, const CvgAccess *access, const CvgDescriptor *desc)
 {
+	AttrNumber	attnum = access->split_column;
 	int			npast;
 	int			nfound = 0;
 	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
@@ -512,12 +568,13 @@ find_split_column(CvgRule *rule, Oid rootid, AttrNumber attnum, const CvgDescrip
 		CvgSplitType type = cvg_split_type(cvg_type_base(desc->columns[i].type_name));
 
 		if (column != NULL && column->attnum == attnum && type != CVG_SPLIT_UNFIT &&
+			(type == CVG_SPLIT_TEXT || !access->is_label) &&
 			type == cvg_split_type(cvg_type_base(now->type_name)) &&
 			cvg_past_steps(past, npast, column, then + desc->ncolumns) == 0)
 		{
 			rule->keypos = desc->columns[i].keypos;
 			rule->column = i + 1;
-			rule->type = type;
+			rule->type = access->is_label ? CVG_SPLIT_LABEL : type;
 		}
 	}
 }
@@ -536,9 +593,10 @@ make_rule(const CvgDescriptor *desc)
 	if (!cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &table))
 		return rule;
 	access = cvg_table_access(table.relid);
-	rule = (CvgRule) {access.read, access.write, access.deletes,.since = access.set.stamp};
+	rule = (CvgRule) {access.read, access.write, access.deletes,.since = access.set.stamp,
+					  .nulls = access.nulls,.has_reader = access.has_reader};
 	if (access.split_column != 0)
-		find_split_column(&rule, table.relid, access.split_column, desc);
+		find_split_column(&rule, table.relid, &access, desc);
 	return rule;
 }
 

@@ -61,8 +61,8 @@ extern const CvgBranch *cvg_own_branch(void);
 /* Return the form that a value has in a CvgOwned.  Its "data" is NULL if it is not of this type. */
 extern CvgSlice cvg_split_value(CvgSplitType type, const char *value);
 
-/* Does a branch own the value that has this text, in a split column of this type? */
-extern bool cvg_branch_owns(const CvgBranch *branch, CvgSplitType type, const char *value);
+/* Return those of some values (char *) that are of this type. */
+extern CvgOwned cvg_owned_of(CvgSplitType type, List *values);
 
 /* Declare a branch, or replace its values.  "owns" is the literal of a text[]. */
 extern void cvg_branch_declare(const char *name, const char *owns, CvgStamp at);
@@ -92,6 +92,19 @@ extern const char *const cvg_nulls_names[];
 
 /* Are two accesses of one table the same, whenever they were set? */
 extern bool cvg_access_equal(const CvgAccess *a, const CvgAccess *b);
+
+/*
+ * Do branches read rows without a value, or those that name them as readers, under "after" and not
+ * under "before"?  False unless both let them read only their own rows.
+ */
+extern bool cvg_labels_open_more(const CvgAccess *before, const CvgAccess *after);
+
+/* Do they read the same rows under two accesses, if those have the same split column? */
+extern bool cvg_access_reads_alike(const CvgAccess *a, const CvgAccess *b);
+
+/* Does an access's right to write own rows cover this text of a split column of this type? */
+extern bool cvg_branch_owns(const CvgBranch *branch, const CvgAccess *access, CvgSplitType type,
+							const char *value);
 
 /* Return the last four fields as they are stored and sent.  All but 0 need CVG_CAP_LABELS. */
 extern int	cvg_access_flags(const CvgAccess *access);

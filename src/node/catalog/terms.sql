@@ -57,3 +57,8 @@ CREATE INDEX stale_tables_relid_idx ON converge.stale_tables (relid);
 ALTER TABLE converge.stale_tables REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.stale_tables IS
     'internal: the tables that this branch has to copy again, because its terms have changed';
+
+CREATE FUNCTION converge_internal.reads_label(label text, owns text[], nulls bool, has_reader bool)
+    RETURNS bool LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'reads_label';
+COMMENT ON FUNCTION converge_internal.reads_label(text, text[], bool, bool) IS
+    'internal: does a branch with these values read the rows that have a label?';

@@ -52,7 +52,7 @@ reads_alike(Oid relid, Oid rootid)
 	CvgAccess	before = cvg_table_access(relid);
 	CvgAccess	after = cvg_table_access(rootid);
 
-	return cvg_registration_find(relid, NULL) && before.read == after.read &&
+	return cvg_registration_find(relid, NULL) && cvg_access_reads_alike(&before, &after) &&
 		(after.read != CVG_REACH_OWN ||
 		 strcmp(get_attname(relid, before.split_column, false),
 				get_attname(rootid, after.split_column, false)) == 0);

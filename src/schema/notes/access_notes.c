@@ -51,6 +51,18 @@ find_split_column(Oid relid, const CvgAccessNote *access)
 	return InvalidAttrNumber;
 }
 
+/* Return the access that a valid note gives its table. */
+static CvgAccess
+access_in(Oid relid, const CvgNote *note)
+{
+	const CvgAccessNote *given = &note->branch_access;
+	CvgAccess	access = {given->read, given->write, find_split_column(relid, given),
+		given->deletes, {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)}};
+
+	(void) cvg_access_take_flags(&access, given->flags);
+	return access;
+}
+
 /*
  * Store the access in a note for its locked table, unless the table has a later one.  Returns false
  * if the note is the latest, and branches read the same rows as before.
@@ -58,17 +70,13 @@ find_split_column(Oid relid, const CvgAccessNote *access)
 static bool
 store_access(Oid relid, const CvgNote *note)
 {
-	const CvgAccessNote *given = &note->branch_access;
-	CvgDot		set = {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)};
 	CvgAccess	old = cvg_table_access(relid);
-	CvgAccess	access = {given->read, given->write, find_split_column(relid, given),
-		given->deletes, set};
+	CvgAccess	access = access_in(relid, note);
 
-	(void) cvg_access_take_flags(&access, given->flags);
 	cvg_table_access_store(relid, &access);
 	CommandCounterIncrement();
-	return given->opens || access.read != old.read || access.split_column != old.split_column ||
-		cvg_dots_cmp(set, old.set) <= 0;
+	return note->branch_access.opens || !cvg_access_reads_alike(&access, &old) ||
+		access.split_column != old.split_column || cvg_dots_cmp(access.set, old.set) <= 0;
 }
 
 /* Find the table of a note.  Returns false if it is unknown, or the note is invalid. */
@@ -77,6 +85,7 @@ find_table(const CvgNote *note, CvgPastTable *table)
 {
 	return (uint64) note->branch_access.read <= CVG_REACH_ALL &&
 		(uint64) note->branch_access.write <= (uint64) note->branch_access.read &&
+		cvg_access_take_flags(&(CvgAccess) {}, note->branch_access.flags) &&
 		cvg_history_table(cvg_slice_cstring(note->schema),
 						  cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number),
 						  table);
@@ -187,15 +196,23 @@ relog_inserted(Oid relid)
 	UnregisterSnapshot(snapshot);
 }
 
-/* Return what branches have read of a table that they would read with another split column. */
+/* Return what branches have read of a table, in the terms of its next access. */
 static CvgReach
-reach_so_far(Oid relid, AttrNumber split_column)
+reach_so_far(const CvgAccess *old, const CvgAccess *access)
+{
+	/* the rules of the past use the present split column */
+	return old->read == CVG_REACH_OWN &&
+		(old->split_column != access->split_column || old->is_label != access->is_label) ?
+		CVG_REACH_NONE : old->read;
+}
+
+/* Would branches read more of a table with this access? */
+static bool
+opens_table(Oid relid, const CvgAccess *access)
 {
 	CvgAccess	old = cvg_table_access(relid);
 
-	/* the rules of the past use the present split column */
-	return old.read == CVG_REACH_OWN && old.split_column != split_column ? CVG_REACH_NONE :
-																		   old.read;
+	return reach_so_far(&old, access) < access->read || cvg_labels_open_more(&old, access);
 }
 
 /*
@@ -206,11 +223,13 @@ static bool
 open_table(Oid relid, const CvgAccess *access, CvgStamp inserted)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_OPENING, relid);
+	CvgAccess	old = cvg_table_access(relid);
 
-	note.opening.had = reach_so_far(relid, access->split_column);
-	note.number = cvg_history_table_number(relid);
-	if (note.opening.had >= access->read || cvg_branches() == NIL)
+	if (!opens_table(relid, access) || cvg_branches() == NIL)
 		return false;
+	note.number = cvg_history_table_number(relid);
+	note.opening.had = reach_so_far(&old, access);
+	note.opening.flags = old.is_label ? cvg_access_flags(&old) : 0;
 	note.opening.began = inserted != 0 ? inserted : cvg_xactlog_stamp(cvg_db());
 	write_opening(note);
 	return true;
@@ -219,24 +238,26 @@ open_table(Oid relid, const CvgAccess *access, CvgStamp inserted)
 Oid
 cvg_table_opened_by(const CvgNote *note)
 {
-	const CvgAccessNote *given = &note->branch_access;
 	CvgPastTable table;
+	CvgAccess	access;
 
-	return find_table(note, &table) && table.replicated &&
-		cvg_table_access(table.relid).set.stamp < cvg_command_stamp(note->id) &&
-		reach_so_far(table.relid, find_split_column(table.relid, given)) < given->read ?
-		table.relid : InvalidOid;
+	if (!find_table(note, &table) || !table.replicated)
+		return InvalidOid;
+	access = access_in(table.relid, note);
+	return cvg_table_access(table.relid).set.stamp < access.set.stamp &&
+		opens_table(table.relid, &access) ? table.relid : InvalidOid;
 }
 
 void
 cvg_access_open_for(const CvgNote *note)
 {
-	const CvgAccessNote *given = &note->branch_access;
 	Oid			relid = cvg_table_opened_by(note);
+	CvgAccess	access;
 
-	if (OidIsValid(relid))
-		(void) open_table(relid, &(CvgAccess) {given->read,
-						  .split_column = find_split_column(relid, given)}, 0);
+	if (!OidIsValid(relid))
+		return;
+	access = access_in(relid, note);
+	(void) open_table(relid, &access, 0);
 }
 
 void

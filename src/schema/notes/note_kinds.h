@@ -75,6 +75,7 @@ typedef struct CvgOpeningNote
 	const char *added;			/* those values, as the literal of a text[] */
 	CvgStamp	began;			/* no row that its transaction inserts is older; 0 in a
 								 * repetition */
+	int64		flags;			/* cvg_access_flags() of the table so far, if it has a label */
 } CvgOpeningNote;
 
 /* What the next command needs for the default of a new column, and branches may not know. */

@@ -110,7 +110,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(branch_access, flags, INTEGER)}},
 	[CVG_NOTE_OPENING] = {CVG_OPENING_NOTE, {
 		FIELD(opening, past, STRING), FIELD(opening, had, INTEGER), FIELD(opening, branch, STRING),
-		FIELD(opening, added, STRING), FIELD(opening, began, INTEGER)}},
+		FIELD(opening, added, STRING), FIELD(opening, began, INTEGER),
+		FIELD(opening, flags, INTEGER)}},
 	[CVG_NOTE_SECRET] = {"secret", {
 		FIELD(secret, value, STRING), FIELD(secret, tells_branches, BOOLEAN),
 		FIELD(secret, text, STRING)}},

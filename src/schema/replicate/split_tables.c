@@ -63,7 +63,8 @@ cvg_split_column(Oid relid)
 CvgSplitType
 cvg_split_type_of(Oid relid)
 {
-	return range_of(get_atttype(relid, cvg_split_column(relid)), -1).type;
+	return cvg_table_access(relid).is_label ? CVG_SPLIT_LABEL :
+		range_of(get_atttype(relid, cvg_split_column(relid)), -1).type;
 }
 
 List *
