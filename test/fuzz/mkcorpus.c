@@ -66,6 +66,15 @@ write_clocks(int number)
 }
 
 static void
+write_labels(void)
+{
+	static const char *const labels[] = {"{}", "{NULL}", "{7}", "{7,9}", "{\"a\\\\ b\",\"NULL\"}"};
+
+	for (int i = 0; i < lengthof(labels); i++)
+		write_seed("label", i, -1, cvg_slice_cstring(labels[i]));
+}
+
+static void
 write_entry(int number)
 {
 	static CvgChange change;
@@ -278,6 +287,7 @@ main(int argc, char **argv)
 		write_other_messages(i);
 		gen_reset();
 	}
+	write_labels();
 	write_peers();
 	write_crdts();
 	write_facts();

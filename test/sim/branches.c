@@ -24,7 +24,8 @@ typedef enum Weather
 
 enum
 {
-	HIDDEN, READ_ALL, WRITE_ALL, READ_OWN, WRITE_OWN, SHARED_OWN, NO_DELETES
+	HIDDEN, READ_ALL, WRITE_ALL, READ_OWN, WRITE_OWN, SHARED_OWN, NO_DELETES,
+	WITH_READER, SHARED_WITH_READER, NULLS_READ, NULLS_WRITTEN, NULLS_OWN
 };
 
 static const CvgRule accesses[] = {
@@ -35,6 +36,11 @@ static const CvgRule accesses[] = {
 	[WRITE_OWN] = {CVG_REACH_OWN, CVG_REACH_OWN, true},
 	[SHARED_OWN] = {CVG_REACH_ALL, CVG_REACH_OWN, true},
 	[NO_DELETES] = {CVG_REACH_ALL, CVG_REACH_ALL, false},
+	[WITH_READER] = {CVG_REACH_OWN, CVG_REACH_OWN, true,.has_reader = true},
+	[SHARED_WITH_READER] = {CVG_REACH_ALL, CVG_REACH_OWN, true,.has_reader = true},
+	[NULLS_READ] = {CVG_REACH_OWN, CVG_REACH_OWN, true,.nulls = CVG_NULLS_READ,.has_reader = true},
+	[NULLS_WRITTEN] = {CVG_REACH_OWN, CVG_REACH_OWN, true,.nulls = CVG_NULLS_WRITE},
+	[NULLS_OWN] = {CVG_REACH_OWN, CVG_REACH_OWN, true,.nulls = CVG_NULLS_OWN},
 };
 
 /* What a crash takes from a node. */
@@ -113,7 +119,8 @@ access_of(const Node *node, int table)
 {
 	static const int first[NDATA_TABLES] = {READ_ALL, NO_DELETES, WRITE_OWN};
 
-	return table < NDATA_TABLES ? setting_of(node, ACCESS, table, first[table]) : READ_ALL;
+	return table >= NDATA_TABLES ? READ_ALL :
+		setting_of(node, ACCESS, table, HAS_LABELS(table) ? WITH_READER : first[table]);
 }
 
 /* Return the rule of a branch for a table, by the terms that a node has. */
@@ -121,20 +128,38 @@ static CvgRule
 rule_of(const Node *node, int branch, int table)
 {
 	static uint64 numbers[NSHOPS];
-	static CvgSlice values[1 << NSHOPS][NSHOPS];
+	static const char *const elements[NSHOPS] = {"7", "\"a b\"", "\"NULL\""};
+	static CvgSlice values[2][1 << NSHOPS][NSHOPS];
 	int			owns = owns_of(node, branch);
 	CvgRule		rule = accesses[access_of(node, table)];
 
 	rule.keypos = 2;
-	rule.owned.values = values[owns];
+	rule.type = HAS_LABELS(table) ? CVG_SPLIT_LABEL : CVG_SPLIT_INTEGER;
+	rule.owned.values = values[HAS_LABELS(table)][owns];
 	for (int shop = 0; shop < NSHOPS; shop++)
 	{
 		numbers[shop] = pg_hton64((uint64) (int64) (shop - 1));
 		if (owns & 1 << shop)
-			values[owns][rule.owned.n++] = cvg_slice(&numbers[shop], sizeof(uint64));
+			rule.owned.values[rule.owned.n++] = HAS_LABELS(table) ?
+				cvg_slice_cstring(elements[shop]) : cvg_slice(&numbers[shop], sizeof(uint64));
 	}
 	rule.owned.n = cvg_slices_sort(rule.owned.values, rule.owned.n);
 	return rule;
+}
+
+/* The judge's own answer: does a right to own rows cover one, for a branch with these values? */
+static bool
+is_own(const CvgRule *access, int owns, int key, bool writes)
+{
+	bool		is_owner = (owns & 1 << SHOP_OF(key)) != 0;
+
+	if (!HAS_LABELS(TABLE_OF(key)) || key % ROWS_PER_SHOP == 0)
+		return is_owner;
+	if (key == NULL_KEY)
+		return access->nulls == CVG_NULLS_WRITE || (access->nulls == CVG_NULLS_READ && !writes);
+	if (key == OFFICE_KEY)
+		return false;
+	return writes ? is_owner && access->has_reader : is_owner || (access->has_reader && owns & 2);
 }
 
 /* The judge's own answer: may a branch read a row (op 0), or change it? */
@@ -146,7 +171,7 @@ may(const Node *node, int branch, int key, CvgOp op)
 
 	return (op != CVG_OP_DELETE || access->deletes) &&
 		(reach == CVG_REACH_ALL ||
-		 (reach == CVG_REACH_OWN && (owns_of(node, branch) & 1 << SHOP_OF(key)) != 0));
+		 (reach == CVG_REACH_OWN && is_own(access, owns_of(node, branch), key, op != 0)));
 }
 
 /* Has a branch an order that names it, and that it is not known to have followed? */
@@ -426,6 +451,8 @@ forge(Node *office, const Node *branch)
 	Entry		entry;
 	int			prev = 0;
 
+	if (HAS_LABELS(SALE) && below(2))
+		key = KEY(SALE, below(NSHOPS), 1);
 	forger.id = new_id(how == 0 ? (branch->number + 1) % NNODES : branch->number);
 	forger.rows[key] = office->rows[key];
 	if (how == 0 || (how == 1 && !may(office, branch->number, key, CVG_OP_INSERT)))
@@ -791,6 +818,8 @@ change_terms(Node *office, int branch)
 {
 	static const int of_customers[] = {HIDDEN, READ_ALL, WRITE_ALL, NO_DELETES};
 	static const int of_sales[] = {WRITE_OWN, SHARED_OWN, HIDDEN, READ_OWN};
+	static const int of_labels[] = {WITH_READER, SHARED_WITH_READER, NULLS_READ, NULLS_WRITTEN,
+	NULLS_OWN, HIDDEN, READ_OWN};
 	bool		may_end = w.weather >= RIGHTS_END;
 
 	/* of two concurrent lists of values, one would lose */
@@ -798,7 +827,8 @@ change_terms(Node *office, int branch)
 		set_term(office, OWNS, branch - NOFFICES,
 				 (may_end ? 0 : owns_of(office, branch)) | 1 << below(NSHOPS));
 	else if (below(2))
-		set_term(office, ACCESS, SALE, of_sales[below(may_end ? 4 : 2)]);
+		set_term(office, ACCESS, SALE, HAS_LABELS(SALE) ? of_labels[below(may_end ? 7 : 3)] :
+				 of_sales[below(may_end ? 4 : 2)]);
 	else if (may_end && below(2))
 		set_term(office, ACCESS, CUSTOMER, of_customers[below(4)]);
 	else

@@ -149,6 +149,11 @@ is_alive(const Row *row)
 }
 
 /* The id comes first.  Shops count from -1, and their column has another width in each table. */
+/* The labels of the sales, in the order of their keys.  The values are 7, "a b" and "NULL". */
+static const char *const labels[NSHOPS * ROWS_PER_SHOP] = {
+	"{7}", "{7,\"a b\"}", "{\"a b\"}", "{NULL}", "{\"NULL\"}", "{}"
+};
+
 CvgSlice
 encode_key(int key)
 {
@@ -158,7 +163,14 @@ encode_key(int key)
 	CvgBuf		out = cvg_new_buf();
 
 	cvg_put_value(&out, CVG_VALUE_BINARY, &id, 1);
-	cvg_put_value(&out, CVG_VALUE_BINARY, (uint8 *) (&shop + 1) - width, width);
+	if (HAS_LABELS(TABLE_OF(key)))
+	{
+		CvgSlice	label = cvg_slice_cstring(labels[key - KEY(SALE, 0, 0)]);
+
+		cvg_put_value(&out, CVG_VALUE_BINARY, label.data, label.len);
+	}
+	else
+		cvg_put_value(&out, CVG_VALUE_BINARY, (uint8 *) (&shop + 1) - width, width);
 	return keep(&out);
 }
 
@@ -167,6 +179,11 @@ decode_key(const CvgChange *change)
 {
 	CvgSlice	shop = change->keys[1].bytes;
 
+	for (int i = 0; HAS_LABELS(change->descriptor) && i < lengthof(labels); i++)
+	{
+		if (cvg_slice_eq(shop, cvg_slice_cstring(labels[i])))
+			return KEY(SALE, 0, 0) + i;
+	}
 	return KEY(change->descriptor, (int8) shop.data[shop.len - 1] + 1,
 			   change->keys[0].bytes.data[0]);
 }

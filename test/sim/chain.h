@@ -42,6 +42,15 @@ enum
 #define TABLE_OF(key)			((key) / (NSHOPS * ROWS_PER_SHOP))
 #define SHOP_OF(key)			((key) / ROWS_PER_SHOP % NSHOPS)
 
+/*
+ * In a third of the histories, the sales are split by a label.  A shop's first row is its own.  The
+ * second rows are: one of the first shop that the second reads, one without a value, and one for
+ * the offices.
+ */
+#define HAS_LABELS(table)	((table) == SALE && history_seed / 64 % 3 == 1)
+#define NULL_KEY			KEY(SALE, 1, 1)
+#define OFFICE_KEY			KEY(SALE, 2, 1)
+
 #define POLICY		CVG_ON_DELETE_DELETE_WINS
 
 /* A stamp or seq for each replica id. */
