@@ -21,6 +21,8 @@
  * comes as late as it can, since peers get no later entry until this one has committed.
  */
 static const CvgFinishStep before_commit[] = {
+	/* labels the rows that have waited for their parents */
+	{cvg_labels_before_commit, CVG_ON_ROWS},
 	/* converts stored data, if an update has stopped at the floor */
 	{cvg_conversions_before_commit, CVG_ON_DDL},
 	/* keeps a client that asks for a member off other databases */
@@ -209,7 +211,9 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_held_statements_utility,			/* waits for migrations of other nodes */
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
+	cvg_label_guards_utility,			/* protects labels; labels a table that is attached */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_label_names_utility,			/* keeps the triggers of labels right */
 	cvg_outdated_views_utility,			/* keeps a migration from reading an outdated view */
 	cvg_local_migrations_utility,		/* notes DDL that each node has to run */
 	cvg_fit_tables_utility,				/* replicates a table that becomes eligible */
@@ -323,6 +327,8 @@ static const CvgExecutorStep executor_run[] = {
 };
 
 static const CvgExecutorStep executor_finish[] = {
+	/* afterwards, has the children of moved rows follow them */
+	{cvg_labels_executor_finish, CVG_ON_WRITE},
 	/* refuses an outdated write to the table of a migration tool */
 	{cvg_statement_claims_executor_finish, CVG_ON_DDL},
 	/* notes what a migration writes on each node */

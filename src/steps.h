@@ -31,6 +31,7 @@ extern void cvg_steps_install(bool preloaded);
 
 /* before a commit or PREPARE TRANSACTION */
 extern void cvg_clients_before_commit(void);
+extern void cvg_labels_before_commit(void);
 extern void cvg_removal_before_commit(void);
 extern void cvg_router_before_commit(void);
 extern void cvg_router_tables_before_commit(void);
@@ -146,7 +147,9 @@ extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);
 extern void cvg_statement_claims_utility(CvgUtility *u);
 extern void cvg_maintenance_utility(CvgUtility *u);
+extern void cvg_label_guards_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_label_names_utility(CvgUtility *u);
 extern void cvg_outdated_views_utility(CvgUtility *u);
 extern void cvg_fit_tables_utility(CvgUtility *u);
 extern void cvg_resync_utility(CvgUtility *u);
@@ -209,6 +212,7 @@ extern void cvg_guarded_executor_run(CvgExecution *e);
 extern CVG_HOT void cvg_levels_executor_run(CvgExecution *e);
 extern void cvg_statement_claims_executor_finish(CvgExecution *e);
 extern void cvg_stamp_executor_finish(CvgExecution *e);
+extern void cvg_labels_executor_finish(CvgExecution *e);
 extern void cvg_own_statements_executor_finish(CvgExecution *e);
 extern void cvg_ids_executor_end(CvgExecution *e);
 

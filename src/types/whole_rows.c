@@ -11,6 +11,8 @@
  * - The server expands NATURAL JOIN and ROW(a.*) = ROW(b.*) into one = for each column.
  * - Whoever groups by nothing but a state wants to tell the rows apart.
  *
+ * A natural join also leaves out the labels of branches (node/catalog/label_columns.h).
+ *
  * A view is dumped as it was expanded, so we must recognize that form too.
  *
  *-------------------------------------------------------------------------
@@ -19,7 +21,8 @@
 
 #include "catalog/namespace.h"
 #include "catalog/pg_operator.h"
-#include "node/catalog/meta.h"
+#include "node/catalog/label_columns.h"
+#include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "parser/parsetree.h"
 #include "steps.h"
@@ -147,12 +150,35 @@ is_natural(const JoinExpr *join, const Query *query)
 	return true;
 }
 
-/* Ignore the states in a natural join, unless it has no other condition. */
-static void
-join_rows(const JoinExpr *join, const Query *query)
+/* Return the place of a join's condition on two labels of branches, or -1. */
+static int
+place_of_labels(const JoinExpr *join)
 {
+	List	   *conditions = make_ands_implicit((Expr *) join->quals);
+
+	for (int i = 0; i < Min(list_length(join->usingClause), list_length(conditions)); i++)
+	{
+		if (strcmp(strVal(list_nth(join->usingClause, i)), CVG_LABEL_COLUMN) == 0 &&
+			IsA(list_nth(conditions, i), OpExpr) &&
+			list_nth_node(OpExpr, conditions, i)->inputcollid == C_COLLATION_OID)
+			return i;
+	}
+	return -1;
+}
+
+/* Ignore the labels in a natural join, and the states unless it has no other condition. */
+static void
+join_rows(JoinExpr *join, const Query *query)
+{
+	int			labels = place_of_labels(join);
+
+	if (labels >= 0 && join->isNatural && list_length(join->usingClause) == 1)
+		join->quals = makeBoolConst(true, false);
 	if (list_length(join->usingClause) < 2 || !is_andclause(join->quals))
 		return;
+	if (labels >= 0 && is_natural(join, query))
+		lfirst(list_nth_cell(((BoolExpr *) join->quals)->args, labels)) =
+			makeBoolConst(true, false);
 	foreach_ptr(OpExpr, call, ((BoolExpr *) join->quals)->args)
 	{
 		if (compares_state((Node *) call) && is_natural(join, query))

@@ -3,10 +3,18 @@
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 CREATE FUNCTION converge.set_branch_access("table" regclass, read text, write text DEFAULT 'none',
-    by name DEFAULT NULL, deletes bool DEFAULT NULL) RETURNS void
+    by name DEFAULT NULL, deletes bool DEFAULT NULL, through text DEFAULT NULL,
+    nulls text DEFAULT NULL, also_read_by name DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_branch_access';
-COMMENT ON FUNCTION converge.set_branch_access(regclass, text, text, name, bool) IS
-    'set which rows of a table the branches may read and write';
+COMMENT ON FUNCTION converge.set_branch_access(regclass, text, text, name, bool, text, text, name)
+    IS 'set which rows of a table the branches may read and write';
+
+CREATE FUNCTION converge_internal.set_access_by_rule("table" regclass, read text,
+    write text DEFAULT 'none', by name DEFAULT NULL, deletes bool DEFAULT NULL,
+    through text DEFAULT NULL, nulls text DEFAULT NULL, also_read_by name DEFAULT NULL) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_access_by_rule';
+COMMENT ON FUNCTION converge_internal.set_access_by_rule(regclass, text, text, name, bool, text,
+    text, name) IS 'internal: set_branch_access() for set_schema_access()';
 
 CREATE FUNCTION converge.add_branch(name text, owns text[]) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_branch';
@@ -32,11 +40,25 @@ CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, 
 COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
     'internal: see the view converge.branch_tables';
 
+CREATE FUNCTION converge_internal.label_arguments("table" regclass, OUT by name, OUT through text,
+    OUT also_read_by name)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'label_arguments';
+COMMENT ON FUNCTION converge_internal.label_arguments(regclass) IS
+    'internal: see the view converge.branch_tables';
+
+CREATE FUNCTION converge_internal.label_parents("table" regclass)
+    RETURNS TABLE (parent regclass, columns name[], parent_columns name[])
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 2 AS 'MODULE_PATHNAME', 'label_parents';
+COMMENT ON FUNCTION converge_internal.label_parents(regclass) IS
+    'internal: the tables from which the rows of a child take their labels';
+
 CREATE VIEW converge.branch_tables AS
-    SELECT c.oid::regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
-        a.is_set
+    SELECT c.oid::regclass AS "table", a.read, a.write,
+        CASE WHEN l.through IS NULL THEN coalesce(l.by, s.attname) END AS by, a.deletes, a.is_set,
+        l.through, CASE WHEN l.through IS NULL THEN a.nulls END AS nulls, l.also_read_by, a.by_rule
     FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
         CROSS JOIN converge_internal.table_access(c.oid) AS a
+        LEFT JOIN converge_internal.label_arguments(CASE WHEN a.is_label THEN c.oid END) l ON true
         LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
     WHERE c.relnamespace <> 'converge'::regnamespace::oid;
 COMMENT ON VIEW converge.branch_tables IS

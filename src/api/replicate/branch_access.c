@@ -3,191 +3,276 @@
  * branch_access.c
  *	  converge.set_branch_access(): what branches may read and write in a table.
  *
- * A table that is to be split first gets a key with the split column, and on_delete =>
- * 'delete_wins': moving a row to another branch is a delete and an insert, and a concurrent update
- * would otherwise leave it at both.  These are the ordinary changes of change_key.c and
- * table_options.c, behind one key barrier.  The access follows as a note
- * (schema/notes/access_notes.c), so the barrier still goes by what branches could write before.
+ * A table that is to be split first gets its label, if it needs one (label_tables.c), and then its
+ * key (split_keys.c).  The access follows as a note (schema/notes/access_notes.c), so the key
+ * barrier still goes by what branches could write before.  Last come the table's children, whose
+ * access and sources follow from their parents'.
+ *
+ * Ending a split takes nothing from the table.  Its labels go on being computed, and may be all
+ * that says whose a row is when it is split again.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/genam.h"
 #include "access/relation.h"
 #include "access/xact.h"
-#include "catalog/pg_class.h"
-#include "commands/defrem.h"
-#include "node/catalog/commands.h"
-#include "node/sql/sql.h"
+#include "api/replicate/split_keys.h"
+#include "node/catalog/versions.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/access_notes.h"
+#include "schema/replicate/label_links.h"
+#include "schema/replicate/label_tables.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
-#include "schema/replicate/table_check.h"
-#include "schema/replicate/table_options.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "utils/builtins.h"
 
-/* Return why an access makes no sense, or NULL.  has_by says whether a column was given. */
-static const char *
-find_contradiction(const CvgAccess *access, bool has_by)
+/* The arguments of set_branch_access(). */
+enum
 {
-	bool		is_split = access->read == CVG_REACH_OWN || access->write == CVG_REACH_OWN;
+	ARG_TABLE,
+	ARG_READ,
+	ARG_WRITE,
+	ARG_BY,
+	ARG_DELETES,
+	ARG_THROUGH,
+	ARG_NULLS,
+	ARG_READER
+};
+
+/* What a table is to be for branches. */
+typedef struct Placement
+{
+	CvgAccess	access;			/* its split column is 0 for a label that has yet to be added */
+	CvgLabelSources sources;	/* only relid is set without a label */
+} Placement;
+
+/* ----------------------------------------------------------------
+ *		Reading the arguments
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_split(const CvgAccess *access)
+{
+	return access->read == CVG_REACH_OWN || access->write == CVG_REACH_OWN;
+}
+
+/* Return why an access makes no sense with the other arguments, or NULL. */
+static const char *
+find_contradiction(const CvgAccess *access, FunctionCallInfo fcinfo)
+{
+	bool		has_by = !PG_ARGISNULL(ARG_BY);
+	bool		has_through = !PG_ARGISNULL(ARG_THROUGH);
 
 	if (access->write > access->read)
 		return "Branches cannot write rows that they cannot read.";
-	if (is_split != has_by)
-		return is_split ? "\"own\" requires parameter \"by\"." :
-			"Parameter \"by\" requires that \"read\" or \"write\" is \"own\".";
+	if (has_by && has_through)
+		return "Parameters \"by\" and \"through\" exclude each other.";
+	if (is_split(access) && !has_by && !has_through)
+		return "\"own\" requires parameter \"by\" or \"through\".";
+	if (!is_split(access) && (has_by || has_through))
+		return psprintf("Parameter \"%s\" requires that \"read\" or \"write\" is \"own\".",
+						has_by ? "by" : "through");
+	if (!has_by && !PG_ARGISNULL(ARG_NULLS))
+		return "Parameter \"nulls\" requires parameter \"by\". A child follows its parents.";
+	if (!is_split(access) && !PG_ARGISNULL(ARG_READER))
+		return "Parameter \"also_read_by\" requires that \"read\" or \"write\" is \"own\".";
 	return access->deletes && access->write == CVG_REACH_NONE ?
 		"Parameter \"deletes\" requires a right to write." : NULL;
 }
 
-/* Return the access that the arguments of set_branch_access() ask for.  ERROR if it is invalid. */
-static CvgAccess
-read_access(FunctionCallInfo fcinfo)
+/* Return the place of an argument's value among its choices. */
+static int
+read_choice(FunctionCallInfo fcinfo, int arg, const char *name, const char *const *choices)
 {
-	Oid			relid = PG_GETARG_OID(0);
-	CvgAccess	access = {CVG_REACH_NONE};
+	return cvg_parse_choice(name, text_to_cstring(PG_GETARG_TEXT_PP(arg)), choices);
+}
+
+/* Fill in the label that the arguments ask for.  "by" may be NULL. */
+static void
+read_label(FunctionCallInfo fcinfo, const char *by, Placement *p)
+{
+	Oid			relid = p->sources.relid;
+
+	p->access.split_column = cvg_check_label_column(relid);
+	if (!PG_ARGISNULL(ARG_READER))
+		p->sources.reader = cvg_check_source_column(relid, NameStr(*PG_GETARG_NAME(ARG_READER)));
+	if (by == NULL)
+		p->sources.links = cvg_links_named(relid, text_to_cstring(PG_GETARG_TEXT_PP(ARG_THROUGH)));
+	else if (strcmp(by, CVG_LABEL_COLUMN) != 0)
+		p->sources.by = PG_ARGISNULL(ARG_NULLS) ? cvg_check_owner_column(relid, by) :
+			cvg_check_source_column(relid, by);
+	cvg_inherit_access(&p->access, &p->sources);
+	if (!PG_ARGISNULL(ARG_NULLS))
+		p->access.nulls = read_choice(fcinfo, ARG_NULLS, "nulls", cvg_nulls_names);
+	else if (p->sources.by != 0)
+		p->access.nulls = CVG_NULLS_NONE;
+	p->sources.owns_nulls = p->sources.by != 0 && p->access.nulls == CVG_NULLS_OWN;
+}
+
+/* Return what the arguments ask for.  ERROR if that is invalid. */
+static Placement
+read_placement(FunctionCallInfo fcinfo, bool by_rule)
+{
+	Oid			relid = PG_GETARG_OID(ARG_TABLE);
+	const char *by = PG_ARGISNULL(ARG_BY) ? NULL : NameStr(*PG_GETARG_NAME(ARG_BY));
+	Placement	p = {{.by_rule = by_rule}, {relid}};
 	const char *contradiction;
 
 	cvg_check_registered(relid, NULL);
-	access.read = cvg_parse_choice("read", text_to_cstring(PG_GETARG_TEXT_PP(1)), cvg_reaches);
-	access.write = cvg_parse_choice("write", text_to_cstring(PG_GETARG_TEXT_PP(2)), cvg_reaches);
-	access.deletes = PG_ARGISNULL(4) ? access.write == CVG_REACH_OWN : PG_GETARG_BOOL(4);
-	contradiction = find_contradiction(&access, !PG_ARGISNULL(3));
+	p.access.read = read_choice(fcinfo, ARG_READ, "read", cvg_reaches);
+	p.access.write = read_choice(fcinfo, ARG_WRITE, "write", cvg_reaches);
+	p.access.deletes = PG_ARGISNULL(ARG_DELETES) ? p.access.write == CVG_REACH_OWN :
+		PG_GETARG_BOOL(ARG_DELETES);
+	contradiction = find_contradiction(&p.access, fcinfo);
 	if (contradiction != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid access for table \"%s\"", get_rel_name(relid)),
 				 errdetail("%s", contradiction)));
-	if (!PG_ARGISNULL(3))
-		access.split_column = cvg_check_split_column(relid, NameStr(*PG_GETARG_NAME(3)));
-	return access;
+	p.access.is_label = !PG_ARGISNULL(ARG_THROUGH) || !PG_ARGISNULL(ARG_NULLS) ||
+		!PG_ARGISNULL(ARG_READER) || (by != NULL && strcmp(by, CVG_LABEL_COLUMN) == 0);
+	if (p.access.is_label)
+		read_label(fcinfo, by, &p);
+	else if (by != NULL)
+		p.access.split_column = cvg_check_split_column(relid, by);
+	return p;
 }
 
-/* Does a table have the key and the on_delete that a split by this column, or none (0), needs? */
+/* ERROR unless all members can store and follow an access. */
+static void
+check_members(Oid relid, const CvgAccess *access)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (cvg_access_flags(access) != 0 && !cvg_all_have(cvg_db(), CVG_CAP_LABELS, laggard))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot set this access for table \"%s\" yet", get_rel_name(relid)),
+				 errdetail("Node \"%s\" runs an earlier release of pg_converge.", laggard),
+				 errhint("Upgrade all nodes first.")));
+}
+
+/* ERROR if a split is to end while a child depends on it. */
+static void
+check_children(Oid relid, const CvgAccess *access)
+{
+	List	   *children = is_split(access) ? NIL : cvg_split_children(relid);
+
+	if (children != NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
+				 errmsg("cannot end the split of table \"%s\" because table \"%s\" is its child",
+						get_rel_name(relid), get_rel_name(linitial_oid(children))),
+				 errhint("Give its children another access first. converge.branch_tables lists "
+						 "them under \"through\".")));
+}
+
+/* ----------------------------------------------------------------
+ *		Placing a table
+ * ----------------------------------------------------------------
+ */
+
+/* Does the table have the key and options that a placement needs? */
 static bool
-is_prepared(Oid relid, AttrNumber column)
+is_prepared(const Placement *p)
 {
-	CvgRegistration reg;
-
-	cvg_check_registered(relid, &reg);
-	return column == 0 || (reg.on_delete == CVG_ON_DELETE_DELETE_WINS &&
-						   bms_is_member(column, cvg_index_columns(reg.key_index)));
+	return !is_split(&p->access) || (p->access.split_column != 0 &&
+									 cvg_split_is_prepared(p->sources.relid,
+														   p->access.split_column));
 }
 
-/* Return an index that is fit to be the key, and has exactly these columns; or InvalidOid. */
-static Oid
-find_index(Oid relid, const Bitmapset *columns)
-{
-	Relation	rel = table_open(relid, NoLock);
-	Oid			found = InvalidOid;
+static void place(Placement *p);
 
-	foreach_oid(index, RelationGetIndexList(rel))
+/* Place a child again, since the access of one of its parents has changed. */
+static void
+follow_parents(Oid child)
+{
+	const CvgLabelSources *sources;
+	Placement	p;
+
+	check_stack_depth();
+	relation_close(cvg_open_own_table(child, ShareUpdateExclusiveLock), NoLock);
+	if ((sources = cvg_label_sources_of(child)) == NULL)
+		return;
+	p = (Placement) {cvg_table_access(child), *sources};
+	foreach_ptr(CvgLabelLink, link, p.sources.links)
 	{
-		if (!OidIsValid(found) && cvg_is_fit_key(rel, index) &&
-			bms_equal(cvg_index_columns(index), columns))
-			found = index;
+		if (cvg_split_column(link->parent) != 0)
+			link->parent_split = cvg_split_column(link->parent);
 	}
-	table_close(rel, NoLock);
-	return found;
+	cvg_inherit_access(&p.access, &p.sources);
+	place(&p);
 }
 
-/* Create a unique index on a column and the present key, by a command that all nodes run. */
+/* Make a locked table, and its children, what a placement says. */
 static void
-create_index(Oid relid, AttrNumber column)
+place(Placement *p)
 {
-	const char *by = get_attname(relid, column, false);
-	const char *name = ChooseRelationName(get_rel_name(relid), by, "split_key",
-										  get_rel_namespace(relid), false);
+	Oid			relid = p->sources.relid;
+	CvgAccess	present = cvg_table_access(relid);
 
-	SPI_connect();
-	(void) cvg_sql(psprintf("CREATE UNIQUE INDEX %s ON %s (%s, %s)", quote_identifier(name),
-							cvg_qualified_name(relid), quote_identifier(by),
-							cvg_present_key(relid)), "");
-	SPI_finish();
+	if (p->access.is_label)
+	{
+		cvg_label_install(&p->sources, present.is_label);
+		p->access.split_column = p->sources.label;
+	}
+	if (!is_prepared(p))
+		cvg_prepare_split(relid, p->access.split_column);
+	if (present.set.stamp != 0 && cvg_access_equal(&present, &p->access))
+		return;
+	cvg_access_set(relid, &p->access);
+	cvg_history_label(relid);
 	CommandCounterIncrement();
+
+	/* a branch may never get some of the rows, or may write before it has copied them */
+	if (p->access.write != CVG_REACH_NONE)
+		cvg_ids_announce_table(relid);
+	foreach_oid(child, cvg_split_children(relid))
+		follow_parents(child);
 }
 
-/* Do the other nodes get an index by a replicated command? */
-static bool
-is_sent(Oid indexid)
-{
-	Relation	index = index_open(indexid, AccessShareLock);
-	bool		is_new = index->rd_createSubid != InvalidSubTransactionId;
-
-	index_close(index, AccessShareLock);
-	return is_new || cvg_common_object_exists(RelationRelationId, indexid);
-}
-
-/* Add a column to the key of a locked table, on all nodes. */
+/* Do the work of set_branch_access().  "by_rule" says that set_schema_access() has called. */
 static void
-extend_key(Oid relid, AttrNumber column, Oid key)
+set_access(FunctionCallInfo fcinfo, bool by_rule)
 {
-	Bitmapset  *columns = bms_add_member(cvg_index_columns(key), column);
-	const char *objection;
-	Oid			index;
-
-	if (!OidIsValid(find_index(relid, columns)))
-		create_index(relid, column);
-	index = find_index(relid, columns);
-
-	/* the other nodes are asked whether they have the index, unless a command gives it to them */
-	objection = cvg_change_key(relid, index, true, is_sent(index));
-	if (objection != NULL)
-		cvg_refuse_key_change(relid, objection);
-}
-
-/* Give a table the key and the on_delete that a split by this column needs, on all nodes. */
-static void
-prepare_split(Oid relid, AttrNumber column)
-{
-	CvgRegistration reg;
-
-	cvg_check_registered(relid, &reg);
-	if (!bms_is_member(column, cvg_index_columns(reg.key_index)))
-		extend_key(relid, column, reg.key_index);
-	if (reg.on_delete != CVG_ON_DELETE_DELETE_WINS)
-		cvg_table_options_set(relid, reg.granularity, CVG_ON_DELETE_DELETE_WINS);
-}
-
-/* converge.set_branch_access(table, read, write, by, deletes) */
-CVG_FUNCTION(set_branch_access)
-{
-	Oid			relid = PG_GETARG_OID(0);
-	CvgAccess	access;
-	CvgAccess	present;
+	Oid			relid = PG_GETARG_OID(ARG_TABLE);
+	Placement	p;
 	bool		needs_barrier;
 
-	cvg_check_argument(fcinfo, 0, "table");
-	cvg_check_argument(fcinfo, 1, "read");
-	cvg_check_argument(fcinfo, 2, "write");
+	cvg_check_argument(fcinfo, ARG_TABLE, "table");
+	cvg_check_argument(fcinfo, ARG_READ, "read");
+	cvg_check_argument(fcinfo, ARG_WRITE, "write");
 	cvg_check_sets_terms("converge.set_branch_access()");
 	relation_close(cvg_open_own_table(relid, AccessShareLock), NoLock);
-	needs_barrier = !is_prepared(relid, read_access(fcinfo).split_column);
+	p = read_placement(fcinfo, by_rule);
+	check_members(relid, &p.access);
+	needs_barrier = !is_prepared(&p);
 	UnlockRelationOid(relid, AccessShareLock);
 	if (needs_barrier)
 		cvg_prepare_key_change(relid, false, true);
 
 	/* look again under the lock, since the table may have changed while we waited */
 	LockRelationOid(relid, needs_barrier ? AccessExclusiveLock : ShareUpdateExclusiveLock);
-	access = read_access(fcinfo);
-	if (!is_prepared(relid, access.split_column))
-		prepare_split(relid, access.split_column);
-	present = cvg_table_access(relid);
-	if (present.set.stamp == 0 || present.read != access.read || present.write != access.write ||
-		present.split_column != access.split_column || present.deletes != access.deletes)
-	{
-		cvg_access_set(relid, &access);
-		cvg_history_label(relid);
-		CommandCounterIncrement();
+	p = read_placement(fcinfo, by_rule);
+	check_children(relid, &p.access);
+	place(&p);
+}
 
-		/* a branch may never get some of the rows, or may write before it has copied them */
-		if (access.write != CVG_REACH_NONE)
-			cvg_ids_announce_table(relid);
-	}
+/* converge.set_branch_access(table, read, write, by, deletes, through, nulls, also_read_by) */
+CVG_FUNCTION(set_branch_access)
+{
+	set_access(fcinfo, false);
+	PG_RETURN_VOID();
+}
+
+/* converge_internal.set_access_by_rule(): likewise, for converge.set_schema_access(). */
+CVG_FUNCTION(set_access_by_rule)
+{
+	set_access(fcinfo, true);
 	PG_RETURN_VOID();
 }

@@ -127,3 +127,23 @@ cvg_label_combine(CvgLabel a, CvgLabel b)
 		a.reader = cvg_slice(NULL, 0);
 	return a;
 }
+
+/* Are the rows with these labels the same branch's, or of the same kind without one? */
+static bool
+have_same_owner(CvgLabel a, CvgLabel b)
+{
+	return a.kind == b.kind && (a.kind != CVG_LABEL_OWNED || cvg_slice_eq(a.owner, b.owner));
+}
+
+bool
+cvg_label_equal(CvgLabel a, CvgLabel b)
+{
+	return have_same_owner(a, b) && (a.kind != CVG_LABEL_OWNED || cvg_slice_eq(a.reader, b.reader));
+}
+
+bool
+cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel computed)
+{
+	return child.kind == CVG_LABEL_OFFICES || computed.kind == CVG_LABEL_OFFICES ||
+		have_same_owner(child, before) || have_same_owner(child, computed);
+}

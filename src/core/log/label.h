@@ -53,4 +53,14 @@ extern void cvg_label_put(CvgBuf *out, CvgLabel label);
  */
 extern CvgLabel cvg_label_combine(CvgLabel a, CvgLabel b);
 
+/* Are two labels the same? */
+extern bool cvg_label_equal(CvgLabel a, CvgLabel b);
+
+/*
+ * Does a child take the label that its parents give it now, after one of them has moved from the
+ * label "before"?  Not if that would hand on a row which was not that parent's owner's: a branch
+ * can hang its own row on any parent.
+ */
+extern bool cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel computed);
+
 #endif							/* CVG_CORE_LOG_LABEL_H */

@@ -114,7 +114,10 @@ typedef enum CvgSuspendable
 	 * Commands and notes arrive from a peer, together with their writes.  Suspended while a
 	 * restored office takes lost ones back (group/recovery/take_items.h).
 	 */
-	CVG_ORDINARY_ARRIVAL = 1 << 16
+	CVG_ORDINARY_ARRIVAL = 1 << 16,
+
+	/* The checks of a label cannot be dropped.  Suspended while its sources are replaced. */
+	CVG_LABEL_GUARDS = 1 << 17
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

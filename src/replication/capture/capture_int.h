@@ -55,6 +55,11 @@ cvg_is_own_state(const CvgWriter *w, CvgSlice state)
 	return cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)));
 }
 
+/* --- stamp.c --- */
+
+/* Does a row satisfy the partition constraint of a replicated relation, if that has one? */
+extern bool cvg_fits_partition(Relation relation, TupleTableSlot *slot);
+
 /* --- write.c --- */
 
 /*

@@ -44,6 +44,7 @@
 #include "parser/parse_relation.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/labels.h"
 #include "rewrite/rewriteHandler.h"
 #include "steps.h"
 #include "storage/lmgr.h"
@@ -117,18 +118,20 @@ is_constraint_trigger(const Trigger *trigger)
 
 /*
  * Will our two triggers do their work for an insert, and are all other triggers for inserts the
- * server's checks?
+ * server's checks, or that for labels?
  */
 static bool
-triggers_are_supported(const TriggerDesc *desc)
+triggers_are_supported(Relation rel)
 {
+	const TriggerDesc *desc = rel->trigdesc;
 	int			ours = 0;
 
 	for (int i = 0; desc != NULL && i < desc->numtriggers; i++)
 	{
 		const Trigger *trigger = &desc->triggers[i];
 
-		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_constraint_trigger(trigger))
+		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_constraint_trigger(trigger) ||
+			(strcmp(trigger->tgname, CVG_TRIGGER_LABEL) == 0 && cvg_labeler(rel) != NULL))
 			continue;
 		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0 &&
 			strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
@@ -165,7 +168,7 @@ static bool
 table_is_supported(Relation rel)
 {
 	if (rel->rd_rel->relkind != RELKIND_RELATION || rel->rd_rel->relispartition ||
-		!triggers_are_supported(rel->trigdesc))
+		!triggers_are_supported(rel))
 		return false;
 	return cvg_rel(rel) != NULL &&
 		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) != RLS_ENABLED &&
@@ -277,6 +280,7 @@ read_row(Load *load)
 	{
 		ExecStoreVirtualTuple(slot);
 		slot->tts_tableOid = RelationGetRelid(load->rel);
+		cvg_label_inserted(load->rel, slot);
 		cvg_stamp(load->rel, NULL, slot);
 		if (constr != NULL && constr->has_generated_stored)
 			ExecComputeStoredGenerated(load->rri, load->estate, slot, CMD_INSERT);
@@ -433,6 +437,7 @@ cvg_load_utility(CvgUtility *u)
 	if (copy == NULL)
 		return;
 	cvg_states_statement_ends(command);
+	cvg_relabel_pending();
 	if (copy->is_from && cvg_extension_exists() &&
 		(relation = table_openrv_extended(copy->relation, AccessShareLock, true)) != NULL)
 	{

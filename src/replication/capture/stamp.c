@@ -127,10 +127,12 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
  * We leave a row alone that does not.  The server refuses it in any case, but with another message
  * and SQLSTATE if a trigger has changed it.
  */
-static bool
-fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
+bool
+cvg_fits_partition(Relation relation, TupleTableSlot *slot)
 {
-	if (likely(!relation->rd_rel->relispartition))
+	CvgRel	   *rel = relation->rd_rel->relispartition ? cvg_rel(relation) : NULL;
+
+	if (likely(rel == NULL))
 		return true;
 	if (rel->partition_context == NULL)
 	{
@@ -156,7 +158,7 @@ is_put_back(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 			CvgReplaced *replaced)
 {
 	return unlikely(cvg_rows_truncated) && oldslot == NULL &&
-		fits_partition(cvg_rel(relation), relation, newslot) &&
+		cvg_fits_partition(relation, newslot) &&
 		cvg_put_back_offer(&(CvgWriter) {cvg_db(), relation, cvg_rel(relation)}, newslot, replaced);
 }
 
@@ -205,7 +207,7 @@ CVG_FUNCTION(stamp)
 	{
 		cvg_guard_write(relation, oldslot, newslot);
 		if ((rel->state_attnum == 0 && !rel->desc->merges && !(update && cvg_has_counters(rel))) ||
-			(!update && !fits_partition(rel, relation, newslot)))
+			(!update && !cvg_fits_partition(relation, newslot)))
 			return PointerGetDatum(tuple);
 		stamp_row(relation, rel, oldslot, newslot, &replaced);
 	}

@@ -19,3 +19,30 @@ CREATE FUNCTION converge.copied(anyelement) RETURNS anyelement
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'copied';
 COMMENT ON FUNCTION converge.copied(anyelement) IS
     'marks a value that is copied from another row; added to statements automatically';
+
+-- Labels (labels.c); converge.set_branch_access() attaches these.
+
+CREATE FUNCTION converge.label_row() RETURNS trigger
+    LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'label_row';
+COMMENT ON FUNCTION converge.label_row() IS
+    'trigger: sets the label that says which branch a row belongs to';
+
+CREATE FUNCTION converge.label_children() RETURNS trigger
+    LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'label_children';
+COMMENT ON FUNCTION converge.label_children() IS
+    'trigger: has the children of a row follow it to another branch';
+
+CREATE FUNCTION converge.label_has_owner(label text, value text) RETURNS bool
+    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_has_owner';
+COMMENT ON FUNCTION converge.label_has_owner(text, text) IS
+    'internal: the check that ties a label to the column with its owner';
+
+CREATE FUNCTION converge.label_has_reader(label text, value text) RETURNS bool
+    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_has_reader';
+COMMENT ON FUNCTION converge.label_has_reader(text, text) IS
+    'internal: the check that ties a label to the column with its reader';
+
+CREATE FUNCTION converge.new_row_id() RETURNS converge.row_state
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'new_row_id';
+COMMENT ON FUNCTION converge.new_row_id() IS
+    'internal: the default of the column _branch_row in a copy of its table';

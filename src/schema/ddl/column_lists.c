@@ -18,11 +18,15 @@
  * t TO" mean all columns but that one: we add the column list.  A COPY whose own list names
  * _converge does include it.
  *
+ * The same holds for the columns of a label (node/catalog/label_columns.h), except that an ORM may
+ * name them in a column list with any value.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "catalog/namespace.h"
+#include "node/catalog/label_columns.h"
 #include "nodes/nodeFuncs.h"
 #include "nodes/parsenodes.h"
 #include "nodes/value.h"
@@ -137,33 +141,105 @@ is_meant_as_state(const Query *query, const Expr *expr, const char *source)
 	return true;
 }
 
+/* Is this a column that pg_converge has added to its table? */
+static bool
+is_own_column(Form_pg_attribute att)
+{
+	return cvg_is_label_column(att) || cvg_is_row_id_column(att) ||
+		(strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+		 att->atttypid == cvg_row_state_oid());
+}
+
 /*
- * Raise the error for a value that was not meant for _converge.  "grown" says that one of the
- * user's columns comes after _converge.
+ * Raise the error for a value that was not meant for a column of ours.  "grown" says that one of
+ * the user's columns comes after it.
  */
 pg_noinline static void
-refuse_positional_value(Relation rel, bool grown)
+refuse_positional_value(Relation rel, const char *column, bool grown)
 {
 	StringInfoData list;
 
 	initStringInfo(&list);
 	cvg_foreach_column(att, rel)
 	{
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
+		if (!is_own_column(att))
 			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "",
 							 quote_identifier(NameStr(att->attname)));
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_DATATYPE_MISMATCH),
 			 errmsg("cannot insert a value into column \"%s\" of table \"%s\"",
-					CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-			 grown ? errdetail("Columns that were added after the table was replicated follow this "
+					column, RelationGetRelationName(rel)),
+			 grown ? errdetail("Columns that were added after the table was %s follow this "
 							   "column, so values without a column list would go into the wrong "
-							   "columns.") :
+							   "columns.",
+							   strcmp(column, CVG_STATE_COLUMN) == 0 ? "replicated" : "split") :
 			 errdetail("The column is maintained by pg_converge. "
 					   "The statement might have more values than the table has other columns."),
 			 errhint("Specify a column list, as in INSERT INTO %s (%s).",
 					 quote_identifier(RelationGetRelationName(rel)), list.data)));
+}
+
+/* Does a raw parse tree have an INSERT without a column list into the table named arg? */
+static bool
+inserts_by_position(Node *node, void *arg)
+{
+	if (node == NULL)
+		return false;
+	if (IsA(node, InsertStmt) && ((InsertStmt *) node)->cols == NIL &&
+		strcmp(((InsertStmt *) node)->relation->relname, arg) == 0)
+		return true;
+	if (IsA(node, MergeWhenClause) && ((MergeWhenClause *) node)->values != NIL &&
+		((MergeWhenClause *) node)->targetList == NIL)
+		return true;
+	return raw_expression_tree_walker(node, inserts_by_position, arg);
+}
+
+/* Does the text of a statement show that its values for a table are given by position? */
+static bool
+is_positional(Relation rel, List *columns, List *targets, const char *source)
+{
+	/* most column lists differ from the table's first columns, which spares parsing again */
+	for (int i = 0; i < Min(list_length(targets), list_length(columns)); i++)
+	{
+		if (list_nth_node(TargetEntry, targets, i)->resno !=
+			((Form_pg_attribute) list_nth(columns, i))->attnum)
+			return false;
+	}
+	foreach_node(RawStmt, raw, raw_parser(source, RAW_PARSE_DEFAULT))
+	{
+		if (inserts_by_position(statement_within(raw->stmt), RelationGetRelationName(rel)))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * ERROR if an INSERT has a value for the label only because it gives fewer values than the table
+ * has columns, by position.  The arguments are those of check_state().
+ */
+static void
+check_label(const Query *query, List *targets, const char *source)
+{
+	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
+
+	foreach_node(TargetEntry, entry, targets)
+	{
+		Relation	rel;
+		List	   *columns;
+
+		if (entry->resname == NULL || strcmp(entry->resname, CVG_LABEL_COLUMN) != 0)
+			continue;
+		rel = table_open(relid, NoLock);
+		columns = cvg_live_columns(rel);
+		while (columns != NIL && is_own_column(llast(columns)))
+			columns = list_delete_last(columns);
+		if (list_length(targets) < list_length(columns) &&
+			cvg_is_label_column(TupleDescAttr(RelationGetDescr(rel), entry->resno - 1)) &&
+			is_positional(rel, columns, targets, source))
+			refuse_positional_value(rel, CVG_LABEL_COLUMN, true);
+		table_close(rel, NoLock);
+	}
 }
 
 /*
@@ -171,7 +247,7 @@ refuse_positional_value(Relation rel, bool grown)
  * "targets" is its target list, and source the text of the statement.
  */
 static void
-check_insert(const Query *query, List *targets, const char *source)
+check_state(const Query *query, List *targets, const char *source)
 {
 	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
 	AttrNumber	state = get_attnum(relid, CVG_STATE_COLUMN);
@@ -195,8 +271,16 @@ check_insert(const Query *query, List *targets, const char *source)
 		!is_meant_as_state(query, entry->expr,
 						   list_length(targets) == list_length(columns) ? NULL : source) &&
 		cvg_check_state_column(rel) == state)
-		refuse_positional_value(rel, grown);
+		refuse_positional_value(rel, CVG_STATE_COLUMN, grown);
 	table_close(rel, NoLock);
+}
+
+/* Do both of these checks. */
+static void
+check_insert(const Query *query, List *targets, const char *source)
+{
+	check_state(query, targets, source);
+	check_label(query, targets, source);
 }
 
 /* Apply check_insert() to each INSERT in a query, including those of MERGE and WITH. */
@@ -255,8 +339,7 @@ missing_column_list(Node *stmt)
 	{
 		if (att->attgenerated)
 			continue;
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
-			att->atttypid == cvg_row_state_oid())
+		if (is_own_column(att))
 			replicated = true;
 		else
 			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));

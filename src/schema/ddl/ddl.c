@@ -39,6 +39,7 @@
 #include "parser/parse_type.h"
 #include "schema/ddl/copied_rows.h"
 #include "schema/ddl/ddl.h"
+#include "schema/ddl/label_names.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/removed_partitions.h"
@@ -55,6 +56,7 @@
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
+#include "storage/table/label_sources.h"
 #include "storage/value/typeform.h"
 #include "utils/inval.h"
 #include "utils/syscache.h"
@@ -466,6 +468,7 @@ relation_dropped(Oid relid, AttrNumber attnum)
 CVG_FUNCTION(ddl_drop)
 {
 	List	   *tables = NIL;
+	List	   *labeled = NIL;	/* those whose labels may have lost a source */
 	bool		relations = false;
 	uint64		n;
 
@@ -484,6 +487,12 @@ CVG_FUNCTION(ddl_drop)
 		relations |= classid == RelationRelationId && attnum == 0;
 		if (classid == RelationRelationId && attnum != 0 && keeps_names_in_type(objid))
 			cvg_attribute_renamed(get_rel_type_id(objid), cvg_sql_text(i, 6), "");
+		if (classid == RelationRelationId && attnum != 0)
+			labeled = list_concat(lappend_oid(labeled, objid), cvg_label_children(objid));
+		else if (classid == TriggerRelationId &&
+				 strcmp(cvg_sql_text(i, 6), CVG_TRIGGER_CHILDREN) == 0)
+			labeled = list_concat(labeled, cvg_label_children_named(cvg_sql_text(i, 4),
+																	cvg_sql_text(i, 5)));
 		if (classid == RelationRelationId)
 			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
 		else if (classid == NamespaceRelationId)
@@ -491,6 +500,7 @@ CVG_FUNCTION(ddl_drop)
 		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
 			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
 	}
+	cvg_forget_lost_sources(labeled);
 	if (relations)
 		cvg_widen_default_partitions();
 	foreach_oid(relid, tables)

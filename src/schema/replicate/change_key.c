@@ -339,7 +339,6 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 		cvg_switch_key(relid, index, named);
 		return NULL;
 	}
-	cvg_check_split_key(relid, index);
 
 	/* no other node has to change anything, so no barrier is needed */
 	if (cvg_table_is_private(relid) || cvg_key_change_was_missed(relid, columns))

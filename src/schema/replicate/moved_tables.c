@@ -31,6 +31,7 @@
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/notes/access_notes.h"
+#include "schema/replicate/label_tables.h"
 #include "schema/replicate/moved_tables.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
@@ -128,6 +129,8 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	cvg_history_note(relation);
 	table_close(relation, NoLock);
 	cvg_create_own_triggers(tree);
+	if (cvg_label_sources_of(root) != NULL)
+		cvg_label_set_trigger(relid, cvg_label_arguments(cvg_label_sources_of(root)));
 	cvg_mark_former_partition(relid, CVG_TRIGGER_TRUNCATE);
 	if (cvg_key_is_named(root))
 		cvg_mark_key_named(relid, true);

@@ -44,6 +44,7 @@
 #include "schema/send/send_call.h"
 #include "storage/lmgr.h"
 #include "storage/rights/owner_calls.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/repack_log.h"
 #include "tcop/utility.h"
 
@@ -133,6 +134,12 @@ void
 cvg_create_trigger(const char *command, Oid relid)
 {
 	create_trigger(parse_trigger(command), relid, TRIGGER_FIRES_ALWAYS);
+}
+
+void
+cvg_create_parsed_trigger(CreateTrigStmt *stmt, Oid relid)
+{
+	create_trigger(stmt, relid, TRIGGER_FIRES_ALWAYS);
 }
 
 /* Create the capture trigger of a replicated table, with the columns of its key as arguments. */
@@ -242,6 +249,7 @@ CVG_FUNCTION(upgrade_triggers)
  * ours disabled too, the rows that are written next would stay on this node.  And ENABLE TRIGGER
  * would turn an ALWAYS trigger into an ordinary one.  So we follow such a subcommand with further
  * subcommands that restore our triggers.  These reach the same partitions as the user's subcommand.
+ * The triggers of labels never stop firing, since a row without a label would reach no branch.
  * ----------------------------------------------------------------
  */
 
@@ -251,7 +259,9 @@ may_change_own_triggers(const AlterTableCmd *cmd)
 {
 	return cmd->subtype == AT_DisableTrigAll || cmd->subtype == AT_DisableTrigUser ||
 		cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser ||
-		cmd->subtype == AT_EnableTrig;
+		cmd->subtype == AT_EnableTrig ||
+		(cmd->subtype >= AT_EnableTrig && cmd->subtype <= AT_DisableTrig &&
+		 cvg_is_label_trigger(cmd->name));
 }
 
 /*
@@ -284,7 +294,11 @@ restoring_command(Relation rel, const AlterTableCmd *cmd, const char *name)
 		return NULL;
 	restoring->subtype = AT_EnableAlwaysTrig;
 	restoring->name = pstrdup(name);
-	if (cmd->subtype == AT_EnableTrig)
+	if (cvg_is_label_trigger(name))
+		needed = cmd->name == NULL || strcmp(cmd->name, name) == 0;
+	else if (cmd->name != NULL && cmd->subtype != AT_EnableTrig)
+		needed = false;
+	else if (cmd->subtype == AT_EnableTrig)
 		needed = strcmp(cmd->name, name) == 0 && cvg_excepts_subscriptions(rel->trigdesc);
 	else if (cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
 		needed = trigger->tgenabled == TRIGGER_FIRES_ALWAYS ||
@@ -303,12 +317,14 @@ restoring_command(Relation rel, const AlterTableCmd *cmd, const char *name)
 static List *
 add_restoring_commands(Relation rel, List *cmds)
 {
+	List	   *names = list_concat(CVG_OWN_TRIGGERS,
+									list_make2(CVG_TRIGGER_LABEL, CVG_TRIGGER_CHILDREN));
 	List	   *result = NIL;
 
 	foreach_node(AlterTableCmd, cmd, cmds)
 	{
 		result = lappend(result, cmd);
-		foreach_ptr(char, name, may_change_own_triggers(cmd) ? CVG_OWN_TRIGGERS : NIL)
+		foreach_ptr(char, name, may_change_own_triggers(cmd) ? names : NIL)
 		{
 			AlterTableCmd *restoring = restoring_command(rel, cmd, name);
 

@@ -26,6 +26,7 @@ extern CreateTrigStmt *cvg_default_trigger(const char *name, Oid relid);
 
 /* Run a CREATE TRIGGER command for a table, and make the trigger ENABLE ALWAYS. */
 extern void cvg_create_trigger(const char *command, Oid relid);
+extern void cvg_create_parsed_trigger(CreateTrigStmt *stmt, Oid relid);
 
 /*
  * Create or replace all our triggers on a replicated table and its partitions, in the default form.

@@ -14,9 +14,11 @@
 #include "access/htup_details.h"
 #include "catalog/pg_type.h"
 #include "mb/pg_wchar.h"
+#include "node/catalog/label_columns.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/guc.h"
+#include "node/sql/sql.h"
 #include "parser/parse_type.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
@@ -110,26 +112,40 @@ cvg_ranges_hold(List *ranges, const char *value)
 	return false;
 }
 
-/* Return why a table cannot be split by a column, or NULL. */
-static const char *
-find_fault(Oid relid, Form_pg_attribute att)
+/* What a column must be, beyond having a fit type. */
+typedef enum Demands
 {
-	if (cvg_present_key(relid)[0] == '\0')
-		return "The table has no key.";
+	DEMANDS_NOTHING,
+	DEMANDS_VALUE,				/* it is NOT NULL */
+	DEMANDS_KEY					/* and its table has a key */
+} Demands;
+
+/* Return why a table cannot be split by a column, or NULL.  Sets *hint if a label would do. */
+static const char *
+find_fault(Oid relid, Form_pg_attribute att, Demands demands, const char **hint)
+{
 	if (att->attnum < 0 || range_of(att->atttypid, att->atttypmod).type == CVG_SPLIT_UNFIT)
 		return "The column is not of an integer type, text, varchar or uuid.";
 	if (att->attgenerated)
 		return "The column is generated.";
-	if (!att->attnotnull)
-		return "The column is not marked NOT NULL.";
-	return compares_bytes(att->attcollation) ? NULL :
-		"The column has a nondeterministic collation.";
+	if (!compares_bytes(att->attcollation))
+		return "The column has a nondeterministic collation.";
+	if (cvg_is_label_column(att))
+		return "The column holds the labels themselves.";
+	*hint = "Pass nulls => 'none', or another right for rows without a value, to give the table a "
+		"label.";
+	if (demands == DEMANDS_KEY && cvg_present_key(relid)[0] == '\0')
+		return "The table has no key.";
+	return demands != DEMANDS_NOTHING && !att->attnotnull ? "The column is not marked NOT NULL." :
+		NULL;
 }
 
-AttrNumber
-cvg_check_split_column(Oid relid, const char *name)
+/* Return the named column of a locked table.  ERROR unless it meets these demands. */
+static AttrNumber
+check_column(Oid relid, const char *name, Demands demands)
 {
 	HeapTuple	tuple = SearchSysCacheCopyAttName(relid, name);
+	const char *hint = NULL;
 	const char *fault;
 
 	if (tuple == NULL)
@@ -137,29 +153,63 @@ cvg_check_split_column(Oid relid, const char *name)
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%s\" of relation \"%s\" does not exist", name,
 						get_rel_name(relid))));
-	fault = find_fault(relid, (Form_pg_attribute) GETSTRUCT(tuple));
+	fault = find_fault(relid, (Form_pg_attribute) GETSTRUCT(tuple), demands, &hint);
 	if (fault != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_TABLE_DEFINITION),
 				 errmsg("cannot split table \"%s\" by column \"%s\"", get_rel_name(relid), name),
-				 errdetail("%s", fault)));
+				 errdetail("%s", fault), hint != NULL ? errhint("%s", hint) : 0));
 	return ((Form_pg_attribute) GETSTRUCT(tuple))->attnum;
+}
+
+AttrNumber
+cvg_check_split_column(Oid relid, const char *name)
+{
+	return check_column(relid, name, DEMANDS_KEY);
+}
+
+AttrNumber
+cvg_check_owner_column(Oid relid, const char *name)
+{
+	return check_column(relid, name, DEMANDS_VALUE);
+}
+
+AttrNumber
+cvg_check_source_column(Oid relid, const char *name)
+{
+	return check_column(relid, name, DEMANDS_NOTHING);
+}
+
+/* Return the hint for a change that a table's split forbids. */
+static char *
+hint_for_split(Oid relid, const CvgAccess *access)
+{
+	const char *ending = "End the split with converge.set_branch_access() first. If the column is "
+		"to leave the key or become nullable, then give the table a key without it, with "
+		"converge.change_key().";
+
+	if (access->is_label)
+		return psprintf("%s If a tool has made this change, have it ignore the label; see "
+						"docs/operations/row_states.md.", ending);
+	return psprintf("%s Or split the table by a label, which allows that: "
+					"SELECT converge.set_branch_access(%s, '%s', '%s', %s, %s, nulls => 'none')",
+					ending, quote_literal_cstr(cvg_qualified_name(relid)),
+					cvg_reaches[access->read], cvg_reaches[access->write],
+					quote_literal_cstr(get_attname(relid, access->split_column, false)),
+					access->deletes ? "true" : "false");
 }
 
 void
 cvg_refuse_if_split(Oid relid, const char *detail)
 {
-	AttrNumber	column = cvg_split_column(relid);
+	CvgAccess	access = cvg_extension_exists() ? cvg_table_access(relid) : (CvgAccess) {};
 
-	if (column != 0)
+	if (access.split_column != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
 				 errmsg("cannot change table \"%s\" this way because it is split by column \"%s\"",
-						get_rel_name(relid), get_attname(relid, column, false)),
-				 errdetail("%s", detail),
-				 errhint("End the split with converge.set_branch_access() first. If the column is "
-						 "to leave the key or become nullable, then give the table a key without "
-						 "it, with converge.change_key().")));
+						get_rel_name(relid), get_attname(relid, access.split_column, false)),
+				 errdetail("%s", detail), errhint("%s", hint_for_split(relid, &access))));
 }
 
 bool

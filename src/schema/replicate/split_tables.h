@@ -33,6 +33,10 @@ extern bool cvg_ranges_hold(List *ranges, const char *value);
 /* Return the named column of a locked table.  ERROR unless the table can be split by it. */
 extern AttrNumber cvg_check_split_column(Oid relid, const char *name);
 
+/* Likewise for the owner in a label, which needs no key; and for a source that may be null. */
+extern AttrNumber cvg_check_owner_column(Oid relid, const char *name);
+extern AttrNumber cvg_check_source_column(Oid relid, const char *name);
+
 /* Does an index, or none (InvalidOid), have what the terms require of the table's key? */
 extern bool cvg_key_suits_split(Oid relid, Oid index);
 

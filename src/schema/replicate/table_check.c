@@ -24,6 +24,7 @@
 #include "schema/replicate/table_check.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/table/guarantees.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
@@ -83,15 +84,21 @@ cvg_check_root(Relation rel)
 static void
 check_trigger(Relation rel, const Trigger *trigger)
 {
+	const char *last = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_LABEL) != NULL &&
+		cvg_is_own_schema(get_func_namespace(
+			cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_LABEL)->tgfoid)) &&
+		!cvg_is_own_schema(get_func_namespace(trigger->tgfoid)) ? CVG_TRIGGER_LABEL :
+		CVG_TRIGGER_STAMP;
+
 	if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 || strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
 		strcmp(trigger->tgname, CVG_TRIGGER_TRUNCATE) == 0)
 		return;
 	if (TRIGGER_FOR_BEFORE(trigger->tgtype) && TRIGGER_FOR_ROW(trigger->tgtype) &&
-		strcmp(trigger->tgname, CVG_TRIGGER_STAMP) > 0)
+		strcmp(trigger->tgname, last) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("trigger \"%s\" on table \"%s\" would fire after trigger \"%s\"",
-						trigger->tgname, RelationGetRelationName(rel), CVG_TRIGGER_STAMP),
+						trigger->tgname, RelationGetRelationName(rel), last),
 				 errdetail("Row triggers fire in name order, and a replicated row must not change after its row state is set."),
 				 errhint("Rename the trigger.")));
 

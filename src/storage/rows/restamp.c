@@ -245,6 +245,12 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 	CommandCounterIncrement();
 }
 
+TupleTableSlot *
+cvg_restamp_written(CvgRestamp *restamp)
+{
+	return restamp->slot;
+}
+
 void
 cvg_restamp_end(CvgRestamp *restamp)
 {

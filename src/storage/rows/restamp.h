@@ -33,6 +33,10 @@ extern void cvg_restamp_skip_indexes(CvgRestamp *restamp);
  */
 extern void cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 							CvgReplaced *replaced);
+
+/* Return the version that cvg_restamp_row() has written last, valid until its next call. */
+extern TupleTableSlot *cvg_restamp_written(CvgRestamp *restamp);
+
 extern void cvg_restamp_end(CvgRestamp *restamp);
 
 /* Like cvg_restamp_end(), but returns the last row's new version, in the current context. */

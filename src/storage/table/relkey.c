@@ -21,6 +21,7 @@
 
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
+#include "node/catalog/meta.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relkey.h"
 #include "utils/fmgroids.h"
@@ -105,7 +106,9 @@ cvg_rel_init_key(CvgRel *rel)
 		kc->collation = scankeys[i].sk_collation;
 		kc->number = eq == F_INT2EQ || eq == F_INT4EQ || eq == F_INT8EQ || eq == F_OIDEQ ||
 			eq == F_DATE_EQ || eq == F_TIMESTAMP_EQ || eq == F_TIMESTAMPTZ_EQ;
-		if (OidIsValid(hash))
+
+		/* all row states have the same hash, and a key may be one (node/catalog/label_columns.h) */
+		if (OidIsValid(hash) && codec->base != cvg_row_state_oid())
 			fmgr_info(hash, &kc->hash);
 		/* ignore a declared length; other typmods round a value, so they apply to keys too */
 		cvg_codec_init(&kc->codec, codec->base, has_length ? -1 : codec->typmod, rel->mcxt);

@@ -20,32 +20,58 @@
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
+/* Return the text for a format and its arguments, as psprintf() does. */
+pg_attribute_printf(1, 0) static char *
+format_command(const char *format, va_list args)
+{
+	StringInfoData command;
+	int			needed = 0;
+
+	initStringInfo(&command);
+	do
+	{
+		va_list		copy;
+
+		enlargeStringInfo(&command, needed);
+		va_copy(copy, args);
+		needed = appendStringInfoVA(&command, format, copy);
+		va_end(copy);
+	} while (needed != 0);
+	return command.data;
+}
+
 void
 cvg_run_command(const char *format,...)
 {
-	StringInfoData command;
+	va_list		args;
+	char	   *command;
 
-	initStringInfo(&command);
-	for (;;)
-	{
-		va_list		args;
-		int			needed;
-
-		va_start(args, format);
-		needed = appendStringInfoVA(&command, format, args);
-		va_end(args);
-		if (needed == 0)
-			break;
-		enlargeStringInfo(&command, needed);
-	}
+	va_start(args, format);
+	command = format_command(format, args);
+	va_end(args);
 	SPI_connect();
 	CVG_SUSPEND(CVG_DDL_TRACKING);
 	{
-		(void) cvg_sql(command.data, "");
+		(void) cvg_sql(command, "");
 	}
 	CVG_END_SCOPE();
 	SPI_finish();
-	pfree(command.data);
+	pfree(command);
+}
+
+void
+cvg_issue_command(const char *format,...)
+{
+	va_list		args;
+	char	   *command;
+
+	va_start(args, format);
+	command = format_command(format, args);
+	va_end(args);
+	SPI_connect();
+	(void) cvg_sql(command, "");
+	SPI_finish();
+	CommandCounterIncrement();
 }
 
 /* Run the command whose text is arg. */

@@ -8,6 +8,9 @@ SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 ALTER TABLE converge.dumped_horizons ADD stable converge.vclock, ADD dumped_at int8;
 ALTER TABLE converge.branch_access ADD flags int2 NOT NULL DEFAULT 0;
+-- This function gets more parameters.
+DROP FUNCTION converge.set_branch_access(pg_catalog.regclass, pg_catalog.text, pg_catalog.text,
+    pg_catalog.name, pg_catalog.bool);
 -- This function gets more columns.  The view that calls it is replaced before it is dropped.
 ALTER FUNCTION converge_internal.table_access(pg_catalog.regclass) RENAME TO former_table_access;
 --- before CREATE VIEW converge.branch_tables

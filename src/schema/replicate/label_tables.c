@@ -1,0 +1,205 @@
+/*-------------------------------------------------------------------------
+ *
+ * label_tables.c
+ *	  Giving a table the columns, triggers and checks of a label (core/log/label.h).
+ *
+ * These are ordinary commands, which all nodes run, and the labels of existing rows travel as
+ * ordinary updates.  Until a row has got its label, it has the empty text, which is nobody's.
+ *
+ * The checks keep a branch from sending a row that has its own label and another's value.  A child
+ * has none, since a branch lacks the parents that would show the forgery.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/pg_constraint.h"
+#include "node/backend/scope.h"
+#include "node/sql/sql.h"
+#include "replication/capture/labels.h"
+#include "schema/replicate/label_tables.h"
+#include "schema/replicate/own_triggers.h"
+#include "schema/replicate/table_check.h"
+#include "storage/lmgr.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+#include "utils/inval.h"
+#include "utils/syscache.h"
+
+#define ADD_LABEL	"ADD " CVG_LABEL_COLUMN " pg_catalog.text COLLATE pg_catalog.\"C\" NOT NULL " \
+					"DEFAULT ''"
+
+/* Issue an ALTER TABLE. */
+static void
+alter(Oid relid, const char *subcommands)
+{
+	cvg_issue_command("ALTER TABLE %s %s", cvg_qualified_name(relid), subcommands);
+}
+
+/* Return a table's column of this name, or NULL.  ERROR if it fails a test. */
+static Form_pg_attribute
+check_column(Oid relid, const char *name, bool (*is_ours) (const FormData_pg_attribute *))
+{
+	HeapTuple	tuple = SearchSysCacheCopyAttName(relid, name);
+
+	if (tuple != NULL && !is_ours((Form_pg_attribute) GETSTRUCT(tuple)))
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_COLUMN),
+				 errmsg("table \"%s\" has a column \"%s\" of its own", get_rel_name(relid), name),
+				 errdetail("A label needs that name."),
+				 errhint("Rename the column.")));
+	return tuple != NULL ? (Form_pg_attribute) GETSTRUCT(tuple) : NULL;
+}
+
+AttrNumber
+cvg_check_label_column(Oid relid)
+{
+	Form_pg_attribute label = check_column(relid, CVG_LABEL_COLUMN, cvg_is_label_column);
+
+	(void) check_column(relid, CVG_ROW_ID_COLUMN, cvg_is_row_id_column);
+	return label != NULL ? label->attnum : 0;
+}
+
+/* Return the command that creates or replaces the trigger of a table. */
+static char *
+trigger_command(Oid relid, const char *arguments)
+{
+	return psprintf("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE ON %s FOR EACH ROW "
+					"EXECUTE FUNCTION converge.label_row(%s)", CVG_TRIGGER_LABEL,
+					cvg_qualified_name(relid), arguments);
+}
+
+void
+cvg_label_tell_parents(Oid relid)
+{
+	const CvgLabelSources *sources = cvg_label_sources_of(relid);
+
+	foreach_ptr(CvgLabelLink, link, sources != NULL ? sources->links : NIL)
+		CacheInvalidateRelcacheByRelid(link->parent);
+}
+
+void
+cvg_label_set_trigger(Oid relid, const char *arguments)
+{
+	CvgAsOwner	outer = cvg_as_owner(relid, CVG_NO_SETTINGS);
+
+	cvg_create_trigger(trigger_command(relid, arguments), relid);
+	cvg_as_owner_end(&outer);
+	cvg_label_tell_parents(relid);
+}
+
+/* Have the children of a table follow it.  Its writers wait, as for a new foreign key. */
+static void
+prepare_parent(Oid parent)
+{
+	if (!OidIsValid(get_trigger_oid(parent, CVG_TRIGGER_CHILDREN, true)))
+		cvg_issue_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER UPDATE OR DELETE ON %s "
+						  "FOR EACH ROW EXECUTE FUNCTION converge.label_children()",
+						  CVG_TRIGGER_CHILDREN, cvg_qualified_name(parent));
+	LockRelationOid(parent, ShareRowExclusiveLock);
+}
+
+/* Return the condition of a check, which calls this function.  With "if_any", NULL passes. */
+static char *
+check_condition(const char *function, Oid relid, AttrNumber attnum, bool if_any)
+{
+	const char *name = quote_identifier(get_attname(relid, attnum, false));
+
+	return psprintf("converge.%s(%s, %s::pg_catalog.text)%s", function, CVG_LABEL_COLUMN, name,
+					if_any ? psprintf(" OR %s IS NULL", name) : "");
+}
+
+/* Does a table have a constraint of this name? */
+static bool
+has_constraint(Oid relid, const char *name)
+{
+	return OidIsValid(get_relation_constraint_oid(relid, name, true));
+}
+
+/* Add a check to a table, unless it has one of this name. */
+static void
+add_check(Oid relid, const char *name, const char *condition)
+{
+	/* an inheritance child is a table of its own, and would not get the trigger */
+	if (!has_constraint(relid, name))
+		alter(relid, psprintf("ADD CONSTRAINT \"%s\" CHECK (%s)%s", name, condition,
+							  list_length(cvg_inheritance_tree(relid)) > 1 ? " NO INHERIT" : ""));
+}
+
+/* Give a table the checks for the sources of this table or another. */
+static void
+add_checks(Oid relid, const CvgLabelSources *sources)
+{
+	if (sources->by != 0)
+		add_check(relid, CVG_CHECK_OWNER, check_condition("label_has_owner", sources->relid,
+														  sources->by, sources->owns_nulls));
+	if (sources->reader != 0)
+		add_check(relid, CVG_CHECK_READER, check_condition("label_has_reader", sources->relid,
+														   sources->reader, sources->links != NIL));
+}
+
+/* Drop the checks of a table's label. */
+static void
+drop_checks(Oid relid)
+{
+	CVG_SUSPEND(CVG_LABEL_GUARDS);
+	{
+		foreach_ptr(char, name, list_make2(CVG_CHECK_OWNER, CVG_CHECK_READER))
+		{
+			if (has_constraint(relid, name))
+				alter(relid, psprintf("DROP CONSTRAINT \"%s\"", name));
+		}
+	}
+	CVG_END_SCOPE();
+}
+
+/* Make a column of ours NOT NULL, but not in inheritance children.  It may be new, or a copy. */
+static void
+require_value(Oid relid, const char *name, bool (*is_ours) (const FormData_pg_attribute *))
+{
+	Form_pg_attribute att = check_column(relid, name, is_ours);
+
+	if (att != NULL && !att->attnotnull)
+		cvg_issue_command("ALTER TABLE %s ALTER %s SET NOT NULL", cvg_own_rows(relid), name);
+}
+
+void
+cvg_label_install(CvgLabelSources *sources, bool is_in_use)
+{
+	Oid			relid = sources->relid;
+	const CvgLabelSources *present = cvg_label_sources_of(relid);
+	const char *arguments = cvg_label_arguments(sources);
+	bool		is_same = present != NULL && !present->has_lost &&
+		strcmp(cvg_label_arguments(present), arguments) == 0;
+	bool		lacks_id = cvg_present_key(relid)[0] == '\0' &&
+		get_attnum(relid, CVG_ROW_ID_COLUMN) == InvalidAttrNumber;
+
+	if (cvg_check_label_column(relid) == 0)
+		alter(relid, ADD_LABEL);
+	if (lacks_id)
+		alter(relid, "ADD " CVG_ROW_ID_COLUMN " converge.row_state");
+	sources->label = cvg_check_label_column(relid);
+	if (!is_same)
+	{
+		drop_checks(relid);
+		cvg_issue_command("%s", trigger_command(relid, arguments));
+	}
+	if (!is_same || !is_in_use)
+	{
+		foreach_ptr(CvgLabelLink, link, sources->links)
+			prepare_parent(link->parent);
+		(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
+		cvg_label_fill(relid, present == NULL || cvg_label_owners_agree(present, sources));
+	}
+	require_value(relid, CVG_LABEL_COLUMN, cvg_is_label_column);
+	require_value(relid, CVG_ROW_ID_COLUMN, cvg_is_row_id_column);
+	add_checks(relid, sources);
+}
+
+void
+cvg_label_prepare_partition(Oid relid, const CvgLabelSources *parent)
+{
+	if (cvg_check_label_column(relid) == 0)
+		alter(relid, ADD_LABEL);
+	add_checks(relid, parent);
+}
