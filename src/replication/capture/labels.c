@@ -30,8 +30,8 @@
 #include "utils/datum.h"
 
 /*
- * The (sub)transaction whose next insert into a partition is a row that an update has moved there, and
- * that keeps its label.  The server fires the triggers of both for such a row.
+ * The (sub)transaction whose next insert into a partition is a row that an update has moved there,
+ * and that keeps its label.  The server fires the triggers of both for such a row.
  */
 static TransactionId moves_kept_row = InvalidTransactionId;
 
@@ -262,7 +262,7 @@ row_trigger(FunctionCallInfo fcinfo, const char *function, int timing)
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("function converge.%s() must be called by a row trigger %s the write",
 						function, timing == TRIGGER_EVENT_BEFORE ? "before" : "after"),
-				 errhint("converge.set_branch_access() creates that trigger.")));
+				 errhint("Use converge.set_branch_access(), which creates that trigger.")));
 	return data;
 }
 

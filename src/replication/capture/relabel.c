@@ -351,6 +351,7 @@ cvg_labels_executor_finish(CvgExecution *e)
 	bool		fires = (e->query->estate->es_top_eflags & EXEC_FLAG_SKIP_TRIGGERS) == 0 &&
 		cvg_plan_writes(e->query->plannedstmt);
 
+	CVG_ASSERT_ARMED(fires);
 	cvg_executor_go_on(e);
 	if (fires)
 		cvg_relabel_pending();

@@ -20,7 +20,6 @@
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
 #include "node/sql/sql.h"
-#include "schema/ddl/ddl.h"
 #include "schema/ddl/label_names.h"
 #include "schema/replicate/label_tables.h"
 #include "schema/replicate/own_triggers.h"
@@ -209,7 +208,7 @@ make_room_for_clones(AlterTableStmt *stmt)
 	if (cmd->subtype != AT_AttachPartition)
 		return;
 	parent = RangeVarGetRelid(stmt->relation, NoLock, true);
-	relid = cvg_partition_named(cmd);
+	relid = RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 	if (!OidIsValid(parent) || !OidIsValid(relid) || get_rel_relispartition(relid))
 		return;
 	foreach_ptr(char, name, list_make2(CVG_TRIGGER_LABEL, CVG_TRIGGER_CHILDREN))

@@ -88,7 +88,7 @@ find_candidates(Oid relid)
 	return links;
 }
 
-/* Is a table this one, or one of its parents at any depth?  Skips those in *seen, and adds to it. */
+/* Is "wanted" a table, or its parent at any depth?  Skips those in *seen, and adds to it. */
 static bool
 is_at_or_above(Oid wanted, Oid relid, List **seen)
 {

@@ -26,7 +26,8 @@ cvg_users_triggers(Oid relid)
 	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(
 		"SELECT t.oid, tgname, tgenabled FROM pg_trigger t"
 		"   JOIN (SELECT $1 UNION SELECT relid FROM pg_partition_tree($1)) m (id) ON tgrelid = id"
-		" WHERE NOT tgisinternal AND tgname !~ '^([~!]+converge_|~branch(_children)?$)'", "o", relid))
+		" WHERE NOT tgisinternal AND tgname !~ '^([~!]+converge_|~branch(_children)?$)'", "o",
+		relid))
 	{
 		CvgTriggerState *trigger = palloc_object(CvgTriggerState);
 

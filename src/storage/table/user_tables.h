@@ -51,7 +51,7 @@ extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
 /* Run such a command as if the current user had typed it, so that all nodes run it. */
 extern void cvg_issue_command(const char *format,...) pg_attribute_printf(1, 2);
 
-/* Like cvg_run_command(), run a command that alters a locked table, whose code gets only its owner's rights. */
+/* Like cvg_run_command(), but alter a locked table, whose code gets only its owner's rights. */
 extern void cvg_run_command_on(Oid relid, const char *command);
 
 /*
