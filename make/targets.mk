@@ -129,6 +129,10 @@ bench-levels:
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
 
+.PHONY: bench-labels
+bench-labels:
+	@ROWS="$(ROWS)" bash bench/branches.sh labels
+
 .PHONY: bench-merges
 bench-merges:
 	@bash bench/merges.sh "$$REPO"
