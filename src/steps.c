@@ -327,15 +327,13 @@ static const CvgExecutorStep executor_run[] = {
 };
 
 static const CvgExecutorStep executor_finish[] = {
-	/* afterwards, has the children of moved rows follow them */
-	{cvg_labels_executor_finish, CVG_ON_WRITE},
 	/* refuses an outdated write to the table of a migration tool */
 	{cvg_statement_claims_executor_finish, CVG_ON_DDL},
 	/* notes what a migration writes on each node */
 	{cvg_local_migrations_executor_finish, CVG_ON_WRITE},
 	/* uses the formats of a router's client */
 	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
-	/* afterwards, ends the statement for row states */
+	/* afterwards, ends the statement for labels and row states */
 	{cvg_stamp_executor_finish, CVG_ON_WRITE},
 	/* keeps triggers' statements from waiting again */
 	{cvg_levels_executor_run, CVG_ON_LEVELS | CVG_ON_WRITE},

@@ -212,7 +212,6 @@ extern void cvg_guarded_executor_run(CvgExecution *e);
 extern CVG_HOT void cvg_levels_executor_run(CvgExecution *e);
 extern void cvg_statement_claims_executor_finish(CvgExecution *e);
 extern void cvg_stamp_executor_finish(CvgExecution *e);
-extern void cvg_labels_executor_finish(CvgExecution *e);
 extern void cvg_own_statements_executor_finish(CvgExecution *e);
 extern void cvg_ids_executor_end(CvgExecution *e);
 

@@ -201,7 +201,7 @@ CREATE VIEW converge_internal.judged_triggers AS
     FROM converge_internal.judged_tables j
         JOIN pg_trigger g ON g.tgrelid = j.relid
         JOIN pg_proc p ON p.oid = g.tgfoid
-    WHERE NOT g.tgisinternal AND g.tgname !~ '^(~~|!)converge_';
+    WHERE NOT g.tgisinternal AND g.tgname !~ '^((~~|!)converge_|~branch(_children)?$)';
 COMMENT ON VIEW converge_internal.judged_triggers IS 'internal: the triggers of the application';
 
 -- The columns in which the application keeps its next id, as Zabbix and JPA's table generators do.

@@ -69,6 +69,7 @@ typedef struct Load
 	TupleDesc	desc;			/* a copy: a thousand pins on the table's descriptor would make each
 								 * further pin slow */
 	CvgRel	   *info;
+	bool		has_labels;
 	CopyFromState input;
 	EState	   *estate;			/* its per-tuple memory is reset for each batch */
 	ResultRelInfo *rri;
@@ -234,6 +235,7 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	load->rel = rel;
 	load->desc = CreateTupleDescCopyConstr(RelationGetDescr(rel));
 	load->info = cvg_rel(rel);
+	load->has_labels = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_LABEL) != NULL;
 	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist,
 								copy->options);
 	load->estate = cvg_create_estate(rel);
@@ -280,7 +282,8 @@ read_row(Load *load)
 	{
 		ExecStoreVirtualTuple(slot);
 		slot->tts_tableOid = RelationGetRelid(load->rel);
-		cvg_label_inserted(load->rel, slot);
+		if (load->has_labels)
+			cvg_label_inserted(load->rel, slot);
 		cvg_stamp(load->rel, NULL, slot);
 		if (constr != NULL && constr->has_generated_stored)
 			ExecComputeStoredGenerated(load->rri, load->estate, slot, CMD_INSERT);

@@ -40,6 +40,7 @@
 #include "nodes/execnodes.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/labels.h"
 #include "steps.h"
 #include "storage/table/relcache.h"
 #include "utils/rel.h"
@@ -196,6 +197,10 @@ cvg_stamp_executor_finish(CvgExecution *e)
 	if (queryDesc->operation == CMD_SELECT && !queryDesc->plannedstmt->hasModifyingCTE)
 		return;
 	cvg_standins_check(queryDesc->estate);
+
+	/* a foreign key's cascade leaves its triggers to the outer statement */
+	if ((queryDesc->estate->es_top_eflags & EXEC_FLAG_SKIP_TRIGGERS) == 0)
+		cvg_relabel_pending();
 	cvg_states_statement_ends(queryDesc->estate->es_output_cid);
 	if (queryDesc->operation == CMD_DELETE && !queryDesc->plannedstmt->hasModifyingCTE)
 		return;

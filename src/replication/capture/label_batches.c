@@ -173,8 +173,8 @@ begin_batch(CvgBatchKind kind, Oid relid, List *columns)
 	CvgLabelBatch *batch = palloc_object(CvgLabelBatch);
 	AttrNumber	n = 0;
 
-	*batch = (CvgLabelBatch) {kind, relid, cvg_relations_version(), list_copy(columns),
-		CreateTemplateTupleDesc(list_length(columns) + 1),.mcxt = mcxt};
+	*batch = (CvgLabelBatch) {kind, relid, cvg_relations_version(), GetCurrentSubTransactionId(),
+		list_copy(columns), CreateTemplateTupleDesc(list_length(columns) + 1),.mcxt = mcxt};
 	foreach_int(attnum, batch->columns)
 		TupleDescInitEntry(batch->desc, ++n, psprintf("c%d", attnum), get_atttype(relid, attnum),
 						   -1, 0);
@@ -191,6 +191,23 @@ begin_batch(CvgBatchKind kind, Oid relid, List *columns)
 	return batch;
 }
 
+/* Is a batch of this kind run only at the commit? */
+static bool
+waits_for_commit(CvgBatchKind kind)
+{
+	return kind == CVG_DELETED_PARENTS || kind == CVG_STILL_LATE_ROWS;
+}
+
+/*
+ * Has a batch begun before this subtransaction?  It must then not run now, since an abort would
+ * undo its work, but not its cause.
+ */
+static bool
+is_outer(const CvgLabelBatch *batch)
+{
+	return batch->subxact < GetCurrentSubTransactionId();
+}
+
 /* Return the batch that takes rows of this kind and table, or NULL. */
 static CvgLabelBatch *
 open_batch(CvgBatchKind kind, Oid relid)
@@ -201,7 +218,8 @@ open_batch(CvgBatchKind kind, Oid relid)
 
 		if (batch->version != cvg_relations_version())
 			break;
-		if (batch->kind == kind && batch->relid == relid)
+		if (batch->kind == kind && batch->relid == relid &&
+			(waits_for_commit(kind) || batch->subxact == GetCurrentSubTransactionId()))
 			return batch;
 	}
 	return NULL;
@@ -340,7 +358,7 @@ cvg_batch_take(bool at_commit)
 	{
 		CvgLabelBatch *batch = list_nth(cvg_label_batches, i);
 
-		if (at_commit || batch->kind == CVG_MOVED_PARENTS || batch->kind == CVG_LATE_ROWS)
+		if (at_commit || !(waits_for_commit(batch->kind) || is_outer(batch)))
 		{
 			cvg_label_batches = list_delete_nth_cell(cvg_label_batches, i);
 			return batch;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * labels.c
- *	  The triggers that keep the labels of rows right, and the checks that tie them to columns.
+ *	  The triggers that keep the labels of rows right.
  *
  * A row takes its label from its sources when it is inserted, when an update changes them, and when
  * an update sets the label to NULL.  Otherwise it keeps its label, so that a forged one never leads
@@ -299,33 +299,6 @@ CVG_FUNCTION(label_children)
 		cvg_relabel_children(data->tg_relation, data->tg_trigslot,
 							 TRIGGER_FIRED_BY_UPDATE(data->tg_event) ? data->tg_newslot : NULL);
 	return PointerGetDatum(NULL);
-}
-
-/* Return the label that the first argument of a check has, and the value in its second. */
-static CvgLabel
-checked_label(FunctionCallInfo fcinfo, CvgLabel *value)
-{
-	*value = cvg_label_of_value(TEXTOID, false, PG_GETARG_DATUM(1), PG_ARGISNULL(1));
-	return cvg_label_of_value(TEXTOID, true, PG_GETARG_DATUM(0), PG_ARGISNULL(0));
-}
-
-/* converge.label_has_owner(label, value): is a label nobody's, or that of this value? */
-CVG_FUNCTION(label_has_owner)
-{
-	CvgLabel	value;
-	CvgLabel	label = checked_label(fcinfo, &value);
-
-	PG_RETURN_BOOL(label.kind == CVG_LABEL_OFFICES || label.kind == CVG_LABEL_INVALID ||
-				   (label.kind == value.kind && cvg_slice_eq(label.owner, value.owner)));
-}
-
-/* converge.label_has_reader(label, value): has a label no owner, or this reader, if any? */
-CVG_FUNCTION(label_has_reader)
-{
-	CvgLabel	value;
-	CvgLabel	label = checked_label(fcinfo, &value);
-
-	PG_RETURN_BOOL(label.kind != CVG_LABEL_OWNED || cvg_slice_eq(label.reader, value.owner));
 }
 
 /* converge.new_row_id() */

@@ -343,20 +343,6 @@ cvg_label_fill(Oid relid, bool spares)
 	cvg_relabel_pending();
 }
 
-/* Run the batches of a statement, after its triggers.  A step of the executor. */
-void
-cvg_labels_executor_finish(CvgExecution *e)
-{
-	/* a foreign key's cascade leaves its triggers to the outer statement */
-	bool		fires = (e->query->estate->es_top_eflags & EXEC_FLAG_SKIP_TRIGGERS) == 0 &&
-		cvg_plan_writes(e->query->plannedstmt);
-
-	CVG_ASSERT_ARMED(fires);
-	cvg_executor_go_on(e);
-	if (fires)
-		cvg_relabel_pending();
-}
-
 /* Run all batches that are left.  A step before a commit. */
 void
 cvg_labels_before_commit(void)

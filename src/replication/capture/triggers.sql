@@ -32,16 +32,6 @@ CREATE FUNCTION converge.label_children() RETURNS trigger
 COMMENT ON FUNCTION converge.label_children() IS
     'trigger: has the children of a row follow it to another branch';
 
-CREATE FUNCTION converge.label_has_owner(label text, value text) RETURNS bool
-    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_has_owner';
-COMMENT ON FUNCTION converge.label_has_owner(text, text) IS
-    'internal: the check that ties a label to the column with its owner';
-
-CREATE FUNCTION converge.label_has_reader(label text, value text) RETURNS bool
-    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_has_reader';
-COMMENT ON FUNCTION converge.label_has_reader(text, text) IS
-    'internal: the check that ties a label to the column with its reader';
-
 CREATE FUNCTION converge.new_row_id() RETURNS converge.row_state
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'new_row_id';
 COMMENT ON FUNCTION converge.new_row_id() IS

@@ -36,6 +36,7 @@
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
+#include "nodes/makefuncs.h"
 #include "parser/parse_type.h"
 #include "schema/ddl/copied_rows.h"
 #include "schema/ddl/ddl.h"
@@ -469,6 +470,7 @@ CVG_FUNCTION(ddl_drop)
 {
 	List	   *tables = NIL;
 	List	   *labeled = NIL;	/* those whose labels may have lost a source */
+	List	   *parents = NIL;	/* the names of those that have had children */
 	bool		relations = false;
 	uint64		n;
 
@@ -491,8 +493,7 @@ CVG_FUNCTION(ddl_drop)
 			labeled = list_concat(lappend_oid(labeled, objid), cvg_label_children(objid));
 		else if (classid == TriggerRelationId &&
 				 strcmp(cvg_sql_text(i, 6), CVG_TRIGGER_CHILDREN) == 0)
-			labeled = list_concat(labeled, cvg_label_children_named(cvg_sql_text(i, 4),
-																	cvg_sql_text(i, 5)));
+			parents = lappend(parents, makeRangeVar(cvg_sql_text(i, 4), cvg_sql_text(i, 5), -1));
 		if (classid == RelationRelationId)
 			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
 		else if (classid == NamespaceRelationId)
@@ -500,7 +501,7 @@ CVG_FUNCTION(ddl_drop)
 		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
 			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
 	}
-	cvg_forget_lost_sources(labeled);
+	cvg_forget_lost_sources(list_concat(labeled, cvg_label_children_named(parents)));
 	if (relations)
 		cvg_widen_default_partitions();
 	foreach_oid(relid, tables)

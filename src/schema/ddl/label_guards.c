@@ -10,6 +10,9 @@
  * An application that attaches a table to one with labels does not know of them either.  So the
  * table first gets the column and the checks, and afterwards its rows get their labels.
  *
+ * DROP EXTENSION takes the triggers and checks along.  unreplicate() must not, since the table may
+ * be replicated again.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -18,6 +21,7 @@
 #include "catalog/namespace.h"
 #include "node/backend/scope.h"
 #include "node/catalog/terms.h"
+#include "node/sql/sql.h"
 #include "replication/capture/labels.h"
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/label_links.h"
@@ -112,6 +116,35 @@ prepare_attach(Node *stmt)
 		InvalidOid : relid;
 }
 
+/* Is this a superuser's DROP EXTENSION pg_converge? */
+static bool
+drops_extension(Node *stmt)
+{
+	return IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_EXTENSION &&
+		list_member(((DropStmt *) stmt)->objects, makeString("pg_converge")) && superuser() &&
+		cvg_extension_exists();
+}
+
+/* Take from the tables that are not replicated any more all but the texts of their labels. */
+static void
+remove_labels(void)
+{
+	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(
+		"SELECT DISTINCT tgrelid FROM pg_trigger WHERE tgparentid = 0"
+		"   AND tgname IN ('" CVG_TRIGGER_LABEL "', '" CVG_TRIGGER_CHILDREN "')"
+		"   AND tgrelid NOT IN (SELECT relid FROM converge.replicated)", ""))
+	{
+		Oid			relid = atooid(row[0]);
+		const CvgLabelSources *sources = cvg_label_sources_of(relid);
+
+		cvg_drop_trigger(relid, CVG_TRIGGER_CHILDREN);
+		cvg_drop_trigger(relid, CVG_TRIGGER_LABEL);
+		cvg_drop_label_checks(relid, cvg_run_command);
+		if (sources != NULL && sources->row_id != 0)
+			cvg_run_command("ALTER TABLE %s DROP %s", cvg_qualified_name(relid), CVG_ROW_ID_COLUMN);
+	}
+}
+
 /* Run a statement, unless it would damage a label.  A step of the utility hook. */
 void
 cvg_label_guards_utility(CvgUtility *u)
@@ -121,6 +154,8 @@ cvg_label_guards_utility(CvgUtility *u)
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && !cvg_is_suspended(CVG_DDL_TRACKING))
 	{
 		check_statement(u->statement->utilityStmt);
+		if (drops_extension(u->statement->utilityStmt))
+			remove_labels();
 		attached = prepare_attach(u->statement->utilityStmt);
 	}
 	cvg_utility_go_on(u);

@@ -16,10 +16,10 @@
 
 #include "access/xact.h"
 #include "catalog/namespace.h"
-#include "catalog/pg_constraint.h"
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
 #include "node/sql/sql.h"
+#include "nodes/makefuncs.h"
 #include "schema/ddl/label_names.h"
 #include "schema/replicate/label_tables.h"
 #include "schema/replicate/own_triggers.h"
@@ -68,7 +68,7 @@ tables_naming(Node *stmt)
 	Oid			relid;
 
 	if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_SCHEMA)
-		return cvg_label_children_named(rename->subname, NULL);
+		return cvg_label_children_named(list_make1(makeRangeVar(rename->subname, NULL, -1)));
 	if (IsA(stmt, AlterObjectSchemaStmt))
 		table = ((AlterObjectSchemaStmt *) stmt)->relation;
 	else if (IsA(stmt, RenameStmt) && rename->renameType != OBJECT_TRIGGER)
@@ -173,14 +173,10 @@ release_copy(Oid relid)
 												  "converge.new_row_id()"));
 	}
 	table_close(rel, NoLock);
-	foreach_ptr(char, name, has_superclass(relid) ? NIL :
-				list_make2(CVG_CHECK_OWNER, CVG_CHECK_READER))
-	{
-		if (OidIsValid(get_relation_constraint_oid(relid, name, true)))
-			commands = lappend(commands, psprintf("DROP CONSTRAINT \"%s\"", name));
-	}
 	foreach_ptr(char, command, commands)
 		cvg_run_command("ALTER TABLE %s %s", table, command);
+	if (!has_superclass(relid))
+		cvg_drop_label_checks(relid, cvg_run_command);
 }
 
 /* Run a CREATE TABLE that copies columns. */

@@ -99,14 +99,22 @@ prepare_parent(Oid parent)
 	LockRelationOid(parent, ShareRowExclusiveLock);
 }
 
-/* Return the condition of a check, which calls this function.  With "if_any", NULL passes. */
+/*
+ * Return the condition that element i of a label is the value of a column, unless the label is in
+ * the array "exempt".  With "if_any", a row without a value passes too.  The condition names nothing
+ * of ours, so that a dump of the table loads without the extension.
+ */
 static char *
-check_condition(const char *function, Oid relid, AttrNumber attnum, bool if_any)
+check_condition(int i, Oid relid, AttrNumber attnum, const char *exempt, bool if_any)
 {
 	const char *name = quote_identifier(get_attname(relid, attnum, false));
+	const char *element = psprintf("(%s::pg_catalog.text[])[%d]", CVG_LABEL_COLUMN, i);
 
-	return psprintf("converge.%s(%s, %s::pg_catalog.text)%s", function, CVG_LABEL_COLUMN, name,
-					if_any ? psprintf(" OR %s IS NULL", name) : "");
+	return psprintf("CASE WHEN %s OPERATOR(pg_catalog.=) ANY ('{%s}'::pg_catalog.text[]) THEN true "
+					"WHEN %s IS NULL THEN %s ELSE (%s OPERATOR(pg_catalog.=) "
+					"%s::pg_catalog.text COLLATE pg_catalog.\"C\") IS TRUE END",
+					CVG_LABEL_COLUMN, exempt, name,
+					if_any ? "true" : psprintf("%s IS NULL", element), element, name);
 }
 
 /* Does a table have a constraint of this name? */
@@ -131,23 +139,23 @@ static void
 add_checks(Oid relid, const CvgLabelSources *sources)
 {
 	if (sources->by != 0)
-		add_check(relid, CVG_CHECK_OWNER, check_condition("label_has_owner", sources->relid,
-														  sources->by, sources->owns_nulls));
+		add_check(relid, CVG_CHECK_OWNER, check_condition(1, sources->relid, sources->by,
+														  "\"\",\"{}\"", sources->owns_nulls));
 	if (sources->reader != 0)
-		add_check(relid, CVG_CHECK_READER, check_condition("label_has_reader", sources->relid,
-														   sources->reader, sources->links != NIL));
+		add_check(relid, CVG_CHECK_READER, check_condition(2, sources->relid, sources->reader,
+														   "\"\",\"{}\",\"{NULL}\"",
+														   sources->links != NIL));
 }
 
-/* Drop the checks of a table's label. */
-static void
-drop_checks(Oid relid)
+void
+cvg_drop_label_checks(Oid relid, CvgCommandFn run)
 {
 	CVG_SUSPEND(CVG_LABEL_GUARDS);
 	{
 		foreach_ptr(char, name, list_make2(CVG_CHECK_OWNER, CVG_CHECK_READER))
 		{
 			if (has_constraint(relid, name))
-				alter(relid, psprintf("DROP CONSTRAINT \"%s\"", name));
+				run("ALTER TABLE %s DROP CONSTRAINT \"%s\"", cvg_qualified_name(relid), name);
 		}
 	}
 	CVG_END_SCOPE();
@@ -181,7 +189,7 @@ cvg_label_install(CvgLabelSources *sources, bool is_in_use)
 	sources->label = cvg_check_label_column(relid);
 	if (!is_same)
 	{
-		drop_checks(relid);
+		cvg_drop_label_checks(relid, cvg_issue_command);
 		cvg_issue_command("%s", trigger_command(relid, arguments));
 	}
 	if (!is_same || !is_in_use)

@@ -29,6 +29,10 @@ extern void cvg_label_install(CvgLabelSources *sources, bool is_in_use);
 /* Give a table what the server requires of a partition of a table with these sources. */
 extern void cvg_label_prepare_partition(Oid relid, const CvgLabelSources *parent);
 
+/* Drop the checks of a table's label, with cvg_issue_command() or cvg_run_command(). */
+typedef void (*CvgCommandFn) (const char *format,...) pg_attribute_printf(1, 2);
+extern void cvg_drop_label_checks(Oid relid, CvgCommandFn run);
+
 /* Have all processes notice that the parents of a table have it as a child. */
 extern void cvg_label_tell_parents(Oid relid);
 

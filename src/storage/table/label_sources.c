@@ -13,6 +13,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "nodes/makefuncs.h"
 #include "parser/parse_coerce.h"
 #include "storage/table/label_sources.h"
 #include "utils/builtins.h"
@@ -200,20 +201,33 @@ cvg_label_owners_agree(const CvgLabelSources *a, const CvgLabelSources *b)
 									  .links = b->links})) == 0;
 }
 
+/* Does a trigger have a link to a table of this name? */
+static bool
+names_parent(const LabelTrigger *trigger, const RangeVar *parent)
+{
+	for (int i = 0; i + 2 < list_length(trigger->words); i++)
+	{
+		if (strcmp(list_nth(trigger->words, i), "through") == 0 &&
+			strcmp(list_nth(trigger->words, i + 1), parent->schemaname) == 0 &&
+			(parent->relname == NULL ||
+			 strcmp(list_nth(trigger->words, i + 2), parent->relname) == 0))
+			return true;
+	}
+	return false;
+}
+
 List *
-cvg_label_children_named(const char *schema, const char *table)
+cvg_label_children_named(List *parents)
 {
 	List	   *children = NIL;
 
-	foreach_ptr(LabelTrigger, trigger, find_triggers(InvalidOid))
+	foreach_ptr(LabelTrigger, trigger, parents != NIL ? find_triggers(InvalidOid) : NIL)
 	{
 		bool		names = false;
 
-		for (int i = 0; i + 2 < list_length(trigger->words) && !names; i++)
-			names = strcmp(list_nth(trigger->words, i), "through") == 0 &&
-				strcmp(list_nth(trigger->words, i + 1), schema) == 0 &&
-				(table == NULL || strcmp(list_nth(trigger->words, i + 2), table) == 0);
-		if (names && !trigger->is_clone)
+		foreach_node(RangeVar, parent, trigger->is_clone ? NIL : parents)
+			names = names || names_parent(trigger, parent);
+		if (names)
 			children = lappend_oid(children, trigger->relid);
 	}
 	list_sort(children, list_oid_cmp);
@@ -225,8 +239,8 @@ cvg_label_children(Oid parent)
 {
 	if (!OidIsValid(get_trigger_oid(parent, CVG_TRIGGER_CHILDREN, true)))
 		return NIL;
-	return cvg_label_children_named(get_namespace_name(get_rel_namespace(parent)),
-									get_rel_name(parent));
+	return cvg_label_children_named(list_make1(
+		makeRangeVar(get_namespace_name(get_rel_namespace(parent)), get_rel_name(parent), -1)));
 }
 
 Oid

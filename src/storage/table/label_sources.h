@@ -75,10 +75,10 @@ extern char *cvg_label_arguments(const CvgLabelSources *sources);
 extern bool cvg_label_owners_agree(const CvgLabelSources *a, const CvgLabelSources *b);
 
 /*
- * Return the OIDs of the tables with a link to a table that has or had this name, without their
- * partitions.  A NULL table stands for all in the schema.  This reads all of pg_trigger.
+ * Return the OIDs of the tables with a link to one that has or had one of these names (RangeVar *),
+ * without their partitions.  A NULL table stands for all in a schema.  This reads all of pg_trigger.
  */
-extern List *cvg_label_children_named(const char *schema, const char *table);
+extern List *cvg_label_children_named(List *parents);
 
 /* Likewise for an existing table.  This is quick if the table has never had children. */
 extern List *cvg_label_children(Oid parent);

@@ -151,4 +151,26 @@ is($_->sql($triggers), $office->sql($triggers), 'all nodes have the same trigger
   for $bath, $leeds;
 $chain->is_well_ok(qw(office bath leeds));
 
+# a dump, and the way out
+$office->sql('CREATE TABLE kid (id int PRIMARY KEY, line int REFERENCES line);'
+	  . access(q{'kid', 'own', 'own', through => 'line'})
+	  . q{INSERT INTO kid VALUES (1, 1), (2, 2); UPDATE line SET _branch = '{}' WHERE id = 2});
+$chain->sync;
+my $rows = q{SELECT string_agg(p::text, ' ' ORDER BY id) FROM part p};
+my ($had, $had_triggers) = map { $office->sql($_) } $rows, $triggers;
+$chain->dump_office;
+PostgreSQL::Test::Utils::system_or_bail(qw(pg_restore --clean --if-exists -d),
+	$office->connstr, $chain->{_dump});
+$office->sql('INSERT INTO kid VALUES (3, 1)');
+$chain->sync;
+is($_->sql("$rows; $triggers"), "$had\n$had_triggers", 'a dump brings the labels back')
+  for $office, $bath;
+ok($leeds->happens('SELECT count(*) FROM kid', 2), 'and the shop its rows');
+my $alone = $chain->node('leeds');
+$alone->runs_ok(
+	q{SELECT converge.leave_group(); SET converge.replicate_ddl = off;
+	SELECT converge.unreplicate("table") FROM converge.tables; DROP EXTENSION pg_converge;
+	INSERT INTO part VALUES (9, 1, 13); UPDATE item SET shop = '9'},
+	'the extension can be removed');
+
 done_testing();

@@ -17,7 +17,7 @@ SELECT DISTINCT 'warn' AS level,
 FROM (SELECT tableoid, oid, conrelid FROM pg_constraint WHERE contype = 'c'
         UNION ALL SELECT 'pg_class'::regclass, indexrelid, indrelid FROM pg_index
         UNION ALL SELECT tableoid, oid, tgrelid FROM pg_trigger
-            WHERE tgenabled IN ('A', 'R') AND tgname !~ '^(~~|!)converge_'
+            WHERE tgenabled IN ('A', 'R') AND tgname !~ '^((~~|!)converge_|~branch(_children)?$)'
         UNION ALL SELECT d.tableoid, d.oid, adrelid FROM pg_attrdef d
             JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) AND attgenerated <> '')
         u (classid, objid, relid)
