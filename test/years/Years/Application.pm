@@ -47,6 +47,9 @@ END';
 CREATE TABLE month (number int PRIMARY KEY);
 CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION BY LIST (month);
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
+CREATE TABLE census (id int PRIMARY KEY, edition int, heads converge.counter DEFAULT 0)
+	PARTITION BY RANGE (id);
+CREATE TABLE census_now PARTITION OF census FOR VALUES FROM (0) TO (9);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
 CREATE TABLE seat (name text PRIMARY KEY, token text NOT NULL);
 CREATE TABLE guest (login text PRIMARY KEY, street text);
@@ -55,6 +58,7 @@ CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 CREATE TABLE archive (id int PRIMARY KEY, word text);
 INSERT INTO archive SELECT i, 'intact' FROM generate_series(1, 20) i;
 INSERT INTO month VALUES (0);
+INSERT INTO census (id, edition) SELECT generate_series(0, 2), 0;
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL
 our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter');
@@ -160,6 +164,15 @@ my %TRANSACTIONS = (
 		]
 	},
 
+	# and count in a partition that is replaced now and then
+	count => {
+		uses => ['census'],
+		parts => [
+			q{WITH counted AS (UPDATE census SET heads = heads + 1 WHERE id = # % 3
+			RETURNING concat_ws(' ', 'census', edition, id)) INSERT INTO mark VALUES (@, (TABLE counted))}
+		]
+	},
+
 	# and compete for the tickets of a few concerts
 	announce => {
 		uses => ['concert'],
@@ -243,7 +256,7 @@ $TRANSACTIONS{cancel_as_replica} = {
 my %SESSIONS = (
 	shop => [
 		qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick post
-		  announce sell sell sell renew_offer)
+		  count count announce sell sell sell renew_offer)
 	],
 	warehouse =>
 	  [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);

@@ -56,7 +56,7 @@ sub verdict
 	push @wrong, $self->eventually($_) for qw(check states rows branches erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
-	  qw(ledger losses repairs tickets ids refusals waits attempts jobs migrations crashes costs);
+	  qw(ledger losses editions repairs tickets ids refusals waits attempts jobs migrations crashes costs);
 	push @wrong, $self->eventually('sold_out');
 	return grep { @$_ > 1 } @wrong;
 }
@@ -316,6 +316,39 @@ sub losses
 	  grep { $booking{$_} && !$self->{late}{"seat $_"} }
 	  $site->column($node,
 		'SELECT token FROM mark WHERE about IS NOT NULL EXCEPT SELECT token FROM seat');
+}
+
+# The census has the rows of its last edition, and each detached table those of an earlier one.
+# Each row has exactly the counts that were made in its edition.
+sub editions
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my ($node) = $site->with_tables;
+	my @migrations = @{
+		$site->sql($node,
+			q{SELECT version, name FROM schema_migrations WHERE name ~ '_census$' ORDER BY 1})
+		  ->{results}[0]
+	};
+	my ($edition, %tables, %counts, @faults) = (0);
+	$counts{$_}++ for $site->column($node, q{SELECT about FROM mark WHERE about ~ '^census '});
+	for my $migration (@migrations)
+	{
+		my ($version, $name) = @$migration;
+		$tables{"old$version"} = [ $edition, 1000 ] if $name eq 'swap_census';
+		$edition = $version;
+	}
+	$tables{census} = [ $edition, 0 ];
+	for my $table (sort keys %tables)
+	{
+		my ($of, $added) = @{ $tables{$table} };
+		my $expected = join ', ',
+		  map { "$of $_ " . ($added + ($counts{"census $of $_"} // 0)) } 0 .. 2;
+		my $found = join ', ',
+		  $site->column($node, "SELECT concat_ws(' ', edition, id, heads) FROM $table ORDER BY id");
+		push @faults, "$table has $found instead of $expected" if $found ne $expected;
+	}
+	return @faults;
 }
 
 # No vote has replaced a row, except those that a disk has damaged.

@@ -6,6 +6,17 @@ use strict;
 use warnings;
 use List::Util qw(uniq);
 
+my $CENSUS = 'census_now FOR VALUES FROM (0) TO (9)';
+my $NEW_CENSUS = 'CREATE TABLE census_now PARTITION OF census FOR VALUES FROM (0) TO (9);
+	INSERT INTO census (id, edition) SELECT generate_series(0, 2), #';
+my $STAGED_CENSUS = "CREATE TABLE staged_census (LIKE census INCLUDING ALL);
+	INSERT INTO staged_census (id, edition) SELECT generate_series(0, 2), #";
+my $DETACH = 'ALTER TABLE census DETACH PARTITION census_now; ALTER TABLE census_now RENAME TO old#;
+	ALTER INDEX census_now_pkey RENAME TO old#_pkey';
+my $ATTACH = "ALTER TABLE staged_census RENAME TO census_now;
+	ALTER INDEX staged_census_pkey RENAME TO census_now_pkey;
+	ALTER TABLE census ATTACH PARTITION $CENSUS";
+
 my %CLASSES = (
 	# these need no rows
 	plain => {
@@ -72,6 +83,14 @@ my %CLASSES = (
 	branch => {
 		convert_purchase => 'ALTER TABLE purchase ALTER cents TYPE bigint USING cents * 100',
 		widen_shop => 'ALTER TABLE purchase ALTER shop TYPE bigint, ADD paid# bool DEFAULT true'
+	},
+
+	# these give the keys of a partition, to which all nodes write, to the rows of a new edition
+	editions => {
+		swap_census => "$STAGED_CENSUS; $DETACH; $ATTACH; UPDATE old# SET heads = heads + 1000",
+		retire_census => "$DETACH; $NEW_CENSUS; DROP TABLE old#",
+		reload_census => "DROP TABLE census_now; $NEW_CENSUS",
+		stage_census => "$STAGED_CENSUS; DROP TABLE census_now; $ATTACH"
 	},
 
 	# these move rows to which all nodes write

@@ -52,6 +52,12 @@ my @EPISODES = (
 			pick("down $_[2] fast", "cut $_[2]"), migration($_[3], qw(plain quiet)), 'age', 'mend';
 		}
 	],
+	[
+		2,
+		sub {
+			"cut $_[2]", migration($_[3], 'editions'), chance(0.3) ? 'age' : (), 'mend';
+		}
+	],
 	[ 1, sub { "freeze $_[2]", migration($_[3], qw(plain busy)), 'mend' } ],
 	[ 1, sub { "idle $_[2] alter", pick("freeze $_[2]", "cut $_[2]", "crash $_[2]"), 'mend' } ],
 	[
