@@ -49,3 +49,12 @@ cvg_group_has_agreed(const char *ours, const char *const *told, int n)
 		agreed &= strcmp(told[i], ours) == 0;
 	return agreed;
 }
+
+CvgStamp
+cvg_group_id_stamp(const char *id)
+{
+	char		digits[CVG_GROUP_ID_DIGITS / 2 + 1];
+
+	strlcpy(digits, id, sizeof(digits));
+	return (CvgStamp) strtoull(digits, NULL, 16);
+}

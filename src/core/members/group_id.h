@@ -46,6 +46,9 @@ extern bool cvg_group_id_is_valid(const char *id);
 /* Is this valid id final, that is, neither proposed nor empty? */
 extern bool cvg_group_id_is_final(const char *id);
 
+/* Return when a valid id was generated, or 0 if it is empty. */
+extern CvgStamp cvg_group_id_stamp(const char *id);
+
 /* Compare our group id with a peer's, and return what to do.  "theirs" may be any text. */
 extern CvgGroupVerdict cvg_group_id_verdict(const char *ours, const char *theirs, bool stranger);
 

@@ -44,6 +44,14 @@ cvg_row_locate(CvgArrival *a)
 		a->found = (CvgFoundRow) {{NULL, 0}};
 }
 
+/* Take a row off its shelf, and return whether it is to be merged into the row that was found. */
+static bool
+take_to_merge(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row)
+{
+	return a->ops->take(a, location, row) &&
+		(location != CVG_ROW_QUARANTINED || a->ops->was_replaced == NULL || !a->ops->was_replaced(a));
+}
+
 /*
  * If the key has a quarantined row beside the live row or tombstone that was found, remove that row
  * and add it to the merge.  This happens when a local transaction has inserted a key that is
@@ -56,7 +64,7 @@ take_quarantined(CvgArrival *a)
 
 	if ((a->location != CVG_ROW_LIVE && a->location != CVG_ROW_TOMBSTONE) || a->quarantined_taken ||
 		!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined) ||
-		!a->ops->take(a, CVG_ROW_QUARANTINED, &quarantined))
+		!take_to_merge(a, CVG_ROW_QUARANTINED, &quarantined))
 		return;
 	a->ops->add(a, CVG_ROW_QUARANTINED);
 	a->quarantined_taken = true;
@@ -421,7 +429,7 @@ cvg_shelved_settle(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *sh
 	cvg_row_locate(a);
 	if (a->location != CVG_ROW_LIVE && a->location != CVG_ROW_TOMBSTONE)
 		return false;
-	if (a->ops->take(a, location, shelved))
+	if (take_to_merge(a, location, shelved))
 		cvg_shelved_merge(a, location);
 	return true;
 }

@@ -185,6 +185,12 @@ typedef struct CvgArrivalOps
 	bool		(*is_taken) (CvgArrival *a);
 
 	/*
+	 * Is the quarantined row that was just taken left out, since the row that was found has
+	 * replaced it (replacements.h)?  May be NULL.
+	 */
+	bool		(*was_replaced) (CvgArrival *a);
+
+	/*
 	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
 	 */
 	void		(*applied) (CvgArrival *a, bool refused);

@@ -193,6 +193,13 @@ extern CvgDot cvg_rowstate_last_write(CvgSlice state);
 extern CvgDot cvg_rowstate_last_dot(CvgSlice state);
 extern CvgDot cvg_rowstate_birth(CvgSlice state);
 
+/* Are these the states of the same row? */
+static inline bool
+cvg_have_same_birth(CvgSlice a, CvgSlice b)
+{
+	return cvg_dots_cmp(cvg_rowstate_birth(a), cvg_rowstate_birth(b)) == 0;
+}
+
 /*
  * Has the replica that inserted the row "earlier" inserted it again as "later", without knowing of a delete?  Then
  * it has lost its past, unless all nodes have forgotten that delete.

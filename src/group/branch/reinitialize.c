@@ -294,7 +294,7 @@ seems_known(CvgDb *db, List *ids)
 
 	foreach_ptr(char, id, ids)
 	{
-		CvgSlice	origin = cvg_slice(id, strcspn(id, ":"));
+		CvgSlice	origin = cvg_command_dot(id).replica;
 
 		if (cvg_command_stamp(id) <= Max(cvg_vclock_get(visible, origin),
 										 cvg_vclock_get(stable, origin)))

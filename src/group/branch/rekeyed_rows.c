@@ -25,7 +25,6 @@
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
-#include "storage/quarantine/takers.h"
 #include "storage/rights/as_owner.h"
 #include "storage/rows/lookup.h"
 #include "storage/table/relcache.h"
@@ -66,7 +65,7 @@ cvg_rekeyed_tables(CvgSlice horizons)
 
 		if (OidIsValid(relid) && cvg_registered_root(relid) == relid &&
 			cvg_command_stamp(note->id) >
-			cvg_vclock_get(horizons, cvg_slice(note->id, strcspn(note->id, ":"))))
+				cvg_vclock_get(horizons, cvg_command_dot(note->id).replica))
 			tables = list_append_unique_oid(tables, relid);
 	}
 	return tables;

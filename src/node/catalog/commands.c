@@ -162,6 +162,12 @@ cvg_command_stamp(const char *id)
 	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
 }
 
+CvgDot
+cvg_command_dot(const char *id)
+{
+	return (CvgDot) {cvg_slice(id, strcspn(id, ":")), cvg_command_stamp(id)};
+}
+
 bool
 cvg_command_was_seen(const char *id)
 {

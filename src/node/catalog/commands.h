@@ -66,6 +66,9 @@ extern char *cvg_command_author(const char *id);
 /* Return the timestamp in the id of a command or note, or 0 if it has none. */
 extern CvgStamp cvg_command_stamp(const char *id);
 
+/* Return that timestamp with the replica id, which points into "id". */
+extern CvgDot cvg_command_dot(const char *id);
+
 /* Has a command or note been processed here, or on the node that this one was copied from? */
 extern bool cvg_command_was_seen(const char *id);
 

@@ -42,7 +42,6 @@
 #include "storage/log/xactlog.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/quarantine.h"
-#include "storage/quarantine/takers.h"
 #include "storage/rows/lookup.h"
 #include "storage/rows/relog.h"
 #include "storage/tombstone/tombstone.h"
@@ -317,8 +316,7 @@ fetch(CvgArrival *a)
 		cvg_descriptor_store(answer.descriptor);
 	cvg_owner_resume(ap);
 
-	/* the peer may have given the key of a detached row to another */
-	if (answer.found == 0 || (OidIsValid(ap->taker) && !cvg_have_same_birth(answer.state, a->change)))
+	if (answer.found == 0 || cvg_fetched_other_row(w, answer.state))
 		return nothing_fetched(w);
 
 	if (ap->branch != NULL && !cvg_gate_fetched(ap->branch, desc, &ap->change, &answer))
@@ -673,6 +671,7 @@ static const CvgArrivalOps ops = {
 	.discards_live = discards_live,
 	.copies_instead = copies_instead,
 	.is_taken = cvg_is_taken,
+	.was_replaced = cvg_was_replaced,
 	.applied = applied,
 };
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * detached_tables.c
- *	  Changes to a row whose partition has been detached here since they were written.
+ *	  Changes to a row whose partition has been detached or dropped here since.
  *
  * Such a change counts as made before the DETACH.  It goes to the table that has taken the row
  * (storage/quarantine/takers.c), and must not be merged with a row that has got its key in the
@@ -11,14 +11,20 @@
  * command, since the taker may become local and be attached again.  That tombstone gives way to
  * another row of its key.
  *
- * If the partition is gone, nothing tells its rows from their successors, and the two are merged.
- * Nodes thus disagree while only some have dropped a taker.  So a node that may have lacked the
- * taker logs the row again.  test/sim/crossing.c is the model.
+ * If the partition is gone, the old row comes back, unless it meets its replacement
+ * (core/row/replacements.h).  It then becomes a loss.  Nodes disagree on all this while only some
+ * have dropped a taker, so a node that may have lacked one logs the row again.
+ * test/sim/crossing.c is the model.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/genam.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/partition.h"
+#include "catalog/pg_inherits.h"
 #include "core/log/incarnation.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
@@ -27,6 +33,8 @@
 #include "storage/quarantine/takers.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 
 /* Are these the changes of another node to a partitioned table? */
 static bool
@@ -48,6 +56,16 @@ takers_of(CvgApply *ap, CvgMap *map)
 		MemoryContextSwitchTo(old);
 	}
 	return map->takers;
+}
+
+/* Likewise during the work on a row, which runs as the table's owner. */
+static const CvgTakers *
+takers_for(RowWork *w)
+{
+	cvg_owner_pause(w->ap);
+	(void) takers_of(w->ap, w->map);
+	cvg_owner_resume(w->ap);
+	return w->map->takers;
 }
 
 /* Is this an insert that has just made its row? */
@@ -93,9 +111,84 @@ record_refused(RowWork *w, const CvgChange *sent)
 	(void) cvg_loss_record(&loss);
 }
 
+/* Return the image of the row that was found. */
+static CvgSlice
+found_image(RowWork *w)
+{
+	CvgBuf		image = cvg_new_buf();
+
+	if (w->at.location != CVG_ROW_LIVE)
+		return w->shelved[w->at.location].image;
+	cvg_rel_put_image(w->target->info, w->target->found, NULL, &image);
+	cvg_descriptor_store(w->rel->desc_bytes);
+	return cvg_buf_slice(&image);
+}
+
+/* Record a row of a dropped partition once, unless it is deleted or its replacement has seen it. */
+static void
+record_replaced(RowWork *w, CvgSlice state, CvgSlice image, CvgSlice new_state, CvgSlice new_image)
+{
+	CvgLoss		loss;
+
+	if (!cvg_rowstate_alive(state, w->at.policy) || cvg_rowstate_knows(new_state, state))
+		return;
+	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_DELETED, w->key.bytes, state, image,
+						cvg_rowstate_alive(new_state, w->at.policy) ? new_image :
+																	  cvg_slice(NULL, 0));
+	if (!cvg_loss_is_recorded(&loss))
+		(void) cvg_loss_record(&loss);
+}
+
 /*
- * Record the live row as it is, if it is about to get the counts of another row of its key, whose
- * partition is gone.  That conflict of two inserts would not show, since only one has come here.
+ * Remove the live or quarantined row that was found, without a tombstone, since the change with
+ * this image replaces it.  Returns false if a trigger has kept it.
+ */
+static bool
+remove_replaced(RowWork *w, CvgSlice new_image)
+{
+	CvgArrival *a = &w->at;
+	CvgSlice	image = found_image(w);
+	CvgWrite	result;
+
+	if (a->location == CVG_ROW_LIVE && (result = a->ops->remove(a)) != CVG_WRITE_OK)
+		return result == CVG_WRITE_RETRY;
+	if (a->location == CVG_ROW_LIVE)
+		a->ops->wake(a, true, false);
+	else if (!a->ops->take(a, a->location, &a->found))
+		return true;
+	record_replaced(w, a->found.state, image, a->change, new_image);
+	return true;
+}
+
+bool
+cvg_was_replaced(CvgArrival *a)
+{
+	RowWork    *w = (RowWork *) a;
+	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
+
+	if (w->map->store->plain != NULL || a->found.state.len == 0 ||
+		cvg_have_same_birth(a->found.state, row->state) ||
+		!cvg_is_replacement(takers_for(w)->removals, a->found.state, row->state, true))
+		return false;
+	record_replaced(w, row->state, row->image, a->found.state, found_image(w));
+	return true;
+}
+
+bool
+cvg_fetched_other_row(RowWork *w, CvgSlice state)
+{
+	if (cvg_have_same_birth(state, w->at.change))
+		return false;
+
+	/* the peer may be ahead of the notes that would show a replacement */
+	return OidIsValid(w->ap->taker) ||
+		(w->at.location == CVG_ROW_ABSENT && may_have_takers(w->ap, w->map) &&
+		 cvg_removals_after(takers_for(w)->removals, cvg_rowstate_birth(w->at.change)) > 0);
+}
+
+/*
+ * Record the live row as it is, if it is about to get the counts of another row of its key, in
+ * doubt.  That conflict of two inserts would not show, since only one has come here.
  */
 static void
 record_if_mixed(RowWork *w)
@@ -103,7 +196,6 @@ record_if_mixed(RowWork *w)
 	CvgSlice	here = w->at.found.state;
 	CvgSlice	there = w->at.change;
 	CvgDot		birth = cvg_rowstate_birth(there);
-	CvgBuf		image = cvg_new_buf();
 	CvgLoss		loss;
 
 	if (w->at.location != CVG_ROW_LIVE || !cvg_rowstate_alive(there, w->at.policy) ||
@@ -112,11 +204,73 @@ record_if_mixed(RowWork *w)
 	if (!cvg_rowstate_born_again(here, there) && !cvg_rowstate_born_again(there, here) &&
 		(w->at.is_insert || cvg_rowstate_latest(here, birth.replica) >= birth.stamp))
 		return;
-	cvg_rel_put_image(w->target->info, w->target->found, NULL, &image);
-	cvg_descriptor_store(w->rel->desc_bytes);
-	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REPLACED, w->key.bytes, here,
-						cvg_buf_slice(&image), cvg_slice(NULL, 0));
+	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REPLACED, w->key.bytes, here, found_image(w),
+						cvg_slice(NULL, 0));
 	(void) cvg_loss_record(&loss);
+}
+
+/* Has this transaction made a table a partition, or one that is above it? */
+static bool
+is_new_partition(Oid relid)
+{
+	Relation	inherits = table_open(InheritsRelationId, AccessShareLock);
+	bool		is_new = false;
+
+	for (; !is_new && get_rel_relispartition(relid); relid = get_partition_parent(relid, true))
+	{
+		ScanKeyData key;
+		SysScanDesc scan;
+		HeapTuple	tuple;
+
+		ScanKeyInit(&key, Anum_pg_inherits_inhrelid, BTEqualStrategyNumber, F_OIDEQ,
+					ObjectIdGetDatum(relid));
+		scan = systable_beginscan(inherits, InheritsRelidSeqnoIndexId, true, NULL, 1, &key);
+		is_new = HeapTupleIsValid(tuple = systable_getnext(scan)) &&
+			TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+		systable_endscan(scan);
+	}
+	table_close(inherits, AccessShareLock);
+	return is_new;
+}
+
+/*
+ * Deal with a change that meets another row of its key, and that no taker has.  Returns whether it
+ * is to be left out.
+ */
+static bool
+meet_other_row(RowWork *w, const CvgTakers *takers, const CvgChange *sent)
+{
+	CvgArrival *a = &w->at;
+	CvgSlice	image = cvg_image_of_change(w->map->theirs, sent);
+	bool		gives_way;
+
+	/* in a resync and at a branch, the rows of an attached table may come after the command */
+	bool		is_attached = is_new_partition(RelationGetRelid(w->target->rel));
+
+	if (a->location == CVG_ROW_TOMBSTONE)
+	{
+		cvg_owner_pause(w->ap);
+		gives_way = cvg_tombstone_gives_way(takers, w->rel->rootid, &w->shelved[a->location],
+											a->change, image, is_attached);
+		cvg_owner_resume(w->ap);
+		gives_way = gives_way && a->ops->take(a, a->location, &a->found);
+	}
+	else
+		gives_way = cvg_is_replacement(takers->removals, a->change, a->found.state, is_attached) &&
+			remove_replaced(w, image);
+	if (gives_way)
+	{
+		cvg_row_locate(a);
+		return a->location != CVG_ROW_ABSENT && cvg_is_taken(a);
+	}
+	if (cvg_is_replacement(takers->removals, a->found.state, a->change, !is_attached))
+	{
+		record_replaced(w, a->change, image, a->found.state, found_image(w));
+		return true;
+	}
+	record_if_mixed(w);
+	w->is_disputed = true;
+	return false;
 }
 
 bool
@@ -127,7 +281,7 @@ cvg_is_taken(CvgArrival *a)
 	const CvgChange *sent = w->change == &ap->translated ? &ap->change : w->change;
 	const CvgTakers *takers;
 	bool		meets_other;
-	bool		gives_way;
+	bool		is_behind;
 	bool		is_refused;
 	Oid			taker;
 
@@ -138,19 +292,21 @@ cvg_is_taken(CvgArrival *a)
 	meets_other = a->found.state.len > 0 && !cvg_have_same_birth(a->found.state, a->change) &&
 		!(a->location == CVG_ROW_TOMBSTONE && a->is_insert &&
 		  cvg_rowstate_ever_deleted(a->change) && cvg_rowstate_knows(a->change, a->found.state));
-	if (!meets_other && (a->location == CVG_ROW_LIVE || is_first_write(ap, w->map, w->change)))
+	is_behind = cvg_misses_delete(a->change, a->found.state, a->policy);
+	if (!meets_other && !is_behind &&
+		(a->location == CVG_ROW_LIVE || is_first_write(ap, w->map, w->change)))
 		return false;
 
+	takers = takers_for(w);
+	if (!takers->has_removals)
+		return false;
 	cvg_owner_pause(ap);
-	takers = takers_of(ap, w->map);
-	cvg_refuse_ahead(takers->has_removals, "a partition was removed");
+	cvg_refuse_ahead(true, "a partition was removed");
 
 	/* an insert that was in a batch is not for a taker */
-	taker = cvg_is_arriving(w) ? cvg_taker_of(takers, sent->key, a->change) : InvalidOid;
+	taker = cvg_is_arriving(w) && (meets_other || a->location != CVG_ROW_LIVE) ?
+		cvg_taker_of(takers, sent->key, a->change) : InvalidOid;
 	ap->taker = OidIsValid(taker) && may_write(ap, taker) ? taker : InvalidOid;
-	gives_way = !OidIsValid(taker) && meets_other && a->location == CVG_ROW_TOMBSTONE &&
-		cvg_tombstone_gives_way(takers, w->rel->rootid, &w->shelved[CVG_ROW_TOMBSTONE],
-								cvg_image_of_change(w->map->theirs, sent));
 	if (!OidIsValid(taker) && meets_other && cvg_is_arriving(w))
 		taker = cvg_taker_of(&(CvgTakers) {takers->unlike}, sent->key, a->change);
 	is_refused = meets_other && OidIsValid(taker) && !may_write(ap, taker);
@@ -163,13 +319,9 @@ cvg_is_taken(CvgArrival *a)
 		record_refused(w, sent);
 		return true;
 	}
-	if (gives_way && a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found))
-	{
-		cvg_row_locate(a);
-		return false;
-	}
-	if (meets_other && takers->has_removals)
-		record_if_mixed(w);
-	w->is_disputed = meets_other ? takers->has_removals : takers->lacks_any && !a->is_insert;
-	return false;
+	w->is_irregular |= is_behind && cvg_own_branch() == NULL &&
+		cvg_removals_after(takers->removals, cvg_rowstate_birth(a->found.state)) > 0 &&
+		!cvg_is_replacement(takers->removals, a->change, a->found.state, false);
+	w->is_disputed = w->is_irregular || (!meets_other && takers->lacks_any && !a->is_insert);
+	return meets_other && meet_other_row(w, takers, sent);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * detached_tables.h
- *	  Changes to a row whose partition has been detached here since they were written.
+ *	  Changes to a row whose partition has been detached or dropped here since they were written.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,5 +20,11 @@ extern bool cvg_may_be_taken(CvgApply *ap, CvgMap *map, const CvgChange *change)
  * change is to be left out of the partitioned one.  This is CvgArrivalOps.is_taken.
  */
 extern bool cvg_is_taken(CvgArrival *a);
+
+/* This is CvgArrivalOps.was_replaced.  It records the row's loss. */
+extern bool cvg_was_replaced(CvgArrival *a);
+
+/* Has the peer, which has sent this state, given the key of a removed row to another? */
+extern bool cvg_fetched_other_row(RowWork *w, CvgSlice state);
 
 #endif							/* CVG_APPLY_DETACHED_TABLES_H */

@@ -301,7 +301,7 @@ cvg_gate_skip(CvgDb *db, const char *branch, const char *replica_id, const CvgDe
 
 	foreach_ptr(char, id, list_concat(cvg_note_ids("key_change"), cvg_note_ids("options")))
 	{
-		CvgClockEntry note = {cvg_slice(id, strcspn(id, ":")), cvg_command_stamp(id)};
+		CvgClockEntry note = {cvg_command_dot(id).replica, cvg_command_stamp(id)};
 
 		has_keys = has_keys && cvg_clock_is_at(db, cvg_make_clock(&note, 1), replica_id);
 	}

@@ -120,14 +120,15 @@ record_if_undone(const TableScanState *scan, TupleTableSlot *slot, const CvgShel
 
 /* Does the tombstone of another row give way to the one in a slot? */
 static bool
-gives_way(const TableScanState *scan, TupleTableSlot *slot, const CvgShelved *grave)
+gives_way(const TableScanState *scan, TupleTableSlot *slot, CvgSlice state, const CvgShelved *grave)
 {
 	CvgBuf		image = cvg_new_buf();
 
 	if (!cvg_command_is_foreign())
 		return false;
 	cvg_rel_put_image(scan->w.rel, slot, NULL, &image);
-	return cvg_tombstone_gives_way(scan->takers, scan->w.rel->rootid, grave, cvg_buf_slice(&image));
+	return cvg_tombstone_gives_way(scan->takers, scan->w.rel->rootid, grave, state,
+								   cvg_buf_slice(&image), true);
 }
 
 /*
@@ -158,7 +159,7 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 		return false;
 	if ((cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
 		 cvg_rowstate_ever_deleted(state)) ||
-		(!cvg_have_same_birth(state, grave.state) && gives_way(scan, slot, &grave)))
+		(!cvg_have_same_birth(state, grave.state) && gives_way(scan, slot, state, &grave)))
 	{
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 		return false;

@@ -131,7 +131,7 @@ delete_row(const Search *s, Relation leaf, CvgRel *rel, TupleTableSlot *slot, Cv
 static CvgDot
 dot_of_delete(const CvgNote *note, CvgSlice state)
 {
-	CvgDot		own = {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)};
+	CvgDot		own = cvg_command_dot(note->id);
 	CvgBuf		replicas = cvg_new_buf();
 
 	(void) cvg_vclock_set(cvg_visible_clock(cvg_db()), own.replica, own.stamp, &replicas);

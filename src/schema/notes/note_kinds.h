@@ -112,7 +112,10 @@ typedef struct CvgRemovalNote
 	const char *taker_schema;
 	const char *taker;
 	int64		taker_number;
-	const char *had;			/* only from the issuer of a DETACH: a clock of what it had */
+
+	/* the clocks of a CvgRemoval; a note with "had" is the issuer's, and asks for nothing */
+	const char *had;
+	const char *ran;
 } CvgRemovalNote;
 
 /* With this order, a branch may hand in all that it reads (node/catalog/recovery.h). */

@@ -119,13 +119,27 @@ kept_partitions(Oid root, Oid taker)
 	return kept.data;
 }
 
-/* Name a detached table in a note. */
+/* Name a detached table in a note, unless it is InvalidOid. */
 static void
 name_taker(CvgRemovalNote *note, Oid taker)
 {
+	if (!OidIsValid(taker))
+		return;
 	note->taker_schema = get_namespace_name(get_rel_namespace(taker));
 	note->taker = get_rel_name(taker);
 	note->taker_number = cvg_history_table_number(taker);
+}
+
+/* Return a clock as text, or NULL if it is empty. */
+static char *
+clock_text(CvgSlice clock)
+{
+	CvgBuf		text = cvg_new_buf();
+
+	if (clock.len == 0)
+		return NULL;
+	cvg_vclock_print(clock, &text);
+	return cvg_slice_string(cvg_buf_slice(&text));
 }
 
 /*
@@ -144,25 +158,23 @@ write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	note.partition_removed.seen = seen;
 	note.partition_removed.kept = kept != NULL ? kept : kept_partitions(root, taker);
-	if (OidIsValid(taker))
-		name_taker(&note.partition_removed, taker);
+	note.partition_removed.ran = clock_text(cvg_removals_ran(cvg_takers(root)->removals));
+	name_taker(&note.partition_removed, taker);
 	cvg_note_write(&note);
 }
 
 void
-cvg_note_detached(Oid root, Oid taker)
+cvg_note_own_removal(Oid root, Oid taker)
 {
 	CvgDb	   *db = cvg_db();
 	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	CvgBuf		had = cvg_new_buf();
-	CvgBuf		text = cvg_new_buf();
 
 	/* our own writers of the partition have ended, whatever other transactions are open */
 	if (cvg_vclock_set(cvg_visible_clock(db), cvg_slice_cstring(db->replica_id),
 					   cvg_xactlog_stamp(db), &had) != CVG_OK)
 		cvg_report_stable_too_large();
-	cvg_vclock_print(cvg_buf_slice(&had), &text);
-	note.partition_removed.had = cvg_slice_string(cvg_buf_slice(&text));
+	note.partition_removed.had = clock_text(cvg_buf_slice(&had));
 	name_taker(&note.partition_removed, taker);
 	cvg_note_write(&note);
 }
@@ -368,8 +380,8 @@ const char *
 cvg_partition_removed_arrived(const CvgNote *note)
 {
 	Oid			root = cvg_note_table(note);
-	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
-		note->partition_removed.seen, CurrentMemoryContext};
+	LateRows	late = {cvg_command_dot(note->id).replica, note->partition_removed.seen,
+		CurrentMemoryContext};
 	bool		are_taken = note->partition_removed.taker != NULL &&
 		note->partition_removed.taker[0] != '\0' && note->partition_removed.taker_schema != NULL;
 	List	   *tree;
@@ -380,8 +392,8 @@ cvg_partition_removed_arrived(const CvgNote *note)
 	if (!OidIsValid(root) || (cvg_own_branch() != NULL && !are_taken))
 		return NULL;
 
-	/* the note of cvg_note_detached() asks for nothing */
-	if (are_taken && note->partition_removed.had[0] != '\0')
+	/* the note of cvg_note_own_removal() asks for nothing */
+	if (note->partition_removed.had != NULL && note->partition_removed.had[0] != '\0')
 		return NULL;
 
 	/* a branch can ask only for rows that it has written, in a table that it may write */

@@ -40,8 +40,11 @@ extern bool cvg_remove_late_copy(Oid root, CvgSlice key, CvgSlice state);
 /* Have the other nodes do that for all rows of the detached table "taker". */
 extern void cvg_note_rows_taken(Oid root, Oid taker);
 
-/* Tell all nodes that our command has detached a table (storage/quarantine/takers.c). */
-extern void cvg_note_detached(Oid root, Oid taker);
+/*
+ * Tell all nodes that our command has detached the table "taker", or for InvalidOid that it has
+ * dropped a partition (storage/quarantine/takers.c).
+ */
+extern void cvg_note_own_removal(Oid root, Oid taker);
 
 /*
  * Handle another node's note that it has removed a partition: log those rows again that it wrote

@@ -16,11 +16,13 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "core/members/group_id.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/guc.h"
 #include "storage/loss/lost_row.h"
 #include "storage/quarantine/takers.h"
 #include "storage/rights/as_owner.h"
@@ -33,8 +35,7 @@
 typedef struct Taker
 {
 	Oid			relid;
-	CvgDot		noted;			/* the note's id */
-	CvgBuf		had;			/* a clock of the writes that the issuer had */
+	CvgRemoval	note;			/* of the issuer */
 } Taker;
 
 Oid
@@ -85,27 +86,37 @@ add_taker(CvgTakers *takers, Oid root, Taker *taker)
 	return is_alike;
 }
 
+/* Return the clock in a field of a note, or an empty slice. */
+static CvgSlice
+clock_in(JsonbContainer *facts, const char *field)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	return cvg_vclock_parse(cvg_facts_string(facts, field), &clock, NULL) == CVG_OK ?
+		cvg_buf_slice(&clock) : cvg_slice(NULL, 0);
+}
+
 CvgTakers *
 cvg_takers(Oid root)
 {
+	/* without a key, no row can take another's place */
+	List	   *notes = cvg_rel_by_oid(root)->desc->nkeys > 0 ? removal_notes(root) : NIL;
 	CvgTakers  *takers = palloc0_object(CvgTakers);
 
-	/* without a key, no row can take another's place */
-	foreach_ptr(CvgNoteRow, note,
-				cvg_rel_by_oid(root)->desc->nkeys > 0 ? removal_notes(root) : NIL)
+	takers->has_removals = notes != NIL;
+	takers->removals.notes = palloc_array(CvgRemoval, list_length(notes));
+	foreach_ptr(CvgNoteRow, note, notes)
 	{
 		JsonbContainer *facts = &note->facts->root;
 		Taker	   *taker = palloc_object(Taker);
 
-		takers->has_removals = true;
-		*taker = (Taker) {.had = cvg_new_buf()};
-
-		/* only the note of the command's issuer has a clock, and that is never a branch */
-		if (cvg_vclock_parse(cvg_facts_string(facts, "had"), &taker->had, NULL) != CVG_OK ||
-			cvg_branch_find(cvg_command_author(note->id)) != NULL)
+		if (cvg_branch_find(cvg_command_author(note->id)) != NULL)
 			continue;
-		taker->noted = (CvgDot) {cvg_slice(note->id, strcspn(note->id, ":")),
-								 cvg_command_stamp(note->id)};
+		taker->note = (CvgRemoval) {cvg_command_dot(note->id), clock_in(facts, "had"),
+									clock_in(facts, "ran"), cvg_group_id_stamp(cvg_group_id)};
+		takers->removals.notes[takers->removals.n++] = taker->note;
+		if (taker->note.had.len == 0 || cvg_facts_string(facts, "taker")[0] == '\0')
+			continue;
 		taker->relid = cvg_taker_named(cvg_facts_string(facts, "taker_schema"),
 									   cvg_facts_string(facts, "taker"),
 									   cvg_facts_integer(facts, "taker_number"));
@@ -118,7 +129,7 @@ cvg_takers(Oid root)
 static bool
 had_seen(const Taker *taker, CvgDot dot)
 {
-	CvgStamp	had = cvg_vclock_get(cvg_buf_slice(&taker->had), dot.replica);
+	CvgStamp	had = cvg_vclock_get(taker->note.had, dot.replica);
 
 	return had == 0 || dot.stamp <= had;
 }
@@ -130,7 +141,7 @@ all_had_seen(const CvgTakers *takers, const Taker *taker, CvgDot birth)
 	foreach_ptr(Taker, other, takers->present)
 	{
 		if (other->relid == taker->relid && !had_seen(other, birth) &&
-			!had_seen(taker, other->noted))
+			!had_seen(taker, other->note.noted))
 			return false;
 	}
 	return true;
@@ -168,9 +179,11 @@ cvg_taker_of(const CvgTakers *takers, CvgSlice key, CvgSlice state)
 }
 
 bool
-cvg_tombstone_gives_way(const CvgTakers *takers, Oid root, const CvgShelved *grave, CvgSlice image)
+cvg_tombstone_gives_way(const CvgTakers *takers, Oid root, const CvgShelved *grave, CvgSlice state,
+						CvgSlice image, bool is_in_place)
 {
-	if (!OidIsValid(cvg_taker_of(takers, grave->key, grave->state)))
+	if (!cvg_is_replacement(takers->removals, state, grave->state, is_in_place) &&
+		!OidIsValid(cvg_taker_of(takers, grave->key, grave->state)))
 		return false;
 	if (cvg_slice_eq(image, grave->image))
 	{

@@ -12,7 +12,7 @@
 
 #include "node/compat.h"
 
-#include "core/row/rowstate.h"
+#include "core/row/replacements.h"
 #include "storage/tombstone/tombstone.h"
 
 /* The partitions that were detached from a table so recently that writes may still cross that. */
@@ -22,14 +22,8 @@ typedef struct CvgTakers
 	List	   *unlike;			/* likewise, but that has other options, and can take no change */
 	bool		lacks_any;		/* one is dropped, local, attached again, or has another key */
 	bool		has_removals;	/* any partition was detached or dropped */
+	CvgRemovals removals;		/* the offices' notes about all of these */
 } CvgTakers;
-
-/* Are these the states of the same row? */
-static inline bool
-cvg_have_same_birth(CvgSlice a, CvgSlice b)
-{
-	return cvg_dots_cmp(cvg_rowstate_birth(a), cvg_rowstate_birth(b)) == 0;
-}
 
 /*
  * Return the replicated table that has the rows of the detached table which a note names, or
@@ -47,10 +41,11 @@ extern CvgTakers *cvg_takers(Oid root);
 extern Oid	cvg_taker_of(const CvgTakers *takers, CvgSlice key, CvgSlice state);
 
 /*
- * Does a tombstone of "root" give way to another row of its key, with this image?  It does if the
- * deleted row has gone to a taker.  If the other is a copy of it, the delete is recorded as lost.
+ * Does a tombstone of "root" give way to another row of its key, with this state and image?  It
+ * does if the deleted row has gone to a taker, or the other is its replacement.  If that is a copy
+ * of it, the delete is recorded as lost.
  */
 extern bool cvg_tombstone_gives_way(const CvgTakers *takers, Oid root, const CvgShelved *grave,
-									CvgSlice image);
+									CvgSlice state, CvgSlice image, bool is_in_place);
 
 #endif							/* CVG_QUARANTINE_TAKERS_H */

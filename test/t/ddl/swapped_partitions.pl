@@ -1,5 +1,5 @@
 # Node a replaces a partition by one with the same keys, while b is away and writes to the old one.
-# In any order of arrival, only the detached table gets those writes.
+# In any order of arrival, only the detached table gets those writes, or else they are losses.
 use strict;
 use warnings;
 use Converge;
@@ -11,10 +11,12 @@ my ($a, $b, $c) = $g->nodes;
 my $low = 'FOR VALUES FROM (0) TO (100)';
 my $detach = 'ALTER TABLE T DETACH PARTITION T_1';
 my $attach = "ALTER TABLE T ATTACH PARTITION T_2 $low";
+my $create = "CREATE TABLE T_3 PARTITION OF T $low";
+my $reload = "INSERT INTO T (id, v) SELECT generate_series(1, 5), 'new'";
 my $fill = "INSERT INTO T_2 (id, v) SELECT generate_series(1, 5), 'new'";
 
 # In each text, T stands for the table.  The rows of T_2 are younger than those of T_1, unless they
-# are "older".  Where T_1 is "dropped", b's rows stay with T, and conflict with the new ones.
+# are "older".  Where T_1 is "dropped", b's updates become losses.
 my %swaps = (
 	at_once => { run => ["BEGIN; $detach; $attach; COMMIT"] },
 	in_steps => { run => [ $detach, $attach ] },
@@ -23,14 +25,14 @@ my %swaps = (
 	altered => { run => [ $detach, $attach, 'ALTER TABLE T_1 RENAME v TO w' ] },
 	renamed => { run => [ $detach, $attach, 'ALTER TABLE T RENAME v TO w' ] },
 	copied => {
-		run => [
-			$detach,
-			"CREATE TABLE T_3 PARTITION OF T $low",
-			"INSERT INTO T (id, v) SELECT id, 'new' FROM T_1"
-		]
+		run => [ $detach, $create, "INSERT INTO T (id, v) SELECT id, 'new' FROM T_1" ]
 	},
 	dropped => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1 },
 	dropped_older => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1, older => 1 },
+	reloaded => { run => [ 'DROP TABLE T_1', $create, $reload ], dropped => 1 },
+	reloaded_at_once =>
+	  { run => ["BEGIN; DROP TABLE T_1; $create; $reload; COMMIT"], dropped => 1 },
+	reloaded_by_c => { run => [ 'DROP TABLE T_1', $create ], dropped => 1, by_c => 1 },
 	retired => { run => [ $detach, $attach, 'DROP TABLE T_1' ], dropped => 1 });
 
 sub run
@@ -87,6 +89,9 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 {
 	my $order = $orders{$name};
 	my %tables = map { ("${name}_$_" => $swaps{$_}) } keys %swaps;
+
+	# c can load the rows only if it may hear a first
+	delete $tables{"${name}_reloaded_by_c"} unless $name =~ /^(writer|after)/;
 	my @tables = sort keys %tables;
 	my @exact = grep { !$tables{$_}{dropped} } @tables;
 	for my $table (@tables)
@@ -112,7 +117,14 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 	for my $table (@tables)
 	{
 		my (undef, @rest) = @{ $tables{$table}{run} };
-		run($a, $table, @rest, 'DELETE FROM T WHERE id = 4');
+		run($a, $table, @rest);
+		if ($tables{$table}{by_c})
+		{
+			hear($c, $a);
+			run($c, $table, $reload);
+			hear($a, $c);
+		}
+		run($a, $table, 'DELETE FROM T WHERE id = 4');
 	}
 	cut_log($order->{cut}) if $order->{cut};
 	hear(@$_) for @{ $order->{hears} };
@@ -124,10 +136,15 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 
 	for my $table (grep { $tables{$_}{dropped} } @tables)
 	{
-		my $query = qq{SELECT kind FROM converge.losses
-			WHERE "table" = '$table'::regclass AND key ->> 'id' = '1' AND lost ->> 'v' = 'new'};
-		like(join(' ', map { $_->sql($query) } $g->nodes),
-			qr/replaced/, "$table: the row that has got the old one's counts is on record");
+		is_deeply(
+			[ map { $_->sql('SELECT ' . rows_of($table)) } $g->nodes ],
+			[ ('1new 2new 3new 5new') x 3 ],
+			"$table: the new rows have nothing of the old ones");
+		my $query = qq{SELECT concat(key ->> 'id', lost ->> 'v', nullif(lost ->> 'n', '0'))
+			FROM converge.losses WHERE "table" = '$table'::regclass AND kind = 'deleted'
+				OR dropped_table ~ '${table}_1'};
+		my $lost = join ' ', map { $_->sql($query) } $g->nodes;
+		like($lost, qr/\b$_\b/, "$table: $_ is on record") for qw(1old105 2late);
 	}
 }
 
