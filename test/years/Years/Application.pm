@@ -169,7 +169,8 @@ my %TRANSACTIONS = (
 		uses => ['census'],
 		parts => [
 			q{WITH counted AS (UPDATE census SET heads = heads + 1 WHERE id = # % 3
-			RETURNING concat_ws(' ', 'census', edition, id)) INSERT INTO mark VALUES (@, (TABLE counted))}
+			RETURNING concat_ws(' ', 'census', edition, id))
+			INSERT INTO mark VALUES (@, (TABLE counted))}
 		]
 	},
 

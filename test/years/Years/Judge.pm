@@ -56,7 +56,8 @@ sub verdict
 	push @wrong, $self->eventually($_) for qw(check states rows branches erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
-	  qw(ledger losses editions repairs tickets ids refusals waits attempts jobs migrations crashes costs);
+	  qw(ledger losses editions repairs tickets ids refusals waits attempts jobs migrations
+	  crashes costs);
 	push @wrong, $self->eventually('sold_out');
 	return grep { @$_ > 1 } @wrong;
 }
