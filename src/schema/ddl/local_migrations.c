@@ -8,7 +8,8 @@
  * backfill overwrites what users have written since the first run.  So such a commit gets a
  * warning, and is recorded in converge.local_migrations under a digest that is the same on all
  * nodes.  Nodes tell each other their digests among their facts, and converge.check() reports one
- * that two have.
+ * that two have.  The second run is refused if a tool's version identifies it, its rows are not
+ * committed yet, and the first node answers.
  *
  * There are two ways to know a migration:
  *
@@ -30,6 +31,7 @@
 #include "catalog/pg_type.h"
 #include "commands/extension.h"
 #include "common/hashfn.h"
+#include "core/members/quorum.h"
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -38,6 +40,7 @@
 #include "node/sql/sql.h"
 #include "parser/parsetree.h"
 #include "parser/scansup.h"
+#include "schema/replicate/replicate.h"
 #include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/log/identity.h"
@@ -284,13 +287,36 @@ written_versions(void)
 									 cvg_qualified_name(tool_table), columns.data), "");
 }
 
-/* Record that a migration has written to a table. */
-static void
-record_run(Oid relid, const char *identity)
+/* Return the digest of a migration's writes to a table. */
+static char *
+digest_of(Oid relid, const char *identity)
 {
 	CvgSlice	run = cvg_slice_cstring(psprintf("%s %s", cvg_qualified_name(relid), identity));
-	char	   *digest = psprintf("%016llx", (unsigned long long) XXH3_64bits(run.data, run.len));
 
+	return psprintf("%016llx", (unsigned long long) XXH3_64bits(run.data, run.len));
+}
+
+/* Raise an error if the facts of a peer, in this JSON array, have the digest of a migration. */
+static void
+check_first_run(Oid relid, const char *digest, const char *facts)
+{
+	char	   *peer = cvg_trusted_text("SELECT f ->> 'peer' FROM jsonb_array_elements($1::jsonb) f"
+										" WHERE f -> 'migrations' ? $2", "ss", facts, digest);
+
+	if (peer != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot commit a migration that has written rows of table \"%s\" on node "
+						"\"%s\" already", get_rel_name(relid), peer),
+				 errdetail("The rows are replicated, and would be written twice."),
+				 errhint("Run only its DDL here, and mark it as done. If a second run does no "
+						 "harm, set converge.ddl_consistency to \"one\".")));
+}
+
+/* Record that a migration has written to a table. */
+static void
+record_run(Oid relid, const char *digest)
+{
 	(void) cvg_trusted_sql("INSERT INTO converge.local_migrations (digest, relid) VALUES ($1, $2)"
 						   " ON CONFLICT DO NOTHING", "so", digest, relid);
 	(void) cvg_trusted_sql("DELETE FROM converge.local_migrations WHERE digest IN (SELECT digest"
@@ -315,7 +341,7 @@ warn_of_rows(List *relids)
 			 errdetail("The rows are replicated, but the migration is not. If two nodes run it, "
 					   "they are written twice on all nodes."),
 			 errhint("Run the steps that write rows on one node only. See \"Migrating node by "
-					 "node\" in docs/applications/migrations.md.")));
+					 "node\" in docs/operations/manual_configuration.md.")));
 }
 
 /* If this transaction ends a migration that has written replicated rows, record that, and warn. */
@@ -324,6 +350,7 @@ cvg_local_migrations_before_commit(void)
 {
 	List	   *relids = NIL;
 	char	   *versions;
+	char	   *facts = NULL;
 	CvgPeerSpec *peers;
 	HASH_SEQ_STATUS scan;
 	Written    *table;
@@ -336,17 +363,26 @@ cvg_local_migrations_before_commit(void)
 	hash_seq_init(&scan, written);
 	while ((table = hash_seq_search(&scan)) != NULL)
 	{
+		bool		is_open = table->xid == GetTopTransactionIdIfAny();
 		bool		is_its = versions != NULL ? TransactionIdIsValid(table->xid) :
-			ddl_hash != 0 && table->xid == GetTopTransactionIdIfAny();
+			ddl_hash != 0 && is_open;
 		Oid			root = is_its && get_rel_name(table->relid) != NULL ?
 			cvg_registered_root(table->relid) : InvalidOid;
+		char	   *digest;
 
 		if (is_its)
 			table->xid = InvalidTransactionId;
 		if (!OidIsValid(root) || cvg_is_own_schema(get_rel_namespace(root)))
 			continue;
-		record_run(root, versions != NULL ? versions :
-				   psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement)));
+		digest = digest_of(root, versions != NULL ? versions :
+						   psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement)));
+		if (versions != NULL && is_open && cvg_ddl_level != CVG_LEVEL_ONE)
+		{
+			if (facts == NULL)
+				facts = cvg_ask_about_peers("whether it has run this migration");
+			check_first_run(root, digest, facts);
+		}
+		record_run(root, digest);
 		relids = list_append_unique_oid(relids, root);
 	}
 	if (relids != NIL)

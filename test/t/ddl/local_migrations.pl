@@ -1,5 +1,5 @@
-# Where DDL is not replicated, a migration that writes replicated rows gets a warning, and check()
-# reports its run on a second node.
+# Where DDL is not replicated, a migration that writes replicated rows gets a warning.  Its run on
+# a second node is refused, or else check() reports it.
 use strict;
 use warnings;
 use Converge;
@@ -63,6 +63,13 @@ like(
 	'a migration of a tool that writes replicated rows gets a warning');
 $group->wait_converged('item');
 is($second->sql($twice), '', 'one run is no finding');
+my $again = q{UPDATE item SET price = price * 100; INSERT INTO schema_migrations VALUES ('3')};
+$second->fails_ok(
+	"BEGIN; $again; COMMIT",
+	'55000',
+	qr/rows of table "item" on node "${\ $first->name }" already/,
+	'its second run is refused');
+is($second->sql('SELECT price FROM item'), '1200', 'the rows are written once');
 like(
 	warnings_of(
 		$second,
@@ -71,6 +78,17 @@ like(
 	'so does its second run, with other values and without a transaction');
 ok($_->happens($twice, 'table item'), 'the second run is a finding on ' . $_->name)
   for $first, $second;
+acknowledge();
+
+like(
+	warnings_of(
+		$_,
+		q{SET converge.ddl_consistency = 'one'; BEGIN; UPDATE item SET price = 1;
+		INSERT INTO schema_migrations VALUES ('3a'); COMMIT}),
+	$warning,
+	'a setting overrules the refusal on ' . $_->name) for $first, $second;
+ok($first->happens($twice, 'table item') && $second->happens($twice, 'table item'),
+	'that is a finding too');
 acknowledge();
 
 # --- a migration that is a script -----------------------------------------------------------------

@@ -201,4 +201,17 @@ like(
 $rome->sql(q{SELECT converge.set_id_share_range(NULL)});
 is($rome->sql('SELECT * FROM converge.id_share_range()'), '||16', 'a range can be removed');
 
+# --- a join while only some members have the range ---
+$london->sql(q{SELECT converge.set_id_share_range('12-15')});
+my $oslo = $g->database('oslo', 'OWNER shop');
+$oslo->fails_ok(
+	$g->join_call('oslo', 'rome', 'ddl => true'),
+	'55000',
+	qr/different ranges of sequence offsets/,
+	'no node joins while the members have different ranges');
+$london->sql(q{SELECT converge.set_id_share_range(NULL)});
+$g->join('oslo', 'rome', 'ddl => true');
+like($oslo->sql("$share; SHOW converge.id_share_range"),
+	qr/^1[56]\n12-16$/, 'a node takes the range of a member that it does not join through');
+
 done_testing();
