@@ -146,7 +146,9 @@ meet(int n, int key, Row other, bool is_attached)
 
 	if (comes_in || cvg_is_replacement(removals, here.state, there.state, true))
 	{
-		accounted |= comes_in ? here.writes : there.writes;
+		Row			old = comes_in ? here : there;
+
+		accounted |= is_attached || !cvg_removal_covers(removals, old.state) ? old.writes : 0;
 		node->rows[key] = comes_in ? there : here;
 	}
 	else

@@ -47,6 +47,17 @@ cvg_removals_after(CvgRemovals removals, CvgDot birth)
 	return n;
 }
 
+bool
+cvg_removal_covers(CvgRemovals removals, CvgSlice state)
+{
+	foreach_removal(issuer, removals)
+	{
+		if (issuer->had.len > 0 && cvg_rowstate_covered(state, issuer->had))
+			return true;
+	}
+	return false;
+}
+
 /* Was a write made by a node that had run the command of this issuer? */
 static bool
 is_after(CvgRemovals removals, const CvgRemoval *issuer, CvgDot write)

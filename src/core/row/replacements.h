@@ -45,6 +45,9 @@ extern CvgSlice cvg_removals_ran(CvgRemovals removals);
 /* Count the commands whose issuers had seen an insert, and that may thus have removed its row. */
 extern int	cvg_removals_after(CvgRemovals removals, CvgDot birth);
 
+/* Had the issuer of a command all writes of a row?  Then that node has accounted for them. */
+extern bool cvg_removal_covers(CvgRemovals removals, CvgSlice state);
+
 /*
  * Is "row" the replacement of "other"?  Both are states of one key, alive or not.  "is_in_place"
  * says that "row" was in its partition first, or has come with it.

@@ -124,19 +124,27 @@ found_image(RowWork *w)
 	return cvg_buf_slice(&image);
 }
 
-/* Record a row of a dropped partition once, unless it is deleted or its replacement has seen it. */
+/* Record a row that has given way to the one with "new_image", unless it is deleted. */
 static void
-record_replaced(RowWork *w, CvgSlice state, CvgSlice image, CvgSlice new_state, CvgSlice new_image)
+record_replaced(RowWork *w, CvgSlice state, CvgSlice image, CvgSlice new_image)
 {
 	CvgLoss		loss;
 
-	if (!cvg_rowstate_alive(state, w->at.policy) || cvg_rowstate_knows(new_state, state))
+	if (!cvg_rowstate_alive(state, w->at.policy))
 		return;
 	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_DELETED, w->key.bytes, state, image,
-						cvg_rowstate_alive(new_state, w->at.policy) ? new_image :
-																	  cvg_slice(NULL, 0));
+						new_image);
 	if (!cvg_loss_is_recorded(&loss))
 		(void) cvg_loss_record(&loss);
+}
+
+/* Record a row that the one which was found keeps out, unless that has seen it. */
+static void
+record_kept_out(RowWork *w, CvgSlice state, CvgSlice image)
+{
+	if (!cvg_rowstate_knows(w->at.found.state, state))
+		record_replaced(w, state, image,
+						w->at.location != CVG_ROW_TOMBSTONE ? found_image(w) : cvg_slice(NULL, 0));
 }
 
 /*
@@ -156,7 +164,9 @@ remove_replaced(RowWork *w, CvgSlice new_image)
 		a->ops->wake(a, true, false);
 	else if (!a->ops->take(a, a->location, &a->found))
 		return true;
-	record_replaced(w, a->found.state, image, a->change, new_image);
+	if (!cvg_removal_covers(w->map->takers->removals, a->found.state))
+		record_replaced(w, a->found.state, image,
+						cvg_rowstate_alive(a->change, a->policy) ? new_image : cvg_slice(NULL, 0));
 	return true;
 }
 
@@ -170,7 +180,7 @@ cvg_was_replaced(CvgArrival *a)
 		cvg_have_same_birth(a->found.state, row->state) ||
 		!cvg_is_replacement(takers_for(w)->removals, a->found.state, row->state, true))
 		return false;
-	record_replaced(w, row->state, row->image, a->found.state, found_image(w));
+	record_kept_out(w, row->state, row->image);
 	return true;
 }
 
@@ -265,7 +275,8 @@ meet_other_row(RowWork *w, const CvgTakers *takers, const CvgChange *sent)
 	}
 	if (cvg_is_replacement(takers->removals, a->found.state, a->change, !is_attached))
 	{
-		record_replaced(w, a->change, image, a->found.state, found_image(w));
+		if (!cvg_removal_covers(takers->removals, a->change))
+			record_kept_out(w, a->change, image);
 		return true;
 	}
 	record_if_mixed(w);
@@ -293,7 +304,7 @@ cvg_is_taken(CvgArrival *a)
 		!(a->location == CVG_ROW_TOMBSTONE && a->is_insert &&
 		  cvg_rowstate_ever_deleted(a->change) && cvg_rowstate_knows(a->change, a->found.state));
 	is_behind = cvg_misses_delete(a->change, a->found.state, a->policy);
-	if (!meets_other && !is_behind &&
+	if (!meets_other && !is_behind && !a->dug_up &&
 		(a->location == CVG_ROW_LIVE || is_first_write(ap, w->map, w->change)))
 		return false;
 
@@ -322,6 +333,9 @@ cvg_is_taken(CvgArrival *a)
 	w->is_irregular |= is_behind && cvg_own_branch() == NULL &&
 		cvg_removals_after(takers->removals, cvg_rowstate_birth(a->found.state)) > 0 &&
 		!cvg_is_replacement(takers->removals, a->change, a->found.state, false);
-	w->is_disputed = w->is_irregular || (!meets_other && takers->lacks_any && !a->is_insert);
+
+	/* a tombstone that has appeared during the insert is merged, whichever row it is of */
+	w->is_disputed = w->is_irregular || a->dug_up ||
+		(!meets_other && takers->lacks_any && !a->is_insert);
 	return meets_other && meet_other_row(w, takers, sent);
 }

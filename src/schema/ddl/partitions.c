@@ -31,6 +31,7 @@
 #include "partitioning/partbounds.h"
 #include "schema/ddl/attached_writes.h"
 #include "schema/ddl/ddl.h"
+#include "schema/notes/removed_partitions.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/replicate/moved_tables.h"
 #include "schema/replicate/own_triggers.h"
@@ -41,6 +42,7 @@
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
+#include "storage/merge/counter.h"
 #include "storage/rows/lookup.h"
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
@@ -251,6 +253,22 @@ cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound)
 }
 
 /*
+ * Have the rows that were written while a partition was local replace those of other nodes, if the
+ * table has a counter.  Its value includes their earlier additions, which a merge would repeat.
+ */
+static void
+replace_counted_rows(Oid root)
+{
+	const CvgRel *rel = cvg_rel_by_oid(root);
+	bool		counts = false;
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+		counts |= cvg_column_is_counter(&rel->columns[i]);
+	if (counts)
+		cvg_note_own_removal(root, InvalidOid);
+}
+
+/*
  * Start replicating a table that ATTACH PARTITION has just added to a replicated table, including
  * the rows that it brings along.  ERROR if a replicated table was attached to one that is not.
  */
@@ -272,8 +290,9 @@ cvg_partition_attached(Oid partition)
 	 * other nodes.  So ask those nodes to log their rows again.  A "new" row is one without a
 	 * state, and a "foreign" command is another node's.
 	 */
-	if (was_detached(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
-		(void) cvg_note_replicated_again(partition);
+	if (was_detached(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition) &&
+		cvg_note_replicated_again(partition))
+		replace_counted_rows(cvg_registered_root(partition));
 
 	/* create our triggers, give the rows states, and log them */
 	cvg_adopt_partition(partition);

@@ -44,6 +44,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
 #include "replication/capture/capture.h"
@@ -169,6 +170,12 @@ cvg_note_own_removal(Oid root, Oid taker)
 	CvgDb	   *db = cvg_db();
 	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	CvgBuf		had = cvg_new_buf();
+
+	/* only rows with a key have replacements, which an older member would merge */
+	if (!OidIsValid(taker) &&
+		(cvg_rel_by_oid(root)->desc->nkeys == 0 ||
+		 !cvg_all_have(db, CVG_CAP_DETACHED_TABLES, NULL)))
+		return;
 
 	/* our own writers of the partition have ended, whatever other transactions are open */
 	if (cvg_vclock_set(cvg_visible_clock(db), cvg_slice_cstring(db->replica_id),

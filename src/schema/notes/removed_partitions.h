@@ -42,7 +42,7 @@ extern void cvg_note_rows_taken(Oid root, Oid taker);
 
 /*
  * Tell all nodes that our command has detached the table "taker", or for InvalidOid that it has
- * dropped a partition (storage/quarantine/takers.c).
+ * removed rows in another way (storage/quarantine/takers.c).
  */
 extern void cvg_note_own_removal(Oid root, Oid taker);
 

@@ -24,13 +24,11 @@
 #include "catalog/partition.h"
 #include "catalog/pg_inherits.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/detached_rows.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/unreturned_rows.h"
 #include "steps.h"
-#include "storage/log/attach.h"
 #include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
@@ -137,11 +135,7 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 		if ((is_concurrent || cvg_steps_passed_over() != NULL) &&
 			!list_member_oid(noted, removed->root))
 			cvg_note_partition_removed(removed->root);
-
-		/* an older member would merge the rows that the others keep apart */
-		if (!c->keeps_partition && !list_member_oid(noted, removed->root) &&
-			cvg_rel(table)->desc->nkeys > 0 &&
-			cvg_all_have(cvg_db(), CVG_CAP_DETACHED_TABLES, NULL))
+		if (!c->keeps_partition && !list_member_oid(noted, removed->root))
 			cvg_note_own_removal(removed->root, InvalidOid);
 		noted = lappend_oid(noted, removed->root);
 		if (c->keeps_partition && (detached = open_if_replicated(removed->relid)) != NULL)

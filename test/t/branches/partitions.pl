@@ -82,4 +82,28 @@ is($_->sql('SELECT n::int8 FROM stock ORDER BY id'),
 	"1000\n5000", 'and do not reach its replacement on ' . $_->name)
   for $office, $leeds;
 
+# The old partition is dropped.  The branch does not read the table that is attached in its place.
+my %reloads = (
+	inserted => q{DROP TABLE stock_2; CREATE TABLE stock_3 PARTITION OF stock FOR VALUES IN (7);
+		INSERT INTO stock VALUES (1, 7, 30), (2, 7, 40)},
+	staged => q{CREATE TABLE stock_4 (LIKE stock INCLUDING ALL);
+		INSERT INTO stock_4 VALUES (1, 7, 30), (2, 7, 40);
+		DROP TABLE stock_3; ALTER TABLE stock ATTACH PARTITION stock_4 FOR VALUES IN (7)});
+for my $case ([ inserted => 1001 ], [ staged => 31 ])
+{
+	my ($way, $late) = @$case;
+	$leeds->pause('office');
+	$office->pause('leeds');
+	$leeds->sql('UPDATE stock SET n = n + 1 WHERE id = 1; DELETE FROM stock WHERE id = 2');
+	$office->as_owner->sql($reloads{$way});
+	$leeds->resume('office');
+	$office->resume('leeds');
+	$chain->sync for 1, 2;
+	is($_->sql('SELECT n::int8 FROM stock ORDER BY id'),
+		"30\n40", "the rows that were $way after a DROP stay as they are on " . $_->name)
+	  for $office, $leeds;
+	my $query = "SELECT 1 FROM converge.losses WHERE kind = 'deleted' AND lost ->> 'n' = '$late'";
+	ok((grep { $_->sql($query) } $office, $leeds), 'and the late count is on record');
+}
+
 done_testing();

@@ -4,6 +4,7 @@ use strict;
 use warnings;
 use Converge;
 use Dumps qw(dump_of);
+use List::Util qw(uniq);
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1);
@@ -122,6 +123,38 @@ for my $state (qw(column outside))
 			"$s: the hint gives the chosen rows to " . $_->name) for $g->nodes;
 		$g->converged_ok("$s: their states are equal too", "$s.part");
 	}
+}
+
+# --- a counter is changed while one node has detached its partition ------------------------------
+for my $state (qw(column outside))
+{
+	my $s = "counted_$state";
+	my $lost = qq{SELECT concat(key ->> 'id', ':', lost ->> 'n') FROM converge.losses
+		WHERE "table" = '$s.t'::regclass};
+	$g->all(
+		"CREATE SCHEMA $s;
+		CREATE TABLE $s.t (id int PRIMARY KEY, n converge.counter) PARTITION BY RANGE (id);
+		CREATE TABLE $s.part PARTITION OF $s.t $all;
+		SELECT converge.replicate('$s.t', state => '$state')");
+	$a->sql("INSERT INTO $s.t SELECT generate_series(1, 4), 10");
+	$a->wait_synced;
+	$b->sql("INSERT INTO $s.t VALUES (5, 10); UPDATE $s.t SET n = n + 100");
+	$b->wait_synced;
+	$a->sql(
+		"ALTER TABLE $s.t DETACH PARTITION $s.part; UPDATE $s.part SET n = n + 1 WHERE id <> 4");
+	$b->sql("UPDATE $s.t SET n = n + 20 WHERE id IN (2, 4)");
+	$b->wait_synced;
+	$g->pause;
+	$b->sql("UPDATE $s.t SET n = n + 30 WHERE id = 3");
+	$a->sql("ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
+	$g->resume;
+	$a->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0');
+	$g->converged_ok("$s: after the partition is back", "$s.t");
+	is( $b->sql("SELECT string_agg(n::text, ' ' ORDER BY id) FROM $s.t"),
+		'111 111 111 130 111',
+		"$s: no addition counts twice");
+	is(join(' ', grep { /:\d/ } uniq sort map { split /\n/, $_->sql($lost) } $a, $b),
+		'2:130 3:140', "$s: only the additions that were made meanwhile are on record");
 }
 
 done_testing();

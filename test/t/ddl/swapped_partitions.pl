@@ -148,6 +148,26 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 	}
 }
 
+# The late row is in quarantine when its key is loaded again.
+run($a, 'waiting',
+	'CREATE TABLE T (id int PRIMARY KEY, v text, n converge.counter DEFAULT 0)
+		PARTITION BY RANGE (id)',
+	"CREATE TABLE T_1 PARTITION OF T $low",
+	"INSERT INTO T VALUES (1, 'old', 100)");
+$g->sync;
+$g->pause;
+run($b, 'waiting', 'UPDATE T SET n = n + 5');
+run($a, 'waiting', 'DROP TABLE T_1');
+$g->resume;
+$g->sync for 1, 2;
+run($a, 'waiting', "BEGIN; $create; $reload; COMMIT");
+$g->sync;
+is( $_->sql('SELECT ' . rows_of('waiting')),
+	'1new 2new 3new 4new 5new',
+	'a reload replaces a quarantined row on ' . $_->name) for $g->nodes;
+is($b->sql(q{SELECT lost ->> 'n' FROM converge.losses WHERE "table" = 'waiting'::regclass}),
+	'105', 'which is on record');
+
 # A copy in a local table has the states of the rows that are detached.
 for my $copiers ([$a], [ $a, $b ])
 {
