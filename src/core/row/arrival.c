@@ -49,7 +49,8 @@ static bool
 take_to_merge(CvgArrival *a, CvgRowLocation location, const CvgFoundRow *row)
 {
 	return a->ops->take(a, location, row) &&
-		(location != CVG_ROW_QUARANTINED || a->ops->was_replaced == NULL || !a->ops->was_replaced(a));
+		(location != CVG_ROW_QUARANTINED || a->ops->was_replaced == NULL ||
+		 !a->ops->was_replaced(a));
 }
 
 /*
