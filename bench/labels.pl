@@ -27,7 +27,7 @@ my $SCHEMA = q{
 my $insert = 'INSERT INTO line (sale, item, cents)';
 my $sale = "BEGIN; EXECUTE sale \\gset\n";
 
-# Returns the statements that insert sales, and so many lines for each, or only write them to a file.
+# Returns the statements that insert sales, and those that load so many lines for each.
 sub bulk
 {
 	my ($each, $to_file) = @_;
@@ -44,7 +44,7 @@ my @loads = (
 	[
 		'a sale, with a statement for each of ten lines',
 		'',
-		($sale . "EXECUTE line(:id);\n" x 10 . "COMMIT;\n") x $SALES
+		join '', ($sale . "EXECUTE line(:id);\n" x 10 . "COMMIT;\n") x $SALES
 	],
 	[ 'a sale, with one for all ten', '', "${sale}EXECUTE lines(:id); COMMIT;\n" x $SALES ],
 	[ 'a bulk INSERT, ten lines to a sale', bulk(10) ],
