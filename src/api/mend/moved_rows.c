@@ -19,6 +19,7 @@
 #include "catalog/pg_type.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/label_columns.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
 #include "storage/loss/column_roles.h"
@@ -288,7 +289,25 @@ offer_delete(CvgOffer *offer, const LateWrites *late, const char *key, const cha
 	});
 }
 
-/* Offer the choices for the losses of one key.  arg is a LateWrites. */
+/* Offer to give a late child the label of its parents, unless it has left its key. */
+static void
+offer_to_relabel(CvgOffer *offer, void *arg)
+{
+	const LateWrites *late = arg;
+	Oid			relid = RelationGetRelid(offer->relation);
+	const char *condition = condition_of(late->key);
+
+	if (cvg_sql(psprintf("SELECT FROM %s WHERE %s", cvg_own_rows(relid), condition), "") > 0)
+		cvg_offer(offer, (CvgChoice) {
+			late->key, "follow",
+			psprintf("The parent of row %s has moved without it. If the row belongs to that "
+					 "parent, move it too:", late->key),
+			psprintf("UPDATE %s SET " CVG_LABEL_COLUMN " = NULL WHERE %s;",
+					 cvg_qualified_name(relid), condition)
+		});
+}
+
+/* Offer the choices for the other losses of one key.  arg is a LateWrites. */
 static void
 offer_for_key(CvgOffer *offer, void *arg)
 {
@@ -326,15 +345,15 @@ cvg_offer_for_moved(CvgOffer *offer, void *arg)
 	List	   *tags = NIL;
 	HTAB	   *found;
 
-	if (losses != NIL && cannot_look(offer, relid))
-	{
-		offer_to_look(offer);
-		return;
-	}
 	foreach_ptr(CvgMoveLoss, loss, losses)
 	{
 		LateWrites *late = keys != NIL ? llast(keys) : NULL;
 
+		if (loss->event == CVG_MOVE_LATE_CHILD)
+		{
+			cvg_try_offer(offer, offer_to_relabel, &(LateWrites) {loss->key});
+			continue;
+		}
 		if (late == NULL || strcmp(late->key, loss->key) != 0 || strcmp(late->tag, loss->tag) != 0)
 		{
 			late = palloc_object(LateWrites);
@@ -348,6 +367,11 @@ cvg_offer_for_moved(CvgOffer *offer, void *arg)
 		else if (loss->texts != NULL)
 			late->updates = lappend(late->updates, cvg_texts_from_array(
 				relid, OidInputFunctionCall(F_ARRAY_IN, pstrdup(loss->texts), TEXTOID, -1)));
+	}
+	if (keys != NIL && cannot_look(offer, relid))
+	{
+		offer_to_look(offer);
+		return;
 	}
 	found = find_many(relid, tags);
 	foreach_ptr(LateWrites, late, keys)

@@ -16,6 +16,9 @@
  * is made at least daily, and sooner if a record is in doubt, as when the orphans that it names
  * have been repaired.  Writers and apply do nothing for all this.
  *
+ * At an office, each table whose labels come from parents is examined in the same ways for late
+ * children (storage/loss/late_children.c).  It is searched only daily, or if it is in doubt.
+ *
  * The manager starts the worker when there is work, and cancels it as soon as anybody waits for it.
  *
  *-------------------------------------------------------------------------
@@ -28,6 +31,7 @@
 #include "group/worker/workers.h"
 #include "node/backend/relcache_watch.h"
 #include "node/catalog/orphan_searches.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/peer/worker_main.h"
@@ -37,6 +41,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/reports/reports.h"
+#include "storage/loss/late_children.h"
 #include "storage/loss/orphan_keys.h"
 #include "storage/quarantine/quarantine.h"
 #include "utils/memutils.h"
@@ -53,10 +58,10 @@
 #define LOOK_MS			2000
 #define IDLE_LOOK_MS	60000
 
-/* A foreign key of large tables. */
+/* A foreign key of large tables, or a table that may have late children. */
 typedef struct Job
 {
-	CvgOrphanKey *key;
+	CvgOrphanKey *key;			/* NULL for such a table; its record has its OID */
 	CvgOrphanRecord *record;
 	TimestampTz began_at;		/* of the running probe or search */
 } Job;
@@ -101,6 +106,19 @@ read_agenda(void *arg)
 			continue;
 		job = palloc_object(Job);
 		*job = (Job) {key, cvg_orphan_record_of(records, key->id)};
+		agenda->jobs = lappend(agenda->jobs, job);
+	}
+	foreach_oid(relid, cvg_branches() != NIL && cvg_own_branch() == NULL ?
+				cvg_registered_tables() : NIL)
+	{
+		Job		   *job;
+
+		if (cvg_links_of(relid) == NIL)
+			continue;
+		job = palloc_object(Job);
+		*job = (Job) {NULL, cvg_orphan_record_of(records, relid)};
+		job->record->can_probe = job->record->sqlstate == NULL && cvg_parents_may_have_moved(relid);
+		agenda->kept = lappend_oid(agenda->kept, relid);
 		agenda->jobs = lappend(agenda->jobs, job);
 	}
 	list_sort(agenda->jobs, compare_jobs);
@@ -163,11 +181,14 @@ probe_is_due(const Agenda *agenda, const CvgOrphanRecord *record)
 
 /* Is a key to be searched now? */
 static bool
-search_is_due(const Agenda *agenda, const CvgOrphanRecord *record)
+search_is_due(const Agenda *agenda, const Job *job)
 {
+	const CvgOrphanRecord *record = job->record;
+
 	if (!cvg_orphan_record_in_doubt(record) &&
 		!cvg_has_passed(record->searched_at, GetCurrentTimestamp(), MAX_PAUSE_MS) &&
-		(agenda->changed_at < record->searched_at || !has_paused(record->search_after)))
+		(job->key == NULL || agenda->changed_at < record->searched_at ||
+		 !has_paused(record->search_after)))
 		return false;
 	foreach_ptr(Job, other, agenda->jobs)
 	{
@@ -217,6 +238,14 @@ has_changed(CvgDb *db)
 	return seen != before;
 }
 
+/* Will a Job be due after its pause, because of what was written up to this time? */
+static bool
+has_unseen_changes(const Job *job, TimestampTz changed_at)
+{
+	return job->key != NULL ? changed_at >= job->record->searched_at :
+		job->record->can_probe && changed_at >= job->record->probed_at;
+}
+
 void
 cvg_orphan_worker_tend(CvgDb *db)
 {
@@ -248,8 +277,8 @@ cvg_orphan_worker_tend(CvgDb *db)
 	foreach_ptr(Job, job, agenda.jobs)
 	{
 		is_due = is_due || probe_is_due(&agenda, job->record) ||
-			search_is_due(&agenda, job->record);
-		expects_work |= is_due || changed_at >= job->record->searched_at ||
+			search_is_due(&agenda, job);
+		expects_work |= is_due || has_unseen_changes(job, changed_at) ||
 			cvg_orphan_record_in_doubt(job->record);
 	}
 	looked_at = now;
@@ -306,7 +335,10 @@ probe(void *arg)
 	if (db != NULL && cvg_own_branch() == NULL)
 		(void) cvg_members_stable(db, job->began_at, &settled);
 	PushActiveSnapshot(GetLatestSnapshot());
-	record->found = cvg_probe_orphans(job->key, record->settled);
+	if (job->key != NULL)
+		record->found = cvg_probe_orphans(job->key, record->settled);
+	else if (!cvg_probe_late_children(record->foreign_key, record->settled))
+		record->doubted_at = job->began_at;
 	PopActiveSnapshot();
 	if (record->found == NULL)
 		record->settled = settled;
@@ -318,6 +350,11 @@ search(void *arg)
 {
 	Job		   *job = arg;
 
+	if (job->key == NULL)
+	{
+		cvg_search_late_children(job->record->foreign_key);
+		return;
+	}
 	job->record->can_probe = cvg_can_probe(job->key);
 	job->record->found = cvg_search_orphans(job->key);
 
@@ -380,6 +417,8 @@ run_probe(const Agenda *agenda, Job *job)
 	{
 		job->record->probed_at = job->began_at;
 		job->record->can_probe &= error == NULL;
+		if (job->key == NULL && error != NULL)
+			job->record->doubted_at = job->began_at;
 	}
 	store(job);
 }
@@ -401,6 +440,11 @@ run_search(const Agenda *agenda, Job *job)
 		record->doubted_at = 0;
 		if (error != NULL)
 			record->sqlstate = pstrdup(unpack_sql_state(error->sqlerrcode));
+		if (error != NULL && job->key == NULL)
+			ereport(LOG,
+					(errcode(error->sqlerrcode),
+					 errmsg("could not look for rows that have missed a move of their parents: %s",
+							error->message)));
 	}
 	store(job);
 }
@@ -431,7 +475,7 @@ cvg_orphan_worker_main(Datum arg)
 	}
 	foreach_ptr(Job, job, agenda.jobs)
 	{
-		if (search_is_due(&agenda, job->record))
+		if (search_is_due(&agenda, job))
 			run_search(&agenda, job);
 	}
 }

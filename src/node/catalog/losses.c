@@ -164,6 +164,28 @@ cvg_loss_of_copied_row(CvgLoss *loss, CvgCopiedRow what, const CvgMoveTag *tag)
 }
 
 bool
+cvg_late_child_is_recorded(const CvgLoss *loss)
+{
+	return cvg_trusted_indexed_sql("SELECT FROM (SELECT * FROM converge.loss_log"
+								   " WHERE relid = $1 AND key_tag IN (0, $2) OFFSET 0) l"
+								   " WHERE strategy = $3 AND birth = $4 LIMIT 1", "olsl",
+								   loss->relid, cvg_key_tag(loss->key), loss->strategy,
+								   cvg_record_birth(loss->local_state, loss->remote_state)) > 0;
+}
+
+void
+cvg_loss_is_mended(int64 id)
+{
+	(void) cvg_trusted_indexed_sql("WITH l AS (UPDATE converge.loss_log SET acknowledged = true"
+								   "   WHERE id = $1 RETURNING relid, clock)"
+								   " INSERT INTO converge.acknowledgments AS a"
+								   " SELECT relid, 'deleted', clock FROM l"
+								   " ON CONFLICT (relid, subject)"
+								   " DO UPDATE SET clock = converge.merge(a.clock, excluded.clock)",
+								   "l", id);
+}
+
+bool
 cvg_loss_is_of_stand_in(int64 id)
 {
 	return cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE id = $1"
@@ -221,7 +243,7 @@ char *
 cvg_recorded_move(Oid relid, const char *values)
 {
 	/* a later loss of the key is that of another row */
-	return cvg_trusted_text("SELECT CASE WHEN kind = 'moved' AND strategy !~ '^[sak]'"
+	return cvg_trusted_text("SELECT CASE WHEN kind = 'moved' AND strategy !~ '^[sakc]'"
 							"   THEN substr(strategy, 2) END FROM converge.loss_log"
 							" WHERE relid = $1 AND kind = ANY ('{moved, deleted}')"
 							"   AND (key @> $2::jsonb OR lost @> $2::jsonb)"

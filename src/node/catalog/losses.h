@@ -64,6 +64,7 @@ typedef enum CvgMoveEvent
 	CVG_MOVE_LATE_DELETE = 'd',
 	CVG_MOVE_TWICE = 't',		/* two nodes have moved the row */
 	CVG_MOVE_PARENT = 'p',		/* rows still refer to the old key */
+	CVG_MOVE_LATE_CHILD = 'c',	/* its parent has moved; "lost" has the label that is due */
 	CVG_MOVE_DOUBLE = 'r',		/* a restored office has removed one of two versions */
 	CVG_MOVE_DISPLACED = 'k',	/* it has got another row for the key, which this one had left */
 	CVG_MOVE_STAND_IN = 's',	/* it has undone a move ... */
@@ -120,6 +121,12 @@ extern void cvg_loss_of_move(CvgLoss *loss, CvgMoveEvent event, const CvgMoveTag
 
 /* Likewise store a letter and a tag, which may be NULL, in a loss that a copy has caused. */
 extern void cvg_loss_of_copied_row(CvgLoss *loss, CvgCopiedRow what, const CvgMoveTag *tag);
+
+/* Is the row of this loss on record as a late child? */
+extern bool cvg_late_child_is_recorded(const CvgLoss *loss);
+
+/* Acknowledge the loss of a write that we have repeated, here and on the other nodes. */
+extern void cvg_loss_is_mended(int64 id);
 
 /* Is the loss with this id the record of a stand-in? */
 extern bool cvg_loss_is_of_stand_in(int64 id);

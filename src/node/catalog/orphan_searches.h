@@ -4,8 +4,8 @@
  *	  What is known about the orphans of large tables: the table converge.orphan_searches.
  *
  * group/worker/orphan_worker.c writes a record for each foreign key whose tables are too large for
- * converge.check(), and explains *searches* and *probes*.  Nothing is on record before ALTER
- * EXTENSION UPDATE.
+ * converge.check(), and explains *searches* and *probes*.  A table whose labels come from parents
+ * has one too, under its own OID.  Nothing is on record before ALTER EXTENSION UPDATE.
  *
  * All functions need only a transaction.
  *

@@ -15,3 +15,8 @@ CREATE TABLE converge.orphan_searches (
 );
 COMMENT ON TABLE converge.orphan_searches IS
     'internal: what the search for orphans has found in the foreign keys of large tables';
+
+CREATE FUNCTION converge_internal.label_of_parents(labels text[], reader text) RETURNS text
+    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_of_parents';
+COMMENT ON FUNCTION converge_internal.label_of_parents(text[], text) IS
+    'internal: the label of a row whose parents have these labels';

@@ -40,6 +40,7 @@
 #include "node/shmem/stamps.h"
 #include "port/pg_bswap.h"
 #include "replication/apply/handed_moves.h"
+#include "replication/apply/repeated_writes.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
 #include "replication/branch/gate.h"
@@ -251,6 +252,8 @@ finish_entry(CvgApply *ap)
 		protocol_error("parts of a peer's entry belong to a different entry");
 	if (unlikely(ap->handed != NULL))
 		cvg_mend_handed_moves(ap);
+	if (unlikely(ap->late_writes != NIL))
+		cvg_repeat_late_writes(ap);
 	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body,
 					  cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;

@@ -78,6 +78,7 @@ typedef struct CvgApply
 	CvgMap	   *maps;
 	struct CvgTraces *traces;	/* private to apply_losses.c */
 	struct CvgHanded *handed;	/* handed_rows.h; NULL if the entry has brought nothing */
+	List	   *late_writes;	/* of the entry: late_writes.h */
 	bool		is_mending;		/* the change is our own: version_writes.c */
 	bool		ahead;			/* earlier entries may not have committed: apply_ahead.c */
 	bool		bulk_off;		/* an insert met a row: no more batches */

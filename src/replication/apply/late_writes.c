@@ -5,7 +5,8 @@
  *
  * Such a write is *late*: it meets the tombstone of the old key, and loses, since deletes win in a
  * split table.  It does not follow the row, or a branch could write another's row for ever.  So it
- * is recorded with the row's tag, and a person can repeat it (api/mend/moved_rows.c).
+ * is recorded with the row's tag, and a person can repeat it (api/mend/moved_rows.c).  If the row
+ * has kept its owner, the office does that (repeated_writes.c).
  *
  * This runs as the owner of the table, in the memory context of the row.
  *
@@ -13,11 +14,14 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/terms.h"
+#include "replication/apply/late_writes.h"
 #include "replication/apply/merge_losses.h"
 #include "replication/apply/struck_rows.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/counter_share.h"
 #include "storage/rows/row_texts.h"
+#include "utils/datum.h"
 
 /* Return what a replica has contributed to a counter in a state, as an amount. */
 static Datum
@@ -120,6 +124,74 @@ unseen_delete(CvgSlice state, CvgSlice other)
 	return found;
 }
 
+/* Is a row's move the only delete in its state, and have we made it under our present id? */
+static bool
+is_our_move(const CvgApply *ap, CvgSlice state)
+{
+	int			n;
+	const CvgDeparture *departures = cvg_departures(state, &n);
+
+	return n == 1 && cvg_slice_eq(departures[0].dot.replica, cvg_slice_cstring(ap->db->replica_id));
+}
+
+/* Fill in the rows of a late update, in the current memory context. */
+static void
+describe_update(CvgLateWrite *late, const ConflictContext *j, const CvgRowTexts *written)
+{
+	CvgRowTexts *overwritten = cvg_texts_new(late->rootid);
+	bool	   *include;
+	TupleTableSlot *slot = cvg_conflict_slot(j->w, true, false, &include);
+
+	cvg_texts_set_slot(overwritten, slot, include);
+	ExecDropSingleTupleTableSlot(slot);
+	for (int i = 0; i < j->rel->desc->ncolumns; i++)
+	{
+		const CvgRelColumn *col = &j->rel->columns[i];
+		AttrNumber	attnum = j->w->rel->columns[i].attnum;
+
+		if (col->unit >= 0 &&
+			!cvg_rowstate_knows_unit(j->there.state, j->here.state, j->rel->units[col->unit]))
+			overwritten->known[attnum] = false;
+		if (cvg_values_follow_clock(col->codec.base, cvg_conflict_value(j, &j->there, i).written,
+									(CvgTimedValue) {0}) && written->values[attnum] != NULL)
+			late->times = bms_add_member(late->times, attnum);
+	}
+	late->written = cvg_texts_to_array(written);
+	late->overwritten = cvg_texts_to_array(overwritten);
+}
+
+/*
+ * Leave a change to repeated_writes.c if it has lost to our own move of a row that may have a
+ * reader.  "loss" is the id of its record, and "written" its values, or NULL for a delete.
+ */
+static void
+note_late_write(const ConflictContext *j, const CvgMoveTag *tag, int64 loss,
+				const CvgRowTexts *written)
+{
+	CvgApply   *ap = j->w->ap;
+	CvgLateWrite	late = {j->w->rel->rootid, j->w->change->key, *tag, loss};
+	MemoryContext old;
+
+	/* only these changes are sure to be followed by the end of their entry */
+	if (!cvg_is_arriving(j->w) || ap->joining || ap->resyncing || ap->isolated || ap->sifting ||
+		cvg_own_branch() != NULL || !cvg_table_access(late.rootid).has_reader ||
+		!is_our_move(ap, j->here.state))
+		return;
+	cvg_refuse_ahead(ap->ahead, "a write has missed its row");
+	if (written != NULL)
+		describe_update(&late, j, written);
+	old = MemoryContextSwitchTo(ap->xact_mcxt);
+	late.key = cvg_slice_copy(late.key);
+	late.times = bms_copy(late.times);
+	if (written != NULL)
+	{
+		late.written = datumCopy(late.written, false, -1);
+		late.overwritten = datumCopy(late.overwritten, false, -1);
+	}
+	ap->late_writes = lappend(ap->late_writes, memcpy(palloc(sizeof(late)), &late, sizeof(late)));
+	MemoryContextSwitchTo(old);
+}
+
 /* Record what the version "late" has lost to the move in the version "moved". */
 static void
 judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVersion *moved,
@@ -127,7 +199,8 @@ judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVers
 {
 	CvgDeparture deleted = unseen_delete(late->state, moved->state);
 	CvgLoss		loss = j->loss;
-	CvgRowTexts *written;
+	CvgRowTexts *written = NULL;
+	int64		id;
 
 	/* an office has anticipated a move that it had lost */
 	if (deleted.leaving != CVG_LEAVING_NONE &&
@@ -149,7 +222,9 @@ judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVers
 	}
 	else
 		return;
-	(void) cvg_loss_record(&loss);
+	id = cvg_loss_record(&loss);
+	if (late == &j->there && deleted.leaving == CVG_LEAVING_NONE)
+		note_late_write(j, tag, id, written);
 }
 
 bool

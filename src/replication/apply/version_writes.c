@@ -43,12 +43,6 @@ typedef struct Mending
 	const Version *kept;		/* NULL if no version is live */
 } Mending;
 
-/* Do nothing with a row that has been locked.  A CvgLockedRowFn. */
-static void
-leave_locked(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
-{
-}
-
 /* Has an image all columns of its definition?  That of an erased row has only the key. */
 static bool
 is_whole(const CvgRel *rel, CvgSlice bytes)
@@ -73,7 +67,7 @@ read_version(CvgRel *root, const CvgVersionKey *key, const CvgMoveTag *tag, Vers
 {
 	CvgFetchAnswer row = {0};
 
-	(void) cvg_row_lock(root, key->key, leave_locked, NULL);
+	(void) cvg_row_lock(root, key->key, NULL, NULL);
 	cvg_row_lookup(root, key->key, &row);
 
 	/* a tombstone whose state is alive belongs to a row that a user has discarded */
@@ -87,33 +81,37 @@ read_version(CvgRel *root, const CvgVersionKey *key, const CvgMoveTag *tag, Vers
 	return cvg_move_tags_equal(&version->lineage.tag, tag);
 }
 
-/* Write a version, and log it.  Returns false if its key is not valid here. */
-static bool
-write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_in)
+bool
+cvg_apply_own_change(CvgApply *ap, CvgStore *store, CvgSlice bytes)
 {
-	CvgApply   *ap = m->ap;
-	CvgRel	   *root = m->store->info;
 	CvgSlice	origin = ap->header.origin;
-	CvgLineage	lineage = version->lineage;
 	CvgChange  *change = palloc0_object(CvgChange);
-	const CvgDescriptor *desc = root->desc;
-	CvgReader	reader;
+	const CvgDescriptor *desc = store->info->desc;
+	CvgReader	reader = cvg_reader(bytes);
 
-	lineage.is_stand_in = is_stand_in;
-	reader = cvg_reader(cvg_marked_change(m->store->rel, op, &lineage, version->state,
-										  version->image));
 	if (cvg_change_decode(&reader, &desc, 1, change, NULL) != CVG_OK)
 		return false;
 	ap->header.origin = cvg_slice_cstring(ap->db->replica_id);
 	ap->is_mending = true;
-	cvg_apply_change(ap, cvg_map_loose(ap, desc, m->store, false), change);
+	cvg_apply_change(ap, cvg_map_loose(ap, desc, store, false), change);
 	cvg_owner_leave(ap);
 	cvg_apply_context(NULL, NULL);
 	ap->is_mending = false;
 	ap->header.origin = origin;
 	CommandCounterIncrement();
-	(void) cvg_relog_row(root, change->key);
+	(void) cvg_relog_row(store->info, change->key);
 	return true;
+}
+
+/* Write a version, and log it.  Returns false if its key is not valid here. */
+static bool
+write_version(const Mending *m, const Version *version, CvgOp op, bool is_stand_in)
+{
+	CvgLineage	lineage = version->lineage;
+
+	lineage.is_stand_in = is_stand_in;
+	return cvg_apply_own_change(m->ap, m->store, cvg_marked_change(m->store->rel, op, &lineage,
+																   version->state, version->image));
 }
 
 /* Return the record of a step, with the images that it shows as lost and kept. */

@@ -29,4 +29,7 @@ typedef struct CvgMoveFacts
 extern bool cvg_mend_row(CvgApply *ap, CvgStore *store, const CvgMoveTag *tag, List *keys,
 						 const CvgMoveFacts *facts);
 
+/* Apply and log an encoded change of ours, at that same point.  Returns false if it is empty. */
+extern bool cvg_apply_own_change(CvgApply *ap, CvgStore *store, CvgSlice bytes);
+
 #endif							/* CVG_APPLY_VERSION_WRITES_H */

@@ -13,6 +13,7 @@
 #include "commands/trigger.h"
 #include "core/row/move_marks.h"
 #include "node/shmem.h"
+#include "storage/rows/row_texts.h"
 #include "storage/state/detached.h"
 #include "storage/table/relinfo.h"
 
@@ -129,6 +130,10 @@ extern void cvg_delete_again(Relation root, CvgSlice image, CvgSlice state);
  */
 extern CvgSlice cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old,
 								  CvgSlice image);
+
+/* Likewise for a plain update that writes the known values, or with NULL for a plain delete. */
+extern CvgSlice cvg_own_change(Relation root, CvgSlice old, CvgSlice image,
+							   const CvgRowTexts *values);
 
 /*
  * Give a CRDT column a later value, and log that, without firing triggers.  The row is locked, and has a state.

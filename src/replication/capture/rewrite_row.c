@@ -243,12 +243,22 @@ cvg_delete_again(Relation root, CvgSlice image, CvgSlice state)
 	leave_image(&scope);
 }
 
+/* Append the key and all values of a row, as an insert has them. */
+static void
+put_whole_row(const CvgWriter *w, TupleTableSlot *slot, CvgBuf *out)
+{
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		values = cvg_new_buf();
+
+	cvg_rel_put_key(w->rel, slot, &key);
+	cvg_rel_put_image(w->rel, slot, NULL, &values);
+	cvg_change_whole_row(out, cvg_buf_slice(&key), cvg_buf_slice(&values));
+}
+
 /* Append the key and the values of an insert over a tombstone, and return its state. */
 static CvgSlice
 put_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot, CvgBuf *out)
 {
-	CvgBuf		key = cvg_new_buf();
-	CvgBuf		values = cvg_new_buf();
 	CvgReplaced replaced;
 	CvgSlice	state;
 
@@ -257,17 +267,42 @@ put_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slo
 		cvg_crdt_insert_columns(w->rel, slot, image, false, &replaced);
 	state = cvg_write_insert(w, old, slot, &replaced);
 	cvg_set_values(slot, &replaced);
-	cvg_rel_put_key(w->rel, slot, &key);
-	cvg_rel_put_image(w->rel, slot, NULL, &values);
-	cvg_change_whole_row(out, cvg_buf_slice(&key), cvg_buf_slice(&values));
+	put_whole_row(w, slot, out);
+	return state;
+}
+
+/* Append a whole row after an update that has given it these values, and return its state. */
+static CvgSlice
+put_updated(const CvgWriter *w, CvgSlice old, const CvgRowTexts *values, TupleTableSlot *slot,
+			CvgBuf *out)
+{
+	CvgReplaced replaced;
+	TupleTableSlot *updated;
+	CvgSlice	state;
+
+	cvg_replaced_init(&replaced, w->rel);
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
+	{
+		CvgRelColumn *col = &w->rel->columns[i];
+		const char *text = values->values[col->attnum];
+
+		if (values->known[col->attnum])
+			cvg_replaced_add(&replaced, col->attnum,
+							 text != NULL ? cvg_codec_parse(&col->codec, text) : 0, text == NULL);
+	}
+	updated = cvg_with_values(w->relation, slot, &replaced);
+	cvg_replaced_init(&replaced, w->rel);
+	state = cvg_write_update(w, old, slot, updated, updated, &replaced);
+	cvg_set_values(updated, &replaced);
+	put_whole_row(w, updated, out);
 	return state;
 }
 
 /* Append what follows the state in a change without values, and return that state. */
 static CvgSlice
-put_update_or_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot, CvgBuf *out)
+put_without_values(const CvgWriter *w, CvgOp op, CvgSlice old, TupleTableSlot *slot, CvgBuf *out)
 {
-	CvgSlice	state = w->leaving != CVG_LEAVING_NONE ? cvg_write_delete(w, old, slot) :
+	CvgSlice	state = op == CVG_OP_DELETE ? cvg_write_delete(w, old, slot) :
 		cvg_write_marks(w, old);
 
 	cvg_rel_put_key(w->rel, slot, out);
@@ -278,19 +313,19 @@ put_update_or_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot, Cvg
 	return state;
 }
 
-CvgSlice
-cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old, CvgSlice image)
+/* Return a change to the row with this state and image.  With "values", an insert is an update. */
+static CvgSlice
+make_change(CvgWriter w, CvgOp op, CvgSlice old, CvgSlice image, const CvgRowTexts *values)
 {
-	CvgWriter	w = {cvg_db(), root, cvg_rel(root), .lineage = lineage,
-					 .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_REMOVED : CVG_LEAVING_NONE};
 	ImageScope	scope = enter_image(&w);
 	CvgBuf		change = cvg_new_buf();
 	CvgBuf		rest = cvg_new_buf();
 
 	if (cvg_image_to_slot(w.rel, image, old, scope.slot))
 	{
-		CvgSlice	state = op == CVG_OP_INSERT ? put_insert(&w, old, image, scope.slot, &rest) :
-			put_update_or_delete(&w, old, scope.slot, &rest);
+		CvgSlice	state = values != NULL ? put_updated(&w, old, values, scope.slot, &rest) :
+			op == CVG_OP_INSERT ? put_insert(&w, old, image, scope.slot, &rest) :
+			put_without_values(&w, op, old, scope.slot, &rest);
 		size_t		start = cvg_change_start(&change, op, 0, state);
 
 		cvg_put_bytes(&change, rest.data, rest.len);
@@ -298,6 +333,21 @@ cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice o
 	}
 	leave_image(&scope);
 	return cvg_buf_slice(&change);
+}
+
+CvgSlice
+cvg_marked_change(Relation root, CvgOp op, const CvgLineage *lineage, CvgSlice old, CvgSlice image)
+{
+	return make_change((CvgWriter) {cvg_db(), root, cvg_rel(root),.lineage = lineage,
+					   .leaving = op == CVG_OP_DELETE ? CVG_LEAVING_REMOVED : CVG_LEAVING_NONE},
+					   op, old, image, NULL);
+}
+
+CvgSlice
+cvg_own_change(Relation root, CvgSlice old, CvgSlice image, const CvgRowTexts *values)
+{
+	return make_change((CvgWriter) {cvg_db(), root, cvg_rel(root)},
+					   values != NULL ? CVG_OP_INSERT : CVG_OP_DELETE, old, image, values);
 }
 
 void

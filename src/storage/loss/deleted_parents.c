@@ -36,6 +36,7 @@
 #include "storage/loss/deleted_parents.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/rowjson.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -463,10 +464,33 @@ try_to_keep(CvgAttemptFn keep, OrphanSearch search)
 				 errmsg("could not look for rows that refer to deleted rows: %s", error->message)));
 }
 
+/* Ask for a search of the tables in which a move may have left late children unnoticed. */
+static void
+doubt_labels(const ExpiringTable *table)
+{
+	List	   *children = table->tombstones != NIL ? cvg_label_children(table->relid) : NIL;
+	List	   *records = children != NIL ? cvg_orphan_records() : NIL;
+
+	foreach_oid(child, records != NIL ? children : NIL)
+	{
+		CvgSlice	settled = cvg_orphan_record_of(records, child)->settled;
+
+		foreach_ptr(CvgShelved, tombstone, table->tombstones)
+		{
+			if (!cvg_has_moved_away(tombstone->state, cvg_slice(NULL, 0)) ||
+				(settled.len > 0 && cvg_rowstate_covered(tombstone->state, settled)))
+				continue;
+			cvg_orphan_record_doubt(child);
+			break;
+		}
+	}
+}
+
 /* Record the deleted children and parents of one table. */
 static void
 keep_parents_of_table(const ExpiringTable *table)
 {
+	doubt_labels(table);
 	if (table->children != NIL)
 		try_to_keep(keep_children, (OrphanSearch) {table});
 	foreach_ptr(CvgForeignKey, key, table->tombstones != NIL ? table->foreign_keys : NIL)

@@ -37,9 +37,8 @@ static const char columns_query[] =
 "   AND (k.confrelid = $1 OR pg_partition_root(k.confrelid) = $1)"
 " ORDER BY k.oid, u.place";
 
-/* Return an operator as OPERATOR(schema.name), which does not depend on search_path. */
-static const char *
-qualified_operator(Oid operator)
+const char *
+cvg_qualified_operator(Oid operator)
 {
 	HeapTuple	tuple = SearchSysCache1(OPEROID, ObjectIdGetDatum(operator));
 	Form_pg_operator form;
@@ -59,7 +58,7 @@ cvg_equals_operator(Oid type)
 {
 	Oid			operator = lookup_type_cache(getBaseType(type), TYPECACHE_EQ_OPR)->eq_opr;
 
-	return OidIsValid(operator) ? qualified_operator(operator) : "OPERATOR(pg_catalog.=)";
+	return OidIsValid(operator) ? cvg_qualified_operator(operator) : "OPERATOR(pg_catalog.=)";
 }
 
 Oid
@@ -97,7 +96,7 @@ cvg_foreign_keys_to(Oid parent)
 		}
 		*pair = (CvgKeyPair) {get_attnum(key->child, cvg_sql_text(i, 4)),
 							  get_attnum(parent, cvg_sql_text(i, 5)),
-							  qualified_operator((Oid) cvg_sql_int64(i, 6))};
+							  cvg_qualified_operator((Oid) cvg_sql_int64(i, 6))};
 		key->pairs = lappend(key->pairs, pair);
 	}
 	cvg_trusted_end(&caller);

@@ -43,6 +43,9 @@ extern List *cvg_foreign_keys_to(Oid parent);
 /* Return the root of a partition's tree, or the table itself if it is no partition. */
 extern Oid	cvg_root_table(Oid relid);
 
+/* Return an operator as OPERATOR(schema.name), which does not depend on search_path. */
+extern const char *cvg_qualified_operator(Oid operator);
+
 /* Return the equality operator of a type's default operator class, as OPERATOR(schema.name). */
 extern const char *cvg_equals_operator(Oid type);
 

@@ -358,38 +358,8 @@ cvg_can_probe(const CvgOrphanKey *key)
 	return foreign != NULL && cvg_is_searchable(foreign);
 }
 
-/* A pass over the shelved rows of a key's parent. */
-typedef struct ParentPass
-{
-	const CvgOrphanKey *key;
-	const CvgForeignKey *foreign;
-	CvgSlice	settled;		/* rows whose states it covers are left out */
-	bool		keeps;			/* record the parents, instead of finding their orphans */
-	char	   *found;			/* the result, which ends the pass */
-} ParentPass;
-
-/* Do the work of a pass for some rows (CvgShelved *).  Its result is allocated in "caller". */
-static void
-finish_batch(ParentPass *pass, List *rows, MemoryContext caller)
-{
-	CvgColumnArrays arrays = {0};
-	char	   *found;
-
-	if (rows == NIL)
-		return;
-	if (pass->keeps)
-	{
-		(void) cvg_keep_parents(pass->foreign, rows);
-		return;
-	}
-	found = find_orphans(pass->key, cvg_refers_to_shelved(pass->foreign, rows, &arrays), &arrays);
-	if (found != NULL)
-		pass->found = MemoryContextStrdup(caller, found);
-}
-
-/* Carry out a pass on one shelf, in batches. */
-static void
-pass_over(ParentPass *pass, CvgShelf shelf)
+void
+cvg_shelf_in_batches(CvgShelf shelf, Oid relid, CvgSlice settled, CvgShelvedBatchFn fn, void *arg)
 {
 	MemoryContext caller = CurrentMemoryContext;
 	MemoryContext batch = AllocSetContextCreate(caller, "pg_converge shelved parents",
@@ -397,9 +367,8 @@ pass_over(ParentPass *pass, CvgShelf shelf)
 	List	   *rows = NIL;
 	CvgShelfScan scan;
 
-	cvg_shelf_begin(&scan, shelf, pass->foreign->parent, PG_INT64_MIN, PG_INT64_MAX,
-					GetActiveSnapshot());
-	for (bool more = true; more && pass->found == NULL;)
+	cvg_shelf_begin(&scan, shelf, relid, PG_INT64_MIN, PG_INT64_MAX, GetActiveSnapshot());
+	for (bool more = true; more;)
 	{
 		CHECK_FOR_INTERRUPTS();
 		more = cvg_shelf_next(&scan);
@@ -409,12 +378,12 @@ pass_over(ParentPass *pass, CvgShelf shelf)
 			CvgShelved *row = palloc_object(CvgShelved);
 
 			cvg_shelf_row(&scan, row);
-			if (pass->settled.len == 0 || !cvg_rowstate_covered(row->state, pass->settled))
+			if (settled.len == 0 || !cvg_rowstate_covered(row->state, settled))
 				rows = lappend(rows, row);
 		}
 		if (!more || MemoryContextMemAllocated(batch, false) > BATCH_BYTES)
 		{
-			finish_batch(pass, rows, caller);
+			more &= rows == NIL || fn(rows, arg);
 			rows = NIL;
 			MemoryContextReset(batch);
 		}
@@ -424,24 +393,57 @@ pass_over(ParentPass *pass, CvgShelf shelf)
 	MemoryContextDelete(batch);
 }
 
+/* A probe for the orphans of a key. */
+typedef struct OrphanProbe
+{
+	const CvgOrphanKey *key;
+	const CvgForeignKey *foreign;
+	MemoryContext mcxt;			/* for the result */
+	char	   *found;			/* the result, which ends the probe */
+} OrphanProbe;
+
+/* Look for the orphans of some rows.  A CvgShelvedBatchFn for an OrphanProbe. */
+static bool
+probe_batch(List *rows, void *arg)
+{
+	OrphanProbe *probe = arg;
+	CvgColumnArrays arrays = {0};
+	char	   *found = find_orphans(probe->key,
+									 cvg_refers_to_shelved(probe->foreign, rows, &arrays), &arrays);
+
+	if (found != NULL)
+		probe->found = MemoryContextStrdup(probe->mcxt, found);
+	return found == NULL;
+}
+
 char *
 cvg_probe_orphans(const CvgOrphanKey *key, CvgSlice settled)
 {
-	ParentPass	pass = {key, key_with_tombstones(key)};
+	OrphanProbe probe = {key, key_with_tombstones(key), CurrentMemoryContext};
 
-	if (pass.foreign == NULL)
+	if (probe.foreign == NULL)
 		return NULL;
-	pass_over(&pass, CVG_QUARANTINE);
-	pass.settled = settled;
-	pass_over(&pass, CVG_TOMBSTONES);
-	return pass.found;
+	cvg_shelf_in_batches(CVG_QUARANTINE, probe.foreign->parent, cvg_slice(NULL, 0), probe_batch,
+						 &probe);
+	if (probe.found == NULL)
+		cvg_shelf_in_batches(CVG_TOMBSTONES, probe.foreign->parent, settled, probe_batch, &probe);
+	return probe.found;
+}
+
+/* Record the tombstones that the CvgForeignKey "arg" refers to.  A CvgShelvedBatchFn. */
+static bool
+keep_batch(List *rows, void *arg)
+{
+	(void) cvg_keep_parents(arg, rows);
+	return true;
 }
 
 void
 cvg_keep_parents_of(const CvgOrphanKey *key)
 {
-	ParentPass	pass = {key, key_with_tombstones(key),.keeps = true};
+	const CvgForeignKey *foreign = key_with_tombstones(key);
 
-	if (pass.foreign != NULL)
-		pass_over(&pass, CVG_TOMBSTONES);
+	if (foreign != NULL)
+		cvg_shelf_in_batches(CVG_TOMBSTONES, foreign->parent, cvg_slice(NULL, 0), keep_batch,
+							 unconstify(CvgForeignKey *, foreign));
 }

@@ -16,6 +16,7 @@
 
 #include "core/base/base.h"
 #include "storage/rights/as_owner.h"
+#include "storage/tombstone/tombstone.h"
 
 /*
  * How many pages of users' tables check() may read: for one foreign key or table, and in one whole
@@ -81,6 +82,13 @@ extern bool cvg_orphans_remain(const CvgOrphanKey *key, const char *found, Error
 
 /* Do the deleted parents of a key leave tombstones, whose children an index can find? */
 extern bool cvg_can_probe(const CvgOrphanKey *key);
+
+/* Receives some shelved rows (CvgShelved *), and returns whether it wants more. */
+typedef bool (*CvgShelvedBatchFn) (List *rows, void *arg);
+
+/* Pass on a table's rows on a shelf, except those that "settled", which may be empty, covers. */
+extern void cvg_shelf_in_batches(CvgShelf shelf, Oid relid, CvgSlice settled, CvgShelvedBatchFn fn,
+								 void *arg);
 
 /* Find the orphans of quarantined parents, and of deleted ones that "settled" does not cover. */
 extern char *cvg_probe_orphans(const CvgOrphanKey *key, CvgSlice settled);

@@ -260,7 +260,7 @@ lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
 								  LockTupleNoKeyExclusive, LockWaitBlock,
 								  TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &failure) == TM_Ok;
 	}
-	if (locked)
+	if (locked && fn != NULL)
 		fn(rel, info, slot, arg);
 	UnregisterSnapshot(snapshot);
 	ExecDropSingleTupleTableSlot(slot);

@@ -52,7 +52,7 @@ typedef void (*CvgLockedRowFn) (Relation leaf, CvgRel *info, TupleTableSlot *slo
 
 /*
  * Lock the live row of a key against changes until the end of the transaction, and call fn for it.
- * Returns false if there is no such row.
+ * That may be NULL.  Returns false if there is no such row.
  */
 extern bool cvg_row_lock(CvgRel *root, CvgSlice key, CvgLockedRowFn fn, void *arg);
 

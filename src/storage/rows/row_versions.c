@@ -189,8 +189,11 @@ cvg_search_versions(const CvgVersionSearch *search)
 			(void) cvg_rel_scan(cvg_rel(leaf), leaf, snapshot, report_row,
 								unconstify(CvgVersionSearch *, search));
 	}
-	read_shelf(search, CVG_TOMBSTONES, snapshot, per_row);
-	read_shelf(search, CVG_QUARANTINE, snapshot, per_row);
+	if (!search->only_live)
+	{
+		read_shelf(search, CVG_TOMBSTONES, snapshot, per_row);
+		read_shelf(search, CVG_QUARANTINE, snapshot, per_row);
+	}
 	UnregisterSnapshot(snapshot);
 	MemoryContextDelete(per_row);
 }

@@ -27,6 +27,7 @@ typedef struct CvgVersionSearch
 	/* gets each version and other rows as well, perhaps twice, in a short-lived memory context */
 	void		(*found) (void *arg, CvgSlice key, const CvgLineage *lineage);
 	void	   *arg;
+	bool		only_live;		/* leave out tombstones and quarantined rows */
 } CvgVersionSearch;
 
 /* Search what is committed now, or our own.  Call this inside cvg_codec_enter(). */

@@ -86,7 +86,8 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
                 || 'lost change with UPDATE.'),
         ('moved', 'whose move to another key has crossed a write, or was lost in a restore',
             'Such a row must not be restored, since it would exist twice. converge.choices() at an '
-                || 'office finds it, and prints the statements that repeat a lost write.'),
+                || 'office finds it, and prints the statements that repeat a lost write, or move '
+                || 'a row after its parent.'),
         ('revived', 'brought back after a delete',
             'If a row should have stayed deleted, delete it again.'),
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
