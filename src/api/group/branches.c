@@ -27,6 +27,7 @@
 #include "node/sql/sql.h"
 #include "replication/reports/admission.h"
 #include "schema/notes/access_notes.h"
+#include "schema/replicate/label_values.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/log/attach.h"
 #include "storage/table/relrow.h"
@@ -159,12 +160,20 @@ values_in(ArrayType *array)
 	return values;
 }
 
-/* ERROR if a branch is to get a value that no split column can hold, although there is one. */
+/*
+ * ERROR if a branch is to get a value that no split column can hold, although there is one; or
+ * that labels spell in another way.
+ */
 static void
 check_values(const char *name, List *values)
 {
 	List	   *ranges = cvg_split_ranges();
 
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		if (get_rel_name(relid) != NULL && cvg_table_access(relid).is_label)
+			cvg_check_label_values(cvg_label_value_columns(relid), name, values);
+	}
 	foreach_ptr(char, value, ranges != NIL ? values : NIL)
 	{
 		const CvgBranch *branch = cvg_branch_find(name);

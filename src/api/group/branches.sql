@@ -16,6 +16,12 @@ CREATE FUNCTION converge_internal.set_access_by_rule("table" regclass, read text
 COMMENT ON FUNCTION converge_internal.set_access_by_rule(regclass, text, text, name, bool, text,
     text, name) IS 'internal: set_branch_access() for set_schema_access()';
 
+CREATE FUNCTION converge_internal.restore_label("table" regclass, read text, write text,
+    deletes bool, flags int4) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore_label';
+COMMENT ON FUNCTION converge_internal.restore_label(regclass, text, text, bool, int4) IS
+    'internal: set_branch_access() for a table that a dump has given a label';
+
 CREATE FUNCTION converge.add_branch(name text, owns text[]) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_branch';
 COMMENT ON FUNCTION converge.add_branch(text, text[]) IS

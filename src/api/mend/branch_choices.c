@@ -15,6 +15,7 @@
 #include "catalog/pg_type.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -51,6 +52,24 @@ upsert_statement(Relation relation, const CvgRowTexts *row)
 					psprintf(" ON CONFLICT (%s) DO UPDATE SET %s", keys->data, updates->data));
 }
 
+/* Return the columns that say whose a row is: the split column, and the sources of a label. */
+static Bitmapset *
+owning_columns(Oid relid)
+{
+	CvgAccess	access = cvg_table_access(relid);
+	const CvgLabelSources *sources = access.is_label ? cvg_label_sources_of(relid) : NULL;
+	Bitmapset  *columns = bms_make_singleton(access.split_column);
+
+	if (sources != NULL)
+		columns = bms_add_member(bms_add_member(columns, sources->by), sources->reader);
+	foreach_ptr(CvgLabelLink, link, sources != NULL ? sources->links : NIL)
+	{
+		for (int i = 0; i < link->ncolumns; i++)
+			columns = bms_add_member(columns, link->columns[i]);
+	}
+	return columns;
+}
+
 /*
  * Return the statement that moves the office's version of a row to this row's key, followed by a
  * space.  That is "" unless "about" has a tag; see cvg_loss_of_copied_row().
@@ -59,7 +78,7 @@ static char *
 move_statement(const CvgRowTexts *row, const char *about)
 {
 	Bitmapset  *key = cvg_identifying_columns(row->relid);
-	AttrNumber	split_column = cvg_table_access(row->relid).split_column;
+	Bitmapset  *owning = owning_columns(row->relid);
 	StringInfo	sets = makeStringInfo();
 	StringInfo	terms = makeStringInfo();
 
@@ -67,10 +86,11 @@ move_statement(const CvgRowTexts *row, const char *about)
 		return "";
 	for (int i = 1; i <= row->natts; i++)
 	{
-		char	   *pair = !bms_is_member(i, key) || !row->known[i] ? NULL :
+		char	   *pair = !(bms_is_member(i, key) || bms_is_member(i, owning)) || !row->known[i] ?
+			NULL :
 			psprintf("%s = %s", cvg_column_name(row->relid, i), cvg_value_constant(row, i));
 
-		if (pair != NULL && (i == split_column || about[0] == CVG_COPIED_RENAMED))
+		if (pair != NULL && (bms_is_member(i, owning) || about[0] == CVG_COPIED_RENAMED))
 			appendStringInfo(sets, "%s%s", sets->len > 0 ? ", " : "", pair);
 		else if (pair != NULL)
 			appendStringInfo(terms, "%s AND ", pair);

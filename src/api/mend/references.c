@@ -172,6 +172,17 @@ visible_row_has_key(const CvgForeignKey *key, const char *row, const char *match
 							cvg_own_rows(key->declared_to), match), "") > 0;
 }
 
+/* Return SQL for the shop of a split table's row, or for its label if that names none. */
+static char *
+shop_sql(Oid relid, const char *alias)
+{
+	CvgAccess	access = cvg_table_access(relid);
+	const char *by = psprintf("%s.%s", alias, cvg_column_name(relid, access.split_column));
+
+	return access.is_label ? psprintf("COALESCE((%s::pg_catalog.text[])[1], %s)", by, by) :
+		psprintf("%s::pg_catalog.text", by);
+}
+
 /*
  * If the subquery "row" and the visible row with its referenced values are of two shops that do not
  * see each other's, return the condition that a referring row "c" is of the first.  Otherwise NULL.
@@ -181,16 +192,13 @@ of_same_shop(const CvgForeignKey *key, const char *row)
 {
 	CvgAccess	parent = cvg_table_access(key->parent);
 	AttrNumber	child = cvg_table_access(key->child).split_column;
-	const char *by;
 
 	if (parent.read != CVG_REACH_OWN || child == InvalidAttrNumber ||
 		visible_row_has_key(key, row,
 							equality_sql(key, &(CvgKeyPair) {.referred = parent.split_column})))
 		return NULL;
-	by = cvg_column_name(key->parent, parent.split_column);
-	return psprintf("c.%s::pg_catalog.text OPERATOR(pg_catalog.=)"
-					" (SELECT a.%s::pg_catalog.text FROM %s a)"
-					" COLLATE pg_catalog.\"C\"", cvg_column_name(key->child, child), by, row);
+	return psprintf("%s OPERATOR(pg_catalog.=) (SELECT %s FROM %s a) COLLATE pg_catalog.\"C\"",
+					shop_sql(key->child, "c"), shop_sql(key->parent, "a"), row);
 }
 
 /*

@@ -18,12 +18,14 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "api/replicate/split_keys.h"
+#include "group/members/give_orders.h"
 #include "node/catalog/versions.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/label_links.h"
 #include "schema/replicate/label_tables.h"
+#include "schema/replicate/label_values.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/lmgr.h"
@@ -48,6 +50,7 @@ typedef struct Placement
 {
 	CvgAccess	access;			/* its split column is 0 for a label that has yet to be added */
 	CvgLabelSources sources;	/* only relid is set without a label */
+	bool		has_labels;		/* its rows have come from a dump, with their labels */
 } Placement;
 
 /* ----------------------------------------------------------------
@@ -218,7 +221,12 @@ place(Placement *p)
 
 	if (p->access.is_label)
 	{
-		cvg_label_install(&p->sources, present.is_label);
+		cvg_label_install(&p->sources, present.is_label || p->has_labels);
+		foreach_ptr(CvgBranch, branch, cvg_branches())
+		{
+			if (!cvg_node_was_removed(cvg_db(), branch->name))
+				cvg_check_label_values(cvg_label_value_columns(relid), branch->name, branch->owns);
+		}
 		p->access.split_column = p->sources.label;
 	}
 	if (!is_prepared(p))
@@ -274,5 +282,36 @@ CVG_FUNCTION(set_branch_access)
 CVG_FUNCTION(set_access_by_rule)
 {
 	set_access(fcinfo, true);
+	PG_RETURN_VOID();
+}
+
+/*
+ * converge_internal.restore_label(table, read, write, deletes, flags): split a table by the label
+ * that a dump has given it (group/setup/restored_access.c).  Its parents may have yet to be split,
+ * and its foreign keys to be created.
+ */
+CVG_FUNCTION(restore_label)
+{
+	Oid			relid = PG_GETARG_OID(ARG_TABLE);
+	Placement	p = {{read_choice(fcinfo, ARG_READ, "read", cvg_reaches),
+			read_choice(fcinfo, ARG_WRITE, "write", cvg_reaches),.deletes = PG_GETARG_BOOL(3)},
+		.has_labels = true};
+	const CvgLabelSources *sources;
+
+	cvg_check_sets_terms("converge.set_branch_access()");
+	relation_close(cvg_open_own_table(relid, AccessShareLock), AccessShareLock);
+	cvg_check_registered(relid, NULL);
+	check_members(relid, &(CvgAccess) {.is_label = true});
+	cvg_prepare_key_change(relid, false, true);
+	LockRelationOid(relid, AccessExclusiveLock);
+	sources = cvg_label_sources_of(relid);
+	if (sources == NULL || !cvg_access_take_flags(&p.access, PG_GETARG_INT32(4)) ||
+		!p.access.is_label || !is_split(&p.access) || p.access.write > p.access.read)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid access for table \"%s\"", get_rel_name(relid)),
+				 errdetail("The table or the access has no label.")));
+	p.sources = *sources;
+	place(&p);
 	PG_RETURN_VOID();
 }

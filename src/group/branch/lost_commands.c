@@ -143,7 +143,7 @@ lost_terms(const char *answer)
 								 " WHERE o.value -> 'at' > t.value -> 'at'"
 								 "   AND o.value -> 'writes' = 'true'"
 								 "   AND o.value -> 'call' <> t.value -> 'call'"
-								 " ORDER BY o.value -> 'at'", "ss",
+								 " ORDER BY o.value -> 'depth' NULLS FIRST, o.value -> 'at'", "ss",
 								 cvg_terms_as_calls(cvg_node_name), answer))
 		calls = lappend(calls, row[0]);
 	return calls;

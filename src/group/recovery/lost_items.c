@@ -29,7 +29,6 @@
 #include "replication/reports/branch_reports.h"
 #include "schema/notes/access_notes.h"
 #include "schema/replicate/replicate.h"
-#include "schema/replicate/split_tables.h"
 #include "schema/run/run_command.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
@@ -280,10 +279,8 @@ call_of(const CvgNote *note)
 
 	if (note->kind == CVG_NOTE_BRANCH_ACCESS && (uint64) access->read <= CVG_REACH_ALL &&
 		(uint64) access->write <= CVG_REACH_ALL)
-		return psprintf("SELECT converge.set_branch_access(%s, '%s', '%s', %s, %s)", table,
-						cvg_reaches[access->read], cvg_reaches[access->write],
-						access->by[0] != '\0' ? quote_literal_cstr(access->by) : "NULL",
-						access->deletes ? "true" : "false");
+		return psprintf("SELECT converge.set_branch_access(%s, %s)", table,
+						cvg_access_arguments(access));
 	if (note->kind == CVG_NOTE_OPTIONS &&
 		(uint64) note->options.granularity <= CVG_GRANULARITY_ROW &&
 		(uint64) note->options.on_delete <= CVG_ON_DELETE_UPDATE_WINS)

@@ -10,7 +10,8 @@
  *
  * A split needs the table's key, and may create an index that the dump has too.  So we wait for the
  * dump's first trigger of ours on the table, which follows all its indexes.  With --jobs that comes
- * in another session, so the access stays unset, as check() reports.
+ * in another session, so the access stays unset, as check() reports.  If the dump has labels, we
+ * wait for the trigger that names their sources, and keep them as they are.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,29 +30,23 @@
 #include "node/sql/try_catch.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
+#include "schema/notes/access_notes.h"
 #include "schema/notes/notes.h"
-#include "schema/replicate/split_tables.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
-/* An access that names its split column, and so fits any table. */
-typedef struct NamedAccess
-{
-	bool		is_set;
-	CvgReach	read;
-	CvgReach	write;
-	NameData	by;				/* empty if there is none */
-	bool		deletes;
-} NamedAccess;
+/* An access that names its columns, and so fits any table.  NULL stands for one that is unset. */
+typedef const CvgAccessNote *NamedAccess;
 
 /* A table that is to get an access. */
 typedef struct Pending
 {
 	char	   *table;			/* with its schema, and quoted */
 	NamedAccess present;		/* of the table that the script has dropped */
-	NamedAccess dumped;
+	CvgAccess	dumped;			/* of the table that it has created */
 	bool		is_created;		/* has the script created the table? */
 } Pending;
 
@@ -91,37 +86,55 @@ add_pending(Oid relid)
 	return p;
 }
 
-/* Return an access with the name that its split column has in a table. */
+/* Return a copy of an access that lasts as long as the entries, of which there must be one. */
+static NamedAccess
+lasting(NamedAccess access)
+{
+	CvgAccessNote *copy = MemoryContextAlloc(mcxt, sizeof(CvgAccessNote));
+
+	*copy = *access;
+	copy->by = MemoryContextStrdup(mcxt, access->by);
+	copy->source = MemoryContextStrdup(mcxt, access->source);
+	copy->through = MemoryContextStrdup(mcxt, access->through);
+	copy->reader = MemoryContextStrdup(mcxt, access->reader);
+	return copy;
+}
+
+/* Return an access with the names that its columns have in a table. */
 static NamedAccess
 named_access(Oid relid, CvgAccess access)
 {
-	NamedAccess named = {access.set.stamp != 0, access.read, access.write,
-						 .deletes = access.deletes};
+	CvgAccessNote *named = palloc_object(CvgAccessNote);
 
-	if (access.split_column != 0)
-		namestrcpy(&named.by, get_attname(relid, access.split_column, false));
-	return named;
+	*named = cvg_access_with_names(relid, &access);
+	return access.set.stamp != 0 ? named : NULL;
 }
 
-void
-cvg_restored_access_keep(Oid relid)
+/* Return the flags of an access, as the fields of a CvgAccess. */
+static CvgAccess
+flags_of(NamedAccess access)
 {
-	NamedAccess access = named_access(relid, cvg_table_access(relid));
+	CvgAccess	flags = {};
 
-	if (access.is_set)
-		add_pending(relid)->present = access;
+	(void) cvg_access_take_flags(&flags, access != NULL ? access->flags : 0);
+	return flags;
 }
 
-/* Return the last access of a table.  That of a dropped one is left only in the notes. */
+/*
+ * Return the last access of a table.  That of a dropped one is left only in the notes, and so are
+ * the sources of a label whose trigger the script has dropped.
+ */
 static NamedAccess
 last_access(Oid relid)
 {
-	NamedAccess access = {false};
+	NamedAccess access = get_rel_name(relid) != NULL ?
+		named_access(relid, cvg_table_access(relid)) : NULL;
 	CvgStamp	set_at = 0;
 	CvgPastName *names;
 
-	if (get_rel_name(relid) != NULL)
-		return named_access(relid, cvg_table_access(relid));
+	if (get_rel_name(relid) != NULL &&
+		(!flags_of(access).is_label || cvg_label_sources_of(relid) != NULL))
+		return access;
 	for (int i = cvg_history_names(relid, &names) - 1; i >= 0; i--)
 	{
 		CvgNote		pattern = {CVG_NOTE_BRANCH_ACCESS,.schema = cvg_slice_string(names[i].schema),
@@ -129,16 +142,23 @@ last_access(Oid relid)
 
 		foreach_ptr(CvgNote, note, cvg_notes_like(&pattern))
 		{
-			const CvgAccessNote *given = &note->branch_access;
-
 			if (cvg_command_stamp(note->id) <= set_at)
 				continue;
 			set_at = cvg_command_stamp(note->id);
-			access = (NamedAccess) {true, given->read, given->write,.deletes = given->deletes};
-			namestrcpy(&access.by, given->by);
+			access = &note->branch_access;
 		}
 	}
 	return access;
+}
+
+void
+cvg_restored_access_keep(Oid relid)
+{
+	NamedAccess access = last_access(relid);
+	Pending    *p = access != NULL ? add_pending(relid) : NULL;
+
+	if (p != NULL)
+		p->present = lasting(access);
 }
 
 /* Return the access of the last table that had one under the name of this table, if any. */
@@ -147,10 +167,10 @@ access_of_namesake(Oid relid)
 {
 	CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	CvgSlice	name = cvg_slice_cstring(get_rel_name(relid));
-	NamedAccess access = {false};
+	NamedAccess access = NULL;
 	CvgPastTable former;
 
-	for (int number = cvg_history_table_number(relid) - 1; number > 0 && !access.is_set; number--)
+	for (int number = cvg_history_table_number(relid) - 1; number > 0 && access == NULL; number--)
 	{
 		if (!cvg_history_table(schema, cvg_numbered_name(name, number), &former))
 			break;
@@ -159,37 +179,63 @@ access_of_namesake(Oid relid)
 	return access;
 }
 
-/*
- * Restrict an access to the rows that branches could read under another, and return whether that
- * has changed it.  If none are left it becomes unset, which check() reports.
- */
+/* Do two accesses give each row the same owner? */
 static bool
-restrict_access(NamedAccess *access, const NamedAccess *limit)
+splits_alike(NamedAccess a, NamedAccess b)
 {
-	bool		splits_alike = NameStr(access->by)[0] == '\0' ||
-		strcmp(NameStr(access->by), NameStr(limit->by)) == 0;
+	return strcmp(a->by, b->by) == 0 && strcmp(a->source, b->source) == 0 &&
+		strcmp(a->through, b->through) == 0;
+}
 
-	if (access->read == CVG_REACH_NONE || limit->read == CVG_REACH_ALL ||
-		(access->read == CVG_REACH_OWN && limit->read == CVG_REACH_OWN && splits_alike))
-		return false;
-	if (limit->read == CVG_REACH_NONE || !splits_alike)
-		*access = (NamedAccess) {false};
-	else
-		*access = (NamedAccess) {true, CVG_REACH_OWN, Min(access->write, CVG_REACH_OWN), limit->by,
-			access->deletes};
-	return true;
+/*
+ * Return an access restricted to the rows that branches could read under another; the same pointer
+ * if that changes nothing.  If no rows are left it becomes unset, which check() reports.
+ */
+static NamedAccess
+restricted(NamedAccess access, NamedAccess limit)
+{
+	CvgAccessNote *less = palloc_object(CvgAccessNote);
+	CvgAccess	has = flags_of(access);
+	CvgAccess	may = flags_of(limit);
+
+	if (access->read == CVG_REACH_NONE || limit->read == CVG_REACH_ALL)
+		return access;
+	if (limit->read == CVG_REACH_NONE || (access->by[0] != '\0' && !splits_alike(access, limit)))
+		return NULL;
+	may.by_rule = has.by_rule;
+	if (access->by[0] != '\0')
+	{
+		may.has_reader &= has.has_reader && strcmp(access->reader, limit->reader) == 0;
+		may.nulls = cvg_nulls_are_read(has.nulls) > cvg_nulls_are_read(may.nulls) ? may.nulls :
+			has.nulls;
+	}
+	*less = *limit;
+	less->write = Min(access->write, CVG_REACH_OWN);
+	less->deletes = access->deletes;
+	less->flags = cvg_access_flags(&may);
+	return access->read == CVG_REACH_OWN && less->flags == access->flags ? access : less;
 }
 
 /* Return the statement that gives a table an access. */
 static char *
-access_call(const Pending *p, const NamedAccess *access)
+access_call(const Pending *p, NamedAccess access)
 {
-	const char *by = NameStr(access->by);
+	return psprintf("SELECT converge.set_branch_access(%s, %s)", quote_literal_cstr(p->table),
+					cvg_access_arguments(access));
+}
 
-	return psprintf("SELECT converge.set_branch_access(%s, '%s', '%s', %s, %s)",
-					quote_literal_cstr(p->table), cvg_reaches[access->read],
-					cvg_reaches[access->write], by[0] != '\0' ? quote_literal_cstr(by) : "NULL",
-					access->deletes ? "true" : "false");
+/* Likewise, but keep what a rule has chosen, and the labels that the table has from the dump. */
+static char *
+restoring_call(const Pending *p, NamedAccess access, NamedAccess dumped)
+{
+	if (flags_of(access).is_label && flags_of(dumped).is_label && splits_alike(access, dumped))
+		return psprintf("SELECT converge_internal.restore_label(%s, '%s', '%s', %s, %d)",
+						quote_literal_cstr(p->table), cvg_reaches[access->read],
+						cvg_reaches[access->write], access->deletes ? "true" : "false",
+						(int) access->flags);
+	return !flags_of(access).by_rule ? access_call(p, access) :
+		psprintf("SELECT converge_internal.set_access_by_rule(%s, %s)",
+				 quote_literal_cstr(p->table), cvg_access_arguments(access));
 }
 
 /* Return the record of the access in a statement's label. */
@@ -215,19 +261,20 @@ run_call(void *arg)
 static void
 set_access(Pending *p, Oid relid)
 {
-	NamedAccess present = p->present.is_set ? p->present : access_of_namesake(relid);
-	NamedAccess dumped = p->dumped.is_set ? p->dumped :
-											named_access(relid, cvg_table_access(relid));
-	NamedAccess access = present.is_set ? present : dumped;
+	NamedAccess present = p->present != NULL ? p->present : access_of_namesake(relid);
+	CvgAccess	found = p->dumped.set.stamp != 0 ? p->dumped : cvg_table_access(relid);
+	CvgAccessNote dumped = cvg_access_with_names(relid, &found);
+	NamedAccess access = present != NULL ? restricted(present, &dumped) :
+		found.set.stamp != 0 ? &dumped : NULL;
 	ErrorData  *error;
 
-	if (restrict_access(&access, &dumped))
+	if (present != NULL && access != present)
 		ereport(WARNING,
 				(errmsg("branches read less of table %s than before the restore", p->table),
 				 errdetail("They could read less when the dump was taken, so it may have rows or "
 						   "columns that are not meant for them."),
-				 errhint("Remove any such data, and then run: %s;", access_call(p, &present))));
-	error = access.is_set ? cvg_attempt(run_call, access_call(p, &access)) : NULL;
+				 errhint("Remove any such data, and then run: %s;", access_call(p, present))));
+	error = access != NULL ? cvg_attempt(run_call, restoring_call(p, access, &dumped)) : NULL;
 	cvg_rethrow_if_canceled(error);
 	pending = list_delete_ptr(pending, p);
 	if (error != NULL)
@@ -246,6 +293,7 @@ cvg_restored_access_follow(Node *stmt)
 	Pending    *p;
 	CvgAccess	access;
 	Oid			relid;
+	bool		names_sources;
 
 	if (pending == NIL && !cvg_has_terms())
 		return;
@@ -262,13 +310,18 @@ cvg_restored_access_follow(Node *stmt)
 	{
 		if ((p = find_pending(relid)) == NULL)
 			p = add_pending(relid);
-		p->dumped = named_access(relid, access);
+		p->dumped = access;
+		p->dumped.set.replica = cvg_slice(NULL, 0);
 		p->is_created = true;
 	}
 
-	relid = cvg_dump_triggered_table(stmt);
+	names_sources = IsA(stmt, CreateTrigStmt) &&
+		strcmp(((CreateTrigStmt *) stmt)->trigname, CVG_TRIGGER_LABEL) == 0;
+	relid = names_sources ? RangeVarGetRelid(((CreateTrigStmt *) stmt)->relation, NoLock, true) :
+		cvg_dump_triggered_table(stmt);
 	p = find_pending(relid);
-	if (p != NULL && p->is_created && cvg_registration_find(relid, NULL))
+	if (p != NULL && p->is_created && cvg_registration_find(relid, NULL) &&
+		(names_sources || !p->dumped.is_label))
 		set_access(p, relid);
 }
 

@@ -11,6 +11,8 @@
 #include "node/compat.h"
 
 #include "core/log/incarnation.h"
+#include "core/log/label.h"
+#include "mb/pg_wchar.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
@@ -139,6 +141,30 @@ cvg_branch_forbids(const char *name, const CvgDescriptor *desc, CvgSlice change)
 	return cvg_offence_text(offence, name, desc);
 }
 
+/* Return what a change's label means, after a space, if that is why the branch may not make it. */
+static const char *
+explain_label(const char *name, const CvgDescriptor *desc, CvgSlice change)
+{
+	CvgRule		rule = cvg_branch_rule(name, desc);
+	CvgReader	r = cvg_reader(change);
+	CvgSlice	text = {0};
+	CvgLabel	label;
+
+	if (rule.type != CVG_SPLIT_LABEL ||
+		cvg_gate_test_change(&rule, change, desc->on_delete) != CVG_OFFENCE_ROW)
+		return "";
+	(void) cvg_change_head(&r, NULL, NULL);
+	for (int i = 0; i < rule.keypos; i++)
+		text = cvg_get_value(&r).bytes;
+	label = cvg_label_parse(text);
+	return label.kind == CVG_LABEL_NULL ?
+		" This row, or the one that it hangs on, has no value that says whose it is." :
+		label.kind != CVG_LABEL_OWNED ?
+		" This row would be only for offices, as when its parents are those of different shops." :
+		psprintf(" This row belongs to %s.",
+				 pg_any_to_server(cvg_slice_string(label.owner), (int) label.owner.len, PG_UTF8));
+}
+
 bool
 cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice change)
 {
@@ -153,6 +179,6 @@ cvg_own_write_passes(const char *name, const CvgDescriptor *desc, CvgSlice chang
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 			 errmsg("permission denied for table %.*s at this branch", CVG_SLICE_ARGS(desc->table)),
-			 errdetail_internal("%s", reason),
+			 errdetail_internal("%s%s", reason, explain_label(name, desc, change)),
 			 errhint("See converge.branch_tables and converge.branches.")));
 }

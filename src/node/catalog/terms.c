@@ -72,6 +72,7 @@ enum
 	FLAG_BY_RULE = 0x10
 };
 
+const char *const cvg_reaches[] = {"none", "own", "all", NULL};
 const char *const cvg_nulls_names[] = {"none", "read", "write", "own", NULL};
 
 /*
@@ -621,9 +622,21 @@ cvg_branch_rule(const char *name, const CvgDescriptor *desc)
 	return cvg_is_suspended(CVG_WRITE_TERMS) ? cvg_rule_trusting(rule) : rule;
 }
 
+/* The arguments for a label, from the row "t" of converge.branch_tables. */
+#define LABEL_ARGUMENTS \
+	"concat(', through => ' || quote_literal(t.through), ', nulls => ' || quote_literal(t.nulls)," \
+	" ', also_read_by => ' || quote_literal(t.also_read_by))"
+
+/* The length of the longest line of its ancestors.  Concurrent calls could make a circle. */
+#define LABEL_DEPTH \
+	"(WITH RECURSIVE up (relid, depth) AS (SELECT n.relid, 0 UNION" \
+	"   SELECT parent::oid, depth + 1 FROM up, converge_internal.label_parents(up.relid)" \
+	"   WHERE t.through IS NOT NULL AND depth < 100) SELECT max(depth) FROM up)"
+
 char *
 cvg_terms_as_calls(const char *branch)
 {
+	bool		has_labels = cvg_installed(CVG_CAP_LABELS);
 	List	   *tables = NIL;
 	List	   *numbers = NIL;
 
@@ -634,18 +647,23 @@ cvg_terms_as_calls(const char *branch)
 		tables = lappend(tables, psprintf("%u", relid));
 		numbers = lappend(numbers, psprintf("%d", cvg_history_table_number(relid)));
 	}
-	return cvg_trusted_text("SELECT jsonb_object_agg(name, to_jsonb(c) - 'name') FROM ("
-							" SELECT t.\"table\" || ' ' || n.number, coalesce(a.set_at, 0),"
-							"   t.write <> 'none',"
-							"   format('SELECT converge.set_branch_access(%L, %L, %L, %L, %s)',"
-							"     t.\"table\", t.read, t.write, t.by, t.deletes::text)"
-							" FROM unnest($1::oid[], $2::int4[]) n (relid, number)"
-							"   JOIN converge.branch_tables t ON t.\"table\" = n.relid"
-							"   LEFT JOIN converge.branch_access a USING (relid)"
-							" UNION ALL SELECT '', declared_at, true,"
-							"   format('SELECT converge.add_branch(%L, %L)', node_name,"
-							"     ARRAY(SELECT DISTINCT unnest(owns) COLLATE \"C\" ORDER BY 1))"
-							" FROM converge.branch_values WHERE node_name = $3)"
-							" c (name, at, writes, call)",
+	return cvg_trusted_text(psprintf("SELECT jsonb_object_agg(name,"
+									 "   jsonb_strip_nulls(to_jsonb(c) - 'name')) FROM ("
+									 " SELECT t.\"table\" || ' ' || n.number,"
+									 "   coalesce(a.set_at, 0), t.write <> 'none', format("
+									 "     'SELECT converge.set_branch_access(%%L, %%L, %%L, %%L,"
+									 " %%s%%s)', t.\"table\", t.read, t.write, t.by,"
+									 "     t.deletes::text, %s), nullif(%s, 0)"
+									 " FROM unnest($1::oid[], $2::int4[]) n (relid, number)"
+									 "   JOIN converge.branch_tables t ON t.\"table\" = n.relid"
+									 "   LEFT JOIN converge.branch_access a USING (relid)"
+									 " UNION ALL SELECT '', declared_at, true,"
+									 "   format('SELECT converge.add_branch(%%L, %%L)', node_name,"
+									 "     ARRAY(SELECT DISTINCT unnest(owns) COLLATE \"C\""
+									 "       ORDER BY 1)), NULL"
+									 " FROM converge.branch_values WHERE node_name = $3)"
+									 " c (name, at, writes, call, depth)",
+									 has_labels ? LABEL_ARGUMENTS : "''",
+									 has_labels ? LABEL_DEPTH : "0"),
 							"sss", cvg_array_text(tables), cvg_array_text(numbers), branch);
 }

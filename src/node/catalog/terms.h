@@ -87,7 +87,8 @@ typedef struct CvgAccess
 	bool		by_rule;		/* has set_schema_access() chosen the access? */
 } CvgAccess;
 
-/* The names of the values of CvgNulls, up to a NULL. */
+/* The names of the values of CvgReach and of CvgNulls, each up to a NULL. */
+extern const char *const cvg_reaches[];
 extern const char *const cvg_nulls_names[];
 
 /* Are two accesses of one table the same, whenever they were set? */
@@ -133,7 +134,7 @@ extern bool cvg_has_terms(void);
 /*
  * Return the terms of a branch as a JSON object, with a key for each replicated table and one for
  * the branch's values.  Each has the timestamp "at", or 0; "writes", which is true if the term
- * allows any; and the "call" that sets it.
+ * allows any; the "call" that sets it; and for a child its "depth", which exceeds its parents'.
  */
 extern char *cvg_terms_as_calls(const char *branch);
 

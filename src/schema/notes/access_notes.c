@@ -277,6 +277,50 @@ cvg_values_open(const char *name, const char *owns)
 		write_opening(note);
 }
 
+CvgAccessNote
+cvg_access_with_names(Oid relid, const CvgAccess *access)
+{
+	CvgAccessNote named = {access->read, access->write,
+		access->split_column != 0 ? get_attname(relid, access->split_column, false) : "",
+		.deletes = access->deletes,.flags = cvg_access_flags(access),
+		.source = "",.through = "",.reader = ""};
+
+	foreach_ptr(CvgColumnText, row, !access->is_label ? NIL :
+				cvg_trusted_rows("SELECT coalesce(by, ''), coalesce(through, ''),"
+								 " coalesce(also_read_by, '')"
+								 " FROM converge_internal.label_arguments($1)", "o", relid))
+	{
+		named.source = row[0];
+		named.through = row[1];
+		named.reader = row[2];
+	}
+	return named;
+}
+
+/* Return a named argument with the comma before it, or "" if the value is. */
+static const char *
+optional_argument(const char *name, const char *value)
+{
+	return value[0] != '\0' ? psprintf(", %s => %s", name, quote_literal_cstr(value)) : "";
+}
+
+char *
+cvg_access_arguments(const CvgAccessNote *named)
+{
+	CvgAccess	access;
+	const char *by;
+
+	(void) cvg_access_take_flags(&access, named->flags);
+	by = access.is_label && (named->source[0] != '\0' || named->through[0] != '\0') ?
+		named->source : named->by;
+	return psprintf("'%s', '%s', %s, %s%s%s%s", cvg_reaches[named->read], cvg_reaches[named->write],
+					by[0] != '\0' ? quote_literal_cstr(by) : "NULL",
+					named->deletes ? "true" : "false", optional_argument("through", named->through),
+					optional_argument("nulls", access.is_label && named->through[0] == '\0' ?
+									  cvg_nulls_names[access.nulls] : ""),
+					optional_argument("also_read_by", named->reader));
+}
+
 void
 cvg_access_set(Oid relid, const CvgAccess *access)
 {
@@ -287,9 +331,8 @@ cvg_access_set(Oid relid, const CvgAccess *access)
 	CvgStamp	inserted = first_insert(relid);
 
 	note.number = cvg_history_table_number(relid);
-	note.branch_access = (CvgAccessNote) {access->read, access->write,
-		by != NULL ? cvg_slice_string(by->name) : "", by != NULL ? by->number : 0, access->deletes,
-		.flags = cvg_access_flags(access)};
+	note.branch_access = cvg_access_with_names(relid, access);
+	note.branch_access.by_number = by != NULL ? by->number : 0;
 	note.branch_access.opens = open_table(relid, access, inserted);
 	cvg_note_write(&note);
 	(void) store_access(relid, &note);

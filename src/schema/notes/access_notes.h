@@ -13,6 +13,12 @@
 #include "node/catalog/terms.h"
 #include "schema/notes/note_kinds.h"
 
+/* Return an access of a table with the present names of its columns and sources. */
+extern CvgAccessNote cvg_access_with_names(Oid relid, const CvgAccess *access);
+
+/* Return the arguments of set_branch_access() after the table, for a valid access. */
+extern char *cvg_access_arguments(const CvgAccessNote *named);
+
 /* Give a replicated table this access, on all nodes. */
 extern void cvg_access_set(Oid relid, const CvgAccess *access);
 

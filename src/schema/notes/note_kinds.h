@@ -64,6 +64,11 @@ typedef struct CvgAccessNote
 	bool		deletes;
 	bool		opens;			/* an opening comes with it, so branches have to copy the table */
 	int64		flags;			/* cvg_access_flags() */
+
+	/* for a label, the arguments by, through and also_read_by; only to print the call */
+	const char *source;
+	const char *through;
+	const char *reader;
 } CvgAccessNote;
 
 /* Branches may read more from now on (node/catalog/openings.h). */

@@ -108,7 +108,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(branch_access, read, INTEGER), FIELD(branch_access, write, INTEGER),
 		FIELD(branch_access, by, STRING), FIELD(branch_access, by_number, INTEGER),
 		FIELD(branch_access, deletes, BOOLEAN), FIELD(branch_access, opens, BOOLEAN),
-		FIELD(branch_access, flags, INTEGER)}},
+		FIELD(branch_access, flags, INTEGER), FIELD(branch_access, source, STRING),
+		FIELD(branch_access, through, STRING), FIELD(branch_access, reader, STRING)}},
 	[CVG_NOTE_OPENING] = {CVG_OPENING_NOTE, {
 		FIELD(opening, past, STRING), FIELD(opening, had, INTEGER), FIELD(opening, branch, STRING),
 		FIELD(opening, added, STRING), FIELD(opening, began, INTEGER),

@@ -320,11 +320,14 @@ column_name(Oid relid, AttrNumber attnum)
 											   CStringGetDatum(get_attname(relid, attnum, false))));
 }
 
-/* Return the sources of a table, which is locked, or NULL if it has none or is gone. */
+/*
+ * Return the sources of a table, or NULL if it has none or is gone.  Locks it unless that would
+ * wait, since an office describes its terms to branches in the middle of a migration.
+ */
 static const CvgLabelSources *
 locked_sources(Oid relid)
 {
-	LockRelationOid(relid, AccessShareLock);
+	(void) ConditionalLockRelationOid(relid, AccessShareLock);
 	return cvg_label_sources_of(relid);
 }
 

@@ -20,6 +20,7 @@
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "parser/parse_type.h"
+#include "schema/replicate/label_values.h"
 #include "schema/replicate/split_tables.h"
 #include "schema/replicate/table_check.h"
 #include "storage/log/attach.h"
@@ -27,8 +28,6 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
-
-const char *const cvg_reaches[] = {"none", "own", "all", NULL};
 
 /* The values that a type can hold, as far as they matter for a split column. */
 typedef struct Range
@@ -69,23 +68,35 @@ cvg_split_type_of(Oid relid)
 		range_of(get_atttype(relid, cvg_split_column(relid)), -1).type;
 }
 
+/* Return the columns (CvgValueColumn *) in which a table has the values of branches. */
+static List *
+value_columns(Oid relid)
+{
+	CvgAccess	access = get_rel_name(relid) != NULL ? cvg_table_access(relid) : (CvgAccess) {};
+	CvgValueColumn *column = palloc_object(CvgValueColumn);
+
+	*column = (CvgValueColumn) {relid, access.split_column};
+	return access.is_label ? cvg_label_value_columns(relid) :
+		access.split_column != 0 ? list_make1(column) : NIL;
+}
+
 List *
 cvg_split_ranges(void)
 {
 	Range	   *widest = palloc0_array(Range, CVG_SPLIT_UNFIT);
+	List	   *columns = NIL;
 	List	   *ranges = NIL;
 
 	foreach_oid(relid, cvg_registered_tables())
+		columns = list_concat(columns, value_columns(relid));
+	foreach_ptr(CvgValueColumn, column, columns)
 	{
-		AttrNumber	column = get_rel_name(relid) != NULL ? cvg_split_column(relid) : 0;
 		Oid			type;
 		int32		typmod;
 		Oid			collation;
 		Range		range;
 
-		if (column == 0)
-			continue;
-		get_atttypetypmodcoll(relid, column, &type, &typmod, &collation);
+		get_atttypetypmodcoll(column->relid, column->attnum, &type, &typmod, &collation);
 		range = range_of(type, typmod);
 		if (range.type == CVG_SPLIT_UNFIT || range.width < widest[range.type].width)
 			continue;

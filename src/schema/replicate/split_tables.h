@@ -15,9 +15,6 @@
 #include "core/log/subset.h"
 #include "nodes/parsenodes.h"
 
-/* The names of the values of CvgReach, up to a NULL. */
-extern const char *const cvg_reaches[];
-
 /* Return a table's split column, or 0 if it is not split. */
 extern AttrNumber cvg_split_column(Oid relid);
 
