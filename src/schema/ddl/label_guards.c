@@ -26,6 +26,10 @@
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/label_links.h"
 #include "schema/replicate/label_tables.h"
+#include "schema/run/rights.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_as.h"
+#include "schema/send/send_call.h"
 #include "steps.h"
 #include "storage/table/user_tables.h"
 
@@ -71,6 +75,10 @@ check_statement(Node *stmt)
 	RenameStmt *rename = (RenameStmt *) stmt;
 	AlterTableStmt *alter = (AlterTableStmt *) stmt;
 
+	/* without the trigger, the rows that other nodes write would reach no branch */
+	if (cvg_creates_label_trigger(stmt) && cvg_sends_commands() && cvg_command_is_barred(stmt) &&
+		cvg_has_other_nodes())
+		cvg_refuse_command(CVG_NO_CONSENT, cvg_superuser_hint());
 	if (IsA(stmt, RenameStmt) && rename->relation != NULL && rename->subname != NULL)
 		check_part(rename->relation, rename->renameType, rename->subname);
 	foreach_ptr(List, names,

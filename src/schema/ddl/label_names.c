@@ -133,17 +133,6 @@ run_create_trigger(CvgUtility *u)
 	cvg_label_tell_parents(relid);
 }
 
-/* Is this the CREATE TRIGGER of one of our two triggers for labels? */
-static bool
-creates_label_trigger(const Node *stmt)
-{
-	const CreateTrigStmt *trigger = (const CreateTrigStmt *) stmt;
-
-	return IsA(stmt, CreateTrigStmt) && !trigger->isconstraint &&
-		cvg_is_label_trigger(trigger->trigname) &&
-		strncmp(NameListToString(trigger->funcname), CVG_SCHEMA ".", strlen(CVG_SCHEMA ".")) == 0;
-}
-
 /* Does a CREATE TABLE take columns from another table, without becoming its partition? */
 static bool
 copies_columns(const CreateStmt *stmt)
@@ -220,7 +209,7 @@ cvg_label_names_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 
-	if (creates_label_trigger(stmt))
+	if (cvg_creates_label_trigger(stmt))
 		run_create_trigger(u);
 	else if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
 		run_rename(u);

@@ -32,6 +32,7 @@
 #include "node/guc.h"
 #include "node/sql/db_settings.h"
 #include "schema/run/rights.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/relcache.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
@@ -103,6 +104,8 @@ command_table(Node *stmt)
 		table = ((AlterObjectSchemaStmt *) stmt)->relation;
 	else if (IsA(stmt, IndexStmt))
 		table = ((IndexStmt *) stmt)->relation;
+	else if (cvg_creates_label_trigger(stmt))
+		table = ((CreateTrigStmt *) stmt)->relation;
 	else if (IsA(stmt, CreatePolicyStmt))
 		table = ((CreatePolicyStmt *) stmt)->table;
 	else if (IsA(stmt, AlterPolicyStmt))

@@ -22,6 +22,16 @@
 #include "utils/syscache.h"
 #include "utils/typcache.h"
 
+bool
+cvg_creates_label_trigger(const Node *stmt)
+{
+	const CreateTrigStmt *trigger = (const CreateTrigStmt *) stmt;
+
+	return IsA(stmt, CreateTrigStmt) && !trigger->isconstraint && trigger->whenClause == NULL &&
+		cvg_is_label_trigger(trigger->trigname) && list_length(trigger->funcname) == 2 &&
+		strcmp(strVal(linitial(trigger->funcname)), CVG_SCHEMA) == 0;
+}
+
 /* A trigger that computes labels. */
 typedef struct LabelTrigger
 {

@@ -39,6 +39,9 @@ cvg_is_label_trigger(const char *name)
 	return strcmp(name, CVG_TRIGGER_LABEL) == 0 || strcmp(name, CVG_TRIGGER_CHILDREN) == 0;
 }
 
+/* Is a statement the CREATE TRIGGER of one of these two? */
+extern bool cvg_creates_label_trigger(const Node *stmt);
+
 /* A link from a child to a parent.  Unused elements are 0. */
 typedef struct CvgLabelLink
 {
