@@ -80,6 +80,23 @@ test_combine(void)
 }
 
 static void
+test_follows(void)
+{
+	/* a child, its parent before the move, its other parents, all parents now, and the answer */
+	static const char *const cases[][5] = {
+		{"{7}", "{7,9}", "{NULL}", "{8}", "yes"}, {"{7}", "{7}", "{7}", "{}", "yes"},
+		{"{}", "{7}", "{8}", "{8}", "yes"}, {"{7}", "{NULL}", "{7}", "{}", "yes"},
+		{"{NULL}", "{NULL}", "{7}", "{7}", "yes"}, {"{7}", "{8}", "{NULL}", "{7,9}", "yes"},
+		{"{7}", "{8}", "{NULL}", "{9}", "no"}, {"{7}", "{8}", "{NULL}", "{}", "no"},
+		{"{7}", "{8}", "{7}", "{}", "no"}, {"{7}", "{NULL}", "{NULL}", "{}", "no"}
+	};
+
+	for (int i = 0; i < lengthof(cases); i++)
+		CHECK(cvg_label_follows(parse(cases[i][0]), parse(cases[i][1]), parse(cases[i][2]),
+								parse(cases[i][3])) == (cases[i][4][0] == 'y'), "case %d", i);
+}
+
+static void
 test_rights(void)
 {
 	static const struct
@@ -128,6 +145,7 @@ main(void)
 	unit_start(unit_env_seed());
 	test_text();
 	test_combine();
+	test_follows();
 	test_rights();
 	return unit_done();
 }

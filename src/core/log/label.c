@@ -142,8 +142,9 @@ cvg_label_equal(CvgLabel a, CvgLabel b)
 }
 
 bool
-cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel computed)
+cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel others, CvgLabel computed)
 {
-	return child.kind == CVG_LABEL_OFFICES || computed.kind == CVG_LABEL_OFFICES ||
-		have_same_owner(child, before) || have_same_owner(child, computed);
+	return child.kind == CVG_LABEL_OFFICES || have_same_owner(child, computed) ||
+		have_same_owner(child, before) ||
+		(before.kind == CVG_LABEL_NULL && have_same_owner(child, others));
 }

@@ -58,9 +58,10 @@ extern bool cvg_label_equal(CvgLabel a, CvgLabel b);
 
 /*
  * Does a child take the label that its parents give it now, after one of them has moved from the
- * label "before"?  Not if that would hand on a row which was not that parent's owner's: a branch
- * can hang its own row on any parent.
+ * label "before"?  "others" is what the other parents give it.  A branch can hang its own row on
+ * any parent, so a row that its parents did not explain stays its branch's.  It does not go to the
+ * offices either, since the next move would hand it on from there.
  */
-extern bool cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel computed);
+extern bool cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel others, CvgLabel computed);
 
 #endif							/* CVG_CORE_LOG_LABEL_H */

@@ -143,6 +143,7 @@ next_label(Pass *pass, CvgLabel before)
 	CvgLabeler *labeler = pass->labeler;
 	const CvgLabelSources *sources = &labeler->sources;
 	CvgLabel	label = cvg_stored_label(labeler, pass->row);
+	CvgLabel	others = {CVG_LABEL_NULL};
 	CvgLabel	computed;
 	bool		is_late;
 
@@ -166,7 +167,12 @@ next_label(Pass *pass, CvgLabel before)
 		!cvg_has_link(list_nth(sources->links, pass->link), pass->row) ||
 		cvg_label_equal(cvg_parent_label(labeler, pass->link, pass->row), before))
 		return label;
-	return cvg_label_follows(label, before, computed) ? computed : label;
+	for (int i = 0; i < list_length(sources->links); i++)
+	{
+		if (i != pass->link && cvg_has_link(list_nth(sources->links, i), pass->row))
+			others = cvg_label_combine(others, cvg_parent_label(labeler, i, pass->row));
+	}
+	return cvg_label_follows(label, before, others, computed) ? computed : label;
 }
 
 /* Give the locked row of a pass its next_label(), and an id if it lacks one. */

@@ -69,6 +69,12 @@ like(
 	qr/UPDATE public.part SET _branch = NULL WHERE/,
 	'check() prints the repair');
 is($york->sql('SELECT id FROM part'), 1, 'no late child has followed by itself');
+is( $office->sql(
+		q{BEGIN; UPDATE transfer SET _branch = '{}' WHERE id = 1;
+		UPDATE transfer SET _branch = NULL WHERE id = 1;
+		SELECT id || _branch FROM part WHERE transfer = 1 ORDER BY id; ROLLBACK}),
+	"1{8}\n2{7}",
+	'nor when its parent is taken from the shop and given back');
 
 my $repairs = q{SELECT string_agg(command, ' ') FROM unnest('{part,scan}'::regclass[]) t,
 	converge.choices(t) WHERE choice = 'follow'};
