@@ -280,7 +280,7 @@ put_updated(const CvgWriter *w, CvgSlice old, const CvgRowTexts *values, TupleTa
 	TupleTableSlot *updated;
 	CvgSlice	state;
 
-	cvg_replaced_init(&replaced, w->rel);
+	cvg_replaced_init_all(&replaced, w->rel);
 	for (int i = 0; i < w->rel->desc->ncolumns; i++)
 	{
 		CvgRelColumn *col = &w->rel->columns[i];
