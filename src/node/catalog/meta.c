@@ -3,13 +3,13 @@
  * meta.c
  *	  Access to our own tables.
  *
- * An administrator may REINDEX our tables, even CONCURRENTLY, or add indexes.  So, like the server,
- * we insert into every index that is ready, valid or not, and writers keep their table lock until
- * the transaction ends, because that is what REINDEX CONCURRENTLY waits for.  Searches use
- * whichever valid index currently covers the search columns.
+ * An administrator may REINDEX our tables, even CONCURRENTLY, or add indexes.  So, like the server, we
+ * insert into every index that is ready, valid or not, and writers keep their table lock until the
+ * transaction ends, because that is what REINDEX CONCURRENTLY waits for.  Searches use whichever valid
+ * index currently covers the search columns.
  *
- * An older library may find the tables of a newer release, with more columns.  It reads and writes
- * the columns it knows; the others get the value that ADD COLUMN gave to existing rows.
+ * An older library may find the tables of a newer release, with more columns.  It reads and writes the
+ * columns it knows; the others get the value that ADD COLUMN gave to existing rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -154,8 +154,7 @@ cvg_extension_exists(void)
 
 	/* every commit asks, so look at the cache first */
 	if (likely(usable_as_of == cvg_meta_version) && likely(!creating_extension) &&
-		(likely(!TransactionIdIsValid(usable_by)) ||
-		 TransactionIdIsCurrentTransactionId(usable_by)))
+		(likely(!TransactionIdIsValid(usable_by)) || TransactionIdIsCurrentTransactionId(usable_by)))
 		return true;
 
 	/* pg_upgrade creates our tables one by one, in its own order */
@@ -258,8 +257,7 @@ find_index(CvgTable table)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("index of table \"%s.%s\" is missing", CVG_SCHEMA, table_name(table)),
-			 errhint("Run REINDEX TABLE %s.%s. If the index was dropped, "
-					 "create it again as defined in a new installation of the extension.",
+			 errhint("Run REINDEX TABLE %s.%s. If the index was dropped, create it again as defined in a new installation of the extension.",
 					 CVG_SCHEMA, table_name(table))));
 }
 
@@ -367,8 +365,8 @@ insert_other_entry(Relation rel, Relation index, HeapTuple tuple)
 }
 
 /*
- * Insert the index entries for tuples just stored; see the file header.  Returns true if an index
- * of just the "probed" columns had no live row like the last one.  A btree can tell, unique or not.
+ * Insert the index entries for tuples just stored; see the file header.  Returns true if an index of
+ * just the "probed" columns had no live row like the last one.  A btree can tell, unique or not.
  */
 static bool
 insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizing,
@@ -380,8 +378,7 @@ insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizi
 	foreach_oid(indexid, indexes)
 	{
 		Relation	index = index_open(indexid, RowExclusiveLock);
-		bool		wanted = index->rd_index->indisready &&
-			(!only_summarizing || cvg_index_summarizes(index));
+		bool		wanted = index->rd_index->indisready && (!only_summarizing || cvg_index_summarizes(index));
 		bool		plain = is_plain_index(index);
 
 		for (int i = 0; wanted && i < n; i++)
@@ -407,10 +404,7 @@ cvg_meta_index_tuple(Relation rel, HeapTuple tuple)
 	(void) insert_index_entries(rel, &tuple, 1, false, NULL);
 }
 
-/*
- * Storing into a table that has a TOAST table needs a snapshot, and there is none at PRE_COMMIT or
- * between entries.
- */
+/* Storing into a table that has a TOAST table needs a snapshot, and there is none at PRE_COMMIT or between entries. */
 static bool
 insert_tuple(Relation rel, HeapTuple tuple, const AttrNumber *probed)
 {
@@ -442,8 +436,7 @@ void
 cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n)
 {
 	TupleTableSlot **slots = palloc(sizeof(TupleTableSlot *) * n);
-	/* a copy, so slots need not pin it */
-	TupleDesc	desc = CreateTupleDescCopy(RelationGetDescr(rel));
+	TupleDesc	desc = CreateTupleDescCopy(RelationGetDescr(rel));	/* a copy, so slots need not pin it */
 	bool		pushed = !HaveRegisteredOrActiveSnapshot();
 
 	if (pushed)
@@ -494,8 +487,7 @@ cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexe
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(rel), &TTSOpsHeapTuple);
 	TU_UpdateIndexes update_indexes;
 	TM_Result	result = cvg_table_tuple_update(rel, tid, ExecStoreHeapTuple(tuple, slot, true),
-												GetCurrentCommandId(true), InvalidSnapshot,
-												&update_indexes);
+												GetCurrentCommandId(true), InvalidSnapshot, &update_indexes);
 
 	*indexed = result == TM_Ok && update_indexes == TU_All;
 	if (result == TM_Ok)
@@ -511,9 +503,8 @@ cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleT
 {
 	TM_FailureData tmfd;
 
-	if (table_tuple_lock(rel, &tid, snapshot, slot, GetCurrentCommandId(true),
-						 LockTupleNoKeyExclusive, LockWaitBlock, TUPLE_LOCK_FLAG_FIND_LAST_VERSION,
-						 &tmfd) != TM_Ok)
+	if (table_tuple_lock(rel, &tid, snapshot, slot, GetCurrentCommandId(true), LockTupleNoKeyExclusive,
+						 LockWaitBlock, TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &tmfd) != TM_Ok)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("could not lock a row of table \"%s.%s\"",
@@ -525,8 +516,7 @@ HeapTuple
 cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot)
 {
 	Snapshot	snapshot = RegisterSnapshot(cvg_latest_snapshot());
-	SysScanDesc scan = systable_beginscan(rel, index, OidIsValid(index), snapshot, key ? 1 : 0,
-										  key);
+	SysScanDesc scan = systable_beginscan(rel, index, OidIsValid(index), snapshot, key ? 1 : 0, key);
 	HeapTuple	tuple = systable_getnext(scan);
 
 	if (HeapTupleIsValid(tuple))
@@ -604,15 +594,14 @@ cvg_lockless_next(SysScanDesc scan, Snapshot snapshot)
 }
 
 void
-cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys,
-			  LOCKMODE lockmode)
+cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode)
 {
 	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
 	if (snapshot == NULL)
 		snapshot = rows->snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	rows->seen_by = snapshot;
-	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid,
-									nkeys > 0, cvg_lockless_snapshot(snapshot), nkeys, keys);
+	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0,
+									cvg_lockless_snapshot(snapshot), nkeys, keys);
 }
 
 bool
@@ -625,8 +614,7 @@ cvg_rows_scan_by(CvgRows *rows, CvgTable table, const char *index_name, int nkey
 	index = get_relname_relid(index_name, lookup_schema());
 	usable = OidIsValid(index) && get_index_isvalid(index);
 	rows->seen_by = rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
-	rows->scan = systable_beginscan(rows->rel, index, usable, cvg_lockless_snapshot(rows->snapshot),
-									nkeys, keys);
+	rows->scan = systable_beginscan(rows->rel, index, usable, cvg_lockless_snapshot(rows->snapshot), nkeys, keys);
 	return usable;
 }
 
@@ -642,8 +630,7 @@ cvg_rows_begin(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode)
 {
 	ScanKeyData key;
 
-	ScanKeyInit(&key, searched_columns(table)[0], BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(relid));
+	ScanKeyInit(&key, searched_columns(table)[0], BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
 	cvg_rows_scan(rows, table, NULL, OidIsValid(relid) ? 1 : 0, &key, lockmode);
 }
 
@@ -742,8 +729,7 @@ cvg_rows_set(const CvgRows *rows, int attnum, Datum value)
 	bool		isnull = false;
 
 	cvg_meta_update_tuple(rows->rel, &rows->tuple->t_self,
-						  heap_modify_tuple_by_cols(rows->tuple, RelationGetDescr(rows->rel), 1,
-													&attnum, &value, &isnull));
+						  heap_modify_tuple_by_cols(rows->tuple, RelationGetDescr(rows->rel), 1, &attnum, &value, &isnull));
 }
 
 void
@@ -782,13 +768,11 @@ cvg_rows_next_relid(CvgTable table, Oid after)
 	HeapTuple	tuple;
 	bool		isnull;
 
-	ScanKeyInit(&key, searched_columns(table)[0], BTGreaterStrategyNumber, F_OIDGT,
-				ObjectIdGetDatum(after));
+	ScanKeyInit(&key, searched_columns(table)[0], BTGreaterStrategyNumber, F_OIDGT, ObjectIdGetDatum(after));
 	scan = systable_beginscan_ordered(rel, index, snapshot, 1, &key);
 	tuple = systable_getnext_ordered(scan, ForwardScanDirection);
 	if (HeapTupleIsValid(tuple))
-		result = DatumGetObjectId(
-			heap_getattr(tuple, searched_columns(table)[0], RelationGetDescr(rel), &isnull));
+		result = DatumGetObjectId(heap_getattr(tuple, searched_columns(table)[0], RelationGetDescr(rel), &isnull));
 	systable_endscan_ordered(scan);
 	UnregisterSnapshot(snapshot);
 	index_close(index, AccessShareLock);

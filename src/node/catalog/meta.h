@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * meta.h
- *	  The tables of schema converge: their OIDs, and access to their rows without SPI or permission
- *	  checks.
+ *	  The tables of schema converge: their OIDs, and access to their rows without SPI or permission checks.
  *
  * OIDs are cached until a relcache invalidation, so DROP EXTENSION is noticed.
  *
@@ -85,10 +84,7 @@ extern bool cvg_extension_exists(void);
 /* Does the table exist?  Other files ask cvg_installed() (versions.h). */
 extern bool cvg_table_exists(CvgTable table);
 
-/*
- * The OID of a table, and of the index to search it by (lock the table first).  ERROR if the
- * extension is gone.
- */
+/* The OID of a table, and of the index to search it by (lock the table first).  ERROR if the extension is gone. */
 extern Oid	cvg_table_oid(CvgTable table);
 extern Oid	cvg_index_oid(CvgTable table);
 
@@ -102,54 +98,46 @@ extern bool cvg_table_is_own_log(Oid relid);
 /* The type converge.row_state. */
 extern Oid	cvg_row_state_oid(void);
 
-/*
- * Form a row from the first ncolumns columns, which this library knows.  The table may have more.
- */
+/* Form a row from the first ncolumns columns, which this library knows.  The table may have more. */
 extern HeapTuple cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns);
 
 /*
- * Insert or replace rows, with their index entries.  The command counter is not incremented.  The
- * caller must keep RowExclusiveLock on the table until the transaction ends, or REINDEX
- * CONCURRENTLY could miss the row.
+ * Insert or replace rows, with their index entries.  The command counter is not incremented.  The caller must
+ * keep RowExclusiveLock on the table until the transaction ends, or REINDEX CONCURRENTLY could miss the row.
  */
 extern void cvg_meta_insert(Relation rel, Datum *values, bool *nulls, int ncolumns);
 extern void cvg_meta_insert_tuple(Relation rel, HeapTuple tuple);
-/* a few pages of them */
-extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);
+extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);	/* a few pages of them */
 extern void cvg_meta_index_tuple(Relation rel, HeapTuple tuple);
 extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple);
 
 /* Insert a row.  False if another one, committed or not, may be equal in the searched columns. */
 extern bool cvg_meta_insert_probing(CvgTable table, Relation rel, HeapTuple tuple);
 
-/*
- * Like cvg_meta_update_tuple(), but it is no error if somebody else has changed the row.  Frees the
- * tuple; *tid becomes its place.
- */
+/* Like cvg_meta_update_tuple(), but it is no error if somebody else has changed the row.  Frees the tuple; *tid becomes its place. */
 extern TM_Result cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexed);
 
 /*
- * The arguments values, nulls and ncolumns for a new row, from its Datums in the order of the
- * columns.  A null pointer makes its column null.
+ * The arguments values, nulls and ncolumns for a new row, from its Datums in the order of the columns.  A
+ * null pointer makes its column null.
  */
 #define CVG_ROW(...)	(Datum[]) {__VA_ARGS__}, NULL, lengthof(((Datum[]) {__VA_ARGS__}))
 
 /*
- * Lock and return the latest version of a row, or NULL if there is none.  With a NULL key, the
- * table has only one row.  The result is stored in slot, which must match the table.
+ * Lock and return the latest version of a row, or NULL if there is none.  With a NULL key, the table has
+ * only one row.  The result is stored in slot, which must match the table.
  */
 extern HeapTuple cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot);
 
 /* Lock and return the latest version of a row that the snapshot sees at this place. */
-extern HeapTuple cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot,
-									 TupleTableSlot *slot);
+extern HeapTuple cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot);
 
 /* Does a table that we have locked have this block?  Mostly without a system call. */
 extern bool cvg_has_block(Relation rel, BlockNumber block);
 
 /*
- * Call fn for each tuple of a block that the snapshot (possibly dirty) sees, until it returns
- * false.  The block is locked meanwhile.
+ * Call fn for each tuple of a block that the snapshot (possibly dirty) sees, until it returns false.  The
+ * block is locked meanwhile.
  */
 typedef bool (*CvgTupleFn) (HeapTuple tuple, TupleDesc desc, void *arg);
 extern void cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
@@ -185,10 +173,7 @@ extern Snapshot cvg_lockless_snapshot(Snapshot snapshot);
 extern bool cvg_lockless_sees(Relation rel, TupleTableSlot *slot, Snapshot snapshot);
 extern HeapTuple cvg_lockless_next(SysScanDesc scan, Snapshot snapshot);
 
-/*
- * A scan, without predicate locks.  Unless noted otherwise, it uses the latest snapshot, and its
- * lock lasts until the transaction ends.
- */
+/* A scan, without predicate locks.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
 typedef struct CvgRows
 {
 	Relation	rel;
@@ -199,12 +184,8 @@ typedef struct CvgRows
 	HeapTuple	tuple;			/* the current row */
 } CvgRows;
 
-/*
- * Scan the rows that match keys on the first index columns, or all rows if nkeys is 0.  snapshot
- * may be NULL.
- */
-extern void cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys,
-						  LOCKMODE lockmode);
+/* Scan the rows that match keys on the first index columns, or all rows if nkeys is 0.  snapshot may be NULL. */
+extern void cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode);
 
 /*
  * Likewise by another index of ours, in its order.  If that index is missing, the whole table is
@@ -216,10 +197,7 @@ extern bool cvg_rows_scan_by(CvgRows *rows, CvgTable table, const char *index_na
 /* Scan all rows that a snapshot sees, and unlock the table afterwards. */
 extern void cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot);
 
-/*
- * A copy of one column of the row that matches a key on the first index column; empty if there is
- * none.
- */
+/* A copy of one column of the row that matches a key on the first index column; empty if there is none. */
 extern CvgSlice cvg_rows_lookup(CvgTable table, ScanKey key, AttrNumber attnum);
 
 /* Scan the rows about a user's table, or all rows if relid is invalid. */
@@ -239,10 +217,7 @@ extern bool cvg_rows_step(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE loc
 /* Would that loop find a row? */
 extern bool cvg_rows_any(CvgTable table, Oid relid);
 
-/*
- * A column of the current row; 0 if it is null or does not exist yet.  Names and texts are
- * palloc'ed.
- */
+/* A column of the current row; 0 if it is null or does not exist yet.  Names and texts are palloc'ed. */
 extern Datum cvg_rows_get(const CvgRows *rows, AttrNumber attnum);
 extern CvgSlice cvg_rows_get_name(const CvgRows *rows, AttrNumber attnum);
 extern CvgSlice cvg_rows_get_text(const CvgRows *rows, AttrNumber attnum);
