@@ -57,7 +57,7 @@ access_in(Oid relid, const CvgNote *note)
 {
 	const CvgAccessNote *given = &note->branch_access;
 	CvgAccess	access = {given->read, given->write, find_split_column(relid, given),
-		given->deletes, {cvg_slice(note->id, strcspn(note->id, ":")), cvg_command_stamp(note->id)}};
+		given->deletes, cvg_command_dot(note->id)};
 
 	(void) cvg_access_take_flags(&access, given->flags);
 	return access;
