@@ -23,6 +23,8 @@
 static const CvgFinishStep before_commit[] = {
 	/* labels the rows that have waited for their parents */
 	{cvg_labels_before_commit, CVG_ON_ROWS},
+	/* gives a migration's tables their access for branches, by commands of its own */
+	{cvg_future_access_before_commit, CVG_ON_DDL},
 	/* converts stored data, if an update has stopped at the floor */
 	{cvg_conversions_before_commit, CVG_ON_DDL},
 	/* keeps a client that asks for a member off other databases */

@@ -4,7 +4,7 @@
  *	  What a joining node needs from its peer besides replicated rows.
  *
  * The joining node's receiver calls converge.beside() on the peer, and this file has both sides.
- * The answer contains three things:
+ * The answer contains four things:
  * - The schemas whose future tables are replicated.  Without them the node would not replicate the
  *   next such table, and would stop at its first row.
  * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's
@@ -12,10 +12,12 @@
  *   database for a new one.  Tables that already have rows are left alone.
  * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h, copied_tables.h).
  *   A branch never votes, and is told of none.
+ * - The rules for future tables of branches (node/catalog/schema_rules.h).
  *
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
  * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
- * of those to confirm.
+ * of those to confirm.  If there has ever been a rule, the timestamp of the latest note about one
+ * and the rules follow, which release 1.1.0 could not read.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,6 +35,7 @@
 #include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
 #include "node/sql/sql.h"
+#include "schema/notes/schema_notes.h"
 #include "storage/lmgr.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/relrow.h"
@@ -143,6 +146,25 @@ put_names(CvgBuf *out, List *tables)
 	}
 }
 
+/* Append the rules for future tables, if there has ever been one. */
+static void
+put_rules(CvgBuf *out)
+{
+	CvgStamp	latest = cvg_latest_rule_note();
+	List	   *rules = cvg_schema_rules();
+
+	if (latest == 0 && rules == NIL)
+		return;
+	cvg_put_u64(out, latest);
+	foreach_ptr(CvgNamedRule, rule, rules)
+	{
+		put_text(out, rule->schema);
+		put_text(out, rule->owner);
+		cvg_put_u64(out, rule->set_at);
+		put_text(out, rule->arguments);
+	}
+}
+
 /* converge.beside(): return what a joining node needs besides replicated rows. */
 CVG_FUNCTION(beside)
 {
@@ -160,6 +182,7 @@ CVG_FUNCTION(beside)
 	votes = cvg_caller_branch() == NULL;
 	put_names(&out, votes ? cvg_doubts_to_inherit() : NIL);
 	put_names(&out, votes ? cvg_tables_to_confirm() : NIL);
+	put_rules(&out);
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -293,6 +316,26 @@ get_names(CvgReader *r)
 	return tables;
 }
 
+/* Store the rules of put_rules(), and those that were made between the answer and the snapshot. */
+static void
+store_rules(CvgReader *r)
+{
+	CvgStamp	latest = cvg_reader_has_more(r) ? (CvgStamp) cvg_get_u64(r) : 0;
+
+	while (cvg_reader_has_more(r))
+	{
+		CvgNamedRule rule;
+
+		rule.schema = get_text(r);
+		rule.owner = get_text(r);
+		rule.set_at = (CvgStamp) cvg_get_u64(r);
+		rule.arguments = get_text(r);
+		if (cvg_reader_ok(r))
+			cvg_schema_rule_store(&rule);
+	}
+	cvg_adopt_rule_notes(latest);
+}
+
 void
 cvg_join_extras_store(const char *peer, CvgSlice answer)
 {
@@ -314,6 +357,7 @@ cvg_join_extras_store(const char *peer, CvgSlice answer)
 		cvg_doubt(relid);
 	foreach_oid(relid, get_names(&r))
 		cvg_copied_add(relid, peer);
+	store_rules(&r);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),

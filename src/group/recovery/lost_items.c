@@ -28,6 +28,7 @@
 #include "nodes/makefuncs.h"
 #include "replication/reports/branch_reports.h"
 #include "schema/notes/access_notes.h"
+#include "schema/notes/schema_notes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
 #include "utils/builtins.h"
@@ -41,7 +42,7 @@ static const char items_query[] =
 "     jsonb_array_elements(o.value -> 'items') i"
 "   WHERE i ?& '{command,role}' AND NOT i ? 'kind' OR jsonb_typeof(i -> 'facts') = 'object'"
 "     AND i ->> 'kind' IN ('branch_access', 'dropped', 'key_change', 'key_release', 'made_local',"
-"       'migration', 'options', 'row_erasure', 'secret')"
+"       'migration', 'options', 'row_erasure', 'schema_rule', 'secret')"
 "   UNION ALL SELECT concat(v.node_name, ':', v.declared_at), to_jsonb(v), o.key"
 "   FROM jsonb_each($1::jsonb) o, jsonb_to_recordset(o.value -> 'values')"
 "     v (node_name text, owns text[], declared_at int8)"
@@ -287,6 +288,8 @@ call_of(const CvgNote *note)
 		return psprintf("SELECT converge.set_table_options(%s, '%s', '%s')", table,
 						cvg_granularities[note->options.granularity],
 						cvg_delete_policies[note->options.on_delete]);
+	if (note->kind == CVG_NOTE_SCHEMA_RULE)
+		return cvg_schema_rule_call(cvg_rule_in_note(note));
 	if (note->kind == CVG_NOTE_MADE_LOCAL)
 		return psprintf("SELECT converge.make_local(%s)", table);
 	if (note->kind == CVG_NOTE_KEY_CHANGE)

@@ -39,6 +39,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/schema_rules.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/sql/db_settings.h"
@@ -626,6 +627,7 @@ open_group(const char *args, bool all_schemas)
 	cvg_dumped_horizons_adopt();
 	cvg_restored_tombstones_adopt();
 	cvg_restored_guards_adopt();
+	cvg_restored_rules_adopt();
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);

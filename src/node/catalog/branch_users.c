@@ -67,7 +67,7 @@ static const char *const calls[] = {
 	" set_copies set_strategy set_table_options unique_everywhere unique_here ",
 	[GOVERNS] =
 	" add_branch execute_ddl expel_peer forget_peer recover_from recovery_plan"
-	" reinitialize_branches set_branch_access set_id_share_range set_voters ",
+	" reinitialize_branches set_branch_access set_id_share_range set_schema_access set_voters ",
 	[COMPARES] =
 	" compare refill repair row_on_nodes ",
 	[UNSUPPORTED] =

@@ -33,6 +33,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/schema_rules.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/sql/sql.h"
@@ -347,7 +348,11 @@ examine_with_children(Oid relid, const EventTriggerData *event)
 		IsA(stmt, RenameStmt) && ((RenameStmt *) stmt)->renameType == OBJECT_COLUMN;
 
 	foreach_oid(member, recurses ? cvg_inheritance_tree(relid) : list_make1_oid(relid))
+	{
 		examine_relation(member, event);
+		if (is_table(member))
+			cvg_table_migrated(member, stmt);
+	}
 }
 
 /* What a table or a schema was called before the command; NULL if it has kept its name. */
@@ -459,6 +464,7 @@ relation_dropped(Oid relid, AttrNumber attnum)
 		return relid;
 	cvg_strategies_delete(relid, NULL); /* they outlive unreplicate() */
 	cvg_table_access_forget(relid);
+	cvg_unplaced_forget(relid);
 	cvg_states_end(relid);
 	if (!cvg_registration_find(relid, NULL))
 		return cvg_registration_by_key(relid);
@@ -497,7 +503,10 @@ CVG_FUNCTION(ddl_drop)
 		if (classid == RelationRelationId)
 			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
 		else if (classid == NamespaceRelationId)
+		{
 			cvg_schema_note_delete(objid);
+			cvg_schema_rules_forget(objid);
+		}
 		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
 			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
 	}

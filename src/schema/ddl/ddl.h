@@ -26,6 +26,11 @@ extern void cvg_widen_default_partitions(void);
 extern void cvg_keys_foresee(Node *stmt);
 extern bool cvg_session_restores_dump(void);
 
+/* future_access.c */
+
+/* Note that a statement has created or altered a table, which is placed at the commit. */
+extern void cvg_table_migrated(Oid relid, Node *stmt);
+
 /* child_columns.c */
 extern void cvg_order_children(Oid parent);
 

@@ -18,6 +18,7 @@
 #include "schema/notes/refused_writes.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/notes/schema_notes.h"
 #include "schema/notes/won_columns.h"
 #include "upgrade/stored_formats/readded_columns.h"
 
@@ -49,6 +50,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 	[CVG_NOTE_ERASURE] = cvg_erasure_arrived,
 	[CVG_NOTE_BRANCH_ACCESS] = access_arrived,
+	[CVG_NOTE_SCHEMA_RULE] = cvg_schema_rule_arrived,
 };
 
 /* Publish the table of handlers.  Called once, when the library is loaded. */

@@ -37,6 +37,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_OPENING,
 	CVG_NOTE_SECRET,			/* schema/history/sent_defaults.c */
 	CVG_NOTE_NAMED_ORDER,		/* group/members/give_orders.c */
+	CVG_NOTE_SCHEMA_RULE,		/* schema_notes.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -129,6 +130,13 @@ typedef struct CvgNamedOrderNote
 	const char *branch;
 	CvgStamp	ordered_at;
 } CvgNamedOrderNote;
+
+/* The future tables of an owner in the note's schema have this rule from now on. */
+typedef struct CvgRuleNote
+{
+	const char *owner;
+	const char *arguments;		/* as in a CvgNamedRule */
+} CvgRuleNote;
 
 /* All nodes stop replicating the table. */
 typedef struct CvgLocalNote
@@ -238,6 +246,7 @@ typedef struct CvgNote
 		CvgAccessNote branch_access;
 		CvgOpeningNote opening;
 		CvgSecretNote secret;
+		CvgRuleNote schema_rule;
 	};
 } CvgNote;
 

@@ -119,6 +119,8 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(secret, text, STRING)}},
 	[CVG_NOTE_NAMED_ORDER] = {CVG_NAMED_ORDER_NOTE, {
 		FIELD(named_order, branch, STRING), FIELD(named_order, ordered_at, INTEGER)}},
+	[CVG_NOTE_SCHEMA_RULE] = {"schema_rule", {
+		FIELD(schema_rule, owner, STRING), FIELD(schema_rule, arguments, STRING)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -58,6 +58,7 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "tcop/utility.h"
 #include "utils/builtins.h"

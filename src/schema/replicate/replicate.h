@@ -189,7 +189,6 @@ extern const char *cvg_key_objection(Oid relid, const char *columns, bool needs_
 
 /* Return the names of the members that the table's barrier has excused, each between spaces. */
 extern const char *cvg_key_excused(Oid relid);
-extern bool cvg_table_is_new(Oid relid);
 
 /* ---- publications.c ---- */
 

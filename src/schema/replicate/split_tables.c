@@ -151,6 +151,14 @@ find_fault(Oid relid, Form_pg_attribute att, Demands demands, const char **hint)
 		NULL;
 }
 
+bool
+cvg_can_split_by(Form_pg_attribute att)
+{
+	const char *hint;
+
+	return find_fault(att->attrelid, att, DEMANDS_NOTHING, &hint) == NULL;
+}
+
 /* Return the named column of a locked table.  ERROR unless it meets these demands. */
 static AttrNumber
 check_column(Oid relid, const char *name, Demands demands)

@@ -12,6 +12,7 @@
 
 #include "node/compat.h"
 
+#include "catalog/pg_attribute.h"
 #include "core/log/subset.h"
 #include "nodes/parsenodes.h"
 
@@ -48,5 +49,8 @@ extern void cvg_refuse_if_split(Oid relid, const char *detail);
 
 /* ERROR unless terms can be set on this node now.  "function" is the name of the caller. */
 extern void cvg_check_sets_terms(const char *function);
+
+/* Can a column say whose a row is, if need be through a label? */
+extern bool cvg_can_split_by(Form_pg_attribute att);
 
 #endif							/* CVG_SCHEMA_REPLICATE_SPLIT_TABLES_H */

@@ -55,6 +55,7 @@
 #include "schema/turns/turn.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/table/user_tables.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -475,18 +476,6 @@ find_barrier(Oid relid)
 			return barrier;
 	}
 	return NULL;
-}
-
-/* Did this transaction create the table?  Keeps no lock. */
-bool
-cvg_table_is_new(Oid relid)
-{
-	Relation	rel = try_relation_open(relid, AccessShareLock);
-	bool		is_new = rel != NULL && rel->rd_createSubid != InvalidSubTransactionId;
-
-	if (rel != NULL)
-		relation_close(rel, AccessShareLock);
-	return is_new;
 }
 
 /*

@@ -39,6 +39,7 @@
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "utils/lsyscache.h"

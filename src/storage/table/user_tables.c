@@ -9,6 +9,7 @@
  */
 #include "node/compat.h"
 
+#include "access/relation.h"
 #include "access/xact.h"
 #include "commands/trigger.h"
 #include "lib/stringinfo.h"
@@ -162,4 +163,15 @@ CVG_FUNCTION(invalidate)
 		cvg_report_not_trigger("invalidate");
 	CacheInvalidateRelcache(((TriggerData *) fcinfo->context)->tg_relation);
 	return PointerGetDatum(NULL);
+}
+
+bool
+cvg_table_is_new(Oid relid)
+{
+	Relation	rel = try_relation_open(relid, AccessShareLock);
+	bool		is_new = rel != NULL && rel->rd_createSubid != InvalidSubTransactionId;
+
+	if (rel != NULL)
+		relation_close(rel, AccessShareLock);
+	return is_new;
 }

@@ -72,6 +72,9 @@ extern void cvg_lock_together(List *relids, LOCKMODE mode);
 /* Invalidate the relcache entries, and so our cached data, of a table and its partitions. */
 extern void cvg_invalidate_tree(Oid relid);
 
+/* Did this transaction create the table?  Keeps no lock. */
+extern bool cvg_table_is_new(Oid relid);
+
 /* ---- arguments.c: each check raises an ERROR that says what to do ---- */
 
 /* Raise an ERROR unless the current user owns the table. */

@@ -85,10 +85,13 @@ is( $office->sql(
 
 # --- foreign keys -------------------------------------------------------------------------------
 my $keys = q{SELECT what_to_do FROM converge.diagnostics WHERE code = 'branch_foreign_key'};
+is($office->sql($keys), '', 'a foreign key between two tables with read => own is no finding');
+$owner->sql(q{SELECT converge.set_branch_access('line', 'all', 'own', 'shop')});
 my @commands = $office->sql($keys) =~ /(ALTER TABLE .*;)/g;
-is(scalar @commands, 1, 'a foreign key without the split column gets one finding, with a command');
+is(scalar @commands, 1, 'it is one if all read the child, with a command');
 $owner->sql($commands[0]);
 is($office->sql($keys), '', 'which ends it, although the old key stays');
+$owner->sql(q{SELECT converge.set_branch_access('line', 'own', 'own', 'shop')});
 
 # --- setting the chain back ---------------------------------------------------------------------
 my $terms =

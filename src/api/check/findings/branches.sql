@@ -4,17 +4,22 @@
 -- needs: converge.branch_values
 SELECT 'warn' AS level,
     format('schema %s', c.relnamespace::regnamespace) AS subject,
-    format('branches have no rows of %s, since nobody has set the access',
+    format(CASE t.read WHEN 'none' THEN 'branches have no rows of %s, since nobody has set the '
+            || 'access' ELSE 'branches still read all rows of %s, which no rule would open now' END,
         converge_internal.some_of(array_agg(n.name ORDER BY n.name))) AS finding,
-    'Call converge.set_branch_access() for each table at an office, with read => ''none'' if '
-        || 'branches do not need it.' AS hint,
+    concat('Call converge.set_branch_access() for each table at an office, with read => ''none'' '
+        || 'if branches do not need it. For a whole schema, see converge.set_schema_access().',
+        ' Not placed by the rule for future tables: ' || converge_internal.some_of(
+            array_agg(n.name || ', because ' || u.reason ORDER BY n.name)
+                FILTER (WHERE u.reason IS NOT NULL)) || '.') AS hint,
     NULL AS command
-FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table",
+FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table"
+    LEFT JOIN converge.unplaced_tables u ON u.relid = c.oid,
     converge_internal.qualified(t."table") n (name)
-WHERE NOT t.is_set AND t.read = 'none'
+WHERE (NOT t.is_set AND t.read = 'none' OR t.by_rule AND t.read = 'all' AND u.reason IS NOT NULL)
     AND EXISTS (SELECT FROM converge.branch_values b
         WHERE b.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten))
-GROUP BY c.relnamespace;
+GROUP BY c.relnamespace, t.read;
 
 -- add_branch() refuses such a value, but only if a table is split by then.
 -- code: branch_value_unfit
@@ -82,7 +87,9 @@ WHERE jsonb_typeof(f.about -> 'losses') = 'number'
     AND f.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten);
 
 -- A key stays within one branch if it, or a wider key beside it, pairs the split columns of its
--- tables.  A referenced column in the table's key can only change by a delete.  A schema may have
+-- tables.  Between tables with read => 'own' that is taken for granted, since a branch refers only
+-- to rows that it has; the preview of set_schema_access() counts those that cross.
+-- A referenced column in the table's key can only change by a delete.  A schema may have
 -- hundreds of such keys, so it gets one row for each of the three remedies.
 -- code: branch_foreign_key
 -- needs: converge.branch_access
@@ -131,12 +138,12 @@ FROM pg_constraint k
         UNION ALL
         SELECT 'branches can write rows whose parents they cannot read',
             'At an office, let branches read all rows of the referenced table. Or split both '
-                || 'tables, and include the split column in the foreign key.'
+                || 'tables with read => ''own'', if need be with "through".'
         WHERE NOT x.can_be_paired AND l.lacks_parents
         UNION ALL
         SELECT 'branches cannot read all rows whose parents they can delete or change',
             'At an office, let branches read all rows of the referring table. Or split both '
-                || 'tables, and include the split column in the foreign key.'
+                || 'tables with read => ''own'', if need be with "through".'
         WHERE NOT (x.can_be_paired AND l.lacks_parents) AND l.lacks_children) f
-WHERE k.contype = 'f' AND k.conparentid = 0
+WHERE k.contype = 'f' AND k.conparentid = 0 AND (c.read, p.read) <> ('own', 'own')
 GROUP BY k.connamespace, f.finding, f.hint;

@@ -1,0 +1,36 @@
+/*-------------------------------------------------------------------------
+ *
+ * references.h
+ *	  The foreign keys from and to a table, with those of its partitions.
+ *
+ * Unlike storage/loss/foreign_keys.h, this reads the catalogs by index, so it suits a loop over
+ * many tables.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_REPLICATE_REFERENCES_H
+#define CVG_REPLICATE_REFERENCES_H
+
+#include "node/compat.h"
+
+#include "nodes/pg_list.h"
+
+/* A foreign key between two tables, neither of which is a partition. */
+typedef struct CvgReference
+{
+	Oid			child;
+	Oid			parent;
+	List	   *columns;		/* the names of the referring columns */
+	List	   *parent_columns;
+	bool		is_required;	/* are all referring columns NOT NULL? */
+	bool		cascades;		/* is it ON DELETE CASCADE? */
+	bool		is_partial;		/* is it really from or to a single partition? */
+} CvgReference;
+
+/* Return the keys (CvgReference *) from a locked table to other tables. */
+extern List *cvg_references_from(Oid relid);
+
+/* Return the keys from other tables to a table.  One may come more than once. */
+extern List *cvg_references_to(Oid relid);
+
+#endif							/* CVG_REPLICATE_REFERENCES_H */
