@@ -13,11 +13,11 @@ use Time::HiRes qw(sleep time);
 my $seconds = $ENV{SECONDS_EACH} || 20;
 my $SALES_A_SECOND = 80;    # in the whole chain
 my $LARGE = $ENV{ROWS} || 1_000_000;
-my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize recover=40 backfill';
-die "ONLY may have N, large, reinitialize, recover=N and backfill, with N shops from 2 to 60\n"
-  if
-  grep { !/^(?:large|reinitialize|backfill)$/ && !(/^(?:recover=)?(\d+)$/ && $1 >= 2 && $1 <= 60) }
-  @parts;
+my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize recover=40 backfill schema';
+die "ONLY may have N, large, reinitialize, recover=N, backfill and schema; N is from 2 to 60\n"
+  if grep {
+	!/^(?:large|reinitialize|backfill|schema)$/ && !(/^(?:recover=)?(\d+)$/ && $1 >= 2 && $1 <= 60)
+  } @parts;
 
 my $SCHEMA = q{
 	CREATE TABLE sale (id bigserial, shop int, at timestamptz DEFAULT now(), card uuid,
@@ -426,6 +426,76 @@ sub recover_backfill
 		ALTER TABLE sale ALTER status# SET NOT NULL, ALTER status# SET DEFAULT 'new'}, 1000);
 }
 
+# Return the CPU seconds of the office's server for some statements.
+sub cpu_of
+{
+	my ($chain, @statements) = @_;
+	my $before = cpu($chain->{server});
+	as_app($chain->{office}, $_) for @statements;
+	return cpu($chain->{server}) - $before;
+}
+
+# Return the statements that create ten tables: two with the column, four children and four others.
+sub ten_tables
+{
+	my ($n) = @_;
+	my @columns = (
+		'shop int NOT NULL',
+		'shop int', (map { "parent int NOT NULL REFERENCES t${n}_$_" } 0 .. 3),
+		'name text', map { "kind int REFERENCES t${n}_$_" } 6 .. 8);
+	return join '', map { "CREATE TABLE t${n}_$_ (id int PRIMARY KEY, $columns[$_]);" } 0 .. 9;
+}
+
+# Return the CPU seconds for the preview and the placing of so many tables, and for 200 migrations,
+# before and after that.  Half of these create two tables, and half alter one.
+sub cost_of_schema
+{
+	my ($size) = @_;
+	my %chain = (office => 'office');
+	add_database($chain{server} = add_server(), 'office');
+	q1('office', 'ALTER SYSTEM SET max_locks_per_transaction = 512');
+	ctl($chain{server}, '-o', "-p $port{office}", 'restart');
+	q1( 'office',
+		"SELECT converge.create_group('office', 'host=$work port=$port{office} dbname=office'
+			' user=replicator', ddl => true)");
+	q1('office', q{SELECT converge.add_branch('leeds', '{7}')});
+	as_app('office', ten_tables($_)) for 1 .. $size / 10;
+	q1('office', 'ANALYZE');
+	my $migrations = sub {
+		my ($name) = @_;
+		return join '', map {
+			"BEGIN; CREATE TABLE $name$_ (id int PRIMARY KEY, parent int NOT NULL REFERENCES t1_0);
+			CREATE TABLE ${name}_kind$_ (id int PRIMARY KEY); COMMIT;
+			BEGIN; ALTER TABLE t2_7 ADD $name$_ int; COMMIT;"
+		} 1 .. 100;
+	};
+	my $call = q{SELECT count(*) FROM converge.set_schema_access('public', by => 'shop',
+		write => 'own', nulls => 'read', others => 'all', future => 'all', preview =>};
+	my @seconds = cpu_of(\%chain, $migrations->('early'));
+	as_app('office', 'DROP TABLE ' . join ', ', map { "early$_, early_kind$_" } 1 .. 100);
+	push @seconds, map { cpu_of(\%chain, $_) } "$call true)", "$call false)", $migrations->('late');
+	die "tables are not placed\n"
+	  if q1('office', 'SELECT count(*) FROM converge.branch_tables WHERE by_rule') != $size + 200;
+	drop_chains();
+	return @seconds;
+}
+
+sub compare_schemas
+{
+	my $size = $ENV{TABLES} || 5000;
+	my ($small, $large) = map { [ cost_of_schema($_) ] } $size / 10, $size;
+	my @titles = (
+		'200 migrations, without a rule',
+		'the preview',
+		'placing them',
+		'200 migrations, with the rule');
+	printf
+	  "\n| CPU seconds | %d tables | %d tables | ratio |\n| --- | ---: | ---: | ---: |\n",
+	  $size / 10, $size;
+	row($titles[$_], '%.2f', $small->[$_], $large->[$_]) for 0 .. $#titles;
+	return;
+}
+
 local $| = 1;
 my @comparisons = grep { /^(?:\d+|large)$/ } @parts;
 my @recoveries = grep { /^(?:recover|backfill)/ } @parts;
@@ -434,3 +504,4 @@ $_ eq 'large' ? compare_large() : compare_sales($_) for @comparisons;
 time_reinitializations() if grep { $_ eq 'reinitialize' } @parts;
 print "\n| recovery | seconds | a writer's longest wait |\n| --- | ---: | ---: |\n" if @recoveries;
 /(\d+)/ ? recover_many($1) : recover_backfill() for @recoveries;
+compare_schemas() if grep { $_ eq 'schema' } @parts;

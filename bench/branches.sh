@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # bench/branches.sh: what branches cost, beside shops that hold all rows; see branches.pl.
-#   make -s bench-branches [ONLY="10 40 large reinitialize recover=40 backfill"] [SECONDS=n] [ROWS=n]
-#       [BUILD=quick]
+#   make -s bench-branches [ONLY="10 40 large reinitialize recover=40 backfill schema"] [SECONDS=n]
+#       [ROWS=n] [TABLES=n] [BUILD=quick]
 #   make -s bench-labels [ROWS=n]: what a label costs the writer; see labels.pl.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -19,4 +19,4 @@ as_user tee -a "$CVG_WORK/model/postgresql.conf" >/dev/null <<-CONF
 	client_min_messages = error
 CONF
 as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" ONLY="${ONLY:-}" ROWS="${ROWS:-}" \
-	SECONDS_EACH="${SECONDS_EACH:-}" perl "$CVG_SRC/bench/${1:-branches}.pl"
+	TABLES="${TABLES:-}" SECONDS_EACH="${SECONDS_EACH:-}" perl "$CVG_SRC/bench/${1:-branches}.pl"

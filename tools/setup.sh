@@ -159,7 +159,8 @@ optional_packages()
 	/usr/bin/python3 -c 'import alembic, psycopg2' 2>/dev/null || echo python3-alembic python3-psycopg2
 	/usr/bin/python3 -c 'import psycopg' 2>/dev/null || echo python3-psycopg
 	ruby -e 'require "active_record"; require "pg"' 2>/dev/null || echo ruby-activerecord ruby-pg
-	not_installed tryton-modules-sale tryton-modules-party-relationship tryton-proteus
+	not_installed tryton-modules-sale tryton-modules-party-relationship tryton-proteus \
+		tryton-modules-account-credit-limit
 	have_fuzzer || echo clang-22 libclang-rt-22-dev
 }
 

@@ -152,12 +152,17 @@ sub await_finding
 }
 
 # Tests that check() soon has no failure on these nodes.
-sub is_well_ok
+sub is_well_ok { my ($self, @names) = @_; return $self->_lacks_ok('fail', @names) }
+
+# Likewise, and no warning either, except that test servers have fsync off.
+sub has_no_warnings_ok { my ($self, @names) = @_; return $self->_lacks_ok('fail,warn', @names) }
+
+sub _lacks_ok
 {
-	my ($self, @names) = @_;
-	my $query = q{SELECT string_agg(subject || ': ' || finding, '; ') FROM converge.diagnostics
-		WHERE level = 'fail'};
-	Test::More::ok($_->happens($query, ''), 'nothing fails on ' . $_->name)
+	my ($self, $levels, @names) = @_;
+	my $query = "SELECT string_agg(subject || ': ' || finding, '; ') FROM converge.diagnostics
+		WHERE level = ANY ('{$levels}') AND subject <> 'setting fsync'";
+	Test::More::ok($_->happens($query, ''), "no finding is $levels on " . $_->name)
 	  or Test::More::diag($_->sql($query))
 	  for map { $self->node($_) } @names;
 	return;

@@ -36,7 +36,8 @@ our @SHARED = qw(account_invoice-account_move_line account_invoice_line-stock_mo
 sub new
 {
 	my ($class) = @_;
-	my $modules = 'proteus, psycopg2, trytond.modules.sale, trytond.modules.party_relationship';
+	my $modules = 'proteus, psycopg2, trytond.modules.sale, trytond.modules.party_relationship,'
+	  . 'trytond.modules.account_credit_limit';
 	Test::More::plan(skip_all => 'there is no Tryton (see tools/setup.sh)')
 	  if system("$PYTHON -B -c 'import $modules' 2>/dev/null") != 0;
 	return $class->SUPER::new;
@@ -74,11 +75,18 @@ sub run
 	return $out =~ s/\n\z//r;
 }
 
-# Activates a module at the office, with Tryton's migration tool.
+# Runs Tryton's migration tool at the office.
+sub migrate
+{
+	my ($self, @arguments) = @_;
+	return $self->run(office => qw(/usr/bin/trytond-admin -c /dev/null -d shop), @arguments);
+}
+
+# Activates a module.
 sub install
 {
 	my ($self, @arguments) = @_;
-	return $self->run(office => qw(/usr/bin/trytond-admin -c /dev/null -d shop -u), @arguments);
+	return $self->migrate('-u', @arguments);
 }
 
 # Logs in as a user, and does something.  Is given the node, the login, the action and its words.

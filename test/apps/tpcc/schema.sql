@@ -10,11 +10,9 @@ CREATE TABLE customer (
     w_id int, d_id int, c_id int, c_data text, balance numeric(12, 2) NOT NULL,
     ytd_payment numeric(12, 2) NOT NULL, deliveries int NOT NULL DEFAULT 0,
     PRIMARY KEY (w_id, d_id, c_id), FOREIGN KEY (w_id, d_id) REFERENCES district);
-
--- TPC-C gives this table no key, but a split table needs one.
 CREATE TABLE history (
-    h_id bigserial PRIMARY KEY, w_id int NOT NULL, d_id int, c_id int, amount numeric(6, 2),
-    h_data text, FOREIGN KEY (w_id, d_id, c_id) REFERENCES customer);
+    w_id int NOT NULL, d_id int, c_id int, amount numeric(6, 2), h_data text,
+    FOREIGN KEY (w_id, d_id, c_id) REFERENCES customer);
 CREATE TABLE orders (
     w_id int, d_id int, o_id int, c_id int, carrier int, line_count int NOT NULL,
     PRIMARY KEY (w_id, d_id, o_id), FOREIGN KEY (w_id, d_id, c_id) REFERENCES customer);

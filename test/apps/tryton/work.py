@@ -17,13 +17,28 @@ def one(model, *conditions):
 
 
 def found():
-    """Creates a company with all that a sale needs."""
-    from trytond.modules.account.tests import tools as account
-    from trytond.modules.account_invoice.tests import tools as invoice
-    from trytond.modules.company.tests.tools import create_company, get_company
+    """Creates the first company, with all that a sale needs."""
+    from trytond.modules.company.tests.tools import create_company
 
     create_company()
-    company = get_company()
+    open_books()
+
+
+def add_company(login):
+    """Creates another company, and a user who works there."""
+    party = Model.get("party.party")(name="Shop")
+    party.save()
+    company = Model.get("company.company")(party=party, currency=one("company.company").currency)
+    company.save()
+    add_user(login, company)
+
+
+def open_books():
+    """Gives the user's company all that a sale needs."""
+    from trytond.modules.account.tests import tools as account
+    from trytond.modules.account_invoice.tests import tools as invoice
+
+    company = Model.get("company.company")(config.get_config().context["company"])
     year = invoice.set_fiscalyear_invoice_sequences(account.create_fiscalyear(company))
     year.click("create_period")
     account.create_chart(company)
@@ -31,9 +46,11 @@ def found():
     Model.get("account.invoice.payment.method")(
         name="Cash", journal=one("account.journal", ("type", "=", "cash")),
         credit_account=accounts["cash"], debit_account=accounts["cash"]).save()
-    Model.get("product.category")(
-        name="Goods", accounting=True, account_expense=accounts["expense"],
-        account_revenue=accounts["revenue"]).save()
+    categories = Model.get("product.category")
+    goods, = categories.find([]) or [categories(name="Goods", accounting=True)]
+    goods.account_expense = accounts["expense"]
+    goods.account_revenue = accounts["revenue"]
+    goods.save()
 
 
 def add_product(name):
@@ -43,11 +60,12 @@ def add_product(name):
         account_category=one("product.category")).save()
 
 
-def add_user(login):
+def add_user(login, company=None):
+    company = company or one("company.company", ("id", "=", 1))
     user = Model.get("res.user")(name=login, login=login, password=PASSWORD)
     user.groups.extend(Model.get("res.group").find([]))
-    user.companies.append(one("company.company"))
-    user.company = one("company.company")
+    user.companies.append(Model.get("company.company")(company.id))
+    user.company = company
     user.save()
 
 
@@ -60,7 +78,7 @@ def relation_types():
     print(*sorted(kind.name for kind in Model.get("party.relation.type").find([])))
 
 
-def sell(product):
+def sell(product, remark=None):
     """A new customer orders, and gets a shipment and an invoice, which is paid."""
     from proteus import Wizard
 
@@ -70,6 +88,8 @@ def sell(product):
     line = sale.lines.new()
     line.product = one("product.product", ("name", "=", product))
     line.quantity = 2
+    line.unit_price = Decimal(10)
+    line.description = sale.comment = remark
     sale.click("quote")
     sale.click("confirm")
     shipment, = sale.shipments
@@ -80,6 +100,8 @@ def sell(product):
     payment = Wizard("account.invoice.pay", [invoice])
     payment.form.payment_method = one("account.invoice.payment.method")
     payment.execute("choice")
+    if remark:
+        Model.get("ir.note")(resource=sale, message=remark).save()
 
 
 def sales():
@@ -87,6 +109,12 @@ def sales():
     for sale in Model.get("sale.sale").find([], order=[("create_date", "ASC")]):
         (line,), (invoice,) = sale.lines, sale.invoices
         print(line.product.name, sale.create_uid.login, sale.state, invoice.number)
+
+
+def remarks():
+    """Prints the description of the line of each sale that is done."""
+    print(*sorted(sale.lines[0].description
+                  for sale in Model.get("sale.sale").find([("state", "=", "done")])))
 
 
 def log_in(login):

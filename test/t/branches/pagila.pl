@@ -18,25 +18,31 @@ $office->sql(
 my %branches = (leeds => 1, york => 2);
 my ($leeds, $york) = map { $chain->open_branch($_, $branches{$_}) } sort keys %branches;
 
-# rental and payment get the column by the recipe of docs/operations/chain.md
+my $call =
+  q{converge.set_schema_access('public', by => 'store_id', write => 'own', others => 'all'};
+my $preview = "SELECT reason FROM $call, preview => true) WHERE \"table\" =";
+like(
+	$owner->sql("$preview 'rental'::regclass"),
+	qr/\d{4} of its rows would refer to another shop's row of public.inventory/,
+	'the preview shows that customers rent from both stores');
+like($owner->sql("$preview 'staff'::regclass"), qr/its column "password"/,
+	'and names the password');
+
+# Only some partitions of payment have foreign keys.
+like($owner->sql("$preview 'payment'::regclass"), qr/^undecided/, 'payment is left to a person');
 my $updated = $office->sql('SELECT max(last_update) FROM rental');
-my %parents = (rental => 'inventory', payment => 'rental');
 $owner->sql(
-	"BEGIN; ALTER TABLE $_ ADD store_id int, DISABLE TRIGGER USER;
-	UPDATE $_ c SET store_id = p.store_id FROM $parents{$_} p
-		WHERE p.$parents{$_}_id = c.$parents{$_}_id;
-	ALTER TABLE $_ ENABLE TRIGGER USER, ALTER store_id SET NOT NULL,
-		ALTER store_id SET DEFAULT converge.branch_value()::int;
-	COMMIT") for qw(rental payment);
-is($office->sql('SELECT max(last_update) FROM rental'), $updated, 'no trigger has fired');
-$owner->sql(
-	q{SELECT converge.set_branch_access(t, read => 'all') FROM unnest('{actor, category, city,
-		country, film, film_actor, film_category, language, staff, store}'::regclass[]) t;
+	qq{SELECT converge.set_branch_access(t, 'all') FROM unnest('{staff, store}'::regclass[]) t;
 	SELECT converge.set_branch_access(t, 'all', 'all')
 		FROM unnest('{address, customer}'::regclass[]) t;
-	SELECT converge.set_branch_access('inventory', 'all', 'own', 'store_id');
-	SELECT converge.set_branch_access('rental', 'own', 'own', 'store_id');
-	SELECT converge.set_branch_access('payment', 'own', 'own', 'store_id')});
+	SELECT count(*) FROM $call);
+	SELECT converge.set_branch_access('payment', 'own', 'own', through => 'rental')});
+is($office->sql('SELECT max(last_update) FROM rental'), $updated, 'no trigger has fired');
+
+# The rows of a store, by the keys and not by the labels.
+my %own = (inventory => 'store_id = STORE');
+$own{rental} = "inventory_id IN (SELECT inventory_id FROM inventory WHERE $own{inventory})";
+$own{payment} = "rental_id IN (SELECT rental_id FROM rental WHERE $own{rental})";
 $chain->sync;
 
 # Each shop gets a customer, who rents and pays for a new copy of a film.
@@ -54,9 +60,10 @@ for my $name (sort keys %branches)
 		UPDATE rental SET return_date = now() WHERE return_date IS NULL");
 }
 $owner->sql(
-	q{ALTER TABLE rental ADD remark text; UPDATE rental SET remark = 'YORK_ONLY' WHERE store_id = 2;
+	q{ALTER TABLE rental ADD remark text; UPDATE rental SET remark = 'YORK_ONLY'
+		WHERE inventory_id IN (SELECT inventory_id FROM inventory WHERE store_id = 2);
 	UPDATE film SET rental_rate = rental_rate + 1; REFRESH MATERIALIZED VIEW rental_by_category});
-$leeds->fails_ok('UPDATE inventory SET film_id = 2',
+$leeds->fails_ok('INSERT INTO inventory (film_id, store_id) VALUES (1, 2)',
 	'42501', qr/own rows/, "another store's copies");
 $leeds->fails_ok('UPDATE film SET rental_rate = 0', '42501', qr/may not write/, 'the prices');
 $chain->sync;
@@ -69,7 +76,9 @@ for my $name (sort keys %branches)
 	{
 		my $digest = "SELECT count(*), sum(hashtext(t::text)) FROM $table t";
 		is( $chain->node($name)->sql($digest),
-			$office->sql($digest . ($parents{$table} ? " WHERE store_id = $branches{$name}" : '')),
+			$office->sql(
+				$digest . ($own{$table} ? " WHERE $own{$table}" =~ s/STORE/$branches{$name}/r : '')
+			),
 			"$name has its subset of $table");
 	}
 }

@@ -8,12 +8,14 @@ use Test::More;
 
 my $app = "$ENV{TESTDIR}/test/apps/tpcc";
 my @split = qw(warehouse district customer history orders new_order stock order_line);
-my $chain = Branches->new(
-	slurp_file("$app/schema.sql")
-	  . "SELECT converge.set_branch_access('item', read => 'all');"
-	  . join '',
-	map { "SELECT converge.set_branch_access('$_', 'own', 'own', 'w_id');" } @split);
+my $chain = Branches->new(slurp_file("$app/schema.sql"));
 my $office = $chain->node('office');
+is( $office->as_owner->sql(
+		q{SELECT read, write, count(*)
+		FROM converge.set_schema_access('public', by => 'w_id', write => 'own', others => 'all')
+		GROUP BY 1, 2 ORDER BY 1}),
+	"all|none|1\nown|own|8",
+	'one call places all tables, also the history without a key');
 my @shops = map { $chain->open_branch("w$_" => $_) } 1 .. 3;
 
 sub run_transactions
