@@ -36,11 +36,19 @@ office="host=$CVG_WORK port=10 dbname=postgres"
 	start 0
 	sql 0 "SELECT converge.create_group('office', '$office user=replicator')"
 	app 0 "CREATE TABLE price (item text PRIMARY KEY, cents int NOT NULL);
-		CREATE TABLE sale (id bigserial PRIMARY KEY, item text REFERENCES price, cents int,
-			shop_id int NOT NULL DEFAULT converge.branch_value()::int);
-		SELECT converge.set_branch_access('price', read => 'all');
-		SELECT converge.set_branch_access('sale', read => 'own', write => 'own', by => 'shop_id');
+		CREATE TABLE sale (id bigserial PRIMARY KEY, shop_id int NOT NULL);
+		CREATE TABLE sale_line (id bigserial PRIMARY KEY, sale_id bigint NOT NULL REFERENCES sale,
+			item text REFERENCES price, cents int);
 		INSERT INTO price VALUES ('tea', 240), ('bun', 180)"
+} >/dev/null
+
+call="converge.set_schema_access('public', by => 'shop_id', write => 'own', others => 'all')"
+say ""
+say "SELECT * FROM $call;"
+printf '%-10s %-5s %-6s %s\n' table read write reason
+app 0 "SELECT format('%-10s %-5s %-6s %s', \"table\", read, write, reason) FROM $call"
+say ""
+{
 	for n in $shops; do
 		name=${towns[n]}
 		start "$n"
@@ -54,12 +62,13 @@ office="host=$CVG_WORK port=10 dbname=postgres"
 sell()
 {
 	until [ -e "$CVG_WORK/stop" ]; do
-		app "$1" "INSERT INTO sale (item, cents) SELECT item, cents FROM price" || return
+		app "$1" "WITH s AS (INSERT INTO sale (shop_id) VALUES ($1) RETURNING id)
+			INSERT INTO sale_line (sale_id, item, cents) SELECT id, item, cents FROM s, price" || return
 		say "$1" >>"$CVG_WORK/sold"
 		sleep "0.0$1"
 	done
 }
-sold() { awk -v shop="${1:-}" 'shop == "" || $1 == shop { n += 2 } END { print n + 0 }' "$CVG_WORK/sold"; }
+sold() { awk -v shop="${1:-}" 'shop == "" || $1 == shop { n++ } END { print n + 0 }' "$CVG_WORK/sold"; }
 
 # report TEXT: say it, and let the shops sell some more.
 report()
@@ -68,7 +77,7 @@ report()
 
 	before=$(sold)
 	printf '%6d sales   %s\n' "$before" "$1"
-	until [ "$(sold)" -ge $((before + 200)) ]; do
+	until [ "$(sold)" -ge $((before + 100)) ]; do
 		[ "$(jobs -r | wc -l)" = "$BRANCHES" ] || die "a sale has failed"
 		sleep 0.1
 	done
@@ -97,13 +106,15 @@ touch "$CVG_WORK/stop"
 wait
 
 say ""
-printf '%-8s %8s %8s %8s %12s\n' node sold holds 'of shops' 'price of tea'
+printf '%-8s %8s %8s %8s %8s %12s\n' node sold holds lines 'of shops' 'price of tea'
 for n in 0 $shops; do sql "$n" "SELECT converge.wait_for_sync('1min')" >/dev/null; done
 for n in 0 $shops; do
-	read -r holds of tea <<<"$(sql "$n" "SELECT concat_ws(' ', count(paid_by), count(DISTINCT shop_id),
+	read -r holds of lines tea <<<"$(sql "$n" "SELECT concat_ws(' ', count(paid_by),
+		count(DISTINCT shop_id), (SELECT count(*) FROM sale_line),
 		(SELECT cents FROM price WHERE item = 'tea')) FROM sale")"
-	printf '%-8s %8s %8s %8s %12s\n' "${towns[n]}" "$(sold "$n")" "$holds" "$of" "$tea"
-	[ "$holds $tea" = "$(sold "${n#0}") 260" ] || die "${towns[n]} DOES NOT HAVE ITS SHARE"
+	printf '%-8s %8s %8s %8s %8s %12s\n' "${towns[n]}" "$(sold "$n")" "$holds" "$lines" "$of" "$tea"
+	[ "$holds $lines $tea" = "$(sold "${n#0}") $((2 * holds)) 260" ] ||
+		die "${towns[n]} DOES NOT HAVE ITS SHARE"
 done
 say ""
 say "The office has all sales, and each shop has its own."
