@@ -8,8 +8,8 @@
  *
  * What must hold: the nodes are equal; the second row has all its writes; the last new row has none
  * of the old ones; and each late update is in the row or on record.  In a *wild* history anybody
- * may insert the first key too, and only the first two hold.  The third does not hold either for a
- * new row that is older than the old one, once it is deleted.
+ * may insert the first key too, the old row may be attached again, and only the first two hold.
+ * The third does not hold either for a new row that is older than the old one, once it is deleted.
  */
 #include "core/row/replacements.h"
 #include "seeds.h"
@@ -141,14 +141,13 @@ meet(int n, int key, Row other, bool is_attached)
 	Row			here = is_attached ? other : node->rows[key];
 	Row			there = is_attached ? node->rows[key] : other;
 	CvgBuf		merged = cvg_new_buf();
-	bool		comes_in = cvg_is_replacement(removals, there.state, here.state, false);
+	bool		comes_in = (!is_attached || !is_alive(there)) &&
+		cvg_is_replacement(removals, there.state, here.state, false);
 	bool		is_disputed = false;
 
 	if (comes_in || cvg_is_replacement(removals, here.state, there.state, true))
 	{
-		Row			old = comes_in ? here : there;
-
-		accounted |= is_attached || !cvg_removal_covers(removals, old.state) ? old.writes : 0;
+		accounted |= comes_in ? here.writes : there.writes;
 		node->rows[key] = comes_in ? there : here;
 	}
 	else
@@ -315,6 +314,7 @@ run_history(void)
 {
 	int			loader = below(2) * below(NODES);
 	Row			staged = {};
+	Row			removed;
 	uint64		loaded = 0;
 	bool		is_older = false;
 
@@ -334,8 +334,9 @@ run_history(void)
 		if (staged.state.len == 0 && below(2) == 0)
 			staged = stage(loader);
 		is_older = staged.writes == 1;
+		removed = nodes[0].rows[RELOADED];
 		loaded = reload(loader, staged);
-		staged = (Row) {};
+		staged = is_wild && is_alive(removed) && below(2) == 0 ? removed : (Row) {};
 	}
 	live(below(STEPS));
 	deliver_all();

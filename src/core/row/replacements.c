@@ -48,11 +48,11 @@ cvg_removals_after(CvgRemovals removals, CvgDot birth)
 }
 
 bool
-cvg_removal_covers(CvgRemovals removals, CvgSlice state)
+cvg_was_rewritten(CvgRemovals removals, CvgSlice state)
 {
 	foreach_removal(issuer, removals)
 	{
-		if (issuer->had.len > 0 && cvg_rowstate_covered(state, issuer->had))
+		if (issuer->rewrites && cvg_rowstate_covered(state, issuer->had))
 			return true;
 	}
 	return false;

@@ -30,6 +30,7 @@ typedef struct CvgRemoval
 	CvgSlice	had;			/* only of the issuer: a clock of the writes that it had */
 	CvgSlice	ran;			/* only of the others: see cvg_removals_ran() */
 	CvgStamp	founded;		/* of the group, or 0; the rows of its first dump are older */
+	bool		rewrites;		/* the issuer inserts its own copies of the rows again */
 } CvgRemoval;
 
 /* All such notes about one table. */
@@ -45,8 +46,10 @@ extern CvgSlice cvg_removals_ran(CvgRemovals removals);
 /* Count the commands whose issuers had seen an insert, and that may thus have removed its row. */
 extern int	cvg_removals_after(CvgRemovals removals, CvgDot birth);
 
-/* Had the issuer of a command all writes of a row?  Then that node has accounted for them. */
-extern bool cvg_removal_covers(CvgRemovals removals, CvgSlice state);
+/*
+ * Had an issuer that "rewrites" all writes of a row?  Then its replacement has lost none of them.
+ */
+extern bool cvg_was_rewritten(CvgRemovals removals, CvgSlice state);
 
 /*
  * Is "row" the replacement of "other"?  Both are states of one key, alive or not.  "is_in_place"

@@ -16,6 +16,7 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_values.h"
@@ -25,6 +26,7 @@
 #include "storage/merge/old_edited.h"
 #include "storage/merge/old_paths.h"
 #include "storage/merge/unit_value.h"
+#include "storage/rows/relog.h"
 #include "utils/timestamp.h"
 
 /*
@@ -677,4 +679,15 @@ cvg_values_merge(RowWork *w)
 	w->incomplete |= w->merged_unknown;
 	if (from_state && !w->incomplete)
 		show_units(w);
+}
+
+void
+cvg_relog_if_irregular(RowWork *w)
+{
+	if (likely(!w->is_irregular) || (w->ap->resyncing && !w->is_disputed))
+		return;
+	cvg_owner_pause(w->ap);
+	CommandCounterIncrement();
+	(void) cvg_relog_row(w->rel, w->key.bytes);
+	cvg_owner_resume(w->ap);
 }

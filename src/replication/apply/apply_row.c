@@ -732,6 +732,7 @@ begin_shelved(CvgApply *ap, CvgStore *store, CvgOp op, const CvgShelved *row, Cv
 
 	*change = (CvgChange) {.op = op,.state = row->state,.key = key};
 	begin_work(w, ap, cvg_map_loose(ap, store->info->desc, store, false), change);
+	w->is_irregular = false;
 	w->shelved[CVG_ROW_QUARANTINED] = *row;
 	return w;
 }
@@ -751,8 +752,11 @@ cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
 	RowWork    *w = begin_shelved(ap, store, CVG_OP_UPDATE, row, row->key);
 	CvgFoundRow	found = {row->state, cvg_row_version(&row->tid)};
+	bool		is_settled = cvg_shelved_settle(&w->at, CVG_ROW_QUARANTINED, &found);
 
-	return cvg_shelved_settle(&w->at, CVG_ROW_QUARANTINED, &found);
+	if (w->is_disputed)
+		cvg_relog_if_irregular(w);
+	return is_settled;
 }
 
 /*
@@ -884,13 +888,7 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		cvg_refuse_ahead(ap->ahead, "a missing row is replaced");
 		cvg_resent_note(w->rel->rootid, ap->header.origin);
 	}
-	if (unlikely(w->is_irregular) && (!ap->resyncing || w->is_disputed))
-	{
-		cvg_owner_pause(ap);
-		CommandCounterIncrement();
-		(void) cvg_relog_row(w->rel, w->key.bytes);
-		cvg_owner_resume(ap);
-	}
+	cvg_relog_if_irregular(w);
 	ap->counts.rows++;
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);

@@ -129,6 +129,9 @@ extern void cvg_values_note_carried(RowInput *in);
 /* Fold all inputs into the local state; apply_merge.c. */
 extern void cvg_values_merge(RowWork *w);
 
+/* After the merged row is stored, log it again if other nodes may have merged it otherwise. */
+extern void cvg_relog_if_irregular(RowWork *w);
+
 /*
  * Put the merged row into target->fresh.  For a live row, the result is "changed" for cvg_row_update().  For
  * any other, w->target is set if it was not known.

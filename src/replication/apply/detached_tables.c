@@ -164,7 +164,7 @@ remove_replaced(RowWork *w, CvgSlice new_image)
 		a->ops->wake(a, true, false);
 	else if (!a->ops->take(a, a->location, &a->found))
 		return true;
-	if (!cvg_removal_covers(w->map->takers->removals, a->found.state))
+	if (!cvg_was_rewritten(w->map->takers->removals, a->found.state))
 		record_replaced(w, a->found.state, image,
 						cvg_rowstate_alive(a->change, a->policy) ? new_image : cvg_slice(NULL, 0));
 	return true;
@@ -177,11 +177,15 @@ cvg_was_replaced(CvgArrival *a)
 	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
 
 	if (w->map->store->plain != NULL || a->found.state.len == 0 ||
-		cvg_have_same_birth(a->found.state, row->state) ||
-		!cvg_is_replacement(takers_for(w)->removals, a->found.state, row->state, true))
+		cvg_have_same_birth(a->found.state, row->state))
 		return false;
-	record_kept_out(w, row->state, row->image);
-	return true;
+	if (cvg_is_replacement(takers_for(w)->removals, a->found.state, row->state, true))
+	{
+		record_kept_out(w, row->state, row->image);
+		return true;
+	}
+	w->is_disputed |= w->map->takers->has_removals;
+	return false;
 }
 
 bool
@@ -275,7 +279,7 @@ meet_other_row(RowWork *w, const CvgTakers *takers, const CvgChange *sent)
 	}
 	if (cvg_is_replacement(takers->removals, a->found.state, a->change, !is_attached))
 	{
-		if (!cvg_removal_covers(takers->removals, a->change))
+		if (!cvg_was_rewritten(takers->removals, a->change))
 			record_kept_out(w, a->change, image);
 		return true;
 	}

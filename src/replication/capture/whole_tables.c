@@ -169,6 +169,11 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	is_other = cvg_rowstate_compare(grave.state, state) == CVG_BEFORE ||
 		(cvg_dots_cmp(cvg_rowstate_birth(state), cvg_rowstate_birth(grave.state)) != 0 &&
 		 cvg_find_trigger(w->relation->trigdesc, CVG_TRIGGER_DELETED) == NULL);
+
+	/* the deleted row may have replaced this one, which the quarantine then finds out */
+	if (cvg_command_is_foreign() &&
+		cvg_is_replacement(scan->takers->removals, grave.state, state, false))
+		is_other = false;
 	if (is_other && cvg_command_is_foreign())
 	{
 		scan->has_put_off = true;

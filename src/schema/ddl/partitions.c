@@ -265,7 +265,7 @@ replace_counted_rows(Oid root)
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 		counts |= cvg_column_is_counter(&rel->columns[i]);
 	if (counts)
-		cvg_note_own_removal(root, InvalidOid);
+		cvg_note_own_removal(root, InvalidOid, true);
 }
 
 /*

@@ -119,9 +119,10 @@ typedef struct CvgRemovalNote
 	const char *taker;
 	int64		taker_number;
 
-	/* the clocks of a CvgRemoval; a note with "had" is the issuer's, and asks for nothing */
+	/* the fields of a CvgRemoval; a note with "had" is the issuer's, and asks for nothing */
 	const char *had;
 	const char *ran;
+	bool		rewrites;
 } CvgRemovalNote;
 
 /* With this order, a branch may hand in all that it reads (node/catalog/recovery.h). */

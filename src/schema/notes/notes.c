@@ -87,7 +87,7 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(partition_removed, seen, INTEGER), FIELD(partition_removed, kept, STRING),
 		FIELD(partition_removed, taker_schema, STRING), FIELD(partition_removed, taker, STRING),
 		FIELD(partition_removed, taker_number, INTEGER), FIELD(partition_removed, had, STRING),
-		FIELD(partition_removed, ran, STRING)}},
+		FIELD(partition_removed, ran, STRING), FIELD(partition_removed, rewrites, BOOLEAN)}},
 	[CVG_NOTE_OPTIONS] = {"options", {
 		FIELD(options, granularity, INTEGER), FIELD(options, on_delete, INTEGER)}},
 	[CVG_NOTE_MADE_LOCAL] = {"made_local", {FIELD(made_local, was_partition, BOOLEAN)}},

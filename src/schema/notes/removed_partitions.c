@@ -165,7 +165,7 @@ write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
 }
 
 void
-cvg_note_own_removal(Oid root, Oid taker)
+cvg_note_own_removal(Oid root, Oid taker, bool rewrites)
 {
 	CvgDb	   *db = cvg_db();
 	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
@@ -182,6 +182,7 @@ cvg_note_own_removal(Oid root, Oid taker)
 					   cvg_xactlog_stamp(db), &had) != CVG_OK)
 		cvg_report_stable_too_large();
 	note.partition_removed.had = clock_text(cvg_buf_slice(&had));
+	note.partition_removed.rewrites = rewrites;
 	name_taker(&note.partition_removed, taker);
 	cvg_note_write(&note);
 }

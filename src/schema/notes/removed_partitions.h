@@ -42,9 +42,9 @@ extern void cvg_note_rows_taken(Oid root, Oid taker);
 
 /*
  * Tell all nodes that our command has detached the table "taker", or for InvalidOid that it has
- * removed rows in another way (storage/quarantine/takers.c).
+ * removed rows in another way (storage/quarantine/takers.c).  See CvgRemoval for "rewrites".
  */
-extern void cvg_note_own_removal(Oid root, Oid taker);
+extern void cvg_note_own_removal(Oid root, Oid taker, bool rewrites);
 
 /*
  * Handle another node's note that it has removed a partition: log those rows again that it wrote

@@ -113,7 +113,8 @@ cvg_takers(Oid root)
 		if (cvg_branch_find(cvg_command_author(note->id)) != NULL)
 			continue;
 		taker->note = (CvgRemoval) {cvg_command_dot(note->id), clock_in(facts, "had"),
-									clock_in(facts, "ran"), cvg_group_id_stamp(cvg_group_id)};
+									clock_in(facts, "ran"), cvg_group_id_stamp(cvg_group_id),
+									cvg_facts_boolean(facts, "rewrites")};
 		takers->removals.notes[takers->removals.n++] = taker->note;
 		if (taker->note.had.len == 0 || cvg_facts_string(facts, "taker")[0] == '\0')
 			continue;

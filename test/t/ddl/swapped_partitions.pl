@@ -168,6 +168,26 @@ is( $_->sql('SELECT ' . rows_of('waiting')),
 is($b->sql(q{SELECT lost ->> 'n' FROM converge.losses WHERE "table" = 'waiting'::regclass}),
 	'105', 'which is on record');
 
+# A detached partition comes back, while b inserts its keys again, and deletes one of these rows.
+run($a, 'back',
+	'CREATE TABLE T (id int PRIMARY KEY, v text, n converge.counter DEFAULT 0)
+		PARTITION BY RANGE (id)',
+	"CREATE TABLE T_2 PARTITION OF T $low",
+	"INSERT INTO T VALUES (1, 'old', 100), (2, 'old', 100)",
+	'ALTER TABLE T DETACH PARTITION T_2', $create);
+$g->sync;
+$g->pause;
+run($b, 'back', $reload, 'DELETE FROM T WHERE id = 2', 'UPDATE T_2 SET n = n + 5');
+run($a, 'back', 'DROP TABLE T_3', $attach, 'UPDATE T SET n = n + 20');
+hear($b, $a);
+$g->resume;
+$g->sync for 1, 2;
+$_->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0') for $g->nodes;
+$g->converged_ok('a partition that is attached again', 'back');
+ok( $a->sql(
+		q{SELECT 1 FROM converge.losses WHERE "table" = 'back'::regclass AND lost ->> 'v' = 'old'}),
+	'its old rows are on record');
+
 # A copy in a local table has the states of the rows that are detached.
 for my $copiers ([$a], [ $a, $b ])
 {
