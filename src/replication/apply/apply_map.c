@@ -220,14 +220,14 @@ is_for(const CvgMap *map, CvgSlice writer)
 
 /*
  * Changes to a table that was dropped or unreplicated here are passed over.  A table of that name
- * that was created since is a different one, and has yet to be replicated.
+ * that was created since is a different one, and has yet to be replicated, unless it is a partition.
  */
 static bool
 is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 {
 	Oid			here = cvg_relation_named(cvg_slice_string(theirs->schema), cvg_slice_string(theirs->table));
 
-	return !OidIsValid(here) || here == past->relid || cvg_registration_find(here, NULL);
+	return !OidIsValid(here) || here == past->relid || OidIsValid(cvg_registered_root(here));
 }
 
 /*

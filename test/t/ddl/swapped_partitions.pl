@@ -33,6 +33,10 @@ my %swaps = (
 	reloaded_at_once =>
 	  { run => ["BEGIN; DROP TABLE T_1; $create; $reload; COMMIT"], dropped => 1 },
 	reloaded_by_c => { run => [ 'DROP TABLE T_1', $create ], dropped => 1, by_c => 1 },
+	name_reused => {
+		run => [ $detach, "BEGIN; DROP TABLE T_1; @{[ $create =~ s/T_3/T_1/r ]}; $reload; COMMIT" ],
+		dropped => 1
+	},
 	retired => { run => [ $detach, $attach, 'DROP TABLE T_1' ], dropped => 1 });
 
 sub run
