@@ -3,8 +3,8 @@
  * label_batches.c
  *	  Collecting the rows because of which a transaction has yet to compute labels (relabel.c).
  *
- * A batch may outlast a migration of its table.  It therefore takes rows only until some relation
- * changes, and is used only if its columns still have their types.
+ * A batch may outlast a migration of its table.  It therefore takes rows, and is used, only while
+ * its columns still have their types.
  *
  *-------------------------------------------------------------------------
  */
@@ -173,8 +173,8 @@ begin_batch(CvgBatchKind kind, Oid relid, List *columns)
 	CvgLabelBatch *batch = palloc_object(CvgLabelBatch);
 	AttrNumber	n = 0;
 
-	*batch = (CvgLabelBatch) {kind, relid, cvg_relations_version(), GetCurrentSubTransactionId(),
-		list_copy(columns), CreateTemplateTupleDesc(list_length(columns) + 1),.mcxt = mcxt};
+	*batch = (CvgLabelBatch) {kind, relid, GetCurrentSubTransactionId(), list_copy(columns),
+		CreateTemplateTupleDesc(list_length(columns) + 1),.mcxt = mcxt};
 	foreach_int(attnum, batch->columns)
 		TupleDescInitEntry(batch->desc, ++n, psprintf("c%d", attnum), get_atttype(relid, attnum),
 						   -1, 0);
@@ -208,21 +208,30 @@ is_outer(const CvgLabelBatch *batch)
 	return batch->subxact < GetCurrentSubTransactionId();
 }
 
-/* Return the batch that takes rows of this kind and table, or NULL. */
-static CvgLabelBatch *
-open_batch(CvgBatchKind kind, Oid relid)
+/* Has a batch these columns of its table, with the types that they have now? */
+static bool
+has_columns(const CvgLabelBatch *batch, List *columns)
 {
-	for (int i = list_length(cvg_label_batches) - 1; i >= 0; i--)
-	{
-		CvgLabelBatch *batch = list_nth(cvg_label_batches, i);
+	bool		fits = equal(batch->columns, columns);
 
-		if (batch->version != cvg_relations_version())
-			break;
+	for (int i = 0; fits && i < list_length(columns); i++)
+		fits = TupleDescAttr(batch->desc, i)->atttypid ==
+			get_atttype(batch->relid, list_nth_int(columns, i));
+	return fits;
+}
+
+/* Return the batch that takes rows of this kind, with these columns of a table. */
+static CvgLabelBatch *
+open_batch(CvgBatchKind kind, Oid relid, List *columns)
+{
+	foreach_ptr(CvgLabelBatch, batch, cvg_label_batches)
+	{
 		if (batch->kind == kind && batch->relid == relid &&
-			(waits_for_commit(kind) || batch->subxact == GetCurrentSubTransactionId()))
+			(waits_for_commit(kind) || batch->subxact == GetCurrentSubTransactionId()) &&
+			has_columns(batch, columns))
 			return batch;
 	}
-	return NULL;
+	return begin_batch(kind, relid, columns);
 }
 
 /* Return the number in a table or partition of a column of that table, or of an ancestor. */
@@ -267,13 +276,10 @@ void
 cvg_batch_add_row(CvgBatchKind kind, Relation rel, TupleTableSlot *row)
 {
 	const CvgRel *info = cvg_rel(rel);
-	CvgLabelBatch *batch = open_batch(kind, RelationGetRelid(rel));
 
-	if (info == NULL || info->desc->nkeys == 0)
-		return;
-	if (batch == NULL)
-		batch = begin_batch(kind, info->relid, key_columns(info));
-	add_to_batch(batch, rel, row, (CvgLabel) {CVG_LABEL_OFFICES});
+	if (info != NULL && info->desc->nkeys > 0)
+		add_to_batch(open_batch(kind, RelationGetRelid(rel), key_columns(info)), rel, row,
+					 (CvgLabel) {CVG_LABEL_OFFICES});
 }
 
 void
@@ -336,12 +342,10 @@ cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after
 	foreach_oid(parent, lcons_oid(relid, relid != info->rootid ? get_partition_ancestors(relid) :
 								  NIL))
 	{
-		CvgLabelBatch *batch = open_batch(kind, parent);
+		List	   *columns = known_parent(parent)->columns;
 
-		if (batch == NULL && known_parent(parent)->columns != NIL)
-			batch = begin_batch(kind, parent, known_parent(parent)->columns);
-		if (batch != NULL)
-			add_to_batch(batch, rel, after != NULL ? after : before,
+		if (columns != NIL)
+			add_to_batch(open_batch(kind, parent, columns), rel, after != NULL ? after : before,
 						 cvg_label_of_value(att->atttypid, split->is_label, value, false));
 	}
 }
@@ -430,13 +434,10 @@ char *
 cvg_batch_join_key(const CvgLabelBatch *batch)
 {
 	const CvgRel *rel = get_rel_name(batch->relid) != NULL ? cvg_rel_by_oid(batch->relid) : NULL;
-	bool		fits = rel != NULL && equal(key_columns(rel), batch->columns);
 	StringInfo	out = makeStringInfo();
 	Relation	index;
 
-	foreach_int(attnum, batch->columns)
-		fits = fits && OidIsValid(type_in_batch(batch, attnum));
-	if (!fits)
+	if (rel == NULL || !has_columns(batch, key_columns(rel)))
 		return NULL;
 	index = index_open(rel->key_index, AccessShareLock);
 	for (int i = 0; i < rel->desc->nkeys; i++)

@@ -27,7 +27,6 @@ typedef struct CvgLabelBatch
 {
 	CvgBatchKind kind;
 	Oid			relid;
-	uint64		version;		/* the cvg_relations_version() for which it takes rows */
 	SubTransactionId subxact;	/* in which it has begun */
 	List	   *columns;		/* their attribute numbers */
 	TupleDesc	desc;
