@@ -72,16 +72,18 @@ is_binding(const CvgReference *key)
 	return !key->is_partial && (key->is_required || key->cascades);
 }
 
-/* Return the keys of a table, and for each table that it inherits from one without columns. */
+/* Return a table's keys to others, and one without columns for each that it inherits from. */
 static List *
 keys_of(Oid relid)
 {
-	List	   *keys = cvg_references_from(relid);
+	List	   *keys = NIL;
 	Relation	catalog = table_open(InheritsRelationId, AccessShareLock);
 	ScanKeyData child;
 	SysScanDesc scan;
 	HeapTuple	tuple;
 
+	foreach_ptr(CvgReference, key, cvg_references_from(relid))
+		keys = key->parent != relid ? lappend(keys, key) : keys;
 	ScanKeyInit(&child, Anum_pg_inherits_inhrelid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(relid));
 	scan = systable_beginscan(catalog, InheritsRelidSeqnoIndexId, true, NULL, 1, &child);

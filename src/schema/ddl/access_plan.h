@@ -39,7 +39,7 @@ typedef struct CvgPlanned
 	bool		has_label;
 	const char *reason;
 	const char *arguments;		/* of set_branch_access(); if read is NULL, a proposal or NULL */
-	List	   *keys;			/* cvg_references_from() */
+	List	   *keys;			/* its foreign keys to other tables (CvgReference *) */
 	List	   *sources;		/* of a child, those of them that lead to its parents */
 } CvgPlanned;
 

@@ -12,19 +12,18 @@
 #include "node/compat.h"
 
 #include "catalog/namespace.h"
-#include "catalog/pg_constraint.h"
 #include "commands/trigger.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
 #include "node/sql/sql.h"
 #include "schema/replicate/label_links.h"
+#include "schema/replicate/references.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/regproc.h"
-#include "utils/syscache.h"
 
 /* Return the place in a list of the link that has this parent and these columns, or -1. */
 static int
@@ -50,15 +49,7 @@ add_link(List *links, CvgLabelLink *link)
 	return find_link(links, link) < 0 ? lappend(links, link) : links;
 }
 
-/* Has the server made this foreign key for a partition, on either side of another? */
-static bool
-is_derived(Oid constraint)
-{
-	return OidIsValid(GetSysCacheOid1(CONSTROID, Anum_pg_constraint_conparentid,
-									  ObjectIdGetDatum(constraint)));
-}
-
-/* Return the candidates of a table. */
+/* Return the candidates of a table.  This waits for no lock on it. */
 static List *
 find_candidates(Oid relid)
 {
@@ -67,23 +58,18 @@ find_candidates(Oid relid)
 
 	foreach_ptr(CvgLabelLink, link, sources != NULL ? sources->links : NIL)
 		links = add_link(links, link);
-	cvg_foreach_relation(member, cvg_table_tree(relid, AccessShareLock), AccessShareLock)
+	foreach_ptr(CvgReference, key, cvg_references_from(relid))
 	{
-		foreach_node(ForeignKeyCacheInfo, key, copyObject(RelationGetFKeyList(member)))
-		{
-			CvgLabelLink *link = palloc0_object(CvgLabelLink);
+		CvgLabelLink *link = palloc0_object(CvgLabelLink);
 
-			link->parent = key->confrelid;
-			link->ncolumns = (int16) key->nkeys;
-			for (int i = 0; i < key->nkeys; i++)
-			{
-				link->columns[i] = get_attnum(relid,
-											  get_attname(key->conrelid, key->conkey[i], false));
-				link->parent_columns[i] = key->confkey[i];
-			}
-			if (!is_derived(key->conoid))
-				links = add_link(links, link);
+		link->parent = key->referred;
+		link->ncolumns = (int16) list_length(key->columns);
+		for (int i = 0; i < link->ncolumns; i++)
+		{
+			link->columns[i] = get_attnum(relid, list_nth(key->columns, i));
+			link->parent_columns[i] = get_attnum(link->parent, list_nth(key->parent_columns, i));
 		}
+		links = add_link(links, link);
 	}
 	return links;
 }

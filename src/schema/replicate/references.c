@@ -21,7 +21,7 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* Append the key in a row of pg_constraint to a list, if it is one between two tables. */
+/* Append the key in a row of pg_constraint to a list, if it is a foreign key as declared. */
 static List *
 add_reference(List *references, HeapTuple tuple)
 {
@@ -35,7 +35,7 @@ add_reference(List *references, HeapTuple tuple)
 		return references;
 	key = palloc_object(CvgReference);
 	*key = (CvgReference) {cvg_root_table(form->conrelid), cvg_root_table(form->confrelid),
-		.is_required = true,.cascades = form->confdeltype == FKCONSTR_ACTION_CASCADE};
+		form->confrelid,.is_required = true,.cascades = form->confdeltype == FKCONSTR_ACTION_CASCADE};
 	key->is_partial = key->child != form->conrelid || key->parent != form->confrelid;
 	DeconstructFkConstraintRow(tuple, &n, referring, referred, NULL, NULL, NULL, NULL, NULL);
 	for (int i = 0; i < n; i++)
@@ -50,7 +50,7 @@ add_reference(List *references, HeapTuple tuple)
 		key->parent_columns = lappend(key->parent_columns, name);
 		key->is_required &= ((Form_pg_attribute) GETSTRUCT(column))->attnotnull;
 	}
-	return key->child != key->parent ? lappend(references, key) : references;
+	return lappend(references, key);
 }
 
 List *

@@ -15,11 +15,12 @@
 
 #include "nodes/pg_list.h"
 
-/* A foreign key between two tables, neither of which is a partition. */
+/* A foreign key between tables that are not partitions.  They may be the same. */
 typedef struct CvgReference
 {
 	Oid			child;
 	Oid			parent;
+	Oid			referred;		/* the parent, or the partition of it that the key names */
 	List	   *columns;		/* the names of the referring columns */
 	List	   *parent_columns;
 	bool		is_required;	/* are all referring columns NOT NULL? */
@@ -27,10 +28,10 @@ typedef struct CvgReference
 	bool		is_partial;		/* is it really from or to a single partition? */
 } CvgReference;
 
-/* Return the keys (CvgReference *) from a locked table to other tables. */
+/* Return the keys (CvgReference *) from a table. */
 extern List *cvg_references_from(Oid relid);
 
-/* Return the keys from other tables to a table.  One may come more than once. */
+/* Return the keys to a table.  One may come more than once. */
 extern List *cvg_references_to(Oid relid);
 
 #endif							/* CVG_REPLICATE_REFERENCES_H */
