@@ -35,4 +35,4 @@ COMMENT ON FUNCTION converge.label_children() IS
 CREATE FUNCTION converge.new_row_id() RETURNS converge.row_state
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'new_row_id';
 COMMENT ON FUNCTION converge.new_row_id() IS
-    'internal: the default of the column _branch_row in a copy of its table';
+    'implementation of the default of the column _branch_row in a copy of its table';

@@ -139,12 +139,13 @@ remove_labels(void)
 {
 	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(
 		"SELECT DISTINCT tgrelid FROM pg_trigger WHERE tgparentid = 0"
-		"   AND tgname IN ('" CVG_TRIGGER_LABEL "', '" CVG_TRIGGER_CHILDREN "')"
-		"   AND tgrelid NOT IN (SELECT relid FROM converge.replicated)", ""))
+		"   AND tgname IN ('" CVG_TRIGGER_LABEL "', '" CVG_TRIGGER_CHILDREN "')", ""))
 	{
 		Oid			relid = atooid(row[0]);
 		const CvgLabelSources *sources = cvg_label_sources_of(relid);
 
+		if (cvg_registration_find(relid, NULL))
+			continue;
 		cvg_drop_trigger(relid, CVG_TRIGGER_CHILDREN);
 		cvg_drop_trigger(relid, CVG_TRIGGER_LABEL);
 		cvg_drop_label_checks(relid, cvg_run_command);

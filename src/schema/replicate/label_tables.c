@@ -101,8 +101,8 @@ prepare_parent(Oid parent)
 
 /*
  * Return the condition that element i of a label is the value of a column, unless the label is in
- * the array "exempt".  With "if_any", a row without a value passes too.  The condition names nothing
- * of ours, so that a dump of the table loads without the extension.
+ * the array "exempt".  With "if_any", a row without a value passes too.  The condition names
+ * nothing of ours, so that a dump of the table loads without the extension.
  */
 static char *
 check_condition(int i, Oid relid, AttrNumber attnum, const char *exempt, bool if_any)

@@ -79,7 +79,7 @@ extern bool cvg_label_owners_agree(const CvgLabelSources *a, const CvgLabelSourc
 
 /*
  * Return the OIDs of the tables with a link to one that has or had one of these names (RangeVar *),
- * without their partitions.  A NULL table stands for all in a schema.  This reads all of pg_trigger.
+ * without their partitions.  A NULL table stands for all in a schema.  This scans pg_trigger.
  */
 extern List *cvg_label_children_named(List *parents);
 

@@ -76,6 +76,8 @@ cmp_ok(scalar(grep { /: immutable$/ } @promised),
 $kept{s/^operator converge_internal\.\|\|/operator converge.||/r} = 1 for keys %kept;
 # so has the converge.state() that views of 1.1.0 call
 $kept{s/^function converge\.state\(.*: returns \K.*/converge.row_state/r} = 1 for keys %kept;
+# set_branch_access() has three more parameters, with defaults
+$kept{s/^function converge\.set_branch_access\(.*\K,text,text,name\)/)/r} = 1 for keys %kept;
 is(join("\n", grep { !$kept{$_} } @promised),
 	'', 'functions, operators, casts and types keep what they have promised');
 
