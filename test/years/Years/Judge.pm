@@ -16,7 +16,8 @@ use Years::Errors;
 my $DECISION = <<'SQL';
 CASE WHEN code = 'link_paused' THEN command
 	WHEN code = 'data_lost'
-	AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
+	AND NOT EXISTS (SELECT FROM converge.tables t
+		WHERE t."table" = to_regclass(substring(subject, '^table (\S+)$'))) THEN command
 	WHEN code = 'number_lost' THEN
 	format('SELECT FROM converge.acknowledge(%L);', substring(subject, '^table (.*)'))
 	WHEN code IN ('rows_quarantined', 'data_lost') THEN (
