@@ -364,7 +364,9 @@ delay_of_branch(CvgDb *db, const CvgNamedBranch *branch)
 										GetCurrentTimestamp()) >= cvg_call_patience_ms() &&
 		!(cvg_member_get(db, branch->name, &member) && member.server_pid != 0))
 		return (CvgDelay) {"branch does not call, and the others wait until it has handed in",
-		psprintf("Start the branch, or see converge.check() there. %s", without)};
+		psprintf("Start the branch, or see converge.check() there. If it is linked to another "
+				 "office, pause that one there with converge.peer_pause() until the recovery is "
+				 "over. %s", without)};
 	return (CvgDelay) {0};
 }
 

@@ -162,7 +162,7 @@ is_copied_from(CvgDb *db, CvgPeerSlot *peer)
 /*
  * Put the slot of a peer without a link to rest.  Its failures are forgotten if the peer is known
  * to be up, since others take them to mean that it cannot be reached.  So are the verdicts about a
- * branch and its stuck entry, which nothing would revise.
+ * branch and its stuck entry, which nothing would revise, but not what it owes when it next calls.
  */
 static void
 rest(CvgDb *db, CvgPeerSlot *peer, const CvgMemberSlot *member)
@@ -173,7 +173,7 @@ rest(CvgDb *db, CvgPeerSlot *peer, const CvgMemberSlot *member)
 	if (peer->back)
 		peer->retry_at = peer->unanswered_at = 0;
 	peer->greeted = peer->back = false;
-	peer->verdicts = 0;
+	peer->verdicts &= CVG_VERDICT_OWES_OFFER | CVG_VERDICT_OWES_COUNTS;
 	if (member->branch != 0)
 		cvg_stuck_forget(db, peer->name);
 	peer->state = CVG_PEER_OFF;

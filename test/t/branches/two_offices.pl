@@ -34,4 +34,17 @@ ok($office->happens($link, 'streaming'), 'it links back when the branch comes');
 $chain->do_close('leeds');
 ok($depot->happens($link, qr/failed|offline/), 'a branch that reports to nobody is missed');
 
+# A named branch must be linked to the office that recovers from it.
+$chain->do_sync;
+$chain->do_save_office('backup');
+$chain->do_cut(leeds => 'office');
+$depot->wait_for($link, 'streaming');
+$chain->do_restore_office;
+$chain->proxy('heal leeds>office');
+$office->sql(q{SELECT converge.recover_from('leeds')});
+my $advice = q{SELECT what_to_do FROM converge.diagnostics WHERE code = 'recovery_waiting'};
+ok($office->happens($advice, qr/linked to another office, pause/), 'check() says so');
+$leeds->sql(q{SELECT converge.peer_pause('depot')});
+ok($office->happens($state, 'active'), 'and the recovery ends after its advice');
+
 done_testing();
