@@ -55,8 +55,8 @@ check_drop_index(List *names, bool concurrent)
 	 * The event trigger refuses an ordinary drop of the key afterwards, but knows the key only by
 	 * its recorded OID, which is outdated after REINDEX CONCURRENTLY.
 	 */
-	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) &&
-		cvg_registration_find(relid, &reg) && reg.key_index == indexid)
+	if (cvg_registration_find(relid, &reg) && reg.key_index == indexid &&
+		(concurrent || !OidIsValid(cvg_registration_by_key(indexid))))
 		cvg_refuse_change(relid, "Replication requires the index that identifies its rows.");
 }
 

@@ -34,7 +34,7 @@
 #include "utils/syscache.h"
 
 /*
- * Lists the objects that depend on the state column of table $1 or its partitions, except index $2.
+ * Lists the objects that depend on the state column of the tables $1, except index $2.
  * Views are named instead of their rules; names follow the caller's search_path.
  */
 static const char dependents_query[] =
@@ -47,8 +47,8 @@ static const char dependents_query[] =
 	"LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) "
 	"'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid "
 	"WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass "
-	"AND d.deptype OPERATOR(pg_catalog.=) 'n' AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 "
-	"UNION SELECT relid FROM pg_catalog.pg_partition_tree($1)) AND a.attname "
+	"AND d.deptype OPERATOR(pg_catalog.=) 'n' AND d.refobjid OPERATOR(pg_catalog.=) ANY ($1) "
+	"AND a.attname "
 	"OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
 
 /*
@@ -62,7 +62,8 @@ cvg_state_column_dependents(Oid relid, Oid key_index)
 	char	   *names;
 
 	SPI_connect();
-	(void) cvg_sql(dependents_query, "oo", relid, key_index);
+	(void) cvg_indexed_sql(dependents_query, "Oo", cvg_table_tree(relid, AccessShareLock),
+						   key_index);
 	MemoryContextSwitchTo(caller);
 	names = cvg_sql_text(0, 1);
 	SPI_finish();

@@ -15,6 +15,7 @@
 #include "catalog/namespace.h"
 #include "common/string.h"
 #include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "schema/run/trigger_roles.h"
 
@@ -22,18 +23,23 @@ List *
 cvg_users_triggers(Oid relid)
 {
 	List	   *triggers = NIL;
+	List	   *tree = OidIsValid(relid) ? cvg_table_tree(relid, AccessShareLock) : NIL;
+	CvgTrusted	caller = cvg_trusted_begin_indexed();
+	uint64		n = cvg_indexed_sql("SELECT oid, tgname, tgenabled FROM pg_trigger"
+									" WHERE tgrelid = ANY ($1) AND NOT tgisinternal"
+									"   AND tgname !~ '^([~!]+converge_|~branch(_children)?$)'",
+									"O", tree);
 
-	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(
-		"SELECT t.oid, tgname, tgenabled FROM pg_trigger t"
-		"   JOIN (SELECT $1 UNION SELECT relid FROM pg_partition_tree($1)) m (id) ON tgrelid = id"
-		" WHERE NOT tgisinternal AND tgname !~ '^([~!]+converge_|~branch(_children)?$)'", "o",
-		relid))
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
 	{
 		CvgTriggerState *trigger = palloc_object(CvgTriggerState);
 
-		*trigger = (CvgTriggerState) {atooid(row[0]), row[1], row[2][0]};
+		*trigger = (CvgTriggerState) {(Oid) cvg_sql_int64(i, 1), cvg_sql_text(i, 2),
+			cvg_sql_text(i, 3)[0]};
 		triggers = lappend(triggers, trigger);
 	}
+	cvg_trusted_end(&caller);
 	return triggers;
 }
 

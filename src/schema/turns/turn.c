@@ -220,9 +220,10 @@ covers(const CvgTurnClaim *a, const CvgTurnClaim *b)
 static bool
 is_covered(const CvgTurnClaim *claim)
 {
-	foreach_ptr(OwnClaim, own, mine.claims)
+	/* a migration of many tables mostly asks about the latest */
+	for (int i = list_length(mine.claims) - 1; i >= 0; i--)
 	{
-		if (covers(&own->claim, claim))
+		if (covers(&((OwnClaim *) list_nth(mine.claims, i))->claim, claim))
 			return true;
 	}
 	return false;
