@@ -88,4 +88,19 @@ ok( $office->happens(
 $hull->as_owner->sql(rule(app => 'none'));
 ok($office->happens($rules, qr/^app\|$role\|none/), 'its calls reach the office');
 
+# A split changes the table's key, and so needs all nodes that can write it.
+$owner->sql(rule(app => 'all'));
+$chain->sync;
+$hull->server->stop;
+my (undef, undef, $messages) = $owner->try('ALTER TABLE app.a ADD shop int');
+like($messages, qr/WARNING.*still read all rows of table app.a\n.*hull/, 'narrowing can fail');
+is($office->sql('SELECT count(shop) FROM app.a'), 0, 'but the migration commits');
+$hull->server->start;
+$hull->wait_ready;
+ok( $hull->happens(
+		q{SELECT count(*) FROM pg_attribute WHERE attrelid = 'app.a'::regclass
+	AND attname = 'shop'}, 1),
+	'and reaches the node that was away');
+$hull->as_owner->runs_ok('INSERT INTO app.a VALUES (1, 7)', 'which can write the table');
+
 done_testing();

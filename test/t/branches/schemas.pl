@@ -180,11 +180,18 @@ like(
 	'check() has the reason');
 
 migrate('ALTER TABLE login ADD FOREIGN KEY (id) REFERENCES early');
+$chain->sync;
+$office->pause('leeds');
+$leeds->pause('office');
 migrate(
 	'INSERT INTO early VALUES (1), (2); ALTER TABLE early ADD shop_id int;
 	UPDATE early SET shop_id = 8 WHERE id = 2'
 );
-is(access(qw(early login)), 'own,own,read own,own', 'an open table is narrowed, with its child');
+is( access(qw(early login)),
+	'own,own,read own,own',
+	'an open table is narrowed with its child, while the shop is away');
+$office->resume('leeds');
+$leeds->resume('office');
 $chain->sync;
 is($leeds->sql('SELECT id FROM early'), 1, 'the shop keeps the rows without a value');
 
