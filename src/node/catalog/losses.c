@@ -176,10 +176,14 @@ cvg_late_child_is_recorded(const CvgLoss *loss)
 void
 cvg_loss_is_mended(int64 id)
 {
+	/* a clock covers earlier losses too; the review of those will be published with this one's */
 	(void) cvg_trusted_indexed_sql("WITH l AS (UPDATE converge.loss_log SET acknowledged = true"
 								   "   WHERE id = $1 RETURNING relid, clock)"
 								   " INSERT INTO converge.acknowledgments AS a"
-								   " SELECT relid, 'deleted', clock FROM l"
+								   " SELECT relid, 'deleted', clock FROM l WHERE NOT EXISTS ("
+								   "   SELECT FROM converge.loss_log o WHERE NOT acknowledged"
+								   "     AND o.relid = l.relid AND id <> $1"
+								   "     AND " SUBJECT " = " SUBJECTS_OF("'deleted'") ")"
 								   " ON CONFLICT (relid, subject)"
 								   " DO UPDATE SET clock = converge.merge(a.clock, excluded.clock)",
 								   "l", id);

@@ -125,7 +125,10 @@ extern void cvg_loss_of_copied_row(CvgLoss *loss, CvgCopiedRow what, const CvgMo
 /* Is the row of this loss on record as a late child? */
 extern bool cvg_late_child_is_recorded(const CvgLoss *loss);
 
-/* Acknowledge the loss of a write that we have repeated, here and on the other nodes. */
+/*
+ * Acknowledge the loss of a write that we have repeated; on the other nodes too, unless that would
+ * take along a loss that is open here.
+ */
 extern void cvg_loss_is_mended(int64 id);
 
 /* Is the loss with this id the record of a stand-in? */

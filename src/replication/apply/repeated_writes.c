@@ -7,7 +7,7 @@
  * whoever could write the row may still do so, since the owner is the same.  So the office that has
  * made the move repeats the write as one of its own, in the transaction that applies it.  No other
  * node does, not even that office after a restore, or a count would be added twice.  The record of
- * the loss is then acknowledged, here and on the other nodes.
+ * the loss is then acknowledged (cvg_loss_is_mended()).
  *
  * An update is repeated whole or not at all.  It stays a loss for a person if somebody else has
  * changed one of its columns too, if a whole value would undo a merge, or if it has changed a

@@ -24,9 +24,11 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/stamps.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "storage/loss/deleted_parents.h"
 #include "storage/loss/late_children.h"
 #include "storage/loss/lost_row.h"
@@ -168,6 +170,7 @@ loss_of(Relation root, HeapTuple found, TupleDesc desc)
 	TupleTableSlot *slot = table_slot_create(leaf, NULL);
 	CvgSlice	none = {0};
 	CvgBuf		key = cvg_new_buf();
+	CvgBuf		now = cvg_new_buf();
 	CvgSlice	state;
 	CvgLineage	lineage = {0};
 	CvgLoss		loss;
@@ -180,6 +183,13 @@ loss_of(Relation root, HeapTuple found, TupleDesc desc)
 	loss = cvg_lost_row(root, CVG_LOSS_MOVED, cvg_buf_slice(&key), state, none, none);
 	if (state.len > 0)
 		lineage = cvg_row_lineage(cvg_rel(root), cvg_buf_slice(&key), state);
+
+	/* only a review after this moment covers the loss, however old the row is */
+	if (state.len > 0 &&
+		cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_UPDATE, true}, state,
+							  cvg_slice_cstring(cvg_db()->replica_id), cvg_stamp_draw(cvg_db()),
+							  &now) == CVG_OK)
+		loss.local_state = cvg_buf_slice(&now);
 	cvg_loss_of_move(&loss, CVG_MOVE_LATE_CHILD, &lineage.tag);
 	loss.lost = label_json(SPI_getvalue(found, desc, 3));
 	loss.kept = label_json(SPI_getvalue(found, desc, 4));
