@@ -14,8 +14,9 @@ package Chains;
 
 use strict;
 use warnings;
-use parent qw(Configured Chains::Recovery Chains::Reshaping Chains::WorkingOffice);
+use parent qw(Configured Chains::Labels Chains::Recovery Chains::Reshaping Chains::WorkingOffice);
 use Chains::Judge;
+use Chains::LabelJudge;
 use Chains::Schema;
 use Chains::Secrets;
 use Chains::Terms;
@@ -579,6 +580,8 @@ sub judge_markers
 		my ($table, $shop, $flood) = split ' ', $marker;
 		next if $self->{seen}{$name}{$place}{$marker}++ || $self->{readers}{$marker}{$name};
 		next if exists $self->{full}{$name} && $table =~ /^(?:draft|past)/;
+		$self->{counts}{"markers of labels in $place"}++, next
+		  if $table eq 'label' && $self->may_have_marker($name, $shop);
 		$self->{counts}{ ($flood ? 'own markers of floods' : 'own markers') . " in $place" }++,
 		  next
 		  if $self->terms->could_read($name, $table, $shop);
@@ -634,11 +637,13 @@ sub do_judge
 {
 	my ($self) = @_;
 	my @checks = map { Chains::Judge->can($_) } qw(subsets transactions ledger counters health);
+	push @checks, map { Chains::LabelJudge->can($_) } qw(subsets labels ledger) if $self->{labeled};
 	$self->do_sync;
 	$self->expect_nothing_from(
 		sub {
 			map { $_->($self) } @checks;
 		});
+	$self->fault(Chains::LabelJudge::repair($self)) if $self->{labeled};
 	$self->fault(Chains::Judge::crashes($self));
 	$self->{counts}{"rows of $_ at the office"} +=
 	  $self->node('office')->sql("SELECT count(*) FROM converge.$_")

@@ -4,7 +4,7 @@ package Chains::Plan;
 
 use strict;
 use warnings;
-use parent 'Chains::OfficePlan';
+use parent qw(Chains::LabelPlan Chains::OfficePlan);
 use Chains::Schema;
 use List::Util qw(shuffle);
 
@@ -45,7 +45,7 @@ sub one_write
 sub writes
 {
 	my ($self) = @_;
-	return map { $self->one_write } 0 .. 3 + rand 8;
+	return (map { $self->one_write } 0 .. 3 + rand 8), $self->labeled_writes;
 }
 
 # Returns writes of only these nodes.
@@ -124,13 +124,14 @@ sub lost_office
 	my ($self, @way) = @_;
 	my $is_alone = @{ $self->{offices} } == 1;
 	my $sales = sub {
-		return $self->writes_at(@BRANCHES), map {
+		return $self->writes_at(@BRANCHES), $self->moves_between_branches, map {
 			'write office '
 			  . pick('insert sale', 'delete sale', 'update visit', 'count stock') . " $_"
 		} 7 .. 9;
 	};
 	return 'save_office ' . ($is_alone ? pick(qw(backup dump)) : 'backup'), $sales->(),
-	  $is_alone ? $self->change : 'part', $sales->(), pick('sync', $self->outage), $sales->(),
+	  $is_alone && !@way ? $self->change : 'part', $sales->(), pick('sync', $self->outage),
+	  $sales->(),
 	  'restore_office', $self->writes_at(@BRANCHES), @way ? @way : ('repeat', 'reinitialize');
 }
 
@@ -139,9 +140,23 @@ sub lost_office
 sub busy_office
 {
 	my ($self) = @_;
-	return @{ $self->{offices} } == 1
+	return @{ $self->{offices} } == 1 && !$self->{has_labels}
 	  ? $self->working_office
-	  : $self->lost_office('recover_from leeds');
+	  : $self->lost_office($self->recovery_from('leeds'));
+}
+
+sub recovery_from
+{
+	my ($self, $name) = @_;
+	return $self->{has_labels} && @{ $self->{offices} } > 1 ? "link_to_office $name" : (),
+	  "recover_from $name";
+}
+
+# A history with labels begins its recoveries with a lost office.
+sub lost_labels
+{
+	my ($self) = @_;
+	return $self->lost_office(pick(0, 1) ? $self->recovery_from('leeds') : ());
 }
 
 # A value, or the right to write a table, is taken away while the branches are cut off.
@@ -277,21 +292,26 @@ my @RECOVERIES = (\&lost_office, \&less_access, \&failover, \&conversion, \&comp
 
 # Returns the steps of so many episodes, of which every fourth is a recovery.  A history with an
 # even seed has two offices.  With $restores, it has one, which is restored in every second episode.
+# With $labels, it also has the tables of Chains::Labels.
 sub steps
 {
-	my ($seed, $length, $restores) = @_;
+	my ($seed, $length, $restores, $labels) = @_;
 	srand $seed;
 	my $self = bless {
 		offices => [ 'office', $seed % 2 || $restores ? () : 'depot' ],
 		owns => { map { $_ => [ $FIRST_VALUE{$_} ] } @BRANCHES },
-		added => []
+		added => [],
+		has_labels => $labels
 	  },
 	  __PACKAGE__;
 	my @episodes = map { ($_->[1]) x $_->[0] } @EPISODES;
+	push @episodes, (\&Chains::LabelPlan::late_children) x 15 if $labels;
 	my @recoveries =
 	  map { $restores ? \&busy_office : shuffle(@RECOVERIES, \&busy_office) } 1 .. $length;
+	unshift @recoveries, \&lost_labels if $labels;
 	my $period = $restores ? 2 : 4;
-	return "found @{ $self->{offices} }", (map { $self->writes } 1 .. 3),
+	return "found @{ $self->{offices} }", $labels ? 'add_labels' : (),
+	  (map { $self->writes } 1 .. 3),
 	  join(' ', 'open', %FIRST_VALUE{@BRANCHES}), (map { $self->writes } 1 .. 3),
 	  map { (($_ % $period ? pick(@episodes) : shift @recoveries)->($self), $self->writes) }
 	  1 .. $length;

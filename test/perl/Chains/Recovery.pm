@@ -39,6 +39,8 @@ sub do_restore_office
 	my ($saved, $server) = @$self{qw(saved office)};
 	$_->{unsent} = $_->{in_doubt} = 1
 	  for grep { $_->{node} eq 'office' && $_->{number} > $saved->{number} } $self->ledger;
+	$self->reopen_tenures($saved->{number}), $self->{counts}{'recoveries with labels'}++
+	  if $self->{labeled};
 	$self->{counts}{"offices restored from a $saved->{kind}"}++;
 	if ($saved->{kind} eq 'dump')
 	{
@@ -119,11 +121,22 @@ sub do_reinitialize
 	return $self->await_orders;
 }
 
+# A named branch that is linked to the second office would never call the first.
+sub do_link_to_office
+{
+	my ($self, $name) = @_;
+	$self->do_mend;
+	$self->sync_offices;
+	$self->do_cut($name, grep { $_ ne 'office' } $self->offices);
+	return $self->node('office')
+	  ->wait_for("SELECT state FROM converge.stat_peers WHERE name = '$name'", 'streaming');
+}
+
 sub do_recover_from
 {
 	my ($self, $name) = @_;
 	$self->node('office')->sql("SELECT converge.recover_from('$name')");
-	$self->{counts}{'recoveries beside a second office'}++;
+	$self->{counts}{'recoveries beside a second office'}++ if $self->offices > 1;
 	$self->sync_offices;
 	return $self->await_orders;
 }

@@ -24,8 +24,8 @@ sub history_ok
 	return ok(!@wrong, $name) || diag join "\n", @wrong, map { "$steps[$_ - 1] # $_" } 1 .. @steps;
 }
 
-# Takes seed, seeds, episodes and restores, as Chains::Plan::steps() does.  "shows" names the counts
-# of Chains.pm that these histories must raise.
+# Takes seed, seeds, episodes, restores and labels, as Chains::Plan::steps() does.  "shows" names
+# the counts of Chains.pm that these histories must raise.
 sub histories_ok
 {
 	my (%opt) = @_;
@@ -36,7 +36,7 @@ sub histories_ok
 		slurp_file($ENV{SCRIPT})) if $ENV{SCRIPT};
 	my @chosen = grep { $ENV{ uc $_ } } qw(seed seeds episodes);
 	$opt{$_} = $ENV{ uc $_ } for @chosen;
-	history_ok("seed$_", Chains::Plan::steps($_, @opt{qw(episodes restores)}))
+	history_ok("seed$_", Chains::Plan::steps($_, @opt{qw(episodes restores labels)}))
 	  for $opt{seed} .. $opt{seed} + $opt{seeds} - 1;
 	note "$counts{$_} $_" for sort keys %counts;
 	ok($counts{$_}, "the histories have $_") for @chosen ? () : @{ $opt{shows} };

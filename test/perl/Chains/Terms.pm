@@ -16,6 +16,8 @@ sub tables { my ($self) = @_; my @names = sort keys %{ $self->{access} }; return
 sub has_table { my ($self, $table) = @_; return exists $self->{access}{$table} }
 sub owned { my ($self, $branch) = @_; return @{ $self->{owns}{$branch} // [] } }
 
+sub has_owned { my ($self, $branch, $value) = @_; return $self->{has_owned}{$branch}{$value} }
+
 sub set_values
 {
 	my ($self, $branch, @values) = @_;
