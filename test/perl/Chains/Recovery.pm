@@ -121,15 +121,16 @@ sub do_reinitialize
 	return $self->await_orders;
 }
 
-# A named branch that is linked to the second office would never call the first.
+# A named branch that is linked to the second office would never call the first.  So it is cut off
+# from the second until it has handed in.
 sub do_link_to_office
 {
 	my ($self, $name) = @_;
 	$self->do_mend;
 	$self->sync_offices;
 	$self->do_cut($name, grep { $_ ne 'office' } $self->offices);
-	return $self->node('office')
-	  ->wait_for("SELECT state FROM converge.stat_peers WHERE name = '$name'", 'streaming');
+	$self->{is_steered} = 1;
+	return;
 }
 
 sub do_recover_from
@@ -137,6 +138,9 @@ sub do_recover_from
 	my ($self, $name) = @_;
 	$self->node('office')->sql("SELECT converge.recover_from('$name')");
 	$self->{counts}{'recoveries beside a second office'}++ if $self->offices > 1;
+	$self->node('office')
+	  ->wait_for("SELECT state FROM converge.branches WHERE node_name = '$name'", 'active')
+	  if delete $self->{is_steered};
 	$self->sync_offices;
 	return $self->await_orders;
 }
