@@ -1,7 +1,8 @@
 # The till of a branch, and what must hold for it in the end.
 #
-# A branch owns the shop number 7, and at times others.  It writes only its own purchases, and reads
-# the tables that most migrations change.  Its office enters purchases of the shop 8.
+# A branch owns the shop number 7, and at times others.  It writes only its own purchases, whose
+# lines have labels.  It reads the tables that most migrations change.  Its office enters purchases
+# of the shop 8.
 package Years::Branch;
 
 use strict;
@@ -9,7 +10,9 @@ use warnings;
 
 our $TERMS = q{CREATE TABLE purchase (id bigserial PRIMARY KEY, shop int NOT NULL, token text,
 		cents int DEFAULT 1);
+	CREATE TABLE purchase_line (purchase int8 NOT NULL REFERENCES purchase, token text);
 	SELECT converge.set_branch_access('purchase', 'own', 'own', by => 'shop');
+	SELECT converge.set_branch_access('purchase_line', 'own', 'own', through => 'purchase');
 	SELECT converge.set_branch_access(t, 'all') FROM unnest('{item,event,tally}'::regclass[]) t};
 
 # Two transactions, since an office that is cut off may not write rows in a migration.
@@ -35,7 +38,8 @@ sub sell
 	my ($site, $node, $shop) = @_;
 	return if !$node->{up} || $node->{frozen} || $site->{clients}->is_busy($node, 'till');
 	my $token = 'sale ' . ++$site->{sales};
-	my $sql = "INSERT INTO purchase (shop, token) VALUES ($shop, '$token')";
+	my $sql = "WITH p AS (INSERT INTO purchase (shop, token) VALUES ($shop, '$token') RETURNING id)
+		INSERT INTO purchase_line SELECT id, '$token' FROM p";
 	return $site->{clients}->begin(
 		$site, $node, 'till',
 		{
@@ -67,7 +71,10 @@ sub rows
 		$node,
 		join ' UNION ALL ',
 		map { "SELECT (to_jsonb(t) - '_converge')::text FROM $_" } 'item t',
-		'event t', 'tally t', "purchase t WHERE $condition");
+		'event t',
+		'tally t',
+		"purchase t WHERE $condition",
+		"purchase_line t WHERE EXISTS (SELECT FROM purchase WHERE id = t.purchase AND $condition)");
 }
 
 # A branch has exactly its subset, and its office has all confirmed sales.  A sale of a value that
@@ -83,12 +90,16 @@ sub faults
 		$surplus{$_}-- for rows($site, $office, 'shop = 7');
 		push @faults, map { ($surplus{$_} > 0 ? "$name has " : "$name lacks ") . $_ }
 		  grep { $surplus{$_} } sort keys %surplus;
+		push @faults,
+		  map { "$name has the line of $_" }
+		  $site->column($branch, q{SELECT token FROM purchase_line WHERE _branch <> '{7}'});
 		push @faults, map { "$name has rows of $_" }
 		  grep { $site->value($branch, "SELECT count(*) FROM $_") } qw(mark orders person);
 		push @faults, map { "$_->{name} lacks the tariff" }
 		  grep { $branch->{has_tariff} && !has_tariff($site, $_) } $branch, $site->with_tables;
 
-		my %there = map { $_ => 1 } $site->column($office, 'SELECT token FROM purchase');
+		my %there = map { $_ => 1 }
+		  $site->column($office, 'SELECT token FROM purchase JOIN purchase_line USING (token)');
 		$there{$_} = 1 for $site->column(
 			$branch, q{SELECT lost ->> 'token' FROM converge.losses
 			WHERE kind = 'refused' AND lost ->> 'shop' <> '7'});
