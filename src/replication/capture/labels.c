@@ -205,7 +205,6 @@ label_update(const TriggerData *update, CvgLabeler *labeler, CvgReplaced *replac
 	CvgLabel	label = is_given ? given_label(labeler, row, old) : old;
 	bool		is_late = false;
 	bool		is_kept = true;
-	bool		isnull;
 
 	if (is_given && !s.assigns && !s.changes &&
 		cvg_stored_label(labeler, row).kind == CVG_LABEL_OFFICES)
@@ -224,8 +223,12 @@ label_update(const TriggerData *update, CvgLabeler *labeler, CvgReplaced *replac
 	if (is_given || is_reset || !cvg_label_equal(label, old))
 		cvg_replaced_add(replaced, sources->label, cvg_label_datum(label), false);
 	if (changes(update, sources->row_id))
-		cvg_replaced_add(replaced, sources->row_id,
-						 slot_getattr(update->tg_trigslot, sources->row_id, &isnull), isnull);
+	{
+		bool		isnull;
+		Datum		id = slot_getattr(update->tg_trigslot, sources->row_id, &isnull);
+
+		cvg_replaced_add(replaced, sources->row_id, id, isnull);
+	}
 	if (is_kept && !cvg_fits_partition(update->tg_relation, row))
 		moves_kept_row = GetCurrentTransactionId();
 	return is_late;

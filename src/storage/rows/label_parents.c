@@ -8,19 +8,23 @@
  * then sees our child.  The query runs as the child's owner, who has chosen the sources.
  *
  * Children mostly come several to a parent.  So each link remembers the last one, for as long as we
- * hold its lock and its row version is the current one.
+ * hold its lock and its row version is the current one.  A query would double the cost of a row, so
+ * where a unique index leads to the parent we look there first, and leave all trouble to the query.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/genam.h"
 #include "access/heapam.h"
 #include "access/xact.h"
+#include "catalog/pg_am.h"
 #include "core/row/rowstate.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/own_statements.h"
+#include "parser/parse_coerce.h"
 #include "storage/bufmgr.h"
 #include "storage/rights/as_owner.h"
 #include "storage/rows/label_parents.h"
@@ -50,7 +54,11 @@ typedef struct CvgParentLookup
 	char	   *query;			/* NULL if the columns cannot be compared */
 	SPIPlanPtr	plan;			/* NULL until it is needed */
 	Oid			types[INDEX_MAX_KEYS];	/* of the child's columns */
+	Oid			operators[INDEX_MAX_KEYS];
 	bool		has_labels;		/* or does the parent have a plain split column? */
+	Oid			index;			/* the parent's, if it can be searched with these keys */
+	uint64		index_version;	/* the cvg_relations_version() for which that is known */
+	ScanKeyData keys[INDEX_MAX_KEYS];
 	LastParent	last;
 	MemoryContext last_mcxt;
 } CvgParentLookup;
@@ -91,7 +99,7 @@ describe_lookup(CvgParentLookup *lookup, Relation rel, const CvgLabelLink *link)
 		Oid			equals;
 
 		lookup->types[i] = TupleDescAttr(RelationGetDescr(rel), link->columns[i] - 1)->atttypid;
-		equals = cvg_link_operator(type, lookup->types[i]);
+		equals = lookup->operators[i] = cvg_link_operator(type, lookup->types[i]);
 		if (!OidIsValid(equals))
 			return;
 		appendStringInfoString(&query, i == 0 ? " WHERE " : " AND ");
@@ -308,21 +316,25 @@ has_last_parent(const LastParent *last, const CvgLabelLink *link, TupleTableSlot
 	return is_current;
 }
 
-/* Remember the parent that the query of a lookup has just returned for a row. */
+/* Remember the parent that we have just locked for a row, by the columns of the lookup's query. */
 static void
-remember_parent(CvgParentLookup *lookup, const CvgLabelLink *link, TupleTableSlot *row)
+remember_parent(CvgLabeler *labeler, int which, TupleTableSlot *row, const Datum *values,
+				bool lacks_value)
 {
+	const CvgLabelLink *link = list_nth(labeler->sources.links, which);
+	CvgParentLookup *lookup = &labeler->lookups[which];
 	LastParent *last = &lookup->last;
-	Datum		values[4];
-	bool		nulls[4];
 	MemoryContext old;
 
+	if (lookup->last_mcxt == NULL)
+		lookup->last_mcxt = AllocSetContextCreate(labeler->mcxt, "pg_converge last parent",
+												  ALLOCSET_SMALL_SIZES);
+	last->locker = InvalidTransactionId;
 	MemoryContextReset(lookup->last_mcxt);
 	old = MemoryContextSwitchTo(lookup->last_mcxt);
-	heap_deform_tuple(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, values, nulls);
 	last->label = cvg_datum_slice(cvg_label_datum(
-		cvg_label_of_value(SPI_gettypeid(SPI_tuptable->tupdesc, 1), lookup->has_labels, values[0],
-						   nulls[0])));
+		cvg_label_of_value(get_atttype(link->parent, link->parent_split), lookup->has_labels,
+						   values[0], lacks_value)));
 	last->leaf = DatumGetObjectId(values[1]);
 	last->tid = *(ItemPointer) DatumGetPointer(values[2]);
 	last->xmin = DatumGetTransactionId(values[3]);
@@ -339,21 +351,113 @@ remember_parent(CvgParentLookup *lookup, const CvgLabelLink *link, TupleTableSlo
 	last->locker = GetCurrentTransactionId();
 }
 
-/* Find and lock the parent of a row by link i, and remember it.  Returns whether there is one. */
+/* Set up the keys of a lookup for an index, and return whether that finds one parent by them. */
 static bool
-find_parent(CvgLabeler *labeler, int i, TupleTableSlot *row)
+suits_lookup(CvgLabeler *labeler, int which, Relation index)
 {
-	const CvgLabelLink *link = list_nth(labeler->sources.links, i);
-	CvgParentLookup *lookup = &labeler->lookups[i];
+	const CvgLabelLink *link = list_nth(labeler->sources.links, which);
+	CvgParentLookup *lookup = &labeler->lookups[which];
+	Form_pg_index form = index->rd_index;
+
+	if (!form->indisunique || !form->indisvalid || form->indcheckxmin ||
+		index->rd_rel->relam != BTREE_AM_OID || form->indnkeyatts != link->ncolumns ||
+		!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
+		return false;
+	for (int i = 0; i < link->ncolumns; i++)
+	{
+		Oid			left;
+		Oid			right;
+
+		op_input_types(lookup->operators[i], &left, &right);
+		if (form->indkey.values[i] != link->parent_columns[i] ||
+			!op_in_opfamily(lookup->operators[i], index->rd_opfamily[i]) ||
+			!IsBinaryCoercible(lookup->types[i], right) || IsPolymorphicType(right))
+			return false;
+		ScanKeyEntryInitialize(&lookup->keys[i], 0, i + 1, BTEqualStrategyNumber, right,
+							   index->rd_indcollation[i], InvalidOid, (Datum) 0);
+		fmgr_info_cxt(get_opcode(lookup->operators[i]), &lookup->keys[i].sk_func, labeler->mcxt);
+	}
+	return true;
+}
+
+/* Return the index in which we may look for the parents of a link ourselves, or InvalidOid. */
+static Oid
+index_for(CvgLabeler *labeler, int which, Relation parent)
+{
+	CvgParentLookup *lookup = &labeler->lookups[which];
+	uint64		version = cvg_relations_version();
+
+	if (lookup->index_version == version)
+		return lookup->index;
+	lookup->index = InvalidOid;
+
+	/* its owner needs no privilege, and no policy hides a row */
+	foreach_oid(indexid, parent->rd_rel->relkind == RELKIND_RELATION &&
+				parent->rd_rel->relowner == cvg_table_owner(labeler->sources.relid) ?
+				RelationGetIndexList(parent) : NIL)
+	{
+		Relation	index = index_open(indexid, AccessShareLock);
+
+		if (!OidIsValid(lookup->index) && suits_lookup(labeler, which, index))
+			lookup->index = indexid;
+		index_close(index, AccessShareLock);
+	}
+	lookup->index_version = version;
+	return lookup->index;
+}
+
+/* Like query_parent(), in an index of the parent.  False leaves open whether there is one. */
+static bool
+search_parent(CvgLabeler *labeler, int which, TupleTableSlot *row, Relation parent, Relation index)
+{
+	const CvgLabelLink *link = list_nth(labeler->sources.links, which);
+	ScanKey		keys = labeler->lookups[which].keys;
+	TupleTableSlot *slot = table_slot_create(parent, NULL);
+	TM_FailureData failure;
+	IndexScanDesc scan;
+	bool		found;
+
+	for (int i = 0; i < link->ncolumns; i++)
+		keys[i].sk_argument = row->tts_values[link->columns[i] - 1];
+	CommandCounterIncrement();
+	PushActiveSnapshot(GetTransactionSnapshot());
+	scan = cvg_index_beginscan(parent, index, GetActiveSnapshot(), NULL, link->ncolumns, 0);
+	index_rescan(scan, keys, link->ncolumns, NULL, 0);
+	found = index_getnext_slot(scan, ForwardScanDirection, slot) &&
+		table_tuple_lock(parent, &(ItemPointerData) {slot->tts_tid.ip_blkid,
+						 slot->tts_tid.ip_posid}, GetActiveSnapshot(), slot,
+						 GetCurrentCommandId(true), LockTupleKeyShare, LockWaitBlock,
+						 TUPLE_LOCK_FLAG_LOCK_UPDATE_IN_PROGRESS, &failure) == TM_Ok;
+	if (found)
+	{
+		bool		isnull;
+		Datum		xmin = slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull);
+		Datum		value = slot_getattr(slot, link->parent_split, &isnull);
+
+		remember_parent(labeler, which, row, (Datum[]) {value, ObjectIdGetDatum(link->parent),
+						PointerGetDatum(&slot->tts_tid), xmin}, isnull);
+	}
+	index_endscan(scan);
+	PopActiveSnapshot();
+	ExecDropSingleTupleTableSlot(slot);
+	return found;
+}
+
+/* Find and lock the parent of a row by a link, and remember it.  Returns whether there is one. */
+static bool
+query_parent(CvgLabeler *labeler, int which, TupleTableSlot *row)
+{
+	const CvgLabelLink *link = list_nth(labeler->sources.links, which);
+	CvgParentLookup *lookup = &labeler->lookups[which];
 	Datum		key[INDEX_MAX_KEYS];
 	Oid			user;
 	int			security;
 	bool		found;
 
-	for (int k = 0; k < link->ncolumns; k++)
-		key[k] = row->tts_values[link->columns[k] - 1];
+	for (int i = 0; i < link->ncolumns; i++)
+		key[i] = row->tts_values[link->columns[i] - 1];
 
-	/* a label is computed with the owner's rights, and all its names are qualified */
+	/* all names in the query are qualified */
 	GetUserIdAndSecContext(&user, &security);
 	SetUserIdAndSecContext(cvg_table_owner(labeler->sources.relid),
 						   security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_NOFORCE_RLS);
@@ -364,17 +468,45 @@ find_parent(CvgLabeler *labeler, int i, TupleTableSlot *row)
 
 		SPI_keepplan(plan);
 		lookup->plan = plan;
-		lookup->last_mcxt = AllocSetContextCreate(labeler->mcxt, "pg_converge last parent",
-												  ALLOCSET_SMALL_SIZES);
 	}
 	found = SPI_execute_snapshot(lookup->plan, key, NULL, InvalidSnapshot, InvalidSnapshot, false,
 								 false, 1) == SPI_OK_SELECT && SPI_processed > 0;
-	lookup->last.locker = InvalidTransactionId;
 	if (found)
-		remember_parent(lookup, link, row);
+	{
+		Datum		values[4];
+		bool		nulls[4];
+
+		heap_deform_tuple(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, values, nulls);
+		remember_parent(labeler, which, row, values, nulls[0]);
+	}
 	SPI_finish();
 	SetUserIdAndSecContext(user, security);
 	return found;
+}
+
+/* Do what query_parent() does, in the fastest way. */
+static bool
+find_parent(CvgLabeler *labeler, int which, TupleTableSlot *row)
+{
+	const CvgLabelLink *link = list_nth(labeler->sources.links, which);
+	uint64		version = cvg_relations_version();
+	Relation	parent = NULL;
+	bool		found = false;
+
+	/* the first lookup is a query, which waits for a migration of the parent */
+	if (labeler->lookups[which].last.version == version &&
+		TransactionIdIsCurrentTransactionId(labeler->lookups[which].last.locker))
+		parent = table_open(link->parent, RowShareLock);
+	if (parent != NULL && OidIsValid(index_for(labeler, which, parent)))
+	{
+		Relation	index = index_open(labeler->lookups[which].index, RowShareLock);
+
+		found = search_parent(labeler, which, row, parent, index);
+		index_close(index, NoLock);
+	}
+	if (parent != NULL)
+		table_close(parent, NoLock);
+	return found || query_parent(labeler, which, row);
 }
 
 CvgLabel

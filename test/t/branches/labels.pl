@@ -186,6 +186,9 @@ $chain->node('office')->sql(
 	ALTER TABLE tax ENABLE TRIGGER ALL; COMMIT});
 $office->sql("COPY tax FROM stdin;\n32\t4\n33\t22\n\\.\n");
 is(labels($office, 'tax WHERE id >= 30'), '30{7} 31{7} 32{7} 33{8}', 'loads get labels');
+$office->sql(
+	q{INSERT INTO tax SELECT 40 + n, (ARRAY[4, 22])[n % 2 + 1] FROM generate_series(0, 3) n});
+is(labels($office, 'tax WHERE id >= 40'), '40{7} 41{8} 42{7} 43{8}', 'parents may take turns');
 is($office->sql('COPY tax TO stdout') =~ tr/{//, 0, 'COPY leaves them out');
 
 # other rights
