@@ -218,12 +218,20 @@ compute_default(void *arg)
 	cvg_codec_leave(nest);
 }
 
-/* Might a column have a default?  This spares most columns a subtransaction. */
+/*
+ * Might a column have a default to compute?  This spares most columns a subtransaction, whose end
+ * costs the server time for each table that the migration has changed.
+ */
 static bool
 may_have_default(const ColumnDef *def)
 {
-	return default_clause(def) != NULL ||
-		get_typtype(LookupTypeNameOid(NULL, def->typeName, true)) == TYPTYPE_DOMAIN;
+	const Constraint *clause = default_clause(def);
+
+	if (clause == NULL)
+		return get_typtype(LookupTypeNameOid(NULL, def->typeName, true)) == TYPTYPE_DOMAIN;
+
+	/* the parser makes a constant of a quoted literal */
+	return !IsA(clause->raw_expr, A_Const) || !IsA(&((A_Const *) clause->raw_expr)->val, String);
 }
 
 /* Can the value of a default be kept from branches?  ERROR if it has to be, and cannot. */
