@@ -15,8 +15,8 @@ my $chain = Branches->new(
 my $office = $chain->node('office');
 my $owner = $office->as_owner;
 my $bath = $chain->open_full_shop('bath');
-my $terms =
-  q{SELECT string_agg(b::text, ' ' ORDER BY b."table"::text) FROM converge.branch_tables b};
+my $terms = q{SELECT string_agg(b::text, ' ' ORDER BY b."table"::text)
+	FROM (SELECT "table", read, write, by, deletes, is_set FROM converge.branch_tables) b};
 my $keys = q{SELECT string_agg(concat_ws(' ', "table", key, on_delete), ', ' ORDER BY "table"::text)
 	FROM converge.tables WHERE "table"::text IN ('sale', 'stock')};
 
