@@ -35,7 +35,8 @@ add_reference(List *references, HeapTuple tuple)
 		return references;
 	key = palloc_object(CvgReference);
 	*key = (CvgReference) {cvg_root_table(form->conrelid), cvg_root_table(form->confrelid),
-		form->confrelid,.is_required = true,.cascades = form->confdeltype == FKCONSTR_ACTION_CASCADE};
+		form->confrelid,.is_required = true};
+	key->cascades = form->confdeltype == FKCONSTR_ACTION_CASCADE;
 	key->is_partial = key->child != form->conrelid || key->parent != form->confrelid;
 	DeconstructFkConstraintRow(tuple, &n, referring, referred, NULL, NULL, NULL, NULL, NULL);
 	for (int i = 0; i < n; i++)
