@@ -15,16 +15,18 @@ our $TERMS = q{CREATE TABLE purchase (id bigserial PRIMARY KEY, shop int NOT NUL
 	SELECT converge.set_branch_access('purchase_line', 'own', 'own', through => 'purchase');
 	SELECT converge.set_branch_access(t, 'all') FROM unnest('{item,event,tally}'::regclass[]) t};
 
-# Two transactions, since an office that is cut off may not write rows in a migration.
+# The table is opened by the rule of its schema.  Two transactions, since an office that is cut off
+# may not write rows in a migration.
 our @TARIFF = (
-	q{CREATE TABLE tariff (id serial PRIMARY KEY, cents int);
-	SELECT converge.set_branch_access('tariff', 'all')},
-	'INSERT INTO tariff (cents) VALUES (1), (2)');
+	q{CREATE SCHEMA fees; SELECT converge.replicate_schema('fees', future => true);
+	SELECT converge.set_schema_access('fees', 'shop', others => 'all', future => 'all');
+	CREATE TABLE fees.tariff (id serial PRIMARY KEY, cents int)},
+	'INSERT INTO fees.tariff (cents) VALUES (1), (2)');
 
 sub has_tariff
 {
 	my ($site, $node) = @_;
-	return ($site->value($node, 'SELECT sum(cents) FROM tariff') // 0) == 3;
+	return ($site->value($node, 'SELECT sum(cents) FROM fees.tariff') // 0) == 3;
 }
 
 sub branches
