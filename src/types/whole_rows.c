@@ -160,7 +160,7 @@ place_of_labels(const JoinExpr *join)
 	{
 		if (strcmp(strVal(list_nth(join->usingClause, i)), CVG_LABEL_COLUMN) == 0 &&
 			IsA(list_nth(conditions, i), OpExpr) &&
-			list_nth_node(OpExpr, conditions, i)->inputcollid == C_COLLATION_OID)
+			list_nth_node(OpExpr, conditions, i)->inputcollid == CVG_LABEL_COLLATION)
 			return i;
 	}
 	return -1;

@@ -37,7 +37,7 @@ test_text(void)
 		{"{", "\"{\""}, {"}", "\"}\""}, {"\"", "\"\\\"\""}, {"\\", "\"\\\\\""}, {"o'k", "o'k"}
 	};
 	static const char *const invalid[] = {
-		"", "7", "{", "{7", "{7} ", "{ 7}", "{\"7\"}", "{null}", "{NULL,9}", "{7,NULL}", "{7,}",
+		"", "7", "{", "{7", "{7} ", "{ 7}", "{\"7\"}", "{null}", "{NULL,}", "{7,NULL}", "{7,}",
 		"{,7}", "{,}", "{7,8,9}", "{{7}}", "{7}}", "{\"a b}", "{\"a b\"c}", "{\"a\\ b\"}",
 		"{\"\\\"}", "{\"}", "{a\\b}", "[1:1]={7}"
 	};
@@ -65,7 +65,9 @@ test_combine(void)
 		{"{7}", "{7}", "{7}"}, {"{7}", "{8}", "{}"}, {"{7}", "{}", "{}"}, {"{7}", "x", "{}"},
 		{"{7,9}", "{7,9}", "{7,9}"}, {"{7,9}", "{7,8}", "{7}"}, {"{7,9}", "{7}", "{7}"},
 		{"{7,9}", "{9,7}", "{}"}, {"{NULL}", "{7,9}", "{7,9}"}, {"{NULL}", "{NULL}", "{NULL}"},
-		{"{NULL}", "{}", "{}"}, {"{NULL}", "x", "{}"}
+		{"{NULL}", "{}", "{}"}, {"{NULL}", "x", "{}"}, {"{NULL,9}", "{NULL}", "{NULL,9}"},
+		{"{NULL,9}", "{NULL,9}", "{NULL,9}"}, {"{NULL,9}", "{NULL,8}", "{}"},
+		{"{NULL,9}", "{9}", "{}"}, {"{NULL,9}", "{}", "{}"}
 	};
 
 	for (int i = 0; i < lengthof(cases); i++)
@@ -116,6 +118,9 @@ test_rights(void)
 		{"{7,8}", CVG_NULLS_NONE, false, true, false},
 		{"{8,7}", CVG_NULLS_NONE, true, true, false},
 		{"{8,7}", CVG_NULLS_NONE, false, false, false},
+		{"{NULL,7}", CVG_NULLS_WRITE, true, true, false},
+		{"{NULL,7}", CVG_NULLS_WRITE, false, false, false},
+		{"{NULL,8}", CVG_NULLS_WRITE, true, false, false},
 		{"{NULL}", CVG_NULLS_NONE, true, false, false},
 		{"{NULL}", CVG_NULLS_OWN, true, false, false},
 		{"{NULL}", CVG_NULLS_READ, true, true, false},

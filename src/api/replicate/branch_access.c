@@ -28,9 +28,11 @@
 #include "schema/replicate/label_values.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
+#include "schema/replicate/table_options.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "utils/builtins.h"
+#include "utils/syscache.h"
 
 /* The arguments of set_branch_access(). */
 enum
@@ -95,6 +97,16 @@ read_choice(FunctionCallInfo fcinfo, int arg, const char *name, const char *cons
 	return cvg_parse_choice(name, text_to_cstring(PG_GETARG_TEXT_PP(arg)), choices);
 }
 
+/* Does "by" ask for a label without a source, and not for a column of the application? */
+static bool
+names_label(Oid relid, const char *by)
+{
+	HeapTuple	column = SearchSysCacheCopyAttName(relid, by);
+
+	return column != NULL ? cvg_is_label_column((Form_pg_attribute) GETSTRUCT(column)) :
+		strcmp(by, CVG_LABEL_COLUMN) == 0;
+}
+
 /* Fill in the label that the arguments ask for.  "by" may be NULL. */
 static void
 read_label(FunctionCallInfo fcinfo, const char *by, Placement *p)
@@ -115,6 +127,8 @@ read_label(FunctionCallInfo fcinfo, const char *by, Placement *p)
 	else if (p->sources.by != 0)
 		p->access.nulls = CVG_NULLS_NONE;
 	p->sources.owns_nulls = p->sources.by != 0 && p->access.nulls == CVG_NULLS_OWN;
+	p->sources.hides_nulls = p->sources.by != 0 && p->sources.reader != 0 &&
+		p->access.nulls == CVG_NULLS_NONE;
 }
 
 /* Return what the arguments ask for.  ERROR if that is invalid. */
@@ -138,7 +152,7 @@ read_placement(FunctionCallInfo fcinfo, bool by_rule)
 				 errmsg("invalid access for table \"%s\"", get_rel_name(relid)),
 				 errdetail("%s", contradiction)));
 	p.access.is_label = !PG_ARGISNULL(ARG_THROUGH) || !PG_ARGISNULL(ARG_NULLS) ||
-		!PG_ARGISNULL(ARG_READER) || (by != NULL && strcmp(by, CVG_LABEL_COLUMN) == 0);
+		!PG_ARGISNULL(ARG_READER) || (by != NULL && names_label(relid, by));
 	if (p.access.is_label)
 		read_label(fcinfo, by, &p);
 	else if (by != NULL)
@@ -189,6 +203,18 @@ is_prepared(const Placement *p)
 														   p->access.split_column));
 }
 
+/* Would the checks or the gate refuse labels that other nodes have written so far? */
+static bool
+outdates_labels(const Placement *p)
+{
+	const CvgLabelSources *present = cvg_label_sources_of(p->sources.relid);
+
+	return p->access.is_label && present != NULL &&
+		(present->by != p->sources.by || present->reader != p->sources.reader ||
+		 present->owns_nulls != p->sources.owns_nulls ||
+		 (cvg_table_access(present->relid).has_reader && !p->access.has_reader));
+}
+
 static void place(Placement *p);
 
 /* Place a child again, since the access of one of its parents has changed. */
@@ -218,7 +244,10 @@ place(Placement *p)
 {
 	Oid			relid = p->sources.relid;
 	CvgAccess	present = cvg_table_access(relid);
+	const char *objection = outdates_labels(p) ? cvg_stop_all_writers(relid, true) : NULL;
 
+	if (objection != NULL)
+		cvg_refuse_key_change(relid, objection);
 	if (p->access.is_label)
 	{
 		cvg_label_install(&p->sources, present.is_label || p->has_labels);
@@ -259,7 +288,7 @@ set_access(FunctionCallInfo fcinfo, bool by_rule)
 	relation_close(cvg_open_own_table(relid, AccessShareLock), NoLock);
 	p = read_placement(fcinfo, by_rule);
 	check_members(relid, &p.access);
-	needs_barrier = !is_prepared(&p);
+	needs_barrier = !is_prepared(&p) || outdates_labels(&p);
 	UnlockRelationOid(relid, AccessShareLock);
 	if (needs_barrier)
 		cvg_prepare_key_change(relid, false, true);

@@ -23,6 +23,7 @@
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "schema/replicate/dependents.h"
+#include "schema/replicate/label_tables.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
 #include "schema/replicate/table_options.h"
@@ -32,14 +33,20 @@
 /* What the names of the indexes that we create end with, apart from a number. */
 #define INDEX_SUFFIX	"split_key"
 
+/* Does a table need another key than "key" to be split by a column? */
+static bool
+needs_key(Oid relid, AttrNumber column, Oid key)
+{
+	return !bms_is_member(column, cvg_index_columns(key)) || OidIsValid(cvg_key_for_row_ids(relid));
+}
+
 bool
 cvg_split_is_prepared(Oid relid, AttrNumber column)
 {
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
-	return reg.on_delete == CVG_ON_DELETE_DELETE_WINS &&
-		bms_is_member(column, cvg_index_columns(reg.key_index));
+	return reg.on_delete == CVG_ON_DELETE_DELETE_WINS && !needs_key(relid, column, reg.key_index);
 }
 
 /* Return an index that is fit to be the key, and has exactly these columns; or InvalidOid. */
@@ -141,7 +148,7 @@ create_index(Oid relid, AttrNumber column, const char *others)
 /*
  * Return the index that a new split column is to extend.  If a label replaces a plain split column,
  * or the reverse, that is the key from before the former split, so that its column may be dropped
- * or become nullable.
+ * or become nullable.  Row ids give way to a key that the table has got since.
  */
 static Oid
 key_to_extend(Oid relid, AttrNumber column, Oid key)
@@ -151,6 +158,8 @@ key_to_extend(Oid relid, AttrNumber column, Oid key)
 	Oid			narrower = former == 0 || !bms_is_member(former, cvg_index_columns(key)) ?
 		InvalidOid : find_index(relid, bms_del_member(cvg_index_columns(key), former));
 
+	if (OidIsValid(cvg_key_for_row_ids(relid)))
+		return cvg_key_for_row_ids(relid);
 	return OidIsValid(narrower) ? narrower : key;
 }
 
@@ -197,7 +206,7 @@ cvg_prepare_split(Oid relid, AttrNumber column)
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
-	if (!bms_is_member(column, cvg_index_columns(reg.key_index)))
+	if (needs_key(relid, column, reg.key_index))
 		extend_key(relid, column, reg.key_index);
 	if (reg.on_delete != CVG_ON_DELETE_DELETE_WINS)
 		cvg_table_options_set(relid, reg.granularity, CVG_ON_DELETE_DELETE_WINS);

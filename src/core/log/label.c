@@ -58,6 +58,7 @@ cvg_label_parse(CvgSlice text)
 {
 	CvgLabel	label = {CVG_LABEL_OWNED};
 	CvgSlice	rest;
+	size_t		n;
 
 	if (text.len < 2 || text.data[0] != '{' || text.data[text.len - 1] != '}' ||
 		memchr(text.data, '\0', text.len) != NULL)
@@ -71,9 +72,15 @@ cvg_label_parse(CvgSlice text)
 	label.owner = first_element(rest);
 	if (label.owner.len == rest.len)
 		return label;
-	if (label.owner.len == 0 || rest.data[label.owner.len] != ',')
+	n = label.owner.len;
+	if (rest.len > strlen("NULL") && memcmp(rest.data, "NULL,", strlen("NULL,")) == 0)
+	{
+		label.kind = CVG_LABEL_OFFICES;
+		n = strlen("NULL");
+	}
+	if (n == 0 || rest.data[n] != ',')
 		return (CvgLabel) {CVG_LABEL_INVALID};
-	rest = cvg_slice(rest.data + label.owner.len + 1, rest.len - label.owner.len - 1);
+	rest = cvg_slice(rest.data + n + 1, rest.len - n - 1);
 	label.reader = first_element(rest);
 	return rest.len > 0 && label.reader.len == rest.len ? label : (CvgLabel) {CVG_LABEL_INVALID};
 }
@@ -99,14 +106,17 @@ cvg_label_put_element(CvgBuf *out, CvgSlice value)
 void
 cvg_label_put(CvgBuf *out, CvgLabel label)
 {
+	bool		has_reader = label.reader.len > 0 &&
+		(label.kind == CVG_LABEL_OWNED || label.kind == CVG_LABEL_OFFICES);
+
 	cvg_put_u8(out, '{');
-	if (label.kind == CVG_LABEL_NULL)
-		cvg_put_bytes(out, "NULL", strlen("NULL"));
 	if (label.kind == CVG_LABEL_OWNED)
-	{
 		cvg_put_bytes(out, label.owner.data, label.owner.len);
-		if (label.reader.len > 0)
-			cvg_put_u8(out, ',');
+	else if (label.kind == CVG_LABEL_NULL || has_reader)
+		cvg_put_bytes(out, "NULL", strlen("NULL"));
+	if (has_reader)
+	{
+		cvg_put_u8(out, ',');
 		cvg_put_bytes(out, label.reader.data, label.reader.len);
 	}
 	cvg_put_u8(out, '}');
@@ -121,16 +131,15 @@ cvg_label_combine(CvgLabel a, CvgLabel b)
 		b = a;
 	if (a.kind == CVG_LABEL_NULL)
 		return a;
-	if (a.kind != CVG_LABEL_OWNED || b.kind != CVG_LABEL_OWNED || !cvg_slice_eq(a.owner, b.owner))
+	if (a.kind == CVG_LABEL_INVALID || !cvg_label_owners_equal(a, b))
 		return (CvgLabel) {CVG_LABEL_OFFICES};
 	if (!cvg_slice_eq(a.reader, b.reader))
 		a.reader = cvg_slice(NULL, 0);
 	return a;
 }
 
-/* Are the rows with these labels the same branch's, or of the same kind without one? */
-static bool
-have_same_owner(CvgLabel a, CvgLabel b)
+bool
+cvg_label_owners_equal(CvgLabel a, CvgLabel b)
 {
 	return a.kind == b.kind && (a.kind != CVG_LABEL_OWNED || cvg_slice_eq(a.owner, b.owner));
 }
@@ -138,13 +147,13 @@ have_same_owner(CvgLabel a, CvgLabel b)
 bool
 cvg_label_equal(CvgLabel a, CvgLabel b)
 {
-	return have_same_owner(a, b) && (a.kind != CVG_LABEL_OWNED || cvg_slice_eq(a.reader, b.reader));
+	return cvg_label_owners_equal(a, b) && cvg_slice_eq(a.reader, b.reader);
 }
 
 bool
 cvg_label_follows(CvgLabel child, CvgLabel before, CvgLabel others, CvgLabel computed)
 {
-	return child.kind == CVG_LABEL_OFFICES || have_same_owner(child, computed) ||
-		have_same_owner(child, before) ||
-		(before.kind == CVG_LABEL_NULL && have_same_owner(child, others));
+	return child.kind == CVG_LABEL_OFFICES || cvg_label_owners_equal(child, computed) ||
+		cvg_label_owners_equal(child, before) ||
+		(before.kind == CVG_LABEL_NULL && cvg_label_owners_equal(child, others));
 }

@@ -10,6 +10,7 @@
  *   {7,9}    likewise, and the branch with the value 9, its *reader*, may read it
  *   {NULL}   a row without a value
  *   {}       a row that only offices have
+ *   {NULL,9} a row of the offices that has a reader
  *
  * Any other text is nobody's, also another spelling of these.  So each label has one spelling, and
  * labels and their elements compare as bytes.
@@ -24,7 +25,7 @@
 typedef enum CvgLabelKind
 {
 	CVG_LABEL_INVALID,
-	CVG_LABEL_OFFICES,			/* {} */
+	CVG_LABEL_OFFICES,			/* {} and {NULL,9} */
 	CVG_LABEL_NULL,				/* {NULL} */
 	CVG_LABEL_OWNED
 } CvgLabelKind;
@@ -36,6 +37,13 @@ typedef struct CvgLabel
 	CvgSlice	owner;
 	CvgSlice	reader;
 } CvgLabel;
+
+/* Is this the label {}? */
+static inline bool
+cvg_label_is_empty(CvgLabel label)
+{
+	return label.kind == CVG_LABEL_OFFICES && label.reader.len == 0;
+}
 
 /* Parse any bytes.  The result points into them. */
 extern CvgLabel cvg_label_parse(CvgSlice text);
@@ -52,6 +60,9 @@ extern void cvg_label_put(CvgBuf *out, CvgLabel label);
  * parents may be combined in any order.
  */
 extern CvgLabel cvg_label_combine(CvgLabel a, CvgLabel b);
+
+/* Are the rows with these labels the same branch's, or of the same kind without one? */
+extern bool cvg_label_owners_equal(CvgLabel a, CvgLabel b);
 
 /* Are two labels the same? */
 extern bool cvg_label_equal(CvgLabel a, CvgLabel b);

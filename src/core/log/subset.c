@@ -49,9 +49,9 @@ covers_label(const CvgRule *rule, CvgLabel label, bool writes)
 
 	if (label.kind == CVG_LABEL_NULL)
 		return writes ? rule->nulls == CVG_NULLS_WRITE : cvg_nulls_are_read(rule->nulls);
-	if (label.kind != CVG_LABEL_OWNED || (writes && has_reader && !rule->has_reader))
+	if (writes && has_reader && !rule->has_reader)
 		return false;
-	return cvg_is_owned(rule->owned, label.owner) ||
+	return (label.kind == CVG_LABEL_OWNED && cvg_is_owned(rule->owned, label.owner)) ||
 		(!writes && has_reader && rule->has_reader && cvg_is_owned(rule->owned, label.reader));
 }
 

@@ -3,8 +3,8 @@
  * label_columns.h
  *	  The columns that a table gets with a label (core/log/label.h).
  *
- * They are known by their names and types.  The label's collation marks it as ours also in a view
- * or a copy of the table.
+ * They are known by their names and types.  The label has the collation "POSIX", a rare name for
+ * "C", which marks it as ours also in a view or a copy of the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,11 +14,11 @@
 #include "node/compat.h"
 
 #include "catalog/pg_attribute.h"
-#include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/meta.h"
 
 #define CVG_LABEL_COLUMN	"_branch"
+#define CVG_LABEL_COLLATION	951		/* "POSIX", which has no symbol in PostgreSQL 18 */
 
 /*
  * What identifies a row if the table has no key.  It holds a row state with nothing but a birth,
@@ -30,7 +30,7 @@
 static inline bool
 cvg_is_label_column(const FormData_pg_attribute *att)
 {
-	return att->attcollation == C_COLLATION_OID && att->atttypid == TEXTOID &&
+	return att->attcollation == CVG_LABEL_COLLATION && att->atttypid == TEXTOID &&
 		!att->attgenerated && strcmp(NameStr(att->attname), CVG_LABEL_COLUMN) == 0;
 }
 

@@ -66,7 +66,7 @@ extern void cvg_schema_rules_forget(Oid schema);
 /* Store the rules of a restored dump, which then forgets them. */
 extern void cvg_restored_rules_adopt(void);
 
-/* Note that a table was created at this time. */
+/* Note that a table was created at this time, unless it is known.  With 0, no rule opens it. */
 extern void cvg_unplaced_add(Oid relid, CvgStamp created_at);
 
 /* Return that time, or 0. */

@@ -206,11 +206,11 @@ label_update(const TriggerData *update, CvgLabeler *labeler, CvgReplaced *replac
 	bool		is_late = false;
 	bool		is_kept = true;
 
-	if (is_given && !s.assigns && !s.changes &&
-		cvg_stored_label(labeler, row).kind == CVG_LABEL_OFFICES)
+	if (is_given && !s.assigns && !s.changes && cvg_label_is_empty(cvg_stored_label(labeler, row)))
 		label = (CvgLabel) {CVG_LABEL_OFFICES};
 	else if (s.changes || is_reset || (is_given && !has_source(sources, row)) ||
-			 (changes(update, sources->reader) && old.kind != CVG_LABEL_OFFICES) ||
+			 (changes(update, sources->reader) &&
+			  !(cvg_label_is_empty(old) && has_source(sources, row))) ||
 			 renames_late_row(update))
 	{
 		label = cvg_label_of_row(labeler, row, label, &is_late);

@@ -37,8 +37,9 @@ extern void cvg_relabel_pending(void);
 /*
  * Compute the labels of all rows of a table or partition, whose lock keeps writers out, and have
  * their children follow.  With "spares", a row that was taken from the branches stays with the
- * offices.  No trigger fires.
+ * offices.  With "keeps_owners", no child leaves its branch, which may have forged it.  No trigger
+ * fires.
  */
-extern void cvg_label_fill(Oid relid, bool spares);
+extern void cvg_label_fill(Oid relid, bool spares, bool keeps_owners);
 
 #endif							/* CVG_CAPTURE_LABELS_H */

@@ -41,7 +41,8 @@ typedef struct Pass
 {
 	const CvgLabelBatch *batch; /* NULL for all rows of a table */
 	int			link;			/* the one to the batch's parents */
-	bool		spares;			/* see cvg_label_fill() */
+	bool		spares;			/* see cvg_label_fill() for these two */
+	bool		keeps_owners;
 
 	/* the partition that is open, if any */
 	Relation	leaf;
@@ -151,7 +152,7 @@ next_label(Pass *pass, CvgLabel before)
 	{
 		bool		lacks_value = sources->by != 0 && slot_attisnull(pass->row, sources->by);
 
-		if (pass->spares && label.kind == CVG_LABEL_OFFICES && !lacks_value)
+		if (pass->spares && cvg_label_is_empty(label) && !lacks_value)
 			return label;
 		if (label.kind == CVG_LABEL_INVALID || (lacks_value && label.kind == CVG_LABEL_NULL))
 			label = (CvgLabel) {CVG_LABEL_OFFICES};
@@ -161,6 +162,9 @@ next_label(Pass *pass, CvgLabel before)
 	computed = cvg_label_of_row(labeler, pass->row, label, &is_late);
 	if (pass->batch != NULL && pass->batch->kind == CVG_LATE_ROWS && is_late)
 		cvg_batch_add_row(CVG_STILL_LATE_ROWS, pass->leaf, pass->row);
+	if (pass->keeps_owners && sources->links != NIL && label.kind == CVG_LABEL_OWNED &&
+		!cvg_label_owners_equal(label, computed))
+		return label;
 	if (pass->batch == NULL || !cvg_batch_has_parents(pass->batch))
 		return computed;
 	if (pass->link >= list_length(sources->links) ||
@@ -343,9 +347,9 @@ cvg_relabel_pending(void)
 }
 
 void
-cvg_label_fill(Oid relid, bool spares)
+cvg_label_fill(Oid relid, bool spares, bool keeps_owners)
 {
-	run_pass(&(Pass) {.spares = spares}, relid, "");
+	run_pass(&(Pass) {.spares = spares,.keeps_owners = keeps_owners}, relid, "");
 	cvg_relabel_pending();
 }
 

@@ -19,13 +19,14 @@
  * _converge does include it.
  *
  * The same holds for the columns of a label (node/catalog/label_columns.h), except that an ORM may
- * name them in a column list with any value.
+ * name them in a column list with any value.  Nor may "*" put a label into another column.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "catalog/namespace.h"
+#include "funcapi.h"
 #include "node/catalog/label_columns.h"
 #include "nodes/nodeFuncs.h"
 #include "nodes/parsenodes.h"
@@ -214,9 +215,41 @@ is_positional(Relation rel, List *columns, List *targets, const char *source)
 	return false;
 }
 
+/* Is a value of an INSERT taken from a column of labels? */
+static bool
+is_label_value(const Query *query, Node *value)
+{
+	Node	   *expr = strip_implicit_coercions(value);
+	const Var  *var = (const Var *) expr;
+	RangeTblEntry *from;
+	TupleDesc	row;
+
+	if (IsA(expr, FieldSelect) && ((FieldSelect *) expr)->resultcollid == CVG_LABEL_COLLATION)
+		return (row = get_expr_result_tupdesc((Node *) ((FieldSelect *) expr)->arg, true)) &&
+			cvg_is_label_column(TupleDescAttr(row, ((FieldSelect *) expr)->fieldnum - 1));
+	if (!IsA(expr, Var) || var->varcollid != CVG_LABEL_COLLATION || var->varlevelsup > 0)
+		return false;
+	from = rt_fetch(var->varno, query->rtable);
+	return strcmp(get_rte_attribute_name(from, var->varattno), CVG_LABEL_COLUMN) == 0;
+}
+
+/* Raise the error for a label that "*" has put into this column of a table. */
+pg_noinline static void
+refuse_stray_label(Oid relid, const char *column)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_DATATYPE_MISMATCH),
+			 errmsg("cannot insert a label into column \"%s\" of table \"%s\"", column,
+					get_rel_name(relid)),
+			 errdetail("\"*\" includes the column \"%s\", which was added when its table was "
+					   "split.", CVG_LABEL_COLUMN),
+			 errhint("Name the columns instead.")));
+}
+
 /*
- * ERROR if an INSERT has a value for the label only because it gives fewer values than the table
- * has columns, by position.  The arguments are those of check_state().
+ * ERROR if an INSERT puts a label into another column without naming it, or has a value for the
+ * label only because it gives fewer values than the table has columns, by position.  The arguments
+ * are those of check_state().
  */
 static void
 check_label(const Query *query, List *targets, const char *source)
@@ -229,7 +262,11 @@ check_label(const Query *query, List *targets, const char *source)
 		List	   *columns;
 
 		if (entry->resname == NULL || strcmp(entry->resname, CVG_LABEL_COLUMN) != 0)
+		{
+			if (is_label_value(query, (Node *) entry->expr) && !strstr(source, CVG_LABEL_COLUMN))
+				refuse_stray_label(relid, entry->resname);
 			continue;
+		}
 		rel = table_open(relid, NoLock);
 		columns = cvg_live_columns(rel);
 		while (columns != NIL && is_own_column(llast(columns)))

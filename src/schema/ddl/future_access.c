@@ -10,7 +10,11 @@
  *
  * - *opened*, if it was created here after its rule was made, and is new or has never had a row.
  *   So no later migration gives away rows that were written while branches did not read them; or
- * - *narrowed*, if a rule has let branches read all of it, and would now split it.
+ * - *narrowed*, if a rule has let all branches read it, or those of its rows whose parents have no
+ *   value, and would now give it a column or another parent.  The same holds for a table that has
+ *   lost the source of its labels.
+ *
+ * A table that was split without a key, by a rule or not, also takes the key that it has got.
  *
  * If that fails the migration commits all the same, with a WARNING, and check() has the reason.
  *
@@ -31,7 +35,10 @@
 #include "node/sql/try_catch.h"
 #include "schema/ddl/access_plan.h"
 #include "schema/ddl/ddl.h"
+#include "schema/notes/access_notes.h"
 #include "schema/notes/schema_notes.h"
+#include "schema/replicate/label_links.h"
+#include "schema/replicate/label_tables.h"
 #include "steps.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
@@ -74,7 +81,8 @@ cvg_table_migrated(Oid relid, Node *stmt)
 	MemoryContext caller;
 	Oid			root;
 
-	if (cvg_is_applying() || creating_extension || !cvg_has_schema_rules() ||
+	if (cvg_is_applying() || creating_extension ||
+		!(cvg_has_schema_rules() || get_attnum(relid, CVG_ROW_ID_COLUMN) != InvalidAttrNumber) ||
 		cvg_session_restores_dump() || cvg_own_branch() != NULL)
 		return;
 	root = cvg_registered_root(relid);
@@ -101,6 +109,16 @@ is_unwritten(Oid relid)
 	return !has_pages;
 }
 
+/* Has a split table no source of its labels, or only parents that may show its rows to all? */
+static bool
+is_loose(Oid relid)
+{
+	const CvgLabelSources *sources = cvg_label_sources_of(relid);
+
+	return sources != NULL && sources->by == 0 &&
+		(sources->links == NIL || cvg_links_show_to_all(relid, sources->links));
+}
+
 /*
  * Return the rule by which a table is to be placed now, or NULL if it stays as it is.  If "future"
  * is "none" in the result, the call is only proposed.
@@ -113,14 +131,17 @@ rule_for(Oid relid)
 	bool		is_open = access.by_rule && access.read == CVG_REACH_ALL;
 	bool		is_closed = access.read == CVG_REACH_NONE &&
 		(access.by_rule || access.set.stamp == 0);
-	CvgSchemaRule *rule = is_open || (is_closed && created_at != 0) ?
+	bool		is_split = access.by_rule && access.is_label && is_loose(relid);
+	CvgSchemaRule *rule = is_open || is_split || (is_closed && created_at != 0) ?
 		cvg_schema_rule_find(get_rel_namespace(relid), cvg_table_owner(relid)) : NULL;
 
 	if (rule == NULL || (is_closed && created_at < rule->set_at))
 		return NULL;
 	if (is_closed && !cvg_table_is_new(relid) && strcmp(rule->future, "none") != 0)
 		rule->future = is_unwritten(relid) ? "own" : "none";
-	if (is_open)
+	if (is_split)
+		rule->nulls = cvg_nulls_names[access.nulls];
+	else if (is_open)
 	{
 		rule->nulls = "read";
 		rule->others = "all";
@@ -166,24 +187,14 @@ plan_migration(List *relids)
 		plan = cvg_plan_access(tables);
 		foreach_ptr(CvgPlanned, table, plan)
 		{
-			if (table->source == NULL || strcmp(table->rule->future, "none") == 0)
+			if (table->source == NULL || strcmp(table->rule->future, "none") == 0 ||
+				cvg_table_access(table->relid).read == CVG_REACH_OWN)
 				continue;
 			foreach_ptr(CvgReference, key, cvg_references_to(table->relid))
 				tables = consider(tables, key->child, seen);
 		}
 	}
 	return plan;
-}
-
-/* Place the CvgPlanned "arg", as its owner.  A CvgAttemptFn. */
-static void
-place(void *arg)
-{
-	const CvgPlanned *table = arg;
-	CvgAsOwner	outer = cvg_as_role(cvg_table_owner(table->relid));
-
-	cvg_place_table(table);
-	cvg_as_owner_end(&outer);
 }
 
 /* Return an error as a reason.  Anybody may read that, so it must not show a row's values. */
@@ -200,14 +211,15 @@ reason_of(const ErrorData *error)
 
 /* Warn that a table has kept its access, and note the reason for check(). */
 static void
-report_unplaced(const CvgPlanned *table, bool is_open, const char *reason)
+report_unplaced(const CvgPlanned *table, CvgReach present, const char *reason)
 {
 	const char *name = cvg_qualified_name(table->relid);
 	const char *call = cvg_planned_call(table);
 
 	cvg_unplaced_explain(table->relid, reason);
 	ereport(WARNING,
-			(is_open ? errmsg("branches still read all rows of table %s", name) :
+			(present == CVG_REACH_ALL ? errmsg("branches still read all rows of table %s", name) :
+			 present == CVG_REACH_OWN ? errmsg("table %s is still split as before", name) :
 			 errmsg("branches have no rows of table %s", name),
 			 errdetail("It was not placed by the rule of its schema: %s.", reason),
 			 errhint("Set its access, for example with: %s", call != NULL ? call :
@@ -215,34 +227,61 @@ report_unplaced(const CvgPlanned *table, bool is_open, const char *reason)
 							  quote_literal_cstr(name)))));
 }
 
-/* Would branches read those rows of a child whose parents have no value? */
-static bool
-inherits_nulls(const CvgPlanned *child)
+/* An attempt to carry out the plan for a table. */
+typedef struct Placing
 {
-	bool		inherits = false;
+	const CvgPlanned *table;
+	CvgAccess	present;
+	List	   *links;			/* that the plan gives it */
+	bool		is_idle;		/* the plan has nothing that it lacks */
+	const char *objection;
+} Placing;
 
-	foreach_ptr(CvgReference, key, child->sources)
-	{
-		CvgAccess	parent = cvg_table_access(key->parent);
-		bool		has_nulls = parent.is_label && parent.nulls != CVG_NULLS_OWN;
+/* Does a list have all of some links? */
+static bool
+has_links(List *links, List *wanted)
+{
+	bool		has_all = true;
 
-		if (has_nulls ? parent.nulls == CVG_NULLS_NONE : key->is_required)
-			return false;
-		inherits |= has_nulls;
-	}
-	return inherits;
+	foreach_ptr(CvgLabelLink, link, wanted)
+		has_all &= cvg_find_link(links, link) >= 0;
+	return has_all;
+}
+
+/* Would the plan for a split table show rows to all branches that they do not read now? */
+static bool
+widens(const Placing *p)
+{
+	Oid			relid = p->table->relid;
+	List	   *links = cvg_label_sources_of(relid)->links;
+	bool		has_such_rows;
+
+	if (p->links != NIL)
+		return cvg_links_show_to_all(relid, p->links) &&
+			(links == NIL || !has_links(p->links, links));
+	SPI_connect();
+	has_such_rows = cvg_nulls_are_read(p->present.nulls) &&
+		cvg_sql(psprintf("SELECT FROM %s WHERE %s IS NULL AND %s OPERATOR(pg_catalog.<>) '{NULL}'"
+						 " LIMIT 1", cvg_own_rows(relid), quote_identifier(p->table->source),
+						 CVG_LABEL_COLUMN), "") > 0;
+	SPI_finish();
+	return has_such_rows;
 }
 
 /* Return why the plan for a table is not carried out, or NULL. */
 static const char *
-find_objection(const CvgPlanned *table, bool is_open)
+find_objection(const Placing *p)
 {
+	const CvgPlanned *table = p->table;
 	const CvgSchemaRule *stored;
 
 	if (table->read == NULL)
 		return table->reason;
-	if (strcmp(table->rule->future, "own") == 0 && !is_open && inherits_nulls(table))
-		return "all branches would read its rows whose parents have no value";
+	if (p->present.read == CVG_REACH_OWN ? widens(p) :
+		p->present.read == CVG_REACH_NONE && strcmp(table->rule->future, "own") == 0 &&
+		cvg_links_show_to_all(table->relid, p->links))
+		return psprintf("all branches would read its rows %s no value",
+						p->links != NIL ? "whose parents have" : "that have");
 	if (strcmp(table->rule->future, "none") != 0)
 		return NULL;
 	stored = cvg_schema_rule_find(get_rel_namespace(table->relid), cvg_table_owner(table->relid));
@@ -250,30 +289,93 @@ find_objection(const CvgPlanned *table, bool is_open)
 		"it has had rows before this migration" : "the rule has future => 'none'";
 }
 
+/* Carry out the Placing "arg" if there is reason to, as the table's owner.  A CvgAttemptFn. */
+static void
+place(void *arg)
+{
+	Placing    *p = arg;
+	Oid			relid = p->table->relid;
+	CvgAsOwner	outer = cvg_as_role(cvg_table_owner(relid));
+
+	/* a parent that is only proposed may not be split */
+	if (p->table->place == CVG_PLACE_CHILD &&
+		(p->present.read == CVG_REACH_OWN || strcmp(p->table->rule->future, "none") != 0))
+		p->links = cvg_links_named(relid, p->table->source);
+	p->is_idle = p->present.read == CVG_REACH_OWN && p->table->place != CVG_PLACE_COLUMN &&
+		has_links(cvg_label_sources_of(relid)->links, p->links);
+	if (!p->is_idle && (p->objection = find_objection(p)) == NULL)
+		cvg_place_table(p->table);
+	cvg_as_owner_end(&outer);
+}
+
 /* Carry out the plan for a table, or report why not. */
 static void
 follow_plan(CvgPlanned *table)
 {
-	CvgAccess	access = cvg_table_access(table->relid);
-	bool		is_open = access.read == CVG_REACH_ALL;
-	const char *objection = find_objection(table, is_open);
+	Placing		p = {table, cvg_table_access(table->relid)};
 	ErrorData  *error;
 
-	if (table->place == CVG_PLACE_OTHERS && access.by_rule)
+	if (table->place == CVG_PLACE_OTHERS && p.present.by_rule)
 	{
-		if (is_open)
+		if (p.present.read == CVG_REACH_ALL)
 			cvg_unplaced_forget(table->relid);
 		return;
 	}
-	error = objection == NULL ? cvg_attempt(place, table) : NULL;
+	error = cvg_attempt(place, &p);
 	cvg_rethrow_if_canceled(error);
-	if (objection != NULL || error != NULL)
-		report_unplaced(table, is_open, objection != NULL ? objection : reason_of(error));
-	else
+	if (p.objection != NULL || error != NULL)
+		report_unplaced(table, p.present.read, error != NULL ? reason_of(error) : p.objection);
+	else if (!p.is_idle)
 		ereport(NOTICE,
 				(errmsg("table %s has got its access for branches",
 						cvg_qualified_name(table->relid)),
 				 errdetail_internal("%s", cvg_planned_call(table))));
+}
+
+/* Return the call of a function that gives a table the access that it has. */
+static char *
+present_call(Oid relid, const char *function)
+{
+	CvgAccess	access = cvg_table_access(relid);
+	CvgAccessNote named = cvg_access_with_names(relid, &access);
+
+	return psprintf("SELECT %s(%s, %s);", function, quote_literal_cstr(cvg_qualified_name(relid)),
+					cvg_access_arguments(&named));
+}
+
+/* Set the access of the table at "arg" again, as its owner.  A CvgAttemptFn. */
+static void
+place_again(void *arg)
+{
+	Oid			relid = *(Oid *) arg;
+	CvgAsOwner	outer = cvg_as_role(cvg_table_owner(relid));
+
+	SPI_connect();
+	(void) cvg_sql(present_call(relid, cvg_table_access(relid).by_rule ?
+								"converge_internal.set_access_by_rule" :
+								"converge.set_branch_access"), "");
+	SPI_finish();
+	cvg_as_owner_end(&outer);
+}
+
+/* If a table with row ids has got a key, have that identify its rows. */
+static void
+take_new_key(Oid relid)
+{
+	ErrorData  *error;
+
+	if (!OidIsValid(cvg_key_for_row_ids(relid)) || !cvg_table_access(relid).is_label)
+		return;
+	error = cvg_attempt(place_again, &relid);
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL)
+		ereport(WARNING,
+				(errmsg("replication does not use the key of table %s yet",
+						cvg_qualified_name(relid)),
+				 errdetail("Of two concurrent inserts with the same key, one is quarantined. "
+						   "The cause: %s.", reason_of(error)),
+				 errhint("When all nodes are running, call: %s",
+						 present_call(relid, "converge.set_branch_access"))));
 }
 
 /* Step before a commit: place the tables of a migration. */
@@ -284,11 +386,15 @@ cvg_future_access_before_commit(void)
 
 	CVG_ASSERT_ARMED(relids != NIL);
 	migrated = NIL;
-	if (relids == NIL || !cvg_has_schema_rules() || cvg_named_branches() != NIL)
+	if (relids == NIL || cvg_named_branches() != NIL)
 		return;
 	PushActiveSnapshot(GetTransactionSnapshot());
 	foreach_ptr(CvgPlanned, table, plan_migration(relids))
 		follow_plan(table);
+	list_sort(relids, list_oid_cmp);
+	list_deduplicate_oid(relids);
+	foreach_oid(relid, relids)
+		take_new_key(relid);
 	PopActiveSnapshot();
 
 	/* the server has fired the deferred triggers already, and would forget any new ones */

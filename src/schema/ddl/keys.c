@@ -38,6 +38,7 @@
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/label_columns.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/converted_key.h"
@@ -619,7 +620,8 @@ cvg_keys_utility(CvgUtility *u)
 		/* a publication's column list would prevent these changes (publications.c) */
 		if (target->moves_states ||
 			((changes_columns(stmt) || adds_primary_key(stmt)) &&
-			 cvg_has_state_column(target->relid)))
+			 (cvg_has_state_column(target->relid) ||
+			  get_attnum(target->relid, CVG_LABEL_COLUMN) != InvalidAttrNumber)))
 			target->publications = cvg_leave_publications(target->relid);
 		if (target->moves_states)
 			move_states(target->relid, CVG_STATES_IN_COLUMN);

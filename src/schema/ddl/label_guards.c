@@ -171,5 +171,5 @@ cvg_label_guards_utility(CvgUtility *u)
 	if (!OidIsValid(attached))
 		return;
 	CommandCounterIncrement();
-	cvg_label_fill(attached, true);
+	cvg_label_fill(attached, true, false);
 }

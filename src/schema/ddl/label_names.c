@@ -18,11 +18,14 @@
 #include "catalog/namespace.h"
 #include "commands/tablecmds.h"
 #include "node/backend/scope.h"
+#include "node/catalog/schema_rules.h"
 #include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
 #include "schema/ddl/label_names.h"
+#include "schema/replicate/label_links.h"
 #include "schema/replicate/label_tables.h"
 #include "schema/replicate/own_triggers.h"
+#include "schema/replicate/replicate.h"
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
@@ -39,7 +42,7 @@ cvg_forget_lost_sources(List *relids)
 {
 	foreach_oid(relid, relids)
 	{
-		const CvgLabelSources *sources = cvg_label_sources_of(relid);
+		CvgLabelSources *sources = cvg_label_sources_of(relid);
 
 		if (sources == NULL || get_rel_relispartition(relid))
 			continue;
@@ -47,6 +50,10 @@ cvg_forget_lost_sources(List *relids)
 			cvg_drop_trigger(relid, CVG_TRIGGER_LABEL);
 		if (sources->label == 0 || !sources->has_lost)
 			continue;
+
+		/* the lost parent may be the one that has kept its rows from the other branches */
+		if (cvg_links_show_to_all(relid, sources->links))
+			sources->links = NIL;
 		cvg_label_set_trigger(relid, cvg_label_arguments(sources));
 		if (sources->by == 0 && sources->links == NIL)
 			ereport(WARNING,
@@ -168,6 +175,20 @@ release_copy(Oid relid)
 		cvg_drop_label_checks(relid, cvg_run_command);
 }
 
+/* Does a statement create a table LIKE a partitioned one, as is done for a partition to come? */
+static bool
+prepares_partition(const CreateStmt *stmt)
+{
+	foreach_ptr(Node, element, stmt->tableElts)
+	{
+		if (IsA(element, TableLikeClause) &&
+			get_rel_relkind(RangeVarGetRelid(((TableLikeClause *) element)->relation, NoLock,
+											 true)) == RELKIND_PARTITIONED_TABLE)
+			return true;
+	}
+	return false;
+}
+
 /* Run a CREATE TABLE that copies columns. */
 static void
 run_copy(CvgUtility *u)
@@ -175,11 +196,23 @@ run_copy(CvgUtility *u)
 	RangeVar   *name = copyObject(((CreateStmt *) u->statement->utilityStmt)->relation);
 	Oid			schema = RangeVarGetCreationNamespace(name);
 	bool		existed = OidIsValid(get_relname_relid(name->relname, schema));
+	bool		is_for_parent = prepares_partition((CreateStmt *) u->statement->utilityStmt);
+	Oid			relid;
 
 	cvg_utility_go_on(u);
 	CommandCounterIncrement();
-	if (!existed && get_attnum(get_relname_relid(name->relname, schema), CVG_LABEL_COLUMN) != 0)
-		release_copy(get_relname_relid(name->relname, schema));
+	relid = get_relname_relid(name->relname, schema);
+	if (existed || !OidIsValid(relid))
+		return;
+	if (get_attnum(relid, CVG_LABEL_COLUMN) != 0)
+		release_copy(relid);
+
+	/* no rule is to give it a label, which its parent might lack */
+	if (is_for_parent && cvg_has_schema_rules() && cvg_unplaced_since(relid) != 0)
+	{
+		cvg_unplaced_forget(relid);
+		cvg_unplaced_add(relid, 0);
+	}
 }
 
 /* Before an ATTACH PARTITION, drop the table's own triggers for labels if it gets its parent's. */
@@ -203,6 +236,30 @@ make_room_for_clones(AlterTableStmt *stmt)
 	}
 }
 
+/* Does a statement add the column of labels? */
+static bool
+adds_label(const AlterTableStmt *stmt)
+{
+	const AlterTableCmd *cmd = linitial(stmt->cmds);
+
+	return cmd->subtype == AT_AddColumn &&
+		strcmp(castNode(ColumnDef, cmd->def)->colname, CVG_LABEL_COLUMN) == 0;
+}
+
+/* Run such a statement, and keep the column from the table's subscribers. */
+static void
+run_add_label(CvgUtility *u)
+{
+	RangeVar   *name = copyObject(((AlterTableStmt *) u->statement->utilityStmt)->relation);
+	Oid			relid;
+
+	cvg_utility_go_on(u);
+	CommandCounterIncrement();
+	relid = RangeVarGetRelid(name, NoLock, true);
+	if (OidIsValid(relid) && cvg_extension_exists() && cvg_registration_find(relid, NULL))
+		cvg_return_to_publications(relid, cvg_leave_publications(relid));
+}
+
 /* Run a statement, and keep the triggers of labels right.  A step of the utility hook. */
 void
 cvg_label_names_utility(CvgUtility *u)
@@ -215,6 +272,8 @@ cvg_label_names_utility(CvgUtility *u)
 		run_rename(u);
 	else if (IsA(stmt, CreateStmt) && copies_columns((CreateStmt *) stmt) && !XactReadOnly)
 		run_copy(u);
+	else if (IsA(stmt, AlterTableStmt) && adds_label((AlterTableStmt *) stmt))
+		run_add_label(u);
 	else
 	{
 		if (IsA(stmt, AlterTableStmt))

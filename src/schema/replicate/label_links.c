@@ -24,21 +24,7 @@
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/regproc.h"
-
-/* Return the place in a list of the link that has this parent and these columns, or -1. */
-static int
-find_link(List *links, const CvgLabelLink *wanted)
-{
-	for (int i = 0; i < list_length(links); i++)
-	{
-		CvgLabelLink link = *(CvgLabelLink *) list_nth(links, i);
-
-		link.parent_split = wanted->parent_split;
-		if (memcmp(&link, wanted, sizeof(link)) == 0)
-			return i;
-	}
-	return -1;
-}
+#include "utils/syscache.h"
 
 /* Add a link to a list unless it is there, with the present split column of its parent, or 0. */
 static List *
@@ -46,7 +32,7 @@ add_link(List *links, CvgLabelLink *link)
 {
 	link->parent_split = cvg_registration_find(link->parent, NULL) ?
 		cvg_split_column(link->parent) : 0;
-	return find_link(links, link) < 0 ? lappend(links, link) : links;
+	return cvg_find_link(links, link) < 0 ? lappend(links, link) : links;
 }
 
 /* Return the candidates of a table.  This waits for no lock on it. */
@@ -226,10 +212,10 @@ is_name_of(const CvgLabelSources *sources, List *candidates, const CvgLabelLink 
 
 	foreach_ptr(CvgLabelLink, other, chosen)
 	{
-		if (find_link(sources->links, other) < 0)
+		if (cvg_find_link(sources->links, other) < 0)
 			return false;
 	}
-	return find_link(chosen, link) >= 0;
+	return cvg_find_link(chosen, link) >= 0;
 }
 
 /* Return the name for one link of a table: its parent's if that is clear, or else a column's. */
@@ -282,6 +268,35 @@ cvg_inherit_access(CvgAccess *access, const CvgLabelSources *sources)
 			access->nulls = Min(access->nulls, parent.nulls);
 		access->has_reader |= parent.has_reader;
 	}
+}
+
+/* Does each row of a table have a link? */
+static bool
+is_required(Oid relid, const CvgLabelLink *link)
+{
+	bool		is_not_null = true;
+
+	for (int i = 0; i < link->ncolumns; i++)
+		is_not_null &= ((Form_pg_attribute)
+						GETSTRUCT(SearchSysCacheCopyAttNum(relid, link->columns[i])))->attnotnull;
+	return is_not_null;
+}
+
+bool
+cvg_links_show_to_all(Oid relid, List *links)
+{
+	bool		shows = false;
+
+	foreach_ptr(CvgLabelLink, link, links)
+	{
+		CvgAccess	parent = cvg_table_access(link->parent);
+		bool		has_nulls = parent.is_label && parent.nulls != CVG_NULLS_OWN;
+
+		if (has_nulls ? parent.nulls == CVG_NULLS_NONE : is_required(relid, link))
+			return false;
+		shows |= has_nulls;
+	}
+	return shows;
 }
 
 List *

@@ -24,6 +24,9 @@ extern char *cvg_links_as_names(const CvgLabelSources *sources);
 /* Set the fields of a child's access that follow from its sources. */
 extern void cvg_inherit_access(CvgAccess *access, const CvgLabelSources *sources);
 
+/* Would all branches read some rows of a table with these links, whose parents have no value? */
+extern bool cvg_links_show_to_all(Oid relid, List *links);
+
 /* Return the children (OIDs) of a table that are split by their labels. */
 extern List *cvg_split_children(Oid parent);
 

@@ -26,8 +26,8 @@
 #include "utils/inval.h"
 #include "utils/syscache.h"
 
-#define ADD_LABEL	"ADD " CVG_LABEL_COLUMN " pg_catalog.text COLLATE pg_catalog.\"C\" NOT NULL " \
-					"DEFAULT ''"
+#define ADD_LABEL	"ADD " CVG_LABEL_COLUMN " pg_catalog.text COLLATE pg_catalog.\"POSIX\" " \
+					"NOT NULL DEFAULT ''"
 
 /* Issue an ALTER TABLE. */
 static void
@@ -194,14 +194,38 @@ cvg_label_install(CvgLabelSources *sources, bool is_in_use)
 	}
 	if (!is_same || !is_in_use)
 	{
+		bool		keeps_owners = present != NULL && cvg_label_keeps_owners(present, sources);
+
 		foreach_ptr(CvgLabelLink, link, sources->links)
 			prepare_parent(link->parent);
 		(void) cvg_lock_table_tree(relid, ShareRowExclusiveLock);
-		cvg_label_fill(relid, present == NULL || cvg_label_owners_agree(present, sources));
+		cvg_label_fill(relid, present == NULL ||
+					   (keeps_owners && list_length(present->links) == list_length(sources->links)),
+					   keeps_owners && is_in_use);
 	}
 	require_value(relid, CVG_LABEL_COLUMN, cvg_is_label_column);
 	require_value(relid, CVG_ROW_ID_COLUMN, cvg_is_row_id_column);
 	add_checks(relid, sources);
+}
+
+Oid
+cvg_key_for_row_ids(Oid relid)
+{
+	AttrNumber	row_id = get_attnum(relid, CVG_ROW_ID_COLUMN);
+	CvgRegistration reg;
+	Relation	rel;
+	Oid			key;
+
+	if (row_id == InvalidAttrNumber || !cvg_registration_find(relid, &reg) ||
+		!bms_is_member(row_id, cvg_index_columns(reg.key_index)))
+		return InvalidOid;
+	rel = table_open(relid, AccessShareLock);
+	key = cvg_primary_key(rel);
+	if (OidIsValid(key) &&
+		(!cvg_is_fit_key(rel, key) || bms_is_member(row_id, cvg_index_columns(key))))
+		key = InvalidOid;
+	table_close(rel, NoLock);
+	return key;
 }
 
 void

@@ -26,6 +26,9 @@ extern AttrNumber cvg_check_label_column(Oid relid);
  */
 extern void cvg_label_install(CvgLabelSources *sources, bool is_in_use);
 
+/* Return the primary key of a table whose rows are still identified by row ids, or InvalidOid. */
+extern Oid	cvg_key_for_row_ids(Oid relid);
+
 /* Give a table what the server requires of a partition of a table with these sources. */
 extern void cvg_label_prepare_partition(Oid relid, const CvgLabelSources *parent);
 

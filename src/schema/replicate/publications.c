@@ -10,6 +10,8 @@
  * under the same lock.  Subscribers miss none of the user's writes.  The callers are in schema/ddl
  * and change_key.c.
  *
+ * The columns of a label (node/catalog/label_columns.h) are hidden in the same way.
+ *
  * The same is done while the table's key changes, the unique index by which replication identifies
  * rows.  A table without a key needs _converge, so the column can come or go then, and rows are
  * rewritten for it.  A publication whose list hides other columns too, or that has a row filter, is
@@ -24,6 +26,7 @@
 #include "node/compat.h"
 
 #include "catalog/pg_publication.h"
+#include "node/catalog/label_columns.h"
 #include "node/sql/sql.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
@@ -45,10 +48,15 @@ typedef struct PublicationWork
 	MemoryContext mcxt;			/* in which that list is built */
 } PublicationWork;
 
-/* An SQL condition on pg_attribute a: the columns of table $1 that publish() lists. */
+/* An SQL condition on pg_attribute a: the columns that we add to tables. */
+#define OWN_COLUMN \
+	"(a.attname IN ('" CVG_STATE_COLUMN "', '" CVG_ROW_ID_COLUMN "') OR a.attname = '" \
+	CVG_LABEL_COLUMN "' AND a.attcollation = " CppAsString2(CVG_LABEL_COLLATION) ")"
+
+/* Likewise for the columns of table $1 that publish() lists. */
 #define PUBLISHED_COLUMN \
 	"a.attrelid = $1 AND a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = ''" \
-	" AND a.attname <> '" CVG_STATE_COLUMN "'"
+	" AND NOT " OWN_COLUMN
 
 /*
  * Finds the publications of table $1 that are as publish() creates them, each with the last
@@ -58,11 +66,11 @@ static const char publications_query[] =
 	"SELECT p.pubname, coalesce(l.last, 0)::int8 FROM pg_publication_rel r "
 	"JOIN pg_publication p ON p.oid = r.prpubid CROSS JOIN LATERAL (SELECT array_agg(n "
 	"ORDER BY n) AS numbers, max(n) AS last FROM unnest(r.prattrs::int2[]) n) l "
-	"CROSS JOIN LATERAL (SELECT EXISTS (SELECT FROM pg_attribute a WHERE a.attrelid = $1"
-	"    AND a.attname = '" CVG_STATE_COLUMN "') AS has_column) c"
-	" WHERE r.prrelid = $1 AND r.prqual IS NULL AND CASE WHEN r.prattrs IS NULL THEN NOT "
-	"c.has_column"
-	"  ELSE c.has_column AND l.numbers = ARRAY(SELECT a.attnum FROM pg_attribute a "
+	"CROSS JOIN LATERAL (SELECT bool_or(a.attname = '" CVG_STATE_COLUMN "') AS has_state,"
+	"    bool_or(" OWN_COLUMN ") AS has_ours FROM pg_attribute a WHERE a.attrelid = $1) c"
+	" WHERE r.prrelid = $1 AND r.prqual IS NULL AND CASE WHEN r.prattrs IS NULL"
+	"  THEN NOT c.has_state"
+	"  ELSE c.has_ours AND l.numbers = ARRAY(SELECT a.attnum FROM pg_attribute a "
 	"WHERE " PUBLISHED_COLUMN "    AND a.attnum <= l.last ORDER BY 1) END";
 
 /*
@@ -75,9 +83,9 @@ static const char list_query[] =
 " FROM (SELECT a.attname, a.attnum, $2 = 0 OR a.attnum <= $2 OR EXISTS (SELECT FROM pg_index i"
 "    WHERE i.indrelid = $1 AND i.indisprimary AND a.attnum = ANY (i.indkey)) AS listed"
 "  FROM pg_attribute a WHERE " PUBLISHED_COLUMN ") c"
-" HAVING NOT bool_and(listed) OR EXISTS (SELECT FROM pg_attribute s "
-"JOIN pg_class c ON c.oid = s.attrelid"
-"  WHERE c.oid = $1 AND s.attname = '" CVG_STATE_COLUMN "' AND c.relreplident <> 'f')";
+" HAVING NOT bool_and(listed) OR EXISTS (SELECT FROM pg_attribute a "
+"JOIN pg_class c ON c.oid = a.attrelid"
+"  WHERE c.oid = $1 AND " OWN_COLUMN " AND c.relreplident <> 'f')";
 
 /*
  * Drop a table from the publications that publications_query finds, and list these in work->left.

@@ -289,23 +289,28 @@ read_options(FunctionCallInfo fcinfo, CvgRegistration *present, CvgRegistration 
 	return wanted->granularity != present->granularity || wanted->on_delete != present->on_delete;
 }
 
-/*
- * Stop the other nodes from writing to a table, and then lock it exclusively.  ERROR if a node has
- * not complied, or has quarantined rows of the table.  A second call only checks again.
- */
-static void
-stop_all_writers(Oid relid)
+const char *
+cvg_stop_all_writers(Oid relid, bool patient)
 {
 	const char *objection = NULL;
 
 	if (!cvg_table_is_private(relid))
-		cvg_raise_key_barrier(relid, false, false);
+		cvg_raise_key_barrier(relid, false, patient);
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_check_registered(relid, NULL);
 	if (!cvg_table_is_private(relid))
 		objection = cvg_key_objection(relid, NULL, true);
 	if (objection == NULL && cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
 		objection = "This node has quarantined rows of the table.";
+	return objection;
+}
+
+/* Likewise for a change of options, with an ERROR for the reason. */
+static void
+stop_all_writers(Oid relid)
+{
+	const char *objection = cvg_stop_all_writers(relid, false);
+
 	if (objection != NULL)
 		refuse_options(relid, objection,
 					   "All nodes must be running and in sync; see converge.check().");

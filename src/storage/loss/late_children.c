@@ -88,7 +88,7 @@ CVG_FUNCTION(label_of_parents)
 	}
 	if (label.kind == CVG_LABEL_INVALID)
 		PG_RETURN_NULL();
-	if (!PG_ARGISNULL(1))
+	if (!PG_ARGISNULL(1) && !cvg_label_is_empty(label))
 	{
 		cvg_label_put_element(&reader, cvg_datum_slice(PG_GETARG_DATUM(1)));
 		label.reader = cvg_buf_slice(&reader);

@@ -126,8 +126,8 @@ make_labeler(Relation rel)
 	lookup = palloc0_array(CvgParentLookup, list_length(sources->links));
 	*labeler = (CvgLabeler) {*sources, lookup,.mcxt = CurrentMemoryContext};
 	initStringInfo(&definition);
-	appendStringInfo(&definition, "%d %d %d %d %d", sources->label, sources->row_id, sources->by,
-					 sources->reader, sources->owns_nulls);
+	appendStringInfo(&definition, "%d %d %d %d %d %d", sources->label, sources->row_id, sources->by,
+					 sources->reader, sources->owns_nulls, sources->hides_nulls);
 	foreach_ptr(CvgLabelLink, link, sources->links)
 	{
 		describe_lookup(lookup, rel, link);
@@ -548,8 +548,13 @@ cvg_label_of_row(CvgLabeler *labeler, TupleTableSlot *row, CvgLabel otherwise, b
 		label = label_in_column(row, sources->by, false);
 	if (sources->by != 0 ? sources->owns_nulls && label.kind == CVG_LABEL_NULL : !has_parent)
 		label = otherwise;
-	if (sources->reader != 0 && label.kind == CVG_LABEL_OWNED &&
-		!(has_parent && slot_attisnull(row, sources->reader)))
+	if (sources->reader == 0 ||
+		(has_parent && (slot_attisnull(row, sources->reader) || cvg_label_is_empty(label))))
+		return label;
+	if (label.kind == CVG_LABEL_NULL && sources->hides_nulls &&
+		!slot_attisnull(row, sources->reader))
+		label.kind = CVG_LABEL_OFFICES;
+	if (label.kind == CVG_LABEL_OWNED || label.kind == CVG_LABEL_OFFICES)
 		label.reader = label_in_column(row, sources->reader, false).owner;
 	return label;
 }

@@ -154,7 +154,10 @@ cvg_label_sources_of(Oid relid)
 	if (takes_keyword(trigger, "by"))
 		sources->by = next_column(trigger, relid, &sources->has_lost);
 	if (takes_keyword(trigger, "nulls"))
+	{
 		sources->owns_nulls = takes_keyword(trigger, "own") && sources->by != 0;
+		sources->hides_nulls = takes_keyword(trigger, "none") && sources->by != 0;
+	}
 	if (takes_keyword(trigger, "also_read_by"))
 		sources->reader = next_column(trigger, relid, &sources->has_lost);
 	while (sources->by == 0 && takes_keyword(trigger, "through"))
@@ -186,8 +189,8 @@ cvg_label_arguments(const CvgLabelSources *sources)
 
 	initStringInfo(&out);
 	put_column(&out, "by", sources->relid, sources->by);
-	if (sources->owns_nulls)
-		appendStringInfoString(&out, ", 'nulls', 'own'");
+	if (sources->owns_nulls || sources->hides_nulls)
+		appendStringInfo(&out, ", 'nulls', '%s'", sources->owns_nulls ? "own" : "none");
 	put_column(&out, "also_read_by", sources->relid, sources->reader);
 	foreach_ptr(CvgLabelLink, link, sources->links)
 	{
@@ -203,12 +206,36 @@ cvg_label_arguments(const CvgLabelSources *sources)
 	return out.data;
 }
 
-bool
-cvg_label_owners_agree(const CvgLabelSources *a, const CvgLabelSources *b)
+int
+cvg_find_link(List *links, const CvgLabelLink *wanted)
 {
-	return strcmp(cvg_label_arguments(&(CvgLabelSources) {a->relid,.by = a->by,.links = a->links}),
-				  cvg_label_arguments(&(CvgLabelSources) {b->relid,.by = b->by,
-									  .links = b->links})) == 0;
+	for (int i = 0; i < list_length(links); i++)
+	{
+		CvgLabelLink link = *(CvgLabelLink *) list_nth(links, i);
+
+		link.parent_split = wanted->parent_split;
+		if (memcmp(&link, wanted, sizeof(link)) == 0)
+			return i;
+	}
+	return -1;
+}
+
+bool
+cvg_label_keeps_owners(const CvgLabelSources *former, const CvgLabelSources *sources)
+{
+	foreach_ptr(CvgLabelLink, link, former->links)
+	{
+		int			i = cvg_find_link(sources->links, link);
+		const CvgLabelLink *now = i >= 0 ? list_nth(sources->links, i) : NULL;
+		const CvgLabelSources *parent = cvg_label_sources_of(link->parent);
+
+		/* a parent may have got a label for the column by which it was split */
+		if (now == NULL || (now->parent_split != link->parent_split &&
+							(parent == NULL || now->parent_split != parent->label ||
+							 parent->by != link->parent_split)))
+			return false;
+	}
+	return former->by == sources->by && (former->links != NIL || sources->links == NIL);
 }
 
 /* Does a trigger have a link to a table of this name? */

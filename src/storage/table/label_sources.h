@@ -11,7 +11,7 @@
  * nodes as ordinary DDL.  The arguments are keywords, each followed by its names:
  *
  *   'by', column
- *   'nulls', 'own'
+ *   'nulls', 'own' or 'none'
  *   'also_read_by', column
  *   'through', schema, table, its split column      followed by one or more of
  *   'on', column, the parent's column
@@ -61,6 +61,7 @@ typedef struct CvgLabelSources
 	AttrNumber	by;
 	AttrNumber	reader;
 	bool		owns_nulls;		/* is a row without a value like one without a parent? */
+	bool		hides_nulls;	/* has it a reader, and do others read no row without a value? */
 	bool		has_lost;		/* does the trigger name a source that is gone? */
 	List	   *links;			/* of CvgLabelLink *; NIL if there is a column "by" */
 } CvgLabelSources;
@@ -74,8 +75,11 @@ extern CvgLabelSources *cvg_label_sources_of(Oid relid);
 /* Return the arguments of the trigger for these sources, as SQL. */
 extern char *cvg_label_arguments(const CvgLabelSources *sources);
 
-/* Do two sources of one table give each row the same owner, if it has a value or a parent? */
-extern bool cvg_label_owners_agree(const CvgLabelSources *a, const CvgLabelSources *b);
+/* Return the place in a list of the link that has this parent and these columns, or -1. */
+extern int	cvg_find_link(List *links, const CvgLabelLink *wanted);
+
+/* Do the new sources of a table find the owner as the former ones do, perhaps with more parents? */
+extern bool cvg_label_keeps_owners(const CvgLabelSources *former, const CvgLabelSources *sources);
 
 /*
  * Return the OIDs of the tables with a link to one that has or had one of these names (RangeVar *),

@@ -107,7 +107,7 @@ is($york->sql('SELECT count(*) FROM line'), 5000, 'and takes them all along');
 # a trigger of somebody who may not read the parent
 $owner->sql('GRANT CREATE ON SCHEMA public TO clerk');
 $office->fails_ok(
-	q{SET ROLE clerk; CREATE TEMP TABLE spy (sale uuid, _branch text COLLATE "C");
+	q{SET ROLE clerk; CREATE TEMP TABLE spy (sale uuid, _branch text COLLATE "POSIX");
 	CREATE TRIGGER "~branch" BEFORE INSERT ON spy FOR EACH ROW EXECUTE FUNCTION
 		converge.label_row('through', 'public', 'sale', 'code', 'on', 'sale', 'id');
 	INSERT INTO spy VALUES (u(2))}, '42501', qr/permission denied for table sale/,

@@ -5,7 +5,8 @@
 SELECT 'warn' AS level,
     format('schema %s', c.relnamespace::regnamespace) AS subject,
     format(CASE t.read WHEN 'none' THEN 'branches have no rows of %s, since nobody has set the '
-            || 'access' ELSE 'branches still read all rows of %s, which no rule would open now' END,
+            || 'access' WHEN 'own' THEN 'the rule of the schema would now split %s otherwise'
+            ELSE 'branches still read all rows of %s, which no rule would open now' END,
         converge_internal.some_of(array_agg(n.name ORDER BY n.name))) AS finding,
     concat('Call converge.set_branch_access() for each table at an office, with read => ''none'' '
         || 'if branches do not need it. For a whole schema, see converge.set_schema_access().',
@@ -16,7 +17,7 @@ SELECT 'warn' AS level,
 FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table"
     LEFT JOIN converge.unplaced_tables u ON u.relid = c.oid,
     converge_internal.qualified(t."table") n (name)
-WHERE (NOT t.is_set AND t.read = 'none' OR t.by_rule AND t.read = 'all' AND u.reason IS NOT NULL)
+WHERE (NOT t.is_set AND t.read = 'none' OR t.by_rule AND t.read <> 'none' AND u.reason IS NOT NULL)
     AND EXISTS (SELECT FROM converge.branch_values b
         WHERE b.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten))
 GROUP BY c.relnamespace, t.read;
