@@ -47,7 +47,8 @@ $office->fails_ok($_, '2BP01', qr/row_states\.md/, "refused: $_")
   'ALTER TABLE part DROP _branch_row', 'DROP TRIGGER "~branch" ON line',
   'DROP TRIGGER "~branch_children" ON sale', 'ALTER TRIGGER "~branch" ON line RENAME TO x',
   'ALTER TABLE item DROP CONSTRAINT "~branch_owner"';
-$office->fails_ok(access(q{'mine', 'own', by => '_branch'}), '42701', qr/Rename/, 'a name clash');
+$office->fails_ok(access(q{'mine', 'own', by => '_branch', nulls => 'own'}),
+	'42701', qr/Rename/, 'a name clash');
 $office->fails_ok(
 	q{CREATE TRIGGER "~last" BEFORE UPDATE ON line FOR EACH ROW
 	EXECUTE FUNCTION suppress_redundant_updates_trigger()},

@@ -129,10 +129,10 @@ for ([ 1, "$split, also_read_by => 'to_shop')" ], [ 2, "$split)" ])
 		"INSERT INTO transfer VALUES ($id, 7, 8); INSERT INTO part (id, transfer) VALUES ($id, $id)"
 	);
 	$leeds->server->stop;
+	$office->resume('leeds');
 	$owner->fails_ok($call, '55000', qr/leeds/, 'a reader comes or goes only with all shops');
 	$leeds->server->start;
 	$leeds->wait_ready;
-	$office->resume('leeds');
 	$leeds->wait_for('SELECT state FROM converge.stat_peers', 'streaming');
 	$chain->sync;
 	$owner->sql($call);
