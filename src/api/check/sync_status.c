@@ -32,7 +32,6 @@
 #include "group/worker/readiness.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
-#include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
@@ -433,13 +432,6 @@ check_sync(int64 patience_us, Verdict *v)
 			"Start its peers, and replicate all of their tables here. If no database has ever had "
 			"this name, call converge.replicate_from() with any replicated table and this name."
 		};
-
-	if (state == CVG_DB_WAITING && cvg_schema_awaits_rows())
-		return (CvgSyncFinding) {
-			"join_unfinished", "fail", "syncing",
-			psprintf("node \"%s\" has only the schema of a dump, and rejects queries",
-					 cvg_node_name),
-			"Call converge.join(), or on the first node converge.replicate()."};
 
 	/* reports count transactions, and do not show that rows are still to be copied */
 	if (strcmp(words.level, "ok") == 0 && state == CVG_DB_JOINING)

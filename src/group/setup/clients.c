@@ -27,7 +27,6 @@
 #include "catalog/pg_database.h"
 #include "group/setup/setup.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/dumped_schema.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -183,13 +182,6 @@ uses_application_table(const PlannedStmt *plan)
 	return false;
 }
 
-/* Is this node joining, or has it loaded a schema for that? */
-static bool
-is_joining(void)
-{
-	return cvg_own_state() == CVG_NODE_JOINING || cvg_schema_awaits_rows();
-}
-
 /*
  * On a joining node, raise an error if a relation has rows of the application.  Those who are
  * needed to make the node a member are spared, which pg_dump is not.
@@ -210,8 +202,6 @@ check_joined(Oid relid)
 				 errmsg("cannot read \"%s\" on node \"%s\" before it has joined its group",
 						get_rel_name(relid), cvg_node_name),
 				 errdetail("Its rows may be incomplete."),
-				 cvg_own_state() != CVG_NODE_JOINING ?
-				 errhint("Call converge.join(), or on the first node converge.replicate().") :
 				 errhint("Use another node until converge.ready() is true here.")));
 }
 
@@ -222,7 +212,7 @@ cvg_joining_executor_start(CvgExecution *e)
 	foreach_oid(relid, e->query->plannedstmt->relationOids)
 	{
 		/* a query on the server's own views must not wait for a lock on the roster */
-		if (relid >= FirstNormalObjectId && unlikely(is_joining()) &&
+		if (relid >= FirstNormalObjectId && unlikely(cvg_own_state() == CVG_NODE_JOINING) &&
 			(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 			check_joined(relid);
 	}
@@ -253,7 +243,8 @@ cvg_clients_utility(CvgUtility *u)
 
 	if (asks() && IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL)
 		check_state(cvg_db_state());
-	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL && is_joining())
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL &&
+		cvg_own_state() == CVG_NODE_JOINING)
 		check_joined(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, true));
 	if (IsA(stmt, TransactionStmt) || (IsTransactionBlock() && !IsA(stmt, VariableShowStmt)))
 		release_block();

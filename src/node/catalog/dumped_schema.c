@@ -28,15 +28,8 @@
 
 #include "node/catalog/commands.h"
 #include "node/catalog/dumped_schema.h"
-#include "node/catalog/meta.h"
-#include "node/catalog/replicated.h"
-#include "node/catalog/roster.h"
-#include "node/guc.h"
-#include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
-#include "utils/inval.h"
-#include "utils/lsyscache.h"
 
 void
 cvg_schema_note_load(const char *group, const char *drop_commands)
@@ -125,42 +118,7 @@ cvg_schema_catch_up(bool run)
 void
 cvg_schema_note_restore(void)
 {
-	if (cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
-						" SELECT now() FROM converge_internal.fresh_database"
-						" WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "") > 0)
-		CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_DUMPED_SCHEMA));
-}
-
-/* Is there a record of a dump, and no replicated table of the application?  This runs no query. */
-static bool
-has_only_schema(void)
-{
-	CvgRows		rows;
-	bool		has;
-
-	cvg_rows_read(&rows, CVG_T_DUMPED_SCHEMA, NULL);
-	has = cvg_rows_next(&rows);
-	cvg_rows_end(&rows);
-	foreach_oid(relid, has ? cvg_registered_tables() : NIL)
-	{
-		if (!cvg_is_own_schema(get_rel_namespace(relid)))
-			return false;
-	}
-	return has;
-}
-
-bool
-cvg_schema_awaits_rows(void)
-{
-	static uint64 version_without = 0;
-	uint64		version = cvg_meta_version;
-	CvgPeerSpec *peers;
-
-	if (likely(version_without == version) || cvg_node_name[0] == '\0' || cvg_auto_join ||
-		cvg_own_state() != CVG_NODE_UNLISTED || !cvg_extension_exists())
-		return false;
-	if (has_only_schema())
-		return cvg_peers_now(&peers) > 0;
-	version_without = version;
-	return false;
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
+						   " SELECT now() FROM converge_internal.fresh_database"
+						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
 }

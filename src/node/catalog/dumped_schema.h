@@ -62,10 +62,4 @@ extern void cvg_schema_catch_up(bool run);
  */
 extern void cvg_schema_note_restore(void);
 
-/*
- * Is this a manually configured node with peers, which has such a dump and replicates no table yet?
- * Its tables are empty until converge.join(), which also discards what was written to them.
- */
-extern bool cvg_schema_awaits_rows(void);
-
 #endif							/* CVG_CATALOG_DUMPED_SCHEMA_H */

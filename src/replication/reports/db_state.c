@@ -12,7 +12,6 @@
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "core/log/incarnation.h"
-#include "node/catalog/dumped_schema.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -166,8 +165,7 @@ cvg_db_state(void)
 		return CVG_DB_WITNESS;
 	if (listed == CVG_NODE_JOINING || is_copying(db))
 		return CVG_DB_JOINING;
-	if (cvg_schema_awaits_rows() ||
-		(cvg_own_past_is_awaited() && (db == NULL || !cvg_has_own_past(db))))
+	if (cvg_own_past_is_awaited() && (db == NULL || !cvg_has_own_past(db)))
 		return CVG_DB_WAITING;
 	if (is_shunned(db) || is_empty_rival())
 		return CVG_DB_DUPLICATE;

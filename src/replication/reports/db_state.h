@@ -19,7 +19,7 @@
 typedef enum CvgDbState
 {
 	CVG_DB_NO_NODE,				/* it has no extension, or no node name of its own */
-	CVG_DB_WAITING,				/* for a group, its first rows, or those of its name */
+	CVG_DB_WAITING,				/* for a group, or for what was written under its name */
 	CVG_DB_JOINING,
 	CVG_DB_MEMBER,				/* also if it is alone, behind, or manually configured */
 	CVG_DB_STANDBY,				/* of a member; other standbys have their primary's state */

@@ -67,18 +67,7 @@ $c->sql('DROP EXTENSION pg_converge CASCADE; DROP SCHEMA IF EXISTS converge');
 $c->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $schema, '-d', $c->connstr ],
 	'the new node loads the schema of a');
 $c->wait_ready;
-$c->sql('SELECT converge.own_sequences(3, 16); CREATE ROLE clerk LOGIN; GRANT ALL ON u TO clerk');
-my $clerk = bless { %$c, user => 'clerk' }, ref $c;
-$clerk->fails_ok(
-	$_, '55000',
-	qr/before it has joined.*Call converge.join/s,
-	'until it has joined, it refuses ' . substr $_,
-	0, 6) for 'SELECT count(*) FROM u', "INSERT INTO u VALUES (9, 'early')", 'COPY u TO STDOUT';
-is( $c->sql(
-		q{SELECT converge.node_state(), converge.ready(), level FROM converge.diagnostics
-		WHERE code = 'join_unfinished'}),
-	'waiting|f|fail',
-	'it is no member yet');
+$c->sql('SELECT converge.own_sequences(3, 16)');
 
 # while it prepares its tables, the peer's are changed
 my $again = 'ALTER TABLE numbered DROP v; ALTER TABLE numbered ADD v text';
@@ -102,7 +91,6 @@ ok( $c->wait_for(
 	'rows of other columns are not taken');
 $c->sql($again);
 is($c->sql("SELECT converge.join('a')"), 't', 'a new node joins');
-is($clerk->sql('SELECT count(*) FROM u'), '1', 'then it answers');
 is($c->sql('INSERT INTO numbered DEFAULT VALUES RETURNING id'),
 	'35', 'the new node gives out its own numbers behind those that are taken');
 is($c->sql("SELECT peer, state, rows > 3000, last_error FROM converge.stat_join"),
