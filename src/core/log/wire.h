@@ -283,6 +283,7 @@ extern CvgStatus cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, Cv
 #define CVG_ASK_LIFE		3	/* is it replicated, and if not, since when? */
 #define CVG_ASK_KEY			4	/* what identifies its rows? */
 #define CVG_ASK_ROWS_NOW	5	/* as the first, but with a stamp first: later writes there get later ones */
+#define CVG_ASK_RUNS		6	/* which migrations are in it?  See schema/send/ask_peers.c */
 
 /* Answers to CVG_ASK_LIFE: a stamp, or one of these. */
 #define CVG_LIFE_UNKNOWN	INT64CONST(0)

@@ -66,6 +66,9 @@ CVG_CAPABILITY(CVG_CAP_MOVED_COUNTS, 2, 0)
 /* a node commits a migration that writes rows only on the one side of a split network that may */
 CVG_CAPABILITY(CVG_CAP_ONE_SIDE, 2, 0)
 
+/* converge.holds() answers CVG_ASK_RUNS */
+CVG_CAPABILITY(CVG_CAP_ASK_RUNS, 2, 0)
+
 /* a cast that no descriptor would show gives its column the next number */
 CVG_CAPABILITY(CVG_CAP_HIDDEN_CASTS, 2, 0)
 

@@ -155,7 +155,8 @@ typedef enum CvgLock
 	CVG_LOCK_MIGRATIONS,		/* writing a migration's record, or ruling on one */
 	CVG_LOCK_STATE_PACKS,		/* storage/state/state_watch.h */
 	CVG_LOCK_BRANCH_DUMP,		/* running pg_dump for a branch */
-	CVG_LOCK_ATTACH				/* adding a partition; shared: deleting a row that none has */
+	CVG_LOCK_ATTACH,			/* adding a partition; shared: deleting a row that none has */
+	CVG_LOCK_RUN				/* shared: committing a migration that each node runs itself */
 } CvgLock;
 
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */

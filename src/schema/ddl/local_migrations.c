@@ -9,7 +9,7 @@
  * warning, and is recorded in converge.local_migrations under a digest that is the same on all
  * nodes.  Nodes tell each other their digests among their facts, and converge.check() reports one
  * that two have.  The second run is refused if a tool's version identifies it, its rows are not
- * committed yet, and the first node answers.
+ * committed yet, and the first node answers that it stands (schema/send/ask_peers.c).
  *
  * There are two ways to know a migration:
  *
@@ -66,6 +66,7 @@ static HTAB *written = NULL;
 /* What makes the current transaction a migration. */
 static uint64 ddl_hash = 0;		/* 0 if it has not changed the schema */
 static Oid	tool_table = InvalidOid;
+static uint64 tool_update = 0;	/* hash of the last write to it, if that was an UPDATE */
 
 /*
  * Is a DDL statement running?  The rows that it writes by itself, as ATTACH PARTITION does, get no
@@ -130,6 +131,8 @@ note_write(Oid relid, const char *text, const PlannedStmt *stmt)
 	if (table->is_of_tool)
 	{
 		tool_table = relid;
+		tool_update = text != NULL && stmt->commandType == CMD_UPDATE ?
+			hash_statement(text, stmt) : 0;
 		cvg_arm(CVG_ON_DDL);
 	}
 }
@@ -296,29 +299,12 @@ digest_of(Oid relid, const char *identity)
 	return psprintf("%016llx", (unsigned long long) XXH3_64bits(run.data, run.len));
 }
 
-/* Raise an error if the facts of a peer, in this JSON array, have the digest of a migration. */
-static void
-check_first_run(Oid relid, const char *digest, const char *facts)
-{
-	char	   *peer = cvg_trusted_text("SELECT f ->> 'peer' FROM jsonb_array_elements($1::jsonb) f"
-										" WHERE f -> 'migrations' ? $2", "ss", facts, digest);
-
-	if (peer != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot commit a migration that has written rows of table \"%s\" on node "
-						"\"%s\" already", get_rel_name(relid), peer),
-				 errdetail("The rows are replicated, and would be written twice."),
-				 errhint("Run only its DDL here, and mark it as done. If a second run does no "
-						 "harm, set converge.ddl_consistency to \"one\".")));
-}
-
 /* Record that a migration has written to a table. */
 static void
 record_run(Oid relid, const char *digest)
 {
 	(void) cvg_trusted_sql("INSERT INTO converge.local_migrations (digest, relid) VALUES ($1, $2)"
-						   " ON CONFLICT DO NOTHING", "so", digest, relid);
+						   " ON CONFLICT (digest) DO UPDATE SET ran_at = now()", "so", digest, relid);
 	(void) cvg_trusted_sql("DELETE FROM converge.local_migrations WHERE digest IN (SELECT digest"
 						   " FROM converge.local_migrations ORDER BY ran_at DESC OFFSET $1)",
 						   "i", KEPT_RECORDS);
@@ -349,8 +335,9 @@ void
 cvg_local_migrations_before_commit(void)
 {
 	List	   *relids = NIL;
+	List	   *open_relids = NIL;	/* those whose rows a refusal would undo */
+	List	   *open_digests = NIL;
 	char	   *versions;
-	char	   *facts = NULL;
 	CvgPeerSpec *peers;
 	HASH_SEQ_STATUS scan;
 	Written    *table;
@@ -376,15 +363,21 @@ cvg_local_migrations_before_commit(void)
 			continue;
 		digest = digest_of(root, versions != NULL ? versions :
 						   psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement)));
-		if (versions != NULL && is_open && cvg_ddl_level != CVG_LEVEL_ONE)
-		{
-			if (facts == NULL)
-				facts = cvg_ask_about_peers("whether it has run this migration");
-			check_first_run(root, digest, facts);
-		}
 		record_run(root, digest);
 		relids = list_append_unique_oid(relids, root);
+
+		/* a tool that updates its one row writes the same version on the way up and down */
+		if (versions != NULL && tool_update != 0)
+			record_run(root, digest = digest_of(root, psprintf("%s " UINT64_FORMAT, versions,
+															   tool_update)));
+		if (versions != NULL && is_open && !list_member_oid(open_relids, root))
+		{
+			open_relids = lappend_oid(open_relids, root);
+			open_digests = lappend(open_digests, digest);
+		}
 	}
+	if (open_relids != NIL && cvg_ddl_level != CVG_LEVEL_ONE)
+		cvg_check_first_run(tool_table, open_digests, open_relids);
 	if (relids != NIL)
 		warn_of_rows(relids);
 }

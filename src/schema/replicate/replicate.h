@@ -49,6 +49,16 @@ extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function,
  */
 extern char *cvg_ask_about_peers(const char *unknown);
 
+/*
+ * Raise an error if a peer has run, or is committing, a migration that this transaction records in
+ * a tool's table.  "digests" (char *) are those of converge.local_migrations, one for each of the
+ * tables (OIDs) that it has written.
+ */
+extern void cvg_check_first_run(Oid tool, List *digests, List *relids);
+
+/* Read the rest of that question, and append this node's answer. */
+extern void cvg_put_runs_answer(CvgReader *question, CvgBuf *out);
+
 /* How the peers identify the rows of a table. */
 typedef struct CvgPeerKey
 {

@@ -179,12 +179,14 @@ CVG_FUNCTION(holds)
 	cvg_check_peer("holds");
 	reader = cvg_reader(PG_GETARG_CVG_SLICE(0));
 	format = cvg_get_u8(&reader);
-	if (format < CVG_ASK_ROWS || format > CVG_ASK_ROWS_NOW)
+	if (format < CVG_ASK_ROWS || format > CVG_ASK_RUNS)
 		cvg_reader_fail(&reader, CVG_E_MALFORMED);
 	if (format == CVG_ASK_ROWS_NOW)
 		stamp = (CvgStamp) cvg_get_varint_max(&reader, PG_INT64_MAX);
 	cvg_varlena_begin(&out);
 	cvg_put_u8(&out, format);
+	if (format == CVG_ASK_RUNS)
+		cvg_put_runs_answer(&reader, &out);
 	while (cvg_reader_ok(&reader) && !cvg_reader_at_end(&reader))
 	{
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);

@@ -6,7 +6,8 @@
  * converge.replicate() (schema/replicate) needs to know which key the peers use for a table, and
  * which names the table and its columns have had there.  This file asks them through the SQL
  * functions converge.holds() and converge.facts(), and encodes this node's answers to the same
- * questions.  The functions are declared in schema/replicate/replicate.h.
+ * questions.  The functions are declared in schema/replicate/replicate.h.  At the end is one
+ * more question for converge.holds(): whether a peer has run the migration that we are to commit.
  *
  * We ask before the tables are locked, because a peer may be asking us the same.
  *
@@ -18,6 +19,8 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "common/hashfn.h"
+#include "core/base/backoff.h"
 #include "core/members/facts.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
@@ -25,6 +28,7 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
@@ -517,5 +521,125 @@ cvg_past_take(const CvgPasts *pasts, Oid relid)
 					(errcode(ERRCODE_PROTOCOL_VIOLATION),
 					 errmsg("peer sent an invalid history of table \"%s\"",
 							get_rel_name(relid))));
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		A migration that another node has run (schema/ddl/local_migrations.c)
+ *
+ * The question has the schema and name of a tool's table, and then digests.  The answer has one of
+ * the bytes below for each.  It needs no lock on another table of the user.
+ *
+ * A node locks its digests before it asks, and until it has committed.  So of two that commit at
+ * once, at least one learns of the other.  The node with the later name gives up, and the other
+ * waits for the outcome.
+ * ----------------------------------------------------------------
+ */
+
+#define DIGEST_LEN		16
+#define DOWN_PEER_MS	500		/* to connect to a peer that was unreachable just now */
+#define ASK_AGAIN_MS	50
+
+enum
+{
+	NOT_RUN,
+	IS_COMMITTING,
+	HAS_RUN
+};
+
+/*
+ * Append this node's answer to cvg_check_first_run().  A run counts only while the tool's table has
+ * a row of its transaction, which a tool removes when it rolls the migration back.
+ */
+void
+cvg_put_runs_answer(CvgReader *question, CvgBuf *out)
+{
+	char	   *schema = cvg_slice_string(cvg_get_slice(question, NAMEDATALEN - 1));
+	char	   *name = cvg_slice_string(cvg_get_slice(question, NAMEDATALEN - 1));
+	Oid			tool = cvg_relation_named(schema, name);
+
+	while (cvg_reader_ok(question) && !cvg_reader_at_end(question))
+	{
+		char	   *digest = cvg_slice_string(cvg_get_slice(question, DIGEST_LEN));
+		bool		is_free = cvg_lock(CVG_LOCK_RUN, string_hash(digest, DIGEST_LEN + 1), false);
+
+		if (get_rel_relkind(tool) == RELKIND_RELATION &&
+			cvg_trusted_sql(psprintf("SELECT FROM converge.local_migrations m, ONLY %s t"
+									 " WHERE m.digest = $1 AND t.xmin = m.xmin",
+									 cvg_qualified_name(tool)), "s", digest) > 0)
+			cvg_put_u8(out, HAS_RUN);
+		else
+			cvg_put_u8(out, is_free ? NOT_RUN : IS_COMMITTING);
+	}
+}
+
+/* Put that question to a peer, and return the highest byte of its answer.  *relid is its table. */
+static uint8
+ask_about_runs(const CvgPeerSpec *peer, CvgSlice request, List *relids, Oid *relid)
+{
+	ErrorData  *error;
+	int			connect_ms = last_connection_failed(peer->name) ? DOWN_PEER_MS : INT_MAX;
+	CvgReader	r = cvg_reader(cvg_ask_peer_within(peer->name, peer->conninfo,
+												   "pg_converge migration", "converge.holds",
+												   request, connect_ms, CVG_ANSWER_MS, &error));
+	uint8		highest = NOT_RUN;
+
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL)
+		ereport(NOTICE,
+				(errmsg("could not ask peer \"%s\" whether it has run this migration", peer->name),
+				 errdetail_internal("%s", error->message)));
+	foreach_oid(written, cvg_get_u8(&r) == CVG_ASK_RUNS ? relids : NIL)
+	{
+		uint8		run = cvg_get_u8(&r);
+
+		if (run > highest)
+			*relid = written;
+		highest = Max(highest, run);
+	}
+	return highest;
+}
+
+void
+cvg_check_first_run(Oid tool, List *digests, List *relids)
+{
+	CvgBuf		request = cvg_new_buf();
+
+	cvg_put_u8(&request, CVG_ASK_RUNS);
+	cvg_put_slice(&request, cvg_slice_cstring(get_namespace_name(get_rel_namespace(tool))));
+	cvg_put_slice(&request, cvg_slice_cstring(get_rel_name(tool)));
+	foreach_ptr(char, digest, digests)
+	{
+		cvg_lock_shared(CVG_LOCK_RUN, string_hash(digest, DIGEST_LEN + 1));
+		cvg_put_slice(&request, cvg_slice_cstring(digest));
+	}
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		TimestampTz began = GetCurrentTimestamp();
+		Oid			relid = InvalidOid;
+		uint8		run;
+
+		if (!cvg_member_has(cvg_db(), peer->name, CVG_CAP_ASK_RUNS))
+			continue;
+		while ((run = ask_about_runs(peer, cvg_buf_slice(&request), relids, &relid)) ==
+			   IS_COMMITTING && strcmp(cvg_node_name, peer->name) < 0 &&
+			   !cvg_has_passed(began, GetCurrentTimestamp(), CVG_ANSWER_MS))
+			(void) cvg_wait_latch(ASK_AGAIN_MS, CVG_WAIT_MIGRATION);
+		if (run == IS_COMMITTING)
+			ereport(ERROR,
+					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+					 errmsg("cannot commit a migration while node \"%s\" is committing it too",
+							peer->name),
+					 errdetail("The rows of table \"%s\" would be written twice.",
+							   get_rel_name(relid)),
+					 errhint("Try again when it has ended there.")));
+		if (run == HAS_RUN)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("cannot commit a migration that has written rows of table \"%s\" on "
+							"node \"%s\" already", get_rel_name(relid), peer->name),
+					 errdetail("The rows are replicated, and would be written twice."),
+					 errhint("Run only its DDL here, and mark it as done. If a second run does no "
+							 "harm, set converge.ddl_consistency to \"one\".")));
 	}
 }

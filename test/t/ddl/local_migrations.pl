@@ -91,6 +91,91 @@ ok($first->happens($twice, 'table item') && $second->happens($twice, 'table item
 	'that is a finding too');
 acknowledge();
 
+# Returns a migration that adds to the price, and that a tool records with this version.
+sub raising
+{
+	return "UPDATE item SET price = price + 1; INSERT INTO schema_migrations VALUES ('$_[0]')";
+}
+
+# Starts SQL on a node as a superuser, and returns the session.
+sub begin_on
+{
+	my ($node, $sql) = @_;
+	my $session = $node->server->background_psql($node->dbname, on_error_stop => 0);
+	$session->query_until(qr/started/, "\\echo started\n$sql;\n");
+	return $session;
+}
+
+# Ends such a session, and returns its messages.
+sub messages_of
+{
+	$_[0]->quit;
+	return $_[0]{stderr};
+}
+
+# --- while the first node runs its next migration ---
+$group->migrate('CREATE TABLE note (id serial PRIMARY KEY)');
+warnings_of($first, raising('3b'));
+my $next = begin_on($first, 'BEGIN');
+$next->query_safe('ALTER TABLE note ADD body text; ALTER SEQUENCE note_id_seq RENAME TO numbers');
+$second->fails_ok('BEGIN; ' . raising('3b') . '; COMMIT',
+	'55000', qr/already/, 'the locks of its next migration do not hide the first run');
+$next->quit;
+
+# --- on both nodes at once ---
+for my $case (
+	[ $first, $second, '3c', qr/is committing it too/ ],
+	[ $second, $first, '3d', qr/on node "\w+" already/ ])
+{
+	my ($early, $late, $version, $refusal) = @$case;
+	my $in_commit = q{SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'
+		AND query = 'COMMIT;' AND wait_event_type IN ('Lock', 'Extension')};
+	my $migration = 'BEGIN; ' . raising($version) . '; COMMIT';
+
+	$group->wait_converged('item');
+	my $price = $first->sql('SELECT price FROM item');
+	my $brake = begin_on($early, 'BEGIN');
+	$brake->query_safe('LOCK converge.log IN SHARE MODE');
+	my @runs = begin_on($early, $migration);
+	$group->node($early->name)->wait_for($in_commit, '1') or die 'the commit does not wait';
+	push @runs, begin_on($late, $migration);
+	my $is_later_name = $late->name gt $early->name;
+	my $messages = $is_later_name ? messages_of($runs[1]) : undef;
+	$is_later_name or $group->node($late->name)->wait_for($in_commit, '1') or die 'no wait';
+	$brake->quit;
+	like($messages // messages_of($runs[1]), $refusal, 'of two at once, one is refused');
+	unlike(messages_of($runs[0]), qr/ERROR/, 'the other commits');
+	$group->wait_converged('item');
+	is($late->sql('SELECT price FROM item'), $price + 1, 'the rows are written once');
+}
+
+# --- after a rollback ---
+my $undo = q{UPDATE item SET price = price - 1; DELETE FROM schema_migrations WHERE version = '3e'};
+warnings_of($first, "BEGIN; $_; COMMIT")
+  for raising('3e'), $undo, q{INSERT INTO schema_migrations VALUES ('3e')};
+$second->runs_ok('BEGIN; ' . raising('3e') . '; COMMIT',
+	'a migration that was rolled back, and then only marked as done, runs on the other node');
+warnings_of($first, "BEGIN; $_; COMMIT") for raising('3f'), $undo =~ s/3e/3f/r, raising('3f');
+$second->fails_ok(
+	'BEGIN; ' . raising('3f') . '; COMMIT', '55000',
+	qr/already/, 'one that was run again after its rollback does not');
+
+# Returns a step of a tool that keeps only its current version.
+sub step
+{
+	my ($from, $to) = @_;
+	return "BEGIN; UPDATE item SET price = price + $to - $from;
+		UPDATE alembic_version SET version_num = '$to' WHERE version_num = '$from'; COMMIT";
+}
+$group->migrate(
+	q{CREATE TABLE alembic_version (version_num text); INSERT INTO alembic_version VALUES ('1')});
+warnings_of($first, step(1, 2));
+$second->fails_ok(step(1, 2), '55000', qr/already/, 'a tool that updates its version is refused');
+warnings_of($second, $_) for q{UPDATE alembic_version SET version_num = '2'}, step(2, 3);
+$second->runs_ok(step(3, 2), 'but not when it goes back to the version of the other node');
+ok($second->happens($twice, 'table item'), 'check() still reports versions that ran on both');
+acknowledge();
+
 # --- a migration that is a script -----------------------------------------------------------------
 my $script = 'BEGIN; ALTER TABLE post ADD replies int; UPDATE post SET replies = 3; COMMIT';
 like(warnings_of($first, $script), qr/$warning "post"/, 'DDL with an UPDATE gets a warning');
