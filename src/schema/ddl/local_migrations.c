@@ -33,6 +33,7 @@
 #include "common/hashfn.h"
 #include "core/members/quorum.h"
 #include "node/backend/scope.h"
+#include "node/catalog/local_runs.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/guc.h"
@@ -49,7 +50,6 @@
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 
-#define KEPT_RECORDS	100		/* they travel with the facts */
 #define MAX_WRITTEN		10000	/* tables that a session remembers */
 
 /* A table that this session has written. */
@@ -299,17 +299,6 @@ digest_of(Oid relid, const char *identity)
 	return psprintf("%016llx", (unsigned long long) XXH3_64bits(run.data, run.len));
 }
 
-/* Record that a migration has written to a table. */
-static void
-record_run(Oid relid, const char *digest)
-{
-	(void) cvg_trusted_sql("INSERT INTO converge.local_migrations (digest, relid) VALUES ($1, $2)"
-						   " ON CONFLICT (digest) DO UPDATE SET ran_at = now()", "so", digest, relid);
-	(void) cvg_trusted_sql("DELETE FROM converge.local_migrations WHERE digest IN (SELECT digest"
-						   " FROM converge.local_migrations ORDER BY ran_at DESC OFFSET $1)",
-						   "i", KEPT_RECORDS);
-}
-
 /* Warn that a migration has written to these tables. */
 static void
 warn_of_rows(List *relids)
@@ -363,13 +352,15 @@ cvg_local_migrations_before_commit(void)
 			continue;
 		digest = digest_of(root, versions != NULL ? versions :
 						   psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement)));
-		record_run(root, digest);
+		cvg_run_record(root, digest);
 		relids = list_append_unique_oid(relids, root);
 
 		/* a tool that updates its one row writes the same version on the way up and down */
 		if (versions != NULL && tool_update != 0)
-			record_run(root, digest = digest_of(root, psprintf("%s " UINT64_FORMAT, versions,
-															   tool_update)));
+		{
+			digest = digest_of(root, psprintf("%s " UINT64_FORMAT, versions, tool_update));
+			cvg_run_record(root, digest);
+		}
 		if (versions != NULL && is_open && !list_member_oid(open_relids, root))
 		{
 			open_relids = lappend_oid(open_relids, root);
@@ -395,8 +386,6 @@ cvg_local_migrations_at_end(CvgXactEnd end)
 CVG_FUNCTION(acknowledge_migrations)
 {
 	cvg_check_owner(PG_GETARG_OID(0));
-	(void) cvg_trusted_sql("UPDATE converge.local_migrations SET reviewed = true WHERE digest IN"
-						   " (SELECT digest FROM converge_internal.repeated_migrations"
-						   "   WHERE relid = $1)", "o", PG_GETARG_OID(0));
+	cvg_runs_acknowledge(PG_GETARG_OID(0));
 	PG_RETURN_VOID();
 }

@@ -24,6 +24,7 @@
 #include "core/members/facts.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/local_runs.h"
 #include "node/catalog/members.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
@@ -547,10 +548,7 @@ enum
 	HAS_RUN
 };
 
-/*
- * Append this node's answer to cvg_check_first_run().  A run counts only while the tool's table has
- * a row of its transaction, which a tool removes when it rolls the migration back.
- */
+/* Append this node's answer to cvg_check_first_run(). */
 void
 cvg_put_runs_answer(CvgReader *question, CvgBuf *out)
 {
@@ -563,13 +561,7 @@ cvg_put_runs_answer(CvgReader *question, CvgBuf *out)
 		char	   *digest = cvg_slice_string(cvg_get_slice(question, DIGEST_LEN));
 		bool		is_free = cvg_lock(CVG_LOCK_RUN, string_hash(digest, DIGEST_LEN + 1), false);
 
-		if (get_rel_relkind(tool) == RELKIND_RELATION &&
-			cvg_trusted_sql(psprintf("SELECT FROM converge.local_migrations m, ONLY %s t"
-									 " WHERE m.digest = $1 AND t.xmin = m.xmin",
-									 cvg_qualified_name(tool)), "s", digest) > 0)
-			cvg_put_u8(out, HAS_RUN);
-		else
-			cvg_put_u8(out, is_free ? NOT_RUN : IS_COMMITTING);
+		cvg_put_u8(out, cvg_run_stands(digest, tool) ? HAS_RUN : is_free ? NOT_RUN : IS_COMMITTING);
 	}
 }
 
