@@ -38,6 +38,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/guarded.h"
+#include "storage/quarantine/quarantine.h"
 #include "storage/table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
@@ -306,6 +307,7 @@ finish(CvgDb *db, const Party *party)
 {
 	List	   *others = NIL;
 	CvgStamp	backup_at;
+	bool		has_deleted;
 
 	if (!take_items_of(party, true))
 		return false;
@@ -314,7 +316,13 @@ finish(CvgDb *db, const Party *party)
 	if (!refresh_views())
 		return true;
 	cvg_sql_step_begin();
-	cvg_delete_unfilled_rows(party->names);
+	has_deleted = cvg_delete_unfilled_rows(party->names);
+	cvg_sql_step_end();
+
+	/* the rows that they have kept in the quarantine must be back before the applications are */
+	if (has_deleted)
+		cvg_quarantine_sweep_now();
+	cvg_sql_step_begin();
 	renew_guards();
 	if (list_length(cvg_named_branches()) == list_length(party->names))
 		others = branches_to_order(db);

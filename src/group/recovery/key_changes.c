@@ -248,9 +248,11 @@ scan_for_unfilled(Relation root, List *names, HTAB *read, bool deletes)
 	MemoryContextDelete(scratch);
 }
 
-void
+bool
 cvg_delete_unfilled_rows(List *names)
 {
+	bool		any = false;
+
 	foreach_oid(rootid, cvg_rekeyed_tables(cvg_visible_clock(cvg_db())))
 	{
 		HTAB	   *read;
@@ -271,5 +273,7 @@ cvg_delete_unfilled_rows(List *names)
 		cvg_codec_leave(nest);
 		table_close(root, NoLock);
 		hash_destroy(read);
+		any = true;
 	}
+	return any;
 }

@@ -30,8 +30,9 @@ extern void cvg_take_key_change(const CvgLostItem *item, List *later);
 /*
  * Delete the rows that these named branches have handed in under another value of the split column,
  * since its backfill was lost before the table was split.  They cannot do that themselves, because
- * they do not read the office's version.  Call in a transaction.
+ * they do not read the office's version.  Call in a transaction.  Returns false if no table can
+ * have had such rows.
  */
-extern void cvg_delete_unfilled_rows(List *names);
+extern bool cvg_delete_unfilled_rows(List *names);
 
 #endif							/* CVG_RECOVERY_KEY_CHANGES_H */

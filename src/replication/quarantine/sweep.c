@@ -222,3 +222,20 @@ cvg_quarantine_sweep(void)
 	}
 	MemoryContextSwitchTo(old);
 }
+
+void
+cvg_quarantine_sweep_now(void)
+{
+	MemoryContext old = CurrentMemoryContext;
+	bool		was_allowed = cvg_invalid_allowed;
+
+	Assert(!sweep.under_way);
+	sweep.shelf = CVG_QUARANTINE;
+	for (Oid relid = next_table(InvalidOid); OidIsValid(relid); relid = next_table(relid))
+	{
+		for (sweep.keyhash = PG_INT64_MIN; sweep_table(relid);)
+			CHECK_FOR_INTERRUPTS();
+	}
+	cvg_invalid_allowed = was_allowed;
+	MemoryContextSwitchTo(old);
+}

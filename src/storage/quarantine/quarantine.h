@@ -68,6 +68,9 @@ extern bool cvg_quarantine_was_empty(CvgDb *db, uint64 version);
  */
 extern void cvg_quarantine_sweep(void);
 
+/* Likewise for all of them at once.  For another worker, outside a transaction. */
+extern void cvg_quarantine_sweep_now(void);
+
 /* ----------------------------------------------------------------
  *		wanted_values.c
  *

@@ -61,6 +61,7 @@ Converge::wait_until(
 		  /(SELECT converge.settle_migration.*?;)/g;
 		return $office->sql(q{SELECT bool_and(state = 'active') FROM converge.branches}) eq 't';
 	});
+is($office->sql('SELECT count(*) FROM pos.line'), 6, 'no row is in the quarantine by then');
 is(everything(), $had, 'a recovery brings back the labels and the rows');
 $chain->is_well_ok(qw(leeds york));
 
