@@ -17,11 +17,17 @@
 #include "api/mend/moved_rows.h"
 #include "api/mend/row_sql.h"
 #include "catalog/pg_type.h"
+#include "core/log/incarnation.h"
+#include "core/log/label.h"
+#include "group/members/give_orders.h"
 #include "node/backend/json_fields.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/label_columns.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/terms.h"
+#include "node/guc.h"
+#include "node/peer/branch_peers.h"
+#include "storage/log/attach.h"
 #include "storage/loss/column_roles.h"
 #include "storage/loss/deleted_parents.h"
 #include "storage/merge/counter.h"
@@ -171,6 +177,13 @@ rows_with_tag(Oid relid, HTAB *found, const char *tag, const char *old_key, bool
 	return rows != NIL ? rows : select_tagged(relid, "true", tag);
 }
 
+/* Return the query that lists the choices for the table of an offer. */
+static char *
+query_of_choices(const CvgOffer *offer)
+{
+	return psprintf("SELECT subject, choice, command FROM converge.choices(%s);", offer->table);
+}
+
 /* Offer the query that lists the choices, which this node or this finding cannot work out. */
 static void
 offer_to_look(CvgOffer *offer)
@@ -178,7 +191,7 @@ offer_to_look(CvgOffer *offer)
 	cvg_offer(offer, (CvgChoice) {
 		NULL, "office",
 		"Rows have moved to other keys. At an office, this query lists the choices for them:",
-		psprintf("SELECT subject, choice, command FROM converge.choices(%s);", offer->table)
+		query_of_choices(offer)
 	});
 }
 
@@ -307,6 +320,30 @@ offer_to_relabel(CvgOffer *offer, void *arg)
 		});
 }
 
+/*
+ * Return the name of the other office that has changed only the reader of a row, or NULL.  It may
+ * have repeated the late writes already (replication/apply/repeated_writes.c).
+ */
+static char *
+office_that_repeats(const LateWrites *late, const CvgRowTexts *row, const char *key)
+{
+	CvgAccess	access = cvg_table_access(row->relid);
+	const char *old = access.is_label ? cvg_json_get(late->key, CVG_LABEL_COLUMN) : NULL;
+	CvgLabel	label = cvg_label_parse(cvg_slice_cstring(old != NULL ? old : ""));
+	const char *now = row->values[access.split_column];
+	char	   *mover;
+
+	if (label.kind != CVG_LABEL_OWNED ||
+		!cvg_label_owners_equal(label, cvg_label_parse(cvg_slice_cstring(now))) ||
+		cvg_sql(psprintf("SELECT converge_internal.state(c.*) FROM %s c WHERE %s",
+						 cvg_own_rows(row->relid), condition_of(key)), "") == 0)
+		return NULL;
+	mover = cvg_slice_string(
+		cvg_incarnation_node(cvg_rowstate_birth(cvg_sql_bytes(0, 1)).replica));
+	return strcmp(mover, cvg_node_name) != 0 && !cvg_node_is_branch(mover) &&
+		!cvg_node_was_removed(cvg_db(), mover) ? mover : NULL;
+}
+
 /* Offer the choices for the other losses of one key.  arg is a LateWrites. */
 static void
 offer_for_key(CvgOffer *offer, void *arg)
@@ -318,8 +355,16 @@ offer_for_key(CvgOffer *offer, void *arg)
 	foreach_ptr(CvgRowTexts, row, rows)
 	{
 		char	   *key = key_of(row);
+		char	   *office = late->updates != NIL ? office_that_repeats(late, row, key) : NULL;
 
-		if (late->updates != NIL)
+		if (office != NULL)
+			cvg_offer(offer, (CvgChoice) {
+				late->key, "office",
+				psprintf("Node \"%s\" has changed the reader of row %s, and may have repeated the "
+						 "update. There, this query lists what is left to do:", office, late->key),
+				query_of_choices(offer)
+			});
+		else if (late->updates != NIL)
 			offer_update(offer, late, row);
 		if (late->last == CVG_MOVE_LATE_DELETE)
 			offer_delete(offer, late, key,

@@ -64,6 +64,10 @@ my $open = q{SELECT count(*) FROM converge.losses WHERE NOT acknowledged AND "ta
 ok($_->happens("$open 'memo'::regclass", 0), $_->name . ' takes that for mended')
   for $depot, $leeds;
 isnt($depot->sql("$open 'transfer'::regclass AND key ->> 'id' = '1'"), 0, 'but no other loss');
+my $choices = q{SELECT string_agg(DISTINCT concat(subject::jsonb ->> 'id', choice), ' ')
+	FROM converge.choices('transfer') WHERE subject ~ '"id": [1246],' AND choice ~ 'repeat|office'};
+is($office->sql($choices), '1repeat 4repeat', 'the office offers to repeat those');
+like($depot->sql($choices), qr/^1repeat (2office )?4office/, 'another one only for a new owner');
 
 my $late = q{SELECT string_agg(concat("table", ':', key ->> 'id', kept ->> '_branch',
 		lost ->> '_branch'), ' ' ORDER BY "table"::text, key ->> 'id')
