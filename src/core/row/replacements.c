@@ -48,11 +48,11 @@ cvg_removals_after(CvgRemovals removals, CvgDot birth)
 }
 
 bool
-cvg_was_rewritten(CvgRemovals removals, CvgSlice state)
+cvg_issuer_had_all(CvgRemovals removals, CvgSlice state, bool must_rewrite)
 {
 	foreach_removal(issuer, removals)
 	{
-		if (issuer->rewrites && cvg_rowstate_covered(state, issuer->had))
+		if ((issuer->rewrites || !must_rewrite) && cvg_rowstate_covered(state, issuer->had))
 			return true;
 	}
 	return false;

@@ -8,10 +8,11 @@
  * *replacement* that a reload has put in its place.  But two concurrent inserts of a key must still
  * be merged.
  *
- * So each node that runs such a command notes when it did, and the issuer adds a clock of what it
- * had.  If that clock covers two inserts of one key, or the second was made after the command, then
- * one node has had both.  Either row would therefore contain the other, unless the first was
- * removed.  The replacement then wins outright, in whichever order they arrive.
+ * So each node that runs such a command notes when it did, and again under each new replica id.
+ * The issuer adds a clock of what it had.  If that clock covers two inserts of one key, or the
+ * second was made after the command, then one node has had both.  Either row would therefore
+ * contain the other, unless the first was removed.  The replacement then wins outright, in
+ * whichever order they arrive.
  *
  * In doubt, rows are merged.  Since nodes can differ in that, whoever merges two rows with
  * different births logs the result again.  test/sim/reloads.c is the model.
@@ -46,10 +47,8 @@ extern CvgSlice cvg_removals_ran(CvgRemovals removals);
 /* Count the commands whose issuers had seen an insert, and that may thus have removed its row. */
 extern int	cvg_removals_after(CvgRemovals removals, CvgDot birth);
 
-/*
- * Had an issuer that "rewrites" all writes of a row?  Then its replacement has lost none of them.
- */
-extern bool cvg_was_rewritten(CvgRemovals removals, CvgSlice state);
+/* Had an issuer all writes of a row?  If it also "rewrites", the replacement has lost none. */
+extern bool cvg_issuer_had_all(CvgRemovals removals, CvgSlice state, bool must_rewrite);
 
 /*
  * Is "row" the replacement of "other"?  Both are states of one key, alive or not.  "is_in_place"

@@ -29,7 +29,9 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
 #include "replication/apply/detached_tables.h"
+#include "storage/history/stored_rows.h"
 #include "storage/loss/lost_row.h"
+#include "storage/merge/counter.h"
 #include "storage/quarantine/takers.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
@@ -100,12 +102,44 @@ may_write(const CvgApply *ap, Oid taker)
 						 desc->on_delete) == CVG_NO_OFFENCE;
 }
 
+/* Return the image of a change, with the counters of an update, which are only in its state. */
+static CvgSlice
+sent_image(RowWork *w, const CvgChange *sent)
+{
+	CvgSlice	image = cvg_image_of_change(w->map->theirs, sent);
+	CvgFold		fold = {.rel = w->rel,.state = w->at.change,.keys = w->key.values};
+	const CvgValue **values;
+
+	if (sent->op != CVG_OP_UPDATE || !w->rel->has_strategies)
+		return image;
+	values = cvg_image_values(w->rel, image, w->map->theirs, sent->state);
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
+	{
+		CvgBuf		out = cvg_new_buf();
+		CvgValue   *value;
+		CvgReader	reader;
+		Datum		sum;
+		bool		isnull;
+
+		if (values[i] != NULL || !cvg_column_is_counter(&w->rel->columns[i]) ||
+			!cvg_strategy_folds(&fold, i))
+			continue;
+		sum = cvg_strategy_fold(&fold, i, &isnull);
+		cvg_codec_put(&w->rel->columns[i].codec, sum, isnull, &out);
+		reader = cvg_reader(cvg_buf_slice(&out));
+		values[i] = value = palloc_object(CvgValue);
+		*value = cvg_get_value(&reader);
+	}
+	cvg_descriptor_store(w->rel->desc_bytes);
+	return cvg_image_of_values(w->rel->desc, values);
+}
+
 /* Record a change of a branch whose row has gone to a table that the branch may not write. */
 static void
 record_refused(RowWork *w, const CvgChange *sent)
 {
 	CvgLoss		loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REFUSED, w->key.bytes, sent->state,
-									cvg_image_of_change(w->map->theirs, sent), cvg_slice(NULL, 0));
+									sent_image(w, sent), cvg_slice(NULL, 0));
 
 	loss.lost_write = cvg_rowstate_last_write(sent->state);
 	(void) cvg_loss_record(&loss);
@@ -138,11 +172,22 @@ record_replaced(RowWork *w, CvgSlice state, CvgSlice image, CvgSlice new_image)
 		(void) cvg_loss_record(&loss);
 }
 
-/* Record a row that the one which was found keeps out, unless that has seen it. */
+/* Return the state of the row that was found.  One that has none is about to get the change's. */
+static CvgSlice
+found_state(const CvgArrival *a)
+{
+	return a->found.state.len > 0 ? a->found.state : a->change;
+}
+
+/*
+ * Record a row that the one which was found keeps out, unless it has no late write.  The clock of
+ * the found row alone does not tell, since one node may have written to both.
+ */
 static void
 record_kept_out(RowWork *w, CvgSlice state, CvgSlice image)
 {
-	if (!cvg_rowstate_knows(w->at.found.state, state))
+	if (!cvg_rowstate_knows(found_state(&w->at), state) ||
+		!cvg_issuer_had_all(w->map->takers->removals, state, false))
 		record_replaced(w, state, image,
 						w->at.location != CVG_ROW_TOMBSTONE ? found_image(w) : cvg_slice(NULL, 0));
 }
@@ -164,7 +209,7 @@ remove_replaced(RowWork *w, CvgSlice new_image)
 		a->ops->wake(a, true, false);
 	else if (!a->ops->take(a, a->location, &a->found))
 		return true;
-	if (!cvg_was_rewritten(w->map->takers->removals, a->found.state))
+	if (!cvg_issuer_had_all(w->map->takers->removals, a->found.state, true))
 		record_replaced(w, a->found.state, image,
 						cvg_rowstate_alive(a->change, a->policy) ? new_image : cvg_slice(NULL, 0));
 	return true;
@@ -176,15 +221,22 @@ cvg_was_replaced(CvgArrival *a)
 	RowWork    *w = (RowWork *) a;
 	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
 
-	if (w->map->store->plain != NULL || a->found.state.len == 0 ||
-		cvg_have_same_birth(a->found.state, row->state))
+	if (w->map->store->plain != NULL || cvg_have_same_birth(found_state(a), row->state))
 		return false;
-	if (cvg_is_replacement(takers_for(w)->removals, a->found.state, row->state, true))
+	if (cvg_is_replacement(takers_for(w)->removals, found_state(a), row->state, true))
 	{
 		record_kept_out(w, row->state, row->image);
 		return true;
 	}
-	w->is_disputed |= w->map->takers->has_removals;
+
+	/* a partition has come back with the old row; a change that is being applied may be to that */
+	if (a->location == CVG_ROW_LIVE && cvg_slice_eq(a->change, row->state) &&
+		cvg_is_replacement(w->map->takers->removals, row->state, a->found.state, false))
+	{
+		(void) remove_replaced(w, row->image);
+		cvg_row_locate(a);
+	}
+	w->is_disputed |= w->map->takers->has_removals && a->location != CVG_ROW_ABSENT;
 	return false;
 }
 
@@ -255,7 +307,7 @@ static bool
 meet_other_row(RowWork *w, const CvgTakers *takers, const CvgChange *sent)
 {
 	CvgArrival *a = &w->at;
-	CvgSlice	image = cvg_image_of_change(w->map->theirs, sent);
+	CvgSlice	image = sent_image(w, sent);
 	bool		gives_way;
 
 	/* in a resync and at a branch, the rows of an attached table may come after the command */
@@ -279,13 +331,42 @@ meet_other_row(RowWork *w, const CvgTakers *takers, const CvgChange *sent)
 	}
 	if (cvg_is_replacement(takers->removals, a->found.state, a->change, !is_attached))
 	{
-		if (!cvg_was_rewritten(takers->removals, a->change))
+		if (!cvg_issuer_had_all(takers->removals, a->change, true))
 			record_kept_out(w, a->change, image);
 		return true;
 	}
 	record_if_mixed(w);
 	w->is_disputed = true;
 	return false;
+}
+
+/*
+ * Deal with the tombstone beside a row without a state, which another node's ATTACH has left for
+ * this change (replication/capture/preexisting_rows.c).  The change meets it as if the row were not
+ * there yet.
+ */
+static void
+meet_tombstone_beside(RowWork *w, const CvgChange *sent)
+{
+	CvgArrival *a = &w->at;
+	const CvgTakers *takers;
+	CvgFoundRow grave;
+	bool		gives_way;
+
+	if (!a->ops->find(a, CVG_ROW_TOMBSTONE, &grave) ||
+		!a->ops->take(a, CVG_ROW_TOMBSTONE, &grave) || cvg_rowstate_covered(grave.state, a->stable))
+		return;
+	takers = takers_for(w);
+	cvg_owner_pause(w->ap);
+	gives_way = !cvg_have_same_birth(grave.state, a->change) &&
+		!cvg_rowstate_knows(a->change, grave.state) &&
+		cvg_tombstone_gives_way(takers, w->rel->rootid, &w->shelved[CVG_ROW_TOMBSTONE], a->change,
+								cvg_image_of_change(w->map->theirs, sent), true);
+	cvg_owner_resume(w->ap);
+	if (gives_way || cvg_insert_replaces(a->change, grave.state, a->policy))
+		return;
+	a->ops->add(a, CVG_ROW_TOMBSTONE);
+	w->is_disputed |= takers->has_removals;
 }
 
 bool
@@ -302,6 +383,11 @@ cvg_is_taken(CvgArrival *a)
 
 	if (!may_have_takers(ap, w->map) || !(cvg_is_arriving(w) || a->is_insert))
 		return false;
+	if (a->location == CVG_ROW_LIVE && a->found.state.len == 0)
+	{
+		meet_tombstone_beside(w, sent);
+		return false;
+	}
 
 	/* a row that was inserted over its tombstone is the same row */
 	meets_other = a->found.state.len > 0 && !cvg_have_same_birth(a->found.state, a->change) &&

@@ -21,7 +21,7 @@ extern bool cvg_may_be_taken(CvgApply *ap, CvgMap *map, const CvgChange *change)
  */
 extern bool cvg_is_taken(CvgArrival *a);
 
-/* This is CvgArrivalOps.was_replaced.  It records the row's loss. */
+/* This is CvgArrivalOps.was_replaced.  It also removes a row that the quarantined one replaces. */
 extern bool cvg_was_replaced(CvgArrival *a);
 
 /* Has the peer, which has sent this state, given the key of a removed row to another? */

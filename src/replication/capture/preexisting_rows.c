@@ -68,9 +68,22 @@ typedef struct LeftOverScan
 	bool		any;			/* was such a row found? */
 } LeftOverScan;
 
+/* Is there a tombstone for the key of a row without a state, from another partition? */
+static bool
+has_tombstone(const LeftOverScan *l, TupleTableSlot *slot)
+{
+	CvgShelved	grave;
+	CvgKey		key;
+
+	if (l->is_keyless || l->w.rel->rootid == l->w.rel->relid)
+		return false;
+	cvg_key_of_row(l->w.rel, slot, cvg_slice(NULL, 0), &key);
+	return cvg_find_tombstone(&l->w, &key, &grave);
+}
+
 /*
- * Give a row the state of left-over rows, if it has no state.  "arg" is the LeftOverScan.  Always
- * returns true, to continue the scan.
+ * Give a row the state of left-over rows, if it has no state, or write it over its key's tombstone.
+ * "arg" is the LeftOverScan.  Always returns true, to continue the scan.
  */
 static bool
 give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
@@ -81,6 +94,11 @@ give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	if (cvg_rel_state(rel, slot).len > 0)
 		return true;
+	if (has_tombstone(l, slot))
+	{
+		cvg_write_row_anew(&l->w, l->restamp, slot, cvg_slice(NULL, 0));
+		return true;
+	}
 	if (l->is_keyless &&
 		cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(cvg_db()->replica_id),
 							cvg_xactlog_stamp(cvg_db()), false, &own) != CVG_OK)

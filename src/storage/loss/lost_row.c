@@ -56,16 +56,11 @@ cvg_keep_removed(CvgRel *leaf, TupleTableSlot *row)
 }
 
 CvgSlice
-cvg_image_of_change(const CvgDescriptor *desc, const CvgChange *change)
+cvg_image_of_values(const CvgDescriptor *desc, const CvgValue **values)
 {
-	const CvgValue **values = palloc0_array(const CvgValue *, desc->ncolumns);
 	CvgBuf		image = cvg_new_buf();
 	int			n = 0;
 
-	for (int i = 0; i < desc->nkeys; i++)
-		values[desc->keycols[i]] = &change->keys[i];
-	for (int i = 0; i < change->ncolumns; i++)
-		values[change->cols[i]] = &change->values[i];
 	for (int i = 0; i < desc->ncolumns; i++)
 		n += values[i] != NULL;
 	cvg_image_start(&image, desc->hash, n);
@@ -77,4 +72,16 @@ cvg_image_of_change(const CvgDescriptor *desc, const CvgChange *change)
 		cvg_put_value(&image, values[i]->kind, values[i]->bytes.data, values[i]->bytes.len);
 	}
 	return cvg_buf_slice(&image);
+}
+
+CvgSlice
+cvg_image_of_change(const CvgDescriptor *desc, const CvgChange *change)
+{
+	const CvgValue **values = palloc0_array(const CvgValue *, desc->ncolumns);
+
+	for (int i = 0; i < desc->nkeys; i++)
+		values[desc->keycols[i]] = &change->keys[i];
+	for (int i = 0; i < change->ncolumns; i++)
+		values[change->cols[i]] = &change->values[i];
+	return cvg_image_of_values(desc, values);
 }

@@ -27,6 +27,9 @@ extern void cvg_keep_repaired(Oid rootid, CvgSlice key, CvgSlice lost, CvgSlice 
 /* Call cvg_keep_repaired() for a row of a leaf that is being removed. */
 extern void cvg_keep_removed(CvgRel *leaf, TupleTableSlot *row);
 
+/* Return an image with these values, which are by column.  It lacks those that are NULL. */
+extern CvgSlice cvg_image_of_values(const CvgDescriptor *desc, const CvgValue **values);
+
 /* Return the key and the values of an insert or update as an image. */
 extern CvgSlice cvg_image_of_change(const CvgDescriptor *desc, const CvgChange *change);
 

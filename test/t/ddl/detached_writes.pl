@@ -155,6 +155,17 @@ for my $state (qw(column outside))
 		"$s: no addition counts twice");
 	is(join(' ', grep { /:\d/ } uniq sort map { split /\n/, $_->sql($lost) } $a, $b),
 		'2:130 3:140', "$s: only the additions that were made meanwhile are on record");
+
+	# both detach it, and the one that has not written attaches it last
+	$g->all("ALTER TABLE $s.t DETACH PARTITION $s.part");
+	$a->sql("UPDATE $s.part SET n = n + 1; ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
+	$a->wait_synced;
+	$b->sql("ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
+	$b->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0');
+	$g->converged_ok("$s: after both have attached it", "$s.t");
+	is( $b->sql("SELECT string_agg(n::text, ' ' ORDER BY id) FROM $s.t"),
+		'112 112 112 131 112',
+		"$s: the rows that were written replace the others");
 }
 
 done_testing();

@@ -16,7 +16,10 @@ my $reload = "INSERT INTO T (id, v) SELECT generate_series(1, 5), 'new'";
 my $fill = "INSERT INTO T_2 (id, v) SELECT generate_series(1, 5), 'new'";
 
 # In each text, T stands for the table.  The rows of T_2 are younger than those of T_1, unless they
-# are "older".  Where T_1 is "dropped", b's updates become losses.
+# are "older", or are filled in "later".  Where T_1 is "dropped", b's updates become losses.
+# "prepare" changes the tables before they are filled.
+my $no_key = 'ALTER TABLE T_2 DROP CONSTRAINT T_2_pkey';
+my $local = "SELECT converge.make_local('T_2')";
 my %swaps = (
 	at_once => { run => ["BEGIN; $detach; $attach; COMMIT"] },
 	in_steps => { run => [ $detach, $attach ] },
@@ -37,6 +40,26 @@ my %swaps = (
 		run => [ $detach, "BEGIN; DROP TABLE T_1; @{[ $create =~ s/T_3/T_1/r ]}; $reload; COMMIT" ],
 		dropped => 1
 	},
+	keyless => { run => [ $detach, $attach ], prepare => $no_key },
+	keyless_dropped => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1, prepare => $no_key },
+	keyless_at_once => {
+		run => ["BEGIN; $fill; DROP TABLE T_1; $attach; COMMIT"],
+		dropped => 1,
+		prepare => $no_key,
+		later => 1
+	},
+	keyless_later => {
+		run => [ 'DROP TABLE T_1', $fill, $attach ],
+		dropped => 1,
+		prepare => $no_key,
+		later => 1
+	},
+	keyless_in_column => {
+		run => [ 'DROP TABLE T_1', $attach ],
+		dropped => 1,
+		prepare => "$no_key; SELECT converge.move_state('T', 'column')"
+	},
+	local => { run => [ 'DROP TABLE T_1', $attach ], dropped => 1, prepare => $local },
 	retired => { run => [ $detach, $attach, 'DROP TABLE T_1' ], dropped => 1 });
 
 sub run
@@ -101,10 +124,12 @@ for my $name (grep { !$ENV{CASES} || /$ENV{CASES}/ } sort keys %orders)
 	for my $table (@tables)
 	{
 		my @fills = ("INSERT INTO T (id, v) SELECT generate_series(1, 5), 'old'", $fill);
+		pop @fills if $tables{$table}{later};
 		run($a, $table,
 			"CREATE TABLE T (id int PRIMARY KEY, v text, n converge.counter DEFAULT 0)
 				PARTITION BY RANGE (id);
 			CREATE TABLE T_1 PARTITION OF T $low; CREATE TABLE T_2 (LIKE T INCLUDING ALL)",
+			$tables{$table}{prepare} // (),
 			$tables{$table}{older} ? reverse @fills : @fills);
 	}
 	$g->sync;
