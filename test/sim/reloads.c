@@ -50,13 +50,14 @@ typedef struct Node
 	bool		has[MAX_ENTRIES];
 	Row			rows[KEYS];
 	CvgSlice	clock;
-	CvgRemoval	notes[2 * NODES];
+	CvgRemoval	notes[2 * NODES + 2];
 	int			nnotes;
 	int			ndrops;
 	bool		awaits_attach;	/* the first key has no partition */
 } Node;
 
-static const char *const names[NODES] = {"a", "b", "c", "d"};
+static const char *const first_names[NODES] = {"a", "b", "c", "d"};
+static const char *names[NODES];	/* the present replica ids */
 static Entry entries[MAX_ENTRIES];
 static int	nentries;
 static Node nodes[NODES];
@@ -141,11 +142,12 @@ meet(int n, int key, Row other, bool is_attached)
 	Row			here = is_attached ? other : node->rows[key];
 	Row			there = is_attached ? node->rows[key] : other;
 	CvgBuf		merged = cvg_new_buf();
-	bool		comes_in = (!is_attached || !is_alive(there)) &&
+	bool		stays = cvg_is_replacement(removals, here.state, there.state, true);
+	bool		comes_in = (!is_attached || !is_alive(there) || !stays) &&
 		cvg_is_replacement(removals, there.state, here.state, false);
 	bool		is_disputed = false;
 
-	if (comes_in || cvg_is_replacement(removals, here.state, there.state, true))
+	if (comes_in || stays)
 	{
 		accounted |= comes_in ? here.writes : there.writes;
 		node->rows[key] = comes_in ? there : here;
@@ -187,6 +189,19 @@ run_drop(int n, CvgSlice had, bool awaits_attach)
 	node->awaits_attach = awaits_attach;
 	node->notes[node->nnotes++] = note;
 	log_entry(n, (Entry) {NOTE, awaits_attach,.note = note});
+}
+
+/* Let a node go on under a new replica id, and say which commands it has run. */
+static void
+renew(int n)
+{
+	Node	   *node = &nodes[n];
+	CvgRemoval	note = {.ran = cvg_removals_ran((CvgRemovals) {node->notes, node->nnotes})};
+
+	names[n] = node->ndrops == 1 ? "e" : "f";
+	note.noted = next_dot(n);
+	node->notes[node->nnotes++] = note;
+	log_entry(n, (Entry) {NOTE,.note = note});
 }
 
 static void
@@ -285,6 +300,8 @@ reload(int loader, Row staged)
 		;
 	if (row->state.len > 0 || below(3) == 0)
 		return 0;
+	if (history_seed % 5 == 0)
+		renew(loader);
 	write_row(loader, RELOADED, CVG_OP_INSERT);
 	return row->writes;
 }
@@ -318,6 +335,7 @@ run_history(void)
 	uint64		loaded = 0;
 	bool		is_older = false;
 
+	memcpy(names, first_names, sizeof(names));
 	nentries = nwrites = 0;
 	now = accounted = 0;
 	memset(inserts, 0, sizeof(inserts));

@@ -42,6 +42,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/reports/reports.h"
+#include "schema/notes/removed_partitions.h"
 #include "storage/table/invalid_value.h"
 #include "utils/timestamp.h"
 
@@ -255,6 +256,7 @@ finish_if_caught_up(CvgDb *db)
 							   &cvg_db_join_unlocked(db)->kick))
 		return;
 	cvg_join_advance_sequences();
+	cvg_note_removals_run();
 	end_join(db, NULL);
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" has joined after copying " INT64_FORMAT

@@ -24,6 +24,7 @@
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/sql.h"
+#include "schema/notes/removed_partitions.h"
 
 #define PATIENCE_MS		5000
 
@@ -147,6 +148,7 @@ cvg_catch_up_tend(CvgDb *db)
 							   PATIENCE_MS / 1000) :
 					 errdetail_plural("%d peer has not answered.", "%d peers have not answered.",
 									  now.silent, now.silent)));
+	cvg_note_removals_run();
 	cvg_sql_begin();
 	cvg_behind_write(false);
 	cvg_sql_end();

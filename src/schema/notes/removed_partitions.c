@@ -41,12 +41,15 @@
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
+#include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resent_tables.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/shmem/node_clocks.h"
+#include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
@@ -200,6 +203,31 @@ cvg_note_partition_removed(Oid root)
 
 	cvg_partition_removed_since(root, cvg_vclock_get(cvg_stable_clock(db),
 													 cvg_slice_cstring(db->replica_id)));
+}
+
+/* Do the work of cvg_note_removals_run(). */
+static void
+note_removals_run(void *arg)
+{
+	int			nest = cvg_limit_lock_waits();
+
+	foreach_oid(root, cvg_note_kind_exists("partition_removed") ? cvg_registered_tables() : NIL)
+	{
+		if (get_rel_relkind(root) == RELKIND_PARTITIONED_TABLE &&
+			cvg_removals_ran(cvg_takers(root)->removals).len > 0)
+			write_note(root, PG_INT64_MAX, InvalidOid, NULL);
+	}
+	AtEOXact_GUC(true, nest);
+}
+
+void
+cvg_note_removals_run(void)
+{
+	/* if a table is locked, writers need not wait: without the note, the rows are merged */
+	cvg_sql_begin();
+	if (cvg_own_branch() == NULL)
+		cvg_rethrow_if_canceled(cvg_attempt(note_removals_run, NULL));
+	cvg_sql_end();
 }
 
 void

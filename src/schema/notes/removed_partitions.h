@@ -32,6 +32,12 @@ extern void cvg_partition_removed_since(Oid table, CvgStamp seen);
 extern void cvg_note_partition_removed(Oid root);
 
 /*
+ * Say which removals this node has run, before it takes writes under a new replica id.  Only then
+ * can its inserts be replacements (core/row/replacements.h).  Call this outside a transaction.
+ */
+extern void cvg_note_removals_run(void);
+
+/*
  * Remove the row with this key from a table, without a tombstone, if it is a copy of the row that
  * has this state in a detached partition.  Returns whether it was.  Call inside cvg_codec_enter().
  */
