@@ -6,7 +6,7 @@ use Converge;
 use Gaps;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], conf => "wal_level = replica\n");
 my ($a, $b) = $g->nodes;
 my $low = 'FOR VALUES FROM (0) TO (100)';
 my $attach = "ALTER TABLE T ATTACH PARTITION T_2 $low";
