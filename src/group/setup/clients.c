@@ -27,6 +27,7 @@
 #include "catalog/pg_database.h"
 #include "group/setup/setup.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/copy_positions.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -182,6 +183,13 @@ uses_application_table(const PlannedStmt *plan)
 	return false;
 }
 
+/* Is this node joining its group, or loading its first rows by converge.join()? */
+static bool
+is_joining(void)
+{
+	return cvg_own_state() == CVG_NODE_JOINING || cvg_copy_fills_tables();
+}
+
 /*
  * On a joining node, raise an error if a relation has rows of the application.  Those who are
  * needed to make the node a member are spared, which pg_dump is not.
@@ -212,7 +220,7 @@ cvg_joining_executor_start(CvgExecution *e)
 	foreach_oid(relid, e->query->plannedstmt->relationOids)
 	{
 		/* a query on the server's own views must not wait for a lock on the roster */
-		if (relid >= FirstNormalObjectId && unlikely(cvg_own_state() == CVG_NODE_JOINING) &&
+		if (relid >= FirstNormalObjectId && unlikely(is_joining()) &&
 			(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 			check_joined(relid);
 	}
@@ -243,8 +251,7 @@ cvg_clients_utility(CvgUtility *u)
 
 	if (asks() && IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL)
 		check_state(cvg_db_state());
-	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL &&
-		cvg_own_state() == CVG_NODE_JOINING)
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL && is_joining())
 		check_joined(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, true));
 	if (IsA(stmt, TransactionStmt) || (IsTransactionBlock() && !IsA(stmt, VariableShowStmt)))
 		release_block();

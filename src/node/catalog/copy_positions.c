@@ -17,7 +17,9 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/resyncs.h"
+#include "node/guc.h"
 #include "node/sql/sql.h"
+#include "utils/inval.h"
 
 #define SELECT_TABLES \
 	"SELECT id, schema_name, table_name, descriptor, first_state, bytes, file, next_row," \
@@ -28,6 +30,8 @@
  * Receiving a byte is one unit of work.  Receiving it and merging it from the spool is this many.
  */
 #define SPOOLED_WORK	4
+
+#define COPYING_FIRST	2		/* the column "first" of converge.copying */
 
 static const char *const stage_names[] = {"rows", "indexes", "done"};
 
@@ -64,6 +68,25 @@ cvg_copying_write(const CvgCopyingRow *copying)
 	(void) cvg_trusted_sql("INSERT INTO converge.copying (basis, first, placed) "
 						   "VALUES ($1, $2, $3)",
 						   "ybb", &basis, copying->first, copying->placed);
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_COPYING));
+}
+
+bool
+cvg_copy_fills_tables(void)
+{
+	static uint64 known_at = 0;
+	static bool fills;
+	uint64		version = cvg_meta_version;
+
+	if (likely(known_at == version))
+		return fills;
+	if (cvg_node_name[0] == '\0' || !cvg_extension_exists())
+		return false;
+	fills = false;
+	cvg_foreach_row(rows, CVG_T_COPYING, InvalidOid, AccessShareLock)
+		fills |= DatumGetBool(cvg_rows_get(&rows, COPYING_FIRST));
+	known_at = version;
+	return fills;
 }
 
 int64
@@ -79,7 +102,8 @@ cvg_copying_resumed(void)
 void
 cvg_copying_end(void)
 {
-	(void) cvg_trusted_sql("DELETE FROM converge.copying", "");
+	if (cvg_trusted_sql("DELETE FROM converge.copying", "") > 0)
+		CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_COPYING));
 	(void) cvg_trusted_sql("DELETE FROM converge.copy_positions", "");
 	cvg_spool_delete_states(InvalidOid);
 }

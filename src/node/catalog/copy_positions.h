@@ -58,6 +58,9 @@ extern bool cvg_copying_read(CvgCopyingRow *copying);
 /* Replace the row of converge.copying. */
 extern void cvg_copying_write(const CvgCopyingRow *copying);
 
+/* Is a first copy under way, so that tables are partly filled?  Cached, and runs no query. */
+extern bool cvg_copy_fills_tables(void);
+
 /*
  * Record that the copy resumes now, so that the time left is estimated from the work that is done
  * from now on.  Returns the number of rows copied so far.

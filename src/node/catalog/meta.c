@@ -57,6 +57,7 @@ static const char *const table_names[] = {
 	[CVG_T_MEMBER_VERSIONS] = "member_versions",
 	[CVG_T_REASONS] = "reasons",
 	[CVG_T_JOINING] = "joining",
+	[CVG_T_COPYING] = "copying",
 	[CVG_T_ROSTER] = "roster",
 	[CVG_T_RESENT_TABLES] = "resent_tables",
 	[CVG_T_MEMBERS] = "members",
