@@ -157,6 +157,11 @@ capture_rows(List *tree, bool attached)
 	cvg_foreach_leaf(rel, tree, NoLock)
 	{
 		cvg_states_hash_again(cvg_rel(rel), true);
+
+		/* a joining node logs nothing, but may need the table that a migration has given its peer */
+		if (cvg_join_state(cvg_db()) != CVG_JOIN_NONE && !cvg_command_is_foreign() &&
+			cvg_table_is_new(RelationGetRelid(rel)) && RelationGetNumberOfBlocks(rel) == 0)
+			continue;
 		if (!cvg_capture_table(rel, attached ? &rows : NULL))
 			cvg_command_defer(capture_again, RelationGetRelid(rel));
 	}
