@@ -344,21 +344,25 @@ cvg_local_migrations_before_commit(void)
 			ddl_hash != 0 && is_open;
 		Oid			root = is_its && get_rel_name(table->relid) != NULL ?
 			cvg_registered_root(table->relid) : InvalidOid;
+		char	   *identity = versions;
 		char	   *digest;
 
 		if (is_its)
 			table->xid = InvalidTransactionId;
 		if (!OidIsValid(root) || cvg_is_own_schema(get_rel_namespace(root)))
 			continue;
-		digest = digest_of(root, versions != NULL ? versions :
-						   psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement)));
+		if (versions == NULL)
+			identity = psprintf(UINT64_FORMAT, hash_combine64(ddl_hash, table->statement));
+		else if (get_rel_namespace(tool_table) != get_rel_namespace(root))	/* as of a tenant */
+			identity = psprintf("%s %s", cvg_qualified_name(tool_table), versions);
+		digest = digest_of(root, identity);
 		cvg_run_record(root, digest);
 		relids = list_append_unique_oid(relids, root);
 
 		/* a tool that updates its one row writes the same version on the way up and down */
 		if (versions != NULL && tool_update != 0)
 		{
-			digest = digest_of(root, psprintf("%s " UINT64_FORMAT, versions, tool_update));
+			digest = digest_of(root, psprintf("%s " UINT64_FORMAT, identity, tool_update));
 			cvg_run_record(root, digest);
 		}
 		if (versions != NULL && is_open && !list_member_oid(open_relids, root))

@@ -631,7 +631,8 @@ cvg_check_first_run(Oid tool, List *digests, List *relids)
 					 errmsg("cannot commit a migration that has written rows of table \"%s\" on "
 							"node \"%s\" already", get_rel_name(relid), peer->name),
 					 errdetail("The rows are replicated, and would be written twice."),
-					 errhint("Run only its DDL here, and mark it as done. If a second run does no "
-							 "harm, set converge.ddl_consistency to \"one\".")));
+					 errhint("Run only its DDL here, and mark it as done. If that drops a "
+							 "partition with those rows, call converge.repair() afterwards. If a "
+							 "second run does no harm, set converge.ddl_consistency to \"one\".")));
 	}
 }

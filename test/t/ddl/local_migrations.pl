@@ -160,6 +160,23 @@ $second->fails_ok(
 	'BEGIN; ' . raising('3f') . '; COMMIT', '55000',
 	qr/already/, 'one that was run again after its rollback does not');
 
+# --- tenants, which have a tool's table each, and write to one shared table ---
+my $tenant = sub { 'BEGIN; ' . raising('1') =~ s/schema_migrations/$_[0].$&/r . '; COMMIT' };
+$_->sql(
+	'CREATE SCHEMA acme CREATE TABLE schema_migrations (version text);
+	CREATE SCHEMA bolt CREATE TABLE schema_migrations (version text)') for $group->nodes;
+for my $node ($group->nodes)
+{
+	my $owner = $first->sql('SELECT current_user');
+	$node->sql("GRANT ALL ON SCHEMA $_ TO $owner; GRANT ALL ON $_.schema_migrations TO $owner")
+	  for qw(acme bolt);
+}
+warnings_of($first, $tenant->($_)) for qw(acme bolt);
+$second->fails_ok($tenant->($_), '55000', qr/already/, "the second run for $_ is refused")
+  for qw(acme bolt);
+warnings_of($first, $tenant->('acme') =~ s/'1'/'2'/r);
+$second->runs_ok($tenant->('bolt') =~ s/'1'/'2'/r, 'the same version of another tenant runs');
+
 # Returns a step of a tool that keeps only its current version.
 sub step
 {
