@@ -23,6 +23,7 @@
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
+#include "node/shmem/stamps.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -41,6 +42,7 @@
 #include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/counter.h"
 #include "storage/rows/lookup.h"
@@ -80,6 +82,18 @@ cvg_partition_named(const AlterTableCmd *cmd)
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
 
+/* Has a replicated table a counter? */
+static bool
+has_counter(Oid root)
+{
+	const CvgRel *rel = cvg_rel_by_oid(root);
+	bool		counts = false;
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+		counts |= cvg_column_is_counter(&rel->columns[i]);
+	return counts;
+}
+
 /*
  * After an ALTER TABLE on a replicated table, create our two triggers on a partition that it has
  * detached, or drop them from a partition that it has attached.  Sub-partitions are included.
@@ -97,7 +111,9 @@ update_detached_triggers(AlterTableStmt *stmt)
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
 	{
 		if (cmd->subtype != AT_AttachPartition)
-			cvg_watch_detached(relid, cvg_key_arguments(parent));
+			cvg_watch_detached(relid, cvg_key_arguments(parent),
+							   has_counter(cvg_registered_root(parent)) ?
+							   cvg_stamp_draw(cvg_db()) : 0);
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
 			cvg_drop_trigger(relid, CVG_TRIGGER_WRITTEN);
@@ -253,22 +269,6 @@ cvg_check_before_attach(Oid parent, Oid partition, PartitionBoundSpec *bound)
 }
 
 /*
- * Have the rows that were written while a partition was local replace those of other nodes, if the
- * table has a counter.  Its value includes their earlier additions, which a merge would repeat.
- */
-static void
-replace_counted_rows(Oid root)
-{
-	const CvgRel *rel = cvg_rel_by_oid(root);
-	bool		counts = false;
-
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-		counts |= cvg_column_is_counter(&rel->columns[i]);
-	if (counts)
-		cvg_note_own_removal(root, InvalidOid, true);
-}
-
-/*
  * Start replicating a table that ATTACH PARTITION has just added to a replicated table, including
  * the rows that it brings along.  ERROR if a replicated table was attached to one that is not.
  */
@@ -289,10 +289,14 @@ cvg_partition_attached(Oid partition)
 	 * Rows that were written while detached get new states, which do not include the writes of
 	 * other nodes.  So ask those nodes to log their rows again.  A "new" row is one without a
 	 * state, and a "foreign" command is another node's.
+	 *
+	 * A counter's value includes their earlier additions, which a merge would repeat.  So such rows
+	 * replace theirs, as far as those are older than the DETACH.
 	 */
 	if (was_detached(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition) &&
-		cvg_note_replicated_again(partition))
-		replace_counted_rows(cvg_registered_root(partition));
+		cvg_note_replicated_again(partition) && has_counter(cvg_registered_root(partition)))
+		cvg_note_own_removal(cvg_registered_root(partition), InvalidOid,
+							 cvg_detached_since(partition));
 
 	/* create our triggers, give the rows states, and log them */
 	cvg_adopt_partition(partition);

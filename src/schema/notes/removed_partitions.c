@@ -146,6 +146,18 @@ clock_text(CvgSlice clock)
 	return cvg_slice_string(cvg_buf_slice(&text));
 }
 
+/* Return a clock with no entry above a timestamp. */
+static CvgSlice
+clock_until(CvgSlice clock, CvgStamp until)
+{
+	CvgClockEntry *entries = palloc_array(CvgClockEntry, clock.len);
+	int			n = 0;
+
+	cvg_vclock_foreach(entry, clock)
+		entries[n++] = (CvgClockEntry) {entry.id, Min(entry.value, until)};
+	return cvg_make_clock(entries, n);
+}
+
 /*
  * Send the note for the tree that contains "table".  "taker" may be InvalidOid.  "kept" is the list
  * of the note that this one answers, or NULL: only the transaction that removes a partition can
@@ -168,7 +180,7 @@ write_note(Oid table, CvgStamp seen, Oid taker, const char *kept)
 }
 
 void
-cvg_note_own_removal(Oid root, Oid taker, bool rewrites)
+cvg_note_own_removal(Oid root, Oid taker, CvgStamp rewrites_until)
 {
 	CvgDb	   *db = cvg_db();
 	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
@@ -184,8 +196,9 @@ cvg_note_own_removal(Oid root, Oid taker, bool rewrites)
 	if (cvg_vclock_set(cvg_visible_clock(db), cvg_slice_cstring(db->replica_id),
 					   cvg_xactlog_stamp(db), &had) != CVG_OK)
 		cvg_report_stable_too_large();
-	note.partition_removed.had = clock_text(cvg_buf_slice(&had));
-	note.partition_removed.rewrites = rewrites;
+	note.partition_removed.rewrites = rewrites_until != 0;
+	note.partition_removed.had = clock_text(rewrites_until == 0 ? cvg_buf_slice(&had) :
+											clock_until(cvg_buf_slice(&had), rewrites_until));
 	name_taker(&note.partition_removed, taker);
 	cvg_note_write(&note);
 }

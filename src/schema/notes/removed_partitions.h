@@ -48,9 +48,10 @@ extern void cvg_note_rows_taken(Oid root, Oid taker);
 
 /*
  * Tell all nodes that our command has detached the table "taker", or for InvalidOid that it has
- * removed rows in another way (storage/quarantine/takers.c).  See CvgRemoval for "rewrites".
+ * removed rows in another way (storage/quarantine/takers.c).  Unless "rewrites_until" is 0, we
+ * insert our own copies of the rows again, which have no other node's write from after that time.
  */
-extern void cvg_note_own_removal(Oid root, Oid taker, bool rewrites);
+extern void cvg_note_own_removal(Oid root, Oid taker, CvgStamp rewrites_until);
 
 /*
  * Handle another node's note that it has removed a partition: log those rows again that it wrote

@@ -39,6 +39,7 @@
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
+#include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
 /* The tables that a transaction has detached, in its memory. */
@@ -172,18 +173,33 @@ create_detached_trigger(Oid relid, const char *name, const char *events, const c
 }
 
 void
-cvg_watch_detached(Oid relid, const char *key)
+cvg_watch_detached(Oid relid, const char *key, CvgStamp since)
 {
 	if (get_rel_relkind(relid) == RELKIND_RELATION)
 		create_detached_trigger(relid, CVG_TRIGGER_WRITTEN,
 								cvg_states_outside(relid, NULL) ?
 									"AFTER INSERT OR UPDATE OR DELETE" :
 									"BEFORE INSERT OR UPDATE",
-								"ROW", "");
+								"ROW", since != 0 ? psprintf("'" INT64_FORMAT "'", since) : "");
 
 	/* a statement trigger fires only on the table that is named, so each level needs one */
 	create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE", "STATEMENT",
 							key);
+}
+
+CvgStamp
+cvg_detached_since(Oid relid)
+{
+	CvgStamp	latest = 0;
+
+	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessShareLock), NoLock)
+	{
+		const Trigger *written = cvg_find_trigger(leaf->trigdesc, CVG_TRIGGER_WRITTEN);
+
+		latest = Max(latest, written != NULL && written->tgnargs == 1 ?
+					 strtoll(written->tgargs[0], NULL, 10) : PG_INT64_MAX);
+	}
+	return latest;
 }
 
 void
@@ -195,7 +211,7 @@ cvg_make_partition_local(Oid relid)
 	cvg_take_down(tree, &(CvgRegistration) {});
 	foreach_oid(member, tree)
 	{
-		cvg_watch_detached(member, key);
+		cvg_watch_detached(member, key, 0);
 		cvg_mark_former_partition(member, CVG_TRIGGER_DELETED);
 	}
 	cvg_invalidate_tree(relid);

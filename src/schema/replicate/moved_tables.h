@@ -31,9 +31,13 @@ extern bool cvg_release_detached(Oid relid);
 
 /*
  * Create the triggers that record writes to one table of a detached partition that is local
- * (schema/ddl/partitions.c).  "key" is what cvg_key_arguments() has returned.
+ * (schema/ddl/partitions.c).  "key" is what cvg_key_arguments() has returned.  They remember the
+ * timestamp "since", unless that is 0.
  */
-extern void cvg_watch_detached(Oid relid, const char *key);
+extern void cvg_watch_detached(Oid relid, const char *key, CvgStamp since);
+
+/* Return the latest such timestamp of a tree of tables, or PG_INT64_MAX if one of them has none. */
+extern CvgStamp cvg_detached_since(Oid relid);
 
 /* Stop replicating a locked former partition, and leave it as if this node had detached it. */
 extern void cvg_make_partition_local(Oid relid);

@@ -136,11 +136,11 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 			!list_member_oid(noted, removed->root))
 			cvg_note_partition_removed(removed->root);
 		if (!c->keeps_partition && !list_member_oid(noted, removed->root))
-			cvg_note_own_removal(removed->root, InvalidOid, false);
+			cvg_note_own_removal(removed->root, InvalidOid, 0);
 		noted = lappend_oid(noted, removed->root);
 		if (c->keeps_partition && (detached = open_if_replicated(removed->relid)) != NULL)
 		{
-			cvg_note_own_removal(removed->root, removed->relid, false);
+			cvg_note_own_removal(removed->root, removed->relid, 0);
 			cvg_complete_own_detached(removed->relid, removed->root, removed->bounds);
 			table_close(detached, NoLock);
 		}

@@ -166,6 +166,15 @@ for my $state (qw(column outside))
 	is( $b->sql("SELECT string_agg(n::text, ' ' ORDER BY id) FROM $s.t"),
 		'112 112 112 131 112',
 		"$s: the rows that were written replace the others");
+
+	# neither row of a new key has the additions of the other
+	$a->sql("ALTER TABLE $s.t DETACH PARTITION $s.part; INSERT INTO $s.part VALUES (7, 3)");
+	$b->sql("INSERT INTO $s.t VALUES (7, 4)");
+	$b->wait_synced;
+	$a->sql("ALTER TABLE $s.t ATTACH PARTITION $s.part $all");
+	$a->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0');
+	$g->converged_ok("$s: after both have inserted a key", "$s.t");
+	is($b->sql("SELECT n FROM $s.t WHERE id = 7"), '7', "$s: both inserts count");
 }
 
 done_testing();
