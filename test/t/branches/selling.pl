@@ -98,8 +98,11 @@ $office->as_owner->sql(
 	SELECT converge.set_branch_access('day', read => 'own', write => 'own', by => 'shop');
 	DROP TABLE day_1});
 $chain->sync;
-is($office->sql(q{SELECT count(*) FROM converge.notes WHERE kind = 'partition_removed'}),
-	2, 'the notes of branches pass');
+is( $office->sql(
+		q{SELECT count(*) FROM converge.notes WHERE kind = 'partition_removed'
+		AND id !~ '^office'}),
+	2,
+	'the notes of branches pass');
 
 ok(!$chain->has_in_files('leeds', 'SECRET'), 'no other row is in the files of a branch');
 ok($chain->has_in_files('york', 'SECRET'), 'that search finds rows');
