@@ -1,5 +1,5 @@
-# docs/operations/chain.md works as it is typed for shops that hold all rows, on servers that
-# authenticate as Debian's do.
+# docs/operations/chain.md works as it is typed for shops that hold all rows, and so does
+# the rebuild of their office in recovery.md, on servers that authenticate as Debian's do.
 use strict;
 use warnings;
 use ChainManual;
@@ -30,7 +30,7 @@ ok($_->happens(q{SELECT finding FROM converge.diagnostics WHERE level <> 'ok'}, 
 $servers->type(office => 'dropdb --force shop; createdb -O app shop');
 $_->sql('INSERT INTO sale DEFAULT VALUES') for $leeds, $york;
 $office->sql('CREATE EXTENSION pg_converge');
-$servers->type(office => ChainManual::steps('A lost office', 'leeds'));
+$servers->type(office => Manual::blocks('docs/operations/recovery.md', 'A lost office'));
 ok($office->happens('SELECT converge.ready()'), 'the office is rebuilt');
 ok($_->happens('SELECT count(*) FROM sale', '4'), $_->name . ' has the unsent sales')
   for $office, $leeds, $york;
