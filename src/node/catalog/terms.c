@@ -318,7 +318,8 @@ cvg_branch_declare(const char *name, const char *owns, CvgStamp at)
 	(void) cvg_trusted_sql("INSERT INTO converge.branch_values AS b VALUES ($1, $2::text[], $3)"
 						   " ON CONFLICT (node_name) DO UPDATE SET owns = excluded.owns,"
 						   "   declared_at = greatest($3, b.declared_at + 1)"
-						   " WHERE NOT (b.owns @> excluded.owns AND b.owns <@ excluded.owns)",
+						   " WHERE ARRAY(SELECT DISTINCT unnest(b.owns) ORDER BY 1) <>"
+						   "   ARRAY(SELECT DISTINCT unnest(excluded.owns) ORDER BY 1)",
 						   "ssl", name, owns, at);
 	CommandCounterIncrement();
 }
