@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "access/table.h"
+#include "access/tableam.h"
 #include "core/base/backoff.h"
 #include "executor/tuptable.h"
 #include "node/catalog/replicated.h"
@@ -17,11 +18,13 @@
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "storage/rows/rowhash.h"
+#include "storage/rows/subset_scan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/value/typeform.h"
+#include "utils/memutils.h"
 #include "utils/timestamp.h"
 
 /* How often a scan checks whether somebody is waiting.  A received command waits 200 ms. */
@@ -101,11 +104,10 @@ give_way(HashScan *h)
 				 errhint("Compare the table again after that command has finished.")));
 }
 
-/* Hash one row, and pass the result to the HashScan's callback.  Never stops the scan. */
-static bool
-hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+/* Hash one row, unless the filter hides it, and pass the result to the callback. */
+static void
+hash_row(HashScan *h, CvgRel *rel, TupleTableSlot *slot)
 {
-	HashScan    *h = arg;
 	CvgSlice	state = cvg_rel_state_as_of(rel, slot, h->snapshot);
 	CvgBuf		key = cvg_new_buf();
 	CvgBuf		clock = cvg_new_buf();
@@ -117,7 +119,7 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		cvg_rel_put_key(rel, slot, &key);
 	give_way(h);
 	if (!cvg_rule_reads(&h->rule, cvg_buf_slice(&key)))
-		return true;
+		return;
 	cvg_rowstate_clock(state, &clock);
 	cvg_put_slice(&row, cvg_buf_slice(&key));
 	cvg_put_slice(&row, cvg_buf_slice(&clock));
@@ -133,7 +135,30 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 			order_value(&row, start, rel->desc->columns[h->order[i]].type_name);
 	}
 	h->fn(cvg_buf_slice(&key), XXH3_128bits(row.data, row.len), h->arg);
-	return true;
+}
+
+/* Hash the rows of a relation that stores some. */
+static void
+hash_leaf(HashScan *h, Relation leaf)
+{
+	CvgRel	   *rel = cvg_rel(leaf);
+	TupleTableSlot *slot = table_slot_create(leaf, NULL);
+	CvgSubsetScan *scan = cvg_subset_scan_begin(leaf, &h->rule, h->snapshot, InvalidBlockNumber);
+	MemoryContext per_row = AllocSetContextCreate(CurrentMemoryContext, "pg_converge hashed row",
+												  ALLOCSET_DEFAULT_SIZES);
+
+	while (cvg_subset_scan_next(scan, slot))
+	{
+		MemoryContext old = MemoryContextSwitchTo(per_row);
+
+		CHECK_FOR_INTERRUPTS();
+		hash_row(h, rel, slot);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(per_row);
+	}
+	MemoryContextDelete(per_row);
+	cvg_subset_scan_end(scan);
+	ExecDropSingleTupleTableSlot(slot);
 }
 
 void
@@ -155,7 +180,7 @@ cvg_rows_hash(Relation root, Snapshot snapshot, CvgRowFilter filter, bool gives_
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 		{
 			h.rule = cvg_filter_rule(filter, cvg_rel(rel)->desc);
-			(void) cvg_rel_scan(cvg_rel(rel), rel, snapshot, hash_row, &h);
+			hash_leaf(&h, rel);
 		}
 		table_close(rel, NoLock);
 	}

@@ -11,13 +11,13 @@
  */
 #include "node/compat.h"
 
-#include "access/heapam.h"
 #include "access/table.h"
 #include "access/tableam.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/replicated.h"
 #include "storage/lmgr.h"
 #include "storage/rows/rowscan.h"
+#include "storage/rows/subset_scan.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
@@ -46,7 +46,7 @@ struct CvgRowScan
 
 	/* row.location says which of these is being read; CVG_ROW_ABSENT after the end */
 	Relation	rel;
-	TableScanDesc heap;
+	CvgSubsetScan *rows;
 	TupleTableSlot *slot;
 	bool		all_first;		/* do all rows of "rel" have its default state
 								 * (CvgRel.first_state)? */
@@ -121,27 +121,24 @@ next_table(CvgRowScan *scan)
 	MemoryContextSwitchTo(scan->mcxt);
 }
 
-/* Open a relation for reading, without starting its scan. */
+/* Open a relation, and begin its scan.  "first" is as in cvg_subset_scan_begin(). */
 static void
-open_rows(CvgRowScan *scan, Oid relid)
+open_rows(CvgRowScan *scan, Oid relid, BlockNumber first)
 {
 	scan->rel = table_open(relid, NoLock);
 	scan->slot = table_slot_create(scan->rel, NULL);
 	scan->row.info = cvg_rel(scan->rel);
 	scan->rule = cvg_filter_rule(scan->filter, scan->row.info->desc);
 	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
+	scan->rows = cvg_subset_scan_begin(scan->rel, &scan->rule, scan->snapshot, first);
 }
 
 CvgRowScan *
 cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, CvgRowFilter filter, BlockNumber block)
 {
 	CvgRowScan *scan = cvg_row_scan_begin(NIL, snapshot, filter, NULL, NULL);
-	BlockNumber nblocks;
 
-	open_rows(scan, relid);
-	scan->heap = table_beginscan_strat(scan->rel, snapshot, 0, NULL, true, false);
-	nblocks = ((HeapScanDesc) scan->heap)->rs_nblocks;
-	heap_setscanlimits(scan->heap, block < nblocks ? block : 0, nblocks - Min(block, nblocks));
+	open_rows(scan, relid, block);
 	return scan;
 }
 
@@ -162,8 +159,7 @@ open_relation(CvgRowScan *scan)
 		scan->leaves = list_delete_first(scan->leaves);
 		if (get_rel_relkind(relid) == RELKIND_RELATION && cvg_rel_by_oid(relid) != NULL)
 		{
-			open_rows(scan, relid);
-			scan->heap = cvg_table_beginscan(scan->rel, scan->snapshot);
+			open_rows(scan, relid, InvalidBlockNumber);
 			return true;
 		}
 	}
@@ -185,9 +181,9 @@ read_live(CvgRowScan *scan)
 		row->location = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
 		return false;
 	}
-	if (!table_scan_getnextslot(scan->heap, ForwardScanDirection, scan->slot))
+	if (!cvg_subset_scan_next(scan->rows, scan->slot))
 	{
-		table_endscan(scan->heap);
+		cvg_subset_scan_end(scan->rows);
 		ExecDropSingleTupleTableSlot(scan->slot);
 		table_close(scan->rel, NoLock);
 		scan->rel = NULL;
