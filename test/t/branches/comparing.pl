@@ -53,12 +53,12 @@ $leeds->wait_synced;
 my $tills = Tills->new;
 $tills->start(@$_) for [ $leeds, 7 ], [ $office, 7 ], [ $depot, 8 ];
 compare_every('1s');
-await_comparison(qw(stock receipt price));
+await_comparison(qw(stock receipt price product));
 $tills->stop;
 is( $leeds->sql(
 		q{SELECT string_agg("table"::text, ' ' ORDER BY "table"::text)
 	FROM converge.stat_compare}),
-	'price receipt stock',
+	'price product receipt stock',
 	'it compares the tables that it reads');
 
 # The office answers by terms that the branch has yet to get.
