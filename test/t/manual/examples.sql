@@ -66,16 +66,16 @@ INSERT INTO customer VALUES (7);
 -- types.md
 SET search_path = public, converge;
 CREATE TABLE seats (id int PRIMARY KEY, free bcounter);
-CREATE TABLE sensor (id int PRIMARY KEY, hottest maxreg);
-CREATE TABLE doc (id int PRIMARY KEY, title lwwreg, owner mvreg);
-CREATE TABLE users (id int PRIMARY KEY, m ormap, active ewflag, banned dwflag);
-CREATE TABLE t (id int PRIMARY KEY, m ormap);
 CREATE TABLE carts (id int PRIMARY KEY, c cart);
-INSERT INTO sensor VALUES (1, 20);
-INSERT INTO doc VALUES (1, lwwreg(), mvreg());
-INSERT INTO users VALUES (0, ormap(), false, false);
-INSERT INTO t VALUES (1, put(ormap(), '{stock}', bcounter(0) + 5));
 INSERT INTO carts VALUES (1, '{"book": 1, "pen": 1}');
+
+-- crdt_types.md
+SET search_path = public, converge;
+CREATE TABLE doc (id int PRIMARY KEY, owner mvreg);
+CREATE TABLE users (id int PRIMARY KEY, m ormap);
+CREATE TABLE t (id int PRIMARY KEY, m ormap);
+INSERT INTO doc VALUES (1, mvreg());
+INSERT INTO t VALUES (1, put(ormap(), '{stock}', bcounter(0) + 5));
 
 -- unique.md
 CREATE TABLE users (id serial PRIMARY KEY, name text);
