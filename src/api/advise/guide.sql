@@ -115,7 +115,13 @@ CREATE VIEW converge.help AS
         (39, 'repair', 'orphans', 'rows whose parent was deleted on another node'),
         (40, 'repair', 'repair', 'make a table equal to a peer''s'),
         (41, 'migrations', 'commands', 'the replicated DDL'),
-        (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'))
+        (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'),
+        (43, 'branches', 'add_branch', 'declare a node that holds only its own rows'),
+        (44, 'branches', 'set_schema_access', 'choose what branches read and write in a schema'),
+        (45, 'branches', 'set_branch_access', 'choose what branches read and write in a table'),
+        (46, 'branches', 'branches', 'the branches, their values and their states'),
+        (47, 'branches', 'branch_tables', 'the access that branches have to each table'),
+        (48, 'branches', 'recover_from', 'bring a restored office''s data back from branches'))
     SELECT l.topic, (l.name || CASE WHEN EXISTS (SELECT FROM pg_proc p
             WHERE p.proname = l.name AND p.pronamespace = 'converge'::regnamespace)
         AND l.what !~ '^setting' THEN '()' ELSE '' END) COLLATE "C" AS name,

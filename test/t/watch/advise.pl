@@ -463,6 +463,10 @@ like(
 	$help,
 	qr/auto_join .* merged_text .* erase\(\)/msx,
 	'help has the settings, the merging types and erase()');
+like(
+	$help,
+	qr/^branches\|add_branch\(\) .* ^branches\|branch_tables$/msx,
+	'help has the functions and views for branches');
 cmp_ok(
 	$a->sql(
 		'SELECT max(length(topic)) + max(length(name)) + max(length(what)) + 8 FROM converge.help'),
