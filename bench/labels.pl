@@ -43,8 +43,7 @@ sub bulk
 my @loads = (
 	[
 		'a sale, with a statement for each of ten lines',
-		'',
-		join '', ($sale . "EXECUTE line(:id);\n" x 10 . "COMMIT;\n") x $SALES
+		'', join '', ($sale . "EXECUTE line(:id);\n" x 10 . "COMMIT;\n") x $SALES
 	],
 	[ 'a sale, with one for all ten', '', "${sale}EXECUTE lines(:id); COMMIT;\n" x $SALES ],
 	[ 'a bulk INSERT, ten lines to a sale', bulk(10) ],

@@ -65,6 +65,16 @@ table_of(HTAB *tables, Oid relid)
 	return table;
 }
 
+/* Return the entry of the table that has a key.  Only those of the plan have keys. */
+static Table *
+child_of(HTAB *tables, const CvgReference *key)
+{
+	Table	   *child = hash_search(tables, &key->child, HASH_FIND, NULL);
+
+	Assert(child != NULL && child->planned != NULL);
+	return child;
+}
+
 /* Does a row belong to its parent by this key? */
 static bool
 is_binding(const CvgReference *key)
@@ -250,7 +260,7 @@ find_children(HTAB *tables, List *own)
 	{
 		foreach_ptr(CvgReference, key, ((Table *) list_nth(own, i))->keys)
 		{
-			Table	   *child = table_of(tables, key->child);
+			Table	   *child = child_of(tables, key);
 
 			if (!is_binding(key) || (child->planned->place != CVG_PLACE_OTHERS &&
 									 child->planned->place != CVG_PLACE_CHILD))
@@ -305,7 +315,7 @@ order_children(HTAB *tables, List *own)
 			order = lappend(order, parent->planned);
 		foreach_ptr(CvgReference, key, parent->keys)
 		{
-			Table	   *child = table_of(tables, key->child);
+			Table	   *child = child_of(tables, key);
 
 			if (!list_member_ptr(child->planned->sources, key) || --child->nwaits > 0)
 				continue;
@@ -392,7 +402,7 @@ spread_doubts(HTAB *tables, List *undecided)
 
 		foreach_ptr(CvgReference, key, table_of(tables, parent->relid)->keys)
 		{
-			CvgPlanned *child = table_of(tables, key->child)->planned;
+			CvgPlanned *child = child_of(tables, key)->planned;
 
 			if (child->place != CVG_PLACE_OTHERS)
 				continue;

@@ -296,10 +296,9 @@ restoring_command(Relation rel, const AlterTableCmd *cmd, const char *name)
 	restoring->name = pstrdup(name);
 	if (cvg_is_label_trigger(name))
 		needed = cmd->name == NULL || strcmp(cmd->name, name) == 0;
-	else if (cmd->name != NULL && cmd->subtype != AT_EnableTrig)
-		needed = false;
-	else if (cmd->subtype == AT_EnableTrig)
-		needed = strcmp(cmd->name, name) == 0 && cvg_excepts_subscriptions(rel->trigdesc);
+	else if (cmd->name != NULL)
+		needed = cmd->subtype == AT_EnableTrig && strcmp(cmd->name, name) == 0 &&
+			cvg_excepts_subscriptions(rel->trigdesc);
 	else if (cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
 		needed = trigger->tgenabled == TRIGGER_FIRES_ALWAYS ||
 			cvg_excepts_subscriptions(rel->trigdesc);

@@ -14,7 +14,8 @@ my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7))
 $leeds->sql('INSERT INTO sale VALUES (2)');
 ok($office->happens('SELECT shop FROM sale WHERE id = 2', '7'), 'a branch sells under its value');
 is($leeds->sql('TABLE sale'), '2|7', 'and has only its own rows');
-is($leeds->sql('TABLE converge.branch_tables'), 'sale|own|own|shop|t|t||||f', 'it shows the access');
+is($leeds->sql('TABLE converge.branch_tables'), 'sale|own|own|shop|t|t||||f',
+	'it shows the access');
 $office->sql(q{SELECT converge.add_branch('leeds', '{7,8}')});
 is($office->sql('SELECT node_name, owns FROM converge.branches'), 'leeds|{7,8}', 'values change');
 $office->sql('SELECT converge.reinitialize_branches()');

@@ -17,5 +17,6 @@ class Migration(migrations.Migration):
         migrations.CreateModel("Sale", [key(), parent("shop"), ("remark", models.TextField())]),
         migrations.CreateModel(
             "Line", [key(), parent("sale"), parent("product"), ("remark", models.TextField())]),
-        migrations.CreateModel("Discount", [key(), parent("line"), ("rate", models.IntegerField())]),
+        migrations.CreateModel(
+            "Discount", [key(), parent("line"), ("rate", models.IntegerField())]),
     ]
