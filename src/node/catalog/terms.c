@@ -8,6 +8,9 @@
  * So a commit that changes the terms also changes the members' version, before it publishes the
  * entry, and cvg_terms_refresh() looks at that.
  *
+ * Branches can have many values, so these are parsed again only if the rows that hold them differ.
+ * We compare the rows, and so do not rely on each way of writing them to invalidate their table.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -96,6 +99,7 @@ static struct
 	uint64		members;		/* cvg_members_version() at the last refresh */
 	uint64		version;
 	MemoryContext mcxt;
+	List	   *tuples;			/* of converge.branch_values, from which the branches were read */
 	List	   *branches;
 	const CvgBranch *own;
 	HTAB	   *rules;
@@ -245,36 +249,84 @@ read_branch(const CvgRows *rows)
 	return branch;
 }
 
-/* Fill the cache anew.  Its former contents stay until the transaction ends. */
+/* Return the stored columns of a tuple. */
+static CvgSlice
+columns_of(HeapTuple tuple)
+{
+	return cvg_slice(GETSTRUCT(tuple), tuple->t_len - tuple->t_data->t_hoff);
+}
+
+/*
+ * Does converge.branch_values have just the rows from which the cached branches were read?  A value
+ * that is stored out of line never changes, so its pointer stands for it.
+ */
+static bool
+branches_are_current(void)
+{
+	bool		same = true;
+	int			n = 0;
+
+	cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, AccessShareLock)
+	{
+		same = same && n < list_length(cache.tuples) &&
+			cvg_slice_eq(columns_of(rows.tuple), columns_of(list_nth(cache.tuples, n)));
+		n++;
+	}
+	return same && n == list_length(cache.tuples);
+}
+
+/* Empty the cache of branches.  They stay in memory until the transaction ends. */
+static void
+forget_branches(void)
+{
+	if (cache.mcxt != NULL)
+		MemoryContextSetParent(cache.mcxt, TopTransactionContext);
+	cache.mcxt = NULL;
+	cache.tuples = NIL;
+	cache.branches = NIL;
+}
+
+/* Replace the cached branches.  After an error there are none. */
+static void
+read_branches(void)
+{
+	List	   *tuples = NIL;
+	List	   *branches = NIL;
+	MemoryContext old;
+
+	forget_branches();
+	cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge terms", ALLOCSET_SMALL_SIZES);
+	old = MemoryContextSwitchTo(cache.mcxt);
+	cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, AccessShareLock)
+	{
+		tuples = lappend(tuples, heap_copytuple(rows.tuple));
+		branches = lappend(branches, read_branch(&rows));
+	}
+	MemoryContextSwitchTo(old);
+	cache.tuples = tuples;
+	cache.branches = branches;
+}
+
+/* Bring the cache up to date.  The rules are made again as they are needed. */
 static void
 load(void)
 {
 	uint64		relations = cvg_relations_version();
-	MemoryContext old;
 
 	Assert(IsTransactionState());
-	if (cache.mcxt != NULL)
-		MemoryContextSetParent(cache.mcxt, TopTransactionContext);
 	cache.relations = 0;
-	cache.mcxt = NULL;
-	cache.branches = NIL;
 	cache.own = NULL;
+	hash_destroy(cache.rules);
 	cache.rules = NULL;
 	cache.version++;
-	if (cvg_extension_exists() && cvg_rows_any(CVG_T_BRANCH_VALUES, InvalidOid))
+	if (!cvg_extension_exists())
+		forget_branches();
+	else if (!branches_are_current())
+		read_branches();
+	foreach_ptr(CvgBranch, branch, cache.branches)
 	{
-		cache.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge terms",
-										   ALLOCSET_SMALL_SIZES);
-		old = MemoryContextSwitchTo(cache.mcxt);
-		cvg_foreach_row(rows, CVG_T_BRANCH_VALUES, InvalidOid, AccessShareLock)
-		{
-			CvgBranch  *branch = read_branch(&rows);
-
-			cache.branches = lappend(cache.branches, branch);
-			if (strcmp(branch->name, cvg_node_name) == 0)
-				cache.own = branch;
-		}
-		MemoryContextSwitchTo(old);
+		if (strcmp(branch->name, cvg_node_name) == 0)
+			cache.own = branch;
 	}
 	cache.relations = relations;
 }
