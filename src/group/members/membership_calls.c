@@ -11,7 +11,8 @@
  *           fails unless the node that asks would be served.  With "candidate", also says whether
  *           it has a group (candidacy.h).  With "write", says whether it has that
  *           transaction (copy_writes.h).  With "claim", my group has your name.
- * describe  All that a newcomer needs to know: converge_internal.group_description.
+ * describe  All that a newcomer needs to know: converge_internal.group_description.  With
+ *           "brief", it lacks the schema's version, for which all definitions are hashed.
  * commands  The ids of the replicated commands that have run here.
  * undumped  What a dump of the schema lacks (undumped.c).
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
@@ -687,9 +688,24 @@ cvg_add_to_voters(const char *witness)
 						   "ss", witness, inbound.data);
 }
 
+/* Return our row of converge_internal.group_description as JSON, or compute only its brief form. */
+static char *
+own_description(bool brief)
+{
+	char	   *columns = cvg_trusted_text("SELECT string_agg(quote_ident(attname), ', ')"
+										   " FROM pg_attribute WHERE attrelid ="
+										   "   'converge_internal.group_description'::regclass"
+										   " AND NOT ($1 AND attname = 'schema_version')",
+										   "b", brief);
+
+	return cvg_trusted_text(psprintf("SELECT to_jsonb(d) FROM"
+									 " (SELECT %s FROM converge_internal.group_description) d",
+									 columns), "");
+}
+
 /* Return the answer to "describe". */
 static char *
-describe_group(CvgDb *db)
+describe_group(CvgDb *db, bool brief)
 {
 	char	   *answer = with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db));
 
@@ -702,9 +718,7 @@ describe_group(CvgDb *db)
 							  " 'progress', progress::text, 'commands_deleted_until', $2)"
 							  " FROM converge.node_info()", "sl",
 							  answer, cvg_latest_deleted_command());
-	return with_field(answer, "group",
-					  cvg_trusted_text("SELECT to_jsonb(d) FROM "
-									   "converge_internal.group_description d", ""));
+	return with_field(answer, "group", own_description(brief));
 }
 
 /* Return our view of the group as an answer, or only its digest if the caller knows it. */
@@ -738,7 +752,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(name, db->node_name) == 0)
 		report_name_taken(name, false, NULL);
 	if (strcmp(action, "describe") == 0)
-		return describe_group(db);
+		return describe_group(db, cvg_json_is(request, "brief", "true"));
 	if (strcmp(action, "commands") == 0)
 		return cvg_commands_not_pending();
 	if (strcmp(action, "undumped") == 0)

@@ -144,7 +144,7 @@ copy_schema(CvgNewcomer *j, bool has_changed)
 							cvg_ask_for_schema : cvg_dump_schema, &dump);
 		MemoryContextSwitchTo(caller);
 		cvg_rethrow_if_canceled(error);
-		cvg_newcomer_ask_description(j);
+		cvg_newcomer_ask_description(j, CVG_WITH_VERSION);
 		was_quiet = strcmp(version, cvg_json_get(j->group, "schema_version")) == 0;
 
 		/* pg_dump also fails if an object is dropped while it runs */
@@ -221,6 +221,7 @@ become_node(CvgNewcomer *j)
 		cvg_copy_leave_original();
 	else if (cvg_own_state() != CVG_NODE_JOINING ? !j->witness : cvg_newcomer_dropped_schema(j))
 	{
+		cvg_newcomer_ask_description(j, CVG_WITH_VERSION);
 		cvg_newcomer_check_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
 		cvg_restored_empty();
@@ -368,7 +369,7 @@ schema_has_changed(CvgNewcomer *j)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
-	cvg_newcomer_ask_description(j);
+	cvg_newcomer_ask_description(j, CVG_WITH_VERSION);
 	changed = cvg_schema_is_outdated(j->group) || cvg_join_get(j->db).schema_ahead;
 	cvg_step_commit();
 	return changed;
@@ -632,7 +633,7 @@ finish(CvgNewcomer *j)
 	List	   *contacts;
 
 	cvg_step_begin();
-	cvg_newcomer_ask_description(j);
+	cvg_newcomer_ask_description(j, CVG_BRIEF);
 	contacts = known_nodes(j);
 	store_peers(j, contacts);
 	cvg_step_commit();
@@ -730,7 +731,7 @@ cvg_join_group(const char *args)
 	j.db = cvg_db();
 	cvg_await_members(j.db);
 	cvg_newcomer_ask_admission(&j, false);
-	cvg_newcomer_ask_description(&j);
+	cvg_newcomer_ask_description(&j, j.witness || j.is_copy ? CVG_BRIEF : CVG_WITH_VERSION);
 	contacts = known_nodes(&j);
 	if (!j.witness)
 		cvg_take_id_share(j.db, contacts, j.id_share);

@@ -26,22 +26,23 @@
 #include "node/sql/sql.h"
 
 void
-cvg_newcomer_ask_description(CvgNewcomer *j)
+cvg_newcomer_ask_description(CvgNewcomer *j, CvgDetail detail)
 {
 	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
-	const char *const needed[] = {
-		"tables", "ddl", "commands", "sequences", "schema_version"
-	};
+	const char *const needed[] = {"tables", "ddl", "commands", "sequences"};
+	char	   *request = cvg_membership_request("describe", j->node.name,
+												 detail == CVG_BRIEF ? "{\"brief\": true}" : NULL);
 	bool		is_complete;
 
 	Assert(IsTransactionState());
 	if (j->answer == NULL)
 		cvg_check_release_of_member(shown != NULL ? shown : "member", j->member_conninfo);
-	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
-								   cvg_membership_request("describe", j->node.name, NULL), NULL);
+	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo, request,
+								   NULL);
 	j->member = cvg_json_get(j->answer, "name");
 	j->group = cvg_json_get(j->answer, "group");
-	is_complete = j->member != NULL && cvg_node_name_problem(j->member) == NULL;
+	is_complete = j->member != NULL && cvg_node_name_problem(j->member) == NULL &&
+		(detail == CVG_BRIEF || cvg_json_get(j->group, "schema_version") != NULL);
 	for (int i = 0; is_complete && i < lengthof(needed); i++)
 		is_complete = cvg_json_get(j->group, needed[i]) != NULL;
 	if (!is_complete)
@@ -282,7 +283,7 @@ cvg_newcomer_check(CvgNewcomer *j)
 	{
 		EarlierJoin earlier;
 
-		cvg_newcomer_ask_description(j);
+		cvg_newcomer_ask_description(j, CVG_BRIEF);
 		earlier = earlier_join(j);
 		if (earlier == JOINED_FULLY)
 			return false;
@@ -306,7 +307,7 @@ cvg_newcomer_check(CvgNewcomer *j)
 					 cvg_node_name);
 	if (problem == NULL && cvg_node_name_problem(j->node.name) == NULL)
 	{
-		cvg_newcomer_ask_description(j);
+		cvg_newcomer_ask_description(j, CVG_BRIEF);
 		check_requirements(j);
 	}
 	cvg_refuse_if_obstacles(&j->node, "join the group");

@@ -30,11 +30,18 @@ typedef struct CvgNewcomer
 	CvgDb	   *db;				/* NULL until the database is a node */
 } CvgNewcomer;
 
+/* Is a description to have the version of the schema?  That costs the member as much as a dump. */
+typedef enum CvgDetail
+{
+	CVG_BRIEF,
+	CVG_WITH_VERSION
+} CvgDetail;
+
 /*
  * Send "describe" to the member, and set j->answer, j->member and j->group.  Raises an error if the
  * member cannot be reached, or its answer is incomplete.
  */
-extern void cvg_newcomer_ask_description(CvgNewcomer *j);
+extern void cvg_newcomer_ask_description(CvgNewcomer *j, CvgDetail detail);
 
 /*
  * Ask the member to add this node to its peers, or with dry_run only whether it would.  Raises the
