@@ -265,7 +265,8 @@ CREATE VIEW converge_internal.own_definitions AS
                 FROM pg_index i
                 WHERE i.indrelid = c.oid AND i.indisunique
                     AND NOT EXISTS (SELECT FROM pg_constraint k
-                        WHERE k.conindid = i.indexrelid AND k.contype IN ('p', 'u', 'x'))) x
+                        WHERE k.conrelid = c.oid AND k.conindid = i.indexrelid
+                            AND k.contype IN ('p', 'u', 'x'))) x
             UNION ALL
             SELECT 4, string_agg(concat_ws(' ', pg_get_triggerdef(t.oid), t.tgenabled, p.prosrc),
                 ',' ORDER BY t.tgname)
