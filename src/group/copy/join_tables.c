@@ -89,8 +89,7 @@ prepare_table(const char *peer, const CvgJoinTable *t, StringInfo missing,
 
 	if (strcmp(schema, CVG_SCHEMA) == 0)
 		return InvalidOid;		/* converge.commands: it is always there */
-	(void) cvg_sql("SELECT pg_catalog.to_regclass($1)::pg_catalog.int8", "s", name);
-	relid = (Oid) cvg_sql_int64(0, 1);
+	relid = cvg_relation_named(schema, table);
 	if (!OidIsValid(relid))
 	{
 		appendStringInfo(missing, "%s%s", missing->len > 0 ? ", " : "", name);
@@ -99,9 +98,13 @@ prepare_table(const char *peer, const CvgJoinTable *t, StringInfo missing,
 	fresh = !cvg_registration_find(relid, NULL);
 	*any_fresh |= fresh;
 	if (fresh)
+	{
 		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, "
 					   "$3, $4)", "ssss",
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
+		/* the rollback of each subtransaction visits all results that are kept */
+		SPI_freetuptable(SPI_tuptable);
+	}
 	relid = cvg_replicated_oid(t->schema, t->table);
 	if (fresh && !cvg_history_adopt_encoded(relid, t->history))
 		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");

@@ -588,6 +588,9 @@ cvg_resync_utility(CvgUtility *u)
 {
 	Node	   *stmt;
 
+	if (current != NULL)
+		current->has_run = true;
+
 	/* DDL tracking is suspended for the statements with which we maintain our own tables */
 	if (current == NULL || cvg_is_suspended(CVG_DDL_TRACKING) ||
 		u->context == PROCESS_UTILITY_SUBCOMMAND)

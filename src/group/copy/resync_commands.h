@@ -24,6 +24,7 @@ typedef struct CvgReplay
 	MemoryContext mcxt;			/* for the rest; it outlives the transaction */
 
 	CvgWholeTables whole;			/* the tables that are copied whole */
+	bool		has_run;		/* has a command been executed, and not only been recorded? */
 
 	/* private */
 	const char *command_id;		/* the current command */

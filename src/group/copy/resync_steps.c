@@ -68,6 +68,10 @@ cvg_steps_make_room(const Merge *m)
 
 	if (m->ncommands == 0 || cvg_migration_is_under_way())
 		return true;
+
+	/* counting reads the whole lock table, and a join only records the commands of its dump */
+	if (!m->may_step && !m->replay.has_run)
+		return true;
 	is_crowded = cvg_has_many_locks(share);
 	if ((is_crowded || m->ncommands >= MAX_COMMANDS) && can_commit(m))
 		return false;
