@@ -159,6 +159,19 @@ find_outdated_table(const CvgTurnState *state)
 
 	if (reads == NULL)
 		return NULL;
+
+	/* a session can have read thousands of tables, so usually we look up those that have changed */
+	if (state->unknown_at == 0)
+	{
+		for (int i = 0; why == NULL && i < CVG_MAX_TOOL_TABLES; i++)
+		{
+			Oid			relid = (Oid) state->tool_tables[i].key;
+
+			read = hash_search(reads, &relid, HASH_FIND, NULL);
+			why = read != NULL ? describe_outdated_read(state, read) : NULL;
+		}
+		return why;
+	}
 	hash_seq_init(&status, reads);
 	while ((read = hash_seq_search(&status)) != NULL)
 	{
