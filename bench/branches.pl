@@ -13,10 +13,12 @@ use Time::HiRes qw(sleep time);
 my $seconds = $ENV{SECONDS_EACH} || 20;
 my $SALES_A_SECOND = 80;    # in the whole chain
 my $LARGE = $ENV{ROWS} || 1_000_000;
-my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize recover=40 backfill schema';
-die "ONLY may have N, large, reinitialize, recover=N, backfill and schema; N is from 2 to 60\n"
+my @parts = split ' ', $ENV{ONLY} || '10 40 large reinitialize recover=40 backfill schema join';
+die
+  "ONLY may have N, large, reinitialize, recover=N, backfill, schema and join; N is from 2 to 60\n"
   if grep {
-	!/^(?:large|reinitialize|backfill|schema)$/ && !(/^(?:recover=)?(\d+)$/ && $1 >= 2 && $1 <= 60)
+		 !/^(?:large|reinitialize|backfill|schema|join)$/
+	  && !(/^(?:recover=)?(\d+)$/ && $1 >= 2 && $1 <= 60)
   } @parts;
 
 my $SCHEMA = q{
@@ -30,6 +32,8 @@ my $TERMS = q{SELECT converge.set_branch_access(t, read => 'own', write => 'own'
 my $PRICES = q{CREATE TABLE price (item int PRIMARY KEY, cents int);
 	SELECT converge.set_branch_access('price', read => 'all');
 	INSERT INTO price SELECT i, i FROM generate_series(1, 2000) i};
+my $PLACE = q{SELECT count(*) FROM converge.set_schema_access('public', by => 'shop',
+	write => 'own', nulls => 'read', others => 'all', future => 'all', preview =>};
 my $sale = script(sale => <<'SQL');
 \set item random(1, 200)
 BEGIN;
@@ -446,21 +450,37 @@ sub ten_tables
 	return join '', map { "CREATE TABLE t${n}_$_ (id int PRIMARY KEY, $columns[$_]);" } 0 .. 9;
 }
 
-# Return the CPU seconds for the preview and the placing of so many tables, and for 200 migrations,
-# before and after that.  Half of these create two tables, and half alter one.
-sub cost_of_schema
+# Restart a server with these settings.
+sub configure
+{
+	my ($server, %settings) = @_;
+	q1($server, "ALTER SYSTEM SET $_ = $settings{$_}") for sort keys %settings;
+	ctl($server, '-o', "-p $port{$server}", 'restart');
+	return;
+}
+
+# Return a chain, as a list, whose office has so many tables.  Its branch has yet to join.
+sub office_with_tables
 {
 	my ($size) = @_;
-	my %chain = (office => 'office');
-	add_database($chain{server} = add_server(), 'office');
-	q1('office', 'ALTER SYSTEM SET max_locks_per_transaction = 512');
-	ctl($chain{server}, '-o', "-p $port{office}", 'restart');
+	my $server = add_server('leeds');
+	configure($server, max_locks_per_transaction => 512);
+	add_database($server, 'office');
 	q1( 'office',
 		"SELECT converge.create_group('office', 'host=$work port=$port{office} dbname=office'
 			' user=replicator', ddl => true)");
 	q1('office', q{SELECT converge.add_branch('leeds', '{7}')});
 	as_app('office', ten_tables($_)) for 1 .. $size / 10;
 	q1('office', 'ANALYZE');
+	return office => 'office', server => $server;
+}
+
+# Return the CPU seconds for the preview and the placing of so many tables, and for 200 migrations,
+# before and after that.  Half of these create two tables, and half alter one.
+sub cost_of_schema
+{
+	my ($size) = @_;
+	my %chain = office_with_tables($size);
 	my $migrations = sub {
 		my ($name) = @_;
 		return join '', map {
@@ -469,26 +489,66 @@ sub cost_of_schema
 			BEGIN; ALTER TABLE t2_7 ADD $name$_ int; COMMIT;"
 		} 1 .. 100;
 	};
-	my $call = q{SELECT count(*) FROM converge.set_schema_access('public', by => 'shop',
-		write => 'own', nulls => 'read', others => 'all', future => 'all', preview =>};
 	my @seconds = cpu_of(\%chain, $migrations->('early'));
 	as_app('office', 'DROP TABLE ' . join ', ', map { "early$_, early_kind$_" } 1 .. 100);
-	push @seconds, map { cpu_of(\%chain, $_) } "$call true)", "$call false)", $migrations->('late');
+	push @seconds, map { cpu_of(\%chain, $_) } "$PLACE true)", "$PLACE false)",
+	  $migrations->('late');
 	die "tables are not placed\n"
 	  if q1('office', 'SELECT count(*) FROM converge.branch_tables WHERE by_rule') != $size + 200;
 	drop_chains();
 	return @seconds;
 }
 
-sub compare_schemas
+# Return the CPU seconds of the office for a join that is refused for lack of locks, and those of
+# the office and the branch for one that succeeds.  Each of so many tables has a row.
+sub cost_of_join
 {
+	my ($size) = @_;
+	my %chain = office_with_tables($size);
+	as_app('office', "$PLACE false)");
+	for my $n (1 .. $size / 10)
+	{
+		as_app('office', join '',
+			map { "INSERT INTO t${n}_$_ VALUES (1, " . ($_ < 2 ? 7 : 1) . ');' } 0 .. 9);
+	}
+	q1('office',
+		"SELECT converge.grant_peer('leeds'), converge.add_peer('leeds', 'branch user=leeds')");
+	q1('office', 'ANALYZE');
+	my $shop = add_server('leeds');
+	add_database($shop, 'leeds');
+	my $join = "SELECT converge.join_group('leeds', 'inbound user=leeds',
+		'host=$work port=$port{office} dbname=office user=leeds', ddl => true)";
+
+	configure(
+		$shop,
+		max_locks_per_transaction => 10,
+		max_connections => 10,
+		max_worker_processes => 8,
+		max_wal_senders => 0);
+	my $before = cpu($chain{server});
+	local $ENV{JOIN} = $join;
+	my $login = conninfo('leeds');
+	qx{"$bin/psql" -Xq -d "$login" -c "\$JOIN" 2>&1} =~ /Set max_locks_per_transaction/
+	  or die "the join was not refused: TABLES must be at least 1000\n";
+	my $refused = cpu($chain{server}) - $before;
+
+	configure($shop, max_locks_per_transaction => 4096);
+	my @before = map { cpu($_) } $chain{server}, $shop;
+	q1('leeds', $join);
+	settle(\%chain);
+	my @seconds = map { cpu($_) - shift @before } $chain{server}, $shop;
+	die "rows are missing\n"
+	  if q1('leeds', 'SELECT count(*) FROM t1_5, t' . $size / 10 . '_9') != 1;
+	drop_chains();
+	return $refused, @seconds;
+}
+
+# Print the figures of a function for some tables and for ten times as many.
+sub compare_sizes
+{
+	my ($cost, @titles) = @_;
 	my $size = $ENV{TABLES} || 5000;
-	my ($small, $large) = map { [ cost_of_schema($_) ] } $size / 10, $size;
-	my @titles = (
-		'200 migrations, without a rule',
-		'the preview',
-		'placing them',
-		'200 migrations, with the rule');
+	my ($small, $large) = map { [ $cost->($_) ] } $size / 10, $size;
 	printf
 	  "\n| CPU seconds | %d tables | %d tables | ratio |\n| --- | ---: | ---: | ---: |\n",
 	  $size / 10, $size;
@@ -504,4 +564,11 @@ $_ eq 'large' ? compare_large() : compare_sales($_) for @comparisons;
 time_reinitializations() if grep { $_ eq 'reinitialize' } @parts;
 print "\n| recovery | seconds | a writer's longest wait |\n| --- | ---: | ---: |\n" if @recoveries;
 /(\d+)/ ? recover_many($1) : recover_backfill() for @recoveries;
-compare_schemas() if grep { $_ eq 'schema' } @parts;
+compare_sizes(\&cost_of_schema, '200 migrations, without a rule',
+	'the preview', 'placing them', '200 migrations, with the rule')
+  if grep { $_ eq 'schema' } @parts;
+compare_sizes(
+	\&cost_of_join,
+	'the office, for a join that is refused',
+	'the office, for a join',
+	'the branch, for that join') if grep { $_ eq 'join' } @parts;

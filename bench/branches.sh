@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # bench/branches.sh: what branches cost, beside shops that hold all rows; see branches.pl.
-#   make -s bench-branches [ONLY="10 40 large reinitialize recover=40 backfill schema"] [SECONDS=n]
-#       [ROWS=n] [TABLES=n] [BUILD=quick]
+#   make -s bench-branches [ONLY="10 40 large reinitialize recover=40 backfill schema join"]
+#       [SECONDS=n] [ROWS=n] [TABLES=n] [BUILD=quick]
 #   make -s bench-labels [ROWS=n]: what a label costs the writer; see labels.pl.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
