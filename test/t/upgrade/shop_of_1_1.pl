@@ -39,6 +39,10 @@ $office->sql(q{SELECT converge.add_branch('york', '{18,8}')});
 $chain->sync;
 is($york->sql('INSERT INTO sale VALUES (2) RETURNING shop'), 8, 'an upgraded one does');
 
+$office->fails_ok("SELECT converge.$_", '55000', qr/"leeds"/, "$_ needs all nodes upgraded")
+  for q{set_branch_access('sale', 'own', 'own', 'shop', nulls => 'none')},
+  q{set_schema_access('public', 'shop')};
+
 # The old shop knows nothing of moves, but carries their marks along.
 my $tag = 'SELECT converge_internal.move_tag(converge_internal.state(s)) FROM sale s WHERE id = 2';
 $office->sql('ALTER TABLE sale ADD note text; UPDATE sale SET shop = 7 WHERE id = 2');
