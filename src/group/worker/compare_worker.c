@@ -9,6 +9,8 @@
  * vote (api/compare/votes.c), and what remains stays in converge.differences.  Before that, the
  * index of the table's key is checked (table_damage.c).
  *
+ * Those that remain are compared again by their keys, 24 times in an interval.
+ *
  * A branch compares its subset with the office to which it is linked, and repairs nothing: if the
  * office has lost a row, that would remove its last copy.
  *
@@ -72,6 +74,7 @@ typedef struct TableJob
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
 static bool knows_copies = false;	/* see any_copy_is_due() */
+static bool has_findings = false;	/* or may have, since the worker has run */
 
 /* ----------------------------------------------------------------
  *		Manager
@@ -120,6 +123,7 @@ start_worker(CvgDb *db)
 
 	Assert(worker == NULL);
 	knows_copies = false;
+	has_findings = true;
 	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL,
 						  &worker) ||
 		complained)
@@ -132,8 +136,8 @@ start_worker(CvgDb *db)
 }
 
 /*
- * Is any table due for a comparison?  The list of tables is read only if relations have changed, or
- * the oldest comparison is more than an interval ago.
+ * Is any table due for a comparison, or are its findings?  The list of tables is read only if
+ * relations have changed, there are findings, or the oldest comparison is over an interval ago.
  */
 static bool
 any_table_is_due(TimestampTz now)
@@ -143,10 +147,13 @@ any_table_is_due(TimestampTz now)
 	uint64		version = cvg_relations_version();
 	bool		due;
 
-	if (version == listed_version && now - oldest < cvg_compare_interval_s * USECS_PER_SEC)
+	if (version == listed_version && !has_findings &&
+		now - oldest < cvg_compare_interval_s * USECS_PER_SEC)
 		return false;
 	cvg_sql_begin();
-	due = cvg_comparison_is_due(cvg_compare_interval_s);
+	due = cvg_comparison_is_due(cvg_compare_interval_s) ||
+		cvg_has_old_findings(cvg_compare_interval_s);
+	has_findings = cvg_has_findings();
 	oldest = cvg_oldest_comparison();
 	cvg_sql_end();
 	listed_version = version;
@@ -385,6 +392,33 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	return true;
 }
 
+/* Look again at the findings of the CvgDueTable "arg". */
+static void
+recheck_findings(void *arg)
+{
+	cvg_sql_begin();
+	cvg_recheck_findings(((CvgDueTable *) arg)->relid, ((CvgDueTable *) arg)->peer);
+	cvg_sql_end();
+}
+
+/* Do that for the next old findings, unless the peer is away.  Returns false if there are none. */
+static bool
+recheck_next_findings(MemoryContext mcxt)
+{
+	CvgDueTable due;
+	bool		found;
+
+	cvg_sql_begin();
+	found = cvg_compare_interval_s > 0 && cvg_take_old_findings(cvg_compare_interval_s, &due);
+	if (found)
+		due.peer = MemoryContextStrdup(mcxt, due.peer);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+	if (found)
+		(void) cvg_worker_attempt(recheck_findings, &due);
+	return found;
+}
+
 /* Carry out a CvgConfirmation.  A difference is left to the regular comparison. */
 static void
 confirm_copy(void *arg)
@@ -506,7 +540,8 @@ cvg_comparer_main(Datum arg)
 		INSTR_TIME_SET_CURRENT(started);
 		confirmed = confirm_next_copy(mcxt);
 		MemoryContextSwitchTo(mcxt);
-		compared = compare_read_rows(db) || compare_next_table(db, mcxt);
+		compared = compare_read_rows(db) || compare_next_table(db, mcxt) ||
+			recheck_next_findings(mcxt);
 		if (!confirmed && !compared)
 			break;
 		MemoryContextReset(mcxt);

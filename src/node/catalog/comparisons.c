@@ -48,6 +48,10 @@
 	"(c.tried_at IS NULL OR c.tried_at + pg_catalog.make_interval(secs => $1 / " \
 	CppAsString2(RETRY_PART) ") <= pg_catalog.now())"
 
+/* The condition that a finding is to be looked at again, as often as a failed comparison. */
+#define IS_OLD	"found_at + pg_catalog.make_interval(secs => $1 / " CppAsString2(RETRY_PART) \
+	" + 1) <= pg_catalog.now()"
+
 /* Columns of converge.local_writes. */
 enum
 {
@@ -176,6 +180,51 @@ cvg_comparison_is_due(int interval_s)
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) >
 		0 &&
 		cvg_may_compare();
+}
+
+bool
+cvg_has_findings(void)
+{
+	return cvg_sql("SELECT FROM converge.found_differences LIMIT 1", "") > 0;
+}
+
+bool
+cvg_has_old_findings(int interval_s)
+{
+	return cvg_own_branch() == NULL &&
+		cvg_sql("SELECT FROM converge.found_differences WHERE " IS_OLD " LIMIT 1", "i",
+				interval_s) > 0;
+}
+
+bool
+cvg_take_old_findings(int interval_s, CvgDueTable *due)
+{
+	if (cvg_own_branch() != NULL ||
+		cvg_sql("UPDATE converge.found_differences SET found_at = pg_catalog.now()"
+				" WHERE (relid, peer) = (SELECT relid, peer FROM converge.found_differences"
+				"   WHERE " IS_OLD " LIMIT 1) RETURNING relid::pg_catalog.int8, peer", "i",
+				interval_s) == 0)
+		return false;
+	*due = (CvgDueTable) {(Oid) cvg_sql_int64(0, 1),.peer = cvg_sql_text(0, 2)};
+	return true;
+}
+
+void
+cvg_recheck_findings(Oid relid, const char *peer)
+{
+	uint64		gone = cvg_sql("DELETE FROM converge.found_differences"
+							   " WHERE relid = $1 AND peer = $2 AND key NOT IN (SELECT key"
+							   "   FROM converge_internal.compare_rows($1::pg_catalog.regclass, $2,"
+							   "     ARRAY(SELECT DISTINCT key FROM converge.found_differences"
+							   "       WHERE relid = $1 AND peer = $2), false))", "os", relid, peer);
+
+	/* if not all differences were kept, the others have to be found again */
+	if (gone > 0 &&
+		cvg_sql("UPDATE converge.comparisons SET differences = GREATEST(differences - $3, 0)"
+				" WHERE relid = $1 AND peer = $2 RETURNING differences + $3", "osl", relid, peer,
+				(int64) gone) > 0 && cvg_sql_int64(0, 1) > MAX_FINDINGS)
+		cvg_comparison_make_due(relid);
+	follow_findings(relid);
 }
 
 TimestampTz

@@ -63,6 +63,21 @@ typedef struct CvgDueTable
 	const char *peer;			/* a peer that it last differed from, or NULL */
 } CvgDueTable;
 
+/* Has any comparison left findings? */
+extern bool cvg_has_findings(void);
+
+/*
+ * Are there findings to look at again?  A peer repairs its own damage without telling us, so that
+ * is done many times in an interval.
+ */
+extern bool cvg_has_old_findings(int interval_s);
+
+/* Choose such findings, of due->relid and due->peer, and count them as new.  False if none. */
+extern bool cvg_take_old_findings(int interval_s, CvgDueTable *due);
+
+/* Compare only the rows of a table's findings with a peer, and forget those that are equal now. */
+extern void cvg_recheck_findings(Oid relid, const char *peer);
+
 /* Find the due table that has waited longest.  Returns false if no table is due. */
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
