@@ -216,7 +216,8 @@ cvg_recheck_findings(Oid relid, const char *peer)
 							   " WHERE relid = $1 AND peer = $2 AND key NOT IN (SELECT key"
 							   "   FROM converge_internal.compare_rows($1::pg_catalog.regclass, $2,"
 							   "     ARRAY(SELECT DISTINCT key FROM converge.found_differences"
-							   "       WHERE relid = $1 AND peer = $2), false))", "os", relid, peer);
+							   "       WHERE relid = $1 AND peer = $2), false))", "os", relid,
+							   peer);
 
 	/* if not all differences were kept, the others have to be found again */
 	if (gone > 0 &&
