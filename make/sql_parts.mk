@@ -31,6 +31,7 @@ SQL_PARTS += src/node/catalog/conflicts.sql
 SQL_PARTS += src/node/catalog/losses.sql
 SQL_PARTS += src/node/catalog/unchecked_tables.sql
 SQL_PARTS += src/node/catalog/resent_tables.sql
+SQL_PARTS += src/node/catalog/truncations.sql
 SQL_PARTS += src/node/catalog/orphan_searches.sql
 SQL_PARTS += src/node/catalog/behind.sql
 SQL_PARTS += src/node/catalog/versions.sql

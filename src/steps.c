@@ -211,6 +211,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_router_tables_utility,			/* notes that the routers may have to follow */
 	cvg_router_ddl_utility,				/* refuses what the routers could not follow */
 	cvg_held_statements_utility,			/* waits for migrations of other nodes */
+	cvg_large_truncate_utility,			/* sends a large TRUNCATE as a whole */
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_label_guards_utility,			/* protects labels; labels a table that is attached */

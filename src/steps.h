@@ -146,6 +146,7 @@ extern void cvg_colliding_keys_utility(CvgUtility *u);
 extern void cvg_unknown_names_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);
+extern void cvg_large_truncate_utility(CvgUtility *u);
 extern void cvg_statement_claims_utility(CvgUtility *u);
 extern void cvg_maintenance_utility(CvgUtility *u);
 extern void cvg_label_guards_utility(CvgUtility *u);

@@ -4,7 +4,7 @@
  *	  What a joining node needs from its peer besides replicated rows.
  *
  * The joining node's receiver calls converge.beside() on the peer, and this file has both sides.
- * The answer contains four things:
+ * The answer contains five things:
  * - The schemas whose future tables are replicated.  Without them the node would not replicate the
  *   next such table, and would stop at its first row.
  * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's
@@ -13,11 +13,12 @@
  * - The tables in which a copy of the peer must not vote (node/catalog/doubts.h, copied_tables.h).
  *   A branch never votes, and is told of none.
  * - The rules for future tables of branches (node/catalog/schema_rules.h).
+ * - The truncations that stand for tombstones (node/catalog/truncations.h).  A branch gets none.
  *
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
  * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
- * of those to confirm.  If there has ever been a rule, the timestamp of the latest note about one
- * and the rules follow, which release 1.1.0 could not read.
+ * of those to confirm.  If there has ever been a rule or there is a truncation, the timestamp of
+ * the latest note about a rule, the truncations and the rules follow, which 1.1.0 could not read.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,6 +32,7 @@
 #include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/truncations.h"
 #include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/callers.h"
@@ -146,16 +148,33 @@ put_names(CvgBuf *out, List *tables)
 	}
 }
 
-/* Append the rules for future tables, if there has ever been one. */
+/* Append truncations (CvgTruncationRow *).  That of a table which is gone has no name. */
+static void
+put_truncations(CvgBuf *out, List *truncations)
+{
+	cvg_put_varint(out, list_length(truncations));
+	foreach_ptr(CvgTruncationRow, row, truncations)
+	{
+		put_text(out, get_namespace_name(get_rel_namespace(row->relid)));
+		put_text(out, get_rel_name(row->relid));
+		put_text(out, row->note);
+		cvg_put_u64(out, row->at);
+		put_text(out, row->had);
+	}
+}
+
+/* Append the truncations and the rules for future tables, if there has ever been either. */
 static void
 put_rules(CvgBuf *out)
 {
 	CvgStamp	latest = cvg_latest_rule_note();
 	List	   *rules = cvg_schema_rules();
+	List	   *truncations = cvg_caller_branch() == NULL ? cvg_truncation_rows(InvalidOid) : NIL;
 
-	if (latest == 0 && rules == NIL)
+	if (latest == 0 && rules == NIL && truncations == NIL)
 		return;
 	cvg_put_u64(out, latest);
+	put_truncations(out, truncations);
 	foreach_ptr(CvgNamedRule, rule, rules)
 	{
 		put_text(out, rule->schema);
@@ -316,12 +335,31 @@ get_names(CvgReader *r)
 	return tables;
 }
 
+/* Store the truncations of put_truncations(), as far as their tables are here. */
+static void
+store_truncations(CvgReader *r)
+{
+	for (uint64 n = cvg_get_varint_max(r, r->len); n > 0 && cvg_reader_ok(r); n--)
+	{
+		char	   *schema = get_text(r);
+		CvgTruncationRow row = {cvg_relation_named(schema, get_text(r))};
+
+		row.note = get_text(r);
+		row.at = (CvgStamp) cvg_get_u64(r);
+		row.had = get_text(r);
+		if (cvg_reader_ok(r) && OidIsValid(row.relid))
+			cvg_truncation_store(&row);
+	}
+}
+
 /* Store the rules of put_rules(), and those that were made between the answer and the snapshot. */
 static void
 store_rules(CvgReader *r)
 {
 	CvgStamp	latest = cvg_reader_has_more(r) ? (CvgStamp) cvg_get_u64(r) : 0;
 
+	if (cvg_reader_has_more(r))
+		store_truncations(r);
 	while (cvg_reader_has_more(r))
 	{
 		CvgNamedRule rule;

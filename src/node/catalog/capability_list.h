@@ -77,3 +77,6 @@ CVG_CAPABILITY(CVG_CAP_RECOVERY, 2, 0)
 
 /* tables that are split by a label, and the column "flags" of converge.branch_access */
 CVG_CAPABILITY(CVG_CAP_LABELS, 2, 0)
+
+/* the note "truncation", and the table converge.truncations */
+CVG_CAPABILITY(CVG_CAP_TRUNCATIONS, 2, 0)

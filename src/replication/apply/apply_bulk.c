@@ -30,6 +30,7 @@
 #include "replication/apply/handed_rows.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
+#include "replication/apply/truncated_changes.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
@@ -308,6 +309,8 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		bulk.bytes = 0;
 		bulk.is_handed_in = false;
 	}
+	if (cvg_change_is_truncated(target->info, change->state))
+		return false;
 	if (!bulk.shelf_empty && !clear_key(map, change, &key))
 		return false;
 	fill_slot(map, target, change, next_slot(ap));

@@ -29,6 +29,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
 #include "replication/apply/detached_tables.h"
+#include "replication/apply/truncated_changes.h"
 #include "storage/history/stored_rows.h"
 #include "storage/loss/lost_row.h"
 #include "storage/merge/counter.h"
@@ -381,6 +382,10 @@ cvg_is_taken(CvgArrival *a)
 	bool		is_refused;
 	Oid			taker;
 
+	/* a row may also have gone with a TRUNCATE; an update of a live row cannot bring one back */
+	if (!a->is_delete && (a->location != CVG_ROW_LIVE || a->is_insert) &&
+		cvg_change_is_truncated(w->target != NULL ? w->target->info : w->rel, a->change))
+		return true;
 	if (!may_have_takers(ap, w->map) || !(cvg_is_arriving(w) || a->is_insert))
 		return false;
 	if (a->location == CVG_ROW_LIVE && a->found.state.len == 0)

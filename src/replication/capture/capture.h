@@ -29,6 +29,9 @@
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
 
+/* The tables (OIDs) whose rows the running TRUNCATE does not capture, since it is sent whole. */
+extern List *cvg_truncated_as_whole;
+
 /* NULL if there is no trigger of that name. */
 static inline Trigger *
 cvg_find_trigger(const TriggerDesc *desc, const char *name)

@@ -5,7 +5,7 @@
  *
  * converge.replicate() and ATTACH PARTITION log every row of a table as an insert, through
  * cvg_capture_table().  TRUNCATE logs every row as a delete, through the trigger function
- * capture_truncate().
+ * capture_truncate(), unless it is sent as a whole (schema/turns/large_truncate.c).
  *
  * The rows may have states already, from a dump or from the time before a partition was detached.
  * Rows that were written since then have lost theirs (restored_tables.c).
@@ -37,6 +37,8 @@
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/rel.h"
+
+List	   *cvg_truncated_as_whole = NIL;
 
 /* The argument of capture_existing_row(). */
 typedef struct TableScanState
@@ -361,8 +363,9 @@ CVG_FUNCTION(capture_truncate)
 	else if (relation->rd_rel->relkind == RELKIND_RELATION &&
 			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
-		(void) cvg_rel_each_row(rel, relation, capture_truncated,
-								&(CvgWriter) {cvg_db(), relation, rel,.is_wholesale = true});
+		if (!list_member_oid(cvg_truncated_as_whole, rel->relid))
+			(void) cvg_rel_each_row(rel, relation, capture_truncated,
+									&(CvgWriter) {cvg_db(), relation, rel,.is_wholesale = true});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
 

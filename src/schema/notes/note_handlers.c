@@ -19,6 +19,7 @@
 #include "schema/notes/removed_partitions.h"
 #include "schema/notes/replicated_again.h"
 #include "schema/notes/schema_notes.h"
+#include "schema/notes/truncations.h"
 #include "schema/notes/won_columns.h"
 #include "upgrade/stored_formats/readded_columns.h"
 
@@ -51,6 +52,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_ERASURE] = cvg_erasure_arrived,
 	[CVG_NOTE_BRANCH_ACCESS] = access_arrived,
 	[CVG_NOTE_SCHEMA_RULE] = cvg_schema_rule_arrived,
+	[CVG_NOTE_TRUNCATION] = cvg_truncation_arrived,
 };
 
 /* Publish the table of handlers.  Called once, when the library is loaded. */

@@ -38,6 +38,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_SECRET,			/* schema/history/sent_defaults.c */
 	CVG_NOTE_NAMED_ORDER,		/* group/members/give_orders.c */
 	CVG_NOTE_SCHEMA_RULE,		/* schema_notes.c */
+	CVG_NOTE_TRUNCATION,		/* truncations.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -139,6 +140,21 @@ typedef struct CvgRuleNote
 	const char *arguments;		/* as in a CvgNamedRule */
 } CvgRuleNote;
 
+/* The rows of a table or partition are gone, as far as a CvgTruncation covers them. */
+typedef struct CvgTruncationNote
+{
+	CvgStamp	at;
+	const char *had;			/* as text */
+	const char *leaf_schema;	/* of the partition; NULL or empty if the table has none */
+	const char *leaf;
+} CvgTruncationNote;
+
+/* All nodes drop the table, and no later table may have its number. */
+typedef struct CvgDroppedNote
+{
+	bool		repeated;		/* sent again, for a table that has just got the name */
+} CvgDroppedNote;
+
 /* All nodes stop replicating the table. */
 typedef struct CvgLocalNote
 {
@@ -173,6 +189,7 @@ typedef struct CvgNote
 		}			key_request;
 
 		CvgLocalNote made_local;
+		CvgTruncationNote truncation;
 
 		/* a member's answer to such a request */
 		struct
@@ -217,11 +234,7 @@ typedef struct CvgNote
 			CvgStamp	dropped;	/* when it was dropped there */
 		}			recreated;
 
-		/* all nodes drop the table, and no later table may have its number */
-		struct
-		{
-			bool		repeated;	/* sent again, for a table that has just got the name */
-		}			dropped;
+		CvgDroppedNote dropped;
 
 		/* the note's node has run another node's command that removes a partition */
 		CvgRemovalNote partition_removed;

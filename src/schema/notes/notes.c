@@ -121,6 +121,9 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 		FIELD(named_order, branch, STRING), FIELD(named_order, ordered_at, INTEGER)}},
 	[CVG_NOTE_SCHEMA_RULE] = {"schema_rule", {
 		FIELD(schema_rule, owner, STRING), FIELD(schema_rule, arguments, STRING)}},
+	[CVG_NOTE_TRUNCATION] = {"truncation", {
+		FIELD(truncation, at, INTEGER), FIELD(truncation, had, STRING),
+		FIELD(truncation, leaf_schema, STRING), FIELD(truncation, leaf, STRING)}},
 };
 
 /* The fields that notes of all kinds have. */

@@ -23,6 +23,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/truncations.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
@@ -552,6 +553,7 @@ cvg_registration_delete(Oid relid)
 		cvg_record_tags_reset(relid);	/* it may come back with another key */
 	cvg_reasons_forget(relid);
 	cvg_key_holds_forget(relid);
+	cvg_truncations_forget(relid);
 	cvg_registration_remove(relid);
 	(void) cvg_uncaptured_forget(relid);
 	cvg_quarantine_rules_forget(relid);

@@ -14,7 +14,8 @@
  * one of the strings in abilities[], to ask whether the role may do something.  A name follows, and
  * the id of the latest replicated command that may have granted the privilege.  A peer that has yet
  * to run that command answers STATUS_UNKNOWN.  With SERVER_NEED, the name is something that the
- * command needs of PostgreSQL (older_servers.c).
+ * command needs of PostgreSQL (older_servers.c).  With TRUNCATION, it is a list of tables, and
+ * their layout follows (schema/notes/truncations.h).
  *
  * The answers are only advice.  A peer that is down or slow gives none, and DDL must not depend on
  * its being up.  A peer that is known to be unreachable is not asked at all.  For a short time, a
@@ -42,6 +43,7 @@
 #include "node/shmem/turn_state.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "schema/notes/truncations.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
 #include "schema/send/older_servers.h"
@@ -58,6 +60,7 @@
 #define ADVICE_MS			5000
 #define REMEMBER_MS			30000
 #define SERVER_NEED			"need of the server"
+#define TRUNCATION			"truncation"
 
 /* What the issuing role is on the answering node.  The values are sent. */
 typedef enum RoleStatus
@@ -175,6 +178,8 @@ find_object(CvgReader *request, Oid role)
 		return STATUS_UNKNOWN;
 	if (strcmp(name[0], SERVER_NEED) == 0)
 		return cvg_server_meets(name[1]) ? STATUS_FOUND : STATUS_MISSING;
+	if (strcmp(name[0], TRUNCATION) == 0)
+		return cvg_truncation_is_welcome(name[1], name[2]) ? STATUS_FOUND : STATUS_MISSING;
 	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
 	{
 		if (strcmp(name[0], abilities[i].type) == 0)
@@ -583,6 +588,44 @@ cvg_peers_too_old(const char *command)
 		}
 	}
 	return NULL;
+}
+
+bool
+cvg_peers_welcome_truncation(List *leaves, const char *layout, int timeout_ms)
+{
+	CvgSlice	head = make_request(NIL);
+	CvgBuf		request = cvg_new_buf();
+	List	   *names = NIL;
+	Datum		array;
+
+	if (find_indirect_member() != NULL)
+		return false;
+	foreach_oid(leaf, leaves)
+		names = lappend(names, cvg_qualified_name(leaf));
+	array = PointerGetDatum(strlist_to_textarray(names));
+	cvg_put_bytes(&request, head.data, head.len);
+	cvg_put_slice(&request, cvg_slice_cstring(TRUNCATION));
+	cvg_put_slice(&request, cvg_slice_cstring(OidOutputFunctionCall(F_ARRAY_OUT, array)));
+	cvg_put_slice(&request, cvg_slice_cstring(layout));
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_with_branches())
+	{
+		ErrorData  *error = NULL;
+		CvgReader	answer;
+
+		if (cvg_peer_is_silent(cvg_db(), peer->name))
+			return false;
+		answer = cvg_reader(cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge DDL",
+												"converge.has_objects", cvg_buf_slice(&request),
+												timeout_ms, timeout_ms, &error));
+		cvg_rethrow_if_canceled(error);
+
+		/* its converge.accept_ddl counts in the answer, and the role does not matter */
+		(void) cvg_get_u8(&answer);
+		(void) cvg_get_u8(&answer);
+		if (cvg_get_u8(&answer) != STATUS_FOUND || !cvg_reader_ok(&answer))
+			return false;
+	}
+	return true;
 }
 
 bool

@@ -58,6 +58,12 @@ extern bool cvg_peers_accept_all(void);
 /* Return why a peer with an older PostgreSQL cannot run a command, as a sentence, or NULL. */
 extern char *cvg_peers_too_old(const char *command);
 
+/*
+ * Have all other members said, each within timeout_ms, that they can do without the deletes of
+ * these tables (OIDs), which have this cvg_truncation_layout() here?
+ */
+extern bool cvg_peers_welcome_truncation(List *leaves, const char *layout, int timeout_ms);
+
 /* Does this node share its data with any other, whether it connects to that node or not? */
 extern bool cvg_has_other_nodes(void);
 

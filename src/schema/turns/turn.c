@@ -553,6 +553,20 @@ cvg_turn_hold_for_barrier(Oid relid)
 	return nkept;
 }
 
+bool
+cvg_turn_hold_tables(List *relids)
+{
+	if (!ensure_migrator())
+		return false;
+	foreach_oid(relid, relids)
+	{
+		(void) cvg_turn_claim_lock(relid, AccessExclusiveLock, false);
+		if (!cvg_turn_holds(relid))
+			return false;
+	}
+	return cvg_turn_await(CVG_AWAIT_QUIETLY) && mine.absent == NIL;
+}
+
 void
 cvg_turn_take_back(int nkept)
 {

@@ -70,6 +70,12 @@ extern void cvg_turn_presume(void);
  */
 extern int	cvg_turn_hold_for_barrier(Oid relid);
 
+/*
+ * Hold these tables (OIDs) on all nodes, though this transaction is no migration.  Returns false if
+ * a member was passed over.  ERROR as for cvg_turn_await().
+ */
+extern bool cvg_turn_hold_tables(List *relids);
+
 /* Withdraw the claims that were made after the first nkept, by cvg_turn_hold_for_barrier(). */
 extern void cvg_turn_take_back(int nkept);
 

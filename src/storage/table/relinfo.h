@@ -124,6 +124,7 @@ typedef struct CvgRel
 	struct ExprState *partition_check;	/* what a row of this partition must be */
 	Oid			truncated_file; /* its rows were captured for a TRUNCATE, */
 	TransactionId truncated_by; /* in this transaction (replication/capture/whole_tables.c) */
+	const struct CvgTruncation *truncation; /* private to truncated_changes.c */
 	struct CvgGuards *guards;	/* private to guarded.c */
 	uint64		guards_version;
 	List	   *sources;		/* private: syscache hashes of the schemas and types it names */

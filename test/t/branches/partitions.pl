@@ -106,4 +106,19 @@ for my $case ([ inserted => 1001 ], [ staged => 31 ])
 	ok((grep { $_->sql($query) } $office, $leeds), 'and the late count is on record');
 }
 
+# Each row has a page to itself, so the table is large.
+$office->as_owner->sql(
+	q{CREATE TABLE bulky (id int PRIMARY KEY, shop int NOT NULL, v text) WITH (fillfactor = 10);
+	SELECT converge.set_branch_access('bulky', 'own', 'own', 'shop');
+	INSERT INTO bulky SELECT i, 7, repeat('x', 600) FROM generate_series(1, 600) i});
+$chain->sync;
+$office->as_owner->sql('TRUNCATE bulky');
+$chain->sync;
+is( $leeds->sql(
+		q{SELECT count(*) FROM bulky;
+		SELECT count(*) FROM converge.notes WHERE kind = 'truncation'}
+	),
+	"0\n0",
+	'a large TRUNCATE reaches a branch as deletes');
+
 done_testing();

@@ -314,6 +314,13 @@ for my $node ($g->nodes)
 		$a->wait_synced;
 		is($a->sql("SELECT converge.all_run('$version')"),
 			'f', 'new formats wait for the other node');
+		$g->all('CREATE TABLE bulky (id int PRIMARY KEY, v text) WITH (fillfactor = 10)');
+		$g->replicate('bulky');
+		$a->sql(q{INSERT INTO bulky SELECT i, repeat('x', 600) FROM generate_series(1, 600) i});
+		$a->sql('SET converge.replicate_ddl = on; TRUNCATE bulky');
+		$a->wait_synced;
+		is($b->tombstones('bulky'), 600, 'a large TRUNCATE comes to it row by row');
+
 		if (!$by_hand)
 		{
 			my $differing = q{SELECT 'differing: ' || count(*)

@@ -304,7 +304,10 @@ sub write_numbered
 	my $tag = 'd' . ++$self->{tags};
 	return "DELETE FROM doc WHERE tag = 'd" . int(rand $self->{tags}) . q{'}
 	  if !defined $side && chance(0.15);
-	return 'TRUNCATE doc, part_of' . pick('', ' RESTART IDENTITY')
+
+	# each of these rows has a page to itself, which makes the table large
+	return (q{INSERT INTO doc (tag) SELECT repeat('x', 500) FROM generate_series(1, 520)},
+		'TRUNCATE doc, part_of' . pick('', ' RESTART IDENTITY'))
 	  if !defined $side && chance(0.05);
 	return pick(
 		"INSERT INTO doc (tag) VALUES ('$tag')",

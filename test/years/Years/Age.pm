@@ -107,7 +107,9 @@ sub run_jobs
 	my ($self, $runs) = @_;
 	for my $run (map { $self->{runs}++ } 1 .. $runs)
 	{
-		my @tasks = map { Years::Jobs::task($_, "old_$_", $run) } Years::Jobs::kinds();
+		# within one text, a large TRUNCATE would only pile up tombstones
+		my @tasks = map { Years::Jobs::task($_, "old_$_", $run) }
+		  grep { $_ ne 'purge' } Years::Jobs::kinds();
 		$self->run(join '', map { join('; ', @{ $_->{parts} }) . '; BEGIN; COMMIT; ' } @tasks);
 	}
 	return;

@@ -88,6 +88,16 @@ my %KINDS = (
 			'ALTER TABLE @ ENABLE TRIGGER quiet'
 		]
 	},
+
+	# each row has a page to itself, so that the table is large
+	purge => {
+		uses => [],
+		first => 'CREATE TABLE @ (id int PRIMARY KEY, filler text) WITH (fillfactor = 10)',
+		parts => [
+			q{INSERT INTO @ SELECT i, repeat('x', 500) FROM generate_series(1, 520) i},
+			'TRUNCATE @', q{INSERT INTO @ VALUES (-#, 'last run')}
+		]
+	},
 	tenant => {
 		uses => [],
 		parts => [
