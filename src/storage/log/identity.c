@@ -257,10 +257,14 @@ read_all(Loaded *l)
 		l->last_seq = cvg_log_last(l->node.origin, snapshot, &last_stamp);
 		l->last_seq = Max(l->last_seq, own->floor);
 		l->stored_stamp = highest_stamp(l, last_stamp);
+	}
+	UnregisterSnapshot(snapshot);
+	if (fits)
+	{
+		/* these may take the transaction's first snapshot, when no other may be registered */
 		read_join(&l->join);
 		l->is_behind = cvg_behind_read();
 	}
-	UnregisterSnapshot(snapshot);
 	return fits;
 }
 
