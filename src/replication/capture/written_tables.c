@@ -52,35 +52,40 @@ cvg_written_note(Oid rootid, bool by_statement, CvgOp op)
 	last->has_deleted |= op == CVG_OP_DELETE;
 }
 
+/* Add the names of table->columns to a list of String that may have some of them, and return it. */
+static List *
+add_names(List *names, const CvgWrittenTable *table)
+{
+	for (int i = 0; i < MaxTupleAttributeNumber; i++)
+	{
+		if (table->columns[i / BITS_PER_BYTE] >> i % BITS_PER_BYTE & 1)
+			names = list_append_unique(names,
+									   makeString(cvg_slice_string(table->desc->columns[i].name)));
+	}
+	return names;
+}
+
 void
 cvg_written_update(const CvgDescriptor *desc, const int *columns, int n)
 {
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-
 	Assert(list_member_ptr(written, last));
-	if (last->descriptor != desc->hash)
+	if (unlikely(last->desc != NULL && last->desc->hash != desc->hash))
 	{
-		bms_free(last->listed);
-		last->listed = NULL;
-		last->descriptor = desc->hash;
-	}
-	for (int i = 0; i < n; i++)
-	{
-		String	   *name;
+		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
-		if (bms_is_member(columns[i], last->listed))
-			continue;
-		last->listed = bms_add_member(last->listed, columns[i]);
-		name = makeString(cvg_slice_string(desc->columns[columns[i]].name));
-		if (!list_member(last->updated, name))
-			last->updated = lappend(last->updated, name);
-		else
-		{
-			pfree(name->sval);
-			pfree(name);
-		}
+		last->earlier = add_names(last->earlier, last);
+		memset(last->columns, 0, sizeof(last->columns));
+		MemoryContextSwitchTo(old);
 	}
-	MemoryContextSwitchTo(old);
+	last->desc = desc;
+	for (int i = 0; i < n; i++)
+		last->columns[columns[i] / BITS_PER_BYTE] |= 1 << columns[i] % BITS_PER_BYTE;
+}
+
+List *
+cvg_written_columns(const CvgWrittenTable *table)
+{
+	return add_names(list_copy(table->earlier), table);
 }
 
 List *

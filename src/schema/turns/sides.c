@@ -99,9 +99,11 @@ counts(const char *name, int64 status)
 static bool
 fills_column(const CvgWrittenTable *table)
 {
+	List	   *updated = cvg_written_columns(table);
+
 	if (table->has_deleted && table->has_inserted)
 		return cvg_steps_alter_columns(table->rootid, NIL);
-	return table->updated != NIL && cvg_steps_alter_columns(table->rootid, table->updated);
+	return updated != NIL && cvg_steps_alter_columns(table->rootid, updated);
 }
 
 /*

@@ -359,7 +359,7 @@ static inline void
 note_insert(XactDescriptor *table, CvgSlice state)
 {
 	if (table->first_insert == 0)
-		table->first_insert = Max(cvg_rowstate_birth(state).stamp, xl.first_stamp);
+		table->first_insert = Max(cvg_rowstate_born_at(state), xl.first_stamp);
 	table->last_insert = xl.last_stamp;
 }
 

@@ -54,6 +54,9 @@ my %refused = (
 	  'UPDATE item SET n = n + 1; ALTER TABLE item ALTER n SET NOT NULL',
 	'filling a new column under another name' =>
 	  'ALTER TABLE item ADD m int; ALTER TABLE item RENAME m TO k; UPDATE item SET k = n',
+	'filling a new column before another migration step and write' =>
+	  'ALTER TABLE item ADD m int; UPDATE item SET m = n;
+		ALTER TABLE item ADD k int; UPDATE item SET n = n + 1',
 	'filling a new column with new rows' => 'ALTER TABLE item ADD m int;
 		WITH o AS (DELETE FROM item RETURNING *) INSERT INTO item SELECT id + 100, n, n FROM o',
 	'keeping the values of a dropped column' =>
