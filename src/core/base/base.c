@@ -55,15 +55,17 @@ cvg_order_name(CvgOrder order)
 bool
 cvg_replica_id_valid(CvgSlice id)
 {
+	/* a table, since each row state that is read has such an id */
+	static const bool is_allowed[256] = {
+		['a' ... 'z'] = true, ['A' ... 'Z'] = true, ['0' ... '9'] = true,
+		['_'] = true, ['-'] = true, ['.'] = true, ['~'] = true, [0x80 ... 0xff] = true
+	};
+
 	if (id.len < 1 || id.len > CVG_MAX_REPLICA_ID)
 		return false;
 	for (size_t i = 0; i < id.len; i++)
 	{
-		uint8		c = id.data[i];
-
-		if (!((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-			  (c >= '0' && c <= '9') ||
-			  c == '_' || c == '-' || c == '.' || c == '~' || c >= 0x80))
+		if (!is_allowed[id.data[i]])
 			return false;
 	}
 	return true;

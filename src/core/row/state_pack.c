@@ -388,22 +388,22 @@ find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
 	if (nforms == 1)
 		return (uint64) p.n * p.forms[0].nvarying;
 	pack->starts = starts = palloc(sizeof(uint32) * (p.n / ROWS_PER_START + 1));
-	for (int i = 0, count; i < p.n; i += count)
+	for (int first = 0; first < p.n; first += ROWS_PER_START)
 	{
-		uint64		form = form_of(&p, i);
+		int			count = is_run(&p, first) ? ROWS_PER_START : 1;
 
-		if (form >= nforms)
+		starts[first / ROWS_PER_START] = (uint32) size;
+		for (int i = first; i < Min(first + ROWS_PER_START, p.n); i += count)
 		{
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-			break;
+			uint64		form = form_of(&p, i);
+
+			if (form >= nforms)
+			{
+				cvg_reader_fail(r, CVG_E_MALFORMED);
+				return size;
+			}
+			size += (uint64) count * p.forms[form].nvarying;
 		}
-		count = 1;
-		if (i % ROWS_PER_START == 0)
-		{
-			starts[i / ROWS_PER_START] = (uint32) size;
-			count = is_run(&p, i) ? ROWS_PER_START : 1;
-		}
-		size += (uint64) count * p.forms[form].nvarying;
 	}
 	return size;
 }

@@ -137,6 +137,22 @@ cvg_check_office(CvgOfficeTask task)
 			 errhint("Do this at an office.")));
 }
 
+/* Is a function in our schema?  Each statement asks this of all but the server's functions. */
+static bool
+is_our_function(Oid function)
+{
+	static uint64 known_at = 0;
+	static Oid	schema;
+	uint64		version = cvg_meta_version;
+
+	if (function < FirstNormalObjectId || !cvg_extension_exists())
+		return false;
+	if (known_at != version)
+		schema = get_namespace_oid(CVG_SCHEMA, true);
+	known_at = version;
+	return get_func_namespace(function) == schema;
+}
+
 /*
  * Refuse a function that a branch's users may not call.  A step before a function is executed.
  * Workers are exempt, since an office's command may name a function without ever calling it.
@@ -148,9 +164,7 @@ cvg_branch_users_object_access(ObjectAccessType access, Oid classid, Oid functio
 	const char *name;
 	Kind		kind;
 
-	if (function < FirstNormalObjectId ||
-		get_func_namespace(function) != get_namespace_oid(CVG_SCHEMA, true) ||
-		cvg_own_branch() == NULL || cvg_is_worker())
+	if (!is_our_function(function) || cvg_own_branch() == NULL || cvg_is_worker())
 		return;
 	name = get_func_name(function);
 	kind = kind_of(name, strlen(name));

@@ -51,6 +51,7 @@ typedef struct DescriptorEntry
 } DescriptorEntry;
 
 static HTAB *descriptors = NULL;
+static DescriptorEntry *recent[64]; /* by hash: each commit asks for the same few */
 static MemoryContext descriptors_context = NULL;
 static Oid	descriptors_table = InvalidOid;
 static uint64 generation = 0;	/* incremented when rows may have vanished */
@@ -69,6 +70,7 @@ sweep_cache(void)
 	DescriptorEntry *entry;
 
 	Assert(descriptors != NULL);
+	memset(recent, 0, sizeof(recent));
 	hash_seq_init(&seq, descriptors);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
@@ -146,7 +148,9 @@ find_descriptor(uint64 hash)
 		generation++;
 	descriptors_table = table;
 	meta_version = cvg_meta_version;
-	entry = hash_search(descriptors, &hash, HASH_FIND, NULL);
+	entry = recent[hash % lengthof(recent)];
+	if (entry == NULL || entry->hash != hash)
+		entry = recent[hash % lengthof(recent)] = hash_search(descriptors, &hash, HASH_FIND, NULL);
 	if (entry != NULL)
 	{
 		entry->used_at = GetCurrentTransactionStartTimestamp();

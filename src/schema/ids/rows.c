@@ -170,8 +170,9 @@ find_columns(IdColumns *entry, Relation rel, Oid root)
 static const IdColumns *
 columns_of(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
-	static IdColumns *entry = NULL;
+	static IdColumns *recent[64];	/* by OID */
 	Oid			relid = RelationGetRelid(rel);
+	IdColumns  *entry = recent[relid % lengthof(recent)];
 	uint64		version = cvg_sequences_version;
 
 	if (entry == NULL || entry->relid != relid)
@@ -183,6 +184,7 @@ columns_of(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 		entry = hash_search(tables, &relid, HASH_ENTER, &found);
 		if (!found)
 			*entry = (IdColumns) {relid};
+		recent[relid % lengthof(recent)] = entry;
 	}
 	if (unlikely(entry->version != version))
 	{

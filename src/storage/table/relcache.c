@@ -78,7 +78,7 @@ typedef struct RelEntry
 
 static HTAB *rel_cache = NULL;
 static HTAB *sources = NULL;
-static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
+static RelEntry *recent[64];	/* by OID: a session asks for the same few row after row */
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
 static uint64 changes_heard = 0;	/* counts invalidations */
 
@@ -136,7 +136,7 @@ drop_entry(RelEntry *entry)
 		cvg_arm(CVG_ON_ROWS);
 		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
 	}
-	last_entry = NULL;
+	recent[entry->relid % lengthof(recent)] = NULL;
 	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
 
@@ -658,6 +658,7 @@ CvgRel *
 cvg_rel(Relation relation)
 {
 	Oid			relid = RelationGetRelid(relation);
+	RelEntry  **entry = &recent[relid % lengthof(recent)];
 	CvgRegistration reg;
 	Oid			rootid;
 	Oid			leaves = InvalidOid;
@@ -670,10 +671,10 @@ cvg_rel(Relation relation)
 			cvg_check_objects();
 		return NULL;
 	}
-	if (last_entry == NULL || last_entry->relid != relid)
-		last_entry = find_entry(relid);
-	if (likely(last_entry != NULL))
-		return rel_of_entry(last_entry);
+	if (*entry == NULL || (*entry)->relid != relid)
+		*entry = find_entry(relid);
+	if (likely(*entry != NULL))
+		return rel_of_entry(*entry);
 	rootid = cvg_registration_of(relid, &reg);
 	if (!OidIsValid(rootid) && OidIsValid(leaves = table_being_left(relation)))
 		rootid = cvg_registration_of(leaves, &reg);
