@@ -518,6 +518,10 @@ merge(CvgArrival *a)
 	if (CELLS(rw->key) && MUTANT(M_LARGER) && a->location == CVG_ROW_LIVE)
 		rw->merged.values[NCOLS - 1] = Max(rw->merged.values[NCOLS - 1], local->values[NCOLS - 1]);
 	a->alive = cvg_rowstate_alive(state, a->policy);
+
+	/* a server skips the merge then */
+	Assert(!a->follows || rw->ninputs > 1 ||
+		   (cvg_slice_eq(state, a->change) && rw->order == CVG_BEFORE && !a->alive));
 	a->lacks = incomplete && cvg_needs_values(a, w.cfg.counter[rw->key] && !rw->merged.n_known);
 	a->lacks &= !(w.cfg.bare_deletes && a->is_delete && !a->alive && !w.cfg.counter[rw->key]);
 	a->lacks &= !MUTANT(M_NOT_FETCHED);

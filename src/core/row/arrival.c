@@ -349,6 +349,41 @@ discard(CvgArrival *a)
 	return true;
 }
 
+/* Return the dot of the change of the CvgArrival at "arg".  A callback of CvgStamper. */
+static CvgStamp
+dot_of_change(void *arg)
+{
+	return ((CvgArrival *) arg)->dot;
+}
+
+/* Leave our clock as it is.  A callback of CvgStamper. */
+static void
+observe_nothing(void *arg, CvgStamp seen)
+{
+}
+
+/*
+ * Is the change just what its origin's delete makes of the state that the live row has here?  That
+ * holds for nearly all deletes, and is found much faster than the merge of the two states.
+ */
+static bool
+deletes_found(CvgArrival *a)
+{
+	CvgStamper	stamper = {a->origin, dot_of_change, observe_nothing, a};
+	CvgBuf		deleted;
+	bool		is_same;
+
+	if (!a->is_delete || a->location != CVG_ROW_LIVE || a->dot == 0 ||
+		cvg_rowstate_has_cells(a->found.state))
+		return false;
+	cvg_buf_init(&deleted);
+	is_same = cvg_rowstate_write(&(CvgLocalWrite) {CVG_OP_DELETE}, a->found.state, &stamper,
+								 &deleted) == CVG_OK &&
+		cvg_slice_eq(cvg_buf_slice(&deleted), a->change);
+	cvg_buf_free(&deleted);
+	return is_same;
+}
+
 /* Make one attempt to apply the change.  Returns false if another attempt is needed. */
 static bool
 try_change(CvgArrival *a)
@@ -356,7 +391,8 @@ try_change(CvgArrival *a)
 	cvg_row_locate(a);
 	if (a->ops->is_taken != NULL && a->ops->is_taken(a))
 		return true;
-	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
+	a->follows = deletes_found(a);
+	if (a->is_delete && !a->follows && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
 
 	/*
@@ -364,7 +400,7 @@ try_change(CvgArrival *a)
 	 * row ourselves and then found a tombstone, or if its node has had other replica ids; merging a
 	 * change twice is harmless.
 	 */
-	if ((!a->dug_up && is_applied_already(a) &&
+	if ((!a->follows && !a->dug_up && is_applied_already(a) &&
 		 (cvg_slice_eq(a->change, a->found.state) || !a->ops->had_other_ids(a))) ||
 		is_forgotten_delete(a))
 		return true;

@@ -220,6 +220,8 @@ struct CvgArrival
 	int			looks;			/* searches that were repeated because values were missing */
 	bool		quarantined_taken;	/* a row taken from the quarantine is among the inputs */
 	bool		fetched;		/* the peer has been asked for the whole row */
+	bool		follows;		/* the change is a delete of this very state, so it is also the
+								 * merged state; a merge that has no other input may rely on that */
 	bool		dug_up;			/* a tombstone has appeared for the row that we inserted */
 
 	/* the result of the merge */

@@ -644,6 +644,7 @@ void
 cvg_values_merge(RowWork *w)
 {
 	bool		from_state = false;
+	bool		only_deletes = w->at.follows && w->ninputs == 1 && !w->rel->desc->merges;
 
 	for (int i = 0; i < w->rel->nunits; i++)
 		w->source[i] = FROM_LOCAL;
@@ -654,14 +655,19 @@ cvg_values_merge(RowWork *w)
 	w->invalid = NULL;
 	read_local_image(w);
 	begin_merged(w);
-	for (int i = 0; i < w->ninputs; i++)
+	for (int i = 0; i < w->ninputs && !only_deletes; i++)
 		merge_input(w, i);
+	if (only_deletes)
+	{
+		w->state = w->at.change;
+		w->order = CVG_BEFORE;
+	}
 
 	/* a row that was fetched for a brief includes the change, which may still conflict */
 	if (w->at.fetched && w->rel->has_shapes && w->at.location == CVG_ROW_LIVE)
 		w->order = cvg_rowstate_compare(w->at.found.state, w->change->state);
 	w->is_irregular = w->is_irregular && !cvg_slice_eq(w->state, w->at.found.state);
-	w->at.alive = cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
+	w->at.alive = !only_deletes && cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;
 	w->any_remote = w->key_from != FROM_LOCAL;
 	w->shown = NULL;

@@ -162,6 +162,10 @@ extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice ol
  */
 extern CvgSlice cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
+/* Do the same for a row that has a state, and whose key the caller has at hand. */
+extern CvgSlice cvg_bury_key(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old,
+							 const CvgKey *key);
+
 /*
  * Can rows of this table do without the step before they are written?  They can if its states are
  * outside, and it has neither CRDT columns nor indexes that are kept unique across nodes.

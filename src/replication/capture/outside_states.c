@@ -235,7 +235,7 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 	if (lookup.state.len == 0)
 		return NULL;
 	cvg_state_delete(w->rel, &key, &lookup);
-	(void) cvg_bury(w, slot, lookup.state);
+	(void) cvg_bury_key(w, slot, lookup.state, &key);
 	return NULL;
 }
 

@@ -666,6 +666,18 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	return state;
 }
 
+CvgSlice
+cvg_bury_key(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key)
+{
+	CvgSlice	state = cvg_entomb(w, slot, old, key);
+
+	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, state, slot, key), 0);
+	cvg_xactlog_end();
+	if (cvg_needs_restatement(w, old))
+		restate_deleted(w, slot, state, key);
+	return state;
+}
+
 /*
  * Store the tombstone of a deleted row, log the delete, and return the state after it.  A row
  * without a state was never replicated, and is ignored.
@@ -674,15 +686,9 @@ CvgSlice
 cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
 {
 	CvgKey		key;
-	CvgSlice	state;
 
 	if (old.len == 0)
 		return old;
 	cvg_key_of_row(w->rel, slot, old, &key);
-	state = cvg_entomb(w, slot, old, &key);
-	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, state, slot, &key), 0);
-	cvg_xactlog_end();
-	if (cvg_needs_restatement(w, old))
-		restate_deleted(w, slot, state, &key);
-	return state;
+	return cvg_bury_key(w, slot, old, &key);
 }
