@@ -380,7 +380,26 @@ cvg_store_route(CvgStore *store, const Datum *keys, const CvgColumnValue *row)
  * ----------------------------------------------------------------
  */
 
-/* Look where the row was last found.  A row that somebody is writing does not count. */
+/* Look for the row in the chain that begins at "place".  A row that somebody is writing does not count. */
+static bool
+find_at(CvgTarget *target, const CvgKey *key, ItemPointerData place)
+{
+	BufferHeapTupleTableSlot *slot = (BufferHeapTupleTableSlot *) target->found;
+	Buffer		buffer;
+
+	ExecClearTuple(target->found);
+	buffer = cvg_hint_follow(target->rel, place, &target->dirty, 2 * MAXALIGN(target->row_length),
+							 &slot->base.tupdata);
+	if (!BufferIsValid(buffer))
+		return false;
+	ExecStorePinnedBufferHeapTuple(&slot->base.tupdata, target->found, buffer);
+	target->place = place;
+	target->row_length = cvg_fetched_length(target->found);
+	return !TransactionIdIsValid(target->dirty.xmin) && !TransactionIdIsValid(target->dirty.xmax) &&
+		cvg_row_has_key(target->info, target->found, key);
+}
+
+/* Look where the row was last found. */
 static bool
 find_by_hints(CvgTarget *target, const CvgKey *key, int64 hash)
 {
@@ -389,18 +408,7 @@ find_by_hints(CvgTarget *target, const CvgKey *key, int64 hash)
 
 	for (int i = 0; i < n; i++)
 	{
-		BufferHeapTupleTableSlot *slot = (BufferHeapTupleTableSlot *) target->found;
-		Buffer		buffer;
-
-		ExecClearTuple(target->found);
-		buffer = cvg_hint_follow(target->rel, places[i], &target->dirty, 2 * MAXALIGN(target->row_length),
-								 &slot->base.tupdata);
-		if (!BufferIsValid(buffer))
-			continue;
-		ExecStorePinnedBufferHeapTuple(&slot->base.tupdata, target->found, buffer);
-		target->row_length = cvg_fetched_length(target->found);
-		if (!TransactionIdIsValid(target->dirty.xmin) && !TransactionIdIsValid(target->dirty.xmax) &&
-			cvg_row_has_key(target->info, target->found, key))
+		if (find_at(target, key, places[i]))
 			return true;
 	}
 	return false;
@@ -521,17 +529,14 @@ find_row(CvgTarget *target)
 	}
 }
 
-bool
-cvg_row_find(CvgTarget *target, const CvgKey *key)
+/* Find the row by hints, or else by the index. */
+static bool
+find_by_key(CvgTarget *target, const CvgKey *key)
 {
-	int64		hash;
+	int64		hash = cvg_key_hash(target->info, key);
 
-	if (target->no_partition != NULL)
-		return false;
 	for (int i = 0; i < target->nkeys; i++)
 		target->keys[i].sk_argument = key->values[i];
-	hash = cvg_key_hash(target->info, key);
-	target->looked_up = false;
 	if (find_by_hints(target, key, hash))
 		return true;
 	if (!find_row(target))
@@ -539,6 +544,25 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 	if (!cvg_row_has_key(target->info, target->found, key))
 		cvg_report_damaged_index(target->scan->indexRelation);
 	cvg_hint_note(CVG_HINTED_ROW, target->info->relid, hash, &target->place);
+	return true;
+}
+
+/*
+ * A statement that scans a table writes its rows in the order of their places, and here they mostly
+ * have the same order.  While that holds, the next place is tried first, which is as safe as a hint.
+ */
+bool
+cvg_row_find(CvgTarget *target, const CvgKey *key)
+{
+	ItemPointerData next = target->place;
+
+	if (target->no_partition != NULL)
+		return false;
+	next.ip_posid++;
+	target->looked_up = false;
+	if (!(target->in_order && find_at(target, key, next)) && !find_by_key(target, key))
+		return target->in_order = false;
+	target->in_order = ItemPointerEquals(&target->place, &next);
 	return true;
 }
 

@@ -93,6 +93,7 @@ typedef struct CvgTarget
 	MemoryContext scan_mcxt;	/* that of the store, until there were many searches */
 	int			searches;
 	ItemPointerData place;		/* of its entry in the index */
+	bool		in_order;		/* that place came right after the one of the row before */
 	Size		row_length;		/* of the last row that was found, or a page's: see storage/state/rowhints.h */
 	int			nkeys;
 	ScanKeyData *keys;

@@ -77,4 +77,15 @@ $b->sql('VACUUM (TRUNCATE) t');
 $a->sql("INSERT INTO t SELECT i, 1, repeat('h', 100) FROM generate_series(1001, 1300) i");
 $g->converged_ok('rows are inserted where there is no page', 't');
 is($b->sql('SELECT count(*) FROM t'), '310', 'all rows are there after the table was cut short');
+
+# Rows that no hint knows are looked for behind the row before.  Some that lie there are to stay.
+$g->all('CREATE TABLE u (id uuid PRIMARY KEY, n int)');
+$g->replicate('u');
+$a->sql('INSERT INTO u SELECT md5(i::text)::uuid, i FROM generate_series(1, 1000) i');
+$g->converged_ok('rows with random keys', 'u');
+my $counts = "FROM pg_stat_user_tables WHERE relname = 'u'";
+$a->sql('DELETE FROM u WHERE n % 100 <> 0');
+$b->wait_for("SELECT n_tup_del $counts", '990');
+cmp_ok($b->sql("SELECT idx_scan $counts"), '<', 100, 'a bulk delete hardly needs the index');
+is($b->sql('SELECT count(*), sum(n) FROM u'), '10|5500', 'and leaves the rows in between');
 done_testing();
