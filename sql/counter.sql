@@ -202,6 +202,23 @@ ORDER BY i;
 DROP FUNCTION receive(regtype, bytea);
 
 --
+-- Sorts go by the value, also beyond the range of bigint
+--
+CREATE TEMP TABLE sorted AS
+SELECT i, (i * 7919 % 101 - 50)::pncounter + 1 AS n FROM generate_series(1, 1000) i;
+SELECT array_agg(i ORDER BY n, i) = array_agg(i ORDER BY n::bigint, i) AS ascending,
+       array_agg(i ORDER BY i % 2, n DESC, i) = array_agg(i ORDER BY i % 2, n::bigint DESC, i) AS second
+FROM sorted;
+SELECT name FROM (VALUES
+    ('above', merge('9223372036854775807 {a 9223372036854775807@1}'::pncounter, '1 {b 1@1}')),
+    ('largest', '9223372036854775807 {c 9223372036854775807@1}'),
+    ('zero', '0'),
+    ('below', merge('-9223372036854775807 {a -9223372036854775807@1}'::pncounter, '-5 {b -5@1}')),
+    ('smallest', '-9223372036854775807 {c -9223372036854775807@1}')) v(name, n)
+ORDER BY n;
+DROP TABLE sorted;
+
+--
 -- Volatility, comments, operator classes
 --
 SELECT p.oid::regprocedure

@@ -6,6 +6,8 @@
 COMMENT ON TYPE converge.bcounter IS
 	'counter that never goes below a bound, as in 7 >= 0 {london +10@770000000000001 -3@770000000000002}';
 
+@counter_sorting type=bcounter
+
 -- Updates
 
 CREATE FUNCTION converge.bcounter(bound bigint) RETURNS converge.bcounter

@@ -6,6 +6,8 @@
 COMMENT ON TYPE converge.gcounter IS
 	'grow-only counter, as in 5 {london 5@770000000000001}';
 
+@counter_sorting type=gcounter
+
 @counter type=gcounter
 
 -- Comparison with plain values

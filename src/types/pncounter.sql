@@ -6,6 +6,8 @@
 COMMENT ON TYPE converge.pncounter IS
 	'counter that goes up and down, as in 2 {london 5@770000000000001 -3@770000000000002}';
 
+@counter_sorting type=pncounter
+
 @counter type=pncounter
 
 -- Updates

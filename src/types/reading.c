@@ -38,6 +38,7 @@
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/sortsupport.h"
 #include "utils/timestamp.h"
 
 #include "core/crdt/counter.h"
@@ -365,6 +366,67 @@ reading_order(CvgSlice a, CvgSlice b)
 CVG_SORT_FUNCTIONS(reading, reading_order);
 CVG_PREDICATE(reading_eq, cvg_compare_args(fcinfo, reading_order) == 0);
 CVG_PREDICATE(reading_ne, cvg_compare_args(fcinfo, reading_order) != 0);
+
+/* Return the value of a counter, and leave no memory allocated. */
+static int128
+sum_of(Datum counter)
+{
+	struct varlena *whole = PG_DETOAST_DATUM_PACKED(counter);
+	int128		sum = cvg_counter_sum(cvg_crdt_body(cvg_varlena_slice(whole)));
+
+	if (PointerGetDatum(whole) != counter)
+		pfree(whole);
+	return sum;
+}
+
+/* Compare two counters as reading_order() does. */
+static int
+compare_sums(Datum a, Datum b, SortSupport support)
+{
+	int128		x = sum_of(a);
+	int128		y = sum_of(b);
+
+	return CVG_SIGN_OF(x, y);
+}
+
+/* Return the key by which a counter is sorted first: the nearest number that a Datum can hold. */
+static Datum
+abbreviate_sum(Datum counter, SortSupport support)
+{
+	int128		sum = sum_of(counter);
+
+	return (Datum) (intptr_t) Max(Min(sum, INTPTR_MAX), INTPTR_MIN);
+}
+
+/* Compare two such keys. */
+static int
+compare_abbreviated(Datum a, Datum b, SortSupport support)
+{
+	return CVG_SIGN_OF((intptr_t) a, (intptr_t) b);
+}
+
+/* Should a sort do without those keys?  No, since each costs only half a comparison. */
+static bool
+never_abort(int rows, SortSupport support)
+{
+	return false;
+}
+
+/* Sort support for the default B-tree classes of counters. */
+CVG_FUNCTION(counter_sort_support)
+{
+	SortSupport support = (SortSupport) PG_GETARG_POINTER(0);
+
+	support->comparator = compare_sums;
+	if (support->abbreviate)
+	{
+		support->comparator = compare_abbreviated;
+		support->abbrev_converter = abbreviate_sum;
+		support->abbrev_abort = never_abort;
+		support->abbrev_full_comparator = compare_sums;
+	}
+	PG_RETURN_VOID();
+}
 
 /* Hash the type and the state of a value; its flags do not count. */
 static uint64

@@ -25,6 +25,13 @@ CREATE FUNCTION converge_internal.extremum_text_support(internal) RETURNS intern
 COMMENT ON FUNCTION converge_internal.extremum_text_support(internal) IS
 	'support for the planner: a time in a text may depend on the settings of the session';
 
+-- Sorting counters
+
+CREATE FUNCTION converge_internal.counter_sort_support(internal) RETURNS void
+	AS 'MODULE_PATHNAME', 'counter_sort_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge_internal.counter_sort_support(internal) IS
+	'sort support';
+
 -- The operator || of the types whose plain type has one
 
 CREATE FUNCTION converge_internal.concat_support(internal) RETURNS internal
