@@ -13,9 +13,9 @@ set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
 
-loads=${ONLY:-first again insert order tpcb table copy}
+loads=${ONLY:-first again insert order tpcb table copy delete}
 times=${TIMES:-1000}
-copy_rows=20000
+bulk_rows=20000
 tables=40
 declare -A ports=([plain]=1 [pg_converge]=2 [receiver]=3) counts units
 
@@ -30,7 +30,8 @@ declare -A titles=(
 	[order]='an order: `INSERT` with foreign keys, and `UPDATE`'
 	[tpcb]="pgbench's TPC-B"
 	[table]="a connection's first \`UPDATE\` of a table"
-	[copy]='`COPY`, for each row')
+	[copy]='`COPY`, for each row'
+	[delete]='a bulk `DELETE`, for each row')
 
 # script LOAD: print the pgbench script of a load, in which :turn counts the transactions.
 script()
@@ -47,6 +48,7 @@ script()
 		tpcb) "$CVG_BIN/pgbench" --show-script=tpcb-like 2>&1 | sed '/^--/d' ;;
 		table) say 'UPDATE small_:turn SET n = n + 1 WHERE id = 1;' ;;
 		copy) say "COPY loaded_:turn FROM '$CVG_WORK/rows';" ;;
+		delete) say 'DELETE FROM emptied_:turn;' ;;
 	esac
 }
 
@@ -78,6 +80,7 @@ create_tables()
 		CREATE INDEX ON orders (customer); CREATE INDEX ON orders (article); CREATE INDEX ON orders (placed);
 		CREATE TABLE loaded_1 (id int PRIMARY KEY, n int, t text);
 		CREATE TABLE loaded_2 (LIKE loaded_1 INCLUDING ALL);
+		$(seq -f 'CREATE TABLE emptied_%g (LIKE loaded_1 INCLUDING ALL);' 2)
 		$(seq -f 'CREATE TABLE small_%g (id int PRIMARY KEY, n int);' "$tables")
 		CREATE TABLE marks (id bigint PRIMARY KEY DEFAULT nextval('ids'));
 		CREATE FUNCTION mark() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM $marker(); RETURN NULL; END';
@@ -93,6 +96,7 @@ fill_tables()
 		INSERT INTO customers SELECT i, 'customer ' || i, 0 FROM generate_series(1, 20000) i;
 		INSERT INTO articles SELECT i, 'article ' || i FROM generate_series(1, 10000) i;
 		$(seq -f 'INSERT INTO small_%g SELECT i, 0 FROM generate_series(1, 100) i;' "$tables")
+		$(seq -f "INSERT INTO emptied_%g SELECT i, i, md5(i::text) FROM generate_series(1, $bulk_rows) i;" 2)
 		INSERT INTO pgbench_accounts SELECT i, 1, 0, '' FROM generate_series(1, 100000) i;
 		INSERT INTO pgbench_tellers SELECT i, 1, 0 FROM generate_series(1, 10) i;
 		INSERT INTO pgbench_branches VALUES (1, 0)"
@@ -150,14 +154,13 @@ record()
 # count_writer SYSTEM LOAD: run a load, and count its backend.
 count_writer()
 {
-	local warm=300 counted=$times mode=prepared mark='INSERT INTO marks DEFAULT VALUES;'
+	local warm=300 counted=$times rows=1 mode=prepared mark='INSERT INTO marks DEFAULT VALUES;'
 
 	case $2 in
 		table) warm=10 counted=$((tables - 10)) mode=simple ;;
-		copy) warm=1 counted=1 mode=simple ;;
+		copy | delete) warm=1 counted=1 mode=simple rows=$bulk_rows ;;
 	esac
-	units[$2]=$counted
-	[ "$2" != copy ] || units[$2]=$copy_rows
+	units[$2]=$((counted * rows))
 	printf '%s\n' '\set turn :turn + 1' \
 		"\\if :turn = $warm + 1" "$mark" "SELECT $marker();" '\endif' \
 		"$(script "$2")" \
@@ -206,7 +209,7 @@ for load in $loads; do
 	[ -n "${titles[$load]:-}" ] || die "there is no load \"$load\"; there are: ${!titles[*]}"
 done
 cvg_begin_built --packages valgrind
-seq "$copy_rows" | awk '{ print $1 "\t" $1 * 7 % 1000 "\trow" }' | as_user tee "$CVG_WORK/rows" >/dev/null
+seq "$bulk_rows" | awk '{ print $1 "\t" $1 * 7 % 1000 "\trow" }' | as_user tee "$CVG_WORK/rows" >/dev/null
 prepare_plain
 count_writers plain
 prepare_group

@@ -153,6 +153,10 @@ bench-branches:
 bench-counts:
 	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" bash bench/counts.sh
 
+.PHONY: bench-statements
+bench-statements:
+	@bash bench/statements.sh
+
 .PHONY: bench-keeping-up
 bench-keeping-up:
 	@bash bench/keeping_up.sh

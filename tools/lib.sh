@@ -329,21 +329,23 @@ cvg_has_commit()
 	cvg_git cat-file -e "$1^{commit}" 2>/dev/null
 }
 
-# cvg_install_commit COMMIT DESTDIR: install another commit, which is built once.
+# cvg_install_commit COMMIT DESTDIR [ship]: install another commit, which is built once: quickly, or
+# as "make" builds it.
 cvg_install_commit()
 {
 	local dir
 
 	dir=$(cvg_git rev-parse -q --verify "$1^{commit}") ||
 		return 1
-	dir=$(cvg_kept "commit-${dir:0:8}")
-	cvg_locked "$dir" cvg_build_commit "$1" "$dir" "$2"
+	dir=$(cvg_kept "commit-${dir:0:8}${3:+-$3}")
+	cvg_locked "$dir" cvg_build_commit "$1" "$dir" "${@:2}"
 }
 
 cvg_build_commit()
 {
-	local old=
+	local old='' flags=("${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}")
 
+	[ "${4:-}" != ship ] || flags=("CC=$(cvg_cc)")
 	if [ ! -d "$2" ]; then
 		rm -rf "$2.new" && mkdir "$2.new" &&
 			cvg_git archive "$1" | tar -x -C "$2.new" &&
@@ -351,7 +353,7 @@ cvg_build_commit()
 	fi
 	# releases before 2.0.0 name no standard, and are not C23
 	grep -q -e -std= "$2/Makefile" || old=-std=gnu17
-	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}" "COPT=$old"
+	cvg_make_install "$2" "$3" "${flags[@]}" "COPT=$old"
 }
 
 # cvg_run_levels NAME LEVELS [VARIABLE=VALUE...]: a run of test/run.sh within a level of another.
@@ -366,14 +368,19 @@ cvg_run_levels()
 }
 
 # Prepare a benchmark: what the machine lacks, a work folder, and the build that ships;
-# BUILD names one of the tests instead.  Arguments go to setup.sh.  Sets pc.
+# BUILD names one of the tests instead, and RELEASE an earlier release.  Arguments go to setup.sh.
+# Sets pc.
 cvg_begin_built()
 {
 	"$CVG_ROOT/tools/setup.sh" "$@"
 	pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 	cvg_work_begin
 	cvg_private_install "$pc"
-	CVG_STRICT=${BUILD:+1} cvg_install "${BUILD:-ship}" || die "the build failed"
+	if [ -n "${RELEASE:-}" ]; then
+		cvg_install_commit "${CVG_RELEASES[$RELEASE]:?is not a release}" "$CVG_PG" ship
+	else
+		CVG_STRICT=${BUILD:+1} cvg_install "${BUILD:-ship}"
+	fi || die "the build failed"
 }
 
 # One small server for demo and bench: cvg_initdb DIR PORT, then cvg_start DIR.
