@@ -37,6 +37,7 @@
 #include "node/sql/sql.h"
 #include "pgstat.h"
 #include "replication/apply/apply_int.h"
+#include "replication/session/read_wait.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/truncations.h"
 #include "storage/lmgr.h"
@@ -55,6 +56,9 @@
 /* How often, and how long each time, a node waits for its older snapshots to end. */
 #define SNAPSHOT_POLLS		20
 #define SNAPSHOT_POLL_MS	10
+
+/* How long it waits before that for the entries that the issuer has. */
+#define CATCH_UP_MS			600
 
 /* ----------------------------------------------------------------
  *		Whether a node needs the deletes
@@ -76,6 +80,12 @@ cvg_truncation_suits(Oid leaf)
 
 	/* without a key, a row that arrives again does not tell its partition */
 	if (rel->desc->nkeys == 0 && rel->rootid != leaf)
+		return false;
+
+	/* the worker of a subscription cannot wait for a hold, and would fail */
+	if (cvg_trusted_sql("SELECT FROM pg_subscription_rel WHERE srrelid::regclass"
+						" IN (SELECT $1 UNION ALL SELECT pg_partition_ancestors($1))",
+						"o", leaf) > 0)
 		return false;
 	return !cvg_shelf_has(CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, NULL) &&
 		!cvg_change_quarantine_concerns(cvg_registered_root(leaf));
@@ -133,13 +143,17 @@ await_older_snapshots(void)
 
 /* Return why this node needs the deletes in the tables with these names, or NULL. */
 static const char *
-why_unwelcome(const char *names, const char *layout)
+why_unwelcome(const char *names, const char *layout, CvgSlice progress)
 {
 	List	   *leaves = NIL;
 
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF || cvg_own_state() != CVG_NODE_ACTIVE ||
 		cvg_branches() != NIL)
 		return "this node takes no such command";
+
+	/* a snapshot that will find the tables empty must have what came before, such as their copy */
+	if (!cvg_token_await(cvg_db(), progress, CATCH_UP_MS))
+		return "this node is behind";
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT coalesce(to_regclass(name)::oid, 0)"
 								 " FROM unnest($1::text[]) name", "s", names))
@@ -164,9 +178,9 @@ why_unwelcome(const char *names, const char *layout)
 }
 
 bool
-cvg_truncation_is_welcome(const char *names, const char *layout)
+cvg_truncation_is_welcome(const char *names, const char *layout, CvgSlice progress)
 {
-	const char *why = why_unwelcome(names, layout);
+	const char *why = why_unwelcome(names, layout, progress);
 
 	if (why != NULL)
 		ereport(DEBUG1, (errmsg_internal("a TRUNCATE has to come row by row: %s", why)));

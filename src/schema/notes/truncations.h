@@ -14,7 +14,7 @@
 
 /*
  * Can this node do without the deletes of the rows of a plain table or leaf partition, as far as
- * its options and its quarantine go?  The caller has locked it.
+ * its options, subscriptions and quarantine go?  The caller has locked it.
  */
 extern bool cvg_truncation_suits(Oid leaf);
 
@@ -23,9 +23,10 @@ extern char *cvg_truncation_layout(List *leaves);
 
 /*
  * Answer a peer that wants to truncate the tables with these names, given as the literal of a
- * text[], and that has this layout: can this node do without the deletes?  May wait briefly.
+ * text[], and that has this layout and this cvg_progress_clock(): can this node do without the
+ * deletes?  May wait briefly.
  */
-extern bool cvg_truncation_is_welcome(const char *names, const char *layout);
+extern bool cvg_truncation_is_welcome(const char *names, const char *layout, CvgSlice progress);
 
 /* Send the notes for these tables (OIDs), which are held on all nodes and locked here. */
 extern void cvg_note_truncations(List *leaves);

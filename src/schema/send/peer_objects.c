@@ -15,7 +15,7 @@
  * the id of the latest replicated command that may have granted the privilege.  A peer that has yet
  * to run that command answers STATUS_UNKNOWN.  With SERVER_NEED, the name is something that the
  * command needs of PostgreSQL (older_servers.c).  With TRUNCATION, it is a list of tables, and
- * their layout follows (schema/notes/truncations.h).
+ * their layout and the issuer's progress follow (schema/notes/truncations.h).
  *
  * The answers are only advice.  A peer that is down or slow gives none, and DDL must not depend on
  * its being up.  A peer that is known to be unreachable is not asked at all.  For a short time, a
@@ -40,6 +40,7 @@
 #include "node/shmem/absence.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/turn_state.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
@@ -170,16 +171,20 @@ static ObjectStatus
 find_object(CvgReader *request, Oid role)
 {
 	char	   *name[3];
+	CvgSlice	progress = {};
 	ErrorData  *error;
 
 	for (int i = 0; i < lengthof(name); i++)
 		name[i] = cvg_slice_string(cvg_get_slice(request, request->len));
+	if (strcmp(name[0], TRUNCATION) == 0)
+		progress = cvg_get_clock(request);
 	if (!cvg_reader_ok(request))
 		return STATUS_UNKNOWN;
 	if (strcmp(name[0], SERVER_NEED) == 0)
 		return cvg_server_meets(name[1]) ? STATUS_FOUND : STATUS_MISSING;
 	if (strcmp(name[0], TRUNCATION) == 0)
-		return cvg_truncation_is_welcome(name[1], name[2]) ? STATUS_FOUND : STATUS_MISSING;
+		return cvg_truncation_is_welcome(name[1], name[2], progress) ?
+			STATUS_FOUND : STATUS_MISSING;
 	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
 	{
 		if (strcmp(name[0], abilities[i].type) == 0)
@@ -607,6 +612,7 @@ cvg_peers_welcome_truncation(List *leaves, const char *layout, int timeout_ms)
 	cvg_put_slice(&request, cvg_slice_cstring(TRUNCATION));
 	cvg_put_slice(&request, cvg_slice_cstring(OidOutputFunctionCall(F_ARRAY_OUT, array)));
 	cvg_put_slice(&request, cvg_slice_cstring(layout));
+	cvg_put_clock(&request, cvg_progress_clock(cvg_db()));
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_with_branches())
 	{
 		ErrorData  *error = NULL;

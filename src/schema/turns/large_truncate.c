@@ -15,6 +15,11 @@
  */
 #include "node/compat.h"
 
+/* libpq.h would need the headers of GSSAPI and OpenSSL, for a structure that we do not look at. */
+#undef ENABLE_GSS
+#undef USE_OPENSSL
+#undef USE_SSL
+
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/heap.h"
@@ -22,6 +27,7 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "libpq/libpq.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
@@ -39,6 +45,7 @@
 #include "storage/log/attach.h"
 #include "storage/proc.h"
 #include "storage/table/user_tables.h"
+#include "tcop/pquery.h"
 #include "utils/acl.h"
 #include "utils/lsyscache.h"
 
@@ -46,6 +53,9 @@
 #define LARGE_BYTES		(4 * 1024 * 1024)
 
 #define PATIENCE_MS		1000
+
+/* The type of the message with which a client ends a transaction of the extended protocol. */
+#define SYNC_MESSAGE	'S'
 
 /* A TRUNCATE that may be sent as a whole.  The lists have OIDs. */
 typedef struct Truncate
@@ -222,12 +232,32 @@ prepare(Truncate *t)
 	return error != NULL ? error->message : t->objection;
 }
 
+/*
+ * Will the server commit after this top-level statement, outside a transaction block?  For a
+ * prepared one, that is up to the client, whose pipeline may have more statements.  It counts as
+ * having more unless its next message has arrived, and says otherwise.
+ */
+static bool
+is_committed_next(void)
+{
+	int			type;
+
+	if (ActivePortal == NULL || ActivePortal->cplan == NULL)
+		return ActivePortal != NULL;
+	if (pq_buffer_remaining_data() == 0)
+		return false;
+	pq_startmsgread();
+	type = pq_peekbyte();
+	pq_endmsgread();
+	return type == SYNC_MESSAGE;
+}
+
 /* Is this statement a TRUNCATE that begins and ends a transaction which may send commands? */
 static bool
 stands_alone(const CvgUtility *u)
 {
 	return IsA(u->statement->utilityStmt, TruncateStmt) &&
-		u->context == PROCESS_UTILITY_TOPLEVEL && !IsTransactionBlock() &&
+		u->context == PROCESS_UTILITY_TOPLEVEL && !IsTransactionBlock() && is_committed_next() &&
 		!TransactionIdIsValid(GetTopTransactionIdIfAny()) && !cvg_has_turn() &&
 		SessionReplicationRole == SESSION_REPLICATION_ROLE_ORIGIN && cvg_sends_commands();
 }

@@ -9,7 +9,7 @@ use Test::More;
 my $g = Converge->new_group(
 	names => [qw(a b c)],
 	one_server => 1,
-	conf => "converge.tombstone_retention = '1d'\n");
+	conf => "converge.tombstone_retention = '1d'\nwal_level = logical\nmax_wal_senders = 4\n");
 my ($a, $b, $c) = $g->nodes;
 
 # With these options each row has a page to itself, so 600 rows are large.
@@ -145,6 +145,25 @@ make_table('in_block');
 $a->as_owner->sql('BEGIN; TRUNCATE in_block; COMMIT');
 by_rows_ok('in a transaction block', 'in_block');
 
+# Runs statements on a by the extended protocol, as most drivers do, and all in one transaction.
+sub pipeline
+{
+	my (@statements) = @_;
+	my $file = PostgreSQL::Test::Utils::tempdir() . '/pipeline.sql';
+	PostgreSQL::Test::Utils::append_to_file($file,
+		join "\n", '\startpipeline', (map { "$_;" } @statements),
+		'\endpipeline');
+	my $load = $a->start_load('-M', 'extended', '-t', 1, '-f', $file);
+	return $load->{harness}->finish || die $load->{err};
+}
+
+make_table('piped');
+pipeline('TRUNCATE piped', 'INSERT INTO piped VALUES (0)');
+by_rows_ok('at the start of a pipeline', 'piped', 1);
+make_table('prepared');
+pipeline('TRUNCATE prepared');
+whole_ok('alone in a pipeline', 'prepared');
+
 make_table(
 	'counted', q{ALTER TABLE counted ADD n int;
 	SELECT converge.set_strategy('counted', 'n', 'counter')});
@@ -166,6 +185,22 @@ is($peer->query_safe('SELECT count(*) FROM seen'), 600, 'an older snapshot keeps
 $peer->query_safe('COMMIT');
 by_rows_ok('for that snapshot', 'seen');
 
+# b is behind.  A report begins there once the rows are copied, and their TRUNCATE has begun.
+make_table('archived', 'CREATE TABLE archive (LIKE archived INCLUDING ALL)');
+my $gate = $b->server->background_psql($b->dbname);
+$gate->query_safe('BEGIN; LOCK archive IN SHARE MODE');
+$a->sql('INSERT INTO archive TABLE archived');
+$session->query_until(qr/begun/, "\\echo begun\nTRUNCATE archived;\n");
+$a->wait_for(
+	q{SELECT EXISTS (TABLE converge.migration_locks) OR EXISTS (SELECT FROM pg_stat_activity
+		WHERE query = 'TRUNCATE archived;' AND state = 'idle')});
+$peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+$gate->quit;
+$session->query_safe('SELECT 1');
+$g->sync;
+is($peer->query_safe('SELECT count(*) FROM (TABLE archived UNION TABLE archive) t; COMMIT'),
+	600, 'a snapshot that lacks the copy of the rows keeps them');
+
 make_table(
 	'watched',
 	q{CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
@@ -183,6 +218,16 @@ make_table('fed');
 $b->sql('SET client_min_messages = error; CREATE PUBLICATION feed FOR TABLE fed');
 $a->as_owner->sql('TRUNCATE fed');
 by_rows_ok('for a feed of a peer', 'fed');
+
+make_table('subscribed');
+$b->server->safe_psql(
+	'postgres', qq{CREATE TABLE subscribed $columns; CREATE PUBLICATION source FOR TABLE subscribed;
+	SELECT pg_create_logical_replication_slot('source', 'pgoutput')});
+$b->sql('SET client_min_messages = error; CREATE SUBSCRIPTION source CONNECTION $$'
+	  . $b->server->connstr('postgres')
+	  . '$$ PUBLICATION source WITH (create_slot = false, copy_data = false, enabled = false)');
+$a->as_owner->sql('TRUNCATE subscribed');
+by_rows_ok('for a subscription of a peer, which could not wait', 'subscribed');
 
 make_table('needed');
 $b->sql(
