@@ -184,7 +184,6 @@ read_origins(Snapshot snapshot, Loaded *l)
 	int			n;
 
 	l->norigins = cvg_origins_read(snapshot, l->origins);
-	cvg_change_quarantine_read_limits(l->origins, l->norigins);
 	n = cvg_progress_read(snapshot, &rows);
 	l->confirmed_seq = l->node.confirmed_seq;
 	for (int i = 0; i < n; i++)
@@ -262,6 +261,7 @@ read_all(Loaded *l)
 	if (fits)
 	{
 		/* these may take the transaction's first snapshot, when no other may be registered */
+		cvg_change_quarantine_read_limits(l->origins, l->norigins);
 		read_join(&l->join);
 		l->is_behind = cvg_behind_read();
 	}
