@@ -18,8 +18,10 @@
 #include "funcapi.h"
 #include "group/majority/listing.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/manager_state.h"
 #include "node/sql/sql.h"
 #include "replication/session/vote_request.h"
 #include "storage/log/attach.h"
@@ -28,6 +30,7 @@
 #include "utils/timestamp.h"
 
 #define CHANGE_US		INT64CONST(10000000)	/* minimum timeout for a change of voters */
+#define LOOK_AGAIN_MS	10
 
 /*
  * Return the voters and their leases, as a majority reports them.  ERROR if no majority answers, or
@@ -203,6 +206,18 @@ CVG_FUNCTION(leases)
  * ----------------------------------------------------------------
  */
 
+/* Wait until the manager knows the members, also after a forget_peer() that has just committed. */
+static void
+await_current_members(CvgDb *db)
+{
+	uint32		orders = cvg_orders_given(db);
+	int64		deadline = cvg_boot_clock() + CHANGE_US;
+
+	cvg_await_members(db);
+	while ((int32) (orders - cvg_orders_followed(db)) > 0 && cvg_boot_clock() < deadline)
+		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_ATTACH);
+}
+
 /*
  * Copy the distinct node names of an array to question->voters.  ERROR if one is not a member, or
  * if there are none or too many.
@@ -215,7 +230,7 @@ read_voter_names(ArrayType *array, CvgDb *db, CvgQuestion *question)
 	bool	   *nulls;
 	int			n;
 
-	cvg_await_members(db);
+	await_current_members(db);
 	cvg_all_members(db, &members);
 	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &names, &nulls, &n);
 	for (int i = 0; i < n; i++)
