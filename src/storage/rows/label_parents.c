@@ -365,6 +365,7 @@ suits_lookup(CvgLabeler *labeler, int which, Relation index)
 		return false;
 	for (int i = 0; i < link->ncolumns; i++)
 	{
+		Oid			equals = get_opcode(lookup->operators[i]);
 		Oid			left;
 		Oid			right;
 
@@ -374,8 +375,8 @@ suits_lookup(CvgLabeler *labeler, int which, Relation index)
 			!IsBinaryCoercible(lookup->types[i], right) || IsPolymorphicType(right))
 			return false;
 		ScanKeyEntryInitialize(&lookup->keys[i], 0, i + 1, BTEqualStrategyNumber, right,
-							   index->rd_indcollation[i], InvalidOid, (Datum) 0);
-		fmgr_info_cxt(get_opcode(lookup->operators[i]), &lookup->keys[i].sk_func, labeler->mcxt);
+							   index->rd_indcollation[i], equals, (Datum) 0);
+		fmgr_info_cxt(equals, &lookup->keys[i].sk_func, labeler->mcxt);
 	}
 	return true;
 }
