@@ -26,6 +26,7 @@
 #include "schema/ddl/attached_writes.h"
 #include "schema/notes/own_deletes.h"
 #include "schema/run/run_command.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/loss/lost_row.h"
 #include "storage/rows/relog.h"
@@ -71,6 +72,9 @@ cvg_before_attach(Oid relid, Oid rootid)
 		cvg_stale_table_mark(rootid);
 	if (!cvg_registration_find(relid, NULL) || cvg_command_had_until() == PG_INT64_MAX)
 		return;
+
+	/* the command takes this lock later, and no delete may come in between */
+	LockRelationOid(relid, AccessExclusiveLock);
 	old = cvg_enter_transaction_list(&attached);
 	table = palloc_object(Attached);
 	*table = (Attached) {relid, rootid, cvg_command_had_until(),
