@@ -378,23 +378,36 @@ take_new_key(Oid relid)
 						 present_call(relid, "converge.set_branch_access"))));
 }
 
-/* Step before a commit: place the tables of a migration. */
-void
-cvg_future_access_before_commit(void)
+/* Place the tables of a migration, whose OIDs are the List "arg".  A CvgAttemptFn. */
+static void
+place_migrated(void *arg)
 {
-	List	   *relids = migrated;
+	List	   *relids = arg;
 
-	CVG_ASSERT_ARMED(relids != NIL);
-	migrated = NIL;
-	if (relids == NIL || cvg_named_branches() != NIL)
-		return;
-	PushActiveSnapshot(GetTransactionSnapshot());
 	foreach_ptr(CvgPlanned, table, plan_migration(relids))
 		follow_plan(table);
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
 	foreach_oid(relid, relids)
 		take_new_key(relid);
+}
+
+/* Step before a commit: place the tables of a migration. */
+void
+cvg_future_access_before_commit(void)
+{
+	List	   *relids = migrated;
+	ErrorData  *error;
+
+	CVG_ASSERT_ARMED(relids != NIL);
+	migrated = NIL;
+	if (relids == NIL || cvg_named_branches() != NIL)
+		return;
+	PushActiveSnapshot(GetTransactionSnapshot());
+
+	/* the server asserts that a subtransaction which is rolled back has no committing parent */
+	if ((error = cvg_attempt(place_migrated, relids)) != NULL)
+		ReThrowError(error);
 	PopActiveSnapshot();
 
 	/* the server has fired the deferred triggers already, and would forget any new ones */
