@@ -214,7 +214,7 @@ await_current_members(CvgDb *db)
 	int64		deadline = cvg_boot_clock() + CHANGE_US;
 
 	cvg_await_members(db);
-	while ((int32) (orders - cvg_orders_followed(db)) > 0 && cvg_boot_clock() < deadline)
+	while (cvg_orders_are_pending(db, orders) && cvg_boot_clock() < deadline)
 		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_ATTACH);
 }
 

@@ -141,8 +141,7 @@ list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, Strin
 	resetStringInfo(behind);
 	/* room for everything that may be appended: no allocation under the lock */
 	enlargeStringInfo(behind, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
-	if ((!cvg_members_are_read(db) || (int32) (orders - cvg_orders_followed(db)) > 0) &&
-		!RecoveryInProgress())
+	if ((!cvg_members_are_read(db) || cvg_orders_are_pending(db, orders)) && !RecoveryInProgress())
 	{
 		appendStringInfoString(
 			behind, "the pg_converge manager of this node to read the list of peers");

@@ -190,6 +190,12 @@ cvg_orders_followed(const CvgDb *db)
 	return state_unlocked(db)->orders_followed;
 }
 
+bool
+cvg_orders_are_pending(const CvgDb *db, uint32 given)
+{
+	return (int32) (given - cvg_orders_followed(db)) > 0;
+}
+
 void
 cvg_orders_set_followed(CvgDb *db, uint32 orders)
 {

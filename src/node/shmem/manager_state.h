@@ -86,6 +86,9 @@ extern uint32 cvg_orders_given(const CvgDb *db);
 /* Return the number of orders that the manager has acted on. */
 extern uint32 cvg_orders_followed(const CvgDb *db);
 
+/* Has the manager yet to act on an order up to this cvg_orders_given()?  No lock is needed. */
+extern bool cvg_orders_are_pending(const CvgDb *db, uint32 given);
+
 /* Set the number of orders that the manager has acted on.  Only the manager calls this. */
 extern void cvg_orders_set_followed(CvgDb *db, uint32 orders);
 
