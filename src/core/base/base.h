@@ -111,6 +111,12 @@ extern const char *cvg_order_name(CvgOrder order);
 /* True when the bytes may serve as a replica id (see base.c for the rule). */
 extern bool cvg_replica_id_valid(CvgSlice id);
 
+/* Is this the id of some incarnation of the node: its name, or name~xxxx? */
+extern bool cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name);
+
+/* The name of the node that a replica id belongs to. */
+extern CvgSlice cvg_incarnation_node(CvgSlice replica_id);
+
 /* The id of a column or path in row states: XXH32 of its name, but never 0. */
 extern uint32 cvg_unit_id(CvgSlice name);
 

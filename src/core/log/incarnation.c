@@ -7,23 +7,6 @@
  */
 #include "core/log/incarnation.h"
 
-/* A replica id is the node's name, followed by '~' and more from the second life on. */
-bool
-cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name)
-{
-	return replica_id.len >= node_name.len &&
-		cvg_slice_eq(cvg_slice(replica_id.data, node_name.len), node_name) &&
-		(replica_id.len == node_name.len || replica_id.data[node_name.len] == '~');
-}
-
-CvgSlice
-cvg_incarnation_node(CvgSlice replica_id)
-{
-	const uint8 *end = replica_id.len > 0 ? memchr(replica_id.data, '~', replica_id.len) : NULL;
-
-	return end == NULL ? replica_id : cvg_slice(replica_id.data, end - replica_id.data);
-}
-
 bool
 cvg_is_other_life(CvgSlice replica_id, CvgSlice other)
 {

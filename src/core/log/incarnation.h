@@ -112,12 +112,6 @@ cvg_past_brought(int64 last, bool claimed)
 	return claimed ? PG_INT64_MAX : last;
 }
 
-/* Is this the id of some incarnation of the node: its name, or name~xxxx? */
-extern bool cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name);
-
-/* The name of the node that a replica id belongs to. */
-extern CvgSlice cvg_incarnation_node(CvgSlice replica_id);
-
 /*
  * Are these two lives of one node?  One of them may have lost its past without noticing.  Its later dots then cover
  * lost ones, or are covered by them if its clock was set back too.  So all nodes merge such a node's changes

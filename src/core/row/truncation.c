@@ -9,15 +9,6 @@
 
 #include "core/row/rowstate_parts.h"
 
-/* Return the name of a replica id's node, which ends at the tilde. */
-static CvgSlice
-node_of(CvgSlice replica)
-{
-	const uint8 *tilde = memchr(replica.data, '~', replica.len);
-
-	return tilde != NULL ? cvg_slice(replica.data, tilde - replica.data) : replica;
-}
-
 /*
  * Return up to when the writes of a replica id are covered.  An id that the issuer did not know has
  * come with a dump, unless a node has taken it after a restore, whatever its clock said then.
@@ -31,7 +22,7 @@ covered_until(const CvgTruncation *truncation, CvgSlice replica)
 		return had;
 	cvg_vclock_foreach(known, truncation->had)
 	{
-		if (cvg_slice_eq(node_of(known.id), node_of(replica)))
+		if (cvg_is_incarnation(known.id, cvg_incarnation_node(replica)))
 			return truncation->founded;
 	}
 	return truncation->at;

@@ -148,7 +148,7 @@ put_names(CvgBuf *out, List *tables)
 	}
 }
 
-/* Append truncations (CvgTruncationRow *).  That of a table which is gone has no name. */
+/* Append truncations (CvgTruncationRow *) to the answer.  A dropped table gets an empty name. */
 static void
 put_truncations(CvgBuf *out, List *truncations)
 {

@@ -15,8 +15,6 @@
 
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/partition.h"
-#include "core/log/incarnation.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
@@ -305,7 +303,7 @@ remove_or_keep(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* Likewise for a quarantined row.  A CvgShelvedRowFn. */
+/* Delete a quarantined row if it is truncated, or else log it again.  A CvgShelvedRowFn. */
 static void
 remove_or_keep_quarantined(CvgRel *rel, const CvgShelved *row, void *arg)
 {
@@ -328,9 +326,7 @@ keep_tombstone(CvgRel *rel, const CvgShelved *row, void *arg)
 static bool
 was_held(Oid leaf, CvgStamp at)
 {
-	List	   *above = get_rel_relispartition(leaf) ? get_partition_ancestors(leaf) : NIL;
-
-	foreach_oid(relid, lcons_oid(leaf, above))
+	foreach_oid(relid, cvg_with_ancestors(leaf))
 	{
 		if (cvg_was_held_at(relid, at))
 			return true;

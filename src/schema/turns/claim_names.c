@@ -11,10 +11,10 @@
  */
 #include "node/compat.h"
 
-#include "catalog/partition.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
 #include "schema/turns/claim_names.h"
+#include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
@@ -137,15 +137,6 @@ cvg_relations_by_claim_name(void)
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
 	return relations;
-}
-
-List *
-cvg_with_ancestors(Oid relid)
-{
-	char		kind = get_rel_relkind(relid);
-
-	return lcons_oid(relid, (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
-					 get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL);
 }
 
 Oid

@@ -40,10 +40,7 @@ extern uint32 cvg_claim_name_of_relation(Oid relid);
 /* Return a table of CvgNamedRelation for all relations that can be held.  Reads all of pg_class. */
 extern HTAB *cvg_relations_by_claim_name(void);
 
-/* Return the OIDs of a relation and, if it is a partition, of its ancestors, the root last. */
-extern List *cvg_with_ancestors(Oid relid);
-
-/* Return the last of these. */
+/* Return the root of a partition, or else the relation itself. */
 extern Oid	cvg_partition_root(Oid relid);
 
 #endif							/* CVG_TURNS_CLAIM_NAMES_H */

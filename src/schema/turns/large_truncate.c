@@ -220,7 +220,10 @@ hold_tables(void *arg)
 	AtEOXact_GUC(true, nest);
 }
 
-/* Prepare for the notes, and return NULL; or else why the rows have to be deleted one by one. */
+/*
+ * Ask all nodes, and have them hold the tables.  Returns NULL if that has worked, or else why the
+ * rows have to be deleted one by one.
+ */
 static const char *
 prepare(Truncate *t)
 {

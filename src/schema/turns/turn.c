@@ -36,6 +36,7 @@
 #include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/table/user_tables.h"
 
 /*
  * A migrator claims at most this many objects without a hold.  If another node changes one of the

@@ -11,6 +11,7 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
+#include "catalog/partition.h"
 #include "commands/trigger.h"
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
@@ -174,4 +175,13 @@ cvg_table_is_new(Oid relid)
 	if (rel != NULL)
 		relation_close(rel, AccessShareLock);
 	return is_new;
+}
+
+List *
+cvg_with_ancestors(Oid relid)
+{
+	char		kind = get_rel_relkind(relid);
+
+	return lcons_oid(relid, (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
+					 get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL);
 }

@@ -69,6 +69,9 @@ extern void cvg_drop_trigger(Oid relid, const char *trigger);
  */
 extern void cvg_lock_together(List *relids, LOCKMODE mode);
 
+/* Return the OIDs of a relation and, if it is a partition, of its ancestors, the root last. */
+extern List *cvg_with_ancestors(Oid relid);
+
 /* Invalidate the relcache entries, and so our cached data, of a table and its partitions. */
 extern void cvg_invalidate_tree(Oid relid);
 
