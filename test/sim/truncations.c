@@ -134,12 +134,12 @@ run_truncation(Node *node, CvgTruncation truncation, bool is_held)
 	node->truncation = truncation;
 	for (int key = 0; key < KEYS; key++)
 	{
-		if (!is_alive(node->rows[key]))
-			continue;
-		if (is_held || cvg_is_truncated(&truncation, node->rows[key].state))
-			node->rows[key] = (Row) {};
-		else
+		Row		   *row = &node->rows[key];
+
+		if (!is_held && row->state.len > 0 && !cvg_is_truncated(&truncation, row->state))
 			log_row(node, key);
+		else if (is_alive(*row))
+			*row = (Row) {};
 	}
 }
 

@@ -9,8 +9,9 @@
  *
  * All nodes hold the table meanwhile, so there is usually no other row.  But a hold can lapse, and
  * a restored node has none.  A row with such a *late* write stays.  The nodes that were held empty
- * the table unread, so those that were not log their late rows again.  test/sim/truncations.c is
- * the model.
+ * the table unread, so those that were not log their late rows again.  They do that for late
+ * tombstones too, whose states may have taken in writes that the others have dropped.
+ * test/sim/truncations.c is the model.
  *
  *-------------------------------------------------------------------------
  */

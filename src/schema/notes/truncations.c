@@ -315,11 +315,16 @@ remove_or_keep_quarantined(CvgRel *rel, const CvgShelved *row, void *arg)
 		add_key(arg, row->key);
 }
 
-/* Have a tombstone logged again.  A CvgShelvedRowFn. */
+/*
+ * Have a tombstone logged again if it is late.  A CvgShelvedRowFn.  A resync takes all: it does not
+ * tell of a row that has replaced one of them, and was truncated.
+ */
 static void
 keep_tombstone(CvgRel *rel, const CvgShelved *row, void *arg)
 {
-	add_key(arg, row->key);
+	if (cvg_apply_state()->resyncing ||
+		!cvg_is_truncated(&((Removal *) arg)->truncation, row->state))
+		add_key(arg, row->key);
 }
 
 /* Have the writers of a table or partition been held since before a truncation? */
@@ -341,9 +346,9 @@ remove_rows(Oid root, Oid leaf, CvgTruncation truncation)
 	Removal		removal = {truncation, table_open(leaf, NoLock), CurrentMemoryContext};
 	CvgPartitionBounds *bounds = leaf != root ? cvg_partition_bounds(leaf) :
 		palloc0_object(CvgPartitionBounds);
-	bool		is_resync = cvg_apply_state()->resyncing;
+	bool		is_held = !cvg_apply_state()->resyncing && was_held(leaf, truncation.at);
 	bool		has_quarantined = cvg_shelf_maybe_quarantined(root, NULL);
-	bool		all_go = (!is_resync && was_held(leaf, truncation.at)) ||
+	bool		all_go = is_held ||
 		cvg_rel_each_row(cvg_rel(removal.leaf), removal.leaf, is_truncated, &removal);
 
 	if (!all_go)
@@ -359,9 +364,7 @@ remove_rows(Oid root, Oid leaf, CvgTruncation truncation)
 		cvg_shelf_lock_quarantined(root);
 		cvg_each_shelved_within(CVG_QUARANTINE, root, bounds, remove_or_keep_quarantined, &removal);
 	}
-
-	/* no resync tells of a row that has replaced one of our tombstones, and was truncated */
-	if (is_resync)
+	if (!is_held)
 		cvg_each_shelved_within(CVG_TOMBSTONES, root, bounds, keep_tombstone, &removal);
 	CommandCounterIncrement();
 	if (cvg_takes_writes(cvg_db()) && cvg_own_branch() == NULL)

@@ -57,6 +57,7 @@ $b->start;
 $b->wait_ready;
 $b->resume('a');
 $a->sql(q{INSERT INTO quiet VALUES (1, 'between')});
+$b->sql(q{UPDATE late SET v = 'between' WHERE id = 4});
 $g->sync for 1 .. 2;
 
 $a->as_owner->sql('TRUNCATE quiet, late');
@@ -69,6 +70,7 @@ rows_ok('at first', '1new');
 
 restore();
 $b->sql(q{UPDATE late SET v = 'late' WHERE id = 2; INSERT INTO late VALUES (0, 'late')});
+$b->sql('DELETE FROM late WHERE id = 4');
 
 # a comparison takes the truncated rows for lost, and has them sent again
 cmp_ok($b->sql("SELECT converge.repair('$_', 'a')"), '>', 600, "the rows of $_ are sent again")
@@ -81,11 +83,15 @@ $b->resume('a');
 rows_ok('after a restore', '0late 1new 2late');
 is($b->sql(q{SELECT pg_relation_size('quiet') / 8192}), 1, 'the restored node has freed its disk');
 
+# the restored node has merged a truncated write into its late tombstone
+$a->sql(q{INSERT INTO late VALUES (4, 'new')});
+rows_ok('after a late delete and an insert', '0late 1new 2late 4new');
+
 cut_log($a);
 restore();
 $b->sql(q{UPDATE late SET v = 'more' WHERE id = 3});
 $b->resume('a');
-rows_ok('after a resync', '0late 1new 2late 3more');
+rows_ok('after a resync', '0late 1new 2late 3more 4new');
 is($b->sql(resync_of('a', 'state')), 'done', 'which has taken place');
 
 done_testing();
