@@ -273,7 +273,10 @@ sub dead_link_delay
 		"SELECT pid FROM pg_stat_activity WHERE datname = '$node' AND pid <> pg_backend_pid()");
 	my $began = time;
 	kill STOP => @pids;
-	await('the dead link is noticed', sub { !q1($peer, "$linked AND name = '$node'") });
+
+	# the server is not frozen, so the peer soon has a new link
+	my $old = "$linked AND name = '$node' AND connected_since < to_timestamp($began)";
+	await('the dead link is noticed', sub { !q1($peer, $old) });
 	kill CONT => @pids;
 	return time - $began;
 }
