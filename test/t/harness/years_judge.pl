@@ -162,6 +162,18 @@ verdict_is(
 	disturbed_at => 100,
 	rounds => 60);
 
+for ([ 'waits', 0, 85 ], [ '', 1, 85 ], [ 'waits', 1, 65 ])
+{
+	my ($check, $restored, $started_at) = @$_;
+	@{ $node{n2} }{qw(restored started_at)} = ($restored, $started_at);
+	verdict_is(
+		$check,
+		sprintf(
+			'a write waits %d s after a %s', 100 - $started_at, $restored ? 'restore' : 'start'),
+		tasks => [ write_to('item') ],
+		n2 => [ process(1, 'write', 'Extension/ConvergeAttach') ]);
+}
+
 verdict_is(
 	'', 'a write waits for a row that is being applied',
 	tasks => [ write_to('tally') ],

@@ -17,6 +17,7 @@ use warnings;
 use List::Util qw(all any first);
 
 our $NOTICE_SECONDS = 10;
+my $CATCH_UP_SECONDS = 30;    # to resync with one peer, and then to give up on another
 my %ROUNDS = (
 	release => 8, # for the end of a migration to reach a node
 				  # a write for whose table there is no migration; views are not read at one instant
@@ -225,9 +226,10 @@ sub suspect_write
 	  if $process->{wait} =~ /^(transactionid|tuple)$/;
 
 	# PostgreSQL 15 and 16 have one name for all waits of extensions, also for that of a node that
-	# has just started
+	# has just started, or that catches up after a restore
 	my $starts = $process->{wait} =~ /^(Extension|ConvergeAttach)$/
-	  && $self->{at} < $node->{started_at} + $NOTICE_SECONDS;
+	  && $self->{at} <
+	  $node->{started_at} + ($node->{restored} ? $CATCH_UP_SECONDS : $NOTICE_SECONDS);
 	return 'waits', $ROUNDS{write}, !$starts && ($asleep || shares($task, $process->{wants} // ())),
 	  'although no migration has locked its table';
 }
