@@ -202,6 +202,7 @@ my (@off, %seen);
 while (my $line = <$page>)
 {
 	my ($kind, $nodes, $hops) = $line =~ /^\| ([a-z][^|]*) \| (\d+) \|.* (\d+) \|$/ or next;
+	next if !$topology{$kind};
 	my $expected = $a->sql(
 		"SELECT extract(epoch FROM converge.estimate_convergence($nodes,
 			'$topology{$kind}', '1 s', '0'))::int"
